@@ -198,6 +198,7 @@ class ReaderScreen(board_test.Web):
         page.reads("Dit au téléphone")
         page.press("Demander un avis")
         page.write("opinion", "question en suspens")
+        page.snapshot("reader-opinion")
         page.press("Retour")
         self.sign("Hématome.")
         page.reads_in("drafts", "question en suspens")

@@ -27,9 +27,9 @@ from pacs_rig import FAST, order_message  # noqa: E402
 
 HOSPITAL, TECHNOLOGIST, REGULATOR, COLLEAGUE = "501", "301", "201", "202"
 HEAD, DEPUTY, SUPPORT, READER, SECOND_READER = "401", "405", "402", "101", "104"
-OTHER_HOSPITAL = "502"
+OTHER_HOSPITAL, ASSISTANT = "502", "404"
 PEOPLE = (HOSPITAL, OTHER_HOSPITAL, TECHNOLOGIST, REGULATOR, COLLEAGUE, HEAD, DEPUTY, SUPPORT, READER,
-          SECOND_READER)
+          SECOND_READER, ASSISTANT)
 SECONDS = 90
 ESCAPE = "\ue00c"
 #: What must never be on a French screen: unfilled values, directory identifiers, event and task codes.
@@ -115,6 +115,11 @@ class Screens(demo.Case):
         self.api(person).do("set_reader", mode="away")
         return exam
 
+    def ask(self, exam, question):
+        self.api(REGULATOR).do("claim", exam=exam)
+        self.api(REGULATOR).do("ask_info", exam=exam, question=question)
+        return exam
+
     def take_duty(self):
         self.api(HEAD).do("take_duty", "duty_head", number=self.api(HEAD).ask("status")["duty"]["number"])
 
@@ -123,6 +128,9 @@ class Screens(demo.Case):
     def become(self, person):
         self.browser.open(self.links[person])
         self.reads("liaison ok")
+
+    def go(self, address):
+        self.browser.run("location.hash = arguments[0]", address)
 
     def resize(self, width, height):
         self.browser.driver.execute_cdp_cmd("Emulation.setDeviceMetricsOverride", {
@@ -323,7 +331,7 @@ class Screens(demo.Case):
         self.press("Détacher")
         self.decide("Détacher les images", "supprimées")
         self.assertEqual(self.exam(own)["linked_studies"], [])
-        self.browser.run("location.hash = arguments[0]", "#exam/" + other)
+        self.go("#exam/" + other)
         self.press("Agir sur cet examen")
         self.press("Images rattachées")
         self.press("Détacher")
@@ -464,6 +472,7 @@ class Screens(demo.Case):
         self.click(f"tr[data-exam='{exam}'] .row-opener")
         self.press("Plus urgent")
         self.press("P0 vital")
+        self.look("hospital-raise")
         self.browser.type("Ce qui a changé", "Glasgow 7\n")
         self.reads("P0 demandé, pas encore accordé", ".hospital-list tr")
         self.look("hospital-p0-asked")
@@ -563,6 +572,7 @@ class Screens(demo.Case):
         self.press("Retirer au lecteur")
         self.reads("Déjà dit au téléphone", "dialog")
         self.reads("hématome extradural", "dialog")
+        self.look("duty-take-over")
         self.browser.type("Motif", "injoignable\n")
         self.reads("En attente d’un lecteur", "[data-region=exam-page]")
         self.press("Retour")
@@ -576,10 +586,7 @@ class Screens(demo.Case):
         self.look("duty-compare")
 
     def test_a_question_stays_under_the_keys_when_a_colleague_answers_it(self):
-        exams = [self.request(name) for name in ("NOEL", "OLIVIER")]
-        for exam in exams:
-            self.api(REGULATOR).do("claim", exam=exam)
-            self.api(REGULATOR).do("ask_info", exam=exam, question="Allergie à l’iode ?")
+        exams = [self.ask(self.request(name), "Allergie à l’iode ?") for name in ("NOEL", "OLIVIER")]
         self.become(HOSPITAL)
         self.click(f"[data-exam='{exams[0]}'] input")
         self.keys("oui")
@@ -592,6 +599,116 @@ class Screens(demo.Case):
         self.press("TDM crâne et angio")
         self.press("Accepter")
         self.reads("urticaire géante", "dialog [data-region=risks]")
+
+    def test_a_date_of_birth_is_stored_as_the_form_shows_it_and_a_year_stays_a_year(self):
+        self.become(HOSPITAL)
+        self.press("Demander un examen")
+        for label, text in (("Nom de naissance", "PERRIN"), ("Pourquoi", "Chute"), ("Téléphone", "04 92")):
+            self.browser.type(label, text)
+        self.press("Scanner crâne")
+        for typed, shown in (("3/4/59", "03/04/1959"), ("040459", "04/04/1959"), ("1/1/2999", "non comprise"),
+                             ("05041959", "05/04/1959"), ("1959-04-06", "06/04/1959"),
+                             ("vers 1950", "gardé tel quel"), ("31/2/1959", "non comprise")):
+            self.browser.type("Né(e) le", typed, replace=True)
+            self.reads(shown, ".hospital-form small")
+        self.press("Envoyer la demande")
+        self.reads("Il manque", ".hospital-form")
+        self.browser.type("Né(e) le", "1920", replace=True)
+        self.reads("année 1920 seule", ".hospital-form small")
+        self.look("request-birth-year")
+        self.press("Envoyer la demande")
+        self.reads("PERRIN", ".hospital-list tr")
+        (row,) = self.api(REGULATOR).ask("exams?of=open")["exams"]
+        self.assertEqual(self.exam(row["exam"])["sealed"]["patient"]["birth_date"], "1920")
+
+    def test_a_pregnancy_that_is_not_ruled_out_must_be_confirmed(self):
+        exam = self.ask(self.request("QUENTIN", allergy="non"), "Grossesse exclue ?")
+        self.api(HOSPITAL).do("provide_info", exam=exam, text="Non")
+        self.become(REGULATOR)
+        self.press("Prendre la plus urgente")
+        self.reads("Pas d’allergie connue", ".reg-taken")
+        self.shortcut("v")
+        self.reads("Grossesse exclue ? Non", "dialog [data-region=risks]")
+        self.look("regulator-pregnancy")
+        self.press("Retour")
+        self.press("Questionner")
+        self.press("Créatinine ?")
+        self.look("regulator-question")
+        self.press("Questionner")
+        self.reads("Créatinine ?", "[data-region=needs_info]")
+
+    def test_the_regulator_is_offered_only_a_second_reading_of_a_signed_exam(self):
+        self.ready("RENAUD")
+        exam = self.sign(READER, "Examen normal.")
+        self.become(REGULATOR)
+        self.go("#regulator/" + exam)
+        self.press("Demander une autre lecture")
+        self.browser.type("Question", "Fosse postérieure ?")
+        self.assertEqual(self.browser.run("return document.querySelector('dialog select').length"), 1)
+        self.look("regulator-another-reading")
+        self.keys("\n")
+        (opinion,) = self.until("the reading", lambda: self.exam(exam)["opinions"])
+        self.assertEqual(opinion["purpose"], "second_opinion")
+
+    def test_a_technologist_acknowledges_a_changed_side_while_the_exam_is_on_hold(self):
+        knee = {"id": "knee", "region": "limb", "procedure": "Scanner du genou"}
+        exam = self.accept(self.request("SIMON", side="left", **knee), "MEMBRE-TDM v1")
+        self.api(REGULATOR).do("hold", exam=exam, reason="patiente au bloc")
+        self.request("SIMON", side="right", **knee)
+        self.become(TECHNOLOGIST)
+        self.reads("DROIT", "[data-region=stopped] [data-region=ack-change]")
+        self.look("technologist-held-change")
+        self.press("J’ai pris connaissance")
+        self.until("the acknowledgement", lambda: "unacked_change" not in self.exam(exam)["flags"])
+        self.assertEqual(self.exam(exam)["state"], "HELD")
+
+    def test_an_assistant_records_an_answer_that_is_phoned_in_after_the_protocol(self):
+        exam = self.accept(self.ask(self.request("TESSIER"), "Créatinine ?"))
+        self.become(ASSISTANT)
+        self.go("#assistant/" + exam)
+        self.press("Noter la réponse")
+        self.reads("Créatinine ?", "dialog form")
+        self.look("assistant-answer")
+        self.browser.type("Texte", "310 µmol/L\n")
+        self.reads("310 µmol/L", "[data-region=exam-dialog]")
+        self.lacks("Noter la réponse", "dialog")
+        self.assertEqual(self.exam(exam)["state"], "PROTOCOLLED")
+
+    def test_actions_have_their_keys_and_drafts_and_a_late_cancellation_becomes_a_request(self):
+        exam = self.accept(self.request("VIDAL"))
+        self.become(HOSPITAL)
+        self.click(f"tr[data-exam='{exam}'] .row-opener")
+        self.reads("Plus besoin", "dialog")
+        self.shortcut("x")
+        self.keys("transférée")
+        self.reads("enregistré", "[data-draft=drop]")
+        self.look("hospital-cancel")
+        self.api(TECHNOLOGIST).do("acquisition_complete", exam=exam, images=12)
+        self.keys("\n")
+        self.reads("annulation demandée à la garde")
+
+        self.become(HEAD)
+        self.reads("Annulation demandée", ".duty-decisions")
+        self.assertNotIn("Refuser l’annulation", self.browser.shown())
+        self.take_duty()
+        self.press("Refuser l’annulation")
+        self.keys("images faites\n")
+        self.lacks("Annulation demandée", ".duty-decisions")
+        self.go("#exam/" + exam)
+        for label in ("Épingler", "Désépingler"):
+            self.reads(label + "\n", "[data-region=duty-actions]")
+            self.shortcut("e")
+            self.keys("aggravation\n")
+            self.reads(label + ", c’est fait")
+        self.shortcut("v")
+        self.browser.type("Type de lecture", "Avis sp")
+        self.browser.type("Compétence", "neuro")
+        self.browser.type("Question", "Thrombose ?")
+        self.reads("enregistré", "[data-draft=duty_read]")
+        self.look("duty-another-reading")
+        self.keys("\n")
+        (opinion,) = self.until("the reading", lambda: self.exam(exam)["opinions"])
+        self.assertEqual((opinion["purpose"], opinion["question"]), ("recourse", "Thrombose ?"))
 
     def test_support_resends_a_report_and_a_notice_that_the_hospital_rejected(self):
         hospital = Rejecting(self.nodes.toml("lyon", "site.toml")["feed"][0]["results"])

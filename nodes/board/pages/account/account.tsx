@@ -2,14 +2,15 @@
 
 import {useState} from 'react';
 
+import type {AccountChange, TotpSecret} from '../common/api_types';
 import {tr} from '../common/labels';
 import {call} from '../common/link';
-import type {Json, Me} from '../common/types';
+import type {Me} from '../common/types';
 import {Button, Dialog} from '../design/controls';
 import {Form, useNewPassword, usePassword} from './forms';
-import {TotpSetup, type TotpOffer} from './totp';
+import {TotpSetup} from './totp';
 
-function PasswordChange({onDone}: {onDone: (reply: Json) => void}) {
+function PasswordChange({onDone}: {onDone: (reply: AccountChange) => void}) {
   const [current, password] = usePassword(tr('password_current'), {isFirst: true});
   const [fields, typed] = useNewPassword(tr('password_new'));
   const send = async () => onDone(await call('password', {password, new_password: typed()}));
@@ -21,12 +22,12 @@ function PasswordChange({onDone}: {onDone: (reply: Json) => void}) {
   );
 }
 
-function TotpChange({onDone}: {onDone: (reply: Json) => void}) {
+function TotpChange({onDone}: {onDone: (reply: AccountChange) => void}) {
   const [field, password] = usePassword(tr('password_current'), {isFirst: true});
-  const [offer, setOffer] = useState<TotpOffer | null>(null);
-  const onCode = (code: string) => call('totp/confirm', {code}).then(onDone);
+  const [offer, setOffer] = useState<TotpSecret | null>(null);
+  const onCode = (code: string) => call<AccountChange>('totp/confirm', {code}).then(onDone);
   if (offer) return <TotpSetup offer={offer} onCode={onCode} />;
-  const send = () => call<TotpOffer>('totp', {password}).then(setOffer);
+  const send = () => call<TotpSecret>('totp', {password}).then(setOffer);
   return (
     <Form label={tr('totp_continue')} onSubmit={send}>
       {field}
@@ -51,7 +52,7 @@ export function AccountDialog({
   };
   if (task) {
     const isPassword = task === 'password_change';
-    const onDone = (reply: Json) => {
+    const onDone = (reply: AccountChange) => {
       const text = tr(isPassword ? 'password_changed' : 'totp_ready');
       setOutcome(reply.replicated ? text : `${text} ${tr('account_local')}`);
       setTask('');

@@ -2,11 +2,12 @@
 
 import {useState} from 'react';
 
+import type {TotpSecret} from '../common/api_types';
 import {tr} from '../common/labels';
 import type {Json} from '../common/types';
 import {Button, Trouble, useAction} from '../design/controls';
 import {loginCall} from './forms';
-import {CodeForm, TotpSetup, type TotpOffer} from './totp';
+import {CodeForm, TotpSetup} from './totp';
 
 /** The body of the refusal `second_factor`. */
 export type Pending = {methods: string[]; setup: boolean; provider?: string};
@@ -50,7 +51,7 @@ export function SecondFactor({
   onExpired: () => void;
   onTry: () => void;
 }) {
-  const [offer, setOffer] = useState<TotpOffer | null>(null);
+  const [offer, setOffer] = useState<TotpSecret | null>(null);
   const [state, run] = useAction();
   const step = <T,>(path: string, body: object) => {
     onTry();
@@ -80,7 +81,7 @@ export function SecondFactor({
           <Button
             label={tr('totp_set_up')}
             kind={hasProvider ? 'plain' : 'main'}
-            onClick={() => run(() => step<TotpOffer>('totp', {}).then(setOffer))}
+            onClick={() => run(() => step<TotpSecret>('totp', {}).then(setOffer))}
           />
         )}
       </div>

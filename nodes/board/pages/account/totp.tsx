@@ -2,12 +2,12 @@
 
 import {useState} from 'react';
 
+import type {TotpSecret} from '../common/api_types';
 import {tr} from '../common/labels';
 import {Field} from '../design/controls';
 import {Form} from './forms';
 
 /** The reply to `POST totp` */
-export type TotpOffer = {secret: string; qr: string[]};
 
 export function CodeForm({onCode}: {onCode: (code: string) => Promise<unknown>}) {
   const [code, setCode] = useState('');
@@ -47,7 +47,7 @@ function QrCode({rows}: {rows: string[]}) {
   );
 }
 
-export function TotpSetup({offer, onCode}: {offer: TotpOffer; onCode: (code: string) => Promise<unknown>}) {
+export function TotpSetup({offer, onCode}: {offer: TotpSecret; onCode: (code: string) => Promise<unknown>}) {
   return (
     <>
       <p>{tr('totp_scan')}</p>

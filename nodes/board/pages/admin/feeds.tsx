@@ -2,6 +2,7 @@
 
 import {useState} from 'react';
 
+import {reasonBytes} from '../actions/form_dialog';
 import {examHref} from '../common/address';
 import type {DeliveryIncident, FeedList, FeedRow} from '../common/api_types';
 import {placeName, tr, trCount} from '../common/labels';
@@ -23,7 +24,6 @@ const tones: Record<FeedRow['state'], Tone> = {
   delivered: 'good',
   idle: 'neutral',
 };
-const reasonBytes = 128;
 
 interface ResendProps {
   /** Empty: the user types an exam's number. */

@@ -10,7 +10,16 @@ import {moment} from '../common/time';
 import {Button, Dialog, Field, Trouble, useAction} from '../design/controls';
 import {Badge, Line, Panel, type Tone} from '../design/layout';
 import {Table, type Column} from '../design/table';
-import {dateText, Filters, Pending, personOptions, Rows, setFilters, TextFilter, type TabProps} from './parts';
+import {
+  dateText,
+  Filters,
+  Pending,
+  personOptions,
+  Rows,
+  setFilters,
+  TextFilter,
+  type TabProps,
+} from './parts';
 import {dayOf, listedKeys, publicKeyIn, replacedKeys, timestampOf} from './rules';
 
 interface KeyDialogProps {
@@ -273,7 +282,12 @@ function Candidates({list, open}: {list: KeyList; open: Open}) {
 function KeyActions({row, open}: {row: KeyRow; open: Open}) {
   if (row.state === 'revoked') return null;
   const button = (name: 'extend' | 'reset' | 'revoke') => (
-    <Button label={tr(name === 'extend' && !row.until ? 'admin_do_limit' : 'admin_do_' + name)} kind="quiet" isSmall onClick={() => open({name, key: row})} />
+    <Button
+      label={tr(name === 'extend' && !row.until ? 'admin_do_limit' : 'admin_do_' + name)}
+      kind="quiet"
+      isSmall
+      onClick={() => open({name, key: row})}
+    />
   );
   return (
     <div className="admin-actions">

@@ -3,14 +3,32 @@
 import {useEffect, useRef, useState, type DragEvent, type ReactNode} from 'react';
 
 import {href} from '../common/address';
-import type {ImportChange, ImportFile, ImportPreview, ImportProblem, ImportRequest} from '../common/api_types';
+import type {
+  ImportChange,
+  ImportFile,
+  ImportPreview,
+  ImportProblem,
+  ImportRequest,
+} from '../common/api_types';
 import {language, tr} from '../common/labels';
 import {call, Refused} from '../common/link';
 import {Button, Field, Trouble, useAction} from '../design/controls';
 import {Icon} from '../design/icons';
 import {Badge, Panel, Stat, Tabs, type Tone} from '../design/layout';
 import type {Column} from '../design/table';
-import {actionCounts, exportsOf, importFile, isWithinLimits, sentOptions, subjectsOf, switchesOf, uploadFilesMax, uploadKibMax, type Options, type Subject} from './import_rules';
+import {
+  actionCounts,
+  exportsOf,
+  importFile,
+  isWithinLimits,
+  sentOptions,
+  subjectsOf,
+  switchesOf,
+  uploadFilesMax,
+  uploadKibMax,
+  type Options,
+  type Subject,
+} from './import_rules';
 import {Rows, type TabProps} from './parts';
 import './import_labels';
 

@@ -3,7 +3,13 @@
 import {useEffect, useState} from 'react';
 
 import {href, type Query} from '../common/address';
-import type {CapacityHistory, CapacityHour, CapacityNight, CapacityPlan, CapacityStudy} from '../common/api_types';
+import type {
+  CapacityHistory,
+  CapacityHour,
+  CapacityNight,
+  CapacityPlan,
+  CapacityStudy,
+} from '../common/api_types';
 import {modalityText, placeName, tr, trCount} from '../common/labels';
 import type {Link} from '../common/link';
 import {useDirectory, useReply} from '../common/queries';
@@ -12,7 +18,18 @@ import type {SectionProps} from '../common/screen';
 import {Field} from '../design/controls';
 import {Badge, Empty, PageHeader, Panel, Stat, Tabs} from '../design/layout';
 import {Table, type Column} from '../design/table';
-import {countNights, hourColumn, hourText, neededRange, nightColumn, nightText, numberText, scenarioOf, VERDICT_TONES, weekdayText} from './figures';
+import {
+  countNights,
+  hourColumn,
+  hourText,
+  neededRange,
+  nightColumn,
+  nightText,
+  numberText,
+  scenarioOf,
+  VERDICT_TONES,
+  weekdayText,
+} from './figures';
 import {Estimate, RangeChart} from './range_chart';
 
 interface PlanProps {

@@ -1,17 +1,17 @@
 // Each centre with its service state and its readers.
 
+import {reasonField} from '../actions/form_dialog';
 import type {CentreStatus, ReaderRow} from '../common/api_types';
 import {addTexts, placeName, tr, trCount} from '../common/labels';
+import {isOneOf} from '../common/states';
 import {age, clock} from '../common/time';
 import {Button} from '../design/controls';
 import {Badge, Panel} from '../design/layout';
 import {Side} from '../exam/facts';
-import {openAsk} from './confirm_dialog';
 import {ExamLink, Phone, UrgencyMark} from './parts';
 import {byAvailability, hasExam, leavesSoon, presentShift} from './readers';
 import {centreOf, mayManage} from './situation';
-import {reasonField} from './steps';
-import type {DutyView, ViewProps} from './view';
+import {openAsk, type DutyView, type ViewProps} from './view';
 
 addTexts({
   duty_readers: ['Lecteurs', 'Readers'],
@@ -111,7 +111,7 @@ function Centre({view, site}: ViewProps & {site: CentreStatus}) {
 
 function ReaderLine({view, reader}: ViewProps & {reader: ReaderRow}) {
   const row = view.room.rows.find(({exam}) => exam === reader.exam);
-  const since = reader.state !== 'OFFERED' && view.readingSince.get(reader.exam);
+  const since = !isOneOf(reader.state, ['OFFERED']) && view.readingSince.get(reader.exam);
   const shift = presentShift(view, reader);
   const maySetAway = mayManage(view, reader.site) && ['free', 'rest'].includes(reader.state);
   return (

@@ -7,7 +7,7 @@ import type {Incidents, ReaderList, ReadersByFilter, Roster, Status, Why} from '
 import {call, type Link} from '../common/link';
 import {useDirectory, usePolling, useReply, useTicks} from '../common/queries';
 import type {Event, Exam, Me, Row} from '../common/types';
-import {isFinished, useExamList, type ExamList} from '../exam/lists';
+import {isFinished, useExamList, useExamsIn, type ExamList} from '../exam/lists';
 import {worksAlone} from '../local/mode';
 import {isLive} from '../shell/outage';
 import {isBeingRead, type Situation} from './situation';
@@ -93,8 +93,8 @@ export function useDutyData(link: Link, me: Me): DutyData {
   const tasks = useExamList(link, 'tasks');
   // A late report may stand beside a signed one, too.
   const isOfReport = (event: Event) => reportEvents.includes(event.kind);
-  const signed = useExamList(link, 'VALIDATED', isOfReport);
-  const delivered = useExamList(link, 'DELIVERED', isOfReport);
+  const signed = useExamsIn(link, 'VALIDATED', isOfReport);
+  const delivered = useExamsIn(link, 'DELIVERED', isOfReport);
   useSupportPolling(link, [reloadReaders, reloadIncidents, room.reload, tasks.reload]);
   const directory = useDirectory();
   const readingSince = useReadingSince(room.rows);

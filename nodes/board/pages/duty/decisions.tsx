@@ -2,8 +2,9 @@
 
 import {useState, type ReactNode} from 'react';
 
-import type {ShiftRow, TaskKind} from '../common/api_types';
+import type {ActionName, ShiftRow, TaskKind} from '../common/api_types';
 import {addTexts, placeName, tr} from '../common/labels';
+import {isOneOf} from '../common/states';
 import {ageInWords, moment} from '../common/time';
 import type {Row, Task} from '../common/types';
 import {Button} from '../design/controls';
@@ -11,6 +12,7 @@ import {Icon} from '../design/icons';
 import {Badge, Panel} from '../design/layout';
 import {TaskReason} from '../exam/brief';
 import {examName, Side} from '../exam/facts';
+import {joined} from '../worklist/text';
 import {openTaskClosing, ResendAll, StepButton} from './exam_actions';
 import {holderText, openHandover} from './handover';
 import {LateReportDialog} from './late_report_dialog';
@@ -19,49 +21,7 @@ import {fold, toneOf, type Decision, type ExamDecision, type Incident} from './p
 import {ReaderShortlist} from './reader_dialogs';
 import {openNewShift, openShiftChange} from './roster';
 import {centreOf, deadlineOf, hospitalOf, isBeingRead, mayManage} from './situation';
-import type {StepName} from './steps';
 import type {DutyView, ViewProps} from './view';
-
-addTexts({
-  duty_replacement: ['Nouvelle lecture {0} : {1}', 'New reading {0}: {1}'],
-  duty_replacement_see: ['Voir la nouvelle lecture', 'View the new reading'],
-  duty_replacement_none: ['AUCUNE NOUVELLE LECTURE EN COURS', 'NO NEW READING IS IN PROGRESS'],
-  duty_replacement_unlisted: [
-    'La nouvelle lecture n’est pas dans la liste affichée.',
-    'The new reading is not in the list shown.',
-  ],
-});
-
-/**
- * The task can be closed by hand only when no reading is under way.
- * @param props row: of the withdrawn report
- */
-function Replacement({view, row, task}: ViewProps & {row: Row; task: Task}) {
-  const children = view.room.rows.filter((one) => one.parent === row.exam);
-  const child = children.find((one) => one.purpose === 'replacement') ?? children[0];
-  if (child) return <UnderWay view={view} child={child} />;
-  if (view.room.isCut) return <p className="warn">{tr('duty_replacement_unlisted')}</p>;
-  return (
-    <div className="duty-line">
-      <span className="bad">{tr('duty_replacement_none')}</span>
-      <StepButton view={view} row={row} name="read" isMain />
-      {view.heads && (
-        <Button label={tr('duty_no_new_report')} isSmall onClick={() => openTaskClosing(view, row, task)} />
-      )}
-    </div>
-  );
-}
-
-function UnderWay({view, child}: ViewProps & {child: Row}) {
-  const state = [tr('state_' + child.state), child.reader].filter(Boolean).join(' · ');
-  return (
-    <div className="duty-line">
-      <span className="warn">{tr('duty_replacement', child.exam, state)}</span>
-      <StepButton view={view} row={child} name="direct" isMain />
-      <ViewExam exam={child.exam} label={tr('duty_replacement_see')} />
-    </div>
-  );
-}
 
 addTexts({
   duty_decisions: ['Décisions à prendre', 'Decisions to make'],
@@ -102,22 +62,27 @@ addTexts({
   duty_draining: ['en cours de fermeture : ne reçoit plus d’examens', 'closing: it receives no new exams'],
   duty_few: ['{0} : {1} au tableau, il en faut {2}', '{0}: {1} on the roster, {2} are needed'],
   duty_expected: ['{0}, attendu à {1} depuis {2}', '{0}, expected at {1} since {2}'],
+  duty_replacement: ['Nouvelle lecture {0} : {1}', 'New reading {0}: {1}'],
+  duty_replacement_see: ['Voir la nouvelle lecture', 'View the new reading'],
+  duty_replacement_none: ['AUCUNE NOUVELLE LECTURE EN COURS', 'NO NEW READING IS IN PROGRESS'],
+  duty_replacement_unlisted: [
+    'La nouvelle lecture n’est pas dans la liste affichée.',
+    'The new reading is not in the list shown.',
+  ],
 });
 
 const examsShown = 2;
 /** The steps that resolve a decision, the usual one first. An exam without a protocol cannot be assigned yet. */
-const examRemedies: Partial<Record<ExamDecision['kind'], StepName[]>> = {
+const examRemedies: Partial<Record<ExamDecision['kind'], ActionName[]>> = {
   unregulated: ['bypass'],
-  cancel: ['refuse', 'grant'],
+  cancel: ['refuse_cancel', 'grant_cancel'],
   overdue: ['direct', 'bypass'],
 };
-const taskRemedies: Partial<Record<TaskKind, StepName[]>> = {
-  undelivered: ['resend'],
-  urgency_asked: ['urgency'],
+const taskRemedies: Partial<Record<TaskKind, ActionName[]>> = {
+  undelivered: ['resend_report'],
+  urgency_asked: ['set_urgency'],
   hand_over: ['keep', 'give'],
 };
-
-const joined = (parts: (string | false | undefined)[]) => parts.filter(Boolean).join(' · ');
 
 /** Moves the focus to the first control of the next decision, and from the last to the first. */
 export function focusNextDecision() {
@@ -230,7 +195,7 @@ function timeText({now, directory}: DutyView, {kind, row, since}: ExamDecision) 
 function ExamCard({view, decision}: ViewProps & {decision: ExamDecision}) {
   const {kind, row, group, place} = decision;
   const task = decision.kind === 'task' ? decision.task : null;
-  const isNotice = task?.task === 'undelivered' && ['REFUSED', 'CANCELLED'].includes(row.state);
+  const isNotice = task?.task === 'undelivered' && isOneOf(row.state, ['REFUSED', 'CANCELLED']);
   const when = task ? tr('duty_owner', tr('role_' + task.owner)) : timeText(view, decision);
   return (
     <Card
@@ -245,12 +210,12 @@ function ExamCard({view, decision}: ViewProps & {decision: ExamDecision}) {
         <>
           <Side exam={row} />
           <span>
-            {joined([
+            {joined(
               examName(row),
               placeName(row.establishment),
               (kind === 'overdue' || row.state !== 'READY') && tr('state_' + row.state),
               when,
-            ])}
+            )}
           </span>
           {task && <Phone number={hospitalOf(view, row.establishment)?.phone} />}
         </>
@@ -270,7 +235,7 @@ function ExamCard({view, decision}: ViewProps & {decision: ExamDecision}) {
   );
 }
 
-function StepButtons({view, row, names = []}: ViewProps & {row: Row; names?: StepName[]}) {
+function StepButtons({view, row, names = []}: ViewProps & {row: Row; names?: ActionName[]}) {
   return (
     <>
       {names.map((name, i) => (
@@ -314,7 +279,7 @@ function TaskRemedies({view, row, task}: ViewProps & {row: Row; task: Task}) {
 
 function IncidentCard({view, group, incident}: ViewProps & {group: string; incident: Incident}) {
   const {site, establishment, exams, since, delivery, serviceProblem, isDraining} = incident;
-  const facts = joined([
+  const facts = joined(
     placeName(site),
     placeName(establishment),
     incident.author,
@@ -322,7 +287,7 @@ function IncidentCard({view, group, incident}: ViewProps & {group: string; incid
     since && tr('duty_since', ageInWords(view.now - Date.parse(since))),
     serviceProblem && tr('service_' + serviceProblem),
     isDraining && tr('duty_draining'),
-  ]);
+  );
   return (
     <Card
       urgency={incident.urgency}
@@ -373,5 +338,36 @@ function AbsenceCard({view, shift}: ViewProps & {shift: ShiftRow}) {
         )
       }
     />
+  );
+}
+
+/**
+ * The task can be closed by hand only when no reading is under way.
+ * @param props row: of the withdrawn report
+ */
+function Replacement({view, row, task}: ViewProps & {row: Row; task: Task}) {
+  const children = view.room.rows.filter((one) => one.parent === row.exam);
+  const child = children.find((one) => one.purpose === 'replacement') ?? children[0];
+  if (child) return <UnderWay view={view} child={child} />;
+  if (view.room.isCut) return <p className="warn">{tr('duty_replacement_unlisted')}</p>;
+  return (
+    <div className="duty-line">
+      <span className="bad">{tr('duty_replacement_none')}</span>
+      <StepButton view={view} row={row} name="ask_read" isMain />
+      {view.heads && (
+        <Button label={tr('duty_no_new_report')} isSmall onClick={() => openTaskClosing(view, row, task)} />
+      )}
+    </div>
+  );
+}
+
+function UnderWay({view, child}: ViewProps & {child: Row}) {
+  const state = [tr('state_' + child.state), child.reader].filter(Boolean).join(' · ');
+  return (
+    <div className="duty-line">
+      <span className="warn">{tr('duty_replacement', child.exam, state)}</span>
+      <StepButton view={view} row={child} name="direct" isMain />
+      <ViewExam exam={child.exam} label={tr('duty_replacement_see')} />
+    </div>
   );
 }

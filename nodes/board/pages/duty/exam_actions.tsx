@@ -1,44 +1,84 @@
-// The buttons and dialogs of the duty head's actions on an exam. Each states its effect and asks for a reason.
+// The duty head's actions on an exam: their buttons, keys and confirmations.
 
 import {useState} from 'react';
 
+import {openAction} from '../actions/action_dialog';
+import {actionLabel, actionOf, actionsOf} from '../actions/actions';
+import {reasonField} from '../actions/form_dialog';
+import type {Action, ActionName} from '../common/api_types';
 import {useKeys} from '../common/keys';
-import {tr, trCount} from '../common/labels';
+import {addTexts, tr, trCount} from '../common/labels';
 import type {Row, Task} from '../common/types';
 import {Button} from '../design/controls';
 import {useDialogStack} from '../design/dialog_stack';
-import {ExamBrief, PhonedResults} from '../exam/brief';
-import {openAsk} from './confirm_dialog';
+import {ExamBrief} from '../exam/brief';
 import {openAssignment} from './reader_dialogs';
-import {commandFields, isOffered, mayUse, offeredSteps, reasonField, steps, type StepName} from './steps';
-import {useSharedView, type DutyView, type ViewProps} from './view';
+import {openAsk, useSharedView, type DutyView, type ViewProps} from './view';
 
-function openStep(view: DutyView, row: Row, name: StepName) {
-  if (name === 'direct') return openAssignment(view, row);
-  const {command, asks, isDangerous} = steps[name];
-  const label = tr('duty_step_' + name);
-  return openAsk(view, (now) => ({
-    title: `${label} · ${row.exam}`,
-    exam: row.exam,
-    purpose: 'duty_' + name,
-    text: tr('duty_how_' + name, name === 'urgency' ? row.asked_urgency.toUpperCase() : row.reader),
-    children: <ExamBrief link={now.link} row={row} more={name === 'take_over' ? PhonedResults : undefined} />,
-    fields: asks?.(row, now) ?? [reasonField()],
-    confirm: label,
-    kind: isDangerous ? 'danger' : 'main',
-    run: (values) => now.send(command, commandFields(name, row, values)),
-    done: () => (name === 'resend' ? tr('duty_resend_asked', row.exam) : tr('duty_done', row.exam, label)),
-  }));
+addTexts({
+  duty_resend_all: ['Renvoyer les {0} examens', 'Send the {0} exams again'],
+  duty_resend_all_one: ['Renvoyer à l’hôpital', 'Send to the hospital again'],
+  duty_resend_asked: ['Renvoi demandé, pas encore remis : {0}', 'Queued again, not delivered yet: {0}'],
+  duty_step_done: ['C’est fait', 'Done'],
+  duty_how_done: [
+    'La tâche disparaît pour tous. Dites comment elle a été faite.',
+    'The task is closed for all users. Describe how it was done.',
+  ],
+  duty_no_new_report: ['Clore sans nouveau compte rendu', 'Close without a new report'],
+  duty_how_no_new_report: [
+    'Ce patient n’a aucun compte rendu valable, et plus rien ne le rappellera. Dites qui lit ses images.',
+    'This patient has no valid report, and there will be no more reminders. Enter who will read the images.',
+  ],
+  duty_cancel_asked: [
+    '{0} : annulation demandée, pas encore accordée',
+    '{0}: cancellation requested, not granted yet',
+  ],
+  duty_done: ['{0} : {1}, c’est fait', '{0}: {1}, done'],
+  duty_actions: ['Actions du chef de garde', 'Duty head’s actions'],
+});
+
+/** The actions on an exam's page, in order, with their keys. */
+const keys = new Map<ActionName, string>([
+  ['direct', 'c'],
+  ['resume', 'r'],
+  ['take_over', 'r'],
+  ['grant_cancel', 'y'],
+  ['refuse_cancel', 'n'],
+  ['bypass', 's'],
+  ['set_urgency', 'u'],
+  ['pin', 'e'],
+  ['unpin', 'e'],
+  ['hold', 'a'],
+  ['keep', 'g'],
+  ['give', 'j'],
+  ['tell_result', 't'],
+  ['ask_read', 'v'],
+  ['resend_report', 'z'],
+  ['reopen', 'o'],
+  ['cancel', 'x'],
+]);
+
+function doneText(exam: string, name: ActionName) {
+  if (name === 'resend_report') return tr('duty_resend_asked', exam);
+  return name === 'ask_cancel'
+    ? tr('duty_cancel_asked', exam)
+    : tr('duty_done', exam, actionLabel('duty', name));
+}
+
+function openStep(view: DutyView, row: Row, action: Action) {
+  if (action.name === 'direct') return openAssignment(view, row);
+  const onDone = (name: ActionName) => view.confirm(doneText(row.exam, name));
+  return openAction({...view, screen: 'duty', onDone}, row, action);
 }
 
 /** Resends all that one hospital has not received. */
 export function ResendAll({view, exams}: ViewProps & {exams: string[]}) {
-  if (!mayUse(view, 'resend')) return null;
+  if (!view.heads && view.role !== 'support') return null;
   const label = trCount('duty_resend_all', exams.length);
   const ask = () =>
     openAsk(view, (now) => ({
       title: label,
-      text: `${exams.join(', ')}. ${tr('duty_how_resend')}`,
+      text: `${exams.join(', ')}. ${tr('effect_duty_resend_report')}`,
       fields: [reasonField()],
       confirm: label,
       run: async ({reason}) => {
@@ -65,21 +105,22 @@ export function openTaskClosing(view: DutyView, row: Row, {task}: Task) {
 
 interface StepButtonProps extends ViewProps {
   row: Row;
-  name: StepName;
+  name: ActionName;
   isMain?: boolean;
   hasHint?: boolean;
 }
 
-/** Nothing, unless the exam allows the step now and the user may take it. */
+/** Nothing, unless the board offers the action to this user now. */
 export function StepButton({view, row, name, isMain, hasHint}: StepButtonProps) {
-  if (!isOffered(view, row, name)) return null;
+  const action = actionOf(row, name);
+  if (!action) return null;
   return (
     <Button
-      label={tr('duty_step_' + name)}
+      label={actionLabel('duty', name)}
       kind={isMain ? 'main' : 'plain'}
-      hint={hasHint ? steps[name].key : undefined}
+      hint={hasHint ? keys.get(name) : undefined}
       isSmall
-      onClick={() => openStep(view, row, name)}
+      onClick={() => openStep(view, row, action)}
     />
   );
 }
@@ -95,19 +136,19 @@ function ExamSteps({shared, row}: {shared: DutyView; row: Row}) {
   const [drawDialog, open] = useDialogStack<DutyView>();
   const [confirmation, confirm] = useState('');
   const view = {...shared, open, confirm};
-  const names = offeredSteps(view, row);
+  const actions = actionsOf(row, [...keys.keys()]);
   useKeys(
-    names.map((name) => ({
-      key: steps[name].key,
-      label: tr('duty_step_' + name),
-      run: () => openStep(view, row, name),
+    actions.map((action) => ({
+      key: keys.get(action.name) ?? '',
+      label: actionLabel('duty', action.name),
+      run: () => openStep(view, row, action),
     })),
   );
   return (
     <>
-      {(names.length > 0 || confirmation) && (
+      {(actions.length > 0 || confirmation) && (
         <div className="duty-steps" role="group" aria-label={tr('duty_actions')} data-region="duty-actions">
-          {names.map((name) => (
+          {actions.map(({name}) => (
             <StepButton key={name} view={view} row={row} name={name} isMain={name === 'direct'} hasHint />
           ))}
           <span className="good" role="status">

@@ -1,14 +1,14 @@
 // The current duty head and deputy, and the handover of the duty.
 
+import type {FormField} from '../actions/form_dialog';
 import {addTexts, tr} from '../common/labels';
 import {hasRole} from '../common/roles';
 import {age, moment} from '../common/time';
 import {Button, Dialog, Trouble, useAction} from '../design/controls';
 import {Icon} from '../design/icons';
-import {openAsk, type AskedField} from './confirm_dialog';
 import {OpenExams} from './handover_sheet';
 import {isOfferedDuty, mayTakeDuty, untilSuccession} from './situation';
-import type {DutyView, ViewProps} from './view';
+import {openAsk, type DutyView, type ViewProps} from './view';
 
 addTexts({
   duty_guard: ['La garde', 'Duty'],
@@ -115,7 +115,7 @@ function otherHeads({directory, me}: DutyView): [string, string][] {
 const nameOf = (view: DutyView, id: string) =>
   otherHeads(view).find(([one]) => one === id)?.[1] ?? tr('duty_nobody');
 
-function personField(key: string, options: [string, string][]): AskedField {
+function personField(key: string, options: [string, string][]): FormField {
   return {key, label: tr('duty_person'), value: options[0]?.[0], options};
 }
 

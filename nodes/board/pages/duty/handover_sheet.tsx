@@ -1,5 +1,6 @@
 // The hand-over sheet: all open exams, most urgent first, with the counts of the whole room.
 
+import {reasonField} from '../actions/form_dialog';
 import {addTexts, placeName, tr, trCount} from '../common/labels';
 import {age} from '../common/time';
 import type {Row} from '../common/types';
@@ -7,11 +8,9 @@ import {Button, Dialog} from '../design/controls';
 import {Urgency} from '../exam/context';
 import {examName, Side} from '../exam/facts';
 import {countOf, CutNote} from '../exam/lists';
-import {openAsk} from './confirm_dialog';
 import {ExamLink} from './parts';
 import {hasTask, urgencies, waitingSince} from './situation';
-import {reasonField} from './steps';
-import type {DutyView, ViewProps} from './view';
+import {openAsk, type DutyView, type ViewProps} from './view';
 
 addTexts({
   duty_open: ['{0} examens ouverts', '{0} open exams'],

@@ -2,6 +2,7 @@
 
 import {useRef} from 'react';
 
+import {offers} from '../actions/actions';
 import {addTexts, tr} from '../common/labels';
 import {useExam} from '../common/queries';
 import type {Report} from '../common/types';
@@ -9,7 +10,6 @@ import {Button, Dialog, Trouble, useAction} from '../design/controls';
 import {PhonedResults, reportsInForce, ReportTexts} from '../exam/brief';
 import {PatientBanner} from '../exam/patient_banner';
 import {StepButton} from './exam_actions';
-import {isBeingRead} from './situation';
 import type {ViewProps} from './view';
 
 addTexts({
@@ -63,8 +63,8 @@ export function LateReportDialog({view, number}: ViewProps & {number: string}) {
       again();
       close();
     });
-  const mayAdopt = !!exam && isBeingRead(exam);
-  const actions = view.heads && exam && late && (
+  const mayAdopt = offers(exam, 'adopt_late');
+  const actions = offers(exam, 'keep_late') && exam && late && (
     <>
       <Button
         label={tr('duty_keep_late')}
@@ -75,7 +75,7 @@ export function LateReportDialog({view, number}: ViewProps & {number: string}) {
       {mayAdopt ? (
         <Button label={tr('duty_adopt')} kind="main" disabled={state.isBusy} onClick={() => settle(true)} />
       ) : (
-        <StepButton view={view} row={exam} name="read" />
+        <StepButton view={view} row={exam} name="ask_read" />
       )}
     </>
   );

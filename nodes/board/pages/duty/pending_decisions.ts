@@ -1,6 +1,6 @@
 // Builds the duty head's list of pending decisions, most urgent first.
 
-import type {CentreStatus, DeliveryIncident, Roster, ShiftRow, Urgency} from '../common/api_types';
+import type {CentreStatus, DeliveryIncident, ExamState, Roster, ShiftRow, Urgency} from '../common/api_types';
 import type {Row, Task} from '../common/types';
 import {isFinished} from '../exam/lists';
 import {deadlineOf, hasTask, mayTakeDuty, urgencies, waitingSince, type Situation} from './situation';
@@ -46,8 +46,8 @@ const vitalRank = 1;
 const pressingRank = 3;
 export const shownPerGroup = 3;
 
-const attendedStates = ['READING', 'PRELIMINARY', 'HELD', 'SUSPENDED', 'IN_REGULATION'];
-const regulationStates = ['REQUESTED', 'IN_REGULATION', 'NEEDS_INFO'];
+const attendedStates: ExamState[] = ['READING', 'PRELIMINARY', 'HELD', 'SUSPENDED', 'IN_REGULATION'];
+const regulationStates: ExamState[] = ['REQUESTED', 'IN_REGULATION', 'NEEDS_INFO'];
 /** After this long, a vital request that has no protocol is the duty head's business. */
 const unregulatedMs = 120000;
 const pressingTasks = [

@@ -2,6 +2,8 @@
 
 import {useEffect, useState} from 'react';
 
+import type {Values} from '../actions/actions';
+import {FormDialog, reasonField} from '../actions/form_dialog';
 import type {ReadersByFilter, Why} from '../common/api_types';
 import {addTexts, placeName, tr} from '../common/labels';
 import {useReply} from '../common/queries';
@@ -9,12 +11,10 @@ import {age} from '../common/time';
 import type {Row} from '../common/types';
 import {Button} from '../design/controls';
 import {ExamBrief} from '../exam/brief';
-import {Ask, type Values} from './confirm_dialog';
 import {Phone} from './parts';
 import {candidatesFor, overridableFilters, shortlist, type Candidate} from './readers';
 import {openNewShift} from './roster';
 import {centreOf} from './situation';
-import {reasonField} from './steps';
 import type {DutyView, ViewProps} from './view';
 
 addTexts({
@@ -138,11 +138,11 @@ function AssignmentDialog({view, row, proposed}: RowProps & {proposed: string}) 
     view.open(null);
   };
   return (
-    <Ask
-      title={`${tr('duty_step_direct')} · ${row.exam}`}
+    <FormDialog
+      title={`${tr('action_direct')} · ${row.exam}`}
       exam={row.exam}
       fields={[reasonField(tr(row.urgency === 'p0' ? 'duty_why_p0' : 'duty_why_other'))]}
-      confirm={selected ? tr('duty_ask_' + selected.approach, name) : tr('duty_step_direct')}
+      confirm={selected ? tr('duty_ask_' + selected.approach, name) : tr('action_direct')}
       onClose={() => view.open(null)}
       onConfirm={assign}>
       <ExamBrief link={view.link} row={row} />
@@ -172,7 +172,7 @@ function AssignmentDialog({view, row, proposed}: RowProps & {proposed: string}) 
         </p>
       )}
       {eligibility && <ExcludedReaders eligibility={eligibility} />}
-    </Ask>
+    </FormDialog>
   );
 }
 

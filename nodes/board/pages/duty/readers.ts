@@ -1,14 +1,15 @@
 // The readers as the duty head sees them: who is available, and whom to ask for an exam.
 
-import type {ReaderRow, ReadersByFilter, ShiftRow} from '../common/api_types';
+import type {ExamState, ReaderRow, ReadersByFilter, ShiftRow} from '../common/api_types';
+import {isOneOf} from '../common/states';
 import type {Row} from '../common/types';
 import type {Situation} from './situation';
 
-const examStates = ['READING', 'PRELIMINARY', 'OFFERED', 'SUSPENDED'];
+const examStates: ExamState[] = ['READING', 'PRELIMINARY', 'OFFERED', 'SUSPENDED'];
 const modes = ['free', 'rest', 'away', 'off'];
 const soonMs = 3600000;
 
-export const hasExam = (reader: ReaderRow) => examStates.includes(reader.state);
+export const hasExam = (reader: ReaderRow) => isOneOf(reader.state, examStates);
 
 /** Readers who have an exam come first, then the most available. */
 export function byAvailability(a: ReaderRow, b: ReaderRow) {

@@ -1,16 +1,16 @@
 // The roster, and the dialogs that add, replace, move or remove a shift.
 
+import type {Values} from '../actions/actions';
+import {reasonField, type FormField} from '../actions/form_dialog';
 import {href} from '../common/address';
 import type {ReaderRow, ShiftRow} from '../common/api_types';
 import {addTexts, placeName, tr} from '../common/labels';
 import {moment} from '../common/time';
 import {Button, Dialog} from '../design/controls';
 import {Badge, Panel} from '../design/layout';
-import {openAsk, type AskedField, type Values} from './confirm_dialog';
 import {commandShift, defaultEnd, localTime, readerNames, splitShifts, utcHours} from './shifts';
 import {mayManage} from './situation';
-import {reasonField} from './steps';
-import type {DutyView, ViewProps} from './view';
+import {openAsk, type DutyView, type ViewProps} from './view';
 
 addTexts({
   duty_roster: ['Tableau de garde', 'Roster'],
@@ -57,18 +57,18 @@ const hoursText = ({from, until}: ShiftRow) => `${moment(from)} – ${moment(unt
 
 const zoneText = () => tr('duty_shift_zone', Intl.DateTimeFormat().resolvedOptions().timeZone);
 
-function hourFields(from: string | number, until: string | number): AskedField[] {
+function hourFields(from: string | number, until: string | number): FormField[] {
   return [
     {key: 'from', label: tr('duty_from'), type: 'datetime-local', value: localTime(from)},
     {key: 'until', label: tr('duty_until'), type: 'datetime-local', value: localTime(until)},
   ];
 }
 
-function readerField(names: string[], value = names[0]): AskedField {
+function readerField(names: string[], value = names[0]): FormField {
   return {key: 'person', label: tr('duty_reader'), value, options: names.map((one) => [one, one])};
 }
 
-function siteField({role, me, directory}: DutyView, value?: string): AskedField {
+function siteField({role, me, directory}: DutyView, value?: string): FormField {
   const sites = role === 'site_lead' ? [me.site] : (directory?.sites.map((one) => one.name) ?? []);
   const options = sites.map((one): [string, string] => [one, placeName(one)]);
   return {key: 'site', label: tr('duty_site'), value: value ?? sites[0], options};

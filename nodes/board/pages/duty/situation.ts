@@ -1,6 +1,15 @@
 // What the duty screen knows, and the figures that follow from it.
 
-import type {Duty, Incidents, ReaderRow, ReadersByFilter, Roster, Status, Urgency} from '../common/api_types';
+import type {
+  Duty,
+  ExamState,
+  Incidents,
+  ReaderRow,
+  ReadersByFilter,
+  Roster,
+  Status,
+  Urgency,
+} from '../common/api_types';
 import type {Directory, Me, Row} from '../common/types';
 import {countOf, type ExamList} from '../exam/lists';
 
@@ -32,8 +41,8 @@ export interface Situation {
 
 export const urgencies: Urgency[] = ['p0', 'p1', 'p2', 'p3'];
 
-const waitingStates = ['READY', 'OFFERED'];
-const readingStates = ['READING', 'PRELIMINARY'];
+const waitingStates: ExamState[] = ['READY', 'OFFERED'];
+const readingStates: ExamState[] = ['READING', 'PRELIMINARY'];
 const nearTargetShare = 0.6;
 
 export const isBeingRead = (row: Row) => readingStates.includes(row.state);
@@ -95,7 +104,7 @@ export function standingOf({room, directory, now, isLive}: Situation, urgency: U
 
 /** The P0 exams: without a reader, offered, and all others. `oldestMs` is null if none of the first is listed. */
 export function vitalsOf({room, now}: Situation) {
-  const count = (states?: string[]) => countOf(room, {urgency: 'p0', states});
+  const count = (states?: ExamState[]) => countOf(room, {urgency: 'p0', states});
   const listed = room.rows.filter((row) => row.urgency === 'p0' && row.state === 'READY');
   const waiting = count(['READY']);
   const offered = count(['OFFERED']);

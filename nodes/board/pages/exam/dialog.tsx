@@ -2,12 +2,12 @@
 
 import type {ReactNode} from 'react';
 
+import {AskText} from '../actions/form_dialog';
 import {examHref} from '../common/address';
 import {tr} from '../common/labels';
 import type {Link} from '../common/link';
 import {Dialog, Trouble} from '../design/controls';
 import {Icon} from '../design/icons';
-import {AskText} from '../drafts/ask_text';
 import {ExamView, useExamAccess} from './view';
 
 export {OpenImages} from './images';

@@ -5,6 +5,7 @@ import './labels';
 
 import type {ReactNode} from 'react';
 
+import type {Finding} from '../common/api_types';
 import {emphasised, hasText, modalityText, placeName, tr} from '../common/labels';
 import {patientAge, patientName, procedureText} from '../common/patient';
 import {useDirectory} from '../common/queries';
@@ -12,7 +13,7 @@ import {moment} from '../common/time';
 import type {Card, Directory, Exam, Note, Sealed} from '../common/types';
 import {Badge, Line} from '../design/layout';
 import {Context, Urgency} from './context';
-import {describeFinding, type EngineResult} from './findings';
+import {describeFinding} from './findings';
 import {compactTimeText} from './viewer';
 
 export type Described = {modality?: string; region?: string; procedure?: string; side?: string};
@@ -54,7 +55,7 @@ export function protocolText(code: string | undefined, directory: Directory | nu
 }
 
 /** The patient in one line, for a list or a dialog. */
-export function patientLine({sealed, establishment}: Card | Exam) {
+export function patientLine({sealed, establishment}: Pick<Card, 'sealed' | 'establishment'>) {
   return [patientName(sealed), patientAge(sealed), placeName(establishment)].filter(Boolean).join(' · ');
 }
 
@@ -103,22 +104,22 @@ function itemsOf(sealed: Sealed | undefined, codes: string[]) {
   return codes.flatMap((code) => all.filter((one) => one.code === code));
 }
 
-/**
- * The safety items that are not a plain "no". The whole text has to be that word: "compatible IRM :
- * non" is a caution.
- */
-export function cautionsOf(sealed: Sealed | undefined) {
-  const isNo = /^(n|no|non|none|néant|aucune?|(aucune|pas d['’]) ?allergie( connue)?)\.?$/i;
-  return itemsOf(sealed, safetyCodes()).filter((one) => !isNo.test(one.text.trim()));
+type Cautioned = Pick<Card, 'sealed' | 'cautions'>;
+
+/** The safety items that the board marks as cautions; all of them, if it has not judged them. */
+export function cautionsOf({sealed, cautions}: Cautioned) {
+  return itemsOf(sealed, safetyCodes()).filter(
+    ({code, text}) => cautions?.some((one) => one.code === code && one.text === text) ?? true,
+  );
 }
 
 /**
  * Allergies, pregnancy, implants, creatinine and precautions.
  * @param props isContrast: also says what is missing
  */
-export function Safety({sealed, isContrast}: {sealed?: Sealed; isContrast?: boolean}) {
-  const items = itemsOf(sealed, safetyCodes());
-  const cautions = cautionsOf(sealed);
+export function Safety({exam, isContrast}: {exam: Cautioned; isContrast?: boolean}) {
+  const items = itemsOf(exam.sealed, safetyCodes());
+  const cautions = cautionsOf(exam);
   const missing = (isContrast ? ['allergy', 'creatinine'] : []).filter(
     (code) => !items.some((one) => one.code === code),
   );
@@ -228,7 +229,7 @@ function Requester({exam}: {exam: Known}) {
   );
 }
 
-function Findings({findings = []}: {findings?: EngineResult[]}) {
+function Findings({findings = []}: {findings?: Finding[]}) {
   if (findings.length === 0) return null;
   return (
     <Line label={tr('findings')}>
@@ -283,7 +284,7 @@ export function ExamFacts({exam, details, hasBanner}: ExamFactsProps) {
     <div data-exam={known.exam}>
       {!hasBanner && <dl>{patient}</dl>}
       <Changes sealed={sealed} />
-      <Safety sealed={sealed} />
+      <Safety exam={known} />
       {isCut && <p className="warn">{tr('exam_cut')}</p>}
       <dl>
         <NoteLines notes={notes} event="UrgencySet" label={tr('exam_urgency_reason')} />

@@ -1,5 +1,6 @@
 // The results of AI engines, in words. Only an explicit negative reads as "nothing found".
 
+import type {Finding} from '../common/api_types';
 import {addTexts, hasText, tr} from '../common/labels';
 import type {Tone} from '../design/layout';
 
@@ -20,22 +21,12 @@ addTexts({
   finding_occlusion: ['occlusion', 'occlusion'],
 });
 
-/** A node below level 9 sends no verdict: an empty `finding` is then its negative. */
-export interface EngineResult {
-  engine: string;
-  version: string;
-  finding: string;
-  raised: boolean;
-  verdict?: string;
-  subject?: string;
-  value?: string;
-}
-
 /** Each directory chooses its own codes, so some have no translation. */
 const findingName = (code: string) =>
   hasText('finding_' + code) ? tr('finding_' + code) : code.replace(/_/g, ' ');
 
-function verdictOf({verdict, finding, subject}: EngineResult): {text: string; tone: Tone} {
+/** A node below level 9 sends no verdict: an empty `finding` is then its negative. */
+function verdictOf({verdict, finding, subject}: Finding): {text: string; tone: Tone} {
   const name = findingName(subject || finding);
   const given = finding === 'unrecognised' ? 'unknown' : verdict || (finding ? 'positive' : 'negative');
   if (given === 'positive') return {text: tr('ai_positive', name), tone: 'bad'};
@@ -45,7 +36,7 @@ function verdictOf({verdict, finding, subject}: EngineResult): {text: string; to
   return {text: tr('ai_unknown'), tone: 'warn'};
 }
 
-export function describeFinding(result: EngineResult) {
+export function describeFinding(result: Finding) {
   const {text, tone} = verdictOf(result);
   const detail = [
     `${result.engine} ${result.version}`.trim(),

@@ -1,8 +1,10 @@
 // What happened to an exam since its request: changes to acknowledge, opinions and notes.
 
+import {actionOf, commandFields, offers} from '../actions/actions';
 import {eventLabel, hasText, modalityText, tr} from '../common/labels';
 import {command, type Link} from '../common/link';
 import {procedureText} from '../common/patient';
+import {isOneOf} from '../common/states';
 import {moment} from '../common/time';
 import type {Exam, Note, Opinion as Reading} from '../common/types';
 import {Button, Trouble, useAction} from '../design/controls';
@@ -10,7 +12,7 @@ import {examText} from './facts';
 
 /** Whether the logged-in person has a changed order to acknowledge. */
 export function owesAck(exam: Exam | null) {
-  return !!exam && exam.flags.includes('unacked_change') && exam.allows.includes('ack_change');
+  return offers(exam, 'ack_change');
 }
 
 /** The question of a child exam. The room asks for some readings itself, with a code. */
@@ -41,9 +43,9 @@ function noteText({event, text}: Note) {
 export function AckChange({exam, link, onDone}: {exam: Exam | null; link: Link; onDone: () => void}) {
   const [state, run] = useAction();
   if (!exam?.flags.includes('unacked_change')) return null;
-  const {modality, side, procedure} = exam;
+  const action = actionOf(exam, 'ack_change');
   const acknowledge = () =>
-    run(() => command('ack_change', link.role, {exam: exam.exam, modality, side, procedure})).then(onDone);
+    action && run(() => command(action.command, link.role, commandFields(action, exam.exam))).then(onDone);
   const changes = (exam.notes ?? []).filter((note) => note.event === 'ProcedureChanged');
   return (
     <div className="callout alert" role="alert" data-region="ack-change">
@@ -53,7 +55,7 @@ export function AckChange({exam, link, onDone}: {exam: Exam | null; link: Link; 
       {changes.map((note, index) => (
         <p key={index}>{`${moment(note.at)} ${noteText(note)}`}</p>
       ))}
-      {owesAck(exam) && (
+      {action && (
         <Button label={tr('change_ack')} kind="main" disabled={state.isBusy} onClick={acknowledge} />
       )}
       {state.text && <Trouble text={state.text} />}
@@ -77,7 +79,7 @@ export function Question({exam}: {exam: Exam | null}) {
 function Opinion({opinion}: {opinion: Reading}) {
   const {purpose, asked_by, question, reader, text, at, state} = opinion;
   const heading = [tr('purpose_' + purpose), asked_by && tr('opinion_asked_by', asked_by)];
-  const isOver = /CANCELLED|REFUSED/.test(state);
+  const isOver = isOneOf(state, ['CANCELLED', 'REFUSED']);
   return (
     <article>
       <h3>{heading.filter(Boolean).join(' · ')}</h3>

@@ -3,12 +3,13 @@
 
 import {useMemo} from 'react';
 
+import type {ExamList as ListReply, ExamState} from '../common/api_types';
 import {addTexts, tr} from '../common/labels';
 import type {Link} from '../common/link';
 import {useReply} from '../common/queries';
 import type {Event, Row} from '../common/types';
 
-export type Counts = {[urgency: string]: {[state: string]: number}};
+export type Counts = {[urgency: string]: Partial<Record<ExamState, number>>};
 
 /** `matching` is 0 if the list is cut and the node, of an older release, gives no total. */
 export type ExamList = {
@@ -31,7 +32,7 @@ addTexts({
   ],
 });
 
-const finished = ['VALIDATED', 'DELIVERED', 'CLOSED', 'REFUSED', 'CANCELLED'];
+const finished: ExamState[] = ['VALIDATED', 'DELIVERED', 'CLOSED', 'REFUSED', 'CANCELLED'];
 
 export const isFinished = (row: Row) => finished.includes(row.state);
 
@@ -50,11 +51,11 @@ function countRows(rows: Row[]): Counts {
 }
 
 /** How many exams match, listed or not. */
-export function countOf(list: ExamList, {urgency, states}: {urgency?: string; states?: string[]}) {
+export function countOf(list: ExamList, {urgency, states}: {urgency?: string; states?: ExamState[]}) {
   return Object.entries(list.counts)
     .filter(([one]) => !urgency || one === urgency)
     .flatMap(([, byState]) => Object.entries(byState))
-    .filter(([state]) => !states || states.includes(state))
+    .filter(([state]) => !states || states.includes(state as ExamState))
     .reduce((sum, [, count]) => sum + count, 0);
 }
 
@@ -75,13 +76,13 @@ export function useExamList(
 ): ExamList {
   const path = (of: string) =>
     `exams?of=${encodeURIComponent(of === 'all' ? '' : of)}&role=${link.role}${room ? '&room=' + room : ''}`;
-  const [reply, reload] = useReply(link, filter && path(filter), concerns);
+  const [reply, reload] = useReply<ListReply>(link, filter && path(filter), concerns);
   // A node of an older release cuts by age and may leave out a new P0.
   const isCutByAge = !!reply && reply.complete === false && !reply.counts && filter === 'open';
-  const [vital] = useReply(link, isCutByAge ? path('p0') : '', concerns);
+  const [vital] = useReply<ListReply>(link, isCutByAge ? path('p0') : '', concerns);
   return useMemo(() => {
-    const listed = (reply ? reply.exams : []) as Row[];
-    const missing = ((vital ? vital.exams : []) as Row[]).filter(
+    const listed = reply?.exams ?? [];
+    const missing = (vital?.exams ?? []).filter(
       (row) => !isFinished(row) && !listed.some((one) => one.exam === row.exam),
     );
     const rows = listed.concat(missing).sort(byUrgency);
@@ -106,4 +107,9 @@ export function CutNote({lists}: {lists: ExamList[]}) {
       {tr(list.matching ? 'list_cut' : 'list_cut_uncounted', list.rows.length, list.matching)}
     </p>
   );
+}
+
+/** The exams in one state. */
+export function useExamsIn(link: Link, state: ExamState, concerns?: (event: Event) => boolean) {
+  return useExamList(link, state, concerns);
 }

@@ -41,7 +41,7 @@ function OneExam({number, link}: {number: string; link: Link}) {
     return refusal ? <NotShown text={`${number} : ${refusal}`} /> : <p className="soft">{tr('loading')}</p>;
   return (
     <ExamView exam={exam} access={access} link={link} actions={<DutyActions exam={exam} />}>
-      {actingRoles.includes(link.role) && exam.allows.length > 0 && (
+      {actingRoles.includes(link.role) && !!exam.actions?.length && (
         <a className="button main" href={href(link.role, exam.exam)}>
           {tr('exam_act')}
         </a>

@@ -17,9 +17,9 @@ addTexts({
   banner_allergy_unknown: ['Allergies non renseignées', 'Allergies not stated'],
 });
 
-function Allergies({exam: {sealed}}: {exam: Card | Exam}) {
-  const known = cautionsOf(sealed).filter((one) => one.code === 'allergy');
-  const isStated = sealed?.context?.some((one) => one.code === 'allergy');
+function Allergies({exam}: {exam: Card | Exam}) {
+  const known = cautionsOf(exam).filter((one) => one.code === 'allergy');
+  const isStated = exam.sealed?.context?.some((one) => one.code === 'allergy');
   if (known.length === 0)
     return <span className="soft">{tr(isStated ? 'banner_allergy_none' : 'banner_allergy_unknown')}</span>;
   return (

@@ -1,5 +1,6 @@
 // An exam over time: the rows of its timeline, its deadline, and the age of an earlier exam.
 
+import type {TimelineItem} from '../common/api_types';
 import {addTexts, eventLabel, tr, trCount} from '../common/labels';
 import {age} from '../common/time';
 import type {Tone} from '../design/layout';
@@ -14,14 +15,7 @@ addTexts({
   ago_years: ['il y a {0} ans', '{0} years ago'],
 });
 
-interface Item {
-  index: number;
-  at: string;
-  event: string;
-  by: string;
-}
-
-export interface TimelineRow extends Item {
+export interface TimelineRow extends TimelineItem {
   label: string;
   /** How often it happened in a row. */
   count: number;
@@ -34,7 +28,7 @@ const hidden = ['TaskOpened', 'TaskClosed', 'DeliveryOwed', 'MessagesRead'];
 const automatic = ['ExamReady', 'ExamRelaxed', 'ExamWithoutReader', 'ExamDelivered', 'ExamClosed'];
 const milestones = ['RequestSubmitted', 'ProtocolAssigned', 'ExamReady', 'ReportValidated', 'ExamDelivered'];
 
-export function timelineRows(timeline: Item[]): TimelineRow[] {
+export function timelineRows(timeline: TimelineItem[]): TimelineRow[] {
   const rows: TimelineRow[] = [];
   const shown = timeline.filter((one) => !hidden.includes(one.event));
   // An import appends what happened in a local room.

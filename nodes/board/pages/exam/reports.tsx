@@ -2,12 +2,14 @@
 
 import {useRef, useState, type ReactNode} from 'react';
 
+import {actionOf, offers} from '../actions/actions';
+import {AskText} from '../actions/form_dialog';
 import {placeName, tr} from '../common/labels';
 import {command, randomId, type Link} from '../common/link';
 import {moment} from '../common/time';
 import type {Exam, Report} from '../common/types';
 import {Button, Dialog, excessBytes, Field, Trouble, useAction} from '../design/controls';
-import {AskText, DraftStatus} from '../drafts/ask_text';
+import {DraftStatus} from '../drafts/draft_status';
 import {useDraft} from '../drafts/drafts';
 import {usePhonePrompt} from '../local/reports';
 import {MissedChange, reportLabel} from './brief';
@@ -48,9 +50,7 @@ function SettleLate({exam, link, onDone, report}: ExamProps & {report: Report}) 
     command('settle_late', link.role, {exam: exam.exam, report: report.report, adopt}).then(onDone);
   return (
     <div className="actions">
-      {/READING|PRELIMINARY/.test(exam.state) && (
-        <Button label={tr('adopt')} onClick={() => setIsAdopting(true)} />
-      )}
+      {offers(exam, 'adopt_late') && <Button label={tr('adopt')} onClick={() => setIsAdopting(true)} />}
       <Button label={tr('keep_mine')} onClick={() => run(() => settle(false))} disabled={state.isBusy} />
       <Trouble text={state.text} />
       {isAdopting && (
@@ -121,7 +121,7 @@ interface TextsProps extends ExamProps {
 
 /** Every text of an exam, the newest first. */
 export function Texts({exam, link, onDone, isReadOnly, reason}: TextsProps) {
-  const maySettle = !isReadOnly && (link.role === 'reader' || link.role === 'duty_head');
+  const maySettle = !isReadOnly && offers(exam, 'keep_late');
   return (
     <>
       {exam.reports
@@ -231,11 +231,8 @@ function Withdrawal({exam, link, onDone, onClose}: ExamProps & {onClose: () => v
   );
 }
 
-function revisionKinds(exam: Exam, role: string) {
-  if (exam.parent || !exam.allows.includes('revise_report')) return [];
-  const isWithdrawn = !currentText(exam);
-  if (role !== 'reader') return isWithdrawn ? [] : ['withdrawal'];
-  return isWithdrawn ? ['correction'] : ['addendum', 'correction', 'withdrawal'];
+function revisionKinds(exam: Exam) {
+  return actionOf(exam, 'revise_report')?.fields.find((one) => one.key === 'kind')?.options ?? [];
 }
 
 /**
@@ -264,7 +261,7 @@ export function Reports({
         ))}
       </div>
       <div className="actions">
-        {revisionKinds(exam, link.role).map((one) => (
+        {revisionKinds(exam).map((one) => (
           <Button
             key={one}
             label={tr('add_' + one)}

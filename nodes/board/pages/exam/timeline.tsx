@@ -2,7 +2,7 @@
 
 import {useEffect} from 'react';
 
-import type {Why} from '../common/api_types';
+import type {ExamState, Why} from '../common/api_types';
 import {tr} from '../common/labels';
 import type {Link} from '../common/link';
 import {useReply, useTicks} from '../common/queries';
@@ -11,7 +11,7 @@ import type {Card, Exam} from '../common/types';
 import {countdown, timelineRows} from './progress';
 import {whySentences} from './why';
 
-const awaitingReport = ['READY', 'OFFERED', 'READING', 'PRELIMINARY', 'SUSPENDED'];
+const awaitingReport: ExamState[] = ['READY', 'OFFERED', 'READING', 'PRELIMINARY', 'SUSPENDED'];
 
 /** Counts down by the board's clock, while the report is awaited. */
 export function Deadline({exam, link}: {exam: Card | Exam; link: Link}) {

@@ -6,6 +6,7 @@ import {useCallback, useState, type ReactNode} from 'react';
 import {tr} from '../common/labels';
 import type {Link} from '../common/link';
 import {useExam, usePolling} from '../common/queries';
+import {isOneOf} from '../common/states';
 import type {Exam} from '../common/types';
 import {Badge} from '../design/layout';
 import {CutNotes} from '../local/reports';
@@ -47,7 +48,7 @@ export function useExamAccess(link: Link, number: string, givenReason?: string) 
 }
 
 function Standing({exam}: {exam: Exam}) {
-  const hasReason = /REFUSED|CANCELLED|HELD|NEEDS_INFO/.test(exam.state);
+  const hasReason = isOneOf(exam.state, ['REFUSED', 'CANCELLED', 'HELD', 'NEEDS_INFO']);
   const state = tr('state_' + exam.state);
   return (
     <div className="standing">
@@ -86,7 +87,7 @@ interface ExamViewProps {
 
 export function ExamView({exam, access, link, revision, isReadOnly, children, actions}: ExamViewProps) {
   const {again, reason} = access;
-  const shown = isReadOnly ? {...exam, allows: []} : exam;
+  const shown = isReadOnly ? {...exam, actions: []} : exam;
   return (
     <div className="exam-view">
       <PatientBanner exam={exam}>

@@ -1,6 +1,8 @@
 // The technologist's work: which exams are to be performed, what rings, and the dose.
 
+import {offers} from '../actions/actions';
 import {tr} from '../common/labels';
+import {isOneOf} from '../common/states';
 import {clock} from '../common/time';
 import type {Alarm} from './alarm';
 import {isHandedOver, nameOf, since, type HospitalExam} from './exam_state';
@@ -14,7 +16,7 @@ export function isToPerform(exam: HospitalExam) {
 
 /** Its images have gone to the radiologists. */
 export function isPerformed(exam: HospitalExam) {
-  return !exam.parent && !!exam.ready_at && !isToPerform(exam) && !['CANCELLED', 'HELD'].includes(exam.state);
+  return !exam.parent && !!exam.ready_at && !isToPerform(exam) && !isOneOf(exam.state, ['CANCELLED', 'HELD']);
 }
 
 /** The exam was accepted and then stopped, so a technologist may be about to perform it. */
@@ -92,7 +94,7 @@ export function usesXRays({modality}: HospitalExam) {
 
 /** The dose can follow the images, because a PACS gateway completes an exam without the technologist. */
 export function canRecordDose(exam: HospitalExam) {
-  return usesXRays(exam) && isPerformed(exam) && exam.allows.includes('acquisition_complete');
+  return offers(exam, 'record_dose');
 }
 
 /** A scanner states the dose-length product in one unit. Radiography units differ, so the user chooses. */

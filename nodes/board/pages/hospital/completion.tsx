@@ -179,7 +179,7 @@ export function DoseDialog({link, exam, onDone, onClose}: CompletionProps & {onC
   useEffect(() => document.querySelector<HTMLElement>('dialog[open] [data-purpose=dose]')?.focus(), []);
   return (
     <Dialog
-      title={`${tr('hospital_dose')} · ${nameOf(exam)}`}
+      title={`${tr('action_record_dose')} · ${nameOf(exam)}`}
       exam={exam.exam}
       onClose={onClose}
       actions={<Button label={tr('making_dose_save')} kind="main" disabled={!isReady} onClick={send} />}>

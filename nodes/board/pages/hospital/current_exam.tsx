@@ -1,5 +1,7 @@
 // The technologist's current exam, from its protocol to its last image.
 
+import {actionOf, commandFields, offers} from '../actions/actions';
+import type {ActionName} from '../common/api_types';
 import {useKeys, type Shortcut} from '../common/keys';
 import {tr} from '../common/labels';
 import {command, type Link} from '../common/link';
@@ -10,10 +12,9 @@ import {Icon} from '../design/icons';
 import {Badge} from '../design/layout';
 import {Context} from '../exam/context';
 import {Changes, Safety, safetyCodes} from '../exam/facts';
-import {AckChange} from '../exam/history';
+import {AckChange, owesAck} from '../exam/history';
 import {PatientBanner} from '../exam/patient_banner';
 import {BeforeCut} from '../local/before_cut';
-import {mayUseContrast} from '../regulator/risks';
 import {MessagesPart} from '../worklist/messages_part';
 import {
   canRecordDose,
@@ -54,7 +55,9 @@ function Warnings({link, exam}: {link: Link; exam: HospitalExam}) {
   const wanted = imagesWanted(exam);
   return (
     <>
-      {isToPerform(exam) && hasDetails(exam) && <AckChange exam={exam} link={link} onDone={() => {}} />}
+      {hasDetails(exam) && (isToPerform(exam) || owesAck(exam)) && (
+        <AckChange exam={exam} link={link} onDone={() => {}} />
+      )}
       <Changes sealed={exam.sealed} />
       {wanted && (
         <p className="callout" role="alert">
@@ -87,18 +90,20 @@ export function CurrentExam({link, exam, isSeen, onSeen, onOpen, onConfirmed, on
   const protocol = useDirectory()?.protocols.find((one) => one.code === exam.protocol);
   const isNew = isProtocolNew(exam, isSeen);
   const isStarted = exam.state === 'ACQUIRING';
+  const mayStart = offers(exam, 'acquisition_started');
   const isOver = !isToPerform(exam);
   const isChanged = exam.flags.includes('unacked_change');
   // Without the details, no warning is on screen yet.
   const isBlocked = isOver || isChanged || !!exam.isBeforeCut || !hasDetails(exam);
   const isDisabled = isBlocked || state.isBusy;
 
-  const send = (name: string, fields = {}) =>
-    run(() => command(name, link.role, {exam: exam.exam, ...fields}));
+  const send = (name: ActionName) => {
+    const action = actionOf(exam, name);
+    if (action) run(() => command(action.command, link.role, commandFields(action, exam.exam)));
+  };
   const acknowledge = () => {
-    const {protocol_acked = 0, protocol_version = 0} = exam;
     onSeen(protocolKey(exam));
-    if (protocol_acked < protocol_version) send('ack_protocol', {version: protocol_version});
+    send('ack_protocol');
   };
   const start = () => send('acquisition_started');
   const focusCount = () => document.querySelector<HTMLElement>('[data-purpose=images]')?.focus();
@@ -108,7 +113,7 @@ export function CurrentExam({link, exam, isSeen, onSeen, onOpen, onConfirmed, on
   };
   const keys: (Shortcut | false)[] = [
     isNew && !isBlocked && {key: 'v', label: tr('making_seen'), run: acknowledge},
-    !isStarted && !isBlocked && {key: 'd', label: tr('making_begin'), run: start},
+    mayStart && !isBlocked && {key: 'd', label: tr('making_begin'), run: start},
     {key: 'i', label: tr('making_images'), run: focusCount},
     isOver && {key: 'n', label: tr('making_go_on'), run: onNext},
     {key: 'e', label: tr('hospital_whole'), run: onOpen},
@@ -134,7 +139,7 @@ export function CurrentExam({link, exam, isSeen, onSeen, onOpen, onConfirmed, on
         <div>
           <Warnings link={link} exam={exam} />
           <ProtocolCard exam={exam} name={protocol?.name} isNew={isNew} />
-          <Safety sealed={exam.sealed} isContrast={!!protocol && mayUseContrast(protocol)} />
+          <Safety exam={exam} isContrast={exam.may_use_contrast} />
           <dl>
             <Context
               sealed={exam.sealed}
@@ -163,12 +168,12 @@ export function CurrentExam({link, exam, isSeen, onSeen, onOpen, onConfirmed, on
                 <Icon name="check" /> {tr('making_begun', clock(since(exam)))}
               </span>
             )}
-            {exam.state === 'PROTOCOLLED' && (
+            {!isStarted && !isOver && (
               <Button
                 label={tr('making_begin')}
                 hint="d"
                 kind={isNew ? 'plain' : 'main'}
-                disabled={isDisabled}
+                disabled={isDisabled || !mayStart}
                 onClick={start}
               />
             )}

@@ -1,7 +1,9 @@
 // What a hospital's screens read from an exam.
 
+import type {EventKind, ExamState} from '../common/api_types';
 import {tr} from '../common/labels';
 import {patientName, procedureText} from '../common/patient';
+import {isOneOf} from '../common/states';
 import type {Exam, Report, Row} from '../common/types';
 import {examName} from '../exam/facts';
 
@@ -17,7 +19,7 @@ export function hasDetails(exam: HospitalExam): exam is Exam {
 }
 
 /** The timeline events that bring an exam into each state. */
-const entries: Record<string, string[]> = {
+const entries: Partial<Record<ExamState, EventKind[]>> = {
   REQUESTED: ['RequestSubmitted', 'InfoProvided', 'RegulationReleased'],
   IN_REGULATION: ['RegulationClaimed'],
   NEEDS_INFO: ['InfoRequested'],
@@ -56,24 +58,16 @@ export function procedureName(exam: HospitalExam) {
 }
 
 export function isSigned(exam: Row) {
-  return ['VALIDATED', 'DELIVERED', 'CLOSED'].includes(exam.state);
+  return isOneOf(exam.state, ['VALIDATED', 'DELIVERED', 'CLOSED']);
 }
 
 export function isOver(exam: Row) {
-  return isSigned(exam) || ['REFUSED', 'CANCELLED'].includes(exam.state);
+  return isSigned(exam) || isOneOf(exam.state, ['REFUSED', 'CANCELLED']);
 }
 
 /** The exam has ended for the on-call service only: the hospital's day service reads it. */
 export function isHandedOver({state, given_to, timeline = []}: HospitalExam) {
   return state === 'CANCELLED' && (!!given_to || timeline.some((one) => one.event === 'ExamHandedOver'));
-}
-
-/** The regulator's unanswered question. The exam may have moved on without the answer. */
-export function questionOf(exam: HospitalExam) {
-  const asked = exam.notes?.filter((one) => one.event === 'InfoRequested') ?? [];
-  const last = asked[asked.length - 1]?.text ?? '';
-  if (exam.state === 'NEEDS_INFO') return last || exam.reason || '?';
-  return !isOver(exam) && asked.length > (exam.answers?.length ?? 0) ? last : '';
 }
 
 /** The reports that were sent to the hospital, the newest first. */

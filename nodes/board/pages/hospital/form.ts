@@ -1,5 +1,6 @@
 // The request form's data: validation, and conversion to and from the API's format.
 
+import type {BirthDate} from '../common/api_types';
 import {tr} from '../common/labels';
 import {clinicalFields, clinicalFieldsOf} from '../exam/request_fields';
 import {frenchDate} from '../worklist/text';
@@ -36,7 +37,7 @@ export function formOf(exam: HospitalExam, id: string): Form {
     urgency: exam.asked_urgency || exam.urgency,
     name: patient.birth_name || patient.usual_name || '',
     given: patient.given ?? '',
-    birth: frenchDate(patient.birth_date),
+    birth: frenchDate(patient.birth_date) || (patient.birth_date ?? ''),
     sex: patient.sex ?? '',
     number: patient.number ?? '',
     kind: named ?? `${exam.modality}_${exam.region}`,
@@ -46,32 +47,10 @@ export function formOf(exam: HospitalExam, id: string): Form {
   };
 }
 
-/** "3/4/59", "03041959", "1959-04-03" as "1959-04-03"; empty if it cannot be a date of birth. */
-export function birthDate(typed: string) {
-  const text = typed.trim();
-  const parts =
-    /^(\d{4})-(\d{1,2})-(\d{1,2})$/.exec(text)?.slice(1) ??
-    /^(\d{1,2})[ /.-]?(\d{1,2})[ /.-]?(\d{4}|\d{2})$/.exec(text)?.slice(1).reverse();
-  if (!parts) return '';
-  const [typedYear, month, day] = parts.map(Number);
-  const now = new Date();
-  const century = typedYear + 2000 > now.getFullYear() ? 1900 : 2000;
-  const year = typedYear < 100 ? typedYear + century : typedYear;
-  const date = new Date(year, month - 1, day);
-  const isReal = date.getMonth() === month - 1 && date.getDate() === day && date <= now;
-  const two = (n: number) => String(n).padStart(2, '0');
-  return isReal && year > 1900 ? `${year}-${two(month)}-${two(day)}` : '';
-}
+export const isChild = ({years}: BirthDate) => years !== undefined && years < 18;
 
-/** The patient's age; -1 if it is not known. */
-export function yearsOf(form: Form) {
-  const date = birthDate(form.birth || '');
-  return date ? Math.floor((Date.now() - Date.parse(date)) / 31557600000) : -1;
-}
-
-export function mayBePregnant(form: Form) {
-  const years = yearsOf(form);
-  return form.sex !== 'M' && (years < 0 || (years >= 11 && years <= 56));
+export function mayBePregnant(form: Form, {years}: BirthDate) {
+  return form.sex !== 'M' && (years === undefined || (years >= 11 && years <= 56));
 }
 
 /** The names of the required fields that are missing. */
@@ -79,7 +58,6 @@ export function missing(form: Form): string[] {
   const has = (key: string) => !!(form[key] || '').trim();
   return [
     !has('name') && 'name',
-    has('birth') && !birthDate(form.birth) && 'birth',
     !has('kind') && 'what',
     /limb$/.test(form.kind) && !has('side') && 'side',
     !has('question') && 'why',
@@ -90,7 +68,7 @@ export function missing(form: Form): string[] {
 }
 
 /** The body of `POST requests`. */
-export function requestOf(form: Form, id: string) {
+export function requestOf(form: Form, birth: BirthDate, id: string) {
   const [modality, ...region] = form.kind.split('_');
   const isStroke = form.kind === 'CT_stroke';
   return {
@@ -99,7 +77,7 @@ export function requestOf(form: Form, id: string) {
     patient: {
       name: form.name.trim(),
       given: form.given,
-      birth_date: birthDate(form.birth || ''),
+      birth_date: form.birth,
       sex: form.sex,
       number: form.number,
     },
@@ -107,27 +85,25 @@ export function requestOf(form: Form, id: string) {
     region: isStroke ? 'head' : region.join('_'),
     procedure: form.procedure || tr('hospital_ask_' + form.kind),
     urgency: form.urgency,
-    instead_of_ultrasound: !!form.instead && wantsUltrasound(form),
-    pregnancy: mayBePregnant(form) ? form.pregnancy || '' : '',
+    instead_of_ultrasound: !!form.instead && wantsUltrasound(form, birth),
+    pregnancy: mayBePregnant(form, birth) ? form.pregnancy || '' : '',
     requester: (form.requester || '').trim(),
     phone: form.phone.trim(),
   };
 }
 
 /** An open exam of the same patient, which the new request may duplicate. */
-export function duplicateOf(form: Form, exams: HospitalExam[]) {
+export function duplicateOf(form: Form, {birth_date}: BirthDate, exams: HospitalExam[]) {
   const plain = (text: string | undefined) => (text || '').trim().toUpperCase();
   const name = plain(form.name);
-  const date = birthDate(form.birth || '').replace(/-/g, '');
   const isSame = (exam: HospitalExam) => {
     const who = exam.sealed?.patient ?? {};
     const isNamed = [who.birth_name, who.usual_name].some((one) => plain(one) === name);
-    return isNamed && (!date || who.birth_date === date);
+    return isNamed && (who.birth_date ?? '').startsWith(birth_date);
   };
   return name && !form.exam ? exams.find((exam) => !isOver(exam) && isSame(exam)) : undefined;
 }
 
-export function wantsUltrasound(form: Form) {
-  const years = yearsOf(form);
-  return form.kind === 'CT_abdomen_pelvis' && years >= 0 && years < 18;
+export function wantsUltrasound(form: Form, birth: BirthDate) {
+  return form.kind === 'CT_abdomen_pelvis' && isChild(birth);
 }

@@ -29,14 +29,25 @@ import {folded, joined} from '../worklist/text';
 import {ExamRecord, useOpenedExam} from './actions';
 import {AlarmBar, useRinging, type Alarm} from './alarm';
 import {ExamTable} from './columns';
-import {isOver, isSigned, isWithdrawn, lastReport, nameOf, reportsOf, since, supersededReport, vitalRequestState, type HospitalExam} from './exam_state';
+import {
+  isOver,
+  isSigned,
+  isWithdrawn,
+  lastReport,
+  nameOf,
+  reportsOf,
+  since,
+  supersededReport,
+  vitalRequestState,
+  type HospitalExam,
+} from './exam_state';
 import {formOf, type Form} from './form';
 import {NeedCards, SecondQuestion} from './need_cards';
 import {needsOf, reportKey, type IsSeen, type Need} from './needs';
 import {RequestForm, useRequestDraft} from './request';
 import {sentRequestId} from './sent_requests';
 import {Technologist} from './technologist';
-import {OnCallPhone, useOnCallPhone} from './urgency';
+import {OnCallPhone, useOnCallPhone} from './on_call_phone';
 import {useExams, useSeen} from './use_exams';
 
 interface TableProps {

@@ -79,49 +79,18 @@ addTexts({
   hospital_second_question: ['Votre question : {0}', 'Your question: {0}'],
 
   // Actions on an exam.
-  hospital_drop: ['Plus besoin de l’examen', 'Exam no longer needed'],
-  hospital_drop_before: [
-    '{0} : la demande est annulée tout de suite, l’examen n’est pas fait.',
-    '{0}: the request is cancelled immediately, and the exam is not performed.',
-  ],
-  hospital_drop_after: [
-    '{0} : l’examen a commencé. L’annulation est demandée à la garde, qui répond. Sans réponse, il est lu.',
-    '{0}: the exam has started. The on-call service is asked to cancel it. Without an answer, the exam is read.',
-  ],
-  hospital_drop_asked: [
+  hospital_done_ask_cancel: [
     '{0} : annulation demandée à la garde',
     '{0}: cancellation requested from the on-call service',
   ],
   hospital_second: ['Seconde lecture', 'Second reading'],
-  hospital_second_how: [
-    'Un autre radiologue relit les images. Le premier compte rendu reste.',
-    'Another radiologist reads the images. The first report stays.',
-  ],
-  hospital_second_asked: [
+  hospital_done_ask_read: [
     '{0} : seconde lecture demandée, la réponse arrivera ici',
     '{0}: second reading requested; the result will appear here',
   ],
-  hospital_give: ['Au service de jour', 'Give to the day service'],
-  hospital_give_how: [
-    'Votre service de jour le lit à la place de la garde, qui ne le lira pas.',
-    'Your day service reads the exam. The on-call service will not.',
-  ],
-  hospital_give_to: ['Qui le lit (nom ou service)', 'Reader (name or department)'],
   hospital_add: ['Compléter la demande', 'Add to the request'],
-  hospital_dropped: ['{0} : examen annulé', '{0}: exam cancelled'],
-  hospital_given_away: ['{0} : confié au service de jour', '{0}: given to the day service'],
-  hospital_dose: ['Saisir la dose', 'Enter the dose'],
-  hospital_raise: ['Plus urgent', 'Raise the urgency'],
-  hospital_raise_how: [
-    'Une urgence se relève, elle ne redescend pas d’ici.',
-    'You can raise the urgency here, but not lower it.',
-  ],
-  hospital_raise_p1: ['P1 très urgent : appliqué tout de suite', 'P1 very urgent: applies immediately'],
-  hospital_raise_p0: [
-    'P0 vital : le régulateur décide, P1 en attendant',
-    'P0 life-threatening: the regulator decides; P1 meanwhile',
-  ],
-  hospital_raise_why: ['Ce qui a changé', 'What has changed'],
+  hospital_done_cancel: ['{0} : examen annulé', '{0}: exam cancelled'],
+  hospital_done_give: ['{0} : confié au service de jour', '{0}: given to the day service'],
   hospital_raised_p1: ['passé en P1', 'raised to P1'],
   hospital_raised_p0: [
     'P0 demandé, pas encore accordé : l’examen est en P1. C’est vital ? Téléphonez à la régulation. {0}',
@@ -138,8 +107,6 @@ addTexts({
   hospital_name: ['Nom de naissance', 'Birth name'],
   hospital_given: ['Prénom', 'Given name'],
   hospital_birth: ['Né(e) le', 'Date of birth'],
-  hospital_birth_how: ['jour/mois/année', 'day/month/year'],
-  hospital_birth_wrong: ['date non comprise', 'invalid date'],
   hospital_number: ['N° de patient (IPP)', 'Patient number'],
   hospital_sex: ['Sexe', 'Sex'],
   hospital_what: ['Examen demandé', 'Exam'],

@@ -7,7 +7,7 @@ import {command, type Link} from '../common/link';
 import {clock} from '../common/time';
 import {Button, Field, Trouble, useAction} from '../design/controls';
 import type {Tone} from '../design/layout';
-import {DraftStatus} from '../drafts/ask_text';
+import {DraftStatus} from '../drafts/draft_status';
 import {useDraft} from '../drafts/drafts';
 import {reportsInForce, ReportTexts} from '../exam/brief';
 import {criticalCode} from '../exam/facts';
@@ -15,15 +15,7 @@ import {BeforeCut} from '../local/before_cut';
 import {WithPhones} from '../worklist/columns';
 import {classes, joined} from '../worklist/text';
 import {CardHeader} from './columns';
-import {
-  hasDetails,
-  isHandedOver,
-  questionOf,
-  reasonText,
-  since,
-  supersededReport,
-  type HospitalExam,
-} from './exam_state';
+import {hasDetails, isHandedOver, reasonText, since, supersededReport, type HospitalExam} from './exam_state';
 import {reportKey, type Need, type NeedKind} from './needs';
 
 interface NeedProps {
@@ -143,7 +135,7 @@ function Question({link, need: {exam, isNoted}, children}: BodyProps) {
       : '';
   return (
     <form onSubmit={send}>
-      <p className="hospital-question">{questionOf(exam)}</p>
+      <p className="hospital-question">{exam.open_question}</p>
       <div className="hospital-answer">
         <Field label={tr('hospital_answer')} value={draft.value} onChange={draft.set} purpose="answer" />
         <button type="submit" className="button main" disabled={!text || state.isBusy || exam.isBeforeCut}>

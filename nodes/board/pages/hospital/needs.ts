@@ -1,15 +1,7 @@
 // The items that need action at the hospital: critical results, withdrawals, questions, refusals,
 // cancellations and new reports.
 
-import {
-  isSigned,
-  isWithdrawn,
-  lastReport,
-  questionOf,
-  since,
-  supersededReport,
-  type HospitalExam,
-} from './exam_state';
+import {isSigned, isWithdrawn, lastReport, since, supersededReport, type HospitalExam} from './exam_state';
 
 /** The most pressing first. */
 const kinds = [
@@ -53,14 +45,14 @@ function need(exam: HospitalExam, kind: NeedKind, about: string | number = ''): 
 }
 
 export function questionNeed(exam: HospitalExam) {
-  return exam.timeline && questionOf(exam) ? need(exam, 'question', exam.answers?.length ?? 0) : null;
+  return exam.open_question !== undefined ? need(exam, 'question', exam.answers?.length ?? 0) : null;
 }
 
 /** The newest text ignores a change of the order. Each further change is news again. */
 function outdatedNeed(exam: HospitalExam) {
   const report = lastReport(exam);
   const changes = exam.timeline?.filter((one) => one.event === 'ProcedureChanged').length;
-  return report?.misses_change ? need(exam, 'outdated', `${report.report} ${changes}`) : null;
+  return exam.outdated_report ? need(exam, 'outdated', `${report?.report} ${changes}`) : null;
 }
 
 /** An end or a report that the user may dismiss. A user who cancels an exam needs no notice of it. */

@@ -2,34 +2,34 @@
 
 import {useEffect, useRef, useState, type ComponentProps, type FormEvent, type ReactNode} from 'react';
 
-import type {CommandReply, Rules} from '../common/api_types';
+import type {BirthDate, CommandReply, Rules} from '../common/api_types';
 import {tr} from '../common/labels';
 import {call, randomId} from '../common/link';
-import {patientAge} from '../common/patient';
 import {useDirectory} from '../common/queries';
 import {clock} from '../common/time';
 import {Button, Field, Trouble, useAction} from '../design/controls';
-import {DraftStatus} from '../drafts/ask_text';
+import {DraftStatus} from '../drafts/draft_status';
 import {useDraft} from '../drafts/drafts';
+import {readBirthDate, useBirthDate} from '../exam/birth_date';
 import {Urgency} from '../exam/context';
 import {sideOptions, unitOf, unitOptions} from '../exam/request_fields';
 import {WithPhones} from '../worklist/columns';
 import {nameOf, procedureName, type HospitalExam} from './exam_state';
 import {
-  birthDate,
   duplicateOf,
+  isChild,
   kinds,
   mayBePregnant,
   missing,
   requestOf,
   wantsUltrasound,
-  yearsOf,
   type Form,
 } from './form';
 import {idToSend, rememberSent} from './sent_requests';
 
 interface PartProps {
   form: Form;
+  birth: BirthDate;
   set: (key: string) => (value: string) => void;
 }
 
@@ -64,16 +64,9 @@ function choices(keys: string[], prefix: string): [string, string][] {
   return keys.map((one) => [one, tr(prefix + one)]);
 }
 
-/** How the typed date was understood. */
-function birthHint(typed: string) {
-  const date = birthDate(typed);
-  if (!date) return tr(typed.length > 5 ? 'hospital_birth_wrong' : 'hospital_birth_how');
-  return patientAge({patient: {birth_date: date.replace(/-/g, '')}});
-}
-
-function Patient(props: PartProps & {exams: HospitalExam[]}) {
-  const {form, set, exams} = props;
-  const duplicate = duplicateOf(form, exams);
+function Patient(props: PartProps & {exams: HospitalExam[]; birthHint: string}) {
+  const {form, birth, set, exams, birthHint} = props;
+  const duplicate = duplicateOf(form, birth, exams);
   return (
     <>
       <h3>{tr('hospital_patient')}</h3>
@@ -82,7 +75,7 @@ function Patient(props: PartProps & {exams: HospitalExam[]}) {
         {field(props, 'given')}
       </div>
       <div className="fields">
-        {field(props, 'birth', {hint: birthHint(form.birth || '')})}
+        {field(props, 'birth', {hint: birthHint})}
         {field(props, 'number')}
         <Choice
           label={tr('hospital_sex')}
@@ -103,9 +96,9 @@ function Patient(props: PartProps & {exams: HospitalExam[]}) {
 }
 
 /** Where an ultrasound is performed instead. */
-function Recourse({hospital, isChild}: {hospital: string; isChild: boolean}) {
+function Recourse({hospital, birth}: {hospital: string; birth: BirthDate}) {
   const all = useDirectory()?.establishments.find((one) => one.name === hospital)?.recourses ?? [];
-  const fitting = all.filter((one) => !!one.paediatric === isChild);
+  const fitting = all.filter((one) => !!one.paediatric === isChild(birth));
   return (
     <div className="callout" role="status">
       <p>{tr('hospital_ultrasound')}</p>
@@ -119,9 +112,8 @@ function Recourse({hospital, isChild}: {hospital: string; isChild: boolean}) {
 }
 
 function What(props: PartProps & {hospital: string}) {
-  const {form, set, hospital} = props;
+  const {form, birth, set, hospital} = props;
   const kind = form.kind || '';
-  const years = yearsOf(form);
   const toggle = () => set('instead')(form.instead ? '' : 'yes');
   return (
     <>
@@ -132,8 +124,8 @@ function What(props: PartProps & {hospital: string}) {
         options={choices(kinds, 'hospital_ask_')}
         onChange={set('kind')}
       />
-      {kind.startsWith('US') && <Recourse hospital={hospital} isChild={years >= 0 && years < 18} />}
-      {wantsUltrasound(form) && (
+      {kind.startsWith('US') && <Recourse hospital={hospital} birth={birth} />}
+      {wantsUltrasound(form, birth) && (
         <label className="check">
           <input type="checkbox" checked={!!form.instead} onChange={toggle} />{' '}
           {tr('hospital_ultrasound_first')}
@@ -201,7 +193,7 @@ function Safety(props: PartProps) {
           options: unitOptions(),
         })}
         {field(props, 'weight')}
-        {mayBePregnant(props.form) && field(props, 'pregnancy', {options})}
+        {mayBePregnant(props.form, props.birth) && field(props, 'pregnancy', {options})}
       </div>
       {field(props, 'history')}
     </>
@@ -261,13 +253,17 @@ interface RequestFormProps {
 
 export function RequestForm({hospital, exams, known, onSent, onClose}: RequestFormProps) {
   const {draft, form, set, finish} = useForm(known);
+  const {birth, hint} = useBirthDate(form.birth);
   const [state, run] = useAction();
   const [isTried, setIsTried] = useState(false);
   const [isResumed, setIsResumed] = useState(!known && !!draft.value.id);
   const box = useRef<HTMLFormElement>(null);
   useEscape(onClose);
   const send = async () => {
-    const request = requestOf(form, idToSend(form));
+    // The reading on the screen may lag behind the last keystroke.
+    const read = await readBirthDate(form.birth);
+    if (!read) throw new Error(tr('hospital_missing', tr('hospital_missing_birth')));
+    const request = requestOf(form, read, idToSend(form));
     const answer = await call<CommandReply>('requests', request);
     rememberSent(answer.exam ?? '', request.id);
     finish();
@@ -292,7 +288,7 @@ export function RequestForm({hospital, exams, known, onSent, onClose}: RequestFo
     else run(send);
   };
   const title = form.exam ? tr('hospital_complete', form.exam) : tr('hospital_new');
-  const part = {form, set};
+  const part = {form, birth, set};
   return (
     <form
       className="panel hospital-form"
@@ -309,7 +305,7 @@ export function RequestForm({hospital, exams, known, onSent, onClose}: RequestFo
       )}
       <div className="sides">
         <div>
-          <Patient exams={exams} {...part} />
+          <Patient exams={exams} birthHint={hint} {...part} />
           <What hospital={hospital} {...part} />
         </div>
         <div>

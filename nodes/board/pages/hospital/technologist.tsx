@@ -4,6 +4,7 @@ import {useEffect, useState} from 'react';
 
 import {useKeys} from '../common/keys';
 import {placeName, tr, trCount} from '../common/labels';
+import type {Link} from '../common/link';
 import {useDirectory, useTicks} from '../common/queries';
 import type {ScreenProps} from '../common/screen';
 import {moment} from '../common/time';
@@ -11,6 +12,7 @@ import {Button} from '../design/controls';
 import {Badge, Empty, Panel} from '../design/layout';
 import {Notices} from '../design/notices';
 import {protocolText} from '../exam/facts';
+import {AckChange, owesAck} from '../exam/history';
 import {CutNote} from '../exam/lists';
 import {BeforeCutBadge} from '../local/before_cut';
 import {UnreadBadge} from '../messages/thread';
@@ -18,15 +20,25 @@ import {PendingList} from '../shell/outage';
 import {column, UrgencyCode} from '../worklist/columns';
 import {Confirmation, useConfirmation} from '../worklist/confirmation';
 import {joined} from '../worklist/text';
-import {alarmOf, alarmsToPerform, canRecordDose, imagesWanted, isPerformed, isStopped, isToPerform, stopKey, stopText} from './acquisition';
+import {
+  alarmOf,
+  alarmsToPerform,
+  canRecordDose,
+  imagesWanted,
+  isPerformed,
+  isStopped,
+  isToPerform,
+  stopKey,
+  stopText,
+} from './acquisition';
 import {ExamRecord, useOpenedExam} from './actions';
 import {AlarmBar, useRinging} from './alarm';
 import {CardHeader, ExamTable} from './columns';
 import {CurrentExam} from './current_exam';
-import {isHandedOver, nameOf, reasonText, type HospitalExam} from './exam_state';
+import {hasDetails, isHandedOver, nameOf, reasonText, type HospitalExam} from './exam_state';
 import {NeedCards} from './need_cards';
 import {questionNeed} from './needs';
-import {OnCallPhone, useOnCallPhone} from './urgency';
+import {OnCallPhone, useOnCallPhone} from './on_call_phone';
 import {useExams, useSeen, useSelectedExam} from './use_exams';
 
 interface ListProps {
@@ -34,13 +46,14 @@ interface ListProps {
   onOpen: (exam: HospitalExam) => void;
 }
 
-function Stopped({exam, onSeen}: {exam: HospitalExam; onSeen: () => void}) {
+function Stopped({link, exam, onSeen}: {link: Link; exam: HospitalExam; onSeen: () => void}) {
   return (
     <div className="panel attention tone-bad" role="alert" data-exam={exam.exam} data-region="stopped">
       <CardHeader title={stopText(exam)} exam={exam} />
       {!isHandedOver(exam) && (
         <p className="hospital-question">{`${tr('state_' + exam.state)} : ${reasonText(exam)}`}</p>
       )}
+      {hasDetails(exam) && owesAck(exam) && <AckChange exam={exam} link={link} onDone={() => {}} />}
       <div className="actions">
         <Button label={tr('making_understood')} icon="check" onClick={onSeen} />
       </div>
@@ -145,7 +158,7 @@ export function Technologist({me, link}: ScreenProps) {
       </div>
       <div className="attention-list hospital-needs">
         {stopped.map((exam) => (
-          <Stopped key={exam.exam} exam={exam} onSeen={() => markSeen(stopKey(exam))} />
+          <Stopped key={exam.exam} link={link} exam={exam} onSeen={() => markSeen(stopKey(exam))} />
         ))}
       </div>
       {current && first && first.urgency < current.urgency && (

@@ -70,7 +70,7 @@ export function useExams(link: Link, hospital: string): [HospitalExam[], ExamLis
       rows.map((row) => ({
         ...row,
         ...details[row.exam],
-        ...(isFromSharedCopy(state, row) && {isBeforeCut: true, allows: []}),
+        ...(isFromSharedCopy(state, row) && {isBeforeCut: true, actions: []}),
       })),
     [rows, details, state.majority, worksAlone(state)],
   );

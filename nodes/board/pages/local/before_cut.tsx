@@ -3,6 +3,7 @@
 
 import {useState} from 'react';
 
+import {AskText, reasonBytes} from '../actions/form_dialog';
 import {placeName, tr} from '../common/labels';
 import {command, type Link} from '../common/link';
 import {patientName} from '../common/patient';
@@ -11,13 +12,11 @@ import type {Row, Sealed} from '../common/types';
 import {Button} from '../design/controls';
 import {Badge} from '../design/layout';
 import {notify} from '../design/notices';
-import {AskText} from '../drafts/ask_text';
 import {examText} from '../exam/facts';
 import {isFinished} from '../exam/lists';
-import './labels';
 import {StoredMessages} from './stored_changes';
+import './labels';
 
-const reasonBytes = 128;
 const takingRoles = ['requester', 'technologist', 'regulator', 'assistant', 'reader', 'duty_head'];
 
 interface ExamProps {

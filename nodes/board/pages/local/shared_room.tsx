@@ -7,6 +7,7 @@ import {placeName, tr} from '../common/labels';
 import type {Link} from '../common/link';
 import {useLinkState, usePolling, useTicks} from '../common/queries';
 import type {SectionProps} from '../common/screen';
+import {isOneOf} from '../common/states';
 import {ageInWords, moment} from '../common/time';
 import type {Exam, Row} from '../common/types';
 import {Button} from '../design/controls';
@@ -73,7 +74,7 @@ function TakeCell({row, link, onTaken, copies, user}: RowActions & {row: SharedE
       </>
     );
   }
-  const isOwnReading = row.reader === user && ['READING', 'PRELIMINARY'].includes(row.state);
+  const isOwnReading = row.reader === user && isOneOf(row.state, ['READING', 'PRELIMINARY']);
   return isOwnReading ? null : <ReadHereButton link={link} exam={row} onTaken={onTaken} />;
 }
 

@@ -1,10 +1,19 @@
 // What a screen takes from the last known shared room while its centre works alone. Pure.
 
+import type {ExamState} from '../common/api_types';
 import {tr} from '../common/labels';
 import type {Row} from '../common/types';
 import './labels';
 
-const taken = ['READING', 'PRELIMINARY', 'VALIDATED', 'DELIVERED', 'CLOSED', 'REFUSED', 'CANCELLED'];
+const taken: ExamState[] = [
+  'READING',
+  'PRELIMINARY',
+  'VALIDATED',
+  'DELIVERED',
+  'CLOSED',
+  'REFUSED',
+  'CANCELLED',
+];
 
 /** A local copy stands for its original, unless the original has a critical result to acknowledge. */
 export function withSharedRows(local: Row[], shared: Row[]) {

@@ -4,7 +4,7 @@
 import {useEffect, useRef} from 'react';
 
 import {href} from '../common/address';
-import type {LocalMode} from '../common/api_types';
+import type {ExamState, LocalMode} from '../common/api_types';
 import {tr, trCount} from '../common/labels';
 import type {Link} from '../common/link';
 import {usePolling} from '../common/queries';
@@ -20,7 +20,8 @@ const noticeKey = 'shared urgent';
 function useSharedWaiting(link: Link) {
   const shared = useExamList(link, 'open', () => false, 'shared');
   const hasUrgent = urgentWaiting(shared.rows, []).length > 0;
-  const here = useExamList(link, hasUrgent ? 'all' : 'HELD', () => false, 'local');
+  const filter: 'all' | ExamState = hasUrgent ? 'all' : 'HELD';
+  const here = useExamList(link, filter, () => false, 'local');
   usePolling(here.reload);
   const urgent = here.isLoaded ? urgentWaiting(shared.rows, here.rows) : [];
   return {count: countOf(shared, {}), urgent};

@@ -5,7 +5,7 @@ import {useEffect} from 'react';
 
 import type {Link} from '../common/link';
 import {Signal, useSignal} from '../common/signal';
-import {useExamList} from '../exam/lists';
+import {useExamsIn} from '../exam/lists';
 
 let count = 0;
 const changed = new Signal();
@@ -17,7 +17,7 @@ function setCount(value: number) {
 
 /** @param link a regulator's */
 export function useRequestCounting(link: Link) {
-  const {length} = useExamList(link, 'REQUESTED').rows;
+  const {length} = useExamsIn(link, 'REQUESTED').rows;
   useEffect(() => {
     setCount(length);
     return () => setCount(0);

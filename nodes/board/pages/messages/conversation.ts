@@ -1,8 +1,6 @@
 // Who a message goes to by default, and what a thread has that is new.
 
-import type {Exam} from '../common/types';
-
-export type ExamMessage = NonNullable<Exam['messages']>[number];
+import type {ExamMessage} from '../common/api_types';
 
 const addressees = ['requester', 'technologist', 'regulator', 'reader', 'duty_head'];
 

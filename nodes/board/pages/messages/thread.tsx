@@ -6,6 +6,8 @@ import './messages.css';
 
 import {useEffect, useRef, useState} from 'react';
 
+import {offers} from '../actions/actions';
+import type {ExamMessage} from '../common/api_types';
 import {tr, trCount} from '../common/labels';
 import {command, randomId, type Link} from '../common/link';
 import {patientName} from '../common/patient';
@@ -14,9 +16,9 @@ import type {Exam} from '../common/types';
 import {Button, excessBytes, Field, Trouble, useAction} from '../design/controls';
 import {Icon} from '../design/icons';
 import {Badge} from '../design/layout';
-import {DraftStatus} from '../drafts/ask_text';
+import {DraftStatus} from '../drafts/draft_status';
 import {useDraft} from '../drafts/drafts';
-import {addresseeOf, addresseesFor, defaultAddressee, unreadFor, type ExamMessage} from './conversation';
+import {addresseeOf, addresseesFor, defaultAddressee, unreadFor} from './conversation';
 
 const messageBytes = 1024;
 
@@ -101,8 +103,8 @@ export function Messages({link, exam, onSent}: MessagesProps) {
   const [state, run] = useAction();
   const list = useRef<HTMLOListElement>(null);
   const messages = exam.messages ?? [];
-  const mayPost = exam.allows.includes('post_message');
-  const mayMark = exam.allows.includes('read_messages') && unreadFor(link.role, messages).length > 0;
+  const mayPost = offers(exam, 'post_message');
+  const mayMark = offers(exam, 'read_messages') && unreadFor(link.role, messages).length > 0;
   useEffect(() => {
     list.current?.scrollTo(0, list.current.scrollHeight);
   }, [messages.length]);

@@ -2,6 +2,7 @@
 
 import {useEffect, useState} from 'react';
 
+import {ActionButton, openAction} from '../actions/action_dialog';
 import type {Status} from '../common/api_types';
 import {useKeys} from '../common/keys';
 import {hasText, placeName, tr} from '../common/labels';
@@ -15,13 +16,13 @@ import {versionsOf, type Content} from '../drafts/draft_versions';
 import {discardDraft, draftsStored} from '../drafts/drafts';
 import {Urgency} from '../exam/context';
 import {ExamDialog} from '../exam/dialog';
-import {examText, patientLine} from '../exam/facts';
+import {examText} from '../exam/facts';
 import {durationText} from '../exam/progress';
 import {worksAlone} from '../local/mode';
 import {SharedWaitingNote} from '../local/shared_waiting';
 import {UnreadBadge} from '../messages/thread';
 import type {Opened} from './reading';
-import {StepDialog} from './steps';
+import {readerAction, useReaderHost} from './steps';
 
 export type Show = (exam: string, purpose?: string) => void;
 
@@ -181,22 +182,18 @@ interface OwnExamProps {
 /** An exam that the reader is not reading now. */
 export function OwnExam({link, shown, confirm, onClose}: OwnExamProps) {
   const [exam] = useExam(link, shown.exam);
-  const [isTelling, setIsTelling] = useState(shown.purpose === 'told');
+  const [host, dialog] = useReaderHost(link, shown.exam, confirm);
+  const tell = readerAction(exam, 'tell_result');
+  useEffect(() => {
+    if (exam && tell && shown.purpose === 'told') openAction(host, exam, tell);
+  }, [!exam]);
   const revision = revisions.includes(shown.purpose) ? shown.purpose : '';
   return (
     <>
       <ExamDialog number={shown.exam} link={link} revision={revision} onClose={onClose}>
-        <Button label={tr('told')} onClick={() => setIsTelling(true)} />
+        {exam && tell && <ActionButton host={host} exam={exam} action={tell} />}
       </ExamDialog>
-      {isTelling && (
-        <StepDialog
-          purpose="told"
-          number={shown.exam}
-          patient={exam ? patientLine(exam) : ''}
-          onDone={confirm}
-          onClose={() => setIsTelling(false)}
-        />
-      )}
+      {dialog}
     </>
   );
 }

@@ -104,7 +104,8 @@ export function AsideRequest({link, held, urgent, onDone}: AsideRequestProps) {
     run(() => command('suspend', link.role, {exam: held.exam, epoch: held.epoch}).then(onDone));
   return (
     <div className="banner sticky" role="alert">
-      {tr('aside_asked', urgent)} <Button label={tr('aside')} onClick={suspend} disabled={state.isBusy} />
+      {tr('aside_asked', urgent)}{' '}
+      <Button label={tr('action_suspend')} onClick={suspend} disabled={state.isBusy} />
       <Button label={tr('close')} onClick={onDone} />
       <Trouble text={state.text} />
     </div>

@@ -22,7 +22,7 @@ import {PreliminaryWarning} from '../local/reports';
 import type {PhraseStore} from './phrases';
 import {usePriorsTab} from './priors';
 import {Editor} from './report';
-import {CancelRequest, Steps} from './steps';
+import {CancelRequest, Steps, useReaderHost} from './steps';
 
 export type Opened = {exam: string; epoch: Epoch; card: Card | null};
 
@@ -62,6 +62,7 @@ export function Reading(props: ReadingProps) {
     confirm(text);
     again();
   };
+  const [host, dialog] = useReaderHost(link, opened.exam, onDone, opened.epoch);
   const title = tr('exam_request', opened.exam);
   return (
     <div className="workplace" data-exam={opened.exam} data-region={isAssigned ? 'reading' : 'late'}>
@@ -78,7 +79,7 @@ export function Reading(props: ReadingProps) {
           {known && !exam.parent && <PreliminaryWarning exam={exam} link={link} />}
           {change && <ImagesChanged exam={details} change={change} onSeen={markSeen} />}
           <AckChange exam={details} link={link} onDone={again} />
-          {details && isAssigned && <CancelRequest exam={details} onDone={onDone} />}
+          {details && isAssigned && <CancelRequest host={host} exam={details} />}
           <Question exam={details} />
           <div className="standing">
             <Flags exam={exam} />
@@ -105,14 +106,8 @@ export function Reading(props: ReadingProps) {
       </div>
       <div className="workplace-steps">
         {!isAssigned && <Button label={tr('back')} icon="left" isSmall onClick={props.onBack} />}
-        <Steps
-          exam={exam}
-          details={details}
-          epoch={opened.epoch}
-          isAssigned={isAssigned}
-          isPausing={props.isPausing}
-          onDone={onDone}
-        />
+        <Steps host={host} exam={details} isAssigned={isAssigned} isPausing={props.isPausing} />
+        {dialog}
         <div className="page-actions">
           {isAssigned && <Reserved link={link} />}
           <Button

@@ -10,7 +10,7 @@ import {useDirectory} from '../common/queries';
 import type {Card, Directory, Epoch, Exam, Json} from '../common/types';
 import {Button, excessBytes} from '../design/controls';
 import {notify} from '../design/notices';
-import {DraftStatus} from '../drafts/ask_text';
+import {DraftStatus} from '../drafts/draft_status';
 import {useDraft} from '../drafts/drafts';
 import {examName, patientLine, protocolText} from '../exam/facts';
 import {owesAck} from '../exam/history';

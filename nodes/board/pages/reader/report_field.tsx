@@ -10,7 +10,18 @@ import {reportBytes} from '../exam/read_back';
 import type {NormalReport} from './normal_reports';
 import {templatesFor, type Entry} from './phrase_list';
 import {PhrasesDialog, type PhraseStore} from './phrases';
-import {fieldsOf, firstBlank, isBlank, normalEdit, phraseEdit, selectionAfter, stopFrom, templateEdit, type Edit, type Span} from './report_text';
+import {
+  fieldsOf,
+  firstBlank,
+  isBlank,
+  normalEdit,
+  phraseEdit,
+  selectionAfter,
+  stopFrom,
+  templateEdit,
+  type Edit,
+  type Span,
+} from './report_text';
 
 const selectionOf = (area: HTMLTextAreaElement): Span => ({
   start: area.selectionStart,

@@ -2,6 +2,8 @@
 
 import {useEffect, useRef, useState} from 'react';
 
+import {arrangeProtocols, isDoubtful, risksOf, RiskSummary} from '../actions/protocols';
+import type {Exchange} from '../common/api_types';
 import type {Shortcut} from '../common/keys';
 import {tr} from '../common/labels';
 import {command, type Link} from '../common/link';
@@ -9,7 +11,7 @@ import {useDirectory, useExam} from '../common/queries';
 import {moment} from '../common/time';
 import type {Card} from '../common/types';
 import {Button, excessBytes, Field, Trouble, useAction} from '../design/controls';
-import {DraftStatus} from '../drafts/ask_text';
+import {DraftStatus} from '../drafts/draft_status';
 import {useDraft} from '../drafts/drafts';
 import {ExamFacts, Flags} from '../exam/facts';
 import {PatientBanner} from '../exam/patient_banner';
@@ -17,11 +19,9 @@ import {MessagesPart} from '../worklist/messages_part';
 import {ProtocolChoice, protocolKeys, UrgencyChoice} from './choices';
 import {DoubtDialog, HoldDialog, QuestionDialog, RefuseDialog} from './claimed_dialogs';
 import {urgencyKeys, useScreenKeys} from './keys';
-import {arrangeProtocols, instructionsBytes, isDoubtful} from './protocols';
 import {isVital, withCurrentFlags, type Item} from './requests';
-import {RiskSummary} from './risk_list';
-import {exchangesOf, risksOf, type Exchange} from './risks';
 
+const instructionsBytes = 1024;
 const renewalMs = 60000;
 /** A user who has touched nothing for this long has left. */
 const presenceMs = 150000;
@@ -125,9 +125,9 @@ export function Claimed(props: ClaimedProps) {
   const protocol = directory?.protocols.find((one) => one.code === code) ?? suggested.find(Boolean);
   const urgency = protocol?.vital ? 'p0' : wanted || item.urgency;
   const exchanges = details
-    ? exchangesOf(details)
+    ? (details.exchanges ?? [])
     : (card.answers ?? []).map((answer) => ({at: '', question: '', answer}));
-  const risks = protocol ? risksOf(protocol, [card.sealed, details?.sealed], exchanges) : [];
+  const risks = protocol && risksOf(protocol, [card, details]);
   const isChanged = essentials(card) !== firstSeen;
   // Without their questions, the answers cannot be checked for risks.
   const isUnchecked = !details && exchanges.length > 0;
@@ -157,7 +157,7 @@ export function Claimed(props: ClaimedProps) {
   };
   const tryAccept = () => {
     if (!protocol || !canAccept) return;
-    if (!isDoubtful(protocol, card) && risks.length === 0 && !isChanged && !isUnchecked) return accept();
+    if (!isDoubtful(protocol, card) && !risks?.items.length && !isChanged && !isUnchecked) return accept();
     setCode(protocol.code);
     setDialog('doubt');
   };
@@ -168,8 +168,8 @@ export function Claimed(props: ClaimedProps) {
   const physicianKeys: Shortcut[] = [
     {key: 'v', label: tr('reg_accept'), run: tryAccept},
     {key: 'r', label: tr('reg_refuse'), run: () => setDialog('refuse')},
-    {key: 'h', label: tr('reg_act_hold'), run: () => setDialog('hold')},
-    {key: 'o', label: tr('reg_field_instructions'), run: focusInstructions},
+    {key: 'h', label: tr('action_hold'), run: () => setDialog('hold')},
+    {key: 'o', label: tr('field_instructions'), run: focusInstructions},
     ...suggested.map((one, i) => ({key: protocolKeys[i], label: one.name, run: () => setCode(one.code)})),
     ...urgencyKeys(setWanted),
   ];
@@ -218,7 +218,7 @@ export function Claimed(props: ClaimedProps) {
             />
             <UrgencyChoice urgency={urgency} isFixed={protocol?.vital} onChoose={setWanted} />
             <Field
-              label={`${tr('reg_field_instructions')} (O)`}
+              label={`${tr('field_instructions')} (O)`}
               value={instructions.value}
               onChange={instructions.set}
               isLong
@@ -234,7 +234,7 @@ export function Claimed(props: ClaimedProps) {
       </div>
       <div className="actions reg-decide" hidden={!!lost}>
         {state.text && <Trouble text={state.text} />}
-        {isPhysician && protocol && <RiskSummary protocol={protocol} risks={risks} />}
+        {isPhysician && risks && <RiskSummary risks={risks} />}
         {isPhysician && (
           <Button
             label={protocol ? tr('reg_accept_as', protocol.name, urgency.toUpperCase()) : tr('reg_accept')}
@@ -253,7 +253,7 @@ export function Claimed(props: ClaimedProps) {
         {isPhysician && <Button label={tr('reg_refuse')} hint="r" onClick={() => setDialog('refuse')} />}
         <span className="page-actions">
           {isPhysician && (
-            <Button label={tr('reg_act_hold')} hint="h" kind="quiet" onClick={() => setDialog('hold')} />
+            <Button label={tr('action_hold')} hint="h" kind="quiet" onClick={() => setDialog('hold')} />
           )}
           <Button label={tr('reg_release')} hint="x" kind="quiet" onClick={release} />
         </span>
@@ -279,7 +279,7 @@ export function Claimed(props: ClaimedProps) {
           onConfirm={(reason) => decide('hold', {reason}, tr('reg_held_now', exam))}
         />
       )}
-      {dialog === 'doubt' && protocol && (
+      {dialog === 'doubt' && protocol && risks && (
         <DoubtDialog
           protocol={protocol}
           card={card}

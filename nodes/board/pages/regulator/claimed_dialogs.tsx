@@ -1,20 +1,18 @@
 // The dialogs of a claimed request: question, refusal, hold, and the confirmation of a protocol.
+// They need only the card of the claim's event. If they waited for the exam's details and its actions, a text
+// typed right after the shortcut would be taken for more shortcuts.
 
-import {useEffect, type FormEvent} from 'react';
+import {useEffect} from 'react';
 
+import {AskText, reasonBytes} from '../actions/form_dialog';
+import {isDoubtful, RiskList, type Risks} from '../actions/protocols';
 import type {Protocol} from '../common/api_types';
-import {tr, trCount} from '../common/labels';
+import {tr} from '../common/labels';
 import type {Card} from '../common/types';
-import {Button, Dialog, Field, Trouble, useAction} from '../design/controls';
-import {AskText, DraftStatus} from '../drafts/ask_text';
-import {useDraft} from '../drafts/drafts';
+import {Button, Dialog} from '../design/controls';
 import {ExamLine, kindText} from '../exam/brief';
 import {Changes} from '../exam/facts';
-import {isDoubtful} from './protocols';
-import {RiskList} from './risk_list';
-import type {Risk} from './risks';
 
-export const reasonBytes = 128;
 const usualQuestions = ['creatinine', 'pregnancy', 'since', 'side', 'allergy'];
 const usualRefusals = ['other', 'clinic', 'done', 'later'];
 
@@ -25,44 +23,20 @@ interface TextDialogProps {
 }
 
 /** A question is short, since it is read out on the phone and on small screens. */
-export function QuestionDialog({card, onClose, onConfirm}: TextDialogProps) {
-  const draft = useDraft(card.exam, 'ask_info', '');
-  const [state, run] = useAction();
-  const text = draft.value.trim();
-  const left = reasonBytes - new TextEncoder().encode(text).length;
-  const isReady = !!text && left >= 0 && !state.isBusy;
-  const send = () => isReady && run(() => onConfirm(text).then(draft.clear));
-  const submit = (event: FormEvent) => {
-    event.preventDefault();
-    send();
-  };
-  const append = (more: string) => draft.set((before) => `${before} ${more}`.trim());
+export function QuestionDialog({card, ...handlers}: TextDialogProps) {
   return (
-    <Dialog
-      title={`${tr('reg_ask')} · ${card.exam}`}
+    <AskText
       exam={card.exam}
-      onClose={onClose}
-      actions={<Button label={tr('reg_ask')} kind="main" disabled={!isReady} onClick={send} />}>
+      purpose="ask_info"
+      maxBytes={reasonBytes}
+      title={`${tr('reg_ask')} · ${card.exam}`}
+      text={tr('reg_ask_how')}
+      label={tr('reg_question')}
+      confirm={tr('reg_ask')}
+      phrases={usualQuestions.map((one) => tr('reg_ask_' + one))}
+      {...handlers}>
       <ExamLine exam={card} />
-      <p className="soft">{tr('reg_ask_how')}</p>
-      <form onSubmit={submit}>
-        <Field
-          label={tr('reg_question')}
-          value={draft.value}
-          onChange={draft.set}
-          isFirst
-          hint={left < 0 ? trCount('reg_ask_long', -left) : trCount('reg_ask_left', left)}
-        />
-      </form>
-      <div className="actions">
-        {usualQuestions.map((one) => {
-          const label = tr('reg_ask_' + one);
-          return <Button key={one} label={label} isSmall onClick={() => append(label)} />;
-        })}
-      </div>
-      <DraftStatus draft={draft} />
-      <Trouble text={state.text} />
-    </Dialog>
+    </AskText>
   );
 }
 
@@ -90,10 +64,10 @@ export function HoldDialog({card, ...handlers}: TextDialogProps) {
       exam={card.exam}
       purpose="hold"
       maxBytes={reasonBytes}
-      title={`${tr('reg_act_hold')} ${card.exam}`}
+      title={`${tr('action_hold')} ${card.exam}`}
       text={tr('reg_hold_how')}
       label={tr('reason')}
-      confirm={tr('reg_act_hold')}
+      confirm={tr('action_hold')}
       {...handlers}>
       <ExamLine exam={card} />
     </AskText>
@@ -108,7 +82,7 @@ export function useFocusOnBack() {
 interface DoubtDialogProps {
   protocol: Protocol;
   card: Card;
-  risks: Risk[];
+  risks: Risks;
   isChanged: boolean;
   onClose: () => void;
   onConfirm: () => void;
@@ -126,7 +100,7 @@ export function DoubtDialog({protocol, card, risks, isChanged, onClose, onConfir
       <ExamLine exam={card} />
       {isChanged && <p className="warn">{tr('reg_changed_meanwhile')}</p>}
       {isChanged && <Changes sealed={card.sealed} />}
-      <RiskList protocol={protocol} risks={risks} />
+      <RiskList risks={risks} />
       {isDoubtful(protocol, card) && (
         <p>{tr('reg_doubt', protocol.name, kindText(protocol), kindText(card))}</p>
       )}

@@ -2,6 +2,7 @@
 
 import {useEffect, type ReactNode} from 'react';
 
+import type {ActionName, ExamState} from '../common/api_types';
 import {placeName, tr} from '../common/labels';
 import {command, type Link} from '../common/link';
 import {procedureText} from '../common/patient';
@@ -10,7 +11,7 @@ import type {Card, Row} from '../common/types';
 import {Button, Trouble, useAction} from '../design/controls';
 import {Badge, Panel} from '../design/layout';
 import {kindText, TaskReason} from '../exam/brief';
-import {countOf, CutNote, useExamList} from '../exam/lists';
+import {countOf, CutNote, useExamList, useExamsIn} from '../exam/lists';
 import {durationText} from '../exam/progress';
 import {UnreadBadge} from '../messages/thread';
 import {
@@ -35,7 +36,7 @@ const answerMs = 600000;
 /** The regulator gets no event for what technologists do. */
 const reloadMs = 30000;
 /** In these states, the reader answers a cancellation. */
-const readingStates = ['READING', 'PRELIMINARY', 'SUSPENDED'];
+const readingStates: ExamState[] = ['READING', 'PRELIMINARY', 'SUSPENDED'];
 
 interface Entry {
   key: string;
@@ -184,7 +185,7 @@ export function FollowUp({screen, requests, todos, unread, onTasksChanged, onCal
   useTicks(5000);
   const {link} = screen;
   const open = useExamList(link, 'open');
-  const refused = useExamList(link, 'REFUSED');
+  const refused = useExamsIn(link, 'REFUSED');
   const {rows, reload} = open;
   useEffect(() => {
     const timer = setInterval(() => {
@@ -207,13 +208,13 @@ export function FollowUp({screen, requests, todos, unread, onTasksChanged, onCal
       <small>{tr('reg_requested_ago', durationText(link.now() - Date.parse(row.received_at)))}</small>
     </>
   );
-  const actions = (row: Row, ...only: string[]) => (
-    <ExamActions screen={screen} exam={row} only={only} isSmall onDone={reload} />
+  const actions = (row: Row, ...names: ActionName[]) => (
+    <ExamActions screen={screen} exam={row} names={names} isSmall onDone={reload} />
   );
 
   const cancellations = rows
     .filter((row) => row.flags.includes('cancel_asked') && !readingStates.includes(row.state))
-    .map((row) => entry(row, progress(row), actions(row, 'grant', 'maintain')));
+    .map((row) => entry(row, progress(row), actions(row, 'grant_cancel', 'refuse_cancel')));
   const tasks = todos.map((todo) => taskEntry({screen, todo, onDone: onTasksChanged}));
   const messages = unread.map((row) =>
     entry(

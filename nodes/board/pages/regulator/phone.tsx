@@ -9,14 +9,23 @@ import {modalityText, tr} from '../common/labels';
 import {call, type Link} from '../common/link';
 import {useDirectory} from '../common/queries';
 import {Button, Dialog, Field, Trouble, useAction} from '../design/controls';
-import {DraftStatus} from '../drafts/ask_text';
+import {DraftStatus} from '../drafts/draft_status';
 import {useDraft} from '../drafts/drafts';
+import {useBirthDate} from '../exam/birth_date';
 import {sideOptions, unitOf, unitOptions} from '../exam/request_fields';
 import {WithPhones} from '../worklist/columns';
 import {UrgencyChoice} from './choices';
 import {urgencyKeys} from './keys';
 import {matchingOptions, type Option} from './matching';
-import {examOptions, hospitalOptions, missingText, readCall, regions, requestOfCall, type CallForm} from './phone_form';
+import {
+  examOptions,
+  hospitalOptions,
+  missingText,
+  readCall,
+  regions,
+  requestOfCall,
+  type CallForm,
+} from './phone_form';
 
 const matchesMax = 6;
 
@@ -135,6 +144,7 @@ interface PhoneDialogProps {
 export function PhoneDialog({link, first, onClose, onSent}: PhoneDialogProps) {
   const directory = useDirectory();
   const {draft, form, set, discard} = useCall(first);
+  const {hint} = useBirthDate(form.birth);
   const [recourse, setRecourse] = useState('');
   const [isTried, setIsTried] = useState(false);
   const [state, run] = useAction();
@@ -205,8 +215,10 @@ export function PhoneDialog({link, first, onClose, onSent}: PhoneDialogProps) {
         <div className="fields">
           {field('name')}
           {field('given')}
-          {field('birth')}
-          {field('sex', {options: [['', '?'], ...['F', 'M'].map((one): [string, string] => [one, tr('sex_' + one)])]})}
+          {field('birth', {hint})}
+          {field('sex', {
+            options: [['', '?'], ...['F', 'M'].map((one): [string, string] => [one, tr('sex_' + one)])],
+          })}
           {field('side', {label: tr('request_side'), options: sideOptions()})}
         </div>
         <UrgencyChoice urgency={read.urgency} hintPrefix="Alt+" onChoose={set('urgency')} />

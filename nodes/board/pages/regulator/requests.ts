@@ -1,12 +1,12 @@
 // The requests in regulation, built from events.
 
-import type {Urgency} from '../common/api_types';
+import type {ExamState, Urgency} from '../common/api_types';
 import type {Card, Event} from '../common/types';
 
 export interface Item {
   exam: string;
   card: Card;
-  state: string;
+  state: ExamState;
   urgency: Urgency;
   /** Who has claimed the request, or asked the question. */
   by: string;
@@ -17,7 +17,7 @@ export interface Item {
 
 export type Requests = Map<string, Item>;
 
-const regulatedStates = ['REQUESTED', 'IN_REGULATION', 'NEEDS_INFO'];
+const regulatedStates: ExamState[] = ['REQUESTED', 'IN_REGULATION', 'NEEDS_INFO'];
 const vitalClaimMs = 30000;
 const claimMs = 120000;
 
@@ -59,7 +59,7 @@ export function receivedAt(item: Item) {
 }
 
 /** Vital requests first, then by urgency, then by arrival. */
-export function inState(requests: Requests, state: string) {
+export function inState(requests: Requests, state: ExamState) {
   const rank = (one: Item) => (isVital(one) ? 'p0' : one.urgency);
   return [...requests.values()]
     .filter((one) => one.state === state)

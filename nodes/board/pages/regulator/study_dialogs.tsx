@@ -3,6 +3,8 @@
 
 import {useEffect, useState, type FormEvent} from 'react';
 
+import {offers} from '../actions/actions';
+import {reasonBytes} from '../actions/form_dialog';
 import type {SearchResults, SearchRow, Study, StudyList, UnmatchedStudy} from '../common/api_types';
 import {placeName, tr} from '../common/labels';
 import {call, command} from '../common/link';
@@ -14,7 +16,6 @@ import {Button, Dialog, excessBytes, Field, Trouble, useAction} from '../design/
 import {examText} from '../exam/facts';
 import {UrgencyCode} from '../worklist/columns';
 import {joined} from '../worklist/text';
-import {reasonBytes} from './claimed_dialogs';
 import type {Screen} from './context';
 import {IdentityComparison, type IdentitySide} from './identities';
 import {compareIdentities, needsIdentityCheck} from './identity';
@@ -215,7 +216,7 @@ function LinkedStudiesDialog({screen, number}: {screen: Screen; number: string})
 
 /** In an exam's record: leads to its studies, each of which can be unlinked. */
 export function LinkedStudiesButton({screen, exam}: {screen: Screen; exam: Exam}) {
-  if (!exam.linked_studies?.length || !exam.allows.includes('settle_study')) return null;
+  if (!offers(exam, 'unlink_study')) return null;
   const open = () => screen.openDialog(() => <LinkedStudiesDialog screen={screen} number={exam.exam} />);
   return <Button label={tr('reg_study_linked')} icon="image" onClick={open} />;
 }

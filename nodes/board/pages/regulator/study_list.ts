@@ -2,6 +2,7 @@
 
 import type {SearchRow, Study, UnmatchedStudy} from '../common/api_types';
 import {modalityText, tr, trCount} from '../common/labels';
+import {isOneOf} from '../common/states';
 import {frenchDate, joined} from '../worklist/text';
 
 /** These tasks are shown with their study, and not among the other tasks. */
@@ -39,5 +40,5 @@ export function studyProgress({state, images}: Study) {
 
 /** Whether a search result is an exam that can take a study. The room has the last word. */
 export function canTakeStudy(row: SearchRow) {
-  return !row.archived && !row.purpose && !['REFUSED', 'CANCELLED', 'CLOSED'].includes(row.state);
+  return !row.archived && !row.purpose && !isOneOf(row.state, ['REFUSED', 'CANCELLED', 'CLOSED']);
 }

@@ -2,18 +2,17 @@
 
 import {useState} from 'react';
 
+import {AskText, reasonBytes} from '../actions/form_dialog';
 import {useAlarm} from '../common/alarms';
 import {placeName, tr} from '../common/labels';
 import {command, type Link} from '../common/link';
 import {useDirectory, useMessages} from '../common/queries';
 import {Button, Trouble, useAction} from '../design/controls';
-import {AskText} from '../drafts/ask_text';
 import {ExamBrief, kindText, TaskReason} from '../exam/brief';
 import {Side} from '../exam/facts';
 import {PhoneLink, UrgencyCode} from '../worklist/columns';
 import {joined} from '../worklist/text';
 import {ExamActions} from './actions';
-import {reasonBytes} from './claimed_dialogs';
 import type {Screen} from './context';
 import {taskText} from './notices';
 import type {Todo} from './task_list';
@@ -90,7 +89,7 @@ function ChangeAnswers(props: TodoProps) {
   const {screen, todo, onDone} = props;
   return (
     <>
-      <ExamActions screen={screen} exam={todo.row} only={['revise_protocol']} onDone={onDone} />
+      <ExamActions screen={screen} exam={todo.row} names={['revise_protocol']} onDone={onDone} />
       <CloseTask label={tr('reg_keep_protocol')} text={tr('reg_keep_protocol_how')} {...props} />
     </>
   );
@@ -101,7 +100,7 @@ function CallAnswers(props: TodoProps) {
   return (
     <>
       <CloseTask label={tr('reg_called')} {...props} />
-      <ExamActions screen={screen} exam={todo.row} only={['complete']} onDone={onDone} />
+      <ExamActions screen={screen} exam={todo.row} names={['acquisition_complete']} onDone={onDone} />
     </>
   );
 }

@@ -2,7 +2,7 @@
 
 import './labels';
 
-import type {SearchRow} from '../common/api_types';
+import type {ExamState, SearchRow} from '../common/api_types';
 import {hasText, tr} from '../common/labels';
 import type {Tone} from '../design/layout';
 import {pageMax, pageSize} from './filters';
@@ -35,7 +35,7 @@ const stateTones: Partial<Record<SearchRow['state'], Tone>> = {
 export const stateTone = (state: SearchRow['state']) => stateTones[state] ?? 'info';
 
 /** The catalogue's label, or a shorter one where that would not fit a column. */
-export const stateText = (state: string) =>
+export const stateText = (state: ExamState) =>
   tr(hasText('search_state_' + state) ? 'search_state_' + state : 'state_' + state);
 
 export interface Paging {

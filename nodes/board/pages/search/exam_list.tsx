@@ -21,7 +21,18 @@ import {worksAlone} from '../local/mode';
 import {errorText, pagingOf} from './cells';
 import {ExamTable} from './exam_table';
 import {FilterBar} from './filter_bar';
-import {countFilters, criteriaOf, defaultSort, noFilters, noPatient, pageOf, patientFilters, plainFilters, searchHref, type Filters} from './filters';
+import {
+  countFilters,
+  criteriaOf,
+  defaultSort,
+  noFilters,
+  noPatient,
+  pageOf,
+  patientFilters,
+  plainFilters,
+  searchHref,
+  type Filters,
+} from './filters';
 import {FilterSeal} from './sealed_filters';
 
 const refreshMs = 10000;

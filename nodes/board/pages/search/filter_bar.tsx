@@ -2,6 +2,7 @@
 
 import {useEffect, useMemo, useState, type FormEvent} from 'react';
 
+import type {ExamState} from '../common/api_types';
 import {modalityText, placeName, tr} from '../common/labels';
 import {useDirectory} from '../common/queries';
 import {hasRole} from '../common/roles';
@@ -16,17 +17,17 @@ type Choice = 'hospital' | 'reader' | 'modality' | 'urgency' | 'state';
 
 const modalities = ['CT', 'MR', 'CR,DX', 'US', 'XA', 'NM', 'PT', 'MG', 'OT'];
 const urgencies = ['p0', 'p1', 'p2', 'p3'];
-const states = [
-  'REQUESTED,IN_REGULATION',
-  'NEEDS_INFO',
-  'PROTOCOLLED',
-  'ACQUIRING',
-  'READY,OFFERED',
-  'READING,PRELIMINARY,SUSPENDED',
-  'HELD',
-  'VALIDATED,DELIVERED,CLOSED',
-  'REFUSED',
-  'CANCELLED',
+const states: ExamState[][] = [
+  ['REQUESTED', 'IN_REGULATION'],
+  ['NEEDS_INFO'],
+  ['PROTOCOLLED'],
+  ['ACQUIRING'],
+  ['READY', 'OFFERED'],
+  ['READING', 'PRELIMINARY', 'SUSPENDED'],
+  ['HELD'],
+  ['VALIDATED', 'DELIVERED', 'CLOSED'],
+  ['REFUSED'],
+  ['CANCELLED'],
 ];
 
 const firstOf = (list: string) => list.split(',')[0];
@@ -44,7 +45,7 @@ function optionsOf(directory: Directory | null): Record<Choice, Option[]> {
     state: [
       ['open', tr('search_open')],
       ['finished', tr('search_finished')],
-      ...states.map((one): Option => [one, capitalised(stateText(firstOf(one)))]),
+      ...states.map((one): Option => [one.join(), capitalised(stateText(one[0]))]),
     ],
   };
 }

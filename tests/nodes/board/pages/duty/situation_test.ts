@@ -7,7 +7,6 @@ import {textOf} from 'pages/duty/event_text';
 import {candidatesFor, shortlist} from 'pages/duty/readers';
 import {localTime, utcHours} from 'pages/duty/shifts';
 import {mayTakeDuty, standingOf, vitalsOf} from 'pages/duty/situation';
-import {commandFields, offeredSteps} from 'pages/duty/steps';
 
 import {ago, night, now, reader, row} from './night';
 
@@ -60,20 +59,6 @@ test('for a P0 the free reader is asked first, and a reader of a P1 is not inter
     shortlist(all, place, (one) => one.reader.reader === asked).map((one) => one.reader.reader);
   assert.deepEqual(names(1), ['Chloé', 'Bruno', 'David']);
   assert.deepEqual(names(0, 'David'), ['Chloé', 'Bruno', 'David']);
-});
-
-test('steps follow what the board allows, and support may only resend', () => {
-  const exam = row('A', {allows: ['pin', 'resend_report'], flags: ['pinned']});
-  assert.deepEqual(offeredSteps(night([]), exam), ['unpin', 'resend']);
-  assert.deepEqual(offeredSteps(night([], {role: 'support', heads: false}), exam), ['resend']);
-  assert.deepEqual(offeredSteps(night([], {heads: false}), exam), []);
-  assert.deepEqual(commandFields('unpin', exam, {reason: 'r'}), {exam: 'A', on: false, reason: 'r'});
-  assert.deepEqual(commandFields('read', exam, {purpose: 'recourse neuro', reader: '', question: 'q'}), {
-    exam: 'A',
-    purpose: 'recourse',
-    skill: 'neuro',
-    question: 'q',
-  });
 });
 
 test('a shift is typed in local time and sent in UTC', () => {

@@ -3,7 +3,6 @@ import test from 'node:test';
 
 import {
   alarmsToPerform,
-  canRecordDose,
   doseText,
   isStopped,
   pacsProgress,
@@ -19,15 +18,6 @@ test('a dose has its unit and its device', () => {
   assert.equal(dose('CTDIvol 45 mGy', 'mGy.cm'), 'CTDIvol 45 mGy');
   assert.equal(dose('12', ''), null);
   assert.equal(dose('', 'mGy.cm', 'Scanner 2'), '');
-});
-
-test('a dose alone never completes an exam that still waits for images', () => {
-  const ready = {...exam, state: 'READY', ready_at: '1', allows: ['acquisition_complete']};
-  const cases = [{}, {state: 'ACQUIRING'}, {state: 'HELD'}, {modality: 'MR'}, {allows: []}];
-  assert.deepEqual(
-    cases.map((more) => canRecordDose({...ready, ...more})),
-    [true, false, false, false, false],
-  );
 });
 
 test('the images of all linked studies are counted', () => {

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import test from 'node:test';
 
 import {vitalRequestState} from 'pages/hospital/exam_state';
-import {birthDate, duplicateOf, missing, requestOf} from 'pages/hospital/form';
+import {duplicateOf, missing, requestOf} from 'pages/hospital/form';
 import 'pages/hospital/labels';
 import {needsOf} from 'pages/hospital/needs';
 
@@ -23,7 +23,7 @@ const night = [
   signed('A', 'final'),
   exam('B', 'REFUSED'),
   signed('C', 'correction'),
-  exam('D', 'NEEDS_INFO'),
+  exam('D', 'NEEDS_INFO', {open_question: 'Créatinine ?'}),
   signed('E', 'withdrawal'),
   signed('F', 'final', {flags: ['critical']}),
   signed('G', 'final', {parent: 'A'}),
@@ -49,7 +49,8 @@ test('a critical result, a withdrawal and a question cannot be dismissed', () =>
 test('a report that was read is news again after each change that it ignores', () => {
   const changed = (count) =>
     exam('A', 'DELIVERED', {
-      reports: [{report: '7', kind: 'final', misses_change: count > 0}],
+      reports: [{report: '7', kind: 'final'}],
+      outdated_report: count > 0,
       timeline: Array(count).fill({event: 'ProcedureChanged', at: '2'}),
     });
   const seen = new Set();
@@ -79,23 +80,18 @@ test('a request for P0 is pending while its task is open, and declined afterward
   );
 });
 
-test('a date of birth is read as people type it, and must be possible', () => {
-  for (const typed of ['3/4/59', '03041959', '1959-04-03']) assert.equal(birthDate(typed), '1959-04-03');
-  for (const typed of ['31/2/1959', '1/1/2999', 'hier']) assert.equal(birthDate(typed), '');
-});
-
 test('a limb needs its side, and a man gets no pregnancy', () => {
   const form = {name: 'A', kind: 'CT_limb', question: 'Chute', phone: '1', sex: 'M', pregnancy: 'oui'};
   assert.deepEqual([missing(form), missing({...form, side: 'left'})], [['le côté'], []]);
-  const {modality, region, pregnancy} = requestOf(form, '1');
+  const {modality, region, pregnancy} = requestOf(form, {birth_date: ''}, '1');
   assert.deepEqual([modality, region, pregnancy], ['CT', 'limb', '']);
 });
 
 test('an open exam of the same patient is pointed out', () => {
   const sealed = {patient: {birth_name: 'MARTIN', birth_date: '19590403'}};
   const exams = [exam('A', 'DELIVERED', {sealed}), exam('B', 'READY', {sealed})];
-  assert.equal(duplicateOf({name: 'martin ', birth: '3/4/1959'}, exams).exam, 'B');
-  assert.equal(duplicateOf({name: 'martin', birth: '4/4/1959'}, exams), undefined);
+  assert.equal(duplicateOf({name: 'martin '}, {birth_date: '19590403'}, exams).exam, 'B');
+  assert.equal(duplicateOf({name: 'martin'}, {birth_date: '19590404'}, exams), undefined);
 });
 
 test('a text from a cut is news again when it becomes final, and needs action when it is replaced', () => {

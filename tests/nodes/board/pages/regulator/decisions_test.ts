@@ -1,12 +1,9 @@
 import assert from 'node:assert/strict';
 import test from 'node:test';
 
-import {loadCatalogue} from 'pages/common/labels';
-import {actionsOn, commandFields, isComplete} from 'pages/regulator/action_list';
+import {arrangeProtocols, isDoubtful, risksOf} from 'pages/actions/protocols';
 import 'pages/regulator/labels';
 import {missingText, readCall, requestOfCall} from 'pages/regulator/phone_form';
-import {arrangeProtocols, isDoubtful} from 'pages/regulator/protocols';
-import {exchangesOf, risksOf} from 'pages/regulator/risks';
 
 const stroke = {code: 'AVC-TDM v3', name: 'TDM crâne, angio', modality: 'CT', region: 'head', vital: true};
 const head = {
@@ -50,48 +47,9 @@ test('protocols follow the advice of the board, and all need confirming without 
   );
 });
 
-test('an allergy matters with contrast, a pregnancy always, and so does an alarming answer', () => {
-  const safety = {fr: '', en: '', emphasis: 'safety'};
-  loadCatalogue({context: {allergy: safety, pregnancy: safety}});
-  const sealed = {
-    context: [
-      {code: 'allergy', text: 'iode'},
-      {code: 'pregnancy', text: 'possible'},
-    ],
-  };
-  const codes = (protocol, payloads, exchanges = []) =>
-    risksOf(protocol, payloads, exchanges).map((one) => one.code);
-  assert.deepEqual(codes(stroke, [sealed, sealed]), ['allergy', 'pregnancy']);
-  assert.deepEqual(codes(head, [sealed]), ['pregnancy']);
-  const answers = ['non', 'urticaire'].map((answer) => ({question: 'Allergie ?', answer}));
-  assert.deepEqual(codes(stroke, [], answers), ['answer']);
-});
-
-test('an answer stands beside the question that came before it', () => {
-  const asked = (at, text) => ({event: 'InfoRequested', at, text});
-  const exam = {
-    notes: [asked('1', 'Créatinine ?'), asked('3', 'Côté ?')],
-    timeline: [{event: 'InfoProvided', at: '2'}],
-    answers: ['80'],
-  };
-  assert.deepEqual(
-    exchangesOf(exam).map((one) => one.question + one.answer),
-    ['Créatinine ?80', 'Côté ?'],
-  );
-});
-
-test('a change of protocol needs a reason, and takes instructions if there are any', () => {
-  const exam = {exam: 'A', state: 'PROTOCOLLED', flags: [], allows: ['revise_protocol']};
-  const [action, ...others] = actionsOn(exam);
-  const values = {protocol: head.code, reason: 'allergie', urgency: 'p2'};
-  assert.deepEqual(
-    [others, isComplete(action, values), isComplete(action, {...values, reason: ' '})],
-    [[], true, false],
-  );
-  assert.deepEqual(commandFields(action, exam, {...values, instructions: ' sans injection '}), {
-    exam: 'A',
-    protocol: head.code,
-    instructions: 'sans injection',
-    reason: 'allergie',
-  });
+test('a risk is shown once, whether the card or the details have it', () => {
+  const [allergy, answer] = ['allergy', 'answer'].map((code) => ({code, text: 'iode'}));
+  const advised = (...risks) => ({protocols: {risks: {[stroke.code]: risks}}});
+  const sources = [advised(allergy, answer), advised(allergy), null];
+  assert.deepEqual([risksOf(stroke, sources).items, risksOf(head, sources).items], [[allergy, answer], []]);
 });

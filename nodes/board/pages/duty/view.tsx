@@ -1,5 +1,7 @@
 // What every part of the duty screen is given: the situation, and the means to act on it.
 
+import type {Values} from '../actions/actions';
+import {FormDialog, type Form} from '../actions/form_dialog';
 import type {Link} from '../common/link';
 import {Signal, useSignal} from '../common/signal';
 import type {Draw} from '../design/dialog_stack';
@@ -33,4 +35,26 @@ export function shareView(view: DutyView | null) {
 export function useSharedView() {
   useSignal(changed);
   return shared;
+}
+
+interface Question extends Form {
+  run: (values: Values) => Promise<void>;
+  /** The confirmation. */
+  done: (values: Values) => string;
+}
+
+/**
+ * Asks, runs the action, confirms it, and closes.
+ * @param describe called with the newest view for as long as the dialog is open
+ */
+export function openAsk(view: DutyView, describe: (now: DutyView) => Question) {
+  view.open((now) => {
+    const {run, done, ...question} = describe(now);
+    const onConfirm = async (values: Values) => {
+      await run(values);
+      now.confirm(done(values));
+      now.open(null);
+    };
+    return <FormDialog {...question} onConfirm={onConfirm} onClose={() => now.open(null)} />;
+  });
 }

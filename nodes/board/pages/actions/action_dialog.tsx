@@ -1,0 +1,196 @@
+// The button and the dialog of an action on an exam, for all screens. The board supplies the fields, the choices
+// and the wording. A screen only decides where the buttons are, and which keys they have.
+
+import {useState, type ComponentProps, type ReactNode} from 'react';
+
+import type {Action, ActionField, ActionName} from '../common/api_types';
+import {addTexts, hasText, tr} from '../common/labels';
+import {command, type Link, type Refused} from '../common/link';
+import {patientName} from '../common/patient';
+import {useDirectory, useExam} from '../common/queries';
+import type {Directory, Exam, Row} from '../common/types';
+import {Button, Trouble, useAction} from '../design/controls';
+import {ChangedValues, ExamLine, PhonedResults} from '../exam/brief';
+import {patientLine} from '../exam/facts';
+import {
+  actionLabel,
+  actionOf,
+  commandFields,
+  draftOf,
+  fieldLabel,
+  type ScreenName,
+  type Values,
+} from './actions';
+import {FormDialog, type FormField, type Option} from './form_dialog';
+import {arrangeProtocols, RiskList, risksOf} from './protocols';
+
+addTexts({form_any_reader: ['le mieux placé', 'best available reader']});
+
+/** A list row, or an exam with its details. */
+export type Target = Row & Partial<Exam>;
+
+/** The screen on which an action is taken. */
+export interface ActionHost {
+  screen: ScreenName;
+  link: Link;
+  /** Opens a dialog, or with null closes it. The dialog stays when an event removes its button. */
+  open: (draw: (() => ReactNode) | null) => void;
+  /** In place of command(). */
+  send?: (command: string, fields: Record<string, unknown>) => Promise<unknown>;
+  onDone: (name: ActionName, values: Values) => void;
+}
+
+interface ActionProps {
+  host: ActionHost;
+  exam: Target;
+  action: Action;
+}
+
+/** Resolves to what was done: the room turns the cancellation of an exam that has started into a request. */
+async function perform({host, exam, action}: ActionProps, values: Values): Promise<ActionName> {
+  const fields = commandFields(action, exam.exam, values);
+  try {
+    await (host.send?.(action.command, fields) ?? command(action.command, host.link.role, fields));
+    return action.name === 'ask_cancel' ? 'cancel' : action.name;
+  } catch (error) {
+    if (action.command !== 'cancel' || (error as Refused).body?.why !== 'cancel_asked') throw error;
+    return 'ask_cancel';
+  }
+}
+
+const effectKey = ({host, action}: ActionProps) => `effect_${host.screen}_${action.name}`;
+
+/** Comes first, so that an early Enter chooses nothing. */
+const noChoice: Option = ['', '–'];
+
+/** Options that each have an effect, which are a hospital's urgencies, are shown with it. */
+function choiceOf({key, options = []}: ActionField, effect: string): Partial<FormField> {
+  if (options.every((one) => hasText(`${effect}_${one}`))) {
+    const mildestFirst = [...options].sort().reverse();
+    return {
+      options: mildestFirst.map((one) => [one, tr(`${effect}_${one}`)]),
+      value: mildestFirst[0],
+      hasButtons: true,
+    };
+  }
+  const named = options.map((one): Option => [
+    one,
+    (key === 'urgency' ? one.toUpperCase() + ' ' : '') + tr(`${key}_${one}`),
+  ]);
+  return key === 'purpose' ? {options: named, value: options[0]} : {options: [noChoice, ...named]};
+}
+
+function inputOf(field: ActionField, props: ActionProps, directory: Directory | null): Partial<FormField> {
+  // Only the details have the readers, and the instructions that new ones replace.
+  const {options = [], value} =
+    actionOf(props.exam, props.action.name)?.fields.find((one) => one.key === field.key) ?? field;
+  switch (field.kind) {
+    case 'choice':
+      return choiceOf(field, effectKey(props));
+    case 'reader':
+      return {options: [['', tr('form_any_reader')], ...options.map((one): Option => [one, one])]};
+    case 'protocol': {
+      const {suggested, others} = arrangeProtocols(directory?.protocols ?? [], props.exam);
+      return {options: [noChoice, ...[...suggested, ...others].map((one): Option => [one.code, one.name])]};
+    }
+    case 'number':
+      return {type: 'number'};
+    default:
+      return {value, maxBytes: field.max_bytes, isLong: field.kind === 'long_text', rows: 2};
+  }
+}
+
+/** The risks of a chosen protocol must be confirmed, and again if they change. */
+function useRiskReview(details: Exam | null, directory: Directory | null) {
+  const [confirmed, setConfirmed] = useState('');
+  return (values: Values) => {
+    const protocol = directory?.protocols.find((one) => one.code === values.protocol);
+    if (!protocol) return {content: null, isPassed: true};
+    const risks = risksOf(protocol, [details]);
+    const shown = JSON.stringify(risks);
+    const content = risks.items.length > 0 && (
+      <>
+        <RiskList risks={risks} />
+        <label className="check">
+          <input
+            type="checkbox"
+            checked={confirmed === shown}
+            onChange={(event) => setConfirmed(event.target.checked ? shown : '')}
+          />
+          {tr('risks_seen')}
+        </label>
+      </>
+    );
+    return {content, isPassed: !!details && (!content || confirmed === shown)};
+  };
+}
+
+function ActionDialog(props: ActionProps) {
+  const {host, exam, action} = props;
+  const directory = useDirectory();
+  const [details] = useExam(host.link, exam.exam);
+  const review = useRiskReview(details, directory);
+  const newest = details ?? exam;
+  const label = actionLabel(host.screen, action.name);
+  const effect = effectKey(props);
+  const patient = patientName(newest.sealed) || exam.exam;
+  const fields = action.fields.map((field) => ({
+    key: field.key,
+    label: fieldLabel(host.screen, action.name, field.key),
+    isOptional: field.optional,
+    when: field.when,
+    ...inputOf(field, {...props, exam: newest}, directory),
+  }));
+  const confirm = async (values: Values) => {
+    const done = await perform(props, values);
+    host.open(null);
+    host.onDone(done, values);
+  };
+  return (
+    <FormDialog
+      title={`${label} · ${exam.exam}`}
+      exam={exam.exam}
+      {...draftOf(host.screen, action.name)}
+      patient={patientLine(newest)}
+      text={hasText(effect) && tr(effect, patient, exam.reader, exam.asked_urgency.toUpperCase())}
+      fields={fields}
+      review={review}
+      confirm={label}
+      kind={action.dangerous ? 'danger' : 'main'}
+      onConfirm={confirm}
+      onClose={() => host.open(null)}>
+      {/* An acknowledgement shows the values that it sends. */}
+      <ExamLine exam={action.name === 'ack_change' ? exam : newest} />
+      {details && <ChangedValues exam={details} />}
+      {details && action.name === 'take_over' && <PhonedResults exam={details} />}
+      {action.name === 'provide_info' && <p className="callout calm">{newest.open_question}</p>}
+    </FormDialog>
+  );
+}
+
+export function openAction(host: ActionHost, exam: Target, action: Action) {
+  host.open(() => <ActionDialog host={host} exam={exam} action={action} />);
+}
+
+type Appearance = Pick<ComponentProps<typeof Button>, 'kind' | 'icon' | 'isSmall'>;
+
+/** An action with nothing to ask or to explain is sent at once. */
+export function ActionButton({host, exam, action, ...appearance}: ActionProps & Appearance) {
+  const [state, run] = useAction();
+  const props = {host, exam, action};
+  const start = () =>
+    action.fields.length > 0 || hasText(effectKey(props))
+      ? openAction(host, exam, action)
+      : run(async () => host.onDone(await perform(props, {}), {}));
+  return (
+    <>
+      <Button
+        label={actionLabel(host.screen, action.name)}
+        {...appearance}
+        disabled={state.isBusy}
+        onClick={start}
+      />
+      {state.text && <Trouble text={state.text} />}
+    </>
+  );
+}
