@@ -13,7 +13,7 @@
 
 #include "actors/host/alone/arrived_studies.hpp"
 #include "actors/host/alone/late_reopenings.hpp"
-#include "actors/host/alone/local_claims.hpp"
+#include "actors/host/alone/second_readings.hpp"
 #include "actors/host/alone/local_mode.hpp"
 #include "actors/host/alone/local_ports.hpp"
 #include "actors/host/alone/orders_in_doubt.hpp"

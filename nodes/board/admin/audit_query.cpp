@@ -5,7 +5,7 @@
 
 #include "messages/support/timestamps.hpp"
 #include "messages/types/exam_number.hpp"
-#include "nodes/audit/record_json.hpp"
+#include "nodes/audit/record.hpp"
 #include "nodes/board/exams/form.hpp"
 #include "nodes/board/json/request_parameters.hpp"
 

@@ -5,7 +5,7 @@
 #include <nlohmann/json.hpp>
 #include <utility>
 
-#include "nodes/audit/record_json.hpp"
+#include "nodes/audit/record.hpp"
 #include "nodes/vigie/common/look.hpp"
 
 namespace vigie::cli {

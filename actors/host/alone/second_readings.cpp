@@ -1,4 +1,4 @@
-#include "actors/host/alone/local_claims.hpp"
+#include "actors/host/alone/second_readings.hpp"
 
 #include <algorithm>
 

@@ -1,4 +1,4 @@
-#include "nodes/audit/record_json.hpp"
+#include "nodes/audit/record.hpp"
 
 #include "messages/types/exam_number.hpp"
 
