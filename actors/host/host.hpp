@@ -56,7 +56,7 @@ class Host {
        Ports& ports, telemetry::NodeMetrics& metrics, AuditRecorder& audit = no_audit());
 
   // Inputs. Call pump() after a batch of them.
-  void on_client(Now now, ClientInput input) { serving_.on_client(now, std::move(input)); }
+  void on_client(Now now, ClientInput input) { serving_.on_client(now, input); }
   void on_client_gone(Connection connection) { serving_.on_client_gone(connection); }
   void on_local(Now now, Command command, std::function<void(const Answer&)> done) {
     serving_.on_local(now, std::move(command), std::move(done));

@@ -24,7 +24,7 @@ Serving::Serving(Shell& shell, const NodeView& node, Proposals& proposals, Lease
       uploads_(uploads),
       queries_(queries) {}
 
-void Serving::on_client(Now now, ClientInput in) {
+void Serving::on_client(Now now, ClientInput& in) {
   // Version and federation come first: after a bad Hello only another Hello is looked at.
   if (!presence_.is_greeted(in.connection) && !holds_any<Hello>(in.message)) {
     return outbox_.tell(in.connection, Complaint{Errc::wrong_version, "send a valid Hello first"});

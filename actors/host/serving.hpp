@@ -29,7 +29,7 @@ class Serving : Part {
           const Leadership& leadership, ClientPresence& presence, Subscriptions& subscriptions,
           Reads& reads, Reopening& reopening, Uploads& uploads, QueryRunner& queries);
 
-  void on_client(Now now, ClientInput input);
+  void on_client(Now now, ClientInput& input);
   void on_client_gone(Connection connection);
   void on_local(Now now, Command command, std::function<void(const Answer&)> done);
   void on_barrier(Now now, Reads::Passed passed);

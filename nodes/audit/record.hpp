@@ -12,9 +12,5 @@ namespace vigie::audit {
 /// Names are those of `directory`, which may be newer than the line.
 replies::AuditRecord record_of(const Directory& directory, const std::string& centre,
                                const Line& line);
-inline replies::Json record_json(const Directory& directory, const std::string& centre,
-                                 const Line& line) {
-  return replies::to_json(record_of(directory, centre, line));
-}
 
 }  // namespace vigie::audit

@@ -14,9 +14,6 @@ namespace vigie::views {
 
 using Json = nlohmann::ordered_json;
 
-/// "2026-03-01T21:14:07.123Z"; empty for 0.
-std::string iso_utc(UtcTime at);
-
 struct View {
   const room::State& state;
   const Directory& directory;
@@ -27,7 +24,6 @@ struct View {
 
   LogIndex as_of() const { return state.scalars().index; }
   UtcTime utc(FedTime at) const { return at ? state.utc(at) : UtcTime{}; }
-  std::string when(FedTime at) const { return at ? iso_utc(state.utc(at)) : std::string{}; }
   std::string site(SiteId id) const {
     const Site* found = directory.site(id);
     return found ? found->name : std::string{};

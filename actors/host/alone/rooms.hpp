@@ -12,11 +12,10 @@
 #include <vector>
 
 #include "actors/host/alone/arrived_studies.hpp"
-#include "actors/host/alone/late_reopenings.hpp"
-#include "actors/host/alone/second_readings.hpp"
 #include "actors/host/alone/local_mode.hpp"
 #include "actors/host/alone/local_ports.hpp"
 #include "actors/host/alone/orders_in_doubt.hpp"
+#include "actors/host/alone/second_readings.hpp"
 #include "actors/host/host.hpp"
 
 namespace vigie::actors {

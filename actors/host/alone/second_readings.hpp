@@ -1,7 +1,9 @@
-// From a centre's first contact until its hand-over, tells the shared room which exams need no
-// reading there, and renews these claims before they expire.
+// During a cut, the same exam can be read in a local room and in the shared one. LocalClaims
+// prevents the second reading where there is still time, and LateReopenings reports those that took
+// place.
 #pragma once
 
+#include <map>
 #include <set>
 #include <utility>
 #include <vector>
@@ -11,6 +13,8 @@
 
 namespace vigie::actors {
 
+/// From a centre's first contact until its hand-over, tells the shared room which exams need no
+/// reading there, and renews these claims before they expire.
 class LocalClaims {
  public:
   /// Also how soon an order is claimed that reaches the shared room only afterwards.
@@ -33,6 +37,27 @@ class LocalClaims {
   std::set<std::pair<ExamId, PersonId>> sent_;
   BootTime renew_at_;
   std::size_t in_flight_ = 0;
+};
+
+/// Only the archive knows who read a closed exam. When a cut has brought it a second report, the
+/// leader reopens it, and the room then notifies both readers as for any late report.
+class LateReopenings {
+ public:
+  /// After a failure, as when this node's archive lacks the exam.
+  static constexpr Millis retry_after = 15_s;
+  static constexpr std::size_t per_second_max = 16;
+
+  explicit LateReopenings(Local propose) : propose_(std::move(propose)) {}
+  LateReopenings(const LateReopenings&) = delete;
+  LateReopenings& operator=(const LateReopenings&) = delete;
+
+  /// At the leader only. @return true if it has proposed something.
+  bool work(Now now, const room::State& shared);
+
+ private:
+  Local propose_;
+  BootTime scan_at_;
+  std::map<ExamId, BootTime> retry_at_;
 };
 
 }  // namespace vigie::actors
