@@ -234,7 +234,7 @@ class Risks(demo.Case):
         cls.nodes.start()
 
     def order(self, number: str, allergy: str = "", day: str = "20260101") -> str:
-        segments = [rf"MSH|^~\&|RIS|CHGAP|VIGIE|GARDE|{day}||ORM^O01|{number}{day}|P|2.5.1||||||UNICODE UTF-8",
+        segments = [rf"MSH|^~\&|RIS|CHGAP|VIGIE|GARDE|{day}||ORM^O01|{number}{day}|P|2.5.1",
                     f"PID|1||{number}^^^CHGAP^PI||ESSAI^{number}||19900403|F",
                     *([f"AL1|1|DA|^{allergy}"] if allergy else []),
                     f"ORC|NW|{number}", f"OBR|1|{number}||TDM^Scanner" + "|" * 20 + "CT"]
@@ -276,7 +276,8 @@ class Risks(demo.Case):
         self.open_terminal()
         for number in ("R3", "R4"):
             exam = self.claim(self.order(number, "iode"))
-            self.assertRegex(self.enter("accepter abdo-tdm", self.ASKS), "(?is)injection prévue.*allergie : iode")
+            warning = self.enter("accepter abdo-tdm", self.ASKS)
+            self.assertRegex(warning, "(?is)injection prévue.*allergie : iode")
             self.assertEqual(self.protocol(exam), "")
             self.enter("accepter abdo-tdm", f"{exam} : ABDO-TDM")
 
@@ -307,14 +308,15 @@ class Risks(demo.Case):
         self.enter("accepter abdo-tdm", self.ASKS)
         self.order("R8", "gadolinium", "20260102")
         self.screen.sees("gadolinium")
-        self.assertRegex(self.enter("accepter abdo-tdm", self.ASKS), "(?s)a changé.*injection prévue.*gadolinium")
+        warning = self.enter("accepter abdo-tdm", self.ASKS)
+        self.assertRegex(warning, "(?s)a changé.*injection prévue.*gadolinium")
         self.enter("accepter abdo-tdm", f"{exam} : ABDO-TDM")
 
     def test_programs_are_not_asked(self) -> None:
         exam = self.order("R9", "iode")
         self.nodes.vigie("regulate", "--auto", "--count", "1", "--think-seconds", "0")
         self.assertNotEqual(self.protocol(exam), "")
-        piped = [self.nodes.program("vigie"), "-C", self.nodes.path("people", REGULATOR + ".toml"), "regulate"]
+        piped = [self.nodes.program("vigie"), "-C", self.nodes.person(201), "regulate"]
         subprocess.run(piped, input=f"reviser {exam} abdo-tdm : erreur\n", text=True, timeout=60, check=True,
                        stdout=subprocess.DEVNULL)
         self.assertEqual(self.protocol(exam), "ABDO-TDM v3")

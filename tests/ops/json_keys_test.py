@@ -46,7 +46,7 @@ LEFT_OUT = {'verb_tables.cpp',
             'words.cpp', 'completion.cpp', 'french_terms.cpp', 'demo_directory.cpp', 'status_problems.cpp',
             'audit_output.cpp', 'verb_audit.cpp'}
 #: No pair of a key and its value: lists of words, and tables of what words mean.
-WORDS = r'\s*(?:"[^"]*",|"[^"]*\s[^"]*"\}|[A-Z]\w+::\w+\})'
+WORDS = r'\s*(?:"[^"]*",|"[^"]*\s[^"]*"\}|[A-Z]\w+::\w+\}|\w+_help,)'
 PAIR = re.compile(r'\{"([a-z][a-z0-9_]*)",(?!' + WORDS + ')')
 SET = re.compile(r'\["([a-z][a-z0-9_]*)"\] = ')
 OPS = re.compile(r'\b(?:say|emit)\("([a-z_]+)"')
