@@ -60,7 +60,7 @@ class Member(Declaration):
 @dataclass
 class Enum(Declaration):
     header: str
-    names: list[str]  # without `unrecognised`
+    names: dict[str, str]  # by enumerator, without `unrecognised`
 
 
 @dataclass
@@ -108,11 +108,11 @@ def parse_enum(match: re.Match[str], header: str) -> Enum:
     description, marks = parse_comment(match["comment"])
     body = re.sub(r"(///.*)|//.*", r"\1", match["enumerators"])
     items = re.findall(r"((?:///.*\s*)*)(\w+),?((?:\s*///<.*)*)", body)
-    names = [Declaration(name, *parse_comment(before + after)).key for before, name, after in items]
-    if names[0] != "unrecognised" or "=" in re.sub("///.*", "", body):
+    if items[0][1] != "unrecognised" or "=" in re.sub("///.*", "", body):
         raise HeaderError("an enum starts with `unrecognised`, and has no numbers")
+    keys = {name: Declaration(name, *parse_comment(before + after)).key for before, name, after in items[1:]}
     return Enum(match["enum"], description, marks, header,
-                [name.upper() if "upper" in marks else name for name in names[1:]])
+                {name: key.upper() if "upper" in marks else key for name, key in keys.items()})
 
 
 class Replies:
@@ -174,7 +174,7 @@ class Replies:
                 struct.members.append(Member(found["name"], *parse_comment(comment),
                                              parse_type(found["type"]), bool(found["initialiser"])))
                 struct.is_tracked |= "tracked" in struct.members[-1].marks
-            elif not re.match(r"[^={]*(operator\W+)?\(", code):
+            elif not re.match(r"[\w:<>,&* ]*(operator\W+)?\(.*\) const\b", code):
                 raise HeaderError(f"expected one member: {code}")
         for member in struct.members:
             if problem := self.problem_of(member, struct):

@@ -47,7 +47,7 @@ class ReplySchemas:
 
     def of(self, declaration: Struct | Enum | Member) -> Json:
         if isinstance(declaration, Enum):
-            return annotated({"type": "string", "enum": declaration.names}, declaration)
+            return annotated({"type": "string", "enum": list(declaration.names.values())}, declaration)
         if isinstance(declaration, Member):
             return annotated(self.of_type(declaration.type), declaration)
         members = [member for member in declaration.members if "no_api" not in member.marks]

@@ -18,10 +18,13 @@ def call(replies: Replies, member: Member) -> str:
 
 
 def enum_lines(enum: Enum) -> Iterator[str]:
+    """A switch, so that the compiler checks the list against the enum."""
     yield f"std::string_view name_of({enum.name} value) {{"
-    yield f"  static constexpr std::string_view names[] = {{{json.dumps(['?', *enum.names])[1:-1]}}};"
-    yield "  const auto at = static_cast<std::size_t>(value);"
-    yield "  return names[at < std::size(names) ? at : 0];"
+    yield "  switch (value) {"
+    yield f"    case {enum.name}::unrecognised: break;"
+    yield from (f'    case {enum.name}::{value}: return "{name}";' for value, name in enum.names.items())
+    yield "  }"
+    yield '  return "?";'
     yield "}\n"
 
 

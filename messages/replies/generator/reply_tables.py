@@ -89,7 +89,8 @@ class Tables:
         if of.name in INTEGERS | IDS | {"double"}:
             return "" if key.endswith("_ms") or key == "index" else "number"
         enum = self.replies.enums.get(of.name)
-        if of.name not in self.places and (names := enum.names if enum else protocol_names(of.name)):
+        names = list(enum.names.values()) if enum else protocol_names(of.name)
+        if names and of.name not in self.places:
             self.places[of.name] = key
             return either(names) + self.remark(enum)
         return {"bool": "boolean", "Epoch": "the numbers `origin` and `index`"}.get(of.name, "")

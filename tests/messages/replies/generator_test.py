@@ -25,6 +25,7 @@ class Generator(unittest.TestCase):
                 'std::string a; std::string b;': 'expected one member',
                 'int a = 0; int b = 0;': 'expected one member',
                 'std::string a = std::string(1, 32);': 'expected one member',
+                '/* (a) */ std::string a;': 'expected one member',
                 'float a = 0;': 'unknown type float',
                 'ExamState state;': 'needs an initialiser',
                 'std::string a;  ///< @traked': 'unknown mark',
@@ -39,6 +40,11 @@ class Generator(unittest.TestCase):
     def test_an_enum_needs_a_value_for_unknown_names(self) -> None:
         with self.assertRaisesRegex(HeaderError, 'starts with `unrecognised`'):
             read('', 'enum class Outcome : std::uint8_t { accepted, refused };')
+
+    def test_comments_are_not_enumerators(self) -> None:
+        replies = read('', 'enum class Kind : std::uint8_t {\nunrecognised,\n// A group.\nsigned_,\n'
+                       'later  ///< Not yet. @key to come\n};')
+        self.assertEqual(replies.enums['Kind'].names, {'signed_': 'signed', 'later': 'to come'})
 
     def test_a_mark_applies_to_its_own_member_only(self) -> None:
         replies = read('/// @tracked\nstd::string a;\nstd::string b;\nstd::string c;  ///< Long.\n'
