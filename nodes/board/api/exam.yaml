@@ -7,6 +7,59 @@ paths:
       parameters: [{$ref: exam}, {$ref: role}, {$ref: reason}]
       x-reply: {$ref: Exam}
       x-errors: [409]
+  /exams:
+    get:
+      operationId: listExams
+      tags: [Exams]
+      summary: The exams in the waiting room
+      description: >-
+        Without `sort`, and among equal values, exams that are open or have a task come first, ordered by urgency,
+        deadline and arrival. **A node returns at most 1,000 exams**, and keeps the most urgent open ones. `sort` and
+        `page` then apply to those only.
+      parameters:
+        - name: of
+          in: query
+          description: >-
+            `open`, `late`, `tasks`, `mine` (news about your reports), `messages` (with an unread message for your role),
+            `left` (exams that you lost), a state, an
+            urgency, a hospital, or an exam or order number. Default: all.
+          schema: {type: string}
+        - name: sort
+          in: query
+          description: A key of the rows, or `-KEY` for descending order. Rows without a value come last.
+          schema: {type: string}
+        - {name: page, in: query, description: From 1., schema: {type: integer}}
+        - {name: size, in: query, description: "Rows per page. Default: all.", schema: {type: integer}}
+        - name: room
+          in: query
+          description: While the centre works alone the default is its local room, and during the return both rooms.
+          schema: {type: string, enum: [shared, local]}
+        - $ref: role
+      x-errors: [409]
+      x-reply: {$ref: ExamList}
+  /why/{name}:
+    get:
+      operationId: explainRouting
+      tags: [Exams]
+      summary: Why an exam was routed as it was
+      parameters: [{$ref: exam}, {$ref: reason}]
+      x-reply: {$ref: Why}
+      x-errors: [409]
+  /studies:
+    get:
+      operationId: listStudies
+      tags: [Exams]
+      summary: Studies and AI results in a PACS that belong to no exam yet
+      description: >-
+        For regulators, assistants, the duty head and technologists; an administrator gets it without patients. The command
+        `settle_study` links or dismisses a study.
+      parameters:
+        - name: establishment
+          in: query
+          description: "A hospital's name. Default: all that you may see."
+          schema: {type: string, example: ch-gap}
+      x-reply: {$ref: StudyList}
+      x-errors: [404, 409]
 components:
   schemas:
     Patient:

@@ -161,8 +161,8 @@ def read_fragments() -> tuple[Json, list[tuple[str, Json]]]:
 def add_replies(schemas: Json, replies: Json, node: Any) -> None:
     """Moves the schemas that `node` refers to, directly or not, from `replies` to `schemas`."""
     for name in re.findall(r'"\$ref": "(\w+)"', json.dumps(node)):
-        if name in replies and name not in schemas:
-            schemas[name] = replies.pop(name)
+        if name in replies:
+            merge(schemas, {name: replies.pop(name)}, depth=1)
             add_replies(schemas, replies, schemas[name])
 
 
