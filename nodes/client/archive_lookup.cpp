@@ -1,12 +1,14 @@
 #include "nodes/client/archive_lookup.hpp"
 
 #include <nlohmann/json.hpp>
+#include <string>
 
 namespace vigie::client {
 
 bool may_be_archived(Errc code, std::string_view json) {
   if (code != Errc::ok) return code == Errc::unknown_exam || code == Errc::reason_required;
-  return json.find(R"("state":"CLOSED")") != std::string_view::npos;
+  const std::string closed = R"("state":")" + std::string(vigie::name_of(ExamState::closed)) + '"';
+  return json.find(closed) != std::string_view::npos;
 }
 
 Query archive_query(const Query& query) {
