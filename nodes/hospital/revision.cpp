@@ -27,6 +27,17 @@ hl7::Sealed with_version(const Request& known) {
   return sealed;
 }
 
+/// A full payload drops the same texts each time they are sent. What remains keeps its order, so
+/// that a repetition is no change.
+Result<std::string> seal_revision(const hl7::Sealed& before, const hl7::Sealed& after) {
+  auto bytes = hl7::seal(after);
+  if (!bytes || !before.cut) return bytes;
+  hl7::Sealed stored = hl7::unsealed(*bytes);
+  if (!std::ranges::is_permutation(stored.context, before.context)) return bytes;
+  stored.context = before.context;
+  return hl7::seal(std::move(stored));
+}
+
 }  // namespace
 
 hl7::Lateness lateness_of(const hl7::Order& order, const Request& known,
@@ -50,7 +61,7 @@ Request revised(const Request& known, Request said, hl7::Lateness late) {
   said.procedure = is_other ? after.procedure : known.procedure;
   if (late.order && !known.callback_phone.empty()) said.callback_phone = known.callback_phone;
   if (late.order && known.age_class != AgeClass::unknown) said.age_class = known.age_class;
-  if (auto bytes = hl7::seal(after)) said.sealed = std::move(bytes).value();
+  if (auto bytes = seal_revision(before, after)) said.sealed = std::move(bytes).value();
   return said;
 }
 

@@ -18,8 +18,8 @@
 namespace vigie::hl7 {
 namespace {
 
-/// Trimmed, and without control characters. Two quotes alone are HL7's null, which the hospital
-/// would read as empty in an echoed field.
+/// Without control characters, and trimmed: a merge reads "LABEL : " as a withdrawal. Two quotes
+/// alone are HL7's null, which the hospital would read as empty in an echoed field.
 std::string entered_text(std::string_view typed, char line_break = '\n') {
   std::string text;
   for (; !typed.empty(); typed.remove_prefix(typed.starts_with("\r\n") ? 2 : 1)) {
@@ -110,8 +110,8 @@ Sealed payload_of(const OrderForm& form) {
   payload.context = clinical_items(form);
   set_phone(entered_text(form.phone), payload);
   set_procedure(entered_text(form.procedure), form.side, payload);
-  payload.context.insert(payload.context.begin(),
-                         {{"implant", form.implant}, {"precaution", form.precaution}});
+  payload.context.insert(payload.context.begin(), {{"implant", entered_text(form.implant)},
+                                                   {"precaution", entered_text(form.precaution)}});
   std::erase_if(payload.context, is_emptied);
   return payload;
 }

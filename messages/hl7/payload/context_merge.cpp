@@ -90,6 +90,9 @@ bool survives(ContextItem& old, const ContextItem& newer) {
   if (old.code != newer.code) {
     return true;
   }
+  if (old == newer && has_no_value(old) && !is_emptied(old)) {
+    return true;  // a stored "Pacemaker : " is not withdrawn by its own repetition
+  }
   if (is_taken_back(newer)) {
     if (!is_taken_back(old) && is_about(old.text, subject_of(newer))) {
       old.text.insert(subject_of(newer).size(), withdrawn_mark);
