@@ -299,14 +299,14 @@ std::string_view label_of_code(std::string_view code) {
 }
 
 std::string procedure_words(std::string_view procedure) {
-  const std::string_view words = piece(procedure, '^', 2);
+  const std::string_view words = procedure_text(procedure);
   return std::string(words.empty() ? piece(procedure, '^', 1) : words);
 }
 
 bool is_other_procedure(std::string_view known, std::string_view said) {
-  const std::string_view code = piece(said, '^', 1), words = piece(said, '^', 2);
+  const std::string_view code = piece(said, '^', 1), words = procedure_text(said);
   return (!code.empty() && code != piece(known, '^', 1)) ||
-         (!words.empty() && capitals(words) != capitals(piece(known, '^', 2)));
+         (!words.empty() && capitals(words) != capitals(procedure_text(known)));
 }
 
 void set_outdated_aside(const Sealed& base, Lateness late, Sealed& said) {

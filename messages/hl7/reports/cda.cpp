@@ -12,6 +12,7 @@
 #include "messages/hl7/reports/oid.hpp"
 #include "messages/hl7/reports/report_order.hpp"
 #include "messages/hl7/syntax/message.hpp"
+#include "messages/hl7/terms/free_text.hpp"
 #include "messages/hl7/text/base64.hpp"
 #include "messages/hl7/text/charset.hpp"
 #include "messages/types/exam.hpp"
@@ -94,7 +95,7 @@ constexpr std::pair<Region, std::string_view> region_concepts[] = {
 /// A LOINC or CCAM code, else the hospital's words.
 /// @param procedure code^text^scheme. @return The new element, named `name`.
 CdaElement add_procedure_code(CdaElement parent, const char* name, std::string_view procedure) {
-  const std::string_view code = piece(procedure, '^', 1), text = piece(procedure, '^', 2),
+  const std::string_view code = piece(procedure, '^', 1), text = procedure_text(procedure),
                          scheme = piece(procedure, '^', 3);
   const std::string_view oid = scheme == "LN"     ? loinc_oid
                                : scheme == "CCAM" ? "1.2.250.1.215.300.1"
@@ -202,7 +203,7 @@ class CdaWriter {
   }
 
   void header(CdaElement root) const {
-    const std::string_view words = piece(procedure(), '^', 2);
+    const std::string_view words = procedure_text(procedure());
     const std::string asked = words.empty() ? procedure() : std::string(words);
     std::string title = "CR d'imagerie médicale" + (asked.empty() ? "" : " - " + asked);
     if (content_.event == ReportEvent::preliminary) title.insert(0, "PRÉLIMINAIRE - ");

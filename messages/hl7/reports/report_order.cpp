@@ -4,6 +4,7 @@
 
 #include "messages/hl7/reports/report_sides.hpp"
 #include "messages/hl7/syntax/message.hpp"
+#include "messages/hl7/terms/free_text.hpp"
 
 namespace vigie::hl7 {
 namespace {
@@ -23,6 +24,8 @@ const ReportedSide& reported(Side side) { return reported_sides[static_cast<std:
 
 std::string procedure_field(const Sealed& sealed, const ReportContent& content) {
   if (!sealed.obr4.empty()) return sealed.obr4;
+  const std::string_view text = procedure_text(content.procedure);
+  if (text.find('^') != std::string_view::npos) return '^' + escape(text, Separators{}) + "^L";
   std::string out;
   for (const std::string_view part : split(content.procedure, '^', 3)) {
     out += escape(part, Separators{}) + '^';

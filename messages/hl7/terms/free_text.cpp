@@ -5,6 +5,7 @@
 
 #include "messages/hl7/terms/codes.hpp"
 #include "messages/hl7/text/charset.hpp"
+#include "messages/support/text.hpp"
 
 namespace vigie::hl7 {
 namespace {
@@ -78,6 +79,26 @@ Coded coded_value(const Message& message, std::string_view raw) {
     out.text = std::move(other.text);
   }
   return out;
+}
+
+std::string_view procedure_text(std::string_view procedure) {
+  if (procedure.starts_with('^')) {
+    const std::string_view rest = procedure.substr(1);
+    if (rest.ends_with("^L")) return rest.substr(0, rest.size() - 2);
+    if (rest.ends_with("…")) return rest;
+  }
+  return piece(procedure, '^', 2);
+}
+
+std::string free_text_procedure(const std::string& typed) {
+  return typed.find('^') == std::string::npos ? typed : '^' + typed + "^L";
+}
+
+bool is_coded_procedure(std::string_view typed) {
+  const std::string_view code = piece(typed, '^', 1), scheme = piece(typed, '^', 3);
+  const bool is_one_word = code.find(' ') == std::string_view::npos;
+  if (scheme.empty()) return is_one_word;
+  return is_scheme(scheme, (is_one_word && !code.empty()) || scheme == support::upper_case(scheme));
 }
 
 std::string shortened(std::string_view text, std::size_t bytes_max) {

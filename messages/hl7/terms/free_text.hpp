@@ -1,5 +1,5 @@
 // Reads free text in which the sending system left HL7 separators unescaped, such as "TA 18^10,
-// chute & douleur depuis ~ 3 jours", without losing any part. Internal to the mapping.
+// chute & douleur depuis ~ 3 jours", without losing any part.
 #pragma once
 
 #include <cstddef>
@@ -36,6 +36,14 @@ std::vector<std::string_view> coded_repetitions(const Message& message, const Se
                                                 int field);
 /// The meaning of each.
 std::vector<std::string> meanings(const Message& message, const Segment* segment, int field);
+
+/// The text of a stored code^text^scheme. Free text is stored as ^text^L, possibly shortened(), and
+/// its own carets are text.
+std::string_view procedure_text(std::string_view procedure);
+/// Typed free text as a stored procedure.
+std::string free_text_procedure(const std::string& typed);
+/// Whether `typed` reads as code^text^scheme. A code of several words needs a scheme.
+bool is_coded_procedure(std::string_view typed);
 
 /// At most `bytes_max` bytes of `text`; what was cut ends in "…", so that whoever reads it knows.
 std::string shortened(std::string_view text, std::size_t bytes_max);

@@ -398,7 +398,8 @@ void add_submit(CLI::App& app, Globals& globals, int& code) {
   verb->add_option("--age", f->age, "age class")
       ->check(CLI::IsMember({"adult", "child", "infant"}))
       ->capture_default_str();
-  verb->add_option("--procedure", f->procedure, "code^text^scheme");
+  f->accepts_code = true;
+  verb->add_option("--procedure", f->procedure, "free text, or code^text^scheme");
   verb->add_option("--protocol", f->protocol,
                    "protocol to apply if the agreement requires no regulation");
   verb->add_option("--accession", f->accessions, "accession number (repeatable)");

@@ -1,7 +1,9 @@
 #include "nodes/vigie/common/request.hpp"
 
 #include "messages/hl7/payload/sealed.hpp"
+#include "messages/hl7/syntax/message.hpp"
 #include "messages/hl7/terms/codes.hpp"
+#include "messages/hl7/terms/free_text.hpp"
 #include "nodes/client/client.hpp"
 
 namespace vigie::cli {
@@ -37,7 +39,8 @@ Result<Request> request_of(const RequestFlags& flags, const Establishment& estab
   r.age_class = flags.age == "child"    ? AgeClass::child
                 : flags.age == "infant" ? AgeClass::infant
                                         : AgeClass::adult;
-  r.procedure = flags.procedure;
+  const bool is_coded = flags.accepts_code && hl7::is_coded_procedure(flags.procedure);
+  r.procedure = is_coded ? flags.procedure : hl7::free_text_procedure(flags.procedure);
   r.accessions = flags.accessions;
   r.studies = flags.studies;
   r.priors = flags.priors;
@@ -48,8 +51,8 @@ Result<Request> request_of(const RequestFlags& flags, const Establishment& estab
   hl7::Sealed sealed;
   sealed.sending_application = "VIGIE";
   sealed.sending_facility = establishment.name;
-  sealed.orc2 = flags.order;
-  sealed.procedure = flags.procedure;
+  sealed.orc2 = hl7::escape(flags.order, {});
+  sealed.procedure = r.procedure;
   sealed.callback_phone = r.callback_phone;
   auto bytes = hl7::seal(std::move(sealed));
   if (!bytes) return bytes.error();

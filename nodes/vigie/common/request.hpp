@@ -15,6 +15,7 @@ struct RequestFlags {
   std::string order, authority, modality = "CT", region, urgency = "p2";
   std::string procedure, protocol, phone, age = "adult";
   std::vector<std::string> accessions, studies, priors;
+  bool accepts_code = false;  ///< `procedure` may be code^text^scheme
   bool images_complete = false;
   bool phoned = false;
   bool instead_of_ultrasound = false;

@@ -5,7 +5,7 @@
 #include <algorithm>
 #include <set>
 
-#include "messages/hl7/syntax/message.hpp"
+#include "messages/hl7/orders/changes.hpp"
 #include "nodes/vigie/common/text_input.hpp"
 
 namespace vigie::cli {
@@ -131,10 +131,7 @@ std::string child_said(std::string_view age_class) {
   return is_child ? in_french(Group::age, age_class) : std::string();
 }
 
-std::string procedure_said(std::string_view procedure) {
-  const std::string_view text = hl7::piece(procedure, '^', 2);
-  return std::string(text.empty() ? hl7::piece(procedure, '^', 1) : text);
-}
+std::string procedure_said(std::string_view procedure) { return hl7::procedure_words(procedure); }
 
 std::string name_typed(const std::string& typed) {
   const std::string wanted = slug(typed);

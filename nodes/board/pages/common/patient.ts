@@ -3,10 +3,11 @@
 import {hasText, tr} from './labels';
 import type {Sealed} from './types';
 
-/** "code^text^scheme" as people read it. */
+/** "code^text^scheme" as people read it. Free text keeps its carets, as in hl7::procedure_text. */
 export function procedureText(procedure: string | undefined) {
   const parts = (procedure || '').split('^');
-  return parts[1] || parts[0] || '';
+  const freeText = /^\^([^]*)(?:\^L|(…))$/.exec(procedure || '');
+  return freeText?.slice(1).join('') || parts[1] || parts[0] || '';
 }
 
 /** "DUPONT née MARTIN Éléonore". */

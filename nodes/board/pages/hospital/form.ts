@@ -2,6 +2,7 @@
 
 import type {BirthDate} from '../common/api_types';
 import {tr} from '../common/labels';
+import {procedureText} from '../common/patient';
 import {clinicalFields, clinicalFieldsOf} from '../exam/request_fields';
 import {frenchDate} from '../worklist/text';
 import {hasDetails, isOver, type HospitalExam} from './exam_state';
@@ -28,7 +29,7 @@ export const kinds = [
 /** The request of an exam, to add to it. @param id Under which it was sent. */
 export function formOf(exam: HospitalExam, id: string): Form {
   const {patient = {}, requester, callback_phone} = exam.sealed ?? {};
-  const procedure = exam.procedure?.split('^')[1] ?? '';
+  const procedure = procedureText(exam.procedure);
   const named = kinds.find((one) => tr('hospital_ask_' + one) === procedure);
   return {
     ...(hasDetails(exam) ? clinicalFieldsOf(exam) : {}),
