@@ -1,4 +1,11 @@
 // A client sends an order under a number that is in use, through real queries and a real room.
+#include <random>
+
+#include "messages/hl7/orders/changes.hpp"
+#include "messages/hl7/orders/form_order.hpp"
+#include "messages/hl7/payload/context_merge.hpp"
+#include "messages/hl7/reports/report_order.hpp"
+#include "messages/hl7/terms/free_text.hpp"
 #include "nodes/hospital/feed_map.hpp"
 #include "nodes/hospital/intake/client_orders.hpp"
 #include "tests/actors/core/views/look.hpp"
@@ -47,6 +54,15 @@ struct OrderClient {
     return answers;
   }
   Answer send(const std::string& segments) { return send_all(submit_of(segments)).at(0); }
+  Answer send(const hl7::OrderForm& form) {
+    Submit submit = submit_of(lea + orc("NW", form.number));
+    Request request = hl7::order_of(form, {2026, 3, 14})->request;
+    request.key = submit.requests[0].key;
+    request.establishment = submit.requests[0].establishment;
+    request.modality = Modality::ct;
+    submit.requests = {request};
+    return send_all(submit).at(0);
+  }
   Exam exam() const { return line.exams().at(0); }
 
   Hospital line;
@@ -109,6 +125,62 @@ TEST(ClientOrders, SentAgainItChangesNothing) {
   }
 }
 
+/// Made of pieces that mean something to HL7, to the payload or to a merge.
+std::string awkward_text(std::mt19937& random) {
+  static const auto pieces = hl7::split(
+      "stent; : ; : ; ;, ;^;^L;|;~;&;\\;\n;\r;\t;\"\";é;…; gauche; droit; (ORC-16);Fax;"
+      ", le 14/03/2026; (message précédent);Côté à vérifier : ;"
+      " (ERRONÉ ou SUPPRIMÉ selon l'hôpital)",
+      ';', 64);
+  std::string text;
+  for (auto count = random() % 5; count > 0; --count) text += pieces[random() % pieces.size()];
+  return text;
+}
+
+TEST(ClientOrders, ResendingAnyFormChangesNothing) {
+  for (unsigned seed = 0; seed < 100; ++seed) {
+    SCOPED_TRACE(seed);
+    std::mt19937 random(seed);
+    OrderClient client;
+    hl7::OrderForm form;
+    form.number = "A1";
+    for (std::string* text : {&form.patient_number, &form.name, &form.given, &form.sex,
+                              &form.birth_date, &form.requester, &form.phone}) {
+      *text = awkward_text(random);
+    }
+    for (const bool is_new : {true, false}) {
+      form.side = static_cast<Side>(random() % 4);
+      for (std::string* text : {&form.procedure, &form.question, &form.history, &form.weight,
+                                &form.allergy, &form.pregnancy, &form.implant, &form.precaution,
+                                &form.creatinine, &form.creatinine_unit}) {
+        *text = awkward_text(random);
+        if (is_new && random() % 20 == 0) text->insert(0, random() % 20'000, 'x');
+      }
+      ASSERT_EQ(client.send(form).code, Errc::ok);
+      const Exam before = client.exam();
+      EXPECT_TRUE(client.send(form).duplicate);
+      ASSERT_EQ(client.exam().request.sealed, before.request.sealed);
+      EXPECT_TRUE(client.exam() == before);
+    }
+  }
+}
+
+TEST(ClientOrders, AnUnfinishedAnswerWithdrawsNothing) {
+  OrderClient client;
+  hl7::OrderForm form;
+  form.number = "A1";
+  for (const char* text : {"Pacemaker : 2019", "Pacemaker : "}) {
+    form.implant = form.precaution = text;
+    ASSERT_EQ(client.send(form).code, Errc::ok);
+  }
+  EXPECT_EQ(client.exam().request.sealed.find(hl7::withdrawn_mark), std::string::npos);
+
+  const std::vector<hl7::ContextItem> stored = {{"implant", "Valve : "}, {"pregnancy", "Test : "}};
+  auto merged = stored;
+  hl7::merge_items(merged, stored);
+  EXPECT_EQ(merged, stored);
+}
+
 TEST(ClientOrders, ASideCanBeChangedBackAlsoAfterAFailedLookup) {
   OrderClient client;
   client.send(lea + limb("NW", "LT"));
@@ -162,6 +234,39 @@ TEST(ClientOrders, EachOrderOfAMessageGetsItsOwnAnswer) {
   EXPECT_EQ(answers[1].exam, known);
   EXPECT_EQ(client.line.night.exam(answers[0].exam).request.key.number, "A1");
   EXPECT_EQ(client.line.night.exam(answers[2].exam).request.key.number, "A3");
+}
+
+TEST(TypedProcedure, AnyTextIsShownAndReportedWhole) {
+  std::mt19937 random(1);
+  for (int round = 0; round < 2000; ++round) {
+    const std::string typed = awkward_text(random) + '^' + awkward_text(random);
+    hl7::ReportContent content;
+    content.procedure = hl7::free_text_procedure(typed);
+    ASSERT_EQ(hl7::procedure_words(content.procedure), typed);
+    ASSERT_EQ(hl7::procedure_field({}, content), '^' + hl7::escape(typed, {}) + "^L");
+  }
+}
+
+TEST(TypedProcedure, IsCodedOnlyIfItHasThatForm) {
+  for (const char* typed : {"TDMC^Scanner crâne", "TDMC^Scanner^local", "^Scanner^L",
+                            "TDM CRANE^Scanner^RIS", "A^Scanner^L^24725-4^CT head^LN"}) {
+    EXPECT_TRUE(hl7::is_coded_procedure(typed)) << typed;
+  }
+  for (const char* typed : {"TDM genou gauche ^é", "TDM t^ete c^ote", "TDM^genou^côté gauche"}) {
+    EXPECT_FALSE(hl7::is_coded_procedure(typed)) << typed;
+  }
+}
+
+TEST(TypedProcedure, AFormCanChangeWhatFollowsACaret) {
+  OrderClient client;
+  hl7::OrderForm form;
+  form.number = "A1";
+  for (const char* typed : {"Genou ^ gauche", "Genou ^ droit"}) {
+    form.procedure = typed;
+    client.send(form);
+    EXPECT_EQ(hl7::procedure_words(client.exam().request.procedure), typed);
+  }
+  EXPECT_EQ(client.exam().request.side, Side::right);
 }
 
 TEST(OrderPlan, AnUnknownOrderDoesNotKeepTheImagesOfTheOthersWaiting) {
