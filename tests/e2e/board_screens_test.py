@@ -615,6 +615,7 @@ class Screens(demo.Case):
         self.reads("Il manque", ".hospital-form")
         self.browser.type("Né(e) le", "1920", replace=True)
         self.reads("année 1920 seule", ".hospital-form small")
+        self.lacks("Il manque")
         self.look("request-birth-year")
         self.press("Envoyer la demande")
         self.reads("PERRIN", ".hospital-list tr")

@@ -52,5 +52,5 @@ export function useBirthDate(typed = '') {
     };
   }, [typed]);
   const current = read.typed === typed ? read.birth : unknownBirth;
-  return {birth: read.birth ?? unknownBirth, hint: hintOf(current)};
+  return {birth: read.birth ?? unknownBirth, hint: hintOf(current), isRefused: !current};
 }

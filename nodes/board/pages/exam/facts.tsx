@@ -107,11 +107,7 @@ function itemsOf(sealed: Sealed | undefined, codes: string[]) {
 type Cautioned = Pick<Card, 'sealed' | 'cautions'>;
 
 /** The safety items that the board marks as cautions; all of them, if it has not judged them. */
-export function cautionsOf({sealed, cautions}: Cautioned) {
-  return itemsOf(sealed, safetyCodes()).filter(
-    ({code, text}) => cautions?.some((one) => one.code === code && one.text === text) ?? true,
-  );
-}
+export const cautionsOf = ({sealed, cautions}: Cautioned) => cautions ?? itemsOf(sealed, safetyCodes());
 
 /**
  * Allergies, pregnancy, implants, creatinine and precautions.
@@ -130,7 +126,7 @@ export function Safety({exam, isContrast}: {exam: Cautioned; isContrast?: boolea
     <dl className={cautions.length > 0 ? 'safety alert' : 'safety'} data-region="safety">
       {items.map((one, index) => (
         <Line key={index} label={tr('context_' + one.code)}>
-          {cautions.includes(one) ? (
+          {cautions.some(({code, text}) => code === one.code && text === one.text) ? (
             <strong>
               {'⚠ '}
               {textOf(one)}

@@ -55,10 +55,11 @@ export function mayBePregnant(form: Form, {years}: BirthDate) {
 }
 
 /** The names of the required fields that are missing. */
-export function missing(form: Form): string[] {
+export function missing(form: Form, isBirthRefused = false): string[] {
   const has = (key: string) => !!(form[key] || '').trim();
   return [
     !has('name') && 'name',
+    isBirthRefused && 'birth',
     !has('kind') && 'what',
     /limb$/.test(form.kind) && !has('side') && 'side',
     !has('question') && 'why',

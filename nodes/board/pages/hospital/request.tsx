@@ -253,7 +253,7 @@ interface RequestFormProps {
 
 export function RequestForm({hospital, exams, known, onSent, onClose}: RequestFormProps) {
   const {draft, form, set, finish} = useForm(known);
-  const {birth, hint} = useBirthDate(form.birth);
+  const {birth, hint, isRefused} = useBirthDate(form.birth);
   const [state, run] = useAction();
   const [isTried, setIsTried] = useState(false);
   const [isResumed, setIsResumed] = useState(!known && !!draft.value.id);
@@ -280,7 +280,7 @@ export function RequestForm({hospital, exams, known, onSent, onClose}: RequestFo
     setIsResumed(false);
     draft.clear();
   };
-  const lacks = missing(form);
+  const lacks = missing(form, isRefused);
   const submit = (event: FormEvent) => {
     event.preventDefault();
     setIsTried(true);
