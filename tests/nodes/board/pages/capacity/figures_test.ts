@@ -1,13 +1,7 @@
 import assert from 'node:assert/strict';
 import test from 'node:test';
 
-import {
-  hourColumn,
-  rangeText,
-  scenarioOf,
-  ticksTo,
-  weekdayText,
-} from 'pages/capacity/figures';
+import {hourColumn, rangeText, scenarioOf, ticksTo, weekdayText} from 'pages/capacity/figures';
 
 test('a range is shown only if its rounded bounds differ', () => {
   assert.equal(rangeText({low: 2.6, mean: 4.2, high: 7}), '4 (3–7)');
@@ -28,6 +22,9 @@ test('an hour is marked only if its readers are below the whole range', () => {
 });
 
 test('only the scenario of an address reaches the board', () => {
-  assert.equal(scenarioOf({growth: '20', close: '', join_like: 'a&b', other: 'x'}), 'growth=20&join_like=a%26b');
+  assert.equal(
+    scenarioOf({growth: '20', close: '', join_like: 'a&b', other: 'x'}),
+    'growth=20&join_like=a%26b',
+  );
   assert.equal(scenarioOf({}), '');
 });
