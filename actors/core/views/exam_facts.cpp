@@ -22,11 +22,9 @@ void add_exam_facts(FactList& list, const room::State& state, const Exam& exam) 
   list.add(Fact::regulated, stage >= ExamState::protocolled);
   list.add(Fact::acquisition_begun, stage >= ExamState::acquiring || exam.first_image_at);
   list.add(Fact::images_complete, stage >= ExamState::ready);
-  list.add(Fact::question_open, room::is_asked(state, exam));
-  list.add(Fact::answers_full, exam.answers.size() >= limits::answers_count);
+  list.add(Fact::question_open, exam.state == ExamState::needs_info);
   list.add(Fact::children_full, exam.children.size() >= limits::children_count);
   list.add(Fact::reports_full, exam.reports.size() >= limits::reports_per_exam);
-  list.add(Fact::messages_full, exam.messages.size() >= limits::messages_count);
   list.add(Fact::below_level_9, state.scalars().level < Level{9});
   list.add(Fact::needs_other_reading, room::has_open_mandatory(state, exam));
   if (is_open(exam)) return;
@@ -53,6 +51,10 @@ void add_staff_facts(FactList& list, const View& v, const Exam& exam, const Pers
   list.add(Fact::claimed_as_assistant, has_claim(Role::assistant));
 }
 
+bool is_or_was_reading(const Exam& exam, PersonId reader) {
+  return is_open(exam) && (exam.reader == reader || exam.last_reader == reader);
+}
+
 void add_reader_facts(FactList& list, const room::State& state, const Exam& exam, PersonId reader) {
   list.add(Fact::last_reader, exam.last_reader == reader);
   for (const Report& report : exam.reports) {
@@ -61,28 +63,39 @@ void add_reader_facts(FactList& list, const room::State& state, const Exam& exam
     list.add(Fact::wrote_preliminary, report.kind == ReportKind::preliminary);
     list.add(Fact::wrote_version, is_version(report.kind));
   }
-  const auto is_new = [&](const ExamMessage& message) {
-    return message.to == Role::reader &&
-           std::ranges::count(message.read, reader, &ReadMark::by) == 0;
-  };
-  list.add(Fact::saw_messages,
-           has_unread_message(exam, Role::reader) && std::ranges::none_of(exam.messages, is_new));
-  if (!is_open(exam) || (exam.reader != reader && exam.last_reader != reader)) return;
+  if (!is_or_was_reading(exam, reader)) return;
   const room::Session* session = state.session_of(reader, Role::reader);
   list.add(Fact::has_exam, session && session->exam);
   list.add(Fact::has_set_aside, session && session->suspended);
-  list.add(Fact::needs_other_reading, room::needs_supervision(state, exam, reader));
+}
+
+/// These depend on members that are not tracked: notes, answers, messages, region and age class.
+void add_clinical_facts(FactList& list, const room::State& state, const Exam& exam,
+                        PersonId viewer) {
+  list.add(Fact::question_open, room::is_asked(state, exam));
+  list.add(Fact::answers_full, exam.answers.size() >= limits::answers_count);
+  list.add(Fact::messages_full, exam.messages.size() >= limits::messages_count);
+  const auto is_new = [&](const ExamMessage& message) {
+    return message.to == Role::reader &&
+           std::ranges::count(message.read, viewer, &ReadMark::by) == 0;
+  };
+  list.add(Fact::saw_messages,
+           has_unread_message(exam, Role::reader) && std::ranges::none_of(exam.messages, is_new));
+  list.add(Fact::needs_other_reading,
+           is_or_was_reading(exam, viewer) && room::needs_supervision(state, exam, viewer));
 }
 
 }  // namespace
 
-std::vector<Fact> facts_of(const View& v, const Exam& exam, PersonId viewer) {
+std::vector<Fact> facts_of(const View& v, const Exam& exam, PersonId viewer,
+                           Disclosure disclosure) {
   FactList list;
   add_exam_facts(list, v.state, exam);
   if (const Person* person = v.directory.person(viewer)) {
     add_staff_facts(list, v, exam, *person);
     add_reader_facts(list, v.state, exam, viewer);
   }
+  if (disclosure == Disclosure::clinical) add_clinical_facts(list, v.state, exam, viewer);
   return list.facts;
 }
 
@@ -90,7 +103,11 @@ std::optional<std::vector<std::string>> assignable_readers(const View& v, const 
                                                            PersonId viewer) {
   const bool awaits_reader =
       exam.state >= ExamState::protocolled && exam.state <= ExamState::offered;
-  if (!awaits_reader || !room::has_duty(v.state, viewer)) return std::nullopt;
+  // In a local room, has_duty() is true for everybody.
+  const Person* person = v.directory.person(viewer);
+  const bool is_head =
+      person && person->roles.contains(Role::duty_head) && room::has_duty(v.state, viewer);
+  if (!awaits_reader || !is_head) return std::nullopt;
   const bool interrupts = exam.urgency == Urgency::p0 && exam.state >= ExamState::ready;
   std::vector<std::string> names;
   for (const auto& [id, slot] : v.state.sessions().slots()) {

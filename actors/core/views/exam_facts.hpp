@@ -8,13 +8,16 @@
 
 #include "actors/core/views/view.hpp"
 #include "messages/replies/action.hpp"
+#include "messages/types/access.hpp"
 
 namespace vigie::views {
 
 /// Reads the sessions, so it must run on the room's thread.
-std::vector<replies::Fact> facts_of(const View& view, const Exam& exam, PersonId viewer);
+std::vector<replies::Fact> facts_of(const View& view, const Exam& exam, PersonId viewer,
+                                    Disclosure disclosure);
 
 /// The readers to whom the exam can be assigned now; nothing unless `viewer` may assign it.
+/// Not for a viewer who only tracks the exam: the readers' skills reveal its region and age class.
 std::optional<std::vector<std::string>> assignable_readers(const View& view, const Exam& exam,
                                                            PersonId viewer);
 

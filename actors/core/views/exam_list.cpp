@@ -140,8 +140,8 @@ Result<ExamList> select_exams(const View& v, const std::string& filter, const Vi
   ExamList list{{}, listing.matching, listing.counts};
   list.rows.reserve(listing.exams.size());
   const auto add_row = [&](const Exam& exam) {
-    list.rows.push_back(
-        {exam, room::disclosure_of(viewer, exam, v.state), facts_of(v, exam, viewer.person)});
+    const Disclosure disclosure = room::disclosure_of(viewer, exam, v.state);
+    list.rows.push_back({exam, disclosure, facts_of(v, exam, viewer.person, disclosure)});
   };
   for (const ExamId id : listing.exams) add_row(*v.state.exams().find(id));
   if (filter != "tasks" || hospital) return list;

@@ -274,14 +274,15 @@ replies::ExamRow exam_row(const View& v, const Exam& e, const Viewer& viewer,
 replies::ExamDetail exam_detail(const View& v, const Exam& e, const Viewer& viewer,
                                 Disclosure disclosure) {
   replies::ExamDetail exam = exam_detail(v, e);
-  if (disclosure != Disclosure::clinical) {
+  if (disclosure == Disclosure::clinical) {
+    exam.assignable_readers = assignable_readers(v, e, viewer.person);
+  } else {
     withhold_from(viewer, v.directory, exam);
     for (replies::DeliveryRow& delivery : exam.deliveries) {
       delivery.detail = std::string(delivery_code(delivery.detail));
     }
   }
-  exam.facts = facts_of(v, e, viewer.person);
-  exam.assignable_readers = assignable_readers(v, e, viewer.person);
+  exam.facts = facts_of(v, e, viewer.person, disclosure);
   return exam;
 }
 

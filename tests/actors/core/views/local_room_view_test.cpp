@@ -26,6 +26,22 @@ TEST_F(LocalRoomViews, AJoinedExamIsFoundByItsLocalNumber) {
   EXPECT_EQ(to_json(exam_row(view_of(shared), *found))["local_exam"], number(there));
 }
 
+TEST_F(LocalRoomViews, OnlyADutyHeadWhoSeesThePatientLearnsWhoCanReadTheExam) {
+  const ExamId exam = shared.ready("A1");
+  open();
+  const ExamId there = copy(exam);
+  const auto readers = [&](PersonId person, Disclosure disclosure) {
+    Viewer viewer;
+    viewer.person = person;
+    return exam_detail(view_of(local()), local().exam(there), viewer, disclosure)
+        .assignable_readers;
+  };
+  EXPECT_TRUE(readers(room::test::p_head, Disclosure::clinical));
+  EXPECT_FALSE(readers(room::test::p_head, Disclosure::tracking));
+  EXPECT_FALSE(readers(room::test::p_support, Disclosure::tracking));
+  EXPECT_FALSE(readers(room::test::p_requester, Disclosure::clinical));
+}
+
 TEST_F(LocalRoomViews, ARowWarnsFromAChangeOfTheOrderUntilAVersionThatKnowsIt) {
   Exam exam = shared.exam(hand_over(order_and_read(open().request("A1"), 1)));
   const auto warns = [&] {

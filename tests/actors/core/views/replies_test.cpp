@@ -2,6 +2,7 @@
 #include "actors/core/views/exam_list.hpp"
 #include "actors/core/views/exam_view.hpp"
 #include "actors/core/views/why_view.hpp"
+#include "messages/types/limits.hpp"
 #include "tests/actors/core/room/imaging_night.hpp"
 
 namespace vigie::views::replies_test {
@@ -106,6 +107,21 @@ TEST_F(Replies, WithoutNeedToKnowWithheldKeysAreAbsent) {
   EXPECT_EQ(json.at("order_authority"), "");
   EXPECT_EQ(json.at("withheld"), "role");
   EXPECT_FALSE(received().timeline.empty());
+}
+
+TEST_F(Replies, ATrackedExamsFactsDoNotDependOnWithheldMembers) {
+  const Exam& plain = night.exam(exam);
+  Exam asked = plain, answered = plain;
+  asked.notes.emplace_back().event = static_cast<std::uint8_t>(EventKind::info_requested);
+  answered.answers.resize(limits::answers_count);
+  answered.messages.resize(limits::messages_count, plain.messages.at(0));
+  const auto facts = [&](const Exam& one, Disclosure disclosure) {
+    return exam_detail(view(), one, viewer(), disclosure).facts;
+  };
+  for (const Exam& other : {asked, answered}) {
+    EXPECT_EQ(facts(other, Disclosure::tracking), facts(plain, Disclosure::tracking));
+    EXPECT_NE(facts(other, Disclosure::clinical), facts(plain, Disclosure::clinical));
+  }
 }
 
 }  // namespace
