@@ -23,7 +23,7 @@ struct CapacityRange {
 
 /// @inline
 struct ReadingTimes {
-  Modality modality = Modality::unknown;
+  Modality modality = Modality::unknown;  ///< @schema {"type": "string"}
   std::size_t readings = 0;
   bool too_few = false;  ///< The simulation uses the times of all modalities instead.
   double mean_minutes = 0;
@@ -83,9 +83,10 @@ struct CapacityNight {
   NightVerdict verdict = NightVerdict::unrecognised;
   int readers_min = 0;
   int readers_max = 0;
-  double missing_reader_hours = 0;      ///< Against the readers needed in each hour.
-  Nullable<int> shortest_hour;          ///< The local hour that lacks most readers.
-  Nullable<Urgency> worst_urgency;      ///< Null if each has too few exams. @values p0 p1 p2 p3
+  double missing_reader_hours = 0;  ///< Against the readers needed in each hour.
+  Nullable<int> shortest_hour;      ///< The local hour that lacks most readers.
+  /// `p0` to `p3`; null if each has too few exams. @schema {"type": "string", "nullable": true}
+  Nullable<Urgency> worst_urgency;
   CapacityRange worst_delayed_percent;  ///< `delayed_percent` of that urgency.
   CapacityService service;
 };
@@ -135,7 +136,8 @@ struct CapacityScenario {
 };
 
 struct CapacityStudy {
-  UtcTime at;  ///< The end of the history.
+  /// The end of the history. @schema {"type": "string", "format": "date-time"}
+  UtcTime at;
   std::string zone;
   int tolerance_percent = 0;
   CapacityScenario scenario;  ///< The parameters of the same names; 0 or empty if absent.
@@ -160,12 +162,13 @@ struct CapacityOutcomes {
 };
 
 struct CapacityForecast {
-  UtcTime at;
+  UtcTime at;  ///< @schema {"type": "string", "format": "date-time"}
   CapacityHistory history;
   std::size_t readers = 0;  ///< Who read or are free now.
   std::size_t waiting = 0;
   std::size_t omitted = 0;  ///< Exams beyond the 500 most urgent. They count only as waiting.
-  std::int64_t call_in_minutes = 0;  ///< Until the extra reader begins.
+  /// Until the extra reader begins. @schema {"type": "integer"}
+  std::int64_t call_in_minutes = 0;
   /// Absent with fewer than 30 readings in the history.
   std::optional<CapacityOutcomes> next_hour = {};
 };

@@ -59,9 +59,13 @@ struct ExamRow {
   Blank<Purpose> purpose;      ///< @tracked @ref Purpose
   std::vector<TaskRow> tasks;  ///< @tracked
   /// Such as `critical`; see `ExamCard.flags` in `messages/schema/vigie.capnp`. @tracked
+  /// @schema {"items": {"type": "string", "example": "critical"}}
   std::vector<std::string> flags;
   /// The number of unread messages by addressee. An addressee without any is left out.
-  /// @tracked @optional
+  /// @tracked @optional @schema {"type": "object", "properties": {
+  /// "requester": {"type": "integer"}, "technologist": {"type": "integer"},
+  /// "regulator": {"type": "integer"}, "reader": {"type": "integer"},
+  /// "duty_head": {"type": "integer"}}}
   Pairs<Role, std::uint32_t> unread_messages;
   /// The newest report text misses a change of side, procedure or modality. @sparse @tracked
   bool outdated_report = false;

@@ -21,7 +21,8 @@ struct ReaderRow {
   std::string door;   ///< The centre that carries the session.
   std::string state;  ///< `off`, `free`, `away`, `rest`, or the state of the reader's exam.
   ExamNumber exam;
-  std::int64_t units = 0;  ///< Minutes of work in this shift.
+  /// Minutes of work in this shift. @schema {"type": "integer"}
+  std::int64_t units = 0;
   Extras extras = {};
 };
 

@@ -26,15 +26,17 @@ struct AreaCounts {
   MaskedCount refused;
   MaskedCount cancelled;
   MaskedCount read_in_area;
-  Nullable<std::int64_t> mean_minutes;  ///< From ready to report; null if there are too few.
+  /// From ready to report; null if there are too few. @schema {"type": "integer", "nullable": true}
+  Nullable<std::int64_t> mean_minutes;
   Extras extras = {};
 };
 
 /// @name Figures
 struct AreaFigures {
   LogIndex as_of;
-  std::string area;                       ///< Empty for all areas.
-  std::int64_t establishments = 0;        ///< The number of its hospitals.
+  std::string area;  ///< Empty for all areas.
+  /// The number of its hospitals. @schema {"type": "integer"}
+  std::int64_t establishments = 0;
   std::map<Urgency, AreaCounts> classes;  ///< By urgency.
   std::optional<UtcTime> now;             ///< @board
   Extras extras = {};
@@ -58,7 +60,7 @@ struct Turnaround {
 struct UrgencyTarget {
   Urgency urgency = Urgency::p2;
   /// The default target. `late` uses each exam's own, which its agreement may set.
-  std::int64_t target_seconds = 0;
+  std::int64_t target_seconds = 0;  ///< @schema {"type": "integer"}
 };
 
 struct UrgencyTurnaround : UrgencyTarget, Turnaround {};
