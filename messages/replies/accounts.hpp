@@ -28,7 +28,7 @@ struct AccountRecord {
 
 struct AccountChanges {
   std::uint32_t directory = 0;        ///< Its version.
-  std::optional<bool> second_factor;  ///< A board refuses a reply without it. @required
+  std::optional<bool> second_factor;  ///< A board refuses a reply without it.
   std::string keys_digest;
   /// The people's keys. Absent while the request's `directory` or `keys_digest` is current.
   std::optional<std::vector<AccountKey>> keys;

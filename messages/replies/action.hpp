@@ -14,7 +14,7 @@
 
 namespace vigie::replies {
 
-/// An input of the room's rules that an exam's other keys do not show. @name Fact
+/// An input of the room's rules that an exam's other keys do not show.
 enum class Fact : std::uint8_t {
   unrecognised,
   // The exam. The first three also hold while it is on hold.

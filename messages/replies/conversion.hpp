@@ -11,6 +11,7 @@
 #include <utility>
 
 #include "messages/replies/reply.hpp"
+#include "messages/types/exam.hpp"
 #include "messages/types/ids.hpp"
 #include "messages/types/time.hpp"
 #include "messages/types/wire.hpp"
@@ -25,6 +26,8 @@ template <Enumeration T>
 inline constexpr int named_max = UINT8_MAX;
 template <>
 inline constexpr int named_max<LocalState> = static_cast<int>(LocalState::returning);
+
+static_assert(urgency_count == 4, "older clients read a new urgency as p2: see README.md");
 
 template <Enumeration T>
 bool read_name(const std::string& name, T& value) {

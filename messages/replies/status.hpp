@@ -28,15 +28,15 @@ enum class ServiceProblem : std::uint8_t {
 };
 std::string_view name_of(ServiceProblem value);
 
-/// `CONNECTED` while it is in service. @upper
+/// `CONNECTED` while it is in service.
 enum class CentreMode : std::uint8_t {
   unrecognised,
-  connected,
-  cut_off,
-  starting,
-  unreachable,
-  halted,
-  quarantined
+  connected,    ///< @key CONNECTED
+  cut_off,      ///< @key CUT_OFF
+  starting,     ///< @key STARTING
+  unreachable,  ///< @key UNREACHABLE
+  halted,       ///< @key HALTED
+  quarantined,  ///< @key QUARANTINED
 };
 std::string_view name_of(CentreMode value);
 

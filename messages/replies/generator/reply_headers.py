@@ -9,14 +9,13 @@ INTEGERS = {"int", "std::size_t", *(f"std::{u}int{bits}_t" for u in ("", "u") fo
 IDS = {name for header in (FOLDER.parent / "types").glob("*.hpp")
        for name in re.findall(r"^using (\w+) = Strong<", header.read_text("utf-8"), re.MULTILINE)}
 # The reader tries name_of() on every byte. See named_max in conversion.hpp before adding an enum.
-PROTOCOL_ENUMS = {"AgeClass", "AreaKind", "Band", "EventKind", "ExamState", "Filter", "LocalState",
-                  "Membership", "Modality", "PostKind", "Purpose", "Region", "ReportKind", "Role", "Side",
-                  "Skill", "StudyState", "TaskKind", "Urgency", "Verdict"}
+PROTOCOL_ENUMS = {"AgeClass", "EventKind", "ExamState", "LocalState", "Membership", "Modality", "Purpose",
+                  "Region", "ReportKind", "Role", "Side", "StudyState", "TaskKind", "Urgency", "Verdict"}
 UNINITIALISED = {"bool", "double", "std::array"} | INTEGERS | PROTOCOL_ENUMS
 TEMPLATES = {"std::optional", "Nullable", "Blank", "std::vector", "std::array", "std::map", "Pairs"}
 BUILT_IN = {"std::string", "Json", "UtcTime", "FedTime", "Millis", "Epoch"} | UNINITIALISED | IDS | TEMPLATES
-MARKS = {"key", "upper", "sparse", "decimal", "tracked", "omits_withheld", "board", "no_api", "optional",
-         "required", "ref", "values", "schema", "name", "inline"}
+MARKS = {"key", "sparse", "decimal", "tracked", "omits_withheld", "board", "no_api", "optional",
+         "ref", "values", "schema", "name", "inline"}
 DECLARATION = re.compile(r"""(?P<comment>(?:^///.*\n)*)^(?:
       struct\ (?P<struct>\w+)(?:\ :\ (?P<bases>[\w, ]+))?\ \{(?P<members>|\n(?:.*\n)*?)\};
     | enum\ class\ (?P<enum>\w+)\ :\ std::uint8_t\ \{(?P<enumerators>(?s:.*?))\};
@@ -105,14 +104,12 @@ def statements(body: str) -> Iterator[tuple[str, str]]:
 
 
 def parse_enum(match: re.Match[str], header: str) -> Enum:
-    description, marks = parse_comment(match["comment"])
     body = re.sub(r"(///.*)|//.*", r"\1", match["enumerators"])
     items = re.findall(r"((?:///.*\s*)*)(\w+),?((?:\s*///<.*)*)", body)
     if items[0][1] != "unrecognised" or "=" in re.sub("///.*", "", body):
         raise HeaderError("an enum starts with `unrecognised`, and has no numbers")
     keys = {name: Declaration(name, *parse_comment(before + after)).key for before, name, after in items[1:]}
-    return Enum(match["enum"], description, marks, header,
-                {name: key.upper() if "upper" in marks else key for name, key in keys.items()})
+    return Enum(match["enum"], *parse_comment(match["comment"]), header, keys)
 
 
 class Replies:

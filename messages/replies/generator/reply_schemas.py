@@ -59,7 +59,7 @@ class ReplySchemas:
     def is_required(self, member: Member, struct: Struct) -> bool:
         if member.marks.keys() & {"optional", "sparse"}:
             return False
-        if member.marks.keys() & {"required", "board"}:
+        if "board" in member.marks:
             return True
         is_omitted = "omits_withheld" in struct.marks and "tracked" not in member.marks
         return not is_omitted and self.replies.resolved(member.type).name != "std::optional"
