@@ -76,8 +76,7 @@ struct ExamRow {
   /// In a local room, the shared exam of which it is a copy. @tracked
   std::optional<ExamNumber> shared_exam;
   std::optional<Withheld> withheld;
-  /// What the room's rules depend on beyond the other keys, for the person who asks. The board
-  /// derives `actions` from it. @no_api
+  /// For the board: the further inputs of the room's rules, for the person who asks. @no_api
   std::optional<std::vector<Fact>> facts;
   /// The commands that you may send for the exam, as far as this reply shows. @board
   std::optional<std::vector<std::string>> allows;

@@ -33,7 +33,7 @@ class Tables:
 
     def __init__(self, page: str) -> None:
         self.replies = Replies()
-        self.places: dict[str, str] = {}
+        self.places = {"Fact": ""}  # the key at which each type is described; only the board reads facts
         self.section = ""
         self.own_tables = {name: re.findall(r"(?m)^## (.*)", page[:page.index(f"<!-- {name} ")])[-1]
                            for name in TABLE.findall(page)}
@@ -80,14 +80,14 @@ class Tables:
             return self.type_text(of.arguments[0], key)
         if of.name == "Nullable":
             return (self.type_text(of.arguments[0], key) or "a value") + " or null"
-        if of.name in ("std::vector", "std::array", "std::map", "Pairs"):
-            is_map = of.name in ("std::map", "Pairs")
-            item = of.arguments[1 if is_map else 0]
-            is_described = item.name in self.replies.structs or item.name in self.replies.enums
-            text = self.type_text(item, key) if is_described else ""
-            return ("map" if is_map else "list") + (f" of {text}" if text else "")
+        if of.name in ("std::vector", "std::array"):
+            item = self.type_text(of.arguments[0], key)
+            return f"list of {item}" if item else "list"
+        if of.name in ("std::map", "Pairs"):
+            by, item = of.arguments[0].name, self.type_text(of.arguments[1], key)
+            return f"map of {item}" if "`" in item else "by urgency" if by == "Urgency" else "map"
         if of.name in INTEGERS | IDS | {"double"}:
-            return "" if key.endswith("_ms") or key == "index" else "number"
+            return "number"
         enum = self.replies.enums.get(of.name)
         names = list(enum.names.values()) if enum else protocol_names(of.name)
         if names and of.name not in self.places:
@@ -102,12 +102,12 @@ class Tables:
             kind = "decimal string"
         else:
             kind = self.type_text(member.type, member.key)
-        if kind == "map" and "Urgency" in self.replies.resolved(member.type).names():
-            kind = "" if "urgency" in member.description else "by urgency"
         if kind == "boolean" and "sparse" in member.marks:
             kind = "only if true"
-        is_evident = re.search(r"(?i)\b(false|true|numbers?|how many|days|entries)\b", member.description)
-        if kind in ("boolean", "number", "map") and (is_evident or is_brief and member.description):
+        is_count = kind == "number" and not member.key.endswith("_at")  # see the page's introduction
+        if is_count and (member.description or is_brief) or kind in member.description.lower():
+            kind = ""
+        if is_brief and member.description and kind in ("boolean", "map"):
             kind = ""
         return f"{member.description} {kind[:1].upper()}{kind[1:]}{'.' if kind else ''}".strip()
 
