@@ -69,8 +69,7 @@ vigie_module(actors/core/routing DEPS messages/types PUBLIC_EXTERNAL absl::btree
 vigie_module(actors/core/room FOLDERS rules local DEPS messages/types actors/core/routing
              EXTERNAL PkgConfig::xxhash PkgConfig::sodium)
 vigie_module(actors/core/kpi DEPS messages/types actors/core/room)
-vigie_module(actors/core/views DEPS messages/replies actors/core/room PRIVATE_DEPS messages/calendar
-             PUBLIC_EXTERNAL nlohmann_json::nlohmann_json)
+vigie_module(actors/core/views DEPS messages/replies actors/core/room)
 vigie_module(messages/workflow DEPS messages/replies PRIVATE_DEPS messages/calendar messages/hl7
              PUBLIC_EXTERNAL nlohmann_json::nlohmann_json)
 vigie_module(actors/core/search FOLDERS workload research

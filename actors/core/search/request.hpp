@@ -25,7 +25,7 @@ struct SearchRequest {
   std::string text;  ///< names, a birth date, and patient, accession, order or exam numbers
   std::string name;
   std::string patient_number;
-  std::string birth_date;  ///< see birth_date.hpp; or a year
+  std::string birth_date;  ///< as birth_dates_in() reads it; or a year
   std::string accession;
   std::string order;
   std::string hospital;                  ///< name, FINESS number or id

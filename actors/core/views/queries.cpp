@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <charconv>
-#include <utility>
 
 #include "actors/core/room/late_reports.hpp"
 #include "actors/core/room/visibility.hpp"
@@ -12,15 +11,6 @@
 
 namespace vigie::views {
 namespace {
-
-bool is_within(const Exam& exam, EstablishmentId hospital) {
-  return !hospital || exam.request.establishment == hospital;
-}
-
-bool has_preliminary(const Exam& e) {
-  return std::any_of(e.reports.begin(), e.reports.end(),
-                     [](const Report& r) { return r.kind == ReportKind::preliminary; });
-}
 
 /// What `author` has written and this node keeps, and whom to call meanwhile.
 replies::KeptReports kept_by(const View& v, PersonId author, const Viewer& viewer) {
@@ -37,7 +27,8 @@ replies::KeptReports kept_by(const View& v, PersonId author, const Viewer& viewe
     const Exam* exam = v.state.exams().find(exam_of(report));
     if (!exam) continue;
     row.revises = std::holds_alternative<ReviseReport>(report.report) && exam->signed_at;
-    row.follows_preliminary = has_preliminary(*exam);
+    row.follows_preliminary =
+        std::ranges::count(exam->reports, ReportKind::preliminary, &Report::kind) > 0;
     row.urgency = exam->urgency;
     row.establishment = v.establishment(exam->request.establishment);
     if (room::disclosure_of(viewer, *exam, v.state) == Disclosure::clinical) {
@@ -59,7 +50,7 @@ std::optional<std::uint32_t> number_in(const std::string& argument, std::uint32_
 
 const Exam* find_named(const View& v, const std::string& name, EstablishmentId hospital) {
   const auto seen = [&](const Exam* exam) {
-    return exam && is_within(*exam, hospital) ? exam : nullptr;
+    return exam && (!hospital || exam->request.establishment == hospital) ? exam : nullptr;
   };
   if (const auto id = parse_exam_number(v.directory, name)) {
     const Exam* exam = v.state.exams().find(v.state.resolve(*id));

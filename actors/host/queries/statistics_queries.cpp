@@ -5,7 +5,6 @@
 
 #include "actors/core/search/statistics_run.hpp"
 #include "actors/core/search/workload/history_run.hpp"
-#include "actors/core/search/workload/present.hpp"
 #include "actors/host/queries/query_call.hpp"
 
 namespace vigie::actors {

@@ -14,9 +14,17 @@
 
 namespace vigie::workload {
 
+/// More than a federation reads in an hour. The reply only counts the less urgent ones beyond it.
+inline constexpr std::size_t waiting_rows_max = 500;
+
+/// The present queue and readers, from which the next hour is forecast. The reply has only tracking
+/// data, and names no exam and no reader. ops/docs/capacity.md describes it.
+/// Cost: one pass over the briefs; at most waiting_rows_max exams and the readers' are read.
+std::string present_json(const room::State& state, FedTime now);
+
 inline constexpr std::int64_t history_days_max = 91;
 
-/// Reads {"days": N}. 0 asks for the present (present.hpp).
+/// Reads {"days": N}. 0 asks for present_json().
 /// @errors bad_value: says what is allowed.
 Result<std::int64_t> parse_days(std::string_view argument);
 
