@@ -190,8 +190,6 @@ constexpr bool limits_concentrators(Level level) { return level >= of_privacy; }
 constexpr bool witnesses_audit(Level level) { return level >= of_privacy; }
 /// The room knows `forget`.
 constexpr bool forgets(Level level) { return level >= of_privacy; }
-/// The room knows `store_account`.
-constexpr bool stores_accounts(Level level) { return level >= of_privacy; }
 /// A local room starts at this level, and the shared room imports its exams from it on.
 inline constexpr Level of_local_rooms{9};
 /// Both readers are notified when a forwarded report turns out to be a second reading.
