@@ -7,7 +7,7 @@
 #include <cerrno>
 #include <cstdio>
 #include <cstdlib>
-#include <sstream>
+#include <iterator>
 #include <system_error>
 
 namespace vigie::files {
@@ -84,12 +84,12 @@ Result<void> replace(const fs::path& path, std::string_view bytes, const Options
   return options.is_synced ? sync_parent(path) : Result<void>{};
 }
 
-std::optional<std::string> read(const fs::path& path) {
-  const std::ifstream in(path, std::ios::binary);
+std::optional<std::string> read(const fs::path& path) try {
+  std::ifstream in(path, std::ios::binary);
   if (!in) return std::nullopt;
-  std::ostringstream bytes;
-  bytes << in.rdbuf();
-  return std::move(bytes).str();
+  return std::string(std::istreambuf_iterator<char>(in), {});
+} catch (const std::ios_base::failure&) {
+  return std::nullopt;
 }
 
 Result<void> remove(const fs::path& path) {

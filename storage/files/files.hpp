@@ -33,7 +33,7 @@ struct Options {
 /// Creates or replaces a file. @errors io_error.
 Result<void> replace(const std::filesystem::path& path, std::string_view bytes,
                      const Options& options = {});
-/// Returns nothing if the file cannot be opened.
+/// Returns nothing if the file cannot be opened or read to its end.
 std::optional<std::string> read(const std::filesystem::path& path);
 /// Durable on return. A missing file is no error. @errors io_error.
 Result<void> remove(const std::filesystem::path& path);

@@ -38,6 +38,12 @@ TEST_F(Files, AFailedReplacementNamesTheCauseAndLeavesNoTemporaryFile) {
   EXPECT_EQ(count(), 1);
 }
 
+TEST_F(Files, AReadErrorIsNotTakenForTheEndOfTheFile) {
+  ASSERT_TRUE(replace(file, ""));
+  EXPECT_EQ(read(file), "");
+  EXPECT_FALSE(read(folder));
+}
+
 TEST_F(Files, ANewFileDoesNotReplaceOneThatAppearedMeanwhile) {
   {
     NewFile second;
