@@ -3,7 +3,7 @@ enable_testing()
 include(VigieTest)
 
 vigie_test(messages/types DEPS messages/types)
-vigie_test(messages/codec DEPS messages/codec messages/schema)
+vigie_test(messages/codec WORDS_OF actors/core/room DEPS messages/codec messages/schema)
 vigie_test(actors/core/replica TIMEOUT 180 SIM "RandomSim.*" DEPS actors/core/replica)
 vigie_test(messages/workflow WORDS_OF actors/core/room DEPS messages/workflow actors/core/views messages/hl7)
 vigie_test(actors/core/transport DEPS actors/core/transport)
@@ -37,7 +37,7 @@ vigie_test(nodes/mllp DEPS nodes/mllp nodes/hospital actors/core/delivery EXTERN
 # HL7 orders applied to a waiting room, without sockets.
 vigie_test(orders TIMEOUT 600 SLOW "Confusion.*:Markers.*" WORDS_OF actors/core/room actors/core/views
            DEPS nodes/hospital messages/hl7 actors/core/room actors/core/views actors/host)
-vigie_test(nodes/client DEPS nodes/client nodes/link messages/codec)
+vigie_test(nodes/client WORDS_OF actors/core/room DEPS nodes/client nodes/link messages/codec)
 vigie_module(tests/ports)
 vigie_test(nodes/site DEPS nodes/site nodes/link nodes/client messages/codec config/settings
            actors/host ops/telemetry tests/ports)

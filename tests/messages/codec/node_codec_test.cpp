@@ -2,6 +2,7 @@
 
 #include "messages/codec/client_codec.hpp"
 #include "messages/types/limits.hpp"
+#include "tests/actors/core/room/members.hpp"
 #include "tests/messages/codec/samples.hpp"
 
 namespace vigie::codec {
@@ -98,6 +99,19 @@ TEST(NodeFrames, StayWithinTheLimitWhenManyCardsHaveInstructions) {
        encode_node_frames({Gap{1, {10}, {100}, std::vector(50, event)}})) {
     EXPECT_TRUE(decode_node(frame)) << frame.size() << " bytes";
   }
+}
+
+TEST(NodeFrames, StayWithinTheLimitWhicheverMemberOfACardGrows) {
+  const auto card = std::make_shared<ExamCard>();
+  Event event;
+  event.card = card;
+  const Gap gap{1, {10}, {100}, std::vector(limits::client_frame_bytes / 256, event)};
+  const auto check = [&](const std::string& path) {
+    const auto frames = encode_node_frames({gap});
+    EXPECT_GT(frames.size(), 1u) << path;
+    EXPECT_LE(frames.front().size(), limits::client_frame_bytes) << path;
+  };
+  room::test::change_each_member(*card, "ExamCard", check, 200);
 }
 
 TEST(NodeFrames, CutLongMessagesIntoFramesThatEachCanBeTaken) {

@@ -15,6 +15,7 @@
 #include "messages/codec/client_codec.hpp"
 #include "messages/types/limits.hpp"
 #include "nodes/link/link.hpp"
+#include "tests/actors/core/room/members.hpp"
 
 namespace vigie::client {
 namespace {
@@ -630,6 +631,19 @@ TEST_F(Clients, EndASubscription) {
 TEST(TextHash, IsFnv1a) {
   EXPECT_EQ(text_hash(""), 0xcbf29ce484222325ull);
   EXPECT_EQ(text_hash("a"), 0xaf63dc4c8601ec8cull);
+}
+
+TEST(FrameBytes, CountsEachMemberOfTheEstimatedCommands) {
+  const auto expect_counted = [](auto command) {
+    const auto check = [&](const std::string& path) {
+      const ClientMessage message = ClientRequest{{}, {}, {}, {}, command};
+      EXPECT_GE(frame_bytes(message), codec::encode_client({message}).size()) << path;
+    };
+    room::test::change_each_member(command, std::string(name_of(Command{command})), check, 1000);
+  };
+  expect_counted(Submit{});
+  expect_counted(Sign{});
+  expect_counted(AcceptOffer{});
 }
 
 TEST(FrameBytes, NeverSaysLessThanTheFrameTakes) {

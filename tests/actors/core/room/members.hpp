@@ -61,11 +61,12 @@ using Members = std::vector<const void*>;
 /// @param path Positions of members, from 1: "Exam.2.5" is Exam::request, then Request::side.
 using CheckChange = std::function<void(const std::string& path)>;
 
-/// Makes one change at a time, calls `check` and undoes the change. A list gets one more item,
-/// whose members are then changed in turn.
+/// Makes one change at a time, calls `check` and undoes the change. A list first grows by
+/// `growth` items, like a text, and then by one item, whose members are changed in turn.
 /// @tparam Exempt Its overloads of `of(part)` list the members that are left alone.
-template <class Exempt, class T>
-void change_each_member(T& value, const std::string& path, const CheckChange& check) {
+template <class Exempt = void, class T>
+void change_each_member(T& value, const std::string& path, const CheckChange& check,
+                        std::size_t growth = 1) {
   if constexpr (std::is_scalar_v<T>) {
     const T before = value;
     const auto number = static_cast<unsigned long long>(value);
@@ -73,16 +74,17 @@ void change_each_member(T& value, const std::string& path, const CheckChange& ch
     check(path);
     value = before;
   } else if constexpr (std::is_same_v<T, std::string>) {
-    value.push_back('x');
+    value.append(growth, 'x');
     check(path);
-    value.pop_back();
+    value.resize(value.size() - growth);
   } else if constexpr (requires { value.pop_back(); }) {
-    auto& item = value.emplace_back();
+    value.resize(value.size() + growth);
     check(path);
-    change_each_member<Exempt>(item, path + "[]", check);
+    value.resize(value.size() - growth);
+    change_each_member<Exempt>(value.emplace_back(), path + "[]", check, growth);
     value.pop_back();
   } else if constexpr (requires { value.back(); }) {
-    change_each_member<Exempt>(value.back(), path, check);
+    change_each_member<Exempt>(value.back(), path, check, growth);
   } else {
     Members exempt;
     if constexpr (requires { Exempt::of(value); }) exempt = Exempt::of(value);
@@ -90,7 +92,7 @@ void change_each_member(T& value, const std::string& path, const CheckChange& ch
     const auto change = [&](auto& member) {
       ++position;
       if (std::ranges::count(exempt, static_cast<const void*>(&member)) > 0) return;
-      change_each_member<Exempt>(member, path + '.' + std::to_string(position), check);
+      change_each_member<Exempt>(member, path + '.' + std::to_string(position), check, growth);
     };
     with_members(std::integral_constant<int, member_count<T>()>{}, value,
                  [&](auto&... members) { (change(members), ...); });
