@@ -16,6 +16,11 @@ std::uint32_t id_in(const Json& value) {
   return fits ? value.get<std::uint32_t>() : 0;
 }
 
+std::string string_member(const Json& object, const char* name) {
+  const auto at = object.find(name);
+  return at != object.end() && at->is_string() ? at->get<std::string>() : std::string();
+}
+
 Json json_in(std::string_view text) {
   constexpr int depth_max = 32;
   bool is_deep = false;

@@ -14,6 +14,8 @@ namespace vigie::board {
 std::size_t number_in(const std::string& text, std::size_t otherwise);
 /// 0 unless `value` is a whole number of 32 bits.
 std::uint32_t id_in(const Json& value);
+/// Empty if the member is missing or not a string.
+std::string string_member(const Json& object, const char* name);
 /// Discarded where it is none. Nothing of what is nested deeper than anybody has use for: it would
 /// be copied, level by level.
 Json json_in(std::string_view text);

@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "nodes/board/json/request_parameters.hpp"
 #include "nodes/board/json/timestamps.hpp"
 #include "nodes/board/store/password_strength.hpp"
 
@@ -205,10 +206,7 @@ bool ignores_login(std::string_view path) {
   return path == "login" || path == "enrol" || path == "reset";
 }
 
-std::string LoginRequest::text(const char* key) const {
-  const auto at = body.find(key);
-  return at != body.end() && at->is_string() ? at->get<std::string>() : std::string();
-}
+std::string LoginRequest::text(const char* key) const { return string_member(body, key); }
 
 void LoginRequest::refuse(int status, const char* code, const char* english, const char* french,
                           const Json& more) const {

@@ -2,6 +2,7 @@
 
 #include <utility>
 
+#include "nodes/board/json/request_parameters.hpp"
 #include "nodes/board/json/timestamps.hpp"
 #include "nodes/board/oidc/id_token.hpp"
 #include "ops/telemetry/log.hpp"

@@ -120,11 +120,6 @@ bool is_for_client(const Json& claims, const std::string& client_id) {
 
 }  // namespace
 
-std::string string_member(const Json& object, const char* name) {
-  const auto at = object.find(name);
-  return at != object.end() && at->is_string() ? at->get<std::string>() : std::string();
-}
-
 bool has_value(const Json& object, const char* name, const std::string& value) {
   const auto at = object.find(name);
   if (at == object.end()) return false;

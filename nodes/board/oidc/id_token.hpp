@@ -14,8 +14,6 @@ namespace vigie::board {
 /// How far the provider's clock may differ from the board's.
 inline constexpr Millis oidc_clock_skew{60'000};
 
-/// Empty if the member is missing or not a string.
-std::string string_member(const Json& object, const char* name);
 /// True if the member is `value`, or an array that contains it.
 bool has_value(const Json& object, const char* name, const std::string& value);
 

@@ -5,6 +5,7 @@
 
 #include "messages/hl7/terms/codes.hpp"
 #include "messages/support/text.hpp"
+#include "nodes/board/json/request_parameters.hpp"
 
 namespace vigie::board {
 namespace {
@@ -21,9 +22,7 @@ std::int64_t account_number(const Json& json, const char* key) {
 }
 
 std::string account_text(const Json& json, const char* key) {
-  const auto at = json.find(key);
-  if (at == json.end() || !at->is_string()) return {};
-  return at->get_ref<const std::string&>().substr(0, account_text_bytes);
+  return string_member(json, key).substr(0, account_text_bytes);
 }
 
 bool is_title(std::string_view word) {

@@ -1,4 +1,5 @@
 #include "nodes/board/store/phrases.hpp"
+#include "nodes/board/json/request_parameters.hpp"
 
 #include <set>
 #include <string_view>
@@ -25,9 +26,7 @@ constexpr std::string_view phrase_blanks = " \t\r\n";
 
 /// Empty if the member is missing, not a string, or blank.
 std::string phrase_member(const Json& entry, const char* key) {
-  const auto at = entry.find(key);
-  if (at == entry.end() || !at->is_string()) return {};
-  const auto& text = at->get_ref<const std::string&>();
+  const std::string text = string_member(entry, key);
   return text.find_first_not_of(phrase_blanks) == std::string::npos ? std::string() : text;
 }
 
