@@ -9,6 +9,7 @@
 #include <cstring>
 #include <utility>
 
+#include "messages/support/text.hpp"
 #include "nodes/client/sight.hpp"
 
 namespace vigie::client {
@@ -104,8 +105,7 @@ void History::quoted(std::string_view value) {
     if (byte == '"' || byte == '\\') {
       (lines_ += '\\') += c;
     } else if (byte < 0x20) {
-      constexpr std::string_view digits = "0123456789abcdef";
-      ((lines_ += "\\u00") += digits[byte >> 4]) += digits[byte & 15];
+      lines_ += "\\u00" + support::to_hex({&c, 1});
     } else {
       lines_ += c;
     }
