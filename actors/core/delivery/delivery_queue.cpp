@@ -15,8 +15,7 @@
 namespace vigie::delivery {
 namespace {
 
-// Classifies a hospital's rejection of a message as permanent or worth retrying.
-
+/// Whether a message that a hospital has rejected is worth retrying.
 enum class Rejection : std::uint8_t {
   permanent,    ///< the message is at fault: the same bytes can never be taken
   unexplained,  ///< AE, CE or CR without a known cause

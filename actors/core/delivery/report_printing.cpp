@@ -22,8 +22,7 @@
 namespace vigie::delivery {
 namespace {
 
-// The status of a report version, as its PDF shows it. Internal.
-
+/// The status of a report version, as its PDF shows it.
 struct PrintedStatus {
   std::string label;      ///< on every page
   std::string watermark;  ///< empty for a report that is final and current

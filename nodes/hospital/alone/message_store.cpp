@@ -194,6 +194,8 @@ void MessageStore::remove(std::uint64_t number) {
     for (const StoredChange& change : node.mapped().changes) changes_.erase(changes_.find(change));
   }
   count_ = messages_.size();
+  // The removal is synced: after a power loss, an old message must not be replayed over a newer
+  // one.
   run_on_writer(
       [this, number] { log_file_failure(files::remove(folder_ / std::to_string(number))); });
 }
