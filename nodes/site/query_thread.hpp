@@ -29,7 +29,7 @@ class QueryThread {
   QueryThread(const QueryThread&) = delete;
   QueryThread& operator=(const QueryThread&) = delete;
 
-  // Any thread. BackgroundQueries limits the number of jobs.
+  // Any thread. QueryRunner limits the number of jobs.
   void aim_at(search::IndexTarget target);
   void post(actors::QueryJob job);
   /// As SearchIndex::erased().

@@ -32,11 +32,12 @@ using QueryOutcome = std::variant<QueryAnswer, QueryWork>;
 /// Runs on the room's thread, after the access has been checked again.
 using QueryStep = std::function<QueryOutcome(const QueryCall&)>;
 
-/// Continues a query on the query thread, within the limits of background_queries.hpp.
+/// Continues a query on the query thread, within the limits of QueryRunner.
 struct QueryWork {
+  using Next = std::variant<QueryStep, QueryAnswer>;
   /// Must own what it reads: the room and the directory change while it runs. It may return an
   /// answer instead of a step only if the access has been recorded already.
-  std::function<std::variant<QueryStep, QueryAnswer>(QuerySources&)> run;
+  std::function<Next(QuerySources&)> run;
 };
 
 /// Valid for one step.

@@ -1,5 +1,6 @@
 #include "actors/host/queries/query_runner.hpp"
 
+#include <exception>
 #include <iterator>
 #include <memory>
 #include <optional>
@@ -8,6 +9,7 @@
 #include "actors/core/views/queries.hpp"
 #include "actors/host/queries/node_view.hpp"
 #include "messages/types/exam_number.hpp"
+#include "ops/telemetry/log.hpp"
 
 namespace vigie::actors {
 namespace {
@@ -123,6 +125,15 @@ QueryOutcome resume_query(const QueryContext& context, const QueryStep& step) {
   return code == Errc::ok ? step(call) : call.refuse({code, {}});
 }
 
+QueryWork::Next run_query_work(const QueryWork& work, QueryKind kind, QuerySources& sources) {
+  try {
+    return work.run(sources);
+  } catch (const std::exception&) {  // its text may quote a patient's data
+    telemetry::log_error("query_failed", {{"kind", static_cast<unsigned>(kind)}});
+    return QueryAnswer{Errc::io_error};
+  }
+}
+
 }  // namespace
 
 std::string error_json(std::string_view what) {
@@ -184,24 +195,49 @@ QueryContext QueryRunner::context_of(Now now, const AskedQuery& asked) {
           .node = &node_,
           .now = now,
           .directory_query = &directory_query_,
-          .can_use_query_thread = background_.can_run(asked.connection)};
+          .can_use_query_thread = can_queue(asked.connection)};
+}
+
+bool QueryRunner::can_queue(Connection connection) const {
+  const auto own = jobs_of_.find(connection);
+  const bool has_too_many = own != jobs_of_.end() && own->second >= jobs_per_connection_max;
+  return ports_.has_query_thread() && jobs_ < jobs_max && !has_too_many;
 }
 
 void QueryRunner::carry_out(const AskedQuery& asked, QueryOutcome outcome) {
-  if (auto* done = std::get_if<QueryAnswer>(&outcome)) {
-    if (done->code == Errc::ok) return background_.reply(asked, done->text, done->as_of);
-    return background_.refuse(asked, done->code, std::move(done->text));
-  }
-  background_.run(
-      asked, [this, work = std::get<QueryWork>(std::move(outcome))](QuerySources& sources) {
-        // Shared, so that a long reply is not copied on its way between the threads.
-        auto result = std::make_shared<std::variant<QueryStep, QueryAnswer>>(work.run(sources));
-        return [this, result](Now now, const AskedQuery& resumed) {
-          const auto* step = std::get_if<QueryStep>(result.get());
-          if (!step) return carry_out(resumed, std::get<QueryAnswer>(std::move(*result)));
-          carry_out(resumed, resume_query(context_of(now, resumed), *step));
-        };
-      });
+  if (const auto* done = std::get_if<QueryAnswer>(&outcome)) return send(asked, *done);
+  if (!ports_.has_query_thread()) return send(asked, {Errc::unknown_command});
+  if (!can_queue(asked.connection)) return send(asked, {Errc::busy});
+  ++jobs_;
+  ++jobs_of_[asked.connection];
+  archives_.write_rest();
+  ports_.run_query([this, asked,
+                    work = std::get<QueryWork>(std::move(outcome))](QuerySources& sources) {
+    // Shared, so that a long reply is not copied on its way between the threads.
+    auto next = std::make_shared<QueryWork::Next>(run_query_work(work, asked.query.kind, sources));
+    return [this, asked, next](Now now) { finish_job(now, asked, *next); };
+  });
+}
+
+void QueryRunner::finish_job(Now now, const AskedQuery& asked, const QueryWork::Next& next) {
+  --jobs_;
+  if (--jobs_of_[asked.connection] == 0) jobs_of_.erase(asked.connection);
+  if (!shell_.good_key(asked.key)) return send(asked, {Errc::unknown_key});
+  if (const auto* done = std::get_if<QueryAnswer>(&next)) return send(asked, *done);
+  carry_out(asked, resume_query(context_of(now, asked), std::get<QueryStep>(next)));
+}
+
+void QueryRunner::send(const AskedQuery& asked, const QueryAnswer& reply) {
+  constexpr std::size_t piece_bytes = 48 * 1024;
+  const LogIndex as_of = reply.as_of ? reply.as_of : room_.applied();
+  const std::string& text = reply.text;
+  std::size_t at = 0;
+  do {
+    std::string piece = reply.code == Errc::ok ? text.substr(at, piece_bytes) : text;
+    at += piece.size();
+    outbox_.tell(asked.connection, QueryReply{asked.query.query, reply.code, as_of,
+                                              at == text.size(), std::move(piece)});
+  } while (at < text.size());
 }
 
 }  // namespace vigie::actors

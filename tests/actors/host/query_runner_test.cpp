@@ -1,4 +1,5 @@
-#include "actors/host/queries/background_queries.hpp"
+
+#include "actors/host/queries/query_runner.hpp"
 
 #include <gtest/gtest.h>
 
@@ -7,23 +8,22 @@
 
 #include "actors/core/search/index.hpp"
 #include "actors/host/cluster/peers.hpp"
-#include "actors/host/queries/query_runner.hpp"
 #include "tests/actors/host/part_rig.hpp"
 
 namespace vigie::actors::test {
 namespace {
 
 /// A query thread whose jobs run when the test says so.
-class BackgroundQueriesTest : public PartRig, public ::testing::Test, search::Index {
+class QueryRunnerTest : public PartRig, public ::testing::Test, search::Index {
  protected:
   bool has_query_thread() const override { return has_thread; }
   void run_query(QueryJob job) override { queued.push_back(std::move(job)); }
 
   void ask(Connection connection, std::string json = "{}", PublicKey key = key_of(p_head)) {
-    background.run({connection, key, {}}, [this, json](QuerySources&) {
-      if (json.empty()) throw std::runtime_error("a failed job");
-      return [this, json](Now, const AskedQuery& asked) { background.reply(asked, json); };
-    });
+    runner.carry_out({connection, key, {}}, QueryWork{[json](QuerySources&) {
+                       if (json.empty()) throw std::runtime_error("a failed job");
+                       return QueryAnswer{Errc::ok, json};
+                     }});
   }
   void run_all() {
     QuerySources sources{*journal, *this};
@@ -42,7 +42,13 @@ class BackgroundQueriesTest : public PartRig, public ::testing::Test, search::In
       *storage::open_memory(disk, storage::OpenMode::write, {"test", "here", {1, 2}, {}});
   Peers peers{shell};
   Archives archives{shell, peers};
-  BackgroundQueries background{shell, archives};
+  const Host host{settings_of(lyon), {}, room::Room{}, 1, now, *this, metrics};
+  const NodeView& idle = host.node();
+  const NodeView node{
+      shell,           idle.measures, idle.halting,           peers,
+      idle.proposals,  idle.service,  idle.presence,          idle.leadership_transfer,
+      idle.membership, archives,      idle.store_and_forward, idle.erasure};
+  QueryRunner runner{shell, node, archives};
 
  private:
   Result<void> scan(const search::Selection&,
@@ -61,28 +67,28 @@ class BackgroundQueriesTest : public PartRig, public ::testing::Test, search::In
   search::Progress progress() const override { return {}; }
 };
 
-TEST_F(BackgroundQueriesTest, TheQueueIsBoundedForEachConnectionAndInAll) {
-  constexpr std::size_t each = BackgroundQueries::steps_per_connection_max;
-  for (Connection connection = 1; queued.size() < BackgroundQueries::steps_max; ++connection) {
+TEST_F(QueryRunnerTest, TheQueueIsBoundedForEachConnectionAndInAll) {
+  constexpr std::size_t each = QueryRunner::jobs_per_connection_max;
+  for (Connection connection = 1; queued.size() < QueryRunner::jobs_max; ++connection) {
     for (std::size_t i = 0; i <= each; ++i) ask(connection);
     ASSERT_EQ(codes(), std::vector{Errc::busy});
   }
   ask(99);
   EXPECT_EQ(codes(), std::vector{Errc::busy});
   run_all();
-  EXPECT_EQ(codes(), std::vector(BackgroundQueries::steps_max, Errc::ok));
+  EXPECT_EQ(codes(), std::vector(QueryRunner::jobs_max, Errc::ok));
   ask(1);
   EXPECT_EQ(queued.size(), 1u);
 }
 
-TEST_F(BackgroundQueriesTest, AnExamThatHasJustClosedGoesToTheDiskFirst) {
+TEST_F(QueryRunnerTest, AnExamThatHasJustClosedGoesToTheDiskFirst) {
   archives.take({{ExamId{7}, LogIndex{3}, "record"}});
   ask(1);
   ASSERT_EQ(jobs.size(), 1u);
   EXPECT_EQ(jobs.front().batch.archive.at(0).exam, ExamId{7});
 }
 
-TEST_F(BackgroundQueriesTest, ALongReplyComesInPieces) {
+TEST_F(QueryRunnerTest, ALongReplyComesInPieces) {
   const std::string json(100'000, 'x');
   ask(1, json);
   run_all();
@@ -96,7 +102,7 @@ TEST_F(BackgroundQueriesTest, ALongReplyComesInPieces) {
   EXPECT_EQ(whole, json);
 }
 
-TEST_F(BackgroundQueriesTest, EveryFailureIsAnswered) {
+TEST_F(QueryRunnerTest, EveryFailureIsAnswered) {
   ask(1, "{}", PublicKey{9, 9, 9});
   ask(1, "");
   run_all();
@@ -105,14 +111,7 @@ TEST_F(BackgroundQueriesTest, EveryFailureIsAnswered) {
   EXPECT_EQ(codes(), (std::vector{Errc::unknown_key, Errc::io_error, Errc::unknown_command}));
 }
 
-TEST_F(BackgroundQueriesTest, ARoleThatIsWithdrawnDuringAQueryRefusesIt) {
-  const Host host(settings_of(lyon), {}, room::Room{}, 1, now, *this, metrics);
-  const NodeView& idle = host.node();
-  const NodeView node{
-      shell,           idle.measures, idle.halting,           peers,
-      idle.proposals,  idle.service,  idle.presence,          idle.leadership_transfer,
-      idle.membership, archives,      idle.store_and_forward, idle.erasure};
-  QueryRunner runner(shell, node, archives);
+TEST_F(QueryRunnerTest, ARoleThatIsWithdrawnDuringAQueryRefusesIt) {
   Person& asker = *std::ranges::find(shell.settings.founding.people, p_head, &Person::id);
   const std::tuple<Role, QueryKind, const char*> cases[] = {
       {Role::duty_head, QueryKind::search, "{}"},
