@@ -1,17 +1,100 @@
 // The part of Rooms that answers QueryKind::local: the state of the local room, and its
 // confirmation. It is a query because nobody can open a session while the centre is cut off.
+// It is admitted like any query, but a QueryRunner serves one room, and this reply concerns both
+// and may have to wait until the local room has opened.
+#include <map>
 #include <optional>
 #include <set>
 #include <utility>
+#include <vector>
 
+#include "actors/core/room/visibility.hpp"
 #include "actors/host/alone/rooms.hpp"
-#include "actors/host/queries/local_query.hpp"
+#include "actors/host/queries/node_view.hpp"
 #include "actors/host/queries/query_runner.hpp"
+#include "messages/replies/local.hpp"
+#include "messages/types/exam_number.hpp"
+#include "messages/types/node/local_room_port.hpp"
 
 namespace vigie::actors {
 namespace {
 
 constexpr std::size_t confirmations_max = 64;
+constexpr std::size_t stored_rows_max = 500;
+
+Role leading_role(const Person& person, Set<Role> roles, SiteId centre) {
+  if (roles.contains(Role::site_lead) && person.site == centre) return Role::site_lead;
+  return roles.contains(Role::duty_head) ? Role::duty_head : Role::none;
+}
+
+using ChangesByExam = std::map<ExamId, std::set<replies::LocalChange>>;
+
+ChangesByExam changes_since_cut(const NodeView& shared, const room::State* local,
+                                const std::vector<StoredChange>& stored) {
+  using enum replies::LocalChange;
+  constexpr replies::LocalChange by_kind[] = {cancel, side, order, patient};
+  ChangesByExam changes;
+  for (const StoredChange& one : stored)
+    changes[one.exam].insert(by_kind[static_cast<std::size_t>(one.kind)]);
+  for (const FileReport& kept : shared.store_and_forward.reports()) {
+    if (std::holds_alternative<Sign>(kept.report)) changes[exam_of(kept)].insert(signed_);
+  }
+  if (!local) return changes;
+  for (const auto& [id, slot] : local->exams().slots()) {
+    const Exam* original = shared.shell.room.state().exams().find(slot.record.local.shared);
+    if (!original) continue;
+    changes[original->id].insert(copied);
+    // In service, the original may be the newer of the two.
+    if (shared.service.problem() != ServiceProblem::none &&
+        original->request.side != slot.record.request.side) {
+      changes[original->id].insert(side);
+    }
+  }
+  return changes;
+}
+
+/// The site leads of this centre and the duty heads who are connected to this node.
+std::set<PersonId> connected_confirmers(const NodeView& shared) {
+  std::set<PersonId> confirmers;
+  for (const auto& [person, roles] : shared.presence.connected_people()) {
+    if (leading_role(*person, roles, shared.shell.settings.self) == Role::none) continue;
+    confirmers.insert(person->id);
+  }
+  return confirmers;
+}
+
+/// A reader may confirm if no lead is connected, or if they have left the question unanswered.
+/// @return The role in which the viewer may confirm; Role::none if they may not.
+Role confirming_role(const NodeView& shared, const Viewer& viewer, Millis awaited_for) {
+  const Key* key = shared.shell.directory().key(viewer.key);
+  const Person* person = shared.shell.directory().person(viewer.person);
+  if (!key || !person) return Role::none;
+  const Set<Role> roles = roles_through(*key, *person);
+  const Role leading = leading_role(*person, roles, shared.shell.settings.self);
+  if (leading != Role::none || !roles.contains(Role::reader)) return leading;
+  const bool is_left_to_readers =
+      awaited_for >= Rooms::confirmer_timeout || connected_confirmers(shared).empty();
+  return is_left_to_readers ? Role::reader : Role::none;
+}
+
+/// What this centre knows about the shared exams that the viewer may list, and its copy of the
+/// shared room does not show. @param local The local room; null if there is none.
+std::vector<replies::ChangedExam> changed_exams(const NodeView& shared, const room::State* local,
+                                                const std::vector<StoredChange>& stored,
+                                                const Viewer& viewer) {
+  const room::State& state = shared.shell.room.state();
+  std::vector<replies::ChangedExam> rows;
+  if (!viewer.may_ask(QueryKind::exams)) return rows;
+  for (const auto& [id, changes] : changes_since_cut(shared, local, stored)) {
+    const Exam* exam = state.exams().find(id);
+    if (!exam || room::disclosure_of(viewer, *exam, state) == Disclosure::hidden) continue;
+    const EstablishmentId hospital = viewer.only_hospital();
+    if (hospital && exam->request.establishment != hospital) continue;
+    if (rows.size() == stored_rows_max) break;
+    rows.push_back({exam_number(shared.shell.directory(), id), {changes.begin(), changes.end()}});
+  }
+  return rows;
+}
 
 /// Nothing: the argument is neither {} nor {"confirm": BOOLEAN}.
 std::optional<bool> asks_to_confirm(const std::string& argument) {
@@ -48,8 +131,8 @@ void Rooms::answer_local_query(Now now, Host& host, AskedQuery asked) {
   if (confirmations_.size() >= confirmations_max) return send_reply(host, asked, Errc::busy);
   if (mode_.state() != LocalState::open) {
     const bool is_awaited = mode_.state() == LocalState::awaiting;
-    const bool is_overdue = now.boot - mode_.entered_at() >= confirmer_timeout;
-    const Role role = confirming_role(shared_.node(), *viewer, is_overdue);
+    const Millis awaited_for = now.boot - mode_.entered_at();
+    const Role role = confirming_role(shared_.node(), *viewer, awaited_for);
     const Errc code = !is_awaited          ? Errc::wrong_state
                       : role == Role::none ? Errc::unauthorised
                                            : Errc::ok;
@@ -75,10 +158,10 @@ void Rooms::reply_to_local_query(Now now, const AskedQuery& asked) {
                       journal_error_ != Errc::ok ? journal_error_ : Errc::wrong_state);
   }
   const bool is_awaited = mode_.state() == LocalState::awaiting;
-  const bool is_overdue = now.boot - mode_.entered_at() >= confirmer_timeout;
+  const Millis awaited_for = now.boot - mode_.entered_at();
   const NodeView& node = shared_.node();
   replies::LocalRoom reply = local_room_status(node);
-  reply.may_confirm = is_awaited && confirming_role(node, *viewer, is_overdue) != Role::none;
+  reply.may_confirm = is_awaited && confirming_role(node, *viewer, awaited_for) != Role::none;
   reply.confirmers.emplace();
   for (const PersonId id : is_awaited ? connected_confirmers(node) : std::set<PersonId>{}) {
     reply.confirmers->push_back(shared_.directory().person(id)->name);

@@ -9,7 +9,7 @@
 
 #include "actors/core/kpi/activity.hpp"
 #include "actors/core/kpi/statistics.hpp"
-#include "actors/host/queries/local_query.hpp"
+#include "actors/host/queries/node_view.hpp"
 #include "actors/host/queries/query_call.hpp"
 #include "messages/replies/federation.hpp"
 

@@ -1,5 +1,6 @@
 // Read-only access to the parts of a host, for code that reports on the whole node: queries, the
-// status that peers receive, and metrics. Room's thread only.
+// status that peers receive, and metrics. Room's thread only. Its source also answers
+// QueryKind::status.
 #pragma once
 
 #include "actors/core/kpi/measures.hpp"
@@ -14,6 +15,7 @@
 #include "actors/host/cluster/service.hpp"
 #include "actors/host/storage/archives.hpp"
 #include "actors/host/storage/erasure.hpp"
+#include "messages/replies/status.hpp"
 
 namespace vigie::views {
 struct View;
@@ -42,5 +44,11 @@ struct NodeView {
     return site == shell.settings.self || peers.all().contains(site);
   }
 };
+
+/// What the replies to `local`, `status` and `federation` have in common.
+replies::LocalRoom local_room_status(const NodeView& node);
+/// Without `hospitals_trying`, which depends on the viewer. `now.boot` 0 leaves out what needs the
+/// clock.
+replies::Status node_status(const NodeView& node, Now now);
 
 }  // namespace vigie::actors

@@ -1,7 +1,7 @@
 // One broken link takes no centre out, and a relay admits nobody who would be refused directly.
 #include <gtest/gtest.h>
 
-#include "actors/host/queries/node_status.hpp"
+#include "actors/host/queries/node_view.hpp"
 #include "tests/actors/host/stories.hpp"
 
 namespace vigie::actors::test {

@@ -1,7 +1,7 @@
 // A centre is in service while its own proposals commit, and all centres agree on that.
 #include <gtest/gtest.h>
 
-#include "actors/host/queries/node_status.hpp"
+#include "actors/host/queries/node_view.hpp"
 #include "tests/actors/host/stories.hpp"
 
 namespace vigie::actors::test {
