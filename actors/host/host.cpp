@@ -2,11 +2,31 @@
 
 #include <algorithm>
 #include <utility>
+#include <variant>
 
 #include "messages/types/node/failpoint.hpp"
 #include "ops/telemetry/log.hpp"
 
 namespace vigie::actors {
+namespace {
+
+template <class... Handlers>
+struct Overloaded : Handlers... {
+  using Handlers::operator()...;
+};
+template <class... Handlers>
+Overloaded(Handlers...) -> Overloaded<Handlers...>;
+
+void send_snapshot_chunk(const SnapshotChunkRead& read, Snapshots& snapshots, Peers& peers) {
+  const auto& [wish, bytes] = read;
+  snapshots.was_read_for(wish.to);
+  if (!bytes) return;
+  std::vector<replica::Message> one;
+  one.push_back({wish.to, wish.term, replica::SnapshotChunk{wish.meta, wish.number, *bytes}});
+  peers.say(one);
+}
+
+}  // namespace
 
 Host::Host(HostSettings settings, replica::Start start, room::Room room, std::uint64_t seed,
            Now now, Ports& ports, telemetry::NodeMetrics& metrics, AuditRecorder& audit)
@@ -67,10 +87,23 @@ void Host::on_disk_done(Now now, DiskDone done) {
     }
   }
   if (done.kept_no) store_and_forward_.written(done.kept_no);
-  if (const auto* installed = std::get_if<SnapshotInstalled>(&done.then)) {
-    return install(now, installed->meta);
-  }
-  disk_results_.take(now, done);
+  const Overloaded handlers{
+      [](std::monostate) {},
+      [&](SnapshotInstalled& result) { install(now, result.meta); },
+      [&](OwnSnapshotFinished& result) { snapshots_.finished(now, result.meta); },
+      [&](FinishOwnSnapshot&) { snapshots_.unsettled(now); },
+      [&](SnapshotChunkRead& result) { send_snapshot_chunk(result, snapshots_, peers_); },
+      [&](ArchivePromoted& result) { archives_.promoted(now, result.more); },
+      [&](ArchiveRead& result) {
+        if (result.to) return archives_.give(result.to, std::move(result.chunk));
+        reopening_.read(now, result.chunk);
+      },
+      [&](ArchiveCheck& result) { archives_.checked(result); },
+      [&](ArchiveRepair& result) { scrubbing_.repaired(now, result); },
+      [&](Scrubbed& result) { scrubbing_.scrubbed(now, std::move(result)); },
+      [&](ErasureJob& result) { erasure_.stepped(now, std::move(result)); },
+      [&](ExpiryScan& result) { expiry_.scanned(now, std::move(result)); }};
+  std::visit(handlers, done.then);
 }
 
 /// Before anything is called late: whoever could not be heard is not to blame (design D8).

@@ -34,7 +34,6 @@
 #include "actors/host/cluster/membership.hpp"
 #include "actors/host/cluster/peers.hpp"
 #include "actors/host/cluster/service.hpp"
-#include "actors/host/disk_results.hpp"
 #include "actors/host/event_counts.hpp"
 #include "actors/host/peer_input.hpp"
 #include "actors/host/queries/node_view.hpp"
@@ -172,8 +171,6 @@ class Host {
                    subscriptions_, reads_, reopening_, uploads_, queries_};
   PeerReceiver peer_input_{shell_,  node_,  peers_,    service_,   proposals_,
                            leases_, reads_, archives_, scrubbing_, snapshots_};
-  DiskResults disk_results_{peers_,   snapshots_, archives_, scrubbing_,
-                            erasure_, expiry_,    reopening_};
 
   struct AfterWrite {
     std::uint64_t write_no = 0;
