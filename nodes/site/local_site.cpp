@@ -3,7 +3,7 @@
 #include <random>
 #include <utility>
 
-#include "actors/host/alone/local_audit.hpp"
+#include "actors/host/alone/local_ports.hpp"
 #include "nodes/site/black_box_file.hpp"
 #include "nodes/site/recovery.hpp"
 #include "ops/telemetry/log.hpp"

@@ -2,7 +2,9 @@
 // threads and actors that serve it. nodes/site, the simulator and the test rig implement it.
 #pragma once
 
+#include <optional>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "actors/core/room/room.hpp"
@@ -12,6 +14,36 @@
 #include "messages/types/node/local_room_port.hpp"
 
 namespace vigie::actors {
+
+/// The local room writes to the node's one audit trail. Its lines carry "room=local", and its log
+/// indexes stay out of the trail, where they would be taken for the shared room's.
+class LocalAudit final : public AuditRecorder {
+ public:
+  /// @param recorded The local entries up to it were applied by an earlier process. The few after
+  /// it may get a second line.
+  LocalAudit(AuditRecorder& trail, LogIndex recorded) : trail_(trail), recorded_(recorded) {}
+
+  void record(const Accessor& who, const Access& access) override {
+    std::string detail = "room=local";
+    if (!access.detail.empty()) (detail += ' ') += access.detail;
+    Access marked = access;
+    marked.detail = detail;
+    marked.entry = {};
+    trail_.record(who, marked);
+  }
+  void flush() override { trail_.flush(); }
+  LogIndex last_entry() const override { return recorded_; }
+  bool is_failing() const override { return trail_.is_failing(); }
+  /// No other centre could witness it.
+  std::optional<AuditHead> synced_head() const override { return std::nullopt; }
+  Result<std::string> answer(const Accessor& auditor, std::string_view request) override {
+    return trail_.answer(auditor, request);
+  }
+
+ private:
+  AuditRecorder& trail_;
+  const LogIndex recorded_;
+};
 
 /// Name of the value in the local room's journal that holds its LocalRecord.
 inline constexpr const char* local_record_value = "local";

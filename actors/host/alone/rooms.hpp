@@ -9,19 +9,18 @@
 #include <functional>
 #include <map>
 #include <memory>
+#include <set>
 #include <vector>
 
-#include "actors/host/alone/arrived_studies.hpp"
 #include "actors/host/alone/local_mode.hpp"
 #include "actors/host/alone/local_ports.hpp"
-#include "actors/host/alone/orders_in_doubt.hpp"
+#include "actors/host/alone/local_record.hpp"
 #include "actors/host/alone/second_readings.hpp"
 #include "actors/host/host.hpp"
 
 namespace vigie::actors {
 
 class LocalOpening;
-struct LocalRecord;
 
 class Rooms {
  public:
@@ -93,7 +92,8 @@ class Rooms {
   LocalMode mode_;
   LocalState followed_ = LocalState::closed;  ///< the last state of mode_ that was acted upon
   OrdersInDoubt doubts_;
-  ArrivedStudies arrived_studies_;
+  LogIndex studies_searched_;  ///< the local room's index at the last search for arrived studies
+  std::set<ExamId> uncopied_;  ///< the exams that it found
   LocalClaims claims_{to_shared()};
   LateReopenings reopenings_{to_shared()};
   std::unique_ptr<LocalOpening> opening_;

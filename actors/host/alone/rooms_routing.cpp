@@ -1,6 +1,8 @@
 // The part of Rooms that decides which room an input enters, and on what terms.
+#include <set>
 #include <utility>
 
+#include "actors/core/room/imaging.hpp"
 #include "actors/core/room/patient_keys.hpp"
 #include "actors/host/alone/local_opening.hpp"
 #include "actors/host/alone/rooms.hpp"
@@ -19,6 +21,27 @@ bool has_phoned_exam(const room::State& state, const PatientKey& patient) {
 }
 
 void refuse_with(const Rooms::Done& done, Errc code) { done(refuse(Error{code, {}})); }
+
+bool awaits_images_uncopied(const Exam& exam, const room::State& local) {
+  return is_open(exam) && !exam.parent && stage_of(exam) < ExamState::ready &&
+         !local.order_of(room::order_hash(exam.request.key));
+}
+
+/// Those that have the study's number; failing that, those of its patient, to which the room would
+/// offer it.
+void add_exams_of_study(const room::Unmatched& record, const room::State& shared,
+                        const room::State& local, std::set<ExamId>& exams) {
+  const Study& study = record.study;
+  std::vector<ExamId> ids = shared.exams_numbered(record.hospital, study.accession, study.uid);
+  const bool is_numbered = !ids.empty();
+  if (!is_numbered && study.patient) ids = shared.exams_of(study.patient);
+  for (const ExamId id : ids) {
+    const Exam* exam = shared.exams().find(id);
+    if (!exam || exam->request.establishment != record.hospital) continue;
+    if (!is_numbered && has(exam->flags, ExamFlag::announced)) continue;
+    if (awaits_images_uncopied(*exam, local)) exams.insert(id);
+  }
+}
 
 }  // namespace
 
@@ -112,11 +135,23 @@ void Rooms::prepare_local(Command& command) const {
   }
 }
 
+/// While a centre works alone, the PACS gateway reports every study to the local room. A study
+/// whose exam waits for images in the shared copy has no exam there. The node then copies that
+/// exam, as it does for an HL7 "images complete", and the local room links the study to the copy.
 void Rooms::copy_exams_of_arrived_studies(Now now) {
   if (status().state != LocalState::open || !opening_ || !opening_->host().is_in_service()) return;
   const auto& local = opening_->host().room();
-  for (const ExamId exam :
-       arrived_studies_.take_exams(shared_.room().state(), local.state(), local.applied())) {
+  if (std::exchange(studies_searched_, local.applied()) == local.applied()) return;
+  std::set<ExamId> found;
+  for (const auto& [key, slot] : local.state().unmatched().slots()) {
+    const room::Unmatched& record = slot.record;
+    const bool has_no_exam =
+        record.status == room::UnmatchedStatus::unrequested || room::is_candidate(record);
+    if (has_no_exam) add_exams_of_study(record, shared_.room().state(), local.state(), found);
+  }
+  const std::set<ExamId> tried = std::exchange(uncopied_, found);
+  for (const ExamId exam : found) {
+    if (tried.contains(exam)) continue;  // a refused copy is not proposed again
     propose_local(now, ReadHere{exam, {}}, [](const Answer&) {});
     needs_pump_ = true;
   }

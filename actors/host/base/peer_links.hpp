@@ -6,6 +6,7 @@
 #include <map>
 #include <optional>
 #include <string>
+#include <string_view>
 #include <utility>
 #include <vector>
 
@@ -16,6 +17,11 @@
 #include "messages/codec/peer_codec.hpp"
 
 namespace vigie::actors {
+
+/// Other proposals may overtake it, so that a directory does not hold up a centre's orders.
+inline bool is_large_proposal(std::string_view proposal) {
+  return proposal.size() > limits::client_frame_bytes;
+}
 
 class PeerLinks {
  public:

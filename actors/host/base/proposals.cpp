@@ -3,7 +3,7 @@
 #include <algorithm>
 
 #include "actors/core/replica/checksum.hpp"
-#include "actors/host/base/frame_lanes.hpp"
+#include "actors/host/base/peer_links.hpp"
 #include "messages/codec/proposal_codec.hpp"
 #include "messages/types/holds.hpp"
 #include "messages/types/limits.hpp"

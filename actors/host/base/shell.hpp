@@ -3,20 +3,37 @@
 #pragma once
 
 #include <algorithm>
+#include <cstddef>
 #include <cstdint>
 #include <functional>
+#include <string_view>
 
 #include "actors/core/replica/replica.hpp"
 #include "actors/core/replica/sync_watch.hpp"
 #include "actors/core/room/room.hpp"
 #include "actors/host/base/federation_clock.hpp"
-#include "actors/host/base/local_view.hpp"
 #include "actors/host/base/outbox.hpp"
 #include "actors/host/base/ports.hpp"
 #include "messages/types/audit.hpp"
+#include "messages/types/wire.hpp"
 #include "ops/telemetry/node_metrics.hpp"
 
 namespace vigie::actors {
+
+// Why a centre that is cut off could not open its local room. The texts are stable.
+inline constexpr std::string_view local_level_too_low = "level_too_low";
+inline constexpr std::string_view local_out_of_federation = "out_of_federation";
+inline constexpr std::string_view local_journal_unusable = "journal_unusable";
+
+/// What a node shows of its local room: to its clients, in its status and in its metrics.
+struct LocalRoomView {
+  LocalStatus status;
+  std::string_view unavailable;     ///< one of the above, or empty
+  std::size_t exams = 0;            ///< that are not handed over yet
+  std::size_t stored_messages = 0;  ///< acknowledged HL7 messages that are not replayed yet
+  PersonId confirmed_by;
+  bool operator==(const LocalRoomView&) const = default;
+};
 
 struct Shell {
   Shell(HostSettings wished, const replica::Start& start, room::Room begun, std::uint64_t seed,

@@ -1,10 +1,11 @@
 // The pure parts of working alone: the state machine, the orders in doubt and the stored record.
 #include "actors/host/alone/local_mode.hpp"
-#include <set>
 
 #include <gtest/gtest.h>
 
-#include "actors/host/alone/local_audit.hpp"
+#include <set>
+
+#include "actors/host/alone/local_ports.hpp"
 #include "actors/host/alone/local_record.hpp"
 #include "tests/actors/host/stories.hpp"
 

@@ -1,7 +1,8 @@
 // Reports that are signed where nobody leads: kept on the node's disk, filed when somebody does.
+#include "actors/host/clients/store_and_forward.hpp"
+
 #include <gtest/gtest.h>
 
-#include "actors/host/clients/stored_reports.hpp"
 #include "tests/actors/host/stories.hpp"
 
 namespace vigie::actors::test {
