@@ -36,7 +36,12 @@ inline constexpr Millis restarts_within = 60_s;
 class RestartTable {
  public:
   /// Records a failure. @return false: restarting does not help, so the process must exit.
-  bool may_restart(Child child, BootTime now);
+  bool may_restart(Child child, BootTime now) {
+    std::deque<BootTime>& failures = failures_.at(static_cast<std::size_t>(child));
+    while (!failures.empty() && now - failures.front() >= restarts_within) failures.pop_front();
+    failures.push_back(now);
+    return failures.size() <= restarts_max;
+  }
 
  private:
   std::array<std::deque<BootTime>, all_children.size()> failures_;

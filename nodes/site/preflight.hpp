@@ -5,6 +5,7 @@
 #include <cstdint>
 
 #include "config/settings/settings.hpp"
+#include "messages/types/directory.hpp"
 #include "messages/types/result.hpp"
 
 namespace vigie::site {
@@ -19,5 +20,13 @@ Result<void> check_open_files(const settings::SiteSettings& settings, std::uint6
 
 /// This process's soft limit.
 std::uint64_t open_files_limit();
+
+/// Reads and checks the directory file that a node proposes at a federation's very first start.
+/// Empty if the settings name none.
+/// @errors Errc::not_found, Errc::bad_configuration.
+Result<Directory> load_founding(const settings::SiteSettings& settings, UtcTime now);
+
+/// Refuses a directory without an administrator's key: it could never be changed again.
+Result<void> may_found(const settings::SiteSettings& settings, const Directory& founding);
 
 }  // namespace vigie::site

@@ -15,9 +15,12 @@
 #include "config/settings/recipients.hpp"
 #include "config/settings/settings.hpp"
 #include "nodes/site/site.hpp"
-#include "nodes/vigied/free_memory.hpp"
 #include "ops/telemetry/log.hpp"
 #include "ops/telemetry/version.hpp"
+
+#ifdef VIGIE_TCMALLOC
+#include <gperftools/malloc_extension.h>
+#endif
 
 namespace {
 
@@ -92,6 +95,15 @@ bool check_recipients(const vigie::settings::SiteSettings& settings) {
   return is_sound;
 }
 
+/// tcmalloc would keep most of what a burst of work has freed. Only a few megabytes are released at
+/// a time, because other threads may have to wait for it. Sanitizers bring their own allocator.
+void give_back_free_memory() {
+#ifdef VIGIE_TCMALLOC
+  constexpr std::size_t mebibyte = std::size_t{1} << 20U;
+  MallocExtension::instance()->ReleaseToSystem(8 * mebibyte);
+#endif
+}
+
 /// Gives free memory back each second meanwhile. @return The signal; -1: none came.
 int wait_for(const sigset_t& signals, std::uint64_t pause_us) {
   int signal = -1;
@@ -99,7 +111,7 @@ int wait_for(const sigset_t& signals, std::uint64_t pause_us) {
     const std::uint64_t step_us = std::min<std::uint64_t>(pause_us, 1'000'000);
     const timespec step{static_cast<time_t>(step_us / 1'000'000),
                         static_cast<long>(step_us % 1'000'000 * 1000)};
-    vigie::give_back_free_memory();
+    give_back_free_memory();
     signal = ::sigtimedwait(&signals, nullptr, &step);
     pause_us -= step_us;
   }
