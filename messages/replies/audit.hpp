@@ -1,15 +1,41 @@
-// A line of an audit trail as an auditor reads it. A node replies to QueryKind::audit with the
-// lines as they are stored (nodes/audit/pages.hpp).
+// The reply to QueryKind::audit, and a line of an audit trail as an auditor reads it.
 #pragma once
 
 #include <cstdint>
 #include <optional>
 #include <string>
+#include <vector>
 
 #include "messages/replies/reply.hpp"
 #include "messages/types/ids.hpp"
 
 namespace vigie::replies {
+
+/// A checkpoint line: the trail's own, or one that it witnessed of the centre `site`. @array
+struct AuditCheckpoint {
+  SiteId site;
+  std::uint64_t trail = 0;  ///< Of a witnessed one.
+  std::uint64_t sequence = 0;
+  std::string hash;
+  std::string time;  ///< Of the line in this trail.
+};
+
+/// A list fills `lines` and `damaged`; a verification fills the members after them.
+struct AuditPage {
+  std::uint64_t file = 0;  ///< With `offset`, where the next page begins.
+  std::uint64_t offset = 0;
+  bool is_last = false;            ///< The next page then has the lines that are written later.
+  std::vector<std::string> lines;  ///< As they are stored.
+  std::uint64_t damaged = 0;       ///< Lines that cannot be parsed.
+  std::vector<std::string> problems;
+  std::uint64_t trail = 0;  ///< 0 if no line of this page names it.
+  std::uint64_t first = 0;
+  std::uint64_t last = 0;
+  std::string first_time;
+  std::uint64_t expired_through = 0;
+  std::vector<AuditCheckpoint> own;
+  std::vector<AuditCheckpoint> witnessed;
+};
 
 struct AuditRecord {
   std::string time;  ///< @ref Timestamp

@@ -1,7 +1,9 @@
 #include "nodes/audit/pages.hpp"
 
 #include <algorithm>
+#include <limits>
 #include <optional>
+#include <utility>
 
 #include "messages/support/text.hpp"
 
@@ -25,7 +27,8 @@ class PageReader {
         from_(request.from ? timestamp(request.from) : ""),
         until_(request.until && !request.verifies ? timestamp(request.until) : "~"),
         budget_(bytes) {
-    page_.next = request.cursor;
+    page_.file = request.cursor.file;
+    page_.offset = request.cursor.offset;
   }
 
   Result<Page> read(std::uint64_t written) {
@@ -33,7 +36,7 @@ class PageReader {
     if (!files) return files.error();
     for (const TrailFile& file : *files) {
       if (file.first < request_.cursor.file || is_skipped(file)) continue;
-      if (page_.next.file != file.first) page_.next = {file.first, 0};
+      if (std::exchange(page_.file, file.first) != file.first) page_.offset = 0;
       const auto is_whole = read_file(file, file == files->back());
       if (!is_whole) return is_whole.error();
       if (!*is_whole) return std::move(page_);
@@ -48,7 +51,7 @@ class PageReader {
  private:
   /// A verification skips nothing once it has begun, whatever the clock did.
   bool is_skipped(const TrailFile& file) const {
-    if (request_.verifies && page_.next.file != 0) return false;
+    if (request_.verifies && page_.file != 0) return false;
     return file.day < from_.substr(0, day_bytes) || file.day > until_;
   }
 
@@ -56,13 +59,12 @@ class PageReader {
     return page_.lines.size() >= page_lines_max || page_.problems.size() >= problems_max;
   }
 
-  /// Reads on from page_.next, which stays after at least one line of the file: the next page finds
+  /// Reads on from the offset, which stays after at least one line of the file: the next page finds
   /// the previous hash there. @return False if the page ends before the file does.
   Result<bool> read_file(const TrailFile& file, bool is_newest) {
-    const std::uint64_t before = std::min(page_.next.offset, line_bytes_max);
+    const std::uint64_t before = std::min(page_.offset, line_bytes_max);
     const std::uint64_t wanted = std::max(budget_, line_bytes_max);
-    const auto bytes =
-        read_part(folder_ / file.name(), page_.next.offset - before, before + wanted);
+    const auto bytes = read_part(folder_ / file.name(), page_.offset - before, before + wanted);
     if (!bytes) return bytes.error();
     std::string_view rest = *bytes;
     if (before > 0) resume_after(rest.substr(0, before - 1));
@@ -71,14 +73,14 @@ class PageReader {
     const std::size_t size = rest.size();
     for (std::size_t end = rest.find('\n'); end != std::string_view::npos; end = rest.find('\n')) {
       take(file, rest.substr(0, end));
-      page_.next.offset += end + 1;
+      page_.offset += end + 1;
       rest.remove_prefix(end + 1);
       if (is_full()) return false;
     }
     // The node may be in the middle of the newest file's last line.
     if (has_end ? !rest.empty() && !is_newest : rest.size() == size) {
       take(file, {});
-      page_.next.offset += rest.size();
+      page_.offset += rest.size();
     }
     budget_ -= std::min<std::uint64_t>(budget_, size);
     return has_end && (budget_ > 0 || is_newest);
@@ -100,8 +102,8 @@ class PageReader {
       check(file, *line);
       note(*line);
     } else {
-      page_.problems.push_back(file.name() + ": the line at byte " +
-                               std::to_string(page_.next.offset) + " is damaged");
+      page_.problems.push_back(file.name() + ": the line at byte " + std::to_string(page_.offset) +
+                               " is damaged");
     }
   }
 
@@ -173,6 +175,39 @@ class PageReader {
   std::uint64_t misnamed_ = 0;
 };
 
+using replies::Json;
+
+constexpr std::uint64_t time_max = 253'402'300'799'999;  // the end of the year 9999
+
+template <class Number>
+bool read_number(const Json& json, Number& out,
+                 std::uint64_t max = std::numeric_limits<Number>::max()) {
+  if (!json.is_number_unsigned() || json.get<std::uint64_t>() > max) return false;
+  out = json.get<Number>();
+  return true;
+}
+
+bool read_member(const std::string& name, const Json& json, PageRequest& request) {
+  if (name == "person") return read_number(json, request.person.value);
+  if (name == "from") return read_number(json, request.from.value, time_max);
+  if (name == "until") return read_number(json, request.until.value, time_max);
+  if (name == "file") return read_number(json, request.cursor.file);
+  if (name == "offset") return read_number(json, request.cursor.offset);
+  if (name == "verify" && json.is_boolean()) {
+    request.verifies = json.get<bool>();
+    return true;
+  }
+  if (name == "order" && json.is_string()) {
+    request.order = json.get<std::string>();
+    return true;
+  }
+  if (name != "exams" || !json.is_array() || json.size() > PageRequest::exams_max) return false;
+  for (const Json& exam : json) {
+    if (!read_number(exam, request.exams.emplace_back().value)) return false;
+  }
+  return true;
+}
+
 }  // namespace
 
 Result<Page> read_page(const std::filesystem::path& folder, const PageRequest& request,
@@ -188,6 +223,41 @@ std::string summary_of(const PageRequest& request) {
   if (request.from) text += " from=" + timestamp(request.from);
   if (request.until) text += " until=" + timestamp(request.until);
   return text.empty() ? text : text.substr(1);
+}
+
+std::string to_json(const PageRequest& request) {
+  Json exams = Json::array();
+  for (const ExamId exam : request.exams) exams.push_back(exam.value);
+  return replies::json_text(Json{{"verify", request.verifies},
+                                 {"exams", exams},
+                                 {"order", request.order},
+                                 {"person", request.person.value},
+                                 {"from", request.from.value},
+                                 {"until", request.until.value},
+                                 {"file", request.cursor.file},
+                                 {"offset", request.cursor.offset}});
+}
+
+Result<PageRequest> parse_request(std::string_view text) {
+  const Json json = Json::parse(text, nullptr, false);
+  if (!json.is_object()) return bad_value("the argument of an audit query is a JSON object");
+  PageRequest request;
+  for (const auto& [name, value] : json.items()) {
+    if (!read_member(name, value, request)) {
+      return bad_value("an audit query does not take this value of \"" + name + '"');
+    }
+  }
+  return request;
+}
+
+Result<Page> parse_page(std::string_view text) {
+  const Json json = Json::parse(text, nullptr, false);
+  Page page = replies::read<Page>(json);
+  for (const Json& change : Json::diff(json, replies::to_json(page))) {
+    const bool is_of_newer_release = change["op"] == "remove";
+    if (!is_of_newer_release) return Error{Errc::malformed, "not a page of an audit trail"};
+  }
+  return page;
 }
 
 }  // namespace vigie::audit

@@ -8,6 +8,7 @@
 #include <string_view>
 #include <vector>
 
+#include "messages/replies/audit.hpp"
 #include "nodes/audit/line.hpp"
 
 namespace vigie::audit {
@@ -33,29 +34,8 @@ struct PageRequest {
   bool operator==(const PageRequest&) const = default;
 };
 
-/// A checkpoint line: the trail's own, or one that it witnessed of the centre `site`.
-struct Checkpoint {
-  SiteId site;
-  std::uint64_t trail = 0;  ///< of a witnessed one
-  std::uint64_t sequence = 0;
-  std::string hash;
-  std::string time;  ///< of the line in this trail
-};
-
-struct Page {
-  Cursor next;
-  bool is_last = false;  ///< `next` then leads to the lines that are written later
-  // Of a list.
-  std::vector<std::string> lines;
-  std::uint64_t damaged = 0;  ///< lines that cannot be parsed
-  // Of a verification.
-  std::vector<std::string> problems;
-  std::uint64_t trail = 0;  ///< 0: no line of this page names it
-  std::uint64_t first = 0, last = 0;
-  std::string first_time;
-  std::uint64_t expired_through = 0;
-  std::vector<Checkpoint> own, witnessed;
-};
+using Page = replies::AuditPage;
+inline Cursor cursor_after(const Page& page) { return {page.file, page.offset}; }
 
 inline constexpr std::size_t page_bytes_default = 4 * 1024 * 1024;
 inline constexpr std::size_t page_lines_max = 1000;
@@ -70,10 +50,9 @@ Result<Page> read_page(const std::filesystem::path& folder, const PageRequest& r
 std::string summary_of(const PageRequest& request);
 
 std::string to_json(const PageRequest& request);
-std::string to_json(const Page& page);
 /// @errors bad_value
 Result<PageRequest> parse_request(std::string_view json);
-/// @errors malformed
+/// @errors malformed: a member is missing or unreadable, which must not pass for a sound trail.
 Result<Page> parse_page(std::string_view json);
 
 }  // namespace vigie::audit

@@ -278,7 +278,7 @@ Result<std::string> Trail::answer(const Accessor& auditor, std::string_view text
   lock.unlock();
   const auto page = read_page(settings_.folder, *request, written);
   if (!page) return page.error();
-  return to_json(*page);
+  return replies::json_text(*page);
 }
 
 }  // namespace vigie::audit

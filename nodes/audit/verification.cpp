@@ -28,7 +28,7 @@ void read_on(const Source& source, UtcTime from, Reading& reading, Witnesses& wi
   Verdict& verdict = reading.verdict;
   for (bool is_last = false; !is_last && !verdict.unread;) {
     auto page = source.read({.verifies = true, .from = from, .cursor = reading.cursor});
-    if (page && !page->is_last && page->next == reading.cursor) {
+    if (page && !page->is_last && cursor_after(*page) == reading.cursor) {
       page = Error{Errc::malformed, "its pages do not advance"};
     }
     if (!page) {
@@ -36,7 +36,7 @@ void read_on(const Source& source, UtcTime from, Reading& reading, Witnesses& wi
       return;
     }
     is_last = page->is_last;
-    reading.cursor = page->next;
+    reading.cursor = cursor_after(*page);
     if (verdict.first == 0)
       std::tie(verdict.first, verdict.first_time) = std::tie(page->first, page->first_time);
     verdict.last = std::max(verdict.last, page->last);
@@ -47,8 +47,8 @@ void read_on(const Source& source, UtcTime from, Reading& reading, Witnesses& wi
       const bool is_new = all.size() < reported_max && std::ranges::find(all, problem) == all.end();
       if (is_new) all.push_back(std::move(problem));
     }
-    for (Checkpoint& own : page->own) reading.checkpoints[own.sequence] = std::move(own.hash);
-    for (const Checkpoint& seen : page->witnessed) {
+    for (auto& own : page->own) reading.checkpoints[own.sequence] = std::move(own.hash);
+    for (const auto& seen : page->witnessed) {
       witnesses.try_emplace({seen.site, seen.trail, seen.sequence, seen.hash},
                             source.name + " witnessed at " + seen.time);
     }

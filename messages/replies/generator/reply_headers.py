@@ -15,7 +15,7 @@ UNINITIALISED = {"bool", "double", "std::array"} | INTEGERS | PROTOCOL_ENUMS
 TEMPLATES = {"std::optional", "Nullable", "Blank", "std::vector", "std::array", "std::map", "Pairs"}
 BUILT_IN = {"std::string", "Json", "UtcTime", "FedTime", "Millis", "Epoch"} | UNINITIALISED | IDS | TEMPLATES
 MARKS = {"key", "sparse", "decimal", "tracked", "omits_withheld", "board", "no_api", "optional",
-         "ref", "values", "schema", "name", "inline"}
+         "ref", "values", "schema", "name", "inline", "array"}
 DECLARATION = re.compile(r"""(?P<comment>(?:^///.*\n)*)^(?:
       struct\ (?P<struct>\w+)(?:\ :\ (?P<bases>[\w, ]+))?\ \{(?P<members>|\n(?:.*\n)*?)\};
     | enum\ class\ (?P<enum>\w+)\ :\ std::uint8_t\ \{(?P<enumerators>(?s:.*?))\};

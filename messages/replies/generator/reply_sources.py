@@ -28,6 +28,17 @@ def enum_lines(enum: Enum) -> Iterator[str]:
     yield "}\n"
 
 
+def array_lines(struct: Struct) -> Iterator[str]:
+    values = [f"reply.{member.name}" for member in struct.members]
+    yield f"Json json_of(const {struct.name}& reply) {{"
+    yield f"  return Json::array({{{', '.join(f'json_of({value})' for value in values)}}});"
+    yield "}"
+    yield f"bool read_into(const Json& json, {struct.name}& reply) {{"
+    yield f"  return json.is_array() && json.size() >= {len(struct.members)}"
+    yield from (f"      && read_into(json[{at}], {value})" for at, value in enumerate(values))
+    yield ";}\n"
+
+
 def conversion_lines(replies: Replies, struct: Struct) -> Iterator[str]:
     yield f"Json json_of(const {struct.name}& reply) {{"
     yield f"  ObjectWriter out({len(struct.members)});"
@@ -77,7 +88,7 @@ def source_lines(replies: Replies, header: str) -> Iterator[str]:
         if enum.header == header:
             yield from enum_lines(enum)
     for struct in structs:
-        yield from conversion_lines(replies, struct)
+        yield from array_lines(struct) if "array" in struct.marks else conversion_lines(replies, struct)
         if struct.is_tracked:
             yield from withholding_lines(replies, struct)
     yield "}  // namespace vigie::replies\n"

@@ -33,7 +33,7 @@ std::optional<std::vector<TrailPosition>> positions_in(const std::string& text) 
 }
 
 void TrailReader::take(const audit::Page& page) {
-  if (!page.is_last && page.next == next_.cursor) return fail("unreadable");
+  if (!page.is_last && audit::cursor_after(page) == next_.cursor) return fail("unreadable");
   has_damage_ = has_damage_ || page.damaged > 0;
   for (std::uint64_t i = next_.skipped; i < page.lines.size(); ++i) {
     const auto line = audit::parse_line(page.lines[i]);
@@ -43,7 +43,7 @@ void TrailReader::take(const audit::Page& page) {
     if (is_wanted)
       lines.push_back({std::string(line->time), page.lines[i], {next_.site, next_.cursor, i}});
   }
-  next_ = {next_.site, page.next, 0};
+  next_ = {next_.site, audit::cursor_after(page), 0};
   is_last_ = page.is_last;
 }
 

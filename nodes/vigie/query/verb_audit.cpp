@@ -193,7 +193,7 @@ class TrailLines {
  private:
   void fetch() {
     auto page = source_.read(request_);
-    if (page && !page->is_last && page->next == request_.cursor) {
+    if (page && !page->is_last && audit::cursor_after(*page) == request_.cursor) {
       page = Error{Errc::malformed, "its pages do not advance"};
     }
     if (!page) {
@@ -201,7 +201,7 @@ class TrailLines {
       return;
     }
     page_ = std::move(*page);
-    request_.cursor = page_.next;
+    request_.cursor = audit::cursor_after(page_);
     damaged_ += page_.damaged;
     next_ = 0;
   }

@@ -98,7 +98,7 @@ struct Rig {
     return {SiteId{site}, "centre-" + std::to_string(site), [this](const PageRequest& request) {
               const auto page =
                   read_page(settings.folder, parse_request(to_json(request)).value(), 0, 1);
-              return page ? parse_page(to_json(*page)) : page;
+              return page ? parse_page(replies::json_text(*page)) : page;
             }};
   }
   std::vector<std::string> problems() const {

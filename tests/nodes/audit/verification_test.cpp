@@ -136,7 +136,7 @@ TEST(Pages, EachMatchingLineIsListedOnce) {
   }
   const auto count = [&](PageRequest request) {
     std::size_t lines = 0;
-    for (Page page; !page.is_last; request.cursor = page.next) {
+    for (Page page; !page.is_last; request.cursor = cursor_after(page)) {
       page = rig.source().read(request).value();
       lines += page.lines.size();
     }
@@ -161,6 +161,24 @@ TEST(Pages, ABadRequestIsRefusedAndRecorded) {
   }
   rig.trail->flush();
   EXPECT_EQ(rig.count("|audit|list|bad_value|104|"), 1U);
+}
+
+TEST(AuditPage, KeepsItsReleasedFormAndNeedsEveryMember) {
+  const std::string released =
+      R"({"file":1,"offset":2,"is_last":true,"lines":["a"],"damaged":3,"problems":[],)"
+      R"("trail":18446744073709551615,"first":5,"last":6,"first_time":"t","expired_through":4,)"
+      R"("own":[[0,0,6,"ab","t"]],"witnessed":[[2,7,8,"cd","u"]]})";
+  EXPECT_EQ(replies::json_text(parse_page(released).value()), released);
+  const auto changed = [&](const char* patch) {
+    auto json = replies::Json::parse(released);
+    json.merge_patch(replies::Json::parse(patch));
+    return parse_page(json.dump());
+  };
+  EXPECT_TRUE(changed(R"({"newer":1,"own":[[0,0,6,"ab","t","newer"]]})"));
+  EXPECT_FALSE(changed(R"({"problems":null})"));
+  EXPECT_FALSE(changed(R"({"problems":[1]})"));
+  EXPECT_FALSE(changed(R"({"witnessed":[[2,7]]})"));
+  EXPECT_FALSE(parse_page("{"));
 }
 
 }  // namespace
