@@ -81,11 +81,12 @@ void add_local_rooms(const Globals& globals, const Place& place, replies::Status
   Globals brief = globals;
   brief.patience_s = std::min<decltype(brief.patience_s)>(brief.patience_s, 2);
   for (const CentreReply& reply : ask_each(brief, place, others, QueryKind::status)) {
-    const auto other = replies::read<replies::Status>(reply.json);
+    auto other = replies::read<replies::Status>(reply.json);
+    // An older centre's is printed as {}, not with figures that it did not send.
+    if (other.extras.lacks("local_room"))
+      other.local_room = *replies::parse<replies::LocalRoom>("{}");
     for (replies::CentreStatus& row : status.sites) {
-      if (row.site == other.served_by && !other.extras.lacks("local_room")) {
-        row.local_room = other.local_room;
-      }
+      if (row.site == other.served_by) row.local_room = other.local_room;
     }
   }
 }

@@ -93,6 +93,13 @@ TEST(StatusProblems, AnotherCentreThatIsReturningFailsTheCheck) {
   EXPECT_TRUE(listed(troubles(status)).starts_with("nice: handing its local work"));
 }
 
+TEST(StatusProblems, AnOlderCentresLocalRoomIsEmptyAndNoProblem) {
+  Status status = healthy();
+  status.sites[1].local_room = replies::parse<replies::LocalRoom>("{}");
+  EXPECT_EQ(to_json(status)["sites"][1]["local_room"], Json::object());
+  EXPECT_EQ(health_code(status), 0);
+}
+
 TEST(StatusProblems, ARelayedCentreIsOnlyAWarning) {
   Status status = healthy();
   status.sites[1].via = "pau";
