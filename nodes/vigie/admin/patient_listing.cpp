@@ -45,25 +45,18 @@ Result<Json> patient_argument(const Live& live, const PatientSelection& selectio
 
 Result<replies::PatientExams> ask_for_page(const Globals& globals, client::Client& client,
                                            Query query) {
-  const auto got = std::make_shared<std::optional<QueryReply>>();
-  client.send_query(std::move(query), [got](const QueryReply& reply) { *got = reply; });
-  const auto has_ended = [&] { return got->has_value() || is_stopped(); };
-  client.poll_until(has_ended, Millis{1000} * globals.patience_s);
+  const auto reply = await_reply(client, std::move(query), globals.patience_s);
   if (is_stopped()) return Error{Errc::stopping, "interrupted"};
-  if (!*got)
-    return Error{Errc::timeout, "no reply in " + std::to_string(globals.patience_s) + " s"};
-  Json json = Json::parse((*got)->json, nullptr, false);
-  const Errc code = (*got)->code;
+  if (!reply) return reply.error();
+  const Errc code = reply->code;
   if (code == Errc::unauthorised) {
     return Error{code,
                  "only an auditor may run `vigie patient`: pass an auditor's client file with -C"};
   }
-  if (code != Errc::ok) return Error{code, json.is_object() ? text_of(json["error"]) : ""};
-  auto page = replies::read<replies::PatientExams>(json);
-  if (!json.is_object() || page.extras.lacks("exams")) {
-    return Error{Errc::malformed, "the reply is not a list of exams"};
-  }
-  return page;
+  if (code != Errc::ok) return Error{code, refusal_reason(*reply)};
+  auto page = replies::parse<replies::PatientExams>(reply->json);
+  if (page && !page->extras.lacks("exams")) return std::move(*page);
+  return Error{Errc::malformed, "the reply is not a list of exams"};
 }
 
 hl7::Identity identity_in_row(const replies::PatientExam& exam) {

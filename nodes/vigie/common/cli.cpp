@@ -1,5 +1,6 @@
 #include "nodes/vigie/common/cli.hpp"
 
+#include <fmt/core.h>
 #include <poll.h>
 #include <unistd.h>
 
@@ -254,6 +255,18 @@ Result<std::unique_ptr<client::Client>> connect(const Globals& globals, const Pl
   return Error{Errc::unreachable, "no centre answers:\n" + client.trouble()};
 }
 
+Result<QueryReply> await_reply(client::Client& client, Query query, int timeout_s) {
+  const auto got = std::make_shared<std::optional<QueryReply>>();  // the reply may come too late
+  client.send_query(std::move(query), [got](const QueryReply& reply) { *got = reply; });
+  if (client.poll_until([&] { return got->has_value(); }, 1_s * timeout_s)) return std::move(**got);
+  return Error{Errc::timeout, fmt::format("no reply in {} s", timeout_s)};
+}
+
+std::string refusal_reason(const QueryReply& reply) {
+  Json json = Json::parse(reply.json, nullptr, false);
+  return json.is_object() && json["error"].is_string() ? printable(json["error"]) : "";
+}
+
 Result<Json> ask(const Globals& globals, client::Client& client, QueryKind kind,
                  const std::string& argument, bool linearizable) {
   return ask(globals, client, Query{0, kind, argument, {}, linearizable});
@@ -261,11 +274,8 @@ Result<Json> ask(const Globals& globals, client::Client& client, QueryKind kind,
 
 Result<Json> ask(const Globals& globals, client::Client& client, const Query& query) {
   const std::string& argument = query.argument;
-  std::optional<QueryReply> got;
-  client.send_query(query, [&](const QueryReply& reply) { got = reply; });
-  if (!client.poll_until([&] { return got.has_value(); }, Millis{1000} * globals.patience_s)) {
-    return Error{Errc::timeout, "no reply in " + std::to_string(globals.patience_s) + " s"};
-  }
+  const auto got = await_reply(client, query, globals.patience_s);
+  if (!got) return got.error();
   if (got->code == Errc::unauthorised && (got->json.empty() || !has_object_argument(query.kind))) {
     return missing_role(query.kind);
   }
@@ -334,11 +344,9 @@ Result<void> check_no_desk(const Globals& globals, client::Client& client, const
 
 Result<Answer> send(const Globals& globals, client::Client& client, client::Session& session,
                     Command command) {
-  std::optional<Answer> got;
-  session.send(std::move(command), [&](const Answer& answer) { got = answer; });
-  if (client.poll_until([&] { return got.has_value(); }, Millis{1000} * globals.patience_s)) {
-    return *got;
-  }
+  const auto got = std::make_shared<std::optional<Answer>>();  // the answer may come too late
+  session.send(std::move(command), [got](const Answer& answer) { *got = answer; });
+  if (client.poll_until([&] { return got->has_value(); }, 1_s * globals.patience_s)) return **got;
   return Error{Errc::timeout,
                "no reply in " + std::to_string(globals.patience_s) +
                    " s. The command may have been applied; repeating an order or a report is safe"};

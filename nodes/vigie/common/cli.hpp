@@ -88,6 +88,10 @@ Result<std::unique_ptr<client::Client>> connect(const Globals& globals, const Pl
 void tell_of_keys(const client::Client& client, const Place& place);
 /// As connect(), but without waiting: the client goes on trying.
 Result<std::unique_ptr<client::Client>> make_client(const Globals& globals, const Place& place);
+/// Sends a query and waits. A refusal is a reply too. @errors timeout.
+Result<QueryReply> await_reply(client::Client& client, Query query, int timeout_s);
+/// The reason that an audit or patient query gives with a refusal; empty if there is none.
+std::string refusal_reason(const QueryReply& reply);
 /// Asks and waits. @errors the reply's code; timeout.
 Result<Json> ask(const Globals& globals, client::Client& client, QueryKind kind,
                  const std::string& argument, bool linearizable = false);

@@ -33,21 +33,15 @@ using SharedClients = std::map<std::string, std::shared_ptr<client::Client>>;
 
 Result<audit::Page> ask_for_page(const Globals& globals, client::Client& client,
                                  const audit::PageRequest& request) {
-  const auto got = std::make_shared<std::optional<QueryReply>>();  // the reply may come too late
-  client.query(QueryKind::audit, audit::to_json(request),
-               [got](const QueryReply& reply) { *got = reply; });
-  if (!client.poll_until([&] { return got->has_value(); }, 1_s * globals.patience_s)) {
-    return Error{Errc::timeout, "no reply in " + std::to_string(globals.patience_s) + " s"};
+  const auto reply =
+      await_reply(client, {0, QueryKind::audit, audit::to_json(request), {}}, globals.patience_s);
+  if (!reply) return reply.error();
+  if (reply->code == Errc::ok) return audit::parse_page(reply->json);
+  if (reply->code == Errc::unknown_command) {
+    return Error{reply->code, "its node is of a release without an audit trail"};
   }
-  const QueryReply& reply = **got;
-  if (reply.code == Errc::ok) return audit::parse_page(reply.json);
-  if (reply.code == Errc::unknown_command) {
-    return Error{reply.code, "its node is of a release without an audit trail"};
-  }
-  const Json details = Json::parse(reply.json, nullptr, false);
-  const bool has_text = details.contains("error") && details["error"].is_string();
-  return Error{reply.code, has_text ? details["error"].get<std::string>()
-                                    : std::string(errc_info(reply.code).text)};
+  const std::string reason = refusal_reason(*reply);
+  return Error{reply->code, reason.empty() ? std::string(errc_info(reply->code).text) : reason};
 }
 
 audit::Source node_source(const Globals& globals, const Place& place, const Site& site,

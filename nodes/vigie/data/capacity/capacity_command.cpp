@@ -102,13 +102,9 @@ capacity::Effort effort_of_command() {
 Result<std::string> ask_workload(const Globals& globals, client::Client& client,
                                  const std::string& argument) {
   const int patience_s = 6 * globals.patience_s;
-  const auto reply = std::make_shared<std::optional<QueryReply>>();
-  client.send_query({0, QueryKind::workload, argument, {}},
-                    [reply](const QueryReply& got) { *reply = got; });
-  if (!client.poll_until([&] { return reply->has_value(); }, 1_s * patience_s)) {
-    return Error{Errc::timeout, "no history in " + std::to_string(patience_s) + " s"};
-  }
-  QueryReply& got = **reply;
+  auto reply = await_reply(client, {0, QueryKind::workload, argument, {}}, patience_s);
+  if (!reply) return Error{Errc::timeout, fmt::format("no history in {} s", patience_s)};
+  QueryReply& got = *reply;
   if (got.code == Errc::ok) return std::move(got.json);
   if (got.code != Errc::unauthorised) return Error{got.code, printable(got.json)};
   return Error{got.code, "capacity is for duty heads, assistants, site leads and administrators"};
