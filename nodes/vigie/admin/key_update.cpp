@@ -1,11 +1,14 @@
 #include "nodes/vigie/admin/key_update.hpp"
 
+#include <fmt/core.h>
+
 #include <algorithm>
 
 #include "messages/replies/directory.hpp"
 #include "messages/support/text.hpp"
 #include "messages/types/node/key_change.hpp"
 #include "nodes/vigie/common/hours.hpp"
+#include "nodes/vigie/text/protocol_choice.hpp"
 
 namespace vigie::cli {
 namespace {
@@ -14,9 +17,8 @@ constexpr int key_change_attempts = 10;
 
 Result<KeyOutcome> send_key_change(const Globals& globals, const Live& live,
                                    const ChangeKey& change, KeyOutcome expected) {
-  const auto answer = send_as_administrator(globals, live.place, *live.client, change);
+  const auto answer = accepted(send_as_administrator(globals, live.place, *live.client, change));
   if (!answer) return answer.error();
-  if (answer->code != Errc::ok) return Error{answer->code, answer->text};
   expected.index = answer->index;
   if (live.directory.key(expected.key)) return expected;
   // The key is new, and another administrator's new key may have taken the expected id.
@@ -58,6 +60,22 @@ Result<KeyOutcome> apply_key_change(const Globals& globals, Live& live, const Ch
     if (!now) return now.error();
     live.directory = std::move(*now);
   }
+}
+
+Result<void> require_level(const client::Client& client, Level level, std::string_view needs) {
+  if (client.welcome().level >= level) return {};
+  return Error{
+      Errc::level_too_low,
+      fmt::format(
+          "{0} level {1}, and the level is {2}: upgrade every node, then run `vigie level {1}`",
+          needs, level.value, client.welcome().level.value)};
+}
+
+Result<PersonId> key_owner(const Directory& directory, const std::string& typed) {
+  if (const auto person = person_in(directory, typed)) return *person;
+  return bad_value('"' + typed +
+                   "\" matches no person in the directory, or several: `vigie directory show` "
+                   "lists names and ids");
 }
 
 }  // namespace vigie::cli

@@ -16,4 +16,9 @@ struct KeyOutcome {
 /// again if the directory changed in the meantime.
 Result<KeyOutcome> apply_key_change(const Globals& globals, Live& live, const ChangeKey& change);
 
+/// @param needs Begins the error, such as "tokens need". @errors level_too_low.
+Result<void> require_level(const client::Client& client, Level level, std::string_view needs);
+/// The person of that name or id. @errors bad_value.
+Result<PersonId> key_owner(const Directory& directory, const std::string& typed);
+
 }  // namespace vigie::cli

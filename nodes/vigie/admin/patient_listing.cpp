@@ -83,7 +83,7 @@ Result<Live> connect_as_auditor(const Globals& globals) {
   if (!client) return client.error();
   auto directory = fetch_directory(globals, **client, true);
   if (!directory) return directory.error();
-  return Live{std::move(**own), std::move(*client), std::move(*directory)};
+  return Live{{std::move(**own), std::move(*client)}, std::move(*directory)};
 }
 
 Result<EstablishmentId> selected_hospital(const Live& live, const PatientSelection& selection) {

@@ -184,29 +184,29 @@ void add_directory(CLI::App& app, Globals& globals, int& code) {
   auto* directory = app.add_subcommand(
       "directory",
       "check, show or change the directory of centres, hospitals, people and agreements");
-  directory->require_subcommand(1)->fallthrough();
-  const auto make = [&](const char* verb, const char* help) {
-    auto* sub = directory->add_subcommand(verb, help);
-    sub->fallthrough();
-    return sub;
-  };
+  directory->require_subcommand(1);
   auto file = std::make_shared<std::string>();
-  auto* c = make("check",
-                 "check a directory file; needs no running federation\nPrints FILE:LINE: for "
-                 "each problem (exit 78) and each warning (exit 0).");
+  auto* c = directory->add_subcommand(
+      "check",
+      "check a directory file; needs no running federation\nPrints FILE:LINE: for "
+      "each problem (exit 78) and each warning (exit 0).");
   c->add_option("FILE", *file, "a directory.toml")->required();
   c->callback([&, file] { code = check(globals, *file); });
-  make("show",
-       "print the live directory in the format that `apply` reads\nIt contains public keys only.")
+  directory
+      ->add_subcommand("show",
+                       "print the live directory in the format that `apply` reads\nIt contains "
+                       "public keys only.")
       ->callback([&] { code = show(globals); });
-  auto* d = make("diff",
-                 "show what a file would change\nPrints one line per item (+ added, - removed, "
-                 "~ changed), or \"no difference\".");
+  auto* d = directory->add_subcommand(
+      "diff",
+      "show what a file would change\nPrints one line per item (+ added, - removed, "
+      "~ changed), or \"no difference\".");
   d->add_option("FILE", *file, "a directory.toml; its `version` is ignored")->required();
   d->callback([&, file] { code = diff(globals, *file); });
-  auto* a = make("apply",
-                 "replace the live directory with a file (administrator)\nChecks the file and "
-                 "prints the changes first. Exit 75: the directory changed in the meantime.");
+  auto* a = directory->add_subcommand(
+      "apply",
+      "replace the live directory with a file (administrator)\nChecks the file and "
+      "prints the changes first. Exit 75: the directory changed in the meantime.");
   auto is_dry = std::make_shared<bool>(false);
   a->add_option("FILE", *file, "a directory.toml; its `version` is ignored")->required();
   auto anew = std::make_shared<bool>(false);

@@ -219,7 +219,7 @@ int test_feed(const Globals& globals, const FeedTestWish& wish) {
 void add_feed(CLI::App& app, Globals& globals, int& code) {
   auto* feed =
       app.add_subcommand("feed", "test the connections to hospitals ([[feed]] in site.toml)");
-  feed->require_subcommand(1)->fallthrough();
+  feed->require_subcommand(1);
   auto* test = feed->add_subcommand(
       "test",
       "send a report that is marked as a test, and print what the hospital answers\nIt goes to the "
@@ -227,7 +227,6 @@ void add_feed(CLI::App& app, Globals& globals, int& code) {
       "results address with the node's settings, so run this on the node's machine as the node's "
       "user. Exit 0: accepted, "
       "65: refused, 69: no answer, 78: the directory does not name the feed as a recipient.");
-  test->fallthrough();
   auto wish = std::make_shared<FeedTestWish>();
   test->add_option("NAME", wish->feed, "the feed's name")->required();
   test->add_option("--site", wish->site_file,

@@ -4,6 +4,7 @@
 
 #include "messages/types/exam_number.hpp"
 #include "nodes/vigie/common/cli.hpp"
+#include "nodes/vigie/common/look.hpp"
 
 namespace vigie::cli {
 namespace {
@@ -27,21 +28,13 @@ int finding(const Globals& globals, const Flags& flags) {
                      place->name + " is not a gateway, and only a gateway may submit findings: "
                                    "pass its client file with -C, or name it with --person"});
   }
-  if (!place->directory) {
-    return complain({Errc::not_found, "no directory.toml beside " + place->file.string()});
-  }
-  const auto exam = typed_exam_number(*place->directory, flags.exam);
-  if (!exam) return complain({Errc::bad_value, flags.exam + " is not an exam number"});
+  const auto exam = exam_id_in(*place, flags.exam);
+  if (!exam) return complain(exam.error());
   auto client = connect(globals, *place);
   if (!client) return complain(client.error());
-  client::SessionWish wish;
-  wish.person = place->client.person;
-  wish.role = place->client.role;
-  const auto session = attach(globals, **client, wish);
-  if (!session) return complain(session.error());
-  const auto answer = send(globals, **client, **session,
-                           AddFinding{{*exam, {}}, flags.engine, flags.version, flags.finding});
-  (void)send(globals, **client, **session, Detach{});
+  const auto answer =
+      send_once(globals, **client, {place->client.person, Role::gateway},
+                AddFinding{{*exam, {}}, flags.engine, flags.version, flags.finding});
   if (!answer) return complain(answer.error());
   const std::string what = flags.engine + ' ' + flags.version + ": " +
                            (flags.finding.empty() ? "nothing found" : flags.finding);

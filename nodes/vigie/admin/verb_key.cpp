@@ -137,18 +137,11 @@ int confirm(const Globals& globals, const ConfirmFlags& flags) {
   if (!change) return complain(change.error());
   auto live = ask_for_directory(globals, true);
   if (!live) return complain(live.error());
-  const Level level = live->client->welcome().level;
-  if (!room::levels::keeps_dates_and_viewers(level)) {  // it would be good for ever
-    return complain({Errc::level_too_low, "key expiry needs level 6, and the level is " +
-                                              std::to_string(level.value) +
-                                              ": upgrade every node, then run `vigie level 6`"});
-  }
-  const auto person = person_in(live->directory, flags.person);
-  if (!person) {
-    return complain({Errc::bad_value, '"' + flags.person +
-                                          "\" matches no person in the directory, or several: "
-                                          "`vigie directory show` lists names and ids"});
-  }
+  // At a lower level the key would never expire.
+  const auto supported = require_level(*live->client, Level{6}, "key expiry needs");
+  if (!supported) return complain(supported.error());
+  const auto person = key_owner(live->directory, flags.person);
+  if (!person) return complain(person.error());
   change->person = *person;
   return change_and_report(globals, *live, *change);
 }
@@ -172,27 +165,12 @@ Result<const Key*> key_named(const Directory& directory, const std::string& type
   return Error{Errc::not_found, typed + ": no such key in the directory"};
 }
 
-Result<void> knows_rotation(const client::Client& client) {
-  const Level level = client.welcome().level;
-  if (level >= Level{7}) return {};
-  return Error{Errc::level_too_low, "key rotation needs level 7, and the level is " +
-                                        std::to_string(level.value) +
-                                        ": upgrade every node, then run `vigie level 7`"};
-}
-
 Result<Answer> send_rotation(const Globals& globals, const Place& place, client::Client& client,
                              Role role, const RotateKey& change) {
-  if (const auto known = knows_rotation(client); !known) return known.error();
-  client::SessionWish wish;
-  wish.person = place.client.person;
-  wish.role = role;
-  wish.site = client.welcome().site;  // without a post nobody is a reader
-  const auto session = attach(globals, client, wish);
-  if (!session) return session.error();
-  auto answer = send(globals, client, **session, change);
-  (void)send(globals, client, **session, Detach{});
-  if (answer && answer->code != Errc::ok) return Error{answer->code, answer->text};
-  return answer;
+  if (const auto known = require_level(client, Level{7}, "key rotation needs"); !known)
+    return known.error();
+  const SiteId site = client.welcome().site;  // a reader's session needs one
+  return accepted(send_once(globals, client, {place.client.person, role, site}, change));
 }
 
 /// Does the centre's node show that key to its clients? @errors not_found: nobody can look.
@@ -260,29 +238,28 @@ struct RotateFlags {
 
 /// One's own, from whatever role one has.
 int rotate_own(const Globals& globals, RotateKey change) {
-  const auto place = open_place(globals);
-  if (!place) return complain(place.error());
-  const auto client = connect(globals, *place);
-  if (!client) return complain(client.error());
-  const Role role = place->client.role;
+  const auto node = open_connection(globals);
+  if (!node) return complain(node.error());
+  const Role role = node->place.client.role;
   if (role == Role::none) {
-    return complain({Errc::bad_configuration, place->file.string() + ": `role` is not set"});
+    return complain({Errc::bad_configuration, node->place.file.string() + ": `role` is not set"});
   }
   // Of these roles a person has one session: another would close the desk.
   constexpr auto seated = Set<Role>::of(Role::reader, Role::regulator, Role::assistant,
                                         Role::duty_head, Role::site_lead);
-  if (seated.contains(role) && !check_no_desk(globals, **client, *place, role)) {
-    return complain({Errc::busy, place->name + " has an open console or screen: close it first"});
+  if (seated.contains(role) && !check_no_desk(globals, *node->client, node->place, role)) {
+    return complain(
+        {Errc::busy, node->place.name + " has an open console or screen: close it first"});
   }
-  const auto done = send_rotation(globals, *place, **client, role, change);
+  const auto done = send_rotation(globals, node->place, *node->client, role, change);
   if (!done) return complain(done.error());
   tell(globals,
-       {{"id", (*client)->welcome().key.value},
+       {{"id", node->client->welcome().key.value},
         {"next", link::to_z85(change.next)},
         {"until", when(change.until)},
         {"index", done->index.value}},
        "the new key is valid; the old key expires " + moment_text(change.until) +
-           ". Set key_file to the new key's file in " + place->file.string());
+           ". Set key_file to the new key's file in " + node->place.file.string());
   return Exit::ok;
 }
 
@@ -326,7 +303,6 @@ void add_rotate(CLI::App& key, Globals& globals, int& code) {
       "`vigie key new`. It inherits the old key's expiry date. A person's old key expires after "
       "--days. A centre's old key does not: revoke it once the node runs with the new key.\n"
       "vigie key rotate 'public = \"...\"' --of lyon");
-  verb->fallthrough();
   verb->add_option(
           "PUBLIC", flags->next,
           "the 40-character key, its whole `public = ...` line, or a file that contains it")
@@ -348,7 +324,6 @@ void add_confirm(CLI::App& key, Globals& globals, int& code) {
       "interprets some of its characters:\n"
       "vigie key confirm 104 'public = \"...\"' --until 2027-06-30\n"
       "For a key that is already confirmed, this changes its dates.");
-  verb->fallthrough();
   verb->add_option("PERSON", flags->person, "name or id in the directory")->required();
   verb->add_option(
           "PUBLIC", flags->key,
@@ -372,16 +347,16 @@ void add_confirm(CLI::App& key, Globals& globals, int& code) {
 
 void add_key(CLI::App& app, Globals& globals, int& code) {
   auto* key = app.add_subcommand("key", "generate, show, confirm, rotate or revoke a key");
-  key->require_subcommand(1)->fallthrough();
+  key->require_subcommand(1);
   auto file = std::make_shared<std::string>();
   auto* fresh =
       key->add_subcommand("new",
                           "generate a key pair in a new file\nFILE gets mode 0600 and is never "
                           "overwritten (exit 73). Prints the 40-character public key.");
-  fresh->fallthrough()->add_option("FILE", *file, "key file to create")->required();
+  fresh->add_option("FILE", *file, "key file to create")->required();
   fresh->callback([&, file] { code = new_key(globals, *file); });
   auto* show = key->add_subcommand("show", "print the public key of a file");
-  show->fallthrough()->add_option("FILE", *file, "key file")->required();
+  show->add_option("FILE", *file, "key file")->required();
   show->callback([&, file] { code = show_key(globals, *file); });
   add_confirm(*key, globals, code);
   add_rotate(*key, globals, code);
@@ -390,9 +365,8 @@ void add_key(CLI::App& app, Globals& globals, int& code) {
       "revoke a key permanently (administrator)\nThe key stays listed and cannot be confirmed "
       "again. Its owner must generate a new one.");
   auto which = std::make_shared<std::string>();
-  out->fallthrough()
-      ->add_option("KEY", *which,
-                   "the key's id, or the public key as for `confirm`; may be a centre's key")
+  out->add_option("KEY", *which,
+                  "the key's id, or the public key as for `confirm`; may be a centre's key")
       ->required();
   auto is_now = std::make_shared<bool>(false);
   out->add_flag("--now", *is_now, "revoke a centre's key even if its node still uses it");

@@ -22,19 +22,17 @@ int tell_level(const Globals& globals, std::uint16_t level) {
 /// The leader raises it by itself once every member can follow. By hand, because one of them will
 /// be away for long: it is upgraded before it comes back.
 int raise(const Globals& globals, client::Client& client, const Place& place, std::uint16_t level) {
-  const auto answer = send_as_administrator(globals, place, client, SetLevel{{level}});
+  const auto answer = accepted(send_as_administrator(globals, place, client, SetLevel{{level}}));
   if (!answer) return complain(answer.error());
-  if (answer->code != Errc::ok) return complain({answer->code, answer->text});
   return tell_level(globals, level);
 }
 
 int show_or_raise(const Globals& globals, int level) {
-  const auto place = open_place(globals);
-  if (!place) return complain(place.error());
-  const auto client = connect(globals, *place);
-  if (!client) return complain(client.error());
-  if (level > 0) return raise(globals, **client, *place, static_cast<std::uint16_t>(level));
-  const auto status = ask<replies::Status>(globals, **client, QueryKind::status);
+  const auto node = open_connection(globals);
+  if (!node) return complain(node.error());
+  if (level > 0)
+    return raise(globals, *node->client, node->place, static_cast<std::uint16_t>(level));
+  const auto status = ask<replies::Status>(globals, *node->client, QueryKind::status);
   if (!status) return complain(status.error());
   std::uint16_t now = 1;
   for (const replies::CentreStatus& site : status->sites) now = std::max(now, site.level.value);
@@ -49,7 +47,6 @@ void add_level(CLI::App& app, Globals& globals, int& code) {
       "level",
       "show or raise the federation's feature level\nRaising it needs an administrator. "
       "A node whose release does not support the new level stops.");
-  verb->fallthrough();
   verb->add_option("N", *level, "the new level; it can never be lowered")
       ->check(CLI::Range(1, 65535));
   verb->callback([&globals, &code, level] { code = show_or_raise(globals, *level); });

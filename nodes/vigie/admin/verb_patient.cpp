@@ -252,15 +252,8 @@ bool is_erasure_confirmed(std::size_t count) {
   return std::getline(std::cin, typed) && typed == std::to_string(count);
 }
 
-Result<client::Session*> attach_auditor(const Globals& globals, Live& live) {
-  client::SessionWish wish;
-  wish.person = live.place.client.person;
-  wish.role = Role::auditor;
-  return attach(globals, *live.client, wish);
-}
-
 Result<LogIndex> send_forget(const Globals& globals, Live& live, Forget forget) {
-  const auto session = attach_auditor(globals, live);
+  const auto session = attach(globals, *live.client, {live.place.client.person, Role::auditor});
   if (!session) return session.error();
   const auto answer = send(globals, *live.client, **session, std::move(forget));
   if (!answer) {
@@ -299,11 +292,9 @@ int forget_patient(const Globals& globals, const PatientFlags& flags) {
 }
 
 int show_erasure(const Globals& globals, const PatientFlags& flags) {
-  const auto place = open_place(globals);
-  if (!place) return complain(place.error());
-  const auto client = connect(globals, *place);
-  if (!client) return complain(client.error());
-  return report_erasure(globals, **client, flags.status_wait_s);
+  const auto node = open_connection(globals);
+  if (!node) return complain(node.error());
+  return report_erasure(globals, *node->client, flags.status_wait_s);
 }
 
 // Object
@@ -321,7 +312,7 @@ std::set<std::string> numbers_of_patient(const std::string& typed,
 Result<void> send_objections(const Globals& globals, Live& live, const PatientFlags& flags,
                              const std::set<std::string>& numbers) {
   const EstablishmentId hospital = selected_hospital(live, flags.selection).value();
-  const auto session = attach_auditor(globals, live);
+  const auto session = attach(globals, *live.client, {live.place.client.person, Role::auditor});
   if (!session) return session.error();
   Result<void> sent;
   for (auto number = numbers.begin(); sent && number != numbers.end(); ++number) {
@@ -401,7 +392,7 @@ void add_patient(CLI::App& app, Globals& globals, int& code) {
   patient->require_subcommand(1);
   auto flags = std::make_shared<PatientFlags>();
   const auto add = [&](const char* name, const char* help, auto run) {
-    auto* verb = patient->add_subcommand(name, help)->fallthrough();
+    auto* verb = patient->add_subcommand(name, help);
     verb->callback([&globals, &code, flags, run] { code = run(globals, *flags); });
     return verb;
   };

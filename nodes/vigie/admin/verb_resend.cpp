@@ -6,6 +6,7 @@
 #include "messages/support/text.hpp"
 #include "messages/types/exam_number.hpp"
 #include "nodes/vigie/common/cli.hpp"
+#include "nodes/vigie/common/look.hpp"
 
 namespace vigie::cli {
 namespace {
@@ -24,41 +25,30 @@ Result<Place> resending_person(const Globals& globals, const ResendFlags& flags)
   if (*who) return std::move(**who);
   auto all = places_with(globals, Role::support);
   if (!all) return all.error();
-  if (all->empty()) {
-    return Error{Errc::not_found, "no client file of a support person: name one with -C"};
-  }
   return std::move(all->front());
 }
 
 Result<Answer> send_resend(const Globals& globals, const ResendFlags& flags, const Place& place,
                            ExamId exam) {
   const Person* person = place.directory->person(place.client.person);
-  client::SessionWish wish;
-  wish.person = place.client.person;
-  wish.role = person && person->roles.contains(Role::support) ? Role::support : Role::duty_head;
+  const Role role =
+      person && person->roles.contains(Role::support) ? Role::support : Role::duty_head;
   auto client = connect(globals, place);
   if (!client) return client.error();
   if (!flags.takes_session) {
-    const auto is_free = check_no_desk(globals, **client, place, wish.role);
+    const auto is_free = check_no_desk(globals, **client, place, role);
     if (!is_free) return is_free.error();
   }
-  const auto session = attach(globals, **client, wish);
-  if (!session) return session.error();
   const std::string reason = support::join_filled(flags.reason, " ");
-  auto answer = send(globals, **client, **session,
-                     ResendReport{exam, {flags.version}, reason.empty() ? "vigie resend" : reason});
-  (void)send(globals, **client, **session, Detach{});
-  return answer;
+  return send_once(globals, **client, {place.client.person, role},
+                   ResendReport{exam, {flags.version}, reason.empty() ? "vigie resend" : reason});
 }
 
 int resend_report(const Globals& globals, const ResendFlags& flags) {
   const auto place = resending_person(globals, flags);
   if (!place) return complain(place.error());
-  if (!place->directory) {
-    return complain({Errc::not_found, "no directory.toml beside " + place->file.string()});
-  }
-  const auto exam = typed_exam_number(*place->directory, flags.exam);
-  if (!exam) return complain({Errc::bad_value, flags.exam + " is not an exam number"});
+  const auto exam = exam_id_in(*place, flags.exam);
+  if (!exam) return complain(exam.error());
   const auto answer = send_resend(globals, flags, *place, *exam);
   if (!answer) return complain(answer.error());
   const std::string number = place->exam(*exam);

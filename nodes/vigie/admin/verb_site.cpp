@@ -116,16 +116,13 @@ int move_centre(const Globals& globals, const SiteFlags& flags) {
   if (!address || settings::is_any_address(*address)) {
     return complain(bad_value(flags.name + ": expected NAME=HOST:PORT, with a reachable HOST"));
   }
-  const auto place = open_place(globals);
-  if (!place) return complain(place.error());
-  const auto client = connect(globals, *place);
-  if (!client) return complain(client.error());
-  if (const auto known = need_level_9(**client, "`site move`"); !known) {
+  const auto node = open_connection(globals);
+  if (!node) return complain(node.error());
+  if (const auto known = need_level_9(*node->client, "`site move`"); !known) {
     return complain(known.error());
   }
-  const auto answer = send_as_administrator(globals, *place, **client, move);
+  const auto answer = accepted(send_as_administrator(globals, node->place, *node->client, move));
   if (!answer) return complain(answer.error());
-  if (answer->code != Errc::ok) return complain({answer->code, answer->text});
   tell(globals, {{"site", move.site}, {"address", move.address}, {"index", answer->index.value}},
        "site " + move.site + ": the other nodes now connect to " + move.address + " (index " +
            std::to_string(answer->index.value) +
@@ -136,22 +133,19 @@ int move_centre(const Globals& globals, const SiteFlags& flags) {
 int change_site(const Globals& globals, SiteChange what, const SiteFlags& flags) {
   const auto order = order_of(what, flags);
   if (!order) return complain(order.error());
-  const auto place = open_place(globals);
-  if (!place) return complain(place.error());
-  const auto client = connect(globals, *place);
-  if (!client) return complain(client.error());
+  const auto node = open_connection(globals);
+  if (!node) return complain(node.error());
   if (order->site.address.starts_with('[')) {
-    if (const auto known = need_level_9(**client, "an IPv6 address"); !known) {
+    if (const auto known = need_level_9(*node->client, "an IPv6 address"); !known) {
       return complain(known.error());
     }
   }
-  const auto answer = send_as_administrator(globals, *place, **client, *order);
+  const auto answer = accepted(send_as_administrator(globals, node->place, *node->client, *order));
   if (!answer) return complain(answer.error());
-  if (answer->code != Errc::ok) return complain({answer->code, answer->text});
   const int waited = flags.wait_s > 0
-                         ? wait_for(globals, **client, what, order->site.name, flags.wait_s)
+                         ? wait_for(globals, *node->client, what, order->site.name, flags.wait_s)
                          : int{Exit::ok};
-  const auto row = row_of(globals, **client, order->site.name);
+  const auto row = row_of(globals, *node->client, order->site.name);
   const std::string member = row ? row->extras.name("member", row->member) : "none";
   const int id = row ? row->id.value : 0;
   std::string text = "site " + order->site.name +
@@ -173,11 +167,10 @@ int change_site(const Globals& globals, SiteChange what, const SiteFlags& flags)
 void add_site(CLI::App& app, Globals& globals, int& code) {
   auto* site = app.add_subcommand(
       "site", "add, promote, move or remove a centre while the federation runs (administrator)");
-  site->require_subcommand(1)->fallthrough();
+  site->require_subcommand(1);
   const auto make = [&](SiteChange what, const char* verb, const char* help) {
     auto flags = std::make_shared<SiteFlags>();
     auto* sub = site->add_subcommand(verb, help);
-    sub->fallthrough();
     sub->add_option("--wait", flags->wait_s,
                     "seconds to wait for completion (exit 75: still pending)")
         ->check(CLI::Range(0, 3600));
@@ -215,9 +208,7 @@ void add_site(CLI::App& app, Globals& globals, int& code) {
       "move",
       "change the address at which the other nodes reach a centre\nThe centre keeps its data and "
       "its vote. See ops/docs/runbook-new-centre.md");
-  move->fallthrough()
-      ->add_option("NAME=HOST:PORT", moved->name, "its name and its new address")
-      ->required();
+  move->add_option("NAME=HOST:PORT", moved->name, "its name and its new address")->required();
   move->callback([&globals, &code, moved] { code = move_centre(globals, *moved); });
   const auto [remove, x] =
       make(SiteChange::remove, "remove", "remove a centre; its id is never reused");

@@ -154,10 +154,7 @@ class Senders {
       const auto free = check_no_desk(globals_, **client, place, place.client.role);
       if (!free) return free;
     }
-    client::SessionWish wish;
-    wish.person = place.client.person;
-    wish.role = place.client.role;
-    const auto session = attach(globals_, **client, wish);
+    const auto session = attach(globals_, **client, {place.client.person, place.client.role});
     if (!session) return session.error();
     open_.emplace(place.file.string(), Open{std::move(*client), *session});
     return {};

@@ -66,17 +66,10 @@ int create_token(const Globals& globals, const TokenFlags& flags) {
   if (!change) return complain(change.error());
   auto live = ask_for_directory(globals, true);
   if (!live) return complain(live.error());
-  if (const Level level = live->client->welcome().level; level < Level{9}) {
-    return complain({Errc::level_too_low, "tokens need level 9, and the level is " +
-                                              std::to_string(level.value) +
-                                              ": upgrade every node, then run `vigie level 9`"});
-  }
-  const auto person = person_in(live->directory, flags.person);
-  if (!person) {
-    return complain(bad_value('"' + flags.person +
-                              "\" matches no person in the directory, or several: "
-                              "`vigie directory show` lists names and ids"));
-  }
+  const auto supported = require_level(*live->client, Level{9}, "tokens need");
+  if (!supported) return complain(supported.error());
+  const auto person = key_owner(live->directory, flags.person);
+  if (!person) return complain(person.error());
   const std::string token = link::make_api_token();
   change->person = *person;
   change->key = link::keys_of_api_token(token)->public_key;
@@ -133,7 +126,7 @@ int revoke_token(const Globals& globals, const TokenFlags& flags) {
 
 void add_token(CLI::App& app, Globals& globals, int& code) {
   auto* token = app.add_subcommand("token", "create, list or revoke tokens for the board's API");
-  token->require_subcommand(1)->fallthrough();
+  token->require_subcommand(1);
   const auto flags = std::make_shared<TokenFlags>();
 
   auto* create = token->add_subcommand(
@@ -141,7 +134,6 @@ void add_token(CLI::App& app, Globals& globals, int& code) {
       "create a token for a program (administrator)\nThe token is printed once. The program sends "
       "it to any centre's board in the header `Authorization: Bearer TOKEN`.\n"
       "vigie token create 405 --role observer --until 2027-06-30");
-  create->fallthrough();
   create->add_option("PERSON", flags->person, "the program's name or id in the directory")
       ->required();
   create->add_option("--role", flags->role, "the only role in which the token acts")->required();
@@ -153,12 +145,12 @@ void add_token(CLI::App& app, Globals& globals, int& code) {
   create->callback([&globals, &code, flags] { code = create_token(globals, *flags); });
 
   auto* list = token->add_subcommand("list", "list the tokens, without their secrets");
-  list->fallthrough()->add_flag("--all", flags->all, "include expired and revoked tokens");
+  list->add_flag("--all", flags->all, "include expired and revoked tokens");
   list->callback([&globals, &code, flags] { code = list_tokens(globals, *flags); });
 
   auto* revoke = token->add_subcommand(
       "revoke", "revoke a token permanently (administrator)\nIts open connections are closed.");
-  revoke->fallthrough()->add_option("ID", flags->id, "as `vigie token list` shows it")->required();
+  revoke->add_option("ID", flags->id, "as `vigie token list` shows it")->required();
   revoke->callback([&globals, &code, flags] { code = revoke_token(globals, *flags); });
 }
 

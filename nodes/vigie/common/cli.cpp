@@ -255,6 +255,13 @@ Result<std::unique_ptr<client::Client>> connect(const Globals& globals, const Pl
   return Error{Errc::unreachable, "no centre answers:\n" + client.trouble()};
 }
 
+Result<Connection> open_connection(const Globals& globals, const std::string& who) {
+  auto place = who.empty() ? open_place(globals) : place_of(globals, who);
+  auto client = place ? connect(globals, *place) : place.error();
+  if (!client) return client.error();
+  return Connection{std::move(*place), std::move(*client)};
+}
+
 Result<QueryReply> await_reply(client::Client& client, Query query, int timeout_s) {
   const auto got = std::make_shared<std::optional<QueryReply>>();  // the reply may come too late
   client.send_query(std::move(query), [got](const QueryReply& reply) { *got = reply; });
@@ -350,6 +357,20 @@ Result<Answer> send(const Globals& globals, client::Client& client, client::Sess
   return Error{Errc::timeout,
                "no reply in " + std::to_string(globals.patience_s) +
                    " s. The command may have been applied; repeating an order or a report is safe"};
+}
+
+Result<Answer> send_once(const Globals& globals, client::Client& client, client::SessionWish wish,
+                         Command command) {
+  const auto session = attach(globals, client, std::move(wish));
+  if (!session) return session.error();
+  auto answer = send(globals, client, **session, std::move(command));
+  (void)send(globals, client, **session, Detach{});  // if this fails, the lease ends the session
+  return answer;
+}
+
+Result<Answer> accepted(Result<Answer> answer) {
+  if (answer && answer->code != Errc::ok) return Error{answer->code, answer->text};
+  return answer;
 }
 
 namespace {

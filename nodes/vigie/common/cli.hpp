@@ -84,6 +84,12 @@ Result<std::vector<Place>> concentrators(const Globals& globals);
 
 /// A client of `place`, connected. @errors unreachable: why each centre was not.
 Result<std::unique_ptr<client::Client>> connect(const Globals& globals, const Place& place);
+struct Connection {
+  Place place;
+  std::unique_ptr<client::Client> client;
+};
+/// Connects as `who` (see place_of()) or, if that is empty, as the client file's owner.
+Result<Connection> open_connection(const Globals& globals, const std::string& who = {});
 /// Says on standard error which centres have other keys by now than `place` names.
 void tell_of_keys(const client::Client& client, const Place& place);
 /// As connect(), but without waiting: the client goes on trying.
@@ -119,6 +125,13 @@ Result<void> check_no_desk(const Globals& globals, client::Client& client, const
 /// Sends and waits. @errors timeout.
 Result<Answer> send(const Globals& globals, client::Client& client, client::Session& session,
                     Command command);
+
+/// Sends one command in a session of its own, and detaches, because an open session would count as
+/// a console. @errors as attach() and send().
+Result<Answer> send_once(const Globals& globals, client::Client& client, client::SessionWish wish,
+                         Command command);
+/// Turns a refusal into an error.
+Result<Answer> accepted(Result<Answer> answer);
 
 /// `text` without what would steer a terminal (C0 and C1 controls) but for line ends, tabs and the
 /// bell: hospitals and reports write what they like.

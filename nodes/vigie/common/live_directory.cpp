@@ -60,13 +60,11 @@ Result<Directory> fetch_directory(const Globals& globals, client::Client& client
 }
 
 Result<Live> ask_for_directory(const Globals& globals, bool linearizable) {
-  const auto place = open_place(globals);
-  if (!place) return place.error();
-  auto client = connect(globals, *place);
-  if (!client) return client.error();
-  auto directory = fetch_directory(globals, **client, linearizable);
+  auto node = open_connection(globals);
+  if (!node) return node.error();
+  auto directory = fetch_directory(globals, *node->client, linearizable);
   if (!directory) return directory.error();
-  return Live{*place, std::move(*client), std::move(*directory)};
+  return Live{std::move(*node), std::move(*directory)};
 }
 
 Json diff_row(const settings::DirectoryDiff& diff) {
@@ -105,10 +103,7 @@ Result<void> may_be_sent(const Directory& wanted, Level level, const std::string
 
 Result<Answer> send_as_administrator(const Globals& globals, const Place& place,
                                      client::Client& client, Command command) {
-  client::SessionWish wish;
-  wish.person = place.client.person;
-  wish.role = Role::administrator;
-  const auto session = attach(globals, client, wish);
+  const auto session = attach(globals, client, {place.client.person, Role::administrator});
   if (!session) return session.error();
   return send(globals, client, **session, std::move(command));
 }

@@ -10,9 +10,7 @@
 namespace vigie::cli {
 
 /// The directory of now, and whom it was asked by.
-struct Live {
-  Place place;
-  std::unique_ptr<client::Client> client;
+struct Live : Connection {
   Directory directory;
 };
 /// @param linearizable What was acknowledged before to anybody is in it.

@@ -27,15 +27,6 @@ Result<Json> ask_with_archive(const Globals& globals, client::Client& client, co
 
 }  // namespace
 
-Result<Json> look(const Globals& globals, const std::string& who, QueryKind kind,
-                  const std::string& argument) {
-  const auto place = who.empty() ? open_place(globals) : place_of(globals, who);
-  if (!place) return place.error();
-  const auto client = connect(globals, *place);
-  if (!client) return client.error();
-  return ask(globals, **client, kind, argument);
-}
-
 std::vector<std::string> stored_changes(const replies::LocalRoom& local, const std::string& exam) {
   if (!local.stored) return {};
   for (const replies::ChangedExam& row : *local.stored) {
@@ -54,19 +45,24 @@ std::string exam_number_in(const Place& place, const std::string& typed) {
 
 Result<Json> look_at_exam(const Globals& globals, QueryKind kind, const std::string& typed,
                           const std::string& reason) {
-  const auto place = open_place(globals);
-  if (!place) return place.error();
-  const auto client = connect(globals, *place);
-  if (!client) return client.error();
+  const auto node = open_connection(globals);
+  if (!node) return node.error();
   Query query{0, kind, typed, {}};
   query.reason = reason;
-  auto found = ask_with_archive(globals, **client, query);
-  const std::string number = exam_number_in(*place, typed);
+  auto found = ask_with_archive(globals, *node->client, query);
+  const std::string number = exam_number_in(node->place, typed);
   if (found || found.error().code != Errc::unknown_exam || number == typed) return found;
   query.argument = number;
-  auto by_number = ask_with_archive(globals, **client, query);
+  auto by_number = ask_with_archive(globals, *node->client, query);
   const bool is_unknown = !by_number && by_number.error().code == Errc::unknown_exam;
   return is_unknown ? found : by_number;  // whose error names what was typed
+}
+
+Result<ExamId> exam_id_in(const Place& place, const std::string& typed) {
+  if (!place.directory)
+    return Error{Errc::not_found, "no directory.toml beside " + place.file.string()};
+  const auto exam = typed_exam_number(*place.directory, typed);
+  return exam ? exam : bad_value(typed + " is not an exam number");
 }
 
 std::string text_of(const Json& value) {

@@ -9,10 +9,6 @@
 
 namespace vigie::cli {
 
-/// Asks one centre. @param who As whom: id or name; empty: the client file's own.
-/// @errors as place_of(), connect() and ask().
-Result<Json> look(const Globals& globals, const std::string& who, QueryKind kind,
-                  const std::string& argument);
 /// Asks about an exam. @param typed Its hospital's order number, or its own as people and events
 /// have it (as_exam_number()). @param reason Query::reason.
 Result<Json> look_at_exam(const Globals& globals, QueryKind kind, const std::string& typed,
@@ -21,6 +17,9 @@ Result<Json> look_at_exam(const Globals& globals, QueryKind kind, const std::str
 std::vector<std::string> stored_changes(const replies::LocalRoom& local, const std::string& exam);
 /// The exam's number that `typed` stands for, as every node knows it.
 std::string exam_number_in(const Place& place, const std::string& typed);
+
+/// @errors not_found: `place` has no directory. bad_value.
+Result<ExamId> exam_id_in(const Place& place, const std::string& typed);
 
 /// A value as people read it; null is empty.
 std::string text_of(const Json& value);

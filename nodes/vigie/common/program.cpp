@@ -38,6 +38,7 @@ void begin_program(CLI::App& app, const std::string& version) {
       "JSON keys: ops/docs/json-keys.md.");
   app.set_version_flag("--version", version);
   app.require_subcommand(1);
+  app.fallthrough();  // inherited: the global options may follow any subcommand
 }
 
 int run_program(CLI::App& app, Globals& globals, const int& code, int argc, char** argv) {
@@ -49,7 +50,6 @@ int run_program(CLI::App& app, Globals& globals, const int& code, int argc, char
   app.add_option("--patience", globals.patience_s,
                  "timeout for a connection or a reply, in seconds")
       ->check(CLI::Range(1, 3600));
-  for (CLI::App* verb : app.get_subcommands({})) verb->fallthrough();
   app.footer(
       "Run `vigie SUBCOMMAND --help` for a subcommand's options. Paths such as ops/docs/install.md "
       "are in the source tree, or in /usr/share/doc/vigie.\n"
@@ -71,7 +71,7 @@ int run_program(CLI::App& app, Globals& globals, const int& code, int argc, char
 
 void forward_to_data_program(CLI::App& parent, const std::string& name, const std::string& summary,
                              char** argv) {
-  parent.add_subcommand(name, summary)->fallthrough()->preparse_callback([argv](std::size_t) {
+  parent.add_subcommand(name, summary)->preparse_callback([argv](std::size_t) {
     run_data_program(argv);
   });
 }

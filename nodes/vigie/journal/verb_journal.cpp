@@ -159,13 +159,13 @@ int dump(const std::string& dir, bool raw, std::uint64_t from) {
 void add_journal(CLI::App& app, Globals& globals, int& code) {
   auto* verb = app.add_subcommand(
       "journal", "inspect a node's data directory (read-only; the node may be running)");
-  verb->require_subcommand(1)->fallthrough();
+  verb->require_subcommand(1);
   auto dir = std::make_shared<std::string>();
   add_verify(*verb, globals, code);
   auto* print = verb->add_subcommand("dump", "print the log, one JSON object per line");
   auto raw = std::make_shared<bool>(false);
   auto from = std::make_shared<std::uint64_t>(0);
-  print->fallthrough()->add_option("DIR", *dir, data_dir_help)->required();
+  print->add_option("DIR", *dir, data_dir_help)->required();
   print->add_flag("--raw", *raw, "print the binary log records (ops/docs/format-journal.md)");
   print->add_option("--from", *from, "first index to print");
   print->callback([&, dir, raw, from] { code = dump(*dir, *raw, *from); });

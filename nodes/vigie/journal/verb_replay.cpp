@@ -240,7 +240,7 @@ void add_replay(CLI::App& journal_verb, Globals& globals, int& code) {
       "invariants. Exit code 1: a digest differs, and its index is printed. 65: the data is "
       "damaged.");
   auto wish = std::make_shared<Wish>();
-  verb->fallthrough()->add_option("DIR", wish->dir, data_dir_help)->required();
+  verb->add_option("DIR", wish->dir, data_dir_help)->required();
   verb->add_option("--to", wish->to, "last index to apply");
   verb->add_option("--exam", wish->exam, "print the events of this exam, given by number or id");
   verb->add_flag("--kpi", wish->with_figures,

@@ -62,7 +62,7 @@ void add_kept(CLI::App& journal_verb, Globals& globals, int& code) {
   auto dir = std::make_shared<std::string>();
   auto* verb = journal_verb.add_subcommand(
       "kept", "print signed reports that this node has not yet forwarded");
-  verb->fallthrough()->add_option("DIR", *dir, data_dir_help)->required();
+  verb->add_option("DIR", *dir, data_dir_help)->required();
   verb->callback([&, dir] { code = print_kept(globals, *dir); });
 }
 

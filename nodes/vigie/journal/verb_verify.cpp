@@ -209,7 +209,7 @@ void add_verify(CLI::App& journal_verb, Globals& globals, int& code) {
       "state's invariants and the storage engine's checksums separately. Exit code 65: damaged; "
       "each damaged record is listed. 75: the running node changed the data too fast; try again.");
   auto dir = std::make_shared<std::string>();
-  verb->fallthrough()->add_option("DIR", *dir, data_dir_help)->required();
+  verb->add_option("DIR", *dir, data_dir_help)->required();
   verb->callback([&, dir] { code = verify(globals, *dir); });
 }
 

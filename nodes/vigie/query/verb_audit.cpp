@@ -381,7 +381,7 @@ void add_audit(CLI::App& app, Globals& globals, int& code) {
   auto* verb = app.add_subcommand("audit",
                                   "list, export or verify the audit trail of all centres\nFor "
                                   "auditors. Each query is recorded too.");
-  verb->require_subcommand(1)->fallthrough();  // the subcommands inherit it
+  verb->require_subcommand(1);
   auto options = std::make_shared<AuditOptions>();
 
   auto* list = verb->add_subcommand("list",

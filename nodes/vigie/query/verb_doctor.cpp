@@ -379,7 +379,6 @@ void add_doctor(CLI::App& app, Globals& globals, int& code) {
       "checks its settings, key, data directory, clock, certificates, recipients and backup. "
       "Warns of each protection of patient data that is off. Changes nothing. Exits 0 if healthy, "
       "75 if there is a problem, 69 without service.");
-  verb->fallthrough();
   verb->add_option(
       "SITE.toml", *file,
       std::string("the node's settings (default: ") + installed_site + ", if it exists)");

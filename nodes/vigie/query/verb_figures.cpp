@@ -30,11 +30,11 @@ int no_such_area(const Directory& directory, const std::string& typed) {
 }
 
 int figures(const Globals& globals, const FiguresWish& options) {
-  const auto place = open_place(globals);
-  if (!place) return complain(place.error());
-  const Directory directory = place->directory.value_or(Directory{});
+  const auto node = open_connection(globals, options.who);
+  if (!node) return complain(node.error());
+  const Directory directory = node->place.directory.value_or(Directory{});
   const auto got =
-      look(globals, options.who, QueryKind::aggregates, area_in(directory, options.area));
+      ask(globals, *node->client, QueryKind::aggregates, area_in(directory, options.area));
   if (!got && got.error().code == Errc::not_found && !options.area.empty()) {
     return no_such_area(directory, options.area);
   }

@@ -70,15 +70,13 @@ Error confirmation_refusal(const std::string& site, Error error) {
 }
 
 int run_local(const Globals& globals, const std::string& who, bool confirms) {
-  const auto place = who.empty() ? open_place(globals) : place_of(globals, who);
-  if (!place) return complain(place.error());
-  const auto client = connect(globals, *place);
-  if (!client) return complain(client.error());
-  const std::string site = (*client)->welcome().site_name;
-  const auto reply = ask<replies::LocalRoom>(globals, **client, QueryKind::local,
+  const auto node = open_connection(globals, who);
+  if (!node) return complain(node.error());
+  const std::string site = node->client->welcome().site_name;
+  const auto reply = ask<replies::LocalRoom>(globals, *node->client, QueryKind::local,
                                              confirms ? R"({"confirm":true})" : "{}");
   if (!reply) return complain(confirms ? confirmation_refusal(site, reply.error()) : reply.error());
-  const CentreNews& news = (*client)->news();
+  const CentreNews& news = node->client->news();
   const std::string cut_off_since = news.has_leader ? "" : clock_text(news.since);
   if (globals.json) {
     Json row = to_json(*reply);

@@ -92,20 +92,18 @@ Error no_filter(const std::string& typed) {
 }
 
 Result<replies::ExamList> ask_for_exams(const Globals& globals, const std::string& typed) {
-  const auto place = open_place(globals);
-  if (!place) return place.error();
-  const auto client = connect(globals, *place);
-  if (!client) return client.error();
-  const std::string known = known_filter(*place, typed);
-  auto found =
-      ask<replies::ExamList>(globals, **client, QueryKind::exams, known.empty() ? typed : known);
+  const auto node = open_connection(globals);
+  if (!node) return node.error();
+  const std::string known = known_filter(node->place, typed);
+  auto found = ask<replies::ExamList>(globals, *node->client, QueryKind::exams,
+                                      known.empty() ? typed : known);
   if (!found && found.error().code == Errc::bad_value) return no_filter(typed);
   const bool is_said = typed.empty() || !known.empty() || !found || !found->exams.empty();
   if (is_said) return found;
   if (!may_be_number(typed)) return no_filter(typed);
-  const std::string number = exam_number_in(*place, typed);
+  const std::string number = exam_number_in(node->place, typed);
   return number == typed ? found
-                         : ask<replies::ExamList>(globals, **client, QueryKind::exams, number);
+                         : ask<replies::ExamList>(globals, *node->client, QueryKind::exams, number);
 }
 
 int exams(const Globals& globals, const std::string& filter) {

@@ -35,15 +35,13 @@ std::string nobody_on_shift_text(const Directory& directory) {
 }
 
 int roster(const Globals& globals, const std::string& who, unsigned days) {
-  const auto place = who.empty() ? open_place(globals) : place_of(globals, who);
-  if (!place) return complain(place.error());
-  const auto client = connect(globals, *place);
-  if (!client) return complain(client.error());
+  const auto node = open_connection(globals, who);
+  if (!node) return complain(node.error());
   const auto got =
-      ask<replies::ShiftList>(globals, **client, QueryKind::roster, std::to_string(days));
+      ask<replies::ShiftList>(globals, *node->client, QueryKind::roster, std::to_string(days));
   if (!got) return complain(got.error());
   if (globals.json) return print_json(to_json(*got)), Exit::ok;
-  const auto directory = fetch_directory(globals, **client, false);
+  const auto directory = fetch_directory(globals, *node->client, false);
   if (!directory) return complain(directory.error());
   print_shifts(*directory, got->shifts);
   for (const replies::UnderstaffedAgreement& row : got->understaffed) {

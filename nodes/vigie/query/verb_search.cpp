@@ -120,11 +120,9 @@ void print_search(const replies::SearchResults& reply) {
 Result<replies::SearchResults> ask_search(const Globals& globals, const SearchOptions& options) {
   const auto query = search_query(options);
   if (!query) return query.error();
-  const auto place = open_place(globals);
-  if (!place) return place.error();
-  const auto client = connect(globals, *place);
-  if (!client) return client.error();
-  auto reply = ask<replies::SearchResults>(globals, **client, *query);
+  const auto node = open_connection(globals);
+  if (!node) return node.error();
+  auto reply = ask<replies::SearchResults>(globals, *node->client, *query);
   if (reply || reply.error().code != Errc::unknown_command) return reply;
   return Error{Errc::unknown_command, "this centre's release has no search; upgrade it"};
 }

@@ -38,17 +38,16 @@ std::string line_of(const Json& row) {
 }
 
 int watch(const Globals& globals, std::uint64_t from, int count_max) {
-  const auto place = open_place(globals);
-  if (!place) return complain(place.error());
-  const auto client = connect(globals, *place);
-  if (!client) return complain(client.error());
+  const auto node = open_connection(globals);
+  if (!node) return complain(node.error());
   catch_signals();
-  if (const LogIndex here = (*client)->welcome().applied; from > here.value) {
-    std::cerr << "vigie: --from " << from << " is in the future: " << (*client)->welcome().site_name
-              << " is at index " << here.value << '\n';
+  if (const LogIndex here = node->client->welcome().applied; from > here.value) {
+    std::cerr << "vigie: --from " << from
+              << " is in the future: " << node->client->welcome().site_name << " is at index "
+              << here.value << '\n';
   }
   int told = 0;
-  (*client)->on_connection = [&](const client::ConnectionNews& news) {
+  node->client->on_connection = [&](const client::ConnectionNews& news) {
     tell(
         globals,
         {{"event", news.up ? "Connected" : "Disconnected"}, {"site", news.site}, {"why", news.why}},
@@ -56,14 +55,14 @@ int watch(const Globals& globals, std::uint64_t from, int count_max) {
   };
   bool is_begin = from == 0;  // then nothing was to be told before
   std::optional<Error> refused;
-  (*client)->on_complaint = [&](const Complaint& complaint) {
+  node->client->on_complaint = [&](const Complaint& complaint) {
     const bool of_ours = complaint.what == "subscribe" && complaint.code == Errc::unauthorised;
     if (of_ours)
       refused = Error{complaint.code,
                       "this role may not watch events, which contain clinical data; use `vigie "
                       "incidents` or `vigie figures`"};
   };
-  (*client)->subscribe(
+  node->client->subscribe(
       Desk::all, LogIndex{from}, [&](bool gap, LogIndex cursor, const std::vector<Event>& events) {
         if (gap && !std::exchange(is_begin, false)) {
           tell(globals, {{"event", "Gap"}, {"index", cursor.value}},
@@ -72,13 +71,13 @@ int watch(const Globals& globals, std::uint64_t from, int count_max) {
         if (gap) return;  // what is open, and no event
         for (const Event& event : events) {
           if (count_max > 0 && told == count_max) return;
-          const Json row = row_of(*place, event);
+          const Json row = row_of(node->place, event);
           tell(globals, row, line_of(row));
           ++told;
         }
       });
   while (!is_stopped() && (count_max == 0 || told < count_max)) {
-    if (const auto polled = (*client)->poll(200_ms); !polled) return complain(polled.error());
+    if (const auto polled = node->client->poll(200_ms); !polled) return complain(polled.error());
     if (refused) return complain(*refused);
   }
   return Exit::ok;

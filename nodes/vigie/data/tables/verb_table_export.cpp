@@ -124,7 +124,6 @@ void add_table_export(CLI::App& parent, tables::Subject subject, Globals& global
                                       : "export people and hospitals as a spreadsheet") +
                     "\nImporting the spreadsheet changes nothing. An existing file is never "
                     "overwritten. See ops/docs/spreadsheets.md.");
-  verb.fallthrough();
   const auto flags = std::make_shared<TableExportFlags>();
   flags->subject = subject;
   verb.add_option("FILE", flags->file,

@@ -58,21 +58,6 @@ Result<Role> importing_role(const Live& live, tables::Subject subject) {
                    : "only an administrator imports people and hospitals"};
 }
 
-Result<void> publish_roster(const Globals& globals, const Live& live, Role role, Command command) {
-  client::SessionWish wish;
-  wish.person = live.place.client.person;
-  wish.role = role;
-  const auto session = attach(globals, *live.client, wish);
-  if (!session) return session.error();
-  const auto answer = send(globals, *live.client, **session, std::move(command));
-  if (!answer) return answer.error();
-  // Left open, the session would count as a console. If this fails, its lease ends it.
-  static_cast<void>(send(globals, *live.client, **session, Detach{}));
-  if (answer->code == Errc::stale) return changed_meanwhile();
-  if (answer->code != Errc::ok) return Error{answer->code, answer->text};
-  return {};
-}
-
 Result<void> replace_with_backup(const std::filesystem::path& file, const std::string& text) {
   namespace fs = std::filesystem;
   std::error_code failed;
@@ -124,7 +109,11 @@ Result<ImportTarget> live_target(const Globals& globals, tables::Subject subject
                                      "--take to close it"};
       }
     }
-    return publish_roster(globals, *live, role, tables::import_command(before, plan, role));
+    const auto answer =
+        accepted(send_once(globals, *live->client, {live->place.client.person, role},
+                           tables::import_command(before, plan, role)));
+    if (answer) return {};
+    return answer.error().code == Errc::stale ? changed_meanwhile() : answer.error();
   };
   return target;
 }
@@ -340,7 +329,6 @@ void add_table_import(CLI::App& parent, tables::Subject subject, Globals& global
                     " Prints the changes (+ added, ~ changed, - removed, = kept) and asks before "
                     "it applies all of them. Exit 65: errors, and nothing was imported. Exit 75: "
                     "the directory changed in the meantime. See ops/docs/spreadsheets.md.");
-  verb.fallthrough();
   const auto flags = std::make_shared<TableImportFlags>();
   flags->subject = subject;
   verb.add_option("FILE", flags->files, "CSV or XLSX files")
