@@ -9,6 +9,7 @@
 #include <nlohmann/json.hpp>
 #include <optional>
 
+#include "messages/support/bilingual.hpp"
 #include "messages/workflow/labels.hpp"
 
 namespace vigie::service_report {
@@ -16,38 +17,32 @@ namespace {
 
 using Row = std::vector<sheets::Value>;
 
-struct Text {
-  const char* french;
-  const char* english;
-};
+using Text = support::Bilingual;
 
-constexpr std::array<Text, 12> month_names = {{{"janvier", "January"},
-                                               {"février", "February"},
-                                               {"mars", "March"},
-                                               {"avril", "April"},
-                                               {"mai", "May"},
-                                               {"juin", "June"},
-                                               {"juillet", "July"},
-                                               {"août", "August"},
-                                               {"septembre", "September"},
-                                               {"octobre", "October"},
-                                               {"novembre", "November"},
-                                               {"décembre", "December"}}};
+std::string month_name(int number, Language language) {
+  constexpr std::array english = {"January",   "February", "March",    "April",
+                                  "May",       "June",     "July",     "August",
+                                  "September", "October",  "November", "December"};
+  constexpr std::array french = {"janvier",   "février", "mars",     "avril",
+                                 "mai",       "juin",    "juillet",  "août",
+                                 "septembre", "octobre", "novembre", "décembre"};
+  return (language == Language::french ? french : english).at(static_cast<std::size_t>(number - 1));
+}
 
 /// By their keys in ServiceFigures::incidents.
-constexpr std::pair<const char*, Text> incident_rows[] = {
-    {"no_reader", {"Attente d’un radiologue disponible", "Waited for an available radiologist"}},
+const std::pair<const char*, Text> incident_rows[] = {
+    {"no_reader", {"Waited for an available radiologist", "Attente d’un radiologue disponible"}},
     {"reader_lost",
-     {"Radiologue déconnecté pendant la lecture", "Radiologist disconnected while reading"}},
-    {"unregulated", {"Envoyé en lecture sans régulation", "Sent to be read without regulation"}},
+     {"Radiologist disconnected while reading", "Radiologue déconnecté pendant la lecture"}},
+    {"unregulated", {"Sent to be read without regulation", "Envoyé en lecture sans régulation"}},
     {"worked_alone",
-     {"Traité par un centre en autonomie", "Handled by a centre that worked alone"}},
+     {"Handled by a centre that worked alone", "Traité par un centre en autonomie"}},
     {"late_report",
-     {"Compte rendu tardif d’un autre radiologue", "Late report by another radiologist"}},
-    {"corrected", {"Compte rendu corrigé", "Report corrected"}},
-    {"withdrawn", {"Compte rendu retiré", "Report withdrawn"}},
-    {"delivery_failed", {"Message rejeté par l’établissement", "Message rejected by the hospital"}},
-    {"delivery_delayed", {"Compte rendu remis en retard", "Report delivered late"}}};
+     {"Late report by another radiologist", "Compte rendu tardif d’un autre radiologue"}},
+    {"corrected", {"Report corrected", "Compte rendu corrigé"}},
+    {"withdrawn", {"Report withdrawn", "Compte rendu retiré"}},
+    {"delivery_failed", {"Message rejected by the hospital", "Message rejeté par l’établissement"}},
+    {"delivery_delayed", {"Report delivered late", "Compte rendu remis en retard"}}};
 
 sheets::Value count_cell(std::optional<std::int64_t> count) {
   return count ? sheets::Value{*count} : sheets::Value{};
@@ -83,21 +78,19 @@ class Writer {
 
   Report report() const {
     const std::string hospital = reply_.scope.label;
-    const std::string month = in(month_names.at(static_cast<std::size_t>(month_.number - 1)));
-    return {in({"Rapport mensuel d’activité : ", "Monthly service report: "}) + hospital + ", " +
+    const std::string month = month_name(month_.number, language_);
+    return {in({"Monthly service report: ", "Rapport mensuel d’activité : "}) + hospital + ", " +
                 month + ' ' + std::to_string(month_.year),
-            in({"Demandes reçues pendant le mois, à l’heure locale (",
-                "Requests received during the month, in local time ("}) +
+            in({"Requests received during the month, in local time (",
+                "Demandes reçues pendant le mois, à l’heure locale ("}) +
                 month_.zone + ").",
-            in({"rapport-", "report-"}) + file_name_part(month_.hospital) + '-' + month_.text(),
+            in({"report-", "rapport-"}) + file_name_part(month_.hospital) + '-' + month_.text(),
             warnings(),
             {turnaround(), volume(), critical(), incidents()}};
   }
 
  private:
-  std::string in(const Text& text) const {
-    return language_ == Language::french ? text.french : text.english;
-  }
+  std::string in(const Text& text) const { return text.in(language_); }
 
   static std::string duration(std::int64_t seconds) {
     return seconds % 60 == 0 ? fmt::format("{} min", seconds / 60) : fmt::format("{} s", seconds);
@@ -106,22 +99,22 @@ class Writer {
   std::vector<std::string> warnings() const {
     std::vector<std::string> all;
     if (service_.erased > 0) {
-      all.push_back(in({"Rapport incomplet. Examens de ce mois effacés (durée de conservation ou "
-                        "demande d’effacement), et donc non comptés : ",
-                        "Incomplete report. Exams of this month that were erased (by retention or "
-                        "on request), and so are not counted: "}) +
+      all.push_back(in({"Incomplete report. Exams of this month that were erased (by retention or "
+                        "on request), and so are not counted: ",
+                        "Rapport incomplet. Examens de ce mois effacés (durée de conservation ou "
+                        "demande d’effacement), et donc non comptés : "}) +
                     std::to_string(service_.erased) + '.');
     }
     if (!reply_.complete) {
       all.push_back(
-          in({"Rapport incomplet : ce centre reconstruit son index des examens clos. "
-              "Réessayez dans quelques minutes.",
-              "Incomplete report: this centre is rebuilding its index of closed exams. "
-              "Try again in a few minutes."}));
+          in({"Incomplete report: this centre is rebuilding its index of closed exams. "
+              "Try again in a few minutes.",
+              "Rapport incomplet : ce centre reconstruit son index des examens clos. "
+              "Réessayez dans quelques minutes."}));
     }
     if (!month_.has_ended) {
-      all.push_back(in({"Rapport provisoire : le mois n’est pas terminé.",
-                        "Provisional report: the month has not ended."}));
+      all.push_back(in({"Provisional report: the month has not ended.",
+                        "Rapport provisoire : le mois n’est pas terminé."}));
     }
     return all;
   }
@@ -139,12 +132,12 @@ class Writer {
   }
 
   Section turnaround() const {
-    sheets::Table table{in({"Délais de compte rendu", "Turnaround"}), {}};
-    table.rows.push_back({in({"Urgence", "Urgency"}), in({"Demandes", "Requests"}),
-                          in({"Signés", "Signed"}), in({"Médiane (min)", "Median (min)"}),
-                          in({"Centile 90 (min)", "Percentile 90 (min)"}),
-                          in({"Cible (min)", "Target (min)"}), in({"Hors délai", "Late"}),
-                          in({"Dans la cible (%)", "Within target (%)"})});
+    sheets::Table table{in({"Turnaround", "Délais de compte rendu"}), {}};
+    table.rows.push_back({in({"Urgency", "Urgence"}), in({"Requests", "Demandes"}),
+                          in({"Signed", "Signés"}), in({"Median (min)", "Médiane (min)"}),
+                          in({"Percentile 90 (min)", "Centile 90 (min)"}),
+                          in({"Target (min)", "Cible (min)"}), in({"Late", "Hors délai"}),
+                          in({"Within target (%)", "Dans la cible (%)"})});
     for (const replies::UrgencyTurnaround& counts : reply_.urgencies) {
       const std::string urgency(name_of(counts.urgency));
       const std::string label =
@@ -154,10 +147,10 @@ class Writer {
     }
     table.rows.push_back(turnaround_row("Total", reply_.all, std::nullopt));
     return {"turnaround", std::move(table),
-            in({"De la première image à la signature. La cible indiquée est celle par défaut ; "
-                "chaque examen est jugé selon sa convention.",
-                "From first image to signature. The target shown is the default; each exam is "
-                "judged by its own agreement."})};
+            in({"From first image to signature. The target shown is the default; each exam is "
+                "judged by its own agreement.",
+                "De la première image à la signature. La cible indiquée est celle par défaut ; "
+                "chaque examen est jugé selon sa convention."})};
   }
 
   void add(sheets::Table& table, const Text& label, std::optional<std::int64_t> count) const {
@@ -166,57 +159,58 @@ class Writer {
 
   Section volume() const {
     sheets::Table table{"Volume", {}};
-    table.rows.push_back({in({"Activité", "Activity"}), in({"Examens", "Exams"})});
-    add(table, {"Demandes", "Requests"}, reply_.all.requests);
+    table.rows.push_back({in({"Activity", "Activité"}), in({"Exams", "Examens"})});
+    add(table, {"Requests", "Demandes"}, reply_.all.requests);
     std::map<std::string, std::int64_t> by_label;  // CR and DX share theirs
     for (const replies::ModalityVolume& row : service_.modalities) {
       const std::string code = row.extras.name("modality", row.modality);
-      by_label[code.empty() ? in({"modalité inconnue", "unknown modality"})
+      by_label[code.empty() ? in({"unknown modality", "modalité inconnue"})
                             : presentation::label(presentation::Group::modality, code,
                                                   language_)] += row.requests;
     }
     for (const auto& [label, requests] : by_label) {
-      table.rows.push_back({in({"dont ", "of which "}) + label, requests});
+      table.rows.push_back({in({"of which ", "dont "}) + label, requests});
     }
-    add(table, {"Comptes rendus signés", "Signed reports"}, reply_.all.reported);
-    add(table, {"Demandes refusées", "Refused requests"}, reply_.all.refused);
-    add(table, {"Demandes annulées", "Cancelled requests"}, reply_.all.cancelled);
-    add(table, {"Encore en cours", "Still open"}, reply_.all.open);
-    add(table, {"En cours et hors délai", "Open and overdue"}, reply_.all.overdue);
+    add(table, {"Signed reports", "Comptes rendus signés"}, reply_.all.reported);
+    add(table, {"Refused requests", "Demandes refusées"}, reply_.all.refused);
+    add(table, {"Cancelled requests", "Demandes annulées"}, reply_.all.cancelled);
+    add(table, {"Still open", "Encore en cours"}, reply_.all.open);
+    add(table, {"Open and overdue", "En cours et hors délai"}, reply_.all.overdue);
     return {"volume", std::move(table), {}};
   }
 
   Section critical() const {
     const replies::CriticalCounts& counts = service_.critical;
-    sheets::Table table{in({"Résultats critiques", "Critical results"}), {}};
-    table.rows.push_back({in({"Suite donnée", "Outcome"}), in({"Examens", "Exams"})});
-    add(table, {"Accusé de réception dans le délai", "Acknowledged in time"},
+    sheets::Table table{in({"Critical results", "Résultats critiques"}), {}};
+    table.rows.push_back({in({"Outcome", "Suite donnée"}), in({"Exams", "Examens"})});
+    add(table, {"Acknowledged in time", "Accusé de réception dans le délai"},
         counts.acknowledged_in_time);
-    add(table, {"Accusé de réception hors délai", "Acknowledged late"}, counts.acknowledged_late);
-    add(table, {"Tâche close sans accusé de réception", "Task closed without acknowledgement"},
+    add(table, {"Acknowledged late", "Accusé de réception hors délai"}, counts.acknowledged_late);
+    add(table, {"Task closed without acknowledgement", "Tâche close sans accusé de réception"},
         counts.closed);
-    add(table, {"En attente d’accusé de réception", "Awaiting acknowledgement"}, counts.pending);
+    add(table, {"Awaiting acknowledgement", "En attente d’accusé de réception"}, counts.pending);
     add(table, {"Total", "Total"}, counts.exams);
     return {
         "critical", std::move(table),
-        in({"Délai attendu pour l’accusé de réception : ", "Acknowledgement is expected within "}) +
+        in({"Acknowledgement is expected within ", "Délai attendu pour l’accusé de réception : "}) +
             duration(counts.target_seconds) + '.'};
   }
 
   Section incidents() const {
     sheets::Table table{"Incidents", {}};
-    table.rows.push_back({std::string("Incident"), in({"Examens", "Exams"})});
+    table.rows.push_back({std::string("Incident"), in({"Exams", "Examens"})});
     for (const auto& [kind, label] : incident_rows) {
       for (const auto& [counted, exams] : service_.incidents) {
         if (counted == kind) add(table, label, exams);
       }
     }
-    add(table, {"Au moins un incident", "At least one incident"}, service_.with_incident);
-    return {"incidents", std::move(table),
-            in({"Un examen peut figurer sur plusieurs lignes. Délai de remise après signature : ",
-                "An exam can count in several rows. Delivery after the signature is expected "
-                "within "}) +
-                duration(service_.delivery_target_seconds) + '.'};
+    add(table, {"At least one incident", "Au moins un incident"}, service_.with_incident);
+    return {
+        "incidents", std::move(table),
+        in({"An exam can count in several rows. Delivery after the signature is expected "
+            "within ",
+            "Un examen peut figurer sur plusieurs lignes. Délai de remise après signature : "}) +
+            duration(service_.delivery_target_seconds) + '.'};
   }
 
   const Month& month_;

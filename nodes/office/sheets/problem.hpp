@@ -5,18 +5,11 @@
 #include <string>
 #include <string_view>
 
-#include "messages/types/reason.hpp"
+#include "messages/support/bilingual.hpp"
 
 namespace vigie::sheets {
 
-struct Message {
-  std::string english, french;
-  bool operator==(const Message&) const = default;
-
-  const std::string& in(Language language) const {
-    return language == Language::french ? french : english;
-  }
-};
+using Message = support::Bilingual;
 
 struct Problem {
   Message cause;

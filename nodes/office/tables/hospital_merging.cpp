@@ -106,8 +106,8 @@ class HospitalMerger {
       row.refuse(known->finess == finess && !finess.empty() ? Column::finess
                  : code.empty()                             ? Column::hospital_name
                                                             : Column::code,
-                 message("row {} is already this hospital", "la ligne {} décrit déjà cet hôpital",
-                         {earlier->second->number_for(row)}));
+                 bilingual("row {} is already this hospital", "la ligne {} décrit déjà cet hôpital",
+                           earlier->second->number_for(row)));
     }
     return known;
   }
@@ -115,21 +115,21 @@ class HospitalMerger {
   static void refuse_other_finess(const TableRow& row, const Establishment& known) {
     row.refuse(
         Column::finess,
-        message(
+        bilingual(
             "the directory has {} with the FINESS number {}; correct this row, or give it a Code: "
             "{} to change that number, or a new one for another hospital",
             "l'annuaire connaît déjà {} sous le numéro FINESS {} ; corrigez cette ligne, ou "
             "donnez-lui un Code : {} pour changer ce numéro, ou un nouveau pour un autre hôpital",
-            {display_name_of(known), known.finess, known.name}));
+            display_name_of(known), known.finess, known.name));
   }
 
   /// A wrong digit can also give another hospital's number.
   void check_identity(const TableRow& row, const Establishment& known, const Establishment& edited,
                       const std::string& finess) const {
     if (!known.finess.empty() && !finess.empty() && finess != known.finess) {
-      row.warn(Column::finess, message("the FINESS number of {} changes from {} to {}",
-                                       "le numéro FINESS de {} passe de {} à {}",
-                                       {display_name_of(known), known.finess, finess}));
+      row.warn(Column::finess, bilingual("the FINESS number of {} changes from {} to {}",
+                                         "le numéro FINESS de {} passe de {} à {}",
+                                         display_name_of(known), known.finess, finess));
     }
     const bool is_renamed =
         !edited.display_name.empty() && edited.display_name != known.display_name;
@@ -148,11 +148,11 @@ class HospitalMerger {
     const Establishment& other = *d_.establishment(similar->second);
     row.warn(
         Column::hospital_name,
-        message(
+        bilingual(
             "the directory has {} (code {}); this row adds a second hospital with a similar name",
             "l'annuaire connaît déjà {} (code {}) ; cette ligne ajoute un deuxième hôpital au nom "
             "voisin",
-            {display_name_of(other), other.name}));
+            display_name_of(other), other.name));
   }
 
   Establishment new_hospital(const TableRow& row) const {
@@ -223,20 +223,21 @@ class HospitalMerger {
              bool is_read) const {
     const std::string& code = row.text(Column::code);
     if (known && !code.empty() && code_for(code) != code_for(known->name)) {
-      row.refuse(Column::code,
-                 message("this FINESS number is that of {}; an import cannot change a code, "
-                         "because the centres' settings use it",
-                         "ce numéro FINESS est celui de {} ; un import ne change pas un code, car "
-                         "les réglages des centres s'en servent",
-                         {known->name}));
+      row.refuse(
+          Column::code,
+          bilingual("this FINESS number is that of {}; an import cannot change a code, "
+                    "because the centres' settings use it",
+                    "ce numéro FINESS est celui de {} ; un import ne change pas un code, car "
+                    "les réglages des centres s'en servent",
+                    known->name));
     } else if (!known && hospital.name.empty()) {
       row.refuse(Column::hospital_name, "a new hospital needs a name or a code",
                  "un nouvel hôpital doit avoir un nom ou un code");
     } else if (!known && by_code_.contains(hospital.name)) {
       row.refuse(Column::code,
-                 message("another hospital has the code {}; give this row a code of its own",
-                         "un autre hôpital a le code {} ; donnez un code propre à cette ligne",
-                         {hospital.name}));
+                 bilingual("another hospital has the code {}; give this row a code of its own",
+                           "un autre hôpital a le code {} ; donnez un code propre à cette ligne",
+                           hospital.name));
     }
     if (!is_read) return;
     if (hospital.doors.empty()) {

@@ -69,9 +69,9 @@ void find_tables(const ImportFile& file, Subject subject, std::vector<FoundTable
 
 bool check_count(std::size_t count, std::size_t most, const Message& what, Findings& findings) {
   if (count <= most) return true;
-  const std::vector<std::string> numbers = {std::to_string(count), std::to_string(most)};
-  findings.problems.push_back({message("{} " + what.english + ": the limit is {}",
-                                       "{} " + what.french + " : la limite est de {}", numbers)});
+  findings.problems.push_back(
+      {bilingual("{0} {1}: the limit is {3}", "{0} {2} : la limite est de {3}", count, what.english,
+                 what.french, most)});
   return false;
 }
 

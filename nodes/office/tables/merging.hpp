@@ -22,11 +22,11 @@ void merge_shifts(const std::vector<TableRow>& rows, const ImportOptions& option
 /// For a row whose register number is `known_name`'s, and whose name has nothing in common with it.
 inline Message wholly_different_name(const std::string& number, const std::string& known_name,
                                      const std::string& name) {
-  return message(
+  return bilingual(
       "the number {} is that of {}, not of \"{}\"; correct it, or allow renaming (--rename)",
       "le numéro {} est celui de {}, pas de « {} » ; corrigez-le, ou autorisez les changements de "
       "nom (--rename)",
-      {number, known_name, excerpt(name)});
+      number, known_name, excerpt(name));
 }
 
 /// Whether the row has that column, and another text in it than an export of `item` has.

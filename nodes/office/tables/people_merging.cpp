@@ -119,9 +119,10 @@ class PeopleMerger {
     const bool is_numbered = numbered != by_rpps_.end();
     const Person* known = is_numbered ? d_.person(numbered->second) : named(row, rpps);
     if (const auto earlier = known ? rows_.find(known->id) : rows_.end(); earlier != rows_.end()) {
-      row.refuse(is_numbered ? Column::rpps : Column::name,
-                 message("row {} is already this person", "la ligne {} décrit déjà cette personne",
-                         {earlier->second->number_for(row)}));
+      row.refuse(
+          is_numbered ? Column::rpps : Column::name,
+          bilingual("row {} is already this person", "la ligne {} décrit déjà cette personne",
+                    earlier->second->number_for(row)));
     }
     return known;
   }
@@ -134,10 +135,10 @@ class PeopleMerger {
     if (!rpps.empty()) return found.size() == 1 && known->rpps.empty() ? known : nullptr;
     if (found.size() > 1 || (known && !known->rpps.empty() && row.table().has(Column::rpps))) {
       row.refuse(Column::rpps,
-                 message("the directory has \"{}\" with an RPPS number; give it in this row too",
-                         "l'annuaire connaît « {} » avec un numéro RPPS ; indiquez-le aussi sur "
-                         "cette ligne",
-                         {excerpt(name)}));
+                 bilingual("the directory has \"{}\" with an RPPS number; give it in this row too",
+                           "l'annuaire connaît « {} » avec un numéro RPPS ; indiquez-le aussi sur "
+                           "cette ligne",
+                           excerpt(name)));
     }
     return known;
   }
@@ -147,22 +148,22 @@ class PeopleMerger {
     const auto namesake = by_words_.find(name_words(person_name_in(row)));
     if (namesake == by_words_.end() || namesake->first.empty()) return;
     const Person& other = *d_.person(namesake->second);
-    const std::vector<std::string> values = {other.name, other.rpps.empty() ? "–" : other.rpps,
-                                             rpps};
+    const std::string its_rpps = other.rpps.empty() ? "–" : other.rpps;
     if (!settings::has_check_digit(rpps)) {
-      return row.refuse(Column::rpps, message("the directory has {} (RPPS {}), and the check digit "
-                                              "of {} is wrong; correct the number",
-                                              "l'annuaire connaît déjà {} (RPPS {}), et la clé de "
-                                              "contrôle de {} est fausse ; corrigez le numéro",
-                                              values));
+      return row.refuse(Column::rpps,
+                        bilingual("the directory has {} (RPPS {}), and the check digit "
+                                  "of {} is wrong; correct the number",
+                                  "l'annuaire connaît déjà {} (RPPS {}), et la clé de "
+                                  "contrôle de {} est fausse ; corrigez le numéro",
+                                  other.name, its_rpps, rpps));
     }
     row.warn(
         Column::rpps,
-        message(
+        bilingual(
             "the directory has {} (RPPS {}), so the number {} adds a second person of that name",
             "l'annuaire connaît déjà {} (RPPS {}) : le numéro {} ajoute une deuxième personne de "
             "ce nom",
-            values));
+            other.name, its_rpps, rpps));
   }
 
   void read_name(const TableRow& row, Person& person) {
@@ -180,20 +181,22 @@ class PeopleMerger {
       if (std::exchange(has_kept_name_, true)) return false;
       row.warn(
           Column::name,
-          message("\"{}\" is only a part of {}; here and in such rows below, the full name stays",
-                  "« {} » n'est qu'une partie de {} ; ici et aux lignes semblables, le nom complet "
-                  "est conservé",
-                  {excerpt(name), person.name}));
+          bilingual(
+              "\"{}\" is only a part of {}; here and in such rows below, the full name stays",
+              "« {} » n'est qu'une partie de {} ; ici et aux lignes semblables, le nom complet "
+              "est conservé",
+              excerpt(name), person.name));
       return false;
     }
     if (!options_.allows_renames && !share_a_word(written, known)) {
       row.refuse(Column::name, wholly_different_name(person.rpps, person.name, name));
       return false;
     }
-    row.warn(Column::name,
-             message("{} (RPPS {}) is renamed \"{}\"; check that it is the same person",
-                     "{} (RPPS {}) prend le nom « {} » ; vérifiez qu'il s'agit de la même personne",
-                     {person.name, person.rpps, excerpt(name)}));
+    row.warn(
+        Column::name,
+        bilingual("{} (RPPS {}) is renamed \"{}\"; check that it is the same person",
+                  "{} (RPPS {}) prend le nom « {} » ; vérifiez qu'il s'agit de la même personne",
+                  person.name, person.rpps, excerpt(name)));
     return true;
   }
 

@@ -50,9 +50,9 @@ void warn_of_hours(const TableRow& row, const Shift& shift, const CentreClocks& 
   if (is_usual) return;
   const std::int64_t minutes = (shift.until - shift.from).value / (1_min).value;
   row.warn(start_column(row),
-           message("this shift lasts {} h {} min; check its start and end",
-                   "cette garde dure {} h {} min ; vérifiez son début et sa fin",
-                   {std::to_string(minutes / 60), std::to_string(minutes % 60)}));
+           bilingual("this shift lasts {} h {} min; check its start and end",
+                     "cette garde dure {} h {} min ; vérifiez son début et sa fin", minutes / 60,
+                     minutes % 60));
 }
 
 /// A shift at another centre than the one after which its worksheet is named.
@@ -65,11 +65,12 @@ void warn_of_sheet_name(const TableRow& row, const Shift& shift, const Directory
     if (!may_be_month) named.insert(centres.matches(word).begin(), centres.matches(word).end());
   }
   if (named.empty() || named.contains(shift.site.value)) return;
-  row.warn(Column::centre, message("the sheet is named \"{}\", but this shift is at {}; only the "
-                                   "column Centre, or else the reader's own centre, counts",
-                                   "la feuille s'appelle « {} », mais cette garde est à {} ; seule "
-                                   "compte la colonne Centre, ou à défaut le centre du lecteur",
-                                   {excerpt(sheet), display_name_of(*directory.site(shift.site))}));
+  row.warn(Column::centre,
+           bilingual("the sheet is named \"{}\", but this shift is at {}; only the "
+                     "column Centre, or else the reader's own centre, counts",
+                     "la feuille s'appelle « {} », mais cette garde est à {} ; seule "
+                     "compte la colonne Centre, ou à défaut le centre du lecteur",
+                     excerpt(sheet), display_name_of(*directory.site(shift.site))));
 }
 
 /// The second half of a night, written under the date of the first half in the row above.
@@ -191,12 +192,12 @@ class ShiftMerger {
     const std::string number = rows_.at(*other)->number_for(row);
     if (*other == shift) {
       return row.warn(start_column(row),
-                      message("the same shift as row {}: counted once",
-                              "même garde qu'à la ligne {} : comptée une fois", {number}));
+                      bilingual("the same shift as row {}: counted once",
+                                "même garde qu'à la ligne {} : comptée une fois", number));
     }
-    row.refuse(start_column(row), message("{} is already on guard then, in row {}",
-                                          "{} est déjà de garde à ce moment, à la ligne {}",
-                                          {name_of(shift), number}));
+    row.refuse(start_column(row), bilingual("{} is already on guard then, in row {}",
+                                            "{} est déjà de garde à ce moment, à la ligne {}",
+                                            name_of(shift), number));
   }
 
   void find_swaps() {
@@ -331,10 +332,10 @@ class ShiftMerger {
     }
     if (dropped == 0) return;
     findings_.warnings.push_back(
-        {message("the roster holds {} shifts; the oldest finished ones are dropped: {}",
-                 "le tableau contient au plus {} gardes ; gardes terminées effacées, les plus "
-                 "anciennes : {}",
-                 {std::to_string(limits::roster_count), std::to_string(dropped)})});
+        {bilingual("the roster holds {} shifts; the oldest finished ones are dropped: {}",
+                   "le tableau contient au plus {} gardes ; gardes terminées effacées, les plus "
+                   "anciennes : {}",
+                   limits::roster_count, dropped)});
   }
 
   void list_changes() {
@@ -351,20 +352,20 @@ class ShiftMerger {
       if (!added.contains(shift)) continue;
       rows_.at(shift)->warn(
           Column::centre,
-          message("more readers are on guard then ({}) than the centre has posts ({})",
-                  "il y a alors plus de lecteurs de garde ({}) que de postes au centre ({})",
-                  {std::to_string(on_guard + 1), std::to_string(d_.site(shift.site)->posts)}));
+          bilingual("more readers are on guard then ({}) than the centre has posts ({})",
+                    "il y a alors plus de lecteurs de garde ({}) que de postes au centre ({})",
+                    on_guard + 1, d_.site(shift.site)->posts));
     }
     for (const settings::HeavyMonth& month : settings::heavy_months(d_)) {
       const Shift& first = d_.roster[month.first];
       if (!added.contains(first)) continue;
       rows_.at(first)->warn(
           Column::name,
-          message("{} has {} shifts that month, {} % of their working hours; the limit is {} %",
-                  "{} a {} gardes ce mois-là, soit {} % de son temps de travail ; le plafond est "
-                  "de {} %",
-                  {name_of(first), std::to_string(month.shifts), std::to_string(month.percent),
-                   std::to_string(settings::guard_share_max_percent)}));
+          bilingual("{} has {} shifts that month, {} % of their working hours; the limit is {} %",
+                    "{} a {} gardes ce mois-là, soit {} % de son temps de travail ; le plafond est "
+                    "de {} %",
+                    name_of(first), month.shifts, month.percent,
+                    settings::guard_share_max_percent));
     }
   }
 

@@ -85,7 +85,7 @@ class DateTimeParser {
     return std::nullopt;
   }
   void fail(std::string_view english, std::string_view french) {
-    found_.fault = message(english, french, {excerpt(text_)});
+    found_.fault = bilingual(english, french, excerpt(text_));
   }
 
   struct Written {
@@ -205,9 +205,9 @@ DateTime serial_date_time(const sheets::Cell& cell, std::int64_t serial_of_1970)
   }
   const bool is_date = number >= static_cast<double>(serial_of_1970) && number <= serial_max;
   if (!is_date && (number < 0 || number >= 1)) {  // 1 is 1:00 or 24:00; 18.30 is 18:18 or 18:30
-    found.fault = message("the number {} is ambiguous; write 04/01/2027, 18:30 or 18h30",
-                          "le nombre {} est ambigu ; écrivez 04/01/2027, 18:30 ou 18h30",
-                          {excerpt(cell.text)});
+    found.fault = bilingual("the number {} is ambiguous; write 04/01/2027, 18:30 or 18h30",
+                            "le nombre {} est ambigu ; écrivez 04/01/2027, 18:30 ou 18h30",
+                            excerpt(cell.text));
     return found;
   }
   const std::int64_t minutes = std::llround(number * day_minutes);

@@ -106,7 +106,7 @@ std::string title_of(TableKind kind, Language language) {
 
 sheets::Message heading_of(Column column) {
   const Heading& heading = *std::ranges::find(headings, column, &Heading::column);
-  return message(heading.english, heading.french);
+  return bilingual(heading.english, heading.french);
 }
 
 std::optional<Column> column_named(TableKind kind, std::string_view heading) {

@@ -76,10 +76,10 @@ void warn_of_struck_cell(const FoundTable& table, const sheets::Row& row, Findin
   if (struck == row.cells.end()) return;
   findings.warnings.push_back(table.problem_at(
       row.number, static_cast<std::uint32_t>(struck - row.cells.begin() + 1),
-      message(
+      bilingual(
           "\"{}\" is struck through, but counts like any other text; delete what no longer applies",
           "« {} » est barré, mais compte comme tout autre texte ; effacez ce qui ne vaut plus",
-          {excerpt(struck->text)})));
+          excerpt(struck->text))));
 }
 
 bool check_header(const FoundTable& table, Findings& findings) {
@@ -94,10 +94,10 @@ bool check_header(const FoundTable& table, Findings& findings) {
       is_sound = false;
       findings.problems.push_back(table.problem_at(
           table.header.number, at,
-          message("this column means the same as column {}; rename or remove one",
-                  "cette colonne a le même sens que la colonne {} ; renommez ou supprimez l'une "
-                  "des deux",
-                  {sheets::column_letters(table.columns.at(*column))})));
+          bilingual("this column means the same as column {}; rename or remove one",
+                    "cette colonne a le même sens que la colonne {} ; renommez ou supprimez l'une "
+                    "des deux",
+                    sheets::column_letters(table.columns.at(*column)))));
     }
   }
   return is_sound;
@@ -207,7 +207,7 @@ void TableRow::refuse(Column column, Message cause) const {
 }
 
 void TableRow::refuse(Column column, std::string_view english, std::string_view french) const {
-  refuse(column, message(english, french, {excerpt(text(column))}));
+  refuse(column, bilingual(english, french, excerpt(text(column))));
 }
 
 void TableRow::warn(Column column, Message cause) const {

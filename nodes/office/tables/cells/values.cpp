@@ -55,15 +55,15 @@ std::optional<std::string> register_number_in(const TableRow& row, Column column
 
 void warn_of_check_digit(const TableRow& row, Column column, const std::string& number) {
   if (number.empty() || settings::has_check_digit(number)) return;
-  row.warn(column, message("the check digit of {} is wrong; look for a typing error",
-                           "la clé de contrôle de {} est fausse ; vérifiez la saisie", {number}));
+  row.warn(column, bilingual("the check digit of {} is wrong; look for a typing error",
+                             "la clé de contrôle de {} est fausse ; vérifiez la saisie", number));
 }
 
 bool check_text(const TableRow& row, Column column, const std::string& text,
                 std::size_t bytes_max) {
   if (text.size() > bytes_max) {
-    row.refuse(column, message("the text is longer than {} bytes", "le texte dépasse {} octets",
-                               {std::to_string(bytes_max)}));
+    row.refuse(column, bilingual("the text is longer than {} bytes", "le texte dépasse {} octets",
+                                 bytes_max));
     return false;
   }
   for (const std::string_view garbled : {"\xef\xbf\xbd", "Ã©", "Ã¨", "Ã´", "Ã§"}) {

@@ -41,17 +41,6 @@ bool is_outside_words(utf8proc_int32_t point) {
   return utf8proc_category(point) > UTF8PROC_CATEGORY_NO;
 }
 
-std::string filled(std::string_view pattern, const std::vector<std::string>& values) {
-  std::string text;
-  for (const std::string& value : values) {
-    const std::size_t at = pattern.find("{}");
-    if (at == std::string_view::npos) break;
-    text.append(pattern.substr(0, at)).append(value);
-    pattern.remove_prefix(at + 2);
-  }
-  return text.append(pattern);
-}
-
 }  // namespace
 
 std::string tidied(std::string_view text) { return mapped(text, 0, is_blank); }
@@ -81,11 +70,6 @@ bool is_listed(std::string_view word, std::string_view list) {
     list.remove_prefix(std::min(one.size() + 1, list.size()));
   }
   return false;
-}
-
-Message message(std::string_view english, std::string_view french,
-                const std::vector<std::string>& values) {
-  return {filled(english, values), filled(french, values)};
 }
 
 std::string counted(std::size_t count, std::string_view one, std::string_view several) {

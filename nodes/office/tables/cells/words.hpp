@@ -9,7 +9,7 @@
 
 namespace vigie::tables {
 
-using sheets::Message;
+using sheets::Message, support::bilingual;
 
 /// In Unicode's composed form, on one line, with single spaces and without invisible characters.
 std::string tidied(std::string_view text);
@@ -20,9 +20,6 @@ std::vector<std::string> split(std::string_view text, std::string_view separator
 /// Whether `word` is among the words of `list`, which "|" separates.
 bool is_listed(std::string_view word, std::string_view list);
 
-/// Replaces each {} by the next of `values`, in both languages.
-Message message(std::string_view english, std::string_view french,
-                const std::vector<std::string>& values = {});
 /// "1 shift" or "2 shifts".
 std::string counted(std::size_t count, std::string_view one, std::string_view several);
 /// The beginning of a cell's text, for a message.

@@ -28,15 +28,15 @@ std::vector<const Person*> ReaderIndex::matches(const std::string& name_or_rpps)
 const Person* ReaderIndex::find_by_rpps(const TableRow& row, const std::string& rpps) const {
   const auto at = exact_.find(rpps);
   if (at == exact_.end()) {
-    row.refuse(Column::rpps, message("no reader in the directory has the RPPS number {}",
-                                     "aucun lecteur de l'annuaire n'a le numéro RPPS {}", {rpps}));
+    row.refuse(Column::rpps, bilingual("no reader in the directory has the RPPS number {}",
+                                       "aucun lecteur de l'annuaire n'a le numéro RPPS {}", rpps));
     return nullptr;
   }
   const auto written = name_words(person_name_in(row)), known = name_words(at->second->name);
   if (is_part_of_name(written, known) || is_part_of_name(known, written)) return at->second;
-  row.refuse(Column::name, message("the RPPS number {} is that of {}, not of \"{}\"",
-                                   "le numéro RPPS {} est celui de {}, pas de « {} »",
-                                   {rpps, at->second->name, excerpt(person_name_in(row))}));
+  row.refuse(Column::name, bilingual("the RPPS number {} is that of {}, not of \"{}\"",
+                                     "le numéro RPPS {} est celui de {}, pas de « {} »", rpps,
+                                     at->second->name, excerpt(person_name_in(row))));
   return nullptr;
 }
 
@@ -55,16 +55,17 @@ const Person* ReaderIndex::find(const TableRow& row) const {
   if (found.empty()) {
     row.refuse(
         Column::name,
-        message("no reader in the directory is named \"{}\"; give the full name or the RPPS number",
-                "aucun lecteur de l'annuaire ne s'appelle « {} » ; indiquez le nom complet ou le "
-                "numéro RPPS",
-                {excerpt(name)}));
+        bilingual(
+            "no reader in the directory is named \"{}\"; give the full name or the RPPS number",
+            "aucun lecteur de l'annuaire ne s'appelle « {} » ; indiquez le nom complet ou le "
+            "numéro RPPS",
+            excerpt(name)));
   } else {
     row.refuse(Column::rpps,
-               message("several readers are named \"{}\"; give the RPPS number, such as {} or {}",
-                       "plusieurs lecteurs s'appellent « {} » ; indiquez le numéro RPPS, par "
-                       "exemple {} ou {}",
-                       {excerpt(name), found[0]->rpps, found[1]->rpps}));
+               bilingual("several readers are named \"{}\"; give the RPPS number, such as {} or {}",
+                         "plusieurs lecteurs s'appellent « {} » ; indiquez le numéro RPPS, par "
+                         "exemple {} ou {}",
+                         excerpt(name), found[0]->rpps, found[1]->rpps));
   }
   return nullptr;
 }

@@ -88,29 +88,29 @@ std::optional<UtcTime> instant_of(const TableRow& row, const Boundary& boundary,
                                   const CentreClocks& clocks) {
   const LocalTime shown = boundary.shown();
   const auto refuse = [&](std::string_view english, std::string_view french,
-                          const std::vector<std::string>& values) {
-    const Message cause = message(english, french, values);
+                          const auto&... values) {
+    const Message cause = bilingual(english, french, values...);
     const std::string time = ' ' + time_text(shown) + ' ';
     row.refuse(boundary.column, {day_text(shown, Language::english) + time + cause.english,
                                  day_text(shown, Language::french) + time + cause.french});
     return std::nullopt;
   };
   if (shown < earliest_shift || shown >= latest_shift) {
-    return refuse("is not in the years 2000 to 2037", "n'est pas dans les années 2000 à 2037", {});
+    return refuse("is not in the years 2000 to 2037", "n'est pas dans les années 2000 à 2037");
   }
   if (const auto ahead = boundary.written.ahead) {
     const UtcTime at = calendar::utc_time(shown, *ahead);
     if (*ahead == 0_ms || *ahead == clocks.ahead(centre, at)) return at;
     return refuse("has the offset {}, but {} is at {} then; leave the offset out",
                   "porte le décalage {}, mais {} est alors à {} ; retirez le décalage",
-                  {calendar::offset_text(*ahead), clocks.zone(centre),
-                   calendar::offset_text(clocks.ahead(centre, at))});
+                  calendar::offset_text(*ahead), clocks.zone(centre),
+                  calendar::offset_text(clocks.ahead(centre, at)));
   }
   const std::vector<UtcTime> instants = clocks.instants(centre, shown);
   if (instants.size() == 1) return instants.front();
   if (instants.empty()) {
     return refuse("does not exist: the clocks go forward that night",
-                  "n'existe pas : on passe à l'heure d'été cette nuit-là", {});
+                  "n'existe pas : on passe à l'heure d'été cette nuit-là");
   }
   const auto written = [&](UtcTime at) {
     return time_text(shown) + ' ' + calendar::offset_text(clocks.ahead(centre, at));
@@ -118,7 +118,7 @@ std::optional<UtcTime> instant_of(const TableRow& row, const Boundary& boundary,
   return refuse("occurs twice, as the clocks go back; write \"{}\" for the first or \"{}\"",
                 "a lieu deux fois, au passage à l'heure d'hiver ; écrivez « {} » pour la première "
                 "fois ou « {} »",
-                {written(instants[0]), written(instants[1])});
+                written(instants[0]), written(instants[1]));
 }
 
 /// At the first midnight, or after 12 hours for a shift that begins then.

@@ -123,7 +123,6 @@ std::string privilege_text(const Privilege& privilege, Language language) {
     parts.push_back((is_french ? "expire le " : "expires ") +
                     day_text({privilege.until.value}, language));
   }
-  std::erase(parts, "");
   return support::join_filled(parts, ", ");
 }
 
@@ -184,22 +183,22 @@ Privilege privilege_in(const TableRow& row, const std::string& text) {
     if (read_expiry(row, term, privilege)) continue;
     for (const std::string& word : split(term, "/")) {
       if (read_privilege_word(word, privilege)) continue;
-      refuse_privilege(row, message("\"{}\" is not a modality, a region, an age group, "
-                                    "\"supervised\", \"trainee\" or \"expires DATE\"",
-                                    "« {} » n'est ni une modalité, ni une région, un âge, « "
-                                    "supervisé », « en formation » ou « expire le DATE »",
-                                    {excerpt(word)}));
+      refuse_privilege(row, bilingual("\"{}\" is not a modality, a region, an age group, "
+                                      "\"supervised\", \"trainee\" or \"expires DATE\"",
+                                      "« {} » n'est ni une modalité, ni une région, un âge, « "
+                                      "supervisé », « en formation » ou « expire le DATE »",
+                                      excerpt(word)));
     }
   }
   if (row.problem_count() > problems) return privilege;
   if (may_be_several_privileges(text)) {
     refuse_privilege(
-        row, message("\"{}\" may be one privilege or several",
-                     "« {} » peut désigner une ou plusieurs habilitations", {excerpt(text)}));
+        row, bilingual("\"{}\" may be one privilege or several",
+                       "« {} » peut désigner une ou plusieurs habilitations", excerpt(text)));
   } else if (privilege.modalities.bits == 0) {
     refuse_privilege(row,
-                     message("the privilege \"{}\" needs a modality",
-                             "l'habilitation « {} » doit citer une modalité", {excerpt(text)}));
+                     bilingual("the privilege \"{}\" needs a modality",
+                               "l'habilitation « {} » doit citer une modalité", excerpt(text)));
   }
   return privilege;
 }
@@ -241,8 +240,8 @@ Set<Modality> authorised_in(const TableRow& row) {
 std::vector<Privilege> privileges_in(const TableRow& row) {
   const std::vector<std::string> texts = split(row.text(Column::privileges), "|");
   if (texts.size() > privileges_max) {
-    row.refuse(Column::privileges, message("more than {} privileges", "plus de {} habilitations",
-                                           {std::to_string(privileges_max)}));
+    row.refuse(Column::privileges,
+               bilingual("more than {} privileges", "plus de {} habilitations", privileges_max));
     return {};
   }
   std::vector<Privilege> privileges;

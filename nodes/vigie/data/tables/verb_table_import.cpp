@@ -149,7 +149,7 @@ std::string problem_place(const sheets::Problem& problem, Language language) {
                     (problem.heading.empty() ? "" : " (" + problem.heading + ')'));
   }
   std::erase(parts, "");
-  return parts.empty() ? "" : support::join_filled(parts, ", ") + ": ";
+  return parts.empty() ? "" : support::join(parts, ", ") + ": ";
 }
 
 sheets::Message plan_summary(const tables::ImportPlan& plan) {
@@ -161,11 +161,10 @@ sheets::Message plan_summary(const tables::ImportPlan& plan) {
   const auto count = [&](Action action) {
     return std::to_string(std::ranges::count(plan.changes, action, &tables::Change::action));
   };
-  sheets::Message summary =
-      tables::message("to add: {}, to change: {}, to remove: {}, unchanged: {}",
-                      "à ajouter : {}, à modifier : {}, à retirer : {}, sans changement : {}",
-                      {count(Action::added), count(Action::changed), count(Action::removed),
-                       std::to_string(plan.unchanged)});
+  sheets::Message summary = support::bilingual(
+      "to add: {}, to change: {}, to remove: {}, unchanged: {}",
+      "à ajouter : {}, à modifier : {}, à retirer : {}, sans changement : {}", count(Action::added),
+      count(Action::changed), count(Action::removed), plan.unchanged);
   const auto add = [&](const std::string& number, const char* english, const char* french) {
     if (number == "0") return;
     summary.english += english + number;
@@ -249,13 +248,12 @@ int confirm_and_apply(const Globals& globals, const TableImportFlags& flags,
 
 sheets::Message applied_text(const TableImportFlags& flags, const tables::ImportPlan& plan) {
   if (flags.directory_file.empty()) {
-    return tables::message("imported: the directory is at version {}",
-                           "importé : l'annuaire est à la version {}",
-                           {std::to_string(plan.directory.version)});
+    return support::bilingual("imported: the directory is at version {}",
+                              "importé : l'annuaire est à la version {}", plan.directory.version);
   }
-  return tables::message("imported into {}; the previous file, with its comments, is {}.bak",
-                         "importé dans {} ; l'ancien fichier, avec ses commentaires, est {}.bak",
-                         {flags.directory_file, flags.directory_file});
+  return support::bilingual("imported into {}; the previous file, with its comments, is {}.bak",
+                            "importé dans {} ; l'ancien fichier, avec ses commentaires, est {}.bak",
+                            flags.directory_file, flags.directory_file);
 }
 
 Result<void> set_import_options(tables::ImportOptions& options, const TableImportFlags& flags) {
