@@ -84,10 +84,11 @@ void Model::describe_times() {
     if (count == 0) continue;
     std::ranges::stable_sort(sample.times, {}, &Times::reading);
     const auto percentile = [&](std::size_t percent) {
-      return minutes_of(sample.times[(count * percent + 99) / 100 - 1].reading);
+      return tenths(minutes_of(sample.times[(count * percent + 99) / 100 - 1].reading));
     };
-    evidence_.modalities.push_back({static_cast<Modality>(modality), count, sample.mean_minutes,
-                                    percentile(10), percentile(50), percentile(90)});
+    evidence_.modalities.push_back(
+        {static_cast<Modality>(modality), count, count < Evidence::modality_readings_min,
+         tenths(sample.mean_minutes), percentile(10), percentile(50), percentile(90)});
   }
   double squares = 0;
   for (const Times& times : all_times_.times) {

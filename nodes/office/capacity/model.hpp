@@ -3,10 +3,12 @@
 #pragma once
 
 #include <array>
+#include <cmath>
 #include <map>
 #include <optional>
 #include <vector>
 
+#include "messages/replies/capacity.hpp"
 #include "nodes/office/capacity/demand.hpp"
 #include "nodes/office/capacity/replay/random.hpp"
 #include "nodes/office/capacity/replay/replay.hpp"
@@ -15,6 +17,8 @@ namespace vigie::capacity {
 
 inline constexpr std::size_t modality_count = static_cast<std::size_t>(Modality::other) + 1;
 
+inline double tenths(double value) { return std::round(value * 10) / 10; }
+
 /// How much history there is.
 struct Evidence {
   static constexpr int days_min = 7, days_good = 21;
@@ -22,18 +26,12 @@ struct Evidence {
   /// With fewer, a modality takes the reading times of all modalities.
   static constexpr std::size_t modality_readings_min = 10;
 
-  struct ReadingTimes {
-    Modality modality = Modality::ct;
-    std::size_t count = 0;
-    double mean = 0, p10 = 0, median = 0, p90 = 0;  ///< minutes
-  };
-
   UtcTime from, until;
   std::size_t exams = 0, readings = 0;
   std::array<std::size_t, urgency_count> exams_by_urgency{};
   bool is_complete = true;
-  double turnaround_minutes = 0;  ///< the mean
-  std::vector<ReadingTimes> modalities;
+  double turnaround_minutes = 0;                  ///< the mean
+  std::vector<replies::ReadingTimes> modalities;  ///< rounded to tenths
 
   int days() const;
   bool is_enough() const { return days() >= days_min && readings >= readings_min; }

@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <cmath>
 
+#include "messages/support/timestamps.hpp"
+
 namespace vigie::capacity {
 namespace {
 
@@ -59,7 +61,7 @@ Score sum_of(const std::vector<Score>& scores) {
 }
 
 /// @param runs At least two, with at least one exam.
-Night::Verdict verdict_of(const std::vector<Score>& runs, double tolerance) {
+NightVerdict verdict_of(const std::vector<Score>& runs, double tolerance) {
   constexpr double t_90_percent = 1.4;  // one-sided, for nine runs
   const Score sum = sum_of(runs);
   const double share = sum.delayed / sum.exams;
@@ -67,8 +69,8 @@ Night::Verdict verdict_of(const std::vector<Score>& runs, double tolerance) {
   for (const Score& run : runs) squares += std::pow(run.delayed - share * run.exams, 2);
   const auto count = static_cast<double>(runs.size());
   const double margin = t_90_percent * std::sqrt(squares * count / (count - 1)) / sum.exams;
-  if (share - margin > tolerance) return Night::Verdict::understaffed;
-  return share + margin > tolerance ? Night::Verdict::borderline : Night::Verdict::sufficient;
+  if (share - margin > tolerance) return NightVerdict::understaffed;
+  return share + margin > tolerance ? NightVerdict::borderline : NightVerdict::sufficient;
 }
 
 void judge_night(Night& night, const std::vector<RunScores>& runs, std::size_t day,
@@ -90,16 +92,16 @@ void judge_night(Night& night, const std::vector<RunScores>& runs, std::size_t d
     const Score urgent = sum_of(
         across(runs, [&](const RunScores& run) { return run.nights[day].urgent_by_hour[hour]; }));
     if (urgent.exams >= hour_exams_min && urgent.delayed > (0.5 + tolerance) * urgent.exams) {
-      night.verdict = Night::Verdict::understaffed;
+      night.verdict = NightVerdict::understaffed;
     }
   }
 }
 
-void count_readers(Night& night, const Model& model, const Schedule& schedule,
+void count_readers(Night& night, std::int64_t day, const Model& model, const Schedule& schedule,
                    const Needed& needed) {
   const LocalClock& clock = model.clock();
-  const UtcTime from = clock.start_of_night(night.day);
-  const UtcTime until = clock.start_of_service_day(night.day + 1);
+  const UtcTime from = clock.start_of_night(day);
+  const UtcTime until = clock.start_of_service_day(day + 1);
   night.readers_min = schedule.readers_at(from);
   int missing_max = 0;
   for (UtcTime at = from; at < until; at = at + Schedule::slot) {
@@ -111,7 +113,7 @@ void count_readers(Night& night, const Model& model, const Schedule& schedule,
     night.missing_reader_hours += missing * minutes_of(Schedule::slot) / 60;
     if (missing > missing_max) night.shortest_hour = static_cast<int>(hour % 24);
     missing_max = std::max(missing_max, missing);
-    if (readers == 0 && model.demand().rate[hour] > 0) night.verdict = Night::Verdict::understaffed;
+    if (readers == 0 && model.demand().rate[hour] > 0) night.verdict = NightVerdict::understaffed;
   }
 }
 
@@ -152,10 +154,11 @@ Result<Outlook> outlook_of(const Directory& directory, const Model& model, const
   }
   for (int day = 0; day < days.count; ++day) {
     Night& night = outlook.nights.emplace_back();
-    night.day = days.first + day;
+    night.date = support::iso_day(days.first + day);
+    night.verdict = NightVerdict::sufficient;
     judge_night(night, runs, static_cast<std::size_t>(day), tolerance);
-    count_readers(night, model, schedule, needed);
-    if (!schedule.follows_roster()) night.verdict = Night::Verdict::no_roster;
+    count_readers(night, days.first + day, model, schedule, needed);
+    if (!schedule.follows_roster()) night.verdict = NightVerdict::no_roster;
   }
   const auto last = last_night_of_roster(directory, model.clock());
   if (last && *last >= days.first + days.count) outlook.roster_continues_to = last;

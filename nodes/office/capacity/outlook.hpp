@@ -10,20 +10,8 @@
 
 namespace vigie::capacity {
 
-struct Night {
-  using Verdict = replies::NightVerdict;
-
-  std::int64_t day = 0;  ///< on whose evening it begins
-  Verdict verdict = Verdict::sufficient;
-  Service service;
-  /// With the largest share of delayed exams; nothing if each has too few exams to tell.
-  std::optional<Urgency> worst_urgency;
-  Range worst_delayed_percent;
-  int readers_min = 0, readers_max = 0;
-  double missing_reader_hours = 0;  ///< against Needed
-  /// The local hour that lacks most readers; nothing if none lacks any.
-  std::optional<int> shortest_hour;
-};
+using Night = replies::CapacityNight;
+using replies::NightVerdict;
 
 struct Outlook {
   Days days;

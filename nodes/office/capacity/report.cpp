@@ -10,7 +10,7 @@
 namespace vigie::capacity {
 namespace {
 
-double tenths(double value) { return std::round(value * 10) / 10; }
+using capacity::tenths;
 
 Range tenths(const Range& range) {
   return {tenths(range.low), tenths(range.mean), tenths(range.high)};
@@ -32,16 +32,6 @@ replies::CapacityOutcome tenths(const replies::CapacityOutcome& outcome) {
 
 replies::CapacityHistory history_summary(const Evidence& evidence) {
   using replies::HistoryQuality;
-  std::vector<replies::ReadingTimes> modalities;
-  for (const Evidence::ReadingTimes& times : evidence.modalities) {
-    modalities.push_back({.modality = times.modality,
-                          .readings = times.count,
-                          .too_few = times.count < Evidence::modality_readings_min,
-                          .mean_minutes = tenths(times.mean),
-                          .p10_minutes = tenths(times.p10),
-                          .median_minutes = tenths(times.median),
-                          .p90_minutes = tenths(times.p90)});
-  }
   const bool is_enough = evidence.is_enough();
   return {.quality = evidence.is_good() ? HistoryQuality::good
                      : is_enough        ? HistoryQuality::limited
@@ -54,7 +44,7 @@ replies::CapacityHistory history_summary(const Evidence& evidence) {
           .days_wanted = is_enough ? Evidence::days_good : Evidence::days_min,
           .readings_wanted = is_enough ? Evidence::readings_good : Evidence::readings_min,
           .turnaround_minutes = tenths(evidence.turnaround_minutes),
-          .modalities = std::move(modalities)};
+          .modalities = evidence.modalities};
 }
 
 replies::CapacityHour hour_row(const Plan& plan, const Evidence& evidence, std::size_t hour) {
@@ -73,16 +63,11 @@ replies::CapacityHour hour_row(const Plan& plan, const Evidence& evidence, std::
   return row;
 }
 
-replies::CapacityNight night_row(const Night& night) {
-  return {.date = support::iso_day(night.day),
-          .verdict = night.verdict,
-          .readers_min = night.readers_min,
-          .readers_max = night.readers_max,
-          .missing_reader_hours = tenths(night.missing_reader_hours),
-          .shortest_hour = night.shortest_hour,
-          .worst_urgency = night.worst_urgency,
-          .worst_delayed_percent = tenths(night.worst_delayed_percent),
-          .service = tenths(night.service)};
+Night tenths(Night night) {
+  night.missing_reader_hours = tenths(night.missing_reader_hours);
+  night.worst_delayed_percent = tenths(night.worst_delayed_percent);
+  night.service = tenths(night.service);
+  return night;
 }
 
 replies::CapacityPlan plan_reply(const Rules& rules, const Plan& plan, const Evidence& evidence) {
@@ -104,7 +89,7 @@ replies::CapacityPlan plan_reply(const Rules& rules, const Plan& plan, const Evi
     reply.urgencies.push_back({urgency, tenths(minutes_of(kpi::default_target(rules, urgency))),
                                tenths(outlook.by_urgency[i])});
   }
-  for (const Night& night : outlook.nights) reply.nights.push_back(night_row(night));
+  for (const Night& night : outlook.nights) reply.nights.push_back(tenths(night));
   for (std::size_t hour = 0; hour < hours_per_week; ++hour) {
     const int readers = reply.hours.emplace_back(hour_row(plan, evidence, hour)).readers;
     reply.reader_hours_per_week += readers;

@@ -1,9 +1,12 @@
 #include "nodes/office/service_report/month.hpp"
 
+#include <fmt/core.h>
+
 #include <nlohmann/json.hpp>
 
 #include "config/zones/zones.hpp"
 #include "messages/calendar/civil.hpp"
+#include "messages/replies/reply.hpp"
 
 namespace vigie::service_report {
 namespace {
@@ -31,22 +34,20 @@ Result<std::string> statistics_query(const Month& month) {
   const auto offsets = zones::offsets_of(month.zone, UtcTime{} + 24_h * (first - 1),
                                          UtcTime{} + 24_h * (first + days + 1));
   if (!offsets) return offsets.error();
-  nlohmann::ordered_json query = {{"from", month.text() + "-01"},
-                                  {"to", month.text() + '-' + std::to_string(days)},
-                                  {"hospital", month.hospital},
-                                  {"service", true}};
+  replies::Json query = {{"from", month.text() + "-01"},
+                         {"to", month.text() + '-' + std::to_string(days)},
+                         {"hospital", month.hospital},
+                         {"service", true}};
   for (const calendar::Offset& offset : *offsets) {
     query["offsets"].push_back(
         {{"from", offset.from.value}, {"minutes", offset.ahead.value / (1_min).value}});
   }
-  return query.dump(-1, ' ', false, nlohmann::ordered_json::error_handler_t::replace);
+  return replies::json_text(query);
 }
 
 }  // namespace
 
-std::string Month::text() const {
-  return calendar::digits(year, 4) + '-' + calendar::digits(number, 2);
-}
+std::string Month::text() const { return fmt::format("{:04}-{:02}", year, number); }
 
 Result<Month> month_of(const Directory& directory, const std::string& hospital,
                        const std::string& typed, UtcTime now) {

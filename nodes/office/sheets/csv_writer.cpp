@@ -110,4 +110,11 @@ std::string without_text_marks(std::string_view cell) {
   return text;
 }
 
+Result<std::string> write_tables(const std::vector<Table>& tables, Format format,
+                                 Language language) {
+  if (format == Format::xlsx) return write_xlsx(tables);
+  VIGIE_ASSERT(tables.size() == 1);
+  return write_csv(tables[0], language == Language::french ? CsvStyle::french : CsvStyle::english);
+}
+
 }  // namespace vigie::sheets

@@ -10,6 +10,7 @@
 #include <variant>
 #include <vector>
 
+#include "messages/types/reason.hpp"
 #include "messages/types/result.hpp"
 
 namespace vigie::sheets {
@@ -47,5 +48,9 @@ std::string without_text_marks(std::string_view cell);
 /// The bytes of a workbook with one worksheet for each table. Uses temporary files.
 /// @errors Errc::bad_value: a name, a text or a table that XLSX cannot hold. Errc::io_error.
 Result<std::string> write_xlsx(const std::vector<Table>& tables);
+
+/// A file for people who read `language`. A CSV file holds only one table. @errors as write_xlsx().
+Result<std::string> write_tables(const std::vector<Table>& tables, Format format,
+                                 Language language);
 
 }  // namespace vigie::sheets

@@ -76,11 +76,7 @@ Result<std::string> export_tables(const Directory& directory, const ExportOption
     if (!table) return table.error();
     tables.push_back(std::move(table).value());
   }
-  if (options.format == sheets::Format::xlsx) return sheets::write_xlsx(tables);
-  VIGIE_ASSERT(tables.size() == 1);
-  const bool is_french = options.language == Language::french;
-  return sheets::write_csv(tables.front(),
-                           is_french ? sheets::CsvStyle::french : sheets::CsvStyle::english);
+  return sheets::write_tables(tables, options.format, options.language);
 }
 
 }  // namespace vigie::tables

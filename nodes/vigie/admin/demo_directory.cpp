@@ -6,6 +6,8 @@
 #include <utility>
 #include <vector>
 
+#include "messages/support/text.hpp"
+
 namespace vigie::cli {
 namespace {
 
@@ -110,8 +112,7 @@ class DirectoryAdapter {
     Establishment place = *std::ranges::find_if(
         sample_.establishments, [&](const Establishment& e) { return e.doors.front() == model; });
     place.id = {added_hospital + site.id.value};
-    place.name = "hopital-";
-    for (const char c : site.code) place.name += static_cast<char>(c - 'A' + 'a');
+    place.name = "hopital-" + support::lower_case(site.code);
     place.legal_entity = {place.id.value};
     place.finess = settings::with_check_digit("99009" + std::to_string(place.id.value));
     place.doors = doors_from(site.id);

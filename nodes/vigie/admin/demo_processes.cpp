@@ -14,18 +14,13 @@
 #include <sstream>
 
 #include "nodes/vigie/common/cli.hpp"
+#include "storage/files/files.hpp"
 
 namespace vigie::cli {
 namespace {
 
 constexpr int demo_poll_ms = 10;
 constexpr std::size_t demo_message_bytes = 1500;
-
-std::string demo_file_content(const std::filesystem::path& file) {
-  std::ostringstream text;
-  text << std::ifstream(file).rdbuf();
-  return text.str();
-}
 
 bool redirect_descriptor(int target, const char* file, int flags) {
   const int fd = ::open(file, flags | O_CLOEXEC, 0600);
@@ -98,7 +93,7 @@ Result<std::string> DemoProcesses::run(const std::string& name,
     return ended.error();
   }
   if (status != 0) return Error{Errc::busy, name + " failed:\n" + messages_of(name)};
-  return demo_file_content(folder_ / (name + ".out"));
+  return files::read(folder_ / (name + ".out")).value_or("");
 }
 
 Result<void> DemoProcesses::check(const std::string& what) {
@@ -123,7 +118,7 @@ Result<void> DemoProcesses::wait_for(const std::string& what,
 }
 
 std::string DemoProcesses::messages_of(const std::string& name) const {
-  const std::string log = demo_file_content(folder_ / (name + ".log"));
+  const std::string log = files::read(folder_ / (name + ".log")).value_or("");
   return log.size() > demo_message_bytes ? log.substr(log.size() - demo_message_bytes) : log;
 }
 

@@ -9,10 +9,12 @@
 #include "config/settings/client_file.hpp"
 #include "config/settings/directory_file.hpp"
 #include "config/settings/settings.hpp"
+#include "messages/support/text.hpp"
 #include "nodes/link/curve.hpp"
 #include "nodes/vigie/admin/demo_directory.hpp"
 #include "nodes/vigie/common/cli.hpp"
 #include "nodes/vigie/common/text_input.hpp"
+#include "storage/files/files.hpp"
 
 namespace vigie::cli {
 namespace fs = std::filesystem;
@@ -22,11 +24,7 @@ constexpr std::uint32_t person_key = 1000;  // + person; nodes: the site's id
 constexpr const char* board_key_file = "board-node.key";
 
 Result<void> write_file(const fs::path& path, const std::string& text) {
-  std::ofstream out(path, std::ios::binary | std::ios::trunc);
-  out << text;
-  out.close();
-  if (out) return {};
-  return Error{Errc::io_error, path.string() + ": cannot be written"};
+  return files::replace(path, text, {.permissions = std::nullopt, .is_synced = false});
 }
 
 /// Makes one federation; each step fills `made_` and the folder.
@@ -68,10 +66,9 @@ Result<void> Demonstration::check() {
   std::set<std::string> names;
   for (const DemoSite& site : wish_.sites) {
     if (!settings::is_name(site.name) || site.name == "people" || site.name == "keys") {
-      return Error{
-          Errc::bad_value,
+      return bad_value(
           "--site " + site.name +
-              ": expected 1 to 32 characters of a-z, 0-9 and '-', other than `people` and `keys`"};
+          ": expected 1 to 32 characters of a-z, 0-9 and '-', other than `people` and `keys`");
     }
     if (!names.insert(site.name).second) {
       return Error{Errc::bad_value, "--site " + site.name + ": given twice"};
@@ -79,16 +76,16 @@ Result<void> Demonstration::check() {
   }
   const auto voters = std::ranges::count(wish_.sites, false, &DemoSite::is_learner);
   if (voters % 2 == 0) {
-    return Error{Errc::bad_value, std::to_string(voters) +
-                                      " voters: the number must be odd. Make a centre a learner "
-                                      "(--learner NAME), or add a witness (--site temoin)"};
+    return bad_value(std::to_string(voters) +
+                     " voters: the number must be odd. Make a centre a learner "
+                     "(--learner NAME), or add a witness (--site temoin)");
   }
   if (wish_.sites.size() > 15)
     return Error{Errc::bad_value, "`vigie init` creates at most 15 sites"};
   const auto last = wish_.base_port + 100 * (wish_.sites.size() + 1);
   if (wish_.base_port < 1024 || last > 65'535) {
-    return Error{Errc::bad_value, "--base-port: must be at least 1024, and the last port used (" +
-                                      std::to_string(last) + ") at most 65535"};
+    return bad_value("--base-port: must be at least 1024, and the last port used (" +
+                     std::to_string(last) + ") at most 65535");
   }
   if (fs::exists(wish_.folder / "client.toml")) {
     return Error{Errc::locked, wish_.folder.string() +
@@ -182,10 +179,8 @@ settings::FeedSettings Demonstration::feed(std::size_t site, const Establishment
   const auto port = wish_.base_port + 100 * (static_cast<int>(site) + 1) + number;
   feed.listen = {"127.0.0.1", static_cast<std::uint16_t>(port)};
   if (!place.recipients.empty()) feed.results = settings::ResultsAddress{false, wish_.reports};
-  std::string upper;
-  for (const char c : place.name) {
-    if (c != '-') upper += static_cast<char>(std::toupper(static_cast<unsigned char>(c)));
-  }
+  std::string upper = support::upper_case(place.name);
+  std::erase(upper, '-');
   settings::FeedIdentifiers names{place.name, {}, {upper}};
   if (slug(place.name) != slug(upper)) names.aliases.push_back(place.name);
   if (settings::is_finess(place.finess)) names.finess.push_back(place.finess);

@@ -8,6 +8,7 @@
 #include "messages/types/limits.hpp"
 #include "nodes/hospital/feed_map.hpp"
 #include "nodes/vigie/common/hours.hpp"
+#include "storage/files/files.hpp"
 
 namespace vigie::cli {
 namespace fs = std::filesystem;
@@ -85,8 +86,8 @@ Result<std::pair<std::string, std::vector<hl7::Order>>> orders_in(
     }
   }
   if (!others.empty()) {
-    return Error{Errc::bad_value,
-                 "the message fits several feeds (" + by + others + "): choose one with --feed"};
+    return bad_value("the message fits several feeds (" + by + others +
+                     "): choose one with --feed");
   }
   if (by.empty()) return error_of(*refusal);
   return std::pair{by, std::move(orders)};
@@ -106,15 +107,12 @@ const hl7::Feed& feed_of(const std::string& message, const std::vector<hl7::Feed
 }  // namespace
 
 Result<hl7::MessageFile> read_hl7_file(const fs::path& path) {
-  std::ifstream in(path, std::ios::binary);
-  if (!in || fs::is_directory(path)) {
-    return Error{Errc::not_found, path.string() + ": cannot be read"};
-  }
-  std::string bytes{std::istreambuf_iterator<char>(in), {}};
-  if (bytes.size() > hl7_file_bytes_max) {
+  const auto bytes = fs::is_directory(path) ? std::nullopt : files::read(path);
+  if (!bytes) return Error{Errc::not_found, path.string() + ": cannot be read"};
+  if (bytes->size() > hl7_file_bytes_max) {
     return Error{Errc::too_large, path.string() + ": more than 64 MiB"};
   }
-  auto file = hl7::split_file(bytes);
+  auto file = hl7::split_file(*bytes);
   if (!file) return Error{file.error().code, path.string() + ": " + file.error().what};
   return file;
 }
@@ -160,14 +158,13 @@ Result<Hl7Request> understand(const std::string& message, const std::vector<hl7:
   Hl7Request out{read->first, {}};
   for (hl7::Order& order : read->second) {
     if (asks_for_nothing(order)) {
-      return Error{Errc::bad_value,
-                   "the message contains no order; the MLLP listener would only acknowledge it"};
+      return bad_value(
+          "the message contains no order; the MLLP listener would only acknowledge it");
     }
     if (order.action != hl7::Action::submit) {
-      return Error{
-          Errc::bad_value,
+      return bad_value(
           std::string(name_of(order.action)) + " of " + order.request.key.number +
-              ": `vigie submit` takes only new orders; send changes to the feed's MLLP listener"};
+          ": `vigie submit` takes only new orders; send changes to the feed's MLLP listener");
     }
     hospital::complete(order, federation);
     out.submit.message_id = order.message_id;

@@ -27,8 +27,7 @@ Result<Json> patient_argument(const Live& live, const PatientSelection& selectio
   if (selection.reason.size() > limits::name_bytes ||
       selection.number.size() > limits::name_bytes || !is_utf8(selection.reason) ||
       !is_utf8(selection.number)) {
-    return Error{Errc::bad_value,
-                 "the patient number and --reason take at most 128 bytes of UTF-8"};
+    return bad_value("the patient number and --reason take at most 128 bytes of UTF-8");
   }
   if (selection.exams.size() > selected_exams_max) {
     return Error{Errc::bad_value, "--exam: at most 128 exams at a time"};

@@ -1,6 +1,7 @@
 // vigie demo: Vigie's main job with real nodes, from the installed programs alone. A hospital sends
 // an HL7 order to Marseille, a radiologist reads it in Bordeaux, and the hospital gets the report.
 #include <fcntl.h>
+#include <fmt/core.h>
 #include <netinet/in.h>
 #include <sys/socket.h>
 #include <unistd.h>
@@ -21,6 +22,7 @@
 #include "messages/hl7/syntax/mllp.hpp"
 #include "messages/replies/exam.hpp"
 #include "messages/replies/status.hpp"
+#include "messages/support/text.hpp"
 #include "messages/types/result.hpp"
 #include "nodes/mllp/stream.hpp"
 #include "nodes/vigie/admin/demo_processes.hpp"
@@ -343,21 +345,16 @@ Result<Json> Demo::automatic(std::vector<std::string> words, const std::string& 
 }
 
 void Demo::print_step(const std::string& where, const std::string& text) const {
-  constexpr std::size_t column = 11;
-  if (globals_.json) return;
-  const std::size_t gap = where.size() < column ? column - where.size() : 1;
-  tell(globals_, {}, where + std::string(gap, ' ') + text);
+  if (!globals_.json) tell(globals_, {}, fmt::format("{:10} {}", where, text));
 }
 
 /// One line for each segment, cut to the width of a terminal.
 void Demo::print_message(const std::string& message) const {
   constexpr std::size_t bytes_max = 84;
-  for (const std::string_view segment : hl7::split(message, '\r', message.size() + 1)) {
-    if (segment.empty()) continue;
+  for (const std::string& segment : support::split(message, "\r")) {
     std::size_t size = std::min(segment.size(), bytes_max);
     while (size < segment.size() && (segment[size] & 0xc0) == 0x80) --size;  // inside a character
-    print_step("",
-               "  " + std::string(segment.substr(0, size)) + (size < segment.size() ? "..." : ""));
+    print_step("", "  " + segment.substr(0, size) + (size < segment.size() ? "..." : ""));
   }
 }
 

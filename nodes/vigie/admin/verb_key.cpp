@@ -46,10 +46,9 @@ Result<PublicKey> public_key(const std::string& typed) {
   if (const auto key = settings::parse_public_key(signs)) return *key;
   auto read = link::read_public_key_file(typed);
   if (read || read.error().code != Errc::not_found) return read;
-  return Error{Errc::bad_value,
-               typed +
+  return bad_value(typed +
                    ": neither a 40-character public key nor a file that contains one. Put "
-                   "the key in single quotes: the shell interprets some of its characters"};
+                   "the key in single quotes: the shell interprets some of its characters");
 }
 
 struct ConfirmFlags {
@@ -62,10 +61,9 @@ Result<void> read_date(const char* flag, const std::string& typed, std::optional
   if (typed.empty()) return {};
   moment = settings::parse_day_or_moment(typed);
   if (moment) return {};
-  return Error{Errc::bad_value,
-               std::string(flag) + ' ' + typed +
+  return bad_value(std::string(flag) + ' ' + typed +
                    ": expected a date such as 2026-11-22 (midnight UTC) or a time such as "
-                   "2026-11-22T18:00+01:00"};
+                   "2026-11-22T18:00+01:00");
 }
 
 /// In a year, at noon: no guard ends with it. The same all day long, so that who says it twice

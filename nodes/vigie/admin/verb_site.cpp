@@ -48,8 +48,7 @@ Result<ChangeSite> order_of(SiteChange what, const SiteFlags& flags) {
   if (!flags.key.empty()) {
     const auto key = settings::parse_public_key(flags.key);
     if (!key)
-      return Error{Errc::bad_value,
-                   "--key: expected the 40 characters that `vigie key show FILE` prints"};
+      return bad_value("--key: expected the 40 characters that `vigie key show FILE` prints");
     site.node_key = *key;
   }
   site.id = {static_cast<std::uint16_t>(flags.id)};

@@ -89,9 +89,9 @@ std::string diff_text(const settings::DirectoryDiff& diff) {
 
 Result<void> may_be_sent(const Directory& wanted, Level level, const std::string& what) {
   if (!has_administrator(wanted, utc_now())) {
-    return Error{Errc::bad_value, what +
-                                      ": no administrator has a key that stays valid, so the "
-                                      "directory could never be changed again"};
+    return bad_value(what +
+                     ": no administrator has a key that stays valid, so the "
+                     "directory could never be changed again");
   }
   if (const auto supported = check_level(wanted, level); !supported) {
     return Error{supported.error().code, what + ": " + supported.error().what};

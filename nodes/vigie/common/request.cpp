@@ -24,14 +24,14 @@ Result<Request> request_of(const RequestFlags& flags, const Establishment& estab
   }
   r.modality = hl7::modality_of_code(flags.modality);
   if (r.modality == Modality::unknown && !flags.modality.empty()) {
-    return Error{Errc::bad_value, "--modality " + flags.modality +
-                                      ": expected a DICOM modality code such as CT, MR, CR or DX"};
+    return bad_value("--modality " + flags.modality +
+                     ": expected a DICOM modality code such as CT, MR, CR or DX");
   }
   r.region = region_of(flags.region);
   if (r.region == Region::unknown && !flags.region.empty() && flags.region != "unknown") {
-    return Error{Errc::bad_value, "--region " + flags.region +
-                                      ": expected head, neck, chest, abdomen_pelvis, spine, limb, "
-                                      "whole_body"};
+    return bad_value("--region " + flags.region +
+                     ": expected head, neck, chest, abdomen_pelvis, spine, limb, "
+                     "whole_body");
   }
   if (!urgency_of(flags.urgency, r.asked)) {
     return Error{Errc::bad_value, "--urgency " + flags.urgency + ": expected p0, p1, p2 or p3"};

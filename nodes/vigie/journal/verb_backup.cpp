@@ -6,6 +6,7 @@
 #include <iostream>
 #include <nlohmann/json.hpp>
 
+#include "messages/support/timestamps.hpp"
 #include "nodes/vigie/common/hours.hpp"
 #include "nodes/vigie/journal/backup_records.hpp"
 #include "nodes/vigie/journal/centre_keys.hpp"
@@ -42,19 +43,16 @@ Result<std::optional<link::KeyPair>> signing_key(const BackupFlags& flags, const
 
 /// "lyon-20261224T043000Z.vigie-backup": by name they are in the order of their time.
 std::string file_name_of(const std::string& site, UtcTime now) {
-  const std::time_t seconds = now.value / 1000;
-  std::tm parts{};
-  ::gmtime_r(&seconds, &parts);
-  char stamp[32];
-  std::strftime(stamp, sizeof stamp, "%Y%m%dT%H%M%SZ", &parts);
-  return site + "-" + stamp + std::string(ending);
+  std::string stamp = support::iso_utc(now).substr(0, 19);
+  std::erase_if(stamp, [](char c) { return c == '-' || c == ':'; });
+  return site + '-' + stamp + 'Z' + std::string(ending);
 }
 
 /// Removes the oldest of `site` until `keep` are left.
 void remove_old(const fs::path& folder, const std::string& site, std::size_t keep) {
   std::vector<fs::path> all;
   std::error_code ignored;
-  const std::size_t length = file_name_of(site, {}).size();
+  const std::size_t length = file_name_of(site, utc_now()).size();
   for (const auto& file : fs::directory_iterator(folder, ignored)) {
     const std::string name = file.path().filename();
     const bool is_one = name.starts_with(site + "-") && name.ends_with(ending);

@@ -142,7 +142,7 @@ int dump(const std::string& dir, bool raw, std::uint64_t from) {
       if (raw) {
         storage::append_record(out, entry, chain);
       } else {
-        out += row_of(entry, chain).dump(-1, ' ', false, Json::error_handler_t::replace) + '\n';
+        out += replies::json_text(row_of(entry, chain)) + '\n';
       }
       index = next(entry.index);
     }

@@ -79,9 +79,7 @@ Result<void> confirm(const RecoverFlags& flags, std::vector<std::string> lost) {
               << std::flush;
     std::string line;
     std::getline(std::cin, line);
-    std::replace(line.begin(), line.end(), ',', ' ');
-    std::istringstream words(line);
-    for (std::string word; words >> word;) named.push_back(word);
+    named = support::split(line, ", \t\r");
   }
   std::ranges::sort(named);
   std::ranges::sort(lost);

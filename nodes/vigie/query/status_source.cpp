@@ -26,8 +26,7 @@ Result<void> keep_only(Place& place, const std::string& centre) {
   for (const settings::Centre& c : place.client.centres) known += ' ' + c.site;
   std::erase_if(place.client.centres, [&](const settings::Centre& c) { return c.site != centre; });
   if (!place.client.centres.empty()) return {};
-  return Error{Errc::bad_value,
-               "no centre \"" + centre + "\" in " + place.file.string() + "; it has:" + known};
+  return bad_value("no centre \"" + centre + "\" in " + place.file.string() + "; it has:" + known);
 }
 
 std::shared_ptr<ParallelQuery> start_query(client::Client& client, QueryKind kind) {

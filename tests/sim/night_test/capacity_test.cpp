@@ -11,7 +11,7 @@
 namespace vigie::night {
 namespace {
 
-using capacity::Night;
+using capacity::Night, capacity::NightVerdict;
 using rig::monday;
 
 constexpr capacity::Effort least_effort{.exams = 0};
@@ -194,8 +194,7 @@ TEST(Capacity, TheReadersNeededAreThoseOfTheErlangModel) {
   EXPECT_NEAR(mean, 4, 0.4);
   EXPECT_FALSE(plan.outlook.follows_roster);
   ASSERT_EQ(plan.outlook.nights.size(), 7U);
-  for (const Night& night : plan.outlook.nights)
-    EXPECT_EQ(night.verdict, Night::Verdict::no_roster);
+  for (const Night& night : plan.outlook.nights) EXPECT_EQ(night.verdict, NightVerdict::no_roster);
 }
 
 TEST(Capacity, BeginsTonightEvenIfTheRosterBeginsLater) {
@@ -206,7 +205,7 @@ TEST(Capacity, BeginsTonightEvenIfTheRosterBeginsLater) {
   const auto study = run_study(directory, history, question, least_effort);
   const std::vector<Night>& nights = study->plan.value().outlook.nights;
   ASSERT_EQ(nights.size(), 3U);
-  EXPECT_EQ(nights[0].verdict, Night::Verdict::understaffed);
+  EXPECT_EQ(nights[0].verdict, NightVerdict::understaffed);
   EXPECT_EQ(nights[0].readers_max, 0);
   question.days = 1;
   const auto json = to_json(
@@ -233,10 +232,9 @@ TEST(Capacity, FindsTheNightsThatLackReadersOrPrivileges) {
   add(3, 6, 14_h, Modality::mr);
   const std::vector<Night> nights = plan_of(directory, history).outlook.nights;
   ASSERT_EQ(nights.size(), 4U);
-  EXPECT_EQ(support::iso_day(nights[0].day), "2027-01-18");
-  EXPECT_EQ(nights[0].verdict, Night::Verdict::sufficient);
-  for (std::size_t i = 1; i < 4; ++i)
-    EXPECT_EQ(nights[i].verdict, Night::Verdict::understaffed) << i;
+  EXPECT_EQ(nights[0].date, "2027-01-18");
+  EXPECT_EQ(nights[0].verdict, NightVerdict::sufficient);
+  for (std::size_t i = 1; i < 4; ++i) EXPECT_EQ(nights[i].verdict, NightVerdict::understaffed) << i;
   EXPECT_EQ(nights[1].shortest_hour, 7);
   EXPECT_GT(nights[2].missing_reader_hours, 10);
   EXPECT_GT(nights[3].worst_delayed_percent.low, 80);

@@ -1,5 +1,7 @@
 #include "nodes/office/tables/cells/dates.hpp"
 
+#include <fmt/core.h>
+
 #include <algorithm>
 #include <array>
 #include <cmath>
@@ -7,6 +9,7 @@
 #include <vector>
 
 #include "messages/calendar/civil.hpp"
+#include "messages/support/timestamps.hpp"
 #include "nodes/office/tables/cells/words.hpp"
 
 namespace vigie::tables {
@@ -260,16 +263,15 @@ std::string day_text(LocalTime time, Language language) {
   constexpr std::array french = {"lun. ", "mar. ", "mer. ", "jeu. ", "ven. ", "sam. ", "dim. "};
   constexpr std::array english = {"Mon ", "Tue ", "Wed ", "Thu ", "Fri ", "Sat ", "Sun "};
   const calendar::CivilTime civil = calendar::civil_time({time.value});
-  const std::string year = calendar::digits(civil.year, 4);
-  const std::string month = calendar::digits(civil.month, 2), day = calendar::digits(civil.day, 2);
-  return language == Language::french
-             ? french.at(weekday_of(time)) + day + '/' + month + '/' + year
-             : english.at(weekday_of(time)) + year + '-' + month + '-' + day;
+  if (language == Language::english)
+    return english.at(weekday_of(time)) + support::iso_day(time.value / (24_h).value);
+  return fmt::format("{}{:02}/{:02}/{:04}", french.at(weekday_of(time)), civil.day, civil.month,
+                     civil.year);
 }
 
 std::string time_text(LocalTime time) {
   const calendar::CivilTime civil = calendar::civil_time({time.value});
-  return calendar::digits(civil.hour, 2) + 'h' + calendar::digits(civil.minute, 2);
+  return fmt::format("{:02}h{:02}", civil.hour, civil.minute);
 }
 
 }  // namespace vigie::tables

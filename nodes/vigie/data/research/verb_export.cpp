@@ -116,7 +116,7 @@ Result<Json> export_argument(const Directory& directory, const search::StudyKey&
     if (!hospital) return hospital.error();
     argument["hospitals"].push_back(*hospital);
   }
-  const std::string text = argument.dump(-1, ' ', false, Json::error_handler_t::replace);
+  const std::string text = replies::json_text(argument);
   if (text.size() + cursor_bytes_max > limits::query_object_bytes) {
     return bad_value(
         "too many hospitals, or too long an option; without --hospital all are exported");
@@ -280,8 +280,7 @@ void print_research_table(const Globals& globals, const sheets::Table& table) {
       if (const auto* text = std::get_if<std::string>(&table.rows[row][i])) value = *text;
       if (const auto* number = std::get_if<std::int64_t>(&table.rows[row][i])) value = *number;
     }
-    std::cout << (row > 1 ? ",\n" : "")
-              << object.dump(-1, ' ', false, Json::error_handler_t::replace);
+    std::cout << (row > 1 ? ",\n" : "") << replies::json_text(object);
   }
   std::cout << "]\n" << std::flush;
 }
@@ -311,10 +310,7 @@ std::string research_summary(const ExportedRows& rows, const search::StudyKey& k
 
 int export_pseudonymised(const Globals& globals, const ResearchFlags& flags) {
   const auto reason = recorded_reason(flags.selection.reason);
-  if (!reason) {
-    complain(reason.error());
-    return Exit::usage;
-  }
+  if (!reason) return complain(reason.error()), Exit::usage;
   const auto key = read_study_key(flags.key_file);
   if (!key) return complain(key.error());
   catch_signals();

@@ -52,12 +52,8 @@ Result<void> write_service_report(const service_report::Report& report,
                                   const ServiceReportFlags& flags) {
   const auto format = sheets::format_of(flags.file);
   if (!format) return bad_value("--to: the file's name must end with .csv or .xlsx");
-  const sheets::Table table = service_report::as_one_table(report);
-  const auto style =
-      flags.language == Language::french ? sheets::CsvStyle::french : sheets::CsvStyle::english;
-  const Result<std::string> bytes = *format == sheets::Format::xlsx
-                                        ? sheets::write_xlsx({table})
-                                        : Result<std::string>(sheets::write_csv(table, style));
+  const auto bytes =
+      sheets::write_tables({service_report::as_one_table(report)}, *format, flags.language);
   if (!bytes) return bytes.error();
   files::NewFile file;
   if (auto begun = file.begin(flags.file); !begun) return begun;
