@@ -2,9 +2,7 @@
 #include <CLI/CLI.hpp>
 
 #include "nodes/vigie/common/cli.hpp"
-#include "nodes/vigie/common/completion.hpp"
 #include "nodes/vigie/common/program.hpp"
-#include "nodes/vigie/data_subcommands.hpp"
 #include "nodes/vigie/query/verb_local.hpp"
 #include "nodes/vigie/terminal/draft_file.hpp"
 #include "ops/telemetry/version.hpp"

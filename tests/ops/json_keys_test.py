@@ -34,19 +34,17 @@ SECTIONS |= {f'nodes/vigie/{folder}/verb_{verb}.cpp': ('Other subcommands',) for
     'journal': ('backup', 'journal', 'recover', 'replay', 'restore', 'stored_reports', 'verify'),
     'query': ('doctor', 'local', 'search', 'watch')}.items() for verb in verbs}
 SECTIONS |= {f'{name}.cpp': ('Other subcommands',) for name in (
-    'nodes/vigie/admin/erasure_status',
     'nodes/vigie/admin/patient_listing', 'nodes/vigie/admin/verb_patient',
     'nodes/vigie/data/research/verb_export', 'nodes/vigie/data/research/verb_service_report')}
 SECTIONS |= {f'nodes/vigie/data/tables/verb_table_{verb}.cpp': ('Other subcommands',)
              for verb in ('import', 'export')}
 #: Words of people, not of programs; names; and figures that have their own page.
-LEFT_OUT = {'verb_tables.cpp',
-            'capacity_command.cpp', 'capacity_text.cpp',
+LEFT_OUT = {'capacity_command.cpp', 'capacity_text.cpp',
             'context_text.cpp', 'demonstration.cpp', 'kpi_table.cpp', 'sayings.cpp', 'keystrokes.cpp',
             'words.cpp', 'completion.cpp', 'french_terms.cpp', 'demo_directory.cpp', 'status_problems.cpp',
             'audit_output.cpp', 'verb_audit.cpp'}
 #: No pair of a key and its value: lists of words, and tables of what words mean.
-WORDS = r'\s*(?:"[^"]*",|"[^"]*\s[^"]*"\}|[A-Z]\w+::\w+\}|\w+_help,)'
+WORDS = r'\s*(?:"[^"]*",|"[^"]*\s[^"]*"\}|[A-Z]\w+::\w+\}|\w+_help,|"en"\})'
 PAIR = re.compile(r'\{"([a-z][a-z0-9_]*)",(?!' + WORDS + ')')
 SET = re.compile(r'\["([a-z][a-z0-9_]*)"\] = ')
 OPS = re.compile(r'\b(?:say|emit)\("([a-z_]+)"')

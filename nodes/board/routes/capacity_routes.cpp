@@ -13,7 +13,7 @@
 
 #include "nodes/board/json/timestamps.hpp"
 #include "nodes/board/routes/route.hpp"
-#include "nodes/office/capacity/report.hpp"
+#include "nodes/office/capacity/study.hpp"
 #include "nodes/office/tables/typed_values.hpp"
 
 namespace vigie::board {

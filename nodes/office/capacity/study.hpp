@@ -5,6 +5,8 @@
 #include <optional>
 #include <string>
 
+#include "messages/replies/capacity.hpp"
+#include "nodes/office/capacity/forecast.hpp"
 #include "nodes/office/capacity/outlook.hpp"
 
 namespace vigie::capacity {
@@ -46,5 +48,11 @@ struct Study {
 /// @errors As check_question() and replay(). too_large: the load is too large to be simulated.
 Result<Study> run_study(const Directory& directory, const History& history,
                         const Question& question, const Effort& effort);
+
+// Studies and forecasts as `vigie capacity` and the board show them, rounded to tenths.
+
+replies::CapacityStudy study_reply(const Directory& directory, const Question& question,
+                                   const Study& study);
+replies::CapacityForecast forecast_reply(const Forecast& forecast);
 
 }  // namespace vigie::capacity

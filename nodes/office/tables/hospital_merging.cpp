@@ -5,9 +5,8 @@
 #include "config/settings/values.hpp"
 #include "messages/support/text.hpp"
 #include "messages/types/limits.hpp"
-#include "nodes/office/tables/cells/values.hpp"
+#include "nodes/office/tables/cells/table_row.hpp"
 #include "nodes/office/tables/columns/name_index.hpp"
-#include "nodes/office/tables/columns/names.hpp"
 #include "nodes/office/tables/columns/terms.hpp"
 #include "nodes/office/tables/merging.hpp"
 

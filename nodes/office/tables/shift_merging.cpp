@@ -13,8 +13,6 @@
 #include "messages/types/limits.hpp"
 #include "nodes/office/tables/columns/centre_clocks.hpp"
 #include "nodes/office/tables/columns/name_index.hpp"
-#include "nodes/office/tables/columns/names.hpp"
-#include "nodes/office/tables/columns/reader_index.hpp"
 #include "nodes/office/tables/columns/shift_hours.hpp"
 #include "nodes/office/tables/merging.hpp"
 #include "nodes/office/tables/replaced_periods.hpp"

@@ -1,9 +1,10 @@
-#include "nodes/vigie/common/completion.hpp"
-
+// Shell completion, generated from the command line's own CLI11 definitions.
 #include <CLI/CLI.hpp>
 #include <algorithm>
 #include <iostream>
 #include <string>
+
+#include "nodes/vigie/common/program.hpp"
 
 namespace vigie::cli {
 namespace {

@@ -8,11 +8,59 @@
 #include <cstring>
 #include <filesystem>
 #include <iostream>
-
-#include "nodes/vigie/common/help_page.hpp"
+#include <sstream>
 
 namespace vigie::cli {
 namespace {
+
+constexpr std::size_t columns_max = 100;
+constexpr std::size_t verb_columns = 14;
+
+/// With line ends where a line would have more than `columns`.
+std::string folded(const std::string& text, std::size_t columns) {
+  std::string out;
+  std::istringstream lines(text);
+  for (std::string line; std::getline(lines, line); out += '\n') {
+    std::istringstream words(line);
+    std::size_t used = 0;
+    for (std::string word; words >> word; used += word.size()) {
+      const bool fits = used + 1 + word.size() <= columns;
+      if (used > 0) out += fits ? ' ' : '\n';
+      used = used > 0 && fits ? used + 1 : 0;
+      out += word;
+    }
+  }
+  if (!out.empty() && text.back() != '\n') out.pop_back();
+  return out;
+}
+
+std::string help_row(const std::string& name, const std::string& meaning, std::size_t indent) {
+  std::ostringstream out;
+  CLI::detail::format_help(out, name, folded(meaning, columns_max - indent), indent);
+  return out.str();
+}
+
+/// The list of subcommands shows only the first line of each description. Long lines are wrapped.
+class HelpPage : public CLI::Formatter {
+ public:
+  std::string make_description(const CLI::App* verb) const override {
+    return folded(verb->get_description(), columns_max) + '\n';
+  }
+
+  std::string make_subcommand(const CLI::App* verb) const override {
+    const std::string all = verb->get_description();
+    return help_row(verb->get_name(), all.substr(0, all.find('\n')), verb_columns);
+  }
+
+  std::string make_option(const CLI::Option* option, bool is_positional) const override {
+    return help_row(make_option_name(option, is_positional) + make_option_opts(option),
+                    make_option_desc(option), get_column_width());
+  }
+
+  std::string make_footer(const CLI::App* verb) const override {
+    return folded(verb->get_footer(), columns_max) + '\n';
+  }
+};
 
 [[noreturn]] void run_data_program(char** argv) {
   std::error_code ignored;  // execv() reports the failure
@@ -69,11 +117,30 @@ int run_program(CLI::App& app, Globals& globals, const int& code, int argc, char
   return code;
 }
 
-void forward_to_data_program(CLI::App& parent, const std::string& name, const std::string& summary,
-                             char** argv) {
-  parent.add_subcommand(name, summary)->preparse_callback([argv](std::size_t) {
-    run_data_program(argv);
-  });
+void add_data_subcommands(CLI::App& app, char** argv) {
+  const auto forward = [argv](CLI::App& parent, const char* name, const char* summary) {
+    parent.add_subcommand(name, summary)->preparse_callback([argv](std::size_t) {
+      run_data_program(argv);
+    });
+  };
+  forward(app, "capacity", "estimate the readers needed, from the federation's history");
+  forward(app, "export", "export pseudonymised exams for a study");
+  forward(app, "service-report", "print a hospital's monthly service report");
+  CLI::App& directory = *app.get_subcommand("directory");
+  forward(directory, "import", "import people and hospitals from spreadsheets");
+  forward(directory, "export", "export people and hospitals as a spreadsheet");
+  CLI::App& roster = *app.get_subcommand("roster");
+  forward(roster, "import", "import shifts from a spreadsheet");
+  forward(roster, "export", "export shifts as a spreadsheet or a calendar");
+}
+
+void add_language_option(CLI::App& verb, Language& language, const std::string& help) {
+  const auto set = [&language](const std::string& code) {
+    language = code == "fr" ? Language::french : Language::english;
+  };
+  verb.add_option_function<std::string>(
+          "--language", set, help + " (default: " + (language == Language::french ? "fr)" : "en)"))
+      ->check(CLI::IsMember({"fr", "en"}));
 }
 
 }  // namespace vigie::cli

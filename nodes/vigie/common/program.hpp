@@ -16,8 +16,13 @@ void begin_program(CLI::App& app, const std::string& version);
 /// @param code Where the subcommands put their exit code. @return The exit code.
 int run_program(CLI::App& app, Globals& globals, const int& code, int argc, char** argv);
 
-/// Adds a subcommand to `parent` that runs `vigie-data` with all of `argv`.
-void forward_to_data_program(CLI::App& parent, const std::string& name, const std::string& summary,
-                             char** argv);
+/// Adds the subcommands that run `vigie-data` with all of `argv`.
+void add_data_subcommands(CLI::App& app, char** argv);
+
+/// Adds `completion SHELL`, which prints a script for all subcommands and options of `app`.
+void add_completion(CLI::App& app);
+
+/// The option --language, for "fr" or "en". Its default is the value that `language` has.
+void add_language_option(CLI::App& verb, Language& language, const std::string& help);
 
 }  // namespace vigie::cli

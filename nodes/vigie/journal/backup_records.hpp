@@ -23,7 +23,7 @@ struct BackupHead {
   Bits128 chain;  ///< at `last`
   std::optional<SnapshotMeta> snapshot;
   /// The key whose signature is valid for the whole backup. Known only at its end, and not yet
-  /// compared with any trusted key (signer_check.hpp).
+  /// compared with any trusted key (centre_keys.hpp).
   std::optional<PublicKey> signer = {};
 };
 

@@ -36,4 +36,44 @@ enum class KeyStanding : std::uint8_t { valid, revoked, unknown };
 /// Another owner's key counts as revoked: the centre can never use it.
 KeyStanding standing_of(const Directory& directory, const CentreKey& presented);
 
+// Decides whether `vigie restore` accepts a backup, given who signed it. A forged backup can
+// contain any keys, so its own content is never a source of trust.
+
+struct SignerPolicy {
+  std::vector<CentreKey> trusted;  ///< empty: the operator named no key
+  std::string source;              ///< where `trusted` comes from, for messages
+  bool is_required = false;
+};
+
+struct SignerVerdict {
+  bool is_verified = false;
+  std::string text;  ///< one sentence; a warning unless `is_verified`
+};
+
+/// @param signer Nothing for an unsigned backup.
+/// @errors Errc::unauthorised: signed by a key that is not trusted, or not verifiable although the
+/// policy requires it. The message gives the remedy.
+Result<SignerVerdict> check_signer(const std::optional<PublicKey>& signer,
+                                   const SignerPolicy& policy);
+
+// Compares the keys in a centre's files with those in the journal that it is recovered from. They
+// differ when a key was rotated between the backup and the archive of the settings, and a node with
+// the wrong key leads alone while every other centre refuses it.
+
+struct LocalKeys {
+  std::vector<CentreKey> listed;    ///< as keys_in(); empty if no settings were found
+  std::string key_file;             ///< for messages
+  std::optional<PublicKey> wanted;  ///< of --node-key
+};
+
+struct RecoveryKeys {
+  std::optional<PublicKey> new_key;   ///< to be registered for the centre
+  std::vector<std::string> warnings;  ///< each with its remedy
+};
+
+/// A node key that the journal does not know is registered: it is newer than the journal.
+/// @errors Errc::bad_configuration: the node key is revoked. The message gives the remedy.
+Result<RecoveryKeys> check_recovery_keys(const Directory& directory, const std::string& site,
+                                         const LocalKeys& local);
+
 }  // namespace vigie::cli

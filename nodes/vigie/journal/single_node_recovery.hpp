@@ -3,11 +3,13 @@
 // any that the lost entries may have issued. No I/O.
 #pragma once
 
+#include <cstdint>
 #include <optional>
 #include <string>
 #include <vector>
 
 #include "actors/core/room/room.hpp"
+#include "messages/types/time.hpp"
 #include "storage/journal/journal.hpp"
 
 namespace vigie::cli {
@@ -22,7 +24,7 @@ class SingleNodeRecovery {
   SingleNodeRecovery(const storage::Recovered& found, room::Room room, Term newest);
 
   /// @param drawn Tells this generation from another of the same number.
-  /// @param now This machine's clock (exam_number_skip.hpp).
+  /// @param now This machine's clock (see last_skipped_sequence()).
   /// @param key The centre's new public key; nothing: it has its old one.
   /// @return What is to be written at once.
   /// @errors Errc::bad_value, Errc::not_found: in words; it cannot be done with this folder.
@@ -43,5 +45,24 @@ class SingleNodeRecovery {
   Term term_;  ///< of its entries: no other is of a later one
   std::vector<LogEntry> entries_;
 };
+
+// Chooses where exam numbers continue after a recovery.
+//
+// The lost entries may have issued any number of exam numbers, and the same backup may have been
+// restored before, so the journal alone cannot tell which numbers are unused. The clock can: each
+// recovery starts at a number that grows with the date and time, faster than a centre issues
+// numbers.
+
+/// Numbers stay unique while each centre issues fewer than this, on average, between two
+/// recoveries. A higher rate would make the numbers longer. At this one they last until 2060.
+inline constexpr std::uint64_t exam_numbers_per_second = 32;
+
+/// True if `now` cannot be right, because the journal has entries from well after it.
+bool is_clock_behind(UtcTime journal_time, UtcTime now);
+
+/// @param highest The highest sequence number that any centre has issued in the journal.
+/// @param journal_time Of the journal's last entry; ignored unless between 2026 and 2060.
+/// @return The last sequence number that must not be issued.
+std::uint64_t last_skipped_sequence(std::uint64_t highest, UtcTime journal_time, UtcTime now);
 
 }  // namespace vigie::cli

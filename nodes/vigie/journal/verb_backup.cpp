@@ -12,7 +12,6 @@
 #include "nodes/vigie/journal/centre_keys.hpp"
 #include "nodes/vigie/journal/encrypted_stream.hpp"
 #include "nodes/vigie/journal/journal_folder.hpp"
-#include "nodes/vigie/journal/local_work.hpp"
 #include "storage/files/files.hpp"
 
 namespace vigie::cli {

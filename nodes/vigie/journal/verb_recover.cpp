@@ -15,10 +15,8 @@
 #include "messages/support/text.hpp"
 #include "messages/types/exam_number.hpp"
 #include "nodes/vigie/common/hours.hpp"
-#include "nodes/vigie/journal/exam_number_skip.hpp"
+#include "nodes/vigie/journal/centre_keys.hpp"
 #include "nodes/vigie/journal/journal_folder.hpp"
-#include "nodes/vigie/journal/local_work.hpp"
-#include "nodes/vigie/journal/recovery_keys.hpp"
 #include "nodes/vigie/journal/single_node_recovery.hpp"
 #include "storage/rocks/rocks_journal.hpp"
 

@@ -9,9 +9,9 @@
 #include "config/settings/settings.hpp"
 #include "nodes/vigie/common/hours.hpp"
 #include "nodes/vigie/journal/backup_records.hpp"
+#include "nodes/vigie/journal/centre_keys.hpp"
 #include "nodes/vigie/journal/encrypted_stream.hpp"
 #include "nodes/vigie/journal/journal_folder.hpp"
-#include "nodes/vigie/journal/signer_check.hpp"
 #include "storage/rocks/rocks_journal.hpp"
 
 namespace vigie::cli {

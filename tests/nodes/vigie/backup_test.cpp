@@ -6,8 +6,8 @@
 #include <sstream>
 
 #include "nodes/vigie/journal/backup_records.hpp"
+#include "nodes/vigie/journal/centre_keys.hpp"
 #include "nodes/vigie/journal/encrypted_stream.hpp"
-#include "nodes/vigie/journal/signer_check.hpp"
 #include "storage/journal/node_record.hpp"
 #include "storage/memory/memory_disk.hpp"
 

@@ -9,8 +9,7 @@
 #include "actors/core/room/room.hpp"
 #include "messages/codec/proposal_codec.hpp"
 #include "messages/types/exam_number.hpp"
-#include "nodes/vigie/journal/exam_number_skip.hpp"
-#include "nodes/vigie/journal/recovery_keys.hpp"
+#include "nodes/vigie/journal/centre_keys.hpp"
 #include "tests/actors/core/room/night.hpp"
 
 namespace vigie::cli {

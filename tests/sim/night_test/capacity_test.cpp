@@ -5,7 +5,7 @@
 #include "actors/core/search/workload/collector.hpp"
 #include "actors/core/search/workload/history_run.hpp"
 #include "messages/support/timestamps.hpp"
-#include "nodes/office/capacity/report.hpp"
+#include "nodes/office/capacity/study.hpp"
 #include "tests/sim/night_test/capacity_rig.hpp"
 
 namespace vigie::night {

@@ -6,6 +6,7 @@
 #include <set>
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "messages/types/directory.hpp"
 #include "nodes/office/tables/cells/table_row.hpp"
@@ -52,5 +53,36 @@ template <class Item>
 std::string name_or_nothing(const Item* item) {
   return item ? item->name : std::string();
 }
+
+using NameWords = std::vector<std::string>;
+
+/// Of a person's name: folded and sorted, without titles such as "Dr".
+NameWords name_words(std::string_view name);
+/// Of a hospital's name: the same, without words such as "centre hospitalier de" or "CH".
+NameWords place_words(std::string_view name);
+/// Whether each word of `part` is one of `whole`, or an initial.
+bool is_part_of_name(const NameWords& part, const NameWords& whole);
+/// Initials and particles such as "de" do not count.
+bool share_a_word(const NameWords& one, const NameWords& other);
+
+/// person_label() of everybody, without its quadratic cost.
+std::map<PersonId, std::string> person_labels(const Directory& directory);
+
+class ReaderIndex {
+ public:
+  /// @param directory Must outlive this object, with the same people.
+  explicit ReaderIndex(const Directory& directory);
+
+  /// Those with that RPPS number or that exact name; else those with the same words in any order
+  /// and case, without a title such as "Dr".
+  std::vector<const Person*> matches(const std::string& name_or_rpps) const;
+  /// A row with both must have a name that fits the number. Null: the row was refused.
+  const Person* find(const TableRow& row) const;
+
+ private:
+  const Person* find_by_rpps(const TableRow& row, const std::string& rpps) const;
+
+  std::multimap<std::string, const Person*> exact_, by_words_;
+};
 
 }  // namespace vigie::tables

@@ -1,5 +1,4 @@
-#include "nodes/vigie/data/capacity/capacity_command.hpp"
-
+// vigie capacity: staffing advice from the federation's own history (ops/docs/capacity.md).
 #include <fmt/core.h>
 
 #include <CLI/CLI.hpp>
@@ -10,12 +9,13 @@
 #include <vector>
 
 #include "messages/calendar/civil.hpp"
-#include "nodes/office/capacity/report.hpp"
+#include "nodes/office/capacity/study.hpp"
 #include "nodes/office/sheets/table.hpp"
 #include "nodes/office/tables/typed_values.hpp"
 #include "nodes/vigie/common/cli.hpp"
 #include "nodes/vigie/common/live_directory.hpp"
 #include "nodes/vigie/data/capacity/capacity_text.hpp"
+#include "nodes/vigie/data/subcommands.hpp"
 #include "storage/files/files.hpp"
 
 namespace vigie::cli {

@@ -24,7 +24,7 @@
 #include "nodes/office/tables/typed_values.hpp"
 #include "nodes/vigie/admin/patient_listing.hpp"
 #include "nodes/vigie/common/live_directory.hpp"
-#include "nodes/vigie/data/research/verbs.hpp"
+#include "nodes/vigie/data/subcommands.hpp"
 #include "storage/files/files.hpp"
 
 namespace vigie::cli {

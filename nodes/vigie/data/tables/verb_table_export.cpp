@@ -2,12 +2,12 @@
 #include <nlohmann/json.hpp>
 
 #include "config/settings/directory_file.hpp"
-#include "nodes/office/tables/columns/reader_index.hpp"
+#include "nodes/office/tables/columns/name_index.hpp"
 #include "nodes/office/tables/export.hpp"
 #include "nodes/office/tables/typed_values.hpp"
 #include "nodes/vigie/common/hours.hpp"
 #include "nodes/vigie/common/live_directory.hpp"
-#include "nodes/vigie/data/tables/verb_tables.hpp"
+#include "nodes/vigie/data/subcommands.hpp"
 #include "storage/files/files.hpp"
 
 namespace vigie::cli {

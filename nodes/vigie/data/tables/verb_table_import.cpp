@@ -21,7 +21,7 @@
 #include "nodes/vigie/common/cli.hpp"
 #include "nodes/vigie/common/hours.hpp"
 #include "nodes/vigie/common/live_directory.hpp"
-#include "nodes/vigie/data/tables/verb_tables.hpp"
+#include "nodes/vigie/data/subcommands.hpp"
 #include "storage/files/files.hpp"
 
 namespace vigie::cli {
