@@ -1,5 +1,7 @@
 #include "nodes/office/capacity/study.hpp"
 
+#include <fmt/core.h>
+
 #include <algorithm>
 #include <cmath>
 #include <numeric>
@@ -16,8 +18,7 @@ constexpr int run_exams_max = 400'000;
 
 Result<void> check_between(const char* name, int value, int low, int high) {
   if (value >= low && value <= high) return {};
-  return bad_value(std::string(name) + ": must be from " + std::to_string(low) + " to " +
-                   std::to_string(high));
+  return bad_value(fmt::format("{}: must be from {} to {}", name, low, high));
 }
 
 Result<void> apply_scenario(Model& model, const Directory& directory, const Scenario& scenario) {

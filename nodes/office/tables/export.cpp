@@ -1,5 +1,6 @@
 #include "nodes/office/tables/export.hpp"
 
+#include <fmt/core.h>
 #include <libical/ical.h>
 
 #include <array>
@@ -77,9 +78,8 @@ icalcomponent* shift_event(const Directory& directory, const Shift& shift, UtcTi
                            Language language) {
   const Site& site = *directory.site(shift.site);
   const std::string& centre = display_name_of(site);
-  const std::string uid = std::to_string(shift.person.value) + '-' + site.name + '-' +
-                          std::to_string(shift.from.value / 1000) + '@' + directory.federation +
-                          ".vigie";
+  const std::string uid = fmt::format("{}-{}-{}@{}.vigie", shift.person.value, site.name,
+                                      shift.from.value / 1000, directory.federation);
   const std::string summary =
       (language == Language::french ? "Garde de téléradiologie, " : "Teleradiology guard, ") +
       centre;

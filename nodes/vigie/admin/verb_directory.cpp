@@ -1,5 +1,7 @@
 // vigie directory check|show|diff|apply: the directory as a file, and the one that the federation
 // has.
+#include <fmt/core.h>
+
 #include <CLI/CLI.hpp>
 #include <iostream>
 #include <nlohmann/json.hpp>
@@ -31,12 +33,11 @@ void print(const settings::Problems& problems, const char* what_it_is) {
 
 std::string summary(const Directory& d) {
   const Level level = level_needed(d);
-  return "version " + std::to_string(d.version) + ": " + std::to_string(d.sites.size()) +
-         " sites, " + std::to_string(d.establishments.size()) + " establishments, " +
-         std::to_string(d.agreements.size()) + " agreements, " + std::to_string(d.people.size()) +
-         " people, " + std::to_string(d.keys.size()) + " keys, " +
-         std::to_string((request_bytes(d) + 1023) / 1024) + " KiB" +
-         (level > Level{1} ? " (needs level " + std::to_string(level.value) + ')' : "");
+  return fmt::format(
+      "version {}: {} sites, {} establishments, {} agreements, {} people, {} keys, {} KiB{}",
+      d.version, d.sites.size(), d.establishments.size(), d.agreements.size(), d.people.size(),
+      d.keys.size(), (request_bytes(d) + 1023) / 1024,
+      level > Level{1} ? " (needs level " + std::to_string(level.value) + ')' : "");
 }
 
 /// Tells what is wrong, and what may be. @return The exit code.
@@ -136,8 +137,8 @@ int carry_out(const Globals& globals, const Place& place, client::Client& client
   row["version"] = directory.version;
   row["index"] = answer->index.value;
   tell(globals, row,
-       "directory version " + std::to_string(directory.version) + " applied at index " +
-           std::to_string(answer->index.value));
+       fmt::format("directory version {} applied at index {}", directory.version,
+                   answer->index.value));
   return Exit::ok;
 }
 

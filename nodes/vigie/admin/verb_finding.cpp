@@ -1,4 +1,6 @@
 // vigie finding: the result of an AI engine about an exam, sent as a gateway.
+#include <fmt/core.h>
+
 #include <CLI/CLI.hpp>
 #include <nlohmann/json.hpp>
 
@@ -49,8 +51,7 @@ int finding(const Globals& globals, const Flags& flags) {
         {"text", answer->text}},
        place->exam(*exam) + ' ' + what +
            (done ? answer->duplicate ? " (already known)" : " is stored"
-                 : " is refused: " + std::string(errc_info(answer->code).text) + ' ' +
-                       answer->text));
+                 : fmt::format(" is refused: {} {}", errc_info(answer->code).text, answer->text)));
   return exit_code(answer->code);
 }
 

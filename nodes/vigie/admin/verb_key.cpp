@@ -1,6 +1,8 @@
 // vigie key new|show: an identity is drawn where it will live; only its public half travels.
 // vigie key confirm|revoke: an administrator lets it in, for a time, and takes that back.
 // vigie key rotate: another key takes the place of one, and both are good meanwhile.
+#include <fmt/core.h>
+
 #include <CLI/CLI.hpp>
 #include <algorithm>
 #include <iostream>
@@ -124,9 +126,9 @@ int change_and_report(const Globals& globals, Live& live, const ChangeKey& chang
   row["index"] = done->index.value;
   const auto difference = settings::diff_directory(live.directory, done->directory);
   tell(globals, row,
-       (difference ? diff_text(*difference) : std::string()) + "directory version " +
-           std::to_string(done->directory.version) + " applied at index " +
-           std::to_string(done->index.value) + '\n' + end_of(key));
+       fmt::format("{}directory version {} applied at index {}\n{}",
+                   difference ? diff_text(*difference) : std::string(), done->directory.version,
+                   done->index.value, end_of(key)));
   return Exit::ok;
 }
 
@@ -278,11 +280,10 @@ int rotate(const Globals& globals, const RotateFlags& flags) {
   if (!done) return complain(done.error());
   const std::string name = "key " + std::to_string(old.id.value);
   const std::string text =
-      old.node ? live->directory.site(old.node)->name +
-                     " may now connect with its new key or with " + name +
-                     ".\nRestart its node with the new key (key_file in its "
-                     "site.toml), then run: vigie key revoke " +
-                     std::to_string(old.id.value)
+      old.node ? fmt::format(
+                     "{} may now connect with its new key or with {}.\nRestart its node with the "
+                     "new key (key_file in its site.toml), then run: vigie key revoke {}",
+                     live->directory.site(old.node)->name, name, old.id.value)
                : "the new key is valid; " + name + " expires " + moment_text(change.until);
   tell(globals,
        {{"id", old.id.value},

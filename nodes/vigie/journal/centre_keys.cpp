@@ -1,5 +1,7 @@
 #include "nodes/vigie/journal/centre_keys.hpp"
 
+#include <fmt/core.h>
+
 #include <algorithm>
 
 #include "config/settings/values.hpp"
@@ -15,11 +17,10 @@ std::string quoted_key(const PublicKey& key) { return "'" + link::to_z85(key) + 
 
 Error revoked_node_key(const std::string& source, const CentreKey& own) {
   return {Errc::bad_configuration,
-          "nothing was changed: the key in " + source + ", " + quoted_key(own.key) +
-              ", is revoked or is not " + own.site +
-              "'s, so the other centres would refuse this node.\n  Put the centre's current key in "
-              "its key_file, or a new one (vigie key new), and run this again.\n  See " +
-              changed_keys_page};
+          fmt::format("nothing was changed: the key in {}, {}, is revoked or is not {}'s, so the "
+                      "other centres would refuse this node.\n  Put the centre's current key in "
+                      "its key_file, or a new one (vigie key new), and run this again.\n  See {}",
+                      source, quoted_key(own.key), own.site, changed_keys_page)};
 }
 
 void check_peer_key(const Directory& directory, const CentreKey& peer, RecoveryKeys& out) {

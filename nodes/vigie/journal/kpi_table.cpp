@@ -99,8 +99,7 @@ void print_readers(const kpi::Totals& totals) {
   std::uint64_t declined = 0;
   for (std::size_t i = 0; i < o.declined.size(); ++i) {
     declined += o.declined[i];
-    reasons += (i == 0 ? "" : ", ") + std::string(kpi::decline_reasons[i]) + ' ' +
-               std::to_string(o.declined[i]);
+    reasons += fmt::format("{}{} {}", i == 0 ? "" : ", ", kpi::decline_reasons[i], o.declined[i]);
   }
   print_title("Offers to readers");
   print_table(

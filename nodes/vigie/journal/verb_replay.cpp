@@ -2,6 +2,8 @@
 // built it there, and held against every digest that the federation wrote into its log. With --kpi
 // it also counts the figures of the guard, as the node does that applies the same entries. Nothing
 // is changed.
+#include <fmt/core.h>
+
 #include <CLI/CLI.hpp>
 #include <iostream>
 #include <map>
@@ -98,10 +100,10 @@ class Replay {
     const kpi::Figures figures = measures_.figures(room_.now());
     if (wish_.with_figures) sum["kpi"] = kpi_json(figures, room_.directory(), period_);
     tell(globals_, sum,
-         site + ": " + std::to_string(entries_) + " entries applied to index " +
-             std::to_string(room_.applied().value) + ", digest " + to_hex(room_.digest()) + "; " +
-             std::to_string(compared_) + " checkpoints compared, " + std::to_string(differing_) +
-             " differ" + text);
+         fmt::format(
+             "{}: {} entries applied to index {}, digest {}; {} checkpoints compared, {} differ{}",
+             site, entries_, room_.applied().value, to_hex(room_.digest()), compared_, differing_,
+             text));
     if (wish_.with_figures && !globals_.json) print_kpi(figures, room_.directory(), period_);
   }
 
@@ -149,9 +151,8 @@ class Replay {
           {"of_index", said.index.value},
           {"ours", to_hex(ours->second)},
           {"theirs", to_hex(said.digest)}},
-         "index " + std::to_string(index.value) + ": the digest of index " +
-             std::to_string(said.index.value) + " is " + to_hex(said.digest) + " in the log, but " +
-             to_hex(ours->second) + " in this replay");
+         fmt::format("index {}: the digest of index {} is {} in the log, but {} in this replay",
+                     index.value, said.index.value, to_hex(said.digest), to_hex(ours->second)));
   }
 
   void show(const Event& event) const {
@@ -165,9 +166,9 @@ class Replay {
           {"exam", number},
           {"event", name_of(event.kind)},
           {"state", name_of(event.state)}},
-         std::to_string(event.index.value) + "  " + moment_text(room_.state().utc(event.at)) +
-             "  " + number + "  " + std::string(name_of(event.kind)) + "  " +
-             std::string(name_of(event.state)));
+         fmt::format("{}  {}  {}  {}  {}", event.index.value,
+                     moment_text(room_.state().utc(event.at)), number, name_of(event.kind),
+                     name_of(event.state)));
   }
 
   const Globals& globals_;

@@ -1,5 +1,7 @@
 // vigie restore FILE DIR --key SECRET: turns a backup into a data directory. It has no rollback
 // marker (design D16), so no node serves from it until `vigie recover` has run.
+#include <fmt/core.h>
+
 #include <CLI/CLI.hpp>
 #include <fstream>
 #include <iostream>
@@ -191,14 +193,13 @@ int restore(const Globals& globals, const RestoreFlags& flags) {
         {"at", head.made.value},
         {"signer", head.signer ? link::to_z85(*head.signer) : ""},
         {"signer_verified", verdict.is_verified}},
-       place.string() + ": restored and verified; backup of " + head.of.site + " from " +
-           moment_text(head.made) + ", up to index " + std::to_string(head.last.value) + ".\n" +
-           (verdict.is_verified ? verdict.text + '\n' : "") +
-           "No node can use it yet. If every centre has lost its data, run `vigie recover " +
-           place.string() +
-           "`.\nIf a majority is still running, do not: see ops/docs/runbook-rejoin.md.\n"
-           "After a recovery, repeat every erasure made since the backup: see "
-           "ops/docs/runbook-erasure.md.");
+       fmt::format(
+           "{}: restored and verified; backup of {} from {}, up to index {}.\n{}No node can use it "
+           "yet. If every centre has lost its data, run `vigie recover {}`.\nIf a majority is "
+           "still running, do not: see ops/docs/runbook-rejoin.md.\nAfter a recovery, repeat every "
+           "erasure made since the backup: see ops/docs/runbook-erasure.md.",
+           place.string(), head.of.site, moment_text(head.made), head.last.value,
+           verdict.is_verified ? verdict.text + '\n' : "", place.string()));
   return Exit::ok;
 }
 

@@ -1,5 +1,7 @@
 // vigie journal verify DIR: is everything in a node's data folder what was written there? Nothing
 // is changed. Each part is checked for itself, so that damage of one does not hide that of another.
+#include <fmt/core.h>
+
 #include <CLI/CLI.hpp>
 #include <algorithm>
 #include <iostream>
@@ -67,8 +69,8 @@ class Verification {
   }
   static std::string text_of(const storage::ArchiveDamage& damage) {
     if (!damage.index) return "archive: " + damage.what;
-    return "archive record " + std::to_string(damage.index.value) + " of exam " +
-           std::to_string(damage.exam.value) + ": " + damage.what;
+    return fmt::format("archive record {} of exam {}: {}", damage.index.value, damage.exam.value,
+                       damage.what);
   }
 
   void build_room(bool has_room, bool has_archive) {
@@ -109,10 +111,9 @@ class Verification {
     if (!scanned) return item.wrong.push_back(scanned.error().what);
     item.checked = end_.count;
     if (std::ranges::find(replayed.ends, end_) != replayed.ends.end()) return;
-    item.wrong.push_back("archive: " + std::to_string(end_.count) +
-                         " exams do not match those closed according to snapshot and log (" +
-                         std::to_string(replayed.ends.front().count) + " to " +
-                         std::to_string(replayed.ends.back().count) + ")");
+    item.wrong.push_back(fmt::format(
+        "archive: {} exams do not match those closed according to snapshot and log ({} to {})",
+        end_.count, replayed.ends.front().count, replayed.ends.back().count));
   }
 
   const storage::Journal& journal_;
@@ -174,12 +175,11 @@ int verify(const Globals& globals, const std::string& dir) {
     json["what"] = item.wrong.front();
   }
   tell(globals, json,
-       found.identity.site + (all.is_sound() ? ": intact" : ": DAMAGED") + "; entries " +
-           std::to_string(found.first_index.value) + " to " +
-           std::to_string(found.last_index.value) + ", snapshot at " + std::to_string(snapshot) +
-           ", " + std::to_string(all.archived()) + " exams archived" +
-           (all.erased() ? ", of which " + std::to_string(all.erased()) + " erased" : "") +
-           text_of(all.items()));
+       fmt::format("{}{}; entries {} to {}, snapshot at {}, {} exams archived{}{}",
+                   found.identity.site, all.is_sound() ? ": intact" : ": DAMAGED",
+                   found.first_index.value, found.last_index.value, snapshot, all.archived(),
+                   all.erased() ? ", of which " + std::to_string(all.erased()) + " erased" : "",
+                   text_of(all.items())));
   if (all.is_sound()) return Exit::ok;
   return complain({Errc::corrupt, json["what"].get<std::string>()});
 }

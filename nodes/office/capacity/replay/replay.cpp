@@ -1,5 +1,7 @@
 #include "nodes/office/capacity/replay/replay.hpp"
 
+#include <fmt/core.h>
+
 #include <algorithm>
 #include <cstddef>
 #include <deque>
@@ -237,9 +239,8 @@ class Replay {
     Answer answer = room_.apply(next(room_.applied()), {now_.value}, proposal, effects_);
     ++result_.entries;
     if (answer.code != Errc::ok) {
-      failure_ =
-          Error{answer.code, "the simulated waiting room refused " +
-                                 std::string(name_of(proposal.command)) + ": " + answer.text};
+      failure_ = Error{answer.code, fmt::format("the simulated waiting room refused {}: {}",
+                                                name_of(proposal.command), answer.text)};
     }
     for (const Event& event : effects_.events) {
       if (event.kind == EventKind::read_accepted) begin_reading(event);
