@@ -5,7 +5,6 @@
 #include <array>
 #include <cmath>
 #include <map>
-#include <optional>
 #include <vector>
 
 #include "messages/replies/capacity.hpp"

@@ -10,8 +10,6 @@
 #include <csignal>
 #include <cstdlib>
 #include <cstring>
-#include <fstream>
-#include <sstream>
 
 #include "nodes/vigie/common/cli.hpp"
 #include "storage/files/files.hpp"

@@ -1,8 +1,6 @@
 #include "nodes/vigie/admin/demonstration.hpp"
 
 #include <algorithm>
-#include <cctype>
-#include <fstream>
 #include <set>
 
 #include "config/settings/board_file.hpp"

@@ -1,8 +1,5 @@
 #include "nodes/vigie/admin/hl7_file.hpp"
 
-#include <fstream>
-#include <iterator>
-
 #include "config/settings/settings.hpp"
 #include "messages/codec/client_codec.hpp"
 #include "messages/types/limits.hpp"

@@ -1,16 +1,13 @@
 #include "nodes/vigie/admin/patient_listing.hpp"
 
 #include <algorithm>
-#include <memory>
 #include <nlohmann/json.hpp>
-#include <optional>
 #include <utility>
 
 #include "messages/hl7/orders/same_patient.hpp"
 #include "messages/types/exam_number.hpp"
 #include "messages/types/limits.hpp"
 #include "messages/types/utf8.hpp"
-#include "nodes/vigie/common/look.hpp"
 #include "nodes/vigie/common/text_input.hpp"
 
 namespace vigie::cli {

@@ -2,8 +2,6 @@
 // reports: the same settings, certificates, words and patience.
 #include <CLI/CLI.hpp>
 #include <csignal>
-#include <iostream>
-#include <nlohmann/json.hpp>
 
 #include "actors/core/delivery/report_message.hpp"
 #include "actors/core/delivery/report_printing.hpp"

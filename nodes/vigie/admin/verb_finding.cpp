@@ -2,9 +2,7 @@
 #include <fmt/core.h>
 
 #include <CLI/CLI.hpp>
-#include <nlohmann/json.hpp>
 
-#include "messages/types/exam_number.hpp"
 #include "nodes/vigie/common/cli.hpp"
 #include "nodes/vigie/common/look.hpp"
 

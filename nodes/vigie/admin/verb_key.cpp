@@ -5,16 +5,13 @@
 
 #include <CLI/CLI.hpp>
 #include <algorithm>
-#include <iostream>
 #include <nlohmann/json.hpp>
 
-#include "actors/core/room/levels.hpp"
 #include "config/settings/values.hpp"
 #include "nodes/link/curve.hpp"
 #include "nodes/vigie/admin/key_update.hpp"
 #include "nodes/vigie/common/hours.hpp"
 #include "nodes/vigie/common/live_directory.hpp"
-#include "nodes/vigie/text/protocol_choice.hpp"
 
 namespace vigie::cli {
 namespace {

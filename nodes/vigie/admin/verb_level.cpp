@@ -1,7 +1,6 @@
 // vigie level [N]: by which rules the room goes, and those of a newer release from now on.
 #include <CLI/CLI.hpp>
 #include <algorithm>
-#include <nlohmann/json.hpp>
 
 #include "messages/replies/status.hpp"
 #include "messages/types/wire.hpp"

@@ -22,7 +22,6 @@
 #include "messages/types/limits.hpp"
 #include "nodes/vigie/admin/patient_listing.hpp"
 #include "nodes/vigie/common/cli.hpp"
-#include "nodes/vigie/common/look.hpp"
 #include "nodes/vigie/text/exam_text.hpp"
 #include "nodes/vigie/text/study_text.hpp"
 #include "storage/files/files.hpp"

@@ -1,10 +1,8 @@
 // vigie resend: support or the duty head sends a report to its hospital again.
 #include <CLI/CLI.hpp>
-#include <nlohmann/json.hpp>
 #include <utility>
 
 #include "messages/support/text.hpp"
-#include "messages/types/exam_number.hpp"
 #include "nodes/vigie/common/cli.hpp"
 #include "nodes/vigie/common/look.hpp"
 

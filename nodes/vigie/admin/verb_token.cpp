@@ -12,7 +12,6 @@
 #include "nodes/vigie/common/hours.hpp"
 #include "nodes/vigie/common/live_directory.hpp"
 #include "nodes/vigie/common/look.hpp"
-#include "nodes/vigie/text/protocol_choice.hpp"
 
 namespace vigie::cli {
 namespace {

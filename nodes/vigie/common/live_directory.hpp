@@ -1,7 +1,6 @@
 // The directory that the federation has: fetched, compared, replaced by an administrator's.
 #pragma once
 
-#include <memory>
 #include <string>
 
 #include "config/settings/directory_diff.hpp"

@@ -1,7 +1,6 @@
 #include "nodes/vigie/journal/backup_records.hpp"
 
 #include <utility>
-#include <vector>
 
 #include "actors/core/room/archive.hpp"
 #include "messages/codec/stored_reports_codec.hpp"

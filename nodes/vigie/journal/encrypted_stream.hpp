@@ -5,7 +5,6 @@
 
 #include <sodium.h>
 
-#include <array>
 #include <functional>
 #include <istream>
 #include <ostream>

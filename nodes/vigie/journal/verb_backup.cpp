@@ -2,9 +2,7 @@
 // key and encrypted to the backup key. The node may keep running.
 #include <CLI/CLI.hpp>
 #include <algorithm>
-#include <fstream>
 #include <iostream>
-#include <nlohmann/json.hpp>
 
 #include "messages/support/timestamps.hpp"
 #include "nodes/vigie/common/hours.hpp"

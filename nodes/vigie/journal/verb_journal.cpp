@@ -8,7 +8,6 @@
 #include <nlohmann/json.hpp>
 
 #include "messages/codec/proposal_codec.hpp"
-#include "nodes/link/curve.hpp"
 #include "nodes/vigie/common/cli.hpp"
 #include "nodes/vigie/journal/journal_folder.hpp"
 #include "storage/journal/record.hpp"

@@ -7,9 +7,7 @@
 #include <charconv>
 #include <iostream>
 #include <map>
-#include <nlohmann/json.hpp>
 #include <random>
-#include <sstream>
 
 #include "messages/codec/stored_reports_codec.hpp"
 #include "messages/support/text.hpp"

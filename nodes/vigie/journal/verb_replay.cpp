@@ -5,7 +5,6 @@
 #include <fmt/core.h>
 
 #include <CLI/CLI.hpp>
-#include <iostream>
 #include <map>
 #include <nlohmann/json.hpp>
 #include <utility>

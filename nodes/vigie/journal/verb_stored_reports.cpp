@@ -3,7 +3,6 @@
 #include <CLI/CLI.hpp>
 #include <iostream>
 #include <iterator>
-#include <nlohmann/json.hpp>
 
 #include "config/settings/settings.hpp"
 #include "messages/codec/stored_reports_codec.hpp"

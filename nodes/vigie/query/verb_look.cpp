@@ -3,7 +3,6 @@
 
 #include <CLI/CLI.hpp>
 #include <iostream>
-#include <nlohmann/json.hpp>
 
 #include "actors/core/room/visibility.hpp"
 #include "messages/replies/exam.hpp"

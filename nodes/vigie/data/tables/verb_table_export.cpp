@@ -1,5 +1,4 @@
 #include <CLI/CLI.hpp>
-#include <nlohmann/json.hpp>
 
 #include "config/settings/directory_file.hpp"
 #include "nodes/office/tables/columns/name_index.hpp"
