@@ -305,7 +305,7 @@ Result<Json> ask(const Globals& globals, client::Client& client, const Query& qu
     std::cerr << "vigie: " << reported << what << clock_text(client.news().since) << '\n';
   }
   Json json = Json::parse(got->json, nullptr, false);
-  if (json.is_discarded()) return Error{Errc::malformed, "the reply is not valid JSON"};
+  if (!json.is_object()) return Error{Errc::malformed, "the reply is not valid JSON"};
   return json;
 }
 
