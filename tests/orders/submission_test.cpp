@@ -248,11 +248,13 @@ TEST(TypedProcedure, AnyTextIsShownAndReportedWhole) {
 }
 
 TEST(TypedProcedure, IsCodedOnlyIfItHasThatForm) {
-  for (const char* typed : {"TDMC^Scanner crâne", "TDMC^Scanner^local", "^Scanner^L",
-                            "TDM CRANE^Scanner^RIS", "A^Scanner^L^24725-4^CT head^LN"}) {
+  for (const char* typed :
+       {"TDMC^Scanner crâne", "TDMC^Scanner^local", "^Scanner^L", "TDM CRANE^Scanner^RIS",
+        "TDM CRANE^Scanner^local", "^Scanner^local", "A^Scanner^L^24725-4^CT head^LN"}) {
     EXPECT_TRUE(hl7::is_coded_procedure(typed)) << typed;
   }
-  for (const char* typed : {"TDM genou gauche ^é", "TDM t^ete c^ote", "TDM^genou^côté gauche"}) {
+  for (const char* typed :
+       {"TDM genou gauche ^é", "TDM t^ete c^ote gauche", "TDM^genou^côté gauche"}) {
     EXPECT_FALSE(hl7::is_coded_procedure(typed)) << typed;
   }
 }

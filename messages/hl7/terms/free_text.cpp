@@ -5,7 +5,6 @@
 
 #include "messages/hl7/terms/codes.hpp"
 #include "messages/hl7/text/charset.hpp"
-#include "messages/support/text.hpp"
 
 namespace vigie::hl7 {
 namespace {
@@ -96,9 +95,7 @@ std::string free_text_procedure(const std::string& typed) {
 
 bool is_coded_procedure(std::string_view typed) {
   const std::string_view code = piece(typed, '^', 1), scheme = piece(typed, '^', 3);
-  const bool is_one_word = code.find(' ') == std::string_view::npos;
-  if (scheme.empty()) return is_one_word;
-  return is_scheme(scheme, (is_one_word && !code.empty()) || scheme == support::upper_case(scheme));
+  return scheme.empty() ? code.find(' ') == std::string_view::npos : is_scheme(scheme, true);
 }
 
 std::string shortened(std::string_view text, std::size_t bytes_max) {

@@ -42,7 +42,7 @@ std::vector<std::string> meanings(const Message& message, const Segment* segment
 std::string_view procedure_text(std::string_view procedure);
 /// Typed free text as a stored procedure.
 std::string free_text_procedure(const std::string& typed);
-/// Whether `typed` reads as code^text^scheme. A code of several words needs a scheme.
+/// Whether `typed` reads as code^text^scheme. As in a feed, a code with spaces needs a scheme.
 bool is_coded_procedure(std::string_view typed);
 
 /// At most `bytes_max` bytes of `text`; what was cut ends in "…", so that whoever reads it knows.
