@@ -8,12 +8,29 @@
 #include <vector>
 
 #include "config/settings/client_file.hpp"
-#include "config/settings/oidc_settings.hpp"
 #include "config/settings/values.hpp"
 #include "messages/types/result.hpp"
 #include "messages/types/time.hpp"
 
 namespace vigie::settings {
+
+/// The table [oidc] of board.toml: the OpenID Connect provider that serves as a second factor. The
+/// defaults are those of Pro Santé Connect.
+struct OidcSettings {
+  std::string name = "Pro Santé Connect";  ///< on the login page's button
+  std::string issuer;
+  std::string discovery_url;  ///< empty: the standard path below `issuer`
+  std::string client_id;
+  std::filesystem::path client_secret_file;
+  std::string redirect_uri;  ///< the board's own page, as registered with the provider
+  std::string scope = "openid scope_all";
+  std::string acr = "eidas1";  ///< the assurance level that is required; empty: any
+  std::string rpps_claim = "SubjectNameID";
+  std::filesystem::path ca_file;  ///< empty: the system's certificate authorities
+  std::string proxy;              ///< "HOST:PORT" of an HTTP proxy; empty: direct connections
+  Millis timeout{10'000};
+  bool operator==(const OidcSettings&) const = default;
+};
 
 struct BoardSettings {
   std::string federation;

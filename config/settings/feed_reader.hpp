@@ -1,4 +1,4 @@
-// Reads one [[feed]] of a site's file.
+// Reads one [[feed]] of a site's file, and writes the keys of an AI engine's feed.
 #pragma once
 
 #include <string>
@@ -6,8 +6,13 @@
 
 #include "config/settings/feed_settings.hpp"
 #include "config/settings/table_reader.hpp"
+#include "config/settings/toml_writer.hpp"
 
 namespace vigie::settings {
+
+/// The keys of the [[feed]] itself, and then, after its other tables, its [[feed.finding]] tables.
+void write_engine_keys(TomlWriter& out, const FeedEngine& engine);
+void write_finding_rules(TomlWriter& out, const FeedEngine& engine);
 
 /// Reads into `feed` (holding defaults) and checks what one key says against another.
 /// @param sites Names that `doors` may use.

@@ -1,6 +1,5 @@
 // write_site(): what a generated node's file looks like. Values equal to the default are left out
 // where a reader would only be distracted.
-#include "config/settings/engine_reader.hpp"
 #include "config/settings/feed_reader.hpp"
 #include "config/settings/settings.hpp"
 #include "config/settings/toml_writer.hpp"

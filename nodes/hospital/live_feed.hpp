@@ -13,8 +13,15 @@
 #include "messages/hl7/syntax/ack.hpp"
 #include "messages/hl7/syntax/feed.hpp"
 #include "messages/types/result.hpp"
+#include "messages/types/time.hpp"
 
 namespace vigie::hospital {
+
+/// The monotonic clock of the MLLP listener, as a BootTime.
+inline BootTime steady_now() {
+  const auto since = std::chrono::steady_clock::now().time_since_epoch();
+  return {std::chrono::duration_cast<std::chrono::milliseconds>(since).count()};
+}
 
 struct LiveFeed {
   settings::FeedSettings settings;

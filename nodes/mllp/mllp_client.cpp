@@ -12,7 +12,7 @@
 #include "messages/hl7/syntax/ack.hpp"
 #include "messages/hl7/text/charset.hpp"
 #include "messages/types/limits.hpp"
-#include "nodes/hospital/steady_time.hpp"
+#include "nodes/hospital/live_feed.hpp"
 #include "nodes/mllp/socket_address.hpp"
 #include "ops/telemetry/log.hpp"
 

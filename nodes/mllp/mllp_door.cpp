@@ -12,17 +12,17 @@
 #include <thread>
 #include <utility>
 
-#include "actors/core/delivery/provisional_report.hpp"
 #include "actors/core/delivery/report_message.hpp"
 #include "actors/core/delivery/report_printing.hpp"
+#include "actors/core/delivery/report_versions.hpp"
 #include "messages/hl7/payload/sealed.hpp"
 #include "messages/types/exam_number.hpp"
 #include "nodes/hospital/alone/message_router.hpp"
 #include "nodes/hospital/feed_map.hpp"
 #include "nodes/hospital/hospital_clocks.hpp"
 #include "nodes/hospital/intake/trial_room.hpp"
+#include "nodes/hospital/live_feed.hpp"
 #include "nodes/hospital/silence.hpp"
-#include "nodes/hospital/steady_time.hpp"
 #include "nodes/mllp/certificates.hpp"
 #include "nodes/mllp/delivery_audit.hpp"
 #include "nodes/mllp/feed_files.hpp"

@@ -17,7 +17,6 @@
 
 #include "messages/hl7/syntax/batch.hpp"
 #include "messages/hl7/syntax/mllp.hpp"
-#include "nodes/hospital/frame.hpp"
 #include "nodes/hospital/intake/feed_intake.hpp"
 #include "nodes/hospital/live_feed.hpp"
 #include "nodes/mllp/door_times.hpp"

@@ -6,7 +6,7 @@
 #include <string_view>
 
 #include "messages/hl7/syntax/feed.hpp"
-#include "messages/hl7/text/repertoire.hpp"
+#include "messages/hl7/text/spelling.hpp"
 #include "messages/types/directory.hpp"
 
 namespace vigie::door {

@@ -3,7 +3,7 @@
 #include <set>
 #include <utility>
 
-#include "actors/core/delivery/provisional_report.hpp"
+#include "actors/core/delivery/report_versions.hpp"
 
 namespace vigie::door {
 

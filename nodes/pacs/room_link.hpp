@@ -13,7 +13,6 @@
 #include "nodes/client/client.hpp"
 #include "nodes/client/directory_parts.hpp"
 #include "nodes/pacs/tracker/notes.hpp"
-#include "nodes/pacs/tracker/worklist.hpp"
 #include "ops/telemetry/log_limit.hpp"
 
 namespace vigie::pacs {

@@ -19,7 +19,7 @@
 #include <utility>
 #include <vector>
 
-#include "actors/core/kpi/timeline.hpp"
+#include "actors/core/kpi/outcome.hpp"
 #include "actors/core/room/canonical.hpp"
 
 namespace vigie::search {

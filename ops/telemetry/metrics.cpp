@@ -38,4 +38,12 @@ Metrics& no_metrics() {
   return none;
 }
 
+void GaugeSet::set(Values values) {
+  for (const auto& [labels, value] : values) metrics_.gauge(name_, help_, labels).set(value);
+  for (const auto& [labels, value] : exported_) {
+    if (!values.contains(labels)) metrics_.remove_gauge(name_, labels);
+  }
+  exported_ = std::move(values);
+}
+
 }  // namespace vigie::telemetry

@@ -7,6 +7,7 @@
 
 #include <concepts>
 #include <cstdint>
+#include <map>
 #include <string>
 #include <utility>
 #include <vector>
@@ -63,5 +64,24 @@ class Metrics {
 
 /// Handles that do nothing; for tools and tests.
 Metrics& no_metrics();
+
+/// A gauge whose series come and go, such as one per hospital that currently waits for a report.
+/// Unlike Labelled, it exports only the series of the last set(), so that their number follows the
+/// current state and not the size of the directory.
+class GaugeSet {
+ public:
+  using Values = std::map<Labels, double>;
+
+  GaugeSet(Metrics& metrics, std::string name, std::string help)
+      : metrics_(metrics), name_(std::move(name)), help_(std::move(help)) {}
+
+  /// Exports exactly these series and removes the others. One thread at a time.
+  void set(Values values);
+
+ private:
+  Metrics& metrics_;
+  std::string name_, help_;
+  Values exported_;
+};
 
 }  // namespace vigie::telemetry

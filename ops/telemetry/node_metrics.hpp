@@ -16,7 +16,6 @@
 #include "messages/types/exam.hpp"
 #include "messages/types/ids.hpp"
 #include "messages/types/wire.hpp"
-#include "ops/telemetry/gauge_set.hpp"
 #include "ops/telemetry/labelled.hpp"
 #include "ops/telemetry/metrics.hpp"
 

@@ -13,7 +13,7 @@
 
 #include "messages/hl7/orders/describe.hpp"
 #include "messages/hl7/orders/map.hpp"
-#include "messages/hl7/syntax/message_file.hpp"
+#include "messages/hl7/syntax/batch.hpp"
 
 namespace {
 

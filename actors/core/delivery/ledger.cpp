@@ -3,8 +3,6 @@
 #include <set>
 #include <utility>
 
-#include "actors/core/delivery/resend.hpp"
-
 namespace vigie::delivery {
 namespace {
 

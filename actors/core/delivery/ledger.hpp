@@ -8,6 +8,7 @@
 // no socket.
 #pragma once
 
+#include <algorithm>
 #include <cstdint>
 #include <deque>
 #include <map>
@@ -17,11 +18,24 @@
 #include <vector>
 
 #include "messages/types/command.hpp"
+#include "messages/types/event.hpp"
+#include "messages/types/exam.hpp"
 #include "messages/types/node/applied.hpp"
 #include "messages/types/node/report_sender.hpp"
 #include "messages/types/result.hpp"
 
 namespace vigie::delivery {
+
+/// When support last asked to send the exam's messages again; 0: never. It is read from the record,
+/// not from the event, so that a node that catches up by snapshot knows it too.
+inline FedTime resend_asked_at(const Exam& exam) {
+  FedTime last;
+  for (const Note& note : exam.notes) {
+    const bool is_request = note.event == static_cast<std::uint8_t>(EventKind::resend_asked);
+    if (is_request) last = std::max(last, note.at);
+  }
+  return last;
+}
 
 /// One line of the room's delivery ledger.
 struct DeliveryKey {

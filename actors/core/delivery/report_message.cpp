@@ -7,12 +7,11 @@
 #include <utility>
 #include <vector>
 
-#include "actors/core/delivery/provisional_report.hpp"
+#include "actors/core/delivery/ledger.hpp"
 #include "actors/core/delivery/report_versions.hpp"
-#include "actors/core/delivery/resend.hpp"
 #include "messages/hl7/payload/sealed.hpp"
 #include "messages/hl7/reports/cda.hpp"
-#include "messages/hl7/reports/report_history.hpp"
+#include "messages/hl7/reports/report.hpp"
 #include "messages/hl7/syntax/message.hpp"
 #include "messages/hl7/terms/codes.hpp"
 #include "messages/support/text.hpp"

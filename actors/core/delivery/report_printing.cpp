@@ -4,12 +4,10 @@
 #include <string>
 
 #include "actors/core/delivery/printed_report.hpp"
-#include "actors/core/delivery/provisional_report.hpp"
 #include "actors/core/delivery/report_message.hpp"
 #include "actors/core/delivery/report_versions.hpp"
 #include "messages/hl7/orders/changes.hpp"
 #include "messages/hl7/reports/cda.hpp"
-#include "messages/hl7/reports/exam_details.hpp"
 #include "messages/hl7/reports/report_order.hpp"
 #include "messages/hl7/reports/report_sections.hpp"
 #include "messages/hl7/terms/codes.hpp"

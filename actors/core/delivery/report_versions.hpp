@@ -1,11 +1,15 @@
 // What a version of a report says, given the exam's earlier versions. The ORU and the PDF share it.
 #pragma once
 
+#include <memory>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "actors/core/delivery/local_clock.hpp"
+#include "messages/types/command.hpp"
 #include "messages/types/exam.hpp"
+#include "messages/types/node/applied.hpp"
 #include "messages/types/node/report_timeline.hpp"
 
 namespace vigie::delivery {
@@ -33,5 +37,24 @@ UtcTime to_utc(FedTime at, Millis utc_offset);
 
 /// When the examination was made: as its hospital says, else when its first image came.
 hl7::LocalTime exam_time(const Exam& exam, Millis utc_offset, const LocalClock& clock);
+
+// A signed report that goes out as preliminary, because its centre works alone and another centre
+// may be reading the same exam. The shared room sends the final report after the return.
+
+inline bool is_provisional(const Exam& exam) { return has(exam.flags, ExamFlag::goes_preliminary); }
+
+/// The ORU's text, the CDA and the PDF start with these.
+inline constexpr std::string_view provisional_headline = "COMPTE RENDU PRÉLIMINAIRE";
+inline constexpr std::string_view provisional_explanation =
+    "Le centre de garde est coupé des autres centres. Le radiologue va vous téléphoner. Le compte "
+    "rendu définitif suivra et pourra en différer ; si vous l'avez déjà reçu, appelez le "
+    "radiologue.";
+
+/// One job for each of the hospital's recipients and each of `stored` that is about `exam`, in that
+/// order. The reports are on this node's disk, and not in the shared room (rule 0).
+/// @param exam As the shared copy has it. @param utc_offset From federation time to UTC.
+std::vector<std::shared_ptr<const DeliveryJob>> stored_report_jobs(
+    Exam exam, const std::vector<FileReport>& stored, const Directory& directory,
+    Millis utc_offset);
 
 }  // namespace vigie::delivery

@@ -3,8 +3,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "actors/core/kpi/incidents.hpp"
-#include "actors/core/kpi/timeline.hpp"
+#include "actors/core/kpi/outcome.hpp"
 #include "messages/types/exam_number.hpp"
 
 namespace vigie::kpi {

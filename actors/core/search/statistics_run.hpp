@@ -8,7 +8,6 @@
 #include <string_view>
 #include <vector>
 
-#include "actors/core/kpi/service_counts.hpp"
 #include "actors/core/kpi/statistics.hpp"
 #include "actors/core/search/index.hpp"
 #include "actors/core/views/view.hpp"

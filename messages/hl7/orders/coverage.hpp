@@ -3,7 +3,7 @@
 //
 // The record holds texts, not field numbers: a value counts as shown only if it stands in a text
 // recorded for its field. A mapping that takes one component, the first repetition or the first of
-// several places therefore cannot lose the rest, which other_fields.cpp finds and shows.
+// several places therefore cannot lose the rest, which add_other_fields() finds and shows.
 #pragma once
 
 #include <initializer_list>
@@ -55,11 +55,11 @@ class Coverage {
 };
 
 /// The parts of the context, in the order in which found_context() builds them.
-void add_safety_fields(Coverage& coverage);   // safety_fields.cpp: AL1, IAM, OBR-12, PV1-15, PV2-41
+void add_safety_fields(Coverage& coverage);   // request_texts.cpp: allergies, implants, precautions
 void add_request_texts(Coverage& coverage);   // request_texts.cpp: reasons, instructions, DG1, NTE
-void add_priority_words(Coverage& coverage);  // priority.cpp
+void add_priority_words(Coverage& coverage);  // request_texts.cpp
 void add_observations(Coverage& coverage);    // observations.cpp: OBX
-void record_order_fields(Coverage& coverage);  // order_fields.cpp: identity, procedure, side...
+void record_order_fields(Coverage& coverage);  // identity, procedure, side...
 /// Adds every value that is neither shown nor administrative as `other`. @return what became of
 /// each populated field.
 std::vector<FieldOutcome> add_other_fields(Coverage& coverage);

@@ -9,7 +9,6 @@
 #include "messages/hl7/orders/fields.hpp"
 #include "messages/hl7/payload/context_merge.hpp"
 #include "messages/hl7/terms/clinical_words.hpp"
-#include "messages/hl7/terms/coded_text.hpp"
 #include "messages/hl7/terms/codes.hpp"
 #include "messages/hl7/terms/free_text.hpp"
 #include "messages/hl7/text/base64.hpp"

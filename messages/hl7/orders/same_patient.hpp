@@ -1,6 +1,8 @@
 // Identifies the patient of a message or an exam, and decides whether two are the same person.
 #pragma once
 
+#include <string>
+#include <string_view>
 #include <vector>
 
 #include "messages/hl7/orders/order.hpp"
@@ -38,5 +40,15 @@ bool may_share_number(const std::vector<PatientNumber>& one,
 /// patient's: then whoever gave it counts. Where one of them leaves that out, it is theirs unless
 /// name and day of birth are both another's.
 bool is_of_record(const Order& record, const Exam& exam);
+
+// The national health identifier (INS) as a way to find a patient's exams. Unlike Identity::ins,
+// it need not be qualified: it is only compared, never shown.
+
+/// The INS in PID-3, else among the patient's former numbers; empty: none. A social security number
+/// is not an INS: a family shares it.
+std::string ins_number(const Sealed& sealed);
+/// An entry of Sealed::former by which the room finds `ins`. Its CX-1 is empty, so nothing takes or
+/// shows it as a former number.
+std::string ins_index_entry(std::string_view ins);
 
 }  // namespace vigie::hl7

@@ -1,4 +1,4 @@
-// Which of two messages is the older. Hospitals write times with or without a zone, and to any
+// Writes and compares HL7 timestamps. Hospitals write times with or without a zone, and to any
 // precision, so each timestamp stands for an interval and only disjoint intervals decide.
 #pragma once
 
@@ -10,6 +10,14 @@
 #include "messages/types/time.hpp"
 
 namespace vigie::hl7 {
+
+/// A moment as the hospital's clock shows it. utc 0: absent.
+struct LocalTime {
+  UtcTime utc;
+  int offset_minutes = 0;
+};
+/// HL7 TS: "20260106164418+0100"; empty for utc 0.
+std::string timestamp(LocalTime time);
 
 struct TimeReference {
   /// How many minutes the hospital's clocks are ahead of UTC; empty: mainland France.

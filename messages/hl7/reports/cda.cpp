@@ -8,8 +8,6 @@
 #include <utility>
 
 #include "messages/hl7/reports/document_subject.hpp"
-#include "messages/hl7/reports/exam_details.hpp"
-#include "messages/hl7/reports/oid.hpp"
 #include "messages/hl7/reports/report_order.hpp"
 #include "messages/hl7/syntax/message.hpp"
 #include "messages/hl7/terms/free_text.hpp"

@@ -1,11 +1,18 @@
-// The patient of a report, identified as French health record documents require. Internal.
+// How a CDA document identifies its patient, and the object identifiers (OIDs) by which it refers
+// to people, places and documents. Internal.
 #pragma once
 
 #include <string>
+#include <string_view>
 
 #include "messages/hl7/payload/sealed.hpp"
 
 namespace vigie::hl7 {
+
+/// As the XML schemas of CDA have it: at least two arcs, none with a zero before it.
+bool is_oid(std::string_view text);
+/// An OID that nobody has to register (ITU-T X.667): 2.25 and a UUID, here made of `name`.
+std::string oid_of(std::string_view name);
 
 /// The patient as the echoed PID has them.
 struct Bearer {

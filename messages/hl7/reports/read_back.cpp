@@ -2,7 +2,7 @@
 
 #include "messages/hl7/payload/sealed.hpp"
 #include "messages/hl7/reports/report_sections.hpp"
-#include "messages/hl7/reports/report_sides.hpp"
+#include "messages/hl7/terms/side_words.hpp"
 #include "messages/hl7/text/spelling.hpp"
 
 namespace vigie::hl7 {

@@ -6,7 +6,6 @@
 #include "messages/hl7/reports/cda.hpp"
 #include "messages/hl7/reports/document_subject.hpp"
 #include "messages/hl7/reports/report_charset.hpp"
-#include "messages/hl7/reports/report_history.hpp"
 #include "messages/hl7/reports/report_order.hpp"
 #include "messages/hl7/reports/report_sections.hpp"
 #include "messages/hl7/syntax/message.hpp"

@@ -10,9 +10,9 @@
 #include <string_view>
 #include <vector>
 
+#include "messages/hl7/payload/message_time.hpp"
 #include "messages/hl7/payload/sealed.hpp"
 #include "messages/hl7/syntax/feed.hpp"
-#include "messages/hl7/syntax/local_time.hpp"
 #include "messages/types/result.hpp"
 
 namespace vigie::hl7 {
@@ -78,5 +78,17 @@ std::string with_addendum(std::string_view addendum, std::string_view text);
 /// @errors Errc::malformed: `sealed` cannot be opened. Errc::bad_value: no message id.
 Result<std::string> build_report(std::string_view sealed, const ReportContent& content,
                                  const Feed& feed);
+
+/// The events before and after a report that an ORU mentions in addition to its text.
+struct ReportHistory {
+  /// The report was written without knowledge of a change of the order. The message then names no
+  /// side as the report's, and says so.
+  bool misses_change = false;
+  std::vector<std::string> preliminary_findings;  ///< the critical ones, in words
+};
+
+/// build_report(), with observations for `history`.
+Result<std::string> build_report(std::string_view sealed, const ReportContent& content,
+                                 const Feed& feed, const ReportHistory& history);
 
 }  // namespace vigie::hl7

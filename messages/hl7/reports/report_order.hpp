@@ -1,9 +1,11 @@
-// How an ORU names the procedure, the side and a critical finding. The PDF follows it.
+// What the ORU, the CDA and the PDF say about the exam: procedure, side, critical finding, details.
 #pragma once
 
 #include <string>
 #include <string_view>
+#include <vector>
 
+#include "messages/hl7/payload/sealed.hpp"
 #include "messages/hl7/reports/report.hpp"
 
 namespace vigie::hl7 {
@@ -21,5 +23,18 @@ std::string_view side_words(Side side);
 
 /// "RÉSULTAT CRITIQUE : HSA". Clients say CRITIQUE where the reader gave no code.
 std::string critical_words(std::string_view finding);
+
+// What French rules require in a report besides the radiologist's text: dose, device, products, and
+// where and for how long the images can be seen.
+
+struct ExamDetail {
+  std::string label, text;  ///< French
+  bool is_link = false;
+};
+
+/// @param dose The technologist's. The hospital's messages may give another, and both are listed.
+/// @param document_id Completes the viewer link; empty: the link stays as the hospital sent it.
+std::vector<ExamDetail> exam_details(const Sealed& sealed, Modality modality, std::string_view dose,
+                                     std::string_view document_id);
 
 }  // namespace vigie::hl7

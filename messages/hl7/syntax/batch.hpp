@@ -7,6 +7,8 @@
 #include <string_view>
 #include <vector>
 
+#include "messages/types/result.hpp"
+
 namespace vigie::hl7 {
 
 /// Blanks, NUL, and the three bytes of a byte order mark.
@@ -35,5 +37,18 @@ Batch split_batch(std::string_view bytes);
 /// turned round, and their trailers.
 std::string answer_opening(const Batch& batch);
 std::string answer_closing(const Batch& batch, std::size_t acknowledgements);
+
+// Splits a file's bytes into HL7 messages, whether they are in MLLP frames or bare. It finds the
+// same messages as the MLLP listener would. No I/O.
+
+struct MessageFile {
+  std::vector<std::string> messages;
+  std::string left_out;  ///< what of the file is in no message, for people; empty: nothing
+};
+
+/// Framed or bare messages, alone or in batches, segments ended by CR, LF or both. Byte order
+/// marks, blanks and NUL around a message say nothing and are not left out.
+/// @errors malformed: no message in it; too_large: a frame beyond what a door takes.
+Result<MessageFile> split_file(std::string_view bytes);
 
 }  // namespace vigie::hl7

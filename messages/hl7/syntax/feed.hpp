@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "messages/hl7/text/charset.hpp"
-#include "messages/hl7/text/repertoire.hpp"
+#include "messages/hl7/text/spelling.hpp"
 #include "messages/types/exam.hpp"
 #include "messages/types/ids.hpp"
 #include "messages/types/node/feed_engine.hpp"

@@ -3,6 +3,7 @@
 #pragma once
 
 #include <cstddef>
+#include <cstdint>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -47,5 +48,15 @@ bool is_coded_procedure(std::string_view typed);
 
 /// At most `bytes_max` bytes of `text`; what was cut ends in "…", so that whoever reads it knows.
 std::string shortened(std::string_view text, std::size_t bytes_max);
+
+// Coded fields into which a hospital may put free text with unescaped separators: "AVC^HTA^AVK" has
+// the form of code^text^system, and is three findings. Internal to the mapping.
+
+/// When a code of letters alone that does not abbreviate its text is shown before that text.
+enum class WordCode : std::uint8_t { never, without_system, always };
+
+/// As meanings(), but a value whose coding system is not a known one is shown whole.
+std::vector<std::string> clinical_meanings(const Message& message, const Segment* segment,
+                                           int field, WordCode shown = WordCode::without_system);
 
 }  // namespace vigie::hl7

@@ -1,4 +1,4 @@
-// The side that a French or English text names.
+// The side that a French or English text names: the wording of an order, or a report.
 #pragma once
 
 #include <string_view>
@@ -27,5 +27,10 @@ constexpr Side united(Side one, Side other) {
 
 /// "gauche", "droit", "bilatéral"; empty for none.
 std::string_view side_in_french(Side side);
+
+/// By French and English words and radiologists' abbreviations ("gche", "Dt", "genou G", "LID").
+/// Side::both: it names each, or says "bilatéral". "Muscle grand droit", "vitamine D" and "10 G/L"
+/// name no side.
+Side sides_in_report(std::string_view text);
 
 }  // namespace vigie::hl7

@@ -5,7 +5,7 @@
 #include <string>
 #include <string_view>
 
-#include "config/settings/oidc_settings.hpp"
+#include "config/settings/board_file.hpp"
 #include "messages/types/result.hpp"
 #include "nodes/board/json/schema_json.hpp"
 

@@ -8,7 +8,7 @@
 #include <functional>
 #include <string>
 
-#include "config/settings/oidc_settings.hpp"
+#include "config/settings/board_file.hpp"
 #include "messages/types/result.hpp"
 #include "nodes/board/http/worker.hpp"
 

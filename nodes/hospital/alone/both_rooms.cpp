@@ -6,7 +6,7 @@
 #include <utility>
 
 #include "nodes/hospital/feed_map.hpp"
-#include "nodes/hospital/plan/exam_progress.hpp"
+#include "nodes/hospital/plan/order_plan.hpp"
 #include "nodes/hospital/plan/order_requests.hpp"
 
 namespace vigie::hospital {

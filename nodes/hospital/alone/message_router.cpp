@@ -1,17 +1,242 @@
 #include "nodes/hospital/alone/message_router.hpp"
 
 #include <algorithm>
+#include <string>
 #include <utility>
 
+#include "messages/types/event.hpp"
 #include "messages/types/exam_number.hpp"
+#include "nodes/hospital/plan/order_plan.hpp"
 #include "nodes/hospital/refusals.hpp"
+#include "ops/telemetry/log.hpp"
 
 namespace vigie::hospital {
 namespace {
 
+bool overwrites(const hl7::Order& order) {
+  return order.states_order || order.action == hl7::Action::submit ||
+         order.action == hl7::Action::amend || order.action == hl7::Action::amend_identity;
+}
+
+/// A person or another centre has changed the order after log entry `seen`.
+bool was_changed(const Exam& exam, LogIndex seen, SiteId self) {
+  return std::ranges::any_of(exam.timeline, [&](const TimelineItem& item) {
+    const auto kind = static_cast<EventKind>(item.event);
+    return item.index > seen && (item.by || item.site != self) &&
+           (kind == EventKind::request_amended || kind == EventKind::procedure_changed);
+  });
+}
+
+/// The local copy has the cancellation, and its import brings the outcome. A replay would tell the
+/// hospital that it came too late.
+bool is_left_to_import(const hl7::Order& order, const BothRooms& rooms, std::size_t i) {
+  const auto has_it = [&](const Exam* exam) {
+    const Exam* shared = rooms.in_shared_copy(*exam);
+    const bool is_ordered_again = shared && exam->generation > shared->generation;
+    return rooms.is_local(*exam) && (exam->cancel_asked_at || is_ordered_again);
+  };
+  const auto exams = rooms.exams_of(i);
+  return order.action == hl7::Action::cancel && !exams.empty() &&
+         std::ranges::all_of(exams, has_it);
+}
+
+/// The shared room is in service, and does not take this message.
+bool is_caused_by_message(Errc code) { return code == Errc::limit_reached || code == Errc::stale; }
+
+std::string kind_in_french(const Received& message) {
+  switch (message.orders.front().action) {
+    case hl7::Action::cancel:
+      return "annulation";
+    case hl7::Action::submit:
+      return "demande";
+    case hl7::Action::amend:
+      return "modification";
+    case hl7::Action::amend_identity:
+    case hl7::Action::update_context:
+      return "mise à jour du patient";
+    default:
+      return "changement de statut";
+  }
+}
+
+/// Those of `rooms`' orders that refer to the local exam with that key.
+std::vector<hl7::Order> orders_about(const OrderKey& key, const BothRooms& rooms) {
+  std::vector<hl7::Order> orders;
+  for (std::size_t i = 0; i < rooms.matches().size(); ++i) {
+    const auto is_it = [&](const Exam* exam) {
+      return exam->request.key == key && rooms.is_local(*exam);
+    };
+    if (std::ranges::any_of(rooms.exams_of(i), is_it)) orders.push_back(rooms.received(i));
+  }
+  return orders;
+}
+
 Verdict nothing_stored() { return {hl7::Answer(hl7::Taken{{}, hl7::Stored::nothing}), {}}; }
 
 }  // namespace
+
+MessageReplay::MessageReplay(SiteId self, OrderRun::Ports shared, LocalRoomPort& local,
+                             MessageStore& store, Parse parse, Tell tell)
+    : self_(self),
+      shared_(std::move(shared)),
+      local_(local),
+      store_(store),
+      parse_(std::move(parse)),
+      tell_(std::move(tell)) {}
+
+void MessageReplay::resume() {
+  using Phase = LocalRoomPort::Phase;
+  if (under_way_ || store_.all().empty()) return;
+  const Phase phase = local_.phase();
+  const auto& [number, stored] = *store_.all().begin();
+  if ((phase != Phase::returning && phase != Phase::closed) || !store_.is_synced(number)) return;
+  auto message = parse_(stored);
+  if (!message && message.error().code == Errc::busy) return;
+  under_way_ = number;
+  if (!message) {
+    log_failure("-", message.error().what);
+    return finish();
+  }
+  if (message->orders.empty()) return run(*message, {});
+  BothRooms::look_up(local_, shared_, message->context, message->orders,
+                     [this, message = *message](const std::shared_ptr<const BothRooms>& rooms) {
+                       on_found(message, *rooms);
+                     });
+}
+
+void MessageReplay::on_found(const Received& message, const BothRooms& rooms) {
+  const LogIndex seen = store_.all().at(under_way_).seen;
+  std::vector<ExamId> exams;
+  bool is_conflict = false;
+  Received rest = message;
+  rest.orders.clear();
+  for (std::size_t i = 0; i < message.orders.size(); ++i) {
+    if (is_left_to_import(message.orders[i], rooms, i)) continue;
+    rest.orders.push_back(message.orders[i]);
+    for (const Exam* exam : rooms.exams_of(i)) {
+      const Exam* shared = rooms.in_shared_copy(*exam);
+      if (shared == nullptr || has_left(*shared)) continue;
+      exams.push_back(shared->id);
+      is_conflict =
+          is_conflict || (overwrites(message.orders[i]) && was_changed(*shared, seen, self_));
+    }
+  }
+  if (rest.orders.empty()) return finish();
+  if (!is_conflict) return run(rest, exams);
+  report_refusal(rest, {{}, {}, "La demande a été modifiée entre-temps par une autre voie"}, exams);
+}
+
+void MessageReplay::run(const Received& message, const std::vector<ExamId>& exams) {
+  run_in(shared_, message, [this, message, exams](const Verdict& verdict) {
+    if (const hl7::Refusal* refusal = refusal_in(verdict)) {
+      return report_refusal(message, *refusal, exams);
+    }
+    if (const Errc* code = std::get_if<Errc>(&verdict.answer)) {
+      if (is_caused_by_message(*code) && ++tries_ >= tries_max) {
+        return report_refusal(message, {{}, {}, "La salle commune ne peut pas l'appliquer"}, exams);
+      }
+      under_way_ = 0;
+      return;
+    }
+    for (const Notice& notice : verdict.notices) tell_(*message.feed, notice);
+    finish();
+  });
+}
+
+/// The hospital believes that the message was accepted, so each of its exams gets a task.
+void MessageReplay::report_refusal(const Received& message, const hl7::Refusal& refusal,
+                                   std::vector<ExamId> exams) {
+  if (exams.empty()) {
+    log_failure(message.control_id, refusal.text);
+    return finish();
+  }
+  const ExamId exam = exams.back();
+  exams.pop_back();
+  const std::string text = "Message HL7 (" + kind_in_french(message) +
+                           ") acquitté pendant l'autonomie, puis refusé : " + refusal.text;
+  shared_.intake.propose(NoteRefusedMessage{exam, text},
+                         [=, this, inbox = shared_.inbox](const Answer& answer) {
+                           inbox->post([=, this, code = answer.code] {
+                             if (!is_not_now(code)) return report_refusal(message, refusal, exams);
+                             under_way_ = 0;
+                           });
+                         });
+}
+
+void MessageReplay::log_failure(std::string_view control_id, std::string_view why) {
+  ++failures_;
+  telemetry::log_error(
+      "stored_message_refused",
+      {{"feed", store_.all().at(under_way_).feed},
+       {"message", control_id},
+       {"why", why},
+       {"advice", "phone the hospital: it was told that the message was accepted"}});
+}
+
+void MessageReplay::finish() {
+  tries_ = 0;
+  store_.remove(std::exchange(under_way_, 0));
+  if (store_.all().empty()) telemetry::log_info("stored_messages_replayed", {});
+  shared_.inbox->post([this] { resume(); });
+}
+
+CopyUpdater::CopyUpdater(OrderRun::Ports shared, LocalRoomPort& local, const MessageStore& store,
+                         std::string federation, MessageReplay::Parse parse)
+    : shared_(std::move(shared)),
+      local_(local),
+      store_(store),
+      federation_(std::move(federation)),
+      parse_(std::move(parse)) {}
+
+void CopyUpdater::update(Done done) {
+  waiting_.push_back(std::move(done));
+  if (waiting_.size() == 1) update_next();
+}
+
+void CopyUpdater::update_next() {
+  local_.outdated_copies(
+      [this, inbox = shared_.inbox, callers = waiting_.size()](std::vector<Exam> copies) {
+        inbox->post([this, callers, copies = std::move(copies)] {
+          if (!copies.empty()) return apply_stored(copies.front(), 0);
+          // A later caller may know of a copy that is newer than this answer.
+          waiting_.size() == callers ? finish(Errc::ok) : update_next();
+        });
+      });
+}
+
+void CopyUpdater::confirm(ExamId copy) {
+  local_.confirm_copy(copy, [this, inbox = shared_.inbox](const Answer& answer) {
+    inbox->post([this, code = answer.code] { code == Errc::ok ? update_next() : finish(code); });
+  });
+}
+
+void CopyUpdater::finish(Errc code) {
+  for (const Done& done : std::exchange(waiting_, {})) done(code);
+}
+
+/// The messages stay stored, and a refusal is reported when they are replayed.
+void CopyUpdater::apply_stored(const Exam& copy, std::uint64_t number) {
+  const std::vector<Subject> subjects = subjects_of(copy, federation_);
+  for (auto at = store_.all().upper_bound(number); at != store_.all().end(); ++at) {
+    const std::vector<Subject>& own = at->second.subjects;
+    if (std::ranges::find_first_of(own, subjects) == own.end()) continue;
+    auto message = parse_(at->second);
+    if (!message && message.error().code == Errc::busy) return finish(Errc::busy);
+    if (!message || message->orders.empty()) continue;
+    const auto applied = [this, copy, number = at->first](const Verdict& verdict) {
+      const Errc* code = std::get_if<Errc>(&verdict.answer);
+      code ? finish(*code) : apply_stored(copy, number);
+    };
+    auto found = [this, applied, copy, number = at->first,
+                  about = *message](const std::shared_ptr<const BothRooms>& rooms) mutable {
+      about.orders = orders_about(copy.request.key, *rooms);
+      if (about.orders.empty()) return apply_stored(copy, number);
+      run_in({local_, local_, shared_.inbox}, about, applied);
+    };
+    return BothRooms::look_up(local_, shared_, message->context, message->orders, found);
+  }
+  confirm(copy.id);
+}
 
 MessageRouter::MessageRouter(SiteId self, const OrderRun::Ports& shared, LocalRoomPort& local,
                              std::filesystem::path folder, std::string federation,

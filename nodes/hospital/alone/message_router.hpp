@@ -5,18 +5,91 @@
 // MLLP is sequential, so every message is acknowledged: a stroke must not wait behind another one.
 #pragma once
 
+#include <atomic>
 #include <cstddef>
 #include <cstdint>
 #include <filesystem>
 #include <functional>
 #include <memory>
 #include <string>
+#include <string_view>
 #include <vector>
 
+#include "messages/types/node/local_room_port.hpp"
 #include "nodes/hospital/alone/both_rooms.hpp"
-#include "nodes/hospital/alone/message_replay.hpp"
+#include "nodes/hospital/intake/received.hpp"
 
 namespace vigie::hospital {
+
+// Replays the stored messages against the shared room, one at a time and oldest first, whenever the
+// local room is not open. A message is deleted once the shared room has accepted or refused it.
+// The node imports the local exams afterwards, because they have the newer changes.
+
+/// On the listener's thread, except failures().
+class MessageReplay {
+ public:
+  /// The stored orders of a message. @errors Errc::busy: not yet; any other: never.
+  using Parse = std::function<Result<Received>(const StoredMessage&)>;
+  using Tell = std::function<void(LiveFeed&, const Notice&)>;
+
+  /// A message that the shared room cannot take is then refused, so that the return goes on.
+  static constexpr int tries_max = 30;
+
+  MessageReplay(SiteId self, OrderRun::Ports shared, LocalRoomPort& local, MessageStore& store,
+                Parse parse, Tell tell);
+
+  /// Goes on unless a message is under way. Call once a second, which also paces the retries.
+  void resume();
+  void count_failures(std::uint64_t count) { failures_ += count; }
+  /// Acknowledged messages that were refused or unreadable, since the process started. Any thread.
+  std::uint64_t failures() const { return failures_; }
+
+ private:
+  void on_found(const Received& message, const BothRooms& rooms);
+  void run(const Received& message, const std::vector<ExamId>& exams);
+  void report_refusal(const Received& message, const hl7::Refusal& refusal,
+                      std::vector<ExamId> exams);
+  void log_failure(std::string_view control_id, std::string_view why);
+  void finish();
+
+  SiteId self_;
+  OrderRun::Ports shared_;
+  LocalRoomPort& local_;
+  MessageStore& store_;
+  Parse parse_;
+  Tell tell_;
+  std::uint64_t under_way_ = 0;  ///< the message's number; 0: none
+  int tries_ = 0;                ///< of the oldest message
+  std::atomic<std::uint64_t> failures_ = 0;
+};
+
+/// Gives each local copy of a shared exam the stored messages about it, which the shared copy
+/// lacks: one may change the side or the patient. The local room records which copies have them, so
+/// the work that a crash interrupts is done after the restart. On the listener's thread.
+class CopyUpdater {
+ public:
+  using Done = std::function<void(Errc)>;
+
+  CopyUpdater(OrderRun::Ports shared, LocalRoomPort& local, const MessageStore& store,
+              std::string federation, MessageReplay::Parse parse);
+
+  /// @param done Gets Errc::ok once no copy is outdated; else why one still is.
+  void update(Done done);
+
+ private:
+  void update_next();
+  void confirm(ExamId copy);
+  void finish(Errc code);
+  /// Runs the stored messages after `number` that concern `copy` against the local room.
+  void apply_stored(const Exam& copy, std::uint64_t number);
+
+  OrderRun::Ports shared_;
+  LocalRoomPort& local_;
+  const MessageStore& store_;
+  std::string federation_;
+  MessageReplay::Parse parse_;
+  std::vector<Done> waiting_;  ///< not empty while an update is under way
+};
 
 /// On the listener's thread, unless stated.
 class MessageRouter final : public Router {

@@ -12,8 +12,8 @@
 #include "messages/hl7/syntax/ack.hpp"
 #include "nodes/hospital/feed_map.hpp"
 #include "nodes/hospital/intake/trial_room.hpp"
+#include "nodes/hospital/live_feed.hpp"
 #include "nodes/hospital/refusals.hpp"
-#include "nodes/hospital/steady_time.hpp"
 #include "ops/telemetry/log.hpp"
 
 namespace vigie::hospital {

@@ -13,14 +13,19 @@
 
 #include "messages/hl7/syntax/message.hpp"
 #include "messages/types/directory.hpp"
-#include "nodes/hospital/frame.hpp"
 #include "nodes/hospital/intake/received.hpp"
 #include "nodes/hospital/live_feed.hpp"
-#include "nodes/hospital/plan/merged_patients.hpp"
+#include "nodes/hospital/plan/patient_match.hpp"
 #include "nodes/hospital/send_attempts.hpp"
 #include "ops/telemetry/node_metrics.hpp"
 
 namespace vigie::hospital {
+
+/// The content of one received MLLP frame.
+struct Frame {
+  std::string content;
+  bool too_long = false;  ///< `content` is only its beginning
+};
 
 class TrialRoom;
 

@@ -7,7 +7,10 @@
 #include <set>
 #include <string>
 #include <utility>
+#include <vector>
 
+#include "messages/hl7/orders/order.hpp"
+#include "messages/types/exam.hpp"
 #include "nodes/hospital/plan/order_plan.hpp"
 
 namespace vigie::hospital {
@@ -59,5 +62,14 @@ class ExamChanges {
 /// than the one already asked for: systems copy it into every message, and a regulator may have
 /// lowered it.
 void keep_phone_and_urgency(Request& request, const hl7::Order& order, const Exam& exam);
+
+// Messages that refer to an order without restating it: a status, hold, release or cancellation.
+// They often carry the order's original OBR, even if it has been changed since.
+
+/// `said`, of `notice`, describes another side or procedure than `known` has.
+bool contradicts_order(const hl7::Order& notice, const Request& known, const Request& said);
+
+/// The bilateral exam that has already lost the side that `cancel` names; nullptr: none.
+const Exam* exam_without_side(const hl7::Order& cancel, const std::vector<Exam>& exams);
 
 }  // namespace vigie::hospital

@@ -4,11 +4,11 @@
 #include <utility>
 
 #include "actors/core/room/context.hpp"
-#include "messages/hl7/orders/ins.hpp"
+#include "messages/hl7/orders/same_patient.hpp"
 #include "messages/hl7/payload/sealed.hpp"
 #include "nodes/hospital/feed_map.hpp"
 #include "nodes/hospital/payload_edits.hpp"
-#include "nodes/hospital/plan/exam_progress.hpp"
+#include "nodes/hospital/plan/order_plan.hpp"
 #include "nodes/hospital/plan/patient_match.hpp"
 
 namespace vigie::hospital {

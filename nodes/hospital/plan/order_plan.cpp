@@ -23,14 +23,10 @@
 #include "messages/types/node/sealed_marks.hpp"
 #include "nodes/hospital/payload_edits.hpp"
 #include "nodes/hospital/plan/exam_changes.hpp"
-#include "nodes/hospital/plan/exam_progress.hpp"
 #include "nodes/hospital/plan/order_matches.hpp"
-#include "nodes/hospital/plan/order_notices.hpp"
 #include "nodes/hospital/plan/order_requests.hpp"
 #include "nodes/hospital/plan/patient_updates.hpp"
-#include "nodes/hospital/plan/shared_context.hpp"
 #include "nodes/hospital/refusals.hpp"
-#include "nodes/hospital/revision.hpp"
 
 namespace vigie::hospital {
 namespace {

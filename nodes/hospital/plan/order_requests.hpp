@@ -4,8 +4,12 @@
 
 #include <cstddef>
 #include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
 
 #include "nodes/hospital/plan/order_matches.hpp"
+#include "nodes/hospital/plan/order_plan.hpp"
 
 namespace vigie::hospital {
 
@@ -45,5 +49,14 @@ class OrderRequests {
   Submit submit_;
   const hl7::Order* first_submitted_ = nullptr;
 };
+
+// Clinical context that goes from one order of a patient to another.
+
+/// A payload with only the allergies, implants and precautions of `sealed`; empty if it has none.
+std::string patient_hazards(const std::string& sealed);
+
+/// The other open exams of the order's patient at its hospital.
+/// @param own The exam that the order is about; may be null.
+std::vector<const Exam*> other_open_exams(const Looked& looked, const Exam* own);
 
 }  // namespace vigie::hospital

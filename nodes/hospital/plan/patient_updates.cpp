@@ -14,7 +14,6 @@
 #include "nodes/hospital/feed_map.hpp"
 #include "nodes/hospital/payload_edits.hpp"
 #include "nodes/hospital/plan/patient_match.hpp"
-#include "nodes/hospital/revision.hpp"
 
 namespace vigie::hospital {
 namespace {

@@ -12,7 +12,7 @@
 
 #include "messages/types/study.hpp"
 #include "messages/types/time.hpp"
-#include "nodes/pacs/tracker/rows.hpp"
+#include "nodes/pacs/tracker/search.hpp"
 
 namespace vigie::imaging {
 

@@ -19,7 +19,6 @@
 #include "nodes/pacs/tracker/notes.hpp"
 #include "nodes/pacs/tracker/search.hpp"
 #include "nodes/pacs/tracker/study_watch.hpp"
-#include "nodes/pacs/tracker/worklist.hpp"
 
 namespace vigie::imaging {
 

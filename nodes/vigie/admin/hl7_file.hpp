@@ -8,8 +8,8 @@
 
 #include "messages/hl7/orders/describe.hpp"
 #include "messages/hl7/orders/map.hpp"
+#include "messages/hl7/syntax/batch.hpp"
 #include "messages/hl7/syntax/feed.hpp"
-#include "messages/hl7/syntax/message_file.hpp"
 #include "messages/types/command.hpp"
 #include "nodes/vigie/common/cli.hpp"
 

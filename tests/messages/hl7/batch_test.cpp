@@ -2,7 +2,6 @@
 
 #include <gtest/gtest.h>
 
-#include "messages/hl7/syntax/message_file.hpp"
 #include "messages/hl7/syntax/mllp.hpp"
 
 namespace vigie::hl7 {

@@ -1,7 +1,6 @@
-#include "messages/hl7/syntax/message_file.hpp"
-
 #include <gtest/gtest.h>
 
+#include "messages/hl7/syntax/batch.hpp"
 #include "messages/hl7/syntax/mllp.hpp"
 #include "tests/messages/hl7/samples.hpp"
 

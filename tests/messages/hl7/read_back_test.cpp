@@ -3,7 +3,7 @@
 #include <gtest/gtest.h>
 
 #include "messages/hl7/payload/sealed.hpp"
-#include "messages/hl7/text/repertoire.hpp"
+#include "messages/hl7/text/spelling.hpp"
 
 namespace vigie::hl7 {
 namespace {

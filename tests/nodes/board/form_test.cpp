@@ -6,7 +6,7 @@
 #include "nodes/board/json/patient_json.hpp"
 #include "nodes/hospital/feed_map.hpp"
 #include "nodes/hospital/intake/client_orders.hpp"
-#include "nodes/hospital/revision.hpp"
+#include "nodes/hospital/payload_edits.hpp"
 
 namespace vigie::board {
 namespace {

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <array>
 
-#include "actors/core/kpi/timeline.hpp"
+#include "actors/core/kpi/outcome.hpp"
 #include "messages/calendar/civil.hpp"
 #include "messages/support/text.hpp"
 

@@ -3,8 +3,8 @@
 
 #include <gtest/gtest.h>
 
-#include "actors/core/delivery/provisional_report.hpp"
 #include "actors/core/delivery/report_printing.hpp"
+#include "actors/core/delivery/report_versions.hpp"
 #include "messages/hl7/payload/sealed.hpp"
 #include "messages/hl7/syntax/message.hpp"
 
