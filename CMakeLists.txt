@@ -126,12 +126,12 @@ vigie_module(nodes/audit DEPS messages/replies ops/telemetry PRIVATE_DEPS messag
              actors/core/search EXTERNAL PkgConfig::sodium nlohmann_json::nlohmann_json Threads::Threads)
 # Reports as PDF. Only the program links Pango, Cairo and qpdf; the module runs it.
 vigie_module(nodes/pdf DEPS messages/types actors/core/delivery)
-vigie_program(vigie-pdf nodes/pdf/program DEPS nodes/pdf ops/telemetry EXTERNAL PkgConfig::pdf PkgConfig::pugixml)
+vigie_program(vigie-pdf nodes/pdf/program DEPS nodes/pdf ops/telemetry storage/files
+              EXTERNAL PkgConfig::pdf PkgConfig::pugixml)
 # From HL7 messages to commands, and the MLLP sockets that carry them.
 vigie_module(nodes/hospital FOLDERS plan intake alone
              DEPS messages/replies config/settings ops/telemetry messages/hl7 actors/core/delivery
-             actors/core/room PRIVATE_DEPS config/zones storage/files
-             EXTERNAL PkgConfig::sodium nlohmann_json::nlohmann_json)
+             actors/core/room PRIVATE_DEPS config/zones storage/files EXTERNAL PkgConfig::sodium)
 vigie_module(nodes/mllp DEPS messages/types config/settings ops/telemetry messages/hl7 actors/core/delivery
              nodes/hospital nodes/pdf PRIVATE_DEPS storage/files EXTERNAL OpenSSL::SSL Threads::Threads)
 vigie_module(nodes/client DEPS messages/types config/settings nodes/link PRIVATE_DEPS messages/codec

@@ -1,11 +1,11 @@
 #include "config/settings/board_file.hpp"
 
 #include <algorithm>
-#include <cctype>
 
 #include "config/settings/centres.hpp"
 #include "config/settings/table_reader.hpp"
 #include "config/settings/toml_writer.hpp"
+#include "messages/support/text.hpp"
 
 namespace vigie::settings {
 namespace {
@@ -79,8 +79,7 @@ void write_oidc(TomlWriter& out, const std::optional<OidcSettings>& oidc) {
 /// "https://HOST[:PORT][/]", returned as browsers send it in Origin.
 std::optional<std::string> parse_public_url(std::string_view url) {
   constexpr std::string_view scheme = "https://", default_port = ":443";
-  std::string text(url);
-  for (char& c : text) c = static_cast<char>(std::tolower(static_cast<unsigned char>(c)));
+  std::string text = support::lower_case(url);
   if (!text.starts_with(scheme)) return std::nullopt;
   text.erase(0, scheme.size());
   if (text.ends_with('/')) text.pop_back();

@@ -20,8 +20,7 @@ std::string edited(const std::string& sealed, const Edit& edit) {
   auto opened = hl7::unseal(sealed);
   if (!opened) return sealed;
   edit(*opened);
-  auto bytes = hl7::seal(std::move(*opened));
-  return bytes ? std::move(bytes).value() : sealed;
+  return hl7::seal_or(std::move(*opened), sealed);
 }
 
 bool is_about_procedure(const hl7::ContextItem& item) {

@@ -351,14 +351,6 @@ const Report* report_to_print(const Exam& exam, ReportVersion version) {
 
 }  // namespace
 
-ReportVersion newest_version(const Exam& exam) {
-  ReportVersion newest;
-  for (const Report& report : exam.reports) {
-    if (is_version(report.kind)) newest = std::max(newest, report.version);
-  }
-  return newest;
-}
-
 Result<PrintedReport> printed_report(const DeliveryJob& job, const Directory& directory,
                                      const LocalClock& clock, PrintedAs copy) {
   const Exam& exam = job.record;

@@ -21,7 +21,4 @@ enum class PrintedAs {
 Result<PrintedReport> printed_report(const DeliveryJob& job, const Directory& directory,
                                      const LocalClock& clock, PrintedAs copy);
 
-/// The highest version; 0 if there is at most a preliminary report.
-ReportVersion newest_version(const Exam& exam);
-
 }  // namespace vigie::delivery

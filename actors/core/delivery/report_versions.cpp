@@ -5,7 +5,6 @@
 #include <utility>
 #include <variant>
 
-#include "actors/core/delivery/report_printing.hpp"
 #include "messages/hl7/payload/sealed.hpp"
 #include "messages/hl7/reports/read_back.hpp"
 #include "messages/hl7/text/charset.hpp"
@@ -42,6 +41,14 @@ bool is_outdated(const Exam& exam, const FileReport& stored) {
 }
 
 }  // namespace
+
+ReportVersion newest_version(const Exam& exam) {
+  ReportVersion newest;
+  for (const Report& report : exam.reports) {
+    if (is_version(report.kind)) newest = std::max(newest, report.version);
+  }
+  return newest;
+}
 
 const Report* version_of(const Exam& exam, ReportVersion version) {
   const auto at = std::find_if(exam.reports.begin(), exam.reports.end(), [&](const Report& r) {

@@ -14,6 +14,8 @@
 
 namespace vigie::delivery {
 
+/// The highest version; 0 if there is at most a preliminary report.
+ReportVersion newest_version(const Exam& exam);
 /// nullptr: the exam has no such version.
 const Report* version_of(const Exam& exam, ReportVersion version);
 

@@ -220,8 +220,8 @@ ContextItems outdated_attributes(const Sealed& base, Sealed& said) {
     out.push_back(outdated_item("Côté", side_in_french(late.side)));
   }
   if (said.version.side_origin == SideOrigin::none) std::erase_if(said.context, is_about_side);
-  const bool is_named = has_name(base.identity) && !is_unnamed(base.identity);
-  const std::string other = is_named ? other_identity(base.identity, said.identity) : std::string();
+  const std::string other =
+      has_real_name(base.identity) ? other_identity(base.identity, said.identity) : std::string();
   if (!other.empty()) out.push_back(outdated_item("Patient", other));
   return out;
 }

@@ -447,8 +447,7 @@ std::string joined(const std::string& known, const std::string& newer) {
                     std::any_of(change->context.begin(), change->context.end(), is_cancelled);
   std::erase_if(all->context, [](const ContextItem& item) { return item.code == identity_note; });
   if (ends) all->context.insert(all->context.begin(), {"cancelled", "annulé par l'hôpital"});
-  auto bytes = seal(*std::move(all));
-  return bytes ? std::move(bytes).value() : newer;
+  return seal_or(*std::move(all), newer);
 }
 
 std::string name_and_birth(const Identity& who) {

@@ -53,9 +53,7 @@ void join_context(Request& into, const Request& next) {
   sort_by_importance(sealed->context);
   into.side = sealed->version.side = united(into.side, next.side);
   sealed->version.side_origin = std::max(sealed->version.side_origin, other->version.side_origin);
-  if (auto bytes = seal(*std::move(sealed))) {
-    into.sealed = std::move(bytes).value();
-  }
+  into.sealed = seal_or(*std::move(sealed), into.sealed);
 }
 
 /// Several studies of one procedure: the haste of the more urgent one counts.
@@ -77,7 +75,7 @@ void join(Order& order, const Order& next) {
 void name_replaced(Order& replacement, const std::string& number) {
   Sealed sealed = unsealed(replacement.request.sealed);
   sealed.context.push_back({"other", "Remplace la demande" + std::string(after_label) + number});
-  if (auto bytes = seal(std::move(sealed))) replacement.request.sealed = std::move(bytes).value();
+  replacement.request.sealed = seal_or(std::move(sealed), replacement.request.sealed);
 }
 
 }  // namespace

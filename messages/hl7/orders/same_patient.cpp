@@ -182,7 +182,7 @@ bool is_unnamed(const Identity& who) {
 }
 
 bool are_two_people(const Identity& one, const Identity& other) {
-  if (!has_name(one) || !has_name(other) || is_unnamed(one) || is_unnamed(other)) return false;
+  if (!has_real_name(one) || !has_real_name(other)) return false;
   if (are_generations(one, other)) return true;
   if (is_swapped(one, other) || is_misspelt(one, other)) return false;
   const bool is_whole = capitals(one.given) == capitals(other.given);

@@ -20,6 +20,7 @@ Patient patient_in(const Request& request, const Sealed& sealed);
 
 /// Somebody whom nobody has named yet, as hospitals write it: "INCONNU X".
 bool is_unnamed(const Identity& who);
+inline bool has_real_name(const Identity& who) { return has_name(who) && !is_unnamed(who); }
 /// Under one number, too: their given names differ by more than a slip, or a generation is between
 /// them, or their days of birth differ and one of the names. Not of whom nobody has named yet.
 bool are_two_people(const Identity& one, const Identity& other);

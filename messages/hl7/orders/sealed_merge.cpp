@@ -78,8 +78,7 @@ std::string with_field_of(std::string_view from, std::size_t number, std::string
 
 /// A late message only fills in the fields that are still empty, and names an unnamed patient.
 void keep_known_fields(const Sealed& base, Sealed& late) {
-  const bool is_named = has_name(base.identity) && !is_unnamed(base.identity);
-  const std::string pid = is_named ? std::string() : late.pid;
+  const std::string pid = has_real_name(base.identity) ? std::string() : late.pid;
   const auto keep = [&](const auto& fields) {
     for (const auto& [key, member] : fields) {
       if (!(base.*member).empty()) (late.*member).clear();
@@ -115,7 +114,7 @@ void take_times(const Sealed& newer, Lateness late, Sealed& out) {
 /// The name that the exam had stays visible, unless it was a placeholder.
 void record_identity(const Identity& before, Sealed& out) {
   const std::string old = name_and_birth(before), now = name_and_birth(out.identity);
-  if (has_name(before) && !is_unnamed(before) && !is_name_unchanged(before, out.identity)) {
+  if (has_real_name(before) && !is_name_unchanged(before, out.identity)) {
     record_change(out, "Patient", old, now);
   }
 }
@@ -168,8 +167,7 @@ std::string merged(const std::string& base, const std::string& newer, Lateness l
   if (!known || !change) {
     return newer;
   }
-  auto bytes = seal(merge(*known, *change, late));
-  return bytes ? std::move(bytes).value() : newer;
+  return seal_or(merge(*known, *change, late), newer);
 }
 
 std::string former_numbers(std::initializer_list<const Sealed*> of, std::string_view pid) {
@@ -207,8 +205,7 @@ std::string corrected(const std::string& base, const std::string& record, Latene
   }
   change->by_record = true;
   change->former = former_numbers({&*known, &*change}, change->pid);
-  const auto bytes = seal(*std::move(change));
-  return merged(base, bytes ? *bytes : record, late);
+  return merged(base, seal_or(*std::move(change), record), late);
 }
 
 std::string reassigned(const std::string& base, const std::string& record, Lateness late) {
@@ -225,8 +222,7 @@ std::string reassigned(const std::string& base, const std::string& record, Laten
   known->by_record = true;
   std::erase_if(known->context, [](const ContextItem& item) { return item.code == identity_note; });
   record_change(*known, "Patient", name_and_birth(before), name_and_birth(known->identity));
-  auto bytes = seal(merge(*known, *change, late));
-  return bytes ? std::move(bytes).value() : record;
+  return seal_or(merge(*known, *change, late), record);
 }
 
 }  // namespace vigie::hl7

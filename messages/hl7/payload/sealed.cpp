@@ -357,6 +357,11 @@ Result<Sealed> unseal(std::string_view bytes) {
   return out;
 }
 
+std::string seal_or(Sealed sealed, const std::string& fallback) {
+  auto bytes = seal(std::move(sealed));
+  return bytes ? std::move(bytes).value() : fallback;
+}
+
 Sealed unsealed(std::string_view bytes) {
   auto opened = unseal(bytes);
   return opened ? std::move(opened).value() : Sealed{};

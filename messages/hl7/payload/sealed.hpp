@@ -128,6 +128,8 @@ struct Sealed {
 /// `document` for each attachment. @errors Errc::too_large: the echo fields alone pass
 /// limits::sealed_bytes.
 Result<std::string> seal(Sealed sealed);
+/// Likewise, but returns `fallback` instead of an error.
+std::string seal_or(Sealed sealed, const std::string& fallback);
 /// From bytes. @errors Errc::malformed.
 Result<Sealed> unseal(std::string_view bytes);
 /// Likewise; of what cannot be opened, nothing.

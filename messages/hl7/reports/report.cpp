@@ -472,11 +472,6 @@ std::string with_addendum(std::string_view addendum, std::string_view text) {
 }
 
 Result<std::string> build_report(std::string_view sealed, const ReportContent& content,
-                                 const Feed& feed) {
-  return build_report(sealed, content, feed, ReportHistory{});
-}
-
-Result<std::string> build_report(std::string_view sealed, const ReportContent& content,
                                  const Feed& feed, const ReportHistory& history) {
   if (content.message_id.empty()) {
     return Error{Errc::bad_value, "report without a message id"};

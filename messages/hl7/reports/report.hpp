@@ -71,14 +71,6 @@ struct ReportContent {
   ReportDocument document;
 };
 
-/// The whole text once `addendum` has come to it: it stands first.
-std::string with_addendum(std::string_view addendum, std::string_view text);
-
-/// The message, in the feed's character set, unframed. Its texts are those of read_back().
-/// @errors Errc::malformed: `sealed` cannot be opened. Errc::bad_value: no message id.
-Result<std::string> build_report(std::string_view sealed, const ReportContent& content,
-                                 const Feed& feed);
-
 /// The events before and after a report that an ORU mentions in addition to its text.
 struct ReportHistory {
   /// The report was written without knowledge of a change of the order. The message then names no
@@ -87,8 +79,12 @@ struct ReportHistory {
   std::vector<std::string> preliminary_findings;  ///< the critical ones, in words
 };
 
-/// build_report(), with observations for `history`.
+/// The whole text once `addendum` has come to it: it stands first.
+std::string with_addendum(std::string_view addendum, std::string_view text);
+
+/// The message, in the feed's character set, unframed. Its texts are those of read_back().
+/// @errors Errc::malformed: `sealed` cannot be opened. Errc::bad_value: no message id.
 Result<std::string> build_report(std::string_view sealed, const ReportContent& content,
-                                 const Feed& feed, const ReportHistory& history);
+                                 const Feed& feed, const ReportHistory& history = {});
 
 }  // namespace vigie::hl7

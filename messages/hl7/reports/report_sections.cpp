@@ -6,6 +6,7 @@
 #include <string>
 
 #include "messages/hl7/terms/codes.hpp"
+#include "messages/support/text.hpp"
 
 namespace vigie::hl7 {
 namespace {
@@ -115,13 +116,8 @@ std::vector<Heading> headings_in(std::string_view text) {
   return out;
 }
 
-std::string_view without_outer_blanks(std::string_view text) {
-  text.remove_prefix(std::min(text.find_first_not_of(section_blanks), text.size()));
-  return text.substr(0, text.find_last_not_of(section_blanks) + 1);
-}
-
 void add_section(std::vector<ReportSection>& out, const SectionKind& kind, std::string_view text) {
-  text = without_outer_blanks(text);
+  text = support::trim(text, section_blanks);
   if (!text.empty()) {
     out.push_back({std::string(kind.code), std::string(kind.title), std::string(text)});
   }
@@ -149,7 +145,7 @@ std::vector<TypedSection> typed_sections_of(std::string_view text) {
   std::vector<TypedSection> out;
   const std::vector<Heading> headings = headings_in(text);
   const auto part = [&](std::size_t begin, std::size_t end) {
-    return without_outer_blanks(text.substr(begin, end - begin));
+    return support::trim(text.substr(begin, end - begin), section_blanks);
   };
   const std::string_view opening = part(0, headings.empty() ? text.size() : headings.front().begin);
   if (!opening.empty()) out.push_back({{}, std::string(opening)});
@@ -157,7 +153,7 @@ std::vector<TypedSection> typed_sections_of(std::string_view text) {
     const std::size_t end = i + 1 < headings.size() ? headings[i + 1].begin : text.size();
     std::string_view heading = part(headings[i].begin, headings[i].text_begin());
     if (heading.ends_with(':')) heading.remove_suffix(1);
-    out.push_back({std::string(without_outer_blanks(heading)),
+    out.push_back({std::string(support::trim(heading, section_blanks)),
                    std::string(part(headings[i].text_begin(), end)),
                    headings[i].kind == &conclusion});
   }
@@ -173,8 +169,7 @@ bool is_conclusion_empty(std::string_view text) {
   }
   // The last of several examinations, and English reports, have headings that do not cut.
   const std::string words = ' ' + capitals(text);
-  const bool ends_in_colon =
-      text.substr(0, text.find_last_not_of(section_blanks) + 1).ends_with(':');
+  const bool ends_in_colon = support::trim(text, section_blanks).ends_with(':');
   return words == " " ||
          (ends_in_colon && (words.ends_with(" CONCLUSION") || words.ends_with(" IMPRESSION")));
 }

@@ -181,18 +181,6 @@ bool has_form(const Message& message, const FieldValue& value, const Administrat
 
 std::span<const AdministrativeRow> administrative_rows() { return administrative_table; }
 
-std::string condition_of(const AdministrativeRow& row) {
-  constexpr std::string_view names[] = {"any",    "structured", "code",    "code with text",
-                                        "number", "time",       "one of:", "in ADT"};
-  std::string out(names[static_cast<std::size_t>(row.form)]);
-  if (row.form == ValueForm::usual) {
-    for (const std::string_view value : split(row.values, ' ', row.values.size())) {
-      out.append(out.ends_with(':') ? " " : ", ").append(value);
-    }
-  }
-  return out;
-}
-
 const AdministrativeRow* administrative_row(const Message& message, std::string_view segment,
                                             int field, const FieldValue& value) {
   // A line that begins no segment ends up in the last field before it, whatever that field is.

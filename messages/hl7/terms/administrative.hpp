@@ -33,9 +33,6 @@ struct AdministrativeRow {
 };
 
 std::span<const AdministrativeRow> administrative_rows();
-/// The row's condition as the documentation prints it: "time", "one of: A, B".
-std::string condition_of(const AdministrativeRow& row);
-
 /// The row by which a value of that field is administrative; nullptr: none.
 const AdministrativeRow* administrative_row(const Message& message, std::string_view segment,
                                             int field, const FieldValue& value);

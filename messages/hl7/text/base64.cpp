@@ -1,5 +1,7 @@
 #include "messages/hl7/text/base64.hpp"
 
+#include <sodium.h>
+
 #include <cstdint>
 
 namespace vigie::hl7 {
@@ -11,17 +13,11 @@ constexpr std::string_view base64_signs =
 }  // namespace
 
 std::string to_base64(std::string_view bytes) {
-  std::string out;
-  for (std::size_t i = 0; i < bytes.size(); i += 3) {
-    const auto byte = [&](std::size_t at) -> std::uint32_t {
-      return at < bytes.size() ? static_cast<unsigned char>(bytes[at]) : 0u;
-    };
-    const std::uint32_t bits = (byte(i) << 16) | (byte(i + 1) << 8) | byte(i + 2);
-    out.push_back(base64_signs[bits >> 18]);
-    out.push_back(base64_signs[(bits >> 12) & 63]);
-    out.push_back(i + 1 < bytes.size() ? base64_signs[(bits >> 6) & 63] : '=');
-    out.push_back(i + 2 < bytes.size() ? base64_signs[bits & 63] : '=');
-  }
+  constexpr int variant = sodium_base64_VARIANT_ORIGINAL;
+  std::string out(sodium_base64_encoded_len(bytes.size(), variant), '\0');
+  sodium_bin2base64(out.data(), out.size(), reinterpret_cast<const unsigned char*>(bytes.data()),
+                    bytes.size(), variant);
+  out.pop_back();  // the terminating NUL
   return out;
 }
 

@@ -4,6 +4,7 @@
 #include <charconv>
 
 #include "actors/core/delivery/report_printing.hpp"
+#include "actors/core/delivery/report_versions.hpp"
 #include "messages/replies/exam.hpp"
 #include "messages/types/exam_number.hpp"
 #include "messages/types/node/applied.hpp"

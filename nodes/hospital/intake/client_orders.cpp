@@ -29,7 +29,7 @@ Request with_codes_in_payload(Request request) {
     version.side_origin = hl7::SideOrigin::field;
   }
   if (version == before) return request;
-  if (auto bytes = hl7::seal(std::move(*payload))) request.sealed = std::move(bytes).value();
+  request.sealed = hl7::seal_or(std::move(*payload), request.sealed);
   return request;
 }
 

@@ -42,8 +42,7 @@ std::string with_question_aside(const std::string& known, const std::string& sai
     }
     opened->context.push_back(std::move(item));
   }
-  auto bytes = hl7::seal(*std::move(opened));
-  return bytes ? std::move(bytes).value() : said;
+  return hl7::seal_or(*std::move(opened), said);
 }
 
 }  // namespace

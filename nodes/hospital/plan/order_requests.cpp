@@ -86,8 +86,7 @@ std::string with_context_of(const std::string& before, const std::string& newer,
   }
   out->cut = out->cut || old.cut;
   hl7::sort_by_importance(out->context);
-  auto bytes = hl7::seal(*std::move(out));
-  return bytes ? std::move(bytes).value() : newer;
+  return hl7::seal_or(*std::move(out), newer);
 }
 
 }  // namespace
@@ -121,8 +120,7 @@ const Exam* OrderRequests::exam_with_name(std::size_t i) const {
   const hl7::Patient patient = hl7::patient_in(request, said);
   for (const Exam& exam : orders_.looked(i).exams) {
     const hl7::Sealed known = hl7::unsealed(exam.request.sealed);
-    const bool is_named = hl7::has_name(known.identity) && !hl7::is_unnamed(known.identity);
-    if (is_named && !numbers_conflict(known, said) &&
+    if (hl7::has_real_name(known.identity) && !numbers_conflict(known, said) &&
         hl7::is_same_patient(hl7::patient_in(exam.request, known), patient)) {
       return &exam;
     }
@@ -250,8 +248,7 @@ std::string patient_hazards(const std::string& sealed) {
   out.context = hl7::unsealed(sealed).context;
   std::erase_if(out.context, [](const hl7::ContextItem& item) { return !is_hazard(item); });
   if (out.context.empty()) return {};
-  auto bytes = hl7::seal(std::move(out));
-  return bytes ? std::move(bytes).value() : std::string();
+  return hl7::seal_or(std::move(out), std::string());
 }
 
 std::vector<const Exam*> other_open_exams(const Looked& looked, const Exam* own) {

@@ -16,8 +16,6 @@ namespace {
 
 using PatientNumbers = std::vector<hl7::PatientNumber>;
 
-bool has_real_name(const hl7::Identity& who) { return hl7::has_name(who) && !hl7::is_unnamed(who); }
-
 bool have_equal_digits(const PatientNumbers& one, const PatientNumbers& other) {
   return std::find_first_of(one.begin(), one.end(), other.begin(), other.end(),
                             [](const auto& a, const auto& b) { return a.number == b.number; }) !=
@@ -56,7 +54,7 @@ bool kinds_differ(const hl7::Sealed& one, const hl7::Sealed& other) {
 /// The identities say by themselves that they are one person's.
 bool identities_agree(const hl7::Identity& one, const hl7::Identity& other) {
   const bool has_same_birth = !one.birth_date.empty() && one.birth_date == other.birth_date;
-  return has_real_name(one) && has_real_name(other) &&
+  return hl7::has_real_name(one) && hl7::has_real_name(other) &&
          (has_same_birth || hl7::is_same_name(one, other));
 }
 
@@ -115,8 +113,7 @@ std::string indexed_by_ins(const std::string& sealed) {
   const std::string ins = hl7::ins_number(opened);
   if (ins.empty() || !opened.former.empty()) return sealed;
   opened.former = hl7::ins_index_entry(ins);
-  auto bytes = hl7::seal(std::move(opened));
-  return bytes ? std::move(bytes).value() : sealed;
+  return hl7::seal_or(std::move(opened), sealed);
 }
 
 bool is_surely_same_patient(const Request& one, const Request& other) {

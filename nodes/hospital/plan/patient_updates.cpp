@@ -18,8 +18,6 @@
 namespace vigie::hospital {
 namespace {
 
-bool is_named(const hl7::Identity& who) { return hl7::has_name(who) && !hl7::is_unnamed(who); }
-
 enum class Moves : std::uint8_t { yes, no, perhaps };
 
 /// Is the exam of the stay that moves?
@@ -80,7 +78,8 @@ class PatientUpdate {
                                               : doubt("un séjour de ce patient est celui de ");
     }
     if (is_older && !is_new_merge()) return add_context(true);
-    const bool names_unknown = !is_named(known_.identity) && is_named(record_.identity);
+    const bool names_unknown =
+        !hl7::has_real_name(known_.identity) && hl7::has_real_name(record_.identity);
     const bool states_identity = order_.action == hl7::Action::amend_identity && !order_.moved;
     return states_identity || names_unknown ? correct(theirs) : add_context(false);
   }
@@ -117,9 +116,7 @@ class PatientUpdate {
   }
 
   Request with(hl7::Sealed said) {
-    if (auto bytes = hl7::seal(hl7::merge(known_, std::move(said), late_))) {
-      request_.sealed = std::move(bytes).value();
-    }
+    request_.sealed = hl7::seal_or(hl7::merge(known_, std::move(said), late_), request_.sealed);
     return request_;
   }
 

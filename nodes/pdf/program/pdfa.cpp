@@ -6,9 +6,10 @@
 #include <qpdf/qpdf-c.h>
 
 #include <cstdlib>
-#include <fstream>
 #include <pugixml.hpp>
 #include <sstream>
+
+#include "storage/files/files.hpp"
 
 namespace vigie::pdf {
 namespace {
@@ -203,15 +204,14 @@ class PdfFile {
 }  // namespace
 
 Result<std::string> as_pdfa(const DrawnPages& pages, const delivery::PrintedItem& metadata) {
-  std::ostringstream profile;
-  profile << std::ifstream(srgb_profile, std::ios::binary).rdbuf();
-  if (!profile) {
+  const std::string profile = files::read(srgb_profile).value_or("");
+  if (profile.empty()) {
     return Error{Errc::io_error,
                  std::string("cannot read ") + srgb_profile + ": install icc-profiles-free"};
   }
   PdfFile file(pages.pdf);
   file.describe(metadata.text, CreationTime(metadata.label));
-  file.set_output_intent(profile.str());
+  file.set_output_intent(profile);
   file.complete_pages();
   for (const PageLink& link : pages.links) file.add_link(link);
   return file.write();

@@ -260,6 +260,19 @@ TEST(Context, ExplainGivesEachPopulatedFieldOneOutcome) {
                    "NTE-3 mapped", "ZRX-1 other"}));
 }
 
+/// The row's condition as the documentation prints it.
+std::string condition_of(const AdministrativeRow& row) {
+  constexpr std::string_view names[] = {"any",    "structured", "code",    "code with text",
+                                        "number", "time",       "one of:", "in ADT"};
+  std::string out(names[static_cast<std::size_t>(row.form)]);
+  if (row.form == ValueForm::usual) {
+    for (const std::string_view value : split(row.values, ' ', row.values.size())) {
+      out.append(out.ends_with(':') ? " " : ", ").append(value);
+    }
+  }
+  return out;
+}
+
 TEST(Context, TheDocumentedListIsTheOneInUse) {
   std::string used, documented;
   for (const AdministrativeRow& row : administrative_rows()) {

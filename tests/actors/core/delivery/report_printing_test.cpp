@@ -3,6 +3,7 @@
 
 #include <gtest/gtest.h>
 
+#include "actors/core/delivery/report_versions.hpp"
 #include "messages/hl7/payload/sealed.hpp"
 
 namespace vigie::delivery {
