@@ -1,3 +1,11 @@
+// A wrong match changes or cancels another exam, whereas a missed match gives a second exam or a
+// refusal, which people see. So each step only removes candidates:
+//
+//   1. is_related() keeps the exams that share a number with the order.
+//   2. divide() sets other patients' exams aside, however well their procedure fits.
+//   3. meant() drops those for which the order is a further procedure, and ranks the rest. The
+//      filler number outranks the wording, because hospitals recode procedures. A weak fit counts
+//      only if it has no rival.
 #include "messages/hl7/orders/match.hpp"
 
 #include <algorithm>

@@ -1,3 +1,6 @@
+// Several systems describe one order, each in part, and messages come late or twice. An item that a
+// message omits is therefore not withdrawn, and a repeated message must change nothing. A
+// measurement does not replace one that was observed later (OBX-14), whichever arrives last.
 #include "messages/hl7/payload/context_merge.hpp"
 
 #include <algorithm>

@@ -1,6 +1,11 @@
 // Tracker's choice of the next request. The queues take turns within the rate limit. A PACS may
 // serve one request at a time, so the other queues keep few searches running: a study that is
 // arriving must not wait behind them.
+//
+// Strict priority would starve the searches that discover studies, so each queue has fixed turns,
+// and an unused turn goes to the most urgent queue with work. Studies that are almost due join a
+// search that is due, which saves requests. A study that vanishes from such a list is asked for
+// alone before it counts as gone, because a PACS may mishandle lists.
 #include <algorithm>
 
 #include "nodes/pacs/tracker/tracker.hpp"
