@@ -67,11 +67,14 @@ bool is_authorised(const Situation& s, CommandNumber command) {
          !(s.is_hospital() || speaks_for_hospital(command));
 }
 
+bool has_permission(const ActionDefinition& row, Role role, ExamState state) {
+  return std::ranges::any_of(row.permissions, [&](const Permission& permission) {
+    return permission.roles.contains(role) && States{permission.states}.contains(state);
+  });
+}
+
 bool is_permitted(const ActionDefinition& row, const Situation& s, ExamState state) {
-  const auto applies = [&](const Permission& permission) {
-    return permission.roles.contains(s.role) && States{permission.states}.contains(state);
-  };
-  return std::ranges::any_of(row.permissions, applies) && (!row.occasion || row.occasion(s));
+  return has_permission(row, s.role, state) && (!row.occasion || row.occasion(s));
 }
 
 std::string command_name(CommandNumber command) {
@@ -121,6 +124,12 @@ bool Situation::has(replies::Fact fact) const {
 bool ActionDefinition::is_for(Role role) const {
   return std::ranges::any_of(permissions,
                              [&](const Permission& one) { return one.roles.contains(role); });
+}
+
+bool permits(replies::ActionName action, Role role, std::optional<ExamState> state) {
+  return std::ranges::any_of(action_table(), [&](const ActionDefinition& row) {
+    return row.name == action && (state ? has_permission(row, role, *state) : row.is_for(role));
+  });
 }
 
 std::vector<replies::Action> valid_actions(const Situation& s) {

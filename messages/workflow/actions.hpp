@@ -4,6 +4,7 @@
 // The room still decides. tests/nodes/board/actions_test.cpp checks that the two agree.
 #pragma once
 
+#include <optional>
 #include <span>
 #include <string>
 #include <string_view>
@@ -54,6 +55,13 @@ struct ConsoleCommand {
   Set<Role> except = {};  ///< roles that have the action, but not this word
 };
 
+/// A command that one console parses itself, because it depends on what that console has shown: the
+/// open exam, a draft, a change to acknowledge.
+struct ConsoleStep {
+  std::string_view usage, meaning;
+  std::string_view variant = {};  ///< distinguishes the steps of one action
+};
+
 using States = Set<ExamState, std::uint32_t>;
 
 /// The states in which the room accepts a command from some roles.
@@ -77,12 +85,17 @@ struct ActionDefinition {
   bool is_dangerous = false;
   std::vector<ConsoleCommand> console = {};
   bool is_in_allows = true;  ///< see allowed_commands()
+  std::vector<ConsoleStep> steps = {};
 
   bool is_for(Role role) const;
 };
 
 /// In the order of the consoles' help. A name occurs at most once for each role.
 std::span<const ActionDefinition> action_table();
+
+/// Whether the role has the action in that state or, without one, in any state. This is all that an
+/// event lets a client check: the action's other conditions need the exam.
+bool permits(replies::ActionName action, Role role, std::optional<ExamState> state = {});
 
 /// The actions that the room accepts now.
 std::vector<replies::Action> valid_actions(const Situation& situation);

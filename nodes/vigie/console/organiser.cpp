@@ -88,19 +88,21 @@ class Organiser : public Console {
 
   CommandTable duty_commands() {
     if (!heads()) return {};
-    return {{"messages", messages_help,
-             [this] { list_messages(plan_.role, true), end_after_replies(); }},
-            {"etudes", studies_help, [this] { list_studies(), end_after_replies(); }},
-            {"adopter N", "le compte rendu tardif devient le bon",
-             [this](auto& line) { settle_late(*session_, line.rest, true, step_ender()); }},
-            {"ecarter N", "le compte rendu tardif est gardé à côté",
-             [this](auto& line) { settle_late(*session_, line.rest, false, step_ender()); }},
-            {"prendre", "la garde qui est libre, ou qui vous est proposée",
-             [this] { ask_duty([this](auto& duty) { take(duty); }); }},
-            {"passer PERSONNE", "proposer la garde",
-             [this](auto& line) { change_duty(line.rest, true); }},
-            {"adjoint PERSONNE", "qui la prend si vous êtes injoignable",
-             [this](auto& line) { change_duty(line.rest, false); }}};
+    return {
+        {"messages", messages_help,
+         [this] { list_messages(plan_.role, true), end_after_replies(); }},
+        {"etudes", studies_help, [this] { list_studies(), end_after_replies(); }},
+        step_command(ActionName::adopt_late,
+                     [this](auto& line) { settle_late(*session_, line.rest, true, step_ender()); }),
+        step_command(
+            ActionName::keep_late,
+            [this](auto& line) { settle_late(*session_, line.rest, false, step_ender()); }),
+        {"prendre", "la garde qui est libre, ou qui vous est proposée",
+         [this] { ask_duty([this](auto& duty) { take(duty); }); }},
+        {"passer PERSONNE", "proposer la garde",
+         [this](auto& line) { change_duty(line.rest, true); }},
+        {"adjoint PERSONNE", "qui la prend si vous êtes injoignable",
+         [this](auto& line) { change_duty(line.rest, false); }}};
   }
 
   CommandTable commands() override {

@@ -8,6 +8,7 @@
 #include "messages/hl7/orders/match.hpp"
 #include "messages/support/text.hpp"
 #include "messages/types/exam_number.hpp"
+#include "messages/workflow/actions.hpp"
 #include "messages/workflow/protocols.hpp"
 #include "messages/workflow/risks.hpp"
 #include "nodes/vigie/common/exam_list.hpp"
@@ -53,8 +54,9 @@ auto order_fields(const ExamCard& card) {
 }  // namespace
 
 CommandTable RegulatorConsole::commands() {
-  const auto regulator_only = [this](const TableRow& row) -> TableRow {
-    if (role_ == Role::regulator) return row;
+  const auto step = [this](ActionName action, const LineHandler& run) -> TableRow {
+    const TableRow row = step_command(action, run);
+    if (presentation::permits(action, role_)) return row;
     return {row.usage, "",
             [this](auto& line) { emit_usage(line.word + " : c'est au régulateur"); }};
   };
@@ -68,22 +70,15 @@ CommandTable RegulatorConsole::commands() {
       {"liste", "les demandes qui attendent", [this](auto&) { list(); }},
       {"annonces", "ce que des hôpitaux font sans l'avoir demandé",
        [this](auto&) { list_announced(); }},
-      {"+ [N]", "une annonce est pour la garde : la première, ou celle-là",
-       [this](auto& line) { take_announced(line.rest); }},
+      step_command(ActionName::resume, [this](auto& line) { take_announced(line.rest); }),
       {"taches", "ce que régulateur et assistant doivent faire", [this](auto&) { list_tasks(); }},
       {"messages", messages_help, [this](auto&) { list_messages(role_, true); }},
       {"etudes", studies_help, [this](auto&) { list_studies(); }},
-      {"prendre N",
-       "la demande est à vous ; l'autre du binôme tape aussi prendre N pour la continuer",
-       [this](auto& line) { claim(line.rest); }},
-      regulator_only({"accepter PROTOCOLE [p0..p3] [consignes : TEXTE]",
-                      "la demande prise, avec ce protocole",
-                      [this](auto& line) { begin_accept(line); }}),
-      regulator_only(
-          {"refuser MOTIF", "la demande prise, après avoir rappelé l'hôpital", refuse_request}),
-      {"question TEXTE", "à l'hôpital, sur la demande prise", ask_hospital},
-      {"renoncer", "la demande prise retourne à la file",
-       [this](auto& line) { release_claim(line); }},
+      step(ActionName::claim, [this](auto& line) { claim(line.rest); }),
+      step(ActionName::accept, [this](auto& line) { begin_accept(line); }),
+      step(ActionName::refuse, refuse_request),
+      step(ActionName::ask_info, ask_hospital),
+      step(ActionName::release_claim, [this](auto& line) { release_claim(line); }),
       {"rendre", "", [this](auto& line) { release_claim(line); }},
       {"protocoles", "le catalogue", [this](auto&) { list_protocols(); }}};
   const auto handler = [this](auto& line, auto& command) { send_action(line, command); };
@@ -203,7 +198,7 @@ void RegulatorConsole::list_tasks() {
     for (const replies::ExamRow& row : most_urgent_first(reply)) {
       const std::string phone = phone_to_call(place_, row.establishment);
       for (const replies::TaskRow& task : tasks_of(row)) {
-        if (task.owner != Role::assistant && task.owner != Role::regulator) continue;
+        if (!presentation::may_close(Role::regulator, task.owner)) continue;
         any = true;
         emit("task", json_with(task, "exam", row.exam),
              row.exam + " : " + task_text(task, row.exam, phone, role_));

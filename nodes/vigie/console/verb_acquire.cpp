@@ -45,14 +45,10 @@ class Technologists : public Console {
   CommandTable commands() override {
     const CommandTable own = {
         {"liste", "les examens à réaliser", [this](auto&) { list(); }},
-        {"vu N [VERSION]", "le protocole (sans version : le dernier) et la modification sont vus",
-         [this](auto& line) { acknowledge(line); }},
-        {"debut N", "l'examen commence", [this](auto& line) { start(line); }},
-        {"images N RECUES [ATTENDUES]", "des images sont arrivées",
-         [this](auto& line) { report_progress(line); }},
-        {"complet N IMAGES [dose : DOSE]",
-         "toutes les images sont là : aux lecteurs ; la dose, avec son unité, va au compte rendu",
-         [this](auto& line) { complete(line); }},
+        step_command(ActionName::ack_protocol, [this](auto& line) { acknowledge(line); }),
+        step_command(ActionName::acquisition_started, [this](auto& line) { start(line); }),
+        step_command(ActionName::images_progress, [this](auto& line) { report_progress(line); }),
+        step_command(ActionName::acquisition_complete, [this](auto& line) { complete(line); }),
         {"messages", messages_help, [this] { list_messages(Role::technologist, true); }}};
     const auto send_action = [this](auto&, const Result<Command>& command) {
       execute(*main_session(), command);

@@ -2,6 +2,7 @@
 
 #include <fmt/core.h>
 
+#include <algorithm>
 #include <tuple>
 
 #include "messages/hl7/terms/codes.hpp"
@@ -15,8 +16,6 @@
 
 namespace vigie::cli {
 namespace {
-
-using replies::ActionName;
 
 // Most actions are typed as the exam's number and then their fields, in order. A field names a
 // member of the command, and the member's type says how it is read. Values that the table fixes
@@ -65,6 +64,7 @@ Command read_fields(Rest& rest, const presentation::ActionDefinition& action,
   static const Command empty_commands[] = {
       UnknownCommand{},
 #define COMMAND(Type, ...) Type{},
+#include "messages/types/assert.hpp"
 #include "messages/types/commands.inc"
 #undef COMMAND
   };
@@ -285,6 +285,11 @@ Command change_hours(Rest& rest) {
   return c;
 }
 
+bool takes_report(ActionName action) {
+  return action == ActionName::preliminary || action == ActionName::sign ||
+         action == ActionName::revise_report;
+}
+
 struct Syntax {
   std::string usage;
   std::string_view meaning;
@@ -318,7 +323,7 @@ std::vector<Syntax> syntaxes_of(Role role) {
       all.push_back({.usage = fmt::format("{} {}", typed.word, typed.arguments),
                      .meaning = typed.meaning,
                      .read = [&](Rest& rest) { return read_action(rest, action, typed.choice); },
-                     .takes_text = action.name == ActionName::revise_report});
+                     .takes_text = takes_report(action.name)});
       if (action.name == ActionName::unlink_study) all.push_back(dismiss_syntax);
     }
     if (action.name == ActionName::give && (role == Role::duty_head || role == Role::site_lead)) {
@@ -341,6 +346,15 @@ CommandTable action_commands(Role role, const Place& place, const ActionHandler&
     if (run) table.push_back({syntax.usage, syntax.meaning, run, syntax.takes_text});
   }
   return table;
+}
+
+TableRow step_command(ActionName action, const LineHandler& handler, std::string_view variant) {
+  const auto table = presentation::action_table();
+  const auto& steps =
+      std::ranges::find(table, action, &presentation::ActionDefinition::name)->steps;
+  const auto step = std::ranges::find(steps, variant, &presentation::ConsoleStep::variant);
+  VIGIE_ASSERT(step != steps.end());
+  return {std::string(step->usage), step->meaning, handler, takes_report(action)};
 }
 
 Result<Command> command_in(const TypedLine& line, Role role, const Place& place,

@@ -6,12 +6,14 @@
 #include <variant>
 #include <vector>
 
+#include "messages/replies/action.hpp"
 #include "messages/types/command.hpp"
 #include "nodes/vigie/common/cli.hpp"
 #include "nodes/vigie/console/command_table.hpp"
 
 namespace vigie::cli {
 
+using replies::ActionName;
 using ActionHandler = std::function<void(const TypedLine&, const Result<Command>&)>;
 
 /// The shared commands of `role`. Each parses its line and passes the result to `handler`.
@@ -20,6 +22,9 @@ using ActionHandler = std::function<void(const TypedLine&, const Result<Command>
 /// roster. If unset, they are left out.
 CommandTable action_commands(Role role, const Place& place, const ActionHandler& handler,
                              const LineHandler& on_roster = {});
+
+/// A command that the console parses itself, with the word and help of the action's ConsoleStep.
+TableRow step_command(ActionName action, const LineHandler& handler, std::string_view variant = {});
 
 /// Parses a line that begins with one of the shared commands of `role`.
 /// @param place Its directory must be known.

@@ -1,9 +1,13 @@
 #include "nodes/vigie/text/sayings.hpp"
 
+#include "messages/workflow/actions.hpp"
 #include "nodes/vigie/text/french_terms.hpp"
 
 namespace vigie::cli {
 namespace {
+
+using presentation::permits;
+using replies::ActionName;
 
 /// Time reminds, by number; what somebody gives as a reason may be a number too.
 bool is_reminder(const Event& event) {
@@ -63,8 +67,8 @@ std::string said(const Event& event) {
 }
 
 std::string said(const Event& event, Role hearer) {
-  const bool is_read = is_in_hand(event.state) || event.state == ExamState::suspended;
-  const bool answers = hearer == Role::duty_head || (hearer == Role::regulator && !is_read);
+  const bool is_read = permits(ActionName::grant_cancel, Role::reader, event.state);
+  const bool answers = permits(ActionName::grant_cancel, hearer, event.state);
   if (event.kind != EventKind::cancel_asked || answers) return said(event);
   return std::string("annulation demandée, ") +
          (is_read ? "son lecteur répond :" : "un régulateur répond :");
@@ -72,16 +76,16 @@ std::string said(const Event& event, Role hearer) {
 
 std::string typed_next(const Event& event, Role hearer, const std::string& exam) {
   if (presentation::asks_vital(event)) {
-    const bool may_set = hearer == Role::regulator || hearer == Role::duty_head;
-    return may_set ? "urgence " + exam + " p0 MOTIF" : std::string();
+    return permits(ActionName::set_urgency, hearer) ? "urgence " + exam + " p0 MOTIF"
+                                                    : std::string();
   }
-  const bool heads = hearer == Role::duty_head;
-  if (heads && event.kind == EventKind::exam_without_reader) {
+  if (event.kind == EventKind::exam_without_reader && permits(ActionName::direct, hearer)) {
     return "confier " + exam + " LECTEUR MOTIF";
   }
-  if (heads && event.kind == EventKind::report_late) {
+  if (event.kind == EventKind::report_late && permits(ActionName::keep_late, hearer)) {
     const std::string see = "voir " + exam, aside = "ecarter " + exam;
-    if (is_in_hand(event.state)) return see + ", puis adopter " + exam + " ou " + aside;
+    if (permits(ActionName::adopt_late, hearer, event.state))
+      return see + ", puis adopter " + exam + " ou " + aside;
     return is_final(event.state) ? see + ", puis " + aside : see;
   }
   TaskKind task = TaskKind::none;
@@ -115,7 +119,7 @@ std::string state_text(const replies::ExamDetail& exam) {
 std::vector<replies::TaskRow> tasks_of(const replies::ExamRow& exam) {
   std::vector<replies::TaskRow> tasks = exam.tasks;
   if (!exam.has(ExamFlag::cancel_asked)) return tasks;
-  const bool is_read = is_in_hand(exam.state) || exam.state == ExamState::suspended;
+  const bool is_read = permits(ActionName::grant_cancel, Role::reader, exam.state);
   // This is no TaskKind, so the row holds its name as it would hold one from a newer node.
   tasks.push_back(replies::read<replies::TaskRow>(
       {{"task", "cancel_asked"}, {"owner", name_of(is_read ? Role::reader : Role::regulator)}}));

@@ -107,6 +107,17 @@ TEST(Sayings, ACancelThatWaitsForItsAnswerIsATaskOfWhoGivesIt) {
   EXPECT_TRUE(tasks_of(exam).empty());
 }
 
+TEST(Sayings, OnlyARoleThatCanAnswerACancelRequestIsInvitedTo) {
+  Event event;
+  event.kind = EventKind::cancel_asked;
+  event.state = ExamState::ready;
+  EXPECT_EQ(said(event, Role::regulator), said(event));
+  EXPECT_EQ(said(event, Role::assistant), "annulation demandée, un régulateur répond :");
+  event.state = ExamState::suspended;
+  EXPECT_EQ(said(event, Role::regulator), "annulation demandée, son lecteur répond :");
+  EXPECT_EQ(said(event, Role::duty_head), said(event));
+}
+
 TEST(Sayings, WhatIsToBeDecidedIsNotCalledDone) {
   EXPECT_EQ(
       task_text(sample_task(TaskKind::hand_over), "A"),
