@@ -34,14 +34,6 @@ class Robot : public Worker {
   }
 
  protected:
-  virtual Result<void> begin() = 0;
-  virtual void work(BootTime now) = 0;
-  virtual void end() = 0;
-
-  Result<void> need_directory() const {
-    if (place_.directory) return {};
-    return Error{Errc::not_found, "no directory.toml beside " + place_.file.string()};
-  }
   BootTime when_done() const {
     return client_->now() + Millis{static_cast<std::int64_t>(flags_.seconds * 1000)};
   }
@@ -71,18 +63,7 @@ class Reading final : public Robot {
       if (view.empty() && hand_ && !hand_->is_signing) hand_.reset();
       for (const Event& event : view) happened(event);
     };
-    auto wished = wish(Role::reader, Desk::reader);
-    wished.accept = accept_mode();
-    if (!wished.site) {
-      return Error{Errc::bad_configuration,
-                   place_.file.string() + ": a reader's client file must set `site`"};
-    }
-    session_ = &client_->open(wished, std::move(mine));
-    return {};
-  }
-
-  AcceptMode accept_mode() const {
-    return flags_.accept_at_once ? AcceptMode::automatic : AcceptMode::manual;
+    return open_reader(std::move(mine));
   }
 
   void happened(const Event& event) {
@@ -101,10 +82,8 @@ class Reading final : public Robot {
     } else if (is_taken_away(event.kind)) {
       if (is_in_hand) taken_away(event);
     } else {
-      emit(
-          "heard",
-          {{"exam", place_.exam(event.exam)}, {"event", name_of(event.kind)}, {"text", event.text}},
-          said(event) + ' ' + place_.exam(event.exam) + ' ' + noted(event));
+      emit_event(event.exam, event.kind, event.text,
+                 said(event) + ' ' + place_.exam(event.exam) + ' ' + noted(event));
     }
   }
 
@@ -128,19 +107,12 @@ class Reading final : public Robot {
   void started() {
     if (hand_->sign_at) return;
     hand_->sign_at = when_done();
-    emit("reading", {{"exam", place_.exam(hand_->exam)}, {"site", client_->site_of(hand_->exam)}},
-         "lecture de " + place_.exam(hand_->exam));
+    tell_reading(hand_->exam);
   }
 
   void taken_away(const Event& event) {
-    const std::string exam = place_.exam(event.exam), why = said(event);
-    emit("taken_away", {{"exam", exam}, {"event", name_of(event.kind)}},
-         exam + " n'est plus en main (" + why.substr(0, why.find(" :")) + ")");
-    // What was lost while he read it is signed all the same.
-    const bool is_lost = event.kind == EventKind::lease_expired ||
-                         event.kind == EventKind::read_taken_over ||
-                         event.kind == EventKind::read_released;
-    if (!hand_->sign_at || !is_lost) hand_.reset();
+    tell_taken(event);
+    if (!hand_->sign_at || !leaves_late_report(event.kind)) hand_.reset();
   }
 
   void work(BootTime now) override {
@@ -164,9 +136,7 @@ class Reading final : public Robot {
   void is_signed(const Sign& sign, const Answer& answer) {
     const bool is_in = answer.code == Errc::ok || answer.code == Errc::stale;
     const bool is_his = hand_ && hand_->epoch == sign.epoch;
-    const bool is_over = is_in || answer.code == Errc::not_holder ||
-                         answer.code == Errc::already_final || answer.code == Errc::unknown_exam ||
-                         answer.code == Errc::kept;
+    const bool is_over = ends_reading(answer.code);
     if (is_in || answer.code == Errc::kept) written_[sign.exam] = sign.epoch;
     if (is_his && is_over) hand_.reset();
     if (is_his && !is_over) {  // it is still his: the room may have this text beside the exam
@@ -179,11 +149,10 @@ class Reading final : public Robot {
   }
 
   void end() override {
-    detach(*session_);
+    Worker::end();
     emit("detached", {}, "session fermée");
   }
 
-  client::Session* session_ = nullptr;
   std::optional<Hand> hand_;
   ReaderMode mode_ = ReaderMode::free;
   std::map<ExamId, Epoch> written_;
@@ -254,22 +223,11 @@ class Regulating final : public Robot {
     if (card.modality == Modality::unknown) accept.modality = protocol->modality;
     if (card.region == Region::unknown) accept.region = protocol->region;
     session_->send(accept, [this, accept](const Answer& answer) {
-      if (answer.code != Errc::ok) return refused(accept, answer);
-      const std::string exam = place_.exam(accept.exam), urgency(name_of(accept.urgency));
-      emit("accepted",
-           {{"exam", exam},
-            {"protocol", accept.protocol},
-            {"urgency", urgency},
-            {"index", answer.index.value}},
-           exam + " : " + accept.protocol + ", " + urgency);
-      done_one();
+      answer.code == Errc::ok ? tell_accepted(accept, answer) : refused(accept, answer);
     });
   }
 
-  void end() override { detach(*session_); }
-
   std::size_t share_, of_;
-  client::Session* session_ = nullptr;
   std::map<ExamId, Waiting> waiting_;
 };
 
@@ -286,28 +244,16 @@ class Acquiring final : public Robot {
 
   Result<void> begin() override {
     if (const auto has = need_directory(); !has) return has;
-    sessions_ = open_technologists();
+    open_technologists();
     client_->subscribe(Desk::all, {}, [this](bool gap, LogIndex, const std::vector<Event>& events) {
-      if (gap) return look();
+      if (gap) return each_to_acquire([this](auto exam, auto from) { schedule(exam, from); });
       for (const Event& event : events) happened(event);
     });
     return {};
   }
 
-  /// What was protocolled before this began.
-  void look() {
-    for (const ExamState state : {ExamState::protocolled, ExamState::acquiring}) {
-      each_exam(state, [this](ExamId exam, const replies::ExamRow& row) {
-        const Establishment* hospital = hospital_named(place_, row.establishment);
-        if (hospital) schedule(exam, hospital->id);
-      });
-    }
-  }
-
   void happened(const Event& event) {
-    const bool is_to_do = may_bring_to_acquisition(event.kind);
-    if (is_to_do && event.card &&
-        (event.state == ExamState::protocolled || event.state == ExamState::acquiring)) {
+    if (brings_to_acquisition(event)) {
       schedule(event.exam, event.card->establishment);
     } else if (event.exam && event.state > ExamState::acquiring) {
       waiting_.erase(event.exam);
@@ -315,9 +261,8 @@ class Acquiring final : public Robot {
   }
 
   void schedule(ExamId exam, EstablishmentId establishment) {
-    auto at = sessions_.find(establishment);
-    if (at == sessions_.end()) at = sessions_.find(EstablishmentId{});
-    if (at != sessions_.end()) waiting_.try_emplace(exam, Waiting{at->second, when_done()});
+    client::Session* session = session_for(establishment);
+    if (session) waiting_.try_emplace(exam, Waiting{session, when_done()});
   }
 
   void work(BootTime now) override {
@@ -345,15 +290,10 @@ class Acquiring final : public Robot {
     session.send(command, [this, command, exam](const Answer& answer) {
       waiting_.erase(exam);
       if (answer.code != Errc::ok) return refused(command, answer);
-      emit("images_complete", {{"exam", place_.exam(exam)}, {"index", answer.index.value}},
-           "images complètes : " + place_.exam(exam));
-      done_one();
+      tell_complete(exam, answer);
     });
   }
 
-  void end() override { detach(sessions_); }
-
-  std::map<EstablishmentId, client::Session*> sessions_;
   std::map<ExamId, Waiting> waiting_;
 };
 

@@ -14,6 +14,7 @@
 #include "nodes/vigie/common/look.hpp"
 #include "nodes/vigie/console/desk.hpp"
 #include "nodes/vigie/console/rest.hpp"
+#include "nodes/vigie/console/words.hpp"
 #include "nodes/vigie/text/exam_text.hpp"
 #include "nodes/vigie/text/french_terms.hpp"
 #include "nodes/vigie/text/local_notices.hpp"
@@ -53,6 +54,10 @@ CommandTable Console::local_commands() {
     for (TableRow& row : table) row.meaning = {};
   }
   return table;
+}
+
+CommandTable Console::plain_actions(Role role) {
+  return action_commands(role, place_, [this](auto&, auto& typed) { execute(*session_, typed); });
 }
 
 CommandTable Console::all_commands() {
@@ -177,9 +182,8 @@ bool Console::take_message_event(const Event& event, Role role) {
   }
   const Alert alert = presentation::EventAlerts(role, place_.client.person).take(event);
   if (alert == Alert::none) return true;
-  query_quietly<replies::ExamDetail>(
-      place_.exam(event.exam),
-      [this, role, alert](const auto& exam) { show_messages(exam, role, bell_for(alert)); });
+  fetch_exam(event.exam,
+             [this, role, alert](const auto& exam) { show_messages(exam, role, bell_for(alert)); });
   return true;
 }
 
@@ -319,9 +323,8 @@ void Console::read_here(const std::string& typed) {
   command.exam = rest.exam();
   command.reason = rest.reason();
   if (!rest.wrong().empty()) return emit_usage(rest.wrong() + " (lire-ici N MOTIF)");
-  client::Session* session = main_session();
-  if (!session) return emit_usage("lire-ici : cette console n'a pas de session ouverte");
-  send(*session, command, [this, command](const Answer& answer) {
+  if (!session_) return emit_usage("lire-ici : cette console n'a pas de session ouverte");
+  send(*session_, command, [this, command](const Answer& answer) {
     if (answer.code != Errc::ok) return refused(command, answer);
     const std::string number = place_.exam(answer.exam), shared = place_.exam(command.exam);
     emit("read_here", {{"exam", number}, {"shared_exam", shared}, {"index", answer.index.value}},

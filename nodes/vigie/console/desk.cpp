@@ -73,7 +73,7 @@ int Console::run() {
 
 Result<void> Console::open_within(Console& host) {
   if (host_ && !lost_) return {};
-  if (client::Session* ended = main_session()) client_->forget(*ended);
+  if (session_) client_->forget(*session_);
   host_ = &host;
   client_ = host.client_;
   lost_ = false;
@@ -118,7 +118,7 @@ void Console::report_outage() {
 void Console::emit_number_to_call(const Event& event, Role role) const {
   if (event.kind != EventKind::task_opened || event.text != name_of(TaskKind::phone_hospital))
     return;
-  query_quietly<replies::ExamDetail>(place_.exam(event.exam), [this, role](const auto& exam) {
+  fetch_exam(event.exam, [this, role](const auto& exam) {
     const std::string phone = phone_to_call(place_, exam.establishment, exam.callback_phone);
     for (const replies::TaskRow& task : exam.tasks) {
       if (task.task != TaskKind::phone_hospital) continue;
@@ -197,8 +197,8 @@ std::string Console::texts_file() const {
   const auto key = link::read_public_key_file(place_.client.key_file.string());
   std::uint64_t start = 0;
   for (std::size_t i = 0; key && i < 8; ++i) start = start << 8 | (*key)[i];
-  return place_.client.federation + '-' + std::to_string(place_.client.person.value) + '-' +
-         std::string(name_of(place_.client.role)) + '-' + to_hex({0, start}).substr(16);
+  return fmt::format("{}-{}-{}-{:016x}", place_.client.federation, place_.client.person.value,
+                     name_of(place_.client.role), start);
 }
 
 void Console::open_input() {
@@ -237,17 +237,16 @@ void Console::emit_if_truncated(const replies::ExamList& reply) const {
   emit("cut", {{"matching", reply.extras.lacks("matching") ? Json() : Json(reply.matching)}}, note);
 }
 
-void Console::settle_late(client::Session& session, const std::string& number, bool adopt,
-                          std::function<void(bool)> then) {
+void Console::settle_late(const std::string& number, bool adopt, std::function<void(bool)> then) {
   const auto wrong = [this, then](const std::string& text) {
     emit_usage(text);
     if (then) then(false);
   };
   if (number.empty()) return wrong("de quel examen ?");
-  const auto settle = [this, &session, number, adopt, then, wrong](const auto& row) {
+  const auto settle = [this, number, adopt, then, wrong](const auto& row) {
     for (const replies::ReportRow& report : row.reports) {
       if (report.kind != ReportKind::late || report.settled) continue;
-      return send_and_report(session, SettleLate{row.id, report.report, adopt}, then);
+      return send_and_report(*session_, SettleLate{row.id, report.report, adopt}, then);
     }
     wrong(number + " : aucun compte rendu tardif n'attend");
   };

@@ -36,10 +36,6 @@ class Console : public Worker {
   void work_within(BootTime now) { work(now); }
 
  protected:
-  /// Opens the sessions.
-  virtual Result<void> begin() = 0;
-  /// Called often: what is due.
-  virtual void work(BootTime) {}
   /// The role's own commands, in the order of `aide`.
   virtual CommandTable commands() = 0;
   /// Runs one of commands(). @return False if the command is unknown.
@@ -52,10 +48,8 @@ class Console : public Worker {
   virtual std::string phone_of(ExamId) const { return {}; }
   /// A word was typed that waits for something else: `quitter` from a pipe waits for it.
   virtual bool is_waiting_to_type() const { return false; }
-  /// Gives everything back.
-  virtual void end() {}
-  /// The session that sends typed commands; null: there is none.
-  virtual client::Session* main_session() const = 0;
+  /// The role's commands of the action table, sent as they are typed.
+  CommandTable plain_actions(Role role);
 
   void at_local(const LocalStatus& status) override;
   /// The commands that are listed only while the centre is cut off.
@@ -121,8 +115,7 @@ class Console : public Worker {
   void send_and_report(client::Session& session, Command command,
                        std::function<void(bool done)> then = {});
   /// The late report of exam `number` counts from now on, or is only kept (T16b).
-  void settle_late(client::Session& session, const std::string& number, bool adopt,
-                   std::function<void(bool done)> then = {});
+  void settle_late(const std::string& number, bool adopt, std::function<void(bool done)> then = {});
   /// Sends what was typed, once its text is written, or tells what is wrong with it.
   void execute(client::Session& session, Result<Command> typed,
                std::function<void(bool done)> then = {});

@@ -36,10 +36,7 @@ class Organiser : public Console {
 
  private:
   Result<void> begin() override {
-    if (!place_.directory) {
-      return Error{Errc::not_found, "no directory.toml beside " + place_.file.string() +
-                                        "; this console needs it for names"};
-    }
+    if (const auto found = need_directory("names"); !found) return found;
     directory_updates_.poll(*client_, place_);
     client_->poll_until([this] { return !directory_updates_.is_downloading(); },
                         1_s * globals_.patience_s);
@@ -88,21 +85,19 @@ class Organiser : public Console {
 
   CommandTable duty_commands() {
     if (!heads()) return {};
-    return {
-        {"messages", messages_help,
-         [this] { list_messages(plan_.role, true), end_after_replies(); }},
-        {"etudes", studies_help, [this] { list_studies(), end_after_replies(); }},
-        step_command(ActionName::adopt_late,
-                     [this](auto& line) { settle_late(*session_, line.rest, true, step_ender()); }),
-        step_command(
-            ActionName::keep_late,
-            [this](auto& line) { settle_late(*session_, line.rest, false, step_ender()); }),
-        {"prendre", "la garde qui est libre, ou qui vous est proposée",
-         [this] { ask_duty([this](auto& duty) { take(duty); }); }},
-        {"passer PERSONNE", "proposer la garde",
-         [this](auto& line) { change_duty(line.rest, true); }},
-        {"adjoint PERSONNE", "qui la prend si vous êtes injoignable",
-         [this](auto& line) { change_duty(line.rest, false); }}};
+    return {{"messages", messages_help,
+             [this] { list_messages(plan_.role, true), end_after_replies(); }},
+            {"etudes", studies_help, [this] { list_studies(), end_after_replies(); }},
+            step_command(ActionName::adopt_late,
+                         [this](auto& line) { settle_late(line.rest, true, step_ender()); }),
+            step_command(ActionName::keep_late,
+                         [this](auto& line) { settle_late(line.rest, false, step_ender()); }),
+            {"prendre", "la garde qui est libre, ou qui vous est proposée",
+             [this] { ask_duty([this](auto& duty) { take(duty); }); }},
+            {"passer PERSONNE", "proposer la garde",
+             [this](auto& line) { change_duty(line.rest, true); }},
+            {"adjoint PERSONNE", "qui la prend si vous êtes injoignable",
+             [this](auto& line) { change_duty(line.rest, false); }}};
   }
 
   CommandTable commands() override {
@@ -378,12 +373,6 @@ class Organiser : public Console {
     return has_duty_ && is_interactive() ? "la garde est à vous (passer PERSONNE)" : std::string();
   }
 
-  client::Session* main_session() const override { return session_; }
-
-  void end() override {
-    if (session_) detach(*session_);
-  }
-
   Plan plan_;
   std::size_t next_ = 0;
   bool opened_ = false;
@@ -394,7 +383,6 @@ class Organiser : public Console {
   presentation::EventAlerts alerts_;
   LateExams late_;
   BootTime look_at_late_;  ///< again; 0: nobody sits there
-  client::Session* session_ = nullptr;
 };
 
 /// Who takes over for his hospital's day service is a requester.

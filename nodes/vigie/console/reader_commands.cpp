@@ -48,11 +48,9 @@ CommandTable ReaderConsole::commands() {
       step_command(ActionName::suspend, suspend),
       step_command(ActionName::want_images, want_images),
       step_command(
-          ActionName::adopt_late, [this](auto& line) { settle_late(*session_, line.rest, true); },
-          "reader"),
+          ActionName::adopt_late, [this](auto& line) { settle_late(line.rest, true); }, "reader"),
       step_command(
-          ActionName::keep_late, [this](auto& line) { settle_late(*session_, line.rest, false); },
-          "reader"),
+          ActionName::keep_late, [this](auto& line) { settle_late(line.rest, false); }, "reader"),
       {"taches", "ce que vous avez à faire", [this](auto&) { news_.list_tasks(); }},
       {"messages", messages_help, [this](auto&) { list_messages(Role::reader, true); }},
       {"libre", "proposez-moi un examen", [this](auto&) { set_mode(ReaderMode::free); }},

@@ -47,20 +47,10 @@ Result<void> ReaderConsole::begin() {
     if (view.empty() && hand_ && !hand_->signing) hand_.reset();
     for (const Event& event : view) happened(with_phone(place_, event));
   };
-  auto wished = wish(Role::reader, Desk::reader);
-  wished.accept = accept_mode();
-  if (!wished.site) {
-    return Error{Errc::bad_configuration,
-                 place_.file.string() + ": a reader's client file must set `site`"};
-  }
-  session_ = &client_->open(wished, std::move(mine));
+  if (const auto opened = open_reader(std::move(mine)); !opened) return opened;
   look_around_at_ = client_->now() + 2_s;  // by then a centre that can has logged them in
   emit_commands();
   return {};
-}
-
-AcceptMode ReaderConsole::accept_mode() const {
-  return flags_.accept_at_once ? AcceptMode::automatic : AcceptMode::manual;
 }
 
 void ReaderConsole::happened(const Event& event) {
@@ -115,25 +105,15 @@ void ReaderConsole::taken_away(const Event& event) {
   if (event.exam == wanted_) wanted_ = {};
   if (event.exam == aside_ && event.kind != EventKind::read_suspended) {
     aside_ = {};
-    return tell_taken(event, ", que vous aviez mis de côté,", "");
+    return tell_taken(event, ", que vous aviez mis de côté,");
   }
   if (!hand_ || hand_->exam != event.exam) return;
   if (event.kind == EventKind::read_suspended) aside_ = event.exam;
-  const bool lost = event.kind == EventKind::lease_expired ||
-                    event.kind == EventKind::read_taken_over ||
-                    event.kind == EventKind::read_released;
   tell_taken(event, "", what_now(event));
   // What was lost while he read it is signed all the same; what he set aside comes back.
-  if (!hand_->accepted || !lost) return hand_.reset();
+  if (!hand_->accepted || !leaves_late_report(event.kind)) return hand_.reset();
   news_.hold(place_.exam(event.exam), hand_->epoch);
   hand_->lost = true;
-}
-
-void ReaderConsole::tell_taken(const Event& event, const std::string& which,
-                               const std::string& then) {
-  const std::string exam = place_.exam(event.exam), why = said(event);
-  emit("taken_away", {{"exam", exam}, {"event", name_of(event.kind)}},
-       exam + which + " n'est plus en main (" + why.substr(0, why.find(" :")) + ")" + then);
 }
 
 std::string ReaderConsole::what_now(const Event& event) const {
@@ -159,21 +139,19 @@ void ReaderConsole::heard(const Event& event) {
     return news_.look_at_second_reading(place_.exam(event.exam));
   }
   if (event.kind == EventKind::report_late) {
-    return query_quietly<replies::ExamDetail>(place_.exam(event.exam),
-                                              [this](const auto& exam) { tell_beside(exam); });
+    return fetch_exam(event.exam, [this](const auto& exam) { tell_beside(exam); });
   }
   const bool is_new = hand_ && hand_->exam == event.exam && event.card;
   if (is_new) hand_->card = event.card;
   if (event.kind == EventKind::prior_found) return;
   const bool are_more_images = is_new && event.kind == EventKind::images_added;
 
-  emit("heard",
-       {{"exam", place_.exam(event.exam)}, {"event", name_of(event.kind)}, {"text", event.text}},
-       bell_for(alerts_.take(event)) + said(event) + ' ' + place_.exam(event.exam) + ' ' +
-           noted(event) +
-           (are_more_images ? " images en tout, rechargez la visionneuse"
-            : is_new        ? " : " + offer_text(place_, *event.card)
-                            : ""));
+  emit_event(event.exam, event.kind, event.text,
+             bell_for(alerts_.take(event)) + said(event) + ' ' + place_.exam(event.exam) + ' ' +
+                 noted(event) +
+                 (are_more_images ? " images en tout, rechargez la visionneuse"
+                  : is_new        ? " : " + offer_text(place_, *event.card)
+                                  : ""));
   if (event.kind == EventKind::procedure_changed && event.card) tell_order(place_.exam(event.exam));
 }
 
@@ -243,7 +221,7 @@ void ReaderConsole::tell_question() {
     show_messages(row, Role::reader);
   };
   tell_order(place_.exam(hand_->exam));
-  query_quietly<replies::ExamDetail>(place_.exam(hand_->exam), tell);
+  fetch_exam(hand_->exam, tell);
 }
 
 void ReaderConsole::accept() {
@@ -276,8 +254,7 @@ void ReaderConsole::reading(const Event& event) {
 void ReaderConsole::started() {
   if (hand_->accepted) return;
   hand_->accepted = true;
-  emit("reading", {{"exam", place_.exam(hand_->exam)}, {"site", client_->site_of(hand_->exam)}},
-       "lecture de " + place_.exam(hand_->exam));
+  tell_reading(hand_->exam);
 }
 
 void ReaderConsole::work(BootTime now) {
@@ -300,7 +277,7 @@ void ReaderConsole::remind_of_aside(BootTime now) {
   if (!aside_ || hand_) return void(remind_at_ = now + 3_s);
   if (now < remind_at_) return;
   remind_at_ = now + 30_s;
-  query_quietly<replies::ExamDetail>(place_.exam(aside_), [this](const auto& exam) {
+  fetch_exam(aside_, [this](const auto& exam) {
     const std::string& number = exam.exam;
     const bool is_his = exam.state == ExamState::suspended && exam.reader == place_.name;
     if (!is_his) return void(aside_ = {});
@@ -343,8 +320,7 @@ void ReaderConsole::signed_is(const Sign& command, const Answer& answer) {
 
 void ReaderConsole::not_signed(const Sign& command, const Answer& answer) {
   const bool is_his = hand_ && hand_->epoch == command.epoch;
-  const bool is_over = answer.code == Errc::not_holder || answer.code == Errc::already_final ||
-                       answer.code == Errc::unknown_exam || answer.code == Errc::kept;
+  const bool is_over = ends_reading(answer.code);
   if (is_his && is_over) hand_.reset();
   if (is_his && !is_over) {  // it is still his, to be signed later or otherwise
     hand_->signing = false;
@@ -356,7 +332,7 @@ void ReaderConsole::not_signed(const Sign& command, const Answer& answer) {
 
 void ReaderConsole::end() {
   // To leave gives the exam back; a report of it that a centre keeps makes it theirs still.
-  if (!has_kept()) detach(*session_);
+  if (!has_kept()) Worker::end();
   emit("detached", {}, "session fermée");
 }
 

@@ -58,7 +58,6 @@ class ReaderConsole : public Console {
   bool is_waiting_to_type() const override { return !early_.empty(); }
   Result<void> begin() override;
   CommandTable commands() override;
-  AcceptMode accept_mode() const;
   void happened(const Event& event);
   /// What the room has him down for: by himself, by somebody else, by an offer that he did not
   /// take.
@@ -74,7 +73,6 @@ class ReaderConsole : public Console {
   std::string critical_of(const std::string& number, const std::string& begun,
                           const std::string& code_typed) const;
   void taken_away(const Event& event);
-  void tell_taken(const Event& event, const std::string& which, const std::string& then);
   /// What he can do about an exam that has left his hand.
   std::string what_now(const Event& event) const;
   /// Of his own exam, and of no other (F7).
@@ -126,7 +124,6 @@ class ReaderConsole : public Console {
   void leave(const Command& command);
   void set_mode(ReaderMode mode);
   void end() override;
-  client::Session* main_session() const override { return session_; }
   /// ", RÉSULTAT CRITIQUE EP" and `end`; empty if there is no finding.
   static std::string critical_mark(const std::string& critical, const std::string& end = ",");
   /// For news that is printed from a query's reply, after its event.
@@ -167,7 +164,6 @@ class ReaderConsole : public Console {
   std::string preliminary_note(const KnownOrder& order) const;
   void tell_preliminary(const std::string& number);
 
-  client::Session* session_ = nullptr;
   std::unique_ptr<RegulatorConsole> regulation_;  ///< in a local room
   client::Session* steering_ = nullptr;           ///< as the duty head of a local room
   BootTime ask_stored_at_;

@@ -262,8 +262,7 @@ void RegulatorConsole::claim(const std::string& number) {
     const std::string advice =
         protocols.suggested.empty() ? "" : " ; protocole suggéré : " + protocols.suggested.front();
     emit("claimed", row, "prise : " + place_.exam(card->exam) + advice);
-    query_quietly<replies::ExamDetail>(place_.exam(card->exam),
-                                       [this](const auto& exam) { tell_questions(exam); });
+    fetch_exam(card->exam, [this](const auto& exam) { tell_questions(exam); });
   });
 }
 
@@ -342,7 +341,12 @@ void RegulatorConsole::accept_typed(std::string code, const replies::ExamDetail&
   accept.protocol = protocol->code;
   if (protocol->vital) accept.urgency = Urgency::p0;  // whatever was typed
   if (claimed_->modality == Modality::unknown) accept.modality = protocol->modality;
-  give(claimed_->exam, accept);
+  const std::string vital = protocol->vital ? " (protocole vital, toujours p0)" : "";
+  send(*session_, accept, [this, accept, vital](const Answer& answer) {
+    if (answer.code != Errc::ok) return refused(accept, answer);
+    tell_accepted(accept, answer, vital + instructions_text(accept.instructions));
+    be_done_with(accept.exam);
+  });
 }
 
 void RegulatorConsole::act(const Command& command) {

@@ -13,10 +13,7 @@
 namespace vigie::cli {
 
 Result<void> RegulatorConsole::begin() {
-  if (!place_.directory) {
-    return Error{Errc::not_found, "no directory.toml beside " + place_.file.string() +
-                                      "; this console needs it for the protocols"};
-  }
+  if (const auto found = need_directory("the protocols"); !found) return found;
   auto mine = handler();
   mine.event = [this](client::Session&, const Event& event) {
     happened(with_phone(place_, event));
@@ -93,19 +90,17 @@ void RegulatorConsole::ring(const Event& event, Alert alert) {
     emit("amended", request_json(place_, *event.card), "  " + text_of(*event.card));
   }
   if (presentation::asks_vital(event)) {
-    query_quietly<replies::ExamDetail>(place_.exam(event.exam), [this](const auto& exam) {
-      const std::string& number = exam.exam;
+    fetch_exam(event.exam, [this](const auto& exam) {
       const std::string reason = newest_note(exam, EventKind::urgency_set);
-      emit("heard",
-           {{"exam", number}, {"event", name_of(EventKind::urgency_set)}, {"text", reason}},
-           number + ", motif de l'hôpital : " + reason);
+      emit_event(exam.id, EventKind::urgency_set, reason,
+                 exam.exam + ", motif de l'hôpital : " + reason);
     });
   }
   const bool is_about_study =
       event.kind == EventKind::task_opened && (event.text == name_of(TaskKind::study_identity) ||
                                                event.text == name_of(TaskKind::study_offered));
   if (is_about_study) {
-    query_quietly<replies::ExamDetail>(place_.exam(event.exam), [this](const auto& exam) {
+    fetch_exam(event.exam, [this](const auto& exam) {
       const std::string ordered = identity_text(exam.sealed, Language::french);
       for (const auto& study : exam.candidate_studies) {
         emit("study", replies::to_json(study),
@@ -117,8 +112,7 @@ void RegulatorConsole::ring(const Event& event, Alert alert) {
   const bool is_about_question =
       event.kind == EventKind::info_overdue || event.kind == EventKind::info_provided;
   if (!is_about_question) return;
-  query_quietly<replies::ExamDetail>(place_.exam(event.exam),
-                                     [this](const auto& exam) { tell_questions(exam); });
+  fetch_exam(event.exam, [this](const auto& exam) { tell_questions(exam); });
 }
 
 void RegulatorConsole::refresh_claimed(const Event& event) {
@@ -126,9 +120,9 @@ void RegulatorConsole::refresh_claimed(const Event& event) {
   const Urgency before = std::exchange(*claimed_, *event.card).urgency;
   if (before == claimed_->urgency) return;
   const std::string urgency(name_of(claimed_->urgency)), number = place_.exam(event.exam);
-  emit("heard", {{"exam", number}, {"event", name_of(event.kind)}, {"text", urgency}},
-       '\a' + number + ", que vous avez prise, est " + urgency + " et non plus " +
-           std::string(name_of(before)));
+  emit_event(event.exam, event.kind, urgency,
+             '\a' + number + ", que vous avez prise, est " + urgency + " et non plus " +
+                 std::string(name_of(before)));
 }
 
 bool RegulatorConsole::tell_gone(const Event& event, bool is_given) {
@@ -140,9 +134,9 @@ bool RegulatorConsole::tell_gone(const Event& event, bool is_given) {
       ends_regulation(event) && !is_own && (is_mine || card_of(event.exam) != nullptr);
   if (!is_released && !is_gone) return false;
   const std::string number = place_.exam(event.exam);
-  emit("heard", {{"exam", number}, {"event", name_of(event.kind)}, {"text", event.text}},
-       number + (is_mine ? " N'EST PLUS À RÉGULER PAR VOUS : " : " n'est plus à réguler : ") +
-           ending_text(event, is_given));
+  emit_event(event.exam, event.kind, event.text,
+             number + (is_mine ? " N'EST PLUS À RÉGULER PAR VOUS : " : " n'est plus à réguler : ") +
+                 ending_text(event, is_given));
   return true;
 }
 
@@ -179,23 +173,6 @@ void RegulatorConsole::work(BootTime now) {
   for (const TypedLine& line : std::exchange(early_, {})) run_command(line);
 }
 
-void RegulatorConsole::give(ExamId exam, const Accept& accept) {
-  send(*session_, accept, [this, exam, accept](const Answer& answer) {
-    if (answer.code != Errc::ok) return refused(accept, answer);
-    const Protocol* protocol = place_.directory->protocol(accept.protocol);
-    emit("accepted",
-         {{"exam", place_.exam(exam)},
-          {"protocol", accept.protocol},
-          {"urgency", name_of(accept.urgency)},
-          {"index", answer.index.value}},
-         place_.exam(exam) + " : " + accept.protocol + ", " + std::string(name_of(accept.urgency)) +
-             (protocol && protocol->vital ? " (protocole vital, toujours p0)" : "") +
-             instructions_text(accept.instructions));
-    be_done_with(exam);
-    done_one();
-  });
-}
-
 std::shared_ptr<const ExamCard> RegulatorConsole::card_of(ExamId exam) const {
   if (const auto at = waiting_.find(exam); at != waiting_.end()) return at->second;
   const auto at = at_work_.find(exam);
@@ -206,8 +183,6 @@ std::string RegulatorConsole::told_of(ExamId exam) const {
   const auto card = card_of(exam);
   return card ? text_of(*card) : std::string();
 }
-
-void RegulatorConsole::end() { detach(*session_); }
 
 std::string RegulatorConsole::left_behind() const {
   return claimed_ ? place_.exam(claimed_->exam) +

@@ -18,8 +18,7 @@ namespace vigie::cli {
 
 class RegulatorConsole : public Console {
  public:
-  RegulatorConsole(const Globals& globals, const ConsoleFlags& flags, Place place)
-      : Console(globals, flags, std::move(place)) {}
+  using Console::Console;
 
  private:
   Result<void> begin() override;
@@ -43,7 +42,6 @@ class RegulatorConsole : public Console {
   /// Somebody has it: he who claimed it, and who makes a pair with him.
   void left_waiting(const Event& event);
   void work(BootTime now) override;
-  void give(ExamId exam, const Accept& accept);
   bool run_command(const TypedLine& line) override;
   /// Sends a command of the action table.
   void send_action(const TypedLine& line, const Result<Command>& command);
@@ -89,12 +87,9 @@ class RegulatorConsole : public Console {
   void act(const Command& command);
   /// What was claimed since stays.
   void be_done_with(ExamId exam);
-  void end() override;
-  client::Session* main_session() const override { return session_; }
   std::string left_behind() const override;
 
   Role role_ = place_.client.role == Role::assistant ? Role::assistant : Role::regulator;
-  client::Session* session_ = nullptr;
   std::map<ExamId, std::shared_ptr<const ExamCard>> waiting_;
   std::map<ExamId, std::shared_ptr<const ExamCard>> at_work_;  ///< claimed by somebody
   std::map<ExamId, std::shared_ptr<const ExamCard>> announced_;

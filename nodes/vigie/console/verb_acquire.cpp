@@ -29,11 +29,8 @@ class Technologists : public Console {
 
  private:
   Result<void> begin() override {
-    if (!place_.directory) {
-      return Error{Errc::not_found, "no directory.toml beside " + place_.file.string() +
-                                        "; this console needs it for the hospitals"};
-    }
-    sessions_ = open_technologists();
+    if (const auto found = need_directory("the hospitals"); !found) return found;
+    open_technologists();
     client_->subscribe(Desk::all, {}, [this](bool gap, LogIndex, const std::vector<Event>& events) {
       if (gap) return look();
       for (const Event& event : events) happened(event);
@@ -50,14 +47,11 @@ class Technologists : public Console {
         step_command(ActionName::images_progress, [this](auto& line) { report_progress(line); }),
         step_command(ActionName::acquisition_complete, [this](auto& line) { complete(line); }),
         {"messages", messages_help, [this] { list_messages(Role::technologist, true); }}};
-    const auto send_action = [this](auto&, const Result<Command>& command) {
-      execute(*main_session(), command);
-    };
-    return concatenated({own, action_commands(Role::technologist, place_, send_action)});
+    return concatenated({own, plain_actions(Role::technologist)});
   }
 
   bool run_command(const TypedLine& line) override {
-    if (sessions_.empty() && line.word != "liste" && line.text != "messages") {
+    if (!session_ && line.word != "liste" && line.text != "messages") {
       emit_usage("aucun hôpital pour cette personne");
       return true;
     }
@@ -68,18 +62,11 @@ class Technologists : public Console {
 
   /// What was protocolled before this began, and the questions of before.
   void look() {
-    const auto schedule_it = [this](ExamId exam, const replies::ExamRow& row) {
-      const Establishment* from = hospital_named(place_, row.establishment);
-      if (from) schedule(exam, from->id);
-    };
     list_messages(Role::technologist, false);
-    each_exam(ExamState::protocolled, schedule_it);
-    each_exam(ExamState::acquiring, schedule_it);
-    each_exam(ExamState::needs_info, [this](ExamId exam, const replies::ExamRow&) {
-      Event asked;
-      asked.kind = EventKind::info_requested;
-      asked.exam = exam;
-      heard(asked);
+    each_to_acquire([this](ExamId exam, EstablishmentId from) { schedule(exam, from); });
+    const std::string filter(name_of(ExamState::needs_info));
+    query_quietly<replies::ExamList>(filter, [this](const auto& reply) {
+      for (const replies::ExamRow& row : reply.exams) heard(question_event(row.id));
     });
   }
 
@@ -87,9 +74,7 @@ class Technologists : public Console {
     if (take_message_event(event, Role::technologist)) return;
     const bool is_given = day_service_.took(event);
     if (event.kind == EventKind::exam_moved) return void(waiting_.erase(event.exam));
-    const bool is_to_do = may_bring_to_acquisition(event.kind);
-    if (is_to_do && event.card &&
-        (event.state == ExamState::protocolled || event.state == ExamState::acquiring)) {
+    if (brings_to_acquisition(event)) {
       schedule(event.exam, event.card->establishment);
     } else if (event.exam && event.state > ExamState::acquiring) {
       changes_.erase(event.exam);
@@ -115,28 +100,23 @@ class Technologists : public Console {
     const std::string urgency(name_of(event.urgency)), number = place_.exam(event.exam);
     const std::string before = std::exchange(at->second, urgency);
     if (before == urgency) return;
-    emit("heard", {{"exam", number}, {"event", name_of(event.kind)}, {"text", urgency}},
-         '\a' + number + " est " + urgency + " et non plus " + before);
+    emit_event(event.exam, event.kind, urgency,
+               '\a' + number + " est " + urgency + " et non plus " + before);
   }
 
   void called_off(const Event& event) {
     const bool is_cancelled = event.kind == EventKind::exam_cancelled;
     if (!is_cancelled && event.kind != EventKind::exam_held) return;
-    emit("heard",
-         {{"exam", place_.exam(event.exam)}, {"event", name_of(event.kind)}, {"text", event.text}},
-         std::string(is_cancelled ? "\aANNULÉ : " : "\aEN ATTENTE : ") + place_.exam(event.exam) +
-             ", ne le réalisez pas (" + noted(event) + ')');
+    emit_event(event.exam, event.kind, event.text,
+               std::string(is_cancelled ? "\aANNULÉ : " : "\aEN ATTENTE : ") +
+                   place_.exam(event.exam) + ", ne le réalisez pas (" + noted(event) + ')');
   }
 
   /// Its hospital's day service reads it.
   void given(ExamId exam) {
     const std::string number = place_.exam(exam);
-    const auto tell = [this, number](const auto& row) {
-      emit("heard",
-           {{"exam", number},
-            {"event", name_of(EventKind::exam_handed_over)},
-            {"text", row.given_to}},
-           '\a' + given_text(number, row));
+    const auto tell = [this, exam, number](const auto& row) {
+      emit_event(exam, EventKind::exam_handed_over, row.given_to, '\a' + given_text(number, row));
     };
     query_exam_or_empty(number, tell);
   }
@@ -167,7 +147,7 @@ class Technologists : public Console {
       emit("asked", {{"exam", number}, {"event", name_of(event.kind)}, {"text", code}},
            bell_of(row) + said(event) + ' ' + number + ' ' + what + next);
     };
-    query_quietly<replies::ExamDetail>(place_.exam(event.exam), tell);
+    fetch_exam(event.exam, tell);
   }
 
   void schedule(ExamId exam, EstablishmentId establishment) {
@@ -207,12 +187,6 @@ class Technologists : public Console {
     emit("unacked_change", {{"exam", number}},
          number + " A ÉTÉ MODIFIÉ APRÈS LE PROTOCOLE : vérifiez l'examen et le côté, puis vu " +
              number);
-  }
-
-  client::Session* session_for(EstablishmentId establishment) const {
-    auto at = sessions_.find(establishment);
-    if (at == sessions_.end()) at = sessions_.find(EstablishmentId{});
-    return at == sessions_.end() ? nullptr : at->second;
   }
 
   void list() {
@@ -255,13 +229,13 @@ class Technologists : public Console {
   void start(const TypedLine& line) {
     const auto typed = arguments_of(line, 0, 0);
     if (!typed || !may_proceed(typed->exam)) return;
-    send_and_report(*main_session(), AcquisitionStarted{{typed->exam, {}}});
+    send_and_report(*session_, AcquisitionStarted{{typed->exam, {}}});
   }
 
   void report_progress(const TypedLine& line) {
     const auto typed = arguments_of(line, 1, 2);
     if (!typed || !may_proceed(typed->exam)) return;
-    send_and_report(*main_session(),
+    send_and_report(*session_,
                     ImagesProgress{{typed->exam, {}}, typed->counts[0], typed->counts[1]});
   }
 
@@ -275,12 +249,10 @@ class Technologists : public Console {
     command.exam.id = typed->exam;
     command.images = typed->counts[0];
     if (dose_at != std::string::npos) command.dose = line.text.substr(dose_at + dose_mark.size());
-    send(*main_session(), std::move(command), [this, exam = typed->exam](const Answer& answer) {
+    send(*session_, std::move(command), [this, exam = typed->exam](const Answer& answer) {
       if (answer.code != Errc::ok) return refused(AcquisitionComplete{{exam, {}}, {}, {}}, answer);
       waiting_.erase(exam);
-      emit("images_complete", {{"exam", place_.exam(exam)}, {"index", answer.index.value}},
-           "images complètes : " + place_.exam(exam));
-      done_one();
+      tell_complete(exam, answer);
     });
   }
 
@@ -291,10 +263,10 @@ class Technologists : public Console {
     const std::uint32_t version = typed->counts[0];  // 0: the latest
     if (version > UINT16_MAX) return emit_usage("vu : pas une version");
     if (const auto change = changes_.find(exam); change != changes_.end()) {
-      send_and_report(*main_session(), change->second);
+      send_and_report(*session_, change->second);
     }
     const auto send = [this, exam](std::uint16_t seen) {
-      send_and_report(*main_session(), AckProtocol{{exam, {}}, seen});
+      send_and_report(*session_, AckProtocol{{exam, {}}, seen});
     };
     if (version > 0) return send(static_cast<std::uint16_t>(version));
     query<replies::ExamDetail>(place_.exam(exam),
@@ -313,12 +285,6 @@ class Technologists : public Console {
     return counts;
   }
 
-  client::Session* main_session() const override {
-    return sessions_.empty() ? nullptr : sessions_.begin()->second;
-  }
-  void end() override { detach(sessions_); }
-
-  std::map<EstablishmentId, client::Session*> sessions_;
   std::map<ExamId, std::string> waiting_;  ///< and its urgency as they were told; empty: not yet
   std::map<ExamId, AckChange> changes_;    ///< shown and not yet acknowledged
   DayService day_service_;

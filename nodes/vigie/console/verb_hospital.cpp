@@ -54,10 +54,7 @@ class Hospital : public Console {
          "vos examens sans compte rendu, à vérifier, ou dont un résultat critique est à accuser",
          [this] { list(); }},
         {"messages", messages_help, [this] { list_messages(Role::requester, true); }}};
-    const auto send_action = [this](auto&, const Result<Command>& command) {
-      execute(*session_, command);
-    };
-    return concatenated({own, action_commands(Role::requester, place_, send_action)});
+    return concatenated({own, plain_actions(Role::requester)});
   }
 
   /// Told if it is of an exam of this hospital.
@@ -86,7 +83,7 @@ class Hospital : public Console {
             {"alert", name_of(strength)}},
            bell_for(strength) + hospital_text(event, row));
     };
-    query_quietly<replies::ExamDetail>(place_.exam(event.exam), tell);
+    fetch_exam(event.exam, tell);
   }
 
   /// What is open, with the questions that wait; and what is to be acknowledged.
@@ -110,11 +107,7 @@ class Hospital : public Console {
            fmt::format("{} {} {}, {}{}{}", row.exam, name_of(row.urgency),
                        state_text(row, Group::progress), order_text(row), change_note(row),
                        is_to_be_acked ? " (accuser " + row.exam + ')' : ""));
-      if (row.state != ExamState::needs_info) continue;
-      Event asked;
-      asked.kind = EventKind::info_requested;
-      asked.exam = row.id;
-      heard(asked, Alert::notice);
+      if (row.state == ExamState::needs_info) heard(question_event(row.id), Alert::notice);
     }
     if (!any && !is_before_cut) {
       emit("empty", {},
@@ -123,10 +116,6 @@ class Hospital : public Console {
     emit_if_truncated(reply);
   }
 
-  client::Session* main_session() const override { return session_; }
-  void end() override { detach(*session_); }
-
-  client::Session* session_ = nullptr;
   std::string name_;  ///< of the hospital
   std::set<std::string> replaced_;
   DayService day_service_;

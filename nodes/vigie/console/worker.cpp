@@ -1,5 +1,7 @@
 #include "nodes/vigie/console/worker.hpp"
 
+#include <fmt/core.h>
+
 #include <CLI/CLI.hpp>
 #include <algorithm>
 #include <atomic>
@@ -10,6 +12,7 @@
 #include "nodes/vigie/common/hours.hpp"
 #include "nodes/vigie/text/french_terms.hpp"
 #include "nodes/vigie/text/local_notices.hpp"
+#include "nodes/vigie/text/offer.hpp"
 #include "nodes/vigie/text/sayings.hpp"
 #include "nodes/vigie/text/stored_reports.hpp"
 
@@ -23,6 +26,30 @@ std::atomic<std::int64_t> end_at{0};
 
 Json json_in(const QueryReply& reply) {
   return reply.code == Errc::ok ? Json::parse(reply.json, nullptr, false) : Json();
+}
+
+bool brings_to_acquisition(const Event& event) {
+  const EventKind kind = event.kind;
+  const bool is_arrival = kind == EventKind::protocol_assigned || kind == EventKind::exam_resumed ||
+                          kind == EventKind::exam_copied || kind == EventKind::exam_imported;
+  return is_arrival && event.card &&
+         (event.state == ExamState::protocolled || event.state == ExamState::acquiring);
+}
+
+bool leaves_late_report(EventKind kind) {
+  return kind == EventKind::lease_expired || kind == EventKind::read_taken_over ||
+         kind == EventKind::read_released;
+}
+
+bool ends_reading(Errc code) {
+  return code == Errc::ok || code == Errc::stale || code == Errc::kept ||
+         code == Errc::not_holder || code == Errc::already_final || code == Errc::unknown_exam;
+}
+
+Result<void> Worker::need_directory(const std::string& use) const {
+  if (place_.directory) return {};
+  return Error{Errc::not_found, "no directory.toml beside " + place_.file.string() +
+                                    (use.empty() ? "" : "; this console needs it for " + use)};
 }
 
 Result<void> Worker::connect() {
@@ -80,6 +107,11 @@ void Worker::emit(const std::string& op, Json more, const std::string& text) con
   tell(globals_, row, place_.name + " : " + text);
 }
 
+void Worker::emit_event(ExamId exam, EventKind kind, const std::string& detail,
+                        const std::string& text) const {
+  emit("heard", {{"exam", place_.exam(exam)}, {"event", name_of(kind)}, {"text", detail}}, text);
+}
+
 void Worker::refused(const Command& command, const Answer& answer) {
   const ExamId exam = answer.exam ? answer.exam : exam_of(command);
   const std::string number = exam ? place_.exam(exam) : std::string();
@@ -125,7 +157,7 @@ client::SessionHandler Worker::handler() {
 void Worker::tell_attached(const client::Session& session, const Answer& answer,
                            const std::string& text) const {
   emit("attached",
-       {{"session", to_hex(Bits128{0, session.id().value}).substr(16)},
+       {{"session", fmt::format("{:016x}", session.id().value)},
         {"incarnation", session.incarnation().value},
         {"site", client_->site_of(answer.exam)},
         {"exam", answer.exam ? place_.exam(answer.exam) : std::string()},
@@ -142,11 +174,55 @@ void Worker::tell_signed(const Sign& sign, const Answer& answer) const {
         {"site", client_->site_of(sign.exam)},
         {"duplicate", answer.duplicate}},
        signed_text(exam, answer, client_->local().room != 0 && !is_local_exam(sign.exam)));
-  done_one();
+  ++done_count;
 }
 
-std::map<EstablishmentId, client::Session*> Worker::open_technologists() {
-  std::map<EstablishmentId, client::Session*> sessions;
+void Worker::tell_reading(ExamId exam) const {
+  const std::string number = place_.exam(exam);
+  emit("reading", {{"exam", number}, {"site", client_->site_of(exam)}}, "lecture de " + number);
+}
+
+void Worker::tell_taken(const Event& event, const std::string& which,
+                        const std::string& advice) const {
+  const std::string exam = place_.exam(event.exam), why = said(event);
+  emit("taken_away", {{"exam", exam}, {"event", name_of(event.kind)}},
+       exam + which + " n'est plus en main (" + why.substr(0, why.find(" :")) + ")" + advice);
+}
+
+void Worker::tell_accepted(const Accept& accept, const Answer& answer,
+                           const std::string& more) const {
+  const std::string exam = place_.exam(accept.exam), urgency(name_of(accept.urgency));
+  emit("accepted",
+       {{"exam", exam},
+        {"protocol", accept.protocol},
+        {"urgency", urgency},
+        {"index", answer.index.value}},
+       fmt::format("{} : {}, {}{}", exam, accept.protocol, urgency, more));
+  ++done_count;
+}
+
+void Worker::tell_complete(ExamId exam, const Answer& answer) const {
+  emit("images_complete", {{"exam", place_.exam(exam)}, {"index", answer.index.value}},
+       "images complètes : " + place_.exam(exam));
+  ++done_count;
+}
+
+AcceptMode Worker::accept_mode() const {
+  return flags_.accept_at_once ? AcceptMode::automatic : AcceptMode::manual;
+}
+
+Result<void> Worker::open_reader(client::SessionHandler session_handler) {
+  auto wished = wish(Role::reader, Desk::reader);
+  wished.accept = accept_mode();
+  if (!wished.site) {
+    return Error{Errc::bad_configuration,
+                 place_.file.string() + ": a reader's client file must set `site`"};
+  }
+  session_ = &client_->open(wished, std::move(session_handler));
+  return {};
+}
+
+void Worker::open_technologists() {
   const bool several = place_.client.role == Role::gateway;
   const SiteId site = place_.site_id(place_.client.site);
   for (const Person& person : place_.directory->people) {
@@ -156,11 +232,17 @@ std::map<EstablishmentId, client::Session*> Worker::open_technologists() {
     client::SessionWish wished;
     wished.person = person.id;
     wished.role = Role::technologist;
-    sessions[person.establishment] = &client_->open(wished, handler());
+    hospital_sessions_[person.establishment] = &client_->open(wished, handler());
     const Establishment* hospital = place_.directory->establishment(person.establishment);
     if (several && hospital) technologists_[hospital->name] = person.id;
   }
-  return sessions;
+  if (!hospital_sessions_.empty()) session_ = hospital_sessions_.begin()->second;
+}
+
+client::Session* Worker::session_for(EstablishmentId establishment) const {
+  auto at = hospital_sessions_.find(establishment);
+  if (at == hospital_sessions_.end()) at = hospital_sessions_.find(EstablishmentId{});
+  return at == hospital_sessions_.end() ? nullptr : at->second;
 }
 
 void Worker::send_query(Query query, std::function<void(const QueryReply&)> done) const {
@@ -182,12 +264,14 @@ void Worker::query_quietly(QueryKind kind, const std::string& argument, OnReply<
   });
 }
 
-void Worker::each_exam(ExamState state,
-                       std::function<void(ExamId, const replies::ExamRow&)> then) const {
-  query_quietly<replies::ExamList>(std::string(name_of(state)),
-                                   [then = std::move(then)](const auto& reply) {
-                                     for (const auto& row : reply.exams) then(row.id, row);
-                                   });
+void Worker::each_to_acquire(const std::function<void(ExamId, EstablishmentId)>& then) const {
+  for (const ExamState state : {ExamState::protocolled, ExamState::acquiring}) {
+    query_quietly<replies::ExamList>(std::string(name_of(state)), [this, then](const auto& list) {
+      for (const replies::ExamRow& row : list.exams) {
+        if (const auto* from = hospital_named(place_, row.establishment)) then(row.id, from->id);
+      }
+    });
+  }
 }
 
 client::SessionWish Worker::wish(Role role, Desk desk) const {
@@ -200,7 +284,10 @@ client::SessionWish Worker::wish(Role role, Desk desk) const {
   return wish;
 }
 
-void Worker::detach(const std::map<EstablishmentId, client::Session*>& sessions) {
+void Worker::end() {
+  if (!session_) return;
+  auto sessions = hospital_sessions_;
+  if (sessions.empty()) sessions[{}] = session_;
   using State = client::Session::State;
   for (const auto& [establishment, session] : sessions) session->send(Detach{});
   const auto have_left = [&] {
@@ -221,8 +308,6 @@ bool Worker::is_over() const {
   if (flags_.count > 0 && done_count >= flags_.count) return true;
   return end_at != 0 && client::boot_now().value >= end_at;
 }
-
-void Worker::done_one() const { ++done_count; }
 
 bool Worker::is_last_one() const { return flags_.count > 0 && done_count + 1 >= flags_.count; }
 

@@ -29,11 +29,12 @@ struct ConsoleFlags {
 /// No object: there is none.
 Json json_in(const QueryReply& reply);
 
-/// Whether an exam can be new on a technologist's list after this event.
-constexpr bool may_bring_to_acquisition(EventKind kind) {
-  return kind == EventKind::protocol_assigned || kind == EventKind::exam_resumed ||
-         kind == EventKind::exam_copied || kind == EventKind::exam_imported;
-}
+/// Whether the event's exam can be new on a technologist's list. If so, the event has a card.
+bool brings_to_acquisition(const Event& event);
+/// Whether a reader who loses an exam in this way can still sign it, as a late report.
+bool leaves_late_report(EventKind kind);
+/// Whether the exam is no longer the reader's after this answer to a signature.
+bool ends_reading(Errc code);
 
 class Worker {
  public:
@@ -47,6 +48,15 @@ class Worker {
   virtual int run() = 0;
 
  protected:
+  /// Opens the sessions.
+  virtual Result<void> begin() = 0;
+  /// Called after each poll.
+  virtual void work(BootTime) {}
+  /// Detaches the sessions, and waits briefly for the room to confirm it.
+  virtual void end();
+
+  /// @param use What the console needs it for.
+  Result<void> need_directory(const std::string& use = {}) const;
   /// @errors unreachable: why each centre was not.
   Result<void> connect();
   virtual void at_connection(const client::ConnectionNews& news);
@@ -56,15 +66,28 @@ class Worker {
   virtual void at_local(const LocalStatus& status);
   /// A line: {"op": op, "who": name, ...more}.
   virtual void emit(const std::string& op, Json more, const std::string& text) const;
+  /// The line "heard", about an event of an exam.
+  void emit_event(ExamId exam, EventKind kind, const std::string& detail,
+                  const std::string& text) const;
   virtual void refused(const Command& command, const Answer& answer);
   /// Says what becomes of the session; `lost` ends the work.
   virtual client::SessionHandler handler();
   void tell_attached(const client::Session& session, const Answer& answer,
                      const std::string& text) const;
   void tell_signed(const Sign& sign, const Answer& answer) const;
+  void tell_reading(ExamId exam) const;
+  void tell_taken(const Event& event, const std::string& which = {},
+                  const std::string& advice = {}) const;
+  void tell_accepted(const Accept& accept, const Answer& answer,
+                     const std::string& more = {}) const;
+  void tell_complete(ExamId exam, const Answer& answer) const;
+  AcceptMode accept_mode() const;
+  Result<void> open_reader(client::SessionHandler session_handler);
   /// Those whom the client file speaks for, by hospital: a centre's concentrator carries the
   /// sessions of all of them.
-  std::map<EstablishmentId, client::Session*> open_technologists();
+  void open_technologists();
+  /// Null if no technologist of this client works for that hospital.
+  client::Session* session_for(EstablishmentId establishment) const;
   /// Every query about exams goes through here. A concentrator that carries technologists
   /// (open_technologists()) asks again for the technologist of the exam's hospital if the node
   /// withholds the exam from the concentrator itself.
@@ -75,15 +98,14 @@ class Worker {
   void query_quietly(const std::string& argument, OnReply<Reply> then) const {
     query_quietly(query_kind<Reply>, argument, read_then(std::move(then)));
   }
-  /// Each exam in that state, as this node has it.
-  void each_exam(ExamState state, std::function<void(ExamId, const replies::ExamRow&)> then) const;
+  void fetch_exam(ExamId exam, OnReply<replies::ExamDetail> then) const {
+    query_quietly(place_.exam(exam), std::move(then));
+  }
+  /// Each exam that waits for its images.
+  void each_to_acquire(const std::function<void(ExamId, EstablishmentId)>& then) const;
   client::SessionWish wish(Role role, Desk desk) const;
-  /// Waits until the room knows, for a moment.
-  void detach(client::Session& session) { detach({{EstablishmentId{}, &session}}); }
-  void detach(const std::map<EstablishmentId, client::Session*>& sessions);
   /// A signal, --seconds or --count ends it.
   bool is_over() const;
-  void done_one() const;
   /// With --count: what is under way is the last.
   bool is_last_one() const;
 
@@ -92,10 +114,12 @@ class Worker {
   Place place_;
   ServiceNotices service_{place_};
   std::shared_ptr<client::Client> client_;
+  client::Session* session_ = nullptr;  ///< sends typed commands; null: there is none
   bool lost_ = false;
   int lost_code_ = try_again;
 
  private:
+  std::map<EstablishmentId, client::Session*> hospital_sessions_;
   std::map<std::string, PersonId>
       technologists_;  ///< that a concentrator carries, by hospital name
 };

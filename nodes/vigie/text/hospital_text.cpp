@@ -65,6 +65,13 @@ bool DayService::took(const Event& event) {
   return event.kind == EventKind::exam_cancelled && event.index == given_;
 }
 
+Event question_event(ExamId exam) {
+  Event asked;
+  asked.kind = EventKind::info_requested;
+  asked.exam = exam;
+  return asked;
+}
+
 std::string change_note(const replies::ExamRow& exam) {
   return exam.outdated_report ? ", " + in_french(Group::code, "misses_change") : "";
 }

@@ -21,6 +21,8 @@ class DayService {
   LogIndex given_;
 };
 
+/// Stands for the event of a question that was asked before the console subscribed.
+Event question_event(ExamId exam);
 /// A warning to append to a line if the exam's report misses a change of the order; else empty.
 std::string change_note(const replies::ExamRow& exam);
 /// Why it is so, for what is done with a reason: of the event itself, or as the exam has it now. As
