@@ -1,12 +1,13 @@
-#include "nodes/vigie/console/automatic_workers.hpp"
-
-#include <algorithm>
+// Simulated readers, regulators and technologists (--auto), for demonstrations, tests and load.
+// They print the same lines as the interactive consoles.
 #include <map>
+#include <memory>
 #include <optional>
 #include <utility>
 
 #include "messages/types/assignment_events.hpp"
 #include "messages/workflow/protocols.hpp"
+#include "nodes/vigie/console/worker.hpp"
 #include "nodes/vigie/text/offer.hpp"
 #include "nodes/vigie/text/sayings.hpp"
 
@@ -299,24 +300,12 @@ class Acquiring final : public Robot {
 
 }  // namespace
 
-Robots reading_robots(const Globals& globals, const ConsoleFlags& flags,
-                      std::vector<Place> people) {
-  return workers_of<Reading>(globals, flags, people);
-}
-
-Robots regulating_robots(const Globals& globals, const ConsoleFlags& flags,
-                         std::vector<Place> people) {
-  Robots robots;
-  for (std::size_t i = 0; i < people.size(); ++i) {
-    robots.push_back(
-        std::make_unique<Regulating>(globals, flags, std::move(people[i]), i, people.size()));
-  }
-  return robots;
-}
-
-Robots acquiring_robots(const Globals& globals, const ConsoleFlags& flags,
-                        std::vector<Place> people) {
-  return workers_of<Acquiring>(globals, flags, people);
+std::unique_ptr<Worker> automatic_worker(const Globals& globals, const ConsoleFlags& flags,
+                                         Place place, Role role, std::size_t index,
+                                         std::size_t count) {
+  if (role == Role::reader) return make_worker<Reading>(globals, flags, std::move(place));
+  if (role != Role::regulator) return make_worker<Acquiring>(globals, flags, std::move(place));
+  return std::make_unique<Regulating>(globals, flags, std::move(place), index, count);
 }
 
 }  // namespace vigie::cli

@@ -1,5 +1,4 @@
-#include "nodes/vigie/console/organiser.hpp"
-
+// vigie duty, lead and handover: one console for the people who organise the on-call service.
 #include <fmt/core.h>
 
 #include <CLI/CLI.hpp>
@@ -22,6 +21,16 @@
 
 namespace vigie::cli {
 namespace {
+
+/// What a desk is there for.
+struct Plan {
+  Role role = Role::duty_head;
+  bool takes_free_duty = false;
+  bool shows_sheet = false;              ///< of what is open, first of all
+  bool hands_over = false;               ///< by itself, then it ends
+  std::vector<std::string> orders = {};  ///< what was said on the command line; then it ends
+  bool takes_desk = false;               ///< even where this person sits at a desk already
+};
 
 class Organiser : public Console {
  public:
@@ -420,19 +429,16 @@ int organise(const Globals& globals, const ConsoleFlags& flags, Plan plan) {
   plan.role = role_of(place, plan);
   use_time_zone(console_zone(place));
   const bool is_short = !plan.orders.empty() || plan.hands_over;
-  auto desk = std::make_unique<Organiser>(globals, flags, std::move(place), std::move(plan));
-  const Organiser& worker = *desk;
+  Organiser console(globals, flags, std::move(place), std::move(plan));
   catch_signals();
-  const int code = desk->run();
-  return code == Exit::ok && is_short && worker.was_refused() ? Exit::refused : code;
+  const int code = console.run();
+  return code == Exit::ok && is_short && console.was_refused() ? Exit::refused : code;
 }
 
 struct OrganiserWish {
   ConsoleFlags flags;
   Plan plan;
 };
-
-}  // namespace
 
 void add_organiser(CLI::App& app, const Globals& globals, int& code, const std::string& name,
                    const std::string& help, const Plan& plan) {
@@ -453,6 +459,34 @@ void add_organiser(CLI::App& app, const Globals& globals, int& code, const std::
                    "service, and exit");
   }
   verb->callback([&, options] { code = organise(globals, options->flags, options->plan); });
+}
+
+}  // namespace
+
+void add_duty(CLI::App& app, Globals& globals, int& code) {
+  add_organiser(app, globals, code, "duty",
+                "Open the duty head's console: alerts, overdue exams, the duty and the roster\nIt "
+                "takes the duty if that is vacant. The duty head can hold, reassign, pin or reopen "
+                "an exam, send it to the readers without a protocol, and change the roster; each "
+                "action needs a reason. Type `aide` for the commands.",
+                {.takes_free_duty = true});
+}
+
+void add_lead(CLI::App& app, Globals& globals, int& code) {
+  add_organiser(app, globals, code, "lead",
+                "Open a site lead's console: workstations, readers and roster of one centre\nThe "
+                "site lead can close and open workstations, declare the centre degraded, mark "
+                "readers as away and change the centre's shifts. Type `aide` for the commands.",
+                {.role = Role::site_lead});
+}
+
+void add_handover(CLI::App& app, Globals& globals, int& code) {
+  add_organiser(app, globals, code, "handover",
+                "Hand over at the end of a shift: list the exams without a report\nThe next duty "
+                "head takes the duty. An exam that is unread when its hospital's on-call period "
+                "ends is either kept or given to the hospital's day service; that hospital's "
+                "requester can also give it. Type `aide` for the commands.",
+                {.shows_sheet = true});
 }
 
 }  // namespace vigie::cli

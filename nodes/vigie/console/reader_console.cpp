@@ -2,6 +2,7 @@
 
 #include <fmt/core.h>
 
+#include <CLI/CLI.hpp>
 #include <nlohmann/json.hpp>
 #include <utility>
 
@@ -334,6 +335,26 @@ void ReaderConsole::end() {
   // To leave gives the exam back; a report of it that a centre keeps makes it theirs still.
   if (!has_kept()) Worker::end();
   emit("detached", {}, "session fermée");
+}
+
+void add_read(CLI::App& app, Globals& globals, int& code) {
+  auto* verb = app.add_subcommand(
+      "read",
+      "Open a radiologist's console: accept offered exams and sign reports\nAt a terminal a report "
+      "is typed, pasted or edited, then read back and confirmed. From a pipe, or with --json, "
+      "`signer TEXT` signs immediately, and `signer` alone signs the following lines up to a line "
+      "with only `.`. Type `aide` for the commands.");
+  auto flags = std::make_shared<ConsoleFlags>();
+  flags->seconds = 5;
+  add_desk_flags(*verb, *flags);
+  verb->add_option("--read-seconds", flags->seconds, "With --auto: seconds per reading")
+      ->check(CLI::Range(0.0, 36000.0))
+      ->capture_default_str();
+  verb->add_flag("--accept-at-once", flags->accept_at_once, "Accept every offer automatically");
+  verb->add_option("--report", flags->report,
+                   "UTF-8 file whose current content is signed by `signer` without a text");
+  verb->callback(
+      [&, flags] { code = run_all(globals, *flags, Role::reader, make_worker<ReaderConsole>); });
 }
 
 }  // namespace vigie::cli

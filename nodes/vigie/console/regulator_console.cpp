@@ -1,5 +1,6 @@
 #include "nodes/vigie/console/regulator_console.hpp"
 
+#include <CLI/CLI.hpp>
 #include <algorithm>
 #include <utility>
 
@@ -188,6 +189,23 @@ std::string RegulatorConsole::left_behind() const {
   return claimed_ ? place_.exam(claimed_->exam) +
                         " est prise, non traitée : à votre binôme, ou de retour dans la file"
                   : std::string();
+}
+
+void add_regulate(CLI::App& app, Globals& globals, int& code) {
+  auto* verb = app.add_subcommand(
+      "regulate",
+      "Open a regulator's or assistant's console: review requests and assign protocols\nA "
+      "regulator and an assistant with the same --post at one centre form a pair: either can "
+      "continue a request that the other has claimed. Only the regulator can accept or refuse. "
+      "Type `aide` for the commands.");
+  auto flags = std::make_shared<ConsoleFlags>();
+  add_desk_flags(*verb, *flags);
+  verb->add_option("--think-seconds", flags->seconds, "With --auto: seconds per request")
+      ->check(CLI::Range(0.0, 3600.0))
+      ->capture_default_str();
+  verb->callback([&, flags] {
+    code = run_all(globals, *flags, Role::regulator, make_worker<RegulatorConsole>);
+  });
 }
 
 }  // namespace vigie::cli

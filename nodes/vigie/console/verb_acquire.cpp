@@ -10,7 +10,6 @@
 #include <utility>
 
 #include "messages/types/exam_number.hpp"
-#include "nodes/vigie/console/automatic_workers.hpp"
 #include "nodes/vigie/console/desk.hpp"
 #include "nodes/vigie/console/words.hpp"
 #include "nodes/vigie/text/context_text.hpp"
@@ -290,14 +289,6 @@ class Technologists : public Console {
   DayService day_service_;
 };
 
-int acquire(const Globals& globals, const ConsoleFlags& flags) {
-  const bool all = flags.automatic && flags.people.empty();
-  auto people = choose_people(globals, flags, all ? Role::gateway : Role::technologist);
-  if (!people) return complain(people.error());
-  return run_all(flags, flags.automatic ? acquiring_robots(globals, flags, std::move(*people))
-                                        : workers_of<Technologists>(globals, flags, *people));
-}
-
 }  // namespace
 
 void add_acquire(CLI::App& app, Globals& globals, int& code) {
@@ -312,7 +303,11 @@ void add_acquire(CLI::App& app, Globals& globals, int& code) {
                    "With --auto: seconds from the protocol to the last image")
       ->check(CLI::Range(0.0, 36000.0))
       ->capture_default_str();
-  verb->callback([&, flags] { code = acquire(globals, *flags); });
+  verb->callback([&, flags] {
+    const Role role =
+        flags->automatic && flags->people.empty() ? Role::gateway : Role::technologist;
+    code = run_all(globals, *flags, role, make_worker<Technologists>);
+  });
 }
 
 }  // namespace vigie::cli

@@ -9,7 +9,6 @@
 
 #include "nodes/vigie/common/exam_list.hpp"
 #include "nodes/vigie/console/desk.hpp"
-#include "nodes/vigie/console/words.hpp"
 #include "nodes/vigie/text/french_terms.hpp"
 #include "nodes/vigie/text/hospital_text.hpp"
 #include "nodes/vigie/text/sayings.hpp"
@@ -122,13 +121,6 @@ class Hospital : public Console {
   presentation::EventAlerts alerts_{Role::requester, place_.client.person};
 };
 
-int follow(const Globals& globals, const ConsoleFlags& flags) {
-  auto people = choose_people(globals, flags, Role::requester);
-  if (!people) return complain(people.error());
-  people->resize(1);
-  return run_all(flags, workers_of<Hospital>(globals, flags, *people));
-}
-
 }  // namespace
 
 void add_hospital(CLI::App& app, Globals& globals, int& code) {
@@ -143,7 +135,8 @@ void add_hospital(CLI::App& app, Globals& globals, int& code) {
                    "suitable person")
       ->expected(1);
   verb->add_option("--seconds", flags->run_seconds, "Exit after this many seconds");
-  verb->callback([&, flags] { code = follow(globals, *flags); });
+  verb->callback(
+      [&, flags] { code = run_all(globals, *flags, Role::requester, make_worker<Hospital>); });
 }
 
 }  // namespace vigie::cli

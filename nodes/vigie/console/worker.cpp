@@ -311,7 +311,16 @@ bool Worker::is_over() const {
 
 bool Worker::is_last_one() const { return flags_.count > 0 && done_count + 1 >= flags_.count; }
 
-int run_all(const ConsoleFlags& flags, std::vector<std::unique_ptr<Worker>> workers) {
+int run_all(const Globals& globals, const ConsoleFlags& flags, Role role, MakeWorker make_console) {
+  auto people = choose_people(globals, flags, role);
+  if (!people) return complain(people.error());
+  if (role == Role::requester) people->resize(1);
+  std::vector<std::unique_ptr<Worker>> workers;
+  for (const Place& place : *people) {
+    workers.push_back(flags.automatic ? automatic_worker(globals, flags, place, role,
+                                                         workers.size(), people->size())
+                                      : make_console(globals, flags, place));
+  }
   catch_signals();
   if (flags.run_seconds > 0) {
     end_at = client::boot_now().value + static_cast<std::int64_t>(flags.run_seconds * 1000);

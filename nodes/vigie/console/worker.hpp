@@ -1,5 +1,5 @@
 // One user of a client, running on its own thread: the base of the interactive consoles (desk.hpp)
-// and of their --auto counterparts (automatic_workers.hpp).
+// and of their --auto counterparts (automatic_workers.cpp).
 #pragma once
 
 #include <functional>
@@ -124,19 +124,20 @@ class Worker {
       technologists_;  ///< that a concentrator carries, by hospital name
 };
 
-/// A worker of that kind for each.
+using MakeWorker = std::unique_ptr<Worker> (*)(const Globals&, const ConsoleFlags&, Place);
 template <class Kind>
-std::vector<std::unique_ptr<Worker>> workers_of(const Globals& globals, const ConsoleFlags& flags,
-                                                std::vector<Place>& people) {
-  std::vector<std::unique_ptr<Worker>> workers;
-  for (Place& place : people) {
-    workers.push_back(std::make_unique<Kind>(globals, flags, std::move(place)));
-  }
-  return workers;
+std::unique_ptr<Worker> make_worker(const Globals& globals, const ConsoleFlags& flags,
+                                    Place place) {
+  return std::make_unique<Kind>(globals, flags, std::move(place));
 }
+/// One of the `count` workers of --auto.
+std::unique_ptr<Worker> automatic_worker(const Globals& globals, const ConsoleFlags& flags,
+                                         Place place, Role role, std::size_t index,
+                                         std::size_t count);
 
-/// Runs all in threads of their own until the flags' end or a signal. @return the worst exit code
-int run_all(const ConsoleFlags& flags, std::vector<std::unique_ptr<Worker>> workers);
+/// Runs a console, or with --auto its counterpart, for each chosen person on a thread of its own,
+/// until the flags' end or a signal. @return The worst exit code.
+int run_all(const Globals& globals, const ConsoleFlags& flags, Role role, MakeWorker make_console);
 
 /// Whom the client file is of; --person NAME...; else with --auto everybody of `role`, else the
 /// first.
