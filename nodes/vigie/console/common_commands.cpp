@@ -16,10 +16,9 @@
 #include "nodes/vigie/console/rest.hpp"
 #include "nodes/vigie/console/words.hpp"
 #include "nodes/vigie/text/exam_text.hpp"
-#include "nodes/vigie/text/french_terms.hpp"
-#include "nodes/vigie/text/local_notices.hpp"
 #include "nodes/vigie/text/message_text.hpp"
 #include "nodes/vigie/text/sayings.hpp"
+#include "nodes/vigie/text/service_notices.hpp"
 #include "nodes/vigie/text/study_text.hpp"
 
 namespace vigie::cli {

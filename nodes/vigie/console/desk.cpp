@@ -7,7 +7,6 @@
 
 #include "nodes/link/curve.hpp"
 #include "nodes/vigie/common/exam_list.hpp"
-#include "nodes/vigie/text/french_terms.hpp"
 #include "nodes/vigie/text/hospital_text.hpp"
 #include "nodes/vigie/text/offer.hpp"
 #include "nodes/vigie/text/sayings.hpp"

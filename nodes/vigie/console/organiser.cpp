@@ -11,12 +11,11 @@
 #include "nodes/vigie/common/hours.hpp"
 #include "nodes/vigie/console/desk.hpp"
 #include "nodes/vigie/console/words.hpp"
-#include "nodes/vigie/text/french_terms.hpp"
-#include "nodes/vigie/text/local_notices.hpp"
 #include "nodes/vigie/text/offer.hpp"
 #include "nodes/vigie/text/protocol_choice.hpp"
 #include "nodes/vigie/text/rings.hpp"
 #include "nodes/vigie/text/sayings.hpp"
+#include "nodes/vigie/text/service_notices.hpp"
 #include "nodes/vigie/text/shifts.hpp"
 
 namespace vigie::cli {

@@ -5,7 +5,7 @@
 #include "messages/types/exam_number.hpp"
 #include "nodes/vigie/console/reader_console.hpp"
 #include "nodes/vigie/console/words.hpp"
-#include "nodes/vigie/text/french_terms.hpp"
+#include "nodes/vigie/text/sayings.hpp"
 
 namespace vigie::cli {
 

@@ -14,9 +14,20 @@
 #include "nodes/vigie/console/desk.hpp"
 #include "nodes/vigie/console/regulator_console.hpp"
 #include "nodes/vigie/text/deferred_notices.hpp"
-#include "nodes/vigie/text/report_review.hpp"
 
 namespace vigie::cli {
+
+/// The order of an exam, as a reader's console last saw it.
+struct KnownOrder {
+  std::string sealed;
+  Modality modality = Modality::unknown;
+  Side side = Side::none;
+  std::string procedure;
+  bool is_changed = false;        ///< after its protocol, and nobody has acknowledged that
+  bool is_local = false;          ///< it is or was in a local room
+  bool goes_preliminary = false;  ///< a signed report is sent as preliminary
+  std::string phone = {};         ///< to call the hospital back
+};
 
 class ReaderConsole : public Console {
  public:

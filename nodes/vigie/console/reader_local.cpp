@@ -5,9 +5,8 @@
 #include "nodes/vigie/common/look.hpp"
 #include "nodes/vigie/console/reader_console.hpp"
 #include "nodes/vigie/console/words.hpp"
-#include "nodes/vigie/text/french_terms.hpp"
-#include "nodes/vigie/text/local_notices.hpp"
 #include "nodes/vigie/text/sayings.hpp"
+#include "nodes/vigie/text/service_notices.hpp"
 
 namespace vigie::cli {
 

@@ -15,7 +15,6 @@
 #include "nodes/vigie/console/regulator_console.hpp"
 #include "nodes/vigie/console/words.hpp"
 #include "nodes/vigie/text/exam_text.hpp"
-#include "nodes/vigie/text/french_terms.hpp"
 #include "nodes/vigie/text/message_text.hpp"
 #include "nodes/vigie/text/offer.hpp"
 #include "nodes/vigie/text/protocol_choice.hpp"

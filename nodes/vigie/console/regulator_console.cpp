@@ -5,7 +5,6 @@
 #include <utility>
 
 #include "nodes/vigie/text/exam_text.hpp"
-#include "nodes/vigie/text/french_terms.hpp"
 #include "nodes/vigie/text/message_text.hpp"
 #include "nodes/vigie/text/offer.hpp"
 #include "nodes/vigie/text/sayings.hpp"

@@ -7,7 +7,7 @@
 #include "messages/types/exam_number.hpp"
 #include "nodes/vigie/common/hours.hpp"
 #include "nodes/vigie/common/text_input.hpp"
-#include "nodes/vigie/text/french_terms.hpp"
+#include "nodes/vigie/text/sayings.hpp"
 #include "nodes/vigie/text/shifts.hpp"
 
 namespace vigie::cli {

@@ -12,8 +12,6 @@
 #include "messages/types/exam_number.hpp"
 #include "nodes/vigie/console/desk.hpp"
 #include "nodes/vigie/console/words.hpp"
-#include "nodes/vigie/text/context_text.hpp"
-#include "nodes/vigie/text/french_terms.hpp"
 #include "nodes/vigie/text/hospital_text.hpp"
 #include "nodes/vigie/text/message_text.hpp"
 #include "nodes/vigie/text/offer.hpp"

@@ -9,7 +9,6 @@
 
 #include "nodes/vigie/common/exam_list.hpp"
 #include "nodes/vigie/console/desk.hpp"
-#include "nodes/vigie/text/french_terms.hpp"
 #include "nodes/vigie/text/hospital_text.hpp"
 #include "nodes/vigie/text/sayings.hpp"
 

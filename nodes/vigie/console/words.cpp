@@ -11,8 +11,8 @@
 #include "nodes/vigie/common/request.hpp"
 #include "nodes/vigie/common/text_input.hpp"
 #include "nodes/vigie/console/rest.hpp"
-#include "nodes/vigie/text/french_terms.hpp"
 #include "nodes/vigie/text/message_text.hpp"
+#include "nodes/vigie/text/sayings.hpp"
 
 namespace vigie::cli {
 namespace {

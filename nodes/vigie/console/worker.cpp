@@ -10,10 +10,9 @@
 
 #include "messages/types/exam_number.hpp"
 #include "nodes/vigie/common/hours.hpp"
-#include "nodes/vigie/text/french_terms.hpp"
-#include "nodes/vigie/text/local_notices.hpp"
 #include "nodes/vigie/text/offer.hpp"
 #include "nodes/vigie/text/sayings.hpp"
+#include "nodes/vigie/text/service_notices.hpp"
 #include "nodes/vigie/text/stored_reports.hpp"
 
 namespace vigie::cli {

@@ -4,7 +4,7 @@
 
 #include <algorithm>
 
-#include "nodes/vigie/text/french_terms.hpp"
+#include "nodes/vigie/text/sayings.hpp"
 #include "nodes/vigie/text/stored_reports.hpp"
 
 namespace vigie::cli {

@@ -9,7 +9,6 @@
 #include "messages/support/text.hpp"
 #include "messages/support/timestamps.hpp"
 #include "nodes/vigie/common/hours.hpp"
-#include "nodes/vigie/text/french_terms.hpp"
 #include "nodes/vigie/text/hospital_text.hpp"
 #include "nodes/vigie/text/message_text.hpp"
 #include "nodes/vigie/text/sayings.hpp"

@@ -6,7 +6,6 @@
 
 #include "messages/support/text.hpp"
 #include "nodes/vigie/common/request.hpp"
-#include "nodes/vigie/text/french_terms.hpp"
 #include "nodes/vigie/text/message_text.hpp"
 #include "nodes/vigie/text/sayings.hpp"
 

@@ -8,7 +8,7 @@
 #include "messages/support/text.hpp"
 #include "nodes/vigie/common/hours.hpp"
 #include "nodes/vigie/common/text_input.hpp"
-#include "nodes/vigie/text/french_terms.hpp"
+#include "nodes/vigie/text/sayings.hpp"
 
 namespace vigie::cli {
 namespace {

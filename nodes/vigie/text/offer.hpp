@@ -1,11 +1,28 @@
-// The text and JSON of an offered exam or a request, as the consoles print them.
+// The text and JSON of an offered exam or a request. Every item of its clinical context is printed,
+// whatever its code: warnings first, and the fields without a place of their own last.
 #pragma once
 
+#include <string>
+#include <vector>
+
+#include "messages/hl7/payload/sealed.hpp"
+#include "messages/replies/exam.hpp"
 #include "messages/types/event.hpp"
 #include "messages/workflow/alerts.hpp"
 #include "nodes/vigie/common/cli.hpp"
 
 namespace vigie::cli {
+
+/// The items of the card's patient payload, then the hospital's answers to questions.
+std::vector<hl7::ContextItem> context_of(const ExamCard& card);
+/// The items of the payload in a reply to QueryKind::exam.
+std::vector<hl7::ContextItem> context_of(const replies::ExamDetail& exam);
+Json context_json(const std::vector<hl7::ContextItem>& context);
+
+/// One line for each item, such as "allergie : iode".
+std::vector<std::string> context_lines(const std::vector<hl7::ContextItem>& context);
+/// The same on one line, each item preceded by ", ".
+std::string text_of(const std::vector<hl7::ContextItem>& context);
 
 /// `event` gives an exam; its card may be missing.
 Json offer_json(const Place& place, const Event& event);

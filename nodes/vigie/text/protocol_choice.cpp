@@ -6,7 +6,7 @@
 #include "messages/types/person_label.hpp"
 #include "messages/workflow/protocols.hpp"
 #include "nodes/vigie/common/text_input.hpp"
-#include "nodes/vigie/text/french_terms.hpp"
+#include "nodes/vigie/text/sayings.hpp"
 
 namespace vigie::cli {
 namespace {

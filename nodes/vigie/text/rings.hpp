@@ -10,7 +10,7 @@
 #include "messages/replies/roster.hpp"
 #include "messages/types/event.hpp"
 #include "nodes/vigie/common/cli.hpp"
-#include "nodes/vigie/text/french_terms.hpp"
+#include "nodes/vigie/text/sayings.hpp"
 
 namespace vigie::cli {
 

@@ -4,7 +4,7 @@
 
 #include "messages/hl7/payload/sealed.hpp"
 #include "messages/support/text.hpp"
-#include "nodes/vigie/text/french_terms.hpp"
+#include "nodes/vigie/text/sayings.hpp"
 
 namespace vigie::cli {
 namespace {

@@ -1,6 +1,4 @@
 // What the command line prints during and after a cut.
-#include "nodes/vigie/text/local_notices.hpp"
-
 #include <gtest/gtest.h>
 
 #include "messages/support/timestamps.hpp"
@@ -8,6 +6,7 @@
 #include "nodes/vigie/query/verb_local.hpp"
 #include "nodes/vigie/text/exam_text.hpp"
 #include "nodes/vigie/text/hospital_text.hpp"
+#include "nodes/vigie/text/service_notices.hpp"
 #include "nodes/vigie/text/stored_reports.hpp"
 #include "tests/nodes/vigie/sample_replies.hpp"
 

@@ -3,7 +3,6 @@
 
 #include <gtest/gtest.h>
 
-#include "nodes/vigie/text/french_terms.hpp"
 #include "nodes/vigie/text/message_text.hpp"
 #include "nodes/vigie/text/study_text.hpp"
 #include "tests/nodes/vigie/sample_replies.hpp"
