@@ -23,6 +23,7 @@
 #include "nodes/vigie/admin/patient_listing.hpp"
 #include "nodes/vigie/common/cli.hpp"
 #include "nodes/vigie/text/exam_text.hpp"
+#include "nodes/vigie/text/offer.hpp"
 #include "nodes/vigie/text/study_text.hpp"
 #include "storage/files/files.hpp"
 

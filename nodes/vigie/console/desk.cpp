@@ -7,18 +7,13 @@
 
 #include "nodes/link/curve.hpp"
 #include "nodes/vigie/common/exam_list.hpp"
+#include "nodes/vigie/console/words.hpp"
 #include "nodes/vigie/text/hospital_text.hpp"
 #include "nodes/vigie/text/offer.hpp"
 #include "nodes/vigie/text/sayings.hpp"
 
 namespace vigie::cli {
 namespace {
-
-/// What revises a report so.
-std::string word_of(ReportKind kind) {
-  if (kind == ReportKind::withdrawal) return "retracter";
-  return kind == ReportKind::correction ? "rectifier" : "completer";
-}
 
 std::string text_in(const Command& command) {
   return std::visit(
@@ -59,7 +54,7 @@ int Console::run() {
     quit_ |= leaves_when_safe_ && unsent_.texts().empty() && !is_waiting_to_type();
   }
   if (typing_) typing_->take_last();
-  const bool is_unsent = typing_ && typing_->is_writing();
+  const bool is_unsent = typing_ && typing_->entry().is_open();
   // Who sits down again goes on with what was in hand when their terminal died.
   const bool is_hung_up = is_interactive() && typing_->has_ended();
   if (typing_) typing_->close();
@@ -174,7 +169,7 @@ void Console::tell_filed(const replies::KeptReport& report, const replies::ExamD
 }
 
 void Console::look_at_texts() {
-  for (const auto& [number, draft] : typing_->kept()) {
+  for (const auto& [number, draft] : typing_->entry().kept()) {
     client_->query(QueryKind::exam, number, [this, number = number](const QueryReply& reply) {
       look_at_text(replies::read<replies::ExamDetail>(json_in(reply)), number);
     });
@@ -182,13 +177,14 @@ void Console::look_at_texts() {
 }
 
 void Console::look_at_text(const replies::ExamDetail& exam, const std::string& number) {
-  const auto draft = typing_->kept().find(number);
-  if (draft == typing_->kept().end()) return;
+  const auto draft = typing_->entry().kept().find(number);
+  if (draft == typing_->entry().kept().end()) return;
   if (has_text(exam, place_.name, draft->second)) {
     const std::string text = draft->second.text;
-    return typing_->taken(number, text);
+    return typing_->entry().taken(number, text);
   }
-  if (!is_kept(number)) typing_->tell_kept(number);  // else it is looked at once that is filed
+  if (!is_kept(number))
+    typing_->entry().tell_kept(number);  // else it is looked at once that is filed
 }
 
 /// One for each desk of a person in a federation: another one may be of the same name.
@@ -227,7 +223,7 @@ void Console::write(Errand errand, const std::string& begun) {
   if (!begun.starts_with(of_file)) return typing_->write(std::move(errand), begun);
   const auto text = text_in_file(begun.substr(of_file.size()));
   if (!text) return emit_usage(text.error().what);
-  typing_->write_whole(std::move(errand), *text);
+  typing_->entry().begin_whole(std::move(errand), *text);
 }
 
 void Console::emit_if_truncated(const replies::ExamList& reply) const {
@@ -386,7 +382,8 @@ void Console::execute(client::Session& session, Result<Command> typed,
                     adds ? add_to_report(session, written, tell)
                          : send_and_report(session, written, tell);
                   }};
-    errand.word = word_of(revision->kind) + ' ' + errand.exam;
+    errand.word =
+        action_word(ActionName::revise_report, name_of(revision->kind)) + ' ' + errand.exam;
     errand.critical = revision->critical;
     return write(std::move(errand), revision->text);
   }
@@ -409,7 +406,7 @@ void Console::add_to_report(client::Session& session, const ReviseReport& addend
                " : REFUSÉ, son compte rendu est retiré, il n'y a rien à compléter ; "
                "rectifier " +
                number + " en écrit un nouveau");
-    typing_->is_resumed_by(number, "rectifier " + number);
+    typing_->entry().is_resumed_by(number, "rectifier " + number);
     then(false);
   };
   query<replies::ExamDetail>(number, look, [send](const std::string&) { send(); });
@@ -439,7 +436,7 @@ client::SessionHandler Console::handler() {
     if (const auto* sign = std::get_if<Sign>(&command)) {
       kept_.was_signed(sign->report, !sign->critical.empty());
     }
-    if (typing_) typing_->taken(place_.exam(exam_of(command)), text_in(command));
+    if (typing_) typing_->entry().taken(place_.exam(exam_of(command)), text_in(command));
     look_at_kept();
   };
   handler.lost = [this, end = handler.lost](client::Session& session, const Answer& answer) {

@@ -3,12 +3,9 @@
 #pragma once
 
 #include <functional>
-#include <map>
-#include <nlohmann/json.hpp>
 #include <set>
 #include <string>
 #include <utility>
-#include <vector>
 
 #include "nodes/vigie/common/directory_updates.hpp"
 #include "nodes/vigie/console/command_table.hpp"
@@ -120,7 +117,7 @@ class Console : public Worker {
   void execute(client::Session& session, Result<Command> typed,
                std::function<void(bool done)> then = {});
   std::string kept_critical(const std::string& exam) const {
-    return typing_ ? typing_->kept_critical(exam) : std::string();
+    return typing_ ? typing_->entry().kept_critical(exam) : std::string();
   }
   /// A text for `errand`: `begun` and what follows it, or "--report FILE".
   virtual void write(Errand errand, const std::string& begun);

@@ -3,7 +3,6 @@
 
 #include <CLI/CLI.hpp>
 #include <algorithm>
-#include <nlohmann/json.hpp>
 
 #include "messages/support/timestamps.hpp"
 #include "messages/workflow/service.hpp"

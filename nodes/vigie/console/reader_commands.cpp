@@ -105,7 +105,12 @@ void ReaderConsole::accept_offer(const TypedLine& line) {
   const std::string doubt = doubt_about(line.word, line.rest, place_.exam(hand_->exam));
   const bool names_exam = place_.directory && typed_exam_number(*place_.directory, line.rest);
   if (names_exam && !doubt.empty()) return emit_usage(doubt);
-  accept();
+  const AcceptOffer command{hand_->exam, hand_->epoch};
+  send(*session_, command, [this, command](const Answer& answer) {
+    if (answer.code != Errc::ok) refused(command, answer);
+    if (!hand_ || hand_->epoch != command.epoch) return;
+    answer.code == Errc::ok ? started() : hand_.reset();
+  });
 }
 
 void ReaderConsole::begin_report(const TypedLine& line, ReportKind kind, bool is_critical) {

@@ -3,7 +3,6 @@
 #include <fmt/core.h>
 
 #include <CLI/CLI.hpp>
-#include <nlohmann/json.hpp>
 #include <utility>
 
 #include "messages/types/assignment_events.hpp"
@@ -176,9 +175,9 @@ void ReaderConsole::tell_beside(const replies::ExamDetail& exam) {
     const bool waits = report.kind == ReportKind::late && !report.settled;
     if (!waits || author == place_.name) continue;
     emit("beside", {{"exam", number}},
-         bell_of(EventKind::report_late) + number + " : un compte rendu signé de " + author +
-             " est gardé à côté (voir " + number + ") ; adopter " + number +
-             " : c'est le bon, ecarter " + number + " : le vôtre compte");
+         fmt::format("{0}{1} : un compte rendu signé de {2} est gardé à côté (voir {1}) ; adopter "
+                     "{1} : c'est le bon, ecarter {1} : le vôtre compte",
+                     bell_of(EventKind::report_late), number, author));
   }
 }
 
@@ -223,20 +222,6 @@ void ReaderConsole::tell_question() {
   };
   tell_order(place_.exam(hand_->exam));
   fetch_exam(hand_->exam, tell);
-}
-
-void ReaderConsole::accept() {
-  if (!hand_) return;
-  const ExamId exam = hand_->exam;
-  const Epoch epoch = hand_->epoch;
-  send(*session_, AcceptOffer{exam, epoch}, [this, exam, epoch](const Answer& answer) {
-    if (answer.code != Errc::ok) {
-      refused(AcceptOffer{exam, epoch}, answer);
-      if (hand_ && hand_->epoch == epoch) hand_.reset();
-      return;
-    }
-    if (hand_ && hand_->epoch == epoch) started();
-  });
 }
 
 void ReaderConsole::reading(const Event& event) {
@@ -299,36 +284,25 @@ void ReaderConsole::sign(const Hand& signed_now, const std::string& text,
   const Sign command{signed_now.exam, signed_now.epoch, signed_now.report, text, critical};
   send(*session_, command, [this, command, told](const Answer& answer) {
     const bool is_in = answer.code == Errc::ok || answer.code == Errc::stale;
-    if (is_in) {
-      signed_is(command, answer);
-    } else {
-      not_signed(command, answer);
+    const bool is_safe = is_in || answer.code == Errc::kept;
+    if (is_safe) written_[command.exam] = command.epoch;
+    if (hand_ && hand_->epoch == command.epoch) {
+      hand_->signing = false;
+      hand_->report = ReportId{client::draw_id()};  // the room may have kept the refused text
+      if (ends_reading(answer.code)) hand_.reset();
     }
-    if (told) told(is_in || answer.code == Errc::kept);
+    is_in ? on_signed(command, answer) : refused(command, answer);
+    if (told) told(is_safe);
   });
 }
 
-void ReaderConsole::signed_is(const Sign& command, const Answer& answer) {
+void ReaderConsole::on_signed(const Sign& command, const Answer& answer) {
   const std::string exam = place_.exam(command.exam);
-  if (hand_ && hand_->epoch == command.epoch) hand_.reset();
-  written_[command.exam] = command.epoch;
   news_.let_go(exam);
   look_around_at_ = client_->now();
   last_signed_ = command;
   tell_signed(command, answer);
   if (answer.reason.why == Why::sent_preliminary) tell_preliminary(exam);
-}
-
-void ReaderConsole::not_signed(const Sign& command, const Answer& answer) {
-  const bool is_his = hand_ && hand_->epoch == command.epoch;
-  const bool is_over = ends_reading(answer.code);
-  if (is_his && is_over) hand_.reset();
-  if (is_his && !is_over) {  // it is still his, to be signed later or otherwise
-    hand_->signing = false;
-    hand_->report = ReportId{client::draw_id()};  // the room may have this text beside the exam
-  }
-  if (answer.code == Errc::kept) written_[command.exam] = command.epoch;
-  refused(command, answer);
 }
 
 void ReaderConsole::end() {

@@ -96,7 +96,6 @@ class ReaderConsole : public Console {
   void offered(const Event& event);
   /// What is asked of a second reader, and about which exam; what was asked of the hospital.
   void tell_question();
-  void accept();
   void reading(const Event& event);
   void started();
   void work(BootTime now) override;
@@ -106,8 +105,7 @@ class ReaderConsole : public Console {
   /// @param told Hears whether the text is safe: in the room, or kept by a centre.
   void sign(const Hand& signed_now, const std::string& text, const std::string& critical = {},
             const std::function<void(bool)>& told = {});
-  void signed_is(const Sign& command, const Answer& answer);
-  void not_signed(const Sign& command, const Answer& answer);
+  void on_signed(const Sign& command, const Answer& answer);
   /// Sends a command of the action table. @param is_critical Of an addendum or a correction.
   void send_action(Result<Command> command, bool is_critical = false);
   void type_early(BootTime now);

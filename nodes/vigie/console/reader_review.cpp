@@ -2,10 +2,8 @@
 // their acknowledgement, colleagues' opinions, and the read-back of every text.
 #include <fmt/core.h>
 
-#include <nlohmann/json.hpp>
 #include <string>
 #include <utility>
-#include <vector>
 
 #include "messages/hl7/payload/sealed.hpp"
 #include "messages/hl7/reports/read_back.hpp"

@@ -14,7 +14,6 @@
 #include "nodes/vigie/common/exam_list.hpp"
 #include "nodes/vigie/console/regulator_console.hpp"
 #include "nodes/vigie/console/words.hpp"
-#include "nodes/vigie/text/exam_text.hpp"
 #include "nodes/vigie/text/message_text.hpp"
 #include "nodes/vigie/text/offer.hpp"
 #include "nodes/vigie/text/protocol_choice.hpp"
@@ -248,7 +247,11 @@ void RegulatorConsole::claim(const std::string& number) {
   if (all.empty()) {
     return emit("nothing", {}, is_any ? "aucune demande en attente" : "aucune demande " + number);
   }
-  if (all.size() > 1) return emit_usage(several_text(all));
+  if (all.size() > 1) {  // hospitals number their orders independently
+    std::string text = "plusieurs demandes, prendre laquelle ?";
+    for (const auto& card : all) text += "\n  " + text_of(*card);
+    return emit_usage(text);
+  }
   const auto& card = all.front();
   send(*session_, Claim{card->exam}, [this, card](const Answer& answer) {
     if (answer.code != Errc::ok) return refused(Claim{card->exam}, answer);
@@ -277,13 +280,6 @@ std::vector<std::shared_ptr<const ExamCard>> RegulatorConsole::cards_named(
   const auto own = found.empty() && id ? card_of(*id) : nullptr;
   if (own) found.push_back(own);
   return found;
-}
-
-std::string RegulatorConsole::several_text(
-    const std::vector<std::shared_ptr<const ExamCard>>& all) const {
-  std::string text = "plusieurs demandes, prendre laquelle ?";
-  for (const auto& card : all) text += "\n  " + text_of(*card);
-  return text;
 }
 
 bool RegulatorConsole::is_confirmed(ExamId exam, const Protocol& protocol,

@@ -1,12 +1,11 @@
 #include "nodes/vigie/console/regulator_console.hpp"
 
 #include <CLI/CLI.hpp>
-#include <algorithm>
 #include <utility>
 
 #include "nodes/vigie/text/exam_text.hpp"
-#include "nodes/vigie/text/message_text.hpp"
 #include "nodes/vigie/text/offer.hpp"
+#include "nodes/vigie/text/rings.hpp"
 #include "nodes/vigie/text/sayings.hpp"
 #include "nodes/vigie/text/study_text.hpp"
 

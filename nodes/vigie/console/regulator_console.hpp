@@ -4,7 +4,6 @@
 
 #include <map>
 #include <memory>
-#include <nlohmann/json.hpp>
 #include <optional>
 #include <set>
 #include <string>
@@ -12,7 +11,7 @@
 
 #include "nodes/vigie/console/desk.hpp"
 #include "nodes/vigie/text/hospital_text.hpp"
-#include "nodes/vigie/text/rings.hpp"
+#include "nodes/vigie/text/sayings.hpp"
 
 namespace vigie::cli {
 
@@ -70,8 +69,6 @@ class RegulatorConsole : public Console {
   std::vector<std::shared_ptr<const ExamCard>> cards_waiting() const;
   /// By its hospital's order number, which may look like another's own; else by its own.
   std::vector<std::shared_ptr<const ExamCard>> cards_named(const std::string& typed) const;
-  /// Hospitals number their orders each for itself.
-  std::string several_text(const std::vector<std::shared_ptr<const ExamCard>>& all) const;
   std::string told_of(ExamId exam) const override;
   bool is_waiting_to_type() const override { return !early_.empty() || joining_; }
   /// Fetches the details first if the risks depend on them.

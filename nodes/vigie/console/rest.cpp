@@ -1,13 +1,11 @@
 #include "nodes/vigie/console/rest.hpp"
 
-#include <algorithm>
 #include <charconv>
 #include <iterator>
 
 #include "messages/types/exam_number.hpp"
 #include "nodes/vigie/common/hours.hpp"
 #include "nodes/vigie/common/text_input.hpp"
-#include "nodes/vigie/text/sayings.hpp"
 #include "nodes/vigie/text/shifts.hpp"
 
 namespace vigie::cli {
@@ -53,12 +51,6 @@ std::string Rest::reason() {
   std::string text = line();
   if (text.empty()) complain("il manque le motif");
   return text;
-}
-
-Urgency Rest::urgency() {
-  Urgency found = Urgency::p2;
-  if (!urgency_of(word(), found)) complain("urgence : p0 à p3");
-  return found;
 }
 
 std::vector<std::string> Rest::words_ahead() {
@@ -113,28 +105,6 @@ bool Rest::is_degraded() {
   const bool known = typed == "normal" || typed == "degrade";
   if (!known) complain("normal ou degrade, pas : " + typed);
   return typed == "degrade";
-}
-
-TaskKind Rest::task() {
-  TaskKind found = TaskKind::none;
-  if (!task_kind_of(name_typed(word()), found)) complain("quelle tâche ? taches les nomme");
-  return found;
-}
-
-Region Rest::region() {
-  const Region found = region_of(name_typed(word()));
-  if (found == Region::unknown) {
-    complain(regions_known);
-  }
-  return found;
-}
-
-Skill Rest::skill() {
-  Skill found = Skill::general;
-  if (!skill_of(name_typed(word()), found)) {
-    complain("compétence : neuro, thorax, viscerale, osteo, pediatrie ou generale");
-  }
-  return found;
 }
 
 std::string Rest::protocol(const std::string& typed) const {

@@ -12,9 +12,6 @@
 
 namespace vigie::cli {
 
-inline constexpr const char* regions_known =
-    "région : tete, cou, thorax, abdomen, rachis, membre, corps-entier";
-
 /// The first piece that is missing or unknown is told by wrong(); what is taken after it is empty.
 class Rest {
  public:
@@ -31,7 +28,6 @@ class Rest {
   std::string phone();
   ExamId exam();
   std::string reason();
-  Urgency urgency();
   /// By id, or by as many words as the name has.
   PersonId person();
   /// Takes `mark` if it comes next.
@@ -39,9 +35,6 @@ class Rest {
   SiteId site();
   std::uint16_t number();
   bool is_degraded();
-  TaskKind task();
-  Region region();
-  Skill skill();
   const Establishment* establishment();
   /// Its code in the catalogue; what was typed where it has none.
   std::string protocol(const std::string& typed) const;

@@ -17,6 +17,9 @@
 namespace vigie::cli {
 namespace {
 
+constexpr const char* regions_known =
+    "région : tete, cou, thorax, abdomen, rachis, membre, corps-entier";
+
 // Most actions are typed as the exam's number and then their fields, in order. A field names a
 // member of the command, and the member's type says how it is read. Values that the table fixes
 // are read in the same way, from their text.
@@ -26,11 +29,22 @@ void read_value(Rest& rest, ExamRef& value) { value.id = rest.exam(); }
 void read_value(Rest& rest, std::string& value) { value = rest.reason(); }
 void read_value(Rest& rest, std::uint32_t& value) { value = rest.number(); }
 void read_value(Rest& rest, bool& value) { value = rest.word() == "true"; }
-void read_value(Rest& rest, Urgency& value) { value = rest.urgency(); }
+void read_value(Rest& rest, Urgency& value) {
+  if (!urgency_of(rest.word(), value)) rest.complain("urgence : p0 à p3");
+}
 void read_value(Rest& rest, PersonId& value) { value = rest.person(); }
-void read_value(Rest& rest, Skill& value) { value = rest.skill(); }
-void read_value(Rest& rest, Region& value) { value = rest.region(); }
-void read_value(Rest& rest, TaskKind& value) { value = rest.task(); }
+void read_value(Rest& rest, Skill& value) {
+  if (skill_of(name_typed(rest.word()), value)) return;
+  rest.complain("compétence : neuro, thorax, viscerale, osteo, pediatrie ou generale");
+}
+void read_value(Rest& rest, Region& value) {
+  value = region_of(name_typed(rest.word()));
+  if (value == Region::unknown) rest.complain(regions_known);
+}
+void read_value(Rest& rest, TaskKind& value) {
+  if (task_kind_of(name_typed(rest.word()), value)) return;
+  rest.complain("quelle tâche ? taches les nomme");
+}
 void read_value(Rest& rest, Purpose& value) { purpose_of(rest.word(), value); }
 
 void read_member(Rest& rest, Command& command, std::string_view key) {
@@ -131,7 +145,7 @@ Command tell_result(Rest& rest) {
 Command close_task(Rest& rest) {
   CloseTask c;
   c.exam = rest.exam();
-  c.task = rest.task();
+  read_value(rest, c.task);
   const std::string decided = task_decided_by(name_of(c.task), rest.named(c.exam));
   if (!decided.empty()) rest.redirect("rien n'est fait, c'est à décider : " + decided);
   c.reason = rest.reason();
@@ -213,7 +227,7 @@ Command read_action(Rest& rest, const presentation::ActionDefinition& action,
   }
 }
 
-// The commands that are not about an exam.
+// The commands that are not about an exam. A braced list is evaluated from left to right.
 
 /// Its order is joined to it later (relier).
 Command phoned(Rest& rest) {
@@ -238,20 +252,10 @@ Command phoned(Rest& rest) {
 }
 
 Command set_site(Rest& rest) {
-  SetSite c;
-  c.site = rest.site();
-  c.closed_posts = rest.number();
-  c.degraded = rest.is_degraded();
-  c.reason = rest.reason();
-  return c;
+  return SetSite{rest.site(), rest.number(), rest.is_degraded(), rest.reason()};
 }
 
-Command set_away(Rest& rest) {
-  SetAway c;
-  c.reader = rest.person();
-  c.reason = rest.reason();
-  return c;
-}
+Command set_away(Rest& rest) { return SetAway{rest.person(), rest.reason()}; }
 
 Command add_shift(Rest& rest) {
   SetShift c;
@@ -262,12 +266,7 @@ Command add_shift(Rest& rest) {
   return c;
 }
 
-Command strike_shift(Rest& rest) {
-  SetShift c;
-  c.before = rest.shift();
-  c.reason = rest.reason();
-  return c;
-}
+Command strike_shift(Rest& rest) { return SetShift{rest.shift(), {}, rest.reason()}; }
 
 Command swap_shift(Rest& rest) {
   SetShift c;
@@ -283,6 +282,11 @@ Command change_hours(Rest& rest) {
   rest.hours(c.after);
   c.reason = rest.reason();
   return c;
+}
+
+const presentation::ActionDefinition& definition_of(ActionName action) {
+  const auto table = presentation::action_table();
+  return *std::ranges::find(table, action, &presentation::ActionDefinition::name);
 }
 
 bool takes_report(ActionName action) {
@@ -349,12 +353,15 @@ CommandTable action_commands(Role role, const Place& place, const ActionHandler&
 }
 
 TableRow step_command(ActionName action, const LineHandler& handler, std::string_view variant) {
-  const auto table = presentation::action_table();
-  const auto& steps =
-      std::ranges::find(table, action, &presentation::ActionDefinition::name)->steps;
+  const auto& steps = definition_of(action).steps;
   const auto step = std::ranges::find(steps, variant, &presentation::ConsoleStep::variant);
   VIGIE_ASSERT(step != steps.end());
   return {std::string(step->usage), step->meaning, handler, takes_report(action)};
+}
+
+std::string action_word(ActionName action, std::string_view choice) {
+  const auto& words = definition_of(action).console;
+  return std::string(std::ranges::find(words, choice, &presentation::ConsoleCommand::choice)->word);
 }
 
 Result<Command> command_in(const TypedLine& line, Role role, const Place& place,

@@ -26,6 +26,9 @@ CommandTable action_commands(Role role, const Place& place, const ActionHandler&
 /// A command that the console parses itself, with the word and help of the action's ConsoleStep.
 TableRow step_command(ActionName action, const LineHandler& handler, std::string_view variant = {});
 
+/// The word that is typed for one of the action's choices.
+std::string action_word(ActionName action, std::string_view choice);
+
 /// Parses a line that begins with one of the shared commands of `role`.
 /// @param place Its directory must be known.
 /// @errors bad_value: what is missing or unknown, in French.

@@ -19,7 +19,9 @@
 #include <string>
 #include <utility>
 
+#include "messages/support/text.hpp"
 #include "nodes/vigie/common/cli.hpp"
+#include "storage/files/files.hpp"
 
 namespace vigie::cli {
 
@@ -122,8 +124,7 @@ std::optional<Result<std::string>> Editor::closed() {
   const int code = WIFEXITED(status) ? WEXITSTATUS(status) : -1;
   if (code == 127) return Error{Errc::not_found, "pas d'éditeur : EDITOR ou VISUAL le nomme"};
   if (code != 0) return Error{Errc::io_error, "l'éditeur a échoué : le texte est ce qu'il était"};
-  std::ifstream file(file_, std::ios::binary);
-  return std::string(std::istreambuf_iterator<char>(file), {});
+  return files::read(file_).value_or("");
 }
 
 Result<std::string> text_in_file(const std::string& file) {
@@ -233,9 +234,7 @@ void ConsoleInput::take_line(const std::string& typed) {
     return desk_.print(
         "rien n'est fait : il manque un signe à cette ligne. Relisez-la, puis Entrée");
   }
-  line.erase(0, line.find_first_not_of(" \t"));
-  line.erase(line.find_last_not_of(" \t") + 1);
-  desk_.word(line);
+  desk_.word(std::string(support::trim(line, " \t")));
 }
 
 /// Lines that were pasted are a text. They are never words of the desk.
@@ -261,10 +260,6 @@ void ConsoleInput::write(Errand errand, const std::string& begun) {
   if (!behind) return writing_.begin(std::move(errand), begun);
   const bool is_apart = !begun.empty() && behind->line.ends_with(' ');
   writing_.begin(std::move(errand), begun, (is_apart ? " " : "") + behind->pasted);
-}
-
-void ConsoleInput::write_whole(Errand errand, const std::string& text) {
-  writing_.begin_whole(std::move(errand), text);
 }
 
 void ConsoleInput::edit() {

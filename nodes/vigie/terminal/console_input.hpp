@@ -45,26 +45,14 @@ class ConsoleInput {
   bool has_ended() const { return has_ended_; }
   /// Somebody sits there and reads what they are asked.
   bool is_interactive() const { return is_interactive_; }
-  /// A text was begun, and is not sent.
-  bool is_writing() const { return writing_.is_open(); }
   /// They have a text open in an editor.
   bool is_editing() const { return editor_ != nullptr; }
   /// What follows the word that is being done is a text, in `begun` as far as it was typed.
   void write(Errand errand, const std::string& begun);
-  void write_whole(Errand errand, const std::string& text);
-  /// Code of the critical result that was begun for `exam` and is not sent; empty: none was.
-  std::string kept_critical(const std::string& exam) const { return writing_.kept_critical(exam); }
+  /// The report being typed, and the drafts.
+  TextEntry& entry() { return writing_; }
   /// An exam's number was shown: Tab completes it.
   void note(const std::string& number);
-  /// A centre keeps that text: it need not be kept here.
-  void taken(const std::string& exam, const std::string& text) { writing_.taken(exam, text); }
-  /// Texts that were set aside, or are of a desk before this one, by exam.
-  const Drafts& kept() const { return writing_.kept(); }
-  void tell_kept(const std::string& exam) const { writing_.tell_kept(exam); }
-  /// As Writing::is_resumed_by().
-  void is_resumed_by(const std::string& exam, const std::string& word) {
-    writing_.is_resumed_by(exam, word);
-  }
   /// The terminal is as it was; a text that was not sent is told.
   void close();
 

@@ -1,12 +1,11 @@
 #include "nodes/vigie/terminal/draft_file.hpp"
 
-#include <unistd.h>
-
 #include <chrono>
 #include <cstdlib>
 #include <ctime>
 #include <fstream>
 #include <nlohmann/json.hpp>
+
 #include "storage/files/files.hpp"
 
 namespace vigie::cli {

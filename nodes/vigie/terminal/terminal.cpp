@@ -13,6 +13,8 @@
 #include <string_view>
 #include <utility>
 
+#include "messages/support/text.hpp"
+
 namespace vigie::cli {
 namespace {
 
@@ -217,9 +219,7 @@ std::optional<Typed> Terminal::act(wchar_t key) {
 void Terminal::complete() {
   const Completion found = complete_(before());
   if (!found.more.empty()) return insert(found.more);
-  std::string choices;
-  for (const std::string& choice : found.choices) choices += (choices.empty() ? "" : "  ") + choice;
-  if (!choices.empty()) print(choices);
+  if (!found.choices.empty()) print(support::join(found.choices, "  "));
 }
 
 std::string Terminal::before() const {

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <sstream>
 
+#include "messages/support/text.hpp"
 #include "messages/types/limits.hpp"
 #include "nodes/vigie/common/text_input.hpp"
 
@@ -135,8 +136,7 @@ bool TextEntry::take(const std::string& line) {
     return false;
   }
   const bool is_unwanted = std::exchange(is_unwanted_, false);
-  std::string answer = line.substr(0, line.find(' '));
-  for (char& c : answer) c = c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c;
+  const std::string answer = support::lower_case(line.substr(0, line.find(' ')));
   if (answer == "modifier" || answer == "m" || answer == "editeur" || answer == "éditeur") {
     return true;
   }

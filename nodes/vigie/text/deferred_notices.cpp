@@ -104,13 +104,11 @@ void DeferredNotices::look_at_second_reading(const std::string& exam) {
 void DeferredNotices::tell_second_reading(const replies::ExamDetail& exam) {
   const std::string number = exam.exam, local = exam.local_exam.value_or("");
   if (!exam.has(ExamFlag::read_twice) || !told_.insert(number + " read_twice").second) return;
-  desk_.emit(
-      "read_twice", {{"exam", number}, {"local_exam", local}},
-      bell_for(Alert::chime) + number +
-          (local.empty() || local == number ? "" : " (" + local + ')') +
-          " EST LU DEUX FOIS à cause d'une coupure : comparez avec le compte rendu de l'autre "
-          "lecteur dès qu'il y figure (voir " +
-          number + ')');
+  desk_.emit("read_twice", {{"exam", number}, {"local_exam", local}},
+             fmt::format("{0}{1}{2} EST LU DEUX FOIS à cause d'une coupure : comparez avec le "
+                         "compte rendu de l'autre lecteur dès qu'il y figure (voir {1})",
+                         bell_for(Alert::chime), number,
+                         local.empty() || local == number ? "" : " (" + local + ')'));
 }
 
 void DeferredNotices::tell_beside(const replies::ExamDetail& exam) {

@@ -11,6 +11,7 @@
 #include "nodes/vigie/common/hours.hpp"
 #include "nodes/vigie/text/hospital_text.hpp"
 #include "nodes/vigie/text/message_text.hpp"
+#include "nodes/vigie/text/offer.hpp"
 #include "nodes/vigie/text/sayings.hpp"
 #include "nodes/vigie/text/study_text.hpp"
 

@@ -4,7 +4,6 @@
 #include "messages/replies/exam.hpp"
 #include "messages/replies/why.hpp"
 #include "messages/types/event.hpp"
-#include "nodes/vigie/text/offer.hpp"
 
 namespace vigie::cli {
 

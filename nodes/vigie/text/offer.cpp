@@ -1,7 +1,6 @@
 #include "nodes/vigie/text/offer.hpp"
 
 #include <algorithm>
-#include <nlohmann/json.hpp>
 #include <string_view>
 
 #include "messages/support/text.hpp"

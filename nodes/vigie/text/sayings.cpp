@@ -111,13 +111,10 @@ std::string task_decided_by(std::string_view name, const std::string& exam) {
 std::string task_typed(std::string_view name, const std::string& exam) {
   const std::string decided = task_decided_by(name, exam);
   if (!decided.empty()) return decided;
-  const std::string first = name == name_of(TaskKind::settle_late) ||
-                                    name == name_of(TaskKind::review_local) ||
-                                    name == name_of(TaskKind::local_conflict) ||
-                                    name == name_of(TaskKind::refused_message)
-                                ? "voir " + exam + ", puis "
-                                : "";
-  return first + "fait " + exam + ' ' + task_word(name) + " COMMENTAIRE";
+  const bool needs_look = name == "settle_late" || name == "review_local" ||
+                          name == "local_conflict" || name == "refused_message";
+  return fmt::format("{}fait {} {} COMMENTAIRE", needs_look ? "voir " + exam + ", puis " : "", exam,
+                     task_word(name));
 }
 
 std::string task_text(const replies::TaskRow& task, const std::string& exam,
