@@ -280,6 +280,17 @@ void Console::emit_exams(const replies::ExamList& list) const {
   emit_if_truncated(list);
 }
 
+void Console::query_stored_changes(const OnReply<replies::LocalRoom>& then) {
+  send_query({0, QueryKind::local, "{}", {}}, [this, then](const QueryReply& reply) {
+    const Json json = json_in(reply);
+    then(replies::read<replies::LocalRoom>(json));
+    if (json.is_object() || client_->local().room == 0) return;
+    emit_usage(
+        "ATTENTION, les modifications reçues depuis la coupure (côté, annulation) n'ont pas pu "
+        "être lues : réessayez ou téléphonez à l'hôpital");
+  });
+}
+
 void Console::list_shared_room() {
   const Query query{0, QueryKind::exams, "open", {}};
   client_->send_query_to(client::RoomKind::shared, query, [this](const QueryReply& reply) {
@@ -287,8 +298,7 @@ void Console::list_shared_room() {
     if (!list.is_object()) {
       return emit_usage("partagee : " + std::string(errc_info(reply.code).french));
     }
-    send_query({0, QueryKind::local, "{}", {}}, [this, list](const QueryReply& local) {
-      const auto room = replies::read<replies::LocalRoom>(json_in(local));
+    query_stored_changes([this, list](const auto& room) {
       auto marked = replies::read<replies::ExamList>(list);
       for (replies::ExamRow& row : marked.exams)
         row.stored_changes = stored_changes(room, row.exam);
@@ -300,10 +310,9 @@ void Console::list_shared_room() {
 
 void Console::show_with_stored_changes(const replies::ExamDetail& exam) {
   if (client_->local().room == 0) return show(exam);
-  send_query({0, QueryKind::local, "{}", {}}, [this, exam](const QueryReply& local) {
+  query_stored_changes([this, exam](const auto& room) {
     replies::ExamDetail marked = exam;
-    marked.stored_changes =
-        stored_changes(replies::read<replies::LocalRoom>(json_in(local)), exam.exam);
+    marked.stored_changes = stored_changes(room, exam.exam);
     show(marked);
   });
 }

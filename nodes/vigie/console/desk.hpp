@@ -160,6 +160,8 @@ class Console : public Worker {
   /// @param is_asked Prints who may confirm even if that has not changed.
   void ask_about_confirmation(bool is_asked);
   void confirm_working_alone();
+  /// If the query fails, `then` gets no changes and a warning follows.
+  void query_stored_changes(const OnReply<replies::LocalRoom>& then);
   void list_shared_room();
   void show_with_stored_changes(const replies::ExamDetail& exam);
   void count_shared_room();
