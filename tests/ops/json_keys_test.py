@@ -40,8 +40,8 @@ SECTIONS |= {f'nodes/vigie/data/tables/verb_table_{verb}.cpp': ('Other subcomman
              for verb in ('import', 'export')}
 #: Words of people, not of programs; names; and figures that have their own page.
 LEFT_OUT = {'capacity_command.cpp', 'capacity_text.cpp',
-            'context_text.cpp', 'demonstration.cpp', 'kpi_table.cpp', 'sayings.cpp', 'keystrokes.cpp',
-            'words.cpp', 'completion.cpp', 'french_terms.cpp', 'demo_directory.cpp', 'status_problems.cpp',
+            'demonstration.cpp', 'kpi_table.cpp', 'sayings.cpp', 'keystrokes.cpp',
+            'words.cpp', 'completion.cpp', 'demo_directory.cpp', 'status_problems.cpp',
             'audit_output.cpp', 'verb_audit.cpp'}
 #: No pair of a key and its value: lists of words, and tables of what words mean.
 WORDS = r'\s*(?:"[^"]*",|"[^"]*\s[^"]*"\}|[A-Z]\w+::\w+\}|\w+_help,|"en"\})'
