@@ -2,7 +2,8 @@
 
 #include <algorithm>
 #include <array>
-#include <nlohmann/json.hpp>
+
+#include "messages/replies/workload.hpp"
 
 namespace vigie::capacity {
 namespace {
@@ -12,21 +13,21 @@ class ReplyReader {
  public:
   using Row = std::array<std::int64_t, 8>;
 
-  explicit ReplyReader(std::string_view text)
-      : json_(nlohmann::ordered_json::parse(text, nullptr, false)) {}
-
   bool is_valid() const { return is_valid_; }
-  bool flag(const char* key) const { return json_.contains(key) && json_[key] == true; }
-  std::int64_t number(const char* key) { return integer(json_.contains(key) ? json_[key] : json_); }
+
+  std::int64_t number(std::optional<std::int64_t> value) {
+    constexpr std::int64_t seconds_max = 253'402'300'800;  // the year 10000
+    return require(value && *value >= -1 && *value < seconds_max) ? *value : 0;
+  }
 
   /// A later release may add columns.
-  std::vector<Row> rows(const char* key, std::size_t columns) {
+  std::vector<Row> rows(const std::optional<replies::IntegerRows>& sent, std::size_t columns) {
     std::vector<Row> found;
-    if (!require(json_.contains(key) && json_[key].is_array())) return found;
-    for (const auto& row : json_[key]) {
-      if (!require(row.is_array() && row.size() >= columns)) break;
+    if (!require(sent.has_value())) return found;
+    for (const replies::IntegerRow& row : *sent) {
+      if (!require(row.size() >= columns)) break;
       found.emplace_back();
-      for (std::size_t i = 0; i < columns; ++i) found.back()[i] = integer(row[i]);
+      for (std::size_t i = 0; i < columns; ++i) found.back()[i] = number(row[i]);
     }
     return found;
   }
@@ -48,13 +49,7 @@ class ReplyReader {
 
  private:
   bool require(bool holds) { return is_valid_ = is_valid_ && holds; }
-  std::int64_t integer(const nlohmann::ordered_json& value) {
-    constexpr std::int64_t seconds_max = 253'402'300'800;  // the year 10000
-    const std::int64_t found = require(value.is_number_integer()) ? value.get<std::int64_t>() : 0;
-    return require(found >= -1 && found < seconds_max) ? found : 0;
-  }
 
-  nlohmann::ordered_json json_;
   bool is_valid_ = true;
 };
 
@@ -76,22 +71,24 @@ std::string history_argument(int weeks) { return "{\"days\":" + std::to_string(7
 std::string present_argument() { return history_argument(0); }
 
 Result<History> parse_history(std::string_view json) {
-  ReplyReader reply(json);
+  const auto sent = replies::parse<replies::WorkloadHistory>(std::string(json));
+  if (!sent) return malformed_reply();
+  ReplyReader reply;
   History history;
-  history.from = UtcTime{} + 1_s * reply.number("from");
-  history.now = UtcTime{} + 1_s * reply.number("now");
-  history.is_complete = reply.flag("complete");
-  for (const auto& row : reply.rows("exams", 7)) {
+  history.from = UtcTime{} + 1_s * reply.number(sent->from);
+  history.now = UtcTime{} + 1_s * reply.number(sent->now);
+  history.is_complete = sent->complete;
+  for (const auto& row : reply.rows(sent->exams, 7)) {
     MeasuredExam& exam = history.exams.emplace_back(reply.exam(row));
     exam.reading = seconds_if_known(row[5]);
     exam.turnaround = seconds_if_known(row[6]);
   }
-  for (const auto& row : reply.rows("mix", 4)) {
+  for (const auto& row : reply.rows(sent->mix, 4)) {
     history.mix.push_back(
         {reply.enumerator(row[0], Modality::other), reply.enumerator(row[1], Region::whole_body),
          reply.enumerator(row[2], AgeClass::infant), static_cast<std::uint32_t>(row[3])});
   }
-  for (const auto& row : reply.rows("readers", 3)) {
+  for (const auto& row : reply.rows(sent->readers, 3)) {
     history.readers.push_back({UtcTime{} + 1_s * row[0],
                                {static_cast<std::uint16_t>(row[1])},
                                static_cast<std::uint32_t>(row[2])});
@@ -102,12 +99,14 @@ Result<History> parse_history(std::string_view json) {
 }
 
 Result<Present> parse_present(std::string_view json) {
-  ReplyReader reply(json);
+  const auto sent = replies::parse<replies::PresentWorkload>(std::string(json));
+  if (!sent) return malformed_reply();
+  ReplyReader reply;
   Present present;
-  present.now = UtcTime{} + 1_s * reply.number("now");
-  present.waiting_count = static_cast<std::size_t>(reply.number("waiting_count"));
-  for (const auto& row : reply.rows("waiting", 5)) present.waiting.push_back(reply.exam(row));
-  for (const auto& row : reply.rows("readers", 8)) {
+  present.now = UtcTime{} + 1_s * reply.number(sent->now);
+  present.waiting_count = static_cast<std::size_t>(reply.number(sent->waiting_count));
+  for (const auto& row : reply.rows(sent->waiting, 5)) present.waiting.push_back(reply.exam(row));
+  for (const auto& row : reply.rows(sent->readers, 8)) {
     present.readers.push_back({{static_cast<std::uint16_t>(row[0])},
                                {static_cast<std::uint32_t>(row[1])},
                                {static_cast<std::uint16_t>(row[2])},

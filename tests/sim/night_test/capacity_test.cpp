@@ -102,8 +102,15 @@ TEST(Workload, RefusesWrongArgumentsAndReplies) {
     EXPECT_FALSE(workload::parse_days(wrong)) << wrong;
     EXPECT_FALSE(capacity::parse_history(wrong)) << wrong;
   }
-  EXPECT_FALSE(capacity::parse_history(
-      R"({"now":9,"from":1,"exams":[[5,1,1,4,0,1,1]],"mix":[],"readers":[]})"));
+  const auto with_exams = [](const std::string& rows) {
+    return capacity::parse_history(R"({"now":9,"from":1,"mix":[],"readers":[],"exams":)" + rows +
+                                   '}');
+  };
+  EXPECT_TRUE(with_exams("[[5,1,1,3,0,1,1,7]]"));
+  for (const char* wrong :
+       {"[[5,1,1,4,0,1,1]]", "[[5,1,1]]", "[[5,1,1,3,0,null,1]]", "[5]", "null", "7"}) {
+    EXPECT_FALSE(with_exams(wrong)) << wrong;
+  }
 }
 
 TEST(Capacity, HoursAndNightsAreLocalWhenTheClocksChange) {

@@ -1,7 +1,6 @@
 #include "actors/core/search/workload/collector.hpp"
 
 #include <algorithm>
-#include <initializer_list>
 #include <utility>
 
 #include "actors/core/views/area_statistics.hpp"
@@ -20,20 +19,6 @@ bool frees_reader(EventKind kind) {
       EventKind::images_wanted,    EventKind::exam_cancelled};
   return std::ranges::find(kinds, kind) != std::end(kinds);
 }
-
-/// A JSON array of arrays of integers. A month has too many rows to build a document first.
-class IntegerRows {
- public:
-  void add(std::initializer_list<std::int64_t> values) {
-    text_ += text_.empty() ? "[" : ",[";
-    for (const std::int64_t value : values) text_ += std::to_string(value) + ',';
-    text_.back() = ']';
-  }
-  std::string json() const { return '[' + text_ + ']'; }
-
- private:
-  std::string text_;
-};
 
 /// Joins each reader's holdings into stretches of work.
 std::vector<Holding> stretches_of(std::vector<Holding> holdings) {
@@ -97,31 +82,31 @@ void Collector::add(const Exam& exam) {
   }
 }
 
-std::string Collector::exams_json() const {
+replies::IntegerRows Collector::exam_rows() const {
   std::vector<Row> sorted = rows_;
   std::sort(sorted.begin(), sorted.end());
-  IntegerRows rows;
+  replies::IntegerRows rows;
   for (const Row& row : sorted) {
-    rows.add({utc_s(row.ready_at), row.hospital.value, static_cast<std::int64_t>(row.modality),
-              static_cast<std::int64_t>(row.urgency), row.transfer_s, row.reading_s,
-              row.turnaround_s});
+    rows.push_back({utc_s(row.ready_at), row.hospital.value,
+                    static_cast<std::int64_t>(row.modality), static_cast<std::int64_t>(row.urgency),
+                    row.transfer_s, row.reading_s, row.turnaround_s});
   }
-  return rows.json();
+  return rows;
 }
 
-std::string Collector::mix_json() const {
-  IntegerRows rows;
+replies::IntegerRows Collector::mix_rows() const {
+  replies::IntegerRows rows;
   for (const auto& [kind, count] : mix_) {
     if (views::is_small_count(count)) continue;
     const auto [modality, region, age] = kind;
-    rows.add({static_cast<std::int64_t>(modality), static_cast<std::int64_t>(region),
-              static_cast<std::int64_t>(age), count});
+    rows.push_back({static_cast<std::int64_t>(modality), static_cast<std::int64_t>(region),
+                    static_cast<std::int64_t>(age), count});
   }
-  return rows.json();
+  return rows;
 }
 
 // A reader counts for each hour in whose middle they were at work.
-std::string Collector::readers_json() const {
+replies::IntegerRows Collector::reader_rows() const {
   std::map<std::pair<std::int64_t, SiteId>, std::uint32_t> counts;
   for (const Holding& stretch : stretches_of(holdings_)) {
     std::int64_t hour = (utc_s(stretch.from) + seconds_per_hour / 2) / seconds_per_hour;
@@ -129,15 +114,15 @@ std::string Collector::readers_json() const {
       ++counts[{hour * seconds_per_hour, stretch.site}];
     }
   }
-  IntegerRows rows;
-  for (const auto& [place, count] : counts) rows.add({place.first, place.second.value, count});
-  return rows.json();
+  replies::IntegerRows rows;
+  for (const auto& [place, count] : counts)
+    rows.push_back({place.first, place.second.value, count});
+  return rows;
 }
 
 std::string Collector::json(FedTime from, bool is_complete) const {
-  return "{\"now\":" + std::to_string(utc_s(now_)) + ",\"from\":" + std::to_string(utc_s(from)) +
-         ",\"complete\":" + (is_complete ? "true" : "false") + ",\"exams\":" + exams_json() +
-         ",\"mix\":" + mix_json() + ",\"readers\":" + readers_json() + '}';
+  return json_text(replies::WorkloadHistory{utc_s(now_), utc_s(from), is_complete, exam_rows(),
+                                            mix_rows(), reader_rows()});
 }
 
 }  // namespace vigie::workload

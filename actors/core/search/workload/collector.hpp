@@ -11,6 +11,7 @@
 #include <tuple>
 #include <vector>
 
+#include "messages/replies/workload.hpp"
 #include "messages/types/exam.hpp"
 
 namespace vigie::workload {
@@ -55,9 +56,9 @@ class Collector {
   using Kind = std::tuple<Modality, Region, AgeClass>;
 
   std::int64_t utc_s(FedTime at) const { return (at + utc_offset_).value / 1000; }
-  std::string exams_json() const;
-  std::string mix_json() const;
-  std::string readers_json() const;
+  replies::IntegerRows exam_rows() const;
+  replies::IntegerRows mix_rows() const;
+  replies::IntegerRows reader_rows() const;
 
   FedTime now_;
   Millis utc_offset_;

@@ -97,8 +97,6 @@ capacity::Effort effort_of_command() {
   return {.threads = std::clamp(std::thread::hardware_concurrency(), 1U, 9U)};
 }
 
-/// The reply as text: nodes/office/capacity parses a month of exams much faster than this program
-/// would.
 Result<std::string> ask_workload(const Globals& globals, client::Client& client,
                                  const std::string& argument) {
   const int patience_s = 6 * globals.patience_s;
