@@ -236,8 +236,8 @@ Result<void> add_exam_criteria(const SearchRequest& request, const Directory& di
 }
 
 /// Translates all criteria but `priors_of`, so that they match nothing hidden from the asker. A
-/// patient's name, number or birth date matches only within `reach.patients`. @errors as
-/// parse_request().
+/// patient's name, number or birth date matches only within `reach.patients`.
+/// @errors as parse_request().
 Result<Selection> selection_of(const SearchRequest& request, const views::View& view,
                                const Reach& reach) {
   Selection selection;

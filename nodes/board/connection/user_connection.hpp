@@ -40,7 +40,7 @@ class UserConnection {
   bool has_local_room() const;
   client::Client* client() { return client_.get(); }
 
-  /// Without an answer after `question_patience`: Errc::unreachable.
+  /// Without an answer after `query_timeout`: Errc::unreachable.
   void ask(QueryKind kind, const std::string& argument,
            std::function<void(const QueryReply&)> then);
   /// The same for a query with a stated reason.

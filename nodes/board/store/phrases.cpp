@@ -1,8 +1,9 @@
 #include "nodes/board/store/phrases.hpp"
-#include "nodes/board/json/request_parameters.hpp"
 
 #include <set>
 #include <string_view>
+
+#include "nodes/board/json/request_parameters.hpp"
 
 namespace vigie::board {
 namespace {

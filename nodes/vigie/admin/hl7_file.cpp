@@ -104,7 +104,7 @@ const hl7::Feed& feed_of(const std::string& message, const std::vector<hl7::Feed
 }  // namespace
 
 Result<hl7::MessageFile> read_hl7_file(const fs::path& path) {
-  const auto bytes = fs::is_directory(path) ? std::nullopt : files::read(path);
+  const auto bytes = files::read(path);
   if (!bytes) return Error{Errc::not_found, path.string() + ": cannot be read"};
   if (bytes->size() > hl7_file_bytes_max) {
     return Error{Errc::too_large, path.string() + ": more than 64 MiB"};

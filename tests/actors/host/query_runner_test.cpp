@@ -1,4 +1,3 @@
-
 #include "actors/host/queries/query_runner.hpp"
 
 #include <gtest/gtest.h>
