@@ -41,8 +41,8 @@ Result<Json> patient_argument(const Live& live, const PatientSelection& selectio
 
 Result<replies::PatientExams> ask_for_page(const Globals& globals, client::Client& client,
                                            Query query) {
-  const auto reply = await_reply(client, std::move(query), globals.patience_s);
-  if (is_stopped()) return Error{Errc::stopping, "interrupted"};
+  const auto reply =
+      await_reply(client, std::move(query), globals.patience_s, /*ends_on_signal=*/true);
   if (!reply) return reply.error();
   const Errc code = reply->code;
   if (code == Errc::unauthorised) {

@@ -261,10 +261,14 @@ Result<Connection> open_connection(const Globals& globals, const std::string& wh
   return Connection{std::move(*place), std::move(*client)};
 }
 
-Result<QueryReply> await_reply(client::Client& client, Query query, int timeout_s) {
+Result<QueryReply> await_reply(client::Client& client, Query query, int timeout_s,
+                               bool ends_on_signal) {
   const auto got = std::make_shared<std::optional<QueryReply>>();  // the reply may come too late
   client.send_query(std::move(query), [got](const QueryReply& reply) { *got = reply; });
-  if (client.poll_until([&] { return got->has_value(); }, 1_s * timeout_s)) return std::move(**got);
+  const auto is_interrupted = [&] { return ends_on_signal && is_stopped(); };
+  client.poll_until([&] { return got->has_value() || is_interrupted(); }, 1_s * timeout_s);
+  if (is_interrupted()) return Error{Errc::stopping, "interrupted"};
+  if (*got) return std::move(**got);
   return Error{Errc::timeout, fmt::format("no reply in {} s", timeout_s)};
 }
 

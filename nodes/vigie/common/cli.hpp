@@ -94,8 +94,9 @@ Result<Connection> open_connection(const Globals& globals, const std::string& wh
 void tell_of_keys(const client::Client& client, const Place& place);
 /// As connect(), but without waiting: the client goes on trying.
 Result<std::unique_ptr<client::Client>> make_client(const Globals& globals, const Place& place);
-/// Sends a query and waits. A refusal is a reply too. @errors timeout.
-Result<QueryReply> await_reply(client::Client& client, Query query, int timeout_s);
+/// Sends a query and waits. A refusal is a reply too. @errors timeout; stopping.
+Result<QueryReply> await_reply(client::Client& client, Query query, int timeout_s,
+                               bool ends_on_signal = false);
 /// The reason that an audit or patient query gives with a refusal; empty if there is none.
 std::string refusal_reason(const QueryReply& reply);
 /// Asks and waits. @errors the reply's code; timeout.
