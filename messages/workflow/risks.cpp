@@ -8,6 +8,7 @@
 
 #include "messages/hl7/payload/sealed.hpp"
 #include "messages/hl7/terms/codes.hpp"
+#include "messages/hl7/text/charset.hpp"
 #include "messages/support/text.hpp"
 #include "messages/workflow/labels.hpp"
 
@@ -17,27 +18,32 @@ namespace {
 /// In capitals without accents. A space at either end matches the edge of a word.
 using Phrases = std::initializer_list<std::string_view>;
 
-bool mentions(std::string_view text, Phrases phrases) {
-  const std::string words = ' ' + hl7::capitals(text) + ' ';
+bool has_phrase(std::string_view text, Phrases phrases) {
   return std::ranges::any_of(
-      phrases, [&](std::string_view one) { return words.find(one) != std::string::npos; });
+      phrases, [&](std::string_view one) { return text.find(one) != std::string_view::npos; });
+}
+
+/// Ignores accents and punctuation.
+bool mentions(std::string_view text, Phrases phrases) {
+  return has_phrase(' ' + hl7::capitals(text) + ' ', phrases);
+}
+
+bool is_among(std::string_view text, Phrases phrases) {
+  return std::ranges::count(phrases, text) > 0;
 }
 
 /// The whole text has to be the denial: "compatible IRM : non" and "non ?" are not.
 bool is_plain_no(std::string_view text) {
-  constexpr std::string_view denials[] = {"N",
-                                          "NO",
-                                          "NON",
-                                          "NONE",
-                                          "NEANT",
-                                          "AUCUN",
-                                          "AUCUNE",
-                                          "AUCUNE ALLERGIE",
-                                          "AUCUNE ALLERGIE CONNUE",
-                                          "PAS D ALLERGIE",
-                                          "PAS D ALLERGIE CONNUE"};
-  return text.find_first_of("?+") == std::string_view::npos &&
-         std::ranges::count(denials, hl7::capitals(text)) > 0;
+  const std::string whole = support::upper_case(hl7::encode(text, hl7::Charset::ascii));
+  return is_among(support::trim(whole, " \t\r\n."),
+                  {"N", "NO", "NON", "NONE", "NEANT", "AUCUN", "AUCUNE", "AUCUNE ALLERGIE",
+                   "AUCUNE ALLERGIE CONNUE", "PAS D'ALLERGIE", "PAS D'ALLERGIE CONNUE"});
+}
+
+bool is_safety_word(const std::string& word) {
+  return !has_phrase(word, {"PANCREAT", "PERIODE"}) &&
+         has_phrase(word, {"ALLERG", "IODE", "CREAT", "GROSSESSE", "ENCEINTE", "PREGNAN",
+                           "PACEMAKER", "IMPLANT"});
 }
 
 /// "No" is harmless only if the question names hazards and nothing else. Any other word may
@@ -59,11 +65,13 @@ bool asks_only_for_hazard(std::string_view question) {
 
 void add_answer(std::vector<replies::Risk>& risks, const std::string& question,
                 const std::string& answer) {
-  if (answer.empty() || (is_plain_no(answer) && asks_only_for_hazard(question))) return;
+  // "Pas d'allergie" does not answer "Allergie ou grossesse ?".
+  const bool denies_all = is_plain_no(answer) && !mentions(answer, {"ALLERG"});
+  if (answer.empty() || (denies_all && asks_only_for_hazard(question))) return;
   const std::string text = support::join_filled({question, answer}, " ");
-  const bool is_about_safety = mentions(text, {"ALLERG", " IODE", " CREAT", "CREATIN", "GROSSESSE",
-                                               "ENCEINTE", "PREGNAN", "PACEMAKER", "IMPLANT"});
-  if (is_about_safety) risks.push_back({"answer", text});
+  if (std::ranges::any_of(support::split(hl7::capitals(text), " "), is_safety_word)) {
+    risks.push_back({"answer", text});
+  }
 }
 
 std::vector<replies::Exchange> questions_of(const replies::ExamDetail& exam) {
@@ -111,8 +119,10 @@ std::vector<replies::Exchange> exchanges_of(const replies::ExamDetail& exam) {
 bool may_use_contrast(const Protocol& protocol) {
   const std::string& name = protocol.name;
   if (mentions(name, {"ANGIO", "PERFUSION", " AVEC ", " PUIS ", " WITH ", " THEN "})) return true;
-  const bool is_ruled_out = mentions(name, {"SANS INJECTION", "SANS CONTRASTE", "SANS IV ",
-                                            "NON INJECT", "WITHOUT CONTRAST", "UNENHANCED"});
+  // Punctuation matters here: "sans + injection" uses contrast.
+  const bool is_ruled_out =
+      has_phrase(support::upper_case(name) + ' ', {"SANS INJECTION", "SANS CONTRASTE", "SANS IV ",
+                                                   "NON INJECT", "WITHOUT CONTRAST", "UNENHANCED"});
   const bool is_usual = protocol.modality == Modality::ct || protocol.modality == Modality::mr;
   return !is_ruled_out && (is_usual || mentions(name, {"INJECT", "CONTRAST"}));
 }

@@ -60,6 +60,7 @@ TEST_F(Risks, DependOnTheProtocol) {
   order({{"pregnancy", "non ?"}, {"allergy", "iode"}, {"implant", "compatible IRM : non"}});
   EXPECT_EQ(codes(), "allergy;pregnancy;implant;");
   EXPECT_EQ(codes(Modality::ct, "TDM sans injection puis injecté"), codes());
+  EXPECT_EQ(codes(Modality::ct, "TDM sans +/- injection"), codes());
   EXPECT_EQ(codes(Modality::ct, "TDM crâne sans injection"), "pregnancy;");
   EXPECT_EQ(codes(Modality::mr, "IRM non injectée"), "pregnancy;implant;");
   EXPECT_EQ(codes(Modality::cr, "Radiographie"), "pregnancy;");
@@ -76,6 +77,13 @@ TEST_F(Risks, NoIsHarmlessOnlyIfTheQuestionAsksForTheHazard) {
         "Pacemaker compatible ?", "Iode possible ?", "Pregnancy ruled out?"}) {
     EXPECT_TRUE(is_risk(question, "Non")) << question;
   }
+}
+
+TEST_F(Risks, ADenialMustBeWholeAndUnqualified) {
+  order({{"allergy", "non (*)"}, {"implant", "non ⚠"}});
+  EXPECT_EQ(codes(), "allergy;implant;");
+  EXPECT_TRUE(is_risk("Allergie ou grossesse ?", "Pas d'allergie"));
+  EXPECT_TRUE(is_risk("Bilan ?", "hypercréat"));
 }
 
 TEST_F(Risks, AnAnswerBelongsToTheQuestionBeforeIt) {
