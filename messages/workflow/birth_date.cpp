@@ -83,6 +83,25 @@ std::vector<std::string> without_time(std::vector<std::string> words) {
   return {words[0], words[1], words[2].substr(0, leading_digits(words[2]))};
 }
 
+/// Supplies missing separators where only one reading exists: 15459, 0304/1959, 3/41959. It leaves
+/// 30459 (3 or 30 April) and 2010-04 as they are.
+std::vector<std::string> separated(std::vector<std::string> words) {
+  if (!std::ranges::all_of(words, is_number)) return words;
+  if (words.size() == 1 && (words[0].size() == 5 || words[0].size() == 7)) {
+    words = {words[0].substr(0, 3), words[0].substr(3)};
+  }
+  if (words.size() != 2) return words;
+  const std::string &head = words[0], &tail = words[1];
+  if (head.size() <= 2) {
+    if (tail.size() < 3) return words;
+    const std::size_t month_digits = tail.size() - (tail.size() > 4 ? 4 : 2);
+    return {head, tail.substr(0, month_digits), tail.substr(month_digits)};
+  }
+  const bool is_ambiguous = head.size() == 3 ? head[0] != '0' && head.substr(1) <= "12"
+                                             : head.starts_with("19") || head.starts_with("20");
+  return is_ambiguous ? words : std::vector{head.substr(0, 2), head.substr(2), tail};
+}
+
 }  // namespace
 
 std::vector<std::string> birth_dates_in(std::string_view typed) {
@@ -95,15 +114,17 @@ std::vector<std::string> birth_dates_in(std::string_view typed) {
 }
 
 Result<BirthDate> read_birth_date(std::string_view typed, UtcTime now, Language language) {
-  const std::string text(support::trim(typed, " "));
+  const std::string text(support::trim(typed));
   const auto refuse = [&](const char* english, const char* french) {
     return bad_value(fmt::format("{}: {}", text, language == Language::french ? french : english));
   };
-  const int bare_year = date_part(text, 4, 4);
-  const std::vector<Date> dates = bare_year < 0 ? readings_of(without_time(date_words(text)))
-                                                : std::vector{Date{bare_year, 1, 1}};
   const bool has_words = text.find_first_not_of("0123456789 /.-") != std::string::npos;
-  if (text.empty() || (dates.empty() && has_words)) return BirthDate{text};
+  const std::vector<std::string> words = without_time(date_words(text));
+  const int bare_year = date_part(text, 4, 4);
+  const std::vector<Date> dates = bare_year < 0 ? readings_of(has_words ? words : separated(words))
+                                                : std::vector{Date{bare_year, 1, 1}};
+  const bool has_unknown_digit = text.find('?') < text.find_last_of("0123456789");  // 1?/04/1959
+  if (text.empty() || has_unknown_digit || (dates.empty() && has_words)) return BirthDate{text};
 
   const auto latest = calendar::civil_time(now + 14_h);  // today, in the time zone furthest ahead
   const Date today{latest.year, latest.month, latest.day};

@@ -44,8 +44,19 @@ TEST(BirthDates, AnOrderTakesTheLatestDayThatHasPassed) {
   EXPECT_EQ(reading_of("020326"), "19260302, 99");
 }
 
+TEST(BirthDates, SeparatorsMayBeMissingIfOneReadingRemains) {
+  for (const char* typed :
+       {"15459", "1541959", "1504/1959", "154 59", "15/041959", "15.459", "15 0459"}) {
+    EXPECT_EQ(reading_of(typed), "19590415, 66") << typed;
+  }
+  for (const std::string typed : {"1121959", "2010-04", "12/59", "04/1959", "1504195"}) {
+    EXPECT_TRUE(reading_of(typed).starts_with(typed + ": ")) << reading_of(typed);
+  }
+}
+
 TEST(BirthDates, WordsAreKeptAndImpossibleDatesRefused) {
-  for (const char* typed : {"", "vers 1950", "environ 80 ans", "vers mars 1950", "1950 ou 51"}) {
+  for (const char* typed :
+       {"", "vers 1950", "environ 80 ans", "vers mars 1950", "1950 ou 51", "1?/04/1959"}) {
     EXPECT_EQ(reading_of(typed), typed);
   }
   EXPECT_EQ(reading_of("30 février 1959"), "30 février 1959: no such date");
