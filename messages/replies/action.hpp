@@ -30,6 +30,8 @@ enum class Fact : std::uint8_t {
   deliverable,
   reopenable,
   below_level_9,
+  in_local_room,
+  needs_other_reading,
   // The person who asks.
   off_duty,
   unqualified,
@@ -43,7 +45,7 @@ enum class Fact : std::uint8_t {
   saw_messages,
   has_exam,
   has_set_aside,
-  needs_other_reading
+  supervised
 };
 std::string_view name_of(Fact value);
 
@@ -82,6 +84,7 @@ enum class ActionName : std::uint8_t {
   post_message,
   preliminary,
   provide_info,
+  read_here,
   read_messages,
   record_dose,
   refuse,

@@ -171,6 +171,9 @@ struct ExamDetail : ExamRow {
   using ExamRow::withheld;
   /// For the duty head: the readers that `direct` accepts now. @no_api
   std::optional<std::vector<DirectoryName>> assignable_readers;
+  /// For the duty head: the late reports that cannot be adopted before a supervision. @no_api
+  /// @sparse
+  std::vector<ReportId> supervised_reports;
   std::optional<bool> archived;  ///< The exam is closed, and was read from the archive.
   std::optional<UtcTime> now;    ///< @board
   using ExamRow::alert;

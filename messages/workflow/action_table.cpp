@@ -94,15 +94,16 @@ bool may_want_images(const Situation& s) { return is_assigned(s) && is_original(
 bool may_add_preliminary(const Situation& s) {
   return is_assigned(s) && !s.has(Fact::reports_full);
 }
+bool may_be_final(const Situation& s) {
+  return !s.has(Fact::needs_other_reading) && (s.role != Role::reader || !s.has(Fact::supervised));
+}
 /// If another reading must come first, signing an open exam keeps the text as preliminary.
 bool may_sign(const Situation& s) {
   if (is_in_hand(s.exam.state)) return is_assigned(s);
   const bool may_return = s.has(Fact::last_reader) && !s.has(ExamState::suspended);
-  return (is_assigned(s) || may_return) && !s.has(Fact::needs_other_reading);
+  return (is_assigned(s) || may_return) && may_be_final(s);
 }
-bool may_adopt_late(const Situation& s) {
-  return is_in_charge(s) && !s.has(Fact::needs_other_reading);
-}
+bool may_adopt_late(const Situation& s) { return is_in_charge(s) && may_be_final(s); }
 bool may_keep_late(const Situation& s) {
   return s.has(ExamState::closed) ? s.has(TaskKind::settle_late) : is_in_charge(s);
 }
@@ -117,6 +118,10 @@ bool may_ask_read(const Situation& s) {
 bool may_tell(const Situation& s) { return takes_part(s) || has_written(s); }
 bool may_resend(const Situation& s) {
   return s.has(Fact::deliverable) && (!s.has(ExamState::closed) || s.has(Fact::reopenable));
+}
+bool may_read_here(const Situation& s) {
+  return s.has_local_room && is_original(s) &&
+         (!s.has(Fact::in_local_room) || s.has(ExamFlag::moved));
 }
 
 bool may_post(const Situation& s) { return takes_part(s) && !s.has(Fact::messages_full); }
@@ -146,8 +151,10 @@ Names urgency_options(const Situation& s) {
 }
 
 Names purpose_options(const Situation& s) {
-  return is_final(s.exam.state) ? one_of<Purpose::second_opinion>(s)
-                                : one_of<Purpose::opinion, Purpose::recourse, Purpose::region>(s);
+  return is_final(s.exam.state)
+             ? one_of<Purpose::second_opinion>(s)
+             : one_of<Purpose::opinion, Purpose::recourse, Purpose::region, Purpose::supervision>(
+                   s);
 }
 
 /// The room would accept more, but a withdrawn report can only sensibly be replaced.
@@ -183,6 +190,14 @@ Names late_reports(const Situation& s) {
     if (late.kind == ReportKind::late && !late.settled)
       ids.push_back(std::to_string(late.report.value));
   }
+  return ids;
+}
+
+/// A reader who adopts a report answers for it. The duty head does not.
+Names adoptable_reports(const Situation& s) {
+  Names ids = late_reports(s);
+  if (!s.details || s.role == Role::reader) return ids;
+  for (const ReportId id : s.details->supervised_reports) std::erase(ids, std::to_string(id.value));
   return ids;
 }
 
@@ -513,7 +528,8 @@ std::vector<ActionDefinition> action_rows() {
                {"tardif N TEXTE", "d'un examen qui était à vous et ne l'est plus", "late"}}},
     {.name = A::adopt_late, .command = C::settle_late,
      .permissions = {{by(reader, head), in_hand}}, .condition = may_adopt_late,
-     .fixed = {{"adopt", true}}, .fields = {choice("report", late_reports)}, .is_in_allows = false,
+     .fixed = {{"adopt", true}}, .fields = {choice("report", adoptable_reports)},
+     .is_in_allows = false,
      .steps = {{"adopter N", "le compte rendu tardif d'un autre devient le bon", "reader"},
                {"adopter N", "le compte rendu tardif devient le bon"}}},
     {.name = A::keep_late, .command = C::settle_late,
@@ -523,6 +539,9 @@ std::vector<ActionDefinition> action_rows() {
      .is_in_allows = false,
      .steps = {{"ecarter N", "le compte rendu tardif d'un autre est gardé à côté", "reader"},
                {"ecarter N", "le compte rendu tardif est gardé à côté"}}},
+    {.name = A::read_here, .command = C::read_here,
+     .permissions = {{correspondents, open}}, .condition = may_read_here, .fields = {reason},
+     .is_in_allows = false},
   };
   // clang-format on
 }

@@ -41,6 +41,7 @@ bool is_likely(const Situation& s, replies::Fact fact) {
       return is_final(stage) && is_users_exam(s);
     case claimed_as_regulator:
     case claimed_as_assistant:
+    case last_reader:
     case deliverable:
     case reopenable:
       return true;
@@ -61,6 +62,8 @@ bool speaks_for_hospital(CommandNumber command) {
 
 /// What the room checks before a command's own rule.
 bool is_authorised(const Situation& s, CommandNumber command) {
+  // The local room decides on this one, so the shared room's duty and level do not apply.
+  if (command == CommandNumber::read_here) return !s.has(replies::Fact::other_hospital);
   if (s.role == Role::duty_head && s.has(replies::Fact::off_duty)) return false;
   if (command >= CommandNumber::ack_change && s.has(replies::Fact::below_level_9)) return false;
   return !s.has(replies::Fact::other_hospital) ||
@@ -93,14 +96,14 @@ replies::ActionField field_of(const FieldDefinition& definition, const Situation
   return field;
 }
 
-/// Nothing if a choice has no valid value. Readers come and go without any change to the exam, so
-/// an action stays while it has no reader.
+/// Nothing if a required field has no valid value.
 std::optional<replies::Action> action_of(const ActionDefinition& row, const Situation& s) {
   replies::Action action{row.name, command_name(row.command), row.fixed, {}, row.is_dangerous};
   if (row.shown) action.fixed.update(row.shown(s));
   for (const FieldDefinition& definition : row.fields) {
     replies::ActionField field = field_of(definition, s);
-    if (field.kind == replies::FieldKind::choice && field.options->empty()) return std::nullopt;
+    const bool has_options = field.options && !field.options->empty();
+    if (definition.options && !definition.is_optional && !has_options) return std::nullopt;
     if (!definition.only_for.empty()) {
       const replies::ActionField& first = action.fields.front();
       field.when = {first.key, std::string(definition.only_for)};

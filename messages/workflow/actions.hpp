@@ -25,6 +25,7 @@ struct Situation {
   const Directory& directory;
   std::string_view user;  ///< person_label()
   Role role = Role::none;
+  bool has_local_room = false;  ///< the user's centre has one
 
   /// ExamState::closed for any exam of the archive, even a cancelled one.
   ExamState state() const;

@@ -18,7 +18,8 @@ std::optional<std::string> alert_name(presentation::Alert alert) {
 void annotate_row(const ExamAnnotator& asker, replies::ExamRow& row,
                   const replies::ExamDetail* details) {
   const Role role = asker.role;
-  const presentation::Situation situation{row, details, asker.directory, asker.user, role};
+  const presentation::Situation situation{row,        details, asker.directory,
+                                          asker.user, role,    asker.has_local_room};
   row.allows = presentation::allowed_commands(situation, asker.roles);
   if (role != Role::none) {
     row.actions = presentation::valid_actions(situation);
@@ -74,6 +75,7 @@ void ExamAnnotator::annotate(replies::ExamRow& row) const { annotate_row(*this, 
 void ExamAnnotator::annotate(replies::ExamDetail& exam) const {
   annotate_row(*this, exam, &exam);
   exam.assignable_readers.reset();
+  exam.supervised_reports.clear();
   add_labels(exam);
   exam.open_question = presentation::open_question(exam);
   exam.exchanges = presentation::exchanges_of(exam);

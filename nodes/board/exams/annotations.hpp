@@ -33,6 +33,7 @@ struct ExamAnnotator {
   std::string user;        ///< person_label()
   Set<Role> roles;         ///< for `allows`
   Role role = Role::none;  ///< for actions and alerts; none: they are left out
+  bool has_local_room = false;
 
   void annotate(replies::ExamRow& row) const;
   void annotate(replies::ExamDetail& exam) const;

@@ -13,6 +13,7 @@ namespace {
 /// The user's roles, narrowed by ?role=.
 ExamAnnotator annotator_for(const Call& call) {
   ExamAnnotator annotator{call.directory(), call.user_name(), {}};
+  annotator.has_local_room = call.user.connection->has_local_room();
   const std::string wanted = call.request.value("role");
   Role role = Role::none;
   if (wanted.empty() || !role_of(wanted, role)) {

@@ -18,6 +18,7 @@
 #include "actors/core/views/exam_view.hpp"
 #include "nodes/board/exams/annotations.hpp"
 #include "tests/actors/core/room/random_night.hpp"
+#include "tests/actors/core/room/two_rooms.hpp"
 
 namespace vigie::room::test {
 namespace {
@@ -40,7 +41,7 @@ Viewer viewer_for(const Room& room, User user) {
 
 board::ExamAnnotator annotator_for(const Room& room, User user) {
   return {room.directory(), room.directory().person(user.person)->name, set_of(user.role),
-          user.role};
+          user.role, room.state().local_room() != 0};
 }
 
 /// As GET exams/NUMBER gives it. An exam of another hospital is shown too, to check its actions.
@@ -120,8 +121,8 @@ std::vector<Choices> choices_to_try(ActionName name, const Exam& exam) {
       add("study", {"1.9"});
       for (const Study& study : exam.imaging.studies) add("study", {study.uid});
       break;
-    case ActionName::ask_read:  // not `supervision`, which the room requests by itself
-      add("purpose", {"opinion", "second_opinion", "replacement"});
+    case ActionName::ask_read:
+      add("purpose", {"opinion", "second_opinion", "supervision", "replacement"});
       add("skill", {"neuro", "chest", "body", "msk", "paediatric", "general"},
           {{"purpose", "recourse"}});
       add("region", {"head", "neck", "chest", "abdomen_pelvis", "spine", "limb", "whole_body"},
@@ -143,60 +144,110 @@ bool offers(const Action* action, const Choices& choices) {
          });
 }
 
-/// Whether the command did what the action's name says. A repetition does not count.
-bool took_effect(ActionName name, const Answer& answer, const Exam& before, const Exam& after) {
-  const bool is_done = answer.code == Errc::ok && (!answer.duplicate || before != after);
-  switch (name) {
-    case ActionName::ask_cancel:
-      return answer.reason.why == Why::cancel_asked && before != after;
-    case ActionName::sign:
-      return is_done || answer.reason.why == Why::kept_preliminary;
-    case ActionName::pin:
-    case ActionName::unpin:
-      return is_done && before.flags != after.flags;
-    case ActionName::acquisition_complete:
-    case ActionName::acquisition_partial:
-      return is_done && before.state != after.state;
-    case ActionName::record_dose:  // earlier, the command also declares the images complete
-      return is_done && before.dose != after.dose && stage_of(before) >= ExamState::ready;
-    default:
-      return is_done;
-  }
+/// A repetition that changes nothing does not count. Two actions succeed through a refusal.
+bool took_effect(ActionName name, const Answer& answer, bool has_changed) {
+  if (name == ActionName::ask_cancel) return answer.reason.why == Why::cancel_asked && has_changed;
+  if (name == ActionName::sign && answer.reason.why == Why::kept_preliminary) return true;
+  return answer.code == Errc::ok && (!answer.duplicate || has_changed);
 }
 
-/// What the room accepts, and the table leaves out on purpose.
-bool is_left_out(ActionName name, const Choices& choices, const Exam& exam, Role role) {
-  switch (name) {
-    case ActionName::acquisition_started:
-      return has(exam.flags, ExamFlag::unacked_change);
-    case ActionName::acquisition_partial:
-      return exam.images == 0;
-    case ActionName::record_dose:
-      return exam.parent || !set_of(Modality::ct, Modality::cr).contains(exam.request.modality);
-    case ActionName::revise_report:
-      return std::ranges::max(exam.reports, {}, &Report::version).kind == ReportKind::withdrawal &&
-             choices.at("kind") != "correction";
-    case ActionName::ack_protocol:
-      return is_ended_unread(exam.state);
-    case ActionName::read_messages:  // a colleague has read them
-      return !has_unread_message(exam, addressee_of(role));
-    default:
-      return false;
+struct Attempt {
+  const Exam &before, &after;
+  const Choices& choices;
+  Role role;
+};
+
+struct Omission {
+  std::set<ActionName> names;
+  const char* reason;
+  bool (*applies)(const Attempt&);
+};
+
+/// Everything that the room accepts and the table does not offer.
+const Omission accepted_but_not_offered[] = {
+    {{ActionName::pin, ActionName::unpin},
+     "no-op: the exam is already pinned, or unpinned",
+     [](const Attempt& a) {
+       return has(a.before.flags, ExamFlag::pinned) == has(a.after.flags, ExamFlag::pinned);
+     }},
+    {{ActionName::read_messages},
+     "no-op: a colleague has read them",
+     [](const Attempt& a) { return !has_unread_message(a.before, addressee_of(a.role)); }},
+    {{ActionName::acquisition_complete, ActionName::acquisition_partial},
+     "no-op but for the image count: the images are already complete",
+     [](const Attempt& a) { return stage_of(a.before) >= ExamState::ready; }},
+    {{ActionName::record_dose},
+     "no-op: the room's level does not record it",
+     [](const Attempt& a) { return a.before.dose == a.after.dose; }},
+    {{ActionName::acquisition_complete, ActionName::acquisition_partial},
+     "safety: an exam without a protocol, or on hold, must not be performed",
+     [](const Attempt& a) {
+       return a.before.state < ExamState::protocolled || a.before.state == ExamState::held;
+     }},
+    {{ActionName::ack_protocol},
+     "safety: a cancelled exam must not be performed",
+     [](const Attempt& a) { return is_ended_unread(a.before.state); }},
+    {{ActionName::acquisition_started},
+     "safety: a changed side or procedure is acknowledged first",
+     [](const Attempt& a) { return has(a.before.flags, ExamFlag::unacked_change); }},
+    {{ActionName::acquisition_partial},
+     "safety: a reader would get an exam without any image",
+     [](const Attempt& a) { return a.before.images == 0; }},
+    {{ActionName::record_dose},
+     "safety: the command would also declare the images complete",
+     [](const Attempt& a) { return stage_of(a.before) < ExamState::ready; }},
+    {{ActionName::record_dose},
+     "safety: the report would state an exposure that did not occur",
+     [](const Attempt& a) {
+       return a.before.parent ||
+              !set_of(Modality::ct, Modality::cr).contains(a.before.request.modality);
+     }},
+    {{ActionName::revise_report},
+     "safety: only a whole new text may follow a withdrawn report",
+     [](const Attempt& a) {
+       const Report newest = std::ranges::max(a.before.reports, {}, &Report::version);
+       return newest.kind == ReportKind::withdrawal && a.choices.at("kind") != "correction";
+     }},
+    {{ActionName::read_here},
+     "safety: a further reading changes rooms only with its exam",
+     [](const Attempt& a) { return static_cast<bool>(a.before.parent); }}};
+
+/// Empty: the accepted action must be offered.
+std::string_view why_not_offered(ActionName name, const Attempt& attempt) {
+  for (const Omission& one : accepted_but_not_offered) {
+    if (one.names.contains(name) && one.applies(attempt)) return one.reason;
   }
+  return {};
 }
 
-constexpr User users[] = {{p_requester, Role::requester}, {p_technologist, Role::technologist},
-                          {p_regulator, Role::regulator}, {p_regulator_2, Role::regulator},
-                          {p_assistant, Role::assistant}, {p_head, Role::duty_head},
-                          {p_head_2, Role::duty_head},    {p_lead, Role::site_lead},
-                          {p_support, Role::support},     {p_admin, Role::administrator},
-                          {p_observer, Role::observer},   {p_anne, Role::reader},
-                          {p_bruno, Role::reader},        {p_lea, Role::reader},
-                          {p_luc, Role::reader},          {p_mia, Role::reader},
-                          {p_pia, Role::reader}};
+constexpr User users[] = {{p_requester, Role::requester},
+                          {p_technologist, Role::technologist},
+                          {p_regulator, Role::regulator},
+                          {p_regulator_2, Role::regulator},
+                          {p_assistant, Role::assistant},
+                          {p_head, Role::duty_head},
+                          {p_head_2, Role::duty_head},
+                          {p_lead, Role::site_lead},
+                          {p_support, Role::support},
+                          {p_admin, Role::administrator},
+                          {p_observer, Role::observer},
+                          {p_anne, Role::reader},
+                          {p_bruno, Role::reader},
+                          {p_lea, Role::reader},
+                          {p_luc, Role::reader},
+                          {p_mia, Role::reader},
+                          {p_pia, Role::reader},
+                          // Only a local room lends these roles.
+                          {p_mia, Role::regulator},
+                          {p_mia, Role::duty_head}};
 
-Directory with_protocol_acks(Directory directory) {
+/// Hospitals acknowledge protocols, and two readers are supervised.
+Directory with_options(Directory directory) {
   for (Establishment& one : directory.establishments) one.protocol_ack = true;
+  for (Person& person : directory.people) {
+    if (person.id != p_anne && person.id != p_pia) continue;
+    for (Privilege& one : person.privileges) one.status = PrivilegeStatus::supervised;
+  }
   return directory;
 }
 
@@ -206,15 +257,19 @@ class ActionNights : public ::testing::Test {
     SCOPED_TRACE(fmt::format(
         "replay: VIGIE_NIGHTS={} nodes_board_test --gtest_filter='ActionNights.*'", seed));
     random_.seed(seed);
-    room_ = std::move(
-        Night(with_protocol_acks(busy_centres()), seed % 5 == 0 ? Level{8} : level_max).room);
+    room_ =
+        std::move(Night(with_options(busy_centres()), seed % 5 == 0 ? Level{8} : level_max).room);
+    const bool is_local = seed % 4 == 2;
+    if (is_local)
+      room_ = std::move(Night(local_founding(room_.state(), marseille, 1), room_.now()).room);
     schema_.know(std::make_shared<Directory>(room_.directory()));
     Driver driver(seed, room_);
     for (int step = 0; step < 400 && !HasFailure(); ++step) {
       Stamped entry = driver.draw();
       if (auto* change = std::get_if<ApplyDirectory>(&entry.proposal.command)) {
-        change->directory = with_protocol_acks(change->directory);
+        change->directory = with_options(change->directory);
       }
+      if (is_local) entry.proposal.door = marseille;
       if (step >= 390) entry.at = room_.now() + 13_h;  // so that exams close
       Effects effects;
       (void)room_.apply(next(room_.applied()), entry.at, entry.proposal, effects);
@@ -228,6 +283,7 @@ class ActionNights : public ::testing::Test {
       if (step % 50 == 0)
         submit(room_, timone, step % 100 ? ExamFlag::phoned : ExamFlag::other_patient);
       take_random_action();
+      if (is_local && step % 10 == 0) move_random_exam();
       (void)apply(room_, {});  // any entry first fires the deadlines that are due
       for (const auto& [id, slot] : room_.state().exams().slots()) check_exam(slot.record);
     }
@@ -253,7 +309,7 @@ class ActionNights : public ::testing::Test {
     if (known && known->live && known->door) return;
     Proposal p;
     p.key = key_of(user.person);
-    p.door = lyon;
+    p.door = room.state().local_room() ? marseille : lyon;
     p.command = Attach{SessionId{++serial_},
                        {1},
                        {},
@@ -349,13 +405,24 @@ class ActionNights : public ::testing::Test {
     return *std::next(std::begin(all), static_cast<std::ptrdiff_t>(random_() % std::size(all)));
   }
 
+  void move_random_exam() {
+    const auto& slots = room_.state().exams().slots();
+    if (slots.empty()) return;
+    Proposal p;
+    p.key = key_of(marseille);
+    p.door = marseille;
+    p.command = MoveExams{{one_of(slots).first}};
+    (void)apply(room_, p);
+  }
+
   /// The driver sends no messages and links no studies, and most of what it sends is refused.
   void take_random_action() {
     const auto& slots = room_.state().exams().slots();
     if (slots.empty()) return;
     const ExamId id = one_of(slots).first;
     if (is_in_hand(room_.state().exams().find(id)->state) && random_() % 4 == 0) {
-      (void)send(room_, {p_anne, Role::reader}, Sign{id, {}, {++serial_}, "mostly late"});
+      (void)send(room_, {random_() % 2 ? p_anne : p_luc, Role::reader},
+                 Sign{id, {}, {++serial_}, "mostly late"});
     }
     const Exam exam = *room_.state().exams().find(id);
     const User user =
@@ -393,17 +460,20 @@ class ActionNights : public ::testing::Test {
     // A refusal is cheap, so all of them are checked. An acceptance costs a copy of the room.
     const bool is_new =
         tried_
-            .insert(fmt::format("{} {} {} {} {}", trial_name, is_offered, name_of(exam.held_from),
-                                !exam.parent, exam.reader == user.person))
+            .insert(fmt::format("{} {} {} {} {} {} {}", trial_name, room_.state().local_room(),
+                                has(exam.flags, ExamFlag::moved), is_offered,
+                                name_of(exam.held_from), !exam.parent, exam.reader == user.person))
             .second;
     if (is_offered && !is_new && random_() % 16) return;
     const Answer answer = post(trial(), user, row, choices, exam, shown);
     const Exam* found = trial().state().exams().find(exam.id);
     const Exam& after = found ? *found : exam;
-    const bool is_accepted = took_effect(row.name, answer, exam, after);
-    EXPECT_EQ(is_offered, is_accepted && !is_left_out(row.name, choices, exam, user.role))
+    const bool is_accepted = took_effect(row.name, answer, exam != after);
+    const std::string_view omission =
+        is_accepted ? why_not_offered(row.name, {exam, after, choices, user.role}) : "";
+    EXPECT_EQ(is_offered, is_accepted && omission.empty())
         << trial_name << ", person " << user.person.value << ": " << errc_info(answer.code).name
-        << ' ' << answer.text;
+        << ' ' << answer.text << omission;
     if (is_offered) offered_.insert(row.name);
     if (!is_accepted) refused_.insert(row.name);
     if (after != exam || is_accepted) trial_.reset();
@@ -415,25 +485,33 @@ class ActionNights : public ::testing::Test {
     for (const ActionDefinition& row : presentation::action_table()) {
       const bool needs_details =
           row.command == CommandNumber::settle_late || row.name == ActionName::ack_protocol ||
-          row.name == ActionName::acquisition_partial || row.name == ActionName::unlink_study;
+          row.name == ActionName::acquisition_partial || row.name == ActionName::unlink_study ||
+          row.name == ActionName::direct;
       if (listed && !needs_details) {
         EXPECT_EQ(!find_action(*listed, row.name), !find_action(shown, row.name))
             << name_of(row.name);
       }
       if (!info_of(row).is_for(user.role)) continue;
-      for (const Choices& choices : choices_to_try(row.name, exam))
+      const Action* action = find_action(shown, row.name);
+      bool has_choice = false;
+      for (const Choices& choices : choices_to_try(row.name, exam)) {
         check_action(user, row, choices, exam, shown);
+        has_choice |= offers(action, choices);
+      }
+      EXPECT_EQ(action != nullptr, has_choice) << name_of(row.name);
     }
   }
 
   /// Once for each kind of exam, and of a user's relation to it.
   void check_exam(const Exam& exam) {
     using enum ExamFlag;
-    const auto flags = static_cast<std::uint32_t>(exam.flags) &
-                       static_cast<std::uint32_t>(phoned | pinned | critical | cancel_asked |
-                                                  unacked_change | late_report | modality_unknown);
+    const auto flags =
+        static_cast<std::uint32_t>(exam.flags) &
+        static_cast<std::uint32_t>(phoned | pinned | critical | cancel_asked | unacked_change |
+                                   late_report | modality_unknown | moved);
     const auto task = exam.tasks.empty() ? TaskKind::none : exam.tasks.back().kind;
-    const std::string stage = fmt::format("{} {}", name_of(exam.state), name_of(exam.held_from));
+    const std::string stage = fmt::format("{} {} {}", name_of(exam.state), name_of(exam.held_from),
+                                          room_.state().local_room());
     const Names traits = {
         fmt::format("flags {}", flags),
         fmt::format("task {}", name_of(task)),
@@ -467,7 +545,7 @@ class ActionNights : public ::testing::Test {
 
 TEST_F(ActionNights, AnActionIsOfferedExactlyWhenTheRoomAcceptsIt) {
   const char* wanted = std::getenv("VIGIE_NIGHTS");
-  const std::uint64_t nights = wanted ? std::strtoull(wanted, nullptr, 10) : 5;
+  const std::uint64_t nights = wanted ? std::strtoull(wanted, nullptr, 10) : 7;
   for (std::uint64_t seed = 1; seed <= nights && !HasFailure(); ++seed) run_night(seed);
   if (HasFailure()) return;
   for (const ActionDefinition& row : presentation::action_table()) {
@@ -532,6 +610,49 @@ TEST(Actions, AnExamIsItsReadersAndThenOffersOnlyASecondOpinion) {
   expect_offered(night, exam, {p_bruno, Role::reader}, ActionName::revise_report, false);
   const auto shown = details_for(night.room, night.exam(exam), {p_regulator, Role::regulator});
   EXPECT_EQ(find_action(shown, ActionName::ask_read)->fields[0].options, Names{"second_opinion"});
+}
+
+TEST(Actions, AReaderWhoHasLostAnExamCanStillRecordACall) {
+  Night night;
+  const ExamId exam = night.being_read("1", night.read(p_anne));
+  night.read(p_anne).away();
+  ASSERT_EQ(night.head().say(TakeOver{exam, "unreachable"}).code, Errc::ok);
+  for (const bool is_older_node : {false, true}) {
+    const auto shown =
+        details_for(night.room, night.exam(exam), {p_anne, Role::reader}, is_older_node);
+    EXPECT_TRUE(find_action(shown, ActionName::tell_result));
+  }
+}
+
+TEST(Actions, TheDutyHeadAdoptsNoLateReportOfASupervisedReader) {
+  Night night(with_options(three_centres()));
+  const ExamId exam = night.being_read("1", night.read(p_bruno));
+  night.read(p_anne).say(Sign{exam, {}, {1}, "supervised"});
+  night.read(p_luc).say(Sign{exam, {}, {2}, "autonomous"});
+  Actor& head = night.head();
+  const auto shown = details_for(night.room, night.exam(exam), {p_head, Role::duty_head});
+  EXPECT_FALSE(offers(find_action(shown, ActionName::adopt_late), {{"report", "1"}}));
+  EXPECT_TRUE(offers(find_action(shown, ActionName::adopt_late), {{"report", "2"}}));
+  EXPECT_EQ(head.say(SettleLate{exam, {1}, true}).reason.why, Why::reading_open);
+}
+
+TEST(Actions, AnOpenExamOfTheSharedRoomCanBeReadInALocalRoom) {
+  TwoRooms rooms;
+  const Room& shared = rooms.shared.room;
+  const ExamId ready = rooms.shared.ready("1"), ended = rooms.shared.submit("2");
+  ASSERT_EQ(rooms.shared.requester().say(Cancel{{ended, {}}, "mistake"}).code, Errc::ok);
+  rooms.open();
+  const User user{p_head, Role::duty_head};  // without the duty in the shared room
+  board::ExamAnnotator annotator = annotator_for(rooms.local().room, user);
+  for (const ExamId exam : {ready, ended}) {
+    auto shown =
+        views::exam_detail({shared.state(), shared.directory(), shared.now()},
+                           rooms.shared.exam(exam), viewer_for(shared, user), Disclosure::tracking);
+    annotator.annotate(shown);
+    const ReadHere command{exam, "stroke", record_for_local(shared.state(), exam)};
+    EXPECT_EQ(find_action(shown, ActionName::read_here) != nullptr, exam == ready);
+    EXPECT_EQ(rooms.local().head().say(command).code == Errc::ok, exam == ready);
+  }
 }
 
 }  // namespace

@@ -3,7 +3,7 @@
 import {useState} from 'react';
 
 import {openAction} from '../actions/action_dialog';
-import {actionLabel, actionOf, actionsOf} from '../actions/actions';
+import {actionLabel, actionOf} from '../actions/actions';
 import {reasonField} from '../actions/form_dialog';
 import type {Action, ActionName} from '../common/api_types';
 import {useKeys} from '../common/keys';
@@ -56,6 +56,7 @@ const keys = new Map<ActionName, string>([
   ['resend_report', 'z'],
   ['reopen', 'o'],
   ['cancel', 'x'],
+  ['ask_cancel', 'x'],
 ]);
 
 function doneText(exam: string, name: ActionName) {
@@ -63,6 +64,12 @@ function doneText(exam: string, name: ActionName) {
   return name === 'ask_cancel'
     ? tr('duty_cancel_asked', exam)
     : tr('duty_done', exam, actionLabel('duty', name));
+}
+
+/** The list of readers also opens when none is eligible, because it says why and whom to call. */
+function stepOf({heads}: DutyView, row: Row, name: ActionName): Action | undefined {
+  if (name !== 'direct') return actionOf(row, name);
+  return heads && row.allows.includes(name) ? {name, command: name, fields: []} : undefined;
 }
 
 function openStep(view: DutyView, row: Row, action: Action) {
@@ -112,7 +119,7 @@ interface StepButtonProps extends ViewProps {
 
 /** Nothing, unless the board offers the action to this user now. */
 export function StepButton({view, row, name, isMain, hasHint}: StepButtonProps) {
-  const action = actionOf(row, name);
+  const action = stepOf(view, row, name);
   if (!action) return null;
   return (
     <Button
@@ -136,7 +143,7 @@ function ExamSteps({shared, row}: {shared: DutyView; row: Row}) {
   const [drawDialog, open] = useDialogStack<DutyView>();
   const [confirmation, confirm] = useState('');
   const view = {...shared, open, confirm};
-  const actions = actionsOf(row, [...keys.keys()]);
+  const actions = [...keys.keys()].flatMap((name) => stepOf(view, row, name) ?? []);
   useKeys(
     actions.map((action) => ({
       key: keys.get(action.name) ?? '',

@@ -2,12 +2,13 @@
 
 import {useRef} from 'react';
 
-import {offers} from '../actions/actions';
+import {actionOf, answered, offers} from '../actions/actions';
 import {addTexts, tr} from '../common/labels';
 import {useExam} from '../common/queries';
 import type {Report} from '../common/types';
 import {Button, Dialog, Trouble, useAction} from '../design/controls';
 import {PhonedResults, reportsInForce, ReportTexts} from '../exam/brief';
+import {isFinished} from '../exam/lists';
 import {PatientBanner} from '../exam/patient_banner';
 import {StepButton} from './exam_actions';
 import type {ViewProps} from './view';
@@ -30,6 +31,10 @@ addTexts({
   duty_late_received: [
     'L’hôpital a reçu ce texte tardif : téléphonez-lui s’il diffère du compte rendu.',
     'The hospital has received this late text: phone it if the report differs.',
+  ],
+  duty_needs_reading: [
+    'Le tardif ne peut pas être adopté maintenant : il faut d’abord une autre lecture ou une supervision.',
+    'The late report cannot be adopted now: another reading or a supervision must come first.',
   ],
   duty_is_final: [
     'Un compte rendu est déjà signé : le tardif peut seulement rester à côté.',
@@ -63,7 +68,8 @@ export function LateReportDialog({view, number}: ViewProps & {number: string}) {
       again();
       close();
     });
-  const mayAdopt = offers(exam, 'adopt_late');
+  const mayAdopt = !!answered(actionOf(exam, 'adopt_late'), {report: shown.current});
+  const obstacle = exam && isFinished(exam) ? 'duty_is_final' : 'duty_needs_reading';
   const actions = offers(exam, 'keep_late') && exam && late && (
     <>
       <Button
@@ -100,7 +106,7 @@ export function LateReportDialog({view, number}: ViewProps & {number: string}) {
           </div>
           {view.heads && (
             <p>
-              {tr(mayAdopt ? 'duty_adopt_how' : 'duty_is_final', exam.reader)} {tr('duty_keep_how')}
+              {tr(mayAdopt ? 'duty_adopt_how' : obstacle, exam.reader)} {tr('duty_keep_how')}
               {late?.sent_as && <b className="warn">{' ' + tr('duty_late_received')}</b>}
             </p>
           )}

@@ -3,6 +3,7 @@
 
 import {useCallback, useEffect, useMemo, useState} from 'react';
 
+import {actionsOf} from '../actions/actions';
 import {personalKey, type Link} from '../common/link';
 import {useLinkState, useMessages, usePolling} from '../common/queries';
 import type {Exam, Row} from '../common/types';
@@ -70,7 +71,7 @@ export function useExams(link: Link, hospital: string): [HospitalExam[], ExamLis
       rows.map((row) => ({
         ...row,
         ...details[row.exam],
-        ...(isFromSharedCopy(state, row) && {isBeforeCut: true, actions: []}),
+        ...(isFromSharedCopy(state, row) && {isBeforeCut: true, actions: actionsOf(row, ['read_here'])}),
       })),
     [rows, details, state.majority, worksAlone(state)],
   );

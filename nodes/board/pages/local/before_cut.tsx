@@ -3,6 +3,7 @@
 
 import {useState} from 'react';
 
+import {offers} from '../actions/actions';
 import {AskText, reasonBytes} from '../actions/form_dialog';
 import {placeName, tr} from '../common/labels';
 import {command, type Link} from '../common/link';
@@ -13,11 +14,8 @@ import {Button} from '../design/controls';
 import {Badge} from '../design/layout';
 import {notify} from '../design/notices';
 import {examText} from '../exam/facts';
-import {isFinished} from '../exam/lists';
 import {StoredMessages} from './stored_changes';
 import './labels';
-
-const takingRoles = ['requester', 'technologist', 'regulator', 'assistant', 'reader', 'duty_head'];
 
 interface ExamProps {
   link: Link;
@@ -27,7 +25,7 @@ interface ExamProps {
 /** Draws nothing if the exam cannot be taken, or not by this role. */
 export function ReadHereButton({link, exam, onTaken}: ExamProps & {onTaken?: () => void}) {
   const [isAsking, setIsAsking] = useState(false);
-  if (!takingRoles.includes(link.role) || exam.parent || isFinished(exam)) return null;
+  if (!offers(exam, 'read_here')) return null;
   const label = tr(exam.ready_at ? 'local_read_here' : 'local_continue_here');
   const take = async (reason: string) => {
     const {exam: copy} = await command('read_here', link.role, {exam: exam.exam, reason});
