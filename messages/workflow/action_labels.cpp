@@ -178,6 +178,8 @@ constexpr Label action_label_rows[] = {
     {Group::field, "hospital_set_urgency_reason", "Ce qui a changé", "What has changed"},
     {Group::field, "hospital_give_reason", "Qui le lit (nom ou service)",
      "Reader (name or department)"},
+    {Group::effect, "hospital_set_urgency_p2", "P2 urgent : appliqué tout de suite",
+     "P2 urgent: applies immediately"},
     {Group::effect, "hospital_set_urgency_p1", "P1 très urgent : appliqué tout de suite",
      "P1 very urgent: applies immediately"},
     {Group::effect, "hospital_set_urgency_p0", "P0 vital : le régulateur décide, P1 en attendant",

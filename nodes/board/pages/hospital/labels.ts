@@ -91,6 +91,7 @@ addTexts({
   hospital_add: ['Compléter la demande', 'Add to the request'],
   hospital_done_cancel: ['{0} : examen annulé', '{0}: exam cancelled'],
   hospital_done_give: ['{0} : confié au service de jour', '{0}: given to the day service'],
+  hospital_raised_p2: ['passé en P2', 'raised to P2'],
   hospital_raised_p1: ['passé en P1', 'raised to P1'],
   hospital_raised_p0: [
     'P0 demandé, pas encore accordé : l’examen est en P1. C’est vital ? Téléphonez à la régulation. {0}',
