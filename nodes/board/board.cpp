@@ -184,9 +184,7 @@ void Board::dispatch(const WebRequest& request, Json body, const Reply& reply) {
 
 void Board::serve_description(const WebRequest& request, const Reply& reply) {
   if (request.method != "GET") return reply(bad_method(request));
-  if (!accepts_gzip(request)) return reply({200, "application/json", description_.text(), {}});
-  if (description_gzip_.empty()) description_gzip_ = gzipped(description_.text());
-  reply(gzip_answer(description_gzip_));
+  reply(json_answer(request, description_.text(), description_gzip_));
 }
 
 void Board::serve_page(const WebRequest& request, const Reply& reply) const {

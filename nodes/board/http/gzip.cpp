@@ -2,8 +2,6 @@
 
 #include <zlib.h>
 
-#include <utility>
-
 #include "messages/types/assert.hpp"
 
 namespace vigie::board {
@@ -27,8 +25,10 @@ bool accepts_gzip(const WebRequest& request) {
   return request.header("accept-encoding").find("gzip") != std::string::npos;
 }
 
-WebAnswer gzip_answer(std::string json) {
-  return {200, "application/json", std::move(json), {{"Content-Encoding", "gzip"}}};
+WebAnswer json_answer(const WebRequest& request, const std::string& json, std::string& gzip) {
+  if (!accepts_gzip(request)) return {200, "application/json", json, {}};
+  if (gzip.empty()) gzip = gzipped(json);
+  return {200, "application/json", gzip, {{"Content-Encoding", "gzip"}}};
 }
 
 }  // namespace vigie::board

@@ -10,7 +10,7 @@ namespace vigie::board {
 
 std::string gzipped(std::string_view text);
 bool accepts_gzip(const WebRequest& request);
-/// @param json Already compressed.
-WebAnswer gzip_answer(std::string json);
+/// Compressed, if the client accepts that. @param gzip Caches the compressed text; empty at first.
+WebAnswer json_answer(const WebRequest& request, const std::string& json, std::string& gzip);
 
 }  // namespace vigie::board

@@ -1,7 +1,5 @@
 #include "nodes/board/json/directory_json.hpp"
 
-#include <utility>
-
 #include <map>
 
 #include "messages/types/person_label.hpp"
@@ -35,18 +33,16 @@ Json people_for_screens(const Directory& whole) {
   return people;
 }
 
-void add_role_names(Json& json, const Directory& directory) {
-  for (std::size_t i = 0; i < directory.people.size(); ++i) {
-    Json names = Json::array();
-    for (int number = 1; number < role_count; ++number) {
-      const auto role = static_cast<Role>(number);
-      if (directory.people[i].roles.contains(role)) names.push_back(name_of(role));
-    }
-    json["people"][i]["role_names"] = std::move(names);
-  }
-}
-
 }  // namespace
+
+Json role_names(Set<Role> roles) {
+  Json names = Json::array();
+  for (int number = 1; number < role_count; ++number) {
+    const auto role = static_cast<Role>(number);
+    if (roles.contains(role)) names.push_back(name_of(role));
+  }
+  return names;
+}
 
 DirectoryJson::Text& DirectoryJson::text(const std::shared_ptr<const Directory>& directory,
                                          DirectoryForm form) {
@@ -56,7 +52,9 @@ DirectoryJson::Text& DirectoryJson::text(const std::shared_ptr<const Directory>&
   if (!cached.plain.empty()) return cached;
   const bool is_whole = form == DirectoryForm::whole;
   Json json = is_whole ? schema_.directory(*directory) : schema_.directory(for_screens(*directory));
-  if (is_whole) add_role_names(json, *directory);
+  for (std::size_t i = 0; is_whole && i < directory->people.size(); ++i) {
+    json["people"][i]["role_names"] = role_names(directory->people[i].roles);
+  }
   if (!is_whole) json["people"] = people_for_screens(*directory);
   cached.plain = json.dump(-1, ' ', false, Json::error_handler_t::replace);
   return cached;

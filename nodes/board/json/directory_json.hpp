@@ -11,6 +11,8 @@
 
 namespace vigie::board {
 
+Json role_names(Set<Role> roles);
+
 enum class DirectoryForm : std::uint8_t {
   whole,
   screens,  ///< without agreements and shifts; of the people, only readers and duty heads

@@ -14,7 +14,7 @@ WebAnswer refusal(const WebRequest& request, int status, const char* code, const
   return {status, "application/json", dumped(body), {}};
 }
 
-WebAnswer refusal(const WebRequest& request, const Error& error) {
+WebAnswer refusal(const WebRequest& request, const Error& error, const Json& more) {
   const int number = static_cast<int>(error.code);
   const int status = error.code == Errc::unauthorised || error.code == Errc::reason_required ? 403
                      : error.code == Errc::kept                                              ? 202
@@ -28,16 +28,13 @@ WebAnswer refusal(const WebRequest& request, const Error& error) {
     body["why"] = name_of(error.reason.why);
     body["about"] = error.reason.about;
   }
+  body.update(more);
   return {status, "application/json", dumped(body), {}};
 }
 
 WebAnswer field_refusal(const WebRequest& request, const Error& error) {
-  WebAnswer answer = refusal(request, error);
-  if (error.reason.about.empty()) return answer;
-  Json body = Json::parse(answer.body);
-  body["field"] = error.reason.about.front();
-  answer.body = dumped(body);
-  return answer;
+  if (error.reason.about.empty()) return refusal(request, error);
+  return refusal(request, error, {{"field", error.reason.about.front()}});
 }
 
 }  // namespace vigie::board

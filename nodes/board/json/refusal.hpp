@@ -14,10 +14,11 @@ inline std::string dumped(const Json& body) {
   return body.dump(-1, ' ', false, Json::error_handler_t::replace);
 }
 inline WebAnswer good(const Json& body) { return {200, "application/json", dumped(body), {}}; }
+inline WebAnswer ok_answer() { return good({{"code", "ok"}}); }
 
 Language language_of(const WebRequest& request);
-WebAnswer refusal(const WebRequest& request, const Error& error);
 /// @param more Further members of the reply.
+WebAnswer refusal(const WebRequest& request, const Error& error, const Json& more = Json::object());
 WebAnswer refusal(const WebRequest& request, int status, const char* code, const char* english,
                   const char* french, const Json& more = Json::object());
 /// With the key at fault, the first of the error's `about`, as `field`.

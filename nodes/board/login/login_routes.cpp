@@ -15,8 +15,6 @@ constexpr Millis login_timeout{10'000};
 /// Each may wait for a node's answer. A person has two after a reset that kept the password.
 constexpr std::size_t accounts_tried_max = 3;
 
-WebAnswer ok_answer() { return good({{"code", "ok"}}); }
-
 /// An account that the password has opened, as it was then.
 struct OpenedAccount {
   KnownAccount known;

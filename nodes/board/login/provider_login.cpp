@@ -62,7 +62,7 @@ void ProviderLogin::finish(const WebRequest& request, const Json& body, const Re
     busy_.erase(id);
     if (!verified) return reply(failure(id, request, verified.error()));
     const bool is_in = login_service_.pass_provider(id, request);
-    reply(is_in ? good({{"code", "ok"}}) : no_pending_login(request));
+    reply(is_in ? ok_answer() : no_pending_login(request));
   };
   auto attempt = attempts_.extract(login->id);
   if (!attempt) return done(Error{Errc::unauthorised, "state: this login has no open attempt"});

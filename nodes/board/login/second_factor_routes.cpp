@@ -46,7 +46,7 @@ void finish_code_login(const LoginCall& call, const UsedCode& used) {
   }
   service.checks().forgive(code_subject(*login));
   service.complete(*login, call->request, "totp");
-  call->reply(good({{"code", "ok"}}));
+  call->reply(ok_answer());
 }
 
 void verify_login_code(const LoginCall& call, const std::string& subject) {
@@ -108,7 +108,7 @@ void check_login_code(const LoginCall& call, const Login& login) {
 void second_factor_route(const LoginCall& call) {
   const Login* login = call->service.any_login(call->request);
   if (login && login->is_pending) return check_login_code(call, *login);
-  if (call->account_login()) call->reply(good({{"code", "ok"}}));
+  if (call->account_login()) call->reply(ok_answer());
 }
 
 void totp_route(const LoginCall& call) {

@@ -44,9 +44,8 @@ void add_audit_route(Routes& routes, Services&) {
     if (call.roles().contains(Role::auditor)) return route->start(call);
     // The node refuses it too, and so records the attempt.
     call.ask_raw({0, QueryKind::audit, "{}", {}}, [](const Call& resumed, const QueryReply&) {
-      resumed.reply(refusal(resumed.request, 403, "unauthorised",
-                            "only an auditor may read the audit trail",
-                            "seul un auditeur peut lire le journal d'audit"));
+      resumed.refuse(403, "unauthorised", "only an auditor may read the audit trail",
+                     "seul un auditeur peut lire le journal d'audit");
     });
   });
 }

@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <atomic>
 #include <charconv>
+#include <functional>
 #include <list>
 #include <memory>
 #include <optional>
@@ -235,14 +236,10 @@ class CapacityForecasts {
 }  // namespace
 
 void add_capacity_routes(Routes& routes, Services& board) {
-  routes.add("GET", "capacity",
-             [studies = std::make_shared<CapacityStudies>(board.loop)](const Call& call) {
-               studies->get(call);
-             });
-  routes.add("GET", "capacity/forecast",
-             [forecasts = std::make_shared<CapacityForecasts>(board.loop)](const Call& call) {
-               forecasts->get(call);
-             });
+  const auto studies = std::make_shared<CapacityStudies>(board.loop);
+  const auto forecasts = std::make_shared<CapacityForecasts>(board.loop);
+  routes.add("GET", "capacity", std::bind_front(&CapacityStudies::get, studies));
+  routes.add("GET", "capacity/forecast", std::bind_front(&CapacityForecasts::get, forecasts));
 }
 
 }  // namespace vigie::board

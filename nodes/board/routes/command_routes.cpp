@@ -4,17 +4,13 @@
 
 #include "messages/hl7/reports/read_back.hpp"
 #include "nodes/board/exams/form.hpp"
+#include "nodes/board/json/request_parameters.hpp"
 #include "nodes/board/json/timestamps.hpp"
 #include "nodes/board/routes/command_reply.hpp"
 #include "nodes/hospital/intake/client_orders.hpp"
 
 namespace vigie::board {
 namespace {
-
-std::string report_text(const Json& fields) {
-  const auto text = fields.find("text");
-  return text != fields.end() && text->is_string() ? text->get<std::string>() : std::string();
-}
 
 hospital::ClientPorts order_ports(UserConnection& connection, Role role) {
   return {[&connection](QueryKind kind, const std::string& argument, auto then) {
@@ -62,7 +58,7 @@ void run_command(const Call& call) {
   auto command = call.board.schema.command(call.rest, fields);
   if (!command) return call.refuse(command.error());
   if (!role) return call.refuse(role.error());
-  if (names_report && hl7::is_rtf(report_text(fields))) {
+  if (names_report && hl7::is_rtf(string_member(fields, "text"))) {
     return call.refuse(error_of(Errc::bad_value, Why::rich_text));
   }
   if (!fields.contains("epoch")) {

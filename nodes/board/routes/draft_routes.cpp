@@ -1,5 +1,5 @@
-// The routes under drafts/, and phrases. Reads go through the disk thread too, so that they see every write
-// that was requested before them.
+// The routes under drafts/, and phrases. Reads go through the disk thread too, so that they see
+// every write that was requested before them.
 #include <cstdint>
 #include <functional>
 #include <limits>
@@ -18,6 +18,9 @@
 namespace vigie::board {
 namespace {
 
+/// Used on the disk thread only.
+using DraftStore = std::shared_ptr<Drafts>;
+
 // GET and PUT phrases: the person's own phrases and report templates.
 
 Json phrases_json(const Draft& stored) {
@@ -27,19 +30,18 @@ Json phrases_json(const Draft& stored) {
   return json;
 }
 
-/// @param store Used on the disk thread only.
-void get_phrases(const std::shared_ptr<Drafts>& store, const Call& call) {
+void get_phrases(const DraftStore& store, const Call& call) {
   const auto get = [store, author = call.user.keys] {
     return good(phrases_json(store->get(author, phrases_key)));
   };
   call.board.disk.ask<WebAnswer>(get, call.reply);
 }
 
-void put_phrases(const std::shared_ptr<Drafts>& store, const Call& call) {
+void put_phrases(const DraftStore& store, const Call& call) {
   const bool knows_roles = call.directory().version != 0;
   if (knows_roles && !call.roles().contains(Role::reader)) {
-    return call.reply(refusal(call.request, 403, "unauthorised", "only readers have phrases",
-                              "seuls les radiologues ont des phrases types"));
+    return call.refuse(403, "unauthorised", "only readers have phrases",
+                       "seuls les radiologues ont des phrases types");
   }
   constexpr std::size_t unreadable = std::numeric_limits<std::size_t>::max();
   const std::uint64_t revision = number_in(call.request.value("revision"), unreadable);
@@ -47,8 +49,7 @@ void put_phrases(const std::shared_ptr<Drafts>& store, const Call& call) {
     return call.refuse(bad_value("revision: the number that GET phrases returned"));
   }
   if (const auto fault = fault_in_phrases(call.body)) {
-    return call.reply(
-        refusal(call.request, 400, "bad_value", fault->english.c_str(), fault->french.c_str()));
+    return call.refuse(400, "bad_value", fault->english.c_str(), fault->french.c_str());
   }
   const Json content = {{"phrases", call.body.at("phrases")},
                         {"templates", call.body.at("templates")}};
@@ -60,12 +61,6 @@ void put_phrases(const std::shared_ptr<Drafts>& store, const Call& call) {
                    "vos phrases ont été modifiées dans une autre fenêtre");
   };
   call.board.disk.ask<WebAnswer>(put, call.reply);
-}
-
-void add_phrase_routes(Routes& routes, Services& board) {
-  const auto store = std::make_shared<Drafts>(board.settings.data / "phrases");
-  routes.add("GET", "phrases", [store](const Call& call) { get_phrases(store, call); });
-  routes.add("PUT", "phrases", [store](const Call& call) { put_phrases(store, call); });
 }
 
 /// The roles whose screens have a text field that is saved.
@@ -105,87 +100,69 @@ Json draft_json(const Draft& draft) {
 /// A conflict carries the stored draft, so that the page can show both texts.
 WebAnswer draft_refusal(const WebRequest& request, const Error& error, const Draft& stored) {
   if (error.code != Errc::stale) return refusal(request, error);
-  WebAnswer answer = refusal(request, 409, "stale", "this draft was changed in another window",
-                             "ce brouillon a été modifié dans une autre fenêtre");
-  Json body = Json::parse(answer.body);
-  body["draft"] = draft_json(stored);
-  answer.body = dumped(body);
-  return answer;
+  return refusal(request, 409, "stale", "this draft was changed in another window",
+                 "ce brouillon a été modifié dans une autre fenêtre",
+                 {{"draft", draft_json(stored)}});
 }
 
-class DraftRoutes {
- public:
-  explicit DraftRoutes(Services& board) : board_(board), drafts_(board.settings.data / "drafts") {}
-  void list_drafts(const Call& call);
-  void get_draft(const Call& call);
-  void put_draft(const Call& call);
-  void delete_draft(const Call& call);
-  void expire_drafts();
-
- private:
-  Services& board_;
-  Drafts drafts_;  ///< used on the disk thread only
-  BootTime drafts_expired_;
-};
-
-void DraftRoutes::list_drafts(const Call& call) {
-  const auto list = [this, author = call.user.keys, kind = draft_kind_in(call.request)] {
+void list_drafts(const DraftStore& store, const Call& call) {
+  const auto list = [store, author = call.user.keys, kind = draft_kind_in(call.request)] {
     Json rows = Json::array();
-    for (const Draft& draft : drafts_.list(author, kind)) rows.push_back(draft_json(draft));
+    for (const Draft& draft : store->list(author, kind)) rows.push_back(draft_json(draft));
     return good({{"drafts", std::move(rows)}});
   };
-  board_.disk.ask<WebAnswer>(list, call.reply);
+  call.board.disk.ask<WebAnswer>(list, call.reply);
 }
 
-void DraftRoutes::get_draft(const Call& call) {
+void get_draft(const DraftStore& store, const Call& call) {
   const auto wanted = draft_request(call.request, call.rest);
   if (!wanted) return call.refuse(wanted.error());
-  const auto get = [this, author = call.user.keys, key = wanted->key] {
-    return good(draft_json(drafts_.get(author, key)));
+  const auto get = [store, author = call.user.keys, key = wanted->key] {
+    return good(draft_json(store->get(author, key)));
   };
-  board_.disk.ask<WebAnswer>(get, call.reply);
+  call.board.disk.ask<WebAnswer>(get, call.reply);
 }
 
 /// Only storing depends on the role: a person who has lost theirs can still read and delete.
-void DraftRoutes::put_draft(const Call& call) {
-  const bool knows_roles = board_.names.directory()->version != 0;
+void put_draft(const DraftStore& store, const Call& call) {
+  const bool knows_roles = call.directory().version != 0;
   if (knows_roles && (call.roles().bits & drafting_roles.bits) == 0) {
-    return call.reply(refusal(call.request, 403, "unauthorised", "your roles have no drafts",
-                              "vos rôles n'ont pas de brouillons"));
+    return call.refuse(403, "unauthorised", "your roles have no drafts",
+                       "vos rôles n'ont pas de brouillons");
   }
   const auto wanted = draft_request(call.request, call.rest);
   if (!wanted) return call.refuse(wanted.error());
-  const auto put = [this, author = call.user.keys, draft = *wanted, content = call.body,
+  const auto put = [store, author = call.user.keys, draft = *wanted, content = call.body,
                     request = call.kept] {
-    const auto stored = drafts_.put(author, draft.key, content, draft.revision, utc_now());
-    if (!stored) return draft_refusal(*request, stored.error(), drafts_.get(author, draft.key));
+    const auto stored = store->put(author, draft.key, content, draft.revision, utc_now());
+    if (!stored) return draft_refusal(*request, stored.error(), store->get(author, draft.key));
     return good(
         {{"code", "ok"},
          {"revision", stored->revision},
          {"kept_at", support::iso_utc(stored->kept_at.value ? stored->kept_at : utc_now())}});
   };
-  board_.disk.ask<WebAnswer>(put, call.reply);
+  call.board.disk.ask<WebAnswer>(put, call.reply);
 }
 
-void DraftRoutes::delete_draft(const Call& call) {
+void delete_draft(const DraftStore& store, const Call& call) {
   const auto wanted = draft_request(call.request, call.rest);
   if (!wanted) return call.refuse(wanted.error());
-  const auto remove = [this, author = call.user.keys, draft = *wanted, request = call.kept] {
-    const auto removed = drafts_.remove(author, draft.key, draft.revision);
-    if (!removed) return draft_refusal(*request, removed.error(), drafts_.get(author, draft.key));
+  const auto remove = [store, author = call.user.keys, draft = *wanted, request = call.kept] {
+    const auto removed = store->remove(author, draft.key, draft.revision);
+    if (!removed) return draft_refusal(*request, removed.error(), store->get(author, draft.key));
     return good({{"code", "ok"}, {"revision", 0}});
   };
-  board_.disk.ask<WebAnswer>(remove, call.reply);
+  call.board.disk.ask<WebAnswer>(remove, call.reply);
 }
 
-void DraftRoutes::expire_drafts() {
+void expire_drafts(const DraftStore& store, Services& board, BootTime& last_run) {
   // An upgrade deletes nothing until an administrator sets a retention period.
-  if (board_.names.directory()->rules.keep_closed == 0) return;
+  if (board.names.directory()->rules.keep_closed == 0) return;
   const BootTime now = client::boot_now();
-  if (drafts_expired_ && now - drafts_expired_ < draft_expiry_interval) return;
-  drafts_expired_ = now;
-  board_.disk.ask<Result<std::size_t>>(
-      [this] { return drafts_.expire(utc_now()); },
+  if (last_run && now - last_run < draft_expiry_interval) return;
+  last_run = now;
+  board.disk.ask<Result<std::size_t>>(
+      [store] { return store->expire(utc_now()); },
       [](const Result<std::size_t>& count) {
         if (!count)
           return telemetry::log_error("drafts_not_expired", {{"why", count.error().what}});
@@ -196,13 +173,17 @@ void DraftRoutes::expire_drafts() {
 }  // namespace
 
 void add_draft_routes(Routes& routes, Services& board) {
-  const auto drafts = std::make_shared<DraftRoutes>(board);
-  routes.add("GET", "drafts", std::bind_front(&DraftRoutes::list_drafts, drafts));
-  routes.add("GET", "drafts/{name}", std::bind_front(&DraftRoutes::get_draft, drafts));
-  routes.add("PUT", "drafts/{name}", std::bind_front(&DraftRoutes::put_draft, drafts));
-  routes.add("DELETE", "drafts/{name}", std::bind_front(&DraftRoutes::delete_draft, drafts));
-  routes.every_second.emplace_back([drafts] { drafts->expire_drafts(); });
-  add_phrase_routes(routes, board);
+  const auto drafts = std::make_shared<Drafts>(board.settings.data / "drafts");
+  routes.add("GET", "drafts", std::bind_front(list_drafts, drafts));
+  routes.add("GET", "drafts/{name}", std::bind_front(get_draft, drafts));
+  routes.add("PUT", "drafts/{name}", std::bind_front(put_draft, drafts));
+  routes.add("DELETE", "drafts/{name}", std::bind_front(delete_draft, drafts));
+  routes.every_second.emplace_back([drafts, &board, last_run = BootTime{}]() mutable {
+    expire_drafts(drafts, board, last_run);
+  });
+  const auto phrases = std::make_shared<Drafts>(board.settings.data / "phrases");
+  routes.add("GET", "phrases", std::bind_front(get_phrases, phrases));
+  routes.add("PUT", "phrases", std::bind_front(put_phrases, phrases));
 }
 
 }  // namespace vigie::board

@@ -68,9 +68,7 @@ void add_exam_routes(Routes& routes, Services&) {
     call.ask({0, QueryKind::exams, call.request.value("of"), {}}, answer_exam_list);
   });
   routes.add("GET", "exams/{name}", [](const Call& call) {
-    Query query{0, QueryKind::exam, call.rest, {}};
-    query.reason = call.request.value("reason");
-    call.ask(query, answer_exam);
+    call.ask(call.query_for(QueryKind::exam, call.rest), answer_exam);
   });
 }
 

@@ -118,9 +118,8 @@ constexpr std::size_t replaced_keys_max = 16;
 void as_administrator(WholeDirectory& whole, const Call& call,
                       void (*then)(const Call&, const Directory&)) {
   if (!call.roles().contains(Role::administrator)) {
-    return call.reply(refusal(call.request, 403, "unauthorised",
-                              "only an administrator manages keys",
-                              "seul un administrateur gère les clés"));
+    return call.refuse(403, "unauthorised", "only an administrator manages keys",
+                       "seul un administrateur gère les clés");
   }
   whole.fetch(call, [then](const Call& resumed, const std::shared_ptr<const Directory>& directory) {
     then(resumed, *directory);
@@ -153,8 +152,7 @@ Result<UtcTime> key_expiry_in(const Json& body, UtcTime now) {
 
 /// The confirmation comes first: the person is never left without a key.
 Result<std::vector<ChangeKey>> confirmation_in(const Json& body, const Directory& directory) {
-  const Json typed = body.value("public", Json());
-  const auto key = settings::parse_public_key(typed.is_string() ? typed.get<std::string>() : "");
+  const auto key = settings::parse_public_key(string_member(body, "public"));
   if (!key) return field_error("public", "must be the 40 characters of a public key");
   const Person* person = directory.person(PersonId{id_in(body.value("person_id", Json()))});
   if (!person) return field_error("person_id", "must be the id of a person in the directory");

@@ -1,6 +1,5 @@
 // The user, the directory, the labels, and the node's queries that the board only passes on.
 #include <memory>
-#include <utility>
 
 #include "actors/core/views/feeds_view.hpp"
 #include "messages/replies/incidents.hpp"
@@ -33,21 +32,16 @@ void add_login_state(Json& me, const Call& call) {
 void get_me(const Call& call) {
   const Directory& directory = call.directory();
   if (!directory.version) {
-    return call.board.names.fetch(*call.user.connection, [call] {
-      if (call.board.names.directory()->version) return get_me(call);
-      call.refuse({Errc::no_leader, ""});
-    });
+    const auto retry = [](const Call& resumed) {
+      resumed.directory().version ? get_me(resumed) : resumed.refuse({Errc::no_leader, ""});
+    };
+    return call.board.names.fetch(*call.user.connection, call.if_logged_in(retry));
   }
   const Person* person = directory.person(call.user.person);
   const Establishment* hospital = person ? directory.establishment(person->establishment) : nullptr;
-  Json roles = Json::array();
-  for (int i = 1; person && i < role_count; ++i) {
-    const auto role = static_cast<Role>(i);
-    if (call.roles().contains(role)) roles.push_back(vigie::name_of(role));
-  }
   Json me = {{"name", call.user_name()},
              {"person", std::to_string(call.user.person.value)},
-             {"roles", std::move(roles)},
+             {"roles", role_names(call.roles())},
              {"establishment", hospital ? hospital->name : std::string()},
              {"site", call.board.settings.site},
              {"federation", call.board.settings.federation},
@@ -70,15 +64,13 @@ void get_directory(DirectoryJson& texts, const Call& call) {
     return call.refuse(bad_value("of: " + of + ": must be screens, or omitted"));
   DirectoryJson::Text& text = texts.text(
       call.board.names.directory(), of.empty() ? DirectoryForm::whole : DirectoryForm::screens);
-  if (!accepts_gzip(call.request)) return call.reply({200, "application/json", text.plain, {}});
-  if (text.gzip.empty()) text.gzip = gzipped(text.plain);
-  call.reply(gzip_answer(text.gzip));
+  call.reply(json_answer(call.request, text.plain, text.gzip));
 }
 
 void get_labels(const Call& call) {
-  static const std::string plain = dumped(presentation::labels_json()), gzip = gzipped(plain);
-  call.reply(accepts_gzip(call.request) ? gzip_answer(gzip)
-                                        : WebAnswer{200, "application/json", plain, {}});
+  static const std::string plain = dumped(presentation::labels_json());
+  static std::string gzip;
+  call.reply(json_answer(call.request, plain, gzip));
 }
 
 void get_status(const Call& call) {

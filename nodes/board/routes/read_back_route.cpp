@@ -32,23 +32,17 @@ void read_report_back(const Call& call) {
   if (recent && !call.user.connection->is_up() && call.user.connection->client()) {
     return call.reply(read_back_answer(call.request, *recent, typed->get<std::string>()));
   }
-  const auto respond = [&logins = call.board.logins, request = call.kept, reply = call.reply,
-                        exam = call.rest,
-                        text = typed->get<std::string>()](const QueryReply& found) {
-    WebAnswer why;
-    User* user = logins.authenticate(*request, why);
-    if (!user) return reply(why);
+  const auto respond = [text = typed->get<std::string>()](const Call& resumed,
+                                                          const QueryReply& found) {
     const bool is_found = found.code == Errc::ok;
     const RecentExams::Entry* known = nullptr;
     const auto details = replies::parse<replies::ExamDetail>(found.json);
-    if (is_found && details) known = user->recent.remember(*details);
-    if (is_passing(found.code)) known = user->recent.find(exam);
-    if (known) return reply(read_back_answer(*request, *known, text));
-    reply(refusal(*request, Error{is_found ? Errc::unauthorised : found.code, {}}));
+    if (is_found && details) known = resumed.user.recent.remember(*details);
+    if (is_passing(found.code)) known = resumed.user.recent.find(resumed.rest);
+    if (known) return resumed.reply(read_back_answer(resumed.request, *known, text));
+    resumed.refuse({is_found ? Errc::unauthorised : found.code, {}});
   };
-  Query query{0, QueryKind::exam, call.rest, {}};
-  query.reason = call.request.value("reason");
-  call.user.connection->ask(std::move(query), respond);
+  call.user.connection->ask(call.query_for(QueryKind::exam, call.rest), call.if_logged_in(respond));
 }
 
 }  // namespace

@@ -136,8 +136,8 @@ void render_report(PdfService& service, const Call& call, const replies::ExamDet
                                          service.clocks.of(job->record.request.establishment),
                                          delivery::PrintedAs::current_copy);
   if (!report && report.error().code == Errc::not_found) {
-    return call.reply(refusal(call.request, 404, "not_found", "The exam has no such report.",
-                              "Cet examen n'a pas ce compte rendu."));
+    return call.refuse(404, "not_found", "The exam has no such report.",
+                       "Cet examen n'a pas ce compte rendu.");
   }
   if (!report) return call.reply(pdf_answer(call.request, *job, report.error()));
   if (service.renderer.waiting() >= pdfs_waiting_max) return call.refuse_queue_full();
@@ -154,11 +154,10 @@ void add_report_routes(Routes& routes, Services& board) {
   routes.add("GET", "exams/{name}/report.pdf", [service](const Call& call) {
     const auto version = version_asked(call.request);
     if (!version) return call.reply(field_refusal(call.request, version.error()));
-    Query query{0, QueryKind::exam, call.rest, {}};
-    query.reason = call.request.value("reason");
-    call.ask(query, [&service = *service, version = *version](const Call& current, Json& exam) {
-      render_report(service, current, replies::read<replies::ExamDetail>(exam), version);
-    });
+    call.ask(call.query_for(QueryKind::exam, call.rest),
+             [&service = *service, version = *version](const Call& current, Json& exam) {
+               render_report(service, current, replies::read<replies::ExamDetail>(exam), version);
+             });
   });
 }
 

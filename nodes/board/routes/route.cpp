@@ -38,20 +38,29 @@ std::string Call::user_name() const {
 void Call::answer(const Json& json) const { answer_text(dumped(json)); }
 
 void Call::answer_text(std::string json) const {
-  if (json.size() >= gzip_bytes_min && accepts_gzip(request))
-    return reply(gzip_answer(gzipped(json)));
+  std::string gzip;
+  if (json.size() >= gzip_bytes_min) return reply(json_answer(request, json, gzip));
   reply({200, "application/json", std::move(json), {}});
+}
+
+void Call::answer_file(const std::string& name, Result<std::string> bytes) const {
+  if (!bytes) return refuse(bytes.error());
+  const char* type = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet";
+  if (name.ends_with(".ics")) type = "text/calendar; charset=utf-8";
+  if (name.ends_with(".csv")) type = "text/csv; charset=utf-8";
+  const std::string disposition = "attachment; filename=\"" + name + '"';
+  reply({200, type, std::move(bytes).value(), {{"Content-Disposition", disposition}}});
+}
+
+Query Call::query_for(QueryKind kind, const std::string& argument) const {
+  Query query{0, kind, argument, {}};
+  query.reason = request.value("reason");
+  return query;
 }
 
 void Call::ask_raw(const Query& query,
                    std::function<void(const Call&, const QueryReply&)> then) const {
-  const auto resume = [call = *this, account = user.account,
-                       then = std::move(then)](const QueryReply& found) {
-    WebAnswer why;
-    User* current = call.board.logins.authenticate(call.request, why);
-    if (!current || current->account != account) return call.reply(why);
-    then({call.board, call.kept, call.request, call.reply, *current, call.body, call.rest}, found);
-  };
+  const auto resume = if_logged_in(std::move(then));
   const std::string room = request.value("room");
   if (room.empty()) return ask_with_archive(*user.connection, query, resume);
   if (room != "shared" && room != "local")
@@ -70,9 +79,7 @@ void Call::ask(const Query& query, std::function<void(const Call&, Json&)> then)
 }
 
 void Call::relay(QueryKind kind, const std::string& argument) const {
-  Query query{0, kind, argument, {}};
-  query.reason = request.value("reason");
-  ask(query, [](const Call& call, Json& json) {
+  ask(query_for(kind, argument), [](const Call& call, Json& json) {
     json["now"] = support::iso_utc(utc_now());
     call.answer(json);
   });

@@ -9,6 +9,7 @@
 #include <memory>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 #include "nodes/board/http/timeouts.hpp"
@@ -45,17 +46,35 @@ struct Call {
   /// Replies with 200. A large reply is compressed.
   void answer(const Json& json) const;
   void answer_text(std::string json) const;
+  /// A download, whose type follows from `name`: .csv, .ics or .xlsx.
+  void answer_file(const std::string& name, Result<std::string> bytes) const;
   void refuse(const Error& error) const { reply(refusal(request, error)); }
+  void refuse(int status, const char* code, const char* english, const char* french) const {
+    reply(refusal(request, status, code, english, french));
+  }
   /// One of the board's own queues is full. The text of Errc::busy would blame the node.
   void refuse_queue_full() const {
-    reply(refusal(request, 503, "busy", "the board has too many requests of this kind: try again",
-                  "le tableau a trop de demandes de ce type : réessayez"));
+    refuse(503, "busy", "the board has too many requests of this kind: try again",
+           "le tableau a trop de demandes de ce type : réessayez");
   }
 
+  /// Wraps a callback, which then gets a current call and runs only if the login is still valid.
+  /// Otherwise the request is refused.
+  template <class Callback>
+  auto if_logged_in(Callback then) const {
+    return [call = *this, account = user.account, then = std::move(then)](auto&&... results) {
+      WebAnswer why;
+      User* current = call.board.logins.authenticate(call.request, why);
+      if (!current || current->account != account) return call.reply(why);
+      then(Call{call.board, call.kept, call.request, call.reply, *current, call.body, call.rest},
+           std::forward<decltype(results)>(results)...);
+    };
+  }
+
+  /// With the request's `?reason=`.
+  Query query_for(QueryKind kind, const std::string& argument) const;
   /// Sends the query under the user's key; a query for one exam falls back to the archive, and
-  /// `?room=` chooses the room. `then`
-  /// runs only if the login is still valid and the node has replied with a JSON object. Otherwise
-  /// the request is refused.
+  /// `?room=` chooses the room. The request is refused unless the node replies with a JSON object.
   void ask(const Query& query, std::function<void(const Call&, Json& reply)> then) const;
   /// The same, but `then` gets the node's reply as it is, also a refusal.
   void ask_raw(const Query& query, std::function<void(const Call&, const QueryReply&)> then) const;

@@ -6,25 +6,7 @@
 namespace vigie::board {
 namespace {
 
-using ServiceReportSender = void (*)(const Call&, const service_report::Month&,
-                                     const service_report::Report&);
-
-void send_service_report_json(const Call& call, const service_report::Month& month,
-                              const service_report::Report& report) {
-  call.answer(to_json(reply_of(month, report)));
-}
-
-void send_service_report_workbook(const Call& call, const service_report::Month&,
-                                  const service_report::Report& report) {
-  auto workbook = sheets::write_xlsx({service_report::as_one_table(report)});
-  if (!workbook) return call.refuse(workbook.error());
-  call.reply({200,
-              "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet",
-              std::move(*workbook),
-              {{"Content-Disposition", "attachment; filename=\"" + report.file_stem + ".xlsx\""}}});
-}
-
-void get_service_report(const Call& call, ServiceReportSender send) {
+void get_service_report(const Call& call) {
   const WebRequest& request = call.request;
   const std::string code = request.value("language");
   if (!code.empty() && code != "fr" && code != "en")
@@ -34,20 +16,22 @@ void get_service_report(const Call& call, ServiceReportSender send) {
                                               request.value("month"), utc_now());
   if (!month) return call.refuse(month.error());
   call.ask({0, QueryKind::statistics, month->query, {}},
-           [month = *month, language, send](const Call& resumed, Json& statistics) {
+           [month = *month, language](const Call& resumed, Json& statistics) {
              const auto report = service_report::report_of(
                  month, replies::read<replies::Statistics>(statistics), language);
-             report ? send(resumed, month, *report) : resumed.refuse(report.error());
+             if (!report) return resumed.refuse(report.error());
+             if (!resumed.request.path.ends_with(".xlsx"))
+               return resumed.answer(to_json(reply_of(month, *report)));
+             resumed.answer_file(report->file_stem + ".xlsx",
+                                 sheets::write_xlsx({service_report::as_one_table(*report)}));
            });
 }
 
 }  // namespace
 
 void add_service_report_routes(Routes& routes, Services&) {
-  routes.add("GET", "service-report",
-             [](const Call& call) { get_service_report(call, send_service_report_json); });
-  routes.add("GET", "service-report.xlsx",
-             [](const Call& call) { get_service_report(call, send_service_report_workbook); });
+  routes.add("GET", "service-report", get_service_report);
+  routes.add("GET", "service-report.xlsx", get_service_report);
 }
 
 }  // namespace vigie::board

@@ -31,14 +31,7 @@ struct TableService {
   template <class T>
   void run(const Call& call, std::function<T()> work, std::function<void(const Call&, T)> done) {
     if (worker.waiting() >= table_jobs_waiting_max) return call.refuse_queue_full();
-    worker.ask<T>(std::move(work),
-                  [call, account = call.user.account, done = std::move(done)](T result) {
-                    WebAnswer why;
-                    User* user = call.board.logins.authenticate(call.request, why);
-                    if (!user || user->account != account) return call.reply(why);
-                    done({call.board, call.kept, call.request, call.reply, *user, {}, call.rest},
-                         std::move(result));
-                  });
+    worker.ask<T>(std::move(work), call.if_logged_in(std::move(done)));
   }
 };
 
@@ -101,18 +94,11 @@ Role import_role(Set<Role> roles, tables::Subject subject) {
   return roles.contains(Role::site_lead) ? Role::site_lead : Role::none;
 }
 
-WebAnswer stale_import(const WebRequest& request) {
-  return refusal(
-      request, 409, "stale",
-      "The directory or the roster has changed since the preview. Nothing was imported.",
-      "L'annuaire ou le tableau de garde a changé depuis l'aperçu. Rien n'a été importé.");
-}
-
 void send_import(const Call& call, Role role, std::optional<Command> command) {
   if (!command) {
-    return call.reply(refusal(
-        call.request, 400, "bad_value", "The files have errors or change nothing: see the preview.",
-        "Les fichiers ont des erreurs ou ne changent rien : voyez l'aperçu."));
+    return call.refuse(400, "bad_value",
+                       "The files have errors or change nothing: see the preview.",
+                       "Les fichiers ont des erreurs ou ne changent rien : voyez l'aperçu.");
   }
   reply_when_answered(call, [&](const client::Done& done, const std::function<void()>&) {
     UserConnection& connection = *call.user.connection;
@@ -143,7 +129,12 @@ void plan_import_on(TableService& service, const Call& call, const SharedDirecto
         },
         [](const Call& resumed, std::string json) { resumed.answer_text(std::move(json)); });
   }
-  if (request->version != directory->version) return call.reply(stale_import(call.request));
+  if (request->version != directory->version) {
+    return call.refuse(
+        409, "stale",
+        "The directory or the roster has changed since the preview. Nothing was imported.",
+        "L'annuaire ou le tableau de garde a changé depuis l'aperçu. Rien n'a été importé.");
+  }
   service.run<std::optional<Command>>(
       call,
       [plan, directory, role = options.role]() -> std::optional<Command> {
@@ -162,11 +153,11 @@ void import_files(TableService& service, const Call& call, bool applies) {
   const auto request = std::make_shared<ImportRequest>(std::move(read).value());
   request->options.role = import_role(call.roles(), request->options.subject);
   if (request->options.role == Role::none) {
-    return call.reply(refusal(
-        call.request, 403, "unauthorised",
+    return call.refuse(
+        403, "unauthorised",
         "An administrator imports the directory; a duty head or site lead may import a roster.",
         "L'annuaire s'importe par un administrateur ; le tableau de garde, aussi par un chef de "
-        "garde ou de site."));
+        "garde ou de site.");
   }
   const Call without_files{call.board, call.kept, call.request, call.reply, call.user, {}, {}};
   service.directory.fetch(
@@ -186,23 +177,13 @@ std::vector<tables::TableKind> exported_tables(const std::string& name) {
 }
 
 void send_download(const Call& call, Result<std::string> bytes) {
-  if (!bytes) return call.refuse(bytes.error());
-  const char* type = call.rest.ends_with(".ics") ? "text/calendar; charset=utf-8"
-                     : call.rest.ends_with(".csv")
-                         ? "text/csv; charset=utf-8"
-                         : "application/vnd.openxmlformats-officedocument."
-                           "spreadsheetml.sheet";
-  call.reply({200,
-              type,
-              std::move(bytes).value(),
-              {{"Content-Disposition", "attachment; filename=\"" + call.rest + '"'}}});
+  call.answer_file(call.rest, std::move(bytes));
 }
 
 void export_file(TableService& service, const Call& call) {
   tables::ExportOptions options{exported_tables(call.rest)};
   if (options.tables.empty() && call.rest != "my-shifts.ics") {
-    return call.reply(refusal(call.request, 404, "not_found", "There is no such export.",
-                              "Cet export n'existe pas."));
+    return call.refuse(404, "not_found", "There is no such export.", "Cet export n'existe pas.");
   }
   const std::string language = call.request.value("language");
   options.format = sheets::format_of(call.rest).value_or(sheets::Format::csv);
