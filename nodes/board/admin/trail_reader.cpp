@@ -1,27 +1,26 @@
 #include "nodes/board/admin/trail_reader.hpp"
 
-#include <algorithm>
+#include <fmt/core.h>
+
+#include "messages/support/text.hpp"
 
 namespace vigie::board {
 
 std::string page_text(const std::vector<TrailPosition>& positions) {
   std::string text;
   for (const TrailPosition& at : positions) {
-    text += (text.empty() ? "" : "-") + std::to_string(at.site.value) + '.' +
-            std::to_string(at.cursor.file) + '.' + std::to_string(at.cursor.offset) + '.' +
-            std::to_string(at.skipped);
+    text += fmt::format("{}{}.{}.{}.{}", text.empty() ? "" : "-", at.site.value, at.cursor.file,
+                        at.cursor.offset, at.skipped);
   }
   return text;
 }
 
 std::optional<std::vector<TrailPosition>> positions_in(const std::string& text) {
   std::vector<std::uint64_t> numbers;
-  for (std::size_t at = 0; at < text.size();) {
-    const std::size_t end = std::min(text.find_first_of(".-", at), text.size());
-    const auto number = audit::number_in(std::string_view(text).substr(at, end - at));
+  for (const std::string& part : support::split(text, ".-")) {
+    const auto number = audit::number_in(part);
     if (!number) return std::nullopt;
     numbers.push_back(*number);
-    at = end + 1;
   }
   std::vector<TrailPosition> positions;
   for (std::size_t i = 0; i + 4 <= numbers.size(); i += 4) {

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "messages/support/text.hpp"
 #include "nodes/board/json/spelling.hpp"
 
 namespace vigie::board {
@@ -141,8 +142,7 @@ bool ApiDescription::describes(std::string_view method, std::string_view pattern
 }
 
 const Json* ApiDescription::operation(std::string_view method, std::string_view path) const {
-  std::string key(method);
-  for (char& c : key) c = c >= 'A' && c <= 'Z' ? static_cast<char>(c + ('a' - 'A')) : c;
+  const std::string key = support::lower_case(method);
   const Json* found = nullptr;
   std::size_t longest = 0;  // exams/{name}/report.pdf comes before exams/{name}
   const Json& paths = document_["paths"];

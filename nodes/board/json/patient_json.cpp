@@ -1,28 +1,12 @@
 #include "nodes/board/json/patient_json.hpp"
 
-#include <algorithm>
 #include <nlohmann/json.hpp>
-#include <sstream>
 #include <utility>
-#include <vector>
 
 #include "messages/hl7/payload/sealed.hpp"
+#include "messages/support/text.hpp"
 
 namespace vigie::board {
-namespace {
-
-/// The first component of each repetition of a PID-3.
-std::vector<std::string> former_numbers_in(const std::string& field) {
-  std::vector<std::string> numbers;
-  std::istringstream repetitions(field);
-  for (std::string one; std::getline(repetitions, one, '~');) {
-    one.resize(std::min(one.find('^'), one.size()));
-    if (!one.empty()) numbers.push_back(std::move(one));
-  }
-  return numbers;
-}
-
-}  // namespace
 
 std::string clean(const std::string& text) {
   const std::string dumped = Json(text).dump(-1, ' ', false, Json::error_handler_t::replace);
@@ -46,8 +30,9 @@ Json sealed_json(std::string_view sealed) {
   say(patient, "ins", who.ins);
   say(patient, "status", who.status);
   say(patient, "visit", who.visit);
-  for (const std::string& number : former_numbers_in(opened.former)) {
-    patient["former_numbers"].push_back(clean(number));
+  for (const std::string& repetition : support::split(opened.former, "~")) {  // of a PID-3
+    const std::string number = repetition.substr(0, repetition.find('^'));
+    if (!number.empty()) patient["former_numbers"].push_back(clean(number));
   }
   if (!patient.empty()) patient["validated"] = who.validated;
   if (!patient.empty()) out["patient"] = std::move(patient);

@@ -1,16 +1,12 @@
 #include "nodes/board/json/schema_parts.hpp"
 
+#include "messages/support/text.hpp"
 #include "nodes/board/json/schema_json.hpp"
 
 namespace vigie::board {
 namespace {
 
 constexpr std::uint64_t means = 0xe2b7c41d09f5a863;  // the schema's annotation
-
-std::string in_capitals(std::string word) {
-  for (char& c : word) c = c >= 'a' && c <= 'z' ? static_cast<char>(c - ('a' - 'A')) : c;
-  return word;
-}
 
 }  // namespace
 
@@ -35,10 +31,11 @@ std::vector<std::string> words_of(capnp::EnumSchema schema) {
     if (is_nothing) {
       words.emplace_back();
     } else if (name == "EventKind") {
-      words.push_back(in_capitals(std::string(word.substr(0, 1))) + std::string(word.substr(1)));
+      words.push_back(support::upper_case(word.substr(0, 1)) + std::string(word.substr(1)));
     } else {
       const bool is_large = name == "ExamState" || name == "Modality";
-      words.push_back(is_large ? in_capitals(with_underscores(word)) : with_underscores(word));
+      words.push_back(is_large ? support::upper_case(with_underscores(word))
+                               : with_underscores(word));
     }
   }
   return words;

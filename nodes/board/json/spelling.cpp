@@ -4,17 +4,16 @@
 #include <string>
 #include <vector>
 
+#include "messages/support/text.hpp"
+
 namespace vigie::board {
 namespace {
 
 constexpr std::size_t edits_max = 3;
 
 std::string folded_name(std::string_view name) {
-  std::string out;
-  for (const char c : name) {
-    if (c == '_' || c == '-') continue;
-    out += c >= 'A' && c <= 'Z' ? static_cast<char>(c + ('a' - 'A')) : c;
-  }
+  std::string out = support::lower_case(name);
+  std::erase_if(out, [](char c) { return c == '_' || c == '-'; });
   return out;
 }
 
