@@ -186,7 +186,7 @@ vigie_module(nodes/board/store DEPS nodes/board/json nodes/board/http nodes/link
 vigie_module(nodes/board/exams DEPS nodes/board/store nodes/hospital nodes/pdf)
 vigie_module(nodes/board/oidc DEPS nodes/board/http nodes/board/store EXTERNAL PkgConfig::curl PkgConfig::qrencode
              OpenSSL::Crypto)
-vigie_program(vigie-board nodes/board FOLDERS admin connection login routes
+vigie_program(vigie-board nodes/board FOLDERS connection login routes
               DEPS nodes/office/capacity nodes/office/service_report
                    nodes/board/oidc nodes/board/http nodes/board/exams config/settings config/zones nodes/client nodes/audit
               nodes/office/tables ops/telemetry EXTERNAL CLI11::CLI11 PkgConfig::systemd)

@@ -6,7 +6,7 @@
 #include "nodes/board/exams/form.hpp"
 #include "nodes/board/json/request_parameters.hpp"
 #include "nodes/board/json/timestamps.hpp"
-#include "nodes/board/routes/command_reply.hpp"
+#include "nodes/board/routes/route.hpp"
 #include "nodes/hospital/intake/client_orders.hpp"
 
 namespace vigie::board {

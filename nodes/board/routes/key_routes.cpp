@@ -15,7 +15,7 @@
 #include "nodes/board/exams/form.hpp"
 #include "nodes/board/json/request_parameters.hpp"
 #include "nodes/board/json/timestamps.hpp"
-#include "nodes/board/routes/command_reply.hpp"
+#include "nodes/board/routes/route.hpp"
 #include "nodes/board/routes/whole_directory.hpp"
 #include "nodes/board/store/accounts.hpp"
 #include "nodes/link/curve.hpp"

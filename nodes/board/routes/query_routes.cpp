@@ -120,6 +120,10 @@ void add_query_routes(Routes& routes, Services& board) {
   routes.add("GET", "kept", [](const Call& call) { call.relay(QueryKind::kept, {}); });
   routes.add("GET", "feeds", get_feeds);
   routes.add("GET", "studies", get_studies);
+  // The node decides who can confirm that the centre works alone, and records it.
+  routes.add("GET", "local", [](const Call& call) { call.relay(QueryKind::local, "{}"); });
+  routes.add("POST", "local/confirm",
+             [](const Call& call) { call.relay(QueryKind::local, R"({"confirm":true})"); });
 }
 
 }  // namespace vigie::board

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "messages/support/timestamps.hpp"
+#include "messages/types/exam_number.hpp"
 #include "messages/types/person_label.hpp"
 #include "nodes/board/http/gzip.hpp"
 #include "nodes/board/json/timestamps.hpp"
@@ -28,7 +29,46 @@ void ask_with_archive(UserConnection& connection, const Query& query,
   });
 }
 
+constexpr Millis command_timeout{20'000};
+
+WebAnswer command_reply(const WebRequest& request, const Directory& names, const Answer& answer) {
+  Json more = Json::object();
+  if (answer.exam) more["exam"] = exam_number(names, answer.exam);
+  for (const ExamId exam : answer.exams) more["exams"].push_back(exam_number(names, exam));
+  more["index"] = answer.index.value;
+  more["duplicate"] = answer.duplicate;
+  if (answer.code != Errc::ok)
+    return refusal(request, {answer.code, answer.text, answer.reason}, more);
+  Json body = {{"code", "ok"}};
+  const std::string words = vigie::text_of(answer.reason, language_of(request));
+  if (!answer.text.empty()) body["text"] = words.empty() ? answer.text : words;
+  if (answer.reason.why != Why::none) {
+    body["why"] = vigie::name_of(answer.reason.why);
+    body["about"] = answer.reason.about;
+  }
+  body.update(more);
+  return good(body);
+}
+
 }  // namespace
+
+/// Only the first of the three replies is sent: see api_reply() in board.cpp.
+void reply_when_answered(const Call& call, const Sending& start) {
+  call.board.timeouts.start(command_timeout, [request = call.kept, reply = call.reply] {
+    reply(refusal(*request, 503, "on_its_way",
+                  "no answer yet: the command may still be executed when a centre is back in "
+                  "service. If it is urgent, phone",
+                  "pas encore de réponse : ce sera peut-être enregistré au retour du service. Si "
+                  "c'est urgent, téléphonez"));
+  });
+  start(
+      [call](const Answer& answer) {
+        call.reply(command_reply(call.request, call.directory(), answer));
+      },
+      [call] {
+        call.refuse({Errc::kept, ""});
+      });
+}
 
 std::string Call::user_name() const {
   const Person* person = directory().person(user.person);
@@ -93,14 +133,10 @@ Routes all_routes(Services& board) {
   add_draft_routes(routes, board);
   add_exam_routes(routes, board);
   add_key_routes(routes, board);
-  add_local_routes(routes, board);
   add_overview_routes(routes, board);
   add_query_routes(routes, board);
-  add_read_back_route(routes, board);
   add_report_routes(routes, board);
-  add_search_route(routes, board);
   add_table_routes(routes, board);
-  add_service_report_routes(routes, board);
   // The first match wins, and exams/{name} also matches exams/{name}/report.pdf.
   std::ranges::stable_sort(routes.table, std::greater{},
                            [](const Route& route) { return route.path.size(); });

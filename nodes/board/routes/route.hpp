@@ -82,6 +82,12 @@ struct Call {
   void relay(QueryKind kind, const std::string& argument) const;
 };
 
+/// Sends one or more commands, with the callbacks of UserConnection::send().
+using Sending = std::function<void(const client::Done& done, const std::function<void()>& kept)>;
+
+/// Calls `start` at once. Without an answer after 20 seconds, the reply is 503 `on_its_way`.
+void reply_when_answered(const Call& call, const Sending& start);
+
 struct Route {
   std::string_view method;
   std::string_view path;  ///< below /api/v1/; {name} becomes Call::rest
@@ -105,14 +111,10 @@ void add_command_routes(Routes& routes, Services& board);
 void add_draft_routes(Routes& routes, Services& board);
 void add_exam_routes(Routes& routes, Services& board);
 void add_key_routes(Routes& routes, Services& board);
-void add_local_routes(Routes& routes, Services& board);
 void add_overview_routes(Routes& routes, Services& board);
 void add_query_routes(Routes& routes, Services& board);
-void add_read_back_route(Routes& routes, Services& board);
 void add_report_routes(Routes& routes, Services& board);
-void add_search_route(Routes& routes, Services& board);
 void add_table_routes(Routes& routes, Services& board);
-void add_service_report_routes(Routes& routes, Services& board);
 
 Routes all_routes(Services& board);
 
