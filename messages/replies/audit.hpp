@@ -21,7 +21,7 @@ struct AuditCheckpoint {
 };
 
 /// A list fills `lines` and `damaged`; a verification fills the members after them.
-struct AuditPage {
+struct TrailPage {
   std::uint64_t file = 0;  ///< With `offset`, where the next page begins.
   std::uint64_t offset = 0;
   bool is_last = false;            ///< The next page then has the lines that are written later.

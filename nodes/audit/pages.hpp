@@ -34,7 +34,7 @@ struct PageRequest {
   bool operator==(const PageRequest&) const = default;
 };
 
-using Page = replies::AuditPage;
+using Page = replies::TrailPage;
 inline Cursor cursor_after(const Page& page) { return {page.file, page.offset}; }
 
 inline constexpr std::size_t page_bytes_default = 4 * 1024 * 1024;
