@@ -86,6 +86,13 @@ void add_clinical_facts(FactList& list, const room::State& state, const Exam& ex
            is_or_was_reading(exam, viewer) && room::needs_supervision(state, exam, viewer));
 }
 
+/// In a local room, has_duty() is true for everybody, and any reader may stand in.
+bool acts_as_duty_head(const View& v, PersonId viewer) {
+  const Person* person = v.directory.person(viewer);
+  return person && room::has_duty(v.state, viewer) &&
+         (person->roles.contains(Role::duty_head) || person->roles.contains(Role::reader));
+}
+
 }  // namespace
 
 std::vector<Fact> facts_of(const View& v, const Exam& exam, PersonId viewer,
@@ -104,11 +111,7 @@ std::optional<std::vector<std::string>> assignable_readers(const View& v, const 
                                                            PersonId viewer) {
   const bool awaits_reader =
       exam.state >= ExamState::protocolled && exam.state <= ExamState::offered;
-  // In a local room, has_duty() is true for everybody.
-  const Person* person = v.directory.person(viewer);
-  const bool is_head =
-      person && person->roles.contains(Role::duty_head) && room::has_duty(v.state, viewer);
-  if (!awaits_reader || !is_head) return std::nullopt;
+  if (!awaits_reader || !acts_as_duty_head(v, viewer)) return std::nullopt;
   const bool interrupts = exam.urgency == Urgency::p0 && exam.state >= ExamState::ready;
   std::vector<std::string> names;
   for (const auto& [id, slot] : v.state.sessions().slots()) {
@@ -121,6 +124,15 @@ std::optional<std::vector<std::string>> assignable_readers(const View& v, const 
   }
   std::ranges::sort(names);
   return names;
+}
+
+std::vector<ReportId> supervised_reports(const View& v, const Exam& exam, PersonId viewer) {
+  std::vector<ReportId> ids;
+  for (const Report& report : exam.reports) {
+    if (report.kind != ReportKind::late || !acts_as_duty_head(v, viewer)) continue;
+    if (room::needs_supervision(v.state, exam, report.author)) ids.push_back(report.id);
+  }
+  return ids;
 }
 
 }  // namespace vigie::views

@@ -20,5 +20,7 @@ std::vector<replies::Fact> facts_of(const View& view, const Exam& exam, PersonId
 /// Not for a viewer who only tracks the exam: the readers' skills reveal its region and age class.
 std::optional<std::vector<std::string>> assignable_readers(const View& view, const Exam& exam,
                                                            PersonId viewer);
+/// The late reports whose author is supervised; none unless `viewer` has the duty.
+std::vector<ReportId> supervised_reports(const View& view, const Exam& exam, PersonId viewer);
 
 }  // namespace vigie::views

@@ -2,7 +2,6 @@
 
 #include <algorithm>
 
-#include "actors/core/room/context.hpp"
 #include "actors/core/room/local_room.hpp"
 #include "actors/core/views/exam_facts.hpp"
 #include "actors/core/views/studies_view.hpp"
@@ -277,11 +276,7 @@ replies::ExamDetail exam_detail(const View& v, const Exam& e, const Viewer& view
   replies::ExamDetail exam = exam_detail(v, e);
   if (disclosure == Disclosure::clinical) {
     exam.assignable_readers = assignable_readers(v, e, viewer.person);
-    for (const Report& report : e.reports) {
-      if (report.kind != ReportKind::late || !room::has_duty(v.state, viewer.person)) continue;
-      if (room::needs_supervision(v.state, e, report.author))
-        exam.supervised_reports.push_back(report.id);
-    }
+    exam.supervised_reports = supervised_reports(v, e, viewer.person);
   } else {
     withhold_from(viewer, v.directory, exam);
     for (replies::DeliveryRow& delivery : exam.deliveries) {
