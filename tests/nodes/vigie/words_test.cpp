@@ -57,6 +57,13 @@ TEST_F(ActionCommands, EachIsAcceptedAsItsHelpDescribesIt) {
   }
 }
 
+TEST_F(ActionCommands, ARequestForP0IsDeclinedAsItsNoticeSays) {
+  const auto command = parse("fait N urgence MOTIF", Role::regulator);
+  ASSERT_TRUE(command) << command.error().what;
+  EXPECT_EQ(std::get<CloseTask>(*command).task, TaskKind::urgency_asked);
+  EXPECT_FALSE(parse("fait N annulation MOTIF", Role::regulator));
+}
+
 TEST_F(ActionCommands, TheTableFixesSomeMembersAndTheLineGivesTheOthers) {
   const std::pair<const char*, Command> cases[] = {
       {"annuler N parti", AnswerCancel{exam, true, "parti"}},
