@@ -152,7 +152,7 @@ function ActionDialog(props: ActionProps) {
       exam={exam.exam}
       {...draftOf(host.screen, action.name)}
       patient={patientLine(newest)}
-      text={hasText(effect) && tr(effect, patient, exam.reader, exam.asked_urgency.toUpperCase())}
+      text={hasText(effect) && tr(effect, patient, newest.reader, exam.asked_urgency.toUpperCase())}
       fields={fields}
       review={review}
       confirm={label}

@@ -79,7 +79,8 @@ export function FormDialog(props: FormDialogProps) {
 }
 
 function SavedForm(props: FormDialogProps) {
-  const draft: FormDraft = useDraft(props.exam ?? '', props.purpose ?? '', {}, {about: props.patient});
+  const {exam = '', purpose = '', isTextDraft, patient} = props;
+  const draft = useDraft<Values | string>(exam, purpose, isTextDraft ? '' : {}, {about: patient});
   return <OpenForm {...props} draft={draft} />;
 }
 

@@ -6,13 +6,19 @@ import {command, type Link} from '../common/link';
 import {procedureText} from '../common/patient';
 import {isOneOf} from '../common/states';
 import {moment} from '../common/time';
-import type {Exam, Note, Opinion as Reading} from '../common/types';
+import type {Exam, Note, Opinion as Reading, Row} from '../common/types';
 import {Button, Trouble, useAction} from '../design/controls';
 import {examText} from './facts';
 
 /** Whether the logged-in person has a changed order to acknowledge. */
 export function owesAck(exam: Exam | null) {
   return offers(exam, 'ack_change');
+}
+
+/** Why an exam has stopped. A hold's reason is a note: `reason` is then still that of the regulation. */
+export function reasonText({state, flags, reason = '', notes = []}: Row & Partial<Exam>) {
+  if (state !== 'HELD') return reason === 'joined' ? tr('code_joined') : reason;
+  return flags.includes('moved') ? '' : (notes.filter((one) => one.event === 'ExamHeld').pop()?.text ?? '');
 }
 
 /** The question of a child exam. The room asks for some readings itself, with a code. */

@@ -2,7 +2,7 @@
 
 import {useRef, useState, type ReactNode} from 'react';
 
-import {actionOf, offers} from '../actions/actions';
+import {actionOf, answered, offers} from '../actions/actions';
 import {AskText} from '../actions/form_dialog';
 import {placeName, tr} from '../common/labels';
 import {command, randomId, type Link} from '../common/link';
@@ -46,11 +46,12 @@ function Acknowledgement({exam, report}: {exam: Exam; report: Report}) {
 function SettleLate({exam, link, onDone, report}: ExamProps & {report: Report}) {
   const [state, run] = useAction();
   const [isAdopting, setIsAdopting] = useState(false);
+  const mayAdopt = !!answered(actionOf(exam, 'adopt_late'), {report: report.report});
   const settle = (adopt: boolean) =>
     command('settle_late', link.role, {exam: exam.exam, report: report.report, adopt}).then(onDone);
   return (
     <div className="actions">
-      {offers(exam, 'adopt_late') && <Button label={tr('adopt')} onClick={() => setIsAdopting(true)} />}
+      {mayAdopt && <Button label={tr('adopt')} onClick={() => setIsAdopting(true)} />}
       <Button label={tr('keep_mine')} onClick={() => run(() => settle(false))} disabled={state.isBusy} />
       <Trouble text={state.text} />
       {isAdopting && (

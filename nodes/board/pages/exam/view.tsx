@@ -12,7 +12,7 @@ import {Badge} from '../design/layout';
 import {CutNotes} from '../local/reports';
 import {ExamFacts, Flags, highlightedNotes} from './facts';
 import {FileTabs} from './file_tabs';
-import {AckChange, ExamNotes, Opinions, Question} from './history';
+import {AckChange, ExamNotes, Opinions, Question, reasonText} from './history';
 import {OpenImages} from './images';
 import {PatientBanner} from './patient_banner';
 import {Reports} from './reports';
@@ -53,7 +53,7 @@ function Standing({exam}: {exam: Exam}) {
   return (
     <div className="standing">
       <b>{state.charAt(0).toUpperCase() + state.slice(1)}</b>
-      <span className="soft">{[exam.reader, hasReason && exam.reason].filter(Boolean).join(' · ')}</span>
+      <span className="soft">{[exam.reader, hasReason && reasonText(exam)].filter(Boolean).join(' · ')}</span>
       <Flags exam={exam} />
       {exam.tasks.map(({task}) => (
         <Badge key={task} tone="warn">{`${tr('exam_tasks')} : ${tr('task_' + task)}`}</Badge>

@@ -2,6 +2,7 @@
 
 import {useEffect, useState, type FormEvent} from 'react';
 
+import {offers} from '../actions/actions';
 import {tr, trCount} from '../common/labels';
 import {command, type Link} from '../common/link';
 import {useDirectory} from '../common/queries';
@@ -107,7 +108,8 @@ export function CompletionForm({link, exam, isBlocked, onDone}: CompletionProps 
   const set = (key: string) => (value: string) => draft.set((before) => ({...before, [key]: value}));
   const count = parseImageCount(images);
   const isDoseOnly = canRecordDose(exam);
-  const canSend = !state.isBusy && (isDoseOnly ? !!dose.text || !!dose.error : !isBlocked);
+  const mayComplete = !isBlocked && offers(exam, 'acquisition_complete');
+  const canSend = !state.isBusy && (isDoseOnly ? !!dose.text || !!dose.error : mayComplete);
   const error = count || isDoseOnly ? dose.error : tr('making_count');
   const received = pacsProgress(exam).images;
   const send = (event: FormEvent) => {

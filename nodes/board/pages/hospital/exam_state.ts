@@ -42,10 +42,6 @@ export function since({state, timeline = [], received_at}: HospitalExam) {
   return timeline.filter((one) => entries[state]?.includes(one.event)).pop()?.at ?? received_at;
 }
 
-export function reasonText({reason = ''}: HospitalExam) {
-  return reason === 'joined' ? tr('code_joined') : reason;
-}
-
 export function nameOf(exam: HospitalExam) {
   return patientName(exam.sealed) || exam.exam;
 }

@@ -11,11 +11,12 @@ import {DraftStatus} from '../drafts/draft_status';
 import {useDraft} from '../drafts/drafts';
 import {reportsInForce, ReportTexts} from '../exam/brief';
 import {criticalCode} from '../exam/facts';
+import {reasonText} from '../exam/history';
 import {BeforeCut} from '../local/before_cut';
 import {WithPhones} from '../worklist/columns';
 import {classes, joined} from '../worklist/text';
 import {CardHeader} from './columns';
-import {hasDetails, isHandedOver, reasonText, since, supersededReport, type HospitalExam} from './exam_state';
+import {hasDetails, isHandedOver, since, supersededReport, type HospitalExam} from './exam_state';
 import {reportKey, type Need, type NeedKind} from './needs';
 
 interface NeedProps {
