@@ -7,8 +7,6 @@ import {tr} from '../common/labels';
 import {Field} from '../design/controls';
 import {Form} from './forms';
 
-/** The reply to `POST totp` */
-
 export function CodeForm({onCode}: {onCode: (code: string) => Promise<unknown>}) {
   const [code, setCode] = useState('');
   // Apps show the digits in groups.

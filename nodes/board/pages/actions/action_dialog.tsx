@@ -9,7 +9,7 @@ import {command, type Link, type Refused} from '../common/link';
 import {patientName} from '../common/patient';
 import {useDirectory, useExam} from '../common/queries';
 import type {Directory, Exam, Row} from '../common/types';
-import {Button, Trouble, useAction} from '../design/controls';
+import {Button, Check, Trouble, useAction} from '../design/controls';
 import {ChangedValues, ExamLine, PhonedResults} from '../exam/brief';
 import {patientLine} from '../exam/facts';
 import {
@@ -111,14 +111,11 @@ function useRiskReview(details: Exam | null, directory: Directory | null) {
     const content = risks.items.length > 0 && (
       <>
         <RiskList risks={risks} />
-        <label className="check">
-          <input
-            type="checkbox"
-            checked={confirmed === shown}
-            onChange={(event) => setConfirmed(event.target.checked ? shown : '')}
-          />
-          {tr('risks_seen')}
-        </label>
+        <Check
+          label={tr('risks_seen')}
+          isOn={confirmed === shown}
+          onChange={(isOn) => setConfirmed(isOn ? shown : '')}
+        />
       </>
     );
     return {content, isPassed: !!details && (!content || confirmed === shown)};

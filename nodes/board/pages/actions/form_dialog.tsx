@@ -23,6 +23,7 @@ export interface FormField {
   /** Until the user changes it. */
   value?: string;
   type?: string;
+  hint?: string;
   options?: Option[];
   /** The options are buttons, so that all can be read at once. */
   hasButtons?: boolean;
@@ -48,10 +49,13 @@ export interface Form {
   title: string;
   /** What will happen. */
   text?: ReactNode;
-  fields: FormField[];
+  fields?: FormField[];
   confirm: string;
   kind?: 'main' | 'danger';
   isWide?: boolean;
+  region?: string;
+  /** The confirmation waits for something other than the fields. */
+  isBlocked?: boolean;
   /** Shown above the fields. */
   children?: ReactNode;
   exam?: string;
@@ -85,7 +89,7 @@ function SavedForm(props: FormDialogProps) {
 }
 
 /** Only typed fields go into the draft: a choice that was saved may no longer be offered. */
-function useValues({fields, isTextDraft}: Form, draft?: FormDraft) {
+function useValues({fields = [], isTextDraft}: Form, draft?: FormDraft) {
   // A default that changes later, such as the time, must not change under the user's eyes.
   const [local, setLocal] = useState<Values>(() =>
     Object.fromEntries(fields.flatMap(({key, value}) => (value ? [[key, value]] : []))),
@@ -105,12 +109,12 @@ function OpenForm({draft, ...props}: FormDialogProps & {draft?: FormDraft}) {
   const [values, set] = useValues(props, draft);
   const [state, run] = useAction();
   const id = useId();
-  const shown = props.fields.filter(({when}) => !when || values[when.key] === when.value);
+  const shown = (props.fields ?? []).filter(({when}) => !when || values[when.key] === when.value);
   const answers = Object.fromEntries(shown.map(({key}) => [key, values[key].trim()]));
   const isValid = ({key, isOptional, maxBytes}: FormField) =>
     (isOptional || answers[key]) && !excessBytes(answers[key], maxBytes);
   const review = props.review?.(answers);
-  const isReady = shown.every(isValid) && (review?.isPassed ?? true) && !state.isBusy;
+  const isReady = shown.every(isValid) && (review?.isPassed ?? true) && !props.isBlocked && !state.isBusy;
   const submit = (event: FormEvent) => {
     event.preventDefault();
     event.stopPropagation();
@@ -125,6 +129,7 @@ function OpenForm({draft, ...props}: FormDialogProps & {draft?: FormDraft}) {
     <Dialog
       title={props.title}
       exam={props.exam}
+      region={props.region}
       isWide={props.isWide}
       actions={confirm}
       onClose={props.onClose}>

@@ -2,17 +2,18 @@
 
 import {useState} from 'react';
 
-import {reasonBytes} from '../actions/form_dialog';
-import {examHref} from '../common/address';
+import type {Values} from '../actions/actions';
+import {FormDialog, reasonField} from '../actions/form_dialog';
 import type {DeliveryIncident, FeedList, FeedRow} from '../common/api_types';
 import {placeName, tr, trCount} from '../common/labels';
 import {command, Refused} from '../common/link';
 import {usePolling, useReply} from '../common/queries';
 import {moment} from '../common/time';
-import {Button, Dialog, excessBytes, Field, Trouble, useAction} from '../design/controls';
+import {Button, Field} from '../design/controls';
 import {Badge, Panel, type Tone} from '../design/layout';
 import type {Column} from '../design/table';
 import {Urgency} from '../exam/context';
+import {ExamLink} from '../worklist/columns';
 import {Filters, Pending, Rows, setFilters, TextFilter, type TabProps} from './parts';
 import {matches, tabRoles} from './rules';
 
@@ -34,17 +35,14 @@ interface ResendProps {
 }
 
 function ResendDialog({exams, role, onClose, onDone}: ResendProps) {
-  const [typed, setTyped] = useState('');
-  const [reason, setReason] = useState('');
   const [sent, setSent] = useState<string[]>([]);
-  const [action, run] = useAction();
-  const wanted = exams.length ? exams : [typed.trim().toUpperCase()].filter(Boolean);
   // After a refusal, another attempt skips the exams that were queued.
-  const sendAll = async () => {
+  const resend = async ({typed, reason}: Values) => {
+    const wanted = exams.length ? exams : [typed.toUpperCase()];
     const refusals = [];
     for (const exam of wanted.filter((one) => !sent.includes(one))) {
       try {
-        await command('resend_report', role, {exam, reason: reason.trim()});
+        await command('resend_report', role, {exam, reason});
         setSent((before) => [...before, exam]);
       } catch (error) {
         if (!(error instanceof Refused) || error.code === 'unreachable') throw error;
@@ -52,37 +50,18 @@ function ResendDialog({exams, role, onClose, onDone}: ResendProps) {
       }
     }
     if (refusals.length) throw new Refused('refused', refusals.join(' ; '));
+    onDone(tr('admin_resent', wanted.join(', ')));
   };
-  const resend = async () => {
-    if (await run(sendAll)) onDone(tr('admin_resent', wanted.join(', ')));
-  };
-  const isReady = wanted.length > 0 && reason.trim() !== '' && !excessBytes(reason, reasonBytes);
+  const number = exams.length ? [] : [{key: 'typed', label: tr('admin_exam_number')}];
   return (
-    <Dialog
+    <FormDialog
       title={tr('admin_resend_title')}
+      text={exams.length ? tr('admin_resend_failed', exams.join(', ')) : tr('admin_resend_any')}
+      fields={[...number, {...reasonField(), hint: tr('admin_resend_reason')}]}
+      confirm={tr('admin_do_resend')}
+      onConfirm={resend}
       onClose={onClose}
-      actions={
-        <Button
-          label={tr('admin_do_resend')}
-          kind="main"
-          disabled={!isReady || action.isBusy}
-          onClick={resend}
-        />
-      }>
-      <p>{exams.length ? tr('admin_resend_failed', exams.join(', ')) : tr('admin_resend_any')}</p>
-      {exams.length === 0 && (
-        <Field label={tr('admin_exam_number')} value={typed} onChange={setTyped} isFirst />
-      )}
-      <Field
-        label={tr('reason')}
-        value={reason}
-        onChange={setReason}
-        maxBytes={reasonBytes}
-        hint={tr('admin_resend_reason')}
-        isFirst={exams.length > 0}
-      />
-      <Trouble text={action.text} />
-    </Dialog>
+    />
   );
 }
 
@@ -101,9 +80,7 @@ function deliveryColumns(resend: (exams: string[]) => void): Column<DeliveryInci
       title: tr('admin_exam'),
       cell: (row) => (
         <>
-          <a className="number" href={examHref(row.exam)}>
-            {row.exam}
-          </a>
+          <ExamLink exam={row.exam} />
           <small>{row.version ? tr('admin_version', row.version) : tr('admin_ending_notice')}</small>
         </>
       ),

@@ -2,12 +2,13 @@
 
 import {useState} from 'react';
 
+import {FormDialog} from '../actions/form_dialog';
 import type {Directory, KeyCandidate, KeyList, KeyRow, Person} from '../common/api_types';
 import {placeName, tr} from '../common/labels';
 import {call} from '../common/link';
 import {usePolling, useReply} from '../common/queries';
 import {moment} from '../common/time';
-import {Button, Dialog, Field, Trouble, useAction} from '../design/controls';
+import {Button, Check, Field} from '../design/controls';
 import {Badge, Line, Panel, type Tone} from '../design/layout';
 import {Table, type Column} from '../design/table';
 import {
@@ -55,7 +56,6 @@ function ConfirmDialog(props: KeyDialogProps & {candidate?: KeyCandidate; direct
   const [personId, setPersonId] = useState(String(candidate?.person_id || ''));
   const [verified, setVerified] = useState('');
   const expiry = useExpiry(list);
-  const [action, run] = useAction();
   const key = candidate?.public ?? publicKeyIn(pasted);
   const person = directory.people.find((one) => String(one.id) === personId);
   const isAccount = !!candidate || list.candidates.some((one) => one.public === key);
@@ -70,23 +70,18 @@ function ConfirmDialog(props: KeyDialogProps & {candidate?: KeyCandidate; direct
       until: expiry.until,
       replaces: replaced.map((one) => one.id),
     };
-    if (!(await run(() => call('keys/confirm', body)))) return;
+    await call('keys/confirm', body);
     props.onDone(
       tr(isAccount ? 'admin_confirmed_account' : 'admin_confirmed_key', owner.name, dateText(expiry.until)),
     );
   };
   return (
-    <Dialog
+    <FormDialog
       title={tr(replaced.length ? 'admin_confirm_reset' : 'admin_confirm_title')}
       onClose={props.onClose}
-      actions={
-        <Button
-          label={tr('admin_do_confirm')}
-          kind="main"
-          disabled={!person || key.length !== 40 || !expiry.until || verified !== claim || action.isBusy}
-          onClick={() => person && confirm(person)}
-        />
-      }>
+      confirm={tr('admin_do_confirm')}
+      isBlocked={!person || key.length !== 40 || !expiry.until || verified !== claim}
+      onConfirm={async () => person && confirm(person)}>
       <p className="callout">
         <b>{tr('admin_verify_first')}</b> {tr('admin_verify_how')}
       </p>
@@ -128,16 +123,12 @@ function ConfirmDialog(props: KeyDialogProps & {candidate?: KeyCandidate; direct
       {replaced.length > 0 && (
         <p className="warn">{tr('admin_replaces', replaced.map((one) => one.id).join(', '))}</p>
       )}
-      <label className="check">
-        <input
-          type="checkbox"
-          checked={verified === claim}
-          onChange={(event) => setVerified(event.target.checked ? claim : '')}
-        />
-        {tr('admin_verified')}
-      </label>
-      <Trouble text={action.text} />
-    </Dialog>
+      <Check
+        label={tr('admin_verified')}
+        isOn={verified === claim}
+        onChange={(isOn) => setVerified(isOn ? claim : '')}
+      />
+    </FormDialog>
   );
 }
 
@@ -153,28 +144,21 @@ function KeyFacts({row}: {row: KeyRow}) {
 
 function ExtendDialog({list, row, onClose, onDone}: KeyDialogProps & {row: KeyRow}) {
   const expiry = useExpiry(list);
-  const [action, run] = useAction();
   const extend = async () => {
     const body = {public: row.public, person_id: row.person_id, until: expiry.until};
-    if (await run(() => call('keys/confirm', body)))
-      onDone(tr('admin_confirmed_key', row.person, dateText(expiry.until)));
+    await call('keys/confirm', body);
+    onDone(tr('admin_confirmed_key', row.person, dateText(expiry.until)));
   };
   return (
-    <Dialog
+    <FormDialog
       title={tr('admin_extend_title')}
       onClose={onClose}
-      actions={
-        <Button
-          label={tr('admin_save')}
-          kind="main"
-          disabled={!expiry.until || action.isBusy}
-          onClick={extend}
-        />
-      }>
+      confirm={tr('admin_save')}
+      isBlocked={!expiry.until}
+      onConfirm={extend}>
       <KeyFacts row={row} />
       {expiry.field}
-      <Trouble text={action.text} />
-    </Dialog>
+    </FormDialog>
   );
 }
 
@@ -185,31 +169,24 @@ function RevokeDialog({
   onClose,
   onDone,
 }: KeyDialogProps & {row: KeyRow; isReset: boolean}) {
-  const [action, run] = useAction();
   const revoke = async () => {
-    if (await run(() => call('keys/revoke', {id: row.id})))
-      onDone(tr(isReset ? 'admin_was_reset' : 'admin_revoked', row.person, row.id));
+    await call('keys/revoke', {id: row.id});
+    onDone(tr(isReset ? 'admin_was_reset' : 'admin_revoked', row.person, row.id));
   };
   return (
-    <Dialog
+    <FormDialog
       title={tr(isReset ? 'admin_reset_title' : 'admin_revoke_title')}
       onClose={onClose}
-      actions={
-        <Button
-          label={tr(isReset ? 'admin_reset_now' : 'admin_revoke_now')}
-          kind="danger"
-          disabled={action.isBusy}
-          onClick={revoke}
-        />
-      }>
+      confirm={tr(isReset ? 'admin_reset_now' : 'admin_revoke_now')}
+      kind="danger"
+      onConfirm={revoke}>
       <p className="callout alert">
         {tr('admin_revoke_warning')} {row.kind === 'account' && tr('admin_drafts_lost')}{' '}
         {row.id === list.own_key && <b>{tr('admin_revoke_own')}</b>}
       </p>
       <KeyFacts row={row} />
       {isReset && <p>{tr('admin_reset_steps')}</p>}
-      <Trouble text={action.text} />
-    </Dialog>
+    </FormDialog>
   );
 }
 

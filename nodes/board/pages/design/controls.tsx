@@ -180,6 +180,22 @@ export function Field(props: {
   );
 }
 
+interface CheckProps {
+  label: string;
+  isOn: boolean;
+  onChange: (isOn: boolean) => void;
+  /** Names the warning that the box confirms. */
+  confirm?: string;
+}
+
+export function Check({label, isOn, onChange, confirm}: CheckProps) {
+  return (
+    <label className={confirm ? 'check warn' : 'check'}>
+      <input type="checkbox" checked={isOn} onChange={() => onChange(!isOn)} data-confirm={confirm} /> {label}
+    </label>
+  );
+}
+
 /** What went wrong, read out at once. */
 export function Trouble(props: {text: string}) {
   const box = useRef<HTMLParagraphElement>(null);
@@ -201,23 +217,16 @@ export function useAction(): [
   (what: () => Promise<unknown>) => Promise<boolean>,
 ] {
   const [state, setState] = useState({isBusy: false, text: ''});
-  const isThere = useRef(true);
-  useEffect(() => {
-    isThere.current = true;
-    return () => {
-      isThere.current = false;
-    };
-  }, []);
   const run = async (what: () => Promise<unknown>): Promise<boolean> => {
     setState({isBusy: true, text: ''});
     try {
       await what();
-      if (isThere.current) setState({isBusy: false, text: ''});
+      setState({isBusy: false, text: ''});
       return true;
     } catch (error) {
       const refused = error as Refused;
       const text = refused.code === 'unreachable' ? tr('unreachable') : refused.message || refused.code;
-      if (isThere.current) setState({isBusy: false, text});
+      setState({isBusy: false, text});
       return false;
     }
   };

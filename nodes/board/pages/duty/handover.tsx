@@ -4,7 +4,7 @@ import type {FormField} from '../actions/form_dialog';
 import {addTexts, tr} from '../common/labels';
 import {hasRole} from '../common/roles';
 import {age, moment} from '../common/time';
-import {Button, Dialog, Trouble, useAction} from '../design/controls';
+import {Button, Trouble, useAction} from '../design/controls';
 import {Icon} from '../design/icons';
 import {OpenExams} from './handover_sheet';
 import {isOfferedDuty, mayTakeDuty, untilSuccession} from './situation';
@@ -121,7 +121,7 @@ function personField(key: string, options: [string, string][]): FormField {
 
 /** Takes the duty if the user may, or else hands it over. */
 export function openHandover(view: DutyView) {
-  if (mayTakeDuty(view)) return view.open((now) => <TakeDialog view={now} />);
+  if (mayTakeDuty(view)) return openTaking(view);
   if (!view.heads) return undefined;
   return openAsk(view, (now) => ({
     title: tr('duty_pass'),
@@ -147,27 +147,22 @@ function openDeputy(view: DutyView) {
 }
 
 /** The listed exams count as seen. One that arrives meanwhile is added to the list, and taken with it. */
-function TakeDialog({view}: ViewProps) {
-  const [state, run] = useAction();
-  const {duty, room} = view;
-  const take = () =>
-    run(async () => {
-      await view.send('take_duty', {
-        number: duty.number,
-        seen: room.rows.slice(0, seenMax).map((row) => row.exam),
-      });
-      view.confirm(tr('duty_guard_mine'));
-      view.open(null);
-    });
-  return (
-    <Dialog
-      title={tr('duty_take')}
-      isWide
-      onClose={() => view.open(null)}
-      actions={<Button label={tr('duty_take_seen')} kind="main" disabled={state.isBusy} onClick={take} />}>
-      <p>{tr(duty.head ? 'duty_take_how' : 'duty_take_free', duty.head)}</p>
-      <OpenExams view={view} />
-      <Trouble text={state.text} />
-    </Dialog>
-  );
+function openTaking(view: DutyView) {
+  openAsk(view, (now) => ({
+    title: tr('duty_take'),
+    isWide: true,
+    children: (
+      <>
+        <p>{tr(now.duty.head ? 'duty_take_how' : 'duty_take_free', now.duty.head)}</p>
+        <OpenExams view={now} />
+      </>
+    ),
+    confirm: tr('duty_take_seen'),
+    run: () =>
+      now.send('take_duty', {
+        number: now.duty.number,
+        seen: now.room.rows.slice(0, seenMax).map((row) => row.exam),
+      }),
+    done: () => tr('duty_guard_mine'),
+  }));
 }

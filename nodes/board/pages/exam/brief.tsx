@@ -104,26 +104,10 @@ export function ExamLine({exam}: {exam: Row | Exam | Card}) {
   );
 }
 
-/**
- * Says in a dialog which patient it is about.
- * @param props more: drawn below, once the details are loaded
- */
-export function ExamBrief({
-  link,
-  row,
-  more: More,
-}: {
-  link: Link;
-  row: Row;
-  more?: ComponentType<{exam: Exam}>;
-}) {
+/** Says in a dialog which patient it is about. */
+export function ExamBrief({link, row}: {link: Link; row: Row}) {
   const [exam] = useExam(link, row.exam);
-  return (
-    <>
-      <ExamLine exam={exam || row} />
-      {exam && More && <More exam={exam} />}
-    </>
-  );
+  return <ExamLine exam={exam ?? row} />;
 }
 
 /** Old and new values. The room notes those that changed after the protocol, whatever the source. */

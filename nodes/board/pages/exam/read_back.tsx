@@ -8,7 +8,7 @@ import {addTexts, placeName, tr} from '../common/labels';
 import {call, type Link} from '../common/link';
 import {useExam} from '../common/queries';
 import type {Card, Exam} from '../common/types';
-import {Button, Dialog, excessBytes, Field, Trouble, useAction} from '../design/controls';
+import {Button, Check, Dialog, excessBytes, Field, Trouble, useAction} from '../design/controls';
 import {Line} from '../design/layout';
 import type {DraftHandle} from '../drafts/drafts';
 import {preliminaryWarning} from '../local/mode';
@@ -122,24 +122,6 @@ function useDecoded(exam: Card | Exam, text: string): {decoded?: Decoded; error?
     };
   }, [question]);
   return reply.question === question ? reply : {};
-}
-
-function Check({
-  label,
-  isOn,
-  onChange,
-  confirm,
-}: {
-  label: string;
-  isOn: boolean;
-  onChange: () => void;
-  confirm?: string;
-}) {
-  return (
-    <label className={confirm ? 'check warn' : 'check'}>
-      <input type="checkbox" checked={isOn} onChange={onChange} data-confirm={confirm} /> {label}
-    </label>
-  );
 }
 
 /** Phoned results and other readers' texts, which the new text must not contradict unknowingly. */

@@ -3,10 +3,11 @@
 import {useEffect, useState, type FormEvent} from 'react';
 
 import {offers} from '../actions/actions';
+import {FormDialog} from '../actions/form_dialog';
 import {tr, trCount} from '../common/labels';
 import {command, type Link} from '../common/link';
 import {useDirectory} from '../common/queries';
-import {Button, Dialog, excessBytes, Field, Trouble, useAction} from '../design/controls';
+import {excessBytes, Field, Trouble, useAction} from '../design/controls';
 import {Icon} from '../design/icons';
 import {useDraft} from '../drafts/drafts';
 import {ExamLine} from '../exam/brief';
@@ -171,27 +172,19 @@ export function CompletionForm({link, exam, isBlocked, onDone}: CompletionProps 
 /** The dose of an exam whose images are already complete. */
 export function DoseDialog({link, exam, onDone, onClose}: CompletionProps & {onClose: () => void}) {
   const dose = useDose(exam);
-  const [state, run] = useAction();
-  const isReady = !!dose.text && !dose.error && canRecordDose(exam) && !state.isBusy;
-  const send = () => isReady && run(() => dose.send(link).then(onDone));
-  const submit = (event: FormEvent) => {
-    event.preventDefault();
-    send();
-  };
   useEffect(() => document.querySelector<HTMLElement>('dialog[open] [data-purpose=dose]')?.focus(), []);
   return (
-    <Dialog
+    <FormDialog
       title={`${tr('action_record_dose')} · ${nameOf(exam)}`}
       exam={exam.exam}
       onClose={onClose}
-      actions={<Button label={tr('making_dose_save')} kind="main" disabled={!isReady} onClick={send} />}>
+      confirm={tr('making_dose_save')}
+      isBlocked={!dose.text || !!dose.error || !canRecordDose(exam)}
+      onConfirm={() => dose.send(link).then(onDone)}>
       <ExamLine exam={exam} />
-      <form className="fields" onSubmit={submit}>
-        {dose.fields}
-        <button type="submit" hidden />
-      </form>
+      <div className="fields">{dose.fields}</div>
       {isSigned(exam) && <p className="warn">{tr('making_dose_late')}</p>}
-      <Trouble text={dose.error || state.text} />
-    </Dialog>
+      {dose.error && <Trouble text={dose.error} />}
+    </FormDialog>
   );
 }

@@ -7,7 +7,7 @@ import {tr} from '../common/labels';
 import {call, randomId} from '../common/link';
 import {useDirectory} from '../common/queries';
 import {clock} from '../common/time';
-import {Button, Field, Trouble, useAction} from '../design/controls';
+import {Button, Check, Field, Trouble, useAction} from '../design/controls';
 import {DraftStatus} from '../drafts/draft_status';
 import {useDraft} from '../drafts/drafts';
 import {readBirthDate, useBirthDate} from '../exam/birth_date';
@@ -126,10 +126,7 @@ function What(props: PartProps & {hospital: string}) {
       />
       {kind.startsWith('US') && <Recourse hospital={hospital} birth={birth} />}
       {wantsUltrasound(form, birth) && (
-        <label className="check">
-          <input type="checkbox" checked={!!form.instead} onChange={toggle} />{' '}
-          {tr('hospital_ultrasound_first')}
-        </label>
+        <Check label={tr('hospital_ultrasound_first')} isOn={!!form.instead} onChange={toggle} />
       )}
       <Choice
         label={tr('request_side')}

@@ -4,6 +4,7 @@ import './local.css';
 
 import {useEffect, useRef, useState} from 'react';
 
+import {FormDialog} from '../actions/form_dialog';
 import {href} from '../common/address';
 import {useAlarm} from '../common/alarms';
 import type {LocalMode, LocalRoom} from '../common/api_types';
@@ -13,13 +14,13 @@ import {useDirectory, useLinkState, usePolling, useReply} from '../common/querie
 import {useAddress} from '../common/router';
 import {chime} from '../common/sound';
 import {ageInWords, moment} from '../common/time';
-import {Button, Dialog, Trouble, useAction} from '../design/controls';
+import {Button} from '../design/controls';
 import {notify} from '../design/notices';
 import {PhoneLink} from '../worklist/columns';
-import './labels';
 import {SharedRoomLink} from './shared_waiting';
 import {useStoredChangePolling} from './stored_changes';
 import {useWaitingRequests} from './waiting_requests';
+import './labels';
 
 interface BannerProps {
   link: Link;
@@ -27,18 +28,14 @@ interface BannerProps {
 }
 
 function ConfirmDialog({site, onClose}: {site: string; onClose: () => void}) {
-  const [state, run] = useAction();
   const others = useDirectory()?.sites.filter((one) => one.name !== site) ?? [];
-  const confirm = () => run(() => call('local/confirm', {}).then(onClose));
-  const action = (
-    <Button label={tr('local_confirm_now')} kind="main" disabled={state.isBusy} onClick={confirm} />
-  );
   return (
-    <Dialog
+    <FormDialog
       title={tr('local_confirm_title', placeName(site))}
       region="confirm-alone"
       onClose={onClose}
-      actions={action}>
+      confirm={tr('local_confirm_now')}
+      onConfirm={() => call('local/confirm', {}).then(onClose)}>
       <div className="callout">
         <b>{tr('local_confirm_phone')}</b>
         <ul>
@@ -51,8 +48,7 @@ function ConfirmDialog({site, onClose}: {site: string; onClose: () => void}) {
       </div>
       <p>{tr('local_confirm_how')}</p>
       <p>{tr('local_confirm_risk')}</p>
-      <Trouble text={state.text} />
-    </Dialog>
+    </FormDialog>
   );
 }
 

@@ -2,6 +2,7 @@
 
 import {useState, type FormEvent} from 'react';
 
+import {FormDialog} from '../actions/form_dialog';
 import {tr} from '../common/labels';
 import {command, type Link} from '../common/link';
 import {patientAge, patientName} from '../common/patient';
@@ -70,13 +71,12 @@ function MergeDialog({screen, exam, onDone}: MergeProps) {
   const isPhoned = exam.flags.includes('phoned');
   const title = tr('reg_join_title', exam.exam);
 
-  const send = (fields: object) =>
-    run(async () => {
-      await command('link_order', link.role, fields);
-      screen.closeDialog();
-      screen.confirm(tr('reg_joined', exam.exam));
-      onDone();
-    });
+  const send = async (fields: object) => {
+    await command('link_order', link.role, fields);
+    screen.closeDialog();
+    screen.confirm(tr('reg_joined', exam.exam));
+    onDone();
+  };
   const sendKey = (name: string | undefined, number: string) =>
     send({exam: exam.exam, key: {legal_entity: hospital?.legal_entity ?? 0, authority: name, number}});
   const mergeWith = (second: Exam) =>
@@ -85,25 +85,22 @@ function MergeDialog({screen, exam, onDone}: MergeProps) {
       : send({exam: second.exam, same: exam.exam});
   const submit = (event: FormEvent) => {
     event.preventDefault();
-    if (order.trim()) sendKey(authority, order.trim());
+    if (order.trim()) run(() => sendKey(authority, order.trim()));
   };
 
   if (other && details) {
     const sideOf = (one: Exam) => ({title: one.exam, detail: describe(one), patient: one.sealed?.patient});
-    const confirm = (
-      <Button
-        label={tr('reg_join_both')}
-        kind="danger"
-        disabled={state.isBusy}
-        onClick={() => mergeWith(other)}
-      />
-    );
     return (
-      <Dialog key="confirm" exam={exam.exam} title={title} onClose={() => setOther(null)} actions={confirm}>
+      <FormDialog
+        exam={exam.exam}
+        title={title}
+        confirm={tr('reg_join_both')}
+        kind="danger"
+        onConfirm={() => mergeWith(other)}
+        onClose={() => setOther(null)}>
         <p className="warn">{tr('reg_join_how')}</p>
         <IdentityComparison sides={[sideOf(details), sideOf(other)]} />
-        <Trouble text={state.text} />
-      </Dialog>
+      </FormDialog>
     );
   }
   return (

@@ -3,8 +3,8 @@
 
 import {useEffect, useState, type FormEvent} from 'react';
 
-import {offers} from '../actions/actions';
-import {reasonBytes} from '../actions/form_dialog';
+import {offers, type Values} from '../actions/actions';
+import {FormDialog, reasonField} from '../actions/form_dialog';
 import type {SearchResults, SearchRow, Study, StudyList, UnmatchedStudy} from '../common/api_types';
 import {placeName, tr} from '../common/labels';
 import {call, command} from '../common/link';
@@ -12,7 +12,7 @@ import {patientAge, patientName} from '../common/patient';
 import {useExam, useReply} from '../common/queries';
 import {moment} from '../common/time';
 import type {Exam} from '../common/types';
-import {Button, Dialog, excessBytes, Field, Trouble, useAction} from '../design/controls';
+import {Button, Check, Dialog, Field, Trouble, useAction} from '../design/controls';
 import {examText} from '../exam/facts';
 import {UrgencyCode} from '../worklist/columns';
 import {joined} from '../worklist/text';
@@ -61,62 +61,45 @@ function DecisionDialog({screen, action, hospital, depth, ...decision}: Decision
   const path = action === 'link' ? `studies?establishment=${encodeURIComponent(hospital)}` : '';
   const [list] = useReply<StudyList>(link, path, isStudyEvent);
   const study = list?.studies.find((one) => one.study === decision.study.study) ?? decision.study;
-  const [reason, setReason] = useState('');
   const [checkedKey, setCheckedKey] = useState('');
-  const [state, run] = useAction();
 
   const sides = sidesOf(study, exam);
   const comparisons = compareIdentities(sides.map((side) => side.patient ?? undefined));
   const key = JSON.stringify(comparisons);
   const needsCheck = action === 'link' && needsIdentityCheck(comparisons);
   const isShown = !decision.exam || !!exam;
-  const text = reason.trim();
-  const isReady =
-    isShown &&
-    !!text &&
-    !excessBytes(text, reasonBytes) &&
-    (!needsCheck || checkedKey === key) &&
-    !state.isBusy;
   const target = decision.exam ? {exam: decision.exam} : {establishment: hospital};
-  const send = () =>
-    isReady &&
-    run(async () => {
-      await command('settle_study', link.role, {...target, study: study.study, action, reason: text});
-      for (let i = 0; i < depth; i++) screen.closeDialog();
-      screen.confirm(tr(`reg_study_${action}_done`, decision.exam));
-    });
-  const submit = (event: FormEvent) => {
-    event.preventDefault();
-    send();
+  const send = async ({reason}: Values) => {
+    await command('settle_study', link.role, {...target, study: study.study, action, reason});
+    for (let i = 0; i < depth; i++) screen.closeDialog();
+    screen.confirm(tr(`reg_study_${action}_done`, decision.exam));
   };
+  const check = needsCheck && (
+    <Check
+      label={tr('reg_study_checked')}
+      confirm="identity"
+      isOn={checkedKey === key}
+      onChange={(isOn) => setCheckedKey(isOn ? key : '')}
+    />
+  );
   const label = tr(`reg_study_${action}_confirm`);
-  const kind = action === 'link' && !needsCheck ? 'main' : 'danger';
   return (
-    <Dialog
+    <FormDialog
       title={joined(label, decision.exam || placeName(hospital))}
       exam={decision.exam}
       region="study-decision"
       isWide={sides.length > 2}
       onClose={screen.closeDialog}
-      actions={<Button label={label} kind={kind} disabled={!isReady} onClick={send} />}>
+      text={tr(`reg_study_${action}_how`)}
+      fields={[reasonField()]}
+      review={() => ({content: check, isPassed: isShown && (!needsCheck || checkedKey === key)})}
+      confirm={label}
+      kind={action === 'link' && !needsCheck ? 'main' : 'danger'}
+      onConfirm={send}>
       {isShown ? <IdentityComparison sides={sides} /> : <p className="soft">{tr('loading')}</p>}
       {study.patients.length > 1 && <p className="callout alert">{tr('reg_study_two_patients')}</p>}
-      <p>{tr(`reg_study_${action}_how`)}</p>
-      <form onSubmit={submit}>
-        <Field label={tr('reason')} value={reason} onChange={setReason} maxBytes={reasonBytes} isFirst />
-      </form>
-      {needsCheck && (
-        <label className="check warn">
-          <input
-            type="checkbox"
-            checked={checkedKey === key}
-            onChange={(event) => setCheckedKey(event.target.checked ? key : '')}
-          />
-          {tr('reg_study_checked')}
-        </label>
-      )}
-      <Trouble text={state.text || refusal?.message || ''} />
-    </Dialog>
+      {refusal && <Trouble text={refusal.message} />}
+    </FormDialog>
   );
 }
 

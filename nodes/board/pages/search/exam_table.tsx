@@ -10,9 +10,10 @@ import {clock} from '../common/time';
 import {Badge} from '../design/layout';
 import {Table, type Column} from '../design/table';
 import {examName, Side} from '../exam/facts';
-import '../local/labels';
 import {StoredMessages} from '../local/stored_changes';
+import {ExamLink} from '../worklist/columns';
 import {birthText, stateText, stateTone, turnaroundText} from './cells';
+import '../local/labels';
 
 type Cell = (row: SearchRow) => ReactNode;
 
@@ -22,9 +23,7 @@ const date: Cell = ({exam, received_at}) => (
       {new Date(received_at).toLocaleDateString('fr-FR')} <span className="soft">{clock(received_at)}</span>
     </span>
     <small>
-      <a className="number" href={examHref(exam)}>
-        {exam}
-      </a>
+      <ExamLink exam={exam} />
     </small>
   </>
 );
