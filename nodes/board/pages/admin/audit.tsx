@@ -7,6 +7,7 @@ import type {AuditPage, AuditRecord, Directory} from '../common/api_types';
 import {addTexts, hasText, placeName, tr} from '../common/labels';
 import {call, type Refused} from '../common/link';
 import {navigate} from '../common/router';
+import {dateText} from '../common/time';
 import {Button, Field} from '../design/controls';
 import {Empty, Panel} from '../design/layout';
 import {Table, type Column} from '../design/table';
@@ -24,7 +25,6 @@ addTexts({
     'Tous les centres, du plus ancien au plus récent. Votre consultation est elle-même enregistrée.',
     'All centres, oldest first. Your query is itself recorded.',
   ],
-  admin_next_records: ['Afficher la suite', 'Show more'],
   admin_none_yet: [
     'Rien jusqu’ici : le journal n’est pas encore lu en entier',
     'Nothing so far: the trail has not been read to its end',
@@ -199,7 +199,7 @@ function AuditForm({
       <Field label={tr('admin_exam_number')} {...field('exam')} />
       <Field label={tr('admin_order_number')} {...field('order')} />
       <Field
-        label={tr('admin_person')}
+        label={tr('person')}
         options={[['', tr('admin_anybody')], ...personOptions(directory)]}
         {...field('person')}
       />
@@ -237,9 +237,7 @@ function auditColumns(): Column<AuditRecord>[] {
     </>
   );
   const time = (at: string) => (
-    <span className="number">
-      {twoLines(new Date(at).toLocaleTimeString('fr-FR'), new Date(at).toLocaleDateString('fr-FR'))}
-    </span>
+    <span className="number">{twoLines(new Date(at).toLocaleTimeString('fr-FR'), dateText(at))}</span>
   );
   const person = (row: AuditRecord) =>
     row.name ||
@@ -248,7 +246,7 @@ function auditColumns(): Column<AuditRecord>[] {
       : tr(row.kind === 'login' ? 'unknown' : 'admin_system'));
   return [
     {title: tr('admin_time'), cell: (row) => time(row.time)},
-    {title: tr('admin_person'), cell: (row) => twoLines(person(row), row.role && tr('role_' + row.role))},
+    {title: tr('person'), cell: (row) => twoLines(person(row), row.role && tr('role_' + row.role))},
     {
       title: tr('admin_action'),
       cell: (row) => (
@@ -266,7 +264,7 @@ function auditColumns(): Column<AuditRecord>[] {
       ),
     },
     {
-      title: tr('admin_exam'),
+      title: tr('exam'),
       cell: (row) =>
         row.exam && (
           <a className="number" href={href('admin', 'audit', {exam: row.exam})}>
@@ -280,7 +278,7 @@ function auditColumns(): Column<AuditRecord>[] {
       cell: (row) => twoLines(placeName(row.hospital), row.order),
     },
     {
-      title: tr('admin_centre'),
+      title: tr('centre'),
       from: 'tablet',
       cell: (row) => twoLines(placeName(row.centre), tr('admin_line', row.sequence)),
     },
@@ -329,7 +327,7 @@ export function AuditTab({link, address, directory}: TabProps) {
         )}
         {next && (
           <div className="admin-footer">
-            <Button label={tr('admin_next_records')} disabled={isBusy} onClick={() => load(next)} />
+            <Button label={tr('show_more')} disabled={isBusy} onClick={() => load(next)} />
           </div>
         )}
       </Panel>

@@ -54,10 +54,10 @@ function Listing<T>({
 const personColumns = (): TextColumn<Person>[] => [
   {title: tr('admin_name'), text: (row) => row.name},
   {title: tr('admin_roles'), text: (row) => row.role_names?.map(roleText).join(', ')},
-  {title: tr('admin_centre'), from: 'tablet', text: (row) => placeName(row.site)},
+  {title: tr('centre'), from: 'tablet', text: (row) => placeName(row.site)},
   {title: tr('admin_hospital'), from: 'tablet', text: (row) => placeName(row.establishment)},
   {title: 'RPPS', from: 'laptop', text: (row) => row.rpps, show: asNumber},
-  {title: tr('admin_number'), isNumeric: true, text: (row) => row.id},
+  {title: tr('number'), isNumeric: true, text: (row) => row.id},
 ];
 
 const hospitalColumns = ({sites}: Directory): TextColumn<Establishment>[] => [
@@ -85,8 +85,8 @@ const centreColumns = (): TextColumn<Site>[] => [
 const protocolColumns = (): TextColumn<Protocol>[] => [
   {title: tr('admin_name'), text: (row) => row.name},
   {title: tr('admin_code'), from: 'tablet', text: (row) => row.code, show: asCode},
-  {title: tr('admin_modality'), text: (row) => modalityText(row.modality)},
-  {title: tr('admin_region'), from: 'tablet', text: (row) => row.region && tr('region_' + row.region)},
+  {title: tr('modality'), text: (row) => modalityText(row.modality)},
+  {title: tr('field_region'), from: 'tablet', text: (row) => row.region && tr('region_' + row.region)},
   {title: tr('admin_skill'), from: 'laptop', text: (row) => tr('skill_' + row.skill)},
   {
     title: tr('admin_pathway'),

@@ -55,7 +55,7 @@ function ResendDialog({exams, role, onClose, onDone}: ResendProps) {
   const number = exams.length ? [] : [{key: 'typed', label: tr('admin_exam_number')}];
   return (
     <FormDialog
-      title={tr('admin_resend_title')}
+      title={tr('action_resend_report')}
       text={exams.length ? tr('admin_resend_failed', exams.join(', ')) : tr('admin_resend_any')}
       fields={[...number, {...reasonField(), hint: tr('admin_resend_reason')}]}
       confirm={tr('admin_do_resend')}
@@ -77,16 +77,16 @@ function hospitalCell(name: string, phone?: string) {
 function deliveryColumns(resend: (exams: string[]) => void): Column<DeliveryIncident>[] {
   return [
     {
-      title: tr('admin_exam'),
+      title: tr('exam'),
       cell: (row) => (
         <>
           <ExamLink exam={row.exam} />
-          <small>{row.version ? tr('admin_version', row.version) : tr('admin_ending_notice')}</small>
+          <small>{row.version ? tr('report_version', row.version) : tr('admin_ending_notice')}</small>
         </>
       ),
     },
     {
-      title: tr('admin_urgency'),
+      title: tr('field_urgency'),
       from: 'tablet',
       cell: (row) => row.urgency && <Urgency value={row.urgency} />,
     },

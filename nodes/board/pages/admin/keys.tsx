@@ -7,20 +7,11 @@ import type {Directory, KeyCandidate, KeyList, KeyRow, Person} from '../common/a
 import {placeName, tr} from '../common/labels';
 import {call} from '../common/link';
 import {usePolling, useReply} from '../common/queries';
-import {moment} from '../common/time';
+import {dateText, moment} from '../common/time';
 import {Button, Check, Field} from '../design/controls';
 import {Badge, Line, Panel, type Tone} from '../design/layout';
 import {Table, type Column} from '../design/table';
-import {
-  dateText,
-  Filters,
-  Pending,
-  personOptions,
-  Rows,
-  setFilters,
-  TextFilter,
-  type TabProps,
-} from './parts';
+import {Filters, Pending, personOptions, Rows, setFilters, TextFilter, type TabProps} from './parts';
 import {dayOf, listedKeys, publicKeyIn, replacedKeys, timestampOf} from './rules';
 
 interface KeyDialogProps {
@@ -135,7 +126,7 @@ function ConfirmDialog(props: KeyDialogProps & {candidate?: KeyCandidate; direct
 function KeyFacts({row}: {row: KeyRow}) {
   return (
     <dl>
-      <Line label={tr('admin_person')}>{row.person}</Line>
+      <Line label={tr('person')}>{row.person}</Line>
       <Line label={tr('admin_type')}>{tr('admin_key_named', tr('admin_kind_' + row.kind), row.id)}</Line>
       <Line label={tr('admin_current_end')}>{dateText(row.until) || tr('admin_no_end')}</Line>
     </dl>
@@ -153,7 +144,7 @@ function ExtendDialog({list, row, onClose, onDone}: KeyDialogProps & {row: KeyRo
     <FormDialog
       title={tr('admin_extend_title')}
       onClose={onClose}
-      confirm={tr('admin_save')}
+      confirm={tr('save')}
       isBlocked={!expiry.until}
       onConfirm={extend}>
       <KeyFacts row={row} />
@@ -278,7 +269,7 @@ function KeyActions({row, open}: {row: KeyRow; open: Open}) {
 function keyColumns(list: KeyList, open: Open): Column<KeyRow>[] {
   return [
     {
-      title: tr('admin_person'),
+      title: tr('person'),
       cell: (row) => (
         <>
           {row.person} {row.id === list.own_key && <Badge tone="info">{tr('admin_own_key')}</Badge>}
@@ -302,7 +293,7 @@ function keyColumns(list: KeyList, open: Open): Column<KeyRow>[] {
       ),
     },
     {title: tr('admin_key_start'), from: 'laptop', cell: (row) => <code>{row.public.slice(0, 10)}</code>},
-    {title: tr('admin_number'), from: 'laptop', isNumeric: true, cell: (row) => row.id},
+    {title: tr('number'), from: 'laptop', isNumeric: true, cell: (row) => row.id},
     {title: tr('admin_actions'), isNumeric: true, cell: (row) => <KeyActions row={row} open={open} />},
   ];
 }

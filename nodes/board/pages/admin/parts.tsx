@@ -10,7 +10,7 @@ import {navigate} from '../common/router';
 import type {SectionProps} from '../common/screen';
 import {Button, Field} from '../design/controls';
 import {Empty} from '../design/layout';
-import {Table, type Column} from '../design/table';
+import {Table, type TableProps} from '../design/table';
 
 export interface TabProps extends SectionProps {
   /** The whole directory; null while it loads. */
@@ -45,17 +45,10 @@ export function Pending({refused}: {refused?: Refused | null}) {
   return <Empty icon={refused ? 'alert' : 'clock'} title={refused?.message ?? tr('loading')} />;
 }
 
-interface RowsProps<T> {
-  caption: string;
-  columns: Column<T>[];
-  rows: T[];
-  keyOf: (row: T) => string;
-}
-
 const rowsPerStep = 100;
 
 /** A table that shows a long list in steps. */
-export function Rows<T>({rows, ...table}: RowsProps<T>) {
+export function Rows<T>({rows, ...table}: TableProps<T>) {
   const [count, setCount] = useState(rowsPerStep);
   if (rows.length === 0) return <Empty icon="search" title={tr('admin_no_match')} />;
   return (
@@ -71,11 +64,6 @@ export function Rows<T>({rows, ...table}: RowsProps<T>) {
       )}
     </>
   );
-}
-
-/** "23/11/2026", on this machine's clock. */
-export function dateText(at: string) {
-  return at && new Date(at).toLocaleDateString('fr-FR');
 }
 
 /** The options of a choice of person, by name. */

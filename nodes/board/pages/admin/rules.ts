@@ -2,6 +2,7 @@
 
 import type {Query} from '../common/address';
 import type {AuditCriteria, AuditKind, KeyRow, Role} from '../common/api_types';
+import {folded} from '../worklist/text';
 
 /** The nodes enforce access. These lists choose the first tab, and let the others say who may open them. */
 export const tabRoles = {
@@ -22,8 +23,6 @@ export function mayOpen(tab: TabName, roles: Role[]) {
 export function currentTab(item: string, roles: Role[]): TabName {
   return tabNames.find((tab) => tab === item) ?? tabNames.find((tab) => mayOpen(tab, roles)) ?? 'directory';
 }
-
-const folded = (text: string) => text.normalize('NFD').replace(/\p{M}/gu, '').toLowerCase();
 
 /** Whether each word of the filter is in one of the texts, whatever its case and accents. */
 export function matches(filter: string, texts: (string | number | undefined)[]) {

@@ -16,7 +16,7 @@ import {useDirectory, useReply} from '../common/queries';
 import {navigate} from '../common/router';
 import type {SectionProps} from '../common/screen';
 import {Field} from '../design/controls';
-import {Badge, Empty, PageHeader, Panel, Stat, Tabs} from '../design/layout';
+import {Badge, Empty, PageHeader, Panel, Refusal, Stat, Tabs} from '../design/layout';
 import {Table, type Column} from '../design/table';
 import {
   countNights,
@@ -77,7 +77,7 @@ function HoursPanel({plan, tolerance}: PlanProps) {
       />
       <p className="capacity-note">{tr('capacity_hours_note', tolerance)}</p>
       <details>
-        <summary>{tr('capacity_table')}</summary>
+        <summary>{tr('show_table')}</summary>
         <Table caption={title} rows={hours} keyOf={(row) => String(row.hour)} columns={hourTableColumns()} />
       </details>
     </Panel>
@@ -147,7 +147,7 @@ function ServicePanel({plan}: {plan: CapacityPlan}) {
         rows={plan.urgencies.filter((row) => row.service.exams.high > 0)}
         keyOf={(row) => row.urgency}
         columns={[
-          {title: tr('capacity_urgency'), cell: (row) => row.urgency.toUpperCase()},
+          {title: tr('field_urgency'), cell: (row) => row.urgency.toUpperCase()},
           numeric(tr('capacity_target'), (row) => `${numberText(row.target_minutes)} min`, 'tablet'),
           numeric(tr('capacity_mean_turnaround'), (row) => (
             <Estimate range={row.service.turnaround_minutes} />
@@ -169,7 +169,7 @@ function ReadingTimesPanel({history}: {history: CapacityHistory}) {
         rows={history.modalities}
         keyOf={(row) => row.modality}
         columns={[
-          {title: tr('capacity_modality'), cell: (row) => modalityText(row.modality)},
+          {title: tr('modality'), cell: (row) => modalityText(row.modality)},
           numeric(tr('capacity_readings'), (row) => (
             <>
               {row.too_few && <Badge tone="warn">{tr('capacity_too_few')}</Badge>} {numberText(row.readings)}
@@ -350,11 +350,7 @@ export function Capacity({link, address: {query}}: SectionProps) {
         }
       />
       {(scenario || today.study?.plan) && <ScenarioForm query={query} />}
-      {refusal && (
-        <p className="callout alert" role="alert">
-          {refusal.message}
-        </p>
-      )}
+      <Refusal error={refusal} />
       {study && !study.history.complete && <p className="callout">{tr('capacity_incomplete')}</p>}
       {study && <Results study={study} baseline={isChanged ? today.study?.plan : undefined} />}
       {!study && !refusal && (

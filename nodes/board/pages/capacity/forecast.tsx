@@ -1,11 +1,9 @@
 // The duty screen's forecast for the next hour, with and without one more reader.
 
-import {useEffect} from 'react';
-
 import type {CapacityForecast, CapacityOutcome} from '../common/api_types';
 import {tr} from '../common/labels';
 import type {Link} from '../common/link';
-import {useReply} from '../common/queries';
+import {usePolling, useReply} from '../common/queries';
 import {clock} from '../common/time';
 import {Panel} from '../design/layout';
 import {Table} from '../design/table';
@@ -57,10 +55,7 @@ export function ForecastPanel({link}: {link: Link}) {
   const isShown = CAPACITY_ROLES.includes(link.role);
   const path = isShown ? 'capacity/forecast' : '';
   const [reply, again, refusal] = useReply<CapacityForecast>(link, path, () => false);
-  useEffect(() => {
-    const timer = setInterval(again, REFRESH_MS);
-    return () => clearInterval(timer);
-  }, [again]);
+  usePolling(again, REFRESH_MS);
   if (!isShown) return null;
   const forecast = refusal ? null : reply;
   return (

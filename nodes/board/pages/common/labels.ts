@@ -104,6 +104,22 @@ const words: {[key: string]: Word} = {
   phone: ['Téléphone', 'Phone'],
   language: ['English', 'Français'],
   loading: ['Chargement…', 'Loading…'],
+  view: ['Voir', 'View'],
+  number: ['N°', 'No.'],
+  centre: ['Centre', 'Centre'],
+  save: ['Enregistrer', 'Save'],
+  refresh: ['Actualiser', 'Refresh'],
+  retry: ['Réessayer', 'Try again'],
+  show_more: ['Afficher la suite', 'Show more'],
+  show_table: ['Voir le tableau', 'Show the table'],
+  since: ['depuis {0}', 'since {0}'],
+  lasting: ['depuis {0}', 'for {0}'],
+  person: ['Personne', 'Person'],
+  modality: ['Modalité', 'Modality'],
+  cancel_pending: [
+    '{0} : annulation demandée, pas encore accordée',
+    '{0}: cancellation requested, not granted yet',
+  ],
   done: ['fait', 'done'],
 
   // Patients.

@@ -10,10 +10,7 @@ import type {Directory, Event, Exam, Json, Message} from './types';
 /** Renders the component again at this interval. */
 export function useTicks(ms = 1000) {
   const [, set] = useState(0);
-  useEffect(() => {
-    const timer = setInterval(() => set((n) => n + 1), ms);
-    return () => clearInterval(timer);
-  }, [ms]);
+  usePolling(() => set((n) => n + 1), ms);
 }
 
 /** A session in `role`, for as long as the component is mounted. Null at first, and without a role. */
@@ -113,11 +110,13 @@ export function useReply<T = Json>(
 }
 
 /** Asks again every few seconds, for what changes without an event for this role. */
-export function usePolling(again: () => void) {
+export function usePolling(again: () => void, ms = 5000) {
+  const latest = useRef(again);
+  latest.current = again;
   useEffect(() => {
-    const timer = setInterval(again, 5000);
+    const timer = setInterval(() => latest.current(), ms);
     return () => clearInterval(timer);
-  }, [again]);
+  }, [ms]);
 }
 
 /**

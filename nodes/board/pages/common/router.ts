@@ -19,3 +19,12 @@ export function navigate(hash: string, isReplacement = false) {
   if (isReplacement) location.replace(hash);
   else location.hash = hash;
 }
+
+/** Lets the browser save a text as a file. */
+export function download(name: string, type: string, text: string) {
+  const link = document.createElement('a');
+  link.href = URL.createObjectURL(new Blob([text], {type}));
+  link.download = name;
+  link.click();
+  URL.revokeObjectURL(link.href);
+}

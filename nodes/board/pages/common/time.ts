@@ -23,6 +23,11 @@ export function clock(at: string | number) {
   return at ? new Date(at).toLocaleTimeString('fr-FR', {hour: '2-digit', minute: '2-digit'}) : '';
 }
 
+/** "23/11/2026", on this machine's clock. */
+export function dateText(at: string) {
+  return at && new Date(at).toLocaleDateString('fr-FR');
+}
+
 /** "25/12 21:14", without the day when it is today's, and with the year when it is another. */
 export function moment(at: string | number) {
   if (!at) return '';

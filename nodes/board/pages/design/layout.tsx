@@ -133,3 +133,14 @@ export function Line({label, children}: {label: string; children?: ReactNode}) {
     </div>
   );
 }
+
+/** Why the board refused a page's query. */
+export function Refusal({error}: {error: Error | null}) {
+  return (
+    error && (
+      <p className="callout alert" role="alert">
+        {error.message}
+      </p>
+    )
+  );
+}

@@ -17,7 +17,7 @@ export interface Column<T> {
   isTitleHidden?: boolean;
 }
 
-interface TableProps<T> {
+export interface TableProps<T> {
   /** For screen readers. */
   caption: string;
   columns: Column<T>[];

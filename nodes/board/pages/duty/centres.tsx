@@ -8,7 +8,8 @@ import {age, clock} from '../common/time';
 import {Button} from '../design/controls';
 import {Badge, Panel} from '../design/layout';
 import {Side} from '../exam/facts';
-import {ExamLink, Phone, UrgencyMark} from './parts';
+import {UrgencyCode} from '../worklist/columns';
+import {ExamLink, Phone} from './parts';
 import {byAvailability, hasExam, leavesSoon, presentShift} from './readers';
 import {centreOf, mayManage} from './situation';
 import {openAsk, type DutyView, type ViewProps} from './view';
@@ -126,10 +127,10 @@ function ReaderLine({view, reader}: ViewProps & {reader: ReaderRow}) {
       <span className="duty-details">
         {row && (
           <>
-            <UrgencyMark value={row.urgency} />
+            <UrgencyCode value={row.urgency} />
             <ExamLink exam={row.exam} />
             <Side exam={row} />
-            {since && <span className="number">{tr('duty_since', age(view.now - since))}</span>}
+            {since && <span className="number">{tr('lasting', age(view.now - since))}</span>}
           </>
         )}
         {shift &&

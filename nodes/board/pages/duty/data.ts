@@ -41,37 +41,23 @@ function useReadingSince(rows: Row[]) {
 /** Asks about one waiting exam after the other, so that a full room causes no burst of queries. */
 function useEligibility(rows: Row[]) {
   const [eligibility, setEligibility] = useState(new Map<string, ReadersByFilter>());
-  const latest = useRef(rows);
-  latest.current = rows;
-  useEffect(() => {
-    const askedAt = new Map<string, number>();
-    const timer = setInterval(() => {
-      const now = performance.now();
-      const due = latest.current.find(
-        ({exam, state, wait_ms}) =>
-          state === 'READY' &&
-          wait_ms > eligibilityAgeMs &&
-          now - (askedAt.get(exam) ?? -Infinity) >= eligibilityAgeMs,
-      );
-      if (!due) return;
-      askedAt.set(due.exam, now);
-      call<Why>('why/' + due.exam).then(
-        ({waits}) => waits && setEligibility((all) => new Map(all).set(due.exam, waits.readers)),
-        () => {}, // it is asked again after eligibilityAgeMs
-      );
-    }, eligibilityPauseMs);
-    return () => clearInterval(timer);
-  }, []);
+  const askedAt = useRef(new Map<string, number>()).current;
+  usePolling(() => {
+    const now = performance.now();
+    const due = rows.find(
+      ({exam, state, wait_ms}) =>
+        state === 'READY' &&
+        wait_ms > eligibilityAgeMs &&
+        now - (askedAt.get(exam) ?? -Infinity) >= eligibilityAgeMs,
+    );
+    if (!due) return;
+    askedAt.set(due.exam, now);
+    call<Why>('why/' + due.exam).then(
+      ({waits}) => waits && setEligibility((all) => new Map(all).set(due.exam, waits.readers)),
+      () => {}, // it is asked again after eligibilityAgeMs
+    );
+  }, eligibilityPauseMs);
   return eligibility;
-}
-
-/** Support may not subscribe to events, which carry patient data, so its screen polls. */
-function useSupportPolling(link: Link, reloads: (() => void)[]) {
-  useEffect(() => {
-    if (link.role !== 'support') return undefined;
-    const timer = setInterval(() => reloads.forEach((reload) => reload()), supportPollMs);
-    return () => clearInterval(timer);
-  }, [link]);
 }
 
 export interface DutyData {
@@ -95,7 +81,9 @@ export function useDutyData(link: Link, me: Me): DutyData {
   const isOfReport = (event: Event) => reportEvents.includes(event.kind);
   const signed = useExamsIn(link, 'VALIDATED', isOfReport);
   const delivered = useExamsIn(link, 'DELIVERED', isOfReport);
-  useSupportPolling(link, [reloadReaders, reloadIncidents, room.reload, tasks.reload]);
+  // Support may not subscribe to events, which carry patient data, so its screen polls.
+  const reloads = link.role === 'support' ? [reloadReaders, reloadIncidents, room.reload, tasks.reload] : [];
+  usePolling(() => reloads.forEach((reload) => reload()), supportPollMs);
   const directory = useDirectory();
   const readingSince = useReadingSince(room.rows);
   const eligibility = useEligibility(room.rows);

@@ -12,11 +12,12 @@ import {Icon} from '../design/icons';
 import {Badge, Panel} from '../design/layout';
 import {TaskReason} from '../exam/brief';
 import {examName, Side} from '../exam/facts';
+import {UrgencyCode} from '../worklist/columns';
 import {joined} from '../worklist/text';
 import {openTaskClosing, ResendAll, StepButton} from './exam_actions';
 import {holderText, openHandover} from './handover';
 import {LateReportDialog} from './late_report_dialog';
-import {Phone, UrgencyMark, ViewExam} from './parts';
+import {Phone, ViewExam} from './parts';
 import {fold, toneOf, type Decision, type ExamDecision, type Incident} from './pending_decisions';
 import {ReaderShortlist} from './reader_dialogs';
 import {openNewShift, openShiftChange} from './roster';
@@ -32,7 +33,6 @@ addTexts({
     'LISTE INCOMPLÈTE : il peut manquer des retards, des incidents ou des comptes rendus tardifs.',
     'INCOMPLETE LIST: delays, incidents or late reports may be missing.',
   ],
-  duty_see: ['Voir', 'View'],
   duty_compare: ['Comparer les textes', 'Compare the texts'],
   duty_kind_p0: ['P0 SANS LECTEUR', 'P0 WITHOUT A READER'],
   duty_kind_unregulated: ['VITAL, PAS RÉGULÉ', 'LIFE-THREATENING, NOT REGULATED'],
@@ -58,7 +58,6 @@ addTexts({
   duty_two_patients: ['Ce sont deux patients', 'Two different patients'],
   duty_owner: ['pour : {0}', 'for: {0}'],
   duty_task_late: ['EN RETARD', 'OVERDUE'],
-  duty_since: ['depuis {0}', 'for {0}'],
   duty_draining: ['en cours de fermeture : ne reçoit plus d’examens', 'closing: it receives no new exams'],
   duty_few: ['{0} : {1} au tableau, il en faut {2}', '{0}: {1} on the roster, {2} are needed'],
   duty_expected: ['{0}, attendu à {1} depuis {2}', '{0}, expected at {1} since {2}'],
@@ -151,7 +150,7 @@ function Card({urgency, title, facts, actions, children}: CardProps) {
     <>
       <div className="duty-subject">
         <div className="duty-line">
-          {urgency && <UrgencyMark value={urgency} />}
+          {urgency && <UrgencyCode value={urgency} />}
           <b>{title}</b>
         </div>
         {facts && <div className="duty-line soft">{facts}</div>}
@@ -284,14 +283,14 @@ function IncidentCard({view, group, incident}: ViewProps & {group: string; incid
     placeName(establishment),
     incident.author,
     delivery && tr('delivery_' + delivery),
-    since && tr('duty_since', ageInWords(view.now - Date.parse(since))),
+    since && tr('lasting', ageInWords(view.now - Date.parse(since))),
     serviceProblem && tr('service_' + serviceProblem),
     isDraining && tr('duty_draining'),
   );
   return (
     <Card
       urgency={incident.urgency}
-      title={tr(incident.isNoticeOnly ? 'duty_notice_undelivered' : isDraining ? 'duty_site' : group)}
+      title={tr(incident.isNoticeOnly ? 'duty_notice_undelivered' : isDraining ? 'centre' : group)}
       facts={
         <>
           <span>{facts}</span>

@@ -29,10 +29,6 @@ addTexts({
     'Ce patient n’a aucun compte rendu valable, et plus rien ne le rappellera. Dites qui lit ses images.',
     'This patient has no valid report, and there will be no more reminders. Enter who will read the images.',
   ],
-  duty_cancel_asked: [
-    '{0} : annulation demandée, pas encore accordée',
-    '{0}: cancellation requested, not granted yet',
-  ],
   duty_done: ['{0} : {1}, c’est fait', '{0}: {1}, done'],
   duty_actions: ['Actions du chef de garde', 'Duty head’s actions'],
 });
@@ -62,7 +58,7 @@ const keys = new Map<ActionName, string>([
 function doneText(exam: string, name: ActionName) {
   if (name === 'resend_report') return tr('duty_resend_asked', exam);
   return name === 'ask_cancel'
-    ? tr('duty_cancel_asked', exam)
+    ? tr('cancel_pending', exam)
     : tr('duty_done', exam, actionLabel('duty', name));
 }
 

@@ -15,7 +15,6 @@ addTexts({
   duty_guard_mine: ['La garde est à vous', 'You are the duty head'],
   duty_guard_of: ['Chef de garde : {0}', 'Duty head: {0}'],
   duty_guard_none: ['PERSONNE N’A LA GARDE', 'THERE IS NO DUTY HEAD'],
-  duty_guard_since: ['depuis {0}', 'since {0}'],
   duty_guard_deputy: ['adjoint : {0}', 'deputy: {0}'],
   duty_guard_no_deputy: ['sans adjoint', 'no deputy'],
   duty_guard_offered: ['proposée à {0}', 'offered to {0}'],
@@ -48,7 +47,6 @@ addTexts({
   ],
   duty_passed: ['La garde est proposée à {0}', 'The duty is offered to {0}'],
   duty_deputy_named: ['Adjoint : {0}', 'Deputy: {0}'],
-  duty_person: ['Personne', 'Person'],
   duty_take_back: ['Ne plus la proposer', 'Withdraw the offer'],
   duty_nobody: ['personne', 'nobody'],
 });
@@ -77,7 +75,7 @@ export function DutyHolder({view}: ViewProps) {
         <b className={!duty.head_id || isOfferedDuty(view) ? 'warn' : undefined}>
           <Icon name="user" /> {holderText(view)}
         </b>
-        {duty.since && <span className="soft">{tr('duty_guard_since', moment(duty.since))}</span>}
+        {duty.since && <span className="soft">{tr('since', moment(duty.since))}</span>}
         {duty.deputy && <span className="soft">{tr('duty_guard_deputy', duty.deputy)}</span>}
         {heads && !duty.deputy && <span className="warn">{tr('duty_guard_no_deputy')}</span>}
         {duty.offered_to && !isOfferedDuty(view) && (
@@ -116,7 +114,7 @@ const nameOf = (view: DutyView, id: string) =>
   otherHeads(view).find(([one]) => one === id)?.[1] ?? tr('duty_nobody');
 
 function personField(key: string, options: [string, string][]): FormField {
-  return {key, label: tr('duty_person'), value: options[0]?.[0], options};
+  return {key, label: tr('person'), value: options[0]?.[0], options};
 }
 
 /** Takes the duty if the user may, or else hands it over. */

@@ -2,6 +2,7 @@
 
 import {reasonField} from '../actions/form_dialog';
 import {addTexts, placeName, tr, trCount} from '../common/labels';
+import {urgencies} from '../common/states';
 import {age} from '../common/time';
 import type {Row} from '../common/types';
 import {Button, Dialog} from '../design/controls';
@@ -9,7 +10,7 @@ import {Urgency} from '../exam/context';
 import {examName, Side} from '../exam/facts';
 import {countOf, CutNote} from '../exam/lists';
 import {ExamLink} from './parts';
-import {hasTask, urgencies, waitingSince} from './situation';
+import {hasTask, waitingSince} from './situation';
 import {openAsk, type DutyView, type ViewProps} from './view';
 
 addTexts({

@@ -25,16 +25,7 @@ export function ExamLink({exam}: {exam: string}) {
 export function ViewExam({exam, label}: {exam: string; label?: string}) {
   return (
     <a className="button quiet small" href={examHref(exam)}>
-      {label ?? `${tr('duty_see')} ${exam}`}
+      {label ?? `${tr('view')} ${exam}`}
     </a>
-  );
-}
-
-/** An urgency without its words, for a dense line. */
-export function UrgencyMark({value}: {value: string}) {
-  return (
-    <b className={'urgency ' + value} title={tr('urgency_' + value)}>
-      {value.toUpperCase()}
-    </b>
   );
 }

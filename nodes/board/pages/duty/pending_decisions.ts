@@ -1,9 +1,10 @@
 // Builds the duty head's list of pending decisions, most urgent first.
 
 import type {CentreStatus, DeliveryIncident, ExamState, Roster, ShiftRow, Urgency} from '../common/api_types';
+import {urgencies} from '../common/states';
 import type {Row, Task} from '../common/types';
 import {isFinished} from '../exam/lists';
-import {deadlineOf, hasTask, mayTakeDuty, urgencies, waitingSince, type Situation} from './situation';
+import {deadlineOf, hasTask, mayTakeDuty, waitingSince, type Situation} from './situation';
 
 type ExamTrouble = 'p0' | 'unregulated' | 'cancel' | 'nobody' | 'overdue';
 type IncidentKind = 'centres' | 'deliveries' | 'kept' | 'parked' | 'images';

@@ -3,6 +3,7 @@
 import {examHref} from '../common/address';
 import type {Urgency as UrgencyName} from '../common/api_types';
 import {addTexts, placeName, tr} from '../common/labels';
+import {urgencies} from '../common/states';
 import {age} from '../common/time';
 import type {Row} from '../common/types';
 import {Button} from '../design/controls';
@@ -13,14 +14,14 @@ import {examName, Side} from '../exam/facts';
 import {countOf} from '../exam/lists';
 import {stateText, stateTone} from '../search/cells';
 import {searchHref} from '../search/filters';
+import {UrgencyCode} from '../worklist/columns';
 import {openSheet} from './handover_sheet';
-import {ExamLink, UrgencyMark} from './parts';
-import {deadlineOf, hasTask, standingOf, urgencies, waitingSince, type Standing} from './situation';
+import {ExamLink} from './parts';
+import {deadlineOf, hasTask, standingOf, waitingSince, type Standing} from './situation';
 import type {DutyView, ViewProps} from './view';
 
 addTexts({
   duty_room: ['Salle d’attente', 'Waiting room'],
-  duty_class: ['Urgence', 'Urgency'],
   duty_waiting: ['à lire', 'to be read'],
   duty_oldest: ['Attente {0}', 'Longest wait {0}'],
   duty_target: ['cible {0} min', 'target {0} min'],
@@ -32,7 +33,6 @@ addTexts({
   duty_open_exams: ['Examens ouverts', 'Open exams'],
   duty_open_shown: ['Les {0} plus urgents sont affichés.', 'The {0} most urgent ones are shown.'],
   duty_sheet: ['Tous les examens ouverts', 'All open exams'],
-  duty_column_number: ['N°', 'No.'],
   duty_column_wait: ['Depuis', 'For'],
   duty_withdrawn: ['à relire', 'to be read again'],
 });
@@ -89,8 +89,8 @@ function stateCell(row: Row) {
 
 function columnsOf({now, directory}: DutyView): Column<Row>[] {
   return [
-    {title: tr('search_column_urgency'), cell: (row) => <UrgencyMark value={row.urgency} />},
-    {title: tr('duty_column_number'), cell: (row) => <ExamLink exam={row.exam} />, from: 'tablet'},
+    {title: tr('search_column_urgency'), cell: (row) => <UrgencyCode value={row.urgency} />},
+    {title: tr('number'), cell: (row) => <ExamLink exam={row.exam} />, from: 'tablet'},
     {
       title: tr('search_column_procedure'),
       cell: (row) => (

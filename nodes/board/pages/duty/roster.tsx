@@ -44,8 +44,6 @@ addTexts({
   duty_why_needed: ['il manque un lecteur', 'a reader is missing'],
   duty_change: ['Changer', 'Change'],
   duty_later: ['À venir : {0}', 'Upcoming: {0}'],
-  duty_reader: ['Lecteur', 'Reader'],
-  duty_site: ['Centre', 'Centre'],
   duty_from: ['De', 'From'],
   duty_until: ['À', 'Until'],
 });
@@ -65,13 +63,13 @@ function hourFields(from: string | number, until: string | number): FormField[] 
 }
 
 function readerField(names: string[], value = names[0]): FormField {
-  return {key: 'person', label: tr('duty_reader'), value, options: names.map((one) => [one, one])};
+  return {key: 'person', label: tr('field_reader'), value, options: names.map((one) => [one, one])};
 }
 
 function siteField({role, me, directory}: DutyView, value?: string): FormField {
   const sites = role === 'site_lead' ? [me.site] : (directory?.sites.map((one) => one.name) ?? []);
   const options = sites.map((one): [string, string] => [one, placeName(one)]);
-  return {key: 'site', label: tr('duty_site'), value: value ?? sites[0], options};
+  return {key: 'site', label: tr('centre'), value: value ?? sites[0], options};
 }
 
 /** @param proposed a connected reader who is not on the roster */

@@ -39,8 +39,6 @@ export interface Situation {
   eligibility: Map<string, ReadersByFilter>;
 }
 
-export const urgencies: Urgency[] = ['p0', 'p1', 'p2', 'p3'];
-
 const waitingStates: ExamState[] = ['READY', 'OFFERED'];
 const readingStates: ExamState[] = ['READING', 'PRELIMINARY'];
 const nearTargetShare = 0.6;

@@ -70,7 +70,7 @@ export function FileTabs({exam, link, again, priors, viewer, reason}: FileTabsPr
       />
       {!!exam.unread && shown.name !== 'thread_title' && (
         <button type="button" className="unread-link" onClick={() => setCurrent('thread_title')}>
-          {trCount('exam_unread', exam.unread)}
+          {trCount('thread_count', exam.unread)}
         </button>
       )}
       <div className="file-tab" role="group" aria-label={tr(shown.name)} tabIndex={0}>

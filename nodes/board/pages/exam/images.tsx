@@ -20,7 +20,6 @@ addTexts({
   images_pacs_priors: ['Dans le PACS', 'In the PACS'],
   images_named_priors: ['{0} antériorités citées par la demande', '{0} priors named in the request'],
   images_named_priors_one: ['{0} antériorité citée par la demande', '{0} prior named in the request'],
-  images_open_prior: ['Voir', 'View'],
   images_references: ['Références DICOM', 'DICOM references'],
 });
 
@@ -121,7 +120,7 @@ export function PacsPriors({exam}: {exam: Exam}) {
     return (
       url && (
         <a className="button small" href={url} target="_blank" rel="noreferrer">
-          {tr('images_open_prior')}
+          {tr('view')}
         </a>
       )
     );

@@ -195,7 +195,7 @@ function Revision({exam, link, onDone, kind, onClose}: ExamProps & {kind: string
         </div>
       )}
       <Field
-        label={tr('text')}
+        label={tr('field_text')}
         value={text}
         onChange={(typed: string) => draft.source.edit(typed, {about: patientLine(exam), basis})}
         isLong

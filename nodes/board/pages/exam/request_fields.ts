@@ -6,7 +6,6 @@ import type {Exam} from '../common/types';
 export type Form = {[key: string]: string};
 
 addTexts({
-  request_side: ['Côté', 'Side'],
   request_side_: ['sans objet', 'not applicable'],
   request_side_left: ['gauche', 'left'],
   request_side_right: ['droit', 'right'],

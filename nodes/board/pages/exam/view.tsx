@@ -1,12 +1,13 @@
 // The view of one exam that all roles share, in a dialog or on its own page.
 // An exam with `withheld` has no patient, side, notes, studies or texts.
 
-import {useCallback, useState, type ReactNode} from 'react';
+import {useState, type ReactNode} from 'react';
 
 import {tr} from '../common/labels';
 import type {Link} from '../common/link';
 import {useExam, usePolling} from '../common/queries';
 import {isOneOf} from '../common/states';
+import {dateText} from '../common/time';
 import type {Exam} from '../common/types';
 import {Badge} from '../design/layout';
 import {CutNotes} from '../local/reports';
@@ -32,11 +33,7 @@ export function useExamAccess(link: Link, number: string, givenReason?: string) 
   const [exam, again, refused] = useExam(link, number, reason);
   const code = refused?.code ?? '';
   const isSettled = ['reason_required', 'erased'].includes(code) || !!exam?.archived;
-  usePolling(
-    useCallback(() => {
-      if (!isSettled) again();
-    }, [isSettled, again]),
-  );
+  usePolling(() => isSettled || again());
   return {
     exam: code === 'erased' ? null : exam,
     again,
@@ -64,7 +61,7 @@ function Standing({exam}: {exam: Exam}) {
 
 /** Dates an exam that is only consulted, so that a prior is not taken for today's. */
 function ReadOnlyNotice({exam}: {exam: Exam}) {
-  const day = new Date(exam.received_at).toLocaleDateString('fr-FR');
+  const day = dateText(exam.received_at);
   return (
     <p className="callout calm" data-region="read-only">
       <b>{tr(exam.archived ? 'exam_archived' : 'exam_read_only', day)}</b>

@@ -150,7 +150,7 @@ function Tables({state}: {state: FederationState}) {
         rows={centres}
         keyOf={(row) => row.site}
         columns={[
-          {title: tr('federation_centre'), cell: (row) => row.name},
+          {title: tr('centre'), cell: (row) => row.name},
           {
             title: tr('federation_column_state'),
             cell: (row) => row.text + (row.isLeader ? ', ' + tr('federation_leader') : ''),
@@ -197,7 +197,7 @@ export function FederationView({isWall, actions}: {isWall: boolean; actions: Rea
   const isOutdated = !!warning?.isOutdated;
   return (
     <div className={isOutdated ? 'federation outdated' : 'federation'} data-region="federation">
-      <PageHeader title={tr('federation_title')} detail={state && summaryOf(state)}>
+      <PageHeader title={tr('section_federation')} detail={state && summaryOf(state)}>
         {state && (
           <span className={'federation-pulse tone-' + (isOutdated ? 'bad' : 'good')}>
             {tr(isOutdated ? 'federation_not_live' : 'federation_live')}

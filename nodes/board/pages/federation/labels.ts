@@ -1,7 +1,6 @@
 import {addTexts} from '../common/labels';
 
 addTexts({
-  federation_title: ['Fédération', 'Federation'],
   federation_summary: ['{0} centres en service sur {1}', '{0} of {1} centres in service'],
   federation_summary_one: ['{0} centre en service sur {1}', '{0} of {1} centres in service'],
   federation_readers: ['{0} radiologues connectés', '{0} radiologists logged in'],
@@ -88,7 +87,6 @@ addTexts({
   ],
   federation_tables: ['Centres et flux en tableaux', 'Centres and flows as tables'],
   federation_centres: ['Centres', 'Centres'],
-  federation_centre: ['Centre', 'Centre'],
   federation_column_state: ['État', 'State'],
   federation_column_link: ['Liaison', 'Link'],
   federation_column_busy: ['Occupés', 'Busy'],

@@ -25,7 +25,7 @@ async function lockLogin() {
 export function Wall() {
   const [outcome, setOutcome] = useState('');
   const [locking, run] = useAction();
-  useEffect(() => setScreenTitle(`${tr('federation_title')} · Vigie`));
+  useEffect(() => setScreenTitle(`${tr('section_federation')} · Vigie`));
   const lock = () => run(() => lockLogin().then(setOutcome));
   const actions = (
     <>

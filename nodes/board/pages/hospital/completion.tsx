@@ -36,7 +36,7 @@ function useDose(exam: HospitalExam) {
   const fields = usesXRays(exam) && (
     <>
       <Field
-        label={units.length > 1 ? tr('making_dose') : tr('making_dose_ct')}
+        label={units.length > 1 ? tr('exam_dose') : tr('making_dose_ct')}
         value={dose.value}
         onChange={set('value')}
         purpose="dose"
@@ -50,7 +50,7 @@ function useDose(exam: HospitalExam) {
           options={units.map((one) => [one, one || '–'])}
         />
       )}
-      <Field label={tr('making_device')} value={dose.device} onChange={set('device')} />
+      <Field label={tr('context_device')} value={dose.device} onChange={set('device')} />
     </>
   );
   const finish = () => {
@@ -135,7 +135,7 @@ export function CompletionForm({link, exam, isBlocked, onDone}: CompletionProps 
     <form onSubmit={send} noValidate>
       <div className="fields">
         <Field
-          label={tr('making_images') + ' (I)'}
+          label={tr('field_images') + ' (I)'}
           value={images}
           onChange={set('images')}
           purpose="images"

@@ -33,7 +33,7 @@ function ProtocolCard({exam, name, isNew}: {exam: HospitalExam; name?: string; i
   const version = exam.protocol_version ?? 1;
   return (
     <div className="hospital-protocol" data-region="protocol">
-      <small>{tr('making_protocol')}</small>{' '}
+      <small>{tr('field_protocol')}</small>{' '}
       {isNew && version > 1 && <Badge tone="warn">{tr('making_changed', version)}</Badge>}{' '}
       {exam.age_class && exam.age_class !== 'adult' && (
         <Badge tone="warn">{tr('age_' + exam.age_class)}</Badge>
@@ -114,7 +114,7 @@ export function CurrentExam({link, exam, isSeen, onSeen, onOpen, onConfirmed, on
   const keys: (Shortcut | false)[] = [
     isNew && !isBlocked && {key: 'v', label: tr('making_seen'), run: acknowledge},
     mayStart && !isBlocked && {key: 'd', label: tr('making_begin'), run: start},
-    {key: 'i', label: tr('making_images'), run: focusCount},
+    {key: 'i', label: tr('field_images'), run: focusCount},
     isOver && {key: 'n', label: tr('making_go_on'), run: onNext},
     {key: 'e', label: tr('hospital_whole'), run: onOpen},
   ];

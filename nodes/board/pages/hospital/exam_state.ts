@@ -50,15 +50,11 @@ export function nameOf(exam: HospitalExam) {
 export function procedureName(exam: HospitalExam) {
   const text = procedureText(exam.procedure) || examName(exam);
   if (!exam.parent) return text;
-  return `${tr(exam.purpose === 'replacement' ? 'hospital_replacement' : 'hospital_second')} · ${text}`;
+  return `${tr(exam.purpose === 'replacement' ? 'hospital_replacement' : 'purpose_second_opinion')} · ${text}`;
 }
 
 export function isSigned(exam: Row) {
   return isOneOf(exam.state, ['VALIDATED', 'DELIVERED', 'CLOSED']);
-}
-
-export function isOver(exam: Row) {
-  return isSigned(exam) || isOneOf(exam.state, ['REFUSED', 'CANCELLED']);
 }
 
 /** The exam has ended for the on-call service only: the hospital's day service reads it. */

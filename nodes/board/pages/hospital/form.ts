@@ -3,9 +3,10 @@
 import type {BirthDate} from '../common/api_types';
 import {tr} from '../common/labels';
 import {procedureText} from '../common/patient';
+import {isFinished} from '../exam/lists';
 import {clinicalFields, clinicalFieldsOf} from '../exam/request_fields';
 import {frenchDate} from '../worklist/text';
-import {hasDetails, isOver, type HospitalExam} from './exam_state';
+import {hasDetails, type HospitalExam} from './exam_state';
 
 /** Its `id` makes a form that is sent twice one request. It has an `exam` if it adds to a request. */
 export type Form = Record<string, string>;
@@ -103,7 +104,7 @@ export function duplicateOf(form: Form, {birth_date}: BirthDate, exams: Hospital
     const isNamed = [who.birth_name, who.usual_name].some((one) => plain(one) === name);
     return isNamed && (who.birth_date ?? '').startsWith(birth_date);
   };
-  return name && !form.exam ? exams.find((exam) => !isOver(exam) && isSame(exam)) : undefined;
+  return name && !form.exam ? exams.find((exam) => !isFinished(exam) && isSame(exam)) : undefined;
 }
 
 export function wantsUltrasound(form: Form, birth: BirthDate) {

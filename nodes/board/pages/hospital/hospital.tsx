@@ -17,7 +17,7 @@ import {Button} from '../design/controls';
 import {Badge, Empty, Panel} from '../design/layout';
 import {Notices} from '../design/notices';
 import {MissedChange, ReportLabel} from '../exam/brief';
-import {countUnfinished, CutNote, type ExamList} from '../exam/lists';
+import {countUnfinished, CutNote, isFinished, type ExamList} from '../exam/lists';
 import {ReportPdfButtons} from '../exam/pdf';
 import {durationText} from '../exam/progress';
 import {BeforeCutBadge} from '../local/before_cut';
@@ -30,7 +30,6 @@ import {ExamRecord, useOpenedExam} from './actions';
 import {AlarmBar, useRinging, type Alarm} from './alarm';
 import {ExamTable} from './columns';
 import {
-  isOver,
   isSigned,
   isWithdrawn,
   lastReport,
@@ -44,10 +43,10 @@ import {
 import {formOf, type Form} from './form';
 import {NeedCards, SecondQuestion} from './need_cards';
 import {needsOf, reportKey, type IsSeen, type Need} from './needs';
+import {OnCallPhone, useOnCallPhone} from './on_call_phone';
 import {RequestForm, useRequestDraft} from './request';
 import {sentRequestId} from './sent_requests';
 import {Technologist} from './technologist';
-import {OnCallPhone, useOnCallPhone} from './on_call_phone';
 import {useExams, useSeen} from './use_exams';
 
 interface TableProps {
@@ -63,7 +62,7 @@ function Progress({exam, now, phone}: {exam: HospitalExam; now: number; phone: s
       <small>
         {joined(
           exam.state === 'READING' && exam.reader,
-          tr('hospital_since', durationText(now - Date.parse(since(exam)))),
+          tr('lasting', durationText(now - Date.parse(since(exam)))),
         )}
       </small>
       {vitalRequest === 'pending' && <p className="warn">{tr('hospital_raised_p0', phone)}</p>}
@@ -85,7 +84,7 @@ function InProgress(props: TableProps & {link: Link; list: ExamList; phone: stri
   const {link, list, phone, onOpen} = props;
   useTicks(10000);
   const now = link.now();
-  const exams = props.exams.filter((exam) => !isOver(exam));
+  const exams = props.exams.filter((exam) => !isFinished(exam));
   const title = tr('hospital_under_way');
   const columns = [
     column<HospitalExam>('status', (exam) => <Progress exam={exam} now={now} phone={phone} />),
@@ -149,7 +148,7 @@ function NewReports({exams, onOpen, onAllSeen}: TableProps & {onAllSeen: () => v
   if (exams.length === 0) return null;
   const title = tr('hospital_need_report');
   const allSeen = exams.length > 1 && (
-    <Button label={tr('hospital_all_seen')} kind="quiet" icon="check" isSmall onClick={onAllSeen} />
+    <Button label={tr('notices_dismiss_all')} kind="quiet" icon="check" isSmall onClick={onAllSeen} />
   );
   return (
     <Panel title={title} count={exams.length} actions={allSeen} region="new-reports" isFlush>
@@ -172,7 +171,7 @@ function Reports({exams, isSeen, onOpen}: TableProps & {isSeen: IsSeen}) {
   const shown = signed.filter((exam) =>
     folded(`${nameOf(exam)} ${exam.exam}`).includes(folded(filter.trim())),
   );
-  const title = tr('hospital_reports');
+  const title = tr('reports');
   const columns = reportColumns((exam) => !!reportKey(exam) && !isSeen(reportKey(exam)));
   const search = (signed.length > filterFromCount || filter) && (
     <input
@@ -211,7 +210,9 @@ function alarmsOf({kind, key, exam, isNoted}: Need, openedAt: number): Alarm[] {
 
 /** A request from another system or computer is completed there, or by a message. */
 function canAddTo(exam: HospitalExam) {
-  return !isOver(exam) && !exam.isBeforeCut && !exam.parent && !!exam.sealed && !!sentRequestId(exam.exam);
+  return (
+    !isFinished(exam) && !exam.isBeforeCut && !exam.parent && !!exam.sealed && !!sentRequestId(exam.exam)
+  );
 }
 
 function focusFirstNeed() {

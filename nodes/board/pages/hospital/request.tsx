@@ -6,6 +6,7 @@ import type {BirthDate, CommandReply, Rules} from '../common/api_types';
 import {tr} from '../common/labels';
 import {call, randomId} from '../common/link';
 import {useDirectory} from '../common/queries';
+import {urgencies} from '../common/states';
 import {clock} from '../common/time';
 import {Button, Check, Field, Trouble, useAction} from '../design/controls';
 import {DraftStatus} from '../drafts/draft_status';
@@ -69,7 +70,7 @@ function Patient(props: PartProps & {exams: HospitalExam[]; birthHint: string}) 
   const duplicate = duplicateOf(form, birth, exams);
   return (
     <>
-      <h3>{tr('hospital_patient')}</h3>
+      <h3>{tr('patient')}</h3>
       <div className="fields">
         {field(props, 'name', {isFirst: true, isWanted: true})}
         {field(props, 'given')}
@@ -129,7 +130,7 @@ function What(props: PartProps & {hospital: string}) {
         <Check label={tr('hospital_ultrasound_first')} isOn={!!form.instead} onChange={toggle} />
       )}
       <Choice
-        label={tr('request_side')}
+        label={tr('context_side')}
         value={form.side || ''}
         options={sideOptions()}
         onChange={set('side')}
@@ -139,8 +140,6 @@ function What(props: PartProps & {hospital: string}) {
     </>
   );
 }
-
-const urgencies = ['p0', 'p1', 'p2', 'p3'] as const;
 
 /** How soon the report is due, by the federation's rules. */
 function targetText(urgency: (typeof urgencies)[number], rules?: Rules) {
@@ -162,7 +161,7 @@ function HowSoon({form, set}: PartProps) {
   ]);
   return (
     <Choice
-      label={tr('hospital_how_soon')}
+      label={tr('field_urgency')}
       value={form.urgency}
       className="tall"
       options={texts}

@@ -71,7 +71,7 @@ function Upcoming({exams, onOpen}: ListProps) {
         {imagesWanted(exam) && <Badge tone="warn">{tr('making_more')}</Badge>}
         {exam.state === 'ACQUIRING' && <Badge tone="info">{tr('state_ACQUIRING')}</Badge>}
         <BeforeCutBadge exam={exam} />
-        {exam.instructions && <Badge tone="warn">{tr('making_has_instructions')}</Badge>}
+        {exam.instructions && <Badge tone="warn">{tr('exam_instructions')}</Badge>}
         <UnreadBadge row={exam} />
       </div>
     </>

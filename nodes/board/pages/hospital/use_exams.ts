@@ -1,7 +1,7 @@
 // Loads a hospital's exams with their details, and remembers which items the user has seen on this
 // computer.
 
-import {useCallback, useEffect, useMemo, useState} from 'react';
+import {useEffect, useMemo, useState} from 'react';
 
 import {actionsOf} from '../actions/actions';
 import {personalKey, type Link} from '../common/link';
@@ -48,7 +48,7 @@ export function useExams(link: Link, hospital: string): [HospitalExam[], ExamLis
   const tasks = useExamList(link, list.isCut ? 'tasks' : '', (event) => !!event.exam);
   const state = useLinkState(link);
   const shared = useExamList(link, worksAlone(state) ? hospital : '', () => false, 'shared');
-  usePolling(useCallback(() => link.state.majority && shared.reload(), [link, shared.reload])); // it sends no events
+  usePolling(() => link.state.majority && shared.reload()); // it sends no events
   const rows = useMemo(() => {
     const listed = new Set(list.rows.map((row) => row.exam));
     const unlisted = tasks.rows.filter((row) => row.establishment === hospital && !listed.has(row.exam));

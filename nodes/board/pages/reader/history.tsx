@@ -25,20 +25,16 @@ addTexts({
   history_title: ['Mes lectures', 'My reads'],
   history_shift: ['Ma garde', 'My shift'],
   history_count: ['Signés pendant cette garde', 'Signed in this shift'],
-  history_since: ['depuis {0}', 'since {0}'],
   history_urgent: ['Dont P0 et P1', 'Of which P0 and P1'],
   history_median: ['Délai médian', 'Median turnaround'],
   history_median_how: ['de la première image à la signature', 'from the first image to signature'],
   history_signed: ['Signé', 'Signed'],
-  history_urgency: ['Urgence', 'Urgency'],
-  history_number: ['N°', 'No.'],
   history_report: ['PDF', 'PDF'],
   history_none: ['Vos comptes rendus signés apparaîtront ici.', 'Your signed reports will appear here.'],
   history_failed: [
     'Vos lectures ne peuvent pas être affichées pour l’instant.',
     'Your reads cannot be shown now.',
   ],
-  history_more: ['Afficher la suite', 'Show more'],
   history_all: ['Chercher dans mes lectures', 'Search my reads'],
 });
 
@@ -48,7 +44,7 @@ const rowsStep = 10;
 function columns(onShow: Show): Column<SearchRow>[] {
   return [
     {
-      title: tr('history_number'),
+      title: tr('number'),
       cell: ({exam}) => (
         <button type="button" className="exam-number number" data-exam={exam} onClick={() => onShow(exam)}>
           {exam}
@@ -77,7 +73,7 @@ function columns(onShow: Show): Column<SearchRow>[] {
         </>
       ),
     },
-    {title: tr('history_urgency'), from: 'laptop', cell: (row) => <Urgency value={row.urgency} />},
+    {title: tr('field_urgency'), from: 'laptop', cell: (row) => <Urgency value={row.urgency} />},
     {
       title: tr('history_signed'),
       isNumeric: true,
@@ -109,7 +105,7 @@ export function History({me, link, onShow}: {me: Me; link: Link; onShow: Show}) 
           <Stat
             label={tr('history_count')}
             value={atLeast + shift.count}
-            detail={tr('history_since', moment(shift.since))}
+            detail={tr('since', moment(shift.since))}
           />
           <Stat label={tr('history_urgent')} value={atLeast + shift.urgentCount} />
           {shift.medianMs !== null && (
@@ -128,7 +124,7 @@ export function History({me, link, onShow}: {me: Me; link: Link; onShow: Show}) 
         actions={<a href={href('exams', '', {mine: '1'})}>{tr('history_all')}</a>}>
         {hasFailed && (
           <Empty icon="alert" title={tr('history_failed')}>
-            <Button label={tr('reader_retry')} onClick={again} />
+            <Button label={tr('retry')} onClick={again} />
           </Empty>
         )}
         {results && rows.length === 0 && <Empty icon="document" title={tr('history_none')} />}
@@ -142,7 +138,7 @@ export function History({me, link, onShow}: {me: Me; link: Link; onShow: Show}) 
         )}
         {rows.length > shownCount && (
           <Button
-            label={tr('history_more')}
+            label={tr('show_more')}
             kind="quiet"
             icon="down"
             onClick={() => setShownCount(shownCount + 3 * rowsStep)}

@@ -59,10 +59,8 @@ addTexts({
   ],
   reader_assigned: ['Examen attribué', 'Exam assigned to you'],
   reader_open: ['Ouvrir {0}', 'Open {0}'],
-  reader_view: ['Voir', 'View'],
   reader_aside_alarm: ['Un P0 vous est demandé', 'You are asked to read a P0'],
   reader_change_alarm: ['Examen modifié', 'Exam changed'],
-  reader_retry: ['Réessayer', 'Try again'],
   reader_cancel_asked: [
     'L’hôpital demande l’annulation de cet examen.',
     'The hospital asks to cancel this exam.',

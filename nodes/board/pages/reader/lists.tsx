@@ -8,6 +8,7 @@ import {useKeys} from '../common/keys';
 import {hasText, placeName, tr} from '../common/labels';
 import {command, type Link} from '../common/link';
 import {useExam, useLinkState, usePolling, useReply, useTicks} from '../common/queries';
+import {urgencies} from '../common/states';
 import {clock, moment} from '../common/time';
 import type {Row} from '../common/types';
 import {Button, Dialog, Trouble, useAction} from '../design/controls';
@@ -28,7 +29,6 @@ export type Show = (exam: string, purpose?: string) => void;
 
 export type Stored = {exam: string; kind: string; revision: number; kept_at: string; content: Content};
 
-const urgencies = ['p0', 'p1', 'p2', 'p3'] as const;
 const revisions = ['addendum', 'correction', 'withdrawal'];
 /** The other drafts can be sent only while the exam is being read. */
 const resumable = ['report', 'told', ...revisions];
@@ -229,11 +229,7 @@ function DraftRow({
         ))}
       </div>
       <div className="actions">
-        <Button
-          label={tr(resumable.includes(draft.kind) ? 'go_on' : 'reader_view')}
-          isSmall
-          onClick={onContinue}
-        />
+        <Button label={tr(resumable.includes(draft.kind) ? 'go_on' : 'view')} isSmall onClick={onContinue} />
         <Button label={tr('throw_away')} kind="quiet" isSmall onClick={onDiscard} />
       </div>
     </article>

@@ -6,6 +6,7 @@ import type {Phrases, StoredPhrases} from '../common/api_types';
 import {addTexts, tr} from '../common/labels';
 import {call, Refused, type Link} from '../common/link';
 import {useDirectory, useReply} from '../common/queries';
+import {download} from '../common/router';
 import {Button, Dialog, Field, Trouble, useAction} from '../design/controls';
 import {protocolText} from '../exam/facts';
 import {normalReportFor} from './normal_reports';
@@ -44,7 +45,6 @@ addTexts({
   phrases_from_normal: ['Partir du compte rendu normal', 'Start from the normal report'],
   phrases_insert: ['Insérer', 'Insert'],
   phrases_edit: ['Modifier', 'Edit'],
-  phrases_save: ['Enregistrer', 'Save'],
   phrases_delete: ['Supprimer', 'Delete'],
   phrases_delete_now: ['Supprimer définitivement', 'Delete for good'],
   phrases_unsaved: ['Vos modifications ne sont pas enregistrées.', 'Your changes are not saved.'],
@@ -107,7 +107,7 @@ function EntryDialog({entry, store, onClose}: EntryDialogProps) {
   const actions = (
     <>
       <Button
-        label={tr('phrases_save')}
+        label={tr('save')}
         kind="main"
         disabled={!name.trim() || !text.trim() || state.isBusy}
         onClick={() => save({...form, name: name.trim()})}
@@ -136,7 +136,7 @@ function EntryDialog({entry, store, onClose}: EntryDialogProps) {
         />
         {kind === 'templates' && (
           <Field
-            label={tr('protocol')}
+            label={tr('field_protocol')}
             value={protocol}
             onChange={(code) => set({protocol: code})}
             options={[['', tr('phrases_any_protocol')], ...options]}
@@ -144,7 +144,7 @@ function EntryDialog({entry, store, onClose}: EntryDialogProps) {
         )}
       </div>
       <Field
-        label={tr('text')}
+        label={tr('field_text')}
         value={text}
         onChange={(typed) => set({text: typed})}
         hint={tr('phrases_text_how')}
@@ -159,14 +159,8 @@ function EntryDialog({entry, store, onClose}: EntryDialogProps) {
   );
 }
 
-function download({phrases, templates}: Phrases) {
-  const link = document.createElement('a');
-  link.href = URL.createObjectURL(
-    new Blob([JSON.stringify({phrases, templates}, null, 2)], {type: 'application/json'}),
-  );
-  link.download = 'vigie-phrases.json';
-  link.click();
-  URL.revokeObjectURL(link.href);
+function exportFile({phrases, templates}: Phrases) {
+  download('vigie-phrases.json', 'application/json', JSON.stringify({phrases, templates}, null, 2));
 }
 
 interface PhrasesDialogProps {
@@ -228,7 +222,7 @@ export function PhrasesDialog({store, protocol = '', onInsert, onClose}: Phrases
         label={tr('phrases_export')}
         icon="download"
         disabled={entries.length === 0}
-        onClick={() => download(store.all)}
+        onClick={() => exportFile(store.all)}
       />
       <Button label={tr('phrases_import')} onClick={() => picker.current?.click()} />
     </>

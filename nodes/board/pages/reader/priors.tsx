@@ -7,7 +7,7 @@ import type {SearchRow} from '../common/api_types';
 import {addTexts, tr} from '../common/labels';
 import type {Link} from '../common/link';
 import {useExam, useLinkState} from '../common/queries';
-import {clock} from '../common/time';
+import {clock, dateText} from '../common/time';
 import type {Exam} from '../common/types';
 import {Button} from '../design/controls';
 import {reportsInForce, ReportTexts} from '../exam/brief';
@@ -45,7 +45,7 @@ addTexts({
 });
 
 const sizes = {first: 10, all: 200};
-const dayOf = (row: SearchRow) => new Date(row.received_at).toLocaleDateString('fr-FR');
+const dayOf = (row: SearchRow) => dateText(row.received_at);
 
 function PriorReport({row, link}: {row: SearchRow; link: Link}) {
   const [exam, , refused] = useExam(link, row.exam);
@@ -105,7 +105,7 @@ export function usePriorsTab(exam: Exam, link: Link): FileTab {
       )}
       {hasFailed && !isInLocalRoom && (
         <p className="warn">
-          {tr('prior_failed')} <Button label={tr('reader_retry')} isSmall onClick={again} />
+          {tr('prior_failed')} <Button label={tr('retry')} isSmall onClick={again} />
         </p>
       )}
       {results && !results.complete && <p className="warn">{tr('prior_incomplete')}</p>}

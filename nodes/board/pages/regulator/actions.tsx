@@ -29,7 +29,7 @@ export function ExamActions({screen, exam, names, onDone, ...appearance}: ExamAc
     link: screen.link,
     open: screen.openDialog,
     onDone: (name) => {
-      const text = name === 'ask_cancel' ? 'reg_cancel_asked' : 'reg_action_done';
+      const text = name === 'ask_cancel' ? 'cancel_pending' : 'reg_action_done';
       screen.confirm(tr(text, exam.exam, actionLabel('regulator', name)));
       onDone(name);
     },

@@ -4,9 +4,9 @@ import {useId, type ReactNode} from 'react';
 
 import type {Protocol, Urgency} from '../common/api_types';
 import {tr} from '../common/labels';
+import {urgencies} from '../common/states';
 import {Field} from '../design/controls';
 import {classes} from '../worklist/text';
-import {urgencies} from './keys';
 
 export const protocolKeys = 'abcdefg';
 
@@ -41,7 +41,7 @@ export function ProtocolChoice({suggested, others, code, onChoose}: ProtocolChoi
   const group = useId();
   return (
     <fieldset className="reg-choices">
-      <legend>{tr('reg_protocol')}</legend>
+      <legend>{tr('field_protocol')}</legend>
       {suggested.map((one, i) => (
         <Choice
           key={one.code}
@@ -77,7 +77,7 @@ export function UrgencyChoice({urgency, isFixed, hintPrefix = '', onChoose}: Urg
   const group = useId();
   return (
     <fieldset className="reg-choices across">
-      <legend>{tr('reg_urgency')}</legend>
+      <legend>{tr('field_urgency')}</legend>
       {urgencies.map((one, i) => (
         <Choice
           key={one}

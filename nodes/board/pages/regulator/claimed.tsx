@@ -68,7 +68,7 @@ function Exchanges({exchanges}: {exchanges: Exchange[]}) {
       <thead>
         <tr>
           <th scope="col">{tr('reg_question')}</th>
-          <th scope="col">{tr('reg_answer')}</th>
+          <th scope="col">{tr('context_answer')}</th>
         </tr>
       </thead>
       <tbody>

@@ -1,12 +1,12 @@
 // The tables below the claimed request: what waits for the regulator, then what they only follow.
 
-import {useEffect, type ReactNode} from 'react';
+import type {ReactNode} from 'react';
 
 import type {ActionName, ExamState} from '../common/api_types';
 import {placeName, tr} from '../common/labels';
 import {command, type Link} from '../common/link';
 import {procedureText} from '../common/patient';
-import {useExam, useTicks} from '../common/queries';
+import {useExam, usePolling, useTicks} from '../common/queries';
 import type {Card, Row} from '../common/types';
 import {Button, Trouble, useAction} from '../design/controls';
 import {Badge, Panel} from '../design/layout';
@@ -144,7 +144,7 @@ function OpenQuestion({link, item}: {link: Link; item: Item}) {
     <>
       {item.question || (note?.text ?? '…')}
       <small className={isLate ? 'bad' : undefined}>
-        {(isLate ? '! ' : '') + tr('reg_since', durationText(waitedMs))}
+        {(isLate ? '! ' : '') + tr('lasting', durationText(waitedMs))}
       </small>
     </>
   );
@@ -187,13 +187,8 @@ export function FollowUp({screen, requests, todos, unread, onTasksChanged, onCal
   const open = useExamList(link, 'open');
   const refused = useExamsIn(link, 'REFUSED');
   const {rows, reload} = open;
-  useEffect(() => {
-    const timer = setInterval(() => {
-      reload();
-      onTasksChanged();
-    }, reloadMs);
-    return () => clearInterval(timer);
-  }, [reload, onTasksChanged]);
+  usePolling(reload, reloadMs);
+  usePolling(onTasksChanged, reloadMs);
 
   const entry = (exam: Row | Card, status: ReactNode, actions?: ReactNode) => ({
     key: exam.exam,

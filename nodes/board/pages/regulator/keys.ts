@@ -2,8 +2,7 @@
 
 import type {Urgency} from '../common/api_types';
 import {useKeys, type Shortcut} from '../common/keys';
-
-export const urgencies: Urgency[] = ['p0', 'p1', 'p2', 'p3'];
+import {urgencies} from '../common/states';
 
 /** What the keys 0 to 3 type on a French keyboard without Shift. */
 const azertyDigits = ['à', '&', 'é', '"'];

@@ -37,11 +37,8 @@ addTexts({
   ],
   reg_exchange: ['Questions et réponses', 'Questions and answers'],
   reg_question: ['Question', 'Question'],
-  reg_answer: ['Réponse', 'Answer'],
   reg_no_answer: ['pas encore de réponse', 'no answer yet'],
-  reg_protocol: ['Protocole', 'Protocol'],
   reg_other_protocols: ['Autre protocole', 'Other protocol'],
-  reg_urgency: ['Urgence', 'Urgency'],
   reg_always_vital: [
     'Ce protocole est vital : toujours P0.',
     'This protocol is for life-threatening cases: always P0.',
@@ -97,7 +94,6 @@ addTexts({
 
   // Tasks and follow-up.
   reg_needs_info: ['En attente d’une réponse de l’hôpital', 'Waiting for the hospital’s answer'],
-  reg_since: ['depuis {0}', 'for {0}'],
   reg_requested_ago: ['demandé il y a {0}', 'requested {0} ago'],
   reg_messages: ['Messages non lus', 'Unread messages'],
   reg_read: ['Lire et répondre', 'Read and reply'],
@@ -175,13 +171,9 @@ addTexts({
     'Le radiologue ne peut plus les ouvrir. Demandez au manipulateur de les renvoyer, ou détachez-les.',
     'The radiologist can no longer open them. Ask the technologist to send them again, or unlink them.',
   ],
-  reg_study_request: ['Demande {0}', 'Request {0}'],
   reg_study_side: ['Images du PACS', 'Images in the PACS'],
   reg_study_second: ['Second patient du PACS', 'Second patient in the PACS'],
   reg_study_accession: ['accession {0}', 'accession {0}'],
-  reg_study_images: ['{0} images', '{0} images'],
-  reg_study_images_one: ['{0} image', '{0} image'],
-  reg_study_since: ['depuis {0}', 'since {0}'],
   reg_study_enter: ['Saisir la demande', 'Enter the request'],
   reg_study_link: ['Rattacher…', 'Link…'],
   reg_study_link_here: ['Rattacher à cet examen', 'Link to this exam'],
@@ -275,7 +267,6 @@ addTexts({
   reg_number: ['Numéro du patient à l’hôpital', 'The hospital’s patient number'],
   reg_order: ['Numéro de la demande à l’hôpital', 'The hospital’s order number'],
   reg_send: ['Enregistrer, puis accepter', 'Save, then accept'],
-  reg_send_assistant: ['Enregistrer', 'Save'],
   reg_resume_call: ['Reprendre l’appel : {0}', 'Resume the call: {0}'],
   reg_discard_call: ['Jeter ce brouillon', 'Discard this draft'],
   reg_no_match: ['aucun ne correspond', 'no match'],
@@ -289,9 +280,5 @@ addTexts({
 
   // Actions on an exam.
   reg_more_actions: ['Autres actions', 'More actions'],
-  reg_cancel_asked: [
-    '{0} : annulation demandée, pas encore accordée',
-    '{0}: cancellation requested, not granted yet',
-  ],
   reg_action_done: ['{0} : « {1} », c’est fait', '{0}: “{1}” is done'],
 });

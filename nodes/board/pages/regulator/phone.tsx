@@ -175,7 +175,7 @@ export function PhoneDialog({link, first, onClose, onSent}: PhoneDialogProps) {
   const field = (key: string, more?: Partial<ComponentProps<typeof Field>>) => (
     <Field label={tr('reg_' + key)} value={form[key] ?? ''} onChange={set(key)} {...more} />
   );
-  const sendLabel = tr(link.role === 'regulator' ? 'reg_send' : 'reg_send_assistant');
+  const sendLabel = tr(link.role === 'regulator' ? 'reg_send' : 'save');
   const actions = (
     <>
       <Button
@@ -219,7 +219,7 @@ export function PhoneDialog({link, first, onClose, onSent}: PhoneDialogProps) {
           {field('sex', {
             options: [['', '?'], ...['F', 'M'].map((one): [string, string] => [one, tr('sex_' + one)])],
           })}
-          {field('side', {label: tr('request_side'), options: sideOptions()})}
+          {field('side', {label: tr('context_side'), options: sideOptions()})}
         </div>
         <UrgencyChoice urgency={read.urgency} hintPrefix="Alt+" onChoose={set('urgency')} />
         <div className="fields">

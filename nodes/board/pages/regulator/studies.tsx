@@ -226,7 +226,7 @@ export function PendingStudies(props: StudiesProps & {todos: Todo[]; onCall: (fo
   const count = studies.candidates.length + deleted.length;
   const status = (study: UnmatchedStudy) => (
     <>
-      <Badge tone={study.alerted ? 'warn' : 'neutral'}>{tr('reg_study_since', moment(study.since))}</Badge>
+      <Badge tone={study.alerted ? 'warn' : 'neutral'}>{tr('since', moment(study.since))}</Badge>
       <small>{studyProgress(study)}</small>
     </>
   );

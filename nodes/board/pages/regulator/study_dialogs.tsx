@@ -33,7 +33,7 @@ export function sidesOf(study: Study, exam: Exam | null): IdentitySide[] {
   }));
   if (!exam) return ofStudy;
   const ofExam = {
-    title: tr('reg_study_request', exam.exam),
+    title: tr('exam_request', exam.exam),
     detail: joined(examText(exam), exam.accession && tr('reg_study_accession', exam.accession)),
     patient: exam.sealed?.patient,
   };

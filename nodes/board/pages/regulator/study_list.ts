@@ -33,9 +33,7 @@ export function studyNumbers({date, accession}: Study) {
 }
 
 export function studyProgress({state, images}: Study) {
-  return state === 'gone'
-    ? tr('study_gone')
-    : joined(trCount('reg_study_images', images), tr('study_' + state));
+  return state === 'gone' ? tr('study_gone') : joined(trCount('images_count', images), tr('study_' + state));
 }
 
 /** Whether a search result is an exam that can take a study. The room has the last word. */

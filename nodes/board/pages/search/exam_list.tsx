@@ -140,12 +140,12 @@ export function ExamList({me, link, address}: SectionProps) {
   return (
     <div className="exam-list" data-region="search">
       <PageHeader
-        title={tr('search_title')}
+        title={tr('section_exams')}
         detail={
           <span role="status">{total !== undefined && trCount('search_total', total, grouped(total))}</span>
         }>
         {search.at > 0 && <small>{tr('search_as_of', clock(search.at))}</small>}
-        <Button label={tr('search_refresh')} kind="quiet" isSmall onClick={search.refresh} />
+        <Button label={tr('refresh')} kind="quiet" isSmall onClick={search.refresh} />
       </PageHeader>
       <div className="panel flush">
         <FilterBar
@@ -210,7 +210,7 @@ function NoRows({search, filters, go}: ListPartProps & {search: Search}) {
     return (
       <div role="alert">
         <Empty icon="alert" title={error}>
-          <Button label={tr('search_retry')} onClick={search.refresh} /> {clearButton}
+          <Button label={tr('retry')} onClick={search.refresh} /> {clearButton}
         </Empty>
       </div>
     );

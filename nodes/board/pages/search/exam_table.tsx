@@ -6,7 +6,7 @@ import {examHref} from '../common/address';
 import type {SearchRow} from '../common/api_types';
 import {hasText, modalityText, placeName, tr} from '../common/labels';
 import {patientName, procedureText} from '../common/patient';
-import {clock} from '../common/time';
+import {clock, dateText} from '../common/time';
 import {Badge} from '../design/layout';
 import {Table, type Column} from '../design/table';
 import {examName, Side} from '../exam/facts';
@@ -20,7 +20,7 @@ type Cell = (row: SearchRow) => ReactNode;
 const date: Cell = ({exam, received_at}) => (
   <>
     <span className="number">
-      {new Date(received_at).toLocaleDateString('fr-FR')} <span className="soft">{clock(received_at)}</span>
+      {dateText(received_at)} <span className="soft">{clock(received_at)}</span>
     </span>
     <small>
       <ExamLink exam={exam} />

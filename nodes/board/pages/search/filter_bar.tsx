@@ -6,6 +6,7 @@ import type {ExamState} from '../common/api_types';
 import {modalityText, placeName, tr} from '../common/labels';
 import {useDirectory} from '../common/queries';
 import {hasRole} from '../common/roles';
+import {urgencies} from '../common/states';
 import type {Directory} from '../common/types';
 import {Button, Field} from '../design/controls';
 import {Icon} from '../design/icons';
@@ -16,7 +17,6 @@ type Option = [value: string, text: string];
 type Choice = 'hospital' | 'reader' | 'modality' | 'urgency' | 'state';
 
 const modalities = ['CT', 'MR', 'CR,DX', 'US', 'XA', 'NM', 'PT', 'MG', 'OT'];
-const urgencies = ['p0', 'p1', 'p2', 'p3'];
 const states: ExamState[][] = [
   ['REQUESTED', 'IN_REGULATION'],
   ['NEEDS_INFO'],

@@ -4,11 +4,9 @@ import {addTexts} from '../common/labels';
 
 addTexts({
   search: ['Rechercher', 'Search'],
-  search_title: ['Examens', 'Exams'],
   search_total: ['{1} examens', '{1} exams'],
   search_total_one: ['{1} examen', '{1} exam'],
   search_as_of: ['Liste de {0}', 'As of {0}'],
-  search_refresh: ['Actualiser', 'Refresh'],
 
   search_text: ['Patient ou numéro', 'Patient or number'],
   search_text_hint: [
@@ -82,7 +80,6 @@ addTexts({
     'Your role sees no patients: search by accession, order or exam number.',
   ],
   search_past_end: ['Cette page est après la fin de la liste.', 'This page is past the end of the list.'],
-  search_retry: ['Réessayer', 'Try again'],
   search_foreign: [
     'Ce lien cherche un patient, mais seul son auteur peut lire lequel. La liste ne suit que les autres filtres.',
     'This link searches for a patient, but only its author can read which. The list follows only the other filters.',

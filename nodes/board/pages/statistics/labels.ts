@@ -1,7 +1,6 @@
 import {addTexts} from '../common/labels';
 
 addTexts({
-  statistics_title: ['Statistiques', 'Statistics'],
   statistics_period: ['Période', 'Period'],
   statistics_last_1: ['Aujourd’hui', 'Today'],
   statistics_last_7: ['7 jours', '7 days'],
@@ -11,7 +10,6 @@ addTexts({
   statistics_to: ['Au', 'To'],
   statistics_hospital: ['Établissement', 'Hospital'],
   statistics_all_hospitals: ['Tous les établissements', 'All hospitals'],
-  statistics_refresh: ['Actualiser', 'Refresh'],
   statistics_report: ['Rapport mensuel', 'Monthly report'],
   statistics_month: ['Mois', 'Month'],
   statistics_choose_hospital: ['Choisissez un établissement', 'Choose a hospital'],
@@ -59,7 +57,6 @@ addTexts({
     'Signed reports. The colour shows the centre that received the order.',
   ],
   statistics_chart: ['Graphique : {0}. Le tableau suit.', 'Chart: {0}. The table follows.'],
-  statistics_table: ['Voir le tableau', 'Show the table'],
   statistics_download: ['Télécharger en CSV : {0}', 'Download as CSV: {0}'],
   statistics_series_median: ['Médiane', 'Median'],
   statistics_series_p90: ['90e centile', '90th percentile'],

@@ -8,7 +8,7 @@ import {useReply} from '../common/queries';
 import {navigate} from '../common/router';
 import {Button, Field} from '../design/controls';
 import {Icon} from '../design/icons';
-import {Empty, PageHeader, Panel} from '../design/layout';
+import {Empty, PageHeader, Panel, Refusal} from '../design/layout';
 import {Table} from '../design/table';
 import {cellText} from './figures';
 import {useHospitals} from './filters';
@@ -73,7 +73,7 @@ export function ServiceReportPage({link, query}: {link: Link; query: Query}) {
       <PageHeader title={report?.title ?? tr('statistics_report')}>
         <a className="button quiet" href={href('statistics')}>
           <Icon name="left" />
-          {tr('statistics_title')}
+          {tr('section_statistics')}
         </a>
         {report && (
           <>
@@ -86,11 +86,7 @@ export function ServiceReportPage({link, query}: {link: Link; query: Query}) {
         )}
       </PageHeader>
       <Choices link={link} query={query} month={query.month ?? report?.month ?? ''} />
-      {refusal && (
-        <p className="callout alert" role="alert">
-          {refusal.message}
-        </p>
-      )}
+      <Refusal error={refusal} />
       {report?.warnings.map((warning) => (
         <p key={warning} className="callout" role="status">
           {warning}

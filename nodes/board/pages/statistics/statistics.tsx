@@ -8,10 +8,11 @@ import {href} from '../common/address';
 import type {StatisticsReply} from '../common/api_types';
 import {language, tr} from '../common/labels';
 import {useReply} from '../common/queries';
+import {download} from '../common/router';
 import type {SectionProps} from '../common/screen';
 import {Button} from '../design/controls';
 import {Icon} from '../design/icons';
-import {Empty, PageHeader, Panel, Stat} from '../design/layout';
+import {Empty, PageHeader, Panel, Refusal, Stat} from '../design/layout';
 import {Table} from '../design/table';
 import {BarChart} from './bar_chart';
 import {csvOf, type Cell} from './csv';
@@ -20,15 +21,9 @@ import {Filters} from './filters';
 import {dayText, localDay, periodOf, problemOf} from './period';
 import {ServiceReportPage} from './service_report';
 
-function download(reply: StatisticsReply, figure: Figure) {
+function exportFile(reply: StatisticsReply, figure: Figure) {
   const {fileName, rows} = exportOf(reply, figure);
-  const link = document.createElement('a');
-  link.href = URL.createObjectURL(
-    new Blob([csvOf(rows, language() === 'fr')], {type: 'text/csv;charset=utf-8'}),
-  );
-  link.download = fileName;
-  link.click();
-  URL.revokeObjectURL(link.href);
+  download(fileName, 'text/csv;charset=utf-8', csvOf(rows, language() === 'fr'));
 }
 
 function FigurePanel({reply, figure}: {reply: StatisticsReply; figure: Figure}) {
@@ -55,7 +50,7 @@ function FigurePanel({reply, figure}: {reply: StatisticsReply; figure: Figure}) 
       icon="download"
       kind="quiet"
       isSmall
-      onClick={() => download(reply, figure)}
+      onClick={() => exportFile(reply, figure)}
     />
   );
   return (
@@ -73,7 +68,7 @@ function FigurePanel({reply, figure}: {reply: StatisticsReply; figure: Figure}) 
             table
           ) : (
             <details>
-              <summary>{tr('statistics_table')}</summary>
+              <summary>{tr('show_table')}</summary>
               {table}
             </details>
           )}
@@ -169,7 +164,7 @@ function Overview({link, address: {query}}: SectionProps) {
   return (
     <div className="statistics" data-region="statistics">
       <PageHeader
-        title={tr('statistics_title')}
+        title={tr('section_statistics')}
         detail={
           reply &&
           tr('statistics_detail', scopeName(reply), dayText(reply.from), dayText(reply.to), reply.zone)
@@ -180,14 +175,10 @@ function Overview({link, address: {query}}: SectionProps) {
             {tr('statistics_report')}
           </a>
         )}
-        <Button label={tr('statistics_refresh')} onClick={refresh} />
+        <Button label={tr('refresh')} onClick={refresh} />
       </PageHeader>
       <Filters query={query} period={period} mayChooseHospital={mayChooseHospital} />
-      {refusal && (
-        <p className="callout alert" role="alert">
-          {refusal.message}
-        </p>
-      )}
+      <Refusal error={refusal} />
       {reply && <Results reply={reply} now={link.now()} />}
       {path && !reply && !refusal && <p className="empty">{tr('loading')}</p>}
     </div>

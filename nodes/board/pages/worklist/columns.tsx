@@ -10,7 +10,7 @@ import {addTexts, tr, trCount} from '../common/labels';
 import {patientAge, patientName} from '../common/patient';
 import type {Sealed} from '../common/types';
 import {Button} from '../design/controls';
-import {Table, type Column} from '../design/table';
+import {Table, type Column, type TableProps} from '../design/table';
 import {Side} from '../exam/facts';
 
 addTexts({
@@ -38,13 +38,7 @@ export function column<T>(kind: ColumnKind, cell: (row: T) => ReactNode, title?:
   };
 }
 
-interface WorkTableProps<T> {
-  caption: string;
-  columns: Column<T>[];
-  rows: T[];
-  keyOf: (row: T) => string;
-  examOf?: (row: T) => string | undefined;
-  onOpen?: (row: T) => void;
+interface WorkTableProps<T> extends TableProps<T> {
   /** How many rows are shown at first. */
   firstCount?: number;
 }
