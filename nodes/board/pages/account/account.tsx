@@ -8,7 +8,7 @@ import {call} from '../common/link';
 import type {Me} from '../common/types';
 import {Button, Dialog} from '../design/controls';
 import {Form, useNewPassword, usePassword} from './forms';
-import {TotpSetup} from './totp';
+import {TotpSetup} from './second_factor';
 
 function PasswordChange({onDone}: {onDone: (reply: AccountChange) => void}) {
   const [current, password] = usePassword(tr('password_current'), {isFirst: true});

@@ -2,11 +2,10 @@
 
 import {useEffect, type ComponentType} from 'react';
 
-import {href} from '../common/address';
+import {href, navigate} from '../common/address';
 import type {Directory} from '../common/api_types';
 import {tr} from '../common/labels';
 import {useReply} from '../common/queries';
-import {navigate} from '../common/router';
 import type {SectionProps} from '../common/screen';
 import {Empty, PageHeader, Tabs} from '../design/layout';
 import {AuditTab} from './audit';

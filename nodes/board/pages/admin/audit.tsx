@@ -2,11 +2,10 @@
 
 import {useEffect, useMemo, useRef, useState, type FormEvent} from 'react';
 
-import {href, type Query} from '../common/address';
+import {href, navigate, type Query} from '../common/address';
 import type {AuditPage, AuditRecord, Directory} from '../common/api_types';
 import {addTexts, hasText, placeName, tr} from '../common/labels';
 import {call, type Refused} from '../common/link';
-import {navigate} from '../common/router';
 import {dateText} from '../common/time';
 import {Button, Field} from '../design/controls';
 import {Empty, Panel} from '../design/layout';

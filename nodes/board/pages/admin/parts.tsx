@@ -2,11 +2,10 @@
 
 import {useEffect, useState, type ReactNode} from 'react';
 
-import {href, type Address, type Query} from '../common/address';
+import {href, navigate, type Address, type Query} from '../common/address';
 import type {Directory} from '../common/api_types';
 import {tr} from '../common/labels';
 import type {Refused} from '../common/link';
-import {navigate} from '../common/router';
 import type {SectionProps} from '../common/screen';
 import {Button, Field} from '../design/controls';
 import {Empty} from '../design/layout';

@@ -2,7 +2,7 @@
 
 import {useEffect, useState} from 'react';
 
-import {href, type Query} from '../common/address';
+import {href, navigate, type Query} from '../common/address';
 import type {
   CapacityHistory,
   CapacityHour,
@@ -13,7 +13,6 @@ import type {
 import {modalityText, placeName, tr, trCount} from '../common/labels';
 import type {Link} from '../common/link';
 import {useDirectory, useReply} from '../common/queries';
-import {navigate} from '../common/router';
 import type {SectionProps} from '../common/screen';
 import {Field} from '../design/controls';
 import {Badge, Empty, PageHeader, Panel, Refusal, Stat, Tabs} from '../design/layout';

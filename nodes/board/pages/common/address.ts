@@ -1,6 +1,8 @@
 // The board's addresses: `#SECTION/ITEM?NAME=VALUE`. The browser keeps them in its history, so they
 // must not contain readable patient data.
 
+import {useEffect, useMemo, useSyncExternalStore} from 'react';
+
 export type Query = Record<string, string>;
 
 export interface Address {
@@ -32,4 +34,42 @@ export function href(section: string, item = '', query: Query = {}) {
 
 export function examHref(exam: string) {
   return href('exam', exam);
+}
+
+function subscribe(onChange: () => void) {
+  addEventListener('hashchange', onChange);
+  return () => removeEventListener('hashchange', onChange);
+}
+
+export function useAddress() {
+  const hash = useSyncExternalStore(subscribe, () => location.hash);
+  return useMemo(() => parseAddress(hash), [hash]);
+}
+
+/** @param isReplacement The browser's Back button skips the current address. */
+export function navigate(hash: string, isReplacement = false) {
+  if (isReplacement) location.replace(hash);
+  else location.hash = hash;
+}
+
+/** Lets the browser save a text as a file. */
+export function download(name: string, type: string, text: string) {
+  const link = document.createElement('a');
+  link.href = URL.createObjectURL(new Blob([text], {type}));
+  link.download = name;
+  link.click();
+  URL.revokeObjectURL(link.href);
+}
+
+/**
+ * The address `#ROLE/NUMBER` opens an exam with that role's actions. The exam's own page links to it.
+ * @param isReady The screen has loaded what `open` needs.
+ */
+export function useAddressedExam(role: string, open: (exam: string) => void, isReady = true) {
+  const {section, item} = useAddress();
+  useEffect(() => {
+    if (section !== role || !item || !isReady) return;
+    navigate(href(role), true);
+    open(item);
+  }, [role, section, item, isReady]);
 }

@@ -7,7 +7,7 @@
 import type {Catalogue} from './types';
 
 /** French, English */
-export type Word = [string, string];
+type Word = [string, string];
 
 const words: {[key: string]: Word} = {
   // The connection.

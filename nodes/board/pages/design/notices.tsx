@@ -3,10 +3,9 @@
 
 import {useState} from 'react';
 
-import {examHref} from '../common/address';
+import {examHref, navigate} from '../common/address';
 import {addTexts, tr, trCount} from '../common/labels';
 import {withNotice, type Notice} from '../common/notice_list';
-import {navigate} from '../common/router';
 import {Signal, useSignal} from '../common/signal';
 import {clock} from '../common/time';
 import {Button, Dialog} from './controls';

@@ -2,7 +2,7 @@
 
 import {Signal, useSignal} from '../common/signal';
 
-export type Theme = 'dark' | 'light';
+type Theme = 'dark' | 'light';
 
 const changed = new Signal();
 

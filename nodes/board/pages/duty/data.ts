@@ -60,7 +60,7 @@ function useEligibility(rows: Row[]) {
   return eligibility;
 }
 
-export interface DutyData {
+interface DutyData {
   /** Null until the status and the open exams have arrived. */
   situation: Situation | null;
   lists: ExamList[];

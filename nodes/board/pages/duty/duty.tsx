@@ -6,10 +6,10 @@ import './duty.css';
 import {useEffect, useRef} from 'react';
 
 import {ForecastPanel} from '../capacity/forecast';
+import {navigate} from '../common/address';
 import {useKeys} from '../common/keys';
 import {addTexts, tr, trCount} from '../common/labels';
 import {command} from '../common/link';
-import {navigate} from '../common/router';
 import type {ScreenProps} from '../common/screen';
 import {age} from '../common/time';
 import {Button} from '../design/controls';

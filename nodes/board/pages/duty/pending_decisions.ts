@@ -45,7 +45,7 @@ export type ExamDecision = Extract<Decision, {row: Row}>;
 const vitalRank = 1;
 /** A task of this rank or lower sounds again each minute. */
 const pressingRank = 3;
-export const shownPerGroup = 3;
+const shownPerGroup = 3;
 
 const attendedStates: ExamState[] = ['READING', 'PRELIMINARY', 'HELD', 'SUSPENDED', 'IN_REGULATION'];
 const regulationStates: ExamState[] = ['REQUESTED', 'IN_REGULATION', 'NEEDS_INFO'];

@@ -23,7 +23,7 @@ export function kindText({modality, region}: {modality?: string; region?: string
 }
 
 /** The notes of one kind of event, oldest first. Support sees no notes. */
-export const notesOf = (exam: Exam, event: string) => (exam.notes ?? []).filter((one) => one.event === event);
+const notesOf = (exam: Exam, event: string) => (exam.notes ?? []).filter((one) => one.event === event);
 
 /**
  * The texts that make up the current report: the last whole one and its addenda, oldest first. A

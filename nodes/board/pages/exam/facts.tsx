@@ -16,7 +16,7 @@ import {Context, Urgency} from './context';
 import {describeFinding} from './findings';
 import {compactTimeText} from './viewer';
 
-export type Described = {modality?: string; region?: string; procedure?: string; side?: string};
+type Described = {modality?: string; region?: string; procedure?: string; side?: string};
 
 /** The code of a critical result that its reader did not name. */
 export const criticalCode = 'CRITIQUE';

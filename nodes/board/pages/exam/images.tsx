@@ -28,7 +28,7 @@ function useHospital(exam: Exam | null) {
 }
 
 /** Empty if the hospital has no viewer, or the exam has nothing by which to find it yet. */
-export function useViewerUrl(exam: Exam | null) {
+function useViewerUrl(exam: Exam | null) {
   const template = useHospital(exam)?.viewer;
   return exam?.studies && template ? viewerUrl(template, exam) : '';
 }

@@ -6,7 +6,7 @@ import {Icon} from '../design/icons';
 addTexts({pdf_print: ['Imprimer', 'Print'], pdf_download: ['Télécharger le PDF', 'Download the PDF']});
 
 /** @param version none: the newest; 0: the last preliminary report */
-export function reportPdfUrl(exam: string, version?: number, reason?: string) {
+function reportPdfUrl(exam: string, version?: number, reason?: string) {
   const query = new URLSearchParams();
   if (version !== undefined) query.set('version', String(version));
   if (reason) query.set('reason', reason);

@@ -15,7 +15,7 @@ addTexts({
   ago_years: ['il y a {0} ans', '{0} years ago'],
 });
 
-export interface TimelineRow extends TimelineItem {
+interface TimelineRow extends TimelineItem {
   label: string;
   /** How often it happened in a row. */
   count: number;

@@ -142,7 +142,7 @@ function AlreadySaid({exam}: {exam: Exam}) {
   );
 }
 
-export interface ReadBackProps {
+interface ReadBackProps {
   exam: Card | Exam;
   link: Link;
   /** final, late, preliminary, addendum or correction */

@@ -21,7 +21,7 @@ import {Deadline} from './timeline';
 
 const refusalTexts: Record<string, string> = {erased: 'exam_erased', unknown_exam: 'exam_unknown'};
 
-export type ExamAccess = ReturnType<typeof useExamAccess>;
+type ExamAccess = ReturnType<typeof useExamAccess>;
 
 /**
  * Loads an exam and keeps it up to date.

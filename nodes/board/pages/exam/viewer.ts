@@ -1,6 +1,6 @@
 // The address of an exam in its hospital's viewer, and what makes an open viewer out of date.
 
-export interface ImageReferences {
+interface ImageReferences {
   accession?: string;
   accessions?: string[];
   studies?: string[];

@@ -1,11 +1,14 @@
-// The columns that the hospital's and the technologist's tables share.
+// The columns and headers that the hospital's and the technologist's screens share.
 
 import type {ReactNode} from 'react';
 
+import {tr} from '../common/labels';
 import {patientAge} from '../common/patient';
+import {useDirectory} from '../common/queries';
+import {Icon} from '../design/icons';
 import type {Column} from '../design/table';
 import {Side} from '../exam/facts';
-import {column, ExamCell, PatientCell, UrgencyCode, WorkTable} from '../worklist/columns';
+import {column, ExamCell, PatientCell, PhoneLink, UrgencyCode, WorkTable} from '../worklist/columns';
 import {joined} from '../worklist/text';
 import {nameOf, procedureName, type HospitalExam} from './exam_state';
 
@@ -52,5 +55,19 @@ export function CardHeader({
         <Side exam={exam} />
       </span>
     </header>
+  );
+}
+
+/** The phone number of this board's centre. */
+export function useOnCallPhone(site: string) {
+  return useDirectory()?.sites.find((one) => one.name === site)?.phone ?? '';
+}
+
+export function OnCallPhone({phone}: {phone: string}) {
+  if (!phone) return null;
+  return (
+    <span className="soft number hospital-phone">
+      <Icon name="phone" /> {tr('hospital_on_call')} <PhoneLink phone={phone} />
+    </span>
   );
 }

@@ -28,7 +28,7 @@ import {Confirmation, useConfirmation} from '../worklist/confirmation';
 import {folded, joined} from '../worklist/text';
 import {ExamRecord, useOpenedExam} from './actions';
 import {AlarmBar, useRinging, type Alarm} from './alarm';
-import {ExamTable} from './columns';
+import {ExamTable, OnCallPhone, useOnCallPhone} from './columns';
 import {
   isSigned,
   isWithdrawn,
@@ -43,7 +43,6 @@ import {
 import {formOf, type Form} from './form';
 import {NeedCards, SecondQuestion} from './need_cards';
 import {needsOf, reportKey, type IsSeen, type Need} from './needs';
-import {OnCallPhone, useOnCallPhone} from './on_call_phone';
 import {RequestForm, useRequestDraft} from './request';
 import {sentRequestId} from './sent_requests';
 import {Technologist} from './technologist';

@@ -5,13 +5,12 @@ import './local.css';
 import {useEffect, useRef, useState} from 'react';
 
 import {FormDialog} from '../actions/form_dialog';
-import {href} from '../common/address';
+import {href, useAddress} from '../common/address';
 import {useAlarm} from '../common/alarms';
 import type {LocalMode, LocalRoom} from '../common/api_types';
 import {placeName, tr, trCount} from '../common/labels';
 import {call, type Link} from '../common/link';
 import {useDirectory, useLinkState, usePolling, useReply} from '../common/queries';
-import {useAddress} from '../common/router';
 import {chime} from '../common/sound';
 import {ageInWords, moment} from '../common/time';
 import {Button} from '../design/controls';

@@ -3,12 +3,11 @@
 
 import {useEffect, useRef} from 'react';
 
-import {href} from '../common/address';
+import {href, navigate} from '../common/address';
 import type {ExamState, LocalMode} from '../common/api_types';
 import {tr, trCount} from '../common/labels';
 import type {Link} from '../common/link';
 import {usePolling} from '../common/queries';
-import {navigate} from '../common/router';
 import {chime} from '../common/sound';
 import {moment} from '../common/time';
 import {dismissNotices, notify} from '../design/notices';

@@ -3,6 +3,7 @@ import {addTexts} from '../common/labels';
 addTexts({
   thread_title: ['Messages', 'Messages'],
   thread_none: ['Aucun message.', 'No messages.'],
+  thread_write: ['Écrire un message', 'Write a message'],
   thread_text: ['Nouveau message', 'New message'],
   thread_to: ['Destinataire', 'To'],
   thread_send: ['Envoyer le message', 'Send the message'],

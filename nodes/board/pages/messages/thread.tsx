@@ -149,3 +149,16 @@ export function UnreadBadge({row}: {row: {unread?: number}}) {
     </Badge>
   );
 }
+
+/** A thread beside a form. It stays folded while it is empty, to leave room for the form. */
+export function MessagesPart({link, exam, onSent}: {link: Link; exam: Exam; onSent?: () => void}) {
+  const count = exam.messages?.length ?? 0;
+  return (
+    <details className="part" open={count > 0}>
+      <summary>
+        <b>{tr(count > 0 ? 'thread_title' : 'thread_write')}</b> <UnreadBadge row={exam} />
+      </summary>
+      <Messages link={link} exam={exam} onSent={onSent} />
+    </details>
+  );
+}

@@ -13,7 +13,7 @@ export interface Assignment {
   until: number;
 }
 
-export type ExamNotice = Pick<Notice, 'key' | 'text' | 'tone'> & {exam: string};
+type ExamNotice = Pick<Notice, 'key' | 'text' | 'tone'> & {exam: string};
 
 /** The reader's own command has ended the assignment. */
 export const endedByReader = new Set([

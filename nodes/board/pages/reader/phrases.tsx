@@ -2,11 +2,11 @@
 
 import {useEffect, useRef, useState} from 'react';
 
+import {download} from '../common/address';
 import type {Phrases, StoredPhrases} from '../common/api_types';
 import {addTexts, tr} from '../common/labels';
 import {call, Refused, type Link} from '../common/link';
 import {useDirectory, useReply} from '../common/queries';
-import {download} from '../common/router';
 import {Button, Dialog, Field, Trouble, useAction} from '../design/controls';
 import {protocolText} from '../exam/facts';
 import {normalReportFor} from './normal_reports';

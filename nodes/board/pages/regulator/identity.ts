@@ -4,9 +4,9 @@ import {hasText, tr} from '../common/labels';
 import type {Patient} from '../common/types';
 import {folded, frenchDate} from '../worklist/text';
 
-export type IdentityField = 'name' | 'given' | 'birth' | 'sex' | 'number';
+type IdentityField = 'name' | 'given' | 'birth' | 'sex' | 'number';
 
-export interface Comparison {
+interface Comparison {
   field: IdentityField;
   /** One for each patient; empty if it is not known. */
   values: string[];

@@ -7,6 +7,7 @@ import './regulator.css';
 
 import {useEffect, useReducer, useRef, useState} from 'react';
 
+import {useAddressedExam} from '../common/address';
 import {useAlarm} from '../common/alarms';
 import type {Shortcut} from '../common/keys';
 import {tr} from '../common/labels';
@@ -20,7 +21,6 @@ import {useDialogStack} from '../design/dialog_stack';
 import {Icon} from '../design/icons';
 import {dismissNotices, Notices, notify} from '../design/notices';
 import {CutNote, useExamList} from '../exam/lists';
-import {useAddressedExam} from '../worklist/addressed_exam';
 import {Confirmation, useConfirmation} from '../worklist/confirmation';
 import {classes} from '../worklist/text';
 import {RecordDialog} from './actions';

@@ -38,7 +38,7 @@ export const stateTone = (state: SearchRow['state']) => stateTones[state] ?? 'in
 export const stateText = (state: ExamState) =>
   tr(hasText('search_state_' + state) ? 'search_state_' + state : 'state_' + state);
 
-export interface Paging {
+interface Paging {
   first: number;
   last: number;
   lastPage: number;

@@ -3,23 +3,26 @@
 import './labels';
 import './search.css';
 
-import {useCallback, useEffect, useMemo, useRef, useState} from 'react';
+import {useCallback, useEffect, useMemo, useRef, useState, type ReactNode} from 'react';
 
-import type {Query} from '../common/address';
-import type {SearchCriteria, SearchResults} from '../common/api_types';
-import {language, tr, trCount} from '../common/labels';
+import {examHref, navigate, type Query} from '../common/address';
+import type {SearchCriteria, SearchResults, SearchRow} from '../common/api_types';
+import {hasText, language, modalityText, placeName, tr, trCount} from '../common/labels';
 import {call, type Refused} from '../common/link';
+import {patientName, procedureText} from '../common/patient';
 import {useLinkState} from '../common/queries';
-import {navigate} from '../common/router';
 import type {SectionProps} from '../common/screen';
-import {clock} from '../common/time';
+import {clock, dateText} from '../common/time';
 import type {Me} from '../common/types';
 import {Button} from '../design/controls';
-import {Empty, PageHeader} from '../design/layout';
+import {Badge, Empty, PageHeader} from '../design/layout';
+import {Table, type Column} from '../design/table';
 import {AskReason} from '../exam/dialog';
+import {examName, Side} from '../exam/facts';
 import {worksAlone} from '../local/mode';
-import {errorText, pagingOf} from './cells';
-import {ExamTable} from './exam_table';
+import {StoredMessages} from '../local/stored_changes';
+import {ExamLink} from '../worklist/columns';
+import {birthText, errorText, pagingOf, stateText, stateTone, turnaroundText} from './cells';
 import {FilterBar} from './filter_bar';
 import {
   countFilters,
@@ -263,5 +266,128 @@ function Pager({filters, results, go}: ListPartProps & {results: SearchResults})
         </div>
       )}
     </nav>
+  );
+}
+
+// The rows of the exam list. Each cell has a class of its own, by which search.css lays a row out on a phone.
+
+import '../local/labels';
+
+type Cell = (row: SearchRow) => ReactNode;
+
+const date: Cell = ({exam, received_at}) => (
+  <>
+    <span className="number">
+      {dateText(received_at)} <span className="soft">{clock(received_at)}</span>
+    </span>
+    <small>
+      <ExamLink exam={exam} />
+    </small>
+  </>
+);
+
+const name: Cell = ({patient}) =>
+  patient ? (
+    <b>{patientName({patient}) || tr('unknown')}</b>
+  ) : (
+    <span className="soft">{tr('search_withheld')}</span>
+  );
+
+const birth: Cell = ({patient}) => (
+  <span className="number">
+    {birthText(patient?.birth_date)}
+    {hasText('sex_' + patient?.sex) && <span className="soft">{' ' + tr('sex_' + patient?.sex)}</span>}
+  </span>
+);
+
+const procedure: Cell = (row) => {
+  const label = procedureText(row.procedure);
+  const kind = row.side ? modalityText(row.modality) : examName(row); // the side takes the region's place
+  const details = [label && kind, row.purpose && tr('purpose_' + row.purpose)].filter(Boolean);
+  return (
+    <>
+      <span>{label || examName(row)}</span>
+      <small>
+        <Side exam={row} /> {details.join(' · ')}
+      </small>
+      <StoredMessages exam={row} />
+    </>
+  );
+};
+
+const urgency: Cell = (row) => (
+  <span className={'urgency ' + row.urgency} title={tr('urgency_' + row.urgency)}>
+    <b>{row.urgency.toUpperCase()}</b>
+  </span>
+);
+
+function State({row, isAlone}: {row: SearchRow; isAlone: boolean}) {
+  if (row.local === 'preliminary' && row.signed_at)
+    return <Badge tone="warn">{tr('report_preliminary')}</Badge>;
+  return (
+    <>
+      <Badge tone={stateTone(row.state)}>{stateText(row.state)}</Badge>
+      {isAlone && !row.local && !row.archived && <small className="warn">{tr('local_before_cut')}</small>}
+    </>
+  );
+}
+
+const turnaround: Cell = ({turnaround_ms, late}) => (
+  <>
+    <span>{turnaroundText(turnaround_ms)}</span>
+    {late && <small className="bad">{tr('search_late')}</small>}
+  </>
+);
+
+function column(sortKey: string, cell: Cell, more?: Partial<Column<SearchRow>>): Column<SearchRow> {
+  return {
+    title: tr('search_column_' + sortKey),
+    sortKey,
+    cell: (row) => <div className={'found-' + sortKey}>{cell(row)}</div>,
+    ...more,
+  };
+}
+
+function columnsOf(seesPatients: boolean, isAlone: boolean): Column<SearchRow>[] {
+  const ofPatient = [
+    column('patient', name),
+    column('birth_date', birth),
+    column('patient_number', ({patient}) => patient?.number, {from: 'tablet'}),
+  ];
+  return [
+    column('received_at', date),
+    ...(seesPatients ? ofPatient : []),
+    column('procedure', procedure, seesPatients ? {} : {sortKey: 'modality'}),
+    column('urgency', urgency),
+    column('state', (row) => <State row={row} isAlone={isAlone} />),
+    column('hospital', (row) => placeName(row.establishment), {from: 'tablet'}),
+    column('reader', (row) => row.reader, {from: 'laptop'}),
+    column('turnaround', turnaround, {from: 'tablet', isNumeric: true}),
+    column('accession', (row) => row.accession, {from: 'laptop'}),
+  ];
+}
+
+interface ExamTableProps {
+  rows: SearchRow[];
+  seesPatients: boolean;
+  /** The rows that are not the local room's are outdated. */
+  isAlone: boolean;
+  sort: string;
+  onSort: (sort: string) => void;
+}
+
+export function ExamTable({rows, seesPatients, isAlone, sort, onSort}: ExamTableProps) {
+  return (
+    <div className="found-list" data-region="found">
+      <Table
+        caption={tr('search_results')}
+        columns={columnsOf(seesPatients, isAlone)}
+        rows={rows}
+        keyOf={(row) => row.exam}
+        hrefOf={(row) => examHref(row.exam)}
+        sort={sort}
+        onSort={onSort}
+      />
+    </div>
   );
 }

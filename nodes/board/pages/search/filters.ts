@@ -28,7 +28,7 @@ const plainKeys = [
 ] as const;
 
 /** `state` is `open`, `finished` or a state's name. `from` and `until` are local days, both included. */
-export type PlainFilters = Record<(typeof plainKeys)[number], string>;
+type PlainFilters = Record<(typeof plainKeys)[number], string>;
 
 export type Filters = PatientFilters & PlainFilters;
 

@@ -11,13 +11,13 @@ import {useEffect, useState} from 'react';
 
 import {Locked, LogIn} from '../account/login';
 import {returnFromProvider, type Pending} from '../account/second_factor';
+import {useAddress} from '../common/address';
 import {setScreenTitle, useAlarm} from '../common/alarms';
 import {language, setLanguage, tr} from '../common/labels';
 import {onAccessChanged} from '../common/link';
 import {useIsSoundBlocked} from '../common/sound';
 import type {Me} from '../common/types';
 import {followTheme} from '../design/theme';
-import {useAddress} from '../common/router';
 import {Wall} from '../federation/wall';
 import {screens} from './sections';
 import {identify, logOut, pagePerson, root, startAfresh} from './session';

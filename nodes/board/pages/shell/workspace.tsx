@@ -2,12 +2,11 @@
 
 import {Component, useEffect, useRef, type ReactNode} from 'react';
 
-import {href} from '../common/address';
+import {href, navigate, useAddress} from '../common/address';
 import {setScreenTitle, useAlarmTitles, useWakefulTab} from '../common/alarms';
 import {addTexts, hasText, tr} from '../common/labels';
 import {personalKey} from '../common/link';
 import {useLink} from '../common/queries';
-import {navigate, useAddress} from '../common/router';
 import type {Me} from '../common/types';
 import {VisibilityContext} from '../common/visibility';
 import {Button} from '../design/controls';

@@ -6,7 +6,7 @@ import type {Cell} from './csv';
 import './labels';
 import {dayText} from './period';
 
-export interface Series {
+interface Series {
   label: string;
   /** The number of a `--chart-N` colour. Beyond the last, the colours repeat in a paler shade. */
   colour: number;

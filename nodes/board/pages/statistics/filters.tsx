@@ -2,10 +2,9 @@
 
 import {useEffect, useState} from 'react';
 
-import {href, type Query} from '../common/address';
+import {href, navigate, type Query} from '../common/address';
 import {placeName, tr} from '../common/labels';
 import {useDirectory} from '../common/queries';
-import {navigate} from '../common/router';
 import {Field} from '../design/controls';
 import {Tabs} from '../design/layout';
 import {presetOf, PRESETS, problemOf, type Period} from './period';

@@ -1,11 +1,10 @@
 // A hospital's monthly service report, to print or download. The board supplies all its texts.
 
-import {href, type Query} from '../common/address';
+import {href, navigate, type Query} from '../common/address';
 import type {ServiceReport, ServiceReportSection} from '../common/api_types';
 import {language, tr} from '../common/labels';
 import type {Link} from '../common/link';
 import {useReply} from '../common/queries';
-import {navigate} from '../common/router';
 import {Button, Field} from '../design/controls';
 import {Icon} from '../design/icons';
 import {Empty, PageHeader, Panel, Refusal} from '../design/layout';

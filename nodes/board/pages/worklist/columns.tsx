@@ -21,7 +21,6 @@ addTexts({
   worklist_status: ['Situation', 'Status'],
   worklist_time: ['Heure', 'Time'],
   worklist_actions: ['Actions', 'Actions'],
-  worklist_write: ['Écrire un message', 'Write a message'],
   worklist_more: ['Afficher la suite ({0} autres)', 'Show more ({0} left)'],
   worklist_more_one: ['Afficher le dernier', 'Show the last one'],
 });

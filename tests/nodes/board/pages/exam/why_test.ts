@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import test from 'node:test';
 
 import type {Why} from 'pages/common/api_types';
-import {whySentences} from 'pages/exam/why';
+import {whySentences} from 'pages/exam/timeline';
 
 const score = {total: 0, idle: 0, skill: 0, territory: 0, continuity: 0, fairness: 0, fatigue: 0, balance: 0};
 const candidates = [
