@@ -83,7 +83,7 @@ function Problems({title, region, problems, count, children}: ProblemsProps) {
 
 function Summary({preview}: {preview: ImportPreview}) {
   return (
-    <div className="import-summary">
+    <div className="import-summary row">
       <div className="stats">
         {actionCounts(preview.changes).map(({action, count}) => (
           <Stat key={action} label={tr('import_action_' + action)} value={count} tone={tones[action]} />
@@ -277,7 +277,7 @@ function FileChoice({names, isBusy, onChoose}: FileChoiceProps) {
     field.value = ''; // so that the same file can be chosen again once it is corrected
   };
   return (
-    <div className="import-drop" onDragOver={(event) => event.preventDefault()} onDrop={drop}>
+    <div className="import-drop row" onDragOver={(event) => event.preventDefault()} onDrop={drop}>
       <input
         ref={input}
         type="file"
@@ -307,7 +307,7 @@ interface OptionsProps {
 
 function Period({options, onChange}: OptionsProps) {
   return (
-    <div className="import-options import-period">
+    <div className="import-options row import-period inline-fields">
       {(['from', 'to'] as const).map((name) => (
         <Field
           key={name}
@@ -326,7 +326,7 @@ function Period({options, onChange}: OptionsProps) {
 
 function Switches({subject, options, onChange}: OptionsProps & {subject: Subject}) {
   return (
-    <div className="import-options">
+    <div className="import-options row">
       {switchesOf[subject].map((name) => (
         <label key={name}>
           <input
@@ -345,7 +345,7 @@ function Exports({subject}: {subject: Subject}) {
   return (
     <Panel title={tr('import_download')} region="export">
       <p className="soft">{tr('import_download_how')}</p>
-      <div className="import-exports">
+      <div className="import-exports row">
         {exportsOf[subject].map((file) => (
           <a key={file} className="button" href={`/api/v1/exports/${file}?language=${language()}`} download>
             <Icon name="download" />

@@ -223,7 +223,7 @@ function ScenarioForm({query}: {query: Query}) {
   ]);
   const hospitals = places(directory?.establishments, (name) => tr('capacity_join_like', name));
   return (
-    <div className="capacity-scenario">
+    <div className="capacity-scenario inline-fields">
       <FirstDay query={query} />
       {choice('growth', tr('capacity_growth'), tr('capacity_unchanged'), growths)}
       {choice('join_like', tr('capacity_join'), tr('capacity_none'), hospitals)}
@@ -320,7 +320,7 @@ function Results({study, baseline}: {study: CapacityStudy; baseline?: CapacityPl
     <>
       <Warnings study={study} plan={plan} />
       <Totals plan={plan} baseline={baseline} exams={history.exams} />
-      <div className="capacity-panels">
+      <div className="capacity-panels panel-grid">
         <NightsPanel plan={plan} tolerance={tolerance} />
         <HoursPanel plan={plan} tolerance={tolerance} />
         <ServicePanel plan={plan} />

@@ -31,7 +31,7 @@ export function RangeChart({label, columns, tones, markLabel, greatest = 0}: Ran
   const percent = (value: number) => `${(100 * value) / ticks[ticks.length - 1]}%`;
   return (
     <div className="range-chart" role="img" aria-label={label}>
-      <ul className="range-legend">
+      <ul className="range-legend legend">
         {tones.map(([tone, text]) => (
           <li key={tone}>
             <i className={'range-bar is-' + tone} />

@@ -13,7 +13,7 @@ interface PageHeaderProps {
 
 export function PageHeader({title, detail, children}: PageHeaderProps) {
   return (
-    <div className="page-header">
+    <div className="page-header row">
       <h2>{title}</h2>
       {detail && <span className="soft">{detail}</span>}
       {children && <div className="page-actions">{children}</div>}
@@ -35,7 +35,7 @@ export function Panel({title, count, actions, isFlush, region, children}: PanelP
   const id = useId();
   return (
     <section className={isFlush ? 'panel flush' : 'panel'} aria-labelledby={id} data-region={region}>
-      <div className="panel-header">
+      <div className="panel-header row">
         <h2 id={id}>{title}</h2>
         {count !== undefined && <span className="count">{count}</span>}
         {actions && <div className="page-actions">{actions}</div>}

@@ -124,7 +124,7 @@ function ReaderLine({view, reader}: ViewProps & {reader: ReaderRow}) {
       <Badge tone={hasExam(reader) ? 'info' : reader.state === 'free' && view.isLive ? 'good' : 'neutral'}>
         {tr((hasExam(reader) ? 'duty_in_' : 'mode_') + reader.state)}
       </Badge>
-      <span className="duty-details">
+      <span className="duty-details row">
         {row && (
           <>
             <UrgencyCode value={row.urgency} />

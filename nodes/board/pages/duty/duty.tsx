@@ -121,7 +121,7 @@ function VitalBar({view, decisionCount}: ViewProps & {decisionCount: number}) {
   const isGood = view.isLive && !offeredText;
   return (
     <div
-      className={`duty-vital ${isVital ? 'is-vital' : isGood ? 'tone-good' : 'tone-warn'}`}
+      className={`duty-vital row ${isVital ? 'is-vital' : isGood ? 'tone-good' : 'tone-warn'}`}
       data-region="vital">
       <b role={isVital ? 'alert' : 'status'}>
         <Icon name={isGood && !isVital ? 'check' : 'alert'} />{' '}

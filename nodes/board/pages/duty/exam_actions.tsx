@@ -150,7 +150,11 @@ function ExamSteps({shared, row}: {shared: DutyView; row: Row}) {
   return (
     <>
       {(actions.length > 0 || confirmation) && (
-        <div className="duty-steps" role="group" aria-label={tr('duty_actions')} data-region="duty-actions">
+        <div
+          className="duty-steps row"
+          role="group"
+          aria-label={tr('duty_actions')}
+          data-region="duty-actions">
           {actions.map(({name}) => (
             <StepButton key={name} view={view} row={row} name={name} isMain={name === 'direct'} hasHint />
           ))}

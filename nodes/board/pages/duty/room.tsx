@@ -66,7 +66,7 @@ function UrgencyTile({urgency, standing}: {urgency: UrgencyName; standing: Stand
   ];
   return (
     <a className={'duty-tile tone-' + tone} href={searchHref({urgency, state: 'open'})}>
-      <span className="duty-tile-head">
+      <span className="duty-tile-head row">
         <Urgency value={urgency} />
         <span className="duty-verdict">{tr('duty_' + verdict)}</span>
       </span>

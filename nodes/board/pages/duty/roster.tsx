@@ -170,7 +170,7 @@ function Shifts({view, shifts}: ViewProps & {shifts: ShiftRow[]}) {
             <Button label={tr('duty_change')} kind="quiet" isSmall onClick={() => openChoice(view, shift)} />
           )}
           <Badge tone={shift.state === 'absent' ? 'bad' : 'neutral'}>{tr('shift_' + shift.state)}</Badge>
-          <span className="duty-details">{`${placeName(shift.site)} · ${hoursText(shift)}`}</span>
+          <span className="duty-details row">{`${placeName(shift.site)} · ${hoursText(shift)}`}</span>
         </li>
       ))}
     </ul>

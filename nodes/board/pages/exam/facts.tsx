@@ -85,7 +85,7 @@ export function Flags({exam}: {exam: Card | Exam}) {
 /** An exam's first line. */
 export function ExamHead({exam, children}: {exam: Card | Exam; children?: ReactNode}) {
   return (
-    <div className="exam-head">
+    <div className="exam-head row">
       <Urgency value={exam.urgency} />
       <b className="number">{exam.exam}</b>
       {exam.parent && <b className="purpose">{tr('purpose_' + exam.purpose)}</b>}

@@ -35,7 +35,7 @@ export function PatientBanner({exam, children}: {exam: Card | Exam; children?: R
   const {sealed, withheld} = exam;
   const number = sealed?.patient?.number;
   return (
-    <div className="patient-banner" data-region="patient-banner" data-exam={exam.exam}>
+    <div className="patient-banner row" data-region="patient-banner" data-exam={exam.exam}>
       <div className="banner-lines">
         <div>
           <b className="banner-name">

@@ -92,7 +92,7 @@ function OneText({exam, report, reason, children}: OneTextProps) {
   const text = !!report.text && <pre className="report">{report.text}</pre>;
   return (
     <article>
-      <div className="report-header">
+      <div className="report-header row">
         <h3 className={report.kind === 'withdrawal' ? 'bad' : report.standing ? 'warn' : ''}>
           {heading.filter(Boolean).join(' · ')}
           {report.critical && <span className="bad">{' ' + criticalText(report.critical)}</span>}

@@ -48,7 +48,7 @@ function Standing({exam}: {exam: Exam}) {
   const hasReason = isOneOf(exam.state, ['REFUSED', 'CANCELLED', 'HELD', 'NEEDS_INFO']);
   const state = tr('state_' + exam.state);
   return (
-    <div className="standing">
+    <div className="standing row">
       <b>{state.charAt(0).toUpperCase() + state.slice(1)}</b>
       <span className="soft">{[exam.reader, hasReason && reasonText(exam)].filter(Boolean).join(' · ')}</span>
       <Flags exam={exam} />

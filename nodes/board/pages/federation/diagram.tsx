@@ -218,7 +218,7 @@ function Drawing({state, width, height}: {state: FederationState; width: number;
 function Legend({state}: {state: FederationState}) {
   return (
     <div className="federation-legend">
-      <ul aria-hidden="true">
+      <ul className="legend" aria-hidden="true">
         <li>
           <i className="key-line active" />
           {tr('federation_key_active')}

@@ -103,9 +103,9 @@ function WaitingRoom({state}: {state: FederationState}) {
 function Route({state, step}: {state: FederationState; step: FederationStep}) {
   const origin = centreName(state, step.origin);
   if (step.origin === step.reading)
-    return <span className="latest-route">{tr('federation_local', origin)}</span>;
+    return <span className="latest-route ellipsis">{tr('federation_local', origin)}</span>;
   return (
-    <span className="latest-route">
+    <span className="latest-route ellipsis">
       {origin}{' '}
       <span role="img" aria-label={tr('federation_read_in')}>
         →

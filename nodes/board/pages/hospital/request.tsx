@@ -50,7 +50,7 @@ interface ChoiceProps {
 /** Radio buttons that look like buttons. */
 function Choice({label, value, options, className = '', onChange}: ChoiceProps) {
   return (
-    <fieldset className={'hospital-choice ' + className}>
+    <fieldset className={'hospital-choice choices ' + className}>
       <legend>{label}</legend>
       {options.map(([one, text]) => (
         <label key={one} className="button" data-on={one === value || undefined}>

@@ -61,7 +61,11 @@ export function ConfirmationBanner({link, local}: BannerProps) {
   const names = room?.confirmers?.join(', ');
   return (
     <>
-      <div className="banner calm local-banner" role="status" data-region="local" data-state={local.state}>
+      <div
+        className="banner calm local-banner row"
+        role="status"
+        data-region="local"
+        data-state={local.state}>
         <span>
           <b>{tr('local_awaiting', site)}</b>{' '}
           {room && !room.may_confirm && (names ? tr('local_confirmers', names) : tr('local_no_confirmer'))}
@@ -114,7 +118,7 @@ export function AloneBanner({link, local, isAtHospital}: BannerProps & {isAtHosp
         ? 'local_open_hospital'
         : 'local_open_staff';
   return (
-    <div className="banner calm local-banner" data-region="local" data-state={local.state}>
+    <div className="banner calm local-banner row" data-region="local" data-state={local.state}>
       <span>
         <b>{title}</b>{' '}
         <span role="status" className={detail === 'local_open_staff' ? 'local-hint' : undefined}>

@@ -58,7 +58,7 @@ export function ReadHereButton({link, exam, onTaken}: ExamProps & {onTaken?: () 
 /** Says why a card's actions are disabled. */
 export function BeforeCut({link, exam}: ExamProps) {
   return (
-    <div className="callout local-before" data-region="before-cut">
+    <div className="callout local-before row" data-region="before-cut">
       <span>{tr('local_shared_exam', moment(link.state.local?.shared_as_of ?? 0))}</span>
       <StoredMessages exam={exam} />
       <ReadHereButton link={link} exam={exam} />

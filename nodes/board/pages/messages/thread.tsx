@@ -84,7 +84,7 @@ function Composer({link, exam, onSent}: MessagesProps & {onSent: () => void}) {
         isReadOnly={state.isBusy}
         hint={tr('thread_how')}
       />
-      <div className="composer-send">
+      <div className="composer-send row inline-fields">
         <Field label={tr('thread_to')} value={to} onChange={setChosen} options={options} />
         <Button
           label={tr('thread_send')}

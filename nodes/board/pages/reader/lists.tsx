@@ -221,7 +221,7 @@ function DraftRow({
 }) {
   const heading = [draft.exam, tr('draft_' + draft.kind), draft.content.about, moment(draft.kept_at)];
   return (
-    <article className="draft-row" data-exam={draft.exam} data-purpose={draft.kind}>
+    <article className="draft-row row" data-exam={draft.exam} data-purpose={draft.kind}>
       <div>
         <h3>{heading.filter(Boolean).join(' · ')}</h3>
         {versionsOf(draft.content).map((one, index) => (

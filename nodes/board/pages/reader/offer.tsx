@@ -58,7 +58,7 @@ export function Offer({link, offer, isCompact, onAccept}: OfferProps) {
       {exam && !isCompact && (
         <>
           <PatientBanner exam={exam} />
-          <div className="standing">
+          <div className="standing row">
             <Flags exam={exam} />
           </div>
           <Question exam={details} />

@@ -186,7 +186,7 @@ export function PhrasesDialog({store, protocol = '', onInsert, onClose}: Phrases
     });
   const list = (kind: EntryKind) => (
     <section>
-      <div className="panel-header">
+      <div className="panel-header row">
         <h3>{tr('phrases_' + kind)}</h3>
         <div className="page-actions">
           <Button

@@ -81,7 +81,7 @@ export function Reading(props: ReadingProps) {
           <AckChange exam={details} link={link} onDone={again} />
           {details && isAssigned && <CancelRequest host={host} exam={details} />}
           <Question exam={details} />
-          <div className="standing">
+          <div className="standing row">
             <Flags exam={exam} />
           </div>
           {known ? <ExamFacts exam={exam} hasBanner /> : <p className="soft">{tr('loading')}</p>}
@@ -104,7 +104,7 @@ export function Reading(props: ReadingProps) {
           <div className="elsewhere">{props.children}</div>
         </div>
       </div>
-      <div className="workplace-steps">
+      <div className="workplace-steps row">
         {!isAssigned && <Button label={tr('back')} icon="left" isSmall onClick={props.onBack} />}
         <Steps host={host} exam={details} isAssigned={isAssigned} isPausing={props.isPausing} />
         {dialog}

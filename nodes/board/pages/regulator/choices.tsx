@@ -40,7 +40,7 @@ interface ProtocolChoiceProps {
 export function ProtocolChoice({suggested, others, code, onChoose}: ProtocolChoiceProps) {
   const group = useId();
   return (
-    <fieldset className="reg-choices">
+    <fieldset className="reg-choices choices inline-fields">
       <legend>{tr('field_protocol')}</legend>
       {suggested.map((one, i) => (
         <Choice
@@ -76,7 +76,7 @@ interface UrgencyChoiceProps {
 export function UrgencyChoice({urgency, isFixed, hintPrefix = '', onChoose}: UrgencyChoiceProps) {
   const group = useId();
   return (
-    <fieldset className="reg-choices across">
+    <fieldset className="reg-choices choices inline-fields across">
       <legend>{tr('field_urgency')}</legend>
       {urgencies.map((one, i) => (
         <Choice

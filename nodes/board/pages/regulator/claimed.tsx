@@ -191,7 +191,7 @@ export function Claimed(props: ClaimedProps) {
         <Button label={tr('reg_record')} hint="i" kind="quiet" icon="document" onClick={onOpenRecord} />
       </PatientBanner>
       {lost && !isDeciding && (
-        <p className="callout reg-lost" role="alert">
+        <p className="callout reg-lost row" role="alert">
           <b>{lost}</b> <Button label={tr('reg_put_away')} kind="main" onClick={onLeave} />
         </p>
       )}

@@ -40,7 +40,7 @@ function Candidate({number, link, onChoose}: {number: string; link: Link; onChoo
   const [exam] = useExam(link, number);
   if (!exam) return <p className="soft">{number}</p>;
   return (
-    <div className="reg-row" data-exam={number}>
+    <div className="reg-row row" data-exam={number}>
       <UrgencyCode value={exam.urgency} />
       <div>
         <b>{patientName(exam.sealed) || tr('unknown')}</b> {patientAge(exam.sealed)}

@@ -53,17 +53,17 @@ function Request({item, now, isMine, isCurrent, isRinging, hasUnread, onOpen}: R
       data-exam={item.exam}
       onClick={onOpen}>
       <UrgencyCode value={item.urgency} />
-      <span className="reg-cut">
+      <span className="reg-cut ellipsis">
         <b>{patientName(card.sealed) || tr('unknown')}</b>{' '}
         <span className="soft">{patientAge(card.sealed).split(' · ')[0]}</span>
       </span>
       <span className={classes('number', isLate && 'bad')} title={isLate ? tr('reg_too_long') : undefined}>
         {(isLate ? '! ' : '') + age(now - receivedAt(item))}
       </span>
-      <span className="reg-cut reg-wide">
+      <span className="reg-cut ellipsis reg-wide">
         <Side exam={card} /> {joined(kindText(card), question ?? procedureText(card.procedure))}
       </span>
-      <small className="reg-cut">{placeName(card.establishment)}</small>
+      <small className="reg-cut ellipsis">{placeName(card.establishment)}</small>
       <small className="number">{item.exam}</small>
       <span className="reg-wide reg-warnings">
         {isVital(item) && item.urgency !== 'p0' && <Badge tone="bad">{tr('flag_asked_stat')}</Badge>}

@@ -110,7 +110,7 @@ export function openDecision(screen: Screen, decision: Decision, depth = 1) {
 function FoundExam({row, onChoose}: {row: SearchRow; onChoose: () => void}) {
   const sealed = {patient: row.patient ?? undefined};
   return (
-    <div className="reg-row" data-exam={row.exam}>
+    <div className="reg-row row" data-exam={row.exam}>
       <UrgencyCode value={row.urgency} />
       <div>
         <b>{patientName(sealed) || tr('unknown')}</b> {patientAge(sealed)}
@@ -177,7 +177,7 @@ function LinkedStudiesDialog({screen, number}: {screen: Screen; number: string})
   return (
     <Dialog title={joined(tr('reg_study_linked'), number)} exam={number} onClose={screen.closeDialog}>
       {exam?.linked_studies?.map((study) => (
-        <div className="reg-row" key={study.study}>
+        <div className="reg-row row" key={study.study}>
           <div>
             <b>{studyName(study)}</b> {studyProgress(study)}
             <small>

@@ -242,7 +242,7 @@ function Pager({filters, results, go}: ListPartProps & {results: SearchResults})
     scrollTo(0, 0);
   };
   return (
-    <nav className="pager" aria-label={tr('search_pages')}>
+    <nav className="pager row" aria-label={tr('search_pages')}>
       <span className="soft number">{tr('search_rows', grouped(first), grouped(last), grouped(total))}</span>
       {isAtLimit && <span className="warn">{tr('search_at_limit')}</span>}
       {lastPage > 1 && (

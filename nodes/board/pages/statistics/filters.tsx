@@ -44,7 +44,7 @@ export function Filters({query, period, mayChooseHospital}: FiltersProps) {
   };
   const problem = problemOf(typed);
   return (
-    <div className="statistics-filters">
+    <div className="statistics-filters row inline-fields">
       <Tabs
         label={tr('statistics_period')}
         tabs={PRESETS.map((days) => ({

@@ -39,7 +39,7 @@ function Choices({link, query, month}: {link: Link; query: Query; month: string}
   const months = [...new Set([...monthsUpTo(localDay(link.now()), MONTHS_OFFERED), month])];
   const choose = (changed: Query) => navigate(href('statistics', 'report', {...query, ...changed}));
   return (
-    <div className="statistics-filters">
+    <div className="statistics-filters row inline-fields">
       {!query.own && (
         <Field
           label={tr('statistics_hospital')}
@@ -93,7 +93,7 @@ export function ServiceReportPage({link, query}: {link: Link; query: Query}) {
       ))}
       {report && (
         <>
-          <div className="figures">
+          <div className="figures panel-grid">
             {report.sections.map((section) => (
               <Section key={section.name} section={section} />
             ))}

@@ -150,7 +150,7 @@ function Results({reply, now}: {reply: StatisticsReply; now: number}) {
       ) : (
         <>
           <Totals reply={reply} />
-          <div className="figures">
+          <div className="figures panel-grid">
             {figures.map((figure) => (
               <FigurePanel key={figure.name} reply={reply} figure={figure} />
             ))}
@@ -282,7 +282,7 @@ function BarChart({bars, label}: {bars: Bars; label: string}) {
   }, [bars, theme]);
   return (
     <>
-      <ul className="chart-legend" aria-hidden="true">
+      <ul className="chart-legend legend" aria-hidden="true">
         {bars.series.map((series) => (
           <li key={series.label}>
             <i style={{background: colourOf(series.colour)}} />
