@@ -247,7 +247,7 @@ function rowsOf(exam: Known, directory: Directory | null) {
     ['context_procedure', asked !== procedureText(exam.procedure) ? asked : ''],
     ['exam_time', compactTimeText(sealed.exam_time ?? '')],
     ['context_document', (sealed.documents ?? []).map((one) => one.label || one.type).join('\n')],
-    ['protocol', protocolText(exam.protocol, directory)],
+    ['field_protocol', protocolText(exam.protocol, directory)],
     ['exam_instructions', exam.instructions ?? ''],
     ['images', `${exam.images ?? 0} ${isPartial ? tr('images_partial') : ''}`],
     ['exam_dose', exam.dose ?? ''],

@@ -325,7 +325,7 @@ function CurrentExam({link, exam, isSeen, onSeen, onOpen, onConfirmed, onNext}: 
       {exam.isBeforeCut && <BeforeCut link={link} exam={exam} />}
       {isOver && (
         <div
-          className={isPerformed(exam) ? 'callout calm hospital-over' : 'callout hospital-over'}
+          className={isPerformed(exam) ? 'callout calm hospital-over row' : 'callout hospital-over row'}
           role="alert">
           <b>{tr('making_over', tr('state_' + exam.state))}</b>
           {canRecordDose(exam) && !exam.dose && <span className="warn">{tr('making_no_dose')}</span>}

@@ -348,7 +348,7 @@ function ReportField(props: ReportFieldProps) {
         purpose="report"
       />
       <small
-        className={phrase || fieldCount > 0 ? 'report-hint active' : 'report-hint'}
+        className={phrase || fieldCount > 0 ? 'report-hint ellipsis active' : 'report-hint ellipsis'}
         data-region="editor-hint">
         {phrase ? tr('editor_phrase', phrase.text) : hint}
       </small>
