@@ -254,9 +254,9 @@ export class Draft {
 }
 
 function draftOf(exam: string, purpose: string) {
-  const key = `${exam} ${purpose}`;
-  const draft = drafts.get(key) || new Draft(exam, purpose);
-  drafts.set(key, draft);
+  const name = `${exam} ${purpose}`;
+  const draft = drafts.get(name) || new Draft(exam, purpose);
+  drafts.set(name, draft);
   return draft;
 }
 

@@ -257,7 +257,7 @@ interface ReportFieldProps {
 }
 
 function ReportField(props: ReportFieldProps) {
-  const {text, skeleton, normal, phrases} = props;
+  const {text, normal, phrases} = props;
   const box = useRef<HTMLDivElement>(null);
   const area = () => box.current?.querySelector('.field > textarea') as HTMLTextAreaElement;
   const [selection, setSelection] = useState({start: 0, end: 0});
@@ -274,10 +274,10 @@ function ReportField(props: ReportFieldProps) {
   }, []);
   useLayoutEffect(() => {
     if (!props.isTyped) placeCursor();
-  }, [skeleton]);
+  }, [props.skeleton]);
 
   const insertTemplate = (template: string) =>
-    applyEdit(area(), templateEdit(text, skeleton, template, area().selectionEnd));
+    applyEdit(area(), templateEdit(text, props.skeleton, template, area().selectionEnd));
   // The field accepts an edit only once the dialog has closed.
   useEffect(() => {
     if (!chosen) return;
