@@ -587,6 +587,33 @@ TEST(Actions, AChangeOfAHeldExamIsTheTechnologistsUntilItsImagesAreComplete) {
   }
 }
 
+TEST(Actions, ADoseAloneNeverCompletesAnExamThatWaitsForImages) {
+  Night night;
+  const auto takes_dose = [&](ExamId exam) {
+    const User user{p_technologist, Role::technologist};
+    const auto shown = details_for(night.room, night.exam(exam), user);
+    return find_action(shown, ActionName::record_dose) != nullptr;
+  };
+  const ExamId exam = night.being_read("1", night.read(p_anne));
+  EXPECT_TRUE(takes_dose(exam));
+  const WantImages more{exam, night.exam(exam).epoch, "late phase"};
+  ASSERT_EQ(night.read(p_anne).say(more).code, Errc::ok);
+  EXPECT_FALSE(takes_dose(exam));
+  ASSERT_EQ(night.regulator().say(Hold{exam, "unstable"}).code, Errc::ok);
+  EXPECT_FALSE(takes_dose(exam));
+}
+
+TEST(Actions, AChangeOfProtocolNeedsAReasonButNoInstructions) {
+  Night night;
+  const ExamId exam = night.protocolled("1");
+  const auto shown = details_for(night.room, night.exam(exam), {p_regulator, Role::regulator});
+  const Action* action = find_action(shown, ActionName::revise_protocol);
+  ASSERT_TRUE(action);
+  Names keys;
+  for (const auto& field : action->fields) keys.push_back(field.key + (field.optional ? "?" : ""));
+  EXPECT_EQ(keys, (Names{"protocol", "instructions?", "reason"}));
+}
+
 TEST(Actions, AQuestionCanBeAnsweredAfterTheProtocol) {
   Night night;
   const ExamId exam = night.submit("1");
