@@ -144,7 +144,7 @@ function AssignmentDialog({view, row, proposed}: RowProps & {proposed: string}) 
       fields={[reasonField(tr(row.urgency === 'p0' ? 'duty_why_p0' : 'duty_why_other'))]}
       confirm={selected ? tr('duty_ask_' + selected.approach, name) : tr('action_direct')}
       onClose={() => view.open(null)}
-      review={() => ({content: null, isPassed: !!(name || chosen)})}
+      isBlocked={!name && !chosen}
       onConfirm={assign}>
       <ExamBrief link={view.link} row={row} />
       <fieldset className="duty-choice">
