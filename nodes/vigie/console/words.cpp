@@ -6,6 +6,7 @@
 #include <tuple>
 
 #include "messages/hl7/terms/codes.hpp"
+#include "messages/types/assert.hpp"
 #include "messages/workflow/actions.hpp"
 #include "nodes/client/client.hpp"
 #include "nodes/vigie/common/request.hpp"
@@ -78,7 +79,6 @@ Command read_fields(Rest& rest, const presentation::ActionDefinition& action,
   static const Command empty_commands[] = {
       UnknownCommand{},
 #define COMMAND(Type, ...) Type{},
-#include "messages/types/assert.hpp"
 #include "messages/types/commands.inc"
 #undef COMMAND
   };
