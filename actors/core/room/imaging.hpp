@@ -28,6 +28,8 @@ const Study* linked_study(const Exam& exam, const std::string& uid);
 /// The exams in the room to which it is linked.
 std::vector<ExamId> exams_linked_to(const State& state, EstablishmentId hospital,
                                     const std::string& uid);
+/// Records `kind` on the exam and on its open child exams, whose readers look at the same images.
+void notify_readers(Context& ctx, Exam& exam, EventKind kind, const std::string& text);
 /// Links the study, or updates the exam's copy of it.
 void store_study(Context& ctx, Exam& exam, Study study);
 /// Takes a linked study off, and notifies the exam's readers. @param why The event's text.
@@ -59,6 +61,13 @@ void match_changed_exams(Context& ctx);
 void remember_closed_studies(Context& ctx, const Exam& exam);
 /// Alerts for images without a request, and expiry.
 void fire_unmatched(Context& ctx);
+
+// studies.cpp
+
+/// A regulator's decision: takes a linked study off, rejects it, and matches it again.
+void unlink_study(Context& ctx, Exam& exam, const std::string& uid);
+/// Adds or replaces a prior, and keeps the newest ones.
+void add_prior(std::vector<Prior>& priors, Prior prior);
 
 // findings.cpp
 

@@ -197,4 +197,10 @@ constexpr bool notifies_second_reading(Level level) { return level >= of_local_r
 /// The directory remembers what `set_shift` changed, so that an imported roster can keep it.
 constexpr bool records_swaps(Level level) { return level >= Level{9}; }
 
+// Level 10.
+
+/// A study that a regulator unlinked in either room stays unlinked when a local exam is joined. The
+/// shared exam also gains the local priors and excluded readers, and learns that a study is quiet.
+constexpr bool joins_unlinked_studies(Level level) { return level >= Level{10}; }
+
 }  // namespace vigie::room::levels

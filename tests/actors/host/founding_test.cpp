@@ -15,7 +15,7 @@ Options with_need_to_know() {
 TEST(Founding, NeedToKnowIsInForceFromTheFirstDirectory) {
   Cluster c(with_need_to_know());
   c.require([&] { return c.host(lyon).room().directory().version > 0; });
-  EXPECT_EQ(c.host(lyon).room().level(), Level{9});
+  EXPECT_GE(c.host(lyon).room().level(), Level{9});  // the leader then raises it
   EXPECT_TRUE(c.host(lyon).room().directory().rules.need_to_know);
 }
 

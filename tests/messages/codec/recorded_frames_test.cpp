@@ -3,7 +3,7 @@
 // checksums of its frames, of the outcomes of seeded mutations, and of those at each field's
 // limits.
 //
-// A new field, enumerator or level changes the lines of the samples that contain it. Replace those
+// A new field or enumerator changes the lines of the samples that contain it. Replace those
 // with the lines that the test prints. Any other difference is a bug.
 #include <capnp/dynamic.h>
 #include <capnp/message.h>
@@ -24,6 +24,8 @@ namespace vigie::codec {
 namespace {
 
 constexpr int mutations_per_sample = 500;
+/// Replaces the default level_max, so that a new level changes no line.
+constexpr Level recorded_level{9};
 
 /// FNV-1a.
 struct Checksum {
@@ -164,17 +166,21 @@ TEST(RecordedFrames, ClientMessagesAreUnchanged) {
 TEST(RecordedFrames, NodeMessagesAreUnchanged) {
   ASSERT_EQ(samples::node_messages().size(), std::variant_size_v<NodeMessage>);
   for (const NodeMessage& message : samples::node_messages()) {
+    NodeMessage blank = with_defaults(message);
+    if (auto* welcome = std::get_if<Welcome>(&blank)) welcome->node_level = recorded_level;
     expect_as_recorded(
         fmt::format("node message {}", message.index()), capnp::Schema::from<schema::NodeFrame>(),
-        encode_node({message}), encode_node({with_defaults(message)}),
+        encode_node({message}), encode_node({blank}),
         [](const std::string& frame) { return outcome(decode_node(frame), encode_node); });
   }
 }
 
 TEST(RecordedFrames, PeerFramesAreUnchanged) {
+  PeerFrame blank;
+  blank.header.level = recorded_level;
   expect_as_recorded(
       "peer frame", capnp::Schema::from<schema::PeerFrame>(), encode_peer(samples::peer_frame()),
-      encode_peer({}),
+      encode_peer(blank),
       [](const std::string& frame) { return outcome(decode_peer(frame), encode_peer); });
 }
 

@@ -95,12 +95,77 @@ void join_protocol(Context& ctx, Exam& exam, const Arrival& arrival) {
   }
 }
 
+bool has_rejected(const Exam& exam, const std::string& uid) {
+  return std::ranges::count(exam.imaging.rejected, uid) > 0;
+}
+
+/// Does the local exam still have a study that a regulator ruled out in the shared room?
+bool has_wrong_study(const Context& ctx, const Exam& exam, const Exam& local) {
+  return levels::joins_unlinked_studies(ctx.level()) &&
+         std::ranges::any_of(local.imaging.studies,
+                             [&](const Study& study) { return has_rejected(exam, study.uid); });
+}
+
+/// A rejection has no date, so a link by hand may be the newer decision. Such a link yields only if
+/// something was unlinked locally, and the duty head checks it either way. They also check a
+/// report, of which the local regulator could not know.
+void join_rejections(Context& ctx, Exam& exam, const Arrival& arrival) {
+  for (const std::string& uid : arrival.exam.imaging.rejected) {
+    const Study* linked = linked_study(exam, uid);
+    if (!linked) {
+      reject_study(exam, uid);
+      continue;
+    }
+    const bool is_by_hand = static_cast<bool>(linked->linked_by);
+    if (!is_by_hand || arrival.has_new(EventKind::study_unlinked)) unlink_study(ctx, exam, uid);
+    if (is_by_hand || !exam.reports.empty()) {
+      open_conflict(ctx, exam, "images écartées en autonomie, mais lues ou rattachées ici");
+    }
+  }
+  std::erase_if(exam.request.studies, [&](const auto& uid) { return has_rejected(exam, uid); });
+}
+
+/// The other direction. It follows join_reports(), so that a local author is the one notified.
+void warn_of_wrong_study(Context& ctx, Exam& exam, const Arrival& arrival) {
+  const Exam& local = arrival.exam;
+  if (!has_wrong_study(ctx, exam, local)) return;
+  const bool is_by_hand = std::ranges::any_of(local.imaging.studies, [&](const Study& study) {
+    return study.linked_by && has_rejected(exam, study.uid);
+  });
+  if (is_final(local.state) && is_final(exam.state) && exam.reader == local.reader) {
+    notify_readers(ctx, exam, EventKind::study_unlinked, "regulator");
+  }
+  if (is_by_hand || !local.reports.empty()) {
+    open_conflict(ctx, exam, "images écartées ici, mais lues ou rattachées en autonomie");
+  }
+}
+
+void join_priors(Exam& exam, const Exam& local) {
+  for (const Prior& prior : local.imaging.priors) {
+    if (has_rejected(exam, prior.uid) || linked_study(exam, prior.uid)) continue;
+    add_prior(exam.imaging.priors, prior);
+  }
+}
+
+void join_excluded(Exam& exam, const Exam& local) {
+  for (const PersonId reader : local.excluded) {
+    if (reader != exam.reader && reader != exam.reserved_for) exclude(exam, reader);
+  }
+}
+
 void join_studies(Context& ctx, Exam& exam, const Exam& local) {
   for (Study study : local.imaging.studies) {
     const Study* known = linked_study(exam, study.uid);
     const bool is_news =
         known ? study.images > known->images : exam.imaging.studies.size() < limits::studies_count;
-    if (!is_news || std::ranges::count(exam.imaging.rejected, study.uid) > 0) continue;
+    const bool turns_quiet = levels::joins_unlinked_studies(ctx.level()) && known &&
+                             known->state == StudyState::growing &&
+                             study.state == StudyState::quiet && study.images == known->images;
+    if (!(is_news || turns_quiet) || has_rejected(exam, study.uid)) continue;
+    if (turns_quiet) {
+      study = *known;
+      study.state = StudyState::quiet;
+    }
     study.changed = ctx.index;
     drop_unmatched(ctx, study_key(exam.request.establishment, study.uid));
     store_study(ctx, exam, std::move(study));
@@ -114,8 +179,16 @@ void join_images(Context& ctx, Exam& exam, const Arrival& arrival) {
   if (exam.dose.empty() || arrival.has_new(EventKind::dose_recorded)) exam.dose = local.dose;
   if (!exam.first_image_at) exam.first_image_at = local.first_image_at;
   if (!exam.imaging.reported_at) exam.imaging.reported_at = local.imaging.reported_at;
+  const bool joins_unlinked = levels::joins_unlinked_studies(ctx.level());
+  if (joins_unlinked) {
+    join_rejections(ctx, exam, arrival);
+    join_priors(exam, local);
+  }
   join_studies(ctx, exam, local);
-  exam.images = std::max(exam.images, local.images);
+  const bool is_count_wrong = has_wrong_study(ctx, exam, local);
+  if (!is_count_wrong) exam.images = std::max(exam.images, local.images);
+  // An unlinked study completes nothing. A person's word stands, as in withdraw_completion().
+  if (joins_unlinked && local.imaging.is_complete && (is_count_wrong || local.images == 0)) return;
   if (stage_of(exam) >= ExamState::ready || is_ended_unread(local.state)) return;
   // A reader of the shared room may have asked for more images than the copy had.
   const bool is_news = !exam.ready_at || arrival.has_new(EventKind::exam_ready) ||
@@ -146,6 +219,7 @@ void join_progress(Context& ctx, Exam& exam, const Arrival& arrival) {
   join_history(ctx, exam, arrival);
   if (is_open(exam) && urgency < exam.urgency) change_urgency(ctx, exam, urgency);
   join_protocol(ctx, exam, arrival);
+  if (levels::joins_unlinked_studies(ctx.level())) join_excluded(exam, arrival.exam);
   if (!is_ended_unread(exam.state)) join_images(ctx, exam, arrival);
 }
 
@@ -220,6 +294,7 @@ void join_exam(Context& ctx, Exam& exam, const Arrival& arrival) {
                            is_another(exam.request.patient_key, local.request.patient_key);
   if (!is_in_doubt) join_progress(ctx, exam, arrival);
   join_reports(ctx, exam, arrival);
+  warn_of_wrong_study(ctx, exam, arrival);
   join_ending(ctx, exam, arrival);
   const bool waits_for_images =
       exam.state == ExamState::protocolled || exam.state == ExamState::acquiring;

@@ -21,24 +21,6 @@ std::uint32_t image_total(const Exam& exam) {
       std::min<std::uint64_t>(total, std::numeric_limits<std::uint32_t>::max()));
 }
 
-/// Records `kind` on the exam and on its open child exams, whose readers look at the same images.
-void notify_readers(Context& ctx, Exam& exam, EventKind kind, const std::string& text) {
-  const auto notify = [&](Exam& read) {
-    Event& event = record(ctx, read, kind, text);
-    event.session = responsible_reader(ctx.state, read);
-    event.card = card_of(read);
-  };
-  notify(exam);
-  for (const ExamId id : exam.children) {
-    const Exam* found = ctx.state.exams().find(id);
-    if (!found || !is_open(*found)) continue;
-    Exam& child = ctx.state.edit_exam(id);
-    child.request.studies = exam.request.studies;
-    child.images = exam.images;
-    notify(child);
-  }
-}
-
 void images_arrive(Context& ctx, Exam& exam) {
   close_task(ctx, exam, TaskKind::find_patient);
   if (!exam.first_image_at) exam.first_image_at = ctx.at;
@@ -112,6 +94,23 @@ std::vector<ExamId> exams_linked_to(const State& state, EstablishmentId hospital
   std::vector<ExamId> exams = state.exams_numbered(hospital, {}, uid);
   std::erase_if(exams, [&](ExamId id) { return !linked_study(*state.exams().find(id), uid); });
   return exams;
+}
+
+void notify_readers(Context& ctx, Exam& exam, EventKind kind, const std::string& text) {
+  const auto notify = [&](Exam& read) {
+    Event& event = record(ctx, read, kind, text);
+    event.session = responsible_reader(ctx.state, read);
+    event.card = card_of(read);
+  };
+  notify(exam);
+  for (const ExamId id : exam.children) {
+    const Exam* found = ctx.state.exams().find(id);
+    if (!found || !is_open(*found)) continue;
+    Exam& child = ctx.state.edit_exam(id);
+    child.request.studies = exam.request.studies;
+    child.images = exam.images;
+    notify(child);
+  }
 }
 
 void store_study(Context& ctx, Exam& exam, Study study) {

@@ -148,13 +148,8 @@ Answer note_prior(Context& ctx, const NoteStudy& c) {
   const bool is_rejected = std::ranges::find(rejected, c.study) != rejected.end();
   if (is_rejected || has_number(*found, c.accession, c.study)) return done_again(*found);
   std::vector<Prior> priors = found->imaging.priors;
-  std::erase_if(priors, [&](const Prior& prior) { return prior.uid == c.study; });
-  priors.push_back(
-      {c.study, std::string(patient_number_in(c.sealed)), c.modality, c.date, c.description});
-  std::ranges::sort(priors, [](const Prior& a, const Prior& b) {
-    return std::tie(a.date, a.uid) > std::tie(b.date, b.uid);
-  });
-  if (priors.size() > limits::priors_count) priors.pop_back();
+  add_prior(priors,
+            {c.study, std::string(patient_number_in(c.sealed)), c.modality, c.date, c.description});
   if (priors == found->imaging.priors) return done_again(*found);
   Exam& exam = ctx.state.edit_exam(c.exam);
   exam.imaging.priors = std::move(priors);
@@ -203,12 +198,8 @@ Answer unlink_by_hand(Context& ctx, const Exam& found, const SettleStudy& c) {
     return is_again ? done_again(found) : refuse(Errc::not_found, Why::study_not_linked);
   }
   Exam& exam = ctx.state.edit_exam(found.id);
-  const EstablishmentId hospital = exam.request.establishment;
   note(ctx, exam, EventKind::study_unlinked, c.reason);
-  Unmatched record{study_key(hospital, c.study), hospital};
-  record.study = take_study_off(ctx, exam, c.study, "regulator");
-  reject_study(exam, c.study);
-  if (record.study.state != StudyState::gone) (void)place_study(ctx, std::move(record));
+  unlink_study(ctx, exam, c.study);
   return done(exam);
 }
 
@@ -233,6 +224,23 @@ Answer dismiss_study(Context& ctx, EstablishmentId hospital, const SettleStudy& 
 }
 
 }  // namespace
+
+void unlink_study(Context& ctx, Exam& exam, const std::string& uid) {
+  const EstablishmentId hospital = exam.request.establishment;
+  Unmatched record{study_key(hospital, uid), hospital};
+  record.study = take_study_off(ctx, exam, uid, "regulator");
+  reject_study(exam, uid);
+  if (record.study.state != StudyState::gone) (void)place_study(ctx, std::move(record));
+}
+
+void add_prior(std::vector<Prior>& priors, Prior prior) {
+  std::erase_if(priors, [&](const Prior& known) { return known.uid == prior.uid; });
+  priors.push_back(std::move(prior));
+  std::ranges::sort(priors, [](const Prior& a, const Prior& b) {
+    return std::tie(a.date, a.uid) > std::tie(b.date, b.uid);
+  });
+  if (priors.size() > limits::priors_count) priors.pop_back();
+}
 
 Answer on_note_study(Context& ctx, const NoteStudy& command) {
   if (const auto refusal = why_not_noted(ctx, command)) return *refusal;

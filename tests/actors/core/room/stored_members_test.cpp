@@ -90,10 +90,10 @@ struct NotJoined {
             &x.is_mandatory, &x.parent, &x.agreement, &x.group, &x.overflow_group, &x.guard_until,
             // and its own assignment, timers and progress.
             &x.relax_step, &x.declines, &x.reminders, &x.regulator_session, &x.epoch,
-            &x.reader_session, &x.last_reader, &x.excluded, &x.reserved_for, &x.reserved_until,
-            &x.state_since, &x.claimed_until, &x.offered_until, &x.images_expected,
+            &x.reader_session, &x.last_reader, &x.reserved_for, &x.reserved_until, &x.state_since,
+            &x.claimed_until, &x.offered_until, &x.images_expected,
             // Rules join these, only for certain values or together with other members.
-            &x.state, &x.held_from, &x.flags, &x.urgency, &x.reader, &x.critical,
+            &x.state, &x.held_from, &x.flags, &x.urgency, &x.reader, &x.excluded, &x.critical,
             &x.cancel_asked_at, &x.children, &x.tasks, &x.deliveries, &x.delivered_at, &x.local};
   }
   static Members of(const Request& x) {
@@ -102,10 +102,8 @@ struct NotJoined {
             // Rules join these.
             &x.asked, &x.flags, &x.images_complete};
   }
-  /// A study is copied whole, if it matches the exam. The shared exam keeps its own other three.
-  static Members of(const Imaging& x) {
-    return {&x.studies, &x.rejected, &x.priors, &x.is_complete};
-  }
+  /// A study or a prior is copied whole, if it matches the exam. The studies set `is_complete`.
+  static Members of(const Imaging& x) { return {&x.studies, &x.priors, &x.is_complete}; }
   /// The shared room numbers them again.
   static Members of(const Report& x) { return {&x.version, &x.index}; }
   static Members of(const TimelineItem& x) { return {&x.index}; }
