@@ -5,7 +5,8 @@
 
 namespace vigie::views {
 
-inline Result<Json> look(const View& view, const Query& query, const PublicKey& key, AuditRecorder& audit = no_audit()) {
+inline Result<Json> look(const View& view, const Query& query, const PublicKey& key,
+                         AuditRecorder& audit = no_audit()) {
   const auto answer = std::get<actors::QueryAnswer>(actors::start_query({view, query, key, audit}));
   if (answer.code != Errc::ok) return Error{answer.code, answer.text};
   return Json::parse(answer.text);
