@@ -66,7 +66,10 @@ bool asks_only_for_hazard(std::string_view question) {
 void add_answer(std::vector<replies::Risk>& risks, const std::string& question,
                 const std::string& answer) {
   // "Pas d'allergie" does not answer "Allergie ou grossesse ?".
-  const bool denies_all = is_plain_no(answer) && !mentions(answer, {"ALLERG"});
+  const bool is_partial =
+      mentions(answer, {"ALLERG"}) &&
+      mentions(question, {"GROSSESSE", "ENCEINTE", "PREGNAN", "PACEMAKER", "IMPLANT"});
+  const bool denies_all = is_plain_no(answer) && !is_partial;
   if (answer.empty() || (denies_all && asks_only_for_hazard(question))) return;
   const std::string text = support::join_filled({question, answer}, " ");
   if (std::ranges::any_of(support::split(hl7::capitals(text), " "), is_safety_word)) {

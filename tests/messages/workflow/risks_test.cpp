@@ -83,6 +83,7 @@ TEST_F(Risks, ADenialMustBeWholeAndUnqualified) {
   order({{"allergy", "non (*)"}, {"implant", "non ⚠"}});
   EXPECT_EQ(codes(), "allergy;implant;");
   EXPECT_TRUE(is_risk("Allergie ou grossesse ?", "Pas d'allergie"));
+  EXPECT_FALSE(is_risk("Allergie ?", "Pas d'allergie"));
   EXPECT_TRUE(is_risk("Bilan ?", "hypercréat"));
 }
 
