@@ -81,3 +81,9 @@ export function draftOf(screen: ScreenName, name: ActionName) {
   const prefix = {regulator: 'act_', duty: 'duty_', hospital: '', reader: ''}[screen];
   return {purpose: prefix + (draftNames[screen][name] ?? name), isTextDraft: !prefix};
 }
+
+/** The fields in a draft. Earlier releases saved the `reason` of a regulator's `give` as `day`. */
+export function draftValues(saved: Values | string, textKey: string): Values {
+  if (typeof saved === 'string') return {[textKey]: saved};
+  return saved.day ? {reason: saved.day, ...saved} : saved;
+}

@@ -9,7 +9,7 @@ import {addTexts, tr} from '../common/labels';
 import {Button, Dialog, excessBytes, Field, Trouble, useAction} from '../design/controls';
 import {DraftStatus} from '../drafts/draft_status';
 import {useDraft, type DraftHandle} from '../drafts/drafts';
-import type {Values} from './actions';
+import {draftValues, type Values} from './actions';
 
 addTexts({form_optional: ['facultatif', 'optional']});
 
@@ -95,7 +95,7 @@ function useValues({fields = [], isTextDraft}: Form, draft?: FormDraft) {
     Object.fromEntries(fields.flatMap(({key, value}) => (value ? [[key, value]] : []))),
   );
   const textKey = fields.find((one) => !one.options)?.key ?? '';
-  const valuesOf = (saved: Values | string = {}) => (typeof saved === 'string' ? {[textKey]: saved} : saved);
+  const valuesOf = (saved: Values | string = {}) => draftValues(saved, textKey);
   const all = {...local, ...valuesOf(draft?.value)};
   const values = Object.fromEntries(fields.map(({key, value}) => [key, all[key] ?? value ?? '']));
   const set = ({key, options}: FormField, value: string) => {

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import test from 'node:test';
 
-import {answered, commandFields} from 'pages/actions/actions';
+import {answered, commandFields, draftValues} from 'pages/actions/actions';
 
 test('a screen can answer a field, but only with a choice that the board offers', () => {
   const action = {
@@ -17,4 +17,9 @@ test('a screen can answer a field, but only with a choice that the board offers'
 test('a command keeps a fixed value that is false, and leaves out an empty field', () => {
   const fields = commandFields({fixed: {on: false}}, 'A', {reason: 'r', instructions: ''});
   assert.deepEqual(fields, {exam: 'A', on: false, reason: 'r'});
+});
+
+test('the day service in a draft of an earlier release is restored until it is edited', () => {
+  assert.equal(draftValues({day: 'scanner de jour'}, 'reason').reason, 'scanner de jour');
+  assert.equal(draftValues({day: 'scanner de jour', reason: ''}, 'reason').reason, '');
 });
