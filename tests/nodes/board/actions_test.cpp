@@ -285,7 +285,7 @@ class ActionNights : public ::testing::Test {
       take_random_action();
       if (is_local && step % 10 == 0) move_random_exam();
       (void)apply(room_, {});  // any entry first fires the deadlines that are due
-      for (const auto& [id, slot] : room_.state().exams().slots()) check_exam(slot.record);
+      for (const auto& [id, slot] : room_.state().exams().slots()) check_exam(Exam(slot.record));
     }
   }
 
@@ -526,11 +526,10 @@ class ActionNights : public ::testing::Test {
     if (!is_new) return;
     snapshot_.clear();
     trial_.reset();
-    const Exam copy = exam;
     for (const User user : users) {
       const bool is_involved =
-          user.role != Role::reader || is_own_exam(copy, user.person) || random_() % 6 == 0;
-      if (is_involved && is_connected(user)) check_user(user, copy);
+          user.role != Role::reader || is_own_exam(exam, user.person) || random_() % 6 == 0;
+      if (is_involved && is_connected(user)) check_user(user, exam);
     }
   }
 
