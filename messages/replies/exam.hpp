@@ -10,6 +10,7 @@
 
 #include "messages/replies/action.hpp"
 #include "messages/replies/exam_list.hpp"
+#include "messages/replies/order.hpp"
 #include "messages/replies/reply.hpp"
 #include "messages/replies/studies.hpp"
 #include "messages/types/event.hpp"
@@ -88,6 +89,10 @@ struct ReportRow {
   /// The label (group `report`) to show in place of `kind`, because of a cut.
   /// @board @optional @schema {"example": "sent_preliminary"}
   std::optional<std::string> standing = {};
+  /// The whole text by section, the conclusion first. @board @optional
+  std::optional<std::vector<ReportPart>> parts = {};
+  /// What a correction has changed. @board @optional
+  std::optional<std::vector<ReportChange>> changes = {};
   Extras extras = {};
 };
 
@@ -184,8 +189,10 @@ struct ExamDetail : ExamRow {
   /// The regulator's unanswered question. The exam may have moved on without it. @board @optional
   std::optional<std::string> open_question;
   std::optional<std::vector<Exchange>> exchanges;  ///< @board
-  std::optional<std::vector<Risk>> cautions;  ///< Safety items that are not a plain "no". @board
-  std::optional<bool> may_use_contrast;  ///< Its protocol may, by its modality and name. @board
+  std::optional<std::vector<Risk>> cautions;       ///< The hazards that are present. @board
+  std::optional<bool> may_use_contrast;            ///< Its protocol injects, or may. @board
+  /// Added by `vigie exam` and the board: the payload, arranged for display.
+  std::optional<OrderView> order;
   using ExamRow::stored_changes;
 };
 

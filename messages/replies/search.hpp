@@ -45,6 +45,7 @@ struct SearchRow {
   Nullable<SearchPatient> patient;  ///< @ref Patient
   std::optional<SentAs> local;      ///< Only in a local room: how its report is sent. @tracked
   std::optional<Withheld> withheld;
+  std::optional<std::string> name;  ///< What every screen calls the exam. @board @optional
   Extras extras;
 };
 

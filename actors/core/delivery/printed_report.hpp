@@ -28,14 +28,18 @@ enum class PrintedPart : char {
   divider = 'd',  ///< label only: starts an addendum, the text that it completes, or the details
   section = 'b',  ///< a heading, which may be empty, and the signed text under it
   conclusion = 'o',
+  change = 'x',  ///< a corrected passage, before or after; see printed_highlight
   signature = 'g',
   detail = 'i',
   link = 'l',  ///< a detail whose text is a web address
 };
 
+/// In the text of a `change`, the changed words stand between two of these.
+inline constexpr char printed_highlight = '\x01';
+
 enum class PrintedTone : char { plain = '-', caution = '?', danger = '!' };
 
-/// Texts are UTF-8 without control characters other than '\n'. They are never read as markup.
+/// Texts are UTF-8 without control characters other than '\n' and printed_highlight.
 struct PrintedItem {
   PrintedPart part = PrintedPart::section;
   std::string label, text;

@@ -8,6 +8,7 @@
 #include "actors/core/delivery/report_versions.hpp"
 #include "messages/hl7/orders/changes.hpp"
 #include "messages/hl7/reports/cda.hpp"
+#include "messages/hl7/reports/report_changes.hpp"
 #include "messages/hl7/reports/report_order.hpp"
 #include "messages/hl7/reports/report_sections.hpp"
 #include "messages/hl7/terms/codes.hpp"
@@ -160,6 +161,7 @@ class Printer {
       signature(report_);
     } else {
       warnings();
+      if (report_.kind == ReportKind::correction) corrected_passages();
       texts();
       details();
     }
@@ -279,6 +281,28 @@ class Printer {
     for (const std::string& finding : preliminary_findings(exam_, report_)) {
       add(Printed::notice, "LE COMPTE RENDU PRÉLIMINAIRE SIGNALAIT UN RÉSULTAT CRITIQUE", finding,
           PrintedTone::caution);
+    }
+  }
+
+  void corrected_passages() {
+    std::vector<hl7::VersionText> earlier;
+    for (const Report* one : before(exam_, report_)) earlier.push_back({one->kind, text_of(*one)});
+    const auto passages = hl7::changed_passages(earlier, text_of(report_));
+    if (passages.empty()) return;
+    add(Printed::divider, "CE QUI A CHANGÉ", {});
+    for (const hl7::ChangedPassage& passage : passages) {
+      add(Printed::section, passage.heading, {});
+      change(passage.after.empty() ? "Supprimé" : "Avant", passage.before, PrintedTone::plain);
+      change(passage.before.empty() ? "Ajouté" : "Après", passage.after, PrintedTone::caution);
+    }
+    add(Printed::divider, "COMPTE RENDU RECTIFIÉ", {});
+  }
+  void change(const char* label, const std::vector<hl7::TextRun>& runs, PrintedTone tone) {
+    if (runs.empty()) return;
+    out_.items.push_back({Printed::change, label, {}, tone});
+    for (const hl7::TextRun& run : runs) {
+      const std::string mark(run.is_changed ? 1 : 0, printed_highlight);
+      out_.items.back().text += mark + hl7::spelled(run.text, hl7::Repertoire::unicode) + mark;
     }
   }
 

@@ -123,6 +123,34 @@ void add_section(std::vector<ReportSection>& out, const SectionKind& kind, std::
   }
 }
 
+bool is_addendum_heading(std::string_view line) {
+  constexpr std::string_view dated = "ADDENDUM DU ";
+  return line == "ADDENDUM" ||
+         (line.starts_with(dated) &&
+          line.find_first_not_of("0123456789/-: ", dated.size()) == line.npos);
+}
+
+/// @param addendum The heading under which `text` stands; empty: none.
+void add_typed_sections(std::vector<TypedSection>& out, std::string_view addendum,
+                        std::string_view text) {
+  const std::vector<Heading> headings = headings_in(text);
+  const auto part = [&](std::size_t begin, std::size_t end) {
+    return support::trim(text.substr(begin, end - begin), section_blanks);
+  };
+  const std::string_view opening = part(0, headings.empty() ? text.size() : headings.front().begin);
+  if (!opening.empty() || !addendum.empty()) {
+    out.push_back({std::string(addendum), std::string(opening), false, !addendum.empty()});
+  }
+  for (std::size_t i = 0; i < headings.size(); ++i) {
+    const std::size_t end = i + 1 < headings.size() ? headings[i + 1].begin : text.size();
+    std::string_view heading = part(headings[i].begin, headings[i].text_begin());
+    if (heading.ends_with(':')) heading.remove_suffix(1);
+    out.push_back({std::string(support::trim(heading, section_blanks)),
+                   std::string(part(headings[i].text_begin(), end)),
+                   headings[i].kind == &conclusion});
+  }
+}
+
 }  // namespace
 
 std::vector<ReportSection> sections_of(std::string_view text) {
@@ -143,20 +171,17 @@ std::vector<ReportSection> sections_of(std::string_view text) {
 
 std::vector<TypedSection> typed_sections_of(std::string_view text) {
   std::vector<TypedSection> out;
-  const std::vector<Heading> headings = headings_in(text);
-  const auto part = [&](std::size_t begin, std::size_t end) {
-    return support::trim(text.substr(begin, end - begin), section_blanks);
-  };
-  const std::string_view opening = part(0, headings.empty() ? text.size() : headings.front().begin);
-  if (!opening.empty()) out.push_back({{}, std::string(opening)});
-  for (std::size_t i = 0; i < headings.size(); ++i) {
-    const std::size_t end = i + 1 < headings.size() ? headings[i + 1].begin : text.size();
-    std::string_view heading = part(headings[i].begin, headings[i].text_begin());
-    if (heading.ends_with(':')) heading.remove_suffix(1);
-    out.push_back({std::string(support::trim(heading, section_blanks)),
-                   std::string(part(headings[i].text_begin(), end)),
-                   headings[i].kind == &conclusion});
+  std::string_view addendum;
+  std::size_t begin = 0;
+  for (std::size_t at = 0, end = 0; at < text.size(); at = end + 1) {
+    end = std::min(text.find('\n', at), text.size());
+    const std::string_view line = support::trim(text.substr(at, end - at), " \t:");
+    if (!is_addendum_heading(line)) continue;
+    add_typed_sections(out, addendum, text.substr(begin, at - begin));
+    addendum = line;
+    begin = end;
   }
+  add_typed_sections(out, addendum, text.substr(begin));
   return out;
 }
 

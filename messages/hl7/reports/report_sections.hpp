@@ -20,8 +20,10 @@ struct TypedSection {
   std::string heading;  ///< empty: there is none, or it is qualified and starts the text
   std::string text;
   bool is_conclusion = false;
+  bool is_addendum = false;
 };
 /// The same cuts as sections_of(), for printing: no word is replaced, added or left out.
+/// A line such as "ADDENDUM DU 28/12/2026 04:41 :", which a correction keeps, cuts too.
 std::vector<TypedSection> typed_sections_of(std::string_view text);
 
 /// No letter or digit follows the conclusion's heading, or the text has none at all. A report

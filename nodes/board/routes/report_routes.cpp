@@ -51,6 +51,8 @@ Report signed_text_of(const replies::ReportRow& row, const Directory& directory)
 Exam printed_record(const replies::ExamDetail& exam, const Directory& directory) {
   Exam record;
   record.request.key.number = exam.placer_order;
+  record.request.key.authority = exam.order_authority;
+  record.request.region = exam.region;
   record.request.modality = exam.modality;
   record.request.side = exam.side;
   record.request.procedure = exam.procedure;

@@ -123,6 +123,15 @@ class RowWriter {
     space(1.5);
   }
 
+  /// The former wording, whose tone is plain, is grey and struck through.
+  void change(const PrintedItem& item) {
+    constexpr double label_width = 56;
+    const bool is_former = item.tone == Tone::plain;
+    const TextStyle style{9.5, false, is_former ? muted : ink, is_former};
+    side_by_side(column(item.label, {8.5, false, muted}, 0, label_width - 6),
+                 column(item.text, style, label_width, text_width - label_width));
+  }
+
   void page_header(const PrintedReport& report) {
     const PrintedItem header = report.first(Part::page_header), status = report.first(Part::status);
     rows_.push_back({18});
@@ -247,6 +256,7 @@ Rows content_rows(const PrintedReport& report, Typesetter& type) {
     if (item.part == Part::divider) out.divider(item);
     if (item.part == Part::section) out.section(item);
     if (item.part == Part::conclusion) out.conclusion(item);
+    if (item.part == Part::change) out.change(item);
     if (item.part == Part::signature) out.signature(item);
     if (item.part == Part::detail || item.part == Part::link) out.detail(item);
   }

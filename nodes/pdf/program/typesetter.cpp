@@ -6,6 +6,8 @@
 #include <algorithm>
 #include <cstdio>
 
+#include "actors/core/delivery/printed_report.hpp"
+
 namespace vigie::pdf {
 namespace {
 
@@ -42,6 +44,32 @@ Layout layout_of(void* context, const std::string& text, TextStyle style) {
   pango_layout_set_auto_dir(layout.get(), FALSE);  // left to right, as in the reader's editor
   pango_layout_set_text(layout.get(), text.data(), static_cast<int>(text.size()));
   return layout;
+}
+
+/// Removes the marks from `text`, and returns where they were.
+std::vector<std::size_t> take_highlights(std::string& text) {
+  std::vector<std::size_t> marks;
+  for (std::size_t at = 0; at < text.size(); ++at) {
+    if (text[at] == delivery::printed_highlight) marks.push_back(at - marks.size());
+  }
+  std::erase(text, delivery::printed_highlight);
+  return marks;
+}
+
+/// Uses no colour, which a fax would lose. `layout` holds the bytes from `begin` to `end`.
+void highlight(const Layout& layout, const std::vector<std::size_t>& marks, std::size_t begin,
+               std::size_t end, TextStyle style) {
+  for (std::size_t i = 0; i + 1 < marks.size() && marks[i] < end; i += 2) {
+    if (marks[i + 1] <= begin) continue;
+    for (PangoAttribute* attribute :
+         {pango_attr_weight_new(PANGO_WEIGHT_BOLD),
+          style.strikes_highlights ? pango_attr_strikethrough_new(TRUE)
+                                   : pango_attr_underline_new(PANGO_UNDERLINE_SINGLE)}) {
+      attribute->start_index = static_cast<guint>(std::max(marks[i], begin) - begin);
+      attribute->end_index = static_cast<guint>(marks[i + 1] - begin);
+      pango_attr_list_insert(pango_layout_get_attributes(layout.get()), attribute);
+    }
+  }
 }
 
 std::vector<TextLine> lines_of(const Layout& layout, TextStyle style, double width) {
@@ -114,12 +142,14 @@ std::string Typesetter::printable(const std::string& text) {
 // starts again at the last line of the previous one, which may have been incomplete.
 std::vector<TextLine> Typesetter::lines(const std::string& text, TextStyle style, double width) {
   constexpr std::size_t piece_bytes = 640;
-  const std::string all = printable(text);
+  std::string all = printable(text);
+  const std::vector<std::size_t> marks = take_highlights(all);
   std::vector<TextLine> out;
   for (std::size_t begin = 0;;) {
     std::size_t end = std::min(begin + piece_bytes, all.size());
     while (end < all.size() && (all[end] & 0xC0) == 0x80) ++end;
     const Layout layout = layout_of(context_.get(), all.substr(begin, end - begin), style);
+    highlight(layout, marks, begin, end, style);
     pango_layout_set_wrap(layout.get(), PANGO_WRAP_WORD_CHAR);
     const std::vector<TextLine> piece = lines_of(layout, style, width);
     out.insert(out.end(), piece.begin(), piece.end());

@@ -18,6 +18,7 @@ struct TextStyle {
   double size = 10;
   bool is_bold = false;
   Colour colour{};
+  bool strikes_highlights = false;  ///< otherwise they are underlined
   double line_height() const { return size * 1.48; }
 };
 
@@ -38,7 +39,7 @@ class Typesetter {
 
   /// At least one line. A word that is wider than `width` is broken without a hyphen. A character
   /// that no installed font has is written as its code point, as in HL7 messages: "[U+1F9A0]".
-  /// @param text Valid UTF-8.
+  /// @param text Valid UTF-8. Words between two delivery::printed_highlight are highlighted.
   std::vector<TextLine> lines(const std::string& text, TextStyle style, double width);
   /// Ends in an ellipsis if it is wider than `width`.
   TextLine line(const std::string& text, TextStyle style, double width);
