@@ -485,6 +485,53 @@ class ReaderScreen(board_test.Web):
         self.assertRegex(self.detail(exam)["reports"][0]["text"],
                          "(?s)Parenchyme : pas d.*péricérébraux : hématome\n.*aérés.\n\nCONCLUSION :\nHSD.$")
 
+    def test_four_keys_lead_from_an_offer_to_a_signed_normal_report(self):
+        page = self.page
+        self.api(READER).do("set_reader", mode="free")
+        exam = self.order("QUATRE")
+        page.element(f"[data-region=offer][data-exam='{exam}']")
+        page.chord(Keys.ALT, "a")
+        page.field("report")
+        page.chord(Keys.ALT, "n")
+        page.chord(Keys.CONTROL, Keys.ENTER)
+        page.wait("the read-back", lambda: page.is_enabled("Signer et envoyer"))
+        page.chord(Keys.CONTROL, Keys.ENTER)
+        page.reads("signé et envoyé")
+        self.assertIn("CONCLUSION :\nPas d'anomalie", self.detail(exam)["reports"][0]["text"])
+
+    def test_the_read_back_asks_about_the_conclusion_a_message_and_the_critical_mark(self):
+        page = self.page
+        exam = self.accept(self.order("RELECTURE"))
+        page.press("Compte rendu normal")
+        page.chord(Keys.CONTROL, Keys.HOME)
+        page.run("""const area = document.activeElement, at = area.value.indexOf('aérés');
+                    area.setSelectionRange(at, at + 5)""")
+        page.keys("comblés")
+        self.api(TECHNOLOGIST).do("post_message", exam=exam, to="reader", text="Patient agité")
+        page.press("Relire et signer")
+        page.reads_in("read-back", "« Sinus et mastoïdes comblés »", "Message non lu de", "Patient agité")
+        page.press("Résultat critique")
+        page.snapshot("read-back-questions")
+        for warning in ("normal_conclusion", "unread_message"):
+            page.chord(Keys.CONTROL, Keys.ENTER)
+            page.element(f"[data-confirm={warning}]").click()
+        page.press("Signer et envoyer")
+        page.reads("signé et envoyé")
+        self.assertFalse(self.detail(exam)["messages"][0]["unread"])
+        page.show(exam)
+        for text, is_kept in (("Mastoïdite.", True), ("Artefact.", False)):
+            page.press("Rectifier")
+            page.snapshot("correction")
+            page.write("correction", text)
+            page.chord(Keys.CONTROL, Keys.ENTER)
+            page.element("[data-region=read-back] input:checked")
+            if not is_kept:
+                page.press("Résultat critique : l")
+                page.element("[data-confirm=critical_lost]").click()
+            page.press("Signer et envoyer")
+            page.wait("the editor to close", lambda: not page.has("[data-region=revision]"))
+            self.assertEqual(bool(self.detail(exam)["reports"][-1]["critical"]), is_kept)
+
     def test_a_personal_phrase_expands_and_its_unfilled_field_needs_a_confirmation(self):
         page, own = self.page, self.api(READER)
         self.accept(self.order("PHRASE"))
@@ -513,6 +560,12 @@ class ReaderScreen(board_test.Web):
         page.driver.refresh()
         page.press("Mon crâne")
         self.assertEqual(page.selection(), "[siège]")
+        page.chord(Keys.CONTROL, "z")
+        page.chord(Keys.ALT, "m")
+        page.run("""[...document.querySelectorAll('dialog li')]
+            .find((one) => one.innerText.includes('Mon crâne')).querySelector('button').focus()""")
+        page.keys(Keys.ENTER)
+        self.assertEqual(page.selection(), "[siège]")
         page.keys("la faux" + Keys.TAB + "hsd")
         page.reads_in("editor-hint", "Tab insère : Collection")
         page.keys(Keys.TAB + Keys.TAB)
@@ -521,7 +574,7 @@ class ReaderScreen(board_test.Web):
         page.keys("gauche" + Keys.ESCAPE + Keys.TAB)
         self.assertIsNone(page.selection(), "after Escape, Tab leaves the field")
         page.press("Relire et signer")
-        page.reads_in("read-back", "Lame de la faux.", "Collection gauche de", "PAS REMPLI : [taille]")
+        page.reads_in("read-back", "Lame de la faux.", "Collection gauche de", "non rempli : [taille]")
         self.assertFalse(page.is_enabled("Signer et envoyer"))
 
     def test_the_whole_file_is_beside_the_editor_and_the_history_leads_back_to_it(self):

@@ -222,7 +222,7 @@ class Console(Guard):
         types("oui", "vu / non")
         types("confirmer", "rien n'est envoyé : la demande a été modifiée")
         types("vu", "confirmer / non")
-        types("oui", "ne nomme que l'autre côté ; confirmer")
+        types("oui", "ne citent que l'autre côté ; confirmer")
         self.reaches(exam, "acknowledged", lambda row: "unacked_change" not in row["flags"])
         self.assertEqual(self.nodes.ask("exam", exam)["reports"], [])
         types("confirmer", "compte rendu signé")

@@ -2,22 +2,12 @@
 
 #include "messages/hl7/payload/sealed.hpp"
 #include "messages/hl7/reports/report_sections.hpp"
-#include "messages/hl7/terms/side_words.hpp"
+#include "messages/hl7/reports/report_statements.hpp"
 #include "messages/hl7/text/spelling.hpp"
 
 namespace vigie::hl7 {
 
 namespace {
-
-/// Without indication and technique, which repeat the order and so name the ordered side.
-std::string findings_of(std::string_view text) {
-  std::string out;
-  for (const ReportSection& section : sections_of(text)) {
-    const bool is_finding = section.code == "59776-5" || section.code == "19005-8";
-    if (is_finding) out += section.text + '\n';
-  }
-  return out;
-}
 
 /// A field is a pair of square brackets on one line. "[1]" and "[0-5]" are not fields. The editor's
 /// Tab key stops at the same places (nodes/board/pages/reader/report_text.ts).
@@ -44,11 +34,7 @@ Result<ReadBack> read_back(std::string_view sealed, Side side, std::string_view 
   out.text = spelled(typed, repertoire_named(unsealed(sealed).repertoire));
   if (is_rtf(out.text)) return error_of(Errc::bad_value, Why::rich_text);
   out.is_altered = out.text != typed;
-  const bool has_one_side = side == Side::left || side == Side::right;
-  const Side opposite = side == Side::left ? Side::right : Side::left;
-  out.names_only_opposite_side =
-      has_one_side &&
-      (sides_in_report(out.text) == opposite || sides_in_report(findings_of(out.text)) == opposite);
+  out.names_only_opposite_side = names_only_opposite_side(out.text, side);
   out.has_empty_conclusion = is_conclusion_empty(out.text);
   out.unfilled_fields = template_fields_in(typed);
   return out;

@@ -10,9 +10,14 @@ paths:
       parameters: [{$ref: exam}, {$ref: reason}]
       x-body:
         type: object
-        x-optional: []
+        x-optional: [kind, templates]
         properties:
           text: {type: string}
+          kind: {type: string, description: "With `correction`, the text is also compared with the report that it replaces."}
+          templates:
+            type: array
+            description: Up to 8 templates from which the text may have been begun.
+            items: {type: string}
       x-reply: {$ref: ReadBack}
       x-errors: [409]
   /drafts:
@@ -70,14 +75,18 @@ components:
   schemas:
     ReadBack:
       type: object
-      x-optional: []
+      x-optional: [questions, critical]
       properties:
         text: {type: string}
         altered: {type: boolean, description: It differs from the text as typed.}
         warnings:
           type: array
-          description: "`opposite_side`: the report names only the side that was not ordered."
-          items: {type: string, enum: [opposite_side, empty_conclusion, unfilled_field]}
+          description: What the author should confirm. Ignore `critical_lost` if the correction stays critical.
+          items:
+            type: string
+            enum: [opposite_side, sides_differ, normal_conclusion, empty_conclusion, unfilled_field, unread_message, critical_lost]
+        questions: {type: object, additionalProperties: {type: string}, description: Each warning in words.}
+        critical: {type: string, description: The critical finding of the report that a correction replaces.}
         unfilled_fields:
           type: array
           description: "Template fields that are left in the text, such as `[taille]`; the first 20."

@@ -8,6 +8,7 @@
 #include <string_view>
 
 #include "messages/replies/exam.hpp"
+#include "messages/workflow/report_review.hpp"
 
 namespace vigie::board {
 
@@ -15,14 +16,13 @@ class RecentExams {
  public:
   struct Entry {
     std::string exam;
-    Side side = Side::none;
-    std::string sealed;
+    presentation::ReportFile file;
   };
 
   /// @return Null if its patient payload is withheld. Valid until the next call.
   const Entry* remember(const replies::ExamDetail& detail) {
     if (detail.withheld || detail.extras.lacks("sealed")) return nullptr;
-    Entry entry{detail.exam, detail.side, detail.sealed};
+    Entry entry{detail.exam, presentation::report_file(detail)};
     std::erase_if(entries_, [&](const Entry& old) { return old.exam == entry.exam; });
     if (entries_.size() == count_max) entries_.pop_front();
     return &entries_.emplace_back(std::move(entry));

@@ -5,10 +5,11 @@
 
 #include "actors/core/delivery/report_printing.hpp"
 #include "actors/core/delivery/report_versions.hpp"
-#include "messages/hl7/reports/read_back.hpp"
 #include "messages/replies/exam.hpp"
 #include "messages/types/exam_number.hpp"
+#include "messages/types/limits.hpp"
 #include "messages/types/node/applied.hpp"
+#include "messages/workflow/report_review.hpp"
 #include "nodes/board/exams/recent_exams.hpp"
 #include "nodes/board/routes/route.hpp"
 #include "nodes/hospital/hospital_clocks.hpp"
@@ -156,31 +157,53 @@ void render_report(PdfService& service, const Call& call, const replies::ExamDet
 
 bool is_passing(Errc code) { return code >= Errc::no_leader && code <= Errc::unreachable; }
 
+struct TypedReport {
+  std::string text;
+  bool is_correction = false;
+  std::vector<std::string> templates;
+};
+
+Result<TypedReport> typed_report(const Json& body) {
+  const auto is_text = [](const Json& value) {
+    return value.is_string() && value.get_ref<const std::string&>().size() <= limits::report_bytes;
+  };
+  if (!body.contains("text") || !body["text"].is_string()) {
+    return bad_value("text: the report, as a string");
+  }
+  const Json templates = body.value("templates", Json::array());
+  if (!templates.is_array() || templates.size() > 8 ||
+      !std::all_of(templates.begin(), templates.end(), is_text)) {
+    return bad_value("templates: at most 8 strings of 32 KiB");
+  }
+  return TypedReport{body["text"].get<std::string>(), body.value("kind", Json()) == "correction",
+                     templates.get<std::vector<std::string>>()};
+}
+
 WebAnswer read_back_answer(const WebRequest& request, const RecentExams::Entry& exam,
-                           const std::string& text) {
-  const auto read = hl7::read_back(exam.sealed, exam.side, text);
-  if (!read) return refusal(request, read.error());
-  Json warnings = Json::array();
-  if (read->names_only_opposite_side) warnings.push_back("opposite_side");
-  if (read->has_empty_conclusion) warnings.push_back("empty_conclusion");
-  if (!read->unfilled_fields.empty()) warnings.push_back("unfilled_field");
-  return good({{"text", read->text},
-               {"altered", read->is_altered},
-               {"warnings", warnings},
-               {"unfilled_fields", read->unfilled_fields}});
+                           const TypedReport& typed) {
+  const auto review =
+      presentation::review_report(exam.file, typed.text, typed.is_correction, typed.templates);
+  if (!review) return refusal(request, review.error());
+  Json reply = {{"text", review->text},
+                {"altered", review->text != typed.text},
+                {"warnings", Json::array()},
+                {"unfilled_fields", review->unfilled_fields}};
+  for (const auto& [code, text] : review->questions) {
+    reply["warnings"].push_back(code);
+    reply["questions"][std::string(code)] = text.in(language_of(request));
+    if (code == presentation::critical_lost) reply["critical"] = exam.file.critical;
+  }
+  return good(reply);
 }
 
 void read_report_back(const Call& call) {
-  const auto typed = call.body.find("text");
-  if (typed == call.body.end() || !typed->is_string()) {
-    return call.refuse(bad_value("text: the report, as a string"));
-  }
+  const auto typed = typed_report(call.body);
+  if (!typed) return call.refuse(typed.error());
   const RecentExams::Entry* recent = call.user.recent.find(call.rest);
   if (recent && !call.user.connection->is_up() && call.user.connection->client()) {
-    return call.reply(read_back_answer(call.request, *recent, typed->get<std::string>()));
+    return call.reply(read_back_answer(call.request, *recent, *typed));
   }
-  const auto respond = [text = typed->get<std::string>()](const Call& resumed,
-                                                          const QueryReply& found) {
+  const auto respond = [text = *typed](const Call& resumed, const QueryReply& found) {
     const bool is_found = found.code == Errc::ok;
     const RecentExams::Entry* known = nullptr;
     const auto details = replies::parse<replies::ExamDetail>(found.json);

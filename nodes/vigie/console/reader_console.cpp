@@ -58,6 +58,9 @@ void ReaderConsole::happened(const Event& event) {
   const bool tells_mode =
       event.kind == EventKind::reader_changed || event.kind == EventKind::session_attached;
   if (mine && tells_mode) return is_noted(event.mode, event.text);
+  if (mine && (event.kind == EventKind::message_posted || event.kind == EventKind::messages_read)) {
+    fetch_order(place_.exam(event.exam), [] {});
+  }
   if (!mine || !event.exam || take_message_event(event, Role::reader)) return;
   const auto written = written_.find(event.exam);
   const bool is_old = (written != written_.end() && written->second == event.epoch) ||
@@ -219,6 +222,7 @@ void ReaderConsole::tell_question() {
     tell_opinions(row);
     tell_beside(row);
     show_messages(row, Role::reader);
+    orders_[row.exam].file = presentation::report_file(row);
   };
   tell_order(place_.exam(hand_->exam));
   fetch_exam(hand_->exam, tell);

@@ -11,6 +11,7 @@
 #include <vector>
 
 #include "messages/workflow/alerts.hpp"
+#include "messages/workflow/report_review.hpp"
 #include "nodes/vigie/console/desk.hpp"
 #include "nodes/vigie/console/regulator_console.hpp"
 #include "nodes/vigie/text/deferred_notices.hpp"
@@ -60,7 +61,7 @@ class ReaderConsole : public Console {
     KnownOrder order;
     std::optional<KnownOrder> shown;  ///< as the last change was printed
     std::optional<KnownOrder> seen;   ///< as `vu` acknowledged it
-    std::string report;               ///< current_report()
+    presentation::ReportFile file;    ///< as last fetched; `order` may be newer
   };
 
   std::string left_behind() const override;

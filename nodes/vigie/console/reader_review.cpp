@@ -6,8 +6,6 @@
 #include <utility>
 
 #include "messages/hl7/payload/sealed.hpp"
-#include "messages/hl7/reports/read_back.hpp"
-#include "messages/hl7/reports/report.hpp"
 #include "messages/hl7/text/spelling.hpp"
 #include "messages/replies/exam.hpp"
 #include "messages/types/event.hpp"
@@ -64,22 +62,12 @@ std::string change_text(const KnownOrder& order) {
   return text + ", " + (order.side == Side::none ? "côté non précisé" : side_banner(order.side));
 }
 
-/// The report as the hospital has it, addenda first; empty if there is none or it was withdrawn.
-std::string current_report(const replies::ExamDetail& exam) {
-  std::string text;
-  for (const auto& report : exam.reports) {
-    const ReportKind kind = report.kind;
-    if (kind == ReportKind::final_ || kind == ReportKind::correction) text = report.text;
-    if (kind == ReportKind::addendum) text = hl7::with_addendum(report.text, text);
-    if (kind == ReportKind::withdrawal) text.clear();
-  }
-  return text;
-}
-
-/// The read-back, with its refusal (RTF) and its doubts (opposite side, empty conclusion).
-Review review_of(const KnownOrder& order, const std::string& text) {
+Review review_of(const KnownOrder& order, presentation::ReportFile file, const std::string& text,
+                 bool is_correction = false) {
   Review review;
-  const auto read = hl7::read_back(order.sealed, order.side, text);
+  file.side = order.side;
+  file.sealed = order.sealed;
+  const auto read = presentation::review_report(file, text, is_correction);
   if (!read) {
     review.refusal = text_of(read.error().reason, Language::french);
     return review;
@@ -88,14 +76,9 @@ Review review_of(const KnownOrder& order, const std::string& text) {
   review.is_respelled = read->text != hl7::spelled(text, hl7::Repertoire::unicode);
   if (order.side != Side::none)
     review.notes.push_back("examen demandé : " + side_banner(order.side));
-  if (read->names_only_opposite_side) {
-    review.doubts.push_back({"opposite_side", "l'examen est demandé " + side_banner(order.side) +
-                                                  ", et ce texte ne nomme que l'autre côté"});
+  for (const auto& [code, question] : read->questions) {
+    review.doubts.push_back({std::string(code), question.french});
   }
-  if (read->has_empty_conclusion)
-    review.doubts.push_back({"empty_conclusion", "la conclusion est vide"});
-  if (!read->unfilled_fields.empty())
-    review.doubts.push_back({"unfilled_field", "champ non rempli : " + read->unfilled_fields[0]});
   return review;
 }
 
@@ -130,7 +113,7 @@ void ReaderConsole::fetch_order(const std::string& number, const std::function<v
     Watched& watched = orders_[number];
     watched.order = order_in(exam);
     watched.order.phone = phone_to_call(place_, exam.establishment, exam.callback_phone);
-    watched.report = current_report(exam);
+    watched.file = presentation::report_file(exam);
     then();
   });
 }
@@ -208,8 +191,8 @@ void ReaderConsole::tell_opinions(const replies::ExamDetail& exam) {
 Review ReaderConsole::review(const std::string& number, const std::string& word,
                              const std::string& text) {
   Watched& watched = orders_[number];
-  Review out = review_of(watched.order, text);
-  if (word == "rectifier") review_correction(watched.report, text, out);
+  Review out = review_of(watched.order, watched.file, text, word == "rectifier");
+  if (word == "rectifier") review_correction(watched.file.report, text, out);
   if (std::string note = preliminary_note(watched.order); !note.empty() && word != "preliminaire") {
     out.notes.push_back(std::move(note));
   }
@@ -222,7 +205,7 @@ Review ReaderConsole::review(const std::string& number, const std::string& word,
 }
 
 void ReaderConsole::warn_program(const std::string& number, const std::string& text) {
-  const Review found = review_of(orders_[number].order, text);
+  const Review found = review_of(orders_[number].order, orders_[number].file, text);
   const auto warn = [&](const std::string& code, const std::string& what, Json row) {
     row["exam"] = number;
     row["warning"] = code;
@@ -240,7 +223,7 @@ void ReaderConsole::warn_program(const std::string& number, const std::string& t
 
 void ReaderConsole::send_from_pipe(const Errand& errand, const std::string& text,
                                    const std::function<void(bool)>& told) {
-  const std::string number = errand.exam, refusal = review_of({}, text).refusal;
+  const std::string number = errand.exam, refusal = review_of({}, {}, text).refusal;
   if (!refusal.empty()) {
     exit_code_ = Exit::refused;
     emit("refused",
@@ -268,14 +251,19 @@ void ReaderConsole::write(Errand errand, const std::string& begun) {
     return Console::write(std::move(errand), begun);
   }
   if (word == "completer" || word == "rectifier") errand.what += critical_mark(errand.critical, "");
-  errand.review = [this, number, word](const std::string& text) {
-    return review(number, word, text);
+  errand.review = [this, number, word,
+                   is_marked = !errand.critical.empty()](const std::string& text) {
+    Review out = review(number, word, text);
+    if (is_marked)
+      std::erase_if(out.doubts,
+                    [](const auto& one) { return one.code == presentation::critical_lost; });
+    return out;
   };
   errand.acknowledge = [this, number] { acknowledge_change(number); };
   errand.prepare = [this, number, word](const auto& prepared) {
     if (hand_ && hand_->card && place_.exam(hand_->exam) == number) return;
     fetch_order(number, [this, number, word, prepared] {
-      prepared(word == "rectifier" ? orders_[number].report : std::string());
+      prepared(word == "rectifier" ? orders_[number].file.report : std::string());
     });
   };
   Console::write(std::move(errand), begun);

@@ -7,6 +7,9 @@ import {useIsVisible} from './visibility';
 /** isUnasked: it belongs to something that appears by itself, such as an offer */
 export type Shortcut = {key: string; label: string; run: () => void; isUnasked?: boolean};
 
+/** Ctrl+Enter, or Cmd+Enter on a Mac. It also works while typing. */
+export const submitKey = 'ctrl+↵';
+
 const typingPauseMs = 1500;
 const unaskedDelayMs = 1000;
 
@@ -61,7 +64,13 @@ function isUnexpected(shortcut: Shortcut, event: KeyboardEvent) {
 }
 
 function onKey(event: KeyboardEvent) {
-  if (event.ctrlKey || event.metaKey || !event.key) return;
+  if (!event.key) return;
+  if (event.ctrlKey || event.metaKey) {
+    const submit = event.key === 'Enter' && knownKeys().find((one) => one.key === submitKey);
+    if (submit) event.preventDefault();
+    if (submit && !event.repeat) submit.run();
+    return;
+  }
   const isCharacter = event.key.length === 1;
   if (!event.altKey) {
     // A sentence whose field has disappeared is still typing, for as long as it goes on.

@@ -3,7 +3,7 @@
 import {useEffect, useId, useRef, useState, type ReactNode} from 'react';
 
 import {useAlarmTitles} from '../common/alarms';
-import {useKeys} from '../common/keys';
+import {submitKey, useKeys} from '../common/keys';
 import {tr, trCount} from '../common/labels';
 import type {Refused} from '../common/link';
 import {useIsVisible} from '../common/visibility';
@@ -37,7 +37,7 @@ export function Button(props: ButtonProps) {
       aria-pressed={props.isPressed}
       aria-label={isIconOnly ? label : undefined}
       title={props.title || (isIconOnly ? label : undefined)}
-      aria-keyshortcuts={hint && `Alt+${hint.toUpperCase()}`}>
+      aria-keyshortcuts={hint === submitKey ? 'Control+Enter' : hint && `Alt+${hint.toUpperCase()}`}>
       {icon && <Icon name={icon} />}
       {!isIconOnly && label}
       {hint && <kbd aria-hidden>{hint.toUpperCase()}</kbd>}

@@ -4,8 +4,9 @@
 import {useEffect, useMemo, useRef, useState} from 'react';
 
 import type {ReadBack as Decoded} from '../common/api_types';
+import {submitKey, useKeys} from '../common/keys';
 import {addTexts, placeName, tr} from '../common/labels';
-import {call, type Link} from '../common/link';
+import {call, command, type Link} from '../common/link';
 import {useExam} from '../common/queries';
 import type {Card, Exam} from '../common/types';
 import {Button, Check, Dialog, excessBytes, Field, Trouble, useAction} from '../design/controls';
@@ -13,6 +14,7 @@ import {Line} from '../design/layout';
 import type {DraftHandle} from '../drafts/drafts';
 import {preliminaryWarning} from '../local/mode';
 import {PreliminaryWarning} from '../local/reports';
+import {unreadFor} from '../messages/conversation';
 import {criticalCode, Flags, NoteLines} from './facts';
 import {AckChange, owesAck} from './history';
 import {PatientBanner} from './patient_banner';
@@ -31,18 +33,8 @@ addTexts({
     'Certains caractères sont transcrits pour le système de l’hôpital. Voici ce qu’il recevra.',
     'Some characters are spelled differently for the hospital’s system. This is what it will receive.',
   ],
-  confirm_opposite_side: [
-    'Ce texte ne cite que le CÔTÉ OPPOSÉ à celui de la demande. Je confirme le côté.',
-    'This text names only the side OPPOSITE to the request’s. I confirm the side.',
-  ],
-  confirm_empty_conclusion: [
-    'La CONCLUSION est vide. Je signe sans conclusion.',
-    'The CONCLUSION is empty. I sign without one.',
-  ],
-  confirm_unfilled_field: [
-    'Un CHAMP N’EST PAS REMPLI : {0}. Je signe ainsi.',
-    'A FIELD IS NOT FILLED IN: {0}. I sign it as it is.',
-  ],
+  back_unread: ['Message non lu de {0}', 'Unread message from {0}'],
+  back_confirm: ['{0}. Je signe ainsi.', '{0}. I sign it as it is.'],
   confirm_images_changed: [
     'Les IMAGES ONT CHANGÉ pendant la lecture. Mon texte en tient compte.',
     'The IMAGES HAVE CHANGED during the reading. My text takes that into account.',
@@ -99,9 +91,10 @@ function destination(exam: Card | Exam, kind: string) {
   return tr('goes_' + word, placeName(exam.establishment), exam.parent || '');
 }
 
-/** The board's read-back of a text, asked again if the exam's side changes. */
-function useDecoded(exam: Card | Exam, text: string): {decoded?: Decoded; error?: string} {
-  const question = useMemo(() => ({text}), [exam.exam, exam.side, text]);
+/** The board's read-back of a text, asked again when `basis` changes. */
+function useDecoded(props: ReadBackProps, basis: string): {decoded?: Decoded; error?: string} {
+  const {exam, text, kind, templates} = props;
+  const question = useMemo(() => ({text, kind, templates}), [exam.exam, basis, text]);
   const [reply, setReply] = useState<{question?: object; decoded?: Decoded; error?: string}>({});
   useEffect(() => {
     let timer = 0;
@@ -124,7 +117,7 @@ function useDecoded(exam: Card | Exam, text: string): {decoded?: Decoded; error?
   return reply.question === question ? reply : {};
 }
 
-/** Phoned results and other readers' texts, which the new text must not contradict unknowingly. */
+/** Unread messages, phoned results and other readers' texts, which the new text must not ignore. */
 function AlreadySaid({exam}: {exam: Exam}) {
   const texts = exam.reports.filter(
     ({kind, author, settled}) =>
@@ -132,6 +125,11 @@ function AlreadySaid({exam}: {exam: Exam}) {
   );
   return (
     <dl>
+      {unreadFor('reader', exam.messages ?? []).map((one) => (
+        <Line key={one.message} label={tr('back_unread', one.from)}>
+          <span className="warn">{one.text}</span>
+        </Line>
+      ))}
       <NoteLines notes={exam.notes} event="ResultTold" label={tr('exam_phoned')} />
       {texts.map((one, index) => (
         <Line key={index} label={tr('back_text_of', one.author)}>
@@ -149,13 +147,15 @@ interface ReadBackProps {
   kind: string;
   /** as typed; it does not change while the dialog is open */
   text: string;
+  /** from which the text may have been begun */
+  templates?: string[];
   /** another tab wrote something else */
   hasOtherVersion?: boolean;
   /** the reader has not reloaded the viewer since the images changed */
   hasImageChange?: boolean;
   /** another reader's text, which is adopted as it is */
   isSigned?: boolean;
-  onSend: (critical: string) => Promise<unknown>;
+  onSend: (critical: string, dropsCritical: boolean) => Promise<unknown>;
   onClose: () => void;
 }
 
@@ -163,11 +163,14 @@ export function ReadBack(props: ReadBackProps) {
   const {link, text} = props;
   const [details, again] = useExam(link, props.exam.exam);
   const exam = details || props.exam;
-  const {decoded, error} = useDecoded(exam, text);
-  const [isCritical, setIsCritical] = useState(false);
-  const [code, setCode] = useState('');
+  const unread = unreadFor('reader', details?.messages ?? []).pop()?.message;
+  const basis = [exam.side, exam.modality, unread].join();
+  const {decoded, error} = useDecoded(props, basis);
+  // A correction keeps its report's critical mark until the author changes it.
+  const [isCritical = !!decoded?.critical, setIsCritical] = useState<boolean>();
+  const [code = decoded?.critical ?? '', setCode] = useState<string>();
   const [confirmed, setConfirmed] = useState<string[]>([]);
-  useEffect(() => setConfirmed([]), [exam.side, exam.procedure, exam.modality]);
+  useEffect(() => setConfirmed([]), [basis, exam.procedure]);
   const [state, run] = useAction();
   // Signing can end the assignment before the answer comes, which does not make the text late.
   const sentKind = useRef(props.kind);
@@ -176,7 +179,7 @@ export function ReadBack(props: ReadBackProps) {
 
   const isChanged = (exam.flags || []).includes('unacked_change');
   const warnings: string[] = [
-    ...(decoded?.warnings ?? []),
+    ...(decoded?.warnings ?? []).filter((one) => one !== 'critical_lost' || !isCritical),
     ...(props.hasImageChange ? ['images_changed'] : []),
     ...(isChanged && details && !owesAck(details) ? ['changed'] : []),
     ...(props.hasOtherVersion ? ['other_version'] : []),
@@ -188,6 +191,23 @@ export function ReadBack(props: ReadBackProps) {
     !(isCritical && excessBytes(code, criticalBytes));
   const toggle = (warning: string) =>
     setConfirmed((all) => (all.includes(warning) ? all.filter((one) => one !== warning) : [...all, warning]));
+  const labelOf = (warning: string) => {
+    const question = decoded?.questions?.[warning];
+    if (!question) return tr('confirm_' + warning);
+    return tr('back_confirm', question.charAt(0).toUpperCase() + question.slice(1));
+  };
+  const send = () => {
+    if (!isReady || state.isBusy) return;
+    if (unread && link.role === 'reader') {
+      // The signature does not wait for this. If it fails, the message only stays unread.
+      command('read_messages', 'reader', {exam: exam.exam, through: unread}).catch(() => undefined);
+    }
+    run(() =>
+      props.onSend(isCritical ? code.trim() || criticalCode : '', warnings.includes('critical_lost')),
+    );
+  };
+  const sendLabel = tr(kind === 'preliminary' ? 'preliminary_now' : 'sign_now');
+  useKeys([{key: submitKey, label: sendLabel, run: send}]);
   // Beside the button, and not under a text that may be longer than the screen.
   const checks = (
     <div className="checks">
@@ -200,7 +220,7 @@ export function ReadBack(props: ReadBackProps) {
       {warnings.map((one) => (
         <Check
           key={one}
-          label={tr('confirm_' + one, decoded?.unfilled_fields?.slice(0, 3).join(', ') ?? '')}
+          label={labelOf(one)}
           isOn={confirmed.includes(one)}
           onChange={() => toggle(one)}
           confirm={one}
@@ -209,18 +229,16 @@ export function ReadBack(props: ReadBackProps) {
       {state.text && <Trouble text={state.text} />}
     </div>
   );
-  const button = (
-    <Button
-      label={tr(kind === 'preliminary' ? 'preliminary_now' : 'sign_now')}
-      kind="main"
-      disabled={!isReady || state.isBusy}
-      onClick={() => run(() => props.onSend(isCritical ? code.trim() || criticalCode : ''))}
-    />
-  );
   const actions = (
     <>
       {checks}
-      {button}
+      <Button
+        label={sendLabel}
+        hint={submitKey}
+        kind="main"
+        disabled={!isReady || state.isBusy}
+        onClick={send}
+      />
     </>
   );
   const goesPreliminary =

@@ -1,35 +1,18 @@
-// The texts of an exam and their deliveries, and the author's addendum, correction and withdrawal.
+// The texts of an exam and their deliveries.
 
-import {useRef, useState, type ReactNode} from 'react';
+import {useState, type ReactNode} from 'react';
 
 import {actionOf, answered, offers} from '../actions/actions';
-import {AskText} from '../actions/form_dialog';
 import {placeName, tr} from '../common/labels';
-import {command, randomId, type Link} from '../common/link';
+import {command} from '../common/link';
 import {moment} from '../common/time';
 import type {Exam, Report} from '../common/types';
-import {Button, Dialog, excessBytes, Field, Trouble, useAction} from '../design/controls';
-import {DraftStatus} from '../drafts/draft_status';
-import {useDraft} from '../drafts/drafts';
-import {usePhonePrompt} from '../local/reports';
+import {Button, Trouble, useAction} from '../design/controls';
 import {MissedChange, reportLabel} from './brief';
-import {criticalText, examText, patientLine} from './facts';
+import {criticalText} from './facts';
 import {ReportPdfButtons} from './pdf';
-import {ReadBack, reportBytes, snapshotOf, useForgetSigned, type Snapshot} from './read_back';
-
-export type ExamProps = {exam: Exam; link: Link; onDone: () => void};
-
-function versionsOf(exam: Exam) {
-  return exam.reports.filter((one) => one.version > 0).sort((a, b) => a.version - b.version);
-}
-
-/** The report as it stands: the newest whole text and the addenda since. Empty once withdrawn. */
-function currentText(exam: Exam) {
-  return versionsOf(exam).reduce((before, {kind, text = ''}) => {
-    if (kind === 'addendum') return `${before}\n\nADDENDUM :\n${text}`.trim();
-    return kind === 'withdrawal' ? '' : text;
-  }, '');
-}
+import {ReadBack} from './read_back';
+import {Revision, versionsOf, Withdrawal, type ExamProps} from './revision';
 
 /** The later version that ended this one's validity, if any. */
 function successorOf(exam: Exam, report: Report) {
@@ -151,87 +134,6 @@ function Delivery({delivery}: {delivery: Exam['deliveries'][0]}) {
   );
 }
 
-/** Writes an addendum, or a correction, which starts from the current report. */
-function Revision({exam, link, onDone, kind, onClose}: ExamProps & {kind: string; onClose: () => void}) {
-  const isCorrection = kind === 'correction';
-  const start = isCorrection ? currentText(exam) : '';
-  const newest = versionsOf(exam).length;
-  const promptToPhone = usePhonePrompt(exam, link);
-  const draft = useDraft(exam.exam, kind, '');
-  useForgetSigned(draft, exam);
-  const {text = start, basis = newest} = draft.source.content || {};
-  const [asked, setAsked] = useState<Snapshot | null>(null);
-  const isReady = !!text.trim() && text.trim() !== start.trim() && !excessBytes(text, reportBytes);
-  const send = async (critical: string) => {
-    if (!asked) return;
-    const answer = await command('revise_report', link.role, {
-      exam: exam.exam,
-      report: asked.report,
-      kind,
-      text: asked.text,
-      critical,
-    });
-    promptToPhone(answer);
-    asked.forget();
-    onClose();
-    onDone();
-  };
-  const actions = (
-    <Button
-      label={tr('revise_review')}
-      kind="main"
-      disabled={!isReady}
-      onClick={() => setAsked(snapshotOf(draft, kind, text.trim()))}
-    />
-  );
-  return (
-    <Dialog title={tr('add_' + kind)} exam={exam.exam} isWide onClose={onClose} actions={actions}>
-      <p className="patient">{`${patientLine(exam)} · ${examText(exam)}`}</p>
-      <p>{tr('revise_' + kind)}</p>
-      {isCorrection && basis !== newest && (
-        <div className="callout">
-          <p className="warn">{tr('revise_outdated')}</p>
-          <pre className="report">{start}</pre>
-        </div>
-      )}
-      <Field
-        label={tr('field_text')}
-        value={text}
-        onChange={(typed: string) => draft.source.edit(typed, {about: patientLine(exam), basis})}
-        isLong
-        isFirst
-        rows={isCorrection ? 14 : 6}
-        maxBytes={reportBytes}
-        purpose={kind}
-      />
-      <DraftStatus draft={{...draft, value: text}} />
-      {asked && <ReadBack exam={exam} link={link} onSend={send} onClose={() => setAsked(null)} {...asked} />}
-    </Dialog>
-  );
-}
-
-function Withdrawal({exam, link, onDone, onClose}: ExamProps & {onClose: () => void}) {
-  const report = useRef(randomId()).current;
-  const kind = 'withdrawal';
-  return (
-    <AskText
-      title={tr('add_withdrawal')}
-      label={tr('reason')}
-      text={tr('revise_withdrawal')}
-      exam={exam.exam}
-      purpose={kind}
-      isLong
-      confirm={tr('add_withdrawal')}
-      kind="danger"
-      onConfirm={(text: string) =>
-        command('revise_report', link.role, {exam: exam.exam, report, kind, text}).then(onDone)
-      }
-      patient={patientLine(exam)}
-      onClose={onClose}
-    />
-  );
-}
-
 function revisionKinds(exam: Exam) {
   return actionOf(exam, 'revise_report')?.fields.find((one) => one.key === 'kind')?.options ?? [];
 }
@@ -254,26 +156,30 @@ export function Reports({
   const dialog = {exam, link, onDone, onClose: () => setKind('')};
   return (
     <div className="part" data-region="reports">
-      <h2>{tr('reports')}</h2>
+      <div className="report-header row">
+        <h2>{tr('reports')}</h2>
+        <div className="row">
+          {revisionKinds(exam).map((one) => (
+            <Button
+              key={one}
+              label={tr('add_' + one)}
+              kind={one === 'withdrawal' ? 'quiet' : 'plain'}
+              isSmall
+              isPressed={one === kind}
+              onClick={() => setKind(one)}
+            />
+          ))}
+        </div>
+      </div>
+      {kind && kind !== 'withdrawal' && <Revision key={kind} kind={kind} {...dialog} />}
       <Texts exam={exam} link={link} onDone={onDone} isReadOnly={isReadOnly} reason={reason} />
       <div>
         {exam.deliveries.map((delivery, index) => (
           <Delivery key={index} delivery={delivery} />
         ))}
       </div>
-      <div className="actions">
-        {revisionKinds(exam).map((one) => (
-          <Button
-            key={one}
-            label={tr('add_' + one)}
-            kind={one === 'withdrawal' ? 'quiet' : 'plain'}
-            onClick={() => setKind(one)}
-          />
-        ))}
-      </div>
       {mayAskToReopen && <p className="soft">{tr('revise_closed')}</p>}
       {kind === 'withdrawal' && <Withdrawal {...dialog} />}
-      {kind && kind !== 'withdrawal' && <Revision key={kind} kind={kind} {...dialog} />}
     </div>
   );
 }

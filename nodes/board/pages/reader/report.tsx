@@ -1,9 +1,10 @@
 // The editor of an exam's report, or of the answer to a colleague's question: saved as it is typed,
 // read back, signed.
 
-import {useEffect, useLayoutEffect, useRef, useState, type KeyboardEvent} from 'react';
+import {useLayoutEffect, useRef, useState, type KeyboardEvent} from 'react';
+import {flushSync} from 'react-dom';
 
-import {mayTakeFocus, useKeys} from '../common/keys';
+import {mayTakeFocus, submitKey, useKeys} from '../common/keys';
 import {addTexts, tr, trCount} from '../common/labels';
 import {command, randomId, Refused, type Link} from '../common/link';
 import {useDirectory} from '../common/queries';
@@ -31,11 +32,13 @@ import {
   firstBlank,
   isBlank,
   normalEdit,
+  normalText,
   phraseEdit,
   selectionAfter,
   skeleton,
   stopFrom,
   templateEdit,
+  templatesIn,
   withoutEmptyParts,
   type Edit,
   type Span,
@@ -142,7 +145,7 @@ export function Editor(props: EditorProps) {
   const obstacle = owesAck(details) ? 'ack_first' : isBlank(text) ? 'blank' : '';
   const isReady = !obstacle && !!typed?.trim() && !excessBytes(text, reportBytes);
   const review = (kind: string) => isReady && setAsked(snapshotOf(draft, kind, withoutEmptyParts(text)));
-  useKeys([{key: 's', label: tr('sign'), run: () => review('final')}]);
+  useKeys([submitKey, 's'].map((key) => ({key, label: tr('sign'), run: () => review('final')})));
   if (!draft.isLoaded) return <section className="panel editor">{tr('loading')}</section>;
 
   const send = async (critical: string) => {
@@ -177,7 +180,13 @@ export function Editor(props: EditorProps) {
         {obstacle && <p className={obstacle === 'blank' ? 'soft' : 'warn'}>{tr(obstacle)}</p>}
       </div>
       <div className="actions">
-        <Button label={tr('sign')} hint="s" kind="main" disabled={!isReady} onClick={() => review('final')} />
+        <Button
+          label={tr('sign')}
+          hint={submitKey}
+          kind="main"
+          disabled={!isReady}
+          onClick={() => review('final')}
+        />
         {!isLate && !exam.parent && (
           <Button label={tr('preliminary')} disabled={!isReady} onClick={() => review('preliminary')} />
         )}
@@ -188,6 +197,10 @@ export function Editor(props: EditorProps) {
           link={props.link}
           kind={isLate && asked.kind === 'final' ? 'late' : asked.kind}
           text={asked.text}
+          templates={templatesIn(asked.text, [
+            ...(normal ? [normalText(normal)] : []),
+            ...props.phrases.all.templates.map((one) => one.text),
+          ])}
           hasOtherVersion={asked.hasOtherVersion}
           hasImageChange={props.hasImageChange}
           onSend={send}
@@ -262,7 +275,6 @@ function ReportField(props: ReportFieldProps) {
   const area = () => box.current?.querySelector('.field > textarea') as HTMLTextAreaElement;
   const [selection, setSelection] = useState({start: 0, end: 0});
   const [isListOpen, setIsListOpen] = useState(false);
-  const [chosen, setChosen] = useState<Entry | null>(null);
   const isLeaving = useRef(false);
 
   // The cursor goes where typing starts, and again if the untouched skeleton changes.
@@ -278,25 +290,28 @@ function ReportField(props: ReportFieldProps) {
 
   const insertTemplate = (template: string) =>
     applyEdit(area(), templateEdit(text, props.skeleton, template, area().selectionEnd));
-  // The field accepts an edit only once the dialog has closed.
-  useEffect(() => {
-    if (!chosen) return;
+  const insertChosen = (chosen: Entry) => {
+    // The field accepts an edit only once the dialog has closed.
+    flushSync(() => setIsListOpen(false));
     const at = area().selectionEnd;
     if (chosen.kind === 'templates') insertTemplate(chosen.text);
     else applyEdit(area(), {start: at, end: at, text: chosen.text});
-    setChosen(null);
-  }, [chosen]);
+  };
 
   const toNormal = normal && normalEdit(text, normal);
   const insertNormal = () => {
     if (!toNormal) return;
     applyEdit(area(), toNormal);
     const {value} = area();
-    if (/CONCLUSION :\s*$/.test(value)) select(area(), {start: value.length, end: value.length});
+    const needsConclusion = fieldsOf(toNormal.text).length === 0 && /CONCLUSION :\s*$/.test(value);
+    if (needsConclusion) select(area(), {start: value.length, end: value.length});
   };
   const normalLabel = tr(isBlank(text) || !text.trim() ? 'editor_normal' : 'editor_rest_normal');
   const openList = () => setIsListOpen(true);
-  useKeys([{key: 'm', label: tr('phrases_title'), run: openList}]);
+  useKeys([
+    {key: 'm', label: tr('phrases_title'), run: openList},
+    ...(normal ? [{key: 'n', label: normalLabel, run: insertNormal}] : []),
+  ]);
 
   /** Tab leaves the field after the last stop, or at once after Escape. */
   const onKeyDown = (event: KeyboardEvent) => {
@@ -330,6 +345,7 @@ function ReportField(props: ReportFieldProps) {
         {normal && (
           <Button
             label={normalLabel}
+            hint="n"
             title={tr('editor_normal_how')}
             isSmall
             disabled={!toNormal}
@@ -356,10 +372,7 @@ function ReportField(props: ReportFieldProps) {
         <PhrasesDialog
           store={phrases}
           protocol={props.protocol}
-          onInsert={(entry) => {
-            setIsListOpen(false);
-            setChosen(entry);
-          }}
+          onInsert={insertChosen}
           onClose={() => setIsListOpen(false)}
         />
       )}

@@ -118,6 +118,11 @@ export function templateEdit(text: string, untouched: string, template: string, 
   return {start, end: text.length, text: hasConclusion ? body : `${body.trimEnd()}\n\nCONCLUSION :\n`};
 }
 
+/** The templates whose last line is still in the text; as many as the read-back takes. */
+export function templatesIn(text: string, templates: string[]) {
+  return templates.filter((one) => text.includes(one.trim().split('\n').pop() ?? '')).slice(0, 8);
+}
+
 /** The expansion of the abbreviation that ends at the cursor. */
 export function phraseEdit(text: string, {start, end}: Span, phrases: Phrase[]): Edit | null {
   if (start !== end || /[\p{L}\p{N}]/u.test(text.charAt(end))) return null;

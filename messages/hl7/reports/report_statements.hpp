@@ -1,0 +1,28 @@
+// Compares a report's findings with its conclusion, for the read-back.
+//
+// It works on word lists, in French and some English. It can miss a slip, and what it finds is only
+// a question to the author.
+#pragma once
+
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "messages/types/exam.hpp"
+
+namespace vigie::hl7 {
+
+/// A finding, as written, under a conclusion that states none; empty if there is no such finding.
+/// @param starts Texts from which the report may have been begun: templates, or the version that it
+/// corrects. Under the unchanged conclusion of one of them any new finding counts, whatever its
+/// words. Otherwise only a known acute lesion does.
+std::string finding_under_normal_conclusion(std::string_view report,
+                                            const std::vector<std::string>& starts);
+
+/// The conclusion puts on one side what the findings put on the other.
+bool has_conflicting_sides(std::string_view report);
+
+/// The report, its conclusion or its abnormal findings name only the side that was not ordered.
+bool names_only_opposite_side(std::string_view report, Side ordered);
+
+}  // namespace vigie::hl7

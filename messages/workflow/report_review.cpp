@@ -1,0 +1,76 @@
+#include "messages/workflow/report_review.hpp"
+
+#include <utility>
+
+#include "messages/hl7/reports/read_back.hpp"
+#include "messages/hl7/reports/report.hpp"
+#include "messages/hl7/reports/report_statements.hpp"
+#include "messages/hl7/terms/free_text.hpp"
+#include "messages/hl7/terms/side_words.hpp"
+#include "messages/support/text.hpp"
+
+namespace vigie::presentation {
+
+ReportFile report_file(const replies::ExamDetail& exam) {
+  ReportFile file{exam.side, exam.sealed};
+  for (const replies::MessageRow& message : exam.messages) {
+    if (message.unread && message.to == Role::reader) file.unread.push_back(message);
+  }
+  for (const replies::ReportRow& report : exam.reports) {
+    if (report.kind == ReportKind::addendum) {
+      file.report = hl7::with_addendum(report.text, file.report);
+      if (!report.critical.empty()) file.critical = report.critical;
+    } else if (is_version(report.kind)) {
+      file.report = report.kind == ReportKind::withdrawal ? "" : report.text;
+      file.critical = report.critical;
+    }
+  }
+  return file;
+}
+
+Result<ReportReview> review_report(const ReportFile& file, std::string_view typed,
+                                   bool is_correction, std::vector<std::string> templates) {
+  const auto read = hl7::read_back(file.sealed, file.side, typed);
+  if (!read) return read.error();
+  ReportReview out{read->text, read->unfilled_fields};
+  const auto ask = [&out](std::string_view code, const auto&... text) {
+    out.questions.push_back({code, support::bilingual(text...)});
+  };
+  constexpr std::size_t quoted_bytes = 120;
+  if (read->names_only_opposite_side) {
+    ask("opposite_side",
+        "the request is for the {0} SIDE, and the findings or the conclusion name only the other",
+        "l'examen est demandé CÔTÉ {1}, et les résultats ou la conclusion ne citent que l'autre "
+        "côté",
+        support::upper_case(name_of(file.side)),
+        support::upper_case(hl7::side_in_french(file.side)));
+  } else if (hl7::has_conflicting_sides(read->text)) {
+    ask("sides_differ", "the conclusion and the findings name DIFFERENT SIDES",
+        "la conclusion et les résultats ne citent PAS LE MÊME CÔTÉ");
+  }
+  if (is_correction) templates.push_back(file.report);
+  const std::string finding = hl7::finding_under_normal_conclusion(typed, templates);
+  if (!finding.empty()) {
+    ask("normal_conclusion", "the CONCLUSION IS NORMAL, but the findings say “{}”",
+        "la CONCLUSION EST NORMALE, alors que les résultats décrivent « {} »",
+        hl7::shortened(finding, quoted_bytes));
+  }
+  if (read->has_empty_conclusion) {
+    ask("empty_conclusion", "the conclusion is empty", "la conclusion est vide");
+  }
+  if (!out.unfilled_fields.empty()) {
+    ask("unfilled_field", "field not filled in: {}", "champ non rempli : {}",
+        hl7::shortened(support::join(out.unfilled_fields, ", "), quoted_bytes));
+  }
+  if (!file.unread.empty()) {
+    ask("unread_message", "UNREAD MESSAGE from {}: “{}”", "MESSAGE NON LU de {} : « {} »",
+        file.unread.back().from, hl7::shortened(file.unread.back().text, quoted_bytes));
+  }
+  if (is_correction && !file.critical.empty()) {
+    ask(critical_lost, "this correction REMOVES THE CRITICAL MARK ({})",
+        "cette rectification RETIRE LA MENTION DE RÉSULTAT CRITIQUE ({})", file.critical);
+  }
+  return out;
+}
+
+}  // namespace vigie::presentation

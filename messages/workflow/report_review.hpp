@@ -1,0 +1,43 @@
+// The questions that the board and the console ask before a text is signed. The author can confirm
+// each of them: none prevents a signature.
+#pragma once
+
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "messages/replies/exam.hpp"
+#include "messages/support/bilingual.hpp"
+
+namespace vigie::presentation {
+
+/// What a text is checked against.
+struct ReportFile {
+  Side side = Side::none;  ///< as ordered
+  std::string sealed;
+  std::vector<replies::MessageRow> unread = {};  ///< messages to the reader
+  std::string report = {};    ///< as the hospital has it, addenda first; empty once withdrawn
+  std::string critical = {};  ///< the critical finding that `report` is marked with
+};
+ReportFile report_file(const replies::ExamDetail& exam);
+
+struct ReviewQuestion {
+  std::string_view code;
+  support::Bilingual text;
+};
+
+struct ReportReview {
+  std::string text;  ///< as the hospital will decode it
+  std::vector<std::string> unfilled_fields;
+  std::vector<ReviewQuestion> questions = {};
+};
+
+/// Asked of every correction of a critical report. Leave it out if the correction is marked too.
+inline constexpr std::string_view critical_lost = "critical_lost";
+
+/// @param templates Those from which the text may have been begun.
+/// @errors Errc::bad_value with Why::rich_text: the text is RTF.
+Result<ReportReview> review_report(const ReportFile& file, std::string_view typed,
+                                   bool is_correction, std::vector<std::string> templates = {});
+
+}  // namespace vigie::presentation
