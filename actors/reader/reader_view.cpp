@@ -20,6 +20,7 @@ bool ReaderView::wants(const Event& event) {
     case EventKind::report_late:
     case EventKind::images_added:
     case EventKind::request_amended:
+    case EventKind::order_updated:
     case EventKind::exam_cancelled:
     case EventKind::exam_held:
     case EventKind::read_suspended:
@@ -74,7 +75,7 @@ void ReaderView::update(const Event& event) {
 void ReaderView::update_mode(const Event& event) {
   if (event.kind == EventKind::session_ended) modes_.erase(event.session);
   if (event.kind == EventKind::reader_changed || event.kind == EventKind::session_attached) {
-    modes_[event.session] = event.mode;
+    modes_[event.session] = event;
   }
 }
 
@@ -87,7 +88,9 @@ void ReaderView::show(const subscription::Subscriber& subscriber, FedTime, Gap& 
   const auto held = exams_.find(subscriber.session);
   if (held != exams_.end()) gap.view.push_back(held->second);
   const auto mode = modes_.find(subscriber.session);
-  if (mode != modes_.end()) gap.mode = mode->second;
+  if (mode == modes_.end()) return;
+  gap.mode = mode->second.mode;
+  gap.missed_offer = mode->second.missed_offer;
 }
 
 bool ReaderView::needs_heartbeat(const subscription::Subscriber& subscriber) const {

@@ -29,7 +29,7 @@ class ReaderView final : public subscription::RoleView {
   void update_mode(const Event& event);
 
   std::map<SessionId, Event> exams_;  ///< the offer or its acceptance
-  std::map<SessionId, ReaderMode> modes_;
+  std::map<SessionId, Event> modes_;
 };
 
 }  // namespace vigie::actors

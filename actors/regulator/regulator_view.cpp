@@ -19,6 +19,7 @@ bool RegulatorView::wants(const Event& event) {
   switch (event.kind) {
     case EventKind::request_submitted:
     case EventKind::request_amended:
+    case EventKind::order_updated:
     case EventKind::request_refused_by_rule:
     case EventKind::exam_cancelled:
     case EventKind::regulation_claimed:

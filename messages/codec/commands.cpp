@@ -33,16 +33,24 @@ RECORD(Attach, schema::Attach,
 
 RECORD(Detach, schema::Detach, )
 
+RECORD(Assessment, schema::Assessment,
+  ENUM(impact, Impact)
+  VALUE(concerns, Concerns)
+  VALUE(changes_filing, ChangesFiling))
+
 RECORD(Submit, schema::Submit,
   LIST(requests, Requests, limits::orders_per_message)
   NAME(message_id, MessageId)
-  OMIT_EMPTY(VALUES(seen, Seen, limits::orders_per_message)))
+  OMIT_EMPTY(VALUES(seen, Seen, limits::orders_per_message))
+  OMIT_EMPTY(LIST(assessments, Assessments, limits::orders_per_message))
+  OMIT_EMPTY(LIST(as_sent, AsSent, limits::orders_per_message)))
 
 RECORD(Amend, schema::Amend,
   STRUCT(request, Request)
   NAME(message_id, MessageId)
   VALUE(identity, Identity)
-  VALUE(seen, Seen))
+  VALUE(seen, Seen)
+  OMIT_IF(x.assessment == Assessment{}, STRUCT(assessment, Assessment)))
 
 RECORD(Cancel, schema::Cancel,
   STRUCT(exam, Exam)
@@ -69,7 +77,8 @@ RECORD(Accept, schema::Accept,
   STRICT_ENUM(urgency, Urgency)
   ENUM(modality, Modality)
   ENUM(region, Region)
-  OMIT_EMPTY(TEXT(instructions, Instructions, limits::message_bytes)))
+  OMIT_EMPTY(TEXT(instructions, Instructions, limits::message_bytes))
+  VALUE(revision, Revision))
 
 RECORD(Refuse, schema::Refuse,
   VALUE(exam, Exam)
@@ -134,7 +143,8 @@ RECORD(DeliveryResult, schema::DeliveryResult,
   VALUE(version, Version)
   VALUE(recipient, Recipient)
   ENUM(outcome, Outcome)
-  TEXT(detail, Detail, details_bytes))
+  TEXT(detail, Detail, details_bytes)
+  VALUE(as_of, AsOf))
 
 RECORD(ExpireSession, schema::ExpireSession,
   VALUE(session, Session)
@@ -162,7 +172,9 @@ RECORD(ApplyDirectory, schema::Directory,
   FLAT(directory)
   CUSTOM(is_from_older_client, wire.setSetsPrivacy(!x.is_from_older_client),
                                x.is_from_older_client = !wire.getSetsPrivacy())
-  OMIT_IF(!x.patient_secret, STRUCT(patient_secret, PatientSecret)))
+  OMIT_IF(!x.patient_secret, STRUCT(patient_secret, PatientSecret))
+  CUSTOM(omits_injection, wire.setSetsInjection(!x.omits_injection),
+                          x.omits_injection = !wire.getSetsInjection()))
 
 RECORD(ChangeSite, schema::ChangeSite,
   PREFIX("changeSite.")
@@ -173,7 +185,8 @@ RECORD(ReviseProtocol, schema::ReviseProtocol,
   VALUE(exam, Exam)
   NAME(protocol, Protocol)
   NAME(reason, Reason)
-  OMIT_EMPTY(TEXT(instructions, Instructions, limits::message_bytes)))
+  OMIT_EMPTY(TEXT(instructions, Instructions, limits::message_bytes))
+  VALUE(revision, Revision))
 
 RECORD(AckProtocol, schema::AckProtocol,
   STRUCT(exam, Exam)
@@ -222,14 +235,15 @@ RECORD(AnswerCancel, schema::AnswerCancel,
 RECORD(TellResult, schema::TellResult,
   VALUE(exam, Exam)
   NAME(to, To)
-  NAME(text, Text))
+  TEXT(text, Text, limits::paragraph_bytes))
 
 RECORD(ReviseReport, schema::ReviseReport,
   VALUE(exam, Exam)
   VALUE(report, Report)
   ENUM(kind, Kind)
   DATA(text, Text, limits::report_bytes)
-  OMIT_EMPTY(NAME(critical, Critical)))
+  OMIT_EMPTY(NAME(critical, Critical))
+  VALUE(drops_critical, DropsCritical))
 
 RECORD(AckCritical, schema::ExamRef,
   FLAT(exam))
@@ -237,13 +251,16 @@ RECORD(AckCritical, schema::ExamRef,
 RECORD(CloseTask, schema::CloseTask,
   VALUE(exam, Exam)
   ENUM(task, Task)
-  NAME(reason, Reason))
+  NAME(reason, Reason)
+  VALUE(revision, Revision))
 
 RECORD(LinkOrder, schema::LinkOrder,
   VALUE(exam, Exam)
   STRUCT(key, Key)
   VALUE(same, Same)
-  DATA(sealed, Sealed, limits::sealed_bytes))
+  DATA(sealed, Sealed, limits::sealed_bytes)
+  OMIT_IF(x.assessment == Assessment{}, STRUCT(assessment, Assessment))
+  OMIT_EMPTY(DATA(record, Record, limits::reopened_bytes)))
 
 RECORD(AskRead, schema::AskRead,
   VALUE(exam, Exam)
@@ -252,7 +269,7 @@ RECORD(AskRead, schema::AskRead,
   ENUM(region, Region)
   VALUE(reader, Reader)
   VALUE(is_mandatory, Mandatory)
-  NAME(question, Question))
+  TEXT(question, Question, limits::paragraph_bytes))
 
 RECORD(TakeDuty, schema::TakeDuty,
   VALUE(number, Number)
@@ -323,7 +340,8 @@ RECORD(AckChange, schema::AckChange,
   STRUCT(exam, Exam)
   ENUM(modality, Modality)
   ENUM(side, Side)
-  TEXT(procedure, Procedure, details_bytes))
+  TEXT(procedure, Procedure, details_bytes)
+  VALUE(revision, Revision))
 
 RECORD(ResendReport, schema::ResendReport,
   VALUE(exam, Exam)
@@ -354,6 +372,11 @@ RECORD(WitnessAudit, schema::WitnessAudit,
   KEY(hash, Hash)
   VALUE(trail, Trail))
 
+RECORD(MemoKey, schema::MemoKey,
+  VALUE(hospital, Hospital)
+  ENUM(kind, Kind)
+  STRUCT(subject, Subject))
+
 RECORD(Forget, schema::Forget,
   VALUE(through, Through)
   VALUE(keep_days, KeepDays)
@@ -362,7 +385,8 @@ RECORD(Forget, schema::Forget,
   VALUE(as_of, AsOf)
   CUSTOM(reason, wire.setReason(text(x.reason)), )  // written before the list, but checked after it
   OMIT_EMPTY(LIST(unmatched, Unmatched, limits::forget_exams_count))
-  ON_READ(x.reason = take_text(wire.getReason(), limits::name_bytes, {prefix, "Reason"})))
+  ON_READ(x.reason = take_text(wire.getReason(), limits::name_bytes, {prefix, "Reason"}))
+  OMIT_EMPTY(LIST(memos, Memos, limits::forget_exams_count)))
 
 RECORD(StoreAccount, schema::StoreAccount,
   KEY(key, Key)
@@ -417,7 +441,8 @@ RECORD(FoundLocalRoom, schema::FoundLocalRoom,
   STRUCT(directory, Directory)
   STRUCT(patient_secret, PatientSecret)
   VALUE(utc_offset, UtcOffsetMs)
-  VALUE(last_sequence, LastSequence))
+  VALUE(last_sequence, LastSequence)
+  VALUE(level, Level))
 
 RECORD(ReadHere, schema::ReadHere,
   VALUE(exam, Exam)
@@ -463,10 +488,34 @@ RECORD(ExamQuery, schema::BatchLookup,
   VALUE(everybodys, AllPatients)
   OMIT_EMPTY(DATA(sealed_has, PayloadHas, limits::sealed_bytes)))
 
-RECORD(Batch, schema::Batch,
+RECORD(SeenMemo, schema::SeenMemo,
+  STRUCT(key, Key)
+  VALUE(revision, Revision))
+
+SHARED_RECORD(Batch, schema::Batch,
   LIST(steps, Steps, limits::batch_steps_count)
   LIST(lookups, Lookups, limits::batch_lookups_count)
-  STRUCT(found, Found))
+  STRUCT(found, Found)
+  OMIT_EMPTY(LIST(memos, Memos, limits::batch_lookups_count)))
+
+RECORD(Remember, schema::Remember,
+  STRUCT(key, Key)
+  DATA_LIST(payloads, Payloads, limits::memo_payloads_count, limits::sealed_bytes, Payloads)
+  TEXT(text, Text, limits::message_bytes))
+
+RECORD(NoteRefusedOrder, schema::NoteRefusedOrder,
+  VALUE(hospital, Hospital)
+  VALUE(subject, Subject)
+  VALUE(content, Content)
+  NAME(feed, Feed)
+  NAME(control, Control)
+  NAME(order, Order)
+  TEXT(reason, Reason, details_bytes))
+
+RECORD(ClearRefusedOrders, schema::ClearRefusedOrders,
+  VALUE(hospital, Hospital)
+  VALUE(subject, Subject)
+  VALUE(through, Through))
 // clang-format on
 
 // Resume is a number in the union itself, and has no struct. These two functions are templates so

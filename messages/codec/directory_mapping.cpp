@@ -195,7 +195,8 @@ RECORD(Protocol, schema::Protocol,
   VALUE(expected_minutes, ExpectedMinutes)
   VALUE(vital, Vital)
   VALUE(quiet, Quiet)
-  VALUE(collegial, Collegial))
+  VALUE(collegial, Collegial)
+  ENUM(injection, Injection))
 
 RECORD(Ceiling, schema::Ceiling,
   PREFIX("ceiling.")

@@ -63,7 +63,9 @@ RECORD(ExamCard, schema::ExamCard,
   ENUM(purpose, Purpose)
   OMIT_EMPTY(NAMES(priors, Priors, limits::priors_count))
   OMIT_EMPTY(TEXT(instructions, Instructions, limits::message_bytes))
-  OMIT_EMPTY(DATA_LIST(answers, Answers, limits::answers_count, limits::answer_bytes, Answer)))
+  OMIT_EMPTY(DATA_LIST(answers, Answers, limits::answers_count, limits::answer_bytes, Answer))
+  VALUE(revision, Revision)
+  VALUE(unacked, Unacked))
 // clang-format on
 
 static std::shared_ptr<const ExamCard> read_card(schema::ExamCard::Reader wire) {
@@ -89,7 +91,8 @@ SHARED_RECORD(Event, schema::Event,
   CUSTOM(card, if (x.card) write(wire.initCard(), *x.card),
                if (wire.hasCard()) x.card = read_card(wire.getCard()))
   NOT_SENT(hospital)
-  NOT_SENT(by_time))
+  NOT_SENT(by_time)
+  VALUE(missed_offer, MissedOffer))
 // clang-format on
 
 }  // namespace vigie::codec

@@ -43,6 +43,8 @@ void write(schema::Site::Builder wire, const Site& x);
 void read(schema::Site::Reader wire, Site& x);
 void write(schema::Directory::Builder wire, const Directory& x);
 void read(schema::Directory::Reader wire, Directory& x);
+void write(schema::Batch::Builder wire, const Batch& x);
+void read(schema::Batch::Reader wire, Batch& x);
 
 void write(schema::Command::Builder wire, const Command& x);
 /// A command that this build does not know becomes an UnknownCommand with its number.

@@ -85,7 +85,10 @@ void split_events(const Message& whole, const std::vector<Event>& events,
     part.subscription = whole.subscription;
     part.from = whole.from;
     part.to = whole.from;
-    if constexpr (requires { part.mode; }) part.mode = whole.mode;
+    if constexpr (requires { part.mode; }) {
+      part.mode = whole.mode;
+      part.missed_offer = whole.missed_offer;
+    }
     return part;
   };
   Message part = begin_part();

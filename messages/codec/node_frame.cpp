@@ -65,7 +65,8 @@ RECORD(Gap, schema::Gap,
   VALUE(from, From)
   VALUE(to, To)
   LIST(view, View, events_per_message)
-  ENUM(mode, Mode))
+  ENUM(mode, Mode)
+  VALUE(missed_offer, MissedOffer))
 
 RECORD(QueryReply, schema::QueryReply,
   VALUE(query, Query)

@@ -24,7 +24,9 @@ RECORD(Proposal, schema::Proposal,
   VALUE(incarnation, Incarnation)
   VALUE(request, Request)
   VALUE(content_hash, ContentHash)
-  STRUCT(command, Command))
+  STRUCT(command, Command)
+  OMIT_IF(x.follow_up == Batch{}, IF_PRESENT(FollowUp, STRUCT(follow_up, FollowUp)))
+  VALUE(node_key, NodeKey))
 // clang-format on
 
 std::string encode_proposal(const Proposal& proposal) {

@@ -30,6 +30,7 @@ enum class Fact : std::uint8_t {
   deliverable,
   reopenable,
   below_level_9,
+  takes_paragraphs,
   in_local_room,
   needs_other_reading,
   // The person who asks.

@@ -69,6 +69,15 @@ struct ExamRow {
   Pairs<Role, std::uint32_t> unread_messages;
   /// The newest report text misses a change of side, procedure or modality. @sparse @tracked
   bool outdated_report = false;
+  /// Grows with each change that must be reviewed. Repeat it in `accept`, `revise_protocol`,
+  /// `ack_change` and `close_task`. @sparse @tracked
+  std::uint32_t revision = 0;
+  /// Why it has the flag `unacked_change`, such as `side` or `hazard`. @sparse
+  /// @schema {"type": "array", "items": {"type": "string"}}
+  std::vector<Concern> unacked;
+  /// Why it has the task `review_change`. @sparse
+  /// @schema {"type": "array", "items": {"type": "string"}}
+  std::vector<Concern> unreviewed;
   /// With the flag `claimed_locally`: it is not offered before then. @tracked
   std::optional<UtcTime> claimed_until;
   /// The number that it had in a local room, if that was another. @tracked

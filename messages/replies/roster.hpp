@@ -23,6 +23,7 @@ struct ReaderRow {
   ExamNumber exam;
   /// Minutes of work in this shift. @schema {"type": "integer"}
   std::int64_t units = 0;
+  bool missed_offer = false;  ///< The reader is `away` because an offer expired. @sparse
   Extras extras = {};
 };
 

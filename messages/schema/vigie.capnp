@@ -393,6 +393,8 @@ struct Gap {
   # At most 4,096.
   mode @4 :ReaderMode;
   # For a `reader` subscription: the reader's mode, such as `away` after an offer expired.
+  missedOffer @5 :Bool;
+  # As in Event.
 }
 
 struct QueryReply {
@@ -551,6 +553,9 @@ struct Command {
     publishRoster @79 :PublishRoster;
     setObjection @80 :SetObjection;
     batch @81 :Batch;
+    remember @82 :Remember;
+    noteRefusedOrder @83 :NoteRefusedOrder;
+    clearRefusedOrders @84 :ClearRefusedOrders;
   }
 }
 
@@ -581,6 +586,26 @@ struct Detach {
   # Ends the session, and releases the exams that it holds.
 }
 
+enum Impact {
+  # How much a change of an order matters.
+  unassessed @0;
+  # The waiting room compares side, procedure, modality and region itself.
+  quiet @1;
+  inform @2;
+  stop @3;
+  # A regulator reviews the change, and the technologist or reader acknowledges it.
+}
+
+struct Assessment {
+  # From level 10 on. The entry node sets it; clients leave it out.
+  impact @0 :Impact;
+  concerns @1 :UInt16;
+  # 1 side, 2 procedure, 4 modality, 8 region, 16 injection, 32 patient, 64 hazard, 128 cancellation,
+  # 256 urgency, 512 question, 1024 status, 2048 contact, 4096 other, 8192 the message was set aside.
+  changesFiling @2 :Bool;
+  # The patient, or a number by which the hospital files the report, became known or changed.
+}
+
 struct Submit {
   # The orders of one message, committed together or not at all. A repeated order key refers to the
   # same exam.
@@ -592,6 +617,10 @@ struct Submit {
   # For each request, the exam that its order number referred to when the sender looked it up; 0:
   # none. If that has changed, possibly to another patient's exam, the reply is `stale`: look it up
   # again. Empty: the sender did no lookup.
+  assessments @3 :List(Assessment);
+  # One for each request, or none.
+  asSent @4 :List(ExamRequest);
+  # Set by the entry node: each request before the node completed it, or none.
 }
 
 struct Amend {
@@ -604,6 +633,7 @@ struct Amend {
   seen @3 :UInt64;
   # The low half of the hash of the exam's `sealed` into which this change was merged; 0: none. If
   # `sealed` has changed since, the reply is `stale`: look it up again.
+  assessment @4 :Assessment;
 }
 
 struct Cancel {
@@ -624,7 +654,7 @@ struct AskInfo {
   # The exam waits until the requester has answered.
   exam @0 :UInt64 $means(exam);
   question @1 :Data $means(words);
-  # 1 to 128 bytes. After 8 answers, further questions get limit_reached.
+  # At most `details`; 128 bytes below level 10. After 8 answers, further questions get limit_reached.
 }
 
 struct ProvideInfo {
@@ -646,6 +676,9 @@ struct Accept {
   region @5 :Region;
   instructions @6 :Text;
   # From level 9 on: free text for the technologist; at most `details`.
+  revision @7 :UInt32;
+  # From level 10 on: the exam's `revision` as the user saw it. If the exam has another, the reply is
+  # `stale`. 0: not stated.
 }
 
 struct Refuse {
@@ -763,6 +796,8 @@ struct ReviseProtocol {
   reason @2 :Text;
   instructions @3 :Text;
   # As in Accept. They replace those of the previous version.
+  revision @4 :UInt32;
+  # As in Accept.
 }
 
 struct AckProtocol {
@@ -828,7 +863,7 @@ struct TellResult {
   to @1 :Text;
   # The function of the person who was informed.
   text @2 :Text;
-  # A short summary, without patient data.
+  # Without patient data. At most `details`; 128 bytes below level 10.
 }
 
 struct ReviseReport {
@@ -843,6 +878,8 @@ struct ReviseReport {
   critical @4 :Text;
   # The code of a critical finding that the hospital must acknowledge. From level 9 on; ignored for a
   # withdrawal.
+  dropsCritical @5 :Bool;
+  # From level 10 on, a correction without `critical` keeps the report's mark unless this is set.
 }
 
 struct ResendReport {
@@ -866,6 +903,8 @@ struct AckChange {
   side @2 :Side;
   procedure @3 :Text;
   # As in ExamCard; at most `details`.
+  revision @4 :UInt32;
+  # As in Accept.
 }
 
 enum ReportKind {
@@ -903,7 +942,7 @@ enum TaskKind {
   # Another patient's exam has the same order number. Decide whether it is the same patient
   # (LinkOrder.same).
   reviewChange @11;
-  # Side, procedure or modality changed after the protocol.
+  # The order changed after the protocol, or a message was set aside.
   ackChange @12;
   # The report's author has not acknowledged such a change.
   urgencyAsked @13;
@@ -928,6 +967,10 @@ enum TaskKind {
   # A local room and the shared room disagree about the exam. Its notes say on what.
   refusedMessage @23;
   # An HL7 message was acknowledged locally, and refused after the return.
+  orderAwaited @24;
+  # A phoned exam is reported, and still has no written order.
+  phonedBefore @25;
+  # This may be the order of a phoned exam that is already reported.
 }
 
 struct CloseTask {
@@ -935,6 +978,8 @@ struct CloseTask {
   task @1 :TaskKind;
   reason @2 :Text;
   # How it was done.
+  revision @3 :UInt32;
+  # As in Accept, for reviewChange and ackChange.
 }
 
 struct LinkOrder {
@@ -948,6 +993,9 @@ struct LinkOrder {
   # details that `exam` lacks are copied to `exam`, and `same` is cancelled.
   sealed @3 :Data $means(file);
   # The patient payloads of both exams, merged by the entry node.
+  assessment @4 :Assessment;
+  record @5 :Data;
+  # Of a closed exam, as in Reopen.
 }
 
 enum Purpose {
@@ -978,7 +1026,7 @@ struct AskRead {
   mandatory @5 :Bool;
   # The parent exam cannot be signed until this reading is done.
   question @6 :Text;
-  # Short, without patient data.
+  # Without patient data. At most `details`; 128 bytes below level 10.
 }
 
 struct TakeDuty {
@@ -1079,12 +1127,18 @@ struct DeliveryResult {
   outcome @3 :DeliveryOutcome;
   detail @4 :Text;
   # At most `details`.
+  asOf @5 :UInt64;
+  # The log index of the record that was sent; 0: not checked.
 }
 
 enum DeliveryOutcome {
   none @0;
   acked @1;
   failed @2;
+  rejected @3;
+  # From level 10 on: after an acknowledgement.
+  unwanted @4;
+  # From level 10 on: the feed takes no preliminary reports.
 }
 
 struct ExpireSession {
@@ -1171,6 +1225,8 @@ struct Forget {
   reason @5 :Text;
   unmatched @6 :List(Bits128);
   # From an auditor: the keys of studies and AI results that have no exam; at most 1,024.
+  memos @7 :List(MemoKey);
+  # From an auditor, from level 10 on; at most 1,024.
 }
 
 struct StoreAccount {
@@ -1299,6 +1355,8 @@ struct FoundLocalRoom {
   # As in the shared room.
   lastSequence @4 :UInt64;
   # The highest sequence number of this centre's local exams that the shared room knows.
+  level @5 :UInt16;
+  # That of the shared room. A local room has at least level 9.
 }
 
 struct ReadHere {
@@ -1368,6 +1426,8 @@ struct Batch {
   # What the node looked up in its own copy of the waiting room to plan the steps.
   found @2 :Bits128;
   # A checksum of the results. If the same lookups now give another, the answer is `stale`.
+  memos @3 :List(SeenMemo);
+  # The memos that the node read. If one has changed, the answer is `stale` too.
 }
 
 struct BatchStep {
@@ -1378,6 +1438,61 @@ struct BatchStep {
   # The batch goes on after any refusal of this step.
   allowsProgress @2 :Bool;
   # The batch goes on after `wrong_state` and `acquisition_begun`.
+}
+
+enum MemoKind {
+  none @0;
+  patient @1;
+  alias @2;
+  merge @3;
+  cancellation @4;
+  phonedExam @5;
+  refusedOrder @6;
+}
+
+struct MemoKey {
+  hospital @0 :UInt32 $means(establishment);
+  kind @1 :MemoKind;
+  subject @2 :Bits128;
+  # A hash of the patient's or the order's number.
+}
+
+struct SeenMemo {
+  key @0 :MemoKey;
+  revision @1 :UInt64;
+  # The log index at which the memo was written; 0: the node found none.
+}
+
+struct Remember {
+  # From a node, from level 10 on: stores or replaces a memo. Without payloads and text, erases it.
+  key @0 :MemoKey;
+  payloads @1 :List(Data);
+  # At most 8, each at most `sealed`.
+  text @2 :Text;
+  # Without patient data; at most `details`.
+}
+
+struct NoteRefusedOrder {
+  # From a node, from level 10 on: its listener has refused an HL7 order.
+  hospital @0 :UInt32 $means(establishment);
+  subject @1 :UInt64;
+  content @2 :UInt64;
+  # Hashes that identify the order and the message.
+  feed @3 :Text;
+  control @4 :Text;
+  # MSH-10.
+  order @5 :Text;
+  reason @6 :Text;
+  # At most `details`.
+}
+
+struct ClearRefusedOrders {
+  # From level 10 on: a hospital's refused orders have been dealt with.
+  hospital @0 :UInt32 $means(establishment);
+  subject @1 :UInt64;
+  # 0: any.
+  through @2 :UInt64;
+  # Refusals after this log index stay.
 }
 
 struct BatchLookup {
@@ -1454,6 +1569,10 @@ struct Proposal {
   # XXH3 (64 bits, seed 0) of the command's canonical Cap'n Proto form. The same request number with
   # another hash gets `request_reused`.
   command @7 :Command;
+  followUp @8 :Batch;
+  # From level 10 on: what the entry node adds to a client's order.
+  nodeKey @9 :UInt32;
+  # The id of that node's key.
 }
 
 # ==================================================================================================
@@ -1650,6 +1769,10 @@ struct ExamCard {
   side @25 :Side;
   instructions @26 :Text;
   # The regulator's free text with the protocol; at most `details`.
+  revision @27 :UInt32;
+  # Starts at 1, and grows with each change that must be reviewed. 0 from an older node.
+  unacked @28 :UInt16;
+  # What the unacknowledged changes are about, as in Assessment.concerns.
 }
 
 enum EventKind {
@@ -1770,6 +1893,10 @@ enum EventKind {
   readTwice @102;
   # To each reader of an exam that was read twice because a centre was cut off.
   messageRefused @103;
+  orderUpdated @104;
+  warningReceived @105;
+  orderRefused @106;
+  refusalsChanged @107;
 }
 
 struct Event {
@@ -1797,6 +1924,8 @@ struct Event {
   # Present with offers, and with events that regulators display.
   mode @13 :ReaderMode;
   # For readerChanged and sessionAttached: the reader's mode after the event.
+  missedOffer @14 :Bool;
+  # With `mode`, from level 10 on: the reader is away because an offer expired.
 }
 
 struct Bits128 {
@@ -1862,6 +1991,8 @@ struct Directory {
   # Only in the log entry that founds a federation; ignored elsewhere, and never sent to a client.
   swaps @17 :List(RosterSwap);
   # From level 9 on: what SetShift changed, the oldest first; at most 8,192. Ignored in applyDirectory.
+  setsInjection @18 :Bool;
+  # In applyDirectory. False: each protocol keeps its current `injection`.
 }
 
 struct RosterSwap {
@@ -2190,6 +2321,13 @@ struct Key {
   # From level 9 on: the only role in which a person's key can act. none: all roles of the person.
 }
 
+enum Injection {
+  # Whether a contrast agent is injected.
+  unknown @0;
+  no @1;
+  yes @2;
+}
+
 struct Protocol {
   code @0 :Text;
   # With its version: "AVC-TDM v3".
@@ -2205,6 +2343,8 @@ struct Protocol {
   # one. 0: the modality's default.
   collegial @8 :Bool;
   # A second reader is invited when the reading starts.
+  injection @9 :Injection;
+  # From level 10 on.
 }
 
 struct Rules {

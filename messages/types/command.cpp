@@ -2,6 +2,8 @@
 
 #include <array>
 
+#include "messages/types/limits.hpp"
+
 namespace vigie {
 namespace {
 
@@ -22,6 +24,14 @@ constexpr std::array<CommandInfo, std::variant_size_v<Command>> all = {
 #undef COMMAND
 };
 
+/// An older node could not decode its log entry.
+bool has_paragraph(const Command& command) {
+  const auto* ask = std::get_if<AskRead>(&command);
+  const auto* tell = std::get_if<TellResult>(&command);
+  return (ask && ask->question.size() > limits::name_bytes) ||
+         (tell && tell->text.size() > limits::name_bytes);
+}
+
 }  // namespace
 
 const CommandInfo& command_info(std::size_t number) { return all.at(number); }
@@ -35,6 +45,9 @@ ExamId exam_of(const FileReport& kept) {
 }
 
 Result<void> check_level(const Command& command, Level level) {
+  if (level < Level{10} && has_paragraph(command)) {
+    return error_of(Errc::too_large, Why::paragraph_size, {std::to_string(limits::name_bytes)});
+  }
   const auto* accept = std::get_if<Accept>(&command);
   const auto* revise = std::get_if<ReviseProtocol>(&command);
   const auto* complete = std::get_if<AcquisitionComplete>(&command);

@@ -29,7 +29,13 @@ enum class AcceptMode : std::uint8_t { manual, automatic };
 /// What a reader's session is doing when it has no exam in hand.
 enum class ReaderMode : std::uint8_t { off, free, away, rest };
 enum class DeclineReason : std::uint8_t { none, images, skill, conflict, other };
-enum class DeliveryOutcome : std::uint8_t { none, acked, failed };
+enum class DeliveryOutcome : std::uint8_t {
+  none,
+  acked,
+  failed,
+  rejected,  ///< after an acknowledgement; level 10
+  unwanted   ///< the feed takes no preliminary reports; level 10
+};
 
 /// Opens a session, or takes it over with the next incarnation, from any centre (design D7).
 /// A new login of the same person and role takes over his session; the answer names it.
@@ -53,6 +59,10 @@ struct Submit {
   std::string message_id;  ///< MSH-10 or the client's reference
   /// Who asks has looked: which exam each request's number was of, 0: of none. Empty: has not.
   std::vector<ExamId> seen = {};
+  /// One for each request, or none. A new order is compared with one that states no hazard.
+  std::vector<Assessment> assessments = {};
+  /// Each request before the entry node completed it, or none. A repeat is recognised by these.
+  std::vector<Request> as_sent = {};
   bool operator==(const Submit&) const = default;
 };
 /// The hospital changed its order (HL7 XO): urgency may rise, never fall.
@@ -64,6 +74,7 @@ struct Amend {
   bool identity = false;
   /// Of the exam's `sealed` that this was merged into; 0: of none. Another's change came between.
   std::uint64_t seen = 0;
+  Assessment assessment = {};
   bool operator==(const Amend&) const = default;
 };
 struct Cancel {
@@ -100,6 +111,7 @@ struct Accept {
   Modality modality = Modality::unknown;  ///< set when the request named none
   Region region = Region::unknown;
   std::string instructions = {};  ///< free text for the technologist; level 9
+  std::uint32_t revision = 0;     ///< Stops::revision() as it was shown; 0: not stated
   bool operator==(const Accept&) const = default;
 };
 struct Refuse {
@@ -184,7 +196,21 @@ struct DeliveryResult {
   std::uint8_t recipient = 0;
   DeliveryOutcome outcome = DeliveryOutcome::none;
   std::string detail;
+  LogIndex as_of = {};  ///< of the record that was sent; 0: not checked
   bool operator==(const DeliveryResult&) const = default;
+};
+/// A listener has refused an HL7 order. No member holds patient data.
+struct NoteRefusedOrder {
+  EstablishmentId hospital;
+  std::uint64_t subject = 0, content = 0;  ///< hashes that identify the order and the message
+  std::string feed = {}, control = {}, order = {}, reason = {};
+  bool operator==(const NoteRefusedOrder&) const = default;
+};
+struct ClearRefusedOrders {
+  EstablishmentId hospital;
+  std::uint64_t subject = 0;  ///< 0: any
+  LogIndex through = {};      ///< later refusals stay
+  bool operator==(const ClearRefusedOrders&) const = default;
 };
 /// Compare-and-set: nothing happens when the session has a newer incarnation (design D8).
 struct ExpireSession {
@@ -242,6 +268,8 @@ struct ApplyDirectory {
   bool is_from_older_client = false;
   /// Only in a founding node's first directory: keys the stored patient keys. 0: there is none.
   Bits128 patient_secret = {};
+  /// The sender is older than level 10, so the protocols keep their Protocol::injection.
+  bool omits_injection = false;
   bool operator==(const ApplyDirectory&) const = default;
 };
 /// Numbers are stable.
@@ -301,8 +329,8 @@ struct ExamQuery {
   bool operator==(const ExamQuery&) const = default;
 };
 struct BatchStep {
-  using Command =
-      std::variant<Submit, Amend, Cancel, Hold, Resume, AcquisitionStarted, AcquisitionComplete>;
+  using Command = std::variant<Submit, Amend, Cancel, Hold, Resume, AcquisitionStarted,
+                               AcquisitionComplete, Remember>;
   Command command;
   bool is_optional = false;      ///< no refusal of it ends the batch
   bool allows_progress = false;  ///< wrong_state and acquisition_begun do not end the batch
@@ -314,6 +342,7 @@ struct Batch {
   std::vector<BatchStep> steps;
   std::vector<ExamQuery> lookups = {};
   Bits128 found = {};  ///< room::fingerprint() of their results
+  std::vector<SeenMemo> memos = {};
   bool operator==(const Batch&) const = default;
 };
 /// A command of a newer protocol: answered `unknown_command`, never dropped.
@@ -335,6 +364,7 @@ enum class CommandNumber : std::uint16_t {
   none,
 #define COMMAND(Type, name, ...) name,
 #include "messages/types/commands.inc"
+#include "messages/types/memo.hpp"
 #undef COMMAND
 };
 
@@ -361,6 +391,8 @@ struct Proposal {
   RequestNo request;
   std::uint64_t content_hash = 0;  ///< of the command's bytes, for Errc::request_reused
   Command command;
+  Batch follow_up = {};  ///< what the entry node adds to a client's order; it may have no steps
+  KeyId node_key = {};   ///< that node's, which authorises `follow_up`
   bool operator==(const Proposal&) const = default;
 };
 
@@ -399,7 +431,7 @@ inline bool is_report(const Command& command) {
 }
 
 /// For the entry node: apply() ignores a field of level 9 below that level, as older nodes do.
-/// @errors level_too_low, with the remedy: `command` has instructions or a dose.
+/// @errors level_too_low, with the remedy: `command` has instructions, a dose or a paragraph.
 Result<void> check_level(const Command& command, Level level);
 
 /// The exam that `command` is about; 0: none.

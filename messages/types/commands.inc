@@ -251,3 +251,12 @@ COMMAND(SetObjection, set_objection, nothing, (auditor),
 COMMAND(Batch, batch, nothing, (node),
         "applies the commands of one HL7 message, all or none, if its lookups still find the same",
         "")
+COMMAND(Remember, remember, nothing, (node),
+        "stores, replaces or erases a memo, such as an allergy that arrived before its order",
+        "")
+COMMAND(NoteRefusedOrder, note_refused_order, nothing, (node),
+        "records that an HL7 order was refused, for the regulators",
+        "")
+COMMAND(ClearRefusedOrders, clear_refused_orders, nothing, (regulator, assistant, duty_head, node),
+        "marks a hospital's refused orders as dealt with",
+        "refus traités")

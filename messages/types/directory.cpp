@@ -43,6 +43,8 @@ Role owner_of(TaskKind kind) {
     case TaskKind::study_offered:
     case TaskKind::study_gone:
     case TaskKind::unread_message:
+    case TaskKind::order_awaited:
+    case TaskKind::phoned_before:
       return Role::regulator;
     case TaskKind::images_after_report:
     case TaskKind::ack_change:

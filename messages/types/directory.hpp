@@ -229,6 +229,7 @@ struct Protocol {
   bool vital = false;  ///< pathway rule: its exams are P0
   Millis quiet;        ///< no image for so long is complete, where nobody says so; 0: by modality
   bool collegial = false;  ///< a colleague reads it too, when somebody begins (domain F8)
+  Injection injection = Injection::unknown;  ///< level 10
   bool operator==(const Protocol&) const = default;
 };
 
@@ -379,7 +380,11 @@ std::string level_9_feature(const Directory& directory);
 inline bool needs_level_9(const Directory& directory) {
   return !level_9_feature(directory).empty();
 }
-/// @errors level_too_low, with the remedy: `directory` needs level 9 and `level` is below.
+/// A protocol says whether it injects. A federation that is founded so starts at level 10.
+bool needs_level_10(const Directory& directory);
+/// Gives each protocol of `wanted` the injection that its code has in `live`, if any.
+void inherit_injections(const Directory& live, Directory& wanted);
+/// @errors level_too_low, with the remedy: `directory` needs a higher level than `level`.
 Result<void> check_level(const Directory& directory, Level level);
 /// Resets the fields that a node below level 9 does not decode.
 void drop_level_9_fields(Directory& directory);

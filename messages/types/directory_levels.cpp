@@ -1,5 +1,6 @@
 // The parts of a directory that older nodes do not know. Such a node ignores a field that it cannot
 // decode, and lets a role that it does not know see every patient.
+#include <algorithm>
 #include <map>
 
 #include "messages/types/directory.hpp"
@@ -29,10 +30,26 @@ std::string level_9_feature(const Directory& directory) {
   return {};
 }
 
+bool needs_level_10(const Directory& directory) {
+  return std::ranges::any_of(directory.protocols, [](const Protocol& protocol) {
+    return protocol.injection != Injection::unknown;
+  });
+}
+
+void inherit_injections(const Directory& live, Directory& wanted) {
+  for (Protocol& protocol : wanted.protocols) {
+    const Protocol* known = live.protocol(protocol.code);
+    protocol.injection = known ? known->injection : Injection::unknown;
+  }
+}
+
 Result<void> check_level(const Directory& directory, Level level) {
+  const std::string current = std::to_string(level.value);
   const std::string feature = level < Level{9} ? level_9_feature(directory) : std::string();
-  if (feature.empty()) return {};
-  return error_of(Errc::level_too_low, Why::needs_level_9, {feature, std::to_string(level.value)});
+  if (!feature.empty())
+    return error_of(Errc::level_too_low, Why::needs_level_9, {feature, current});
+  if (level >= Level{10} || !needs_level_10(directory)) return {};
+  return error_of(Errc::level_too_low, Why::needs_level_10, {"injection", current});
 }
 
 void drop_level_9_fields(Directory& directory) {

@@ -58,6 +58,8 @@ struct ExamCard {
   Purpose purpose = Purpose::none;
   Side side = Side::none;
   std::string instructions;
+  std::uint32_t revision = 0;  ///< Stops::revision(); 0 from an older node
+  Concerns unacked = {};
 };
 
 struct Event {
@@ -78,6 +80,8 @@ struct Event {
   // For the node's own use, not on the wire:
   EstablishmentId hospital;  ///< of the exam
   bool by_time = false;      ///< before the command of its entry did anything
+
+  bool missed_offer = false;  ///< sent with `mode`: the reader is away because an offer expired
 };
 
 std::string_view name_of(EventKind kind);  ///< "RequestSubmitted", ...

@@ -45,12 +45,15 @@ constexpr std::array<std::string_view, task_kind_count> task_kinds = {"none",
                                                                       "phone_preliminary",
                                                                       "review_local",
                                                                       "local_conflict",
-                                                                      "refused_message"};
+                                                                      "refused_message",
+                                                                      "order_awaited",
+                                                                      "phoned_before"};
 constexpr std::array<std::string_view, 5> verdicts = {"none", "positive", "negative", "doubt",
                                                       "unknown"};
 constexpr std::array<std::string_view, 5> study_states = {"none", "growing", "quiet", "gone",
                                                           "prior"};
 constexpr std::array<std::string_view, 4> sides = {"", "left", "right", "both"};
+constexpr std::array<std::string_view, 3> injections = {"", "no", "yes"};
 constexpr std::array<std::string_view, 7> purposes = {
     "none", "opinion", "recourse", "second_opinion", "supervision", "region", "replacement"};
 constexpr std::array<std::string_view, 7> report_kinds = {
@@ -78,6 +81,7 @@ bool find_in(const Table& table, std::string_view name, Enum& out) {
 std::string_view name_of(Modality modality) { return name_in(modalities, modality); }
 std::string_view name_of(Region region) { return name_in(regions, region); }
 std::string_view name_of(Side side) { return name_in(sides, side); }
+std::string_view name_of(Injection injection) { return name_in(injections, injection); }
 std::string_view name_of(AgeClass age) {
   constexpr std::string_view names[] = {"", "adult", "child", "infant"};
   const auto at = static_cast<std::size_t>(age);

@@ -10,6 +10,7 @@
 #include <string_view>
 #include <vector>
 
+#include "messages/types/assessment.hpp"
 #include "messages/types/exam_message.hpp"
 #include "messages/types/ids.hpp"
 #include "messages/types/study.hpp"
@@ -31,6 +32,8 @@ enum class Region : std::uint8_t {
   whole_body
 };
 enum class Side : std::uint8_t { none, left, right, both };
+/// Whether a contrast agent is injected.
+enum class Injection : std::uint8_t { unknown, no, yes };
 enum class AgeClass : std::uint8_t { unknown, adult, child, infant };
 /// P0 vital, P1 emergent, P2 urgent, P3 same day. Lower is more urgent.
 enum class Urgency : std::uint8_t { p0, p1, p2, p3 };
@@ -168,6 +171,8 @@ struct Report {
   bool operator==(const Report&) const = default;
 };
 
+/// Delivery::version of the preliminary report, from level 10 on.
+inline constexpr ReportVersion preliminary_version{0xffff};
 enum class DeliveryState : std::uint8_t { pending, acked, failed };
 /// One line of the delivery ledger: a report version owed to a recipient. Version 0 is the notice
 /// that the exam was refused or cancelled.
@@ -204,7 +209,7 @@ enum class TaskKind : std::uint8_t {
   new_report,           ///< the only report was withdrawn (T27)
   hand_over,            ///< its hospital's guard is over and it is unread: kept or given (O17)
   identity,             ///< its number is another patient's too: the same one, or another?
-  review_change,        ///< side, procedure or modality changed after the protocol
+  review_change,        ///< the order changed after the protocol, or a message was set aside
   ack_change,           ///< the report's author has not acknowledged such a change
   urgency_asked,        ///< the hospital asks for a higher urgency than it may set
   phone_hospital,       ///< a P0 or P1 waits for images, and its hospital's centre is lost
@@ -216,9 +221,11 @@ enum class TaskKind : std::uint8_t {
   phone_preliminary,    ///< a report signed in a local room went out as preliminary: phone it
   review_local,         ///< a reader regulated or steered the exam in a local room
   local_conflict,       ///< a local room and the shared room disagree; the notes say on what
-  refused_message       ///< an HL7 message was acknowledged locally, and refused after the return
+  refused_message,      ///< an HL7 message was acknowledged locally, and refused after the return
+  order_awaited,        ///< a phoned exam is reported, and still has no written order
+  phoned_before         ///< this may be the order of a phoned exam that is already reported
 };
-inline constexpr int task_kind_count = 24;
+inline constexpr int task_kind_count = 26;
 /// Open until somebody of its owner's role (owner_of()), or what it waited for, closes it; past
 /// `due` it rings at the duty head's, once.
 struct Task {
@@ -390,6 +397,8 @@ struct Exam {
   std::vector<ExamMessage> messages;  ///< the oldest first; at most limits::messages_count
   Imaging imaging;
   LocalFacts local;
+  // From level 10 on.
+  Stops stops = {};
   bool operator==(const Exam&) const = default;
 };
 
@@ -409,9 +418,10 @@ using ExamCounts = std::array<std::array<std::uint32_t, urgency_count>, exam_sta
 
 std::string_view name_of(Modality modality);  ///< DICOM code: CT, MR, ...; "" for unknown
 std::string_view name_of(Region region);
-std::string_view name_of(Side side);        ///< left, right, both; "" for none
-std::string_view name_of(AgeClass age);     ///< "" for unknown
-std::string_view name_of(Urgency urgency);  ///< p0..p3
+std::string_view name_of(Side side);            ///< left, right, both; "" for none
+std::string_view name_of(AgeClass age);         ///< "" for unknown
+std::string_view name_of(Urgency urgency);      ///< p0..p3
+std::string_view name_of(Injection injection);  ///< no, yes; "" for unknown
 std::string_view name_of(Skill skill);
 std::string_view name_of(ExamState state);  ///< REQUESTED, ...
 std::string_view name_of(Filter filter);

@@ -29,6 +29,7 @@ struct ReviseProtocol {
   std::string protocol;
   std::string reason;
   std::string instructions = {};  ///< replace those of the previous version; level 9
+  std::uint32_t revision = 0;     ///< Stops::revision() as it was shown; 0: not stated
   bool operator==(const ReviseProtocol&) const = default;
 };
 /// The technologist has seen the protocol in that version (F4).
@@ -44,6 +45,7 @@ struct AckChange {
   Modality modality = Modality::unknown;
   Side side = Side::none;
   std::string procedure;
+  std::uint32_t revision = 0;  ///< Stops::revision() as it was shown; 0: not stated
   bool operator==(const AckChange&) const = default;
 };
 /// T28: by a hospital upwards only, to p1 at most; by a regulator or the duty head to any class.
@@ -70,7 +72,9 @@ struct LinkOrder {
   ExamId exam;
   OrderKey key;
   ExamId same = {};  ///< instead of a key: this exam is the same request, of the same patient
-  std::string sealed = {};  ///< what both say, set by the node; with `same` only
+  std::string sealed = {};     ///< what both say, set by the node; with `same` only
+  Assessment assessment = {};  ///< of the order against the exam, set by the node
+  std::string record = {};     ///< of a closed exam, as in Reopen
   bool operator==(const LinkOrder&) const = default;
 };
 /// T21: the answer to a hospital that asks to cancel what has begun.
@@ -101,6 +105,7 @@ struct CloseTask {
   ExamId exam;
   TaskKind task = TaskKind::none;
   std::string reason;
+  std::uint32_t revision = 0;  ///< Stops::revision() as it was shown; 0: not stated
   bool operator==(const CloseTask&) const = default;
 };
 
@@ -139,7 +144,7 @@ struct WantImages {
 struct TellResult {
   ExamId exam;
   std::string to;    ///< function of who was told
-  std::string text;  ///< what, in short; never a patient's data
+  std::string text;  ///< a paragraph; never a patient's data
   bool operator==(const TellResult&) const = default;
 };
 /// One more reading of an exam, by another reader: a child with a life of its own.
@@ -150,7 +155,7 @@ struct AskRead {
   Region region = Region::unknown;  ///< of Purpose::region
   PersonId reader;                  ///< asked by name; 0: whoever is best
   bool is_mandatory = false;
-  std::string question;  ///< coded or short; never a patient's data
+  std::string question;  ///< a code or a paragraph; never a patient's data
   bool operator==(const AskRead&) const = default;
 };
 /// T19, T27: an addendum, a correction or a withdrawal of a validated report.
@@ -160,6 +165,8 @@ struct ReviseReport {
   ReportKind kind = ReportKind::none;
   std::string text;
   std::string critical = {};  ///< as in Sign; ignored for a withdrawal
+  /// From level 10 on, a correction without `critical` keeps the report's mark unless this is set.
+  bool drops_critical = false;
   bool operator==(const ReviseReport&) const = default;
 };
 /// Makes deliveries pending again. Later versions follow the one that is sent again, so that the

@@ -30,6 +30,8 @@ inline constexpr std::size_t priors_count = 16;
 inline constexpr std::size_t answers_count = 8;  ///< to questions about one request
 inline constexpr std::size_t answer_bytes = 1024;
 inline constexpr std::size_t message_bytes = 1024;  ///< a message on an exam, or instructions
+/// A question or a phoned result. Below level 10 their limit is name_bytes.
+inline constexpr std::size_t paragraph_bytes = 1024;
 inline constexpr std::size_t dose_bytes = 256;
 inline constexpr std::size_t identity_bytes = 2048;  ///< the patient of a study or an AI result
 inline constexpr std::size_t orders_per_message = 16;
@@ -84,6 +86,7 @@ inline constexpr std::size_t rejected_studies_count = 64;  ///< of one exam
 inline constexpr std::size_t unmatched_count = 512;
 /// Of all hospitals, with the closed and dismissed studies that are remembered.
 inline constexpr std::size_t unmatched_total_count = 65'536;
+inline constexpr std::size_t memo_payloads_count = 8;
 
 // Local rooms.
 inline constexpr std::size_t returned_exams_count = 1024;    ///< of one command of the return

@@ -19,6 +19,7 @@ struct FoundLocalRoom {
   Bits128 patient_secret = {};
   Millis utc_offset = {};
   std::uint64_t last_sequence = 0;  ///< of the centre's local exams that the shared copy knows
+  Level level = {};                 ///< of the shared copy; a local room has at least level 9
   bool operator==(const FoundLocalRoom&) const = default;
 };
 

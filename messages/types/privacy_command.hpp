@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "messages/types/ids.hpp"
+#include "messages/types/memo.hpp"
 
 namespace vigie {
 
@@ -29,6 +30,7 @@ struct Forget {
   LogIndex as_of = {};            ///< when the auditor listed `exams`; 0: not checked
   std::string reason = {};
   std::vector<Bits128> unmatched = {};  ///< the keys of studies and AI results that have no exam
+  std::vector<MemoKey> memos = {};
   bool operator==(const Forget&) const = default;
 };
 

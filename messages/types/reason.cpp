@@ -314,6 +314,18 @@ constexpr std::array reasons = {
     ReasonRow{Why::objections_full, "objections_full",
               "too many objections to research use are recorded",
               "trop d'oppositions à la recherche sont enregistrées"},
+    ReasonRow{
+        Why::needs_level_10, "needs_level_10",
+        "%1 needs level 10, and the level is %2: upgrade every node, then check `vigie level`",
+        "%1 demande le niveau 10, et le niveau est %2 : mettez tous les nœuds à jour"},
+    ReasonRow{Why::paragraph_size, "paragraph_size", "the text must be 1 to %1 bytes long",
+              "texte : 1 à %1 octets"},
+    ReasonRow{Why::change_unacked, "change_unacked",
+              "the order changed after the protocol: acknowledge the change first",
+              "la demande a changé après le protocole : prenez-en d'abord connaissance"},
+    ReasonRow{Why::order_changed, "order_changed",
+              "the order has changed since it was shown: read it again",
+              "la demande a changé depuis son affichage : relisez-la"},
     ReasonRow{Why::not_tried, "not_tried", "not tried yet", "pas encore essayé"},
 };
 

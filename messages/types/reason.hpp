@@ -143,6 +143,10 @@ enum class Why : std::uint16_t {
   sent_preliminary = 139,
   not_readable_here = 140,
   objections_full = 141,
+  needs_level_10 = 142,
+  paragraph_size = 143,
+  change_unacked = 144,
+  order_changed = 145,
   // Why a client left a node.
   no_answer = 90,
   node_silent = 91,

@@ -17,6 +17,10 @@ struct Set {
     (set.add(es), ...);
     return set;
   }
+  constexpr bool empty() const { return bits == 0; }
+  constexpr Set operator|(Set other) const { return {static_cast<Bits>(bits | other.bits)}; }
+  constexpr Set operator&(Set other) const { return {static_cast<Bits>(bits & other.bits)}; }
+  constexpr Set without(Set other) const { return {static_cast<Bits>(bits & ~other.bits)}; }
   constexpr bool operator==(const Set&) const = default;
 };
 

@@ -207,7 +207,8 @@ struct Gap {
   LogIndex from, to;
   std::vector<Event> view;
   ReaderMode mode =
-      ReaderMode::off;  ///< of the session's reader; off: he is at no desk, or none is
+      ReaderMode::off;        ///< of the session's reader; off: he is at no desk, or none is
+  bool missed_offer = false;  ///< as in Event
 };
 struct QueryReply {
   std::uint64_t query = 0;

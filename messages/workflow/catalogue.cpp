@@ -209,6 +209,21 @@ constexpr Label label_rows[] = {
     // Not a TaskKind: the consoles list a pending cancellation among the tasks.
     {Group::task, "cancel_asked", "annulation demandée", "cancellation requested"},
 
+    {Group::concern, "side", "côté", "side"},
+    {Group::concern, "procedure", "examen", "procedure"},
+    {Group::concern, "modality", "modalité", "modality"},
+    {Group::concern, "region", "région", "region"},
+    {Group::concern, "injection", "injection", "injection"},
+    {Group::concern, "patient", "identité du patient", "patient's identity"},
+    {Group::concern, "hazard", "risque pour le patient", "hazard to the patient"},
+    {Group::concern, "cancellation", "annulation", "cancellation"},
+    {Group::concern, "urgency", "urgence relevée", "raised urgency"},
+    {Group::concern, "question", "question clinique", "clinical question"},
+    {Group::concern, "status", "état de l'examen à l'hôpital", "exam's status at the hospital"},
+    {Group::concern, "contact", "numéro à rappeler", "callback number"},
+    {Group::concern, "other", "autres informations", "other information"},
+    {Group::concern, "set_aside", "message non appliqué", "message not applied"},
+
     {Group::purpose, "opinion", "avis", "opinion"},
     {Group::purpose, "recourse", "avis spécialisé", "specialist opinion"},
     {Group::purpose, "second_opinion", "seconde lecture", "second reading"},

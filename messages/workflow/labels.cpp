@@ -11,9 +11,9 @@ namespace vigie::presentation {
 namespace {
 
 constexpr std::array<std::string_view, group_count> group_names = {
-    "state",   "progress", "urgency", "modality", "region", "side",   "age",    "flag", "context",
-    "task",    "purpose",  "report",  "delivery", "role",   "skill",  "filter", "mode", "shift",
-    "service", "code",     "study",   "verdict",  "event",  "action", "effect", "field"};
+    "state",   "progress", "urgency", "modality", "region",  "side",  "age",    "flag",   "context",
+    "task",    "purpose",  "report",  "delivery", "role",    "skill", "filter", "mode",   "shift",
+    "service", "code",     "study",   "verdict",  "concern", "event", "action", "effect", "field"};
 
 /// Events whose name is not already plain English.
 constexpr std::pair<EventKind, std::string_view> english_events[] = {
@@ -67,6 +67,10 @@ constexpr std::pair<EventKind, std::string_view> english_events[] = {
     {EventKind::exam_removed, "moved to the shared room"},
     {EventKind::read_twice, "EXAM READ TWICE"},
     {EventKind::message_refused, "HL7 message refused after the return"},
+    {EventKind::order_updated, "request updated"},
+    {EventKind::warning_received, "WARNING from the hospital after the protocol"},
+    {EventKind::order_refused, "HL7 MESSAGE REFUSED"},
+    {EventKind::refusals_changed, "list of refused messages changed"},
     {EventKind::resend_asked, "resend requested"}};
 
 const Label* find_label(Group group, std::string_view name) {

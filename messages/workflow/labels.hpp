@@ -44,12 +44,13 @@ enum class Group : std::uint8_t {
   code,     ///< what the waiting room writes into an event's text
   study,    ///< the state of a study, or the status of one without an exam
   verdict,
+  concern,  ///< what a change of an order is about
   event,
   action,  ///< this and the next two: see action_labels.cpp
   effect,
   field,
 };
-inline constexpr int group_count = 26;
+inline constexpr int group_count = 27;
 std::string_view name_of(Group group);
 
 enum class Emphasis : std::uint8_t {

@@ -1,11 +1,11 @@
 #include "nodes/client/session.hpp"
 
+#include <algorithm>
+#include <utility>
+
 #include "messages/codec/client_codec.hpp"
 #include "messages/types/assignment_events.hpp"
 #include "messages/types/holds.hpp"
-
-#include <algorithm>
-#include <utility>
 
 namespace vigie::client {
 namespace {
@@ -429,6 +429,7 @@ void Session::on_gap(const Gap& gap) {
     exam_ = {};
     epoch_ = {};
     mode_ = gap.mode;
+    missed_offer_ = gap.missed_offer;
   }
   tell(verdict, events_);
 }
@@ -455,7 +456,10 @@ void Session::follow(const Event& event) {
   if (wish_.desk != Desk::reader || event.session != id_) return;
   const bool tells_mode =
       event.kind == EventKind::reader_changed || event.kind == EventKind::session_attached;
-  if (tells_mode) mode_ = event.mode;
+  if (tells_mode) {
+    mode_ = event.mode;
+    missed_offer_ = event.missed_offer;
+  }
   if (is_given(event.kind)) {
     // What was promised while another exam was in hand is no promise for this one.
     if (event.exam != exam_ && holds_until_) claim_anew();

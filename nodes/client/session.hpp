@@ -95,6 +95,7 @@ class SessionRouter {
   /// In the room of the exam that the reader holds; otherwise the active one.
   virtual const Session& serving_session() const = 0;
   virtual ReaderMode mode() const = 0;
+  virtual bool has_missed_offer() const = 0;
   virtual std::size_t unanswered_locally() const = 0;
 };
 
@@ -136,6 +137,8 @@ class Session {
   const Epoch& epoch() const { return serving().epoch_; }
   /// Of a reader, as the desk told: away, since his offer ran out for example. off: not told yet.
   ReaderMode mode() const { return router_ ? router_->mode() : mode_; }
+  /// The reader is away because an offer expired, and has not set a mode since. From level 10 on.
+  bool has_missed_offer() const { return router_ ? router_->has_missed_offer() : missed_offer_; }
 
   // What the client tells.
   /// unanswered(), without the local room's.
@@ -230,6 +233,7 @@ class Session {
   ExamId exam_;
   Epoch epoch_;
   ReaderMode mode_ = ReaderMode::off;
+  bool missed_offer_ = false;
   bool is_over_told_ = false;
 };
 

@@ -65,6 +65,11 @@ const Session& SessionPair::serving_session() const {
 
 ReaderMode SessionPair::mode() const { return is_merging() ? reader_->mode() : shared_->mode_; }
 
+bool SessionPair::has_missed_offer() const {
+  return mode() == ReaderMode::away &&
+         (shared_->missed_offer_ || (local_ && local_->missed_offer_));
+}
+
 std::size_t SessionPair::unanswered_locally() const { return local_ ? local_->unanswered() : 0; }
 
 // The local session's life.

@@ -53,6 +53,7 @@ class SessionPair : public SessionRouter, public std::enable_shared_from_this<Se
   const Session& active_session() const override;
   const Session& serving_session() const override;
   ReaderMode mode() const override;
+  bool has_missed_offer() const override;
   std::size_t unanswered_locally() const override;
 
  private:

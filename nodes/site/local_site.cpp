@@ -33,12 +33,13 @@ void LocalAccess::take_over(ExamId shared, std::function<void(const Answer&)> do
 
 void LocalAccess::find(std::vector<ExamQuery> queries,
                        std::function<void(std::vector<std::vector<Exam>>)> done) {
-  room_.post_one(actors::AskRooms{
-      [queries = std::move(queries), done = std::move(done)](actors::Rooms& rooms, actors::Now) {
-        const actors::Host* local = rooms.local();
-        done(local ? room::look_up(local->room().state(), queries)
-                   : std::vector<std::vector<Exam>>(queries.size()));
-      }});
+  room_.post_one(actors::AskRooms{[this, queries = std::move(queries), done = std::move(done)](
+                                      actors::Rooms& rooms, actors::Now) {
+    const actors::Host* local = rooms.local();
+    if (local) level_ = std::max(local->room().level(), room::levels::of_local_rooms);
+    done(local ? room::look_up(local->room().state(), queries)
+               : std::vector<std::vector<Exam>>(queries.size()));
+  }});
 }
 
 void LocalAccess::catch_up(std::function<void(Errc)> done) {
@@ -48,7 +49,7 @@ void LocalAccess::catch_up(std::function<void(Errc)> done) {
   }});
 }
 
-Level LocalAccess::level() const { return room::levels::of_local_rooms; }
+Level LocalAccess::level() const { return level_; }
 
 void LocalAccess::outdated_copies(std::function<void(std::vector<Exam>)> done) {
   room_.post_one(actors::AskRooms{[done = std::move(done)](actors::Rooms& rooms, actors::Now) {

@@ -8,6 +8,7 @@
 #include <memory>
 #include <thread>
 
+#include "actors/core/room/levels.hpp"
 #include "actors/host/actor/room_actor.hpp"
 #include "actors/host/alone/local_ports.hpp"
 #include "messages/types/node/local_room_port.hpp"
@@ -37,6 +38,7 @@ class LocalAccess final : public LocalRoomPort {
  private:
   actors::RoomHandle& room_;
   std::atomic<LocalState> state_{LocalState::closed};
+  std::atomic<Level> level_{room::levels::of_local_rooms};  ///< as of the last find()
 };
 
 class LocalSite final : public actors::LocalRoomPorts {

@@ -32,6 +32,10 @@ template <class F, Is<LocalFacts> T>
 void fields(F&& f, T& x) {
   f(x.room, x.shared, x.shared_order, x.was_held, x.final_through, x.numbers);
 }
+template <class F, Is<Stops> T>
+void fields(F&& f, T& x) {
+  f(x.count, x.all.bits, x.unacked.bits, x.unreviewed.bits);
+}
 template <class F, Is<RosterSwap> T>
 void fields(F&& f, T& x) {
   f(x.before, x.after);
@@ -204,6 +208,21 @@ bool take_guard_tail(const GuardTail& tail, Directory& directory) {
   return guard_tail_of(directory) == tail;
 }
 
+/// One for each protocol, or none if no protocol states it. They follow the GuardTail.
+std::vector<Injection> injections_of(const Directory& directory) {
+  std::vector<Injection> tail;
+  if (!needs_level_10(directory)) return tail;
+  for (const Protocol& protocol : directory.protocols) tail.push_back(protocol.injection);
+  return tail;
+}
+
+bool take_injections(const std::vector<Injection>& tail, Directory& directory) {
+  for (std::size_t i = 0; i < std::min(tail.size(), directory.protocols.size()); ++i) {
+    directory.protocols[i].injection = tail[i];
+  }
+  return injections_of(directory) == tail;
+}
+
 /// The members that level 9 added to an exam and to its findings. Their list is closed.
 template <Is<Exam> T>
 struct Level9Tail {
@@ -226,7 +245,7 @@ template <class F, Is<Exam> T>
 void fields_and_tails(F& f, T& x) {
   fields(f, x);
   Level9Tail<T> level_9{x};
-  f.tails(level_9, x.local);  // append a new member here
+  f.tails(level_9, x.local, x.stops);  // append a new member here
 }
 
 }  // namespace
@@ -242,7 +261,7 @@ void Reader::get(Exam& x) {
 
 void Writer::put(const Directory& x) {
   fields(*this, x);
-  tails(tail_of(x), privacy_tail_of(x), places_tail_of(x), guard_tail_of(x));
+  tails(tail_of(x), privacy_tail_of(x), places_tail_of(x), guard_tail_of(x), injections_of(x));
 }
 
 void Reader::get(Directory& x) {
@@ -251,9 +270,10 @@ void Reader::get(Directory& x) {
   PrivacyTail privacy;
   PlacesTail places;
   GuardTail guard;
-  tails(level_6, privacy, places, guard);
+  std::vector<Injection> injections;
+  tails(level_6, privacy, places, guard, injections);
   ok_ = ok_ && take_tail(level_6, x) && take_privacy_tail(privacy, x) &&
-        take_places_tail(places, x) && take_guard_tail(guard, x);
+        take_places_tail(places, x) && take_guard_tail(guard, x) && take_injections(injections, x);
 }
 
 Bits128 hash_of(std::string_view bytes) {

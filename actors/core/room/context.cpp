@@ -46,7 +46,9 @@ Event& record_leaving(Context& ctx, Exam& exam, EventKind kind, ExamState after,
   return event;
 }
 
-Event& tell_mode(Context& ctx, const Session& session, std::string text) {
+Event& set_mode(Context& ctx, Session& session, ReaderMode mode, std::string text) {
+  session.mode = mode;
+  session.missed_offer = false;
   Event& event = announce(ctx, EventKind::reader_changed, std::move(text));
   event.session = session.id;
   event.mode = session.mode;
@@ -81,6 +83,8 @@ std::shared_ptr<const ExamCard> card_of(const Exam& exam) {
   card->purpose = exam.purpose;
   card->side = exam.request.side;
   card->instructions = exam.instructions;
+  card->revision = exam.stops.revision();
+  card->unacked = exam.stops.unacked;
   return card;
 }
 

@@ -112,13 +112,21 @@ Event& record_leaving(Context& ctx, Exam& exam, EventKind kind, ExamState after,
 Event& mention(Context& ctx, const Exam& exam, EventKind kind, std::string text = {});
 /// An event that is not about an exam.
 Event& announce(Context& ctx, EventKind kind, std::string text = {});
-/// His mode is another: for his own screen.
-Event& tell_mode(Context& ctx, const Session& session, std::string text = {});
+/// Changes a reader's mode, and notifies their subscription.
+Event& set_mode(Context& ctx, Session& session, ReaderMode mode, std::string text = {});
 /// What a desk shows of `exam`.
 std::shared_ptr<const ExamCard> card_of(const Exam& exam);
 
 inline bool is_reason(const std::string& text) {
   return !text.empty() && text.size() <= limits::name_bytes;
+}
+/// Of a question or a phoned result.
+inline std::size_t paragraph_bytes_max(const Context& ctx) {
+  return levels::takes_paragraphs(ctx.level()) ? limits::paragraph_bytes : limits::name_bytes;
+}
+inline Answer refuse_paragraph(const Context& ctx, Why below_level_10) {
+  if (!levels::takes_paragraphs(ctx.level())) return refuse(Errc::bad_value, below_level_10);
+  return refuse(Errc::bad_value, Why::paragraph_size, {std::to_string(limits::paragraph_bytes)});
 }
 inline bool is_refused_as_rtf(const Context& ctx, std::string_view report) {
   return levels::refuses_rich_text(ctx.level()) && report.find("{\\rtf") != std::string_view::npos;
@@ -177,13 +185,8 @@ ExamId next_exam_id(Context& ctx);
 /// What its hospital only told of is wanted: from now on it is a request as any other.
 void take_announced(Context& ctx, Exam& exam);
 /// Applies the whole of a newer version of its order, as an Amend does.
-void apply_changed_order(Context& ctx, Exam& exam, const Request& newer);
-// order_changes.cpp
-/// Applies the side, procedure, modality and region of `newer` to an exam that has its protocol.
-/// An unknown or empty value changes nothing, except for the side if `is_side_final`.
-void apply_late_change(Context& ctx, Exam& exam, const Request& newer, bool is_side_final);
-/// Gives the open child exams of `parent` its current order and patient.
-void update_children(Context& ctx, const Exam& parent);
+void apply_changed_order(Context& ctx, Exam& exam, const Request& newer,
+                         const Assessment& assessment);
 // steering.cpp
 /// What no duty head's word overrules: privileges, age, a centre out of reach.
 Filter why_not_directed(const State& state, const Exam& exam, const Session& session);

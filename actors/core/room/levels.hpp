@@ -31,7 +31,9 @@ constexpr bool closes_every_task(Level level) { return level >= Level{2}; }
 /// The number of a command that the room does not know yet: it is answered as a node of that level
 /// answers it, which knows no more than the number. 0: it is known.
 inline std::uint16_t unknown_before(Level level, const Command& command) {
-  if (level >= Level{9}) return 0;
+  if (level >= Level{10}) return 0;
+  if (level == Level{9} && command.index() < static_cast<std::size_t>(CommandNumber::remember))
+    return 0;
   if (command.index() >= static_cast<std::size_t>(CommandNumber::post_message)) {
     return static_cast<std::uint16_t>(command.index());
   }
@@ -202,5 +204,18 @@ constexpr bool records_swaps(Level level) { return level >= Level{9}; }
 /// A study that a regulator unlinked in either room stays unlinked when a local exam is joined. The
 /// shared exam also gains the local priors and excluded readers, and learns that a study is quiet.
 constexpr bool joins_unlinked_studies(Level level) { return level >= Level{10}; }
+/// A change of an order has the impact that its entry node assessed, and an exam counts its stops.
+/// A person cannot start an acquisition before acknowledging one.
+constexpr bool assesses_changes(Level level) { return level >= Level{10}; }
+/// The room knows `remember`, and what an entry node adds to a client's order.
+constexpr bool keeps_memos(Level level) { return level >= Level{10}; }
+/// The directory says which protocols inject.
+inline constexpr Level of_injections{10};
+/// A correction keeps the report's critical mark, unless its author removes it.
+constexpr bool keeps_critical_mark(Level level) { return level >= Level{10}; }
+/// A question and a phoned result can be limits::paragraph_bytes long.
+constexpr bool takes_paragraphs(Level level) { return level >= Level{10}; }
+/// A reader's session records that its pause comes from an expired offer.
+constexpr bool records_missed_offer(Level level) { return level >= Level{10}; }
 
 }  // namespace vigie::room::levels

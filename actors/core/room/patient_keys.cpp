@@ -54,6 +54,7 @@ std::optional<Command> with_stored_patient_keys(const State& state, const Comman
   if (auto* amend = std::get_if<Amend>(&*converted)) convert(amend->request);
   if (auto* submit = std::get_if<Submit>(&*converted)) {
     for (Request& request : submit->requests) convert(request);
+    for (Request& request : submit->as_sent) convert(request);
   }
   return converted;
 }

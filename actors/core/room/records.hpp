@@ -47,6 +47,7 @@ struct Session {
   RequestNo last_request;   ///< applied, of this incarnation
   Bits128 answers_hash;     ///< chain over every answer remembered: stands for them in digests
   std::vector<Remembered> answers;  ///< ring of limits::answers_remembered, by request number
+  bool missed_offer = false;        ///< the reader is away because an offer expired; level 10
 };
 template <class F, Is<Session> T>
 void scalar_fields(F&& f, T& x) {
@@ -58,6 +59,7 @@ template <class F, Is<Session> T>
 void fields(F&& f, T& x) {
   scalar_fields(f, x);
   f(x.answers);
+  f.tails(x.missed_offer);
 }
 /// What a session adds to the digest: its answers count through their chained hash.
 struct SessionInDigest {
@@ -66,6 +68,7 @@ struct SessionInDigest {
 template <class F, Is<SessionInDigest> T>
 void fields(F&& f, T& x) {
   scalar_fields(f, x.session);
+  f.tails(x.session.missed_offer);
 }
 inline SessionInDigest record_in_digest(const Session& x) { return {x}; }
 

@@ -101,9 +101,13 @@ Answer on_apply_directory(Context& ctx, const ApplyDirectory& command) {
     return refuse(Errc::bad_value, Why::directory_version, {std::to_string(expected)});
   }
   Directory wanted = command.directory;
-  // No older release can write a first directory that needs level 9.
+  // No older release can write a first directory that needs level 9 or 10.
   const bool founds_with_privacy = expected == 1 && needs_level_9(wanted);
-  const Level level = founds_with_privacy ? levels::of_privacy : ctx.level();
+  const bool founds_with_injections = expected == 1 && needs_level_10(wanted);
+  Level level = founds_with_privacy ? levels::of_privacy : ctx.level();
+  if (founds_with_injections) level = levels::of_injections;
+  if (level < levels::of_injections || command.omits_injection)
+    inherit_injections(ctx.directory(), wanted);
   if (!levels::keeps_dates_and_viewers(level)) drop_dates_and_viewers(wanted);
   if (!levels::knows_privacy_rules(level)) drop_level_9_fields(wanted);
   if (command.is_from_older_client) inherit_level_9_fields(ctx.directory(), wanted);
@@ -117,10 +121,8 @@ Answer on_apply_directory(Context& ctx, const ApplyDirectory& command) {
   }
   directory->swaps = ctx.directory().swaps;
   drop_undone_swaps(*directory);
-  if (founds_with_privacy) {
-    on_set_level(ctx, {level});
-    ctx.state.set_patient_secret(command.patient_secret);
-  }
+  if (founds_with_privacy || founds_with_injections) on_set_level(ctx, {level});
+  if (founds_with_privacy) ctx.state.set_patient_secret(command.patient_secret);
   take_directory(ctx, std::move(*directory));
   return {};
 }

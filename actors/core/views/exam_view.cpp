@@ -187,6 +187,9 @@ replies::ExamRow exam_row(const View& v, const Exam& e) {
   row.flags = replies::flag_names(e.flags);
   row.unread_messages = unread_counts(e);
   row.outdated_report = has_outdated_report(e);
+  row.revision = e.stops.revision();
+  row.unacked = list_of(e.stops.unacked);
+  if (room::has_task(e, TaskKind::review_change)) row.unreviewed = list_of(e.stops.unreviewed);
   if (room::is_claimed_locally(e) && is_open(e)) {
     row.flags.emplace_back("claimed_locally");
     row.claimed_until = v.utc(e.reserved_until);

@@ -100,7 +100,8 @@ replies::ReaderList readers(const View& v, PersonId person, EstablishmentId hosp
                              .door = v.site(s.door),
                              .state = std::string(state),
                              .exam = is_seen ? exam_number(v.directory, s.exam) : "",
-                             .units = s.units});
+                             .units = s.units,
+                             .missed_offer = s.missed_offer});
   }
   return reply;
 }

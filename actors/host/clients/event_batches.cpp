@@ -139,6 +139,7 @@ std::vector<Event> EventBatches::view() const {
     event.session = id;
     event.by = session.person;
     event.mode = session.mode;
+    event.missed_offer = session.missed_offer;
   }
   return view;
 }

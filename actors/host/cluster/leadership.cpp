@@ -103,13 +103,16 @@ void Leadership::found(Now now) {
     return;
   }
   const bool is_large = codec::encode_directory(founding).size() > limits::directory_frame_bytes;
-  const std::string feature = is_large ? "a directory above 256 KiB" : level_9_feature(founding);
-  if (!feature.empty() && peers_.common_level(now) < Level{9}) {
+  std::string feature = is_large ? "a directory above 256 KiB" : level_9_feature(founding);
+  const Level needed = needs_level_10(founding) ? Level{10} : Level{9};
+  if (needed > Level{9}) feature = "a protocol's injection";
+  if (!feature.empty() && peers_.common_level(now) < needed) {
     found_at_ = now.boot + 10_s;
     telemetry::log_error("directory_refused",
                          {{"code", errc_name(Errc::level_too_low)},
-                          {"why", feature + " needs level 9, because older nodes cannot "
-                                            "decode it: upgrade every founding node"}});
+                          {"why", feature + " needs level " + std::to_string(needed.value) +
+                                      ", because older nodes cannot "
+                                      "decode it: upgrade every founding node"}});
     return;
   }
   const Bits128 secret = needs_level_9(founding) ? settings_.patient_secret : Bits128{};

@@ -9,8 +9,9 @@ INTEGERS = {"int", "std::size_t", *(f"std::{u}int{bits}_t" for u in ("", "u") fo
 IDS = {name for header in (FOLDER.parent / "types").glob("*.hpp")
        for name in re.findall(r"^using (\w+) = Strong<", header.read_text("utf-8"), re.MULTILINE)}
 # The reader tries name_of() on every byte. See named_max in conversion.hpp before adding an enum.
-PROTOCOL_ENUMS = {"AgeClass", "EventKind", "ExamState", "LocalState", "Membership", "Modality", "Purpose",
-                  "Region", "ReportKind", "Role", "Side", "StudyState", "TaskKind", "Urgency", "Verdict"}
+PROTOCOL_ENUMS = {"AgeClass", "Concern", "EventKind", "ExamState", "LocalState", "Membership", "Modality",
+                  "Purpose", "Region", "ReportKind", "Role", "Side", "StudyState", "TaskKind", "Urgency",
+                  "Verdict"}
 UNINITIALISED = {"bool", "double", "std::array"} | INTEGERS | PROTOCOL_ENUMS
 TEMPLATES = {"std::optional", "Nullable", "Blank", "std::vector", "std::array", "std::map", "Pairs"}
 BUILT_IN = {"std::string", "Json", "UtcTime", "FedTime", "Millis", "Epoch"} | UNINITIALISED | IDS | TEMPLATES

@@ -28,6 +28,7 @@ struct DeliveryJob {
   UtcTime signed_at;
   LogIndex index;
   bool has_dated_id = false;  ///< levels::dates_message_ids()
+  bool has_exam_in_id = false;
 };
 
 /// What a batch of applied entries (from, to] brought forth. Immutable, shared by every desk.

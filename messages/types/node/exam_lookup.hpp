@@ -19,6 +19,10 @@ class ExamLookup {
   /// gives an empty list. Any thread.
   virtual void find(std::vector<ExamQuery> queries,
                     std::function<void(std::vector<std::vector<Exam>>)> done) = 0;
+  /// As find(), for memos. `done` gets those that exist.
+  virtual void recall(std::vector<MemoKey>, std::function<void(std::vector<Memo>)> done) {
+    done({});
+  }
   /// A read barrier: calls `done` once this node has applied everything that is committed now, so
   /// that a later find() sees it. Nothing is written to the log. Any thread; `done` on any thread.
   /// @param done Gets Errc::ok, or an error as from Intake::propose(), after the same timeout.

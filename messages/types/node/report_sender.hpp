@@ -15,6 +15,7 @@ enum class SendOutcome : std::uint8_t {
   failed,        ///< it refused it for good, or it cannot be built: no retry helps
   unknown_feed,  ///< no such feed here, or it has no results address: another door's turn
   withdrawn,     ///< taken back before it was sent
+  unwanted,      ///< the feed takes no preliminary reports
 };
 
 class ReportSender {

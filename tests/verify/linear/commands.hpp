@@ -93,6 +93,9 @@ struct Commands {
   void operator()(const RemoveExams&) { only_in_local_room(); }
   void operator()(const NoteRefusedMessage&) { out.predicted = false; }
   void operator()(const SetObjection&) { out.predicted = false; }
+  void operator()(const Remember&) { out.predicted = false; }
+  void operator()(const NoteRefusedOrder&) { out.predicted = false; }
+  void operator()(const ClearRefusedOrders&) { out.predicted = false; }
   void operator()(const UnknownCommand&) { must(false, {Errc::unknown_command}); }
   /// What changes the federation itself is not predicted; it may change the directory.
   template <class C>

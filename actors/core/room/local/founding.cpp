@@ -44,12 +44,12 @@ void become_local(Context& ctx, const FoundLocalRoom& command) {
   raise_local_sequence(ctx.state, ctx.proposal.door,
                        std::max(sequence_floor(command.room), command.last_sequence));
   ctx.state.set_patient_secret(command.patient_secret);
-  on_set_level(ctx, {levels::of_local_rooms});
+  on_set_level(ctx, {std::max(command.level, levels::of_local_rooms)});
 }
 
 bool is_plausible(const FoundLocalRoom& command) {
   constexpr std::uint64_t sequence_max = local_sequence_bit / 2;
-  return command.room != 0 && command.directory.version != 0 &&
+  return command.room != 0 && command.level <= level_max && command.directory.version != 0 &&
          sequence_floor(command.room) < sequence_max && command.last_sequence < sequence_max &&
          command.utc_offset.value > -time_max && command.utc_offset.value < time_max;
 }
@@ -59,8 +59,12 @@ bool is_plausible(const FoundLocalRoom& command) {
 FoundLocalRoom local_founding(const State& shared, SiteId site, std::uint64_t room) {
   const auto& counters = shared.scalars().local.sequences;
   const auto known = std::ranges::find(counters, site, &DoorCounter::door);
-  return {room, shared.directory(), shared.patient_secret(), shared.scalars().utc_offset,
-          known == counters.end() ? 0 : known->last};
+  return {room,
+          shared.directory(),
+          shared.patient_secret(),
+          shared.scalars().utc_offset,
+          known == counters.end() ? 0 : known->last,
+          shared.scalars().level};
 }
 
 Answer on_found_local_room(Context& ctx, const FoundLocalRoom& command) {
@@ -78,6 +82,7 @@ Answer on_found_local_room(Context& ctx, const FoundLocalRoom& command) {
   if (const auto fine = directory.normalise(); !fine) return refuse(fine.error());
   if (!directory.site(ctx.proposal.door)) return refuse(Errc::bad_value, Why::centre_unknown);
   if (is_new) become_local(ctx, command);
+  if (ctx.level() < levels::of_injections) inherit_injections(ctx.directory(), directory);
   adapt_to_centre(directory, ctx.state.scalars().local.site, ctx.utc());
   take_directory(ctx, std::move(directory));
   return {};

@@ -30,7 +30,7 @@ void join_order(Context& ctx, Exam& exam, const Arrival& arrival) {
   const bool has_same_patient =
       agreed || !is_another(exam.request.patient_key, local.request.patient_key);
   if (is_changed_there && !is_changed_here && has_same_patient) {
-    return apply_changed_order(ctx, exam, local.request);
+    return apply_changed_order(ctx, exam, local.request, {});
   }
   if (is_changed_there || (!is_changed_here && is_other_exam(exam.request, local.request))) {
     open_conflict(ctx, exam, "la demande diffère de celle reçue en autonomie : appeler l'hôpital");

@@ -80,6 +80,12 @@ Answer on_acquisition_started(Context& ctx, const AcquisitionStarted& command) {
     if (stage_of(*found) >= ExamState::acquiring) return again;
     return wrong_state(*found);
   }
+  // A hospital's system reports what has already happened.
+  const bool is_person = ctx.role != Role::node && ctx.role != Role::gateway;
+  if (is_person && has(found->flags, ExamFlag::unacked_change) &&
+      levels::assesses_changes(ctx.level())) {
+    return refuse(Errc::wrong_state, Why::change_unacked);
+  }
   Exam& exam = ctx.state.edit_exam(found->id);
   enter(ctx, exam, ExamState::acquiring);
   record(ctx, exam, EventKind::acquisition_started);

@@ -27,6 +27,16 @@ Errc may_revise(const Context& ctx, const Exam& exam, ReportKind kind) {
   return is_author(exam, ctx.by) ? Errc::ok : Errc::not_holder;
 }
 
+/// That of the newest whole text, or of an addendum to it; empty: none.
+std::string critical_mark(const Exam& exam) {
+  std::string mark;
+  for (const Report& report : exam.reports) {
+    const bool leaves_mark = report.kind == ReportKind::addendum && report.critical.empty();
+    if (is_version(report.kind) && !leaves_mark) mark = report.critical;
+  }
+  return mark;
+}
+
 }  // namespace
 
 void raise_critical(Context& ctx, Exam& exam, const Report& report) {
@@ -61,9 +71,8 @@ void add_version(Context& ctx, Exam& exam, Report report) {
 
 Answer on_tell_result(Context& ctx, const TellResult& command) {
   const Exam* found = ctx.exam;
-  if (!is_reason(command.to) || command.text.size() > limits::name_bytes) {
-    return refuse(Errc::bad_value, Why::told_size);
-  }
+  if (!is_reason(command.to)) return refuse(Errc::bad_value, Why::told_size);
+  if (command.text.size() > paragraph_bytes_max(ctx)) return refuse_paragraph(ctx, Why::told_size);
   const bool may = ctx.role != Role::reader || reads_or_read(*found, ctx.by);
   if (!may) return refuse(Errc::not_holder);
   Exam& exam = ctx.state.edit_exam(found->id);
@@ -107,6 +116,9 @@ Answer on_revise_report(Context& ctx, const ReviseReport& command) {
   if (levels::marks_any_report_critical(ctx.level()) && command.kind != ReportKind::withdrawal) {
     report.critical = command.critical;
   }
+  const bool keeps_mark = command.kind == ReportKind::correction && !command.drops_critical &&
+                          levels::keeps_critical_mark(ctx.level());
+  if (keeps_mark && report.critical.empty()) report.critical = critical_mark(exam);
   add_version(ctx, exam, std::move(report));
   return done(exam);
 }

@@ -169,9 +169,8 @@ void reserve(Context& ctx, Exam& exam, PersonId reader) {
 void wake(Context& ctx, SessionId id) {
   Session& session = ctx.state.edit_session(id);
   if (session.mode != ReaderMode::rest && session.mode != ReaderMode::away) return;
-  session.mode = ReaderMode::free;
   session.accept = AcceptMode::manual;
-  tell_mode(ctx, session);
+  set_mode(ctx, session, ReaderMode::free);
   ctx.state.reindex(session);
 }
 

@@ -6,6 +6,7 @@
 
 #include "actors/core/room/context.hpp"
 #include "actors/core/room/local_rules.hpp"
+#include "actors/core/room/order_changes.hpp"
 
 namespace vigie::room {
 namespace {
@@ -83,6 +84,7 @@ Exam& add_child(Context& ctx, const AskRead& command) {
   if (command.reader) reserve(ctx, kept, command.reader);
   record(ctx, kept, EventKind::read_asked, std::string(name_of(command.purpose)));
   make_ready(ctx, kept);
+  if (is_open(parent)) stop_exam(ctx, kept, parent.stops.unacked);
   return kept;
 }
 
@@ -183,7 +185,9 @@ Answer on_ask_read(Context& ctx, const AskRead& command) {
   const Exam* found = ctx.exam;
   if (command.purpose == Purpose::none || command.purpose == Purpose::replacement)
     return refuse(Errc::bad_value, Why::purpose);
-  if (!is_reason(command.question)) return refuse_reason();
+  if (command.question.empty() || command.question.size() > paragraph_bytes_max(ctx)) {
+    return refuse_paragraph(ctx, Why::reason_size);
+  }
   const bool without_region =
       command.purpose == Purpose::region && command.region == Region::unknown;
   if (without_region) return refuse(Errc::bad_value, Why::region_missing);

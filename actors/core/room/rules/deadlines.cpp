@@ -107,8 +107,8 @@ void offer_expired(Context& ctx, Exam& exam) {
   take_from_reader(ctx, exam);
   if (const Session* s = ctx.state.sessions().find(session)) {
     Session& reader = ctx.state.edit_session(s->id);
-    reader.mode = ReaderMode::away;  // one strike
-    tell_mode(ctx, reader);
+    Event& event = set_mode(ctx, reader, ReaderMode::away);  // one strike
+    event.missed_offer = reader.missed_offer = levels::records_missed_offer(ctx.level());
     ctx.state.reindex(reader);
   }
   return_to_waiting(ctx, exam);

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "actors/core/room/context.hpp"
+#include "actors/core/room/order_changes.hpp"
 
 namespace vigie::room {
 namespace {
@@ -16,7 +17,8 @@ void add_all(Names& have, const Names& more, std::size_t count_max) {
 }
 
 /// What the order says that was not said on the phone.
-void take_request(Context& ctx, Exam& exam, const Request& order, bool was_phoned) {
+void take_request(Context& ctx, Exam& exam, const Request& order, bool was_phoned,
+                  const Assessment& assessment) {
   Request& r = exam.request;
   const bool stays = was_phoned && levels::keeps_callers_words(ctx.level());
   const bool is_said = !r.procedure.empty() && r.procedure != order.procedure;
@@ -30,7 +32,9 @@ void take_request(Context& ctx, Exam& exam, const Request& order, bool was_phone
     Request compared = order;
     compared.region = Region::unknown;
     if (was_phoned && !order.procedure.empty()) r.procedure = order.procedure;
-    apply_late_change(ctx, exam, compared, false);
+    apply_late_change(ctx, exam, compared, false, assessment);
+  } else if (assessment.impact == Impact::stop) {
+    stop_exam(ctx, exam, assessment.concerns);
   }
   if (applies_newest && order.side != Side::none) r.side = order.side;
   if (!order.procedure.empty()) r.procedure = order.procedure;
@@ -64,7 +68,8 @@ bool was_ended(const Exam& exam) {
 }
 
 /// Two numbers, or one that two patients seemed to have: a person says that it is one request.
-Answer join(Context& ctx, const Exam& found, ExamId same, const std::string& sealed) {
+Answer join(Context& ctx, const Exam& found, const LinkOrder& command) {
+  const ExamId same = command.same;
   const Exam* own = ctx.state.exams().find(same);
   if (!own || same == found.id) return refuse(Errc::unknown_exam);
   if (own->request.key.legal_entity != found.request.key.legal_entity) {
@@ -75,15 +80,16 @@ Answer join(Context& ctx, const Exam& found, ExamId same, const std::string& sea
   Exam& exam = ctx.state.edit_exam(found.id);
   const Request order = own->request;
   const bool is_wanted = !has(own->flags, ExamFlag::announced);
-  take_request(ctx, exam, order, has(exam.flags, ExamFlag::phoned));
+  const Assessment assessment = checked_assessment(ctx, exam, order, command.assessment);
+  take_request(ctx, exam, order, has(exam.flags, ExamFlag::phoned), assessment);
   take_urgency(ctx, exam, *own);
-  if (!sealed.empty()) exam.request.sealed = sealed;
+  if (!command.sealed.empty()) exam.request.sealed = command.sealed;
   cancel_exam(ctx, ctx.state.edit_exam(same), std::string(joined_reason));
   if (is_wanted && has(exam.flags, ExamFlag::announced)) take_announced(ctx, exam);
   Event& event = record(ctx, exam, EventKind::order_linked, order.key.number);
   event.card = card_of(exam);
   event.session = in_hand_of(exam);
-  if (levels::applies_newest_order(ctx.level())) update_children(ctx, exam);
+  if (levels::applies_newest_order(ctx.level())) update_children(ctx, exam, assessment);
   return done(exam);
 }
 
@@ -92,7 +98,7 @@ Answer join(Context& ctx, const Exam& found, ExamId same, const std::string& sea
 Answer on_link_order(Context& ctx, const LinkOrder& command) {
   const Exam* found = ctx.exam;
   if (command.same && levels::knows_announced(ctx.level())) {
-    return join(ctx, *found, command.same, command.sealed);
+    return join(ctx, *found, command);
   }
   const OrderKey& key = command.key;
   const bool fits = !key.number.empty() && key.number.size() <= limits::name_bytes &&
@@ -129,15 +135,17 @@ Answer on_link_order(Context& ctx, const LinkOrder& command) {
   // The shared room may know this order. What was signed has gone out already.
   if (exam.local.room && is_open(exam)) set_flag(exam, ExamFlag::goes_preliminary, true);
   set_flag(exam, ExamFlag::phoned, false);
+  const Assessment assessment =
+      checked_assessment(ctx, exam, (own ? *own : exam).request, command.assessment);
   if (own) {
-    take_request(ctx, exam, own->request, true);
+    take_request(ctx, exam, own->request, true, assessment);
     cancel_exam(ctx, ctx.state.edit_exam(own->id), std::string(joined_reason));
   }
   ctx.state.insert_order(std::move(record_of_order));
   Event& event = record(ctx, exam, EventKind::order_linked, key.number);
   event.card = card_of(exam);
   event.session = in_hand_of(exam);
-  if (levels::applies_newest_order(ctx.level())) update_children(ctx, exam);
+  if (levels::applies_newest_order(ctx.level())) update_children(ctx, exam, assessment);
   return done(exam);
 }
 

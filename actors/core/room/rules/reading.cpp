@@ -38,9 +38,8 @@ Answer on_set_reader(Context& ctx, const SetReader& command) {
   Session& session = ctx.state.edit_session(ctx.proposal.session);
   // Saying again that he is free costs nobody his turn.
   if (!session.exam && session.mode != ReaderMode::free) session.idle_since = ctx.at;
-  session.mode = command.mode;
   session.accept = command.accept;
-  tell_mode(ctx, session);
+  set_mode(ctx, session, command.mode);
   const bool is_off = session.mode != ReaderMode::free;
   if (is_off && levels::takes_offer_from_who_pauses(ctx.level())) {
     ctx.state.reindex(session);

@@ -2,6 +2,7 @@
 #include <algorithm>
 
 #include "actors/core/room/context.hpp"
+#include "actors/core/room/order_changes.hpp"
 
 namespace vigie::room {
 namespace {
@@ -79,6 +80,7 @@ Answer on_claim(Context& ctx, const Claim&) {
   Exam& exam = ctx.state.edit_exam(found->id);
   exam.claimed_until = ctx.at + ctx.rules().claim_lease;
   if (mine) return done(exam);  // a renewal
+  mark_shown(exam);
   exam.regulator = ctx.by;
   exam.regulator_session = ctx.proposal.session;
   enter(ctx, exam, ExamState::in_regulation);
@@ -119,8 +121,8 @@ void release_claims(Context& ctx, SessionId session) {
 Answer on_ask_info(Context& ctx, const AskInfo& command) {
   const auto mine = claimed_by_me(ctx, command.exam);
   if (!mine) return refuse(mine.error());
-  if (command.question.empty() || command.question.size() > limits::name_bytes) {
-    return refuse(Errc::bad_value, Why::question_size);
+  if (command.question.empty() || command.question.size() > paragraph_bytes_max(ctx)) {
+    return refuse_paragraph(ctx, Why::question_size);
   }
   if (ctx.state.exams().find(*mine)->answers.size() >= limits::answers_count) {
     return refuse(Errc::limit_reached, Why::answers_full);
@@ -168,6 +170,8 @@ Answer on_accept(Context& ctx, const Accept& command) {
   if (are_too_long(ctx, command.instructions))
     return refuse(Errc::too_large, Why::instructions_size);
   const Exam& before = *ctx.state.exams().find(*mine);
+  if (has_changed_since(ctx, before, command.revision))
+    return refuse(Errc::stale, Why::order_changed);
   const Modality modality =
       command.modality != Modality::unknown ? command.modality : before.request.modality;
   if (modality == Modality::us) return refuse(Errc::modality_excluded);
@@ -191,6 +195,8 @@ Answer on_accept(Context& ctx, const Accept& command) {
   set_protocol(ctx, exam, *protocol);
   record(ctx, exam, EventKind::protocol_assigned, protocol->code).card = card_of(exam);
   close_task(ctx, exam, TaskKind::urgency_asked);
+  if (command.revision != 0) mark_shown(exam);
+  stop_if_unreviewed(ctx, exam);
   images_came_before(ctx, exam);
   return done(exam);
 }
@@ -216,6 +222,8 @@ Answer on_revise_protocol(Context& ctx, const ReviseProtocol& command) {
   if (!protocol) return refuse(Errc::unknown_protocol, Why::protocol, {command.protocol});
   if (are_too_long(ctx, command.instructions))
     return refuse(Errc::too_large, Why::instructions_size);
+  if (has_changed_since(ctx, *found, command.revision))
+    return refuse(Errc::stale, Why::order_changed);
   Exam& exam = ctx.state.edit_exam(found->id);
   const Protocol* before = ctx.directory().protocol(exam.protocol);
   const bool is_protocols = before && exam.request.region == before->region;

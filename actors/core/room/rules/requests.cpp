@@ -4,6 +4,7 @@
 #include "actors/core/room/context.hpp"
 #include "actors/core/room/imaging.hpp"
 #include "actors/core/room/local_rules.hpp"
+#include "actors/core/room/order_changes.hpp"
 #include "messages/types/node/sealed_marks.hpp"
 
 namespace vigie::room {
@@ -87,13 +88,19 @@ void admit(Context& ctx, Exam& exam) {
   if (has(exam.flags, ExamFlag::other_patient)) {
     open_task(ctx, exam, TaskKind::identity, ctx.rules().task);
   }
-  if (has(exam.flags, ExamFlag::unauthorised_modality)) return;  // the regulator's to judge (O19)
-  if (!agreement || agreement->regulation == Regulation::required || !protocol) return;
+  const bool is_unauthorised = has(exam.flags, ExamFlag::unauthorised_modality);  // O19
+  if (is_unauthorised || !agreement || agreement->regulation == Regulation::required || !protocol) {
+    return ask_review_if_needed(ctx, exam);
+  }
   if (protocol->skill != Skill::general) exam.skill = protocol->skill;
   if (protocol->vital) exam.urgency = Urgency::p0;
   set_protocol(ctx, exam, *protocol);
   Event& event = record(ctx, exam, EventKind::protocol_assigned, protocol->code);
   if (levels::shows_standing_protocol(ctx.level())) event.card = card_of(exam);
+  // Once the scan is done, a hazard that the order itself states can no longer change it.
+  if (exam.first_image_at && exam.stops.unreviewed == Concerns::of(Concern::hazard))
+    mark_shown(exam);
+  stop_if_unreviewed(ctx, exam);
   if (r.images_complete) return make_ready(ctx, exam);
   if (!waits_for_pacs(exam)) return;
   enter(ctx, exam, ExamState::acquiring);
@@ -145,8 +152,8 @@ void note_lowered(const Context& ctx, Exam& exam, Urgency asked) {
   }
 }
 
-ExamId create(Context& ctx, const Request& request, const Submit& command,
-              std::uint16_t generation) {
+ExamId create(Context& ctx, const Request& request, const Submit& command, std::uint16_t generation,
+              const Assessment& stated) {
   Exam exam;
   exam.id = next_exam_id(ctx);
   exam.request = request;
@@ -171,6 +178,8 @@ ExamId create(Context& ctx, const Request& request, const Submit& command,
   } else if (request.images_complete) {
     exam.first_image_at = exam.images_at = ctx.at;
   }
+  const Assessment assessment = checked_assessment(ctx, exam, request, stated);
+  if (assessment.impact == Impact::stop) exam.stops.unreviewed = assessment.concerns;
   Exam& kept = ctx.state.insert_exam(std::move(exam));
   has(kept.flags, ExamFlag::announced) ? keep_announced(ctx, kept) : begin(ctx, kept);
   return kept.id;
@@ -191,14 +200,29 @@ void take_corrections(Request& known, const Request& r, bool has_looked) {
   if (has_looked) known.callback_phone = r.callback_phone;
 }
 
+/// T28. An assessed change that only repeats the asked urgency leaves a regulator's lower one.
+bool raises_urgency(const Exam& exam, const Request& r, const Assessment& assessment) {
+  const bool is_new = assessment.impact == Impact::unassessed || r.asked < exam.request.asked ||
+                      assessment.concerns.contains(Concern::urgency);
+  return is_new && std::max(r.asked, Urgency::p1) < exam.urgency && !is_final(exam.state);
+}
+
+void announce_urgency(Context& ctx, Exam& exam) {
+  Event& event = record(ctx, exam, EventKind::urgency_set, std::string(name_of(exam.urgency)));
+  event.card = card_of(exam);
+  event.session = in_hand_of(exam);
+}
+
 /// @param has_looked Who changes it has looked at the exam: what is empty is meant so.
 /// @param is_side_final A request without a side removes the exam's side.
-void amend_request(Context& ctx, Exam& exam, const Request& r, bool has_looked = false,
-                   bool is_side_final = false) {
+void amend_request(Context& ctx, Exam& exam, const Request& r, const Assessment& stated,
+                   bool has_looked = false, bool is_side_final = false) {
+  const Assessment assessment = checked_assessment(ctx, exam, r, stated);
   const bool applies_newest = levels::applies_newest_order(ctx.level());
   const bool before_protocol = stage_of(exam) < ExamState::protocolled;
   const Urgency asked = std::max(r.asked, Urgency::p1);
-  if (asked < exam.urgency && !is_final(exam.state)) change_urgency(ctx, exam, asked);  // T28
+  const bool is_raised = raises_urgency(exam, r, assessment);
+  if (is_raised) change_urgency(ctx, exam, asked);
   exam.request.asked =
       std::min(exam.request.asked, levels::keeps_asked_urgency(ctx.level()) ? r.asked : asked);
   if (before_protocol) note_lowered(ctx, exam, r.asked);
@@ -214,7 +238,7 @@ void amend_request(Context& ctx, Exam& exam, const Request& r, bool has_looked =
     if (r.region != Region::unknown) exam.request.region = r.region;
     if (!r.procedure.empty()) exam.request.procedure = r.procedure;
     if (applies_newest && (r.side != Side::none || is_side_final)) exam.request.side = r.side;
-  } else {
+  } else if (assessment.impact != Impact::quiet) {
     exam.flags = exam.flags | ExamFlag::amended;
   }
   if (!r.callback_phone.empty()) exam.request.callback_phone = r.callback_phone;
@@ -227,14 +251,15 @@ void amend_request(Context& ctx, Exam& exam, const Request& r, bool has_looked =
   if (is_ultrasound_now) {
     exam.request.modality = Modality::us;
   } else if (applies_newest && !before_protocol) {
-    apply_late_change(ctx, exam, r, is_side_final);
+    apply_late_change(ctx, exam, r, is_side_final, assessment);
+  } else if (assessment.impact == Impact::stop) {
+    stop_exam(ctx, exam, assessment.concerns);
   }
-  Event& event = record(ctx, exam, EventKind::request_amended);
-  event.card = card_of(exam);
-  event.session = in_hand_of(exam);
-  if (applies_newest) update_children(ctx, exam);
+  announce_change(ctx, exam, assessment.impact);
+  if (applies_newest) update_children(ctx, exam, assessment);
   const bool is_announced = has(exam.flags, ExamFlag::announced);
   if (is_announced) return;
+  if (is_raised && assessment.impact != Impact::unassessed) announce_urgency(ctx, exam);
   if (is_ultrasound_now || (before_protocol && exam.request.modality == Modality::us))
     refuse_ultrasound(ctx, exam);
 }
@@ -247,7 +272,11 @@ void want(Context& ctx, Exam& exam, const Request& r) {
 
 std::uint64_t message_hash(const std::string& message_id) { return hash_of(message_id).low; }
 
-Bits128 content_hash(const Context& ctx, const Request& request) {
+/// Of request `i` as its sender wrote it.
+Bits128 content_hash(const Context& ctx, const Submit& command, std::size_t i) {
+  const bool is_completed =
+      levels::keeps_memos(ctx.level()) && command.as_sent.size() == command.requests.size();
+  const Request& request = is_completed ? command.as_sent[i] : command.requests[i];
   const std::size_t content_bytes = without_trailer(request.sealed).size();
   const bool is_all_content =
       content_bytes == request.sealed.size() && request.flags == without_node_flags(request.flags);
@@ -263,6 +292,9 @@ Bits128 content_hash(const Context& ctx, const Request& request) {
 /// True for a message that repeats the order at a later time and changes nothing else.
 bool only_moves_time(const Context& ctx, const Amend& command, const Request& known) {
   const Request& r = command.request;
+  const bool has_effect =
+      command.assessment.impact > Impact::quiet || command.assessment.changes_filing;
+  if (has_effect && levels::assesses_changes(ctx.level())) return false;
   return levels::ignores_sealed_trailer(ctx.level()) && command.identity && command.seen &&
          !has(r.flags, ExamFlag::other_patient) &&
          without_trailer(r.sealed) == without_trailer(known.sealed) &&
@@ -298,9 +330,12 @@ std::string recourse_of(const Context& ctx, ExamId id) {
   return levels::writes_reasons(ctx.level()) ? exam->reason : reason_of(*exam, ctx.directory());
 }
 
-Answer submit_one(Context& ctx, const Request& r, const Submit& command) {
+Answer submit_one(Context& ctx, const Submit& command, std::size_t i) {
+  const Request& r = command.requests[i];
+  const Assessment assessment =
+      i < command.assessments.size() ? command.assessments[i] : Assessment{};
   const Bits128 key = order_hash(r.key);
-  const Bits128 content = content_hash(ctx, r);
+  const Bits128 content = content_hash(ctx, command, i);
   const Known known = look_up(ctx, key, command.message_id, content);
   Answer answer;
   if (known.what == Known::What::same) {
@@ -312,7 +347,7 @@ Answer submit_one(Context& ctx, const Request& r, const Submit& command) {
   }
   if (known.what == Known::What::changed) {
     Exam& exam = ctx.state.edit_exam(known.order->exam);
-    amend_request(ctx, exam, r);
+    amend_request(ctx, exam, r, assessment);
     want(ctx, exam, r);
     OrderRecord& order = ctx.state.edit_order(exam.id);
     order.message_hash = message_hash(command.message_id);
@@ -328,7 +363,7 @@ Answer submit_one(Context& ctx, const Request& r, const Submit& command) {
   order.index = ctx.index;
   order.message_hash = message_hash(command.message_id);
   order.content = content;
-  order.exam = create(ctx, r, command, order.generation);
+  order.exam = create(ctx, r, command, order.generation, assessment);
   answer.exam = order.exam;
   answer.text = recourse_of(ctx, order.exam);
   if (known.order) ctx.state.erase_order(known.order->exam);
@@ -368,8 +403,9 @@ ExamId next_exam_id(Context& ctx) {
   return make_exam_id(ctx.proposal.door, next_sequence(scalars, ctx.proposal.door));
 }
 
-void apply_changed_order(Context& ctx, Exam& exam, const Request& newer) {
-  amend_request(ctx, exam, newer, true, true);
+void apply_changed_order(Context& ctx, Exam& exam, const Request& newer,
+                         const Assessment& assessment) {
+  amend_request(ctx, exam, newer, assessment, true, true);
 }
 
 void take_announced(Context& ctx, Exam& exam) {
@@ -398,15 +434,16 @@ Answer on_submit(Context& ctx, const Submit& command) {
   for (std::size_t i = 0; has_looked && i < command.requests.size(); ++i) {
     const Request& r = command.requests[i];
     const ExamId seen = i < command.seen.size() ? command.seen[i] : ExamId{};
-    const Known known = look_up(ctx, order_hash(r.key), command.message_id, content_hash(ctx, r));
+    const Known known =
+        look_up(ctx, order_hash(r.key), command.message_id, content_hash(ctx, command, i));
     const bool came_since = known.what == Known::What::changed && known.order->exam != seen;
     if (came_since) return refuse(Errc::stale, Why::order, {r.key.number});
   }
   Answer first;
   std::vector<ExamId> all;
   bool all_known = true;
-  for (const Request& r : command.requests) {
-    Answer one = submit_one(ctx, r, command);
+  for (std::size_t i = 0; i < command.requests.size(); ++i) {
+    Answer one = submit_one(ctx, command, i);
     all.push_back(one.exam);
     all_known = all_known && one.duplicate;
     if (all.size() == 1) first = std::move(one);
@@ -441,7 +478,7 @@ Answer on_amend(Context& ctx, const Amend& command) {
   const bool doubts_identity = has(command.request.flags, ExamFlag::other_patient) &&
                                levels::doubts_identity_on_change(ctx.level());
   if (doubts_identity) set_flag(exam, ExamFlag::other_patient, true);
-  amend_request(ctx, exam, command.request, command.seen != 0,
+  amend_request(ctx, exam, command.request, command.assessment, command.seen != 0,
                 command.seen != 0 && !command.identity);
   if (doubts_identity && !is_ended_unread(exam.state)) {
     open_task(ctx, exam, TaskKind::identity, ctx.rules().task);

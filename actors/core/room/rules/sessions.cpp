@@ -152,6 +152,7 @@ void end_session(Context& ctx, SessionId id, EventKind why) {
   Session& session = ctx.state.edit_session(id);
   session.live = false;
   session.mode = ReaderMode::off;
+  session.missed_offer = false;
   session.ended_at = ctx.at;
   const ExamId in_hand = session.exam, set_aside = session.suspended;
   ctx.state.reindex(session);
@@ -201,6 +202,7 @@ Answer on_attach(Context& ctx, const Attach& command) {
   event.session = answer.session;
   event.by = *person;
   event.mode = ctx.state.sessions().find(answer.session)->mode;
+  event.missed_offer = ctx.state.sessions().find(answer.session)->missed_offer;
   site_is_back(ctx, ctx.proposal.door);  // whose node has just spoken
   if (command.role == Role::reader) assign_reader(ctx, answer.session);
   answer.exam = ctx.state.sessions().find(answer.session)->exam;

@@ -93,9 +93,8 @@ Answer on_set_away(Context& ctx, const SetAway& command) {
   // A reader is not interrupted (F7); who left while he read is taken over, or his lease ends.
   if (given && is_in_hand(given->state)) return refuse(Errc::busy_reader, Why::he_reads);
   Session& session = ctx.state.edit_session(found->id);
-  session.mode = ReaderMode::away;
   session.accept = AcceptMode::manual;
-  tell_mode(ctx, session, command.reason);
+  set_mode(ctx, session, ReaderMode::away, command.reason);
   ctx.state.reindex(session);
   withdraw_offer(ctx, session.id, "away");
   return_set_aside(ctx, session.id);

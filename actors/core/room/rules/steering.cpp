@@ -5,6 +5,7 @@
 
 #include "actors/core/room/context.hpp"
 #include "actors/core/room/local_rules.hpp"
+#include "actors/core/room/order_changes.hpp"
 
 namespace vigie::room {
 namespace {
@@ -81,7 +82,7 @@ std::vector<SessionId> end_cancelled(Context& ctx, Exam& exam, std::string reaso
   const FedTime asked_at = exam.cancel_asked_at;
   forget_cancel(exam);
   if (levels::delivers_ending_notice(ctx.level())) exam.cancel_asked_at = asked_at;
-  set_flag(exam, ExamFlag::unacked_change, false);
+  clear_unacked(exam);
   enter(ctx, exam, ExamState::cancelled);
   record(ctx, exam, EventKind::exam_cancelled, exam.reason).session = session;
   owe_ending_notice(ctx, exam);

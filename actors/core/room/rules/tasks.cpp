@@ -7,6 +7,7 @@
 #include "actors/core/room/late_reports.hpp"
 #include "actors/core/room/local_rules.hpp"
 #include "actors/core/room/lost_centres.hpp"
+#include "actors/core/room/order_changes.hpp"
 
 namespace vigie::room {
 namespace {
@@ -43,6 +44,7 @@ void close_task(Context& ctx, Exam& exam, TaskKind kind) {
   const auto at = find_task(exam.tasks, kind);
   if (at == exam.tasks.end()) return;
   exam.tasks.erase(at);
+  if (kind == TaskKind::review_change) exam.stops.unreviewed = {};
   record(ctx, exam, EventKind::task_closed, std::string(name_of(kind)));
 }
 
@@ -84,6 +86,10 @@ Answer on_close_task(Context& ctx, const CloseTask& command) {
   const auto task = find_task(found->tasks, is_known ? command.task : TaskKind::none);
   if (task == found->tasks.end()) return refuse(Errc::wrong_state, Why::no_task);
   if (!may_close(ctx.role, owner_of(task->kind))) return refuse(Errc::unauthorised);
+  const bool is_change =
+      task->kind == TaskKind::review_change || task->kind == TaskKind::ack_change;
+  if (is_change && has_changed_since(ctx, *found, command.revision))
+    return refuse(Errc::stale, Why::changed_again);
   Exam& exam = ctx.state.edit_exam(found->id);
   note(ctx, exam, EventKind::task_closed, command.reason);
   if (command.task == TaskKind::study_identity || command.task == TaskKind::study_offered) {
@@ -94,7 +100,7 @@ Answer on_close_task(Context& ctx, const CloseTask& command) {
   if (command.task == TaskKind::call_technologist) exam.protocol_acked = exam.protocol_version;
   if (command.task == TaskKind::critical_result) set_flag(exam, ExamFlag::critical, false);
   if (command.task == TaskKind::identity) set_flag(exam, ExamFlag::other_patient, false);
-  if (command.task == TaskKind::ack_change) set_flag(exam, ExamFlag::unacked_change, false);
+  if (command.task == TaskKind::ack_change) clear_unacked(exam);
   if (command.task == TaskKind::urgency_asked) set_flag(exam, ExamFlag::urgency_lowered, false);
   if (command.task == TaskKind::settle_late) settle_disputed_reports(ctx, exam);
   if (command.task == TaskKind::local_conflict) settle_conflict(exam);

@@ -1,0 +1,74 @@
+// How much a change of an order matters. The entry node decides that from the patient payload
+// (messages/clinical). The room cannot read the payload, and acts on the result from level 10 on.
+#pragma once
+
+#include <cstdint>
+#include <string_view>
+#include <vector>
+
+#include "messages/types/set.hpp"
+
+namespace vigie {
+
+// The numbers of both enumerations are stable on disk and on the wire.
+
+enum class Impact : std::uint8_t {
+  unassessed,  ///< the room compares side, procedure, modality and region itself
+  quiet,       ///< the data is updated, without a flag, a notice or a timeline item
+  inform,      ///< the change is shown
+  stop         ///< a regulator reviews it, and the technologist or reader acknowledges it
+};
+
+/// What a change is about.
+enum class Concern : std::uint8_t {
+  side,
+  procedure,
+  modality,
+  region,
+  injection,
+  patient,
+  hazard,
+  cancellation,
+  urgency,
+  question,
+  status,   ///< not done, reported elsewhere, postponed, or the patient has left
+  contact,  ///< the number to call back
+  other,
+  set_aside  ///< the message was not applied; the other concerns say what it would have changed
+};
+using Concerns = Set<Concern>;
+
+struct Assessment {
+  Impact impact = Impact::unassessed;
+  Concerns concerns = {};  ///< of the differences that have this impact
+  /// The patient, or a number by which the hospital files the report, became known or changed.
+  bool changes_filing = false;
+
+  /// Keeps the higher impact, with its concerns.
+  constexpr void add(const Assessment& other) {
+    changes_filing = changes_filing || other.changes_filing;
+    if (other.impact > impact) *this = {other.impact, {}, changes_filing};
+    if (other.impact == impact) concerns = concerns | other.concerns;
+  }
+  constexpr void add(Impact more, Concern concern) { add({more, Concerns::of(concern)}); }
+  bool operator==(const Assessment&) const = default;
+};
+
+/// The changes with Impact::stop that an exam has had.
+struct Stops {
+  std::uint32_t count = 0;
+  Concerns all = {};         ///< of those in this room: a local room's copy starts without any
+  Concerns unacked = {};     ///< why the exam has ExamFlag::unacked_change
+  Concerns unreviewed = {};  ///< what no regulator is known to have seen
+
+  /// Shown with the exam, and repeated by a command that relies on what was shown. Never 0.
+  std::uint32_t revision() const { return count + 1; }
+  bool operator==(const Stops&) const = default;
+};
+
+std::string_view name_of(Impact impact);
+std::string_view name_of(Concern concern);
+/// In the order of their numbers.
+std::vector<Concern> list_of(Concerns concerns);
+
+}  // namespace vigie
