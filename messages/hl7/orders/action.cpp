@@ -156,7 +156,40 @@ Control control_of(const Group& group, Action action) {
                 action == Action::acquisition_started ||
                 (action == Action::status && status == "SC");
   out.is_held = !out.goes_on && (action == Action::hold || status == "HD");
+  out.is_complete = action == Action::submit && status == "CM";
   return out;
+}
+
+void add_result_status(const Group& group, Action action, std::vector<ContextItem>& context) {
+  if (action == Action::submit || action == Action::cancel) return;
+  const std::string status = status_of(group.text(group.obr, 25));
+  if (status == "X" || status == "CA" || status == "DC") {
+    context.push_back({std::string(status_code), std::string(not_done_text)});
+  } else if (status == "F" || status == "C" || status == "P") {
+    context.push_back({std::string(status_code), std::string(reported_text)});
+  }
+}
+
+void add_end_of_stay(const Group& group, std::string_view trigger,
+                     std::vector<ContextItem>& context) {
+  const auto add = [&](std::string_view text) {
+    context.push_back({std::string(stay_code), std::string(text)});
+  };
+  // ZFM-2 is the French discharge mode; PV1-36 is from HL7 table 0112.
+  const std::string mode = group.message->get("ZFM", 2), disposition = group.text(group.pv1, 36);
+  const bool is_dead = group.text(group.pid, 30) == "Y" || !group.text(group.pid, 29).empty();
+  if (is_dead || (trigger == "A03" && (mode == "9" || disposition == "20"))) {
+    add(death_text);
+  } else if (trigger == "A03") {
+    const bool is_transfer =
+        mode == "7" || disposition == "02" || !group.text(group.pv1, 37).empty();
+    add(is_transfer ? "patient transféré dans un autre établissement"
+                    : "patient sorti de l'hôpital");
+  } else if (trigger == "A21") {
+    add("patient absent de l'hôpital (permission ou transfert provisoire)");
+  } else if (trigger == "A13" || trigger == "A22" || trigger == "A52") {
+    add({});  // the patient is back, or never left
+  }
 }
 
 std::optional<Action> by_procedure(std::string_view code) {

@@ -5,6 +5,7 @@
 #include <optional>
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "messages/hl7/orders/order.hpp"
 #include "messages/hl7/syntax/group.hpp"
@@ -42,8 +43,20 @@ struct Control {
   bool is_replacement = false;  ///< RO
   bool is_held = false;         ///< HD, or ORC-5 HD
   bool goes_on = false;         ///< RL, or an ORC-5 that an order on hold cannot have
+  bool is_complete = false;     ///< NW with ORC-5 CM
 };
 Control control_of(const Group& group, Action action);
+
+/// Codes of the context items that say what became of the exam, and of the patient's stay.
+inline constexpr std::string_view status_code = "status", stay_code = "stay";
+inline constexpr std::string_view not_done_text = "examen non réalisé, selon l'hôpital",
+                                  reported_text = "examen déjà interprété, selon l'hôpital",
+                                  death_text = "patient décédé, selon l'hôpital";
+/// Adds what OBR-25 says of an exam that was ordered before.
+void add_result_status(const Group& group, Action action, std::vector<ContextItem>& context);
+/// Adds that the patient has left or died. An ordinary movement adds nothing.
+void add_end_of_stay(const Group& group, std::string_view trigger,
+                     std::vector<ContextItem>& context);
 
 /// What OBR-4.1 of profile tlr says; nullopt: nothing that decides.
 std::optional<Action> by_procedure(std::string_view code);

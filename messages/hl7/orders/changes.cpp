@@ -240,6 +240,12 @@ void record_change(Sealed& sealed, std::string_view label, std::string_view befo
   bound_history(sealed.context);
 }
 
+bool is_side_disputed(const Sealed& sealed) {
+  return std::ranges::any_of(sealed.context, [](const ContextItem& item) {
+    return item.code == "precaution" && item.text.starts_with(side_warning);
+  });
+}
+
 ContextItem outdated_item(std::string_view label, std::string_view value) {
   return {std::string(outdated_code), std::string(label)
                                           .append(after_label)

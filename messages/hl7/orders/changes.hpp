@@ -17,6 +17,9 @@ inline constexpr std::string_view changed_code = "changed", outdated_code = "out
 void record_change(Sealed& sealed, std::string_view label, std::string_view before,
                    std::string_view after);
 
+/// The order contradicts itself about the side, or another message contradicts the order.
+bool is_side_disputed(const Sealed& sealed);
+
 /// An `outdated` item.
 ContextItem outdated_item(std::string_view label, std::string_view value);
 /// All of `said`, for people, if a part of it is not in `kept`; else empty, as for an unnamed

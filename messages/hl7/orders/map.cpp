@@ -81,6 +81,7 @@ void read_patient_event(const Group& group, std::string_view trigger, Sealed& se
     }
   }
   sealed.context = context_of_record(group);
+  add_end_of_stay(group, trigger, sealed.context);
   sealed.attachments = attachments_of(group);
   if (states_identity) sealed.record_time = order.time;
   if (!sealed.context.empty()) sealed.facts_time = order.time;
@@ -292,6 +293,7 @@ void seal_rest(const Group& group, const Order& order, Control control, Sealed& 
     out.context.push_back(
         {std::string(hold_code), std::string(control.is_held ? held_text : released_text)});
   }
+  add_result_status(group, order.action, out.context);
   show_side(laterality, out.context);
   out.version = {laterality.side, laterality.origin, order.request.modality, order.request.region};
   if (order.states_order) out.order_time = order.time;
@@ -315,9 +317,11 @@ Checked<Order> map_group(const Group& group, const Kind& kind, Day today) {
   out.states_order = control.states_order;
   out.is_replaced = control.is_replaced;
   out.is_replacement = control.is_replacement;
+  out.is_complete = control.is_complete;
   out.time = time_of(group, group.orc, 9);
   out.can_be_request = group.pid != nullptr && group.obr != nullptr;
   out.message_id = group.message->text(&group.message->msh(), 10, 0);
+  out.sender = group.text(&group.message->msh(), 3);
   if (auto refusal = fill_key(group, out)) {
     return *std::move(refusal);
   }
@@ -342,6 +346,7 @@ Checked<Order> map_patient(const Group& group, const Kind& kind, Day today) {
   Order out;
   out.time = time_of(group, group.message->find("EVN"), 2);
   out.message_id = group.message->text(&group.message->msh(), 10, 0);
+  out.sender = group.text(&group.message->msh(), 3);
   if (auto refusal = fill_key(group, out)) {
     return *std::move(refusal);
   }

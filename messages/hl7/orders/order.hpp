@@ -106,6 +106,8 @@ struct Order {
   bool is_replaced = false;     ///< a cancel by ORC-1 RP
   bool is_replacement = false;  ///< a request by ORC-1 RO
   std::optional<MovedStay> moved;
+  std::string sender = {};   ///< MSH-3.1; empty for a client's order
+  bool is_complete = false;  ///< a new order whose images are already made (NW with ORC-5 CM)
 };
 /// It comes from an ADT message.
 inline bool is_about_patient(Action action) {

@@ -118,6 +118,14 @@ std::string attachment_note(const Attachment& a) {
          '\t' + without_tabs(a.sha256) + '\t';
 }
 
+std::string three_numbers(std::uint32_t a, std::uint32_t b, std::uint32_t c) {
+  return std::to_string(a) + '|' + std::to_string(b) + '|' + std::to_string(c);
+}
+
+std::string time_text(const MessageTime& time) {
+  return time.event.substr(0, time_bytes) + '|' + time.sent.substr(0, time_bytes);
+}
+
 std::string fixed_part(const Sealed& sealed) {
   std::string out(first_line);
   for (const auto& [key, member] : header_fields) {
@@ -133,6 +141,9 @@ std::string fixed_part(const Sealed& sealed) {
   put(out, "id.by_record", sealed.by_record ? "1" : "");
   for (const auto& [key, member] : requester_fields) {
     put(out, key, sealed.requester.*member);
+  }
+  for (const auto& [concern, text, sender] : sealed.unapplied) {
+    put(out, "unapplied", three_numbers(static_cast<std::uint32_t>(concern), text, sender));
   }
   return out;
 }
@@ -164,12 +175,24 @@ bool put_context(std::string& out, const std::vector<ContextItem>& items, std::s
   return cut;
 }
 
+/// All or nothing, because its lines refer to each other.
+void put_provenance(std::string& out, const Provenance& provenance) {
+  std::string lines;
+  for (const auto& [name, order, record, facts] : provenance.senders) {
+    put(lines, "sent.by",
+        std::to_string(name) + '|' + time_text(order) + '|' + time_text(record) + '|' +
+            time_text(facts));
+  }
+  for (const auto& [topic, value, known_to] : provenance.former) {
+    put(lines, "sent.former", three_numbers(topic, value, known_to));
+  }
+  for (const Digest message : provenance.messages) put(lines, "sent.id", std::to_string(message));
+  if (out.size() + lines.size() <= limits::sealed_bytes) out += lines;
+}
+
 void put_trailer(std::string& out, const Sealed& sealed) {
   for (const auto& [key, member] : time_fields) {
-    const MessageTime& time = sealed.*member;
-    if (time) {
-      put(out, key, time.event.substr(0, time_bytes) + '|' + time.sent.substr(0, time_bytes));
-    }
+    if (sealed.*member) put(out, key, time_text(sealed.*member));
   }
   const OrderVersion& version = sealed.version;
   const auto number = [](auto value) { return std::to_string(static_cast<int>(value)); };
@@ -185,23 +208,30 @@ void put_trailer(std::string& out, const Sealed& sealed) {
     put(line, key, sealed.imaging.*member);
     if (out.size() + line.size() <= limits::sealed_bytes) out += line;
   }
+  put_provenance(out, sealed.provenance);
+}
+
+std::uint32_t stored_number(std::string_view text, int index) {
+  const std::string_view digits = piece(text, '|', index);
+  std::uint32_t number = 0;
+  const auto read = std::from_chars(digits.data(), digits.data() + digits.size(), number);
+  return read.ec == std::errc{} ? number : 0;
+}
+
+MessageTime stored_time(std::string_view text, int index) {
+  return {std::string(piece(text, '|', index)), std::string(piece(text, '|', index + 1))};
 }
 
 /// Piece `index` of `text` as an enumerator; one that this release does not know is 0.
 template <class Enum>
 Enum enumerator_in(std::string_view text, int index, Enum last) {
-  const std::string_view digits = piece(text, '|', index);
-  unsigned number = 0;
-  const auto read = std::from_chars(digits.data(), digits.data() + digits.size(), number);
-  const bool is_known = read.ec == std::errc{} && number <= static_cast<unsigned>(last);
-  return is_known ? static_cast<Enum>(number) : Enum{};
+  const std::uint32_t number = stored_number(text, index);
+  return number <= static_cast<std::uint32_t>(last) ? static_cast<Enum>(number) : Enum{};
 }
 
 void read_trailer(std::string_view key, const std::string& value, Sealed& out) {
   for (const auto& [name, member] : time_fields) {
-    if (name == key) {
-      out.*member = {std::string(piece(value, '|', 1)), std::string(piece(value, '|', 2))};
-    }
+    if (name == key) out.*member = stored_time(value, 1);
   }
   for (const auto& [name, member] : imaging_fields) {
     if (name == key) out.imaging.*member = value;
@@ -214,6 +244,14 @@ void read_trailer(std::string_view key, const std::string& value, Sealed& out) {
     out.feed_charset = value;
   } else if (key == "sent.repertoire") {
     out.repertoire = value;
+  } else if (key == "sent.by") {
+    out.provenance.senders.push_back({stored_number(value, 1), stored_time(value, 2),
+                                      stored_time(value, 4), stored_time(value, 6)});
+  } else if (key == "sent.former") {
+    out.provenance.former.push_back(
+        {stored_number(value, 1), stored_number(value, 2), stored_number(value, 3)});
+  } else if (key == "sent.id") {
+    out.provenance.messages.push_back(stored_number(value, 1));
   }
 }
 
@@ -280,6 +318,9 @@ bool read_line(std::string_view line, Sealed& out) {
     read_trailer(key, value, out);
   } else if (key == "att") {
     return read_attachment(value, out.attachments.emplace_back());
+  } else if (key == "unapplied") {
+    out.unapplied.push_back({enumerator_in(value, 1, Concern::set_aside), stored_number(value, 2),
+                             stored_number(value, 3)});
   } else if (key == "cut") {
     out.cut = true;
   } else if (key == "id.validated") {
@@ -292,6 +333,19 @@ bool read_line(std::string_view line, Sealed& out) {
     read_field(requester_fields, key, value, out.requester);
   }
   return true;
+}
+
+std::vector<std::string> other_given_names(const Sealed& sealed) {
+  constexpr std::size_t names_max = 4;
+  std::vector<std::string> out;
+  if (sealed.identity.given.empty()) return out;
+  for (const std::string_view name : split(piece(sealed.pid, '|', 6), '~', names_max)) {
+    for (const int component : {2, 3}) {
+      const std::string_view given = piece(name, '^', component);
+      if (given.size() > 2 && given != sealed.identity.given) out.emplace_back(given);
+    }
+  }
+  return out;
 }
 
 }  // namespace
@@ -354,6 +408,7 @@ Result<Sealed> unseal(std::string_view bytes) {
     }
     bytes.remove_prefix(std::min(end + 1, bytes.size()));
   }
+  out.identity.other_given = other_given_names(out);
   return out;
 }
 

@@ -10,6 +10,7 @@
 #include <string_view>
 #include <vector>
 
+#include "messages/types/assessment.hpp"
 #include "messages/types/exam.hpp"
 #include "messages/types/result.hpp"
 
@@ -47,6 +48,9 @@ struct Identity {
   std::string status;                         ///< PID-32, as sent
   std::string visit;                          ///< PV1-19, else PID-18
   bool validated = false;
+  /// The other given names in PID-5, such as the one in daily use. unseal() reads them from the
+  /// PID.
+  std::vector<std::string> other_given = {};
   bool operator==(const Identity&) const = default;
 };
 /// Of whatever kind; else it is known by number at most.
@@ -89,6 +93,35 @@ struct ImagingFacts {
   bool operator==(const ImagingFacts&) const = default;
 };
 
+/// A short hash by which a sender, a message or a value is recognised within one exam.
+using Digest = std::uint32_t;
+
+/// Something that a message asked for, that was not applied, and that a person must look at.
+struct Unapplied {
+  Concern concern = Concern::other;
+  Digest text = 0;    ///< of the context item that describes it
+  Digest sender = 0;  ///< that disputes the side; else 0
+  bool operator==(const Unapplied&) const = default;
+};
+
+/// Which of the hospital's systems has said what about an exam: see orders/provenance.hpp.
+struct Provenance {
+  struct Sender {
+    Digest name = 0;
+    MessageTime order_time = {}, record_time = {}, facts_time = {};  ///< as in Sealed
+    bool operator==(const Sender&) const = default;
+  };
+  struct FormerValue {
+    Digest topic = 0, value = 0;
+    std::uint32_t known_to = 0;  ///< bit N: senders[N] has stated the value that replaced it
+    bool operator==(const FormerValue&) const = default;
+  };
+  std::vector<Sender> senders;
+  std::vector<FormerValue> former;
+  std::vector<Digest> messages;  ///< the last ones that were merged
+  bool operator==(const Provenance&) const = default;
+};
+
 /// Echo fields are raw, under the usual separators |^~\&; the others are plain text.
 struct Sealed {
   std::string sending_application, sending_facility;      ///< MSH-3, 4 of the order
@@ -119,7 +152,9 @@ struct Sealed {
   std::string feed_charset;
   /// The characters that its reports may use: see repertoire_stamp(). Empty: the common Latin ones.
   std::string repertoire;
-  ImagingFacts imaging;  ///< each is left out if the clinical context leaves no room for it
+  ImagingFacts imaging;        ///< each is left out if the clinical context leaves no room for it
+  Provenance provenance = {};  ///< likewise
+  std::vector<Unapplied> unapplied = {};  ///< part of the content, and never cut
   bool operator==(const Sealed&) const = default;
 };
 
@@ -135,10 +170,11 @@ Result<Sealed> unseal(std::string_view bytes);
 /// Likewise; of what cannot be opened, nothing.
 Sealed unsealed(std::string_view bytes);
 
-/// In which respect a message is older than what is stored.
+/// In which respect a message is older than its sender's earlier messages.
 struct Lateness {
-  bool order = false;  ///< it overwrites nothing
-  bool facts = false;  ///< it overwrites no fact about the patient (creatinine, pregnancy...)
+  bool order = false;   ///< it overwrites nothing
+  bool facts = false;   ///< it overwrites no fact about the patient (creatinine, pregnancy...)
+  bool record = false;  ///< it does not overwrite the identity
 };
 
 /// `newer` over `base`, of one patient: an echo field that `newer` has replaces, unless it is only
