@@ -102,12 +102,13 @@ std::string_view name_of(DeliveryStatus value);
 /// @name Delivery
 struct DeliveryRow {
   std::string recipient;  ///< The feed's name. @tracked
-  ReportVersion version;  ///< 0 for the notice of a refusal or cancellation. @tracked
+  ReportVersion version;  ///< 0: a preliminary report, a refusal or a cancellation. @tracked
   std::string owner;      ///< The delivering centre. @tracked
   DeliveryStatus state = DeliveryStatus::unrecognised;  ///< @tracked
   UtcTime since;                                        ///< @tracked
   /// The hospital's answer; only its code if you may not see the patient. @tracked
   std::string detail;
+  bool preliminary = false;  ///< @sparse @tracked
   Extras extras = {};
 };
 

@@ -94,6 +94,17 @@ struct CentreIncident {
   Extras extras = {};
 };
 
+struct RefusedMessage {
+  DirectoryName establishment;  ///< Empty if the message names no known hospital.
+  std::string feed;
+  std::string phone;    ///< The hospital's.
+  std::string control;  ///< ORC-1, if it could be read.
+  std::string order;    ///< The order's number, if it could be read.
+  std::string reason;   ///< What was refused and why, in French.
+  UtcTime since;
+  Extras extras = {};
+};
+
 enum class FeedState : std::uint8_t {
   unrecognised,
   failed,
@@ -145,6 +156,9 @@ struct Incidents {
   std::vector<WaitingExam> images;      ///< Exams whose images are not arriving.
   std::vector<TaskIncident> tasks;      ///< Support's tasks, and those that result from an outage.
   std::vector<CentreIncident> centres;  ///< Centres in trouble.
+  /// Refused HL7 messages, until they get through, a regulator dismisses them or a day has passed.
+  /// @optional
+  std::vector<RefusedMessage> refused;
   /// Only in a local room. Unsigned exams whose transfer to the shared room has not ended.
   std::optional<std::vector<MovedIncident>> moved;
   std::optional<std::vector<FeedRow>> feeds;  ///< Only with the argument `feeds`. @no_api

@@ -46,8 +46,9 @@ bool has_word_of(std::span<const std::string_view> beginnings, const std::string
 }
 
 /// By the error code (HL7 table 0357), else by the words of the hospital's text.
-/// @param ack An answer with MSA-1 AE, AR, CE or CR.
 Rejection rejection_in(const hl7::AckReading& ack) {
+  // The hospital has taken this MSH-10, and could acknowledge a retry as a duplicate.
+  if (ack.has_positive_code()) return Rejection::permanent;
   const std::string words = ' ' + hl7::capitals(ack.text);
   const auto is_its_error = [&](std::string_view error) { return error == ack.error; };
   if (std::ranges::any_of(temporary_errors, is_its_error) || has_word_of(temporary_words, words)) {

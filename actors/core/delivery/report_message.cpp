@@ -120,7 +120,6 @@ Result<std::string> sealed_of(const Exam& exam) {
   const OrderKey& key = exam.request.key;
   hl7::Sealed sealed;
   sealed.orc2 = sealed.obr2 = plain(key.number) + "^" + plain(key.authority);
-  if (!exam.request.accessions.empty()) sealed.obr18 = plain(exam.request.accessions.front());
   return hl7::seal(std::move(sealed));
 }
 
@@ -129,6 +128,7 @@ Result<Outgoing> build(const Exam& exam, hl7::ReportContent content, const hl7::
   content.studies = exam.request.studies;
   content.procedure = exam.request.procedure;
   content.side = exam.request.side;
+  if (!exam.request.accessions.empty()) content.accession = exam.request.accessions.front();
   const auto sealed = sealed_of(exam);
   if (!sealed) return sealed.error();
   auto bytes = hl7::build_report(*sealed, content, feed, history);

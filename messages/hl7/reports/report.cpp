@@ -253,7 +253,7 @@ class ReportWriter {
         .set(16, answer                              ? xcn(reader)
                  : is_tlr() && sealed_.obr16.empty() ? sealed_.orc12
                                                      : sealed_.obr16)
-        .set(18, sealed_.obr18)
+        .set(18, either(sealed_.obr18, plain(content_.accession)))
         .set(19, sealed_.obr19)
         .set(21, has_filler_number() ? plain(content_.exam_number) : "")
         .set(24, sealed_.obr24)

@@ -69,6 +69,7 @@ struct ReportContent {
   std::string recourse;    ///< centre and phone, of refused
   std::string cda;         ///< document bytes; empty: made of `document`
   ReportDocument document;
+  std::string accession = {};  ///< for an order that has no OBR-18 to echo
 };
 
 /// The events before and after a report that an ORU mentions in addition to its text.

@@ -164,9 +164,9 @@ std::string_view code_of(const Header& header, bool success) {
 }
 
 /// From the first of MSA-3, ERR-8, ERR-3 that says something.
-std::string text_of(const Message& message, const Segment* msa) {
-  for (const std::string& text : {message.text(msa, 3, 0), message.get("ERR", 8),
-                                  message.get("ERR", 3, 1, 2), message.get("ERR", 1, 1, 4, 2)}) {
+std::string text_of(const Message& message, const Segment* msa, const Segment* err) {
+  for (const std::string& text : {message.text(msa, 3, 0), message.text(err, 8),
+                                  message.text(err, 3, 2), message.text(err, 1, 4, 2)}) {
     if (!text.empty()) {
       return std::string(truncate(text, limits::name_bytes));
     }
@@ -175,8 +175,8 @@ std::string text_of(const Message& message, const Segment* msa) {
 }
 
 /// Of table 0357 or the hospital's own.
-std::string error_of(const Message& message) {
-  for (const std::string& number : {message.get("ERR", 3), message.get("ERR", 1, 1, 4)}) {
+std::string error_of(const Message& message, const Segment* err) {
+  for (const std::string& number : {message.text(err, 3), message.text(err, 1, 4)}) {
     const bool is_number =
         std::all_of(number.begin(), number.end(), [](char c) { return c >= '0' && c <= '9'; });
     if (!number.empty() && number.size() <= error_digits_max && is_number) {
@@ -184,6 +184,17 @@ std::string error_of(const Message& message) {
     }
   }
   return {};
+}
+
+/// The first ERR that is more than a warning. Before version 2.5 it has a code, but no severity.
+const Segment* first_error(const Message& message) {
+  for (const Segment& segment : message.segments()) {
+    if (segment.name != "ERR") continue;
+    const std::string severity = message.text(&segment, 4);
+    const bool has_code = error_of(message, &segment).find_first_not_of('0') != std::string::npos;
+    if (severity == "E" || severity == "F" || (severity.empty() && has_code)) return &segment;
+  }
+  return nullptr;
 }
 
 AckClass meaning_of(std::string_view code) {
@@ -223,10 +234,13 @@ AckReading parse_ack(std::string_view frame, std::string_view expected_id, const
   const Segment* msa = message->find("MSA");
   out.code = message->text(msa, 1);
   out.control_id = message->text(msa, 2, 0);
-  out.error = error_of(*message);
-  out.text = text_of(*message, msa);
+  const Segment* error = first_error(*message);
+  const bool is_contradicted = error != nullptr && out.has_positive_code();
+  if (error == nullptr) error = message->find("ERR");
+  out.error = error_of(*message, error);
+  out.text = text_of(*message, is_contradicted ? nullptr : msa, error);
   if (expected_id.empty() || out.control_id == expected_id) {
-    out.meaning = meaning_of(out.code);
+    out.meaning = is_contradicted ? AckClass::failed : meaning_of(out.code);
   }
   return out;
 }

@@ -42,7 +42,7 @@ Refusal clinical_refusal(std::string text);
 enum class AckClass : std::uint8_t {
   delivered,    ///< AA
   waiting,      ///< CA: it is kept; the application may still refuse it
-  failed,       ///< AE, CE, CR: delivery::rejection_in() decides whether it is retried
+  failed,       ///< AE, CE, CR, or AA or CA with an error: see delivery::rejection_in()
   retry_later,  ///< AR: back off, the same MSH-10
   mismatch,     ///< another MSA-2, or not an answer: close, reconnect, send again
 };
@@ -52,6 +52,11 @@ struct AckReading {
   std::string code;        ///< MSA-1
   std::string error;       ///< ERR-3 or ERR-1, its number alone: digits, or nothing
   std::string text;        ///< MSA-3, ERR-8 or ERR-3; at most limits::name_bytes
+
+  bool has_positive_code() const { return code == "AA" || code == "CA"; }
+  bool is_rejection() const {
+    return meaning == AckClass::failed || meaning == AckClass::retry_later;
+  }
 };
 /// @param expected_id What MSA-2 must be. Empty: whatever it is.
 AckReading parse_ack(std::string_view frame, std::string_view expected_id, const Feed& feed);

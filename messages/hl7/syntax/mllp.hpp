@@ -13,6 +13,9 @@
 
 namespace vigie::hl7 {
 
+/// In MLLP release 2, a frame with one of these confirms or refuses the receipt of another.
+inline constexpr std::string_view mllp_ack = "\x06", mllp_nak = "\x15";
+
 /// Cuts a connection's bytes into messages. One per connection.
 class MllpReader {
  public:
