@@ -17,6 +17,7 @@ from clients import Client, HeldReader, stop_all
 from demonstration import SITES, TIMEOUT, Demonstration
 from federation import Trouble, wait_until
 from history import Failure
+from hospitals.traffic import Message
 from report import Teller, centre_table, tally, timeline_table
 from scenes import Scenes
 from senders import Senders
@@ -37,9 +38,9 @@ class Story:
         self.early: dict[int, HeldReader] = {}
         self.late: dict[int, Client] = {}
         self.people: dict[int, dict] = {}
-        self.warm_up: list[generator.Message] = []
-        self.star: generator.Message | None = None
-        self.evening: list[generator.Message] = []
+        self.warm_up: list[Message] = []
+        self.star: Message | None = None
+        self.evening: list[Message] = []
         self.star_exam, self.star_reader = "", 0
         self.evening_exams = self.evening_reports = 0
         self.failures: list[Failure] = []
@@ -110,13 +111,11 @@ class Story:
         if self.options.orders:
             self.plan_from_file(self.options.orders)
             return
-        evening = generator.Evening(self.options.seed, generator.DEMO_HOSPITALS)
-        messages = evening.write(60, EVENING_SECONDS, generator.WARM_UP, generator.STAR)
+        messages = [message for _, message in generator.evening(self.options.seed, 60, EVENING_SECONDS)]
         count = len(generator.WARM_UP)
         self.warm_up, self.star = messages[:count], messages[count]
         self.evening = messages[count + 1:]
-        self.tell("hospitals", f"will send 60 orders in {len(messages)} HL7 messages "
-                               f"(seed {self.options.seed})")
+        self.tell("hospitals", f"will send {len(messages)} orders by HL7 (seed {self.options.seed})")
 
     def plan_from_file(self, path: str) -> None:
         """Marseille's exam is the first new order of a hospital of Marseille; up to six new orders
@@ -127,13 +126,13 @@ class Story:
             raise Trouble(f"{path}: no message in it (0x0B message 0x1C 0x0D, or bare MSH lines)")
         new = [m for m in found if m.orders]
         readable = [m for m in new if b"|US" not in m.payload and b"^US^" not in m.payload] or new
-        stars = [m for m in readable if m.door == "marseille"] or readable
+        stars = [m for m in readable if m.centre == "marseille"] or readable
         if not stars:
             raise Trouble(f"{path}: no new order (ORC-1 NW) in it")
         self.star = stars[0]
         first = found.index(self.star)
         alone = {m.hospital for m in found[:first]}
-        self.warm_up = [m for m in new if m.door != "bordeaux" and m.hospital != self.star.hospital
+        self.warm_up = [m for m in new if m.centre != "bordeaux" and m.hospital != self.star.hospital
                         and m is next(n for n in found if n.hospital == m.hospital)][:6]
         taken = {id(m) for m in self.warm_up} | {id(self.star)}
         self.evening = [m for m in found if id(m) not in taken]
@@ -142,16 +141,15 @@ class Story:
         self.tell("hospitals", f"{len(found)} messages with {sum(len(m.orders) for m in found)} new "
                                f"orders from {path}")
 
-    def message_of(self, text: bytes) -> generator.Message:
+    def message_of(self, text: bytes) -> Message:
         field = lambda name, n: hl7_text.field(text, name, n)
         names = [field("ORC", 21).split("^")[0], *field("ORC", 21).split("^")[9:10],
                  field("MSH", 4).split("^")[0], (field("PV1", 3).split("^") + [""] * 4)[3],
                  field("ORC", 17).split("^")[0]]
         place = self.federation.establishment_of(names) or generator.STAR
         what = " ".join(hl7_text.field(text, "MSH", 9).split("^")[:2])
-        return generator.Message(0.0, place, self.federation.home_of(place),
-                                 hl7_text.control_id(text), tuple(hl7_text.new_orders(text)),
-                                 what, False, text)
+        return Message(place, self.federation.home_of(place), hl7_text.control_id(text),
+                       tuple(hl7_text.new_orders(text)), what, text)
 
     def name(self, person: int) -> str:
         return self.people[person]["name"]

@@ -9,6 +9,8 @@ from clients import Client, HeldReader, stop_all
 from demonstration import SITES, TIMEOUT, Demonstration
 from federation import Trouble, wait_until
 from federation.cut import shorten_timers, wait_for_state
+from hospitals.catalogue import STROKE
+from hospitals.traffic import Message
 from senders import Senders
 
 CENTRE, OTHERS = SITES[2], SITES[:2]
@@ -16,14 +18,13 @@ READER, REGULATOR, ORDER = 107, "201", "AUTONOMIE-1"
 TIMER_SECONDS = 3
 
 
-def message(control: str, status: str, what: str) -> generator.Message:
+def message(control: str, status: str, what: str) -> Message:
     text = "\r".join((
         f"MSH|^~\\&|RIS|{generator.STAR}|VIGIE|GARDE|||ORM^O01|{ORDER}-{control}|P|2.5.1",
         f"PID|1||990001^^^{generator.STAR}^PI||EXEMPLE^Camille||19510412|F",
         f"ORC|{control}|{ORDER}|||{status}",
-        f"OBR|1|{ORDER}||{generator.STROKE.ccam}^{generator.STROKE.text}^CCAM|S{'|' * 19}CT", ""))
-    return generator.Message(0, generator.STAR, CENTRE, f"{ORDER}-{control}", (ORDER,), what, True,
-                             text.encode())
+        f"OBR|1|{ORDER}||{STROKE.ccam}^{STROKE.label}^CCAM|S{'|' * 19}CT", ""))
+    return Message(generator.STAR, CENTRE, f"{ORDER}-{control}", (ORDER,), what, text.encode())
 
 
 def restart(federation: Demonstration, *sites: str) -> None:

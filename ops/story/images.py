@@ -12,15 +12,18 @@ from clients import Client
 from demonstration import TIMEOUT, Demonstration
 from federation import ASSISTANT, Trouble, gateway, phantom, wait_until
 from federation.orthanc import Orthanc
+from hospitals.catalogue import HEAD
+from hospitals.styles import ENCODINGS
+from hospitals.traffic import Message
 from report import Teller
 
 ISSUER, QUIET = "CH-GAP", "3 s"
 SLICES = 24
 
 
-def study_of(star: generator.Message) -> phantom.Study:
+def study_of(star: Message) -> phantom.Study:
     """A new study of the patient of `star`."""
-    charset = generator.CHARSETS.get(hl7_text.field(star.payload, "MSH", 18), "latin-1")
+    charset = ENCODINGS.get(hl7_text.field(star.payload, "MSH", 18), "latin-1")
 
     def pid(number: int) -> list[str]:
         text = hl7_text.field(star.payload, "PID", number).encode("latin-1").decode(charset, "replace")
@@ -31,11 +34,11 @@ def study_of(star: generator.Message) -> phantom.Study:
 def order_of(study: phantom.Study) -> bytes:
     """It names no study UID, so the gateway has to find the study by its accession number."""
     obr = [""] * 25
-    obr[:5] = ["OBR", "1", "CTRL0001^RIS", "", f"{generator.HEAD.ccam}^{generator.HEAD.text}^CCAM"]
+    obr[:5] = ["OBR", "1", "CTRL0001^RIS", "", f"{HEAD.ccam}^{HEAD.label}^CCAM"]
     obr[13], obr[18], obr[24] = "Aggravation neurologique après thrombolyse", study.accession, "CT"
     return "\r".join((
         "MSH|^~\\&|RIS|CHGAP|VIGIE|GARDE|||ORM^O01|CTRL0001|P|2.5.1|||||FRA|UNICODE UTF-8",
-        f"PID|||{study.patient_number}^^^IPP^PI||{study.name}^^^^^D||{study.birth_date}|{study.sex}",
+        f"PID|||{study.patient_number}^^^CHGAP^PI||{study.name}^^^^^D||{study.birth_date}|{study.sex}",
         "PV1||E|URG",
         "ORC|NW|CTRL0001^RIS|||||1^^^^^S|||||99900001234^RÉMY^Claire^^^DR||0400000101",
         "|".join(obr), "")).encode()
@@ -67,7 +70,7 @@ def accept(federation: Demonstration, exam: str) -> None:
         regulator.end(TIMEOUT)
 
 
-def play(federation: Demonstration, teller: Teller, star: generator.Message) -> str:
+def play(federation: Demonstration, teller: Teller, star: Message) -> str:
     """@return The exam, READY and without a reader."""
     teller.act("Images: the Marseille patient gets worse, and has a second CT")
     orthanc, study = start_pacs(federation, teller), study_of(star)
@@ -80,7 +83,7 @@ def play(federation: Demonstration, teller: Teller, star: generator.Message) -> 
         raise Trouble(f"the order was not accepted: {sent.ack.error}", federation.log_file(sent.door))
     exam = str(sent.ack.exams()[0])
     accept(federation, exam)
-    teller.line(sent.door, f"{generator.STAR} orders {generator.HEAD.text}, and it is accepted: exam {exam}")
+    teller.line(sent.door, f"{generator.STAR} orders {HEAD.label}, and it is accepted: exam {exam}")
     orthanc.store(phantom.write_series(folder + "/now", study, 1, 1, kind="LOCALIZER"),
                   phantom.write_series(folder + "/now/axial", study, slices=SLICES, size=512))
     teller.line("scanner", f"storescu sends a localizer and {SLICES} generated slices, with a bleed")

@@ -5,7 +5,6 @@
 Whenever a link is opened there is something to do, because this program keeps a stock of work for each
 role: requests to regulate, exams to read, a question for the hospital, a cancellation for the duty head.
 """
-import itertools
 import os
 import re
 import subprocess
@@ -24,6 +23,9 @@ from boards import open_board, open_lyon, second_name  # noqa: E402
 from clients import Client, HeldReader  # noqa: E402
 from demonstration import SUSPENDED, TIMEOUT, Demonstration  # noqa: E402
 from federation import ASSISTANT, Trouble, launch, wait_until  # noqa: E402
+from hospitals import traffic  # noqa: E402
+from hospitals.catalogue import KINDS  # noqa: E402
+from hospitals.stories import HOSPITALS, Hospital, Stories, Story  # noqa: E402
 
 Row = dict[str, Any]
 GUEST_HOSPITAL = generator.STAR
@@ -75,22 +77,21 @@ def begin(federation: Demonstration) -> dict[str, str]:
             "hospital": second_name(requester)}
 
 
-def orders(hospitals: list[generator.Hospital], first_seed: int) -> Iterator[generator.Message]:
+def orders(hospitals: list[Hospital], seed: int) -> Iterator[Story]:
     """Single orders for a CT, without end. None is vital: a P0 would ring on every screen."""
-    kinds = [kind for kind in generator.KINDS if not kind.vital and kind.modality == "CT"]
-    for seed in itertools.count(first_seed, 2):
-        evening = generator.Evening(seed, generator.DEMO_HOSPITALS)
-        for _ in range(1000):
-            yield evening.message(0.0, evening.random.choice(hospitals), [evening.random.choice(kinds)])
+    kinds = [kind for kind in KINDS if not kind.is_vital and kind.modality == "CT"]
+    stories = Stories(seed)
+    while True:
+        yield stories.story(stories.random.choice(hospitals), generator.now(), stories.random.choice(kinds))
 
 
 class Night:
     def __init__(self, federation: Demonstration):
         self.federation = federation
-        everywhere = generator.DEMO_HOSPITALS
+        everywhere = list(HOSPITALS)
         self.orders = orders(everywhere, 50000)
         self.guest_orders = orders([one for one in everywhere if one.name == GUEST_HOSPITAL], 50001)
-        self.sent: dict[str, generator.Message] = {}  # by exam
+        self.sent: dict[str, Story] = {}  # by exam
         self.guest_requests: dict[str, float] = {}  # by exam: when it was first seen
         self.cancel_asked = ""  # of the held reader's exam
         self.protocols = federation.toml("directory.toml")["protocol"]
@@ -127,10 +128,11 @@ class Night:
         has_reading = any(row["state"] == "READY" for row in rows)
         return has_question and has_decision and has_reading and bool(requested)
 
-    def send(self, message: generator.Message) -> str:
-        exams = hospital.send(message.payload, self.federation.doors(message.hospital, message.door),
+    def send(self, story: Story, cancels: bool = False) -> str:
+        message = traffic.cancellation(story) if cancels else traffic.order(story)
+        exams = hospital.send(message.payload, self.federation.doors(message.hospital, message.centre),
                               TIMEOUT).ack.exams()
-        self.sent.update(dict.fromkeys(exams, message))
+        self.sent.update(dict.fromkeys(exams, story))
         return str(exams[0]) if exams else ""
 
     def feed_readers(self, rows: list[Row], requested: list[Row]) -> None:
@@ -169,7 +171,7 @@ class Night:
             return True
         if exam in self.sent and exam != self.cancel_asked:
             self.cancel_asked = exam
-            self.send(generator.cancellation(self.sent[exam]))
+            self.send(self.sent[exam], cancels=True)
         elif exam and "cancel_asked" not in self.federation.ask("exam", exam)["flags"]:
             reader.sign()
         return False

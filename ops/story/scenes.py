@@ -8,7 +8,7 @@ import tomllib
 from clients import Client
 from demonstration import TIMEOUT, Demonstration
 from federation import AUDITOR, Trouble, wait_until
-from generator import finess
+from hospitals.stories import finess
 
 HOSPITAL = "ch-gap"
 OTHER_READER, STATED_REASON = 109, "avis demandé par téléphone"

@@ -6,7 +6,7 @@ from collections import defaultdict
 import hospital
 from demonstration import TIMEOUT, Demonstration
 from federation import Trouble, wait_until
-from generator import Message
+from hospitals.traffic import Message
 from report import Teller
 
 
@@ -23,7 +23,7 @@ class Senders:
 
     def send(self, message: Message, door: str | None = None) -> hospital.Sent:
         """Sends one message by `door`, else the hospital's own, else whoever answers."""
-        doors = self.federation.doors(message.hospital, door or message.door)
+        doors = self.federation.doors(message.hospital, door or message.centre)
         sent = hospital.send(message.payload, doors, TIMEOUT)
         if sent.ack.answers != message.control_id:
             self.failed.append(f"{message.control_id}: the acknowledgement names {sent.ack.answers!r}")

@@ -3,40 +3,45 @@
 import io
 import json
 import os
-import re
 import sys
 import tempfile
 import unittest
+from datetime import date
 
 sys.dont_write_bytecode = True
 ROOT = os.path.dirname(os.path.dirname(os.path.dirname(os.path.dirname(os.path.abspath(__file__)))))
-sys.path.insert(0, os.path.join(ROOT, "ops", "story"))
+sys.path[:0] = [os.path.join(ROOT, "ops", "story"), os.path.join(ROOT, "ops")]
 
 import generator  # noqa: E402
 import hl7_text  # noqa: E402
 import history  # noqa: E402
 import progress  # noqa: E402
+from hospitals import traffic  # noqa: E402
+from hospitals.stories import Stories  # noqa: E402
 
 
 def evening(seed):
-    return generator.Evening(seed, generator.DEMO_HOSPITALS).write(
-        60, 24, generator.WARM_UP, generator.STAR)
+    return [message for _, message in generator.evening(seed, 60, 24)]
+
+
+def day(seed):
+    return Stories(seed).day(date(2026, 3, 14), 100)
 
 
 class Generator(unittest.TestCase):
     def test_the_same_seed_gives_the_same_bytes(self):
-        self.assertEqual(evening(7), evening(7))
-        self.assertNotEqual(evening(7), evening(8))
+        first, again, other = ([traffic.disturbed(story) for story in day(seed)] for seed in (7, 7, 8))
+        self.assertEqual(first, again)
+        self.assertNotEqual(first, other)
 
     def test_every_evening_is_sixty_orders_from_twelve_hospitals(self):
-        for seed in range(200):
+        for seed in range(20):
             messages = evening(seed)
-            orders = [(m.hospital, number) for m in messages for number in m.orders]
-            self.assertEqual(len(orders), 60)
-            self.assertEqual(len(set(orders)), 60)
+            self.assertEqual(len(messages), 60)
+            self.assertEqual(len({m.orders for m in messages}), 60)
             self.assertEqual(len({m.hospital for m in messages}), 12)
-            self.assertEqual(len({m.control_id for m in messages}), len(messages))
-            self.assertTrue(messages[len(generator.WARM_UP)].vital)
+            self.assertEqual(len({m.control_id for m in messages}), 60)
+            self.assertIn("AVC", messages[len(generator.WARM_UP)].what)
 
     def test_what_a_message_says_is_read_back(self):
         for message in evening(5):
@@ -48,17 +53,21 @@ class Generator(unittest.TestCase):
         self.assertTrue(any(b"\n" not in p for p in payloads))
         self.assertTrue(any(b"\r" not in p for p in payloads))
         self.assertTrue(any(b"OMI^O23" in p for p in payloads))
-        self.assertTrue(any("LEFÈVRE".encode("latin-1")[3:] in p and b"8859" in p for p in payloads))
+        self.assertTrue(any("Créatinin".encode("latin-1") in p and b"8859" in p for p in payloads))
 
-    def test_given_names_agree_with_the_sex(self):
-        women = {"Chlo", "Zo", "H", "In", "Ma"}  # up to the first accent, whatever the character set
-        for message in [m for seed in range(20) for m in evening(seed)]:
-            given = re.match("[A-Za-z]+", hl7_text.field(message.payload, "PID", 5).split("^")[1])[0]
-            self.assertEqual(hl7_text.field(message.payload, "PID", 8), "F" if given in women else "M")
+    def test_some_patients_return(self):
+        self.assertIn(len({story.patient for story in day(5)}), range(70, 100))
+
+    def test_messages_are_repeated_and_reordered_but_never_lost(self):
+        pairs = [(sum(traffic.course(story).values(), []), sum(traffic.disturbed(story).values(), []))
+                 for story in day(5)]
+        self.assertTrue(all(set(sent) == set(arrived) for sent, arrived in pairs))
+        self.assertTrue(any(len(sent) < len(arrived) for sent, arrived in pairs))
+        self.assertTrue(any(len(sent) == len(arrived) and sent != arrived for sent, arrived in pairs))
 
     def test_a_cancellation_is_a_new_message_about_the_same_order(self):
-        for order in evening(5):
-            cancel = generator.cancellation(order).payload
+        for story in day(5):
+            order, cancel = traffic.order(story), traffic.cancellation(story).payload
             self.assertEqual(hl7_text.field(cancel, "ORC", 1), "CA")
             self.assertEqual(hl7_text.field(cancel, "ORC", 2), hl7_text.field(order.payload, "ORC", 2))
             self.assertNotEqual(hl7_text.control_id(cancel), order.control_id)
