@@ -60,8 +60,9 @@ vigie_module(messages/support DEPS messages/types PRIVATE_DEPS messages/calendar
 set(VIGIE_SUPPORT vigie_messages_support)
 vigie_module(messages/replies DEPS messages/types PUBLIC_EXTERNAL nlohmann_json::nlohmann_json)
 include(VigieReplies)
+vigie_module(messages/clinical DEPS messages/types EXTERNAL PkgConfig::utf8proc)
 vigie_module(messages/hl7 FOLDERS text syntax terms payload orders engines reports
-             DEPS messages/types PRIVATE_DEPS messages/calendar
+             DEPS messages/types messages/clinical PRIVATE_DEPS messages/calendar
              EXTERNAL PkgConfig::sodium PkgConfig::utf8proc PkgConfig::pugixml)
 
 # Cores: deterministic logic without clocks, threads or I/O.
@@ -210,7 +211,8 @@ set_target_properties(vigie_actors_core_room PROPERTIES UNITY_BUILD_BATCH_SIZE 2
 set_target_properties(vigie-board PROPERTIES UNITY_BUILD_BATCH_SIZE 12)
 
 # `tested`: where the simulator and the randomised tests spend their time. `hot`: the rest of a command's path.
-set(tested messages_types messages_codec messages_hl7 actors_core_routing actors_core_room actors_core_replica
+set(tested messages_types messages_codec messages_clinical messages_hl7
+           actors_core_routing actors_core_room actors_core_replica
            actors_core_transport actors_host storage_journal storage_memory storage_wal
            nodes_office_capacity tests_sim)
 set(hot messages_support

@@ -72,14 +72,6 @@ std::string_view dose_quantity_of(const Group& group, const Segment* obx) {
   return {};
 }
 
-/// mGy, mGy.cm, cGy.cm2, Gy.m2, mSv. Plain grays are radiotherapy.
-bool is_imaging_dose(std::string_view text) {
-  const std::string words = capitals(text);
-  return std::ranges::any_of(
-      std::initializer_list<const char*>{"MGY", "GY CM", "GYCM", "GY M2", "GYM2", "MSV"},
-      [&](const char* unit) { return words.find(unit) != words.npos; });
-}
-
 /// A local code counts by its unit, and only once the exam is done: in an order, a dose is that of
 /// an earlier exam.
 std::string doses_in(const Group& group, Action action) {
@@ -108,6 +100,13 @@ void add_fact_lines(std::string& known, std::string_view further) {
 }
 
 }  // namespace
+
+bool is_imaging_dose(std::string_view text) {
+  const std::string words = capitals(text);
+  return std::ranges::any_of(
+      std::initializer_list<const char*>{"MGY", "GY CM", "GYCM", "GY M2", "GYM2", "MSV"},
+      [&](const char* unit) { return words.find(unit) != words.npos; });
+}
 
 ImagingFacts imaging_facts_of(const Group& group, Action action) {
   return {accession_issuers_in(group), regions_in(group), retention_in(group, action),

@@ -1,0 +1,212 @@
+#include "messages/clinical/difference.hpp"
+
+#include <algorithm>
+#include <cstddef>
+#include <iterator>
+#include <optional>
+
+#include "messages/clinical/words.hpp"
+
+namespace vigie::clinical {
+namespace {
+
+struct ImpactRow {
+  Difference difference;
+  Impact impact;
+  Concern concern;
+};
+/// Whatever is not listed is updated quietly.
+constexpr ImpactRow impact_table[] = {
+    {Difference::new_hazard, Impact::stop, Concern::hazard},
+    {Difference::worse_hazard, Impact::stop, Concern::hazard},
+    {Difference::unclear_hazard, Impact::inform, Concern::hazard},
+    {Difference::lifted_hazard, Impact::inform, Concern::hazard},
+    {Difference::other_side, Impact::stop, Concern::side},
+    {Difference::omitted_side, Impact::stop, Concern::side},
+    {Difference::other_modality, Impact::stop, Concern::modality},
+    {Difference::other_region, Impact::stop, Concern::region},
+    {Difference::other_injection, Impact::stop, Concern::injection},
+    {Difference::omitted_injection, Impact::inform, Concern::injection},
+    {Difference::unknown_procedure, Impact::stop, Concern::procedure},
+    {Difference::other_question, Impact::inform, Concern::question},
+    {Difference::new_information, Impact::inform, Concern::other},
+    {Difference::other_patient, Impact::stop, Concern::patient},
+    {Difference::corrected_identity, Impact::inform, Concern::patient},
+    {Difference::cancellation, Impact::stop, Concern::cancellation},
+    {Difference::raised_urgency, Impact::stop, Concern::urgency},
+    {Difference::lowered_urgency, Impact::inform, Concern::urgency},
+    {Difference::contrary_status, Impact::stop, Concern::status},
+    {Difference::other_contact, Impact::inform, Concern::contact},
+    {Difference::set_aside, Impact::stop, Concern::set_aside}};
+static_assert(std::size(impact_table) == static_cast<std::size_t>(Difference::set_aside) + 1);
+
+/// The most alarming of what is known of a kind, or of one subject of it.
+Grade known_grade(const std::vector<Hazard>& known, HazardKind kind,
+                  const std::string& subject = {}) {
+  Grade grade = Grade::absent;
+  for (const Hazard& one : known) {
+    if (one.kind == kind && (subject.empty() || one.subjects.contains(subject)))
+      grade = std::max(grade, one.grade);
+  }
+  return grade;
+}
+
+int worst_renal_percent(const std::vector<Hazard>& known) {
+  int worst = 0;
+  for (const Hazard& one : known) worst = std::max(worst, one.renal_percent);
+  return worst;
+}
+
+bool is_repeated(const Hazard& hazard, const std::vector<Hazard>& known) {
+  return std::ranges::any_of(known, [&](const Hazard& one) {
+    return one.kind == hazard.kind && normalised(one.text) == normalised(hazard.text);
+  });
+}
+
+void compare_hazards(const Facts& before, const Facts& after, std::vector<Change>& out) {
+  for (const Hazard& hazard : after.hazards) {
+    if (const auto added = added_by(hazard, before.hazards)) out.push_back({*added, &hazard});
+  }
+  for (const Hazard& hazard : before.hazards) {
+    if (added_by(hazard, after.hazards) == Difference::new_hazard)
+      out.push_back({Difference::lifted_hazard, &hazard});
+  }
+}
+
+std::optional<Difference> side_difference(const Facts& before, const Facts& after) {
+  const Side known = before.procedure.side, said = after.procedure.side;
+  if (said == Side::none && known != Side::none) return Difference::omitted_side;
+  const auto is_one = [](Side side) { return side == Side::left || side == Side::right; };
+  const bool is_question_reversed = is_one(before.question_side) && is_one(after.question_side) &&
+                                    before.question_side != after.question_side &&
+                                    after.question_side != known;
+  const bool is_expected = said == known || (known == Side::none && said == before.question_side);
+  return is_expected && !is_question_reversed ? std::nullopt
+                                              : std::optional(Difference::other_side);
+}
+
+bool are_opposed(Injection one, Injection other) {
+  return one != Injection::unknown && other != Injection::unknown && one != other;
+}
+
+std::optional<Difference> injection_difference(const Procedure& known, const Procedure& said,
+                                               const Protocol* protocol) {
+  // A system may change the code and leave the wording.
+  const bool is_recoded =
+      known.wording == said.wording &&
+      are_opposed(completed({known.code, {}}).injection, completed({said.code, {}}).injection);
+  if (is_recoded || are_opposed(known.injection, said.injection))
+    return Difference::other_injection;
+  const bool is_first_stated = known.injection == Injection::unknown && protocol != nullptr;
+  if (!is_first_stated || !are_opposed(injection_of(*protocol), said.injection))
+    return std::nullopt;
+  return said.injection == Injection::yes ? Difference::other_injection
+                                          : Difference::omitted_injection;
+}
+
+void compare_procedures(const Procedure& known, const Procedure& said, const Protocol* protocol,
+                        std::vector<Change>& out) {
+  // The other fields may be left over from an earlier message, so the acts are also compared alone.
+  const Procedure known_act = completed({known.code, known.wording}),
+                  said_act = completed({said.code, said.wording});
+  const Modality expected =
+      known.modality == Modality::unknown && protocol ? protocol->modality : known.modality;
+  const bool is_other_act_modality =
+      known_act.modality != said_act.modality && are_different(expected, said_act.modality);
+  if (are_different(expected, said.modality) || is_other_act_modality)
+    out.push_back({Difference::other_modality});
+  const bool is_moved = known.region != said.region && is_outside(known, said.region) &&
+                        known.wording == said.wording;
+  if (is_moved || have_different_parts(known, said) || have_different_parts(known_act, said_act) ||
+      (known.parts.empty() && protocol && is_outside(said, protocol->region))) {
+    out.push_back({Difference::other_region});
+  }
+  if (const auto difference = injection_difference(known, said, protocol))
+    out.push_back({*difference});
+  const bool is_same_act = known.wording.empty() || said.wording.empty() ||
+                           normalised(known.wording) == normalised(said.wording) ||
+                           (!known.code.empty() && normalised(known.code) == normalised(said.code));
+  const bool is_comparable =
+      !said_act.parts.empty() &&
+      (!known.parts.empty() || (protocol && protocol->region != Region::unknown));
+  if (!is_same_act && !is_comparable) out.push_back({Difference::unknown_procedure});
+}
+
+/// A system may join the texts of several fields, or cut one short.
+bool has_new_text(const Facts& before, const std::vector<std::string>& texts) {
+  std::vector<std::string> known;
+  for (const auto* list : {&before.questions, &before.information}) {
+    std::ranges::transform(*list, std::back_inserter(known), normalised);
+  }
+  std::ranges::sort(known, [](const auto& a, const auto& b) { return a.size() > b.size(); });
+  return std::ranges::any_of(texts, [&](const std::string& text) {
+    std::string rest = normalised(text);
+    for (const std::string& one : known) {
+      if (one.starts_with(rest)) return false;
+      if (const auto at = rest.find(one); at != rest.npos) rest.replace(at, one.size(), " ");
+    }
+    return rest != " ";
+  });
+}
+
+}  // namespace
+
+Assessment assess(Difference difference) {
+  const ImpactRow& row = *std::ranges::find(impact_table, difference, &ImpactRow::difference);
+  return {row.impact, Concerns::of(row.concern)};
+}
+
+Assessment assess(const std::vector<Change>& changes) {
+  Assessment out{Impact::quiet};
+  for (const Change& change : changes) out.add(assess(change.difference));
+  return out;
+}
+
+std::optional<Difference> added_by(const Hazard& hazard, const std::vector<Hazard>& known) {
+  if (hazard.grade < Grade::possible) {
+    const bool is_new = hazard.grade == Grade::unclear && !is_repeated(hazard, known);
+    return is_new ? std::optional(Difference::unclear_hazard) : std::nullopt;
+  }
+  Grade grade = known_grade(known, hazard.kind);
+  if (hazard.kind == HazardKind::pregnancy && grade >= Grade::present) return std::nullopt;
+  Grade highest = hazard.subjects.empty() ? grade : Grade::absent;
+  for (const std::string& subject : hazard.subjects) {
+    const Grade of_subject = known_grade(known, hazard.kind, subject);
+    grade = std::min(grade, of_subject);
+    highest = std::max(highest, of_subject);
+  }
+  if (grade < Grade::possible) return Difference::new_hazard;
+  // In a list of allergens, the severity may belong to any of them.
+  bool is_worse = hazard.grade > (grade >= Grade::present ? highest : grade);
+  if (const int percent = worst_renal_percent(known); percent > 0) {
+    is_worse = is_worse || hazard.renal_percent * 4 >= percent * 5;
+  }
+  return is_worse ? std::optional(Difference::worse_hazard) : std::nullopt;
+}
+
+std::vector<Change> compare(const Facts& before, const Facts& after, const Protocol* protocol) {
+  std::vector<Change> out;
+  compare_hazards(before, after, out);
+  if (const auto difference = side_difference(before, after)) out.push_back({*difference});
+  compare_procedures(before.procedure, after.procedure, protocol, out);
+  if (before.questions != after.questions && has_new_text(before, after.questions))
+    out.push_back({Difference::other_question});
+  if (before.information != after.information && has_new_text(before, after.information))
+    out.push_back({Difference::new_information});
+  return out;
+}
+
+bool may_inject(const Protocol& protocol) {
+  const Injection injection = injection_of(protocol);
+  if (injection != Injection::unknown) return injection == Injection::yes;
+  return protocol.modality == Modality::ct || protocol.modality == Modality::mr ||
+         protocol.modality == Modality::xa;
+}
+
+bool bears_on(HazardKind kind, const Protocol& protocol) {
+  if (kind == HazardKind::pregnancy || may_inject(protocol)) return true;
+  return kind != HazardKind::allergy && kind != HazardKind::renal &&
+         protocol.modality == Modality::mr;
+}
+
+}  // namespace vigie::clinical

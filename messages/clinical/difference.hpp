@@ -1,0 +1,75 @@
+// Compares two versions of an order. One table, in difference.cpp, says how much each kind of
+// difference matters. Pure functions.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "messages/clinical/hazard.hpp"
+#include "messages/clinical/procedure.hpp"
+#include "messages/types/assessment.hpp"
+#include "messages/types/directory.hpp"
+
+namespace vigie::clinical {
+
+/// What an order says that can matter. Administrative data is not here, so it never differs.
+struct Facts {
+  std::vector<Hazard> hazards;
+  Procedure procedure;
+  std::vector<std::string> questions;
+  Side question_side = Side::none;
+  std::vector<std::string> information;  ///< history, diagnoses, notes, instructions, observations
+};
+
+enum class Difference : std::uint8_t {
+  // Found by compare().
+  new_hazard,
+  worse_hazard,
+  unclear_hazard,
+  lifted_hazard,
+  other_side,
+  omitted_side,
+  other_modality,
+  other_region,
+  other_injection,
+  omitted_injection,
+  unknown_procedure,
+  other_question,
+  new_information,
+  // Found by the caller, which knows the exam and the message.
+  other_patient,
+  corrected_identity,
+  cancellation,
+  raised_urgency,
+  lowered_urgency,
+  contrary_status,  ///< not done, or already reported by the hospital
+  other_contact,
+  set_aside,  ///< a message was not applied, and would have stopped someone
+};
+/// The table.
+Assessment assess(Difference difference);
+
+/// What `hazard` adds to those that are `known`: a kind, an allergen or a device, a higher grade,
+/// or a renal result that is worse by a quarter. Nothing if it only rewords them.
+std::optional<Difference> added_by(const Hazard& hazard, const std::vector<Hazard>& known);
+
+struct Change {
+  Difference difference;
+  const Hazard* hazard = nullptr;  ///< points into the compared facts
+};
+/// Rewording is no change, nor is an attribute of the procedure that only one version knows, except
+/// the side and what contradicts `protocol`.
+/// @param protocol The exam's, if it has one.
+std::vector<Change> compare(const Facts& before, const Facts& after,
+                            const Protocol* protocol = nullptr);
+/// Quiet if there is none.
+Assessment assess(const std::vector<Change>& changes);
+
+/// A CT or MR protocol is taken to inject unless the directory or its name says that it does not.
+bool may_inject(const Protocol& protocol);
+/// Whether a regulator must confirm this kind of hazard before giving the protocol.
+bool bears_on(HazardKind kind, const Protocol& protocol);
+
+}  // namespace vigie::clinical

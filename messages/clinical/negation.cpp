@@ -1,0 +1,113 @@
+#include "messages/clinical/negation.hpp"
+
+#include <algorithm>
+#include <cstddef>
+
+namespace vigie::clinical {
+namespace {
+
+/// How many terms away a qualifier may stand.
+constexpr std::size_t reach_max = 16;
+
+/// A full stop beyond either end, also for 0 - 1.
+const Term& term_at(Terms terms, std::size_t at) {
+  static const Term edge{Sense::stop};
+  return at < terms.size() ? terms[at] : edge;
+}
+
+const Term& next_after(Terms terms, std::size_t at) {
+  while (term_at(terms, ++at).is(Sense::filler)) {
+  }
+  return term_at(terms, at);
+}
+
+const Term& last_before(Terms terms, std::size_t at) {
+  while (term_at(terms, --at).is(Sense::filler)) {
+  }
+  return term_at(terms, at);
+}
+
+/// What the negation at `at` does to a later term.
+Stance negated_by(Terms terms, std::size_t at, const Term& term) {
+  const Term& before = last_before(terms, at);
+  if (before.is(Sense::without)) return Stance::doubted;
+  // "Fièvre : non pacemaker" answers another question.
+  const bool is_answer = terms[at].is(Sense::no) && terms[at].word != "NO" &&
+                         before.is(Sense::colon) && !last_before(terms, at - 1).is_about(term.kind);
+  return is_answer ? Stance::affirmed : Stance::denied;
+}
+
+/// "Pas d'allergie", "ni pacemaker", "no fever or allergy", "suspicion de grossesse".
+Stance stance_from_left(Terms terms, std::size_t at) {
+  const Term& term = terms[at];
+  Stance stance = Stance::affirmed;
+  bool is_listed = false, has_hazard = term.is(Sense::hazard);
+  for (std::size_t i = at - 1; at - i <= reach_max; --i) {
+    const Term& one = term_at(terms, i);
+    if (one.is(Sense::no, Sense::without)) return negated_by(terms, i, term);
+    if (one.is(Sense::doubt)) stance = Stance::doubted;
+    is_listed = is_listed || one.is(Sense::either);
+    const bool is_same_phrase = one.is_about(term.kind) && !(has_hazard && one.is(Sense::hazard));
+    const bool is_list_item = is_listed && (one.has_kind() || one.is(Sense::other, Sense::detail));
+    if (!is_same_phrase && !is_list_item && !one.is(Sense::filler, Sense::doubt, Sense::either))
+      break;
+    has_hazard = has_hazard || one.is(Sense::hazard);
+  }
+  return stance;
+}
+
+/// Whether the term at `at` denies the earlier `term`, and not something that follows.
+bool denies_earlier(Terms terms, std::size_t at, const Term& term, bool is_asked) {
+  const Term &one = term_at(terms, at), &next = next_after(terms, at);
+  const bool ends = next.is(Sense::pause, Sense::stop, Sense::except, Sense::also);
+  if (one.is(Sense::negative)) return !next.is(Sense::ask);
+  if (one.is(Sense::no)) return ends || (is_asked && next.is(Sense::hazard, Sense::measure));
+  if (one.is(Sense::without))
+    return ends || (is_asked && next.is(Sense::hazard) && next.kind == term.kind);
+  // "Pacemaker RAS" and "grossesse RAS" say that all is well with it.
+  const bool is_nil = one.is(Sense::nothing, Sense::denial) || (one.word == "0" && ends);
+  return is_nil &&
+         (is_asked || (term.kind == HazardKind::allergy && at > 0 && &terms[at - 1] == &term));
+}
+
+/// "Allergie : non", "grossesse exclue", "pacemaker ?", "allergies non renseignées".
+Stance stance_from_right(Terms terms, std::size_t at) {
+  const Term& term = terms[at];
+  Stance stance = Stance::affirmed;
+  bool is_asked = false, is_listed = false;
+  for (std::size_t i = at + 1; i - at <= reach_max; ++i) {
+    const Term& one = term_at(terms, i);
+    if (denies_earlier(terms, i, term, is_asked)) return Stance::denied;
+    if (one.is(Sense::yes) && !next_after(terms, i).is(Sense::ask)) return Stance::affirmed;
+    if (one.is(Sense::blank)) {
+      return is_asked || (i == at + 1 && term.name.empty()) ? Stance::unanswered : Stance::doubted;
+    }
+    // In "enceinte suspicion d'embolie" the doubt is about what follows.
+    if (one.is(Sense::doubt) && next_after(terms, i).is(Sense::other)) break;
+    if (one.is(Sense::doubt, Sense::ask, Sense::ended)) stance = Stance::doubted;
+    is_listed = is_listed || one.is(Sense::either);
+    is_asked = is_asked || one.is(Sense::colon, Sense::ask);
+    const bool is_same_phrase = one.is_about(term.kind) && one.is(Sense::subject, Sense::topic);
+    const bool is_in_question = !is_asked && (is_same_phrase || (is_listed && one.has_kind()));
+    if (!is_in_question &&
+        !one.is(Sense::filler, Sense::doubt, Sense::ask, Sense::colon, Sense::either))
+      break;
+  }
+  return stance;
+}
+
+}  // namespace
+
+void mark_stances(std::vector<Term>& terms) {
+  for (std::size_t at = 0; at < terms.size(); ++at) {
+    Term& term = terms[at];
+    if (!term.has_kind() && !term.is(Sense::severe, Sense::normal, Sense::negative, Sense::yes))
+      continue;
+    const Stance left = stance_from_left(terms, at), right = stance_from_right(terms, at);
+    // "Pas d'allergie ?", "absence de grossesse : non".
+    const bool is_denial_questioned = left == Stance::denied && right != Stance::affirmed;
+    term.stance = is_denial_questioned ? Stance::doubted : std::max(left, right);
+  }
+}
+
+}  // namespace vigie::clinical

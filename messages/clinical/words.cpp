@@ -1,0 +1,160 @@
+#include "messages/clinical/words.hpp"
+
+#include <utf8proc.h>
+
+#include <algorithm>
+#include <utility>
+
+#include "messages/support/text.hpp"
+
+namespace vigie::clinical {
+namespace {
+
+constexpr std::size_t start_letters = 3;
+
+bool is_digit(char c) { return c >= '0' && c <= '9'; }
+bool is_letter(char c) { return c >= 'A' && c <= 'Z'; }
+
+/// One character in ASCII; empty for an accent.
+std::string ascii_of(utf8proc_int32_t character) {
+  static constexpr std::pair<std::u32string_view, std::string_view> spellings[] = {
+      {U"µμ", "U"},  {U"βΒß", "B"},  {U"œŒ", "OE"},       {U"≥", ">"},     {U"≤", "<"},
+      {U"±", "+/-"}, {U"–—‑−", "-"}, {U"Øø∅", " AUCUN "}, {U"’‘«»“”", " "}};
+  for (const auto& [characters, ascii] : spellings) {
+    if (characters.find(static_cast<char32_t>(character)) != characters.npos) {
+      return std::string(ascii);
+    }
+  }
+  constexpr auto options =
+      UTF8PROC_DECOMPOSE | UTF8PROC_COMPAT | UTF8PROC_STRIPMARK | UTF8PROC_IGNORE;
+  utf8proc_int32_t parts[4] = {};
+  const auto count = utf8proc_decompose_char(character, parts, std::ssize(parts),
+                                             static_cast<utf8proc_option_t>(options), nullptr);
+  if (count < 0 || count > std::ssize(parts)) return "!";
+  std::string out;
+  for (const auto part : std::span(parts, parts + count)) {
+    out += part < 0x80 ? static_cast<char>(part) : '!';
+  }
+  return out;
+}
+
+/// A text in ASCII capitals, with the offset in the source of each byte and of the end.
+struct Folded {
+  std::string text;
+  std::vector<std::size_t> offsets;
+};
+
+Folded folded(std::string_view text) {
+  Folded out;
+  out.offsets.reserve(text.size() + 1);
+  for (std::size_t at = 0; at < text.size();) {
+    utf8proc_int32_t character = 0;
+    const auto bytes =
+        utf8proc_iterate(reinterpret_cast<const utf8proc_uint8_t*>(&text[at]),
+                         static_cast<utf8proc_ssize_t>(text.size() - at), &character);
+    if (bytes > 1) {
+      out.text += ascii_of(character);
+    } else {
+      out.text += bytes == 1 ? text[at] : '!';
+    }
+    while (out.offsets.size() < out.text.size()) out.offsets.push_back(at);
+    at += bytes > 1 ? static_cast<std::size_t>(bytes) : 1;
+  }
+  out.offsets.push_back(text.size());
+  out.text = support::upper_case(out.text);
+  return out;
+}
+
+/// The length of the date or time of day with which `text` begins; 0: none.
+std::size_t date_length(std::string_view text) {
+  for (const std::string_view form : {"00/00/0000", "00.00.0000", "0000-00-00", "00/00/00",
+                                      "00/0000", "00/00", "00:00", "00H00", "0H00"}) {
+    const auto fits = [](char wanted, char c) { return wanted == '0' ? is_digit(c) : c == wanted; };
+    const bool goes_on = text.size() > form.size() && is_digit(text[form.size()]);
+    if (!goes_on && std::ranges::equal(form, text.substr(0, form.size()), fits)) return form.size();
+  }
+  return 0;
+}
+
+/// The token at `at`, whose text is empty for a separator. Its offsets are those of `text`.
+Token token_at(const std::string& text, std::size_t at) {
+  std::size_t end = at + 1;
+  const char first = text[at];
+  if (is_letter(first)) {
+    while (is_letter(text[end])) ++end;
+  } else if (is_digit(first)) {
+    if (const auto length = date_length(std::string_view(text).substr(at))) {
+      return {"@", at, at + length};
+    }
+    while (is_digit(text[end])) ++end;
+    if ((text[end] == ',' || text[end] == '.') && is_digit(text[end + 1])) ++end;
+    while (is_digit(text[end])) ++end;
+  } else if (first == '\n' || first == '\r') {
+    return {";", at, end};
+  } else if (first <= ' ' || std::string_view("'\"_{}").find(first) != std::string_view::npos ||
+             (first == '-' && at > 0 && is_letter(text[at - 1]) && is_letter(text[end]))) {
+    return {{}, at, end};
+  }
+  Token out{text.substr(at, end - at), at, end};
+  if (is_digit(first)) std::ranges::replace(out.text, ',', '.');
+  return out;
+}
+
+bool fits_pattern(const std::string& pattern, const Token& token) {
+  if (pattern == "#") return token.is_number();
+  if (pattern.back() != '*') return pattern == token.text;
+  return token.text.compare(0, pattern.size() - 1, pattern, 0, pattern.size() - 1) == 0;
+}
+
+std::string start_of(const std::string& text) {
+  return is_digit(text[0]) ? "#" : text.substr(0, start_letters);
+}
+
+}  // namespace
+
+std::vector<Token> tokens_of(std::string_view text) {
+  const Folded plain = folded(text);
+  std::vector<Token> out;
+  for (std::size_t at = 0; at < plain.text.size();) {
+    Token token = token_at(plain.text, at);
+    at = token.end;
+    if (token.text.empty()) continue;
+    out.push_back({std::move(token.text), plain.offsets[token.begin], plain.offsets[token.end]});
+  }
+  return out;
+}
+
+std::string normalised(std::string_view text) {
+  std::string out = " ";
+  for (const char c : folded(text).text) {
+    const bool is_kept = is_letter(c) || is_digit(c) || c == '<' || c == '>';
+    const bool continues =
+        is_letter(c) ? is_letter(out.back()) : is_digit(c) && is_digit(out.back());
+    if (!continues && out.back() != ' ') out += ' ';
+    if (is_kept) out += c;
+  }
+  return out.back() == ' ' ? out : out + ' ';
+}
+
+void PhraseIndex::add(std::string_view phrases, std::size_t row) {
+  for (const std::string& phrase : support::split(phrases, " ")) {
+    std::vector<std::string> patterns = support::split(phrase, "_");
+    std::vector<Phrase>& alike = by_start_[start_of(patterns.front())];
+    alike.push_back({std::move(patterns), row});
+  }
+}
+
+PhraseIndex::Match PhraseIndex::find(std::span<const Token> tokens) const {
+  Match best;
+  const auto alike = tokens.empty() ? by_start_.end() : by_start_.find(start_of(tokens[0].text));
+  if (alike == by_start_.end()) return best;
+  for (const auto& [patterns, row] : alike->second) {
+    if (patterns.size() > best.length && patterns.size() <= tokens.size() &&
+        std::equal(patterns.begin(), patterns.end(), tokens.begin(), fits_pattern)) {
+      best = {row, patterns.size()};
+    }
+  }
+  return best;
+}
+
+}  // namespace vigie::clinical

@@ -1,0 +1,44 @@
+// The typed facts of a stored payload. They are derived on each reading, so the payloads of earlier
+// releases have them too.
+#pragma once
+
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "messages/clinical/difference.hpp"
+#include "messages/hl7/payload/sealed.hpp"
+#include "messages/types/exam.hpp"
+
+namespace vigie::hl7 {
+
+/// Enclose a comment (NTE) in the text of the item that it follows, before that item's time.
+inline constexpr std::string_view note_start = ", note « ", note_end = " »";
+
+/// The context code of a kind: "creatinine" for renal function, "precaution" for isolation.
+std::string_view code_of(clinical::HazardKind kind);
+
+/// The age is that on the day of the order or, for a payload without a time, by `age_class`.
+clinical::Patient clinical_patient(const Sealed& payload, AgeClass age_class = AgeClass::unknown);
+
+/// Of a safety item that is not emptied; nothing for any other.
+std::optional<clinical::Hazard> hazard_of(const ContextItem& item, clinical::Patient patient = {});
+/// One for each safety item, then what the other texts mention in addition.
+std::vector<clinical::Hazard> hazards_of(const Sealed& payload,
+                                         AgeClass age_class = AgeClass::unknown);
+
+/// Of a stored code^text^scheme alone, with the side of its wording.
+clinical::Procedure typed_procedure(std::string_view procedure);
+/// As the hospital last stated it.
+clinical::Procedure typed_procedure(const Sealed& payload);
+
+clinical::Facts facts_of(const Sealed& payload, AgeClass age_class = AgeClass::unknown);
+/// The request's own attributes count where its payload has none.
+clinical::Facts facts_of(const Request& request);
+
+/// An item's text for a screen: without field numbers, which are merge keys in the payload, and
+/// without empty components. Empty for administrative data that an earlier release stored.
+std::string readable_text(const ContextItem& item);
+
+}  // namespace vigie::hl7
