@@ -56,12 +56,23 @@ struct PatientExam : ExamRow {
   std::optional<Json> context;  ///< Added by `vigie patient export`.
 };
 
+/// What is remembered of a patient apart from exams, such as an allergy or a merged number.
+struct PatientMemo {
+  std::uint32_t kind = 0;  ///< With `subject`, its key for `forget`.
+  std::string subject;     ///< 32 hexadecimal digits.
+  UtcTime at;              ///< When it was last written.
+  PatientIdentity patient;
+  std::string sealed;  ///< The patient payload; empty except in an export.
+  Extras extras = {};
+};
+
 struct PatientExams {
   LogIndex as_of;
   /// The request's `from` for the next page; null on the last.
   Nullable<std::array<std::uint64_t, 2>> next;
   std::vector<PatientExam> exams;
   std::vector<UnmatchedStudy> unmatched;  ///< The patient's studies and AI results without an exam.
+  std::vector<PatientMemo> memos;  ///< On the first page. Of a whole hospital, only a sample.
   Extras extras;
 };
 

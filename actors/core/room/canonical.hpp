@@ -365,6 +365,7 @@ class Writer {
 
 /// The highest number of each enumeration in a record: what lies beyond is not read, since it would
 /// find its way into indexes. Sets of bits and codes are any number.
+constexpr MemoKind last_of(MemoKind) { return MemoKind::refused_order; }
 constexpr Modality last_of(Modality) { return Modality::other; }
 constexpr Region last_of(Region) { return Region::whole_body; }
 constexpr Side last_of(Side) { return Side::both; }

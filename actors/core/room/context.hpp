@@ -361,6 +361,8 @@ void restart_offers(Context& ctx);
 
 /// Authorises the command of `ctx.proposal`, and applies its rule.
 Answer execute(Context& ctx);
+/// Applies Proposal::follow_up as the entry node. A refused step undoes nothing.
+void apply_follow_up(Context& ctx);
 
 // authorise.cpp
 /// May this key, in this role, send this command? Deny by default (design D10).

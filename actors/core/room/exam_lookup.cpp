@@ -1,5 +1,7 @@
 #include "actors/core/room/exam_lookup.hpp"
 
+#include <algorithm>
+
 #include "actors/core/room/context.hpp"
 #include "actors/core/room/patient_keys.hpp"
 
@@ -80,6 +82,30 @@ Bits128 fingerprint(const std::vector<std::vector<Exam>>& found) {
     }
   }
   return sum;
+}
+
+std::vector<Memo> recall(const State& state, const std::vector<MemoKey>& keys,
+                         const State* shared) {
+  std::vector<Memo> found;
+  for (const MemoKey& key : keys) {
+    if (const Memo* own = state.memos().find(key)) {
+      found.push_back(*own);
+    } else if (const Memo* copy = shared ? shared->memos().find(key) : nullptr) {
+      found.emplace_back(*copy).revision = {};
+    }
+  }
+  return found;
+}
+
+bool is_current(const State& state, const Batch& batch) {
+  const auto has_changed = [&](const SeenMemo& seen) {
+    const Memo* memo = state.memos().find(seen.key);
+    return seen.revision != (memo ? memo->revision : LogIndex{});
+  };
+  if (levels::keeps_memos(state.scalars().level) && std::ranges::any_of(batch.memos, has_changed)) {
+    return false;
+  }
+  return fingerprint(look_up(state, batch.lookups)) == batch.found;
 }
 
 }  // namespace vigie::room

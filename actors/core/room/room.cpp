@@ -4,6 +4,7 @@
 #include <optional>
 #include <utility>
 
+#include "actors/core/room/exam_lookup.hpp"
 #include "actors/core/room/imaging.hpp"
 #include "actors/core/room/late_reports.hpp"
 #include "actors/core/room/local_rules.hpp"
@@ -250,12 +251,17 @@ Answer Room::answer_request(Context& ctx) {
     }
     return refuse(Errc::old_request);
   }
-  if (p.request != next(session->last_request)) {
+  // The client repeats an order that was completed from an outdated copy of the room. Its entry
+  // node has applied this entry by then.
+  const bool knows_follow_up = levels::keeps_memos(ctx.level());
+  if (p.request != next(session->last_request) ||
+      (knows_follow_up && !is_current(ctx.state, p.follow_up))) {
     Answer retry = refuse(Errc::retry_from);
     retry.next = next(session->last_request);
     return retry;
   }
   Answer answer = execute(ctx);
+  if (knows_follow_up && answer.code == Errc::ok && !answer.duplicate) apply_follow_up(ctx);
   answer.request = p.request;
   if (!answer.index) answer.index = ctx.index;
   remember(ctx.state.edit_session(p.session), p.content_hash, answer, ctx.level());
@@ -290,6 +296,7 @@ Answer Room::apply(LogIndex index, FedTime at, const Proposal& proposal, Effects
   if (begins_term(state_, proposal)) restart_offers(ctx);
   fire_deadlines(ctx, watch_roster(ctx));
   fire_unmatched(ctx);
+  expire_memos(ctx);
   // What the last entry left of it, followed when its time has come.
   if (scalars.duty.lost_since) follow_duty(ctx);
   ctx.door = proposal.door;

@@ -87,8 +87,8 @@ class SnapshotLoader {
   std::string pending_;
   int section_ = 0;
   std::uint32_t format_ = 0;
-  std::array<std::uint64_t, 8> counts_{};  ///< records still to come, by table
-  bool awaits_privacy_ = false;            ///< the snapshot has that block, after the scalars
+  std::array<std::uint64_t, State::Tables::count> counts_{};  ///< records still to come, by table
+  bool awaits_privacy_ = false;  ///< the snapshot has that block, after the scalars
   Bits128 digest_, seal_;
   Room room_;
 };

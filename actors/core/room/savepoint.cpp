@@ -25,6 +25,11 @@ void Savepoint::save_session(SessionId id) {
   sessions_.try_emplace(id, *state_.sessions().find(id));
 }
 
+void Savepoint::save_memo(const MemoKey& key) {
+  const auto [saved, is_first] = memos_.try_emplace(key);
+  if (const Memo* memo = is_first ? state_.memos().find(key) : nullptr) saved->second = *memo;
+}
+
 void Savepoint::roll_back() {
   state_.report_changes_to(nullptr);
   state_.edit_scalars() = std::move(scalars_);
@@ -40,6 +45,8 @@ void Savepoint::roll_back() {
     if (state_.orders().find(exam)) state_.erase_order(exam);
     if (order) state_.insert_order(*order);
   }
+  for (auto& [key, memo] : memos_)
+    memo ? state_.put_memo(std::move(*memo)) : state_.erase_memo(key);
   for (auto& [id, session] : sessions_) {
     state_.reindex(state_.edit_session(id) = std::move(session));
   }

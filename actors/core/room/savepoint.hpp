@@ -1,7 +1,7 @@
 // Undoes the first commands of a Batch when a later one is refused.
 //
-// While a savepoint exists, State reports each exam, order and session to it before changing that
-// record. These and the scalars are all that a batch's commands can change.
+// While a savepoint exists, State reports each exam, order, session and memo to it before changing
+// that record. These and the scalars are all that a batch's commands can change.
 #pragma once
 
 #include <map>
@@ -25,6 +25,7 @@ class Savepoint {
   void save_exam(ExamId id);
   void save_order(ExamId exam);
   void save_session(SessionId id);
+  void save_memo(const MemoKey& key);
 
  private:
   State& state_;
@@ -32,6 +33,7 @@ class Savepoint {
   // An empty value: the record did not exist.
   std::map<ExamId, std::optional<Exam>> exams_;
   std::map<ExamId, std::optional<OrderRecord>> orders_;
+  std::map<MemoKey, std::optional<Memo>> memos_;
   std::map<SessionId, Session> sessions_;
 };
 

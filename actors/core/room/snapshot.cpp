@@ -13,6 +13,8 @@
 //
 // Format 10 is written once the room has import records or objections. It is format 9 with their
 // two counts at the end of the PrivacyBlock, and their records after the unmatched ones.
+//
+// Format 11 is written while the room holds memos. It adds their count and records in the same way.
 #include <algorithm>
 #include <array>
 #include <utility>
@@ -24,8 +26,9 @@ namespace vigie::room {
 namespace {
 
 constexpr std::uint32_t magic = 0x45494756;  // "VGIE"
-constexpr std::uint32_t format = 7, privacy_format = 8, unmatched_format = 9, imports_format = 10;
-constexpr int table_count = 8;
+constexpr std::uint32_t format = 7, privacy_format = 8, unmatched_format = 9, imports_format = 10,
+                        memos_format = 11;
+constexpr int table_count = 9;
 static_assert(table_count == State::Tables::count,
               "a new table needs a format that has its count, and a section in the loader");
 /// The sections of a SnapshotLoader after the head, the scalars and the directory.
@@ -47,7 +50,8 @@ struct PrivacyBlock {
   Bits128 patient_secret;
   std::uint64_t accounts = 0;
   std::uint64_t unmatched = 0;                ///< written from format 9 on
-  std::uint64_t imports = 0, objections = 0;  ///< written in format 10
+  std::uint64_t imports = 0, objections = 0;  ///< written from format 10 on
+  std::uint64_t memos = 0;                    ///< written in format 11
   bool operator==(const PrivacyBlock&) const = default;
 };
 template <class F, Is<PrivacyBlock> T>
@@ -56,10 +60,11 @@ void fields(F&& f, T& x) {
 }
 
 bool has_known_format(const Head& head) {
-  return head.format_number >= format && head.format_number <= imports_format;
+  return head.format_number >= format && head.format_number <= memos_format;
 }
 
 std::uint32_t format_for(const PrivacyBlock& privacy) {
+  if (privacy.memos > 0) return memos_format;
   if (privacy.imports > 0 || privacy.objections > 0) return imports_format;
   if (privacy.unmatched > 0) return unmatched_format;
   return privacy == PrivacyBlock{} ? format : privacy_format;
@@ -70,6 +75,7 @@ std::string privacy_bytes(const PrivacyBlock& privacy) {
   writer.put(privacy);
   if (format_for(privacy) >= unmatched_format) writer.put(privacy.unmatched);
   if (format_for(privacy) >= imports_format) writer(privacy.imports, privacy.objections);
+  if (format_for(privacy) >= memos_format) writer.put(privacy.memos);
   return std::string(writer.bytes());
 }
 
@@ -78,6 +84,7 @@ bool read_privacy(std::string_view block, std::uint32_t format_number, PrivacyBl
   reader.get(privacy);
   if (format_number >= unmatched_format) reader.get(privacy.unmatched);
   if (format_number >= imports_format) reader(privacy.imports, privacy.objections);
+  if (format_number >= memos_format) reader.get(privacy.memos);
   return reader.ok() && reader.at_end() && format_for(privacy) == format_number;
 }
 
@@ -123,7 +130,8 @@ void Room::begin_snapshot() {
                  state_.parked().size()};
   const PrivacyBlock privacy{state_.forgotten(),       state_.patient_secret(),
                              state_.accounts().size(), state_.unmatched().size(),
-                             state_.imports().size(),  state_.objections().size()};
+                             state_.imports().size(),  state_.objections().size(),
+                             state_.memos().size()};
   head.format_number = format_for(privacy);
   Writer writer(photograph_->head);
   writer.put(canonical_bytes(head));
@@ -207,6 +215,7 @@ Result<void> SnapshotLoader::take_privacy(std::string_view block) {
   counts_[5] = privacy.unmatched;
   counts_[6] = privacy.imports;
   counts_[7] = privacy.objections;
+  counts_[8] = privacy.memos;
   return {};
 }
 
@@ -309,6 +318,13 @@ Result<void> SnapshotLoader::take_block(std::string_view block, const Bits128& h
       }
       state.insert_objection(objection.patient);
       --counts_[7];
+      break;
+    }
+    case 11: {
+      Memo memo;
+      if (!from_canonical(block, memo) || state.memos().contains(memo.key)) return corrupt("memo");
+      state.load_memo(std::move(memo), block, hash);
+      --counts_[8];
       break;
     }
     case seal_section:

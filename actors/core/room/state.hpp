@@ -17,6 +17,7 @@
 
 #include "actors/core/room/exam_brief.hpp"
 #include "actors/core/room/finder.hpp"
+#include "actors/core/room/memos.hpp"
 #include "actors/core/room/records.hpp"
 #include "actors/core/room/table.hpp"
 #include "actors/core/room/unmatched.hpp"
@@ -34,7 +35,8 @@ class State {
   using ByAge = absl::btree_set<std::tuple<Urgency, FedTime, ExamId>>;
   using ByTime = absl::btree_set<std::pair<FedTime, ExamId>>;
   /// How many records stay decoded. No guard has as many open exams.
-  static constexpr std::size_t decoded_exams_max = 16'384, decoded_orders_max = 2048;
+  static constexpr std::size_t decoded_exams_max = 16'384, decoded_orders_max = 2048,
+                               decoded_memos_max = 2048;
   /// An exam that joins a longer queue will wait for long, so only its block is kept.
   static constexpr std::size_t short_queue = 1024;
 
@@ -48,8 +50,9 @@ class State {
     Table<Bits128, Unmatched> unmatched;
     Table<ExamId, ImportRecord> imports;
     Table<PatientKey, Objection> objections;
+    Table<MemoKey, Memo> memos{decoded_memos_max};
 
-    static constexpr int count = 8;
+    static constexpr int count = 9;
     /// Digests and snapshots go through this, and the binding does not compile if it lacks a table.
     template <Is<Tables> T, class Visit>
     static void each(T& tables, Visit visit) {
@@ -57,8 +60,8 @@ class State {
         static_assert(sizeof...(all) == count);
         (visit(all), ...);
       };
-      auto& [a, b, c, d, e, f, g, h] = tables;
-      visit_all(a, b, c, d, e, f, g, h);
+      auto& [a, b, c, d, e, f, g, h, i] = tables;
+      visit_all(a, b, c, d, e, f, g, h, i);
     }
   };
 
@@ -81,6 +84,12 @@ class State {
   bool has_objected(const PatientKey& stored) const {
     return tables_.objections.find(stored) != nullptr;
   }
+  /// Empty below level 10.
+  const Table<MemoKey, Memo>& memos() const { return tables_.memos; }
+  /// Up to date in the middle of an entry too, like the two lists, which have the oldest first.
+  const MemoIndex& memo_index() const { return memo_index_; }
+  std::vector<const Memo*> memos_of(EstablishmentId hospital, MemoKind kind) const;
+  std::vector<const Memo*> memos_of(MemoKind kind) const;
   /// The id of this local room; 0: this is the shared room.
   std::uint64_t local_room() const { return scalars_.local.room; }
   /// The exam that an id means here: for a local exam that was joined to a shared one, that exam.
@@ -126,6 +135,11 @@ class State {
   void erase_import(ExamId local) { tables_.imports.erase(local); }
   void insert_objection(const PatientKey& stored) { tables_.objections.insert(stored, {stored}); }
   void erase_objection(const PatientKey& stored) { tables_.objections.erase(stored); }
+  /// Inserts or replaces the record. Rules call room::put_memo(), which applies the limits.
+  void put_memo(Memo memo);
+  void erase_memo(MemoKey key);
+  /// Of a snapshot. @param hash Of its `bytes` there.
+  void load_memo(Memo memo, std::string_view bytes, const Bits128& hash);
   /// Cost: linear in its lists.
   void set_forgotten(Forgotten forgotten);
   void set_patient_secret(const Bits128& secret) { patient_secret_ = secret; }
@@ -293,6 +307,7 @@ class State {
   std::set<ExamId> pacs_exams_;
   std::set<std::pair<EstablishmentId, Bits128>> unmatched_by_hospital_;
   std::set<std::pair<FedTime, Bits128>> unmatched_due_;
+  MemoIndex memo_index_;
   mutable ExamBriefs briefs_;
   Savepoint* savepoint_ = nullptr;
 };

@@ -6,6 +6,7 @@
 #include <string>
 #include <utility>
 
+#include "actors/core/room/memos.hpp"
 #include "actors/core/room/records.hpp"
 #include "actors/core/room/unmatched.hpp"
 
@@ -320,5 +321,6 @@ template class Table<PublicKey, StoredAccount>;
 template class Table<Bits128, Unmatched>;
 template class Table<ExamId, ImportRecord>;
 template class Table<PatientKey, Objection>;
+template class Table<MemoKey, Memo>;
 
 }  // namespace vigie::room

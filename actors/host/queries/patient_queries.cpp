@@ -2,6 +2,7 @@
 //
 // The room comes first and the archive second, so an exam that closes between two pages is listed
 // twice rather than never. The client keeps the later row.
+#include <algorithm>
 #include <deque>
 #include <utility>
 
@@ -21,6 +22,12 @@ namespace {
 
 constexpr std::size_t patient_scan_bytes = 4 * 1024 * 1024;
 constexpr std::size_t open_exams_per_page = 256;  ///< examined, on the dispatch thread
+constexpr std::size_t listed_memos_max = 64;
+
+replies::PatientIdentity listed_identity(const Exam& exam) {
+  const search::Patient who = search::entry_of(search::summary_of(exam), {}).patient;
+  return {who.birth_name, who.usual_name, who.given, who.birth_date, who.sex, who.numbers};
+}
 
 /// The rows of one page, and the exams that they disclose.
 class PatientListing {
@@ -33,6 +40,7 @@ class PatientListing {
       reply_.unmatched =
           views::unmatched_of_patient(view_, request_.hospital, request_.number, shown_);
     }
+    if (!request_.from.exam) list_memos();
     std::size_t examined = 0;
     for (const auto& [id, slot] : view_.state.exams().slots()) {
       if (id < request_.from.exam || slot.record.request.establishment != request_.hospital)
@@ -61,6 +69,33 @@ class PatientListing {
   }
 
  private:
+  /// A hospital is erased by its id, and its export holds exams only.
+  void list_memos() {
+    if (request_.number.empty() && (request_.is_export || !request_.exams.empty())) return;
+    const auto memos = view_.state.memos().slots();
+    for (auto at = memos.lower_bound({request_.hospital, {}, {}});
+         at != memos.end() && at->first.hospital == request_.hospital; ++at) {
+      const Memo& memo = at->second.record;
+      for (const std::string& payload : memo.payloads) {
+        if (reply_.memos.size() == listed_memos_max) return;
+        if (payload.find(request_.number) != std::string::npos) add_memo(memo, payload);
+      }
+    }
+  }
+
+  /// A patient without a hospital number is found by the INS, which is then alone in PID-3.
+  void add_memo(const Memo& memo, const std::string& payload) {
+    const std::string& number = request_.number;
+    Exam holder;
+    holder.request.sealed = payload;
+    const replies::PatientIdentity who = listed_identity(holder);
+    const bool has_ins = payload.find("\npid=PID|||" + number + '^') != std::string::npos;
+    if (!number.empty() && !has_ins && std::ranges::count(who.numbers, number) == 0) return;
+    shown_.push_back({memo.exam, memo.key.hospital});
+    reply_.memos.push_back({static_cast<std::uint32_t>(memo.key.kind), to_hex(memo.key.subject),
+                            view_.utc(memo.at), who, request_.is_export ? payload : ""});
+  }
+
   void add(Exam found, replies::RecordStatus status) {
     const Exam& exam = exams_.emplace_back(std::move(found));
     shown_.push_back(audited(exam));
@@ -72,8 +107,7 @@ class PatientListing {
     } else {
       static_cast<replies::ExamRow&>(row) = views::exam_row(view_, exam);
     }
-    const search::Patient who = search::entry_of(search::summary_of(exam), {}).patient;
-    row.patient = {who.birth_name, who.usual_name, who.given, who.birth_date, who.sex, who.numbers};
+    row.patient = listed_identity(exam);
     append(std::move(row), status);
   }
 

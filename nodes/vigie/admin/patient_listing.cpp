@@ -4,7 +4,10 @@
 #include <nlohmann/json.hpp>
 #include <utility>
 
+#include "messages/hl7/orders/changes.hpp"
+#include "messages/hl7/orders/match.hpp"
 #include "messages/hl7/orders/same_patient.hpp"
+#include "messages/support/timestamps.hpp"
 #include "messages/types/exam_number.hpp"
 #include "messages/types/limits.hpp"
 #include "messages/types/utf8.hpp"
@@ -55,14 +58,21 @@ Result<replies::PatientExams> ask_for_page(const Globals& globals, client::Clien
   return Error{Errc::malformed, "the reply is not a list of exams"};
 }
 
-hl7::Identity identity_in_row(const replies::PatientExam& exam) {
-  const auto who = exam.patient.value_or(replies::PatientIdentity{});
+hl7::Identity identity_in_row(const std::optional<replies::PatientIdentity>& patient) {
+  const auto who = patient.value_or(replies::PatientIdentity{});
   hl7::Identity identity;
   identity.birth_name = who.birth_name;
   identity.usual_name = who.usual_name;
   identity.given = who.given;
   identity.birth_date = who.birth_date;
   return identity;
+}
+
+/// With --exam, the auditor has chosen one of the people who share a number.
+void keep_memos_of(const replies::PatientExam& exam, std::vector<replies::PatientMemo>& memos) {
+  std::erase_if(memos, [&](const replies::PatientMemo& memo) {
+    return hl7::are_two_people(identity_in_row(exam.patient), identity_in_row(memo.patient));
+  });
 }
 
 }  // namespace
@@ -96,7 +106,7 @@ Result<EstablishmentId> selected_hospital(const Live& live, const PatientSelecti
 Result<LogIndex> visit_patient_exams(const Globals& globals, Live& live,
                                      const PatientSelection& selection, bool is_export,
                                      const std::function<void(replies::PatientExam exam)>& visit,
-                                     std::vector<replies::UnmatchedStudy>& unmatched) {
+                                     replies::PatientExams& others) {
   auto argument = patient_argument(live, selection, is_export);
   if (!argument) return argument.error();
   LogIndex begun_at;
@@ -109,30 +119,51 @@ Result<LogIndex> visit_patient_exams(const Globals& globals, Live& live,
     auto page = ask_for_page(globals, *live.client, std::move(query));
     if (!page) return page.error();
     if (!begun_at) begun_at = page->as_of;
-    for (replies::PatientExam& exam : page->exams) visit(std::move(exam));
-    for (auto& row : page->unmatched) unmatched.push_back(std::move(row));
+    for (auto& row : page->unmatched) others.unmatched.push_back(std::move(row));
+    for (auto& row : page->memos) others.memos.push_back(std::move(row));
+    for (replies::PatientExam& exam : page->exams) {
+      if (!selection.exams.empty()) keep_memos_of(exam, others.memos);
+      visit(std::move(exam));
+    }
     if (!page->next) return begun_at;
     (*argument)["from"] = *page->next;
   }
 }
 
 std::string patient_text(const replies::PatientExam& exam, const std::string& born) {
-  const hl7::Identity who = identity_in_row(exam);
+  const hl7::Identity who = identity_in_row(exam.patient);
   std::string text = who.birth_name.empty() ? who.usual_name : who.birth_name;
   if (!who.given.empty()) text += " " + who.given;
   if (!who.birth_date.empty()) text += ", " + born + " " + who.birth_date;
   return on_one_line(text);
 }
 
-bool are_several_people(const std::vector<replies::PatientExam>& exams) {
+bool are_several_people(const std::vector<replies::PatientExam>& exams,
+                        const std::vector<replies::PatientMemo>& memos) {
   std::vector<hl7::Identity> seen;
-  for (const replies::PatientExam& exam : exams) {
-    const hl7::Identity who = identity_in_row(exam);
-    const auto is_another = [&](const hl7::Identity& one) { return hl7::are_two_people(one, who); };
-    if (std::ranges::any_of(seen, is_another)) return true;
+  const auto is_another = [&](const auto& row) {
+    const hl7::Identity who = identity_in_row(row.patient);
     if (std::ranges::find(seen, who) == seen.end()) seen.push_back(who);
+    return std::ranges::any_of(seen,
+                               [&](const auto& one) { return hl7::are_two_people(one, who); });
+  };
+  return std::ranges::any_of(exams, is_another) || std::ranges::any_of(memos, is_another);
+}
+
+std::string memos_text(const std::vector<replies::PatientMemo>& memos, Language language) {
+  std::string text;
+  for (const replies::PatientMemo& memo : memos) {
+    text += on_one_line(hl7::name_and_birth(identity_in_row(memo.patient))) +
+            (language == Language::french ? " : retenu hors examen le " : ": remembered on ") +
+            support::iso_utc(memo.at).substr(0, 10) + '\n';
+    const hl7::Sealed payload = hl7::unsealed(memo.sealed);
+    if (!payload.pid.empty()) text += "  " + on_one_line(payload.pid) + '\n';
+    for (const hl7::ContextItem& item : payload.context) {
+      text +=
+          "  " + std::string(hl7::label_of_code(item.code)) + " : " + on_one_line(item.text) + '\n';
+    }
   }
-  return false;
+  return printable(text);
 }
 
 }  // namespace vigie::cli

@@ -25,16 +25,19 @@ Result<EstablishmentId> selected_hospital(const Live& live, const PatientSelecti
 
 /// Calls `visit` with each selected exam, open ones first. An exam that closes or reopens meanwhile
 /// comes twice. @param is_export Whole records instead of rows.
-/// @param unmatched Gets the studies and AI results that have no exam.
+/// @param others Gets the memos, and the studies and AI results that have no exam.
 /// @return the log index at which the listing began.
 Result<LogIndex> visit_patient_exams(const Globals& globals, Live& live,
                                      const PatientSelection& selection, bool is_export,
                                      const std::function<void(replies::PatientExam exam)>& visit,
-                                     std::vector<replies::UnmatchedStudy>& unmatched);
+                                     replies::PatientExams& others);
 
 /// "DUPONT Marie, born 19800131", of a row's patient; empty for an erased exam.
 std::string patient_text(const replies::PatientExam& exam, const std::string& born);
 /// True if two of the rows have identities that cannot be one person's.
-bool are_several_people(const std::vector<replies::PatientExam>& exams);
+bool are_several_people(const std::vector<replies::PatientExam>& exams,
+                        const std::vector<replies::PatientMemo>& memos);
+/// A line for each memo, followed by its content if it comes from an export.
+std::string memos_text(const std::vector<replies::PatientMemo>& memos, Language language);
 
 }  // namespace vigie::cli

@@ -105,7 +105,7 @@ Result<replies::PatientExams> list_patient_exams(
           found.exams.push_back(std::move(exam));
         }
       },
-      found.unmatched);
+      found);
   if (!as_of) return as_of.error();
   found.as_of = *as_of;
   return found;
@@ -148,8 +148,10 @@ int find_patient(const Globals& globals, const PatientFlags& flags) {
   tell(globals,
        {{"as_of", found->as_of.value},
         {"exams", to_json(found->exams)},
-        {"unmatched", to_json(found->unmatched)}},
-       unmatched_text(found->unmatched, Language::english) +
+        {"unmatched", to_json(found->unmatched)},
+        {"memos", to_json(found->memos)}},
+       memos_text(found->memos, Language::english) +
+           unmatched_text(found->unmatched, Language::english) +
            (found->exams.empty()
                 ? "0 exams. NUMBER is the patient's number exactly as the hospital "
                   "sends it, not a name."
@@ -204,7 +206,7 @@ int export_patient(const Globals& globals, const PatientFlags& flags) {
   if (const auto begun = file.begin(flags.file); !begun) return complain(begun.error());
   std::set<ExamId> written;
   std::vector<PatientExam> identities;
-  std::vector<replies::UnmatchedStudy> unmatched;
+  replies::PatientExams others;
   const auto as_of = visit_patient_exams(
       globals, *live, flags.selection, true,
       [&](PatientExam exam) {
@@ -214,14 +216,17 @@ int export_patient(const Globals& globals, const PatientFlags& flags) {
         if (must_be_one_person(flags.selection)) identities.emplace_back().patient = exam.patient;
         file.out() << (flags.as_text ? exported_text(exam, record) : json_text(exam)) << '\n';
       },
-      unmatched);
+      others);
   if (!as_of) return complain(as_of.error());
-  for (const replies::UnmatchedStudy& row : unmatched) {
+  for (const replies::UnmatchedStudy& row : others.unmatched) {
     file.out() << (flags.as_text ? unmatched_text({row}, Language::french) : json_text(row) + '\n');
   }
-  if (written.empty() && unmatched.empty())
+  for (const replies::PatientMemo& row : others.memos) {
+    file.out() << (flags.as_text ? memos_text({row}, Language::french) : json_text(row) + '\n');
+  }
+  if (written.empty() && others.unmatched.empty() && others.memos.empty())
     return complain({Errc::not_found, "no exam matches; no file was written"});
-  if (are_several_people(identities)) return complain(several_people("exported"));
+  if (are_several_people(identities, others.memos)) return complain(several_people("exported"));
   if (const auto kept = file.commit(); !kept) return complain(kept.error());
   tell(globals, {{"file", flags.file}, {"exams", written.size()}, {"as_of", as_of->value}},
        flags.file + ": " + counted_exams(written.size()) +
@@ -254,6 +259,18 @@ Result<void> check_erasable(const std::vector<PatientExam>& exams) {
                                       "after `close_after`; the duty head settles late reports."};
 }
 
+void add_records_without_exam(const replies::PatientExams& found, EstablishmentId hospital,
+                              Forget& forget) {
+  const auto from_digits = [](const std::string& key) {
+    return Bits128{std::stoull(key.substr(0, 16), nullptr, 16),
+                   std::stoull(key.substr(16), nullptr, 16)};
+  };
+  for (const auto& row : found.unmatched) forget.unmatched.push_back(from_digits(row.key));
+  for (const auto& row : found.memos) {
+    forget.memos.push_back({hospital, static_cast<MemoKind>(row.kind), from_digits(row.subject)});
+  }
+}
+
 /// A hospital's exams are erased by its id. The room does not know whose a late report is, so the
 /// exams that have one are listed too.
 Result<Forget> plan_erasure(const Globals& globals, Live& live, const PatientSelection& selection,
@@ -266,10 +283,10 @@ Result<Forget> plan_erasure(const Globals& globals, Live& live, const PatientSel
   });
   if (!found) return found.error();
   count = erasable.size();
-  if (count == 0 && found->unmatched.empty())
+  if (count == 0 && found->unmatched.empty() && found->memos.empty())
     return Error{Errc::not_found, "no stored exam matches; nothing was erased"};
   if (auto fine = check_erasable(found->exams); !fine) return fine.error();
-  if (must_be_one_person(selection) && are_several_people(found->exams)) {
+  if (must_be_one_person(selection) && are_several_people(found->exams, found->memos)) {
     return several_people("erased");
   }
   if (found->exams.size() > limits::forget_exams_count) {
@@ -279,17 +296,17 @@ Result<Forget> plan_erasure(const Globals& globals, Live& live, const PatientSel
   forget.as_of = found->as_of;
   forget.reason = selection.reason;
   for (const PatientExam& exam : found->exams) forget.exams.push_back(exam.id);
-  for (const replies::UnmatchedStudy& row : found->unmatched) {
-    if (selection.is_whole_hospital) break;
-    const std::string& key = row.key;  // 32 hexadecimal digits
-    forget.unmatched.push_back(
-        {std::stoull(key.substr(0, 16), nullptr, 16), std::stoull(key.substr(16), nullptr, 16)});
+  const EstablishmentId hospital = selected_hospital(live, selection).value();
+  if (selection.is_whole_hospital) {
+    forget.hospital = hospital;
+  } else {
+    add_records_without_exam(*found, hospital, forget);
   }
-  if (!found->unmatched.empty()) {
+  if (!found->unmatched.empty() || !found->memos.empty()) {
     std::cerr << "These will be erased too; they belong to no exam:\n"
-              << unmatched_text(found->unmatched, Language::english);
+              << unmatched_text(found->unmatched, Language::english)
+              << memos_text(found->memos, Language::english);
   }
-  if (selection.is_whole_hospital) forget.hospital = selected_hospital(live, selection).value();
   std::cerr << (forget.hospital ? "Every exam of " + selection.hospital + ":\n"
                                 : patient_table(found->exams))
             << counted_exams(count) << " will be erased at every centre. This cannot be undone.\n";

@@ -1,4 +1,5 @@
-// The commands of one HL7 message in one entry: all of them apply, or none.
+// The commands of one HL7 message in one entry: all of them apply, or none. Also the commands that
+// an entry node adds to a client's order.
 #include "messages/types/batch.hpp"
 
 #include "actors/core/room/context.hpp"
@@ -14,9 +15,9 @@ bool ends_batch(const BatchStep& step, Errc code) {
 }
 
 /// Each step is authorised and applied as if it were the entry's own command.
-Answer apply_step(Context& ctx, const BatchStep& step) {
+Answer apply_step(Context& ctx, const BatchStep& step, KeyId key) {
   Proposal proposal;
-  proposal.key = ctx.proposal.key;
+  proposal.key = key;
   proposal.door = ctx.proposal.door;
   proposal.command = command_of(step);
   Context own{ctx.state, ctx.index, ctx.at, proposal, {}, Role::none, ctx.out, ctx.door};
@@ -31,13 +32,13 @@ Answer apply_step(Context& ctx, const BatchStep& step) {
 
 Answer on_batch(Context& ctx, const Batch& command) {
   if (command.steps.empty()) return refuse(Errc::bad_value);
-  if (fingerprint(look_up(ctx.state, command.lookups)) != command.found) return refuse(Errc::stale);
+  if (!is_current(ctx.state, command)) return refuse(Errc::stale);
   Savepoint savepoint(ctx.state);
   const std::size_t events = ctx.out.events.size(), leases = ctx.out.shorter_leases.size();
   const std::size_t to_give = ctx.to_give.size();
   Answer all;
   for (const BatchStep& step : command.steps) {
-    const Errc code = all.steps.emplace_back(apply_step(ctx, step)).code;
+    const Errc code = all.steps.emplace_back(apply_step(ctx, step, ctx.proposal.key)).code;
     if (!ends_batch(step, code)) continue;
     savepoint.roll_back();
     ctx.out.events.resize(events);
@@ -47,6 +48,12 @@ Answer on_batch(Context& ctx, const Batch& command) {
     break;
   }
   return all;
+}
+
+void apply_follow_up(Context& ctx) {
+  for (const BatchStep& step : ctx.proposal.follow_up.steps) {
+    (void)apply_step(ctx, step, ctx.proposal.node_key);
+  }
 }
 
 }  // namespace vigie::room

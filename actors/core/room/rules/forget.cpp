@@ -40,6 +40,15 @@ void erase_unmatched_if(Context& ctx, Predicate is_erased) {
   }
 }
 
+void erase_memos(Context& ctx, const Forget& command, const std::set<ExamId>& exams) {
+  std::vector<MemoKey> keys = command.memos;
+  for (const auto& [key, slot] : ctx.state.memos().slots()) {
+    const bool is_of_hospital = command.hospital && key.hospital == command.hospital;
+    if (is_of_hospital || exams.contains(slot.record.exam)) keys.push_back(key);
+  }
+  for (const MemoKey& key : keys) ctx.state.erase_memo(key);
+}
+
 void store_forgotten(const Context& ctx, Forgotten forgotten) {
   forgotten.changed = ctx.index;
   ctx.state.set_forgotten(std::move(forgotten));
@@ -136,8 +145,9 @@ void list_forgotten(std::vector<Item>& sorted, Id Item::*id, const Item& item) {
 }
 
 Answer forget_listed(Context& ctx, const Forget& command) {
+  const bool lists_memos = levels::keeps_memos(ctx.level()) && !command.memos.empty();
   if (command.through ||
-      (command.exams.empty() && !command.hospital && command.unmatched.empty())) {
+      (command.exams.empty() && !command.hospital && command.unmatched.empty() && !lists_memos)) {
     return refuse(Errc::bad_value, Why::forget_scope);
   }
   if (!is_reason(command.reason)) return refuse_reason();
@@ -158,6 +168,7 @@ Answer forget_listed(Context& ctx, const Forget& command) {
   }
   store_forgotten(ctx, std::move(forgotten));
   erase_parked_if(ctx, [&](const ParkedReport& parked) { return exams.contains(parked.exam); });
+  erase_memos(ctx, command, exams);
   const std::set<Bits128> keys(command.unmatched.begin(), command.unmatched.end());
   erase_unmatched_if(ctx, [&](const Unmatched& record) {
     return record.hospital == command.hospital || exams.contains(record.exam) ||

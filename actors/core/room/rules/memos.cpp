@@ -1,7 +1,38 @@
+// Memos are written, evicted and expired (level 10).
+#include "actors/core/room/memos.hpp"
+
+#include <utility>
+
 #include "actors/core/room/context.hpp"
 
 namespace vigie::room {
 
-Answer on_remember(Context&, const Remember&) { return refuse(Errc::unknown_command); }
+void put_memo(Context& ctx, Memo memo) {
+  const MemoKey key = memo.key;
+  memo.revision = ctx.index;
+  memo.at = ctx.at;
+  ctx.state.put_memo(std::move(memo));
+  while (const auto oldest = ctx.state.memo_index().excess(key)) ctx.state.erase_memo(*oldest);
+}
+
+void expire_memos(Context& ctx) {
+  for (std::size_t count = 0; count < limits::deadlines_per_entry; ++count) {
+    const auto key = ctx.state.memo_index().expired(ctx.at, 24_h * ctx.rules().keep_closed);
+    if (!key) return;
+    ctx.state.erase_memo(*key);
+  }
+}
+
+Answer on_remember(Context& ctx, const Remember& command) {
+  if (!levels::keeps_memos(ctx.level())) return refuse(Errc::level_too_low);
+  const MemoKind kind = command.key.kind;
+  if (kind == MemoKind::none || kind > last_of(kind)) return refuse(Errc::bad_value);
+  if (command.payloads.empty() && command.text.empty()) {
+    ctx.state.erase_memo(command.key);
+  } else {
+    put_memo(ctx, {command.key, command.payloads, command.text});
+  }
+  return {};
+}
 
 }  // namespace vigie::room
