@@ -80,7 +80,7 @@ vigie_module(actors/core/search FOLDERS workload research
 vigie_module(actors/core/replica DEPS messages/types EXTERNAL PkgConfig::xxhash)
 vigie_module(actors/core/transport DEPS messages/types)
 vigie_module(actors/core/subscription DEPS messages/types)
-vigie_module(actors/core/delivery DEPS messages/types messages/calendar messages/hl7
+vigie_module(actors/core/delivery DEPS messages/types messages/calendar messages/hl7 PRIVATE_DEPS messages/workflow
              EXTERNAL PkgConfig::sodium)
 
 # Storage.

@@ -138,6 +138,7 @@ constexpr Label label_rows[] = {
     {Group::context, "hold", "MISE EN ATTENTE", "ON HOLD", Emphasis::warning},
     {Group::context, "outdated", "MESSAGE ANTÉRIEUR, NON APPLIQUÉ", "OLDER MESSAGE, NOT APPLIED",
      Emphasis::warning},
+    {Group::context, "wanted", "Souhaité pour", "Wanted for", Emphasis::warning},
     {Group::context, "allergy", "allergie", "allergy", Emphasis::safety},
     {Group::context, "pregnancy", "grossesse", "pregnancy", Emphasis::safety},
     {Group::context, "implant", "implant", "implant", Emphasis::safety},

@@ -381,13 +381,13 @@ class Screens(demo.Case):
             "OBR|1|CMD7001||^Scanner du crâne|||||||||Chute|||||||||||CT",
             "ZXY|1|Venir avec son tuteur")).encode())
         self.press("Prendre la plus urgente")
+        self.press("Autres informations")
         self.reads("Venir avec son tuteur", ".reg-taken")
-        self.reads("Autres informations de la demande", ".reg-taken")
         self.shortcut("v")  # one key is enough without a risk
         self.reads(exam + " accepté")
         self.become(TECHNOLOGIST)
+        self.press("Autres informations")
         self.reads("Venir avec son tuteur", ".hospital-now")
-        self.reads("Autres informations de la demande", ".hospital-now")
 
     def test_events_do_not_change_the_exam_under_a_regulators_keys(self):
         first, second = self.request("AUBRY"), self.request("BRUNET")
@@ -444,6 +444,65 @@ class Screens(demo.Case):
         self.press("Le protocole convient")
         self.keys("même protocole\n")
         self.lacks("CARON", "[data-region=review_change]")
+
+    def colours(self):
+        """The texts of the red and amber items."""
+        return self.text("main :is(.callout, .warn, .bad, .tone-warn, .tone-bad, [data-status=present])")
+
+    def test_only_a_present_hazard_is_red_and_a_late_one_has_one_box(self):
+        def send(control, *more):
+            """The patient is fictitious."""
+            return self.submit("\r".join((
+                f"MSH|^~\\&|RIS|CH-GAP|VIGIE|GARDE|20260105220000||ORM^O01|M{next(self.ids)}|P|2.5.1"
+                "|||||FRA|UNICODE UTF-8", "PID|||7002^^^CH-GAP^PI||GIRAUD^Maud||19720607|F",
+                f"ORC|{control}|CMD7002",
+                "OBR|1|CMD7002||^Scanner abdominal injecté|||||||||Douleur fébrile, abcès ?|||||||||||CT",
+                "OBX|1|ST|A^Allergie au latex^L||Non", "OBX|2|ST|G^Grossesse^L||Non",
+                "OBX|3|NM|C^Créatinine^L||66|umol/L", *more, "ZXY|1|Venir avec sa fille")).encode())
+
+        def check_calm(name):
+            self.reads("abcès ?", "[data-region=clinical-question]")
+            self.look(name + "-ordinary")
+            self.assertEqual(self.colours(), "")
+        exam = send("NW")
+        self.become(REGULATOR)
+        self.press("Prendre la plus urgente")
+        check_calm("regulator")
+        self.shortcut("v")
+        self.reads(exam + " accepté")
+        self.become(TECHNOLOGIST)
+        check_calm("technologist")
+        send("XO", "OBX|4|ST|I^Allergie à l'iode^L||Oui", "NTE|1||Choc en 2021")
+        self.reads("iode", "[data-region=ack-change]")
+        self.reads("Choc en 2021", "[data-status=present]")
+        self.look("technologist-hazard")
+        self.press("J’ai pris connaissance")
+        self.reads("PAS ENCORE revu", "[data-region=changes]")
+
+        self.request("GIRAUD", patient={"name": "GIRAUD", "given": "Maud", "birth_date": "1972-06-07",
+                                        "sex": "F", "number": "7002"})
+        self.become(REGULATOR)
+        self.reads("iode", "[data-region=review_change]")
+        self.press("Prendre la plus urgente")
+        self.reads("Scanner abdominal injecté", "[data-region=recent-exams]")
+        self.look("regulator-hazard")
+
+    def test_a_critical_correction_leads_with_its_conclusion_and_its_changed_words(self):
+        text = ("INDICATION :\nChute.\n\nRÉSULTATS :\n- Espaces péricérébraux : collection {0} de 9 mm.\n"
+                "- Os : pas de fracture.\n\nCONCLUSION :\nCollection sous-durale {0} aiguë.")
+        self.ready("MOREL")
+        exam = self.sign(READER, text.format("droite"), critical="HSD")
+        self.api(HOSPITAL).do("ack_critical", exam=exam)
+        self.ask(self.request("NOEL"), "Depuis quand ?")
+        self.api(READER).do("revise_report", exam=exam, kind="correction", text=text.format("gauche"))
+        self.become(HOSPITAL)
+        self.reads("gauche\ngauche", ".hospital-need.critical:first-child ins")
+        self.assertRegex(self.text("[data-region=report-text]"), "^CONCLUSION")
+        self.look("hospital-correction")
+        self.press("Demander un examen")
+        for required in ("textarea", "[type=tel]", "[type=submit]"):
+            self.assertTrue(self.is_in_sight(".hospital-form " + required), required)
+        self.look("hospital-form")
 
     def test_a_locked_screen_rings_without_receiving_the_patient(self):
         account = {"name": self.api(REGULATOR).ask("me")["name"], "password": PASSWORD}

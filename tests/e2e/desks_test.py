@@ -361,7 +361,7 @@ class Desks(demo.Case):
     def test_9_a_request_is_told_as_people_speak_and_one_line_is_done_at_a_time(self):
         exam = self.submit("D9", "--age", "child", "--region", "head", "--procedure", "TDMC^Scanner crâne^L")
         regulator = self.screen("201", "regulate")
-        regulator.sees(f"demande : {exam} p2 ENFANT TDM tête Scanner crâne, ch-gap")
+        regulator.sees(f"demande : {exam} p2 ENFANT Scanner crâne, ch-gap")
         self.submit("D9B", "--procedure", "TDM genou gauche ^é")
         regulator.sees("TDM genou gauche ^é, ch-gap")
         regulator.type("prendre\r")

@@ -6,7 +6,6 @@
 #include "actors/core/delivery/printed_report.hpp"
 #include "actors/core/delivery/report_message.hpp"
 #include "actors/core/delivery/report_versions.hpp"
-#include "messages/hl7/orders/changes.hpp"
 #include "messages/hl7/reports/cda.hpp"
 #include "messages/hl7/reports/report_changes.hpp"
 #include "messages/hl7/reports/report_order.hpp"
@@ -17,6 +16,8 @@
 #include "messages/support/text.hpp"
 #include "messages/types/exam.hpp"
 #include "messages/types/exam_number.hpp"
+#include "messages/workflow/exam_name.hpp"
+#include "messages/workflow/labels.hpp"
 
 namespace vigie::delivery {
 namespace {
@@ -115,20 +116,10 @@ std::string with_short_gaps(std::string_view text) {
   return out;
 }
 
-std::string_view modality_words(Modality modality) {
-  constexpr std::string_view words[] = {"",
-                                        "TDM",
-                                        "IRM",
-                                        "Radiographie",
-                                        "Radiographie",
-                                        "Échographie",
-                                        "Angiographie",
-                                        "Scintigraphie",
-                                        "TEP",
-                                        "Mammographie",
-                                        ""};
-  const auto at = static_cast<std::size_t>(modality);
-  return at < std::size(words) ? words[at] : "";
+std::string modality_words(Modality modality) {
+  return modality == Modality::other
+             ? ""
+             : presentation::label(presentation::Group::modality, name_of(modality));
 }
 
 /// Builds one report. Lives as long as its inputs.
@@ -209,9 +200,10 @@ class Printer {
   }
 
   void title() {
-    std::string procedure = hl7::procedure_words(sealed_.procedure.empty() ? exam_.request.procedure
-                                                                           : sealed_.procedure);
-    if (procedure.empty()) procedure = modality_words(exam_.request.modality);
+    const Request& request = exam_.request;
+    const std::string procedure =
+        presentation::exam_name(request.modality, request.region,
+                                sealed_.procedure.empty() ? request.procedure : sealed_.procedure);
     const bool is_opinion = exam_.parent && exam_.purpose != Purpose::replacement;
     add(Printed::title, is_opinion ? "AVIS RADIOLOGIQUE" : "COMPTE RENDU D’IMAGERIE MÉDICALE",
         procedure.empty() ? "Examen d’imagerie" : procedure);
@@ -248,7 +240,7 @@ class Printer {
     add(Printed::exam_field, {}, "Examen " + job_.exam_number);
     field(Printed::exam_field, "Réalisé le",
           french_time(exam_time(exam_, utc_offset_of(job_), clock_)));
-    field(Printed::exam_field, "Modalité", std::string(modality_words(exam_.request.modality)));
+    field(Printed::exam_field, "Modalité", modality_words(exam_.request.modality));
     field(Printed::exam_field, "N° d’accession", join_filled(exam_.request.accessions, ", "));
     if (exam_.parent) {
       add(Printed::exam_field, "Examen d’origine", exam_number(directory_, exam_.parent));
@@ -306,6 +298,17 @@ class Printer {
     }
   }
 
+  /// A correction from a console keeps an earlier addendum without its date.
+  std::string heading_of(const hl7::TypedSection& section) const {
+    if (section.heading != "ADDENDUM") return section.heading;
+    for (const Report* one : before(exam_, report_)) {
+      if (one->kind == ReportKind::addendum && section.text.starts_with(support::trim(one->text))) {
+        return "ADDENDUM DU " + french_time(signed_at(*one));
+      }
+    }
+    return section.heading;
+  }
+
   /// An addendum comes with the texts that it completes, the newest first, each with its signer.
   void texts() {
     std::vector<const Report*> parts = before(exam_, report_);
@@ -322,7 +325,7 @@ class Printer {
       }
       const std::string text = hl7::spelled(text_of(part), hl7::Repertoire::unicode);
       for (const hl7::TypedSection& section : hl7::typed_sections_of(text)) {
-        add(section.is_conclusion ? Printed::conclusion : Printed::section, section.heading,
+        add(section.is_conclusion ? Printed::conclusion : Printed::section, heading_of(section),
             section.text);
       }
       signature(part);

@@ -125,9 +125,8 @@ void add_section(std::vector<ReportSection>& out, const SectionKind& kind, std::
 
 bool is_addendum_heading(std::string_view line) {
   constexpr std::string_view dated = "ADDENDUM DU ";
-  return line == "ADDENDUM" ||
-         (line.starts_with(dated) &&
-          line.find_first_not_of("0123456789/-: ", dated.size()) == line.npos);
+  return line == "ADDENDUM" || (line.starts_with(dated) &&
+                                line.find_first_not_of("0123456789/: ", dated.size()) == line.npos);
 }
 
 /// @param addendum The heading under which `text` stands; empty: none.

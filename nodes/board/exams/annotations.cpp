@@ -4,7 +4,10 @@
 #include <utility>
 
 #include "messages/workflow/actions.hpp"
+#include "messages/workflow/exam_name.hpp"
+#include "messages/workflow/order_view.hpp"
 #include "messages/workflow/protocols.hpp"
+#include "messages/workflow/report_view.hpp"
 #include "messages/workflow/risks.hpp"
 
 namespace vigie::board {
@@ -20,6 +23,7 @@ void annotate_row(const ExamAnnotator& asker, replies::ExamRow& row,
   const Role role = asker.role;
   const presentation::Situation situation{row,        details, asker.directory,
                                           asker.user, role,    asker.has_local_room};
+  row.name = presentation::exam_name(row);
   row.allows = presentation::allowed_commands(situation, asker.roles);
   if (role != Role::none) {
     row.actions = presentation::valid_actions(situation);
@@ -36,6 +40,8 @@ void annotate_row(const ExamAnnotator& asker, replies::ExamRow& row,
 
 void add_labels(replies::ExamDetail& exam) {
   for (replies::ReportRow& report : exam.reports) {
+    report.parts = presentation::report_parts(report.text);
+    report.changes = presentation::report_changes(exam, report);
     std::string standing = presentation::report_standing(exam, report);
     if (standing != report.extras.name("kind", report.kind)) report.standing = std::move(standing);
   }
@@ -59,6 +65,10 @@ void EventAnnotator::annotate(Json& rows, const std::vector<Event>& events, bool
     if (alert != Alert::none) rows[i]["alert"] = name_of(alert);
     if (!event.card) continue;
     Json& card = rows[i]["card"];
+    card.erase("unacked");
+    for (const Concern one : list_of(event.card->unacked)) card["unacked"].push_back(name_of(one));
+    card["name"] = presentation::exam_name(*event.card);
+    card["order"] = replies::to_json(presentation::order_view(*event.card));
     card["cautions"] = replies::to_json(presentation::cautions_of(event.card->sealed));
     // A held request comes back with the card that it was last sent with.
     const bool is_regulated =
@@ -79,6 +89,7 @@ void ExamAnnotator::annotate(replies::ExamDetail& exam) const {
   add_labels(exam);
   exam.open_question = presentation::open_question(exam);
   exam.exchanges = presentation::exchanges_of(exam);
+  if (!exam.withheld) exam.order = presentation::order_view(exam);
   exam.cautions = presentation::cautions_of(exam.sealed);
   const Protocol* protocol = directory.protocol(exam.protocol);
   exam.may_use_contrast = protocol && presentation::may_use_contrast(*protocol);

@@ -7,6 +7,8 @@
 #include "nodes/board/json/patient_json.hpp"
 #include "nodes/board/json/timestamps.hpp"
 #include "nodes/board/routes/route.hpp"
+#include "messages/workflow/exam_name.hpp"
+#include "messages/replies/search.hpp"
 
 namespace vigie::board {
 namespace {
@@ -105,7 +107,9 @@ void search_exams(const Call& call) {
   if (!query) return call.refuse(query.error());
   call.ask_raw(*query, [](const Call& resumed, const QueryReply& found) {
     if (found.code != Errc::ok) return resumed.refuse({found.code, found.json});
-    resumed.answer_text(found.json);
+    auto results = replies::read<replies::SearchResults>(Json::parse(found.json, nullptr, false));
+    for (replies::SearchRow& row : results.exams) row.name = presentation::exam_name(row);
+    resumed.answer_text(replies::json_text(results));
   });
 }
 

@@ -21,6 +21,8 @@ namespace vigie::cli {
 /// The order of an exam, as a reader's console last saw it.
 struct KnownOrder {
   std::string sealed;
+  std::string name;
+  std::vector<std::string> stop;  ///< what is new
   Modality modality = Modality::unknown;
   Side side = Side::none;
   std::string procedure;

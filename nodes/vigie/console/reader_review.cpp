@@ -5,11 +5,12 @@
 #include <string>
 #include <utility>
 
-#include "messages/hl7/payload/sealed.hpp"
 #include "messages/hl7/text/spelling.hpp"
 #include "messages/replies/exam.hpp"
 #include "messages/types/event.hpp"
 #include "messages/types/exam_number.hpp"
+#include "messages/workflow/exam_name.hpp"
+#include "messages/workflow/order_view.hpp"
 #include "nodes/vigie/console/reader_console.hpp"
 #include "nodes/vigie/terminal/text_entry.hpp"
 #include "nodes/vigie/text/offer.hpp"
@@ -20,6 +21,8 @@ namespace {
 
 KnownOrder order_in(const ExamCard& card) {
   return {card.sealed,
+          presentation::exam_name(card),
+          presentation::order_view(card).stop,
           card.modality,
           card.side,
           card.procedure,
@@ -31,6 +34,8 @@ KnownOrder order_in(const ExamCard& card) {
 
 KnownOrder order_in(const replies::ExamDetail& exam) {
   return {exam.sealed,
+          presentation::exam_name(exam),
+          presentation::order_view(exam).stop,
           exam.modality,
           exam.side,
           exam.procedure,
@@ -54,11 +59,8 @@ std::string side_banner(Side side) {
 /// The changes that the hospital made, and the order as it is now, on several lines.
 std::string change_text(const KnownOrder& order) {
   std::string text = "EXAMEN MODIFIÉ par l'hôpital après le protocole";
-  for (const hl7::ContextItem& item : hl7::unsealed(order.sealed).context) {
-    if (item.code == "changed") text += "\n  " + item.text;
-  }
-  text += "\n  demande actuelle : " + in_french(Group::modality, name_of(order.modality));
-  if (!order.procedure.empty()) text += ", " + procedure_said(order.procedure);
+  for (const std::string& line : order.stop) text += "\n  " + line;
+  text += "\n  demande actuelle : " + order.name;
   return text + ", " + (order.side == Side::none ? "côté non précisé" : side_banner(order.side));
 }
 

@@ -8,6 +8,7 @@
 #include "nodes/vigie/text/rings.hpp"
 #include "nodes/vigie/text/sayings.hpp"
 #include "nodes/vigie/text/study_text.hpp"
+#include "messages/workflow/order_view.hpp"
 
 namespace vigie::cli {
 
@@ -150,7 +151,7 @@ bool RegulatorConsole::is_announced(const Event& event) {
 std::string RegulatorConsole::text_of(const ExamCard& card) const {
   const Establishment* from = place_.directory->establishment(card.establishment);
   return on_one_line(request_text(place_.exam(card.exam), card, from ? from->name : "") +
-                     side_text(name_of(card.side)) + cli::text_of(context_of(card)));
+                     side_text(name_of(card.side)) + clinical_text(presentation::order_view(card), card.answers));
 }
 
 void RegulatorConsole::left_waiting(const Event& event) {

@@ -15,6 +15,7 @@
 #include "nodes/vigie/text/message_text.hpp"
 #include "nodes/vigie/text/offer.hpp"
 #include "nodes/vigie/text/sayings.hpp"
+#include "messages/workflow/order_view.hpp"
 
 namespace vigie::cli {
 namespace {
@@ -166,7 +167,7 @@ class Technologists : public Console {
             {"side", name_of(row.side)},
             {"context", context_json(context)}},
            (is_news ? bell_of(row) : "") + heading + to_acquire_text(row) +
-               side_text(name_of(row.side)) + text_of(context));
+               side_text(name_of(row.side)) + clinical_text(presentation::order_view(row)));
       note_change(exam, row);
     });
   }

@@ -17,6 +17,7 @@
 #include "nodes/vigie/query/status_source.hpp"
 #include "nodes/vigie/query/status_text.hpp"
 #include "nodes/vigie/text/exam_text.hpp"
+#include "messages/workflow/order_view.hpp"
 
 namespace vigie::cli {
 namespace {
@@ -159,8 +160,10 @@ int complain_of_exam(Error error) {
 int exam(const Globals& globals, const std::string& id, const std::string& reason) {
   const auto got = look_at_exam(globals, QueryKind::exam, id, reason);
   if (!got) return complain_of_exam(got.error());
-  if (globals.json) return print_json(*got), Exit::ok;
-  print_line(exam_text(replies::read<replies::ExamDetail>(*got), Language::english));
+  auto details = replies::read<replies::ExamDetail>(*got);
+  if (!details.withheld) details.order = presentation::order_view(details);
+  if (globals.json) return print_json(to_json(details)), Exit::ok;
+  print_line(exam_text(details, Language::english));
   return Exit::ok;
 }
 

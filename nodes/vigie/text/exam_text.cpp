@@ -8,6 +8,9 @@
 
 #include "messages/support/text.hpp"
 #include "messages/support/timestamps.hpp"
+#include "messages/workflow/exam_name.hpp"
+#include "messages/workflow/order_view.hpp"
+#include "messages/workflow/report_view.hpp"
 #include "nodes/vigie/common/hours.hpp"
 #include "nodes/vigie/text/hospital_text.hpp"
 #include "nodes/vigie/text/message_text.hpp"
@@ -33,7 +36,8 @@ class Page {
       write_warning("stored_" + change);
     }
     write_withheld();
-    for (const std::string& line : context_lines(context_of(exam_))) out_ << line << '\n';
+    for (const std::string& line : order_lines(presentation::order_view(exam_)))
+      out_ << line << '\n';
     out_ << '\n';
     write_tasks();
     for (const std::string& line : message_lines(exam_, language())) out_ << line << '\n';
@@ -71,6 +75,12 @@ class Page {
     return french.empty() ? french : "  " + (is_french_ ? french : age);
   }
 
+  std::string kind() const {
+    if (is_french_) return presentation::exam_name(exam_);
+    return exam_.extras.name("modality", exam_.modality) + ' ' +
+           exam_.extras.name("region", exam_.region);
+  }
+
   std::string side() const {
     const std::string name = exam_.extras.name("side", exam_.side);
     return is_french_ || name.empty() ? side_text(name) : ", SIDE: " + name;
@@ -90,16 +100,14 @@ class Page {
   void write_head() {
     out_ << exam_.exam << "  " << state() << "  " << name_of(exam_.urgency) << " ("
          << say("requested ", "demandé ") << name_of(exam_.asked_urgency) << ')' << child() << "  "
-         << named(Group::modality, exam_.extras.name("modality", exam_.modality)) << ' '
-         << named(Group::region, exam_.extras.name("region", exam_.region)) << side() << "  "
-         << exam_.protocol << '\n'
+         << kind() << side() << "  " << exam_.protocol << '\n'
          << exam_.establishment << order() << say(", received at ", ", reçu à ")
          << exam_.origin_site;
     if (!exam_.reader.empty()) write_reader();
     out_ << '\n';
     const bool is_asked = exam_.state == ExamState::needs_info;
     const std::tuple<const char*, const char*, std::string> more[] = {
-        {"procedure", "demandé", is_french_ ? procedure_said(exam_.procedure) : exam_.procedure},
+        {"procedure", "", is_french_ ? "" : exam_.procedure},
         {"instructions", "CONSIGNES", exam_.instructions},
         {"dose", "dose", exam_.dose},
         {"call back", "rappel", exam_.callback_phone},
@@ -145,6 +153,7 @@ class Page {
            << (t.overdue ? say(", OVERDUE", ", EN RETARD") : "") << '\n';
     }
     for (const auto& n : notes_of(exam_)) {
+      if (is_french_ && n.event == EventKind::procedure_changed) continue;  // worded with the order
       out_ << seconds_text(n.at) << ' ' << n.by << ", "
            << named(Group::event, n.extras.name("event", n.event)) << say(": ", " : ") << n.text
            << '\n';
@@ -176,6 +185,12 @@ class Page {
   void write_quoted(const std::string& text) {
     std::istringstream lines(text);
     for (std::string line; std::getline(lines, line);) out_ << "  | " << line << '\n';
+  }
+
+  void write_wording(const std::string& heading, const std::vector<replies::TextRun>& runs) {
+    out_ << "  " << heading << (runs.empty() ? "-" : "");
+    for (const auto& run : runs) out_ << (run.changed ? '[' + run.text + ']' : run.text);
+    out_ << '\n';
   }
 
   void write_timeline() {
@@ -214,6 +229,10 @@ class Page {
       }
       out_ << (is_withdrawn(exam_, r) ? say(" (withdrawn)", " (retiré)") : "") << '\n';
       if (r.misses_change) write_warning("misses_change");
+      for (const auto& change : presentation::report_changes(exam_, r)) {
+        write_wording(label("before", "avant"), change.before);
+        write_wording(label("after", "après"), change.after);
+      }
       write_quoted(r.text);
     }
     for (const auto& d : exam_.deliveries) {

@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "messages/support/text.hpp"
+#include "messages/workflow/exam_name.hpp"
 #include "nodes/vigie/common/request.hpp"
 #include "nodes/vigie/text/message_text.hpp"
 #include "nodes/vigie/text/sayings.hpp"
@@ -132,22 +133,21 @@ std::string given_text(const std::string& number, const replies::ExamDetail& exa
 }
 
 std::string to_acquire_text(const replies::ExamDetail& exam) {
-  const std::string procedure = procedure_said(exam.procedure);
+  const std::string procedure = presentation::exam_name(exam);
   return in_french(Group::state, name_of(exam.state)) + " : " +
          support::join_filled({exam.exam, std::string(name_of(exam.urgency)),
                                child_said(name_of(exam.age_class)), exam.protocol},
                               " ") +
-         (procedure.empty() ? "" : ", " + procedure) + instructions_text(exam.instructions);
+         (procedure.empty() ? "" : ", " + procedure) + instructions_text(exam.instructions) +
+         (exam.has(TaskKind::review_change) ? ", protocole PAS ENCORE REVU par le régulateur" : "");
 }
 
 std::string request_text(const std::string& exam, const ExamCard& card,
                          const std::string& hospital) {
   std::string text =
-      support::join_filled(
-          {exam, std::string(name_of(card.urgency)), child_said(name_of(card.age_class)),
-           in_french(Group::modality, name_of(card.modality)),
-           in_french(Group::region, name_of(card.region)), procedure_said(card.procedure)},
-          " ") +
+      support::join_filled({exam, std::string(name_of(card.urgency)),
+                            child_said(name_of(card.age_class)), presentation::exam_name(card)},
+                           " ") +
       ", " + hospital + warnings_text(card.flags);
   return card.callback_phone.empty() ? text : text + ", rappel " + card.callback_phone;
 }
@@ -216,11 +216,8 @@ std::string order_text(const replies::ExamRow& exam) {
 }
 
 std::string exam_line(const replies::ExamDetail& exam) {
-  return support::join_filled(
-             {exam.exam, in_french(Group::modality, exam.extras.name("modality", exam.modality)),
-              procedure_said(exam.procedure)},
-             " ") +
-         ", " + exam.establishment + ", " + state_text(exam);
+  return support::join_filled({exam.exam, presentation::exam_name(exam)}, " ") + ", " +
+         exam.establishment + ", " + state_text(exam);
 }
 
 const replies::ExamRow* wanted_of(const replies::ExamList& reply,

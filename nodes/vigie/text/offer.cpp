@@ -6,6 +6,8 @@
 #include "messages/support/text.hpp"
 #include "nodes/vigie/text/message_text.hpp"
 #include "nodes/vigie/text/sayings.hpp"
+#include "messages/workflow/exam_name.hpp"
+#include "messages/workflow/order_view.hpp"
 
 namespace vigie::cli {
 namespace {
@@ -46,32 +48,29 @@ Json context_json(const std::vector<hl7::ContextItem>& context) {
   return rows;
 }
 
-std::vector<std::string> context_lines(const std::vector<hl7::ContextItem>& context) {
-  std::vector<std::string> lines, ordinary, other;
-  for (const hl7::ContextItem& item : context) {
-    if (item.code == "other") {
-      other.push_back(on_one_line(item.text));
-      continue;
-    }
-    using presentation::Emphasis;
-    const Emphasis emphasis = presentation::emphasis_of(Group::context, item.code);
-    const std::string mark = emphasis == Emphasis::safety ? "!! " : "";
-    (emphasis == Emphasis::none ? ordinary : lines)
-        .push_back(on_one_line(mark + in_french(Group::context, item.code) + " : " + item.text));
+std::vector<std::string> order_lines(const replies::OrderView& order) {
+  std::vector<std::string> lines;
+  const auto add = [&](std::string_view code, const std::string& text, const char* mark = "") {
+    lines.push_back(mark + in_french(Group::context, code) + " : " + text);
+  };
+  for (const std::string& text : order.question) add("question", text);
+  for (const std::string& text : order.stop) add("changed", text, "!! ");
+  for (const replies::HazardRow& hazard : order.hazards) {
+    const bool is_present = hazard.status == replies::HazardStatus::present;
+    lines.push_back((is_present ? "!! " : "") + presentation::hazard_line(hazard));
   }
-  if (!other.empty()) {
-    std::string heading = in_french(Group::context, "other");
-    heading.front() = support::upper_case(heading).front();
-    other.front().insert(0, heading + " : ");
-  }
-  lines.insert(lines.end(), ordinary.begin(), ordinary.end());
-  lines.insert(lines.end(), other.begin(), other.end());
+  for (const replies::OrderItem& item : order.warnings) add(item.code, item.text);
+  for (const std::string& text : order.changes) add("changed", text);
+  for (const replies::OrderItem& item : order.items) add(item.code, item.text);
+  if (!order.other.empty()) add("other", support::join(order.other, " ; "));
+  for (std::string& line : lines) line = on_one_line(line);
   return lines;
 }
 
-std::string text_of(const std::vector<hl7::ContextItem>& context) {
+std::string clinical_text(const replies::OrderView& order, const std::vector<std::string>& answers) {
   std::string text;
-  for (const std::string& line : context_lines(context)) text += ", " + line;
+  for (const std::string& line : order_lines(order)) text += ", " + line;
+  for (const std::string& answer : answers) text += ", réponse : " + on_one_line(answer);
   return text;
 }
 
@@ -131,15 +130,14 @@ std::string phone_to_call(const Place& place, const std::string& hospital,
 std::string offer_text(const Place& place, const ExamCard& card) {
   const Establishment* from =
       place.directory ? place.directory->establishment(card.establishment) : nullptr;
-  std::string text = in_french(Group::modality, name_of(card.modality)) + ' ' + card.protocol +
+  std::string text = support::join_filled({presentation::exam_name(card), card.protocol}, ", ") +
                      side_text(name_of(card.side));
   const std::string child = child_said(name_of(card.age_class));
   if (!child.empty()) text += ", " + child;
-  if (!card.procedure.empty()) text += ", " + procedure_said(card.procedure);
   text += (from ? ", " + from->name : std::string()) + ", rappel " + card.callback_phone;
   text += warnings_text(card.flags) + instructions_text(card.instructions);
   for (const std::string& prior : card.priors) text += ", antérieur " + prior;
-  return on_one_line(text + text_of(context_of(card)));
+  return on_one_line(text + clinical_text(presentation::order_view(card), card.answers));
 }
 
 std::string offer_line(const Place& place, const Event& event, Alert alert,

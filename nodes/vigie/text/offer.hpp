@@ -1,5 +1,5 @@
 // The text and JSON of an offered exam or a request. Every item of its clinical context is printed,
-// whatever its code: warnings first, and the fields without a place of their own last.
+// whatever its code: the question first, and the fields without a place of their own last.
 #pragma once
 
 #include <string>
@@ -19,10 +19,10 @@ std::vector<hl7::ContextItem> context_of(const ExamCard& card);
 std::vector<hl7::ContextItem> context_of(const replies::ExamDetail& exam);
 Json context_json(const std::vector<hl7::ContextItem>& context);
 
-/// One line for each item, such as "allergie : iode".
-std::vector<std::string> context_lines(const std::vector<hl7::ContextItem>& context);
-/// The same on one line, each item preceded by ", ".
-std::string text_of(const std::vector<hl7::ContextItem>& context);
+/// One line for each item. "!! " marks a present hazard and a change that stops the exam.
+std::vector<std::string> order_lines(const replies::OrderView& order);
+/// The same on one line, each item preceded by ", ", and then the hospital's answers.
+std::string clinical_text(const replies::OrderView& order, const std::vector<std::string>& answers = {});
 
 /// `event` gives an exam; its card may be missing.
 Json offer_json(const Place& place, const Event& event);

@@ -5,7 +5,6 @@
 #include <algorithm>
 #include <set>
 
-#include "messages/hl7/orders/changes.hpp"
 #include "messages/workflow/actions.hpp"
 #include "nodes/vigie/common/text_input.hpp"
 
@@ -146,8 +145,6 @@ std::string child_said(std::string_view age_class) {
       presentation::emphasis_of(Group::age, age_class) != presentation::Emphasis::none;
   return is_child ? in_french(Group::age, age_class) : std::string();
 }
-
-std::string procedure_said(std::string_view procedure) { return hl7::procedure_words(procedure); }
 
 std::string name_typed(const std::string& typed) {
   const std::string wanted = slug(typed);

@@ -47,8 +47,6 @@ std::string report_said(std::string_view kind);
 std::string critical_said(std::string_view code);
 /// "ENFANT" or "NOURRISSON", of the name of an age class; of an adult's nothing.
 std::string child_said(std::string_view age_class);
-/// As people say it: "Scanner crâne", of "TDMC^Scanner crâne^L".
-std::string procedure_said(std::string_view procedure);
 /// The protocol's name of what was typed, accents and capitals aside: "head", of "Tête".
 std::string name_typed(const std::string& typed);
 

@@ -8,6 +8,7 @@
 #include "nodes/vigie/common/hours.hpp"
 #include "nodes/vigie/text/offer.hpp"
 #include "nodes/vigie/text/sayings.hpp"
+#include "messages/workflow/exam_name.hpp"
 
 namespace vigie::cli {
 namespace {
@@ -80,13 +81,7 @@ std::string shared_room_summary(const replies::ExamList& list) {
 }
 
 std::string exam_row_text(const replies::ExamRow& row) {
-  const std::string region = row.extras.name("region", row.region);
-  std::string text = fmt::format(
-      "{} {} {}, {}, {}", row.exam, name_of(row.urgency), state_text(row), row.establishment,
-      in_french(Group::modality, row.extras.name("modality", row.modality)));
-  if (!region.empty() && region != "unknown") text += ' ' + in_french(Group::region, region);
-  const std::string procedure = procedure_said(row.procedure);
-  text += (procedure.empty() ? "" : ", " + procedure) + side_text(name_of(row.side));
+  std::string text = fmt::format("{} {} {}, {}, {}{}", row.exam, name_of(row.urgency), state_text(row), row.establishment, presentation::exam_name(row), side_text(name_of(row.side)));
   if (row.withheld == replies::Withheld::reason_required) {
     text += ", côté masqué (voir " + row.exam + " --reason MOTIF)";
   }

@@ -145,7 +145,7 @@ TEST(HospitalText, WhoMakesTheImagesAndWhoRegulatesSeeAChild) {
   card.procedure = "TDMC^Scanner crâne^L";
   card.callback_phone = "0492001122";
   EXPECT_EQ(request_text("A", card, "ch-gap"),
-            "A p1 NOURRISSON TDM tête Scanner crâne, ch-gap, rappel 0492001122");
+            "A p1 NOURRISSON Scanner crâne, ch-gap, rappel 0492001122");
 }
 
 TEST(HospitalText, OnlyWhatWaitsAnewIsToldAsARequest) {

@@ -148,10 +148,7 @@ TEST(Sayings, ThePhoneTaskHasTheNumberAndWhatClosesIt) {
           .ends_with("appeler l'hôpital au 0492 (régulateur ; fait A telephone COMMENTAIRE)"));
 }
 
-TEST(Sayings, ProceduresReportsAndChildrenAreNamedAsPeopleDo) {
-  EXPECT_EQ(procedure_said("TDMC^Scanner crâne sans injection^L"), "Scanner crâne sans injection");
-  EXPECT_EQ(procedure_said("TDMC"), "TDMC");
-  EXPECT_EQ(procedure_said("TDMC^^L"), "TDMC");
+TEST(Sayings, ReportsAndChildrenAreNamedAsPeopleDo) {
   EXPECT_EQ(report_said("final"), "compte rendu final");
   EXPECT_EQ(report_said("correction"), "rectification");
   EXPECT_EQ(child_said("infant"), "NOURRISSON");

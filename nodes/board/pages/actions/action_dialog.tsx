@@ -10,8 +10,9 @@ import {patientName} from '../common/patient';
 import {useDirectory, useExam} from '../common/queries';
 import type {Directory, Exam, Row} from '../common/types';
 import {Button, Check, Trouble, useAction} from '../design/controls';
-import {ChangedValues, ExamLine, PhonedResults} from '../exam/brief';
+import {ExamLine, PhonedResults} from '../exam/brief';
 import {patientLine} from '../exam/facts';
+import {ChangedValues} from '../exam/order';
 import {
   actionLabel,
   actionOf,

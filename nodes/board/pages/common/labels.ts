@@ -129,7 +129,6 @@ const words: {[key: string]: Word} = {
   days: ['{0} j', '{0} d'],
   months: ['{0} mois', '{0} months'],
   identity_validated: ['identité VALIDÉE', 'identity VALIDATED'],
-  identity_provisional: ['identité PROVISOIRE', 'identity PROVISIONAL'],
 };
 
 /** Adds the texts of one screen. */

@@ -11,7 +11,7 @@ import {Button} from '../design/controls';
 import {Icon} from '../design/icons';
 import {Badge, Panel} from '../design/layout';
 import {TaskReason} from '../exam/brief';
-import {examName, Side} from '../exam/facts';
+import {Side} from '../exam/facts';
 import {UrgencyCode} from '../worklist/columns';
 import {joined} from '../worklist/text';
 import {openTaskClosing, ResendAll, StepButton} from './exam_actions';
@@ -210,7 +210,7 @@ function ExamCard({view, decision}: ViewProps & {decision: ExamDecision}) {
           <Side exam={row} />
           <span>
             {joined(
-              examName(row),
+              row.name,
               placeName(row.establishment),
               (kind === 'overdue' || row.state !== 'READY') && tr('state_' + row.state),
               when,

@@ -7,7 +7,7 @@ import {age} from '../common/time';
 import type {Row} from '../common/types';
 import {Button, Dialog} from '../design/controls';
 import {Urgency} from '../exam/context';
-import {examName, Side} from '../exam/facts';
+import {Side} from '../exam/facts';
 import {countOf, CutNote} from '../exam/lists';
 import {ExamLink} from './parts';
 import {hasTask, waitingSince} from './situation';
@@ -90,7 +90,7 @@ function SheetLine({row, now}: {row: Row; now: number}) {
       <ExamLink exam={row.exam} />
       <span>{placeName(row.establishment)}</span>
       <span>
-        {examName(row)} <Side exam={row} />
+        {row.name} <Side exam={row} />
       </span>
       {hasTask(row, 'new_report') ? (
         <span className="bad">{tr('task_new_report')}</span>

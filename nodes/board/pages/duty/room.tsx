@@ -10,7 +10,7 @@ import {Button} from '../design/controls';
 import {Badge, Panel, type Tone} from '../design/layout';
 import {Table, type Column} from '../design/table';
 import {Urgency} from '../exam/context';
-import {examName, Side} from '../exam/facts';
+import {Side} from '../exam/facts';
 import {countOf} from '../exam/lists';
 import {stateText, stateTone} from '../search/cells';
 import {searchHref} from '../search/filters';
@@ -95,7 +95,7 @@ function columnsOf({now, directory}: DutyView): Column<Row>[] {
       title: tr('search_column_procedure'),
       cell: (row) => (
         <>
-          {examName(row)} <Side exam={row} />
+          {row.name} <Side exam={row} />
         </>
       ),
     },

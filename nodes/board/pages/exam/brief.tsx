@@ -8,15 +8,17 @@ import {patientAge, patientName} from '../common/patient';
 import {useExam} from '../common/queries';
 import {moment} from '../common/time';
 import type {Card, Exam, Note, Report, Row} from '../common/types';
-import {Changes, criticalText, examText, Side} from './facts';
+import {criticalText, Side} from './facts';
 import {ExamNotes} from './history';
+import {ChangedValues} from './order';
+import {ReportText} from './report_text';
 
 addTexts({
   brief_phoned: ['Déjà dit au téléphone', 'Already given by phone'],
   brief_quote: ['« {0} »', '“{0}”'],
 });
 
-/** "TDM membre". */
+/** "TDM membre": what a protocol must fit. An exam is shown by its `name`. */
 export function kindText({modality, region}: {modality?: string; region?: string}) {
   const isKnown = region !== 'unknown' && hasText('region_' + region);
   return [modalityText(modality), isKnown && tr('region_' + region)].filter(Boolean).join(' ');
@@ -63,7 +65,7 @@ export function ReportTexts({reports}: {reports: Report[]}) {
             {one.critical && <span className="bad">{' ' + criticalText(one.critical)}</span>}
           </p>
           <MissedChange report={one} />
-          {one.text && <pre className="report">{one.text}</pre>}
+          <ReportText report={one} />
         </div>
       ))}
     </>
@@ -98,7 +100,7 @@ export function ExamLine({exam}: {exam: Row | Exam | Card}) {
   return (
     <p>
       <b>{patientName(sealed)}</b>{' '}
-      {[patientAge(sealed), kindText(exam), placeName(exam.establishment)].filter(Boolean).join(' · ')}{' '}
+      {[patientAge(sealed), exam.name, placeName(exam.establishment)].filter(Boolean).join(' · ')}{' '}
       <Side exam={exam} />
     </p>
   );
@@ -108,18 +110,6 @@ export function ExamLine({exam}: {exam: Row | Exam | Card}) {
 export function ExamBrief({link, row}: {link: Link; row: Row}) {
   const [exam] = useExam(link, row.exam);
   return <ExamLine exam={exam ?? row} />;
-}
-
-/** Old and new values. The room notes those that changed after the protocol, whatever the source. */
-export function ChangedValues({exam}: {exam: Exam}) {
-  const notes = notesOf(exam, 'ProcedureChanged');
-  if (!notes.length) return <Changes exam={exam} />;
-  return (
-    <div className="callout changed-values" data-region="changes">
-      <b>{examText(exam)}</b>
-      <ExamNotes exam={{...exam, notes}} />
-    </div>
-  );
 }
 
 /** Why a task was opened: the hospital's reason, what it changed, or why a report was withdrawn. */

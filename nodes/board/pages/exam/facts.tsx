@@ -6,33 +6,25 @@ import './labels';
 import type {ReactNode} from 'react';
 
 import type {Finding} from '../common/api_types';
-import {emphasised, hasText, modalityText, placeName, tr} from '../common/labels';
-import {patientAge, patientName, procedureText} from '../common/patient';
+import {emphasised, hasText, placeName, tr} from '../common/labels';
+import {patientAge, patientName} from '../common/patient';
 import {useDirectory} from '../common/queries';
 import {moment} from '../common/time';
 import type {Card, Directory, Exam, Note, Sealed} from '../common/types';
 import {Badge, Line} from '../design/layout';
-import {Context, Urgency} from './context';
+import {Urgency} from './context';
 import {describeFinding} from './findings';
+import {Changes, OrderItems, OrderSummary, OtherInformation} from './order';
 import {compactTimeText} from './viewer';
-
-type Described = {modality?: string; region?: string; procedure?: string; side?: string};
 
 /** The code of a critical result that its reader did not name. */
 export const criticalCode = 'CRITIQUE';
-export const safetyCodes = () => emphasised('context', 'safety');
 /** The notes that ExamFacts shows, by their event. */
-export const highlightedNotes = ['UrgencySet', 'ResultTold'];
+export const highlightedNotes = ['UrgencySet', 'ResultTold', 'ProcedureChanged'];
 
 /** "RÉSULTAT CRITIQUE · AVC". */
 export function criticalText(code: string) {
   return tr('flag_critical') + (code && code !== criticalCode ? ' · ' + code : '');
-}
-
-/** "TDM membre". */
-export function examName(exam: Described) {
-  const region = exam.region && exam.region !== 'unknown' ? tr('region_' + exam.region) : '';
-  return [modalityText(exam.modality), region].filter(Boolean).join(' ');
 }
 
 function sideText({side}: {side?: string}) {
@@ -40,13 +32,9 @@ function sideText({side}: {side?: string}) {
   return side === 'both' ? tr('side_both') : tr('exam_side', tr('side_' + side));
 }
 
-export function procedureOf(exam: Described) {
-  return [examName(exam), procedureText(exam.procedure)].filter(Boolean).join(' · ');
-}
-
-/** "TDM membre · Scanner du genou · côté GAUCHE". */
-export function examText(exam: Described) {
-  return [procedureOf(exam), sideText(exam)].filter(Boolean).join(' · ');
+/** "Scanner du genou · côté GAUCHE". */
+export function examText(exam: {name?: string; side?: string}) {
+  return [exam.name, sideText(exam)].filter(Boolean).join(' · ');
 }
 
 /** The protocol's name, or its code if the directory has none. */
@@ -68,9 +56,11 @@ export function Side({exam}: {exam: {side?: string}}) {
   ) : null;
 }
 
-/** The flags that the catalogue marks as warnings. */
+/** The flags that the catalogue marks as warnings. A change is shown with its values instead. */
 export function Flags({exam}: {exam: Card | Exam}) {
-  const flags = (exam.flags ?? []).filter((flag) => emphasised('flag', 'warning').includes(flag));
+  const flags = (exam.flags ?? []).filter(
+    (flag) => emphasised('flag', 'warning').includes(flag) && !['amended', 'unacked_change'].includes(flag),
+  );
   return (
     <>
       {flags.map((flag) => (
@@ -89,72 +79,12 @@ export function ExamHead({exam, children}: {exam: Card | Exam; children?: ReactN
       <Urgency value={exam.urgency} />
       <b className="number">{exam.exam}</b>
       {exam.parent && <b className="purpose">{tr('purpose_' + exam.purpose)}</b>}
-      <span>{procedureOf(exam)}</span>
+      <span>{exam.name}</span>
       <Side exam={exam} />
       {exam.withheld && <span className="warn">{tr('exam_side_withheld')}</span>}
       {exam.establishment && <span className="soft">{placeName(exam.establishment)}</span>}
       <Flags exam={exam} />
       {children}
-    </div>
-  );
-}
-
-function itemsOf(sealed: Sealed | undefined, codes: string[]) {
-  const all = sealed?.context ?? [];
-  return codes.flatMap((code) => all.filter((one) => one.code === code));
-}
-
-type Cautioned = Pick<Card, 'sealed' | 'cautions'>;
-
-/** The safety items that the board marks as cautions; all of them, if it has not judged them. */
-export const cautionsOf = ({sealed, cautions}: Cautioned) => cautions ?? itemsOf(sealed, safetyCodes());
-
-/**
- * Allergies, pregnancy, implants, creatinine and precautions.
- * @param props isContrast: also says what is missing
- */
-export function Safety({exam, isContrast}: {exam: Cautioned; isContrast?: boolean}) {
-  const items = itemsOf(exam.sealed, safetyCodes());
-  const cautions = cautionsOf(exam);
-  const missing = (isContrast ? ['allergy', 'creatinine'] : []).filter(
-    (code) => !items.some((one) => one.code === code),
-  );
-  if (items.length + missing.length === 0) return null;
-  const textOf = ({code, text}: {code: string; text: string}) =>
-    code === 'creatinine' && /^[\d\s.,]+$/.test(text) ? tr('safety_no_unit', text) : text;
-  return (
-    <dl className={cautions.length > 0 ? 'safety alert' : 'safety'} data-region="safety">
-      {items.map((one, index) => (
-        <Line key={index} label={tr('context_' + one.code)}>
-          {cautions.some(({code, text}) => code === one.code && text === one.text) ? (
-            <strong>
-              {'⚠ '}
-              {textOf(one)}
-            </strong>
-          ) : (
-            textOf(one)
-          )}
-        </Line>
-      ))}
-      {missing.map((code, index) => (
-        <Line key={index} label={tr('context_' + code)}>
-          <span className="warn">{tr('safety_not_given')}</span>
-        </Line>
-      ))}
-    </dl>
-  );
-}
-
-/** What later messages changed, with the old and the new value; the newest last. */
-export function Changes({exam, sealed}: {exam?: {sealed?: Sealed}; sealed?: Sealed}) {
-  const items = itemsOf(sealed ?? exam?.sealed, ['changed']);
-  if (items.length === 0) return null;
-  return (
-    <div className="callout" data-region="changes">
-      <b className="warn">{tr('changes_title')}</b>
-      {items.map((one, index) => (
-        <pre key={index}>{one.text}</pre>
-      ))}
     </div>
   );
 }
@@ -198,9 +128,7 @@ function Patient({sealed, hasName}: {sealed?: Sealed; hasName: boolean}) {
           <b>{patientName(sealed) || tr('unknown')}</b> {patientAge(sealed) + ' · '}
         </>
       )}
-      <span className={who.validated ? 'good' : 'warn'}>
-        {tr(who.validated ? 'identity_validated' : 'identity_provisional')}
-      </span>
+      {tr(who.validated ? 'identity_validated' : 'flag_identity_provisional')}
       {numbers && <small>{'\n' + numbers}</small>}
     </Line>
   );
@@ -241,15 +169,12 @@ function Findings({findings = []}: {findings?: Finding[]}) {
 /** The optional rows of an exam, as [label, text]. */
 function rowsOf(exam: Known, directory: Directory | null) {
   const {sealed = {}} = exam;
-  const asked = procedureText(sealed.procedure);
   const isPartial = exam.flags?.includes('partial');
   return [
-    ['context_procedure', asked !== procedureText(exam.procedure) ? asked : ''],
     ['exam_time', compactTimeText(sealed.exam_time ?? '')],
-    ['context_document', (sealed.documents ?? []).map((one) => one.label || one.type).join('\n')],
     ['field_protocol', protocolText(exam.protocol, directory)],
     ['exam_instructions', exam.instructions ?? ''],
-    ['images', `${exam.images ?? 0} ${isPartial ? tr('images_partial') : ''}`],
+    ['images', [exam.images, isPartial && tr('images_partial')].filter(Boolean).join(' ')],
     ['exam_dose', exam.dose ?? ''],
     ['priors', exam.priors?.length ? String(exam.priors.length) : ''],
   ].filter(([, text]) => text);
@@ -261,16 +186,17 @@ interface ExamFactsProps {
   details?: Exam | null;
   /** A PatientBanner above names the patient. */
   hasBanner?: boolean;
+  /** They follow the question and the hazards. */
+  children?: ReactNode;
 }
 
 /** Everything needed to decide or to read. */
-export function ExamFacts({exam, details, hasBanner}: ExamFactsProps) {
+export function ExamFacts({exam, details, hasBanner, children}: ExamFactsProps) {
   const directory = useDirectory();
   const known = {...exam, ...details} as Known;
-  const {sealed, notes, answers} = known;
+  const {sealed, order, notes, answers} = known;
   // Nodes before level 9 do not send `withheld`.
   const isWithheld = !!(details ?? exam).withheld || (!!known.timeline && !notes);
-  const isCut = !!sealed?.cut && itemsOf(sealed, ['cut']).length === 0;
   const patient = isWithheld ? (
     <Line label={tr('patient')}>{tr('exam_withheld')}</Line>
   ) : (
@@ -279,18 +205,13 @@ export function ExamFacts({exam, details, hasBanner}: ExamFactsProps) {
   return (
     <div data-exam={known.exam}>
       {!hasBanner && <dl>{patient}</dl>}
-      <Changes sealed={sealed} />
-      <Safety exam={known} />
-      {isCut && <p className="warn">{tr('exam_cut')}</p>}
+      <OrderSummary order={order} />
+      <Changes order={order} />
+      {children}
       <dl>
         <NoteLines notes={notes} event="UrgencySet" label={tr('exam_urgency_reason')} />
         <NoteLines notes={notes} event="ResultTold" label={tr('exam_phoned')} />
-        <Context
-          sealed={sealed}
-          region={known.region}
-          answers={answers}
-          without={[...safetyCodes(), 'changed']}
-        />
+        <OrderItems order={order} answers={answers} />
         <Findings findings={known.findings} />
         {rowsOf(known, directory).map(([word, text]) => (
           <Line key={word} label={tr(word)}>
@@ -300,6 +221,7 @@ export function ExamFacts({exam, details, hasBanner}: ExamFactsProps) {
         <Requester exam={known} />
         {hasBanner && patient}
       </dl>
+      <OtherInformation order={order} />
     </div>
   );
 }

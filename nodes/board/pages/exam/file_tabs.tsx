@@ -4,6 +4,7 @@ import {useState, type ReactNode} from 'react';
 
 import {tr, trCount} from '../common/labels';
 import type {Link} from '../common/link';
+import {useExam} from '../common/queries';
 import type {Exam} from '../common/types';
 import {Tabs} from '../design/layout';
 import {Messages} from '../messages/thread';
@@ -14,7 +15,7 @@ export interface FileTab {
   /** The key of its label. */
   name: string;
   count?: number;
-  /** It is known to hold nothing, so another tab opens first. */
+  /** It is known to hold nothing, so any messages open first. */
   isEmpty?: boolean;
   content: ReactNode;
 }
@@ -30,12 +31,29 @@ interface FileTabsProps {
 }
 
 export function FileTabs({exam, link, again, priors, viewer, reason}: FileTabsProps) {
-  const messageCount = exam.messages?.length ?? 0;
+  // A colleague who is asked for an opinion needs what was said about the images.
+  const [parent] = useExam(link, priors ? exam.parent : '');
+  const parentCount = parent?.messages?.length ?? 0;
+  const messageCount = (exam.messages?.length ?? 0) + parentCount;
   const [chosen, setCurrent] = useState('');
-  const [second] = useState(messageCount > 0 ? 'thread_title' : 'story');
+  const [second] = useState(messageCount > 0 ? 'thread_title' : (priors?.name ?? 'story'));
   const current = chosen || (priors && !priors.isEmpty ? priors.name : second);
   const clinical: FileTab[] = [
-    {name: 'thread_title', count: messageCount, content: <Messages link={link} exam={exam} onSent={again} />},
+    {
+      name: 'thread_title',
+      count: messageCount,
+      content: (
+        <>
+          {parent && parentCount > 0 && (
+            <div className="order-changes">
+              <b>{tr('exam_parent_messages', parent.exam)}</b>
+              <Messages link={link} exam={{...parent, actions: []}} />
+            </div>
+          )}
+          <Messages link={link} exam={exam} onSent={again} />
+        </>
+      ),
+    },
     {
       name: 'images',
       content: (
@@ -50,8 +68,8 @@ export function FileTabs({exam, link, again, priors, viewer, reason}: FileTabsPr
     name: 'story',
     content: (
       <>
-        <Routing exam={exam} link={link} viewer={viewer} reason={reason} />
         <Timeline exam={exam} />
+        <Routing exam={exam} link={link} viewer={viewer} reason={reason} />
       </>
     ),
   };

@@ -1,14 +1,14 @@
 // What happened to an exam since its request: changes to acknowledge, opinions and notes.
 
 import {actionOf, commandFields, offers} from '../actions/actions';
-import {eventLabel, hasText, modalityText, tr} from '../common/labels';
+import {eventLabel, hasText, tr} from '../common/labels';
 import {command, type Link} from '../common/link';
-import {procedureText} from '../common/patient';
 import {isOneOf} from '../common/states';
 import {moment} from '../common/time';
-import type {Exam, Note, Opinion as Reading, Row} from '../common/types';
+import type {Card, Exam, Note, Opinion as Reading, Row} from '../common/types';
 import {Button, Trouble, useAction} from '../design/controls';
 import {examText} from './facts';
+import {paragraphs} from './order';
 
 /** Whether the logged-in person has a changed order to acknowledge. */
 export function owesAck(exam: Exam | null) {
@@ -26,41 +26,42 @@ function questionText(question: string) {
   return hasText('question_' + question) ? tr('question_' + question) : question;
 }
 
-function valueText(attribute: string, value: string) {
-  if (['', 'none', 'unknown'].includes(value)) return tr('change_none');
-  if (attribute === 'modality') return modalityText(value);
-  if (attribute === 'procedure') return procedureText(value);
-  return tr(`${attribute}_${value}`);
+const noteText = ({event, text}: Note) => (event === 'ReadAsked' ? questionText(text) : text);
+
+/** A technologist must know whether the protocol was given with the change in mind. */
+function Review({exam}: {exam: Exam}) {
+  if (exam.parent || exam.ready_at || !exam.protocol) return null;
+  const isPending = exam.tasks.some((one) => one.task === 'review_change');
+  return <p data-region="review">{tr(isPending ? 'change_unreviewed' : 'change_reviewed')}</p>;
 }
 
-/** A note's text; the room's own "side: left -> right" in words. */
-function noteText({event, text}: Note) {
-  if (event === 'ReadAsked') return questionText(text);
-  const change = event === 'ProcedureChanged' && /^(\w+): ?(.*?) ?-> ?(.*)$/s.exec(text);
-  if (!change) return text;
-  const [, what, before, after] = change;
-  return `${tr('change_' + what)} : ${valueText(what, before)} → ${valueText(what, after)}`;
+interface AckChangeProps {
+  exam: Card | Exam | null;
+  link: Link;
+  onDone?: () => void;
 }
 
 /**
- * Shown while a change awaits acknowledgement. The command carries the values on the screen, and is
- * refused if the hospital has changed them again.
+ * Red until the change is acknowledged, and shown until a regulator has reviewed it too. The command carries
+ * the revision on the screen, and is refused if the hospital has changed the order again.
  */
-export function AckChange({exam, link, onDone}: {exam: Exam | null; link: Link; onDone: () => void}) {
+export function AckChange({exam, link, onDone}: AckChangeProps) {
   const [state, run] = useAction();
-  if (!exam?.flags.includes('unacked_change')) return null;
-  const action = actionOf(exam, 'ack_change');
+  const isUnacked = !!exam?.flags.includes('unacked_change');
+  if (!exam || !(isUnacked || exam.order?.stop.length)) return null;
+  const details = 'tasks' in exam ? exam : null;
+  const action = actionOf(details, 'ack_change');
   const acknowledge = () =>
     action && run(() => command(action.command, link.role, commandFields(action, exam.exam))).then(onDone);
-  const changes = (exam.notes ?? []).filter((note) => note.event === 'ProcedureChanged');
   return (
-    <div className="callout alert" role="alert" data-region="ack-change">
-      <p>
-        {tr('change_now')} <strong>{examText(exam)}</strong>
-      </p>
-      {changes.map((note, index) => (
-        <p key={index}>{`${moment(note.at)} ${noteText(note)}`}</p>
-      ))}
+    <div
+      className={isUnacked ? 'callout alert' : details?.ready_at ? 'order-changes' : 'callout'}
+      role={isUnacked ? 'alert' : undefined}
+      data-region={isUnacked ? 'ack-change' : 'changes'}>
+      {tr(isUnacked ? 'change_new' : 'changes_title')}
+      <div className="order-stop">{paragraphs(exam.order?.stop)}</div>
+      {isUnacked && <p>{tr('change_now', examText(exam))}</p>}
+      {details && <Review exam={details} />}
       {action && (
         <Button label={tr('change_ack')} kind="main" disabled={state.isBusy} onClick={acknowledge} />
       )}

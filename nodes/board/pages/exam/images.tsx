@@ -13,6 +13,7 @@ import {compactTimeText, viewerUrl} from './viewer';
 addTexts({
   images_count: ['{0} images', '{0} images'],
   images_count_one: ['{0} image', '{0} image'],
+  images_none: ['Aucune image signalée', 'No images reported'],
   images_accession: ['n° d’accession {0}', 'accession number {0}'],
   images_growing: ['en cours de réception', 'still arriving'],
   images_quiet: ['reçue', 'received'],
@@ -89,7 +90,9 @@ export function Studies({exam}: {exam: Exam}) {
   const accessions = exam.accessions.map((one) => tr('images_accession', one));
   return (
     <div data-region="studies">
-      <p>{[trCount('images_count', exam.images), ...accessions].join(' · ')}</p>
+      <p>
+        {[exam.images ? trCount('images_count', exam.images) : tr('images_none'), ...accessions].join(' · ')}
+      </p>
       <ul className="studies">
         {exam.linked_studies?.map((study) => (
           <li key={study.study}>

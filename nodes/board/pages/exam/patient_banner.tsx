@@ -7,25 +7,28 @@ import {patientAge, patientName} from '../common/patient';
 import type {Card, Exam} from '../common/types';
 import {Icon} from '../design/icons';
 import {Urgency} from './context';
-import {cautionsOf, procedureOf, Side} from './facts';
+import {Side} from './facts';
+import {hazardText} from './order';
 
 addTexts({
   banner_number: ['IPP {0}', 'Patient no. {0}'],
   banner_no_number: ['sans IPP', 'no patient number'],
-  banner_allergy: ['Allergie : {0}', 'Allergy: {0}'],
   banner_allergy_none: ['Pas d’allergie connue', 'No known allergy'],
+  banner_allergy_unclear: ['Allergies : voir la demande', 'Allergies: see the request'],
   banner_allergy_unknown: ['Allergies non renseignées', 'Allergies not stated'],
 });
 
 function Allergies({exam}: {exam: Card | Exam}) {
-  const known = cautionsOf(exam).filter((one) => one.code === 'allergy');
-  const isStated = exam.sealed?.context?.some((one) => one.code === 'allergy');
-  if (known.length === 0)
-    return <span className="soft">{tr(isStated ? 'banner_allergy_none' : 'banner_allergy_unknown')}</span>;
+  const stated = exam.order?.hazards.filter((one) => one.kind === 'allergy') ?? [];
+  const present = stated.filter((one) => one.status === 'present');
+  if (present.length === 0) {
+    const answer = stated.every((one) => one.status === 'absent') ? 'none' : 'unclear';
+    return <span className="soft">{tr('banner_allergy_' + (stated.length > 0 ? answer : 'unknown'))}</span>;
+  }
   return (
     <span className="badge tone-bad banner-allergy">
       <Icon name="alert" />
-      {tr('banner_allergy', known.map((one) => one.text).join(' ; '))}
+      {present.map(hazardText).join(' ; ')}
     </span>
   );
 }
@@ -54,7 +57,7 @@ export function PatientBanner({exam, children}: {exam: Card | Exam; children?: R
           <Urgency value={exam.urgency} />
           <b className="number">{exam.exam}</b>
           {exam.parent && <b className="purpose">{tr('purpose_' + exam.purpose)}</b>}
-          <span>{procedureOf(exam)}</span>
+          <span>{exam.name}</span>
           {withheld && <span className="warn">{tr('exam_side_withheld')}</span>}
           <span className="soft">{placeName(exam.establishment)}</span>
         </div>

@@ -30,7 +30,9 @@ const milestones = ['RequestSubmitted', 'ProtocolAssigned', 'ExamReady', 'Report
 
 export function timelineRows(timeline: TimelineItem[]): TimelineRow[] {
   const rows: TimelineRow[] = [];
-  const shown = timeline.filter((one) => !hidden.includes(one.event));
+  const stops = timeline.filter((one) => one.event === 'ProcedureChanged').map((one) => one.index);
+  const repeatsStop = (one: TimelineItem) => one.event === 'RequestAmended' && stops.includes(one.index);
+  const shown = timeline.filter((one) => !hidden.includes(one.event) && !repeatsStop(one));
   // An import appends what happened in a local room.
   for (const item of shown.sort((a, b) => Date.parse(a.at) - Date.parse(b.at))) {
     const by = automatic.includes(item.event) ? '' : item.by;

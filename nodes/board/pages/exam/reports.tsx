@@ -12,6 +12,7 @@ import {MissedChange, reportLabel} from './brief';
 import {criticalText} from './facts';
 import {ReportPdfButtons} from './pdf';
 import {ReadBack} from './read_back';
+import {ReportText} from './report_text';
 import {Revision, versionsOf, Withdrawal, type ExamProps} from './revision';
 
 /** The later version that ended this one's validity, if any. */
@@ -72,7 +73,7 @@ function OneText({exam, report, reason, children}: OneTextProps) {
   const preliminary = exam.reports.filter((one) => one.kind === 'preliminary').pop();
   const hasPdf =
     (report.version > 0 || report === preliminary) && !exam.parent && !exam.withheld && !isWithdrawn;
-  const text = !!report.text && <pre className="report">{report.text}</pre>;
+  const text = <ReportText report={report} />;
   return (
     <article>
       <div className="report-header row">

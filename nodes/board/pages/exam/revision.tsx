@@ -6,6 +6,7 @@ import {AskText} from '../actions/form_dialog';
 import {submitKey, useKeys} from '../common/keys';
 import {tr} from '../common/labels';
 import {command, randomId, type Link} from '../common/link';
+import {clock, dateText} from '../common/time';
 import type {Exam} from '../common/types';
 import {Button, excessBytes, Field} from '../design/controls';
 import {DraftStatus} from '../drafts/draft_status';
@@ -23,8 +24,8 @@ export function versionsOf(exam: Exam) {
 
 /** The report as it stands: the newest whole text and the addenda since. Empty once withdrawn. */
 function currentText(exam: Exam) {
-  return versionsOf(exam).reduce((before, {kind, text = ''}) => {
-    if (kind === 'addendum') return `${before}\n\nADDENDUM :\n${text}`.trim();
+  return versionsOf(exam).reduce((before, {kind, at, text = ''}) => {
+    if (kind === 'addendum') return `${before}\n\nADDENDUM DU ${dateText(at)} ${clock(at)} :\n${text}`.trim();
     return kind === 'withdrawal' ? '' : text;
   }, '');
 }

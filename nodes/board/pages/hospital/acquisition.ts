@@ -66,7 +66,10 @@ export function alarmOf(exam: HospitalExam, key: string, title: string): Alarm {
 export function alarmsToPerform(exam: HospitalExam): Alarm[] {
   const ring = (about: unknown[], title: string) => [alarmOf(exam, [exam.exam, ...about].join(' '), title)];
   if (exam.flags.includes('unacked_change'))
-    return ring(['changed', exam.modality, exam.side, exam.procedure], tr('making_changed_request'));
+    return ring(
+      ['changed', exam.revision, exam.modality, exam.side, exam.procedure],
+      tr('making_changed_request'),
+    );
   if (exam.flags.includes('cancel_asked')) return ring(['cancel asked'], tr('making_cancel_asked'));
   if (imagesWanted(exam)) return ring([imagesWanted(exam)], tr('making_more'));
   if (exam.state !== 'PROTOCOLLED' || !exam.protocol_version) return [];

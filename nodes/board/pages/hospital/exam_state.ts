@@ -2,10 +2,9 @@
 
 import type {EventKind, ExamState} from '../common/api_types';
 import {tr} from '../common/labels';
-import {patientName, procedureText} from '../common/patient';
+import {patientName} from '../common/patient';
 import {isOneOf} from '../common/states';
 import type {Exam, Report, Row} from '../common/types';
-import {examName} from '../exam/facts';
 
 /** A list row, with the exam's details once they are loaded. */
 export type HospitalExam = Row &
@@ -46,9 +45,9 @@ export function nameOf(exam: HospitalExam) {
   return patientName(exam.sealed) || exam.exam;
 }
 
-/** What is examined, in the hospital's own words. */
+/** The exam's name, after the purpose of a further reading. */
 export function procedureName(exam: HospitalExam) {
-  const text = procedureText(exam.procedure) || examName(exam);
+  const text = exam.name ?? '';
   if (!exam.parent) return text;
   return `${tr(exam.purpose === 'replacement' ? 'hospital_replacement' : 'purpose_second_opinion')} · ${text}`;
 }

@@ -267,13 +267,6 @@ function Requester({me, link}: ScreenProps) {
         <Notices count={1} />
         <OnCallPhone phone={phone} />
       </div>
-      <NeedCards
-        link={link}
-        needs={needs.filter((need) => need.kind !== 'report')}
-        phone={phone}
-        onSeen={markSeen}
-        onOpen={open}
-      />
       {form && (
         <RequestForm
           key={form.known?.exam ?? ''}
@@ -284,6 +277,13 @@ function Requester({me, link}: ScreenProps) {
           onClose={() => setForm(null)}
         />
       )}
+      <NeedCards
+        link={link}
+        needs={needs.filter((need) => need.kind !== 'report')}
+        phone={phone}
+        onSeen={markSeen}
+        onOpen={open}
+      />
       <CutNote lists={[list]} />
       {list.isLoaded ? (
         <div className="stack hospital-list">

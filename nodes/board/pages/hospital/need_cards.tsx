@@ -14,9 +14,9 @@ import {criticalCode} from '../exam/facts';
 import {reasonText} from '../exam/history';
 import {BeforeCut} from '../local/before_cut';
 import {WithPhones} from '../worklist/columns';
-import {classes, joined} from '../worklist/text';
+import {joined} from '../worklist/text';
 import {CardHeader} from './columns';
-import {hasDetails, isHandedOver, since, supersededReport, type HospitalExam} from './exam_state';
+import {hasDetails, isHandedOver, lastReport, since, supersededReport, type HospitalExam} from './exam_state';
 import {reportKey, type Need, type NeedKind} from './needs';
 
 interface NeedProps {
@@ -30,9 +30,6 @@ interface NeedProps {
 /** The children are the card's other actions. */
 type BodyProps = NeedProps & {children: ReactNode};
 
-/** More lines than fit in one column of a laptop's screen. */
-const longReportLines = 14;
-
 /** The question of a second reading; nothing for another exam. */
 export function SecondQuestion({exam}: {exam: HospitalExam}) {
   const asked = exam.purpose === 'second_opinion' && exam.notes?.find((one) => one.event === 'ReadAsked');
@@ -43,13 +40,12 @@ export function SecondQuestion({exam}: {exam: HospitalExam}) {
 function WholeReport({exam}: {exam: HospitalExam}) {
   // The newest first, because an addendum may be what raised the alarm.
   const reports = hasDetails(exam) ? reportsInForce(exam).reverse() : [];
-  const lines = reports.reduce((sum, {text = ''}) => sum + 1 + text.split('\n').length, 0);
   const superseded = supersededReport(exam);
   return (
     <>
       <SecondQuestion exam={exam} />
       {superseded && <p className="hospital-question">{tr('hospital_superseded_how', superseded.author)}</p>}
-      <div className={classes('hospital-report', lines > longReportLines && 'long')}>
+      <div className="hospital-report">
         <ReportTexts reports={superseded ? [...reports, superseded] : reports} />
       </div>
     </>
@@ -193,7 +189,12 @@ function NeedCard({onOpen, ...props}: NeedProps & {onOpen: (exam: HospitalExam) 
   const {exam, kind} = props.need;
   const {Body, tone} = cards[kind];
   const finding = kind === 'critical' && exam.critical !== criticalCode && exam.critical;
-  const title = joined(tr('hospital_need_' + (isHandedOver(exam) ? 'given' : kind)), finding);
+  const isCorrected = kind === 'critical' && lastReport(exam)?.kind === 'correction';
+  const title = joined(
+    tr('hospital_need_' + (isHandedOver(exam) ? 'given' : kind)),
+    finding,
+    isCorrected && tr('hospital_need_replaced'),
+  );
   return (
     <article
       className={`panel attention tone-${tone} hospital-need ${kind}`}

@@ -135,7 +135,6 @@ function What(props: PartProps & {hospital: string}) {
         options={sideOptions()}
         onChange={set('side')}
       />
-      {field(props, 'question', {isLong: true, rows: 3, isWanted: true})}
       {field(props, 'procedure')}
     </>
   );
@@ -255,6 +254,7 @@ export function RequestForm({hospital, exams, known, onSent, onClose}: RequestFo
   const [isResumed, setIsResumed] = useState(!known && !!draft.value.id);
   const box = useRef<HTMLFormElement>(null);
   useEscape(onClose);
+  useEffect(() => void scrollTo(0, 0), []);
   const send = async () => {
     // The reading on the screen may lag behind the last keystroke.
     const read = await readBirthDate(form.birth);
@@ -302,12 +302,15 @@ export function RequestForm({hospital, exams, known, onSent, onClose}: RequestFo
       <div className="sides">
         <div>
           <Patient exams={exams} birthHint={hint} {...part} />
+          {field(part, 'question', {isLong: true, rows: 4, isWanted: true})}
+          <Contact {...part} />
+        </div>
+        <div>
           <What hospital={hospital} {...part} />
         </div>
         <div>
           {!known && <HowSoon {...part} />}
           <Safety {...part} />
-          <Contact {...part} />
         </div>
       </div>
       <div className="actions hospital-send">

@@ -14,10 +14,10 @@ import {Button, Trouble, useAction} from '../design/controls';
 import {Icon} from '../design/icons';
 import {Badge, Empty, Panel} from '../design/layout';
 import {Notices} from '../design/notices';
-import {Context} from '../exam/context';
-import {Changes, protocolText, Safety, safetyCodes} from '../exam/facts';
+import {protocolText} from '../exam/facts';
 import {AckChange, owesAck, reasonText} from '../exam/history';
 import {CutNote} from '../exam/lists';
+import {Changes, OrderItems, OrderSummary, OtherInformation} from '../exam/order';
 import {PatientBanner} from '../exam/patient_banner';
 import {BeforeCut, BeforeCutBadge} from '../local/before_cut';
 import {MessagesPart, UnreadBadge} from '../messages/thread';
@@ -59,7 +59,7 @@ function Stopped({link, exam, onSeen}: {link: Link; exam: HospitalExam; onSeen: 
       {!isHandedOver(exam) && (
         <p className="hospital-question">{`${tr('state_' + exam.state)} : ${reasonText(exam)}`}</p>
       )}
-      {hasDetails(exam) && owesAck(exam) && <AckChange exam={exam} link={link} onDone={() => {}} />}
+      {hasDetails(exam) && owesAck(exam) && <AckChange exam={exam} link={link} />}
       <div className="actions">
         <Button label={tr('making_understood')} icon="check" onClick={onSeen} />
       </div>
@@ -252,10 +252,7 @@ function Warnings({link, exam}: {link: Link; exam: HospitalExam}) {
   const wanted = imagesWanted(exam);
   return (
     <>
-      {hasDetails(exam) && (isToPerform(exam) || owesAck(exam)) && (
-        <AckChange exam={exam} link={link} onDone={() => {}} />
-      )}
-      <Changes sealed={exam.sealed} />
+      {hasDetails(exam) && <AckChange exam={exam} link={link} />}
       {wanted && (
         <p className="callout" role="alert">
           <b className="warn">{tr('making_more')}</b>
@@ -336,15 +333,12 @@ function CurrentExam({link, exam, isSeen, onSeen, onOpen, onConfirmed, onNext}: 
         <div>
           <Warnings link={link} exam={exam} />
           <ProtocolCard exam={exam} name={protocol?.name} isNew={isNew} />
-          <Safety exam={exam} isContrast={exam.may_use_contrast} />
+          <OrderSummary order={exam.order} isContrast={exam.may_use_contrast} />
+          <Changes order={exam.order} />
           <dl>
-            <Context
-              sealed={exam.sealed}
-              region={exam.region}
-              answers={exam.answers}
-              without={[...safetyCodes(), 'changed']}
-            />
+            <OrderItems order={exam.order} answers={exam.answers} />
           </dl>
+          <OtherInformation order={exam.order} />
           {hasDetails(exam) && <MessagesPart link={link} exam={exam} />}
         </div>
         <div className="hospital-steps">

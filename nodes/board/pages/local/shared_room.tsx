@@ -16,7 +16,7 @@ import {Table, type Column} from '../design/table';
 import {Urgency} from '../exam/context';
 import {DetailLoader} from '../exam/detail_loader';
 import {AskReason, ExamDialog} from '../exam/dialog';
-import {procedureOf, Side} from '../exam/facts';
+import {Side} from '../exam/facts';
 import {CutNote, isFinished, useExamList} from '../exam/lists';
 import {ExamLink, PatientCell} from '../worklist/columns';
 import {ReadHereButton} from './before_cut';
@@ -95,7 +95,7 @@ function columns(actions: RowActions): Column<SharedExam>[] {
       title: tr('worklist_exam'),
       cell: (row) => (
         <>
-          {procedureOf(row)} <Side exam={row} />
+          {row.name} <Side exam={row} />
           <small className="number">{[row.exam, row.placer_order].filter(Boolean).join(' · ')}</small>
         </>
       ),

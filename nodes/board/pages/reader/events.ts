@@ -55,6 +55,11 @@ export function assignmentAfter(before: Assignment | null, event: Event): Assign
 export function noticeOf(before: Assignment | null, event: Event): ExamNotice | null {
   const {exam, kind} = event;
   if (!exam) return null;
+  // The red box shows a change that stops the open exam.
+  const isStop =
+    kind === 'ProcedureChanged' ||
+    (kind === 'RequestAmended' && event.card?.flags.includes('unacked_change'));
+  if (kind === 'OrderUpdated' || (isStop && before?.exam === exam)) return null;
   const notice = (text: string, tone: Notice['tone']) => ({key: `${exam} ${kind}`, text, tone, exam});
   if (hasText('notice_' + kind)) {
     const isWarning = ['ProcedureChanged', 'ReportLate', 'ReadTwice'].includes(kind);

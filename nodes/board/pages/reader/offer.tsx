@@ -9,7 +9,7 @@ import {command, type Link} from '../common/link';
 import {useExam, useTicks} from '../common/queries';
 import {Button, Dialog, Trouble, useAction} from '../design/controls';
 import {ExamFacts, ExamHead, Flags} from '../exam/facts';
-import {Question} from '../exam/history';
+import {AckChange, Question} from '../exam/history';
 import {PatientBanner} from '../exam/patient_banner';
 import type {Assignment} from './events';
 
@@ -61,6 +61,7 @@ export function Offer({link, offer, isCompact, onAccept}: OfferProps) {
           <div className="standing row">
             <Flags exam={exam} />
           </div>
+          <AckChange exam={exam} link={link} />
           <Question exam={details} />
           <ExamFacts exam={exam} hasBanner />
         </>

@@ -78,7 +78,7 @@ export function Reading(props: ReadingProps) {
           <Reservation link={link} details={details} isAssigned={isAssigned} />
           {known && !exam.parent && <PreliminaryWarning exam={exam} link={link} />}
           {change && <ImagesChanged exam={details} change={change} onSeen={markSeen} />}
-          <AckChange exam={details} link={link} onDone={again} />
+          <AckChange exam={known} link={link} onDone={again} />
           {details && isAssigned && <CancelRequest host={host} exam={details} />}
           <Question exam={details} />
           <div className="standing row">
@@ -184,7 +184,7 @@ interface ColleaguesProps {
 function Colleagues({link, exam, isAssigned, again}: ColleaguesProps) {
   const [parent, parentAgain] = useExam(link, exam.parent);
   usePolling(parentAgain);
-  const hasNotes = parent?.notes?.some((note) => highlightedNotes.includes(note.event));
+  const hasNotes = parent?.notes?.some((note) => ['UrgencySet', 'ResultTold'].includes(note.event));
   return (
     <>
       {exam.reports.length > 0 && (

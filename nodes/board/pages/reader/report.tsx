@@ -13,7 +13,7 @@ import {Button, excessBytes, Field} from '../design/controls';
 import {notify} from '../design/notices';
 import {DraftStatus} from '../drafts/draft_status';
 import {useDraft} from '../drafts/drafts';
-import {examName, patientLine, protocolText} from '../exam/facts';
+import {patientLine, protocolText} from '../exam/facts';
 import {owesAck} from '../exam/history';
 import {
   isOpinion,
@@ -79,7 +79,7 @@ function skeletonOf(exam: Card | Exam, directory: Directory | null, normal?: Nor
     .filter((one) => one.code === 'question')
     .map((one) => one.text);
   const name = protocolText(exam.protocol, directory);
-  const technique = name !== (exam.protocol ?? '') ? name : examName(exam);
+  const technique = name !== (exam.protocol ?? '') ? name : (exam.name ?? '');
   const labels = normal?.parts.map(([label]) => label) ?? regionParts[exam.region ?? ''] ?? [];
   // A text area has no carriage returns, and the editor counts positions in its text.
   return skeleton(questions.join('\n').replace(/\r\n?/g, '\n'), technique, labels);

@@ -15,11 +15,14 @@ import {Button, Dialog, excessBytes, Field, Trouble, useAction} from '../design/
 import {DraftStatus} from '../drafts/draft_status';
 import {useDraft} from '../drafts/drafts';
 import {ExamLine, kindText} from '../exam/brief';
-import {Changes, ExamFacts, Flags} from '../exam/facts';
+import {ExamFacts, Flags} from '../exam/facts';
+import {AckChange} from '../exam/history';
+import {ChangedValues} from '../exam/order';
 import {PatientBanner} from '../exam/patient_banner';
 import {MessagesPart} from '../messages/thread';
 import {ProtocolChoice, protocolKeys, UrgencyChoice} from './choices';
 import {urgencyKeys, useScreenKeys} from './keys';
+import {RecentExams} from './recent_exams';
 import {isVital, withCurrentFlags, type Item} from './requests';
 
 const instructionsBytes = 1024;
@@ -86,9 +89,10 @@ function Exchanges({exchanges}: {exchanges: Exchange[]}) {
   );
 }
 
-/** Everything that a protocol is chosen by, for comparison. */
-function essentials({modality, region, procedure, side, sealed}: Card) {
-  return JSON.stringify([modality, region, procedure, side, sealed]);
+/** Everything that a protocol is chosen by, for comparison. A quiet update changes none of it. */
+function essentials({revision, modality, region, side, order}: Card) {
+  const hazards = order?.hazards.filter((one) => one.status !== 'absent').map((one) => one.kind + one.status);
+  return JSON.stringify([revision, modality, region, side, hazards, order?.changes, order?.warnings]);
 }
 
 interface ClaimedProps {
@@ -143,6 +147,7 @@ export function Claimed(props: ClaimedProps) {
   const accept = () => {
     if (!protocol) return;
     const fields = {
+      revision: card.revision,
       relevance: 'pertinent',
       protocol: protocol.code,
       urgency,
@@ -200,12 +205,14 @@ export function Claimed(props: ClaimedProps) {
           <div className="reg-warnings">
             <Flags exam={{...card, flags}} />
           </div>
+          <AckChange exam={details ?? card} link={link} />
           {/* Answers stand beside their questions, not among the facts. */}
           <ExamFacts
             exam={{...card, answers: []}}
             details={details && withCurrentFlags({...details, answers: []})}
-            hasBanner
-          />
+            hasBanner>
+            <RecentExams card={card} link={link} />
+          </ExamFacts>
           <Exchanges exchanges={exchanges} />
           {details && <MessagesPart link={link} exam={details} onSent={reload} />}
         </div>
@@ -387,7 +394,7 @@ function DoubtDialog({protocol, card, risks, isChanged, onClose, onConfirm}: Dou
       actions={<Button label={tr('reg_anyway')} kind="danger" onClick={onConfirm} />}>
       <ExamLine exam={card} />
       {isChanged && <p className="warn">{tr('reg_changed_meanwhile')}</p>}
-      {isChanged && <Changes sealed={card.sealed} />}
+      {isChanged && <ChangedValues exam={card} />}
       <RiskList risks={risks} />
       {isDoubtful(protocol, card) && (
         <p>{tr('reg_doubt', protocol.name, kindText(protocol), kindText(card))}</p>

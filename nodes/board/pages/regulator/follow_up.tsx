@@ -5,12 +5,11 @@ import type {ReactNode} from 'react';
 import type {ActionName, ExamState} from '../common/api_types';
 import {placeName, tr} from '../common/labels';
 import {command, type Link} from '../common/link';
-import {procedureText} from '../common/patient';
 import {useExam, usePolling, useTicks} from '../common/queries';
 import type {Card, Row} from '../common/types';
 import {Button, Trouble, useAction} from '../design/controls';
 import {Badge, Panel} from '../design/layout';
-import {kindText, TaskReason} from '../exam/brief';
+import {TaskReason} from '../exam/brief';
 import {countOf, CutNote, useExamList, useExamsIn} from '../exam/lists';
 import {durationText} from '../exam/progress';
 import {UnreadBadge} from '../messages/thread';
@@ -75,7 +74,7 @@ function Entries({screen, name, entries, count, note, firstCount = 6}: EntriesPr
   const columns = [
     column<Entry>('urgency', ({exam}) => <UrgencyCode value={exam.urgency} />),
     column<Entry>('patient', ({exam}) => <Patient screen={screen} exam={exam} />),
-    column<Entry>('exam', ({exam}) => <ExamCell exam={exam} text={kindText(exam)} />),
+    column<Entry>('exam', ({exam}) => <ExamCell exam={exam} text={exam.name} />),
     column<Entry>('place', ({exam}) => (
       <>
         {placeName(exam.establishment)}
@@ -226,7 +225,7 @@ export function FollowUp({screen, requests, todos, unread, onTasksChanged, onCal
     .map((item) =>
       entry(
         cardOf(item),
-        procedureText(item.card.procedure),
+        tr('flag_announced'),
         link.role === 'regulator' && <TakeAnnounced link={link} exam={item.exam} />,
       ),
     );

@@ -4,11 +4,10 @@ import type {KeyboardEvent} from 'react';
 
 import {placeName, tr} from '../common/labels';
 import type {Link} from '../common/link';
-import {patientAge, patientName, procedureText} from '../common/patient';
+import {patientAge, patientName} from '../common/patient';
 import {useTicks} from '../common/queries';
 import {age} from '../common/time';
 import {Badge, Empty, Panel} from '../design/layout';
-import {kindText} from '../exam/brief';
 import {Side} from '../exam/facts';
 import {PendingList} from '../shell/outage';
 import {UrgencyCode} from '../worklist/columns';
@@ -43,7 +42,6 @@ interface RequestProps {
 function Request({item, now, isMine, isCurrent, isRinging, hasUnread, onOpen}: RequestProps) {
   const {card, state} = item;
   const isLate = isOverdue(item, now);
-  const question = card.sealed?.context?.find((one) => one.code === 'question')?.text;
   const isOthers = state === 'IN_REGULATION' && !isMine;
   return (
     <button
@@ -61,7 +59,7 @@ function Request({item, now, isMine, isCurrent, isRinging, hasUnread, onOpen}: R
         {(isLate ? '! ' : '') + age(now - receivedAt(item))}
       </span>
       <span className="reg-cut ellipsis reg-wide">
-        <Side exam={card} /> {joined(kindText(card), question ?? procedureText(card.procedure))}
+        <Side exam={card} /> {joined(card.name, card.order?.question[0])}
       </span>
       <small className="reg-cut ellipsis">{placeName(card.establishment)}</small>
       <small className="number">{item.exam}</small>

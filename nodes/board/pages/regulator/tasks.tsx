@@ -8,7 +8,7 @@ import {placeName, tr} from '../common/labels';
 import {command, type Link} from '../common/link';
 import {useDirectory, useMessages} from '../common/queries';
 import {Button, Trouble, useAction} from '../design/controls';
-import {ExamBrief, kindText, TaskReason} from '../exam/brief';
+import {ExamBrief, TaskReason} from '../exam/brief';
 import {Side} from '../exam/facts';
 import {PhoneLink, UrgencyCode} from '../worklist/columns';
 import {joined} from '../worklist/text';
@@ -59,7 +59,12 @@ export function CloseTask({screen, todo: {row, task}, onDone, label, text, isSma
       confirm={label}
       onClose={screen.closeDialog}
       onConfirm={(reason) =>
-        command('close_task', link.role, {exam: row.exam, task: task.task, reason}).then(onDone)
+        command('close_task', link.role, {
+          exam: row.exam,
+          task: task.task,
+          reason,
+          revision: row.revision,
+        }).then(onDone)
       }>
       <ExamBrief link={link} row={row} />
     </AskText>
@@ -131,7 +136,7 @@ export function PressingTask(props: TodoProps) {
         </div>
         <UrgencyCode value={row.urgency} />
         <Side exam={row} />
-        <span>{joined(kindText(row), tr('state_' + row.state), placeName(row.establishment))}</span>
+        <span>{joined(row.name, tr('state_' + row.state), placeName(row.establishment))}</span>
         <PhoneLink phone={phoneOf(row.establishment)} />
       </header>
       <TaskReason link={screen.link} row={row} task={task.task} />

@@ -7,9 +7,9 @@ import {useCallback, useEffect, useMemo, useRef, useState, type ReactNode} from 
 
 import {examHref, navigate, type Query} from '../common/address';
 import type {SearchCriteria, SearchResults, SearchRow} from '../common/api_types';
-import {hasText, language, modalityText, placeName, tr, trCount} from '../common/labels';
+import {hasText, language, placeName, tr, trCount} from '../common/labels';
 import {call, type Refused} from '../common/link';
-import {patientName, procedureText} from '../common/patient';
+import {patientName} from '../common/patient';
 import {useLinkState} from '../common/queries';
 import type {SectionProps} from '../common/screen';
 import {clock, dateText} from '../common/time';
@@ -18,7 +18,7 @@ import {Button} from '../design/controls';
 import {Badge, Empty, PageHeader} from '../design/layout';
 import {Table, type Column} from '../design/table';
 import {AskReason} from '../exam/dialog';
-import {examName, Side} from '../exam/facts';
+import {Side} from '../exam/facts';
 import {worksAlone} from '../local/mode';
 import {StoredMessages} from '../local/stored_changes';
 import {ExamLink} from '../worklist/columns';
@@ -301,14 +301,11 @@ const birth: Cell = ({patient}) => (
 );
 
 const procedure: Cell = (row) => {
-  const label = procedureText(row.procedure);
-  const kind = row.side ? modalityText(row.modality) : examName(row); // the side takes the region's place
-  const details = [label && kind, row.purpose && tr('purpose_' + row.purpose)].filter(Boolean);
   return (
     <>
-      <span>{label || examName(row)}</span>
+      <span>{row.name}</span>
       <small>
-        <Side exam={row} /> {details.join(' · ')}
+        <Side exam={row} /> {row.purpose && tr('purpose_' + row.purpose)}
       </small>
       <StoredMessages exam={row} />
     </>

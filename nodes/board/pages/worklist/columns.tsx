@@ -95,7 +95,7 @@ export function ExamLink({exam}: {exam: string}) {
   );
 }
 
-export function ExamCell({exam, text}: {exam: {exam: string; side?: string}; text: string}) {
+export function ExamCell({exam, text}: {exam: {exam: string; side?: string}; text?: string}) {
   return (
     <>
       {text} <Side exam={exam} />

@@ -114,15 +114,14 @@ TEST_F(Printing, AnAddendumHasTheTextsThatItCompletesWithTheirSignersAndStaysCri
 TEST_F(Printing, ACorrectionMarksItsChangesAndKeepsAnAddendumOutOfTheConclusion) {
   sign(ReportKind::final_, "CONCLUSION :\nEmbolie droite isolée.");
   sign(ReportKind::addendum, "Stable.");
-  sign(ReportKind::correction,
-       "CONCLUSION :\nEmbolie gauche isolée.\n\nADDENDUM DU 14/03/2026 13:05 :\nStable.");
+  sign(ReportKind::correction, "CONCLUSION :\nEmbolie gauche isolée.\n\nADDENDUM :\nStable.");
   std::string changes;
   for (const PrintedItem& item : print(3).items) {
     if (item.part == PrintedPart::change) changes += item.label + "|" + item.text + "\n";
   }
   EXPECT_EQ(changes, "Avant|Embolie \1droite\1 isolée.\nAprès|Embolie \1gauche\1 isolée.\n");
   EXPECT_EQ(print(3).first(PrintedPart::conclusion).text, "Embolie gauche isolée.");
-  EXPECT_TRUE(body(3).ends_with("ADDENDUM DU 14/03/2026 13:05|Stable.\nDr Iris NOIR\n"));
+  EXPECT_TRUE(body(3).ends_with("ADDENDUM DU 14/03/2026 à 13:05|Stable.\nDr Iris NOIR\n"));
 }
 
 TEST_F(Printing, HeadingsAndTextStayAsTyped) {

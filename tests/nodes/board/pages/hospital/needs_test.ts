@@ -34,8 +34,8 @@ test('the most pressing need comes first', () => {
   assert.deepEqual(kindsOf(night, false), [
     'critical',
     'withdrawn',
-    'question',
     'replaced',
+    'question',
     'refused',
     'second',
     'report',

@@ -1,0 +1,20 @@
+// Arranges an order for the board and the consoles: the question, what stops the exam, the typed
+// hazards, then the rest. Each item of the payload has one place, whatever its code.
+#pragma once
+
+#include <string>
+
+#include "messages/replies/exam.hpp"
+#include "messages/replies/order.hpp"
+#include "messages/types/event.hpp"
+
+namespace vigie::presentation {
+
+replies::OrderView order_view(const replies::ExamDetail& exam);
+/// A card has no tasks or notes, so its `stop` ends with the acknowledgement.
+replies::OrderView order_view(const ExamCard& card);
+
+/// "Pacemaker : Oui (retiré en 2024), le 14/03/2026 à 21:05".
+std::string hazard_line(const replies::HazardRow& hazard);
+
+}  // namespace vigie::presentation

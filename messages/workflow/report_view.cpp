@@ -1,0 +1,43 @@
+#include "messages/workflow/report_view.hpp"
+
+#include <algorithm>
+
+#include "messages/hl7/reports/report_changes.hpp"
+#include "messages/hl7/reports/report_sections.hpp"
+
+namespace vigie::presentation {
+namespace {
+
+std::vector<replies::TextRun> reply_runs(const std::vector<hl7::TextRun>& runs) {
+  std::vector<replies::TextRun> out;
+  for (const hl7::TextRun& run : runs) out.push_back({run.text, run.is_changed});
+  return out;
+}
+
+}  // namespace
+
+std::vector<replies::ReportPart> report_parts(std::string_view text) {
+  std::vector<replies::ReportPart> parts;
+  for (const hl7::TypedSection& section : hl7::typed_sections_of(text)) {
+    parts.push_back({section.heading, section.text, section.is_conclusion || section.is_addendum});
+  }
+  std::stable_partition(parts.begin(), parts.end(), [](const auto& part) { return part.leads; });
+  return parts;
+}
+
+std::vector<replies::ReportChange> report_changes(const replies::ExamDetail& exam,
+                                                  const replies::ReportRow& report) {
+  if (report.kind != ReportKind::correction) return {};
+  std::vector<hl7::VersionText> earlier;
+  for (ReportVersion version{1}; version < report.version; version = next(version)) {
+    const auto one = std::ranges::find(exam.reports, version, &replies::ReportRow::version);
+    if (one != exam.reports.end()) earlier.push_back({one->kind, one->text});
+  }
+  std::vector<replies::ReportChange> changes;
+  for (const hl7::ChangedPassage& passage : hl7::changed_passages(earlier, report.text)) {
+    changes.push_back({passage.heading, reply_runs(passage.before), reply_runs(passage.after)});
+  }
+  return changes;
+}
+
+}  // namespace vigie::presentation

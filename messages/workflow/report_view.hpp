@@ -1,0 +1,19 @@
+// Arranges a signed text for those who act on it.
+#pragma once
+
+#include <string_view>
+#include <vector>
+
+#include "messages/replies/exam.hpp"
+#include "messages/replies/order.hpp"
+
+namespace vigie::presentation {
+
+/// All of the text, the leading parts first.
+std::vector<replies::ReportPart> report_parts(std::string_view text);
+
+/// Empty unless `report`, one of the exam's, is a correction.
+std::vector<replies::ReportChange> report_changes(const replies::ExamDetail& exam,
+                                                  const replies::ReportRow& report);
+
+}  // namespace vigie::presentation

@@ -1,0 +1,105 @@
+// Draws an order as messages/workflow/order_view has arranged it.
+
+import type {Hazard, OrderView} from '../common/api_types';
+import {tr} from '../common/labels';
+import {Icon} from '../design/icons';
+import {Line} from '../design/layout';
+
+type OrderProps = {order?: OrderView};
+
+export const paragraphs = (texts: string[] = []) => texts.map((text, index) => <p key={index}>{text}</p>);
+
+/** "Pacemaker : Oui". */
+export function hazardText({code, label, text}: Hazard) {
+  const subject = label || tr('context_' + code);
+  return tr('order_line', subject.charAt(0).toUpperCase() + subject.slice(1), text);
+}
+
+function Hazards({hazards, missing}: {hazards: Hazard[]; missing: string[]}) {
+  if (hazards.length + missing.length === 0) return null;
+  return (
+    <ul className="hazards" data-region="safety">
+      {hazards.map((hazard, index) => (
+        <li key={index} data-status={hazard.status}>
+          {hazard.status === 'present' && <Icon name="alert" />}
+          <span>{hazardText(hazard)}</span> {hazard.dated && <small>{hazard.dated}</small>}
+          {paragraphs(hazard.notes)}
+        </li>
+      ))}
+      {missing.map((code) => (
+        <li key={code} data-status="unknown">
+          {tr('order_line', tr('context_' + code), tr('safety_not_given'))}
+        </li>
+      ))}
+    </ul>
+  );
+}
+
+/**
+ * The question, the hazards and the warnings.
+ * @param props isContrast: also says what the hospital has not stated
+ */
+export function OrderSummary({order, isContrast}: OrderProps & {isContrast?: boolean}) {
+  if (!order) return null;
+  const missing = (isContrast ? ['allergy', 'creatinine'] : []).filter(
+    (code) => !order.hazards.some((one) => one.code === code),
+  );
+  return (
+    <>
+      <div className="clinical-question" data-region="clinical-question">
+        {paragraphs(order.question)}
+      </div>
+      <Hazards hazards={order.hazards} missing={missing} />
+      {order.warnings.length > 0 && (
+        <div className="callout" data-region="order-warnings">
+          {paragraphs(order.warnings.map(({code, text}) => tr('order_line', tr('context_' + code), text)))}
+        </div>
+      )}
+    </>
+  );
+}
+
+/** Rows of a description list. */
+export function OrderItems({order, answers = []}: OrderProps & {answers?: string[]}) {
+  const items = [...(order?.items ?? []), ...answers.map((text) => ({code: 'answer', text}))];
+  return (
+    <>
+      {items.map(({code, text}, index) => (
+        <Line key={index} label={tr('context_' + code)}>
+          {text}
+        </Line>
+      ))}
+    </>
+  );
+}
+
+/** The changes that stop nobody, or no longer. */
+export function Changes({order}: OrderProps) {
+  if (!order?.changes.length) return null;
+  return (
+    <div className="order-changes" data-region="changes">
+      <b>{tr('changes_title')}</b>
+      {paragraphs(order.changes)}
+    </div>
+  );
+}
+
+export function OtherInformation({order}: OrderProps) {
+  if (!order?.other.length) return null;
+  return (
+    <details className="order-other" data-region="other-information">
+      <summary>{tr('order_other', order.other.length)}</summary>
+      {paragraphs(order.other)}
+    </details>
+  );
+}
+
+/** What a task or a dialog is about: the pending change, or else the earlier ones. */
+export function ChangedValues({exam: {order}}: {exam: OrderProps}) {
+  if (!order?.stop.length) return <Changes order={order} />;
+  return (
+    <div className="order-stop" data-region="changes">
+      {paragraphs(order.stop)}
+    </div>
+  );
+}

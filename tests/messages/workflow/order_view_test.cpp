@@ -1,0 +1,101 @@
+// How an order, its name and its reports are arranged for the screens and consoles.
+#include "messages/workflow/order_view.hpp"
+
+#include <gtest/gtest.h>
+
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "messages/hl7/payload/sealed.hpp"
+#include "messages/workflow/exam_name.hpp"
+#include "messages/workflow/labels.hpp"
+#include "messages/workflow/report_view.hpp"
+
+namespace vigie::presentation {
+namespace {
+
+using ViewLines = std::vector<std::string>;
+
+replies::ExamDetail exam_with_items(std::vector<hl7::ContextItem> context,
+                                    std::vector<Concern> unacked = {}) {
+  hl7::Sealed payload;
+  payload.context = std::move(context);
+  replies::ExamDetail exam;
+  exam.sealed = hl7::seal(payload).value();
+  if (!unacked.empty()) exam.flags = {"unacked_change"};
+  exam.unacked = std::move(unacked);
+  return exam;
+}
+
+TEST(OrderView, PresentHazardsComeFirstAndEachIsNamedOnce) {
+  const auto view =
+      order_view(exam_with_items({{"allergy", "Allergie au gadolinium : Non"},
+                                  {"creatinine", "68 µmol/L"},
+                                  {"implant", "Pacemaker : Oui, note « Sonde unique »"}}));
+  ViewLines lines;
+  for (const auto& one : view.hazards)
+    lines.push_back(std::string(name_of(one.status)) + ' ' + hazard_line(one));
+  EXPECT_EQ(lines,
+            (ViewLines{"present Pacemaker : Oui (Sonde unique)",
+                       "absent Allergie au gadolinium : Non", "absent créatinine : 68 µmol/L"}));
+  EXPECT_TRUE(view.warnings.empty() && view.items.empty() && view.stop.empty());
+}
+
+TEST(OrderView, NoItemIsLostAndEveryStopSaysSomething) {
+  ViewLines codes = {"newer"};
+  for (const Label& one : catalogue()) {
+    // seal() words these two itself.
+    if (one.group == Group::context && one.name != "cut" && one.name != "document")
+      codes.emplace_back(one.name);
+  }
+  for (const std::string& code : codes) {
+    for (int concern = 0; concern <= static_cast<int>(Concern::set_aside); ++concern) {
+      const auto view =
+          order_view(exam_with_items({{code, "Texte témoin"}}, {static_cast<Concern>(concern)}));
+      EXPECT_NE(replies::json_text(view).find("Texte témoin"), std::string::npos) << code;
+      EXPECT_FALSE(view.stop.empty()) << code << ' ' << concern;
+    }
+  }
+}
+
+TEST(OrderView, AStopHasOnlyWhatIsPendingAndSaysItOnce) {
+  auto exam = exam_with_items({{"changed", "Côté : gauche → droit"},
+                               {"changed", "Poids : 60 → 62"},
+                               {"changed", "Allergie : non → iode"}},
+                              {Concern::side});
+  exam.notes.push_back({{}, EventKind::procedure_changed, {}, "side: left -> right"});
+  EXPECT_EQ(order_view(exam).stop, ViewLines{"Côté : GAUCHE → DROIT"});
+  EXPECT_EQ(order_view(exam).changes.size(), 2u);
+  exam.unacked = {Concern::hazard};
+  EXPECT_EQ(order_view(exam).stop, ViewLines{"Allergie : non → iode"});
+  exam.unacked.clear();
+  EXPECT_EQ(order_view(exam).stop.size(), 3u) << "below level 10";
+  exam.flags.clear();
+  EXPECT_EQ(order_view(exam).stop, ViewLines{});
+}
+
+TEST(ExamName, AddsToTheHospitalsWordingOnlyWhatItLacks) {
+  for (const auto& [procedure, name] : std::vector<std::pair<std::string, std::string>>{
+           {"T1^Scanner thorax^L", "Scanner thorax"},
+           {"Angio-TDM thoracique", "Angio-TDM thoracique"},
+           {"", "TDM thorax"},
+           {"Scanner", "Scanner thorax"},
+           {"Thorax injecté", "TDM Thorax injecté"},
+           {"X12^^L", "TDM thorax (X12)"},
+           {"IRM thoracique", "TDM thorax (IRM thoracique)"},
+           {"Scanner du genou", "TDM thorax (Scanner du genou)"}}) {
+    EXPECT_EQ(exam_name(Modality::ct, Region::chest, procedure), name);
+  }
+}
+
+TEST(ReportView, TheConclusionAndAKeptAddendumComeFirst) {
+  std::string text;
+  for (const auto& part : report_parts("a\nINDICATION : b\nCONCLUSION :\nc\n\nADDENDUM :\nd")) {
+    text += part.heading + '=' + part.text + ' ';
+  }
+  EXPECT_EQ(text, "CONCLUSION=c ADDENDUM=d =a INDICATION=b ");
+}
+
+}  // namespace
+}  // namespace vigie::presentation
