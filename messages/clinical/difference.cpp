@@ -36,6 +36,7 @@ constexpr ImpactRow impact_table[] = {
     {Difference::raised_urgency, Impact::stop, Concern::urgency},
     {Difference::lowered_urgency, Impact::inform, Concern::urgency},
     {Difference::contrary_status, Impact::stop, Concern::status},
+    {Difference::other_status, Impact::inform, Concern::status},
     {Difference::other_contact, Impact::inform, Concern::contact},
     {Difference::set_aside, Impact::stop, Concern::set_aside}};
 static_assert(std::size(impact_table) == static_cast<std::size_t>(Difference::set_aside) + 1);

@@ -44,7 +44,8 @@ enum class Difference : std::uint8_t {
   cancellation,
   raised_urgency,
   lowered_urgency,
-  contrary_status,  ///< not done, or already reported by the hospital
+  contrary_status,  ///< not done
+  other_status,     ///< on hold, reported by the hospital, or the patient has left
   other_contact,
   set_aside,  ///< a message was not applied, and would have stopped someone
 };

@@ -62,7 +62,7 @@ void place_item(const hl7::ContextItem& item, OrderView& view) {
   if (text.empty()) return;
   if (item.code == "question") return view.question.push_back(text);
   if (item.code == hl7::changed_code) return view.changes.push_back(text);
-  if (item.code == "other") return view.other.push_back(text);
+  if (item.code == "other" || item.code == "earlier") return view.other.push_back(text);
   if (item.code == "region" && text.find_first_not_of("0123456789") == text.npos) {
     return view.other.push_back("Code de la région : " + text);
   }

@@ -4,6 +4,8 @@
 #include <utility>
 #include <vector>
 
+#include "messages/hl7/merge/provenance.hpp"
+#include "messages/hl7/merge/unapplied.hpp"
 #include "messages/hl7/orders/changes.hpp"
 #include "messages/hl7/orders/laterality.hpp"
 #include "messages/hl7/orders/match.hpp"
@@ -21,29 +23,6 @@ std::string edited(const std::string& sealed, const Edit& edit) {
   if (!opened) return sealed;
   edit(*opened);
   return hl7::seal_or(std::move(*opened), sealed);
-}
-
-bool is_about_procedure(const hl7::ContextItem& item) {
-  return item.code == "region" || item.code == "side" || item.code == "procedure" ||
-         item.text.starts_with(hl7::side_warning);
-}
-
-/// Payloads of earlier releases, and of other clients, leave to the room what the order is.
-hl7::Sealed with_version(const Request& known) {
-  hl7::Sealed sealed = hl7::unsealed(known.sealed);
-  hl7::OrderVersion& version = sealed.version;
-  if (version.side_origin == hl7::SideOrigin::none && known.side != Side::none) {
-    const bool is_assumed =
-        std::any_of(sealed.context.begin(), sealed.context.end(), [](const auto& item) {
-          return item.code == "side" && item.text.ends_with(hl7::assumed_mark);
-        });
-    version.side = known.side;
-    version.side_origin = is_assumed ? hl7::SideOrigin::table : hl7::SideOrigin::field;
-  }
-  if (version.modality == Modality::unknown) version.modality = known.modality;
-  if (version.region == Region::unknown) version.region = known.region;
-  if (sealed.procedure.empty()) sealed.procedure = known.procedure;
-  return sealed;
 }
 
 /// A full payload drops the same texts each time they are sent. What remains keeps its order, so
@@ -78,10 +57,6 @@ std::string without_times(const std::string& sealed) {
   return edited(sealed, [](hl7::Sealed& opened) { opened.order_time = opened.facts_time = {}; });
 }
 
-std::string with_order_time(const std::string& sealed, const hl7::MessageTime& time) {
-  return edited(sealed, [&](hl7::Sealed& opened) { opened.order_time = time; });
-}
-
 std::string identity_only(const std::string& sealed) {
   return edited(sealed, [](hl7::Sealed& opened) {
     hl7::Sealed out;
@@ -99,7 +74,7 @@ std::string context_only(const std::string& sealed) {
     out.context = std::move(opened.context);
     out.attachments = std::move(opened.attachments);
     out.cut = opened.cut;
-    std::erase_if(out.context, is_about_procedure);
+    std::erase_if(out.context, hl7::is_about_procedure);
     opened = std::move(out);
   });
 }
@@ -107,7 +82,7 @@ std::string context_only(const std::string& sealed) {
 std::string with_safety_of(const std::string& known, const std::string& newer) {
   std::vector<hl7::ContextItem> items = hl7::unsealed(known).context;
   std::erase_if(items, [](const hl7::ContextItem& item) {
-    return !hl7::is_safety(item.code) || is_about_procedure(item);
+    return !hl7::is_safety(item.code) || hl7::is_about_procedure(item);
   });
   return edited(newer, [&](hl7::Sealed& opened) {
     hl7::merge_items(items, opened.context);
@@ -131,6 +106,7 @@ std::string one_side_left(const std::string& cancel, Side cancelled) {
 std::string without_sender(const std::string& sealed) {
   return edited(sealed, [](hl7::Sealed& opened) {
     using hl7::Sealed;
+    opened.provenance = hl7::provenance_of(opened);
     for (const auto part :
          {&Sealed::sending_application, &Sealed::sending_facility, &Sealed::receiving_application,
           &Sealed::receiving_facility, &Sealed::processing_id, &Sealed::profile, &Sealed::charset,
@@ -140,50 +116,11 @@ std::string without_sender(const std::string& sealed) {
   });
 }
 
-bool tells_more(const std::string& known, const std::string& newer) {
-  const auto before = hl7::unseal(known);
-  const auto after = hl7::unseal(hl7::merged(known, newer));
-  return before && after &&
-         (before->orc3 != after->orc3 || before->obr3 != after->obr3 ||
-          before->obr18 != after->obr18 || before->context != after->context ||
-          before->attachments != after->attachments || before->identity != after->identity ||
-          before->exam_time != after->exam_time || before->imaging != after->imaging);
-}
-
-bool tells_more(const Request& known, const Request& newer) {
-  const auto has_new = [](const auto& have, const auto& said) {
-    return std::any_of(said.begin(), said.end(), [&](const std::string& one) {
-      return std::find(have.begin(), have.end(), one) == have.end();
-    });
-  };
-  const auto differs = [](auto have, auto said) {
-    return said != decltype(said){} && have != said;
-  };
-  return newer.asked < known.asked || newer.callback_phone != known.callback_phone ||
-         has_new(known.accessions, newer.accessions) || has_new(known.studies, newer.studies) ||
-         differs(known.modality, newer.modality) || differs(known.region, newer.region) ||
-         differs(known.age_class, newer.age_class) || differs(known.patient_key, newer.patient_key);
-}
-
-std::string without_procedure(const std::string& sealed, Side ordered) {
+std::string set_aside(const std::string& sealed, Concern concern, const std::string& text) {
   return edited(sealed, [&](hl7::Sealed& opened) {
-    std::string done = hl7::procedure_words(opened.procedure);
-    for (const hl7::ContextItem& item : opened.context) {
-      const bool has_words = is_about_procedure(item) && !item.text.empty();
-      if (has_words) done.append(done.empty() ? "" : ", ").append(item.text);
-    }
-    std::erase_if(opened.context, is_about_procedure);
-    if (!done.empty()) opened.context.push_back({"performed", done});
-    const Side side = std::exchange(opened.version, {}).side;
-    if (side != Side::none && ordered != Side::none && side != ordered) {
-      opened.context.push_back(
-          {"precaution",
-           std::string(hl7::side_warning) + "demandé " + std::string(hl7::side_in_french(ordered)) +
-               ", mais " + std::string(hl7::side_in_french(side)) + " selon un avis de l'hôpital"});
-    }
-    opened.procedure.clear();
-    opened.imaging.regions.clear();
-    opened.obr4.clear();
+    hl7::note_unapplied(opened, Concerns::of(concern), {std::string(hl7::unapplied_code), text});
+    hl7::bound_history(opened.context);
+    hl7::sort_by_importance(opened.context);
   });
 }
 
@@ -206,26 +143,47 @@ std::string patient_in(const std::string& sealed) {
 
 hl7::Lateness lateness_of(const hl7::Order& order, const Request& known,
                           const hl7::TimeReference& time) {
-  const hl7::Sealed sealed = hl7::unsealed(known.sealed);
-  const bool is_before_order = hl7::is_older(order.time, sealed.order_time, time);
-  const bool is_before_facts = hl7::is_older(order.time, sealed.facts_time, time);
-  const bool is_late_hold = order.action == hl7::Action::hold && is_before_facts;
-  return {(is_before_order && !hl7::is_about_patient(order.action)) || is_late_hold,
-          is_before_order || is_before_facts};
+  return hl7::lateness_of(order, hl7::unsealed(known.sealed), time);
+}
+
+/// Payloads of earlier releases, and of other clients, leave to the room what the order is.
+hl7::Sealed with_version(const Request& known) {
+  hl7::Sealed sealed = hl7::unsealed(known.sealed);
+  hl7::OrderVersion& version = sealed.version;
+  if (version.side_origin == hl7::SideOrigin::none && known.side != Side::none) {
+    const bool is_assumed =
+        std::any_of(sealed.context.begin(), sealed.context.end(), [](const auto& item) {
+          return item.code == "side" && item.text.ends_with(hl7::assumed_mark);
+        });
+    version.side = known.side;
+    version.side_origin = is_assumed ? hl7::SideOrigin::table : hl7::SideOrigin::field;
+  }
+  if (version.modality == Modality::unknown) version.modality = known.modality;
+  if (version.region == Region::unknown) version.region = known.region;
+  if (sealed.procedure.empty()) sealed.procedure = known.procedure;
+  return sealed;
 }
 
 Request revised(const Request& known, Request said, hl7::Lateness late) {
+  const hl7::Sealed after = hl7::merge(with_version(known), hl7::unsealed(said.sealed), late);
+  return with_merged(known, std::move(said), after, late);
+}
+
+Request with_merged(const Request& known, Request said, const hl7::Sealed& after,
+                    hl7::Lateness late) {
   const hl7::Sealed before = with_version(known);
-  const hl7::Sealed after = hl7::merge(before, hl7::unsealed(said.sealed), late);
   const hl7::OrderVersion &old = before.version, &now = after.version;
   said.side = now.side;
   said.modality = now.modality != old.modality ? now.modality : known.modality;
   said.region = now.region != old.region ? now.region : known.region;
-  const bool is_other = hl7::is_other_procedure(known.procedure, after.procedure);
+  const bool is_other = hl7::is_reworded(known.procedure, after.procedure);
   said.procedure = is_other ? after.procedure : known.procedure;
   if (late.order && !known.callback_phone.empty()) said.callback_phone = known.callback_phone;
   if (late.order && known.age_class != AgeClass::unknown) said.age_class = known.age_class;
-  if (auto bytes = seal_revision(before, after)) said.sealed = std::move(bytes).value();
+  auto bytes = seal_revision(before, after);
+  said.sealed = bytes ? std::move(bytes).value()
+                      : set_aside(known.sealed, Concern::other,
+                                  "modification trop longue : appeler l'hôpital");
   return said;
 }
 

@@ -21,8 +21,6 @@ std::string of_patient(const std::string& known, const std::string& newer);
 std::string without_sender(const std::string& sealed);
 /// Below level 9 a payload's times would make an order that is sent again a new one.
 std::string without_times(const std::string& sealed);
-/// `sealed` as it stands after a message of that time has confirmed it.
-std::string with_order_time(const std::string& sealed, const hl7::MessageTime& time);
 /// Only who the patient is, without their stay.
 std::string identity_only(const std::string& sealed);
 /// Only the context and documents that hold for any procedure of the order.
@@ -33,25 +31,25 @@ std::string with_safety_of(const std::string& known, const std::string& newer);
 hl7::ContextItem remaining_side_item(Side cancelled);
 /// A change that leaves of an exam of both sides the one that is not `cancelled`.
 std::string one_side_left(const std::string& cancel, Side cancelled);
-/// What was done stands beside what was ordered, which stays as it is; another side is a warning.
-std::string without_procedure(const std::string& sealed, Side ordered);
-/// Does `newer` say something that a reader or the report should have, and that `known` has not?
-bool tells_more(const std::string& known, const std::string& newer);
-/// The same, of what stands beside the sealed field.
-bool tells_more(const Request& known, const Request& newer);
+/// `sealed` with a note, once, on a message that was not applied. Its assessment is then a stop.
+std::string set_aside(const std::string& sealed, Concern concern, const std::string& text);
 /// "AUBIN Léa, 19400101", or that nobody knows.
 std::string patient_in(const std::string& sealed);
 
 // Merges a later version of an order into the request that the waiting room holds. The room
 // replaces an exam's whole payload, so every sender of a change must merge first.
 
-/// In which respects `order` is older than the messages that `known` already holds.
+/// In which respects `order` is older than its sender's messages that `known` already holds.
 hl7::Lateness lateness_of(const hl7::Order& order, const Request& known,
                           const hl7::TimeReference& time);
 
 /// `said` merged into `known`. Side, procedure, modality and region differ from `known` only where
-/// the hospital has changed them: after the protocol, each difference must be acknowledged.
+/// the hospital has changed them.
 Request revised(const Request& known, Request said, hl7::Lateness late);
+/// The steps of revised() before and after the merge of the two payloads.
+hl7::Sealed with_version(const Request& known);
+Request with_merged(const Request& known, Request said, const hl7::Sealed& after,
+                    hl7::Lateness late);
 
 /// `known` as an amendment that changes nothing, for the caller to edit.
 Request restated(const Exam& exam, Request known);

@@ -139,7 +139,7 @@ TEST(Following, AnyAdtEventBringsItsContextInEveryStateAndLeavesTheQuestion) {
       EXPECT_EQ(shown(exam, "allergy"), "iode\n") << event;
       EXPECT_EQ(shown(exam, "question"), "entorse\n") << event;
       EXPECT_EQ(exam.request.side, Side::left);
-      EXPECT_FALSE(has(exam.flags, ExamFlag::unacked_change));
+      EXPECT_EQ(has_task(exam, TaskKind::review_change), state != ExamState::requested);
     }
   }
 }

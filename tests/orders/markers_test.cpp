@@ -18,6 +18,7 @@ struct Marker {
 
 struct Kind {
   std::string type, control;  ///< MSH-9, and ORC-1 unless it is an ADT
+  std::string status = {};    ///< ORC-5
 };
 const Kind new_order{"ORM^O01", "NW"}, change{"ORM^O01", "XO"}, update{"ADT^A08", ""};
 
@@ -41,7 +42,8 @@ std::vector<std::string> lines_of(const Kind& kind, int number) {
                                   "QQ9|1"};
   if (!kind.control.empty()) {
     out.insert(out.end(),
-               {"ORC|" + kind.control + "|A1||||||||||1^VIDAL^Jean||0491000001", "TQ1|1||||||||R",
+               {"ORC|" + kind.control + "|A1|||" + kind.status + "|||||||1^VIDAL^Jean||0491000001",
+                "TQ1|1||||||||R",
                 "OBR|1|A1||TDM^Scanner du crâne^L|||||||||chute|||1^VIDAL^Jean||||||||CT",
                 "IPC|ACC1||1.2.3.4||CT", "ZDS|1.2.3.4",
                 "OBX|1|CE|MODALITE_IMAGERIE^Modalité^TLR_OBSERVATION||CT^Scanner^DCM",
@@ -234,6 +236,37 @@ TEST(Markers, EachMarkerOfALaterMessageReachesTheExamInEveryState) {
       expect_shown(lines, markers, screen, where);
       EXPECT_NE(on_screen(h.exams().front().request).find("Latex"), std::string::npos) << where;
     }
+  }
+}
+
+TEST(Markers, AThirdMessageOfAnyTypeLosesNothingOfItselfOrOfTheSecond) {
+  const std::vector<Kind> kinds = {change,
+                                   update,
+                                   new_order,
+                                   {"ADT^A03", ""},
+                                   {"ORM^O01", "HD"},
+                                   {"ORM^O01", "RL"},
+                                   {"ORM^O01", "CA"},
+                                   {"OMG^O19", "SC", "IP"},
+                                   {"OMI^O23", "SC", "CM"},
+                                   {"ORM^O01", "XO", "CM"}};
+  for (std::size_t seed = 0; seed < kinds.size() * kinds.size(); ++seed) {
+    std::mt19937 random(static_cast<unsigned>(seed));
+    int serial = 0;
+    Hospital h;
+    h.take(marked(lines_of(new_order, 1), {}));
+    advance(h.night, h.exams().front().id, ExamState::reading);
+    std::vector<std::pair<std::vector<std::string>, std::vector<Marker>>> sent;
+    for (const Kind& kind : {kinds[seed / kinds.size()], kinds[seed % kinds.size()]}) {
+      auto lines = lines_of(kind, 2 + serial);
+      if (random() % 3 == 0) lines[0].replace(lines[0].find("210000"), 2, "20");  // it comes late
+      const auto markers = random_markers(lines, random, serial);
+      if (is_taken(h.take(marked(lines, markers)))) sent.emplace_back(lines, markers);
+    }
+    std::string screen;
+    for (const Exam& exam : h.exams()) screen += on_screen(exam.request);
+    for (const auto& [lines, markers] : sent)
+      expect_shown(lines, markers, screen, "seed " + std::to_string(seed) + ", " + lines[0]);
   }
 }
 

@@ -99,7 +99,7 @@ TEST(Versions, ALateChangeOverwritesNothingInAnyState) {
     const Exam exam = h.exams()[0];
     EXPECT_EQ(exam.request.side, Side::left);
     EXPECT_EQ(hl7::unsealed(exam.request.sealed).obr4, "RX^Pied^L");
-    EXPECT_FALSE(has(exam.flags, ExamFlag::unacked_change));
+    EXPECT_TRUE(has_task(exam, TaskKind::review_change));
     for (const char* said : {"droit", "Main", "brûlure"})
       EXPECT_TRUE(shows(exam, "outdated", said));
   }

@@ -2,11 +2,15 @@
 
 #include <algorithm>
 #include <cstddef>
-#include <initializer_list>
-#include <iterator>
+#include <map>
+#include <set>
 #include <utility>
 #include <vector>
 
+#include "messages/clinical/difference.hpp"
+#include "messages/clinical/words.hpp"
+#include "messages/hl7/orders/clinical_facts.hpp"
+#include "messages/hl7/orders/imaging_facts.hpp"
 #include "messages/hl7/orders/laterality.hpp"
 #include "messages/hl7/orders/match.hpp"
 #include "messages/hl7/orders/order.hpp"
@@ -20,53 +24,7 @@
 namespace vigie::hl7 {
 namespace {
 
-using ContextItems = std::vector<ContextItem>;
-
-constexpr std::size_t history_bytes_max = 6 * 1024;
-constexpr std::size_t history_value_bytes_max = 1024;
-constexpr std::string_view earlier_mark = " (message précédent)";
 constexpr std::string_view former_side_mark = " (REMPLACÉ, le côté a changé depuis)";
-
-bool has_code_in(const ContextItem& item, std::initializer_list<std::string_view> codes) {
-  return std::find(codes.begin(), codes.end(), item.code) != codes.end();
-}
-bool holds_item(const ContextItems& items, const ContextItem& item) {
-  return std::find(items.begin(), items.end(), item) != items.end();
-}
-bool is_history(const ContextItem& item) {
-  return has_code_in(item, {changed_code, outdated_code});
-}
-bool is_about_side(const ContextItem& item) {
-  return item.code == "side" || (item.code == "precaution" && item.text.starts_with(side_warning));
-}
-/// Vigie's own remarks, and what is not clinical.
-bool is_remark(const ContextItem& item) {
-  return has_code_in(item, {"identity", "begun", "performed", "cancelled", "cut", "document",
-                            "viewer", hold_code});
-}
-
-struct Labelled {
-  std::string_view label, value;
-};
-Labelled labelled(const ContextItem& item) {
-  const std::string_view text = item.text;
-  const std::size_t end = text.find(after_label);
-  if (end == std::string_view::npos || !has_code_in(item, {"other", observation_code})) {
-    return {label_of_code(item.code), text};
-  }
-  return {text.substr(0, end), text.substr(end + after_label.size())};
-}
-
-/// An item other than `side` that repeats the side of its order in the hospital's words.
-bool restates_side(const ContextItem& item, Side side) {
-  const auto [label, value] = labelled(item);
-  if (item.code == observation_code) return is_side_name(label);
-  const bool is_side_field =
-      item.code == "other" && (label.ends_with("(OBR-15)") || label.ends_with("(OBR-45)") ||
-                               label.ends_with("(OBR-46)") || label.ends_with("(OBR-47)"));
-  return (is_side_field || item.code == "region") && side != Side::none &&
-         side_in_wording(value) == side;
-}
 
 /// Marks what still states the side `before`, which the message `said` has changed.
 void mark_former_side(Side before, const ContextItems& said, ContextItems& context) {
@@ -78,42 +36,34 @@ void mark_former_side(Side before, const ContextItems& said, ContextItems& conte
   }
 }
 
-void flag_cut(ContextItems& context) {
-  if (!holds_item(context, {"cut", "…"})) context.push_back({"cut", "…"});  // seal() words it
-}
-
-void bound_history(ContextItems& context) {
-  const auto is_minor = [](const ContextItem& item) {
-    const std::string_view label =
-        std::string_view(item.text).substr(0, item.text.find(after_label));
-    const bool is_major =
-        label == "Côté" || label == "Examen" || label == "Modalité" || label == "Patient";
-    return is_history(item) && (!is_major || item.code == outdated_code);
-  };
-  std::size_t bytes = 0;
-  for (const ContextItem& item : context) bytes += is_history(item) ? item.text.size() : 0;
-  while (bytes > history_bytes_max) {
-    auto oldest = std::find_if(context.begin(), context.end(), is_minor);
-    if (oldest == context.end()) oldest = std::find_if(context.begin(), context.end(), is_history);
-    bytes -= oldest->text.size();
-    context.erase(oldest);
-    flag_cut(context);
-  }
-}
-
-std::string_view modality_in_french(Modality modality) {
-  return modality == Modality::ct ? "TDM" : modality == Modality::mr ? "IRM" : name_of(modality);
-}
-
-/// Does the side of `said` replace that of `base`? A derived side goes with the procedure that it
-/// was derived from; a stated one stays until the hospital says another, or orders something else.
-bool takes_side(const Sealed& base, const Sealed& said, bool is_changed) {
+/// A side from the wording does not overrule a field, unless the wording is new.
+bool states_side(const Sealed& base, const Sealed& said) {
   const OrderVersion &known = base.version, &now = said.version;
-  if (now.side_origin >= known.side_origin && now.side_origin != SideOrigin::none) return true;
-  if (!is_changed) return false;
-  if (known.side_origin != SideOrigin::field) return true;
-  if (now.side_origin != SideOrigin::none) return now.side != known.side;
-  return piece(base.procedure, '^', 1) != piece(said.procedure, '^', 1);
+  return now.side_origin != SideOrigin::none &&
+         (now.side_origin >= known.side_origin ||
+          (now.side != known.side && is_reworded(base.procedure, said.procedure)));
+}
+
+/// A side that is not repeated stays, unless the hospital orders something else.
+bool takes_side(const Sealed& base, const Sealed& said, Concerns differences) {
+  if (said.version.side_origin != SideOrigin::none) return states_side(base, said);
+  const bool is_other_act =
+      differences.contains(Concern::region) || differences.contains(Concern::procedure);
+  return is_other_act && is_reworded(base.procedure, said.procedure) &&
+         (base.version.side_origin != SideOrigin::field ||
+          piece(base.procedure, '^', 1) != piece(said.procedure, '^', 1));
+}
+
+/// Another name for the same act must not lose what the next change is compared with.
+bool is_less_precise(std::string_view known, std::string_view said) {
+  const clinical::Procedure old = typed_procedure(known), now = typed_procedure(said);
+  const auto is_kept = [&](clinical::BodyParts part) {
+    return std::ranges::any_of(now.parts,
+                               [&](clinical::BodyParts one) { return (one & ~part) == 0; });
+  };
+  return (old.side != Side::none && now.side == Side::none) ||
+         (old.injection != Injection::unknown && now.injection == Injection::unknown) ||
+         !std::ranges::all_of(old.parts, is_kept);
 }
 
 /// The values of the items that have the code and label of `like`, and are not among `except`.
@@ -139,47 +89,81 @@ bool is_kept(const ContextItem& old, const ContextItems& said) {
          !holds_item(said, {old.code, {}});
 }
 
-/// Puts back or records each item of `known` that merge_items() has taken out of `out`.
-void trace_replaced(const ContextItems& known, const ContextItems& said, bool was_cut,
-                    Sealed& out) {
+/// `now` is `old` with more text, or the same measurement with another time.
+bool continues(const ContextItem& now, const ContextItem& old, bool may_grow) {
+  if (now.code != old.code) return false;
+  if (may_grow && now.text.starts_with(without_earlier_mark(old.text))) return true;
+  const auto before = hazard_of(old), after = hazard_of(now);
+  return before && after && before->text == after->text && before->notes.empty();
+}
+
+/// Puts back, lists or keeps each item of `known` that merge_items() has taken out of `out`.
+/// @return The codes of those that it has listed.
+std::set<std::string> keep_replaced(const ContextItems& known, const ContextItems& said,
+                                    Sealed& out) {
   const ContextItems merged = out.context;
-  ContextItems recorded;
+  std::set<std::string> listed;
+  std::set<std::string_view> labels;
   for (const ContextItem& old : known) {
     const bool is_merged = has_code_in(old, {"allergy", "implant", "precaution", "side"});
-    if (is_merged || is_remark(old) || is_history(old) || holds_item(merged, old)) continue;
-    const std::string text(without_earlier_mark(old.text));
-    const bool is_continued =
-        std::any_of(merged.begin(), merged.end(), [&](const ContextItem& now) {
-          return now.code == old.code && now.text.starts_with(text) &&
-                 (was_cut || is_kept(old, said));
-        });
-    if (is_continued) continue;
-    if (is_kept(old, said)) {
-      out.context.push_back({old.code, text + std::string(earlier_mark)});
+    if (is_merged || (is_remark(old) && old.code != "performed") || holds_item(merged, old))
       continue;
+    const auto goes_on = [&](const ContextItem& now) {
+      return continues(now, old, out.cut || is_kept(old, said));
+    };
+    if (std::ranges::any_of(merged, goes_on)) continue;
+    const auto [label, value] = labelled(old);
+    if (is_kept(old, said)) {
+      out.context.push_back(
+          {old.code, std::string(without_earlier_mark(old.text)).append(earlier_mark)});
+    } else if (!is_worth_listing(old, out)) {
+      keep_earlier(out, label, value);
+    } else if (labels.insert(label).second) {
+      const std::string now = values_like(old, merged, known);
+      record_change(out, label, values_like(old, known, merged), now.empty() ? "retiré" : now);
+      listed.insert(old.code);
     }
-    const ContextItem group{old.code, std::string(labelled(old).label)};
-    if (holds_item(recorded, group)) continue;
-    recorded.push_back(group);
-    const std::string now = values_like(old, merged, known);
-    record_change(out, group.text, values_like(old, known, merged), now.empty() ? "retiré" : now);
+  }
+  return listed;
+}
+
+void list_new_hazards(const Sealed& base, const std::set<std::string>& listed, Sealed& out) {
+  const auto is_known = [&](const ContextItem& item) { return holds_item(base.context, item); };
+  if (std::ranges::all_of(out.context, is_known)) return;
+  const std::vector<clinical::Hazard> known = hazards_of(base);
+  for (const clinical::Hazard& hazard : hazards_of(out)) {
+    const std::string code(code_of(hazard.kind));
+    const auto added = clinical::added_by(hazard, known);
+    if (!added || clinical::assess(*added).impact != Impact::stop) continue;
+    if (listed.contains(code) || hazard.text.starts_with(side_warning)) continue;
+    constexpr std::size_t text_bytes_max = 200;  // its own item has the rest
+    record_change(out, label_of_code(code), {}, shortened(hazard.text, text_bytes_max));
+  }
+}
+
+void list_procedure(const Sealed& base, const Sealed& said, Concerns differences, Sealed& out) {
+  const bool is_other = !differences.without(Concerns::of(Concern::side)).empty();
+  std::string before = procedure_words(base.procedure), after = procedure_words(out.procedure);
+  const bool has_same_words = capitals(before) == capitals(after);
+  if (base.procedure != out.procedure && is_other) {
+    if (has_same_words) {
+      before += " (" + std::string(piece(base.procedure, '^', 1)) + ")";
+      after += " (" + std::string(piece(out.procedure, '^', 1)) + ")";
+    }
+    record_change(out, "Examen", before, after);
+  } else if (differences.contains(Concern::region)) {
+    const ContextItem region{"region", {}};
+    record_change(out, "Région", values_like(region, base.context, {}),
+                  values_like(region, said.context, {}));
+  } else if (!has_same_words) {
+    keep_earlier(out, "Examen", before);
   }
 }
 
 void merge_version(const Sealed& base, const Sealed& said, bool has_side, Sealed& out) {
   const OrderVersion &known = base.version, &now = said.version;
-  if (is_other_procedure(base.procedure, out.procedure) && !base.procedure.empty()) {
-    const std::string before = procedure_words(base.procedure),
-                      after = procedure_words(out.procedure);
-    const bool by_code = capitals(before) == capitals(after);
-    const auto coded = [](const std::string& words, std::string_view procedure) {
-      return words + " (" + std::string(piece(procedure, '^', 1)) + ")";
-    };
-    record_change(out, "Examen", by_code ? coded(before, base.procedure) : before,
-                  by_code ? coded(after, out.procedure) : after);
-  }
   if (now.modality != Modality::unknown) out.version.modality = now.modality;
-  if (known.modality != Modality::unknown && known.modality != out.version.modality) {
+  if (clinical::are_different(known.modality, now.modality)) {
     record_change(out, "Modalité", modality_in_french(known.modality),
                   modality_in_french(now.modality));
   }
@@ -188,70 +172,29 @@ void merge_version(const Sealed& base, const Sealed& said, bool has_side, Sealed
   out.version.side = now.side;
   out.version.side_origin = now.side_origin;
   if (known.side == now.side) return;
+  std::erase_if(out.context, is_dispute);
+  std::erase_if(out.unapplied, [](const Unapplied& one) { return one.concern == Concern::side; });
   mark_former_side(known.side, said.context, out.context);
+  if (known.side == Side::none && now.side == facts_of(base).question_side) return;
   record_change(out, "Côté", side_in_french(known.side), side_in_french(now.side));
 }
 
-/// Would `item` do more to `known` than add itself?
-bool overwrites(const ContextItems& known, const ContextItem& item) {
-  ContextItems alike;
-  std::copy_if(known.begin(), known.end(), std::back_inserter(alike),
-               [&](const ContextItem& old) { return old.code == item.code; });
-  const std::size_t count = alike.size();
-  merge_items(alike, {item});
-  return alike.size() != count + 1;
-}
-
-ContextItems outdated_attributes(const Sealed& base, Sealed& said) {
-  ContextItems out;
-  const OrderVersion known = base.version, late = std::exchange(said.version, {});
-  const bool is_other =
-      !base.procedure.empty() && is_other_procedure(base.procedure, said.procedure);
-  if (is_other) out.push_back(outdated_item("Examen", procedure_words(said.procedure)));
-  if (known.modality == Modality::unknown && !is_other) {
-    said.version.modality = late.modality;
-  } else if (late.modality != Modality::unknown && late.modality != known.modality) {
-    out.push_back(outdated_item("Modalité", modality_in_french(late.modality)));
+void merge_context(const Sealed& base, const ContextItems& said, bool has_side, Sealed& out) {
+  ContextItems known = base.context, items = said;
+  std::erase_if(known, [&](const ContextItem& item) {
+    return (has_side && is_about_side(item) && !is_dispute(item)) ||
+           (item.code == "procedure" && out.procedure != base.procedure);
+  });
+  std::erase_if(items, is_history);
+  out.context = known;
+  merge_items(out.context, items);
+  list_new_hazards(base, keep_replaced(known, items, out), out);
+  for (const ContextItem& item : said) {
+    if (is_history(item) && !holds_item(out.context, item)) out.context.push_back(item);
   }
-  if (known.side_origin == SideOrigin::none && !is_other) {
-    said.version.side = late.side;
-    said.version.side_origin = late.side_origin;
-  } else if (late.side != Side::none && late.side != known.side) {
-    out.push_back(outdated_item("Côté", side_in_french(late.side)));
-  }
-  if (said.version.side_origin == SideOrigin::none) std::erase_if(said.context, is_about_side);
-  const std::string other =
-      has_real_name(base.identity) ? other_identity(base.identity, said.identity) : std::string();
-  if (!other.empty()) out.push_back(outdated_item("Patient", other));
-  return out;
 }
 
 }  // namespace
-
-void record_change(Sealed& sealed, std::string_view label, std::string_view before,
-                   std::string_view after) {
-  const auto value = [&](std::string_view text) {
-    if (text.size() > history_value_bytes_max) flag_cut(sealed.context);
-    return text.empty() ? std::string("non précisé") : shortened(text, history_value_bytes_max);
-  };
-  const std::string text =
-      std::string(label).append(after_label) + value(before) + " → " + value(after);
-  sealed.context.push_back({std::string(changed_code), text});
-  bound_history(sealed.context);
-}
-
-bool is_side_disputed(const Sealed& sealed) {
-  return std::ranges::any_of(sealed.context, [](const ContextItem& item) {
-    return item.code == "precaution" && item.text.starts_with(side_warning);
-  });
-}
-
-ContextItem outdated_item(std::string_view label, std::string_view value) {
-  return {std::string(outdated_code), std::string(label)
-                                          .append(after_label)
-                                          .append(value)
-                                          .append(" (message antérieur, non appliqué)")};
-}
 
 std::string other_identity(const Identity& kept, const Identity& said) {
   const auto is_family = [&](const std::string& name) {
@@ -263,8 +206,8 @@ std::string other_identity(const Identity& kept, const Identity& said) {
     return capitals(kept.*part).starts_with(capitals(said.*part));
   };
   const bool is_kept = is_family(said.birth_name) && is_family(said.usual_name) &&
-                       is_known(&Identity::given) && is_known(&Identity::sex) &&
-                       is_known(&Identity::status) &&
+                       (is_known(&Identity::given) || is_other_given(said.given, kept)) &&
+                       is_known(&Identity::sex) && is_known(&Identity::status) &&
                        kept.birth_date.starts_with(said.birth_date.substr(0, 8));
   if (is_kept || is_unnamed(said)) return {};
   std::string out = name_and_birth(said);
@@ -277,31 +220,18 @@ std::string other_identity(const Identity& kept, const Identity& said) {
   return out;
 }
 
-std::string_view label_of_code(std::string_view code) {
-  constexpr std::pair<std::string_view, std::string_view> labels[] = {
-      {"question", "Question"},
-      {"urgency", "Urgence"},
-      {"instruction", "Consigne"},
-      {"region", "Région"},
-      {"side", "Côté"},
-      {"procedure", "Examen"},
-      {"history", "Antécédents"},
-      {"diagnosis", "Diagnostic"},
-      {"pregnancy", "Grossesse"},
-      {"creatinine", "Créatinine"},
-      {"weight", "Poids"},
-      {"height", "Taille"},
-      {"product", "Produit"},
-      {"device", "Appareil"},
-      {"note", "Note"},
-      {"allergy", "Allergie"},
-      {"implant", "Implant"},
-      {"precaution", "Précaution"},
-      {hold_code, "Mise en attente"}};
-  for (const auto& [known, label] : labels) {
-    if (known == code) return label;
-  }
-  return "Information";
+std::string phone_digits(std::string_view phone) {
+  constexpr std::size_t national_digits = 9;
+  std::string digits = capitals(phone);
+  std::erase(digits, ' ');
+  const bool is_number = digits.find_first_not_of("0123456789") == std::string::npos;
+  return is_number && digits.size() > national_digits
+             ? digits.substr(digits.size() - national_digits)
+             : digits;
+}
+
+bool is_other_phone(std::string_view known, std::string_view said) {
+  return !known.empty() && !said.empty() && phone_digits(known) != phone_digits(said);
 }
 
 std::string procedure_words(std::string_view procedure) {
@@ -309,66 +239,98 @@ std::string procedure_words(std::string_view procedure) {
   return std::string(words.empty() ? piece(procedure, '^', 1) : words);
 }
 
-bool is_other_procedure(std::string_view known, std::string_view said) {
+bool is_reworded(std::string_view known, std::string_view said) {
   const std::string_view code = piece(said, '^', 1), words = procedure_text(said);
   return (!code.empty() && code != piece(known, '^', 1)) ||
          (!words.empty() && capitals(words) != capitals(procedure_text(known)));
 }
 
-void set_outdated_aside(const Sealed& base, Lateness late, Sealed& said) {
-  if (!late.order && !late.facts) return;
-  const Side late_side = said.version.side;
-  const bool has_former_side =
-      late.order && base.version.side_origin != SideOrigin::none && late_side != base.version.side;
-  ContextItems out = late.order ? outdated_attributes(base, said) : ContextItems{};
-  for (ContextItem& item : said.context) {
-    const bool is_fact =
-        is_safety(item.code) || has_code_in(item, {"weight", "height", observation_code});
-    const bool is_late = (late.order || is_fact) && !is_about_side(item) && !is_history(item) &&
-                         (!is_remark(item) || item.code == hold_code);
-    const bool is_known =
-        holds_item(base.context, item) ||
-        holds_item(base.context, {item.code, item.text + std::string(earlier_mark)});
-    const bool is_former_side = has_former_side && restates_side(item, late_side);
-    if (!is_late || (!is_known && !is_former_side && !overwrites(base.context, item))) {
-      out.push_back(std::move(item));
-    } else if (!is_known && !is_emptied(item)) {
-      out.push_back(outdated_item(labelled(item).label, labelled(item).value));
-    }
-  }
-  said.context = std::move(out);
+Concerns procedure_differences(const Sealed& base, const Sealed& said, const Protocol* protocol) {
+  clinical::Facts known, now;
+  known.procedure = typed_procedure(base);
+  now.procedure = typed_procedure(said);
+  if (!states_side(base, said)) now.procedure.side = known.procedure.side;
+  const Assessment assessment = clinical::assess(clinical::compare(known, now, protocol));
+  return assessment.impact == Impact::stop ? assessment.concerns : Concerns{};
 }
 
-void merge_clinical(const Sealed& base, const Sealed& said, Sealed& out) {
-  const bool is_changed = is_other_procedure(base.procedure, said.procedure);
-  if (!is_changed) out.procedure = base.procedure;
-  if (is_changed && said.obr4.empty()) out.obr4.clear();
-  const bool has_side = takes_side(base, said, is_changed);
-  ContextItems known = base.context, items, history;
-  std::erase_if(known, [&](const ContextItem& item) {
-    return (has_side && is_about_side(item)) || (is_changed && item.code == "procedure");
+bool asks_more(const ContextItems& known, const ContextItems& said) {
+  const auto questions = [](const ContextItems& items) {
+    clinical::Facts facts;
+    for (const ContextItem& item : items) {
+      if (item.code == "question" && !is_emptied(item)) facts.questions.push_back(item.text);
+    }
+    return facts;
+  };
+  return !clinical::compare(questions(known), questions(said)).empty();
+}
+
+bool is_worth_listing(const ContextItem& item, const Sealed& current) {
+  if (item.code == observation_code)
+    return !is_imaging_dose(item.text) && !is_side_name(labelled(item).label);
+  if (!is_safety(item.code)) {
+    return has_code_in(
+        item, {"question", "note", "history", "diagnosis", "instruction", "wanted", hold_code});
+  }
+  const auto is_notable = [&](const ContextItem& one) {
+    const auto hazard =
+        one.code == item.code ? hazard_of(one, clinical_patient(current)) : std::nullopt;
+    return hazard && hazard->grade >= clinical::Grade::unclear;
+  };
+  return is_notable(item) || std::ranges::any_of(current.context, is_notable);
+}
+
+void keep_known_wording(const Sealed& base, Sealed& said) {
+  if (!holds_item(said.context, {"question", {}}) && !asks_more(base.context, said.context)) {
+    std::erase_if(said.context, [](const ContextItem& item) { return item.code == "question"; });
+  }
+  // Signs count: "hCG +" is not "hCG -".
+  const auto key_of = [](const ContextItem& item) {
+    std::string key = item.code;
+    for (const clinical::Token& token : clinical::tokens_of(without_earlier_mark(item.text))) {
+      const bool is_plain = token.is_word() || token.is_number();
+      key += ' ' + (is_plain ? token.text : item.text.substr(token.begin, token.end - token.begin));
+    }
+    return key;
+  };
+  std::map<std::string, std::string_view> known;
+  for (ContextItem& item : said.context) {
+    if (is_emptied(item) || holds_item(base.context, item)) continue;
+    if (known.empty()) {
+      for (const ContextItem& old : base.context)
+        known.emplace(key_of(old), without_earlier_mark(old.text));
+    }
+    if (const auto at = known.find(key_of(item)); at != known.end()) item.text = at->second;
+  }
+}
+
+void merge_clinical(const Sealed& base, const Sealed& said, const Protocol* protocol, Sealed& out) {
+  const Concerns differences = procedure_differences(base, said, protocol);
+  const bool has_side = takes_side(base, said, differences);
+  ContextItems items = said.context;
+  // A side that is not taken is not shown; a warning from a message without a side of its own is.
+  std::erase_if(items, [&](const ContextItem& item) {
+    return (!has_side && is_about_side(item) && said.version.side_origin != SideOrigin::none) ||
+           (item.text == released_text && !is_on_hold(base));
   });
-  for (const ContextItem& item : said.context) {
-    // A side that is not taken is not shown; a warning from a message that has no side of its own
-    // is.
-    const bool is_overruled =
-        !has_side && is_about_side(item) && said.version.side_origin != SideOrigin::none;
-    const bool is_moot = item.text == released_text && !is_on_hold(base);
-    if (!is_overruled && !is_moot) (is_history(item) ? history : items).push_back(item);
+  if (!is_reworded(base.procedure, said.procedure)) {
+    out.procedure = base.procedure;
+  } else if (differences.empty() && is_less_precise(base.procedure, said.procedure)) {
+    out.procedure = base.procedure;
+    items.push_back(
+        {"other", "Examen selon un autre message : " + procedure_words(said.procedure)});
+  } else if (said.obr4.empty()) {
+    out.obr4.clear();
   }
-  out.context = known;
-  merge_items(out.context, items);
-  trace_replaced(known, items, base.cut, out);
-  for (const ContextItem& item : history) {
-    if (!holds_item(base.context, item)) out.context.push_back(item);
-  }
+  if (differences.contains(Concern::region) || differences.contains(Concern::procedure))
+    out.imaging.regions.clear();
+  merge_context(base, items, has_side, out);
+  list_procedure(base, said, differences, out);
   merge_version(base, said, has_side, out);
+  for (const Unapplied& one : said.unapplied) add_unapplied(out, one);
   bound_history(out.context);
   sort_by_importance(out.context);
-  if (std::is_permutation(out.context.begin(), out.context.end(), base.context.begin(),
-                          base.context.end())) {
-    out.context = base.context;
-  }
+  if (std::ranges::is_permutation(out.context, base.context)) out.context = base.context;
 }
 
 }  // namespace vigie::hl7

@@ -1,41 +1,47 @@
 // Merges the clinical content of a later message into an order. The newest value wins, and no value
-// is lost: a replaced one is kept in a `changed` item ("Côté : gauche → droit"), a note that is not
-// repeated stays with a mark, and the values of an outdated message go into `outdated` items.
+// is lost: a real difference is listed in a `changed` item ("Côté : gauche → droit"), a note that
+// is not repeated stays with a mark, and any other replaced value goes into an `earlier` item.
 #pragma once
 
 #include <string>
 #include <string_view>
 
+#include "messages/hl7/merge/context_items.hpp"
 #include "messages/hl7/payload/sealed.hpp"
+#include "messages/types/assessment.hpp"
+#include "messages/types/directory.hpp"
 
 namespace vigie::hl7 {
 
-inline constexpr std::string_view changed_code = "changed", outdated_code = "outdated";
-
-/// Appends a `changed` item. The list is bounded: side, procedure, modality and patient go last,
-/// and a `cut` item says that something went.
-void record_change(Sealed& sealed, std::string_view label, std::string_view before,
-                   std::string_view after);
-
-/// The order contradicts itself about the side, or another message contradicts the order.
-bool is_side_disputed(const Sealed& sealed);
-
-/// An `outdated` item.
-ContextItem outdated_item(std::string_view label, std::string_view value);
 /// All of `said`, for people, if a part of it is not in `kept`; else empty, as for an unnamed
 /// patient.
 std::string other_identity(const Identity& kept, const Identity& said);
-/// What people call the items of a code: "Question", "Créatinine".
-std::string_view label_of_code(std::string_view code);
+
+/// Without its country code and separators.
+std::string phone_digits(std::string_view phone);
+/// Both are given, and are not the same number.
+bool is_other_phone(std::string_view known, std::string_view said);
+
 /// The words of code^text^scheme, else its code.
 std::string procedure_words(std::string_view procedure);
-/// Two values of code^text^scheme differ by more than spelling, or the second adds words.
-bool is_other_procedure(std::string_view known, std::string_view said);
+/// The second code^text^scheme has another code or other words, whatever they mean.
+bool is_reworded(std::string_view known, std::string_view said);
+/// In what the procedure of `said` differs enough from that of `base` to stop someone.
+Concerns procedure_differences(const Sealed& base, const Sealed& said, const Protocol* protocol);
+/// `said` has a question that is not a repetition, a part or a concatenation of the known ones.
+bool asks_more(const ContextItems& known, const ContextItems& said);
 
-/// Turns whatever in the late message `said` would overwrite `base` into `outdated` items.
-void set_outdated_aside(const Sealed& base, Lateness late, Sealed& said);
+/// A replaced or outdated value of this item is listed, rather than only kept.
+/// @param current The payload with the value that holds instead.
+bool is_worth_listing(const ContextItem& item, const Sealed& current);
+
+/// Gives the items that only repeat `base`, in other capitals, accents or spacing, their known
+/// text.
+void keep_known_wording(const Sealed& base, Sealed& said);
 
 /// Sets procedure, version and context of `out` from `said` over `base`.
-void merge_clinical(const Sealed& base, const Sealed& said, Sealed& out);
+void merge_clinical(const Sealed& base, const Sealed& said, const Protocol* protocol, Sealed& out);
+/// merge() for an exam that may have a protocol, against which a first statement is compared.
+Sealed merge(const Sealed& base, Sealed newer, Lateness late, const Protocol* protocol);
 
 }  // namespace vigie::hl7

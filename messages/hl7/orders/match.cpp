@@ -14,6 +14,8 @@
 #include <string_view>
 #include <tuple>
 
+#include "messages/clinical/procedure.hpp"
+#include "messages/hl7/merge/provenance.hpp"
 #include "messages/hl7/orders/changes.hpp"
 #include "messages/hl7/orders/same_patient.hpp"
 #include "messages/hl7/syntax/message.hpp"
@@ -35,7 +37,7 @@ enum class Numbers : std::uint8_t { unknown, same, others };
 enum class Fit : std::uint8_t {
   none,      ///< they name two
   listed,    ///< likewise, under an accession or study number that both have
-  reworded,  ///< one code, in other words
+  reworded,  ///< one code in other words, or another code for the same act
   open,      ///< nothing that both say differs
   numbered,  ///< as the two before, under an accession or study number that both have
   whole      ///< they name the same
@@ -125,6 +127,10 @@ struct Known {
       request.procedure = procedure;
       asked = asked_in(request, sealed);
       fit = std::max(fit, compare(as_covered(asked, wanted), wanted.asked));
+    }
+    if (fit == Fit::none && !is_new(wanted.order) &&
+        procedure_differences(sealed, wanted.sealed, nullptr).empty()) {
+      fit = Fit::reworded;
     }
     has_side = asked.side != Side::none && asked.side == wanted.asked.side;
     const OrderKey& key = about.request.key;
@@ -220,14 +226,12 @@ bool has_number(const Exam& exam) {
 
 /// The order asks something that the exam's did not. ORC-16 of a change says why it is changed.
 bool has_new_question(const Known& known, const Wanted& wanted) {
-  const auto &asked = known.sealed.context, &said = wanted.sealed.context;
-  return std::any_of(said.begin(), said.end(), [&](const ContextItem& item) {
-    const bool is_reason = !is_new(wanted.order) && item.text.find("(ORC-16)") != std::string::npos;
-    if (item.code != "question" || is_reason || is_emptied(item)) return false;
-    return std::none_of(asked.begin(), asked.end(), [&](const ContextItem& old) {
-      return old.code == item.code && capitals(old.text) == capitals(item.text);
-    });
+  Sealed said = wanted.sealed;
+  drop_echoes(wanted.order, known.sealed, said);
+  std::erase_if(said.context, [&](const ContextItem& item) {
+    return !is_new(wanted.order) && item.text.find("(ORC-16)") != std::string::npos;
   });
+  return asks_more(known.sealed.context, said.context);
 }
 
 /// A late or repeated copy of what the exam was before it was changed.
@@ -240,8 +244,7 @@ bool is_superseded(const Known& known, const Wanted& wanted) {
   const bool is_repeated =
       is_new(order) && was_changed && order.message_id == known.exam->message_id;
   const bool may_be_version = !is_new(order) || known.fit >= Fit::reworded;
-  return is_repeated ||
-         (may_be_version && is_older(order.time, known.sealed.order_time, wanted.clocks));
+  return is_repeated || (may_be_version && lateness_of(order, known.sealed, wanted.clocks).order);
 }
 
 /// The order is for a further procedure under the exam's number. Their own numbers tell, whatever
@@ -284,15 +287,6 @@ bool is_news(const Order& order) {
          order.action == Action::release;
 }
 
-/// One is a CT and the other a plain film: no wording of one examination.
-bool are_made_otherwise(Modality one, Modality other) {
-  const auto kind = [](Modality modality) {
-    return modality == Modality::dx ? Modality::cr : modality;
-  };
-  const bool are_known = one != Modality::unknown && other != Modality::unknown;
-  return are_known && kind(one) != kind(other);
-}
-
 /// A hold or release that carries the procedure as it was ordered before a change.
 bool names_former_procedure(const Known& known, const Order& order) {
   if (order.action != Action::hold && order.action != Action::release) return false;
@@ -309,7 +303,7 @@ bool names_former_procedure(const Known& known, const Order& order) {
 bool is_alone(const Known& one, const Exams& all, const Order& order) {
   if (order.action == Action::cancel && one.fit < Fit::reworded) return false;
   const Request& request = one.exam->request;
-  const bool is_other = are_made_otherwise(request.modality, order.request.modality) &&
+  const bool is_other = clinical::are_different(request.modality, order.request.modality) &&
                         !names_former_procedure(one, order);
   if (is_news(order) && one.fit < Fit::listed && is_other) return false;
   const auto rivals = std::count_if(all.begin(), all.end(), [&](const Known* known) {
@@ -429,6 +423,12 @@ Match match(const Order& order, const std::vector<Exam>& exams, const TimeRefere
   // Who has the number themselves does not cancel what another has under it.
   const bool is_own = order.action == Action::cancel && !sides.theirs.empty() && found.empty();
   if (!sides.others.empty() && !is_own) out.another = sides.others.back()->exam;
+  for (const Known* known : sides.theirs) {
+    const bool has_own_numbers =
+        known->filler == Numbers::others || known->accession == Numbers::others;
+    if (found.empty() && known->liveness() > 0 && !has_own_numbers)
+      out.candidates.push_back(known->exam);
+  }
   // A message that names nobody does not choose between two patients.
   if (found.empty() || (wanted.is_anybody && out.another)) return out;
   const Known& best = newest(found, wanted);

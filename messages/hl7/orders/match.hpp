@@ -24,6 +24,8 @@ struct Match {
   const Exam* another = nullptr;   ///< has the number, and is another patient's
   int nearness = 0;                ///< how surely the order means `exam`; 0: by its number alone
   std::vector<const Exam*> parts;  ///< what else it means: it names no procedure, or not one alone
+  /// Without `exam`: the patient's exams under that number, among which it does not decide.
+  std::vector<const Exam*> candidates = {};
 };
 
 /// The one of `exams` that `order` means.

@@ -74,6 +74,16 @@ bool may_be_given(const std::string& one, const std::string& other) {
   return a.empty() || b.empty() || joined(a) == joined(b) || is_part_of(a, b) || is_part_of(b, a);
 }
 
+bool shares_given(const Identity& one, const Identity& other) {
+  return may_be_given(one.given, other.given) ||
+         (shares_name(one, other) &&
+          (is_other_given(one.given, other) || is_other_given(other.given, one)));
+}
+
+std::string_view without_leading_zeros(std::string_view number) {
+  return number.substr(std::min(number.find_first_not_of('0'), number.size()));
+}
+
 /// "Mohamed" and "Mohammed", of one family and day of birth.
 bool is_misspelt(const Identity& one, const Identity& other) {
   constexpr std::size_t letters_min = 5, wrong_max = 2;
@@ -153,9 +163,15 @@ Patient patient_in(const Request& request, const Sealed& sealed) {
   return {request.patient_key, sealed.identity, patient_numbers(sealed)};
 }
 
+bool is_other_given(const std::string& given, const Identity& who) {
+  return !may_be_given(given, who.given) &&
+         std::ranges::any_of(who.other_given, [&](const std::string& names) {
+           return is_part_of(capitals(given), capitals(names));
+         });
+}
+
 bool is_same_name(const Identity& one, const Identity& other) {
-  return shares_name(one, other) && may_be_given(one.given, other.given) &&
-         is_same_birthday(one, other);
+  return shares_name(one, other) && shares_given(one, other) && is_same_birthday(one, other);
 }
 
 bool is_name_unchanged(const Identity& one, const Identity& other) {
@@ -186,7 +202,7 @@ bool are_two_people(const Identity& one, const Identity& other) {
   if (are_generations(one, other)) return true;
   if (is_swapped(one, other) || is_misspelt(one, other)) return false;
   const bool is_whole = capitals(one.given) == capitals(other.given);
-  return !may_be_given(one.given, other.given) ||
+  return !shares_given(one, other) ||
          (!is_same_birthday(one, other) && (!is_whole || !shares_name(one, other)));
 }
 
@@ -195,7 +211,13 @@ bool is_same_patient(const Patient& one, const Patient& other) {
   const bool are_numbered = one.key && other.key;
   if (are_numbered && one.key == other.key) return true;
   if (share_number(one.numbers, other.numbers) == Shared::surely) return true;
-  if (!one.who.ipp.empty() && !other.who.ipp.empty()) return one.who.ipp == other.who.ipp;
+  if (!one.who.ipp.empty() && !other.who.ipp.empty()) {
+    const bool may_be_padded =
+        is_same_name(one.who, other.who) || !has_name(one.who) || !has_name(other.who);
+    return one.who.ipp == other.who.ipp ||
+           (may_be_padded &&
+            without_leading_zeros(one.who.ipp) == without_leading_zeros(other.who.ipp));
+  }
   if (!has_name(one.who) || !has_name(other.who)) return !are_numbered;
   return is_same_name(one.who, other.who);
 }

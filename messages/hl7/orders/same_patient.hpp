@@ -27,6 +27,8 @@ bool are_two_people(const Identity& one, const Identity& other);
 /// By their numbers where both have some, else by name and date of birth. Who is not named may be
 /// anybody.
 bool is_same_patient(const Patient& one, const Patient& other);
+/// `given` is not the patient's first given name, but one that their PID-5 has too.
+bool is_other_given(const std::string& given, const Identity& who);
 bool is_same_name(const Identity& one, const Identity& other);
 /// Compares two versions of one exam's identity. Unlike is_same_name(), it accepts a patient who
 /// has only a given name, which is too little to match the patients of two orders.

@@ -5,6 +5,7 @@
 #include <string>
 #include <utility>
 
+#include "messages/hl7/merge/unapplied.hpp"
 #include "messages/hl7/orders/changes.hpp"
 #include "messages/hl7/orders/imaging_facts.hpp"
 #include "messages/hl7/orders/match.hpp"
@@ -13,6 +14,7 @@
 #include "messages/hl7/payload/sealed.hpp"
 #include "messages/hl7/payload/sealed_fields.hpp"
 #include "messages/hl7/syntax/message.hpp"
+#include "messages/hl7/terms/codes.hpp"
 
 namespace vigie::hl7 {
 namespace {
@@ -22,10 +24,18 @@ bool is_start_of(std::string_view text, std::string_view known) {
   return known.size() > text.size() && known.starts_with(text) && known[text.size()] == '^';
 }
 
+/// A form writes the separators and the coding system of a field that was left blank.
+bool is_blank_field(std::string_view text) {
+  return text.find_first_not_of('^') == std::string_view::npos || text == "^^L";
+}
+
+/// Typed on a form, on the command line or during a phone call.
+bool is_typed(const Sealed& sealed) { return sealed.sending_application == "VIGIE"; }
+
 template <class Fields>
 void take_fields(const Fields& fields, const Sealed& newer, Sealed& out) {
   for (const auto& [key, member] : fields) {
-    if (!(newer.*member).empty() && !is_start_of(newer.*member, out.*member)) {
+    if (!is_blank_field(newer.*member) && !is_start_of(newer.*member, out.*member)) {
       out.*member = newer.*member;
     }
   }
@@ -41,22 +51,27 @@ bool keeps_patient(const Sealed& newer, const Sealed& base) {
   if (!has_name(known)) return false;
   if (!has_name(said) || (base.by_record && !newer.by_record)) return true;
   if (is_unnamed(said) && !is_unnamed(known)) return true;
+  if (is_typed(base) && !is_typed(newer) && !newer.by_record && !said.ipp.empty()) return false;
   const bool is_short = leaves_out(&Identity::birth_date) || leaves_out(&Identity::sex) ||
                         leaves_out(&Identity::status);
   if (newer.by_record) {
     return is_short && is_name_unchanged(said, known) &&
            (said.ipp == known.ipp || said.ipp.empty());
   }
-  const bool is_initial = said.given.size() < known.given.size() && is_name_unchanged(said, known);
+  const bool is_abridged =
+      is_name_unchanged(said, known) &&
+      (said.given.size() < known.given.size() || is_other_given(said.given, known) ||
+       leaves_out(&Identity::ins) || leaves_out(&Identity::birth_name));
   return !is_unnamed(known) &&
-         (is_short || is_initial || leaves_out(&Identity::ipp) || leaves_out(&Identity::given));
+         (is_short || is_abridged || leaves_out(&Identity::ipp) || leaves_out(&Identity::given));
 }
 
 /// By whose header the order was made, or nobody's yet.
 bool is_who_ordered(const Sealed& speaker, const Sealed& order) {
   const bool is_nobodys = order.sending_application.empty() && order.sending_facility.empty();
-  return is_nobodys || (speaker.sending_application == order.sending_application &&
-                        speaker.sending_facility == order.sending_facility);
+  return is_nobodys || is_typed(order) ||
+         (speaker.sending_application == order.sending_application &&
+          speaker.sending_facility == order.sending_facility);
 }
 
 constexpr std::size_t account_number = 18;  // PID-18
@@ -76,6 +91,31 @@ std::string with_field_of(std::string_view from, std::size_t number, std::string
   return out;
 }
 
+bool is_same_requester(const Clinician& known, const Clinician& said) {
+  return capitals(known.family) == capitals(said.family) &&
+         capitals(known.given).starts_with(capitals(said.given));
+}
+
+void keep_requester(const Clinician& requester, Sealed& sealed) {
+  keep_earlier(sealed, "Demandeur", requester.family + ' ' + requester.given);
+}
+
+/// A system that knows the requester by a local code does not replace the national number.
+void merge_contact(const Sealed& base, const Sealed& newer, Sealed& out) {
+  if (is_other_phone(base.callback_phone, out.callback_phone)) {
+    record_change(out, "Téléphone", base.callback_phone, out.callback_phone);
+  }
+  if (newer.requester == Clinician{}) return;
+  const bool is_same = is_same_requester(base.requester, newer.requester);
+  if (!is_same) keep_requester(base.requester, out);
+  if (is_same && newer.requester.rpps.empty() && !base.requester.rpps.empty()) {
+    out.orc12 = base.orc12;
+    out.obr16 = base.obr16;
+  } else {
+    out.requester = newer.requester;
+  }
+}
+
 /// A late message only fills in the fields that are still empty, and names an unnamed patient.
 void keep_known_fields(const Sealed& base, Sealed& late) {
   const std::string pid = has_real_name(base.identity) ? std::string() : late.pid;
@@ -86,7 +126,10 @@ void keep_known_fields(const Sealed& base, Sealed& late) {
   };
   keep(text_fields);
   late.pid = pid;
-  if (base.requester != Clinician{}) late.requester = {};
+  if (base.requester != Clinician{}) {
+    if (!is_same_requester(base.requester, late.requester)) keep_requester(late.requester, late);
+    late.requester = {};
+  }
   late.order_time = {};
 }
 
@@ -130,8 +173,13 @@ void show_other_name(const Identity& kept, Sealed& newer) {
 }  // namespace
 
 Sealed merge(const Sealed& base, Sealed newer, Lateness late) {
+  return merge(base, std::move(newer), late, nullptr);
+}
+
+Sealed merge(const Sealed& base, Sealed newer, Lateness late, const Protocol* protocol) {
   Sealed out = base;
-  set_outdated_aside(base, late, newer);
+  keep_known_wording(base, newer);
+  set_outdated_aside(base, late, protocol, newer);
   if (late.order) keep_known_fields(base, newer);
   if (is_who_ordered(newer, base)) {
     take_fields(header_fields, newer, out);
@@ -140,15 +188,10 @@ Sealed merge(const Sealed& base, Sealed newer, Lateness late) {
   }
   take_fields(text_fields, newer, out);
   merge_patient(base, newer, out);
-  if (newer.requester != Clinician{}) {
-    out.requester = newer.requester;
-  }
   take_times(newer, late, out);
   show_other_name(out.identity, newer);
-  merge_clinical(base, newer, out);
-  if (is_other_procedure(base.procedure, out.procedure) && !base.procedure.empty()) {
-    out.imaging.regions.clear();
-  }
+  merge_clinical(base, newer, protocol, out);
+  merge_contact(base, newer, out);
   merge_imaging_facts(out.imaging, newer.imaging, late.order);
   record_identity(base.identity, out);
   for (const Attachment& attachment : newer.attachments) {
@@ -158,6 +201,7 @@ Sealed merge(const Sealed& base, Sealed newer, Lateness late) {
     }
   }
   out.cut = base.cut || newer.cut;
+  if (out.context != base.context) note_cut_hazards(out);
   return out;
 }
 

@@ -115,7 +115,8 @@ bool survives(ContextItem& old, const ContextItem& newer) {
 /// Lower is more important. A long safety text must not push a short one out.
 int importance_of(const ContextItem& item) {
   constexpr std::size_t short_bytes_max = 512;
-  if (item.code == "identity" || item.code == "begun" || item.code == "cancelled") {
+  if (item.code == "identity" || item.code == "begun" || item.code == "cancelled" ||
+      item.code == "unapplied" || item.code == "status" || item.code == "stay") {
     return 0;
   }
   if (is_safety(item.code)) {
@@ -127,7 +128,7 @@ int importance_of(const ContextItem& item) {
   if (item.code == "question" && merge_label(item).empty()) {
     return 4;
   }
-  return item.code == "other" ? 6 : 5;
+  return item.code == "earlier" ? 7 : item.code == "other" ? 6 : 5;
 }
 
 }  // namespace
@@ -150,7 +151,7 @@ void merge_items(std::vector<ContextItem>& known, const std::vector<ContextItem>
   for (ContextItem old : known) {
     // A value that is only repeated does not remove the older one that is shown beside it.
     const auto leaves = [&](const ContextItem& newer) {
-      return (was_observed_before(old, newer) &&
+      return ((is_safety(newer.code) || was_observed_before(old, newer)) &&
               std::find(known.begin(), known.end(), newer) != known.end()) ||
              survives(old, newer);
     };

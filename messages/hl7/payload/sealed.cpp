@@ -159,7 +159,8 @@ bool put_context(std::string& out, const std::vector<ContextItem>& items, std::s
   std::size_t left = limits::sealed_bytes - std::min(limits::sealed_bytes, out.size() + reserved);
   for (const std::size_t bytes_max : {start_bytes, limits::sealed_bytes}) {
     for (std::size_t i = 0; i < items.size(); ++i) {
-      if (bytes_max == start_bytes && items[i].code == "other") continue;
+      if (bytes_max == start_bytes && (items[i].code == "other" || items[i].code == "earlier"))
+        continue;
       const std::size_t overhead = items[i].code.size() + 6;
       const std::size_t room = left + (kept[i] ? overhead + kept[i]->size() : 0);
       if (room < overhead + std::min(lines[i].size(), cut_bytes_min)) continue;

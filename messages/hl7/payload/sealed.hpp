@@ -104,7 +104,7 @@ struct Unapplied {
   bool operator==(const Unapplied&) const = default;
 };
 
-/// Which of the hospital's systems has said what about an exam: see orders/provenance.hpp.
+/// Which of the hospital's systems has said what about an exam: see merge/provenance.hpp.
 struct Provenance {
   struct Sender {
     Digest name = 0;

@@ -5,44 +5,55 @@
 
 #include "actors/core/room/canonical.hpp"
 #include "actors/core/room/levels.hpp"
+#include "messages/clinical/difference.hpp"
+#include "messages/hl7/merge/provenance.hpp"
+#include "messages/hl7/merge/unapplied.hpp"
+#include "messages/hl7/orders/action.hpp"
 #include "messages/hl7/orders/changes.hpp"
 #include "messages/hl7/orders/match.hpp"
 #include "messages/hl7/orders/same_patient.hpp"
-#include "messages/hl7/payload/context_merge.hpp"
 #include "messages/hl7/payload/sealed.hpp"
 #include "messages/hl7/syntax/message.hpp"
+#include "messages/hl7/terms/free_text.hpp"
+#include "messages/hl7/terms/side_words.hpp"
 #include "messages/hl7/text/charset.hpp"
+#include "messages/support/text.hpp"
 #include "messages/types/limits.hpp"
 #include "messages/types/node/sealed_marks.hpp"
 #include "nodes/hospital/payload_edits.hpp"
+#include "nodes/hospital/plan/assess.hpp"
 #include "nodes/hospital/plan/order_plan.hpp"
 
 namespace vigie::hospital {
 namespace {
 
-bool contains_item(const std::vector<hl7::ContextItem>& items, const hl7::ContextItem& item) {
-  return std::find(items.begin(), items.end(), item) != items.end();
+/// `newer` changes something that the room holds beside the payload.
+bool changes_attributes(const Request& known, const Request& newer) {
+  const auto has_new = [](const auto& have, const auto& said) {
+    return std::ranges::any_of(said,
+                               [&](const auto& one) { return std::ranges::count(have, one) == 0; });
+  };
+  const auto differs = [](auto have, auto said) {
+    return said != decltype(said){} && have != said;
+  };
+  return newer.asked < known.asked || newer.callback_phone != known.callback_phone ||
+         has_new(known.accessions, newer.accessions) || has_new(known.studies, newer.studies) ||
+         has_new(known.priors, newer.priors) || newer.side != known.side ||
+         differs(known.modality, newer.modality) || differs(known.region, newer.region) ||
+         differs(known.age_class, newer.age_class) || differs(known.patient_key, newer.patient_key);
 }
 
-/// `said` with any question that would replace one of `known` shown beside it instead.
-std::string with_question_aside(const std::string& known, const std::string& said) {
-  std::vector<hl7::ContextItem> questions = hl7::unsealed(known).context;
-  std::erase_if(questions, [](const hl7::ContextItem& item) { return item.code != "question"; });
-  auto opened = hl7::unseal(said);
-  if (questions.empty() || !opened) return said;
-  for (hl7::ContextItem& item : std::exchange(opened->context, {})) {
-    if (item.code == "question") {
-      if (hl7::is_emptied(item) || contains_item(questions, item)) continue;
-      std::vector<hl7::ContextItem> after = questions;
-      hl7::merge_items(after, {item});
-      const bool only_adds = std::all_of(questions.begin(), questions.end(), [&](const auto& old) {
-        return contains_item(after, old);
-      });
-      if (!only_adds) item = {"other", "Question selon un avis de l'hôpital : " + item.text};
-    }
-    opened->context.push_back(std::move(item));
+/// A RIS also says "reported" of Vigie's own report. An acquisition ends an earlier "not done".
+void update_status(const Exam& exam, const hl7::Order& order, const hl7::Sealed& known,
+                   hl7::Sealed& said) {
+  const auto status = [](std::string_view text) {
+    return hl7::ContextItem{std::string(hl7::status_code), std::string(text)};
+  };
+  if (!exam.reports.empty()) std::erase(said.context, status(hl7::reported_text));
+  if (order.action == hl7::Action::acquisition_complete &&
+      hl7::holds_item(known.context, status(hl7::not_done_text))) {
+    said.context.push_back(status({}));
   }
-  return hl7::seal_or(*std::move(opened), said);
 }
 
 }  // namespace
@@ -70,13 +81,53 @@ const Request& ExamChanges::request_in(const Exam& exam) const {
 
 Request ExamChanges::merged(const Exam& exam, const hl7::Order& order, Request said) const {
   Request known = request_in(exam);
-  const hl7::Lateness late = lateness_of(order, known, around_.time);
+  if (is_repeated(exam, order)) return restated(exam, std::move(known));
   // Reports go to the system that orders the exam, not to the one that announced it.
-  if (has(exam.flags, ExamFlag::announced) && !has(said.flags, ExamFlag::announced)) {
-    known.sealed = without_sender(known.sealed);
+  const bool orders_it =
+      has(exam.flags, ExamFlag::announced) && !has(said.flags, ExamFlag::announced);
+  if (orders_it) known.sealed = without_sender(known.sealed);
+  const Protocol* protocol = around_.directory.protocol(exam.protocol);
+  const hl7::Sealed before = with_version(known);
+  hl7::Lateness late = hl7::lateness_of(order, before, around_.time);
+  late.facts = late.facts || (orders_it && order.action == hl7::Action::submit);
+  const hl7::Sealed stated = hl7::unsealed(said.sealed);
+  hl7::Sealed taken = stated;
+  if (around_.source == OrderSource::feed) {  // what a person types is never an echo
+    if (!order.says_phone && !known.callback_phone.empty()) taken.callback_phone.clear();
+    hl7::drop_echoes(order, before, taken);
+    if (taken.callback_phone != stated.callback_phone) said.callback_phone = known.callback_phone;
+    if (!late.order) hl7::set_contradiction_aside(order, before, protocol, taken);
+    update_status(exam, order, before, taken);
   }
-  if (!order.states_order) said.sealed = with_question_aside(known.sealed, said.sealed);
-  return revised(known, std::move(said), late);
+  hl7::Sealed after = hl7::merge(before, std::move(taken), late, protocol);
+  if (!late.order) hl7::settle_side(order, stated, after);
+  if (orders_it) hl7::note_earlier_notice(before, after);
+  return recorded(exam, order, stated, with_merged(known, std::move(said), after, late));
+}
+
+bool ExamChanges::is_repeated(const Exam& exam, const hl7::Order& order) const {
+  if (around_.source != OrderSource::feed) return false;
+  const hl7::Sealed known = hl7::unsealed(exam.request.sealed);
+  const bool is_first = order.action == hl7::Action::submit && order.message_id == exam.message_id;
+  return hl7::is_merged_message(order, known) ||
+         (is_first && hl7::lateness_of(order, known, around_.time).order);
+}
+
+Request ExamChanges::recorded(const Exam& exam, const hl7::Order& order, const hl7::Sealed& said,
+                              Request request) const {
+  auto after = hl7::unseal(request.sealed);
+  if (!after) return request;
+  const hl7::Sealed before = with_version(request_in(exam));
+  hl7::record_message(order, before, said, hl7::lateness_of(order, before, around_.time), *after);
+  request.sealed = hl7::seal_or(*std::move(after), request.sealed);
+  return request;
+}
+
+Assessment ExamChanges::assessment_of(Exam exam, const Request& request) const {
+  const Urgency asked = exam.request.asked;
+  exam.request = request_in(exam);
+  exam.request.asked = std::min(asked, exam.request.asked);
+  return assess(exam, request, around_.directory);
 }
 
 bool ExamChanges::has_news(const Exam& exam, const Request& request) const {
@@ -86,14 +137,16 @@ bool ExamChanges::has_news(const Exam& exam, const Request& request) const {
       has(request.flags, ExamFlag::asked_stat) && !has(exam.flags, ExamFlag::asked_stat);
   const Request& known = request_in(exam);
   return orders_it || urges || without_trailer(request.sealed) != without_trailer(known.sealed) ||
-         tells_more(known, request);
+         changes_attributes(known, request);
 }
 
 void ExamChanges::amend(const hl7::Order& order, const Exam& exam, Request request,
                         bool is_identity, bool is_optional) {
   const std::uint64_t seen = room::hash_of(request_in(exam).sealed).low;
+  const Assessment assessment = assessment_of(exam, request);
   if (!request.sealed.empty()) changed_[exam.id] = request;
-  add(order, Amend{std::move(request), order.message_id, is_identity, seen}, is_optional);
+  add(order, Amend{std::move(request), order.message_id, is_identity, seen, assessment},
+      is_optional);
 }
 
 void ExamChanges::change(const hl7::Order& order, const Exam& exam, Request request,
@@ -127,11 +180,60 @@ void ExamChanges::add_hazards(const hl7::Order& order, const Exam& exam,
   if (has_news(exam, request)) amend(order, exam, std::move(request), false, true);
 }
 
+void ExamChanges::restore_leading_zeros(const hl7::Order& order, const Exam& exam) {
+  Request request = restated(exam, request_in(exam));
+  const std::string known = hl7::unsealed(request.sealed).identity.ipp,
+                    &whole = order.patient_number;
+  if (known.size() >= whole.size() ||
+      whole != std::string(whole.size() - known.size(), '0') + known)
+    return;
+  request.sealed = of_patient(order.request.sealed, request.sealed);
+  request.patient_key = order.request.patient_key;
+  amend(order, exam, std::move(request), true, true);
+}
+
+void ExamChanges::set_aside(const hl7::Order& order, const Exam& exam, Concerns concerns,
+                            const std::string& text) {
+  constexpr std::size_t text_bytes_max = 500;
+  if (hl7::is_over(exam.state) || has(exam.flags, ExamFlag::announced)) return;
+  Request request = restated(exam, request_in(exam));
+  for (const Concern concern : list_of(concerns)) {
+    request.sealed =
+        hospital::set_aside(request.sealed, concern, hl7::shortened(text, text_bytes_max));
+  }
+  if (has_news(exam, request)) amend(order, exam, std::move(request), false, true);
+}
+
+void ExamChanges::report_refused(const hl7::Order& order, const Exam& exam) {
+  const bool is_cancel = order.action == hl7::Action::cancel;
+  const Request& said = order.request;
+  const Request request =
+      is_cancel ? with_payload(exam, order, context_only(said.sealed)) : merged(exam, order, said);
+  Assessment assessment = assessment_of(exam, request);
+  std::vector<std::string> lines;
+  if (is_cancel) {
+    assessment.add(clinical::assess(clinical::Difference::cancellation));
+    lines = {"annulation", hl7::procedure_words(said.procedure),
+             std::string(hl7::side_in_french(said.side)), support::join(said.accessions, " ")};
+  }
+  if (assessment.impact != Impact::stop) return;
+  if (assessment.concerns.contains(Concern::urgency)) lines.emplace_back("urgence relevée");
+  const hl7::Sealed known = hl7::unsealed(exam.request.sealed);
+  for (const hl7::ContextItem& item : hl7::unsealed(request.sealed).context) {
+    const bool tells =
+        hl7::is_dispute(item) || hl7::has_code_in(item, {hl7::changed_code, hl7::outdated_code,
+                                                         hl7::unapplied_code, hl7::status_code});
+    if (tells && !hl7::holds_item(known.context, item)) lines.push_back(item.text);
+  }
+  set_aside(order, exam, assessment.concerns,
+            "message refusé : " + support::join_filled(lines, " ; "));
+}
+
 void ExamChanges::move_time(const hl7::Order& order, const Exam& exam, const std::string& sealed) {
   const hl7::Sealed known = hl7::unsealed(request_in(exam).sealed), now = hl7::unsealed(sealed);
-  const bool has_moved = known.order_time != now.order_time ||
-                         known.record_time != now.record_time ||
-                         known.facts_time != now.facts_time || known.imaging != now.imaging;
+  const hl7::Provenance before = hl7::provenance_of(known), after = hl7::provenance_of(now);
+  const bool has_moved = before.senders != after.senders || before.former != after.former ||
+                         known.imaging != now.imaging;
   if (!has_moved || !room::levels::ignores_sealed_trailer(around_.level)) return;
   Request request = restated(exam, request_in(exam));
   request.sealed = sealed;
@@ -152,15 +254,20 @@ void ExamChanges::follow_hold(const hl7::Order& order, const Exam& exam, bool is
   }
 }
 
-bool contradicts_order(const hl7::Order& notice, const Request& known, const Request& said) {
-  if (hl7::are_two(known, said)) return true;
-  const Request after = revised(known, said, {});
-  // A status may fill in what the order left open.
-  if (notice.action != hl7::Action::hold && notice.action != hl7::Action::release) {
-    return known.side != Side::none && after.side != known.side;
+hl7::Order record_for(const Exam& exam, hl7::Order record) {
+  const hl7::Sealed known = hl7::unsealed(exam.request.sealed);
+  hl7::Sealed said = hl7::unsealed(record.request.sealed);
+  hl7::drop_echoes(record, known, said);
+  const std::string &own = known.identity.visit, &named = said.identity.visit;
+  const bool is_other_stay = !own.empty() && !named.empty() && own != named;
+  const bool is_settled = !is_open(exam) && !has(exam.flags, ExamFlag::critical);
+  for (hl7::ContextItem& item : said.context) {
+    if (item.code != hl7::stay_code || item.text == hl7::death_text) continue;
+    if (is_other_stay || is_settled)
+      item = {"other", (is_other_stay ? "Autre séjour : " : "Séjour : ") + item.text};
   }
-  return after.side != known.side ||
-         (!known.procedure.empty() && after.procedure != known.procedure);
+  record.request.sealed = hl7::seal_or(std::move(said), record.request.sealed);
+  return record;
 }
 
 const Exam* exam_without_side(const hl7::Order& cancel, const std::vector<Exam>& exams) {
@@ -175,7 +282,7 @@ const Exam* exam_without_side(const hl7::Order& cancel, const std::vector<Exam>&
     const bool has_number = exam.request.key.number == said.key.number || is_filler(known.orc3) ||
                             is_filler(known.obr3);
     if (has_number && exam.request.establishment == said.establishment &&
-        contains_item(known.context, remaining_side_item(said.side)) &&
+        hl7::holds_item(known.context, remaining_side_item(said.side)) &&
         hl7::is_same_patient(hl7::patient_in(exam.request, known), patient)) {
       return &exam;
     }

@@ -30,6 +30,14 @@ class ExamChanges {
   const Request& request_in(const Exam& exam) const;
   /// `said` merged into that request.
   Request merged(const Exam& exam, const hl7::Order& order, Request said) const;
+  /// Likewise for a payload alone.
+  Request with_payload(const Exam& exam, const hl7::Order& order, const std::string& sealed) const;
+  /// The exam has had this very message.
+  bool is_repeated(const Exam& exam, const hl7::Order& order) const;
+  /// `request` with the record that the exam has had `said`, of `order`. merged() includes this.
+  Request recorded(const Exam& exam, const hl7::Order& order, const hl7::Sealed& said,
+                   Request request) const;
+  Assessment assessment_of(Exam exam, const Request& request) const;
   /// True if `request` adds to that request, or orders an exam that was only announced.
   bool has_news(const Exam& exam, const Request& request) const;
 
@@ -42,6 +50,13 @@ class ExamChanges {
   void add_context(const hl7::Order& order, const Exam& exam, const std::string& sealed);
   /// Likewise for a patient's hazards. The message is accepted even if the room refuses this.
   void add_hazards(const hl7::Order& order, const Exam& exam, const std::string& hazards);
+  /// Gives the order's patient number to an exam that has it without its leading zeros.
+  void restore_leading_zeros(const hl7::Order& order, const Exam& exam);
+  /// Sends a message that is not applied to a person, once.
+  void set_aside(const hl7::Order& order, const Exam& exam, Concerns concerns,
+                 const std::string& text);
+  /// Likewise for a refused message, if it would have stopped someone.
+  void report_refused(const hl7::Order& order, const Exam& exam);
   /// Stores only the times in `sealed`: a message without news still outdates earlier ones.
   void move_time(const hl7::Order& order, const Exam& exam, const std::string& sealed);
   /// Pauses or resumes the exam. Call it before the change that records the hold in the payload, so
@@ -49,8 +64,6 @@ class ExamChanges {
   void follow_hold(const hl7::Order& order, const Exam& exam, bool is_held);
 
  private:
-  Request with_payload(const Exam& exam, const hl7::Order& order, const std::string& sealed) const;
-
   const Surroundings& around_;
   std::string message_id_;
   std::map<ExamId, Request> changed_;
@@ -63,11 +76,8 @@ class ExamChanges {
 /// lowered it.
 void keep_phone_and_urgency(Request& request, const hl7::Order& order, const Exam& exam);
 
-// Messages that refer to an order without restating it: a status, hold, release or cancellation.
-// They often carry the order's original OBR, even if it has been changed since.
-
-/// `said`, of `notice`, describes another side or procedure than `known` has.
-bool contradicts_order(const hl7::Order& notice, const Request& known, const Request& said);
+/// An ADT message without its echoes, and without a departure that does not concern the exam.
+hl7::Order record_for(const Exam& exam, hl7::Order record);
 
 /// The bilateral exam that has already lost the side that `cancel` names; nullptr: none.
 const Exam* exam_without_side(const hl7::Order& cancel, const std::vector<Exam>& exams);

@@ -4,10 +4,12 @@
 #include <utility>
 
 #include "actors/core/room/context.hpp"
+#include "messages/hl7/merge/provenance.hpp"
 #include "messages/hl7/orders/same_patient.hpp"
 #include "messages/hl7/payload/sealed.hpp"
 #include "nodes/hospital/feed_map.hpp"
 #include "nodes/hospital/payload_edits.hpp"
+#include "nodes/hospital/plan/assess.hpp"
 #include "nodes/hospital/plan/order_plan.hpp"
 #include "nodes/hospital/plan/patient_match.hpp"
 
@@ -133,15 +135,16 @@ bool OrderMatches::is_known_message(std::size_t i) const {
   const Exam* known = exam(i);
   if (!known || sent.message_id.empty() || known->message_id != sent.message_id) return false;
   return room::is_another(known->request.patient_key, sent.request.patient_key) ||
-         (known->state == ExamState::cancelled &&
-          !tells_more(known->request.sealed, sent.request.sealed));
+         (known->state == ExamState::cancelled && !differs(i));
+}
+
+bool OrderMatches::differs(std::size_t i) const {
+  const Request merged = revised(exam(i)->request, order(i).request, {});
+  return assess(*exam(i), merged, around_.directory).impact > Impact::quiet;
 }
 
 bool OrderMatches::is_overtaken(std::size_t i, const Exam& known) const {
-  const hl7::Sealed stored = hl7::unsealed(known.request.sealed);
-  const hl7::Sealed said = hl7::unsealed(order(i).request.sealed);
-  return stored.sending_application == said.sending_application &&
-         hl7::is_older(order(i).time, stored.order_time, around_.time);
+  return lateness_of(order(i), known.request, around_.time).order;
 }
 
 bool OrderMatches::is_ordered_again(std::size_t i) const {
@@ -152,8 +155,8 @@ bool OrderMatches::is_ordered_again(std::size_t i) const {
   if (sent.action == hl7::Action::release || (was_cancelled && is_overtaken(i, *known))) {
     return false;
   }
-  return was_cancelled || tells_more(known->request.sealed, sent.request.sealed) ||
-         hl7::are_two(known->request, sent.request);
+  return !hl7::is_merged_message(sent, hl7::unsealed(known->request.sealed)) &&
+         (was_cancelled || differs(i));
 }
 
 }  // namespace vigie::hospital

@@ -56,6 +56,8 @@ class OrderMatches {
   bool is_ordered_again(std::size_t i) const;
 
  private:
+  /// The order differs from its exam by more than wording.
+  bool differs(std::size_t i) const;
   bool has_better_claim(std::size_t other, std::size_t i) const;
 
   const std::vector<Looked>& orders_;

@@ -16,25 +16,31 @@
 #include <vector>
 
 #include "actors/core/room/levels.hpp"
+#include "messages/hl7/merge/provenance.hpp"
+#include "messages/hl7/merge/unapplied.hpp"
 #include "messages/hl7/orders/changes.hpp"
 #include "messages/hl7/orders/same_patient.hpp"
 #include "messages/hl7/payload/sealed.hpp"
 #include "messages/types/limits.hpp"
 #include "messages/types/node/sealed_marks.hpp"
 #include "nodes/hospital/payload_edits.hpp"
+#include "nodes/hospital/plan/assess.hpp"
 #include "nodes/hospital/plan/exam_changes.hpp"
 #include "nodes/hospital/plan/order_matches.hpp"
 #include "nodes/hospital/plan/order_requests.hpp"
 #include "nodes/hospital/plan/patient_updates.hpp"
+#include "nodes/hospital/plan/unapplied_orders.hpp"
 #include "nodes/hospital/refusals.hpp"
 
 namespace vigie::hospital {
 namespace {
 
 bool is_newer_version(const hl7::Order& order, const Exam& exam, const Surroundings& around) {
+  const hl7::Sealed known = hl7::unsealed(exam.request.sealed);
   return room::levels::ignores_sealed_trailer(around.level) &&
          order.message_id != exam.message_id &&
-         hl7::is_older(hl7::unsealed(exam.request.sealed).order_time, order.time, around.time);
+         (!hl7::is_last_sender(order, known) ||
+          hl7::is_older(known.order_time, order.time, around.time));
 }
 
 /// The message names only some of the exam's accession numbers: the others are still wanted.
@@ -66,17 +72,25 @@ bool replaces_unknown_order(const OrderMatches& orders, std::size_t i) {
                              [](const Looked& one) { return one.order->is_replacement; });
 }
 
-/// A client can state a side or a prior without changing the payload's content.
-bool changes_side_or_priors(const Request& known, const Request& merged) {
-  return merged.side != known.side || std::ranges::any_of(merged.priors, [&](const auto& prior) {
-           return std::ranges::count(known.priors, prior) == 0;
-         });
+void assess_requests(const OrderMatches& orders, Submit& submit) {
+  const Directory& directory = orders.around().directory;
+  for (const Request& request : submit.requests) {
+    const Exam* known = nullptr;
+    for (const Looked& one : orders.all()) {
+      for (const Exam& exam : one.exams) {
+        if (!hl7::is_over(exam.state) && !exam.parent && exam.request.key == request.key)
+          known = &exam;
+      }
+    }
+    submit.assessments.push_back(known ? assess(*known, request, directory)
+                                       : assess_new(request, directory));
+  }
 }
 
 /// One function for each kind of order. Orders are named by their position in the message.
 class Planner {
  public:
-  Planner(const std::vector<Looked>& orders, const Surroundings& around);
+  explicit Planner(const OrderMatches& orders);
   std::variant<Plan, hl7::Refusal> run();
 
  private:
@@ -99,29 +113,27 @@ class Planner {
   void add_cancels(std::size_t i);
   bool outlives_cancel(std::size_t i, const Exam& exam);
 
-  Refused hold(std::size_t i);
   Refused status(std::size_t i);
   Refused acquisition(std::size_t i);
   void acquisition_started(std::size_t i);
   void acquisition_complete(std::size_t i);
+  void complete_new_order(std::size_t i);
   Refused announce(std::size_t i);
   /// Merges what a notice adds to its exam, and shares its context with the order's other exams.
   void merge_notice(std::size_t i, const std::string& sealed);
-  void merge_notice_into_own(std::size_t i, const std::string& sealed);
-  bool adds_to_exam(std::size_t i) const;
 
   const Surroundings& around_;
-  OrderMatches orders_;
+  const OrderMatches& orders_;
   OrderRequests requests_;
   ExamChanges changes_;
   Refused final_refusal_;
 };
 
-Planner::Planner(const std::vector<Looked>& orders, const Surroundings& around)
-    : around_(around),
-      orders_(orders, around),
+Planner::Planner(const OrderMatches& orders)
+    : around_(orders.around()),
+      orders_(orders),
       requests_(orders_),
-      changes_(around, orders.front().order->message_id) {}
+      changes_(around_, orders.order(0).message_id) {}
 
 std::variant<Plan, hl7::Refusal> Planner::run() {
   for (std::size_t i = 0; i < orders_.size(); ++i) {
@@ -139,7 +151,10 @@ std::variant<Plan, hl7::Refusal> Planner::run() {
       if (Refused refusal = plan_order(i)) return *std::move(refusal);
     }
   }
-  for (std::size_t i = 0; i < orders_.size(); ++i) share_hazards(i);
+  for (std::size_t i = 0; i < orders_.size(); ++i) {
+    share_hazards(i);
+    warn_bypassed_exams(orders_, i, changes_);
+  }
   const Submit& all_new = requests_.submit();
   std::size_t sealed_bytes = 0;
   for (const Request& request : all_new.requests) sealed_bytes += request.sealed.size();
@@ -167,16 +182,17 @@ Planner::Refused Planner::plan_order(std::size_t i) {
     case hl7::Action::amend:
     case hl7::Action::release:
       return amend(i);
-    case hl7::Action::hold:
-      return hold(i);
     case hl7::Action::cancel:
       return cancel(i);
     case hl7::Action::acquisition_started:
     case hl7::Action::acquisition_complete:
       return acquisition(i);
+    case hl7::Action::hold:
     case hl7::Action::status:
       return status(i);
     case hl7::Action::submit:
+      if (orders_.order(i).is_complete) complete_new_order(i);
+      break;
     case hl7::Action::nothing:
       break;
   }
@@ -204,10 +220,13 @@ void Planner::submit(std::size_t i, ExamFlag mark) {
     request = changes_.merged(*exam, order, std::move(request));
     keep_phone_and_urgency(request, order, *exam);
     const bool drops_side = request.side == Side::none && exam->request.side != Side::none;
-    if (!around_.is_news || drops_side || !changes_.has_news(*exam, request)) {
-      return changes_.change(order, *exam, std::move(request));
+    if (!around_.is_news || drops_side || request.patient_key != order.request.patient_key ||
+        !changes_.has_news(*exam, request)) {
+      changes_.change(order, *exam, std::move(request));
+      return changes_.restore_leading_zeros(order, *exam);
     }
   }
+  if (exam && !is_open) warn_of_ended_exam(order, *exam, request);
   requests_.add_to_submit(i, std::move(request));
 }
 
@@ -226,7 +245,7 @@ Planner::Refused Planner::submit_for_client(std::size_t i) {
     }
     Request merged = changes_.merged(*exam, order, request);
     if (merged.callback_phone.empty()) merged.callback_phone = known.callback_phone;
-    if (changes_.has_news(*exam, merged) || changes_side_or_priors(known, merged)) {
+    if (changes_.has_news(*exam, merged)) {
       changes_.amend(order, *exam, std::move(merged));
       return {};
     }
@@ -281,11 +300,18 @@ Planner::Refused Planner::update_patient(std::size_t i) {
     for (Exam exam : *list) {
       if (hl7::is_over(exam.state) || exam.parent) continue;
       if (!is_current && std::ranges::count(looked.exams, exam.id, &Exam::id) > 0) continue;
+      if (changes_.is_repeated(exam, order)) {
+        changes_.leave(exam.id);
+        continue;
+      }
       exam.request = changes_.request_in(exam);
-      auto request = is_current ? patient_update(order, exam, looked.exams, around_)
-                                : context_update(order, exam, around_);
+      const hl7::Order record = record_for(exam, order);
+      auto request = is_current ? patient_update(record, exam, looked.exams, around_)
+                                : context_update(record, exam, around_);
       if (request && (is_identity || changes_.has_news(exam, *request))) {
-        changes_.change(order, exam, *std::move(request), true);
+        const hl7::Sealed said = hl7::unsealed(order.request.sealed);
+        changes_.change(order, exam, changes_.recorded(exam, order, said, *std::move(request)),
+                        true);
       }
     }
   }
@@ -343,14 +369,20 @@ bool Planner::outlives_cancel(std::size_t i, const Exam& exam) {
   const hl7::Order& order = orders_.order(i);
   const Side side = order.request.side;
   if (orders_.is_overtaken(i, exam)) {
-    const auto note =
-        hl7::outdated_item("Annulation", order.reason.empty() ? "sans motif" : order.reason);
-    changes_.add_context(order, exam, noted(context_only(order.request.sealed), note));
+    hl7::Sealed said = hl7::unsealed(context_only(order.request.sealed));
+    hl7::note_unapplied(
+        said, Concerns::of(Concern::cancellation),
+        hl7::outdated_item("Annulation", order.reason.empty() ? "sans motif" : order.reason));
+    changes_.add_context(order, exam, hl7::seal_or(std::move(said), {}));
     return true;
   }
   const bool is_one_side = side == Side::left || side == Side::right;
   if (!is_one_side || changes_.request_in(exam).side != Side::both) return false;
-  changes_.add_context(order, exam, one_side_left(order.request.sealed, side));
+  hl7::Order change = order;
+  change.states_order = true;
+  change.request = restated(exam, changes_.request_in(exam));
+  change.request.sealed = one_side_left(order.request.sealed, side);
+  changes_.change(order, exam, changes_.merged(exam, change, change.request));
   return true;
 }
 
@@ -369,9 +401,15 @@ void Planner::add_cancels(std::size_t i) {
     const std::string said = context_only(order.request.sealed);
     changes_.add_context(order, *exam,
                          is_identity_open ? noted(said, requests_.two_patients_note(i)) : said);
+    if (is_final(exam->state)) {
+      changes_.set_aside(order, *exam, Concerns::of(Concern::cancellation),
+                         "annulation reçue après le compte rendu");
+    }
   } else if (is_active && order.time) {
+    hl7::Sealed time;
+    time.order_time = order.time;
     changes_.move_time(order, *exam,
-                       with_order_time(changes_.request_in(*exam).sealed, order.time));
+                       changes_.with_payload(*exam, order, hl7::seal_or(time, {})).sealed);
   }
   changes_.add(order, Cancel{exam_ref(i), order.reason});
   for (const Exam* part : found.parts) {
@@ -392,6 +430,8 @@ Planner::Refused Planner::announce(std::size_t i) {
   }
   if (!around_.is_sure) return refusal_of(Errc::unknown_key_order);
   if (auto listed = requests_.announcement(i)) {
+    if (const Exam* exam = orders_.exam(i))
+      warn_of_ended_exam(orders_.order(i), *exam, listed->requests.front());
     changes_.add(orders_.order(i), std::move(*listed));
     return {};
   }
@@ -399,7 +439,7 @@ Planner::Refused Planner::announce(std::size_t i) {
   return refusal_of(Errc::unknown_key_order);
 }
 
-Planner::Refused Planner::hold(std::size_t i) {
+Planner::Refused Planner::status(std::size_t i) {
   const Exam* exam = orders_.exam(i);
   if (!exam) return requests_.submitted(i) ? std::nullopt : announce(i);
   if (hl7::is_over(exam->state)) return leave(exam->id);
@@ -407,27 +447,16 @@ Planner::Refused Planner::hold(std::size_t i) {
   return {};
 }
 
-/// A status brings the numbers that an exam gets once it is scheduled, which its report must name.
-Planner::Refused Planner::status(std::size_t i) {
-  const Exam* exam = orders_.exam(i);
-  if (!exam) return requests_.submitted(i) ? std::nullopt : announce(i);
-  if (adds_to_exam(i)) {
-    merge_notice_into_own(i, orders_.order(i).request.sealed);
-  } else {
-    changes_.leave(exam->id);
-  }
-  share_context(i);
-  return {};
-}
-
 Planner::Refused Planner::acquisition(std::size_t i) {
   const hl7::Order& order = orders_.order(i);
   const Exam* exam = orders_.exam(i);
   const bool is_complete = order.action == hl7::Action::acquisition_complete;
-  if (exam && is_complete && is_cancelled_by_hospital(*exam) &&
+  if (exam && is_complete && was_not_to_be_done(*exam) &&
       room::levels::knows_announced(around_.level)) {
     if (order.can_be_request) return announce(i);
-    changes_.add(order, requests_.performed_anyway(i, *exam));
+    Submit listed = requests_.performed_anyway(i, *exam);
+    warn_of_ended_exam(order, *exam, listed.requests.front());
+    changes_.add(order, std::move(listed));
     return {};
   }
   if (exam && (has_left(*exam) || is_ended(*exam))) return leave(exam->id);
@@ -450,8 +479,7 @@ void Planner::acquisition_started(std::size_t i) {
     return merge_notice(
         i, noted(order.request.sealed, {"begun", "examen commencé avant la régulation"}));
   }
-  if (exam && adds_to_exam(i)) merge_notice_into_own(i, order.request.sealed);
-  if (exam) share_context(i);
+  if (exam) merge_notice(i, order.request.sealed);
   changes_.add(order, AcquisitionStarted{exam_ref(i)});
   for (const Exam* part : orders_.match(i).parts) {
     changes_.add(order, AcquisitionStarted{{part->id, part->request.key, {}}});
@@ -465,47 +493,51 @@ void Planner::acquisition_complete(std::size_t i) {
     const std::string sealed =
         is_early(*exam) ? noted(said.sealed, {"begun", "examen réalisé avant la régulation"})
                         : said.sealed;
-    if (hl7::are_two(exam->request, said) ||
-        tells_more(changes_.request_in(*exam).sealed, sealed)) {
-      merge_notice_into_own(i, sealed);
-    }
+    merge_notice(i, sealed);
   }
-  share_context(i);
   changes_.add(order, AcquisitionComplete{exam_ref(i), said.accessions, said.studies, 0, false});
   for (const Exam* part : orders_.match(i).parts) {
     changes_.add(order, AcquisitionComplete{{part->id, part->request.key, {}}, {}, {}, 0, false});
   }
 }
 
-bool Planner::adds_to_exam(std::size_t i) const {
-  const Exam& exam = *orders_.exam(i);
-  return !hl7::is_over(exam.state) &&
-         tells_more(changes_.request_in(exam).sealed, orders_.order(i).request.sealed);
+void Planner::complete_new_order(std::size_t i) {
+  const Exam* exam = orders_.exam(i);
+  const Request* request =
+      exam && !hl7::is_over(exam->state) ? &exam->request : requests_.submitted(i);
+  if (!request || around_.source != OrderSource::feed) return;
+  changes_.add(orders_.order(i), AcquisitionComplete{{{}, request->key, {}}, {}, {}, 0, false},
+               true);
 }
 
 void Planner::merge_notice(std::size_t i, const std::string& sealed) {
-  merge_notice_into_own(i, sealed);
-  share_context(i);
-}
-
-void Planner::merge_notice_into_own(std::size_t i, const std::string& sealed) {
   const hl7::Order& order = orders_.order(i);
   const Exam& exam = *orders_.exam(i);
   if (hl7::is_over(exam.state)) return;  // another exam may have its number by now
-  const Request& known = changes_.request_in(exam);
   Request request = requests_.request_of(i, {});
-  const bool is_other = !order.states_order && contradicts_order(order, known, request);
-  request.sealed = is_other ? without_procedure(sealed, known.side) : sealed;
+  const bool covers_both = order.request.side == Side::both && !orders_.match(i).parts.empty();
+  request.sealed = covers_both ? context_only(sealed) : sealed;
+  if (order.request.patient_key && request.patient_key != order.request.patient_key) {
+    request.sealed = of_patient(exam.request.sealed, request.sealed);
+  }
   // A further notice about an announced exam does not order it.
   if (has(exam.flags, ExamFlag::announced)) request.flags = request.flags | ExamFlag::announced;
   changes_.change(order, exam, changes_.merged(exam, order, std::move(request)));
+  share_context(i);
 }
 
 }  // namespace
 
 std::variant<Plan, hl7::Refusal> plan(const std::vector<Looked>& orders,
                                       const Surroundings& around) {
-  return Planner{orders, around}.run();
+  const OrderMatches matches(orders, around);
+  auto planned = Planner(matches).run();
+  if (auto* refusal = std::get_if<hl7::Refusal>(&planned))
+    return plan_refusal(matches, std::move(*refusal));
+  for (Step& step : std::get<Plan>(planned).steps) {
+    if (auto* submit = std::get_if<Submit>(&step.command)) assess_requests(matches, *submit);
+  }
+  return planned;
 }
 
 }  // namespace vigie::hospital

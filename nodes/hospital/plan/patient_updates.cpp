@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "actors/core/room/levels.hpp"
+#include "messages/hl7/merge/unapplied.hpp"
 #include "messages/hl7/orders/changes.hpp"
 #include "messages/hl7/orders/match.hpp"
 #include "messages/hl7/orders/same_patient.hpp"
@@ -69,7 +70,7 @@ class PatientUpdate {
     if (match == RecordMatch::other) return std::nullopt;
     if (match == RecordMatch::doubtful) return doubt("ce numéro de patient est celui de ");
     if (match == RecordMatch::context_only) return add_context(false);
-    const bool is_older = hl7::is_older(order_.time, known_.record_time, around_.time);
+    const bool is_older = late_.record;
     if (order_.moved &&
         key_in_record(order_, exam_, around_.federation) != exam_.request.patient_key) {
       const Moves moves = moves_with(*order_.moved, known_);
@@ -96,7 +97,12 @@ class PatientUpdate {
     said.facts_time = record_.facts_time;
     said.cut = record_.cut;
     const std::string name = hl7::other_identity(known_.identity, record_.identity);
-    if (!name.empty()) {
+    if (is_outdated && hl7::are_two_people(known_.identity, record_.identity)) {
+      hl7::note_unapplied(said, Concerns::of(Concern::patient),
+                          hl7::outdated_item("Patient", name));
+    } else if (is_outdated && hl7::is_name_unchanged(known_.identity, record_.identity)) {
+      hl7::keep_earlier(said, "Patient", name);
+    } else if (!name.empty()) {
       said.context.push_back(
           is_outdated ? hl7::outdated_item("Patient", name)
                       : hl7::ContextItem{"other", "Identité selon le dernier mouvement : " + name});

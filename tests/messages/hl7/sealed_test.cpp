@@ -151,6 +151,8 @@ TEST(Sealed, WhatSaysLessThanIsKnownReplacesNothing) {
   EXPECT_EQ(merged.sending_application, "DPI");
   EXPECT_EQ(merged.orc2, "A1^NS");
   EXPECT_EQ(merged.obr4, "P2^Other^L");
+  news.obr4 = "^^L";
+  EXPECT_EQ(merge(merged, news).obr4, "P2^Other^L") << "a form without a procedure";
 }
 
 TEST(Sealed, EveryDocumentIsToldAfterAMerge) {
@@ -211,7 +213,7 @@ TEST(Sealed, ExaminationDoneAddsItsContext) {
   const Sealed merged = merge(some(), done);
   ASSERT_EQ(merged.context.size(), 5u);
   EXPECT_EQ(merged.context[0].code, "question");
-  EXPECT_EQ(merged.context[4].text, "Poids : 68 kg → 70 kg");
+  EXPECT_EQ(merged.context[4].text, "Poids : 68 kg (message précédent)");
   EXPECT_EQ(merged.context[3].text, "70 kg");
   EXPECT_EQ(merged.identity, some().identity);
 }

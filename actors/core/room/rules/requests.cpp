@@ -131,6 +131,9 @@ void keep_announced(Context& ctx, Exam& exam) {
   exam.held_from = ExamState::requested;
   enter(ctx, exam, ExamState::held);
   record(ctx, exam, EventKind::exam_held, "announced").card = card_of(exam);
+  if (exam.stops.unreviewed.contains(Concern::set_aside)) {
+    open_task(ctx, exam, TaskKind::review_change, ctx.rules().task);
+  }
   if (has(exam.flags, ExamFlag::other_patient)) {
     open_task(ctx, exam, TaskKind::identity, ctx.rules().task);
   }

@@ -1,0 +1,226 @@
+#include "messages/hl7/merge/unapplied.hpp"
+
+#include <algorithm>
+#include <cstddef>
+#include <iterator>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "messages/hl7/merge/provenance.hpp"
+#include "messages/hl7/orders/changes.hpp"
+#include "messages/hl7/orders/clinical_facts.hpp"
+#include "messages/hl7/orders/laterality.hpp"
+#include "messages/hl7/orders/same_patient.hpp"
+#include "messages/hl7/payload/context_merge.hpp"
+#include "messages/hl7/terms/free_text.hpp"
+#include "messages/hl7/terms/side_words.hpp"
+#include "messages/support/text.hpp"
+#include "messages/types/limits.hpp"
+
+namespace vigie::hl7 {
+namespace {
+
+/// Would `item` do more to `known` than add itself?
+bool overwrites(const ContextItems& known, const ContextItem& item) {
+  ContextItems alike;
+  std::ranges::copy_if(known, std::back_inserter(alike),
+                       [&](const ContextItem& old) { return old.code == item.code; });
+  const std::size_t count = alike.size();
+  merge_items(alike, {item});
+  return alike.size() != count + 1;
+}
+
+bool would_stop(const clinical::Hazard& hazard, const std::vector<clinical::Hazard>& known) {
+  const auto added = clinical::added_by(hazard, known);
+  return added && clinical::assess(*added).impact == Impact::stop;
+}
+
+/// Removes the wording of the procedure, and with `concerns` all that describes it.
+/// @return What was removed, in words.
+std::string take_procedure(Concerns concerns, Sealed& said) {
+  std::vector<std::string> words = {procedure_words(std::exchange(said.procedure, {}))};
+  said.obr4.clear();
+  const auto goes = [&](const ContextItem& item) {
+    if (concerns.empty()) return item.code == "procedure";
+    return is_about_procedure(item) || restates_side(item, said.version.side);
+  };
+  for (const ContextItem& item : said.context) {
+    if (goes(item)) words.emplace_back(labelled(item).value);
+  }
+  std::erase_if(said.context, goes);
+  if (concerns.contains(Concern::modality))
+    words.emplace_back(modality_in_french(said.version.modality));
+  if (!concerns.empty()) {
+    said.version = {};
+    said.imaging.regions.clear();
+  }
+  return support::join_filled(words, ", ");
+}
+
+bool replaces_wording(const Sealed& base, const Sealed& said) {
+  return !base.procedure.empty() && is_reworded(base.procedure, said.procedure);
+}
+
+void set_outdated_order_aside(const Sealed& base, const Protocol* protocol, Sealed& said) {
+  constexpr auto of_side = Concerns::of(Concern::side);
+  Concerns concerns = procedure_differences(base, said, protocol);
+  if (concerns == of_side && base.version.side_origin == SideOrigin::none) concerns = {};
+  if (concerns.contains(Concern::side)) {
+    const Side side = said.version.side;
+    note_unapplied(said, of_side,
+                   outdated_item("Côté", side == Side::none ? "retiré" : side_in_french(side)));
+  }
+  if (const Concerns others = concerns.without(of_side); !others.empty()) {
+    note_unapplied(said, others, outdated_item("Examen", take_procedure(concerns, said)));
+  } else if (!concerns.empty() || replaces_wording(base, said)) {
+    keep_earlier(said, "Examen", take_procedure(concerns, said));
+  }
+  if (is_other_phone(base.callback_phone, said.callback_phone))
+    keep_earlier(said, "Téléphone", said.callback_phone);
+  const std::string other =
+      has_real_name(base.identity) ? other_identity(base.identity, said.identity) : std::string();
+  if (!other.empty()) keep_earlier(said, "Patient", other);
+}
+
+void set_outdated_item_aside(const Sealed& base, const ContextItem& item, Sealed& said) {
+  Sealed alone = base;
+  alone.context = {item};
+  const bool stops = std::ranges::any_of(hazards_of(alone), [&](const clinical::Hazard& hazard) {
+    return would_stop(hazard, hazards_of(base));
+  });
+  const auto [label, value] = labelled(item);
+  if (!stops && !is_worth_listing(item, base)) return keep_earlier(said, label, value);
+  note_unapplied(said, stops ? Concerns::of(Concern::hazard) : Concerns{},
+                 outdated_item(label, value));
+}
+
+/// What was done may follow the regulator's protocol rather than the order.
+Concerns explained_by(const Protocol& protocol, const Sealed& said) {
+  const clinical::Procedure done = typed_procedure(said);
+  Concerns out;
+  if (done.injection == clinical::injection_of(protocol)) out.add(Concern::injection);
+  if (done.modality == protocol.modality) out.add(Concern::modality);
+  return out;
+}
+
+void set_question_aside(const Sealed& base, Sealed& said) {
+  for (ContextItem& item : said.context) {
+    if (item.code != "question" || !overwrites(base.context, item)) continue;
+    const bool is_news = !is_emptied(item) && !holds_item(base.context, item);
+    item = is_news ? ContextItem{"other", "Question selon un avis de l'hôpital : " + item.text}
+                   : ContextItem{};
+  }
+  std::erase(said.context, ContextItem{});
+}
+
+void dispute_side(Digest sender, Side ordered, Side said, Sealed& out) {
+  const auto words = [](Side side) {
+    return std::string(side == Side::none ? "sans côté" : side_in_french(side));
+  };
+  const std::string text = std::string(side_warning) + "demandé " + words(ordered) + ", mais " +
+                           words(said) + std::string(dispute_mark);
+  note_unapplied(out, Concerns::of(Concern::side), {"precaution", text}, sender);
+}
+
+}  // namespace
+
+void note_unapplied(Sealed& sealed, Concerns concerns, const ContextItem& item, Digest sender) {
+  if (!holds_item(sealed.context, item)) sealed.context.push_back(item);
+  for (const Concern concern : list_of(concerns))
+    add_unapplied(sealed, {concern, digest_of(item.text), sender});
+}
+
+void set_outdated_aside(const Sealed& base, Lateness late, const Protocol* protocol, Sealed& said) {
+  if (!late.order && !late.facts) return;
+  if (late.order) set_outdated_order_aside(base, protocol, said);
+  for (ContextItem& item : std::exchange(said.context, {})) {
+    const bool is_fact =
+        is_safety(item.code) || has_code_in(item, {"weight", "height", observation_code});
+    const bool is_late = (late.order || is_fact) && !is_about_side(item) && !is_history(item) &&
+                         (!is_remark(item) || item.code == hold_code);
+    const bool is_known =
+        holds_item(base.context, item) ||
+        holds_item(base.context, {item.code, item.text + std::string(earlier_mark)});
+    if (!is_late || (!is_known && !overwrites(base.context, item))) {
+      said.context.push_back(std::move(item));
+    } else if (!is_known && !is_emptied(item)) {
+      set_outdated_item_aside(base, item, said);
+    }
+  }
+}
+
+void set_contradiction_aside(const Order& order, const Sealed& base, const Protocol* protocol,
+                             Sealed& said) {
+  constexpr auto of_side = Concerns::of(Concern::side);
+  const bool is_echo = echoes_procedure(order, base, said);
+  if (order.states_order && !is_echo) return;
+  if (!order.states_order) {
+    keep_known_wording(base, said);
+    set_question_aside(base, said);
+    if (said.version.side == Side::none) said.version.side_origin = SideOrigin::none;
+  }
+  Concerns concerns = procedure_differences(base, said, protocol);
+  if (base.version.side == Side::none && (!is_echo || order.action == Action::submit))
+    concerns = concerns.without(of_side);
+  if (concerns.empty() && (order.states_order || !replaces_wording(base, said))) return;
+  Concerns others = concerns.without(of_side);
+  if (protocol && !is_echo) others = others.without(explained_by(*protocol, said));
+  const Side side = said.version.side;
+  const std::string words = take_procedure(concerns, said),
+                    text = "Examen selon un autre message : " + words;
+  if (concerns.contains(Concern::side))
+    dispute_side(sender_of(order), base.version.side, side, said);
+  if (!others.empty()) note_unapplied(said, others, {std::string(unapplied_code), text});
+  if (order.action == Action::acquisition_complete) {
+    said.context.push_back({"performed", words});
+  } else if (others.empty()) {
+    said.context.push_back({"other", text});
+  }
+}
+
+void note_earlier_notice(const Sealed& notice, Sealed& merged) {
+  const Concerns concerns = procedure_differences(merged, notice, nullptr);
+  if (concerns.contains(Concern::side)) {
+    dispute_side(provenance_of(notice).senders.front().name, merged.version.side,
+                 notice.version.side, merged);
+  }
+  if (const Concerns others = concerns.without(Concerns::of(Concern::side)); !others.empty()) {
+    note_unapplied(merged, others,
+                   {std::string(unapplied_code),
+                    "Examen selon un autre message : " + procedure_words(notice.procedure)});
+  }
+  sort_by_importance(merged.context);
+}
+
+void settle_side(const Order& order, const Sealed& said, Sealed& merged) {
+  if (!order.states_order || said.version.side == Side::none ||
+      said.version.side != merged.version.side)
+    return;
+  const Digest sender = sender_of(order);
+  const auto settled =
+      std::erase_if(merged.unapplied, [&](const Unapplied& one) { return one.sender == sender; });
+  if (settled > 0 && std::ranges::none_of(merged.unapplied, &Unapplied::sender))
+    std::erase_if(merged.context, is_dispute);
+}
+
+void note_cut_hazards(Sealed& sealed) {
+  constexpr std::size_t notes_max = 4;
+  // The notes take room themselves, so the trial leaves it free.
+  Sealed trial = sealed;
+  trial.cut = false;
+  trial.former.append(notes_max * 2 * limits::name_bytes, ' ');
+  const Sealed stored = unsealed(seal_or(std::move(trial), {}));
+  if (!stored.cut) return;
+  const std::vector<clinical::Hazard> kept = hazards_of(stored);
+  std::size_t count = 0;
+  for (const clinical::Hazard& hazard : hazards_of(sealed)) {
+    if (!would_stop(hazard, kept) || ++count > notes_max) continue;
+    const std::string text =
+        "demande trop longue, texte coupé : " + shortened(hazard.text, limits::name_bytes);
+    note_unapplied(sealed, Concerns::of(Concern::hazard), {std::string(unapplied_code), text});
+  }
+  sort_by_importance(sealed.context);
+}
+
+}  // namespace vigie::hl7

@@ -1,0 +1,119 @@
+#include "nodes/hospital/plan/assess.hpp"
+
+#include <algorithm>
+#include <optional>
+
+#include "messages/clinical/difference.hpp"
+#include "messages/hl7/orders/action.hpp"
+#include "messages/hl7/orders/changes.hpp"
+#include "messages/hl7/orders/clinical_facts.hpp"
+#include "messages/hl7/orders/laterality.hpp"
+#include "messages/hl7/orders/match.hpp"
+#include "messages/hl7/orders/same_patient.hpp"
+#include "messages/hl7/reports/filing.hpp"
+
+namespace vigie::hospital {
+namespace {
+
+using clinical::Difference;
+
+std::optional<Difference> patient_difference(const hl7::Sealed& before, const hl7::Sealed& after) {
+  const hl7::Identity &known = before.identity, &now = after.identity;
+  if (!hl7::has_real_name(known)) {
+    return hl7::has_real_name(now) ? std::optional(Difference::corrected_identity) : std::nullopt;
+  }
+  // A merge keeps the former number. A stay that moves to a namesake does not.
+  const bool is_moved =
+      after.by_record && after.former.empty() && !known.ipp.empty() && !now.ipp.empty() &&
+      known.ipp != now.ipp &&
+      !hl7::may_share_number(hl7::patient_numbers(before), hl7::patient_numbers(after));
+  if (is_moved || hl7::are_two_people(known, now)) return Difference::other_patient;
+  const bool is_other_sex =
+      (known.sex == "M" && now.sex == "F") || (known.sex == "F" && now.sex == "M");
+  if (is_other_sex || !hl7::is_name_unchanged(known, now)) return Difference::corrected_identity;
+  return std::nullopt;
+}
+
+/// What a new item means, if it is one of Vigie's own remarks.
+std::optional<Difference> remark_difference(const hl7::ContextItem& item, const Request& newer) {
+  if (item.code == hl7::identity_note) {
+    return has(newer.flags, ExamFlag::other_patient) ? Difference::other_patient
+                                                     : Difference::corrected_identity;
+  }
+  if (item.code == "cancelled") return Difference::cancellation;
+  if (item.code == hl7::status_code && item.text == hl7::not_done_text)
+    return Difference::contrary_status;
+  if (hl7::has_code_in(item, {hl7::status_code, hl7::stay_code, hl7::hold_code, "begun"}))
+    return Difference::other_status;
+  if (hl7::has_code_in(item, {hl7::changed_code, hl7::outdated_code, "cut"}))
+    return Difference::new_information;
+  return std::nullopt;
+}
+
+/// A regulator may have given the exam that urgency already. P2 only follows from the patient
+/// class.
+bool is_more_urgent(const Exam& exam, const Request& newer) {
+  const bool is_stat =
+      has(newer.flags, ExamFlag::asked_stat) && !has(exam.flags, ExamFlag::asked_stat);
+  return is_open(exam) && exam.urgency != Urgency::p0 &&
+         (is_stat || newer.asked < std::min({exam.request.asked, exam.urgency, Urgency::p2}));
+}
+
+void add_unapplied(const hl7::Sealed& before, const hl7::Sealed& after, Assessment& out) {
+  const Assessment set_aside = clinical::assess(Difference::set_aside);
+  for (const hl7::Unapplied& one : after.unapplied) {
+    if (std::ranges::count(before.unapplied, one.text, &hl7::Unapplied::text) > 0) continue;
+    out.add({set_aside.impact, set_aside.concerns | Concerns::of(one.concern)});
+  }
+}
+
+void add_clinical(const Request& before, const Request& after, const Protocol* protocol,
+                  Assessment& out) {
+  const clinical::Facts known = hl7::facts_of(before), now = hl7::facts_of(after);
+  for (const auto& [difference, hazard] : clinical::compare(known, now, protocol)) {
+    const bool is_side_warning = hazard && hazard->text.starts_with(hl7::side_warning);
+    Assessment one = clinical::assess(difference);
+    if (is_side_warning) one.concerns = Concerns::of(Concern::side);
+    out.add(one);
+  }
+}
+
+}  // namespace
+
+Assessment assess(const Exam& exam, const Request& newer, const Directory& directory) {
+  const Request& known = exam.request;
+  Request whole = newer;
+  if (whole.sealed.empty()) whole.sealed = known.sealed;
+  const hl7::Sealed before = hl7::unsealed(known.sealed), after = hl7::unsealed(whole.sealed);
+  Assessment out{Impact::quiet, {}, hl7::changes_filing(known, whole)};
+  const auto add = [&](std::optional<Difference> difference) {
+    if (difference) out.add(clinical::assess(*difference));
+  };
+  add_clinical(known, whole, directory.protocol(exam.protocol), out);
+  add_unapplied(before, after, out);
+  add(patient_difference(before, after));
+  for (const hl7::ContextItem& item : after.context) {
+    if (!hl7::holds_item(before.context, item)) add(remark_difference(item, newer));
+  }
+  if (is_more_urgent(exam, newer)) add(Difference::raised_urgency);
+  if (hl7::is_other_phone(known.callback_phone, newer.callback_phone))
+    add(Difference::other_contact);
+  if (whole.sealed != known.sealed && !hl7::unseal(whole.sealed)) add(Difference::new_information);
+  return out;
+}
+
+Assessment assess_new(const Request& request, const Directory& directory) {
+  const hl7::Sealed payload = hl7::unsealed(request.sealed);
+  Assessment out{Impact::quiet};
+  add_unapplied({}, payload, out);
+  const Protocol* protocol = directory.protocol(request.protocol);
+  if (!protocol) return out;
+  if (hl7::is_side_disputed(payload)) out.add(clinical::assess(Difference::other_side));
+  for (const clinical::Hazard& hazard : hl7::hazards_of(payload, request.age_class)) {
+    const auto added = clinical::added_by(hazard, {});
+    if (added && clinical::bears_on(hazard.kind, *protocol)) out.add(clinical::assess(*added));
+  }
+  return out;
+}
+
+}  // namespace vigie::hospital

@@ -1,0 +1,201 @@
+// What follows an order stops people if it matters, once, and never otherwise. The patients are
+// fictitious.
+#include <algorithm>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "messages/hl7/merge/context_items.hpp"
+#include "tests/orders/hospital_line.hpp"
+
+namespace vigie::orders {
+namespace assessment {
+
+/// @param time HHMM, by the sender's clock.
+std::string from(const std::string& sender, const std::string& time, const std::string& segments,
+                 const std::string& type = "ORM^O01") {
+  return "MSH|^~\\&|" + sender + "|TIMONE|VIGIE|GARDE|20260314" + time + "00||" + type + "|" +
+         sender + time + "|P|2.5.1\r" + segments;
+}
+std::string about(const std::string& control, const std::string& procedure,
+                  const std::string& patient = lea) {
+  return patient + orc(control, "A1", "", procedure);
+}
+std::string creatinine(const std::string& value) {
+  return "OBX|1|NM|2160-0^Créatinine^LN||" + value + "|umol/L\r";
+}
+const std::string left = "G1^Scanner du genou gauche sans injection^DPI",
+                  right = "G2^Scanner du genou droit sans injection^DPI";
+
+struct Ordered : testing::Test {
+  Ordered() { start(ExamState::protocolled); }
+  void start(ExamState state, const std::string& order = about("NW", left)) {
+    h.emplace();
+    h->take(from("DPI", "2100", order));
+    bring_to(*h, state);
+  }
+  Exam exam() const { return h->exams().at(0); }
+  bool is_disputed() const { return hl7::is_side_disputed(hl7::unsealed(exam().request.sealed)); }
+  std::optional<Hospital> h;
+};
+
+TEST_F(Ordered, EachDangerStopsOnceWhateverBringsItAndWhateverTheClock) {
+  for (const ExamState state : {ExamState::protocolled, ExamState::reading, ExamState::delivered}) {
+    for (const std::string control : {"XO", "SC^SC", "SC^CM", "HD"}) {
+      for (const std::string& danger :
+           {about(control, right), about(control, "C1^Scanner de la cheville gauche^DPI"),
+            about(control, "G3^Scanner du genou gauche injecté^DPI"), about(control, left, noe),
+            about(control, left) + "AL1|1||^iode|SV\r", about(control, left) + creatinine("390")}) {
+        for (const std::string sender : {"DPI", "RIS"}) {
+          SCOPED_TRACE(std::string(name_of(state)) + " " + sender + " " + danger);
+          start(state, about("NW", left) + creatinine("70"));
+          for (const char* time : {"2050", "2050", "2051"}) h->take(from(sender, time, danger));
+          EXPECT_TRUE(has_task(exam(), TaskKind::review_change)) << shown(exam());
+          EXPECT_EQ(exam().stops.count, 1u) << shown(exam());
+        }
+      }
+    }
+  }
+}
+
+TEST_F(Ordered, AnotherCatalogueAndOtherCapitalsAreQuiet) {
+  for (const ExamState state : {ExamState::protocolled, ExamState::delivered}) {
+    for (const std::string control : {"XO", "SC^IP", "SC^CM", "XO^CM"}) {
+      for (const char* procedure : {"77^TDM GENOU G SANS INJ^RIS", "78^TDM GENOU^RIS"}) {
+        start(state, about("NW", left) + "NTE|1||à jeun\r" + creatinine("70"));
+        h->take(
+            from("RIS", "2058", about(control, procedure) + "NTE|1||A JEUN\r" + creatinine("74")));
+        EXPECT_FALSE(has(exam().flags, ExamFlag::amended)) << control << shown(exam());
+        EXPECT_EQ(shown(exam(), "changed"), "");
+        EXPECT_EQ(exam().request.side, Side::left);
+      }
+    }
+  }
+}
+
+TEST_F(Ordered, NoOrderOfArrivalUndoesACorrectionInSilence) {
+  std::vector<std::string> messages = {
+      from("DPI", "2100", about("NW", left)), from("DPI", "2110", about("XO", right)),
+      from("RIS", "2130", about("XO", left)), from("RIS", "2131", about("SC^SC", left))};
+  do {
+    h.emplace();
+    std::string arrival;
+    for (const std::string& message : messages) {
+      h->take(message);
+      arrival += message.substr(9, 40);
+    }
+    const Exam first = exam();
+    EXPECT_TRUE(first.request.side == Side::right || has_task(first, TaskKind::review_change))
+        << arrival;
+    for (const std::string& message : messages) h->take(message);
+    EXPECT_EQ(exam().request.side, first.request.side) << arrival;
+  } while (std::next_permutation(messages.begin(), messages.end()));
+}
+
+TEST_F(Ordered, AnEchoDisputesTheSideUntilItsOwnSenderAgrees) {
+  h->take(from("RIS", "2058", about("XO", right)));
+  h->take(from("DPI", "2100", about("NW", left)));
+  EXPECT_FALSE(is_disputed()) << "a repeated message";
+  h->take(from("DPI", "2110", about("XO", left)));
+  h->take(from("RIS", "2111", about("XO", right)));
+  EXPECT_EQ(exam().request.side, Side::right);
+  EXPECT_TRUE(is_disputed());
+  h->take(from("DPI", "2112", about("XO", right)));
+  EXPECT_FALSE(is_disputed());
+  h->take(from("DPI", "2113", about("XO", left)));
+  EXPECT_EQ(exam().request.side, Side::left) << "it knew of the correction";
+}
+
+TEST_F(Ordered, TheOrdersOwnCreatinineDoesNotReplaceANewerOne) {
+  start(ExamState::protocolled, about("NW", left) + creatinine("70"));
+  h->take(from("GAM", "2105", lea + creatinine("390"), "ADT^A08"));
+  h->take(from("DPI", "2110", about("XO", left) + creatinine("70")));
+  EXPECT_EQ(shown(exam(), "creatinine"), "390 umol/L\n");
+  EXPECT_EQ(exam().stops.count, 1u);
+}
+
+TEST_F(Ordered, ACancellationIsAppliedOrGoesToTheRegulatorOnce) {
+  h->take(from("RIS", "2050", about("OC", "78^TDM GENOU^RIS")));
+  EXPECT_EQ(exam().state, ExamState::cancelled);
+  for (const std::string& cancel :
+       {from("DPI", "2050", about("CA", left)), from("DPI", "2110", about("CA", right)),
+        from("RIS", "2110", about("CA", "9^TDM THORAX^RIS")),
+        from("DPI", "2110", about("CA", left) + orc("CA", "B7"))}) {
+    start(ExamState::requested);
+    h->take(cancel);
+    h->take(cancel);
+    EXPECT_TRUE(has_task(exam(), TaskKind::review_change)) << cancel;
+    EXPECT_EQ(exam().stops.count, 1u) << cancel;
+  }
+}
+
+TEST_F(Ordered, WhatContradictsAnExamThatIsOverGoesToTheRegulator) {
+  for (const char* control : {"XO", "SC^CM"}) {
+    start(ExamState::protocolled);
+    h->take(from("DPI", "2110", about("CA", left)));
+    h->take(from("RIS", "2105", about(control, left)));
+    EXPECT_TRUE(has_task(h->exams().at(1), TaskKind::review_change)) << control;
+  }
+  start(ExamState::delivered);
+  h->night.wait(13_h);
+  h->take(from("DPI", "2359", about("XO", right)));
+  EXPECT_TRUE(has_task(exam(), TaskKind::review_change));
+}
+
+TEST_F(Ordered, AStatusBringsPriorityPhoneAndResultStatus) {
+  const std::string result = lea + "ORC|SC|A1\rOBR|1|A1" + std::string(23, '|');
+  h->take(from("RIS", "2105", result + "F\r"));
+  EXPECT_TRUE(shows(exam(), "status", "déjà interprété"));
+  h->take(from("RIS", "2106", result + "X\r"));
+  EXPECT_TRUE(exam().stops.unacked.contains(Concern::status));
+  h->take(from("RIS", "2107", lea + "ORC|SC|A1|||SC||^^^^^S|||||||0491000007\r"));
+  EXPECT_EQ(exam().urgency, Urgency::p1);
+  EXPECT_EQ(exam().request.callback_phone, "0491000007");
+}
+
+TEST_F(Ordered, ANewOrderThatIsDoneWaitsForNoImages) {
+  start(ExamState::requested, about("NW^CM", left));
+  h->night.accepted(exam().id);
+  EXPECT_EQ(exam().state, ExamState::ready);
+}
+
+TEST_F(Ordered, AMovementIsQuietADepartureInformsAndAnotherPatientStops) {
+  h->take(from("GAM", "2105", lea + "PV1|1|I|Chirurgie\r", "ADT^A02"));
+  EXPECT_FALSE(has(exam().flags, ExamFlag::amended));
+  h->take(from("GAM", "2106", lea + "ZFM|8|7\r", "ADT^A03"));
+  EXPECT_TRUE(has(exam().flags, ExamFlag::amended));
+  EXPECT_TRUE(shows(exam(), "stay", "transféré"));
+  h->take(from("GAM", "2107", lea, "ADT^A13"));
+  EXPECT_EQ(shown(exam(), "stay"), "");
+  EXPECT_EQ(exam().stops.count, 0u);
+  start(ExamState::protocolled, about("NW", left, pid("1001", "X", "INCONNU")));
+  h->take(from("GAM", "2105", lea, "ADT^A08"));
+  EXPECT_EQ(exam().stops.count, 0u);
+  h->take(from("GAM", "2106", pid("1001", "Noé", "ROUX"), "ADT^A08"));
+  EXPECT_TRUE(exam().stops.unacked.contains(Concern::patient));
+}
+
+TEST_F(Ordered, AUsedGivenNameOrAShortNumberFindsTheExamAndLeavesItsIdentity) {
+  const std::string whole =
+      "PID|1||001001^^^TIMONE^PI||AUBIN^Léa^^^^^L~MOREL^Suzanne^^^^^D||19800229|F";
+  for (const std::string& patient : {pid("001001", "SUZANNE", "MOREL"), lea}) {
+    start(ExamState::protocolled, about("NW", left, whole + "\r"));
+    h->take(from("RIS", "2110", about("SC^CM", left, patient)));
+    EXPECT_EQ(exam().state, ExamState::ready);
+    EXPECT_EQ(hl7::unsealed(exam().request.sealed).pid, whole);
+    EXPECT_FALSE(has(exam().flags, ExamFlag::amended));
+  }
+}
+
+TEST_F(Ordered, AHazardThatDoesNotFitStopsAllTheSame) {
+  std::string note;
+  while (note.size() < limits::sealed_bytes) note += "radiographiquement normal. ";
+  h->take(from("DPI", "2110", about("XO", left) + "DG1|1||^" + note.substr(0, 9000) + "\r"));
+  h->take(from("DPI", "2111",
+               about("XO", left) + "NTE|1||" + note.substr(0, 9000) + ". Allergie à l'iode\r"));
+  EXPECT_TRUE(exam().stops.unacked.contains(Concern::hazard));
+  EXPECT_TRUE(shows(exam(), "unapplied", "iode"));
+}
+
+}  // namespace assessment
+}  // namespace vigie::orders
