@@ -132,7 +132,7 @@ void list_new_hazards(const Sealed& base, const std::set<std::string>& listed, S
   if (std::ranges::all_of(out.context, is_known)) return;
   const std::vector<clinical::Hazard> known = hazards_of(base);
   for (const clinical::Hazard& hazard : hazards_of(out)) {
-    const std::string code(code_of(hazard.kind));
+    const std::string code(hl7::code_of(hazard.kind));
     const auto added = clinical::added_by(hazard, known);
     if (!added || clinical::assess(*added).impact != Impact::stop) continue;
     if (listed.contains(code) || hazard.text.starts_with(side_warning)) continue;

@@ -79,7 +79,7 @@ std::vector<std::string> take_notes(std::string& text) {
 HazardKind kind_of_item(const ContextItem& item) {
   for (const auto kind :
        {HazardKind::allergy, HazardKind::implant, HazardKind::pregnancy, HazardKind::renal}) {
-    if (item.code == code_of(kind)) return kind;
+    if (item.code == hl7::code_of(kind)) return kind;
   }
   return clinical::kind_named(item.text).value_or(HazardKind::precaution);
 }
