@@ -152,7 +152,7 @@ bool wanted(std::string_view condition, bool success) {
 }
 
 /// MSA-1 of the one answer; empty: none is wanted.
-std::string_view code_of(const Header& header, bool success) {
+std::string_view ack_code_of(const Header& header, bool success) {
   const bool original_mode = header.accept_ack.empty() && header.application_ack.empty();
   if (original_mode || wanted(header.application_ack, success)) {
     return success ? "AA" : "AE";
@@ -214,7 +214,7 @@ AckClass meaning_of(std::string_view code) {
 
 std::vector<std::string> build_ack(const Header& header, const Feed& feed, const Answer& answer,
                                    std::string_view id, std::string_view time) {
-  const std::string_view code = code_of(header, std::holds_alternative<Taken>(answer));
+  const std::string_view code = ack_code_of(header, std::holds_alternative<Taken>(answer));
   if (code.empty()) {
     return {};
   }
