@@ -67,7 +67,7 @@ bool has_change_to_ack(const Situation& s) {
 bool may_ack_change(const Situation& s) {
   return is_final(s.exam.state) ? s.has(Fact::wrote_version) : is_in_charge(s);
 }
-/// The room would accept it, but the changed side or procedure is to be acknowledged first.
+/// Below level 10 the room would accept it, but the change is to be acknowledged first.
 bool may_start(const Situation& s) {
   return s.has(ExamState::protocolled) && !s.has(ExamFlag::unacked_change);
 }
@@ -219,8 +219,9 @@ Names assignable_readers(const Situation& s) {
 
 // What the user was shown.
 
+Json shown_revision(const Situation& s) { return {{"revision", s.exam.revision}}; }
 Json shown_order(const Situation& s) {
-  Json order = {{"procedure", s.exam.procedure}};
+  Json order = {{"procedure", s.exam.procedure}, {"revision", s.exam.revision}};
   if (has_modality(s)) order["modality"] = name_of(s.exam.modality);
   if (s.exam.side != Side::none) order["side"] = name_of(s.exam.side);
   return order;
@@ -260,6 +261,12 @@ std::vector<ActionDefinition> action_rows() {
 
   const auto line = [](std::string_view key) {
     return FieldDefinition{key, FieldKind::text, limits::name_bytes};
+  };
+  const auto paragraph = [](std::string_view key) {
+    return FieldDefinition{.key = key,
+                           .kind = FieldKind::long_text,
+                           .bytes_max = limits::paragraph_bytes,
+                           .is_paragraph = true};
   };
   const auto choice = [](std::string_view key, Names (*options)(const Situation&),
                          std::string_view only_for = {}) {
@@ -308,7 +315,7 @@ std::vector<ActionDefinition> action_rows() {
                   "la changer (un hôpital : la relever, p1 au plus)"}}},
     {.name = A::revise_protocol, .command = C::revise_protocol,
      .permissions = {{by(regulator), in(protocolled)}},
-     .fields = {protocol, instructions, reason},
+     .shown = shown_revision, .fields = {protocol, instructions, reason},
      .console = {{"reviser", "N PROTOCOLE : MOTIF [consignes : TEXTE]",
                   "un autre protocole ; ses consignes remplacent les précédentes"}}},
     {.name = A::post_message, .command = C::post_message,
@@ -408,12 +415,12 @@ std::vector<ActionDefinition> action_rows() {
      .console = {{"donner", "N A_QUI", "au service de jour de l'hôpital"}}},
     {.name = A::tell_result, .command = C::tell_result,
      .permissions = {{by(regulator, reader, head), in_room}}, .condition = may_tell,
-     .fields = {line("to"), line("text")},
+     .fields = {line("to"), paragraph("text")},
      .console = {{"dire", "N A_QUI TEXTE", "noter à qui le résultat a été dit de vive voix"}}},
     {.name = A::close_task, .command = C::close_task,
      .permissions = {{by(assistant, regulator, Role::support, reader), in_room},
                      {by(head), in_room | in(closed)}},
-     .fields = {choice("task", task_options), reason},
+     .shown = shown_revision, .fields = {choice("task", task_options), reason},
      .console = {{"fait", "N TACHE COMMENT", "une tâche est faite", {}, by(Role::support)}},
      .is_in_allows = false},
     {.name = A::ask_read, .command = C::ask_read,
@@ -427,7 +434,7 @@ std::vector<ActionDefinition> action_rows() {
                 choice("region", one_of<Region::head, Region::neck, Region::chest,
                                         Region::abdomen_pelvis, Region::spine, Region::limb,
                                         Region::whole_body>, "region"),
-                line("question")},
+                paragraph("question")},
      .console = {{"avis", "N [@LECTEUR] QUESTION", "d'un confrère, ou de celui-là",
                   "opinion", by(requester)},
                  {"recours", "N [@LECTEUR] COMPETENCE QUESTION", "d'un surspécialiste",
@@ -460,10 +467,11 @@ std::vector<ActionDefinition> action_rows() {
      .steps = {{"renoncer", "la demande prise retourne à la file"}}},
     {.name = A::ask_info, .command = C::ask_info,
      .permissions = {{by(regulator, assistant), in(in_regulation)}}, .condition = may_ask_info,
-     .fields = {line("question")},
+     .fields = {paragraph("question")},
      .steps = {{"question TEXTE", "à l'hôpital, sur la demande prise"}}},
     {.name = A::accept, .command = C::accept,
      .permissions = {{by(regulator), in(in_regulation)}}, .condition = has_claim,
+     .shown = shown_revision,
      .fields = {protocol,
                 choice("urgency", one_of<Urgency::p0, Urgency::p1, Urgency::p2, Urgency::p3>),
                 line("relevance"), instructions},

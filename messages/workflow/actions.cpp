@@ -7,6 +7,7 @@
 #include <set>
 #include <utility>
 
+#include "messages/types/limits.hpp"
 #include "messages/workflow/risks.hpp"
 
 namespace vigie::presentation {
@@ -87,6 +88,8 @@ std::string command_name(CommandNumber command) {
 replies::ActionField field_of(const FieldDefinition& definition, const Situation& s) {
   replies::ActionField field{std::string(definition.key), definition.kind, definition.bytes_max,
                              definition.is_optional};
+  if (definition.is_paragraph && !s.has(replies::Fact::takes_paragraphs))
+    field.max_bytes = limits::name_bytes;
   // A thousand rows would each repeat the readers' names.
   if (definition.options && (s.details || definition.kind != replies::FieldKind::reader)) {
     field.options = definition.options(s);

@@ -46,6 +46,7 @@ struct FieldDefinition {
   bool is_optional = false;
   /// If set, the field is asked only when the action's first field has this value.
   std::string_view only_for = {};
+  bool is_paragraph = false;  ///< below level 10 it takes only limits::name_bytes
 };
 
 /// How an action is typed in a console: the word, the exam's number, then the fields in order.

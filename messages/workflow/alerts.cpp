@@ -169,6 +169,7 @@ Alert reader_event_alert(const Event& event) {
       return is_in_hand(event.state) ? Alert::chime : Alert::notice;
     case EventKind::message_waiting:
     case EventKind::messages_read:
+    case EventKind::order_updated:
     case EventKind::prior_found:
       return Alert::none;
     default:

@@ -289,7 +289,12 @@ class Proposals {
   Command hospital_command() {
     switch (in_.below(7)) {
       case 0:
-        return Amend{request(), "M"};
+        return Amend{request(),
+                     "M",
+                     false,
+                     0,
+                     {static_cast<Impact>(in_.below(4)),
+                      Concerns::of(static_cast<Concern>(in_.below(16))), in_.chance(20)}};
       case 1:
         return Cancel{ref(), text()};
       case 2:
@@ -361,6 +366,19 @@ class Proposals {
     if (number == Command(SetObjection{}).index()) {
       return SetObjection{{in_.byte(), 0}, in_.chance(70), reason()};
     }
+    if (number == Command(Remember{}).index()) {
+      return Remember{
+          {request().establishment, static_cast<MemoKind>(in_.below(7)), {in_.byte(), 0}},
+          {text()},
+          reason()};
+    }
+    if (number == Command(NoteRefusedOrder{}).index()) {
+      return NoteRefusedOrder{
+          request().establishment, in_.byte(), in_.byte(), "ris", "M", reason(), reason()};
+    }
+    if (number == Command(ClearRefusedOrders{}).index()) {
+      return ClearRefusedOrders{request().establishment, in_.byte(), room_.applied()};
+    }
     if (number == Command(PublishRoster{}).index()) {
       return PublishRoster{room_.directory().version, {in_.byte()}, {}};
     }
@@ -399,7 +417,7 @@ class Proposals {
     const ExamId id = exam();
     switch (in_.below(26)) {
       case 24:
-        return AckChange{ref(), Modality::ct, static_cast<Side>(in_.below(4)), {}};
+        return AckChange{ref(), Modality::ct, static_cast<Side>(in_.below(4)), {}, in_.byte() % 4u};
       case 25:
         return ResendReport{id, {in_.byte()}, reason()};
       case 0:

@@ -55,7 +55,10 @@ class FeedHospital final : public Target {
     Time after = chance_.around(8 * second);
     if (chance_.percent(30)) {
       request.side = Side::left;
-      plan(after, {key, Amend{request, "X" + key.number}});
+      plan(after,
+           {key,
+            Amend{
+                request, "X" + key.number, false, 0, {Impact::stop, Concerns::of(Concern::side)}}});
     }
     after += 1 + chance_.around(10 * second);
     if (chance_.percent(12)) return plan(after, {key, Cancel{{{}, key}, "no longer"}});

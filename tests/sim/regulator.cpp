@@ -67,6 +67,7 @@ class Regulator final : public Person {
       ringing_.insert(event.exam);
       if (event.card) {
         cards_[event.exam] = event.card->modality;
+        revisions_[event.exam] = event.card->revision;
         requesters_[event.exam] = event.card->establishment;
       }
     } else {
@@ -100,8 +101,18 @@ class Regulator final : public Person {
       protocol = "AVC v3";
       urgency = Urgency::p0;
     }
-    caller_.send(
-        Accept{exam, "R1", std::move(protocol), urgency, Modality::unknown, Region::chest});
+    const std::uint32_t revision = roll % 4 == 0 ? 0 : revisions_[exam];  // 0: an older client
+    caller_.send(Accept{exam,
+                        "R1",
+                        std::move(protocol),
+                        urgency,
+                        Modality::unknown,
+                        Region::chest,
+                        {},
+                        revision},
+                 [this, exam](const Answer& answer) {
+                   if (answer.code == Errc::stale) caller_.send(ReleaseClaim{exam});
+                 });
     cards_.erase(exam);
   }
 
@@ -117,6 +128,7 @@ class Regulator final : public Person {
   std::set<ExamId> ringing_, claimed_;
   std::deque<ExamId> lately_;
   std::map<ExamId, Modality> cards_;
+  std::map<ExamId, std::uint32_t> revisions_;  ///< as shown before the claim
   std::map<ExamId, EstablishmentId> requesters_;
   Caller caller_;
 };

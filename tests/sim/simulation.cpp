@@ -85,6 +85,7 @@ void Simulation::populate() {
   for (std::uint16_t i = 1; i <= boards; ++i) {
     people_.push_back(make_board(town_, invariants_.privacy(), person_board + i - 1, {i}));
   }
+  people_.push_back(make_change_assistant(town_));
 }
 
 /// What only the whole history can tell.

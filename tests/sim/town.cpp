@@ -122,6 +122,7 @@ void add_privacy(Directory& directory) {
     add_person(directory, person_pacs + n, Role::gateway, {}, {}, false);
   }
   add_person(directory, person_imaging_regulator, Role::regulator, {1}, {}, false);
+  add_person(directory, person_change_assistant, Role::assistant, {1}, {}, false);
   directory.engines.push_back({"triage", 6, {{"haemorrhage", Urgency::p1}}});
 }
 

@@ -20,7 +20,7 @@ inline constexpr std::uint32_t person_hospital = 100, person_regulator = 300,
                                person_steering = 370, person_site_lead = 380,
                                person_requester = 600, person_technologist = 700,
                                person_auditor = 410, person_board = 420, person_pacs = 430,
-                               person_imaging_regulator = 440;
+                               person_imaging_regulator = 440, person_change_assistant = 450;
 /// The id of the first hospital of add_feed_hospitals().
 inline constexpr std::uint32_t feed_hospital = 200;
 inline constexpr int hospitals_per_site = 1, readers_per_site = 3, regulators = 2, duty_heads = 2,
@@ -90,6 +90,7 @@ std::unique_ptr<Person> make_staff(Town& town, Role role, std::uint32_t number, 
 std::unique_ptr<Person> make_reader(Town& town, std::uint32_t number, SiteId home);
 std::unique_ptr<Person> make_pacs_gateway(Town& town, std::uint32_t number, SiteId home);
 std::unique_ptr<Person> make_imaging_regulator(Town& town);
+std::unique_ptr<Person> make_change_assistant(Town& town);
 std::unique_ptr<Person> make_auditor(Town& town);
 std::unique_ptr<Person> make_board(Town& town, PrivacyRules& rules, std::uint32_t number,
                                    SiteId home);

@@ -81,7 +81,16 @@ void check_local_facts(Check& check, const Exam& e) {
                "T39 a moved exam is neither offered nor delivered", e);
 }
 
+void check_stops(Check& check, const Exam& e) {
+  const bool is_unacked = has(e.flags, ExamFlag::unacked_change);
+  check.expect(e.stops.unacked.empty() || is_unacked, "T44 an unacknowledged stop is flagged", e);
+  const bool is_under_way = stage_of(e) >= ExamState::protocolled && !is_ended_unread(e.state);
+  check.expect(!is_under_way || e.stops.unreviewed.empty() || has_task(e, TaskKind::review_change),
+               "T44 after the protocol, an unreviewed stop is a task", e);
+}
+
 void check_exam(Check& check, const Exam& e) {
+  check_stops(check, e);
   check_studies(check, e);
   check_derived_tasks(check, e);
   check_local_facts(check, e);
@@ -141,6 +150,10 @@ std::vector<std::string> violations(const Room& room) {
         check.found.push_back("T24 a reader has set aside what is not his, session=" +
                               std::to_string(id.value));
       }
+    }
+    if (s.missed_offer && s.mode != ReaderMode::away) {
+      check.found.push_back("T13 only a paused reader has a missed offer, session=" +
+                            std::to_string(id.value));
     }
     if (!s.exam) continue;
     const Exam* exam = state.exams().find(s.exam);

@@ -110,8 +110,10 @@ void ask_review(Context& ctx, Exam& exam);
 // joining.cpp, joined_reports.cpp
 /// Adds to a shared exam what happened to its order in a local room.
 void join_exam(Context& ctx, Exam& exam, const Arrival& arrival);
+/// Did its order change, other than quietly?
+bool was_amended(const Exam& exam);
 /// Do the two name another patient, side, procedure or modality?
-bool is_other_exam(const Request& one, const Request& other);
+bool is_other_exam(const Context& ctx, const Exam& exam, const Exam& local);
 /// Makes each new report the exam's next version, or else a late report.
 void join_reports(Context& ctx, Exam& exam, const Arrival& arrival);
 /// Marks as acknowledged what the local room has delivered already.

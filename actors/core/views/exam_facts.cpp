@@ -26,6 +26,7 @@ void add_exam_facts(FactList& list, const room::State& state, const Exam& exam) 
   list.add(Fact::children_full, exam.children.size() >= limits::children_count);
   list.add(Fact::reports_full, exam.reports.size() >= limits::reports_per_exam);
   list.add(Fact::below_level_9, state.scalars().level < Level{9});
+  list.add(Fact::takes_paragraphs, room::levels::takes_paragraphs(state.scalars().level));
   list.add(Fact::in_local_room, state.local_room() != 0);
   list.add(Fact::needs_other_reading, room::has_open_mandatory(state, exam));
   if (is_open(exam)) return;

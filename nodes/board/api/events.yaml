@@ -48,6 +48,7 @@ components:
         cursor: {$ref: LogIndex}
         events: {type: array, items: {$ref: Event}}
         mode: {$ref: ReaderMode}
+        missed_offer: {type: boolean, description: "With `mode`: the reader is away because an offer expired."}
         locked: {type: boolean, description: "The login is locked: events keep their alerts, but no patient data or text."}
     HeartbeatReply:
       type: object

@@ -224,6 +224,7 @@ void UserConnection::follow(Watch& watch, const client::Session& session) {
         Json told = {{"op", is_view ? "view" : "events"}, {"cursor", cursor.value}};
         const bool is_his = role == Role::reader && desks_[role].session == mine;
         if (is_his) told["mode"] = mode_names[static_cast<std::size_t>(mine->mode())];
+        if (is_his) told["missed_offer"] = mine->has_missed_offer();
         Json rows = schema_.events(events);
         annotator->annotate(rows, events, is_view, schema_.known_directory());
         told["events"] = std::move(rows);

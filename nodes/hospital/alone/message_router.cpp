@@ -23,7 +23,8 @@ bool was_changed(const Exam& exam, LogIndex seen, SiteId self) {
   return std::ranges::any_of(exam.timeline, [&](const TimelineItem& item) {
     const auto kind = static_cast<EventKind>(item.event);
     return item.index > seen && (item.by || item.site != self) &&
-           (kind == EventKind::request_amended || kind == EventKind::procedure_changed);
+           (kind == EventKind::request_amended || kind == EventKind::procedure_changed ||
+            kind == EventKind::warning_received);
   });
 }
 

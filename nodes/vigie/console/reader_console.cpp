@@ -90,8 +90,11 @@ void ReaderConsole::is_noted(ReaderMode mode, const std::string& text) {
 }
 
 void ReaderConsole::emit_away(const std::string& text) {
-  const std::string why = text.empty() ? "" : " (" + noted(text) + ')';
-  emit("away", {{"text", text}},
+  const bool is_missed = session_->has_missed_offer();
+  const std::string why = is_missed      ? " (OFFRE MANQUÉE)"
+                          : text.empty() ? ""
+                                         : " (" + noted(text) + ')';
+  emit("away", {{"text", text}, {"missed_offer", is_missed}},
        "VOUS ÊTES NOTÉ ABSENT" + why + ", rien ne vous est proposé ; libre : vous êtes de retour");
 }
 
@@ -146,7 +149,7 @@ void ReaderConsole::heard(const Event& event) {
   }
   const bool is_new = hand_ && hand_->exam == event.exam && event.card;
   if (is_new) hand_->card = event.card;
-  if (event.kind == EventKind::prior_found) return;
+  if (event.kind == EventKind::prior_found || event.kind == EventKind::order_updated) return;
   const bool are_more_images = is_new && event.kind == EventKind::images_added;
 
   emit_event(event.exam, event.kind, event.text,

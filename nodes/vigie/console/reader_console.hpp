@@ -30,6 +30,7 @@ struct KnownOrder {
   bool is_local = false;          ///< it is or was in a local room
   bool goes_preliminary = false;  ///< a signed report is sent as preliminary
   std::string phone = {};         ///< to call the hospital back
+  std::uint32_t revision = 0;     ///< Stops::revision()
 };
 
 class ReaderConsole : public Console {

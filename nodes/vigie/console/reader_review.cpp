@@ -29,7 +29,8 @@ KnownOrder order_in(const ExamCard& card) {
           has(card.flags, ExamFlag::unacked_change),
           has(card.flags, ExamFlag::local),
           has(card.flags, ExamFlag::goes_preliminary),
-          card.callback_phone};
+          card.callback_phone,
+          card.revision};
 }
 
 KnownOrder order_in(const replies::ExamDetail& exam) {
@@ -42,11 +43,13 @@ KnownOrder order_in(const replies::ExamDetail& exam) {
           exam.has(ExamFlag::unacked_change),
           exam.has(ExamFlag::local),
           exam.has(ExamFlag::goes_preliminary) || exam.has(ExamFlag::moved),
-          exam.callback_phone};
+          exam.callback_phone,
+          exam.revision};
 }
 
 /// The values that an acknowledgement covers are equal.
-bool is_same_procedure(const KnownOrder& a, const KnownOrder& b) {
+bool is_same_order(const KnownOrder& a, const KnownOrder& b) {
+  if (a.revision > 1 || b.revision > 1) return a.revision == b.revision;  // from level 10 on
   return a.modality == b.modality && a.side == b.side && a.procedure == b.procedure;
 }
 
@@ -171,11 +174,12 @@ void ReaderConsole::acknowledge_change(const std::string& number) {
   const AckChange command{{*typed_exam_number(*place_.directory, number), {}, {}},
                           shown.modality,
                           shown.side,
-                          shown.procedure};
+                          shown.procedure,
+                          shown.revision};
   send_and_report(*session_, command, [this, number, shown](bool done) {
     if (done) return;
     fetch_order(number, [this, number, shown] {
-      if (!is_same_procedure(orders_[number].order, shown)) tell_change(number);
+      if (!is_same_order(orders_[number].order, shown)) tell_change(number);
     });
   });
 }
@@ -198,7 +202,7 @@ Review ReaderConsole::review(const std::string& number, const std::string& word,
   if (std::string note = preliminary_note(watched.order); !note.empty() && word != "preliminaire") {
     out.notes.push_back(std::move(note));
   }
-  const bool is_seen = watched.seen && is_same_procedure(*watched.seen, watched.order);
+  const bool is_seen = watched.seen && is_same_order(*watched.seen, watched.order);
   if (watched.order.is_changed && !is_seen && word != "retracter") {
     watched.shown = watched.order;
     out.change = change_text(watched.order);

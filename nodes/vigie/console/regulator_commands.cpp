@@ -45,10 +45,6 @@ std::string risks_text(const Protocol& protocol, const std::vector<replies::Risk
                      has_contrast ? "injection prévue ou possible" : "à vérifier", lines);
 }
 
-auto order_fields(const ExamCard& card) {
-  return std::tie(card.modality, card.region, card.procedure, card.side, card.sealed);
-}
-
 }  // namespace
 
 CommandTable RegulatorConsole::commands() {
@@ -90,7 +86,12 @@ bool RegulatorConsole::run_command(const TypedLine& line) {
   return true;
 }
 
-void RegulatorConsole::send_action(const TypedLine& line, const Result<Command>& command) {
+void RegulatorConsole::send_action(const TypedLine& line, Result<Command> command) {
+  if (const auto shown = reviews_.find(command ? exam_of(*command) : ExamId{});
+      shown != reviews_.end()) {
+    if (auto* close = std::get_if<CloseTask>(&*command)) close->revision = shown->second;
+    if (auto* revise = std::get_if<ReviseProtocol>(&*command)) revise->revision = shown->second;
+  }
   if (const auto* link = command_as<LinkOrder>(command)) {
     return is_interactive() ? show_link(line.text, *link) : join(*link);
   }
@@ -256,7 +257,8 @@ void RegulatorConsole::claim(const std::string& number) {
   send(*session_, Claim{card->exam}, [this, card](const Answer& answer) {
     if (answer.code != Errc::ok) return refused(Claim{card->exam}, answer);
     const auto changed = card_of(card->exam);  // since it was typed
-    claimed_ = as_claimed_ = changed ? *changed : *card;
+    claimed_ = changed ? *changed : *card;
+    is_claimed_changed_ = claimed_->revision != card->revision;
     shown_.clear();
     Json row = request_json(place_, *claimed_);
     const auto protocols = presentation::protocol_advice(*place_.directory, *claimed_, {});
@@ -328,11 +330,13 @@ void RegulatorConsole::accept_typed(std::string code, const replies::ExamDetail&
   }
   const Protocol* protocol = protocol_named(*place_.directory, code);
   if (!protocol) return emit("nothing", {}, "protocole inconnu (protocoles) : " + code);
-  const bool is_changed = order_fields(*claimed_) != order_fields(as_claimed_);
   const std::vector<std::string> warnings = {
-      is_changed ? "la demande a changé pendant que vous la lisiez : " + text_of(*claimed_) : "",
+      is_claimed_changed_ ? "la demande a changé pendant que vous la lisiez : " + text_of(*claimed_)
+                          : "",
       doubt_about(*protocol, *claimed_), risks_text(*protocol, request_risks(*claimed_, details))};
   if (is_interactive() && !is_confirmed(claimed_->exam, *protocol, warnings)) return;
+  // A program confirms nothing, so the room stops its protocol after a change.
+  if (is_interactive()) accept.revision = claimed_->revision;
   accept.protocol = protocol->code;
   if (protocol->vital) accept.urgency = Urgency::p0;  // whatever was typed
   if (claimed_->modality == Modality::unknown) accept.modality = protocol->modality;

@@ -22,6 +22,7 @@ Result<void> RegulatorConsole::begin() {
     waiting_.clear();
     at_work_.clear();
     announced_.clear();
+    reviews_.clear();
     has_view_ = true;
     list_messages(role_, false);
     for (const Event& event : view) {
@@ -47,6 +48,9 @@ void RegulatorConsole::happened(const Event& event) {
                 bell_for(alert) + said(event) + ' ' + event.text + " ; etudes : les voir");
   }
   if (!event.exam || is_announced(event)) return;
+  const bool is_review = event.text == name_of(TaskKind::review_change);
+  if (is_review || is_ended_unread(event.state)) reviews_.erase(event.exam);
+  if (is_review && event.card) reviews_[event.exam] = event.card->revision;
   if (!take_message_event(event, role_)) tell_pair(event, is_given);
   if (claimed_ && claimed_->exam == event.exam) {
     event.state == ExamState::in_regulation ? refresh_claimed(event) : claimed_.reset();
@@ -117,6 +121,9 @@ void RegulatorConsole::ring(const Event& event, Alert alert) {
 
 void RegulatorConsole::refresh_claimed(const Event& event) {
   if (!event.card) return;
+  is_claimed_changed_ |= event.kind == EventKind::request_amended ||
+                         event.kind == EventKind::order_linked ||
+                         event.card->revision != claimed_->revision;
   const Urgency before = std::exchange(*claimed_, *event.card).urgency;
   if (before == claimed_->urgency) return;
   const std::string urgency(name_of(claimed_->urgency)), number = place_.exam(event.exam);

@@ -43,7 +43,7 @@ class RegulatorConsole : public Console {
   void work(BootTime now) override;
   bool run_command(const TypedLine& line) override;
   /// Sends a command of the action table.
-  void send_action(const TypedLine& line, const Result<Command>& command);
+  void send_action(const TypedLine& line, Result<Command> command);
   /// Whether a command may act on the claimed request. If not, prints why.
   /// @param argument The French name of the command's argument, if it needs one.
   bool check_claim(const TypedLine& line, const std::string& argument = {}) const;
@@ -91,8 +91,9 @@ class RegulatorConsole : public Console {
   std::map<ExamId, std::shared_ptr<const ExamCard>> at_work_;  ///< claimed by somebody
   std::map<ExamId, std::shared_ptr<const ExamCard>> announced_;
   std::optional<ExamCard> claimed_;
-  ExamCard as_claimed_;           ///< before any later change by the hospital
-  std::map<ExamId, Event> news_;  ///< what is to be told of requests, if they wait still
+  bool is_claimed_changed_ = false;          ///< by the hospital, other than quietly
+  std::map<ExamId, Event> news_;             ///< what is to be told of requests, if they wait still
+  std::map<ExamId, std::uint32_t> reviews_;  ///< the revision printed with each review_change task
   presentation::EventAlerts alerts_{role_, place_.client.person};
   DayService day_service_;
   bool has_view_ = false;         ///< it is known what waits

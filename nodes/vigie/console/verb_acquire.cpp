@@ -82,7 +82,8 @@ class Technologists : public Console {
     if (event.exam) tell_urgency(event);
     // The event follows ProcedureChanged, and also brings a new allergy or identity.
     const bool is_amended =
-        event.kind == EventKind::request_amended || event.kind == EventKind::order_linked;
+        event.kind == EventKind::request_amended || event.kind == EventKind::order_linked ||
+        (event.kind == EventKind::exam_imported && event.card && !event.card->unacked.empty());
     if (is_amended && waiting_.contains(event.exam))
       tell_of(event.exam, true, "DEMANDE MODIFIÉE, ");
     const bool asks = event.kind == EventKind::info_requested || wants_images(event.kind) ||
@@ -175,14 +176,16 @@ class Technologists : public Console {
   /// Remembers the values that were just shown, so that `vu` acknowledges exactly those.
   void note_change(ExamId exam, const replies::ExamDetail& row) {
     if (!row.has(ExamFlag::unacked_change)) return void(changes_.erase(exam));
-    changes_[exam] = {{exam, {}}, row.modality, row.side, row.procedure};
+    changes_[exam] = {{exam, {}}, row.modality, row.side, row.procedure, row.revision};
     ask_for_acknowledgement(exam);
   }
 
   void ask_for_acknowledgement(ExamId exam) const {
     const std::string number = place_.exam(exam);
     emit("unacked_change", {{"exam", number}},
-         number + " A ÉTÉ MODIFIÉ APRÈS LE PROTOCOLE : vérifiez l'examen et le côté, puis vu " +
+         number +
+             " A ÉTÉ MODIFIÉ APRÈS LE PROTOCOLE : vérifiez l'examen, le côté et les risques, puis "
+             "vu " +
              number);
   }
 
@@ -215,8 +218,8 @@ class Technologists : public Console {
     return Arguments{*exam, *counts};
   }
 
-  /// An unacknowledged change stops a person. A program cannot be asked: the reader acknowledges
-  /// instead.
+  /// An unacknowledged change stops a person. A program cannot be asked: the room refuses its start
+  /// but takes its images, and the reader acknowledges instead.
   bool may_proceed(ExamId exam) const {
     if (!changes_.contains(exam)) return true;
     ask_for_acknowledgement(exam);

@@ -281,6 +281,9 @@ inline std::vector<Command> commands() {
       Batch{{{Cancel{{ExamId{7}, {}}, "erreur"}, false, true}, {Resume{ExamId{8}}, true, false}},
             {{{{}, {LegalEntityId{1}, "RIS", "A1"}}, {3, 4}, true, "88123"}},
             {5, 6}},
+      Remember{{{812}, MemoKind::patient, {1, 2}}, {"un", "deux"}, "texte"},
+      NoteRefusedOrder{{812}, 1, 2, "ris", "M1", "A1", "MSH-10 manquant"},
+      ClearRefusedOrders{{812}, 1, {9004}},
   };
 }
 

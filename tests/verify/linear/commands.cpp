@@ -58,6 +58,7 @@ std::vector<Role> roles_for(const Command& command) {
   if (name == "close_task") {
     return {R::assistant, R::regulator, R::support, R::reader, R::duty_head};
   }
+  if (name == "clear_refused_orders") return {R::assistant, R::regulator, R::duty_head};
   if (name == "link_order") return {R::assistant, R::regulator};
   if (name == "ask_read") return {R::reader, R::regulator, R::duty_head, R::requester};
   if (name == "take_duty" || name == "offer_duty") return {R::duty_head};
@@ -403,7 +404,8 @@ void Commands::operator()(const ApplyDirectory& c) {
        {E::bad_value, E::stale});
   Directory brought = c.directory;
   const bool is_first = m.directory_.version == 0 && brought.version == 1;
-  const Level level = is_first && needs_level_9(brought) ? Level{9} : m.level_;
+  Level level = is_first && needs_level_9(brought) ? Level{9} : m.level_;
+  if (is_first && needs_level_10(brought)) level = Level{10};
   if (level < Level{6}) drop_dates_and_viewers(brought);
   if (level < Level{9}) drop_level_9_fields(brought);
   if (c.is_from_older_client) inherit_level_9_fields(m.directory_, brought);

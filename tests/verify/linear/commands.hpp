@@ -165,6 +165,9 @@ struct Commands {
   void finish(ExamId id, Exam& exam, ReportId report);
   PersonId who() const { return m.sessions_.at(p.session).person; }
   Role role() const { return p.session ? m.sessions_.at(p.session).role : Role::node; }
+  void paragraph(std::string_view text);
+  /// T45: refused if the exam was stopped since it had that revision.
+  void shown(const Exam& exam, std::uint32_t revision);
   void reasoned(std::string_view reason);
   /// A hospital's people speak for their own house only.
   void of_his_house(const Exam& exam);

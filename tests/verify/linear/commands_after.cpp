@@ -51,11 +51,15 @@ void Commands::operator()(const WantImages& c) {
   set(c.exam, *exam, bit(S::acquiring));
 }
 
+void Commands::paragraph(std::string_view text) {
+  must(text.size() <= (m.level_ >= Level{10} ? 1024u : 128u), {E::bad_value});
+}
+
 void Commands::operator()(const TellResult& c) {
   Exam* exam = named(c.exam);
   if (!exam) return;
   reasoned(c.to);
-  must(c.text.size() <= limits::name_bytes, {E::bad_value});
+  paragraph(c.text);
   may((exam->may & ended) != 0, {E::unknown_exam});
   if (role() != Role::reader || !m.sharp_) return;
   const bool in_hand =
@@ -105,7 +109,8 @@ void Commands::operator()(const AskRead& c) {
     if (out.must.empty() && (!seen || seen->code == E::ok)) ++door.maybe;
     return;
   }
-  reasoned(c.question);
+  must(!c.question.empty(), {E::bad_value});
+  paragraph(c.question);
   must(c.purpose != Purpose::none, {E::bad_value});
   must(c.purpose != Purpose::region || c.region != Region::unknown, {E::bad_value});
   may_ask(*exam, c);
@@ -147,6 +152,7 @@ void Commands::take_child(const Exam& parent, ExamId id, const AskRead& c) {
   child.request.key = {};
   if (c.purpose == Purpose::region) child.request.region = c.region;
   child.parent = c.exam;
+  child.stopped_maybe = true;
   child.urgency = parent.urgency;
   child.urgency_known = parent.urgency_known;
   child.group = parent.group;
@@ -224,6 +230,7 @@ void Commands::operator()(const CloseTask& c) {
   if (!exam) return;
   reasoned(c.reason);
   may(true, {E::wrong_state, E::unauthorised});
+  if (c.task == TaskKind::review_change || c.task == TaskKind::ack_change) shown(*exam, c.revision);
   may((exam->may & ended) != 0, {E::unknown_exam});
   must(c.task != TaskKind::critical_result || exam->critical || exam->critical_maybe,
        {E::wrong_state});
@@ -262,6 +269,7 @@ void Commands::joined(ExamId id, Exam& exam, const LinkOrder& c) {
   m.orders_.erase(exam.request.key);
   exam.request.key = c.key;
   exam.phoned = false;
+  exam.stopped_maybe = true;
   m.patients_[exam.request.patient_key].insert(c.key);
   m.orders_[c.key] = std::move(linked);
 }

@@ -55,6 +55,7 @@ void Commands::operator()(const AskInfo& c) {
   Exam* exam = named(c.exam);
   if (!exam) return;
   claimed(*exam);
+  paragraph(c.question);
   may(true, {E::limit_reached});  // answers are not counted here
   if (done()) set(c.exam, *exam, bit(S::needs_info));
 }
@@ -80,6 +81,7 @@ void Commands::operator()(const Accept& c) {
   Exam* exam = named(c.exam);
   if (!exam) return;
   claimed(*exam);
+  shown(*exam, c.revision);
   const Protocol* protocol = m.directory_.protocol(c.protocol);
   must(protocol || m.directory_.version == 0, {E::unknown_protocol});
   const Modality modality = exam->request.modality;
@@ -129,6 +131,11 @@ void Commands::operator()(const AcquisitionStarted& c) {
         {E::wrong_state});
   const bool paused_early = exam->is(S::held) && (exam->from & bits(S::acquiring, S::ready)) == 0;
   must(!paused_early, {E::wrong_state});
+  if (m.level_ >= Level{10} && (role() == Role::technologist || role() == Role::assistant)) {
+    must(!exam->stopped || !exam->is(S::protocolled), {E::wrong_state}, "wrong_answer",
+         "a hazard is not acknowledged");
+    may(exam->stopped_maybe, {E::wrong_state});
+  }
   may((exam->may & ~bits(S::protocolled)) != 0 && !early, {E::wrong_state});
   if (!done()) return;
   if (!exam->first_image) exam->first_image = m.at_;

@@ -222,11 +222,23 @@ void Commands::operator()(const Submit& c) {
   for (std::size_t i = 0; i < c.requests.size(); ++i) {
     ExamId told;
     if (seen) told = i < seen->exams.size() ? seen->exams[i] : i == 0 ? seen->exam : ExamId{};
-    take_order(c.requests[i], c.message_id, told);
+    Request request = c.requests[i];
+    if (i < c.as_sent.size()) request.sealed = c.as_sent[i].sealed;  // what a repeat has too
+    take_order(request, c.message_id, told);
+    const bool is_stop = i < c.assessments.size() && c.assessments[i].impact == Impact::stop;
+    if (Exam* exam = is_stop ? m.find(m.orders_[request.key].exam) : nullptr)
+      exam->stopped_maybe = true;
   }
 }
 
+void Commands::shown(const Exam& exam, std::uint32_t revision) {
+  if (revision == 0 || m.level_ < Level{10}) return;
+  must(revision > exam.hazards, {E::stale}, "wrong_answer", "a hazard arrived since it was shown");
+  may(revision != 1 || exam.stopped_maybe, {E::stale});
+}
+
 void Commands::amend(ExamId id, Exam& exam, const Request& r) {
+  exam.stopped_maybe = true;
   m.add_numbers(id, exam, r.accessions);
   m.add_numbers(id, exam, r.studies);
   if (r.patient_key) exam.request.patient_key = r.patient_key;
@@ -258,7 +270,12 @@ void Commands::operator()(const Amend& c) {
   const bool is_read = (exam->may & over) != 0;  // then what the hospital wants is kept, no more
   const bool known = exam->urgency_known && seen && seen->code == E::ok && !is_read;
   amend(id_, *exam, c.request);
-  exam->urgency_known = known && !exam->blurred;
+  exam->urgency_known = known && !exam->blurred && c.assessment.impact == Impact::unassessed;
+  const bool is_hazard =
+      c.assessment.impact == Impact::stop && c.assessment.concerns.contains(Concern::hazard);
+  if (!is_hazard || m.level_ < Level{10} || (c.seen && !seen)) return;
+  ++exam->hazards;
+  exam->stopped |= exam->is(S::protocolled);
 }
 
 void Commands::operator()(const Cancel& c) {

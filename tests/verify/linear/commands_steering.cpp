@@ -70,6 +70,7 @@ void Commands::operator()(const ReviseProtocol& c) {
   state(*exam, bit(S::protocolled), {E::wrong_state});
   const Protocol* protocol = m.directory_.protocol(c.protocol);
   must(protocol, {E::unknown_protocol});
+  shown(*exam, c.revision);
   if (!done() || !protocol) return;
   exam->protocol = *protocol;
   ++exam->protocols;
@@ -124,7 +125,9 @@ void Commands::operator()(const AckChange& c) {
   Exam* exam = named(c.exam);
   if (!exam) return;
   of_his_house(*exam);
+  shown(*exam, c.revision);
   may(true, {E::stale, E::not_holder});
+  if (seen ? seen->code == E::ok : out.must.empty()) exam->stopped = false;
   may((exam->may & ended) != 0, {E::unknown_exam});
 }
 

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "messages/types/batch.hpp"
 #include "messages/types/exam_number.hpp"
 #include "messages/types/limits.hpp"
 #include "tests/verify/linear/commands.hpp"
@@ -381,6 +382,12 @@ bool Model::numbered(const Proposal& p, const Answer* seen, Prediction& out) {
     return false;
   }
   Session& s = found->second;
+  for (const BatchStep& step : p.follow_up.steps) {
+    Proposal added;
+    added.door = p.door;
+    added.command = command_of(step);
+    blur_named(added);
+  }
   if (s.blurred) return numbered_blurred(p, seen, s, out);
   const bool of_now = s.incarnation == p.incarnation;
   const auto past = s.past.find(p.request);
@@ -411,6 +418,12 @@ bool Model::numbered(const Proposal& p, const Answer* seen, Prediction& out) {
       out.duplicate_of = past->second.index;
     }
     return false;
+  }
+  // An order that its entry node completed from an outdated room leaves its number unused.
+  const bool may_be_outdated = !p.follow_up.lookups.empty() || !p.follow_up.memos.empty();
+  if (may_be_outdated && (!seen || seen->code == Errc::retry_from)) {
+    s.blurred = !seen;
+    return numbered_blurred(p, seen, s, out);
   }
   s.last = p.request;
   s.past[p.request] = {p.content_hash, index_};

@@ -121,6 +121,9 @@ class Model {
     bool urgency_known = true, images_maybe = false;
     std::uint32_t images = 0, expected = 0;  ///< at most received; said to come, 0: nobody said
     std::optional<Protocol> protocol;
+    std::uint32_t hazards = 0;   ///< that have surely stopped it (T44)
+    bool stopped = false;        ///< surely unacknowledged
+    bool stopped_maybe = false;  ///< at any time
     GroupId group, overflow;
     FedTime claimed_until, offered_at, received, first_image, ready, delivered, quiet_since;
     FedTime imaged;                    ///< when images were first said to have come

@@ -32,8 +32,7 @@ bool is_new_order(const Context& ctx, const OrderRecord& known, const OrderRecor
 /// A waiting order gets its own exam in any case, so that no patient is lost.
 bool is_other_patients(const Exam& shared, const Exam& local) {
   if (!is_another(shared.request.patient_key, local.request.patient_key)) return false;
-  return !is_final(local.state) || (!has_event(shared, EventKind::request_amended) &&
-                                    !has_event(local, EventKind::request_amended));
+  return !is_final(local.state) || (!was_amended(shared) && !was_amended(local));
 }
 
 /// The shared exam, open or closed, that has the same order; 0: none.

@@ -5,6 +5,7 @@
 
 #include "actors/core/room/late_reports.hpp"
 #include "actors/core/room/local_rules.hpp"
+#include "actors/core/room/order_changes.hpp"
 
 namespace vigie::room {
 namespace {
@@ -15,10 +16,11 @@ ReportId report_at(const Exam& exam, ReportVersion version) {
   return version && at != exam.reports.end() ? at->id : ReportId{};
 }
 
-bool is_next_version(const Exam& exam, const Exam& local, const Report& report) {
+bool is_next_version(const Context& ctx, const Exam& exam, const Exam& local,
+                     const Report& report) {
   if (!is_version(report.kind) || report.version != next_version(exam)) return false;
   if (report.kind == ReportKind::final_) {
-    return is_open(exam) && !is_other_exam(exam.request, local.request);
+    return is_open(exam) && !is_other_exam(ctx, exam, local);
   }
   const ReportVersion before = previous(report.version);
   return is_final(exam.state) && exam.reports.size() < limits::reports_per_exam &&
@@ -26,8 +28,14 @@ bool is_next_version(const Exam& exam, const Exam& local, const Report& report) 
          !is_another(exam.request.patient_key, local.request.patient_key);
 }
 
-/// The values whose change must be acknowledged.
-bool has_same_values(const Request& one, const Request& other) {
+/// The values whose change must be acknowledged. Some of a stop's concerns are only in the payload.
+bool has_same_values(const Exam& exam, const Exam& local) {
+  const Request &one = exam.request, &other = local.request;
+  constexpr Concerns outside_payload = Concerns::of(
+      Concern::side, Concern::procedure, Concern::modality, Concern::region, Concern::urgency);
+  if (!exam.stops.all.without(outside_payload).empty() &&
+      order_version(one) != order_version(other))
+    return false;
   return one.side == other.side && one.procedure == other.procedure &&
          one.modality == other.modality && one.region == other.region;
 }
@@ -37,8 +45,8 @@ bool has_same_values(const Request& one, const Request& other) {
 void join_known_changes(const Context& ctx, Exam& exam, const Exam& local, const Report& original,
                         const Report& report) {
   const bool was_changed = has_event(exam, EventKind::procedure_changed);
-  const bool is_missed = misses_change(local, original) ||
-                         (was_changed && !has_same_values(exam.request, local.request));
+  const bool is_missed =
+      misses_change(local, original) || (was_changed && !has_same_values(exam, local));
   if (is_missed == misses_change(exam, report)) return;
   const EventKind kind = is_missed ? EventKind::procedure_changed : EventKind::change_acked;
   add_to_timeline(exam, {ctx.index, report.at, is_missed ? PersonId{} : report.author, report.site,
@@ -50,8 +58,7 @@ void join_change_ack(Context& ctx, Exam& exam, const Arrival& arrival) {
   const Exam& local = arrival.exam;
   const ReportVersion newest = previous(next_version(exam));
   const bool is_acked = arrival.has_new(EventKind::change_acked) &&
-                        !has(local.flags, ExamFlag::unacked_change) &&
-                        has_same_values(exam.request, local.request);
+                        !has(local.flags, ExamFlag::unacked_change) && has_same_values(exam, local);
   if (!is_acked || !has(exam.flags, ExamFlag::unacked_change) || is_being_read(exam)) return;
   if (report_at(exam, newest) != report_at(local, newest)) return;
   TimelineItem ack;
@@ -60,7 +67,7 @@ void join_change_ack(Context& ctx, Exam& exam, const Arrival& arrival) {
   }
   ack.index = ctx.index;
   add_to_timeline(exam, ack);
-  set_flag(exam, ExamFlag::unacked_change, false);
+  clear_unacked(exam);
   close_task(ctx, exam, TaskKind::ack_change);
 }
 
@@ -80,8 +87,11 @@ void adopt_final(Context& ctx, Exam& exam, const Exam& local, Report report) {
   if (exam.decisions.empty()) exam.decisions = local.decisions;
   exam.reserved_for = {};
   exam.reserved_until = {};
-  if (has_same_values(exam.request, local.request) || has(local.flags, ExamFlag::unacked_change)) {
-    set_flag(exam, ExamFlag::unacked_change, has(local.flags, ExamFlag::unacked_change));
+  if (has(local.flags, ExamFlag::unacked_change)) {
+    set_flag(exam, ExamFlag::unacked_change, true);
+    exam.stops.unacked = exam.stops.unacked | local.stops.unacked;
+  } else if (has_same_values(exam, local)) {
+    clear_unacked(exam);
   }
   close_task(ctx, exam, TaskKind::call_technologist);
   close_task(ctx, exam, TaskKind::find_patient);
@@ -137,7 +147,7 @@ void join_reports(Context& ctx, Exam& exam, const Arrival& arrival) {
       return known.id == report.id &&
              (known.kind != ReportKind::preliminary || report.kind == ReportKind::preliminary);
     };
-    if (!is_next_version(exam, local, report)) {
+    if (!is_next_version(ctx, exam, local, report)) {
       if (std::ranges::none_of(exam.reports, is_same))
         keep_beside(ctx, exam, local, std::move(report));
       continue;

@@ -7,6 +7,7 @@
 
 #include "actors/core/room/imaging.hpp"
 #include "actors/core/room/local_rules.hpp"
+#include "actors/core/room/order_changes.hpp"
 
 namespace vigie::room {
 namespace {
@@ -18,22 +19,40 @@ void add_missing(std::vector<Item>& have, const std::vector<Item>& more, std::si
   }
 }
 
+/// How much the local room's changes of the order mattered, since the previous import.
+Assessment local_assessment(const Context& ctx, const Arrival& arrival) {
+  if (!levels::assesses_changes(ctx.level())) return {};
+  const bool is_quiet = !arrival.has_new(EventKind::request_amended) &&
+                        !arrival.has_new(EventKind::order_linked) &&
+                        !arrival.has_new(EventKind::procedure_changed) &&
+                        !arrival.has_new(EventKind::warning_received);
+  if (is_quiet) return {Impact::quiet};
+  const Concerns concerns = arrival.exam.stops.all;
+  return concerns.empty() ? Assessment{} : Assessment{Impact::stop, concerns};
+}
+
 void join_order(Context& ctx, Exam& exam, const Arrival& arrival) {
   const Exam& local = arrival.exam;
   const Bits128 theirs = order_version(local.request), ours = order_version(exam.request);
   if (theirs == ours || is_ended_unread(exam.state)) return;
   const Bits128 agreed = arrival.before ? arrival.before->order : local.local.shared_order;
-  const bool is_changed_there =
-      agreed ? theirs != agreed : has_event(local, EventKind::request_amended);
-  const bool is_changed_here =
-      agreed ? ours != agreed : has_event(exam, EventKind::request_amended);
+  const bool is_changed_there = agreed ? theirs != agreed : was_amended(local);
+  const bool is_changed_here = agreed ? ours != agreed : was_amended(exam);
   const bool has_same_patient =
       agreed || !is_another(exam.request.patient_key, local.request.patient_key);
-  if (is_changed_there && !is_changed_here && has_same_patient) {
-    return apply_changed_order(ctx, exam, local.request, {});
+  const Assessment there = local_assessment(ctx, arrival);
+  // A quiet change gives way to one that matters.
+  const bool is_quiet_here = there.impact == Impact::stop && !was_amended(exam) &&
+                             !has_event(exam, EventKind::order_linked) &&
+                             exam.request.patient_key == local.request.patient_key;
+  if (is_changed_there && (!is_changed_here || is_quiet_here) && has_same_patient) {
+    return apply_changed_order(ctx, exam, local.request, there);
   }
-  if (is_changed_there || (!is_changed_here && is_other_exam(exam.request, local.request))) {
+  const bool differs = is_other_exam(ctx, exam, local);
+  if (is_changed_there ? there.impact != Impact::quiet || differs : !is_changed_here && differs) {
     open_conflict(ctx, exam, "la demande diffère de celle reçue en autonomie : appeler l'hôpital");
+    if (there.impact == Impact::stop)
+      stop_exam(ctx, exam, there.concerns | Concerns::of(Concern::set_aside));
   }
 }
 
@@ -42,7 +61,8 @@ void join_history(Context& ctx, Exam& exam, const Arrival& arrival) {
   for (TimelineItem item : local.timeline) {
     if (arrival.before && item.index <= arrival.before->revision) continue;
     // The shared exam has its own record of each change. See join_known_changes().
-    if (is_event(item, EventKind::procedure_changed) || is_event(item, EventKind::change_acked))
+    if (is_event(item, EventKind::procedure_changed) ||
+        is_event(item, EventKind::warning_received) || is_event(item, EventKind::change_acked))
       continue;
     item.index = ctx.index;
     add_to_timeline(exam, item);
@@ -93,6 +113,10 @@ void join_protocol(Context& ctx, Exam& exam, const Arrival& arrival) {
   } else {
     enter(ctx, exam, ExamState::protocolled);
   }
+  // The local regulator did not know what only the shared room was told.
+  const bool has_same_order = order_version(exam.request) == order_version(local.request);
+  mark_shown(exam);
+  stop_exam(ctx, exam, local.stops.unacked | (has_same_order ? Concerns{} : exam.stops.all));
 }
 
 bool has_rejected(const Exam& exam, const std::string& uid) {
@@ -270,12 +294,22 @@ void join_tasks(Context& ctx, Exam& exam, const Arrival& arrival) {
         (task.kind == TaskKind::phone_preliminary && exam.state == ExamState::validated);
     if (is_carried) open_task(ctx, exam, task.kind, ctx.rules().task);
   }
+  if (has_task(local, TaskKind::review_change))
+    exam.stops.unreviewed = exam.stops.unreviewed | local.stops.unreviewed;
 }
 
 }  // namespace
 
-bool is_other_exam(const Request& one, const Request& other) {
-  const bool names_procedures = !one.procedure.empty() && !other.procedure.empty();
+bool was_amended(const Exam& exam) {
+  return has_event(exam, EventKind::request_amended) || !exam.stops.all.empty();
+}
+
+bool is_other_exam(const Context& ctx, const Exam& exam, const Exam& local) {
+  const Request &one = exam.request, &other = local.request;
+  // A copy and its original that only changed quietly have two names for one procedure.
+  const bool is_recoded = levels::assesses_changes(ctx.level()) && local.local.shared &&
+                          !was_amended(exam) && !was_amended(local);
+  const bool names_procedures = !one.procedure.empty() && !other.procedure.empty() && !is_recoded;
   const bool names_modalities =
       one.modality != Modality::unknown && other.modality != Modality::unknown;
   return is_another(one.patient_key, other.patient_key) || one.side != other.side ||

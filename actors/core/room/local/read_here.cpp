@@ -4,6 +4,7 @@
 
 #include "actors/core/room/imaging.hpp"
 #include "actors/core/room/local_rules.hpp"
+#include "actors/core/room/order_changes.hpp"
 
 namespace vigie::room {
 namespace {
@@ -55,7 +56,12 @@ Exam& insert_copy(Context& ctx, Exam exam, const OrderRecord& order) {
   exam.excluded.clear();
   exam.critical.clear();
   exam.cancel_asked_at = {};
-  std::erase_if(exam.tasks, [](const Task& task) { return task.kind != TaskKind::identity; });
+  std::erase_if(exam.tasks, [&](const Task& task) {
+    const bool is_review =
+        task.kind == TaskKind::review_change && levels::assesses_changes(ctx.level());
+    return task.kind != TaskKind::identity && !is_review;
+  });
+  exam.stops.all = {};
   set_flag(exam, ExamFlag::late_report | ExamFlag::critical | ExamFlag::cancel_asked, false);
   set_flag(exam, ExamFlag::reader_regulated | ExamFlag::read_twice, false);
   set_flag(exam, ExamFlag::goes_preliminary, true);
@@ -66,7 +72,8 @@ Exam& insert_copy(Context& ctx, Exam exam, const OrderRecord& order) {
   }
   register_arrived_order(ctx, exam, order);
   // The copy has no history, but its report must warn of a change that nobody acknowledges.
-  if (has(exam.flags, ExamFlag::unacked_change)) add_item(ctx, exam, EventKind::procedure_changed);
+  if (has(exam.flags, ExamFlag::unacked_change))
+    add_item(ctx, exam, timeline_kind_of(exam.stops.unacked));
   return insert_arrived(ctx, std::move(exam));
 }
 

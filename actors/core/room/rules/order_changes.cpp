@@ -77,8 +77,7 @@ std::string note_concerns(Context& ctx, Exam& exam, Concerns concerns,
 /// A more urgent exam is not delayed, and the author of a signed report can only act on the report.
 bool needs_acknowledgement(const Exam& exam, Concerns concerns) {
   if (is_final(exam.state)) return !(concerns & bearing_on_report).empty();
-  return !concerns.without(Concerns::of(Concern::urgency, Concern::set_aside)).empty() ||
-         !concerns.contains(Concern::urgency);
+  return concerns.without(Concerns::of(Concern::set_aside)) != Concerns::of(Concern::urgency);
 }
 
 void require_acknowledgement(Context& ctx, Exam& exam, Concerns concerns, std::string names) {
@@ -88,6 +87,15 @@ void require_acknowledgement(Context& ctx, Exam& exam, Concerns concerns, std::s
   event.card = card_of(exam);
   event.session = responsible_reader(ctx.state, exam);
   if (is_final(exam.state)) open_task(ctx, exam, TaskKind::ack_change, ctx.rules().task);
+}
+
+/// Each stop alerts the regulators, also while the task of an earlier one is open.
+void request_review(Context& ctx, Exam& exam) {
+  constexpr TaskKind task = TaskKind::review_change;
+  if (has_task(exam, task) && levels::assesses_changes(ctx.level())) {
+    mention(ctx, exam, EventKind::task_opened, std::string(name_of(task))).card = card_of(exam);
+  }
+  open_task(ctx, exam, task, ctx.rules().task);
 }
 
 void raise_stop(Context& ctx, Exam& exam, Concerns concerns,
@@ -104,7 +112,7 @@ void raise_stop(Context& ctx, Exam& exam, Concerns concerns,
                          static_cast<std::uint8_t>(timeline_kind_of(concerns))});
   if (needs_acknowledgement(exam, concerns))
     require_acknowledgement(ctx, exam, concerns, std::move(names));
-  if (!exam.parent) open_task(ctx, exam, TaskKind::review_change, ctx.rules().task);
+  if (!exam.parent) request_review(ctx, exam);
 }
 
 /// Without an assessment, every changed value stops the exam.
@@ -189,7 +197,7 @@ void stop_if_unreviewed(Context& ctx, Exam& exam) { stop_exam(ctx, exam, exam.st
 void ask_review_if_needed(Context& ctx, Exam& exam) {
   if ((exam.stops.unreviewed & needing_a_call).empty() || has(exam.flags, ExamFlag::announced))
     return;
-  open_task(ctx, exam, TaskKind::review_change, ctx.rules().task);
+  request_review(ctx, exam);
 }
 
 void mark_shown(Exam& exam) {

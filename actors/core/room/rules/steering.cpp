@@ -356,6 +356,7 @@ Answer on_bypass(Context& ctx, const Bypass& command) {
   close_task(ctx, exam, TaskKind::find_patient);
   note(ctx, exam, EventKind::exam_bypassed, command.reason);
   record(ctx, exam, EventKind::exam_bypassed).card = card_of(exam);
+  mark_shown(exam);
   make_ready(ctx, exam);
   return done(exam);
 }

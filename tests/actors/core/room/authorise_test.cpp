@@ -83,6 +83,9 @@ std::vector<Row> table() {
       {"PublishRoster", PublishRoster{}, "lh"},
       {"SetObjection", SetObjection{}, "u"},
       {"Batch", Batch{}, "N"},
+      {"Remember", Remember{}, "N"},
+      {"NoteRefusedOrder", NoteRefusedOrder{}, "N"},
+      {"ClearRefusedOrders", ClearRefusedOrders{}, "rahN"},
   };
 }
 

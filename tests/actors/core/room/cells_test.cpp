@@ -228,6 +228,18 @@ const std::map<std::string, Make>& commands() {
        [](Scene& s) {
          return AcquisitionStarted{{s.exam, {}}};
        }},
+      {"stopped_start",
+       [](Scene& s) {
+         return AcquisitionStarted{{s.exam, {}}};
+       }},
+      {"stopped_accept",
+       [](Scene& s) {
+         return Accept{.exam = s.exam, .relevance = "R1", .protocol = "TDM v1", .revision = 1};
+       }},
+      {"stopped_ack",
+       [](Scene& s) {
+         return AckChange{{s.exam, {}}, {}, {}, {}, 2};
+       }},
       {"images_progress",
        [](Scene& s) {
          return ImagesProgress{{s.exam, {}}, 200, 0};
@@ -400,6 +412,10 @@ std::string outcome(const std::string& command, const std::string& role, const s
     corrected.side = Side::left;
     scene.night.node(marseille, Amend{corrected, "MSG-4"});
   }
+  if (command.starts_with("stopped_")) {
+    const Assessment hazard{Impact::stop, Concerns::of(Concern::hazard)};
+    scene.night.node(marseille, Amend{scene.night.request("A1"), "MSG-4", false, 0, hazard});
+  }
   if (command == "close_phone_task") {
     scene.actor("regulator").say(SetUrgency{{scene.exam, {}}, Urgency::p1, "worse"});
     scene.night.node(lyon, SiteContact{marseille, {1}, false});
@@ -472,15 +488,36 @@ TEST(Cells, EveryStateAndEveryCommandAboutAnExamIsWalked) {
     walked.insert(std::string(name_of(make(scene))));
   }
   // About sessions, centres, time, the directory: no exam is named.
-  const std::set<std::string> other = {"unknown",        "attach",          "detach",
-                                       "set_reader",     "expire_session",  "site_contact",
-                                       "tick",           "checkpoint",      "clock_correction",
-                                       "set_level",      "apply_directory", "change_site",
-                                       "take_duty",      "offer_duty",      "set_site",
-                                       "set_away",       "set_shift",       "reader_contact",
-                                       "rotate_key",     "change_key",      "move_site",
-                                       "witness_audit",  "store_account",   "skip_exam_numbers",
-                                       "publish_roster", "set_objection",   "found_local_room"};
+  const std::set<std::string> other = {"unknown",
+                                       "attach",
+                                       "detach",
+                                       "set_reader",
+                                       "expire_session",
+                                       "site_contact",
+                                       "tick",
+                                       "checkpoint",
+                                       "clock_correction",
+                                       "set_level",
+                                       "apply_directory",
+                                       "change_site",
+                                       "take_duty",
+                                       "offer_duty",
+                                       "set_site",
+                                       "set_away",
+                                       "set_shift",
+                                       "reader_contact",
+                                       "rotate_key",
+                                       "change_key",
+                                       "move_site",
+                                       "witness_audit",
+                                       "store_account",
+                                       "skip_exam_numbers",
+                                       "publish_roster",
+                                       "set_objection",
+                                       "found_local_room",
+                                       "remember",
+                                       "note_refused_order",
+                                       "clear_refused_orders"};
   // Walked in local_room_test.cpp, import_test.cpp and batch_test.cpp.
   const std::set<std::string> of_many = {"move_exams", "import_exams", "remove_exams", "batch"};
   EXPECT_EQ(walked.size() + other.size() + of_many.size(), std::variant_size_v<Command>);

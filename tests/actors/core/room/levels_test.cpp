@@ -430,5 +430,76 @@ TEST(Levels, KeysChangeFromTheSeventhOn) {
   }
 }
 
+TEST(Levels, FromTenOnACorrectionKeepsTheCriticalMarkUnlessItsAuthorDropsIt) {
+  for (const Level level : {Level{9}, Level{10}}) {
+    Night night(three_centres(), level);
+    Actor& anne = night.read(p_anne);
+    const ExamId exam = night.being_read("A1", anne);
+    anne.say(Sign{exam, night.exam(exam).epoch, {1}, "embolie droite", "EP"});
+    const auto mark_after = [&](std::uint64_t id, ReportKind kind, bool drops) {
+      night.requester().say(AckCritical{{exam, {}}});
+      EXPECT_EQ(anne.say(ReviseReport{exam, {id}, kind, "gauche", {}, drops}).code, Errc::ok);
+      const Exam& revised = night.exam(exam);
+      EXPECT_NE(has_task(revised, TaskKind::critical_result),
+                revised.reports.back().critical.empty());
+      return revised.reports.back().critical;
+    };
+    EXPECT_EQ(mark_after(2, ReportKind::addendum, false), "");
+    EXPECT_EQ(mark_after(3, ReportKind::correction, false), level == Level{10} ? "EP" : "");
+    EXPECT_EQ(mark_after(4, ReportKind::correction, true), "");
+    EXPECT_EQ(mark_after(5, ReportKind::correction, false), "");
+  }
+}
+
+TEST(Levels, FromTenOnQuestionsAndPhonedResultsTakeAParagraph) {
+  for (const Level level : {Level{9}, Level{10}}) {
+    for (const std::size_t bytes : {128, 129, 1024, 1025}) {
+      Night night(three_centres(), level);
+      const ExamId ready = night.ready("A1"), claimed = night.submit("A2");
+      night.regulator().claim(claimed);
+      const std::string text(bytes, 'x');
+      const Command commands[] = {AskInfo{claimed, text}, TellResult{ready, "urgentiste", text},
+                                  AskRead{ready, Purpose::opinion, {}, {}, {}, false, text}};
+      for (const Command& command : commands) {
+        EXPECT_EQ(night.regulator().say(command).code == Errc::ok,
+                  bytes <= (level == Level{10} ? 1024u : 128u));
+      }
+      // An older node cannot decode these two, so they must not reach its log.
+      EXPECT_EQ(!check_level(commands[1], level), level == Level{9} && bytes > 128);
+      EXPECT_EQ(!check_level(commands[2], level), level == Level{9} && bytes > 128);
+    }
+  }
+}
+
+TEST(Levels, FromTenOnAMissedOfferIsKnownUntilTheReaderSetsAMode) {
+  for (const Level level : {Level{9}, Level{10}}) {
+    Night night(three_centres(), level);
+    Actor& anne = night.read(p_anne);
+    anne.free();
+    night.ready("A1");
+    night.wait(1_min);
+    EXPECT_EQ(night.said(EventKind::reader_changed)->missed_offer, level == Level{10});
+    anne.attach(lyon, {2});
+    EXPECT_EQ(night.said(EventKind::session_attached)->missed_offer, level == Level{10});
+    anne.away();
+    EXPECT_FALSE(anne.record().missed_offer);
+  }
+}
+
+TEST(Levels, InjectionsNeedTenAndSurviveAnOlderClientsDirectory) {
+  Directory stated = three_centres();
+  stated.protocols.front().injection = Injection::yes;
+  const auto has_it_after = [](Night& night, Directory directory, bool is_older) {
+    directory.version = night.room.directory().version + 1;
+    EXPECT_EQ(night.node(lyon, ApplyDirectory{directory, false, {}, is_older}).code, Errc::ok);
+    return needs_level_10(night.room.directory());
+  };
+  Night older(three_centres(), Level{9}), night(stated);
+  EXPECT_FALSE(check_level(stated, Level{9}));
+  EXPECT_FALSE(has_it_after(older, stated, false));
+  EXPECT_TRUE(has_it_after(night, three_centres(), true));
+  EXPECT_FALSE(has_it_after(night, three_centres(), false));
+}
+
 }  // namespace
 }  // namespace vigie::room::test

@@ -173,7 +173,12 @@ class Driver {
       case 4:
         return submit();
       case 5:
-        return Amend{request(), "M"};
+        return Amend{
+            request(),
+            "M",
+            false,
+            0,
+            {static_cast<Impact>(below(4)), Concerns::of(static_cast<Concern>(below(14)))}};
       case 6:
       case 7:
         return AcquisitionComplete{

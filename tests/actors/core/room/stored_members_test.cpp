@@ -94,7 +94,8 @@ struct NotJoined {
             &x.claimed_until, &x.offered_until, &x.images_expected,
             // Rules join these, only for certain values or together with other members.
             &x.state, &x.held_from, &x.flags, &x.urgency, &x.reader, &x.excluded, &x.critical,
-            &x.cancel_asked_at, &x.children, &x.tasks, &x.deliveries, &x.delivered_at, &x.local};
+            &x.cancel_asked_at, &x.children, &x.tasks, &x.deliveries, &x.delivered_at, &x.local,
+            &x.stops};
   }
   static Members of(const Request& x) {
     return {// A change of an order never changes these.

@@ -1,0 +1,57 @@
+// What an HL7 listener proposes from level 10 on: assessed changes, memos and refused orders. And
+// an assistant who answers them, sometimes from an outdated screen.
+#include "tests/sim/periodic_caller.hpp"
+
+namespace vigie::sim {
+namespace {
+
+class ChangeAssistant final : public PeriodicCaller {
+ public:
+  explicit ChangeAssistant(Town& town)
+      : PeriodicCaller(town, Role::assistant, person_change_assistant, {1}, 10 * second) {}
+
+ private:
+  void act(const room::Room& room) override {
+    if (room.level() < Level{10}) return;
+    if (chance_.percent(30)) return remember(room);
+    const std::vector<ExamId> open = town_.tracks.board().open();
+    const Exam* exam = open.empty() ? nullptr : room.state().exams().find(chance_.one_of(open));
+    // The checks of local rooms follow every message about the feed hospitals' orders.
+    if (exam && !exam->parent && exam->request.establishment.value < feed_hospital) change(*exam);
+  }
+
+  void change(const Exam& exam) {
+    Amend amend{exam.request, "XO"};
+    amend.request.patient_key = {};
+    amend.request.flags = ExamFlag::none;
+    const auto concern =
+        chance_.percent(50) ? Concern::hazard : static_cast<Concern>(chance_.below(14));
+    amend.assessment.add(chance_.percent(30) ? Impact::quiet : Impact::stop, concern);
+    const std::uint32_t revision = exam.stops.revision() + (chance_.percent(70) ? 1 : 0);
+    town_.centre(caller_.door())
+        .propose(amend, [this, id = exam.id, revision](const Answer& answer) {
+          if (answer.code != Errc::ok) return;
+          if (chance_.percent(70)) caller_.send(AckChange{{id, {}}, {}, {}, {}, revision});
+          caller_.send(AcquisitionStarted{{id, {}}});
+        });
+  }
+
+  void remember(const room::Room& room) {
+    const EstablishmentId hospital{person_hospital};
+    const std::uint64_t subject = 1 + chance_.below(8);
+    if (chance_.percent(40)) return caller_.send(ClearRefusedOrders{hospital, 0, room.applied()});
+    Remember memo{{hospital, MemoKind::patient, {subject, 0}}};
+    if (chance_.percent(80)) memo.payloads = {"CANARY-memo Jean Dupont"};
+    const NoteRefusedOrder refusal{hospital, subject, chance_.draw(), "ris", "M", "A1", "refused"};
+    town_.centre(caller_.door())
+        .propose(chance_.percent(50) ? Command(memo) : Command(refusal), [](const Answer&) {});
+  }
+};
+
+}  // namespace
+
+std::unique_ptr<Person> make_change_assistant(Town& town) {
+  return std::make_unique<ChangeAssistant>(town);
+}
+
+}  // namespace vigie::sim
