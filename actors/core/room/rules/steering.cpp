@@ -153,7 +153,8 @@ void ask_cancel(Context& ctx, Exam& exam, const std::string& reason) {
   exam.cancel_asked_at = ctx.at;
   note(ctx, exam, EventKind::cancel_asked, reason);
   Event& event = record(ctx, exam, EventKind::cancel_asked, reason);
-  event.session = in_hand_of(exam);
+  event.session = levels::assesses_changes(ctx.level()) ? responsible_reader(ctx.state, exam)
+                                                        : in_hand_of(exam);
   event.card = card_of(exam);
 }
 
