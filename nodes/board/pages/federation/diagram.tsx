@@ -19,12 +19,11 @@ import {
   type Place,
   type Point,
 } from './geometry';
-import {centreName, centreStatus, readerCount} from './status';
+import {centreStatus, readerCount} from './status';
 
 const READER_KINDS = ['busy', 'free', 'paused'] as const;
-const STAR = 'M0-5.2 1.5-1.8 5.1-1.5 2.4.9 3.2 4.5 0 2.6-3.2 4.5-2.4.9-5.1-1.5-1.5-1.8Z';
 
-function CentreLabel({place, lines}: {place: Place; lines: [string, string, string]}) {
+function CentreLabel({place, lines}: {place: Place; lines: [string, string]}) {
   const {label, anchor} = place;
   const x = label.left + label.width * {start: 0, middle: 0.5, end: 1}[anchor];
   return (
@@ -34,9 +33,6 @@ function CentreLabel({place, lines}: {place: Place; lines: [string, string, stri
       </text>
       <text className="centre-state" y={32}>
         {fitted(lines[1], label.width, 12)}
-      </text>
-      <text className="centre-link" y={48}>
-        {fitted(lines[2], label.width, 12)}
       </text>
     </g>
   );
@@ -75,21 +71,8 @@ function Centre({state, centre, place, radius}: CentreProps) {
             {tr(readers ? 'federation_busy_of' : 'federation_no_reader')}
           </text>
         )}
-        {status.isLeader && (
-          <g className="centre-leader" transform={`translate(${-radius * 0.74} ${-radius * 0.74})`}>
-            <circle r={10} />
-            <path d={STAR} />
-          </g>
-        )}
       </g>
-      <CentreLabel
-        place={place}
-        lines={[
-          status.name,
-          status.text + (status.isLeader && place.label.width > 170 ? ' · ' + tr('federation_leader') : ''),
-          status.link,
-        ]}
-      />
+      <CentreLabel place={place} lines={[status.name, status.text]} />
     </g>
   );
 }
@@ -241,14 +224,8 @@ function Legend({state}: {state: FederationState}) {
             {tr('federation_key_' + kind)}
           </li>
         ))}
-        <li>
-          <svg className="key-star" viewBox="-6 -6 12 12">
-            <path d={STAR} />
-          </svg>
-          {tr('federation_key_leader')}
-        </li>
       </ul>
-      <p>{tr('federation_note', centreName(state, state.served_by))}</p>
+      <p>{tr('federation_note')}</p>
     </div>
   );
 }

@@ -31,7 +31,7 @@ export interface Layout {
 /** A cubic Bézier curve. */
 export type Curve = [Point, Point, Point, Point];
 
-const LABEL_HEIGHT = 52;
+const LABEL_HEIGHT = 38;
 export const BADGE_HEIGHT = 22;
 const NARROW = 620;
 const GAP = 10;
