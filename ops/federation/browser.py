@@ -15,7 +15,8 @@ HEADLESS_SHELL = "/usr/lib/chromium/chromium-headless-shell"
 
 
 class Browser:
-    def __init__(self, width: int = 1280, height: int = 900, trusted_key: str = "", full: bool = False):
+    def __init__(self, width: int = 1280, height: int = 900, trusted_key: str = "", full: bool = False,
+                 language: str = "fr"):
         """@param trusted_key SHA-256, in base64, of the public key of a test server's certificate.
         @param full The whole browser, as with VIGIE_BROWSER=full. The default is Chromium's headless shell,
           which has the same engine and takes less than half the CPU time, but has no notifications."""
@@ -25,6 +26,7 @@ class Browser:
         for word in QUIET:
             options.add_argument(word)
         options.add_argument("--force-prefers-reduced-motion")  # without a GPU, animations take a whole core
+        options.add_argument("--accept-lang=" + language)
         if trusted_key:
             options.add_argument("--ignore-certificate-errors-spki-list=" + trusted_key)
         if os.geteuid() == 0:

@@ -174,20 +174,21 @@ class ReaderScreen(board_test.Web):
         page = self.use_full_browser()
         page.driver.execute_cdp_cmd("Browser.grantPermissions", {"permissions": ["notifications"]})
         page.driver.refresh()
-        page.reads_in("sound-blocked", "LE SON EST BLOQUÉ")
+        page.reads_in("sound-blocked", "activer le son")
         page.run("""window.notified = [];
                     window.Notification = class extends Notification {
                       constructor(...all) { super(...all); notified.push(all); } };""")
         self.api(READER).do("set_reader", mode="free")
         self.order("SILENCE")
         page.wait("the tab's title", lambda: "Examen proposé" in page.driver.title)
+        page.reads_in("sound-missed", "N’A PAS SONNÉ")
         page.snapshot("offer")
         notified = json.dumps(page.run("return notified"), ensure_ascii=False)
         self.assertIn("Examen proposé P2", notified)
         self.assertNotIn("SILENCE", notified + page.driver.title)
         self.assertIn("vigie.screen", json.dumps(page.wait_for("navigator.locks.query()")["held"]))
         page.press("Accepter")
-        page.wait("the banner to go", lambda: not page.has("[data-region=sound-blocked]"))
+        page.wait("the banner to go", lambda: not page.has("[data-region^=sound-]"))
         page.wait("the title to be calm", lambda: "proposé" not in page.driver.title)
 
     def test_a_dialogs_text_stays_with_its_exam(self):

@@ -6,7 +6,7 @@ import {useEffect, useRef, useState, type ReactNode} from 'react';
 
 import {useAlarmTitles} from '../common/alarms';
 import {useKeys} from '../common/keys';
-import {language, setLanguage, tr} from '../common/labels';
+import {switchLanguage, tr} from '../common/labels';
 import {call} from '../common/link';
 import type {Json} from '../common/types';
 import {Button, Field, Trouble, useAction} from '../design/controls';
@@ -134,7 +134,7 @@ export function LogIn({onIn, pending, problem}: {onIn: () => void; pending?: Pen
     );
   };
   const otherLanguage = () => {
-    setLanguage(language() === 'fr' ? 'en' : 'fr');
+    switchLanguage();
     setStep({...step});
   };
   return (

@@ -44,9 +44,10 @@ const words: {[key: string]: Word} = {
   unreachable: ['Le tableau ne répond pas. Réessayez.', 'The board is not responding. Try again.'],
 
   // Alarms.
-  sound_blocked: [
-    'LE SON EST BLOQUÉ par le navigateur : rien ne sonnera. Cliquez sur la page pour l’activer.',
-    'SOUND IS BLOCKED by the browser: nothing will ring. Click on the page to enable it.',
+  sound_blocked: ['Cliquez sur la page pour activer le son.', 'Click on the page to turn sound on.'],
+  sound_missed: [
+    'UNE ALERTE N’A PAS SONNÉ : le navigateur bloque le son. Cliquez sur la page pour l’activer.',
+    'AN ALERT DID NOT SOUND: the browser blocks sound. Click on the page to turn it on.',
   ],
   notifications_default: ['Activer les notifications', 'Enable notifications'],
   notifications_denied: ['notifications bloquées', 'notifications blocked'],
@@ -159,13 +160,31 @@ export function emphasised(group: string, emphasis: 'warning' | 'safety') {
   return Object.keys(names).filter((name) => names[name].emphasis === emphasis);
 }
 
-export function language(): 'fr' | 'en' {
-  return globalThis.localStorage?.getItem('vigie.language') === 'en' ? 'en' : 'fr';
+type Language = 'fr' | 'en';
+
+/** The first of these language tags that the board has; English if it has none. */
+export function firstLanguage(tags: readonly (string | null | undefined)[]): Language {
+  const known = tags.map((tag) => /^(fr|en)\b/i.exec(tag ?? '')?.[1].toLowerCase()).find(Boolean);
+  return known === 'fr' ? 'fr' : 'en';
 }
 
-export function setLanguage(wanted: 'fr' | 'en') {
-  localStorage.setItem('vigie.language', wanted);
-  document.documentElement.lang = wanted;
+/** The user's choice, else the browser's. Earlier releases stored the choice in localStorage. */
+function wantedLanguage() {
+  const chosen = /(?:^|; )vigie-language=(\w+)/.exec(document.cookie)?.[1];
+  return firstLanguage([chosen, localStorage.getItem('vigie.language'), ...navigator.languages]);
+}
+
+let pageLanguage: Language = typeof document === 'undefined' ? 'fr' : wantedLanguage();
+
+export function language(): Language {
+  return pageLanguage;
+}
+
+/** The choice is a cookie, which all boards of a host share. The caller redraws the page. */
+export function switchLanguage() {
+  pageLanguage = pageLanguage === 'fr' ? 'en' : 'fr';
+  document.cookie = `vigie-language=${pageLanguage}; Path=/; SameSite=Lax; Max-Age=${400 * 86400}`;
+  document.documentElement.lang = pageLanguage;
 }
 
 /** @param about fills {0}, {1}... */

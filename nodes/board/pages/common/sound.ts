@@ -6,9 +6,13 @@ import {Signal, useSignal} from './signal';
 const audio = new AudioContext();
 const stateChanged = new Signal();
 let timer = 0;
+let wasMissed = false;
 
 const isBlocked = () => audio.state !== 'running';
-audio.onstatechange = () => stateChanged.emit();
+audio.onstatechange = () => {
+  if (!isBlocked()) wasMissed = false;
+  stateChanged.emit();
+};
 for (const kind of ['keydown', 'click']) {
   addEventListener(
     kind,
@@ -19,9 +23,16 @@ for (const kind of ['keydown', 'click']) {
   );
 }
 
-export function useIsSoundBlocked() {
+/** The user has just opened the page, and sees its alarms. A reload can happen unattended. */
+function isJustOpened() {
+  const [load] = performance.getEntriesByType('navigation') as PerformanceNavigationTiming[];
+  return load?.type === 'navigate' && !document.hidden && performance.now() < 30_000;
+}
+
+/** @returns missed: blocked, and an alarm should have sounded */
+export function useSoundState() {
   useSignal(stateChanged);
-  return isBlocked();
+  return !isBlocked() ? 'on' : wasMissed ? 'missed' : 'blocked';
 }
 
 /**
@@ -29,7 +40,11 @@ export function useIsSoundBlocked() {
  * @param at seconds from now
  */
 function tone(pitch: number, at: number, length: number) {
-  if (isBlocked()) return; // queued tones would all play at once later
+  if (isBlocked()) {
+    wasMissed ||= !isJustOpened();
+    stateChanged.emit();
+    return; // queued tones would all play at once later
+  }
   const wave = audio.createOscillator();
   const volume = audio.createGain();
   const begin = audio.currentTime + at;

@@ -13,22 +13,39 @@ import {Locked, LogIn} from '../account/login';
 import {returnFromProvider, type Pending} from '../account/second_factor';
 import {useAddress} from '../common/address';
 import {setScreenTitle, useAlarm} from '../common/alarms';
-import {language, setLanguage, tr} from '../common/labels';
+import {language, tr} from '../common/labels';
 import {onAccessChanged} from '../common/link';
-import {useIsSoundBlocked} from '../common/sound';
+import {useSoundState} from '../common/sound';
 import type {Me} from '../common/types';
 import {followTheme} from '../design/theme';
 import {Wall} from '../federation/wall';
-import {screens} from './sections';
+import {StartPage} from '../start/start';
 import {identify, logOut, pagePerson, root, startAfresh} from './session';
 import {Workspace} from './workspace';
 
+/** The roles that work waits for. The others only watch. */
+const alertedRoles = [
+  'reader',
+  'regulator',
+  'assistant',
+  'requester',
+  'technologist',
+  'duty_head',
+  'site_lead',
+];
+
 /** It floats and lets clicks through: the click that removes it must not move the page. */
-function SoundBanner() {
-  if (!useIsSoundBlocked()) return null;
+function SoundPrompt({me}: {me: Me}) {
+  const state = useSoundState();
+  const isMissed = state === 'missed';
+  if (state === 'on' || (!isMissed && !me.roles.some((role) => alertedRoles.includes(role)))) return null;
   return (
-    <div className="banner floating" role="alert" data-region="sound-blocked">
-      {tr('sound_blocked')}
+    <div
+      key={state}
+      className={isMissed ? 'banner floating' : 'sound-prompt'}
+      role={isMissed ? 'alert' : 'status'}
+      data-region={'sound-' + state}>
+      {tr('sound_' + state)}
     </div>
   );
 }
@@ -75,7 +92,8 @@ function Board() {
     if (!me) setScreenTitle('Vigie');
   }, [me]);
   useAlarm(code === 'log_in' && pagePerson ? tr('logged_out') : '', 'once');
-  const {section, query} = useAddress();
+  const {section, item, query} = useAddress();
+  if (section === 'start' && !code) return <StartPage secret={item} />;
   // The wall display has no patient data, so it stays visible while the login is locked.
   if (section === 'federation' && query.wall && ['', 'locked'].includes(code)) return <Wall />;
   return (
@@ -90,13 +108,13 @@ function Board() {
       {(hasFailed || code === 'loading') && (
         <p className="empty">{tr(hasFailed ? 'unreachable' : 'loading')}</p>
       )}
-      {me?.roles.some((role) => screens.get(role)) && <SoundBanner />}
+      {me && <SoundPrompt me={me} />}
     </>
   );
 }
 
 // The browser's Back button must not revive a page that was left, with what it showed.
 addEventListener('pageshow', (event) => event.persisted && startAfresh());
-setLanguage(language());
+document.documentElement.lang = language();
 followTheme();
 root.render(<Board />);

@@ -6,7 +6,7 @@ import {AccountDialog, FallbackBanner} from '../account/account';
 import {href} from '../common/address';
 import {notificationPermission} from '../common/alarms';
 import {keySettings, knownKeys} from '../common/keys';
-import {addTexts, language, placeName, setLanguage, tr} from '../common/labels';
+import {addTexts, language, placeName, switchLanguage, tr} from '../common/labels';
 import {call, type Link} from '../common/link';
 import {useTicks} from '../common/queries';
 import {clock} from '../common/time';
@@ -36,7 +36,7 @@ function Menu({isReader, onClose, onAccount}: MenuProps) {
   };
   const [state, run] = useAction();
   const otherLanguage = () => {
-    setLanguage(language() === 'fr' ? 'en' : 'fr');
+    switchLanguage();
     location.reload();
   };
   const lock = () => {
