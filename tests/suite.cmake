@@ -141,7 +141,8 @@ vigie_script_test(ops/tiers ops/tiers_test.py e2e 60 RUNS ${test_programs})
 
 # These wait for more than half of their time, so two of them share a processor.
 set_tests_properties(contract contract/faults e2e/alone e2e/audit e2e/backup e2e/board e2e/board_people e2e/desks
-                     e2e/directory e2e/erasure e2e/feed e2e/hl7_results e2e/in_service e2e/keys e2e/login e2e/notify
+                     e2e/directory e2e/erasure e2e/feed e2e/hl7_filing
+                     e2e/hl7_results e2e/in_service e2e/keys e2e/login e2e/notify
                      e2e/pacs e2e/pacs_qido e2e/privacy_defaults e2e/rejoin e2e/roster e2e/tls e2e/token e2e/typing
                      nodes/site ops/readme PROPERTIES PROCESSORS 1)
 # Only `ops/check full` runs the tests with the label long. ops/test runs all the others.

@@ -18,14 +18,19 @@ constexpr auto before_next_try = std::chrono::seconds(1);
 /// By the number that people have: an outage is explained exam by exam. What the hospital said may
 /// name a patient, so it is not told here.
 void log_outcome(const DeliveryJob& job, SendOutcome outcome) {
-  if (outcome == SendOutcome::withdrawn) return;
+  if (outcome == SendOutcome::withdrawn || outcome == SendOutcome::unwanted) return;
   const bool is_there = outcome == SendOutcome::delivered;
   const auto level = is_there ? telemetry::log_info : telemetry::log_warning;
   const char* delivered = job.version ? "report_delivered" : "ending_delivered";
   const char* not_delivered = job.version ? "report_not_delivered" : "ending_not_delivered";
+  const bool is_preliminary = job.version == preliminary_version;
+  if (is_preliminary) {
+    delivered = "preliminary_delivered";
+    not_delivered = "preliminary_not_delivered";
+  }
   level(is_there ? delivered : not_delivered,
         {{"exam", job.exam_number},
-         {"version", job.version},
+         {"version", is_preliminary ? ReportVersion{} : job.version},
          {"feed", job.feed},
          {"why", is_there                               ? "acknowledged"
                  : outcome == SendOutcome::unknown_feed ? "no such feed here"

@@ -30,6 +30,7 @@ bool ReaderView::wants(const Event& event) {
     case EventKind::order_linked:
     case EventKind::child_read:
     case EventKind::report_overdue:
+    case EventKind::delivery_failed:
     case EventKind::ai_received:
     case EventKind::set_aside_asked:
     case EventKind::urgency_set:

@@ -59,6 +59,8 @@ bool RegulatorView::wants(const Event& event) {
     case EventKind::study_dismissed:
     case EventKind::images_unrequested:
     case EventKind::studies_changed:
+    case EventKind::order_refused:
+    case EventKind::refusals_changed:
     case EventKind::exam_copied:
     case EventKind::exam_moved:
     case EventKind::exam_imported:

@@ -68,6 +68,7 @@ Alert regulation_task_alert(TaskKind task, Urgency urgency, bool is_overdue) {
     case TaskKind::review_change:
     case TaskKind::study_identity:
     case TaskKind::study_offered:
+    case TaskKind::phoned_before:
       return alarm_if_p0(urgency, Alert::ring);
     case TaskKind::critical_result:
     case TaskKind::call_reader:
@@ -139,6 +140,7 @@ Alert regulation_event_alert(const Event& event) {
     case EventKind::info_overdue:
     case EventKind::images_stalled:
     case EventKind::images_unrequested:
+    case EventKind::order_refused:
       return Alert::chime;
     case EventKind::request_amended:
       return Alert::notice;
@@ -162,6 +164,7 @@ Alert reader_event_alert(const Event& event) {
     case EventKind::child_read:
     case EventKind::report_late:
     case EventKind::read_twice:
+    case EventKind::delivery_failed:
     case EventKind::study_gone:
     case EventKind::study_unlinked:
       return Alert::chime;

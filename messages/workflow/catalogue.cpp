@@ -211,6 +211,11 @@ constexpr Label label_rows[] = {
      "CHANGED ON BOTH SIDES during a cut: check the request and the report"},
     {Group::task, "refused_message", "MESSAGE NON APPLIQUÉ après une coupure : appeler l'hôpital",
      "MESSAGE NOT APPLIED after a cut: phone the hospital"},
+    {Group::task, "order_awaited",
+     "compte rendu non classé : réclamer la demande écrite à l'hôpital",
+     "report not filed: ask the hospital for the written order"},
+    {Group::task, "phoned_before", "examen peut-être déjà lu, sur demande téléphonique",
+     "possibly already read, after a phone request"},
     // Not a TaskKind: the consoles list a pending cancellation among the tasks.
     {Group::task, "cancel_asked", "annulation demandée", "cancellation requested"},
 

@@ -2,7 +2,9 @@
 #pragma once
 
 #include <functional>
+#include <memory>
 #include <mutex>
+#include <utility>
 #include <vector>
 
 namespace vigie::hospital {
@@ -22,5 +24,14 @@ class Inbox {
   int wake_fd_;
   bool open_ = true;
 };
+
+/// A callback for any thread, which runs `handler` on the loop's.
+template <class Value>
+std::function<void(Value)> posted(std::shared_ptr<Inbox> inbox,
+                                  std::function<void(const Value&)> handler) {
+  return [inbox = std::move(inbox), handler = std::move(handler)](Value value) {
+    inbox->post([handler, value = std::move(value)] { handler(value); });
+  };
+}
 
 }  // namespace vigie::hospital

@@ -9,6 +9,7 @@
 #include <utility>
 #include <variant>
 
+#include "actors/core/delivery/message_ids.hpp"
 #include "messages/hl7/syntax/ack.hpp"
 #include "messages/hl7/text/charset.hpp"
 #include "messages/types/limits.hpp"
@@ -30,12 +31,14 @@ delivery::DeliveryTimeouts patience_of(const DoorTimes& times) {
 }  // namespace
 
 MllpClient::MllpClient(Loop& loop, NameResolver& names, const DoorTimes& times,
-                       const hospital::LiveFeed& feed, std::shared_ptr<TlsContext> tls)
+                       const hospital::LiveFeed& feed, std::shared_ptr<TlsContext> tls,
+                       Rejected rejected)
     : loop_(loop),
       names_(names),
       address_max_(times.address_max),
       feed_(feed),
       tls_(std::move(tls)),
+      rejected_(std::move(rejected)),
       queue_(patience_of(times)),
       reader_(answer_bytes_max) {}
 
@@ -60,9 +63,10 @@ void MllpClient::tell(const std::function<void(delivery::Steps&)>& what) {
 }
 
 void MllpClient::enqueue(const std::string& id, ExamId exam, std::string bytes, Done done,
-                         bool is_notice) {
+                         bool is_notice, Permission permission) {
   Message& message = messages_[id];
   message.bytes = std::move(bytes);
+  message.permission = std::move(permission);
   message.done.push_back(std::move(done));
   tell([&](delivery::Steps& out) { queue_.add(id, exam, hospital::steady_now(), out, is_notice); });
 }
@@ -77,11 +81,25 @@ void MllpClient::finish(const std::string& id, SendOutcome outcome, const std::s
 }
 
 void MllpClient::carry_out(const delivery::Transmit& step) {
-  if (!stream_->write(hl7::frame(messages_.at(step.id).bytes))) return lost(why_lost());
+  const Permission& permission = messages_.at(step.id).permission;
+  if (!permission) return write(step.id);
+  permission([this, id = step.id, attempt = attempt_](Errc code) {
+    if (attempt != attempt_ || !has(id)) return;
+    if (code == Errc::ok) return write(id);
+    tell([&](delivery::Steps& out) {
+      queue_.not_sent(id, std::string(errc_name(code)), hospital::steady_now(), out);
+    });
+    if (code == Errc::stale && queue_.withdraw(id)) finish(id, SendOutcome::unwanted, {});
+  });
+}
+
+void MllpClient::write(const std::string& id) {
+  if (!stream_->write(hl7::frame(messages_.at(id).bytes))) return lost(why_lost());
   loop_.change(watch_, stream_->wanted());
 }
 
 void MllpClient::carry_out(const delivery::Settle& step) {
+  if (step.outcome == SendOutcome::withdrawn) return finish(step.id, step.outcome, {});
   const bool delivered = step.outcome == SendOutcome::delivered;
   const auto level = delivered ? telemetry::log_info : telemetry::log_warning;
   level(delivered ? "hospital_acked" : "hospital_refused",
@@ -153,7 +171,7 @@ void MllpClient::ready() {
   std::vector<std::string> frames;
   const bool is_sound = static_cast<bool>(reader_.feed(bytes, frames));
   for (const std::string& frame : frames) {
-    if (stream_) answered(frame);
+    if (stream_ && frame != hl7::mllp_ack) answered(frame);
   }
   if (!stream_) return;
   if (!is_up || !is_sound || !stream_->flush()) return lost(why_lost());
@@ -167,6 +185,9 @@ void MllpClient::answered(const std::string& frame) {
   const hl7::Feed unknown;
   const hl7::Feed& feed = feed_.feed ? *feed_.feed : unknown;
   const hl7::AckReading ack = hl7::parse_ack(frame, {}, feed);
+  if (ack.is_rejection() && !has(ack.control_id) && delivery::exam_in_message_id(ack.control_id)) {
+    return rejected_(ack);
+  }
   tell([&](delivery::Steps& out) { queue_.answered(ack, hospital::steady_now(), out); });
 }
 

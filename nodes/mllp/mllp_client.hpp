@@ -28,11 +28,16 @@ class MllpClient {
  public:
   /// Called once with what the hospital said.
   using Done = std::function<void(SendOutcome, std::string)>;
+  /// Asked before each transmission. Answers later, on the loop: Errc::ok to send the message,
+  /// Errc::stale to drop it as `unwanted`, anything else to try again.
+  using Permission = std::function<void(std::function<void(Errc)>)>;
+  /// Gets the rejection of a message that was settled before.
+  using Rejected = std::function<void(const hl7::AckReading&)>;
 
   /// @param feed Has a results address. Outlives the client, as `loop` and `names` do.
   /// @param tls None: in plain text.
   MllpClient(Loop& loop, NameResolver& names, const DoorTimes& times,
-             const hospital::LiveFeed& feed, std::shared_ptr<TlsContext> tls);
+             const hospital::LiveFeed& feed, std::shared_ptr<TlsContext> tls, Rejected rejected);
   ~MllpClient();
   MllpClient(const MllpClient&) = delete;
   MllpClient& operator=(const MllpClient&) = delete;
@@ -42,7 +47,7 @@ class MllpClient {
   /// Takes a message to send. @param id Its MSH-10; one that waits already is sent once.
   /// @param is_notice As in delivery::DeliveryQueue::add().
   void enqueue(const std::string& id, ExamId exam, std::string bytes, Done done,
-               bool is_notice = false);
+               bool is_notice = false, Permission permission = {});
   /// Takes a waiting message back (outcome `withdrawn`); one whose answer is awaited stays.
   void withdraw(const std::string& id);
   bool has(const std::string& id) const { return messages_.contains(id); }
@@ -52,6 +57,7 @@ class MllpClient {
   struct Message {
     std::string bytes;
     std::vector<Done> done;
+    Permission permission;
   };
 
   /// Tells the core something, and does what it says.
@@ -62,6 +68,7 @@ class MllpClient {
   void carry_out(const delivery::Settle& step);
   void carry_out(const delivery::SetAside& step);
   void carry_out(const delivery::Unreachable& step);
+  void write(const std::string& id);
   void finish(const std::string& id, SendOutcome outcome, const std::string& detail);
 
   void connect();
@@ -80,6 +87,7 @@ class MllpClient {
   Millis address_max_;
   const hospital::LiveFeed& feed_;
   std::shared_ptr<TlsContext> tls_;
+  Rejected rejected_;
   delivery::DeliveryQueue queue_;
   std::map<std::string, Message, std::less<>> messages_;
   TimerId timer_ = 0;  ///< the core's next_due()

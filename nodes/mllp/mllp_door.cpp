@@ -15,6 +15,7 @@
 #include "actors/core/delivery/report_message.hpp"
 #include "actors/core/delivery/report_printing.hpp"
 #include "actors/core/delivery/report_versions.hpp"
+#include "actors/core/room/levels.hpp"
 #include "messages/hl7/payload/sealed.hpp"
 #include "messages/types/exam_number.hpp"
 #include "nodes/hospital/alone/message_router.hpp"
@@ -180,7 +181,7 @@ void MllpDoor::Implementation::allow_working_alone(const hospital::OrderRun::Por
                    tell(feed, notice, false);
                  });
   router->load();
-  feed_intake.set_router(*router);
+  feed_intake.set_router(*router, *settings.local_room);
   stored_reports.emplace(*settings.local_room, lookup, local_sender, loop.inbox());
 }
 
@@ -198,7 +199,10 @@ Result<void> MllpDoor::Implementation::open() {
     if (shown->heard) under_tls[feed.get()] = std::move(shown->heard);
     if (one.results) {
       clients[feed.get()] =
-          std::make_unique<MllpClient>(loop, names, settings.times, *feed, std::move(shown->told));
+          std::make_unique<MllpClient>(loop, names, settings.times, *feed, std::move(shown->told),
+                                       [this, &live = *feed](const hl7::AckReading& ack) {
+                                         feed_intake.take_rejection(live, ack);
+                                       });
     }
     listening.push_back(feed.get());
     feeds_by_name[feed->settings.name] = feed.get();
@@ -294,6 +298,11 @@ std::string MllpDoor::Implementation::count_pdf(const DeliveryJob& job, Result<s
 void MllpDoor::Implementation::enqueue(delivery::DeliveryKey key, const DeliveryJob& job,
                                        MllpClient::Done done, std::string pdf) {
   hospital::LiveFeed* feed = feed_named(job.feed);
+  const bool is_unsigned = job.version == preliminary_version;
+  if (is_unsigned && feed != nullptr &&
+      !wants_notice(feed->settings, EventKind::report_preliminary)) {
+    return done(SendOutcome::unwanted, {});
+  }
   if (feed != nullptr && feed->feed && delivery::is_told_by_acknowledgement(job, *feed->feed)) {
     return done(SendOutcome::delivered, "told in the acknowledgement");
   }
@@ -313,7 +322,8 @@ void MllpDoor::Implementation::enqueue(delivery::DeliveryKey key, const Delivery
     return done(SendOutcome::failed, std::string(errc_name(message.error().code)));
   }
   jobs[key] = {client, message->id};
-  const bool is_preliminary = job.version && delivery::is_provisional(job.record);
+  const bool is_preliminary = is_unsigned || (job.version && delivery::is_provisional(job.record));
+  ExamLookup& room = job.record.local.room ? *settings.local_room : lookup;
   const char* what = is_preliminary ? "preliminary" : job.version ? "report" : "ending";
   done = record_delivery(*settings.audit, what, job.record, job.feed, job.version, std::move(done));
   client->enqueue(
@@ -324,7 +334,7 @@ void MllpDoor::Implementation::enqueue(delivery::DeliveryKey key, const Delivery
         if (at != jobs.end() && at->second.second == id) jobs.erase(at);
         done(outcome, std::move(detail));
       },
-      is_preliminary);
+      is_preliminary, is_unsigned ? while_pending(job, room, loop.inbox()) : nullptr);
 }
 
 void MllpDoor::Implementation::withdraw(delivery::DeliveryKey key) {
@@ -419,7 +429,9 @@ void MllpDoor::Implementation::RoomSender::notify(ExamId exam, EventKind event) 
   }
   if (!door.wanted_events.contains(event)) return;  // saves a lookup for each exam
   ExamLookup& room = origin == Origin::local_room ? *door.settings.local_room : door.lookup;
-  room.find({{{exam, {}}, {}}}, [this, event, inbox](auto found) {
+  room.find({{{exam, {}}, {}}}, [this, event, inbox, &room](auto found) {
+    if (event == EventKind::report_preliminary && room::levels::delivers_preliminary(room.level()))
+      return;
     if (found.empty() || found.front().empty()) return;
     inbox->post(
         [this, event, record = found.front().front()] { door.notify(record, event, origin); });
@@ -468,6 +480,7 @@ void MllpDoor::second_passed() {
       hospital::watch_silence(*feed, implementation_->metrics);
     implementation_->store_learned_sets();
     implementation_->warnings.confirm();
+    implementation_->feed_intake.second_passed();
     if (!implementation_->router || !implementation_->directory) return;
     implementation_->router->second_passed();
     implementation_->stored_reports->update(implementation_->directory,

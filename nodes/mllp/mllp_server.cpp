@@ -25,40 +25,7 @@ Errc fault_of(const FrameReader& reader) {
   return reader.is_skipping() ? Errc::too_large : Errc::malformed;
 }
 
-constexpr char frame_start = '\x0B';
-constexpr char frame_end = '\x1C';
-constexpr std::size_t beginning_bytes_max = 4096;  // more than any MSH
-
 }  // namespace
-
-void FrameReader::feed(std::string_view bytes, std::vector<hospital::Frame>& frames) {
-  // Piece by piece, none of which goes beyond an end: where a frame is too long, it is known which.
-  while (!bytes.empty()) {
-    const std::size_t end = bytes.find(frame_end);
-    const bool ends = end != std::string_view::npos;
-    const std::string_view piece = bytes.substr(0, ends ? end + 1 : bytes.size());
-    bytes.remove_prefix(piece.size());
-    if (!skipping_) take(piece, frames);
-    if (!skipping_ || !ends) continue;
-    frames.push_back({std::exchange(beginning_, {}), true});
-    skipping_ = false;
-  }
-}
-
-void FrameReader::take(std::string_view piece, std::vector<hospital::Frame>& frames) {
-  note_beginning(piece);
-  std::vector<std::string> finished;
-  skipping_ = !reader_.feed(piece, finished);
-  for (std::string& content : finished) frames.push_back({std::move(content), false});
-}
-
-void FrameReader::note_beginning(std::string_view piece) {
-  if (!reader_.in_frame()) {
-    beginning_.clear();
-    piece.remove_prefix(std::min(piece.find(frame_start), piece.size() - 1) + 1);
-  }
-  beginning_ += piece.substr(0, beginning_bytes_max - beginning_.size());
-}
 
 MllpServer::MllpServer(Loop& loop, const DoorTimes& times, hospital::FeedIntake& intake,
                        std::vector<hospital::LiveFeed*> feeds, Certificates certificates,
@@ -134,7 +101,8 @@ void MllpServer::admit(Listener& listener, int fd, const SocketAddress& source) 
   std::copy_if(listener.feeds.begin(), listener.feeds.end(), std::back_inserter(candidates),
                [&](const auto* feed) { return is_allowed(feed->settings.allow_from, source); });
   const auto places = candidates.size() * static_cast<std::size_t>(times_.connections_per_feed);
-  if (candidates.empty() || connection_counts_[candidates.front()] >= places) {
+  if (candidates.empty() || (connection_counts_[candidates.front()] >= places &&
+                             !close_longest_idle(candidates.front()))) {
     const Errc reason = candidates.empty() ? Errc::unauthorised : Errc::limit_reached;
     metrics_.rejected_mllp.of(errc_name(reason)).add();
     if (may_tell()) {
@@ -152,6 +120,7 @@ void MllpServer::admit(Listener& listener, int fd, const SocketAddress& source) 
   auto connection = std::make_unique<Connection>();
   const auto tls = certificates_.find(candidates.front());
   const bool encrypted = tls != certificates_.end();
+  connection->last_active = id;
   connection->candidates = std::move(candidates);
   connection->stream = std::make_unique<Stream>(fd, End::server, encrypted ? tls->second : nullptr);
   connection->watch = loop_.watch(fd, connection->stream->wanted(),
@@ -169,6 +138,24 @@ void MllpServer::admit(Listener& listener, int fd, const SocketAddress& source) 
   metrics_.connections.of("mllp").set(connections_.size());
 }
 
+/// Some senders never close a connection. One that has not shown its certificate goes first.
+/// @return false: each of the feed's connections has a message under way.
+bool MllpServer::close_longest_idle(const hospital::LiveFeed* feed) {
+  std::map<std::pair<bool, std::uint64_t>, ConnectionId> idle;
+  for (const auto& [id, one] : connections_) {
+    if (one->candidates.front() != feed || !one->is_idle() || one->reader.in_frame()) continue;
+    // A sender that wants no acknowledgement would not repeat what is still unread.
+    char byte = 0;
+    if (::recv(one->stream->fd(), &byte, 1, MSG_PEEK) > 0) continue;
+    idle[{one->stream->is_ready(), one->last_active}] = id;
+  }
+  if (idle.empty()) return false;
+  if (may_tell())
+    telemetry::log_info("mllp_idle_connection_closed", {{"feed", feed->settings.name}});
+  close(idle.begin()->second);
+  return true;
+}
+
 MllpServer::Connection* MllpServer::find(ConnectionId id) {
   const auto at = connections_.find(id);
   return at == connections_.end() ? nullptr : at->second.get();
@@ -176,6 +163,7 @@ MllpServer::Connection* MllpServer::find(ConnectionId id) {
 
 void MllpServer::ready(ConnectionId id, std::uint32_t events) {
   Connection& connection = *find(id);
+  connection.last_active = next_id_++;
   if ((events & (EPOLLERR | EPOLLHUP)) != 0) return close(id);
   if (!connection.stream->flush()) return close(id);
   if ((events & EPOLLIN) != 0 || !connection.stream->is_ready()) {
@@ -196,6 +184,7 @@ std::size_t MllpServer::Connection::held_bytes() const {
 }
 
 void MllpServer::Connection::add(hospital::Frame frame) {
+  if (frame.content == hl7::mllp_ack || frame.content == hl7::mllp_nak) return;
   auto batch = std::make_shared<hl7::Batch>(hl7::split_batch(frame.content));
   if (!batch->is_batch()) return frames.push_back({std::move(frame), {}});
   std::vector<std::string> messages = std::exchange(batch->messages, {});
@@ -333,8 +322,7 @@ void MllpServer::settle(ConnectionId id) {
   if (connection == nullptr) return;
   held_bytes_ -= std::exchange(connection->counted_bytes, connection->held_bytes());
   held_bytes_ += connection->counted_bytes;
-  const bool idle = connection->turns.empty() && connection->frames.empty() && !connection->next;
-  if (connection->ended && idle && connection->stream->unsent() == 0) {
+  if (connection->ended && connection->is_idle() && connection->stream->unsent() == 0) {
     if (connection->reader.in_frame()) return close(id, fault_of(connection->reader));
     connection->stream->all_is_answered();
     return close(id);

@@ -20,36 +20,12 @@
 #include "nodes/hospital/intake/feed_intake.hpp"
 #include "nodes/hospital/live_feed.hpp"
 #include "nodes/mllp/door_times.hpp"
+#include "nodes/mllp/frame_reader.hpp"
 #include "nodes/mllp/loop.hpp"
 #include "nodes/mllp/socket_address.hpp"
 #include "nodes/mllp/stream.hpp"
 
 namespace vigie::door {
-
-/// Splits a hospital's byte stream into messages. If a message is too long, only its beginning is
-/// kept, so that it can be refused by its id and the sender's queue can move on.
-/// One per connection.
-class FrameReader {
- public:
-  /// Takes the next bytes, in any cut, and appends each frame that ends in them.
-  void feed(std::string_view bytes, std::vector<hospital::Frame>& frames);
-
-  /// The sender owes the rest of a frame.
-  bool in_frame() const { return skipping_ || reader_.in_frame(); }
-  /// Of one that is too long.
-  bool is_skipping() const { return skipping_; }
-  std::size_t held_bytes() const { return reader_.held_bytes() + beginning_.size(); }
-  /// Bytes seen outside frames so far.
-  std::size_t skipped_bytes() const { return reader_.skipped_bytes(); }
-
- private:
-  void take(std::string_view piece, std::vector<hospital::Frame>& frames);
-  void note_beginning(std::string_view piece);
-
-  hl7::MllpReader reader_;
-  std::string beginning_;  ///< of the frame that is being read
-  bool skipping_ = false;
-};
 
 class MllpServer {
  public:
@@ -112,6 +88,8 @@ class MllpServer {
     std::deque<Turn> turns;         ///< begun, not answered
     bool ended = false;             ///< the sender has finished; answers may still go
     std::size_t counted_bytes = 0;  ///< its share of held_bytes_
+    std::uint64_t last_active = 0;  ///< orders the connections by their last event
+    bool is_idle() const { return turns.empty() && frames.empty() && !next; }
     std::size_t held_bytes() const;
     void add(hospital::Frame frame);
     /// What can be written now that `turn` has its reply.
@@ -121,6 +99,7 @@ class MllpServer {
 
   void accept_all(Listener& listener);
   void admit(Listener& listener, int fd, const SocketAddress& source);
+  bool close_longest_idle(const hospital::LiveFeed* feed);
   void ready(ConnectionId id, std::uint32_t events);
   bool take_bytes(Connection& connection);
   void relieve();

@@ -1,6 +1,7 @@
 // What the listener concludes from the recipients that the directory gives a feed's hospitals.
 #pragma once
 
+#include <memory>
 #include <set>
 #include <string>
 #include <string_view>
@@ -8,6 +9,9 @@
 #include "messages/hl7/syntax/feed.hpp"
 #include "messages/hl7/text/spelling.hpp"
 #include "messages/types/directory.hpp"
+#include "messages/types/node/exam_lookup.hpp"
+#include "nodes/hospital/inbox.hpp"
+#include "nodes/mllp/mllp_client.hpp"
 
 namespace vigie::door {
 
@@ -19,5 +23,10 @@ hl7::Repertoire repertoire_max_of(const hl7::Feed& feed, const std::set<std::str
 
 /// The delivery ledger owes `feed` the notice of the exam's end, so the listener sends none itself.
 bool is_ending_in_ledger(const Exam& exam, std::string_view feed, const Directory& directory);
+
+/// Lets a preliminary report go only while the up-to-date room has it pending. A node that was
+/// stopped or cut off would otherwise send it after another node's final report.
+MllpClient::Permission while_pending(const DeliveryJob& job, ExamLookup& room,
+                                     const std::shared_ptr<hospital::Inbox>& inbox);
 
 }  // namespace vigie::door

@@ -7,6 +7,7 @@
 #include <string>
 #include <utility>
 
+#include "actors/core/room/refused_orders.hpp"
 #include "actors/core/views/undelivered.hpp"
 
 namespace vigie::site {
@@ -125,6 +126,18 @@ void add_urgent_waits(const views::View& view, const std::vector<views::Undelive
   }
 }
 
+void set_refused_orders(const room::State& state, telemetry::RoomMetrics& metrics) {
+  telemetry::GaugeSet::Values counts;
+  for (const Memo* memo : state.memos_of(MemoKind::refused_order)) {
+    const auto entry = room::listed_refusal(*memo);
+    if (!entry) continue;
+    const Establishment* hospital = state.directory().establishment(entry->hospital);
+    ++counts[{{"establishment", hospital ? hospital->name : entry->feed},
+              {"phone", hospital ? hospital->phone : ""}}];
+  }
+  metrics.refused_orders.set(std::move(counts));
+}
+
 void set_deliveries(actors::Rooms& rooms, actors::Now at, telemetry::RoomMetrics& room) {
   const actors::Host& host = rooms.shared();
   const FedTime now = host.fed_now(at);
@@ -217,6 +230,7 @@ void set_gauges(actors::Rooms& rooms, actors::Now now, telemetry::NodeMetrics& m
   set_raft(host, now, metrics.raft);
   set_room(host, host.fed_now(now), metrics.room);
   set_deliveries(rooms, now, metrics.room);
+  set_refused_orders(rooms.shared().room().state(), metrics.room);
   set_local_room(rooms, now, metrics.local_room);
 }
 

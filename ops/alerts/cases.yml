@@ -485,6 +485,18 @@ tests:
       - expr: 'count by (feed) (ALERTS{alertname="VigieFeedSilent",alertstate="firing"})'
         eval_time: 8m
         exp_samples: [{labels: '{feed="ch-gap-ris"}', value: 1}]
+  # Pau is cut off and does not know that the order of ch-dax got through.
+  - name: VigieOrderRefused
+    interval: 30s
+    input_series:
+      - {series: 'vigie_in_service{site="lyon"}', values: '1x20'}
+      - {series: 'vigie_orders_refused{site="lyon",establishment="ch-gap",phone="04 92"}', values: '1x20'}
+      - {series: 'vigie_orders_refused{site="pau",establishment="ch-dax",phone="05 58"}', values: '1x20'}
+    promql_expr_test:
+      - {expr: 'count by (phone) (ALERTS{alertname="VigieOrderRefused",alertstate="firing"})', eval_time: 4m, exp_samples: []}
+      - expr: 'count by (phone) (ALERTS{alertname="VigieOrderRefused",alertstate="firing"})'
+        eval_time: 7m
+        exp_samples: [{labels: '{phone="04 92"}', value: 1}]
   - name: VigieKeysRefused
     interval: 30s
     input_series:

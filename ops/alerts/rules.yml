@@ -413,6 +413,16 @@ groups:
             {{ $labels.feed }} has sent nothing to {{ $labels.site }} for longer than expected. Its orders may not be
             arriving.
           runbook: ops/docs/runbook-alerts.md#vigiefeedsilent
+      - alert: VigieOrderRefused
+        # The regulators see it at once.
+        expr: max by (establishment, phone) (vigie_orders_refused and on (site) vigie:node_current) > 0
+        for: 5m
+        labels: {severity: page, team: both}
+        annotations:
+          summary: >-
+            An HL7 message from {{ $labels.establishment }} was refused, and no regulator has dealt with it. Phone the
+            hospital{{ with $labels.phone }}: {{ . }}{{ end }}.
+          runbook: ops/docs/runbook-alerts.md#vigieorderrefused
       - alert: VigieKeysRefused
         expr: >-
           sum by (site, reason) (increase(vigie_handshakes_refused_total[5m])) > 5

@@ -318,6 +318,8 @@ RoomMetrics::RoomMetrics(Metrics& m, const NodeLabels&)
                   "Age of the oldest undelivered report: pending, failed or stored here")),
       urgent_undelivered(m, "vigie_urgent_report_undelivered_seconds",
                          "Longest wait of a hospital for a signed P0 or P1 report, if over 30 s"),
+      refused_orders(m, "vigie_orders_refused",
+                     "Refused HL7 messages that have not got through and are not dismissed"),
       deliveries(counters(m, "vigie_deliveries_total", "Report deliveries, by outcome", "result",
                           {"acked", "failed"})),
       duty_number(m.gauge("vigie_duty_number",

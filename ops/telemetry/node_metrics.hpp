@@ -149,6 +149,7 @@ struct RoomMetrics {
   Gauge& oldest_undelivered;           ///< reports_oldest_undelivered_seconds
   /// urgent_report_undelivered_seconds{establishment,phone,urgency,stage}: see views::urgent_waits
   GaugeSet urgent_undelivered;
+  GaugeSet refused_orders;       ///< orders_refused{establishment,phone}
   Labelled<Counter> deliveries;  ///< deliveries_total{result}: acked, failed
   Gauge& duty_number;            ///< duty_number: 0 until somebody takes it
   Gauge& duty_lost;              ///< duty_lost_seconds: its head out of reach for so long

@@ -66,15 +66,25 @@ def hospital_is_silent(_stage: Stage) -> None:
     """A feed that normally sends every minute goes silent."""
 
 
-def hospital_speaks(stage: Stage) -> None:
-    """The hospital's IT has found why, and it sends."""
-    order = "\r".join([r"MSH|^~\&|RIS|XYZ_RADIOLOGY|VIGIE|GARDE|20260101||ORM^O01|S1|P|2.5.1",
+def is_order_taken(stage: Stage, control_id: str) -> bool:
+    order = "\r".join([rf"MSH|^~\&|RIS|XYZ_RADIOLOGY|VIGIE|GARDE|20260101||ORM^O01|{control_id}|P|2.5.1",
                        "PID|1||123^^^X^PI||X^Y", "PV1|1|E", "ORC|NW|S1",
                        "OBR|1|S1||TDM^TDM^L" + "|" * 20 + "CT", ""])
     with stage.net.connect("lyon", stage.port("lyon", "mesa-xyz-ris"), 10) as door:
         door.sendall(b"\x0b" + order.encode() + b"\x1c\r")
-        if b"MSA|AA" not in door.recv(65536):
-            raise Trouble("the hospital's order was not taken")
+        return b"MSA|AA" in door.recv(65536)
+
+
+def order_is_refused(stage: Stage) -> None:
+    """A hospital sends an order without a message id."""
+    if is_order_taken(stage, ""):
+        raise Trouble("the hospital's order was taken")
+
+
+def hospital_speaks(stage: Stage) -> None:
+    """The hospital's IT has found why, and it sends."""
+    if not is_order_taken(stage, "S1"):
+        raise Trouble("the hospital's order was not taken")
 
 
 def key_is_not_let_in(stage: Stage) -> dict[str, str]:
@@ -144,7 +154,8 @@ DOORS = Scene("doors", ("lyon",), ((
         At("lyon", "ls /etc/vigie/backup.pub"), backups_have_a_key,
         At("lyon", "systemctl start vigie-backup")),
         {"site": "lyon"}, shorter={"26 * 3600": "60", "10m": "1m"}),
-    Drill("VigieDutyLost", duty_head_is_gone, (Types("405", "vigie duty", "prendre"),), grows=420)),),
+    Drill("VigieDutyLost", duty_head_is_gone, (Types("405", "vigie duty", "prendre"),), grows=420)), (
+    Drill("VigieOrderRefused", order_is_refused, (At(OFFICE, "vigie incidents"), hospital_speaks)),)),
     hospitals_connect)
 
 

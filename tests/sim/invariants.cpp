@@ -322,8 +322,11 @@ void Invariants::not_sent(SiteId door, ExamId exam) {
 void Invariants::delivered(SiteId door, const DeliveryJob& job) {
   delivered_.emplace(job.exam, job.version, job.recipient);
   local_.delivered(job);
-  const bool is_signed = std::any_of(job.record.reports.begin(), job.record.reports.end(),
-                                     [&](const Report& r) { return r.version == job.version; });
+  const bool is_signed =
+      std::any_of(job.record.reports.begin(), job.record.reports.end(), [&](const Report& r) {
+        return job.version == preliminary_version ? r.kind == ReportKind::preliminary
+                                                  : r.version == job.version;
+      });
   const bool owed = job.version ? is_signed : is_ended_unread(job.record.state);
   if (!owed) {
     findings_.add("I11", "a hospital was sent an unsigned report", job.index, job.exam, door);

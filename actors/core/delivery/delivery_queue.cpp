@@ -104,7 +104,9 @@ DeliveryQueue::Place DeliveryQueue::find(std::string_view id) {
 }
 
 void DeliveryQueue::add(std::string id, ExamId exam, BootTime now, Steps& out, bool is_notice) {
-  if (find(id) == reports_.end()) {
+  if (const Place known = find(id); known != reports_.end()) {
+    known->is_withdrawn = false;
+  } else {
     Report& report = reports_.emplace_back();
     report.id = std::move(id);
     report.exam = exam;
@@ -116,7 +118,9 @@ void DeliveryQueue::add(std::string id, ExamId exam, BootTime now, Steps& out, b
 
 bool DeliveryQueue::withdraw(std::string_view id) {
   const Place report = find(id);
-  if (report == reports_.end() || report->stage != Stage::waiting) return false;
+  if (report == reports_.end()) return false;
+  report->is_withdrawn = true;
+  if (report->stage != Stage::waiting) return false;
   reports_.erase(report);
   return true;
 }
@@ -145,7 +149,24 @@ BootTime DeliveryQueue::room_from() const {
   return std::max(heard_at_, sent_at_) + patience_.slow_after;
 }
 
+/// Another centre may have sent a newer version meanwhile, which a retry would overwrite.
+void DeliveryQueue::drop_withdrawn(Steps& out) {
+  std::erase_if(reports_, [&](const Report& report) {
+    const bool is_over = report.is_withdrawn && report.stage == Stage::waiting;
+    if (is_over) out.emplace_back(Settle{report.id, SendOutcome::withdrawn, {}, {}});
+    return is_over;
+  });
+}
+
+void DeliveryQueue::not_sent(std::string_view id, const std::string& why, BootTime now,
+                             Steps& out) {
+  const Place report = find(id);
+  if (report != reports_.end() && report->stage == Stage::sent) set_aside(*report, why, now, out);
+  go_on(now, out);
+}
+
 void DeliveryQueue::go_on(BootTime now, Steps& out) {
+  drop_withdrawn(out);
   if (line_ == Line::opening || now < reachable_from_) return;
   const Report* next = nullptr;
   for (const Report* report : sendable()) {  // what had no trouble does not wait for what had

@@ -78,13 +78,15 @@ class DeliveryQueue {
   /// @param id MSH-10. One that is there already is sent once.
   /// @param is_notice Once rejected, it gives way to the next message of its exam.
   void add(std::string id, ExamId exam, BootTime now, Steps& out, bool is_notice = false);
-  /// @return false: it is on its way, or unknown.
+  /// @return false: it is unknown, or on its way. It is then not tried again.
   bool withdraw(std::string_view id);
 
   /// The connection is there, with its certificates shown.
   void opened(BootTime now, Steps& out);
   /// @param ack Read without an expected id.
   void answered(const hl7::AckReading& ack, BootTime now, Steps& out);
+  /// A Transmit was not carried out: the report is tried again later.
+  void not_sent(std::string_view id, const std::string& why, BootTime now, Steps& out);
   /// The connection is gone, or could not be made.
   void lost(std::string why, BootTime now, Steps& out);
   /// To be called at next_due().
@@ -108,13 +110,15 @@ class DeliveryQueue {
     BootTime sent_at;
     int refusals = 0;
     bool is_notice = false;
-    bool gives_way = false;  ///< the next of its exam does not wait for it
-    std::string rejection;   ///< the hospital's last one; empty: there was none
+    bool is_withdrawn = false;  ///< while it was on its way
+    bool gives_way = false;     ///< the next of its exam does not wait for it
+    std::string rejection;      ///< the hospital's last one; empty: there was none
     Trouble trouble;
   };
   using Place = std::deque<Report>::iterator;
   enum class Line : std::uint8_t { closed, opening, open };
 
+  void drop_withdrawn(Steps& out);
   void go_on(BootTime now, Steps& out);
   std::vector<const Report*> sendable() const;
   BootTime room_from() const;

@@ -3,6 +3,8 @@
 #include <set>
 #include <utility>
 
+#include "actors/core/delivery/report_versions.hpp"
+
 namespace vigie::delivery {
 namespace {
 
@@ -19,10 +21,6 @@ bool is_not_now(Errc code) {
 bool ends_deliveries(EventKind kind) {
   return kind == EventKind::exam_delivered || kind == EventKind::exam_closed ||
          kind == EventKind::exam_moved || kind == EventKind::exam_removed;
-}
-
-DeliveryResult result_of(DeliveryKey key, DeliveryOutcome outcome, std::string detail) {
-  return {key.exam, key.version, key.recipient, outcome, std::move(detail)};
 }
 
 }  // namespace
@@ -46,21 +44,29 @@ void Ledger::applied(const AppliedBatch& batch, Effects& out) {
       }
     }
   }
-  for (const auto& job : batch.owed) {
-    forget_before_resend(key_of(*job), resend_asked_at(job->record), out);
-  }
+  for (const auto& job : batch.owed) forget_replaced(*job, out);
   for (const auto& job : batch.owed) owe(job, batch.to, out);
 }
 
-/// A resend starts afresh and in version order, whatever is acknowledged or backing off.
-void Ledger::forget_before_resend(DeliveryKey key, FedTime asked_at, Effects& out) {
+Ledger::Issue Ledger::issue_of(const DeliveryJob& job) {
+  const Report* report = job.version == preliminary_version ? report_to_send(job) : nullptr;
+  return {resend_asked_at(job.record), report ? report->index : LogIndex{}};
+}
+
+/// A resend starts afresh and in version order, whatever is acknowledged or backing off. Any later
+/// message of the exam replaces its preliminary report.
+void Ledger::forget_replaced(const DeliveryJob& job, Effects& out) {
+  const DeliveryKey key = key_of(job);
+  const auto is_replaced = [now = issue_of(job)](const Issue& issue) {
+    return issue.first < now.first || issue.second < now.second;
+  };
   const auto done = acknowledged_.find(key);
-  if (done != acknowledged_.end() && done->second.resend_asked_at < asked_at) {
-    acknowledged_.erase(done);
-  }
-  const auto known = entries_.find(key);
-  if (known != entries_.end() && resend_asked_at(known->second.job->record) < asked_at) {
-    take_away(key, known->second, out);
+  if (done != acknowledged_.end() && is_replaced(done->second.issue)) acknowledged_.erase(done);
+  for (const DeliveryKey one : {DeliveryKey{job.exam, preliminary_version, job.recipient}, key}) {
+    const auto known = entries_.find(one);
+    if (known == entries_.end()) continue;
+    if (one == key && !is_replaced(issue_of(*known->second.job))) continue;
+    take_away(one, known->second, out);
     entries_.erase(known);
   }
 }
@@ -78,6 +84,7 @@ void Ledger::owe(const std::shared_ptr<const DeliveryJob>& job, LogIndex at, Eff
   if (const auto done = acknowledged_.find(key); done != acknowledged_.end()) {
     entry.proposing = true;
     entry.result = done->second.result;
+    entry.result.as_of = job->index;
     out.emplace_back(Propose{key, entry.result, false});
   } else {
     out.emplace_back(Send{key, job});
@@ -110,10 +117,14 @@ void Ledger::sent(DeliveryKey key, SendOutcome outcome, std::string detail, Effe
   if (job != nullptr && job != entry.job.get()) return;
   const bool delivered = outcome == SendOutcome::delivered;
   const bool failed = outcome == SendOutcome::failed && !entry.withdrawn;
-  if (delivered || failed) {  // delivered is a fact, whoever owns it by now
+  if (delivered || failed ||
+      outcome == SendOutcome::unwanted) {  // delivered is a fact, whoever owns it by now
     entry.proposing = true;
-    const auto what = delivered ? DeliveryOutcome::acked : DeliveryOutcome::failed;
-    entry.result = result_of(key, what, std::move(detail));
+    const auto what = delivered ? DeliveryOutcome::acked
+                      : failed  ? DeliveryOutcome::failed
+                                : DeliveryOutcome::unwanted;
+    entry.result = {key.exam, key.version,       key.recipient,
+                    what,     std::move(detail), entry.job->index};
     if (delivered) remember(key, entry);
     out.emplace_back(Propose{key, entry.result, false});
   } else if (outcome == SendOutcome::withdrawn && !entry.withdrawn) {
@@ -137,7 +148,7 @@ void Ledger::answered(DeliveryKey key, Errc code, Effects& out) {
 }
 
 void Ledger::remember(DeliveryKey key, const Entry& entry) {
-  const Acknowledged done{entry.result, resend_asked_at(entry.job->record)};
+  const Acknowledged done{entry.result, issue_of(*entry.job)};
   if (!acknowledged_.emplace(key, done).second) return;
   acknowledged_order_.push_back(key);
   while (acknowledged_order_.size() > acknowledged_count_max) {

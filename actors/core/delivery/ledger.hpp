@@ -4,7 +4,7 @@
 //
 // Everything here is derived from the room (design D14) and forgotten with the process: after a
 // restart the room says again what is owed, and the same bytes are sent again. Within a process a
-// report that was acknowledged is never sent twice, unless support asks for that. Pure: no clock,
+// report that was acknowledged is never sent twice, unless the room asks for that. Pure: no clock,
 // no socket.
 #pragma once
 
@@ -14,6 +14,7 @@
 #include <map>
 #include <memory>
 #include <string>
+#include <utility>
 #include <variant>
 #include <vector>
 
@@ -26,7 +27,7 @@
 
 namespace vigie::delivery {
 
-/// When support last asked to send the exam's messages again; 0: never. It is read from the record,
+/// When the exam's messages were last made pending again; 0: never. It is read from the record,
 /// not from the event, so that a node that catches up by snapshot knows it too.
 inline FedTime resend_asked_at(const Exam& exam) {
   FedTime last;
@@ -88,14 +89,17 @@ class Ledger {
     bool proposing = false;
     DeliveryResult result;  ///< once proposing
   };
+  /// Rises when a key gets a new message: the last resend, and the preliminary report's index.
+  using Issue = std::pair<FedTime, LogIndex>;
   struct Acknowledged {
     DeliveryResult result;
-    FedTime resend_asked_at;  ///< of the job that was acknowledged
+    Issue issue;  ///< of the job that was acknowledged
   };
   using Entries = std::map<DeliveryKey, Entry>;
 
   void owe(const std::shared_ptr<const DeliveryJob>& job, LogIndex at, Effects& out);
-  void forget_before_resend(DeliveryKey key, FedTime asked_at, Effects& out);
+  static Issue issue_of(const DeliveryJob& job);
+  void forget_replaced(const DeliveryJob& job, Effects& out);
   void take_away(DeliveryKey key, Entry& entry, Effects& out);
   void forget_exam(ExamId exam, Effects& out);
   void remember(DeliveryKey key, const Entry& entry);

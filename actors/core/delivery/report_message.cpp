@@ -1,7 +1,5 @@
 #include "actors/core/delivery/report_message.hpp"
 
-#include <sodium.h>
-
 #include <algorithm>
 #include <array>
 #include <utility>
@@ -14,13 +12,14 @@
 #include "messages/hl7/reports/report.hpp"
 #include "messages/hl7/syntax/message.hpp"
 #include "messages/hl7/terms/codes.hpp"
-#include "messages/support/text.hpp"
 
 namespace vigie::delivery {
 namespace {
 
 hl7::ReportEvent event_of(const Report& report) {
   switch (report.kind) {
+    case ReportKind::preliminary:
+      return hl7::ReportEvent::preliminary;
     case ReportKind::addendum:
       return hl7::ReportEvent::addendum;
     case ReportKind::withdrawal:
@@ -112,14 +111,16 @@ std::string protocol_text(const Directory* directory, const std::string& code) {
   return known && !known->name.empty() ? known->name + " (" + code + ")" : code;
 }
 
-/// The exam's sealed field; for a request that came without one, what the room knows of the order.
+/// The exam's payload, with the room's order number if no written order has given it one.
 Result<std::string> sealed_of(const Exam& exam) {
-  if (!exam.request.sealed.empty()) return exam.request.sealed;
-  const hl7::Separators separators;
-  const auto plain = [&](std::string_view text) { return hl7::escape(text, separators); };
   const OrderKey& key = exam.request.key;
-  hl7::Sealed sealed;
-  sealed.orc2 = sealed.obr2 = plain(key.number) + "^" + plain(key.authority);
+  const bool is_linked = has(exam.flags, ExamFlag::phoned) && key.authority != "phone";
+  if (!exam.request.sealed.empty() && !is_linked) return exam.request.sealed;
+  const auto plain = [](std::string_view text) { return hl7::escape(text, {}); };
+  hl7::Sealed sealed = hl7::unsealed(exam.request.sealed);
+  if (hl7::piece(sealed.orc2, '^', 1) != plain(key.number)) {
+    sealed.orc2 = sealed.obr2 = plain(key.number) + "^" + plain(key.authority);
+  }
   return hl7::seal(std::move(sealed));
 }
 
@@ -210,19 +211,6 @@ hl7::ReportDocument document_of(const DeliveryJob& job, const Report& report) {
   return out;
 }
 
-/// Exam numbers restart in a new federation, but arrival times do not repeat. A resend has its own
-/// id, or an interface engine that remembers the first would acknowledge it and drop it.
-std::string id_of(const DeliveryJob& job) {
-  const FedTime resent = resend_asked_at(job.record);
-  const Report* report = version_of(job.record, job.version);
-  const FedTime written = report ? report->at : job.record.state_since;
-  return message_id(job.exam_number, job.version, job.feed,
-                    "received@" + std::to_string(job.record.received_at.value) +
-                        (job.has_dated_id ? " written@" + std::to_string(written.value) : "") +
-                        (resent ? " resent@" + std::to_string(resent.value) : "") +
-                        (report && is_provisional(job.record) ? " preliminary" : ""));
-}
-
 /// Version 0: CR if the hospital asked for the cancellation, else OC.
 Result<Outgoing> ending_message(const DeliveryJob& job, Millis utc_offset, const hl7::Feed& feed,
                                 const LocalClock& clock) {
@@ -230,7 +218,7 @@ Result<Outgoing> ending_message(const DeliveryJob& job, Millis utc_offset, const
   const bool was_asked = exam.state == ExamState::cancelled && exam.cancel_asked_at;
   hl7::ReportContent content;
   content.event = was_asked ? hl7::ReportEvent::cancelled : hl7::ReportEvent::refused;
-  content.message_id = id_of(job);
+  content.message_id = message_id(job);
   content.exam_number = job.exam_number;
   content.sent_at = clock.at(to_utc(exam.state_since, utc_offset));
   content.exam_time = exam_time(exam, utc_offset, clock);
@@ -246,17 +234,6 @@ bool is_told_by_acknowledgement(const DeliveryJob& job, const hl7::Feed& feed) {
   if (job.version || feed.refusal != FeedRefusal::ae || resend_asked_at(exam)) return false;
   return exam.state == ExamState::refused ? exam.request.modality == Modality::us
                                           : exam.cancel_asked_at == exam.state_since;
-}
-
-std::string message_id(std::string_view exam_number, ReportVersion version,
-                       std::string_view recipient, std::string_view what) {
-  std::string named(what);
-  named.append("\n").append(exam_number).append("\n").append(std::to_string(version.value));
-  named.append("\n").append(recipient);
-  std::array<unsigned char, crypto_generichash_BYTES_MIN> hash{};
-  crypto_generichash(hash.data(), hash.size(), reinterpret_cast<const unsigned char*>(named.data()),
-                     named.size(), nullptr, 0);
-  return support::upper_case(support::to_hex(hash).substr(0, 20));
 }
 
 std::string document_series(const DeliveryJob& job) {
@@ -276,22 +253,25 @@ Result<Outgoing> report_message(const DeliveryJob& job, const hl7::Feed& feed,
   if (!job.version && is_ended_unread(job.record.state)) {
     return ending_message(job, utc_offset, feed, clock);
   }
-  const Report* report = version_of(job.record, job.version);
+  const Report* report = report_to_send(job);
   if (report == nullptr) {
     return Error{Errc::not_found, "no report version " + std::to_string(job.version.value)};
   }
   hl7::ReportContent content;
   content.event = event_of(*report);
-  content.message_id = id_of(job);
+  content.message_id = message_id(job);
   content.exam_number = job.exam_number;
-  content.signed_at = content.sent_at = clock.at(to_utc(report->at, utc_offset));
+  content.sent_at = clock.at(to_utc(report->at, utc_offset));
   content.exam_time = exam_time(job.record, utc_offset, clock);
   content.reader = clinician(job.author, job.author_rpps);
   set_texts(job.record, *report, feed, content);
-  if (feed.cda) content.document = document_of(job, *report);
-  content.document.images_at = clock.at(to_utc(job.record.images_at, utc_offset));
-  content.document.pdf = std::move(pdf);
-  if (is_provisional(job.record)) make_provisional(job.record, *report, content);
+  if (is_version(report->kind)) {
+    content.signed_at = content.sent_at;
+    if (feed.cda) content.document = document_of(job, *report);
+    content.document.images_at = clock.at(to_utc(job.record.images_at, utc_offset));
+    content.document.pdf = std::move(pdf);
+    if (is_provisional(job.record)) make_provisional(job.record, *report, content);
+  }
   return build(job.record, std::move(content), feed, history_of(job.record, *report, feed));
 }
 

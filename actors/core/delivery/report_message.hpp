@@ -7,17 +7,13 @@
 #include <string_view>
 
 #include "actors/core/delivery/local_clock.hpp"
+#include "actors/core/delivery/message_ids.hpp"
 #include "messages/hl7/reports/report.hpp"
 #include "messages/hl7/syntax/feed.hpp"
 #include "messages/types/node/applied.hpp"
 #include "messages/types/result.hpp"
 
 namespace vigie::delivery {
-
-/// MSH-10 of one message to one recipient: 20 hexadecimal signs of a hash of what it is about.
-/// @param what "report" for a report version; else the event that is told, and when it came.
-std::string message_id(std::string_view exam_number, ReportVersion version,
-                       std::string_view recipient, std::string_view what = "report");
 
 /// A message, unframed, and its MSH-10.
 struct Outgoing {

@@ -6,6 +6,7 @@
 #include "actors/core/delivery/printed_report.hpp"
 #include "actors/core/delivery/report_message.hpp"
 #include "actors/core/delivery/report_versions.hpp"
+#include "messages/hl7/orders/changes.hpp"
 #include "messages/hl7/reports/cda.hpp"
 #include "messages/hl7/reports/report_changes.hpp"
 #include "messages/hl7/reports/report_order.hpp"
@@ -201,9 +202,9 @@ class Printer {
 
   void title() {
     const Request& request = exam_.request;
-    const std::string procedure =
-        presentation::exam_name(request.modality, request.region,
-                                sealed_.procedure.empty() ? request.procedure : sealed_.procedure);
+    std::string asked = sealed_.procedure.empty() ? request.procedure : sealed_.procedure;
+    if (hl7::is_side_disputed(sealed_)) asked = hl7::without_side(asked);
+    const std::string procedure = presentation::exam_name(request.modality, request.region, asked);
     const bool is_opinion = exam_.parent && exam_.purpose != Purpose::replacement;
     add(Printed::title, is_opinion ? "AVIS RADIOLOGIQUE" : "COMPTE RENDU D’IMAGERIE MÉDICALE",
         procedure.empty() ? "Examen d’imagerie" : procedure);
@@ -258,6 +259,10 @@ class Printer {
       add(Printed::critical, hl7::critical_words(critical), {});
       add(Printed::notice, hl7::critical_words(critical),
           "À communiquer sans délai au médecin qui prend en charge le patient.",
+          PrintedTone::danger);
+    }
+    if (hl7::is_side_disputed(sealed_)) {
+      add(Printed::notice, "CÔTÉ À VÉRIFIER", std::string(hl7::disputed_side_warning),
           PrintedTone::danger);
     }
     if (misses_change(exam_, report_)) {

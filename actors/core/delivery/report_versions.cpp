@@ -57,6 +57,11 @@ const Report* version_of(const Exam& exam, ReportVersion version) {
   return at == exam.reports.end() ? nullptr : &*at;
 }
 
+const Report* report_to_send(const DeliveryJob& job) {
+  return job.version == preliminary_version ? preliminary_of(job.record)
+                                            : version_of(job.record, job.version);
+}
+
 std::vector<const Report*> before(const Exam& exam, const Report& report) {
   std::vector<const Report*> out;
   for (const Report& r : exam.reports) {

@@ -19,6 +19,9 @@ ReportVersion newest_version(const Exam& exam);
 /// nullptr: the exam has no such version.
 const Report* version_of(const Exam& exam, ReportVersion version);
 
+/// The job's version or the newest preliminary report; nullptr: there is none.
+const Report* report_to_send(const DeliveryJob& job);
+
 /// The versions before `report`, the oldest first.
 std::vector<const Report*> before(const Exam& exam, const Report& report);
 

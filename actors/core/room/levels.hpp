@@ -209,6 +209,15 @@ constexpr bool joins_unlinked_studies(Level level) { return level >= Level{10}; 
 constexpr bool assesses_changes(Level level) { return level >= Level{10}; }
 /// The room knows `remember`, and what an entry node adds to a client's order.
 constexpr bool keeps_memos(Level level) { return level >= Level{10}; }
+/// A preliminary report is a delivery in the ledger.
+constexpr bool delivers_preliminary(Level level) { return level >= Level{10}; }
+/// A delivery's MSH-10 names its exam, and a rejection fails it even after an acknowledgement. The
+/// result of a message that has been replaced is ignored.
+constexpr bool hears_late_rejections(Level level) { return level >= Level{10}; }
+/// A report is sent again when its patient or a number becomes known or is corrected.
+constexpr bool resends_for_filing(Level level) { return level >= Level{10}; }
+/// An exam stays `phoned` until its written order has arrived, and can be linked after it closed.
+constexpr bool awaits_written_order(Level level) { return level >= Level{10}; }
 /// The directory says which protocols inject.
 inline constexpr Level of_injections{10};
 /// A correction keeps the report's critical mark, unless its author removes it.

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "actors/core/room/exam_lookup.hpp"
+#include "actors/core/room/filing.hpp"
 #include "actors/core/room/imaging.hpp"
 #include "actors/core/room/late_reports.hpp"
 #include "actors/core/room/local_rules.hpp"

@@ -5,6 +5,7 @@
 #include "actors/core/room/savepoint.hpp"
 #include "messages/types/exam_number.hpp"
 #include "messages/types/limits.hpp"
+#include "messages/types/node/report_timeline.hpp"
 #include "messages/types/node/sealed_marks.hpp"
 
 namespace vigie::room {
@@ -29,6 +30,9 @@ Millis oldest(const State::ByAge& by_age, Urgency urgency, FedTime now) {
 }
 
 FedTime owed_since(const Exam& exam, const Delivery& delivery) {
+  const Report* preliminary =
+      delivery.version == preliminary_version ? preliminary_of(exam) : nullptr;
+  if (preliminary) return preliminary->at;
   for (const Report& report : exam.reports) {
     if (delivery.version && report.version == delivery.version) return report.at;
   }

@@ -206,11 +206,12 @@ replies::DeliveryRow delivery_row(const View& v, const Exam& e, const Delivery& 
   const Establishment* where = v.directory.establishment(e.request.establishment);
   const bool is_known = where && d.recipient < where->recipients.size();
   return {.recipient = is_known ? where->recipients[d.recipient] : std::string{},
-          .version = d.version,
+          .version = d.version == preliminary_version ? ReportVersion{} : d.version,
           .owner = v.site(d.owner),
           .state = outcomes[static_cast<std::size_t>(d.state) % 3],
           .since = v.utc(d.since),
-          .detail = d.detail};
+          .detail = d.detail,
+          .preliminary = d.version == preliminary_version};
 }
 
 replies::ExamDetail exam_detail(const View& v, const Exam& e) {

@@ -4,6 +4,7 @@
 #include <set>
 
 #include "actors/core/room/listing.hpp"
+#include "actors/core/room/refused_orders.hpp"
 #include "actors/core/room/visibility.hpp"
 #include "actors/core/views/exam_view.hpp"
 #include "actors/core/views/feeds_view.hpp"
@@ -141,10 +142,11 @@ void add_late_exam(replies::Incidents& reply, const View& v, const Exam& e) {
 void add_support_tasks(replies::Incidents& reply, const View& v, const Exam& e) {
   for (const Task& t : e.tasks) {
     // The others belong to clinicians, but they result from an outage.
-    const bool is_listed =
-        owner_of(t.kind) == Role::support || t.kind == TaskKind::phone_hospital ||
-        t.kind == TaskKind::settle_late || t.kind == TaskKind::phone_preliminary ||
-        t.kind == TaskKind::local_conflict || t.kind == TaskKind::refused_message;
+    const bool is_listed = owner_of(t.kind) == Role::support ||
+                           t.kind == TaskKind::phone_hospital || t.kind == TaskKind::settle_late ||
+                           t.kind == TaskKind::phone_preliminary ||
+                           t.kind == TaskKind::local_conflict ||
+                           t.kind == TaskKind::refused_message || t.kind == TaskKind::order_awaited;
     if (!is_listed || !has_room(reply, reply.tasks.size())) continue;
     reply.tasks.push_back({.exam = exam_number(v.directory, e.id),
                            .establishment = v.establishment(e.request.establishment),
@@ -154,6 +156,19 @@ void add_support_tasks(replies::Incidents& reply, const View& v, const Exam& e) 
                            .due_at = v.utc(t.due),
                            .overdue = t.is_overdue});
   }
+}
+
+void add_refused(replies::Incidents& reply, const View& v, const Memo& memo) {
+  const auto entry = room::listed_refusal(memo);
+  if (!entry || !has_room(reply, reply.refused.size())) return;
+  const Establishment* hospital = v.directory.establishment(entry->hospital);
+  reply.refused.push_back({.establishment = hospital ? hospital->name : "",
+                           .feed = entry->feed,
+                           .phone = hospital ? hospital->phone : "",
+                           .control = entry->control,
+                           .order = entry->order,
+                           .reason = entry->reason,
+                           .since = v.utc(memo.at)});
 }
 
 }  // namespace
@@ -174,6 +189,7 @@ replies::Incidents incidents(const View& v) {
   });
   for (const Undelivered& one : undelivered(v.state, unacknowledged))
     add_undelivered(reply, v, one);
+  for (const Memo* memo : v.state.memos_of(MemoKind::refused_order)) add_refused(reply, v, *memo);
   reply.parked = parked_rows(v);
   reply.kept = kept_rows(v);
   reply.centres = centre_rows(v);

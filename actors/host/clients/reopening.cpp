@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "actors/core/room/blank.hpp"
+#include "actors/core/room/levels.hpp"
 #include "messages/types/limits.hpp"
 
 namespace vigie::actors {
@@ -11,6 +12,7 @@ namespace {
 /// The field in which a command carries a closed exam's archive record; nullptr: it has none.
 std::string* record_field(Command& command) {
   if (auto* reopen = std::get_if<Reopen>(&command)) return &reopen->record;
+  if (auto* link = std::get_if<LinkOrder>(&command)) return &link->record;
   auto* resend = std::get_if<ResendReport>(&command);
   return resend ? &resend->record : nullptr;
 }
@@ -20,6 +22,8 @@ std::string* record_field(Command& command) {
 bool Reopening::brings_record(Proposal& proposal, Pending& pending) {
   const std::string* record = record_field(proposal.command);
   if (!record) return false;
+  const bool is_link = std::holds_alternative<LinkOrder>(proposal.command);
+  if (is_link && !room::levels::awaits_written_order(room_.level())) return false;
   const ExamId exam = exam_of(proposal.command);
   const room::OrderRecord* order = room_.state().orders().find(exam);
   const room::Session* session = room_.state().sessions().find(proposal.session);

@@ -3,6 +3,7 @@
 #include <array>
 #include <string>
 
+#include "messages/hl7/orders/changes.hpp"
 #include "messages/hl7/reports/cda.hpp"
 #include "messages/hl7/reports/document_subject.hpp"
 #include "messages/hl7/reports/report_charset.hpp"
@@ -316,6 +317,9 @@ class ReportWriter {
 
   std::string history_remarks(const ReportHistory& history, Side ordered) {
     std::string out;
+    if (is_side_disputed(sealed_)) {
+      out += remark("COTE_A_VERIFIER^Côté à vérifier^L", disputed_side_warning).text();
+    }
     if (history.misses_change) {
       std::string text =
           "ATTENTION : la demande a été modifiée et ce compte rendu a été rédigé sans connaître "
@@ -476,7 +480,7 @@ Result<std::string> build_report(std::string_view sealed, const ReportContent& c
   if (content.message_id.empty()) {
     return Error{Errc::bad_value, "report without a message id"};
   }
-  const auto opened = unseal(sealed);
+  auto opened = unseal(sealed);
   if (!opened) {
     return opened.error();
   }
@@ -484,6 +488,11 @@ Result<std::string> build_report(std::string_view sealed, const ReportContent& c
   ReportContent sent = with_texts_spelled(content, *opened, charset);
   const Side ordered = side_to_report(*opened, content);
   sent.side = history.misses_change ? Side::none : ordered;
+  if (is_side_disputed(*opened) && !is_answer(content.event)) {
+    for (std::string* text : {&opened->obr4, &opened->procedure, &sent.procedure})
+      *text = without_side(*text);
+    opened->imaging.regions.clear();
+  }
   return encode_message(ReportWriter(*opened, sent, feed).write(history, ordered), charset);
 }
 

@@ -2,6 +2,7 @@
 
 #include <cstddef>
 
+#include "messages/hl7/orders/changes.hpp"
 #include "messages/hl7/syntax/message.hpp"
 #include "messages/hl7/terms/free_text.hpp"
 #include "messages/hl7/terms/side_words.hpp"
@@ -57,7 +58,17 @@ std::string procedure_field(const Sealed& sealed, const ReportContent& content) 
   return out;
 }
 
+std::string without_side(const std::string& procedure) {
+  const bool is_coded = procedure.find('^') != std::string::npos;
+  if (side_in_wording(is_coded ? procedure_text(procedure) : procedure) == Side::none)
+    return procedure;
+  constexpr std::string_view wording = "^Examen d'imagerie^";
+  if (!is_coded) return std::string(wording) + 'L';
+  return std::string(piece(procedure, '^', 1)).append(wording).append(piece(procedure, '^', 3));
+}
+
 Side side_to_report(const Sealed& sealed, const ReportContent& content) {
+  if (is_side_disputed(sealed)) return Side::none;
   if (sealed.version.side_origin != SideOrigin::none) return sealed.version.side;
   const Side worded = sides_in_report(piece(sealed.obr4, '^', 2));
   const bool is_contradicted = (worded == Side::left && content.side == Side::right) ||

@@ -13,8 +13,16 @@ namespace vigie::hl7 {
 /// OBR-4, raw: the hospital's newest, else the procedure that the room has.
 std::string procedure_field(const Sealed& sealed, const ReportContent& content);
 
-/// The hospital's newest side. While the cluster runs older rules the room keeps the first one, so
-/// the room's side counts only where the payload has none and OBR-4 does not contradict it.
+/// Stands in a report instead of a side on which the hospital's messages disagree.
+inline constexpr std::string_view disputed_side_warning =
+    "ATTENTION : le côté indiqué par l'établissement est contradictoire ou ambigu. Se reporter au "
+    "texte du compte rendu.";
+/// code^text^scheme, with a neutral text if it names a side.
+std::string without_side(const std::string& procedure);
+
+/// The hospital's newest side, unless it is disputed. While the cluster runs older rules the room
+/// keeps the first one, so the room's side counts only where the payload has none and OBR-4 does
+/// not contradict it.
 Side side_to_report(const Sealed& sealed, const ReportContent& content);
 /// "L^Gauche^HL70495", with `separator` between the parts; empty for Side::none.
 std::string side_field(Side side, char separator);

@@ -181,6 +181,10 @@ Prepared FeedIntake::prepare(const std::vector<LiveFeed*>& candidates, const Fra
     tell_new_name(*chosen.feed, name);
   }
   chosen.sender = sender_of(chosen, candidates.size() == 1);
+  const auto* orders = std::get_if<std::vector<hl7::Order>>(&chosen.content);
+  chosen.facts = message_facts(frame.content, chosen.header, *chosen.feed,
+                               orders ? orders->front().request.establishment
+                                      : likely_hospital(frame.content, chosen.header, candidates));
   if (chosen.written) chosen.feed->feed->written = chosen.written;
   metrics_.feed_messages.of(chosen.feed->settings.name).add();
   if (router_) chosen.bytes = frame.content;
@@ -205,6 +209,10 @@ Prepared FeedIntake::understand(LiveFeed& feed, const Frame& frame) const {
     out.content = message.refusal();
     return out;
   }
+  if (out.header.type == "ACK" || (message->find("MSA") && !message->find("ORC"))) {
+    out.content = hl7::parse_ack(frame.content, {}, *feed.feed);
+    return out;
+  }
   if (message->is_beyond_ascii()) out.written = message->charset();
   if (feed.feed->engine) {
     auto results = hl7::map_engine_result(*message, *feed.feed);
@@ -225,14 +233,62 @@ Prepared FeedIntake::understand(LiveFeed& feed, const Frame& frame) const {
 }
 
 void FeedIntake::run(Prepared given, std::function<void(Reply)> done) {
+  if (std::holds_alternative<hl7::AckReading>(given.content))
+    return take_acknowledgement(given, done);
   const auto prepared = std::make_shared<Prepared>(std::move(given));
   const SendAttempts::Ticket ticket =
       prepared->sender ? attempts_.begin(*prepared->sender, steady_now()) : 0;
   decide(prepared, [this, prepared, ticket, done = std::move(done)](Verdict verdict) {
     attempts_.end(ticket, outcome_of(verdict));
     done(reply_to(*prepared, verdict));
+    list_refusal(*prepared, verdict);
     for (const Notice& notice : verdict.notices) tell_(*prepared->feed, notice);
   });
+}
+
+/// An acknowledgement gets a commit answer if MSH-15 asks for one, and never an application's.
+void FeedIntake::take_acknowledgement(const Prepared& prepared,
+                                      const std::function<void(Reply)>& done) {
+  const LiveFeed& feed = *prepared.feed;
+  if (!feed.feed) return done({{}, true});
+  hl7::Header header = prepared.header;
+  header.application_ack = "NE";
+  const Reply reply{hl7::build_ack(header, *feed.feed, hl7::Taken{}, next_id(),
+                                   hl7::timestamp(feed.clock.at(utc_now())))};
+  const auto& ack = std::get<hl7::AckReading>(prepared.content);
+  if (!ack.is_rejection() || feed.settings.trial || feed.settings.engine) return done(reply);
+  rejections_.add({ack, prepared.facts.hospital, feed.settings.name, directory_},
+                  [reply, done](Errc code) {
+                    done(code == Errc::ok ? reply : Reply{{}, true});
+                  });
+}
+
+void FeedIntake::take_rejection(LiveFeed& feed, const hl7::AckReading& ack) {
+  rejections_.add({ack, likely_hospital({}, {}, {&feed}), feed.settings.name, directory_},
+                  [](Errc) {});
+}
+
+/// A local room's list ends with that room, so the shared room gets each entry too.
+void FeedIntake::list_refusal(const Prepared& prepared, const Verdict& verdict) {
+  if (prepared.feed->settings.trial || prepared.feed->settings.engine) return;
+  refused_.answered(prepared.facts, verdict);
+  if (local_room_ && local_room_->phase() == LocalRoomPort::Phase::open) {
+    refused_locally_->answered(prepared.facts, verdict);
+  }
+}
+
+void FeedIntake::second_passed() {
+  rejections_.retry();
+  refused_.flush();
+  if (local_room_ && local_room_->phase() == LocalRoomPort::Phase::open) refused_locally_->flush();
+}
+
+void FeedIntake::set_router(Router& router, LocalRoomPort& local_room) {
+  router_ = &router;
+  local_room_ = &local_room;
+  const OrderRun::Ports local{local_room, local_room, ports_.inbox};
+  rejections_.set_local_room(local);
+  refused_locally_.emplace(local);
 }
 
 void FeedIntake::decide(const std::shared_ptr<Prepared>& prepared,

@@ -13,7 +13,10 @@
 
 #include "messages/hl7/syntax/message.hpp"
 #include "messages/types/directory.hpp"
+#include "messages/types/node/local_room_port.hpp"
+#include "nodes/hospital/intake/late_rejections.hpp"
 #include "nodes/hospital/intake/received.hpp"
+#include "nodes/hospital/intake/refused_orders.hpp"
 #include "nodes/hospital/live_feed.hpp"
 #include "nodes/hospital/plan/patient_match.hpp"
 #include "nodes/hospital/send_attempts.hpp"
@@ -35,7 +38,10 @@ struct Prepared {
   LiveFeed* feed = nullptr;
   std::optional<SendAttempts::Sender> sender;  ///< empty: unknown, a trial, or an engine
   /// Errc: no feed can take it now.
-  std::variant<std::vector<hl7::Order>, hl7::Refusal, Errc, std::vector<NoteFinding>> content;
+  std::variant<std::vector<hl7::Order>, hl7::Refusal, Errc, std::vector<NoteFinding>,
+               hl7::AckReading>
+      content;
+  MessageFacts facts;
   /// It must run alone, after what came before it: it reads what that changes.
   bool alone = false;
   bool too_long = false;
@@ -64,8 +70,8 @@ class FeedIntake {
     directory_ = std::move(directory);
   }
 
-  /// Lets the centre work alone. @param router Outlives it.
-  void set_router(Router& router) { router_ = &router; }
+  /// Lets the centre work alone. Both arguments outlive it.
+  void set_router(Router& router, LocalRoomPort& local_room);
   /// Parses a stored message of `feed` again. @param positions Of the orders that are wanted.
   /// @errors Errc::busy: there is no directory yet; any other: the feed no longer accepts it.
   Result<Received> parse(LiveFeed& feed, const std::string& content,
@@ -76,8 +82,13 @@ class FeedIntake {
   Prepared prepare(const std::vector<LiveFeed*>& candidates, const Frame& frame);
   /// @param done Called once, at once or later, unless the loop ends before.
   void run(Prepared prepared, std::function<void(Reply)> done);
+  /// For the results connection: the hospital rejects a message that it had acknowledged.
+  void take_rejection(LiveFeed& feed, const hl7::AckReading& ack);
+  void second_passed();
 
  private:
+  void take_acknowledgement(const Prepared& prepared, const std::function<void(Reply)>& done);
+  void list_refusal(const Prepared& prepared, const Verdict& verdict);
   Prepared understand(LiveFeed& feed, const Frame& frame) const;
   Prepared choose_feed(const std::vector<LiveFeed*>& candidates, const Frame& frame) const;
   std::optional<SendAttempts::Sender> sender_of(const Prepared& prepared, bool is_only_feed) const;
@@ -95,6 +106,10 @@ class FeedIntake {
   Tell tell_;
   std::shared_ptr<const Directory> directory_;
   Router* router_ = nullptr;
+  LocalRoomPort* local_room_ = nullptr;
+  LateRejections rejections_{ports_};
+  RefusedOrders refused_{ports_};
+  std::optional<RefusedOrders> refused_locally_;
   MergedPatients merges_;
   std::uint64_t answers_ = 0;
 };

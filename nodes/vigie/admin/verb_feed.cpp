@@ -158,7 +158,7 @@ std::optional<HospitalAnswer> deliver(const hospital::LiveFeed& live,
   times.refusals_max = times.temporary_max = 1;  // "later" is an answer, too
   door::Loop loop;
   door::NameResolver names(loop.inbox());
-  door::MllpClient client(loop, names, times, live, std::move(certificates));
+  door::MllpClient client(loop, names, times, live, std::move(certificates), [](const auto&) {});
   client.enqueue(message.id, {}, std::move(message.bytes),
                  [&](SendOutcome outcome, std::string text) {
                    answer = HospitalAnswer{outcome, std::move(text)};

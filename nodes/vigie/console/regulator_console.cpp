@@ -3,12 +3,12 @@
 #include <CLI/CLI.hpp>
 #include <utility>
 
+#include "messages/workflow/order_view.hpp"
 #include "nodes/vigie/text/exam_text.hpp"
 #include "nodes/vigie/text/offer.hpp"
 #include "nodes/vigie/text/rings.hpp"
 #include "nodes/vigie/text/sayings.hpp"
 #include "nodes/vigie/text/study_text.hpp"
-#include "messages/workflow/order_view.hpp"
 
 namespace vigie::cli {
 
@@ -25,6 +25,7 @@ Result<void> RegulatorConsole::begin() {
     reviews_.clear();
     has_view_ = true;
     list_messages(role_, false);
+    list_refused(false);
     for (const Event& event : view) {
       happened(with_phone(place_, event));
       news_.emplace(event.exam, event);  // whatever became of it last, it is new here
@@ -42,6 +43,9 @@ Result<void> RegulatorConsole::begin() {
 
 void RegulatorConsole::happened(const Event& event) {
   const bool is_given = day_service_.took(event);
+  if (event.kind == EventKind::order_refused || event.kind == EventKind::refusals_changed) {
+    return list_refused(false);
+  }
   if (event.kind == EventKind::images_unrequested) {
     const Alert alert = alerts_.take(event);
     return emit("rings", {{"event", name_of(event.kind)}, {"exam", ""}, {"alert", name_of(alert)}},
@@ -158,7 +162,8 @@ bool RegulatorConsole::is_announced(const Event& event) {
 std::string RegulatorConsole::text_of(const ExamCard& card) const {
   const Establishment* from = place_.directory->establishment(card.establishment);
   return on_one_line(request_text(place_.exam(card.exam), card, from ? from->name : "") +
-                     side_text(name_of(card.side)) + clinical_text(presentation::order_view(card), card.answers));
+                     side_text(name_of(card.side)) +
+                     clinical_text(presentation::order_view(card), card.answers));
 }
 
 void RegulatorConsole::left_waiting(const Event& event) {

@@ -61,6 +61,9 @@ class RegulatorConsole : public Console {
   void join(const LinkOrder& link);
   std::set<std::string> hospitals_of(LegalEntityId entity) const;
   void list_tasks();
+  /// Prints the refused HL7 messages. @param is_asked Also those printed before.
+  void list_refused(bool is_asked);
+  void dismiss_refused(const std::string& hospital);
   void list();
   /// What waits; or what the other of the pair has, to go on with it.
   void claim(const std::string& number);
@@ -96,6 +99,8 @@ class RegulatorConsole : public Console {
   std::map<ExamId, std::uint32_t> reviews_;  ///< the revision printed with each review_change task
   presentation::EventAlerts alerts_{role_, place_.client.person};
   DayService day_service_;
+  std::set<std::string> refused_shown_;
+  LogIndex refused_as_of_;        ///< of that list
   bool has_view_ = false;         ///< it is known what waits
   std::vector<TypedLine> early_;  ///< lines from a pipe, before that
   BootTime early_until_;

@@ -19,9 +19,8 @@ bool is_urgent_report(const replies::StoredIncident& row) {
   return row.urgency && *row.urgency <= Urgency::p1;
 }
 
-/// Version 0 is the notice of a refusal or cancellation.
 bool is_urgent_report(const replies::DeliveryIncident& row) {
-  return row.version && row.urgency && *row.urgency <= Urgency::p1;
+  return (row.version || row.preliminary) && row.urgency && *row.urgency <= Urgency::p1;
 }
 
 std::string phone_advice(const auto& row) {
@@ -43,8 +42,9 @@ std::string delivery_reason(const replies::DeliveryIncident& row) {
 }
 
 std::string delivery_line(const replies::DeliveryIncident& row) {
-  const std::string what = row.version ? fmt::format("report version {}", row.version.value)
-                                       : "notice of refusal or cancellation";
+  const std::string what = row.version       ? fmt::format("report version {}", row.version.value)
+                           : row.preliminary ? "preliminary report"
+                                             : "notice of refusal or cancellation";
   return fmt::format("undelivered {}: {}, waiting since {}; {}{}", exam_label(row), what,
                      seconds_text(row.since), delivery_reason(row), phone_advice(row));
 }
@@ -79,6 +79,13 @@ std::string task_line(const replies::TaskIncident& row) {
                      row.phone.empty() ? "" : "; phone " + row.phone);
 }
 
+std::string refused_line(const replies::RefusedMessage& row) {
+  return fmt::format("REFUSED {} on {} at {}: {}{}",
+                     support::join_filled({row.establishment, row.control, row.order}, " "),
+                     row.feed, seconds_text(row.since), on_one_line(row.reason),
+                     row.phone.empty() ? "" : "; phone " + row.phone);
+}
+
 /// Empty if nothing is wrong.
 std::string centre_line(const replies::CentreIncident& row) {
   std::vector<std::string> faults;
@@ -98,6 +105,7 @@ std::vector<std::string> incident_lines(const replies::Incidents& incidents) {
   };
   for (const auto& row : incidents.centres) rest.push_back(centre_line(row));
   std::erase(rest, "");
+  for (const auto& row : incidents.refused) rest.push_back(refused_line(row));
   for (const auto& row : incidents.late) rest.push_back(late_line(row));
   for (const auto& row : incidents.deliveries) group_of(row).push_back(delivery_line(row));
   for (const auto& row : incidents.kept) group_of(row).push_back(stored_line(row));

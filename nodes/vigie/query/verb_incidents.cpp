@@ -69,7 +69,8 @@ void add_incidents(CLI::App& app, Globals& globals, int& code) {
   auto* verb = app.add_subcommand(
       "incidents",
       "list current incidents, undelivered urgent reports first\nOne line each for undelivered "
-      "reports, centres that are out of service, overdue exams, missing images and open tasks. It "
+      "reports, refused orders, centres that are out of service, overdue exams, missing images and "
+      "open tasks. It "
       "shows no clinical data.");
   auto options = std::make_shared<IncidentsOptions>();
   verb->add_option("--person", options->who,

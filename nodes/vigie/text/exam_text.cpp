@@ -237,9 +237,10 @@ class Page {
     }
     for (const auto& d : exam_.deliveries) {
       const bool is_notice = d.version.value == 0;
-      out_ << (is_notice ? say("refusal or cancellation notice", "avis de refus ou d'annulation")
-                         : say("report version ", "compte rendu, version ") +
-                               std::to_string(d.version.value))
+      out_ << (d.preliminary ? say("preliminary report", "compte rendu préliminaire")
+               : is_notice ? say("refusal or cancellation notice", "avis de refus ou d'annulation")
+                           : say("report version ", "compte rendu, version ") +
+                                 std::to_string(d.version.value))
            << say(" to ", ", à ") << d.recipient << say(": ", " : ")
            << named(Group::delivery, d.extras.name("state", d.state)) << ' ' << d.detail << '\n';
     }

@@ -41,6 +41,8 @@ constexpr TypedWord typed_words[] = {
     {"review_local", "autonomie"},
     {"local_conflict", "desaccord"},
     {"refused_message", "hl7"},
+    {"order_awaited", "demande-ecrite"},
+    {"phoned_before", "deja-lu"},
     // Regions and skills: `chest` is both.
     {"head", "tete"},
     {"neck", "cou"},
@@ -96,6 +98,9 @@ std::string task_word(std::string_view name) {
 std::string task_decided_by(std::string_view name, const std::string& exam) {
   if (name == "hand_over") return "garder " + exam + " MOTIF ou donner " + exam + " A_QUI";
   if (name == "identity") return "meme-patient " + exam + " L_AUTRE ou autre-patient " + exam;
+  if (name == "phoned_before") {
+    return fmt::format("voir {0}, puis meme-patient {0} L_AUTRE ou fait {0} deja-lu MOTIF", exam);
+  }
   if (name == "urgency_asked") {
     return "urgence " + exam + " p0 MOTIF ou fait " + exam + " urgence MOTIF";
   }
@@ -120,7 +125,8 @@ std::string task_text(const replies::TaskRow& task, const std::string& exam,
                       const std::string& phone, Role hearer) {
   using enum TaskKind;
   static const std::set calls = {call_hospital,  call_technologist, critical_result,
-                                 phone_hospital, phone_preliminary, refused_message};
+                                 phone_hospital, phone_preliminary, refused_message,
+                                 order_awaited};
   const std::string name = task.extras.name("task", task.task);
   return fmt::format(
       "{}{} ({}{}{})", in_french(Group::task, name),

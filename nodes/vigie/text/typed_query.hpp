@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "messages/replies/exam.hpp"
+#include "messages/replies/incidents.hpp"
 #include "messages/replies/kept.hpp"
 #include "messages/replies/local.hpp"
 #include "messages/replies/roster.hpp"
@@ -26,6 +27,7 @@ constexpr QueryKind query_for(const replies::LocalRoom*) { return QueryKind::loc
 constexpr QueryKind query_for(const replies::ReaderList*) { return QueryKind::readers; }
 constexpr QueryKind query_for(const replies::ShiftList*) { return QueryKind::roster; }
 constexpr QueryKind query_for(const replies::Status*) { return QueryKind::status; }
+constexpr QueryKind query_for(const replies::Incidents*) { return QueryKind::incidents; }
 constexpr QueryKind query_for(const replies::StudyList*) { return QueryKind::studies; }
 
 template <class Reply>

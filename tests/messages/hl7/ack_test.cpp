@@ -180,6 +180,21 @@ TEST(Ack, TheErrorsNumberIsReadAndNothingElseOfIt) {
   EXPECT_EQ(error(""), "");
 }
 
+TEST(Ack, AnErrorContradictsAPositiveCodeAndAWarningDoesNot) {
+  for (const char* code : {"AA", "CA"}) {
+    const auto rejects = [&](const char* err) {
+      return parse_ack(answer_from_hospital(code, "R1") + err, "R1", gap_feed()).is_rejection();
+    };
+    for (const char* err :
+         {"ERR|||204|E", "ERR||||F", "ERR|||102|W\rERR|||204|E", "ERR|PID^1^3^204"}) {
+      EXPECT_TRUE(rejects(err)) << err;
+    }
+    for (const char* err : {"ERR|||204|W", "ERR|||0|I", "ERR|^^^0", "ERR|"}) {
+      EXPECT_FALSE(rejects(err)) << err;
+    }
+  }
+}
+
 TEST(Ack, ReadsIdCodeAndText) {
   const AckReading reading = parse_ack(answer_from_hospital("AE", "R1"), "R1", gap_feed());
   EXPECT_EQ(reading.control_id, "R1");

@@ -3,6 +3,8 @@
 
 #include <gtest/gtest.h>
 
+#include "messages/hl7/orders/laterality.hpp"
+#include "messages/hl7/reports/filing.hpp"
 #include "tests/messages/hl7/samples.hpp"
 
 namespace vigie::hl7 {
@@ -37,6 +39,35 @@ std::string status_of(ReportEvent event, const Feed& feed = gap_feed()) {
     last = segment.name == "OBX" ? &segment : last;
   }
   return message.get("ORC", 1) + " " + message.get("OBR", 25) + " " + message.text(last, 11);
+}
+
+TEST(Report, ADisputedSideIsReplacedByAWarning) {
+  Sealed sealed = unsealed(order_of(plain_order()).request.sealed);
+  sealed.obr4 = sealed.procedure = "G1^TDM genou gauche^L";
+  sealed.version = {Side::left, SideOrigin::field};
+  sealed.context.push_back({"precaution", std::string(side_warning) + "gauche ou droit"});
+  const std::string sent =
+      *build_report(*seal(sealed), content_of(ReportEvent::validated), gap_feed());
+  EXPECT_EQ(sent.find("auche"), std::string::npos) << sent;
+  EXPECT_NE(sent.find("COTE_A_VERIFIER"), std::string::npos);
+  EXPECT_EQ(parsed(sent).get("OBR", 4), "G1");
+}
+
+TEST(Report, OnlyThePatientAndTheNumbersChangeItsFiling) {
+  const auto changes = [](void (*edit)(Sealed&)) {
+    const Request before = order_of(plain_order()).request;
+    Request after = before;
+    Sealed sealed = unsealed(before.sealed);
+    edit(sealed);
+    after.sealed = *seal(sealed);
+    return changes_filing(before, after);
+  };
+  EXPECT_TRUE(changes([](Sealed& s) { s.identity.ipp += "1"; }));
+  EXPECT_TRUE(changes([](Sealed& s) { s.identity.birth_name = s.identity.usual_name = "AUTRE"; }));
+  EXPECT_TRUE(changes([](Sealed& s) { s.orc3 = "F77^RIS"; }));
+  EXPECT_FALSE(changes([](Sealed& s) { s.identity.ipp.insert(0, "00"); }));
+  EXPECT_FALSE(changes([](Sealed& s) { s.orc2 += "^DPI"; }));
+  EXPECT_FALSE(changes([](Sealed& s) { s.pv1 = "PV1|1|I"; }));
 }
 
 TEST(Report, ValidatedReportInFull) {

@@ -341,6 +341,7 @@ void Commands::operator()(const DeliveryResult& c) {
   out.predicted = false;
   Exam* exam = named(c.exam);
   if (!exam || (exam->may & signed_off) == 0 || c.outcome != DeliveryOutcome::acked) return;
+  if (c.version == preliminary_version) return;
   if (!exam->acked.emplace(c.version, c.recipient).second) return;  // it was, and is told again
   const Establishment* e = m.directory_.establishment(exam->request.establishment);
   const auto of_version = std::count_if(exam->acked.begin(), exam->acked.end(), [&](const auto& a) {

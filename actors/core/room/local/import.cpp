@@ -7,6 +7,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "actors/core/room/filing.hpp"
 #include "actors/core/room/imaging.hpp"
 #include "actors/core/room/late_reports.hpp"
 #include "actors/core/room/local_rules.hpp"
@@ -111,6 +112,8 @@ ExamId create_imported(Context& ctx, const Arrival& arrival, const OrderRecord& 
   if (is_id_taken) exam.local.numbers = {arrival.exam.id};
   owe_unsettled(ctx, exam, arrival);
   announce_arrival(ctx, exam, EventKind::exam_imported);
+  check_phoned_before(ctx, exam);
+  await_written_order(ctx, exam);
   if (has(exam.flags, ExamFlag::reader_regulated)) ask_review(ctx, exam);
   if (exam.request.key != arrival.exam.request.key && has(exam.flags, ExamFlag::other_patient)) {
     open_task(ctx, exam, TaskKind::identity, ctx.rules().task);
@@ -237,7 +240,8 @@ bool Arrival::has_brought(ReportId report) const {
 }
 
 bool Arrival::is_settled(const Delivery& delivery) const {
-  return delivery.state == DeliveryState::acked && delivery.version <= exam.local.final_through;
+  return delivery.state == DeliveryState::acked &&
+         (delivery.version <= exam.local.final_through || delivery.version == preliminary_version);
 }
 
 void ask_review(Context& ctx, Exam& exam) {

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "actors/core/room/filing.hpp"
 #include "actors/core/room/late_reports.hpp"
 #include "actors/core/room/local_rules.hpp"
 #include "actors/core/room/order_changes.hpp"
@@ -167,6 +168,10 @@ void join_reports(Context& ctx, Exam& exam, const Arrival& arrival) {
 
 void join_deliveries(Context& ctx, Exam& exam, const Arrival& arrival) {
   for (const Delivery& line : arrival.exam.deliveries) {
+    if (line.version == preliminary_version) {
+      if (!arrival.is_settled(line) && is_open(exam)) return owe_preliminary(ctx, exam);
+      continue;
+    }
     const bool is_same_text =
         report_at(exam, line.version) == report_at(arrival.exam, line.version);
     if (!arrival.is_settled(line) || !is_same_text) continue;

@@ -2,6 +2,7 @@
 // a format number, the revision, the order record and the exams' own canonical bytes.
 #include <algorithm>
 
+#include "actors/core/room/filing.hpp"
 #include "actors/core/room/local_rules.hpp"
 #include "messages/types/node/sealed_marks.hpp"
 
@@ -91,7 +92,7 @@ void register_arrived_order(Context& ctx, const Exam& exam, const OrderRecord& b
   order.index = ctx.index;
   order.message_hash = before.message_hash;
   order.content = before.content;
-  if (const OrderRecord* ended = ctx.state.order_of(order.key)) ctx.state.erase_order(ended->exam);
+  if (const OrderRecord* ended = ctx.state.order_of(order.key)) release_order(ctx, *ended);
   ctx.state.insert_order(order);
 }
 
@@ -101,6 +102,7 @@ std::string record_for_local(const State& shared, ExamId id) {
   ExamTransfer transfer{shared.scalars().index, order_record_of(shared, found->id), {*found}};
   Exam& exam = transfer.exams.front();
   exam.reports.clear();
+  exam.deliveries.clear();
   exam.timeline.clear();
   exam.decisions.clear();
   return transfer_bytes(transfer);

@@ -3,6 +3,7 @@
 #include <optional>
 
 #include "actors/core/room/context.hpp"
+#include "actors/core/room/filing.hpp"
 #include "actors/core/room/imaging.hpp"
 
 namespace vigie::room {
@@ -127,7 +128,9 @@ Answer on_acquisition_complete(Context& ctx, const AcquisitionComplete& command)
     return refuse(Errc::too_large, Why::dose_size);
   }
   Exam& exam = ctx.state.edit_exam(found->id);
+  const bool had_accession = !exam.request.accessions.empty();
   add_names(exam.request.accessions, command.accessions, limits::accessions_count);
+  if (!had_accession && !exam.request.accessions.empty()) resend_for_filing(ctx, exam);
   add_names(exam.request.studies, command.studies, limits::studies_count);
   const bool has_new_dose = record_dose(ctx, exam, command.dose);
   if (is_left_to_pacs(ctx, exam.request.establishment)) {

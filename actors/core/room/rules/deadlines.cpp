@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "actors/core/room/context.hpp"
+#include "actors/core/room/filing.hpp"
 #include "actors/core/room/imaging.hpp"
 #include "actors/core/room/local_rules.hpp"
 
@@ -89,6 +90,10 @@ FedTime delivery_due(const Exam& exam, const Rules& rules) {
     if (d.state == DeliveryState::pending && (!first || d.since < first)) first = d.since;
   }
   return first ? first + rules.delivery_owner_timeout : FedTime{};
+}
+
+FedTime preliminary_due(const Exam& exam, const Rules& rules) {
+  return is_open(exam) ? delivery_due(exam, rules) : FedTime{};
 }
 
 FedTime cancel_due(const Exam& exam, const Rules& rules) {
@@ -191,6 +196,12 @@ void remind_of(Context& ctx, Exam& exam) {
   remind(ctx, exam, kind);
 }
 
+void order_does_not_come(Context& ctx, Exam& exam) {
+  exam.reminders = 0;
+  if (lacks_filing_numbers(exam))
+    open_task(ctx, exam, TaskKind::order_awaited, ctx.rules().close_after);
+}
+
 void close(Context& ctx, Exam& exam) { close_exam(ctx, exam.id); }
 
 /// Only the shared room closes exams, and not before the duty head has seen what a cut has left.
@@ -258,6 +269,10 @@ Deadline deadline_of(const Exam& exam, const Directory& directory) {
       return {earlier(delivery_due(exam, rules), undelivered_due(exam, rules)),
               report_does_not_arrive};
     case ExamState::delivered: {
+      if (exam.reminders > 0) {
+        return {exam.delivered_at + std::min(written_order_wait, rules.close_after),
+                order_does_not_come};
+      }
       const bool open = has(exam.flags, ExamFlag::late_report | ExamFlag::critical);
       if (open || !exam.tasks.empty() || stays_in_room(exam)) break;
       if (message_due(exam)) break;
@@ -286,6 +301,8 @@ void fire(Context& ctx, ExamId id) {
   const FedTime answer = cancel_due(exam, ctx.rules());
   if (answer && answer <= ctx.at) refuse_cancel(ctx, exam, "unanswered");
   if (claim_due(exam) && claim_due(exam) <= ctx.at) expire_claim(ctx, exam);
+  const FedTime preliminary = preliminary_due(exam, ctx.rules());
+  if (preliminary && preliminary <= ctx.at) preliminary_waits(ctx, exam);
   const Deadline due = deadline_of(exam, ctx.directory());
   if (due.at && due.at <= ctx.at) due.fire(ctx, exam);
 }
@@ -296,7 +313,8 @@ FedTime next_due(const Exam& exam, const Directory& directory) {
   if (is_moved(exam)) return {};  // a change would need another import
   const FedTime guard = is_open(exam) ? exam.guard_until : FedTime{};
   const FedTime own = earlier(guard, earlier(task_due(exam), cancel_due(exam, directory.rules)));
-  const FedTime other = earlier(message_due(exam), claim_due(exam));
+  const FedTime other =
+      earlier(earlier(message_due(exam), claim_due(exam)), preliminary_due(exam, directory.rules));
   return earlier(earlier(own, other), deadline_of(exam, directory).at);
 }
 

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "actors/core/room/context.hpp"
+#include "actors/core/room/filing.hpp"
 #include "actors/core/room/order_changes.hpp"
 
 namespace vigie::room {
@@ -60,8 +61,50 @@ void take_urgency(Context& ctx, Exam& exam, const Exam& order) {
   }
 }
 
-/// The order's own exam, when it may still be joined: nobody has given it a protocol.
-bool may_join(const Exam& own) { return !own.parent && stage_of(own) < ExamState::protocolled; }
+/// The order's own exam can be joined before its protocol. If `into` was phoned and is reported,
+/// also until it has images, or until it is read if it is suspected of being that exam.
+bool may_join(const Context& ctx, const Exam& own, const Exam& into) {
+  const ExamState stage = stage_of(own);
+  const bool is_awaited = levels::awaits_written_order(ctx.level()) &&
+                          has(into.flags, ExamFlag::phoned) && is_final(into.state);
+  const ExamState last = !is_awaited                              ? ExamState::needs_info
+                         : has_task(own, TaskKind::phoned_before) ? ExamState::offered
+                                                                  : ExamState::protocolled;
+  return !own.parent && stage <= last;
+}
+
+Exam& edit_or_reopen(Context& ctx, const Exam& found) {
+  if (found.state != ExamState::closed) return ctx.state.edit_exam(found.id);
+  return reopen_exam(ctx, found, "demande écrite reçue");
+}
+
+/// From now on, the hospital's messages under `key` are about `exam`.
+void take_order_key(Context& ctx, Exam& exam, const OrderKey& key) {
+  OrderRecord order;
+  order.key = order_hash(key);
+  order.exam = exam.id;
+  order.index = ctx.index;
+  if (const OrderRecord* known = ctx.state.order_of(order.key)) {
+    order.generation = static_cast<std::uint16_t>(known->generation + 1);
+    order.message_hash = known->message_hash;
+    order.content = known->content;
+    ctx.state.erase_order(known->exam);
+  }
+  ctx.state.erase_order(exam.id);
+  ctx.state.insert_order(order);
+  exam.request.key = key;
+  // The shared room may know this order. What was signed has gone out already.
+  if (exam.local.room && is_open(exam)) set_flag(exam, ExamFlag::goes_preliminary, true);
+}
+
+Answer announce_link(Context& ctx, Exam& exam, const std::string& number,
+                     const Assessment& assessment) {
+  Event& event = record(ctx, exam, EventKind::order_linked, number);
+  event.card = card_of(exam);
+  event.session = in_hand_of(exam);
+  if (levels::applies_newest_order(ctx.level())) update_children(ctx, exam, assessment);
+  return done(exam);
+}
 
 bool was_ended(const Exam& exam) {
   return exam.state == ExamState::refused || exam.state == ExamState::cancelled;
@@ -76,8 +119,11 @@ Answer join(Context& ctx, const Exam& found, const LinkOrder& command) {
     return refuse(Errc::bad_value, Why::same_entity);
   }
   if (was_ended(found)) return wrong_state(found);
-  if (!may_join(*own) || was_ended(*own)) return wrong_state(*own);
-  Exam& exam = ctx.state.edit_exam(found.id);
+  if (!may_join(ctx, *own, found) || was_ended(*own)) return wrong_state(*own);
+  Exam& exam = edit_or_reopen(ctx, found);
+  const bool is_written_order = levels::awaits_written_order(ctx.level()) &&
+                                has(exam.flags, ExamFlag::phoned) &&
+                                !has(own->flags, ExamFlag::phoned);
   const Request order = own->request;
   const bool is_wanted = !has(own->flags, ExamFlag::announced);
   const Assessment assessment = checked_assessment(ctx, exam, order, command.assessment);
@@ -86,11 +132,12 @@ Answer join(Context& ctx, const Exam& found, const LinkOrder& command) {
   if (!command.sealed.empty()) exam.request.sealed = command.sealed;
   cancel_exam(ctx, ctx.state.edit_exam(same), std::string(joined_reason));
   if (is_wanted && has(exam.flags, ExamFlag::announced)) take_announced(ctx, exam);
-  Event& event = record(ctx, exam, EventKind::order_linked, order.key.number);
-  event.card = card_of(exam);
-  event.session = in_hand_of(exam);
-  if (levels::applies_newest_order(ctx.level())) update_children(ctx, exam, assessment);
-  return done(exam);
+  if (is_written_order) {
+    take_order_key(ctx, exam, order.key);
+    written_order_arrived(ctx, exam);
+  }
+  if (is_written_order || command.assessment.changes_filing) resend_for_filing(ctx, exam);
+  return announce_link(ctx, exam, order.key.number, assessment);
 }
 
 }  // namespace
@@ -105,48 +152,45 @@ Answer on_link_order(Context& ctx, const LinkOrder& command) {
                     key.authority.size() <= limits::name_bytes &&
                     key.legal_entity == found->request.key.legal_entity;
   if (!fits) return refuse(Errc::bad_value, Why::order_entity);
-  if (found->request.key == key) {
-    return done_again(*found);
-  }
+  const OrderRecord* known = ctx.state.order_of(order_hash(key));
+  const bool awaits_order = levels::awaits_written_order(ctx.level());
+  const bool has_lost_key =
+      awaits_order && known && known->exam != found->id && is_final(found->state);
+  if (found->request.key == key && !has_lost_key) return done_again(*found);
   if (was_ended(*found)) return wrong_state(*found);
   const bool began_on_the_phone = has(found->flags, ExamFlag::phoned);
   if (!began_on_the_phone) return refuse(Errc::wrong_state, Why::has_its_order);
-  const OrderRecord* known = ctx.state.order_of(order_hash(key));
   const Exam* own = known ? ctx.state.exams().find(known->exam) : nullptr;
-  if (known && !(own && may_join(*own))) {
+  if (known && !(own && may_join(ctx, *own, *found))) {
     return refuse(Errc::wrong_state, Why::order_is_exam);
   }
   const bool is_others = own && levels::links_one_patient(ctx.level()) &&
                          is_another(own->request.patient_key, found->request.patient_key);
   if (is_others) return refuse(Errc::other_patient, Why::order, {key.number});
-  OrderRecord record_of_order;
-  record_of_order.key = order_hash(key);
-  record_of_order.exam = found->id;
-  record_of_order.index = ctx.index;
-  if (known) {
-    record_of_order.generation = static_cast<std::uint16_t>(known->generation + 1);
-    record_of_order.message_hash = known->message_hash;
-    record_of_order.content = known->content;
-    ctx.state.erase_order(own->id);
-  }
-  ctx.state.erase_order(found->id);
-  Exam& exam = ctx.state.edit_exam(found->id);
-  exam.request.key = key;
-  // The shared room may know this order. What was signed has gone out already.
-  if (exam.local.room && is_open(exam)) set_flag(exam, ExamFlag::goes_preliminary, true);
-  set_flag(exam, ExamFlag::phoned, false);
+  Exam& exam = edit_or_reopen(ctx, *found);
+  take_order_key(ctx, exam, key);
+  if (!awaits_order) set_flag(exam, ExamFlag::phoned, false);
   const Assessment assessment =
       checked_assessment(ctx, exam, (own ? *own : exam).request, command.assessment);
   if (own) {
     take_request(ctx, exam, own->request, true, assessment);
+    if (awaits_order && !command.sealed.empty()) exam.request.sealed = command.sealed;
     cancel_exam(ctx, ctx.state.edit_exam(own->id), std::string(joined_reason));
+    written_order_arrived(ctx, exam);
   }
-  ctx.state.insert_order(std::move(record_of_order));
-  Event& event = record(ctx, exam, EventKind::order_linked, key.number);
-  event.card = card_of(exam);
-  event.session = in_hand_of(exam);
-  if (levels::applies_newest_order(ctx.level())) update_children(ctx, exam, assessment);
-  return done(exam);
+  resend_for_filing(ctx, exam);
+  return announce_link(ctx, exam, key.number, assessment);
+}
+
+Answer obey_without_exam(Context& ctx, const LinkOrder& command) {
+  if (!levels::awaits_written_order(ctx.level())) return refuse(Errc::unknown_exam);
+  const auto closed = read_archived(ctx, command.exam, command.record);
+  if (!closed) return refuse(closed.error());
+  if (!has(closed->flags, ExamFlag::phoned)) return refuse(Errc::wrong_state, Why::has_its_order);
+  ctx.exam = &*closed;
+  Answer answer = on_link_order(ctx, command);
+  ctx.exam = nullptr;
+  return answer;
 }
 
 }  // namespace vigie::room

@@ -2,6 +2,7 @@
 #include <algorithm>
 
 #include "actors/core/room/context.hpp"
+#include "actors/core/room/filing.hpp"
 #include "actors/core/room/late_reports.hpp"
 #include "actors/core/room/local_rules.hpp"
 #include "messages/types/utf8.hpp"
@@ -145,6 +146,7 @@ void keep_preliminary(Context& ctx, Exam& exam, Report report) {
   record(ctx, exam, EventKind::report_preliminary).session = ctx.proposal.session;
   if (levels::marks_any_report_critical(ctx.level()))
     raise_critical(ctx, exam, exam.reports.back());
+  owe_preliminary(ctx, exam);
 }
 
 /// A reading that must come first is not done: the text is kept, as preliminary where he holds it.

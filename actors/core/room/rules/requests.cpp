@@ -2,6 +2,7 @@
 #include <algorithm>
 
 #include "actors/core/room/context.hpp"
+#include "actors/core/room/filing.hpp"
 #include "actors/core/room/imaging.hpp"
 #include "actors/core/room/local_rules.hpp"
 #include "actors/core/room/order_changes.hpp"
@@ -89,7 +90,9 @@ void admit(Context& ctx, Exam& exam) {
     open_task(ctx, exam, TaskKind::identity, ctx.rules().task);
   }
   const bool is_unauthorised = has(exam.flags, ExamFlag::unauthorised_modality);  // O19
-  if (is_unauthorised || !agreement || agreement->regulation == Regulation::required || !protocol) {
+  const bool may_be_done = check_phoned_before(ctx, exam) && !(protocol && protocol->vital);
+  if (may_be_done || is_unauthorised || !agreement ||
+      agreement->regulation == Regulation::required || !protocol) {
     return ask_review_if_needed(ctx, exam);
   }
   if (protocol->skill != Skill::general) exam.skill = protocol->skill;
@@ -224,6 +227,9 @@ void amend_request(Context& ctx, Exam& exam, const Request& r, const Assessment&
   const bool applies_newest = levels::applies_newest_order(ctx.level());
   const bool before_protocol = stage_of(exam) < ExamState::protocolled;
   const Urgency asked = std::max(r.asked, Urgency::p1);
+  const bool changes_filing = stated.changes_filing ||
+                              (exam.request.accessions.empty() && !r.accessions.empty()) ||
+                              (r.patient_key && r.patient_key != exam.request.patient_key);
   const bool is_raised = raises_urgency(exam, r, assessment);
   if (is_raised) change_urgency(ctx, exam, asked);
   exam.request.asked =
@@ -260,6 +266,7 @@ void amend_request(Context& ctx, Exam& exam, const Request& r, const Assessment&
   }
   announce_change(ctx, exam, assessment.impact);
   if (applies_newest) update_children(ctx, exam, assessment);
+  if (changes_filing) resend_for_filing(ctx, exam);
   const bool is_announced = has(exam.flags, ExamFlag::announced);
   if (is_announced) return;
   if (is_raised && assessment.impact != Impact::unassessed) announce_urgency(ctx, exam);
@@ -269,6 +276,7 @@ void amend_request(Context& ctx, Exam& exam, const Request& r, const Assessment&
 
 /// Its hospital asks for what it had only told of.
 void want(Context& ctx, Exam& exam, const Request& r) {
+  if (ctx.role != Role::regulator && ctx.role != Role::assistant) written_order_arrived(ctx, exam);
   const bool was_told = has(exam.flags, ExamFlag::announced);
   if (was_told && !has(r.flags, ExamFlag::announced)) take_announced(ctx, exam);
 }
@@ -369,7 +377,7 @@ Answer submit_one(Context& ctx, const Submit& command, std::size_t i) {
   order.exam = create(ctx, r, command, order.generation, assessment);
   answer.exam = order.exam;
   answer.text = recourse_of(ctx, order.exam);
-  if (known.order) ctx.state.erase_order(known.order->exam);
+  if (known.order) release_order(ctx, *known.order);
   ctx.state.insert_order(order);
   return answer;
 }

@@ -1,10 +1,11 @@
-// Sends reports and ending notices again at the request of support or the duty head.
+// Sends reports and ending notices again: on request, or so that the hospital can file them.
 #include <algorithm>
 #include <optional>
 #include <string>
 #include <vector>
 
 #include "actors/core/room/context.hpp"
+#include "actors/core/room/filing.hpp"
 #include "actors/core/room/local_rules.hpp"
 
 namespace vigie::room {
@@ -52,7 +53,50 @@ void resend(Context& ctx, Exam& exam, const Establishment& hospital, ReportVersi
   }
 }
 
+/// The note's time is part of the new MSH-10.
+void note_resend(Context& ctx, Exam& exam, const std::string& reason) {
+  FedTime at = ctx.at;
+  for (const Note& earlier : exam.notes) {
+    const bool is_resend = earlier.event == static_cast<std::uint8_t>(EventKind::resend_asked);
+    if (is_resend && levels::resends_for_filing(ctx.level())) at = std::max(at, earlier.at + 1_ms);
+  }
+  exam.delivered_at = {};
+  if (!is_open(exam))
+    enter(ctx, exam, is_ended_unread(exam.state) ? exam.state : ExamState::validated);
+  note(ctx, exam, EventKind::resend_asked, reason);
+  exam.notes.back().at = at;
+  record(ctx, exam, EventKind::resend_asked);
+}
+
+/// The newest whole text, or an earlier version that has not arrived; 0: the report is withdrawn.
+ReportVersion first_to_file(const Exam& exam) {
+  ReportVersion first;
+  for (const Report& report : exam.reports) {
+    if (report.kind == ReportKind::withdrawal) {
+      first = {};
+    } else if (is_version(report.kind) && (!first || report.kind != ReportKind::addendum)) {
+      first = report.version;
+    }
+  }
+  for (const Delivery& delivery : exam.deliveries) {
+    if (delivery.state != DeliveryState::acked) first = std::min(first, delivery.version);
+  }
+  return first;
+}
+
 }  // namespace
+
+void resend_for_filing(Context& ctx, Exam& exam) {
+  if (!levels::resends_for_filing(ctx.level()) || exam.deliveries.empty()) return;
+  await_written_order(ctx, exam);
+  if (!lacks_filing_numbers(exam)) close_task(ctx, exam, TaskKind::order_awaited);
+  const Establishment* hospital = ctx.directory().establishment(exam.request.establishment);
+  const ReportVersion first = first_to_file(exam);
+  if (!hospital || (!first && !is_open(exam))) return;
+  if (has_event(exam, EventKind::resend_asked, previous(ctx.index))) return;
+  note_resend(ctx, exam, "patient ou numéros de la demande mis à jour");
+  is_open(exam) ? owe_preliminary(ctx, exam) : resend(ctx, exam, *hospital, first);
+}
 
 std::optional<Answer> why_not_resent(const State& state, const Exam& exam, ReportVersion asked) {
   const std::vector<ReportVersion> versions = deliverable_versions(exam);
@@ -76,10 +120,7 @@ Answer on_resend_report(Context& ctx, const ResendReport& command) {
     reopen_exam(ctx, std::move(*archived), command.reason);
   }
   Exam& exam = ctx.state.edit_exam(command.exam);
-  exam.delivered_at = {};
-  enter(ctx, exam, is_ended_unread(exam.state) ? exam.state : ExamState::validated);
-  note(ctx, exam, EventKind::resend_asked, command.reason);
-  record(ctx, exam, EventKind::resend_asked);
+  note_resend(ctx, exam, command.reason);
   resend(ctx, exam, *ctx.directory().establishment(exam.request.establishment), command.version);
   return done(exam);
 }

@@ -130,7 +130,7 @@ function ofTasks({role, incidents, tasks}: Situation): Ranked[] {
 function byHospital(deliveries: DeliveryIncident[]): Incident[] {
   const least = <T extends string>(a: T | undefined, b: T | undefined) => (a && (!b || a < b) ? a : b);
   const all = new Map<string, Incident>();
-  for (const {establishment, exam, urgency, since, state, version} of deliveries) {
+  for (const {establishment, exam, urgency, since, state, version, preliminary} of deliveries) {
     const known = all.get(establishment);
     all.set(establishment, {
       key: establishment,
@@ -139,7 +139,7 @@ function byHospital(deliveries: DeliveryIncident[]): Incident[] {
       urgency: least(known?.urgency, urgency),
       since: least(known?.since, since),
       delivery: known?.delivery ?? state,
-      isNoticeOnly: (known?.isNoticeOnly ?? true) && version === 0,
+      isNoticeOnly: (known?.isNoticeOnly ?? true) && version === 0 && !preliminary,
     });
   }
   return [...all.values()];

@@ -106,6 +106,7 @@ addTexts({
   report_withdrawn: ['Texte retiré : ne pas en tenir compte', 'Withdrawn text: do not rely on it'],
   report_replaced: ['remplacé', 'replaced'],
   delivery_version: ['Version {0} à {1}', 'Version {0} to {1}'],
+  delivery_preliminary: ['Compte rendu préliminaire à {0}', 'Preliminary report to {0}'],
   delivery_notice: ['Avis de refus ou d’annulation à {0}', 'Notice of refusal or cancellation to {0}'],
   revise_closed: [
     'Pour compléter ou rectifier un examen clos, demandez au chef de garde de le rouvrir.',

@@ -126,7 +126,9 @@ export function Texts({exam, link, onDone, isReadOnly, reason}: TextsProps) {
 function Delivery({delivery}: {delivery: Exam['deliveries'][0]}) {
   const {version, state, since, detail} = delivery;
   const to = placeName(delivery.recipient);
-  const what = version ? tr('delivery_version', version, to) : tr('delivery_notice', to);
+  const what = version
+    ? tr('delivery_version', version, to)
+    : tr(delivery.preliminary ? 'delivery_preliminary' : 'delivery_notice', to);
   return (
     <p className={state === 'failed' ? 'bad' : 'soft'}>
       {`${what} : ${tr('delivery_' + state)} ${moment(since)}`}

@@ -62,7 +62,7 @@ export function noticeOf(before: Assignment | null, event: Event): ExamNotice | 
   if (kind === 'OrderUpdated' || (isStop && before?.exam === exam)) return null;
   const notice = (text: string, tone: Notice['tone']) => ({key: `${exam} ${kind}`, text, tone, exam});
   if (hasText('notice_' + kind)) {
-    const isWarning = ['ProcedureChanged', 'ReportLate', 'ReadTwice'].includes(kind);
+    const isWarning = ['ProcedureChanged', 'ReportLate', 'ReadTwice', 'DeliveryFailed'].includes(kind);
     return notice(`${exam} : ${tr('notice_' + kind)}`, isWarning ? 'warn' : 'info');
   }
   if (before?.exam !== exam) {

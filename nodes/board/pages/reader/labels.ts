@@ -94,6 +94,10 @@ addTexts({
   notice_ProcedureChanged: ['l’hôpital a modifié l’examen', 'the hospital has changed the exam'],
   notice_ReportRevised: ['le compte rendu a une nouvelle version', 'the report has a new version'],
   notice_ReportLate: ['un autre lecteur a signé un texte', 'another reader has signed a text'],
+  notice_DeliveryFailed: [
+    'le compte rendu préliminaire n’est pas arrivé : téléphonez le résultat',
+    'the preliminary report has not arrived: phone the result',
+  ],
   notice_ReadTwice: [
     'LU DEUX FOIS à cause d’une coupure, comparez avec le compte rendu de l’autre lecteur',
     'READ TWICE because of a cut, compare with the other reader’s report',

@@ -126,7 +126,9 @@ function taskEntry(props: TodoProps): Entry {
     ),
     actions: (
       <>
-        {isIdentity && <MergeButton screen={screen} exam={row} isSmall onDone={onDone} />}
+        {(isIdentity || task.task === 'order_awaited') && (
+          <MergeButton screen={screen} exam={row} isSmall onDone={onDone} />
+        )}
         {task.may_close && <CloseTask {...closing} {...props} isSmall />}
       </>
     ),

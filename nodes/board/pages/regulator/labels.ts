@@ -166,6 +166,10 @@ addTexts({
     'Ce patient a un examen qui attend des images. Vérifiez qu’il s’agit bien de celles-ci.',
     'This patient has an exam that is waiting for images. Check that these are the right ones.',
   ],
+  reg_hl7_refused: ['Message HL7 refusé : appeler l’hôpital', 'HL7 message refused: phone the hospital'],
+  reg_hl7_unknown: ['Hôpital inconnu, flux {0}', 'Unknown hospital, feed {0}'],
+  reg_hl7_dismiss: ['Hôpital prévenu', 'Hospital informed'],
+  reg_other_exam: ['C’est un autre examen', 'It is another exam'],
   reg_study_gone: ['Images supprimées du PACS', 'Images deleted from the PACS'],
   reg_study_gone_how: [
     'Le radiologue ne peut plus les ouvrir. Demandez au manipulateur de les renvoyer, ou détachez-les.',

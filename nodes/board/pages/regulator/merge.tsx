@@ -61,6 +61,9 @@ function MergeDialog({screen, exam, onDone}: MergeProps) {
   const {link} = screen;
   const [details] = useExam(link, exam.exam);
   const candidates = candidatesFor(exam, useExamList(link, exam.establishment).rows);
+  // The task phoned_before names its exams, which are reported or closed, in notes.
+  const reported = (details?.notes ?? []).filter((one) => one.event === 'TaskOpened').map((one) => one.text);
+  const numbers = [...new Set([...reported, ...candidates.map((one) => one.exam)])];
   const hospital = useDirectory()?.establishments.find((one) => one.name === exam.establishment);
   const [order, setOrder] = useState('');
   const [typedAuthority, setTypedAuthority] = useState('');
@@ -106,9 +109,9 @@ function MergeDialog({screen, exam, onDone}: MergeProps) {
   return (
     <Dialog title={title} exam={exam.exam} onClose={screen.closeDialog} isWide>
       <Candidate number={exam.exam} link={link} />
-      <h3 className="part">{tr(candidates.length ? 'reg_join_which' : 'reg_join_none')}</h3>
-      {candidates.slice(0, candidatesMax).map((one) => (
-        <Candidate key={one.exam} number={one.exam} link={link} onChoose={setOther} />
+      <h3 className="part">{tr(numbers.length ? 'reg_join_which' : 'reg_join_none')}</h3>
+      {numbers.slice(0, candidatesMax).map((one) => (
+        <Candidate key={one} number={one} link={link} onChoose={setOther} />
       ))}
       {isPhoned && (
         <form className="part" onSubmit={submit}>

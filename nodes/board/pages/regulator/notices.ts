@@ -33,7 +33,7 @@ export function noticeKey({exam = '', kind, text}: Event) {
 }
 
 /** New requests show in the queue, and the shell announces messages. */
-const shownElsewhere = ['RequestSubmitted', 'TaskClosed', 'MessagePosted'];
+const shownElsewhere = ['RequestSubmitted', 'TaskClosed', 'MessagePosted', 'OrderRefused'];
 
 export function noticeOf(event: Event, item: Item | undefined): Pick<Notice, 'key' | 'text' | 'tone'> | null {
   if (!event.alert || shownElsewhere.includes(event.kind)) return null;

@@ -32,6 +32,7 @@ import {noticeKey, noticeOf} from './notices';
 import {PhoneDialog, useCalls} from './phone';
 import {callTitle, type CallForm} from './phone_form';
 import {focusQueue, Queue} from './queue';
+import {Refusals, useRefusals} from './refusals';
 import {RegulationState} from './regulation_state';
 import {inState, isVital, type Item} from './requests';
 import {OtherStudies, PendingStudies, showStudies, StudiesReminder, useStudies} from './studies';
@@ -112,6 +113,7 @@ export function Regulator({me, link}: ScreenProps) {
   const todos = arrangeTasks(tasks.rows);
   const taskAlarm = useTaskAlarm(link, todos.ringing);
   const studies = useStudies(link);
+  const refusals = useRefusals(link);
   const [confirmation, confirm] = useConfirmation();
   const [promised, setPromised] = useState({exam: '', urgency: ''});
   const [claiming, run] = useAction();
@@ -155,7 +157,7 @@ export function Regulator({me, link}: ScreenProps) {
   const silence = {
     key: 'm',
     label: tr('reg_mute'),
-    run: () => [mute, taskAlarm.mute, studies.mute].forEach((one) => one()),
+    run: () => [mute, taskAlarm.mute, studies.mute, refusals.mute].forEach((one) => one()),
   };
   const toQueue = {key: 'l', label: tr('reg_list'), run: focusQueue};
   const screenKeys: Shortcut[] = [...(isPhysician ? [next] : []), call, vitalCall, toQueue, silence];
@@ -175,7 +177,7 @@ export function Regulator({me, link}: ScreenProps) {
         <span className="reg-vital-call">
           <Button {...buttonOf(vitalCall)} icon="phone" />
         </span>
-        {(state.ringing.size > 0 || taskAlarm.isRinging || studies.isRinging) && (
+        {(state.ringing.size > 0 || taskAlarm.isRinging || studies.isRinging || refusals.isRinging) && (
           <Button {...buttonOf(silence)} icon="bell" />
         )}
         {current && <StudiesReminder studies={studies} />}
@@ -197,6 +199,7 @@ export function Regulator({me, link}: ScreenProps) {
         {todos.pressing.map((todo) => (
           <PressingTask key={todo.key} screen={screen} todo={todo} onDone={tasks.reload} />
         ))}
+        <Refusals link={link} messages={refusals.messages} through={refusals.through} />
       </div>
       {claiming.text && <Trouble text={claiming.text} />}
       <div className="reg-columns">

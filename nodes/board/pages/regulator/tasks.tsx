@@ -14,6 +14,7 @@ import {PhoneLink, UrgencyCode} from '../worklist/columns';
 import {joined} from '../worklist/text';
 import {ExamActions} from './actions';
 import type {Screen} from './context';
+import {MergeButton} from './merge';
 import {taskText} from './notices';
 import type {Todo} from './task_list';
 
@@ -110,8 +111,18 @@ function CallAnswers(props: TodoProps) {
   );
 }
 
+function PhonedAnswers(props: TodoProps) {
+  return (
+    <>
+      <MergeButton screen={props.screen} exam={props.todo.row} onDone={props.onDone} />
+      <CloseTask label={tr('reg_other_exam')} {...props} />
+    </>
+  );
+}
+
 const decisions: Record<string, (props: TodoProps) => JSX.Element> = {
   urgency_asked: UrgencyAnswers,
+  phoned_before: PhonedAnswers,
   review_change: ChangeAnswers,
 };
 

@@ -27,7 +27,7 @@ class CourierTest : public ::testing::Test {
   void answered(const std::string& code, const std::string& id, const std::string& error = "102",
                 const std::string& said = "dit") {
     const std::string frame = "MSH|^~\\&|H|H|V|V|||ACK|1|P|2.5\rMSA|" + code + "|" + id + "|" +
-                              said + "\rERR|||" + error + "\r";
+                              said + "\rERR|||" + error + (code.ends_with('A') ? "|W\r" : "\r");
     const auto ack = hl7::parse_ack(frame, {}, {});
     act([&](Steps& out) { queue_.answered(ack, now_, out); });
   }
@@ -53,6 +53,7 @@ class CourierTest : public ::testing::Test {
   static std::string text(const HangUp&) { return "hang up"; }
   static std::string text(const Transmit& s) { return "send " + s.id; }
   static std::string text(const Settle& s) {
+    if (s.outcome == SendOutcome::withdrawn) return s.id + " withdrawn";
     const bool delivered = s.outcome == SendOutcome::delivered;
     return s.id + (delivered ? " delivered: " : " failed: ") + s.detail + " [" + s.answer + "]";
   }
@@ -65,6 +66,15 @@ class CourierTest : public ::testing::Test {
   DeliveryQueue queue_{patience};
   BootTime now_{1'000};
 };
+
+TEST_F(CourierTest, AMessageThatIsWithdrawnOnItsWayIsNotRetried) {
+  add("R1", 1);
+  opened();
+  EXPECT_FALSE(queue_.withdraw("R1"));
+  lost();
+  EXPECT_EQ(done(), "R1 later: connection lost, R1 withdrawn");
+  EXPECT_FALSE(queue_.next_due());
+}
 
 TEST_F(CourierTest, ACommitAnswerThenSilenceIsADelivery) {
   add("R1", 1);

@@ -1,0 +1,36 @@
+// What the room does so that a hospital can file each report. None of it acts below level 10.
+#pragma once
+
+#include "actors/core/room/context.hpp"
+
+namespace vigie::room {
+
+// delivery.cpp
+/// Makes the newest preliminary report pending. The exam's next message replaces it.
+void owe_preliminary(Context& ctx, Exam& exam);
+/// A centre has had its time to send it: passes it on, and opens the tasks once it is overdue.
+void preliminary_waits(Context& ctx, Exam& exam);
+
+// resend.cpp
+/// The patient or a number became known or was corrected: the report, if any, is sent again.
+void resend_for_filing(Context& ctx, Exam& exam);
+
+// written_orders.cpp
+/// How long after its delivery a phoned exam gets the task order_awaited.
+inline constexpr Millis written_order_wait = 30_min;
+/// A phoned exam's report has gone out without the patient or the hospital's order number.
+bool lacks_filing_numbers(const Exam& exam);
+/// If the exam was phoned and is reported, remembers it so that its written order is recognised.
+void await_written_order(Context& ctx, const Exam& exam);
+/// Opens the task phoned_before if this new exam may be such an order.
+/// @return True if it has the patient or the number of a phoned exam.
+bool check_phoned_before(Context& ctx, Exam& exam);
+void written_order_arrived(Context& ctx, Exam& exam);
+/// A new exam takes the order's number. A closed phoned exam keeps a record, and so can be linked.
+void release_order(Context& ctx, OrderRecord order);
+
+// phone.cpp
+/// Reopens a closed phoned exam, and links it.
+Answer obey_without_exam(Context& ctx, const LinkOrder& command);
+
+}  // namespace vigie::room

@@ -1,0 +1,122 @@
+// A phoned exam that is reported before its written order arrives. That order would otherwise be
+// read a second time, while the first report is in no patient's record.
+#include <cstdint>
+#include <string>
+#include <vector>
+
+#include "actors/core/room/filing.hpp"
+#include "actors/core/room/memos.hpp"
+#include "messages/types/exam_number.hpp"
+
+namespace vigie::room {
+namespace {
+
+/// After an exam without a patient has closed, any similar order is suspected for this long.
+constexpr Millis unidentified_wait = 24_h;
+
+MemoKey phoned_key(const Exam& exam) {
+  return {exam.request.establishment, MemoKind::phoned_exam, {0, exam.id.value}};
+}
+
+bool has_order_number(const Exam& exam) { return exam.request.key.authority != "phone"; }
+
+// The memo's text has one line for each of these. A value of 0 is unknown.
+std::string trait(const char* name, auto value) {
+  return std::string(name) + '=' + std::to_string(static_cast<std::uint32_t>(value)) + '\n';
+}
+
+enum class Likeness { none, similar, same };
+
+Likeness likeness_of(const Context& ctx, const Memo& phoned, const Request& order) {
+  const auto is = [&](const char* name, auto value) {
+    return phoned.text.find(trait(name, value)) != std::string::npos;
+  };
+  const auto may_be = [&]<class T>(const char* name, T value) {
+    return value == T{} || is(name, 0) || is(name, value);
+  };
+  if (is("order", order_number_hash(order.key.number))) return Likeness::same;
+  if (!may_be("modality", order.modality)) return Likeness::none;
+  if (order.patient_key && is("patient", order.patient_key.low)) return Likeness::same;
+  const bool is_recent = ctx.state.exams().find(phoned.exam) || phoned.at + unidentified_wait > ctx.at;
+  const bool is_similar = is_recent && is("order", 0) && is("patient", 0) && may_be("region", order.region);
+  return is_similar ? Likeness::similar : Likeness::none;
+}
+
+/// The newest first.
+std::vector<ExamId> phoned_like(const Context& ctx, const Exam& exam, Likeness wanted) {
+  constexpr std::size_t named_max = 4;
+  std::vector<ExamId> found;
+  const auto memos = ctx.state.memos_of(exam.request.establishment, MemoKind::phoned_exam);
+  for (auto at = memos.rbegin(); at != memos.rend() && found.size() < named_max; ++at) {
+    if (likeness_of(ctx, **at, exam.request) >= wanted) found.push_back((*at)->exam);
+  }
+  return found;
+}
+
+void close_answered_suspicions(Context& ctx, EstablishmentId hospital) {
+  std::vector<ExamId> with_task;
+  ctx.state.briefs().each([&](const ExamBrief& brief) {
+    if (brief.has_task && brief.hospital == hospital) with_task.push_back(brief.id);
+  });
+  for (const ExamId id : with_task) {
+    const Exam* exam = ctx.state.exams().find(id);
+    if (!exam || !has_task(*exam, TaskKind::phoned_before)) continue;
+    if (phoned_like(ctx, *exam, Likeness::similar).empty()) {
+      close_task(ctx, ctx.state.edit_exam(id), TaskKind::phoned_before);
+    }
+  }
+}
+
+bool awaits_order(const Exam& exam) {
+  return has(exam.flags, ExamFlag::phoned) && is_final(exam.state) && !exam.deliveries.empty();
+}
+
+}  // namespace
+
+bool lacks_filing_numbers(const Exam& exam) {
+  return awaits_order(exam) && (!has_order_number(exam) || !exam.request.patient_key);
+}
+
+void await_written_order(Context& ctx, const Exam& exam) {
+  if (!levels::awaits_written_order(ctx.level()) || !awaits_order(exam)) return;
+  const Request& r = exam.request;
+  put_memo(ctx, {.key = phoned_key(exam),
+                 .text = trait("order", has_order_number(exam) ? order_number_hash(r.key.number) : 0) +
+                         trait("patient", r.patient_key.low) + trait("modality", r.modality) +
+                         trait("region", r.region),
+                 .exam = exam.id});
+}
+
+bool check_phoned_before(Context& ctx, Exam& exam) {
+  if (has(exam.flags, ExamFlag::phoned) || exam.parent || is_ended_unread(exam.state)) return false;
+  const std::vector<ExamId> similar = phoned_like(ctx, exam, Likeness::similar);
+  if (similar.empty()) return false;
+  const std::vector<ExamId> same = phoned_like(ctx, exam, Likeness::same);
+  for (const ExamId id : same.empty() ? similar : same) {
+    note(ctx, exam, EventKind::task_opened, exam_number(ctx.directory(), id));
+  }
+  open_task(ctx, exam, TaskKind::phoned_before, ctx.rules().task);
+  return !same.empty();
+}
+
+void written_order_arrived(Context& ctx, Exam& exam) {
+  const bool was_awaited = has(exam.flags, ExamFlag::phoned) && has_order_number(exam);
+  if (!was_awaited || !levels::awaits_written_order(ctx.level())) return;
+  set_flag(exam, ExamFlag::phoned, false);
+  close_task(ctx, exam, TaskKind::order_awaited);
+  if (!ctx.state.memos().find(phoned_key(exam))) return;
+  ctx.state.erase_memo(phoned_key(exam));
+  close_answered_suspicions(ctx, exam.request.establishment);
+}
+
+void release_order(Context& ctx, OrderRecord order) {
+  ctx.state.erase_order(order.exam);
+  if (!order.closed_at) return;
+  for (const Memo* memo : ctx.state.memos_of(MemoKind::phoned_exam)) {
+    if (memo->exam != order.exam) continue;
+    order.key = hash_canonical(order.key, order.exam);
+    ctx.state.insert_order(order);
+  }
+}
+
+}  // namespace vigie::room

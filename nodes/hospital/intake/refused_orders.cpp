@@ -1,0 +1,176 @@
+#include "nodes/hospital/intake/refused_orders.hpp"
+
+#include <algorithm>
+#include <cstdint>
+#include <string_view>
+
+#include "actors/core/room/canonical.hpp"
+#include "actors/core/room/levels.hpp"
+#include "actors/core/room/refused_orders.hpp"
+#include "messages/hl7/orders/fields.hpp"
+#include "messages/hl7/orders/map.hpp"
+#include "messages/hl7/syntax/ack.hpp"
+#include "messages/hl7/terms/field_values.hpp"
+#include "nodes/hospital/intake/received.hpp"
+#include "nodes/hospital/refusals.hpp"
+
+namespace vigie::hospital {
+namespace {
+
+constexpr std::size_t pending_refusals_max = 4096;
+constexpr std::size_t keep_alive_bytes_max = 12;
+
+constexpr std::string_view refused_request = "Demande refusée",
+                           refused_change = "Modification refusée",
+                           refused_cancellation = "Annulation refusée",
+                           refused_status = "Avis refusé";
+
+std::string_view refusal_heading(std::string_view control) {
+  if (hl7::is_one_of(control, "CA OC CR DC OD DR")) return refused_cancellation;
+  if (hl7::is_one_of(control, "XO XX XR RP HD RL")) return refused_change;
+  return control == "SC" ? refused_status : refused_request;
+}
+
+/// What must get through: such a message for that order or, without its number, for that patient.
+std::uint64_t refusal_subject(std::string_view heading, const MessageFacts& message,
+                              const hl7::Outline::Order& order, bool by_number) {
+  const std::string name =
+      by_number ? order.number : message.outline.patient + '\n' + order.procedure;
+  return room::hash_of(std::string(heading) + '\n' + name).low;
+}
+
+/// The orders of a message, or one without a number for an unreadable message or an allergy.
+std::vector<hl7::Outline::Order> orders_at_stake(const MessageFacts& message) {
+  if (message.type == "ADT")
+    return std::vector<hl7::Outline::Order>(message.outline.has_allergy ? 1 : 0);
+  if (hl7::is_one_of(message.type, "ORU OUL MDM DFT")) return {};
+  if (!message.outline.orders.empty()) return message.outline.orders;
+  const bool may_be_order = message.type.size() != 3 || message.type.starts_with('O');
+  return std::vector<hl7::Outline::Order>(
+      may_be_order && message.size_bytes > keep_alive_bytes_max ? 1 : 0);
+}
+
+bool names_unknown_order(const hl7::Refusal& refusal) {
+  return refusal.text.starts_with(refusal_of(Errc::unknown_key_order).text);
+}
+
+/// The regulator sees it on the exam, or it is the status of an exam that is not ours to read.
+bool is_routine(const hl7::Refusal& refusal, std::string_view heading, std::size_t orders) {
+  if (heading == refused_status && names_unknown_order(refusal)) return true;
+  return orders == 1 && (refusal.text.starts_with(ultrasound_refusal({}).text) ||
+                         refusal.text == refusal_of(Errc::acquisition_begun).text);
+}
+
+}  // namespace
+
+MessageFacts message_facts(std::string_view frame, const hl7::Header& header, const LiveFeed& feed,
+                           EstablishmentId hospital) {
+  // A retry may have another time and id in its first segment.
+  const std::size_t body = frame.substr(0, frame.size() - 1).find_first_of("\r\n");
+  return {hospital,     feed.settings.name,
+          header.type,  hl7::outline_of(frame, header.separators),
+          frame.size(), room::hash_of(frame.substr(body == std::string_view::npos ? 0 : body)).low};
+}
+
+EstablishmentId likely_hospital(std::string_view frame, const hl7::Header& header,
+                                const std::vector<LiveFeed*>& candidates) {
+  const auto message = hl7::Message::parse(frame, header.charset);
+  const std::string name = message ? hl7::hospital_named_in(*message)
+                                   : std::string(hl7::piece(header.sending_facility, '^', 1));
+  for (const LiveFeed* live : candidates) {
+    if (!live->feed) continue;
+    const bool is_only = candidates.size() == 1 && live->feed->establishments.size() == 1;
+    for (const hl7::FeedEstablishment& hospital : live->feed->establishments) {
+      if (is_only || (!name.empty() && hl7::answers_to(hospital, name))) return hospital.id;
+    }
+  }
+  return {};
+}
+
+void RefusedOrders::answered(const MessageFacts& message, const Verdict& verdict) {
+  if (const hl7::Refusal* refusal = refusal_in(verdict)) refused(message, *refusal);
+  if (taken_in(verdict)) got_through(message);
+}
+
+void RefusedOrders::refused(const MessageFacts& message, const hl7::Refusal& refusal) {
+  const auto orders = orders_at_stake(message);
+  for (const hl7::Outline::Order& order : orders) {
+    const std::string_view heading = refusal_heading(order.control);
+    if (is_routine(refusal, heading, orders.size())) continue;
+    NoteRefusedOrder entry;
+    entry.hospital = message.hospital;
+    // A cancellation that overtook its order is remembered, and applies when that order arrives.
+    entry.subject = refusal_subject(names_unknown_order(refusal) ? refused_request : heading,
+                                    message, order, !order.number.empty());
+    entry.content = message.content;
+    entry.feed = message.feed;
+    entry.control = order.control;
+    entry.order = order.number;
+    entry.reason =
+        std::string(message.type == "ADT" ? "Allergie refusée" : heading) + " : " + refusal.text;
+    queue(room::refusal_key(entry.hospital, entry.subject), entry);
+  }
+  flush();
+}
+
+void RefusedOrders::got_through(const MessageFacts& message) {
+  for (const hl7::Outline::Order& order : orders_at_stake(message)) {
+    const auto remove = [&](std::string_view heading, bool by_number) {
+      const std::uint64_t subject = refusal_subject(heading, message, order, by_number);
+      for (const EstablishmentId hospital : {message.hospital, EstablishmentId{}}) {
+        queue(room::refusal_key(hospital, subject), std::nullopt);
+      }
+    };
+    const std::string_view heading = refusal_heading(order.control);
+    remove(heading, true);
+    if (!message.outline.patient.empty()) remove(heading, false);
+    if (heading == refused_cancellation || order.control == "XO") remove(refused_request, true);
+  }
+}
+
+void RefusedOrders::queue(const MemoKey& key, std::optional<NoteRefusedOrder> entry) {
+  // Removals are many, and leave half of the places to refusals.
+  const std::size_t places = entry ? pending_refusals_max : pending_refusals_max / 2;
+  if (pending_.size() < places || pending_.contains(key)) pending_[key] = std::move(entry);
+}
+
+void RefusedOrders::flush() {
+  if (pending_.empty() || unanswered_ > 0) return;
+  if (room::levels::keeps_memos(room_.lookup.level())) return compare_with_room();
+  using Found = std::vector<std::vector<Exam>>;
+  // The level is that of the last lookup, and there may have been none.
+  room_.lookup.find({}, posted<Found>(room_.inbox, [this](const Found&) {
+                      room::levels::keeps_memos(room_.lookup.level()) ? flush() : pending_.clear();
+                    }));
+}
+
+void RefusedOrders::compare_with_room() {
+  std::vector<MemoKey> keys;
+  for (const auto& [key, entry] : pending_) keys.push_back(key);
+  const auto recalled = [this,
+                         changes = std::exchange(pending_, {})](const std::vector<Memo>& memos) {
+    --unanswered_;
+    for (const auto& change : changes) {
+      const auto memo = std::ranges::find(memos, change.first, &Memo::key);
+      const bool is_stored = memo != memos.end();
+      const auto& entry = change.second;
+      if (entry ? !is_stored || !room::repeats(*entry, *memo) : is_stored) propose(change);
+    }
+  };
+  ++unanswered_;
+  room_.lookup.recall(std::move(keys), posted<std::vector<Memo>>(room_.inbox, recalled));
+}
+
+void RefusedOrders::propose(const Changes::value_type& change) {
+  const auto& [key, entry] = change;
+  ++unanswered_;
+  room_.intake.propose(
+      entry ? Command(*entry) : Command(ClearRefusedOrders{key.hospital, key.subject.low, {}}),
+      posted<Answer>(room_.inbox, [this, change](const Answer& answer) {
+        --unanswered_;
+        if (is_not_now(answer.code) && !pending_.contains(change.first))
+          queue(change.first, change.second);
+      }));
+}
+
+}  // namespace vigie::hospital
