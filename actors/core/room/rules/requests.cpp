@@ -516,12 +516,6 @@ Answer on_cancel(Context& ctx, const Cancel& command) {
     // What has begun is cancelled by who regulates or reads it (T21).
     const bool open = stage < ExamState::validated && !found->parent;
     if (open) ask_cancel(ctx, ctx.state.edit_exam(found->id), reason);
-    // A hospital that has cancelled its order may not file or read the report.
-    const bool is_news =
-        ctx.role == Role::node && !found->stops.all.contains(Concern::cancellation);
-    if (is_news && is_final(found->state) && levels::assesses_changes(ctx.level())) {
-      stop_exam(ctx, ctx.state.edit_exam(found->id), Concerns::of(Concern::cancellation));
-    }
     Answer no = refuse(in_state(Errc::acquisition_begun, *found));
     if (open) no.reason = {Why::cancel_asked};
     no.exam = found->id;
