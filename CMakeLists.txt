@@ -130,7 +130,7 @@ vigie_module(nodes/pdf DEPS messages/types actors/core/delivery)
 vigie_program(vigie-pdf nodes/pdf/program DEPS nodes/pdf ops/telemetry storage/files
               EXTERNAL PkgConfig::pdf PkgConfig::pugixml)
 # From HL7 messages to commands, and the MLLP sockets that carry them.
-vigie_module(nodes/hospital FOLDERS plan intake alone
+vigie_module(nodes/hospital FOLDERS plan memory intake alone
              DEPS messages/replies config/settings ops/telemetry messages/hl7 actors/core/delivery
              actors/core/room PRIVATE_DEPS config/zones storage/files EXTERNAL PkgConfig::sodium)
 vigie_module(nodes/mllp DEPS messages/types config/settings ops/telemetry messages/hl7 actors/core/delivery
@@ -150,7 +150,7 @@ endif()
 
 # The command line.
 vigie_module(nodes/vigie/common DEPS messages/replies messages/codec messages/hl7 config/settings config/zones nodes/link nodes/client
-             storage/files PUBLIC_EXTERNAL CLI11::CLI11 nlohmann_json::nlohmann_json PkgConfig::sodium)
+             storage/files PRIVATE_DEPS messages/workflow PUBLIC_EXTERNAL CLI11::CLI11 nlohmann_json::nlohmann_json PkgConfig::sodium)
 vigie_module(nodes/vigie/terminal DEPS nodes/vigie/common EXTERNAL PkgConfig::edit)
 vigie_module(nodes/vigie/text DEPS nodes/vigie/common nodes/vigie/terminal actors/core/room messages/workflow)
 vigie_module(nodes/vigie/console DEPS nodes/vigie/text)

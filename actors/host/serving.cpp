@@ -114,7 +114,6 @@ void Serving::handle(Now now, ClientInput& in, ClientRequest& request) {
         may ? leadership_.expand(apply->directory, room_.state().utc()) : Result<void>{};
     if (!done) return refuse_early(done.error());
   }
-  if (auto* link = std::get_if<LinkOrder>(&request.command)) join_texts(*link);
   Pending pending;
   Proposal proposal;
   proposal.key = key->id;
@@ -123,6 +122,7 @@ void Serving::handle(Now now, ClientInput& in, ClientRequest& request) {
   proposal.request = request.request;
   proposal.content_hash = request.content_hash;
   proposal.command = std::move(request.command);
+  complete_order(now, proposal);
   if (auto* a = std::get_if<Attach>(&proposal.command)) {
     proposal.session = a->session;
     proposal.incarnation = a->incarnation;
@@ -139,13 +139,22 @@ void Serving::handle(Now now, ClientInput& in, ClientRequest& request) {
   proposals_.propose(now, std::move(proposal), std::move(pending));
 }
 
-/// Two exams that are one: the room does not read what hospitals write of them.
-void Serving::join_texts(LinkOrder& link) const {
-  link.sealed.clear();
-  const Exam* exam = room_.state().exams().find(link.exam);
-  const Exam* same = link.same ? room_.state().exams().find(link.same) : nullptr;
-  const auto& join = settings_.join_texts;
-  if (exam && same && join) link.sealed = join(exam->request.sealed, same->request.sealed);
+/// Only the entry node sets the members that are cleared here.
+void Serving::complete_order(Now now, Proposal& proposal) const {
+  if (auto* submit = std::get_if<Submit>(&proposal.command)) {
+    submit->assessments.clear();
+    submit->as_sent.clear();
+  } else if (auto* amend = std::get_if<Amend>(&proposal.command)) {
+    amend->assessment = {};
+  } else if (auto* link = std::get_if<LinkOrder>(&proposal.command)) {
+    link->sealed.clear();
+    link->assessment = {};
+  } else if (!holds_any<ProvideInfo>(proposal.command)) {
+    return;
+  }
+  if (!settings_.complete_order) return;
+  settings_.complete_order(room_.state(), nullptr, shell_.utc(now), proposal);
+  if (!proposal.follow_up.steps.empty()) proposal.node_key = shell_.own_key;
 }
 
 void Serving::handle(Now now, ClientInput& in, Renew& r) {

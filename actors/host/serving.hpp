@@ -47,7 +47,7 @@ class Serving : Part {
   void handle(Now now, ClientInput& in, UploadPart& part);
   bool refuse_quarantined(const ClientInput& in);
   Errc refused_now(Now now, const Command& command) const;
-  void join_texts(LinkOrder& link) const;
+  void complete_order(Now now, Proposal& proposal) const;
 
   const NodeView& node_;
   Proposals& proposals_;

@@ -42,6 +42,15 @@ void LocalAccess::find(std::vector<ExamQuery> queries,
   }});
 }
 
+void LocalAccess::recall(std::vector<MemoKey> keys, std::function<void(std::vector<Memo>)> done) {
+  room_.post_one(actors::AskRooms{
+      [keys = std::move(keys), done = std::move(done)](actors::Rooms& rooms, actors::Now) {
+        const actors::Host* local = rooms.local();
+        done(local ? room::recall(local->room().state(), keys, &rooms.shared().room().state())
+                   : std::vector<Memo>());
+      }});
+}
+
 void LocalAccess::catch_up(std::function<void(Errc)> done) {
   room_.post_one(actors::AskRooms{[done = std::move(done)](actors::Rooms& rooms, actors::Now now) {
     actors::Host* local = rooms.local();

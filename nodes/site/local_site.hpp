@@ -29,6 +29,7 @@ class LocalAccess final : public LocalRoomPort {
   void take_over(ExamId shared, std::function<void(const Answer&)> done) override;
   void find(std::vector<ExamQuery> queries,
             std::function<void(std::vector<std::vector<Exam>>)> done) override;
+  void recall(std::vector<MemoKey> keys, std::function<void(std::vector<Memo>)> done) override;
   void catch_up(std::function<void(Errc)> done) override;
   Level level() const override;
   void outdated_copies(std::function<void(std::vector<Exam>)> done) override;

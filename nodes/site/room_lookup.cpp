@@ -14,6 +14,13 @@ void RoomLookup::find(std::vector<ExamQuery> queries,
   }});
 }
 
+void RoomLookup::recall(std::vector<MemoKey> keys, std::function<void(std::vector<Memo>)> done) {
+  room_.post_one(actors::Ask{
+      [keys = std::move(keys), done = std::move(done)](actors::Host& host, actors::Now) {
+        done(room::recall(host.room().state(), keys));
+      }});
+}
+
 void RoomLookup::catch_up(std::function<void(Errc)> done) {
   room_.post_one(actors::Ask{[done = std::move(done)](actors::Host& host, actors::Now now) {
     host.on_barrier(now, done);

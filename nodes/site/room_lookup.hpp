@@ -18,6 +18,7 @@ class RoomLookup final : public ExamLookup {
   /// @param done Called on the room's thread.
   void find(std::vector<ExamQuery> queries,
             std::function<void(std::vector<std::vector<Exam>>)> done) override;
+  void recall(std::vector<MemoKey> keys, std::function<void(std::vector<Memo>)> done) override;
   void catch_up(std::function<void(Errc)> done) override;
   Level level() const override { return {level_->load()}; }
 

@@ -12,8 +12,8 @@
 #include "actors/host/disk.hpp"
 #include "actors/supervisor/supervised_actors.hpp"
 #include "config/zones/zones.hpp"
-#include "messages/hl7/orders/match.hpp"
 #include "nodes/audit/trail.hpp"
+#include "nodes/hospital/intake/order_completion.hpp"
 #include "nodes/site/black_box_file.hpp"
 #include "nodes/site/build_number.hpp"
 #include "nodes/site/front.hpp"
@@ -233,7 +233,7 @@ Result<void> Site::Parts::start_room() {
   host.founding = founding;
   host.patient_secret = {random_number(), random_number()};
   host.expand_calendars = zones::expand_calendars;
-  host.join_texts = hl7::joined;
+  host.complete_order = hospital::complete_order;
   host.snapshot_log_entries = settings.limits.snapshot_every;
   // Who wants fewer snapshots than by default lets the log weigh more by as much.
   host.snapshot_log_bytes *= std::max<std::uint64_t>(

@@ -14,6 +14,7 @@
 #include "actors/core/room/exam_lookup.hpp"
 #include "messages/hl7/orders/map.hpp"
 #include "messages/hl7/payload/sealed.hpp"
+#include "nodes/hospital/intake/order_completion.hpp"
 #include "nodes/hospital/intake/order_run.hpp"
 #include "tests/actors/core/room/night.hpp"
 
@@ -60,6 +61,21 @@ class Hospital final : public Intake, public ExamLookup {
   Hospital& at(const std::string& time) { return sent_at = "20260314" + time + "00", *this; }
   hl7::Answer order(const std::string& segments) { return send("ORM^O01^ORM_O01", segments); }
 
+  /// Sends it as an entry node does for a client, who resends when asked to.
+  Answer from_client(const Command& command) {
+    room::test::Actor& client =
+        std::holds_alternative<ProvideInfo>(command) ? night.requester() : night.regulator();
+    Proposal completed = client.proposal(command);
+    hospital::complete_order(night.room.state(), nullptr, night.room.state().utc(), completed);
+    completed.node_key = room::test::key_of(client.door);
+    if (const auto first = std::exchange(meanwhile, {})) first();
+    completed.request = next(client.request);
+    const Answer answer = night.apply(completed);
+    if (answer.code == Errc::retry_from) return from_client(command);
+    client.request = completed.request;
+    return answer;
+  }
+
   void propose(Command command, std::function<void(const Answer&)> done) override {
     if (const auto first = std::exchange(meanwhile, {})) first();
     done(night.node(room::test::marseille, std::move(command)));
@@ -69,6 +85,9 @@ class Hospital final : public Intake, public ExamLookup {
     const bool is_behind = std::exchange(behind, false);
     done(is_behind ? std::vector<std::vector<Exam>>(queries.size())
                    : room::look_up(night.room.state(), queries));
+  }
+  void recall(std::vector<MemoKey> keys, std::function<void(std::vector<Memo>)> done) override {
+    done(room::recall(night.room.state(), keys));
   }
   void catch_up(std::function<void(Errc)> done) override {
     ++barriers;

@@ -48,7 +48,8 @@ TEST(RoundTrips, ANodeThatLagsRetriesAndCreatesNoSecondExam) {
 
 TEST(RoundTrips, AnOrderIsCalledUnknownOnlyAfterABarrier) {
   Hospital h;
-  EXPECT_EQ(cost_of(h, lea + orc("CA", "A1")), (Cost{0, 1}));
+  EXPECT_EQ(cost_of(h, orc("XO", "A1")), (Cost{0, 1}));
+  EXPECT_EQ(cost_of(h, lea + orc("CA", "A1")), (Cost{1, 0})) << "the entry that remembers it";
 }
 
 TEST(RoundTrips, BelowLevelNineCommandsGoOneByOne) {

@@ -45,7 +45,7 @@ struct OrderClient {
     };
     ports.send = [&](const Command& command, const auto& then) {
       if (commands++ == race_at) race();
-      then(night.node(room::test::lyon, command));
+      then(line.from_client(command));
     };
     std::vector<Answer> answers;
     hospital::send_orders(ports, std::move(submit),
@@ -277,7 +277,7 @@ TEST(OrderPlan, AnUnknownOrderDoesNotKeepTheImagesOfTheOthersWaiting) {
   h.order(lea + orc("NW", "A1"));
   bring_to(h, ExamState::protocolled);
   const LogIndex before = h.night.room.applied();
-  EXPECT_FALSE(is_taken(h.order(lea + orc("CA", "B7"))));
+  EXPECT_FALSE(is_taken(h.order(lea + orc("SC^SC", "B7"))));
   EXPECT_EQ(h.night.room.applied(), before) << "the read barrier writes nothing";
   EXPECT_FALSE(is_taken(h.order(lea + orc("SC^CM", "B7") + orc("SC^CM", "A1"))));
   EXPECT_EQ(h.exams().at(0).state, ExamState::ready);

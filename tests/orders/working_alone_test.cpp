@@ -26,6 +26,9 @@ struct SecondRoom final : LocalRoomPort {
             std::function<void(std::vector<std::vector<Exam>>)> done) override {
     room.find(std::move(queries), std::move(done));
   }
+  void recall(std::vector<MemoKey> keys, std::function<void(std::vector<Memo>)> done) override {
+    done(room::recall(room.night.room.state(), keys, &shared.night.room.state()));
+  }
   void catch_up(std::function<void(Errc)> done) override { done(Errc::ok); }
   Level level() const override { return room.level(); }
   void stored_reports(std::function<void(std::vector<FileReport>)> done) override { done({}); }
@@ -339,6 +342,16 @@ TEST_F(WorkingAlone, AFullStoreRefusesAMessage) {
   Errc code = Errc::ok;
   small.add({"RIS", {}, {1}, {}, "MSH"}, [&](Errc result) { code = result; });
   EXPECT_EQ(code, Errc::limit_reached);
+}
+
+TEST_F(WorkingAlone, ALocalOrderMeetsWhatEitherRoomRemembers) {
+  shared.send("ADT^A04", lea + "AL1|1|DA|^Iode\r");
+  send(lea + "AL1|1|DA|^Latex\r", "ADT^A08");
+  EXPECT_EQ(send(lea + orc("CA", "A1")), hl7::Stored::local);
+  send(lea + orc("NW", "A1"));
+  const Exam exam = local.room.exams().at(0);
+  EXPECT_EQ(shown(exam, "allergy"), "Iode\nLatex\n");
+  EXPECT_TRUE(has_task(exam, TaskKind::review_change));
 }
 
 }  // namespace

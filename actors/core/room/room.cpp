@@ -252,13 +252,16 @@ Answer Room::answer_request(Context& ctx) {
     }
     return refuse(Errc::old_request);
   }
-  // The client repeats an order that was completed from an outdated copy of the room. Its entry
-  // node has applied this entry by then.
-  const bool knows_follow_up = levels::keeps_memos(ctx.level());
-  if (p.request != next(session->last_request) ||
-      (knows_follow_up && !is_current(ctx.state, p.follow_up))) {
+  if (p.request != next(session->last_request)) {
     Answer retry = refuse(Errc::retry_from);
     retry.next = next(session->last_request);
+    return retry;
+  }
+  const bool knows_follow_up = levels::keeps_memos(ctx.level());
+  if (knows_follow_up && !is_current(ctx.state, p.follow_up)) {
+    // The order was completed from an outdated copy. Its entry node has caught up once it answers.
+    Answer retry = refuse(Errc::retry_from);
+    retry.next = p.request;
     return retry;
   }
   Answer answer = execute(ctx);

@@ -1,5 +1,6 @@
 #include "actors/host/alone/local_opening.hpp"
 
+#include <algorithm>
 #include <utility>
 
 #include "actors/core/room/local_room.hpp"
@@ -34,7 +35,12 @@ HostSettings local_settings(const Host& shared, const LocalJournal& journal, std
   s.machine_boot = node.machine_boot;
   s.run = node.run;
   s.build = node.build;
-  s.join_texts = node.join_texts;
+  if (node.complete_order) {
+    s.complete_order = [&shared](const room::State& local, const room::State*, UtcTime at,
+                                 Proposal& proposal) {
+      shared.settings().complete_order(local, &shared.room().state(), at, proposal);
+    };
+  }
   s.pending_max = node.pending_max;
   s.scrub_pause = node.scrub_pause;
   s.snapshot_log_bytes = node.snapshot_log_bytes;
@@ -51,13 +57,39 @@ HostSettings local_settings(const Host& shared, const LocalJournal& journal, std
   return s;
 }
 
+/// Merges and cancellations reach the shared room with their stored messages.
+std::vector<const Memo*> memos_to_forward(const room::State& local,
+                                          const std::map<MemoKey, LogIndex>& forwarded) {
+  std::vector<const Memo*> memos;
+  for (const MemoKind kind : {MemoKind::patient, MemoKind::alias}) {
+    for (const Memo* memo : local.memos_of(kind)) {
+      const auto at = forwarded.find(memo->key);
+      if (at == forwarded.end() || at->second != memo->revision) memos.push_back(memo);
+    }
+  }
+  return memos;
+}
+
+/// The payloads of both rooms stand side by side until the patient's next message joins them.
+Batch joined_memo(const room::State& shared, const Memo& local) {
+  const Memo* known = shared.memos().find(local.key);
+  std::vector<std::string> payloads = known ? known->payloads : std::vector<std::string>();
+  for (const std::string& payload : local.payloads) {
+    if (std::ranges::count(payloads, payload) == 0) payloads.push_back(payload);
+    if (payloads.size() > limits::memo_payloads_count) payloads.erase(payloads.begin());
+  }
+  return {.steps = {{Remember{local.key, std::move(payloads)}}},
+          .memos = {{local.key, known ? known->revision : LogIndex{}}}};
+}
+
 }  // namespace
 
 bool LocalReturn::is_done() const {
   const room::State& state = local_.room().state();
   return state.exams().size() == 0 && state.parked().size() == 0 && under_way_.empty() &&
          forwarding_.empty() && local_.unreplicated() == 0 && local_.kept_reports().empty() &&
-         local_.is_in_service();
+         local_.is_in_service() && memos_under_way_.empty() &&
+         memos_to_forward(state, forwarded_memos_).empty();
 }
 
 bool LocalReturn::is_due(Now now) {
@@ -86,6 +118,7 @@ bool LocalReturn::work(Now now) {
   move_exams(now, std::move(to_move));
   import_exams(now, to_import);
   forward_parked_reports(now);
+  forward_memos(now);
   return std::exchange(has_proposed_, false);
 }
 
@@ -179,6 +212,22 @@ void LocalReturn::forward_parked_reports(Now now) {
       if (answer.code == Errc::ok) return to_remove_.reports.push_back(id);
       forwarding_.erase(id);
     });
+  }
+}
+
+void LocalReturn::forward_memos(Now now) {
+  constexpr std::size_t under_way_max = 64;
+  for (const Memo* memo : memos_to_forward(local_.room().state(), forwarded_memos_)) {
+    if (memos_under_way_.size() == under_way_max) break;
+    if (!memos_under_way_.insert(memo->key).second) continue;
+    has_proposed_ = true;
+    shared_.on_local(now, joined_memo(shared_.room().state(), *memo),
+                     [this, key = memo->key, revision = memo->revision](const Answer& answer) {
+                       memos_under_way_.erase(key);
+                       if (answer.code != Errc::ok) return;  // tried again within a second
+                       forwarded_memos_[key] = revision;
+                       has_answer_ = true;
+                     });
   }
 }
 

@@ -4,6 +4,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <map>
 #include <memory>
 #include <set>
 #include <utility>
@@ -44,6 +45,7 @@ class LocalReturn {
   void propose_import(Now now, ImportExams command, std::vector<RemovedExam> exams);
   void imported(const std::vector<RemovedExam>& exams, const Answer& answer);
   void forward_parked_reports(Now now);
+  void forward_memos(Now now);
   void remove_imported(Now now);
   void propose_local(Now now, Command command, std::vector<ExamId> exams);
 
@@ -55,6 +57,8 @@ class LocalReturn {
   /// What was tried in this second. A step that fails is repeated in the next one.
   std::set<std::pair<ExamId, room::ReturnStep>> tried_;
   std::set<ReportId> tried_reports_;
+  std::set<MemoKey> memos_under_way_;
+  std::map<MemoKey, LogIndex> forwarded_memos_;  ///< with their local revision
   RemoveExams to_remove_;
   std::size_t imports_in_flight_ = 0;
   LogIndex scanned_;  ///< the local room's index at the last scan

@@ -11,6 +11,7 @@
 #include <vector>
 
 #include "actors/core/replica/replica.hpp"
+#include "actors/core/room/state.hpp"
 #include "actors/host/base/black_box.hpp"
 #include "actors/host/base/disk_job.hpp"
 #include "actors/host/base/query_job.hpp"
@@ -48,9 +49,10 @@ struct HostSettings {
   /// Makes a directory's calendars know the year from then on; null: they are left as they are. By
   /// the zones of this machine, so that only what is proposed may go through it.
   std::function<Result<void>(Directory&, UtcTime)> expand_calendars;
-  /// What two exams of one patient say, `newer` before `known`, as their field `sealed`; null: what
-  /// `newer` says.
-  std::function<std::string(const std::string& known, const std::string& newer)> join_texts;
+  /// Completes a client's order from its patient payload, which the host cannot read: see
+  /// hospital::complete_order(). Null: orders are proposed as they are.
+  std::function<void(const room::State&, const room::State* shared, UtcTime, Proposal&)>
+      complete_order;
   Millis site_unreachable = 2_s;
   std::size_t snapshot_log_bytes = 8 * 1024 * 1024;  ///< log that makes a snapshot due, at least
   std::uint64_t snapshot_log_entries = UINT64_MAX;   ///< so many do too, however small they are

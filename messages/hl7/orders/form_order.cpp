@@ -42,31 +42,19 @@ bool needs_utf8(const OrderForm& form) {
   return std::ranges::any_of(text, [](unsigned char c) { return c >= 0x80; });
 }
 
+std::string echoed_text(const std::string& text) { return escape(text, {}, "\\.br\\"); }
+
 void set_echo_fields(const OrderForm& form, Sealed& payload) {
-  const auto escaped = [](const std::string& text) { return escape(text, {}, "\\.br\\"); };
   payload.sending_application = payload.receiving_application = "VIGIE";
   payload.sending_facility = "BOARD";
   payload.receiving_facility = "GUARD";
   payload.processing_id = "P";
   if (needs_utf8(form)) payload.charset = name_of(Charset::utf8);
-  const std::string ipp = escaped(form.patient_number);
-  payload.pid = fmt::format("PID|||{}||{}^{}^^^^^L||{}|{}", ipp.empty() ? "" : ipp + "^^^^PI",
-                            escaped(form.name), escaped(form.given), escape(form.birth_date, {}),
-                            escaped(form.sex));
   payload.pv1 = "PV1||E";
   payload.orc2 = payload.obr2 = escape(form.number, {});
-  payload.orc12 = '^' + escaped(form.requester);
-  payload.obr4 = fmt::format("^{}^L", escaped(form.procedure));
+  payload.orc12 = '^' + echoed_text(form.requester);
+  payload.obr4 = fmt::format("^{}^L", echoed_text(form.procedure));
   if (payload.obr4.size() > echo_bytes_max) payload.obr4.clear();
-}
-
-void set_people(const OrderForm& form, Sealed& payload) {
-  payload.identity.ipp = entered_text(form.patient_number);
-  payload.identity.birth_name = entered_text(form.name);
-  payload.identity.given = entered_text(form.given);
-  payload.identity.sex = entered_text(form.sex);
-  payload.identity.birth_date = entered_text(form.birth_date, ' ');
-  payload.requester.family = entered_text(form.requester);
 }
 
 std::vector<ContextItem> clinical_items(const OrderForm& form) {
@@ -106,7 +94,8 @@ void set_procedure(const std::string& words, Side side, Sealed& payload) {
 Sealed payload_of(const OrderForm& form) {
   Sealed payload;
   set_echo_fields(form, payload);
-  set_people(form, payload);
+  set_patient(form, payload);
+  payload.requester.family = entered_text(form.requester);
   payload.context = clinical_items(form);
   set_phone(entered_text(form.phone), payload);
   set_procedure(entered_text(form.procedure), form.side, payload);
@@ -117,6 +106,18 @@ Sealed payload_of(const OrderForm& form) {
 }
 
 }  // namespace
+
+void set_patient(const OrderForm& form, Sealed& payload) {
+  const std::string ipp = echoed_text(form.patient_number);
+  payload.pid = fmt::format("PID|||{}||{}^{}^^^^^L||{}|{}", ipp.empty() ? "" : ipp + "^^^^PI",
+                            echoed_text(form.name), echoed_text(form.given),
+                            escape(form.birth_date, {}), echoed_text(form.sex));
+  payload.identity.ipp = entered_text(form.patient_number);
+  payload.identity.birth_name = entered_text(form.name);
+  payload.identity.given = entered_text(form.given);
+  payload.identity.sex = entered_text(form.sex);
+  payload.identity.birth_date = entered_text(form.birth_date, ' ');
+}
 
 Result<Order> order_of(const OrderForm& form, Day today) {
   Order order;

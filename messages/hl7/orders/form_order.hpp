@@ -23,6 +23,9 @@ struct OrderForm {
   Side side = Side::none;
 };
 
+/// Sets the identity and the PID that a report echoes.
+void set_patient(const OrderForm& form, Sealed& payload);
+
 /// The caller adds the hospital, the key's authority, the modality, the region and the urgency.
 /// @errors bad_value: the number is blank or too long, or the identity does not fit the payload.
 Result<Order> order_of(const OrderForm& form, Day today);

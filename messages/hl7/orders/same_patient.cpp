@@ -80,10 +80,6 @@ bool shares_given(const Identity& one, const Identity& other) {
           (is_other_given(one.given, other) || is_other_given(other.given, one)));
 }
 
-std::string_view without_leading_zeros(std::string_view number) {
-  return number.substr(std::min(number.find_first_not_of('0'), number.size()));
-}
-
 /// "Mohamed" and "Mohammed", of one family and day of birth.
 bool is_misspelt(const Identity& one, const Identity& other) {
   constexpr std::size_t letters_min = 5, wrong_max = 2;
@@ -158,6 +154,10 @@ std::string_view ins_among(std::string_view numbers) {
 }
 
 }  // namespace
+
+std::string_view without_leading_zeros(std::string_view number) {
+  return number.substr(std::min(number.find_first_not_of('0'), number.size()));
+}
 
 Patient patient_in(const Request& request, const Sealed& sealed) {
   return {request.patient_key, sealed.identity, patient_numbers(sealed)};

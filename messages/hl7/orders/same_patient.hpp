@@ -34,6 +34,7 @@ bool is_same_name(const Identity& one, const Identity& other);
 /// has only a given name, which is too little to match the patients of two orders.
 bool is_name_unchanged(const Identity& one, const Identity& other);
 
+std::string_view without_leading_zeros(std::string_view number);
 /// They have a number in common that no two authorities have given.
 bool may_share_number(const std::vector<PatientNumber>& one,
                       const std::vector<PatientNumber>& other);

@@ -100,6 +100,9 @@ class RoomChooser {
       if (!is_open_) return {.is_shared = true};
       if (is_over ? orders_again(i) : creates_exam(i)) return {.is_local = true, .is_new = true};
       if (follows_new_order(i)) return {.is_local = true};
+      if (exams.empty() && matches_.order(i).action == hl7::Action::cancel) {
+        choice_.early_cancellations.push_back(rooms_.received(i));
+      }
       return {.is_stored = true};
     }
     Rooms rooms;
@@ -244,7 +247,7 @@ void BothRooms::match(const Found& local, const Found& shared, Level level) {
       shared_.push_back(exam);
     }
   }
-  looked_ = queries_.by_order(both, nullptr);
+  looked_ = queries_.by_order(both);
   for (Looked& one : looked_) one.successor.reset();  // the run in the chosen room follows merges
   around_.emplace(Surroundings{*context_.directory, context_.federation, level, true, false,
                                context_.unknown_status, context_.time});
@@ -276,6 +279,8 @@ hl7::Order BothRooms::as_new_order(std::size_t i) const {
   const auto is_shared = [this](const Exam& exam) { return !is_local(exam); };
   if (std::ranges::none_of(looked_[i].exams, is_shared)) return order;
   order.request = OrderRequests(*matches_).new_request(i, {});
+  order.request.sealed =
+      with_known_hazards(order.request.sealed, looked_[i], matches_->exam(i), {});
   if (order.request.key == orders_[i].request.key) {
     order.request.key = received_[i].request.key;
   } else {

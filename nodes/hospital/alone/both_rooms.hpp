@@ -76,6 +76,8 @@ struct RoomChoice {
   bool is_for_shared_room = false;   ///< the whole message; the other members are then unused
   std::vector<ExamId> to_take_over;  ///< before `local` is run
   std::vector<hl7::Order> local;
+  /// Stored, and also shown to the local room, which refuses them but remembers them.
+  std::vector<hl7::Order> early_cancellations;
   std::vector<std::size_t> stored;    ///< positions in the message
   std::vector<Subject> subjects;      ///< of those
   LogIndex seen;                      ///< see StoredMessage

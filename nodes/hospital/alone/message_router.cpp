@@ -303,6 +303,11 @@ void MessageRouter::take_over_next(const JobPtr& job) {
 }
 
 void MessageRouter::run_locally(const JobPtr& job) {
+  if (!job->choice.early_cancellations.empty()) {
+    Received early = job->message;
+    early.orders = std::exchange(job->choice.early_cancellations, {});
+    return run_in(local_, std::move(early), [this, job](const Verdict&) { run_locally(job); });
+  }
   if (job->choice.local.empty()) return store_and_answer(job, nothing_stored());
   Received message = job->message;
   message.orders = std::move(job->choice.local);

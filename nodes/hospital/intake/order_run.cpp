@@ -4,18 +4,21 @@
 #include <utility>
 #include <variant>
 
-#include "actors/core/room/exam_lookup.hpp"
 #include "actors/core/room/levels.hpp"
 #include "messages/types/assert.hpp"
 #include "messages/types/batch.hpp"
 #include "messages/types/exam_number.hpp"
 #include "nodes/hospital/feed_map.hpp"
+#include "nodes/hospital/memory/patient_facts.hpp"
+#include "nodes/hospital/memory/patient_memory.hpp"
 #include "nodes/hospital/refusals.hpp"
 
 namespace vigie::hospital {
 namespace {
 
 constexpr int conflicts_max = 3;
+/// Single commands are not checked against the memos, so they are the last resort.
+constexpr int outdated_batches_max = 16;
 
 std::vector<hl7::Order> completed(std::vector<hl7::Order> orders, std::string_view federation) {
   for (hl7::Order& order : orders) complete(order, federation);
@@ -67,6 +70,13 @@ BatchStep batched(const Step& step) {
   return result;
 }
 
+/// A lagging node may take it for a repetition, or miss the record that it corrects.
+bool may_change_memos(const hl7::Order& order) {
+  return order.action == hl7::Action::amend_identity ||
+         (order.action == hl7::Action::update_context &&
+          !facts_in(hl7::unsealed(order.request.sealed)).empty());
+}
+
 bool lists_exam(const std::vector<ExamId>& ids, ExamId id) {
   return std::ranges::find(ids, id) != ids.end();
 }
@@ -85,6 +95,7 @@ void OrderOutcome::begin(std::vector<ExamId> unchanged) {
 }
 
 bool OrderOutcome::add(const Step& step, const Answer& answer) {
+  if (std::holds_alternative<Remember>(step.command)) return true;  // the answer is about exams
   const bool is_cancel = std::holds_alternative<Cancel>(step.command);
   const bool is_too_late =
       is_cancel && answer.code == Errc::acquisition_begun && can_notify_ && answer.exam;
@@ -141,7 +152,7 @@ OrderRun::OrderRun(Ports ports, Context context, std::vector<hl7::Order> orders)
     : ports_(std::move(ports)),
       context_(std::move(context)),
       orders_(completed(std::move(orders), context_.federation)),
-      queries_(orders_, context_.federation),
+      lookups_(orders_, context_.federation, OrderSource::feed),
       outcome_(context_.can_tell) {}
 
 template <class Value>
@@ -169,34 +180,54 @@ void OrderRun::start(std::function<void(Verdict)> done) {
 }
 
 void OrderRun::look_up() {
-  ports_.lookup.find(queries_.all(), await(State::looking_up, &OrderRun::on_found));
+  ports_.lookup.find(lookups_.queries(), await(State::looking_up, &OrderRun::on_found));
 }
 
-std::variant<Plan, hl7::Refusal> OrderRun::plan_for(const std::vector<Looked>& looked,
-                                                    bool is_sure) const {
-  return plan(looked, {*context_.directory, context_.federation, ports_.lookup.level(), is_sure,
-                       new_orders_ == NewOrders::differ, context_.unknown_status, context_.time});
+bool OrderRun::keeps_memos() const { return room::levels::keeps_memos(ports_.lookup.level()); }
+
+std::variant<Plan, hl7::Refusal> OrderRun::plan_for(bool is_sure) const {
+  return plan_with_memory(
+      lookups_, {*context_.directory, context_.federation, ports_.lookup.level(), is_sure,
+                 new_orders_ == NewOrders::differ, context_.unknown_status, context_.time});
 }
 
 void OrderRun::on_found(const Found& found) {
-  const std::vector<Looked> looked = queries_.by_order(found, context_.merges);
+  lookups_.take_exams(found);
+  if (!keeps_memos()) return on_recalled({});
+  ports_.lookup.recall(lookups_.keys(), await(State::looking_up, &OrderRun::on_recalled));
+}
+
+void OrderRun::on_recalled(const std::vector<Memo>& found) {
+  std::vector<Memo> memos = found;
+  if (context_.merges) context_.merges->recall(lookups_.keys(), memos);
+  lookups_.take_memos(std::move(memos)) ? look_up() : make_plan();
+}
+
+void OrderRun::make_plan() {
   const bool is_sure = replica_ == Replica::caught_up;
   const bool may_batch =
       entries_ == Entries::one && room::levels::knows_batches(ports_.lookup.level());
-  auto planned = plan_for(looked, is_sure);
+  auto planned = plan_for(is_sure);
   const bool assumes_absence = !is_sure && is_unknown_order(planned);
   if (assumes_absence) {
-    if (may_batch) planned = plan_for(looked, true);
+    if (may_batch) planned = plan_for(true);
     // Without an entry in the log, only a read barrier shows that the order is unknown.
     const auto* assumed = std::get_if<Plan>(&planned);
     if (!assumed || assumed->steps.empty()) return catch_up();
   }
   if (auto* refusal = std::get_if<hl7::Refusal>(&planned)) return refuse(std::move(*refusal));
   plan_ = std::get<Plan>(std::move(planned));
+  const bool concerns_memos = keeps_memos() && std::ranges::any_of(orders_, may_change_memos);
+  if (plan_.steps.empty() && concerns_memos && !is_sure) return catch_up();
   step_ = 0;
   outcome_.begin(std::move(plan_.unchanged));
-  if (may_batch && (assumes_absence || plan_.steps.size() > 1)) return propose_batch(found);
-  propose_next();
+  if (!may_batch || plan_.steps.empty()) return propose_next();
+  const Command& first = plan_.steps.front().command;
+  if (assumes_absence || concerns_memos || plan_.steps.size() > 1 ||
+      std::holds_alternative<Remember>(first)) {
+    return propose_batch(true);
+  }
+  keeps_memos() && has_submit(first) ? propose_batch(false) : propose_next();
 }
 
 void OrderRun::catch_up() {
@@ -218,16 +249,9 @@ void OrderRun::propose_next() {
   read_back();
 }
 
-void OrderRun::propose_batch(const Found& found) {
-  Batch batch;
+void OrderRun::propose_batch(bool checks_exams) {
+  Batch batch = lookups_.guard(checks_exams ? lookups_.queries().size() : 0);
   for (const Step& step : plan_.steps) batch.steps.push_back(batched(step));
-  Found results;
-  for (std::size_t i = 0; i < found.size(); ++i) {
-    if (std::ranges::count(batch.lookups, queries_.all()[i]) > 0) continue;
-    batch.lookups.push_back(queries_.all()[i]);
-    results.push_back(found[i]);
-  }
-  batch.found = room::fingerprint(results);
   ports_.intake.propose(std::move(batch), await(State::proposing, &OrderRun::on_batch_answer));
 }
 
@@ -235,7 +259,8 @@ void OrderRun::on_batch_answer(const Answer& answer) {
   if (answer.steps.empty()) {  // no command was tried
     const bool is_outdated = answer.code == Errc::stale;
     if (!is_outdated && is_not_now(answer.code)) return finish({answer.code, {}});
-    if (!is_outdated || ++outdated_batches_ == conflicts_max) entries_ = Entries::one_per_command;
+    if (!is_outdated || ++outdated_batches_ == outdated_batches_max)
+      entries_ = Entries::one_per_command;
     return look_up();
   }
   // After a refusal only the last answer counts: the commands before it were undone.
@@ -300,9 +325,8 @@ void OrderRun::on_read_back(const Found& found) {
   for (const auto& list : found) records.insert(records.end(), list.begin(), list.end());
   Verdict verdict = outcome_.verdict(records, *context_.directory);
   const bool is_taken = std::holds_alternative<hl7::Taken>(std::get<hl7::Answer>(verdict.answer));
-  if (is_taken && context_.merges) {
-    for (const hl7::Order& order : orders_) context_.merges->remember(order);
-  }
+  if (is_taken && context_.merges && !keeps_memos())
+    context_.merges->remember(orders_, lookups_.memos());
   finish(std::move(verdict));
 }
 

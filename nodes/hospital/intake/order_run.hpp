@@ -2,16 +2,16 @@
 // commands, proposes them as one log entry, and decides what the hospital is answered.
 //
 //   state        waits for            next state
-//   looking_up   the exams            proposing; catching_up before an order is called unknown
+//   looking_up   exams, then memos    proposing; catching_up before an order is called unknown
 //   catching_up  a read barrier       looking_up
 //   proposing    the room's answer    reading_back; looking_up if the plan was outdated
 //   reading_back the changed exams    done
 //
 // Every state can also end in done, with a refusal or an error. A plan that has several commands,
-// or relies on an exam being absent, is a Batch: the room repeats the lookups and applies all or
-// none.
+// or relies on an exam being absent or on memos, is a Batch: the room repeats the lookups and
+// applies all or none.
 //
-// Below level 9, and when a batch is too large, outdated three times or in conflict with itself,
+// Below level 9, and when a batch is too large, outdated too often or in conflict with itself,
 // the commands are proposed one by one, new requests first. If a later one is refused, the answer
 // is AE and the earlier ones stay: sending the message again repeats nothing.
 #pragma once
@@ -30,7 +30,8 @@
 #include "messages/types/node/exam_lookup.hpp"
 #include "messages/types/node/intake.hpp"
 #include "nodes/hospital/inbox.hpp"
-#include "nodes/hospital/plan/order_matches.hpp"
+#include "nodes/hospital/memory/merges.hpp"
+#include "nodes/hospital/memory/order_lookups.hpp"
 #include "nodes/hospital/plan/order_plan.hpp"
 
 namespace vigie::hospital {
@@ -111,13 +112,14 @@ class OrderRun : public std::enable_shared_from_this<OrderRun> {
   // Each of these enters its state and starts the operation that the state waits for.
   void look_up();
   void catch_up();
-  void propose_batch(const Found& found);
+  void propose_batch(bool checks_exams);
   void propose_next();
   void read_back();
   void finish(Verdict verdict);
 
   // The results of those operations.
   void on_found(const Found& found);
+  void on_recalled(const std::vector<Memo>& found);
   void on_caught_up(const Errc& code);
   void on_batch_answer(const Answer& answer);
   void on_answer(const Answer& answer);
@@ -126,7 +128,9 @@ class OrderRun : public std::enable_shared_from_this<OrderRun> {
   /// Enters `state`. @return a callback for any thread, which runs `handler` on the listener's.
   template <class Value>
   std::function<void(Value)> await(State state, void (OrderRun::*handler)(const Value&));
-  std::variant<Plan, hl7::Refusal> plan_for(const std::vector<Looked>& looked, bool is_sure) const;
+  void make_plan();
+  bool keeps_memos() const;
+  std::variant<Plan, hl7::Refusal> plan_for(bool is_sure) const;
   /// The answer to the step under way. @return false: the run has entered another state.
   bool take_answer(const Answer& answer);
   bool is_plan_outdated(const Step& step, Errc code);
@@ -135,7 +139,7 @@ class OrderRun : public std::enable_shared_from_this<OrderRun> {
   Ports ports_;
   Context context_;
   std::vector<hl7::Order> orders_;
-  OrderQueries queries_;
+  OrderLookups lookups_;
   std::function<void(Verdict)> done_;
 
   State state_ = State::idle;

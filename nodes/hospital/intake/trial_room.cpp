@@ -72,6 +72,10 @@ void TrialRoom::find(std::vector<ExamQuery> queries,
   done(room::look_up(room_.state(), queries));
 }
 
+void TrialRoom::recall(std::vector<MemoKey> keys, std::function<void(std::vector<Memo>)> done) {
+  done(room::recall(room_.state(), keys));
+}
+
 /// "ESS-0012 A1 CT p1 REQUESTED": its number, the order's, and what it is by now.
 std::string TrialRoom::told_of(const std::string& number) const {
   const auto id = parse_exam_number(*directory_, number);

@@ -33,6 +33,7 @@ class TrialRoom : public Intake, public ExamLookup {
   void propose(Command command, std::function<void(const Answer&)> done) override;
   void find(std::vector<ExamQuery> queries,
             std::function<void(std::vector<std::vector<Exam>>)> done) override;
+  void recall(std::vector<MemoKey> keys, std::function<void(std::vector<Memo>)> done) override;
   void catch_up(std::function<void(Errc)> done) override { done(Errc::ok); }
   Level level() const override { return room_.level(); }
 

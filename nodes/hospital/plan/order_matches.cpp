@@ -72,8 +72,7 @@ OrderQueries::OrderQueries(const std::vector<hl7::Order>& orders, std::string_vi
   }
 }
 
-std::vector<Looked> OrderQueries::by_order(const std::vector<std::vector<Exam>>& found,
-                                           const MergedPatients* merges) const {
+std::vector<Looked> OrderQueries::by_order(const std::vector<std::vector<Exam>>& found) const {
   std::vector<Looked> looked;
   for (const hl7::Order& order : orders_) looked.push_back({&order, {}});
   for (std::size_t i = 0; i < queries_.size(); ++i) {
@@ -90,7 +89,6 @@ std::vector<Looked> OrderQueries::by_order(const std::vector<std::vector<Exam>>&
   }
   for (Looked& one : looked) {
     one.successor = successor_in(one.renumbered, *one.order);
-    if (!one.successor && merges) one.successor = merges->successor_of(*one.order);
   }
   return looked;
 }

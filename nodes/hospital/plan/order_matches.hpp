@@ -18,9 +18,8 @@ class OrderQueries {
   OrderQueries(const std::vector<hl7::Order>& orders, std::string_view federation);
 
   const std::vector<ExamQuery>& all() const { return queries_; }
-  /// @param found One list for each of all(). @param merges May be null.
-  std::vector<Looked> by_order(const std::vector<std::vector<Exam>>& found,
-                               const MergedPatients* merges) const;
+  /// @param found One list for each of all().
+  std::vector<Looked> by_order(const std::vector<std::vector<Exam>>& found) const;
 
  private:
   const std::vector<hl7::Order>& orders_;

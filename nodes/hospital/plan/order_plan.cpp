@@ -152,7 +152,7 @@ std::variant<Plan, hl7::Refusal> Planner::run() {
     }
   }
   for (std::size_t i = 0; i < orders_.size(); ++i) {
-    share_hazards(i);
+    if (!room::levels::keeps_memos(around_.level)) share_hazards(i);  // else apply_memory() does
     warn_bypassed_exams(orders_, i, changes_);
   }
   const Submit& all_new = requests_.submit();
@@ -291,7 +291,8 @@ Planner::Refused Planner::update_patient(std::size_t i) {
   const Looked& looked = orders_.looked(i);
   const hl7::Order& order = *looked.order;
   const bool is_identity = order.action == hl7::Action::amend_identity;
-  if (is_identity && !order.request.patient_key && looked.exams.empty()) {  // its INS found nothing
+  if (is_identity && !order.request.patient_key && looked.exams.empty() &&
+      !room::levels::keeps_memos(around_.level)) {  // its INS found nothing
     return hl7::Refusal{
         hl7::ErrorCode::required_field, {"PID", 1, 3}, "Identifiant patient (IPP) absent"};
   }

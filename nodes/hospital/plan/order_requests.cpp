@@ -48,24 +48,6 @@ hl7::ContextItem with_origin(const hl7::ContextItem& item, std::string_view orig
                        item.text.substr(has_label ? end + hl7::after_label.size() : 0)};
 }
 
-/// `sealed`, of a new request, with the hazards that the patient's open exams and the other orders
-/// of the message have.
-std::string with_known_hazards(std::string sealed, const Looked& looked, const Exam* own,
-                               const std::vector<Looked>& message) {
-  for (const Looked& other : message) {
-    if (other.order == looked.order) continue;
-    const std::string hazards = patient_hazards(other.order->request.sealed);
-    if (!hazards.empty() && is_surely_same_patient(looked.order->request, other.order->request)) {
-      sealed = with_safety_of(hazards, sealed);
-    }
-  }
-  for (const Exam* exam : other_open_exams(looked, own)) {
-    const std::string hazards = patient_hazards(exam->request.sealed);
-    if (!hazards.empty()) sealed = with_safety_of(hazards, sealed);
-  }
-  return sealed;
-}
-
 /// `newer` with all that the order before it said of the patient: safety items as they are, the
 /// others under a label that ends in `origin`.
 std::string with_context_of(const std::string& before, const std::string& newer,
@@ -183,6 +165,7 @@ Request OrderRequests::new_request(std::size_t i, ExamFlag mark) const {
                                        is_replaced ? "(demande remplacée)" : "(demande annulée)");
     }
   }
+  if (room::levels::keeps_memos(orders_.around().level)) return request;  // see apply_memory()
   // The room recognises the order of a closed exam only by its unchanged content.
   if (const Exam* own = orders_.exam(i); !own || own->state != ExamState::closed) {
     request.sealed = with_known_hazards(request.sealed, orders_.looked(i), own, orders_.all());
@@ -241,6 +224,22 @@ const Request* OrderRequests::submitted(std::size_t i) const {
   const Exam* meant = hl7::match(orders_.order(i), exams).exam;
   if (!meant || hl7::are_two(meant->request, orders_.order(i).request)) return nullptr;
   return &submit_.requests[static_cast<std::size_t>(meant - exams.data())];
+}
+
+std::string with_known_hazards(std::string sealed, const Looked& looked, const Exam* own,
+                               const std::vector<Looked>& message) {
+  for (const Looked& other : message) {
+    if (other.order == looked.order) continue;
+    const std::string hazards = patient_hazards(other.order->request.sealed);
+    if (!hazards.empty() && is_surely_same_patient(looked.order->request, other.order->request)) {
+      sealed = with_safety_of(hazards, sealed);
+    }
+  }
+  for (const Exam* exam : other_open_exams(looked, own)) {
+    const std::string hazards = patient_hazards(exam->request.sealed);
+    if (!hazards.empty()) sealed = with_safety_of(hazards, sealed);
+  }
+  return sealed;
 }
 
 std::string patient_hazards(const std::string& sealed) {

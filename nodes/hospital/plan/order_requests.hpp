@@ -20,8 +20,8 @@ class OrderRequests {
   /// The order's request, under a key that no other patient's open exam has.
   /// @param mark Added to its flags if another patient's exam has the order's number.
   Request request_of(std::size_t i, ExamFlag mark) const;
-  /// request_of(), with the context of the order that it replaces or revives, and with the
-  /// patient's known hazards.
+  /// request_of(), with the context of the order that it replaces or revives, and below level 10
+  /// with the patient's known hazards.
   Request new_request(std::size_t i, ExamFlag mark) const;
   /// A note for the regulator that names both patients with the order's number.
   hl7::ContextItem two_patients_note(std::size_t i) const;
@@ -50,7 +50,12 @@ class OrderRequests {
   const hl7::Order* first_submitted_ = nullptr;
 };
 
-// Clinical context that goes from one order of a patient to another.
+// Clinical context that goes from one order of a patient to another where there are no memos.
+
+/// `sealed`, of a new request, with the hazards that the patient's open exams and the other orders
+/// of the message have.
+std::string with_known_hazards(std::string sealed, const Looked& looked, const Exam* own,
+                               const std::vector<Looked>& message);
 
 /// A payload with only the allergies, implants and precautions of `sealed`; empty if it has none.
 std::string patient_hazards(const std::string& sealed);

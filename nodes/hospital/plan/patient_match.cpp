@@ -51,18 +51,18 @@ bool kinds_differ(const hl7::Sealed& one, const hl7::Sealed& other) {
   return kind(a) != kind(b) && (has_stay || (!a.empty() && !b.empty()));
 }
 
-/// The identities say by themselves that they are one person's.
+Successor successor_from(const Request& request) {
+  return {request.patient_key, request.age_class, identity_only(request.sealed)};
+}
+
+}  // namespace
+
 bool identities_agree(const hl7::Identity& one, const hl7::Identity& other) {
   const bool has_same_birth = !one.birth_date.empty() && one.birth_date == other.birth_date;
   return hl7::has_real_name(one) && hl7::has_real_name(other) &&
          (has_same_birth || hl7::is_same_name(one, other));
 }
 
-Successor successor_from(const Request& request) {
-  return {request.patient_key, request.age_class, identity_only(request.sealed)};
-}
-
-/// The order's own patient number is among `numbers`, and no other authority has given it.
 bool is_among(const hl7::Order& order, const std::vector<hl7::PatientNumber>& numbers) {
   auto own = hl7::patient_numbers(hl7::unsealed(order.request.sealed));
   std::erase_if(own, [&](const auto& one) { return one.number != order.patient_number; });
@@ -73,7 +73,9 @@ bool is_other_sex(const hl7::Identity& one, const hl7::Identity& other) {
   return (one.sex == "M" && other.sex == "F") || (one.sex == "F" && other.sex == "M");
 }
 
-}  // namespace
+bool is_other_stay(const hl7::Identity& one, const hl7::Identity& other) {
+  return !one.visit.empty() && !other.visit.empty() && one.visit != other.visit;
+}
 
 RecordMatch match_record(const hl7::Order& record, const Exam& exam) {
   const hl7::Sealed known = hl7::unsealed(exam.request.sealed);
@@ -127,36 +129,6 @@ bool is_surely_same_patient(const Request& one, const Request& other) {
   return has_number && identities_agree(a.identity, b.identity);
 }
 
-void MergedPatients::remember(const hl7::Order& order) {
-  const std::string &prior = order.prior_patient_number, &next = order.patient_number;
-  if (order.action != hl7::Action::amend_identity || order.moved) return;
-  const EstablishmentId here = order.request.establishment;
-  const bool renumbers = !prior.empty() && prior != next;
-  if (renumbers) {
-    std::erase_if(merges_, [&](const Merge& merge) {  // undone, or said again
-      return merge.establishment == here && (merge.prior == next || merge.prior == prior);
-    });
-  }
-  for (Merge& merge : merges_) {
-    if (merge.establishment != here || (merge.next != next && merge.next != prior)) continue;
-    merge.next = next;
-    merge.successor = successor_from(order.request);
-  }
-  if (!renumbers) return;
-  merges_.push_back({here, prior, next, order.numbers, successor_from(order.request)});
-  if (merges_.size() > merges_max) merges_.pop_front();
-}
-
-std::optional<Successor> MergedPatients::successor_of(const hl7::Order& order) const {
-  for (const Merge& merge : merges_) {
-    if (merge.establishment == order.request.establishment && merge.prior == order.patient_number &&
-        is_among(order, merge.prior_numbers)) {
-      return merge.successor;
-    }
-  }
-  return std::nullopt;
-}
-
 bool had_number_of(const Exam& exam, const hl7::Order& order) {
   const Request& known = exam.request;
   return !exam.parent && known.establishment == order.request.establishment &&
@@ -179,10 +151,12 @@ std::optional<Successor> successor_in(const std::vector<Exam>& renumbered,
 
 bool follow_merge(const Successor& successor, Request& request) {
   const hl7::Identity said = hl7::unsealed(request.sealed).identity;
-  const hl7::Identity now = hl7::unsealed(successor.record).identity;
+  hl7::Identity now = hl7::unsealed(successor.record).identity;
+  now.visit = successor.visit;
   if (said.ipp == now.ipp) return true;
-  const bool is_theirs =
-      !hl7::are_two_people(said, now) && (successor.has_order || !is_other_sex(said, now));
+  const bool differs =
+      is_other_sex(said, now) || (hl7::is_unnamed(said) && is_other_stay(said, now));
+  const bool is_theirs = !hl7::are_two_people(said, now) && (successor.has_order || !differs);
   const std::string note =
       "demandé sous le numéro " + said.ipp + ", que l'hôpital a fusionné avec " + now.ipp + " (" +
       patient_in(successor.record) + ")" + (is_theirs ? "" : " : est-ce le même patient ?");

@@ -2,11 +2,10 @@
 // the digits of a number alone, and equal digits may be two people's numbers.
 #pragma once
 
-#include <cstddef>
 #include <cstdint>
-#include <deque>
 #include <optional>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "messages/hl7/orders/order.hpp"
@@ -21,9 +20,17 @@ enum class RecordMatch : std::uint8_t {
   same
 };
 RecordMatch match_record(const hl7::Order& record, const Exam& exam);
+/// In the label of an item from a doubtful message, which may be about somebody else.
+inline constexpr std::string_view under_name_mark = " au nom de ";
 
 /// Equal numbers of two payloads come from two authorities, or are numbers of two kinds.
 bool numbers_conflict(const hl7::Sealed& one, const hl7::Sealed& other);
+
+/// The identities say by themselves that they are one person's.
+bool identities_agree(const hl7::Identity& one, const hl7::Identity& other);
+/// Both state it, and it differs.
+bool is_other_sex(const hl7::Identity& one, const hl7::Identity& other);
+bool is_other_stay(const hl7::Identity& one, const hl7::Identity& other);
 
 /// Both are of one hospital and have the same INS.
 bool shares_ins(const Request& one, const Request& other);
@@ -36,9 +43,7 @@ std::string indexed_by_ins(const std::string& sealed);
 bool is_surely_same_patient(const Request& one, const Request& other);
 
 // Orders that still come under a patient number that the hospital has merged into another.
-//
-// The room knows a merge as long as it holds an exam that the merge renumbered, at every node. A
-// merge that found no exam is only in the memory of the listener that received it.
+// A merge is known from the exams that it renumbered, and from its memo (memory/merges.hpp).
 
 /// The patient whose number has replaced that of an order.
 struct Successor {
@@ -46,26 +51,11 @@ struct Successor {
   AgeClass age_class = AgeClass::unknown;
   std::string record;      ///< sealed: the identity alone
   bool has_order = false;  ///< an exam of theirs has the order's number already
+  std::string visit = {};  ///< the stay that the merge named, if any
 };
 
-/// The last merges that a listener has received. On the listener's thread.
-class MergedPatients {
- public:
-  /// Ignores an order that is no merge or change of number.
-  void remember(const hl7::Order& order);
-  std::optional<Successor> successor_of(const hl7::Order& order) const;
-
- private:
-  static constexpr std::size_t merges_max = 4096;
-  struct Merge {
-    EstablishmentId establishment;
-    std::string prior, next;
-    std::vector<hl7::PatientNumber> prior_numbers;
-    Successor successor;
-  };
-  std::deque<Merge> merges_;  ///< the oldest first
-};
-
+/// The order's own patient number is among `numbers`, and no other authority has given it.
+bool is_among(const hl7::Order& order, const std::vector<hl7::PatientNumber>& numbers);
 /// The patient of `exam` had the order's patient number before, and has another now.
 bool had_number_of(const Exam& exam, const hl7::Order& order);
 /// @param renumbered Exams of which had_number_of() holds. nullopt: there is none.

@@ -179,7 +179,8 @@ class PatientUpdate {
     for (const hl7::ContextItem& item : record_.context) {
       if (hl7::is_emptied(item)) continue;
       const std::string label(hl7::label_of_code(item.code));
-      said.context.push_back({"other", label + " au nom de " + name + " : " + item.text});
+      said.context.push_back(
+          {"other", label + std::string(under_name_mark) + name + " : " + item.text});
     }
     const bool is_news = std::find(known_.context.begin(), known_.context.end(),
                                    said.context.front()) == known_.context.end();

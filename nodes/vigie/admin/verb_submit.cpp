@@ -395,6 +395,13 @@ void add_submit(CLI::App& app, Globals& globals, int& code) {
   verb->add_option("--age", f->age, "age class")
       ->check(CLI::IsMember({"adult", "child", "infant"}))
       ->capture_default_str();
+  verb->add_option("--patient", f->patient,
+                   "the patient's number (IPP): the exam inherits their known hazards")
+      ->excludes(hl7);
+  verb->add_option("--name", f->name, "the patient's birth name")->excludes(hl7);
+  verb->add_option("--given", f->given, "the patient's given name")->excludes(hl7);
+  verb->add_option("--born", f->born, "the patient's birth date, such as 1959-04-03")
+      ->excludes(hl7);
   f->accepts_code = true;
   verb->add_option("--procedure", f->procedure, "free text, or code^text^scheme");
   verb->add_option("--protocol", f->protocol,

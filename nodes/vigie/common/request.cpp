@@ -1,12 +1,34 @@
 #include "nodes/vigie/common/request.hpp"
 
+#include "messages/hl7/orders/form_order.hpp"
+#include "messages/hl7/orders/identity.hpp"
 #include "messages/hl7/payload/sealed.hpp"
 #include "messages/hl7/syntax/message.hpp"
 #include "messages/hl7/terms/codes.hpp"
 #include "messages/hl7/terms/free_text.hpp"
+#include "messages/workflow/birth_date.hpp"
 #include "nodes/client/client.hpp"
+#include "nodes/vigie/common/hours.hpp"
 
 namespace vigie::cli {
+namespace {
+
+/// The entry node derives the patient key from the payload.
+Result<void> name_patient(const RequestFlags& flags, Request& request, hl7::Sealed& payload) {
+  if ((flags.patient + flags.name + flags.given + flags.born).empty()) return {};
+  const auto born = presentation::read_birth_date(flags.born, utc_now(), flags.language);
+  if (!born) return born.error();
+  if (born->years) request.age_class = hl7::age_class(*born->years);
+  hl7::OrderForm form;
+  form.patient_number = flags.patient;
+  form.name = flags.name;
+  form.given = flags.given;
+  form.birth_date = born->text;
+  hl7::set_patient(form, payload);
+  return {};
+}
+
+}  // namespace
 
 Result<Request> request_of(const RequestFlags& flags, const Establishment& establishment) {
   Request r;
@@ -54,6 +76,7 @@ Result<Request> request_of(const RequestFlags& flags, const Establishment& estab
   sealed.orc2 = hl7::escape(flags.order, {});
   sealed.procedure = r.procedure;
   sealed.callback_phone = r.callback_phone;
+  if (const auto named = name_patient(flags, r, sealed); !named) return named.error();
   auto bytes = hl7::seal(std::move(sealed));
   if (!bytes) return bytes.error();
   r.sealed = std::move(*bytes);

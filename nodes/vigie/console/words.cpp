@@ -79,6 +79,7 @@ Command read_fields(Rest& rest, const presentation::ActionDefinition& action,
   static const Command empty_commands[] = {
       UnknownCommand{},
 #define COMMAND(Type, ...) Type{},
+#include "messages/support/text.hpp"
 #include "messages/types/commands.inc"
 #undef COMMAND
   };
@@ -232,6 +233,27 @@ Command read_action(Rest& rest, const presentation::ActionDefinition& action,
 
 // The commands that are not about an exam. A braced list is evaluated from left to right.
 
+/// Takes the words ipp=, nom=, prenom= and naissance= wherever they stand. @return the other words.
+std::string take_patient(const std::string& line, RequestFlags& flags) {
+  const std::pair<std::string_view, std::string*> fields[] = {{"ipp", &flags.patient},
+                                                              {"nom", &flags.name},
+                                                              {"prenom", &flags.given},
+                                                              {"naissance", &flags.born}};
+  std::vector<std::string> others;
+  for (const std::string& word : support::split(line, " ")) {
+    const std::size_t end = word.find('=');
+    const std::string key = end == std::string::npos ? "" : slug(word.substr(0, end));
+    const auto field =
+        std::ranges::find_if(fields, [&](const auto& one) { return one.first == key; });
+    if (field == std::end(fields)) {
+      others.push_back(word);
+    } else {
+      *field->second = word.substr(end + 1);
+    }
+  }
+  return support::join(others, " ");
+}
+
 /// Its order is joined to it later (relier).
 Command phoned(Rest& rest) {
   RequestFlags flags;
@@ -241,7 +263,10 @@ Command phoned(Rest& rest) {
   flags.region = name_typed(rest.word());
   flags.urgency = rest.word();
   flags.phone = rest.phone();
-  flags.procedure = rest.reason();
+  flags.language = Language::french;
+  Rest indication = rest.with_text(take_patient(rest.line(), flags));
+  flags.procedure = indication.reason();
+  rest.complain(indication.wrong());
   if (hl7::modality_of_code(flags.modality) == Modality::unknown) {
     rest.complain("modalité : scanner, irm, radio, echographie... ou leur code DICOM");
   }
@@ -305,8 +330,10 @@ struct Syntax {
   bool takes_text = false;
 };
 
-const Syntax phoned_syntax = {"appel HOPITAL MODALITE REGION p1..p3 TELEPHONE INDICATION",
-                              "une demande par téléphone, avant son ordre", phoned};
+const Syntax phoned_syntax = {
+    "appel HOPITAL MODALITE REGION p1..p3 TELEPHONE INDICATION",
+    "une demande par téléphone ; pour le patient, ajouter ipp=… nom=… prenom=… naissance=…",
+    phoned};
 const Syntax dismiss_syntax = {"ecarter-etude HOPITAL ETUDE MOTIF",
                                "ces images ne sont pas à lire par la garde",
                                [](Rest& rest) { return settle_study(rest, StudyAction::dismiss); }};

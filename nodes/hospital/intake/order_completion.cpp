@@ -1,0 +1,202 @@
+#include "nodes/hospital/intake/order_completion.hpp"
+
+#include <algorithm>
+#include <span>
+#include <utility>
+#include <variant>
+#include <vector>
+
+#include "actors/core/room/exam_lookup.hpp"
+#include "actors/core/room/levels.hpp"
+#include "messages/calendar/civil.hpp"
+#include "messages/hl7/orders/clinical_facts.hpp"
+#include "messages/support/text.hpp"
+#include "messages/types/batch.hpp"
+#include "nodes/hospital/feed_map.hpp"
+#include "nodes/hospital/memory/patient_facts.hpp"
+#include "nodes/hospital/memory/patient_memory.hpp"
+#include "nodes/hospital/payload_edits.hpp"
+#include "nodes/hospital/plan/assess.hpp"
+
+namespace vigie::hospital {
+namespace {
+
+std::span<Request> requests_of(Command& command) {
+  if (auto* submit = std::get_if<Submit>(&command)) return submit->requests;
+  return {&std::get<Amend>(command).request, 1};
+}
+
+hl7::Order client_order(const Request& request, const Surroundings& around) {
+  const hl7::Sealed payload = hl7::unsealed(request.sealed);
+  const UtcTime now = around.time.now;
+  const auto offset_minutes = static_cast<int>(calendar::legal_time_ahead(now).value / 60'000);
+  hl7::Order order;
+  order.request = request;
+  order.patient_number = payload.identity.ipp;
+  order.states_order = true;
+  order.time = payload.order_time ? payload.order_time
+                                  : hl7::MessageTime{{}, hl7::timestamp({now, offset_minutes})};
+  return order;
+}
+
+const Exam* changed_exam(const Looked& looked) {
+  return looked.exams.empty() || hl7::is_over(looked.exams[0].state) ? nullptr : &looked.exams[0];
+}
+
+/// The key lets later messages about the patient find the exam.
+void identify_patient(const Looked& looked, const Surroundings& around, Request& request) {
+  const Exam* exam = changed_exam(looked);
+  const PatientKey known = exam ? exam->request.patient_key : PatientKey{};
+  if (!request.patient_key && !known) {
+    request.patient_key =
+        patient_key(around.federation, request.key.legal_entity, looked.order->patient_number);
+  }
+  if (!looked.successor || (exam && known != looked.successor->key)) return;
+  if (!follow_merge(*looked.successor, request))
+    request.flags = request.flags | ExamFlag::other_patient;
+}
+
+void assess_client_requests(const std::vector<Looked>& looked, const Directory& directory,
+                            Command& command) {
+  std::vector<Assessment> all;
+  for (const Request& request : requests_of(command)) {
+    const Exam* exam = changed_exam(looked[all.size()]);
+    if (!hl7::unseal(request.sealed)) {
+      all.emplace_back();
+    } else {
+      all.push_back(exam ? assess(*exam, request, directory) : assess_new(request, directory));
+    }
+  }
+  if (auto* amend = std::get_if<Amend>(&command)) amend->assessment = all.front();
+  if (auto* submit = std::get_if<Submit>(&command)) submit->assessments = std::move(all);
+}
+
+/// The order must fit a log entry however many exams its patient has. If it would not, the changes
+/// to the oldest exams are left out, which come first.
+void add_follow_up_steps(std::span<const Step> steps, Batch& follow_up) {
+  std::size_t count = 0, bytes = 0;
+  for (; count < std::min(steps.size(), limits::batch_steps_count - 1); ++count) {
+    const auto* amend = std::get_if<Amend>(&steps[steps.size() - 1 - count].command);
+    if (amend) bytes += amend->request.sealed.size();
+    if (bytes > limits::entry_bytes / 2) break;
+  }
+  for (const Step& step : steps.last(count))
+    follow_up.steps.push_back(batch_step(step.command).value());
+}
+
+/// @param command A Submit or an Amend. @return its follow-up.
+Batch complete_requests(const room::State& state, const room::State* shared, UtcTime now,
+                        Command& command) {
+  const auto is_readable = [](const Request& one) {
+    return static_cast<bool>(hl7::unseal(one.sealed));
+  };
+  if (std::ranges::none_of(requests_of(command), is_readable)) return {};
+  const Directory& directory = state.directory();
+  const Surroundings around{.directory = directory,
+                            .federation = directory.federation,
+                            .level = state.scalars().level,
+                            .time = {{}, now},
+                            .source = OrderSource::client};
+  std::vector<hl7::Order> orders;
+  for (const Request& request : requests_of(command))
+    orders.push_back(client_order(request, around));
+  OrderLookups lookups(orders, directory.federation, OrderSource::client);
+  do {
+    lookups.take_exams(room::look_up(state, lookups.queries()));
+  } while (lookups.take_memos(room::recall(state, lookups.keys(), shared)));
+  const std::vector<Looked> looked = lookups.by_order();
+  for (std::size_t i = 0; i < looked.size(); ++i)
+    identify_patient(looked[i], around, requests_of(command)[i]);
+  Plan plan{{{std::move(command), &orders.front()}}, {}};
+  apply_memory(OrderMatches(looked, around), lookups, plan);
+  command = std::move(plan.steps.front().command);
+  assess_client_requests(looked, directory, command);
+  if (auto* submit = std::get_if<Submit>(&command)) {
+    submit->as_sent.clear();
+    for (const hl7::Order& order : orders) submit->as_sent.push_back(order.request);
+    if (submit->as_sent == submit->requests) submit->as_sent.clear();
+  }
+  Batch follow_up = lookups.guard(plan.steps.size() > 1 ? lookups.queries().size() : orders.size());
+  add_follow_up_steps(std::span(plan.steps).subspan(1), follow_up);
+  return follow_up;
+}
+
+Batch guarded_by(const room::State& state, const std::vector<ExamQuery>& queries, Batch follow_up) {
+  follow_up.lookups.insert(follow_up.lookups.end(), queries.begin(), queries.end());
+  follow_up.found = room::fingerprint(room::look_up(state, follow_up.lookups));
+  return follow_up;
+}
+
+/// A link is completed as a change that gives the exam what both requests say.
+Batch complete_link(const room::State& state, const room::State* shared, UtcTime now,
+                    LinkOrder& link) {
+  const bool keeps_memos = room::levels::keeps_memos(state.scalars().level);
+  const std::vector<ExamQuery> queries = {{{link.exam, {}}, {}}, {{link.same, link.key}, {}}};
+  const auto found = room::look_up(state, queries);
+  const auto is_open = [](const auto& exams) { return !exams.empty() && !has_left(exams[0]); };
+  Batch follow_up;
+  if (std::ranges::all_of(found, is_open) && (link.same || keeps_memos)) {
+    const Exam& exam = found[0][0];
+    Request both = found[1][0].request;
+    link.sealed = both.sealed = hl7::joined(exam.request.sealed, both.sealed);
+    if (!keeps_memos) return {};
+    both.key = exam.request.key;
+    Command change = Amend{restated(exam, both), {}};
+    follow_up = complete_requests(state, shared, now, change);
+    link.sealed = std::get<Amend>(change).request.sealed;
+    link.assessment = std::get<Amend>(change).assessment;
+  }
+  if (!keeps_memos) return {};
+  return guarded_by(state, queries, std::move(follow_up));
+}
+
+Facts answered_facts(const Exam& exam, const std::string& answer) {
+  std::string question;
+  for (const auto& note : exam.notes) {
+    if (static_cast<EventKind>(note.event) == EventKind::info_requested) question = note.text;
+  }
+  const auto patient =
+      hl7::clinical_patient(hl7::unsealed(exam.request.sealed), exam.request.age_class);
+  Facts facts;
+  for (const clinical::Hazard& hazard : clinical::hazards_answered(question, answer, patient)) {
+    if (hazard.grade < clinical::Grade::possible && hazard.renal_percent == 0) continue;
+    const std::string label = hazard.is_mention ? "" : std::string(support::trim(question, " ?"));
+    facts.push_back({std::string(hl7::code_of(hazard.kind)),
+                     support::join_filled({label, hazard.text}, hl7::after_label)});
+  }
+  return facts;
+}
+
+/// A hazard in the answer to a regulator's question becomes a change of the order.
+Batch complete_answer(const room::State& state, const room::State* shared, UtcTime now,
+                      const ProvideInfo& answer) {
+  const std::vector<ExamQuery> queries = {{answer.exam, {}}};
+  const std::vector<Exam> found = room::look_up(state, queries).front();
+  hl7::Sealed said;
+  if (!found.empty() && hl7::unseal(found[0].request.sealed))
+    said.context = answered_facts(found[0], answer.text);
+  if (said.context.empty()) return guarded_by(state, queries, {});
+  Request request = restated(found[0], found[0].request);
+  const std::uint64_t seen = room::hash_of(request.sealed).low;
+  request.sealed =
+      hl7::seal_or(hl7::merge(hl7::unsealed(request.sealed), std::move(said)), request.sealed);
+  Command change = Amend{std::move(request), {}, false, seen};
+  Batch follow_up = complete_requests(state, shared, now, change);
+  follow_up.steps.insert(follow_up.steps.begin(), batch_step(change).value());
+  return follow_up;
+}
+
+}  // namespace
+
+void complete_order(const room::State& state, const room::State* shared, UtcTime now,
+                    Proposal& proposal) {
+  if (auto* link = std::get_if<LinkOrder>(&proposal.command)) {
+    proposal.follow_up = complete_link(state, shared, now, *link);
+  } else if (room::levels::keeps_memos(state.scalars().level)) {
+    const auto* answer = std::get_if<ProvideInfo>(&proposal.command);
+    proposal.follow_up = answer ? complete_answer(state, shared, now, *answer)
+                                : complete_requests(state, shared, now, proposal.command);
+  }
+}
+
+}  // namespace vigie::hospital

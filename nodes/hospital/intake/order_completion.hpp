@@ -1,0 +1,16 @@
+// Gives a client's Submit, Amend, LinkOrder or ProvideInfo what the listener gives an HL7 order:
+// the patient's known facts and an assessment. It runs at the entry node, on the room's thread, so
+// it serves every version of the SDK.
+#pragma once
+
+#include "actors/core/room/state.hpp"
+#include "messages/types/command.hpp"
+
+namespace vigie::hospital {
+
+/// Edits the command, and sets Proposal::follow_up. A payload of an unknown format stays as it is.
+/// @param shared As for room::recall().
+void complete_order(const room::State& state, const room::State* shared, UtcTime now,
+                    Proposal& proposal);
+
+}  // namespace vigie::hospital

@@ -1,0 +1,192 @@
+#include "nodes/hospital/memory/patient_facts.hpp"
+
+#include <fmt/core.h>
+
+#include <algorithm>
+#include <cstddef>
+#include <string_view>
+#include <utility>
+
+#include "messages/hl7/orders/clinical_facts.hpp"
+#include "messages/hl7/orders/laterality.hpp"
+#include "messages/hl7/payload/context_merge.hpp"
+#include "nodes/hospital/plan/patient_match.hpp"
+
+namespace vigie::hospital {
+namespace {
+
+using Fact = hl7::ContextItem;
+
+constexpr std::string_view sent_mark = ", transmis le ";
+/// Replaced values stay, so that a system that repeats one does not make it current again.
+constexpr std::ptrdiff_t values_per_label_max = 4;
+
+bool is_same_fact(const Fact& one, const Fact& other) {
+  const auto as_sent = [](std::string_view text) { return text.substr(0, text.rfind(sent_mark)); };
+  return one.code == other.code && as_sent(one.text) == as_sent(other.text);
+}
+
+bool is_same_measurement(const Fact& one, const Fact& other) {
+  const auto label = [](std::string_view text) {
+    text = text.substr(0, text.find(hl7::note_start));
+    const std::size_t end = text.find(hl7::after_label);
+    return text.substr(0, end == std::string_view::npos ? 0 : end);
+  };
+  return is_measurement(one) && one.code == other.code && label(one.text) == label(other.text);
+}
+
+struct FactReading {
+  bool is_alarming = false;
+  bool is_worth_keeping = false;  ///< a hazard, a doubt, or any value of renal function
+  bool is_observed = false;       ///< `time` is that of the observation, not of its message
+  std::string time = {};          ///< YYYYMMDD[HHMM], or empty
+};
+
+FactReading reading_of(const Fact& fact, const hl7::Sealed& patient) {
+  const auto hazard = hl7::hazard_of(fact, hl7::clinical_patient(patient));
+  if (!hazard || is_withdrawal(fact)) return {};
+  std::string digits = hazard->time;
+  std::erase_if(digits, [](char c) { return c < '0' || c > '9'; });
+  if (digits.size() >= 8) {
+    digits = digits.substr(4, 4) + digits.substr(2, 2) + digits.substr(0, 2) + digits.substr(8);
+  }
+  return {hazard->grade >= clinical::Grade::possible,
+          hazard->grade >= clinical::Grade::unclear || hazard->renal_percent > 0,
+          hazard->time.starts_with("le "), digits};
+}
+
+/// A value without a time of observation may be an old one that its sender has copied.
+bool replaces_value(const FactReading& said, const FactReading& known, Arrival arrival) {
+  const std::size_t digits = std::min(said.time.size(), known.time.size());
+  const int order = said.time.compare(0, digits, known.time, 0, digits);
+  if (said.is_observed && known.is_observed && order != 0) return order > 0;
+  if (said.is_alarming && !known.is_alarming && (said.is_observed || !arrival.is_same_sender)) {
+    return true;
+  }
+  if (known.is_alarming && known.is_observed && !said.is_alarming && !said.is_observed)
+    return false;
+  return order > 0 || (order == 0 && !(arrival.is_older && arrival.is_same_sender));
+}
+
+/// The current value of a label is its last one that was not withdrawn.
+void add_measurement(Facts& history, const Fact& fact, Arrival arrival,
+                     const hl7::Sealed& patient) {
+  const auto is_alike = [&](const Fact& old) { return is_same_measurement(old, fact); };
+  const auto is_value = [&](const Fact& old) { return is_alike(old) && !is_withdrawal(old); };
+  const FactReading said = reading_of(fact, patient);
+  const auto last = std::find_if(history.rbegin(), history.rend(), is_value);
+  if (last == history.rend()) {
+    if (said.is_worth_keeping) history.push_back(fact);
+  } else {
+    const bool is_repeated = facts_beyond({fact}, history).empty();
+    const bool replaces = replaces_value(said, reading_of(*last, patient), arrival);
+    if (is_repeated && (is_same_fact(*last, fact) || !said.is_alarming || !replaces)) return;
+    history.insert(replaces ? history.end() : last.base() - 1, fact);
+  }
+  if (std::ranges::count_if(history, is_alike) > values_per_label_max) {
+    history.erase(std::ranges::find_if(history, is_alike));
+  }
+}
+
+/// The fact does more to `known` than add itself.
+bool alters_facts(const Facts& known, const Fact& fact) {
+  Facts merged = known;
+  hl7::merge_items(merged, {fact});
+  return !facts_beyond(known, merged).empty();
+}
+
+bool was_withdrawn(const Facts& history, const Fact& fact) {
+  return std::ranges::any_of(
+      history, [&](const Fact& old) { return is_withdrawal(old) && alters_facts({fact}, old); });
+}
+
+}  // namespace
+
+bool is_measurement(const Fact& fact) {
+  return fact.code == "creatinine" || fact.code == "pregnancy";
+}
+
+bool is_withdrawal(const Fact& fact) {
+  return fact.text.empty() || fact.text.ends_with(hl7::after_label) ||
+         fact.text.find(hl7::withdrawn_mark) != std::string::npos;
+}
+
+Facts facts_in(const hl7::Sealed& payload) {
+  Facts facts;
+  for (const Fact& item : payload.context) {
+    if (hl7::is_safety(item.code) && !item.text.starts_with(hl7::side_warning))
+      facts.push_back(item);
+  }
+  for (const clinical::Hazard& hazard : hl7::hazards_of(payload)) {
+    if (!hazard.is_mention || hazard.presence() != clinical::Presence::present) continue;
+    if (payload.context[hazard.item].text.find(under_name_mark) != std::string::npos) continue;
+    Fact fact{std::string(hl7::code_of(hazard.kind)), hazard.text};
+    if (is_measurement(fact)) fact.text.insert(0, "Mention : ");  // it replaces no measured value
+    facts.push_back(std::move(fact));
+  }
+  return facts;
+}
+
+Facts with_time(Facts facts, const hl7::MessageTime& time) {
+  const std::string& written = time.sent.empty() ? time.event : time.sent;
+  const std::string at = written.substr(0, written.find_first_not_of("0123456789"));
+  if (at.size() < 8) return facts;
+  std::string mark =
+      fmt::format("{}{}/{}/{}", sent_mark, at.substr(6, 2), at.substr(4, 2), at.substr(0, 4));
+  if (at.size() >= 12) mark += fmt::format(" à {}:{}", at.substr(8, 2), at.substr(10, 2));
+  for (Fact& fact : facts) {
+    const bool is_value = is_measurement(fact) && !is_withdrawal(fact);
+    if (is_value && reading_of(fact, {}).time.empty()) fact.text += mark;
+  }
+  return facts;
+}
+
+Facts facts_beyond(Facts facts, const Facts& known) {
+  std::erase_if(facts, [&](const Fact& fact) {
+    return std::ranges::any_of(known, [&](const Fact& old) { return is_same_fact(old, fact); });
+  });
+  return facts;
+}
+
+void add_facts(Facts& history, Facts said, Arrival arrival, const hl7::Sealed& patient) {
+  // Of one message's facts the alarming ones come last, and so prevail.
+  std::stable_partition(said.begin(), said.end(),
+                        [&](const Fact& fact) { return !reading_of(fact, patient).is_alarming; });
+  for (const Fact& fact : said) {
+    if (is_withdrawal(fact)) {
+      const bool is_late = arrival.precedes_statement || (arrival.is_older && is_measurement(fact));
+      if (!is_late || !alters_facts(history, fact)) hl7::merge_items(history, {fact});
+    } else if (arrival.precedes_withdrawal && was_withdrawn(history, fact)) {
+      continue;
+    } else if (is_measurement(fact)) {
+      add_measurement(history, fact, arrival, patient);
+    } else if (reading_of(fact, patient).is_worth_keeping) {
+      hl7::merge_items(history, {fact});
+    }
+  }
+}
+
+Facts current_facts(const Facts& history) {
+  Facts current;
+  for (const Fact& fact : history) {
+    std::erase_if(current, [&](const Fact& old) {
+      return is_same_measurement(old, fact) && !is_withdrawal(old) && !is_withdrawal(fact);
+    });
+    current.push_back(fact);
+  }
+  return current;
+}
+
+Facts facts_for(const hl7::Sealed& payload, Facts facts) {
+  if (facts.empty()) return facts;
+  const Facts own = facts_in(payload);
+  std::erase_if(facts, [&](const Fact& fact) {
+    if (alters_facts(own, fact)) return false;
+    Facts merged = own;
+    hl7::merge_items(merged, {fact});
+    return merged.size() == own.size() || !reading_of(fact, payload).is_worth_keeping;
+  });
+  return facts_beyond(std::move(facts), own);
+}
+
+}  // namespace vigie::hospital

@@ -1,0 +1,43 @@
+// The facts that belong to a patient and not to one order: hazards and renal function, as context
+// items. Allergies, implants and precautions accumulate. Creatinine and pregnancy are measurements:
+// they carry a time, and one value of each label is current.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "messages/hl7/payload/sealed.hpp"
+
+namespace vigie::hospital {
+
+using Facts = std::vector<hl7::ContextItem>;
+
+/// Its safety items, including denials and withdrawals, and the hazards that its texts affirm.
+Facts facts_in(const hl7::Sealed& payload);
+/// Gives each measurement without a time of observation that of its message.
+Facts with_time(Facts facts, const hl7::MessageTime& time);
+/// Those of `facts` that `known` lacks, whenever they were sent.
+Facts facts_beyond(Facts facts, const Facts& known);
+
+bool is_measurement(const hl7::ContextItem& fact);
+bool is_withdrawal(const hl7::ContextItem& fact);
+
+/// How a message relates to the earlier ones that brought facts about its patient.
+struct Arrival {
+  bool is_same_sender = false;       ///< as the newest one
+  bool is_older = false;             ///< than the newest one
+  bool precedes_statement = false;   ///< a newer one has stated a hazard, so it withdraws none
+  bool precedes_withdrawal = false;  ///< its sender has withdrawn a hazard since
+};
+/// For joining two histories: a withdrawal in one proves nothing about the other.
+inline constexpr Arrival unordered_arrival{.precedes_statement = true};
+/// Adds to a patient's history. Where the times prove nothing, the more alarming fact prevails.
+void add_facts(Facts& history, Facts said, Arrival arrival, const hl7::Sealed& patient);
+/// The history without replaced measurements.
+Facts current_facts(const Facts& history);
+
+/// What an exam with that payload lacks of `facts`. A denial or withdrawal is only included if the
+/// exam has the hazard.
+Facts facts_for(const hl7::Sealed& payload, Facts facts);
+
+}  // namespace vigie::hospital

@@ -1,0 +1,310 @@
+#include "nodes/hospital/memory/patient_memory.hpp"
+
+#include <algorithm>
+#include <cstddef>
+#include <utility>
+#include <vector>
+
+#include "actors/core/room/levels.hpp"
+#include "messages/hl7/orders/same_patient.hpp"
+#include "messages/hl7/payload/context_merge.hpp"
+#include "nodes/hospital/memory/early_cancellation.hpp"
+#include "nodes/hospital/memory/merges.hpp"
+#include "nodes/hospital/memory/patient_records.hpp"
+#include "nodes/hospital/payload_edits.hpp"
+#include "nodes/hospital/plan/assess.hpp"
+#include "nodes/hospital/plan/exam_changes.hpp"
+
+namespace vigie::hospital {
+namespace {
+
+struct ParsedRequest {
+  ParsedRequest(const Request& of, ExamFlag flags)
+      : request(of),
+        payload(hl7::unsealed(of.sealed)),
+        facts(with_time(facts_in(payload), payload.order_time)),
+        is_in_doubt(has(flags, ExamFlag::other_patient)) {}
+  Request request;
+  hl7::Sealed payload;
+  Facts facts;
+  bool is_in_doubt;  ///< a regulator has yet to say whose it is
+};
+
+bool have_one_patient(const ParsedRequest& one, const ParsedRequest& other) {
+  if (one.request.establishment != other.request.establishment) return false;
+  return is_one_person(one.payload, other.payload) ||
+         (hl7::is_under(one.request.key, other.request.key) &&
+          is_surely_same_patient(one.request, other.request));
+}
+
+/// The memos and the requests, either before the plan or after it.
+struct Knowledge {
+  MemoSet memos;
+  std::vector<ParsedRequest> requests = {};
+
+  PatientRecords records_at(const Request& request) { return {memos, request.establishment}; }
+
+  Facts about(const ParsedRequest& subject) {
+    Facts known;
+    for (const ParsedRequest& one : requests) {
+      if (one.facts.empty() || one.is_in_doubt || !have_one_patient(one, subject)) continue;
+      add_facts(known, one.facts, unordered_arrival, one.payload);
+    }
+    known = current_facts(known);
+    hl7::merge_items(known, current_facts(records_at(subject.request).history_of(subject.payload)));
+    return known;
+  }
+};
+
+/// A request that one of the plan's commands carries.
+struct PlannedRequest {
+  Request* request;
+  const hl7::Order* order;
+  const Exam* exam;  ///< that it changes; nullptr: it is new
+  bool is_merged;    ///< into the exam's payload
+  Submit* submit = nullptr;
+  std::size_t position = 0;  ///< in `submit`
+};
+
+void remember_unmatched_cancellations(const OrderMatches& orders, MemoSet& memos) {
+  for (std::size_t i = 0; i < orders.size(); ++i) {
+    const hl7::Order& order = orders.order(i);
+    const auto orders_it = [&](const Looked& other) {
+      return other.order->action == hl7::Action::submit &&
+             other.order->request.key.number == order.request.key.number;
+    };
+    const bool is_unmatched = order.action == hl7::Action::cancel && !orders.exam(i) &&
+                              orders.match(i).candidates.empty();
+    if (is_unmatched && std::ranges::none_of(orders.all(), orders_it))
+      remember_cancellation(memos, order);
+  }
+}
+
+void add_memo_steps(const MemoSet& memos, const hl7::Order& order, Plan& plan) {
+  for (Remember& change : memos.changes()) plan.steps.push_back({std::move(change), &order, true});
+}
+
+class MemoryStage {
+ public:
+  MemoryStage(const OrderMatches& orders, const OrderLookups& lookups)
+      : orders_(orders),
+        around_(orders.around()),
+        exams_(lookups.exams()),
+        before_{MemoSet(lookups.memos())},
+        after_(before_),
+        changes_(around_, orders.order(0).message_id) {
+    std::erase_if(exams_, [](const Exam* exam) { return exam->parent || has_left(*exam); });
+    std::ranges::stable_sort(exams_, {}, &Exam::received_at);
+    for (const Exam* exam : exams_) before_.requests.emplace_back(exam->request, exam->flags);
+    after_.requests = before_.requests;
+  }
+
+  void run(Plan& plan) {
+    const std::vector<PlannedRequest> planned = requests_in(plan);
+    for (std::size_t i = 0; i < orders_.size(); ++i) {
+      if (hl7::is_about_patient(orders_.order(i).action)) {
+        learn_from_record(orders_.looked(i));
+      } else if (orders_.exam(i)) {
+        learn_from_unapplied(orders_.order(i), *orders_.exam(i));
+      }
+    }
+    for (const PlannedRequest& one : planned) learn_from_request(one);
+    for (const PlannedRequest& one : planned) {
+      if (!one.is_merged) complete_request(one);
+    }
+    if (has_learnt_ || !after_.memos.changes().empty()) {
+      for (std::size_t k = 0; k < exams_.size(); ++k) share_with(k, plan);
+    }
+    remember_unmatched_cancellations(orders_, after_.memos);
+    for (Step& step : changes_.take().steps) {
+      step.order = &orders_.order(0);
+      plan.steps.push_back(std::move(step));
+    }
+    add_memo_steps(after_.memos, orders_.order(0), plan);
+  }
+
+ private:
+  std::size_t position_of(const Exam* exam) const {
+    return static_cast<std::size_t>(std::ranges::find(exams_, exam) - exams_.begin());
+  }
+
+  const Exam* open_exam(const OrderKey& key) const {
+    const auto at = std::ranges::find_if(exams_, [&](const Exam* exam) {
+      return exam->request.key == key && !hl7::is_over(exam->state);
+    });
+    return at == exams_.end() ? nullptr : *at;
+  }
+
+  /// One Submit carries the requests of several orders.
+  const hl7::Order* order_behind(const Request& request, const Step& step) const {
+    for (const Looked& one : orders_.all()) {
+      const Request& said = one.order->request;
+      if (one.order->states_order && said.key.number == request.key.number &&
+          said.procedure == request.procedure && said.side == request.side) {
+        return one.order;
+      }
+    }
+    return step.order;
+  }
+
+  std::vector<PlannedRequest> requests_in(Plan& plan) const {
+    std::vector<PlannedRequest> all;
+    for (Step& step : plan.steps) {
+      if (auto* amend = std::get_if<Amend>(&step.command)) {
+        all.push_back(
+            {&amend->request, step.order, open_exam(amend->request.key), amend->seen != 0});
+      }
+      auto* submit = std::get_if<Submit>(&step.command);
+      for (std::size_t i = 0; submit && i < submit->requests.size(); ++i) {
+        Request& request = submit->requests[i];
+        const Exam* exam = open_exam(request.key);
+        const bool is_merged = exam && i < submit->seen.size() && submit->seen[i] == exam->id;
+        all.push_back({&request, order_behind(request, step), exam, is_merged, submit, i});
+      }
+    }
+    std::erase_if(all, [](const PlannedRequest& one) { return !hl7::unseal(one.request->sealed); });
+    return all;
+  }
+
+  void learn(const ParsedRequest& subject, const Facts& facts, const hl7::Order& order) {
+    has_learnt_ = has_learnt_ || !facts.empty();
+    after_.records_at(subject.request).learn(subject.payload, facts, order, around_.time);
+  }
+
+  void learn_from_record(const Looked& looked) {
+    const hl7::Order& message = *looked.order;
+    Request request = message.request;
+    if (looked.successor && message.prior_patient_number.empty())
+      follow_merge(*looked.successor, request);
+    remember_merge(after_.memos, message);
+    after_.records_at(request).follow(message, around_.time);
+    learn({request, {}}, facts_in(hl7::unsealed(message.request.sealed)), message);
+  }
+
+  /// An exam that is over, or is being cancelled, takes no facts. They still hold for its patient.
+  void learn_from_unapplied(const hl7::Order& order, const Exam& exam) {
+    if (!hl7::is_over(exam.state) && order.action != hl7::Action::cancel) return;
+    const ParsedRequest said(order.request, {}), known(exam.request, {});
+    learn(has_left(exam) ? said : known, facts_beyond(said.facts, known.facts), order);
+  }
+
+  /// Only what the plan changes in an exam is news: a hospital repeats its order in every message.
+  void learn_from_request(const PlannedRequest& planned) {
+    if (is_repeat(planned)) return;
+    const hl7::Order& order = *planned.order;
+    const ParsedRequest now(
+        *planned.request,
+        planned.request->flags | (planned.exam ? planned.exam->flags : ExamFlag::none));
+    const ParsedRequest* old = planned.exam ? &after_.requests[position_of(planned.exam)] : nullptr;
+    if (!old || identifiers_of(old->payload) != identifiers_of(now.payload) ||
+        hl7::has_real_name(old->payload.identity) != hl7::has_real_name(now.payload.identity)) {
+      has_learnt_ = has_learnt_ || old != nullptr;
+      after_.records_at(now.request).add_aliases(now.payload, order.time);
+      learn(now, now.facts, order);
+    } else if (!hl7::is_about_patient(order.action)) {
+      Facts news = facts_beyond(facts_in(now.payload), old->facts);
+      for (const hl7::ContextItem& item : hl7::unsealed(order.request.sealed).context) {
+        if (hl7::is_safety(item.code) && hl7::is_emptied(item)) news.push_back(item);
+      }
+      learn(now, news, order);
+    }
+    if (planned.is_merged && old) {
+      after_.requests[position_of(planned.exam)] = now;
+    } else {
+      after_.requests.push_back(now);
+    }
+  }
+
+  /// The room will answer that it has this order, or that it must be merged first.
+  static bool is_repeat(const PlannedRequest& planned) {
+    return planned.exam && planned.submit && !planned.submit->seen.empty() && !planned.is_merged;
+  }
+
+  void complete_request(const PlannedRequest& planned) {
+    ParsedRequest own(*planned.request, {});
+    std::string sealed = planned.request->sealed;
+    if (const Facts inherited = facts_for(own.payload, after_.about(own)); !inherited.empty()) {
+      own.payload.context.insert(own.payload.context.begin(), inherited.begin(), inherited.end());
+      hl7::sort_by_importance(own.payload.context);
+      sealed = hl7::seal_or(own.payload, sealed);
+    }
+    if (planned.submit && !planned.exam) meet_cancellation(planned, sealed);
+    if (sealed != planned.request->sealed) replace_payload(planned, std::move(sealed));
+    if (planned.exam && !is_repeat(planned)) {
+      after_.requests[position_of(planned.exam)] = {*planned.request, planned.exam->flags};
+    }
+  }
+
+  void replace_payload(const PlannedRequest& planned, std::string sealed) const {
+    Submit* submit = planned.submit;
+    if (submit && submit->as_sent.empty()) submit->as_sent = submit->requests;
+    planned.request->sealed = std::move(sealed);
+    if (!submit) return;
+    submit->assessments.resize(submit->requests.size());
+    submit->assessments[planned.position].add(assess_new(*planned.request, around_.directory));
+  }
+
+  void meet_cancellation(const PlannedRequest& planned, std::string& sealed) {
+    if (has(planned.request->flags, ExamFlag::announced)) return;
+    const std::string text = "annulation reçue avant la demande";
+    const auto effect = early_cancellation_of(before_.memos, *planned.order, around_.time);
+    if (effect == EarlyCancellation::certain) {
+      changes_.add(*planned.order, Cancel{{{}, planned.request->key}, text}, true);
+    } else if (effect == EarlyCancellation::doubtful) {
+      sealed = set_aside(sealed, Concern::cancellation, text + " : confirmer avec l'hôpital");
+    }
+  }
+
+  void share_with(std::size_t k, const Plan& plan) {
+    const ParsedRequest& now = after_.requests[k];
+    const auto cancels_it = [&](const Step& step) {
+      return std::holds_alternative<Cancel>(step.command) && exam_of(step.command) == exams_[k]->id;
+    };
+    if (hl7::is_over(exams_[k]->state) || now.is_in_doubt ||
+        std::ranges::any_of(plan.steps, cancels_it))
+      return;
+    hl7::Sealed news;
+    news.context =
+        facts_for(now.payload, facts_beyond(after_.about(now), before_.about(before_.requests[k])));
+    if (news.context.empty()) return;
+    Exam exam = *exams_[k];
+    exam.request = now.request;
+    changes_.add_hazards(untimed_, exam, hl7::seal_or(std::move(news), {}));
+  }
+
+  const OrderMatches& orders_;
+  const Surroundings& around_;
+  std::vector<const Exam*> exams_;  ///< their requests come first in both lists of requests
+  Knowledge before_, after_;
+  ExamChanges changes_;
+  /// Shared facts are merged without a time or a sender: the record has already put them in order.
+  const hl7::Order untimed_ = {};
+  bool has_learnt_ = false;
+};
+
+}  // namespace
+
+void apply_memory(const OrderMatches& orders, const OrderLookups& lookups, Plan& plan) {
+  MemoryStage(orders, lookups).run(plan);
+}
+
+std::variant<Plan, hl7::Refusal> plan_with_memory(const OrderLookups& lookups,
+                                                  const Surroundings& around) {
+  const std::vector<Looked> looked = lookups.by_order();
+  auto planned = plan(looked, around);
+  if (!room::levels::keeps_memos(around.level)) return planned;
+  const OrderMatches orders(looked, around);
+  const auto* refusal = std::get_if<hl7::Refusal>(&planned);
+  if (!refusal) {
+    apply_memory(orders, lookups, std::get<Plan>(planned));
+  } else if (refusal->code == hl7::ErrorCode::unknown_key && around.is_sure) {
+    MemoSet memos(lookups.memos());
+    remember_unmatched_cancellations(orders, memos);
+    Plan remembering{{}, {}, *refusal};
+    add_memo_steps(memos, orders.order(0), remembering);
+    return remembering;
+  }
+  return planned;
+}
+
+}  // namespace vigie::hospital

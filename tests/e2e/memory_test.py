@@ -1,0 +1,71 @@
+#!/usr/bin/python3
+"""What one centre learns before an order holds at the others after kill -9, for every way of ordering,
+until the auditor erases it. The patients are fictitious."""
+import os
+import socket
+import sys
+from pathlib import Path
+
+sys.dont_write_bytecode = True
+sys.path.insert(0, os.path.dirname(os.path.abspath(__file__)))
+import demo  # noqa: E402
+from federation import AUDITOR, REGULATOR  # noqa: E402
+from hospitals import mllp  # noqa: E402
+from stored_bytes import files_with  # noqa: E402
+
+ALLERGY = "AL1|1|DA|^Iode|SV"
+
+
+def patient(number: str, name: str = "AUBIN") -> str:
+    return f"PID|1||{number}^^^CHGAP^PI||{name}^Lea^^^^^L||19800229|F"
+
+
+def order(control: str, number: str) -> str:
+    return f"ORC|{control}|{number}\rOBR|1|{number}||T1^TDM abdomen^L" + "|" * 20 + "CT"
+
+
+class Memory(demo.Case):
+    def send(self, site: str, time: str, kind: str, *segments: str) -> None:
+        head = rf"MSH|^~\&|RIS|CHGAP|VIGIE|GARDE|20260314{time}00||{kind}|M{time}|P|2.5.1"
+        with socket.create_connection(("127.0.0.1", self.nodes.port(site, "ch-gap-ris")), 60) as line:
+            self.assertIn(b"MSA|", mllp.exchange(line, "\r".join((head, *segments, "")).encode()))
+
+    def test_facts_merges_and_cancellations_survive_kill_9_and_are_erased(self) -> None:
+        sites = ("lyon", "bordeaux", "marseille")
+        nodes = self.nodes = self.federation(*sites)
+        nodes.start()
+        self.send("marseille", "2000", "ADT^A04", patient("900"), ALLERGY)
+        self.send("marseille", "2001", "ADT^A40", patient("1001"), "MRG|900^^^CHGAP^PI")
+        self.send("marseille", "2002", "ADT^A04", patient("2002", "QZEFFACE"), ALLERGY)
+        self.send("marseille", "2010", "ORM^O01", patient("1001"), order("CA", "GONE"))
+        self.export_and_erase("2002", "QZEFFACE")  # each centre also writes a snapshot
+        self.send("marseille", "2011", "ADT^A08", patient("1001"), "OBX|1|NM|CREA^Creatinine^L||310|umol/L")
+        demo.kill(*(nodes.running.pop(site) for site in sites))
+        nodes.start("lyon", "bordeaux")
+
+        typed = ("submit", "-e", "ch-gap", "-o", "TYPED", "--patient", "900", "--door", "bordeaux")
+        self.assertEqual([nodes.rows(*typed)[0]["duplicate"] for _ in range(2)], [False, True])
+        self.send("lyon", "2005", "ORM^O01", patient("1001"), order("NW", "GONE"))
+        self.send("lyon", "2020", "ORM^O01", patient("900"), order("NW", "WRITTEN"))
+        nodes.vigie("regulate", "--person", str(REGULATOR), "--say", "appel ch-gap scanner thorax p1 "
+                    "0492000000 ipp=1001 nom=Aubin prénom=Léa naissance=29/02/1980 douleur")
+        nodes.catch_up()
+        exams = [nodes.ask("exam", row["exam"]) for row in nodes.ask("exams")["exams"]]
+        self.assertEqual(sorted(exam["state"] for exam in exams), ["CANCELLED"] + 3 * ["REQUESTED"])
+        for exam in exams:
+            self.assertIn("id.ipp=1001", exam["sealed"])
+            self.assertEqual([(one["kind"], one["status"]) for one in exam["order"]["hazards"]],
+                             [("allergy", "present"), ("renal", "present")])
+            self.assertIn("le 14/03/2026 à 20:11", exam["sealed"])
+
+    def export_and_erase(self, number: str, name: str) -> None:
+        nodes = self.nodes
+        selection, auditor = ("ch-gap", number, "--reason", "DPO-1"), nodes.person(AUDITOR)
+        nodes.vigie("patient", "export", *selection, "--text", "--to", nodes.path("export"), config=auditor)
+        self.assertRegex(Path(nodes.path("export")).read_text("utf-8"), f"(?s){name}.*Allergie : Iode")
+        nodes.vigie("patient", "forget", *selection, "--yes", config=auditor)
+        self.assertEqual([file for site in nodes.sites for file in files_with(nodes.path(site), name)], [])
+
+
+if __name__ == "__main__":
+    demo.main()

@@ -1,0 +1,309 @@
+// Neither the way nor the order in which a patient's facts arrive matters. Patients are fictitious.
+#include <numeric>
+#include <set>
+
+#include "messages/hl7/orders/clinical_facts.hpp"
+#include "messages/hl7/orders/form_order.hpp"
+#include "tests/orders/hospital_line.hpp"
+
+namespace vigie::orders {
+namespace {
+
+const std::string iodine_shock = "AL1|1|DA|^Iode|SV\r";
+const std::string national_number =
+    "280025512345678^^^ASIP-SANTE-INS-NIR&1.2.250.1.213.1.4.8&ISO^INS";
+
+std::string lea_under(const std::string& numbers) {
+  return "PID|1||" + numbers + "||AUBIN^Léa^^^^^L||19800229|F\r";
+}
+std::string creatinine_of(const std::string& value, const std::string& observed = {}) {
+  return "OBX|1|NM|14682-9^Créatinine^LN||" + value + "|umol/L|||||F|||" + observed + "\r";
+}
+std::string in_stay(const std::string& visit) {
+  return "PV1|1|E" + std::string(17, '|') + visit + "\r";
+}
+
+Submit typed_order(const std::string& number, const std::string& allergy = {},
+                   const std::string& creatinine = {}) {
+  hl7::OrderForm form;
+  form.number = number;
+  form.patient_number = "1001";
+  form.name = "Aubin";
+  form.given = "Lea";
+  form.allergy = allergy;
+  form.creatinine = creatinine;
+  form.creatinine_unit = "µmol/L";
+  Request request = hl7::order_of(form, {2026, 3, 14})->request;
+  request.establishment = room::test::timone;
+  request.key.legal_entity = {room::test::timone.value};
+  request.modality = Modality::ct;
+  return {{request}, number};
+}
+
+Exam exam_numbered(const Hospital& h, const std::string& number) {
+  for (const Exam& exam : h.exams()) {
+    if (exam.request.key.number == number) return exam;
+  }
+  ADD_FAILURE() << "no exam " << number;
+  return {};
+}
+
+/// The kinds of its present hazards, in alphabetical order.
+std::string hazards_on(const Hospital& h, const std::string& number) {
+  std::set<std::string_view> kinds;
+  for (const auto& one : hl7::hazards_of(hl7::unsealed(exam_numbered(h, number).request.sealed))) {
+    if (one.presence() == clinical::Presence::present) kinds.insert(name_of(one.kind));
+  }
+  std::string all;
+  for (const std::string_view kind : kinds) all.append(all.empty() ? "" : " ").append(kind);
+  return all;
+}
+
+using Happening = std::function<void(Hospital&)>;
+Happening by_hl7(const std::string& time, const std::string& type, const std::string& segments) {
+  return [=](Hospital& h) { EXPECT_TRUE(is_taken(h.at(time).send(type, segments))) << segments; };
+}
+Happening by_client(const Command& command) {
+  return [=](Hospital& h) { EXPECT_EQ(h.from_client(command).code, Errc::ok); };
+}
+
+/// Runs them in every order, and once more with the last overtaking the one before it between
+/// lookup and commit.
+void in_any_order(const std::vector<Happening>& all, const Happening& check) {
+  std::string order(all.size(), '0');
+  std::iota(order.begin(), order.end(), '0');
+  const auto at = [&](std::size_t i) { return all[static_cast<std::size_t>(order[i] - '0')]; };
+  do {
+    for (const bool races : {false, true}) {
+      SCOPED_TRACE(order + (races ? ", racing" : ""));
+      Hospital h;
+      h.night.is_checked = false;
+      for (std::size_t i = 0; i + 2 < all.size(); ++i) at(i)(h);
+      if (races) h.meanwhile = [&] { at(all.size() - 1)(h); };
+      at(all.size() - 2)(h);
+      if (std::exchange(h.meanwhile, {}) || !races) at(all.size() - 1)(h);
+      check(h);
+    }
+  } while (!testing::Test::HasFailure() && std::ranges::next_permutation(order).found);
+}
+
+TEST(Memory, EveryWayOfOrderingGetsTheFactsOfEverySourceAndNoOtherPatientDoes) {
+  const std::string facts = iodine_shock + creatinine_of("310");
+  const std::vector<Happening> sources = {
+      by_hl7("2000", "ADT^A04", lea_under("1001^^^GAM^PI") + facts),
+      by_hl7("2000", "ADT^A60",
+             "PID|1||1001^^^TIMONE^PI\rIAM|1|DA|^Iode|SV\r" + creatinine_of("310")),
+      by_hl7("2000", "ORM^O01", lea + orc("NW", "S") + facts),
+      by_hl7("2000", "ORM^O01",
+             lea + orc("NW", "S") + "NTE|1||Allergie à l'iode. Insuffisance rénale sévère.\r"),
+      by_client(typed_order("S", "IODE : choc en 2019", "310"))};
+  const auto stranger =
+      by_hl7("2100", "ORM^O01", "PID|1||1001^^^LABO^PI||ROUX^Noé||20010101|M\r" + orc("NW", "X"));
+  for (std::size_t i = 0; i < sources.size(); ++i) {
+    SCOPED_TRACE(i);
+    for (const auto& way :
+         {by_hl7("2100", "ORM^O01", lea + orc("NW", "A")), by_client(typed_order("A"))}) {
+      in_any_order({sources[i], way, stranger}, [](Hospital& h) {
+        EXPECT_EQ(hazards_on(h, "A"), "allergy renal") << shown(exam_numbered(h, "A"));
+        for (const char* code : {"allergy", "creatinine"})
+          EXPECT_EQ(shown(exam_numbered(h, "X"), code), "");
+      });
+    }
+  }
+}
+
+TEST(Memory, FactsFollowAMergeAndTheNationalNumber) {
+  const std::string before = pid("900", "Léa");
+  in_any_order(
+      {by_hl7("2000", "ADT^A04", before + iodine_shock),
+       by_hl7("2010", "ADT^A40", lea + "MRG|900^^^TIMONE^PI\r"),
+       by_hl7("2005", "ORM^O01", before + orc("NW", "B")), by_client(typed_order("A", "", "310"))},
+      [](Hospital& h) {
+        for (const char* number : {"A", "B"})
+          EXPECT_EQ(hazards_on(h, number), "allergy renal") << number;
+        EXPECT_EQ(h.exams()[0].request.patient_key, h.exams()[1].request.patient_key);
+      });
+  for (const char* type : {"ADT^A08", "ADT^A60"}) {
+    in_any_order({by_hl7("2000", type, lea_under(national_number) + iodine_shock),
+                  by_client(typed_order("A")),
+                  by_hl7("2005", "ORM^O01",
+                         lea_under("1001^^^TIMONE^PI~" + national_number) + orc("NW", "B"))},
+                 [](Hospital& h) {
+                   EXPECT_EQ(hazards_on(h, "A") + ' ' + hazards_on(h, "B"), "allergy allergy");
+                 });
+  }
+}
+
+TEST(Memory, TheLastCreatinineIsInheritedWithItsTimeAndAWithdrawnAllergyIsNot) {
+  for (const bool is_dated : {false, true}) {
+    in_any_order(
+        {by_hl7("1000", "ADT^A08",
+                lea + iodine_shock + creatinine_of("310", is_dated ? "202603140900" : "")),
+         by_hl7("1100", "ADT^A60", lea + "IAM|1|DA|^Iode|||D\r"),
+         by_hl7("2000", "ADT^A08", lea + creatinine_of("82", is_dated ? "202603141900" : ""))},
+        [&](Hospital& h) {
+          h.from_client(typed_order("A"));
+          EXPECT_EQ(hazards_on(h, "A"), "") << shown(h.exams()[0]);
+          EXPECT_TRUE(
+              shows(h.exams()[0], "creatinine",
+                    is_dated ? ", le 14/03/2026 à 19:00" : ", transmis le 14/03/2026 à 20:00"));
+        });
+  }
+}
+
+TEST(Memory, ACopiedNormalCreatinineDoesNotHideAHighOne) {
+  for (const char* observed : {"", "202603141900"}) {
+    Hospital h;
+    h.at("1000").order(lea + orc("NW", "A") + creatinine_of("71"));
+    h.at("2000").send("ADT^A08", lea + creatinine_of("412", observed));
+    h.at("2010").order(lea + orc("NW", "B") + creatinine_of("71"));
+    h.at("2020").order(lea + orc("SC^SC", "B", "F1") + creatinine_of("71"));
+    h.from_client(typed_order("C"));
+    for (const char* number : {"A", "B", "C"})
+      EXPECT_EQ(hazards_on(h, number), "renal") << number << observed;
+  }
+}
+
+TEST(Memory, FactsOutliveTheirExamAndAResendThatInheritedStaysADuplicate) {
+  Hospital h;
+  h.from_client(typed_order("S", "iode"));
+  bring_to(h, ExamState::delivered);
+  h.night.wait(24_h);
+  ASSERT_TRUE(h.exams().empty());
+  h.order(lea + orc("NW", "A"));
+  bring_to(h, ExamState::delivered);
+  h.from_client(typed_order("B"));
+  EXPECT_EQ(hazards_on(h, "A") + ' ' + hazards_on(h, "B"), "allergy allergy");
+  h.night.wait(24_h);
+  h.send("ADT^A08", lea + creatinine_of("412"));
+  EXPECT_EQ(stored(h.order(lea + orc("NW", "A"))), hl7::Stored::duplicate);
+  EXPECT_TRUE(h.from_client(typed_order("B")).duplicate);
+  EXPECT_EQ(h.exams().size(), 1u);
+}
+
+TEST(Memory, AnUnidentifiedPatientIsOnlyKnownWithinOneStay) {
+  Hospital h;
+  const std::string unknown = pid("0", "X", "INCONNU");
+  h.send("ADT^A04", unknown + in_stay("V1") + iodine_shock);
+  h.send("ADT^A04", unknown + in_stay("V2") + creatinine_of("412"));
+  h.send("ADT^A40", lea + "MRG|0^^^TIMONE^PI\r" + in_stay("V1"));
+  h.order(lea + orc("NW", "A"));
+  h.order(unknown + in_stay("V2") + orc("NW", "B"));
+  h.order(unknown + in_stay("V3") + orc("NW", "C"));
+  EXPECT_EQ(hazards_on(h, "A") + '|' + hazards_on(h, "B") + '|' + hazards_on(h, "C"),
+            "allergy|renal|");
+}
+
+TEST(Memory, FactsFollowACorrectedNameAndAMovedStayButNotATwinOrAnotherHospital) {
+  Hospital h;
+  h.send("ADT^A04", pid("1001", "Marguerite") + in_stay("V1") + iodine_shock);
+  h.send("ADT^A08", lea + in_stay("V1"));
+  h.send("ADT^A04", pid("3003", "Zoé") + in_stay("V3") + creatinine_of("412"));
+  h.send("ADT^A45", noe + "MRG|3003^^^TIMONE^PI||||V3\r" + in_stay("V3"));
+  h.order(lea + orc("NW", "A"));
+  h.order(noe + orc("NW", "B"));
+  EXPECT_EQ(hazards_on(h, "A") + '|' + hazards_on(h, "B"), "allergy|renal");
+  h.order(pid("1001", "Charlotte") + orc("NW", "C"));
+  h.order(pid("3003", "Zoé") + orc("NW", "D"));
+  h.feed.establishments = {{room::test::edouard, {room::test::edouard.value}, {}, {"TIMONE"}}};
+  h.order(lea + orc("NW", "E"));
+  for (const char* number : {"C", "D", "E"}) EXPECT_EQ(hazards_on(h, number), "") << number;
+}
+
+TEST(Memory, OrdinaryAdmissionsWriteNothing) {
+  Hospital h;
+  h.send("ADT^A04", noe + iodine_shock);
+  const LogIndex before = h.night.room.applied();
+  const std::string denials = "AL1|1|DA|^Aucune allergie connue\rOBX|1|ST|G^Grossesse^L||Non\r";
+  for (const char* type : {"ADT^A01", "ADT^A02", "ADT^A08", "ADT^A31", "ADT^A03"}) {
+    h.at("2200").send(type,
+                      lea_under("1001^^^TIMONE^PI~" + national_number) + in_stay("V1") + denials);
+    h.send(type, noe + in_stay("V2"));
+  }
+  EXPECT_EQ(h.night.room.applied(), before);
+}
+
+TEST(Memory, AClientsHazardStopsThePatientsExamsAndALaterVersionDoesNotEraseIt) {
+  Hospital h;
+  h.order(lea + orc("NW", "A"));
+  h.from_client(typed_order("B"));
+  for (const Exam& exam : h.exams()) h.night.accepted(exam.id);
+  h.from_client(Amend{typed_order("B", "iode").requests[0], "B2"});
+  for (const Exam& exam : h.exams()) EXPECT_TRUE(has_task(exam, TaskKind::review_change));
+  h.from_client(typed_order("B", "", "70"));
+  EXPECT_EQ(hazards_on(h, "B"), "allergy");
+}
+
+TEST(Memory, AnAnswerAfterTheProtocolStopsTheExamOnlyIfItAffirmsAHazard) {
+  for (const bool affirms : {true, false}) {
+    Hospital h;
+    const ExamId exam = h.from_client(typed_order("A")).exam;
+    h.night.regulator().claim(exam);
+    h.night.regulator().say(AskInfo{exam, "Allergie à l'iode ?"});
+    h.night.accepted(exam);
+    EXPECT_EQ(h.from_client(ProvideInfo{{exam, {}}, affirms ? "oui" : "non"}).code, Errc::ok);
+    EXPECT_EQ(has_task(h.night.exam(exam), TaskKind::review_change), affirms);
+    h.order(lea + orc("NW", "B"));
+    EXPECT_EQ(hazards_on(h, "B"), affirms ? "allergy" : "");
+  }
+}
+
+TEST(Memory, ANumberWithoutItsLeadingZerosCountsTogetherWithTheName) {
+  const std::string padded = pid("001001", "Léa");
+  in_any_order({by_hl7("2000", "ORM^O01", padded + orc("NW", "A") + creatinine_of("412")),
+                by_hl7("2005", "ADT^A08", lea + iodine_shock), by_client(typed_order("B"))},
+               [](Hospital& h) {
+                 for (const char* number : {"A", "B"})
+                   EXPECT_EQ(hazards_on(h, number), "allergy renal") << number;
+               });
+}
+
+TEST(Memory, ALinkKeepsWhatWasSaidOnThePhone) {
+  Hospital h;
+  Submit call = typed_order("P", "iode");
+  hl7::Sealed nameless;
+  nameless.context = {{"allergy", "iode"}};
+  call.requests[0].sealed = *hl7::seal(nameless);
+  call.requests[0].flags = ExamFlag::phoned;
+  const ExamId phoned = h.night.accepted(h.from_client(call).exam);
+  h.order(lea + orc("NW", "A") + creatinine_of("412"));
+  h.order(lea + orc("NW", "B"));
+  ASSERT_EQ(h.from_client(LinkOrder{phoned, exam_numbered(h, "A").request.key}).code, Errc::ok);
+  EXPECT_TRUE(shows(h.night.exam(phoned), "allergy", "iode"));
+  EXPECT_TRUE(has_task(h.night.exam(phoned), TaskKind::review_change));
+  EXPECT_EQ(hazards_on(h, "B"), "allergy renal");
+}
+
+TEST(Memory, ACancellationMeetsItsOrderInAnyOrder) {
+  in_any_order({by_hl7("2000", "ORM^O01", lea + orc("NW", "A")),
+                [](Hospital& h) { h.at("2002").order(lea + orc("CA", "A")); }},
+               [](Hospital& h) { EXPECT_EQ(h.exams().at(0).state, ExamState::cancelled); });
+}
+
+TEST(Memory, ADoubtfulEarlyCancellationGoesToTheRegulatorAndEndsNoExam) {
+  const std::pair<Happening, bool> orders[] = {
+      {by_hl7("2002", "ORM^O01", lea + orc("NW", "A")), true},
+      {by_hl7("2000", "ORM^O01", lea + orc("NW", "A", "", "IRM^IRM^L")), true},
+      {by_client(typed_order("A")), true},
+      {by_hl7("2010", "ORM^O01", lea + orc("NW", "A")), false},
+      {by_hl7("2000", "ORM^O01", noe + orc("NW", "A")), false}};
+  for (const auto& [order, is_doubtful] : orders) {
+    Hospital h;
+    EXPECT_FALSE(is_taken(h.at("2002").order(lea + orc("CA", "A"))));
+    order(h);
+    EXPECT_EQ(h.exams().at(0).state, ExamState::requested);
+    EXPECT_EQ(has_task(h.exams()[0], TaskKind::review_change), is_doubtful);
+  }
+}
+
+TEST(Memory, AtLevelNineTheListenerKeepsMergesAndOpenExamsShareHazards) {
+  Hospital h(Level{9});
+  h.send("ADT^A40", lea + "MRG|900^^^TIMONE^PI\r");
+  h.order(pid("900", "Léa") + orc("NW", "A") + iodine_shock);
+  h.order(lea + orc("NW", "B"));
+  EXPECT_EQ(hazards_on(h, "B"), "allergy");
+  EXPECT_EQ(h.night.room.state().memos().size(), 0u);
+}
+
+}  // namespace
+}  // namespace vigie::orders
