@@ -192,7 +192,7 @@ constexpr Label action_label_rows[] = {
     {Group::action, "want_images", "Images à compléter", "Request more images"},
     {Group::effect, "reader_want_images", "L'hôpital complète l'examen, qui vous revient ensuite.",
      "The hospital completes the exam, which then comes back to you."},
-    {Group::action, "release", "Rendre", "Return to the queue"},
+    {Group::action, "release", "Remettre dans la file", "Return to the queue"},
     {Group::effect, "reader_release",
      "L'examen retourne à la file, un autre le lit. Votre texte reste dans vos brouillons.",
      "The exam returns to the queue for another reader. Your text stays in your drafts."},

@@ -454,7 +454,9 @@ std::vector<ActionDefinition> action_rows() {
      .steps = {{"completer-critique N [CODE] TEXTE",
                 "un addendum que l'hôpital doit accuser", "addendum"},
                {"rectifier-critique N [CODE] TEXTE",
-                "une rectification que l'hôpital doit accuser", "correction"}}},
+                "une rectification que l'hôpital doit accuser", "correction"},
+               {"rectifier-non-critique N TEXTE",
+                "une rectification qui retire la mention critique", "unmarked"}}},
 
     // The ordinary course of an exam.
     {.name = A::claim, .command = C::claim,

@@ -53,6 +53,7 @@ bool is_second_reading(const Event& event) {
 Alert duty_task_alert(TaskKind task, Urgency urgency, bool is_overdue) {
   const bool is_pressing = task == TaskKind::phone_hospital || task == TaskKind::settle_late ||
                            task == TaskKind::local_conflict || task == TaskKind::refused_message;
+  if (task == TaskKind::urgency_asked) return Alert::alarm;
   if (is_pressing) return alarm_if_p0(urgency, Alert::chime);
   if (task == TaskKind::review_local && !is_overdue) return Alert::notice;  // many come at once
   if (is_overdue || owner_of(task) == Role::duty_head) return Alert::chime;
@@ -85,6 +86,10 @@ Alert task_event_alert(const Event& event, Role role) {
   const bool is_overdue = event.kind == EventKind::task_overdue;
   TaskKind task = TaskKind::none;
   if (!task_kind_of(event.text, task)) return Alert::notice;  // of a newer release
+  // The duty head has the urgency_set event of the same entry.
+  if (task == TaskKind::urgency_asked && !is_overdue && audience_of(role) != Audience::regulation) {
+    return Alert::none;
+  }
   const Alert alert = task_alert(task, event.urgency, is_overdue, role);
   return event.kind == EventKind::task_closed ? silenced(alert) : alert;
 }

@@ -15,7 +15,7 @@
 namespace vigie::search {
 
 /// Change it whenever keys, entries or terms change: every node then rebuilds its index.
-inline constexpr std::uint32_t index_format = 3;
+inline constexpr std::uint32_t index_format = 4;
 
 /// Which archive the index is of, and how far it has followed it.
 struct IndexMark {

@@ -591,7 +591,7 @@ class ReaderScreen(board_test.Web):
         page.element("[data-region=offer]")
         page.snapshot("home")
         self.accept(exam)
-        page.reads_in("patient-banner", "DOSSIER", "IPP 424242", "GAUCHE", "Iode : choc", "À rendre dans")
+        page.reads_in("patient-banner", "DOSSIER", "IPP 424242", "GAUCHE", "Iode : choc", "À signer dans")
         page.reads_in("reading", "Positif : hémorragie", "Coupes fines", "PDL 850 mGy.cm")
         page.reads_in("priors", f"Autre examen · {earlier} du ", "Méningiome de 12 mm.")
         self.assertNotIn("Méningiome", page.value("report"))

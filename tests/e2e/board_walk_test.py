@@ -5,6 +5,7 @@ People of several roles and hospitals share two workstations, one with two tabs.
 press and type a unique marker into every kind of field, while exams arrive and are offered, pages are
 reloaded, people log out and in, and the board is killed. After each step walk_oracle.py checks that no marker
 is shown or stored under another exam or for a person who may not see it; at the end, that no report is lost.
+Every notice on the screen must be true of the room as it is.
 
     tests/e2e/board_walk_test.py BUILD [--seeds A..B] [--steps N] [--pages DIR] [--verbose]
 
@@ -34,6 +35,22 @@ DUTY_HEAD = "401"
 #: Regulator, requesters of two hospitals, technologist, duty head, support.
 OTHERS = ("201", "501", "502", "301", DUTY_HEAD, "402")
 SHIFT_STEPS = 3  # then another person logs in; a reader stays twice as long
+
+
+def is_true(key, text, rows, person):
+    """Whether the room's rows bear out a notice. A kind that is not known here counts as untrue."""
+    cause, *subjects = key.split()
+    row = next((rows[one] for one in subjects if one in rows), None)
+    if cause in ("confirmation", "announcement"):  # of a past action
+        return "plus attribué" not in text or row["reader"] != person
+    if not row:
+        return False
+    if cause == "messages":
+        return int(subjects[1]) in row.get("unread_messages", {}).values()
+    if cause == "unsent":
+        return "late_report" in row["flags"]
+    return cause in ["state_" + row["state"], *("flag_" + flag for flag in row["flags"]),
+                     *("task_" + task["task"] for task in row["tasks"])]
 
 
 class Walk(User):
@@ -220,7 +237,8 @@ class Walk(User):
         if person in READERS:
             usual = [self.sign, self.add_to_a_report, self.type_in_both_tabs, self.crash_while_writing]
             return self.random.sample(usual, 2)
-        return [self.request_an_exam] if person in ("201", "501", "502") else []
+        return ([self.request_an_exam] * (person in ("201", "501", "502")) +
+                [self.cause_a_notice] * (person in ("201", "501", "301", DUTY_HEAD)))
 
     def request_an_exam(self):
         if self.press_label("Demander un examen|Appel$", 2):
@@ -266,11 +284,11 @@ class Walk(User):
 
     # --- the rest of the guard --------------------------------------------------------------------
 
-    def order(self, is_ready):
+    def order(self, is_ready, hospital=""):
         number = len(self.oracle.ordered)
         patient = "PATIENT" + chr(65 + number // 26 % 26) + chr(65 + number % 26)
         exam = self.world.api(ASSISTANT).ask("requests", {
-            "id": patient, "establishment": self.random.choice(("ch-gap", "ch-gap", "ch-pau")),
+            "id": patient, "establishment": hospital or self.random.choice(("ch-gap", "ch-gap", "ch-pau")),
             "modality": "CT", "region": "head", "urgency": "p2", "question": "Chute", "phone": "0492000000",
             "patient": {"name": patient, "given": "Léa", "birth_date": "1959-04-03", "sex": "F",
                         "number": str(7000 + number)}})["exam"]
@@ -319,6 +337,31 @@ class Walk(User):
     def check_screen(self):
         self.rows()
         self.oracle.check_viewer(self.tab.station.person, self.settled_survey())
+        try:
+            demo.wait_until("the notices", lambda: not self.untrue_notices(), TIMEOUT / 2, every=0.3)
+        except demo.Trouble:
+            self.fault(f"notices are untrue or repeated: {self.untrue_notices()}")
+
+    def untrue_notices(self):
+        survey = self.tab.survey()
+        notices = [] if survey["isLogin"] or survey["isLoginCovered"] else survey["notices"]
+        self.counts["notices"] += len(notices)
+        rows = {row["exam"]: row for row in self.rows()} if notices else {}
+        texts = [text for _, text in notices]
+        return [text for key, text in notices
+                if texts.count(text) > 1 or not is_true(key, text, rows, survey["person"])]
+
+    def cause_a_notice(self):
+        """Gives the person's screen a notice, and then ends its cause."""
+        person = self.tab.station.person
+        role = {"201": "regulator", "501": "requester", "301": "technologist", DUTY_HEAD: "duty_head"}[person]
+        exam = self.order(is_ready=False, hospital="ch-gap")
+        self.try_as("202", "post_message", exam=exam, to=role, text="Rappelez-moi")
+        self.try_as("202", "hold", exam=exam, reason="patient agité")
+        self.tab.wait("a notice", lambda survey: survey["notices"])
+        self.check_screen()
+        self.try_as(person, "read_messages", role=role, exam=exam)
+        self.try_as("202", "resume", exam=exam)
 
     def settled_survey(self):
         """A second tab learns of a login or logout in the first by a message, which takes a moment. What
@@ -388,7 +431,7 @@ def walk(seed, options):
           f"{sum(key.startswith('field ') for key in one.counts)} kinds of field, "
           f"{sum(m.is_report for m in markers)} in reports, {sum(m.is_sent for m in markers)} sent; "
           f"{one.counts['crashes']} crashes, {one.counts['offers while typing']} offers while typing, "
-          f"{one.counts['texts in two tabs']} texts in two tabs",
+          f"{one.counts['texts in two tabs']} texts in two tabs, {one.counts['notices']} notices checked",
           flush=True)
     if one.faults:
         pages = f" --pages {options.pages}" if options.pages else ""

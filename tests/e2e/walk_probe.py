@@ -76,6 +76,8 @@ return {
   isLoaded: !!document.querySelector('header.bar') && !/Chargement/.test(document.body.innerText),
   person: ((document.querySelector('.bar .who') || {}).textContent || '').split(' · ')[0],
   hasDialog: !!dialog,
+  notices: [...document.querySelectorAll('.notice-strip [data-notice]')].map(
+    (one) => [one.dataset.notice, one.textContent]),
   hasOffer: !!document.querySelector('[data-region=offer], section.rings'),
   buttons: usable('button, summary').map(describe),
   choices: usable('input[type=checkbox], input[type=radio]').filter((one) => !one.checked).map(describe),

@@ -51,10 +51,13 @@ Patient patient_of(const hl7::Sealed& sealed) {
   return patient;
 }
 
-/// A name of several words is also found as one word: "Le Gall" as "legall".
+/// A name of several words is also found as one word: "Le Gall" as "legall". So is a word with
+/// the particle before it: "Le Gall-D'Arc" as "darc".
 void add_name(std::vector<Term>& terms, std::string_view name) {
-  std::string joined;
+  std::string joined, particle;
   for (Term& word : name_terms(name)) {
+    if (!particle.empty()) terms.push_back(term_of('n', particle + word.substr(1)));
+    particle = word.size() <= 4 ? word.substr(1) : std::string();
     joined += word.substr(1);
     terms.push_back(std::move(word));
   }

@@ -166,6 +166,7 @@ components:
 x-additions:
   Refusal:
     properties:
+      public: {type: string, description: "With `unconfirmed`: the public key."}
       command: {type: string, description: "With `unconfirmed`: the command that confirms the key."}
       methods:
         type: array

@@ -7,6 +7,7 @@
 #include "nodes/board/json/request_parameters.hpp"
 #include "nodes/board/json/timestamps.hpp"
 #include "nodes/board/store/password_strength.hpp"
+#include "nodes/link/curve.hpp"
 
 namespace vigie::board {
 namespace {
@@ -57,7 +58,8 @@ class KeyTrial : public std::enable_shared_from_this<KeyTrial> {
       return call_->refuse(
           403, "unconfirmed", "this key is not active yet: an administrator must confirm it",
           "aucun centre n'accepte encore cette clé : un administrateur doit la confirmer",
-          {{"command", confirm_command(service_.accounts(), unconfirmed_->account)}});
+          {{"public", link::to_z85(unconfirmed_->account.id())},
+           {"command", confirm_command(service_.accounts(), unconfirmed_->account)}});
     }
     record(opened_.front().known, "key_revoked");
     call_->refuse(403, "key_revoked",

@@ -374,6 +374,7 @@ void Console::execute(client::Session& session, Result<Command> typed,
                   [this, &session, command = *revision, then](const std::string& text, auto told) {
                     ReviseReport written = command;
                     written.text = text;
+                    keep_critical(written);
                     const auto tell = [told, then](bool done) {
                       told(done);
                       if (then) then(done);
@@ -385,6 +386,7 @@ void Console::execute(client::Session& session, Result<Command> typed,
     errand.word =
         action_word(ActionName::revise_report, name_of(revision->kind)) + ' ' + errand.exam;
     errand.critical = revision->critical;
+    errand.drops_critical = revision->drops_critical;
     return write(std::move(errand), revision->text);
   }
   if (typed && !(revision && revision->text.empty())) {

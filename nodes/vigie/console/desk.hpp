@@ -41,6 +41,8 @@ class Console : public Worker {
   virtual std::string left_behind() const { return {}; }
   /// What this desk was shown of an exam that it has before it, for `voir`; empty: nothing.
   virtual std::string told_of(ExamId) const { return {}; }
+  /// Below level 10 the room does not carry a report's critical mark over to its correction.
+  virtual void keep_critical(ReviseReport&) {}
   /// Whom to call about an exam that this desk has before it; empty: it is not known.
   virtual std::string phone_of(ExamId) const { return {}; }
   /// A word was typed that waits for something else: `quitter` from a pipe waits for it.

@@ -17,6 +17,11 @@ CommandTable ReaderConsole::commands() {
     const TypedLine ordinary(line.word.substr(0, line.word.find('-')) + ' ' + line.rest);
     send_action(command_in(ordinary, Role::reader, place_), true);
   };
+  const auto correct_unmarked = [this](const TypedLine& line) {
+    auto command = command_in(TypedLine("rectifier " + line.rest), Role::reader, place_);
+    if (command) std::get<ReviseReport>(*command).drops_critical = true;
+    execute(*session_, std::move(command));
+  };
   const auto report_late = [this](const TypedLine& line) {
     const TypedLine arguments(line.rest);
     write_late(arguments.word, arguments.rest, {});
@@ -41,6 +46,7 @@ CommandTable ReaderConsole::commands() {
       step_command(ActionName::preliminary, report(ReportKind::preliminary, true), "critical"),
       step_command(ActionName::revise_report, revise_critically, "addendum"),
       step_command(ActionName::revise_report, revise_critically, "correction"),
+      step_command(ActionName::revise_report, correct_unmarked, "unmarked"),
       step_command(ActionName::ack_change, [this](auto& line) { type_seen(line.rest); }),
       step_command(ActionName::sign, report_late, "late"),
       step_command(ActionName::release, release),

@@ -160,6 +160,7 @@ class ReaderConsole : public Console {
   Review review(const std::string& number, const std::string& word, const std::string& text);
   void send_from_pipe(const Errand& errand, const std::string& text,
                       const std::function<void(bool)>& told);
+  void keep_critical(ReviseReport& revision) override;
   void warn_program(const std::string& number, const std::string& text);
 
   // In reader_local.cpp.

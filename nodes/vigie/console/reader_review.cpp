@@ -210,6 +210,13 @@ Review ReaderConsole::review(const std::string& number, const std::string& word,
   return out;
 }
 
+void ReaderConsole::keep_critical(ReviseReport& revision) {
+  if (revision.kind != ReportKind::correction || revision.drops_critical || !is_interactive())
+    return;
+  if (revision.critical.empty())
+    revision.critical = orders_[place_.exam(revision.exam)].file.critical;
+}
+
 void ReaderConsole::warn_program(const std::string& number, const std::string& text) {
   const Review found = review_of(orders_[number].order, orders_[number].file, text);
   const auto warn = [&](const std::string& code, const std::string& what, Json row) {
@@ -257,12 +264,12 @@ void ReaderConsole::write(Errand errand, const std::string& begun) {
     return Console::write(std::move(errand), begun);
   }
   if (word == "completer" || word == "rectifier") errand.what += critical_mark(errand.critical, "");
-  errand.review = [this, number, word,
-                   is_marked = !errand.critical.empty()](const std::string& text) {
+  errand.review = [this, number, word, drops = errand.drops_critical](const std::string& text) {
     Review out = review(number, word, text);
-    if (is_marked)
-      std::erase_if(out.doubts,
-                    [](const auto& one) { return one.code == presentation::critical_lost; });
+    const auto is_loss = [](const auto& one) { return one.code == presentation::critical_lost; };
+    if (!drops && std::erase_if(out.doubts, is_loss) > 0) {
+      out.notes.emplace_back("il reste un RÉSULTAT CRITIQUE (sinon : rectifier-non-critique)");
+    }
     return out;
   };
   errand.acknowledge = [this, number] { acknowledge_change(number); };

@@ -44,6 +44,7 @@ struct Errand {
   /// Fetches what review() needs. `prepared` gets the text to start from, which may be empty.
   using Prepared = std::function<void(const std::string& start)>;
   std::function<void(const Prepared& prepared)> prepare{};
+  bool drops_critical = false;  ///< a correction that removes its report's critical mark
 };
 
 /// What somebody wrote and no centre is known to have.

@@ -35,6 +35,7 @@ addTexts({
     'Mot de passe oublié ou téléphone perdu : choisissez un nouveau mot de passe. Rien ne change tant qu’un administrateur n’a pas confirmé. Vos brouillons et votre second facteur seront alors perdus.',
     'If you forgot your password or lost your phone, choose a new password. Nothing changes until an administrator confirms it. Your drafts and your second factor are then lost.',
   ],
+  key_fingerprint: ['Empreinte à lui lire au téléphone :', 'Fingerprint to read out by phone:'],
   confirm_key: [
     'Transmettez cette commande à un administrateur. Vous pourrez vous connecter quand il l’aura exécutée.',
     'Give this command to an administrator. You can log in once they have run it.',

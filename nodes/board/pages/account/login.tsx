@@ -6,6 +6,7 @@ import {useEffect, useRef, useState, type ReactNode} from 'react';
 
 import {useAlarmTitles} from '../common/alarms';
 import {useKeys} from '../common/keys';
+import {keyFingerprint} from '../common/key_fingerprint';
 import {switchLanguage, tr} from '../common/labels';
 import {call} from '../common/link';
 import type {Json} from '../common/types';
@@ -80,6 +81,9 @@ function AdminCommand({reply}: {reply: Json}) {
     <div role="status">
       <p>{tr('confirm_key')}</p>
       <code className="admin-command">{reply.command}</code>
+      <p>
+        {tr('key_fingerprint')} <b>{keyFingerprint(reply.public)}</b>
+      </p>
       {reply.replicated === false && <p className="soft">{tr('account_local')}</p>}
     </div>
   );

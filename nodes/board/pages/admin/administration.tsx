@@ -39,11 +39,13 @@ export function Administration(props: SectionProps) {
       <PageHeader title={tr('section_admin')} />
       <Tabs
         label={tr('section_admin')}
-        tabs={tabNames.map((name) => ({
-          label: tr('admin_tab_' + name),
-          isCurrent: name === tab,
-          href: href('admin', name),
-        }))}
+        tabs={tabNames
+          .filter((name) => mayOpen(name, me.roles))
+          .map((name) => ({
+            label: tr('admin_tab_' + name),
+            isCurrent: name === tab,
+            href: href('admin', name),
+          }))}
       />
       {mayOpen(tab, me.roles) ? (
         <Tab {...props} directory={directory} />

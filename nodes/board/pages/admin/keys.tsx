@@ -4,6 +4,7 @@ import {useState} from 'react';
 
 import {FormDialog} from '../actions/form_dialog';
 import type {Directory, KeyCandidate, KeyList, KeyRow, Person} from '../common/api_types';
+import {keyFingerprint} from '../common/key_fingerprint';
 import {placeName, tr} from '../common/labels';
 import {call} from '../common/link';
 import {usePolling, useReply} from '../common/queries';
@@ -86,10 +87,10 @@ function ConfirmDialog(props: KeyDialogProps & {candidate?: KeyCandidate; direct
             {moment(candidate.enrolled_at)} · {candidate.address || tr('admin_other_board')}
           </Line>
           <Line label={tr('admin_public_key')}>
-            <code>
-              <mark>{key.slice(0, 10)}</mark>
-              {key.slice(10)}
-            </code>
+            <code>{key}</code>
+          </Line>
+          <Line label={tr('admin_key_start')}>
+            <mark>{keyFingerprint(key)}</mark>
           </Line>
         </dl>
       ) : (
@@ -210,7 +211,7 @@ function Candidates({list, open}: {list: KeyList; open: Open}) {
       ),
     },
     {title: tr('admin_request'), cell: (row) => <CandidateKind candidate={row} keys={list.keys} />},
-    {title: tr('admin_key_start'), from: 'tablet', cell: (row) => <code>{row.public.slice(0, 10)}</code>},
+    {title: tr('admin_key_start'), from: 'tablet', cell: (row) => <code>{keyFingerprint(row.public)}</code>},
     {title: tr('admin_asked_at'), from: 'tablet', cell: (row) => moment(row.enrolled_at)},
     {title: tr('admin_asked_from'), from: 'laptop', cell: (row) => row.address || tr('admin_other_board')},
     {title: tr('admin_lapses_at'), from: 'laptop', cell: (row) => dateText(row.lapses_at)},
@@ -292,7 +293,7 @@ function keyColumns(list: KeyList, open: Open): Column<KeyRow>[] {
         <span className={row.until ? 'number' : 'soft'}>{dateText(row.until) || tr('admin_no_end')}</span>
       ),
     },
-    {title: tr('admin_key_start'), from: 'laptop', cell: (row) => <code>{row.public.slice(0, 10)}</code>},
+    {title: tr('admin_key_start'), from: 'laptop', cell: (row) => <code>{keyFingerprint(row.public)}</code>},
     {title: tr('number'), from: 'laptop', isNumeric: true, cell: (row) => row.id},
     {title: tr('admin_actions'), isNumeric: true, cell: (row) => <KeyActions row={row} open={open} />},
   ];

@@ -55,7 +55,7 @@ addTexts({
     '{0} demandes portent ce nom : l’une peut venir d’un imposteur. Ne confirmez que la clé que la personne vous lit.',
     '{0} requests have this name, so one may be an impostor’s. Confirm only the key that the person reads to you.',
   ],
-  admin_key_start: ['Début de la clé', 'Start of the key'],
+  admin_key_start: ['Empreinte', 'Fingerprint'],
   admin_asked_at: ['Demandé', 'Requested'],
   admin_asked_from: ['Depuis', 'From'],
   admin_other_board: ['un autre centre', 'another centre'],
@@ -94,8 +94,8 @@ addTexts({
   admin_confirm_reset: ['Confirmer une réinitialisation', 'Confirm a reset'],
   admin_verify_first: ['Vérifiez d’abord qui demande.', 'First verify who is asking.'],
   admin_verify_how: [
-    'Confirmer donne au détenteur de cette clé tous les accès de la personne. Appelez-la à un numéro que vous connaissez déjà, et faites-lui lire le début de la clé que son écran affiche.',
-    'Confirming gives the holder of this key all of the person’s access. Call the person on a number that you already have, and have them read out the start of the key that their screen shows.',
+    'Confirmer donne au détenteur de cette clé tous les accès de la personne. Appelez-la à un numéro que vous connaissez déjà, et faites-lui lire l’empreinte que son écran affiche.',
+    'Confirming gives the holder of this key all of the person’s access. Call the person on a number that you already have, and have them read out the fingerprint that their screen shows.',
   ],
   admin_verified: [
     'J’ai vérifié auprès de cette personne que cette clé est la sienne',

@@ -14,6 +14,7 @@ import {modalityText, placeName, tr, trCount} from '../common/labels';
 import type {Link} from '../common/link';
 import {useDirectory, useReply} from '../common/queries';
 import type {SectionProps} from '../common/screen';
+import {durationText} from '../common/time';
 import {Field} from '../design/controls';
 import {Badge, Empty, PageHeader, Panel, Refusal, Stat, Tabs} from '../design/layout';
 import {Table, type Column} from '../design/table';
@@ -147,7 +148,7 @@ function ServicePanel({plan}: {plan: CapacityPlan}) {
         keyOf={(row) => row.urgency}
         columns={[
           {title: tr('field_urgency'), cell: (row) => row.urgency.toUpperCase()},
-          numeric(tr('capacity_target'), (row) => `${numberText(row.target_minutes)} min`, 'tablet'),
+          numeric(tr('capacity_target'), (row) => durationText(row.target_minutes * 60000), 'tablet'),
           numeric(tr('capacity_mean_turnaround'), (row) => (
             <Estimate range={row.service.turnaround_minutes} />
           )),

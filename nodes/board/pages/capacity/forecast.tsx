@@ -15,7 +15,7 @@ const REFRESH_MS = 30_000;
 
 function NextHour({forecast}: {forecast: CapacityForecast}) {
   const {next_hour: hour, history} = forecast;
-  if (!hour) return <p className="capacity-note">{tr('capacity_forecast_none')}</p>;
+  if (!hour) return null;
   return (
     <>
       <p className="capacity-note">
@@ -43,9 +43,7 @@ function NextHour({forecast}: {forecast: CapacityForecast}) {
           },
         ]}
       />
-      {(history.quality === 'insufficient' || !history.complete) && (
-        <p className="capacity-note">{tr('capacity_forecast_rough')}</p>
-      )}
+      {!history.complete && <p className="capacity-note">{tr('capacity_forecast_rough')}</p>}
       {forecast.omitted > 0 && <p className="capacity-note">{tr('capacity_forecast_omitted')}</p>}
     </>
   );
@@ -56,7 +54,8 @@ export function ForecastPanel({link}: {link: Link}) {
   const path = isShown ? 'capacity/forecast' : '';
   const [reply, again, refusal] = useReply<CapacityForecast>(link, path, () => false);
   usePolling(again, REFRESH_MS);
-  if (!isShown) return null;
+  const hasHistory = !!reply?.next_hour && reply.history.quality !== 'insufficient';
+  if (!isShown || !hasHistory) return null;
   const forecast = refusal ? null : reply;
   return (
     <Panel
@@ -66,7 +65,7 @@ export function ForecastPanel({link}: {link: Link}) {
       {forecast ? (
         <NextHour forecast={forecast} />
       ) : (
-        <p className="capacity-note">{tr(refusal ? 'capacity_forecast_failed' : 'loading')}</p>
+        <p className="capacity-note">{tr('capacity_forecast_failed')}</p>
       )}
     </Panel>
   );

@@ -116,10 +116,6 @@ addTexts({
     'File très longue : les retards sont sous-estimés.',
     'The queue is very long, so late exams are underestimated.',
   ],
-  capacity_forecast_none: [
-    'Pas encore assez d’examens lus pour une prévision.',
-    'Too few readings for a forecast yet.',
-  ],
   capacity_forecast_failed: ['Prévision indisponible.', 'No forecast is available.'],
   capacity_in_an_hour: ['Dans une heure', 'In one hour'],
   capacity_as_staffed: ['Effectif prévu', 'As staffed'],

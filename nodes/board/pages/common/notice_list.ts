@@ -1,11 +1,10 @@
-// The list of notices. A notice stays until the user opens or dismisses it.
+// The list of notices. Each source states all of its notices that are true now, so a notice goes
+// when its cause ends, and returns after a reload while the cause lasts.
 
 export interface Notice {
-  /** A notice with the key of an unread one replaces it. */
+  /** Names the cause. Notices with one key are shown once. */
   key: string;
   text: string;
-  /** UTC, in milliseconds. */
-  at: number;
   tone: 'info' | 'good' | 'warn' | 'bad';
   /** The exam that a click opens. */
   exam?: string;
@@ -13,12 +12,30 @@ export interface Notice {
   onOpen?: () => void;
 }
 
-export const noticesMax = 200;
-
 const isImportant = (notice: Notice) => notice.tone === 'warn' || notice.tone === 'bad';
 
-/** Important notices come first, then the newest. Past the limit, the last ones in that order go. */
-export function withNotice(all: Notice[], fresh: Notice): Notice[] {
-  const merged = [fresh, ...all.filter((one) => one.key !== fresh.key)];
-  return [...merged.filter(isImportant), ...merged.filter((one) => !isImportant(one))].slice(0, noticesMax);
+export class NoticeList {
+  private readonly sources = new Map<unknown, Notice[]>();
+  private dismissed = new Set<string>();
+
+  set(source: unknown, notices: Notice[]) {
+    this.sources.delete(source);
+    if (notices.length > 0) this.sources.set(source, notices);
+    // A cause that ends and returns is announced again.
+    this.dismissed = new Set([...this.current().keys()].filter((key) => this.dismissed.has(key)));
+  }
+
+  dismiss(key: string) {
+    this.dismissed.add(key);
+  }
+
+  /** Important notices come first, then the newest. */
+  unread() {
+    const all = [...this.current().values()].filter(({key}) => !this.dismissed.has(key)).reverse();
+    return [...all.filter(isImportant), ...all.filter((one) => !isImportant(one))];
+  }
+
+  private current() {
+    return new Map([...this.sources.values()].flat().map((one) => [one.key, one]));
+  }
 }

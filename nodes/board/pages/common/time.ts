@@ -2,20 +2,14 @@
 
 import {tr} from './labels';
 
-/** "0:48", "12 min", "3 h 05". */
-export function age(ms: number) {
+/** Every duration: "48 s", "12 min", "3 h 5 min", "2 j 4 h". None can be taken for a time of day. */
+export function durationText(ms: number) {
   const seconds = Math.max(0, Math.floor(ms / 1000));
-  const two = (n: number) => String(n).padStart(2, '0');
-  if (seconds < 600) return `${Math.floor(seconds / 60)}:${two(seconds % 60)}`;
-  if (seconds < 3600) return `${Math.floor(seconds / 60)} min`;
-  if (seconds < 86400) return `${Math.floor(seconds / 3600)} h ${two(Math.floor(seconds / 60) % 60)}`;
-  return `${tr('days', Math.floor(seconds / 86400))}  ${Math.floor(seconds / 3600) % 24} h`;
-}
-
-/** For a sentence, where "4:05" would read as a time of day. */
-export function ageInWords(ms: number) {
-  if (ms < 60000) return `${Math.max(0, Math.floor(ms / 1000))} s`;
-  return ms < 600000 ? `${Math.floor(ms / 60000)} min` : age(ms);
+  const [minutes, hours, days] = [60, 3600, 86400].map((unit) => Math.floor(seconds / unit));
+  const rest = (count: number, unit: string) => (count ? ` ${count} ${unit}` : '');
+  if (days) return tr('days', days) + rest(hours % 24, 'h');
+  if (hours) return `${hours} h${rest(minutes % 60, 'min')}`;
+  return minutes ? `${minutes} min` : `${seconds} s`;
 }
 
 /** "21:14", on this machine's clock. */

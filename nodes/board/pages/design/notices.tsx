@@ -1,13 +1,11 @@
-// Notices: what happened while the user was doing something else. They are silent, never take the
-// focus, and stay until they are read.
+// Notices: what needs attention outside the user's present work. They are silent and never take the focus.
 
-import {useState} from 'react';
+import {useEffect, useId, useState} from 'react';
 
 import {examHref, navigate} from '../common/address';
 import {addTexts, tr, trCount} from '../common/labels';
-import {withNotice, type Notice} from '../common/notice_list';
+import {NoticeList, type Notice} from '../common/notice_list';
 import {Signal, useSignal} from '../common/signal';
-import {clock} from '../common/time';
 import {Button, Dialog} from './controls';
 import {Icon} from './icons';
 import {Empty} from './layout';
@@ -23,24 +21,51 @@ addTexts({
   notices_dismiss_all: ['Tout marquer comme lu', 'Mark all as read'],
 });
 
-let unread: Notice[] = [];
+const list = new NoticeList();
 const changed = new Signal();
+const timers = new Map<string, number>();
 
-/** The key defaults to the text, the time to now, and the tone to `info`. */
-export function notify(notice: Pick<Notice, 'text'> & Partial<Notice>) {
-  unread = withNotice(unread, {key: notice.text, at: Date.now(), tone: 'info', ...notice});
+function publish(source: string, notices: Notice[]) {
+  list.set(source, notices);
   changed.emit();
 }
 
-/** Removes the notices that match, for example because the user has seen their subject elsewhere. */
-export function dismissNotices(matches: (notice: Notice) => boolean) {
-  unread = unread.filter((one) => !matches(one));
+/** Shows exactly these notices, which the caller derives from the present state. */
+export function useNotices(notices: Notice[]) {
+  const source = useId();
+  useEffect(() => publish(source, notices), [JSON.stringify(notices)]);
+  useEffect(() => () => publish(source, []), []);
+}
+
+/** Reports for a minute something that has just happened and that asks for no action. */
+export function announce(notice: Notice) {
+  withdraw(notice.key);
+  publish(notice.key, [notice]);
+  timers.set(
+    notice.key,
+    window.setTimeout(() => withdraw(notice.key), 60_000),
+  );
+}
+
+export function withdraw(key: string) {
+  clearTimeout(timers.get(key));
+  timers.delete(key);
+  publish(key, []);
+}
+
+function dismissNotice({key}: Notice) {
+  list.dismiss(key);
   changed.emit();
+}
+
+function useUnread() {
+  useSignal(changed);
+  return list.unread();
 }
 
 function NoticeRow({notice, onOpened}: {notice: Notice; onOpened?: () => void}) {
   const {exam, onOpen} = notice;
-  const dismiss = () => dismissNotices((one) => one === notice);
+  const dismiss = () => dismissNotice(notice);
   const open = () => {
     dismiss();
     onOpened?.();
@@ -48,8 +73,7 @@ function NoticeRow({notice, onOpened}: {notice: Notice; onOpened?: () => void}) 
     else if (exam) navigate(examHref(exam));
   };
   return (
-    <li className={'notice-row tone-' + notice.tone}>
-      <time className="number">{clock(notice.at)}</time>
+    <li className={'notice-row tone-' + notice.tone} data-notice={notice.key}>
       {exam || onOpen ? (
         <button type="button" className="notice-text" onClick={open}>
           {notice.text}
@@ -63,7 +87,10 @@ function NoticeRow({notice, onOpened}: {notice: Notice; onOpened?: () => void}) 
 }
 
 function AllNotices({onClose, onOpened}: {onClose: () => void; onOpened?: (notice: Notice) => void}) {
-  const dismissAll = <Button label={tr('notices_dismiss_all')} onClick={() => dismissNotices(() => true)} />;
+  const unread = useUnread();
+  const dismissAll = (
+    <Button label={tr('notices_dismiss_all')} onClick={() => unread.forEach(dismissNotice)} />
+  );
   return (
     <Dialog
       title={tr('notices')}
@@ -89,7 +116,7 @@ function AllNotices({onClose, onOpened}: {onClose: () => void; onOpened?: (notic
 
 /** The first unread notices, for a screen to place where their arrival moves no control. */
 export function Notices({count = 3}: {count?: number}) {
-  useSignal(changed);
+  const unread = useUnread();
   const [isOpen, setIsOpen] = useState(false);
   return (
     <div className="notice-strip" data-region="notice-strip">
@@ -112,7 +139,7 @@ export function Notices({count = 3}: {count?: number}) {
 
 /** @param props home: the address of the role's screen, on which a notice's own action takes place. */
 export function NoticeButton({home}: {home: string}) {
-  useSignal(changed);
+  const unread = useUnread();
   const [isOpen, setIsOpen] = useState(false);
   const label = unread.length > 0 ? trCount('notices_unread', unread.length) : tr('notices');
   return (

@@ -8,9 +8,8 @@ import {tr} from '../common/labels';
 import type {Link} from '../common/link';
 import {useMessages} from '../common/queries';
 import {chime} from '../common/sound';
-import type {Event} from '../common/types';
-import {dismissNotices, notify} from '../design/notices';
-import {isAmongDecisions, textOf, titleOf} from './event_text';
+import {announce, withdraw} from '../design/notices';
+import {announcementKey, textOf} from './event_text';
 import {alarmOf, type Decision} from './pending_decisions';
 
 /** The other roles of this screen watch in silence. */
@@ -43,29 +42,15 @@ export function useDecisionAlarm(link: Link, decisions: Decision[]) {
   useAlarm(alarm ? tr(alarm.group) : '', alarm?.isVital ? (isHeard ? '' : 'p0') : 'once', alarm?.id);
 }
 
-const keyPrefix = (index: string | undefined) => `duty ${index} `;
-
-function notifyOf(event: Event, at: number) {
-  notify({
-    key: `${keyPrefix(event.index)}${event.kind} ${event.exam}`,
-    text: textOf(event),
-    exam: event.exam,
-    at,
-    tone: event.alert === 'alarm' ? 'bad' : event.alert === 'notice' ? 'info' : 'warn',
-  });
-}
-
 /**
- * Sounds the alerts of events, and adds a notice for each that is not among the decisions.
- * @returns `announcement`: the newest of those that are, for screen readers. `markOwn`: withdraws the
- *   notices of the user's own command, by its log index.
+ * Chimes for events. Whatever rings comes from the decisions, so that it ends with its cause.
+ * @returns `spoken`: the newest event in words, for screen readers. `markOwn`: withdraws the announcement
+ *   of the user's own command, by its log index.
  */
 export function useEventAlerts(link: Link) {
   const own = useRef(new Set<string | undefined>()).current;
-  const [announcement, setAnnouncement] = useState('');
-  const [unheard, setUnheard] = useState(''); // the title of a vital event
-  useAlarm(unheard, 'p0');
-  useTouch(() => setUnheard(''));
+  const last = useRef({index: '', key: ''});
+  const [spoken, setSpoken] = useState('');
   useMessages(link, (message) => {
     if (message.op !== 'events') return; // a view is about the past
     // The shell announces messages.
@@ -73,16 +58,20 @@ export function useEventAlerts(link: Link) {
       (event) => event.alert && !own.has(event.index) && !event.kind.startsWith('Message'),
     );
     for (const event of alerts) {
-      if (isAmongDecisions(event)) setAnnouncement(textOf(event));
-      else notifyOf(event, link.now());
+      const key = announcementKey(event);
+      if (key) last.current = {index: String(event.index), key};
+      if (key) announce({key, text: textOf(event), exam: event.exam, tone: 'info'});
+      else setSpoken(textOf(event));
     }
-    const alarm = alerts.find((event) => event.alert === 'alarm');
-    if (alarm) setUnheard(titleOf(alarm));
-    else if (alerts.some((event) => event.alert !== 'notice')) chime();
+    if (alerts.some((event) => event.alert !== 'notice')) chime();
   });
+  useEffect(() => {
+    const timer = setTimeout(() => setSpoken(''), 5000);
+    return () => clearTimeout(timer);
+  }, [spoken]);
   const markOwn = (index: string) => {
     own.add(index);
-    dismissNotices(({key}) => key.startsWith(keyPrefix(index)));
+    if (last.current.index === index) withdraw(last.current.key);
   };
-  return {announcement, markOwn};
+  return {spoken, markOwn};
 }

@@ -4,7 +4,7 @@ import {reasonField} from '../actions/form_dialog';
 import type {CentreStatus, ReaderRow} from '../common/api_types';
 import {addTexts, placeName, tr, trCount} from '../common/labels';
 import {isOneOf} from '../common/states';
-import {age, clock} from '../common/time';
+import {clock, durationText} from '../common/time';
 import {Button} from '../design/controls';
 import {Badge, Panel} from '../design/layout';
 import {Side} from '../exam/facts';
@@ -130,12 +130,14 @@ function ReaderLine({view, reader}: ViewProps & {reader: ReaderRow}) {
             <UrgencyCode value={row.urgency} />
             <ExamLink exam={row.exam} />
             <Side exam={row} />
-            {since && <span className="number">{tr('lasting', age(view.now - since))}</span>}
+            {since && <span className="number">{tr('lasting', durationText(view.now - since))}</span>}
           </>
         )}
         {shift &&
           (leavesSoon(shift, view.now) ? (
-            <span className="warn">{tr('duty_ends_soon', age(Date.parse(shift.until) - view.now))}</span>
+            <span className="warn">
+              {tr('duty_ends_soon', durationText(Date.parse(shift.until) - view.now))}
+            </span>
           ) : (
             <span>{tr('duty_ends', clock(shift.until))}</span>
           ))}

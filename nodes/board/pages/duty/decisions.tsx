@@ -5,7 +5,7 @@ import {useState, type ReactNode} from 'react';
 import type {ActionName, ShiftRow, TaskKind} from '../common/api_types';
 import {addTexts, placeName, tr} from '../common/labels';
 import {isOneOf} from '../common/states';
-import {ageInWords, moment} from '../common/time';
+import {durationText, moment} from '../common/time';
 import type {Row, Task} from '../common/types';
 import {Button} from '../design/controls';
 import {Icon} from '../design/icons';
@@ -36,6 +36,8 @@ addTexts({
   duty_compare: ['Comparer les textes', 'Compare the texts'],
   duty_kind_p0: ['P0 SANS LECTEUR', 'P0 WITHOUT A READER'],
   duty_kind_unregulated: ['VITAL, PAS RÉGULÉ', 'LIFE-THREATENING, NOT REGULATED'],
+  duty_kind_regulation: ['Attend un régulateur', 'Waiting for a regulator'],
+  duty_kind_unanswered: ['Question sans réponse de l’hôpital', 'The hospital has not answered'],
   duty_kind_cancel: ['Annulation demandée', 'Cancellation requested'],
   duty_kind_nobody: ['Aucun lecteur possible', 'No eligible reader'],
   duty_kind_overdue: ['En retard', 'Overdue'],
@@ -50,7 +52,6 @@ addTexts({
   duty_kind_understaffed: ['Pas assez de lecteurs', 'Too few readers'],
   duty_waits: ['attend depuis {0}', 'waiting for {0}'],
   duty_over: ['dépassé de {0}', 'overdue by {0}'],
-  duty_read_by: ['en lecture par {0}', 'being read by {0}'],
   duty_notice_undelivered: [
     'Avis de refus ou d’annulation non remis',
     'Notice of refusal or cancellation not delivered',
@@ -74,6 +75,7 @@ const examsShown = 2;
 /** The steps that resolve a decision, the usual one first. An exam without a protocol cannot be assigned yet. */
 const examRemedies: Partial<Record<ExamDecision['kind'], ActionName[]>> = {
   unregulated: ['bypass'],
+  regulation: ['bypass'],
   cancel: ['refuse_cancel', 'grant_cancel'],
   overdue: ['direct', 'bypass'],
 };
@@ -187,8 +189,8 @@ function DecisionCard({view, decision}: ViewProps & {decision: Decision}) {
 }
 
 function timeText({now, directory}: DutyView, {kind, row, since}: ExamDecision) {
-  if (kind === 'overdue') return tr('duty_over', ageInWords(now - deadlineOf(row, directory)));
-  return isBeingRead(row) ? tr('duty_read_by', row.reader) : tr('duty_waits', ageInWords(now - since));
+  if (kind === 'overdue') return tr('duty_over', durationText(now - deadlineOf(row, directory)));
+  return isBeingRead(row) ? row.reader : tr('duty_waits', durationText(now - since));
 }
 
 function ExamCard({view, decision}: ViewProps & {decision: ExamDecision}) {
@@ -283,7 +285,7 @@ function IncidentCard({view, group, incident}: ViewProps & {group: string; incid
     placeName(establishment),
     incident.author,
     delivery && tr('delivery_' + delivery),
-    since && tr('lasting', ageInWords(view.now - Date.parse(since))),
+    since && tr('lasting', durationText(view.now - Date.parse(since))),
     serviceProblem && tr('service_' + serviceProblem),
     isDraining && tr('duty_draining'),
   );

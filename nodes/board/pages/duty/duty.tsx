@@ -11,11 +11,11 @@ import {useKeys} from '../common/keys';
 import {addTexts, tr, trCount} from '../common/labels';
 import {command} from '../common/link';
 import type {ScreenProps} from '../common/screen';
-import {age} from '../common/time';
+import {durationText} from '../common/time';
 import {Button} from '../design/controls';
 import {useDialogStack} from '../design/dialog_stack';
 import {Icon} from '../design/icons';
-import {Notices, notify} from '../design/notices';
+import {announce, Notices, useNotices} from '../design/notices';
 import {CutNote} from '../exam/lists';
 import {worksAlone} from '../local/mode';
 import {searchHref} from '../search/filters';
@@ -24,12 +24,13 @@ import {useDecisionAlarm, useEventAlerts} from './alerts';
 import {Centres} from './centres';
 import {useDutyData} from './data';
 import {Decisions, focusNextDecision} from './decisions';
+import {noticesOf} from './event_text';
 import {DutyHolder, openHandover} from './handover';
 import {openSheet} from './handover_sheet';
 import {decisionsOf} from './pending_decisions';
 import {OpenExamsPanel, UrgencyTiles} from './room';
 import {RosterPanel} from './roster';
-import {vitalsOf} from './situation';
+import {isRegulationOverdue, vitalsOf} from './situation';
 import {shareView, type DutyView, type ViewProps} from './view';
 
 addTexts({
@@ -50,7 +51,7 @@ addTexts({
 
 export function Duty({me, link}: ScreenProps) {
   const [drawDialog, open] = useDialogStack<DutyView>();
-  const {announcement, markOwn} = useEventAlerts(link);
+  const {spoken, markOwn} = useEventAlerts(link);
   const {situation, lists, mayLackDecisions} = useDutyData(link, me);
   const askedAt = useRef(new Map<string, number>()).current;
   const view: DutyView | null = situation && {
@@ -58,13 +59,14 @@ export function Duty({me, link}: ScreenProps) {
     link,
     askedAt,
     open,
-    confirm: (text) => notify({key: 'duty confirmation', text, tone: 'good'}),
+    confirm: (text) => announce({key: 'confirmation', text, tone: 'good'}),
     send: async (name, fields) => markOwn(String((await command(name, link.role, fields)).index)),
   };
   useEffect(() => shareView(view));
   useEffect(() => () => shareView(null), []);
   const decisions = situation ? decisionsOf(situation) : [];
   useDecisionAlarm(link, decisions);
+  useNotices(noticesOf(lists.flatMap((one) => one.rows)));
   useLossNotice(situation ? String(situation.duty.head_id) === me.person && situation.heads : undefined);
   useKeys([
     {key: 'd', label: tr('duty_next'), run: focusNextDecision},
@@ -94,7 +96,7 @@ export function Duty({me, link}: ScreenProps) {
         </div>
       </div>
       <p className="visually-hidden" aria-live="polite">
-        {announcement}
+        {spoken}
       </p>
       {drawDialog(view)}
     </div>
@@ -103,11 +105,11 @@ export function Duty({me, link}: ScreenProps) {
 
 /** @param heads undefined: not known yet */
 function useLossNotice(heads: boolean | undefined) {
-  const headed = useRef(false);
-  useEffect(() => {
-    if (headed.current && heads === false) notify({text: tr('duty_gone'), tone: 'warn'});
-    headed.current = !!heads;
-  }, [heads]);
+  const hasHeaded = useRef(false);
+  hasHeaded.current ||= !!heads;
+  useNotices(
+    hasHeaded.current && heads === false ? [{key: 'duty', text: tr('duty_gone'), tone: 'warn'}] : [],
+  );
 }
 
 /** The first thing that a duty head who was woken needs to know. */
@@ -118,7 +120,8 @@ function VitalBar({view, decisionCount}: ViewProps & {decisionCount: number}) {
   const calmText = view.isLive
     ? offeredText || tr(worksAlone(view.link.state) ? 'local_vital_none' : 'duty_vital_none')
     : tr('duty_vital_unknown');
-  const isGood = view.isLive && !offeredText;
+  const unregulated = view.room.rows.filter((row) => isRegulationOverdue(row, view.now)).length;
+  const isGood = view.isLive && !offeredText && unregulated === 0;
   return (
     <div
       className={`duty-vital row ${isVital ? 'is-vital' : isGood ? 'tone-good' : 'tone-warn'}`}
@@ -127,8 +130,9 @@ function VitalBar({view, decisionCount}: ViewProps & {decisionCount: number}) {
         <Icon name={isGood && !isVital ? 'check' : 'alert'} />{' '}
         {isVital ? tr('duty_vital_waits', waiting) : calmText}
       </b>
-      {isVital && oldestMs !== null && <b className="number">{age(oldestMs)}</b>}
+      {isVital && oldestMs !== null && <b className="number">{durationText(oldestMs)}</b>}
       {isVital && offeredText && <span>{offeredText}</span>}
+      {unregulated > 0 && <b>{tr('duty_unregulated', unregulated)}</b>}
       {others > 0 && <span>{tr('duty_vital_others', others)}</span>}
       {decisionCount > 0 && (
         <span className="page-actions">

@@ -1,23 +1,40 @@
-// The words in which the duty screen announces an event.
+// The duty screen's notices, and the words in which it announces an event.
 
 import {eventLabel, hasText, placeName, tr} from '../common/labels';
-import type {Event} from '../common/types';
+import type {Notice} from '../common/notice_list';
+import type {Event, Row} from '../common/types';
 
-const decisionEvents = [
-  'ExamWithoutReader',
-  'TaskOpened',
-  'TaskOverdue',
-  'ReportLate',
-  'CancelAsked',
-  'SiteUnreachable',
-  'ShiftMissed',
-];
+const announced = /^(Overflow|SiteSet|ShiftSet|ExamReopened|ExamCopied|ChildRead)/;
 
-/** The list of decisions shows what such an event reports, so it needs no notice. */
-export const isAmongDecisions = (event: Event) => decisionEvents.includes(event.kind);
+/**
+ * The key of an event's brief announcement; a later event on the same subject replaces it. Empty if the
+ * screen shows the event's outcome by itself.
+ */
+export function announcementKey({kind, exam, site}: Event) {
+  const subject = announced.exec(kind)?.[0];
+  return subject ? `announcement ${subject} ${exam || site}` : '';
+}
 
-/** It names no patient, and may be a tab's title. */
-export function titleOf(event: Event) {
+/** What the duty head should know of these exams, and need not decide. */
+export function noticesOf(rows: Row[]): Notice[] {
+  return rows.flatMap(({exam, state, flags, urgency, establishment}) => {
+    const causes = [
+      state === 'HELD' && !flags.includes('announced') ? 'state_HELD' : '',
+      state === 'READY' && flags.includes('bypassed') ? 'flag_bypassed' : '',
+      flags.includes('read_twice') ? 'flag_read_twice' : '',
+    ];
+    return causes
+      .filter(Boolean)
+      .map((cause) => ({
+        key: `${cause} ${exam}`,
+        text: [exam, urgency.toUpperCase(), placeName(establishment), tr(cause)].join(' · '),
+        tone: urgency <= 'p1' ? ('warn' as const) : ('info' as const),
+        exam,
+      }));
+  });
+}
+
+function titleOf(event: Event) {
   if (event.kind === 'UrgencySet') return tr('task_urgency_asked');
   if (event.kind === 'ExamWithoutReader' && event.urgency === 'p0') return tr('duty_kind_p0');
   return event.kind === 'TaskOpened' ? tr('task_' + event.text) : eventLabel(event);

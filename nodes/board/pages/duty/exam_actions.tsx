@@ -101,7 +101,7 @@ export function openTaskClosing(view: DutyView, row: Row, {task}: Task) {
     children: <ExamBrief link={now.link} row={row} />,
     fields: [reasonField()],
     confirm: tr(task === 'new_report' ? 'duty_no_new_report' : 'duty_step_done'),
-    run: ({reason}) => now.send('close_task', {exam: row.exam, task, reason}),
+    run: ({reason}) => now.send('close_task', {exam: row.exam, task, reason, revision: row.revision}),
     done: () => tr('duty_done', row.exam, tr('task_' + task)),
   }));
 }

@@ -3,7 +3,7 @@
 import type {FormField} from '../actions/form_dialog';
 import {addTexts, tr} from '../common/labels';
 import {hasRole} from '../common/roles';
-import {age, moment} from '../common/time';
+import {durationText, moment} from '../common/time';
 import {Button, Trouble, useAction} from '../design/controls';
 import {Icon} from '../design/icons';
 import {OpenExams} from './handover_sheet';
@@ -82,10 +82,10 @@ export function DutyHolder({view}: ViewProps) {
           <span className="warn">{tr('duty_guard_offered', duty.offered_to)}</span>
         )}
         {duty.lost_since && (
-          <b className="bad">{tr('duty_guard_lost', age(now - Date.parse(duty.lost_since)))}</b>
+          <b className="bad">{tr('duty_guard_lost', durationText(now - Date.parse(duty.lost_since)))}</b>
         )}
         {isOtherHead && duty.lost_since && succession > 0 && (
-          <span>{tr('duty_guard_soon', age(succession))}</span>
+          <span>{tr('duty_guard_soon', durationText(succession))}</span>
         )}
         {isOtherHead && <span className="soft">{tr('duty_guard_look')}</span>}
       </div>

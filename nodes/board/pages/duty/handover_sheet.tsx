@@ -3,7 +3,7 @@
 import {reasonField} from '../actions/form_dialog';
 import {addTexts, placeName, tr, trCount} from '../common/labels';
 import {urgencies} from '../common/states';
-import {age} from '../common/time';
+import {durationText} from '../common/time';
 import type {Row} from '../common/types';
 import {Button, Dialog} from '../design/controls';
 import {Urgency} from '../exam/context';
@@ -98,7 +98,7 @@ function SheetLine({row, now}: {row: Row; now: number}) {
         <span>{tr('state_' + row.state)}</span>
       )}
       <span className="soft">{row.reader}</span>
-      <span className="number soft">{age(now - waitingSince(row))}</span>
+      <span className="number soft">{durationText(now - waitingSince(row))}</span>
     </li>
   );
 }

@@ -4,9 +4,17 @@ import type {CentreStatus, DeliveryIncident, ExamState, Roster, ShiftRow, Urgenc
 import {urgencies} from '../common/states';
 import type {Row, Task} from '../common/types';
 import {isFinished} from '../exam/lists';
-import {deadlineOf, hasTask, mayTakeDuty, waitingSince, type Situation} from './situation';
+import {
+  deadlineOf,
+  hasTask,
+  isRegulationOverdue,
+  mayTakeDuty,
+  regulationMs,
+  waitingSince,
+  type Situation,
+} from './situation';
 
-type ExamTrouble = 'p0' | 'unregulated' | 'cancel' | 'nobody' | 'overdue';
+type ExamTrouble = 'p0' | 'unregulated' | 'cancel' | 'nobody' | 'overdue' | 'regulation' | 'unanswered';
 type IncidentKind = 'centres' | 'deliveries' | 'kept' | 'parked' | 'images';
 
 export interface Incident {
@@ -49,8 +57,6 @@ const shownPerGroup = 3;
 
 const attendedStates: ExamState[] = ['READING', 'PRELIMINARY', 'HELD', 'SUSPENDED', 'IN_REGULATION'];
 const regulationStates: ExamState[] = ['REQUESTED', 'IN_REGULATION', 'NEEDS_INFO'];
-/** After this long, a vital request that has no protocol is the duty head's business. */
-const unregulatedMs = 120000;
 const pressingTasks = [
   'critical_result',
   'call_reader',
@@ -78,13 +84,16 @@ function troubleOf(situation: Situation, row: Row): [ExamTrouble, number] | null
   const isVital = row.urgency === 'p0';
   const isAskedVital = isVital || row.flags.includes('urgency_lowered');
   const isUnregulated =
-    regulationStates.includes(row.state) && now - Date.parse(row.received_at) > unregulatedMs;
+    regulationStates.includes(row.state) && now - Date.parse(row.received_at) > regulationMs;
   const place = urgencies.indexOf(row.urgency);
   if (isVital && row.state === 'READY') return ['p0', 0];
   if (isAskedVital && isUnregulated) return ['unregulated', vitalRank];
   if (row.flags.includes('cancel_asked')) return ['cancel', 4];
   if (hasNoReader(situation, row)) return ['nobody', 5 + place];
   if (deadlineOf(row, directory) < now && !attendedStates.includes(row.state)) return ['overdue', 6 + place];
+  if (isRegulationOverdue(row, now)) return ['regulation', 6 + place];
+  const answerMs = Number(directory?.rules?.info_reminder ?? Infinity) * 3; // the room's second reminder
+  if (row.state === 'NEEDS_INFO' && now - waitingSince(row) > answerMs) return ['unanswered', 7 + place];
   return null;
 }
 
@@ -267,7 +276,7 @@ const gravestGroups = [
 export function toneOf({rank, group, kind}: Decision) {
   if (rank <= vitalRank || gravestGroups.includes(group)) return 'bad';
   if (kind === 'duty') return 'info';
-  return rank < 8 || kind === 'overdue' || kind === 'nobody' ? 'warn' : 'neutral';
+  return rank < 8 || ['overdue', 'nobody', 'regulation'].includes(kind) ? 'warn' : 'neutral';
 }
 
 function alertOf(one: Decision) {

@@ -7,7 +7,7 @@ import {FormDialog, reasonField} from '../actions/form_dialog';
 import type {ReadersByFilter, Why} from '../common/api_types';
 import {addTexts, placeName, tr} from '../common/labels';
 import {useReply} from '../common/queries';
-import {age} from '../common/time';
+import {durationText} from '../common/time';
 import type {Row} from '../common/types';
 import {Button} from '../design/controls';
 import {ExamBrief} from '../exam/brief';
@@ -65,7 +65,7 @@ const askedKey = (row: Row, reader: string) => `${row.exam} ${reader}`;
 function activityText(view: DutyView, {reader, current}: Candidate) {
   const since = view.readingSince.get(reader.exam);
   const activity = current
-    ? tr('duty_is_reading', current.urgency.toUpperCase(), since ? age(view.now - since) : '?')
+    ? tr('duty_is_reading', current.urgency.toUpperCase(), since ? durationText(view.now - since) : '?')
     : tr(reader.exam ? 'duty_in_READING' : 'mode_' + reader.state);
   return `${activity} · ${placeName(reader.site)}`;
 }
@@ -93,7 +93,7 @@ export function ReaderShortlist({view, row, place}: RowProps & {place: number}) 
               isSmall
               onClick={() => openAssignment(view, row, reader)}
             />
-            {at && <span className="warn">{tr('duty_asked_ago', age(view.now - at))}</span>}
+            {at && <span className="warn">{tr('duty_asked_ago', durationText(view.now - at))}</span>}
             <span className="soft">{activityText(view, one)}</span>
             {one.approach !== 'free' && <Phone number={centreOf(view, site)?.phone} />}
           </li>

@@ -4,7 +4,7 @@ import {examHref} from '../common/address';
 import type {Urgency as UrgencyName} from '../common/api_types';
 import {addTexts, placeName, tr} from '../common/labels';
 import {urgencies} from '../common/states';
-import {age} from '../common/time';
+import {durationText} from '../common/time';
 import type {Row} from '../common/types';
 import {Button} from '../design/controls';
 import {Badge, Panel, type Tone} from '../design/layout';
@@ -24,9 +24,12 @@ addTexts({
   duty_room: ['Salle d’attente', 'Waiting room'],
   duty_waiting: ['à lire', 'to be read'],
   duty_oldest: ['Attente {0}', 'Longest wait {0}'],
-  duty_target: ['cible {0} min', 'target {0} min'],
+  duty_target: ['cible {0}', 'target {0}'],
   duty_others: ['{0} en lecture · {1} en amont', '{0} being read · {1} not ready'],
   duty_ok: ['dans les temps', 'on target'],
+  duty_requested: ['à réguler', 'to regulate'],
+  duty_regulation: ['non régulé', 'not regulated'],
+  duty_unregulated: ['En attente d’un régulateur : {0}', 'Waiting for a regulator: {0}'],
   duty_tight: ['tendu', 'near target'],
   duty_late: ['EN RETARD', 'OVERDUE'],
   duty_unlisted: ['inconnu', 'unknown'],
@@ -39,6 +42,8 @@ addTexts({
 
 const verdictTones: Record<Standing['verdict'], Tone> = {
   ok: 'good',
+  requested: 'neutral',
+  regulation: 'warn',
   tight: 'warn',
   unlisted: 'warn',
   late: 'bad',
@@ -61,8 +66,8 @@ function UrgencyTile({urgency, standing}: {urgency: UrgencyName; standing: Stand
   const {waiting, beingRead, upstream, oldestMs, targetMs, isPartial, verdict} = standing;
   const tone = verdictTones[verdict];
   const wait = [
-    waiting > 0 && tr('duty_oldest', (isPartial ? '≥ ' : '') + age(oldestMs)),
-    targetMs > 0 && tr('duty_target', targetMs / 60000),
+    waiting > 0 && tr('duty_oldest', (isPartial ? '≥ ' : '') + durationText(oldestMs)),
+    targetMs > 0 && tr('duty_target', durationText(targetMs)),
   ];
   return (
     <a className={'duty-tile tone-' + tone} href={searchHref({urgency, state: 'open'})}>
@@ -106,7 +111,7 @@ function columnsOf({now, directory}: DutyView): Column<Row>[] {
       isNumeric: true,
       cell: (row) => (
         <span className={deadlineOf(row, directory) < now ? 'bad' : undefined}>
-          {age(now - waitingSince(row))}
+          {durationText(now - waitingSince(row))}
         </span>
       ),
     },

@@ -42,10 +42,14 @@ export interface Situation {
 const waitingStates: ExamState[] = ['READY', 'OFFERED'];
 const readingStates: ExamState[] = ['READING', 'PRELIMINARY'];
 const nearTargetShare = 0.6;
+/** As the room's first reminder to the regulators. */
+export const regulationMs = 120000;
 
 export const isBeingRead = (row: Row) => readingStates.includes(row.state);
 export const hasTask = (row: Row, kind: string) => row.tasks.some((one) => one.task === kind);
 export const waitingSince = (row: Row) => Date.parse(row.ready_at || row.received_at);
+export const isRegulationOverdue = (row: Row, now: number) =>
+  row.state === 'REQUESTED' && now - Date.parse(row.received_at) > regulationMs;
 
 export const centreOf = ({directory}: Situation, name?: string) =>
   directory?.sites.find((one) => one.name === name);
@@ -74,7 +78,7 @@ export interface Standing {
   targetMs: number;
   /** Not all waiting exams are listed, so an older one may exist. */
   isPartial: boolean;
-  verdict: 'ok' | 'tight' | 'late' | 'unlisted';
+  verdict: 'ok' | 'tight' | 'late' | 'unlisted' | 'requested' | 'regulation';
 }
 
 /** How the exams of one urgency stand against their target. */
@@ -83,7 +87,10 @@ export function standingOf({room, directory, now, isLive}: Situation, urgency: U
   const oldestMs = Math.max(0, ...listed.map((row) => now - waitingSince(row)));
   const targetMs = targetOf(directory, urgency);
   const tightFrom = urgency === 'p0' ? 0 : targetMs * nearTargetShare; // a P0 should not wait at all
-  const verdict = !targetMs || oldestMs <= tightFrom ? 'ok' : oldestMs < targetMs ? 'tight' : 'late';
+  const requests = room.rows.filter((row) => row.urgency === urgency && row.state === 'REQUESTED');
+  const isOverdue = requests.some((row) => isRegulationOverdue(row, now));
+  const otherwise = isOverdue ? 'regulation' : requests.length > 0 ? 'requested' : 'ok';
+  const verdict = !targetMs || oldestMs <= tightFrom ? otherwise : oldestMs < targetMs ? 'tight' : 'late';
   const waiting = countOf(room, {urgency, states: waitingStates});
   const isPartial = waiting > listed.length;
   return {

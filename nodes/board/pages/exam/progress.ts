@@ -2,11 +2,11 @@
 
 import type {TimelineItem} from '../common/api_types';
 import {addTexts, eventLabel, tr, trCount} from '../common/labels';
-import {age} from '../common/time';
+import {durationText} from '../common/time';
 import type {Tone} from '../design/layout';
 
 addTexts({
-  deadline_left: ['À rendre dans', 'Due in'],
+  deadline_left: ['À signer dans', 'Due in'],
   deadline_over: ['En retard de', 'Overdue by'],
   ago_minutes: ['il y a {0} min', '{0} min ago'],
   ago_hours: ['il y a {0} h', '{0} h ago'],
@@ -50,9 +50,6 @@ export function timelineRows(timeline: TimelineItem[]): TimelineRow[] {
 
 const minuteMs = 60_000;
 const soonMs = 5 * minuteMs;
-
-/** "9 min 54", which unlike "9:54" cannot be taken for a time of day. */
-export const durationText = (ms: number) => age(ms).replace(':', ' min ');
 
 export function countdown(deadline: string, now: number): {label: string; time: string; tone: Tone} {
   const left = Date.parse(deadline) - now;

@@ -41,7 +41,7 @@ export function Revision({exam, link, onDone, kind, onClose}: RevisionProps & {k
   const {text = start, basis = newest} = draft.source.content || {};
   const [asked, setAsked] = useState<Snapshot | null>(null);
   const isReady = !!text.trim() && text.trim() !== start.trim() && !excessBytes(text, reportBytes);
-  const send = async (critical: string) => {
+  const send = async (critical: string, dropsCritical: boolean) => {
     if (!asked) return;
     const answer = await command('revise_report', link.role, {
       exam: exam.exam,
@@ -49,6 +49,7 @@ export function Revision({exam, link, onDone, kind, onClose}: RevisionProps & {k
       kind,
       text: asked.text,
       critical,
+      drops_critical: dropsCritical,
     });
     promptToPhone(answer);
     asked.forget();

@@ -9,7 +9,7 @@ import type {FederationState, FederationStep, FederationWaiting} from '../common
 import {hasText, tr, trCount} from '../common/labels';
 import {call, type Refused} from '../common/link';
 import {useTicks} from '../common/queries';
-import {age, clock} from '../common/time';
+import {clock, durationText} from '../common/time';
 import {Icon} from '../design/icons';
 import {PageHeader, Panel} from '../design/layout';
 import {Table} from '../design/table';
@@ -77,8 +77,8 @@ function WaitingRow({row}: {row: FederationWaiting}) {
       </span>
       <small className="waiting-age">
         {row.awaiting_reader
-          ? tr('federation_oldest', age(row.oldest_wait_ms), age(row.target_ms))
-          : tr('federation_target', age(row.target_ms))}
+          ? tr('federation_oldest', durationText(row.oldest_wait_ms), durationText(row.target_ms))
+          : tr('federation_target', durationText(row.target_ms))}
       </small>
       <span className="waiting-meter">
         <i style={{width: Math.min(share, 1) * 100 + '%'}} />

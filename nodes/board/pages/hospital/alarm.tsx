@@ -33,6 +33,10 @@ export function useRinging(alarms: Alarm[]) {
 
 export function AlarmBar({ringing, silence}: ReturnType<typeof useRinging>) {
   const first = ringing.find(Boolean);
+  const titles = ringing.slice(1).map((one) => one.title.toLowerCase());
+  const others = [...new Set(titles)].map(
+    (title) => `${title} (${titles.filter((one) => one === title).length})`,
+  );
   return (
     <div className="hospital-top" role="alert">
       {first && (
@@ -40,7 +44,7 @@ export function AlarmBar({ringing, silence}: ReturnType<typeof useRinging>) {
           <Icon name="bell" />
           <span>
             <b>{`${first.title}, ${first.patient}`}</b>{' '}
-            {ringing.length > 1 && tr('hospital_and_more', ringing.length - 1)}
+            {ringing.length > 1 && tr('hospital_and_more', others.join(', '))}
           </span>
           <Button label={tr('hospital_heard')} hint="s" isSmall onClick={silence} />
         </div>

@@ -40,7 +40,7 @@ addTexts({
   hospital_go: ['Aller à ce qui vous attend', 'Go to the next action'],
 
   // Items that need action.
-  hospital_and_more: ['et {0} de plus', 'and {0} more'],
+  hospital_and_more: ['· Aussi : {0}', '· Also: {0}'],
   hospital_heard: ['Couper le son', 'Silence'],
   hospital_need_critical: ['RÉSULTAT CRITIQUE', 'CRITICAL RESULT'],
   hospital_need_withdrawn: ['COMPTE RENDU RETIRÉ', 'REPORT WITHDRAWN'],
@@ -116,9 +116,7 @@ addTexts({
     'En danger de mort : le régulateur confirme. Téléphonez aussi.',
     'Life-threatening: the regulator confirms. Phone as well.',
   ],
-  hospital_soon_p1: ['Compte rendu {0} min après les images', 'Report {0} min after the images'],
-  hospital_soon_p2: ['Compte rendu {0} min après les images', 'Report {0} min after the images'],
-  hospital_soon_p3: ['Compte rendu {0} h après les images', 'Report {0} h after the images'],
+  hospital_soon: ['Compte rendu {0} après les images', 'Report {0} after the images'],
   hospital_safety: ['Avant d’injecter', 'Before contrast is given'],
   hospital_allergy: ['Allergies (« non » si aucune)', 'Allergies (“no” if none)'],
   hospital_creatinine: ['Créatinine', 'Creatinine'],

@@ -7,7 +7,7 @@ import {tr} from '../common/labels';
 import {call, randomId} from '../common/link';
 import {useDirectory} from '../common/queries';
 import {urgencies} from '../common/states';
-import {clock} from '../common/time';
+import {clock, durationText} from '../common/time';
 import {Button, Check, Field, Trouble, useAction} from '../design/controls';
 import {DraftStatus} from '../drafts/draft_status';
 import {useDraft} from '../drafts/drafts';
@@ -142,9 +142,9 @@ function What(props: PartProps & {hospital: string}) {
 
 /** How soon the report is due, by the federation's rules. */
 function targetText(urgency: (typeof urgencies)[number], rules?: Rules) {
-  const minutes = Number(rules?.[`target_${urgency}`] ?? 0) / 60000;
-  const text = tr('hospital_soon_' + urgency, urgency === 'p3' ? minutes / 60 : minutes);
-  return urgency === 'p0' || minutes > 0 ? text : '';
+  if (urgency === 'p0') return tr('hospital_soon_p0');
+  const ms = Number(rules?.[`target_${urgency}`] ?? 0);
+  return ms > 0 ? tr('hospital_soon', durationText(ms)) : '';
 }
 
 function HowSoon({form, set}: PartProps) {

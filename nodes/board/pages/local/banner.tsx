@@ -12,9 +12,9 @@ import {placeName, tr, trCount} from '../common/labels';
 import {call, type Link} from '../common/link';
 import {useDirectory, useLinkState, usePolling, useReply} from '../common/queries';
 import {chime} from '../common/sound';
-import {ageInWords, moment} from '../common/time';
+import {durationText, moment} from '../common/time';
 import {Button} from '../design/controls';
-import {notify} from '../design/notices';
+import {announce, withdraw} from '../design/notices';
 import {PhoneLink} from '../worklist/columns';
 import {SharedRoomLink} from './shared_waiting';
 import {useStoredChangePolling} from './stored_changes';
@@ -108,7 +108,7 @@ export function AloneBanner({link, local, isAtHospital}: BannerProps & {isAtHosp
     isOpen ? 'local_open' : 'local_returning',
     site,
     moment(local.since),
-    ageInWords(link.now() - local.since),
+    durationText(link.now() - local.since),
   );
   const detail = !isOpen
     ? 'local_returning_how'
@@ -143,8 +143,9 @@ export function useModeNotices(link: Link) {
     const last = before.current;
     before.current = local;
     if (local?.state === 'open' && last?.state !== 'open') chime();
+    if (local) withdraw('local ended');
     if (!local && last && last.state !== 'awaiting') {
-      notify({key: 'local ended', text: tr('local_ended', placeName(last.site)), tone: 'good'});
+      announce({key: 'local ended', text: tr('local_ended', placeName(last.site)), tone: 'good'});
     }
   }, [local?.state]);
 }

@@ -12,7 +12,7 @@ import {moment} from '../common/time';
 import type {Row, Sealed} from '../common/types';
 import {Button} from '../design/controls';
 import {Badge} from '../design/layout';
-import {notify} from '../design/notices';
+import {announce} from '../design/notices';
 import {examText} from '../exam/facts';
 import {StoredMessages} from './stored_changes';
 import './labels';
@@ -29,7 +29,12 @@ export function ReadHereButton({link, exam, onTaken}: ExamProps & {onTaken?: () 
   const label = tr(exam.ready_at ? 'local_read_here' : 'local_continue_here');
   const take = async (reason: string) => {
     const {exam: copy} = await command('read_here', link.role, {exam: exam.exam, reason});
-    notify({text: tr('local_read_here_done', exam.exam, copy), exam: copy, tone: 'good'});
+    announce({
+      key: 'confirmation',
+      text: tr('local_read_here_done', exam.exam, copy),
+      exam: copy,
+      tone: 'good',
+    });
     onTaken?.();
   };
   const about = [patientName(exam.sealed), examText(exam), placeName(exam.establishment), exam.placer_order];

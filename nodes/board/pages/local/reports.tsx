@@ -5,7 +5,7 @@ import type {Link} from '../common/link';
 import {useDirectory, useLinkState} from '../common/queries';
 import {moment} from '../common/time';
 import type {Card, Exam, Json} from '../common/types';
-import {notify} from '../design/notices';
+import {warnUnsent} from '../exam/unsent_notices';
 import {WithPhones} from '../worklist/columns';
 import {isFromSharedCopy, phonePrompt, preliminaryWarning, worksAlone} from './mode';
 import {StoredMessages} from './stored_changes';
@@ -40,7 +40,10 @@ export function usePhonePrompt(exam: Card | Exam, link: Link) {
     const isKept = answer.code === 'kept' && worksAlone(link.state);
     if (!isKept && answer.why !== 'sent_preliminary') return false;
     const text = tr(isKept ? 'local_preliminary_kept' : 'local_preliminary_sent', exam.exam);
-    notify({key: `${exam.exam} unsent`, text: `${text} ${phonePrompt(phone)}`, exam: exam.exam, tone: 'bad'});
+    const hasEnded = (now: Exam) =>
+      (!isKept || (!link.state.local && now.state === 'DELIVERED')) &&
+      !now.tasks.some(({task}) => task === 'phone_preliminary');
+    warnUnsent({exam: exam.exam, text: `${text} ${phonePrompt(phone)}`, tone: 'bad', hasEnded});
     return true;
   };
 }

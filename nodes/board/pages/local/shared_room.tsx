@@ -8,7 +8,7 @@ import type {Link} from '../common/link';
 import {useLinkState, usePolling, useTicks} from '../common/queries';
 import type {SectionProps} from '../common/screen';
 import {isOneOf} from '../common/states';
-import {ageInWords, moment} from '../common/time';
+import {durationText, moment} from '../common/time';
 import type {Exam, Row} from '../common/types';
 import {Button} from '../design/controls';
 import {Badge, Empty, PageHeader, Panel} from '../design/layout';
@@ -167,7 +167,7 @@ function SharedExams({me, link}: SectionProps) {
       <p className="callout">
         {majority
           ? tr('local_shared_live')
-          : tr('local_shared_age', moment(asOf), ageInWords(link.now() - asOf))}
+          : tr('local_shared_age', moment(asOf), durationText(link.now() - asOf))}
       </p>
       <CutNote lists={[shared]} />
       {moved.length > 0 && <ExamPanel title={tr('local_moved_exams')} rows={moved} actions={actions} />}

@@ -1,7 +1,7 @@
 // The local room does not list the exams from before the cut. These parts count them, so that an urgent
 // one is not forgotten.
 
-import {useEffect, useRef} from 'react';
+import {useEffect} from 'react';
 
 import {href, navigate} from '../common/address';
 import type {ExamState, LocalMode} from '../common/api_types';
@@ -10,7 +10,7 @@ import type {Link} from '../common/link';
 import {usePolling} from '../common/queries';
 import {chime} from '../common/sound';
 import {moment} from '../common/time';
-import {dismissNotices, notify} from '../design/notices';
+import {useNotices} from '../design/notices';
 import {countOf, useExamList} from '../exam/lists';
 import {urgentText, urgentWaiting} from './shared_rows';
 
@@ -28,15 +28,11 @@ function useSharedWaiting(link: Link) {
 
 /** Chimes and leaves a notice when the first urgent exam is found. */
 function useUrgentNotice(text: string) {
-  const hadText = useRef(false);
   useEffect(() => {
-    if (text && !hadText.current) chime();
-    hadText.current = !!text;
-    if (!text) return undefined;
-    const onOpen = () => navigate(href('shared'));
-    notify({key: noticeKey, text: tr('local_shared_notice', text), tone: 'bad', onOpen});
-    return () => dismissNotices((notice) => notice.key === noticeKey);
-  }, [text]);
+    if (text) chime();
+  }, [!text]);
+  const onOpen = () => navigate(href('shared'));
+  useNotices(text ? [{key: noticeKey, text: tr('local_shared_notice', text), tone: 'bad', onOpen}] : []);
 }
 
 /** Only an exam that came through this centre is pressing: its hospital may reach no other. */

@@ -1,7 +1,6 @@
-// Derives the reader's current assignment and notices from events.
+// Derives the reader's current assignment, and the sounds of events.
 
 import {eventLabel, hasText, tr} from '../common/labels';
-import type {Notice} from '../common/notice_list';
 import type {Card, Epoch, Event} from '../common/types';
 
 export interface Assignment {
@@ -12,8 +11,6 @@ export interface Assignment {
   /** when an offer ends, by performance.now() */
   until: number;
 }
-
-type ExamNotice = Pick<Notice, 'key' | 'text' | 'tone'> & {exam: string};
 
 /** The reader's own command has ended the assignment. */
 export const endedByReader = new Set([
@@ -32,10 +29,6 @@ const endedByOthers = new Set([
   'ReadTakenOver',
   'SessionEnded',
 ]);
-/** Events whose text is a person's words or a figure, and not a code. */
-const withText = new Set(['CancelAsked', 'UrgencySet', 'OrderLinked']);
-/** The workplace shows these by itself, and the shell makes the notices of messages. */
-const shownElsewhere = /^(Read|Message|Study|ImagesAdded|SetAsideAsked|ChangeAcked)/;
 
 export function assignmentAfter(before: Assignment | null, event: Event): Assignment | null {
   const same = before?.exam === event.exam ? before : null;
@@ -52,39 +45,27 @@ export function assignmentAfter(before: Assignment | null, event: Event): Assign
   return event.card ? {...same, card: event.card} : same;
 }
 
-export function noticeOf(before: Assignment | null, event: Event): ExamNotice | null {
-  const {exam, kind} = event;
-  if (!exam) return null;
-  // The red box shows a change that stops the open exam.
-  const isStop =
-    kind === 'ProcedureChanged' ||
-    (kind === 'RequestAmended' && event.card?.flags.includes('unacked_change'));
-  if (kind === 'OrderUpdated' || (isStop && before?.exam === exam)) return null;
-  const notice = (text: string, tone: Notice['tone']) => ({key: `${exam} ${kind}`, text, tone, exam});
-  if (hasText('notice_' + kind)) {
-    const isWarning = ['ProcedureChanged', 'ReportLate', 'ReadTwice', 'DeliveryFailed'].includes(kind);
-    return notice(`${exam} : ${tr('notice_' + kind)}`, isWarning ? 'warn' : 'info');
-  }
-  if (before?.exam !== exam) {
-    // The images of a signed report have changed.
-    const isOfImages = kind === 'ImagesAdded' || kind === 'StudyGone' || kind === 'StudyUnlinked';
-    return isOfImages ? notice(tr('reader_images_after', exam), 'warn') : null;
-  }
-  if (endedByReader.has(kind)) return null;
-  if (endedByOthers.has(kind)) return notice(tr('taken_away', exam, eventLabel(event)), 'info');
-  if (shownElsewhere.test(kind)) return null;
-  const text = [`${exam} : ${eventLabel(event)}`, withText.has(kind) && event.text]
-    .filter(Boolean)
-    .join(' · ');
-  return notice(text, event.alert === 'alarm' ? 'bad' : 'info');
+/**
+ * A brief announcement; empty for most events. What needs an action comes from the state instead: the
+ * workplace shows that of the open exam, and the list "to review" that of the others.
+ */
+export function announcementOf(before: Assignment | null, event: Event) {
+  const {exam = '', kind} = event;
+  if (hasText('notice_' + kind)) return `${exam} : ${tr('notice_' + kind)}`;
+  const isOfferLost = before?.exam === exam && !before.isAccepted && endedByOthers.has(kind);
+  return isOfferLost && kind !== 'OfferExpired' ? tr('taken_away', exam, eventLabel(event)) : '';
 }
 
 /**
- * The sound of an event's notice; empty: none. While an exam is open, news of any other is silent.
+ * The sound of an event; empty: none. While an exam is open, news of any other is silent.
  * @param openExam empty: none
  */
-export function soundOf({exam, alert}: Event, openExam: string) {
+export function soundOf({exam, alert, kind}: Event, openExam: string) {
   if (openExam && exam !== openExam) return '';
+  const hasOwnAlarm =
+    /^(ReadOffered|ReadAccepted|SetAsideAsked|Message)/.test(kind) ||
+    (exam === openExam && /^(ProcedureChanged|Study|ImagesAdded)/.test(kind));
+  if (hasOwnAlarm) return '';
   return alert === 'alarm' ? 'p0' : alert === 'chime' ? 'once' : '';
 }
 

@@ -16,6 +16,11 @@ addTexts({
   reader_mode_free_how: ['Le prochain examen sonnera ici.', 'The next exam will ring here.'],
   reader_mode_away: ['En pause', 'Paused'],
   reader_mode_away_how: ['Rien ne vous est proposé.', 'You get no offers.'],
+  reader_mode_missed: ['VOUS AVEZ MANQUÉ UN EXAMEN PROPOSÉ', 'YOU MISSED AN OFFER'],
+  reader_mode_missed_how: [
+    'Plus rien ne vous est proposé tant que vous n’avez pas répondu.',
+    'You get no more offers until you respond.',
+  ],
   reader_mode_rest: ['Vous êtes au repos', 'Resting'],
   reader_mode_rest_how: ['Seul le chef de garde peut vous appeler.', 'Only the duty head can call you.'],
   pause: ['Pause', 'Pause'],
@@ -80,10 +85,6 @@ addTexts({
   ],
   reader_images_reload: ['Recharger la visionneuse', 'Reload the viewer'],
   reader_images_seen: ['J’ai rechargé', 'I have reloaded it'],
-  reader_images_after: [
-    '{0} : les images ont changé depuis votre lecture, rechargez-les dans la visionneuse',
-    '{0}: the images have changed since you read them; reload them in the viewer',
-  ],
   reader_earlier: ['Déjà écrit sur cet examen', 'Already written about this exam'],
   reader_original: ['Examen d’origine {0}', 'Original exam {0}'],
   notice_CriticalAcked: [
@@ -91,16 +92,11 @@ addTexts({
     'the hospital has acknowledged the critical result',
   ],
   notice_ChildRead: ['un avis a été rendu', 'an opinion has been given'],
-  notice_ProcedureChanged: ['l’hôpital a modifié l’examen', 'the hospital has changed the exam'],
   notice_ReportRevised: ['le compte rendu a une nouvelle version', 'the report has a new version'],
   notice_ReportLate: ['un autre lecteur a signé un texte', 'another reader has signed a text'],
-  notice_DeliveryFailed: [
-    'le compte rendu préliminaire n’est pas arrivé : téléphonez le résultat',
-    'the preliminary report has not arrived: phone the result',
-  ],
-  notice_ReadTwice: [
-    'LU DEUX FOIS à cause d’une coupure, comparez avec le compte rendu de l’autre lecteur',
-    'READ TWICE because of a cut, compare with the other reader’s report',
+  reader_undelivered: [
+    'Le compte rendu préliminaire n’est pas arrivé : téléphonez le résultat.',
+    'The preliminary report has not arrived: phone the result.',
   ],
   reader_news_alarm: ['Du nouveau sur un de vos examens', 'News about one of your exams'],
   draft_report: ['Compte rendu', 'Report'],
@@ -110,6 +106,6 @@ addTexts({
   draft_withdrawal: ['Motif de retrait', 'Reason for withdrawal'],
   draft_told: ['Résultat dit au téléphone', 'Result given by phone'],
   draft_opinion: ['Demande d’avis', 'Request for an opinion'],
-  draft_give_back: ['Motif pour rendre l’examen', 'Reason for returning the exam'],
+  draft_give_back: ['Motif de remise dans la file', 'Reason for returning the exam'],
   draft_more_images: ['Images à compléter', 'More images'],
 });

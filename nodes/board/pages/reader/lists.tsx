@@ -9,16 +9,16 @@ import {hasText, placeName, tr} from '../common/labels';
 import {command, type Link} from '../common/link';
 import {useExam, useLinkState, usePolling, useReply, useTicks} from '../common/queries';
 import {urgencies} from '../common/states';
-import {clock, moment} from '../common/time';
+import {clock, durationText, moment} from '../common/time';
 import type {Row} from '../common/types';
 import {Button, Dialog, Trouble, useAction} from '../design/controls';
 import {Panel} from '../design/layout';
 import {versionsOf, type Content} from '../drafts/draft_versions';
 import {discardDraft, draftsStored} from '../drafts/drafts';
+import {hasTask} from '../duty/situation';
 import {Urgency} from '../exam/context';
 import {ExamDialog} from '../exam/dialog';
 import {examText} from '../exam/facts';
-import {durationText} from '../exam/progress';
 import {worksAlone} from '../local/mode';
 import {SharedWaitingNote} from '../local/shared_waiting';
 import {UnreadBadge} from '../messages/thread';
@@ -88,7 +88,10 @@ export function Availability({mode, aside, onResume}: {mode: string; aside: stri
     {key: 'p', label: tr('pause'), run: () => set('away')},
   ]);
   return (
-    <section className={'panel availability tone-' + (mode === 'free' ? 'good' : 'neutral')}>
+    <section
+      className={
+        'panel availability tone-' + (mode === 'free' ? 'good' : mode === 'missed' ? 'bad' : 'neutral')
+      }>
       <div role="status">
         <h2>{tr('reader_mode_' + mode)}</h2>
         <p className="soft">{tr(`reader_mode_${mode}_how`)}</p>
@@ -137,9 +140,13 @@ function ExamButton({row, onShow}: {row: Row; onShow: Show}) {
         <span className="warn">{' ' + tr('flag_unacked_change')}</span>
       )}
       {row.flags.includes('read_twice') && <span className="warn">{' ' + tr('flag_read_twice')}</span>}
-      {row.tasks.some(({task}) => task === 'phone_preliminary') && (
-        <span className="warn">{' ' + tr('task_phone_preliminary')}</span>
-      )}
+      {row.tasks
+        .filter(({task}) => task === 'phone_preliminary' || task === 'images_after_report')
+        .map(({task}) => (
+          <span key={task} className="warn">
+            {' ' + tr('task_' + task)}
+          </span>
+        ))}
       {row.flags.includes('critical') && (
         <span className="warn">{` ${tr('flag_critical')} : ${tr('critical_waits')}`}</span>
       )}
@@ -149,7 +156,7 @@ function ExamButton({row, onShow}: {row: Row; onShow: Show}) {
 
 /**
  * Exams that this reader has reported and that need another look.
- * @param props openExam while there is one, the list is folded
+ * @param props openExam while there is one, the list is folded, unless a signed report may be wrong
  */
 export function News({link, openExam, onShow}: {link: Link; openExam?: string; onShow: Show}) {
   const [news, again] = useReply<{exams: Row[]}>(link, 'exams?of=mine&role=reader');
@@ -158,7 +165,15 @@ export function News({link, openExam, onShow}: {link: Link; openExam?: string; o
   if (rows.length === 0) return null;
   const buttons = rows.map((row) => <ExamButton key={row.exam} row={row} onShow={onShow} />);
   return openExam ? (
-    <details className="to-review" data-region="news">
+    <details
+      className="to-review"
+      data-region="news"
+      open={rows.some(
+        (row) =>
+          row.flags.includes('unacked_change') ||
+          row.flags.includes('read_twice') ||
+          hasTask(row, 'images_after_report'),
+      )}>
       <summary>
         {tr('news')} <span className="count">{rows.length}</span>
       </summary>

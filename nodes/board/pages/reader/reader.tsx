@@ -14,8 +14,15 @@ import type {ScreenProps} from '../common/screen';
 import type {Event} from '../common/types';
 import {useIsVisible} from '../common/visibility';
 import {Button, Dialog} from '../design/controls';
-import {dismissNotices, Notices, notify} from '../design/notices';
-import {assignmentAfter, assignmentKey, endedByReader, noticeOf, soundOf, type Assignment} from './events';
+import {announce, Notices, withdraw} from '../design/notices';
+import {
+  announcementOf,
+  assignmentAfter,
+  assignmentKey,
+  endedByReader,
+  soundOf,
+  type Assignment,
+} from './events';
 import {History} from './history';
 import {Availability, DraftList, News, OwnExam, Waiting} from './lists';
 import {AsideRequest, Offer} from './offer';
@@ -67,7 +74,7 @@ function useRoom(link: Link, onEvent: (event: Event, before: Assignment | null) 
   const signed = useRef<Set<string>>(new Set()).current;
   useMessages(link, (message) => {
     if (message.op !== 'view' && message.op !== 'events') return;
-    if (message.mode) setMode(message.mode);
+    if (message.mode) setMode(message.missed_offer ? 'missed' : message.mode);
     if (message.op === 'view') latest.current = null;
     for (const event of message.events) {
       if (event.kind.startsWith('Read') && event.kind !== 'ReadTwice' && signed.has(assignmentKey(event)))
@@ -107,21 +114,20 @@ export function Reader({me, link}: ScreenProps) {
   };
 
   const {assignment, mode, aside, markSigned} = useRoom(link, (event, before) => {
-    const notice = noticeOf(before, event);
-    if (notice) {
-      notify({
-        ...notice,
-        at: link.now(),
-        onOpen: () => notice.exam !== openExam.current && show(notice.exam),
-      });
-      const sound = soundOf(event, openExam.current);
-      if (sound) raise(tr('reader_news_alarm'), sound);
-    }
+    const {exam = ''} = event;
+    const key = 'announcement ' + exam;
+    const text = announcementOf(before, event);
+    if (text) announce({key, text, tone: 'info', onOpen: () => exam !== openExam.current && show(exam)});
+    else if (/^Read(Offered|Accepted)/.test(event.kind)) withdraw(key);
+    const sound = soundOf(event, openExam.current);
+    if (sound) raise(tr(event.kind === 'UrgencySet' ? 'event_UrgencySet' : 'reader_news_alarm'), sound);
     if (endedByReader.has(event.kind) && event.kind !== 'ReadDeclined') close(event.exam);
     if (event.kind === 'SetAsideAsked') setUrgent(event.exam ?? '');
     const isImposed = event.kind === 'ReadAccepted' && event.exam !== wanted && before?.exam !== event.exam;
     if (isImposed) raise(`${tr('reader_assigned')} ${event.urgency.toUpperCase()}`, event.urgency);
   });
+  const hasMissed = mode === 'missed' && !assignment;
+  useAlarm(hasMissed ? tr('reader_mode_missed') : '', 'p1');
   const held = assignment?.isAccepted ? assignment : null;
   const offer = assignment && !assignment.isAccepted ? assignment : null;
   useLayoutEffect(() => {
@@ -173,10 +179,10 @@ export function Reader({me, link}: ScreenProps) {
           onBack={() => close(opened.exam)}
           onHistory={() => setDialog('history')}
           onSigned={() => {
-            dismissNotices((one) => one.exam === opened.exam && one.tone === 'info');
             markSigned(opened);
             close(opened.exam);
           }}>
+          {hasMissed && <Availability mode={mode} aside={aside} onResume={() => setWanted(aside)} />}
           <News link={link} openExam={opened.exam} onShow={show} />
           <Notices count={2} />
           {confirmation}

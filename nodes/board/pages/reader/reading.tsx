@@ -77,6 +77,11 @@ export function Reading(props: ReadingProps) {
           <h2>{title}</h2>
           <Reservation link={link} details={details} isAssigned={isAssigned} />
           {known && !exam.parent && <PreliminaryWarning exam={exam} link={link} />}
+          {exam.flags.includes('undelivered') && (
+            <p className="callout" role="alert">
+              {tr('reader_undelivered')}
+            </p>
+          )}
           {change && <ImagesChanged exam={details} change={change} onSeen={markSeen} />}
           <AckChange exam={known} link={link} onDone={again} />
           {details && isAssigned && <CancelRequest host={host} exam={details} />}

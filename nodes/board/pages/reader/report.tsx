@@ -10,7 +10,6 @@ import {command, randomId, Refused, type Link} from '../common/link';
 import {useDirectory} from '../common/queries';
 import type {Card, Directory, Epoch, Exam, Json} from '../common/types';
 import {Button, excessBytes, Field} from '../design/controls';
-import {notify} from '../design/notices';
 import {DraftStatus} from '../drafts/draft_status';
 import {useDraft} from '../drafts/drafts';
 import {patientLine, protocolText} from '../exam/facts';
@@ -23,6 +22,7 @@ import {
   useForgetSigned,
   type Snapshot,
 } from '../exam/read_back';
+import {warnUnsent} from '../exam/unsent_notices';
 import {usePhonePrompt} from '../local/reports';
 import {normalReportFor, regionParts, type NormalReport} from './normal_reports';
 import {templatesFor, type Entry} from './phrase_list';
@@ -85,9 +85,11 @@ function skeletonOf(exam: Card | Exam, directory: Directory | null, normal?: Nor
   return skeleton(questions.join('\n').replace(/\r\n?/g, '\n'), technique, labels);
 }
 
-/** A text that has not reached the hospital gets a notice, which stays until it is read. */
-function warnUnsent(exam: string, text: string) {
-  notify({key: `${exam} unsent`, text, exam, tone: 'warn'});
+/** The notice lasts until the room has the text, and has not set it aside as late. */
+function warnOf(exam: string, report: string, text: string) {
+  const hasEnded = ({reports}: Exam) =>
+    reports.some((one) => one.report === report && (one.kind !== 'late' || one.settled));
+  warnUnsent({exam, text, tone: 'warn', hasEnded});
 }
 
 /** @returns the confirmation; empty if the text was stored, or sent as preliminary */
@@ -103,13 +105,13 @@ async function sign(
     const answer = await command('sign', 'reader', {exam: exam.exam, epoch, report, text, critical});
     if (!isOpinion(exam) && promptToPhone(answer)) return '';
     if (answer.code !== 'kept') return tr(isOpinion(exam) ? 'answered' : 'signed', exam.exam);
-    warnUnsent(exam.exam, tr('kept', exam.exam));
+    warnOf(exam.exam, report, tr('kept', exam.exam));
   } catch (error) {
     // Another reader has the exam, or has signed it: the room keeps the text as a late one.
     if (!(error instanceof Refused && ['stale', 'already_final'].includes(error.code))) throw error;
     // A centre that works alone sends a shared exam's stored report before the room has seen it.
     const mayBeSent = !!link.state.local && !exam.flags.includes('local');
-    warnUnsent(exam.exam, tr(mayBeSent ? 'beside_after_cut' : 'beside', exam.exam, error.message));
+    warnOf(exam.exam, report, tr(mayBeSent ? 'beside_after_cut' : 'beside', exam.exam, error.message));
   }
   return '';
 }
@@ -153,7 +155,7 @@ export function Editor(props: EditorProps) {
     if (asked.kind === 'preliminary') {
       const fields = {exam: exam.exam, epoch, report: randomId(), text: asked.text, critical};
       const answer = await command('preliminary', 'reader', fields);
-      if (answer.code === 'kept') warnUnsent(exam.exam, tr('kept', exam.exam));
+      if (answer.code === 'kept') warnOf(exam.exam, fields.report, tr('kept', exam.exam));
       else confirm(tr('preliminary_sent', exam.exam));
       setAsked(null);
     } else {

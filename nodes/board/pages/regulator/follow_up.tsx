@@ -6,12 +6,12 @@ import type {ActionName, ExamState} from '../common/api_types';
 import {placeName, tr} from '../common/labels';
 import {command, type Link} from '../common/link';
 import {useExam, usePolling, useTicks} from '../common/queries';
+import {durationText} from '../common/time';
 import type {Card, Row} from '../common/types';
 import {Button, Trouble, useAction} from '../design/controls';
 import {Badge, Panel} from '../design/layout';
 import {TaskReason} from '../exam/brief';
 import {countOf, CutNote, useExamList, useExamsIn} from '../exam/lists';
-import {durationText} from '../exam/progress';
 import {UnreadBadge} from '../messages/thread';
 import {
   column,

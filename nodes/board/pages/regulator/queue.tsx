@@ -6,7 +6,7 @@ import {placeName, tr} from '../common/labels';
 import type {Link} from '../common/link';
 import {patientAge, patientName} from '../common/patient';
 import {useTicks} from '../common/queries';
-import {age} from '../common/time';
+import {durationText} from '../common/time';
 import {Badge, Empty, Panel} from '../design/layout';
 import {Side} from '../exam/facts';
 import {PendingList} from '../shell/outage';
@@ -56,7 +56,7 @@ function Request({item, now, isMine, isCurrent, isRinging, hasUnread, onOpen}: R
         <span className="soft">{patientAge(card.sealed).split(' · ')[0]}</span>
       </span>
       <span className={classes('number', isLate && 'bad')} title={isLate ? tr('reg_too_long') : undefined}>
-        {(isLate ? '! ' : '') + age(now - receivedAt(item))}
+        {(isLate ? '! ' : '') + durationText(now - receivedAt(item))}
       </span>
       <span className="reg-cut ellipsis reg-wide">
         <Side exam={card} /> {joined(card.name, card.order?.question[0])}

@@ -19,7 +19,7 @@ import type {Event, Me} from '../common/types';
 import {Button, Trouble, useAction} from '../design/controls';
 import {useDialogStack} from '../design/dialog_stack';
 import {Icon} from '../design/icons';
-import {dismissNotices, Notices, notify} from '../design/notices';
+import {Notices, useNotices} from '../design/notices';
 import {CutNote, useExamList} from '../exam/lists';
 import {Confirmation, useConfirmation} from '../worklist/confirmation';
 import {classes} from '../worklist/text';
@@ -28,14 +28,14 @@ import {Claimed} from './claimed';
 import type {Screen} from './context';
 import {FollowUp} from './follow_up';
 import {useScreenKeys} from './keys';
-import {noticeKey, noticeOf} from './notices';
+import {noticesOf} from './notices';
 import {PhoneDialog, useCalls} from './phone';
 import {callTitle, type CallForm} from './phone_form';
 import {focusQueue, Queue} from './queue';
 import {Refusals, useRefusals} from './refusals';
 import {RegulationState} from './regulation_state';
 import {inState, isVital, type Item} from './requests';
-import {OtherStudies, PendingStudies, showStudies, StudiesReminder, useStudies} from './studies';
+import {OtherStudies, PendingStudies, StudiesReminder, useStudies} from './studies';
 import {arrangeTasks} from './task_list';
 import {PressingTask, useTaskAlarm} from './tasks';
 
@@ -50,24 +50,16 @@ function useRequestAlarm({requests, ringing, current, lost}: RegulationState) {
   );
 }
 
-/** @param onOpen Shows the exam of a notice. */
-function useRegulation(me: Me, link: Link, onOpen: (exam: string) => void) {
+function useRegulation(me: Me, link: Link) {
   // Mutable, because two messages may arrive between two renders.
   const [state] = useState(() => new RegulationState(me.name));
   const [, render] = useReducer((count: number) => count + 1, 0);
-  const announce = (event: Event) => {
-    const {exam} = event;
-    if (event.kind === 'TaskClosed') dismissNotices((one) => one.key === noticeKey(event));
-    if (event.by === me.name) return;
-    const notice = noticeOf(event, state.requests.get(exam ?? ''));
-    if (notice) notify({...notice, exam, onOpen: exam ? () => onOpen(exam) : showStudies});
-    // Stronger alerts ring from the lists of requests and tasks, until they are dealt with.
-    if (notice && event.alert === 'chime') chime();
-  };
+  // Stronger alerts ring from the lists of requests and tasks, and the shell announces messages.
+  const chimes = ({alert, kind}: Event) => alert === 'chime' && kind !== 'MessagePosted';
   useMessages(link, (message) => {
     if (message.op !== 'view' && message.op !== 'events') return;
     state.apply(message.events, message.op === 'view');
-    if (message.op === 'events') message.events.forEach(announce);
+    if (message.op === 'events' && message.events.some(chimes)) chime();
     render();
   });
   useRequestAlarm(state);
@@ -75,7 +67,6 @@ function useRegulation(me: Me, link: Link, onOpen: (exam: string) => void) {
     state,
     choose(exam: string) {
       state.choose(exam);
-      dismissNotices((one) => one.exam === exam);
       render();
     },
     leave(exam: string) {
@@ -105,12 +96,13 @@ function Idle({screenKeys, text}: {screenKeys: Shortcut[]; text: string}) {
 
 export function Regulator({me, link}: ScreenProps) {
   const [drawDialog, openDialog] = useDialogStack();
-  const {state, choose, leave, mute} = useRegulation(me, link, openRecord);
+  const {state, choose, leave, mute} = useRegulation(me, link);
   const {current} = state;
   const calls = useCalls();
   const tasks = useExamList(link, 'tasks');
   const unread = useExamList(link, 'messages');
   const todos = arrangeTasks(tasks.rows);
+  useNotices(current ? noticesOf(tasks.rows, openRecord) : []);
   const taskAlarm = useTaskAlarm(link, todos.ringing);
   const studies = useStudies(link);
   const refusals = useRefusals(link);

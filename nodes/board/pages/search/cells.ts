@@ -13,14 +13,6 @@ export function birthText(date = '') {
   return parts ? parts.slice(1).reverse().filter(Boolean).join('/') : date;
 }
 
-/** "18 min", "2 h 05". */
-export function turnaroundText(ms: number | null) {
-  if (ms === null) return '';
-  const minutes = Math.floor(ms / 60000);
-  if (minutes < 60) return `${minutes || '< 1'} min`;
-  return `${Math.floor(minutes / 60)} h ${String(minutes % 60).padStart(2, '0')}`;
-}
-
 const stateTones: Partial<Record<SearchRow['state'], Tone>> = {
   NEEDS_INFO: 'warn',
   HELD: 'warn',

@@ -12,7 +12,7 @@ import {call, type Refused} from '../common/link';
 import {patientName} from '../common/patient';
 import {useLinkState} from '../common/queries';
 import type {SectionProps} from '../common/screen';
-import {clock, dateText} from '../common/time';
+import {clock, dateText, durationText} from '../common/time';
 import type {Me} from '../common/types';
 import {Button} from '../design/controls';
 import {Badge, Empty, PageHeader} from '../design/layout';
@@ -22,7 +22,7 @@ import {Side} from '../exam/facts';
 import {worksAlone} from '../local/mode';
 import {StoredMessages} from '../local/stored_changes';
 import {ExamLink} from '../worklist/columns';
-import {birthText, errorText, pagingOf, stateText, stateTone, turnaroundText} from './cells';
+import {birthText, errorText, pagingOf, stateText, stateTone} from './cells';
 import {FilterBar} from './filter_bar';
 import {
   countFilters,
@@ -331,7 +331,7 @@ function State({row, isAlone}: {row: SearchRow; isAlone: boolean}) {
 
 const turnaround: Cell = ({turnaround_ms, late}) => (
   <>
-    <span>{turnaroundText(turnaround_ms)}</span>
+    <span>{turnaround_ms !== null && durationText(turnaround_ms)}</span>
     {late && <small className="bad">{tr('search_late')}</small>}
   </>
 );

@@ -6,7 +6,7 @@ import {useAlarm} from '../common/alarms';
 import {placeName, tr} from '../common/labels';
 import {call, type Link} from '../common/link';
 import {useDirectory, useLinkState} from '../common/queries';
-import {age} from '../common/time';
+import {durationText} from '../common/time';
 import type {HospitalTrying} from '../common/types';
 import {Button} from '../design/controls';
 import {AloneBanner, ConfirmationBanner, useModeNotices} from '../local/banner';
@@ -78,7 +78,7 @@ function HospitalsTrying() {
         const hospital = directory && directory.establishments.find((one) => one.name === row.establishment);
         return (
           <li>
-            {tr('hospital_trying', placeName(nameOf(row)), age(row.first_ms))}{' '}
+            {tr('hospital_trying', placeName(nameOf(row)), durationText(row.first_ms))}{' '}
             {hospital && <PhoneLink number={hospital.phone} />}
           </li>
         );
@@ -103,7 +103,7 @@ export function ServiceBanner({link, site}: {link: Link; site: string}) {
       {parts}
     </div>
   );
-  if (!state.up && silentMs >= openingMs) return banner(tr('link_lost', age(silentMs)), advice);
+  if (!state.up && silentMs >= openingMs) return banner(tr('link_lost', durationText(silentMs)), advice);
   if (state.lost) {
     return banner(
       tr('desk_lost', state.lost),
@@ -122,7 +122,7 @@ export function ServiceBanner({link, site}: {link: Link; site: string}) {
     return (
       <>
         {banner(
-          tr('cut_off', state.since ? age(link.now() - state.since) : '?'),
+          tr('cut_off', state.since ? durationText(link.now() - state.since) : '?'),
           ' ',
           link.role === 'reader' && tr('cut_off_reports'),
           advice || <HospitalsTrying />,

@@ -60,24 +60,27 @@ function Menu({isReader, onClose, onAccount}: MenuProps) {
     <Button key="leave" label={tr('log_out')} onClick={() => run(logOut)} />,
   ];
   return (
-    <Dialog title={tr('menu')} onClose={onClose} actions={actions}>
-      <h3>{tr('keys')}</h3>
-      <p>{tr('keys_how')}</p>
-      <table>
-        <tbody>
-          {all.map((one) => (
-            <tr key={one.key}>
-              <td>
-                <kbd>{one.key.toUpperCase()}</kbd>
-              </td>
-              <td>{one.label}</td>
-            </tr>
-          ))}
-        </tbody>
-      </table>
-      <label>
-        <input type="checkbox" checked={isSingle} onChange={change} /> {tr('keys_single')}
-      </label>
+    <Dialog title={tr('menu')} onClose={onClose} region="menu">
+      <div className="menu">{actions}</div>
+      <details>
+        <summary>{tr('keys')}</summary>
+        <p>{tr('keys_how')}</p>
+        <table>
+          <tbody>
+            {all.map((one) => (
+              <tr key={one.key}>
+                <td>
+                  <kbd>{one.key.toUpperCase()}</kbd>
+                </td>
+                <td>{one.label}</td>
+              </tr>
+            ))}
+          </tbody>
+        </table>
+        <label>
+          <input type="checkbox" checked={isSingle} onChange={change} /> {tr('keys_single')}
+        </label>
+      </details>
       <Trouble text={state.text} />
     </Dialog>
   );
@@ -112,9 +115,13 @@ function Navigation({roles, current}: Pick<TopBarProps, 'roles' | 'current'>) {
       {label}
     </a>
   );
+  // An administrator's screen is the observer's, without the patients.
+  const isRepeated = (role: string) => role === 'administrator' && roles.includes('observer');
   return (
     <nav className="navigation" aria-label={tr('shell_navigation')}>
-      {roles.map((role) => screens.get(role) && item(role, 'screen', tr('screen_' + role)))}
+      {roles.map(
+        (role) => screens.get(role) && !isRepeated(role) && item(role, 'screen', tr('screen_' + role)),
+      )}
       {sections.map(
         ({name, icon, roles: allowed}) =>
           icon && allowed.some((role) => roles.includes(role)) && item(name, icon, tr('section_' + name)),

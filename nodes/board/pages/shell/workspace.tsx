@@ -11,6 +11,7 @@ import type {Me} from '../common/types';
 import {VisibilityContext} from '../common/visibility';
 import {Button} from '../design/controls';
 import {Empty} from '../design/layout';
+import {UnsentNotices} from '../exam/unsent_notices';
 import {LocalRegulation} from '../local/borrowed_screens';
 import {UnreadNotices} from '../messages/unread_notices';
 import {screens, sections} from './sections';
@@ -129,6 +130,7 @@ export function Workspace({me, onAccountChanged}: {me: Me; onAccountChanged: () 
           </div>
         )}
         {link && <UnreadNotices key={role} link={link} />}
+        {link && <UnsentNotices link={link} />}
         {link && section && (
           <ErrorBoundary key={role + section.name}>
             <section.Page me={me} link={link} address={address} />

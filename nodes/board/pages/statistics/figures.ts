@@ -44,15 +44,6 @@ export function scopeName({scope}: StatisticsReply) {
   return scope.kind === 'federation' ? tr('statistics_all_hospitals') : placeName(scope.label);
 }
 
-/** "42 s", "12 min", "3 h 05". */
-export function durationText(seconds: number) {
-  const minutes = Math.round(seconds / 60);
-  if (seconds < 60) return `${seconds} s`;
-  return minutes < 60
-    ? `${minutes} min`
-    : `${Math.floor(minutes / 60)} h ${String(minutes % 60).padStart(2, '0')}`;
-}
-
 export function cellText(cell: Cell, decimals = 0) {
   if (typeof cell === 'number') return cell.toLocaleString(language(), {minimumFractionDigits: decimals});
   if (cell === null) return '–';

@@ -19,22 +19,14 @@ import type {StatisticsReply} from '../common/api_types';
 import {language, tr} from '../common/labels';
 import {useReply} from '../common/queries';
 import type {SectionProps} from '../common/screen';
+import {durationText} from '../common/time';
 import {Button} from '../design/controls';
 import {Icon} from '../design/icons';
 import {Empty, PageHeader, Panel, Refusal, Stat} from '../design/layout';
 import {Table} from '../design/table';
 import {token, useTheme} from '../design/theme';
 import {csvOf, type Cell} from './csv';
-import {
-  cellText,
-  countCell,
-  durationText,
-  exportOf,
-  figuresOf,
-  scopeName,
-  type Bars,
-  type Figure,
-} from './figures';
+import {cellText, countCell, exportOf, figuresOf, scopeName, type Bars, type Figure} from './figures';
 import {Filters} from './filters';
 import {dayText, localDay, periodOf, problemOf} from './period';
 import {ServiceReportPage} from './service_report';
@@ -114,8 +106,10 @@ function Totals({reply}: {reply: StatisticsReply}) {
       />
       <Stat
         label={tr('statistics_median')}
-        value={all.median_seconds === null ? '–' : durationText(all.median_seconds)}
-        detail={all.p90_seconds !== null && tr('statistics_nine_in_ten', durationText(all.p90_seconds))}
+        value={all.median_seconds === null ? '–' : durationText(all.median_seconds * 1000)}
+        detail={
+          all.p90_seconds !== null && tr('statistics_nine_in_ten', durationText(all.p90_seconds * 1000))
+        }
       />
       <Stat
         label={tr('statistics_within')}

@@ -205,12 +205,14 @@ TEST_F(Search, EachCriterionFindsOpenAndClosedExams) {
   close(order("1", "Le Gall", 1));
   const UtcTime between = night.room.state().utc();
   order("2", "LE GALL", 1);
-  const std::string third = exam_number(night.room.directory(), order("3", "Legrand", 2, edouard));
+  const std::string third =
+      exam_number(night.room.directory(), order("3", "Legrand-D'Arc", 2, edouard));
   const std::pair<Json, Texts> cases[] = {
       {Json::object(), {"3", "2", "1"}},
       {{{"name", "zoe GAL"}}, {"2", "1"}},
       {{{"name", "legall"}}, {"2", "1"}},
       {{{"name", "leg"}}, {"3", "2", "1"}},
+      {{{"name", "darc"}}, {"3"}},
       {{{"name", "ga"}}, {}},
       {{{"patient_number", " iP1 "}}, {"2", "1"}},
       {{{"patient_number", "Ip"}}, {}},

@@ -1,12 +1,19 @@
 import assert from 'node:assert/strict';
 import test from 'node:test';
 
+import {keyFingerprint} from 'pages/common/key_fingerprint';
 import {loadCatalogue, placeName, setPlaceNames, trCount, withStateLabels} from 'pages/common/labels';
 import {patientAge, patientName} from 'pages/common/patient';
-import {age} from 'pages/common/time';
+import {durationText} from 'pages/common/time';
 
 test('a duration has the precision that its size needs', () => {
-  assert.deepEqual([-5, 48e3, 720e3, 11100e3].map(age), ['0:00', '0:48', '12 min', '3 h 05']);
+  assert.deepEqual([-5, 48e3, 720e3, 7200e3, 11100e3].map(durationText), [
+    '0 s',
+    '48 s',
+    '12 min',
+    '2 h',
+    '3 h 5 min',
+  ]);
 });
 
 test('a name shows the birth name only if it differs', () => {
@@ -32,4 +39,8 @@ test('French counts of one take the singular', () => {
 test('a refusal names a state in French, and leaves other capitals alone', () => {
   loadCatalogue({state: {DELIVERED: {fr: 'remis', en: 'delivered'}}});
   assert.equal(withStateLabels('MARTIN : l’examen est DELIVERED'), 'MARTIN : l’examen est remis');
+});
+
+test('a key’s fingerprint is its first eight bytes', () => {
+  assert.equal(keyFingerprint('HelloWorld'), '864F D26F B559 F75B');
 });

@@ -1,24 +1,31 @@
 import assert from 'node:assert/strict';
 import test from 'node:test';
 
-import {noticesMax, withNotice} from 'pages/common/notice_list';
+import {NoticeList} from 'pages/common/notice_list';
 
-const notice = (key, tone = 'info') => ({key, tone, text: key, at: 0});
+const notice = (key, tone = 'info') => ({key, tone, text: key});
+const keysOf = (list) =>
+  list
+    .unread()
+    .map((one) => one.key)
+    .join('');
 
-test('a notice replaces the one with its key', () => {
-  const all = [notice('a'), notice('b'), notice('a')].reduce(withNotice, []);
-  assert.deepEqual(
-    all.map((one) => one.key),
-    ['a', 'b'],
-  );
+test('a cause is shown once, and warnings come first', () => {
+  const list = new NoticeList();
+  list.set(1, [notice('w', 'warn'), notice('a')]);
+  list.set(2, [notice('a'), notice('b')]);
+  assert.equal(keysOf(list), 'wba');
+  list.set(1, []);
+  assert.equal(keysOf(list), 'ba');
 });
 
-test('routine notices never displace a warning', () => {
-  const routine = Array.from({length: 2 * noticesMax}, (_, i) => notice(String(i)));
-  const all = [notice('warning', 'warn'), ...routine].reduce(withNotice, []);
-  assert.equal(all.length, noticesMax);
-  assert.deepEqual(
-    all.slice(0, 2).map((one) => one.key),
-    ['warning', String(2 * noticesMax - 1)],
-  );
+test('a dismissed notice returns only if its cause ends and returns', () => {
+  const list = new NoticeList();
+  list.set(1, [notice('a')]);
+  list.dismiss('a');
+  list.set(1, [notice('a'), notice('b')]);
+  assert.equal(keysOf(list), 'b');
+  list.set(1, []);
+  list.set(1, [notice('a')]);
+  assert.equal(keysOf(list), 'a');
 });

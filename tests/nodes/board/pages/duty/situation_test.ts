@@ -4,6 +4,7 @@ import test from 'node:test';
 import {addTexts} from 'pages/common/labels';
 import type {Event} from 'pages/common/types';
 import {textOf} from 'pages/duty/event_text';
+import {decisionsOf} from 'pages/duty/pending_decisions';
 import {candidatesFor, shortlist} from 'pages/duty/readers';
 import {localTime, utcHours} from 'pages/duty/shifts';
 import {mayTakeDuty, standingOf, vitalsOf} from 'pages/duty/situation';
@@ -14,6 +15,14 @@ test('an urgency is judged by its longest wait', () => {
   const verdict = (minutes: number) => standingOf(night([row('A', {ready_at: ago(minutes)})]), 'p2').verdict;
   assert.deepEqual([26, 28, 45].map(verdict), ['ok', 'tight', 'late']);
   assert.equal(standingOf(night([row('A', {urgency: 'p0'})]), 'p0').verdict, 'tight');
+});
+
+test('a request that waits for a regulator is never on target, and becomes a decision', () => {
+  const after = (minutes: number) => {
+    const situation = night([row('A', {state: 'REQUESTED', received_at: ago(minutes)})]);
+    return [standingOf(situation, 'p2').verdict, ...decisionsOf(situation).map((one) => one.id)];
+  };
+  assert.deepEqual([1, 8].map(after), [['requested'], ['regulation', 'regulationA']]);
 });
 
 test('a cut list or a lost connection is never reported as on target', () => {

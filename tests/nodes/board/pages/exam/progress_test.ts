@@ -9,7 +9,7 @@ const after = (minutes: number) => Date.parse(at) + minutes * 60e3;
 test('a deadline warns in its last minutes, and then counts the delay', () => {
   assert.deepEqual(
     [-20, -4.5, 12].map((minutes) => Object.values(countdown(at, after(minutes))).join(' ')),
-    ['À rendre dans 20 min neutral', 'À rendre dans 4 min 30 warn', 'En retard de 12 min bad'],
+    ['À signer dans 20 min neutral', 'À signer dans 4 min warn', 'En retard de 12 min bad'],
   );
 });
 

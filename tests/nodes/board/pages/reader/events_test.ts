@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 import test from 'node:test';
 
 import type {Event} from 'pages/common/types';
-import {assignmentAfter, noticeOf, soundOf} from 'pages/reader/events';
+import {announcementOf, assignmentAfter, soundOf} from 'pages/reader/events';
 
 const event = (kind: string, exam: string, alert = 'notice') => ({kind, exam, alert, at: ''}) as Event;
 const held = assignmentAfter(null, event('ReadAccepted', 'A'));
@@ -14,9 +14,8 @@ test('only an event of the held exam ends the assignment', () => {
   assert.equal(assignmentAfter(held, event('ReadTakenOver', 'A')), null);
 });
 
-test('news of another exam makes a notice, and no sound while an exam is open', () => {
-  const changed = event('ProcedureChanged', 'B', 'chime');
-  assert.equal(noticeOf(held, changed)?.tone, 'warn');
+test('news of another exam makes no sound while an exam is open', () => {
+  const changed = event('ReadTwice', 'B', 'chime');
   assert.deepEqual(
     ['A', 'B', ''].map((open) => soundOf(changed, open)),
     ['', 'once', 'once'],
@@ -24,7 +23,10 @@ test('news of another exam makes a notice, and no sound while an exam is open', 
   assert.equal(soundOf(event('UrgencySet', 'A', 'alarm'), 'A'), 'p0');
 });
 
-test('late images make a notice only for an exam that is no longer on the screen', () => {
-  assert.equal(noticeOf(held, event('ImagesAdded', 'A')), null);
-  assert.match(noticeOf(held, event('ImagesAdded', 'B'))?.text ?? '', /^B : les images ont changé/);
+test('what the workplace shows is not announced again', () => {
+  for (const kind of ['ImagesAdded', 'ProcedureChanged', 'RequestAmended', 'ReadTakenOver']) {
+    assert.equal(announcementOf(held, event(kind, 'A')), '');
+  }
+  const offer = assignmentAfter(null, event('ReadOffered', 'A'));
+  assert.notEqual(announcementOf(offer, event('OfferWithdrawn', 'A')), '');
 });

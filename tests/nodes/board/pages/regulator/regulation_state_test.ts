@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import test from 'node:test';
 
 import 'pages/regulator/labels';
-import {noticeKey, noticeOf} from 'pages/regulator/notices';
+import {noticesOf} from 'pages/regulator/notices';
 import {RegulationState} from 'pages/regulator/regulation_state';
 import {inState, isOverdue} from 'pages/regulator/requests';
 import {arrangeTasks} from 'pages/regulator/task_list';
@@ -75,12 +75,16 @@ test('a message on a claimed request does not change who holds it', () => {
   assert.deepEqual([state.current.by, state.lost], ['me', '']);
 });
 
-test('closing a task names the notice of its opening, and makes none', () => {
-  const event = {exam: 'A', text: 'identity', alert: 'notice'};
-  const closed = {...event, kind: 'TaskClosed'};
-  assert.equal(noticeOf({...event, kind: 'TaskOpened'}).key, noticeKey(closed));
-  assert.equal(noticeOf(closed), null);
-  assert.equal(noticeOf({exam: 'A', kind: 'RequestAmended'}), null);
+test('only a task that has no card of its own is a notice', () => {
+  const tasks = [
+    {task: 'identity', alert: 'notice', due_at: ''},
+    {task: 'review_change', alert: 'ring', due_at: ''},
+  ];
+  const notices = noticesOf([{exam: 'A', urgency: 'p1', flags: [], tasks}], () => {});
+  assert.deepEqual(
+    notices.map((one) => one.key),
+    ['task_identity A'],
+  );
 });
 
 test('a task on a study rings, but is listed with the studies', () => {

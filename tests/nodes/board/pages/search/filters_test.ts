@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import test from 'node:test';
 
 import {parseAddress} from 'pages/common/address';
-import {birthText, errorText, pagingOf, turnaroundText} from 'pages/search/cells';
+import {birthText, errorText, pagingOf} from 'pages/search/cells';
 import {
   countFilters,
   criteriaOf,
@@ -53,7 +53,6 @@ test('cells show partial birth dates and turnarounds', () => {
     '1959',
     'vers 60',
   ]);
-  assert.deepEqual([null, 59000, 1080000, 7500000].map(turnaroundText), ['', '< 1 min', '18 min', '2 h 05']);
 });
 
 test('a refused criterion is explained in French', () => {

@@ -3,7 +3,7 @@ import test from 'node:test';
 
 import type {StatisticsReply} from 'pages/common/api_types';
 import {csvOf} from 'pages/statistics/csv';
-import {durationText, exportOf, figuresOf} from 'pages/statistics/figures';
+import {exportOf, figuresOf} from 'pages/statistics/figures';
 import {monthsUpTo, monthText, periodOf, problemOf} from 'pages/statistics/period';
 
 test('a French file has a byte order mark, semicolons and decimal commas', () => {
@@ -50,10 +50,6 @@ test('a period has real days, in order, and lasts at most a year', () => {
   assert.equal(problem('2026-03-02', '2026-03-01'), 'order');
   for (const day of ['', '2026-02-30', '0002-03-01', 'hier'])
     assert.equal(problem(day, '2026-03-01'), 'date');
-});
-
-test('a duration has the precision that its size needs', () => {
-  assert.deepEqual([42, 750, 3590, 11100].map(durationText), ['42 s', '13 min', '1 h 00', '3 h 05']);
 });
 
 test('a masked count is exported as such, and has no bar', () => {
