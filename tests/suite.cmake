@@ -15,6 +15,7 @@ vigie_test(actors/core/room SLOW "RandomNights.*:Rules.EachOfThem*:Cells.*" DEPS
 vigie_test(actors/core/kpi WORDS_OF actors/core/room DEPS actors/core/kpi actors/core/room)
 vigie_test(actors/core/views WORDS_OF actors/core/room DEPS actors/core/views actors/core/room
            actors/core/search actors/host messages/hl7)
+vigie_test(messages/clinical DEPS messages/clinical)
 vigie_test(messages/hl7 SIM "Fuzz.FiftyThousand*" SLOW "Spelling.NoCharacter*" DEPS messages/hl7)
 vigie_test(actors/core/subscription DEPS actors/reader actors/regulator actors/queue)
 vigie_test(actors/core/delivery DEPS actors/core/delivery)

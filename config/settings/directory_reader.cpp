@@ -445,6 +445,9 @@ class DirectoryReader {
     r.boolean("vital", protocol.vital);
     r.duration("quiet", protocol.quiet, 0_ms, 1_h);
     r.boolean("collegial", protocol.collegial);
+    if (bool injects = false; r.boolean("injection", injects)) {
+      protocol.injection = injects ? Injection::yes : Injection::no;
+    }
     once_.add(r, "code", protocol.code);
   }
 

@@ -197,6 +197,9 @@ void write_protocols(TomlWriter& out, const Directory& d) {
     if (protocol.vital) out.boolean("vital", true);
     if (protocol.quiet > 0_ms) out.text("quiet", duration_text(protocol.quiet));
     if (protocol.collegial) out.boolean("collegial", true);
+    if (protocol.injection != Injection::unknown) {
+      out.boolean("injection", protocol.injection == Injection::yes);
+    }
   }
 }
 

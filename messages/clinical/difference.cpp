@@ -164,8 +164,11 @@ Assessment assess(const std::vector<Change>& changes) {
 }
 
 std::optional<Difference> added_by(const Hazard& hazard, const std::vector<Hazard>& known) {
+  const int percent = hazard.renal_percent > 0 ? worst_renal_percent(known) : 0;
   if (hazard.grade < Grade::possible) {
-    const bool is_new = hazard.grade == Grade::unclear && !is_repeated(hazard, known);
+    const bool has_doubled = percent > 0 && hazard.renal_percent >= 2 * percent;
+    const bool is_new =
+        has_doubled || (hazard.grade == Grade::unclear && !is_repeated(hazard, known));
     return is_new ? std::optional(Difference::unclear_hazard) : std::nullopt;
   }
   Grade grade = known_grade(known, hazard.kind);
@@ -179,8 +182,8 @@ std::optional<Difference> added_by(const Hazard& hazard, const std::vector<Hazar
   if (grade < Grade::possible) return Difference::new_hazard;
   // In a list of allergens, the severity may belong to any of them.
   bool is_worse = hazard.grade > (grade >= Grade::present ? highest : grade);
-  if (const int percent = worst_renal_percent(known); percent > 0) {
-    is_worse = is_worse || hazard.renal_percent * 4 >= percent * 5;
+  if (percent >= 100) {
+    is_worse = (is_worse && grade < Grade::present) || hazard.renal_percent * 4 >= percent * 5;
   }
   return is_worse ? std::optional(Difference::worse_hazard) : std::nullopt;
 }

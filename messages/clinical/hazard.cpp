@@ -1,110 +1,24 @@
 // A text is read in three steps: its phrases become terms (vocabulary.cpp), each term gets a stance
 // (negation.cpp), and the most alarming term decides. A field that is meant for a hazard must be
-// understood entirely to be harmless. In any other text, only the words around a hazard's name
-// count.
+// understood entirely to be harmless.
 #include "messages/clinical/hazard.hpp"
 
 #include <algorithm>
 #include <utility>
 
-#include "messages/clinical/measurements.hpp"
+#include "messages/clinical/grading.hpp"
 #include "messages/clinical/negation.hpp"
 #include "messages/clinical/vocabulary.hpp"
+#include "messages/support/text.hpp"
 
 namespace vigie::clinical {
 namespace {
-
-bool has_sense(Terms terms, auto... senses) {
-  return std::ranges::any_of(terms, [&](const Term& term) { return term.is(senses...); });
-}
 
 bool is_punctuation(const Term& term) {
   return term.is(Sense::filler, Sense::pause, Sense::stop, Sense::colon);
 }
 
 bool is_naming(const Term& term) { return term.is(Sense::hazard, Sense::topic, Sense::measure); }
-
-/// The terms of a text, with their stances. A contrast agent beside a reaction ("choc à l'iode")
-/// names an allergy.
-std::vector<Term> analysed(std::string_view text) {
-  std::vector<Term> terms = terms_of(text);
-  const auto is_agent = [](const Term& one) {
-    return one.name == "iodine" || one.name == "gadolinium";
-  };
-  const auto is_effect = [](const Term& one) {
-    return one.is(Sense::reaction, Sense::topic) && one.kind == HazardKind::allergy;
-  };
-  Term* last = nullptr;
-  for (Term& term : terms) {
-    if (term.is(Sense::filler, Sense::detail, Sense::colon, Sense::severe)) continue;
-    if (last && is_effect(*last) && is_agent(term)) last->sense = Sense::hazard;
-    if (last && is_agent(*last) && is_effect(term)) term.sense = Sense::hazard;
-    last = &term;
-  }
-  mark_stances(terms);
-  return terms;
-}
-
-void raise_to(Hazard& hazard, Grade grade) { hazard.grade = std::max(hazard.grade, grade); }
-
-/// Singular and plural are one subject.
-void add_word(Hazard& hazard, const std::string& word) {
-  hazard.subjects.insert(word.substr(0, word.size() - (word.ends_with('S') ? 1 : 0)));
-}
-
-/// Adds what the terms of the hazard's kind affirm or doubt.
-void add_named(Terms terms, Hazard& hazard) {
-  for (const Term& term : terms) {
-    if (!term.is_about(hazard.kind) || term.is(Sense::measure, Sense::denial) ||
-        term.stance == Stance::denied)
-      continue;
-    raise_to(hazard, Grade::unanswered);
-    if (term.stance == Stance::unanswered) continue;
-    raise_to(hazard, term.stance == Stance::affirmed ? Grade::present : Grade::possible);
-    if (term.name == own_word) {
-      add_word(hazard, term.word);
-    } else if (!term.name.empty()) {
-      hazard.subjects.emplace(term.name);
-    }
-  }
-}
-
-void add_severity(Terms terms, Hazard& hazard) {
-  const bool is_severe = std::ranges::any_of(terms, [&](const Term& term) {
-    return term.is_severe && term.stance == Stance::affirmed &&
-           (!term.has_kind() || term.kind == hazard.kind);
-  });
-  if (is_severe && hazard.grade == Grade::present) hazard.grade = Grade::severe;
-}
-
-/// Any unknown word may be a second allergen. Beside another present hazard, it is taken for a
-/// detail ("pacemaker Medtronic") unless "et" or "sauf" introduces it.
-void add_unknown_words(Terms terms, Hazard& hazard) {
-  constexpr std::size_t code_digits_min = 5;
-  const bool is_open = hazard.kind == HazardKind::allergy ||
-                       hazard.kind == HazardKind::precaution || hazard.grade < Grade::present ||
-                       (hazard.kind == HazardKind::implant && hazard.subjects.empty());
-  bool is_added = false;
-  for (const Term& term : terms) {
-    const bool is_foreign = term.is(Sense::subject, Sense::topic) && term.kind != hazard.kind &&
-                            term.stance != Stance::denied;
-    const bool is_unknown = (term.is(Sense::other) && term.word.size() > 1) || is_foreign ||
-                            (term.is(Sense::number) && term.word.size() >= code_digits_min &&
-                             hazard.renal_percent == 0);
-    if (is_unknown && (is_open || is_added)) add_word(hazard, term.word);
-    if (!term.is(Sense::filler)) is_added = term.is(Sense::also, Sense::except);
-  }
-}
-
-bool add_result(std::string_view measure, Terms terms, Patient patient, Hazard& hazard) {
-  const auto result = worst_result(hazard.kind, measure, terms, patient);
-  if (!result) return false;
-  raise_to(hazard, result->grade);
-  hazard.renal_percent = std::max(hazard.renal_percent, result->renal_percent);
-  return true;
-}
-
-// Fields that are meant for a hazard.
 
 /// The least that a field means if it holds this term.
 Grade grade_of_term(const Term& term, HazardKind kind, bool has_result) {
@@ -139,14 +53,10 @@ bool has_denial(Terms terms, HazardKind kind) {
          });
 }
 
-/// "Pas de risque de grossesse" and "pas de contre-indication à l'IRM" leave no doubt.
+/// "Pas de risque de grossesse" leaves no doubt.
 bool is_inside_denial(Terms terms, std::size_t at) {
-  if (terms[at].is(Sense::doubt))
-    return at > 1 && terms[at - 2].is(Sense::without) && at + 1 < terms.size();
-  if (!terms[at].is(Sense::detail)) return false;
-  while (at > 0 && terms[--at].is(Sense::filler)) {
-  }
-  return terms[at].name == "contraindication" && terms[at].stance == Stance::denied;
+  return terms[at].is(Sense::doubt) && at > 1 && terms[at - 2].is(Sense::without) &&
+         at + 1 < terms.size();
 }
 
 Hazard read_statement(HazardKind kind, std::string_view measure, Terms terms, Patient patient) {
@@ -217,27 +127,56 @@ Sense sole_sense(Terms answer) {
 void add_label(Terms label, Hazard& hazard) {
   Hazard named = hazard;
   add_named(label, named);
-  hazard.subjects = std::move(named.subjects);
+  // "Allergie (iode, latex) : latex" chooses among what the label names.
+  const bool is_choice = !hazard.subjects.empty() && has_sense(label, Sense::pause, Sense::either);
+  if (!is_choice) hazard.subjects = std::move(named.subjects);
   add_severity(label, hazard);
   add_unknown_words(label, hazard);
 }
 
-Hazard read_answer(HazardKind kind, Terms label, std::vector<Term> answer, Patient patient) {
-  const std::string_view measure = measure_asked(kind, label, answer);
+/// "Pénicilline : pas d'allergie à l'iode", but not "iode : non, latex : non".
+bool denies_another(Terms label, Terms answer) {
+  const auto asked =
+      std::ranges::find_if(label, [](const Term& term) { return !term.name.empty(); });
+  if (asked == label.end() || answer[0].is(Sense::no)) return false;
+  return std::ranges::any_of(answer, [&](const Term& term) {
+    return !term.name.empty() && std::ranges::count(label, term.name, &Term::name) == 0;
+  });
+}
+
+/// Gives a bare number the unit of its label or, where nothing is measured, reads 0 and 1 as no and
+/// yes.
+void complete_answer(std::string_view measure, Terms label, std::vector<Term>& answer) {
   if (measure.empty() && answer.size() == 1 && answer[0].is(Sense::number, Sense::also)) {
     if (answer[0].word == "0") answer[0].sense = Sense::no;
     if (answer[0].word == "1" || answer[0].word == "+") answer[0].sense = Sense::yes;
   }
+  const auto unit = std::ranges::find(label, Sense::unit, &Term::sense);
+  const auto number = std::ranges::find(answer, Sense::number, &Term::sense);
+  if (unit == label.end() || number == answer.end()) return;
+  if (number + 1 == answer.end() || !number[1].is(Sense::unit)) answer.insert(number + 1, *unit);
+}
+
+Hazard read_answer(HazardKind kind, Terms label, std::vector<Term> answer, Patient patient) {
+  const std::string_view measure = measure_asked(kind, label, answer);
+  complete_answer(measure, label, answer);
   const Sense sole = sole_sense(answer);
-  if (sole == Sense::yes && (is_reversed(label) || !measure.empty()))
+  const bool is_positive_test =
+      measure == "hcg" && sole == Sense::yes && answer[0].word.starts_with("POS");
+  if (sole == Sense::yes && !is_positive_test && (is_reversed(label) || !measure.empty()))
     return read_confirmed(kind, label, patient);
   Hazard out = read_statement(kind, measure, answer, patient);
+  // "412 µmol/L, avant : 80" has a result before its colon; "créatinine > 150 : non" has none.
+  if (has_sense(answer, Sense::number, Sense::other) && has_sense(label, Sense::number) &&
+      !has_sense(label, Sense::above, Sense::below)) {
+    add_result(measure, label, patient, out);
+  }
   if (sole == Sense::no && !measure.empty() && !label.empty()) {
     const bool denies_normal = read_confirmed(kind, label, patient).grade == Grade::absent;
     raise_to(out, denies_normal ? Grade::possible : Grade::unclear);
   } else if (out.grade == Grade::absent && measure.empty() && !has_sense(answer, Sense::measure)) {
     if (has_sense(label, Sense::other)) out.grade = Grade::unclear;
-    if (is_reversed(label)) out.grade = Grade::possible;
+    if (is_reversed(label) || denies_another(label, answer)) out.grade = Grade::possible;
   }
   if (out.grade < Grade::possible) return out;
   // "Contraste : non, mais latex" says nothing against contrast.
@@ -250,15 +189,33 @@ Hazard read_answer(HazardKind kind, Terms label, std::vector<Term> answer, Patie
 /// non)" it ends only the last part, and there is no label.
 const Term* label_end(HazardKind kind, Terms terms) {
   int depth = 0;
+  bool says_something = false, is_measure = false;
   for (const Term& term : terms) {
     if (term.is(Sense::colon)) return depth == 0 ? &term : nullptr;
     depth += term.word == "(" ? 1 : term.word == ")" ? -1 : 0;
-    const bool separates = term.is(Sense::stop, Sense::yes) || term.word == "-" ||
+    const bool separates = term.is(Sense::stop) || term.word == "-" ||
                            (term.word == "," && kind != HazardKind::implant);
-    const bool is_result = term.is(Sense::number) && &term == terms.data();
-    if ((depth == 0 && separates) || is_result) break;
+    if (term.word == ";" || (depth == 0 && separates && says_something)) break;
+    is_measure |= term.is(Sense::measure);
+    says_something |= term.is(Sense::yes, Sense::number, Sense::reaction) || term.is_severe ||
+                      (term.is(Sense::hazard) && term.kind != HazardKind::allergy) ||
+                      (!is_measure && (term.is(Sense::other) || !term.name.empty()));
   }
   return nullptr;
+}
+
+Hazard read_line(HazardKind kind, std::string_view text, Patient patient) {
+  const std::vector<Term> terms = analysed(text);
+  const Term* colon = label_end(kind, terms);
+  if (colon == nullptr) return read_answer(kind, {}, terms, patient);
+  return read_answer(kind, analysed(text.substr(0, colon->begin)),
+                     analysed(text.substr(colon->end)), patient);
+}
+
+void add_reading(const Hazard& said, Hazard& hazard) {
+  raise_to(hazard, said.grade);
+  hazard.subjects.insert(said.subjects.begin(), said.subjects.end());
+  hazard.renal_percent = std::max(hazard.renal_percent, said.renal_percent);
 }
 
 /// A note can only make a hazard more alarming. One that is not understood leaves a measured
@@ -267,69 +224,15 @@ void add_note(const std::string& note, Patient patient, Hazard& hazard) {
   const std::vector<Term> terms = analysed(note);
   if (hazard.renal_percent > 0) {
     add_named(terms, hazard);
+    // Bounds are those of a reference range.
+    if (has_sense(terms, Sense::unit) && !has_sense(terms, Sense::above, Sense::below))
+      add_result("creatinine", terms, patient, hazard);
   } else if (const Hazard said = read_statement(hazard.kind, {}, terms, patient);
              said.grade > Grade::unanswered) {
-    raise_to(hazard, said.grade);
-    hazard.subjects.insert(said.subjects.begin(), said.subjects.end());
+    add_reading(said, hazard);
     add_unknown_words(terms, hazard);
   }
   add_severity(terms, hazard);
-}
-
-// Free text.
-
-/// The end of the terms that say more of the hazard named at `at`. Of unknown words it takes only
-/// one that stands where an allergen is expected: "allergie au Zyrtec", "pas d'allergie sauf
-/// Zyrtec".
-std::size_t mention_end(Terms terms, std::size_t at) {
-  const Term& head = terms[at];
-  const bool is_allergy = head.kind == HazardKind::allergy;
-  bool is_denied = head.stance >= Stance::unanswered || head.is(Sense::denial);
-  bool expects_allergen = is_allergy && !is_denied, expects_value = head.is(Sense::measure);
-  std::size_t end = at + 1;
-  for (std::size_t i = end; i < terms.size() && !terms[i].is(Sense::stop); ++i) {
-    const Term& term = terms[i];
-    if (term.is(Sense::other) ? !expects_allergen : term.has_kind() && term.kind != head.kind)
-      break;
-    if (term.is(Sense::number) && !std::exchange(expects_value, false)) break;
-    if (term.is(Sense::except) && term.word != "MAIS" && term.word != "BUT") is_denied = false;
-    // "Pas d'allergie, choc septique", "hCG, positif au Covid".
-    if (term.word == "," && (is_denied || expects_value) &&
-        !(i + 1 < terms.size() && terms[i + 1].is(Sense::except)))
-      break;
-    if (term.is(Sense::measure)) expects_value = true;
-    if (term.is(Sense::filler, Sense::colon)) continue;
-    expects_allergen = is_allergy && !is_denied && term.is(Sense::except, Sense::also);
-    if (!term.is(Sense::pause, Sense::also, Sense::either, Sense::without, Sense::except,
-                 Sense::detail))
-      end = i + 1;
-  }
-  return end;
-}
-
-Hazard read_mention(HazardKind kind, Terms terms, Patient patient) {
-  Hazard out;
-  out.kind = kind;
-  out.grade = Grade::absent;
-  out.is_mention = true;
-  add_result({}, terms, patient, out);
-  add_named(terms, out);
-  if (has_sense(terms, Sense::other)) raise_to(out, Grade::possible);
-  add_severity(terms, out);
-  add_unknown_words(terms, out);
-  return out;
-}
-
-/// The whole clauses in which the terms from `first` to `end` stand.
-std::string clauses_of(std::string_view text, Terms terms, std::size_t first, std::size_t end) {
-  constexpr std::size_t further_max = 12;
-  const auto is_edge = [](const Term& term) { return term.is(Sense::stop) || term.word == ","; };
-  for (std::size_t n = 0; n < further_max && first > 0 && !is_edge(terms[first - 1]) &&
-                          !terms[first - 1].is(Sense::ask);
-       ++n)
-    --first;
-  for (std::size_t n = 0; n < further_max && end < terms.size() && !is_edge(terms[end]); ++n) ++end;
-  return std::string(text.substr(terms[first].begin, terms[end - 1].end - terms[first].begin));
 }
 
 }  // namespace
@@ -357,35 +260,16 @@ std::optional<HazardKind> kind_named(std::string_view label) {
 
 Hazard read_hazard(HazardKind kind, std::string_view text, std::vector<std::string> notes,
                    Patient patient) {
-  const std::vector<Term> terms = analysed(text);
-  const Term* colon = label_end(kind, terms);
-  Hazard out = colon ? read_answer(kind, analysed(text.substr(0, colon->begin)),
-                                   analysed(text.substr(colon->end)), patient)
-                     : read_answer(kind, {}, terms, patient);
+  Hazard out = read_line(kind, text, patient);
+  // A label or a denial at the start must not cover a later line.
+  const std::vector<std::string> lines = support::split(text, ";\n");
+  for (std::size_t i = 1; i < lines.size(); ++i) {
+    const Hazard line = read_line(kind, lines[i], patient);
+    if (line.grade >= Grade::present) add_reading(line, out);
+  }
   for (const std::string& note : notes) add_note(note, patient, out);
   out.text = text;
   out.notes = std::move(notes);
-  return out;
-}
-
-std::vector<Hazard> hazards_mentioned(std::string_view text, Patient patient) {
-  const std::vector<Term> terms = analysed(text);
-  std::vector<Hazard> out;
-  for (std::size_t at = 0, end = 0; at < terms.size(); at = std::max(at + 1, end)) {
-    const HazardKind kind = terms[at].kind;
-    if (!terms[at].is(Sense::hazard, Sense::measure) &&
-        !(terms[at].is(Sense::denial) && kind == HazardKind::allergy))
-      continue;
-    std::size_t first = at;  // "severe iodine allergy"
-    while (first > end && (terms[first - 1].is_about(kind) ||
-                           terms[first - 1].is(Sense::severe, Sense::colon, Sense::filler)))
-      --first;
-    end = mention_end(terms, at);
-    Hazard hazard = read_mention(kind, Terms(terms).subspan(first, end - first), patient);
-    if (hazard.grade < Grade::possible) continue;
-    hazard.text = clauses_of(text, terms, first, end);
-    out.push_back(std::move(hazard));
-  }
   return out;
 }
 

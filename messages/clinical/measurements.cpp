@@ -92,8 +92,11 @@ Grade graded_hcg(const Quantity& said) {
   return said.value >= positive_min ? Grade::present : Grade::possible;
 }
 
-Measured graded_number(std::string_view measure, const Quantity& said, Patient patient) {
-  if (measure == "hcg") return {graded_hcg(said)};
+std::optional<Measured> graded_number(std::string_view measure, const Quantity& said,
+                                      Patient patient) {
+  if (measure == "hcg") return Measured{graded_hcg(said)};
+  const bool is_year = said.unit.empty() && said.value >= 2000 * whole && said.value < 2100 * whole;
+  if (is_year) return std::nullopt;
   const bool is_filtration = said.unit.empty() ? measure == "filtration" : said.unit == "mL/min";
   return is_filtration ? graded_filtration(said) : graded_creatinine(said, patient);
 }

@@ -44,10 +44,16 @@ Stance stance_from_left(Terms terms, std::size_t at) {
   bool is_listed = false, has_hazard = term.is(Sense::hazard);
   for (std::size_t i = at - 1; at - i <= reach_max; --i) {
     const Term& one = term_at(terms, i);
+    // "Non" qualifies one word: "douleur non calmée ou allergie".
+    if (one.word == "NON" && is_listed) break;
     if (one.is(Sense::no, Sense::without)) return negated_by(terms, i, term);
+    if (one.word == "/" && term.is(Sense::subject) && term_at(terms, i - 1).is(Sense::subject))
+      continue;
     if (one.is(Sense::doubt)) stance = Stance::doubted;
     is_listed = is_listed || one.is(Sense::either);
-    const bool is_same_phrase = one.is_about(term.kind) && !(has_hazard && one.is(Sense::hazard));
+    const bool is_same_phrase =
+        (term.is(Sense::severe) ? one.has_kind() : one.is_about(term.kind)) &&
+        !(has_hazard && one.is(Sense::hazard));
     const bool is_list_item = is_listed && (one.has_kind() || one.is(Sense::other, Sense::detail));
     if (!is_same_phrase && !is_list_item && !one.is(Sense::filler, Sense::doubt, Sense::either))
       break;
@@ -105,7 +111,9 @@ void mark_stances(std::vector<Term>& terms) {
       continue;
     const Stance left = stance_from_left(terms, at), right = stance_from_right(terms, at);
     // "Pas d'allergie ?", "absence de grossesse : non".
-    const bool is_denial_questioned = left == Stance::denied && right != Stance::affirmed;
+    const bool is_denial_questioned =
+        left == Stance::denied &&
+        (right != Stance::affirmed || term_at(terms, at + 1).word == "OUI");
     term.stance = is_denial_questioned ? Stance::doubted : std::max(left, right);
   }
 }

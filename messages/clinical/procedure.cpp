@@ -38,7 +38,8 @@ constexpr AnatomyRow anatomy_rows[] = {
      "CRAN* CEREBR* CERVEAU ENCEPHAL* INTRACRAN* WILLIS HYPOPHYS* BRAIN SKULL SINUS_VEINEUX",
      "AA AB AC EA"},
     {body::head, "TETE HEAD", "LA"},
-    {body::head | body::neck, "TETE_ET_COU HEAD_AND_NECK ORL CERVICO_FACIAL*"},
+    {body::head | body::neck,
+     "TETE_ET_COU TETE_ET_/_OU_COU HEAD_AND_/_OR_NECK HEAD_AND_NECK ORL CERVICO_FACIAL*"},
     {body::brain | body::neck,
      "AVC STROKE CERVICOCEPHAL* CERVICO_CEPHAL* CERVICOENCEPHAL* CERVICO_ENCEPHAL*", "EB"},
     {body::face, "FACIAL* LA_FACE SINUS* ORBIT* MANDIBUL* MAXILL* DENTAIRE NEZ", "LB"},
@@ -117,14 +118,15 @@ constexpr ContrastRow contrast_rows[] = {
     {Contrast::optional,
      "+_/_- +_- AVEC_OU_SANS SANS_OU_AVEC WITH_OR_WITHOUT SI_BESOIN SI_NECESSAIRE"},
     {Contrast::denied,
-     "IV_- C_- SPC SIV UNENHANCED NONCONTRAST A_BLANC CONTRASTE_SPONTANE TOF INJECTION_:_NON"},
+     "IV_- C_- SPC SIV UNENHANCED NONCONTRAST A_BLANC CONTRASTE_SPONTANE INJECTION_:_NON"},
     {Contrast::stated,
      "IV_+ C_+ APC AIV SANS_ET_AVEC AVEC_ET_SANS SANS_PUIS_AVEC SANS_/_AVEC AVEC_/_SANS SANS_AVEC "
      "WITH_AND_WITHOUT W_AND_WO W_WO W_/_WO TEMPS_PORTAL TEMPS_ARTERIEL"},
     {Contrast::without, "SANS SS NON PAS NO WITHOUT WO W_/_O"},
-    {Contrast::with, "AVEC AV PUIS APRES ET + , WITH W THEN AND"},
+    {Contrast::with,
+     "AVEC AV PUIS APRES ET + , WITH W THEN AND SANS_PREP* SANS_OPACIF* SANS_BALISAGE SANS_DELAI"},
     {Contrast::agent, "INJ INJECT* IV I_._V CONTRAST* PDC PCI IODE GADO* ENHANCED"},
-    {Contrast::implied, "ANGIO* CTA CTPA COROSCAN* ARTHROSCAN* ARTERIOGRA* PERFUSION"}};
+    {Contrast::implied, "ANGIO* CTA CTPA COROSCAN* ARTHROSCAN* ARTERIOGRA* PERFUSION PORTAL*"}};
 
 /// The rows whose phrases the text has, in its order.
 template <const auto& rows>
@@ -212,8 +214,11 @@ Injection injection_among(std::span<const Token> tokens) {
   // Catalogues cut their labels short: "TDM CRANE SANS".
   const std::string last = tokens.empty() ? "" : tokens.back().text;
   if (is_stated || last == "AVEC") return Injection::yes;
-  if (is_denied || last == "SANS" || last == "SS" || last == "WO") return Injection::no;
-  return is_implied ? Injection::yes : Injection::unknown;
+  if (!is_denied && last != "SANS" && last != "SS" && last != "WO")
+    return is_implied ? Injection::yes : Injection::unknown;
+  const bool goes_on = std::ranges::any_of(
+      tokens, [](const Token& one) { return one.text == "PUIS" || one.text == "THEN"; });
+  return is_implied || goes_on ? Injection::unknown : Injection::no;
 }
 
 }  // namespace

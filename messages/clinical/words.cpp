@@ -67,13 +67,21 @@ Folded folded(std::string_view text) {
 
 /// The length of the date or time of day with which `text` begins; 0: none.
 std::size_t date_length(std::string_view text) {
-  for (const std::string_view form : {"00/00/0000", "00.00.0000", "0000-00-00", "00/00/00",
-                                      "00/0000", "00/00", "00:00", "00H00", "0H00"}) {
+  for (const std::string_view form :
+       {"20000000000000", "200000000000", "20000000", "00/00/0000", "00.00.0000", "0000-00-00",
+        "00/00/00", "00/0000", "00/00", "00:00", "00H00", "0H00"}) {
     const auto fits = [](char wanted, char c) { return wanted == '0' ? is_digit(c) : c == wanted; };
     const bool goes_on = text.size() > form.size() && is_digit(text[form.size()]);
     if (!goes_on && std::ranges::equal(form, text.substr(0, form.size()), fits)) return form.size();
   }
   return 0;
+}
+
+/// Where the hundreds of "1 250" begin, if the digit at `at` counts thousands; else `at` + 1.
+std::size_t after_thousands(const std::string& text, std::size_t at) {
+  const std::size_t next = std::min(text.find_first_not_of(' ', at + 1), text.size());
+  const std::size_t end = std::min(text.find_first_not_of("0123456789", next), text.size());
+  return end - next == 3 && (at == 0 || !is_letter(text[at - 1])) ? next : at + 1;
 }
 
 /// The token at `at`, whose text is empty for a separator. Its offsets are those of `text`.
@@ -86,6 +94,7 @@ Token token_at(const std::string& text, std::size_t at) {
     if (const auto length = date_length(std::string_view(text).substr(at))) {
       return {"@", at, at + length};
     }
+    end = after_thousands(text, at);
     while (is_digit(text[end])) ++end;
     if ((text[end] == ',' || text[end] == '.') && is_digit(text[end + 1])) ++end;
     while (is_digit(text[end])) ++end;
@@ -97,6 +106,7 @@ Token token_at(const std::string& text, std::size_t at) {
   }
   Token out{text.substr(at, end - at), at, end};
   if (is_digit(first)) std::ranges::replace(out.text, ',', '.');
+  std::erase(out.text, ' ');
   return out;
 }
 

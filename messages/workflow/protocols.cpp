@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <set>
 
+#include "messages/hl7/orders/clinical_facts.hpp"
 #include "messages/hl7/payload/sealed.hpp"
 #include "messages/hl7/terms/codes.hpp"
 #include "messages/workflow/risks.hpp"
@@ -38,18 +39,27 @@ bool is_one_part(Region region) {
   return region != Region::unknown && region != Region::whole_body;
 }
 
-bool is_same_modality(const Protocol& protocol, const ExamCard& request) {
-  const auto family = [](Modality one) { return one == Modality::dx ? Modality::cr : one; };
-  return request.modality == Modality::unknown ||
-         family(protocol.modality) == family(request.modality);
+/// Without a region of its own, a request has the parts that its wording or CCAM code names.
+clinical::Procedure asked_procedure(const ExamCard& request) {
+  clinical::Procedure asked = hl7::typed_procedure(request.procedure);
+  asked.modality = request.modality;
+  if (request.region == Region::unknown) return asked;
+  return clinical::completed(
+      {{}, {}, request.modality, request.region, request.side, asked.injection});
 }
 
-bool is_same_region(const Protocol& protocol, const ExamCard& request) {
-  return request.region == Region::unknown || protocol.region == Region::unknown ||
-         protocol.region == request.region;
+bool suits(const Protocol& protocol, const clinical::Procedure& asked) {
+  return !clinical::are_different(protocol.modality, asked.modality) &&
+         !clinical::is_outside(asked, protocol.region);
+}
+
+bool is_same_region(const Protocol& protocol, const clinical::Procedure& asked) {
+  if (asked.region == Region::unknown) return suits(protocol, asked);
+  return protocol.region == Region::unknown || protocol.region == asked.region;
 }
 
 struct RequestWords {
+  clinical::Procedure asked;
   Stems procedure, context;
   Stems indication;  ///< of the procedure and the question, not of the history: "AVC en 2019"
 };
@@ -60,11 +70,11 @@ RequestWords words_of_request(const ExamCard& request) {
     context += ' ' + item.text;
     if (item.code == "question") indication += ' ' + item.text;
   }
-  RequestWords words{stems_of(request.procedure, stem_letters), stems_of(context, stem_letters),
-                     stems_of(indication, vital_stem_letters)};
+  RequestWords words{asked_procedure(request), stems_of(request.procedure, stem_letters),
+                     stems_of(context, stem_letters), stems_of(indication, vital_stem_letters)};
   if (words.indication.contains("STROKE")) words.indication.insert("AVC");
   // A head injury is not a polytrauma.
-  if (!is_one_part(request.region) && words.procedure.contains("TRAU")) {
+  if (!is_one_part(words.asked.region) && words.procedure.contains("TRAU")) {
     words.indication.insert("POLYTRAU");
   }
   return words;
@@ -77,7 +87,7 @@ struct Ranked {
 };
 
 Ranked scored(const Protocol& protocol, const ExamCard& request, const RequestWords& words) {
-  const bool is_called_for = protocol.vital && fits(protocol, request) &&
+  const bool is_called_for = protocol.vital && suits(protocol, words.asked) &&
                              words.indication.contains(keyword_of(protocol, vital_stem_letters));
   int score = 0;
   if (protocol.vital) {
@@ -90,10 +100,14 @@ Ranked scored(const Protocol& protocol, const ExamCard& request, const RequestWo
   for (const std::string& stem : stems_of(protocol.name, stem_letters)) {
     if (stem.size() > 2 && words.procedure.contains(stem)) score += 2;
   }
+  const Injection injection = clinical::injection_of(protocol);
+  if (injection != Injection::unknown && words.asked.injection != Injection::unknown) {
+    score += injection == words.asked.injection ? 2 : -4;
+  }
   const bool is_child =
       request.age_class == AgeClass::child || request.age_class == AgeClass::infant;
   if (protocol.skill == Skill::paediatric) score += is_child ? 6 : -12;
-  return {&protocol, is_called_for || is_same_region(protocol, request), score};
+  return {&protocol, is_called_for || is_same_region(protocol, words.asked), score};
 }
 
 /// The protocols of the request's modality, best first; equal ones in the directory's order.
@@ -101,7 +115,8 @@ std::vector<Ranked> ranking(const Directory& directory, const ExamCard& request)
   const RequestWords words = words_of_request(request);
   std::vector<Ranked> all;
   for (const Protocol& protocol : directory.protocols) {
-    if (is_same_modality(protocol, request)) all.push_back(scored(protocol, request, words));
+    if (!clinical::are_different(protocol.modality, request.modality))
+      all.push_back(scored(protocol, request, words));
   }
   std::stable_sort(all.begin(), all.end(), [](const Ranked& a, const Ranked& b) {
     return std::pair(a.is_suggested, a.score) > std::pair(b.is_suggested, b.score);
@@ -112,9 +127,7 @@ std::vector<Ranked> ranking(const Directory& directory, const ExamCard& request)
 }  // namespace
 
 bool fits(const Protocol& protocol, const ExamCard& request) {
-  const bool is_elsewhere = is_one_part(protocol.region) && is_one_part(request.region) &&
-                            protocol.region != request.region;
-  return is_same_modality(protocol, request) && !is_elsewhere;
+  return suits(protocol, asked_procedure(request));
 }
 
 std::vector<const Protocol*> suggested_protocols(const Directory& directory,
@@ -139,8 +152,9 @@ replies::ProtocolAdvice protocol_advice(const Directory& directory, const ExamCa
   for (const Protocol* one : suggested_protocols(directory, request)) {
     advice.suggested.push_back(one->code);
   }
+  const clinical::Procedure asked = asked_procedure(request);
   for (const Protocol& one : directory.protocols) {
-    if (fits(one, request)) advice.fitting.push_back(one.code);
+    if (suits(one, asked)) advice.fitting.push_back(one.code);
     std::vector<replies::Risk> relevant = risks_for(one, risks);
     if (relevant.empty()) continue;
     advice.risks[one.code] = std::move(relevant);

@@ -1,79 +1,37 @@
-// Hospitals and regulators write free text, which this file does not try to understand. A text on a
-// safety subject is a risk unless it has one of a few forms that are known to be harmless. A
-// needless warning costs one keystroke; but if every order had one, none would be read.
 #include "messages/workflow/risks.hpp"
 
 #include <algorithm>
-#include <initializer_list>
 
+#include "messages/hl7/orders/clinical_facts.hpp"
 #include "messages/hl7/payload/sealed.hpp"
-#include "messages/hl7/terms/codes.hpp"
-#include "messages/hl7/text/charset.hpp"
 #include "messages/support/text.hpp"
-#include "messages/workflow/labels.hpp"
 
 namespace vigie::presentation {
 namespace {
 
-/// In capitals without accents. A space at either end matches the edge of a word.
-using Phrases = std::initializer_list<std::string_view>;
+using clinical::Grade;
+using clinical::HazardKind;
 
-bool has_phrase(std::string_view text, Phrases phrases) {
-  return std::ranges::any_of(
-      phrases, [&](std::string_view one) { return text.find(one) != std::string_view::npos; });
+std::vector<replies::Risk> risks_from(Grade least, const hl7::Sealed& payload, AgeClass age_class) {
+  std::vector<clinical::Hazard> hazards = hl7::hazards_of(payload, age_class);
+  std::ranges::stable_sort(hazards, {}, &clinical::Hazard::kind);
+  std::vector<replies::Risk> risks;
+  for (const clinical::Hazard& one : hazards) {
+    if (one.grade < least) continue;
+    risks.push_back(
+        {std::string(hl7::code_of(one.kind)),
+         support::join_filled({one.text, support::join(one.notes, ", "), one.time}, ", ")});
+  }
+  return risks;
 }
 
-/// Ignores accents and punctuation.
-bool mentions(std::string_view text, Phrases phrases) {
-  return has_phrase(' ' + hl7::capitals(text) + ' ', phrases);
-}
-
-bool is_among(std::string_view text, Phrases phrases) {
-  return std::ranges::count(phrases, text) > 0;
-}
-
-/// The whole text has to be the denial: "compatible IRM : non" and "non ?" are not.
-bool is_plain_no(std::string_view text) {
-  const std::string whole = support::upper_case(hl7::encode(text, hl7::Charset::ascii));
-  return is_among(support::trim(whole, " \t\r\n."),
-                  {"N", "NO", "NON", "NONE", "NEANT", "AUCUN", "AUCUNE", "AUCUNE ALLERGIE",
-                   "AUCUNE ALLERGIE CONNUE", "PAS D'ALLERGIE", "PAS D'ALLERGIE CONNUE"});
-}
-
-bool is_safety_word(const std::string& word) {
-  return !has_phrase(word, {"PANCREAT", "PERIODE"}) &&
-         has_phrase(word, {"ALLERG", "IODE", "CREAT", "GROSSESSE", "ENCEINTE", "PREGNAN",
-                           "PACEMAKER", "IMPLANT"});
-}
-
-/// "No" is harmless only if the question names hazards and nothing else. Any other word may
-/// reverse it: "Grossesse exclue ?", "Pas d'allergie ?", "Pacemaker compatible ?".
-bool asks_only_for_hazard(std::string_view question) {
-  static const std::vector<std::string> known = support::split(
-      "ALLERGIE ALLERGIES ALLERGIQUE ALLERGY ALLERGIC GROSSESSE ENCEINTE PREGNANCY PREGNANT "
-      "PACEMAKER IMPLANT IMPLANTS POSSIBLE POSSIBLY CONNU CONNUE CONNUES KNOWN ANTECEDENT RISQUE "
-      "EN COURS PORTEUR PORTEUSE PATIENT PATIENTE IODE IODINE GADOLINIUM PRODUIT PRODUITS "
-      "CONTRASTE CONTRAST A AU AUX D DE L LA LE UN UNE OU EST IL ELLE T Y ANY IS THE TO OR",
-      " ");
-  const auto is_known = [](const std::string& word) { return std::ranges::count(known, word) > 0; };
-  // "Iode possible ?" and "Iode possible, allergie ?" ask whether it is safe.
-  const bool asks_permission = mentions(question, {" POSSIBL"}) &&
-                               mentions(question, {" IOD", "CONTRAST", "GADOLINIUM", "PRODUIT"});
-  return !asks_permission &&
-         std::ranges::all_of(support::split(hl7::capitals(question), " "), is_known);
-}
-
+/// The regulator had a reason to ask, so "ne sait pas" is a risk too.
 void add_answer(std::vector<replies::Risk>& risks, const std::string& question,
-                const std::string& answer) {
-  // "Pas d'allergie" does not answer "Allergie ou grossesse ?".
-  const bool is_partial =
-      mentions(answer, {"ALLERG"}) &&
-      mentions(question, {"GROSSESSE", "ENCEINTE", "PREGNAN", "PACEMAKER", "IMPLANT"});
-  const bool denies_all = is_plain_no(answer) && !is_partial;
-  if (answer.empty() || (denies_all && asks_only_for_hazard(question))) return;
-  const std::string text = support::join_filled({question, answer}, " ");
-  if (std::ranges::any_of(support::split(hl7::capitals(text), " "), is_safety_word)) {
-    risks.push_back({"answer", text});
+                const std::string& answer, clinical::Patient patient) {
+  const auto is_open = [](const clinical::Hazard& one) { return one.grade != Grade::absent; };
+  if (!answer.empty() &&
+      std::ranges::any_of(clinical::hazards_answered(question, answer, patient), is_open)) {
+    risks.push_back({"answer", support::join_filled({question, answer}, " ")});
   }
 }
 
@@ -119,50 +77,37 @@ std::vector<replies::Exchange> exchanges_of(const replies::ExamDetail& exam) {
   return exchanges;
 }
 
-bool may_use_contrast(const Protocol& protocol) {
-  const std::string& name = protocol.name;
-  if (mentions(name, {"ANGIO", "PERFUSION", " AVEC ", " PUIS ", " WITH ", " THEN "})) return true;
-  // Punctuation matters here: "sans + injection" uses contrast.
-  const bool is_ruled_out =
-      has_phrase(support::upper_case(name) + ' ', {"SANS INJECTION", "SANS CONTRASTE", "SANS IV ",
-                                                   "NON INJECT", "WITHOUT CONTRAST", "UNENHANCED"});
-  const bool is_usual = protocol.modality == Modality::ct || protocol.modality == Modality::mr;
-  return !is_ruled_out && (is_usual || mentions(name, {"INJECT", "CONTRAST"}));
-}
+bool may_use_contrast(const Protocol& protocol) { return clinical::may_inject(protocol); }
 
-std::vector<replies::Risk> cautions_of(std::string_view payload) {
-  const std::vector<hl7::ContextItem> context = hl7::unsealed(payload).context;
-  std::vector<replies::Risk> cautions;
-  for (const Label& subject : catalogue()) {
-    if (subject.emphasis != Emphasis::safety) continue;
-    for (const hl7::ContextItem& item : context) {
-      if (item.code != subject.name || hl7::is_emptied(item) || is_plain_no(item.text)) continue;
-      cautions.push_back({item.code, item.text});
-    }
-  }
-  return cautions;
+std::vector<replies::Risk> cautions_of(std::string_view payload, AgeClass age_class) {
+  return risks_from(Grade::present, hl7::unsealed(payload), age_class);
 }
 
 std::vector<replies::Risk> risks_of(const replies::ExamDetail& exam) {
-  std::vector<replies::Risk> risks = cautions_of(exam.sealed);
-  for (const replies::Exchange& one : exchanges_of(exam))
-    add_answer(risks, one.question, one.answer);
+  const hl7::Sealed payload = hl7::unsealed(exam.sealed);
+  std::vector<replies::Risk> risks = risks_from(Grade::unclear, payload, exam.age_class);
+  for (const replies::Exchange& one : exchanges_of(exam)) {
+    add_answer(risks, one.question, one.answer, hl7::clinical_patient(payload, exam.age_class));
+  }
   return risks;
 }
 
 std::vector<replies::Risk> risks_of(const ExamCard& request) {
-  std::vector<replies::Risk> risks = cautions_of(request.sealed);
-  for (const std::string& answer : request.answers) add_answer(risks, {}, answer);
+  const hl7::Sealed payload = hl7::unsealed(request.sealed);
+  std::vector<replies::Risk> risks = risks_from(Grade::unclear, payload, request.age_class);
+  for (const std::string& answer : request.answers) {
+    add_answer(risks, {}, answer, hl7::clinical_patient(payload, request.age_class));
+  }
   return risks;
 }
 
 std::vector<replies::Risk> risks_for(const Protocol& protocol, std::vector<replies::Risk> risks) {
-  if (risks.empty() || may_use_contrast(protocol)) return risks;
-  std::erase_if(risks, [&](const replies::Risk& risk) {
-    if (risk.code == "implant" || risk.code == "precaution")
-      return protocol.modality != Modality::mr;
-    return risk.code != "pregnancy" && risk.code != "answer";
-  });
+  for (const auto kind : {HazardKind::allergy, HazardKind::implant, HazardKind::pregnancy,
+                          HazardKind::renal, HazardKind::precaution}) {
+    std::erase_if(risks, [&](const replies::Risk& risk) {
+      return risk.code == hl7::code_of(kind) && !clinical::bears_on(kind, protocol);
+    });
+  }
   return risks;
 }
 

@@ -1,5 +1,5 @@
 // The questions to a hospital, and what a regulator confirms before giving a protocol to a patient
-// with an allergy, a pregnancy, an implant or a creatinine value.
+// with a hazard.
 #pragma once
 
 #include <optional>
@@ -18,13 +18,13 @@ std::optional<std::string> open_question(const replies::ExamDetail& exam);
 /// Pairs each answer with the last question that was asked before it.
 std::vector<replies::Exchange> exchanges_of(const replies::ExamDetail& exam);
 
-/// The directory does not say which protocols use contrast, so every CT or MR protocol is taken to
-/// use it unless its name rules that out.
+/// clinical::may_inject(), for the clients.
 bool may_use_contrast(const Protocol& protocol);
 
-/// The safety items of a patient payload that are not a plain "no".
-std::vector<replies::Risk> cautions_of(std::string_view payload);
-/// The cautions, and the hospital's answers on the same subjects.
+/// The hazards of a patient payload that are present.
+std::vector<replies::Risk> cautions_of(std::string_view payload,
+                                       AgeClass age_class = AgeClass::unknown);
+/// The hazards that are present, doubted or not understood, in the order and in the answers.
 std::vector<replies::Risk> risks_of(const replies::ExamDetail& exam);
 /// A card lacks the questions, so use the details if it has answers: "oui" alone is not listed.
 std::vector<replies::Risk> risks_of(const ExamCard& request);

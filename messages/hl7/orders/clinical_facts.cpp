@@ -79,7 +79,7 @@ std::vector<std::string> take_notes(std::string& text) {
 HazardKind kind_of_item(const ContextItem& item) {
   for (const auto kind :
        {HazardKind::allergy, HazardKind::implant, HazardKind::pregnancy, HazardKind::renal}) {
-    if (item.code == hl7::code_of(kind)) return kind;
+    if (item.code == code_of(kind)) return kind;
   }
   return clinical::kind_named(item.text).value_or(HazardKind::precaution);
 }
@@ -88,8 +88,13 @@ bool is_withdrawn_item(const ContextItem& item) {
   return item.text.find(withdrawn_mark) != std::string::npos;
 }
 
-/// Not Vigie's own remarks, and not the record of earlier versions.
+/// Not Vigie's own remarks, the record of earlier versions, or the name of a person or a ward.
 bool may_mention_hazard(const ContextItem& item) {
+  std::string text = item.text;
+  const std::string place = take_field_number(text);
+  if (is_one_of(place.substr(0, 3), "PID NK1") ||
+      is_one_of(place, "PV1-3 PV1-6 PV1-7 PV1-10 ORC-12 OBR-16"))
+    return false;
   return !is_withdrawn_item(item) && !is_emptied(item) &&
          (is_safety(item.code) ||
           is_one_of(item.code,
@@ -102,7 +107,7 @@ void add_mentions(const Sealed& payload, std::size_t index, clinical::Patient pa
   const auto own_kind = own == out.end() ? std::nullopt : std::optional(own->kind);
   // "Contre-indication (pacemaker, grossesse) : Non" denies all that its label names.
   if (own != out.end() && own->grade < clinical::Grade::possible && own->notes.empty() &&
-      own->text.ends_with(": Non"))
+      support::lower_case(own->text).ends_with(": non"))
     return;
   for (Hazard& hazard : clinical::hazards_mentioned(own_words(payload.context[index]), patient)) {
     const bool is_own =

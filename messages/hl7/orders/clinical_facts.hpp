@@ -13,9 +13,6 @@
 
 namespace vigie::hl7 {
 
-/// Enclose a comment (NTE) in the text of the item that it follows, before that item's time.
-inline constexpr std::string_view note_start = ", note « ", note_end = " »";
-
 /// The context code of a kind: "creatinine" for renal function, "precaution" for isolation.
 std::string_view code_of(clinical::HazardKind kind);
 

@@ -39,6 +39,8 @@ std::vector<FieldOutcome> build_context(Coverage& coverage) {
   add_request_texts(coverage);
   add_priority_words(coverage);
   add_observations(coverage);
+  add_loose_notes(coverage);
+  add_wanted_time(coverage);
   record_order_fields(coverage);
   if (exceeds_limits(coverage)) {
     coverage.add("cut", "demande incomplète : demander la suite à l'hôpital", "-");

@@ -9,10 +9,10 @@
 #include "messages/hl7/orders/fields.hpp"
 #include "messages/hl7/orders/identity.hpp"
 #include "messages/hl7/terms/administrative.hpp"
-#include "messages/hl7/terms/clinical_words.hpp"
 #include "messages/hl7/terms/codes.hpp"
 #include "messages/hl7/terms/field_labels.hpp"
 #include "messages/hl7/terms/free_text.hpp"
+#include "messages/hl7/terms/side_words.hpp"
 #include "messages/types/limits.hpp"
 
 namespace vigie::hl7 {
@@ -113,7 +113,7 @@ void record_modality(Coverage& coverage) {
 void record_side(Coverage& coverage) {
   const Group& group = coverage.group();
   const Side side = region_of_order(group).side;
-  for (const int field : {15, 45, 46, 47}) {
+  for (const int field : {15, 18, 19, 20, 21, 45, 46, 47}) {
     record_values(coverage, "side", {group.obr, field}, [&](const FieldValue& value) {
       return side != Side::none && side_alone(value.text) == side;
     });

@@ -56,9 +56,11 @@ class Coverage {
 
 /// The parts of the context, in the order in which found_context() builds them.
 void add_safety_fields(Coverage& coverage);   // request_texts.cpp: allergies, implants, precautions
-void add_request_texts(Coverage& coverage);   // request_texts.cpp: reasons, instructions, DG1, NTE
+void add_request_texts(Coverage& coverage);   // request_texts.cpp: reasons, instructions, DG1
 void add_priority_words(Coverage& coverage);  // request_texts.cpp
 void add_observations(Coverage& coverage);    // observations.cpp: OBX
+void add_loose_notes(Coverage& coverage);     // request_texts.cpp: NTE that no item holds
+void add_wanted_time(Coverage& coverage);     // wanted_time.cpp
 void record_order_fields(Coverage& coverage);  // identity, procedure, side...
 /// Adds every value that is neither shown nor administrative as `other`. @return what became of
 /// each populated field.
@@ -69,6 +71,11 @@ inline constexpr std::string_view record_label = "Dossier patient";
 
 /// "Motif (ORC-16) : ", by which a later message replaces this field alone.
 std::string label_prefix(std::string_view label, std::string_view place);
+/// "le 14/03/2026 à 21:05"; empty for what is no HL7 time.
+std::string time_in_french(std::string_view time);
+/// Appends the comments (NTE) that follow `segment` to the text of its item.
+void append_notes(Coverage& coverage, std::string_view code, const Segment* segment,
+                  std::string& text);
 /// A measurement with its unit. A creatinine without one is marked as such.
 std::string with_unit(std::string_view code, const std::string& value, const std::string& unit);
 /// Appends `detail` after a comma, unless it is empty or `text` has it already.

@@ -78,7 +78,7 @@ Found coded(const Group& group, const Segment* segment, int field) {
   if (segment == nullptr) {
     return {};
   }
-  const Coded value = coded_value(*group.message, segment->field(field));
+  const Coded value = procedure_value(*group.message, segment->field(field));
   const std::string source = std::string(segment->name) + "-" + std::to_string(field);
   return value.meaning().empty() ? Found{} : Found{text_of(value), source};
 }

@@ -5,6 +5,7 @@
 #include <optional>
 #include <utility>
 
+#include "messages/clinical/procedure.hpp"
 #include "messages/hl7/orders/fields.hpp"
 #include "messages/hl7/payload/context_merge.hpp"
 #include "messages/hl7/terms/codes.hpp"
@@ -155,7 +156,8 @@ std::vector<Found> procedure_wordings(const Group& group) {
   std::vector<Found> out;
   const auto add_coded = [&](const Segment* segment, int field, const std::string& source) {
     if (segment == nullptr) return;
-    out.push_back({coded_value(*group.message, segment->field(field)).meaning(), source + ".2"});
+    out.push_back(
+        {procedure_value(*group.message, segment->field(field)).meaning(), source + ".2"});
     out.push_back({group.text(segment, field, 5), source + ".5"});
   };
   add_coded(group.obr, 44, "OBR-44");
@@ -182,6 +184,18 @@ void add_worded_sides(const Group& group, SideClaims& claims) {
   }
 }
 
+/// OBR-18 to 21 are for a system's own use, and some put the side there. "Salle gauche" is none.
+void add_private_sides(const Group& group, SideClaims& claims) {
+  for (const int field : {18, 19, 20, 21}) {
+    const std::string text = whole_text(*group.message, group.obr, field);
+    const Side side = side_in_wording(text);
+    if (side != Side::none &&
+        (side_alone(text) == side || !clinical::completed({{}, text}).parts.empty())) {
+      claims.push_back({side, SideOrigin::field, {text, "OBR-" + std::to_string(field)}});
+    }
+  }
+}
+
 /// Names a wording that may mean another side than `side`; empty: there is none.
 std::string unclear_wording(const std::vector<Found>& wordings, Side side) {
   constexpr std::size_t quoted_bytes_max = 120;
@@ -204,6 +218,7 @@ SideClaims side_claims(const Group& group) {
       field.add_raw(*group.message, one, group.message->separators().component);
     }
   }
+  add_private_sides(group, claims);
   add_worded_sides(group, claims);
   const ProcedureRule* rule = rule_of(group);
   if (rule != nullptr && rule->side != Side::none) {

@@ -23,8 +23,8 @@ struct Laterality {
 /// `name` is the code or the text of an observation that states the side of the examination.
 bool is_side_name(std::string_view name);
 
-/// A field (OBR-15, OBR-45 to 47, OBX) > the wording of the procedure or region > the feed's table.
-/// Fields that contradict each other give no side: nobody may guess it.
+/// A field (OBR-15, 18 to 21, 45 to 47, OBX) > the procedure's or region's wording > the feed's
+/// table. Fields that contradict each other give no side: nobody may guess it.
 Laterality laterality_of(const Group& group);
 /// The same rule for a form, whose side and procedure count as OBR-46 and OBR-4.
 Laterality laterality_of(Side stated, const std::string& procedure);

@@ -5,11 +5,12 @@
 #include <string>
 #include <utility>
 
+#include "messages/hl7/orders/clinical_facts.hpp"
 #include "messages/hl7/orders/coverage.hpp"
 #include "messages/hl7/orders/fields.hpp"
 #include "messages/hl7/payload/context_merge.hpp"
-#include "messages/hl7/terms/clinical_words.hpp"
 #include "messages/hl7/terms/codes.hpp"
+#include "messages/hl7/terms/field_labels.hpp"
 #include "messages/hl7/terms/free_text.hpp"
 #include "messages/hl7/text/base64.hpp"
 
@@ -29,7 +30,10 @@ constexpr NamedObservation named_observations[] = {
     {"history", "11322-5"},
     {"weight", "29463-7 3141-9"},
     {"height", "8302-2"},
-    {"pregnancy", "82810-3 11449-6"},
+    {"allergy", "48765-2 52473-6"},
+    {"implant", "441509002 14106009", "Pacemaker"},
+    {"pregnancy", "82810-3 11449-6 77386006"},
+    {"pregnancy", "2106-3 2110-5 2118-8 19080-1 20415-6 21198-7", "hCG"},
     {"creatinine", "2160-0 14682-9 38483-4 59826-8"},
     {"creatinine", "33914-3 48642-3 48643-1 62238-1 69405-9 77147-7 98979-8", "DFG"},
     {"creatinine", "2164-2 35591-7", "Clairance"}};
@@ -82,25 +86,22 @@ bool lacks_unit(std::string_view value) {
          !has("ML") && !has("UNITE NON");
 }
 
-/// "le 14/03/2026 à 21:05"; empty for what is no HL7 time.
-std::string observed_time(std::string_view time) {
-  const std::size_t digits = std::min(time.find_first_not_of("0123456789"), time.size());
-  if (digits < 8 || time.find_first_not_of("0123456789+-.") != std::string_view::npos) {
-    return {};
-  }
-  const auto two = [time](std::size_t at) { return std::string(time.substr(at, 2)); };
-  const std::string day = "le " + two(6) + '/' + two(4) + '/' + two(0) + two(2);
-  return digits < 12 ? day : day + " à " + two(8) + ':' + two(10);
-}
-
-/// Value and unit, then what qualifies them: abnormal flags, range, status and time.
+/// Value and unit, then what qualifies them: abnormal flags, range, status, notes and time.
 std::string observed_text(Coverage& coverage, std::string_view code, const Segment* obx) {
   const Group& group = coverage.group();
   std::string text = observed_value(group, obx, code);
   if (text.empty()) {
     return text;
   }
-  text = with_unit(code, text, observed_unit(group, obx));
+  if ((is_safety(code) && code != "creatinine") ||
+      is_one_of(group.text(obx, 5, 3), "HL70136 HL70532 SCT")) {
+    coverage.record(code, text, obx, 5);
+    text = code_in_french("OBX", 5, text);
+  }
+  const std::string unit = observed_unit(group, obx);
+  // The name may hold the unit: "Créatinine (mg/L)".
+  if (!unit.empty() || group.text(obx, 3, 2).find("L)") == std::string::npos)
+    text = with_unit(code, text, unit);
   if (is_withdrawn_observation(*group.message, obx)) {
     text += withdrawn_mark;
     coverage.record(code, "W D", obx, 11);
@@ -110,7 +111,9 @@ std::string observed_text(Coverage& coverage, std::string_view code, const Segme
     text += ", norme " + range;
   }
   append_details(coverage, code, obx, 11, text);
-  if (const std::string time = observed_time(group.text(obx, 14)); !time.empty()) {
+  // A weight or a height is replaced quietly, which a note must not be.
+  if (code != "weight" && code != "height") append_notes(coverage, code, obx, text);
+  if (const std::string time = time_in_french(group.text(obx, 14)); !time.empty()) {
     text += ", " + time;
     coverage.record(code, group.text(obx, 14), obx, 14);
   }
@@ -123,15 +126,18 @@ std::pair<std::string_view, std::string> code_and_label(const Group& group, cons
   for (const auto& [code, loinc, label] : named_observations) {
     if (has_any_code(group, obx, loinc)) {
       const bool is_plain = name.text.empty() || is_standard_label(name.text);
-      return {code, is_plain ? std::string(label) : as_label(name.text)};
+      if (is_plain) return {code, std::string(label)};
+      // The name must say what is measured: 28 is a normal creatinine and a poor clearance.
+      const bool is_obscure = !label.empty() && !clinical::kind_named(name.text);
+      return {code, as_label(name.text) + (is_obscure ? " (" + std::string(label) + ")" : "")};
     }
   }
   const std::string label = name.meaning().empty() ? "Observation" : as_label(name.meaning());
-  const std::string_view code = safety_code_of(label);
-  if (code.empty()) {
+  const auto kind = clinical::kind_named(label);
+  if (!kind) {
     return {observation_code, label};
   }
-  return {code, is_standard_label(label) ? std::string{} : label};
+  return {code_of(*kind), is_standard_label(label) ? std::string{} : label};
 }
 
 /// OBX-3 needs no showing where the name of the place says the same.

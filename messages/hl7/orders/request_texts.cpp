@@ -1,14 +1,15 @@
 // The clinical context that a message gives outside its OBX segments.
 #include <algorithm>
+#include <cstddef>
 #include <string>
 #include <utility>
 #include <vector>
 
+#include "messages/hl7/orders/clinical_facts.hpp"
 #include "messages/hl7/orders/coverage.hpp"
 #include "messages/hl7/orders/fields.hpp"
 #include "messages/hl7/payload/context_merge.hpp"
 #include "messages/hl7/terms/administrative.hpp"
-#include "messages/hl7/terms/clinical_words.hpp"
 #include "messages/hl7/terms/codes.hpp"
 #include "messages/hl7/terms/field_labels.hpp"
 #include "messages/hl7/terms/free_text.hpp"
@@ -59,6 +60,7 @@ void add_allergy(Coverage& coverage, const Segment* segment) {
   for (const int field : {8, 9, 10, 17}) {
     append_details(coverage, "allergy", is_iam ? segment : nullptr, field, text);
   }
+  if (!text.empty()) append_notes(coverage, "allergy", segment, text);
   coverage.show("allergy", std::move(text), segment, {3, 5});
   if (is_null(segment, 3)) {
     coverage.add("allergy", {}, place_name(segment->name, 3));
@@ -68,7 +70,8 @@ void add_allergy(Coverage& coverage, const Segment* segment) {
 /// OBR-12. A null there takes nothing back: some systems send one for every empty field.
 void add_dangers(Coverage& coverage, const Segment* obr) {
   for (std::string& danger : clinical_meanings(coverage.message(), obr, 12)) {
-    const std::string_view about = safety_code_of(danger);
+    const std::string_view about =
+        code_of(clinical::kind_named(danger).value_or(clinical::HazardKind::precaution));
     const bool has_own_code = about == "implant" || about == "allergy";
     coverage.show(has_own_code ? about : "precaution", std::move(danger), obr, {12});
   }
@@ -194,19 +197,29 @@ bool continues_note(const Message& message, const Segment* nte, int field) {
   });
 }
 
-void add_note(Coverage& coverage, const Segment* nte) {
+/// NTE-3 with the fields that continue it.
+std::string note_text(const Message& message, const Segment* nte) {
   int last = static_cast<int>(nte->fields.size()) - 1;
-  while (last > 3 && !continues_note(coverage.message(), nte, last)) {
+  while (last > 3 && !continues_note(message, nte, last)) {
     --last;
   }
-  if (last < 3) {
-    return;
+  return last < 3 ? std::string() : message.plain(from_to(nte->field(3), nte->field(last)));
+}
+
+void record_note(Coverage& coverage, std::string_view code, const Segment* nte,
+                 const std::string& text) {
+  for (int field = 3; field < static_cast<int>(nte->fields.size()); ++field) {
+    const std::string part = whole_text(coverage.message(), nte, field);
+    if (text.find(part) != std::string::npos) coverage.record(code, part, nte, field);
   }
-  const std::string text = coverage.message().plain(from_to(nte->field(3), nte->field(last)));
-  for (int field = 3; field <= last; ++field) {
-    coverage.record("note", whole_text(coverage.message(), nte, field), nte, field);
-  }
-  add_third_field(coverage, "note", nte, text);
+}
+
+/// Some systems put the order's own notes last, behind an observation. A note on another hazard
+/// must not go when that observation is replaced.
+bool is_about_another_hazard(std::string_view code, const std::string& note) {
+  return std::ranges::any_of(clinical::hazards_mentioned(note), [&](const clinical::Hazard& one) {
+    return code_of(one.kind) != code && one.kind != clinical::HazardKind::precaution;
+  });
 }
 
 // The priority that an order asks for, and the words about it that people must read.
@@ -277,12 +290,35 @@ void add_request_texts(Coverage& coverage) {
       add_instructions(coverage, segment);
     } else if (segment->name == "DG1") {
       add_diagnosis(coverage, segment);
-    } else if (segment->name == "NTE") {
-      add_note(coverage, segment);
     }
   }
   add_timing_texts(coverage, group.orc, 7);
   add_timing_texts(coverage, group.obr, 27);
+}
+
+void append_notes(Coverage& coverage, std::string_view code, const Segment* segment,
+                  std::string& text) {
+  constexpr std::size_t note_bytes_max = 400;  // a long safety item is cut before a short one
+  const Segment* last = &coverage.message().segments().back();
+  while (segment != last && (++segment)->name == "NTE") {
+    const std::string note = note_text(coverage.message(), segment);
+    if (note.empty() || note.size() > note_bytes_max) continue;
+    const bool is_apart = is_about_another_hazard(code, note);
+    if (!is_apart) record_note(coverage, code, segment, note);
+    if (!is_apart || code == observation_code)
+      text.append(note_start).append(note).append(note_end);
+  }
+}
+
+void add_loose_notes(Coverage& coverage) {
+  for (const Segment* nte : coverage.segments()) {
+    if (nte->name != "NTE") continue;
+    const std::vector<FieldValue> values = field_values(coverage.message(), nte, 3);
+    if (!values.empty() && !coverage.target_of(nte, 3, values.front()).empty()) continue;
+    const std::string text = note_text(coverage.message(), nte);
+    record_note(coverage, "note", nte, text);
+    add_third_field(coverage, "note", nte, text);
+  }
 }
 
 Found priority_of(const Group& group) {

@@ -27,7 +27,7 @@ std::string_view merge_label(const ContextItem& item) {
   const std::string_view label = std::string_view(item.text).substr(0, end);
   const bool is_labelled = item.code == "other" || item.code == observation_code ||
                            is_safety(item.code) || ends_with_place(label);
-  return end != std::string::npos && is_labelled ? label : std::string_view{};
+  return end < item.text.find(note_start) && is_labelled ? label : std::string_view{};
 }
 
 bool has_same_label(const ContextItem& a, const ContextItem& b) {

@@ -11,6 +11,9 @@ namespace vigie::hl7 {
 /// Follows the subject of an item that the hospital has taken back (OBX-11 W or D, IAM-6 D).
 inline constexpr std::string_view withdrawn_mark = " (ERRONÉ ou SUPPRIMÉ selon l'hôpital)";
 
+/// Enclose a comment (NTE) in the text of the item that it follows, before that item's time.
+inline constexpr std::string_view note_start = ", note « ", note_end = " »";
+
 /// allergy, implant, precaution, pregnancy and creatinine: shown first, cut last.
 bool is_safety(std::string_view code);
 

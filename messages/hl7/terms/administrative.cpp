@@ -6,6 +6,9 @@
 #include <tuple>
 #include <vector>
 
+#include "messages/clinical/hazard.hpp"
+#include "messages/hl7/terms/side_words.hpp"
+
 namespace vigie::hl7 {
 namespace {
 
@@ -38,11 +41,24 @@ constexpr AdministrativeRow administrative_table[] = {
      "PV1-32 PV1-33 PV1-34 PV1-35 PV1-46 PV1-47 PV1-48 PV1-49 DG1-7 DG1-8 DG1-9 DG1-10 DG1-11 "
      "DG1-12 DG1-13 DG1-14 DG1-17 DG1-18 ORC-20 OBR-23",
      ValueForm::code, "Billing codes and amounts"},
-    {"PV1-3 PV1-6 PV1-10 PV1-11 PV1-12 PV1-13 PV1-14 PV1-18 PV1-36 PV1-37 PV1-40 PV1-41 PV1-42"
-     " PV1-43 PV1-51 PV2-1 PV2-2 PV2-7 PV2-24",
+    {"PV1-3 PV1-10 PV1-12 PV1-13 PV1-14 PV1-18 PV1-36 PV1-40 PV1-41"
+     " PV1-51 PV2-2 PV2-7 PV2-24",
      ValueForm::code, "Ward, bed, service, and admission and discharge codes"},
-    {"ZBE ROL", ValueForm::any, "Movement and doctors' roles of the French IHE PAM profile"},
-    {"ZFA ZFM ZFP", ValueForm::code,
+    {"PV1-11 PV1-43 NK1-32 NK1-33 CTD-3 ACC-11", ValueForm::any,
+     "Temporary locations and other addresses; a relative's number"},
+    {"PV1-6 PV1-37 PV1-42 PV2-1 PV2-30 PV2-38", ValueForm::structured,
+     "Earlier and planned locations, charges and mode of arrival"},
+    {"PD1-2 PD1-5 PD1-9 PD1-10 PD1-11 PD1-13 PV2-15 PV2-16 PV2-17 PV2-18 PV2-19 PV2-20 PV2-21 "
+     "PV2-27 PV2-31 PV2-32 PV2-34 PV2-35 PV2-36 PV2-37",
+     ValueForm::code, "Living arrangement, and the admissions office's indicators"},
+    {"NK1-5.2 NK1-5.3 NK1-5.4 NK1-6.2 NK1-6.3 NK1-6.4 NK1-8 NK1-9 NK1-14 NK1-15 NK1-16",
+     ValueForm::code, "A relative's kind of phone, e-mail address, dates and civil status"},
+    {"NK1-3.1 NK1-7.1 PV1-2.1 PV1-4.1 OBR-30.1 IPC-6.1", ValueForm::code_of_text,
+     "The code of other information whose text is shown"},
+    {"ZFD ZFV", ValueForm::any,
+     "Identity documents and transfer details of the French IHE PAM profile"},
+    {"ZBE ROL", ValueForm::any, "Movement and doctors' roles of the same profile"},
+    {"ZFA ZFM ZFP ZFU", ValueForm::structured,
      "Shared record status, PMSI modes and occupation of the same profile"},
     {"ORC-2 ORC-3 ORC-4 ORC-8 OBR-2 OBR-3 OBR-29 IPC-1 IPC-2 IPC-3 IPC-4 IPC-7 IPC-8 IPC-9 "
      "ZDS-1",
@@ -60,7 +76,8 @@ constexpr AdministrativeRow administrative_table[] = {
     {"PV1-7", ValueForm::in_adt, "Attending doctor"},
     {"ORC-6 ORC-30 OBR-11 OBR-25 OBX-2 OBX-4 OBX-13 DG1-2 IAM-15", ValueForm::code,
      "Processing flags, value type and sub-identifier"},
-    {"TQ1-6", ValueForm::structured, "Service duration"},
+    {"TQ1-6 TQ1-13", ValueForm::structured, "Service duration"},
+    {"ORC-7.3 OBR-27.3", ValueForm::code, "The same in older versions"},
     {"OBR-4.1 OBR-4.4 OBR-12.1 OBR-12.4 OBR-13.1 OBR-13.4 OBR-24.1 OBR-24.4 OBR-31.1 OBR-31.4 "
      "OBR-39.1 OBR-39.4 OBR-44.1 OBR-44.4 OBR-45.1 OBR-45.4 OBR-46.1 OBR-46.4 OBR-47.1 "
      "OBR-47.4 ORC-16.1 ORC-16.4 TQ1-9.1 TQ1-9.4 IPC-5.1 IPC-5.4 PV2-3.1 PV2-3.4 OBX-3.1 "
@@ -71,7 +88,7 @@ constexpr AdministrativeRow administrative_table[] = {
      "OBR-47.6 ORC-16.3 ORC-16.6 TQ1-9.3 TQ1-9.6 IPC-5.3 IPC-5.6 PV2-3.3 PV2-3.6 OBX-3.3 "
      "OBX-3.6 OBX-5.3 OBX-5.6 AL1-3.3 AL1-3.6 AL1-5.3 AL1-5.6 IAM-3.3 IAM-3.6 DG1-3.3 DG1-3.6 "
      "PV1-2.3 PV1-4.3 PV1-15.3 PV2-41.3 NK1-3.3 NK1-7.3 OBR-5.3 OBR-30.3 OBX-6.3 OBX-8.3 "
-     "NTE-4.3 AL1-2.3 AL1-4.3 IAM-2.3 IAM-4.3 IAM-6.3 IAM-9.3 IAM-17.3",
+     "NTE-4.3 AL1-2.3 AL1-4.3 IAM-2.3 IAM-4.3 IAM-6.3 IAM-9.3 IAM-17.3 IPC-6.3",
      ValueForm::code, "Name of a coding system"},
     {"PID-15", ValueForm::usual, "Language: French", "FR FRA FRE"},
     {"PID-24 PID-30 PID-31 PD1-12 PV1-16 PV2-22 OBR-42 OBX-8", ValueForm::usual,
@@ -79,6 +96,8 @@ constexpr AdministrativeRow administrative_table[] = {
     {"PV1-2", ValueForm::usual, "Patient class; E and I raise a routine order to p2",
      "E I O R P N U"},
     {"PV1-4", ValueForm::usual, "Admission type: routine, elective, urgent, emergency", "R C U E"},
+    {"NK1-3 NK1-7", ValueForm::usual, "Unspecified relationship or role", "UNK OTH U O"},
+    {"PID-32", ValueForm::usual, "Identity received or checked", "RECD IDVER"},
     {"PV1-15", ValueForm::usual, "No functional limitation", "A0"},
     {"ORC-5", ValueForm::usual, "Order status; it decides what the message does",
      "SC IP CM CA DC HD RP NW O Ordered Scheduled Completed"},
@@ -154,6 +173,18 @@ bool looks_like_time(std::string_view text) {
   return digits >= 8 && has_only(text, "0123456789+-.:/TZ ");
 }
 
+/// Capitals pass for a code, but "GAUCHE", "PACEMAKER" or "URGENT" alone in a field of the order
+/// is none. Ward codes are not meant: "DIALYSE" is a place there.
+bool is_meaningful(std::string_view segment, const FieldValue& value,
+                   const AdministrativeRow& row) {
+  const bool is_lone_code = (row.form == ValueForm::code || row.form == ValueForm::structured) &&
+                            value.raw.size() == value.repetition.size();
+  if (segment != "OBR" || !is_lone_code || value.text.size() < 4) return false;
+  const bool is_word = has_only(value.text, "ABCDEFGHIJKLMNOPQRSTUVWXYZ_-");
+  return side_in_wording(value.text) != Side::none ||
+         (is_word && (row.form == ValueForm::code || clinical::kind_named(value.text)));
+}
+
 bool has_form(const Message& message, const FieldValue& value, const AdministrativeRow& row) {
   switch (row.form) {
     case ValueForm::any:
@@ -193,7 +224,7 @@ const AdministrativeRow* administrative_row(const Message& message, std::string_
                                                 ListedPlace{segment, number}, is_listed_before);
     const auto found = std::find_if(first, last, [&](const ListedPlace& place) {
       return value.component >= place.component_min && value.component <= place.component_max &&
-             has_form(message, value, *place.row);
+             has_form(message, value, *place.row) && !is_meaningful(segment, value, *place.row);
     });
     if (found != last) {
       return found->row;

@@ -1,6 +1,12 @@
 #include "messages/hl7/terms/field_labels.hpp"
 
+#include <algorithm>
+#include <cstddef>
 #include <utility>
+
+#include "messages/hl7/terms/codes.hpp"
+#include "messages/hl7/terms/field_values.hpp"
+#include "messages/hl7/terms/side_words.hpp"
 
 namespace vigie::hl7 {
 namespace {
@@ -168,6 +174,48 @@ constexpr CodeInFrench codes_in_french[] = {
     {"OBR-30", "WHLC", "fauteuil roulant"},
     {"OBR-30", "PORT", "au lit du patient"},
     {"OBR-41", "N", "non"},
+    {"NK1-3", "SPO", "conjoint"},
+    {"NK1-3", "DOM", "concubin"},
+    {"NK1-3", "CHD", "enfant"},
+    {"NK1-3", "MTH", "mère"},
+    {"NK1-3", "FTH", "père"},
+    {"NK1-3", "PAR", "parent"},
+    {"NK1-3", "BRO", "frère"},
+    {"NK1-3", "SIS", "sœur"},
+    {"NK1-3", "SIB", "frère ou sœur"},
+    {"NK1-3", "GRD", "tuteur"},
+    {"NK1-3", "GRP", "grand-parent"},
+    {"NK1-3", "GCH", "petit-enfant"},
+    {"NK1-3", "EXF", "famille"},
+    {"NK1-3", "FND", "ami"},
+    {"NK1-3", "EMC", "contact d'urgence"},
+    {"NK1-7", "K", "personne de confiance"},
+    {"NK1-7", "C", "personne à prévenir"},
+    {"NK1-7", "N", "proche parent"},
+    {"NK1-7", "E", "employeur"},
+    {"PID-32", "DOUB", "doublon"},
+    {"PID-32", "DPOT", "doublon possible"},
+    {"PID-32", "COLP", "collision possible"},
+    {"PID-32", "COLV", "collision avérée"},
+    {"PID-32", "DESA", "désactivée"},
+    {"PID-32", "CACH", "confidentielle"},
+    {"PV2-25", "1", "urgence"},
+    {"PV2-25", "2", "urgente"},
+    {"PV2-25", "3", "programmée"},
+    {"PV2-22", "Y", "oui"},
+    {"OBX-5", "Y", "oui"},
+    {"OBX-5", "N", "non"},
+    {"OBX-5", "UNK", "inconnu"},
+    {"OBX-5", "ASKU", "inconnu"},
+    {"OBX-5", "NI", "non renseigné"},
+    {"OBX-5", "NASK", "non demandé"},
+    {"OBX-5", "373066001", "oui"},
+    {"OBX-5", "373067005", "non"},
+    {"OBX-5", "261665006", "inconnu"},
+    {"OBX-5", "77386006", "enceinte"},
+    {"OBX-5", "60001007", "non enceinte"},
+    {"OBX-5", "10828004", "positif"},
+    {"OBX-5", "260385009", "négatif"},
     {"OBR-42", "R", "nécessaire"},
     {"PID-24", "Y", "oui"},
     {"PID-32", "DOUT", "douteuse"},
@@ -245,6 +293,15 @@ constexpr CodeInFrench codes_in_french[] = {
     {"IAM-17", "I", "inactive"},
     {"IAM-17", "E", "erronée"}};
 
+constexpr std::string_view standard_label_words =
+    "ACCES ACTE ADMINISTRE ANATOMIQUE ANNULATION ANTECEDENT ANTECEDENTS APPAREIL BODY CADRE CODE "
+    "COMPLEMENT CORPOREL CREA CREAT CREATININE CREATININEMIE DANS DE DEMANDE DICOM DRIMBOX DU "
+    "EXAMEN "
+    "EXAMINEE GENERAL GROSSESSE HEALTH HEIGHT HISTORY IMAGERIE IN INFORMATION INSTANCE LA LE "
+    "LOCALISATION LORS MASS MEDICAUX MODALITE MOLES NARRATIVE OF OR OU PARTIELLE PATIENT PLASMA "
+    "POIDS POST POUR PREGNANCY PREVUE PRODUIT REALISEE REALISER REGION SERUM STATUS STATUT STUDY "
+    "TAILLE TRANSMISSION UID UN UNE URL UTILISE UTILISEE VISIONNEUSE VOLUME WEIGHT";
+
 }  // namespace
 
 std::string place_name(std::string_view segment, int field, int occurrence) {
@@ -279,6 +336,21 @@ std::string code_in_french(std::string_view segment, int field, std::string_view
     }
   }
   return std::string(code);
+}
+
+bool is_standard_label(std::string_view label) {
+  constexpr std::size_t examined_bytes_max = 512;
+  if (label.size() > examined_bytes_max) {
+    return false;
+  }
+  const std::string text = capitals(label);
+  const auto words = split(text, ' ', examined_bytes_max);
+  // "D" and "L" are French articles; a last single letter may be a side.
+  return std::all_of(words.begin(), words.end(), [&](const std::string_view& word) {
+    return is_one_of(word, standard_label_words) ||
+           (word.size() == 1 && words.size() == 1 && side_alone(word) == Side::none) ||
+           (is_one_of(word, "A D L") && &word != &words.back());
+  });
 }
 
 }  // namespace vigie::hl7

@@ -15,4 +15,8 @@ std::string_view segment_label(std::string_view segment);
 /// "brancard" for CART in OBR-30; any other value as it is.
 std::string code_in_french(std::string_view segment, int field, std::string_view code);
 
+/// `label` has only words of the standard names of the codes that have a named place, such as
+/// "Body weight": it adds nothing to the name of that place.
+bool is_standard_label(std::string_view label);
+
 }  // namespace vigie::hl7

@@ -7,6 +7,7 @@
 
 #include "messages/hl7/terms/codes.hpp"
 #include "messages/hl7/terms/field_values.hpp"
+#include "messages/hl7/terms/side_words.hpp"
 #include "messages/hl7/text/charset.hpp"
 
 namespace vigie::hl7 {
@@ -105,6 +106,20 @@ std::string clinical_meaning(const Message& message, std::string_view raw, WordC
   return may_show && adds ? value.code + ", " + value.text : value.meaning();
 }
 
+/// What stands in the place of the coding system gives the text a side: "RX^genou^gauche".
+bool is_side_in_scheme(const Coded& value) {
+  return !value.scheme.empty() && !is_coding_system(value.scheme) &&
+         side_in_wording(value.text + ' ' + value.scheme) != side_in_wording(value.text);
+}
+
+/// Code and text are a part of the body and its side: "genou^gauche".
+bool is_split_at_side(const Coded& value) {
+  return value.scheme.empty() && !value.code.empty() && !value.text.empty() &&
+         value.code.find_first_of("0123456789") == std::string::npos &&
+         (side_alone(value.text) != Side::none ||
+          (value.code.size() > 2 && side_alone(value.code) != Side::none));
+}
+
 }  // namespace
 
 std::string_view from_to(std::string_view first, std::string_view last) {
@@ -140,6 +155,19 @@ Coded coded_value(const Message& message, std::string_view raw) {
   return out;
 }
 
+Coded procedure_value(const Message& message, std::string_view raw) {
+  Coded out = coded_value(message, raw);
+  if (is_side_in_scheme(out)) out = {out.code, out.text + ' ' + out.scheme, "L"};
+  if (is_split_at_side(out)) out = {{}, out.code + ' ' + out.text, "L"};
+  // Except in ^text^L, a caret ends the name that lists and reports show.
+  const bool is_free_text = out.code.empty() && out.scheme == "L";
+  if (!is_free_text && side_in_wording(out.meaning()) != Side::none) {
+    std::ranges::replace(out.code, '^', ' ');
+    std::ranges::replace(out.text, '^', ' ');
+  }
+  return out;
+}
+
 std::string_view procedure_text(std::string_view procedure) {
   if (procedure.starts_with('^')) {
     const std::string_view rest = procedure.substr(1);
@@ -154,8 +182,11 @@ std::string free_text_procedure(const std::string& typed) {
 }
 
 bool is_coded_procedure(std::string_view typed) {
-  const std::string_view code = piece(typed, '^', 1), scheme = piece(typed, '^', 3);
-  return scheme.empty() ? code.find(' ') == std::string_view::npos : is_scheme(scheme, true);
+  const auto part = [&](int number) { return std::string(piece(typed, '^', number)); };
+  const Coded value{part(1), part(2), part(3)};
+  if (is_side_in_scheme(value) || is_split_at_side(value)) return false;
+  return value.scheme.empty() ? value.code.find(' ') == std::string::npos
+                              : is_scheme(value.scheme, true);
 }
 
 std::string shortened(std::string_view text, std::size_t bytes_max) {

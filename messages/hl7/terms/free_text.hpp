@@ -31,6 +31,9 @@ struct Coded {
 /// text are kept.
 Coded coded_value(const Message& message, std::string_view raw);
 
+/// Likewise for a procedure, whose side may stand behind an unescaped caret: "genou^gauche".
+Coded procedure_value(const Message& message, std::string_view raw);
+
 /// The raw values of a coded field that may repeat. A repetition that begins with no code goes
 /// on with the one before: there the repetition's sign is text.
 std::vector<std::string_view> coded_repetitions(const Message& message, const Segment* segment,

@@ -5,9 +5,11 @@
 #include <cstdint>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 #include "messages/hl7/terms/codes.hpp"
+#include "messages/hl7/terms/field_values.hpp"
 #include "messages/hl7/text/charset.hpp"
 #include "messages/hl7/text/spelling.hpp"
 
@@ -334,6 +336,22 @@ Side sides_in_report(std::string_view text) {
   for (std::size_t i = 0; i < words.size(); ++i)
     named = united(named, side_of_report_word(words, i));
   return named;
+}
+
+Side side_alone(std::string_view text) {
+  constexpr std::size_t examined_bytes_max = 512;
+  constexpr std::pair<Side, std::string_view> side_spellings[] = {
+      {Side::left, "L LT G LEFT GAUCHE COTEGAUCHE LEFTSIDE 7771000 GA101"},
+      {Side::right, "R RT D RIGHT DROIT DROITE COTEDROIT RIGHTSIDE 24028007 GA100"},
+      {Side::both, "B BOTH BILAT BILATERAL BILATERALE DEUXCOTES DESDEUXCOTES 50 51440002 GA102"}};
+  std::string word = capitals(truncate(text, examined_bytes_max));
+  std::erase(word, ' ');
+  for (const auto& [side, spellings] : side_spellings) {
+    if (is_one_of(word, spellings) && text.find('?') == std::string_view::npos) {
+      return side;
+    }
+  }
+  return Side::none;
 }
 
 }  // namespace vigie::hl7

@@ -13,6 +13,9 @@ namespace vigie::hl7 {
 /// expression: "genou gauche, cheville droite" has no side.
 Side side_in_wording(std::string_view text);
 
+/// The side, if `text` is a side's code or word and nothing more; else Side::none.
+Side side_alone(std::string_view text);
+
 struct WordedSide {
   Side side = Side::none;
   Side doubted = Side::none;  ///< what the text may mean, where it is too unclear to give a side

@@ -69,7 +69,8 @@ void EventAnnotator::annotate(Json& rows, const std::vector<Event>& events, bool
     for (const Concern one : list_of(event.card->unacked)) card["unacked"].push_back(name_of(one));
     card["name"] = presentation::exam_name(*event.card);
     card["order"] = replies::to_json(presentation::order_view(*event.card));
-    card["cautions"] = replies::to_json(presentation::cautions_of(event.card->sealed));
+    card["cautions"] =
+        replies::to_json(presentation::cautions_of(event.card->sealed, event.card->age_class));
     // A held request comes back with the card that it was last sent with.
     const bool is_regulated =
         event.state <= ExamState::needs_info || event.state == ExamState::held;
@@ -90,7 +91,7 @@ void ExamAnnotator::annotate(replies::ExamDetail& exam) const {
   exam.open_question = presentation::open_question(exam);
   exam.exchanges = presentation::exchanges_of(exam);
   if (!exam.withheld) exam.order = presentation::order_view(exam);
-  exam.cautions = presentation::cautions_of(exam.sealed);
+  exam.cautions = presentation::cautions_of(exam.sealed, exam.age_class);
   const Protocol* protocol = directory.protocol(exam.protocol);
   exam.may_use_contrast = protocol && presentation::may_use_contrast(*protocol);
   if (role != Role::regulator) return;

@@ -26,8 +26,10 @@ namespace {
 /// or older than the card, every answer is shown.
 std::vector<replies::Risk> request_risks(const ExamCard& card, replies::ExamDetail details) {
   details.sealed = card.sealed;
+  details.age_class = card.age_class;
   if (details.answers.size() >= card.answers.size()) return presentation::risks_of(details);
-  std::vector<replies::Risk> risks = presentation::cautions_of(card.sealed);
+  details.answers.clear();
+  std::vector<replies::Risk> risks = presentation::risks_of(details);
   for (const std::string& answer : card.answers) risks.push_back({"answer", answer});
   return risks;
 }
@@ -300,8 +302,9 @@ bool RegulatorConsole::is_confirmed(ExamId exam, const Protocol& protocol,
 
 void RegulatorConsole::confirm_revision(const ReviseProtocol& revision, const Protocol& protocol) {
   const auto check = [this, revision, protocol](const replies::ExamDetail& exam) {
+    const std::string doubt = doubt_about(protocol, presentation::request_of_exam(exam));
     const std::string risks = risks_text(protocol, presentation::risks_of(exam));
-    if (is_confirmed(revision.exam, protocol, {risks})) send_and_report(*session_, revision);
+    if (is_confirmed(revision.exam, protocol, {doubt, risks})) send_and_report(*session_, revision);
   };
   query<replies::ExamDetail>(place_.exam(revision.exam), check);
 }

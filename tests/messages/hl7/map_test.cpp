@@ -618,8 +618,8 @@ TEST(Map, ClinicalContextIsSealed) {
   EXPECT_EQ(context_of(sealed, "creatinine"), "71 umol/L");
   EXPECT_EQ(context_of(sealed, "height"), "170 cm");
   EXPECT_EQ(context_of(sealed, "weight"), "68 kg");
-  EXPECT_EQ(context_of(sealed, "observation"), "Body Weight : 15kg");
-  EXPECT_EQ(context_of(sealed, "note"), "ligne\ndeux");
+  EXPECT_EQ(context_of(sealed, "observation"), "Body Weight : 15kg, note « ligne\ndeux »");
+  EXPECT_EQ(context_of(sealed, "note"), "");
   EXPECT_EQ(context_of(sealed_of(tlr_order()), "history"), "HTA\ndiabète");
 }
 

@@ -56,6 +56,12 @@ TEST_F(Protocols, TheWordsOfTheRequestDecideWithinItsRegion) {
   EXPECT_EQ(best(child), "ENFANT-TDM v1");
 }
 
+TEST_F(Protocols, TheWordingGivesRegionAndInjection) {
+  const ExamCard card = request(Modality::ct, Region::unknown, "Angioscanner thoracique");
+  EXPECT_EQ(best(card), "EP-TDM v2");
+  EXPECT_FALSE(fits(*directory.protocol("CRANE-TDM v2"), card));
+}
+
 TEST_F(Protocols, AStrokeLeadsIfTheProcedureOrTheQuestionNamesIt) {
   const auto head = [](std::vector<hl7::ContextItem> context) {
     return request(Modality::ct, Region::head, "TDM crâne", std::move(context));

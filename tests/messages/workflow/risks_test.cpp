@@ -50,7 +50,10 @@ TEST_F(Risks, AnOrdinaryOrderHasNone) {
   order({{"question", "Embolie ?"},
          {"allergy", "Pas d’allergie connue"},
          {"pregnancy", "Non."},
+         {"creatinine", "71 µmol/L"},
+         {"precaution", "Isolement : Non"},
          {"implant", "néant"}});
+  ask("Créatinine ?", "80 µmol/L");
   ask("Quel côté ?", "gauche");
   ask("Pancréatite sur cette période ?", "non");
   EXPECT_EQ(codes(), "");
@@ -58,12 +61,23 @@ TEST_F(Risks, AnOrdinaryOrderHasNone) {
 
 TEST_F(Risks, DependOnTheProtocol) {
   order({{"pregnancy", "non ?"}, {"allergy", "iode"}, {"implant", "compatible IRM : non"}});
-  EXPECT_EQ(codes(), "allergy;pregnancy;implant;");
+  EXPECT_EQ(codes(), "allergy;implant;pregnancy;");
   EXPECT_EQ(codes(Modality::ct, "TDM sans injection puis injecté"), codes());
   EXPECT_EQ(codes(Modality::ct, "TDM sans +/- injection"), codes());
   EXPECT_EQ(codes(Modality::ct, "TDM crâne sans injection"), "pregnancy;");
-  EXPECT_EQ(codes(Modality::mr, "IRM non injectée"), "pregnancy;implant;");
+  EXPECT_EQ(codes(Modality::mr, "IRM non injectée"), "implant;pregnancy;");
   EXPECT_EQ(codes(Modality::cr, "Radiographie"), "pregnancy;");
+}
+
+TEST_F(Risks, TheDirectorySaysWhichProtocolsInject) {
+  order({{"question", "Embolie ? Choc à l'iode en 2019"}});
+  Protocol protocol;
+  protocol.modality = Modality::ct;
+  protocol.injection = Injection::no;
+  EXPECT_EQ(risks_for(protocol, risks_of(details())).size(), 0u);
+  protocol.name = "TDM sans injection";
+  protocol.injection = Injection::yes;
+  EXPECT_EQ(risks_for(protocol, risks_of(details())).size(), 1u);
 }
 
 TEST_F(Risks, NoIsHarmlessOnlyIfTheQuestionAsksForTheHazard) {

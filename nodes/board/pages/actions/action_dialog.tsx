@@ -23,7 +23,7 @@ import {
   type Values,
 } from './actions';
 import {FormDialog, type FormField, type Option} from './form_dialog';
-import {arrangeProtocols, RiskList, risksOf} from './protocols';
+import {arrangeProtocols, isDoubtful, Mismatch, RiskList, risksOf} from './protocols';
 
 addTexts({form_any_reader: ['le mieux placé', 'best available reader']});
 
@@ -101,17 +101,19 @@ function inputOf(field: ActionField, props: ActionProps, directory: Directory | 
   }
 }
 
-/** The risks of a chosen protocol must be confirmed, and again if they change. */
+/** The risks of a chosen protocol, or another region, must be confirmed, and again if they change. */
 function useRiskReview(details: Exam | null, directory: Directory | null) {
   const [confirmed, setConfirmed] = useState('');
   return (values: Values) => {
     const protocol = directory?.protocols.find((one) => one.code === values.protocol);
     if (!protocol) return {content: null, isPassed: true};
     const risks = risksOf(protocol, [details]);
+    const isElsewhere = !!details?.protocols && isDoubtful(protocol, details);
     const shown = JSON.stringify(risks);
-    const content = risks.items.length > 0 && (
+    const content = (risks.items.length > 0 || isElsewhere) && (
       <>
         <RiskList risks={risks} />
+        {isElsewhere && <Mismatch protocol={protocol} request={details} />}
         <Check
           label={tr('risks_seen')}
           isOn={confirmed === shown}

@@ -5,10 +5,15 @@ import type {Protocol} from '../common/api_types';
 import {addTexts, tr} from '../common/labels';
 import type {ProtocolAdvice} from '../common/types';
 import {Icon} from '../design/icons';
+import {kindText} from '../exam/brief';
 
 addTexts({
   risks_contrast: ['{0} : injection prévue ou possible', '{0}: contrast is or may be given'],
   risks_other: ['{0} : à vérifier', '{0}: check first'],
+  protocol_mismatch: [
+    '{0} est pour {1}, la demande est {2}. L’hôpital recevrait ce protocole-là.',
+    '{0} is for {1}, but the request is for {2}. The hospital would receive this protocol.',
+  ],
   risks_seen: ['J’en ai tenu compte', 'I have taken this into account'],
 });
 
@@ -28,6 +33,10 @@ export function arrangeProtocols(protocols: Protocol[], request: Advised) {
 /** Whether the regulator must confirm the protocol: it is for another modality or region. */
 export function isDoubtful(protocol: Protocol, request: Advised) {
   return !request.protocols?.fitting.includes(protocol.code);
+}
+
+export function Mismatch({protocol, request}: {protocol: Protocol; request: Parameters<typeof kindText>[0]}) {
+  return <p>{tr('protocol_mismatch', protocol.name, kindText(protocol), kindText(request))}</p>;
 }
 
 /** @param sources The card and the details: either may be the newer. */

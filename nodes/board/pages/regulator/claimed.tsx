@@ -3,7 +3,7 @@
 import {useEffect, useRef, useState} from 'react';
 
 import {AskText, reasonBytes} from '../actions/form_dialog';
-import {arrangeProtocols, isDoubtful, RiskList, risksOf, RiskSummary, type Risks} from '../actions/protocols';
+import {arrangeProtocols, isDoubtful, Mismatch, RiskList, risksOf, RiskSummary, type Risks} from '../actions/protocols';
 import type {Exchange, Protocol} from '../common/api_types';
 import type {Shortcut} from '../common/keys';
 import {tr} from '../common/labels';
@@ -14,7 +14,7 @@ import type {Card} from '../common/types';
 import {Button, Dialog, excessBytes, Field, Trouble, useAction} from '../design/controls';
 import {DraftStatus} from '../drafts/draft_status';
 import {useDraft} from '../drafts/drafts';
-import {ExamLine, kindText} from '../exam/brief';
+import {ExamLine} from '../exam/brief';
 import {ExamFacts, Flags} from '../exam/facts';
 import {AckChange} from '../exam/history';
 import {ChangedValues} from '../exam/order';
@@ -396,9 +396,7 @@ function DoubtDialog({protocol, card, risks, isChanged, onClose, onConfirm}: Dou
       {isChanged && <p className="warn">{tr('reg_changed_meanwhile')}</p>}
       {isChanged && <ChangedValues exam={card} />}
       <RiskList risks={risks} />
-      {isDoubtful(protocol, card) && (
-        <p>{tr('reg_doubt', protocol.name, kindText(protocol), kindText(card))}</p>
-      )}
+      {isDoubtful(protocol, card) && <Mismatch protocol={protocol} request={card} />}
     </Dialog>
   );
 }

@@ -46,10 +46,6 @@ addTexts({
   reg_accept: ['Accepter', 'Accept'],
   reg_accept_as: ['Accepter : {0}, {1}', 'Accept: {0}, {1}'],
   reg_accepted: ['{0} accepté : {1}, {2}', '{0} accepted: {1}, {2}'],
-  reg_doubt: [
-    '{0} est pour {1}, la demande est {2}. L’hôpital recevrait ce protocole-là.',
-    '{0} is for {1}, but the request is for {2}. The hospital would receive this protocol.',
-  ],
   reg_doubt_title: ['Confirmer le protocole : {0}', 'Confirm the protocol: {0}'],
   reg_changed_meanwhile: [
     'La demande a changé pendant que vous la lisiez.',

@@ -1,0 +1,120 @@
+// Hazards in a text on another subject. Only the words around a hazard's name count there.
+#include <algorithm>
+#include <cstddef>
+#include <utility>
+
+#include "messages/clinical/grading.hpp"
+#include "messages/clinical/hazard.hpp"
+
+namespace vigie::clinical {
+namespace {
+
+/// Decides, term by term, how far a text is still about the hazard that `head` names.
+class MentionScope {
+ public:
+  explicit MentionScope(const Term& head)
+      : kind_(head.kind),
+        is_denied_(head.stance >= Stance::unanswered || head.is(Sense::denial)),
+        expects_allergen_(kind_ == HazardKind::allergy && !is_denied_),
+        expects_value_(head.is(Sense::measure)) {}
+
+  bool includes(Terms terms, std::size_t at) const {
+    constexpr std::size_t ahead_max = 6;
+    const Term& term = terms[at];
+    const Terms ahead = terms.subspan(at + 1, std::min(ahead_max, terms.size() - at - 1));
+    const bool is_value_ahead =
+        kind_ == HazardKind::renal && std::ranges::count(ahead, "umol/L", &Term::name) > 0;
+    // An unknown word counts in "allergie au Zyrtec" and "pas d'allergie sauf Zyrtec".
+    if (term.is(Sense::other)) return expects_allergen_ || (expects_value_ && is_value_ahead);
+    if (term.is(Sense::number))
+      return expects_value_ || is_value_ahead || terms[at - 1].word == "A" ||
+             terms[at - 1].is(Sense::above);
+    // "Pas d'allergie, urticaire", "hCG, 25 ans".
+    if ((is_denied_ && term.is(Sense::pause, Sense::detail)) ||
+        (expects_value_ && term.word == ",")) {
+      return !ahead.empty() && ahead[0].is(Sense::except);
+    }
+    // "Allergie au latex, scanner avec contraste" names no second allergen.
+    if (term.is(Sense::also) && terms[at - 1].is(Sense::detail)) return false;
+    if (term.is(Sense::detail) && terms[at - 1].word == ",") return false;
+    return term.has_kind() ? term.kind == kind_ : !term.is(Sense::stop);
+  }
+
+  void take(const Term& term) {
+    if (term.is(Sense::filler, Sense::colon)) return;
+    if (term.is(Sense::except) && term.word != "MAIS" && term.word != "BUT") is_denied_ = false;
+    if (term.is(Sense::measure, Sense::number, Sense::normal, Sense::negative))
+      expects_value_ = term.is(Sense::measure);
+    expects_allergen_ =
+        kind_ == HazardKind::allergy && !is_denied_ && term.is(Sense::except, Sense::also);
+  }
+
+ private:
+  HazardKind kind_;
+  bool is_denied_, expects_allergen_, expects_value_;
+};
+
+/// The end of the terms that say more of the hazard named at `at`.
+std::size_t mention_end(Terms terms, std::size_t at) {
+  MentionScope scope(terms[at]);
+  std::size_t end = at + 1;
+  for (std::size_t i = end; i < terms.size() && scope.includes(terms, i); ++i) {
+    scope.take(terms[i]);
+    const bool is_link = terms[i].is(Sense::filler, Sense::colon, Sense::pause, Sense::also,
+                                     Sense::either, Sense::without, Sense::except, Sense::detail);
+    const bool is_plus = terms[i].word == "+" &&
+                         (i + 1 == terms.size() || terms[i + 1].is(Sense::pause, Sense::stop));
+    if (!is_link || is_plus) end = i + 1;
+  }
+  return end;
+}
+
+Hazard read_mention(HazardKind kind, Terms terms, Patient patient) {
+  Hazard out;
+  out.kind = kind;
+  out.grade = Grade::absent;
+  out.is_mention = true;
+  add_result({}, terms, patient, out);
+  add_named(terms, out);
+  if (has_sense(terms, Sense::other)) raise_to(out, Grade::possible);
+  add_severity(terms, out);
+  add_unknown_words(terms, out);
+  return out;
+}
+
+/// The whole clauses in which the terms from `first` to `end` stand.
+std::string clauses_of(std::string_view text, Terms terms, std::size_t first, std::size_t end) {
+  constexpr std::size_t further_max = 12;
+  const auto is_edge = [](const Term& term) { return term.is(Sense::stop) || term.word == ","; };
+  for (std::size_t n = 0; n < further_max && first > 0 && !is_edge(terms[first - 1]) &&
+                          !terms[first - 1].is(Sense::ask);
+       ++n)
+    --first;
+  for (std::size_t n = 0; n < further_max && end < terms.size() && !is_edge(terms[end]); ++n) ++end;
+  return std::string(text.substr(terms[first].begin, terms[end - 1].end - terms[first].begin));
+}
+
+}  // namespace
+
+std::vector<Hazard> hazards_mentioned(std::string_view text, Patient patient) {
+  const std::vector<Term> terms = analysed(text);
+  std::vector<Hazard> out;
+  for (std::size_t at = 0, end = 0; at < terms.size(); at = std::max(at + 1, end)) {
+    const HazardKind kind = terms[at].kind;
+    if (!terms[at].is(Sense::hazard, Sense::measure) &&
+        !(terms[at].is(Sense::denial) && kind == HazardKind::allergy))
+      continue;
+    std::size_t first = at;  // "severe iodine allergy"
+    while (first > end && (terms[first - 1].is_about(kind) ||
+                           terms[first - 1].is(Sense::severe, Sense::colon, Sense::filler)))
+      --first;
+    end = mention_end(terms, at);
+    Hazard hazard = read_mention(kind, Terms(terms).subspan(first, end - first), patient);
+    if (hazard.grade < Grade::possible) continue;
+    hazard.text = clauses_of(text, terms, first, end);
+    out.push_back(std::move(hazard));
+  }
+  return out;
+}
+
+}  // namespace vigie::clinical
