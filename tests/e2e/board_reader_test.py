@@ -508,7 +508,7 @@ class ReaderScreen(board_test.Web):
         page.run("""const area = document.activeElement, at = area.value.indexOf('aérés');
                     area.setSelectionRange(at, at + 5)""")
         page.keys("comblés")
-        self.api(TECHNOLOGIST).do("post_message", exam=exam, to="reader", text="Patient agité")
+        self.api(TECHNOLOGIST).do("post_message", exam=exam, message="1", to="reader", text="Patient agité")
         page.press("Relire et signer")
         page.reads_in("read-back", "« Sinus et mastoïdes comblés »", "Message non lu de", "Patient agité")
         page.press("Résultat critique")

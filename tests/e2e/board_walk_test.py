@@ -356,7 +356,7 @@ class Walk(User):
         person = self.tab.station.person
         role = {"201": "regulator", "501": "requester", "301": "technologist", DUTY_HEAD: "duty_head"}[person]
         exam = self.order(is_ready=False, hospital="ch-gap")
-        self.try_as("202", "post_message", exam=exam, to=role, text="Rappelez-moi")
+        self.try_as("202", "post_message", exam=exam, message="1", to=role, text="Rappelez-moi")
         self.try_as("202", "hold", exam=exam, reason="patient agité")
         self.tab.wait("a notice", lambda survey: survey["notices"])
         self.check_screen()
