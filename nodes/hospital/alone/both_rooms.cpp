@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "nodes/hospital/feed_map.hpp"
+#include "nodes/hospital/plan/exam_changes.hpp"
 #include "nodes/hospital/plan/order_plan.hpp"
 #include "nodes/hospital/plan/order_requests.hpp"
 
@@ -31,16 +32,14 @@ const Exam* with_order_key(const std::vector<Exam>& exams, const OrderKey& key) 
 bool is_readable(const Exam& exam) { return stage_of(exam) >= ExamState::ready && !is_ended(exam); }
 
 /// Nothing: the order only repeats what the exam has, or reports its progress.
-std::optional<StoredChange::Kind> change_of(const hl7::Order& order, const Exam& exam) {
+std::optional<StoredChange::Kind> change_of(const hl7::Order& order, const Exam& exam,
+                                            const Surroundings& around) {
   using Kind = StoredChange::Kind;
   if (order.action == hl7::Action::cancel) return Kind::cancel;
+  const Assessment assessment = assess_merge(order, exam, around);
+  if (assessment.impact == Impact::quiet) return std::nullopt;
   if (hl7::is_about_patient(order.action)) return Kind::patient;
-  const bool is_repeat = !order.message_id.empty() && order.message_id == exam.message_id;
-  const bool is_order = order.action == hl7::Action::amend || order.action == hl7::Action::submit;
-  if (is_repeat || (!is_order && !order.states_order)) return std::nullopt;
-  const Side side = order.request.side;
-  if (side != Side::none && side != exam.request.side) return Kind::side;
-  return is_order ? std::optional(Kind::order) : std::nullopt;
+  return assessment.concerns.contains(Concern::side) ? Kind::side : Kind::order;
 }
 
 class RoomChooser {
@@ -168,7 +167,7 @@ class RoomChooser {
       const Exam* shared = rooms_.in_shared_copy(*exam);
       if (shared == nullptr || shared->timeline.empty()) continue;
       choice_.seen = std::max(choice_.seen, shared->timeline.back().index);
-      if (const auto kind = change_of(matches_.order(i), *shared)) {
+      if (const auto kind = change_of(matches_.order(i), *shared, matches_.around())) {
         choice_.changes.push_back({shared->id, *kind});
       }
     }

@@ -6,6 +6,7 @@
 
 #include "messages/types/event.hpp"
 #include "messages/types/exam_number.hpp"
+#include "nodes/hospital/plan/exam_changes.hpp"
 #include "nodes/hospital/plan/order_plan.hpp"
 #include "nodes/hospital/refusals.hpp"
 #include "ops/telemetry/log.hpp"
@@ -13,9 +14,10 @@
 namespace vigie::hospital {
 namespace {
 
-bool overwrites(const hl7::Order& order) {
-  return order.states_order || order.action == hl7::Action::submit ||
-         order.action == hl7::Action::amend || order.action == hl7::Action::amend_identity;
+bool overwrites(const OrderMatches& orders, std::size_t i, const Exam& exam) {
+  const hl7::Order& order = orders.order(i);
+  return (order.states_order || order.action == hl7::Action::amend_identity) &&
+         assess_merge(order, exam, orders.around()).impact > Impact::quiet;
 }
 
 /// A person or another centre has changed the order after log entry `seen`.
@@ -118,8 +120,8 @@ void MessageReplay::on_found(const Received& message, const BothRooms& rooms) {
       const Exam* shared = rooms.in_shared_copy(*exam);
       if (shared == nullptr || has_left(*shared)) continue;
       exams.push_back(shared->id);
-      is_conflict =
-          is_conflict || (overwrites(message.orders[i]) && was_changed(*shared, seen, self_));
+      is_conflict = is_conflict ||
+                    (overwrites(rooms.matches(), i, *shared) && was_changed(*shared, seen, self_));
     }
   }
   if (rest.orders.empty()) return finish();

@@ -23,6 +23,7 @@
 #include "nodes/hospital/payload_edits.hpp"
 #include "nodes/hospital/plan/assess.hpp"
 #include "nodes/hospital/plan/order_plan.hpp"
+#include "nodes/hospital/plan/patient_updates.hpp"
 
 namespace vigie::hospital {
 namespace {
@@ -252,6 +253,15 @@ void ExamChanges::follow_hold(const hl7::Order& order, const Exam& exam, bool is
   } else if (!is_held && exam.state == ExamState::held && resumed_.insert(exam.id).second) {
     add(order, Resume{exam.id}, true);
   }
+}
+
+Assessment assess_merge(const hl7::Order& order, const Exam& exam, const Surroundings& around) {
+  Request request =
+      hl7::is_about_patient(order.action)
+          ? patient_update(record_for(exam, order), exam, {}, around).value_or(exam.request)
+          : ExamChanges(around, order.message_id).merged(exam, order, order.request);
+  keep_phone_and_urgency(request, order, exam);
+  return assess(exam, request, around.directory);
 }
 
 hl7::Order record_for(const Exam& exam, hl7::Order record) {

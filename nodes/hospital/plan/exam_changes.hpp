@@ -76,6 +76,9 @@ class ExamChanges {
 /// lowered it.
 void keep_phone_and_urgency(Request& request, const hl7::Order& order, const Exam& exam);
 
+/// How much `order` would matter if it were merged into the exam now.
+Assessment assess_merge(const hl7::Order& order, const Exam& exam, const Surroundings& around);
+
 /// An ADT message without its echoes, and without a departure that does not concern the exam.
 hl7::Order record_for(const Exam& exam, hl7::Order record);
 
