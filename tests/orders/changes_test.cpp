@@ -220,7 +220,7 @@ TEST(Changes, ACancelThatFitsSeveralProceduresEndsNone) {
   h.order(lea + orc("NW", "A1", "F1", skull));
   h.order(lea + orc("NW", "A1", "F2", chest));
   EXPECT_FALSE(is_taken(h.order(lea + orc("CA", "A1", "", "SCAN"))));
-  EXPECT_FALSE(is_taken(h.order(lea + orc("CA", "A1", "", head)))) << "nor one that fits none";
+  EXPECT_FALSE(is_taken(h.order(lea + orc("CA", "A1", "", abdomen)))) << "nor one that fits none";
   for (const Exam& exam : h.exams()) EXPECT_EQ(exam.state, ExamState::requested);
   EXPECT_TRUE(is_taken(h.order(lea + "ORC|CA|A1\r"))) << "the whole order";
   for (const Exam& exam : h.exams()) EXPECT_EQ(exam.state, ExamState::cancelled);

@@ -260,7 +260,9 @@ TEST(Markers, AThirdMessageOfAnyTypeLosesNothingOfItselfOrOfTheSecond) {
     for (const Kind& kind : {kinds[seed / kinds.size()], kinds[seed % kinds.size()]}) {
       auto lines = lines_of(kind, 2 + serial);
       if (random() % 3 == 0) lines[0].replace(lines[0].find("210000"), 2, "20");  // it comes late
-      const auto markers = random_markers(lines, random, serial);
+      auto markers = random_markers(lines, random, serial);
+      // Another birth date is shown as a day, which is shorter than a marker.
+      std::erase_if(markers, [](const Marker& m) { return m.line == 2 && m.field == 7; });
       if (is_taken(h.take(marked(lines, markers)))) sent.emplace_back(lines, markers);
     }
     std::string screen;

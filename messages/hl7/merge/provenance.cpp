@@ -165,6 +165,12 @@ bool is_last_sender(const Order& order, const Sealed& known) {
   return sender_times(order, known).order_time == known.order_time;
 }
 
+bool is_superseded_version(const Order& order, const Sealed& known, const TimeReference& time) {
+  const MessageTime last = sender_times(order, known).order_time;
+  return is_older(order.time, last, time) ||
+         (last && order.time == last && last != known.order_time);
+}
+
 bool is_merged_message(const Order& order, const Sealed& known) {
   return order.time && std::ranges::count(known.provenance.messages, message_digest(order)) > 0;
 }
@@ -175,6 +181,15 @@ bool echoes_procedure(const Order& order, const Sealed& known, const Sealed& sai
   return !all.former.empty() && std::ranges::any_of(procedure_values(said), [&](StatedValue value) {
     return is_echo(all, sender_bit(all, order), value);
   });
+}
+
+Side overruled_side(const Order& order, const Sealed& known) {
+  const Provenance& all = known.provenance;
+  for (const Side side : {Side::left, Side::right, Side::both}) {
+    if (is_echo(all, sender_bit(all, order), {digest_of("side"), static_cast<Digest>(side)}))
+      return side;
+  }
+  return Side::none;
 }
 
 void drop_echoes(const Order& order, const Sealed& known, Sealed& said) {

@@ -84,7 +84,9 @@ void set_outdated_order_aside(const Sealed& base, const Protocol* protocol, Seal
 }
 
 void set_outdated_item_aside(const Sealed& base, const ContextItem& item, Sealed& said) {
-  Sealed alone = base;
+  Sealed alone;
+  alone.identity = base.identity;
+  alone.order_time = base.order_time;
   alone.context = {item};
   const bool stops = std::ranges::any_of(hazards_of(alone), [&](const clinical::Hazard& hazard) {
     return would_stop(hazard, hazards_of(base));
@@ -179,6 +181,13 @@ void set_contradiction_aside(const Order& order, const Sealed& base, const Proto
   }
 }
 
+void note_undone_side(const Order& order, const Sealed& said, Sealed& merged) {
+  if (order.action != Action::submit || said.version.side != merged.version.side) return;
+  if (const Side side = overruled_side(order, merged); side != Side::none) {
+    dispute_side(sender_of(order), merged.version.side, side, merged);
+  }
+}
+
 void note_earlier_notice(const Sealed& notice, Sealed& merged) {
   const Concerns concerns = procedure_differences(merged, notice, nullptr);
   if (concerns.contains(Concern::side)) {
@@ -208,11 +217,10 @@ void note_cut_hazards(Sealed& sealed) {
   constexpr std::size_t notes_max = 4;
   // The notes take room themselves, so the trial leaves it free.
   Sealed trial = sealed;
-  trial.cut = false;
   trial.former.append(notes_max * 2 * limits::name_bytes, ' ');
-  const Sealed stored = unsealed(seal_or(std::move(trial), {}));
-  if (!stored.cut) return;
-  const std::vector<clinical::Hazard> kept = hazards_of(stored);
+  const std::string bytes = seal_or(std::move(trial), {});
+  if (bytes.size() < limits::sealed_bytes / 2) return;
+  const std::vector<clinical::Hazard> kept = hazards_of(unsealed(bytes));
   std::size_t count = 0;
   for (const clinical::Hazard& hazard : hazards_of(sealed)) {
     if (!would_stop(hazard, kept) || ++count > notes_max) continue;

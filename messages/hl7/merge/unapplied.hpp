@@ -22,6 +22,9 @@ void set_outdated_aside(const Sealed& base, Lateness late, const Protocol* proto
 void set_contradiction_aside(const Order& order, const Sealed& base, const Protocol* protocol,
                              Sealed& said);
 
+/// A late new order can show that another system's change was only an echo of its first side.
+void note_undone_side(const Order& order, const Sealed& said, Sealed& merged);
+
 /// An order has been merged into the notice that overtook it. Notes where that contradicts it.
 void note_earlier_notice(const Sealed& notice, Sealed& merged);
 

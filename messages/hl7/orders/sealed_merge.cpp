@@ -160,6 +160,10 @@ void record_identity(const Identity& before, Sealed& out) {
   if (has_real_name(before) && !is_name_unchanged(before, out.identity)) {
     record_change(out, "Patient", old, now);
   }
+  if (!before.sex.empty() && before.sex != "U" && !same_text(before.sex, out.identity.sex) &&
+      !out.identity.sex.empty()) {
+    record_change(out, "Sexe", before.sex, out.identity.sex);
+  }
 }
 
 /// An identity that does not replace the exam's is shown beside it.

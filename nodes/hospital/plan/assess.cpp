@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <optional>
+#include <tuple>
 
 #include "messages/clinical/difference.hpp"
 #include "messages/hl7/orders/action.hpp"
@@ -89,7 +90,13 @@ Assessment assess(const Exam& exam, const Request& newer, const Directory& direc
   const auto add = [&](std::optional<Difference> difference) {
     if (difference) out.add(clinical::assess(*difference));
   };
-  add_clinical(known, whole, directory.protocol(exam.protocol), out);
+  const auto clinical_part = [](const Request& r, const hl7::Sealed& payload) {
+    return std::tie(r.side, r.modality, r.region, r.procedure, r.age_class, payload.version,
+                    payload.procedure, payload.identity, payload.context);
+  };
+  if (clinical_part(known, before) != clinical_part(whole, after)) {
+    add_clinical(known, whole, directory.protocol(exam.protocol), out);
+  }
   add_unapplied(before, after, out);
   add(patient_difference(before, after));
   for (const hl7::ContextItem& item : after.context) {

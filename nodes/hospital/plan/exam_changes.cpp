@@ -101,7 +101,7 @@ Request ExamChanges::merged(const Exam& exam, const hl7::Order& order, Request s
     update_status(exam, order, before, taken);
   }
   hl7::Sealed after = hl7::merge(before, std::move(taken), late, protocol);
-  if (!late.order) hl7::settle_side(order, stated, after);
+  late.order ? hl7::note_undone_side(order, stated, after) : hl7::settle_side(order, stated, after);
   if (orders_it) hl7::note_earlier_notice(before, after);
   return recorded(exam, order, stated, with_merged(known, std::move(said), after, late));
 }
@@ -109,9 +109,9 @@ Request ExamChanges::merged(const Exam& exam, const hl7::Order& order, Request s
 bool ExamChanges::is_repeated(const Exam& exam, const hl7::Order& order) const {
   if (around_.source != OrderSource::feed) return false;
   const hl7::Sealed known = hl7::unsealed(exam.request.sealed);
-  const bool is_first = order.action == hl7::Action::submit && order.message_id == exam.message_id;
+  const bool is_first = order.states_order && order.message_id == exam.message_id;
   return hl7::is_merged_message(order, known) ||
-         (is_first && hl7::lateness_of(order, known, around_.time).order);
+         (is_first && hl7::is_superseded_version(order, known, around_.time));
 }
 
 Request ExamChanges::recorded(const Exam& exam, const hl7::Order& order, const hl7::Sealed& said,

@@ -399,9 +399,8 @@ void Planner::add_cancels(std::size_t i) {
   const bool is_active = exam && !hl7::is_over(exam->state);
   const bool goes_on = is_active && has_begun(*exam);
   if (goes_on) {
-    const std::string said = context_only(order.request.sealed);
-    changes_.add_context(order, *exam,
-                         is_identity_open ? noted(said, requests_.two_patients_note(i)) : said);
+    const std::string& said = order.request.sealed;
+    merge_notice(i, is_identity_open ? noted(said, requests_.two_patients_note(i)) : said);
     if (is_final(exam->state)) {
       changes_.set_aside(order, *exam, Concerns::of(Concern::cancellation),
                          "annulation reçue après le compte rendu");
