@@ -156,7 +156,8 @@ vigie_module(nodes/vigie/text DEPS nodes/vigie/common nodes/vigie/terminal actor
 vigie_module(nodes/vigie/console DEPS nodes/vigie/text)
 vigie_module(nodes/vigie/query DEPS nodes/vigie/text nodes/audit
              PRIVATE_DEPS messages/calendar storage/rocks nodes/mllp)
-vigie_module(nodes/vigie/admin DEPS nodes/vigie/text nodes/hospital PRIVATE_DEPS nodes/mllp actors/core/search)
+vigie_module(nodes/vigie/admin DEPS nodes/vigie/text nodes/hospital
+             PRIVATE_DEPS nodes/mllp actors/core/search actors/core/replica storage/rocks)
 include(VigieSamples)
 vigie_module(nodes/vigie/journal DEPS nodes/vigie/common actors/core/room actors/core/kpi actors/core/replica
              storage/rocks)

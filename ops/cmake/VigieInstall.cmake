@@ -40,6 +40,10 @@ install(DIRECTORY config/samples DESTINATION "${doc}/config" COMPONENT vigie)
 install(DIRECTORY ops/alerts/ DESTINATION "${CMAKE_INSTALL_DATAROOTDIR}/vigie/monitoring" COMPONENT vigie
         PATTERN "cases*" EXCLUDE)
 
+# The scripts of `vigie demo --stay`.
+install(DIRECTORY ops/story ops/federation ops/hospitals DESTINATION share/vigie/demo COMPONENT vigie
+        FILES_MATCHING PATTERN "*.py" PATTERN viewer EXCLUDE PATTERN __pycache__ EXCLUDE)
+
 # Shell completion. `vigie` prints its own; for the daemons, bash-completion reads --help.
 set(completions "${CMAKE_BINARY_DIR}/generated/completions")
 install(CODE "

@@ -2,7 +2,7 @@
 import argparse
 import fcntl
 import os
-import re
+import shlex
 import shutil
 import signal
 import subprocess
@@ -13,8 +13,11 @@ sys.dont_write_bytecode = True
 HERE = os.path.dirname(os.path.abspath(__file__))
 sys.path[:0] = [HERE, os.path.dirname(HERE)]
 
+import night  # noqa: E402
+from boards import StartPage  # noqa: E402
 from demonstration import MARKER, SITES, Demonstration  # noqa: E402
 from federation import Trouble  # noqa: E402
+from federation.board import Refused  # noqa: E402
 from report import Teller  # noqa: E402
 
 STATE = os.path.join(os.environ.get("XDG_STATE_HOME") or os.path.expanduser("~/.local/state"), "vigie",
@@ -84,7 +87,10 @@ def replay(federation: Demonstration, teller: Teller) -> int:
     from replay import play
     federation.load()
     try:
-        play(federation, teller)
+        play(federation, teller.line)
+    except (OSError, Refused) as error:
+        print(f"ops/run: {error}", file=sys.stderr)
+        return 1
     except Trouble as trouble:
         print(f"ops/run: {trouble}" + (f"; read {trouble.log}" if trouble.log else ""), file=sys.stderr)
         return 1
@@ -100,41 +106,22 @@ def seal(folder: str) -> None:
         subprocess.run([verify, "--seal", folder], stdin=subprocess.DEVNULL, check=False)
 
 
-def begin_night(federation: Demonstration) -> dict[str, str]:
-    """@return By role: a link to a board. None: no board is built here."""
-    if not os.path.exists(os.path.join(federation.bin, "vigie-board")):
-        return {}
-    import night
-    return night.begin(federation)
+def command_for(federation: Demonstration, flag: str) -> str:
+    keep = [] if federation.folder == STATE else ["--keep", federation.folder]
+    return shlex.join(["ops/run", flag, *keep])
 
 
-def say_how(teller: Teller, federation: Demonstration, links: dict[str, str]) -> None:
+def say_how(teller: Teller, federation: Demonstration, page: StartPage) -> None:
     vigie = os.path.relpath(os.path.join(federation.bin, "vigie"))
-    config = federation.path("client.toml")
-    keep = "" if federation.folder == STATE else f" --keep {federation.folder}"
-    teller.act("The federation is running. Inspect it")
-    teller.raw(f"  {vigie} -C {config} status   # or: exams, watch")
+    teller.act("The federation is running")
+    teller.raw(f"  Inspect it:  {vigie} -C {federation.path('client.toml')} status")
     for site in SITES:
-        teller.raw(f"  curl http://{federation.toml(site, 'site.toml')['http_listen']}/metrics   # {site}",
+        teller.raw(f"  Metrics:     curl {federation.toml(site, 'site.toml')['http_listen']}/metrics",
                    is_detail=site != SITES[0])
-    if links:
-        say_links(teller, links, federation)
-        if federation.guest_exam:
-            teller.raw(f"The CT with the bleed, {federation.guest_exam}, waits for you. Open the reader's "
-                       'link, press "Recevoir un examen",\naccept it, then "Ouvrir dans la visionneuse".')
-        teller.raw("With the federation link open, see a Marseille exam go to Bordeaux and a centre fail and "
-                   f"return:\n  ops/run --replay{keep}")
-    teller.raw(f"Stop it:\n  ops/run --stop{keep}")
-
-
-def say_links(teller: Teller, links: dict[str, str], federation: Demonstration) -> None:
-    teller.act("Or take part in a browser: each link has work waiting")
-    for role, link in links.items():
-        teller.raw(f"  {role:10} {link}")
-    viewer = federation.toml("pacs.toml")["pacs"][0]["url"] if federation.guest_exam else ""
-    ports = sorted(set(re.findall(r"127.0.0.1:(\d+)/", " ".join([*links.values(), viewer]))))
-    forwards = " ".join(f"-L {port}:127.0.0.1:{port}" for port in ports)
-    teller.raw(f"From another machine, first run: ssh {forwards} {os.uname().nodename}")
+    teller.raw(f"  Stop it:     {command_for(federation, '--stop')}")
+    if page.link:
+        teller.raw(f"  From another machine, first run: {page.tunnel(os.uname().nodename)}")
+        teller.raw(f"\nOpen the start page, and take a role:\n  {page.link}")
 
 
 def main() -> int:
@@ -156,22 +143,21 @@ def main() -> int:
     from clients import stop_all
     for number in (signal.SIGINT, signal.SIGTERM, signal.SIGHUP):
         signal.signal(number, signal.default_int_handler)
-    story = Story(options, teller, federation)
+    page = StartPage(federation, command_for(federation, "--replay"))
+    story = Story(options, teller, federation, page)
     result, code = {"ok": False}, 1
-    links: dict[str, str] = {}
     try:
         result = story.play()
         code = 0 if result["ok"] else 1
         if code == 0 and (options.images or not options.once):
-            for site in SITES:
-                federation.spawn(site)
-            federation.wait_ready(SITES)
+            federation.start_nodes()
             federation.wait_same()
             if options.images:
                 import images  # python3-pydicom is needed from here on
                 federation.guest_exam = images.play(federation, teller, story.star)
                 federation.save()
-            links = {} if options.once else begin_night(federation)
+            if not options.once and story.checker.has_board():
+                night.begin(federation, page)
     except Trouble as trouble:
         code = 1
         result = {**result, "ok": False, "error": str(trouble)}
@@ -190,10 +176,10 @@ def main() -> int:
         signal.signal(number, signal.SIG_IGN)
     end(options, story, stop_all, code)
     if code == 0 and not options.once:
-        say_how(teller, federation, links)
+        say_how(teller, federation, page)
         if options.build_checker:
             story.checker.build_data_program(federation.path("vigie-data.log"))
-            teller.raw("vigie-data, for spreadsheets and exports, is being built in the background.")
+            teller.raw("\nvigie-data, for spreadsheets and exports, is being built in the background.")
     teller.raw(f"\n{'The demonstration succeeded.' if code == 0 else 'The demonstration FAILED.'}"
                + ("" if code == 0 else f" Logs and data: {folder}"))
     teller.result(result)

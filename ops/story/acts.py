@@ -8,12 +8,13 @@ import os
 import time
 
 import alone
-import boards
 import generator
 import hl7_text
 import hospital
+import past_weeks
+from boards import StartPage
 from checker import Checker
-from clients import Client, HeldReader, stop_all
+from clients import REPORT, Client, HeldReader, stop_all
 from demonstration import SITES, TIMEOUT, Demonstration
 from federation import Trouble, wait_until
 from history import Failure
@@ -29,8 +30,8 @@ OVER = ("DELIVERED", "CLOSED", "REFUSED", "CANCELLED")
 
 
 class Story:
-    def __init__(self, options, teller: Teller, federation: Demonstration):
-        self.options, self.teller, self.federation = options, teller, federation
+    def __init__(self, options, teller: Teller, federation: Demonstration, page: StartPage):
+        self.options, self.teller, self.federation, self.page = options, teller, federation, page
         self.checker = Checker(federation.bin, teller)
         self.tell, self.detail = teller.line, teller.detail
         self.senders = Senders(federation, teller)
@@ -45,7 +46,7 @@ class Story:
         self.evening_exams = self.evening_reports = 0
         self.failures: list[Failure] = []
         self.problems: list[str] = []
-        self.has_link = False
+        self.true_reports: dict[str, str] = {}  # by order number
 
     # --- what everybody does ----------------------------------------------------------------------
 
@@ -59,16 +60,16 @@ class Story:
             return self.play_alone()
         self.plan()
         for act in (self.act_one, self.act_two_and_three, self.act_four, self.act_evening):
-            self.link_to_federation_view()
+            self.link_to_start_page()
             act()
-        self.link_to_federation_view()
+        self.link_to_start_page()
         self.evening_exams, self.evening_reports = len(self.room()), self.reports_delivered()
         self.act_guard()
         rows, by_site = self.act_five()
         return self.close(rows, by_site)
 
     def play_alone(self) -> dict:
-        self.link_to_federation_view()
+        self.link_to_start_page()
         self.act_alone()
         self.act_five()
         self.teller.act("An independent checker compares clients, hospitals and the nodes' logs")
@@ -78,11 +79,10 @@ class Story:
                 **{key: verdict.get(key) for key in ("reports_delivered", "lost", "double_assignments",
                                                      "digests_equal")}}
 
-    def link_to_federation_view(self) -> None:
+    def link_to_start_page(self) -> None:
         """Once, as soon as the board is built."""
-        if not self.has_link and not self.options.once and self.checker.has_board():
-            self.has_link = True
-            self.tell("browser", f"watch the centres live: {boards.open_lyon(self.federation)[1]}")
+        if not self.page.link and not self.options.once and self.checker.has_board():
+            self.tell("browser", f"watch the centres live: {self.page.open()}")
 
     def prepare(self) -> None:
         tell, fed = self.tell, self.federation
@@ -94,13 +94,14 @@ class Story:
             self.checker.begin(fed.path("checker.log"), not self.options.once, self.options.images)
         tell("", f"keys, settings and a directory are generated in {fed.folder}")
         self.people = {person["id"]: person for person in fed.toml("directory.toml")["person"]}
+        if not self.options.once:  # its exams are closed by now, so the room holds only the evening's
+            count = past_weeks.write(fed, quiet_hours=12)
+            tell("room", f"has a generated history: {count} fictitious exams in {past_weeks.DAYS} days")
         fed.start_hospital(self.options.listener)
         where = f", and forward them to {self.options.listener}" if self.options.listener else ""
         self.detail("hospitals", f"listen for reports at {fed.listener}{where}")
         begun = time.monotonic()
-        for site in SITES:
-            fed.spawn(site)
-        fed.wait_ready(SITES)
+        fed.start_nodes()
         for site in SITES:
             self.detail(site, f"vigied is up, pid {fed.pids[site]}, clients at "
                               f"{fed.toml(site, 'site.toml')['client_listen']} (CURVE)")
@@ -111,7 +112,9 @@ class Story:
         if self.options.orders:
             self.plan_from_file(self.options.orders)
             return
-        messages = [message for _, message in generator.evening(self.options.seed, 60, EVENING_SECONDS)]
+        evening = generator.evening(self.options.seed, 60, EVENING_SECONDS)
+        self.true_reports = {story.order: story.report for story, _ in evening}
+        messages = [message for _, message in evening]
         count = len(generator.WARM_UP)
         self.warm_up, self.star = messages[:count], messages[count]
         self.evening = messages[count + 1:]
@@ -271,7 +274,8 @@ class Story:
 
     def finish_early_shift(self, person: int) -> None:
         self.early[person].type("absent")  # no further exam
-        self.early[person].sign()
+        offer = self.early[person].seen("offered", exam=self.early[person].in_hand()) or {}
+        self.early[person].sign(self.true_reports.get(offer.get("placer_order", ""), REPORT))
         stop_all([self.early.pop(person)])
 
     def act_four(self) -> None:

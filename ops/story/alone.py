@@ -21,7 +21,7 @@ TIMER_SECONDS = 3
 def message(control: str, status: str, what: str) -> Message:
     text = "\r".join((
         f"MSH|^~\\&|RIS|{generator.STAR}|VIGIE|GARDE|||ORM^O01|{ORDER}-{control}|P|2.5.1",
-        f"PID|1||990001^^^{generator.STAR}^PI||EXEMPLE^Camille||19510412|F",
+        f"PID|1||990001^^^{generator.STAR}^PI||VIGNAL^Simone||19510412|F",
         f"ORC|{control}|{ORDER}|||{status}",
         f"OBR|1|{ORDER}||{STROKE.ccam}^{STROKE.label}^CCAM|S{'|' * 19}CT", ""))
     return Message(generator.STAR, CENTRE, f"{ORDER}-{control}", (ORDER,), what, text.encode())

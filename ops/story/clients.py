@@ -1,6 +1,7 @@
 """The people of the story: `vigie read`, `regulate` and `acquire`, automatic or driven line by line.
 What they sent and received is in their histories, which the checker reads."""
 from collections.abc import Callable
+from pathlib import Path
 from typing import Any
 
 from demonstration import TIMEOUT
@@ -47,21 +48,19 @@ class Client(Desk):
     def sign(self, text: str = REPORT) -> None:
         """Signs the exam in hand, if there is one, and waits until the room has the report."""
         if exam := self.in_hand():
-            self.type(f"signer {text}")
+            file = Path(self.log).with_name(f"{self.process.pid}-report.txt")
+            file.write_text(text, "utf-8")
+            self.type(f"signer --report {file}")
             wait_until(f"{self.name} to sign {exam}", lambda: self.in_hand() != exam, TIMEOUT, self.log, 0.01)
-
-    def is_alive(self) -> bool:
-        return self.process.poll() is None
+            file.unlink()
 
 
 class HeldReader(Client):
     """A reader who takes the first exam offered and signs only on request, so that the order of events
     does not depend on the speed of the machine."""
 
-    def __init__(self, federation: Federation, name: str, person: int, listener: Listener | None = None,
-                 *, has_history: bool = True):
-        super().__init__(federation, name, ["read", "--person", str(person), "--accept-at-once"], listener,
-                         has_history=has_history)
+    def __init__(self, federation: Federation, name: str, person: int, listener: Listener | None = None):
+        super().__init__(federation, name, ["read", "--person", str(person), "--accept-at-once"], listener)
 
 
 def stop_all(clients: list[Client]) -> None:

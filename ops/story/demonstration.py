@@ -60,9 +60,9 @@ class Demonstration(Federation):
         os.makedirs(self.path("reports"), exist_ok=True)
         self.save()
 
-    def begin(self) -> None:
+    def begin(self, base_port: int = 0) -> None:
         try:
-            self.make(free_base(len(SITES)))
+            self.make(base_port or free_base(len(SITES)))
         except OSError as error:
             raise Trouble(str(error)) from error
         rules = {**HASTENED, **{rule: value for rule, (value, _) in SUSPENDED.items()}}
@@ -97,6 +97,11 @@ class Demonstration(Federation):
         super().run(name, command)
         self.pids[name] = self.running[name].pid
         self.save()
+
+    def start_nodes(self) -> None:
+        for site in SITES:
+            self.spawn(site)
+        self.wait_ready(SITES)
 
     def start_hospital(self, forward: str) -> None:
         command = [sys.executable, os.path.join(HERE, "hospital.py"), "--listen", self.listener,
@@ -170,10 +175,6 @@ class Demonstration(Federation):
                 self.check_alive()
                 return self.is_ready(site)
             wait_until(f"{site} to be ready (/readyz)", is_up, TIMEOUT, self.log_file(site))
-
-    def guest_exam_waits(self) -> bool:
-        return any(row["exam"] == self.guest_exam and row["state"] in ("READY", "OFFERED")
-                   for row in (self.ask("exams", "open")["exams"] if self.guest_exam else []))
 
     def seen_by(self, site: str) -> list[dict[str, Any]]:
         """All centres, as this one knows them."""

@@ -5,8 +5,6 @@ are MLLP: 0x0B, message, 0x1C, 0x0D.
 """
 import re
 
-import hl7
-
 START, END, CR = b"\x0b", b"\x1c", b"\r"
 
 
@@ -58,6 +56,7 @@ class Ack:
     """One acknowledgement, read by python3-hl7."""
 
     def __init__(self, text: bytes):
+        import hl7  # here, because `vigie demo --stay` runs without it
         message = hl7.parse(text.strip(START + END + CR + b"\n").decode("utf-8", "replace"))
         msa = message.segment("MSA")
         part = lambda n: str(msa[n]) if len(msa) > n else ""

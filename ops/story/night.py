@@ -1,198 +1,209 @@
-"""After the story the night goes on, and whoever opens a board's link takes part in it.
+"""The night in which a guest takes part.
 
     python3 ops/story/night.py FOLDER BIN
 
-Whenever a link is opened there is something to do, because this program keeps a stock of work for each
-role: requests to regulate, exams to read, a question for the hospital, a cancellation for the duty head.
+It keeps work in stock for each role, and does that work itself before it is overdue. What a guest orders
+waits briefly at each step, for the guest to take the next role, and is then moved on.
 """
 import os
-import re
 import subprocess
 import sys
 import time
-from collections.abc import Iterator
-from typing import Any
+from collections.abc import Callable
+from dataclasses import replace
+from functools import partial
+from pathlib import Path
 
 sys.dont_write_bytecode = True
 HERE = os.path.dirname(os.path.abspath(__file__))
 sys.path[:0] = [HERE, os.path.dirname(HERE)]
 
 import generator  # noqa: E402
-import hospital  # noqa: E402
-from boards import open_board, open_lyon, second_name  # noqa: E402
-from clients import Client, HeldReader  # noqa: E402
+import past_weeks  # noqa: E402
+from boards import StartPage  # noqa: E402
+from colleagues import Colleagues, Row  # noqa: E402
 from demonstration import SUSPENDED, TIMEOUT, Demonstration  # noqa: E402
-from federation import ASSISTANT, Trouble, launch, wait_until  # noqa: E402
+from federation import Trouble, wait_until  # noqa: E402
+from federation.board import Refused  # noqa: E402
 from hospitals import traffic  # noqa: E402
-from hospitals.catalogue import KINDS  # noqa: E402
-from hospitals.stories import HOSPITALS, Hospital, Stories, Story  # noqa: E402
+from hospitals.catalogue import ABDOMEN, KINDS, PLAIN_CT, Kind  # noqa: E402
+from hospitals.hazards import CONTRAST_ALLERGIES, Hazard  # noqa: E402
+from hospitals.stories import Stories, Story  # noqa: E402
 
-Row = dict[str, Any]
 GUEST_HOSPITAL = generator.STAR
-REQUESTS_IN_STOCK = 2
-READINGS_IN_STOCK = 3
-#: A request that a guest made is left this long, for the guest to regulate it too.
-GUEST_SECONDS = 20
-#: The automatic colleagues. None of them is a person whom a link logs in.
-TECHNOLOGISTS = ("acquire", "--acquire-seconds", "3")
-READERS = ("read", "--person", "102", "--person", "107", "--read-seconds", "45")
-REGULATOR, HELD_READER = "202", 105
+REQUESTS_IN_STOCK, READINGS_IN_STOCK = 2, 3
+#: How long a step waits: on a guest's exam, in an automatic reader's hands, and when it is kept for a guest.
+GUEST_SECONDS, READING_SECONDS, KEPT_SECONDS = 15, 240, 300
+VITAL_SECONDS = 5  # until the regulator takes a guest's P0
+#: The hospital asks to cancel what the last of them reads, and the duty head decides.
+READERS = (102, 107, 108, 105)
+#: Ordered with contrast for an allergic patient, and reported without.
+UNINJECTED = replace(ABDOMEN, technique=PLAIN_CT, cases=ABDOMEN.cases[:1])
+QUESTION = "À quelle heure les symptômes ont-ils commencé ?"
+ENDED = "no longer open"
 STOCKED = "every role has something to do"
 
 
 def restore_timeouts(federation: Demonstration) -> None:
     """Offers, claims and the duty expire as in a real guard from now on."""
     path = federation.path("night.toml")
-    text = federation.vigie("directory", "show")
-    for rule, (_, usual) in SUSPENDED.items():
-        text = re.sub(rf'(?m)^{rule} = "[^"]*"', f'{rule} = "{usual}"', text)
-    with open(path, "w", encoding="utf-8") as file:
-        file.write(text)
+    Path(path).write_text(federation.vigie("directory", "show"), "utf-8")
+    federation.edit(path, *((rf'(?m)^{rule} = "[^"]*"', f'{rule} = "{usual}"')
+                            for rule, (_, usual) in SUSPENDED.items()))
     federation.vigie("directory", "apply", path)
 
 
-def duty_head(federation: Demonstration) -> str:
+def duty_head(federation: Demonstration) -> int:
     """The person who holds the duty, since nobody else may decide anything. A free duty is taken."""
     if not federation.ask("status")["duty"]["head"]:
         federation.vigie("duty", "--person", "401", "--say", "adjoint 405")
     name = federation.ask("status")["duty"]["head"]
-    return next(str(one["id"]) for one in federation.toml("directory.toml")["person"] if one["name"] == name)
+    return next(int(one["id"]) for one in federation.toml("directory.toml")["person"] if one["name"] == name)
 
 
-def begin(federation: Demonstration) -> dict[str, str]:
-    """Starts the boards and the night, and waits until there is work for all. @return A link by role."""
+def begin(federation: Demonstration, page: StartPage) -> None:
+    """Starts the boards and the night, and offers the roles once there is work for all."""
     restore_timeouts(federation)
+    links = page.start_roles(duty_head(federation))
     log = federation.log_file("night")
     federation.run("night", [sys.executable, os.path.abspath(__file__), federation.folder, federation.bin])
-    (reader,) = open_board(federation, "bordeaux", ["104"])
-    regulator, overview = open_lyon(federation)
-    head, requester = open_board(federation, "marseille", [duty_head(federation), "501"])
 
     def is_stocked() -> bool:
         federation.check_alive()
-        with open(log, encoding="utf-8", errors="replace") as file:
-            return STOCKED in file.read()
+        return STOCKED in Path(log).read_text("utf-8", "replace")
     wait_until("the night's first exams", is_stocked, TIMEOUT, log)
-    return {"federation": overview, "reader": reader, "regulator": regulator, "duty head": head,
-            "hospital": second_name(requester)}
+    page.offer(links)
 
 
-def orders(hospitals: list[Hospital], seed: int) -> Iterator[Story]:
-    """Single orders for a CT, without end. None is vital: a P0 would ring on every screen."""
-    kinds = [kind for kind in KINDS if not kind.is_vital and kind.modality == "CT"]
-    stories = Stories(seed)
-    while True:
-        yield stories.story(stories.random.choice(hospitals), generator.now(), stories.random.choice(kinds))
+def attempt(step: Callable[[], None]) -> None:
+    """A guest may be quicker, or kill a node. The next round tries again."""
+    try:
+        step()
+    except (OSError, Refused, Trouble, subprocess.SubprocessError) as error:
+        print(f"a step failed: {error}", flush=True)
 
 
 class Night:
     def __init__(self, federation: Demonstration):
-        self.federation = federation
-        everywhere = list(HOSPITALS)
-        self.orders = orders(everywhere, 50000)
-        self.guest_orders = orders([one for one in everywhere if one.name == GUEST_HOSPITAL], 50001)
-        self.sent: dict[str, Story] = {}  # by exam
-        self.guest_requests: dict[str, float] = {}  # by exam: when it was first seen
-        self.cancel_asked = ""  # of the held reader's exam
-        self.protocols = federation.toml("directory.toml")["protocol"]
-        self.regulator = Client(federation, "night-regulator", ["regulate", "--person", REGULATOR],
-                                has_history=False)
-        self.reader: HeldReader | None = None
-        self.start_worker(TECHNOLOGISTS)
+        self.federation, self.colleagues = federation, Colleagues(federation)
+        self.generator = Stories(past_weeks.SEED + 1)
+        self.former = list({story.patient: story for story in past_weeks.former_stories(federation)
+                            if not story.patient.hazards}.values())
+        self.stories: dict[str, Story] = {}  # by exam; any other exam is a guest's
+        self.rows: list[Row] = []
+        self.since: dict[tuple[str, str], float] = {}  # by exam and state
+        self.kept: dict[str, str] = {}  # by the role that the exam is kept for
+        self.is_stocked = False
 
-    def start_worker(self, words: tuple[str, ...]) -> None:
-        """It ends with this process."""
-        launch([self.federation.program("vigie"), "-C", self.federation.path("client.toml"), *words, "--auto",
-                "--patience", str(TIMEOUT)], self.federation.log_file("night"))
+    def play_round(self) -> None:
+        rows = {row["exam"]: row for row in self.federation.ask("exams", "open")["exams"]}
+        for row in self.rows:  # an exam that has ended may have a critical result to acknowledge
+            rows.setdefault(row["exam"], {**row, "state": ENDED, "flags": []})
+        self.rows = sorted(rows.values(), key=lambda row: (row["urgency"], row["received_at"]))
+        self.since = {key: self.since.get(key, time.monotonic())
+                      for key in ((row["exam"], row["state"]) for row in self.rows)}
+        for row in list(self.rows):
+            attempt(partial(self.advance, row))
+        self.restock()
+        waits_for_guest = any(row["exam"] == self.federation.guest_exam
+                              for row in self.having("READY", "OFFERED"))
+        for reader in () if waits_for_guest else READERS:  # they would take the exam with images
+            attempt(partial(self.read, reader))
+        has_decision = waits_for_guest or any("cancel_asked" in row["flags"] for row in self.rows)
+        if has_decision and len(self.having("READY")) >= READINGS_IN_STOCK and not self.is_stocked:
+            self.is_stocked = True
+            print(STOCKED, flush=True)
 
-    def is_alive(self) -> bool:
-        return self.regulator.is_alive() and (not self.reader or self.reader.is_alive())
+    def having(self, *states: str) -> list[Row]:
+        return [row for row in self.rows if row["state"] in states]
 
-    def restock(self) -> bool:
-        """One round. @return Whether every role has something to do."""
-        if not self.reader and not self.federation.guest_exam_waits():  # they would take it
-            self.reader = HeldReader(self.federation, "night-reader", HELD_READER, has_history=False)
-            self.start_worker(READERS)
-        rows = self.federation.ask("exams", "open")["exams"]
-        requested = sorted((row for row in rows if row["state"] == "REQUESTED"),
-                           key=lambda row: str(row["received_at"]))
-        has_question = any(row["state"] == "NEEDS_INFO" and row["establishment"] == GUEST_HOSPITAL
-                           for row in rows)
-        if not has_question:
-            self.regulate(self.send(next(self.guest_orders)), "question Créatinine et allergies connues ?",
-                          "ask_info")
-        for _ in range(len(requested), REQUESTS_IN_STOCK + 1):
-            self.send(next(self.orders))
-        self.feed_readers(rows, requested)
-        has_decision = not self.reader or self.keep_a_cancellation(self.reader, rows)
-        has_reading = any(row["state"] == "READY" for row in rows)
-        return has_question and has_decision and has_reading and bool(requested)
+    def has_waited(self, row: Row, seconds: float) -> bool:
+        wanted = KEPT_SECONDS if row["exam"] in self.kept.values() else seconds
+        return time.monotonic() - self.since[row["exam"], row["state"]] >= wanted
 
-    def send(self, story: Story, cancels: bool = False) -> str:
-        message = traffic.cancellation(story) if cancels else traffic.order(story)
-        exams = hospital.send(message.payload, self.federation.doors(message.hospital, message.centre),
-                              TIMEOUT).ack.exams()
-        self.sent.update(dict.fromkeys(exams, story))
-        return str(exams[0]) if exams else ""
+    def order(self, at_guest_hospital: bool = False, kind: Kind | None = None, *hazards: Hazard) -> str:
+        """A CT of a former patient, so that it has a prior. None is vital: it would ring on every screen."""
+        former = next(one for one in self.former
+                      if (one.hospital.name == GUEST_HOSPITAL) == at_guest_hospital)
+        self.former.remove(former)
+        self.former.append(former)
+        kinds = [one for one in KINDS if one.modality == "CT" and not one.is_vital]
+        kind = kind or self.generator.random.choices(kinds, [one.share for one in kinds])[0]
+        now = generator.now()
+        patient = replace(self.generator.patient(now), hazards=hazards) if hazards else former.patient
+        story = self.generator.story(former.hospital, now, kind, patient)
+        exam = self.colleagues.send(traffic.order(story))
+        self.stories[exam] = story
+        return exam
 
-    def feed_readers(self, rows: list[Row], requested: list[Row]) -> None:
-        coming = sum(row["state"] in ("PROTOCOLLED", "ACQUIRING", "READY") for row in rows)
-        own = [row["exam"] for row in requested if row["exam"] in self.sent]
-        now = time.monotonic()
-        guests = [row["exam"] for row in requested if row["exam"] not in self.sent
-                  and now - self.guest_requests.setdefault(row["exam"], now) > GUEST_SECONDS]
-        for exam in guests + own[:max(READINGS_IN_STOCK - coming, 0)]:
-            self.regulate(exam, f"accepter {self.protocol_for(exam)}", "accepted")
+    def lacks(self, role: str, *states: str) -> bool:
+        return not any(row["exam"] == self.kept.get(role) for row in self.having(*states))
 
-    def protocol_for(self, exam: str) -> str:
-        detail = self.federation.ask("exam", exam, config=self.federation.person(ASSISTANT))
-        return str(max(self.protocols, key=lambda one: (
-            one["modality"] == detail["modality"], one["region"] == detail["region"], not one.get("vital")
-        ))["code"])
+    def restock(self) -> None:
+        if self.lacks("requester", "NEEDS_INFO"):
+            exam = self.kept["requester"] = self.order(True)
+            self.colleagues.ask_hospital(exam, QUESTION)
+        if self.lacks("technologist", "PROTOCOLLED", "ACQUIRING"):
+            exam = self.kept["technologist"] = self.order(True)
+            self.colleagues.regulate(exam, self.stories[exam])
+        if self.lacks("regulator", "REQUESTED", "IN_REGULATION"):
+            self.kept["regulator"] = self.order(False, UNINJECTED, CONTRAST_ALLERGIES[0])
+        spare = [row for row in self.rows if row["exam"] not in self.kept.values()]
+        requests = [row["exam"] for row in spare
+                    if row["state"] == "REQUESTED" and row["exam"] in self.stories]
+        coming = sum(row["state"] in ("PROTOCOLLED", "ACQUIRING", "READY") for row in spare)
+        missing = max(READINGS_IN_STOCK - coming, 0)
+        requests += [self.order() for _ in range(len(requests), REQUESTS_IN_STOCK + missing)]
+        for exam in requests[:missing]:
+            self.colleagues.regulate(exam, self.stories[exam])
 
-    def regulate(self, exam: str, line: str, done: str) -> None:
-        """Claims the request and types `line`. A guest may be quicker: then nothing is done."""
-        self.regulator.hears("request", exam=exam)
-        for typed, wanted in ((f"prendre {exam}", "claimed"), (line, done)):
-            self.regulator.said[:] = [row for row in self.regulator.said if row["op"] == "request"]
-            self.regulator.type(typed)
-            answers = (wanted, "refused", "refused_by_rule", "nothing", "usage")
-            answer = wait_until(f"the answer to `{typed}`", lambda: next(
-                (row for row in list(self.regulator.said) if row["op"] in answers), None),
-                TIMEOUT, self.regulator.log)
-            if answer["op"] != wanted:
-                return
+    def advance(self, row: Row) -> None:
+        """Does the regulator's or the hospital's next step, once it is due."""
+        exam, state, story = row["exam"], row["state"], self.stories.get(row["exam"])
+        technologist = self.colleagues.technologists.get(row["establishment"])
+        guest_seconds = VITAL_SECONDS if row["asked_urgency"] == "p0" else GUEST_SECONDS
+        if state == "REQUESTED" and self.has_waited(row, KEPT_SECONDS if story else guest_seconds):
+            self.colleagues.regulate(exam, story)
+        if not technologist:
+            return
+        answer_seconds = KEPT_SECONDS if row["establishment"] == GUEST_HOSPITAL else GUEST_SECONDS
+        if state == "NEEDS_INFO" and story and self.has_waited(row, answer_seconds):
+            self.colleagues.do(technologist, "provide_info", exam=exam, text="Le dossier ne le précise pas.")
+        elif state in ("PROTOCOLLED", "ACQUIRING") and "unacked_change" not in row["flags"]:
+            if self.has_waited(row, 0 if story else GUEST_SECONDS):
+                self.colleagues.acquire(exam, row["establishment"], row["modality"])
+        elif state == ENDED and self.has_waited(row, answer_seconds):
+            self.rows.remove(row)
+            self.colleagues.do_if_offered(technologist, "technologist", exam, "ack_critical")
 
-    def keep_a_cancellation(self, reader: HeldReader, rows: list[Row]) -> bool:
-        """A hospital asks to cancel what the held reader reads, and the duty head decides. Once that is
-        decided the reader signs and takes another. @return Whether a decision is pending."""
-        exam = reader.in_hand()
-        if any(row["exam"] == exam and "cancel_asked" in row["flags"] for row in rows):
-            return True
-        if exam in self.sent and exam != self.cancel_asked:
-            self.cancel_asked = exam
-            self.send(self.sent[exam], cancels=True)
-        elif exam and "cancel_asked" not in self.federation.ask("exam", exam)["flags"]:
-            reader.sign()
-        return False
+    def read(self, reader: int) -> None:
+        self.colleagues.ask(reader, "me")  # a board closes the sessions of a user who is silent
+        row = next((row for row in self.having("READING") if row["reader"] == self.colleagues.names[reader]),
+                   None)
+        if not row:
+            return self.colleagues.do(reader, "set_reader", mode="free", accept="automatic")
+        exam, story = row["exam"], self.stories.get(row["exam"])
+        if reader == READERS[-1] and story and "cancel_asked" not in row["flags"]:
+            if self.kept.get("duty_head") == exam:  # the cancellation was refused
+                return self.colleagues.sign(reader, exam, story)
+            self.kept["duty_head"] = exam
+            self.colleagues.send(traffic.cancellation(replace(story, at=generator.now()), 0))
+        ready = self.having("READY")
+        is_needed = len(ready) > 2 * READINGS_IN_STOCK or any(
+            one["exam"] not in self.stories and self.has_waited(one, GUEST_SECONDS) for one in ready)
+        if self.has_waited(row, GUEST_SECONDS if is_needed or not story else READING_SECONDS):
+            self.colleagues.sign(reader, exam, story)
 
 
-def main() -> int:
+def main() -> None:
     folder, bin_dir = sys.argv[1:]
     federation = Demonstration(folder, bin_dir)
     federation.load()
-    night, was_stocked = Night(federation), False
-    while night.is_alive():
-        try:
-            if night.restock() and not was_stocked:
-                was_stocked = True
-                print(STOCKED, flush=True)
-        except (OSError, Trouble, subprocess.SubprocessError) as error:  # a guest may kill a node
-            print(f"the night's round failed: {error}", flush=True)
-        time.sleep(2 if was_stocked else 0.2)
-    print("the night ends: one of its consoles has stopped", flush=True)
-    return 1
+    night = Night(federation)
+    while federation.is_alive("board-start"):
+        attempt(night.play_round)
+        time.sleep(2 if night.is_stocked else 0.2)
 
 
 if __name__ == "__main__":
-    sys.exit(main())
+    main()

@@ -1,54 +1,72 @@
 """ops/run --replay: on a running demonstration, what the federation view is there to show, at a pace that
-a person can follow. A Marseille exam is read in Bordeaux, and a centre fails and returns."""
+a person can follow. A Marseille stroke is read in Bordeaux, while a centre fails and returns."""
 import time
+from collections.abc import Callable
 
-from clients import HeldReader, stop_all
+import generator
+from colleagues import Colleagues, Row
 from demonstration import SITES, TIMEOUT, Demonstration
 from federation import Trouble, wait_until
-from report import Teller
+from hospitals import traffic
+from hospitals.catalogue import STROKE
+from hospitals.stories import HOSPITALS, Stories, Story
 
 READER, VICTIM = 106, "lyon"
-READING_SECONDS, OUTAGE_SECONDS = 8, 20
+HOSPITAL = next(one for one in HOSPITALS if one.name == "hopital-marseille-nord")
+STEP_SECONDS, OUTAGE_SECONDS = 5, 15
+Tell = Callable[[str, str], None]
 
 
-def take_a_marseille_exam(federation: Demonstration, reader: HeldReader) -> str:
-    """The reader signs other exams until the room offers one; the night keeps ordering them."""
-    def held() -> str:
-        exam = reader.in_hand()
-        if not reader.seen("reading", exam=exam):
-            return ""
-        if federation.home_of(federation.ask("exam", exam)["establishment"]) == "marseille":
-            return exam
-        reader.sign()
-        return ""
-    return wait_until("an exam from a hospital of Marseille", held, TIMEOUT, federation.log_file("night"))
+def pause(colleagues: Colleagues, seconds: int) -> None:
+    for _ in range(seconds):
+        colleagues.ask(READER, "me")  # a board closes the sessions of a user who is silent
+        time.sleep(1)
 
 
-def play(federation: Demonstration, teller: Teller) -> None:
-    """@raise Trouble"""
-    missing = [name for name in (*SITES, "night") if not federation.is_alive(name)]
+def order_a_stroke(colleagues: Colleagues) -> tuple[str, Story]:
+    stories = Stories(10000 + int(time.time()) % 80000)
+    story = stories.story(HOSPITAL, generator.now(), STROKE)
+    while story.patient.hazards:
+        story = stories.story(HOSPITAL, generator.now(), STROKE)
+    exam = colleagues.send(traffic.order(story))
+    colleagues.regulate(exam, story)
+    return exam, story
+
+
+def assign(colleagues: Colleagues, exam: str) -> Row:
+    """Frees the Bordeaux reader for one exam, unless another reader was free first. @return The exam."""
+    def assigned() -> Row | None:
+        detail: Row = colleagues.federation.ask("exam", exam)
+        return detail if detail["reader"] else None
+    if detail := assigned():
+        return detail
+    colleagues.do(READER, "set_reader", mode="free", accept="automatic")
+    colleagues.do(READER, "set_reader", mode="away")
+    return wait_until(f"a reader for {exam}", assigned, TIMEOUT, every=0.5)
+
+
+def play(federation: Demonstration, tell: Tell) -> None:
+    """@raise Trouble, Refused, OSError"""
+    missing = [name for name in (*SITES, "night", "board-start") if not federation.is_alive(name)]
     if missing:
         raise Trouble(f"not running in {federation.folder}: {', '.join(missing)}; run ops/run first")
-    if federation.guest_exam_waits():
-        raise Trouble(f"the exam with images, {federation.guest_exam}, still waits for you: open it with the "
-                      "reader's link first, or the scripted reader would take it")
-    teller.act("Watch the federation view")
-    reader = HeldReader(federation, "replay-reader", READER, has_history=False)
+    colleagues = Colleagues(federation)
+    exam, story = order_a_stroke(colleagues)
+    colleagues.acquire(exam, HOSPITAL.name, STROKE.modality)
+    tell("marseille", f"has a stroke CT to read, {exam}")
+    pause(colleagues, STEP_SECONDS)
+    detail = assign(colleagues, exam)
+    tell(detail["reading_site"], f"has a free radiologist, who gets {exam}")
+    pause(colleagues, STEP_SECONDS)
     try:
-        teller.line("bordeaux", f"{reader.hears('attached')['who']} logs in")
-        exam = take_a_marseille_exam(federation, reader)
-        teller.line("bordeaux", f"reads {exam}, from a hospital of Marseille")
-        time.sleep(READING_SECONDS)
-        try:
-            federation.kill9(VICTIM)
-            teller.line(VICTIM, f"KILLED for {OUTAGE_SECONDS} s; the other two centres go on")
-            time.sleep(OUTAGE_SECONDS)
-        finally:
-            federation.spawn(VICTIM)
-        federation.wait_ready([VICTIM])
-        teller.line(VICTIM, "has restarted from its disk and caught up")
-        reader.type("absent")
-        reader.sign()
-        teller.line("bordeaux", f"signs {exam}")
+        federation.kill9(VICTIM)
+        tell(VICTIM, "is killed; the other two centres go on")
+        pause(colleagues, OUTAGE_SECONDS - STEP_SECONDS)
+        if detail["reader"] == colleagues.names[READER]:
+            colleagues.sign(READER, exam, story)
+            tell("bordeaux", f"signs the report of {exam}")
+        pause(colleagues, STEP_SECONDS)
     finally:
-        stop_all([reader])
+        federation.spawn(VICTIM)
+    federation.wait_ready([VICTIM])
+    tell(VICTIM, "has restarted from its disk and caught up")

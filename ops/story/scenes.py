@@ -4,13 +4,23 @@ hand-over. Every line is said by a real `vigie` process."""
 import datetime
 import time
 import tomllib
+from dataclasses import replace
+from pathlib import Path
 
+import generator
+import past_weeks
 from clients import Client
 from demonstration import TIMEOUT, Demonstration
 from federation import AUDITOR, Trouble, wait_until
-from hospitals.stories import finess
+from hospitals import traffic
+from hospitals.catalogue import ABDOMEN, COLIC, HEAD, SPINE, STROKE, Kind
+from hospitals.stories import HOSPITALS, Hospital, Stories, Story, finess
 
-HOSPITAL = "ch-gap"
+GAP = HOSPITALS[0]
+HOSPITAL = GAP.name
+COMPIEGNE = replace(GAP, name="ch-compiegne", facility="CHCOMPIEGNE", finess=finess(60))
+ULTRASOUND = replace(ABDOMEN, modality="US", ccam="ZCQM008", label="Échographie abdominale",
+                     is_injected=False)
 OTHER_READER, STATED_REASON = 109, "avis demandé par téléphone"
 EVENING_AGREEMENT = "compiegne-scanner-garde"
 
@@ -28,7 +38,8 @@ class Scenes:
     def __init__(self, federation: Demonstration, tell):
         self.federation, self.tell = federation, tell
         self.desks: list[Client] = []
-        self.number = 0
+        self.generator = Stories(past_weeks.SEED + 2)
+        self.stories: dict[str, Story] = {}  # by exam
         self.regulator: Client | None = None
 
     def play(self) -> None:
@@ -55,9 +66,26 @@ class Scenes:
         self.desks.remove(desk)
         desk.end(TIMEOUT)
 
-    def order(self) -> str:
-        self.number += 1
-        return f"GARDE-{self.number}"
+    def story(self, kind: Kind, hospital: Hospital = GAP, ages: range = range(60, 90)) -> Story:
+        """The first case of this kind, for a new patient."""
+        patient = replace(self.generator.patient(generator.now(), ages=ages), hazards=())
+        return self.generator.story(hospital, generator.now(), replace(kind, cases=kind.cases[:1]), patient)
+
+    def order(self, story: Story, *words: str) -> dict:
+        file = Path(self.federation.path("scene.hl7"))
+        file.write_bytes(traffic.order(story).payload)
+        row = self.submit("-e", story.hospital.name, "--hl7", str(file), *words)
+        self.stories[row["exam"]] = story
+        return row
+
+    def order_from_compiegne(self) -> dict:
+        """It has no feed at the nodes, so its order is read with a copy of Gap's. @return The exam."""
+        text = Path(self.federation.settings("lyon")).read_text("utf-8")
+        for name in ("name", "facility", "finess"):
+            text = text.replace(getattr(GAP, name), getattr(COMPIEGNE, name))
+        feeds = Path(self.federation.path("lyon", "compiegne.toml"))
+        feeds.write_text(text, "utf-8")
+        return self.state(self.order(self.story(HEAD, COMPIEGNE), "--feeds", str(feeds))["exam"])
 
     def submit(self, *words: str) -> dict:
         return self.federation.rows("submit", *words)[0]
@@ -95,8 +123,7 @@ class Scenes:
         self.tell("lyon", f"{duty['head']} takes the duty, with {duty['deputy']} as deputy")
 
     def refuse_an_ultrasound(self) -> None:
-        row = self.submit("-e", HOSPITAL, "-o", self.order(), "--modality", "US", "--age", "child",
-                          "--procedure", "ECHO ABDOMEN")
+        row = self.order(self.story(ULTRASOUND, ages=range(13, 15)))
         self.tell("room", f"{row['exam']}: an ultrasound is refused, with a referral: {row['text']}")
         if self.state(row["exam"])["state"] != "REFUSED" or not row["text"]:
             raise Trouble("an ultrasound was not refused with its recourse centre")
@@ -104,11 +131,11 @@ class Scenes:
     def phone_a_stroke_in(self) -> None:
         """Three exams wait; the stroke has no order yet, and is read first, by two."""
         regulator = self.regulator = self.desk("regulate")
-        waiting = [self.submit("-e", HOSPITAL, "-o", self.order())["exam"] for _ in range(3)]
+        waiting = [self.order(self.story(kind))["exam"] for kind in (HEAD, COLIC, SPINE)]
         for exam in waiting:
-            self.accept(regulator, exam, "THORAX-TDM v1", "p2")
+            self.accept(regulator, exam, self.stories[exam].kind.protocol, "p2")
             self.make(exam)
-        row = self.submit("-e", HOSPITAL, "--phoned", "--procedure", "AVC", "--region", "head")
+        row = self.submit("-e", HOSPITAL, "--phoned", "--procedure", STROKE.label, "--region", "head")
         exam = row["exam"]
         self.tell("lyon", f"the assistant records a phone call: {exam}, a stroke, before its order exists")
         self.accept(regulator, exam, "AVC-TDM v3")
@@ -137,23 +164,24 @@ class Scenes:
                                     "in the audit trail")
 
     def join_the_order(self, regulator: Client, exam: str) -> None:
-        order = self.order()
-        regulator.type(f"relier {exam} {HOSPITAL} {HOSPITAL}-ris {order}")
+        story = self.story(STROKE)
+        order = story.order
+        regulator.type(f"relier {exam} {HOSPITAL} {GAP.style.placer} {order}")
         regulator.hears("link_order", exam=exam)
-        again = self.submit("-e", HOSPITAL, "-o", order, "--authority", f"{HOSPITAL}-ris")
+        again = self.order(story)
         if again["exam"] != exam:
             raise Trouble(f"the order {order} became {again['exam']} beside {exam}")
         self.tell("hospital", f"its order {order} arrives later and is linked to {exam}")
 
     def ask_a_colleague(self, reader: Client, exam: str, waiting: list[str]) -> None:
-        reader.type(f"avis {exam} thrombus du tronc basilaire ?")
+        reader.type(f"avis {exam} thrombus en M1 gauche ?")
         child = reader.hears("ask_read")["exam"]
         colleague = self.desk("read", "--person", "102", "--accept-at-once")
         offered = colleague.hears("reading")["exam"]
         if offered != child:
             raise Trouble(f"{offered} was offered to the colleague, not the opinion {child}")
         colleague.sign("thrombus confirmé")
-        reader.sign("occlusion du tronc basilaire, avis concordant")
+        reader.sign(self.stories[exam].report)
         self.tell("room", f"{colleague.hears('attached')['who']} gives an opinion; "
                           f"{reader.hears('attached')['who']} signs the report of {exam}")
         self.read_all([reader, colleague], waiting)
@@ -164,7 +192,7 @@ class Scenes:
         while left:
             reader, exam = wait_until(f"an offer of {', '.join(sorted(left))}", lambda: next(
                 ((one, one.in_hand()) for one in readers if one.in_hand() in left), None), TIMEOUT)
-            reader.sign("rien à signaler")
+            reader.sign(self.stories[exam].report)
             left.remove(exam)
 
     def agree_with_compiegne(self) -> datetime.datetime:
@@ -174,7 +202,7 @@ class Scenes:
         for margin in (5, 60, TIMEOUT):
             begins = (now() + datetime.timedelta(seconds=margin + 60)).replace(second=0, microsecond=0)
             self.set_guard(begins)
-            exam = self.state(self.submit("-e", "ch-compiegne", "-o", self.order())["exam"])
+            exam = self.order_from_compiegne()
             if received_at(exam) < begins:
                 break
         if "no_agreement" not in exam["flags"]:
@@ -243,7 +271,7 @@ provider = {{ by = "direction de la garde", on = 2026-01-05 }}
         time.sleep(max(left, 0) + 1)
 
         def ordered_in_the_guard() -> dict | None:
-            exam = self.state(self.submit("-e", "ch-compiegne", "-o", self.order())["exam"])
+            exam = self.order_from_compiegne()
             return exam if received_at(exam) >= begins else None
         exam = wait_until("the guard of Compiègne", ordered_in_the_guard, TIMEOUT, every=2)
         if exam["agreement"] != EVENING_AGREEMENT:

@@ -13,6 +13,8 @@ from pathlib import Path
 sys.dont_write_bytecode = True
 sys.path.insert(0, os.path.dirname(os.path.abspath(__file__)))
 import demo  # noqa: E402
+from federation.board import Board  # noqa: E402
+from federation.browser import Browser  # noqa: E402
 
 LINK = re.compile(r"\]\((?!\w+:)([^)\s#]+)")
 INSTALLED_PATH = re.compile(r"/usr/(share/(?!doc/vigie-dev)[\w./*-]*[\w*])")
@@ -123,6 +125,41 @@ class Installed(unittest.TestCase):
         process.send_signal(signal.SIGINT)
         rest = process.communicate()[0]
         self.assertEqual(process.returncode, 0 if "is DELIVERED" in rest else 130)
+        self.assert_nothing_is_left(scratch)
+
+    def test_the_staying_demo_offers_each_role_to_a_newcomer(self):
+        process, scratch = self.start_demo("--stay")
+        start = next(line.strip() for line in process.stdout if "http://" in line)
+        browser = self.enterContext(Browser(language="en-GB"))
+        browser.open(start)
+        browser.reads("3 of 3 centres in service", 120)
+        links = dict(browser.run("return [...document.links].map((one) => [one.text, one.href])"))
+        boards = {name: Board(link.partition("/enter")[0]).enter(link) for name, link in links.items()}
+        self.assertEqual(len({board.address for board in boards.values()}), 6)
+        hospital = boards["Emergency doctor"]
+        stroke = {"modality": "CT", "region": "head", "urgency": "p0", "procedure": "Scanner AVC",
+                  "question": "Aphasie brutale", "phone": "04 00 00 00 00"}
+        exams = [hospital.ask("requests", {**stroke, **more})["exam"] for more in (
+            {"patient": {"name": "PREMIER"}}, {"patient": {"name": "SECOND"}, "allergy": "iode : choc"})]
+
+        browser.press("Français")
+        browser.reads("Prenez un rôle")
+        browser.open(links["Duty head"] + "#statistics?last=30")
+        browser.wait("a history", lambda: re.search(r"Demandes\s+1\s?\d{3}", browser.shown()), 120)
+        browser.open(boards["Duty head"].address + "/#start/0123456789abcdef")
+        browser.reads("Cette page n’existe pas")
+
+        folder = next(Path(scratch).iterdir())
+        again = subprocess.run([self.vigie, "-C", folder / "client.toml", "demo", "--write-history",
+                                folder / "past"], capture_output=True, text=True, check=False)
+        self.assertIn("only a new, unused federation", again.stderr)
+
+        for exam, protocol in zip(exams, ("AVC-TDM v3", "CRANE-TDM v2")):
+            demo.wait_until("a protocol", lambda: hospital.ask("exams/" + exam)["protocol"], 120, every=0.5)
+            detail = hospital.ask("exams/" + exam)
+            self.assertEqual((detail["protocol"], detail["urgency"]), (protocol, "p0"))
+        process.send_signal(signal.SIGINT)
+        self.assertEqual(process.wait(), 0)
         self.assert_nothing_is_left(scratch)
 
 

@@ -270,6 +270,7 @@ class HospitalSide {
 
   void owed(ExamId exam, const std::string& why, LogIndex index) {
     if (!reports_.kept || !has_recipient(exam) || is_child(exam)) return;
+    if (reports_.recorded_after && index <= reports_.recorded_after) return;
     const ExamRecord* record = journals_.record(exam);
     if (record && record->is_erased) return;  // no text is left to compare its report with
     if (!missing_.insert({exam, index}).second) return;
@@ -313,6 +314,17 @@ class HospitalSide {
 
 void check_reports(const Journals& journals, const History& history, const Reports& reports,
                    Verdict& verdict) {
+  if (reports.recorded_after) {
+    const std::string past =
+        "generated history up to " + std::to_string(reports.recorded_after.value);
+    verdict.note(past + ": its reports were not sent");
+    const auto is_inside = [&](const AnswerLine& a) {
+      return a.index && a.index <= reports.recorded_after;
+    };
+    if (std::ranges::any_of(history.answers, is_inside)) {
+      verdict.add("history", "a client was answered inside the " + past);
+    }
+  }
   HospitalSide{journals, history, reports, verdict}.run();
 }
 

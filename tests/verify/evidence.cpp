@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <filesystem>
+#include <fstream>
 
 #include "tests/verify/checks.hpp"
 #include "tests/verify/linearity.hpp"
@@ -51,6 +52,7 @@ Verdict verify(const Evidence& evidence) {
   Reports reports;
   reports.kept = fs::is_directory(dir / "reports");
   for (const std::string& path : files_in(dir / "reports", ".hl7")) reports.read(path, verdict);
+  std::ifstream(dir / "past" / "last_index") >> reports.recorded_after.value;
   check_answers(journals, history, verdict);
   check_events(journals, history, verdict);
   check_holders(history, verdict);

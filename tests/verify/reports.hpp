@@ -27,6 +27,8 @@ struct HospitalReport {
 struct Reports {
   bool kept = false;  ///< false: the hospitals' side was not recorded
   std::vector<HospitalReport> all;
+  /// The entries up to here are a generated history, which no client or hospital took part in.
+  LogIndex recorded_after = {};
 
   /// Reads a file, with or without its MLLP frame. What is wrong with it is a violation `report`.
   void read(const std::string& path, Verdict& verdict);

@@ -9,6 +9,7 @@
 #include <CLI/CLI.hpp>
 #include <csignal>
 #include <cstdint>
+#include <filesystem>
 #include <iostream>
 #include <memory>
 #include <nlohmann/json.hpp>
@@ -25,6 +26,7 @@
 #include "messages/support/text.hpp"
 #include "messages/types/result.hpp"
 #include "nodes/mllp/stream.hpp"
+#include "nodes/vigie/admin/demo_history.hpp"
 #include "nodes/vigie/admin/demo_processes.hpp"
 #include "nodes/vigie/admin/demonstration.hpp"
 #include "nodes/vigie/common/cli.hpp"
@@ -368,18 +370,57 @@ int run_demo(const Globals& globals, std::uint16_t base_port) {
   return interrupted_exit;
 }
 
+/// Replaces this process with the browser demonstration of ops/story, which the package installs.
+int run_staying_demo(std::uint16_t base_port) {
+  constexpr const char* python = "/usr/bin/python3";
+  std::error_code ignored;
+  const auto bin = std::filesystem::read_symlink("/proc/self/exe", ignored).parent_path();
+  const auto script = bin.parent_path() / "share/vigie/demo/story/stay.py";
+  if (!std::filesystem::exists(script, ignored)) {
+    std::cerr << "vigie: --stay needs " << script.string() << ". In a source tree, use ops/run.\n";
+    return Exit::unavailable;
+  }
+  ::execl(python, python, "-B", script.c_str(), bin.c_str(), std::to_string(base_port).c_str(),
+          nullptr);
+  std::cerr << "vigie: --stay needs " << python << ": apt install python3\n";
+  return Exit::unavailable;
+}
+
+int run_history_writer(const Globals& globals, const std::string& script) {
+  const auto place = open_place(globals);
+  const auto last = place ? write_demo_history(*place, script) : place.error();
+  if (!last) return complain(last.error());
+  std::cout << last->value << '\n';
+  return Exit::ok;
+}
+
+struct DemoFlags {
+  std::uint16_t base_port = 0;
+  bool stays = false;
+  std::string history;
+};
+
+int run_demo_verb(const Globals& globals, const DemoFlags& flags) {
+  if (!flags.history.empty()) return run_history_writer(globals, flags.history);
+  return flags.stays ? run_staying_demo(flags.base_port) : run_demo(globals, flags.base_port);
+}
+
 }  // namespace
 
 void add_demo(CLI::App& app, Globals& globals, int& code) {
-  auto base_port = std::make_shared<std::uint16_t>(0);
+  auto flags = std::make_shared<DemoFlags>();
   auto* verb = app.add_subcommand(
       "demo",
       "show one exam from HL7 order to report, on three temporary nodes\nIt takes a few seconds, "
       "uses only 127.0.0.1 and $TMPDIR, and leaves nothing behind. It does not touch an installed "
       "centre.");
-  verb->add_option("--base-port", *base_port,
+  verb->add_option("--base-port", flags->base_port,
                    "the first of 400 ports to use (default: a free range)");
-  verb->callback([&globals, &code, base_port] { code = run_demo(globals, *base_port); });
+  verb->add_flag("--stay", flags->stays,
+                 "instead, stay up until Ctrl-C with fictitious patients, and print a link to try "
+                 "each role in a browser (needs python3)");
+  verb->add_option("--write-history", flags->history)->group("");  // only for ops/story
+  verb->callback([&globals, &code, flags] { code = run_demo_verb(globals, *flags); });
 }
 
 }  // namespace vigie::cli

@@ -12,6 +12,7 @@ sys.dont_write_bytecode = True
 ROOT = os.path.dirname(os.path.dirname(os.path.dirname(os.path.dirname(os.path.abspath(__file__)))))
 sys.path[:0] = [os.path.join(ROOT, "ops", "story"), os.path.join(ROOT, "ops")]
 
+import colleagues  # noqa: E402
 import generator  # noqa: E402
 import hl7_text  # noqa: E402
 import history  # noqa: E402
@@ -71,6 +72,32 @@ class Generator(unittest.TestCase):
             self.assertEqual(hl7_text.field(cancel, "ORC", 1), "CA")
             self.assertEqual(hl7_text.field(cancel, "ORC", 2), hl7_text.field(order.payload, "ORC", 2))
             self.assertNotEqual(hl7_text.control_id(cancel), order.control_id)
+
+
+class AutomaticRegulator(unittest.TestCase):
+    PROTOCOLS = {code: {"code": code, "modality": modality, "region": region, "vital": "stroke" in code}
+                 for code, modality, region in (("stroke", "CT", "head"), ("head", "CT", "head"),
+                                                ("chest", "CT", "chest"), ("MR stroke", "MR", "head"))}
+
+    def choice(self, *suggested, asked="p1", **advice):
+        exam = {"urgency": "p1", "asked_urgency": asked, "protocols": {"suggested": suggested, **advice}}
+        chosen = colleagues.choose_protocol(exam, None, self.PROTOCOLS)
+        return chosen and (chosen["protocol"], chosen["urgency"])
+
+    def test_the_urgency_is_never_lowered(self):
+        self.assertEqual(self.choice("stroke", "head"), ("stroke", "p0"))
+        self.assertEqual(self.choice("head", "stroke"), ("head", "p1"))
+        self.assertEqual(self.choice("chest", asked="p0"), ("chest", "p0"))
+
+    def test_a_vital_ct_is_done_without_injection_on_the_same_region(self):
+        for risks in (["stroke"], ["stroke", "chest", "head"]):
+            self.assertEqual(self.choice("stroke", "chest", "head", risks=risks, contrast=["stroke"]),
+                             ("head", "p0"))
+
+    def test_no_unsafe_protocol_is_chosen(self):
+        self.assertIsNone(self.choice("MR stroke", risks=["MR stroke"]))
+        self.assertIsNone(self.choice("chest", "head", risks=["chest"], contrast=["chest"]))
+        self.assertIsNone(self.choice())
 
 
 class Progress(unittest.TestCase):

@@ -247,6 +247,15 @@ TEST(Evidence, OfASoundNightAgrees) {
   EXPECT_EQ(verdict.double_assignments, 0u);
 }
 
+TEST(Evidence, OfAGeneratedHistoryExcusesNoReportOfTheRun) {
+  Night night;
+  night.reports.erase("0001.hl7");
+  for (night.last_generated_index = 1; night.last_generated_index < 16;
+       ++night.last_generated_index) {
+    EXPECT_FALSE(night.check().ok()) << night.last_generated_index;
+  }
+}
+
 TEST(Evidence, CountsWhatIsLostAndHeldTwice) {
   Night lost;
   replace_everywhere(lost, 7, Night::entry(7, 0, 0, Tick{}));

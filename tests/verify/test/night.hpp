@@ -102,6 +102,7 @@ class Night {
   std::map<std::string, std::vector<json>> histories;
   std::map<std::string, std::string> tails;  ///< of histories: what was being written
   std::map<std::string, std::string> reports;
+  int last_generated_index = 0;
   std::map<std::string, std::function<std::string(std::string)>> touched;  ///< dumps, as bytes
 
   Night() {
@@ -289,7 +290,8 @@ class Night {
     namespace fs = std::filesystem;
     char pattern[] = "/tmp/vigie-night.XXXXXX";
     const fs::path dir = ::mkdtemp(pattern);
-    for (const char* part : {"histories", "dumps"}) fs::create_directories(dir / part);
+    for (const char* part : {"histories", "dumps", "past"}) fs::create_directories(dir / part);
+    std::ofstream(dir / "past" / "last_index") << last_generated_index;
     for (const auto& [name, lines] : histories) {
       std::ofstream out(dir / "histories" / name);
       for (const json& one : lines)
