@@ -10,6 +10,7 @@ HERE = pathlib.Path(__file__).resolve().parent
 sys.path[:0] = [str(HERE), str(HERE.parent / "system")]
 import demo  # noqa: E402
 from alone_centre import OVERSEAS, AloneCentre, stroke  # noqa: E402
+from federation import AUDITOR  # noqa: E402
 from federation.cut import TIMEOUT, wait_for_state  # noqa: E402
 
 
@@ -27,7 +28,7 @@ class WorkingAlone(demo.Case):
         wait_for_state(nodes, OVERSEAS, "open")
         nodes.image_a_stroke(nodes.own, "OWN")
         nodes.image_a_stroke(nodes.other, "OTHER")
-        nodes.own.send_alone("BEFORE", stroke("BEFORE", "SC", "CM"))
+        nodes.own.send_alone("BEFORE", stroke("BEFORE", "SC", "CM") + ["OBX|1|NM|C^Creatinine^L||70|umol/L"])
         for number, status in {"OWN": "F", "OTHER": "P", "BEFORE": "P"}.items():
             nodes.wait_for_report(number, status)
 
@@ -40,6 +41,8 @@ class WorkingAlone(demo.Case):
             row["state"] for row in nodes.ask("exams", config=nodes.only("lyon"))["exams"]], TIMEOUT, every=1)
         self.assertEqual([nodes.statuses(number) for number in ("OWN", "OTHER", "BEFORE")],
                          [["F"], ["P", "F"], ["P", "F"]])
+        found = nodes.ask("patient", "find", "ch-gap", "BEFORE", "--reason", "1", config=nodes.person(AUDITOR))
+        self.assertEqual(len(found["memos"]), 1, "the creatinine that only the local room was sent")
         nodes.check_agreement()
         trail = pathlib.Path(nodes.path(OVERSEAS, "data.audit")).glob("*.log")
         self.assertIn("room=local feed=", "".join(file.read_text(encoding="utf-8") for file in trail))

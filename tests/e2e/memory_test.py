@@ -9,7 +9,7 @@ from pathlib import Path
 sys.dont_write_bytecode = True
 sys.path.insert(0, os.path.dirname(os.path.abspath(__file__)))
 import demo  # noqa: E402
-from federation import AUDITOR, REGULATOR  # noqa: E402
+from federation import AUDITOR  # noqa: E402
 from hospitals import mllp  # noqa: E402
 from stored_bytes import files_with  # noqa: E402
 
@@ -47,8 +47,11 @@ class Memory(demo.Case):
         self.assertEqual([nodes.rows(*typed)[0]["duplicate"] for _ in range(2)], [False, True])
         self.send("lyon", "2005", "ORM^O01", patient("1001"), order("NW", "GONE"))
         self.send("lyon", "2020", "ORM^O01", patient("900"), order("NW", "WRITTEN"))
-        nodes.vigie("regulate", "--person", str(REGULATOR), "--say", "appel ch-gap scanner thorax p1 "
-                    "0492000000 ipp=1001 nom=Aubin prénom=Léa naissance=29/02/1980 douleur")
+        console = self.desk(nodes, "regulate", "--person", "201")
+        console.hears("attached")
+        console.type("appel ch-gap scanner thorax p1 0492000000 ipp=1001 nom=Aubin prénom=Léa "
+                     "naissance=29/02/1980 douleur")
+        demo.wait_until("the phoned exam", lambda: len(nodes.ask("exams")["exams"]) == 4, every=0.2)
         nodes.catch_up()
         exams = [nodes.ask("exam", row["exam"]) for row in nodes.ask("exams")["exams"]]
         self.assertEqual(sorted(exam["state"] for exam in exams), ["CANCELLED"] + 3 * ["REQUESTED"])
