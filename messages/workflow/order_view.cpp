@@ -66,7 +66,8 @@ void place_item(const hl7::ContextItem& item, OrderView& view) {
   if (item.code == "region" && text.find_first_not_of("0123456789") == text.npos) {
     return view.other.push_back("Code de la région : " + text);
   }
-  const bool is_warning = emphasis_of(Group::context, item.code) != Emphasis::none;
+  const bool is_warning =
+      emphasis_of(Group::context, item.code) != Emphasis::none && item.code != "document";
   (is_warning ? view.warnings : view.items).push_back({item.code, text});
 }
 
@@ -174,6 +175,18 @@ bool stop_for_hazards(std::string_view start, OrderView& view) {
   return view.stop.size() > count;
 }
 
+/// "Allergie : non précisé → iode" becomes that hazard's own line, which has its notes.
+void word_new_hazards(OrderView& view) {
+  for (const replies::HazardRow& hazard : view.hazards) {
+    const std::string ending =
+        " : non précisé → " + support::join_filled({hazard.label, hazard.text}, hl7::after_label);
+    for (std::string& line : view.stop) {
+      if (line == std::string(hl7::label_of_code(hazard.code)) + ending)
+        line = "NOUVEAU · " + hazard_line(hazard);
+    }
+  }
+}
+
 /// Every concern gets a line, if only its name.
 void word_stop(Concerns concerns, OrderView& view) {
   if (concerns == Concerns{}) {  // below level 10, the room does not say why
@@ -191,6 +204,7 @@ void word_stop(Concerns concerns, OrderView& view) {
     if (is_worded || (is_set_aside && concern != Concern::set_aside)) continue;
     view.stop.push_back("À vérifier : " + label(Group::concern, name_of(concern)));
   }
+  word_new_hazards(view);
 }
 
 }  // namespace

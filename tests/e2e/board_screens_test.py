@@ -10,6 +10,7 @@ import itertools
 import os
 import re
 import shlex
+import socket
 import socketserver
 import sys
 import threading
@@ -21,6 +22,7 @@ import demo  # noqa: E402
 from federation import gateway  # noqa: E402
 from federation.board import Board, Refused  # noqa: E402
 from federation.browser import Browser  # noqa: E402
+from hospitals import mllp  # noqa: E402
 from login_rig import PASSWORD  # noqa: E402
 from mock_qido import MockQido, Study  # noqa: E402
 from pacs_rig import FAST, order_message  # noqa: E402
@@ -89,6 +91,12 @@ class Screens(demo.Case):
             file.write(message)
         (row,) = self.nodes.rows("submit", "--hl7", path, "--establishment", "ch-gap")
         return row["exam"]
+
+    def feed(self, message):
+        """@return The newest exam."""
+        with socket.create_connection(("127.0.0.1", self.nodes.port("lyon", "ch-gap-ris"))) as connection:
+            self.assertIn(b"MSA|AA", mllp.exchange(connection, message))
+        return self.api(REGULATOR).ask("search", {})["exams"][0]["exam"]
 
     def accept(self, exam, protocol="CRANE-TDM v2", urgency="p2"):
         self.api(COLLEAGUE).do("claim", exam=exam)
@@ -452,7 +460,7 @@ class Screens(demo.Case):
     def test_only_a_present_hazard_is_red_and_a_late_one_has_one_box(self):
         def send(control, *more):
             """The patient is fictitious."""
-            return self.submit("\r".join((
+            return self.feed("\r".join((
                 f"MSH|^~\\&|RIS|CH-GAP|VIGIE|GARDE|20260105220000||ORM^O01|M{next(self.ids)}|P|2.5.1"
                 "|||||FRA|UNICODE UTF-8", "PID|||7002^^^CH-GAP^PI||GIRAUD^Maud||19720607|F",
                 f"ORC|{control}|CMD7002",

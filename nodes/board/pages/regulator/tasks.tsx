@@ -29,7 +29,9 @@ export function useTaskAlarm(link: Link, todos: Todo[]) {
   const [muted, setMuted] = useState<string[]>([]);
   useMessages(link, (message) => {
     if (message.op !== 'events') return;
-    const repeats = message.events.filter((one) => ['UrgencySet', 'ProcedureChanged'].includes(one.kind));
+    const repeats = message.events.filter((one) =>
+      ['UrgencySet', 'ProcedureChanged', 'TaskOpened'].includes(one.kind),
+    );
     const isRepeated = (key: string) => repeats.some((one) => key.startsWith(one.exam + ' '));
     if (repeats.length > 0) setMuted((all) => all.filter((key) => !isRepeated(key)));
   });
