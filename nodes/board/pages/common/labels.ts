@@ -129,7 +129,7 @@ const words: {[key: string]: Word} = {
   years: ['{0} ans', '{0} years'],
   days: ['{0} j', '{0} d'],
   months: ['{0} mois', '{0} months'],
-  identity_validated: ['identité VALIDÉE', 'identity VALIDATED'],
+  identity_validated: ['identité validée', 'validated identity'],
 };
 
 /** Adds the texts of one screen. */

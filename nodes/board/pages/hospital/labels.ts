@@ -129,7 +129,7 @@ addTexts({
   hospital_history: ['Antécédents, traitements', 'History, treatments'],
   hospital_you: ['Pour vous joindre', 'How to reach you'],
   hospital_requester: ['Votre nom', 'Your name'],
-  hospital_phone: ['Téléphone où vous répondez', 'Phone number where you can be reached'],
+  hospital_phone: ['Téléphone direct', 'Phone number where you can be reached'],
   hospital_send: ['Envoyer la demande', 'Send the request'],
   hospital_resumed: ['Brouillon repris. Est-ce le même patient ?', 'Draft resumed. Is it the same patient?'],
   hospital_other_patient: ['Non : repartir à vide', 'No: start a new form'],
