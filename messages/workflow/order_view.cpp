@@ -195,14 +195,18 @@ void word_stop(Concerns concerns, OrderView& view) {
   }
   constexpr auto in_wording = Concerns::of(Concern::modality, Concern::region, Concern::injection);
   const bool is_set_aside = concerns.contains(Concern::set_aside);
+  const bool has_message = is_set_aside && stop_for_warnings(Concern::set_aside, view);
   for (const Concern concern : list_of(concerns)) {
     bool is_worded = stop_for_changes(concern, view);
     is_worded |= stop_for_warnings(concern, view);
     if (in_wording.contains(concern)) is_worded |= stop_for_changes(Concern::procedure, view);
     if (!is_worded && concern == Concern::hazard) is_worded = stop_for_hazards({}, view);
     if (concern == Concern::side) is_worded |= stop_for_hazards(hl7::side_warning, view);
-    if (is_worded || (is_set_aside && concern != Concern::set_aside)) continue;
+    if (is_worded || has_message || (concern == Concern::set_aside && !view.stop.empty())) continue;
     view.stop.push_back("À vérifier : " + label(Group::concern, name_of(concern)));
+  }
+  for (const replies::OrderItem& item : view.items) {
+    if (is_set_aside && item.code == "performed") view.stop.push_back("Réalisé : " + item.text);
   }
   word_new_hazards(view);
 }

@@ -133,13 +133,15 @@ std::string given_text(const std::string& number, const replies::ExamDetail& exa
 }
 
 std::string to_acquire_text(const replies::ExamDetail& exam) {
+  const bool awaits_review =
+      exam.has(TaskKind::review_change) && exam.unreviewed != std::vector{Concern::urgency};
   const std::string procedure = presentation::exam_name(exam);
   return in_french(Group::state, name_of(exam.state)) + " : " +
          support::join_filled({exam.exam, std::string(name_of(exam.urgency)),
                                child_said(name_of(exam.age_class)), exam.protocol},
                               " ") +
          (procedure.empty() ? "" : ", " + procedure) + instructions_text(exam.instructions) +
-         (exam.has(TaskKind::review_change) ? ", protocole PAS ENCORE REVU par le régulateur" : "");
+         (awaits_review ? ", protocole PAS ENCORE REVU par le régulateur" : "");
 }
 
 std::string request_text(const std::string& exam, const ExamCard& card,

@@ -31,6 +31,7 @@ const noteText = ({event, text}: Note) => (event === 'ReadAsked' ? questionText(
 /** A technologist must know whether the protocol was given with the change in mind. */
 function Review({exam}: {exam: Exam}) {
   if (exam.parent || exam.ready_at || !exam.protocol) return null;
+  if (exam.unreviewed?.join() === 'urgency') return null; // a more urgent exam must not wait
   const isPending = exam.tasks.some((one) => one.task === 'review_change');
   return <p data-region="review">{tr(isPending ? 'change_unreviewed' : 'change_reviewed')}</p>;
 }

@@ -28,7 +28,7 @@ function Allergies({exam}: {exam: Card | Exam}) {
   return (
     <span className="badge tone-bad banner-allergy">
       <Icon name="alert" />
-      {present.map(hazardText).join(' ; ')}
+      {present.map((one) => [hazardText(one), ...one.notes].join(', ')).join(' ; ')}
     </span>
   );
 }

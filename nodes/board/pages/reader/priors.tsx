@@ -50,7 +50,7 @@ const dayOf = (row: SearchRow) => dateText(row.received_at);
 function PriorReport({row, link}: {row: SearchRow; link: Link}) {
   const [exam, , refused] = useExam(link, row.exam);
   const [isWhole, setIsWhole] = useState(false);
-  const reports = exam ? reportsInForce(exam) : [];
+  const reports = exam ? reportsInForce(exam).reverse() : [];
   return (
     <div className="prior-report">
       <p className="prior-mark">{tr('prior_of', row.exam, dayOf(row))}</p>
