@@ -254,7 +254,10 @@ void DeliveryQueue::take_answer(Place report, const hl7::AckReading& ack, BootTi
 
 void DeliveryQueue::take_rejection(Place report, const hl7::AckReading& ack, BootTime now,
                                    Steps& out) {
-  if (++report->refusals >= tries_max(rejection_in(ack), patience_)) {
+  const Rejection rejection = rejection_in(ack);
+  // An engine that has committed the message may commit a retry too, and drop it as a duplicate.
+  const bool is_lasting = report->stage == Stage::committed && rejection == Rejection::unexplained;
+  if (is_lasting || ++report->refusals >= tries_max(rejection, patience_)) {
     return settle(report, SendOutcome::failed, answer_of(ack), detail_of(ack), out);
   }
   report->rejection = detail_of(ack);

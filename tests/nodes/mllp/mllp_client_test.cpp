@@ -237,7 +237,7 @@ TEST(MllpClient, AHospitalWhoseAnswersNameNothingGetsOneConnectionAReport) {
   for (const char* code : {"AA", "AE"}) {
     Socket own = hospital.accept();
     EXPECT_EQ(own.next().value_or("") == first, code == std::string("AA"));
-    own.message(ack_to(first, code, "?") + "ERR|||101\r");
+    own.message(ack_to(first, code, "?") + "ERR|||101|W\r");
     EXPECT_TRUE(own.is_closed());
   }
   EXPECT_EQ(outcomes.at(0).first, SendOutcome::delivered);

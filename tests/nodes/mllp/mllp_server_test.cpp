@@ -279,21 +279,22 @@ TEST(MllpServer, AnIdleConnectionOutlivesTheFramesClock) {
   EXPECT_EQ(field(idle.next().value_or(""), "MSA", 1), "AA");
 }
 
-TEST(MllpServer, TurnsTheNinthConnectionAway) {
+TEST(MllpServer, TurnsTheNinthConnectionAwayOnlyIfNoneIsIdle) {
   Bench bench;
   bench.intake.rule = [](const Command&) { return accepted(); };
   std::vector<Socket> eight;
-  for (int i = 0; i < 8; ++i) eight.push_back(bench.connect());
+  for (int i = 0; i < 8; ++i) eight.emplace_back(bench.connect()).raw("\x0BMSH|");
   Socket ninth = bench.connect();
   EXPECT_TRUE(ninth.is_reset());
   EXPECT_TRUE(bench.metrics.reaches("vigie_messages_rejected_total mllp limit_reached", 1));
   eight.front().message(order("M1", "A1"));
   EXPECT_TRUE(eight.front().next());
-  eight.pop_back();
-  EXPECT_TRUE(bench.metrics.gauge_is("vigie_connections mllp", 7));
   Socket another = bench.connect();
   another.message(order("M2", "A2"));
   EXPECT_TRUE(another.next());
+  EXPECT_TRUE(eight.front().is_closed());
+  eight.pop_back();
+  EXPECT_TRUE(bench.metrics.gauge_is("vigie_connections mllp", 7));
 }
 
 TEST(MllpServer, TurnsUnknownSourcesAway) {

@@ -240,8 +240,8 @@ bool Arrival::has_brought(ReportId report) const {
 }
 
 bool Arrival::is_settled(const Delivery& delivery) const {
-  return delivery.state == DeliveryState::acked &&
-         (delivery.version <= exam.local.final_through || delivery.version == preliminary_version);
+  if (delivery.version == preliminary_version) return delivery.state == DeliveryState::acked;
+  return delivery.state == DeliveryState::acked && delivery.version <= exam.local.final_through;
 }
 
 void ask_review(Context& ctx, Exam& exam) {

@@ -76,6 +76,14 @@ TEST_F(CourierTest, AMessageThatIsWithdrawnOnItsWayIsNotRetried) {
   EXPECT_FALSE(queue_.next_due());
 }
 
+TEST_F(CourierTest, AnUnexplainedRejectionAfterTheCommitAnswerIsNotRetried) {
+  add("R1", 1);
+  opened();
+  answered("CA", "R1");
+  answered("AE", "R1", "");
+  EXPECT_EQ(done(), "R1 failed: AE dit [AE]");
+}
+
 TEST_F(CourierTest, ACommitAnswerThenSilenceIsADelivery) {
   add("R1", 1);
   EXPECT_EQ(done(), "connect");

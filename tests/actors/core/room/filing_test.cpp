@@ -5,7 +5,7 @@
 namespace vigie::room::test {
 namespace {
 
-class Filing : public ::testing::Test {
+class ReportFiling : public ::testing::Test {
  protected:
   bool has(ExamId exam, TaskKind kind) const {
     return std::ranges::count(night.exam(exam).tasks, kind, &Task::kind) > 0;
@@ -50,7 +50,7 @@ class Filing : public ::testing::Test {
   const OrderKey written = night.request("A1").key;
 };
 
-TEST_F(Filing, NewNumbersResendFromTheNewestWholeText) {
+TEST_F(ReportFiling, NewNumbersResendFromTheNewestWholeText) {
   const ExamId exam = delivered(night.submit("A1"));
   night.read(p_anne).say(ReviseReport{exam, {2}, ReportKind::correction, "b"});
   night.read(p_anne).say(ReviseReport{exam, {3}, ReportKind::addendum, "c"});
@@ -64,7 +64,7 @@ TEST_F(Filing, NewNumbersResendFromTheNewestWholeText) {
   EXPECT_EQ(pending(exam), (std::vector{2, 3}));
 }
 
-TEST_F(Filing, OnlyTheFirstAccessionNumberResends) {
+TEST_F(ReportFiling, OnlyTheFirstAccessionNumberResends) {
   const ExamId exam = delivered(night.submit("A1"));
   for (const char* accession : {"N1", "N2"}) {
     night.node(lyon, AcquisitionComplete{{exam, {}}, {accession}, {}, 0, false});
@@ -73,7 +73,7 @@ TEST_F(Filing, OnlyTheFirstAccessionNumberResends) {
   }
 }
 
-TEST_F(Filing, AWithdrawnReportIsNotFiledUnderTheCorrectedPatient) {
+TEST_F(ReportFiling, AWithdrawnReportIsNotFiledUnderTheCorrectedPatient) {
   const ExamId exam = delivered(night.submit("A1"));
   night.read(p_anne).say(ReviseReport{exam, {2}, ReportKind::withdrawal, "autre patient"});
   answer(exam, {2}, DeliveryOutcome::acked);
@@ -81,7 +81,7 @@ TEST_F(Filing, AWithdrawnReportIsNotFiledUnderTheCorrectedPatient) {
   EXPECT_TRUE(pending(exam).empty());
 }
 
-TEST_F(Filing, ALateRejectionOutweighsAnyAcknowledgement) {
+TEST_F(ReportFiling, ALateRejectionOutweighsAnyAcknowledgement) {
   const ExamId exam = delivered(night.submit("A1"));
   night.acknowledge(exam, DeliveryOutcome::rejected);
   night.acknowledge(exam);
@@ -92,7 +92,7 @@ TEST_F(Filing, ALateRejectionOutweighsAnyAcknowledgement) {
   EXPECT_TRUE(night.exam(exam).tasks.empty());
 }
 
-TEST_F(Filing, AnUnansweredPreliminaryChangesCentreAndAsksOnceForACall) {
+TEST_F(ReportFiling, AnUnansweredPreliminaryChangesCentreAndAsksOnceForACall) {
   const ExamId exam = preliminary();
   night.wait(30_s);
   EXPECT_EQ(night.exam(exam).deliveries.at(0).owner, lyon);
@@ -106,7 +106,7 @@ TEST_F(Filing, AnUnansweredPreliminaryChangesCentreAndAsksOnceForACall) {
   EXPECT_TRUE(night.exam(exam).tasks.empty());
 }
 
-TEST_F(Filing, TheFinalReportReplacesThePreliminaryAtItsCentre) {
+TEST_F(ReportFiling, TheFinalReportReplacesThePreliminaryAtItsCentre) {
   const ExamId exam = preliminary();
   night.wait(30_s);
   night.read(p_anne).sign(exam, 8);
@@ -114,14 +114,14 @@ TEST_F(Filing, TheFinalReportReplacesThePreliminaryAtItsCentre) {
   EXPECT_EQ(night.exam(exam).deliveries.at(0).owner, lyon);
 }
 
-TEST_F(Filing, AnUnwantedPreliminaryLeavesNothing) {
+TEST_F(ReportFiling, AnUnwantedPreliminaryLeavesNothing) {
   const ExamId exam = preliminary();
   answer(exam, preliminary_version, DeliveryOutcome::unwanted);
   night.wait(10_min);
   EXPECT_TRUE(night.exam(exam).deliveries.empty() && night.exam(exam).tasks.empty());
 }
 
-class LateOrder : public Filing, public ::testing::WithParamInterface<int> {};
+class LateOrder : public ReportFiling, public ::testing::WithParamInterface<int> {};
 INSTANTIATE_TEST_SUITE_P(EveryWay, LateOrder, ::testing::Range(0, 8));
 
 TEST_P(LateOrder, IsNoticedAndGetsTheFirstReport) {
@@ -151,7 +151,7 @@ TEST_P(LateOrder, IsNoticedAndGetsTheFirstReport) {
   EXPECT_TRUE(night.exam(night.submit("A2")).tasks.empty());
 }
 
-TEST_F(Filing, AnotherPatientsOrderIsNotSuspected) {
+TEST_F(ReportFiling, AnotherPatientsOrderIsNotSuspected) {
   delivered(phoned({1, 2}));
   for (const std::uint64_t patient : {3u, 2u}) {
     Request order = night.request("A" + std::to_string(patient));
@@ -160,7 +160,7 @@ TEST_F(Filing, AnotherPatientsOrderIsNotSuspected) {
   }
 }
 
-TEST_F(Filing, ALinkEndsTheSuspicionOfOtherOrders) {
+TEST_F(ReportFiling, ALinkEndsTheSuspicionOfOtherOrders) {
   const ExamId exam = delivered(phoned()), other = night.submit("A2");
   night.submit("A1");
   ASSERT_TRUE(has(other, TaskKind::phoned_before));
@@ -168,13 +168,14 @@ TEST_F(Filing, ALinkEndsTheSuspicionOfOtherOrders) {
   EXPECT_FALSE(has(other, TaskKind::phoned_before));
 }
 
-TEST_F(Filing, RefusedOrdersAreBoundedAndDismissedOnlyIfShown) {
+TEST_F(ReportFiling, RefusedOrdersAreBoundedAndDismissedOnlyIfShown) {
   const auto refuse_order = [&](std::uint64_t n) {
     night.node(lyon, NoteRefusedOrder{timone, n, n, "ris", "NW", "A", "Demande refusée"});
   };
   const auto listed = [&] {
-    return std::ranges::count_if(night.room.state().memos_of(MemoKind::refused_order),
-                                 [](const Memo* memo) { return listed_refusal(*memo).has_value(); });
+    return std::ranges::count_if(
+        night.room.state().memos_of(MemoKind::refused_order),
+        [](const Memo* memo) { return listed_refusal(*memo).has_value(); });
   };
   for (std::uint64_t n = 1; n <= 40; ++n) refuse_order(n);
   EXPECT_EQ(listed(), 32);
