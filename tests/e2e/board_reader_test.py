@@ -195,7 +195,7 @@ class ReaderScreen(board_test.Web):
         page = self.page
         first = self.accept(self.order("PREMIER"))
         page.press("Résultat dit au téléphone")
-        page.write("told", "Dr Roux : hématome" + Keys.ENTER)
+        page.write("told", "Dr Roux : hématome" + Keys.CONTROL + Keys.ENTER)
         page.reads("Dit au téléphone")
         page.press("Demander un avis")
         page.write("opinion", "question en suspens")
@@ -437,7 +437,7 @@ class ReaderScreen(board_test.Web):
         self.api(HOSPITAL).do("ack_critical", exam=exam)
         page.reads("l’hôpital a accusé réception")
         page.press("Demander un avis")
-        page.write("opinion", "Thrombose du sinus ?" + Keys.ENTER)
+        page.write("opinion", "Thrombose du sinus ?" + Keys.CONTROL + Keys.ENTER)
         page.reads_in("opinions", "Thrombose du sinus ?", "Pas de réponse")
         self.addCleanup(self.api(READER).listen("reader").close)  # the asker stays connected
 

@@ -33,7 +33,7 @@ OTHER_HOSPITAL, ASSISTANT = "502", "404"
 PEOPLE = (HOSPITAL, OTHER_HOSPITAL, TECHNOLOGIST, REGULATOR, COLLEAGUE, HEAD, DEPUTY, SUPPORT, READER,
           SECOND_READER, ASSISTANT)
 SECONDS = 90
-ESCAPE = "\ue00c"
+ESCAPE, CTRL_ENTER = "\ue00c", "\ue009\ue007"
 #: What must never be on a French screen: unfilled values, directory identifiers, event and task codes.
 CODES = re.compile(r"undefined|\bNaN\b|\bnull\b|\[object|\{\d\}|\b[A-Z][a-z]+(?:[A-Z][a-z]+)+\b"
                    r"|\b[a-z]+_[a-z_]+\b|\b(?:CT|MR|CH-GAP)\b|(?<!urgentiste )(?<!manipulateur )\bch-gap"
@@ -455,7 +455,8 @@ class Screens(demo.Case):
 
     def colours(self):
         """The texts of the red and amber items."""
-        return self.text("main :is(.callout, .warn, .bad, .tone-warn, .tone-bad, [data-status=present])")
+        return self.text("main :is(.callout, .warn, .bad, .tone-warn, .tone-bad, .risk-summary,"
+                         "[data-status=present])")
 
     def test_only_a_present_hazard_is_red_and_a_late_one_has_one_box(self):
         def send(control, *more):
@@ -599,10 +600,12 @@ class Screens(demo.Case):
             kind = fields.get("kind", command)
             self.api(READER).do(command, exam=exam, critical="HSA", **fields)
             self.rings("RÉSULTAT CRITIQUE")
-            self.reads(fields["text"], "[data-region=critical]")
+            for part in fields["text"].split("\nCONCLUSION : "):
+                self.reads(part, "[data-region=critical]")
             self.reads(whole, "[data-region=critical]")
             self.look("critical-" + kind)
-            self.assertTrue(self.is_in_sight("[data-region=critical] .hospital-report"), kind)
+            part = ".corrected" if kind == "correction" else ".hospital-report"  # longer than the screen
+            self.assertTrue(self.is_in_sight("[data-region=critical] " + part), kind)
             self.press("J’ai lu ce résultat")
             self.lacks("CRITIQUE", "[data-region=critical]")
             self.assertNotIn("critical", self.exam(exam)["flags"])
@@ -621,7 +624,7 @@ class Screens(demo.Case):
         pdf = base64.b64decode(self.browser.driver.execute_cdp_cmd("Page.printToPDF", {})["data"])
         self.assertGreaterEqual(len(re.findall(rb"/Type /Page\b", pdf)), 3)  # 150 lines need three
         self.press("Seconde lecture")
-        self.browser.type("Question", "Fracture du rocher ?\n")
+        self.browser.type("Question", "Fracture du rocher ?" + CTRL_ENTER)
         self.reads("Votre question : Fracture du rocher ?", ".hospital-list tr")
         self.sign(SECOND_READER, "Oui, à gauche.")
         self.reads("Oui, à gauche.", "[data-region=second]")
@@ -694,7 +697,7 @@ class Screens(demo.Case):
         self.api(HOSPITAL).do("provide_info", exam=exam, text="Non")
         self.become(REGULATOR)
         self.press("Prendre la plus urgente")
-        self.reads("Pas d’allergie connue", ".reg-taken")
+        self.reads("Aucune allergie signalée", ".reg-taken")
         self.shortcut("v")
         self.reads("Grossesse exclue ? Non", "dialog [data-region=risks]")
         self.look("regulator-pregnancy")
@@ -718,7 +721,7 @@ class Screens(demo.Case):
         self.browser.type("Question", "Fosse postérieure ?")
         self.assertEqual(self.browser.run("return document.querySelector('dialog select').length"), 1)
         self.look("regulator-another-reading")
-        self.keys("\n")
+        self.keys(CTRL_ENTER)
         (opinion,) = self.until("the reading", lambda: self.exam(exam)["opinions"])
         self.assertEqual(opinion["purpose"], "second_opinion")
 
@@ -779,7 +782,7 @@ class Screens(demo.Case):
         self.browser.type("Question", "Thrombose ?")
         self.reads("enregistré", "[data-draft=duty_read]")
         self.look("duty-another-reading")
-        self.keys("\n")
+        self.keys(CTRL_ENTER)
         (opinion,) = self.until("the reading", lambda: self.exam(exam)["opinions"])
         self.assertEqual((opinion["purpose"], opinion["question"]), ("recourse", "Thrombose ?"))
 

@@ -5,6 +5,7 @@ import './actions.css';
 import {useId, useState, type FormEvent, type ReactNode} from 'react';
 
 import type {ActionField} from '../common/api_types';
+import {submitKey} from '../common/keys';
 import {addTexts, tr} from '../common/labels';
 import {Button, Dialog, excessBytes, Field, Trouble, useAction} from '../design/controls';
 import {DraftStatus} from '../drafts/draft_status';
@@ -77,7 +78,7 @@ interface FormDialogProps extends Form {
 
 type FormDraft = DraftHandle<Values | string>;
 
-/** The focus starts in the first field, and Enter confirms. */
+/** The focus starts in the first field, and Enter confirms; in a paragraph, Ctrl+Enter. */
 export function FormDialog(props: FormDialogProps) {
   return props.purpose ? <SavedForm {...props} /> : <OpenForm {...props} />;
 }
@@ -123,6 +124,7 @@ function OpenForm({draft, ...props}: FormDialogProps & {draft?: FormDraft}) {
   const confirm = (
     <button type="submit" form={id} className={'button ' + (props.kind ?? 'main')} disabled={!isReady}>
       {props.confirm}
+      {shown.some((one) => one.isLong) && <kbd aria-hidden>{submitKey.toUpperCase()}</kbd>}
     </button>
   );
   return (
@@ -133,7 +135,10 @@ function OpenForm({draft, ...props}: FormDialogProps & {draft?: FormDraft}) {
       isWide={props.isWide}
       actions={confirm}
       onClose={props.onClose}>
-      <form id={id} onSubmit={submit}>
+      <form
+        id={id}
+        onSubmit={submit}
+        onKeyDown={(event) => event.key === 'Enter' && (event.ctrlKey || event.metaKey) && submit(event)}>
         {props.children}
         {props.text && <p>{props.text}</p>}
         {shown.map((field) => (

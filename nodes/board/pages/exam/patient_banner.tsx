@@ -13,7 +13,7 @@ import {hazardText} from './order';
 addTexts({
   banner_number: ['IPP {0}', 'Patient no. {0}'],
   banner_no_number: ['sans IPP', 'no patient number'],
-  banner_allergy_none: ['Pas d’allergie connue', 'No known allergy'],
+  banner_allergy_none: ['Aucune allergie signalée', 'No allergy reported'],
   banner_allergy_unclear: ['Allergies : voir la demande', 'Allergies: see the request'],
   banner_allergy_unknown: ['Allergies non renseignées', 'Allergies not stated'],
 });
