@@ -144,12 +144,20 @@ bool denies_another(Terms label, Terms answer) {
   });
 }
 
-/// Gives a bare number the unit of its label or, where nothing is measured, reads 0 and 1 as no and
-/// yes.
-void complete_answer(std::string_view measure, Terms label, std::vector<Term>& answer) {
+/// Gives a bare number the unit of its label. Where nothing is measured, 0 alone is no, and 1, "en
+/// cours" or "porteur" is yes.
+void complete_answer(HazardKind kind, std::string_view measure, Terms label,
+                     std::vector<Term>& answer) {
   if (measure.empty() && answer.size() == 1 && answer[0].is(Sense::number, Sense::also)) {
     if (answer[0].word == "0") answer[0].sense = Sense::no;
     if (answer[0].word == "1" || answer[0].word == "+") answer[0].sense = Sense::yes;
+  }
+  if (measure.empty() && std::ranges::all_of(answer, is_punctuation)) {
+    for (Term& term : answer) {
+      const bool is_ongoing = term.word == "COURS" && kind != HazardKind::allergy;
+      if (is_ongoing || term.word.starts_with("PORTEU") || term.word.starts_with("CONNU"))
+        term.sense = Sense::yes;
+    }
   }
   const auto unit = std::ranges::find(label, Sense::unit, &Term::sense);
   const auto number = std::ranges::find(answer, Sense::number, &Term::sense);
@@ -159,7 +167,7 @@ void complete_answer(std::string_view measure, Terms label, std::vector<Term>& a
 
 Hazard read_answer(HazardKind kind, Terms label, std::vector<Term> answer, Patient patient) {
   const std::string_view measure = measure_asked(kind, label, answer);
-  complete_answer(measure, label, answer);
+  complete_answer(kind, measure, label, answer);
   const Sense sole = sole_sense(answer);
   const bool is_positive_test =
       measure == "hcg" && sole == Sense::yes && answer[0].word.starts_with("POS");
@@ -261,9 +269,9 @@ std::optional<HazardKind> kind_named(std::string_view label) {
 Hazard read_hazard(HazardKind kind, std::string_view text, std::vector<std::string> notes,
                    Patient patient) {
   Hazard out = read_line(kind, text, patient);
-  // A label or a denial at the start must not cover a later line.
+  // A label or a denial must not cover another line.
   const std::vector<std::string> lines = support::split(text, ";\n");
-  for (std::size_t i = 1; i < lines.size(); ++i) {
+  for (std::size_t i = 0; lines.size() > 1 && i < lines.size(); ++i) {
     const Hazard line = read_line(kind, lines[i], patient);
     if (line.grade >= Grade::present) add_reading(line, out);
   }

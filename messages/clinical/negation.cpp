@@ -89,7 +89,8 @@ Stance stance_from_right(Terms terms, std::size_t at) {
       return is_asked || (i == at + 1 && term.name.empty()) ? Stance::unanswered : Stance::doubted;
     }
     // In "enceinte suspicion d'embolie" the doubt is about what follows.
-    if (one.is(Sense::doubt) && next_after(terms, i).is(Sense::other)) break;
+    const Sense doubted = one.is(Sense::doubt) ? next_after(terms, i).sense : Sense::stop;
+    if (doubted == Sense::other || (doubted == Sense::subject && term.is(Sense::subject))) break;
     if (one.is(Sense::doubt, Sense::ask, Sense::ended)) stance = Stance::doubted;
     is_listed = is_listed || one.is(Sense::either);
     is_asked = is_asked || one.is(Sense::colon, Sense::ask);

@@ -166,7 +166,11 @@ replies::ProtocolAdvice protocol_advice(const Directory& directory, const ExamCa
 ExamCard request_of_exam(const replies::ExamDetail& exam) {
   ExamCard request;
   request.modality = exam.modality;
-  request.region = exam.region;
+  // An order without a region has taken that of its protocol, which a revision may correct.
+  const hl7::OrderVersion stated = hl7::unsealed(exam.sealed).version;
+  const bool is_from_protocol = !exam.protocol.empty() && stated.modality != Modality::unknown &&
+                                stated.region == Region::unknown;
+  request.region = is_from_protocol ? hl7::typed_procedure(exam.procedure).region : exam.region;
   request.age_class = exam.age_class;
   request.procedure = exam.procedure;
   request.sealed = exam.sealed;

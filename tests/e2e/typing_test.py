@@ -233,11 +233,11 @@ class Risks(demo.Case):
         cls.addClassCleanup(cls.nodes.end)
         cls.nodes.start()
 
-    def order(self, number: str, allergy: str = "", day: str = "20260101") -> str:
+    def order(self, number: str, allergy: str = "", day: str = "20260101", act: str = "Scanner") -> str:
         segments = [rf"MSH|^~\&|RIS|CHGAP|VIGIE|GARDE|{day}||ORM^O01|{number}{day}|P|2.5.1",
                     f"PID|1||{number}^^^CHGAP^PI||ESSAI^{number}||19900403|F",
                     *([f"AL1|1|DA|^{allergy}"] if allergy else []),
-                    f"ORC|NW|{number}", f"OBR|1|{number}||TDM^Scanner" + "|" * 20 + "CT"]
+                    f"ORC|NW|{number}", f"OBR|1|{number}||TDM^{act}" + "|" * 20 + "CT"]
         with open(self.nodes.path("order.hl7"), "w", encoding="utf-8") as file:
             file.write("\r".join(segments) + "\r")
         exam: str = self.nodes.rows("submit", "-e", "ch-gap", "--hl7", file.name)[0]["exam"]
@@ -288,6 +288,13 @@ class Risks(demo.Case):
         self.assertIn("iode", self.enter(f"reviser {exam} abdo-tdm : erreur", self.ASKS))
         self.assertEqual(self.protocol(exam), "CRANE-TDM v2")
         self.enter(f"reviser {exam} abdo-tdm : erreur", "protocole révisé")
+
+    def test_a_revision_for_another_region_is_confirmed(self) -> None:
+        self.open_terminal()
+        exam = self.claim(self.order("R20", act="Scanner du crane"))
+        self.enter("accepter crane-tdm", f"{exam} : CRANE-TDM")
+        self.assertIn("est pour", self.enter(f"reviser {exam} membre-tdm : erreur", self.ASKS))
+        self.enter(f"reviser {exam} membre-tdm : erreur", "protocole révisé")
 
     def test_an_answer_is_judged_with_its_question(self) -> None:
         self.open_terminal()

@@ -108,7 +108,7 @@ std::string clinical_meaning(const Message& message, std::string_view raw, WordC
 
 /// What stands in the place of the coding system gives the text a side: "RX^genou^gauche".
 bool is_side_in_scheme(const Coded& value) {
-  return !value.scheme.empty() && !is_coding_system(value.scheme) &&
+  return !value.scheme.empty() && value.scheme != "L" && !is_coding_system(value.scheme) &&
          side_in_wording(value.text + ' ' + value.scheme) != side_in_wording(value.text);
 }
 
@@ -161,7 +161,8 @@ Coded procedure_value(const Message& message, std::string_view raw) {
   if (is_split_at_side(out)) out = {{}, out.code + ' ' + out.text, "L"};
   // Except in ^text^L, a caret ends the name that lists and reports show.
   const bool is_free_text = out.code.empty() && out.scheme == "L";
-  if (!is_free_text && side_in_wording(out.meaning()) != Side::none) {
+  const bool has_caret = out.meaning().find('^') != std::string::npos;
+  if (has_caret && !is_free_text && side_in_wording(out.meaning()) != Side::none) {
     std::ranges::replace(out.code, '^', ' ');
     std::ranges::replace(out.text, '^', ' ');
   }

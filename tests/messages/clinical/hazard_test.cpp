@@ -105,6 +105,8 @@ constexpr Wordings in_fields[] = {
      "Contre-indication à l'injection : Non"},
     {allergy, possible, "pas d'allergie sévère|Pénicilline : pas d'allergie à l'iode"},
     {renal, severe, "Créatinine (mg/L) : 45"},
+    {pregnancy, present, "en cours|en cours, 11 SA|Grossesse : en cours, 11 SA"},
+    {isolation, present, "Isolement : Air : suspicion de tuberculose"},
     {precaution, unclear, "perfusé|risque de chute"},
     {precaution, present, "claustrophobe|Contre-indication à l'IRM : oui"}};
 
