@@ -22,6 +22,7 @@ bool is_for_reader(EventKind kind) {
     case EventKind::images_added:
     case EventKind::request_amended:
     case EventKind::order_updated:
+    case EventKind::delivery_failed:
     case EventKind::exam_cancelled:
     case EventKind::exam_held:
     case EventKind::read_suspended:

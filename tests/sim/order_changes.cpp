@@ -1,5 +1,5 @@
-// What an HL7 listener proposes from level 10 on: assessed changes, memos and refused orders. And
-// an assistant who answers them, sometimes from an outdated screen.
+// What an HL7 listener proposes from level 10 on: assessed changes, memos, refused orders and late
+// rejections. And an assistant who answers them, sometimes from an outdated screen.
 #include "tests/sim/periodic_caller.hpp"
 
 namespace vigie::sim {
@@ -14,10 +14,10 @@ class ChangeAssistant final : public PeriodicCaller {
   void act(const room::Room& room) override {
     if (room.level() < Level{10}) return;
     if (chance_.percent(30)) return remember(room);
+    if (chance_.percent(15)) return refile(room.state());
     const std::vector<ExamId> open = town_.tracks.board().open();
     const Exam* exam = open.empty() ? nullptr : room.state().exams().find(chance_.one_of(open));
-    // The checks of local rooms follow every message about the feed hospitals' orders.
-    if (exam && !exam->parent && exam->request.establishment.value < feed_hospital) change(*exam);
+    if (exam && may_change(*exam)) change(*exam);
   }
 
   void change(const Exam& exam) {
@@ -27,6 +27,7 @@ class ChangeAssistant final : public PeriodicCaller {
     const auto concern =
         chance_.percent(50) ? Concern::hazard : static_cast<Concern>(chance_.below(14));
     amend.assessment.add(chance_.percent(30) ? Impact::quiet : Impact::stop, concern);
+    amend.assessment.changes_filing = is_final(exam.state);
     const std::uint32_t revision = exam.stops.revision() + (chance_.percent(70) ? 1 : 0);
     town_.centre(caller_.door())
         .propose(amend, [this, id = exam.id, revision](const Answer& answer) {
@@ -36,6 +37,25 @@ class ChangeAssistant final : public PeriodicCaller {
         });
   }
 
+  /// The hospital rejects a delivered report, or gives it another number.
+  void refile(const room::State& state) {
+    for (const ExamId id : state.reported()) {
+      const Exam& exam = *state.exams().find(id);
+      if (exam.state != ExamState::delivered || !may_change(exam)) continue;
+      if (chance_.percent(70)) return change(exam);
+      return propose(DeliveryResult{id, {1}, 0, DeliveryOutcome::rejected, "AE"});
+    }
+  }
+
+  /// The checks of local rooms follow every message about the feed hospitals' orders.
+  static bool may_change(const Exam& exam) {
+    return !exam.parent && exam.request.establishment.value < feed_hospital;
+  }
+
+  void propose(Command command) {
+    town_.centre(caller_.door()).propose(std::move(command), [](const Answer&) {});
+  }
+
   void remember(const room::Room& room) {
     const EstablishmentId hospital{person_hospital};
     const std::uint64_t subject = 1 + chance_.below(8);
@@ -43,8 +63,7 @@ class ChangeAssistant final : public PeriodicCaller {
     Remember memo{{hospital, MemoKind::patient, {subject, 0}}};
     if (chance_.percent(80)) memo.payloads = {"CANARY-memo Jean Dupont"};
     const NoteRefusedOrder refusal{hospital, subject, chance_.draw(), "ris", "M", "A1", "refused"};
-    town_.centre(caller_.door())
-        .propose(chance_.percent(50) ? Command(memo) : Command(refusal), [](const Answer&) {});
+    propose(chance_.percent(50) ? Command(memo) : Command(refusal));
   }
 };
 

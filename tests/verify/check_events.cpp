@@ -18,7 +18,7 @@ std::vector<std::string_view> makers_of(EventKind kind) {
     case EventKind::report_validated:
       return {"sign", "settle_late", "file_report"};
     case EventKind::report_late:
-      return {"sign", "file_report", "reopen"};
+      return {"sign", "file_report", "reopen", "link_order"};
     case EventKind::protocol_assigned:
       return {"accept", "submit"};
     case EventKind::delivery_acked:
@@ -60,6 +60,10 @@ std::vector<std::string_view> makers_of(EventKind kind) {
       return {"settle_study"};
     case EventKind::exam_imported:
       return {"import_exams"};
+    case EventKind::change_acked:
+      return {"ack_change"};
+    case EventKind::order_refused:
+      return {"note_refused_order"};
     case EventKind::site_set:
       return {"set_site"};
     case EventKind::session_attached:

@@ -260,7 +260,7 @@ class HospitalSide {
       verdict_.add("report_retry",
                    r.file + ": MSH-10 of " + same->second->file + ", but other bytes");
     }
-    auto& same_words = by_version_[{r.exam, r.receiver, r.control + r.status, r.text}];
+    auto& same_words = by_version_[{r.exam, r.receiver, r.control + r.status + r.filing, r.text}];
     same_words.emplace(r.message_id, &r);
     if (same_words.size() > 1 && same_words.size() > versions_like(r)) {
       verdict_.add("report_retry", r.file + ": the report of " + same_words.begin()->second->file +

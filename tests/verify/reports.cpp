@@ -161,6 +161,7 @@ void Reports::read(const std::string& path, Verdict& verdict) {
   };
   if (!bytes.starts_with("MSH|")) return wrong("does not begin with MSH");
   for (const std::string& line : cut(bytes, '\r')) {
+    if (line.starts_with("PID|") || line.starts_with("OBR|")) report.filing += line;
     if (const auto what = parser.segment(line)) return wrong(*what);
   }
   if (report.exam.empty()) return wrong("names no exam in ORC-3");

@@ -22,6 +22,7 @@ struct HospitalReport {
   std::string text;         ///< OBX with LOINC 18748-4, lines cut by '\n'
   bool utf8 = true;         ///< else one byte a sign: Latin-1, Latin-9 or ASCII
   std::uint64_t bytes = 0;  ///< hash of the whole message
+  std::string filing = {};  ///< PID and OBR: a report is sent again when its numbers change
 };
 
 struct Reports {

@@ -165,6 +165,9 @@ struct Commands {
   void finish(ExamId id, Exam& exam, ReportId report);
   PersonId who() const { return m.sessions_.at(p.session).person; }
   Role role() const { return p.session ? m.sessions_.at(p.session).role : Role::node; }
+  /// A signed report is sent again with its first accession number, or if `has_other_filing`.
+  void file_under(ExamId id, Exam& exam, const std::vector<std::string>& accessions,
+                  bool has_other_filing);
   void paragraph(std::string_view text);
   /// T45: refused if the exam was stopped since it had that revision.
   void shown(const Exam& exam, std::uint32_t revision);

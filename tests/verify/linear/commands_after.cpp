@@ -269,6 +269,7 @@ void Commands::joined(ExamId id, Exam& exam, const LinkOrder& c) {
   m.orders_.erase(exam.request.key);
   exam.request.key = c.key;
   exam.phoned = false;
+  exam.phoned_maybe = m.level_ >= Level{10};
   exam.stopped_maybe = true;
   m.patients_[exam.request.patient_key].insert(c.key);
   m.orders_[c.key] = std::move(linked);
@@ -279,10 +280,15 @@ void Commands::operator()(const LinkOrder& c) {
     out.predicted = false;
     if (seen && seen->code != E::ok) return;
     for (const ExamId id : {c.exam, c.same}) {
-      if (Exam* one = m.find(id)) m.blur(id, *one);
+      Exam* one = m.find(id);
+      if (one) m.blur(id, *one);
+      if (one && m.level_ >= Level{10}) m.stop_following_order(one->request.key);  // it may move
     }
     return;
   }
+  // From level 10 on, a reported exam is reopened if necessary, and delivered again.
+  Exam* reported = m.level_ >= Level{10} ? m.find(c.exam) : nullptr;
+  if (reported && (reported->may & (signed_off | bit(S::closed))) != 0) m.blur(c.exam, *reported);
   Exam* exam = named(c.exam);
   if (!exam) {
     const bool may_be_linked = m.find(c.exam) && (!seen || seen->code == E::ok);
@@ -293,7 +299,8 @@ void Commands::operator()(const LinkOrder& c) {
        {E::bad_value});
   if (exam->request.key == c.key) return may((exam->may & ended) != 0, {E::unknown_exam});
   state(*exam, everything & ~bits(S::refused, S::cancelled), {E::wrong_state});
-  must(exam->phoned, {E::wrong_state}, "wrong_answer", "it has its order");
+  must(exam->phoned || exam->phoned_maybe, {E::wrong_state}, "wrong_answer", "it has its order");
+  may(exam->phoned_maybe, {E::wrong_state});
   may((exam->may & ended) != 0, {E::unknown_exam, E::wrong_state});
   if (const auto order = m.orders_.find(c.key); order != m.orders_.end()) {
     const Exam* own = order->second.exam ? m.find(order->second.exam) : nullptr;

@@ -139,7 +139,8 @@ void Commands::operator()(const AcquisitionStarted& c) {
   may((exam->may & ~bits(S::protocolled)) != 0 && !early, {E::wrong_state});
   if (!done()) return;
   if (!exam->first_image) exam->first_image = m.at_;
-  if ((exam->may & before_images) != 0) set(id_, *exam, bit(S::acquiring));
+  if ((exam->may & before_images) == 0) return;
+  set(id_, *exam, (exam->may & ~before_images) | bit(S::acquiring));  // it may have come further
 }
 
 void Commands::operator()(const ImagesProgress& c) {
@@ -172,6 +173,7 @@ void Commands::operator()(const AcquisitionComplete& c) {
   if (!exam->first_image) exam->first_image = m.at_;
   if (!exam->imaged) exam->imaged = m.at_;
   exam->images = std::max(exam->images, c.images);
+  file_under(id_, *exam, c.accessions, false);
   m.add_numbers(id_, *exam, c.accessions);
   m.add_numbers(id_, *exam, c.studies);
   const Establishment* hospital = m.directory_.establishment(exam->request.establishment);
@@ -340,6 +342,7 @@ void Commands::operator()(const SettleLate& c) {
 void Commands::operator()(const DeliveryResult& c) {
   out.predicted = false;
   Exam* exam = named(c.exam);
+  if (exam && c.outcome == DeliveryOutcome::rejected) return m.blur(c.exam, *exam);
   if (!exam || (exam->may & signed_off) == 0 || c.outcome != DeliveryOutcome::acked) return;
   if (c.version == preliminary_version) return;
   if (!exam->acked.emplace(c.version, c.recipient).second) return;  // it was, and is told again

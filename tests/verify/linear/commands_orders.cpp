@@ -174,7 +174,9 @@ void Commands::open_exam(ExamId id, const Request& r) {
     return !a || !is_authorised || a->regulation == Regulation::required;
   };
   const bool required = std::all_of(agreements.begin(), agreements.end(), requires_it);
-  const bool unsure = !required && std::any_of(agreements.begin(), agreements.end(), requires_it);
+  // The written order of a phoned exam that is already reported goes to a regulator.
+  const bool may_be_done = m.level_ >= Level{10} && m.have_phoned_.contains(r.establishment);
+  const bool unsure = !required && (may_be_done || std::ranges::any_of(agreements, requires_it));
   States to = bit(S::requested);
   if (!required || !r.protocol.empty() || r.images_complete) {
     // It may arrive already made: the agreement decides, and the words leave how far it goes.
@@ -208,6 +210,7 @@ void Commands::check_orders(const Submit& c) {
     const Establishment* e = m.directory_.establishment(r.establishment);
     may(e && e->legal_entity != r.key.legal_entity, {E::bad_value, E::unauthorised});
     keep_patient(r);
+    if (has(r.flags, ExamFlag::phoned)) m.have_phoned_.insert(r.establishment);
   }
   may(true, {E::limit_reached});
 }
@@ -225,10 +228,20 @@ void Commands::operator()(const Submit& c) {
     Request request = c.requests[i];
     if (i < c.as_sent.size()) request.sealed = c.as_sent[i].sealed;  // what a repeat has too
     take_order(request, c.message_id, told);
-    const bool is_stop = i < c.assessments.size() && c.assessments[i].impact == Impact::stop;
-    if (Exam* exam = is_stop ? m.find(m.orders_[request.key].exam) : nullptr)
-      exam->stopped_maybe = true;
+    const ExamId id = m.orders_[request.key].exam;
+    if (Exam* exam = i < c.assessments.size() ? m.find(id) : nullptr) {
+      exam->stopped_maybe |= c.assessments[i].impact == Impact::stop;
+      file_under(id, *exam, {}, c.assessments[i].changes_filing);
+    }
   }
+}
+
+void Commands::file_under(ExamId id, Exam& exam, const std::vector<std::string>& accessions,
+                          bool has_other_filing) {
+  const bool is_first = exam.request.accessions.empty() && !accessions.empty();
+  if (is_first) exam.request.accessions = accessions;
+  if ((is_first || has_other_filing) && m.level_ >= Level{10} && (exam.may & signed_off) != 0)
+    m.blur(id, exam);
 }
 
 void Commands::shown(const Exam& exam, std::uint32_t revision) {
@@ -239,6 +252,8 @@ void Commands::shown(const Exam& exam, std::uint32_t revision) {
 
 void Commands::amend(ExamId id, Exam& exam, const Request& r) {
   exam.stopped_maybe = true;
+  if (m.level_ >= Level{10}) exam.phoned_maybe |= exam.phoned;
+  file_under(id, exam, r.accessions, r.patient_key && r.patient_key != exam.request.patient_key);
   m.add_numbers(id, exam, r.accessions);
   m.add_numbers(id, exam, r.studies);
   if (r.patient_key) exam.request.patient_key = r.patient_key;
@@ -270,6 +285,7 @@ void Commands::operator()(const Amend& c) {
   const bool is_read = (exam->may & over) != 0;  // then what the hospital wants is kept, no more
   const bool known = exam->urgency_known && seen && seen->code == E::ok && !is_read;
   amend(id_, *exam, c.request);
+  file_under(id_, *exam, {}, c.assessment.changes_filing);
   exam->urgency_known = known && !exam->blurred && c.assessment.impact == Impact::unassessed;
   const bool is_hazard =
       c.assessment.impact == Impact::stop && c.assessment.concerns.contains(Concern::hazard);

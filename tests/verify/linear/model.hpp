@@ -121,6 +121,7 @@ class Model {
     bool urgency_known = true, images_maybe = false;
     std::uint32_t images = 0, expected = 0;  ///< at most received; said to come, 0: nobody said
     std::optional<Protocol> protocol;
+    bool phoned_maybe = false;   ///< linked to an order that had not arrived
     std::uint32_t hazards = 0;   ///< that have surely stopped it (T44)
     bool stopped = false;        ///< surely unacknowledged
     bool stopped_maybe = false;  ///< at any time
@@ -299,6 +300,7 @@ class Model {
   bool has_new_order_ = false;     ///< a client was shown that this entry submitted one
   Level level_{1};                 ///< of the rules
   std::set<ExamId> maybe_erased_;  ///< named by a Forget, whatever its answer
+  std::set<EstablishmentId> have_phoned_;
   std::set<std::pair<EstablishmentId, std::string>> imaging_numbers_;  ///< of studies and results
   Directory directory_;
   bool directory_followed_ = true;  ///< false: a command changed it that is not modelled
