@@ -75,7 +75,9 @@ Provenance::Sender sender_times(const Order& order, const Sealed& known) {
 
 /// Whatever the clocks say, an order is written before another system can change it.
 bool is_overtaken_order(const Order& order, const Sealed& known) {
-  return order.action == Action::submit && !order.sender.empty() && order.time &&
+  const bool is_own =
+      piece(known.orc2.empty() ? known.obr2 : known.orc2, '^', 1) == order.request.key.number;
+  return is_own && order.action == Action::submit && !order.sender.empty() && order.time &&
          known.order_time && !sender_times(order, known).order_time;
 }
 

@@ -343,7 +343,8 @@ std::vector<std::string> other_given_names(const Sealed& sealed) {
   for (const std::string_view name : split(piece(sealed.pid, '|', 6), '~', names_max)) {
     for (const int component : {2, 3}) {
       const std::string_view given = piece(name, '^', component);
-      if (given.size() > 2 && given != sealed.identity.given) out.emplace_back(given);
+      const bool is_plain_name = given.size() > 2 && given.find('\\') == std::string_view::npos;
+      if (is_plain_name && given != sealed.identity.given) out.emplace_back(given);
     }
   }
   return out;
