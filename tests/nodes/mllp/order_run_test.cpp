@@ -277,7 +277,10 @@ TEST(OrderRun, ACancelInTimeIsConfirmedInAMessage) {
 TEST(OrderRun, ACancelTooLateIsTakenAndToldImpossible) {
   Hospital hospital;
   Bench bench({with_results(hospital)});
-  bench.intake.rule = [](const Command&) { return refused(Errc::acquisition_begun, first_exam); };
+  bench.intake.rule = [](const Command& command) {
+    return std::holds_alternative<Cancel>(command) ? refused(Errc::acquisition_begun, first_exam)
+                                                   : Answer{};
+  };
   bench.lookup.rule = [](const ExamQuery&) {
     return std::vector{exam_of("A1", ExamState::acquiring)};
   };
