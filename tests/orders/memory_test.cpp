@@ -210,6 +210,32 @@ TEST(Memory, FactsFollowACorrectedNameAndAMovedStayButNotATwinOrAnotherHospital)
   for (const char* number : {"C", "D", "E"}) EXPECT_EQ(hazards_on(h, number), "") << number;
 }
 
+TEST(Memory, AnOrderWithOnlyAnInsIsAlsoFoundByItsStay) {
+  in_any_order(
+      {by_hl7("2000", "ADT^A04", lea + in_stay("V12") + iodine_shock),
+       by_hl7("2010", "ORM^O01",
+              lea_under(national_number) + in_stay("V12") + orc("NW", "A") + creatinine_of("412"))},
+      [](Hospital& h) {
+        EXPECT_EQ(hazards_on(h, "A"), "allergy renal");
+        bring_to(h, ExamState::delivered);
+        h.night.wait(24_h);
+        h.order(lea_under(national_number) + orc("NW", "B"));
+        EXPECT_EQ(hazards_on(h, "B"), "allergy renal");
+      });
+  for (const std::string visit : {"V12", "V1"}) {
+    for (const auto& message :
+         {by_hl7("2200", "ADT^A60", lea + in_stay(visit) + iodine_shock),
+          by_hl7("2200", "ADT^A08", noe + in_stay(visit)),
+          by_hl7("2200", "ADT^A44", noe + "MRG|1001^^^TIMONE^PI||" + visit + "\r")}) {
+      Hospital h;
+      h.order(lea_under(national_number) + in_stay("V12") + orc("NW", "A"));
+      bring_to(h, ExamState::protocolled);
+      message(h);
+      EXPECT_EQ(has_task(h.exams()[0], TaskKind::review_change), visit == "V12");
+    }
+  }
+}
+
 TEST(Memory, OrdinaryAdmissionsWriteNothing) {
   Hospital h;
   h.send("ADT^A04", noe + iodine_shock);

@@ -30,6 +30,12 @@ struct ParsedRequest {
   bool is_in_doubt;  ///< a regulator has yet to say whose it is
 };
 
+/// A stay gets an alias only once its patient has facts, so that a plain order writes no memo.
+hl7::Sealed without_stay(hl7::Sealed patient) {
+  patient.identity.visit.clear();
+  return patient;
+}
+
 bool have_one_patient(const ParsedRequest& one, const ParsedRequest& other) {
   if (one.request.establishment != other.request.establishment) return false;
   return is_one_person(one.payload, other.payload) ||
@@ -196,10 +202,11 @@ class MemoryStage {
         *planned.request,
         planned.request->flags | (planned.exam ? planned.exam->flags : ExamFlag::none));
     const ParsedRequest* old = planned.exam ? &after_.requests[position_of(planned.exam)] : nullptr;
-    if (!old || identifiers_of(old->payload) != identifiers_of(now.payload) ||
+    if (!old ||
+        identifiers_of(without_stay(old->payload)) != identifiers_of(without_stay(now.payload)) ||
         hl7::has_real_name(old->payload.identity) != hl7::has_real_name(now.payload.identity)) {
       has_learnt_ = has_learnt_ || old != nullptr;
-      after_.records_at(now.request).add_aliases(now.payload, order.time);
+      after_.records_at(now.request).add_aliases(without_stay(now.payload), order.time);
       learn(now, now.facts, order);
     } else if (!hl7::is_about_patient(order.action)) {
       Facts news = facts_beyond(facts_in(now.payload), old->facts);

@@ -40,6 +40,12 @@ bool have_one_number(const hl7::Sealed& one, const hl7::Sealed& other) {
   return hl7::may_share_number(numbers_of(one), numbers_of(other));
 }
 
+/// Links a message that has only the hospital's number to one that has only the INS.
+bool share_named_stay(const hl7::Identity& one, const hl7::Identity& other) {
+  return one.ipp.empty() != other.ipp.empty() && !one.visit.empty() && one.visit == other.visit &&
+         hl7::has_real_name(one) && hl7::has_real_name(other) && hl7::is_same_name(one, other);
+}
+
 /// Of two identities under one number.
 bool describe_one_person(const hl7::Identity& one, const hl7::Identity& other) {
   if (hl7::are_two_people(one, other)) return false;
@@ -55,10 +61,11 @@ bool describe_one_person(const hl7::Identity& one, const hl7::Identity& other) {
 void improve_identity(hl7::Sealed& record, const hl7::Sealed& patient) {
   const auto rank = [](const hl7::Sealed& one) {
     return std::tuple(!one.identity.ipp.empty(), hl7::has_real_name(one.identity),
-                      static_cast<bool>(one.record_time), identifiers_of(one).size(),
-                      one.pid.size());
+                      static_cast<bool>(one.record_time), one.pid.size());
   };
   const hl7::Sealed said = identity_record(patient);
+  // The record keeps an INS that only one of the two has.
+  if (record.former.empty()) record.former = said.former;
   if (rank(said) <= rank(record)) return;
   const std::string visit = record.identity.visit;
   record.pid = said.pid;
@@ -139,6 +146,10 @@ std::vector<std::string> identifiers_of(const hl7::Sealed& patient) {
       all.push_back(one.number);
   }
   if (const std::string ins = hl7::ins_number(patient); !ins.empty()) all.push_back("INS\n" + ins);
+  const hl7::Identity& who = patient.identity;
+  const bool lacks_one = who.ipp.empty() != hl7::ins_number(patient).empty();
+  if (lacks_one && !who.visit.empty() && hl7::has_real_name(who))
+    all.push_back("stay\n" + who.visit);
   return all;
 }
 
@@ -150,6 +161,8 @@ hl7::Sealed identity_record(const hl7::Sealed& patient) {
   hl7::Sealed record;
   record.pid = fmt::format("PID|||{}||{}", numbers, hl7::piece(patient.pid, '|', 6));
   record.identity = patient.identity;
+  const std::string ins = hl7::ins_number(patient);
+  if (!ins.empty()) record.former = hl7::ins_index_entry(ins);
   return record;
 }
 
@@ -164,7 +177,7 @@ bool is_one_person(const hl7::Sealed& one, const hl7::Sealed& other) {
   const bool is_same_in_full = !a.ipp.empty() && a.ipp == b.ipp && hl7::has_real_name(a) &&
                                hl7::has_real_name(b) && !a.birth_date.empty() &&
                                !b.birth_date.empty() && hl7::is_same_name(a, b);
-  if (is_same_in_full) return true;
+  if (is_same_in_full || share_named_stay(a, b)) return true;
   return have_one_number(one, other) && !numbers_conflict(one, other) && describe_one_person(a, b);
 }
 
@@ -259,11 +272,13 @@ void PatientRecords::learn(const hl7::Sealed& patient, const Facts& facts,
   const bool has_facts = has_news || facts_beyond(said, before).size() < said.size();
   const bool has_moved =
       found.size() > 1 ||
-      (!found.empty() && identifiers_of(record) != identifiers_of(found.front().record));
+      (!found.empty() && (record.identity.ipp != found.front().record.identity.ipp ||
+                          hl7::ins_number(record) != hl7::ins_number(found.front().record)));
   if (!has_facts && !has_moved) return;
   if (has_facts) note_arrival(message, said, arrival, record);
   // The facts of several stays do not move with one of them.
   if (has_news && is_other_stay(record.identity, patient.identity)) record.identity.visit.clear();
+  add_aliases(patient, message.time);  // also for a later stay
   for (const Stored& stored : found) remove(stored);
   store(std::move(record));
 }
@@ -284,6 +299,7 @@ void PatientRecords::follow(const hl7::Order& message, const hl7::TimeReference&
     const std::string visit = std::exchange(record.identity, patient.identity).visit;
     record.identity.visit = visit;
     record.pid = patient.pid;
+    record.former = patient.former;
     record.record_time = message.time;
     store(std::move(record));
   }

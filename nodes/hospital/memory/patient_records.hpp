@@ -16,7 +16,8 @@
 
 namespace vigie::hospital {
 
-/// The patient's own number first, then further numbers and the INS.
+/// The patient's own number first, then further numbers and the INS. A named patient who has only
+/// one of the two is also identified by the stay.
 std::vector<std::string> identifiers_of(const hl7::Sealed& patient);
 /// Only what identifies the patient and the stay: no address or phone number.
 hl7::Sealed identity_record(const hl7::Sealed& patient);

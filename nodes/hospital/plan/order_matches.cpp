@@ -38,6 +38,9 @@ std::vector<ExamQuery> queries_for(const hl7::Order& order, std::string_view fed
       });
       if (key && is_new) theirs.push_back({{}, key});
     };
+    for (const std::string& stay : stays_named_in(order)) {  // finds orders that have only an INS
+      theirs.emplace_back(renumbered).sealed_has = stay;
+    }
     add(order.prior_patient_number);
     for (const hl7::PatientNumber& one : order.numbers) add(one.number);
     return theirs;
@@ -82,7 +85,8 @@ std::vector<Looked> OrderQueries::by_order(const std::vector<std::vector<Exam>>&
       if (is_text_search && had_number_of(exam, *one.order)) {
         add_exam_once(one.renumbered, exam);
         if (!hl7::is_about_patient(one.order->action)) add_exam_once(one.exams, exam);
-      } else if (!is_text_search || shares_ins(exam.request, one.order->request)) {
+      } else if (!is_text_search || shares_ins(exam.request, one.order->request) ||
+                 is_known_by_stay(exam, *one.order)) {
         add_exam_once(one.exams, exam);
       }
     }

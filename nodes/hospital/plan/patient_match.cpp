@@ -51,6 +51,11 @@ bool kinds_differ(const hl7::Sealed& one, const hl7::Sealed& other) {
   return kind(a) != kind(b) && (has_stay || (!a.empty() && !b.empty()));
 }
 
+std::string account_number_of(const hl7::Sealed& sealed) {
+  constexpr int account_piece = 19;  // PID-18
+  return std::string(hl7::piece(hl7::piece(sealed.pid, '|', account_piece), '^', 1));
+}
+
 Successor successor_from(const Request& request) {
   return {request.patient_key, request.age_class, identity_only(request.sealed)};
 }
@@ -77,12 +82,39 @@ bool is_other_stay(const hl7::Identity& one, const hl7::Identity& other) {
   return !one.visit.empty() && !other.visit.empty() && one.visit != other.visit;
 }
 
+std::vector<std::string> stays_named_in(const hl7::Order& record) {
+  const hl7::Sealed said = hl7::unsealed(record.request.sealed);
+  std::vector<std::string> stays = {said.identity.visit, account_number_of(said)};
+  if (record.moved) {
+    stays = record.moved->visits;
+    stays.insert(stays.end(), record.moved->accounts.begin(), record.moved->accounts.end());
+  }
+  std::erase(stays, "");
+  stays.erase(std::unique(stays.begin(), stays.end()), stays.end());
+  return stays;
+}
+
+bool is_known_by_stay(const Exam& exam, const hl7::Order& record) {
+  const Request& known = exam.request;
+  if (known.patient_key || known.establishment != record.request.establishment ||
+      !hl7::is_about_patient(record.action))
+    return false;
+  const hl7::Sealed payload = hl7::unsealed(known.sealed);
+  return std::ranges::any_of(stays_named_in(record), [&](const std::string& stay) {
+    return stay == payload.identity.visit || stay == account_number_of(payload);
+  });
+}
+
 RecordMatch match_record(const hl7::Order& record, const Exam& exam) {
   const hl7::Sealed known = hl7::unsealed(exam.request.sealed);
   const hl7::Sealed said = hl7::unsealed(record.request.sealed);
   const PatientNumbers numbers = hl7::patient_numbers(known);
   const bool are_two = hl7::are_two_people(known.identity, said.identity);
   const bool has_ins = shares_ins(exam.request, record.request);
+  if (!has_ins && is_known_by_stay(exam, record)) {
+    if (record.moved) return RecordMatch::same;
+    return are_two ? RecordMatch::doubtful : RecordMatch::context_only;
+  }
   if (has_ins && !have_equal_digits(numbers, record.numbers)) {
     if (are_two) return RecordMatch::doubtful;
     const bool drops_number = record.patient_number.empty() && !known.identity.ipp.empty();

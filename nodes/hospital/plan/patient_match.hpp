@@ -32,6 +32,11 @@ bool identities_agree(const hl7::Identity& one, const hl7::Identity& other);
 bool is_other_sex(const hl7::Identity& one, const hl7::Identity& other);
 bool is_other_stay(const hl7::Identity& one, const hl7::Identity& other);
 
+/// The visit and account numbers that an ADT message is about.
+std::vector<std::string> stays_named_in(const hl7::Order& record);
+/// The exam has no patient number, and belongs to one of those stays.
+bool is_known_by_stay(const Exam& exam, const hl7::Order& record);
+
 /// Both are of one hospital and have the same INS.
 bool shares_ins(const Request& one, const Request& other);
 /// The payload of a request that has no patient number, with its INS among the former numbers: the
