@@ -2,6 +2,7 @@
 
 #include <map>
 
+#include "actors/core/room/exam_lookup.hpp"
 #include "messages/codec/client_codec.hpp"
 #include "messages/codec/peer_codec.hpp"
 #include "nodes/site/recovery.hpp"
@@ -9,6 +10,17 @@
 
 namespace vigie::sim {
 namespace {
+
+/// Some clients' orders read and write one memo, so that a node that is behind must plan again.
+void add_memo_to_order(const room::State& state, const room::State*, UtcTime, Proposal& proposal) {
+  const auto* submit = std::get_if<Submit>(&proposal.command);
+  if (!submit || state.scalars().level < Level{10} || proposal.request.value % 4 != 0) return;
+  const MemoKey key{state.directory().establishments.front().id, MemoKind::patient, {1, 0}};
+  const Memo* known = state.memos().find(key);
+  proposal.follow_up.steps = {{Remember{key, {submit->requests.front().sealed}}}};
+  proposal.follow_up.found = room::fingerprint({});
+  proposal.follow_up.memos = {{key, known ? known->revision : LogIndex{}}};
+}
 
 telemetry::NodeMetrics& metrics() {
   static telemetry::NodeMetrics all(telemetry::no_metrics(), {});
@@ -100,6 +112,7 @@ void Process::begin(const Birth& birth, const Profile& profile, site::RecoveredN
   s.peers_mark = std::move(recovered.peers_mark);
   s.quarantine = std::move(quarantine);
   s.founding = birth.founding;
+  s.complete_order = add_memo_to_order;
   s.patient_secret = {birth.seed, birth.instance.high};
   s.site_unreachable = profile.site_unreachable;
   s.snapshot_log_bytes = profile.snapshot_log_bytes;
