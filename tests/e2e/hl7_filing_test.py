@@ -85,6 +85,20 @@ class OneCentre(Filing):
         self.assertEqual((text_of(report), value(report, "PID", 3)[:3], value(report, "MSH", 5)),
                          ("Appendicite", "PW1", "RIS"))
 
+    def test_the_order_that_a_reported_exam_was_linked_to_is_no_second_exam(self):
+        self.nodes.start()
+        regulator = self.desk(self.nodes, "regulate")
+        regulator.type("appel ch-gap CT abdomen p2 0492000000 douleur")
+        exam = regulator.hears("request", PATIENCE)["exam"]
+        regulator.type(f"relier {exam} ch-gap DPI W1")
+        regulator.end()
+        self.reading(exam).type("signer Appendicite")
+        self.settles(exam)
+        self.assertEqual(self.send(order("W1").replace(b"|W1", b"|W1^DPI")), exam)
+        self.assertEqual(value(self.hospital.about("W1^DPI", 2)[1], "PID", 3)[:3], "PW1")
+        self.has_tasks(exam)
+        self.assertNotIn("phoned", self.nodes.ask("exam", exam)["flags"])
+
     def test_a_preliminary_survives_a_crash_and_its_rejection_reaches_people(self):
         self.answer_with(lambda report: [])
         self.nodes.start()

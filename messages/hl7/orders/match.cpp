@@ -252,6 +252,11 @@ bool is_superseded(const Known& known, const Wanted& wanted) {
 /// "contrôle", is a new examination.
 bool is_further(const Known& known, const Wanted& wanted) {
   const Order& order = wanted.order;
+  // A phoned exam waits for this order, whose words always differ from the caller's.
+  const bool is_awaited =
+      is_new(order) && is_first(order.request.key) && has(known.exam->flags, ExamFlag::phoned) &&
+      !clinical::are_different(known.exam->request.modality, order.request.modality);
+  if (is_awaited) return false;
   const bool asks_another = is_new(order) && known.fit < Fit::open;
   // Some systems have one filler number for all procedures of an order.
   const bool is_shared =

@@ -162,6 +162,10 @@ class Scene {
     if (state == "DELIVERED") return;
     ok(actor("requester").say(AckCritical{{exam, {}}}));
     night.wait(13_h);
+    if (night.has_exam(exam)) {  // it was phoned
+      ok(actor("regulator").say(CloseTask{exam, TaskKind::order_awaited, "none will come"}));
+      night.tick();
+    }
     EXPECT_FALSE(night.has_exam(exam)) << state;
   }
 };
