@@ -105,6 +105,14 @@ std::optional<Difference> injection_difference(const Procedure& known, const Pro
                                           : Difference::omitted_injection;
 }
 
+/// The hospital has only added the parts that the protocol names.
+bool follows_protocol(const Procedure& known, const Procedure& said, const Protocol* protocol) {
+  if (protocol == nullptr || said.parts.size() <= known.parts.size()) return false;
+  Procedure planned = completed({{}, protocol->name});
+  planned.parts.insert(planned.parts.end(), known.parts.begin(), known.parts.end());
+  return !have_different_parts(planned, said);
+}
+
 void compare_procedures(const Procedure& known, const Procedure& said, const Protocol* protocol,
                         std::vector<Change>& out) {
   // The other fields may be left over from an earlier message, so the acts are also compared alone.
@@ -118,7 +126,9 @@ void compare_procedures(const Procedure& known, const Procedure& said, const Pro
     out.push_back({Difference::other_modality});
   const bool is_moved = known.region != said.region && is_outside(known, said.region) &&
                         known.wording == said.wording;
-  if (is_moved || have_different_parts(known, said) || have_different_parts(known_act, said_act) ||
+  const bool has_other_parts =
+      have_different_parts(known, said) || have_different_parts(known_act, said_act);
+  if (is_moved || (has_other_parts && !follows_protocol(known, said, protocol)) ||
       (known.parts.empty() && protocol && is_outside(said, protocol->region))) {
     out.push_back({Difference::other_region});
   }

@@ -33,7 +33,9 @@ struct AnatomyRow {
   BodyParts further = 0;       ///< examined too
 };
 constexpr AnatomyRow anatomy_rows[] = {
-    {body::all, "CORPS_ENTIER WHOLE_BODY BODY_SCAN* BODYSCAN* POLYTRAUMA* PANSCAN*"},
+    {body::all,
+     "CORPS_ENTIER WHOLE_BODY BODY_SCAN* BODYSCAN* POLYTRAUMA* PANSCAN* 3_TERRITOIRES "
+     "TROIS_TERRITOIRES"},
     {body::brain,
      "CRAN* CEREBR* CERVEAU ENCEPHAL* INTRACRAN* WILLIS HYPOPHYS* BRAIN SKULL SINUS_VEINEUX",
      "AA AB AC EA"},
@@ -43,7 +45,7 @@ constexpr AnatomyRow anatomy_rows[] = {
     {body::brain | body::neck,
      "AVC STROKE CERVICOCEPHAL* CERVICO_CEPHAL* CERVICOENCEPHAL* CERVICO_ENCEPHAL*", "EB"},
     {body::face, "FACIAL* LA_FACE SINUS* ORBIT* MANDIBUL* MAXILL* DENTAIRE NEZ", "LB"},
-    {body::ear, "ROCHER* OREILLE* TEMPORAL_BONE*"},
+    {body::ear, "ROCHER* OREILLE* OS_TEMPORAL TEMPORAL_BONE*"},
     {body::neck, "COU NECK TSA SUPRA_AORTIQUE* CAROTID* LARYN* PHARYN* THYROID*", "LC"},
     {body::neck | body::cervical, "CERVIC*"},
     {body::chest, "TAP THORACOABDO*", "", body::belly},
@@ -171,6 +173,18 @@ BodyParts union_of(const std::vector<BodyParts>& parts) {
   return all;
 }
 
+/// An angiogram of the brain usually takes in the arteries of the neck, and the reverse.
+BodyParts covered_by(const Procedure& procedure) {
+  constexpr BodyParts arteries = body::brain | body::neck;
+  const BodyParts named = union_of(procedure.parts);
+  if ((named & arteries) == 0) return named;
+  const bool is_vascular = std::ranges::any_of(tokens_of(procedure.wording), [](const Token& one) {
+    return one.text.starts_with("ANGIO") || one.text == "VAISSEAUX" || one.text == "CTA" ||
+           one.text == "AVC";
+  });
+  return is_vascular ? named | arteries : named;
+}
+
 Region region_of(BodyParts named) {
   for (const auto& [region, parts] : region_parts) {
     const bool covers = parts == body::all ? named == parts : named != 0 && (named & ~parts) == 0;
@@ -246,7 +260,7 @@ bool are_different(Modality one, Modality other) {
 
 bool have_different_parts(const Procedure& one, const Procedure& other) {
   const auto exceeds = [](const Procedure& a, const Procedure& b) {
-    const BodyParts covered = union_of(b.parts);
+    const BodyParts covered = covered_by(b);
     // Catalogues also word the whole body as a list of its parts.
     if (union_of(a.parts) == body::all) return covered != body::all && b.parts.size() < 3;
     return std::ranges::any_of(a.parts, [&](BodyParts part) { return (part & covered) == 0; });

@@ -251,7 +251,9 @@ class Wording {
                    at(i - 1)) ||
         at(i - 2) == "OBLIQUE" ||
         lists_word(" LATERAL OBLIQUE HEART VENTRICLE VENTRICULAR ATRIUM ATRIAL ", at(i + 1));
-    return is_position || (is_view_or_heart && !names_part_);
+    // CCAM leaves the choice open: "unilatérale ou bilatérale".
+    const bool is_open = at(i - 1) == "OU" && at(i - 2).starts_with("UNI");
+    return is_open || is_position || (is_view_or_heart && !names_part_);
   }
 
   /// "des deux genoux", "2 CHEVILLES", "both knees"; not "2 doigts" or "2 côtes".

@@ -109,6 +109,18 @@ TEST(Differences, NamesOfOneActAreQuietAndAnyTwoActsStop) {
   }
 }
 
+TEST(Differences, PartsThatTheActOrTheProtocolImpliesAreQuiet) {
+  const Facts with_neck = with_act("TDM CRANE + ANGIO TSA");
+  EXPECT_EQ(impact(with_act("Angioscanner cérébral"), with_neck), quiet);
+  EXPECT_EQ(impact(with_act("Angioscanner cérébral"), with_act("TDM du cou injectée")), stop);
+  EXPECT_EQ(impact(with_act("Body scanner"), with_act("Scanographie de 3 territoires")), quiet);
+  Protocol protocol;
+  protocol.name = "TDM crâne et angio-TDM TSA";
+  EXPECT_EQ(impact(with_act("TDM crâne"), with_neck, &protocol), quiet);
+  EXPECT_EQ(impact(with_act("TDM crâne"), with_neck), stop);
+  EXPECT_EQ(impact(with_act("TDM crâne"), with_act("TDM crâne et thorax"), &protocol), stop);
+}
+
 TEST(Differences, ACcamCodeSaysWhatTheWordingOmits) {
   EXPECT_EQ(impact(with_act("Scanner cérébral"), with_act("ACQK001")), quiet);
   EXPECT_EQ(impact(with_act("TDM crâne", "ACQK001"), with_act("TDM crâne", "ACQH003")), stop);

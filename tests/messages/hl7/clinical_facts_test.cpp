@@ -117,6 +117,10 @@ TEST(ClinicalFacts, NeitherACaretNorAPrivateFieldHidesASide) {
   }
 }
 
+TEST(ClinicalFacts, ACatalogueLabelForOneOrBothSidesNamesNone) {
+  EXPECT_EQ(typed_procedure("X^TDM unilatérale ou bilatérale du membre^L").side, Side::none);
+}
+
 TEST(ClinicalFacts, OtherInformationIsInWordsAndHasNoAddress) {
   const Texts order =
       with(knee_order({"PD1||U", "NK1|1|FAURE^Luc|FTH|2 rue Haute^^GAP|^PRN^CP^^^^^^^^^0600000002",
