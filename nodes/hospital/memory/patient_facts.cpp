@@ -178,6 +178,7 @@ Facts current_facts(const Facts& history) {
 }
 
 Facts facts_for(const hl7::Sealed& payload, Facts facts) {
+  facts = facts_beyond(std::move(facts), payload.context);
   if (facts.empty()) return facts;
   const Facts own = facts_in(payload);
   std::erase_if(facts, [&](const Fact& fact) {

@@ -51,13 +51,16 @@ struct Knowledge {
   PatientRecords records_at(const Request& request) { return {memos, request.establishment}; }
 
   Facts about(const ParsedRequest& subject) {
+    const Facts recorded = records_at(subject.request).history_of(subject.payload);
     Facts known;
     for (const ParsedRequest& one : requests) {
-      if (one.facts.empty() || one.is_in_doubt || !have_one_patient(one, subject)) continue;
-      add_facts(known, one.facts, unordered_arrival, one.payload);
+      // Reading a fact costs far more than comparing it, and most are in the record.
+      Facts more = facts_beyond(facts_beyond(one.facts, recorded), known);
+      if (more.empty() || one.is_in_doubt || !have_one_patient(one, subject)) continue;
+      add_facts(known, std::move(more), unordered_arrival, one.payload);
     }
     known = current_facts(known);
-    hl7::merge_items(known, current_facts(records_at(subject.request).history_of(subject.payload)));
+    hl7::merge_items(known, current_facts(recorded));
     return known;
   }
 };
