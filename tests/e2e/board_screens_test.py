@@ -492,9 +492,13 @@ class Screens(demo.Case):
                                         "sex": "F", "number": "7002"})
         self.become(REGULATOR)
         self.reads("iode", "[data-region=review_change]")
+        self.reads("injection portale", "[data-region=review_change]")
         self.press("Prendre la plus urgente")
         self.reads("Scanner abdominal injecté", "[data-region=recent-exams]")
         self.look("regulator-hazard")
+        self.api(REGULATOR).do("close_task", exam=exam, task="review_change", reason="prémédication")
+        self.become(TECHNOLOGIST)
+        self.reads("a revu le protocole", "[data-region=review]")
 
     def test_a_critical_correction_leads_with_its_conclusion_and_its_changed_words(self):
         text = ("INDICATION :\nChute.\n\nRÉSULTATS :\n- Espaces péricérébraux : collection {0} de 9 mm.\n"

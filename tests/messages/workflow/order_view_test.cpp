@@ -75,6 +75,14 @@ TEST(OrderView, AStopHasOnlyWhatIsPendingAndSaysItOnce) {
   EXPECT_EQ(order_view(exam).stop, ViewLines{});
 }
 
+TEST(OrderView, ANewHazardStopsWithItsNotes) {
+  const auto exam = exam_with_items({{"allergy", "Oui, note « Iode »"},
+                                     {"allergy", "latex"},
+                                     {"changed", "Allergie : non précisé → Oui"}},
+                                    {Concern::hazard});
+  EXPECT_EQ(order_view(exam).stop, ViewLines{"NOUVEAU · allergie : Oui (Iode)"});
+}
+
 TEST(ExamName, AddsToTheHospitalsWordingOnlyWhatItLacks) {
   for (const auto& [procedure, name] : std::vector<std::pair<std::string, std::string>>{
            {"T1^Scanner thorax^L", "Scanner thorax"},

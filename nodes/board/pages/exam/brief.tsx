@@ -5,10 +5,10 @@ import type {ComponentType} from 'react';
 import {addTexts, hasText, modalityText, placeName, tr} from '../common/labels';
 import type {Link} from '../common/link';
 import {patientAge, patientName} from '../common/patient';
-import {useExam} from '../common/queries';
+import {useDirectory, useExam} from '../common/queries';
 import {moment} from '../common/time';
 import type {Card, Exam, Note, Report, Row} from '../common/types';
-import {criticalText, Side} from './facts';
+import {criticalText, protocolText, Side} from './facts';
 import {ExamNotes} from './history';
 import {ChangedValues} from './order';
 import {ReportText} from './report_text';
@@ -112,13 +112,23 @@ export function ExamBrief({link, row}: {link: Link; row: Row}) {
   return <ExamLine exam={exam ?? row} />;
 }
 
+function ChangeToReview({exam}: {exam: Exam}) {
+  const protocol = protocolText(exam.protocol, useDirectory());
+  return (
+    <>
+      <ChangedValues exam={exam} />
+      {protocol && <p>{tr('order_line', tr('field_protocol'), protocol)}</p>}
+    </>
+  );
+}
+
 /** Why a task was opened: the hospital's reason, what it changed, or why a report was withdrawn. */
 const reasons: Record<string, ComponentType<{exam: Exam}>> = {
   urgency_asked: ({exam}) => {
     const note = notesOf(exam, 'UrgencySet').pop();
     return note ? <Quote note={note} /> : null;
   },
-  review_change: ChangedValues,
+  review_change: ChangeToReview,
   ack_change: ChangedValues,
   review_local: ExamNotes,
   local_conflict: ExamNotes,

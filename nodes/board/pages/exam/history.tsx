@@ -30,7 +30,7 @@ const noteText = ({event, text}: Note) => (event === 'ReadAsked' ? questionText(
 
 /** A technologist must know whether the protocol was given with the change in mind. */
 function Review({exam}: {exam: Exam}) {
-  if (exam.parent || exam.ready_at || !exam.protocol) return null;
+  if (!isOneOf(exam.state, ['PROTOCOLLED', 'ACQUIRING'])) return null;
   if (exam.unreviewed?.join() === 'urgency') return null; // a more urgent exam must not wait
   const isPending = exam.tasks.some((one) => one.task === 'review_change');
   return <p data-region="review">{tr(isPending ? 'change_unreviewed' : 'change_reviewed')}</p>;
@@ -49,8 +49,12 @@ interface AckChangeProps {
 export function AckChange({exam, link, onDone}: AckChangeProps) {
   const [state, run] = useAction();
   const isUnacked = !!exam?.flags.includes('unacked_change');
-  if (!exam || !(isUnacked || exam.order?.stop.length)) return null;
+  if (!exam) return null;
   const details = 'tasks' in exam ? exam : null;
+  if (!isUnacked && !exam.order?.stop.length) {
+    const wasStopped = details?.timeline.some((one) => one.event === 'ChangeAcked');
+    return details && wasStopped ? <Review exam={details} /> : null;
+  }
   const action = actionOf(details, 'ack_change');
   const acknowledge = () =>
     action && run(() => command(action.command, link.role, commandFields(action, exam.exam))).then(onDone);

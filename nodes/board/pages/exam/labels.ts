@@ -86,8 +86,8 @@ addTexts({
     'The regulator has NOT YET reviewed the protocol: call the on-call service before you start.',
   ],
   change_reviewed: [
-    'Le régulateur a revu le protocole depuis.',
-    'The regulator has reviewed the protocol since.',
+    'Le régulateur a revu le protocole depuis la modification.',
+    'The regulator has reviewed the protocol since the change.',
   ],
   change_ack: ['J’ai pris connaissance de la modification', 'I acknowledge the change'],
   question_supervised: ['Lecture à superviser', 'A reading to supervise'],

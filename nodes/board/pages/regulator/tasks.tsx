@@ -140,7 +140,10 @@ export function PressingTask(props: TodoProps) {
   const Answers = decisions[task.task] ?? CallAnswers;
   return (
     <section
-      className={'panel attention ' + (task.alert === 'alarm' ? 'tone-bad' : 'tone-warn')}
+      className={
+        'panel attention ' +
+        (task.alert === 'alarm' || row.unreviewed?.includes('hazard') ? 'tone-bad' : 'tone-warn')
+      }
       data-exam={row.exam}
       data-region={task.task}>
       <header>
