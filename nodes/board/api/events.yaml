@@ -42,7 +42,7 @@ components:
     EventBatch:
       type: object
       description: A `view` is the current state, and replaces all that is displayed. `events` follow their commit.
-      x-optional: [mode, locked]
+      x-optional: [mode, missed_offer, locked]
       properties:
         op: {type: string, enum: [view, events]}
         cursor: {$ref: LogIndex}

@@ -1,14 +1,14 @@
 // GET exams and GET exams/NUMBER: the node's reply, with the user's actions and alerts.
 // POST birth-date: how the order form will read what was typed.
+#include "messages/replies/search.hpp"
 #include "messages/support/timestamps.hpp"
 #include "messages/workflow/birth_date.hpp"
+#include "messages/workflow/exam_name.hpp"
 #include "nodes/board/exams/annotations.hpp"
 #include "nodes/board/exams/exam_list.hpp"
 #include "nodes/board/json/patient_json.hpp"
 #include "nodes/board/json/timestamps.hpp"
 #include "nodes/board/routes/route.hpp"
-#include "messages/workflow/exam_name.hpp"
-#include "messages/replies/search.hpp"
 
 namespace vigie::board {
 namespace {
@@ -32,6 +32,9 @@ void answer_exam_list(const Call& call, Json& reply) {
   const WebRequest& request = call.request;
   auto list = replies::read<replies::ExamList>(reply);
   list.now = utc_now();
+  if (request.value("sort").ends_with("name")) {  // otherwise only the rows of the page need one
+    for (replies::ExamRow& row : list.exams) row.name = presentation::exam_name(row);
+  }
   const auto arranged =
       arrange_exams(list, {request.value("sort"), request.value("page"), request.value("size")});
   if (!arranged) return call.refuse(arranged.error());
