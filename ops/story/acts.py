@@ -12,7 +12,7 @@ import generator
 import hl7_text
 import hospital
 import past_weeks
-from boards import StartPage
+from boards import GUESTS, StartPage
 from checker import Checker
 from clients import REPORT, Client, HeldReader, stop_all
 from demonstration import SITES, TIMEOUT, Demonstration
@@ -164,8 +164,10 @@ class Story:
         return stem.split("-", 1)[1].removesuffix(".toml") + ".jsonl"
 
     def readers_of(self, *sites: str) -> list[int]:
+        """Without the guest, whose own figures the evening's short readings would distort."""
         return [number for number, person in self.people.items()
-                if "reader" in person["roles"] and person["site"] in sites and number < 200]
+                if "reader" in person["roles"] and person["site"] in sites and number < 200
+                and number != GUESTS["reader"]]
 
     def held_reader(self, person: int) -> HeldReader:
         return HeldReader(self.federation, self.name(person).replace(" ", "-"), person, self.heard)

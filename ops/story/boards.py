@@ -18,11 +18,11 @@ START = "start"
 BOARDS = {START: ("bordeaux", 7), "reader": ("bordeaux", 3), "requester": ("marseille", 3),
           "technologist": ("marseille", 7), "regulator": ("lyon", 7), "duty_head": ("lyon", 8),
           "administrator": ("lyon", 3)}
-GUESTS = {"reader": 104, "requester": 501, "technologist": 301, "regulator": 201, "administrator": 403}
+GUESTS = {"reader": 105, "requester": 501, "technologist": 301, "regulator": 201, "administrator": 403}
 #: The start page is logged in as support, who sees no patient.
 SUPPORT = 402
 #: The automatic colleagues, by the board whose API they use. A reader works at the centre of that board.
-COLLEAGUES = {"reader": (105, 106), "requester": (107, 108), "administrator": (102, 202),
+COLLEAGUES = {"reader": (104, 106), "requester": (107, 108), "administrator": (102, 202),
               "technologist": tuple(range(302, 315))}
 
 

@@ -23,7 +23,7 @@ MARKER = "demo.json"
 HASTENED = {"relax_any": "1500 ms", "relax_overflow": "3 s", "bundle": "2 s", "delivery_owner_timeout": "5 s"}
 #: Timeouts that a slow machine could run into: their value during the story, and in a real guard.
 SUSPENDED = {"offer_timeout": ("10 min", "30 s"), "offer_timeout_p0": ("10 min", "15 s"),
-             "claim_lease": ("1 h", "3 min"), "duty_succession": ("24 h", "5 min")}
+             "claim_lease": ("1 h", "3 min")}
 #: Seconds after which a wait is a failure. The story waits for conditions, so this only ends a hang.
 TIMEOUT = 240
 
@@ -65,7 +65,8 @@ class Demonstration(Federation):
             self.make(base_port or free_base(len(SITES)))
         except OSError as error:
             raise Trouble(str(error)) from error
-        rules = {**HASTENED, **{rule: value for rule, (value, _) in SUSPENDED.items()}}
+        rules = {**HASTENED, **{rule: value for rule, (value, _) in SUSPENDED.items()},
+                 "duty_succession": "24 h"}  # the duty waits for the guest
         self.edit("directory.toml", *((rf'(?m)^{rule} = "[^"]*"', f'{rule} = "{value}"')
                                       for rule, value in rules.items()))
         for site in SITES:

@@ -36,7 +36,7 @@ REQUESTS_IN_STOCK, READINGS_IN_STOCK = 2, 3
 GUEST_SECONDS, READING_SECONDS, KEPT_SECONDS = 15, 240, 300
 VITAL_SECONDS = 5  # until the regulator takes a guest's P0
 #: The hospital asks to cancel what the last of them reads, and the duty head decides.
-READERS = (102, 107, 108, 105)
+READERS = (102, 107, 108, 106)
 #: Ordered with contrast for an allergic patient, and reported without.
 UNINJECTED = replace(ABDOMEN, technique=PLAIN_CT, cases=ABDOMEN.cases[:1])
 QUESTION = "À quelle heure les symptômes ont-ils commencé ?"
@@ -45,7 +45,7 @@ STOCKED = "every role has something to do"
 
 
 def restore_timeouts(federation: Demonstration) -> None:
-    """Offers, claims and the duty expire as in a real guard from now on."""
+    """Offers and claims expire as in a real guard from now on."""
     path = federation.path("night.toml")
     Path(path).write_text(federation.vigie("directory", "show"), "utf-8")
     federation.edit(path, *((rf'(?m)^{rule} = "[^"]*"', f'{rule} = "{usual}"')
@@ -54,17 +54,17 @@ def restore_timeouts(federation: Demonstration) -> None:
 
 
 def duty_head(federation: Demonstration) -> int:
-    """The person who holds the duty, since nobody else may decide anything. A free duty is taken."""
-    if not federation.ask("status")["duty"]["head"]:
-        federation.vigie("duty", "--person", "401", "--say", "adjoint 405")
-    name = federation.ask("status")["duty"]["head"]
-    return next(int(one["id"]) for one in federation.toml("directory.toml")["person"] if one["name"] == name)
+    """The person who holds the duty, since nobody else may decide anything. The other is the deputy."""
+    head, deputy = (405, 401) if federation.ask("status")["duty"]["number"] > 1 else (401, 405)
+    federation.vigie("duty", "--person", str(head), "--say", f"adjoint {deputy}")
+    return head
 
 
 def begin(federation: Demonstration, page: StartPage) -> None:
     """Starts the boards and the night, and offers the roles once there is work for all."""
     restore_timeouts(federation)
-    links = page.start_roles(duty_head(federation))
+    head = duty_head(federation)
+    links = page.start_roles(head)
     log = federation.log_file("night")
     federation.run("night", [sys.executable, os.path.abspath(__file__), federation.folder, federation.bin])
 
@@ -73,9 +73,10 @@ def begin(federation: Demonstration, page: StartPage) -> None:
         return STOCKED in Path(log).read_text("utf-8", "replace")
     wait_until("the night's first exams", is_stocked, TIMEOUT, log)
     page.offer(links)
+    attempt(lambda: Colleagues(federation).ask(head, "capacity"))  # starts the study, which takes a while
 
 
-def attempt(step: Callable[[], None]) -> None:
+def attempt(step: Callable[[], object]) -> None:
     """A guest may be quicker, or kill a node. The next round tries again."""
     try:
         step()

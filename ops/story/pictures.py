@@ -93,6 +93,7 @@ def make(federation: Demonstration, folder: Path) -> None:
     stay.start(federation)
     page = StartPage(federation, "ops/run --replay")
     night.begin(federation, page)
+    os.environ["TZ"] = "Europe/Paris"  # the browser's clock agrees with the hospitals'
     with Browser(1366, 768, full=True, language="en") as browser:
         browser.driver.execute_cdp_cmd("Browser.grantPermissions", {"permissions": ["notifications"]})
         photograph_reader(browser, federation, folder)

@@ -11,7 +11,7 @@ from hospitals import traffic
 from hospitals.catalogue import STROKE
 from hospitals.stories import HOSPITALS, Stories, Story
 
-READER, VICTIM = 106, "lyon"
+READER, VICTIM = 104, "lyon"
 HOSPITAL = next(one for one in HOSPITALS if one.name == "hopital-marseille-nord")
 STEP_SECONDS, OUTAGE_SECONDS = 5, 15
 Tell = Callable[[str, str], None]

@@ -123,7 +123,7 @@ class Scenes:
         self.tell("lyon", f"{duty['head']} takes the duty, with {duty['deputy']} as deputy")
 
     def refuse_an_ultrasound(self) -> None:
-        row = self.order(self.story(ULTRASOUND, ages=range(13, 15)))
+        row = self.order(self.story(ULTRASOUND, replace(HOSPITALS[1], style=GAP.style), range(13, 15)))
         self.tell("room", f"{row['exam']}: an ultrasound is refused, with a referral: {row['text']}")
         if self.state(row["exam"])["state"] != "REFUSED" or not row["text"]:
             raise Trouble("an ultrasound was not refused with its recourse centre")

@@ -47,8 +47,8 @@ addTexts({
     'To watch a centre fail, press Enter in the terminal.',
   ],
   start_images: [
-    'Le premier examen du radiologue a des images : ouvrez-les dans la visionneuse.',
-    'The radiologist’s first exam has images: open them in the viewer.',
+    'Commencez par le radiologue : son premier examen a des images, et ses collègues attendent qu’il le prenne.',
+    'Start as the radiologist: your first exam has images, and the other readers wait until you take it.',
   ],
   start_no_images: [
     'Les examens n’ont pas d’images. Pour un scanner dans un vrai PACS, depuis les sources :',
