@@ -95,8 +95,8 @@ class Story:
         tell("", f"keys, settings and a directory are generated in {fed.folder}")
         self.people = {person["id"]: person for person in fed.toml("directory.toml")["person"]}
         if not self.options.once:  # its exams are closed by now, so the room holds only the evening's
-            count = past_weeks.write(fed, quiet_hours=12)
-            tell("room", f"has a generated history: {count} fictitious exams in {past_weeks.DAYS} days")
+            tell("room", f"is given a history: {past_weeks.DAYS} days of fictitious exams ...")
+            past_weeks.write(fed, quiet_hours=12)
         fed.start_hospital(self.options.listener)
         where = f", and forward them to {self.options.listener}" if self.options.listener else ""
         self.detail("hospitals", f"listen for reports at {fed.listener}{where}")

@@ -88,8 +88,9 @@ class Night:
     def __init__(self, federation: Demonstration):
         self.federation, self.colleagues = federation, Colleagues(federation)
         self.generator = Stories(past_weeks.SEED + 1)
+        # Priors are found by the patient number, which orders of the national profile lack.
         self.former = list({story.patient: story for story in past_weeks.former_stories(federation)
-                            if not story.patient.hazards}.values())
+                            if not story.patient.hazards and not story.hospital.style.is_national}.values())
         self.stories: dict[str, Story] = {}  # by exam; any other exam is a guest's
         self.rows: list[Row] = []
         self.since: dict[tuple[str, str], float] = {}  # by exam and state

@@ -67,9 +67,9 @@ def shifts(begin: int, end: int) -> list[dict[str, int]]:
             for turn, at in enumerate(range(begin, end, SHIFT_MS)) for first in (201, 101, 104, 107)]
 
 
-def write(federation: Demonstration, quiet_hours: int) -> int:
+def write(federation: Demonstration, quiet_hours: int) -> None:
     """Founds the new federation, and leaves its nodes stopped.
-    @param quiet_hours Between the last shift and now. @return The number of exams."""
+    @param quiet_hours Between the last shift and now."""
     federation.start_nodes()
     federation.wait_same()
     federation.stop(SITES)
@@ -89,4 +89,3 @@ def write(federation: Demonstration, quiet_hours: int) -> int:
     if done.returncode != 0:
         raise Trouble(f"the history was not written: {done.stderr.strip()}")
     (folder / "last_index").write_text(done.stdout)  # for ops/verify
-    return len(stories)

@@ -79,7 +79,7 @@ def save_animation(frames: list[Any], path: Path) -> None:
     sheet = Image.new("RGB", (width, height * len(frames)))
     for index, one in enumerate(frames):
         sheet.paste(one, (0, height * index))
-    sheet = sheet.quantize(255, Image.Quantize.MAXCOVERAGE, dither=Image.Dither.NONE)
+    sheet = sheet.quantize(255, Image.Quantize.FASTOCTREE, dither=Image.Dither.NONE)
     whole = [sheet.crop((0, height * index, width, height * (index + 1))) for index in range(len(frames))]
     changes = [one.copy() for one in whole[1:]]
     for change, before in zip(changes, whole):
@@ -96,8 +96,6 @@ def make(federation: Demonstration, folder: Path) -> None:
     os.environ["TZ"] = "Europe/Paris"  # the browser's clock agrees with the hospitals'
     with Browser(1366, 768, full=True, language="en") as browser:
         browser.driver.execute_cdp_cmd("Browser.grantPermissions", {"permissions": ["notifications"]})
-        photograph_reader(browser, federation, folder)
-        browser.driver.switch_to.new_window("tab")
         browser.resize(1180, 700)
         browser.open(page.link.partition("#")[0] + "#federation?wall=1")
         browser.reads("3 of 3 centres", TIMEOUT)
@@ -106,6 +104,7 @@ def make(federation: Demonstration, folder: Path) -> None:
         browser.open(page.link)
         browser.reads("3 of 3 centres", TIMEOUT)
         browser.picture(str(folder / "start.png"))
+        photograph_reader(browser, federation, folder)
 
 
 def main() -> int:
