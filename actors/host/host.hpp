@@ -62,6 +62,11 @@ class Host {
   }
   /// Calls `passed` once this node has applied everything that is committed now.
   void on_barrier(Now now, Reads::Passed passed) { serving_.on_barrier(now, std::move(passed)); }
+  /// Runs a short job on the query thread, once the archive has every exam that has closed.
+  void run_query(QueryJob job) {
+    archives_.write_rest();
+    shell_.ports.run_query(std::move(job));
+  }
   PeerReceiver& peer_input() { return peer_input_; }
   void on_disk_done(Now now, DiskDone done);
   void on_time(Now now);

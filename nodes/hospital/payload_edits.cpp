@@ -1,6 +1,7 @@
 #include "nodes/hospital/payload_edits.hpp"
 
 #include <algorithm>
+#include <cstddef>
 #include <utility>
 #include <vector>
 
@@ -11,6 +12,7 @@
 #include "messages/hl7/orders/match.hpp"
 #include "messages/hl7/payload/context_merge.hpp"
 #include "messages/hl7/payload/sealed.hpp"
+#include "messages/hl7/terms/free_text.hpp"
 #include "messages/hl7/terms/side_words.hpp"
 
 namespace vigie::hospital {
@@ -117,8 +119,10 @@ std::string without_sender(const std::string& sealed) {
 }
 
 std::string set_aside(const std::string& sealed, Concern concern, const std::string& text) {
+  constexpr std::size_t text_bytes_max = 500;
   return edited(sealed, [&](hl7::Sealed& opened) {
-    hl7::note_unapplied(opened, Concerns::of(concern), {std::string(hl7::unapplied_code), text});
+    hl7::note_unapplied(opened, Concerns::of(concern),
+                        {std::string(hl7::unapplied_code), hl7::shortened(text, text_bytes_max)});
     hl7::bound_history(opened.context);
     hl7::sort_by_importance(opened.context);
   });

@@ -106,8 +106,9 @@ struct MllpDoor::Implementation {
         warnings(exam_lookup, loop.inbox()),
         trial(settings.self),
         attempts(settings.times.answer_max),
-        feed_intake({intake, exam_lookup, loop.inbox()}, trial, attempts, settings.federation,
-                    door_metrics, [this](hospital::LiveFeed& feed, const hospital::Notice& notice) {
+        feed_intake({intake, exam_lookup, loop.inbox(), settings.archive}, trial, attempts,
+                    settings.federation, door_metrics,
+                    [this](hospital::LiveFeed& feed, const hospital::Notice& notice) {
                       tell(feed, notice, feed.settings.trial);
                     }) {
     for (const settings::FeedSettings& feed : settings.feeds) {
@@ -117,7 +118,8 @@ struct MllpDoor::Implementation {
         if (wants_notice(feed, event)) wanted_events.insert(event);
       }
     }
-    if (settings.local_room) allow_working_alone({intake, exam_lookup, loop.inbox()});
+    if (settings.local_room)
+      allow_working_alone({intake, exam_lookup, loop.inbox(), settings.archive});
   }
 
   void allow_working_alone(const hospital::OrderRun::Ports& shared);

@@ -23,6 +23,7 @@
 #include "messages/types/node/local_room_port.hpp"
 #include "messages/types/node/report_sender.hpp"
 #include "messages/types/result.hpp"
+#include "nodes/hospital/archive_reader.hpp"
 #include "nodes/mllp/door_times.hpp"
 #include "nodes/mllp/name_resolver.hpp"
 #include "nodes/pdf/renderer.hpp"
@@ -44,6 +45,7 @@ struct DoorSettings {
   LocalRoomPort* local_room =
       nullptr;  ///< must outlive the door; null: the centre never works alone
   std::filesystem::path stored_messages = {};  ///< their folder; required with `local_room`
+  hospital::ArchiveReader* archive = nullptr;  ///< must outlive the listener
 };
 /// The part of a site's settings that the door needs.
 DoorSettings door_settings(const settings::SiteSettings& site, AuditRecorder& audit = no_audit());

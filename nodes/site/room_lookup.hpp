@@ -1,4 +1,5 @@
-// The MLLP listener's lookups of open exams, carried out on the room actor's thread.
+// The MLLP listener's lookups of exams: open ones on the room actor's thread, closed ones on the
+// query thread.
 #pragma once
 
 #include <atomic>
@@ -9,10 +10,11 @@
 
 #include "actors/host/actor/room_actor.hpp"
 #include "messages/types/node/exam_lookup.hpp"
+#include "nodes/hospital/archive_reader.hpp"
 
 namespace vigie::site {
 
-class RoomLookup final : public ExamLookup {
+class RoomLookup final : public ExamLookup, public hospital::ArchiveReader {
  public:
   explicit RoomLookup(actors::RoomHandle& room) : room_(room) {}
   /// @param done Called on the room's thread.
@@ -20,6 +22,7 @@ class RoomLookup final : public ExamLookup {
             std::function<void(std::vector<std::vector<Exam>>)> done) override;
   void recall(std::vector<MemoKey> keys, std::function<void(std::vector<Memo>)> done) override;
   void catch_up(std::function<void(Errc)> done) override;
+  void read_closed(std::vector<ExamId> exams, std::function<void(std::vector<Exam>)> done) override;
   Level level() const override { return {level_->load()}; }
 
  private:

@@ -134,6 +134,7 @@ struct Site::Parts {
   door::DoorSettings listener_settings() {
     door::DoorSettings listener = door::door_settings(settings, trail);
     listener.local_room = &local_access;
+    listener.archive = &lookup;
     return listener;
   }
 

@@ -99,6 +99,17 @@ class OneCentre(Filing):
         self.has_tasks(exam)
         self.assertNotIn("phoned", self.nodes.ask("exam", exam)["flags"])
 
+    def test_a_message_about_a_closed_exam_is_compared_with_the_archive(self):
+        self.nodes.set_rules(close_after="1 s")
+        self.nodes.start()
+        exam = self.send(order("C1", procedure="TDM genou gauche"))
+        self.reading(exam).type("signer Normal")
+        self.reaches(exam, "closed", lambda row: row["state"] == "CLOSED")
+        self.assertEqual(self.send(order("C1", "XO", "SCANNER DU GENOU GAUCHE")), exam)
+        self.assertNotEqual(self.send(order("C1", "SC", "TDM genou droit")), exam)
+        self.nodes.vigie("resend", exam, "contrôle")
+        self.hospital.about("C1", 2)
+
     def test_a_preliminary_survives_a_crash_and_its_rejection_reaches_people(self):
         self.answer_with(lambda report: [])
         self.nodes.start()

@@ -136,10 +136,80 @@ TEST_F(Ordered, WhatContradictsAnExamThatIsOverGoesToTheRegulator) {
     h->take(from("RIS", "2105", about(control, left)));
     EXPECT_TRUE(has_task(h->exams().at(1), TaskKind::review_change)) << control;
   }
-  start(ExamState::delivered);
+}
+
+struct ClosedOrder : Ordered {
+  void start_closed() {
+    start(ExamState::delivered, about("NW", left) + allergy);
+    closed = exam().id;
+    h->night.wait(13_h);
+  }
+  bool has_one_task() const {
+    return h->exams().size() == 1 && has_task(exam(), TaskKind::review_change);
+  }
+  const std::string allergy = "AL1|1||^latex\r", merged_lea = pid("3003", "Léa");
+  ExamId closed;
+};
+
+TEST_F(ClosedOrder, AContradictionGoesToTheRegulatorAndTheExamCanStillBeReopened) {
+  for (const std::string control : {"XO", "XO^CM", "SC^CM", "SC^SC"}) {
+    for (const std::string& danger :
+         {about(control, right), about(control, right, merged_lea), about(control, right, ""),
+          about(control, "9^TDM THORAX^RIS"), about(control, left, noe),
+          about(control, left) + "AL1|1||^iode|SV\r"}) {
+      SCOPED_TRACE(danger);
+      start_closed();
+      for (int copy = 0; copy < 2; ++copy)
+        EXPECT_TRUE(is_taken(h->take(from("RIS", "2359", danger))));
+      ASSERT_TRUE(has_one_task());
+      EXPECT_TRUE(shows(exam(), "unapplied", "examen clos"));
+      EXPECT_NE(Hospital::patient_of(exam()), "");
+      EXPECT_TRUE(h->night.room.state().orders().contains(closed));
+    }
+  }
+}
+
+TEST_F(ClosedOrder, ARepetitionOrARecodingLeavesNoEntry) {
+  start_closed();
+  for (const std::string control : {"XO", "XO^CM", "SC^CM", "SC^SC"}) {
+    for (const std::string& same :
+         {about(control, left) + allergy, about(control, left, merged_lea),
+          about(control, "77^TDM GENOU G SANS INJ^RIS"), about(control, "78^TDM GENOU^RIS")}) {
+      EXPECT_TRUE(is_taken(h->take(from("RIS", "2359", same))));
+      ASSERT_TRUE(h->exams().empty()) << same << shown(exam());
+    }
+  }
+}
+
+TEST_F(ClosedOrder, WithoutItsRecordAnySideGoesToTheRegulator) {
+  start_closed();
+  h->night.archive.clear();
+  h->take(from("RIS", "2359", about("SC^CM", right)));
+  EXPECT_TRUE(has_one_task());
+}
+
+TEST_F(ClosedOrder, AnExamThatIsDoneLongAfterItsCancellationGoesToTheRegulator) {
+  h->take(from("DPI", "2110", about("CA", left)));
+  DeliveryResult notice;
+  notice.exam = exam().id;
+  notice.outcome = DeliveryOutcome::acked;
+  h->night.node(room::test::marseille, notice);
   h->night.wait(13_h);
-  h->take(from("DPI", "2359", about("XO", right)));
-  EXPECT_TRUE(has_task(exam(), TaskKind::review_change));
+  ASSERT_TRUE(h->exams().empty());
+  h->take(from("RIS", "2359", about("SC^CM", left)));
+  EXPECT_TRUE(has_one_task());
+}
+
+TEST_F(Ordered, APlaceholderInTheDateOfDeathIsNoDeath) {
+  const auto is_dead = [&](const std::string& date_and_indicator) {
+    start(ExamState::requested);
+    const std::string before = lea.substr(0, lea.size() - 1) + std::string(21, '|');
+    h->take(from("GAM", "2105", before + date_and_indicator + "\r", "ADT^A08"));
+    return shows(exam(), "stay", "décédé");
+  };
+  for (const char* alive : {"00000000", "99991231|N", "\"\"|N"})
+    EXPECT_FALSE(is_dead(alive)) << alive;
+  for (const char* dead : {"202603142102", "|Y", "|O"}) EXPECT_TRUE(is_dead(dead)) << dead;
 }
 
 TEST_F(Ordered, AStatusBringsPriorityPhoneAndResultStatus) {

@@ -23,7 +23,7 @@ namespace vigie::orders {
 using room::test::Night;
 
 /// The Timone's line, taken at Marseille.
-class Hospital final : public Intake, public ExamLookup {
+class Hospital final : public Intake, public ExamLookup, public hospital::ArchiveReader {
  public:
   explicit Hospital(Level level = level_max) : night(room::test::three_centres(), level) {
     feed.name = feed.authority = "RIS";
@@ -46,7 +46,7 @@ class Hospital final : public Intake, public ExamLookup {
                                         true, unknown_status};
     context.merges = &merges;
     std::optional<hospital::Verdict> verdict;
-    std::make_shared<hospital::OrderRun>(hospital::OrderRun::Ports{*this, *this, inbox_},
+    std::make_shared<hospital::OrderRun>(hospital::OrderRun::Ports{*this, *this, inbox_, this},
                                          std::move(context), std::move(orders).value())
         ->start([&](hospital::Verdict v) { verdict = std::move(v); });
     while (!verdict) {
@@ -88,6 +88,14 @@ class Hospital final : public Intake, public ExamLookup {
   }
   void recall(std::vector<MemoKey> keys, std::function<void(std::vector<Memo>)> done) override {
     done(room::recall(night.room.state(), keys));
+  }
+  void read_closed(std::vector<ExamId> ids, std::function<void(std::vector<Exam>)> done) override {
+    std::vector<Exam> found;
+    for (const auto& [exam, index, bytes] : night.archive) {
+      if (std::ranges::count(ids, exam) == 0) continue;
+      EXPECT_TRUE(room::from_canonical(bytes, found.emplace_back()));
+    }
+    done(std::move(found));
   }
   void catch_up(std::function<void(Errc)> done) override {
     ++barriers;

@@ -27,7 +27,9 @@ void await_written_order(Context& ctx, const Exam& exam);
 bool check_phoned_before(Context& ctx, Exam& exam);
 void written_order_arrived(Context& ctx, Exam& exam);
 /// A new exam takes the order's number. A closed phoned exam keeps a record, and so can be linked.
-void release_order(Context& ctx, OrderRecord order);
+/// @param is_announced The new exam is only a notice about the closed one, which then keeps a
+/// record too, so that its report can be corrected.
+void release_order(Context& ctx, OrderRecord order, bool is_announced = false);
 
 // phone.cpp
 /// Reopens a closed phoned exam, and links it.

@@ -186,9 +186,10 @@ void OrderRun::look_up() {
 bool OrderRun::keeps_memos() const { return room::levels::keeps_memos(ports_.lookup.level()); }
 
 std::variant<Plan, hl7::Refusal> OrderRun::plan_for(bool is_sure) const {
-  return plan_with_memory(
-      lookups_, {*context_.directory, context_.federation, ports_.lookup.level(), is_sure,
-                 new_orders_ == NewOrders::differ, context_.unknown_status, context_.time});
+  return plan_with_memory(lookups_,
+                          {*context_.directory, context_.federation, ports_.lookup.level(), is_sure,
+                           new_orders_ == NewOrders::differ, context_.unknown_status, context_.time,
+                           OrderSource::feed, archived_});
 }
 
 void OrderRun::on_found(const Found& found) {
@@ -200,7 +201,24 @@ void OrderRun::on_found(const Found& found) {
 void OrderRun::on_recalled(const std::vector<Memo>& found) {
   std::vector<Memo> memos = found;
   if (context_.merges) context_.merges->recall(lookups_.keys(), memos);
-  lookups_.take_memos(std::move(memos)) ? look_up() : make_plan();
+  lookups_.take_memos(std::move(memos)) ? look_up() : read_archive();
+}
+
+/// A new order never waits for the disk.
+void OrderRun::read_archive() {
+  std::vector<ExamId> closed;
+  for (const Exam* exam : lookups_.exams()) {
+    if (has_left(*exam)) closed.push_back(exam->id);
+  }
+  if (closed.empty() || !ports_.archive || std::ranges::all_of(orders_, is_new_order))
+    return on_archive_read({});
+  ports_.archive->read_closed(std::move(closed),
+                              await(State::looking_up, &OrderRun::on_archive_read));
+}
+
+void OrderRun::on_archive_read(const std::vector<Exam>& found) {
+  archived_ = found;
+  make_plan();
 }
 
 void OrderRun::make_plan() {

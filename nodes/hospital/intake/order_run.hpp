@@ -2,7 +2,7 @@
 // commands, proposes them as one log entry, and decides what the hospital is answered.
 //
 //   state        waits for            next state
-//   looking_up   exams, then memos    proposing; catching_up before an order is called unknown
+//   looking_up   exams and memos      proposing; catching_up before an order is called unknown
 //   catching_up  a read barrier       looking_up
 //   proposing    the room's answer    reading_back; looking_up if the plan was outdated
 //   reading_back the changed exams    done
@@ -29,6 +29,7 @@
 #include "messages/types/directory.hpp"
 #include "messages/types/node/exam_lookup.hpp"
 #include "messages/types/node/intake.hpp"
+#include "nodes/hospital/archive_reader.hpp"
 #include "nodes/hospital/inbox.hpp"
 #include "nodes/hospital/memory/merges.hpp"
 #include "nodes/hospital/memory/order_lookups.hpp"
@@ -83,7 +84,8 @@ class OrderRun : public std::enable_shared_from_this<OrderRun> {
   struct Ports {
     Intake& intake;
     ExamLookup& lookup;
-    std::shared_ptr<Inbox> inbox;  ///< carries their results back to the listener's thread
+    std::shared_ptr<Inbox> inbox;      ///< carries their results back to the listener's thread
+    ArchiveReader* archive = nullptr;  ///< null: the room has none
   };
   struct Context {
     std::shared_ptr<const Directory> directory;
@@ -111,6 +113,7 @@ class OrderRun : public std::enable_shared_from_this<OrderRun> {
 
   // Each of these enters its state and starts the operation that the state waits for.
   void look_up();
+  void read_archive();
   void catch_up();
   void propose_batch(bool checks_exams);
   void propose_next();
@@ -120,6 +123,7 @@ class OrderRun : public std::enable_shared_from_this<OrderRun> {
   // The results of those operations.
   void on_found(const Found& found);
   void on_recalled(const std::vector<Memo>& found);
+  void on_archive_read(const std::vector<Exam>& found);
   void on_caught_up(const Errc& code);
   void on_batch_answer(const Answer& answer);
   void on_answer(const Answer& answer);
@@ -140,6 +144,7 @@ class OrderRun : public std::enable_shared_from_this<OrderRun> {
   Context context_;
   std::vector<hl7::Order> orders_;
   OrderLookups lookups_;
+  std::vector<Exam> archived_;
   std::function<void(Verdict)> done_;
 
   State state_ = State::idle;

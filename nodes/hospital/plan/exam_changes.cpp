@@ -14,7 +14,6 @@
 #include "messages/hl7/orders/same_patient.hpp"
 #include "messages/hl7/payload/sealed.hpp"
 #include "messages/hl7/syntax/message.hpp"
-#include "messages/hl7/terms/free_text.hpp"
 #include "messages/hl7/terms/side_words.hpp"
 #include "messages/hl7/text/charset.hpp"
 #include "messages/support/text.hpp"
@@ -195,12 +194,10 @@ void ExamChanges::restore_leading_zeros(const hl7::Order& order, const Exam& exa
 
 void ExamChanges::set_aside(const hl7::Order& order, const Exam& exam, Concerns concerns,
                             const std::string& text) {
-  constexpr std::size_t text_bytes_max = 500;
   if (hl7::is_over(exam.state) || has(exam.flags, ExamFlag::announced)) return;
   Request request = restated(exam, request_in(exam));
   for (const Concern concern : list_of(concerns)) {
-    request.sealed =
-        hospital::set_aside(request.sealed, concern, hl7::shortened(text, text_bytes_max));
+    request.sealed = hospital::set_aside(request.sealed, concern, text);
   }
   if (has_news(exam, request)) amend(order, exam, std::move(request), false, true);
 }
@@ -219,13 +216,7 @@ void ExamChanges::report_refused(const hl7::Order& order, const Exam& exam) {
   }
   if (assessment.impact != Impact::stop) return;
   if (assessment.concerns.contains(Concern::urgency)) lines.emplace_back("urgence relevée");
-  const hl7::Sealed known = hl7::unsealed(exam.request.sealed);
-  for (const hl7::ContextItem& item : hl7::unsealed(request.sealed).context) {
-    const bool tells =
-        hl7::is_dispute(item) || hl7::has_code_in(item, {hl7::changed_code, hl7::outdated_code,
-                                                         hl7::unapplied_code, hl7::status_code});
-    if (tells && !hl7::holds_item(known.context, item)) lines.push_back(item.text);
-  }
+  lines.push_back(listed_differences(exam.request, request));
   set_aside(order, exam, assessment.concerns,
             "message refusé : " + support::join_filled(lines, " ; "));
 }
@@ -253,6 +244,18 @@ void ExamChanges::follow_hold(const hl7::Order& order, const Exam& exam, bool is
   } else if (!is_held && exam.state == ExamState::held && resumed_.insert(exam.id).second) {
     add(order, Resume{exam.id}, true);
   }
+}
+
+std::string listed_differences(const Request& known, const Request& merged) {
+  const hl7::Sealed before = hl7::unsealed(known.sealed), after = hl7::unsealed(merged.sealed);
+  std::vector<std::string> lines;
+  for (const hl7::ContextItem& item : after.context) {
+    const bool is_difference =
+        hl7::is_dispute(item) || hl7::has_code_in(item, {hl7::changed_code, hl7::outdated_code,
+                                                         hl7::unapplied_code, hl7::status_code});
+    if (is_difference && !hl7::holds_item(before.context, item)) lines.push_back(item.text);
+  }
+  return support::join_filled(lines, " ; ");
 }
 
 Assessment assess_merge(const hl7::Order& order, const Exam& exam, const Surroundings& around) {

@@ -76,6 +76,9 @@ class ExamChanges {
 /// lowered it.
 void keep_phone_and_urgency(Request& request, const hl7::Order& order, const Exam& exam);
 
+/// The differences that `merged` lists and `known` does not, in words.
+std::string listed_differences(const Request& known, const Request& merged);
+
 /// How much `order` would matter if it were merged into the exam now.
 Assessment assess_merge(const hl7::Order& order, const Exam& exam, const Surroundings& around);
 

@@ -23,6 +23,7 @@
 #include "messages/types/node/sealed_marks.hpp"
 #include "nodes/hospital/payload_edits.hpp"
 #include "nodes/hospital/plan/assess.hpp"
+#include "nodes/hospital/plan/closed_exams.hpp"
 #include "nodes/hospital/plan/exam_changes.hpp"
 #include "nodes/hospital/plan/order_matches.hpp"
 #include "nodes/hospital/plan/order_notices.hpp"
@@ -125,6 +126,7 @@ bool Planner::creates_request(std::size_t i) const {
 }
 
 Refused Planner::plan_order(std::size_t i) {
+  if (plan_closed_exam(orders_, i, requests_, changes_)) return {};
   switch (orders_.order(i).action) {
     case hl7::Action::amend_identity:
     case hl7::Action::update_context:

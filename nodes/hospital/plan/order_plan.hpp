@@ -9,6 +9,7 @@
 #include <algorithm>
 #include <cstdint>
 #include <optional>
+#include <span>
 #include <string>
 #include <string_view>
 #include <variant>
@@ -61,6 +62,7 @@ struct Surroundings {
   settings::FeedUnknownStatus unknown_status = settings::FeedUnknownStatus::list;
   hl7::TimeReference time = {};
   OrderSource source = OrderSource::feed;
+  std::span<const Exam> archived = {};  ///< the records of exams for which has_left() is true
 };
 
 /// Refuses the whole message if one of its orders can never be accepted. New requests come first,

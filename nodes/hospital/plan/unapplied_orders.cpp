@@ -1,13 +1,10 @@
 #include "nodes/hospital/plan/unapplied_orders.hpp"
 
-#include <algorithm>
 #include <string>
 #include <utility>
 
-#include "messages/clinical/hazard.hpp"
 #include "messages/hl7/merge/provenance.hpp"
 #include "messages/hl7/orders/changes.hpp"
-#include "messages/hl7/orders/clinical_facts.hpp"
 #include "nodes/hospital/payload_edits.hpp"
 
 namespace vigie::hospital {
@@ -18,12 +15,6 @@ bool is_meant_by_another_order(const OrderMatches& orders, const Exam& exam) {
     if (orders.exam(i) && orders.exam(i)->id == exam.id) return true;
   }
   return false;
-}
-
-bool has_side_or_hazard(const Request& request) {
-  return request.side != Side::none ||
-         std::ranges::count(hl7::facts_of(request).hazards, clinical::Presence::present,
-                            &clinical::Hazard::presence) > 0;
 }
 
 }  // namespace
@@ -45,6 +36,11 @@ std::variant<Plan, hl7::Refusal> plan_refusal(const OrderMatches& orders, hl7::R
   return notes;
 }
 
+bool may_mean_candidates(const hl7::Order& order) {
+  const Modality modality = order.request.modality;
+  return order.states_order || modality == Modality::ct || modality == Modality::mr;
+}
+
 void warn_bypassed_exams(const OrderMatches& orders, std::size_t i, ExamChanges& changes) {
   const hl7::Order& order = orders.order(i);
   const hl7::Match& found = orders.match(i);
@@ -56,8 +52,7 @@ void warn_bypassed_exams(const OrderMatches& orders, std::size_t i, ExamChanges&
     changes.set_aside(order, *found.another, Concerns::of(Concern::patient),
                       "un message de l'hôpital donne ce numéro de demande à un autre patient");
   }
-  // A prescription often includes plain films or an ultrasound, which the hospital reads itself.
-  if (!order.states_order && said.modality != Modality::ct && said.modality != Modality::mr) return;
+  if (!may_mean_candidates(order)) return;
   for (const Exam* exam : found.candidates) {
     if (!is_open(*exam) || is_meant_by_another_order(orders, *exam)) continue;
     changes.set_aside(
@@ -79,11 +74,7 @@ void warn_of_ended_exam(const hl7::Order& order, const Exam& ended, Request& req
     request.sealed = set_aside(request.sealed, concern, text);
   };
   if (order.action == hl7::Action::submit || has(ended.flags, ExamFlag::announced)) return;
-  if (has_left(ended)) {
-    // The room no longer has the order, so the two cannot be compared.
-    if (has_side_or_hazard(order.request))
-      warn(Concern::procedure, "modification d'un examen clos : la comparer à son compte rendu");
-  } else if (order.action == hl7::Action::acquisition_complete) {
+  if (order.action == hl7::Action::acquisition_complete) {
     warn(Concern::status, "examen réalisé alors que sa demande était annulée ou refusée");
   } else if (is_cancelled_by_hospital(ended) &&
              !hl7::is_last_sender(order, hl7::unsealed(ended.request.sealed))) {

@@ -14,6 +14,9 @@ namespace vigie::hospital {
 /// The refusal, after a note on each exam that the message would have stopped.
 std::variant<Plan, hl7::Refusal> plan_refusal(const OrderMatches& orders, hl7::Refusal refusal);
 
+/// False for the status of a plain film or an ultrasound: a prescription often includes these, and
+/// the hospital reads them itself.
+bool may_mean_candidates(const hl7::Order& order);
 /// A change or a status that names another patient or modality, or fits several procedures, becomes
 /// an exam of its own. This stops the exams that it may have meant.
 void warn_bypassed_exams(const OrderMatches& orders, std::size_t i, ExamChanges& changes);

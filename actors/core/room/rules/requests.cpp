@@ -377,7 +377,7 @@ Answer submit_one(Context& ctx, const Submit& command, std::size_t i) {
   order.exam = create(ctx, r, command, order.generation, assessment);
   answer.exam = order.exam;
   answer.text = recourse_of(ctx, order.exam);
-  if (known.order) release_order(ctx, *known.order);
+  if (known.order) release_order(ctx, *known.order, has(r.flags, ExamFlag::announced));
   ctx.state.insert_order(order);
   return answer;
 }

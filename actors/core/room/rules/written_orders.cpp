@@ -37,8 +37,10 @@ Likeness likeness_of(const Context& ctx, const Memo& phoned, const Request& orde
   if (is("order", order_number_hash(order.key.number))) return Likeness::same;
   if (!may_be("modality", order.modality)) return Likeness::none;
   if (order.patient_key && is("patient", order.patient_key.low)) return Likeness::same;
-  const bool is_recent = ctx.state.exams().find(phoned.exam) || phoned.at + unidentified_wait > ctx.at;
-  const bool is_similar = is_recent && is("order", 0) && is("patient", 0) && may_be("region", order.region);
+  const bool is_recent =
+      ctx.state.exams().find(phoned.exam) || phoned.at + unidentified_wait > ctx.at;
+  const bool is_similar =
+      is_recent && is("order", 0) && is("patient", 0) && may_be("region", order.region);
   return is_similar ? Likeness::similar : Likeness::none;
 }
 
@@ -80,11 +82,12 @@ bool lacks_filing_numbers(const Exam& exam) {
 void await_written_order(Context& ctx, const Exam& exam) {
   if (!levels::awaits_written_order(ctx.level()) || !awaits_order(exam)) return;
   const Request& r = exam.request;
-  put_memo(ctx, {.key = phoned_key(exam),
-                 .text = trait("order", has_order_number(exam) ? order_number_hash(r.key.number) : 0) +
-                         trait("patient", r.patient_key.low) + trait("modality", r.modality) +
-                         trait("region", r.region),
-                 .exam = exam.id});
+  put_memo(ctx,
+           {.key = phoned_key(exam),
+            .text = trait("order", has_order_number(exam) ? order_number_hash(r.key.number) : 0) +
+                    trait("patient", r.patient_key.low) + trait("modality", r.modality) +
+                    trait("region", r.region),
+            .exam = exam.id});
 }
 
 bool check_phoned_before(Context& ctx, Exam& exam) {
@@ -109,14 +112,15 @@ void written_order_arrived(Context& ctx, Exam& exam) {
   close_answered_suspicions(ctx, exam.request.establishment);
 }
 
-void release_order(Context& ctx, OrderRecord order) {
+void release_order(Context& ctx, OrderRecord order, bool is_announced) {
   ctx.state.erase_order(order.exam);
   if (!order.closed_at) return;
-  for (const Memo* memo : ctx.state.memos_of(MemoKind::phoned_exam)) {
-    if (memo->exam != order.exam) continue;
-    order.key = hash_canonical(order.key, order.exam);
-    ctx.state.insert_order(order);
-  }
+  const bool may_be_corrected =
+      is_announced && !order.unread && levels::assesses_changes(ctx.level());
+  const auto phoned = ctx.state.memos_of(MemoKind::phoned_exam);
+  if (!may_be_corrected && std::ranges::count(phoned, order.exam, &Memo::exam) == 0) return;
+  order.key = hash_canonical(order.key, order.exam);
+  ctx.state.insert_order(order);
 }
 
 }  // namespace vigie::room
