@@ -177,7 +177,10 @@ void add_end_of_stay(const Group& group, std::string_view trigger,
   };
   // ZFM-2 is the French discharge mode; PV1-36 is from HL7 table 0112.
   const std::string mode = group.message->get("ZFM", 2), disposition = group.text(group.pv1, 36);
-  const bool is_dead = group.text(group.pid, 30) == "Y" || !group.text(group.pid, 29).empty();
+  // Some systems fill an unused date with zeros or nines.
+  const std::string indicator = group.text(group.pid, 30);
+  const bool is_dead = indicator == "Y" || indicator == "O" ||
+                       (indicator != "N" && group.text(group.pid, 29).starts_with("20"));
   if (is_dead || (trigger == "A03" && (mode == "9" || disposition == "20"))) {
     add(death_text);
   } else if (trigger == "A03") {
