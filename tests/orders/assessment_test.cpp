@@ -73,6 +73,21 @@ TEST_F(Ordered, AnotherCatalogueAndOtherCapitalsAreQuiet) {
   }
 }
 
+TEST_F(Ordered, AnOrderThatIsResentAfterARecodingAndTheReportIsNoSecondExam) {
+  for (const char* recoded :
+       {"77^TDM GENOU G SANS INJ^RIS", "G1^TDM GENOU G SANS INJ^DPI", "78^TDM GENOU^RIS",
+        "79^SCANNER DU GENOU GAUCHE SANS INJECTION^RIS"}) {
+    start(ExamState::requested);
+    h->take(from("RIS", "2105", about("XO", recoded)));
+    bring_to(*h, ExamState::delivered);
+    for (const char* time : {"2100", "2200"}) h->take(from("DPI", time, about("NW", left)));
+    EXPECT_EQ(h->exams().size(), 1u) << recoded;
+    EXPECT_EQ(exam().stops.count, 0u) << recoded;
+    h->take(from("DPI", "2300", about("NW", right)));
+    EXPECT_EQ(h->exams().size(), 2u) << "a further procedure";
+  }
+}
+
 TEST_F(Ordered, NoOrderOfArrivalUndoesACorrectionInSilence) {
   std::vector<std::string> messages = {
       from("DPI", "2100", about("NW", left)), from("DPI", "2110", about("XO", right)),

@@ -14,6 +14,7 @@ using ContextItems = std::vector<ContextItem>;
 inline constexpr std::string_view changed_code = "changed", outdated_code = "outdated",
                                   unapplied_code = "unapplied", earlier_code = "earlier";
 inline constexpr std::string_view earlier_mark = " (message précédent)";
+inline constexpr std::string_view other_wording_label = "Examen selon un autre message : ";
 inline constexpr std::string_view dispute_mark = " selon un avis de l'hôpital";
 
 bool has_code_in(const ContextItem& item, std::initializer_list<std::string_view> codes);

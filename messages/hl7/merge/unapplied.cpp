@@ -170,7 +170,7 @@ void set_contradiction_aside(const Order& order, const Sealed& base, const Proto
   if (protocol && !is_echo) others = others.without(explained_by(*protocol, said));
   const Side side = said.version.side;
   const std::string words = take_procedure(concerns, said),
-                    text = "Examen selon un autre message : " + words;
+                    text = std::string(other_wording_label) + words;
   if (concerns.contains(Concern::side))
     dispute_side(sender_of(order), base.version.side, side, said);
   if (!others.empty()) note_unapplied(said, others, {std::string(unapplied_code), text});
@@ -197,7 +197,7 @@ void note_earlier_notice(const Sealed& notice, Sealed& merged) {
   if (const Concerns others = concerns.without(Concerns::of(Concern::side)); !others.empty()) {
     note_unapplied(merged, others,
                    {std::string(unapplied_code),
-                    "Examen selon un autre message : " + procedure_words(notice.procedure)});
+                    std::string(other_wording_label) + procedure_words(notice.procedure)});
   }
   sort_by_importance(merged.context);
 }

@@ -317,8 +317,7 @@ void merge_clinical(const Sealed& base, const Sealed& said, const Protocol* prot
     out.procedure = base.procedure;
   } else if (differences.empty() && is_less_precise(base.procedure, said.procedure)) {
     out.procedure = base.procedure;
-    items.push_back(
-        {"other", "Examen selon un autre message : " + procedure_words(said.procedure)});
+    items.push_back({"other", std::string(other_wording_label) + procedure_words(said.procedure)});
   } else if (said.obr4.empty()) {
     out.obr4.clear();
   }

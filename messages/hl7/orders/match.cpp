@@ -109,6 +109,16 @@ Asked as_covered(Asked known, const Wanted& wanted) {
   return known;
 }
 
+/// The order has the wording that the exam had before it was recoded.
+bool has_former_wording(const Sealed& known, const Order& order) {
+  const std::string words = procedure_words(order.request.procedure);
+  if (capitals(words) == capitals(procedure_words(known.procedure)))
+    return !is_last_sender(order, known);
+  return holds_item(known.context,
+                    {std::string(earlier_code), "Examen : " + words + std::string(earlier_mark)}) ||
+         holds_item(known.context, {"other", std::string(other_wording_label) + words});
+}
+
 /// What an exam of the room says of itself, and how the order fits it.
 struct Known {
   Known(const Exam& about, const Wanted& wanted)
@@ -131,6 +141,10 @@ struct Known {
     if (fit == Fit::none && !is_new(wanted.order) &&
         procedure_differences(sealed, wanted.sealed, nullptr).empty()) {
       fit = Fit::reworded;
+    }
+    if (fit < Fit::open && is_new(wanted.order) && has_former_wording(sealed, wanted.order) &&
+        procedure_differences(sealed, wanted.sealed, nullptr).empty()) {
+      fit = Fit::open;
     }
     has_side = asked.side != Side::none && asked.side == wanted.asked.side;
     const OrderKey& key = about.request.key;
@@ -241,8 +255,10 @@ bool is_superseded(const Known& known, const Wanted& wanted) {
   const bool was_changed = std::any_of(context.begin(), context.end(), [](const ContextItem& item) {
     return item.code == changed_code;
   });
+  const bool is_first_message = is_new(order) && order.message_id == known.exam->message_id;
   const bool is_repeated =
-      is_new(order) && was_changed && order.message_id == known.exam->message_id;
+      is_first_message &&
+      (was_changed || is_superseded_version(order, known.sealed, wanted.clocks));
   const bool may_be_version = !is_new(order) || known.fit >= Fit::reworded;
   return is_repeated || (may_be_version && lateness_of(order, known.sealed, wanted.clocks).order);
 }
