@@ -129,6 +129,20 @@ TEST_F(Ordered, TheOrdersOwnCreatinineDoesNotReplaceANewerOne) {
   EXPECT_EQ(exam().stops.count, 1u);
 }
 
+TEST_F(Ordered, AHazardInALateMessageReplacesAnEarlierResultOrStandsBesideAnUndatedOne) {
+  const auto dated = [](std::string result, const std::string& time) {
+    return result.insert(result.size() - 1, "|||||F|||" + time);
+  };
+  for (const std::string first : {"202603141800", ""}) {
+    start(ExamState::protocolled, about("NW", left) + dated(creatinine("70"), first));
+    for (const char* time : {"2050", "2051"})
+      h->take(from("DPI", time, about("XO", left) + dated(creatinine("390"), "202603142000")));
+    EXPECT_TRUE(shows(exam(), "creatinine", "390"));
+    EXPECT_EQ(shows(exam(), "creatinine", "70"), first.empty());
+    EXPECT_EQ(exam().stops.count, 1u);
+  }
+}
+
 TEST_F(Ordered, ACancellationIsAppliedOrGoesToTheRegulatorOnce) {
   h->take(from("RIS", "2050", about("OC", "78^TDM GENOU^RIS")));
   EXPECT_EQ(exam().state, ExamState::cancelled);

@@ -95,6 +95,12 @@ void set_outdated_item_aside(const Sealed& base, const ContextItem& item, Sealed
   if (!stops && !is_worth_listing(item, base)) return keep_earlier(said, label, value);
   note_unapplied(said, stops ? Concerns::of(Concern::hazard) : Concerns{},
                  outdated_item(label, value));
+  if (!stops || !is_safety(item.code)) return;
+  // A clock is no proof that the hazard is over, so both values are shown.
+  for (const ContextItem& old : base.context) {
+    if (old.code == item.code && !holds_item(said.context, old)) said.context.push_back(old);
+  }
+  said.context.push_back(item);
 }
 
 /// What was done may follow the regulator's protocol rather than the order.
@@ -140,7 +146,8 @@ void set_outdated_aside(const Sealed& base, Lateness late, const Protocol* proto
     const bool is_fact =
         is_safety(item.code) || has_code_in(item, {"weight", "height", observation_code});
     const bool is_late = (late.order || is_fact) && !is_about_side(item) && !is_history(item) &&
-                         (!is_remark(item) || item.code == hold_code);
+                         (!is_remark(item) || item.code == hold_code) &&
+                         !is_later_observation(item, base.context);
     const bool is_known =
         holds_item(base.context, item) ||
         holds_item(base.context, {item.code, item.text + std::string(earlier_mark)});

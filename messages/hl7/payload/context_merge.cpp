@@ -146,6 +146,12 @@ void sort_by_importance(std::vector<ContextItem>& items) {
   std::stable_sort(items.begin(), items.end(), is_more_important);
 }
 
+bool is_later_observation(const ContextItem& item, const std::vector<ContextItem>& known) {
+  return !observed_at(item).empty() && std::ranges::all_of(known, [&](const ContextItem& old) {
+    return !has_same_label(old, item) || was_observed_before(old, item);
+  });
+}
+
 void merge_items(std::vector<ContextItem>& known, const std::vector<ContextItem>& said) {
   std::vector<ContextItem> out;
   for (ContextItem old : known) {

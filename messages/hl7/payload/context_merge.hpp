@@ -23,6 +23,9 @@ bool is_more_important(const ContextItem& a, const ContextItem& b);
 /// `other` first. Items of equal importance keep their order.
 void sort_by_importance(std::vector<ContextItem>& items);
 
+/// `item` has a later time (OBX-14) than each of the known items that it would replace.
+bool is_later_observation(const ContextItem& item, const std::vector<ContextItem>& known);
+
 /// Lays `said` over `known`, and sorts the result by importance.
 ///
 /// An item replaces the known items that have its code and its label ("LABEL : value"); an emptied
