@@ -44,7 +44,11 @@ TEST(Alerts, ARequestForP0IsAnAlarmForAllWhoCanAct) {
   wish.card = card;
   for (const Role role : {Role::duty_head, Role::site_lead, Role::regulator, Role::assistant}) {
     EXPECT_EQ(alert_of(wish, role), Alert::alarm) << name_of(role);
+    EXPECT_EQ(task_alert(TaskKind::urgency_asked, Urgency::p1, false, role), Alert::alarm);
   }
+  EXPECT_EQ(alert_of(event_about_exam(EventKind::task_opened, "urgency_asked"), Role::duty_head),
+            Alert::none)
+      << "the console has just announced the request";
 }
 
 TEST(Alerts, AP0WithoutAReaderIsOneAlarmPerEntry) {
@@ -100,7 +104,9 @@ TEST(Alerts, EveryTaskReachesItsOwnerAndWhenOverdueTheDutyHead) {
       EXPECT_EQ(alert_of(event_about_exam(EventKind::task_closed, name), role),
                 std::min(open, Alert::notice))
           << name;
-      EXPECT_EQ(task_alert(replies::TaskRow{task, owner_of(task), {}}, Urgency::p2, role), open)
+      const bool has_other_event = task == TaskKind::urgency_asked && role == Role::duty_head;
+      EXPECT_EQ(task_alert(replies::TaskRow{task, owner_of(task), {}}, Urgency::p2, role),
+                has_other_event ? Alert::alarm : open)
           << "after a reload: " << name;
     }
   }
