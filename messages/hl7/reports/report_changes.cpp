@@ -76,11 +76,10 @@ std::vector<ComparedText> compared_sentences(const std::vector<TypedSection>& se
 std::vector<ComparedText> sentences_in_force(const std::vector<VersionText>& versions,
                                              bool has_addenda_first) {
   std::vector<ComparedText> out;
-  for (const VersionText& version : versions) {
-    if (version.kind != ReportKind::addendum) out.clear();
-    if (version.kind == ReportKind::withdrawal) continue;
-    const auto more = compared_sentences(typed_sections_of(version.text));
-    out.insert(has_addenda_first ? out.begin() : out.end(), more.begin(), more.end());
+  for (std::size_t i = versions.size(); i-- > 0 && versions[i].kind != ReportKind::withdrawal;) {
+    const auto more = compared_sentences(typed_sections_of(versions[i].text));
+    out.insert(has_addenda_first ? out.end() : out.begin(), more.begin(), more.end());
+    if (versions[i].kind != ReportKind::addendum) break;
   }
   return out;
 }

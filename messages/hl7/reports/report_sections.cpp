@@ -57,7 +57,8 @@ struct Heading {
 /// @param current The section that `begin` is in; nullptr: none.
 std::optional<Heading> heading_at(std::string_view text, std::size_t begin, bool is_line,
                                   const SectionKind* current) {
-  const std::size_t end = std::min(text.find_first_of(":\n", begin), text.size());
+  // Runs for each sentence: find_first_of() would be too slow on a report of one long line.
+  const std::size_t end = std::min({text.find(':', begin), text.find('\n', begin), text.size()});
   const bool has_colon = end < text.size() && text[end] == ':';
   if (!has_colon && !is_line) {
     return std::nullopt;
