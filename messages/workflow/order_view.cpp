@@ -96,12 +96,13 @@ OrderView arranged_payload(const auto& exam) {
   return view;
 }
 
-/// The labels under which a payload records the changes of an attribute that has one value.
+/// The labels under which a payload records the changes of an attribute.
 constexpr std::pair<Concern, std::string_view> attribute_labels[] = {
     {Concern::side, "Côté"},           {Concern::procedure, "Examen"},
     {Concern::modality, "Modalité"},   {Concern::region, "Région"},
     {Concern::injection, "Injection"}, {Concern::patient, "Patient"},
-    {Concern::question, "Question"},   {Concern::urgency, "Urgence"}};
+    {Concern::question, "Question"},   {Concern::urgency, "Urgence"},
+    {Concern::patient, "Sexe"}};
 
 Concern concern_of_change(std::string_view change) {
   const std::string_view subject = leading_label(change);
@@ -121,7 +122,8 @@ std::string noted_value(Concern attribute, std::string_view value) {
 }
 
 /// The room's note "side: left -> right". A client may change an attribute and leave the payload.
-void add_noted_change(std::string_view note, std::vector<std::string>& changes) {
+void add_noted_change(std::string_view note, std::string_view procedure,
+                      std::vector<std::string>& changes) {
   const std::size_t colon = note.find(": "), arrow = note.find(" -> ");
   if (arrow == note.npos || colon >= arrow) return;
   for (const auto& [attribute, subject] : attribute_labels) {
@@ -129,16 +131,22 @@ void add_noted_change(std::string_view note, std::vector<std::string>& changes) 
     const std::string line = std::string(subject) + " : " +
                              noted_value(attribute, note.substr(colon + 2, arrow - colon - 2)) +
                              " → " + noted_value(attribute, note.substr(arrow + 4));
-    std::erase_if(changes,
-                  [&](const auto& one) { return hl7::capitals(one) == hl7::capitals(line); });
-    changes.push_back(line);
+    const auto is_same = [&](const auto& one) { return hl7::capitals(one) == hl7::capitals(line); };
+    // A later change of injection or region rewords the procedure without a note of its own.
+    if (attribute != Concern::procedure || note.substr(arrow + 4) == procedure) {
+      std::erase_if(changes, is_same);
+      changes.push_back(line);
+    } else if (std::ranges::none_of(changes, is_same)) {
+      changes.insert(changes.begin(), line);
+    }
   }
 }
 
 /// Moves the changes that are about `concern` to the stop: of an attribute, only the last.
 bool stop_for_changes(Concern concern, OrderView& view) {
   const auto is_about = [&](const std::string& line) { return concern_of_change(line) == concern; };
-  const bool is_list = concern == Concern::hazard || concern == Concern::other;
+  const bool is_list =
+      Concerns::of(Concern::hazard, Concern::patient, Concern::other).contains(concern);
   for (std::size_t i = view.changes.size(); i-- > 0;) {
     if (!is_list && std::ranges::any_of(view.stop, is_about)) break;
     if (!is_about(view.changes[i])) continue;
@@ -175,20 +183,22 @@ bool stop_for_hazards(std::string_view start, OrderView& view) {
   return view.stop.size() > count;
 }
 
-/// "Allergie : non précisé → iode" becomes that hazard's own line, which has its notes.
+/// "Allergie : non précisé → iode" becomes that hazard's own line, which has its notes. Records
+/// have no time, so the hazard of an earlier stop is listed too, after the newer ones.
 void word_new_hazards(OrderView& view) {
   for (const replies::HazardRow& hazard : view.hazards) {
     const std::string ending =
         " : non précisé → " + support::join_filled({hazard.label, hazard.text}, hl7::after_label);
     for (std::string& line : view.stop) {
       if (line == std::string(hl7::label_of_code(hazard.code)) + ending)
-        line = "NOUVEAU · " + hazard_line(hazard);
+        line = "AJOUTÉ · " + hazard_line(hazard);
     }
   }
 }
 
 /// Every concern gets a line, if only its name.
-void word_stop(Concerns concerns, OrderView& view) {
+/// @param lacks_record A hazard has stopped the exam without a record among the changes.
+void word_stop(Concerns concerns, OrderView& view, bool lacks_record = false) {
   if (concerns == Concerns{}) {  // below level 10, the room does not say why
     view.stop = std::exchange(view.changes, {});
     return;
@@ -197,6 +207,7 @@ void word_stop(Concerns concerns, OrderView& view) {
   const bool is_set_aside = concerns.contains(Concern::set_aside);
   const bool has_message = is_set_aside && stop_for_warnings(Concern::set_aside, view);
   for (const Concern concern : list_of(concerns)) {
+    if (concern == Concern::hazard && lacks_record && stop_for_hazards({}, view)) continue;
     bool is_worded = stop_for_changes(concern, view);
     is_worded |= stop_for_warnings(concern, view);
     if (in_wording.contains(concern)) is_worded |= stop_for_changes(Concern::procedure, view);
@@ -216,13 +227,17 @@ void word_stop(Concerns concerns, OrderView& view) {
 OrderView order_view(const replies::ExamDetail& exam) {
   OrderView view = arranged_payload(exam);
   for (const replies::NoteRow& note : exam.notes) {
-    if (note.event == EventKind::procedure_changed) add_noted_change(note.text, view.changes);
+    if (note.event == EventKind::procedure_changed)
+      add_noted_change(note.text, exam.procedure, view.changes);
   }
   Concerns pending;
   for (const Concern concern : exam.unacked) pending.add(concern);
   for (const Concern concern : exam.unreviewed) pending.add(concern);
+  const bool lacks_record =
+      std::ranges::count(exam.notes, name_of(Concern::hazard), &replies::NoteRow::text) >
+      std::ranges::count(view.changes, Concern::hazard, concern_of_change);
   if (exam.has(ExamFlag::unacked_change) || exam.has(TaskKind::review_change))
-    word_stop(pending, view);
+    word_stop(pending, view, lacks_record);
   return view;
 }
 

@@ -18,8 +18,12 @@ std::vector<replies::TextRun> reply_runs(const std::vector<hl7::TextRun>& runs) 
 
 std::vector<replies::ReportPart> report_parts(std::string_view text) {
   std::vector<replies::ReportPart> parts;
-  for (const hl7::TypedSection& section : hl7::typed_sections_of(text)) {
-    parts.push_back({section.heading, section.text, section.is_conclusion || section.is_addendum});
+  const std::vector<hl7::TypedSection> sections = hl7::typed_sections_of(text);
+  bool is_appended = false;  // the sections of a final addendum stay under its date
+  for (const hl7::TypedSection& section : sections) {
+    is_appended |= section.is_addendum && !sections.front().is_addendum;
+    parts.push_back({section.heading, section.text,
+                     section.is_conclusion || section.is_addendum || is_appended});
   }
   std::stable_partition(parts.begin(), parts.end(), [](const auto& part) { return part.leads; });
   return parts;

@@ -80,7 +80,26 @@ TEST(OrderView, ANewHazardStopsWithItsNotes) {
                                      {"allergy", "latex"},
                                      {"changed", "Allergie : non précisé → Oui"}},
                                     {Concern::hazard});
-  EXPECT_EQ(order_view(exam).stop, ViewLines{"NOUVEAU · allergie : Oui (Iode)"});
+  EXPECT_EQ(order_view(exam).stop, ViewLines{"AJOUTÉ · allergie : Oui (Iode)"});
+}
+
+TEST(OrderView, AnEarlierChangeNeverHidesThePendingOne) {
+  auto exam = exam_with_items({{"changed", "Examen : Crâne → Sinus"},
+                               {"changed", "Examen : Sinus → Sinus injecté"},
+                               {"changed", "Patient : ESSAI → EXEMPLE"},
+                               {"changed", "Sexe : M → F"},
+                               {"changed", "Allergie : non précisé → latex"},
+                               {"allergy", "latex"},
+                               {"allergy", "iode"}},
+                              {Concern::injection});
+  exam.procedure = "Sinus injecté";
+  for (const char* text : {"procedure: Crâne -> Sinus", "injection", "hazard", "hazard"})
+    exam.notes.push_back({{}, EventKind::procedure_changed, {}, text});
+  EXPECT_EQ(order_view(exam).stop, ViewLines{"Examen : Sinus → Sinus injecté"});
+  exam.unacked = {Concern::patient};
+  EXPECT_EQ(order_view(exam).stop, (ViewLines{"Sexe : M → F", "Patient : ESSAI → EXEMPLE"}));
+  exam.unacked = {Concern::hazard};
+  EXPECT_EQ(order_view(exam).stop, (ViewLines{"allergie : latex", "allergie : iode"}));
 }
 
 TEST(ExamName, AddsToTheHospitalsWordingOnlyWhatItLacks) {
@@ -99,10 +118,11 @@ TEST(ExamName, AddsToTheHospitalsWordingOnlyWhatItLacks) {
 
 TEST(ReportView, TheConclusionAndAKeptAddendumComeFirst) {
   std::string text;
-  for (const auto& part : report_parts("a\nINDICATION : b\nCONCLUSION :\nc\n\nADDENDUM :\nd")) {
+  for (const auto& part :
+       report_parts("a\nINDICATION : b\nCONCLUSION :\nc\n\nADDENDUM :\nd\nRÉSULTATS : e")) {
     text += part.heading + '=' + part.text + ' ';
   }
-  EXPECT_EQ(text, "CONCLUSION=c ADDENDUM=d =a INDICATION=b ");
+  EXPECT_EQ(text, "CONCLUSION=c ADDENDUM=d RÉSULTATS=e =a INDICATION=b ");
 }
 
 }  // namespace

@@ -91,7 +91,7 @@ function Exchanges({exchanges}: {exchanges: Exchange[]}) {
 
 /** Everything that a protocol is chosen by, for comparison. A quiet update changes none of it. */
 function essentials({revision, modality, region, side, order}: Card) {
-  const hazards = order?.hazards.filter((one) => one.status !== 'absent').map((one) => one.kind + one.status);
+  const hazards = order?.hazards.filter((one) => one.status !== 'absent').map((one) => [one.text, one.notes]);
   return JSON.stringify([revision, modality, region, side, hazards, order?.changes, order?.warnings]);
 }
 
