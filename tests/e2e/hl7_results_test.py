@@ -164,7 +164,9 @@ class Reports(Guard):
         reader = self.reading(exam)
         steps = [("preliminaire-critique AAA rupture", "AAA"), ("preliminaire stable", ""),
                  ("signer Normal", ""), (f"completer-critique {exam} EP embolie", "EP"),
-                 (f"rectifier {exam} Normal enfin", ""), (f"rectifier-critique {exam} PNO air", "PNO")]
+                 (f"rectifier {exam} Embolie droite", "EP"),
+                 (f"rectifier-non-critique {exam} Normal enfin", ""),
+                 (f"rectifier-critique {exam} PNO air", "PNO")]
         for count, (line, finding) in enumerate(steps, 1):
             reader.type(line)
             report = self.hospital.about("C1", count)[-1]
