@@ -10,6 +10,9 @@ namespace vigie::room {
 void owe_preliminary(Context& ctx, Exam& exam);
 /// A centre has had its time to send it: passes it on, and opens the tasks once it is overdue.
 void preliminary_waits(Context& ctx, Exam& exam);
+/// On reaching level 10: gives each pending delivery a detail, which keeps its MSH-10 in the older
+/// form. The hospital may have that message already, and must recognise a retry.
+void keep_message_ids(Context& ctx);
 
 // resend.cpp
 /// The patient or a number became known or was corrected: the report, if any, is sent again.

@@ -89,6 +89,9 @@ Answer on_set_level(Context& ctx, const SetLevel& command) {
   const Level before = std::exchange(scalars.level, command.level);
   announce(ctx, EventKind::level_set, std::to_string(command.level.value));
   ctx.concerns_all_exams = true;
+  if (!levels::hears_late_rejections(before) && levels::hears_late_rejections(command.level)) {
+    keep_message_ids(ctx);
+  }
   if (!levels::opens_late_report_task(before) && levels::opens_late_report_task(command.level)) {
     for (const ExamId id : ctx.state.reported()) {
       update_late_report_task(ctx, *ctx.state.exams().find(id));

@@ -210,7 +210,7 @@ replies::DeliveryRow delivery_row(const View& v, const Exam& e, const Delivery& 
           .owner = v.site(d.owner),
           .state = outcomes[static_cast<std::size_t>(d.state) % 3],
           .since = v.utc(d.since),
-          .detail = d.detail,
+          .detail = d.state == DeliveryState::pending ? "" : d.detail,
           .preliminary = d.version == preliminary_version};
 }
 

@@ -48,7 +48,8 @@ std::shared_ptr<const DeliveryJob> EventBatches::job_for(const Exam& exam,
   job->signed_at = room_.state().utc(exam.signed_at);
   job->index = room_.applied();
   job->has_dated_id = room::levels::dates_message_ids(room_.level());
-  job->has_exam_in_id = room::levels::hears_late_rejections(room_.level());
+  const bool keeps_older_id = !delivery.detail.empty();  // see room::keep_message_ids()
+  job->has_exam_in_id = room::levels::hears_late_rejections(room_.level()) && !keeps_older_id;
   return job;
 }
 

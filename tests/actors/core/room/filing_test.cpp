@@ -185,6 +185,17 @@ TEST_F(ReportFiling, RefusedOrdersAreBoundedAndDismissedOnlyIfShown) {
   EXPECT_EQ(listed(), 1);
 }
 
+TEST(FilingAtLevelNine, OnlyADeliveryFromBeforeTheUpgradeKeepsItsOlderId) {
+  Night night(three_centres(), Level{9});
+  const ExamId exam = night.being_read("A1", night.read(p_anne));
+  night.read(p_anne).sign(exam, 8);
+  night.node(lyon, SetLevel{Level{10}});
+  night.read(p_anne).say(ReviseReport{exam, {9}, ReportKind::addendum, "b"});
+  night.wait(30_s);
+  EXPECT_NE(night.exam(exam).deliveries.at(0).detail, "");
+  EXPECT_EQ(night.exam(exam).deliveries.at(1).detail, "");
+}
+
 TEST(FilingAtLevelNine, NothingIsResentOrAwaited) {
   Night night(three_centres(), Level{9});
   const ExamId exam = night.being_read("A1", night.read(p_anne));
