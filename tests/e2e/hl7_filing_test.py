@@ -1,7 +1,9 @@
 #!/usr/bin/python3
 """Over real MLLP: a report reaches the hospital with its patient and numbers, and a person learns of
 every rejected report and refused order. The patients are fictitious."""
+import base64
 import os
+import re
 import socket
 import sys
 
@@ -52,6 +54,8 @@ class Filing(Guard):
 
 class OneCentre(Filing):
     def test_a_report_is_resent_for_new_numbers_and_for_nothing_else(self):
+        self.nodes.write("lyon", re.sub(r"(?m)^results = .*", r"\g<0>\ncda = true",
+                                        re.sub(r"(?m)^cda = .*", "", self.nodes.text("lyon"))))
         self.nodes.start()
         exam = self.send(order("N1"))
         self.reading(exam).type("signer Normal")
@@ -65,6 +69,11 @@ class OneCentre(Filing):
         self.assertEqual([(value(one, "PID", 3)[:3], value(one, "OBR", 18)) for one in reports],
                          [("PN1", ""), ("PN1", "ACC9"), ("P77", "ACC9")])
         self.assertEqual(len({value(one, "MSH", 10) for one in reports}), 3)
+        documents = [base64.b64decode(re.search(r"XML\^Base64\^([^|]*)", str(one))[1]) for one in reports]
+        ids = [re.search(rb"<id [^>]*>", one)[0] for one in documents]
+        self.assertEqual(len(set(ids)), 3)
+        for replaced, document in zip(ids, documents[1:]):
+            self.assertIn(b"<parentDocument>" + replaced, document)
 
     def test_a_closed_phoned_exam_is_filed_under_its_written_order(self):
         self.nodes.set_rules(close_after="1 s")

@@ -198,11 +198,12 @@ hl7::ReportDocument document_of(const DeliveryJob& job, const Report& report) {
   const Exam& exam = job.record;
   hl7::ReportDocument out;
   out.series = document_series(job);
-  out.version = static_cast<int>(report.version.value);
+  out.version = document_version(exam, report);
   const auto earlier = before(exam, report);
-  if (!earlier.empty() && earlier.back()->kind != ReportKind::withdrawal) {
-    out.replaces = static_cast<int>(earlier.back()->version.value);
-  }
+  const bool follows_withdrawal = !earlier.empty() &&
+                                  earlier.back()->kind == ReportKind::withdrawal &&
+                                  document_version(exam, *earlier.back()) == out.version - 1;
+  if (!follows_withdrawal) out.replaces = out.version - 1;
   out.hospital = exam.request.establishment;
   out.modality = exam.request.modality;
   out.accessions = exam.request.accessions;

@@ -352,7 +352,7 @@ class Printer {
     const std::string id =
         job_.feed.empty() || !report_.version
             ? ""
-            : hl7::document_id(document_series(job_), static_cast<int>(report_.version.value));
+            : hl7::document_id(document_series(job_), document_version(exam_, report_));
     auto all = hl7::exam_details(sealed_, exam_.request.modality, exam_.dose, id);
     if (!exam_.request.studies.empty()) {
       all.push_back({"Étude DICOM", join_filled(exam_.request.studies, "\n")});

@@ -62,6 +62,23 @@ const Report* report_to_send(const DeliveryJob& job) {
                                             : version_of(job.record, job.version);
 }
 
+int document_version(const Exam& exam, const Report& report) {
+  int version = report.version.value;
+  for (const Note& note : exam.notes) {
+    if (note.event != static_cast<std::uint8_t>(EventKind::order_updated)) continue;
+    // The room resent the newest whole text and its addenda.
+    int first = 0, last = 0;
+    for (const Report& r : exam.reports) {
+      if (!is_version(r.kind) || r.at > note.at) continue;
+      last = r.version.value;
+      if (r.kind != ReportKind::addendum)
+        first = r.kind == ReportKind::withdrawal ? last + 1 : last;
+    }
+    if (report.version.value >= first) version += last - first + 1;
+  }
+  return version;
+}
+
 std::vector<const Report*> before(const Exam& exam, const Report& report) {
   std::vector<const Report*> out;
   for (const Report& r : exam.reports) {

@@ -22,6 +22,10 @@ const Report* version_of(const Exam& exam, ReportVersion version);
 /// The job's version or the newest preliminary report; nullptr: there is none.
 const Report* report_to_send(const DeliveryJob& job);
 
+/// The version of `report`'s CDA document. A filed document never changes, so one that is sent
+/// again with another patient or number is the next version, and later reports count on from it.
+int document_version(const Exam& exam, const Report& report);
+
 /// The versions before `report`, the oldest first.
 std::vector<const Report*> before(const Exam& exam, const Report& report);
 

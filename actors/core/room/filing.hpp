@@ -15,8 +15,11 @@ void preliminary_waits(Context& ctx, Exam& exam);
 void keep_message_ids(Context& ctx);
 
 // resend.cpp
+/// The hospital has acknowledged the signed report, with the birth date that a CDA document needs.
+bool is_document_filed(const Exam& exam);
 /// The patient or a number became known or was corrected: the report, if any, is sent again.
-void resend_for_filing(Context& ctx, Exam& exam);
+/// @param was_filed is_document_filed() before that change.
+void resend_for_filing(Context& ctx, Exam& exam, bool was_filed);
 
 // written_orders.cpp
 /// How long after its delivery a phoned exam gets the task order_awaited.

@@ -130,7 +130,8 @@ Answer on_acquisition_complete(Context& ctx, const AcquisitionComplete& command)
   Exam& exam = ctx.state.edit_exam(found->id);
   const bool had_accession = !exam.request.accessions.empty();
   add_names(exam.request.accessions, command.accessions, limits::accessions_count);
-  if (!had_accession && !exam.request.accessions.empty()) resend_for_filing(ctx, exam);
+  if (!had_accession && !exam.request.accessions.empty())
+    resend_for_filing(ctx, exam, is_document_filed(exam));
   add_names(exam.request.studies, command.studies, limits::studies_count);
   const bool has_new_dose = record_dose(ctx, exam, command.dose);
   if (is_left_to_pacs(ctx, exam.request.establishment)) {

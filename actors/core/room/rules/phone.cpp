@@ -121,6 +121,7 @@ Answer join(Context& ctx, const Exam& found, const LinkOrder& command) {
   if (was_ended(found)) return wrong_state(found);
   if (!may_join(ctx, *own, found) || was_ended(*own)) return wrong_state(*own);
   Exam& exam = edit_or_reopen(ctx, found);
+  const bool was_filed = is_document_filed(exam);
   const bool is_written_order = levels::awaits_written_order(ctx.level()) &&
                                 has(exam.flags, ExamFlag::phoned) &&
                                 !has(own->flags, ExamFlag::phoned);
@@ -136,7 +137,8 @@ Answer join(Context& ctx, const Exam& found, const LinkOrder& command) {
     take_order_key(ctx, exam, order.key);
     written_order_arrived(ctx, exam);
   }
-  if (is_written_order || command.assessment.changes_filing) resend_for_filing(ctx, exam);
+  if (is_written_order || command.assessment.changes_filing)
+    resend_for_filing(ctx, exam, was_filed);
   return announce_link(ctx, exam, order.key.number, assessment);
 }
 
@@ -168,6 +170,7 @@ Answer on_link_order(Context& ctx, const LinkOrder& command) {
                          is_another(own->request.patient_key, found->request.patient_key);
   if (is_others) return refuse(Errc::other_patient, Why::order, {key.number});
   Exam& exam = edit_or_reopen(ctx, *found);
+  const bool was_filed = is_document_filed(exam);
   take_order_key(ctx, exam, key);
   if (!awaits_order) set_flag(exam, ExamFlag::phoned, false);
   const Assessment assessment =
@@ -178,7 +181,7 @@ Answer on_link_order(Context& ctx, const LinkOrder& command) {
     cancel_exam(ctx, ctx.state.edit_exam(own->id), std::string(joined_reason));
     written_order_arrived(ctx, exam);
   }
-  resend_for_filing(ctx, exam);
+  resend_for_filing(ctx, exam, was_filed);
   return announce_link(ctx, exam, key.number, assessment);
 }
 

@@ -227,6 +227,7 @@ void amend_request(Context& ctx, Exam& exam, const Request& r, const Assessment&
   const bool applies_newest = levels::applies_newest_order(ctx.level());
   const bool before_protocol = stage_of(exam) < ExamState::protocolled;
   const Urgency asked = std::max(r.asked, Urgency::p1);
+  const bool was_filed = is_document_filed(exam);
   const bool changes_filing = stated.changes_filing ||
                               (exam.request.accessions.empty() && !r.accessions.empty()) ||
                               (r.patient_key && r.patient_key != exam.request.patient_key);
@@ -266,7 +267,7 @@ void amend_request(Context& ctx, Exam& exam, const Request& r, const Assessment&
   }
   announce_change(ctx, exam, assessment.impact);
   if (applies_newest) update_children(ctx, exam, assessment);
-  if (changes_filing) resend_for_filing(ctx, exam);
+  if (changes_filing) resend_for_filing(ctx, exam, was_filed);
   const bool is_announced = has(exam.flags, ExamFlag::announced);
   if (is_announced) return;
   if (is_raised && assessment.impact != Impact::unassessed) announce_urgency(ctx, exam);

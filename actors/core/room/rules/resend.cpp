@@ -86,14 +86,21 @@ ReportVersion first_to_file(const Exam& exam) {
 
 }  // namespace
 
-void resend_for_filing(Context& ctx, Exam& exam) {
+bool is_document_filed(const Exam& exam) {
+  return exam.state == ExamState::delivered && !has(exam.flags, ExamFlag::goes_preliminary) &&
+         exam.request.patient_key && exam.request.age_class != AgeClass::unknown;
+}
+
+void resend_for_filing(Context& ctx, Exam& exam, bool was_filed) {
   if (!levels::resends_for_filing(ctx.level()) || exam.deliveries.empty()) return;
   await_written_order(ctx, exam);
   if (!lacks_filing_numbers(exam)) close_task(ctx, exam, TaskKind::order_awaited);
   const Establishment* hospital = ctx.directory().establishment(exam.request.establishment);
   const ReportVersion first = first_to_file(exam);
-  if (!hospital || (!first && !is_open(exam))) return;
+  if (!hospital || hospital->recipients.empty() || (!first && !is_open(exam))) return;
   if (has_event(exam, EventKind::resend_asked, previous(ctx.index))) return;
+  // delivery::document_version() counts these notes.
+  if (was_filed) note(ctx, exam, EventKind::order_updated, "le document déjà remis est remplacé");
   note_resend(ctx, exam, "patient ou numéros de la demande mis à jour");
   is_open(exam) ? owe_preliminary(ctx, exam) : resend(ctx, exam, *hospital, first);
 }

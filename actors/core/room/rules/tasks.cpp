@@ -26,7 +26,13 @@ bool may_close(Role role, Role owner) {
 
 void note(Context& ctx, Exam& exam, EventKind kind, std::string text) {
   auto& notes = exam.notes;
-  if (notes.size() == limits::notes_count) notes.erase(notes.begin());
+  if (notes.size() == limits::notes_count) {
+    // Later deliveries depend on the notes of resend_for_filing(), so those go last.
+    notes.erase(std::ranges::min_element(notes, {}, [](const Note& one) {
+      const auto event = static_cast<EventKind>(one.event);
+      return event == EventKind::order_updated;
+    }));
+  }
   notes.push_back({static_cast<std::uint8_t>(kind), ctx.by, ctx.at, std::move(text)});
 }
 

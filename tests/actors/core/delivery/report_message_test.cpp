@@ -366,6 +366,29 @@ TEST(ReportMessage, RtfThatOlderRulesLetThroughIsSentWithANotice) {
                   .starts_with("{\\rtf1 Normal}\n(Ce compte rendu a été signé au format RTF"));
 }
 
+TEST(ReportMessage, NoDocumentVersionIsUsedTwice) {
+  Exam exam = job().record;
+  const auto add = [&](ReportKind kind) {
+    Report next = exam.reports.back();
+    ++next.version.value;
+    next.kind = kind;
+    next.at = next.at + 60_s;
+    exam.reports.push_back(next);
+    return document_version(exam, next);
+  };
+  const auto resend = [&](std::size_t from) {
+    const auto kind = static_cast<std::uint8_t>(EventKind::order_updated);
+    exam.notes.push_back({kind, {}, exam.reports.back().at + 1_s, {}});
+    return document_version(exam, exam.reports[from]);
+  };
+  EXPECT_EQ(resend(0), 2);
+  EXPECT_EQ(add(ReportKind::addendum), 3);
+  EXPECT_EQ(resend(0), 4);
+  EXPECT_EQ(document_version(exam, exam.reports[1]), 5);
+  EXPECT_EQ(add(ReportKind::correction), 6);
+  EXPECT_EQ(resend(2), 7);
+}
+
 TEST(ReportMessage, AProvisionalReportIsPreliminaryEverywhereAndHasItsOwnIds) {
   hl7::Feed publishes = feed();
   publishes.cda = true;
