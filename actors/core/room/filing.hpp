@@ -20,6 +20,8 @@ bool is_document_filed(const Exam& exam);
 /// The patient or a number became known or was corrected: the report, if any, is sent again.
 /// @param was_filed is_document_filed() before that change.
 void resend_for_filing(Context& ctx, Exam& exam, bool was_filed);
+/// A task has closed: carries out a resend that waited for a decision about the patient.
+void resume_resend(Context& ctx, Exam& exam);
 
 // written_orders.cpp
 /// How long after its delivery a phoned exam gets the task order_awaited.

@@ -84,7 +84,32 @@ ReportVersion first_to_file(const Exam& exam) {
   return first;
 }
 
+/// The regulator, or the report's author, has yet to answer a change to another patient.
+bool is_patient_in_doubt(const Exam& exam) {
+  return exam.stops.unreviewed.contains(Concern::patient) ||
+         (exam.stops.unacked.contains(Concern::patient) &&
+          (is_open(exam) || has_task(exam, TaskKind::ack_change)));
+}
+
+bool is_postponement(const Note& note) {
+  return note.event == static_cast<std::uint8_t>(EventKind::delivery_owed);
+}
+
+/// An open exam needs no resend, because its final report follows.
+void postpone_resend(Context& ctx, Exam& exam) {
+  if (is_open(exam) || std::ranges::any_of(exam.notes, is_postponement)) return;
+  note(ctx, exam, EventKind::delivery_owed,
+       "le compte rendu sera renvoyé sous la nouvelle identité une fois la modification vérifiée ; "
+       "le retirer s'il concerne un autre patient");
+}
+
 }  // namespace
+
+void resume_resend(Context& ctx, Exam& exam) {
+  if (!is_patient_in_doubt(exam) && std::erase_if(exam.notes, is_postponement) > 0) {
+    resend_for_filing(ctx, exam, is_document_filed(exam));
+  }
+}
 
 bool is_document_filed(const Exam& exam) {
   return exam.state == ExamState::delivered && !has(exam.flags, ExamFlag::goes_preliminary) &&
@@ -98,6 +123,7 @@ void resend_for_filing(Context& ctx, Exam& exam, bool was_filed) {
   const Establishment* hospital = ctx.directory().establishment(exam.request.establishment);
   const ReportVersion first = first_to_file(exam);
   if (!hospital || hospital->recipients.empty() || (!first && !is_open(exam))) return;
+  if (is_patient_in_doubt(exam)) return postpone_resend(ctx, exam);
   if (has_event(exam, EventKind::resend_asked, previous(ctx.index))) return;
   // delivery::document_version() counts these notes.
   if (was_filed) note(ctx, exam, EventKind::order_updated, "le document déjà remis est remplacé");

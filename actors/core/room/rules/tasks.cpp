@@ -3,6 +3,7 @@
 #include <functional>
 
 #include "actors/core/room/context.hpp"
+#include "actors/core/room/filing.hpp"
 #include "actors/core/room/imaging.hpp"
 #include "actors/core/room/late_reports.hpp"
 #include "actors/core/room/local_rules.hpp"
@@ -30,7 +31,7 @@ void note(Context& ctx, Exam& exam, EventKind kind, std::string text) {
     // Later deliveries depend on the notes of resend_for_filing(), so those go last.
     notes.erase(std::ranges::min_element(notes, {}, [](const Note& one) {
       const auto event = static_cast<EventKind>(one.event);
-      return event == EventKind::order_updated;
+      return event == EventKind::order_updated || event == EventKind::delivery_owed;
     }));
   }
   notes.push_back({static_cast<std::uint8_t>(kind), ctx.by, ctx.at, std::move(text)});
@@ -52,6 +53,7 @@ void close_task(Context& ctx, Exam& exam, TaskKind kind) {
   exam.tasks.erase(at);
   if (kind == TaskKind::review_change) exam.stops.unreviewed = {};
   record(ctx, exam, EventKind::task_closed, std::string(name_of(kind)));
+  if (kind == TaskKind::review_change || kind == TaskKind::ack_change) resume_resend(ctx, exam);
 }
 
 void drop_tasks(Exam& exam) { std::erase_if(exam.tasks, std::not_fn(outlasts_exam)); }

@@ -168,6 +168,23 @@ TEST_F(ReportFiling, ALinkEndsTheSuspicionOfOtherOrders) {
   EXPECT_FALSE(has(other, TaskKind::phoned_before));
 }
 
+TEST_F(ReportFiling, AnotherPatientGetsTheReportOnlyAfterRegulatorAndAuthorHaveAnswered) {
+  const ExamId exam = delivered(night.submit("A1"));
+  for (const bool is_withdrawn : {false, true}) {
+    Amend change{night.request("A1"), "A45"};
+    change.assessment = {Impact::stop, Concerns::of(Concern::patient), true};
+    night.node(lyon, change);
+    amend(true);
+    night.regulator().say(CloseTask{exam, TaskKind::review_change, "vu"});
+    EXPECT_TRUE(pending(exam).empty());
+    if (is_withdrawn)
+      night.read(p_anne).say(ReviseReport{exam, {2}, ReportKind::withdrawal, "non"});
+    night.read(p_anne).say(AckChange{{exam, {}}, {}, {}, {}, night.exam(exam).stops.revision()});
+    EXPECT_EQ(pending(exam), std::vector{is_withdrawn ? 2 : 1});
+    night.acknowledge(exam);
+  }
+}
+
 TEST_F(ReportFiling, RefusedOrdersAreBoundedAndDismissedOnlyIfShown) {
   const auto refuse_order = [&](std::uint64_t n) {
     night.node(lyon, NoteRefusedOrder{timone, n, n, "ris", "NW", "A", "Demande refusée"});
