@@ -36,11 +36,14 @@ Likeness likeness_of(const Context& ctx, const Memo& phoned, const Request& orde
   };
   if (is("order", order_number_hash(order.key.number))) return Likeness::same;
   if (!may_be("modality", order.modality)) return Likeness::none;
-  if (order.patient_key && is("patient", order.patient_key.low)) return Likeness::same;
   const bool is_recent =
       ctx.state.exams().find(phoned.exam) || phoned.at + unidentified_wait > ctx.at;
+  const bool fits_region = may_be("region", order.region);
+  if (order.patient_key && is("patient", order.patient_key.low)) {
+    return is_recent || fits_region ? Likeness::same : Likeness::none;
+  }
   const bool is_similar =
-      is_recent && is("order", 0) && is("patient", 0) && may_be("region", order.region);
+      is_recent && is("order", 0) && is("patient", 0) && fits_region && may_be("side", order.side);
   return is_similar ? Likeness::similar : Likeness::none;
 }
 
@@ -86,7 +89,7 @@ void await_written_order(Context& ctx, const Exam& exam) {
            {.key = phoned_key(exam),
             .text = trait("order", has_order_number(exam) ? order_number_hash(r.key.number) : 0) +
                     trait("patient", r.patient_key.low) + trait("modality", r.modality) +
-                    trait("region", r.region),
+                    trait("region", r.region) + trait("side", r.side),
             .exam = exam.id});
 }
 

@@ -32,6 +32,7 @@ class ReportFiling : public ::testing::Test {
     call.key.authority = "phone";
     call.flags = ExamFlag::phoned;
     call.patient_key = patient;
+    call.side = Side::left;
     return night.regulator().say(Submit{{call}, "call"}).exam;
   }
   ExamId preliminary() {
@@ -183,6 +184,13 @@ TEST_F(ReportFiling, AnotherPatientGetsTheReportOnlyAfterRegulatorAndAuthorHaveA
     EXPECT_EQ(pending(exam), std::vector{is_withdrawn ? 2 : 1});
     night.acknowledge(exam);
   }
+}
+
+TEST_F(ReportFiling, AnOrderForTheOtherSideIsNotSuspected) {
+  delivered(phoned());
+  Request order = night.request("A1");
+  order.side = Side::right;
+  EXPECT_FALSE(has(night.submit(lyon, order, "NW").exam, TaskKind::phoned_before));
 }
 
 TEST_F(ReportFiling, RefusedOrdersAreBoundedAndDismissedOnlyIfShown) {
