@@ -149,6 +149,13 @@ Prepared FeedIntake::choose_feed(const std::vector<LiveFeed*>& candidates,
     Prepared other = understand(*candidates[i], frame);
     if (is_unread || !is_of_another(other)) chosen = std::move(other);
   }
+  // An acknowledgement fits any feed, but those of a trial or an engine would ignore it.
+  if (std::holds_alternative<hl7::AckReading>(chosen.content)) {
+    const auto live = std::ranges::find_if(candidates, [](const LiveFeed* one) {
+      return one->feed && !one->settings.trial && !one->settings.engine;
+    });
+    if (live != candidates.end()) chosen.feed = *live;
+  }
   return chosen;
 }
 

@@ -32,6 +32,7 @@ void fail_delivery(const OrderRun::Ports& room, const LateRejection& rejection,
   const auto on_found = [=](const Found& found) {
     if (!id || found.empty() || found.front().empty()) return otherwise();
     const Exam& exam = found.front().front();
+    if (has(exam.flags, ExamFlag::moved)) return otherwise();
     const hl7::AckReading& ack = rejection.ack;
     const Delivery* sent = delivery::delivery_sent_as(ack.control_id, exam, *rejection.directory);
     if (!sent) return done(Errc::ok);
