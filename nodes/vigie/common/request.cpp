@@ -61,6 +61,7 @@ Result<Request> request_of(const RequestFlags& flags, const Establishment& estab
   r.age_class = flags.age == "child"    ? AgeClass::child
                 : flags.age == "infant" ? AgeClass::infant
                                         : AgeClass::adult;
+  if (flags.age.empty()) r.age_class = AgeClass::unknown;
   const bool is_coded = flags.accepts_code && hl7::is_coded_procedure(flags.procedure);
   r.procedure = is_coded ? flags.procedure : hl7::free_text_procedure(flags.procedure);
   r.accessions = flags.accessions;

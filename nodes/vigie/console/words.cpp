@@ -258,6 +258,7 @@ std::string take_patient(const std::string& line, RequestFlags& flags) {
 Command phoned(Rest& rest) {
   RequestFlags flags;
   flags.phoned = true;
+  flags.age.clear();
   const Establishment* where = rest.establishment();
   flags.modality = rest.word();
   flags.region = name_typed(rest.word());

@@ -112,8 +112,9 @@ void resume_resend(Context& ctx, Exam& exam) {
 }
 
 bool is_document_filed(const Exam& exam) {
-  return exam.state == ExamState::delivered && !has(exam.flags, ExamFlag::goes_preliminary) &&
-         exam.request.patient_key && exam.request.age_class != AgeClass::unknown;
+  return is_final(exam.state) && is_delivered(exam) &&
+         !has(exam.flags, ExamFlag::goes_preliminary) && exam.request.patient_key &&
+         exam.request.age_class != AgeClass::unknown;
 }
 
 void resend_for_filing(Context& ctx, Exam& exam, bool was_filed) {
