@@ -6,6 +6,7 @@
 #include <tuple>
 
 #include "messages/hl7/terms/codes.hpp"
+#include "messages/support/text.hpp"
 #include "messages/types/assert.hpp"
 #include "messages/workflow/actions.hpp"
 #include "nodes/client/client.hpp"
@@ -79,7 +80,6 @@ Command read_fields(Rest& rest, const presentation::ActionDefinition& action,
   static const Command empty_commands[] = {
       UnknownCommand{},
 #define COMMAND(Type, ...) Type{},
-#include "messages/support/text.hpp"
 #include "messages/types/commands.inc"
 #undef COMMAND
   };
