@@ -1,5 +1,6 @@
 #include "messages/types/command.hpp"
 
+#include <algorithm>
 #include <array>
 
 #include "messages/types/limits.hpp"
@@ -24,7 +25,16 @@ constexpr std::array<CommandInfo, std::variant_size_v<Command>> all = {
 #undef COMMAND
 };
 
-/// An older node could not decode its log entry.
+// A node below level 10 could not decode the log entry of such a command, and its state would then
+// differ from a newer node's, even if that one refuses the command.
+
+bool has_memo_step(const Command& command) {
+  const auto* batch = std::get_if<Batch>(&command);
+  return batch && std::ranges::any_of(batch->steps, [](const BatchStep& step) {
+           return std::holds_alternative<Remember>(step.command);
+         });
+}
+
 bool has_paragraph(const Command& command) {
   const auto* ask = std::get_if<AskRead>(&command);
   const auto* tell = std::get_if<TellResult>(&command);
@@ -47,6 +57,10 @@ ExamId exam_of(const FileReport& kept) {
 Result<void> check_level(const Command& command, Level level) {
   if (level < Level{10} && has_paragraph(command)) {
     return error_of(Errc::too_large, Why::paragraph_size, {std::to_string(limits::name_bytes)});
+  }
+  if (level < Level{10} && has_memo_step(command)) {
+    return error_of(Errc::level_too_low, Why::needs_level_10,
+                    {"remember", std::to_string(level.value)});
   }
   const auto* accept = std::get_if<Accept>(&command);
   const auto* revise = std::get_if<ReviseProtocol>(&command);

@@ -471,6 +471,12 @@ TEST(Levels, FromTenOnQuestionsAndPhonedResultsTakeAParagraph) {
   }
 }
 
+TEST(Levels, BelowTenABatchWithAMemoDoesNotReachTheLog) {
+  const Batch batch{{{Resume{}}, {Remember{}}}};
+  EXPECT_FALSE(check_level(batch, Level{9}));
+  EXPECT_TRUE(check_level(batch, Level{10}));
+}
+
 TEST(Levels, FromTenOnAMissedOfferIsKnownUntilTheReaderSetsAMode) {
   for (const Level level : {Level{9}, Level{10}}) {
     Night night(three_centres(), level);
