@@ -124,6 +124,16 @@ Concerns stopping_concerns(const Assessment& assessment, const std::vector<Chang
   return concerns;
 }
 
+/// @return True if a value has changed.
+bool change_and_stop(Context& ctx, Exam& exam, const Request& newer, bool is_side_final,
+                     const Assessment& assessment) {
+  const auto changes = change_values(exam.request, newer, is_side_final);
+  raise_stop(ctx, exam, stopping_concerns(assessment, changes), changes);
+  // With another modality or region, other readers may be eligible.
+  if (!changes.empty() && exam.state == ExamState::ready) ctx.to_give.push_back(exam.id);
+  return !changes.empty();
+}
+
 /// The technologist has the exam until its images are complete; from then on a reader has it.
 bool has_exam(const Context& ctx, const Exam& exam) {
   if (ctx.role != Role::reader) return stage_of(exam) <= ExamState::acquiring;
@@ -155,10 +165,10 @@ Assessment checked_assessment(const Context& ctx, const Exam& exam, const Reques
 
 void apply_late_change(Context& ctx, Exam& exam, const Request& newer, bool is_side_final,
                        const Assessment& assessment) {
-  const auto changes = change_values(exam.request, newer, is_side_final);
-  raise_stop(ctx, exam, stopping_concerns(assessment, changes), changes);
-  // With another modality or region, other readers may be eligible.
-  if (!changes.empty() && exam.state == ExamState::ready) ctx.to_give.push_back(exam.id);
+  const bool is_changed = change_and_stop(ctx, exam, newer, is_side_final, assessment);
+  // An import can change a child exam directly. From level 10 on, only its parent is reviewed.
+  if (is_changed && exam.parent && !levels::assesses_changes(ctx.level()))
+    request_review(ctx, exam);
 }
 
 void announce_change(Context& ctx, Exam& exam, Impact impact) {
@@ -182,7 +192,7 @@ void update_children(Context& ctx, const Exam& parent, const Assessment& assessm
     child.request.studies = newer.studies;
     if (newer.patient_key != child.request.patient_key) child.imaging.priors.clear();
     if (newer.patient_key) ctx.state.set_patient(id, newer.patient_key);
-    apply_late_change(ctx, child, newer, true, assessment);
+    change_and_stop(ctx, child, newer, true, assessment);
     announce_change(ctx, child, assessment.impact);
   }
 }

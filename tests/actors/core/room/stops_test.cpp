@@ -200,6 +200,26 @@ TEST(Stops, LevelNineIgnoresAssessmentsAndRevisions) {
   EXPECT_EQ(digest(true), digest(false));
 }
 
+TEST(Stops, LevelNineReviewsAChildThatASecondImportChanges) {
+  for (const Level level : {Level{9}, Level{10}}) {
+    TwoRooms rooms{Night(with_one_door(), level), {}};
+    Night& local = rooms.open();
+    const ExamId exam = local.ready("A1");
+    const ExamId child =
+        local.regulator().say(AskRead{exam, Purpose::opinion, {}, {}, {}, false, "?"}).exam;
+    rooms.import(rooms.move(exam));
+    rooms.shared.regulator().say(Hold{exam, "wait"});
+    rooms.shared.read(p_anne).next();
+    ASSERT_EQ(rooms.shared.read(p_anne).sign(child, 71).code, Errc::ok);
+    Amend amend = reworded(local, exam, {});
+    amend.request.side = Side::left;
+    ASSERT_EQ(local.node(marseille, amend).code, Errc::ok);
+    rooms.import(export_exam(local.room.state(), exam));
+    EXPECT_TRUE(awaits_review(rooms.shared, exam));
+    EXPECT_EQ(awaits_review(rooms.shared, child), level == Level{9});
+  }
+}
+
 TEST(Stops, AHazardInEitherRoomStopsTheJoinedExamAndQuietChangesDoNot) {
   const Assessment changes[] = {{}, {Impact::quiet}, stop_for(Concern::hazard)};
   for (const Assessment& here : changes) {
