@@ -1,12 +1,16 @@
 #include <algorithm>
+#include <cstdint>
 #include <map>
 #include <optional>
 #include <set>
 #include <tuple>
 
+#include "messages/types/batch.hpp"
 #include "messages/types/exam_number.hpp"
+#include "messages/types/holds.hpp"
 #include "tests/verify/checks.hpp"
 #include "tests/verify/content.hpp"
+#include "tests/verify/linear/history.hpp"
 
 namespace vigie::verify {
 namespace {
@@ -253,6 +257,28 @@ class HospitalSide {
     }
   }
 
+  /// The commands since the exam's first text that can give it another patient or number.
+  /// Unlimited if the log has no such text.
+  std::size_t changes_of_filing(const HospitalReport& r) {
+    const std::vector<ExamId> exams = exams_of(r.exam);
+    if (exams.size() != 1 || texts_[exams.front()].empty()) return SIZE_MAX;
+    const auto is_change = [&](const Command& command) {
+      const auto* amend = std::get_if<Amend>(&command);
+      if (amend) return amend->request.key.number == r.placer;
+      if (!holds_any<Submit, LinkOrder, AcquisitionComplete>(command))
+        return holds_any<ImportExams>(command);
+      const linear::Said said = linear::said_by(command);
+      return said.exam == exams.front() ||
+             std::ranges::count(said.orders, r.placer, &OrderKey::number) > 0;
+    };
+    const auto& log = journals_.proposals();
+    std::size_t count = 0;
+    for (auto at = log.upper_bound(texts_[exams.front()].front()->index); at != log.end(); ++at) {
+      count += std::ranges::any_of(commands_in(at->second.command), is_change);
+    }
+    return count;
+  }
+
   /// D14: each try of a report is the same bytes.
   void retries(const HospitalReport& r) {
     const auto [same, first] = by_id_.emplace(r.message_id, &r);
@@ -260,9 +286,15 @@ class HospitalSide {
       verdict_.add("report_retry",
                    r.file + ": MSH-10 of " + same->second->file + ", but other bytes");
     }
-    auto& same_words = by_version_[{r.exam, r.receiver, r.control + r.status + r.filing, r.text}];
+    auto& same_words = by_version_[{r.exam, r.receiver, r.control + r.status, r.text}];
     same_words.emplace(r.message_id, &r);
-    if (same_words.size() > 1 && same_words.size() > versions_like(r)) {
+    if (same_words.size() == 1) return;
+    std::map<std::string, std::size_t> by_filing;
+    for (const auto& [id, report] : same_words) ++by_filing[report->filing];
+    const std::size_t versions = versions_like(r);
+    const bool has_cause =
+        same_words.size() <= versions || by_filing.size() - 1 <= changes_of_filing(r);
+    if (by_filing[r.filing] > versions || !has_cause) {
       verdict_.add("report_retry", r.file + ": the report of " + same_words.begin()->second->file +
                                        " under another MSH-10");
     }

@@ -165,7 +165,10 @@ struct Commands {
   void finish(ExamId id, Exam& exam, ReportId report);
   PersonId who() const { return m.sessions_.at(p.session).person; }
   Role role() const { return p.session ? m.sessions_.at(p.session).role : Role::node; }
-  /// A signed report is sent again with its first accession number, or if `has_other_filing`.
+  /// From level 10 on: the exam's report, if it has one, is pending again, surely or perhaps.
+  void resend(ExamId id, Exam& exam, bool surely);
+  void reject(Exam& exam, const DeliveryResult& c);
+  /// A signed report may be sent again with its first accession number, or if `has_other_filing`.
   void file_under(ExamId id, Exam& exam, const std::vector<std::string>& accessions,
                   bool has_other_filing);
   void paragraph(std::string_view text);

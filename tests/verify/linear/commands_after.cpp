@@ -273,6 +273,7 @@ void Commands::joined(ExamId id, Exam& exam, const LinkOrder& c) {
   exam.stopped_maybe = true;
   m.patients_[exam.request.patient_key].insert(c.key);
   m.orders_[c.key] = std::move(linked);
+  resend(id, exam, true);
 }
 
 void Commands::operator()(const LinkOrder& c) {
@@ -286,9 +287,9 @@ void Commands::operator()(const LinkOrder& c) {
     }
     return;
   }
-  // From level 10 on, a reported exam is reopened if necessary, and delivered again.
-  Exam* reported = m.level_ >= Level{10} ? m.find(c.exam) : nullptr;
-  if (reported && (reported->may & (signed_off | bit(S::closed))) != 0) m.blur(c.exam, *reported);
+  // From level 10 on, a closed exam is reopened, and is then not followed, as after Reopen.
+  Exam* closed = m.level_ >= Level{10} ? m.find(c.exam) : nullptr;
+  if (closed && (closed->may & bit(S::closed)) != 0) m.blur(c.exam, *closed);
   Exam* exam = named(c.exam);
   if (!exam) {
     const bool may_be_linked = m.find(c.exam) && (!seen || seen->code == E::ok);
@@ -306,7 +307,9 @@ void Commands::operator()(const LinkOrder& c) {
     const Exam* own = order->second.exam ? m.find(order->second.exam) : nullptr;
     constexpr States early = bits(S::requested, S::in_regulation, S::needs_info);
     const States now = own ? own->stages() : everything;
-    must((now & early) != 0, {E::wrong_state}, "wrong_answer", "the order is an exam already");
+    const bool is_awaited = m.level_ >= Level{10} && (exam->may & signed_off) != 0;
+    const States joinable = is_awaited ? before_images | bit(S::acquiring) | waits : early;
+    must((now & joinable) != 0, {E::wrong_state}, "wrong_answer", "the order is an exam already");
     may((now & ~early) != 0, {E::wrong_state});
     const PatientKey his = own ? own->request.patient_key : PatientKey{};
     const bool is_unsure = !own || own->blurred || exam->blurred;  // whose they are by now

@@ -339,13 +339,39 @@ void Commands::operator()(const SettleLate& c) {
   finish(c.exam, *exam, c.report);
 }
 
+void Commands::resend(ExamId id, Exam& exam, bool surely) {
+  if (m.level_ < Level{10} || (exam.may & signed_off) == 0) return;
+  const Establishment* e = m.directory_.establishment(exam.request.establishment);
+  if (exam.parent || !e || e->recipients.empty()) return;
+  surely = surely && (exam.may & ~signed_off) == 0;
+  exam.rejected.clear();
+  exam.resent_maybe = !surely || exam.finals > 1;  // earlier versions may go with the newest
+  if (!surely) return set(id, exam, exam.may | bit(S::validated));
+  std::erase_if(exam.acked, [&](const auto& line) { return line.first.value == exam.finals; });
+  exam.resent = m.index_;
+  set(id, exam, bit(S::validated));
+}
+
+/// No acknowledgement undoes a late rejection: the report must be sent again.
+void Commands::reject(Exam& exam, const DeliveryResult& c) {
+  const Establishment* e = m.directory_.establishment(exam.request.establishment);
+  if (!e || c.recipient >= e->recipients.size() || c.version.value > exam.finals) return;
+  if (c.as_of && exam.resent_maybe) return set(c.exam, exam, exam.may | bit(S::validated));
+  exam.acked.erase({c.version, c.recipient});
+  exam.rejected.emplace(c.version, c.recipient);
+  set(c.exam, exam, (exam.may & ~signed_off) | bit(S::validated));
+}
+
 void Commands::operator()(const DeliveryResult& c) {
   out.predicted = false;
   Exam* exam = named(c.exam);
-  if (exam && c.outcome == DeliveryOutcome::rejected) return m.blur(c.exam, *exam);
-  if (!exam || (exam->may & signed_off) == 0 || c.outcome != DeliveryOutcome::acked) return;
-  if (c.version == preliminary_version) return;
-  if (!exam->acked.emplace(c.version, c.recipient).second) return;  // it was, and is told again
+  if (!exam || (exam->may & signed_off) == 0 || c.version == preliminary_version) return;
+  if (c.as_of && c.as_of < exam->resent) return;
+  if (c.outcome == DeliveryOutcome::rejected && m.level_ >= Level{10}) return reject(*exam, c);
+  if (c.outcome != DeliveryOutcome::acked || exam->rejected.contains({c.version, c.recipient}))
+    return;
+  const bool is_new = exam->acked.emplace(c.version, c.recipient).second;
+  if (!is_new && !exam->resent_maybe) return;
   const Establishment* e = m.directory_.establishment(exam->request.establishment);
   const auto of_version = std::count_if(exam->acked.begin(), exam->acked.end(), [&](const auto& a) {
     return a.first.value == exam->finals;
@@ -355,8 +381,9 @@ void Commands::operator()(const DeliveryResult& c) {
     States maybe = static_cast<States>(exam->may & ~signed_off);
     // What is owed of the reports before it may be on its way yet.
     if (exam->acked.size() < exam->finals * e->recipients.size()) maybe |= bit(S::validated);
+    if (exam->resent_maybe) maybe |= exam->may;
+    if ((maybe & bit(S::delivered)) == 0) exam->delivered = m.at_;
     m.go(c.exam, *exam, static_cast<States>(maybe | bit(S::delivered)));
-    exam->delivered = m.at_;
     m.due_.emplace(m.at_ + m.directory_.rules.close_after, c.exam);
   }
 }

@@ -240,8 +240,7 @@ void Commands::file_under(ExamId id, Exam& exam, const std::vector<std::string>&
                           bool has_other_filing) {
   const bool is_first = exam.request.accessions.empty() && !accessions.empty();
   if (is_first) exam.request.accessions = accessions;
-  if ((is_first || has_other_filing) && m.level_ >= Level{10} && (exam.may & signed_off) != 0)
-    m.blur(id, exam);
+  if (is_first || has_other_filing) resend(id, exam, false);
 }
 
 void Commands::shown(const Exam& exam, std::uint32_t revision) {
@@ -277,16 +276,19 @@ void Commands::operator()(const Amend& c) {
   Exam* exam = named(ExamRef{{}, c.request.key});
   m.patients_[c.request.patient_key].insert(c.request.key);
   if (!exam) return;
-  may((exam->may & (ended | signed_off)) != 0,
+  may((exam->may & (m.level_ >= Level{10} ? ended : over)) != 0,
       {E::wrong_state, E::already_final, E::unknown_key_order});
   may(seen, {E::bad_value});
   if (!c.identity) keep_patient(c.request);
   if (!done()) return;
   const bool is_read = (exam->may & over) != 0;  // then what the hospital wants is kept, no more
   const bool known = exam->urgency_known && seen && seen->code == E::ok && !is_read;
+  const Urgency before = exam->urgency;
   amend(id_, *exam, c.request);
-  file_under(id_, *exam, {}, c.assessment.changes_filing);
-  exam->urgency_known = known && !exam->blurred && c.assessment.impact == Impact::unassessed;
+  if (c.assessment.changes_filing) resend(id_, *exam, seen || !c.seen);
+  // An assessed change may leave an urgency that a regulator lowered.
+  const bool may_stay = c.assessment.impact != Impact::unassessed && exam->urgency != before;
+  exam->urgency_known = known && !exam->blurred && !may_stay;
   const bool is_hazard =
       c.assessment.impact == Impact::stop && c.assessment.concerns.contains(Concern::hazard);
   if (!is_hazard || m.level_ < Level{10} || (c.seen && !seen)) return;

@@ -116,8 +116,15 @@ void Commands::stop_following(ExamId id) {
 /// T29: from then on nothing is said of it but that it is there.
 void Commands::operator()(const Reopen& c) { stop_following(c.exam); }
 
-/// The exam is VALIDATED again, also from the archive; the model does not follow it further.
-void Commands::operator()(const ResendReport& c) { stop_following(c.exam); }
+/// The exam is VALIDATED again. One that comes back from the archive is not followed further.
+void Commands::operator()(const ResendReport& c) {
+  Exam* exam = m.level_ >= Level{10} ? m.find(c.exam) : nullptr;
+  if (!exam || (exam->may & ~signed_off) != 0) return stop_following(c.exam);
+  out.predicted = false;
+  if (seen && seen->code != E::ok) return;
+  resend(c.exam, *exam, false);  // the room chooses versions and recipients
+  if (seen) set(c.exam, *exam, bit(S::validated));
+}
 
 /// Changes no state of the exam. The model does not track which changes are unacknowledged.
 void Commands::operator()(const AckChange& c) {

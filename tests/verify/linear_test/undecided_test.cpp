@@ -195,6 +195,32 @@ TEST(Linear, AnAcknowledgementToldAgainDoesNotPutOffTheExamsEnd) {
   }
 }
 
+TEST(Linear, FollowsAReportThroughALateRejectionAndAResend) {
+  Story night;
+  night.node(SetLevel{Level{10}});
+  const auto result = [&](DeliveryOutcome outcome, std::uint64_t as_of) {
+    return DeliveryResult{Story::exam(1), {1}, 0, outcome, "", {as_of}};
+  };
+  const auto expect_after = [&](Command command, ExamState expected) {
+    night.node(std::move(command));
+    for (const ExamState shown : {ExamState::ready, ExamState::validated, ExamState::delivered}) {
+      Story copy = night;
+      copy.read("board", copy.last(), {{Story::exam(1), shown}});
+      EXPECT_EQ(sweep(copy.h).ok(), shown == expected) << copy.last() << ' ' << name_of(shown);
+    }
+  };
+  Amend renumbered{Story::request("ORD-1"), "XO"};
+  renumbered.assessment = {Impact::quiet, {}, true};
+  expect_after(result(DeliveryOutcome::acked, 24), ExamState::delivered);
+  expect_after(result(DeliveryOutcome::rejected, 24), ExamState::validated);
+  expect_after(result(DeliveryOutcome::acked, 24), ExamState::validated);
+  expect_after(renumbered, ExamState::validated);
+  expect_after(result(DeliveryOutcome::acked, 24), ExamState::validated);
+  expect_after(result(DeliveryOutcome::acked, night.last()), ExamState::delivered);
+  expect_after(result(DeliveryOutcome::rejected, 24), ExamState::delivered);
+  expect_after(renumbered, ExamState::validated);
+}
+
 TEST(Linear, ANewLoginTakesOverASessionThatHadEnded) {
   Story night;
   night.ask(Story::ana, Detach{});

@@ -256,6 +256,19 @@ TEST(Evidence, OfAGeneratedHistoryExcusesNoReportOfTheRun) {
   }
 }
 
+TEST(Evidence, AllowsAReportUnderAnotherPatientOnlyAfterAChangeOfItsOrder) {
+  for (const std::string changed : {"ORD-1", "ORD-2"}) {
+    Night night;
+    Amend amend;
+    amend.request.key.number = changed;
+    replace_everywhere(night, 13, Night::entry(13, 0, 0, amend));
+    std::string& again = night.reports["0003.hl7"] = night.hl7("F", "ID-2", Night::text);
+    EXPECT_TRUE(night.check().has("report_retry"));
+    again.replace(again.find("PID|1"), 5, "PID|1||42");
+    EXPECT_EQ(night.check().has("report_retry"), changed == "ORD-2");
+  }
+}
+
 TEST(Evidence, CountsWhatIsLostAndHeldTwice) {
   Night lost;
   replace_everywhere(lost, 7, Night::entry(7, 0, 0, Tick{}));
