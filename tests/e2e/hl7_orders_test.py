@@ -99,13 +99,17 @@ class Orders(Line):
         self.send(marc, order("XO", "K1", "LT"), at="2115")
         self.send(marc, "AL1|1|DA|^latex", kind="ADT^A60", at="2140")
         self.send(marc, "ORC|SC|K1|||CM", at="2150")
-        reader = self.console("read")
+        reader = self.console("read", "--person", "103")  # has the skill for limbs
         context = reader.hears("offered", PATIENCE, exam=exam)["context"]
         self.assertEqual(texts(context, "side"), ["côté droit"])
         self.assertRegex(texts(context, "outdated")[0], "^Côté : gauche")
         self.assertIn("latex", texts(context, "allergy")[0])
         reader.type("accepter")
         reader.hears("reading", PATIENCE, exam=exam)
+        self.assertIn("unacked_change", self.exam(exam)["flags"])
+        reader.type(f"vu {exam}")
+        demo.wait_until("the acknowledgement", lambda: "unacked_change" not in self.exam(exam)["flags"],
+                        PATIENCE)
         reader.type("signer Pas de fracture du coude droit.")
         report = demo.wait_until("the report", lambda: self.hospital.came.get("K1"), PATIENCE)
         self.assertRegex(hl7_text.field(report, "OBR", 46), "(?i)droit|^RT?\\b")
