@@ -59,8 +59,9 @@ int worst_renal_percent(const std::vector<Hazard>& known) {
 }
 
 bool is_repeated(const Hazard& hazard, const std::vector<Hazard>& known) {
+  const std::string text = normalised(hazard.text);
   return std::ranges::any_of(known, [&](const Hazard& one) {
-    return one.kind == hazard.kind && normalised(one.text) == normalised(hazard.text);
+    return one.kind == hazard.kind && normalised(one.text) == text;
   });
 }
 

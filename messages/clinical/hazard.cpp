@@ -229,12 +229,13 @@ void add_reading(const Hazard& said, Hazard& hazard) {
 /// A note can only make a hazard more alarming. One that is not understood leaves a measured
 /// result as it is, since laboratories comment on their methods.
 void add_note(const std::string& note, Patient patient, Hazard& hazard) {
-  const std::vector<Term> terms = analysed(note);
+  std::vector<Term> terms = analysed(note);
   if (hazard.renal_percent > 0) {
+    // "DFG < 60 : insuffisance rénale" explains the scale, and says nothing of this patient.
+    const bool is_scale = has_sense(terms, Sense::above, Sense::below);
+    if (is_scale) std::erase_if(terms, [](const Term& term) { return term.name.empty(); });
     add_named(terms, hazard);
-    // Bounds are those of a reference range.
-    if (has_sense(terms, Sense::unit) && !has_sense(terms, Sense::above, Sense::below))
-      add_result("creatinine", terms, patient, hazard);
+    if (has_sense(terms, Sense::unit)) add_result("creatinine", terms, patient, hazard);
   } else if (const Hazard said = read_statement(hazard.kind, {}, terms, patient);
              said.grade > Grade::unanswered) {
     add_reading(said, hazard);

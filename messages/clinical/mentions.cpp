@@ -9,6 +9,14 @@
 namespace vigie::clinical {
 namespace {
 
+/// A further result follows: "de 90 à 250", "90 -> 250", "90, ce jour 250".
+bool announces_value(const Term& term, const Term& number) {
+  const bool is_arrow = term.is(Sense::detail) && term.word == "-";
+  const bool is_time = term.is_word("JOUR", "SOIR", "MATIN", "AUJOURD", "CONTROLE");
+  return is_arrow || term.is(Sense::above) || term.is_word("A", "PUIS") ||
+         (is_time && number.word.size() == 3);  // not "ce matin 3 vomissements"
+}
+
 /// Decides, term by term, how far a text is still about the hazard that `head` names.
 class MentionScope {
  public:
@@ -23,12 +31,13 @@ class MentionScope {
     const Term& term = terms[at];
     const Terms ahead = terms.subspan(at + 1, std::min(ahead_max, terms.size() - at - 1));
     const bool is_value_ahead =
-        kind_ == HazardKind::renal && std::ranges::count(ahead, "umol/L", &Term::name) > 0;
+        kind_ == HazardKind::renal && std::ranges::any_of(ahead, [](const Term& one) {
+          return one.name == "umol/L" || one.name == "mL/min";
+        });
     // An unknown word counts in "allergie au Zyrtec" and "pas d'allergie sauf Zyrtec".
     if (term.is(Sense::other)) return expects_allergen_ || (expects_value_ && is_value_ahead);
     if (term.is(Sense::number))
-      return expects_value_ || is_value_ahead || terms[at - 1].word == "A" ||
-             terms[at - 1].is(Sense::above);
+      return expects_value_ || is_value_ahead || announces_value(terms[at - 1], term);
     // "Pas d'allergie, urticaire", "hCG, 25 ans".
     if ((is_denied_ && term.is(Sense::pause, Sense::detail)) ||
         (expects_value_ && term.word == ",")) {

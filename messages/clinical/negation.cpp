@@ -27,14 +27,52 @@ const Term& last_before(Terms terms, std::size_t at) {
   return term_at(terms, at);
 }
 
-/// What the negation at `at` does to a later term.
-Stance negated_by(Terms terms, std::size_t at, const Term& term) {
-  const Term& before = last_before(terms, at);
-  if (before.is(Sense::without)) return Stance::doubted;
+/// "Sans antécédent" is complete unless "de", "ou" or "allergique" continues it.
+bool completes_negation(Terms terms, std::size_t at) {
+  if (!terms[at].begins_with("ANTECEDENT", "ATCD", "SIGNE", "HISTORY") &&
+      !terms[at].is_word("MEDICAMENT", "MEDICAMENTS"))
+    return false;
+  while (term_at(terms, ++at).begins_with("CONNU", "NOTABLE", "PARTICULIER", "RECENT")) {
+  }
+  const Term& next = term_at(terms, at);
+  return !next.is(Sense::either) && !next.is_word("DE", "D", "OF") &&
+         !next.begins_with("ALLERGIQUE");
+}
+
+/// How far the words between a negation and a later term let the negation apply to that term.
+Stance stance_across(Terms terms, std::size_t negation, std::size_t at) {
+  constexpr int item_words_max = 2;
+  const bool is_english = terms[negation].is_word("NO", "NOT", "NOR", "WITHOUT", "DENIES");
+  Stance stance = Stance::denied;
+  int item_words = 0;
+  bool has_object = false;
+  for (std::size_t i = negation + 1; i < at; ++i) {
+    const Term& one = terms[i];
+    if (one.is(Sense::other, Sense::detail) && ++item_words > item_words_max)
+      return Stance::affirmed;
+    // "Pas d'iode pour allergie", but "no contrast allergy".
+    has_object |=
+        completes_negation(terms, i) ||
+        (!is_english && one.is(Sense::subject, Sense::measure) && terms[at].is(Sense::hazard));
+    if (!one.is(Sense::either)) continue;
+    // "Pas d'amélioration de la douleur et de l'insuffisance rénale".
+    if (one.word == "ET" && item_words > 0) stance = Stance::doubted;
+    item_words = 0;
+    has_object = false;
+  }
+  return has_object ? Stance::affirmed : stance;
+}
+
+/// What the negation at `at` does to the term at `later`.
+Stance negated_by(Terms terms, std::size_t at, std::size_t later) {
+  const Term &before = last_before(terms, at), &term = terms[later];
+  // "Pas sans allergie", but not "sans antécédent ni allergie".
+  if (before.is(Sense::without) && terms[at].word == "SANS" && before.word != "SANS")
+    return Stance::doubted;
   // "Fièvre : non pacemaker" answers another question.
   const bool is_answer = terms[at].is(Sense::no) && terms[at].word != "NO" &&
                          before.is(Sense::colon) && !last_before(terms, at - 1).is_about(term.kind);
-  return is_answer ? Stance::affirmed : Stance::denied;
+  return is_answer ? Stance::affirmed : stance_across(terms, at, later);
 }
 
 /// "Pas d'allergie", "ni pacemaker", "no fever or allergy", "suspicion de grossesse".
@@ -46,7 +84,7 @@ Stance stance_from_left(Terms terms, std::size_t at) {
     const Term& one = term_at(terms, i);
     // "Non" qualifies one word: "douleur non calmée ou allergie".
     if (one.word == "NON" && is_listed) break;
-    if (one.is(Sense::no, Sense::without)) return negated_by(terms, i, term);
+    if (one.is(Sense::no, Sense::without)) return negated_by(terms, i, at);
     if (one.word == "/" && term.is(Sense::subject) && term_at(terms, i - 1).is(Sense::subject))
       continue;
     if (one.is(Sense::doubt)) stance = Stance::doubted;
@@ -62,16 +100,33 @@ Stance stance_from_left(Terms terms, std::size_t at) {
   return stance;
 }
 
+/// Whether the negation at `at` has no object of its own, as it has in "enceinte sans antécédent"
+/// and "grossesse non déclarée".
+bool stands_alone(Terms terms, std::size_t at, const Term& term) {
+  const bool is_answer = term_at(terms, at - 1).is(Sense::colon) &&
+                         (term_at(terms, at).is(Sense::no) || term.kind == HazardKind::allergy);
+  const auto adds_nothing = [&](const Term& one) {
+    return one.is(Sense::filler) && (is_answer || one.begins_with("CONNU", "SIGNALE") ||
+                                     one.is_word("DE", "NOTION", "A", "CE", "JOUR"));
+  };
+  while (adds_nothing(term_at(terms, ++at))) {
+  }
+  return term_at(terms, at).is(Sense::pause, Sense::stop, Sense::except, Sense::also);
+}
+
 /// Whether the term at `at` denies the earlier `term`, and not something that follows.
 bool denies_earlier(Terms terms, std::size_t at, const Term& term, bool is_asked) {
   const Term &one = term_at(terms, at), &next = next_after(terms, at);
-  const bool ends = next.is(Sense::pause, Sense::stop, Sense::except, Sense::also);
+  const bool ends = stands_alone(terms, at, term);
   if (one.is(Sense::negative)) return !next.is(Sense::ask);
   if (one.is(Sense::no)) return ends || (is_asked && next.is(Sense::hazard, Sense::measure));
+  // "Insuffisance rénale : sans" may ask for a scan without contrast.
+  if (one.word == "SANS" && term.kind == HazardKind::renal) return false;
   if (one.is(Sense::without))
     return ends || (is_asked && next.is(Sense::hazard) && next.kind == term.kind);
   // "Pacemaker RAS" and "grossesse RAS" say that all is well with it.
-  const bool is_nil = one.is(Sense::nothing, Sense::denial) || (one.word == "0" && ends);
+  const bool is_nil = one.is(Sense::nothing) || (one.is(Sense::denial) && one.kind == term.kind) ||
+                      (one.word == "0" && ends);
   return is_nil &&
          (is_asked || (term.kind == HazardKind::allergy && at > 0 && &terms[at - 1] == &term));
 }

@@ -69,6 +69,8 @@ struct Term {
   Stance stance = Stance::affirmed;
 
   bool is(auto... senses) const { return ((sense == senses) || ...); }
+  bool begins_with(auto... starts) const { return (word.starts_with(starts) || ...); }
+  bool is_word(auto... words) const { return ((word == words) || ...); }
   bool has_kind() const { return sense <= Sense::denial; }
   bool is_about(HazardKind one) const { return has_kind() && kind == one; }
 };

@@ -18,8 +18,9 @@ bool is_letter(char c) { return c >= 'A' && c <= 'Z'; }
 /// One character in ASCII; empty for an accent.
 std::string ascii_of(utf8proc_int32_t character) {
   static constexpr std::pair<std::u32string_view, std::string_view> spellings[] = {
-      {U"µμ", "U"},  {U"βΒß", "B"},  {U"œŒ", "OE"},       {U"≥", ">"},     {U"≤", "<"},
-      {U"±", "+/-"}, {U"–—‑−", "-"}, {U"Øø∅", " AUCUN "}, {U"’‘«»“”", " "}};
+      {U"µμ", "U"},     {U"βΒß", "B"}, {U"œŒ", "OE"},  {U"≥", ">"},
+      {U"≤", "<"},      {U"±", "+/-"}, {U"–—‑−", "-"}, {U"Øø∅", " AUCUN "},
+      {U"’‘«»“”", " "}, {U"☐□", "[]"}, {U"☒☑", "[X]"}, {U"→", " PUIS "}};
   for (const auto& [characters, ascii] : spellings) {
     if (characters.find(static_cast<char32_t>(character)) != characters.npos) {
       return std::string(ascii);

@@ -107,6 +107,9 @@ constexpr Wordings in_fields[] = {
     {renal, severe, "Créatinine (mg/L) : 45"},
     {pregnancy, present, "en cours|en cours, 11 SA|Grossesse : en cours, 11 SA"},
     {isolation, present, "Isolement : Air : suspicion de tuberculose"},
+    {allergy, absent, "Allergie iode : ☐ Oui ☒ Non|Allergie (O/N) : N"},
+    {allergy, present, "Allergie : non ☐ oui ☒|allergie non médicamenteuse"},
+    {renal, absent, "DFG : 88 ml/min/1,73 m^2"},
     {precaution, unclear, "perfusé|risque de chute"},
     {precaution, present, "claustrophobe|Contre-indication à l'IRM : oui"}};
 
@@ -155,6 +158,18 @@ constexpr Wordings in_free_text[] = {
     {precaution, absent,
      "contre-indication à la thrombolyse ?|pas de contre-indication à l'injection"},
     {precaution, present, "Ne pas injecter|IRM contre-indiquée"},
+    {allergy, absent,
+     "sans antécédent ni allergie|sans ATCD allergique|pas d'ATCD connu d'allergie"},
+    {allergy, present,
+     "pas de PDC pour allergie|ne tolère pas l'iode|"
+     "sans injection en raison du diabète et de l'allergie"},
+    {pregnancy, present, "grossesse non déclarée|pas de bHCG patiente enceinte"},
+    {renal, possible, "pas d'amélioration de la douleur et de l'insuffisance rénale"},
+    {renal, present,
+     "sepsis avec IRA|altération de la fonction rénale|créat 90 → 200|"
+     "créat de base 90, ce jour 200"},
+    {renal, severe, "pas de dialyse depuis 5 jours"},
+    {implant, present, "pas de contrôle du pacemaker"},
     {isolation, absent, "isolement social|contact avec un chien"},
     {isolation, present, "Toux, isolement air"}};
 
@@ -233,6 +248,28 @@ TEST(Hazards, ADenialInAnotherSentenceHidesNoHazard) {
       }
     }
   }
+}
+
+TEST(Hazards, ADenialOfSomethingElseHidesNoMention) {
+  for (const char* danger : {"enceinte", "à 28 SA", "porteur d'un pacemaker", "dialysé",
+                             "insuffisant rénal", "allergie à l'iode", "patient allergique"}) {
+    for (const char* denial :
+         {"sans antécédent", "pas d'ATCD notable", "sans signe particulier", "sans injection",
+          "pas de créat", "pas d'iode", "non fumeur", "aucun médicament"}) {
+      for (const char* between : {" ", ", ", " ? "}) {
+        for (const std::string& text :
+             {support::join({danger, denial}, between), support::join({denial, danger}, between)}) {
+          EXPECT_FALSE(hazards_mentioned(text).empty()) << text;
+        }
+      }
+    }
+  }
+}
+
+TEST(Hazards, ALaboratorysScaleIsNoDiagnosis) {
+  EXPECT_EQ(read_hazard(renal, "DFG : 95", {"DFG < 30 mL/min : insuffisance rénale sévère"}).grade,
+            absent);
+  EXPECT_EQ(read_hazard(renal, "71 µmol/L", {"dialyse < 2 h"}).grade, severe);
 }
 
 TEST(Hazards, TheLimitOfCreatinineDependsOnAgeAndSex) {
