@@ -44,24 +44,24 @@ constexpr AnatomyRow anatomy_rows[] = {
      "TETE_ET_COU TETE_ET_/_OU_COU HEAD_AND_/_OR_NECK HEAD_AND_NECK ORL CERVICO_FACIAL*"},
     {body::brain | body::neck,
      "AVC STROKE CERVICOCEPHAL* CERVICO_CEPHAL* CERVICOENCEPHAL* CERVICO_ENCEPHAL*", "EB"},
-    {body::face, "FACIAL* LA_FACE SINUS* ORBIT* MANDIBUL* MAXILL* DENTAIRE NEZ", "LB"},
+    {body::face,
+     "FACIAL* LA_FACE SINUS* ORBIT* MANDIBUL* MAXILL* DENTAIRE NEZ TDM_FACE SCANNER_FACE", "LB"},
+    {body::brain, "CRANE_+_FACE CRANE_ET_FACE", "", body::face},
     {body::ear, "ROCHER* OREILLE* OS_TEMPORAL TEMPORAL_BONE*"},
     {body::neck, "COU NECK TSA SUPRA_AORTIQUE* CAROTID* LARYN* PHARYN* THYROID*", "LC"},
     {body::neck | body::cervical, "CERVIC*"},
-    {body::chest, "TAP THORACOABDO*", "", body::belly},
+    {body::chest, "TAP THORACOABDO*", "", body::abdomen},
     {body::chest,
      "THORA* CHEST POUMON* PULMON* LUNG* COEUR CARDIA* CORONAIRE* COROSCAN* COSTAL* STERNUM RIBS "
-     "EP RP",
+     "EP RP RX_COTES DES_COTES",
      "ZB LJ DF"},
     {body::chest | body::upper_limb, "", "EC"},
     {body::chest | body::belly, "AORT*", "DG"},
     {body::breast, "SEIN SEINS MAMM* BREAST*", "QE"},
-    {body::belly,
-     "ABD* ABD*_PELV* ABD*_ET_PELV* ABD*_ET_DU_PELV* ABD*_AND_PELV* ABD*_ET_DU_PETIT_BASSIN ASP "
-     "URO* URINAIRE* ENTERO* COLON COLOSCAN* TDM_AP SCANNER_AP",
-     "ZC EL"},
+    {body::belly, "ABDOMEN_OU_DU_PETIT_BASSIN URINAIRE*", "ZC EL"},
     {body::abdomen,
-     "FOIE HEPAT* LIVER PANCREA* BILI* CHOLANGIO* REIN REINS RENAL* KIDNEY* SURRENAL*"},
+     "ABD* ASP URO* ENTERO* COLON COLOSCAN* TDM_AP SCANNER_AP FOIE HEPAT* LIVER PANCREA* BILI* "
+     "CHOLANGIO* REIN REINS RENAL* KIDNEY* SURRENAL* ABD*_PELV* ABD*_ET_PELV*"},
     {body::pelvis, "PELV* PETIT_BASSIN PROSTAT* UTER* VESSIE"},
     {body::pelvis | body::hip, "BASSIN", "NA"},
     {body::spine, "RACHI* SPINE SPINAL COLONNE VERTEBRAL VERTEBRALE MEDULLAIRE MOELLE", "LH AE AF"},
@@ -103,9 +103,9 @@ struct ModalityRow {
 constexpr ModalityRow modality_rows[] = {
     {Modality::ct,
      "CT CTA TDM SCANNER* SCANO* TOMODENSIT* ANGIOSCAN* ANGIOTDM UROSCAN* COROSCAN* ARTHROSCAN* "
-     "ENTEROSCAN* BODYSCAN*"},
+     "ENTEROSCAN* BODYSCAN* SCAN"},
     {Modality::mr, "MR MRI MRA IRM REMNO* ANGIOIRM BILIIRM"},
-    {Modality::cr, "RX XR XRAY X_RAY RADIO RADIOS RADIOGRA*"},
+    {Modality::cr, "RX XR XRAY X_RAY RADIO RADIOS RADIOGRA* ASP"},
     {Modality::us, "ECHO* DOPPLER ULTRASO*"},
     {Modality::pt, "TEP PET TEPSCAN PETSCAN"},
     {Modality::nm, "SCINTI*"},
@@ -123,8 +123,8 @@ constexpr ContrastRow contrast_rows[] = {
      "IV_- C_- SPC SIV UNENHANCED NONCONTRAST A_BLANC CONTRASTE_SPONTANE INJECTION_:_NON"},
     {Contrast::stated,
      "IV_+ C_+ APC AIV SANS_ET_AVEC AVEC_ET_SANS SANS_PUIS_AVEC SANS_/_AVEC AVEC_/_SANS SANS_AVEC "
-     "WITH_AND_WITHOUT W_AND_WO W_WO W_/_WO TEMPS_PORTAL TEMPS_ARTERIEL"},
-    {Contrast::without, "SANS SS NON PAS NO WITHOUT WO W_/_O"},
+     "WITH_AND_WITHOUT W_AND_WO W_WO W_/_WO TEMPS_PORTAL TEMPS_ARTERIEL AVEC_IV"},
+    {Contrast::without, "SANS SS NON PAS NO WITHOUT WO W_/_O S_/"},
     {Contrast::with,
      "AVEC AV PUIS APRES ET + , WITH W THEN AND SANS_PREP* SANS_OPACIF* SANS_BALISAGE SANS_DELAI"},
     {Contrast::agent, "INJ INJECT* IV I_._V CONTRAST* PDC PCI IODE GADO* ENHANCED"},
@@ -173,10 +173,12 @@ BodyParts union_of(const std::vector<BodyParts>& parts) {
   return all;
 }
 
-/// An angiogram of the brain usually takes in the arteries of the neck, and the reverse.
+/// An angiogram of the brain usually takes in the arteries of the neck, and the reverse. An
+/// exam of the abdomen usually takes in the pelvis, but not the reverse.
 BodyParts covered_by(const Procedure& procedure) {
   constexpr BodyParts arteries = body::brain | body::neck;
-  const BodyParts named = union_of(procedure.parts);
+  BodyParts named = union_of(procedure.parts);
+  if ((named & body::abdomen) != 0) named |= body::pelvis;
   if ((named & arteries) == 0) return named;
   const bool is_vascular = std::ranges::any_of(tokens_of(procedure.wording), [](const Token& one) {
     return one.text.starts_with("ANGIO") || one.text == "VAISSEAUX" || one.text == "CTA" ||
@@ -212,6 +214,7 @@ void complete_from_ccam(Procedure& procedure) {
   }
 }
 
+/// "Sans et avec injection" and "angioscanner" inject; "+/- injection" is unknown.
 Injection injection_among(std::span<const Token> tokens) {
   bool is_negated = false, is_denied = false, is_stated = false, is_implied = false;
   for (const ContrastRow* row : rows_in<contrast_rows>(tokens)) {
@@ -262,7 +265,8 @@ bool have_different_parts(const Procedure& one, const Procedure& other) {
   const auto exceeds = [](const Procedure& a, const Procedure& b) {
     const BodyParts covered = covered_by(b);
     // Catalogues also word the whole body as a list of its parts.
-    if (union_of(a.parts) == body::all) return covered != body::all && b.parts.size() < 3;
+    constexpr BodyParts least = body::brain | body::chest | body::abdomen;
+    if (union_of(a.parts) == body::all) return (covered & least) != least;
     return std::ranges::any_of(a.parts, [&](BodyParts part) { return (part & covered) == 0; });
   };
   return !one.parts.empty() && !other.parts.empty() && (exceeds(one, other) || exceeds(other, one));
@@ -273,10 +277,8 @@ bool is_outside(const Procedure& procedure, Region region) {
          (union_of(procedure.parts) & parts_of(region)) == 0;
 }
 
-Injection injection_in(std::string_view wording) { return injection_among(tokens_of(wording)); }
-
 Injection injection_of(const Protocol& protocol) {
-  return protocol.injection == Injection::unknown ? injection_in(protocol.name)
+  return protocol.injection == Injection::unknown ? injection_among(tokens_of(protocol.name))
                                                   : protocol.injection;
 }
 

@@ -36,8 +36,6 @@ bool have_different_parts(const Procedure& one, const Procedure& other);
 /// Both are known, and no part of the procedure is in `region`.
 bool is_outside(const Procedure& procedure, Region region);
 
-/// "Sans et avec injection" and "angioscanner" inject; "+/- injection" is unknown.
-Injection injection_in(std::string_view wording);
 /// By the directory or, where that does not say, by the protocol's name.
 Injection injection_of(const Protocol& protocol);
 

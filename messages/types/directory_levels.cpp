@@ -39,7 +39,10 @@ bool needs_level_10(const Directory& directory) {
 void inherit_injections(const Directory& live, Directory& wanted) {
   for (Protocol& protocol : wanted.protocols) {
     const Protocol* known = live.protocol(protocol.code);
-    protocol.injection = known ? known->injection : Injection::unknown;
+    // A renamed protocol may inject now, and a stale "no" would hide its warnings.
+    const bool is_kept =
+        known && (known->injection == Injection::yes || known->name == protocol.name);
+    protocol.injection = is_kept ? known->injection : Injection::unknown;
   }
 }
 

@@ -96,6 +96,13 @@ TEST(Differences, NamesOfOneActAreQuietAndAnyTwoActsStop) {
       "Radio de la cheville|RX CHEVILLE",
       "RX avant-bras",
       "RX bras",
+      "IRM abdominale|IRM abdomen + pelvis",
+      "IRM pelvienne",
+      "Scanner du bassin|SCAN BASSIN",
+      "Body scanner|TDM crâne + TAP",
+      "TDM rachis cervical, dorsal et lombaire",
+      "TDM du pied avec IV - urgent",
+      "TDM PIED S/INJ",
       "RX hanche|Radio du col du fémur"};
   for (const std::string_view& one : acts) {
     for (const std::string_view& other : acts) {
@@ -118,6 +125,7 @@ TEST(Differences, PartsThatTheActOrTheProtocolImpliesAreQuiet) {
   protocol.name = "TDM crâne et angio-TDM TSA";
   EXPECT_EQ(impact(with_act("TDM crâne"), with_neck, &protocol), quiet);
   EXPECT_EQ(impact(with_act("TDM crâne"), with_neck), stop);
+  EXPECT_EQ(impact(with_act("TDM crâne"), with_act("TDM crâne + face")), stop);
   EXPECT_EQ(impact(with_act("TDM crâne"), with_act("TDM crâne et thorax"), &protocol), stop);
 }
 
@@ -143,6 +151,18 @@ TEST(Differences, WhatIsStatedForTheFirstTimeIsComparedWithTheProtocol) {
   for (const char* act : {"TDM tête injectée", "IRM tête", "TDM thorax"}) {
     EXPECT_EQ(impact({}, with_act(act), &plain), stop) << act;
   }
+}
+
+TEST(Differences, AProtocolThatAnOlderClientRenamesMayInject) {
+  Directory live;
+  live.protocols.emplace_back().modality = Modality::ct;
+  live.protocols[0].injection = Injection::no;
+  Directory wanted = live;
+  inherit_injections(live, wanted);
+  EXPECT_FALSE(may_inject(wanted.protocols[0]));
+  wanted.protocols[0].name = "TDM crâne injectée";
+  inherit_injections(live, wanted);
+  EXPECT_TRUE(may_inject(wanted.protocols[0]));
 }
 
 TEST(Differences, AQuestionInformsOnlyWithOtherWords) {
