@@ -5,10 +5,12 @@
 #include <cstddef>
 #include <utility>
 
+#include "messages/hl7/orders/coverage.hpp"
 #include "messages/hl7/orders/identity.hpp"
 #include "messages/hl7/orders/imaging_facts.hpp"
 #include "messages/hl7/orders/laterality.hpp"
 #include "messages/hl7/payload/context_merge.hpp"
+#include "messages/hl7/payload/message_time.hpp"
 #include "messages/hl7/terms/field_values.hpp"
 #include "messages/hl7/terms/free_text.hpp"
 #include "messages/hl7/terms/side_words.hpp"
@@ -41,6 +43,42 @@ std::string take_field_number(std::string& text) {
   if (!is_field_number(place)) return {};
   text.erase(open, close + 1 - open);
   return place;
+}
+
+/// "gauche selon OBR-46, droit selon le libellé OBR-4.2" without its field numbers.
+std::string side_warning_in_words(std::string text) {
+  constexpr std::pair<std::string_view, std::string_view> sources[] = {
+      {" selon OBR", " selon la demande"},
+      {" selon OBX", " selon le questionnaire"},
+      {" le libellé OB", " le libellé"},
+      {" » (OB", " »"}};
+  for (const auto& [start, words] : sources) {
+    for (std::size_t at = 0; (at = text.find(start, at)) != text.npos; at += words.size()) {
+      text.replace(at, text.find_first_of(", ", at + start.size()) - at, words);
+    }
+  }
+  return text;
+}
+
+/// A segment's rank, or a flag whose question only the sender knows.
+bool is_private_marker(std::string_view place, std::string_view value) {
+  return is_one_of(value, "Y N O") ||
+         (place.ends_with("-1") && is_one_of(value, "1 2 3 4 5 6 7 8 9"));
+}
+
+/// A field of a Z segment has no known name. Capitals with digits are the sender's own code.
+std::string private_field_in_words(std::string_view place, const std::string& text) {
+  const std::size_t start = text.find(after_label) + after_label.size();
+  const std::string value = text.substr(start);
+  if (is_private_marker(place, value)) return {};
+  if (value.starts_with("20") && !valid_timestamp(value).empty()) {
+    if (const std::string time = time_in_french(value); !time.empty())
+      return text.substr(0, start) + time;
+  }
+  const bool is_code =
+      value.find_first_not_of("ABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_") == value.npos &&
+      value.find_first_of("0123456789") != value.npos && value[0] >= 'A';
+  return is_code ? "Code interne de l'établissement : " + value : text;
 }
 
 /// The hospital's own words: without the label of a field, and the mark of an earlier message.
@@ -229,11 +267,13 @@ clinical::Facts facts_of(const Request& request) {
 }
 
 std::string readable_text(const ContextItem& item) {
+  if (item.text.find(side_warning) != std::string::npos) return side_warning_in_words(item.text);
   std::string text = item.text;
   const std::string place = take_field_number(text);
   if (place.empty() || !is_one_of(item.code, "other changed outdated")) return text;
   const bool is_address = is_one_of(place, "PV1-11 PV1-43") && text.find("^^") != text.npos;
   if (is_address || is_one_of(place.substr(0, 3), "ZFD ZFV")) return {};
+  if (item.code == "other" && place.starts_with('Z')) text = private_field_in_words(place, text);
   // A lone caret between digits is text: "TA 18^10".
   const auto is_digit = [](char c) { return c >= '0' && c <= '9'; };
   std::string out;

@@ -135,6 +135,21 @@ TEST(ClinicalFacts, OtherInformationIsInWordsAndHasNoAddress) {
   EXPECT_EQ(readable_text({"other", "Séjour (PV1-43) : ^^^^^^^^2 rue Haute"}), "");
 }
 
+TEST(ClinicalFacts, APrivateSegmentShowsNoBareFlagOrTimestamp) {
+  EXPECT_EQ(
+      shown(knee_order({"ZRX|1|N|202603142105|UF42|AGITE"}), "other"),
+      (Texts{"", "", "Information de l'établissement : le 14/03/2026 à 21:05",
+             "Code interne de l'établissement : UF42", "Information de l'établissement : AGITE"}));
+}
+
+TEST(ClinicalFacts, ADisputedSideNamesNoField) {
+  const Texts order = with(knee_order(), "OBR", 4, "G1^TDM du genou droit^L");
+  EXPECT_EQ(facts_in(with(order, "OBR", 46, "LT")).hazards.at(0).text,
+            "Côté à vérifier : gauche selon la demande, droit selon le libellé");
+  EXPECT_EQ(shown(with(order, "OBR", 4, "G1^GENOU FACE G^L"), "precaution"),
+            Texts{"Côté à vérifier : libellé ambigu « GENOU FACE G »"});
+}
+
 TEST(ClinicalFacts, ASideThatOnlyTheQuestionCorrectsStops) {
   const auto asking = [](const char* text) {
     return facts_in(with(knee_order(), "OBR", 13, text));
