@@ -10,6 +10,7 @@
 #include <span>
 
 #include "messages/hl7/reports/report_sections.hpp"
+#include "messages/hl7/reports/report_words.hpp"
 #include "messages/hl7/terms/codes.hpp"
 #include "messages/hl7/terms/side_words.hpp"
 #include "messages/support/text.hpp"
@@ -19,34 +20,6 @@ namespace statements {
 namespace {
 
 using Words = std::vector<std::string>;
-
-// In these lists a final * stands for any ending.
-constexpr std::string_view lesions =
-    "FRACTUR* FISSUR* LUXATION* SUBLUX* TASSEMENT* ARRACHEMENT* AVULSION* DISJONCTION* EMBARRURE* "
-    "RUPTURE* ROMPU* LACERATION* CONTUSION* HEMORR* HAEM* HEMATOM* HEMOP* HEMOT* HEMOM* HEMARTH* "
-    "LIPOHEM* SAIGNEMENT* EXTRAVASATION* HSA HSD HED AVC ISCHEMI* INFARC* THROMB* EMBOL* DEFECT* "
-    "OCCLU* STENOS* DISSECTION* FLAP ANEVR* ANEURY* ENGAGEMENT* HYDROCEPHAL* HYDRONEPHR* OEDEM* "
-    "PNEUM* CONDENSATION* CONSOLIDATION* FOYER* OPACITE* DEPOLI EPANCHEMENT* EFFUSION* COLLECTION* "
-    "ABCES* ABSCESS* EMPYEME* PERFOR* VOLVULUS INVAGINATION* TORSION* ETRANGL* NECROS* APPENDICIT* "
-    "DIVERTICULIT* SIGMOIDITE CHOLECYSTIT* PANCREATIT* PYELONEPHRIT* PERITONIT* COLITE ILEITE "
-    "SPONDYLODISCIT* EPIDURITE COMPRESSION* MASSE* MASS TUM* METASTA* LESION* NODULE* SUSPECT* "
-    "CALCUL CALCULS DILAT* DISTEN* EPAISSI* INFILTR* HYPODENS* HYPERDENS* HYPERSIGNA* RESTRICTION";
-constexpr std::string_view not_acute =
-    "ANCIEN* SEQUELL* CONSOLIDE* CONNU* STABLE* INCHANGE* BANAL* BENIN* BENIGN* KYST* "
-    "PHYSIOLOGIQUE* DEGENERATI* CALCIFI* ATHEROM* LEUCO* MUQUEU* PNEUMATIS* ARTEFACT* DISPARITION "
-    "RESORPTION ANTECEDENT* LATERALES MUSCULAIRES CALICIEL* VESICULAIRE* OLD HEALED";
-constexpr std::string_view normality =
-    "NORMA* RAS LIBRE* PERMEABLE* INTACT* INTEGR* CONSERVE* RESPECT* HOMOGENE* SYMETRIQUE* AERE* "
-    "PLACE FIN FINE FINS FINES SATISFAISANT* NEGATI* UNREMARKABLE CLEAR PATENT";
-constexpr std::string_view negations = "PAS SANS AUCUN* ABSENCE NI NO WITHOUT";
-constexpr std::string_view negative_answers = "NON ABSENT* AUCUN* NEANT EXCLU* NONE";
-constexpr std::string_view conjunctions = "MAIS HORMIS SAUF DEHORS EXCEPT* AVEC BUT";
-constexpr std::string_view list_openings = "DE D DU DES OU NOTAMMENT EN A Y";
-constexpr std::string_view sightings = "VU VUE VUS VUES VISIBLE* VISUALISE* RETROUVE* DECEL*";
-/// A side after one of these words is that of a displacement, a symptom or the heart.
-constexpr std::string_view other_sides =
-    "VERS DEVI* REFOUL* EXPLIQU* DOULEUR* DEFICIT* HEMIP* COEUR CARDIAQUE* PROTHESE*";
-constexpr std::string_view advice = "RESULTAT* AVIS CONTROL* TELEPHON* PREVENU* CONFRONTER SI DR";
 
 /// Bounds the comparison of each statement with each other.
 constexpr std::size_t statements_max = 400;
@@ -60,19 +33,40 @@ bool is_in(const std::string& word) {
   });
 }
 
+template <const std::string_view& List>
+bool has_any(const Words& words) {
+  return std::ranges::any_of(words, is_in<List>);
+}
+
+bool is_finding(const std::string& word) { return is_in<lesions>(word) || is_in<signs>(word); }
+
 Words words_in(std::string_view text) { return support::split(capitals(text), " "); }
 
-enum class Meaning : std::uint8_t { normal, unrecognised, old_lesion, lesion };
+enum class Meaning : std::uint8_t { normal, unrecognised, excused, sign, lesion };
 
 struct Statement {
   std::string text;
   std::string label;  ///< what stands before the colon of its line
   Meaning meaning = Meaning::normal;
   Side side = Side::none;
+  Words affirmed;
   std::set<std::string> stems = {}, lesion_stems = {};
 };
 
+/// "Absence de rehaussement", but not "pas de défaut de rehaussement".
+bool denies_blood_flow(const Words& words) {
+  const auto flow = std::ranges::find_if(words, is_in<blood_flow>);
+  return flow != words.end() && flow - words.begin() >= 2 && is_in<negations>(*(flow - 2)) &&
+         (*(flow - 1) == "DE" || *(flow - 1) == "D") && !has_any<abnormal>(words);
+}
+
+bool is_excused(Meaning meaning, const Words& words) {
+  if (meaning < Meaning::sign || has_any<acute>(words)) return false;
+  return has_any<not_acute>(words) || (meaning == Meaning::sign && has_any<harmless>(words));
+}
+
 Meaning meaning_of(const Words& words, const Words& affirmed) {
+  if (denies_blood_flow(words)) return Meaning::sign;
   if (affirmed.empty() || is_in<negative_answers>(words.back())) return Meaning::normal;
   const auto has_pair = [&](auto matches) {
     return std::ranges::adjacent_find(words, matches) != words.end();
@@ -81,24 +75,23 @@ Meaning meaning_of(const Words& words, const Words& affirmed) {
     return (word == "NON" || word == "PAS" || word == "PLUS") && is_in<sightings>(next);
   };
   if (has_pair(is_unseen)) return Meaning::normal;
-  if (std::ranges::any_of(affirmed, is_in<lesions>)) {
-    return std::ranges::any_of(affirmed, is_in<not_acute>) ? Meaning::old_lesion : Meaning::lesion;
-  }
+  if (has_any<lesions>(affirmed)) return Meaning::lesion;
+  if (has_any<signs>(affirmed)) return Meaning::sign;
   const auto denies_lesion = [](const std::string& word, const std::string& next) {
-    if (word == "NON") return is_in<lesions>(next);
-    if (word == "PAS") return next == "DE" || next == "D" || is_in<lesions>(next);
+    if (word == "NON") return is_finding(next);
+    if (word == "PAS") return next == "DE" || next == "D" || is_finding(next);
     return word.starts_with("AUCUN") ||
            (word == "SANS" && (next.starts_with("ANOMALIE") || next.starts_with("PARTICULARITE") ||
                                next.starts_with("LESION")));
   };
-  const bool is_normal = std::ranges::any_of(affirmed, is_in<normality>) || has_pair(denies_lesion);
+  const bool is_normal = has_any<normality>(affirmed) || has_pair(denies_lesion);
   return is_normal ? Meaning::normal : Meaning::unrecognised;
 }
 
 Side side_of_lesion(const std::string& text) {
   Words tokens = support::split(text, " ");
   const auto turns_away = [](const std::string& token) {
-    return std::ranges::any_of(words_in(token), is_in<other_sides>);
+    return has_any<other_sides>(words_in(token));
   };
   tokens.erase(std::ranges::find_if(tokens, turns_away), tokens.end());
   return sides_in_report(support::join(tokens, " "));
@@ -108,14 +101,15 @@ Statement statement_of(const std::string& text, const std::string& label, bool i
   const Words words = words_in(text);
   Words affirmed;
   for (std::size_t i = 0; !is_negated && i < words.size() && !is_in<negations>(words[i]); ++i) {
-    if (i == 0 || words[i - 1] != "NON") affirmed.push_back(words[i]);
+    affirmed.push_back(i > 0 && words[i - 1] == "NON" ? "NON-" + words[i] : words[i]);
   }
-  Statement out{text, label, meaning_of(words, affirmed), side_of_lesion(text)};
+  Statement out{text, label, meaning_of(words, affirmed), side_of_lesion(text), affirmed};
+  if (is_excused(out.meaning, affirmed)) out.meaning = Meaning::excused;
   if (out.side == Side::none) out.side = sides_in_report(label);
   for (const std::string& word : words) {
     if (word.size() < 4 || word.starts_with("DROIT") || word.starts_with("GAUCH")) continue;
     out.stems.insert(word.substr(0, 6));
-    if (is_in<lesions>(word)) out.lesion_stems.insert(word.substr(0, 6));
+    if (is_finding(word)) out.lesion_stems.insert(word.substr(0, 6));
   }
   return out;
 }
@@ -123,8 +117,13 @@ Statement statement_of(const std::string& text, const std::string& label, bool i
 /// Each clause keeps its final punctuation. A decimal comma has no space after it.
 Words clauses_of(std::string_view line) {
   Words clauses(1);
+  std::string previous;
   for (const std::string& token : support::split(line, " \t")) {
-    if (is_in<conjunctions>(capitals(token))) clauses.emplace_back();
+    const std::string word = capitals(token);
+    const bool adds_finding = previous == "ET" && (is_finding(word) || word == "DISPARITION");
+    const bool names_cause = previous == "RAPPORT" || previous.starts_with("COMPATIBLE");
+    if (adds_finding || (is_in<conjunctions>(word) && !names_cause)) clauses.emplace_back();
+    previous = word;
     clauses.back() += (clauses.back().empty() ? "" : " ") + token;
     if (token.find_last_of(",.;:!?") == token.size() - 1) clauses.emplace_back();
   }
@@ -135,8 +134,7 @@ Words clauses_of(std::string_view line) {
 /// After "pas de fracture,": "de luxation" and "luxation ni tassement" go on, "luxation" does not.
 bool continues_list(std::span<const std::string> rest) {
   const std::string first = words_in(rest.front()).front();
-  if (is_in<conjunctions>(first) || capitals(rest.front()).find("REVANCHE") != std::string::npos)
-    return false;
+  if (is_in<conjunctions>(first)) return false;
   if (is_in<list_openings>(first)) return true;
   for (const std::string& clause : rest.first(std::min<std::size_t>(rest.size(), 8))) {
     for (const std::string& word : words_in(clause)) {
@@ -148,6 +146,20 @@ bool continues_list(std::span<const std::string> rest) {
   return false;
 }
 
+/// Two clauses of one sentence: "anévrisme, connu", "atrophie droite avec dilatation".
+void relate(Statement& first, Statement& second) {
+  const Words& words = second.affirmed;
+  if (words.empty()) return;
+  const std::string& opening = words[words.size() > 1 && words[0] == "D" ? 1 : 0];
+  const bool qualifies = second.meaning == Meaning::unrecognised && is_in<qualifiers>(opening);
+  if (second.side == Side::none && (qualifies || opening == "AVEC")) second.side = first.side;
+  if (qualifies && !has_any<acute>(first.affirmed) && is_excused(first.meaning, words)) {
+    first.meaning = Meaning::excused;
+  }
+  const bool is_consequence = opening == "AVEC" && second.meaning == Meaning::sign;
+  if (is_consequence && has_any<chronic_causes>(first.affirmed)) second.meaning = Meaning::excused;
+}
+
 void add_line(std::string_view line, std::vector<Statement>& out) {
   const std::size_t colon = line.find_first_of(":.");
   const bool has_label = colon != line.npos && line[colon] == ':';
@@ -157,21 +169,25 @@ void add_line(std::string_view line, std::vector<Statement>& out) {
   const Words answer = words_in(line);
   if (answer.size() != 1 || !is_in<negative_answers>(answer[0])) {
     const Statement named = statement_of(label, {}, false);
-    if (named.meaning == Meaning::lesion) out.push_back(named);
+    if (named.meaning >= Meaning::sign) out.push_back(named);
   }
   const Words clauses = clauses_of(line);
   bool is_negated = false;
   for (std::size_t i = 0; i < clauses.size() && out.size() < statements_max; ++i) {
     is_negated = is_negated && continues_list(std::span(clauses).subspan(i));
     out.push_back(statement_of(clauses[i], label.substr(0, 80), is_negated));
-    is_negated = clauses[i].ends_with(',') &&
-                 (is_negated || std::ranges::any_of(words_in(clauses[i]), is_in<negations>));
+    if (i > 0 && !clauses[i - 1].ends_with('.')) relate(out[out.size() - 2], out.back());
+    is_negated =
+        clauses[i].ends_with(',') && (is_negated || has_any<negations>(words_in(clauses[i])));
   }
 }
 
 std::vector<Statement> statements_of(std::string_view section) {
   std::vector<Statement> out;
+  bool is_denied_list = false;
   for (const std::string& line : support::split(section, "\n")) {
+    if (is_denied_list && line.starts_with('-') && line.find(':') == std::string::npos) continue;
+    is_denied_list = capitals(line) == "ABSENCE DE" || capitals(line) == "PAS DE";
     if (out.size() < statements_max) add_line(line, out);
   }
   return out;
@@ -230,7 +246,7 @@ bool has_other_side_in(const Statement& concluded, const std::vector<Statement>&
       others.push_back(&finding);
     } else if (finding.side != Side::none) {
       agreeing = std::max(agreeing, shared(finding.stems, concluded.stems));
-    } else if (finding.meaning == Meaning::lesion) {
+    } else if (finding.meaning >= Meaning::sign) {
       has_sideless_lesion = true;
     }
   }
@@ -241,6 +257,35 @@ bool has_other_side_in(const Statement& concluded, const std::vector<Statement>&
   });
 }
 
+bool states_finding(const Statement& concluded) {
+  const Words words = words_in(concluded.text);
+  return concluded.meaning >= Meaning::sign || has_any<developments>(words) ||
+         (concluded.meaning == Meaning::unrecognised && !has_any<advice>(words));
+}
+
+/// "Pas de fracture. Coxarthrose." is not normal, but denies any fracture.
+bool is_denied(const Statement& finding, const std::vector<Statement>& conclusion) {
+  const auto denies = [&](const Statement& one) {
+    const auto is_covered = [&](const std::string& stem) {
+      return finding.stems.contains(stem) || stem == "ABSENC" || stem == "VISIBL";
+    };
+    return one.affirmed.empty() && one.side == Side::none && !one.lesion_stems.empty() &&
+           std::ranges::all_of(one.stems, is_covered);
+  };
+  const auto repeats = [&](const Statement& one) {
+    return one.meaning != Meaning::normal && shared(one.stems, finding.stems) > 0;
+  };
+  return finding.meaning == Meaning::lesion && std::ranges::any_of(conclusion, denies) &&
+         std::ranges::none_of(conclusion, repeats);
+}
+
+bool contradicts_normal(const Statement& finding, const Statement& conclusion) {
+  if (finding.meaning != Meaning::sign) return finding.meaning == Meaning::lesion;
+  return !has_any<incidental>(finding.affirmed) || finding.lesion_stems.size() > 1 ||
+         has_any<broad_denials>(words_in(conclusion.text)) ||
+         shared(conclusion.stems, finding.stems) > 0;
+}
+
 }  // namespace
 }  // namespace statements
 
@@ -249,13 +294,9 @@ std::string finding_under_normal_conclusion(std::string_view report,
   using namespace statements;
   const Parts parts = parts_of(report);
   const std::vector<Statement> concluded = statements_of(parts.conclusion);
-  const auto states_finding = [](const Statement& one) {
-    return one.meaning == Meaning::lesion ||
-           (one.meaning == Meaning::unrecognised &&
-            std::ranges::none_of(words_in(one.text), is_in<advice>));
-  };
-  if (concluded.empty() || concluded.front().meaning != Meaning::normal) return {};
-  if (std::ranges::any_of(concluded, states_finding)) return {};
+  const bool is_normal = !concluded.empty() && concluded.front().meaning == Meaning::normal &&
+                         std::ranges::none_of(concluded, states_finding);
+  const Statement whole = statement_of(parts.conclusion.substr(0, 1000), {}, true);
   std::string standard;
   const std::string conclusion = capitals(parts.conclusion);
   for (const std::string& start : starts) {
@@ -264,7 +305,9 @@ std::string finding_under_normal_conclusion(std::string_view report,
   }
   const std::vector<Statement> before = statements_of(standard);
   for (const Statement& finding : statements_of(parts.findings)) {
-    if (finding.meaning < (before.empty() ? Meaning::lesion : Meaning::unrecognised)) continue;
+    if (finding.meaning == Meaning::normal) continue;
+    if (!is_normal && !is_denied(finding, concluded)) continue;
+    if (before.empty() && !contradicts_normal(finding, whole)) continue;
     const auto has_it = [&](const Statement& old) { return restates(finding, old); };
     if (std::ranges::none_of(before, has_it)) {
       return std::string(support::trim(finding.text, " -,.;"));

@@ -12,7 +12,7 @@
 
 namespace vigie::hl7 {
 
-/// A finding, as written, under a conclusion that states none; empty if there is no such finding.
+/// A finding, as written, under a conclusion that states none or denies it; else empty.
 /// @param starts Texts from which the report may have been begun: templates, or the version that it
 /// corrects. Under the unchanged conclusion of one of them any new finding counts, whatever its
 /// words. Otherwise only a known acute lesion does.

@@ -51,7 +51,8 @@ TEST(ReportReview, UnderATemplatesConclusionAnyNewFindingCounts) {
   EXPECT_EQ(asked("- Grêle : signe du tourbillon.", "Volvulus."), "-");
   for (const char* changed :
        {"- Grêle : signe du tourbillon.", "- Grêle : plat. Appendice de 14 mm.",
-        "- Grêle : artère non perméable.", "- Grêle : ne se rehausse pas."}) {
+        "- Grêle : artère non perméable.", "- Grêle : ne se rehausse pas.",
+        "- Grêle : absence de rehaussement."}) {
     EXPECT_EQ(asked(changed, normal), "normal_conclusion") << changed;
   }
 }
