@@ -191,6 +191,42 @@ class ReaderScreen(board_test.Web):
         page.wait("the banner to go", lambda: not page.has("[data-region^=sound-]"))
         page.wait("the title to be calm", lambda: "proposé" not in page.driver.title)
 
+    def set_offer_timeout(self, timeout):
+        with open(self.nodes.path("changed.toml"), "w", encoding="utf-8") as file:
+            file.write(self.nodes.vigie("directory", "show"))
+        self.nodes.edit("changed.toml", (r"(?m)^offer_timeout = .*", f'offer_timeout = "{timeout}"'))
+        self.nodes.vigie("directory", "apply", file.name)
+
+    def test_a_missed_offer_alerts_until_the_reader_responds_even_after_a_reload(self):
+        page = self.page
+        self.set_offer_timeout("300 ms")
+        try:
+            self.api(READER).do("set_reader", mode="free")
+            exam = self.order("ENDORMI")
+            page.reads("VOUS AVEZ MANQUÉ")
+        finally:
+            self.set_offer_timeout("120 s")
+        page.driver.refresh()
+        page.wait("the tab's title", lambda: "MANQUÉ" in page.driver.title)
+        page.snapshot("missed-offer")
+        page.press("Pause")
+        page.reads("En pause")
+        page.wait("the title to be calm", lambda: "MANQUÉ" not in page.driver.title)
+        self.accept(exam)
+        self.assertFalse(page.has("[data-notice]"))
+
+    def test_the_regulator_sees_images_declined_as_incomplete_until_they_are_complete(self):
+        self.enter(REGULATOR)
+        reader, exam = self.api(COLLEAGUE), self.order("INCOMPLET")
+        reader.do("set_reader", mode="free")
+        self.page.wait("the offer", lambda: self.detail(exam)["state"] == "OFFERED")
+        reader.do("decline_offer", exam=exam, reason="images")
+        reader.do("set_reader", mode="away")
+        self.page.reads_in("notice-strip", exam, "images incomplètes")
+        self.api(TECHNOLOGIST).do("acquisition_complete", exam=exam, images=20)
+        self.order("SUIVANT")  # the screen reloads its lists at once
+        self.page.wait("the notice to go", lambda: not self.page.has("[data-notice]"))
+
     def test_a_dialogs_text_stays_with_its_exam(self):
         page = self.page
         first = self.accept(self.order("PREMIER"))

@@ -37,10 +37,11 @@ export function useNotices(notices: Notice[]) {
   useEffect(() => () => publish(source, []), []);
 }
 
-/** Reports for a minute something that has just happened and that asks for no action. */
+/** Reports an event for a minute. A warning, whose text must stay true, lasts until it is read. */
 export function announce(notice: Notice) {
   withdraw(notice.key);
   publish(notice.key, [notice]);
+  if (notice.tone === 'warn') return;
   timers.set(
     notice.key,
     window.setTimeout(() => withdraw(notice.key), 60_000),

@@ -1,6 +1,7 @@
 // Derives the reader's current assignment, and the sounds of events.
 
 import {eventLabel, hasText, tr} from '../common/labels';
+import type {Notice} from '../common/notice_list';
 import type {Card, Epoch, Event} from '../common/types';
 
 export interface Assignment {
@@ -46,14 +47,20 @@ export function assignmentAfter(before: Assignment | null, event: Event): Assign
 }
 
 /**
- * A brief announcement; empty for most events. What needs an action comes from the state instead: the
- * workplace shows that of the open exam, and the list "to review" that of the others.
+ * Null for most events: the workplace shows the state of the open exam, and the list "to review" that of
+ * the others. An event that puts a signed report in doubt, and is in neither, is a warning.
  */
-export function announcementOf(before: Assignment | null, event: Event) {
+export function announcementOf(before: Assignment | null, event: Event): Notice | null {
   const {exam = '', kind} = event;
-  if (hasText('notice_' + kind)) return `${exam} : ${tr('notice_' + kind)}`;
-  const isOfferLost = before?.exam === exam && !before.isAccepted && endedByOthers.has(kind);
-  return isOfferLost && kind !== 'OfferExpired' ? tr('taken_away', exam, eventLabel(event)) : '';
+  const key = 'announcement ' + exam;
+  const isHeld = before?.exam === exam;
+  const isShown = kind === 'ReadTwice' ? event.state !== 'CLOSED' : isHeld && kind.startsWith('Study');
+  if (hasText('notice_' + kind) && !isShown) {
+    const tone = isHeld || ['CriticalAcked', 'ReportRevised'].includes(kind) ? 'info' : 'warn';
+    return {key: `${key} ${kind}`, text: `${exam} : ${tr('notice_' + kind)}`, tone};
+  }
+  const isOfferLost = isHeld && !before.isAccepted && endedByOthers.has(kind) && kind !== 'OfferExpired';
+  return isOfferLost ? {key, text: tr('taken_away', exam, eventLabel(event)), tone: 'info'} : null;
 }
 
 /**

@@ -94,6 +94,18 @@ addTexts({
   notice_ChildRead: ['un avis a été rendu', 'an opinion has been given'],
   notice_ReportRevised: ['le compte rendu a une nouvelle version', 'the report has a new version'],
   notice_ReportLate: ['un autre lecteur a signé un texte', 'another reader has signed a text'],
+  notice_ReadTwice: [
+    'LU DEUX FOIS à cause d’une coupure, comparez avec le compte rendu de l’autre lecteur',
+    'READ TWICE because of an outage; compare with the other reader’s report',
+  ],
+  notice_StudyGone: [
+    'des images ont été retirées du PACS après votre lecture, vérifiez votre compte rendu',
+    'images were removed from the PACS after your reading; check your report',
+  ],
+  notice_StudyUnlinked: [
+    'des images ont été détachées de cet examen après votre lecture, vérifiez votre compte rendu',
+    'images were unlinked from this exam after your reading; check your report',
+  ],
   reader_undelivered: [
     'Le compte rendu préliminaire n’est pas arrivé : téléphonez le résultat.',
     'The preliminary report has not arrived: phone the result.',

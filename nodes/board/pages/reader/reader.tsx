@@ -115,10 +115,9 @@ export function Reader({me, link}: ScreenProps) {
 
   const {assignment, mode, aside, markSigned} = useRoom(link, (event, before) => {
     const {exam = ''} = event;
-    const key = 'announcement ' + exam;
-    const text = announcementOf(before, event);
-    if (text) announce({key, text, tone: 'info', onOpen: () => exam !== openExam.current && show(exam)});
-    else if (/^Read(Offered|Accepted)/.test(event.kind)) withdraw(key);
+    const notice = announcementOf(before, event);
+    if (notice) announce({...notice, onOpen: () => exam !== openExam.current && show(exam)});
+    else if (/^Read(Offered|Accepted)/.test(event.kind)) withdraw('announcement ' + exam);
     const sound = soundOf(event, openExam.current);
     if (sound) raise(tr(event.kind === 'UrgencySet' ? 'event_UrgencySet' : 'reader_news_alarm'), sound);
     if (endedByReader.has(event.kind) && event.kind !== 'ReadDeclined') close(event.exam);

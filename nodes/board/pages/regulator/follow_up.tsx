@@ -1,15 +1,16 @@
 // The tables below the claimed request: what waits for the regulator, then what they only follow.
 
-import type {ReactNode} from 'react';
+import {useState, type ReactNode} from 'react';
 
 import type {ActionName, ExamState} from '../common/api_types';
 import {placeName, tr} from '../common/labels';
 import {command, type Link} from '../common/link';
-import {useExam, usePolling, useTicks} from '../common/queries';
+import {useExam, useMessages, usePolling, useTicks} from '../common/queries';
 import {durationText} from '../common/time';
 import type {Card, Row} from '../common/types';
 import {Button, Trouble, useAction} from '../design/controls';
 import {Badge, Panel} from '../design/layout';
+import {useNotices} from '../design/notices';
 import {TaskReason} from '../exam/brief';
 import {countOf, CutNote, useExamList, useExamsIn} from '../exam/lists';
 import {UnreadBadge} from '../messages/thread';
@@ -31,6 +32,7 @@ import {inState, isAnnounced, type Item, type Requests} from './requests';
 import type {Todo} from './task_list';
 import {CloseTask, useHospitalPhones, type TodoProps} from './tasks';
 
+const stalledMax = 200;
 const answerMs = 600000;
 /** The regulator gets no event for what technologists do. */
 const reloadMs = 30000;
@@ -173,6 +175,27 @@ function CtInstead({link, exam, onCall}: {link: Link; exam: string; onCall: (for
   return <Button label={tr('reg_instead')} isSmall onClick={() => onCall(insteadOfUltrasound(details))} />;
 }
 
+/** An exam whose images have stopped, or were declined as incomplete, is in no list and has no task. */
+function useStalledNotices({link, openRecord}: Screen, rows: Row[]) {
+  const [stalled, setStalled] = useState<string[]>([]);
+  const acquiring = rows.filter((row) => row.state === 'ACQUIRING').map((row) => row.exam);
+  useMessages(link, (message) => {
+    if (message.op !== 'events') return;
+    const exams = message.events.filter((one) => one.kind === 'ImagesStalled').map((one) => one.exam ?? '');
+    if (exams.length > 0) setStalled((before) => [...before, ...exams].slice(-stalledMax));
+  });
+  useNotices(
+    acquiring
+      .filter((exam) => stalled.includes(exam))
+      .map((exam) => ({
+        key: 'state_ACQUIRING ' + exam,
+        text: tr('reg_notice', exam, tr('reg_stalled')),
+        tone: 'warn',
+        onOpen: () => openRecord(exam),
+      })),
+  );
+}
+
 interface FollowUpProps {
   screen: Screen;
   requests: Requests;
@@ -190,6 +213,7 @@ export function FollowUp({screen, requests, todos, unread, onTasksChanged, onCal
   const {rows, reload} = open;
   usePolling(reload, reloadMs);
   usePolling(onTasksChanged, reloadMs);
+  useStalledNotices(screen, rows);
 
   const entry = (exam: Row | Card, status: ReactNode, actions?: ReactNode) => ({
     key: exam.exam,

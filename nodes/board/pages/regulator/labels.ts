@@ -94,6 +94,8 @@ addTexts({
   reg_messages: ['Messages non lus', 'Unread messages'],
   reg_read: ['Lire et répondre', 'Read and reply'],
   reg_protocolled: ['Protocolés, pas commencés', 'Protocol assigned, not started'],
+  reg_stalled: ['images incomplètes, appelez le manipulateur', 'images incomplete; call the technologist'],
+  reg_change_seen: ['Modification vérifiée', 'Change reviewed'],
   reg_tasks: ['Tâches', 'Tasks'],
   reg_late: ['EN RETARD', 'OVERDUE'],
   reg_done: ['Fait', 'Done'],

@@ -9,6 +9,7 @@ import {command, type Link} from '../common/link';
 import {useDirectory, useMessages} from '../common/queries';
 import {Button, Trouble, useAction} from '../design/controls';
 import {ExamBrief, TaskReason} from '../exam/brief';
+import {isFinished} from '../exam/lists';
 import {Side} from '../exam/facts';
 import {PhoneLink, UrgencyCode} from '../worklist/columns';
 import {joined} from '../worklist/text';
@@ -95,6 +96,7 @@ function UrgencyAnswers(props: TodoProps) {
 
 function ChangeAnswers(props: TodoProps) {
   const {screen, todo, onDone} = props;
+  if (isFinished(todo.row)) return <CloseTask label={tr('reg_change_seen')} {...props} />;
   return (
     <>
       <ExamActions screen={screen} exam={todo.row} names={['revise_protocol']} onDone={onDone} />

@@ -24,9 +24,17 @@ test('news of another exam makes no sound while an exam is open', () => {
 });
 
 test('what the workplace shows is not announced again', () => {
-  for (const kind of ['ImagesAdded', 'ProcedureChanged', 'RequestAmended', 'ReadTakenOver']) {
-    assert.equal(announcementOf(held, event(kind, 'A')), '');
+  for (const kind of ['ImagesAdded', 'StudyGone', 'ProcedureChanged', 'RequestAmended', 'ReadTakenOver']) {
+    assert.equal(announcementOf(held, event(kind, 'A')), null);
   }
   const offer = assignmentAfter(null, event('ReadOffered', 'A'));
-  assert.notEqual(announcementOf(offer, event('OfferWithdrawn', 'A')), '');
+  assert.notEqual(announcementOf(offer, event('OfferWithdrawn', 'A')), null);
+});
+
+test('what puts a signed report in doubt is a warning, unless a list has the exam', () => {
+  for (const kind of ['StudyGone', 'StudyUnlinked', 'ReportLate', 'ChildRead']) {
+    assert.equal(announcementOf(held, event(kind, 'B'))?.tone, 'warn');
+  }
+  assert.equal(announcementOf(held, event('ReadTwice', 'B')), null);
+  assert.equal(announcementOf(held, {...event('ReadTwice', 'B'), state: 'CLOSED'})?.tone, 'warn');
 });
