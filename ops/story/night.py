@@ -11,6 +11,7 @@ import sys
 import time
 from collections.abc import Callable
 from dataclasses import replace
+from datetime import datetime, timedelta
 from functools import partial
 from pathlib import Path
 
@@ -20,7 +21,8 @@ sys.path[:0] = [HERE, os.path.dirname(HERE)]
 
 import generator  # noqa: E402
 import past_weeks  # noqa: E402
-from boards import StartPage  # noqa: E402
+import replay  # noqa: E402
+from boards import GUESTS, StartPage  # noqa: E402
 from colleagues import Colleagues, Row  # noqa: E402
 from demonstration import SUSPENDED, TIMEOUT, Demonstration  # noqa: E402
 from federation import Trouble, wait_until  # noqa: E402
@@ -37,6 +39,8 @@ GUEST_SECONDS, READING_SECONDS, KEPT_SECONDS = 15, 240, 300
 VITAL_SECONDS = 5  # until the regulator takes a guest's P0
 #: The hospital asks to cancel what the last of them reads, and the duty head decides.
 READERS = (102, 107, 108, 106)
+#: Kept logged in, or the duty head would be asked to take them off the roster.
+STANDING_BY = (GUESTS["reader"], replay.READER)
 #: Ordered with contrast for an allergic patient, and reported without.
 UNINJECTED = replace(ABDOMEN, technique=PLAIN_CT, cases=ABDOMEN.cases[:1])
 QUESTION = "À quelle heure les symptômes ont-ils commencé ?"
@@ -44,10 +48,22 @@ ENDED = "no longer open"
 STOCKED = "every role has something to do"
 
 
-def restore_timeouts(federation: Demonstration) -> None:
-    """Offers and claims expire as in a real guard from now on."""
+def roster(federation: Demonstration) -> str:
+    """A week of nights, for the staffing page. During a shift only the readers on it get offers, so the
+    first nights have all who take part. The last ones are thinly staffed."""
+    people = {one["id"]: one for one in federation.toml("directory.toml")["person"]}
+    team = [people[one] for one in (*STANDING_BY, *READERS)]
+    first = (datetime.now(past_weeks.ZONE) - timedelta(hours=8)).date()
+    return "".join(f'\n[[shift]]\nperson = "{reader["name"]}"\nsite = "{reader["site"]}"\n'
+                   f"from = {first + timedelta(day)}T18:00:00\n"
+                   f"until = {first + timedelta(day + 1)}T08:00:00\n"
+                   for day, count in enumerate((6, 6, 6, 4, 3, 1, 3)) for reader in team[:count])
+
+
+def prepare_directory(federation: Demonstration) -> None:
+    """Publishes the roster. Offers and claims expire as in a real guard from now on."""
     path = federation.path("night.toml")
-    Path(path).write_text(federation.vigie("directory", "show"), "utf-8")
+    Path(path).write_text(federation.vigie("directory", "show") + roster(federation), "utf-8")
     federation.edit(path, *((rf'(?m)^{rule} = "[^"]*"', f'{rule} = "{usual}"')
                             for rule, (_, usual) in SUSPENDED.items()))
     federation.vigie("directory", "apply", path)
@@ -62,7 +78,7 @@ def duty_head(federation: Demonstration) -> int:
 
 def begin(federation: Demonstration, page: StartPage) -> None:
     """Starts the boards and the night, and offers the roles once there is work for all."""
-    restore_timeouts(federation)
+    prepare_directory(federation)
     head = duty_head(federation)
     links = page.start_roles(head)
     log = federation.log_file("night")
@@ -111,6 +127,8 @@ class Night:
                               for row in self.having("READY", "OFFERED"))
         for reader in () if waits_for_guest else READERS:  # they would take the exam with images
             attempt(partial(self.read, reader))
+        for reader in STANDING_BY:
+            self.colleagues.ask(reader, "me")
         has_decision = waits_for_guest or any("cancel_asked" in row["flags"] for row in self.rows)
         if has_decision and len(self.having("READY")) >= READINGS_IN_STOCK and not self.is_stocked:
             self.is_stocked = True
@@ -202,6 +220,8 @@ def main() -> None:
     federation = Demonstration(folder, bin_dir)
     federation.load()
     night = Night(federation)
+    for reader in STANDING_BY:
+        attempt(partial(night.colleagues.do, reader, "set_reader", mode="away"))
     while federation.is_alive("board-start"):
         attempt(night.play_round)
         time.sleep(2 if night.is_stocked else 0.2)
