@@ -123,7 +123,7 @@ vigie_script_test(ops/lint ops/lint_test.py e2e 180)
 set(programs vigied vigie vigie-data vigie-board vigie-pdf vigie-pacs vigie-verify vigie-journal-dump vigie-forge
              vigie-history vigie-hl7 vigie-bench)
 add_custom_target(programs DEPENDS ${programs})
-set(longest attack board_people board_reader board_screens board_walk chaos)
+set(longest alarms attack board_people board_reader board_screens board_walk chaos)
 file(GLOB scripts CONFIGURE_DEPENDS RELATIVE "${CMAKE_SOURCE_DIR}/tests" "${CMAKE_SOURCE_DIR}/tests/e2e/*_test.py")
 foreach(script IN LISTS scripts)
   string(REGEX REPLACE "^e2e/(.*)_test.py$" "\\1" name "${script}")

@@ -65,7 +65,8 @@ class Ear:
 
     def __init__(self, address: str, cookie: str, origin: str):
         import websocket  # python3-websocket
-        self.socket = websocket.create_connection(address, cookie=cookie, origin=origin, timeout=20)
+        self.socket = websocket.create_connection(address, cookie=cookie, origin=origin, timeout=20,
+                                                  skip_utf8_validation=True)  # recv() decodes strictly
         self.heard: list[dict[str, Any]] = []
         self.is_over = threading.Event()
         threading.Thread(target=self.hear, daemon=True).start()

@@ -3,10 +3,10 @@ import itertools
 import random
 from collections import defaultdict
 from collections.abc import Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import date, datetime, time, timedelta
 
-from .catalogue import KINDS, Case, Kind
+from .catalogue import HEAD, KINDS, SPINE, Case, Kind
 from .hazards import LONG_KNOWN, Hazard
 from .styles import STYLES, Style
 
@@ -72,6 +72,7 @@ class Story:
     phone: str
     visit: str
     order: str
+    goes_home: bool  # after this exam
 
     @property
     def accession(self) -> str:
@@ -134,7 +135,11 @@ class Stories:
         """In the order of their times."""
         times = sorted(datetime.combine(day, time(hour)) + timedelta(seconds=self.random.randrange(3600))
                        for hour in self.random.choices(range(24), HOURS, k=count))
-        return [self.story(self.random.choice(hospitals), at) for at in times]
+        stories: list[Story] = []
+        for at in times:
+            second = self._second_exam(stories[-1]) if stories else None
+            stories.append(second or self.story(self.random.choice(hospitals), at))
+        return stories
 
     def story(self, hospital: Hospital, at: datetime, kind: Kind | None = None,
               patient: Patient | None = None) -> Story:
@@ -147,7 +152,8 @@ class Stories:
         number = next(self._numbers)
         side = draw.choice(("left", "right")) if kind.has_side else ""
         return Story(hospital, at, patient, kind, case, side, case.urgency, draw.randrange(52, 84),
-                     draw.choice(DOCTORS), f"04000004{draw.randrange(100):02}", "7" + number, "4" + number)
+                     draw.choice(DOCTORS), f"04000004{draw.randrange(100):02}", "7" + number, "4" + number,
+                     not case.is_critical and draw.random() < 0.55)
 
     def patient(self, at: datetime, sex: str = "", ages: range = range(19, 94)) -> Patient:
         draw = self.random
@@ -161,6 +167,12 @@ class Stories:
                        draw.choice(GIVEN[sex, age >= 60]), birth, sex, draw.randrange(52, 98),
                        f"{draw.randint(1, 90)} allée des Sorbiers",
                        (draw.choice(LONG_KNOWN),) if draw.random() < 0.06 else ())
+
+    def _second_exam(self, first: Story) -> Story | None:
+        if first.kind != HEAD or first.goes_home or self.random.random() >= 0.3:
+            return None
+        return replace(self.story(first.hospital, first.at, SPINE, first.patient), visit=first.visit,
+                       creatinine=first.creatinine, requester=first.requester, goes_home=False)
 
     def _returning(self, hospital: Hospital, at: datetime) -> Patient | None:
         if self.random.random() >= RETURNING_SHARE:

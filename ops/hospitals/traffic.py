@@ -98,7 +98,7 @@ def course(story: Story) -> dict[str, list[Message]]:
     for share, stage, version, event, place in (
             (0.15, "protocolled", moved, draw.choice(("A08", "A31", "Z99")), EMERGENCY),
             (0.15, "started", story, "A02", IMAGING), (0.25, "reading", story, "A06", WARD),
-            (0.5, "signed", story, "A03", EMERGENCY)):
+            (float(story.goes_home), "signed", story, "A03", EMERGENCY)):
         if draw.random() < share:
             stages[stage].append(patient_message(version, event, STAGES[stage], place))
     if draw.random() < 0.15 and not style.is_national:
