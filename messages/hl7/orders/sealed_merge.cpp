@@ -51,7 +51,8 @@ bool keeps_patient(const Sealed& newer, const Sealed& base) {
   if (!has_name(known)) return false;
   if (!has_name(said) || (base.by_record && !newer.by_record)) return true;
   if (is_unnamed(said) && !is_unnamed(known)) return true;
-  if (is_typed(base) && !is_typed(newer) && !newer.by_record && !said.ipp.empty()) return false;
+  const bool is_identified = !said.ipp.empty() || !said.ins.empty();
+  if (is_typed(base) && !is_typed(newer) && !newer.by_record && is_identified) return false;
   const bool is_short = leaves_out(&Identity::birth_date) || leaves_out(&Identity::sex) ||
                         leaves_out(&Identity::status);
   if (newer.by_record) {
