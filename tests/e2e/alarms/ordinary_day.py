@@ -18,8 +18,10 @@ TASKS_OF_A_LATE_ORDER = {"undelivered", "call_hospital", "order_awaited", "phone
 
 
 class OrdinaryExam:
-    def __init__(self, guard: Guard, story: Story):
-        self.guard, self.story = guard, story
+    """@param unlinked The signed phoned exams without an order, and whether the caller gave a number."""
+
+    def __init__(self, guard: Guard, story: Story, unlinked: dict[Story, bool]):
+        self.guard, self.story, self.unlinked = guard, story, unlinked
         self.messages = traffic.disturbed(story)
         self.exam = ""
         self.all_exams: set[str] = set()
@@ -79,10 +81,12 @@ class OrdinaryExam:
         self.regulate()
         yield
         if is_order_late:
-            self.needed_tasks = TASKS_OF_A_LATE_ORDER
+            self.needed_tasks |= TASKS_OF_A_LATE_ORDER
             self.complete_images()
             self.read()
+            self.unlinked[story] = has_number
             yield
+            del self.unlinked[story]
         self.link(self.send("ordered"))
         if is_order_late:
             self.send("done")
@@ -92,6 +96,8 @@ class OrdinaryExam:
     def send(self, stage: str) -> str:
         """@return The exam of the order, if it is among the messages."""
         exam = ""
+        if stage == "ordered" and self.may_be_of_a_phoned_exam():
+            self.needed_tasks.add("phoned_before")
         for message in self.messages[stage]:
             self.guard.records.orders.update(dict.fromkeys(message.orders, self.story))
             refusal, exams = self.guard.send(message)
@@ -102,6 +108,12 @@ class OrdinaryExam:
                 self.fault_if(stage != "ordered" and set(exams) - self.all_exams, "second exam")
                 self.all_exams.update(exams)
         return exam
+
+    def may_be_of_a_phoned_exam(self) -> bool:
+        story = self.story
+        return any(phoned.hospital == story.hospital and phoned.kind.modality == story.kind.modality
+                   and (phoned.patient == story.patient or not has_number)
+                   for phoned, has_number in self.unlinked.items())
 
     def link(self, written: str) -> None:
         self.guard.synchronise()
@@ -153,7 +165,8 @@ class OrdinaryExam:
 
 def play(guard: Guard, stories: list[Story], seed: int) -> list[Fault]:
     draw = random.Random(seed)
-    exams = [OrdinaryExam(guard, story) for story in stories]
+    unlinked: dict[Story, bool] = {}
+    exams = [OrdinaryExam(guard, story, unlinked) for story in stories]
     waiting = deque(exams)
     running: dict[OrdinaryExam, Iterator[None]] = {}
     while waiting or running:

@@ -41,7 +41,7 @@ class Records:
         if not story:
             return "Demande inconnue"
         numbers = {one.split("^")[0] for one in field(message, "PID", 3).split("~")}
-        if not numbers & {story.patient.number, story.patient.ins}:
+        if (story.patient.ins if story.hospital.style.is_national else story.patient.number) not in numbers:
             return "Patient inconnu"
         if field(message, "OBR", 25) in ("F", "C"):
             self.filed[story.order] = message
