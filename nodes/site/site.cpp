@@ -235,6 +235,7 @@ Result<void> Site::Parts::start_room() {
   host.patient_secret = {random_number(), random_number()};
   host.expand_calendars = zones::expand_calendars;
   host.complete_order = hospital::complete_order;
+  host.missing_facts = hospital::missing_facts;
   host.snapshot_log_entries = settings.limits.snapshot_every;
   // Who wants fewer snapshots than by default lets the log weigh more by as much.
   host.snapshot_log_bytes *= std::max<std::uint64_t>(

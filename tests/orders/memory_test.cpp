@@ -236,6 +236,23 @@ TEST(Memory, AnOrderWithOnlyAnInsIsAlsoFoundByItsStay) {
   }
 }
 
+TEST(Memory, AnExamGetsTheHazardsThatOnlyAnotherRoomKnowsOnce) {
+  for (const std::string& patient : {lea, lea_under(national_number)}) {
+    Hospital h, other;
+    h.at("1000").order(patient + orc("NW", "A") + creatinine_of("71"));
+    h.order(pid("1001", "Charlotte") + orc("NW", "TWIN"));
+    other.order(patient + orc("NW", "B") + iodine_shock + creatinine_of("412"));
+    const auto missing = [&](const Hospital& in, const Hospital& from) {
+      return hospital::missing_facts(in.night.room.state(), from.night.room.state(),
+                                     room::test::timone, {other.exams()[0].request.sealed});
+    };
+    ASSERT_EQ(missing(h, other).size(), 1u);
+    h.night.node(room::test::lyon, missing(h, other)[0]);
+    EXPECT_EQ(hazards_on(h, "A"), "allergy renal");
+    EXPECT_TRUE(missing(h, other).empty() && missing(other, h).empty());
+  }
+}
+
 TEST(Memory, OrdinaryAdmissionsWriteNothing) {
   Hospital h;
   h.send("ADT^A04", noe + iodine_shock);

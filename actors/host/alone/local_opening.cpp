@@ -253,6 +253,7 @@ LocalOpening::LocalOpening(Host& shared, LocalJournal journal, const LocalRecord
             std::move(journal.room), shared.settings().run ^ record.room, now, ports_, metrics_,
             *journal.audit),
       return_(shared, host_),
+      hazards_(shared, host_),
       record_(record),
       is_resumed_(!journal.record.empty()) {}
 

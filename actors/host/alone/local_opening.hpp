@@ -11,6 +11,7 @@
 #include <vector>
 
 #include "actors/core/room/local_room.hpp"
+#include "actors/host/alone/hazard_sharing.hpp"
 #include "actors/host/alone/local_ports.hpp"
 #include "actors/host/alone/local_record.hpp"
 #include "actors/host/host.hpp"
@@ -82,6 +83,7 @@ class LocalOpening {
   Host& host() { return host_; }
   const Host& host() const { return host_; }
   LocalReturn& handover() { return return_; }
+  HazardSharing& hazards() { return hazards_; }
   const LocalRecord& record() const { return record_; }
   /// The room is founded, and would be after a crash too: clients and hospitals may use it.
   bool is_ready() const { return is_ready_; }
@@ -98,6 +100,7 @@ class LocalOpening {
   telemetry::NodeMetrics metrics_;  ///< not exported: they would be taken for the shared room's
   Host host_;
   LocalReturn return_;
+  HazardSharing hazards_;
   LocalRecord record_;
   std::uint64_t record_no_ = 0, synced_no_ = 0;  ///< writes of the record
   bool is_resumed_;                              ///< until the first pump()

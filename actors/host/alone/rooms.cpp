@@ -60,6 +60,8 @@ void Rooms::work(Now now) {
   follow_readings(now);
   const bool may_return = status().state == LocalState::returning && mode_.is_in_service() &&
                           shared_.local_room().stored_messages == 0;
+  const bool shares_hazards = may_return || (opening_ && status().state == LocalState::open);
+  if (shares_hazards && opening_->hazards().work(now, may_return)) needs_pump_ = true;
   if (may_return && opening_->handover().work(now)) needs_pump_ = true;
   is_idle_ = mode_.is_in_service() && mode_.state() == LocalState::closed;
 }
@@ -84,7 +86,8 @@ LocalMode::Facts Rooms::facts() const {
           .may_open = obstacle().empty(),
           .is_automatic = self && self->works_alone == WorksAlone::automatic,
           .has_room = opening_ != nullptr,
-          .is_empty = status().state == LocalState::returning && opening_->handover().is_done()};
+          .is_empty = status().state == LocalState::returning && opening_->handover().is_done() &&
+                      opening_->hazards().is_done()};
 }
 
 /// A node that could not hand its exams over afterwards must not take any.

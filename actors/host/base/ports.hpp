@@ -53,6 +53,10 @@ struct HostSettings {
   /// hospital::complete_order(). Null: orders are proposed as they are.
   std::function<void(const room::State&, const room::State* shared, UtcTime, Proposal&)>
       complete_order;
+  /// See hospital::missing_facts(). Null: a local room and the shared one share no hazards.
+  std::function<std::vector<Amend>(const room::State&, const room::State& other, EstablishmentId,
+                                   const std::vector<std::string>& patients)>
+      missing_facts;
   Millis site_unreachable = 2_s;
   std::size_t snapshot_log_bytes = 8 * 1024 * 1024;  ///< log that makes a snapshot due, at least
   std::uint64_t snapshot_log_entries = UINT64_MAX;   ///< so many do too, however small they are

@@ -15,8 +15,10 @@
 #include "nodes/hospital/feed_map.hpp"
 #include "nodes/hospital/memory/patient_facts.hpp"
 #include "nodes/hospital/memory/patient_memory.hpp"
+#include "nodes/hospital/memory/patient_records.hpp"
 #include "nodes/hospital/payload_edits.hpp"
 #include "nodes/hospital/plan/assess.hpp"
+#include "nodes/hospital/plan/exam_changes.hpp"
 
 namespace vigie::hospital {
 namespace {
@@ -24,6 +26,14 @@ namespace {
 std::span<Request> requests_of(Command& command) {
   if (auto* submit = std::get_if<Submit>(&command)) return submit->requests;
   return {&std::get<Amend>(command).request, 1};
+}
+
+Surroundings client_surroundings(const room::State& state, UtcTime now) {
+  return {.directory = state.directory(),
+          .federation = state.directory().federation,
+          .level = state.scalars().level,
+          .time = {{}, now},
+          .source = OrderSource::client};
 }
 
 hl7::Order client_order(const Request& request, const Surroundings& around) {
@@ -92,11 +102,7 @@ Batch complete_requests(const room::State& state, const room::State* shared, Utc
   };
   if (std::ranges::none_of(requests_of(command), is_readable)) return {};
   const Directory& directory = state.directory();
-  const Surroundings around{.directory = directory,
-                            .federation = directory.federation,
-                            .level = state.scalars().level,
-                            .time = {{}, now},
-                            .source = OrderSource::client};
+  const Surroundings around = client_surroundings(state, now);
   std::vector<hl7::Order> orders;
   for (const Request& request : requests_of(command))
     orders.push_back(client_order(request, around));
@@ -186,6 +192,37 @@ Batch complete_answer(const room::State& state, const room::State* shared, UtcTi
   return follow_up;
 }
 
+/// A memo that both rooms have gets the payloads of both.
+std::vector<Memo> recall_both(const room::State& state, const room::State& other,
+                              const std::vector<MemoKey>& keys) {
+  std::vector<Memo> memos = room::recall(state, keys, &other);
+  for (Memo& memo : memos) {
+    const Memo* second = other.memos().find(memo.key);
+    if (!second || second->payloads == memo.payloads) continue;
+    memo.payloads.insert(memo.payloads.end(), second->payloads.begin(), second->payloads.end());
+  }
+  return memos;
+}
+
+std::vector<Amend> changes_from_records(const OrderLookups& lookups, const Surroundings& around) {
+  MemoSet memos(lookups.memos());
+  const hl7::Order untimed;
+  ExamChanges changes(around, untimed.message_id);
+  for (const Exam* exam : lookups.exams()) {
+    if (exam->parent || hl7::is_over(exam->state)) continue;
+    const hl7::Sealed payload = hl7::unsealed(exam->request.sealed);
+    const PatientRecords records(memos, exam->request.establishment);
+    hl7::Sealed news;
+    news.context =
+        facts_for(payload, alarming_facts(current_facts(records.history_of(payload)), payload));
+    if (!news.context.empty())
+      changes.add_hazards(untimed, *exam, hl7::seal_or(std::move(news), {}));
+  }
+  std::vector<Amend> all;
+  for (Step& step : changes.take().steps) all.push_back(std::get<Amend>(std::move(step.command)));
+  return all;
+}
+
 }  // namespace
 
 void complete_order(const room::State& state, const room::State* shared, UtcTime now,
@@ -197,6 +234,25 @@ void complete_order(const room::State& state, const room::State* shared, UtcTime
     proposal.follow_up = answer ? complete_answer(state, shared, now, *answer)
                                 : complete_requests(state, shared, now, proposal.command);
   }
+}
+
+std::vector<Amend> missing_facts(const room::State& state, const room::State& other,
+                                 EstablishmentId hospital,
+                                 const std::vector<std::string>& patients) {
+  const Establishment* place = state.directory().establishment(hospital);
+  if (!place) return {};
+  std::vector<hl7::Order> orders;
+  for (const std::string& patient : patients) {
+    Request& request = orders.emplace_back().request;
+    request.establishment = hospital;
+    request.key.legal_entity = place->legal_entity;
+    request.sealed = patient;
+  }
+  OrderLookups lookups(orders, state.directory().federation, OrderSource::client);
+  do {
+    lookups.take_exams(room::look_up(state, lookups.queries()));
+  } while (lookups.take_memos(recall_both(state, other, lookups.keys())));
+  return changes_from_records(lookups, client_surroundings(state, state.utc()));
 }
 
 }  // namespace vigie::hospital

@@ -3,6 +3,9 @@
 // it serves every version of the SDK.
 #pragma once
 
+#include <string>
+#include <vector>
+
 #include "actors/core/room/state.hpp"
 #include "messages/types/command.hpp"
 
@@ -12,5 +15,11 @@ namespace vigie::hospital {
 /// @param shared As for room::recall().
 void complete_order(const room::State& state, const room::State* shared, UtcTime now,
                     Proposal& proposal);
+
+/// The changes that give the exams of `state` the hazards in the memos of either room.
+/// @param patients Payloads that name the patients whose exams are examined.
+std::vector<Amend> missing_facts(const room::State& state, const room::State& other,
+                                 EstablishmentId hospital,
+                                 const std::vector<std::string>& patients);
 
 }  // namespace vigie::hospital

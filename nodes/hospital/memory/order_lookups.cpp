@@ -35,6 +35,11 @@ OrderLookups::OrderLookups(const std::vector<hl7::Order>& orders, std::string fe
   }
 }
 
+void OrderLookups::add_query(const ExamQuery& query) {
+  const bool is_new = std::ranges::count(queries_, query) == 0;
+  if (is_new && queries_.size() < limits::batch_lookups_count) queries_.push_back(query);
+}
+
 void OrderLookups::add_key(const MemoKey& key) {
   const bool is_new = std::ranges::count(keys_, key) == 0;
   if (is_new && keys_.size() < limits::batch_lookups_count) keys_.push_back(key);
@@ -48,14 +53,16 @@ void OrderLookups::add_patient(EstablishmentId hospital, const hl7::Sealed& pati
     add_key(memo_key(hospital, MemoKind::patient, identifier));
     add_key(memo_key(hospital, MemoKind::alias, identifier));
   }
+  const LegalEntityId entity = order->request.key.legal_entity;
+  if (const std::string ins = hl7::ins_number(patient); !ins.empty()) {
+    add_query({{{}, {entity, {}, {}}}, {}, false, ins});  // exams without a patient number
+  }
   const std::string& number = patient.identity.ipp;
   if (number.empty()) return;
   add_key(memo_key(hospital, MemoKind::merge, number));
   for (const std::string_view form :
        {std::string_view(number), hl7::without_leading_zeros(number)}) {
-    const ExamQuery query{{}, patient_key(federation_, order->request.key.legal_entity, form)};
-    const bool is_new = query.patient && std::ranges::count(queries_, query) == 0;
-    if (is_new && queries_.size() < limits::batch_lookups_count) queries_.push_back(query);
+    if (const PatientKey key = patient_key(federation_, entity, form)) add_query({{}, key});
   }
 }
 

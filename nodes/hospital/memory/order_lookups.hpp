@@ -32,6 +32,7 @@ class OrderLookups {
   Batch guard(std::size_t queries_count) const;
 
  private:
+  void add_query(const ExamQuery& query);
   void add_key(const MemoKey& key);
   void add_patient(EstablishmentId hospital, const hl7::Sealed& patient);
 

@@ -177,6 +177,14 @@ Facts current_facts(const Facts& history) {
   return current;
 }
 
+Facts alarming_facts(Facts facts, const hl7::Sealed& patient) {
+  std::erase_if(facts, [&](const Fact& fact) {
+    const auto hazard = hl7::hazard_of(fact, hl7::clinical_patient(patient));
+    return !hazard || is_withdrawal(fact) || hazard->grade < clinical::Grade::unclear;
+  });
+  return facts;
+}
+
 Facts facts_for(const hl7::Sealed& payload, Facts facts) {
   facts = facts_beyond(std::move(facts), payload.context);
   if (facts.empty()) return facts;

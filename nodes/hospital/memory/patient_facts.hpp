@@ -35,6 +35,8 @@ inline constexpr Arrival unordered_arrival{.precedes_statement = true};
 void add_facts(Facts& history, Facts said, Arrival arrival, const hl7::Sealed& patient);
 /// The history without replaced measurements.
 Facts current_facts(const Facts& history);
+/// Without normal values, denials and withdrawals: for facts that must not reassure anyone.
+Facts alarming_facts(Facts facts, const hl7::Sealed& patient);
 
 /// What an exam with that payload lacks of `facts`. A denial or withdrawal is only included if the
 /// exam has the hazard.

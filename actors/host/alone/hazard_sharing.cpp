@@ -1,0 +1,89 @@
+#include "actors/host/alone/hazard_sharing.hpp"
+
+#include <algorithm>
+#include <utility>
+#include <vector>
+
+#include "actors/core/room/context.hpp"
+#include "actors/core/room/local_room.hpp"
+
+namespace vigie::actors {
+
+bool HazardSharing::work(Now now, bool is_returning) {
+  if (!shared_.settings().missing_facts || !local_.is_in_service()) return false;
+  if (std::exchange(is_returning_, is_returning) != is_returning) {
+    checked_memos_.clear();
+    checked_exams_.clear();
+  } else if (now.boot < next_at_) {
+    return false;
+  }
+  next_at_ = now.boot + 500_ms;
+  for (const Memo* memo : local_.room().state().memos_of(MemoKind::patient)) {
+    if (!is_checked(*memo)) check_shared_exams(now, *memo);
+  }
+  check_local_exams(now);
+  return under_way_ > 0;
+}
+
+bool HazardSharing::is_checked(const Memo& memo) const {
+  const auto at = checked_memos_.find(memo.key);
+  return at != checked_memos_.end() && at->second == memo.revision;
+}
+
+bool HazardSharing::is_done() const {
+  if (!shared_.settings().missing_facts) return true;
+  const auto is_shared = [this](const Memo* memo) { return is_returning_ && is_checked(*memo); };
+  return under_way_ == 0 &&
+         std::ranges::all_of(local_.room().state().memos_of(MemoKind::patient), is_shared);
+}
+
+void HazardSharing::check_shared_exams(Now now, const Memo& memo) {
+  const room::State &shared = shared_.room().state(), &local = local_.room().state();
+  const auto check_again = [this, key = memo.key] { checked_memos_.erase(key); };
+  checked_memos_[memo.key] = memo.revision;
+  for (Amend& change :
+       shared_.settings().missing_facts(shared, local, memo.key.hospital, memo.payloads)) {
+    const ExamRef order{{}, change.request.key};
+    const Exam* exam = room::find_exam(shared, order);
+    if (room::find_exam(local, order)) {
+      if (is_returning_) check_again();  // after the import, with which a change would conflict
+    } else if (is_returning_) {
+      propose(now, shared_, std::move(change), check_again);
+    } else if (exam && change.assessment.impact == Impact::stop &&
+               stage_of(*exam) < ExamState::ready && !has(exam->flags, ExamFlag::announced)) {
+      propose(now, local_, ReadHere{exam->id, {}, room::record_for_local(shared, exam->id)},
+              check_again);
+    }
+  }
+}
+
+void HazardSharing::check_local_exams(Now now) {
+  const room::State& local = local_.room().state();
+  const room::State& other = is_returning_ ? shared_.room().state() : local;
+  // The stored messages about a copy are older, so they come first.
+  if (shared_.local_room().stored_messages > 0 && !room::outdated_copies(local).empty()) return;
+  for (const auto& [id, slot] : local.exams().slots()) {
+    const Request& request = slot.record.request;
+    // The original of a copy has what the shared room knows; any other exam, what this room knows.
+    const bool is_copy = static_cast<bool>(slot.record.local.shared);
+    if (is_copy == is_returning_ || !checked_exams_.insert(id).second) continue;
+    for (Amend& change :
+         shared_.settings().missing_facts(local, other, request.establishment, {request.sealed})) {
+      if (change.request.key != request.key) continue;
+      propose(now, local_, std::move(change), [this, exam = id] { checked_exams_.erase(exam); });
+    }
+  }
+}
+
+/// Any other refusal by the room means that the exam has ended.
+void HazardSharing::propose(Now now, Host& host, Command command,
+                            std::function<void()> check_again) {
+  ++under_way_;
+  host.on_local(now, std::move(command),
+                [this, check_again = std::move(check_again)](const Answer& answer) {
+                  --under_way_;
+                  if (!answer.index || answer.code == Errc::stale) check_again();
+                });
+}
+
+}  // namespace vigie::actors

@@ -1,0 +1,47 @@
+// Within one room, the entry that brings a hazard gives it to all the exams of its patient. This
+// does the same between a local room and the shared one:
+//
+//   the local room   a hazard known locally                       one known to the shared room
+//   is open          a shared exam without images is copied,
+//                    and every copy gets it
+//   returns          the shared exams get it                      the local exams get it
+//
+// What is missing is computed from the two states, so a crash needs no recovery.
+#pragma once
+
+#include <cstddef>
+#include <functional>
+#include <map>
+#include <set>
+
+#include "actors/host/host.hpp"
+
+namespace vigie::actors {
+
+class HazardSharing {
+ public:
+  HazardSharing(Host& shared, Host& local) : shared_(shared), local_(local) {}
+  HazardSharing(const HazardSharing&) = delete;
+  HazardSharing& operator=(const HazardSharing&) = delete;
+
+  /// Call it before LocalReturn::work(). @return true if a Host may have a proposal to pump.
+  bool work(Now now, bool is_returning);
+  /// The shared exams have every local hazard, and no answer is awaited.
+  bool is_done() const;
+
+ private:
+  bool is_checked(const Memo& memo) const;
+  void check_shared_exams(Now now, const Memo& memo);
+  void check_local_exams(Now now);
+  void propose(Now now, Host& host, Command command, std::function<void()> check_again);
+
+  Host& shared_;
+  Host& local_;
+  bool is_returning_ = false;
+  std::map<MemoKey, LogIndex> checked_memos_;  ///< in this phase, with their local revision
+  std::set<ExamId> checked_exams_;             ///< local exams, in this phase
+  std::size_t under_way_ = 0;
+  BootTime next_at_;
+};
+
+}  // namespace vigie::actors
