@@ -253,6 +253,24 @@ TEST(Memory, AnExamGetsTheHazardsThatOnlyAnotherRoomKnowsOnce) {
   }
 }
 
+TEST(Memory, TwinsWhoListTheirMothersNumberShareNothing) {
+  Hospital h;
+  h.order(pid("11^^^TIMONE^PI~9", "Lucie") + orc("NW", "A") + iodine_shock);
+  h.order(pid("12^^^TIMONE^PI~9", "Lucia") + orc("NW", "B"));
+  EXPECT_EQ(hazards_on(h, "B"), "");
+}
+
+TEST(Memory, AMovedExamGetsItsNewPatientsHazardsAndDoesNotGiveThemWhatItInherited) {
+  Hospital h;
+  h.send("ADT^A04", lea + in_stay("V1") + iodine_shock);
+  h.send("ADT^A04", noe + in_stay("V2") + creatinine_of("412"));
+  h.order(lea + in_stay("V3") + orc("NW", "A"));
+  h.send("ADT^A45", noe + "MRG|1001^^^TIMONE^PI||||V3\r" + in_stay("V3"));
+  EXPECT_EQ(hazards_on(h, "A"), "allergy renal");
+  h.order(noe + orc("NW", "B"));
+  EXPECT_EQ(hazards_on(h, "B"), "renal");
+}
+
 TEST(Memory, OrdinaryAdmissionsWriteNothing) {
   Hospital h;
   h.send("ADT^A04", noe + iodine_shock);

@@ -210,7 +210,9 @@ class MemoryStage {
         hl7::has_real_name(old->payload.identity) != hl7::has_real_name(now.payload.identity)) {
       has_learnt_ = has_learnt_ || old != nullptr;
       after_.records_at(now.request).add_aliases(without_stay(now.payload), order.time);
-      learn(now, now.facts, order);
+      // An exam that goes to another person may have inherited from the first.
+      const bool is_moved = old && hl7::are_two_people(old->payload.identity, now.payload.identity);
+      learn(now, is_moved ? facts_beyond(now.facts, old->facts) : now.facts, order);
     } else if (!hl7::is_about_patient(order.action)) {
       Facts news = facts_beyond(facts_in(now.payload), old->facts);
       for (const hl7::ContextItem& item : hl7::unsealed(order.request.sealed).context) {
@@ -270,12 +272,11 @@ class MemoryStage {
     const auto cancels_it = [&](const Step& step) {
       return std::holds_alternative<Cancel>(step.command) && exam_of(step.command) == exams_[k]->id;
     };
-    if (hl7::is_over(exams_[k]->state) || now.is_in_doubt ||
-        std::ranges::any_of(plan.steps, cancels_it))
-      return;
+    if (hl7::is_over(exams_[k]->state) || std::ranges::any_of(plan.steps, cancels_it)) return;
     hl7::Sealed news;
     news.context =
         facts_for(now.payload, facts_beyond(after_.about(now), before_.about(before_.requests[k])));
+    if (now.is_in_doubt) news.context = alarming_facts(news.context, now.payload);
     if (news.context.empty()) return;
     Exam exam = *exams_[k];
     exam.request = now.request;

@@ -26,11 +26,23 @@ std::vector<hl7::PatientNumber> own_numbers(const hl7::Sealed& patient) {
   return numbers;
 }
 
+/// One authority has given them two numbers, and neither lists the other's. Newborn twins may have
+/// one name, and both list their mother's number.
+bool are_numbered_apart(const hl7::Sealed& one, const hl7::Sealed& other) {
+  const auto ones = own_numbers(one), others = own_numbers(other);
+  const auto a = std::ranges::find(ones, one.identity.ipp, &hl7::PatientNumber::number);
+  const auto b = std::ranges::find(others, other.identity.ipp, &hl7::PatientNumber::number);
+  return a != ones.end() && b != others.end() && a->authority == b->authority && a->oid == b->oid &&
+         hl7::without_leading_zeros(a->number) != hl7::without_leading_zeros(b->number) &&
+         !hl7::may_share_number({*a}, others) && !hl7::may_share_number({*b}, ones);
+}
+
 /// A further number may be a relative's, so it only counts together with a name. So does a number
 /// whose leading zeros were dropped.
 bool have_one_number(const hl7::Sealed& one, const hl7::Sealed& other) {
   const bool are_named = hl7::has_name(one.identity) && hl7::has_name(other.identity);
   if (!are_named && one.identity.ipp != other.identity.ipp) return false;
+  if (are_numbered_apart(one, other)) return false;
   const auto numbers_of = [&](const hl7::Sealed& patient) {
     auto numbers = own_numbers(patient);
     if (!hl7::is_same_name(one.identity, other.identity)) return numbers;
