@@ -271,6 +271,25 @@ TEST(Memory, AMovedExamGetsItsNewPatientsHazardsAndDoesNotGiveThemWhatItInherite
   EXPECT_EQ(hazards_on(h, "B"), "renal");
 }
 
+TEST(Memory, AnOrderWithoutANumberInheritsOnlyHazardsByNameAndBirthDate) {
+  Hospital h;
+  h.send("ADT^A04", lea + iodine_shock + creatinine_of("71"));
+  for (const std::string born : {"19800229", "19800228", ""}) {
+    Submit order = typed_order("A" + born);
+    hl7::Sealed payload = hl7::unsealed(order.requests[0].sealed);
+    payload.pid = payload.identity.ipp = "";
+    payload.identity.birth_date = born;
+    order.requests[0].sealed = *hl7::seal(payload);
+    const Exam exam = h.night.exam(h.from_client(order).exam);
+    EXPECT_EQ(hazards_on(h, "A" + born), born == "19800229" ? "allergy" : "");
+    EXPECT_EQ(shows(exam, {}, "sans IPP"), born == "19800229");
+    EXPECT_EQ(shown(exam, "creatinine"), "");
+  }
+  h.order(pid("7007", "Léa") + orc("NW", "B"));
+  h.order(pid("", "Léa", "ROUX") + orc("NW", "C"));
+  EXPECT_EQ(hazards_on(h, "B") + hazards_on(h, "C"), "");
+}
+
 TEST(Memory, OrdinaryAdmissionsWriteNothing) {
   Hospital h;
   h.send("ADT^A04", noe + iodine_shock);

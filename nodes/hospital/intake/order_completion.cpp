@@ -247,6 +247,7 @@ std::vector<Amend> missing_facts(const room::State& state, const room::State& ot
     request.establishment = hospital;
     request.key.legal_entity = place->legal_entity;
     request.sealed = patient;
+    orders.back().patient_number = hl7::unsealed(patient).identity.ipp;
   }
   OrderLookups lookups(orders, state.directory().federation, OrderSource::client);
   do {

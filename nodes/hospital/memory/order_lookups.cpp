@@ -53,6 +53,7 @@ void OrderLookups::add_patient(EstablishmentId hospital, const hl7::Sealed& pati
     add_key(memo_key(hospital, MemoKind::patient, identifier));
     add_key(memo_key(hospital, MemoKind::alias, identifier));
   }
+  if (const auto key = namesakes_key(hospital, patient.identity)) add_key(*key);
   const LegalEntityId entity = order->request.key.legal_entity;
   if (const std::string ins = hl7::ins_number(patient); !ins.empty()) {
     add_query({{{}, {entity, {}, {}}}, {}, false, ins});  // exams without a patient number
@@ -76,9 +77,14 @@ void OrderLookups::take_exams(std::vector<std::vector<Exam>> found) {
 bool OrderLookups::take_memos(std::vector<Memo> found) {
   memos_ = std::move(found);
   const std::size_t recalled = keys_.size();
+  const bool needs_namesakes = std::ranges::any_of(
+      orders_, [](const hl7::Order& one) { return one.patient_number.empty(); });
   for (const Memo& memo : memos_) {
-    for (const std::string& payload : memo.payloads)
-      add_patient(memo.key.hospital, hl7::unsealed(payload));
+    for (const std::string& payload : memo.payloads) {
+      const hl7::Sealed patient = hl7::unsealed(payload);
+      if (needs_namesakes || memo.key != namesakes_key(memo.key.hospital, patient.identity))
+        add_patient(memo.key.hospital, patient);
+    }
   }
   return keys_.size() > recalled || queries_.size() > found_.size();
 }

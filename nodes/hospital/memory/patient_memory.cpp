@@ -232,10 +232,23 @@ class MemoryStage {
     return planned.exam && planned.submit && !planned.submit->seen.empty() && !planned.is_merged;
   }
 
+  Facts inherited_by(const ParsedRequest& own) {
+    Facts facts = facts_for(own.payload, after_.about(own));
+    const Facts by_name = facts_beyond(
+        facts_for(own.payload, after_.records_at(own.request).hazards_of_namesakes(own.payload)),
+        facts);
+    if (by_name.empty()) return facts;
+    facts.insert(facts.end(), by_name.begin(), by_name.end());
+    facts.push_back(
+        {std::string(hl7::identity_note),
+         "sans IPP : risques repris d'un patient de mêmes nom, prénom et date de naissance"});
+    return facts;
+  }
+
   void complete_request(const PlannedRequest& planned) {
     ParsedRequest own(*planned.request, {});
     std::string sealed = planned.request->sealed;
-    if (const Facts inherited = facts_for(own.payload, after_.about(own)); !inherited.empty()) {
+    if (const Facts inherited = inherited_by(own); !inherited.empty()) {
       own.payload.context.insert(own.payload.context.begin(), inherited.begin(), inherited.end());
       hl7::sort_by_importance(own.payload.context);
       sealed = hl7::seal_or(own.payload, sealed);

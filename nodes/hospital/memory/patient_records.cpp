@@ -11,6 +11,7 @@
 #include "messages/hl7/merge/provenance.hpp"
 #include "messages/hl7/orders/same_patient.hpp"
 #include "messages/hl7/syntax/message.hpp"
+#include "messages/hl7/terms/codes.hpp"
 #include "nodes/hospital/plan/patient_match.hpp"
 
 namespace vigie::hospital {
@@ -165,6 +166,14 @@ std::vector<std::string> identifiers_of(const hl7::Sealed& patient) {
   return all;
 }
 
+std::optional<MemoKey> namesakes_key(EstablishmentId hospital, const hl7::Identity& who) {
+  if (who.given.empty() || who.birth_date.size() < 8 || !hl7::has_real_name(who))
+    return std::nullopt;
+  const std::string given = hl7::capitals(who.given);
+  return memo_key(hospital, MemoKind::alias,
+                  "name\n" + who.birth_date.substr(0, 8) + given.substr(0, given.find(' ')));
+}
+
 hl7::Sealed identity_record(const hl7::Sealed& patient) {
   std::string numbers(hl7::number_field(patient.pid));
   const std::string_view listed = hl7::piece(patient.pid, '|', 4);
@@ -235,6 +244,18 @@ Facts PatientRecords::history_of(const hl7::Sealed& patient) const {
   return history;
 }
 
+Facts PatientRecords::hazards_of_namesakes(const hl7::Sealed& patient) const {
+  const hl7::Identity& who = patient.identity;
+  const auto key = identifiers_of(patient).empty() ? namesakes_key(hospital_, who) : std::nullopt;
+  Facts all;
+  for (const hl7::Sealed& alias : key ? memos_.payloads(*key) : Records()) {
+    if (!hl7::is_same_name(alias.identity, who) || is_other_sex(alias.identity, who)) continue;
+    add_facts(all, alarming_facts(current_facts(history_of(alias)), alias), unordered_arrival,
+              alias);
+  }
+  return current_facts(all);
+}
+
 void PatientRecords::remove(const Stored& stored) {
   Records records = memos_.payloads(stored.key);
   std::erase(records, stored.record);
@@ -245,6 +266,9 @@ void PatientRecords::store(hl7::Sealed record) {
   const std::vector<std::string> identifiers = identifiers_of(record);
   if (identifiers.empty()) return;
   add_aliases(record, record.facts_time);
+  const auto by_name = namesakes_key(hospital_, record.identity);
+  if (by_name && !alarming_facts(record.context, record).empty())
+    add_alias(*by_name, record, record.facts_time);
   const MemoKey key = key_of(identifiers.front());
   Records records = memos_.payloads(key);
   std::erase_if(records, [&](const hl7::Sealed& old) {
@@ -255,19 +279,23 @@ void PatientRecords::store(hl7::Sealed record) {
   memos_.put(key, records);
 }
 
-void PatientRecords::add_aliases(const hl7::Sealed& patient, const hl7::MessageTime& time) {
-  const std::vector<std::string> identifiers = identifiers_of(patient);
+void PatientRecords::add_alias(const MemoKey& key, const hl7::Sealed& patient,
+                               const hl7::MessageTime& time) {
   hl7::Sealed alias = identity_record(patient);
   alias.facts_time.sent = time.sent.substr(0, 8);  // renews the memo at most once a day
+  Records aliases = memos_.payloads(key);
+  std::erase_if(aliases,
+                [&](const hl7::Sealed& old) { return old.identity.ipp == alias.identity.ipp; });
+  aliases.push_back(std::move(alias));
+  memos_.put(key, aliases);
+}
+
+void PatientRecords::add_aliases(const hl7::Sealed& patient, const hl7::MessageTime& time) {
+  const std::vector<std::string> identifiers = identifiers_of(patient);
   const bool is_padded =
       patient.identity.ipp.starts_with('0') && hl7::has_real_name(patient.identity);
   for (std::size_t i = is_padded ? 0 : 1; i < identifiers.size(); ++i) {
-    const MemoKey key = key_of(identifiers[i], MemoKind::alias);
-    Records aliases = memos_.payloads(key);
-    std::erase_if(aliases,
-                  [&](const hl7::Sealed& old) { return old.identity.ipp == alias.identity.ipp; });
-    aliases.push_back(alias);
-    memos_.put(key, aliases);
+    add_alias(key_of(identifiers[i], MemoKind::alias), patient, time);
   }
 }
 

@@ -6,6 +6,7 @@
 // to all unidentified patients. A memo therefore lists records, and identities are compared.
 #pragma once
 
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -19,6 +20,8 @@ namespace vigie::hospital {
 /// The patient's own number first, then further numbers and the INS. A named patient who has only
 /// one of the two is also identified by the stay.
 std::vector<std::string> identifiers_of(const hl7::Sealed& patient);
+/// Of the aliases by first given name and birth date. Nothing: the identity is incomplete.
+std::optional<MemoKey> namesakes_key(EstablishmentId hospital, const hl7::Identity& who);
 /// Only what identifies the patient and the stay: no address or phone number.
 hl7::Sealed identity_record(const hl7::Sealed& patient);
 /// They share an identifier and nothing tells them apart. A patient with a placeholder name is only
@@ -32,6 +35,9 @@ class PatientRecords {
 
   /// The history of all the patient's records.
   Facts history_of(const hl7::Sealed& patient) const;
+  /// For a patient without a number or INS: the hazards of everyone with their name, given name and
+  /// birth date. It may be another person, so no record is joined and no normal value is taken.
+  Facts hazards_of_namesakes(const hl7::Sealed& patient) const;
   /// Adds what `message` says. Writes nothing for a patient who then has no facts.
   void learn(const hl7::Sealed& patient, const Facts& facts, const hl7::Order& message,
              const hl7::TimeReference& time);
@@ -48,6 +54,7 @@ class PatientRecords {
   MemoKey key_of(const std::string& identifier, MemoKind kind = MemoKind::patient) const;
   std::vector<hl7::Sealed> identities_of(const hl7::Sealed& patient) const;
   std::vector<Stored> records_of(const hl7::Sealed& patient) const;
+  void add_alias(const MemoKey& key, const hl7::Sealed& patient, const hl7::MessageTime& time);
   void remove(const Stored& stored);
   void store(hl7::Sealed record);
 
