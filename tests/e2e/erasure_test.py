@@ -30,7 +30,7 @@ class Case(guard.Guard):
         return made
 
     def order(self, number, patient, name, control="NW", born="19710305"):
-        message = guard.order(number, control, name=name + "^Zoe")
+        message = guard.order(number, control, name=name + "^Zoe") + b"OBX|1|NM|C^Creatinine^L||70|umol/L\r"
         return self.send(message.replace(f"|P{number}^".encode(), f"|{patient}^".encode())
                          .replace(b"19710305", born.encode()))
 

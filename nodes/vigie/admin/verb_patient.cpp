@@ -271,6 +271,25 @@ void add_records_without_exam(const replies::PatientExams& found, EstablishmentI
   }
 }
 
+/// Memos hold what an exam said of its patient, but are only found by the patient's number.
+Result<void> add_memos_of_exams(const Globals& globals, Live& live, PatientSelection selection,
+                                replies::PatientExams& found) {
+  if (selection.is_whole_hospital || !selection.number.empty()) return {};
+  std::set<std::string> numbers;
+  for (const PatientExam& exam : found.exams) {
+    if (exam.patient && !exam.patient->numbers.empty())
+      numbers.insert(exam.patient->numbers.front());
+  }
+  for (const std::string& number : numbers) {
+    selection.number = number;
+    const auto more =
+        list_patient_exams(globals, live, selection, [](const PatientExam&) { return false; });
+    if (!more) return more.error();
+    found.memos.insert(found.memos.end(), more->memos.begin(), more->memos.end());
+  }
+  return {};
+}
+
 /// A hospital's exams are erased by its id. The room does not know whose a late report is, so the
 /// exams that have one are listed too.
 Result<Forget> plan_erasure(const Globals& globals, Live& live, const PatientSelection& selection,
@@ -292,6 +311,8 @@ Result<Forget> plan_erasure(const Globals& globals, Live& live, const PatientSel
   if (found->exams.size() > limits::forget_exams_count) {
     return Error{Errc::limit_reached, "more than 1024 exams match; erase some first, with --exam"};
   }
+  if (auto added = add_memos_of_exams(globals, live, selection, *found); !added)
+    return added.error();
   Forget forget;
   forget.as_of = found->as_of;
   forget.reason = selection.reason;

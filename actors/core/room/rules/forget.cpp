@@ -79,6 +79,11 @@ Answer forget_through(Context& ctx, const Forget& command) {
   erase_unmatched_if(ctx, [&](const Unmatched& record) {
     return record.status == UnmatchedStatus::closed && record.study.changed <= through;
   });
+  // A shortened period can leave more than expire_memos() takes before the nodes rewrite their
+  // files.
+  while (const auto key = ctx.state.memo_index().expired(ctx.at, 24_h * command.keep_days)) {
+    ctx.state.erase_memo(*key);
+  }
   return {};
 }
 
