@@ -16,7 +16,7 @@ from stored_bytes import files_with  # noqa: E402
 ALLERGY = "AL1|1|DA|^Iode|SV"
 
 
-def patient(number: str, name: str = "AUBIN") -> str:
+def patient(number: str, name: str = "LE GALL") -> str:
     return f"PID|1||{number}^^^CHGAP^PI||{name}^Lea^^^^^L||19800229|F"
 
 
@@ -49,7 +49,7 @@ class Memory(demo.Case):
         self.send("lyon", "2020", "ORM^O01", patient("900"), order("NW", "WRITTEN"))
         console = self.desk(nodes, "regulate", "--person", "201")
         console.hears("attached")
-        console.type("appel ch-gap scanner thorax p1 0492000000 ipp=1001 nom=Aubin prénom=Léa "
+        console.type('appel ch-gap scanner thorax p1 0492000000 ipp=1001 nom="Le Gall" prénom=Léa '
                      "naissance=29/02/1980 douleur")
         demo.wait_until("the phoned exam", lambda: len(nodes.ask("exams")["exams"]) == 4, every=0.2)
         nodes.catch_up()
@@ -57,6 +57,7 @@ class Memory(demo.Case):
         self.assertEqual(sorted(exam["state"] for exam in exams), ["CANCELLED"] + 3 * ["REQUESTED"])
         for exam in exams:
             self.assertIn("id.ipp=1001", exam["sealed"])
+            self.assertIn("LE GALL", exam["sealed"].upper())
             self.assertEqual([(one["kind"], one["status"]) for one in exam["order"]["hazards"]],
                              [("allergy", "present"), ("renal", "present")])
             self.assertIn("le 14/03/2026 à 20:11", exam["sealed"])

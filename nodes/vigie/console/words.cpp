@@ -240,17 +240,23 @@ std::string take_patient(const std::string& line, RequestFlags& flags) {
                                                               {"prenom", &flags.given},
                                                               {"naissance", &flags.born}};
   std::vector<std::string> others;
+  std::string* quoted = nullptr;  // a value whose closing quote has not come yet
   for (const std::string& word : support::split(line, " ")) {
     const std::size_t end = word.find('=');
     const std::string key = end == std::string::npos ? "" : slug(word.substr(0, end));
     const auto field =
         std::ranges::find_if(fields, [&](const auto& one) { return one.first == key; });
-    if (field == std::end(fields)) {
-      others.push_back(word);
-    } else {
+    if (field != std::end(fields)) {
       *field->second = word.substr(end + 1);
+      quoted = field->second->starts_with('"') ? field->second : nullptr;
+    } else if (quoted) {
+      *quoted += ' ' + word;
+    } else {
+      others.push_back(word);
     }
+    if (word.ends_with('"')) quoted = nullptr;
   }
+  for (const auto& field : fields) std::erase(*field.second, '"');
   return support::join(others, " ");
 }
 
