@@ -260,15 +260,27 @@ TEST(Memory, TwinsWhoListTheirMothersNumberShareNothing) {
   EXPECT_EQ(hazards_on(h, "B"), "");
 }
 
-TEST(Memory, AMovedExamGetsItsNewPatientsHazardsAndDoesNotGiveThemWhatItInherited) {
+TEST(Memory, AMovedExamDoesNotGiveItsNewPatientAnInheritedNormalCreatinine) {
+  for (const std::string& own : {creatinine_of("412"), std::string()}) {
+    Hospital h;
+    h.at("1000").send("ADT^A04", noe + in_stay("V2") + own);
+    h.at("2000").send("ADT^A04", lea + in_stay("V1") + creatinine_of("71"));
+    h.order(lea + in_stay("V3") + orc("NW", "A"));
+    h.send("ADT^A45", noe + "MRG|1001^^^TIMONE^PI||||V3\r" + in_stay("V3"));
+    h.order(noe + orc("NW", "B"));
+    for (const char* number : {"A", "B"})
+      EXPECT_EQ(hazards_on(h, number), own.empty() ? "" : "renal");
+    EXPECT_FALSE(shows(exam_numbered(h, "B"), "creatinine", "71"));
+  }
+}
+
+TEST(Memory, AnExamWhosePatientIsInDoubtStillGetsThatPatientsHazards) {
   Hospital h;
-  h.send("ADT^A04", lea + in_stay("V1") + iodine_shock);
-  h.send("ADT^A04", noe + in_stay("V2") + creatinine_of("412"));
-  h.order(lea + in_stay("V3") + orc("NW", "A"));
-  h.send("ADT^A45", noe + "MRG|1001^^^TIMONE^PI||||V3\r" + in_stay("V3"));
-  EXPECT_EQ(hazards_on(h, "A"), "allergy renal");
-  h.order(noe + orc("NW", "B"));
-  EXPECT_EQ(hazards_on(h, "B"), "renal");
+  h.order(lea + orc("NW", "A"));
+  h.send("ADT^A02", pid("1001", "Charlotte"));
+  ASSERT_TRUE(has(h.exams()[0].flags, ExamFlag::other_patient));
+  h.order(lea + orc("NW", "B") + iodine_shock);
+  EXPECT_EQ(hazards_on(h, "A"), "allergy");
 }
 
 TEST(Memory, AnOrderWithoutANumberInheritsOnlyHazardsByNameAndBirthDate) {

@@ -57,6 +57,7 @@ struct Knowledge {
       // Reading a fact costs far more than comparing it, and most are in the record.
       Facts more = facts_beyond(facts_beyond(one.facts, recorded), known);
       if (more.empty() || one.is_in_doubt || !have_one_patient(one, subject)) continue;
+      if (one.payload.by_record) more = alarming_facts(more, one.payload);  // it may have moved
       add_facts(known, std::move(more), unordered_arrival, one.payload);
     }
     known = current_facts(known);
@@ -210,9 +211,9 @@ class MemoryStage {
         hl7::has_real_name(old->payload.identity) != hl7::has_real_name(now.payload.identity)) {
       has_learnt_ = has_learnt_ || old != nullptr;
       after_.records_at(now.request).add_aliases(without_stay(now.payload), order.time);
-      // An exam that goes to another person may have inherited from the first.
+      // An exam that goes to another person may have inherited the first one's normal values.
       const bool is_moved = old && hl7::are_two_people(old->payload.identity, now.payload.identity);
-      learn(now, is_moved ? facts_beyond(now.facts, old->facts) : now.facts, order);
+      learn(now, is_moved ? alarming_facts(now.facts, now.payload) : now.facts, order);
     } else if (!hl7::is_about_patient(order.action)) {
       Facts news = facts_beyond(facts_in(now.payload), old->facts);
       for (const hl7::ContextItem& item : hl7::unsealed(order.request.sealed).context) {
