@@ -30,9 +30,11 @@ inline constexpr Millis written_order_wait = 30_min;
 bool lacks_filing_numbers(const Exam& exam);
 /// If the exam was phoned and is reported, remembers it so that its written order is recognised.
 void await_written_order(Context& ctx, const Exam& exam);
-/// Opens the task phoned_before if this new exam may be such an order.
+/// Opens the task phoned_before if this new exam may be the order of a phoned one.
 /// @return True if it has the patient or the number of a phoned exam.
 bool check_phoned_before(Context& ctx, Exam& exam);
+/// The hospital cancels an order that still has that task, and may mean the phoned exam.
+void stop_phoned_exams(Context& ctx, const Exam& order);
 void written_order_arrived(Context& ctx, Exam& exam);
 /// A new exam takes the order's number. A closed phoned exam keeps a record, and so can be linked.
 /// @param is_announced The new exam is only a notice about the closed one, which then keeps a

@@ -62,14 +62,16 @@ void take_urgency(Context& ctx, Exam& exam, const Exam& order) {
 }
 
 /// The order's own exam can be joined before its protocol. If `into` was phoned and is reported,
-/// also until it has images, or until it is read if it is suspected of being that exam.
+/// or `own` is suspected of repeating it, also until it has images; if both, until it is read.
 bool may_join(const Context& ctx, const Exam& own, const Exam& into) {
   const ExamState stage = stage_of(own);
   const bool is_awaited = levels::awaits_written_order(ctx.level()) &&
                           has(into.flags, ExamFlag::phoned) && is_final(into.state);
-  const ExamState last = !is_awaited                              ? ExamState::needs_info
-                         : has_task(own, TaskKind::phoned_before) ? ExamState::offered
-                                                                  : ExamState::protocolled;
+  const bool is_suspected =
+      has(into.flags, ExamFlag::phoned) && has_task(own, TaskKind::phoned_before);
+  const ExamState last = is_awaited && is_suspected   ? ExamState::offered
+                         : is_awaited || is_suspected ? ExamState::protocolled
+                                                      : ExamState::needs_info;
   return !own.parent && stage <= last;
 }
 

@@ -524,6 +524,7 @@ Answer on_cancel(Context& ctx, const Cancel& command) {
   }
   Exam& exam = ctx.state.edit_exam(found->id);
   if (!steers && levels::delivers_ending_notice(ctx.level())) exam.cancel_asked_at = ctx.at;
+  if (!steers) stop_phoned_exams(ctx, exam);
   cancel_exam(ctx, exam, reason);
   return done(exam);
 }

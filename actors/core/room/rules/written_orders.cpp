@@ -1,11 +1,12 @@
-// A phoned exam that is reported before its written order arrives. That order would otherwise be
-// read a second time, while the first report is in no patient's record.
+// A phoned exam whose written order arrives under its own number. That order would otherwise be
+// done or read a second time, while the first report is in no patient's record.
 #include <cstdint>
 #include <string>
 #include <vector>
 
 #include "actors/core/room/filing.hpp"
 #include "actors/core/room/memos.hpp"
+#include "actors/core/room/order_changes.hpp"
 #include "messages/types/exam_number.hpp"
 
 namespace vigie::room {
@@ -47,10 +48,25 @@ Likeness likeness_of(const Context& ctx, const Memo& phoned, const Request& orde
   return is_similar ? Likeness::similar : Likeness::none;
 }
 
-/// The newest first.
+/// The patient's phoned exams that are not reported yet, and so have no memo.
+std::vector<ExamId> open_phoned_like(const Context& ctx, const Request& order) {
+  if (!levels::awaits_written_order(ctx.level()) || !order.patient_key) return {};
+  const auto differ = []<class T>(T a, T b) { return a != T{} && b != T{} && a != b; };
+  std::vector<ExamId> found = ctx.state.exams_of(order.patient_key);
+  std::erase_if(found, [&](ExamId id) {
+    const Exam& call = *ctx.state.exams().find(id);
+    return !has(call.flags, ExamFlag::phoned) || !is_open(call) || call.parent ||
+           (has_order_number(call) && call.request.key.number != order.key.number) ||
+           differ(call.request.modality, order.modality) ||
+           differ(call.request.region, order.region);
+  });
+  return found;
+}
+
+/// The open ones, then the reported ones from the newest.
 std::vector<ExamId> phoned_like(const Context& ctx, const Exam& exam, Likeness wanted) {
   constexpr std::size_t named_max = 4;
-  std::vector<ExamId> found;
+  std::vector<ExamId> found = open_phoned_like(ctx, exam.request);
   const auto memos = ctx.state.memos_of(exam.request.establishment, MemoKind::phoned_exam);
   for (auto at = memos.rbegin(); at != memos.rend() && found.size() < named_max; ++at) {
     if (likeness_of(ctx, **at, exam.request) >= wanted) found.push_back((*at)->exam);
@@ -105,13 +121,20 @@ bool check_phoned_before(Context& ctx, Exam& exam) {
   return !same.empty();
 }
 
+void stop_phoned_exams(Context& ctx, const Exam& order) {
+  if (!has_task(order, TaskKind::phoned_before)) return;
+  for (const ExamId id : phoned_like(ctx, order, Likeness::same)) {
+    if (ctx.state.exams().find(id))
+      stop_exam(ctx, ctx.state.edit_exam(id), Concerns::of(Concern::cancellation));
+  }
+}
+
 void written_order_arrived(Context& ctx, Exam& exam) {
   const bool was_awaited = has(exam.flags, ExamFlag::phoned) && has_order_number(exam);
   if (!was_awaited || !levels::awaits_written_order(ctx.level())) return;
   set_flag(exam, ExamFlag::phoned, false);
   close_task(ctx, exam, TaskKind::order_awaited);
-  if (!ctx.state.memos().find(phoned_key(exam))) return;
-  ctx.state.erase_memo(phoned_key(exam));
+  if (ctx.state.memos().find(phoned_key(exam))) ctx.state.erase_memo(phoned_key(exam));
   close_answered_suspicions(ctx, exam.request.establishment);
 }
 
