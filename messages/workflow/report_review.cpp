@@ -13,6 +13,7 @@ namespace vigie::presentation {
 
 ReportFile report_file(const replies::ExamDetail& exam) {
   ReportFile file{exam.side, exam.sealed};
+  file.is_cancel_asked = exam.has(ExamFlag::cancel_asked);
   for (const replies::MessageRow& message : exam.messages) {
     if (message.unread && message.to == Role::reader) file.unread.push_back(message);
   }
@@ -37,6 +38,10 @@ Result<ReportReview> review_report(const ReportFile& file, std::string_view type
     out.questions.push_back({code, support::bilingual(text...)});
   };
   constexpr std::size_t quoted_bytes = 120;
+  if (file.is_cancel_asked) {
+    ask("cancel_asked", "the hospital ASKS TO CANCEL this exam",
+        "l'hôpital DEMANDE L'ANNULATION de cet examen");
+  }
   if (read->names_only_opposite_side) {
     ask("opposite_side",
         "the request is for the {0} SIDE, and the findings or the conclusion name only the other",

@@ -18,6 +18,7 @@ struct ReportFile {
   std::vector<replies::MessageRow> unread = {};  ///< messages to the reader
   std::string report = {};    ///< as the hospital has it, addenda first; empty once withdrawn
   std::string critical = {};  ///< the critical finding that `report` is marked with
+  bool is_cancel_asked = false;
 };
 ReportFile report_file(const replies::ExamDetail& exam);
 

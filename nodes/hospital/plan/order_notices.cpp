@@ -43,6 +43,12 @@ bool replaces_unknown_order(const OrderMatches& orders, std::size_t i) {
                              [](const Looked& one) { return one.order->is_replacement; });
 }
 
+bool is_closed_with_report(const Exam& exam, const Surroundings& around) {
+  const auto record = std::ranges::find(around.archived, exam.id, &Exam::id);
+  return room::levels::keeps_memos(around.level) && record != around.archived.end() &&
+         !is_ended(*record) && !record->reports.empty();
+}
+
 }  // namespace
 
 Refused OrderNotices::leave(ExamId exam) {
@@ -70,6 +76,11 @@ Refused OrderNotices::cancel(std::size_t i) {
   const Exam* exam = orders_.exam(i);
   if (exam && (exam->state == ExamState::refused || awaits_regulator(orders_.match(i)))) {
     return leave(exam->id);
+  }
+  if (exam && !order.is_replaced && is_closed_with_report(*exam, around_)) {
+    final_refusal_ = refusal_of(Errc::acquisition_begun);
+    final_refusal_->text = "Examen déjà interprété et clos";  // listed among the refused orders
+    return {};
   }
   const Exam* halved = exam_without_side(order, orders_.looked(i).exams);
   if (halved && (!exam || exam == halved)) return leave(halved->id);

@@ -75,6 +75,12 @@ TEST(ReportReview, ACorrectionIsComparedWithTheReportThatItReplaces) {
             "normal_conclusion");
 }
 
+TEST(ReportReview, AsksAboutAPendingCancellation) {
+  replies::ExamDetail exam;
+  exam.flags = replies::flag_names(ExamFlag::cancel_asked);
+  EXPECT_EQ(question_codes(review_report(report_file(exam), "Normal.", false)), "cancel_asked");
+}
+
 TEST(ReportReview, AsksOnlyAboutUnreadMessagesToTheReader) {
   for (const Role to : {Role::reader, Role::regulator}) {
     for (const bool is_unread : {true, false}) {
