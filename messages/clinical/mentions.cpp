@@ -5,6 +5,7 @@
 
 #include "messages/clinical/grading.hpp"
 #include "messages/clinical/hazard.hpp"
+#include "messages/clinical/words.hpp"
 
 namespace vigie::clinical {
 namespace {
@@ -103,6 +104,42 @@ std::string clauses_of(std::string_view text, Terms terms, std::size_t first, st
   return std::string(text.substr(terms[first].begin, terms[end - 1].end - terms[first].begin));
 }
 
+/// "Mère dialysée", "avec sa fille enceinte". Not "jeune fille enceinte" or "selon sa mère
+/// allergique": where the patient may be meant, the hazard counts.
+bool describes_relative(Terms terms, std::size_t at) {
+  static const Term edge{Sense::stop};
+  const auto before = [&](std::size_t n) -> const Term& { return n <= at ? terms[at - n] : edge; };
+  const HazardKind kind = terms[at].kind;
+  while (before(1).is_word("PORTEUR", "PORTEUSE", "D", "DE", "UN", "UNE")) --at;
+  if (!terms[at].begins_with("ENCEINTE", "DIALYSE", "HEMODIALYSE", "ALLERGIQUE", "INSUFFISANT",
+                             "PORTEU"))
+    return false;
+  const bool is_child = before(1).is_word("FILLE", "FILS");
+  if (!is_child && !before(1).is_word("MERE", "PERE", "SOEUR", "FRERE", "MARI", "EPOUX", "EPOUSE",
+                                      "CONJOINT", "CONJOINTE", "COMPAGNE"))
+    return false;
+  const bool has_possessive = before(2).is_word("SA", "SON");
+  if (before(has_possessive ? 3 : 2).is(Sense::stop, Sense::pause, Sense::colon))
+    return !is_child &&
+           (has_possessive || kind != HazardKind::pregnancy || !before(1).is_word("MERE"));
+  return has_possessive && kind != HazardKind::allergy &&
+         (before(3).is_word("AVEC") || before(4).begins_with("ACCOMPAGN"));
+}
+
+/// "Grossesse extra-utérine en 2015", "GEU (2015)", "grossesse il y a 3 ans".
+bool is_past_pregnancy(std::string_view text, const Term& term) {
+  struct Row {
+    std::string_view phrases;
+  };
+  static constexpr Row dates[] = {
+      {"EN_199* EN_200* EN_201* EN_202* IN_199* IN_200* IN_201* IN_202* (_199*_) (_200*_) (_201*_) "
+       "(_202*_) IL_Y_A_#_ANS #_YEARS_AGO"}};
+  static const PhraseIndex index(dates);
+  constexpr std::size_t date_bytes_max = 24;
+  return term.is_word("GROSSESSE", "GEU", "PREGNANCY") && term.is(Sense::hazard) &&
+         index.find(tokens_of(text.substr(term.end, date_bytes_max))).length > 0;
+}
+
 }  // namespace
 
 std::vector<Hazard> hazards_mentioned(std::string_view text, Patient patient) {
@@ -113,11 +150,20 @@ std::vector<Hazard> hazards_mentioned(std::string_view text, Patient patient) {
     if (!terms[at].is(Sense::hazard, Sense::measure) &&
         !(terms[at].is(Sense::denial) && kind == HazardKind::allergy))
       continue;
+    if (is_past_pregnancy(text, terms[at])) continue;
     std::size_t first = at;  // "severe iodine allergy"
     while (first > end && (terms[first - 1].is_about(kind) ||
                            terms[first - 1].is(Sense::severe, Sense::colon, Sense::filler)))
       --first;
     end = mention_end(terms, at);
+    if (describes_relative(terms, at)) {
+      // What follows "mère allergique à l'iode" may be about the patient again.
+      const auto continues = [](const Term& one) {
+        return one.is(Sense::filler, Sense::subject) || one.name == "term";
+      };
+      for (end = at + 1; end < terms.size() && continues(terms[end]);) ++end;
+      continue;
+    }
     Hazard hazard = read_mention(kind, Terms(terms).subspan(first, end - first), patient);
     if (hazard.grade < Grade::possible) continue;
     hazard.text = clauses_of(text, terms, first, end);

@@ -70,7 +70,7 @@ constexpr VocabularyRow vocabulary[] = {
      Sense::reaction, HazardKind::allergy},
     // Implants.
     {"PACEMAKER* PACE_MAKER* PM PMK STIMULATEUR_CARDIAQUE PILE_CARDIAQUE 441509002 14106009 "
-     "Z_95.0 Z_950 UN_PACE",
+     "Z_95.0 Z_950 DISPOSITIF*_ELECTRONIQUE*_CARDIAQUE* UN_PACE",
      Sense::hazard, HazardKind::implant, "pacemaker"},
     {"DAI DEFIBRILLAT*_IMPLANT* DEFIBRILLATEUR_AUTOMATIQUE_IMPLANT* DEFIBRILLATEUR* "
      "DEFIBRILLATOR* AICD",

@@ -167,6 +167,94 @@ TEST_F(Ordered, WhatContradictsAnExamThatIsOverGoesToTheRegulator) {
   }
 }
 
+TEST_F(Ordered, ATextThatAsksForTheOtherSideStopsUntilTheOrderIsCorrected) {
+  for (const std::string text :
+       {"\rNTE|1||Erreur de côté : à DROITE", "\rNTE|1||c'est le genou droit et non le gauche",
+        "|||||||Entorse du genou droit"}) {
+    const auto with_text = [&](std::string order) { return order.insert(order.size() - 1, text); };
+    start(ExamState::protocolled);
+    for (const char* time : {"2110", "2111"})
+      h->take(from("DPI", time, with_text(about("XO", left))));
+    EXPECT_TRUE(is_disputed() && exam().stops.unacked == Concerns::of(Concern::side)) << text;
+    EXPECT_EQ(exam().stops.count, 1u) << text;
+    h->take(from("DPI", "2115", lea + orc("NW", "A2")));
+    EXPECT_FALSE(shows(h->exams().at(1), {}, "vérifier")) << "it is no fact about the patient";
+    h->take(from("DPI", "2120", with_text(about("XO", right))));
+    EXPECT_FALSE(is_disputed()) << text;
+  }
+}
+
+TEST_F(Ordered, OnlyThePatientsPresentConditionStops) {
+  const auto stops = [&](const std::string& question) {
+    start(ExamState::protocolled, lea + limb("NW", "L", "Genou", "Chute"));
+    h->take(from("DPI", "2110", lea + limb("XO", "L", "Genou", question)));
+    return exam().stops.count > 0;
+  };
+  for (const char* quiet :
+       {"Genou douloureux, hémiplégie droite", "Ancienne fracture du genou droit",
+        "Genou droit opéré en 2019", "Grossesse extra-utérine en 2012", "GEU il y a 3 ans",
+        "Père dialysé. Vient accompagnée de sa fille enceinte de 20 SA",
+        "Mari porteur d'un pacemaker"})
+    EXPECT_FALSE(stops(quiet)) << quiet;
+  for (const char* danger :
+       {"Jeune fille enceinte", "Fille allergique à l'iode", "Selon sa mère dialysée",
+        "GEU en 2012, enceinte", "Grossesse en 3e trimestre", "Mère dialysée, patiente dialysée",
+        "Vient avec son mari pacemaker"})
+    EXPECT_TRUE(stops(danger)) << danger;
+}
+
+TEST_F(Ordered, ADiagnosisCountsByItsCode) {
+  for (const std::string code : {"Z95.0", "Z952", "Z96.2", "Z96.4", "Z49.1", "N185", "Z34.0",
+                                 "Y57.5", "Z88.0", "Z29.0", "Z95.1", ""}) {
+    start(ExamState::protocolled);
+    h->take(from("GAM", "2110", lea + "DG1|1||" + code + "^Suivi^CIM-10\r", "ADT^A08"));
+    EXPECT_EQ(exam().stops.count == 0, code == "Z95.1" || code.empty()) << code;
+  }
+}
+
+TEST_F(Ordered, AResultBringsOnlyItsHazards) {
+  const std::string panel = lea + orc("RE", "L7", "", "B^Biochimie^L") + "OBX|1|NM|^CRP||90|mg/L\r";
+  EXPECT_FALSE(is_taken(h->take(from("LAB", "2105", panel, "ORU^R01"))));
+  EXPECT_TRUE(is_taken(h->take(from("LAB", "2106", panel + creatinine("70"), "ORU^R01"))));
+  EXPECT_FALSE(has(exam().flags, ExamFlag::amended));
+  h->take(from("LAB", "2107", panel + creatinine("310"), "ORU^R01"));
+  EXPECT_TRUE(exam().stops.unacked.contains(Concern::hazard));
+  EXPECT_FALSE(shows(exam(), {}, "CRP"));
+}
+
+TEST_F(Ordered, APregnancyThatIsStampedBeforeItsDenialIsShown) {
+  const std::string asked = "OBX|1|ST|Q^Grossesse^L||";
+  start(ExamState::protocolled, about("NW", left) + asked + "Non\r");
+  h->take(from("DPI", "2058", about("XO", left) + asked + "Oui\r"));
+  EXPECT_TRUE(shows(exam(), "pregnancy", "Oui")) << shown(exam());
+  EXPECT_EQ(exam().stops.count, 1u);
+}
+
+TEST(OpenPhonedExam, ItsWrittenOrderIsNoticedAndCancellingThatStopsIt) {
+  for (const ExamState state : {ExamState::requested, ExamState::protocolled, ExamState::reading}) {
+    Hospital h;
+    const auto request = [&](const char* number, Region region) {
+      Request out = h.night.request(number);
+      out.patient_key = {1, 2};
+      out.region = region;
+      return out;
+    };
+    Request call = request("call", Region::head);
+    call.key.authority = "phone";
+    call.flags = ExamFlag::phoned;
+    const ExamId phoned = h.night.regulator().say(Submit{{call}, "call"}).exam;
+    bring_to(h, state);
+    for (const Region region : {Region::limb, Region::head}) {
+      const bool is_same = region == call.region;
+      const ExamId written =
+          h.night.submit(room::test::lyon, request(is_same ? "A1" : "A2", region), "NW").exam;
+      EXPECT_EQ(has_task(h.night.exam(written), TaskKind::phoned_before), is_same);
+      h.night.node(room::test::lyon, Cancel{{written, {}, {}}, {}});
+      EXPECT_EQ(has_task(h.night.exam(phoned), TaskKind::review_change), is_same);
+    }
+  }
+}
+
 struct ClosedOrder : Ordered {
   void start_closed() {
     start(ExamState::delivered, about("NW", left) + allergy);
@@ -208,6 +296,12 @@ TEST_F(ClosedOrder, ARepetitionOrARecodingLeavesNoEntry) {
       ASSERT_TRUE(h->exams().empty()) << same << shown(exam());
     }
   }
+}
+
+TEST_F(ClosedOrder, ItsCancellationIsRefused) {
+  start_closed();
+  const hl7::Answer answer = h->take(from("DPI", "2359", about("CA", left)));
+  EXPECT_EQ(std::get<hl7::Refusal>(answer).text, "Examen déjà interprété et clos");
 }
 
 TEST_F(ClosedOrder, WithoutItsRecordAnySideGoesToTheRegulator) {

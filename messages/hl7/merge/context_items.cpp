@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "messages/hl7/orders/action.hpp"
+#include "messages/hl7/orders/clinical_facts.hpp"
 #include "messages/hl7/orders/laterality.hpp"
 #include "messages/hl7/orders/order.hpp"
 #include "messages/hl7/terms/free_text.hpp"
@@ -74,9 +75,12 @@ bool is_dispute(const ContextItem& item) {
 }
 
 bool is_side_disputed(const Sealed& sealed) {
-  return std::ranges::any_of(sealed.context, [](const ContextItem& item) {
-    return item.code == "precaution" && item.text.starts_with(side_warning);
-  });
+  return std::ranges::any_of(sealed.context,
+                             [](const ContextItem& item) {
+                               return item.code == "precaution" &&
+                                      item.text.starts_with(side_warning);
+                             }) ||
+         contrary_side_in(sealed);
 }
 
 Labelled labelled(const ContextItem& item) {

@@ -138,6 +138,10 @@ bool is_identity_event(std::string_view trigger) {
   return std::find(std::begin(events), std::end(events), trigger) != std::end(events);
 }
 
+bool is_result_type(std::string_view type) {
+  return type == "ORU" || type == "OUL" || type == "MDM";
+}
+
 bool is_move_event(std::string_view trigger) {
   constexpr std::string_view events[] = {"A35", "A41", "A42", "A44", "A45", "A49", "A50"};
   return std::find(std::begin(events), std::end(events), trigger) != std::end(events);

@@ -3,8 +3,11 @@
 #include <algorithm>
 #include <charconv>
 #include <cstddef>
+#include <initializer_list>
 #include <utility>
 
+#include "messages/clinical/words.hpp"
+#include "messages/hl7/merge/context_items.hpp"
 #include "messages/hl7/orders/coverage.hpp"
 #include "messages/hl7/orders/identity.hpp"
 #include "messages/hl7/orders/imaging_facts.hpp"
@@ -83,9 +86,8 @@ std::string private_field_in_words(std::string_view place, const std::string& te
 
 /// The hospital's own words: without the label of a field, and the mark of an earlier message.
 std::string own_words(const ContextItem& item) {
-  constexpr std::string_view earlier = " (message précédent)";
   std::string text = item.text;
-  if (text.ends_with(earlier)) text.resize(text.size() - earlier.size());
+  if (text.ends_with(earlier_mark)) text.resize(text.size() - earlier_mark.size());
   const bool is_labelled = !take_field_number(text).empty();
   const std::size_t colon = text.find(after_label);
   return is_labelled && colon != text.npos ? text.substr(colon + after_label.size()) : text;
@@ -176,7 +178,66 @@ clinical::Procedure stated_procedure(std::string_view stored) {
   return {code, wording.empty() ? code : wording};
 }
 
+/// @param words Normalised. @return where the first of the phrases begins.
+std::size_t find_phrase(const std::string& words, std::initializer_list<const char*> phrases) {
+  std::size_t first = words.npos;
+  for (const char* phrase : phrases) first = std::min(first, words.find(std::string(" ") + phrase));
+  return first;
+}
+
+/// The other side counts in a correction, or where the question gives it to the examined limb. A
+/// symptom elsewhere, an old injury and a comparison do not.
+bool asks_other_side(const ContextItem& item, const Sealed& payload, bool is_corrected) {
+  const std::string text = own_words(item), words = clinical::normalised(text);
+  const auto says = [&](auto... phrases) { return find_phrase(words, {phrases...}) != words.npos; };
+  const Side side = sides_in_report(
+      words.substr(0, find_phrase(words, {"ET NON ", "ET PAS ", "AU LIEU ", "INSTEAD OF "})));
+  if (side == Side::none || side == payload.version.side || says("PAS D ERREUR")) return false;
+  if (says("ERREUR DE COTE", "ERREUR COTE", "ERREUR SUR LE COTE", "ERREUR DE LATERAL",
+           "MAUVAIS COTE", "COTE ERRONE", "INVERSION DE COTE", "CHANGEMENT DE COTE", "WRONG SIDE"))
+    return side != Side::both || !is_corrected;
+  const bool is_request =
+      item.code == "question" || says("ERREUR", "RECTIFI", "CORRECTION", "S AGIT", "EN FAIT",
+                                      "C EST L", "ET NON ", "AU LIEU ");
+  if (!is_request || is_corrected || side == Side::both ||
+      says("ANTECEDENT", "ATCD", "ANCIEN", "OPERE", "PROTHESE", "EN 19", "EN 20", "COMPAR",
+           "CONTROLAT", "PERFUS", "INDEMNE", "NORMAL", "HISTORY", "PREVIOUS", "OLD ") ||
+      (says("IL Y A ") && says("AN ", "ANS ", "MOIS ")))
+    return false;
+  const clinical::Procedure ordered = typed_procedure(payload);
+  return std::ranges::any_of(support::split(text, ".,;\n"), [&](const std::string& clause) {
+    const clinical::Procedure named = clinical::completed({{}, clause});
+    return named.region == Region::limb && sides_in_report(clause) != Side::none &&
+           named.parts == ordered.parts;
+  });
+}
+
 }  // namespace
+
+std::optional<Hazard> contrary_side_in(const Sealed& payload) {
+  constexpr std::size_t quoted_bytes = 160;
+  const Side ordered = payload.version.side;
+  if (ordered != Side::left && ordered != Side::right) return std::nullopt;
+  const bool is_corrected = std::ranges::any_of(payload.context, [](const ContextItem& item) {
+    return item.code == "changed" && item.text.starts_with("Côté");
+  });
+  for (std::size_t i = 0; i < payload.context.size(); ++i) {
+    const ContextItem& item = payload.context[i];
+    if (!may_mention_hazard(item) || item.text.find(side_warning) != std::string::npos ||
+        item.text.ends_with(earlier_mark) || !asks_other_side(item, payload, is_corrected))
+      continue;
+    Hazard out;
+    out.kind = HazardKind::precaution;
+    out.grade = clinical::Grade::present;
+    out.subjects = {"side"};
+    out.is_mention = true;
+    out.item = i;
+    out.text = std::string(side_warning) + "demandé " + std::string(side_in_french(ordered)) +
+               ", mais « " + hl7::shortened(own_words(item), quoted_bytes) + " »";
+    return out;
+  }
+  return std::nullopt;
+}
 
 std::string_view code_of(HazardKind kind) {
   if (kind == HazardKind::renal) return "creatinine";
@@ -219,6 +280,7 @@ std::vector<Hazard> hazards_of(const Sealed& payload, AgeClass age_class) {
   for (std::size_t i = 0; i < payload.context.size(); ++i) {
     if (may_mention_hazard(payload.context[i])) add_mentions(payload, i, patient, out);
   }
+  if (auto warning = contrary_side_in(payload)) out.push_back(*std::move(warning));
   return out;
 }
 

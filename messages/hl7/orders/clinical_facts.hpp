@@ -38,4 +38,7 @@ clinical::Facts facts_of(const Request& request);
 /// without empty components. Empty for administrative data that an earlier release stored.
 std::string readable_text(const ContextItem& item);
 
+/// The warning, if a note or the question asks for the other side than the order.
+std::optional<clinical::Hazard> contrary_side_in(const Sealed& payload);
+
 }  // namespace vigie::hl7

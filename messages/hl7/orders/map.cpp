@@ -9,6 +9,7 @@
 
 #include "messages/hl7/orders/action.hpp"
 #include "messages/hl7/orders/changes.hpp"
+#include "messages/hl7/orders/clinical_facts.hpp"
 #include "messages/hl7/orders/context.hpp"
 #include "messages/hl7/orders/fields.hpp"
 #include "messages/hl7/orders/identity.hpp"
@@ -55,6 +56,17 @@ std::vector<ContextItem> context_of_record(const Group& group) {
     }
   }
   sort_by_importance(out);
+  return out;
+}
+
+/// A laboratory also names allergens and isolates, so other kinds count only if present.
+std::vector<ContextItem> hazards_of_result(const Group& group) {
+  std::vector<ContextItem> out = context_of(group);
+  std::erase_if(out, [](const ContextItem& item) {
+    if (item.code == "creatinine" || item.code == "pregnancy") return false;
+    const auto hazard = hazard_of(item, {});
+    return !hazard || hazard->grade < clinical::Grade::present;
+  });
   return out;
 }
 
@@ -357,7 +369,14 @@ Checked<Order> map_patient(const Group& group, const Kind& kind, Day today) {
     return refuse(ErrorCode::required_field, {"PID", group.pid->occurrence, 3},
                   "Identifiant patient (IPP) absent");
   }
-  read_patient_event(group, kind.trigger, sealed, out);
+  if (is_result_type(kind.type)) {
+    out.action = Action::update_context;
+    out.numbers = patient_numbers(sealed);
+    sealed.context = hazards_of_result(group);
+    sealed.facts_time = out.time;
+  } else {
+    read_patient_event(group, kind.trigger, sealed, out);
+  }
   out.content_hash = content_hash(group, out.action);
   if (auto refusal = put_seal(std::move(sealed), out)) {
     return *std::move(refusal);
@@ -393,6 +412,22 @@ Checked<std::vector<Order>> map_other_event(const Message& message, const Feed& 
     return nothing.refusal();
   }
   return std::vector<Order>{*std::move(nothing)};
+}
+
+/// @param unsupported The answer if it is no result, or says nothing about a hazard.
+Checked<std::vector<Order>> map_result(const Message& message, const Feed& feed, Day today,
+                                       Refusal unsupported) {
+  const Kind kind{message.text(&message.msh(), 9, 1), {}};
+  if (!is_result_type(kind.type)) return unsupported;
+  std::vector<Order> out;
+  for (const Group& group : patient_groups(message, feed)) {
+    if (hazards_of_result(group).empty()) continue;
+    auto order = map_patient(group, kind, today);
+    if (!order) return order.refusal();
+    out.push_back(*std::move(order));
+  }
+  if (out.empty()) return unsupported;
+  return out;
 }
 
 }  // namespace
@@ -439,7 +474,7 @@ Checked<std::vector<Order>> map_message(const Message& message, const Feed& feed
   }
   const auto kind = kind_of(message);
   if (!kind) {
-    return kind.refusal();
+    return map_result(message, feed, today, kind.refusal());
   }
   const bool adt = kind->type == "ADT";
   if (adt && !is_identity_event(kind->trigger)) {

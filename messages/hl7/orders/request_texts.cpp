@@ -169,12 +169,43 @@ void add_third_field(Coverage& coverage, std::string_view code, const Segment* s
   }
 }
 
+/// The hazard that an ICD-10 code stands for, by its first three or four characters.
+std::string_view hazard_of_diagnosis(const Coded& diagnosis) {
+  constexpr std::pair<std::string_view, std::string_view> rows[] = {
+      {"Z950 Z450 T821", "stimulateur cardiaque"},
+      {"Z952", "valve mécanique possible"},
+      {"Z962 Z453", "implant cochléaire possible"},
+      {"Z964 Z451", "pompe implantée possible"},
+      {"T851", "neurostimulateur"},
+      {"Z49 Z992", "dialyse"},
+      {"N17 N183 N184 N185 N189 N19", "insuffisance rénale"},
+      {"Z321 Z33 Z34 Z35 O00", "grossesse"},
+      {"Y575", "allergie au produit de contraste possible"},
+      {"Z88 Z910 T782 T886", "allergie"},
+      {"Z290", "isolement"}};
+  const std::string& scheme = diagnosis.scheme;
+  if (!scheme.empty() && scheme.find("10") == scheme.npos && !is_one_of(scheme, "CIM ICD"))
+    return {};
+  std::string code = diagnosis.code;
+  std::erase(code, '.');
+  for (const auto& [codes, words] : rows) {
+    if (is_one_of(code.substr(0, 3), codes) || is_one_of(code.substr(0, 4), codes)) return words;
+  }
+  return {};
+}
+
 void add_diagnosis(Coverage& coverage, const Segment* dg1) {
   std::string text;
   for (const std::string& meaning : clinical_meanings(coverage.message(), dg1, 3)) {
     append_detail(text, meaning);
   }
   append_detail(text, whole_text(coverage.message(), dg1, 4));
+  const auto hazard = hazard_of_diagnosis(coded_value(coverage.message(), dg1->field(3)));
+  const auto is_same_kind = [&](const auto& one) {
+    return one.kind == clinical::kind_named(hazard);
+  };
+  if (!hazard.empty() && std::ranges::none_of(clinical::hazards_mentioned(text), is_same_kind))
+    append_detail(text, std::string(hazard));
   coverage.record("diagnosis", text, dg1, 3);
   coverage.record("diagnosis", text, dg1, 4);
   if (!text.empty() && coverage.group().text(dg1, 21) == "D") {

@@ -7,6 +7,7 @@
 #include "actors/core/room/canonical.hpp"
 #include "actors/core/room/levels.hpp"
 #include "actors/core/room/refused_orders.hpp"
+#include "messages/hl7/orders/action.hpp"
 #include "messages/hl7/orders/fields.hpp"
 #include "messages/hl7/orders/map.hpp"
 #include "messages/hl7/syntax/ack.hpp"
@@ -93,9 +94,12 @@ void RefusedOrders::answered(const MessageFacts& message, const Verdict& verdict
 }
 
 void RefusedOrders::refused(const MessageFacts& message, const hl7::Refusal& refusal) {
-  const auto orders = orders_at_stake(message);
+  // The patient of a result is read only if it is about a hazard.
+  const bool is_result =
+      hl7::is_result_type(message.type) && refusal.place.text().starts_with("PID");
+  const auto orders = is_result ? std::vector<hl7::Outline::Order>(1) : orders_at_stake(message);
   for (const hl7::Outline::Order& order : orders) {
-    const std::string_view heading = refusal_heading(order.control);
+    const std::string_view heading = is_result ? "Résultat refusé" : refusal_heading(order.control);
     if (is_routine(refusal, heading, orders.size())) continue;
     NoteRefusedOrder entry;
     entry.hospital = message.hospital;

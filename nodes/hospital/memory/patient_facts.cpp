@@ -119,6 +119,7 @@ Facts facts_in(const hl7::Sealed& payload) {
   }
   for (const clinical::Hazard& hazard : hl7::hazards_of(payload)) {
     if (!hazard.is_mention || hazard.presence() != clinical::Presence::present) continue;
+    if (hazard.text.starts_with(hl7::side_warning)) continue;
     if (payload.context[hazard.item].text.find(under_name_mark) != std::string::npos) continue;
     Fact fact{std::string(hl7::code_of(hazard.kind)), hazard.text};
     if (is_measurement(fact)) fact.text.insert(0, "Mention : ");  // it replaces no measured value
