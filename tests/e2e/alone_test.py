@@ -69,7 +69,8 @@ class WorkingAlone(demo.Case):
             row["state"] for row in nodes.ask("exams", config=nodes.only("lyon"))["exams"]], TIMEOUT, every=1)
         self.assertEqual([nodes.statuses(number) for number in ("OWN", "OTHER", "BEFORE")],
                          [["F"], ["P", "F"], ["P", "F"]])
-        found = nodes.ask("patient", "find", "ch-gap", "BEFORE", "--reason", "1", config=nodes.person(AUDITOR))
+        found = nodes.ask("patient", "find", "ch-gap", "BEFORE", "--reason", "1",
+                          config=nodes.person(AUDITOR))
         self.assertEqual(len(found["memos"]), 1, "the creatinine that only the local room was sent")
         nodes.check_agreement()
         trail = pathlib.Path(nodes.path(OVERSEAS, "data.audit")).glob("*.log")
