@@ -18,7 +18,7 @@ TASKS_OF_A_LATE_ORDER = {"undelivered", "call_hospital", "order_awaited", "phone
 
 
 class OrdinaryExam:
-    """@param unlinked The signed phoned exams without an order, and whether the caller gave a number."""
+    """@param unlinked Phoned exams that an order may repeat, and whether the caller gave a number."""
 
     def __init__(self, guard: Guard, story: Story, unlinked: dict[Story, bool]):
         self.guard, self.story, self.unlinked = guard, story, unlinked
@@ -79,6 +79,8 @@ class OrdinaryExam:
         self.all_exams.add(self.exam)
         self.look(self.guard.regulator.screen(self.exam))
         self.regulate()
+        if has_number:
+            self.unlinked[story] = True
         yield
         if is_order_late:
             self.needed_tasks |= TASKS_OF_A_LATE_ORDER
@@ -86,8 +88,8 @@ class OrdinaryExam:
             self.read()
             self.unlinked[story] = has_number
             yield
-            del self.unlinked[story]
         self.link(self.send("ordered"))
+        self.unlinked.pop(story, None)
         if is_order_late:
             self.send("done")
         else:
