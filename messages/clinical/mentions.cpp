@@ -115,9 +115,14 @@ bool describes_relative(Terms terms, std::size_t at) {
                              "PORTEU"))
     return false;
   const bool is_child = before(1).is_word("FILLE", "FILS");
-  if (!is_child && !before(1).is_word("MERE", "PERE", "SOEUR", "FRERE", "MARI", "EPOUX", "EPOUSE",
-                                      "CONJOINT", "CONJOINTE", "COMPAGNE"))
+  // In "avec son mari enceinte", the gender shows that the patient is meant.
+  const bool is_feminine =
+      terms[at].is_word("ENCEINTE", "DIALYSEE", "HEMODIALYSEE", "INSUFFISANTE", "PORTEUSE");
+  const bool is_woman =
+      before(1).is_word("FILLE", "MERE", "SOEUR", "EPOUSE", "CONJOINTE", "COMPAGNE");
+  if (!is_woman && !before(1).is_word("FILS", "PERE", "FRERE", "MARI", "EPOUX", "CONJOINT"))
     return false;
+  if (kind != HazardKind::allergy && is_feminine != is_woman) return false;
   const bool has_possessive = before(2).is_word("SA", "SON");
   if (before(has_possessive ? 3 : 2).is(Sense::stop, Sense::pause, Sense::colon))
     return !is_child &&

@@ -85,6 +85,10 @@ Stance stance_from_left(Terms terms, std::size_t at) {
     // "Non" qualifies one word: "douleur non calmée ou allergie".
     if (one.word == "NON" && is_listed) break;
     if (one.is(Sense::no, Sense::without)) return negated_by(terms, i, at);
+    // "Pas d'autre allergie" suggests one, and names none.
+    if (one.begins_with("AUTRE", "OTHER") && last_before(terms, i).is(Sense::no, Sense::without) &&
+        next_after(terms, at).is(Sense::stop, Sense::pause))
+      return Stance::doubted;
     if (one.word == "/" && term.is(Sense::subject) && term_at(terms, i - 1).is(Sense::subject))
       continue;
     if (one.is(Sense::doubt)) stance = Stance::doubted;

@@ -32,6 +32,8 @@ struct AnatomyRow {
   std::string_view ccam = {};  ///< the first two letters of its CCAM codes
   BodyParts further = 0;       ///< examined too
 };
+constexpr std::string_view abdominal_organs =
+    "FOIE HEPAT* LIVER PANCREA* BILI* CHOLANGIO* REIN REINS RENAL* KIDNEY* SURRENAL*";
 constexpr AnatomyRow anatomy_rows[] = {
     {body::all,
      "CORPS_ENTIER WHOLE_BODY BODY_SCAN* BODYSCAN* POLYTRAUMA* PANSCAN* 3_TERRITOIRES "
@@ -60,8 +62,8 @@ constexpr AnatomyRow anatomy_rows[] = {
     {body::breast, "SEIN SEINS MAMM* BREAST*", "QE"},
     {body::belly, "ABDOMEN_OU_DU_PETIT_BASSIN URINAIRE*", "ZC EL"},
     {body::abdomen,
-     "ABD* ASP URO* ENTERO* COLON COLOSCAN* TDM_AP SCANNER_AP FOIE HEPAT* LIVER PANCREA* BILI* "
-     "CHOLANGIO* REIN REINS RENAL* KIDNEY* SURRENAL* ABD*_PELV* ABD*_ET_PELV*"},
+     "ABD* ASP URO* ENTERO* COLON COLOSCAN* TDM_AP SCANNER_AP ABD*_PELV* ABD*_ET_PELV*"},
+    {body::abdomen, abdominal_organs},
     {body::pelvis, "PELV* PETIT_BASSIN PROSTAT* UTER* VESSIE"},
     {body::pelvis | body::hip, "BASSIN", "NA"},
     {body::spine, "RACHI* SPINE SPINAL COLONNE VERTEBRAL VERTEBRALE MEDULLAIRE MOELLE", "LH AE AF"},
@@ -173,12 +175,21 @@ BodyParts union_of(const std::vector<BodyParts>& parts) {
   return all;
 }
 
+/// "IRM hépatique", but not "IRM de l'abdomen et du foie".
+bool names_only_abdominal_organs(std::string_view wording) {
+  auto rows = rows_in<anatomy_rows>(tokens_of(wording));
+  std::erase_if(rows, [](auto* row) { return ((row->parts | row->further) & body::abdomen) == 0; });
+  return !rows.empty() &&
+         std::ranges::count(rows, abdominal_organs, &AnatomyRow::phrases) == std::ssize(rows);
+}
+
 /// An angiogram of the brain usually takes in the arteries of the neck, and the reverse. An
 /// exam of the abdomen usually takes in the pelvis, but not the reverse.
 BodyParts covered_by(const Procedure& procedure) {
   constexpr BodyParts arteries = body::brain | body::neck;
   BodyParts named = union_of(procedure.parts);
-  if ((named & body::abdomen) != 0) named |= body::pelvis;
+  if ((named & body::abdomen) != 0 && !names_only_abdominal_organs(procedure.wording))
+    named |= body::pelvis;
   if ((named & arteries) == 0) return named;
   const bool is_vascular = std::ranges::any_of(tokens_of(procedure.wording), [](const Token& one) {
     return one.text.starts_with("ANGIO") || one.text == "VAISSEAUX" || one.text == "CTA" ||

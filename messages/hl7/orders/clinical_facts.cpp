@@ -63,25 +63,13 @@ std::string side_warning_in_words(std::string text) {
   return text;
 }
 
-/// A segment's rank, or a flag whose question only the sender knows.
-bool is_private_marker(std::string_view place, std::string_view value) {
-  return is_one_of(value, "Y N O") ||
-         (place.ends_with("-1") && is_one_of(value, "1 2 3 4 5 6 7 8 9"));
-}
-
-/// A field of a Z segment has no known name. Capitals with digits are the sender's own code.
-std::string private_field_in_words(std::string_view place, const std::string& text) {
+/// Only the sender knows what a field of a Z segment means, so only a time is reworded.
+std::string private_field_in_words(const std::string& text) {
   const std::size_t start = text.find(after_label) + after_label.size();
   const std::string value = text.substr(start);
-  if (is_private_marker(place, value)) return {};
-  if (value.starts_with("20") && !valid_timestamp(value).empty()) {
-    if (const std::string time = time_in_french(value); !time.empty())
-      return text.substr(0, start) + time;
-  }
-  const bool is_code =
-      value.find_first_not_of("ABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_") == value.npos &&
-      value.find_first_of("0123456789") != value.npos && value[0] >= 'A';
-  return is_code ? "Code interne de l'établissement : " + value : text;
+  const bool is_time = value.starts_with("20") && !valid_timestamp(value).empty();
+  const std::string time = is_time ? time_in_french(value) : "";
+  return time.empty() ? text : text.substr(0, start) + time;
 }
 
 /// The hospital's own words: without the label of a field, and the mark of an earlier message.
@@ -335,7 +323,7 @@ std::string readable_text(const ContextItem& item) {
   if (place.empty() || !is_one_of(item.code, "other changed outdated")) return text;
   const bool is_address = is_one_of(place, "PV1-11 PV1-43") && text.find("^^") != text.npos;
   if (is_address || is_one_of(place.substr(0, 3), "ZFD ZFV")) return {};
-  if (item.code == "other" && place.starts_with('Z')) text = private_field_in_words(place, text);
+  if (item.code == "other" && place.starts_with('Z')) text = private_field_in_words(text);
   // A lone caret between digits is text: "TA 18^10".
   const auto is_digit = [](char c) { return c >= '0' && c <= '9'; };
   std::string out;

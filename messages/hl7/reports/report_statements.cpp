@@ -62,12 +62,23 @@ bool denies_blood_flow(const Words& words) {
 
 bool is_excused(Meaning meaning, const Words& words) {
   if (meaning < Meaning::sign || has_any<acute>(words)) return false;
+  if (std::ranges::count_if(words, is_finding) == 1) {
+    if (has_any<superficial>(words) && has_any<bruises>(words) && !has_any<additions>(words))
+      return true;
+    if (has_any<reductions>(words) && has_any<dislocations>(words)) return true;
+  }
   return has_any<not_acute>(words) || (meaning == Meaning::sign && has_any<harmless>(words));
+}
+
+/// "Recherche d'embolie négative", but not "ischémie FLAIR négatif".
+bool ends_with_denial(const Words& words) {
+  return is_in<negative_answers>(words.back()) &&
+         (!words.back().starts_with("NEGATI") || std::ranges::count(words, "RECHERCHE") > 0);
 }
 
 Meaning meaning_of(const Words& words, const Words& affirmed) {
   if (denies_blood_flow(words)) return Meaning::sign;
-  if (affirmed.empty() || is_in<negative_answers>(words.back())) return Meaning::normal;
+  if (affirmed.empty() || ends_with_denial(words)) return Meaning::normal;
   const auto has_pair = [&](auto matches) {
     return std::ranges::adjacent_find(words, matches) != words.end();
   };

@@ -24,8 +24,16 @@ inline constexpr std::string_view blood_flow = "REHAUSSEMENT OPACIFICATION FLUX 
 inline constexpr std::string_view abnormal = "ANORMA* PATHOLOGIQUE* SUSPECT* MENING* LEPTOMENING*";
 /// These excuse a lesion or a sign, `harmless` only a sign, and `acute` overrules both.
 inline constexpr std::string_view not_acute =
-    "ANCIEN* SEQUELL* CONSOLIDE* CONNU* INCHANGE* ARTEFACT* DISPAR* RESORPTION REGRESS* REDUCTION "
-    "ANTECEDENT* CUTANE* SCALP GALEA* OLD HEALED";
+    "ANCIEN* SEQUELL* CONSOLIDE* CONNU* INCHANGE* ARTEFACT* DISPAR* RESORPTION REGRESS* "
+    "ANTECEDENT* OLD HEALED";
+/// `superficial` excuses only `bruises`, and `reductions` only `dislocations`.
+inline constexpr std::string_view superficial = "CUTANE* SCALP GALEA*";
+inline constexpr std::string_view bruises =
+    "HEMATOM* HAEMATOM* CONTUSION* OEDEM* INFILTR* EPAISSI*";
+inline constexpr std::string_view reductions = "REDUCTION";
+inline constexpr std::string_view dislocations = "LUXATION* SUBLUX*";
+/// "Hématome sous-dural et sous-cutané" is two haematomas.
+inline constexpr std::string_view additions = "ET AND ASSOCIE* REGARD";
 inline constexpr std::string_view harmless =
     "STABLE* BANAL* BENIN* BENIGN* KYST* ANGIOM* PHYSIOLOGIQUE* DEGENERATI* ARTHROS* CALCIFI* "
     "ATHEROM* LEUCO* MICROANGIO* ATROPHI* MUQUEU* LATERALES MUSCULAIRES MOLLES CALICIEL* DECLIVE* "

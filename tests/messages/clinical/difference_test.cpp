@@ -125,6 +125,7 @@ TEST(Differences, PartsThatTheActOrTheProtocolImpliesAreQuiet) {
   protocol.name = "TDM crâne et angio-TDM TSA";
   EXPECT_EQ(impact(with_act("TDM crâne"), with_neck, &protocol), quiet);
   EXPECT_EQ(impact(with_act("TDM crâne"), with_neck), stop);
+  EXPECT_EQ(impact(with_act("IRM hépatique"), with_act("IRM hépatique et pelvienne")), stop);
   EXPECT_EQ(impact(with_act("TDM crâne"), with_act("TDM crâne + face")), stop);
   EXPECT_EQ(impact(with_act("TDM crâne"), with_act("TDM crâne et thorax"), &protocol), stop);
 }

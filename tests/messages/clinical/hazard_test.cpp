@@ -110,6 +110,7 @@ constexpr Wordings in_fields[] = {
     {allergy, absent, "Allergie iode : ☐ Oui ☒ Non|Allergie (O/N) : N"},
     {allergy, present, "Allergie : non ☐ oui ☒|allergie non médicamenteuse"},
     {renal, absent, "DFG : 88 ml/min/1,73 m^2"},
+    {allergy, possible, "Pas d'autre allergie|aucune autre allergie connue|no other allergies"},
     {precaution, unclear, "perfusé|risque de chute"},
     {precaution, present, "claustrophobe|Contre-indication à l'IRM : oui"}};
 
@@ -169,6 +170,11 @@ constexpr Wordings in_free_text[] = {
      "sepsis avec IRA|altération de la fonction rénale|créat 90 → 200|"
      "créat de base 90, ce jour 200"},
     {renal, severe, "pas de dialyse depuis 5 jours"},
+    {renal, absent, "le patient ira en réa|père dialysé|mère dialysée"},
+    {pregnancy, present, "vient avec son mari enceinte de 20 SA"},
+    {implant, present, "accompagné de son épouse porteur d'un pacemaker"},
+    {allergy, possible, "pas d'autre allergie"},
+    {allergy, present, "pas d'autre allergie que l'iode|allergie au latex, pas d'autre allergie"},
     {implant, present, "pas de contrôle du pacemaker"},
     {isolation, absent, "isolement social|contact avec un chien"},
     {isolation, present, "Toux, isolement air"}};

@@ -135,11 +135,22 @@ TEST(ClinicalFacts, OtherInformationIsInWordsAndHasNoAddress) {
   EXPECT_EQ(readable_text({"other", "Séjour (PV1-43) : ^^^^^^^^2 rue Haute"}), "");
 }
 
-TEST(ClinicalFacts, APrivateSegmentShowsNoBareFlagOrTimestamp) {
-  EXPECT_EQ(
-      shown(knee_order({"ZRX|1|N|202603142105|UF42|AGITE"}), "other"),
-      (Texts{"", "", "Information de l'établissement : le 14/03/2026 à 21:05",
-             "Code interne de l'établissement : UF42", "Information de l'établissement : AGITE"}));
+TEST(ClinicalFacts, APrivateSegmentShowsEveryValue) {
+  Texts values{"1", "PACEMAKER", "N", "le 14/03/2026 à 21:05", "COVID19"};
+  for (std::string& value : values) value.insert(0, "Information de l'établissement : ");
+  EXPECT_EQ(shown(knee_order({"ZRX|1|PACEMAKER|N|202603142105|COVID19"}), "other"), values);
+}
+
+TEST(ClinicalFacts, AReportOrAUrineResultBringsNoHazard) {
+  const Texts report{msh + "|ORU^R01|M1|P|2.5.1",
+                     pid,
+                     "OBR|1|A1||G1^GENOU FACE G^L",
+                     "OBX|1|TX|59776-5^Résultats^LN||Pacemaker. Grossesse ?",
+                     "OBX|2|FT|19005-8^Conclusion^LN||Insuffisance rénale",
+                     "OBX|3|ST|P^Produit de contraste^L||Iomeron 350",
+                     "OBX|4|NM|U^Créatinine (urines)^L||8|mmol/L",
+                     "OBX|5|NM|R^Rapport protéines/créatinine^L||40|mg/mmol"};
+  EXPECT_FALSE(mapped(report));
 }
 
 TEST(ClinicalFacts, ADisputedSideNamesNoField) {
