@@ -52,12 +52,12 @@ def roster(federation: Demonstration) -> str:
     """A week of nights, for the staffing page. During a shift only the readers on it get offers, so the
     first nights have all who take part. The last ones are thinly staffed."""
     people = {one["id"]: one for one in federation.toml("directory.toml")["person"]}
-    team = [people[one] for one in (*STANDING_BY, *READERS)]
+    team = [people[one] for one in (GUESTS["reader"], *READERS, replay.READER)]
     first = (datetime.now(past_weeks.ZONE) - timedelta(hours=8)).date()
     return "".join(f'\n[[shift]]\nperson = "{reader["name"]}"\nsite = "{reader["site"]}"\n'
                    f"from = {first + timedelta(day)}T18:00:00\n"
                    f"until = {first + timedelta(day + 1)}T08:00:00\n"
-                   for day, count in enumerate((6, 6, 6, 4, 3, 1, 3)) for reader in team[:count])
+                   for day, count in enumerate((6, 6, 6, 4, 3, 2, 3)) for reader in team[:count])
 
 
 def prepare_directory(federation: Demonstration) -> None:
