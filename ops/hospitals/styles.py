@@ -36,7 +36,7 @@ STYLES = (
           creatinine_unit="mg/L", ris_control="SC", ris_catalogue=1, ris_has_own_codes=True,
           ris_uses_capitals=True, ris_drops_zeros=True, ris_minutes_slow=60),
     Style("OMI^O23^OMI_O23", newline="\r\n", placer="RIS", priority_in="TQ1", side_in="OBR-46",
-          creatinine_unit="mg/dL", ris_control="SC", ris_catalogue=2, ris_repeats_questionnaire=True),
+          creatinine_unit="mg/dL", ris_control="SC"),
     Style(placer="RIS", is_national=True, side_in="OBX", questionnaire=hazards.NATIONAL),
     Style("OMG^O19^OMG_O19", "2.5", charset="8859/15", priority_in="TQ1", questionnaire=hazards.FREE_TEXT,
           ris_catalogue=2, ris_minutes_slow=-4),

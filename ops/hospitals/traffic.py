@@ -80,7 +80,7 @@ def done(story: Story, minute: int = STAGES["done"], hazard: Hazard | None = Non
     return order_message(story, "RIS", minute, control, status, hazard)
 
 
-def cancellation(story: Story, minute: int = STAGES["reading"]) -> Message:
+def cancellation(story: Story, minute: int) -> Message:
     return order_message(story, story.hospital.style.placer, minute, "CA")
 
 

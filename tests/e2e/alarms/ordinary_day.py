@@ -107,7 +107,8 @@ class OrdinaryExam:
             if message.orders:
                 exam = exams[0]
             if not message.what.startswith("GAM"):
-                self.fault_if(stage != "ordered" and set(exams) - self.all_exams, "second exam")
+                may_be_new = not self.all_exams or (stage == "ordered" and self.exam)  # after a call
+                self.fault_if(not may_be_new and set(exams) - self.all_exams, "second exam")
                 self.all_exams.update(exams)
         return exam
 
@@ -155,7 +156,8 @@ class OrdinaryExam:
         self.look(screen)
         events = [event for exam in self.all_exams for event in self.guard.observer.events(exam)]
         # An order that the RIS's copy has overtaken does add information to the waiting request.
-        excused = () if self.messages["ordered"][0].orders else ("REQUESTED", "HELD")
+        first = next(one for one in self.messages["ordered"] if not one.what.startswith("GAM"))
+        excused = () if first.orders else ("REQUESTED", "HELD")
         kinds = {event["kind"] for event in events if event.get("state") not in excused}
         self.fault_if({"ExamDelivered"} - kinds, "missing event")
         self.fault_if({"RequestAmended", "ProcedureChanged"} & kinds, "notice of a change")

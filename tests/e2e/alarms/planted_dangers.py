@@ -182,6 +182,7 @@ class PlantedExam:
 
     def check_cancellation(self, screen: Json, holder: Person, held: Json) -> None:
         if screen["state"] == "CANCELLED":
+            self.expect(STATES.index(self.state) < STATES.index("ACQUIRING"), "cancelled after it began")
             if holder is self.technologist:
                 self.to_alert.append((holder, self.exam))
         elif "cancel_asked" in screen["flags"]:
@@ -199,7 +200,7 @@ class PlantedExam:
     def unalerted(self) -> list[Person]:
         """A technologist's page takes its alert from the exam, which it loads at any event."""
         return [person for person, exam in self.to_alert if not any(
-            int(event["index"]) in self.indexes
+            int(event["index"]) in self.indexes and event["kind"] != "OrderUpdated"
             and (person is self.technologist or "alert" in event or "alert" in event.get("card", {}))
             for event in person.events(exam))]
 

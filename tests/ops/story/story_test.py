@@ -68,7 +68,7 @@ class Generator(unittest.TestCase):
 
     def test_a_cancellation_is_a_new_message_about_the_same_order(self):
         for story in day(5):
-            order, cancel = traffic.order(story), traffic.cancellation(story).payload
+            order, cancel = traffic.order(story), traffic.cancellation(story, 30).payload
             self.assertEqual(hl7_text.field(cancel, "ORC", 1), "CA")
             self.assertEqual(hl7_text.field(cancel, "ORC", 2), hl7_text.field(order.payload, "ORC", 2))
             self.assertNotEqual(hl7_text.control_id(cancel), order.control_id)
