@@ -42,7 +42,9 @@ Result<std::string> seal_revision(const hl7::Sealed& before, const hl7::Sealed& 
 
 std::string noted(const std::string& sealed, const hl7::ContextItem& note) {
   return edited(sealed, [&](hl7::Sealed& opened) {
-    std::erase_if(opened.context, [&](const auto& item) { return item.code == note.code; });
+    std::erase_if(opened.context, [&](const auto& item) {
+      return item.code == note.code && !hl7::is_hazard_caveat(item);
+    });
     opened.context.insert(opened.context.begin(), note);
   });
 }

@@ -4,6 +4,7 @@
 
 #include "messages/hl7/orders/clinical_facts.hpp"
 #include "messages/hl7/orders/form_order.hpp"
+#include "messages/hl7/orders/match.hpp"
 #include "tests/orders/hospital_line.hpp"
 
 namespace vigie::orders {
@@ -274,6 +275,31 @@ TEST(Memory, AMovedExamDoesNotGiveItsNewPatientAnInheritedNormalCreatinine) {
   }
 }
 
+TEST(Memory, AMoveToANamesakeKeepsOnlyHazardsAndSaysWhatToCheck) {
+  Hospital h;
+  const std::string namesake = pid("7007", "Léa");
+  h.at("1000").send("ADT^A04", namesake + in_stay("V2") + creatinine_of("412"));
+  h.at("2000").order(lea + in_stay("V3") + orc("NW", "A") + iodine_shock + creatinine_of("71"));
+  bring_to(h, ExamState::delivered);
+  h.send("ADT^A45", namesake + "MRG|1001^^^TIMONE^PI||||V3\r" + in_stay("V3"));
+  const Exam moved = exam_numbered(h, "A");
+  EXPECT_FALSE(shows(moved, "creatinine", "71"));
+  EXPECT_TRUE(shows(moved, "earlier", "71"));
+  for (const char* text : {"ancienne identité", "un retrait"})
+    EXPECT_TRUE(shows(moved, "identity", text));
+  h.order(namesake + orc("NW", "B"));
+  EXPECT_EQ(hazards_on(h, "B"), "allergy renal");
+}
+
+TEST(Memory, PatientsWithOnlyAnInsKeepTheirOwnNameAlias) {
+  Hospital h;
+  h.send("ADT^A04", lea_under(national_number) + iodine_shock);
+  h.send("ADT^A04", "PID|1||2800266" + national_number.substr(7) +
+                        "||ROUX^Léa^^^^^L||19800229|F\r" + creatinine_of("412"));
+  h.order(lea_under("") + orc("NW", "A"));
+  EXPECT_EQ(hazards_on(h, "A"), "allergy");
+}
+
 TEST(Memory, AnExamWhosePatientIsInDoubtStillGetsThatPatientsHazards) {
   Hospital h;
   h.order(lea + orc("NW", "A"));
@@ -295,6 +321,9 @@ TEST(Memory, AnOrderWithoutANumberInheritsOnlyHazardsByNameAndBirthDate) {
     const Exam exam = h.night.exam(h.from_client(order).exam);
     EXPECT_EQ(hazards_on(h, "A" + born), born == "19800229" ? "allergy" : "");
     EXPECT_EQ(shows(exam, {}, "sans IPP"), born == "19800229");
+    Exam linked = exam;
+    linked.request.sealed = hl7::joined(exam.request.sealed, typed_order("W").requests[0].sealed);
+    EXPECT_EQ(shows(linked, {}, "sans IPP"), born == "19800229");
     EXPECT_EQ(shown(exam, "creatinine"), "");
   }
   h.order(pid("7007", "Léa") + orc("NW", "B"));

@@ -463,6 +463,10 @@ Match match(const Order& order, const std::vector<Exam>& exams, const TimeRefere
   return out;
 }
 
+bool is_hazard_caveat(const ContextItem& item) {
+  return item.code == identity_note && item.text.find("risques repris") != std::string::npos;
+}
+
 std::string joined(const std::string& known, const std::string& newer) {
   const auto change = unseal(newer);
   auto all = unseal(merged(known, newer));
@@ -474,7 +478,9 @@ std::string joined(const std::string& known, const std::string& newer) {
   };
   const bool ends = std::any_of(base.context.begin(), base.context.end(), is_cancelled) ||
                     std::any_of(change->context.begin(), change->context.end(), is_cancelled);
-  std::erase_if(all->context, [](const ContextItem& item) { return item.code == identity_note; });
+  std::erase_if(all->context, [](const ContextItem& item) {
+    return item.code == identity_note && !is_hazard_caveat(item);
+  });
   if (ends) all->context.insert(all->context.begin(), {"cancelled", "annulé par l'hôpital"});
   return seal_or(*std::move(all), newer);
 }

@@ -18,6 +18,8 @@ namespace vigie::hl7 {
 inline constexpr std::string_view identity_note = "identity";
 /// How its text begins where the one wants it cancelled: is it the other's, too?
 inline constexpr std::string_view cancel_note = "annulation demandée pour ";
+/// Says that the exam's hazards may be another person's. It outlasts other identity notes.
+bool is_hazard_caveat(const ContextItem& item);
 
 struct Match {
   const Exam* exam = nullptr;      ///< the patient's own; nullptr: there is none, or none is meant

@@ -1,16 +1,20 @@
 // A later message laid over an exam's sealed payload: echo fields and identity. The clinical part
 // is in changes.cpp.
 #include <algorithm>
+#include <cstddef>
 #include <initializer_list>
 #include <string>
 #include <utility>
 
+#include "messages/hl7/merge/context_items.hpp"
 #include "messages/hl7/merge/unapplied.hpp"
 #include "messages/hl7/orders/changes.hpp"
+#include "messages/hl7/orders/clinical_facts.hpp"
 #include "messages/hl7/orders/imaging_facts.hpp"
 #include "messages/hl7/orders/match.hpp"
 #include "messages/hl7/orders/order.hpp"
 #include "messages/hl7/orders/same_patient.hpp"
+#include "messages/hl7/payload/context_merge.hpp"
 #include "messages/hl7/payload/sealed.hpp"
 #include "messages/hl7/payload/sealed_fields.hpp"
 #include "messages/hl7/syntax/message.hpp"
@@ -175,6 +179,26 @@ void show_other_name(const Identity& kept, Sealed& newer) {
     newer.context.push_back({"other", "Identité selon un autre message : " + other});
 }
 
+/// The facts may be the former patient's: none may reassure, and hazards stay with a caveat.
+void doubt_former_facts(Sealed& moved) {
+  auto hazards = hazards_of(moved);  // a normal value's note may mention one
+  std::erase_if(hazards, [](const auto& one) { return one.grade < clinical::Grade::unclear; });
+  const auto items = std::exchange(moved.context, {});
+  for (std::size_t i = 0; i < items.size(); ++i) {
+    const ContextItem& item = items[i];
+    if (is_safety(item.code) && std::ranges::count(hazards, i, &clinical::Hazard::item) == 0) {
+      keep_earlier(moved, std::string(label_of_code(item.code)) + " sous l'ancienne identité",
+                   readable_text(item));
+    } else {
+      moved.context.push_back(item);
+    }
+  }
+  if (!hazards.empty()) {
+    moved.context.push_back(
+        {std::string(identity_note), "risques repris de l'ancienne identité : à vérifier"});
+  }
+}
+
 }  // namespace
 
 Sealed merge(const Sealed& base, Sealed newer, Lateness late) {
@@ -270,6 +294,7 @@ std::string reassigned(const std::string& base, const std::string& record, Laten
   known->former.clear();
   known->by_record = true;
   std::erase_if(known->context, [](const ContextItem& item) { return item.code == identity_note; });
+  if (has_real_name(before)) doubt_former_facts(*known);
   record_change(*known, "Patient", name_and_birth(before), name_and_birth(known->identity));
   return seal_or(merge(*known, *change, late), record);
 }

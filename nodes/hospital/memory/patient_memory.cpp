@@ -212,7 +212,9 @@ class MemoryStage {
       has_learnt_ = has_learnt_ || old != nullptr;
       after_.records_at(now.request).add_aliases(without_stay(now.payload), order.time);
       // An exam that goes to another person may have inherited the first one's normal values.
-      const bool is_moved = old && hl7::are_two_people(old->payload.identity, now.payload.identity);
+      const bool is_moved =
+          old && ((order.moved && hl7::has_real_name(old->payload.identity)) ||
+                  hl7::are_two_people(old->payload.identity, now.payload.identity));
       learn(now, is_moved ? alarming_facts(now.facts, now.payload) : now.facts, order);
     } else if (!hl7::is_about_patient(order.action)) {
       Facts news = facts_beyond(facts_in(now.payload), old->facts);

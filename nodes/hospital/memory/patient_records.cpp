@@ -284,8 +284,10 @@ void PatientRecords::add_alias(const MemoKey& key, const hl7::Sealed& patient,
   hl7::Sealed alias = identity_record(patient);
   alias.facts_time.sent = time.sent.substr(0, 8);  // renews the memo at most once a day
   Records aliases = memos_.payloads(key);
-  std::erase_if(aliases,
-                [&](const hl7::Sealed& old) { return old.identity.ipp == alias.identity.ipp; });
+  std::erase_if(aliases, [&](const hl7::Sealed& old) {
+    return old.identity.ipp == alias.identity.ipp &&
+           (!old.identity.ipp.empty() || hl7::ins_number(old) == hl7::ins_number(alias));
+  });
   aliases.push_back(std::move(alias));
   memos_.put(key, aliases);
 }

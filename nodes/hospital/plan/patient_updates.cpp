@@ -161,7 +161,9 @@ class PatientUpdate {
         {std::string(hl7::identity_note),
          "le compte rendu est parti sous l'identité de " + patient_in(exam_.request.sealed) +
              " (numéro " + known_.identity.ipp + ") ; selon l'hôpital, cet examen est celui de " +
-             patient_in(order_.request.sealed) + " : faire corriger les deux dossiers"});
+             patient_in(order_.request.sealed) +
+             " : appeler l'hôpital pour faire corriger les deux dossiers, car un retrait du compte "
+             "rendu n'atteint pas le premier"});
     if (room::levels::doubts_identity_on_change(around_.level)) {
       request_.flags = request_.flags | ExamFlag::other_patient;
     }

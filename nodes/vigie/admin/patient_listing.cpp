@@ -68,10 +68,12 @@ hl7::Identity identity_in_row(const std::optional<replies::PatientIdentity>& pat
   return identity;
 }
 
-/// With --exam, the auditor has chosen one of the people who share a number.
+/// With --exam, the auditor has chosen one of the people who share a number. A placeholder name
+/// does not say which.
 void keep_memos_of(const replies::PatientExam& exam, std::vector<replies::PatientMemo>& memos) {
   std::erase_if(memos, [&](const replies::PatientMemo& memo) {
-    return hl7::are_two_people(identity_in_row(exam.patient), identity_in_row(memo.patient));
+    const hl7::Identity chosen = identity_in_row(exam.patient), who = identity_in_row(memo.patient);
+    return hl7::is_unnamed(chosen) || hl7::is_unnamed(who) || hl7::are_two_people(chosen, who);
   });
 }
 

@@ -285,6 +285,7 @@ Result<void> add_memos_of_exams(const Globals& globals, Live& live, PatientSelec
     const auto more =
         list_patient_exams(globals, live, selection, [](const PatientExam&) { return false; });
     if (!more) return more.error();
+    if (are_several_people(more->exams, more->memos)) continue;
     found.memos.insert(found.memos.end(), more->memos.begin(), more->memos.end());
   }
   return {};

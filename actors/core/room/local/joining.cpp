@@ -69,8 +69,10 @@ void join_history(Context& ctx, Exam& exam, const Arrival& arrival) {
   }
   for (const Note& one : local.notes) {
     if (std::ranges::count(exam.notes, one) > 0) continue;
-    if (exam.notes.size() == limits::notes_count) exam.notes.erase(exam.notes.begin());
-    exam.notes.push_back(one);
+    if (exam.notes.size() == limits::notes_count && !levels::resends_for_filing(ctx.level()))
+      exam.notes.erase(exam.notes.begin());
+    note(ctx, exam, EventKind::exam_imported, {});  // chooses which note to evict
+    exam.notes.back() = one;
   }
   for (const ExamMessage& message : local.messages) {
     const bool is_known = std::ranges::count(exam.messages, message.id, &ExamMessage::id) > 0;

@@ -112,7 +112,10 @@ void resume_resend(Context& ctx, Exam& exam) {
 }
 
 bool is_document_filed(const Exam& exam) {
-  return is_final(exam.state) && is_delivered(exam) &&
+  const auto is_filed = [first = first_to_file(exam)](const Delivery& one) {
+    return one.state == DeliveryState::acked && one.version >= first;
+  };
+  return is_final(exam.state) && std::ranges::any_of(exam.deliveries, is_filed) &&
          !has(exam.flags, ExamFlag::goes_preliminary) && exam.request.patient_key &&
          exam.request.age_class != AgeClass::unknown;
 }

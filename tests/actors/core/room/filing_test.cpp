@@ -1,4 +1,6 @@
 // Each report reaches the hospital in a form that it can file, or a person learns that it has not.
+#include "actors/core/room/filing.hpp"
+
 #include "actors/core/room/refused_orders.hpp"
 #include "tests/actors/core/room/night.hpp"
 
@@ -63,6 +65,18 @@ TEST_F(ReportFiling, NewNumbersResendFromTheNewestWholeText) {
   amend(true);
   answer(exam, {2}, DeliveryOutcome::acked, before);
   EXPECT_EQ(pending(exam), (std::vector{2, 3}));
+}
+
+TEST_F(ReportFiling, OneRecipientsAcknowledgementFilesTheDocument) {
+  Exam exam = night.exam(delivered(night.submit("A1")));
+  exam.request.patient_key = {1, 2};
+  exam.request.age_class = AgeClass::adult;
+  Delivery second = exam.deliveries.at(0);
+  second.recipient = 1;
+  exam.deliveries[0].state = DeliveryState::pending;
+  EXPECT_FALSE(is_document_filed(exam));
+  exam.deliveries.push_back(second);
+  EXPECT_TRUE(is_document_filed(exam));
 }
 
 TEST_F(ReportFiling, OnlyTheFirstAccessionNumberResends) {
