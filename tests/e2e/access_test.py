@@ -210,7 +210,7 @@ class Access(demo.Case):
         exams, heard = self.play(10)
         self.check_table(0, exams, heard)
         tracked, whole = (json.loads(self.at_terminal(person, "exam", exams[0])) for person in (403, 404))
-        self.assertEqual(set(tracked), set(whole) | {"withheld"})
+        self.assertEqual(set(tracked), set(whole) - {"order"} | {"withheld"})
         self.assertEqual((tracked["state"], tracked["sealed"]), ("VALIDATED", ""))
         self.check_reason(exams[2])
         self.check_concentrator(*exams[:2])

@@ -42,7 +42,11 @@ struct Absence {
     c.elect();
     const LogIndex since = c.host(c.leader()).room().applied();
     close_exams("missed", 400);
-    close_exams("later", 400);  // so that there is a snapshot after those have closed
+    const LogIndex closed = c.host(c.leader()).room().applied();
+    close_exams("later", 400);
+    for (int i = 0; i < 20 && c.host(c.leader()).replica().snapshot().index <= closed; ++i) {
+      close_exams("until a snapshot " + std::to_string(i) + '-', 50);
+    }
     c.run(4_s);
     EXPECT_GT(c.host(c.leader()).replica().log().base(), LogIndex{since.value + 500});
     EXPECT_GT(c.host(c.leader()).room().archive_end().count, 600u);
