@@ -251,8 +251,8 @@ Alert event_alert(const Event& event, Role role) {
 
 Alert overdue_exam_alert(const replies::ExamRow& exam) {
   const ExamState state = exam.state;
-  const bool is_attended = is_in_hand(state) || state == ExamState::in_regulation ||
-                           state == ExamState::held || state == ExamState::suspended;
+  const bool is_attended =
+      is_in_hand(state) || state == ExamState::held || state == ExamState::suspended;
   return exam.urgency <= Urgency::p1 && !is_attended ? Alert::chime : Alert::notice;
 }
 

@@ -255,6 +255,27 @@ TEST(OpenPhonedExam, ItsWrittenOrderIsNoticedAndCancellingThatStopsIt) {
   }
 }
 
+TEST_F(Ordered, OnlyAnOrderThatMayBeOfAPhonedExamWithoutNumbersIsSuspected) {
+  Request call = h->night.request("call");
+  call.establishment = exam().request.establishment;
+  call.key = {exam().request.key.legal_entity, "phone", "call"};
+  call.sealed = exam().request.sealed;
+  call.patient_key = {};
+  call.region = Region::unknown;
+  call.flags = ExamFlag::phoned;
+  const auto is_suspected = [&](const std::string& order) {
+    h.emplace();
+    h->night.regulator().say(Submit{{call}, "call"});
+    bring_to(*h, ExamState::delivered);
+    EXPECT_TRUE(is_taken(h->take(from("DPI", "2110", order))));
+    return std::ranges::any_of(
+        h->exams(), [](const Exam& one) { return has_task(one, TaskKind::phoned_before); });
+  };
+  EXPECT_TRUE(is_suspected(about("NW", left)));
+  EXPECT_FALSE(is_suspected(about("NW", "T1^Scanner thoracique^DPI")));
+  EXPECT_FALSE(is_suspected(about("NW", left, "PID|1||7007||FICTIF^Bernard||19370717|M\r")));
+}
+
 struct ClosedOrder : Ordered {
   void start_closed() {
     start(ExamState::delivered, about("NW", left) + allergy);

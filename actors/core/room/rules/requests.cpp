@@ -79,7 +79,7 @@ Skill skill_for(const Request& r) {
 }
 
 /// T1: REQUESTED, and further at once where the agreement asks for no regulation.
-void admit(Context& ctx, Exam& exam) {
+void admit(Context& ctx, Exam& exam, const Assessment& stated) {
   const Request& r = exam.request;
   const Agreement* agreement = set_agreement(ctx, exam);
   exam.guard_until = guard_end(ctx, r.establishment);
@@ -90,7 +90,7 @@ void admit(Context& ctx, Exam& exam) {
     open_task(ctx, exam, TaskKind::identity, ctx.rules().task);
   }
   const bool is_unauthorised = has(exam.flags, ExamFlag::unauthorised_modality);  // O19
-  const bool may_be_done = check_phoned_before(ctx, exam) && !(protocol && protocol->vital);
+  const bool may_be_done = check_phoned_before(ctx, exam, stated) && !(protocol && protocol->vital);
   if (may_be_done || is_unauthorised || !agreement ||
       agreement->regulation == Regulation::required || !protocol) {
     return ask_review_if_needed(ctx, exam);
@@ -123,9 +123,9 @@ void refuse_ultrasound(Context& ctx, Exam& exam) {
   owe_ending_notice(ctx, exam);
 }
 
-void begin(Context& ctx, Exam& exam) {
+void begin(Context& ctx, Exam& exam, const Assessment& stated = {}) {
   if (exam.request.modality == Modality::us) return refuse_ultrasound(ctx, exam);
-  admit(ctx, exam);
+  admit(ctx, exam, stated);
 }
 
 /// Some hospitals announce every examination of the house. It rings nobody and is counted nowhere:
@@ -187,7 +187,7 @@ ExamId create(Context& ctx, const Request& request, const Submit& command, std::
   const Assessment assessment = checked_assessment(ctx, exam, request, stated);
   if (assessment.impact == Impact::stop) exam.stops.unreviewed = assessment.concerns;
   Exam& kept = ctx.state.insert_exam(std::move(exam));
-  has(kept.flags, ExamFlag::announced) ? keep_announced(ctx, kept) : begin(ctx, kept);
+  has(kept.flags, ExamFlag::announced) ? keep_announced(ctx, kept) : begin(ctx, kept, stated);
   return kept.id;
 }
 

@@ -26,6 +26,10 @@ std::string trait(const char* name, auto value) {
   return std::string(name) + '=' + std::to_string(static_cast<std::uint32_t>(value)) + '\n';
 }
 
+bool is_recent_call(const State& state, const Memo& phoned, FedTime now) {
+  return state.exams().find(phoned.exam) || phoned.at + unidentified_wait > now;
+}
+
 enum class Likeness { none, similar, same };
 
 Likeness likeness_of(const Context& ctx, const Memo& phoned, const Request& order) {
@@ -37,8 +41,7 @@ Likeness likeness_of(const Context& ctx, const Memo& phoned, const Request& orde
   };
   if (is("order", order_number_hash(order.key.number))) return Likeness::same;
   if (!may_be("modality", order.modality)) return Likeness::none;
-  const bool is_recent =
-      ctx.state.exams().find(phoned.exam) || phoned.at + unidentified_wait > ctx.at;
+  const bool is_recent = is_recent_call(ctx.state, phoned, ctx.at);
   const bool fits_region = may_be("region", order.region);
   if (order.patient_key && is("patient", order.patient_key.low)) {
     return is_recent || fits_region ? Likeness::same : Likeness::none;
@@ -101,19 +104,31 @@ bool lacks_filing_numbers(const Exam& exam) {
 void await_written_order(Context& ctx, const Exam& exam) {
   if (!levels::awaits_written_order(ctx.level()) || !awaits_order(exam)) return;
   const Request& r = exam.request;
+  const bool has_number = has_order_number(exam) || r.patient_key;
   put_memo(ctx,
            {.key = phoned_key(exam),
+            .payloads = has_number ? std::vector<std::string>{} : std::vector{r.sealed},
             .text = trait("order", has_order_number(exam) ? order_number_hash(r.key.number) : 0) +
                     trait("patient", r.patient_key.low) + trait("modality", r.modality) +
                     trait("region", r.region) + trait("side", r.side),
             .exam = exam.id});
 }
 
-bool check_phoned_before(Context& ctx, Exam& exam) {
+std::vector<Memo> unidentified_calls(const State& state, EstablishmentId hospital) {
+  std::vector<Memo> found;
+  for (const Memo* memo : state.memos_of(hospital, MemoKind::phoned_exam)) {
+    if (!memo->payloads.empty() && is_recent_call(state, *memo, state.scalars().at))
+      found.push_back(*memo);
+  }
+  return found;
+}
+
+bool check_phoned_before(Context& ctx, Exam& exam, const Assessment& stated) {
   if (has(exam.flags, ExamFlag::phoned) || exam.parent || is_ended_unread(exam.state)) return false;
   const std::vector<ExamId> similar = phoned_like(ctx, exam, Likeness::similar);
   if (similar.empty()) return false;
   const std::vector<ExamId> same = phoned_like(ctx, exam, Likeness::same);
+  if (same.empty() && stated == unlike_phoned_exams) return false;
   for (const ExamId id : same.empty() ? similar : same) {
     note(ctx, exam, EventKind::task_opened, exam_number(ctx.directory(), id));
   }
