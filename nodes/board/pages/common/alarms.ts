@@ -83,6 +83,11 @@ export function useAlarmTitles() {
   return [...new Set(byUrgency().map((alarm) => alarm.title))];
 }
 
+export function useHasVitalAlarm() {
+  useSignal(changed);
+  return ringing === 'p0';
+}
+
 /** Holds a Web Lock while mounted: browsers do not freeze a background tab that has one. */
 export function useWakefulTab() {
   useEffect(() => {

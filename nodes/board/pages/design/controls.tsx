@@ -2,7 +2,7 @@
 
 import {useEffect, useId, useRef, useState, type ReactNode} from 'react';
 
-import {useAlarmTitles} from '../common/alarms';
+import {useAlarmTitles, useHasVitalAlarm} from '../common/alarms';
 import {submitKey, useKeys} from '../common/keys';
 import {tr, trCount} from '../common/labels';
 import type {Refused} from '../common/link';
@@ -37,7 +37,9 @@ export function Button(props: ButtonProps) {
       aria-pressed={props.isPressed}
       aria-label={isIconOnly ? label : undefined}
       title={props.title || (isIconOnly ? label : undefined)}
-      aria-keyshortcuts={hint === submitKey ? 'Control+Enter' : hint && `Alt+${hint.toUpperCase()}`}>
+      aria-keyshortcuts={
+        hint === submitKey ? 'Control+Enter' : hint && `Alt+${hint.replace('Alt+', '').toUpperCase()}`
+      }>
       {icon && <Icon name={icon} />}
       {!isIconOnly && label}
       {hint && <kbd aria-hidden>{hint.toUpperCase()}</kbd>}
@@ -61,6 +63,7 @@ export function Dialog(props: {
   const box = useRef<HTMLDialogElement | null>(null);
   const title = useId();
   const alarms = useAlarmTitles();
+  const isVital = useHasVitalAlarm();
   useKeys([], true);
   const isVisible = useIsVisible();
   useEffect(() => {
@@ -94,7 +97,7 @@ export function Dialog(props: {
         event.stopPropagation(); // a dialog below this one stays open
         props.onClose();
       }}>
-      <p className="dialog-alarm" role="status">
+      <p className="dialog-alarm" data-vital={isVital} role="status">
         {alarms.join(' · ')}
       </p>
       <h2 id={title}>{props.title}</h2>

@@ -95,6 +95,20 @@ const drafts: Map<string, Draft> = new Map();
 /** Emitted when the board's list of drafts has changed. */
 export const draftsStored = new Signal();
 
+/** The exams whose report's draft is about to be deleted, and so is not listed as unsent. */
+export const beingSigned = new Set<string>();
+
+export function whileSigning<T>(exam: string, signature: Promise<T>) {
+  const deletionMs = 2000;
+  const end = () => {
+    beingSigned.delete(exam);
+    draftsStored.emit();
+  };
+  beingSigned.add(exam);
+  signature.then(() => setTimeout(end, deletionMs), end);
+  return signature;
+}
+
 /** A draft as the board has it. */
 interface Stored {
   revision: number;

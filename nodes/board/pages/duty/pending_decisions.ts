@@ -55,7 +55,7 @@ const vitalRank = 1;
 const pressingRank = 3;
 const shownPerGroup = 3;
 
-const attendedStates: ExamState[] = ['READING', 'PRELIMINARY', 'HELD', 'SUSPENDED', 'IN_REGULATION'];
+const attendedStates: ExamState[] = ['READING', 'PRELIMINARY', 'HELD', 'SUSPENDED'];
 const regulationStates: ExamState[] = ['REQUESTED', 'IN_REGULATION', 'NEEDS_INFO'];
 const pressingTasks = [
   'critical_result',

@@ -17,7 +17,7 @@ import {searchHref} from '../search/filters';
 import {UrgencyCode} from '../worklist/columns';
 import {openSheet} from './handover_sheet';
 import {ExamLink} from './parts';
-import {deadlineOf, hasTask, standingOf, waitingSince, type Standing} from './situation';
+import {deadlineOf, hasTask, isUndecided, standingOf, waitingSince, type Standing} from './situation';
 import type {DutyView, ViewProps} from './view';
 
 addTexts({
@@ -100,7 +100,10 @@ function columnsOf({now, directory}: DutyView): Column<Row>[] {
       title: tr('search_column_procedure'),
       cell: (row) => (
         <>
-          {row.name} <Side exam={row} />
+          {row.name} <Side exam={row} />{' '}
+          {isUndecided(row) && row.flags.includes('urgency_lowered') && (
+            <Badge tone="bad">{tr('flag_urgency_lowered')}</Badge>
+          )}
         </>
       ),
     },

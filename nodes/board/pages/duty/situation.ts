@@ -44,12 +44,16 @@ const readingStates: ExamState[] = ['READING', 'PRELIMINARY'];
 const nearTargetShare = 0.6;
 /** As the room's first reminder to the regulators. */
 export const regulationMs = 120000;
+/** As its second reminder: for a request that a regulator has opened. */
+const decisionMs = 300000;
 
+export const isUndecided = (row: Row) => row.state === 'REQUESTED' || row.state === 'IN_REGULATION';
 export const isBeingRead = (row: Row) => readingStates.includes(row.state);
 export const hasTask = (row: Row, kind: string) => row.tasks.some((one) => one.task === kind);
 export const waitingSince = (row: Row) => Date.parse(row.ready_at || row.received_at);
 export const isRegulationOverdue = (row: Row, now: number) =>
-  row.state === 'REQUESTED' && now - Date.parse(row.received_at) > regulationMs;
+  isUndecided(row) &&
+  now - Date.parse(row.received_at) > (row.state === 'REQUESTED' ? regulationMs : decisionMs);
 
 export const centreOf = ({directory}: Situation, name?: string) =>
   directory?.sites.find((one) => one.name === name);
@@ -61,12 +65,10 @@ function targetOf(directory: Directory | null, urgency: Urgency) {
   return Number(directory?.rules?.[`target_${urgency}`] ?? 0);
 }
 
-/** When the exam should have been read, or taken by a regulator. */
+/** When the exam should have been read, or decided by a regulator. */
 export function deadlineOf(row: Row, directory: Directory | null) {
   if (row.deadline_at) return Date.parse(row.deadline_at);
-  return row.state === 'REQUESTED'
-    ? Date.parse(row.received_at) + targetOf(directory, row.urgency)
-    : Infinity;
+  return isUndecided(row) ? Date.parse(row.received_at) + targetOf(directory, row.urgency) : Infinity;
 }
 
 export interface Standing {
@@ -87,7 +89,7 @@ export function standingOf({room, directory, now, isLive}: Situation, urgency: U
   const oldestMs = Math.max(0, ...listed.map((row) => now - waitingSince(row)));
   const targetMs = targetOf(directory, urgency);
   const tightFrom = urgency === 'p0' ? 0 : targetMs * nearTargetShare; // a P0 should not wait at all
-  const requests = room.rows.filter((row) => row.urgency === urgency && row.state === 'REQUESTED');
+  const requests = room.rows.filter((row) => row.urgency === urgency && isUndecided(row));
   const isOverdue = requests.some((row) => isRegulationOverdue(row, now));
   const otherwise = isOverdue ? 'regulation' : requests.length > 0 ? 'requested' : 'ok';
   const verdict = !targetMs || oldestMs <= tightFrom ? otherwise : oldestMs < targetMs ? 'tight' : 'late';

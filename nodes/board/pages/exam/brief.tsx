@@ -130,6 +130,7 @@ const reasons: Record<string, ComponentType<{exam: Exam}>> = {
   },
   review_change: ChangeToReview,
   ack_change: ChangedValues,
+  phoned_before: () => null,
   review_local: ExamNotes,
   local_conflict: ExamNotes,
   refused_message: ExamNotes,

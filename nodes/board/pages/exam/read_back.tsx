@@ -140,6 +140,17 @@ function AlreadySaid({exam}: {exam: Exam}) {
   );
 }
 
+/** Its conclusion stays in view, unless that is so long that it would hide the rest. */
+function TextToSign({text}: {text: string}) {
+  const ending = /(?:^|\n)( *conclusions?\b(?![^]{500})(?:.*\n){0,7}.*)$/i.exec(text)?.[1] ?? '';
+  return (
+    <pre className="report">
+      {text.slice(0, text.length - ending.length)}
+      {ending && <span className="conclusion">{ending}</span>}
+    </pre>
+  );
+}
+
 interface ReadBackProps {
   exam: Card | Exam;
   link: Link;
@@ -264,7 +275,7 @@ export function ReadBack(props: ReadBackProps) {
       )}
       {decoded && shown !== text && <p className="warn">{tr('back_altered')}</p>}
       <div tabIndex={0} data-first={true}>
-        {decoded ? <pre className="report">{shown}</pre> : error ? <Trouble text={error} /> : tr('loading')}
+        {decoded ? <TextToSign text={shown ?? ''} /> : error ? <Trouble text={error} /> : tr('loading')}
       </div>
     </Dialog>
   );

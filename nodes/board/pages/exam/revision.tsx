@@ -24,8 +24,10 @@ export function versionsOf(exam: Exam) {
 
 /** The report as it stands: the newest whole text and the addenda since. Empty once withdrawn. */
 function currentText(exam: Exam) {
+  const zone = Intl.DateTimeFormat().resolvedOptions().timeZone; // the hospital may be in another
   return versionsOf(exam).reduce((before, {kind, at, text = ''}) => {
-    if (kind === 'addendum') return `${before}\n\nADDENDUM DU ${dateText(at)} ${clock(at)} :\n${text}`.trim();
+    if (kind === 'addendum')
+      return `${before}\n\nADDENDUM DU ${dateText(at)} ${clock(at)} (${zone}) :\n${text}`.trim();
     return kind === 'withdrawal' ? '' : text;
   }, '');
 }

@@ -14,7 +14,7 @@ import type {Row} from '../common/types';
 import {Button, Dialog, Trouble, useAction} from '../design/controls';
 import {Panel} from '../design/layout';
 import {versionsOf, type Content} from '../drafts/draft_versions';
-import {discardDraft, draftsStored} from '../drafts/drafts';
+import {beingSigned, discardDraft, draftsStored} from '../drafts/drafts';
 import {hasTask} from '../duty/situation';
 import {Urgency} from '../exam/context';
 import {ExamDialog} from '../exam/dialog';
@@ -277,9 +277,9 @@ export function DraftList({
   const [reply, again] = useReply<{drafts: Stored[]}>(link, 'drafts?kind=all');
   useEffect(() => draftsStored.subscribe(again), [again]);
   const [discarded, setDiscarded] = useState<Stored | null>(null);
-  const drafts = (reply?.drafts ?? []).filter(
-    ({kind, content}) => hasText('draft_' + kind) && versionsOf(content).some((one) => one.text),
-  );
+  const drafts = (reply?.drafts ?? [])
+    .filter(({exam, kind}) => kind !== 'report' || !beingSigned.has(exam))
+    .filter(({kind, content}) => hasText('draft_' + kind) && versionsOf(content).some((one) => one.text));
   const resume = ({exam, kind, content}: Stored) =>
     kind === 'report' ? onOpen({exam, epoch: content.epoch || {}, card: null}) : onShow(exam, kind);
   return (

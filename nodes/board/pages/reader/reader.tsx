@@ -115,7 +115,8 @@ export function Reader({me, link}: ScreenProps) {
 
   const {assignment, mode, aside, markSigned} = useRoom(link, (event, before) => {
     const {exam = ''} = event;
-    const notice = announcementOf(before, event);
+    const isOwnRevision = event.kind === 'ReportRevised' && event.by === me.name;
+    const notice = !isOwnRevision && announcementOf(before, event);
     if (notice) announce({...notice, onOpen: () => exam !== openExam.current && show(exam)});
     else if (/^Read(Offered|Accepted)/.test(event.kind)) withdraw('announcement ' + exam);
     const sound = soundOf(event, openExam.current);

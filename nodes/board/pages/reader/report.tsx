@@ -11,7 +11,7 @@ import {useDirectory} from '../common/queries';
 import type {Card, Directory, Epoch, Exam, Json} from '../common/types';
 import {Button, excessBytes, Field} from '../design/controls';
 import {DraftStatus} from '../drafts/draft_status';
-import {useDraft} from '../drafts/drafts';
+import {useDraft, whileSigning} from '../drafts/drafts';
 import {patientLine, protocolText} from '../exam/facts';
 import {owesAck} from '../exam/history';
 import {
@@ -159,7 +159,7 @@ export function Editor(props: EditorProps) {
       else confirm(tr('preliminary_sent', exam.exam));
       setAsked(null);
     } else {
-      confirm(await sign(exam, epoch, asked, critical, promptToPhone, props.link));
+      confirm(await whileSigning(exam.exam, sign(exam, epoch, asked, critical, promptToPhone, props.link)));
       asked.forget();
       props.onSigned();
     }
@@ -347,7 +347,7 @@ function ReportField(props: ReportFieldProps) {
         {normal && (
           <Button
             label={normalLabel}
-            hint="n"
+            hint="Alt+n"
             title={tr('editor_normal_how')}
             isSmall
             disabled={!toNormal}

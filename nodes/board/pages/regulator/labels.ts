@@ -237,6 +237,7 @@ addTexts({
   reg_joined: ['{0} rattaché', '{0} merged'],
   reg_join_both: ['Un seul examen', 'Merge into one exam'],
   reg_ct_of: ['TDM {0}', 'CT {0}'],
+  reg_join_differs: ['Identité différente', 'Different identity'],
   reg_join_this: ['C’est le même : {0}', 'Same exam: {0}'],
   reg_join_none: ['Aucun autre examen de cet hôpital n’est ouvert.', 'This hospital has no other open exam.'],
   reg_join_typed: [

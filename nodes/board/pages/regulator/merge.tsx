@@ -16,6 +16,7 @@ import {UrgencyCode} from '../worklist/columns';
 import {joined} from '../worklist/text';
 import type {Screen} from './context';
 import {IdentityComparison} from './identities';
+import {compareIdentities} from './identity';
 
 const candidatesMax = 8;
 
@@ -36,14 +37,26 @@ function candidatesFor(exam: Row, rows: Row[]) {
 const describe = (exam: Exam) =>
   joined(examText(exam), moment(exam.received_at), hasOrder(exam) && exam.placer_order);
 
-function Candidate({number, link, onChoose}: {number: string; link: Link; onChoose?: (exam: Exam) => void}) {
+interface CandidateProps {
+  number: string;
+  link: Link;
+  /** The exam with which it would be merged. */
+  target?: Exam | null;
+  onChoose?: (exam: Exam) => void;
+}
+
+function Candidate({number, link, target, onChoose}: CandidateProps) {
   const [exam] = useExam(link, number);
   if (!exam) return <p className="soft">{number}</p>;
+  const differs = compareIdentities([exam.sealed?.patient, target?.sealed?.patient]).some(
+    ({field, result}) => field !== 'number' && result === 'different',
+  );
   return (
     <div className="reg-row row" data-exam={number}>
       <UrgencyCode value={exam.urgency} />
       <div>
-        <b>{patientName(exam.sealed) || tr('unknown')}</b> {patientAge(exam.sealed)}
+        <b>{patientName(exam.sealed) || tr('unknown')}</b> {patientAge(exam.sealed)}{' '}
+        {differs && <b className="bad">{tr('reg_join_differs')}</b>}
         <small>{joined(number, describe(exam))}</small>
       </div>
       {onChoose && <Button label={tr('reg_join_this', number)} isSmall onClick={() => onChoose(exam)} />}
@@ -111,7 +124,7 @@ function MergeDialog({screen, exam, onDone}: MergeProps) {
       <Candidate number={exam.exam} link={link} />
       <h3 className="part">{tr(numbers.length ? 'reg_join_which' : 'reg_join_none')}</h3>
       {numbers.slice(0, candidatesMax).map((one) => (
-        <Candidate key={one} number={one} link={link} onChoose={setOther} />
+        <Candidate key={one} number={one} link={link} target={details} onChoose={setOther} />
       ))}
       {isPhoned && (
         <form className="part" onSubmit={submit}>

@@ -2,6 +2,7 @@
 
 import {addTexts, tr} from '../common/labels';
 import type {Link} from '../common/link';
+import {usePolling} from '../common/queries';
 import type {Card} from '../common/types';
 import {examText} from '../exam/facts';
 import {agoText} from '../exam/progress';
@@ -14,7 +15,8 @@ addTexts({reg_recent: ['Derniers examens de ce patient', 'This patient’s lates
 const shownCount = 3;
 
 export function RecentExams({card, link}: {card: Card; link: Link}) {
-  const {results} = useSearch({priors_of: card.exam, size: 10}, card.sealed?.patient?.number);
+  const {results, again} = useSearch({priors_of: card.exam, size: 10}, card.sealed?.patient?.number);
+  usePolling(() => results?.exams.length !== 0 && again(), 15000);
   const rows = results?.exams.filter((one) => !one.purpose).slice(0, shownCount) ?? [];
   if (rows.length === 0) return null;
   return (

@@ -70,3 +70,10 @@ test('a second P0 is a new alarm, and an ordinary task is silent', () => {
   assert.equal(alarm(row('C', {tasks: [task('critical_result')]}))?.isVital, false);
   assert.equal(alarm(row('D', {tasks: [task('find_patient')]})), null);
 });
+
+test('a request that a regulator has opened and left undecided is a decision', () => {
+  const rows = [3, 6].map((minutes) =>
+    row(String(minutes), {state: 'IN_REGULATION', received_at: ago(minutes)}),
+  );
+  assert.deepEqual(idsOf(night(rows)), ['regulation6']);
+});
