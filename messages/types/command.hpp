@@ -18,6 +18,7 @@
 #include "messages/types/ids.hpp"
 #include "messages/types/imaging_command.hpp"
 #include "messages/types/local_command.hpp"
+#include "messages/types/memo.hpp"
 #include "messages/types/privacy_command.hpp"
 #include "messages/types/result.hpp"
 #include "messages/types/time.hpp"
@@ -364,7 +365,6 @@ enum class CommandNumber : std::uint16_t {
   none,
 #define COMMAND(Type, name, ...) name,
 #include "messages/types/commands.inc"
-#include "messages/types/memo.hpp"
 #undef COMMAND
 };
 
