@@ -185,6 +185,7 @@ class Client : private Lane {
     if (!std::exchange(was_owed_, true)) heard_at_ = now();  // silence counts from here
     outbox_.push_back(std::move(message));
   }
+  Level node_level() const override { return welcome_.node_level; }
   History& history() override { return history_; }
   void renamed(SessionId from, Session& session) override;
 

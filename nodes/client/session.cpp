@@ -303,8 +303,10 @@ void Session::refuse_unreadable() {
     const ClientRequest request{id_, incarnation_, sent.request, lane_.seen(), sent.command};
     const auto read = codec::decode_client(codec::encode_client({request}));
     const auto* taken = read ? std::get_if<ClientRequest>(&read->front()) : nullptr;
-    if (taken && taken->refused == Errc::ok) continue;
-    Answer answer = refuse(taken ? unreadable(*taken) : read.error());
+    // A node below level 9 decodes what one of level 9 does, or ignores it.
+    const auto known = check_level(sent.command, std::max(lane_.node_level(), Level{9}));
+    if (known && taken && taken->refused == Errc::ok) continue;
+    Answer answer = refuse(!known ? known.error() : taken ? unreadable(*taken) : read.error());
     answer.request = sent.request;
     lane_.history().answer(now, id_, incarnation_, answer, name_of(sent.command));
     refused.emplace_back(use_up(sent), std::move(answer));

@@ -47,6 +47,8 @@ class Lane {
   virtual History& history() = 0;
   /// The session goes on under the id that the room named.
   virtual void renamed(SessionId from, Session& session) = 0;
+  /// As in the connected node's Welcome.
+  virtual Level node_level() const { return level_max; }
 };
 
 struct SessionWish {

@@ -15,6 +15,8 @@ class FakeLane : public Lane {
   BootTime now() const override { return clock; }
   LogIndex seen() const override { return LogIndex{77}; }
   void begin_anew(LogIndex index) override { anew = index; }
+  Level node_level() const override { return level; }
+  Level level = level_max;
   LogIndex anew;
   History& history() override { return none; }
   void renamed(SessionId from, Session&) override { renamed_from = from; }
@@ -485,6 +487,17 @@ TEST_F(SessionRules, WhatNoNodeCanDecodeIsRefusedAndHoldsBackNothing) {
   EXPECT_FALSE(told.text.empty()) << "which field";
   EXPECT_EQ(numbers(), (std::vector<std::uint64_t>{1, 2}));
   EXPECT_FALSE(std::get<Claim>(all<ClientRequest>()[0].command).exam) << "nothing takes its number";
+}
+
+TEST_F(SessionRules, AParagraphThatAnOlderNodeDoesNotAnswerIsRefused) {
+  Errc told = Errc::ok;
+  live().send(TellResult{{7}, "urgentiste", std::string(300, 'x')},
+              [&](const Answer& a) { told = a.code; });
+  pass(2000_ms);
+  EXPECT_EQ(told, Errc::ok) << "a newer node may still answer";
+  lane_.level = {};
+  pass(2000_ms);
+  EXPECT_EQ(told, Errc::too_large);
 }
 
 TEST_F(SessionRules, HoldsForNineTenthsOfTheLeaseFromTheSendMark) {
