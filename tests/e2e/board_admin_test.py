@@ -6,6 +6,7 @@ VIGIE_PAGES=DIR serves other pages. VIGIE_PICTURES=DIR keeps pictures of the mai
 import os
 import re
 import socketserver
+import string
 import sys
 import threading
 
@@ -18,6 +19,13 @@ from federation.browser import Browser  # noqa: E402
 TIMEOUT = 90  # seconds; only a hang reaches it
 READER, REGULATOR, SUPPORT, ADMINISTRATOR, ASSISTANT, AUDITOR, HOSPITAL = 101, 201, 402, 403, 404, 408, 501
 ACCOUNT = {"name": "régulateur 3", "password": "girafe tabouret violon nuage ficelle"}
+
+
+def fingerprint(key):
+    """The first half of what the screen shows for a key in Z85."""
+    digits = string.digits + string.ascii_letters + ".-:+=^!/*?&<>()[]{}@%$#"
+    word = sum(digits.index(one) * 85 ** (4 - place) for place, one in enumerate(key[:5]))
+    return f"{word >> 16:04X} {word & 0xffff:04X}"
 
 
 class HospitalSystem(socketserver.BaseRequestHandler):
@@ -70,7 +78,7 @@ class Administration(demo.Case):
     def open(self, person, address):
         self.page.open("about:blank")
         self.page.open(self.links[person] + address)
-        self.page.reads("Journal d’audit", TIMEOUT)
+        self.page.wait("the tabs", lambda: self.page.run("return document.querySelector('.admin')"), TIMEOUT)
 
     def picture(self, name):
         if folder := os.environ.get("VIGIE_PICTURES"):
@@ -88,7 +96,7 @@ class Administration(demo.Case):
             """, text, label), TIMEOUT).click()
 
     def confirm(self, public):
-        self.press_in_row(public[:10], "Examiner")
+        self.press_in_row(fingerprint(public), "Examiner")
         self.page.reads("Vérifiez d’abord qui demande")
         self.assertIsNone(self.page.find("Confirmer l’accès", "button:enabled"), "not before the check")
         self.page.press("J’ai vérifié")
@@ -129,12 +137,11 @@ class Administration(demo.Case):
         self.wait_for_logout(first)
         second = self.logged_in(again)
 
-        self.page.wait("the new key", lambda: any(replacement[:10] in row for row in self.rows("keys")),
-                       TIMEOUT)
-        self.press_in_row(replacement[:10], "Prolonger")
+        self.page.wait("the new key", lambda: fingerprint(replacement) in "".join(self.rows("keys")), TIMEOUT)
+        self.press_in_row(fingerprint(replacement), "Prolonger")
         self.page.press("Enregistrer")
         self.page.reads("La clé de régulateur 3 est valable", TIMEOUT)
-        self.press_in_row(replacement[:10], "Réinitialiser")
+        self.press_in_row(fingerprint(replacement), "Réinitialiser")
         self.picture("reset")
         self.page.press("Révoquer l’ancien compte")
         self.wait_for_logout(second)

@@ -19,7 +19,8 @@ from federation.board import Refused  # noqa: E402
 from federation.browser import Browser  # noqa: E402
 
 SIGNER, READER, SUPPORT, AUDITOR, GAP, PAU = "104", "101", "402", "408", "501", "502"
-PRIOR_REPORT = "Hypodensité séquellaire frontale. Conclusion : pas de lésion récente."
+PRIOR_FINDING = "Hypodensité séquellaire frontale."
+PRIOR_REPORT = PRIOR_FINDING + " Conclusion : pas de lésion récente."
 
 
 class WithExams(demo.Case):
@@ -158,7 +159,7 @@ class Search(WithExams):
             browser.open(self.world.links[READER])
             browser.reads("liaison ok", TIMEOUT)
             self.give(READER, self.today)
-            browser.reads(PRIOR_REPORT, TIMEOUT)
+            browser.reads(PRIOR_FINDING, TIMEOUT)
             browser.press("Examens")
             self.lists(browser, [self.today, self.erased, self.other, self.prior])
             self.assertNotIn("ØRSTED", browser.shown())
@@ -177,7 +178,7 @@ class Search(WithExams):
             address = browser.run("return location.hash")
             self.assertNotIn("lefevre", address.lower())
             browser.press(self.prior)
-            browser.reads(PRIOR_REPORT)
+            browser.reads(PRIOR_FINDING)
             browser.run("history.back()")
             self.lists(browser, [self.prior, self.today])
 
