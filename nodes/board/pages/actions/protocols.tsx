@@ -2,10 +2,9 @@
 // The rules are in messages/workflow, which the console uses too.
 
 import type {Protocol} from '../common/api_types';
-import {addTexts, tr} from '../common/labels';
+import {addTexts, hasText, modalityText, tr} from '../common/labels';
 import type {ProtocolAdvice} from '../common/types';
 import {Icon} from '../design/icons';
-import {kindText} from '../exam/brief';
 
 addTexts({
   risks_contrast: ['{0} : injection prévue ou possible', '{0}: contrast is or may be given'],
@@ -33,6 +32,12 @@ export function arrangeProtocols(protocols: Protocol[], request: Advised) {
 /** Whether the regulator must confirm the protocol: it is for another modality or region. */
 export function isDoubtful(protocol: Protocol, request: Advised) {
   return !request.protocols?.fitting.includes(protocol.code);
+}
+
+/** "TDM membre": what a protocol must fit. An exam is shown by its `name`. */
+function kindText({modality, region}: {modality?: string; region?: string}) {
+  const isKnown = region !== 'unknown' && hasText('region_' + region);
+  return [modalityText(modality), isKnown && tr('region_' + region)].filter(Boolean).join(' ');
 }
 
 export function Mismatch({protocol, request}: {protocol: Protocol; request: Parameters<typeof kindText>[0]}) {

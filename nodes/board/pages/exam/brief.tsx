@@ -2,7 +2,7 @@
 
 import type {ComponentType} from 'react';
 
-import {addTexts, hasText, modalityText, placeName, tr} from '../common/labels';
+import {addTexts, placeName, tr} from '../common/labels';
 import type {Link} from '../common/link';
 import {patientAge, patientName} from '../common/patient';
 import {useDirectory, useExam} from '../common/queries';
@@ -17,12 +17,6 @@ addTexts({
   brief_phoned: ['Déjà dit au téléphone', 'Already given by phone'],
   brief_quote: ['« {0} »', '“{0}”'],
 });
-
-/** "TDM membre": what a protocol must fit. An exam is shown by its `name`. */
-export function kindText({modality, region}: {modality?: string; region?: string}) {
-  const isKnown = region !== 'unknown' && hasText('region_' + region);
-  return [modalityText(modality), isKnown && tr('region_' + region)].filter(Boolean).join(' ');
-}
 
 /** The notes of one kind of event, oldest first. Support sees no notes. */
 const notesOf = (exam: Exam, event: string) => (exam.notes ?? []).filter((one) => one.event === event);
