@@ -61,7 +61,7 @@ set(VIGIE_SUPPORT vigie_messages_support)
 vigie_module(messages/replies DEPS messages/types PUBLIC_EXTERNAL nlohmann_json::nlohmann_json)
 include(VigieReplies)
 vigie_module(messages/clinical DEPS messages/types EXTERNAL PkgConfig::utf8proc)
-vigie_module(messages/hl7 FOLDERS text syntax terms payload orders merge engines reports
+vigie_module(messages/hl7 FOLDERS text syntax terms payload orders engines reports
              DEPS messages/types messages/clinical PRIVATE_DEPS messages/calendar
              EXTERNAL PkgConfig::sodium PkgConfig::utf8proc PkgConfig::pugixml)
 

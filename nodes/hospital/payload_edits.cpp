@@ -5,11 +5,11 @@
 #include <utility>
 #include <vector>
 
-#include "messages/hl7/merge/provenance.hpp"
-#include "messages/hl7/merge/unapplied.hpp"
 #include "messages/hl7/orders/changes.hpp"
 #include "messages/hl7/orders/laterality.hpp"
 #include "messages/hl7/orders/match.hpp"
+#include "messages/hl7/orders/provenance.hpp"
+#include "messages/hl7/orders/unapplied.hpp"
 #include "messages/hl7/payload/context_merge.hpp"
 #include "messages/hl7/payload/sealed.hpp"
 #include "messages/hl7/terms/free_text.hpp"

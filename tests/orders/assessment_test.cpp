@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "messages/hl7/merge/context_items.hpp"
+#include "messages/hl7/orders/context_items.hpp"
 #include "tests/orders/hospital_line.hpp"
 
 namespace vigie::orders {

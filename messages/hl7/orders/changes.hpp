@@ -6,7 +6,7 @@
 #include <string>
 #include <string_view>
 
-#include "messages/hl7/merge/context_items.hpp"
+#include "messages/hl7/orders/context_items.hpp"
 #include "messages/hl7/payload/sealed.hpp"
 #include "messages/types/assessment.hpp"
 #include "messages/types/directory.hpp"

@@ -7,7 +7,7 @@
 #include <utility>
 
 #include "messages/clinical/words.hpp"
-#include "messages/hl7/merge/context_items.hpp"
+#include "messages/hl7/orders/context_items.hpp"
 #include "messages/hl7/orders/coverage.hpp"
 #include "messages/hl7/orders/identity.hpp"
 #include "messages/hl7/orders/imaging_facts.hpp"

@@ -15,8 +15,8 @@
 #include <tuple>
 
 #include "messages/clinical/procedure.hpp"
-#include "messages/hl7/merge/provenance.hpp"
 #include "messages/hl7/orders/changes.hpp"
+#include "messages/hl7/orders/provenance.hpp"
 #include "messages/hl7/orders/same_patient.hpp"
 #include "messages/hl7/syntax/message.hpp"
 #include "messages/hl7/terms/codes.hpp"

@@ -6,14 +6,14 @@
 #include <string>
 #include <utility>
 
-#include "messages/hl7/merge/context_items.hpp"
-#include "messages/hl7/merge/unapplied.hpp"
 #include "messages/hl7/orders/changes.hpp"
 #include "messages/hl7/orders/clinical_facts.hpp"
+#include "messages/hl7/orders/context_items.hpp"
 #include "messages/hl7/orders/imaging_facts.hpp"
 #include "messages/hl7/orders/match.hpp"
 #include "messages/hl7/orders/order.hpp"
 #include "messages/hl7/orders/same_patient.hpp"
+#include "messages/hl7/orders/unapplied.hpp"
 #include "messages/hl7/payload/context_merge.hpp"
 #include "messages/hl7/payload/sealed.hpp"
 #include "messages/hl7/payload/sealed_fields.hpp"

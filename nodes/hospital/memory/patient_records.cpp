@@ -8,7 +8,7 @@
 #include <tuple>
 #include <utility>
 
-#include "messages/hl7/merge/provenance.hpp"
+#include "messages/hl7/orders/provenance.hpp"
 #include "messages/hl7/orders/same_patient.hpp"
 #include "messages/hl7/syntax/message.hpp"
 #include "messages/hl7/terms/codes.hpp"

@@ -4,7 +4,7 @@
 #include <utility>
 
 #include "actors/core/room/context.hpp"
-#include "messages/hl7/merge/provenance.hpp"
+#include "messages/hl7/orders/provenance.hpp"
 #include "messages/hl7/orders/same_patient.hpp"
 #include "messages/hl7/payload/sealed.hpp"
 #include "nodes/hospital/feed_map.hpp"

@@ -4,8 +4,8 @@
 #include <utility>
 
 #include "actors/core/room/levels.hpp"
-#include "messages/hl7/merge/context_items.hpp"
-#include "messages/hl7/merge/unapplied.hpp"
+#include "messages/hl7/orders/context_items.hpp"
+#include "messages/hl7/orders/unapplied.hpp"
 #include "messages/hl7/payload/sealed.hpp"
 #include "nodes/hospital/payload_edits.hpp"
 #include "nodes/hospital/plan/unapplied_orders.hpp"

@@ -16,7 +16,7 @@
 #include <vector>
 
 #include "actors/core/room/levels.hpp"
-#include "messages/hl7/merge/provenance.hpp"
+#include "messages/hl7/orders/provenance.hpp"
 #include "messages/hl7/orders/same_patient.hpp"
 #include "messages/hl7/payload/sealed.hpp"
 #include "messages/types/limits.hpp"

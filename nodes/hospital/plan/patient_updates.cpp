@@ -6,10 +6,10 @@
 #include <utility>
 
 #include "actors/core/room/levels.hpp"
-#include "messages/hl7/merge/unapplied.hpp"
 #include "messages/hl7/orders/changes.hpp"
 #include "messages/hl7/orders/match.hpp"
 #include "messages/hl7/orders/same_patient.hpp"
+#include "messages/hl7/orders/unapplied.hpp"
 #include "messages/hl7/syntax/message.hpp"
 #include "messages/types/exam_number.hpp"
 #include "nodes/hospital/feed_map.hpp"

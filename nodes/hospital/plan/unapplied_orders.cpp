@@ -3,8 +3,8 @@
 #include <string>
 #include <utility>
 
-#include "messages/hl7/merge/provenance.hpp"
 #include "messages/hl7/orders/changes.hpp"
+#include "messages/hl7/orders/provenance.hpp"
 #include "nodes/hospital/payload_edits.hpp"
 
 namespace vigie::hospital {

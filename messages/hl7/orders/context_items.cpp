@@ -1,4 +1,4 @@
-#include "messages/hl7/merge/context_items.hpp"
+#include "messages/hl7/orders/context_items.hpp"
 
 #include <algorithm>
 #include <cstddef>

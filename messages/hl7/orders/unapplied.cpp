@@ -1,4 +1,4 @@
-#include "messages/hl7/merge/unapplied.hpp"
+#include "messages/hl7/orders/unapplied.hpp"
 
 #include <algorithm>
 #include <cstddef>
@@ -7,10 +7,10 @@
 #include <utility>
 #include <vector>
 
-#include "messages/hl7/merge/provenance.hpp"
 #include "messages/hl7/orders/changes.hpp"
 #include "messages/hl7/orders/clinical_facts.hpp"
 #include "messages/hl7/orders/laterality.hpp"
+#include "messages/hl7/orders/provenance.hpp"
 #include "messages/hl7/orders/same_patient.hpp"
 #include "messages/hl7/payload/context_merge.hpp"
 #include "messages/hl7/terms/free_text.hpp"

@@ -1,4 +1,4 @@
-#include "messages/hl7/merge/provenance.hpp"
+#include "messages/hl7/orders/provenance.hpp"
 
 #include <algorithm>
 #include <cstddef>
