@@ -17,11 +17,13 @@ std::string exam_name(Modality modality, Region region, std::string_view procedu
   const clinical::Procedure worded = clinical::completed({.code = {}, .wording = words});
   const Modality named = hl7::modality_of_code(words);
   const bool is_obscure = named == Modality::unknown && worded.parts.empty();
-  if (is_obscure || clinical::are_different(named, modality) || clinical::is_outside(worded, region)) {
+  if (is_obscure || clinical::are_different(named, modality) ||
+      clinical::is_outside(worded, region)) {
     return kind.empty() ? words : kind + " (" + words + ')';
   }
   return support::join_filled({named == Modality::unknown ? technique : "", words,
-                               hl7::is_modality_name(words, named) ? part : ""}, " ");
+                               hl7::is_modality_name(words, named) ? part : ""},
+                              " ");
 }
 
 }  // namespace vigie::presentation

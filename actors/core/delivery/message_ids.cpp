@@ -73,11 +73,13 @@ ExamId exam_in_message_id(std::string_view id) {
                        id.find_first_not_of(id_digits) == std::string_view::npos;
   if (!is_ours) return {};
   ExamId exam;
-  for (const char digit : id.substr(1, exam_digits)) exam.value = exam.value * 32 + id_digits.find(digit);
+  for (const char digit : id.substr(1, exam_digits))
+    exam.value = exam.value * 32 + id_digits.find(digit);
   return exam;
 }
 
-const Delivery* delivery_sent_as(std::string_view id, const Exam& exam, const Directory& directory) {
+const Delivery* delivery_sent_as(std::string_view id, const Exam& exam,
+                                 const Directory& directory) {
   const Establishment* hospital = directory.establishment(exam.request.establishment);
   DeliveryJob job;
   job.record = exam;

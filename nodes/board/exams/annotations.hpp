@@ -16,8 +16,9 @@ class EventAnnotator {
  public:
   EventAnnotator(Role role, PersonId user) : role_(role), alerts_(role, user) {}
 
-  /// Adds `alert` to the events, except in a view, and `name`, `order` and `cautions` to their cards. For regulators
-  /// and assistants, also adds `alert` and `protocols` to the card of each request in regulation.
+  /// Adds `alert` to the events, except in a view, and `name`, `order` and `cautions` to their
+  /// cards. For regulators and assistants, also adds `alert` and `protocols` to the card of each
+  /// request in regulation.
   /// @param rows SchemaJson::events() of `events`.
   void annotate(Json& rows, const std::vector<Event>& events, bool is_view,
                 const Directory& directory);

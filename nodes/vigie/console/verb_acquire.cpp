@@ -9,13 +9,13 @@
 #include <utility>
 
 #include "messages/types/exam_number.hpp"
+#include "messages/workflow/order_view.hpp"
 #include "nodes/vigie/console/desk.hpp"
 #include "nodes/vigie/console/words.hpp"
 #include "nodes/vigie/text/hospital_text.hpp"
 #include "nodes/vigie/text/message_text.hpp"
 #include "nodes/vigie/text/offer.hpp"
 #include "nodes/vigie/text/sayings.hpp"
-#include "messages/workflow/order_view.hpp"
 
 namespace vigie::cli {
 namespace {

@@ -9,6 +9,7 @@
 #include "messages/replies/why.hpp"
 #include "messages/support/text.hpp"
 #include "messages/types/limits.hpp"
+#include "messages/workflow/order_view.hpp"
 #include "nodes/vigie/common/exam_list.hpp"
 #include "nodes/vigie/common/hours.hpp"
 #include "nodes/vigie/common/look.hpp"
@@ -17,7 +18,6 @@
 #include "nodes/vigie/query/status_source.hpp"
 #include "nodes/vigie/query/status_text.hpp"
 #include "nodes/vigie/text/exam_text.hpp"
-#include "messages/workflow/order_view.hpp"
 
 namespace vigie::cli {
 namespace {

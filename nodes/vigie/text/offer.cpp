@@ -4,10 +4,10 @@
 #include <string_view>
 
 #include "messages/support/text.hpp"
-#include "nodes/vigie/text/message_text.hpp"
-#include "nodes/vigie/text/sayings.hpp"
 #include "messages/workflow/exam_name.hpp"
 #include "messages/workflow/order_view.hpp"
+#include "nodes/vigie/text/message_text.hpp"
+#include "nodes/vigie/text/sayings.hpp"
 
 namespace vigie::cli {
 namespace {
@@ -67,7 +67,8 @@ std::vector<std::string> order_lines(const replies::OrderView& order) {
   return lines;
 }
 
-std::string clinical_text(const replies::OrderView& order, const std::vector<std::string>& answers) {
+std::string clinical_text(const replies::OrderView& order,
+                          const std::vector<std::string>& answers) {
   std::string text;
   for (const std::string& line : order_lines(order)) text += ", " + line;
   for (const std::string& answer : answers) text += ", réponse : " + on_one_line(answer);

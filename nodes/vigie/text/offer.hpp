@@ -22,7 +22,8 @@ Json context_json(const std::vector<hl7::ContextItem>& context);
 /// One line for each item. "!! " marks a present hazard and a change that stops the exam.
 std::vector<std::string> order_lines(const replies::OrderView& order);
 /// The same on one line, each item preceded by ", ", and then the hospital's answers.
-std::string clinical_text(const replies::OrderView& order, const std::vector<std::string>& answers = {});
+std::string clinical_text(const replies::OrderView& order,
+                          const std::vector<std::string>& answers = {});
 
 /// `event` gives an exam; its card may be missing.
 Json offer_json(const Place& place, const Event& event);

@@ -5,10 +5,10 @@
 #include <utility>
 
 #include "messages/support/text.hpp"
+#include "messages/workflow/exam_name.hpp"
 #include "nodes/vigie/common/hours.hpp"
 #include "nodes/vigie/text/offer.hpp"
 #include "nodes/vigie/text/sayings.hpp"
-#include "messages/workflow/exam_name.hpp"
 
 namespace vigie::cli {
 namespace {
@@ -81,7 +81,9 @@ std::string shared_room_summary(const replies::ExamList& list) {
 }
 
 std::string exam_row_text(const replies::ExamRow& row) {
-  std::string text = fmt::format("{} {} {}, {}, {}{}", row.exam, name_of(row.urgency), state_text(row), row.establishment, presentation::exam_name(row), side_text(name_of(row.side)));
+  std::string text =
+      fmt::format("{} {} {}, {}, {}{}", row.exam, name_of(row.urgency), state_text(row),
+                  row.establishment, presentation::exam_name(row), side_text(name_of(row.side)));
   if (row.withheld == replies::Withheld::reason_required) {
     text += ", côté masqué (voir " + row.exam + " --reason MOTIF)";
   }
