@@ -338,6 +338,9 @@ void PatientRecords::follow(const hl7::Order& message, const hl7::TimeReference&
                          !hl7::is_older(message.time, record.record_time, time);
     if (!renumbers && !renames) continue;
     remove({key, record});
+    // Its normal values may be the first patient's, and must not replace the second one's.
+    if (message.moved && hl7::has_real_name(record.identity))
+      record.context = alarming_facts(record.context, record);
     const std::string visit = std::exchange(record.identity, patient.identity).visit;
     record.identity.visit = visit;
     record.pid = patient.pid;
