@@ -126,6 +126,8 @@ void add_section(std::vector<ReportSection>& out, const SectionKind& kind, std::
 
 bool is_addendum_heading(std::string_view line) {
   constexpr std::string_view dated = "ADDENDUM DU ";
+  if (line.starts_with(dated) && line.ends_with(')'))
+    line = line.substr(0, line.rfind('('));  // time zone
   return line == "ADDENDUM" || (line.starts_with(dated) &&
                                 line.find_first_not_of("0123456789/: ", dated.size()) == line.npos);
 }

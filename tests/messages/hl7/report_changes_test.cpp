@@ -38,7 +38,8 @@ TEST(ReportChanges, SpacingAndAKeptAddendumAreNoChange) {
   const std::vector<VersionText> earlier = {{ReportKind::final_, "Ancien."},
                                             {ReportKind::correction, "Foie normal."},
                                             {ReportKind::addendum, "Relu."}};
-  EXPECT_EQ(marked_changes(earlier, "Foie \n normal.\n\nADDENDUM DU 01/02/2026 03:04 :\nRelu."),
+  EXPECT_EQ(marked_changes(
+                earlier, "Foie \n normal.\n\nADDENDUM DU 01/02/2026 03:04 (Europe/Paris) :\nRelu."),
             "");
   EXPECT_EQ(marked_changes(earlier, "ADDENDUM\nRelu.\n\nFoie normal."), "");
   EXPECT_EQ(marked_changes(earlier, "Foie normal."), "|[Relu.]|\n");
