@@ -160,6 +160,7 @@ void RefusedOrders::compare_with_room() {
       const auto& entry = change.second;
       if (entry ? !is_stored || !room::repeats(*entry, *memo) : is_stored) propose(change);
     }
+    flush();  // a repeated refusal must not wait until its order has got through elsewhere
   };
   ++unanswered_;
   room_.lookup.recall(std::move(keys), posted<std::vector<Memo>>(room_.inbox, recalled));
@@ -174,6 +175,7 @@ void RefusedOrders::propose(const Changes::value_type& change) {
         --unanswered_;
         if (is_not_now(answer.code) && !pending_.contains(change.first))
           queue(change.first, change.second);
+        if (answer.code == Errc::ok) flush();
       }));
 }
 
