@@ -125,7 +125,7 @@ class PlantedExam:
             self.expect(has_task or self.shows_truth(screen), "not shown to the regulator")
             if self.state == "IN_REGULATION" and not has_task:
                 self.to_alert.append((regulator, self.exam))
-        elif self.state in SIGNED and self.cell[:2] == ("side", "NW"):  # a request for the other side
+        elif self.state in SIGNED and self.cell[:2] == ("side", "NW") and other_exams:  # the other side
             self.expect(any(self.shows_truth(regulator.screen(exam)) for exam in other_exams), "no request")
             self.to_alert += [(regulator, exam) for exam in other_exams]
         else:

@@ -308,7 +308,10 @@ void Commands::operator()(const LinkOrder& c) {
     constexpr States early = bits(S::requested, S::in_regulation, S::needs_info);
     const States now = own ? own->stages() : everything;
     const bool is_awaited = m.level_ >= Level{10} && (exam->may & signed_off) != 0;
-    const States joinable = is_awaited ? before_images | bit(S::acquiring) | waits : early;
+    // From level 10, an order that is suspected of being this exam's can have its protocol.
+    const States unsigned_joinable = m.level_ >= Level{10} ? before_images : early;
+    const States joinable =
+        is_awaited ? before_images | bit(S::acquiring) | waits : unsigned_joinable;
     must((now & joinable) != 0, {E::wrong_state}, "wrong_answer", "the order is an exam already");
     may((now & ~early) != 0, {E::wrong_state});
     const PatientKey his = own ? own->request.patient_key : PatientKey{};
