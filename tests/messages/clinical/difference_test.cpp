@@ -77,20 +77,20 @@ TEST(Differences, OnlyANewOrWorseHazardStops) {
 
 TEST(Differences, NamesOfOneActAreQuietAndAnyTwoActsStop) {
   const std::string_view acts[] = {
-      "Scanner cérébral sans injection|TDM CRANE SANS INJ|TDM encéphale IV-|"
-      "CT head w/o contrast|TDM crâne SPC|"
-      "Scanographie du crâne et de son contenu, sans injection de produit de contraste|"
-      "TDM CRANE SS IV|scanner crânien non injecté",
-      "Scanner cérébral injecté|TDM crâne sans et avec injection|TDM CRANE IV+|"
-      "CT brain with contrast|TDM crâne sans puis avec IV",
+      ("Scanner cérébral sans injection|TDM CRANE SANS INJ|TDM encéphale IV-|"
+       "CT head w/o contrast|TDM crâne SPC|"
+       "Scanographie du crâne et de son contenu, sans injection de produit de contraste|"
+       "TDM CRANE SS IV|scanner crânien non injecté"),
+      ("Scanner cérébral injecté|TDM crâne sans et avec injection|TDM CRANE IV+|"
+       "CT brain with contrast|TDM crâne sans puis avec IV"),
       "IRM cérébrale|MRI brain|Remnographie du crâne",
       "TDM crâne et rachis cervical|Scanner cérébral + cervical",
       "TDM rachis cervical|CT C-spine|Scanner de la colonne cervicale",
       "TDM rachis lombaire|Scanner lombaire|CT lumbar spine|TDM lombo-sacré",
       "Angioscanner pulmonaire|TDM thorax avec injection|Angio-TDM thoracique",
       "TDM TAP|Scanner thoraco-abdomino-pelvien|CT chest abdomen pelvis",
-      "TDM abdomen injecté|Scanner abdomino-pelvien avec injection|TDM ABDO PELV APC|"
-      "TDM abdomen et pelvis, temps portal|TDM AP IV+",
+      ("TDM abdomen injecté|Scanner abdomino-pelvien avec injection|TDM ABDO PELV APC|"
+       "TDM abdomen et pelvis, temps portal|TDM AP IV+"),
       "Radio du thorax|RX THORAX FACE|Radiographie pulmonaire|Chest X-ray",
       "Radio du genou|RX GENOU F+P|XR knee",
       "Radio de la cheville|RX CHEVILLE",
