@@ -230,7 +230,10 @@ void Commands::operator()(const CloseTask& c) {
   if (!exam) return;
   reasoned(c.reason);
   may(true, {E::wrong_state, E::unauthorised});
-  if (c.task == TaskKind::review_change || c.task == TaskKind::ack_change) shown(*exam, c.revision);
+  if (c.task == TaskKind::review_change || c.task == TaskKind::ack_change) {
+    shown(*exam, c.revision);
+    if (exam->patient_changed) resend(c.exam, *exam, false);
+  }
   may((exam->may & ended) != 0, {E::unknown_exam});
   must(c.task != TaskKind::critical_result || exam->critical || exam->critical_maybe,
        {E::wrong_state});

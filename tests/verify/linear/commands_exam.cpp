@@ -343,7 +343,7 @@ void Commands::resend(ExamId id, Exam& exam, bool surely) {
   if (m.level_ < Level{10} || (exam.may & signed_off) == 0) return;
   const Establishment* e = m.directory_.establishment(exam.request.establishment);
   if (exam.parent || !e || e->recipients.empty()) return;
-  surely = surely && (exam.may & ~signed_off) == 0;
+  surely = surely && !exam.patient_changed && (exam.may & ~signed_off) == 0;
   exam.rejected.clear();
   exam.resent_maybe = !surely || exam.finals > 1;  // earlier versions may go with the newest
   if (!surely) return set(id, exam, exam.may | bit(S::validated));

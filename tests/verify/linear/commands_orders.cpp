@@ -285,6 +285,8 @@ void Commands::operator()(const Amend& c) {
   const bool known = exam->urgency_known && seen && seen->code == E::ok && !is_read;
   const Urgency before = exam->urgency;
   amend(id_, *exam, c.request);
+  exam->patient_changed |=
+      c.assessment.impact == Impact::stop && c.assessment.concerns.contains(Concern::patient);
   if (c.assessment.changes_filing) resend(id_, *exam, seen || !c.seen);
   // An assessed change may leave an urgency that a regulator lowered.
   const bool may_stay = c.assessment.impact != Impact::unassessed && exam->urgency != before;

@@ -136,6 +136,7 @@ void Commands::operator()(const AckChange& c) {
   may(true, {E::stale, E::not_holder});
   if (seen ? seen->code == E::ok : out.must.empty()) exam->stopped = false;
   may((exam->may & ended) != 0, {E::unknown_exam});
+  if (exam->patient_changed) resend(id_, *exam, false);
 }
 
 /// T28: a hospital's goes up only, and to P1 at most.

@@ -130,8 +130,9 @@ class Model {
     FedTime imaged;                    ///< when images were first said to have come
     std::map<ReportId, bool> reports;  ///< true: final
     std::set<std::pair<ReportVersion, std::uint8_t>> acked, rejected;
-    LogIndex resent;            ///< results of messages that were built before it do not count
-    bool resent_maybe = false;  ///< some of `acked` may be pending again
+    LogIndex resent;               ///< results of messages that were built before it do not count
+    bool resent_maybe = false;     ///< some of `acked` may be pending again
+    bool patient_changed = false;  ///< a resend may wait until that change has been answered
     std::uint16_t finals = 0;
     States from = 0;  ///< where it goes on from when it is on hold no longer
     ExamId parent;    ///< of a reading once more
