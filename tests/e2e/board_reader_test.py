@@ -217,10 +217,11 @@ class ReaderScreen(board_test.Web):
 
     def test_the_regulator_sees_images_declined_as_incomplete_until_they_are_complete(self):
         self.enter(REGULATOR)
+        self.api(READER).do("set_reader", mode="away")
         reader, exam = self.api(COLLEAGUE), self.order("INCOMPLET")
         reader.do("set_reader", mode="free")
         self.page.wait("the offer", lambda: self.detail(exam)["state"] == "OFFERED")
-        reader.do("decline_offer", exam=exam, reason="images")
+        reader.do("decline_offer", exam=exam, epoch=self.detail(exam)["epoch"], reason="images")
         reader.do("set_reader", mode="away")
         self.page.reads_in("notice-strip", exam, "images incomplètes")
         self.api(TECHNOLOGIST).do("acquisition_complete", exam=exam, images=20)
