@@ -45,7 +45,13 @@ void read_oidc_table(TableReader& reader, OidcSettings& oidc) {
   reader.parsed(required("issuer"), oidc.issuer, https_url, parse_https_url);
   reader.parsed("discovery_url", oidc.discovery_url, https_url, parse_https_url);
   reader.text(required("client_id"), oidc.client_id, 1, 256);
-  reader.file(required("client_secret_file"), oidc.client_secret_file, FileKind::secret);
+  if (reader.has("client_cert") || reader.has("client_key")) {
+    reader.file(required("client_cert"), oidc.client_cert, FileKind::readable);
+    reader.file(required("client_key"), oidc.client_key, FileKind::secret);
+    reader.file("client_secret_file", oidc.client_secret_file, FileKind::secret);
+  } else {
+    reader.file(required("client_secret_file"), oidc.client_secret_file, FileKind::secret);
+  }
   reader.parsed(required("redirect_uri"), oidc.redirect_uri,
                 R"(the address of this board with a final slash, "https://HOST[:PORT]/")",
                 parse_redirect_uri);
@@ -70,7 +76,9 @@ void write_oidc(TomlWriter& out, const std::optional<OidcSettings>& oidc) {
   if (!oidc) return;
   out.header("oidc").text("name", oidc->name).text("issuer", oidc->issuer);
   out.text_if("discovery_url", oidc->discovery_url).text("client_id", oidc->client_id);
-  out.text("client_secret_file", oidc->client_secret_file.string());
+  out.text_if("client_secret_file", oidc->client_secret_file.string());
+  out.text_if("client_cert", oidc->client_cert.string());
+  out.text_if("client_key", oidc->client_key.string());
   out.text("redirect_uri", oidc->redirect_uri).text("scope", oidc->scope).text("acr", oidc->acr);
   out.text("rpps_claim", oidc->rpps_claim).text_if("ca_file", oidc->ca_file.string());
   out.text_if("proxy", oidc->proxy).text("timeout", duration_text(oidc->timeout));

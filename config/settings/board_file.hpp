@@ -21,14 +21,15 @@ struct OidcSettings {
   std::string issuer;
   std::string discovery_url;  ///< empty: the standard path below `issuer`
   std::string client_id;
-  std::filesystem::path client_secret_file;
+  std::filesystem::path client_secret_file;  ///< empty: the certificate alone authenticates
   std::string redirect_uri;  ///< the board's own page, as registered with the provider
   std::string scope = "openid scope_all";
-  std::string acr = "eidas1";  ///< the assurance level that is required; empty: any
+  std::string acr = "eidas1";  ///< the lowest assurance level that is accepted; empty: any
   std::string rpps_claim = "SubjectNameID";
   std::filesystem::path ca_file;  ///< empty: the system's certificate authorities
   std::string proxy;              ///< "HOST:PORT" of an HTTP proxy; empty: direct connections
   Millis timeout{10'000};
+  std::filesystem::path client_cert, client_key;  ///< PEM, for mutual TLS; both or neither
   bool operator==(const OidcSettings&) const = default;
 };
 

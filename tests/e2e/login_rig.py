@@ -33,7 +33,8 @@ class Centres(demo.Nodes):
             secret.chmod(0o600)
             table = {"client_id": CLIENT_ID, "client_secret_file": secret.name,
                      "redirect_uri": self.address(site) + "/", **oidc}
-            text += "\n[oidc]\n" + "".join(f"{key} = {json.dumps(value)}\n" for key, value in table.items())
+            text += "\n[oidc]\n" + "".join(f"{key} = {json.dumps(value)}\n" for key, value in table.items()
+                                           if value is not None)
         Path(self.path(site, "board.toml")).write_text(text, "utf-8")
         Path(self.log_file(name)).write_text("")
         pages = os.path.join(demo.OPS, "..", "nodes", "board", "pages")

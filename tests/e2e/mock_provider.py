@@ -46,7 +46,7 @@ class Handler(http.server.BaseHTTPRequestHandler):
         pass
 
     def reply(self, status, body):
-        data = json.dumps(body).encode()
+        data = (body if isinstance(body, str) else json.dumps(body)).encode()
         self.send_response(status)
         self.send_header("Content-Length", str(len(data)))
         self.end_headers()
@@ -58,12 +58,17 @@ class Handler(http.server.BaseHTTPRequestHandler):
         provider.may_answer.wait()
         if self.path == "/keys":
             return self.reply(200, {"keys": [key.jwk() for key in provider.keys]})
+        if self.path == "/userinfo" and self.headers["Authorization"] == "Bearer access-token":
+            return self.reply(200, provider.user_info)
         if self.path != provider.discovery_path:
             return self.reply(404, {})
         issuer = provider.issuer
         return self.reply(200, {"issuer": issuer, "authorization_endpoint": issuer + "/auth",
                                 "token_endpoint": issuer + "/token", "jwks_uri": issuer + "/keys",
                                 "token_endpoint_auth_methods_supported": ["client_secret_post"],
+                                "userinfo_endpoint": issuer + "/userinfo",
+                                "end_session_endpoint": issuer + "/logout",
+                                "mtls_endpoint_aliases": {"token_endpoint": issuer + "/mtls/token"},
                                 **provider.discovery})
 
     def do_POST(self):
@@ -72,13 +77,14 @@ class Handler(http.server.BaseHTTPRequestHandler):
         if "token_endpoint_auth_methods_supported" in self.server.discovery:
             basic = base64.b64decode(self.headers.get("Authorization", "").removeprefix("Basic ")).decode()
             client = [urllib.parse.unquote(part) for part in basic.split(":")]
-        if client != [CLIENT_ID, CLIENT_SECRET]:
+        has_certificate = self.path == "/mtls/token" and self.connection.getpeercert()
+        if client != [CLIENT_ID, None if has_certificate else CLIENT_SECRET]:
             return self.reply(401, {"error": "invalid_client"})
         query, token = self.server.codes.pop(form["code"], ({}, ""))
         challenge = base64url(hashlib.sha256(form["code_verifier"].encode()).digest())
         if (query.get("code_challenge"), query.get("redirect_uri")) != (challenge, form["redirect_uri"]):
             return self.reply(400, {"error": "invalid_grant"})
-        return self.reply(200, {"id_token": token})
+        return self.reply(200, {"id_token": token, "access_token": "access-token"})
 
 
 class MockProvider(http.server.ThreadingHTTPServer):
@@ -88,7 +94,7 @@ class MockProvider(http.server.ThreadingHTTPServer):
         tls.load_cert_chain(certificate, key_file)
         self.socket = tls.wrap_socket(self.socket, server_side=True)
         self.issuer = f"https://127.0.0.1:{self.server_port}"
-        self.keys, self.codes = [SigningKey("first")], {}
+        self.keys, self.codes, self.user_info = [SigningKey("first")], {}, {}
         self.discovery_path, self.discovery = "/.well-known/openid-configuration", {}
         self.asked, self.may_answer = threading.Event(), threading.Event()
         self.may_answer.set()
@@ -109,6 +115,7 @@ class MockProvider(http.server.ThreadingHTTPServer):
         claims = {"iss": self.issuer, "sub": "someone", "aud": query["client_id"], "nonce": query["nonce"],
                   "acr": query.get("acr_values"), "iat": now, "auth_time": now, "exp": now + 300,
                   "SubjectNameID": "8" + rpps, **changes}
+        claims = {name: value for name, value in claims.items() if value is not None}
         code = secrets.token_hex()
         self.codes[code] = query, (sign or self.keys[0].sign)(claims)
         return {"code": code, "state": query["state"], "iss": self.issuer}

@@ -4,9 +4,11 @@ import concurrent.futures
 import os
 import re
 import socket
+import ssl
 import subprocess
 import sys
 import time
+import urllib.parse
 from pathlib import Path
 
 sys.dont_write_bytecode = True
@@ -70,7 +72,7 @@ class Provider(demo.Case):
                 ("nonce:", {"nonce": "another"}), ("signature:", {"sign": weak.sign}),
                 ("exp:", {"exp": now - 120}), ("alg:", {"sign": lambda c: key.sign(c, alg="none")}),
                 ("acr:", {"acr": "0"}), ("alg:", {"sign": lambda c: key.sign(c, alg="HS256")}),
-                ("auth_time:", {"auth_time": now - 3600}),
+                ("auth_time:", {"auth_time": now - 3600}), ("sub:", {"sub": None}),
                 ("alg:", {"sign": lambda c: key.sign(c, alg="RS512")})):
             with self.subTest(cause, changes=changes):
                 response = self.visit(browser, **changes)
@@ -100,6 +102,36 @@ class Provider(demo.Case):
         self.refused(second, "exams", None, "second_factor")
         for secret in (CLIENT_SECRET, response["code"], self.rpps):
             self.assertNotIn(secret, self.nodes.log("board-lyon"))
+
+    def test_a_card_holder_is_identified_by_user_info_and_logs_out_at_the_provider(self):
+        browser, key = self.configure(), self.provider.keys[0]
+        info = {"sub": "someone", "SubjectNameID": "8" + self.rpps}
+        for cause, self.provider.user_info in (("another subject", {**info, "sub": "someone else"}),
+                                               ("userinfo: alg:", key.sign(info, alg="none"))):
+            response = self.visit(browser, SubjectNameID=None)
+            self.refused(browser, "oidc/finish", response, "provider_refused", cause)
+        for self.provider.user_info in (info, key.sign(info),
+                                        {"sub": "someone", "preferred_username": "8" + self.rpps}):
+            browser = self.nodes.pending_login(READER)
+            response = self.visit(browser, acr="eidas2", SubjectNameID=None)
+            token = self.provider.codes[response["code"]][1]
+            browser.ask("oidc/finish", response)
+            endpoint, query = browser.ask("logout", {})["url"].split("?")
+            self.assertEqual(endpoint, self.provider.issuer + "/logout")
+            self.assertEqual(dict(urllib.parse.parse_qsl(query)),
+                             {"id_token_hint": token, "post_logout_redirect_uri": self.nodes.address() + "/"})
+            self.refused(browser, "me", None, "log_in")
+
+    def test_a_client_certificate_replaces_the_secret(self):
+        key, certificate = self.nodes.path("oidc.key"), self.nodes.path("oidc.pem")
+        tls_test.draw(key, certificate)
+        self.provider.socket.context.load_verify_locations(certificate)
+        self.provider.socket.context.verify_mode = ssl.CERT_REQUIRED
+        self.refused(self.configure(), "oidc/begin", {}, "provider_down")
+        browser = self.configure(client_cert=certificate, client_key=key, client_secret_file=None, acr="")
+        self.assertIn("acr_values=eidas1", browser.ask("oidc/begin", {})["url"])
+        browser.ask("oidc/finish", self.visit(browser))
+        self.assertEqual(browser.ask("me")["person"], str(READER))
 
     def test_totp_lets_in_while_the_provider_hangs_or_is_down(self):
         self.provider.discovery_path = "/.well-known/wallet-openid-configuration"

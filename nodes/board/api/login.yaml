@@ -128,7 +128,11 @@ paths:
       tags: [Login]
       summary: Ends this login, and clears the browser's cache
       security: [cookie: []]
-      x-reply: {$ref: Done}
+      x-reply:
+        allOf:
+          - $ref: Done
+          - properties:
+              url: {type: string, description: Where the browser ends its session at the identity provider.}
 components:
   schemas:
     OneTimeCode:

@@ -177,7 +177,9 @@ void unlock_route(const LoginCall& call) {
 }
 
 void log_out_route(const LoginCall& call) {
-  WebAnswer answer = ok_answer();
+  const Login* login = call->service.any_login(call->request);
+  const std::string url = login ? login->provider_logout_url : "";
+  WebAnswer answer = url.empty() ? ok_answer() : good({{"code", "ok"}, {"url", url}});
   answer.headers = {call->service.log_out(call->request), {"Clear-Site-Data", "\"cache\""}};
   call->reply(std::move(answer));
 }

@@ -162,6 +162,7 @@ std::pair<std::string, std::string> LoginService::begin(const WebRequest& reques
   const Login* previous = any_login(request);
   if (previous && previous->person == login.person) {
     login.browser = previous->browser;
+    login.provider_logout_url = previous->provider_logout_url;
   } else if (previous) {  // the previous person's open sockets must not go on receiving
     end([browser = previous->browser](const Login& one) { return one.browser == browser; },
         "other_person");

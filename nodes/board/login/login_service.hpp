@@ -84,7 +84,7 @@ class LoginService {
   void offer_provider() { has_provider_ = true; }
   std::optional<PendingLogin> pending_login(const WebRequest& request);
   /// OpenID Connect has confirmed the person. @return false: the pending login has ended.
-  bool pass_provider(const std::string& id, const WebRequest& request);
+  bool pass_provider(const std::string& id, const WebRequest& request, std::string logout_url);
   void fail_provider(const std::string& id, const WebRequest& request, std::string_view why);
 
   // Logins without a password (key_logins.cpp).

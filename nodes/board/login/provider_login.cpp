@@ -58,10 +58,10 @@ void ProviderLogin::begin(const WebRequest& request, const Json&, const Reply& r
 void ProviderLogin::finish(const WebRequest& request, const Json& body, const Reply& reply) {
   const auto login = admit(request, reply);
   if (!login) return;
-  const auto done = [this, id = login->id, request, reply](const Result<void>& verified) {
+  const auto done = [this, id = login->id, request, reply](const Result<std::string>& logout_url) {
     busy_.erase(id);
-    if (!verified) return reply(failure(id, request, verified.error()));
-    const bool is_in = login_service_.pass_provider(id, request);
+    if (!logout_url) return reply(failure(id, request, logout_url.error()));
+    const bool is_in = login_service_.pass_provider(id, request, *logout_url);
     reply(is_in ? ok_answer() : no_pending_login(request));
   };
   auto attempt = attempts_.extract(login->id);
@@ -93,6 +93,11 @@ WebAnswer ProviderLogin::failure(const std::string& id, const WebRequest& reques
     return refuse(403, "other_rpps",
                   "This identity does not have the RPPS number that the directory has for you.",
                   "Cette identité ne porte pas le numéro RPPS que l'annuaire vous attribue.");
+  }
+  if (error.what.starts_with("acr:")) {
+    return refuse(403, "provider_refused",
+                  "This board requires a stronger identification, such as your card.",
+                  "Ce tableau exige une identification plus forte, par exemple votre carte.");
   }
   return refuse(403, "provider_refused", "The identification was cancelled or failed. Try again.",
                 "L'identification a été annulée ou a échoué. Réessayez.");

@@ -168,12 +168,14 @@ std::optional<PendingLogin> LoginService::pending_login(const WebRequest& reques
   return PendingLogin{login->id, user_of(*login)->person};
 }
 
-bool LoginService::pass_provider(const std::string& id, const WebRequest& request) {
+bool LoginService::pass_provider(const std::string& id, const WebRequest& request,
+                                 std::string logout_url) {
   Login* login = logins_.with_id(id, client::boot_now());
   if (!login || !login->is_pending) return false;
   KnownAccount known = *account_of(*login);
   known.account.uses_provider = true;
   sync_.save(known);
+  login->provider_logout_url = std::move(logout_url);
   complete(*login, request, "oidc");
   return true;
 }

@@ -20,15 +20,17 @@ std::size_t append_to_reply(char* bytes, std::size_t, std::size_t count, void* r
 }
 
 /// @return false: this build of libcurl cannot enforce one of the options.
-bool require_tls(CURL* curl, const std::string& ca_file) {
+bool require_tls(CURL* curl, const settings::OidcSettings& settings) {
   const auto set = [curl](CURLoption option, auto value) {
     return curl_easy_setopt(curl, option, value) == CURLE_OK;
   };
   return set(CURLOPT_PROTOCOLS_STR, "https") && set(CURLOPT_SSL_VERIFYPEER, 1L) &&
          set(CURLOPT_SSL_VERIFYHOST, 2L) &&
          set(CURLOPT_SSLVERSION, long{CURL_SSLVERSION_TLSv1_2}) &&
-         (ca_file.empty() ||
-          (set(CURLOPT_CAINFO, ca_file.c_str()) && set(CURLOPT_CAPATH, nullptr)));
+         (settings.client_cert.empty() || (set(CURLOPT_SSLCERT, settings.client_cert.c_str()) &&
+                                           set(CURLOPT_SSLKEY, settings.client_key.c_str()))) &&
+         (settings.ca_file.empty() ||
+          (set(CURLOPT_CAINFO, settings.ca_file.c_str()) && set(CURLOPT_CAPATH, nullptr)));
 }
 
 }  // namespace
@@ -49,16 +51,16 @@ std::string form_text(const Form& form) {
   return text;
 }
 
-HttpsClient::HttpsClient(std::string ca_file, std::string proxy, Millis timeout)
-    : ca_file_(std::move(ca_file)),
-      proxy_(std::move(proxy)),
-      deadline_(std::chrono::steady_clock::now() + std::chrono::milliseconds(timeout.value)) {
+HttpsClient::HttpsClient(const settings::OidcSettings& settings)
+    : settings_(settings),
+      deadline_(std::chrono::steady_clock::now() +
+                std::chrono::milliseconds(settings.timeout.value)) {
   static const CURLcode initialised = curl_global_init(CURL_GLOBAL_DEFAULT);
   VIGIE_ASSERT(initialised == CURLE_OK);
 }
 
-Result<HttpsReply> HttpsClient::post(const std::string& url, const Form& form,
-                                     const std::string& basic_auth) const {
+Result<HttpsReply> HttpsClient::send(const HttpsRequest& request) const {
+  const auto& [url, form, basic_auth, bearer_token] = request;
   const long left_ms =
       (deadline_ - std::chrono::steady_clock::now()) / std::chrono::milliseconds(1);
   if (left_ms <= 0) return Error{Errc::unreachable, url + ": timed out"};
@@ -67,11 +69,11 @@ Result<HttpsReply> HttpsClient::post(const std::string& url, const Form& form,
   const std::unique_ptr<CURL, decltype(&curl_easy_cleanup)> handle(curl_easy_init(),
                                                                    curl_easy_cleanup);
   CURL* const curl = handle.get();
-  if (!curl || !require_tls(curl, ca_file_)) {
+  if (!curl || !require_tls(curl, settings_)) {
     return Error{Errc::unreachable, url + ": libcurl cannot be set up for TLS"};
   }
   curl_easy_setopt(curl, CURLOPT_URL, url.c_str());
-  curl_easy_setopt(curl, CURLOPT_PROXY, proxy_.c_str());
+  curl_easy_setopt(curl, CURLOPT_PROXY, settings_.proxy.c_str());
   curl_easy_setopt(curl, CURLOPT_NOPROXY, "");
   curl_easy_setopt(curl, CURLOPT_TIMEOUT_MS, left_ms);
   curl_easy_setopt(curl, CURLOPT_NOSIGNAL, 1L);
@@ -82,6 +84,10 @@ Result<HttpsReply> HttpsClient::post(const std::string& url, const Form& form,
   curl_easy_setopt(curl, CURLOPT_WRITEDATA, &reply);
   if (!form.empty()) curl_easy_setopt(curl, CURLOPT_COPYPOSTFIELDS, form_text(form).c_str());
   if (!basic_auth.empty()) curl_easy_setopt(curl, CURLOPT_USERPWD, basic_auth.c_str());
+  if (!bearer_token.empty()) {
+    curl_easy_setopt(curl, CURLOPT_HTTPAUTH, CURLAUTH_BEARER);
+    curl_easy_setopt(curl, CURLOPT_XOAUTH2_BEARER, bearer_token.c_str());
+  }
   const CURLcode code = curl_easy_perform(curl);
   if (code == CURLE_WRITE_ERROR) return Error{Errc::unreachable, url + ": the reply is too long"};
   if (code != CURLE_OK) {

@@ -8,8 +8,8 @@
 #include <utility>
 #include <vector>
 
+#include "config/settings/board_file.hpp"
 #include "messages/types/result.hpp"
-#include "messages/types/time.hpp"
 
 namespace vigie::board {
 
@@ -18,6 +18,13 @@ std::string url_encoded(std::string_view text);
 /// "a=1&b=2", for a query or a request body.
 std::string form_text(const Form& form);
 
+struct HttpsRequest {
+  std::string url;
+  Form form = {};               ///< empty: a GET
+  std::string basic_auth = {};  ///< "USER:PASSWORD"
+  std::string bearer_token = {};
+};
+
 struct HttpsReply {
   long status = 0;
   std::string body;
@@ -25,19 +32,15 @@ struct HttpsReply {
 
 class HttpsClient {
  public:
-  /// @param ca_file Empty: the system's certificate authorities.
-  /// @param proxy "HOST:PORT"; empty: none, whatever the environment says.
-  /// @param timeout For all of this client's requests together, counted from now.
-  HttpsClient(std::string ca_file, std::string proxy, Millis timeout);
+  /// @param settings Must outlive the client. Its timeout covers all requests together, from now.
+  ///   The environment's proxy is ignored.
+  explicit HttpsClient(const settings::OidcSettings& settings);
 
   /// @errors unreachable: names the address and the cause.
-  Result<HttpsReply> get(const std::string& url) const { return post(url, {}, ""); }
-  /// @param form Empty: sends a GET. @param basic_auth "USER:PASSWORD", or empty.
-  Result<HttpsReply> post(const std::string& url, const Form& form,
-                          const std::string& basic_auth) const;
+  Result<HttpsReply> send(const HttpsRequest& request) const;
 
  private:
-  std::string ca_file_, proxy_;
+  const settings::OidcSettings& settings_;
   std::chrono::steady_clock::time_point deadline_;
 };
 

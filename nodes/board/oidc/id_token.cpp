@@ -12,6 +12,7 @@
 #include <optional>
 
 #include "config/settings/values.hpp"
+#include "messages/support/text.hpp"
 #include "nodes/board/json/request_parameters.hpp"
 
 namespace vigie::board {
@@ -118,6 +119,16 @@ bool is_for_client(const Json& claims, const std::string& client_id) {
   return !needs_party || string_member(claims, "azp") == client_id;
 }
 
+/// Pro Santé Connect may omit the claim, which its own connector reads as the lowest level.
+bool reaches_level(const Json& claims, const settings::OidcSettings& settings) {
+  constexpr std::array<std::string_view, 3> levels = {"eidas1", "eidas2", "eidas3"};
+  const bool is_implied = !claims.contains("acr") && is_pro_sante_connect(settings);
+  const std::string stated = is_implied ? "eidas1" : string_member(claims, "acr");
+  if (settings.acr.empty() || stated == settings.acr) return true;
+  return std::find(std::ranges::find(levels, support::lower_case(settings.acr)), levels.end(),
+                   support::lower_case(stated)) != levels.end();
+}
+
 }  // namespace
 
 bool has_value(const Json& object, const char* name, const std::string& value) {
@@ -159,13 +170,21 @@ Result<void> check_claims(const Json& claims, const settings::OidcSettings& sett
     return token_refusal("nonce: the token belongs to another login");
   }
   if (const auto current = check_times(claims, expected.begun, now); !current) return current;
-  if (!settings.acr.empty() && string_member(claims, "acr") != settings.acr) {
-    return token_refusal("acr: not " + settings.acr);
-  }
-  const auto rpps = settings::parse_rpps(string_member(claims, settings.rpps_claim.c_str()));
-  if (!rpps) return Error{Errc::unknown_person, settings.rpps_claim + ": not an RPPS number"};
-  if (*rpps == expected.rpps) return {};
-  return Error{Errc::unknown_person, settings.rpps_claim + ": another person's RPPS number"};
+  if (string_member(claims, "sub").empty()) return token_refusal("sub: missing");
+  if (!reaches_level(claims, settings)) return token_refusal("acr: below " + settings.acr);
+  return {};
+}
+
+bool is_pro_sante_connect(const settings::OidcSettings& settings) {
+  return settings.rpps_claim == "SubjectNameID" &&
+         settings.scope.find("scope_all") != std::string::npos;
+}
+
+/// Pro Santé Connect repeats the number as the user name. Elsewhere, users may choose that name.
+std::optional<std::string> rpps_in(const Json& claims, const settings::OidcSettings& settings) {
+  const bool uses_name = !claims.contains(settings.rpps_claim) && is_pro_sante_connect(settings);
+  return settings::parse_rpps(
+      string_member(claims, uses_name ? "preferred_username" : settings.rpps_claim.c_str()));
 }
 
 }  // namespace vigie::board

@@ -2,6 +2,7 @@
 // and the time are arguments.
 #pragma once
 
+#include <optional>
 #include <string>
 #include <string_view>
 
@@ -24,13 +25,17 @@ Result<Json> verified_claims(std::string_view token, const Json& key_set);
 
 struct ExpectedClaims {
   std::string nonce;
-  std::string rpps;
   UtcTime begun;  ///< the person must have authenticated since
 };
 
-/// @errors unknown_person: the token is valid, but for another RPPS number or none. unauthorised:
-///   `what` begins with the claim at fault.
+/// @errors unauthorised: `what` begins with the claim at fault.
 Result<void> check_claims(const Json& claims, const settings::OidcSettings& settings,
                           const ExpectedClaims& expected, UtcTime now);
+
+/// True if the scope and the claim are those that only Pro Santé Connect has.
+bool is_pro_sante_connect(const settings::OidcSettings& settings);
+
+/// The RPPS number in the claims of an ID token or of a UserInfo reply.
+std::optional<std::string> rpps_in(const Json& claims, const settings::OidcSettings& settings);
 
 }  // namespace vigie::board

@@ -22,12 +22,12 @@ constexpr std::size_t code_bytes_max = 4096;
 
 Error provider_fault(const std::string& what) { return {Errc::unreachable, what}; }
 
-HttpsClient client_for(const OidcSettings& settings) {
-  return {settings.ca_file.string(), settings.proxy, settings.timeout};
+std::string with_query(const std::string& endpoint, const Form& query) {
+  return endpoint + (endpoint.find('?') == std::string::npos ? '?' : '&') + form_text(query);
 }
 
 Result<Json> fetch_document(const HttpsClient& client, const std::string& url) {
-  const auto reply = client.get(url);
+  const auto reply = client.send({url});
   if (!reply) return reply.error();
   if (reply->status != 200) return provider_fault(url + ": HTTP " + std::to_string(reply->status));
   Json document = json_in(reply->body);
@@ -64,8 +64,19 @@ std::string authorization_url(const OidcSettings& settings, const std::string& e
                 {"code_challenge_method", "S256"},
                 {"prompt", "login"},
                 {"max_age", "0"}};
-  if (!settings.acr.empty()) query.emplace_back("acr_values", settings.acr);
-  return endpoint + (endpoint.find('?') == std::string::npos ? '?' : '&') + form_text(query);
+  if (!settings.acr.empty() || is_pro_sante_connect(settings)) {  // which requires the parameter
+    query.emplace_back("acr_values", settings.acr.empty() ? "eidas1" : settings.acr);
+  }
+  return with_query(endpoint, query);
+}
+
+/// Empty unless it is an https address. A provider may have others for mutual TLS (RFC 8705).
+std::string endpoint_in(const Json& document, const char* name, const OidcSettings& settings) {
+  const auto aliases = document.find("mtls_endpoint_aliases");
+  const bool has_alias =
+      !settings.client_cert.empty() && aliases != document.end() && aliases->contains(name);
+  const std::string url = string_member(has_alias ? *aliases : document, name);
+  return url.starts_with("https://") ? url : "";
 }
 
 Result<OidcAttempt> begin_attempt(const OidcSettings& settings, const HttpsClient& client) {
@@ -75,35 +86,39 @@ Result<OidcAttempt> begin_attempt(const OidcSettings& settings, const HttpsClien
   if (string_member(*document, "issuer") != settings.issuer) {
     return provider_fault(url + ": its issuer is not " + settings.issuer);
   }
+  const auto endpoint = [&](const char* name) { return endpoint_in(*document, name, settings); };
   for (const char* name : {"authorization_endpoint", "token_endpoint", "jwks_uri"}) {
-    if (string_member(*document, name).starts_with("https://")) continue;
+    if (!endpoint(name).empty()) continue;
     return provider_fault(url + ": " + name + " is not an https address");
   }
   OidcAttempt attempt;
   attempt.state = draw_token();
   attempt.nonce = draw_token();
   attempt.verifier = draw_token();
-  attempt.token_endpoint = string_member(*document, "token_endpoint");
-  attempt.jwks_uri = string_member(*document, "jwks_uri");
+  attempt.token_endpoint = endpoint("token_endpoint");
+  attempt.jwks_uri = endpoint("jwks_uri");
+  attempt.userinfo_endpoint = endpoint("userinfo_endpoint");
+  attempt.end_session_endpoint = endpoint("end_session_endpoint");
   attempt.uses_basic_auth =
+      !settings.client_secret_file.empty() &&
       !has_value(*document, "token_endpoint_auth_methods_supported", "client_secret_post");
   attempt.begun = utc_now();
-  attempt.url =
-      authorization_url(settings, string_member(*document, "authorization_endpoint"), attempt);
+  attempt.url = authorization_url(settings, endpoint("authorization_endpoint"), attempt);
   return attempt;
 }
 
 /// Read for each login, so that a new secret needs no restart.
 Result<std::string> client_secret(const OidcSettings& settings) {
+  if (settings.client_secret_file.empty()) return std::string();
   std::string secret = files::read(settings.client_secret_file).value_or("");
   secret.erase(secret.find_last_not_of(" \r\n") + 1);
   if (!secret.empty()) return secret;
   return provider_fault(settings.client_secret_file.string() + ": empty or unreadable");
 }
 
-/// @return The ID token, not yet verified.
-Result<std::string> redeem_code(const OidcSettings& settings, const HttpsClient& client,
-                                const OidcAttempt& attempt, const std::string& code) {
+/// @return The tokens, not yet verified.
+Result<Json> redeem_code(const OidcSettings& settings, const HttpsClient& client,
+                         const OidcAttempt& attempt, const std::string& code) {
   const auto secret = client_secret(settings);
   if (!secret) return secret.error();
   Form form = {{"grant_type", "authorization_code"},
@@ -115,12 +130,12 @@ Result<std::string> redeem_code(const OidcSettings& settings, const HttpsClient&
     basic_auth = url_encoded(settings.client_id) + ':' + url_encoded(*secret);
   } else {
     form.emplace_back("client_id", settings.client_id);
-    form.emplace_back("client_secret", *secret);
+    if (!secret->empty()) form.emplace_back("client_secret", *secret);
   }
-  const auto reply = client.post(attempt.token_endpoint, form, basic_auth);
+  const auto reply = client.send({attempt.token_endpoint, form, basic_auth});
   if (!reply) return reply.error();
-  const Json body = json_in(reply->body);
-  if (reply->status == 200) return string_member(body, "id_token");
+  Json body = json_in(reply->body);
+  if (reply->status == 200) return body;
   // Any other error, such as invalid_client, is not the user's fault.
   const std::string error = string_member(body, "error").substr(0, 64);
   return Error{error == "invalid_grant" ? Errc::unauthorised : Errc::unreachable,
@@ -128,9 +143,45 @@ Result<std::string> redeem_code(const OidcSettings& settings, const HttpsClient&
                    url_encoded(error)};
 }
 
-Result<void> finish_attempt(const OidcSettings& settings, const HttpsClient& client,
-                            const OidcAttempt& attempt, const OidcResponse& response,
-                            const std::string& rpps) {
+/// The reply is JSON or a signed JWT, and must be about the ID token's subject.
+Result<Json> fetch_user_info(const HttpsClient& client, const HttpsRequest& request,
+                             const Json& keys, const std::string& subject) {
+  const auto is_visible = [](char c) { return c > ' ' && c < 0x7f; };  // it goes into a header
+  if (!std::ranges::all_of(request.bearer_token, is_visible))
+    return provider_fault("access_token: malformed");
+  const auto reply = client.send(request);
+  if (!reply) return reply.error();
+  if (reply->status != 200)
+    return provider_fault(request.url + ": HTTP " + std::to_string(reply->status));
+  Result<Json> claims = json_in(reply->body);
+  if (!claims->is_object()) claims = verified_claims(reply->body, keys);
+  if (!claims) return Error{Errc::unauthorised, "userinfo: " + claims.error().what};
+  if (string_member(*claims, "sub") == subject) return claims;
+  return Error{Errc::unauthorised, "userinfo: another subject"};
+}
+
+/// The ID token's verified claims, with those of UserInfo if the token lacks the RPPS number's.
+Result<Json> identity_claims(const OidcSettings& settings, const HttpsClient& client,
+                             const OidcAttempt& attempt, const Json& tokens) {
+  const auto keys = fetch_document(client, attempt.jwks_uri);
+  if (!keys) return keys.error();
+  auto claims = verified_claims(string_member(tokens, "id_token"), *keys);
+  if (!claims) return claims;
+  const auto valid = check_claims(*claims, settings, {attempt.nonce, attempt.begun}, utc_now());
+  if (!valid) return valid.error();
+  if (claims->contains(settings.rpps_claim) || attempt.userinfo_endpoint.empty()) return claims;
+  const auto info = fetch_user_info(
+      client,
+      {.url = attempt.userinfo_endpoint, .bearer_token = string_member(tokens, "access_token")},
+      *keys, string_member(*claims, "sub"));
+  if (!info) return info.error();
+  claims->update(*info);
+  return claims;
+}
+
+Result<std::string> finish_attempt(const OidcSettings& settings, const HttpsClient& client,
+                                   const OidcAttempt& attempt, const OidcResponse& response,
+                                   const std::string& rpps) {
   if (attempt.state.empty() || response.state != attempt.state) {
     return Error{Errc::unauthorised, "state: the response belongs to another login"};
   }
@@ -140,13 +191,19 @@ Result<void> finish_attempt(const OidcSettings& settings, const HttpsClient& cli
   if (response.code.empty() || response.code.size() > code_bytes_max) {
     return Error{Errc::unauthorised, "code: missing or too long"};
   }
-  const auto token = redeem_code(settings, client, attempt, response.code);
-  if (!token) return token.error();
-  const auto keys = fetch_document(client, attempt.jwks_uri);
-  if (!keys) return keys.error();
-  const auto claims = verified_claims(*token, *keys);
+  const auto tokens = redeem_code(settings, client, attempt, response.code);
+  if (!tokens) return tokens.error();
+  const auto claims = identity_claims(settings, client, attempt, *tokens);
   if (!claims) return claims.error();
-  return check_claims(*claims, settings, {attempt.nonce, rpps, attempt.begun}, utc_now());
+  if (const auto found = rpps_in(*claims, settings); found != rpps) {
+    return Error{
+        Errc::unknown_person,
+        settings.rpps_claim + (found ? ": another person's RPPS number" : ": not an RPPS number")};
+  }
+  if (attempt.end_session_endpoint.empty()) return std::string();
+  return with_query(attempt.end_session_endpoint,
+                    {{"id_token_hint", string_member(*tokens, "id_token")},
+                     {"post_logout_redirect_uri", settings.redirect_uri}});
 }
 
 }  // namespace
@@ -158,14 +215,14 @@ OidcProvider::OidcProvider(OidcSettings settings, Loop& loop)
 
 void OidcProvider::begin(std::function<void(Result<OidcAttempt>)> done) {
   worker_.ask<Result<OidcAttempt>>(
-      [this, client = client_for(settings_)] { return begin_attempt(settings_, client); },
+      [this, client = HttpsClient(settings_)] { return begin_attempt(settings_, client); },
       std::move(done));
 }
 
 void OidcProvider::finish(OidcAttempt attempt, OidcResponse response, std::string rpps,
-                          std::function<void(Result<void>)> done) {
-  worker_.ask<Result<void>>(
-      [this, client = client_for(settings_), attempt = std::move(attempt),
+                          std::function<void(Result<std::string>)> done) {
+  worker_.ask<Result<std::string>>(
+      [this, client = HttpsClient(settings_), attempt = std::move(attempt),
        response = std::move(response), rpps = std::move(rpps)] {
         return finish_attempt(settings_, client, attempt, response, rpps);
       },

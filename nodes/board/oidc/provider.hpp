@@ -19,6 +19,7 @@ struct OidcAttempt {
   std::string url;  ///< where the browser goes; the only member that may be sent to it
   std::string state, nonce, verifier;
   std::string token_endpoint, jwks_uri;
+  std::string userinfo_endpoint, end_session_endpoint;  ///< empty: the provider has none
   bool uses_basic_auth = false;  ///< the provider does not take the client secret in the body
   UtcTime begun;
 };
@@ -38,12 +39,13 @@ class OidcProvider {
   /// @errors unreachable: the provider is down, or its certificate or reply is not acceptable.
   void begin(std::function<void(Result<OidcAttempt>)> done);
 
-  /// Redeems the code and checks the ID token.
+  /// Redeems the code and checks the ID token. The result is the address at which the browser later
+  /// ends the provider's session, or empty.
   /// @param rpps The person's 11 digits in the directory.
   /// @errors unknown_person: the token is valid, but not for `rpps`. unauthorised: any other
   ///   refusal. unreachable: as for begin(), or the client secret cannot be read.
   void finish(OidcAttempt attempt, OidcResponse response, std::string rpps,
-              std::function<void(Result<void>)> done);
+              std::function<void(Result<std::string>)> done);
 
  private:
   const settings::OidcSettings settings_;

@@ -27,7 +27,8 @@ struct Login {
   std::string browser = {};
   std::string address = {}, post = {};
   Credentials credentials = {};
-  std::string new_totp = {};  ///< a secret that awaits its first code
+  std::string new_totp = {};             ///< a secret that awaits its first code
+  std::string provider_logout_url = {};  ///< ends the session at the identity provider
 };
 
 class Logins {

@@ -125,7 +125,8 @@ TEST_F(Samples, TheBoardLoadsAndItsDefaultsAreTheDefaults) {
   EXPECT_EQ(good(load_board(folder.write("board.toml", with_defaults_said(text)))), plain);
   folder.write("board.pem", "certificate");
   folder.write("board.key", "secret");
-  for (const char* name : {"board-node.key", "oidc.secret", "provider-ca.pem"})
+  for (const char* name :
+       {"board-node.key", "oidc.secret", "oidc.pem", "oidc.key", "provider-ca.pem"})
     folder.write(name, "x");
   const auto full = good(load_board(folder.write("board.toml", with_examples_said(text))));
   EXPECT_EQ(full.certificate, folder.path() / "board.pem");

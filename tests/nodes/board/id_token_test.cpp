@@ -13,10 +13,9 @@ struct IdToken : ::testing::Test {
   }
   /// The claim that is named in the refusal, or "ok". A null in `changes` removes a claim.
   std::string verdict(const Json& changes) const {
-    Json claims = {{"iss", provider.issuer}, {"aud", "vigie"},
-                   {"nonce", "n-1"},         {"acr", "eidas1"},
-                   {"exp", now_s + 120},     {"iat", now_s},
-                   {"auth_time", now_s - 5}, {"SubjectNameID", "810000000017"}};
+    Json claims = {{"iss", provider.issuer}, {"aud", "vigie"},     {"nonce", "n-1"},
+                   {"acr", "eidas1"},        {"exp", now_s + 120}, {"iat", now_s},
+                   {"auth_time", now_s - 5}, {"sub", "f:1"}};
     claims.merge_patch(changes);
     const auto checked = check_claims(claims, provider, expected, UtcTime{now_s * 1000});
     return checked ? "ok" : checked.error().what.substr(0, checked.error().what.find(':'));
@@ -29,13 +28,13 @@ struct IdToken : ::testing::Test {
 
   static constexpr std::int64_t now_s = 1'766'500'000;
   settings::OidcSettings provider;
-  ExpectedClaims expected{"n-1", "10000000017", UtcTime{(now_s - 30) * 1000}};
+  ExpectedClaims expected{"n-1", UtcTime{(now_s - 30) * 1000}};
 };
 
 TEST_F(IdToken, EveryClaimMustBePresentAndOfItsType) {
+  provider.scope = "openid";
   EXPECT_EQ(verdict(Json::object()), "ok");
-  for (const char* claim :
-       {"iss", "aud", "nonce", "acr", "exp", "iat", "auth_time", "SubjectNameID"}) {
+  for (const char* claim : {"iss", "aud", "nonce", "acr", "exp", "iat", "auth_time"}) {
     for (const Json& value : {Json(), Json(""), Json("other"), Json(true), Json::array(),
                               Json::array({"other"}), Json::object()}) {
       EXPECT_EQ(verdict(claim, value), claim) << value;
@@ -61,14 +60,32 @@ TEST_F(IdToken, ClocksMayDifferByAMinute) {
   EXPECT_EQ(verdict("auth_time", now_s - 91), "auth_time");
 }
 
-TEST_F(IdToken, TheRppsNumberMustBeThePersons) {
-  EXPECT_EQ(verdict("SubjectNameID", "810000000025"), "SubjectNameID");
-  EXPECT_EQ(verdict("SubjectNameID", "910000000017"), "SubjectNameID");
+TEST_F(IdToken, TheUserNameStandsForAMissingRppsClaimOnlyAtProSanteConnect) {
+  Json claims = {{"preferred_username", "810000000017"}};
+  EXPECT_EQ(rpps_in(claims, provider), "10000000017");
+  claims["SubjectNameID"] = "810000000025";
+  EXPECT_EQ(rpps_in(claims, provider), "10000000025");
+  for (const Json& wrong : {Json("910000000017"), Json(""), Json(true), Json::array()}) {
+    claims["SubjectNameID"] = wrong;
+    EXPECT_FALSE(rpps_in(claims, provider)) << wrong;
+  }
   provider.rpps_claim = "rpps";
-  EXPECT_EQ(verdict("rpps", "10000000017"), "ok");
-  expected.rpps.clear();
-  EXPECT_EQ(verdict("rpps", ""), "rpps");
-  EXPECT_EQ(verdict("rpps", "10000000017"), "rpps");
+  EXPECT_FALSE(rpps_in(claims, provider));
+  claims["rpps"] = "10000000017";
+  EXPECT_EQ(rpps_in(claims, provider), "10000000017");
+}
+
+TEST_F(IdToken, TheConfiguredLevelIsAMinimum) {
+  for (const int minimum : {1, 2, 3}) {
+    provider.acr = "eidas" + std::to_string(minimum);
+    for (const int level : {1, 2, 3}) {
+      EXPECT_EQ(verdict("acr", "eIDAS" + std::to_string(level)), level >= minimum ? "ok" : "acr");
+    }
+    EXPECT_EQ(verdict("acr", Json()), minimum == 1 ? "ok" : "acr");
+  }
+  provider.acr = "gold";
+  EXPECT_EQ(verdict("acr", "gold"), "ok");
+  EXPECT_EQ(verdict("acr", "eidas3"), "acr");
 }
 
 TEST_F(IdToken, AnEmptyAcrSettingAcceptsAnyLevel) {

@@ -1,5 +1,5 @@
 // The provider for `ops/check oidc`: oidc-provider on loopback, with the scope, claim and assurance
-// level of Pro Santé Connect. Its login page takes an RPPS number and checks nothing.
+// level of Pro Santé Connect. Its login page takes any RPPS number, which only UserInfo returns.
 //
 // usage: node provider.mjs PORT KEY.pem CERTIFICATE.pem CLIENT_ID CLIENT_SECRET REDIRECT_URI
 
@@ -16,15 +16,22 @@ const provider = new Provider(`https://localhost:${port}`, {
     client_id: clientId,
     client_secret: clientSecret,
     redirect_uris: [redirectUri],
+    post_logout_redirect_uris: [redirectUri],
     token_endpoint_auth_method: 'client_secret_post'
   }],
   jwks: {keys: [signingKey.export({format: 'jwk'})]},
   cookies: {keys: [randomUUID()]},
   pkce: {required: () => true},
-  acrValues: ['eidas1'],
+  acrValues: ['eidas1', 'eidas2'],
   claims: {openid: ['sub'], scope_all: ['SubjectNameID']},
-  conformIdTokenClaims: false,
-  features: {devInteractions: {enabled: false}},
+  features: {
+    devInteractions: {enabled: false},
+    rpInitiatedLogout: {
+      logoutSource: (context, form) => {
+        context.body = form + '<button form="op.logoutForm" name="logout" value="yes">End session</button>';
+      }
+    }
+  },
   findAccount: (_, rpps) =>
       ({accountId: rpps, claims: () => ({sub: rpps, SubjectNameID: '8' + rpps})}),
 });
@@ -44,9 +51,10 @@ async function interact(request, response) {
   grant.addOIDCScope('openid scope_all');
   return provider.interactionFinished(
       request, response,
-      {login: {accountId, acr: 'eidas1'}, consent: {grantId: await grant.save()}});
+      {login: {accountId, acr: 'eidas2'}, consent: {grantId: await grant.save()}});
 }
 
+provider.on('end_session.success', () => console.log('session ended'));
 const serve = provider.callback();
 createServer(
     {key: readFileSync(key), cert: readFileSync(certificate)},

@@ -12,8 +12,9 @@ export const root = createRoot(document.getElementById('board') as Element);
 
 export async function logOut() {
   await flushDrafts();
-  await call('logout', {});
-  startAfresh();
+  const {url = '/'} = await call<{url?: string}>('logout', {});
+  root.unmount();
+  location.replace(url);
 }
 
 /** Reloads the page, which discards every component and all module state. */
