@@ -204,6 +204,8 @@ constexpr bool records_swaps(Level level) { return level >= Level{9}; }
 /// A study that a regulator unlinked in either room stays unlinked when a local exam is joined. The
 /// shared exam also gains the local priors and excluded readers, and learns that a study is quiet.
 constexpr bool joins_unlinked_studies(Level level) { return level >= Level{10}; }
+/// A new or imported exam is compared with those that may be the same examination (twins.hpp).
+constexpr bool finds_twins(Level level) { return level >= Level{10}; }
 /// A change of an order has the impact that its entry node assessed, and an exam counts its stops.
 /// A person cannot start an acquisition before acknowledging one.
 constexpr bool assesses_changes(Level level) { return level >= Level{10}; }

@@ -244,6 +244,7 @@ struct Scalars {
   std::vector<GroupId> overflowing;  ///< whose overflow is open (O12), ascending
   UtcTime roster_seen;               ///< until when the roster's turns were followed (O21)
   LocalScalars local;
+  FedTime cut_ended_at;  ///< when a centre last came back, or handed an exam over; level 10
 };
 template <class F, Is<Member> T>
 void fields(F&& f, T& x) {
@@ -254,7 +255,7 @@ void fields(F&& f, T& x) {
   f(x.index, x.at, x.utc_offset, x.level, x.doors, x.unreachable, x.archive_hash, x.archived,
     x.submitted, x.reopened, x.members, x.duty, x.site_work, x.guard_counts, x.engine_counts,
     x.overflowing, x.roster_seen);
-  f.tails(x.local);
+  f.tails(x.local, x.cut_ended_at);
 }
 
 /// Digest's and index's name of an order key.

@@ -260,6 +260,7 @@ State::Indexed State::place_of(const Exam& exam) const {
   place.is_counted = true;
   place.state = exam.state;
   place.urgency = exam.urgency;
+  place.is_by_hand = is_entered_by_hand(exam);
   place.is_renumbered = has_former_numbers(exam.request.sealed);
   place.is_of_pacs = is_of_pacs(exam);
   place.numbers = number_hashes(exam);
@@ -295,6 +296,7 @@ void State::move_place(ExamId id, const Indexed& from, const Indexed& to) {
   });
   move(claimed_, [&](Place p) { return key(p.claimed, std::pair{p.claimed, id}); });
   move(reported_, [&](Place p) { return key(is_reported(p.state), id); });
+  move(entered_by_hand_, [&](Place p) { return key(p.is_by_hand, id); });
   move(renumbered_, [&](Place p) { return key(p.is_renumbered, id); });
   move(urgent_without_images_,
        [&](Place p) { return key(is_urgent_without_images(p.state, p.urgency), id); });

@@ -13,6 +13,7 @@
 #include <map>
 #include <optional>
 #include <set>
+#include <string_view>
 #include <vector>
 
 #include "actors/core/room/exam_brief.hpp"
@@ -193,6 +194,8 @@ class State {
   const std::set<ExamId>& urgent_without_images() const { return urgent_without_images_; }
   /// Exams whose patient had other numbers before.
   const std::set<ExamId>& renumbered() const { return renumbered_; }
+  /// Exams for which is_entered_by_hand() holds.
+  const std::set<ExamId>& entered_by_hand() const { return entered_by_hand_; }
   /// Waiting exams (READY, OFFERED) by urgency, oldest first.
   const ByAge& by_age() const { return by_age_; }
   /// Requests that no regulator has taken up (REQUESTED) by urgency, oldest first.
@@ -239,7 +242,7 @@ class State {
     FedTime age, untouched;
     SessionId claimed;
     absl::InlinedVector<SiteId, 4> owed;
-    bool is_counted = false, is_renumbered = false, is_of_pacs = false;
+    bool is_counted = false, is_renumbered = false, is_of_pacs = false, is_by_hand = false;
     NumberHashes numbers;
   };
   /// Where a reader's session stands in the indexes, as last indexed.
@@ -298,7 +301,7 @@ class State {
   Finder by_patient_;
   Finder by_order_;
   std::set<std::pair<SessionId, ExamId>> claimed_;
-  std::set<ExamId> reported_, renumbered_, urgent_without_images_;
+  std::set<ExamId> reported_, renumbered_, urgent_without_images_, entered_by_hand_;
   std::map<std::pair<PersonId, Role>, SessionId> by_person_;
   ByTime closed_orders_;
   ExamCounts counts_{};
@@ -316,6 +319,12 @@ class State {
 constexpr bool is_urgent_without_images(ExamState state, Urgency urgency) {
   return urgency <= Urgency::p1 &&
          (state == ExamState::protocolled || state == ExamState::acquiring);
+}
+
+/// It came by phone, or by a form without an order number, so its written order may still arrive.
+inline bool is_entered_by_hand(const Exam& exam) {
+  return has(exam.flags, ExamFlag::phoned) ||
+         std::string_view(exam.request.key.authority) == "board";
 }
 
 /// True if the exam, or a study that is linked to it, has that accession number or that UID.

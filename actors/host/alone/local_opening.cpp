@@ -41,6 +41,12 @@ HostSettings local_settings(const Host& shared, const LocalJournal& journal, std
       shared.settings().complete_order(local, &shared.room().state(), at, proposal);
     };
   }
+  if (node.compare_with_twins) {
+    s.compare_with_twins = [&shared](const room::State& local, const room::State*,
+                                     Command& command) {
+      shared.settings().compare_with_twins(local, &shared.room().state(), command);
+    };
+  }
   s.pending_max = node.pending_max;
   s.scrub_pause = node.scrub_pause;
   s.snapshot_log_bytes = node.snapshot_log_bytes;

@@ -53,6 +53,8 @@ struct HostSettings {
   /// hospital::complete_order(). Null: orders are proposed as they are.
   std::function<void(const room::State&, const room::State* shared, UtcTime, Proposal&)>
       complete_order;
+  /// See hospital::compare_with_twins(). Null: the room compares orders without their payloads.
+  std::function<void(const room::State&, const room::State* shared, Command&)> compare_with_twins;
   /// See hospital::missing_facts(). Null: a local room and the shared one share no hazards.
   std::function<std::vector<Amend>(const room::State&, const room::State& other, EstablishmentId,
                                    const std::vector<std::string>& patients)>
