@@ -132,6 +132,18 @@ struct HospitalAttempts {
   Extras extras = {};
 };
 
+/// The federation's time, compared with the clocks of the voting centres.
+struct ClockStatus {
+  /// How far it is ahead of a majority of the clocks; negative if behind. @schema {"type":
+  /// "integer"}
+  Millis ahead_ms;
+  bool wrong = false;  ///< By over a minute, which an administrator must correct.
+  /// The clocks disagree, and no majority has confirmed it since the node started.
+  bool unconfirmed = false;
+  bool retention_suspended = false;  ///< No exam expires, because of the clocks.
+  Extras extras = {};
+};
+
 struct Status {
   LogIndex as_of;
   std::string served_by;    ///< The centre that answered.
@@ -144,6 +156,7 @@ struct Status {
   /// Days that all calendars still cover; -1 if there are none. @schema {"type": "integer"}
   std::int64_t calendars_days = -1;
   std::vector<EndingKey> keys_ending;  ///< People whose last key expires within 14 days.
+  ClockStatus clock;                   ///< @optional
   DutyStatus duty;
   std::vector<std::string> overflowing;  ///< Groups whose overflow is open.
   std::vector<CentreStatus> sites;

@@ -108,7 +108,7 @@ void SitePorts::update_index_target() {
 
 void SitePorts::publish(AppliedBatchPtr batch) {
   commit_times_.committed(batch->to, CommitTimes::Clock::now());
-  if (door_) door_->clock_is(batch->utc_offset);
+  if (door_) door_->clock_is(batch->dates.offset);
   supervised_.publish(batch);
 }
 

@@ -203,7 +203,13 @@ RaftMetrics::RaftMetrics(Metrics& m, const NodeLabels& labels)
                      labels.peers)),
       clock_offset(gauges(m, "vigie_clock_offset_seconds",
                           "How far a peer's clock is ahead of this node's, less the network delay",
-                          "peer", labels.peers)) {
+                          "peer", labels.peers)),
+      time_ahead(m.gauge("vigie_federation_time_ahead_seconds",
+                         "How far the federation's time is ahead of a majority of the clocks")),
+      time_unconfirmed(m.gauge("vigie_federation_time_unconfirmed",
+                               "1 while the clocks have disagreed since this node started")),
+      retention_suspended(
+          m.gauge("vigie_retention_suspended", "1 while no exam expires because of the clocks")) {
   for (const char* reason : {"duplicate", "forgot", "itself"}) {
     peer_quarantined.emplace_back(labels.peers, [&m, reason](const std::string& peer) -> Gauge& {
       if (peer == "other") return no_metrics().gauge("", "");

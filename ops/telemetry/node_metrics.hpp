@@ -78,6 +78,9 @@ struct RaftMetrics {
   Labelled<Gauge> peer_last_contact;   ///< raft_peer_last_contact_seconds{peer}
   Labelled<Gauge> peer_up;             ///< raft_peer_up{peer}: 1 while connected
   Labelled<Gauge> clock_offset;        ///< clock_offset_seconds{peer}
+  Gauge& time_ahead;                   ///< federation_time_ahead_seconds
+  Gauge& time_unconfirmed;             ///< federation_time_unconfirmed
+  Gauge& retention_suspended;          ///< retention_suspended
   /// raft_peer_quarantined{peer,reason}: duplicate, forgot, itself; in that order.
   std::vector<Labelled<Gauge>> peer_quarantined;
 };

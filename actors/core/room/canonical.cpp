@@ -250,6 +250,30 @@ void fields_and_tails(F& f, T& x) {
 
 }  // namespace
 
+/// In this namespace, so that argument-dependent lookup finds each fields().
+struct TimestampShift {
+  ClockStep step;
+
+  void operator()(auto&... members) { (visit(members), ...); }
+  void tails(auto&... members) { (visit(members), ...); }
+  void visit(FedTime& at) const {
+    if (at && at >= step.since) at = at + step.change;
+  }
+  template <class T>
+  void visit(std::vector<T>& list) {
+    for (T& one : list) visit(one);
+  }
+  template <class T>
+  void visit([[maybe_unused]] T& member) {
+    if constexpr (requires { fields(*this, member); }) fields(*this, member);
+  }
+};
+
+void shift_timestamps(Exam& exam, const ClockStep& step) {
+  TimestampShift shift{step};
+  fields_and_tails(shift, exam);
+}
+
 // Defined in the header, these four would make every unit instantiate the largest field lists.
 
 void Writer::put(const Exam& x) { fields_and_tails(*this, x); }

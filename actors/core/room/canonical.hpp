@@ -21,6 +21,7 @@
 #include "messages/types/command.hpp"
 #include "messages/types/directory.hpp"
 #include "messages/types/exam.hpp"
+#include "messages/types/node/time_scale.hpp"
 
 namespace vigie::room {
 
@@ -494,6 +495,9 @@ bool from_canonical(std::string_view bytes, T& value) {
   reader.get(value);
   return reader.ok() && reader.at_end();
 }
+
+/// Moves each timestamp of the exam that is `step.since` or later.
+void shift_timestamps(Exam& exam, const ClockStep& step);
 
 /// XXH3-128 of the bytes. Not cryptographic: it finds divergence, not forgery (the log's chain
 /// does).

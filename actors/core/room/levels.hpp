@@ -220,6 +220,10 @@ constexpr bool hears_late_rejections(Level level) { return level >= Level{10}; }
 constexpr bool resends_for_filing(Level level) { return level >= Level{10}; }
 /// An exam stays `phoned` until its written order has arrived, and can be linked after it closed.
 constexpr bool awaits_written_order(Level level) { return level >= Level{10}; }
+/// A clock correction can have any size, and leaves earlier dates as they are.
+constexpr bool steps_clock(Level level) { return level >= Level{10}; }
+/// An exam to which nothing has happened for a week gets the task stale_exam.
+constexpr bool reviews_stale_exams(Level level) { return level >= Level{10}; }
 /// The directory says which protocols inject.
 inline constexpr Level of_injections{10};
 /// A correction keeps the report's critical mark, unless its author removes it.

@@ -10,6 +10,7 @@
 #include "actors/core/room/forgotten.hpp"
 #include "messages/types/command.hpp"
 #include "messages/types/node/member.hpp"
+#include "messages/types/node/time_scale.hpp"
 #include "messages/types/wire.hpp"
 
 namespace vigie::room {
@@ -227,7 +228,7 @@ void fields(F&& f, T& x) {
 struct Scalars {
   LogIndex index;     ///< last applied
   FedTime at;         ///< its stamp
-  Millis utc_offset;  ///< utc = at + utc_offset
+  Millis utc_offset;  ///< utc = at + utc_offset; older timestamps need State::utc()
   Level level{1};
   std::vector<DoorCounter> doors;
   std::vector<SiteId> unreachable;
@@ -245,7 +246,12 @@ struct Scalars {
   UtcTime roster_seen;               ///< until when the roster's turns were followed (O21)
   LocalScalars local;
   FedTime cut_ended_at;  ///< when a centre last came back, or handed an exam over; level 10
+  std::vector<ClockStep> clock_steps;  ///< in the order of the corrections; level 10
 };
+template <class F, Is<ClockStep> T>
+void fields(F&& f, T& x) {
+  f(x.since, x.change);
+}
 template <class F, Is<Member> T>
 void fields(F&& f, T& x) {
   f(x.site, x.voter, x.priority, x.generation);
@@ -255,7 +261,7 @@ void fields(F&& f, T& x) {
   f(x.index, x.at, x.utc_offset, x.level, x.doors, x.unreachable, x.archive_hash, x.archived,
     x.submitted, x.reopened, x.members, x.duty, x.site_work, x.guard_counts, x.engine_counts,
     x.overflowing, x.roster_seen);
-  f.tails(x.local, x.cut_ended_at);
+  f.tails(x.local, x.cut_ended_at, x.clock_steps);
 }
 
 /// Digest's and index's name of an order key.

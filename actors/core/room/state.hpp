@@ -99,8 +99,10 @@ class State {
   const Directory& directory() const { return directory_; }
 
   /// Federation time as calendars tell it, and back. Deadlines never go by UTC (design D3).
-  UtcTime utc(FedTime at) const { return {(at + scalars_.utc_offset).value}; }
+  UtcTime utc(FedTime at) const { return date_of(at, scalars_.utc_offset, scalars_.clock_steps); }
   UtcTime utc() const { return utc(scalars_.at); }
+  TimeScale dates() const { return {scalars_.utc_offset, scalars_.clock_steps}; }
+  /// For the present and the future. A past date needs dates().first_at().
   FedTime fed(UtcTime when) const { return FedTime{when.value} - scalars_.utc_offset; }
 
   Exam& edit_exam(ExamId id);

@@ -77,7 +77,7 @@ std::shared_ptr<AppliedBatch> EventBatches::begun(LogIndex from) const {
   batch->from = from;
   batch->to = room_.applied();
   batch->at = room_.now();
-  batch->utc_offset = room_.state().scalars().utc_offset;
+  batch->dates = room_.state().dates();
   batch->counts = room_.state().counts();
   return batch;
 }

@@ -12,6 +12,7 @@
 #include "messages/types/directory.hpp"
 #include "messages/types/event.hpp"
 #include "messages/types/ids.hpp"
+#include "messages/types/node/time_scale.hpp"
 
 namespace vigie {
 
@@ -29,13 +30,14 @@ struct DeliveryJob {
   LogIndex index;
   bool has_dated_id = false;  ///< levels::dates_message_ids()
   bool has_exam_in_id = false;
+  TimeScale dates = {};
 };
 
 /// What a batch of applied entries (from, to] brought forth. Immutable, shared by every desk.
 struct AppliedBatch {
   LogIndex from, to;
   FedTime at;
-  Millis utc_offset;
+  TimeScale dates;
   std::vector<Event> events;
   /// Deliveries that became this node's, by an entry of this batch.
   std::vector<std::shared_ptr<const DeliveryJob>> owed;
