@@ -2,6 +2,7 @@
 
 One order, one hospital, one node that can open a local room, and the shared room as one atomic log.
 The network has no variable: every step that needs it may be put off for ever, which covers every cut.
+The mode is `open` while the centre cannot commit and `returning` while it can, and may change at any step.
 `Model.moves` lists the steps from a state, and `violation` states the properties.
 """
 from collections import namedtuple
@@ -38,18 +39,30 @@ RULES = {
     "claim": "from the first contact, the shared room does not assign an exam that is read or held locally",
     "claim_expires": "unless the centre stops renewing that claim",
     "stored_report_preliminary": "a report that is stored for the shared room goes out as preliminary",
+    "return_at_once": "the return begins whenever the centre can commit; only closing needs a steady link",
+    "take_back": "in a second cut, the node offers a marked exam again",
+    "freeze": "a quarantined node stops using its local room",
+    "freeze_lasts": "after the rejoin that room only hands over: it does not deliver or open again",
+    "frozen_new_opening": "its exams are then imported as those of another opening, whatever their revision",
+    "frozen_conflicts": "and its changes do not overwrite any other; they open a task",
+    "twin_at_import": "an import is compared with the shared exams that have another order key",
+    "twin_closed": "also with those that have closed",
+    "twin_at_entry": "and so is an exam that enters the shared room later",
 }
 
 # messages: what the hospital sends, each after the last was acknowledged. A number is a change of identity.
 # events: what else can happen, once each. At this centre: kill, lost_ack, in_flight, delayed_import,
-# read_here, held_here, addendum, contact, lost. At another one: pacs, cancel, change, correct, close.
+# read_here, held_here, addendum, contact, lost, cut_for_good, restore (an earlier copy of the node starts),
+# unheard (and no peer can refuse it). At another one: pacs, cancel, change, correct, close, submit (the same
+# order), phone (the same examination under another key). With `flapping`, the link is never steady.
 Scenario = namedtuple("Scenario", "name messages entries events")
 
 # state: None, ordered, ready, held, signed or cancelled. written_for: the identity that the author saw.
+# twin: the phoned exam: None, open, final or closed.
 Shared = namedtuple(
     "Shared", "state identity changed_elsewhere current late written_for sent revision tasks told "
-    "is_claimed is_closed",
-    defaults=(None, 0, False, (), frozenset(), 0, None, 0, frozenset(), frozenset(), False, False))
+    "is_claimed is_closed twin",
+    defaults=(None, 0, False, (), frozenset(), 0, None, 0, frozenset(), frozenset(), False, False, None))
 # base: the identity at creation. handed: how many versions were signed at the last mark; None if unmarked.
 Local = namedtuple(
     "Local", "name state identity base is_final reports written_for sent sent_final has_task handed",
@@ -61,9 +74,9 @@ Hospital = namedtuple("Hospital", "acknowledged finals last", defaults=(0, froze
 # is_known_read: the centre is in contact, and had read or held the exam when it last proposed.
 State = namedtuple(
     "State", "shared hospital copy in_doubt imported mode local revision stored doubt_list stored_report "
-    "proposal delayed readers spent signed identity_due identity_here is_known_read",
+    "proposal delayed readers spent signed identity_due identity_here is_known_read backup",
     defaults=(Shared(), Hospital(), Copy(), False, None, "closed", None, 0, (), None, None,
-              None, None, frozenset(), frozenset(), frozenset(), 0, 0, False))
+              None, None, frozenset(), frozenset(), frozenset(), 0, 0, False, None))
 
 
 def reading(report):
@@ -94,7 +107,7 @@ def obey_shared(shared, message):
     if shared.state is None:
         if message not in ("order", "complete"):
             return with_task(shared, "order")
-        shared = shared._replace(state="ordered")
+        shared = (with_task(shared, "twin") if shared.twin else shared)._replace(state="ordered")
     shared, needs_task = obey(shared, message)
     return with_task(shared, "order") if needs_task else shared
 
@@ -125,8 +138,10 @@ class Model:
         self.rules = frozenset(RULES) - frozenset(without)
 
     def moves(self, s):
-        parts = (self.hospital, self.node, self.local_room, self.hand_over, self.shared_room, self.readers)
-        for part in (self.shared_room, self.readers) if s.mode == "lost" else parts:
+        parts = (self.shared_room, self.readers, self.other_routes, self.restoration)
+        if s.mode not in ("lost", "frozen"):
+            parts += (self.hospital, self.node, self.local_room, self.hand_over)
+        for part in parts:
             for step, after in part(s):
                 if after != s:
                     yield step, self.reduced(after)
@@ -199,16 +214,20 @@ class Model:
 
     def node(self, s):
         yield "the shared copy catches up", caught_up(s)
-        if s.mode != "open":
+        if s.mode != "open" and not self.only_hands_over(s):
             yield "the local room opens", s._replace(mode="open", imported=None)
-        elif s.doubt_list is None and self.can(s, "kill"):
+        if s.mode == "open" and s.doubt_list is None and self.can(s, "kill"):
             is_known = s.copy.state is not None and "copy_index" in self.rules
             yield "the orders in doubt are stored", s._replace(doubt_list=(s.in_doubt, is_known))
-        if s.mode == "open":
+        is_steady = "flapping" not in self.scenario.events
+        if s.mode == "open" and self.can(s, "cut_for_good"):
+            yield "the link stays down", spend(s, "cut_for_good")
+        can_commit = not s.spent & {"cut_for_good", "must_rejoin"}
+        if s.mode == "open" and can_commit and (is_steady or "return_at_once" in self.rules):
             doubt_list = None if "list_dropped" in self.rules else s.doubt_list
             after = committed(s, s.shared)._replace(mode="returning", doubt_list=doubt_list)
             yield "the return begins", after
-        if s.mode == "returning" and not s.local and not s.stored:
+        if s.mode == "returning" and is_steady and not s.local and not s.stored:
             yield "the local room closes", s._replace(mode="closed")
         if s.local and s.local.state in ("held", "signed") and "contact" in self.scenario.events:
             claimed = s.shared._replace(is_claimed="claim" in self.rules and s.shared.state is not None)
@@ -226,6 +245,30 @@ class Model:
         else:
             in_doubt = s.doubt_list[0] or (s.doubt_list[1] and copy.state is None)
         return spend(s, "kill", copy=copy, in_doubt=in_doubt, imported=None)
+
+    def only_hands_over(self, s):
+        return s.mode == "returning" and "restore" in s.spent and "freeze_lasts" in self.rules
+
+    def restoration(self, s):
+        if self.can(s, "restore") and s.mode == "open" and not s.backup and (s.local or s.stored):
+            yield "the node's folders are copied", s._replace(backup=(s.local, s.stored, s.copy))
+        if s.backup and self.is_settled(s):
+            local, stored, copy = s.backup
+            if local and not local.reports:
+                local = local._replace(name="restored", state=local.state.replace("held", "ready"))
+            is_frozen = "freeze" in self.rules and "unheard" not in self.scenario.events
+            yield "the copy is restored", s._replace(
+                spent=s.spent | {"restore", "must_rejoin"}, mode="frozen" if is_frozen else "open",
+                backup=None, local=local, stored=stored, copy=copy, identity_here=0)
+        if "must_rejoin" in s.spent:
+            shared = s.shared
+            if "frozen_new_opening" in self.rules:
+                shared = shared._replace(revision=0)
+            if "frozen_conflicts" in self.rules and shared.identity:
+                shared = shared._replace(changed_elsewhere=True)
+            after = committed(s, shared)._replace(mode="returning", spent=s.spent - {"must_rejoin"})
+            yield "the node rejoins, with a shorter local log", after._replace(revision=1)
+            yield "the node rejoins, with a longer local log", after._replace(revision=2)
 
     # The local room
 
@@ -248,14 +291,13 @@ class Model:
 
     def local_room(self, s):
         local = s.local
-        if s.mode == "open" and self.can(s, "read_here"):
-            spent = spend(s, "read_here")
-            if not local and s.copy.state == "ready":
-                yield "a reader asks to read the shared exam here", self.create(spent, "ready")
-            if local and local.state == "ready" and local.handed is not None:
-                yield "a reader takes the moved exam", spent._replace(local=local._replace(state="held"))
+        if s.mode == "open" and self.can(s, "read_here") and not local and s.copy.state == "ready":
+            yield "a reader asks to read the shared exam here", self.create(spend(s, "read_here"), "ready")
         if not local:
             return
+        is_marked = local.state == "ready" and local.handed is not None
+        if is_marked and s.mode == "open" and "take_back" in self.rules:
+            yield "the node takes the marked exam back", s._replace(local=local._replace(handed=None))
         if local.state == "ready" and local.handed is None and s.mode == "open":
             yield "the local room assigns the exam", s._replace(local=local._replace(state="held"))
         if local.state == "held":
@@ -267,7 +309,7 @@ class Model:
             after = self.edit(s, local._replace(reports=local.reports + (addendum,)))
             yield "the local reader adds an addendum", spend(after, "addendum", signed=s.signed | {addendum})
         is_handed = local.handed == len(local.reports) and "mark_ends_delivery" in self.rules
-        if local.reports and local.sent != local.reports[-1] and not is_handed:
+        if local.reports and local.sent != local.reports[-1] and not (is_handed or self.only_hands_over(s)):
             report = local.reports[-1]
             sent = local._replace(sent=report, sent_final=report if local.is_final else None)
             yield (f"the local room sends {report} as {'final' if local.is_final else 'preliminary'}",
@@ -314,6 +356,9 @@ class Model:
             return shared
         if shared.state is None:
             shared = shared._replace(state="ordered", identity=local.identity)
+            is_seen = shared.twin and (shared.twin != "closed" or "twin_closed" in self.rules)
+            if is_seen and "twin_at_import" in self.rules:
+                shared = with_task(shared, "twin")
         shared = shared._replace(revision=max(revision, shared.revision), is_claimed=False)
         if not local.reports or "import_changes" in self.rules:
             shared = self.with_messages(shared, local)
@@ -388,6 +433,19 @@ class Model:
             corrected = shared._replace(current=shared.current + (shared.current[-1] + "*",))
             yield "the report is corrected in the shared room", spend(s, "correct", shared=corrected)
 
+    def other_routes(self, s):
+        """A hospital that gets no answer tries another centre, whatever its entry nodes are."""
+        shared = s.shared
+        if self.can(s, "submit"):
+            yield "it is submitted elsewhere", spend(s, "submit", shared=obey_shared(shared, "complete"))
+        if self.can(s, "phone"):
+            entered = with_task(shared, "twin") if shared.state and "twin_at_entry" in self.rules else shared
+            yield "the hospital phones elsewhere", spend(s, "phone", shared=entered._replace(twin="open"))
+        if shared.twin == "open":
+            yield "the phoned exam gets a final report", s._replace(shared=shared._replace(twin="final"))
+        if shared.twin == "final":
+            yield "the phoned exam closes", s._replace(shared=shared._replace(twin="closed"))
+
     def awaits_reopening(self, shared):
         return shared.is_closed and shared.late and "closed_reopened" in self.rules
 
@@ -434,13 +492,21 @@ class Model:
         shared = s.shared
         if s.mode == "lost":
             return shared.state not in ("ready", "held")
-        return (s.mode == "closed" and s.hospital.acknowledged == len(self.scenario.messages)
+        if "cut_for_good" in s.spent:
+            return not s.local or s.local.state != "ready"
+        is_empty = s.mode == "returning" and not s.local and not s.stored
+        is_back = s.mode == "closed" or (is_empty and "flapping" in self.scenario.events)
+        return (is_back and s.hospital.acknowledged == len(self.scenario.messages)
                 and not s.readers and not s.stored_report and not self.awaits_reopening(shared)
                 and (not shared.current or shared.sent == shared.current[-1]))
 
     def violation(self, s):
-        if len({reading(r) for r in s.hospital.finals}) > 1:
+        finals = len({reading(r) for r in s.hospital.finals}) + (s.shared.twin in ("final", "closed"))
+        # The node cannot know of these. Two final reports are then possible, but not without a task.
+        if finals > 1 and not self.scenario.events & {"submit", "phone", "unheard"}:
             return "the hospital has final reports from two readings"
+        if finals > 1 and self.is_settled(s) and not s.shared.tasks:
+            return "the hospital has two final reports, and nobody has a task"
         if len({reading(r) for r in s.shared.current}) > 1:
             return "the exam has two current reports"
         if s.local and s.local.state == "held" and s.local.identity < s.identity_here:
@@ -450,7 +516,8 @@ class Model:
         if s.mode == "lost":
             is_stranded = s.shared.state == "ready" and not any(self.moves(s))
             return "a lost centre keeps an exam from every reader" if is_stranded else None
-        return (self.lost(s) or self.unnoticed(s)) if self.is_settled(s) else None
+        is_over = self.is_settled(s) and "cut_for_good" not in s.spent
+        return (self.lost(s) or self.unnoticed(s)) if is_over else None
 
     def lost(self, s):
         shared, messages = s.shared, self.scenario.messages

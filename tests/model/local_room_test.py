@@ -25,13 +25,20 @@ SCENARIOS = {s.name: s for s in (
     Scenario("decisions elsewhere", ("order", "complete"), 1, {"cancel", "change"}),
     Scenario("first contact", ("complete",), 1, {"read_here", "contact", "lost"}),
     Scenario("closed meanwhile", ("complete",), 1, {"read_here", "close"}),
+    Scenario("flapping link", ("complete", 1), 1, {"flapping"}),
+    Scenario("last contact", ("complete",), 1, {"cut_for_good"}),
+    Scenario("restored", ("complete",), 1, {"restore"}),
+    Scenario("restored during a cut", ("complete",), 1, {"restore", "unheard"}),
+    Scenario("restored changes", ("order", 1, 2), 1, {"restore"}),
+    Scenario("submitted elsewhere", ("complete",), 1, {"submit"}),
+    Scenario("phoned elsewhere", ("complete",), 1, {"phone"}),
 )}
 
-Result = collections.namedtuple("Result", "violation trace states stuck")
+Result = collections.namedtuple("Result", "violation trace states")
 
 
 def search(model):
-    """Breadth first, so the trace is a shortest one. `stuck` counts the states that can never settle."""
+    """Breadth first, so the trace is a shortest one. Every state must be able to settle."""
     parents, sources, queue = {State(): None}, collections.defaultdict(list), collections.deque([State()])
     while queue:
         state = queue.popleft()
@@ -41,7 +48,7 @@ def search(model):
                 continue
             parents[after] = (step, state)
             if violation := model.violation(after):
-                return Result(violation, trace_to(after, parents), len(parents), None)
+                return Result(violation, trace_to(after, parents), len(parents))
             queue.append(after)
     todo = [state for state in parents if model.is_settled(state)]
     can_settle = set(todo)
@@ -50,7 +57,10 @@ def search(model):
             if source not in can_settle:
                 can_settle.add(source)
                 todo.append(source)
-    return Result(None, [], len(parents), len(parents) - len(can_settle))
+    for state in parents:
+        if state not in can_settle:
+            return Result("an exam or a message waits for ever", trace_to(state, parents), len(parents))
+    return Result(None, [], len(parents))
 
 
 def trace_to(state, parents):
@@ -75,7 +85,7 @@ WITHOUT = {
     "replay_before_import": ("change before images", "change was lost", 11),
     "replay_conflict": ("changes at two entries", "change was lost", 7),
     "mark": ("proposal in flight", "two readings", 11),
-    "mark_ends_final": ("second cut", "two readings", 12),
+    "mark_ends_final": ("second cut", "two readings", 13),
     "mark_ends_delivery": ("addenda", "last message", 12),
     "remove_after_import": ("proposal in flight", "acknowledged order", 6),
     "remove_unchanged": ("ready elsewhere", "acknowledged order", 8),
@@ -94,6 +104,15 @@ WITHOUT = {
     "claim": ("first contact", "could have told", 6),
     "claim_expires": ("first contact", "lost centre", 6),
     "stored_report_preliminary": ("stored report", "two readings", 8),
+    "return_at_once": ("flapping link", "for ever", 1),
+    "take_back": ("last contact", "for ever", 6),
+    "freeze": ("restored", "two readings", 15),
+    "freeze_lasts": ("restored", "two readings", 17),
+    "frozen_new_opening": ("restored during a cut", "did not reach", 16),
+    "frozen_conflicts": ("restored changes", "change was lost", 12),
+    "twin_at_import": ("phoned elsewhere", "nobody has a task", 12),
+    "twin_closed": ("phoned elsewhere", "nobody has a task", 13),
+    "twin_at_entry": ("phoned elsewhere", "nobody has a task", 6),
 }
 
 
@@ -109,7 +128,6 @@ class LocalRoomModel(unittest.TestCase):
                 result = search(Model(scenario))
                 show(f"{name}: {result.states} states")
                 self.assertIsNone(result.violation, " > ".join(result.trace))
-                self.assertEqual(result.stuck, 0)
 
     def test_each_rule_is_needed(self):
         self.assertEqual(set(WITHOUT), set(RULES))
