@@ -206,6 +206,8 @@ constexpr bool records_swaps(Level level) { return level >= Level{9}; }
 constexpr bool joins_unlinked_studies(Level level) { return level >= Level{10}; }
 /// A new or imported exam is compared with those that may be the same examination (twins.hpp).
 constexpr bool finds_twins(Level level) { return level >= Level{10}; }
+/// The node can take a moved exam back, so a hand-over need not wait for a steady link.
+constexpr bool takes_moved_back(Level level) { return level >= Level{10}; }
 /// A change of an order has the impact that its entry node assessed, and an exam counts its stops.
 /// A person cannot start an acquisition before acknowledging one.
 constexpr bool assesses_changes(Level level) { return level >= Level{10}; }

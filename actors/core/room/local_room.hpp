@@ -45,7 +45,8 @@ struct ExportedExam {
   Bits128 hash;        ///< for RemoveExams
 };
 /// The exam with its child exams. @param id Its return_step() is `import`.
-ExportedExam export_exam(const State& local, ExamId id);
+/// @param opening Replaces the room's id, so that no earlier import counts as this exam's; 0: none.
+ExportedExam export_exam(const State& local, ExamId id, std::uint64_t opening = 0);
 
 /// The content of a record of ImportExams or ReadHere.
 struct ExamTransfer {

@@ -32,6 +32,8 @@ struct LocalRoomView {
   std::size_t exams = 0;            ///< that are not handed over yet
   std::size_t stored_messages = 0;  ///< acknowledged HL7 messages that are not replayed yet
   PersonId confirmed_by;
+  bool is_frozen = false;    ///< by a quarantine: it only hands over, and is closed until it can
+  bool may_deliver = false;  ///< the local room sends its reports
   bool operator==(const LocalRoomView&) const = default;
 };
 

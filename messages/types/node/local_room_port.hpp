@@ -30,6 +30,8 @@ class LocalRoomPort : public Intake, public ExamLookup {
  public:
   enum class Phase : std::uint8_t { closed, awaiting_confirmation, open, returning };
   virtual Phase phase() const = 0;
+  /// By a quarantine. The room and the stored messages may be a restored, outdated copy.
+  virtual bool is_frozen() const { return false; }
 
   /// Creates a local exam from an exam of the shared copy that is not ready yet, with its order,
   /// protocol and stage. Idempotent.

@@ -87,7 +87,8 @@ Answer announce_copy(Context& ctx, Exam& exam, const std::string& reason) {
 
 Answer take_local(Context& ctx, const Exam& found, const std::string& reason) {
   if (!may_speak_for(ctx, found.request.establishment)) return refuse(Errc::unauthorised);
-  if (!is_moved(found) || !is_open(found) || ctx.role == Role::node) return done_again(found);
+  const bool may_take_back = ctx.role != Role::node || levels::takes_moved_back(ctx.level());
+  if (!is_moved(found) || !is_open(found) || !may_take_back) return done_again(found);
   Exam& exam = ctx.state.edit_exam(found.id);
   for (const Exam* one : family_of(ctx.state, exam)) take_back(ctx, ctx.state.edit_exam(one->id));
   return announce_copy(ctx, exam, reason);

@@ -114,11 +114,14 @@ bool may_go_final(const State& shared, SiteId site, const Request& request) {
          !shared.order_of(order_hash(request.key));
 }
 
-ExportedExam export_exam(const State& local, ExamId id) {
+ExportedExam export_exam(const State& local, ExamId id, std::uint64_t opening) {
   const Exam* exam = local.exams().find(id);
   VIGIE_ASSERT(exam != nullptr);
   ExamTransfer transfer{local.scalars().index, order_record_of(local, id), {}};
-  for (const Exam* one : family_of(local, *exam)) transfer.exams.push_back(*one);
+  for (const Exam* one : family_of(local, *exam)) {
+    transfer.exams.push_back(*one);
+    if (opening != 0) transfer.exams.back().local.room = opening;
+  }
   return {transfer_bytes(transfer), family_hash(local, *exam)};
 }
 
