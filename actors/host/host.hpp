@@ -114,6 +114,9 @@ class Host {
   const LocalRoomView& local_room() const { return shell_.local_room; }
   /// Clients are notified if its status differs from the last one.
   void show_local_room(const LocalRoomView& view);
+  void list_local_exams_with(std::function<void(codec::LocalSummary&)> list) {
+    shell_.list_local_exams = std::move(list);
+  }
   /// Sent by the next pump().
   void tell(Connection to, NodeMessage message) { shell_.outbox.tell(to, std::move(message)); }
   bool is_greeted(Connection connection) const { return presence_.is_greeted(connection); }

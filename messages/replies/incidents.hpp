@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "messages/replies/exam.hpp"
+#include "messages/replies/local.hpp"
 #include "messages/replies/reply.hpp"
 #include "messages/types/exam.hpp"
 
@@ -154,7 +155,7 @@ struct Incidents {
   /// Reports on the answering centre's disk until it is back in service.
   std::vector<StoredIncident> kept;
   std::vector<WaitingExam> images;      ///< Exams whose images are not arriving.
-  std::vector<TaskIncident> tasks;      ///< Support's tasks, and those that result from an outage.
+  std::vector<TaskIncident> tasks;      ///< Support's tasks, and those from an outage or a change.
   std::vector<CentreIncident> centres;  ///< Centres in trouble.
   /// Refused HL7 messages, until they get through, a regulator dismisses them or a day has passed.
   /// @optional
@@ -163,6 +164,8 @@ struct Incidents {
   std::optional<std::vector<MovedIncident>> moved;
   std::optional<std::vector<FeedRow>> feeds;  ///< Only with the argument `feeds`. @no_api
   std::optional<UtcTime> now;                 ///< @board
+  /// Added by `vigie`, from `status`. @no_api
+  std::optional<std::vector<Outstanding>> outstanding;
   std::optional<std::string> served_by;  ///< Added by `vigie`: the centre that answered. @no_api
   std::optional<bool> in_service;        ///< Added by `vigie`: that centre is in service. @no_api
   Extras extras = {};

@@ -1,4 +1,4 @@
-// The reply to QueryKind::local. It holds no patient data.
+// The reply to QueryKind::local, and what a cut leaves outstanding. Neither holds patient data.
 #pragma once
 
 #include <cstddef>
@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "messages/replies/reply.hpp"
+#include "messages/types/exam.hpp"
 #include "messages/types/wire.hpp"
 
 namespace vigie::replies {
@@ -42,13 +43,44 @@ struct LocalRoom {
   /// Why the centre cannot work alone: `level_too_low`, `out_of_federation` or `journal_unusable`;
   /// empty if it can. @optional
   std::string unavailable;
-  std::optional<bool> may_confirm = {};  ///< Only in `local`: whether you may.
+  std::size_t waiting = 0;  ///< Those of `exams` that wait for a regulator or a reader. @optional
+  bool frozen = false;  ///< By a quarantine: nobody can read its exams before the rejoin. @optional
+  std::optional<bool> may_confirm = {};  ///< Only in `local`: whether you may open it now.
+  std::optional<bool> may_return =
+      {};  ///< Only in `local`: whether you may ask for the return now.
+  /// Only in `local`, in service: the time until the link counts as steady, and the room can close.
+  std::optional<Millis> steady_in_ms = {};
   /// Only in `local`: the site leads and duty heads connected here.
   std::optional<std::vector<std::string>> confirmers = {};
   /// Only in `local`: the shared exams that have changed at this centre since the cut. Their rows
   /// do not show it yet.
   std::optional<std::vector<ChangedExam>> stored = {};
   std::optional<UtcTime> now = {};  ///< @board @optional
+  Extras extras = {};
+};
+
+enum class OutstandingKind : std::uint8_t {
+  unrecognised,
+  side_after_report,
+  side_stored,
+  local_wait,
+  resend,
+  side_changed
+};
+std::string_view name_of(OutstandingKind value);
+
+struct Outstanding {
+  /// `side_changed`, `side_after_report`: nobody has acknowledged a change of side. `side_stored`:
+  /// only `site` knows of one. `local_wait`: an exam waits in the local room of `site`. `resend`:
+  /// the hospital must send again what it sent to `site` between `since` and `until`.
+  OutstandingKind kind = OutstandingKind::unrecognised;
+  DirectoryName site;  ///< Empty for an exam of the shared room.
+  DirectoryName establishment;
+  std::string phone;  ///< The hospital's.
+  std::optional<ExamNumber> exam = {};
+  std::optional<Urgency> urgency = {};
+  UtcTime since = {};
+  std::optional<UtcTime> until = {};
   Extras extras = {};
 };
 

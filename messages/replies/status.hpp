@@ -94,7 +94,7 @@ struct CentreStatus {
   std::string via;  ///< The centre that relays between it and the leader. @optional
   std::optional<std::string> halted_hash;  ///< Of the entry at `halted_at`.
   std::string quarantine;                  ///< The reason.
-  /// Added by `vigie status --check`, for the other centres in service. @no_api
+  /// Of another centre, unless that is silent or runs an earlier release.
   std::optional<LocalRoom> local_room;
   Extras extras;
 };
@@ -162,6 +162,9 @@ struct Status {
   std::vector<CentreStatus> sites;
   /// A row goes when a message is accepted, or after ten minutes.
   std::vector<HospitalAttempts> hospitals_trying;
+  /// Most dangerous first, for those who may ask for `incidents`. A local room contributes its 16
+  /// most urgent waiting exams and changes of side. @optional
+  std::vector<Outstanding> outstanding;
   std::optional<UtcTime> now;  ///< @board
   Extras extras;
 };

@@ -326,6 +326,9 @@ RoomMetrics::RoomMetrics(Metrics& m, const NodeLabels&)
                          "Longest wait of a hospital for a signed P0 or P1 report, if over 30 s"),
       refused_orders(m, "vigie_orders_refused",
                      "Refused HL7 messages that have not got through and are not dismissed"),
+      outstanding(
+          m, "vigie_outstanding_seconds",
+          "Age of the oldest waiting local exam, unacknowledged change of side or task to resend"),
       deliveries(counters(m, "vigie_deliveries_total", "Report deliveries, by outcome", "result",
                           {"acked", "failed"})),
       duty_number(m.gauge("vigie_duty_number",

@@ -153,6 +153,7 @@ struct RoomMetrics {
   /// urgent_report_undelivered_seconds{establishment,phone,urgency,stage}: see views::urgent_waits
   GaugeSet urgent_undelivered;
   GaugeSet refused_orders;       ///< orders_refused{establishment,phone}
+  GaugeSet outstanding;          ///< outstanding_seconds{centre,establishment,kind,phone,urgency}
   Labelled<Counter> deliveries;  ///< deliveries_total{result}: acked, failed
   Gauge& duty_number;            ///< duty_number: 0 until somebody takes it
   Gauge& duty_lost;              ///< duty_lost_seconds: its head out of reach for so long

@@ -40,6 +40,7 @@ ExamBrief brief_of(const Exam& exam) {
           .has_reminder = exam.reminders > 0,
           .is_undelivered = std::ranges::any_of(exam.deliveries, is_unacknowledged),
           .has_message = !exam.messages.empty(),
+          .has_unacked_change = has(exam.flags, ExamFlag::unacked_change),
           .has_assignment =
               exam.epoch != Epoch{} || exam.reader || exam.reader_session || exam.reading_site};
 }

@@ -31,6 +31,7 @@ struct ExamBrief {
   bool has_reminder : 1 = false;    ///< in its present state
   bool is_undelivered : 1 = false;  ///< a delivery is pending or has failed
   bool has_message : 1 = false;
+  bool has_unacked_change : 1 = false;
   bool has_assignment : 1 =
       false;  ///< any of epoch, reader, reader_session and reading_site is set
   bool operator==(const ExamBrief&) const = default;

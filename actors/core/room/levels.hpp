@@ -226,6 +226,8 @@ constexpr bool awaits_written_order(Level level) { return level >= Level{10}; }
 constexpr bool steps_clock(Level level) { return level >= Level{10}; }
 /// An exam to which nothing has happened for a week gets the task stale_exam.
 constexpr bool reviews_stale_exams(Level level) { return level >= Level{10}; }
+/// The rejoin or removal of a lost centre opens a task to resend for each of its hospitals.
+constexpr bool asks_for_resends(Level level) { return level >= Level{10}; }
 /// The directory says which protocols inject.
 inline constexpr Level of_injections{10};
 /// A correction keeps the report's critical mark, unless its author removes it.

@@ -224,6 +224,30 @@ void fields(F&& f, T& x) {
   f(x.room, x.site, x.sequences, x.removed);
 }
 
+/// Bounds the time in which a centre may have accepted work that the shared room does not have.
+struct CentreContact {
+  SiteId site;
+  FedTime heard_at;  ///< its last entry
+  FedTime cut_at;    ///< its last entry before a series of outages; 0: none is recent
+  FedTime back_at;   ///< the end of the last of them
+};
+template <class F, Is<CentreContact> T>
+void fields(F&& f, T& x) {
+  f(x.site, x.heard_at, x.cut_at, x.back_at);
+}
+
+/// A hospital must be asked to send again what it sent to a centre that has lost its disk.
+struct ResendTask {
+  EstablishmentId hospital;
+  SiteId site;
+  FedTime from, until;
+  LogIndex index;  ///< of the entry that opened or extended it
+};
+template <class F, Is<ResendTask> T>
+void fields(F&& f, T& x) {
+  f(x.hospital, x.site, x.from, x.until, x.index);
+}
+
 /// What there is one of.
 struct Scalars {
   LogIndex index;     ///< last applied
@@ -246,7 +270,9 @@ struct Scalars {
   UtcTime roster_seen;               ///< until when the roster's turns were followed (O21)
   LocalScalars local;
   FedTime cut_ended_at;  ///< when a centre last came back, or handed an exam over; level 10
-  std::vector<ClockStep> clock_steps;  ///< in the order of the corrections; level 10
+  std::vector<ClockStep> clock_steps;   ///< in the order of the corrections; level 10
+  std::vector<CentreContact> contacts;  ///< level 10
+  std::vector<ResendTask> resends;      ///< at most one for a hospital and a centre; level 10
 };
 template <class F, Is<ClockStep> T>
 void fields(F&& f, T& x) {
@@ -261,7 +287,7 @@ void fields(F&& f, T& x) {
   f(x.index, x.at, x.utc_offset, x.level, x.doors, x.unreachable, x.archive_hash, x.archived,
     x.submitted, x.reopened, x.members, x.duty, x.site_work, x.guard_counts, x.engine_counts,
     x.overflowing, x.roster_seen);
-  f.tails(x.local, x.cut_ended_at, x.clock_steps);
+  f.tails(x.local, x.cut_ended_at, x.clock_steps, x.contacts, x.resends);
 }
 
 /// Digest's and index's name of an order key.

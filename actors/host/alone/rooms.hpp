@@ -84,6 +84,7 @@ class Rooms {
   void copy_exams_of_arrived_studies(Now now);
 
   // rooms_query.cpp: QueryKind::local
+  void list_local_exams(codec::LocalSummary& summary);
   void answer_local_query(Now now, Host& host, AskedQuery asked);
   void reply_to_local_query(Now now, const AskedQuery& asked);
 

@@ -18,6 +18,10 @@
 #include "messages/types/wire.hpp"
 #include "ops/telemetry/node_metrics.hpp"
 
+namespace vigie::codec {
+struct LocalSummary;
+}
+
 namespace vigie::actors {
 
 // Why a centre that is cut off could not open its local room. The texts are stable.
@@ -76,6 +80,7 @@ struct Shell {
   bool leads = false;         ///< and the room has caught up
   replica::SyncWatch syncs;   ///< fed with each write that is posted and confirmed
   LocalRoomView local_room;   ///< the centre's, in both Hosts
+  std::function<void(codec::LocalSummary&)> list_local_exams;  ///< empty: there are none
   PeerLinks links;
   Outbox outbox;
 };

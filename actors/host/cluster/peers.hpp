@@ -33,6 +33,10 @@ struct PeerView {
   Bits128 before;       ///< who spoke for it when the life began that is remembered of it
   BootTime life_began;  ///< here
   InstanceId stranger;  ///< who speaks for it from another generation: the log has said so
+  /// The memory before the latest start, until the new process shows that it receives frames.
+  std::optional<PeerMemory> displaced;
+  std::uint64_t newest_run = 0;  ///< of that start
+  std::uint64_t clone_run = 0;   ///< a process that started while the known one kept running
 };
 
 /// Why `peer` is not listened to: "duplicate", "forgot", "itself"; empty: it is.
@@ -65,6 +69,8 @@ class Peers : Part {
 
   /// Notes who speaks for `peer`'s site. Anything but ok: the frame is not listened to.
   Errc admit(Now now, PeerView& peer, const codec::PeerHeader& header);
+  /// After admit(), whatever it returned.
+  static void note_reception(PeerView& peer, const codec::PeerFrame& frame);
   /// What the replica says, to whoever may hear it.
   void say(std::vector<replica::Message>& messages);
   /// Nobody could be heard: nobody is late.
@@ -97,6 +103,7 @@ class Peers : Part {
   void begin_life(Now now, PeerView& peer, std::uint16_t generation);
   Errc meet(Now now, PeerView& peer, const codec::PeerHeader& header, Generation theirs);
   Errc refuse_for_good(PeerView& peer, const codec::PeerHeader& header);
+  void reinstate(Now now, PeerView& peer, const codec::PeerHeader& header);
   Errc recognise(Now now, PeerView& peer, const codec::PeerHeader& header);
   Errc two_speak(Now now, PeerView& peer, const codec::PeerHeader& header);
 

@@ -47,8 +47,11 @@ struct NodeView {
 
 /// What the replies to `local`, `status` and `federation` have in common.
 replies::LocalRoom local_room_status(const NodeView& node);
-/// Without `hospitals_trying`, which depends on the viewer. `now.boot` 0 leaves out what needs the
-/// clock.
+/// The one source from which the commands, the alerts and the duty screen learn of waiting local
+/// exams, unacknowledged changes of side and tasks to resend, here and at the peers.
+std::vector<replies::Outstanding> outstanding(const NodeView& node, Now now);
+/// Without `hospitals_trying` and `outstanding`, which depend on the viewer. `now.boot` 0 leaves
+/// out what needs the clock.
 replies::Status node_status(const NodeView& node, Now now);
 
 }  // namespace vigie::actors
