@@ -33,32 +33,6 @@ struct ChangedExam {
   Extras extras = {};
 };
 
-struct LocalRoom {
-  LocalState state = LocalState::closed;
-  UtcTime since;                    ///< Of this state. @optional
-  UtcTime shared_as_of;             ///< The time of the centre's copy of the shared room. @optional
-  std::size_t exams = 0;            ///< The number of exams in the local room. @optional
-  std::size_t stored_messages = 0;  ///< HL7 messages that wait for the shared room. @optional
-  DirectoryName confirmed_by;       ///< @optional
-  /// Why the centre cannot work alone: `level_too_low`, `out_of_federation` or `journal_unusable`;
-  /// empty if it can. @optional
-  std::string unavailable;
-  std::size_t waiting = 0;  ///< Those of `exams` that wait for a regulator or a reader. @optional
-  bool frozen = false;  ///< By a quarantine: nobody can read its exams before the rejoin. @optional
-  std::optional<bool> may_confirm = {};  ///< Only in `local`: whether you may open it now.
-  std::optional<bool> may_return =
-      {};  ///< Only in `local`: whether you may ask for the return now.
-  /// Only in `local`, in service: the time until the link counts as steady, and the room can close.
-  std::optional<Millis> steady_in_ms = {};
-  /// Only in `local`: the site leads and duty heads connected here.
-  std::optional<std::vector<std::string>> confirmers = {};
-  /// Only in `local`: the shared exams that have changed at this centre since the cut. Their rows
-  /// do not show it yet.
-  std::optional<std::vector<ChangedExam>> stored = {};
-  std::optional<UtcTime> now = {};  ///< @board @optional
-  Extras extras = {};
-};
-
 enum class OutstandingKind : std::uint8_t {
   unrecognised,
   side_after_report,
@@ -81,6 +55,35 @@ struct Outstanding {
   std::optional<Urgency> urgency = {};
   UtcTime since = {};
   std::optional<UtcTime> until = {};
+  Extras extras = {};
+};
+
+struct LocalRoom {
+  LocalState state = LocalState::closed;
+  UtcTime since;                    ///< Of this state. @optional
+  UtcTime shared_as_of;             ///< The time of the centre's copy of the shared room. @optional
+  std::size_t exams = 0;            ///< The number of exams in the local room. @optional
+  std::size_t stored_messages = 0;  ///< HL7 messages that wait for the shared room. @optional
+  DirectoryName confirmed_by;       ///< @optional
+  /// Why the centre cannot work alone: `level_too_low`, `out_of_federation` or `journal_unusable`;
+  /// empty if it can. @optional
+  std::string unavailable;
+  std::size_t waiting = 0;  ///< Those of `exams` that wait for a regulator or a reader. @optional
+  bool frozen = false;  ///< By a quarantine: nobody can read its exams before the rejoin. @optional
+  std::optional<bool> may_confirm = {};  ///< Only in `local`: whether you may open it now.
+  std::optional<bool> may_return =
+      {};  ///< Only in `local`: whether you may ask for the return now.
+  /// Only from the centre itself, in service: the time until the link counts as steady, and the
+  /// room can close.
+  std::optional<Millis> steady_in_ms = {};
+  /// Only in `local`: the site leads and duty heads connected here.
+  std::optional<std::vector<std::string>> confirmers = {};
+  /// Only in `local`: the shared exams that have changed at this centre since the cut. Their rows
+  /// do not show it yet.
+  std::optional<std::vector<ChangedExam>> stored = {};
+  std::optional<std::vector<Outstanding>> outstanding =
+      {};                           ///< Only in `local`: as in `status`, for this centre.
+  std::optional<UtcTime> now = {};  ///< @board @optional
   Extras extras = {};
 };
 

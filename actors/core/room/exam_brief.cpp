@@ -20,6 +20,12 @@ bool has_had_reader(const Exam& exam) {
 
 }  // namespace
 
+ExamState shown_state(const Exam& exam) {
+  const bool awaits_final =
+      exam.state == ExamState::delivered && has(exam.flags, ExamFlag::goes_preliminary);
+  return awaits_final ? ExamState::validated : exam.state;
+}
+
 ExamBrief brief_of(const Exam& exam) {
   const auto is_unacknowledged = [](const Delivery& d) { return d.state != DeliveryState::acked; };
   return {.id = exam.id,
@@ -27,7 +33,7 @@ ExamBrief brief_of(const Exam& exam) {
           .deadline = exam.deadline,
           .hospital = exam.request.establishment,
           .order_hash = order_number_hash(exam.request.key.number),
-          .state = exam.state,
+          .state = shown_state(exam),
           .urgency = exam.urgency,
           .modality = exam.request.modality,
           .is_open = is_open(exam),

@@ -17,8 +17,8 @@ struct ExamBrief {
   FedTime received_at;
   FedTime deadline;
   EstablishmentId hospital;
-  std::uint32_t order_hash = 0;  ///< order_number_hash(): other numbers may have the same
-  ExamState state = ExamState::none;
+  std::uint32_t order_hash = 0;       ///< order_number_hash(): other numbers may have the same
+  ExamState state = ExamState::none;  ///< shown_state()
   Urgency urgency = Urgency::p2;
   Modality modality = Modality::unknown;
   bool is_open : 1 = false;
@@ -37,6 +37,9 @@ struct ExamBrief {
   bool operator==(const ExamBrief&) const = default;
 };
 
+/// For replies. An exam whose report a local room has sent as preliminary is not shown as
+/// delivered: its hospital still waits for the final version.
+ExamState shown_state(const Exam& exam);
 ExamBrief brief_of(const Exam& exam);
 std::uint32_t order_number_hash(std::string_view number);
 

@@ -273,7 +273,7 @@ replies::SearchRow search_row(const views::View& view, const Entry& entry, Discl
   row.exam = exam_number(view.directory, exam.id);
   row.id = exam.id;
   row.archived = static_cast<bool>(entry.archived_at);
-  row.state = exam.state;
+  row.state = room::shown_state(exam);
   row.urgency = exam.urgency;
   row.establishment = view.establishment(request.establishment);
   row.establishment_name = hospital ? display_name_of(*hospital) : std::string();

@@ -170,7 +170,7 @@ replies::ExamRow exam_row(const View& v, const Exam& e) {
   row.procedure = e.request.procedure;
   row.urgency = e.urgency;
   row.asked_urgency = e.request.asked;
-  row.state = e.state;
+  row.state = room::shown_state(e);
   row.origin_site = v.site(e.origin_site);
   row.reading_site = v.site(e.reading_site);
   row.reader = v.person(e.reader);

@@ -211,7 +211,7 @@ std::string before_reading(const View& v, const Exam& e, const std::string& said
 replies::Explanation why(const View& v, const Exam& e, bool clinical) {
   replies::Explanation row;
   row.exam = exam_number(v.directory, e.id);
-  row.state = e.state;
+  row.state = room::shown_state(e);
   row.urgency = e.urgency;
   row.origin_site = v.site(e.origin_site);
   row.reading_site = v.site(e.reading_site);

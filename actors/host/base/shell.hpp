@@ -38,6 +38,7 @@ struct LocalRoomView {
   PersonId confirmed_by;
   bool is_frozen = false;    ///< by a quarantine: it only hands over, and is closed until it can
   bool may_deliver = false;  ///< the local room sends its reports
+  Millis steady_in = {};     ///< LocalMode::steady_in()
   bool operator==(const LocalRoomView&) const = default;
 };
 

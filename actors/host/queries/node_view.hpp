@@ -47,9 +47,6 @@ struct NodeView {
 
 /// What the replies to `local`, `status` and `federation` have in common.
 replies::LocalRoom local_room_status(const NodeView& node);
-/// The one source from which the commands, the alerts and the duty screen learn of waiting local
-/// exams, unacknowledged changes of side and tasks to resend, here and at the peers.
-std::vector<replies::Outstanding> outstanding(const NodeView& node, Now now);
 /// Without `hospitals_trying` and `outstanding`, which depend on the viewer. `now.boot` 0 leaves
 /// out what needs the clock.
 replies::Status node_status(const NodeView& node, Now now);
