@@ -11,7 +11,8 @@ vigie_test(messages/calendar DEPS messages/calendar)
 vigie_test(messages/support DEPS messages/support)
 vigie_test(storage/files DEPS storage/files)
 vigie_test(actors/core/routing DEPS actors/core/routing)
-vigie_test(actors/core/room SLOW "RandomNights.*:Rules.EachOfThem*:Cells.*" DEPS actors/core/room)
+vigie_test(actors/core/room SLOW "RandomNights.*:Rules.EachOfThem*:Cells.*"
+           DEPS actors/core/room actors/core/delivery)
 vigie_test(actors/core/kpi WORDS_OF actors/core/room DEPS actors/core/kpi actors/core/room)
 vigie_test(actors/core/views WORDS_OF actors/core/room DEPS actors/core/views actors/core/room
            actors/core/search actors/host messages/hl7)

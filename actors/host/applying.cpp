@@ -73,7 +73,8 @@ void note_key(const Key* was, const Key& key, PersonId by) {
 
 /// Could it change the directory?
 bool concerns_directory(const Command& command) {
-  return holds_any<ApplyDirectory, ChangeSite, RotateKey, ChangeKey, MoveSite, SetShift>(command);
+  return holds_any<ApplyDirectory, ChangeSite, RotateKey, ChangeKey, MoveSite, SetShift,
+                   RetirePerson>(command);
 }
 
 /// @param proposal Which made `now` of `before`.

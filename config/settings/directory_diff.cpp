@@ -10,6 +10,7 @@
 #include <unordered_set>
 
 #include "config/settings/directory_file.hpp"
+#include "messages/types/node/identities.hpp"
 #include "messages/types/node/site_change.hpp"
 
 namespace vigie::settings {
@@ -215,10 +216,13 @@ void write_kind(const DirectoryDiff& diff, const std::string& kind, std::string&
 
 }  // namespace
 
-Result<DirectoryDiff> diff_directory(const Directory& now, const Directory& wanted) {
+Result<DirectoryDiff> diff_directory(const Directory& now, const Directory& wanted,
+                                     bool keeps_history) {
   auto taken = replace_directory(now, wanted);
   if (!taken) return taken.error();
   if (const auto fine = taken->normalise(); !fine) return fine.error();
+  if (const auto kept = keeps_history ? keep_history(now, *taken) : Result<void>(); !kept)
+    return kept.error();
   try {
     const std::string before = write_directory(now), after = write_directory(*taken);
     const toml::table was = toml::parse(without_common(before, after));

@@ -32,7 +32,9 @@ struct DirectoryDiff {
 /// @param now Normalised. @param wanted As an administrator would apply it in its place.
 /// @return In the order of a file's tables. Agreements of one name are numbered: "ct", "ct (2)".
 /// @errors Errc::bad_value: why the federation would refuse `wanted`, by replace_directory().
-Result<DirectoryDiff> diff_directory(const Directory& now, const Directory& wanted);
+/// @param keeps_history The room is at level 10 or above, and applies keep_history().
+Result<DirectoryDiff> diff_directory(const Directory& now, const Directory& wanted,
+                                     bool keeps_history = false);
 
 /// A line for each item: `+ person 501 Anna`, `- key 7`, `~ agreement ct: regulation required ->
 /// none`, by kind; empty when nothing changes.

@@ -3,6 +3,7 @@
 
 #include "config/settings/directory_file.hpp"
 #include "config/settings/toml_writer.hpp"
+#include "messages/types/node/identities.hpp"
 #include "messages/types/person_label.hpp"
 
 namespace vigie::settings {
@@ -267,7 +268,8 @@ void write_rules(TomlWriter& out, const Rules& rules) {
 
 }  // namespace
 
-std::string write_directory(const Directory& directory) {
+std::string write_directory(const Directory& whole) {
+  const Directory directory = without_retired(whole);
   TomlWriter out;
   out.comment(
       "The directory: centres, hospitals, people, keys and agreements. Apply a changed file");

@@ -38,12 +38,18 @@ RECORD(Assessment, schema::Assessment,
   VALUE(concerns, Concerns)
   VALUE(changes_filing, ChangesFiling))
 
+RECORD(Twin, schema::Twin,
+  VALUE(position, Position)
+  VALUE(exam, Exam)
+  ENUM(likeness, Likeness))
+
 RECORD(Submit, schema::Submit,
   LIST(requests, Requests, limits::orders_per_message)
   NAME(message_id, MessageId)
   OMIT_EMPTY(VALUES(seen, Seen, limits::orders_per_message))
   OMIT_EMPTY(LIST(assessments, Assessments, limits::orders_per_message))
-  OMIT_EMPTY(LIST(as_sent, AsSent, limits::orders_per_message)))
+  OMIT_EMPTY(LIST(as_sent, AsSent, limits::orders_per_message))
+  OMIT_EMPTY(LIST(twins, Twins, limits::twins_count)))
 
 RECORD(Amend, schema::Amend,
   STRUCT(request, Request)
@@ -163,7 +169,9 @@ RECORD(Checkpoint, schema::Checkpoint,
   STRUCT(digest, Digest))
 
 RECORD(ClockCorrection, schema::ClockCorrection,
-  VALUE(offset_change, OffsetChangeMs))
+  VALUE(offset_change, OffsetChangeMs)
+  VALUE(since, Since)
+  VALUE(offset_before, OffsetBeforeMs))
 
 RECORD(SetLevel, schema::SetLevel,
   VALUE(level, Level))
@@ -324,7 +332,8 @@ RECORD(FileReport, schema::FileReport,
   VALUE(author, Author)
   VALUE(written, Written)
   CUSTOM(report, write(wire.initReport(), x.report), )
-  REQUIRE(read(wire.getReport(), x.report), bad_value, Report))
+  REQUIRE(read(wire.getReport(), x.report), bad_value, Report)
+  VALUE(revision, Revision))
 
 RECORD(ReaderContact, schema::ReaderContact,
   VALUE(session, Session)
@@ -361,6 +370,13 @@ RECORD(ChangeKey, schema::ChangeKey,
   VALUE(concentrator, Concentrator)
   VALUE(revoke, Revoke)
   STRICT_ENUM(role, Role))
+
+RECORD(ConfirmResend, schema::ConfirmResend,
+  VALUE(hospital, Hospital)
+  VALUE(through, Through))
+
+RECORD(RetirePerson, schema::RetirePerson,
+  VALUE(person, Person))
 
 RECORD(MoveSite, schema::MoveSite,
   NAME(site, Site)
@@ -453,7 +469,8 @@ RECORD(MoveExams, schema::MoveExams,
   VALUES(exams, Exams, limits::returned_exams_count))
 
 RECORD(ImportExams, schema::ImportExams,
-  DATA_LIST(records, Records, limits::returned_exams_count, limits::large_entry_bytes, Records))
+  DATA_LIST(records, Records, limits::returned_exams_count, limits::large_entry_bytes, Records)
+  OMIT_EMPTY(LIST(twins, Twins, limits::twins_count)))
 
 RECORD(RemovedExam, schema::RemovedExam,
   VALUE(exam, Exam)

@@ -253,6 +253,17 @@ RECORD(Rules, schema::Rules,
   VALUE(keep_closed, KeepClosed)
   VALUE(second_factor, SecondFactor))
 
+RECORD(PartyIdentity, schema::PartyIdentity,
+  STRICT_ENUM(kind, Kind)
+  VALUE(id, Id)
+  OMIT_EMPTY(NAME(name, Name))
+  OMIT_EMPTY(NAME(number, Number))
+  OMIT_EMPTY(NAME(display_name, DisplayName))
+  OMIT_EMPTY(NAME(phone, Phone))
+  OMIT_EMPTY(TEXT(address, Address, limits::address_bytes))
+  OMIT_EMPTY(NAME(zone, Zone))
+  OMIT_EMPTY(NAME(feed, Feed)))
+
 SHARED_RECORD(Directory, schema::Directory,
   VALUE(version, Version)
   NAME(federation, Federation)
@@ -270,7 +281,8 @@ SHARED_RECORD(Directory, schema::Directory,
   LIST(roster, Roster, limits::roster_count)
   OMIT_EMPTY(LIST(swaps, Swaps, limits::roster_count))
   IF_PRESENT(Rules, STRUCT(rules, Rules))
-  NOT_SENT(index))
+  NOT_SENT(index)
+  OMIT_EMPTY(LIST(former, Former, directory_people_count)))
 // clang-format on
 
 std::string encode_directory(const Directory& directory) {

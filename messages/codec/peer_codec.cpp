@@ -153,6 +153,23 @@ RECORD(r::LogPosition, schema::SiteStatus,
   VALUE(index, Kept)
   VALUE(term, KeptTerm))
 
+RECORD(ListedExam, schema::ListedExam,
+  VALUE(exam, Exam)
+  VALUE(hospital, Hospital)
+  ENUM(urgency, Urgency)
+  ENUM(state, State)
+  VALUE(since, Since))
+
+RECORD(LocalSummary, schema::LocalSummary,
+  ENUM(state, State)
+  VALUE(since, Since)
+  VALUE(is_frozen, Frozen)
+  VALUE(exams, Exams)
+  VALUE(waiting_count, WaitingCount)
+  VALUE(stored_messages, StoredMessages)
+  LIST(waiting, Waiting, listed_exams_count)
+  LIST(side_changes, SideChanges, listed_exams_count))
+
 RECORD(SiteStatus, schema::SiteStatus,
   VALUE(sessions, Sessions)
   VALUE(readers, Readers)
@@ -176,8 +193,10 @@ RECORD(SiteStatus, schema::SiteStatus,
   VALUE(via, Via)
   VALUE(hears_you, HearsYou)
   VALUE(erased, Erased)
+  VALUE(counted, Counted)
   OMIT_EMPTY(VALUES(reaches, Reaches, limits::sites_count))
-  OMIT_EMPTY(LIST(services, Services, limits::sites_count)))
+  OMIT_EMPTY(LIST(services, Services, limits::sites_count))
+  OMIT_IF(x.local == LocalSummary{}, STRUCT(local, Local)))
 
 RECORD(ArchiveWish, schema::ArchiveWish,
   VALUE(through, Through)

@@ -50,6 +50,25 @@ struct SiteService {
   bool operator==(const SiteService&) const = default;
 };
 
+struct ListedExam {
+  ExamId exam;
+  EstablishmentId hospital;
+  Urgency urgency = Urgency::p2;
+  ExamState state = ExamState::none;
+  UtcTime since;
+  bool operator==(const ListedExam&) const = default;
+};
+inline constexpr std::size_t listed_exams_count = 16;
+/// A centre's local room, without patient data.
+struct LocalSummary {
+  LocalState state = LocalState::closed;
+  UtcTime since{};
+  bool is_frozen = false;
+  std::uint32_t exams = 0, waiting_count = 0, stored_messages = 0;
+  std::vector<ListedExam> waiting{}, side_changes{};  ///< at most listed_exams_count each
+  bool operator==(const LocalSummary&) const = default;
+};
+
 /// What a node says of itself once a second: for status, never for apply().
 struct SiteStatus {
   std::uint32_t sessions = 0;  ///< live ones that it carries
@@ -76,6 +95,8 @@ struct SiteStatus {
   std::vector<SiteId> reaches{};        ///< the centres to which it can relay
   std::vector<SiteService> services{};  ///< from a leader that has committed in its term
   LogIndex erased{};  ///< the room::Forgotten::changed up to which its erasure is complete
+  FedTime counted{};  ///< federation time, as it has counted it without a reboot; 0: unknown
+  LocalSummary local{};
   bool operator==(const SiteStatus&) const = default;
 };
 

@@ -86,6 +86,8 @@ struct ReportRow {
   std::optional<SentAs> sent_as = {};
   /// With `sent_as`: it is late, and another report is current. @tracked
   std::optional<bool> replaced = {};
+  /// The length of the directory's `former` when it was signed. @sparse @tracked
+  std::uint16_t revision = 0;
   /// The label (group `report`) to show in place of `kind`, because of a cut.
   /// @board @optional @schema {"example": "sent_preliminary"}
   std::optional<std::string> standing = {};
@@ -195,6 +197,7 @@ struct ExamDetail : ExamRow {
   /// Added by `vigie exam` and the board: the payload, arranged for display.
   std::optional<OrderView> order;
   using ExamRow::stored_changes;
+  EstablishmentId establishment_id;  ///< @tracked @optional
 };
 
 }  // namespace vigie::replies

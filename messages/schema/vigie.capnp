@@ -241,6 +241,8 @@ enum QueryKind {
   # Arrival and reading times of past and open exams, without patient or reader identities.
   research @21;
   # For an auditor: the pseudonymised export.
+  clock @22;
+  # For an administrator: shows or corrects the federation's clock.
 }
 
 struct NodeFrame {
@@ -556,6 +558,8 @@ struct Command {
     remember @82 :Remember;
     noteRefusedOrder @83 :NoteRefusedOrder;
     clearRefusedOrders @84 :ClearRefusedOrders;
+    retirePerson @85 :RetirePerson;
+    confirmResend @86 :ConfirmResend;
   }
 }
 
@@ -606,6 +610,19 @@ struct Assessment {
   # The patient, or a number by which the hospital files the report, became known or changed.
 }
 
+enum Likeness {
+  none @0;
+  similar @1;
+  same @2;
+}
+
+struct Twin {
+  # The entry node has compared a command's request or record at `position` with this exam.
+  position @0 :UInt16;
+  exam @1 :UInt64 $means(exam);
+  likeness @2 :Likeness;
+}
+
 struct Submit {
   # The orders of one message, committed together or not at all. A repeated order key refers to the
   # same exam.
@@ -621,6 +638,8 @@ struct Submit {
   # One for each request, or none.
   asSent @4 :List(ExamRequest);
   # Set by the entry node: each request before the node completed it, or none.
+  twins @5 :List(Twin);
+  # Set by the entry node, from level 10 on; at most 1,024.
 }
 
 struct Amend {
@@ -971,6 +990,7 @@ enum TaskKind {
   # A phoned exam is reported, and still has no written order.
   phonedBefore @25;
   # This may be the order of a phoned exam that is already reported.
+  staleExam @26;
 }
 
 struct CloseTask {
@@ -1101,6 +1121,8 @@ struct FileReport {
   # Federation time, as the entry node counted it.
   report @2 :Command;
   # `sign`, `preliminary` or `reviseReport`, as it was sent.
+  revision @3 :UInt16;
+  # The length of the directory's `former` when the report was written.
 }
 
 struct SetAway {
@@ -1379,6 +1401,8 @@ struct ImportExams {
   # From a node, to the shared room. A record that is not newer than one already imported is ignored.
   records @0 :List(Data);
   # At most 1,024. Each is a moved exam with its child exams (ops/docs/format-history.md).
+  twins @1 :List(Twin);
+  # From level 10 on; at most 1,024.
 }
 
 struct RemovedExam {
@@ -1448,6 +1472,8 @@ enum MemoKind {
   cancellation @4;
   phonedExam @5;
   refusedOrder @6;
+  closedExam @7;
+  unlinkedStudies @8;
 }
 
 struct MemoKey {
@@ -1486,6 +1512,18 @@ struct NoteRefusedOrder {
   # At most `details`.
 }
 
+struct ConfirmResend {
+  # From level 10 on: records that a hospital has resent what a lost centre may have held.
+  hospital @0 :UInt32 $means(establishment);
+  through @1 :UInt64;
+  # Requests after this log index stay.
+}
+
+struct RetirePerson {
+  # From level 10 on: a person leaves. Their roles, keys, sessions and shifts end.
+  person @0 :UInt32 $means(person);
+}
+
 struct ClearRefusedOrders {
   # From level 10 on: a hospital's refused orders have been dealt with.
   hospital @0 :UInt32 $means(establishment);
@@ -1520,6 +1558,10 @@ struct Checkpoint {
 struct ClockCorrection {
   # From the leader: changes the offset between UTC and federation time, by at most one second.
   offsetChangeMs @0 :Int64;
+  since @1 :Int64;
+  # From level 10 on: the federation time from which the new offset applies. It lifts the bound.
+  offsetBeforeMs @2 :Int64;
+  # With `since`: the command is refused unless this is the current offset.
 }
 
 struct SkipExamNumbers {
@@ -1897,6 +1939,8 @@ enum EventKind {
   warningReceived @105;
   orderRefused @106;
   refusalsChanged @107;
+  resendNeeded @108;
+  resendConfirmed @109;
 }
 
 struct Event {
@@ -1993,6 +2037,29 @@ struct Directory {
   # From level 9 on: what SetShift changed, the oldest first; at most 8,192. Ignored in applyDirectory.
   setsInjection @18 :Bool;
   # In applyDirectory. False: each protocol keeps its current `injection`.
+  former @19 :List(PartyIdentity);
+  # From level 10 on: replaced and removed identities, the oldest first. Ignored in applyDirectory.
+}
+
+enum PartyKind {
+  person @0;
+  hospital @1;
+  centre @2;
+}
+
+struct PartyIdentity {
+  # What a report says about a person, a hospital or a centre.
+  kind @0 :PartyKind;
+  id @1 :UInt32;
+  name @2 :Text;
+  number @3 :Text;
+  # RPPS, FINESS, or a centre's code.
+  displayName @4 :Text;
+  phone @5 :Text;
+  address @6 :Text;
+  zone @7 :Text;
+  feed @8 :Text;
+  # A hospital's first recipient.
 }
 
 struct RosterSwap {
@@ -2622,6 +2689,29 @@ struct SiteStatus {
   # From a leader that has committed an entry of its term: the state of every other centre.
   erased @25 :UInt64;
   # It has completed the erasures that were decided up to this log index.
+  counted @26 :Int64;
+  # Federation time, as it has counted it without a reboot; 0: unknown.
+  local @27 :LocalSummary;
+}
+
+struct ListedExam {
+  exam @0 :UInt64;
+  hospital @1 :UInt32;
+  urgency @2 :Urgency;
+  state @3 :ExamState;
+  since @4 :Int64;
+}
+
+struct LocalSummary {
+  # A centre's local room, without patient data. Times are UTC, and each list has at most 16 exams.
+  state @0 :LocalState;
+  since @1 :Int64;
+  frozen @2 :Bool;
+  exams @3 :UInt32;
+  waitingCount @4 :UInt32;
+  storedMessages @5 :UInt32;
+  waiting @6 :List(ListedExam);
+  sideChanges @7 :List(ListedExam);
 }
 
 struct RaftMessage {

@@ -25,7 +25,7 @@ ACCESS(assistant,     all,       all,      true,  (waiting_room, studies, worklo
 ACCESS(regulator,     qualified, all,      true,  (waiting_room, studies))
 ACCESS(reader,        caseload,  all,      true,  (waiting_room))
 ACCESS(site_lead,     tracking,  all,      true,  (waiting_room, statistics, workload))
-ACCESS(administrator, tracking,  all,      true,  (waiting_room, studies, statistics, workload))
+ACCESS(administrator, tracking,  all,      true,  (waiting_room, studies, statistics, workload, QueryKind::clock))
 ACCESS(observer,      observed,  all,      true,  (waiting_room, statistics))
 ACCESS(node,          all,       all,      true,  (waiting_room, studies, statistics, workload))
 ACCESS(agency,        none,      none,     false, (aggregates, statistics, local))

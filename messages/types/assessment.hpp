@@ -6,6 +6,7 @@
 #include <string_view>
 #include <vector>
 
+#include "messages/types/ids.hpp"
 #include "messages/types/set.hpp"
 
 namespace vigie {
@@ -52,6 +53,15 @@ struct Assessment {
   }
   constexpr void add(Impact more, Concern concern) { add({more, Concerns::of(concern)}); }
   bool operator==(const Assessment&) const = default;
+};
+
+enum class Likeness : std::uint8_t { none, similar, same };
+/// The entry node has compared a command's request or record at `position` with that exam.
+struct Twin {
+  std::uint16_t position = 0;
+  ExamId exam;
+  Likeness likeness = Likeness::none;
+  bool operator==(const Twin&) const = default;
 };
 
 /// The changes with Impact::stop that an exam has had.

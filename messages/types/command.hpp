@@ -64,6 +64,7 @@ struct Submit {
   std::vector<Assessment> assessments = {};
   /// Each request before the entry node completed it, or none. A repeat is recognised by these.
   std::vector<Request> as_sent = {};
+  std::vector<Twin> twins = {};  ///< set by the entry node; level 10
   bool operator==(const Submit&) const = default;
 };
 /// The hospital changed its order (HL7 XO): urgency may rise, never fall.
@@ -246,9 +247,11 @@ struct Checkpoint {
   Bits128 digest;
   bool operator==(const Checkpoint&) const = default;
 };
-/// Bounded: at most a second per command.
+/// Without `since`, at most a second per command.
 struct ClockCorrection {
   Millis offset_change;
+  FedTime since = {};         ///< level 10: timestamps from here on are dated with the new offset
+  Millis offset_before = {};  ///< with `since`: refused unless this is the current offset
   bool operator==(const ClockCorrection&) const = default;
 };
 /// Every centre's next exam gets a sequence number above `through` (exam_number.hpp).
@@ -301,6 +304,11 @@ struct ChangeKey {
   Role role = Role::none;  ///< limits a new key to this role; a known key keeps its limit
   bool operator==(const ChangeKey&) const = default;
 };
+/// A person leaves: their roles, keys, sessions and shifts end (retire_person()).
+struct RetirePerson {
+  PersonId person;
+  bool operator==(const RetirePerson&) const = default;
+};
 /// Changes the address at which the other nodes reach a centre. Its vote and its data stay.
 struct MoveSite {
   std::string site;     ///< by name
@@ -314,6 +322,7 @@ struct FileReport {
   PersonId author;
   FedTime written;  ///< as the door counted
   std::variant<Sign, Preliminary, ReviseReport> report;
+  std::uint16_t revision = 0;  ///< Report::revision
   bool operator==(const FileReport&) const = default;
 };
 ReportId report_of(const FileReport& kept);

@@ -260,3 +260,9 @@ COMMAND(NoteRefusedOrder, note_refused_order, nothing, (node),
 COMMAND(ClearRefusedOrders, clear_refused_orders, nothing, (regulator, assistant, duty_head, node),
         "marks a hospital's refused orders as dealt with",
         "refus traités")
+COMMAND(RetirePerson, retire_person, nothing, (administrator),
+        "ends the roles, keys, sessions and shifts of a person who leaves",
+        "")
+COMMAND(ConfirmResend, confirm_resend, nothing, (regulator, assistant, duty_head, support),
+        "records that a hospital has resent what a lost centre may have held",
+        "renvoi confirmé")

@@ -45,6 +45,7 @@ Role owner_of(TaskKind kind) {
     case TaskKind::unread_message:
     case TaskKind::order_awaited:
     case TaskKind::phoned_before:
+    case TaskKind::stale_exam:
       return Role::regulator;
     case TaskKind::images_after_report:
     case TaskKind::ack_change:

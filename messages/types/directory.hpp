@@ -280,6 +280,18 @@ struct Rules {
   bool operator==(const Rules&) const = default;
 };
 
+enum class PartyKind : std::uint8_t { person, hospital, centre };
+/// What a report says about a person, a hospital or a centre (node/identities.hpp).
+struct PartyIdentity {
+  PartyKind kind = PartyKind::person;
+  std::uint32_t id = 0;
+  std::string name = {};
+  std::string number = {};                         ///< RPPS, FINESS, or a centre's code
+  std::string display_name = {}, phone = {};       ///< of a hospital or a centre
+  std::string address = {}, zone = {}, feed = {};  ///< of a hospital; `feed` is its first recipient
+  bool operator==(const PartyIdentity&) const = default;
+};
+
 /// Positions in a Directory's lists, for lookups by something other than an id. Derived data: it is
 /// never stored, sent or compared.
 struct DirectoryIndex {
@@ -307,7 +319,11 @@ struct Directory {
   std::vector<Shift> roster;           ///< by when they begin
   std::vector<RosterSwap> swaps = {};  ///< the oldest first; not in the file. Level 9
   DirectoryIndex index = {};
+  std::vector<PartyIdentity> former = {};  ///< only ever appended to; not in the file. Level 10
   bool operator==(const Directory&) const = default;
+
+  /// Names today's identities for ever: see identity_of().
+  std::uint16_t revision() const { return static_cast<std::uint16_t>(former.size()); }
 
   // Lookups return nullptr if there is no such item. Call normalise() after an edit: it sorts every
   // list by id and builds the index. A lookup by id then takes O(log n), and so does one that finds

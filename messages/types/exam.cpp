@@ -47,7 +47,8 @@ constexpr std::array<std::string_view, task_kind_count> task_kinds = {"none",
                                                                       "local_conflict",
                                                                       "refused_message",
                                                                       "order_awaited",
-                                                                      "phoned_before"};
+                                                                      "phoned_before",
+                                                                      "stale_exam"};
 constexpr std::array<std::string_view, 5> verdicts = {"none", "positive", "negative", "doubt",
                                                       "unknown"};
 constexpr std::array<std::string_view, 5> study_states = {"none", "growing", "quiet", "gone",

@@ -167,7 +167,8 @@ struct Report {
   LogIndex index;
   FedTime at;
   std::string text;
-  std::string critical = {};  ///< coded finding that the hospital must acknowledge; empty: none
+  std::string critical = {};   ///< coded finding that the hospital must acknowledge; empty: none
+  std::uint16_t revision = 0;  ///< Directory::revision() when it was signed
   bool operator==(const Report&) const = default;
 };
 
@@ -223,9 +224,10 @@ enum class TaskKind : std::uint8_t {
   local_conflict,       ///< a local room and the shared room disagree; the notes say on what
   refused_message,      ///< an HL7 message was acknowledged locally, and refused after the return
   order_awaited,        ///< a phoned exam is reported, and still has no written order
-  phoned_before         ///< this may be the order of a phoned exam that is already reported
+  phoned_before,        ///< this may be the order of a phoned exam that is already reported
+  stale_exam            ///< nothing has happened to it for a week: finish it or end it
 };
-inline constexpr int task_kind_count = 26;
+inline constexpr int task_kind_count = 27;
 /// Open until somebody of its owner's role (owner_of()), or what it waited for, closes it; past
 /// `due` it rings at the duty head's, once.
 struct Task {
@@ -399,6 +401,7 @@ struct Exam {
   LocalFacts local;
   // From level 10 on.
   Stops stops = {};
+  std::vector<std::string> unlinked_studies = {};  ///< local room only: the UIDs unlinked there
   bool operator==(const Exam&) const = default;
 };
 

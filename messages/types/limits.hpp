@@ -46,6 +46,7 @@ inline constexpr std::size_t establishments_count = 4096;
 inline constexpr std::size_t people_count = 20'000;
 inline constexpr std::size_t keys_count = 30'000;                ///< including revoked keys
 inline constexpr std::size_t directory_bytes = 5 * 1024 * 1024;  ///< encoded, as its file gives it
+inline constexpr std::size_t former_identities_bytes = 1024 * 1024;  ///< some 10,000 changed names
 /// From level 9 on: a client frame with one ApplyDirectory, uploaded in parts.
 inline constexpr std::size_t upload_bytes = 6 * 1024 * 1024;
 inline constexpr std::size_t upload_part_bytes = 16 * 1024;
@@ -89,6 +90,7 @@ inline constexpr std::size_t unmatched_total_count = 65'536;
 inline constexpr std::size_t memo_payloads_count = 8;
 
 // Local rooms.
+inline constexpr std::size_t twins_count = 1024;             ///< of one command
 inline constexpr std::size_t returned_exams_count = 1024;    ///< of one command of the return
 inline constexpr std::size_t import_records_count = 16'384;  ///< the oldest is forgotten
 inline constexpr std::size_t local_numbers_count = 8;        ///< of one shared exam

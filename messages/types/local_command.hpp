@@ -42,6 +42,7 @@ struct MoveExams {
 /// To the shared room. A record that is not newer than one already imported changes nothing.
 struct ImportExams {
   std::vector<std::string> records;  ///< room::export_exam(); at most limits::returned_exams_count
+  std::vector<Twin> twins = {};      ///< set by the entry node; level 10
   bool operator==(const ImportExams&) const = default;
 };
 
@@ -62,6 +63,13 @@ struct NoteRefusedMessage {
   ExamId exam;
   std::string text;  ///< French, without patient data; 1 to limits::message_bytes
   bool operator==(const NoteRefusedMessage&) const = default;
+};
+
+/// Level 10: a hospital has resent what a lost centre may have held.
+struct ConfirmResend {
+  EstablishmentId hospital;
+  LogIndex through = {};  ///< later requests stay
+  bool operator==(const ConfirmResend&) const = default;
 };
 
 }  // namespace vigie

@@ -20,7 +20,9 @@ enum class MemoKind : std::uint8_t {
   merge,         ///< the patient into whom a number was merged
   cancellation,  ///< it arrived before its order
   phoned_exam,   ///< it closed without a written order
-  refused_order
+  refused_order,
+  closed_exam,      ///< it closed during or after a cut
+  unlinked_studies  ///< of a closed exam, until it is reopened
 };
 
 struct MemoKey {

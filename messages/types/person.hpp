@@ -92,6 +92,8 @@ struct Person {
   std::uint16_t home_hours = 0;  ///< a week, at his institution (domain R11); 0: not said
   bool operator==(const Person&) const = default;
 
+  /// The person has left, and stays listed for the exams and audit lines that name them.
+  bool is_retired() const { return roles.bits == 0; }
   /// Of all privileges but those of a trainee, whenever they end.
   Set<Modality> modalities() const;
   bool is_qualified(Role role, UtcTime now) const;

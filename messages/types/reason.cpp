@@ -326,6 +326,14 @@ constexpr std::array reasons = {
     ReasonRow{Why::order_changed, "order_changed",
               "the order has changed since it was shown: read it again",
               "la demande a changé depuis son affichage : relisez-la"},
+    ReasonRow{Why::last_administrator, "last_administrator",
+              "no administrator would have a key that stays valid",
+              "plus aucun administrateur n'aurait de clé qui reste valide"},
+    ReasonRow{Why::id_reused, "id_reused",
+              "%1: id %2 is already issued (%3) and is never reused: add a new entry, with an id "
+              "such as %4",
+              "%1 : le numéro %2 est déjà attribué (%3) et ne resservira pas : créez une autre "
+              "fiche, par exemple sous le numéro %4"},
     ReasonRow{Why::not_tried, "not_tried", "not tried yet", "pas encore essayé"},
 };
 

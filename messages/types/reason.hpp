@@ -147,6 +147,8 @@ enum class Why : std::uint16_t {
   paragraph_size = 143,
   change_unacked = 144,
   order_changed = 145,
+  last_administrator = 146,
+  id_reused = 147,
   // Why a client left a node.
   no_answer = 90,
   node_silent = 91,

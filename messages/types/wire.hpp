@@ -113,16 +113,17 @@ enum class QueryKind : std::uint8_t {
   statistics,
   local,
   workload,
-  research
+  research,
+  clock,
 };
-inline constexpr QueryKind query_kind_last = QueryKind::research;
+inline constexpr QueryKind query_kind_last = QueryKind::clock;
 using QueryKinds = Set<QueryKind, std::uint32_t>;
 constexpr std::string_view name_of(QueryKind kind) {
   constexpr std::string_view names[] = {
       "none",       "status",  "exams",     "exam",       "why",     "readers",
       "directory",  "roster",  "incidents", "aggregates", "kept",    "search",
       "audit",      "patient", "accounts",  "record",     "studies", "federation",
-      "statistics", "local",   "workload",  "research"};
+      "statistics", "local",   "workload",  "research",   "clock"};
   static_assert(std::size(names) == static_cast<std::size_t>(query_kind_last) + 1);
   return names[static_cast<std::size_t>(kind)];
 }

@@ -71,6 +71,8 @@ constexpr std::pair<EventKind, std::string_view> english_events[] = {
     {EventKind::warning_received, "WARNING from the hospital after the protocol"},
     {EventKind::order_refused, "HL7 MESSAGE REFUSED"},
     {EventKind::refusals_changed, "list of refused messages changed"},
+    {EventKind::resend_needed, "messages must be resent"},
+    {EventKind::resend_confirmed, "resending confirmed"},
     {EventKind::resend_asked, "resend requested"}};
 
 const Label* find_label(Group group, std::string_view name) {

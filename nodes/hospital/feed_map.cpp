@@ -17,6 +17,7 @@ hl7::FeedEstablishment map_establishment(const Establishment& known,
   if (!known.finess.empty()) out.finess.push_back(known.finess);
   for (const settings::FeedIdentifiers& ids : feed.identifiers) {
     if (ids.establishment != known.name) continue;
+    if (out.feed_finess.empty() && !ids.finess.empty()) out.feed_finess = ids.finess.front();
     out.finess.insert(out.finess.end(), ids.finess.begin(), ids.finess.end());
     out.aliases.insert(out.aliases.end(), ids.aliases.begin(), ids.aliases.end());
   }

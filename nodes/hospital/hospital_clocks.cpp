@@ -28,7 +28,14 @@ void Clocks::set_directory(std::shared_ptr<const Directory> directory) {
 const delivery::LocalClock& Clocks::of(EstablishmentId establishment) {
   const Establishment* known = directory_ ? directory_->establishment(establishment) : nullptr;
   const Calendar* calendar = known ? directory_->calendar(known->calendar) : nullptr;
-  const std::string zone = calendar ? calendar->zone : std::string();
+  return of_zone(calendar ? calendar->zone : std::string());
+}
+
+const delivery::LocalClock& Clocks::of(const DeliveryJob& job) {
+  return job.hospital.id ? of_zone(job.hospital.zone) : of(job.record.request.establishment);
+}
+
+const delivery::LocalClock& Clocks::of_zone(const std::string& zone) {
   const auto at = zones_.find(zone);
   if (at != zones_.end()) return at->second;
   return zones_.emplace(zone, zone.empty() ? delivery::LocalClock() : clock_of(zone)).first->second;

@@ -8,6 +8,7 @@
 
 #include "actors/core/delivery/local_clock.hpp"
 #include "messages/types/directory.hpp"
+#include "messages/types/node/applied.hpp"
 
 namespace vigie::hospital {
 
@@ -17,8 +18,12 @@ class Clocks {
   /// Mainland France's for an establishment without a calendar, or of a zone that the system does
   /// not know.
   const delivery::LocalClock& of(EstablishmentId establishment);
+  /// Of the zone in which the job's hospital was when the report was signed.
+  const delivery::LocalClock& of(const DeliveryJob& job);
 
  private:
+  const delivery::LocalClock& of_zone(const std::string& zone);
+
   std::shared_ptr<const Directory> directory_;
   std::map<std::string, delivery::LocalClock, std::less<>> zones_;  ///< read once
 };

@@ -273,7 +273,7 @@ void MllpDoor::Implementation::send(delivery::DeliveryKey key,
   if (feed == nullptr || !feed->feed || !delivery::needs_pdf(*job, *feed->feed)) {
     return enqueue(key, *job, std::move(done), {});
   }
-  auto render = [job, names = directory, clock = clocks.of(job->record.request.establishment),
+  auto render = [job, names = directory, clock = clocks.of(*job),
                  render_pdf = settings.render_pdf]() -> Result<std::string> {
     const auto report =
         delivery::printed_report(*job, *names, clock, delivery::PrintedAs::signed_version);
@@ -316,8 +316,7 @@ void MllpDoor::Implementation::enqueue(delivery::DeliveryKey key, const Delivery
   if (!feed->feed->written) {  // another centre has taken its orders so far
     feed->feed->written = hl7::charset_of(hl7::unsealed(job.record.request.sealed).charset);
   }
-  auto message = delivery::report_message(
-      job, *feed->feed, clocks.of(job.record.request.establishment), std::move(pdf));
+  auto message = delivery::report_message(job, *feed->feed, clocks.of(job), std::move(pdf));
   if (!message) {
     telemetry::log_error("report_not_built",
                          {{"exam", job.exam_number}, {"code", message.error().code}});

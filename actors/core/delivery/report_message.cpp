@@ -209,6 +209,8 @@ hl7::ReportDocument document_of(const DeliveryJob& job, const Report& report) {
   out.accessions = exam.request.accessions;
   out.region = exam.request.region;
   out.dose = exam.dose;
+  out.hospital_name = job.hospital.name;
+  out.hospital_finess = job.hospital.number;
   return out;
 }
 

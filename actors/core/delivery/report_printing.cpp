@@ -17,6 +17,7 @@
 #include "messages/support/text.hpp"
 #include "messages/types/exam.hpp"
 #include "messages/types/exam_number.hpp"
+#include "messages/types/node/identities.hpp"
 #include "messages/workflow/exam_name.hpp"
 #include "messages/workflow/labels.hpp"
 
@@ -174,18 +175,17 @@ class Printer {
   }
 
   void letterhead() {
-    if (const Establishment* hospital = directory_.establishment(exam_.request.establishment)) {
+    const auto hospital = identity_of(directory_, exam_.request.establishment, report_.revision);
+    if (!hospital.name.empty()) {
       const std::string contact = join_filled(
-          {prefixed("Tél. ", hospital->phone), prefixed("FINESS ", hospital->finess)}, "  ·  ");
-      add(Printed::hospital, display_name_of(*hospital),
-          join_filled({hospital->address, contact}, "\n"));
+          {prefixed("Tél. ", hospital.phone), prefixed("FINESS ", hospital.number)}, "  ·  ");
+      add(Printed::hospital, hospital.display_name, join_filled({hospital.address, contact}, "\n"));
     }
-    if (const Site* centre = directory_.site(report_.site)) {
-      add(Printed::service, "Garde de téléradiologie",
-          join_filled(
-              {"Interprétation : " + display_name_of(*centre), prefixed("Tél. ", centre->phone)},
-              "\n"));
-    }
+    const auto centre = identity_of(directory_, report_.site, report_.revision);
+    if (centre.name.empty()) return;
+    add(Printed::service, "Garde de téléradiologie",
+        join_filled({"Interprétation : " + centre.display_name, prefixed("Tél. ", centre.phone)},
+                    "\n"));
   }
 
   /// As in the ORU: the side of the order, unless the report was written for another version of it.
@@ -339,10 +339,10 @@ class Printer {
   }
 
   void signature(const Report& report) {
-    const Person* person = directory_.person(report.author);
-    const bool is_of_job = person == nullptr && &report == &report_;
-    const std::string name = person ? person->name : is_of_job ? job_.author : "";
-    const std::string rpps = person ? person->rpps : is_of_job ? job_.author_rpps : "";
+    const auto signer = identity_of(directory_, report.author, report.revision);
+    const bool is_of_job = signer.name.empty() && &report == &report_;
+    const std::string& name = is_of_job ? job_.author : signer.name;
+    const std::string& rpps = is_of_job ? job_.author_rpps : signer.number;
     add(Printed::signature, name.empty() ? "Signataire absent de l’annuaire" : name,
         (rpps.empty() ? "RPPS non renseigné" : "RPPS " + rpps) + "\nSigné le " +
             french_time(signed_at(report)) + " (heure locale)");
@@ -371,15 +371,6 @@ class Printer {
   const LocalClock& clock_;
   PrintedReport out_;
 };
-
-const Report* report_to_print(const Exam& exam, ReportVersion version) {
-  if (version) return version_of(exam, version);
-  const Report* newest = nullptr;
-  for (const Report& report : exam.reports) {
-    if (report.kind == ReportKind::preliminary) newest = &report;
-  }
-  return newest;
-}
 
 }  // namespace
 

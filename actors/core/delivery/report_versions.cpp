@@ -10,6 +10,7 @@
 #include "messages/hl7/text/charset.hpp"
 #include "messages/types/event.hpp"
 #include "messages/types/exam_number.hpp"
+#include "messages/types/node/identities.hpp"
 
 namespace vigie::delivery {
 namespace {
@@ -25,6 +26,7 @@ Report as_next_version(const Exam& exam, const FileReport& stored) {
   report.site = exam.reading_site;
   report.index = {std::numeric_limits<std::uint64_t>::max()};
   report.at = stored.written;
+  report.revision = stored.revision;
   std::visit(
       [&](const auto& written) {
         report.text = written.text;
@@ -60,6 +62,15 @@ const Report* version_of(const Exam& exam, ReportVersion version) {
 const Report* report_to_send(const DeliveryJob& job) {
   return job.version == preliminary_version ? preliminary_of(job.record)
                                             : version_of(job.record, job.version);
+}
+
+const Report* report_to_print(const Exam& exam, ReportVersion version) {
+  if (version) return version_of(exam, version);
+  const Report* newest = nullptr;
+  for (const Report& report : exam.reports) {
+    if (report.kind == ReportKind::preliminary) newest = &report;
+  }
+  return newest;
 }
 
 int document_version(const Exam& exam, const Report& report) {
@@ -156,10 +167,7 @@ std::vector<std::shared_ptr<const DeliveryJob>> stored_report_jobs(
     job.version = exam.reports.back().version;
     job.signed_at = {(exam.signed_at + utc_offset).value};
     job.has_dated_id = true;
-    if (const Person* author = directory.person(one.author)) {
-      job.author = author->name;
-      job.author_rpps = author->rpps;
-    }
+    set_identities(job, directory, one.author, one.revision);
     for (const std::string& feed : hospital->recipients) {
       job.feed = feed;
       jobs.push_back(std::make_shared<DeliveryJob>(job));

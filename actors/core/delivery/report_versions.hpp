@@ -21,6 +21,8 @@ const Report* version_of(const Exam& exam, ReportVersion version);
 
 /// The job's version or the newest preliminary report; nullptr: there is none.
 const Report* report_to_send(const DeliveryJob& job);
+/// Version 0 is the newest preliminary report.
+const Report* report_to_print(const Exam& exam, ReportVersion version);
 
 /// The version of `report`'s CDA document. A filed document never changes, so one that is sent
 /// again with another patient or number is the next version, and later reports count on from it.

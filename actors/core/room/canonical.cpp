@@ -36,6 +36,10 @@ template <class F, Is<Stops> T>
 void fields(F&& f, T& x) {
   f(x.count, x.all.bits, x.unacked.bits, x.unreviewed.bits);
 }
+template <class F, Is<PartyIdentity> T>
+void fields(F&& f, T& x) {
+  f(x.kind, x.id, x.name, x.number, x.display_name, x.phone, x.address, x.zone, x.feed);
+}
 template <class F, Is<RosterSwap> T>
 void fields(F&& f, T& x) {
   f(x.before, x.after);
@@ -241,11 +245,25 @@ void fields(F&& f, Level9Tail<T> tail) {
   for (auto& finding : x.findings) f(finding.verdict, finding.subject, finding.value);
 }
 
+template <Is<Exam> T>
+struct RevisionsTail {
+  T& exam;
+
+  bool is_empty() const {
+    return std::ranges::all_of(exam.reports, [](const Report& r) { return r.revision == 0; });
+  }
+};
+template <class F, class T>
+void fields(F&& f, RevisionsTail<T> tail) {
+  for (auto& report : tail.exam.reports) f(report.revision);
+}
+
 template <class F, Is<Exam> T>
 void fields_and_tails(F& f, T& x) {
   fields(f, x);
   Level9Tail<T> level_9{x};
-  f.tails(level_9, x.local, x.stops);  // append a new member here
+  RevisionsTail<T> revisions{x};
+  f.tails(level_9, x.local, x.stops, revisions, x.unlinked_studies);  // append a new member here
 }
 
 }  // namespace
@@ -285,7 +303,8 @@ void Reader::get(Exam& x) {
 
 void Writer::put(const Directory& x) {
   fields(*this, x);
-  tails(tail_of(x), privacy_tail_of(x), places_tail_of(x), guard_tail_of(x), injections_of(x));
+  tails(tail_of(x), privacy_tail_of(x), places_tail_of(x), guard_tail_of(x), injections_of(x),
+        x.former);
 }
 
 void Reader::get(Directory& x) {
@@ -295,7 +314,7 @@ void Reader::get(Directory& x) {
   PlacesTail places;
   GuardTail guard;
   std::vector<Injection> injections;
-  tails(level_6, privacy, places, guard, injections);
+  tails(level_6, privacy, places, guard, injections, x.former);
   ok_ = ok_ && take_tail(level_6, x) && take_privacy_tail(privacy, x) &&
         take_places_tail(places, x) && take_guard_tail(guard, x) && take_injections(injections, x);
 }

@@ -366,7 +366,8 @@ class Writer {
 
 /// The highest number of each enumeration in a record: what lies beyond is not read, since it would
 /// find its way into indexes. Sets of bits and codes are any number.
-constexpr MemoKind last_of(MemoKind) { return MemoKind::refused_order; }
+constexpr MemoKind last_of(MemoKind) { return MemoKind::unlinked_studies; }
+constexpr PartyKind last_of(PartyKind) { return PartyKind::centre; }
 constexpr Modality last_of(Modality) { return Modality::other; }
 constexpr Region last_of(Region) { return Region::whole_body; }
 constexpr Side last_of(Side) { return Side::both; }
@@ -377,7 +378,7 @@ constexpr Skill last_of(Skill) { return Skill::paediatric; }
 constexpr ExamState last_of(ExamState) { return ExamState::suspended; }
 constexpr ExamFlag last_of(ExamFlag) { return ExamFlag{0xffff'ffff}; }
 constexpr ReportKind last_of(ReportKind) { return ReportKind::withdrawal; }
-constexpr TaskKind last_of(TaskKind) { return TaskKind::phoned_before; }
+constexpr TaskKind last_of(TaskKind) { return TaskKind::stale_exam; }
 constexpr Verdict last_of(Verdict) { return Verdict::unknown; }
 constexpr StudyState last_of(StudyState) { return StudyState::gone; }
 constexpr Filter last_of(Filter) { return Filter::shift_end; }

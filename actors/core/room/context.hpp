@@ -50,6 +50,7 @@ struct Context {
   const Exam* exam = nullptr;        ///< that the command names, where its row wants it found
   /// The lost centres, the directory or the level changed: see update_derived_tasks().
   bool concerns_all_exams = false;
+  std::uint16_t written_revision = 0xffff;  ///< of the directory, at `written`
 
   const Directory& directory() const { return state.directory(); }
   const Rules& rules() const { return state.directory().rules; }
@@ -179,6 +180,13 @@ inline void set_flag(Exam& exam, ExamFlag flag, bool on) {
 // room.cpp
 /// The directory is another one: who may read more than before begins at once.
 void take_directory(Context& ctx, Directory directory);
+// directory_edits.cpp
+/// Ends the sessions and reservations of the people who have left.
+void release_retired(Context& ctx);
+/// Records the ids that the room still mentions, and that were removed below level 10.
+void reserve_removed_ids(Context& ctx);
+// sessions.cpp
+void end_session(Context& ctx, SessionId id, EventKind why);
 // requests.cpp
 /// The number of the next exam by this door.
 ExamId next_exam_id(Context& ctx);

@@ -228,6 +228,8 @@ constexpr bool steps_clock(Level level) { return level >= Level{10}; }
 constexpr bool reviews_stale_exams(Level level) { return level >= Level{10}; }
 /// The rejoin or removal of a lost centre opens a task to resend for each of its hospitals.
 constexpr bool asks_for_resends(Level level) { return level >= Level{10}; }
+/// An id is never reused, a person who leaves is retired, and replaced names are recorded.
+constexpr bool keeps_identities(Level level) { return level >= Level{10}; }
 /// The directory says which protocols inject.
 inline constexpr Level of_injections{10};
 /// A correction keeps the report's critical mark, unless its author removes it.

@@ -101,6 +101,7 @@ struct ParkedReport {
 template <class F, Is<ParkedReport> T>
 void fields(F&& f, T& x) {
   f(x.id, x.exam, x.report);
+  f.tails(x.report.revision);
 }
 
 /// A person's board account (level 9). Only boards read the blob.

@@ -11,6 +11,7 @@
 #include "actors/core/room/local_rules.hpp"
 #include "actors/core/room/patient_keys.hpp"
 #include "messages/types/holds.hpp"
+#include "messages/types/node/identities.hpp"
 #include "messages/types/node/key_change.hpp"
 #include "messages/types/node/site_change.hpp"
 
@@ -92,6 +93,9 @@ Answer on_set_level(Context& ctx, const SetLevel& command) {
   if (!levels::hears_late_rejections(before) && levels::hears_late_rejections(command.level)) {
     keep_message_ids(ctx);
   }
+  if (!levels::keeps_identities(before) && levels::keeps_identities(command.level)) {
+    reserve_removed_ids(ctx);
+  }
   if (!levels::opens_late_report_task(before) && levels::opens_late_report_task(command.level)) {
     for (const ExamId id : ctx.state.reported()) {
       update_late_report_task(ctx, *ctx.state.exams().find(id));
@@ -124,6 +128,11 @@ Answer on_apply_directory(Context& ctx, const ApplyDirectory& command) {
   if (const auto horizon = directory->horizon(); horizon && *horizon <= ctx.utc()) {
     return refuse(Errc::bad_value, Why::calendar_short);
   }
+  directory->former.clear();
+  if (levels::keeps_identities(level)) {
+    if (const auto kept = keep_history(ctx.directory(), *directory); !kept)
+      return refuse(kept.error());
+  }
   directory->swaps = ctx.directory().swaps;
   drop_undone_swaps(*directory);
   if (founds_with_privacy || founds_with_injections) on_set_level(ctx, {level});
@@ -141,6 +150,10 @@ Answer on_change_site(Context& ctx, const ChangeSite& command) {
   }
   const auto said = change_site(directory, change);
   if (!said) return refuse(said.error());
+  if (command.what == SiteChange::add && levels::keeps_identities(ctx.level())) {
+    if (const auto kept = keep_history(ctx.directory(), directory); !kept)
+      return refuse(kept.error());
+  }
   take_directory(ctx, std::move(directory));
   for (const Site& site : ctx.directory().sites) {
     const bool goes = command.what == SiteChange::remove && site.name == command.site.name;
@@ -177,6 +190,8 @@ Answer on_rotate_key(Context& ctx, const RotateKey& command) {
   return {};
 }
 
+Answer on_confirm_resend(Context&, const ConfirmResend&) { return {}; }
+
 Answer on_tick(Context&, const Tick&) { return {}; }              // has fired what was due
 Answer on_checkpoint(Context&, const Checkpoint&) { return {}; }  // compared by the shell
 
@@ -197,6 +212,7 @@ Answer on_witness_audit(Context& ctx, const WitnessAudit& command) {
 void take_directory(Context& ctx, Directory directory) {
   ctx.state.set_directory(std::move(directory));
   give_to_free(ctx);
+  if (levels::keeps_identities(ctx.level())) release_retired(ctx);
   ctx.concerns_all_exams = true;
   ctx.out.directory_changed = true;
   announce(ctx, EventKind::directory_applied, std::to_string(ctx.directory().version));

@@ -129,7 +129,7 @@ replies::ReportRow report_row(const View& v, const Exam& e, const Report& r) {
   replies::ReportRow row{.report = r.id,
                          .version = r.version,
                          .kind = r.kind,
-                         .author = v.person(r.author),
+                         .author = v.signer(r),
                          .author_id = r.author,
                          .site = v.site(r.site),
                          .at = v.utc(r.at),
@@ -139,7 +139,8 @@ replies::ReportRow report_row(const View& v, const Exam& e, const Report& r) {
                          .text = r.text,
                          .is_utf8 = is_utf8(r.text),
                          .misses_change = warns_of_missed_change(e, r),
-                         .sent_as = sent_as(e, r)};
+                         .sent_as = sent_as(e, r),
+                         .revision = r.revision};
   if (row.sent_as) row.replaced = r.kind == ReportKind::late && is_final(e.state);
   return row;
 }
@@ -238,6 +239,7 @@ replies::ExamDetail exam_detail(const View& v, const Exam& e) {
   row.protocol_version = e.protocol_version;
   row.protocol_acked = e.protocol_acked;
   row.critical = e.critical;
+  row.establishment_id = e.request.establishment;
   row.reserved_for = v.person(e.reserved_for);
   for (const ExamId child : e.children) row.children.push_back(exam_number(v.directory, child));
   row.opinions = opinions_of(v, e);

@@ -8,6 +8,7 @@
 
 #include "actors/core/room/state.hpp"
 #include "messages/types/directory.hpp"
+#include "messages/types/node/identities.hpp"
 #include "messages/types/person_label.hpp"
 
 namespace vigie::views {
@@ -35,7 +36,13 @@ struct View {
   }
   std::string establishment(EstablishmentId id) const {
     const Establishment* found = directory.establishment(id);
-    return found ? found->name : std::string{};
+    return found ? found->name : identity_of(directory, id, directory.revision()).name;
+  }
+  /// The name that the report was signed with.
+  std::string signer(const Report& report) const {
+    const std::string name = identity_of(directory, report.author, report.revision).name;
+    const Person* today = directory.person(report.author);
+    return today && today->name == name ? person(report.author) : name;
   }
 };
 

@@ -4,6 +4,7 @@
 
 #include "actors/core/room/levels.hpp"
 #include "messages/types/exam_number.hpp"
+#include "messages/types/node/identities.hpp"
 #include "messages/types/node/report_timeline.hpp"
 
 namespace vigie::actors {
@@ -35,16 +36,11 @@ std::shared_ptr<const DeliveryJob> EventBatches::job_for(const Exam& exam,
   const auto version = std::find_if(exam.reports.begin(), exam.reports.end(), [&](const Report& r) {
     return is_version(r.kind) && r.version == delivery.version;
   });
-  const Report* preliminary =
-      delivery.version == preliminary_version ? preliminary_of(exam) : nullptr;
-  const PersonId signer = preliminary                     ? preliminary->author
-                          : version == exam.reports.end() ? exam.reader
-                                                          : version->author;
-  const PersonId by = delivery.version ? signer : ended_by(exam);
-  if (const Person* author = directory().person(by)) {
-    job->author = author->name;
-    job->author_rpps = author->rpps;
-  }
+  const Report* report = delivery.version == preliminary_version ? preliminary_of(exam)
+                         : version == exam.reports.end()         ? nullptr
+                                                                 : &*version;
+  const PersonId by = report ? report->author : delivery.version ? exam.reader : ended_by(exam);
+  set_identities(*job, directory(), by, report ? report->revision : directory().revision());
   job->signed_at = room_.state().utc(exam.signed_at);
   job->index = room_.applied();
   job->has_dated_id = room::levels::dates_message_ids(room_.level());

@@ -89,6 +89,7 @@ std::optional<FileReport> StoreAndForward::report_in(Now now, const Pending& pen
     const Person* person = directory().person(key->person);
     if (person && person->roles.contains(Role::reader)) kept.author = person->id;
   }
+  kept.revision = directory().revision();
   kept.written = shell_.clock.at(now);
   if (auto* sign = std::get_if<Sign>(&proposal->command)) {
     kept.report = std::move(*sign);

@@ -70,6 +70,7 @@ constexpr QueryRule query_rules[] = {
     {QueryKind::workload, answer_workload, Audit::exams, ErrorText::plain, StatedReason::omitted},
     {QueryKind::research, answer_research, Audit::all_written, ErrorText::plain,
      StatedReason::recorded, "research_export"},
+    {QueryKind::clock, refuse_unknown_query},
 };
 
 constexpr bool has_rule_for_each_kind() {

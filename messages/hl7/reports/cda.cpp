@@ -434,11 +434,14 @@ Organisation hospital_of(const Sealed& sealed, const ReportContent& content, con
       out.name = unescape(piece(*raw, '^', 1), Separators{});
     }
   }
+  const ReportDocument& document = content.document;
+  if (out.name.empty()) out.name = document.hospital_name;
+  out.finess = document.hospital_finess;
   for (const FeedEstablishment& known : feed.establishments) {
-    if (known.id == content.document.hospital) {
-      out.finess = known.finess.empty() ? "" : known.finess.front();
-      out.name = out.name.empty() && !known.aliases.empty() ? known.aliases.front() : out.name;
-    }
+    if (known.id != document.hospital) continue;
+    if (document.hospital_name.empty() && !known.finess.empty()) out.finess = known.finess.front();
+    if (out.finess.empty()) out.finess = known.feed_finess;
+    if (out.name.empty() && !known.aliases.empty()) out.name = known.aliases.front();
   }
   return out;
 }

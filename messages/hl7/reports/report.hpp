@@ -48,6 +48,8 @@ struct ReportDocument {
   LocalTime images_at = {};  ///< when the images were complete
   std::string dose = {};     ///< the technologist's
   std::string pdf = {};      ///< empty: rendering failed, and the body is the text
+  /// As they were at the signature. Without a name, the feed gives both.
+  std::string hospital_name = {}, hospital_finess = {};
 };
 
 struct ReportContent {

@@ -22,6 +22,7 @@ struct FeedEstablishment {
   LegalEntityId legal_entity;
   std::vector<std::string> finess;   ///< 9 digits; the site's own, its legal entity's
   std::vector<std::string> aliases;  ///< as in MSH-4, PV1-3.4, ORC-17; compared without case
+  std::string feed_finess = {};      ///< the first of `finess` that is not from the directory
 };
 
 /// What a local procedure code says when the message does not.

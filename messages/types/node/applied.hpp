@@ -31,6 +31,7 @@ struct DeliveryJob {
   bool has_dated_id = false;  ///< levels::dates_message_ids()
   bool has_exam_in_id = false;
   TimeScale dates = {};
+  PartyIdentity hospital = {};  ///< as it was when the report was signed
 };
 
 /// What a batch of applied entries (from, to] brought forth. Immutable, shared by every desk.

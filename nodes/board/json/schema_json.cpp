@@ -184,6 +184,9 @@ struct SchemaJson::Codec {
     T found{};
     for (const auto& one : all) {
       if (one.name != name) continue;
+      if constexpr (requires { one.is_retired(); }) {
+        if (one.is_retired()) continue;
+      }
       want(found == 0, "several people have this name, so give the id", name);
       found = static_cast<T>(one.id.value);
     }

@@ -82,7 +82,7 @@ Json candidate_rows(const Directory& directory, const Accounts& accounts, UtcTim
   for (const KnownAccount* known : waiting) ++names[canonical_name(known->account.name)].candidates;
   for (const Person& person : directory.people) {
     const auto at = names.find(canonical_name(person.name));
-    if (at != names.end()) at->second.people.push_back(person.id);
+    if (at != names.end() && !person.is_retired()) at->second.people.push_back(person.id);
   }
   for (const KnownAccount* known : waiting) {
     const Account& account = known->account;

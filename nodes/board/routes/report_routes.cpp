@@ -9,6 +9,7 @@
 #include "messages/types/exam_number.hpp"
 #include "messages/types/limits.hpp"
 #include "messages/types/node/applied.hpp"
+#include "messages/types/node/identities.hpp"
 #include "messages/workflow/report_review.hpp"
 #include "nodes/board/exams/recent_exams.hpp"
 #include "nodes/board/routes/route.hpp"
@@ -44,6 +45,7 @@ Report signed_text_of(const replies::ReportRow& row, const Directory& directory)
   report.index = row.index;
   report.at = {row.at.value};
   report.text = row.text;
+  report.revision = row.revision;
   report.critical = row.critical;
   return report;
 }
@@ -51,6 +53,10 @@ Report signed_text_of(const replies::ReportRow& row, const Directory& directory)
 /// The parts of the room's record that a printed report shows. Times are UTC.
 Exam printed_record(const replies::ExamDetail& exam, const Directory& directory) {
   Exam record;
+  // An earlier release gives only the name.
+  const Establishment* named = directory.establishment_named(exam.establishment);
+  record.request.establishment =
+      named && !exam.establishment_id ? named->id : exam.establishment_id;
   record.request.key.number = exam.placer_order;
   record.request.key.authority = exam.order_authority;
   record.request.region = exam.region;
@@ -80,19 +86,22 @@ Exam printed_record(const replies::ExamDetail& exam, const Directory& directory)
   return record;
 }
 
-/// The input from which a node prints a report, without its version. The feed is the hospital's
+/// The input from which a node prints a report. The feed is the hospital's
 /// first recipient, whose document id completes the viewer link.
-Result<DeliveryJob> report_source(const replies::ExamDetail& exam, const Directory& directory) {
+Result<DeliveryJob> report_source(const replies::ExamDetail& exam, const Directory& directory,
+                                  std::optional<ReportVersion> version) {
   if (exam.withheld == replies::Withheld::reason_required) return Error{Errc::reason_required, {}};
   if (exam.withheld || exam.extras.lacks("sealed")) return Error{Errc::unauthorised, {}};
   if (directory.version == 0) return Error{Errc::busy, {}};  // it has not been fetched yet
   DeliveryJob job;
   job.exam_number = exam.exam;
   job.record = printed_record(exam, directory);
-  if (const Establishment* hospital = directory.establishment_named(exam.establishment)) {
-    job.record.request.establishment = hospital->id;
-    if (job.record.received_at && !hospital->recipients.empty()) job.feed = hospital->recipients[0];
+  job.version = version.value_or(delivery::newest_version(job.record));
+  if (const Report* report = delivery::report_to_print(job.record, job.version)) {
+    if (report->revision > directory.revision()) return Error{Errc::busy, {}};
+    set_identities(job, directory, report->author, report->revision);
   }
+  if (job.record.received_at) job.feed = job.hospital.feed;
   return job;
 }
 
@@ -133,12 +142,9 @@ WebAnswer pdf_answer(const WebRequest& request, const DeliveryJob& job, Result<s
 
 void render_report(PdfService& service, const Call& call, const replies::ExamDetail& exam,
                    std::optional<ReportVersion> version) {
-  auto job = report_source(exam, call.directory());
+  auto job = report_source(exam, call.directory(), version);
   if (!job) return call.refuse(job.error());
-  job->version = version.value_or(delivery::newest_version(job->record));
-  service.clocks.set_directory(call.board.names.directory());
-  auto report = delivery::printed_report(*job, call.directory(),
-                                         service.clocks.of(job->record.request.establishment),
+  auto report = delivery::printed_report(*job, call.directory(), service.clocks.of(*job),
                                          delivery::PrintedAs::current_copy);
   if (!report && report.error().code == Errc::not_found) {
     return call.refuse(404, "not_found", "The exam has no such report.",

@@ -7,6 +7,7 @@
 #include <set>
 #include <span>
 
+#include "messages/types/node/identities.hpp"
 #include "nodes/office/tables/columns/cell_texts.hpp"
 #include "nodes/office/tables/columns/centre_clocks.hpp"
 
@@ -65,7 +66,7 @@ Result<sheets::Table> shifts_table(const Directory& directory, const ExportOptio
 Result<sheets::Table> table_of(const Directory& d, TableKind kind, const ExportOptions& options) {
   if (kind == TableKind::shifts) return shifts_table(d, options);
   if (kind == TableKind::people) {
-    return items_table(d, kind, d.people, person_columns, options.language);
+    return items_table(d, kind, without_retired(d).people, person_columns, options.language);
   }
   return items_table(d, kind, d.establishments, hospital_columns, options.language);
 }

@@ -5,6 +5,7 @@
 #include "config/settings/values.hpp"
 #include "messages/support/text.hpp"
 #include "messages/types/limits.hpp"
+#include "messages/types/node/identities.hpp"
 #include "nodes/office/tables/cells/table_row.hpp"
 #include "nodes/office/tables/columns/name_index.hpp"
 #include "nodes/office/tables/columns/terms.hpp"
@@ -156,7 +157,7 @@ class HospitalMerger {
 
   Establishment new_hospital(const TableRow& row) const {
     Establishment hospital;
-    hospital.id = {d_.establishments.empty() ? 1 : d_.establishments.back().id.value + 1};
+    hospital.id = {unused_id(d_, PartyKind::hospital)};
     const std::string& code = row.text(Column::code);
     hospital.name = code_for(code.empty() ? row.text(Column::hospital_name) : code);
     return hospital;

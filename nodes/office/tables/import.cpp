@@ -8,6 +8,7 @@
 
 #include "messages/codec/directory_codec.hpp"
 #include "messages/types/limits.hpp"
+#include "messages/types/node/identities.hpp"
 #include "messages/types/node/key_change.hpp"
 #include "nodes/office/sheets/reader.hpp"
 #include "nodes/office/tables/merging.hpp"
@@ -131,6 +132,12 @@ void check_whole(const Directory& before, Directory& after, const ImportOptions&
   if (const auto sorted = after.normalise(); !sorted) {
     return refuse(
         {text_of(sorted.error(), Language::english), text_of(sorted.error(), Language::french)});
+  }
+  if (options.subject == Subject::directory && options.level >= Level{10}) {
+    Directory trial = after;
+    if (const auto kept = keep_history(before, trial); !kept) {
+      refuse({text_of(kept.error(), Language::english), text_of(kept.error(), Language::french)});
+    }
   }
   if (options.subject == Subject::directory) {
     check_count(codec::encode_directory(after).size() / 1024, limits::directory_bytes / 1024,

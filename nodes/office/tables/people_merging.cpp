@@ -7,6 +7,7 @@
 
 #include "config/settings/values.hpp"
 #include "messages/types/limits.hpp"
+#include "messages/types/node/identities.hpp"
 #include "nodes/office/tables/cells/table_row.hpp"
 #include "nodes/office/tables/columns/name_index.hpp"
 #include "nodes/office/tables/columns/terms.hpp"
@@ -59,8 +60,12 @@ class PeopleMerger {
         centres_(centre_index(d_)),
         hospitals_(hospital_index(d_)),
         areas_(index_of(d_.areas, {"area", "territoire"})),
-        people_(index_of(d_.people, {"person", "personne"})) {
+        people_(index_of(without_retired(d_).people, {"person", "personne"})) {
     for (const Person& person : d_.people) {
+      if (person.is_retired()) {
+        if (!person.rpps.empty()) by_rpps_.emplace(person.rpps, person.id);
+        continue;
+      }
       if (!person.rpps.empty()) by_rpps_[person.rpps] = person.id;
       by_words_.emplace(name_words(person.name), person.id);
     }
@@ -76,8 +81,12 @@ class PeopleMerger {
     if (is_identified || !known) read_name(row, person);
     read_cells(row, person);
     if (!is_identified) return;
+    if (known && known->is_retired()) {
+      row.warn(Column::rpps, {"this person has left; the row reinstates them, without their keys",
+                              "cette personne est partie ; la ligne la réintègre, sans ses clés"});
+    }
     if (!known && !rpps->empty()) check_new_namesake(row, *rpps);
-    if (!known) person.id = {d_.people.empty() ? 1 : d_.people.back().id.value + 1};
+    if (!known) person.id = {unused_id(d_, PartyKind::person)};
     if (!rpps->empty() && *rpps != person.rpps) {
       warn_of_check_digit(row, Column::rpps, person.rpps = *rpps);
       by_rpps_[*rpps] = person.id;
@@ -91,7 +100,9 @@ class PeopleMerger {
   /// The directory's file, the consoles and the board tell namesakes apart by their numbers.
   void check_namesakes() const {
     std::map<std::string_view, std::vector<const Person*>> bearers;
-    for (const Person& person : d_.people) bearers[person.name].push_back(&person);
+    for (const Person& person : d_.people) {
+      if (!person.is_retired()) bearers[person.name].push_back(&person);
+    }
     for (const auto& [name, people] : bearers) {
       const auto lacks_rpps = [](const Person* person) { return person->rpps.empty(); };
       if (name.empty() || people.size() < 2 || std::ranges::none_of(people, lacks_rpps)) continue;

@@ -3,6 +3,7 @@
 #include <fmt/core.h>
 
 #include <CLI/CLI.hpp>
+#include <algorithm>
 #include <iostream>
 #include <nlohmann/json.hpp>
 
@@ -11,6 +12,8 @@
 #include "config/settings/directory_file.hpp"
 #include "config/zones/zones.hpp"
 #include "messages/codec/directory_codec.hpp"
+#include "messages/types/node/identities.hpp"
+#include "nodes/vigie/admin/key_update.hpp"
 #include "nodes/vigie/common/hours.hpp"
 #include "nodes/vigie/common/live_directory.hpp"
 
@@ -94,7 +97,7 @@ int show(const Globals& globals) {
         {"groups", d.groups.size()},
         {"establishments", d.establishments.size()},
         {"agreements", d.agreements.size()},
-        {"people", d.people.size()},
+        {"people", without_retired(d).people.size()},
         {"keys", d.keys.size()},
         {"protocols", d.protocols.size()}},
        {});
@@ -103,13 +106,13 @@ int show(const Globals& globals) {
 
 /// What `wanted` would change in `live`. @errors also: it is another federation's.
 Result<settings::DirectoryDiff> compare(const Directory& live, const Directory& wanted,
-                                        const std::string& file) {
+                                        const std::string& file, Level level) {
   if (wanted.federation != live.federation) {
     return Error{Errc::wrong_federation, file + " is for federation \"" + wanted.federation +
                                              "\", but this federation is \"" + live.federation +
                                              '"'};
   }
-  return settings::diff_directory(live, wanted);
+  return settings::diff_directory(live, wanted, room::levels::keeps_identities(level));
 }
 
 int diff(const Globals& globals, const std::string& file) {
@@ -118,7 +121,7 @@ int diff(const Globals& globals, const std::string& file) {
   const auto now = ask_for_directory(globals, true);
   if (!now) return complain(now.error());
   const Directory& live = now->directory;
-  const auto found = compare(live, *wanted, file);
+  const auto found = compare(live, *wanted, file, now->client->welcome().level);
   if (!found) return complain(found.error());
   if (globals.json) {
     tell(globals, diff_row(*found), {});
@@ -159,7 +162,7 @@ int apply(const Globals& globals, const std::string& file, bool is_dry, bool ane
                               "they are left out",
                           "6 (`vigie level 6`); then apply this file again");
   }
-  const auto found = compare(live, wanted, file);
+  const auto found = compare(live, wanted, file, level);
   if (!found) return complain(found.error());
   if (const auto good = may_be_sent(wanted, level, file); !good) return complain(good.error());
   Json row = diff_row(*found);
@@ -176,6 +179,40 @@ int apply(const Globals& globals, const std::string& file, bool is_dry, bool ane
   if (globals.json || is_dry) {
     tell(globals, row, "nothing sent; the version stays " + std::to_string(live.version));
   }
+  return Exit::ok;
+}
+
+/// Revocation is permanent, so a part of a name is not enough.
+Result<Person> person_to_retire(const Directory& directory, const std::string& typed) {
+  const auto is_named = [&](const Person& one) {
+    return typed == std::to_string(one.id.value) ||
+           (!one.is_retired() && !typed.empty() && (typed == one.name || typed == one.rpps));
+  };
+  if (std::ranges::count_if(directory.people, is_named) == 1) {
+    return *std::ranges::find_if(directory.people, is_named);
+  }
+  return bad_value('"' + typed +
+                   "\" is not the id, RPPS number or full name of exactly one "
+                   "person: `vigie directory show` lists them");
+}
+
+int retire(const Globals& globals, const std::string& typed) {
+  const auto now = ask_for_directory(globals, true);
+  if (!now) return complain(now.error());
+  const auto supported = require_level(*now->client, Level{10}, "retiring a person needs");
+  if (!supported) return complain(supported.error());
+  const auto person = person_to_retire(now->directory, typed);
+  if (!person) return complain(person.error());
+  const auto answer =
+      accepted(send_as_administrator(globals, now->place, *now->client, RetirePerson{person->id}));
+  if (!answer) return complain(answer.error());
+  const auto shifts = std::ranges::count_if(now->directory.roster, [&](const Shift& shift) {
+    return shift.person == person->id && shift.until > utc_now();
+  });
+  tell(globals, {{"person", person->id.value}, {"name", person->name}, {"vacant_shifts", shifts}},
+       fmt::format(
+           "{} (id {}) is retired: all their keys, tokens and logins have ended; vacant shifts: {}",
+           person->name, person->id.value, shifts));
   return Exit::ok;
 }
 
@@ -217,6 +254,13 @@ void add_directory(CLI::App& app, Globals& globals, int& code) {
       "apply the file even if nothing differs, so that the node expands the calendars again "
       "with the time zone data that it loaded at startup");
   a->callback([&, file, is_dry, anew] { code = apply(globals, *file, *is_dry, *anew); });
+  auto* r = directory->add_subcommand(
+      "retire",
+      "end the access of a person who leaves (administrator)\nRevokes their keys, tokens and "
+      "accounts permanently, and releases their exams and shifts.");
+  auto person = std::make_shared<std::string>();
+  r->add_option("PERSON", *person, "id, RPPS number or full name")->required();
+  r->callback([&, person] { code = retire(globals, *person); });
 }
 
 }  // namespace vigie::cli

@@ -19,6 +19,7 @@ struct People {
 People people_named(const Directory& directory, const std::string& typed) {
   People people, namesakes{{}, true};
   for (const Person& p : directory.people) {
+    if (p.is_retired()) continue;
     const std::string name = slug(p.name), wanted = slug(typed);
     const bool has_rpps = !p.rpps.empty() && (p.rpps == typed || name + '-' + p.rpps == wanted);
     if (std::to_string(p.id.value) == typed || has_rpps) return {{&p}, true};

@@ -284,6 +284,8 @@ inline std::vector<Command> commands() {
       Remember{{{812}, MemoKind::patient, {1, 2}}, {"un", "deux"}, "texte"},
       NoteRefusedOrder{{812}, 1, 2, "ris", "M1", "A1", "MSH-10 manquant"},
       ClearRefusedOrders{{812}, 1, {9004}},
+      RetirePerson{{2015}},
+      ConfirmResend{{301}, {9004}},
   };
 }
 

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "messages/types/limits.hpp"
+#include "messages/types/node/identities.hpp"
 #include "messages/types/node/key_change.hpp"
 #include "messages/types/node/site_change.hpp"
 
@@ -59,6 +60,7 @@ std::vector<Role> roles_for(const Command& command) {
     return {R::assistant, R::regulator, R::support, R::reader, R::duty_head};
   }
   if (name == "clear_refused_orders") return {R::assistant, R::regulator, R::duty_head};
+  if (name == "confirm_resend") return {R::regulator, R::assistant, R::duty_head, R::support};
   if (name == "link_order") return {R::assistant, R::regulator};
   if (name == "ask_read") return {R::reader, R::regulator, R::duty_head, R::requester};
   if (name == "take_duty" || name == "offer_duty") return {R::duty_head};
@@ -72,7 +74,8 @@ std::vector<Role> roles_for(const Command& command) {
     return {R::site_lead, R::duty_head};
   }
   if (name == "settle_late") return {R::reader, R::duty_head};
-  if (name == "change_site" || name == "set_level" || name == "apply_directory")
+  if (name == "change_site" || name == "set_level" || name == "apply_directory" ||
+      name == "retire_person")
     return {R::administrator};
   if (name == "forget" || name == "set_objection") return {R::auditor};
   if (name == "store_account") return {R::board};
@@ -410,6 +413,7 @@ void Commands::operator()(const ApplyDirectory& c) {
   if (level < Level{9}) drop_level_9_fields(brought);
   if (c.is_from_older_client) inherit_level_9_fields(m.directory_, brought);
   must(static_cast<bool>(brought.normalise()), {E::bad_value});
+  if (level >= Level{10}) may(!keep_history(m.directory_, brought), {E::bad_value});
   const auto horizon = brought.horizon();
   const auto now = m.utc(m.at_);
   must(!horizon || !now || *horizon > *now, {E::bad_value}, "wrong_answer", "of a calendar's past");
@@ -448,6 +452,13 @@ void Commands::operator()(const ChangeKey& c) {
   out.predicted = false;
   Directory changed = m.directory_;
   if (!done() || !change_key(changed, c, m.utc(m.at_).value_or(UtcTime{}))) return;
+  if (changed.version != m.directory_.version) m.take_directory(std::move(changed));
+}
+
+void Commands::operator()(const RetirePerson& c) {
+  out.predicted = false;
+  Directory changed = m.directory_;
+  if (!done() || !retire_person(changed, c.person, {})) return;
   if (changed.version != m.directory_.version) m.take_directory(std::move(changed));
 }
 

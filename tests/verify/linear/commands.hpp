@@ -109,7 +109,9 @@ struct Commands {
   }
   void operator()(const ChangeSite& c);
   void operator()(const ChangeKey& c);
+  void operator()(const ConfirmResend&) { out.predicted = false; }
   void operator()(const MoveSite& c);
+  void operator()(const RetirePerson& c);
   void operator()(const Forget& c);
   void operator()(const WitnessAudit&) { out.predicted = false; }
   void operator()(const StoreAccount&) { out.predicted = false; }

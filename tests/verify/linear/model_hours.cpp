@@ -37,6 +37,11 @@ void Model::take_directory(Directory directory) {
   keep_hours();
   const bool same_steps = directory.rules.relax_overflow == directory_.rules.relax_overflow;
   directory_ = std::move(directory);
+  for (auto& [id, session] : sessions_) {
+    const Person* person = directory_.person(session.person);
+    if (level_ >= Level{10} && session.alive && person && person->is_retired())
+      end_session(id, session);
+  }
   if (same_steps) return;
   for (auto& [id, exam] : exams_) exam.relaxed_maybe |= static_cast<bool>(exam.first_ready);
 }

@@ -45,6 +45,7 @@ bool is_refused_in_local_room(const Context& ctx) {
     case CommandNumber::move_site:
     case CommandNumber::rotate_key:
     case CommandNumber::change_key:
+    case CommandNumber::retire_person:
     case CommandNumber::set_shift:
     case CommandNumber::publish_roster:
     case CommandNumber::store_account:

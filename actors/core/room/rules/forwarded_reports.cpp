@@ -68,6 +68,7 @@ Answer on_file_report(Context& ctx, const FileReport& command) {
   Context theirs{ctx.state, ctx.index, ctx.at, own, command.author, Role::reader, ctx.out};
   theirs.door = ctx.door;
   theirs.written = command.written;
+  theirs.written_revision = command.revision;
   const auto is_done = [&] {
     const Exam* exam = ctx.state.exams().find(id);
     return is_there(ctx.state, exam, command) || is_replaced(exam, command);

@@ -18,6 +18,7 @@ Report make_report(const Context& ctx, ReportId id, const Epoch& epoch, const st
   report.index = ctx.index;
   report.at = ctx.written ? std::min(ctx.written, ctx.at) : ctx.at;
   report.text = text;
+  report.revision = std::min(ctx.written_revision, ctx.directory().revision());
   return report;
 }
 

@@ -147,6 +147,8 @@ void lose(Context& ctx, Exam& exam, EventKind why) {
   return_to_waiting(ctx, exam);
 }
 
+}  // namespace
+
 void end_session(Context& ctx, SessionId id, EventKind why) {
   release_claims(ctx, id);
   Session& session = ctx.state.edit_session(id);
@@ -162,8 +164,6 @@ void end_session(Context& ctx, SessionId id, EventKind why) {
   Event& event = announce(ctx, EventKind::session_ended);
   event.session = id;
 }
-
-}  // namespace
 
 Answer on_attach(Context& ctx, const Attach& command) {
   const auto person = person_for(ctx, command);

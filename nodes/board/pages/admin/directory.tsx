@@ -1,11 +1,13 @@
-// The directory, read-only: people, hospitals, centres and protocols.
+// The directory's people, hospitals, centres and protocols, and the dialog for a person who leaves.
 
-import type {ReactNode} from 'react';
+import {useState, type ReactNode} from 'react';
 
+import {FormDialog} from '../actions/form_dialog';
 import {href} from '../common/address';
 import type {Directory, Establishment, Person, Protocol, Site} from '../common/api_types';
 import {modalityText, placeName, tr} from '../common/labels';
-import {Field} from '../design/controls';
+import {command} from '../common/link';
+import {Button, Field} from '../design/controls';
 import {Badge, Tabs} from '../design/layout';
 import type {Column} from '../design/table';
 import {Filters, Pending, Rows, setFilters, TextFilter, type TabProps} from './parts';
@@ -14,7 +16,7 @@ import {matches} from './rules';
 /** A column whose text the filter searches. */
 interface TextColumn<T> extends Omit<Column<T>, 'cell'> {
   text: (row: T) => string | number | undefined;
-  show?: (text: string) => ReactNode;
+  show?: (text: string, row: T) => ReactNode;
 }
 
 const asCode = (text: string) => <code>{text}</code>;
@@ -43,7 +45,8 @@ function Listing<T>({
         title: heading,
         from,
         isNumeric,
-        cell: ({texts}: (typeof listed)[number]) => (show && texts[i] ? show(texts[i]) : texts[i]),
+        cell: ({texts, index}: (typeof listed)[number]) =>
+          show && texts[i] ? show(texts[i], rows[index]) : texts[i],
       }))}
       rows={listed}
       keyOf={(row) => String(row.index)}
@@ -51,9 +54,33 @@ function Listing<T>({
   );
 }
 
+function RetireDialog({person, onClose}: {person: Person; onClose: () => void}) {
+  const retire = async () => {
+    await command('retire_person', 'administrator', {person: String(person.id)});
+    onClose();
+  };
+  return (
+    <FormDialog
+      title={tr('admin_retire_title', person.name, person.rpps || person.id)}
+      onClose={onClose}
+      confirm={tr('admin_retire_now')}
+      kind="danger"
+      onConfirm={retire}>
+      <p className="callout alert">{tr('admin_retire_warning')}</p>
+    </FormDialog>
+  );
+}
+
+const retireColumn = (open: (person: Person) => void): TextColumn<Person> => ({
+  title: tr('admin_actions'),
+  isNumeric: true,
+  text: (row) => (row.roles ? row.name : ''),
+  show: (_, row) => <Button label={tr('admin_do_retire')} kind="quiet" isSmall onClick={() => open(row)} />,
+});
+
 const personColumns = (): TextColumn<Person>[] => [
   {title: tr('admin_name'), text: (row) => row.name},
-  {title: tr('admin_roles'), text: (row) => row.role_names?.map(roleText).join(', ')},
+  {title: tr('admin_roles'), text: (row) => row.role_names?.map(roleText).join(', ') || tr('admin_retired')},
   {title: tr('centre'), from: 'tablet', text: (row) => placeName(row.site)},
   {title: tr('admin_hospital'), from: 'tablet', text: (row) => placeName(row.establishment)},
   {title: 'RPPS', from: 'laptop', text: (row) => row.rpps, show: asNumber},
@@ -101,7 +128,8 @@ const protocolColumns = (): TextColumn<Protocol>[] => [
   },
 ];
 
-export function DirectoryTab({address, directory}: TabProps) {
+export function DirectoryTab({me, address, directory}: TabProps) {
+  const [leaving, setLeaving] = useState<Person | null>(null);
   if (!directory) return <Pending />;
   const counts = {
     people: directory.people.length,
@@ -113,6 +141,7 @@ export function DirectoryTab({address, directory}: TabProps) {
   const of = Object.keys(counts).find((name) => name === address.query.of) ?? 'people';
   const roles = [...new Set(directory.people.flatMap((person) => person.role_names ?? []))];
   const people = directory.people.filter((person) => !role || person.role_names?.some((one) => one === role));
+  const actions = me.roles.includes('administrator') ? [retireColumn(setLeaving)] : [];
   const listing = {title: tr('admin_of_' + of), filter: q};
   return (
     <div className="panel flush" data-region="directory">
@@ -136,7 +165,8 @@ export function DirectoryTab({address, directory}: TabProps) {
           />
         )}
       </Filters>
-      {of === 'people' && <Listing {...listing} columns={personColumns()} rows={people} />}
+      {of === 'people' && <Listing {...listing} columns={[...personColumns(), ...actions]} rows={people} />}
+      {leaving && <RetireDialog person={leaving} onClose={() => setLeaving(null)} />}
       {of === 'hospitals' && (
         <Listing {...listing} columns={hospitalColumns(directory)} rows={directory.establishments} />
       )}

@@ -214,6 +214,14 @@ addTexts({
   admin_skill: ['Spécialité', 'Speciality'],
   admin_pathway: ['Filière vitale', 'Vital pathway'],
   admin_duration: ['Lecture', 'Reading'],
+  admin_do_retire: ['Départ', 'Retire'],
+  admin_retired: ['A quitté le service', 'Has left'],
+  admin_retire_title: ['Départ de {0} ({1})', 'Retire {0} ({1})'],
+  admin_retire_warning: [
+    'Ses clés, jetons et comptes sont révoqués définitivement, dans tous les centres. Ses examens en cours retournent en salle d’attente, et ses gardes sont à pourvoir. Ses comptes rendus signés ne changent pas.',
+    'Their keys, tokens and accounts are revoked permanently, at every centre. Their exams return to the waiting room, and their shifts become vacant. Their signed reports do not change.',
+  ],
+  admin_retire_now: ['Enregistrer le départ', 'Retire this person'],
   admin_directory_how: [
     'Version {0} de l’annuaire. Un administrateur le modifie par un import, ou avec',
     'Version {0} of the directory. An administrator changes it by an import, or with',

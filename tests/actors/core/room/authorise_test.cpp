@@ -57,6 +57,8 @@ std::vector<Row> table() {
       {"ApplyDirectory", ApplyDirectory{empty}, "AN"},
       {"ChangeSite", ChangeSite{}, "AN"},
       {"ChangeKey", ChangeKey{}, "A"},
+      {"RetirePerson", RetirePerson{}, "A"},
+      {"ConfirmResend", ConfirmResend{}, "rahs"},
       {"MoveSite", MoveSite{}, "A"},
       {"TakeDuty", TakeDuty{}, "h"},
       {"OfferDuty", OfferDuty{}, "h"},

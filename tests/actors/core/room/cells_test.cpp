@@ -513,6 +513,8 @@ TEST(Cells, EveryStateAndEveryCommandAboutAnExamIsWalked) {
                                        "rotate_key",
                                        "change_key",
                                        "move_site",
+                                       "confirm_resend",
+                                       "retire_person",
                                        "witness_audit",
                                        "store_account",
                                        "skip_exam_numbers",
