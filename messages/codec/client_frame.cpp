@@ -81,7 +81,8 @@ RECORD(Query, schema::Query,
   NOT_SENT(refused)
   VALUE(seen, Seen)
   VALUE(linearizable, Linearizable)
-  VALUE(person, Person))
+  VALUE(person, Person)
+  VALUE(is_download, IsDownload))
 
 RECORD(UploadPart, schema::UploadPart,
   VALUE(upload, Upload)

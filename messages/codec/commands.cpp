@@ -402,7 +402,8 @@ RECORD(Forget, schema::Forget,
   CUSTOM(reason, wire.setReason(text(x.reason)), )  // written before the list, but checked after it
   OMIT_EMPTY(LIST(unmatched, Unmatched, limits::forget_exams_count))
   ON_READ(x.reason = take_text(wire.getReason(), limits::name_bytes, {prefix, "Reason"}))
-  OMIT_EMPTY(LIST(memos, Memos, limits::forget_exams_count)))
+  OMIT_EMPTY(LIST(memos, Memos, limits::forget_exams_count))
+  VALUE(listed_under, ListedUnder))
 
 RECORD(StoreAccount, schema::StoreAccount,
   KEY(key, Key)
@@ -492,7 +493,8 @@ RECORD(PublishRoster, schema::PublishRoster,
 RECORD(SetObjection, schema::SetObjection,
   STRUCT(patient, Patient)
   VALUE(objects, Objects)
-  NAME(reason, Reason))
+  NAME(reason, Reason)
+  VALUE(listed_under, ListedUnder))
 
 RECORD(BatchStep, schema::BatchStep,
   CUSTOM(command, write(wire.initCommand(), command_of(x)), x.command = read_step_command(wire))

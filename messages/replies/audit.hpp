@@ -45,7 +45,7 @@ struct AuditRecord {
   std::string what;            ///< The name of the query, command or event.
   std::string outcome;
   Nullable<PersonId> person;
-  std::string name;  ///< The person's name in today's directory.
+  std::string name;  ///< The person's name when the line was written.
   Nullable<KeyId> key;
   std::string role;
   std::string post;

@@ -191,6 +191,9 @@ struct Query {
 
   person @6 :UInt32 $means(person);
   # With a concentrator key: the person for whom it asks. Ignored for other keys.
+
+  isDownload @7 :Bool;
+  # The caller makes a file of the reply, such as a PDF. The audit trail records a download.
 }
 
 enum QueryKind {
@@ -1249,6 +1252,8 @@ struct Forget {
   # From an auditor: the keys of studies and AI results that have no exam; at most 1,024.
   memos @7 :List(MemoKey);
   # From an auditor, from level 10 on; at most 1,024.
+  listedUnder @8 :UInt32 $means(establishment);
+  # Set by the entry node: the hospital under which its `patient` query has listed all of `exams`.
 }
 
 struct StoreAccount {
@@ -1441,6 +1446,8 @@ struct SetObjection {
   objects @1 :Bool;
   reason @2 :Text;
   # Required: the reference of the patient's request.
+  listedUnder @3 :UInt32 $means(establishment);
+  # Set by the entry node, as in Forget.
 }
 
 struct Batch {

@@ -15,6 +15,8 @@
 
 namespace vigie {
 
+struct Directory;
+
 enum class AuditKind : std::uint8_t {
   read,      ///< patient data was shown or refused; repeats are folded
   command,   ///< a command on an exam, or one that changes rights or erases data
@@ -32,6 +34,7 @@ struct Accessor {
   KeyId key;
   Role role = Role::none;
   std::string post = {};
+  EstablishmentId only_hospital = {};  ///< of an auditor who is confined to it
 };
 
 /// An exam that an access concerns. The views need only last for the call to record().
@@ -78,6 +81,8 @@ class AuditRecorder {
   virtual ~AuditRecorder() = default;
   /// Call it before the reply is queued. It only appends to a buffer.
   virtual void record(const Accessor& who, const Access& access) = 0;
+  /// Later lines carry the names of this directory. The node calls it when that has changed.
+  virtual void set_directory(const Directory&) {}
   /// Writes the buffer to the file, without a sync. The node calls it before replies leave.
   virtual void flush() = 0;
   /// True while lines cannot be written. Care goes on then, but a research export must not.

@@ -83,7 +83,7 @@ struct Person {
   std::string rpps;
   Set<Role> roles;
   SiteId site;                    ///< home centre
-  EstablishmentId establishment;  ///< requesters, technologists
+  EstablishmentId establishment;  ///< confines hospital roles, assistants and auditors
   std::vector<Privilege> privileges;
   Set<Skill> skills;
   EstablishmentId institution;  ///< a reader's home hospital (domain R11)

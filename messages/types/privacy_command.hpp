@@ -31,14 +31,17 @@ struct Forget {
   std::string reason = {};
   std::vector<Bits128> unmatched = {};  ///< the keys of studies and AI results that have no exam
   std::vector<MemoKey> memos = {};
+  /// The hospital of all `exams`, or 0. The entry node sets it: only the archive can tell.
+  EstablishmentId listed_under = {};
   bool operator==(const Forget&) const = default;
 };
 
 /// Records or withdraws a patient's objection to research use. Exports leave that patient out.
 struct SetObjection {
-  PatientKey patient;       ///< search::objection_key(); never 0
-  bool objects = true;      ///< false: withdraws it
-  std::string reason = {};  ///< the reference of the request, for the audit trail
+  PatientKey patient;                 ///< search::objection_key(); never 0
+  bool objects = true;                ///< false: withdraws it
+  std::string reason = {};            ///< the reference of the request, for the audit trail
+  EstablishmentId listed_under = {};  ///< the patient's hospital, or 0; set by the entry node
   bool operator==(const SetObjection&) const = default;
 };
 

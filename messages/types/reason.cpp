@@ -334,6 +334,11 @@ constexpr std::array reasons = {
               "such as %4",
               "%1 : le numéro %2 est déjà attribué (%3) et ne resservira pas : créez une autre "
               "fiche, par exemple sous le numéro %4"},
+    ReasonRow{Why::another_hospital, "another_hospital",
+              "you act for %1 only, and this is not known to be of that hospital",
+              "vous n'agissez que pour %1, et ceci ne lui est pas rattaché"},
+    ReasonRow{Why::reason_unclear, "reason_unclear", "a reason needs a word or a reference",
+              "le motif doit contenir un mot ou une référence"},
     ReasonRow{Why::not_tried, "not_tried", "not tried yet", "pas encore essayé"},
 };
 

@@ -149,6 +149,8 @@ enum class Why : std::uint16_t {
   order_changed = 145,
   last_administrator = 146,
   id_reused = 147,
+  another_hospital = 148,
+  reason_unclear = 149,
   // Why a client left a node.
   no_answer = 90,
   node_silent = 91,

@@ -140,6 +140,7 @@ struct Query {
   Errc refused = Errc::ok;    ///< its argument or reason cannot be taken: it is answered so
   std::string reason = {};    ///< why an exam outside the person's own work is opened; recorded
   PersonId person = {};       ///< for whom a concentrator asks; ignored for other keys
+  bool is_download = false;   ///< the reply becomes a file; the audit trail says so
   bool operator==(const Query&) const = default;
 };
 

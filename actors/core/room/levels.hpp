@@ -230,6 +230,8 @@ constexpr bool reviews_stale_exams(Level level) { return level >= Level{10}; }
 constexpr bool asks_for_resends(Level level) { return level >= Level{10}; }
 /// An id is never reused, a person who leaves is retired, and replaced names are recorded.
 constexpr bool keeps_identities(Level level) { return level >= Level{10}; }
+/// An assistant or auditor with an `establishment` acts for that hospital only.
+constexpr bool confines_to_hospital(Level level) { return level >= Level{10}; }
 /// The directory says which protocols inject.
 inline constexpr Level of_injections{10};
 /// A correction keeps the report's critical mark, unless its author removes it.
