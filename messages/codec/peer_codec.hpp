@@ -170,7 +170,7 @@ std::size_t peer_bytes(const PeerFrame& frame);
 inline constexpr std::size_t peer_archive_wish_bytes = 48;
 inline constexpr std::size_t peer_renewal_bytes = 40;  ///< a Renewal or its acknowledgement
 inline constexpr std::size_t peer_read_bytes = 24;     ///< a read or its answer
-inline constexpr std::size_t peer_status_bytes = 1024;
+inline constexpr std::size_t peer_status_bytes = 1024 + 2 * listed_exams_count * 32;
 inline constexpr std::size_t peer_fixed_bytes = 384;  ///< header, flow, framing
 
 }  // namespace vigie::codec
