@@ -231,6 +231,7 @@ struct CentreContact {
   FedTime heard_at;  ///< its last entry
   FedTime cut_at;    ///< its last entry before a series of outages; 0: none is recent
   FedTime back_at;   ///< the end of the last of them
+  bool operator==(const CentreContact&) const = default;
 };
 template <class F, Is<CentreContact> T>
 void fields(F&& f, T& x) {
@@ -243,6 +244,7 @@ struct ResendTask {
   SiteId site;
   FedTime from, until;
   LogIndex index;  ///< of the entry that opened or extended it
+  bool operator==(const ResendTask&) const = default;
 };
 template <class F, Is<ResendTask> T>
 void fields(F&& f, T& x) {
