@@ -263,7 +263,10 @@ void Host::housekeep(Now now) {
 }
 
 void Host::show_local_room(const LocalRoomView& view) {
-  if (std::exchange(shell_.local_room, view).status != view.status) presence_.send_news();
+  const LocalRoomView before = std::exchange(shell_.local_room, view);
+  if (before.status != view.status) presence_.send_news();
+  if (settings().local_room && before.may_deliver != view.may_deliver)
+    shell_.ports.publish(batches_.fresh());
 }
 
 void Host::store_commit_index() {

@@ -17,6 +17,8 @@ Route RoomChoice::route(const Command& command, Role role) const {
   if (const ExamId exam = exam_of(command)) {
     return is_local_exam(exam) ? Route::local_first : Route::shared;
   }
+  // By order number: during the return, a reader may still hold that exam locally.
+  if (is_reachable && is_home && holds_any<Amend, Cancel>(command)) return Route::local_first;
   return active() == RoomKind::local ? Route::local_first : Route::shared;
 }
 

@@ -161,7 +161,10 @@ void SessionPair::send(Command command, Done done) {
     if (is_merging()) return send_mode(choice_.has_service ? serving() : active(), std::move(done));
   }
   if (wish_.is_local_only) return send_to(RoomKind::local, std::move(command), std::move(done));
-  const Route route = local_ ? choice_.route(command, wish_.role) : Route::shared;
+  // An exam keeps its local number after the hand-over.
+  const bool is_held_there =
+      shared_->exam_ && shared_->exam_ == exam_of(command) && serving() == RoomKind::shared;
+  const Route route = local_ && !is_held_there ? choice_.route(command, wish_.role) : Route::shared;
   if (route == Route::local_first) return send_local_first(std::move(command), std::move(done));
   const bool is_local = route == Route::local || holds_any<ReadHere>(command);
   send_to(is_local ? RoomKind::local : RoomKind::shared, std::move(command), std::move(done));

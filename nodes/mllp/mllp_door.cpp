@@ -483,7 +483,7 @@ void MllpDoor::second_passed() {
     implementation_->warnings.confirm();
     implementation_->feed_intake.second_passed();
     if (!implementation_->router || !implementation_->directory) return;
-    implementation_->router->second_passed();
+    implementation_->router->resume_replay();
     implementation_->stored_reports->update(implementation_->directory,
                                             Millis{implementation_->utc_offset_ms.load()});
   });
@@ -516,6 +516,17 @@ std::size_t MllpDoor::stored_messages() const {
 std::vector<StoredChange> MllpDoor::stored_changes() const {
   if (!implementation_->router) return {};
   return implementation_->router->stored_changes();
+}
+
+bool MllpDoor::expedite_messages(const OrderKey& key, const PatientKey& patient) {
+  return implementation_->router && implementation_->router->expedite(key, patient);
+}
+
+void MllpDoor::resume_replay() {
+  implementation_->loop.inbox()->post([this] {
+    if (implementation_->router && implementation_->directory)
+      implementation_->router->resume_replay();
+  });
 }
 
 std::uint64_t MllpDoor::failed_replays() const {

@@ -88,6 +88,9 @@ class MllpDoor : public ReportSender {
   /// Acknowledged messages that wait for the shared room. Any thread.
   std::size_t stored_messages() const;
   std::vector<StoredChange> stored_changes() const;
+  /// See actors::LocalRoomPorts.
+  bool expedite_messages(const OrderKey& key, const PatientKey& patient);
+  void resume_replay();
   /// Those that the shared room then refused, or that were unreadable. Any thread.
   std::uint64_t failed_replays() const;
 

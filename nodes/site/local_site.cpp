@@ -192,6 +192,7 @@ Result<actors::LocalJournal> LocalSite::open() {
 
 void LocalSite::remove() {
   running_->disconnect();
+  node_.access.set_frozen(false);
   if (remover_.joinable()) remover_.join();  // it has ended, or open() would have refused
   is_removing_ = true;
   remover_ = std::thread([this, running = std::move(running_)]() mutable {

@@ -23,8 +23,10 @@ class LocalAccess final : public LocalRoomPort {
   explicit LocalAccess(actors::RoomHandle& room) : room_(room) {}
 
   void set_state(LocalState state) { state_ = state; }
+  void set_frozen(bool is_frozen) { is_frozen_ = is_frozen; }
 
   Phase phase() const override;
+  bool is_frozen() const override { return is_frozen_; }
   void propose(Command command, std::function<void(const Answer&)> done) override;
   void take_over(ExamId shared, std::function<void(const Answer&)> done) override;
   void find(std::vector<ExamQuery> queries,
@@ -39,6 +41,7 @@ class LocalAccess final : public LocalRoomPort {
  private:
   actors::RoomHandle& room_;
   std::atomic<LocalState> state_{LocalState::closed};
+  std::atomic<bool> is_frozen_{false};
   std::atomic<Level> level_{room::levels::of_local_rooms};  ///< as of the last find()
 };
 
@@ -68,8 +71,15 @@ class LocalSite final : public actors::LocalRoomPorts {
   std::vector<StoredChange> stored_changes() const override {
     return node_.hospitals.stored_changes();
   }
+  bool expedite_messages(const OrderKey& key, const PatientKey& patient) override {
+    return node_.hospitals.expedite_messages(key, patient);
+  }
+  void freeze() override { node_.access.set_frozen(true); }
   void forget(Connection connection) override;
-  void status_changed(const LocalStatus& status) override { node_.access.set_state(status.state); }
+  void status_changed(const LocalStatus& status) override {
+    node_.access.set_state(status.state);
+    node_.hospitals.resume_replay();
+  }
 
   /// After the room actor has ended. The journal stays. Idempotent.
   void stop();

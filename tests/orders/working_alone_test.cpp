@@ -19,6 +19,7 @@ using Phase = LocalRoomPort::Phase;
 struct SecondRoom final : LocalRoomPort {
   explicit SecondRoom(Hospital& of) : shared(of) {}
   Phase phase() const override { return current; }
+  bool is_frozen() const override { return frozen; }
   void propose(Command command, std::function<void(const Answer&)> done) override {
     room.propose(std::move(command), std::move(done));
   }
@@ -54,6 +55,7 @@ struct SecondRoom final : LocalRoomPort {
   Hospital& shared;
   Hospital room;
   Phase current = Phase::open;
+  bool frozen = false;
 };
 
 /// The shared room's intake. With `is_full`, it takes nothing but the note of a refusal.
@@ -133,7 +135,7 @@ class WorkingAlone : public testing::Test {
   }
   void start_return() {
     local.current = Phase::returning;
-    router->second_passed();
+    router->resume_replay();
     settle();
   }
   void read_here() {
@@ -193,7 +195,7 @@ TEST_F(WorkingAlone, MessagesAboutAReadyExamSurviveARestartAndAreReplayedInOrder
   for (const char* side : {"B", "R"}) EXPECT_EQ(send(lea + limb("XO", side)), hl7::Stored::local);
   EXPECT_EQ(send(lea + limb("SC^CM", "")), hl7::Stored::local);
   restart();
-  router->second_passed();
+  router->resume_replay();
   settle();
   EXPECT_EQ(router->stored_messages(), 3u);
   EXPECT_TRUE(local.room.exams().empty());
@@ -203,6 +205,33 @@ TEST_F(WorkingAlone, MessagesAboutAReadyExamSurviveARestartAndAreReplayedInOrder
   EXPECT_EQ(router->failed_replays(), 0u);
   restart();
   EXPECT_TRUE(std::filesystem::is_empty(folder / "messages"));
+}
+
+TEST_F(WorkingAlone, AChangeOvertakesOnlyTheStoredMessagesAboutOthers) {
+  ordered_before(ExamState::ready);
+  for (int i = 0; i < 3; ++i) send(noe, "ADT^A08");
+  send(lea, "ADT^A08");
+  send(lea + limb("XO", "R"));
+  restart();
+  local.current = Phase::returning;
+  router->resume_replay();
+  while (router->stored_messages() > 3) ASSERT_TRUE(run_posted());
+  const Request request = shared.exams().at(0).request;
+  EXPECT_EQ(request.side, Side::right);
+  EXPECT_FALSE(router->expedite(request.key, request.patient_key));
+}
+
+TEST_F(WorkingAlone, ARestoredMessageDoesNotUndoALaterChange) {
+  ordered_before(ExamState::ready);
+  send(lea + limb("XO", "B"));
+  settle();
+  shared.order(lea + limb("XO", "R"));
+  local.frozen = true;
+  local.current = Phase::closed;
+  EXPECT_EQ(std::get<Errc>(verdict_on(lea + limb("XO", "L"), "ORM^O01").answer), Errc::no_leader);
+  start_return();
+  EXPECT_EQ(shared.exams().at(0).request.side, Side::right);
+  EXPECT_TRUE(room::has_task(shared.exams().at(0), TaskKind::refused_message));
 }
 
 TEST_F(WorkingAlone, ANewerMessageWaitsBehindAStoredOneAboutItsOrder) {
@@ -234,7 +263,7 @@ TEST_F(WorkingAlone, ACopyGetsTheStoredChangesAfterACrashAndOnlyOnce) {
   local.take_over(shared.exams().at(0).id, [](const Answer&) {});
   for (int start = 0; start < 2; ++start) {
     restart();
-    router->second_passed();
+    router->resume_replay();
     settle();
     EXPECT_EQ(local.room.exams().at(0).request.side, Side::right);
     EXPECT_EQ(local.room.night.count(EventKind::procedure_changed), 2u);

@@ -1,11 +1,13 @@
 """A centre that can be cut off, with its regulator, its readers and two hospitals: the rig of
 `ops/check alone` and tests/e2e/alone_test.py."""
+import re
+import time
 from collections.abc import Iterable
 from pathlib import Path
 
 import hl7_sender
 from federation import Federation, Trouble, kill, wait_until
-from federation.cut import TIMEOUT, Cuttable
+from federation.cut import TIMEOUT, Cuttable, wait_for_state
 from federation.desk import Desk
 from hl7_sender import segment
 
@@ -58,10 +60,10 @@ class AloneCentre(Cuttable):
                          lambda *pair: OVERSEAS_ROUND_TRIP if OVERSEAS in pair else 0.020)
         self.centre, self.desks = self.sites[-1], []
 
-    def found(self, seconds: int) -> None:
+    def found(self, seconds: int, profile: str = "wan") -> None:
         """Creates and starts it. @param seconds Of the two timers; 0: their default."""
         is_overseas = self.centre == OVERSEAS
-        self.create("--profile", "wan", *(("--learner", OVERSEAS, "--overseas", OVERSEAS) * is_overseas),
+        self.create("--profile", profile, *(("--learner", OVERSEAS, "--overseas", OVERSEAS) * is_overseas),
                     seconds=seconds, automatic=[OVERSEAS] * is_overseas, moved={REGULATOR: self.centre})
         self.edit("directory.toml", (rf'(?m)^(name = "{OWN_HOSPITAL}"\n(?:.+\n)*?doors = ).*',
                                      rf'\1["{self.centre}"]'))
@@ -84,6 +86,32 @@ class AloneCentre(Cuttable):
 
     def automatic_reader(self, person: int) -> Desk:
         return self.desk("read", person, "--auto", "--read-seconds", "0")
+
+    def remote_reader(self) -> Desk:
+        """An automatic one, at the first centre."""
+        return self.automatic_reader(next(person["id"] for person in self.toml("directory.toml")["person"]
+                                          if "reader" in person["roles"] and person["site"] == self.sites[0]))
+
+    def work_alone(self) -> None:
+        """Cuts the centre off, and a reader opens its local room without waiting."""
+        self.cut(self.centre)
+        wait_until("the cut to be noticed", lambda: not self.is_ready(self.centre), TIMEOUT, every=0.2)
+        self.vigie("local", "confirm", config=self.person(self.readers[1]), patience=50)
+        wait_for_state(self, self.centre, "open")
+
+    def repair(self) -> float:
+        """Ends the cut. @return When the centre was in service again."""
+        count = self.count_in_log("in_service")
+        self.heal()
+        wait_until("service", lambda: self.count_in_log("in_service") > count, TIMEOUT, every=0.02)
+        return time.monotonic()
+
+    def count_in_log(self, event: str) -> int:
+        return len(re.findall(rf"\b{event}\b", Path(self.log_file(self.centre)).read_text("utf-8")))
+
+    def wait_for_hand_over(self) -> None:
+        wait_until("the hand-over", lambda: not self.ask("local", config=self.only(self.centre))["exams"],
+                   3 * TIMEOUT, self.log_file(self.centre), 0.5)
 
     def image_a_stroke(self, ward: Ward, number: str) -> str:
         """While the centre works alone: the order, its protocol, then its images. @return The exam."""

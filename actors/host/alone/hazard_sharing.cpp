@@ -6,6 +6,7 @@
 
 #include "actors/core/room/context.hpp"
 #include "actors/core/room/local_room.hpp"
+#include "actors/host/alone/local_return.hpp"
 
 namespace vigie::actors {
 
@@ -25,9 +26,15 @@ bool HazardSharing::work(Now now, bool is_returning) {
   return under_way_ > 0;
 }
 
+/// In both rooms: a shared order may come between a check and the forwarding of the memo.
+HazardSharing::Revisions HazardSharing::revisions_of(const Memo& memo) const {
+  const Memo* shared = shared_.room().state().memos().find(memo.key);
+  return {memo.revision, shared ? shared->revision : LogIndex{}};
+}
+
 bool HazardSharing::is_checked(const Memo& memo) const {
   const auto at = checked_memos_.find(memo.key);
-  return at != checked_memos_.end() && at->second == memo.revision;
+  return at != checked_memos_.end() && at->second == revisions_of(memo);
 }
 
 bool HazardSharing::is_done() const {
@@ -40,13 +47,15 @@ bool HazardSharing::is_done() const {
 void HazardSharing::check_shared_exams(Now now, const Memo& memo) {
   const room::State &shared = shared_.room().state(), &local = local_.room().state();
   const auto check_again = [this, key = memo.key] { checked_memos_.erase(key); };
-  checked_memos_[memo.key] = memo.revision;
+  checked_memos_[memo.key] = revisions_of(memo);
   for (Amend& change :
        shared_.settings().missing_facts(shared, local, memo.key.hospital, memo.payloads)) {
     const ExamRef order{{}, change.request.key};
     const Exam* exam = room::find_exam(shared, order);
     if (room::find_exam(local, order)) {
       if (is_returning_) check_again();  // after the import, with which a change would conflict
+    } else if (is_returning_ && exam && expedite_messages(ports_, shared, *exam)) {
+      check_again();
     } else if (is_returning_) {
       propose(now, shared_, std::move(change), check_again);
     } else if (exam && change.assessment.impact == Impact::stop &&

@@ -13,14 +13,17 @@
 #include <functional>
 #include <map>
 #include <set>
+#include <utility>
 
+#include "actors/host/alone/local_ports.hpp"
 #include "actors/host/host.hpp"
 
 namespace vigie::actors {
 
 class HazardSharing {
  public:
-  HazardSharing(Host& shared, Host& local) : shared_(shared), local_(local) {}
+  HazardSharing(Host& shared, Host& local, LocalRoomPorts& ports)
+      : shared_(shared), local_(local), ports_(ports) {}
   HazardSharing(const HazardSharing&) = delete;
   HazardSharing& operator=(const HazardSharing&) = delete;
 
@@ -30,6 +33,8 @@ class HazardSharing {
   bool is_done() const;
 
  private:
+  using Revisions = std::pair<LogIndex, LogIndex>;
+  Revisions revisions_of(const Memo& memo) const;
   bool is_checked(const Memo& memo) const;
   void check_shared_exams(Now now, const Memo& memo);
   void check_local_exams(Now now);
@@ -37,9 +42,10 @@ class HazardSharing {
 
   Host& shared_;
   Host& local_;
+  LocalRoomPorts& ports_;
   bool is_returning_ = false;
-  std::map<MemoKey, LogIndex> checked_memos_;  ///< in this phase, with their local revision
-  std::set<ExamId> checked_exams_;             ///< local exams, in this phase
+  std::map<MemoKey, Revisions> checked_memos_;  ///< in this phase
+  std::set<ExamId> checked_exams_;              ///< local exams, in this phase
   std::size_t under_way_ = 0;
   BootTime next_at_;
 };

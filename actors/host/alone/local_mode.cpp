@@ -6,35 +6,36 @@
 namespace vigie::actors {
 
 void LocalMode::update(BootTime now, const Facts& facts) {
-  if (std::exchange(is_in_service_, facts.is_in_service) != facts.is_in_service) {
-    service_changed_at_ = now;
+  const Millis elapsed = now - std::exchange(updated_at_, now);
+  if (std::exchange(facts_, facts).is_in_service) {
+    downtime_ = std::max(downtime_ - elapsed, Millis{});
+  } else {
+    downtime_ = std::min(downtime_ + elapsed, timing_.enter_after);
+    steady_at_ = now + timing_.return_after;
   }
-  enter(now, next_state(now - service_changed_at_, facts));
+  state_ = next_state(now);
+  if (downtime_ == Millis{} || has_opened()) awaited_at_ = {};
+  if (state_ == LocalState::awaiting && !awaited_at_) awaited_at_ = now;
 }
 
-void LocalMode::confirm(BootTime now) {
-  if (state_ == LocalState::awaiting) enter(now, LocalState::open);
+void LocalMode::confirm() {
+  if (may_confirm()) state_ = LocalState::open;
 }
 
-LocalState LocalMode::next_state(Millis unchanged_for, const Facts& facts) const {
+Millis LocalMode::steady_in(BootTime now) const {
+  return facts_.is_in_service ? std::max(steady_at_, now) - now : timing_.return_after;
+}
+
+LocalState LocalMode::next_state(BootTime now) const {
   using enum LocalState;
-  switch (state_) {
-    case closed:
-    case awaiting:
-      if (is_in_service_ || !facts.may_open || unchanged_for < timing_.enter_after) return closed;
-      return facts.is_automatic ? open : awaiting;
-    case open:
-      if (is_in_service_ && !facts.has_room) return closed;
-      return is_in_service_ && unchanged_for >= timing_.return_after ? returning : open;
-    case returning:
-      break;
+  if (!has_opened()) {
+    if (!may_confirm() || downtime_ < timing_.enter_after) return closed;
+    return facts_.is_automatic ? open : awaiting;
   }
-  if (is_in_service_) return facts.is_empty ? closed : returning;
-  return unchanged_for >= std::min(second_cut_after, timing_.enter_after) ? open : returning;
-}
-
-void LocalMode::enter(BootTime now, LocalState state) {
-  if (std::exchange(state_, state) != state) entered_at_ = now;
+  if (!facts_.is_in_service) return facts_.is_frozen ? returning : open;
+  if (!facts_.has_room) return closed;
+  if (now >= steady_at_ || facts_.is_frozen) return facts_.is_empty ? closed : returning;
+  return facts_.can_take_back ? returning : state_;
 }
 
 }  // namespace vigie::actors

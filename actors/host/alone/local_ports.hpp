@@ -76,13 +76,20 @@ class LocalRoomPorts {
   /// Stops what open() started, and deletes the journal. It may finish later: a crash must leave
   /// the journal either whole or absent. Nothing of this opening may reach Rooms::local() any more.
   virtual void remove() = 0;
-  /// Acknowledged HL7 messages that wait to be replayed. They are older than what the local room
-  /// knows of their exams, so no exam is handed over before they are done.
+  /// Acknowledged HL7 messages that wait to be replayed.
   virtual std::size_t stored_messages() const { return 0; }
+  /// Has those about this order or patient (public key) replayed ahead of the others. They are
+  /// older than what the local room knows, so the exam waits for them. @return false: there are
+  /// none.
+  virtual bool expedite_messages(const OrderKey&, const PatientKey&) {
+    return stored_messages() > 0;
+  }
   /// What those messages will change, by exam.
   virtual std::vector<StoredChange> stored_changes() const { return {}; }
   /// A connection to the local room has closed: its role actors drop its subscriptions.
   virtual void forget(Connection) {}
+  /// See LocalRoomPort::is_frozen(). It lasts until remove().
+  virtual void freeze() {}
   /// Called at each change, before clients are notified.
   virtual void status_changed(const LocalStatus&) {}
 };

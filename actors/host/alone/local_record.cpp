@@ -9,7 +9,8 @@
 namespace vigie::actors {
 namespace {
 
-constexpr std::uint8_t local_record_format = 2;  // 1 had no copy_time
+/// Format 1 had no copy_time. Only a frozen room has format 3, which older releases must not open.
+constexpr std::uint8_t local_record_format = 2, frozen_record_format = 3;
 
 }  // namespace
 
@@ -55,7 +56,7 @@ OrdersInDoubt::List OrdersInDoubt::list() const { return is_complete() ? List(ha
 std::string LocalRecord::bytes() const {
   using storage::put_little;
   std::string out;
-  put_little(out, local_record_format);
+  put_little(out, frozen_at ? frozen_record_format : local_record_format);
   put_little(out, room);
   put_little(out, static_cast<std::uint8_t>(is_returning));
   put_little(out, since.value);
@@ -63,6 +64,7 @@ std::string LocalRecord::bytes() const {
   put_little(out, shared_boot.value);
   put_little(out, copy_index.value);
   put_little(out, copy_time.value);
+  if (frozen_at) put_little(out, frozen_at.value);
   put_little(out, static_cast<std::uint8_t>(doubts.has_value()));
   if (!doubts) return out;
   for (const Bits128& hash : *doubts) storage::put_bits(out, hash);
@@ -72,7 +74,7 @@ std::string LocalRecord::bytes() const {
 std::optional<LocalRecord> LocalRecord::parse(std::string_view bytes) {
   storage::ByteReader in(bytes);
   const auto version = in.little<std::uint8_t>();
-  if (version == 0 || version > local_record_format) return std::nullopt;
+  if (version == 0 || version > frozen_record_format) return std::nullopt;
   LocalRecord record;
   record.room = in.little<std::uint64_t>();
   record.is_returning = in.little<std::uint8_t>() != 0;
@@ -81,6 +83,7 @@ std::optional<LocalRecord> LocalRecord::parse(std::string_view bytes) {
   record.shared_boot.value = in.little<std::uint32_t>();
   record.copy_index.value = in.little<std::uint64_t>();
   if (version >= 2) record.copy_time.value = in.little<std::int64_t>();
+  if (version == frozen_record_format) record.frozen_at.value = in.little<std::int64_t>();
   if (in.little<std::uint8_t>() != 0) {
     std::set<Bits128>& hashes = record.doubts.emplace();
     while (!in.at_end()) hashes.insert(in.bits());

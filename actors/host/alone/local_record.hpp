@@ -59,6 +59,7 @@ struct LocalRecord {
   LogIndex copy_index;
   UtcTime copy_time;  ///< when the centre was last in service; 0: unknown
   OrdersInDoubt::List doubts;
+  UtcTime frozen_at = {};  ///< when the node was found quarantined; 0: never
   bool operator==(const LocalRecord&) const = default;
 
   std::string bytes() const;

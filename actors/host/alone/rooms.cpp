@@ -43,6 +43,8 @@ bool Rooms::pump(Now now) {
 }
 
 void Rooms::stop() {
+  for (const auto& [command, done] : std::exchange(deferred_, {}))
+    done(refuse({Errc::stopping, {}}));
   if (opening_) opening_->host().stop();
   shared_.stop();
 }
@@ -51,19 +53,45 @@ void Rooms::work(Now now) {
   if (has_leftover_) open_journal(now);
   if (opening_ && opening_->pump(now)) needs_pump_ = true;
   if (mode_.is_in_service()) served_until_ = shared_.utc(now);
+  follow_quarantine(now);
   mode_.update(now.boot, facts());
   follow_mode(now);
   if (mode_.state() == LocalState::open && !opening_) open_journal(now);
   settle_doubts(now);
   announce(now);
+  for (auto& [command, done] : std::exchange(deferred_, {})) {
+    propose_local(now, std::move(command), std::move(done));
+    if (!probation_ends_) needs_pump_ = true;
+  }
   copy_exams_of_arrived_studies(now);
   follow_readings(now);
-  const bool may_return = status().state == LocalState::returning && mode_.is_in_service() &&
-                          shared_.local_room().stored_messages == 0;
-  const bool shares_hazards = may_return || (opening_ && status().state == LocalState::open);
-  if (shares_hazards && opening_->hazards().work(now, may_return)) needs_pump_ = true;
-  if (may_return && opening_->handover().work(now)) needs_pump_ = true;
+  exchange(now);
   is_idle_ = mode_.is_in_service() && mode_.state() == LocalState::closed;
+}
+
+bool Rooms::is_frozen() const { return opening_ && opening_->record().frozen_at; }
+
+/// The exams of a quarantined node may have been read and handed over by another copy of it.
+void Rooms::follow_quarantine(Now now) {
+  if (shared_.is_in_service() || now.boot >= probation_ends_) probation_ends_ = {};
+  const bool is_quarantined = shared_.node().service.mode() == NodeMode::quarantined;
+  if (!is_quarantined || !opening_ || is_frozen()) return;
+  LocalRecord record = opening_->record();
+  record.frozen_at = shared_.utc(now);
+  telemetry::log_error("local_room_frozen",
+                       {{"room", record.room}, {"advice", "see ops/docs/runbook-rejoin.md"}});
+  opening_->store(std::move(record));
+  setup_.ports->freeze();
+  needs_pump_ = true;
+}
+
+/// Passes hazards and exams between the two rooms.
+void Rooms::exchange(Now now) {
+  if (status().room == 0 || status().state != mode_.state() || probation_ends_) return;
+  const bool is_returning = status().state == LocalState::returning;
+  if (opening_->hazards().work(now, is_returning)) needs_pump_ = true;
+  LocalReturn& handover = opening_->handover();
+  if (is_returning ? handover.work(now) : handover.take_back(now)) needs_pump_ = true;
 }
 
 Local Rooms::to_shared() {
@@ -74,20 +102,22 @@ Local Rooms::to_shared() {
 
 /// Prevents second readings where it can, and has the readers notified of the others.
 void Rooms::follow_readings(Now now) {
-  const bool has_leader = static_cast<bool>(shared_.replica().leader());
-  if (opening_ && claims_.work(now, opening_->host().room(), has_leader)) needs_pump_ = true;
+  if (opening_ && claims_.work(now, opening_->host().room(), shared_)) needs_pump_ = true;
   const bool leads = shared_.replica().is_leader() && mode_.is_in_service();
   if (leads && reopenings_.work(now, shared_.room().state())) needs_pump_ = true;
 }
 
 LocalMode::Facts Rooms::facts() const {
   const Site* self = shared_.directory().site(shared_.settings().self);
-  return {.is_in_service = shared_.is_in_service(),
-          .may_open = obstacle().empty(),
-          .is_automatic = self && self->works_alone == WorksAlone::automatic,
-          .has_room = opening_ != nullptr,
-          .is_empty = status().state == LocalState::returning && opening_->handover().is_done() &&
-                      opening_->hazards().is_done()};
+  return {
+      .is_in_service = shared_.is_in_service(),
+      .may_open = obstacle().empty(),
+      .is_automatic = self && self->works_alone == WorksAlone::automatic,
+      .has_room = opening_ != nullptr,
+      .is_empty = status().state == LocalState::returning && opening_->handover().is_done() &&
+                  opening_->hazards().is_done() && setup_.ports->stored_messages() == 0,
+      .is_frozen = is_frozen(),
+      .can_take_back = opening_ && room::levels::takes_moved_back(opening_->host().room().level())};
 }
 
 /// A node that could not hand its exams over afterwards must not take any.
@@ -95,7 +125,7 @@ std::string_view Rooms::obstacle() const {
   const Site* self = shared_.room().directory().site(shared_.settings().self);
   const bool is_member = self && self->membership != Membership::removed;
   if (journal_error_ != Errc::ok) return local_journal_unusable;
-  if (!is_member || shared_.node().service.mode() != NodeMode::connected)
+  if (!is_member || is_frozen() || shared_.node().service.mode() != NodeMode::connected)
     return local_out_of_federation;
   const bool can_import = shared_.room().level() >= room::levels::of_local_rooms;
   return can_import ? std::string_view{} : local_level_too_low;
@@ -134,7 +164,8 @@ void Rooms::open_journal(Now now) {
   const auto utc_ms = static_cast<std::uint64_t>(shared_.utc(now).value);
   if (is_new) record->room = std::max(last_room_ + 1, utc_ms);
   last_room_ = record->room;
-  opening_ = std::make_unique<LocalOpening>(shared_, std::move(*journal), *record, now);
+  opening_ =
+      std::make_unique<LocalOpening>(shared_, *setup_.ports, std::move(*journal), *record, now);
   needs_pump_ = true;
   is_wanted ? store_record(now) : resume(now, *record);
 }
@@ -150,11 +181,12 @@ void Rooms::report_unusable(const Error& error, BootTime retry_at) {
 
 void Rooms::resume(Now now, const LocalRecord& record) {
   confirmed_by_ = record.confirmed_by;
-  followed_ = record.is_returning ? LocalState::returning : LocalState::open;
-  mode_.resume(now.boot, followed_);
+  mode_.resume();
+  followed_ = mode_.state();
+  probation_ends_ = now.boot + probation;
+  if (record.frozen_at) setup_.ports->freeze();
   const bool has_copy = shared_.room().applied() >= record.copy_index;
   if (has_copy) served_until_ = std::max(served_until_, record.copy_time);
-  if (record.is_returning) return;
   const bool is_same_copy = has_copy && next(record.shared_boot) == shared_.settings().boot;
   if (record.doubts && is_same_copy) doubts_.restore(*record.doubts);
   stop_shared_orders();
@@ -200,7 +232,8 @@ void Rooms::settle_doubts(Now now) {
 /// The states open and returning are announced only once a crash could not undo them.
 LocalState Rooms::state_to_announce() const {
   const LocalState wanted = mode_.state();
-  if (wanted == LocalState::closed || wanted == LocalState::awaiting) return wanted;
+  if (!mode_.has_opened()) return wanted;
+  if (is_frozen() && !mode_.is_in_service()) return LocalState::closed;
   const bool is_durable =
       opening_ && opening_->is_ready() && (wanted == LocalState::open || opening_->is_stored());
   return is_durable ? wanted : status().state;
@@ -212,7 +245,9 @@ void Rooms::announce(Now now) {
                      .unavailable = obstacle(),
                      .exams = opening_ ? opening_->host().room().state().exams().size() : 0,
                      .stored_messages = setup_.ports->stored_messages(),
-                     .confirmed_by = confirmed_by_};
+                     .confirmed_by = confirmed_by_,
+                     .is_frozen = is_frozen(),
+                     .may_deliver = !is_frozen() && !probation_ends_};
   LocalStatus& shown = view.status;
   shown.state = state_to_announce();
   const bool has_room = shown.state == LocalState::open || shown.state == LocalState::returning;

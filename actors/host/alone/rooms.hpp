@@ -10,6 +10,7 @@
 #include <map>
 #include <memory>
 #include <set>
+#include <utility>
 #include <vector>
 
 #include "actors/host/alone/local_mode.hpp"
@@ -27,6 +28,9 @@ class Rooms {
   using Done = std::function<void(const Answer&)>;
   /// Then a reader may confirm: a lead's unattended screen must not keep a stroke waiting.
   static constexpr Millis confirmer_timeout = 2_min;
+  /// A resumed room may be a restored copy. It takes no order and sends no report until the centre
+  /// is in service, or its peers have had this long to refuse it.
+  static constexpr Millis probation = 5_s;
 
   /// @param shared Must outlive it. A local room of an earlier process is resumed by pump().
   Rooms(Host& shared, LocalRoomSetup setup, Now now);
@@ -60,6 +64,9 @@ class Rooms {
   // rooms.cpp: opening and closing
   Local to_shared();
   void work(Now now);
+  void follow_quarantine(Now now);
+  void exchange(Now now);
+  bool is_frozen() const;
   void follow_readings(Now now);
   LocalMode::Facts facts() const;
   std::string_view obstacle() const;
@@ -100,7 +107,9 @@ class Rooms {
   std::unique_ptr<LocalOpening> opening_;
   /// The room that each connection named, except those of the shared room.
   std::map<Connection, std::uint64_t> local_connections_;
-  std::vector<AskedQuery> confirmations_;  ///< answered once the room is open
+  std::vector<AskedQuery> confirmations_;           ///< answered once the room is open
+  BootTime probation_ends_;                         ///< 0: it is over
+  std::vector<std::pair<Command, Done>> deferred_;  ///< by propose_local(), until then
   PersonId confirmed_by_;
   std::uint64_t last_room_ = 0;  ///< the newest id that this process has used
   UtcTime served_until_;         ///< the last time in service; 0: unknown

@@ -130,8 +130,8 @@ void Rooms::answer_local_query(Now now, Host& host, AskedQuery asked) {
   if (!*confirms || has_room) return reply_to_local_query(now, asked);
   if (confirmations_.size() >= confirmations_max) return send_reply(host, asked, Errc::busy);
   if (mode_.state() != LocalState::open) {
-    const bool is_awaited = mode_.state() == LocalState::awaiting;
-    const Millis awaited_for = now.boot - mode_.entered_at();
+    const bool is_awaited = mode_.may_confirm();
+    const Millis awaited_for = mode_.awaited_for(now.boot);
     const Role role = confirming_role(shared_.node(), *viewer, awaited_for);
     const Errc code = !is_awaited          ? Errc::wrong_state
                       : role == Role::none ? Errc::unauthorised
@@ -142,7 +142,7 @@ void Rooms::answer_local_query(Now now, Host& host, AskedQuery asked) {
         who, {.kind = AuditKind::command, .what = "confirm_local_room", .outcome = code});
     if (code != Errc::ok) return send_reply(host, asked, code);
     confirmed_by_ = viewer->person;
-    mode_.confirm(now.boot);
+    mode_.confirm();
   }
   confirmations_.push_back(std::move(asked));
 }
@@ -157,8 +157,8 @@ void Rooms::reply_to_local_query(Now now, const AskedQuery& asked) {
     return send_reply(*host, asked,
                       journal_error_ != Errc::ok ? journal_error_ : Errc::wrong_state);
   }
-  const bool is_awaited = mode_.state() == LocalState::awaiting;
-  const Millis awaited_for = now.boot - mode_.entered_at();
+  const bool is_awaited = mode_.may_confirm();
+  const Millis awaited_for = mode_.awaited_for(now.boot);
   const NodeView& node = shared_.node();
   replies::LocalRoom reply = local_room_status(node);
   reply.may_confirm = is_awaited && confirming_role(node, *viewer, awaited_for) != Role::none;

@@ -6,6 +6,7 @@
 #include "actors/core/room/patient_keys.hpp"
 #include "actors/host/alone/local_opening.hpp"
 #include "actors/host/alone/rooms.hpp"
+#include "messages/types/batch.hpp"
 
 namespace vigie::actors {
 namespace {
@@ -70,9 +71,10 @@ void Rooms::on_client(Now now, ClientInput in) {
     return answer_local_query(now, *host, {in.connection, in.key, std::move(*query)});
   }
   if (auto* request = std::get_if<ClientRequest>(&in.message)) {
-    if (host != &shared_) {
-      prepare_local(request->command);
-    } else if (const Errc code = admit_shared(request->command); code != Errc::ok) {
+    if (host != &shared_) prepare_local(request->command);
+    Errc code = host == &shared_ ? admit_shared(request->command) : Errc::ok;
+    if (probation_ends_ && has_submit(request->command)) code = Errc::busy;
+    if (code != Errc::ok) {
       ClientAnswer refused{request->session, request->incarnation, refuse(Error{code, {}})};
       refused.answer.request = request->request;
       return shared_.tell(in.connection, std::move(refused));
@@ -96,6 +98,7 @@ void Rooms::propose_shared(Now now, Command command, Done done) {
 
 void Rooms::propose_local(Now now, Command command, Done done) {
   if (status().room == 0) return refuse_with(done, Errc::no_leader);
+  if (probation_ends_) return deferred_.push_back({std::move(command), std::move(done)});
   prepare_local(command);
   opening_->host().on_local(now, std::move(command), std::move(done));
 }
@@ -103,7 +106,7 @@ void Rooms::propose_local(Now now, Command command, Done done) {
 /// A local report is final on the strength of this: no order reaches the shared room from here
 /// while the local room may have it, or may get it without knowing.
 Errc Rooms::admit_shared(const Command& command) const {
-  if (mode_.state() == LocalState::closed || mode_.state() == LocalState::awaiting) return Errc::ok;
+  if (!mode_.has_opened()) return Errc::ok;
   const std::vector<OrderKey> keys = new_order_keys(command);
   if (keys.empty()) return Errc::ok;
   const bool is_returning = mode_.state() == LocalState::returning && opening_->is_stored() &&

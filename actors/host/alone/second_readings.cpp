@@ -4,15 +4,28 @@
 #include <limits>
 
 namespace vigie::actors {
+namespace {
+
+/// Claims on all the finished exams of a long cut would fill a thin line. In service, the shared
+/// copy shows which of them need one.
+bool is_claim_needed(const Exam& exam, const Host& shared) {
+  if (exam.local.shared || shared.room().state().order_of(room::order_hash(exam.request.key)))
+    return true;
+  return is_open(exam) || (has(exam.flags, ExamFlag::goes_preliminary) && !shared.is_in_service());
+}
+
+}  // namespace
 
 /// It does not wait for the centre to be in service, which takes a few round trips more.
-bool LocalClaims::work(Now now, const room::Room& local, bool has_leader) {
+bool LocalClaims::work(Now now, const room::Room& local, const Host& shared) {
+  const bool has_leader = static_cast<bool>(shared.replica().leader());
   if (!has_leader) renew_at_ = {};
   if (in_flight_ > 0 || !has_leader) return false;
   const std::pair position{local.state().local_room(), local.applied()};
   const bool has_changed = std::exchange(scanned_, position) != position;
   const bool is_due = now.boot >= renew_at_;
-  if (!has_changed && !is_due) return false;
+  if (!has_changed && !is_due && now.boot < scan_at_) return false;
+  scan_at_ = now.boot + 1_s;
   if (is_due) {
     sent_.clear();
     renew_at_ = now.boot + renew_after;
@@ -20,6 +33,7 @@ bool LocalClaims::work(Now now, const room::Room& local, bool has_leader) {
   std::vector<room::LocalClaim> claims;
   bool has_proposed = false;
   for (room::LocalClaim& claim : room::claims_of(local.state())) {
+    if (!is_claim_needed(*local.state().exams().find(claim.exam), shared)) continue;
     if (!sent_.emplace(claim.exam, claim.reader).second) continue;
     has_proposed = true;
     claims.push_back(std::move(claim));

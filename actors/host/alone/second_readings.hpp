@@ -9,7 +9,7 @@
 #include <vector>
 
 #include "actors/core/room/local_room.hpp"
-#include "actors/host/base/shell.hpp"
+#include "actors/host/host.hpp"
 
 namespace vigie::actors {
 
@@ -17,7 +17,6 @@ namespace vigie::actors {
 /// reading there, and renews these claims before they expire.
 class LocalClaims {
  public:
-  /// Also how soon an order is claimed that reaches the shared room only afterwards.
   static constexpr Millis renew_after = 10_s;
   static constexpr std::size_t claims_per_entry = 256;
 
@@ -27,7 +26,7 @@ class LocalClaims {
   LocalClaims& operator=(const LocalClaims&) = delete;
 
   /// @return true if it has proposed something.
-  bool work(Now now, const room::Room& local, bool has_leader);
+  bool work(Now now, const room::Room& local, const Host& shared);
 
  private:
   void propose(Now now, const std::vector<room::LocalClaim>& claims);
@@ -35,7 +34,7 @@ class LocalClaims {
   Local shared_;
   std::pair<std::uint64_t, LogIndex> scanned_;  ///< the local room and its index
   std::set<std::pair<ExamId, PersonId>> sent_;
-  BootTime renew_at_;
+  BootTime renew_at_, scan_at_;
   std::size_t in_flight_ = 0;
 };
 

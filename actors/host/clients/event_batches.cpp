@@ -23,6 +23,7 @@ PersonId ended_by(const Exam& exam) {
 
 std::shared_ptr<const DeliveryJob> EventBatches::job_for(const Exam& exam,
                                                          const Delivery& delivery) const {
+  if (settings_.local_room && !shell_.local_room.may_deliver) return nullptr;
   const Establishment* e = directory().establishment(exam.request.establishment);
   if (!e || delivery.recipient >= e->recipients.size()) return nullptr;
   auto job = std::make_shared<DeliveryJob>();

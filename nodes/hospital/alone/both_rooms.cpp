@@ -68,7 +68,11 @@ class RoomChooser {
   };
 
   std::vector<Subject> subjects(std::size_t i) const {
-    return subjects_of(matches_.order(i), matches_.around().federation);
+    const std::string_view federation = matches_.around().federation;
+    std::vector<Subject> all = subjects_of(matches_.order(i), federation);
+    for (const Exam* exam : rooms_.exams_of(i))
+      all.push_back(subject_of_order(exam->request.key, federation));
+    return all;
   }
 
   Rooms rooms_of(std::size_t i) {
@@ -201,8 +205,9 @@ std::vector<Subject> subjects_of(const hl7::Order& order, std::string_view feder
 }
 
 /// Subject 0 is that of the ADT messages that name their patient only by an INS.
-std::vector<Subject> subjects_of(const Exam& exam, std::string_view federation) {
-  return {subject_of_order(exam.request.key, federation), exam.request.patient_key.low, 0};
+std::vector<Subject> subjects_of(const OrderKey& key, const PatientKey& patient,
+                                 std::string_view federation) {
+  return {subject_of_order(key, federation), patient.low, 0};
 }
 
 Subject subject_of_engine(std::string_view feed, std::string_view federation) {

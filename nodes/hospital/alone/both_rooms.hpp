@@ -17,7 +17,8 @@ namespace vigie::hospital {
 
 /// The subjects of any message about this order, or of an ADT message about its patient.
 std::vector<Subject> subjects_of(const hl7::Order& order, std::string_view federation);
-std::vector<Subject> subjects_of(const Exam& exam, std::string_view federation);
+std::vector<Subject> subjects_of(const OrderKey& key, const PatientKey& patient,
+                                 std::string_view federation);
 Subject subject_of_engine(std::string_view feed, std::string_view federation);
 
 /// Orders are named by their position in the message.

@@ -91,9 +91,9 @@ void MessageReplay::resume() {
   using Phase = LocalRoomPort::Phase;
   if (under_way_ || store_.all().empty()) return;
   const Phase phase = local_.phase();
-  const auto& [number, stored] = *store_.all().begin();
+  const std::uint64_t number = store_.next();
   if ((phase != Phase::returning && phase != Phase::closed) || !store_.is_synced(number)) return;
-  auto message = parse_(stored);
+  auto message = parse_(store_.all().at(number));
   if (!message && message.error().code == Errc::busy) return;
   under_way_ = number;
   if (!message) {
@@ -109,6 +109,8 @@ void MessageReplay::resume() {
 
 void MessageReplay::on_found(const Received& message, const BothRooms& rooms) {
   const LogIndex seen = store_.all().at(under_way_).seen;
+  // In a restored copy, a message may be older than this centre's own changes too.
+  const SiteId self = local_.is_frozen() ? SiteId{} : self_;
   std::vector<ExamId> exams;
   bool is_conflict = false;
   Received rest = message;
@@ -121,7 +123,7 @@ void MessageReplay::on_found(const Received& message, const BothRooms& rooms) {
       if (shared == nullptr || has_left(*shared)) continue;
       exams.push_back(shared->id);
       is_conflict = is_conflict ||
-                    (overwrites(rooms.matches(), i, *shared) && was_changed(*shared, seen, self_));
+                    (overwrites(rooms.matches(), i, *shared) && was_changed(*shared, seen, self));
     }
   }
   if (rest.orders.empty()) return finish();
@@ -219,7 +221,8 @@ void CopyUpdater::finish(Errc code) {
 
 /// The messages stay stored, and a refusal is reported when they are replayed.
 void CopyUpdater::apply_stored(const Exam& copy, std::uint64_t number) {
-  const std::vector<Subject> subjects = subjects_of(copy, federation_);
+  const std::vector<Subject> subjects =
+      subjects_of(copy.request.key, copy.request.patient_key, federation_);
   for (auto at = store_.all().upper_bound(number); at != store_.all().end(); ++at) {
     const std::vector<Subject>& own = at->second.subjects;
     if (std::ranges::find_first_of(own, subjects) == own.end()) continue;
@@ -259,6 +262,8 @@ bool MessageRouter::is_needed() const {
 }
 
 void MessageRouter::run(Received message, std::string content, Done done) {
+  if (local_room_.is_frozen() && local_room_.phase() == LocalRoomPort::Phase::closed)
+    return done({Errc::no_leader, {}});
   const auto job =
       std::make_shared<Job>(Job{std::move(message), std::move(content), std::move(done)});
   if (job->message.orders.empty()) return run_engine_results(job);
@@ -337,13 +342,17 @@ void MessageRouter::store_and_answer(const JobPtr& job, Verdict verdict) {
     std::string number = exam_number(*job->message.context.directory, exam);
     if (std::ranges::count(taken.exams, number) == 0) taken.exams.push_back(std::move(number));
   }
-  store_.add(
-      {job->message.feed->settings.name, std::move(choice.stored), std::move(choice.subjects),
-       choice.seen, std::move(job->content), std::move(choice.changes)},
-      [this, job, verdict = std::move(verdict)](Errc code) {
-        job->done(code == Errc::ok ? verdict : Verdict{code, {}});
-        resume_replay();
-      });
+  store_.add({job->message.feed->settings.name, std::move(choice.stored), choice.subjects,
+              choice.seen, std::move(job->content), std::move(choice.changes)},
+             [this, job, verdict = std::move(verdict)](Errc code) {
+               // A cancellation may be of an exam that the shared copy did not have yet.
+               const bool cancels = std::ranges::count(job->message.orders, hl7::Action::cancel,
+                                                       &hl7::Order::action) > 0;
+               if (cancels || local_room_.phase() != LocalRoomPort::Phase::open)
+                 store_.expedite(job->choice.subjects);
+               job->done(code == Errc::ok ? verdict : Verdict{code, {}});
+               resume_replay();
+             });
 }
 
 void MessageRouter::on_read_here() {

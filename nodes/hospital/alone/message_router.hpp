@@ -21,9 +21,9 @@
 
 namespace vigie::hospital {
 
-// Replays the stored messages against the shared room, one at a time and oldest first, whenever the
-// local room is not open. A message is deleted once the shared room has accepted or refused it.
-// The node imports the local exams afterwards, because they have the newer changes.
+// Replays the stored messages against the shared room, one at a time (MessageStore::next()),
+// whenever the local room is not open. A message is deleted once the shared room has accepted or
+// refused it.
 
 /// On the listener's thread, except failures().
 class MessageReplay {
@@ -59,7 +59,7 @@ class MessageReplay {
   Parse parse_;
   Tell tell_;
   std::uint64_t under_way_ = 0;  ///< the message's number; 0: none
-  int tries_ = 0;                ///< of the oldest message
+  int tries_ = 0;                ///< since a message was last finished
   std::atomic<std::uint64_t> failures_ = 0;
 };
 
@@ -107,11 +107,15 @@ class MessageRouter final : public Router {
   void run(Received message, std::string content, Done done) override;
   /// A shared exam was copied to the local room. It gets the stored messages about it.
   void on_read_here();
-  void second_passed() { resume_replay(); }
+  /// Call once a second, and when the phase changes.
+  void resume_replay();
 
   /// Any thread.
   std::size_t stored_messages() const { return store_.count(); }
   std::vector<StoredChange> stored_changes() const { return store_.changes(); }
+  bool expedite(const OrderKey& key, const PatientKey& patient) {
+    return store_.expedite(subjects_of(key, patient, federation_));
+  }
   std::uint64_t failed_replays() const { return replay_.failures(); }
 
  private:
@@ -128,7 +132,6 @@ class MessageRouter final : public Router {
   void take_over_next(const JobPtr& job);
   void run_locally(const JobPtr& job);
   void store_and_answer(const JobPtr& job, Verdict verdict);
-  void resume_replay();
 
   OrderRun::Ports shared_;
   LocalRoomPort& local_room_;

@@ -160,9 +160,10 @@ std::size_t MessageStore::load() {
 
 void MessageStore::insert(std::uint64_t number, StoredMessage message) {
   bytes_ += stored_size(message);
-  subjects_.insert(message.subjects.begin(), message.subjects.end());
   {
     const std::lock_guard lock(mutex_);
+    for (const Subject subject : message.subjects) subjects_[subject].insert(number);
+    if (!message.changes.empty()) changing_.insert(number);
     changes_.insert(message.changes.begin(), message.changes.end());
   }
   messages_.emplace(number, std::move(message));
@@ -188,9 +189,14 @@ void MessageStore::add(StoredMessage message, std::function<void(Errc)> done) {
 void MessageStore::remove(std::uint64_t number) {
   const auto node = messages_.extract(number);
   bytes_ -= stored_size(node.mapped());
-  for (const Subject subject : node.mapped().subjects) subjects_.erase(subjects_.find(subject));
   {
     const std::lock_guard lock(mutex_);
+    for (const Subject subject : node.mapped().subjects) {
+      subjects_[subject].erase(number);
+      if (subjects_[subject].empty()) subjects_.erase(subject);
+    }
+    changing_.erase(number);
+    expedited_.erase(number);
     for (const StoredChange& change : node.mapped().changes) changes_.erase(changes_.find(change));
   }
   count_ = messages_.size();
@@ -208,7 +214,32 @@ std::vector<StoredChange> MessageStore::changes() const {
 }
 
 bool MessageStore::has_any(const std::vector<Subject>& subjects) const {
+  const std::lock_guard lock(mutex_);
   return std::ranges::any_of(subjects, [this](Subject one) { return subjects_.contains(one); });
+}
+
+std::uint64_t MessageStore::next() const {
+  const std::lock_guard lock(mutex_);
+  const std::set<std::uint64_t>& urgent = changing_.empty() ? expedited_ : changing_;
+  std::uint64_t number = urgent.empty() ? messages_.begin()->first : *urgent.begin();
+  for (std::uint64_t later = 0; std::exchange(later, number) != number;) {
+    for (const Subject subject : messages_.at(later).subjects) {
+      number = std::min(number, *subjects_.at(subject).begin());
+    }
+  }
+  return number;
+}
+
+bool MessageStore::expedite(const std::vector<Subject>& subjects) {
+  const std::lock_guard lock(mutex_);
+  bool is_found = false;
+  for (const Subject subject : subjects) {
+    const auto at = subjects_.find(subject);
+    if (at == subjects_.end()) continue;
+    expedited_.insert(*at->second.rbegin());
+    is_found = true;
+  }
+  return is_found;
 }
 
 void MessageStore::run_on_writer(std::function<void()> job) {

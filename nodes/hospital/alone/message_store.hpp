@@ -42,7 +42,7 @@ struct StoredMessage {
 
 inline constexpr std::size_t stored_bytes_max = std::size_t{64} * 1024 * 1024;
 
-/// On the listener's thread, except count() and changes().
+/// On the listener's thread, unless stated.
 class MessageStore {
  public:
   using Messages = std::map<std::uint64_t, StoredMessage>;
@@ -66,6 +66,11 @@ class MessageStore {
   const Messages& all() const { return messages_; }
   bool is_synced(std::uint64_t number) const { return !unsynced_.contains(number); }
   bool has_any(const std::vector<Subject>& subjects) const;
+  /// The message to replay now: one that changes an exam, else an expedited one, else the oldest;
+  /// but before it, the older ones that share a subject with it. The store must not be empty.
+  std::uint64_t next() const;
+  /// Any thread. @return false: no message has any of these subjects.
+  bool expedite(const std::vector<Subject>& subjects);
   bool is_half_full() const { return bytes_ > bytes_max_ / 2; }
   /// Any thread.
   std::size_t count() const { return count_; }
@@ -81,12 +86,13 @@ class MessageStore {
   std::shared_ptr<Inbox> inbox_;
   std::size_t bytes_max_, bytes_ = 0;
   Messages messages_;
-  std::multiset<Subject> subjects_;
   std::set<std::uint64_t> unsynced_;
   std::uint64_t last_number_ = 0;
   std::atomic<std::size_t> count_ = 0;
 
-  mutable std::mutex mutex_;  ///< of changes_, jobs_ and is_stopping_
+  mutable std::mutex mutex_;                             ///< of the members below
+  std::map<Subject, std::set<std::uint64_t>> subjects_;  ///< with their messages
+  std::set<std::uint64_t> changing_, expedited_;
   std::multiset<StoredChange> changes_;
   std::condition_variable has_job_;
   std::deque<std::function<void()>> jobs_;

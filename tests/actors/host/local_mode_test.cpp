@@ -14,6 +14,7 @@ namespace {
 
 constexpr LocalMode::Facts cut_off{.may_open = true, .is_automatic = true, .has_room = true};
 constexpr LocalMode::Facts served{.is_in_service = true, .may_open = true, .has_room = true};
+constexpr LocalMode::Facts emptied{.is_in_service = true, .has_room = true, .is_empty = true};
 
 LocalState mode_at(LocalMode& mode, Millis time, const LocalMode::Facts& facts) {
   mode.update(BootTime{} + time, facts);
@@ -23,34 +24,49 @@ LocalState mode_at(LocalMode& mode, Millis time, const LocalMode::Facts& facts) 
 TEST(LocalMode, OpensAfterTheConfiguredTimeWithoutService) {
   LocalMode mode({20_s, 60_s}, {});
   EXPECT_EQ(mode_at(mode, 19_s, cut_off), LocalState::closed);
-  EXPECT_EQ(mode_at(mode, 19'500_ms, served), LocalState::closed);
-  EXPECT_EQ(mode_at(mode, 20_s, cut_off), LocalState::closed) << "it counts from the last service";
-  EXPECT_EQ(mode_at(mode, 40_s, {.is_automatic = true}), LocalState::closed) << "it may not open";
-  EXPECT_EQ(mode_at(mode, 40_s, cut_off), LocalState::open);
+  EXPECT_EQ(mode_at(mode, 20_s, {.is_automatic = true}), LocalState::closed) << "it may not open";
+  EXPECT_EQ(mode_at(mode, 20_s, cut_off), LocalState::open);
 }
 
-TEST(LocalMode, AConfirmationCountsOnlyWhileItIsAwaited) {
+TEST(LocalMode, ALinkCountsAsCutIfItIsDownMostOfTheTime) {
+  for (const int down : {1, 6, 29, 35, 50, 59}) {
+    LocalMode mode({}, {});
+    for (int second = 0; second < 600; ++second) {
+      mode_at(mode, 1_s * second, {.is_in_service = second % 60 >= down, .may_open = true});
+    }
+    EXPECT_EQ(mode.awaited_for(BootTime{} + 600_s) > 2_min, down > 30) << down;
+  }
+}
+
+TEST(LocalMode, APersonCanOpenAtAnyTimeOfACutAndAskForTheReturn) {
   LocalMode mode({}, {});
-  mode.confirm({});
-  EXPECT_EQ(mode_at(mode, 60_s, {.may_open = true}), LocalState::awaiting);
-  EXPECT_EQ(mode_at(mode, 61_s, served), LocalState::closed);
-  mode_at(mode, 62_s, {.may_open = true});
-  EXPECT_EQ(mode_at(mode, 122_s, {.may_open = true}), LocalState::awaiting);
-  mode.confirm({});
+  mode_at(mode, 1_s, served);
+  mode.confirm();
+  EXPECT_EQ(mode_at(mode, 2_s, {.may_open = true}), LocalState::closed);
+  mode.confirm();
   EXPECT_EQ(mode.state(), LocalState::open);
+  EXPECT_FALSE(mode.may_ask_return());
+  EXPECT_EQ(mode_at(mode, 3_s, emptied), LocalState::returning);
+  mode.ask_return();
+  EXPECT_EQ(mode_at(mode, 3_s, emptied), LocalState::closed);
 }
 
-TEST(LocalMode, ReturnsOnlyAfterUninterruptedService) {
+TEST(LocalMode, OnlyTheClosingWaitsForUninterruptedService) {
   LocalMode mode({60_s, 30_s}, {});
-  mode.resume({}, LocalState::open);
-  mode_at(mode, 1_s, served);
-  mode_at(mode, 30_s, cut_off);
-  mode_at(mode, 31_s, served);
-  EXPECT_EQ(mode_at(mode, 60_s, served), LocalState::open);
-  EXPECT_EQ(mode_at(mode, 61_s, served), LocalState::returning);
-  mode_at(mode, 62_s, {});
-  EXPECT_EQ(mode_at(mode, 66_s, {}), LocalState::returning) << "an election is not a cut";
-  EXPECT_EQ(mode_at(mode, 67_s, {}), LocalState::open) << "without a confirmation";
+  mode.resume();
+  EXPECT_EQ(mode_at(mode, 1_s, served), LocalState::returning);
+  EXPECT_EQ(mode_at(mode, 30_s, {}), LocalState::open) << "without a confirmation";
+  EXPECT_EQ(mode_at(mode, 31_s, emptied), LocalState::returning);
+  EXPECT_EQ(mode_at(mode, 60_s, emptied), LocalState::returning);
+  EXPECT_EQ(mode_at(mode, 61_s, emptied), LocalState::closed);
+}
+
+TEST(LocalMode, ARoomOfLevelNineReturnsOnlyAfterUninterruptedService) {
+  constexpr LocalMode::Facts old{.is_in_service = true, .has_room = true, .can_take_back = false};
+  LocalMode mode({60_s, 30_s}, {});
+  mode.resume();
+  EXPECT_EQ(mode_at(mode, 1_s, old), LocalState::open);
+  EXPECT_EQ(mode_at(mode, 31_s, old), LocalState::returning);
 }
 
 TEST(OrdersInDoubt, ALaterCommitSettlesOnlyWhatWasSentBeforeIt) {
@@ -76,10 +92,12 @@ TEST(LocalRecord, IsReadBackWholeOrNotAtAll) {
   const std::string bytes = record.bytes();
   EXPECT_EQ(LocalRecord::parse(bytes), record);
   EXPECT_FALSE(LocalRecord::parse(bytes.substr(0, bytes.size() - 1)));
-  EXPECT_FALSE(LocalRecord::parse('\3' + bytes.substr(1)));
+  EXPECT_FALSE(LocalRecord::parse('\4' + bytes.substr(1)));
   const auto first_format = LocalRecord::parse('\1' + bytes.substr(1, 33) + bytes.substr(42));
   record.copy_time = {};
   EXPECT_EQ(first_format, record);
+  record.frozen_at = {1300};
+  EXPECT_EQ(LocalRecord::parse(record.bytes()), record);
 }
 
 TEST(LocalAudit, MarksItsLinesAndLeavesTheSharedIndexAlone) {

@@ -152,7 +152,8 @@ TEST(Rooms, AReportIsFinalOnlyIfNoOtherCentreCanHaveTheOrder) {
 
   c.heal(marseille);
   c.require([&] { return c.shared().is_in_service(); });
-  EXPECT_EQ(c.await(c.local(marseille, one("NEW"))).code, Errc::no_leader) << "it is still open";
+  ASSERT_TRUE(c.reaches(LocalState::returning, 100_ms));
+  EXPECT_EQ(c.await(c.local(marseille, one("LATER"))).code, Errc::ok);
 }
 
 TEST(Rooms, ARestartBeforeTheOpeningPutsEveryOrderInDoubt) {
@@ -226,7 +227,6 @@ TEST(Rooms, AnExamThatIsReadHereIsClaimedAtTheFirstContactAndNotAfterASecondCut)
   c.heal(marseille);
   c.require([&] { return c.shared().is_in_service(); });
   EXPECT_TRUE(c.run_until(is_claimed, 1_s));
-  EXPECT_EQ(c.status().state, LocalState::open);
   c.cut(marseille);
   EXPECT_TRUE(c.run_until([&] { return !is_claimed(); }, room::claim_duration + 2_s));
 }
@@ -276,7 +276,9 @@ TEST(Rooms, StoredMessagesGoFirstAndASecondCutReopensTheSameRoom) {
   c.node().local.messages = 0;
   ASSERT_TRUE(c.reaches(LocalState::open, 20_s));
   EXPECT_EQ(c.status().room, id);
-  EXPECT_TRUE(has(c.local_exam(exam).flags, ExamFlag::moved));
+  c.run(1_s);
+  EXPECT_EQ(c.local_exam(exam).state, ExamState::ready) << "it was moved, and is taken back";
+  EXPECT_TRUE(has(c.local_exam(exam).flags, ExamFlag::goes_preliminary));
   EXPECT_TRUE(c.goes_final(one("B")));
   c.heal(marseille);
   ASSERT_TRUE(c.reaches(LocalState::closed));
@@ -322,8 +324,59 @@ TEST(Rooms, TwoHundredExamsAreImportedWithinTenSecondsOverTheCable) {
   c.throttle(marseille, 250'000, 110_ms);
   c.heal(marseille);
   ASSERT_TRUE(c.reaches(LocalState::returning));
-  EXPECT_TRUE(c.reaches(LocalState::closed, 10_s));
+  EXPECT_TRUE(c.run_until([&] { return c.shared().local_room().exams == 0; }, 10_s));
   EXPECT_EQ(exams_numbered(c.host(lyon), "199"), 1u);
+}
+
+TEST(Rooms, OnAThinLineTheMostUrgentGoesFirstAndNewOrdersStayPrompt) {
+  Island c;
+  c.work_alone();
+  for (int i = 0; i < 60; ++i) {
+    Submit submit = one(std::to_string(i));
+    submit.requests[0].sealed.resize(8192, 'x');
+    const ExamId exam = c.take(submit).exam;
+    ASSERT_GT(c.local_exam(exam).urgency, Urgency::p1);
+  }
+  Submit stroke = one("STROKE");
+  stroke.requests[0].protocol.clear();
+  stroke.requests[0].asked = Urgency::p1;
+  c.take(stroke);
+  c.throttle(marseille, 32'000, 110_ms);
+  c.heal(marseille);
+  ASSERT_TRUE(c.reaches(LocalState::returning));
+  EXPECT_TRUE(c.run_until([&] { return exams_numbered(c.host(lyon), "STROKE") == 1; }, 2_s));
+  for (int i = 0; i < 100 && c.shared().local_room().exams > 0; ++i) {
+    const BootTime sent = c.now().boot;
+    ASSERT_EQ(c.await(c.local(marseille, one("NEW" + std::to_string(i)))).code, Errc::ok);
+    EXPECT_LT(c.now().boot - sent, 3_s);
+    ASSERT_FALSE(c.reaches(LocalState::open, 1_s));
+  }
+  EXPECT_EQ(c.shared().local_room().exams, 0u);
+}
+
+TEST(Rooms, AQuarantineFreezesTheRoomAndItOnlyHandsOverAfterwards) {
+  Island c;
+  c.work_alone();
+  const ExamId exam = c.take(one("A")).exam;
+  Client mia(c, p_mia, Role::reader, marseille);
+  c.read(mia, exam);
+  mia.ask(Sign{exam, c.local_exam(exam).epoch, {9}, "M1 occlusion"});
+  const auto delivers = [&] { return !c.local_host().fresh_batch()->owed.empty(); };
+  c.restart();
+  EXPECT_FALSE(delivers()) << "its peers may be about to refuse it";
+  EXPECT_TRUE(c.run_until(delivers, Rooms::probation + 1_s));
+
+  for (const char* quarantine : {"restored", ""}) {
+    c.node().quarantine = quarantine;
+    c.restart();
+    EXPECT_FALSE(c.reaches(LocalState::open, 25_s));
+    EXPECT_TRUE(c.shared().local_room().is_frozen);
+    EXPECT_EQ(c.take(one("B")).code, Errc::no_leader);
+    EXPECT_FALSE(delivers());
+  }
+  c.heal(marseille);
+  c.require([&] { return !c.node().local.exists(); }, 60_s);
+  EXPECT_EQ(state_of(c.host(lyon), exam), ExamState::validated);
 }
 
 std::optional<Failpoint> local_death;

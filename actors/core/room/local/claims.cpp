@@ -63,8 +63,7 @@ std::vector<LocalClaim> claims_of(const State& local) {
   std::vector<LocalClaim> claims;
   local.briefs().each([&](const ExamBrief& brief) {
     const Exam& exam = *local.exams().find(brief.id);
-    // The shared room cannot know an exam whose report is final here.
-    if (exam.parent || !has(exam.flags, ExamFlag::goes_preliminary)) return;
+    if (exam.parent) return;
     const bool is_read = is_being_read(exam) || is_final(exam.state);
     if (!is_read && (exam.state != ExamState::cancelled || !exam.cancel_asked_at)) return;
     claims.push_back({exam.id, exam.local.shared, exam.request.key, exam.request.patient_key,

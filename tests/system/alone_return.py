@@ -1,0 +1,114 @@
+"""The parts of `ops/check alone` about the time after the link is back."""
+import argparse
+import shutil
+import threading
+import time
+
+import hl7_sender
+from alone_centre import AloneCentre, expect, stroke, with_side
+from federation import Trouble, stop, wait_until
+from federation.cut import TIMEOUT, local_state, wait_for_state
+
+SIDE_SECONDS_MAX, FLAPPING_SECONDS_MAX, THIN_SECONDS_MAX = 3, 15, 10
+DOWN_SECONDS, PERIOD_SECONDS = 6, 60
+FINISHED_EXAMS, THIN_BITS_PER_SECOND = 500, 256_000
+
+
+def within(seconds: float, limit: int, what: str) -> str:
+    result = f"{what} after {seconds:.1f} s"
+    expect(seconds < limit, f"{result}; the target is {limit} s")
+    return result
+
+
+def side(nodes: AloneCentre, _options: argparse.Namespace) -> str:
+    """Then a reader of the centre gets shared work, while its local room still exists."""
+    def in_lyon(key: str) -> object:
+        return nodes.ask("exam", exam, config=nodes.only(nodes.sites[0]))[key]
+    nodes.own.send("SIDE", with_side("SIDE", "NW", "L"))
+    exam = nodes.own.send("SIDE", with_side("SIDE", "SC", "L"))[0]
+    wait_until("the exam to be ready", lambda: in_lyon("ready_at"), TIMEOUT, every=0.5)
+    nodes.work_alone()
+    for count in range(200):
+        nodes.own.send(f"UNKNOWN{count}", hl7_sender.cancellation(f"UNKNOWN{count}"))
+    nodes.own.send_alone("SIDE", with_side("SIDE", "XO", "R"))
+    handed_over = nodes.image_a_stroke(nodes.own, "WAITS")
+    served = nodes.repair()
+    wait_until("the new side", lambda: in_lyon("side") == "right", TIMEOUT, every=0.1)
+    result = within(time.monotonic() - served, SIDE_SECONDS_MAX, "behind 200 messages, Lyon had the new side")
+    nodes.automatic_reader(nodes.readers[0]).hears("signed", TIMEOUT, exam=handed_over)
+    nodes.wait_for_report("WAITS", "F")
+    nodes.wait_for_hand_over()
+    nodes.check_agreement()
+    return result
+
+
+def flapping(nodes: AloneCentre, _options: argparse.Namespace) -> str:
+    """A stroke is ordered at a different moment of each drop, and another between the drops."""
+    def time_a_stroke() -> None:
+        number, ordered = f"STROKE{len(delays)}", time.monotonic()
+        nodes.own.send(number, stroke(number))
+        reader.hears("signed", TIMEOUT, exam=nodes.own.send(number, stroke(number, "SC", "CM"))[0])
+        delays.append(time.monotonic() - ordered)
+    delays: list[float] = []
+    reader = nodes.remote_reader()
+    nodes.work_alone()
+    nodes.repair()
+    for moment in (0, 2, 5):
+        time_a_stroke()
+        next_drop = time.monotonic() + PERIOD_SECONDS
+        nodes.cut(nodes.centre)
+        threading.Timer(DOWN_SECONDS, nodes.heal).start()
+        time.sleep(moment)
+        time_a_stroke()
+        time.sleep(max(0.0, next_drop - time.monotonic() - 3))
+    wait_for_state(nodes, nodes.centre, "closed")
+    statuses = [nodes.statuses(f"STROKE{count}") for count in range(len(delays))]
+    expect(statuses == [["F"]] * len(delays), f"the hospital received the statuses {statuses}")
+    nodes.check_agreement()
+    return within(max(delays), FLAPPING_SECONDS_MAX, f"the slowest of {len(delays)} strokes was read in Lyon")
+
+
+def thin(nodes: AloneCentre, _options: argparse.Namespace) -> str:
+    remote, local = nodes.remote_reader(), nodes.automatic_reader(nodes.readers[0])
+    nodes.work_alone()
+    for count in range(FINISHED_EXAMS):
+        nodes.own.send_alone(f"F{count}", hl7_sender.order(f"F{count}", 1500, ready=True))
+    wait_until("the reports", lambda: len(nodes.reports()) >= FINISHED_EXAMS, TIMEOUT, every=1)
+    stop(local.process)
+    exam = nodes.image_a_stroke(nodes.own, "WAITS")
+    nodes.network.throttle(nodes.centre, THIN_BITS_PER_SECOND, 0.220)
+    losses = nodes.count_in_log("out_of_service")
+    served = nodes.repair()
+    remote.hears("signed", TIMEOUT, exam=exam)
+    result = within(time.monotonic() - served, THIN_SECONDS_MAX, "the stroke was read in Lyon")
+    nodes.wait_for_hand_over()
+    result += f", and {FINISHED_EXAMS} exams were imported after {time.monotonic() - served:.0f} s"
+    expect(nodes.count_in_log("out_of_service") == losses, f"{result}, but the centre lost service")
+    nodes.check_agreement()
+    return result
+
+
+def restored(nodes: AloneCentre, _options: argparse.Namespace) -> str:
+    folder, backup = nodes.path(nodes.centre), nodes.path("backup")
+    nodes.work_alone()
+    nodes.image_a_stroke(nodes.own, "ONCE")
+    nodes.kill9(nodes.centre)
+    shutil.copytree(folder, backup)
+    nodes.spawn(nodes.centre)
+    nodes.automatic_reader(nodes.readers[0])
+    nodes.wait_for_report("ONCE", "F")
+    nodes.repair()
+    wait_for_state(nodes, nodes.centre, "closed")
+    nodes.kill9(nodes.centre)
+    shutil.rmtree(folder)
+    shutil.move(backup, folder)
+    nodes.spawn(nodes.centre)
+    try:
+        exams = nodes.own.send("REFUSED", stroke("REFUSED"), 20)
+    except Trouble:
+        exams = []
+    expect(not exams, "the restored node acknowledged an order")
+    nodes.wait_for_log("local_room_frozen")
+    expect(local_state(nodes, nodes.centre) == "closed", "the restored node works alone")
+    expect(len(nodes.reports()) == 1, f"the hospital received {nodes.reports()}")
+    return "the restored node froze its local room"
