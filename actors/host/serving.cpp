@@ -50,6 +50,8 @@ void Serving::on_local(Now now, Command command, std::function<void(const Answer
   Proposal proposal;
   proposal.key = shell_.own_key;
   proposal.command = std::move(command);
+  if (settings_.compare_with_twins)
+    settings_.compare_with_twins(room_.state(), nullptr, proposal.command);
   Pending pending;
   pending.done = std::move(done);
   if (reopening_.brings_record(proposal, pending)) return;
@@ -144,6 +146,7 @@ void Serving::complete_order(Now now, Proposal& proposal) const {
   if (auto* submit = std::get_if<Submit>(&proposal.command)) {
     submit->assessments.clear();
     submit->as_sent.clear();
+    submit->twins.clear();
   } else if (auto* amend = std::get_if<Amend>(&proposal.command)) {
     amend->assessment = {};
   } else if (auto* link = std::get_if<LinkOrder>(&proposal.command)) {
@@ -154,6 +157,8 @@ void Serving::complete_order(Now now, Proposal& proposal) const {
   }
   if (!settings_.complete_order) return;
   settings_.complete_order(room_.state(), nullptr, shell_.utc(now), proposal);
+  if (settings_.compare_with_twins)
+    settings_.compare_with_twins(room_.state(), nullptr, proposal.command);
   if (!proposal.follow_up.steps.empty()) proposal.node_key = shell_.own_key;
 }
 

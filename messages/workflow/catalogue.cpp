@@ -214,8 +214,8 @@ constexpr Label label_rows[] = {
     {Group::task, "order_awaited",
      "compte rendu non classé : réclamer la demande écrite à l'hôpital",
      "report not filed: ask the hospital for the written order"},
-    {Group::task, "phoned_before", "examen peut-être en cours ou déjà lu, sur demande téléphonique",
-     "possibly under way or already read, after a phone request"},
+    {Group::task, "phoned_before", "examen peut-être en cours ou déjà lu, sous une autre demande",
+     "possibly under way or already read, under another request"},
     // Not a TaskKind: the consoles list a pending cancellation among the tasks.
     {Group::task, "cancel_asked", "annulation demandée", "cancellation requested"},
 

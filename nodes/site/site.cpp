@@ -14,6 +14,7 @@
 #include "config/zones/zones.hpp"
 #include "nodes/audit/trail.hpp"
 #include "nodes/hospital/intake/order_completion.hpp"
+#include "nodes/hospital/memory/twin_verdicts.hpp"
 #include "nodes/site/black_box_file.hpp"
 #include "nodes/site/build_number.hpp"
 #include "nodes/site/front.hpp"
@@ -235,6 +236,7 @@ Result<void> Site::Parts::start_room() {
   host.patient_secret = {random_number(), random_number()};
   host.expand_calendars = zones::expand_calendars;
   host.complete_order = hospital::complete_order;
+  host.compare_with_twins = hospital::compare_with_twins;
   host.missing_facts = hospital::missing_facts;
   host.snapshot_log_entries = settings.limits.snapshot_every;
   // Who wants fewer snapshots than by default lets the log weigh more by as much.

@@ -16,6 +16,7 @@
 #include "messages/hl7/payload/sealed.hpp"
 #include "nodes/hospital/intake/order_completion.hpp"
 #include "nodes/hospital/intake/order_run.hpp"
+#include "nodes/hospital/memory/twin_verdicts.hpp"
 #include "tests/actors/core/room/night.hpp"
 
 namespace vigie::orders {
@@ -67,6 +68,7 @@ class Hospital final : public Intake, public ExamLookup, public hospital::Archiv
         std::holds_alternative<ProvideInfo>(command) ? night.requester() : night.regulator();
     Proposal completed = client.proposal(command);
     hospital::complete_order(night.room.state(), nullptr, night.room.state().utc(), completed);
+    hospital::compare_with_twins(night.room.state(), nullptr, completed.command);
     completed.node_key = room::test::key_of(client.door);
     if (const auto first = std::exchange(meanwhile, {})) first();
     completed.request = next(client.request);
@@ -78,6 +80,7 @@ class Hospital final : public Intake, public ExamLookup, public hospital::Archiv
 
   void propose(Command command, std::function<void(const Answer&)> done) override {
     if (const auto first = std::exchange(meanwhile, {})) first();
+    hospital::compare_with_twins(night.room.state(), nullptr, command);
     done(night.node(room::test::marseille, std::move(command)));
   }
   void find(std::vector<ExamQuery> queries,

@@ -3,7 +3,6 @@
 #include <algorithm>
 
 #include "actors/core/room/context.hpp"
-#include "actors/core/room/filing.hpp"
 #include "actors/core/room/patient_keys.hpp"
 
 namespace vigie::room {
@@ -89,10 +88,7 @@ std::vector<Memo> recall(const State& state, const std::vector<MemoKey>& keys,
                          const State* shared) {
   std::vector<Memo> found;
   for (const MemoKey& key : keys) {
-    if (key == MemoKey{key.hospital, MemoKind::phoned_exam, {}}) {
-      const std::vector<Memo> calls = unidentified_calls(state, key.hospital);
-      found.insert(found.end(), calls.begin(), calls.end());
-    } else if (const Memo* own = state.memos().find(key)) {
+    if (const Memo* own = state.memos().find(key)) {
       found.push_back(*own);
     } else if (const Memo* copy = shared ? shared->memos().find(key) : nullptr) {
       found.emplace_back(*copy).revision = {};

@@ -15,7 +15,7 @@ std::vector<std::vector<Exam>> look_up(const State& state, const std::vector<Exa
 /// A checksum of what an HL7 message's plan depends on: the exams, their states and their orders.
 Bits128 fingerprint(const std::vector<std::vector<Exam>>& found);
 
-/// Those of the memos that exist. A phoned_exam key without a subject gives unidentified_calls().
+/// Those of the memos that exist.
 /// @param shared For a local room: its centre's copy of the shared room. That supplies the memos
 /// which the local room lacks, with revision 0.
 std::vector<Memo> recall(const State& state, const std::vector<MemoKey>& keys,

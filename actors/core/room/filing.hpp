@@ -1,8 +1,6 @@
 // What the room does so that a hospital can file each report. None of it acts below level 10.
 #pragma once
 
-#include <vector>
-
 #include "actors/core/room/context.hpp"
 
 namespace vigie::room {
@@ -30,16 +28,11 @@ void resume_resend(Context& ctx, Exam& exam);
 inline constexpr Millis written_order_wait = 30_min;
 /// A phoned exam's report has gone out without the patient or the hospital's order number.
 bool lacks_filing_numbers(const Exam& exam);
-/// If the exam was phoned and is reported, remembers it so that its written order is recognised.
-void await_written_order(Context& ctx, const Exam& exam);
-/// The assessment of a new order that is clearly not that of any phoned exam without numbers.
-inline constexpr Assessment unlike_phoned_exams{Impact::quiet, Concerns::of(Concern::patient)};
-/// The memos of the phoned exams that any similar order may be for. Each has the exam's payload.
-std::vector<Memo> unidentified_calls(const State& state, EstablishmentId hospital);
-/// Opens the task phoned_before if this new exam may be the order of a phoned one.
-/// @return True if it has the patient or the number of a phoned exam.
-bool check_phoned_before(Context& ctx, Exam& exam, const Assessment& stated = {});
-/// The hospital cancels an order that still has that task, and may mean the phoned exam.
+/// A phoned exam's report has gone out, and its written order has not arrived.
+bool awaits_order(const Exam& exam);
+bool has_order_number(const Exam& exam);
+/// The hospital cancels an order that still has the task phoned_before, and may mean the phoned
+/// exam.
 void stop_phoned_exams(Context& ctx, const Exam& order);
 void written_order_arrived(Context& ctx, Exam& exam);
 /// A new exam takes the order's number. A closed phoned exam keeps a record, and so can be linked.

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <optional>
+#include <span>
 #include <string>
 #include <vector>
 
@@ -91,6 +92,8 @@ std::optional<Command> with_resolved_exam(const State& state, const Command& com
 /// One exam of an import.
 struct Arrival {
   Exam exam;                                ///< as the local room had it
+  std::span<const Twin> twins;              ///< of the command
+  std::size_t position = 0;                 ///< of its record there
   std::optional<ImportRecord> before = {};  ///< of its previous import
   /// Does its timeline have that event since the previous import?
   bool has_new(EventKind kind) const;
@@ -106,6 +109,13 @@ Exam& insert_arrived(Context& ctx, Exam exam);
 void announce_arrival(Context& ctx, Exam& exam, EventKind kind);
 /// Opens the duty head's review of what a reader regulated, once.
 void ask_review(Context& ctx, Exam& exam);
+
+// unlinked_studies.cpp
+/// If the shared exam has that study: takes it off, and opens the duty head's task.
+void take_off_unlinked(Context& ctx, Exam& exam, const std::string& uid, bool is_rejected);
+/// Lists the closed exam in exams_to_reopen(). Its reopening then calls take_unlinked_in().
+void keep_unlinked_for_reopening(Context& ctx, ExamId closed, const Arrival& arrival);
+void take_unlinked_in(Context& ctx, Exam& exam);
 
 // joining.cpp, joined_reports.cpp
 /// Adds to a shared exam what happened to its order in a local room.

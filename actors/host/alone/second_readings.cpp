@@ -61,7 +61,7 @@ bool LateReopenings::work(Now now, const room::State& shared) {
     if (!retry_at_.emplace(exam, now.boot + retry_after).second) continue;
     Reopen command;
     command.exam = exam;
-    command.reason = "compte rendu reçu d'un centre qui était isolé";
+    command.reason = "transfert d'un centre qui était isolé";
     propose_(now, std::move(command), [this, exam](const Answer& answer) {
       if (answer.code == Errc::erased) retry_at_[exam] = {std::numeric_limits<std::int64_t>::max()};
     });

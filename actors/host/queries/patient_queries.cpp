@@ -76,6 +76,7 @@ class PatientListing {
     for (auto at = memos.lower_bound({request_.hospital, {}, {}});
          at != memos.end() && at->first.hospital == request_.hospital; ++at) {
       const Memo& memo = at->second.record;
+      if (memo.key.kind == MemoKind::unlinked_studies) continue;  // it names no patient
       for (const std::string& payload : memo.payloads) {
         if (reply_.memos.size() == listed_memos_max) return;
         if (payload.find(request_.number) != std::string::npos) add_memo(memo, payload);

@@ -16,7 +16,6 @@
 #include "nodes/hospital/memory/patient_facts.hpp"
 #include "nodes/hospital/memory/patient_memory.hpp"
 #include "nodes/hospital/memory/patient_records.hpp"
-#include "nodes/hospital/memory/phoned_exams.hpp"
 #include "nodes/hospital/payload_edits.hpp"
 #include "nodes/hospital/plan/assess.hpp"
 #include "nodes/hospital/plan/exam_changes.hpp"
@@ -118,7 +117,6 @@ Batch complete_requests(const room::State& state, const room::State* shared, Utc
   apply_memory(OrderMatches(looked, around), lookups, plan);
   command = std::move(plan.steps.front().command);
   assess_client_requests(looked, directory, command);
-  rule_out_phoned_exams(lookups.memos(), command);
   if (auto* submit = std::get_if<Submit>(&command)) {
     submit->as_sent.clear();
     for (const hl7::Order& order : orders) submit->as_sent.push_back(order.request);

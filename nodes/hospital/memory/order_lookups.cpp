@@ -31,7 +31,6 @@ OrderLookups::OrderLookups(const std::vector<hl7::Order>& orders, std::string fe
       add_patient(order.request.establishment, before);
     } else {
       for (const MemoKey& key : cancellation_keys(order)) add_key(key);
-      add_key({order.request.establishment, MemoKind::phoned_exam, {}});
     }
   }
 }
@@ -81,7 +80,6 @@ bool OrderLookups::take_memos(std::vector<Memo> found) {
   const bool needs_namesakes = std::ranges::any_of(
       orders_, [](const hl7::Order& one) { return one.patient_number.empty(); });
   for (const Memo& memo : memos_) {
-    if (memo.key.kind == MemoKind::phoned_exam) continue;
     for (const std::string& payload : memo.payloads) {
       const hl7::Sealed patient = hl7::unsealed(payload);
       if (needs_namesakes || memo.key != namesakes_key(memo.key.hospital, patient.identity))
@@ -132,7 +130,6 @@ Batch OrderLookups::guard(std::size_t queries_count) const {
   }
   batch.found = room::fingerprint(results);
   for (const MemoKey& key : keys_) {
-    if (key.kind == MemoKind::phoned_exam) continue;  // it names no single memo
     const auto memo = std::ranges::find(memos_, key, &Memo::key);
     batch.memos.push_back({key, memo == memos_.end() ? LogIndex{} : memo->revision});
   }

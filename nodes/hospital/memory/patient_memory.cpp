@@ -11,7 +11,6 @@
 #include "nodes/hospital/memory/early_cancellation.hpp"
 #include "nodes/hospital/memory/merges.hpp"
 #include "nodes/hospital/memory/patient_records.hpp"
-#include "nodes/hospital/memory/phoned_exams.hpp"
 #include "nodes/hospital/payload_edits.hpp"
 #include "nodes/hospital/plan/assess.hpp"
 #include "nodes/hospital/plan/exam_changes.hpp"
@@ -325,8 +324,6 @@ std::variant<Plan, hl7::Refusal> plan_with_memory(const OrderLookups& lookups,
   const auto* refusal = std::get_if<hl7::Refusal>(&planned);
   if (!refusal) {
     apply_memory(orders, lookups, std::get<Plan>(planned));
-    for (Step& step : std::get<Plan>(planned).steps)
-      rule_out_phoned_exams(lookups.memos(), step.command);
   } else if (refusal->code == hl7::ErrorCode::unknown_key && around.is_sure) {
     MemoSet memos(lookups.memos());
     remember_unmatched_cancellations(orders, memos);

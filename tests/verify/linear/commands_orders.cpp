@@ -174,7 +174,7 @@ void Commands::open_exam(ExamId id, const Request& r) {
     return !a || !is_authorised || a->regulation == Regulation::required;
   };
   const bool required = std::all_of(agreements.begin(), agreements.end(), requires_it);
-  // The written order of a phoned exam that is already reported goes to a regulator.
+  // An order that may repeat a call, a form or an exam that closed after a cut goes to a regulator.
   const bool may_be_done = m.level_ >= Level{10} && m.have_phoned_.contains(r.establishment);
   const bool unsure = !required && (may_be_done || std::ranges::any_of(agreements, requires_it));
   States to = bit(S::requested);
@@ -210,7 +210,8 @@ void Commands::check_orders(const Submit& c) {
     const Establishment* e = m.directory_.establishment(r.establishment);
     may(e && e->legal_entity != r.key.legal_entity, {E::bad_value, E::unauthorised});
     keep_patient(r);
-    if (has(r.flags, ExamFlag::phoned)) m.have_phoned_.insert(r.establishment);
+    if (has(r.flags, ExamFlag::phoned) || r.key.authority == "board")
+      m.have_phoned_.insert(r.establishment);
   }
   may(true, {E::limit_reached});
 }

@@ -62,11 +62,14 @@ std::vector<ExamId> exams_to_reopen(const State& shared) {
   std::vector<ExamId> exams;
   for (const auto& [id, slot] : shared.parked().slots()) {
     const ParkedReport& parked = slot.record;
-    if (parked.report.settled || !follows_cut(parked.report)) continue;
-    const OrderRecord* order = shared.orders().find(parked.exam);
-    const bool was_read = order && order->closed_at && !order->unread;
-    if (was_read && order->archived_at > shared.forgotten().through) exams.push_back(parked.exam);
+    if (!parked.report.settled && follows_cut(parked.report)) exams.push_back(parked.exam);
   }
+  for (const Memo* memo : shared.memos_of(MemoKind::unlinked_studies)) exams.push_back(memo->exam);
+  std::erase_if(exams, [&](ExamId exam) {
+    const OrderRecord* order = shared.orders().find(exam);
+    const bool was_read = order && order->closed_at && !order->unread;
+    return !was_read || order->archived_at <= shared.forgotten().through;
+  });
   std::ranges::sort(exams);
   exams.erase(std::unique(exams.begin(), exams.end()), exams.end());
   return exams;

@@ -11,6 +11,7 @@
 #include "actors/core/room/imaging.hpp"
 #include "actors/core/room/late_reports.hpp"
 #include "actors/core/room/local_rules.hpp"
+#include "actors/core/room/twins.hpp"
 
 namespace vigie::room {
 namespace {
@@ -95,7 +96,9 @@ void owe_unsettled(Context& ctx, Exam& exam, const Arrival& arrival) {
 }
 
 ExamId create_imported(Context& ctx, const Arrival& arrival, const OrderRecord& order) {
+  const auto twins = twins_of(ctx.state, arrival.exam, arrival.twins, arrival.position);
   Exam copy = arrival.exam;
+  copy.unlinked_studies.clear();
   const bool is_id_taken = ctx.state.exams().find(copy.id) || ctx.state.orders().find(copy.id) ||
                            ctx.state.imports().find(copy.id);
   if (is_id_taken) {
@@ -112,8 +115,8 @@ ExamId create_imported(Context& ctx, const Arrival& arrival, const OrderRecord& 
   if (is_id_taken) exam.local.numbers = {arrival.exam.id};
   owe_unsettled(ctx, exam, arrival);
   announce_arrival(ctx, exam, EventKind::exam_imported);
-  check_phoned_before(ctx, exam);
-  await_written_order(ctx, exam);
+  if (!exam.parent) report_twins(ctx, exam, twins);
+  remember_for_twins(ctx, exam);
   if (has(exam.flags, ExamFlag::reader_regulated)) ask_review(ctx, exam);
   if (exam.request.key != arrival.exam.request.key && has(exam.flags, ExamFlag::other_patient)) {
     open_task(ctx, exam, TaskKind::identity, ctx.rules().task);
@@ -173,6 +176,7 @@ ExamId place_arrival(Context& ctx, const Arrival& arrival, const OrderRecord& or
     return id;
   }
   park_new_reports(ctx, same, arrival);
+  keep_unlinked_for_reopening(ctx, same, arrival);
   return same;
 }
 
@@ -189,7 +193,8 @@ void store_import(Context& ctx, ImportRecord record) {
 }
 
 /// @return false: this revision, or a newer one, was imported before.
-bool import_exam(Context& ctx, Exam exam, const ExamTransfer& transfer) {
+bool import_exam(Context& ctx, Arrival arrival, const ExamTransfer& transfer) {
+  Exam& exam = arrival.exam;
   ImportRecord record{exam.id,
                       {},
                       exam.local.room,
@@ -203,7 +208,6 @@ bool import_exam(Context& ctx, Exam exam, const ExamTransfer& transfer) {
   }
   if (const ImportRecord* parent = ctx.state.imports().find(exam.parent))
     exam.parent = parent->exam;
-  Arrival arrival{std::move(exam)};
   const ImportRecord* known = ctx.state.imports().find(record.local);
   if (known && known->room == record.room) {
     if (known->revision >= record.revision || known->content == record.content) return false;
@@ -211,6 +215,7 @@ bool import_exam(Context& ctx, Exam exam, const ExamTransfer& transfer) {
   }
   record.exam = place_arrival(ctx, arrival, transfer.order);
   store_import(ctx, std::move(record));
+  note_end_of_cut(ctx);
   return true;
 }
 
@@ -301,9 +306,10 @@ Answer on_import_exams(Context& ctx, const ImportExams& command) {
   }
   Answer answer;
   answer.duplicate = true;
-  for (ExamTransfer& transfer : transfers) {
-    for (Exam& exam : transfer.exams) {
-      if (import_exam(ctx, std::move(exam), transfer)) answer.duplicate = false;
+  for (std::size_t i = 0; i < transfers.size(); ++i) {
+    for (Exam& exam : transfers[i].exams) {
+      if (import_exam(ctx, {std::move(exam), command.twins, i}, transfers[i]))
+        answer.duplicate = false;
     }
   }
   return answer;

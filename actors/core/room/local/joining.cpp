@@ -148,6 +148,9 @@ void join_rejections(Context& ctx, Exam& exam, const Arrival& arrival) {
       open_conflict(ctx, exam, "images écartées en autonomie, mais lues ou rattachées ici");
     }
   }
+  for (const std::string& uid : arrival.exam.unlinked_studies) {
+    if (arrival.has_new(EventKind::study_unlinked)) take_off_unlinked(ctx, exam, uid, false);
+  }
   std::erase_if(exam.request.studies, [&](const auto& uid) { return has_rejected(exam, uid); });
 }
 
@@ -291,6 +294,7 @@ void join_tasks(Context& ctx, Exam& exam, const Arrival& arrival) {
   for (const Task& task : local.tasks) {
     const bool is_carried =
         task.kind == TaskKind::identity || task.kind == TaskKind::review_change ||
+        task.kind == TaskKind::phoned_before ||
         (task.kind == TaskKind::urgency_asked && is_open(exam)) ||
         (task.kind == TaskKind::images_after_report && is_final(exam.state)) ||
         (task.kind == TaskKind::phone_preliminary && exam.state == ExamState::validated);

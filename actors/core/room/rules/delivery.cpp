@@ -8,6 +8,7 @@
 #include "actors/core/room/filing.hpp"
 #include "actors/core/room/imaging.hpp"
 #include "actors/core/room/local_rules.hpp"
+#include "actors/core/room/twins.hpp"
 
 namespace vigie::room {
 namespace {
@@ -127,7 +128,7 @@ void owe_deliveries(Context& ctx, Exam& exam, ReportVersion version) {
   }
   if (version == preliminary_version) return;
   drop_preliminary(exam);  // only now: its centre also sends what follows it
-  await_written_order(ctx, exam);
+  remember_for_twins(ctx, exam);
   delivered_if_complete(ctx, exam);
 }
 
@@ -211,7 +212,7 @@ void close_exam(Context& ctx, ExamId id) {
     record(ctx, exam, EventKind::exam_closed);
   }
   remember_closed_studies(ctx, exam);
-  await_written_order(ctx, exam);
+  remember_for_twins(ctx, exam);
   std::string bytes = canonical_bytes(exam);
   if (ctx.state.orders().find(id)) {  // unless its number was used again
     OrderRecord& kept = ctx.state.edit_order(id);

@@ -123,6 +123,7 @@ void store_study(Context& ctx, Exam& exam, Study study) {
   const bool has_grown = is_new || study.images > before.images;
   if (is_new) {
     list_study(exam, study.uid);
+    std::erase(exam.unlinked_studies, study.uid);
     notify_readers(ctx, exam, EventKind::study_linked, std::to_string(exam.images));
   }
   if (has_grown) images_arrive(ctx, exam);
@@ -150,6 +151,9 @@ Study take_study_off(Context& ctx, Exam& exam, std::string uid, const char* why)
   study.linked_by = {};
   study.changed = ctx.index;
   std::erase(exam.request.studies, uid);
+  if (exam.local.room && levels::joins_unlinked_studies(ctx.level()) &&
+      exam.unlinked_studies.size() < limits::rejected_studies_count)
+    exam.unlinked_studies.push_back(uid);
   exam.images = image_total(exam);
   withdraw_completion(ctx, exam);
   notify_readers(ctx, exam, EventKind::study_unlinked, why);

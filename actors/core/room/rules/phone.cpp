@@ -65,10 +65,10 @@ void take_urgency(Context& ctx, Exam& exam, const Exam& order) {
 /// or `own` is suspected of repeating it, also until it has images; if both, until it is read.
 bool may_join(const Context& ctx, const Exam& own, const Exam& into) {
   const ExamState stage = stage_of(own);
-  const bool is_awaited = levels::awaits_written_order(ctx.level()) &&
-                          has(into.flags, ExamFlag::phoned) && is_final(into.state);
-  const bool is_suspected =
-      has(into.flags, ExamFlag::phoned) && has_task(own, TaskKind::phoned_before);
+  const bool is_awaited =
+      levels::awaits_written_order(ctx.level()) && is_entered_by_hand(into) && is_final(into.state);
+  const bool is_suspected = is_entered_by_hand(into) && (has_task(own, TaskKind::phoned_before) ||
+                                                         has_task(into, TaskKind::phoned_before));
   const ExamState last = is_awaited && is_suspected   ? ExamState::offered
                          : is_awaited || is_suspected ? ExamState::protocolled
                                                       : ExamState::needs_info;
@@ -124,6 +124,9 @@ Answer join(Context& ctx, const Exam& found, const LinkOrder& command) {
   if (!may_join(ctx, *own, found) || was_ended(*own)) return wrong_state(*own);
   Exam& exam = edit_or_reopen(ctx, found);
   const bool was_filed = is_document_filed(exam);
+  // A form without a number takes its written order as a call does.
+  if (levels::finds_twins(ctx.level()) && is_entered_by_hand(exam) && !is_entered_by_hand(*own))
+    set_flag(exam, ExamFlag::phoned, true);
   const bool is_written_order = levels::awaits_written_order(ctx.level()) &&
                                 has(exam.flags, ExamFlag::phoned) &&
                                 !has(own->flags, ExamFlag::phoned);
@@ -191,7 +194,7 @@ Answer obey_without_exam(Context& ctx, const LinkOrder& command) {
   if (!levels::awaits_written_order(ctx.level())) return refuse(Errc::unknown_exam);
   const auto closed = read_archived(ctx, command.exam, command.record);
   if (!closed) return refuse(closed.error());
-  if (!has(closed->flags, ExamFlag::phoned)) return refuse(Errc::wrong_state, Why::has_its_order);
+  if (!is_entered_by_hand(*closed)) return refuse(Errc::wrong_state, Why::has_its_order);
   ctx.exam = &*closed;
   Answer answer = on_link_order(ctx, command);
   ctx.exam = nullptr;

@@ -1,11 +1,13 @@
 // Requests enter (T1, T2), change and leave before acquisition (T20).
 #include <algorithm>
+#include <span>
 
 #include "actors/core/room/context.hpp"
 #include "actors/core/room/filing.hpp"
 #include "actors/core/room/imaging.hpp"
 #include "actors/core/room/local_rules.hpp"
 #include "actors/core/room/order_changes.hpp"
+#include "actors/core/room/twins.hpp"
 #include "messages/types/node/sealed_marks.hpp"
 
 namespace vigie::room {
@@ -79,7 +81,7 @@ Skill skill_for(const Request& r) {
 }
 
 /// T1: REQUESTED, and further at once where the agreement asks for no regulation.
-void admit(Context& ctx, Exam& exam, const Assessment& stated) {
+void admit(Context& ctx, Exam& exam, const std::vector<TwinCandidate>& twins) {
   const Request& r = exam.request;
   const Agreement* agreement = set_agreement(ctx, exam);
   exam.guard_until = guard_end(ctx, r.establishment);
@@ -90,7 +92,7 @@ void admit(Context& ctx, Exam& exam, const Assessment& stated) {
     open_task(ctx, exam, TaskKind::identity, ctx.rules().task);
   }
   const bool is_unauthorised = has(exam.flags, ExamFlag::unauthorised_modality);  // O19
-  const bool may_be_done = check_phoned_before(ctx, exam, stated) && !(protocol && protocol->vital);
+  const bool may_be_done = report_twins(ctx, exam, twins) && !(protocol && protocol->vital);
   if (may_be_done || is_unauthorised || !agreement ||
       agreement->regulation == Regulation::required || !protocol) {
     return ask_review_if_needed(ctx, exam);
@@ -123,9 +125,9 @@ void refuse_ultrasound(Context& ctx, Exam& exam) {
   owe_ending_notice(ctx, exam);
 }
 
-void begin(Context& ctx, Exam& exam, const Assessment& stated = {}) {
+void begin(Context& ctx, Exam& exam, std::span<const Twin> stated = {}, std::size_t position = 0) {
   if (exam.request.modality == Modality::us) return refuse_ultrasound(ctx, exam);
-  admit(ctx, exam, stated);
+  admit(ctx, exam, twins_of(ctx.state, exam, stated, position));
 }
 
 /// Some hospitals announce every examination of the house. It rings nobody and is counted nowhere:
@@ -158,8 +160,9 @@ void note_lowered(const Context& ctx, Exam& exam, Urgency asked) {
   }
 }
 
-ExamId create(Context& ctx, const Request& request, const Submit& command, std::uint16_t generation,
+ExamId create(Context& ctx, const Submit& command, std::size_t i, std::uint16_t generation,
               const Assessment& stated) {
+  const Request& request = command.requests[i];
   Exam exam;
   exam.id = next_exam_id(ctx);
   exam.request = request;
@@ -187,7 +190,8 @@ ExamId create(Context& ctx, const Request& request, const Submit& command, std::
   const Assessment assessment = checked_assessment(ctx, exam, request, stated);
   if (assessment.impact == Impact::stop) exam.stops.unreviewed = assessment.concerns;
   Exam& kept = ctx.state.insert_exam(std::move(exam));
-  has(kept.flags, ExamFlag::announced) ? keep_announced(ctx, kept) : begin(ctx, kept, stated);
+  has(kept.flags, ExamFlag::announced) ? keep_announced(ctx, kept)
+                                       : begin(ctx, kept, command.twins, i);
   return kept.id;
 }
 
@@ -375,7 +379,7 @@ Answer submit_one(Context& ctx, const Submit& command, std::size_t i) {
   order.index = ctx.index;
   order.message_hash = message_hash(command.message_id);
   order.content = content;
-  order.exam = create(ctx, r, command, order.generation, assessment);
+  order.exam = create(ctx, command, i, order.generation, assessment);
   answer.exam = order.exam;
   answer.text = recourse_of(ctx, order.exam);
   if (known.order) release_order(ctx, *known.order, has(r.flags, ExamFlag::announced));

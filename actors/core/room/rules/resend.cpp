@@ -7,6 +7,7 @@
 #include "actors/core/room/context.hpp"
 #include "actors/core/room/filing.hpp"
 #include "actors/core/room/local_rules.hpp"
+#include "actors/core/room/twins.hpp"
 
 namespace vigie::room {
 namespace {
@@ -122,7 +123,7 @@ bool is_document_filed(const Exam& exam) {
 
 void resend_for_filing(Context& ctx, Exam& exam, bool was_filed) {
   if (!levels::resends_for_filing(ctx.level()) || exam.deliveries.empty()) return;
-  await_written_order(ctx, exam);
+  remember_for_twins(ctx, exam);
   if (!lacks_filing_numbers(exam)) close_task(ctx, exam, TaskKind::order_awaited);
   const Establishment* hospital = ctx.directory().establishment(exam.request.establishment);
   const ReportVersion first = first_to_file(exam);

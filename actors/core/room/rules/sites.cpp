@@ -2,6 +2,7 @@
 #include <algorithm>
 
 #include "actors/core/room/context.hpp"
+#include "actors/core/room/twins.hpp"
 
 namespace vigie::room {
 
@@ -13,6 +14,7 @@ bool may_steer(const Context& ctx, SiteId site) {
 
 void site_is_back(Context& ctx, SiteId site) {
   if (std::erase(ctx.state.edit_scalars().unreachable, site) == 0) return;
+  note_end_of_cut(ctx);
   ctx.concerns_all_exams = true;
   Event& event = announce(ctx, EventKind::site_reachable);
   event.site = site;

@@ -26,6 +26,26 @@ struct JoinedStudies : ::testing::TestWithParam<std::uint16_t>, TwoRooms {
     open();
     local_id = copy(id);
   }
+  void change_identity_locally() {
+    NoteStudy study = samples.study("1.1", "N1", "P2");
+    study.seen = local().room.applied();
+    EXPECT_EQ(local().actor(p_pacs, Role::gateway, marseille).say(study).code, Errc::ok);
+  }
+  void expect_reopening_after_close() {
+    Actor& anne = shared.read(p_anne);
+    anne.next();
+    anne.sign(id, 7);
+    shared.acknowledge(id);
+    shared.wait(13_h);
+    hand_over(local_id);
+    ASSERT_EQ(exams_to_reopen(shared.room.state()).size(), is_joined() ? 1u : 0u);
+    if (!is_joined()) return;
+    ASSERT_EQ(shared.node(lyon, Reopen{id, "cut", shared.archive.back().bytes}).code, Errc::ok);
+    EXPECT_TRUE(shared.exam(id).imaging.studies.empty());
+    EXPECT_TRUE(has_task(shared.exam(id), TaskKind::local_conflict));
+    EXPECT_TRUE(was_notified(anne));
+    EXPECT_TRUE(shared.room.state().memos_of(MemoKind::unlinked_studies).empty());
+  }
   const Exam& joined() { return shared.exam(hand_over(local_id)); }
   bool was_notified(const Actor& reader) const {
     const Event* event = shared.said(EventKind::study_unlinked);
@@ -68,6 +88,26 @@ TEST_P(JoinedStudies, ItsAuthorIsNotifiedAndTheDutyHeadHasATask) {
   settle(local());
   EXPECT_EQ(has_task(joined(), TaskKind::local_conflict), is_joined());
   EXPECT_EQ(was_notified(anne), is_joined());
+}
+
+TEST_P(JoinedStudies, AGatewaysDoubtIsHandedOver) {
+  link_and_cut();
+  change_identity_locally();
+  const Exam& exam = joined();
+  EXPECT_EQ(exam.state, is_joined() ? ExamState::acquiring : ExamState::ready);
+  EXPECT_EQ(has_task(exam, TaskKind::local_conflict), is_joined());
+}
+
+TEST_P(JoinedStudies, ARegulatorsUnlinkReopensAClosedExam) {
+  link_and_cut();
+  settle(local());
+  expect_reopening_after_close();
+}
+
+TEST_P(JoinedStudies, AGatewaysDoubtReopensAClosedExam) {
+  link_and_cut();
+  change_identity_locally();
+  expect_reopening_after_close();
 }
 
 TEST_P(JoinedStudies, AReportOnTheReplacingStudyNeedsNoTask) {
