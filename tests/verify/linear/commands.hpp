@@ -163,7 +163,7 @@ struct Commands {
   void take_told(const Request& r, const std::string& message, Fate fate, ExamId told);
   void take_fresh(const Request& r, const std::string& message, ExamId told);
   void amend(ExamId id, Exam& exam, const Request& r);
-  void open_exam(ExamId id, const Request& r);
+  void open_exam(ExamId id, const Request& r, bool is_reused);
   void finish(ExamId id, Exam& exam, ReportId report);
   PersonId who() const { return m.sessions_.at(p.session).person; }
   Role role() const { return p.session ? m.sessions_.at(p.session).role : Role::node; }

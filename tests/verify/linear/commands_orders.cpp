@@ -130,8 +130,9 @@ void Commands::take_fresh(const Request& r, const std::string& message, ExamId t
     door.maybe = 0;
   }
   door.last = std::max(door.last, sequence_of(id));
-  m.orders_[r.key] = {id, r, message, true};
-  open_exam(id, r);
+  const bool is_reused =
+      !m.orders_.insert_or_assign(r.key, Model::Order{id, r, message, true}).second;
+  open_exam(id, r, is_reused);
 }
 
 std::vector<const Agreement*> Commands::agreements_for(const Request& r, UtcTime at) const {
@@ -145,7 +146,7 @@ std::vector<const Agreement*> Commands::agreements_for(const Request& r, UtcTime
   return all;
 }
 
-void Commands::open_exam(ExamId id, const Request& r) {
+void Commands::open_exam(ExamId id, const Request& r, bool is_reused) {
   Exam& exam = m.exams_[id];
   exam = {};
   exam.request = r;
@@ -175,7 +176,8 @@ void Commands::open_exam(ExamId id, const Request& r) {
   };
   const bool required = std::all_of(agreements.begin(), agreements.end(), requires_it);
   // An order that may repeat a call, a form or an exam that closed after a cut goes to a regulator.
-  const bool may_be_done = m.level_ >= Level{10} && m.have_phoned_.contains(r.establishment);
+  const bool may_be_done =
+      m.level_ >= Level{10} && (is_reused || m.have_phoned_.contains(r.establishment));
   const bool unsure = !required && (may_be_done || std::ranges::any_of(agreements, requires_it));
   States to = bit(S::requested);
   if (!required || !r.protocol.empty() || r.images_complete) {
