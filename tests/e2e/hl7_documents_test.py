@@ -7,6 +7,7 @@ With VIGIE_DOCUMENTS=FOLDER, the documents are kept there.
 import base64
 import os
 import re
+import shlex
 import shutil
 import subprocess
 import sys
@@ -18,7 +19,7 @@ sys.dont_write_bytecode = True
 sys.path.insert(0, os.path.dirname(os.path.abspath(__file__)))
 import demo  # noqa: E402
 from federation import AUDITOR  # noqa: E402
-from federation.board import Board  # noqa: E402
+from federation.board import Board, Refused  # noqa: E402
 from hl7_results_test import FEED, PATIENCE, Guard, observations, text_of  # noqa: E402
 
 READER, OTHER_READER, TECHNOLOGIST = "101", "103", "301"
@@ -188,6 +189,41 @@ class Documents(Guard):
         self.assertEqual(self.download("reason=relecture", OTHER_READER)[0], 200)
         trail = self.nodes.vigie("audit", "list", "--json", config=self.nodes.person(AUDITOR))
         self.assertIn("relecture", trail)
+        self.check_that_the_signer_leaves()
+
+    def apply_directory(self, text, code=0):
+        Path(self.nodes.path("edited.toml")).write_text(text, "utf-8")
+        self.nodes.vigie("directory", "apply", self.nodes.path("edited.toml"), code=code)
+
+    def check_that_the_signer_leaves(self):
+        def history():
+            lines = self.nodes.vigie("audit", "list", "--exam", self.exam, config=self.nodes.person(AUDITOR))
+            return (self.download()[2], self.nodes.ask("exam", self.exam)["reports"],
+                    [line.split() for line in lines.splitlines() if " sign " in line])
+        (signer,) = (one for one in self.nodes.toml("directory.toml")["person"] if one["id"] == int(READER))
+        name, before = f'"{signer["name"]}"', history()
+        self.assertTrue(all(before))
+        login = {"name": signer["name"], "password": "une phrase assez longue"}
+        self.nodes.vigie(*shlex.split(Board(self.address).ask("enrol", login)["command"])[1:])
+        shown = self.nodes.vigie("directory", "show")
+        newcomer = shown.replace(name, '"Dr NOUVEAU"').replace(signer["rpps"], "10003456786")
+        self.apply_directory(newcomer, code=65)
+        self.apply_directory(shown.replace(name, '"Dr MARIÉE"').replace("hospitalier de Gap", "des Alpes")
+                             .replace('"ch-gap"', '"ch-alpes"').replace("Europe/Paris", "Indian/Reunion"))
+        self.nodes.vigie("directory", "retire", "Dr", code=65)
+        self.nodes.vigie("directory", "retire", signer["rpps"])
+        demo.wait_until("the login to end", lambda: self.download(person=READER)[0] == 401, PATIENCE)
+        with self.assertRaisesRegex(Refused, "^40.*revoked"):
+            Board(self.address).ask("login", login)
+        self.apply_directory(newcomer, code=65)
+        sheet = Path(self.nodes.path("people.csv"))
+        for number, rpps in ((1000001, "10003456786"), (1000002, "10003456794")):
+            shown = self.nodes.vigie("directory", "show")
+            sheet.write_text(f"Nom;RPPS;Centre;Habilitations\nDr NOUVEAU;{rpps};lyon;TDM\n")
+            self.nodes.vigie("directory", "import", str(sheet), "--yes")
+            self.assertIn(f"id = {number}\n", self.nodes.vigie("directory", "show"))
+            self.apply_directory(shown)
+        self.assertEqual(history(), before)
 
     def test_without_the_renderer_the_report_arrives_as_text_and_the_failure_is_loud(self):
         programs, self.nodes.bin = self.nodes.bin, self.nodes.path("bin")
