@@ -150,6 +150,20 @@ class Administration(demo.Case):
         self.assertEqual([row["state"] for row in listed["keys"] if row["kind"] == "account"],
                          ["revoked"] * 2)
 
+    def test_a_person_leaves_in_one_step(self):
+        login = {**ACCOUNT, "name": "manipulateur ch-avignon"}
+        public = Board(self.address).ask("enrol", login)["public"]
+        self.at(ADMINISTRATOR).ask("keys/confirm", {"public": public, "person_id": 302})
+        user = self.logged_in(login)
+        self.open(ADMINISTRATOR, "#admin/directory?q=manipulateur+ch-avignon")
+        self.page.press("Départ")
+        self.picture("retire")
+        self.page.press("Enregistrer le départ")
+        self.page.reads("A quitté le service", TIMEOUT)
+        self.wait_for_logout(user)
+        keys = self.at(ADMINISTRATOR).ask("keys")["keys"]
+        self.assertEqual({key["state"] for key in keys if key["person_id"] == 302}, {"revoked"})
+
     def test_the_directory_is_filtered_by_its_address(self):
         self.open(SUPPORT, "#admin/audit")
         self.page.reads("Réservé aux auditeurs")
