@@ -217,13 +217,14 @@ class Documents(Guard):
             Board(self.address).ask("login", login)
         self.apply_directory(newcomer, code=65)
         sheet = Path(self.nodes.path("people.csv"))
-        for number, rpps in ((1000001, "10003456786"), (1000002, "10003456794")):
+        ids = {READER}
+        for rpps in ("10003456786", "10003456794"):
             shown = self.nodes.vigie("directory", "show")
             sheet.write_text(f"Nom;RPPS;Centre;Habilitations\nDr NOUVEAU;{rpps};lyon;TDM\n")
             self.nodes.vigie("directory", "import", str(sheet), "--yes")
-            self.assertIn(f"id = {number}\n", self.nodes.vigie("directory", "show"))
+            ids.update(re.findall(r'(\d+)\nname = "Dr NOUVEAU"', self.nodes.vigie("directory", "show")))
             self.apply_directory(shown)
-        self.assertEqual(history(), before)
+        self.assertEqual((history(), len(ids)), (before, 3))
 
     def test_without_the_renderer_the_report_arrives_as_text_and_the_failure_is_loud(self):
         programs, self.nodes.bin = self.nodes.bin, self.nodes.path("bin")

@@ -5,7 +5,6 @@
 #include "config/settings/values.hpp"
 #include "messages/support/text.hpp"
 #include "messages/types/limits.hpp"
-#include "messages/types/node/identities.hpp"
 #include "nodes/office/tables/cells/table_row.hpp"
 #include "nodes/office/tables/columns/name_index.hpp"
 #include "nodes/office/tables/columns/terms.hpp"
@@ -157,7 +156,7 @@ class HospitalMerger {
 
   Establishment new_hospital(const TableRow& row) const {
     Establishment hospital;
-    hospital.id = {unused_id(d_, PartyKind::hospital)};
+    hospital.id = {new_id(d_, PartyKind::hospital, options_.now)};
     const std::string& code = row.text(Column::code);
     hospital.name = code_for(code.empty() ? row.text(Column::hospital_name) : code);
     return hospital;

@@ -181,6 +181,19 @@ std::vector<replies::ImportProblem> problem_rows(const std::vector<sheets::Probl
 
 }  // namespace
 
+std::uint32_t new_id(const Directory& directory, PartyKind kind, UtcTime now) {
+  if (directory.keys.empty()) {  // no federation runs with it yet
+    const auto after = [](const auto& items) {
+      return items.empty() ? 1 : items.back().id.value + 1;
+    };
+    return kind == PartyKind::person ? after(directory.people) : after(directory.establishments);
+  }
+  // A restored backup, a file and a room below level 10 do not know every id that was issued. So
+  // ids also grow with the time, by one a second from 2026 on.
+  const auto seconds = std::clamp<std::int64_t>(now.value / 1000 - 1'767'225'600, 0, 2'000'000'000);
+  return std::max(unused_id(directory, kind), static_cast<std::uint32_t>(seconds));
+}
+
 bool ImportPlan::has_effect() const {
   return std::ranges::any_of(
       changes, [](const Change& change) { return change.action != Change::Action::kept; });

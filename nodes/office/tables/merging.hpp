@@ -59,4 +59,7 @@ Message differences(const Directory& directory, const Item* before, const Item& 
   return {in(Language::english), in(Language::french)};
 }
 
+/// The id of a new person or hospital.
+std::uint32_t new_id(const Directory& directory, PartyKind kind, UtcTime now);
+
 }  // namespace vigie::tables

@@ -86,7 +86,7 @@ class PeopleMerger {
                               "cette personne est partie ; la ligne la réintègre, sans ses clés"});
     }
     if (!known && !rpps->empty()) check_new_namesake(row, *rpps);
-    if (!known) person.id = {unused_id(d_, PartyKind::person)};
+    if (!known) person.id = {new_id(d_, PartyKind::person, options_.now)};
     if (!rpps->empty() && *rpps != person.rpps) {
       warn_of_check_digit(row, Column::rpps, person.rpps = *rpps);
       by_rpps_[*rpps] = person.id;

@@ -28,6 +28,17 @@ TEST(DirectoryImport, FoundsADirectoryFromTheSamples) {
   EXPECT_EQ(d.people[5].establishment, d.establishments[0].id);
 }
 
+TEST(DirectoryImport, IssuesNoIdAgainAfterARestore) {
+  Directory backup = staffed();
+  backup.keys.push_back({{1}, {1}, {1}, {}});
+  const auto id_at = [&](UtcTime now) {
+    return imported(backup, "Name;Roles\nnew;support\n", {Subject::directory, now})
+        .people.back()
+        .id;
+  };
+  EXPECT_GT(id_at(new_year_2027 + 1_min), id_at(new_year_2027));
+}
+
 TEST(DirectoryImport, ReadsAListAsPeopleKeepIt) {
   const Directory clean =
       imported(staffed(), "Name,RPPS,Centre,Privileges\nLéa Exemple,01234567897,lyon,\"CT, MRI\"\n",
