@@ -105,7 +105,13 @@ void get_studies(const Call& call) {
 void add_query_routes(Routes& routes, Services& board) {
   const auto texts = std::make_shared<DirectoryJson>(board.schema);
   routes.add("GET", "me", get_me);
-  routes.add("GET", "directory", [texts](const Call& call) { get_directory(*texts, call); });
+  routes.add("GET", "directory", [texts](const Call& call) {
+    const auto reply = [texts](const Call& current) { get_directory(*texts, current); };
+    // An administrator must see their own change at once.
+    if (!call.roles().contains(Role::administrator) || !call.user.connection->is_up())
+      return reply(call);
+    call.board.names.fetch(*call.user.connection, call.if_logged_in(reply));
+  });
   routes.add("GET", "labels", get_labels);
   routes.add("GET", "status", get_status);
   routes.add("GET", "why/{name}", [](const Call& call) { call.relay(QueryKind::why, call.rest); });

@@ -140,8 +140,8 @@ WebAnswer pdf_answer(const WebRequest& request, const DeliveryJob& job, Result<s
           {{"Content-Disposition", "inline; filename=\"" + name + "\""}}};
 }
 
-void render_report(PdfService& service, const Call& call, const replies::ExamDetail& exam,
-                   std::optional<ReportVersion> version) {
+void render_with_directory(PdfService& service, const Call& call, const replies::ExamDetail& exam,
+                           std::optional<ReportVersion> version) {
   auto job = report_source(exam, call.directory(), version);
   if (!job) return call.refuse(job.error());
   auto report = delivery::printed_report(*job, call.directory(), service.clocks.of(*job),
@@ -156,6 +156,16 @@ void render_report(PdfService& service, const Call& call, const replies::ExamDet
       [report = std::move(report).value()] { return pdf::render(report); },
       [request = call.kept, reply = call.reply, job = std::move(job).value()](
           Result<std::string> pdf) { reply(pdf_answer(*request, job, std::move(pdf))); });
+}
+
+/// The board's copy of the directory may be older than the signature, so it is refreshed first.
+void render_report(PdfService& service, const Call& call, const replies::ExamDetail& exam,
+                   std::optional<ReportVersion> version) {
+  const auto render = [&service, exam, version](const Call& current) {
+    render_with_directory(service, current, exam, version);
+  };
+  if (!call.user.connection->is_up()) return render(call);
+  call.board.names.fetch(*call.user.connection, call.if_logged_in(render));
 }
 
 // POST exams/NUMBER/read-back: a report as the hospital will decode it, before it is signed.
