@@ -61,6 +61,7 @@ void PeerReceiver::receive(Now now, codec::PeerFrame& frame, bool is_direct) {
   PeerView* peer = peers_.find(from);
   if (!peer) return;
   const Errc code = peers_.admit(now, *peer, frame.header);
+  Peers::note_reception(*peer, frame);
   if (code != Errc::ok && code != Errc::superseded) return reject(code);
   const PeerLinks::Received received = shell_.links.receive(now.boot, frame, is_direct);
   if (received.has_restarted) resume_with(now, from);

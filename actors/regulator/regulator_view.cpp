@@ -61,8 +61,6 @@ bool RegulatorView::wants(const Event& event) {
     case EventKind::studies_changed:
     case EventKind::order_refused:
     case EventKind::refusals_changed:
-    case EventKind::resend_needed:
-    case EventKind::resend_confirmed:
     case EventKind::exam_copied:
     case EventKind::exam_moved:
     case EventKind::exam_imported:

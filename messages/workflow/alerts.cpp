@@ -119,6 +119,7 @@ Alert duty_event_alert(const Event& event) {
     case EventKind::exam_bypassed:
     case EventKind::exam_reopened:
     case EventKind::site_unreachable:
+    case EventKind::resend_needed:
     case EventKind::site_set:
     case EventKind::shift_set:
     case EventKind::shift_missed:

@@ -215,7 +215,8 @@ void LocalLink::send_query(RoomKind room, Query query, Reply done) {
 
 void LocalLink::send_query(Query query, Reply done) {
   Route route = room_ != 0 ? choice_.route(query) : Route::shared;
-  if (query.kind == QueryKind::local && client_) route = Route::local;
+  if (query.kind == QueryKind::local && client_ && (room_ != 0 || choice_.is_reachable))
+    route = Route::local;
   if (route == Route::shared) return shared_.query_here(std::move(query), std::move(done));
   if (route == Route::local) return send_query(RoomKind::local, std::move(query), std::move(done));
   // A centre that cannot be reached must not hold up the shared room's replies.

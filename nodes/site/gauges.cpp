@@ -9,6 +9,7 @@
 
 #include "actors/core/room/refused_orders.hpp"
 #include "actors/core/views/undelivered.hpp"
+#include "actors/host/queries/outstanding.hpp"
 
 namespace vigie::site {
 namespace {
@@ -138,6 +139,21 @@ void set_refused_orders(const room::State& state, telemetry::RoomMetrics& metric
   metrics.refused_orders.set(std::move(counts));
 }
 
+void set_outstanding(const actors::Host& host, actors::Now now, telemetry::RoomMetrics& metrics) {
+  telemetry::GaugeSet::Values ages;
+  for (const replies::Outstanding& row : actors::outstanding(host.node(), now)) {
+    const bool is_shared = row.site.empty() || row.kind == replies::OutstandingKind::resend;
+    if (is_shared && !host.is_in_service()) continue;  // it may have been settled since
+    double& age = ages[{{"centre", row.site},
+                        {"establishment", row.establishment},
+                        {"kind", std::string(name_of(row.kind))},
+                        {"phone", row.phone},
+                        {"urgency", std::string(row.urgency ? name_of(*row.urgency) : "")}}];
+    age = std::max(age, static_cast<double>((host.utc(now) - row.since).value) / 1000);
+  }
+  metrics.outstanding.set(std::move(ages));
+}
+
 void set_deliveries(actors::Rooms& rooms, actors::Now at, telemetry::RoomMetrics& room) {
   const actors::Host& host = rooms.shared();
   const FedTime now = host.fed_now(at);
@@ -231,6 +247,7 @@ void set_gauges(actors::Rooms& rooms, actors::Now now, telemetry::NodeMetrics& m
   set_room(host, host.fed_now(now), metrics.room);
   set_deliveries(rooms, now, metrics.room);
   set_refused_orders(rooms.shared().room().state(), metrics.room);
+  set_outstanding(host, now, metrics.room);
   set_local_room(rooms, now, metrics.local_room);
 }
 

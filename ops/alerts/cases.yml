@@ -20,6 +20,8 @@ tests:
       - {series: 'vigie_local_room_state{site="reunion",state="awaiting"}', values: '0 1 0x22'}
       - {series: 'vigie_local_room_state{site="reunion",state="open"}', values: '0 0 1 1 0x20'}
       - {series: 'vigie_local_room_state{site="reunion",state="returning"}', values: '0x3 1x20'}
+      - {series: 'vigie_local_room_exams{site="reunion"}', values: '1x23'}
+      - {series: 'vigie_local_room_state{site="empty",state="returning"}', values: '1x23'}
     promql_expr_test:
       - expr: 'count by (site) (ALERTS{alertname="VigieAwaitsConfirmation",alertstate="firing"})'
         eval_time: 1m
@@ -44,6 +46,26 @@ tests:
       - expr: 'count by (site) (ALERTS{alertname="VigieReturnStuck",alertstate="firing"})'
         eval_time: 16m
         exp_samples: [{labels: '{site="lyon"}', value: 1}]
+  - name: what is outstanding at one centre, as another reports it
+    interval: 1m
+    input_series:
+      - {series: 'vigie_outstanding_seconds{site="lyon",kind="side_after_report",establishment="chu"}', values: '_ 0+60x5'}
+      - {series: 'vigie_outstanding_seconds{site="lyon",kind="side_changed",establishment="ch-gap"}', values: '0+60x5'}
+      - {series: 'vigie_outstanding_seconds{site="lyon",kind="resend",centre="reunion"}', values: '_ 60x5'}
+      - {series: 'vigie_outstanding_seconds{site="lyon",kind="local_wait",centre="reunion",urgency="p0"}', values: '180+60x5'}
+    promql_expr_test:
+      - {expr: 'count by (establishment) (ALERTS{alertname="VigieSideUnacknowledged",alertstate="firing"})', eval_time: 2m, exp_samples: []}
+      - expr: 'count by (establishment) (ALERTS{alertname="VigieSideUnacknowledged",alertstate="firing"})'
+        eval_time: 4m
+        exp_samples: [{labels: '{establishment="chu"}', value: 1}]
+      - {expr: 'count by (centre) (ALERTS{alertname="VigieResendNeeded",alertstate="firing"})', eval_time: 0m, exp_samples: []}
+      - expr: 'count by (centre) (ALERTS{alertname="VigieResendNeeded",alertstate="firing"})'
+        eval_time: 2m
+        exp_samples: [{labels: '{centre="reunion"}', value: 1}]
+      - {expr: 'count by (site) (ALERTS{alertname="VigieExamWaits",alertstate="firing"})', eval_time: 1m, exp_samples: []}
+      - expr: 'count by (site) (ALERTS{alertname="VigieExamWaits",alertstate="firing"})'
+        eval_time: 4m
+        exp_samples: [{labels: '{site="reunion"}', value: 1}]
   - name: faults of a local room
     interval: 1m
     input_series:

@@ -54,6 +54,11 @@ groups:
         expr: max(sum by (site) (vigie_readers and on (site) vigie:node_current)) or vigie:readers:max
       - record: vigie:establishments_slow:max
         expr: max by (urgency) (vigie_establishments_slow and on (site) vigie:node_current) or vigie:establishments_slow:max
+      # From any node that hears the centre. The second term covers the previous release.
+      - record: vigie:local_wait_seconds:max
+        expr: >-
+          max by (site, urgency) (label_replace(max by (centre, urgency) (vigie_outstanding_seconds{kind="local_wait"}),
+          "site", "$1", "centre", "(.+)") or vigie_local_room_oldest_wait_seconds)
       # A stored or local report is known only at the centre where it was signed, which is out of service.
       - record: vigie:urgent_report_undelivered_seconds:max
         expr: >-
@@ -162,8 +167,8 @@ groups:
           runbook: ops/docs/runbook-alerts.md#vigieworksalone
       - alert: VigieReturnStuck
         expr: >-
-          max by (site) (vigie_local_room_state{state="returning"} == 1
-          or (vigie_local_room_stored_messages > 0 and on (site) vigie_local_room_state{state="closed"} == 1))
+          max by (site) ((vigie_local_room_exams > 0 and on (site) vigie_local_room_state{state="returning"} == 1)
+          or (vigie_local_room_stored_messages > 0 and on (site) vigie_local_room_state{state=~"closed|returning"} == 1))
         for: 15m
         labels: {severity: page, team: oncall}
         annotations:
@@ -186,6 +191,22 @@ groups:
             An HL7 message that {{ $labels.site }} acknowledged while working alone has had no effect. The hospital believes
             that it did: phone it.
           runbook: ops/docs/runbook-alerts.md#vigiestoredmessagerefused
+      - alert: VigieSideUnacknowledged
+        # Any other change of side is shown to the technologist or reader before the report.
+        expr: max by (establishment, phone) (vigie_outstanding_seconds{kind=~"side_after_report|side_stored"})
+        for: 2m
+        labels: {severity: page, team: clinical}
+        annotations:
+          summary: >-
+            {{ $labels.establishment }} has changed an exam's side, and its report may have the old one. Phone {{ $labels.phone }}.
+          runbook: ops/docs/runbook-alerts.md#vigiesideunacknowledged
+      - alert: VigieResendNeeded
+        expr: max by (centre) (vigie_outstanding_seconds{kind="resend"})
+        labels: {severity: page, team: clinical}
+        annotations:
+          summary: >-
+            {{ $labels.centre }} may have lost orders that it had acknowledged. Its hospitals must be asked to resend them.
+          runbook: ops/docs/runbook-alerts.md#vigieresendneeded
       - alert: VigieMajorityAtRisk
         # For federations that tolerate two failures; a single one is VigieNodeDown or VigieCutOff.
         expr: >-
@@ -466,8 +487,8 @@ groups:
         expr: >-
           vigie:exam_oldest_wait_seconds:max{urgency="p0"} > 300
           or vigie:exam_oldest_wait_seconds:max{urgency="p1"} > 900
-          or max by (site, urgency) (vigie_local_room_oldest_wait_seconds{urgency="p0"} > 300
-          or vigie_local_room_oldest_wait_seconds{urgency="p1"} > 600)
+          or vigie:local_wait_seconds:max{urgency="p0"} > 300
+          or vigie:local_wait_seconds:max{urgency="p1"} > 600
         labels: {severity: page, team: clinical}
         annotations:
           summary: >-

@@ -1,5 +1,6 @@
 """A centre that works alone. Its two timers are 10 seconds instead of 60."""
 import os
+import shutil
 from pathlib import Path
 
 from centres import line_is_cut, line_is_repaired
@@ -83,11 +84,46 @@ def reader_signs(stage: Stage) -> None:
 def unknown_order_is_cancelled(stage: Stage) -> None:
     """A centre that works alone acknowledges the cancellation of an unknown order, and returns."""
     centre_works_alone(stage)
-    with stage.net.connect(CENTRE, stage.port(CENTRE, "ch-gap-ris"), 10) as mllp:
-        mllp.sendall(CANCEL)
-        if b"ack=LOCAL" not in (reply := mllp.recv(4096)):
-            raise Trouble(f"the cancellation was answered {reply!r}")
+    send(stage, CANCEL, b"ack=LOCAL")
     line_is_repaired(stage)
+
+
+def send(stage: Stage, message: bytes, expected: bytes) -> None:
+    with stage.net.connect(CENTRE, stage.port(CENTRE, "ch-gap-ris"), 10) as mllp:
+        mllp.sendall(message)
+        if expected not in (reply := mllp.recv(4096)):
+            raise Trouble(f"the message was answered {reply!r}")
+
+
+def side_changes_during_a_cut(stage: Stage) -> None:
+    """A centre that works alone acknowledges a change of side to an earlier order."""
+    def order(control: bytes, side: bytes) -> bytes:
+        head = CANCEL.split(b"ORC|")[0].replace(b"DRILL-1", b"DRILL-" + side)
+        return b"%sORC|%s|SIDE\rOBR|1|SIDE||ZBQK002^Thorax^CCAM%s\r\x1c\r" % (head, control, b"|" * 42 + side)
+    send(stage, order(b"NW", b"L"), b"MSA|AA")
+    centre_works_alone(stage)
+    send(stage, order(b"XO", b"R"), b"ack=LOCAL")
+
+
+def disk_is_lost_during_a_cut(stage: Stage) -> None:
+    """A centre that works alone loses its disk, and rejoins."""
+    centre_works_alone(stage)
+    stage.nodes[CENTRE].terminate(30)
+    for folder in ("data", "data.local"):
+        shutil.rmtree(stage.path(CENTRE, folder))
+    os.remove(stage.path(CENTRE, "data.guard"))
+    line_is_repaired(stage)
+    stage.vigie("site", "rejoin", CENTRE, "--wait", "30")
+    stage.nodes[CENTRE].start()
+    stage.vigie("site", "promote", CENTRE, "--wait", "60")
+
+
+def hospitals_have_resent(stage: Stage) -> None:
+    """The duty head closes each hospital's task."""
+    desk = stage.desk("401", "duty")
+    desk.type("prendre")
+    for row in stage.ask("status")["outstanding"]:
+        desk.type("renvoi-fait " + row["establishment"])
 
 
 ALONE = Scene("alone", SITES, (
@@ -103,5 +139,9 @@ RETURN = Scene("return", SITES, (
            shorter={"15m": "1m"}, lasts=30, ends=CHECK),),
     (Drill("VigieStoredMessageRefused", unknown_order_is_cancelled, (
         At(OFFICE, "vigie exams tasks"), At(CENTRE, "journalctl -u vigied | grep stored_message_")),
-        grows=2 * TIMER_SECONDS, shorter={"[15m]": "[2m]"}, lasts=120),)),
+        grows=2 * TIMER_SECONDS, shorter={"[15m]": "[2m]"}, lasts=120),),
+    (Drill("VigieSideUnacknowledged", side_changes_during_a_cut, (
+        At(CENTRE, "vigie incidents", asks_own_node=True), line_is_repaired), shorter={"2m": "20s"}),),
+    (Drill("VigieResendNeeded", disk_is_lost_during_a_cut, (
+        At(OFFICE, "vigie incidents"), hospitals_have_resent)),)),
     timers_are_short, hospital_listens)

@@ -9,7 +9,8 @@ sys.dont_write_bytecode = True
 HERE = pathlib.Path(__file__).resolve().parent
 sys.path[:0] = [str(HERE), str(HERE.parent / "system")]
 import demo  # noqa: E402
-from alone_centre import OTHER_HOSPITAL, OVERSEAS, REGULATOR, AloneCentre, Ward, stroke  # noqa: E402
+from alone_centre import OTHER_HOSPITAL, OVERSEAS, REGULATOR, AloneCentre, Ward  # noqa: E402
+from alone_centre import stroke, with_side  # noqa: E402
 from federation import AUDITOR  # noqa: E402
 from federation.cut import TIMEOUT, wait_for_state  # noqa: E402
 
@@ -75,6 +76,57 @@ class WorkingAlone(demo.Case):
         nodes.check_agreement()
         trail = pathlib.Path(nodes.path(OVERSEAS, "data.audit")).glob("*.log")
         self.assertIn("room=local feed=", "".join(file.read_text(encoding="utf-8") for file in trail))
+
+    def check_every_tool(self, kinds, *texts):
+        """From a client file that begins with Lyon, and from one that begins with the other centre."""
+        nodes = self.nodes
+        head, *centres = pathlib.Path(nodes.path("client.toml")).read_text("utf-8").split("[[centre]]")
+        pathlib.Path(nodes.path("there.toml")).write_text("[[centre]]".join([head, *centres[::-1]]), "utf-8")
+        for config in ("client.toml", "there.toml"):
+            for words, code in (("status --check-exams --wide", 75), ("incidents", 0), ("doctor", 75)):
+                output = nodes.vigie(*words.split(), config=config, code=code)
+                for text in texts:
+                    self.assertIn(text, output, f"{words} with {config}")
+                self.assertNotIn("vigienodedown", output)
+        for kind in kinds:
+            self.assertRegex(nodes.http(OVERSEAS, "/metrics"), f'vigie_outstanding_seconds.*kind="{kind}"')
+
+    def test_every_tool_shows_the_local_work_and_then_its_loss(self):
+        nodes = self.nodes
+        sided = nodes.own.send("SIDED", with_side("SIDED", "NW", "L"))[0]
+        nodes.own.send("SIDED", with_side("SIDED", "SC", "L"))
+        nodes.cut(OVERSEAS)
+        wait_for_state(nodes, OVERSEAS, "open")
+        nodes.own.send_alone("SIDED", with_side("SIDED", "XO", "R"))
+        reader = nodes.automatic_reader(nodes.readers[0])
+        read = nodes.image_a_stroke(nodes.other, "READ")
+        nodes.wait_for_report("READ", "P")
+        reader.process.terminate()
+        reader.end(TIMEOUT)
+        waiting = nodes.image_a_stroke(nodes.own, "WAITS")
+
+        self.check_every_tool(("side_stored", "local_wait"), f"SIDE CHANGED {sided}", f"WAITING {waiting}")
+        self.assertEqual(nodes.ask("status", config="there.toml")["served_by"], OVERSEAS)
+        self.assertRegex(nodes.vigie("incidents"), f"task {read} .*phone_preliminary")
+        self.assertRegex(nodes.vigie("local"), f"^{OVERSEAS}: WORKING ALONE.*stored HL7 messages: [1-9]")
+        self.assertEqual(nodes.vigie("local", "--centre", "lyon"), "lyon is not working alone\n")
+        exam = nodes.ask("exam", read, config=nodes.person(REGULATOR))
+        self.assertEqual((exam["state"], exam["deliveries"][0]["state"]), ("VALIDATED", "acked"))
+
+        nodes.kill9(OVERSEAS)
+        self.assertRegex(nodes.vigie("journal", "kept", nodes.path(OVERSEAS, "data"), config=None),
+                         f"local exam {waiting} .* ch-gap WAITS")
+        for folder in ("data", "data.local"):
+            shutil.rmtree(nodes.path(OVERSEAS, folder))
+        pathlib.Path(nodes.path(OVERSEAS, "data.guard")).unlink()
+        nodes.heal()
+        nodes.vigie("site", "rejoin", OVERSEAS, "--wait", "30")
+        nodes.start(OVERSEAS)
+        self.check_every_tool(("resend",), "RESEND ch-gap", f"RESEND {OTHER_HOSPITAL}")
+        nodes.vigie("duty", "--say", "prendre")
+        nodes.vigie("duty", "--say", "renvoi-fait ch-gap")
+        left = [row["establishment"] for row in nodes.ask("status")["outstanding"]]
+        self.assertEqual(("ch-gap" in left, OTHER_HOSPITAL in left), (False, True))
 
 
 if __name__ == "__main__":

@@ -162,7 +162,8 @@ class WorkingAlone(demo.Case):
 
         self.press("Lecture")
         nodes.heal()
-        self.sees("REJOINT LA FÉDÉRATION", "returning")
+        self.sees("EST DE NOUVEAU EN SERVICE")
+        self.sees("Elle ferme une fois vide", "returning")
         self.assertIn("pendant la coupure", page.run(DRAFT))
         self.press("Relire et signer", "Signer et envoyer")
         wait_for_state(nodes, SITE, "closed")
@@ -177,6 +178,7 @@ class WorkingAlone(demo.Case):
         self.check_change_after_the_report()
         self.at(DUTY_HEAD)
         self.sees("DEUX COMPTES RENDUS")
+        self.sees("CÔTÉ MODIFIÉ, COMPTE RENDU À VÉRIFIER")
         self.sees("par un lecteur en autonomie", "duty")
         self.assertEqual(page.complaints(), [])
 

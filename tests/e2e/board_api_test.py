@@ -699,6 +699,7 @@ class Routes(BusyRoom):
         head, reader = self.at(DUTY_HEAD), self.at(READER)
         self.assertEqual(self.ok(head, "GET local")["state"], "closed")
         self.refused(409, "wrong_state", head, "POST local/confirm", {})
+        self.refused(409, "wrong_state", head, "POST local/return", {})
         for route in ("exams", "status"):
             self.ok(head, f"GET {route}?room=shared")
             self.refused(409, "wrong_state", head, f"GET {route}?room=local")
@@ -782,7 +783,7 @@ def tearDownModule():
     api.assertEqual(set(api.described()) - api.exercised, set())
     unseen = {path for _, path in set(api.description.operations) - api.succeeded}
     api.assertEqual({path for path in unseen if not path.startswith("commands/")},
-                    {"events", "local/confirm", "oidc/begin", "oidc/finish"})
+                    {"events", "local/confirm", "local/return", "oidc/begin", "oidc/finish"})
 
 
 if __name__ == "__main__":

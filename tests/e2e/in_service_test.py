@@ -69,7 +69,10 @@ class InService(demo.Case):
             self.assertIn(f"problem: {blocked}: out of service",
                           nodes.vigie("status", "--check", config=config, code=75))
             self.assertIn(f"{blocked}: out of service", nodes.vigie("doctor", config=config, code=75))
-            self.assertEqual(nodes.vigie("incidents", config=config), f"centre {blocked}: out of service\n")
+            first, *others = nodes.vigie("incidents", config=config).splitlines()
+            self.assertEqual(first, f"centre {blocked}: out of service")
+            self.assertEqual([line.split(":")[0] for line in others],
+                             [f"NO SERVICE at {site}"] * (site == blocked))
             self.assertIn(f'vigie_site_in_service{{site="{site}",centre="{blocked}"}} 0',
                           nodes.http(site, "/metrics"))
         self.assertIn("NO SERVICE", nodes.vigie("status", "--check", "--centre", blocked, code=69))

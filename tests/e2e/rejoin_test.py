@@ -1,8 +1,11 @@
 #!/usr/bin/python3
 """A voter that forgot may not vote: folders rolled back, wiped or started twice, on real nodes; and the
 way back of ops/docs/runbook-rejoin.md."""
+import itertools
 import json
 import os
+import pathlib
+import re
 import shutil
 import sys
 import urllib.error
@@ -11,6 +14,7 @@ import urllib.request
 sys.dont_write_bytecode = True
 sys.path.insert(0, os.path.dirname(os.path.abspath(__file__)))
 import demo  # noqa: E402
+from federation.ports import free_base  # noqa: E402
 
 
 class Rejoin(demo.Case):
@@ -72,6 +76,7 @@ class Rejoin(demo.Case):
     def test_a_centre_to_which_the_others_do_not_listen_sends_people_away(self) -> None:
         nodes = self.nodes
         self.assertEqual(self.ready("bordeaux"), (200, "CONNECTED", None))
+        self.check_that_it_outlives_a_clone("bordeaux")
         nodes.stop("bordeaux")
         shutil.rmtree(self.data("bordeaux"))
         os.remove(self.data("bordeaux") + ".guard")  # nothing tells it that it is not new
@@ -79,6 +84,18 @@ class Rejoin(demo.Case):
         demo.wait_until("its word", lambda: self.ready("bordeaux")
                         == (503, "QUARANTINED", "refused_by_peers"))
         demo.wait_until("lyon to be ready", lambda: self.ready("lyon") == (200, "CONNECTED", None))
+
+    def check_that_it_outlives_a_clone(self, site: str) -> None:
+        nodes = self.nodes
+        shutil.copytree(nodes.path(site), nodes.path("clone"))
+        settings, ports = pathlib.Path(nodes.settings("clone")), itertools.count(free_base(1))
+        settings.write_text(re.sub(r'(?m)^(\w*listen = ".*:)\d+', lambda found: f"{found[1]}{next(ports)}",
+                                   settings.read_text("utf-8")), "utf-8")
+        nodes.spawn("clone")
+        demo.wait_until("the duplicate", lambda: self.ready(site)[2] == "refused_by_peers" and all(
+            "peer_reinstated" in nodes.log(peer) for peer in nodes.sites if peer != site), 60)
+        nodes.stop("clone")
+        demo.wait_until("the real node", lambda: self.ready(site) == (200, "CONNECTED", None), 60)
 
     def ready(self, site: str) -> tuple[int, str, str | None]:
         """Status, mode and reason of /readyz."""

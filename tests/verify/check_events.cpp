@@ -64,6 +64,10 @@ std::vector<std::string_view> makers_of(EventKind kind) {
       return {"ack_change"};
     case EventKind::order_refused:
       return {"note_refused_order"};
+    case EventKind::resend_needed:
+      return {"change_site"};
+    case EventKind::resend_confirmed:
+      return {"confirm_resend"};
     case EventKind::site_set:
       return {"set_site"};
     case EventKind::session_attached:

@@ -1,5 +1,6 @@
-// The phone_hospital task. A hospital reports "images complete" through its centre, so while that
-// centre is lost an urgent exam would wait without anyone noticing.
+// The tasks that the loss of a centre opens. A hospital reports "images complete" through its
+// centre, so an urgent exam would wait unnoticed (phone_hospital). If the centre's disk is lost
+// too, so is all that it acknowledged while it worked alone (ResendTask).
 #pragma once
 
 #include "actors/core/room/context.hpp"
@@ -12,5 +13,11 @@ bool is_stranded(const State& state, const Exam& exam);
 /// Opens the task when `exam` becomes stranded, and closes it when it no longer is. A task that a
 /// person has closed stays closed in between.
 void update_phone_task(Context& ctx, const Exam& exam);
+
+/// After each entry: keeps Scalars::contacts up to date.
+void follow_contacts(Context& ctx);
+/// `site` rejoins or is removed. Unless it was in service all along, each of its hospitals gets a
+/// task, which only a person closes.
+void ask_for_resends(Context& ctx, SiteId site, SiteChange change);
 
 }  // namespace vigie::room

@@ -156,8 +156,9 @@ Answer on_change_site(Context& ctx, const ChangeSite& command) {
   }
   take_directory(ctx, std::move(directory));
   for (const Site& site : ctx.directory().sites) {
-    const bool goes = command.what == SiteChange::remove && site.name == command.site.name;
-    if (goes) leave_door(ctx, site.id);
+    if (site.name != command.site.name) continue;
+    ask_for_resends(ctx, site.id, command.what);
+    if (command.what == SiteChange::remove) leave_door(ctx, site.id);
   }
   Answer answer;
   answer.text = *said;
@@ -190,8 +191,6 @@ Answer on_rotate_key(Context& ctx, const RotateKey& command) {
   return {};
 }
 
-Answer on_confirm_resend(Context&, const ConfirmResend&) { return {}; }
-
 Answer on_tick(Context&, const Tick&) { return {}; }              // has fired what was due
 Answer on_checkpoint(Context&, const Checkpoint&) { return {}; }  // compared by the shell
 
@@ -206,6 +205,7 @@ Answer on_witness_audit(Context& ctx, const WitnessAudit& command) {
     if (const auto no = missing<Needs::needs>(ctx, command)) return *no; \
     return on_##name(ctx, command);                                      \
   }
+#include "actors/core/room/lost_centres.hpp"
 #include "messages/types/commands.inc"
 #undef COMMAND
 
@@ -328,6 +328,7 @@ Answer Room::apply(LogIndex index, FedTime at, const Proposal& proposal, Effects
   give_waiting(ctx);
   follow_duty(ctx);
   update_derived_tasks(ctx);
+  follow_contacts(ctx);
   answer.request = proposal.request;
   if (!answer.index) answer.index = index;
   count_archived(out, archived_before);

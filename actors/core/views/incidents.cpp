@@ -140,13 +140,12 @@ void add_late_exam(replies::Incidents& reply, const View& v, const Exam& e) {
 }
 
 void add_support_tasks(replies::Incidents& reply, const View& v, const Exam& e) {
+  using enum TaskKind;
+  constexpr auto of_clinicians = Set<TaskKind, std::uint32_t>::of(
+      phone_hospital, settle_late, phone_preliminary, local_conflict, refused_message,
+      order_awaited, review_change, ack_change);
   for (const Task& t : e.tasks) {
-    // The others belong to clinicians, but they result from an outage.
-    const bool is_listed = owner_of(t.kind) == Role::support ||
-                           t.kind == TaskKind::phone_hospital || t.kind == TaskKind::settle_late ||
-                           t.kind == TaskKind::phone_preliminary ||
-                           t.kind == TaskKind::local_conflict ||
-                           t.kind == TaskKind::refused_message || t.kind == TaskKind::order_awaited;
+    const bool is_listed = owner_of(t.kind) == Role::support || of_clinicians.contains(t.kind);
     if (!is_listed || !has_room(reply, reply.tasks.size())) continue;
     reply.tasks.push_back({.exam = exam_number(v.directory, e.id),
                            .establishment = v.establishment(e.request.establishment),

@@ -18,9 +18,14 @@ Rooms::Rooms(Host& shared, LocalRoomSetup setup, Now now)
       has_leftover_(setup.ports && setup.ports->exists()) {
   if (!setup_.ports) return;
   shared_.proposals().watch_timeouts([this](const Command& command) { doubts_.add(command); });
+  shared_.list_local_exams_with(
+      [this](codec::LocalSummary& summary) { list_local_exams(summary); });
 }
 
-Rooms::~Rooms() { shared_.proposals().watch_timeouts({}); }
+Rooms::~Rooms() {
+  shared_.proposals().watch_timeouts({});
+  shared_.list_local_exams_with({});
+}
 
 Host* Rooms::local() { return opening_ ? &opening_->host() : nullptr; }
 
@@ -248,6 +253,7 @@ void Rooms::announce(Now now) {
                      .confirmed_by = confirmed_by_,
                      .is_frozen = is_frozen(),
                      .may_deliver = !is_frozen() && !probation_ends_};
+  view.steady_in = mode_.steady_in(now.boot);
   LocalStatus& shown = view.status;
   shown.state = state_to_announce();
   const bool has_room = shown.state == LocalState::open || shown.state == LocalState::returning;

@@ -1,7 +1,7 @@
-// The part of Rooms that answers QueryKind::local: the state of the local room, and its
-// confirmation. It is a query because nobody can open a session while the centre is cut off.
-// It is admitted like any query, but a QueryRunner serves one room, and this reply concerns both
-// and may have to wait until the local room has opened.
+// The part of Rooms that answers QueryKind::local: the state of the local room, and a
+// person's decision to open or close it. It is a query because nobody can open a session while the
+// centre is cut off. It is admitted like any query, but a QueryRunner serves one room, and this
+// reply concerns both and may have to wait until the local room has opened.
 #include <map>
 #include <optional>
 #include <set>
@@ -11,6 +11,7 @@
 #include "actors/core/room/visibility.hpp"
 #include "actors/host/alone/rooms.hpp"
 #include "actors/host/queries/node_view.hpp"
+#include "actors/host/queries/outstanding.hpp"
 #include "actors/host/queries/query_runner.hpp"
 #include "messages/replies/local.hpp"
 #include "messages/types/exam_number.hpp"
@@ -96,15 +97,31 @@ std::vector<replies::ChangedExam> changed_exams(const NodeView& shared, const ro
   return rows;
 }
 
-/// Nothing: the argument is neither {} nor {"confirm": BOOLEAN}.
-std::optional<bool> asks_to_confirm(const std::string& argument) {
-  if (argument.empty()) return false;
+enum class LocalAction { show, confirm, ask_return };
+
+/// Nothing: the argument is not {}, {"confirm": BOOLEAN} or {"return": BOOLEAN}.
+std::optional<LocalAction> local_action(const std::string& argument) {
+  if (argument.empty()) return LocalAction::show;
   const auto json = views::Json::parse(argument, nullptr, false);
   if (!json.is_object()) return std::nullopt;
-  if (json.empty()) return false;
-  const auto confirm = json.find("confirm");
-  if (json.size() != 1 || confirm == json.end() || !confirm->is_boolean()) return std::nullopt;
-  return confirm->get<bool>();
+  if (json.empty()) return LocalAction::show;
+  const bool confirms = json.contains("confirm");
+  if (json.size() != 1 || !json.front().is_boolean() || !(confirms || json.contains("return")))
+    return std::nullopt;
+  if (!json.front().get<bool>()) return LocalAction::show;
+  return confirms ? LocalAction::confirm : LocalAction::ask_return;
+}
+
+/// Records the attempt in the audit trail. @param role As of confirming_role().
+Errc admit_local_action(const Host& shared, const Viewer& viewer, Role role, bool is_possible,
+                        const char* what) {
+  const Errc code = !is_possible         ? Errc::wrong_state
+                    : role == Role::none ? Errc::unauthorised
+                                         : Errc::ok;
+  Accessor who = accessor_of(viewer);
+  if (role != Role::none) who.role = role;
+  shared.audit().record(who, {.kind = AuditKind::command, .what = what, .outcome = code});
+  return code;
 }
 
 Result<Viewer> admit_local_query(const Host& shared, Now now, const AskedQuery& asked) {
@@ -118,28 +135,31 @@ void send_reply(Host& host, const AskedQuery& asked, Errc code, std::string json
 
 }  // namespace
 
+void Rooms::list_local_exams(codec::LocalSummary& summary) {
+  summarise_local_work(shared_.room().state(), local() ? &local()->room().state() : nullptr,
+                       setup_.ports->stored_changes(), summary);
+}
+
 void Rooms::answer_local_query(Now now, Host& host, AskedQuery asked) {
   const auto viewer = admit_local_query(shared_, now, asked);
   if (!viewer) return send_reply(host, asked, viewer.error().code);
-  const std::optional<bool> confirms = asks_to_confirm(asked.query.argument);
-  if (!confirms) {
+  const auto action = local_action(asked.query.argument);
+  if (!action) {
     return send_reply(host, asked, Errc::bad_value,
-                      error_json("the only key is confirm, with true or false"));
+                      error_json("the only key is confirm or return, with true or false"));
   }
-  const bool has_room = status().room != 0;
-  if (!*confirms || has_room) return reply_to_local_query(now, asked);
+  const Role role = confirming_role(shared_.node(), *viewer, mode_.awaited_for(now.boot));
+  if (action == LocalAction::ask_return) {
+    const Errc code =
+        admit_local_action(shared_, *viewer, role, mode_.may_ask_return(), "return_local_room");
+    if (code != Errc::ok) return send_reply(host, asked, code);
+    mode_.ask_return();
+  }
+  if (action != LocalAction::confirm || status().room != 0) return reply_to_local_query(now, asked);
   if (confirmations_.size() >= confirmations_max) return send_reply(host, asked, Errc::busy);
   if (mode_.state() != LocalState::open) {
-    const bool is_awaited = mode_.may_confirm();
-    const Millis awaited_for = mode_.awaited_for(now.boot);
-    const Role role = confirming_role(shared_.node(), *viewer, awaited_for);
-    const Errc code = !is_awaited          ? Errc::wrong_state
-                      : role == Role::none ? Errc::unauthorised
-                                           : Errc::ok;
-    Accessor who = accessor_of(*viewer);
-    if (role != Role::none) who.role = role;
-    shared_.audit().record(
-        who, {.kind = AuditKind::command, .what = "confirm_local_room", .outcome = code});
+    const Errc code =
+        admit_local_action(shared_, *viewer, role, mode_.may_confirm(), "confirm_local_room");
     if (code != Errc::ok) return send_reply(host, asked, code);
     confirmed_by_ = viewer->person;
     mode_.confirm();
@@ -152,7 +172,8 @@ void Rooms::reply_to_local_query(Now now, const AskedQuery& asked) {
   if (!host) return;
   const auto viewer = admit_local_query(shared_, now, asked);
   if (!viewer) return send_reply(*host, asked, viewer.error().code);
-  const bool has_failed = status().room == 0 && asks_to_confirm(asked.query.argument) == true;
+  const bool has_failed =
+      status().room == 0 && local_action(asked.query.argument) == LocalAction::confirm;
   if (has_failed) {
     return send_reply(*host, asked,
                       journal_error_ != Errc::ok ? journal_error_ : Errc::wrong_state);
@@ -161,7 +182,14 @@ void Rooms::reply_to_local_query(Now now, const AskedQuery& asked) {
   const Millis awaited_for = mode_.awaited_for(now.boot);
   const NodeView& node = shared_.node();
   replies::LocalRoom reply = local_room_status(node);
-  reply.may_confirm = is_awaited && confirming_role(node, *viewer, awaited_for) != Role::none;
+  const bool may_decide = confirming_role(node, *viewer, awaited_for) != Role::none;
+  reply.may_confirm = may_decide && is_awaited;
+  reply.may_return = may_decide && mode_.may_ask_return();
+  if (reply.steady_in_ms) reply.steady_in_ms = mode_.steady_in(now.boot);
+  reply.outstanding = outstanding(node, now, *viewer);
+  std::erase_if(*reply.outstanding, [&](const replies::Outstanding& row) {
+    return !row.exam || row.site != shared_.settings().site_name;
+  });
   reply.confirmers.emplace();
   for (const PersonId id : is_awaited ? connected_confirmers(node) : std::set<PersonId>{}) {
     reply.confirmers->push_back(shared_.directory().person(id)->name);

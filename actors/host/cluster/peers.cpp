@@ -180,6 +180,7 @@ void Peers::begin_life(Now now, PeerView& peer, std::uint16_t generation) {
   peer.memory.generation = generation;
   peer.forgot = peer.foreign = peer.has_joined = false;
   peer.status.reset();
+  peer.displaced.reset();
   memory_due_ = true;
 }
 
@@ -197,6 +198,31 @@ Errc Peers::refuse_for_good(PeerView& peer, const codec::PeerHeader& header) {
   return Errc::quarantined;
 }
 
+/// A clone's start looks like a restart, until the earlier process is heard again. That process
+/// has forgotten nothing, provided that the clone has promised nothing in its name.
+void Peers::reinstate(Now now, PeerView& peer, const codec::PeerHeader& header) {
+  if (!peer.displaced || header.run != peer.displaced->run) return;
+  if (now.boot - peer.boot_heard <= frames_under_way) return;
+  peer.displaced->kept = peer.memory.kept;
+  peer.memory = *std::exchange(peer.displaced, std::nullopt);
+  peer.clone_run = std::exchange(peer.newest_run, 0);
+  peer.forgot = false;
+  telemetry::log_warning("peer_reinstated", {{"peer", header.site}});
+  keep_memories();
+}
+
+/// A process that has received nothing can neither have voted nor acknowledged an entry.
+void Peers::note_reception(PeerView& peer, const codec::PeerFrame& frame) {
+  if (!peer.displaced || frame.header.run == peer.displaced->run) return;
+  const auto is_pre_vote = [](const replica::Message& message) {
+    const auto* request = std::get_if<replica::VoteRequest>(&message.body);
+    return request && request->pre;
+  };
+  const bool hears = frame.status && (frame.status->hears_you || !frame.status->reaches.empty());
+  const bool is_opaque = frame.header.transport == 0 || frame.relayed || frame.piece;
+  if (hears || is_opaque || !std::ranges::all_of(frame.raft, is_pre_vote)) peer.displaced.reset();
+}
+
 /// Is this who was heard before, and has it kept what it said it would keep (design D16)?
 Errc Peers::recognise(Now now, PeerView& peer, const codec::PeerHeader& header) {
   PeerMemory& known = peer.memory;
@@ -204,6 +230,9 @@ Errc Peers::recognise(Now now, PeerView& peer, const codec::PeerHeader& header) 
   if (header.generation > known.generation && header.mode != NodeMode::quarantined) {
     return Errc::superseded;  // what this node knows of it: see hear_log()
   }
+  reinstate(now, peer, header);
+  const bool is_clone = peer.clone_run != 0 && header.run == peer.clone_run;
+  if (is_clone && now.boot - peer.level_heard < foreign_shown) return two_speak(now, peer, header);
   if (known.former && header.instance == known.former) {
     peer.forgot |= !known.instance || known.instance == known.former;
     return Errc::quarantined;
@@ -228,6 +257,10 @@ Errc Peers::recognise(Now now, PeerView& peer, const codec::PeerHeader& header) 
   }
   const bool is_start = !is_known || header.boot > known.boot;
   if (is_start && is_known) known.kept = std::max(known.kept, acknowledged(replica_, header.site));
+  if (is_start && is_another && std::exchange(peer.newest_run, header.run) != header.run) {
+    if (!peer.displaced) peer.displaced = known;
+    peer.boot_heard = now.boot;
+  }
   if (is_start) replica_.came_back(header.site, header.held.index);
   if (is_start && is_behind(header.held, known.kept)) return refuse_for_good(peer, header);
   peer.has_joined |= header.generation == known.generation;

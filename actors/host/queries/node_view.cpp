@@ -5,6 +5,7 @@
 
 #include "actors/core/views/hospitals_view.hpp"
 #include "actors/core/views/view.hpp"
+#include "actors/host/queries/outstanding.hpp"
 #include "actors/host/queries/query_call.hpp"
 
 namespace vigie::actors {
@@ -46,6 +47,17 @@ CentreStatus reported_status(const codec::SiteStatus& status) {
   row.intake_stopped = status.intake_stopped;
   row.version = status.version;
   return row;
+}
+
+replies::LocalRoom summarised_room(const codec::LocalSummary& summary) {
+  replies::LocalRoom reply;
+  reply.state = summary.state;
+  reply.since = summary.since;
+  reply.exams = summary.exams;
+  reply.stored_messages = summary.stored_messages;
+  reply.waiting = summary.waiting_count;
+  reply.frozen = summary.is_frozen;
+  return reply;
 }
 
 void add_room_figures(const View& view, SiteId site, CentreStatus& row) {
@@ -104,6 +116,7 @@ CentreStatus peer_centre_status(const NodeView& node, const View& view, const Si
   row.quarantine = quarantine_of(peer);
   if (!row.quarantine.empty()) row.mode = CentreMode::quarantined;
   row.clock_ahead_ms = peer.clock_ahead;
+  if (const auto* local = local_summary_of(peer, now)) row.local_room = summarised_room(*local);
   const LogIndex commit = node.shell.replica.commit();
   if (commit > row.applied_index) row.lag = commit.value - row.applied_index.value;
   return row;
@@ -162,6 +175,7 @@ codec::SiteStatus NodeView::own_status() const {
   if (halting.is_halted()) status.halted_at = halting.at();
   status.disk_slow = leadership_transfer.is_disk_slow();
   service.report(status);
+  status.local = own_local_summary(shell);
   status.kept = replica.position(std::min(replica.stable(), replica.commit()));
   for (const auto& [id, slot] : shell.room.state().sessions().slots()) {
     const room::Session& s = slot.record;
@@ -178,14 +192,14 @@ codec::SiteStatus NodeView::own_status() const {
 
 replies::LocalRoom local_room_status(const NodeView& node) {
   const LocalRoomView& view = node.shell.local_room;
-  const Person* confirmer = node.shell.directory().person(view.confirmed_by);
-  return {.state = view.status.state,
-          .since = view.status.since,
-          .shared_as_of = view.status.shared_as_of,
-          .exams = view.exams,
-          .stored_messages = view.stored_messages,
-          .confirmed_by = confirmer ? confirmer->name : std::string{},
-          .unavailable = std::string(view.unavailable)};
+  replies::LocalRoom reply = summarised_room(own_local_summary(node.shell));
+  reply.shared_as_of = view.status.shared_as_of;
+  if (const Person* by = node.shell.directory().person(view.confirmed_by))
+    reply.confirmed_by = by->name;
+  reply.unavailable = view.unavailable;
+  if (view.status.room != 0 && node.service.problem() == ServiceProblem::none)
+    reply.steady_in_ms = view.steady_in;
+  return reply;
 }
 
 replies::Status node_status(const NodeView& node, Now now) {
@@ -218,6 +232,7 @@ QueryOutcome answer_status(const QueryCall& call) {
   replies::Status status = node_status(*call.node, call.now);
   status.hospitals_trying =
       views::hospitals_trying(call.view, call.node->shell.ports.hospitals_trying(), call.key);
+  status.outstanding = outstanding(*call.node, call.now, call.viewer);
   return call.reply(status);
 }
 

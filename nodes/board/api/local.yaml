@@ -9,10 +9,18 @@ paths:
     post:
       operationId: confirmLocalRoom
       tags: [Service]
-      summary: Lets a centre that is cut off work alone
+      summary: Lets a centre that is cut off work alone, at any time during the cut
       description: >-
         For the centre's site lead or a duty head, and for a reader if neither is connected to the centre or answers.
         It is recorded in the audit trail. Once the centre works alone, repeating it changes nothing.
+      x-reply: {$ref: LocalRoom}
+      x-errors: [409]
+  /local/return:
+    post:
+      operationId: returnLocalRoom
+      tags: [Service]
+      summary: Closes the local room as soon as it is empty, without waiting for a steady link
+      description: For those who may confirm, once the centre is in service. It is recorded in the audit trail.
       x-reply: {$ref: LocalRoom}
       x-errors: [409]
 components:

@@ -130,6 +130,8 @@ void add_query_routes(Routes& routes, Services& board) {
   routes.add("GET", "local", [](const Call& call) { call.relay(QueryKind::local, "{}"); });
   routes.add("POST", "local/confirm",
              [](const Call& call) { call.relay(QueryKind::local, R"({"confirm":true})"); });
+  routes.add("POST", "local/return",
+             [](const Call& call) { call.relay(QueryKind::local, R"({"return":true})"); });
 }
 
 }  // namespace vigie::board

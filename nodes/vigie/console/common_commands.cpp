@@ -44,12 +44,14 @@ CommandTable Console::local_commands() {
          ask_about_confirmation(true);
        }},
       {"confirmer", "le centre, coupé des autres, fonctionne en autonomie",
-       [this] { confirm_working_alone(); }},
+       [this] { steer_local_room(true); }},
+      {"rejoindre", "fermer la salle locale sans attendre que la liaison soit stable",
+       [this] { steer_local_room(false); }},
       {"partagee", "les examens de la salle commune à la coupure, en lecture seule",
        [this](auto&) { list_shared_room(); }},
       {"lire-ici N MOTIF", "reprendre dans la salle locale un examen de la salle commune",
        [this](auto& line) { read_here(line.rest); }}};
-  if (is_hosted() || client_->local().state == LocalState::closed) {
+  if (is_hosted() || (client_->local().state == LocalState::closed && client_->news().has_leader)) {
     for (TableRow& row : table) row.meaning = {};
   }
   return table;
@@ -248,26 +250,32 @@ void Console::count_shared_room() {
 
 /// Who may confirm changes as people connect and leave, and the node sends no notice of that.
 void Console::ask_about_confirmation(bool is_asked) {
-  const bool is_due = is_asked || client_->now() >= ask_confirmation_at_;
-  if (client_->local().state != LocalState::awaiting || !is_due) return;
+  const bool is_due =
+      client_->local().state == LocalState::awaiting && client_->now() >= ask_confirmation_at_;
+  if (!is_asked && !is_due) return;
   ask_confirmation_at_ = client_->now() + 10_s;
   query_quietly<replies::LocalRoom>("{}", [this, is_asked](const auto& reply) {
     const std::string text = confirmation_text(reply);
     if (text.empty() || (std::exchange(confirmation_text_, text) == text && !is_asked)) return;
-    const bool may_confirm = reply.may_confirm.value_or(false);
+    const bool rings = reply.may_confirm.value_or(false) && reply.state == LocalState::awaiting;
     emit("confirmation", replies::to_json(reply),
-         bell_for(may_confirm ? Alert::alarm : Alert::notice) + text);
+         bell_for(rings ? Alert::alarm : Alert::notice) + text);
   });
 }
 
-void Console::confirm_working_alone() {
-  const Query query{0, QueryKind::local, R"({"confirm":true})", {}};
-  send_query(query, [this](const QueryReply& reply) {
-    if (reply.code == Errc::ok) return emit("confirmed", {}, "autonomie confirmée");
-    const std::string why = reply.code == Errc::wrong_state
-                                ? "le centre n'attend pas de confirmation"
-                                : std::string(errc_info(reply.code).french);
-    emit("refused", {{"what", "confirm"}, {"code", errc_name(reply.code)}}, "REFUSÉ, " + why);
+void Console::steer_local_room(bool opens) {
+  const char* const what = opens ? "confirm" : "return";
+  const Query query{0, QueryKind::local, Json{{what, true}}.dump(), {}};
+  send_query(query, [this, opens, what](const QueryReply& reply) {
+    if (reply.code == Errc::ok && opens) return emit("confirmed", {}, "autonomie confirmée");
+    if (reply.code == Errc::ok)
+      return emit("return_asked", {}, "la salle locale ferme dès qu'elle est vide");
+    std::string why(errc_info(reply.code).french);
+    if (reply.code == Errc::wrong_state) {
+      why = opens ? "le centre n'est pas coupé, ou ne peut pas fonctionner en autonomie"
+                  : "le centre est encore coupé, ou n'a pas de salle locale";
+    }
+    emit("refused", {{"what", what}, {"code", errc_name(reply.code)}}, "REFUSÉ, " + why);
     ask_about_confirmation(true);
   });
 }

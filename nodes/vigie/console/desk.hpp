@@ -161,7 +161,7 @@ class Console : public Worker {
   void leave();
   /// @param is_asked Prints who may confirm even if that has not changed.
   void ask_about_confirmation(bool is_asked);
-  void confirm_working_alone();
+  void steer_local_room(bool opens);
   /// If the query fails, `then` gets no changes and a warning follows.
   void query_stored_changes(const OnReply<replies::LocalRoom>& then);
   void list_shared_room();

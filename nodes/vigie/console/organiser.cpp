@@ -87,6 +87,8 @@ class Organiser : public Console {
          [this] { ask_roster(1, [this](auto& shifts) { show_roster(shifts), end_step(true); }); }},
         {"garde", "qui est chef de garde",
          [this] { ask_duty([this](auto& duty) { show_duty(duty), end_step(true); }); }},
+        {"renvois", "ce que les hôpitaux doivent renvoyer après la perte d'un centre",
+         [this] { list_resends(); }},
         {"centres", "quels centres sont en service", [this] { list_centres(); }}};
   }
 
@@ -99,6 +101,8 @@ class Organiser : public Console {
                          [this](auto& line) { settle_late(line.rest, true, step_ender()); }),
             step_command(ActionName::keep_late,
                          [this](auto& line) { settle_late(line.rest, false, step_ender()); }),
+            {"renvoi-fait HOPITAL", "l'hôpital a tout renvoyé",
+             [this](auto& line) { confirm_resend(line.rest); }},
             {"prendre", "la garde qui est libre, ou qui vous est proposée",
              [this] { ask_duty([this](auto& duty) { take(duty); }); }},
             {"passer PERSONNE", "proposer la garde",
@@ -226,6 +230,30 @@ class Organiser : public Console {
         emit("centre", replies::to_json(site), centre_text(site, place_));
       }
       end_step(true);
+    });
+  }
+
+  void list_resends() {
+    ask<replies::Status>({}, [this](const replies::Status& status) {
+      auto rows = status.outstanding;
+      std::erase_if(rows, [](auto& row) { return row.kind != replies::OutstandingKind::resend; });
+      for (const replies::Outstanding& row : rows) {
+        emit("resend", replies::to_json(row),
+             fmt::format("{0} {1} : faire renvoyer ce qui est parti vers {2} entre {3} et {4}, "
+                         "puis renvoi-fait {0}",
+                         row.establishment, row.phone, row.site, support::iso_utc(row.since),
+                         row.until ? support::iso_utc(*row.until) : "la reprise"));
+      }
+      if (rows.empty()) emit("empty", {}, "rien");
+      end_step(true);
+    });
+  }
+
+  void confirm_resend(const std::string& name) {
+    const Establishment* hospital = place_.directory->establishment_named(name);
+    if (!hospital) return wrong("renvoi-fait : hôpital inconnu (renvois)");
+    ask<replies::Status>({}, [this, id = hospital->id](const auto& status) {
+      execute(*session_, Command(ConfirmResend{id, status.as_of}), step_ender());
     });
   }
 

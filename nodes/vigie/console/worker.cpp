@@ -92,11 +92,14 @@ void Worker::at_news(const CentreNews& news) {
 
 void Worker::at_local(const LocalStatus& status) {
   const bool is_closed = status.state == LocalState::closed;
+  // An unstable link changes the state twice a minute.
+  const bool is_same_room =
+      std::exchange(announced_room_, status.room) == status.room && status.room != 0;
   emit("local",
        {{"site", client_->local_site()},
         {"state", name_of(status.state)},
         {"since", is_closed ? std::string() : clock_text(status.since)}},
-       bell_for(is_closed ? Alert::notice : Alert::chime) +
+       bell_for(is_closed || is_same_room ? Alert::notice : Alert::chime) +
            local_state_text(client_->local_site(), status, client_->works_alone()));
 }
 

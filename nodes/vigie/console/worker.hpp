@@ -113,6 +113,7 @@ class Worker {
   const ConsoleFlags& flags_;
   Place place_;
   ServiceNotices service_{place_};
+  std::uint64_t announced_room_ = 0;
   std::shared_ptr<client::Client> client_;
   client::Session* session_ = nullptr;  ///< sends typed commands; null: there is none
   bool lost_ = false;

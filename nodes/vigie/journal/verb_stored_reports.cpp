@@ -6,6 +6,7 @@
 
 #include "config/settings/settings.hpp"
 #include "messages/codec/stored_reports_codec.hpp"
+#include "messages/types/exam_number.hpp"
 #include "messages/types/node/local_room_port.hpp"
 #include "nodes/vigie/common/cli.hpp"
 #include "nodes/vigie/journal/journal_folder.hpp"
@@ -37,11 +38,50 @@ void print_report(const Globals& globals, const FileReport& stored) {
        heading + ":\n" + text + '\n');
 }
 
+Result<std::vector<Json>> local_exams_in(const std::filesystem::path& folder) {
+  std::vector<Json> rows;
+  const auto journal = storage::open_rocks(folder.string(), storage::OpenMode::read, {});
+  if (!journal && journal.error().code == Errc::not_found) return rows;
+  if (!journal) return journal.error();
+  const auto replayed = replay_silently(**journal);
+  if (!replayed) return replayed.error();
+  const room::State& state = replayed->room.state();
+  state.briefs().each([&](const room::ExamBrief& brief) {
+    const Exam& exam = *state.exams().find(brief.id);
+    const Establishment* hospital = state.directory().establishment(brief.hospital);
+    Json texts = Json::array();
+    for (const Report& report : exam.reports) texts.push_back(report.text);
+    rows.push_back({{"exam", exam_number(state.directory(), exam.id)},
+                    {"kind", "local_exam"},
+                    {"urgency", name_of(exam.urgency)},
+                    {"state", name_of(brief.state)},
+                    {"establishment", hospital ? hospital->name : ""},
+                    {"placer_order", exam.request.key.number},
+                    {"reports", texts}});
+  });
+  return rows;
+}
+
+/// @return False if there is none.
+bool print_local_exams(const Globals& globals, const std::filesystem::path& data_dir) {
+  const std::string work = local_work_text(data_dir);
+  if (work.empty()) return false;
+  std::cerr << "vigie: leave in place " << work << ". The node hands them over by itself\n";
+  const auto exams = local_exams_in(settings::local_room_dir(data_dir));
+  if (!exams) return complain(exams.error()), true;
+  for (const Json& row : *exams) {
+    std::string text = "local exam";
+    for (const char* key : {"exam", "urgency", "state", "establishment", "placer_order"})
+      text += ' ' + row.value(key, "");
+    for (const Json& report : row.at("reports")) text += '\n' + report.get<std::string>() + '\n';
+    tell(globals, row, text);
+  }
+  return !exams->empty();
+}
+
 int print_kept(const Globals& globals, const std::string& dir) {
   const auto folder = journal_folder(dir);
-  if (const std::string work = folder ? local_work_text(*folder) : ""; !work.empty()) {
-    std::cerr << "vigie: leave in place " << work << ". The node hands them over by itself\n";
-  }
+  const bool has_local = print_local_exams(globals, folder ? *folder : std::filesystem::path(dir));
   const auto journal = open_journal_folder(dir);
   if (!journal) return complain(journal.error());
   const auto value = (*journal)->value(codec::kept_value);
@@ -53,16 +93,9 @@ int print_kept(const Globals& globals, const std::string& dir) {
     return damaged(globals,
                    {Errc::corrupt, "stored reports: " + bytes + " bytes cannot be decoded"});
   }
-  if (kept.reports.empty() && !globals.json)
+  if (kept.reports.empty() && !has_local && !globals.json)
     tell(globals, {}, "no reports are stored only on this disk");
   return Exit::ok;
-}
-
-std::string count_of_local_exams(const std::filesystem::path& folder) {
-  const auto journal = storage::open_rocks(folder.string(), storage::OpenMode::read, {});
-  if (!journal) return journal.error().code == Errc::not_found ? "0" : "unknown";
-  const auto replayed = replay_silently(**journal);
-  return replayed ? std::to_string(replayed->room.state().exams().size()) : "unknown";
 }
 
 }  // namespace
@@ -70,7 +103,7 @@ std::string count_of_local_exams(const std::filesystem::path& folder) {
 void add_kept(CLI::App& journal_verb, Globals& globals, int& code) {
   auto dir = std::make_shared<std::string>();
   auto* verb = journal_verb.add_subcommand(
-      "kept", "print signed reports that this node has not yet forwarded");
+      "kept", "print the signed reports and local exams that this node has not yet forwarded");
   verb->add_option("DIR", *dir, data_dir_help)->required();
   verb->callback([&, dir] { code = print_kept(globals, *dir); });
 }
@@ -81,8 +114,10 @@ std::string local_work_text(const std::filesystem::path& data_dir) {
   std::error_code error;
   const auto messages = std::distance(Files(beside / stored_messages_folder, error), Files());
   if (messages == 0 && !std::filesystem::exists(room, error)) return {};
+  const auto exams = local_exams_in(room);
   return "the exams and HL7 messages in " + beside.string() +
-         " (exams: " + count_of_local_exams(room) + ", messages: " + std::to_string(messages) + ')';
+         " (exams: " + (exams ? std::to_string(exams->size()) : "unknown") +
+         ", messages: " + std::to_string(messages) + ')';
 }
 
 }  // namespace vigie::cli

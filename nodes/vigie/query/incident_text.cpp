@@ -5,6 +5,7 @@
 #include "messages/support/text.hpp"
 #include "nodes/vigie/common/cli.hpp"
 #include "nodes/vigie/common/hours.hpp"
+#include "nodes/vigie/query/status_problems.hpp"
 
 namespace vigie::cli {
 namespace {
@@ -103,6 +104,9 @@ std::vector<std::string> incident_lines(const replies::Incidents& incidents) {
   const auto group_of = [&](const auto& report) -> std::vector<std::string>& {
     return !is_urgent_report(report) ? rest : report.urgency == Urgency::p0 ? p0 : p1;
   };
+  if (incidents.outstanding) {
+    for (const auto& row : *incidents.outstanding) rest.push_back(explain(row).what);
+  }
   for (const auto& row : incidents.centres) rest.push_back(centre_line(row));
   std::erase(rest, "");
   for (const auto& row : incidents.refused) rest.push_back(refused_line(row));

@@ -5,7 +5,7 @@
 #include <algorithm>
 #include <cstdlib>
 
-#include "messages/support/timestamps.hpp"
+#include "messages/support/text.hpp"
 #include "nodes/vigie/common/hours.hpp"
 
 namespace vigie::cli {
@@ -118,19 +118,26 @@ void add_key_warning(Problems& all, const replies::Status& status) {
                  alert_page("vigiekeyends")});
 }
 
+/// Nothing is left to hand over. The room stays in case the link fails again.
+bool is_only_closing(const replies::LocalRoom& local) {
+  return local.state == LocalState::returning && local.exams + local.stored_messages == 0;
+}
+
+void add_closing_warning(Problems& all, const std::string& site, const replies::LocalRoom& local) {
+  if (is_only_closing(local))
+    all.push_back({site + ": " + local_work_summary(local), "ops/docs/runbook-working-alone.md"});
+}
+
 void add_local_room_problems(Problems& all, const std::string& site,
                              const replies::LocalRoom& local, bool in_service) {
   const auto add = [&](const std::string& what, const char* anchor) {
     all.push_back({site + ": " + what, alert_page(anchor)});
   };
-  const std::string left = fmt::format(" (local exams: {}, stored HL7 messages: {})", local.exams,
-                                       local.stored_messages);
-  if (local.state == LocalState::awaiting) {
-    add("cut off, and waiting for `vigie local confirm` to work alone", "vigieawaitsconfirmation");
-  } else if (local.state == LocalState::open) {
-    add("WORKING ALONE since " + support::iso_utc(local.since) + left, "vigieworksalone");
-  } else if (local.state == LocalState::returning || local.stored_messages > 0) {
-    add("handing its local work to the shared room" + left, "vigiereturnstuck");
+  if (has_local_work(local) && !is_only_closing(local)) {
+    add(local_work_summary(local), local.frozen                          ? "vigiequarantined"
+                                   : local.state == LocalState::awaiting ? "vigieawaitsconfirmation"
+                                   : local.state == LocalState::open     ? "vigieworksalone"
+                                                                         : "vigiereturnstuck");
   }
   if (local.unavailable == "journal_unusable") {
     add("the journal of its local room cannot be opened", "vigielocalroomunusable");
@@ -175,7 +182,65 @@ bool is_in_service(const replies::CentreStatus& centre) {
   return service_problem(centre) == ServiceProblem::none;
 }
 
-std::vector<StatusProblem> troubles(const replies::Status& status) {
+bool has_local_work(const replies::LocalRoom& local) {
+  return local.state != LocalState::closed || local.exams + local.stored_messages > 0;
+}
+
+std::string local_work_summary(const replies::LocalRoom& local) {
+  if (!has_local_work(local)) return {};
+  if (local.state == LocalState::awaiting)
+    return "cut off, and waiting for `vigie local confirm` to work alone";
+  std::string text = local.state == LocalState::returning ? "back in the shared room"
+                                                          : "local work not handed over";
+  if (local.frozen) text = "local room FROZEN by a quarantine: nobody can read its exams there";
+  if (local.state == LocalState::open) text = "WORKING ALONE since " + seconds_text(local.since);
+  text += fmt::format(" (local exams: {}{}, stored HL7 messages: {})", local.exams,
+                      local.waiting > 0 ? fmt::format(" of which {} waiting", local.waiting) : "",
+                      local.stored_messages);
+  if (!local.steady_in_ms) return text;
+  if (*local.steady_in_ms == 0_ms) return text + "; its local room closes once it is empty";
+  return fmt::format(
+      "{}; its local room closes after {} s more of service, or on `vigie local return`", text,
+      (local.steady_in_ms->value + 999) / 1000);
+}
+
+StatusProblem explain(const replies::Outstanding& row) {
+  using enum replies::OutstandingKind;
+  const std::string since = seconds_text(row.since);
+  const std::string phone = "phone the hospital" + (row.phone.empty() ? "" : " on " + row.phone);
+  const auto line = [&](const std::string& title, const std::string& text, const char* anchor) {
+    const std::string urgency(row.urgency ? name_of(*row.urgency) : "");
+    return StatusProblem{
+        support::join_filled({title, row.exam.value_or(""), urgency, row.establishment}, " ") +
+            ": " + text,
+        alert_page(anchor)};
+  };
+  const auto side = [&](const std::string& text) {
+    return line("SIDE CHANGED", text, "vigiesideunacknowledged");
+  };
+  switch (row.kind) {
+    case side_after_report:
+      return side("its signed report may have the wrong side, unacknowledged since " + since +
+                  "; " + phone);
+    case side_stored:
+      return side("only " + row.site + " knows; phone the other centres, which show the old side");
+    case side_changed:
+      return side("not acknowledged since " + since);
+    case local_wait:
+      return line("WAITING", "in the local room of " + row.site + " since " + since,
+                  "vigieexamwaits");
+    case resend:
+      return line("RESEND",
+                  fmt::format("what it sent to {} from {} to {} may be lost; {}", row.site,
+                              moment_text(row.since),
+                              row.until ? moment_text(*row.until + 1_s) : "the recovery", phone),
+                  "vigieresendneeded");
+    default:  // of a newer release
+      return line(row.extras.name("kind", row.kind), "since " + since, "first-steps");
+  }
+}
+
+std::vector<StatusProblem> troubles(const replies::Status& status, bool is_served_elsewhere) {
   Problems all;
   if (!is_in_service(status)) {
     all.push_back(
@@ -183,7 +248,7 @@ std::vector<StatusProblem> troubles(const replies::Status& status) {
              (status.local_room.state == LocalState::open ? ": only its local room accepts requests"
                                                           : ": it accepts no requests") +
              ", and its view may be outdated",
-         alert_page("vigienoleader")});
+         alert_page(is_served_elsewhere ? "vigiecutoff" : "vigienoleader")});
   }
   add_local_room_problems(all, status.served_by, status.local_room, is_in_service(status));
   if (const std::string& waits = status.members_wait; !waits.empty()) {
@@ -212,7 +277,9 @@ std::vector<StatusProblem> warnings(const replies::Status& status) {
                        "keeps growing",
                    "ops/docs/runbook-upgrade.md"});
   }
+  add_closing_warning(all, status.served_by, status.local_room);
   for (const replies::CentreStatus& row : status.sites) {
+    if (row.local_room) add_closing_warning(all, row.site, *row.local_room);
     const std::string& via = row.via;
     if (via.empty() || !is_in_service(row)) continue;
     all.push_back(

@@ -23,8 +23,17 @@ bool is_in_service(const replies::Status& status);
 /// As far as the centre that answered knows.
 bool is_in_service(const replies::CentreStatus& centre);
 
+/// The centre awaits a confirmation, or has a local room or stored messages.
+bool has_local_work(const replies::LocalRoom& local);
+/// Its state and contents, to follow the centre's name. Empty without local work.
+std::string local_work_summary(const replies::LocalRoom& local);
+/// What to do about it. Every command prints this text.
+StatusProblem explain(const replies::Outstanding& row);
+
 /// What needs action now. Empty if all is well.
-std::vector<StatusProblem> troubles(const replies::Status& status);
+/// @param is_served_elsewhere Another centre has said that it is in service.
+std::vector<StatusProblem> troubles(const replies::Status& status,
+                                    bool is_served_elsewhere = false);
 /// What is worth knowing but leaves the exit code at 0, such as a relayed link.
 std::vector<StatusProblem> warnings(const replies::Status& status);
 

@@ -1,6 +1,5 @@
-// Chooses the centre that answers `status`, `incidents` and `doctor`. A centre that is out of
-// service has an outdated view, so these commands prefer one that is in service. They then give
-// the same answer whichever centre is first in the client file.
+// Gathers the status that `status`, `incidents` and `doctor` print. Only a cut-off centre knows its
+// local work, and only the others know the shared room, so both are asked and their replies merged.
 #pragma once
 
 #include <memory>
@@ -19,20 +18,31 @@ struct CentreReply {
   Json json;
 };
 
-struct StatusSource {
+struct CentreSource {
   std::unique_ptr<client::Client> client;
   replies::Status status;
 };
 
-/// Asks the first centre that answers for its status. If that centre is out of service, or too old
-/// to say, asks the others and returns the best reply.
+/// The centre that answers. Its status includes what the others have said about themselves.
+struct StatusSource : CentreSource {
+  std::vector<CentreSource> others = {};
+
+  /// A centre in service, if one has answered; otherwise this one.
+  const CentreSource& freshest() const;
+};
+
+/// How long a command waits for a centre that may be down, once another has answered.
+inline constexpr int other_centres_timeout_s = 2;
+
+/// Answers for the first centre of the client file if that is cut off or has local work, and
+/// otherwise for one in service.
 /// @param centre Ask only this centre; empty: any.
 /// @errors bad_value: `centre` is not in the client file. Otherwise as connect() and ask().
-Result<StatusSource> ask_status(const Globals& globals, Place place, const std::string& centre);
+Result<StatusSource> ask_status(const Globals& globals, Place place, const std::string& centre,
+                                int others_timeout_s = other_centres_timeout_s);
 
-/// A centre does not know whether the others have a local room. This asks each that is in service,
-/// and adds `local_room` to its row. A centre that does not answer within two seconds is left out.
-void add_local_rooms(const Globals& globals, const Place& place, replies::Status& status);
+/// Leaves only `centre` in the client file. @errors bad_value: it is not there.
+Result<void> keep_only(Place& place, const std::string& centre);
 
 /// Asks those of `centres` that are in the client file, in parallel, and tries each once.
 /// @return The replies that came; a centre that is down or refuses the query has none.

@@ -70,10 +70,11 @@ TableRow centre_row(const replies::Status& status, const replies::CentreStatus& 
 }
 
 /// Very long names of centres push the last columns out of the narrow table.
-std::string centre_table(const replies::Status& status, bool is_wide) {
+std::string centre_table(const replies::Status& status, const replies::Status& shared,
+                         bool is_wide) {
   std::vector<TableRow> rows = {header_row(is_wide)};
   for (const replies::CentreStatus& r : status.sites) {
-    rows.push_back(centre_row(status, r, is_wide));
+    rows.push_back(centre_row(shared, r, is_wide));
   }
   while (true) {
     std::stringstream table;
@@ -112,6 +113,13 @@ std::string waiting_line(const replies::CentreStatus& row) {
   return "waiting for a reader: " + (parts.empty() ? "none" : support::join(parts, ", "));
 }
 
+std::string local_waits(const replies::Status& status) {
+  std::size_t count = status.local_room.waiting;
+  for (const replies::CentreStatus& row : status.sites)
+    count += row.local_room ? row.local_room->waiting : 0;
+  return count == 0 ? "" : fmt::format(" in the shared room; WAITING IN LOCAL ROOMS: {}", count);
+}
+
 std::string duty_line(const replies::DutyStatus& duty) {
   if (duty.head.empty()) return "nobody has the duty; a duty head takes it with `vigie duty`";
   std::string line =
@@ -137,16 +145,20 @@ std::string wrapped_line(std::string rest) {
 
 }  // namespace
 
-std::string status_text(const replies::Status& status, bool is_wide) {
+std::string status_text(const replies::Status& status, bool is_wide,
+                        const replies::Status* freshest) {
+  const replies::Status& shared = freshest ? *freshest : status;
   std::vector<std::string> lines = release_lines(status);
   lines.insert(lines.begin(),
                fmt::format("answer from {} at log index {}", status.served_by, status.as_of.value));
-  if (!status.sites.empty()) lines.push_back(waiting_line(status.sites.front()));
-  lines.push_back(duty_line(status.duty));
+  if (!shared.sites.empty())
+    lines.push_back(waiting_line(shared.sites.front()) + local_waits(status));
+  lines.push_back(duty_line(shared.duty));
+  for (const auto& row : status.outstanding) lines.push_back("to do: " + explain(row).what);
   for (const StatusProblem& one : troubles(status)) lines.push_back("problem: " + one.what);
   for (const StatusProblem& one : warnings(status)) lines.push_back("warning: " + one.what);
 
-  std::string text = centre_table(status, is_wide) + '\n';
+  std::string text = centre_table(status, shared, is_wide) + '\n';
   for (const std::string& line : lines) text += is_wide ? line + '\n' : wrapped_line(line);
   return printable(text);
 }

@@ -12,6 +12,8 @@ inline constexpr std::size_t status_columns = 100;
 
 /// A table of the centres, a summary, then the problems and warnings.
 /// @param is_wide Show every column. Otherwise no line is longer than status_columns.
-std::string status_text(const replies::Status& status, bool is_wide);
+/// @param freshest Of a centre in service, if `status` is not; may be null.
+std::string status_text(const replies::Status& status, bool is_wide,
+                        const replies::Status* freshest = nullptr);
 
 }  // namespace vigie::cli

@@ -205,7 +205,7 @@ void look_at_backup(Findings& out, const settings::SiteSettings& site) {
 void look_at_local_room(Findings& out, const settings::SiteSettings& site) {
   const fs::path folder = settings::local_room_dir(site.data_dir);
   if (std::error_code error; !fs::exists(folder, error)) return;
-  out.troubles.push_back({folder.string() +
+  out.warnings.push_back({folder.string() +
                               " is a local room that is not handed over yet. Its exams may exist "
                               "nowhere else: do not move or delete it",
                           "ops/docs/runbook-working-alone.md"});
@@ -287,12 +287,16 @@ void look_at_node_key(Findings& out, const settings::SiteSettings& site, const P
 /// @param site This machine's centre, if it is one. @return 0, or the exit code without service.
 int look_at_federation(Findings& out, const Globals& globals,
                        const std::optional<settings::SiteSettings>& site) {
-  const auto place = open_place(globals);
+  auto place = open_place(globals);
   if (!place) {
     out.troubles.push_back({"cannot ask the centres: " + place.error().what,
                             "ops/docs/runbook-alerts.md#first-steps"});
     return configuration;
   }
+  auto& centres = place->client.centres;
+  std::stable_partition(centres.begin(), centres.end(), [&](const settings::Centre& centre) {
+    return site && centre.site == site->site;
+  });
   const auto source = ask_status(globals, *place, {});
   if (!source) {
     out.troubles.push_back({"cannot ask the centres: " + source.error().what,
@@ -301,16 +305,18 @@ int look_at_federation(Findings& out, const Globals& globals,
     return unavailable;
   }
   const replies::Status& status = source->status;
-  if (site) look_at_node_key(out, *site, *place, source->client->welcome());
+  const CentreSource& shared = source->freshest();
+  if (site) look_at_node_key(out, *site, *place, shared.client->welcome());
   const auto is_out = [](const replies::CentreStatus& row) { return !is_in_service(row); };
   if (is_in_service(status) && std::ranges::none_of(status.sites, is_out)) {
     out.fine.push_back(fmt::format("centres: {0} of {0} in service, according to {1}",
                                    status.sites.size(), status.served_by));
   }
-  const auto seen = troubles(status);
+  for (const auto& row : status.outstanding) out.troubles.push_back(explain(row));
+  const auto seen = troubles(status, is_in_service(shared.status));
   out.troubles.insert(out.troubles.end(), seen.begin(), seen.end());
   for (StatusProblem& warning : warnings(status)) out.warnings.push_back(std::move(warning));
-  auto directory = fetch_directory(globals, *source->client, false);
+  auto directory = fetch_directory(globals, *shared.client, false);
   if (directory) {
     out.directory = std::move(*directory);
   } else if (is_in_service(status)) {
@@ -318,7 +324,7 @@ int look_at_federation(Findings& out, const Globals& globals,
                                 std::string(errc_name(directory.error().code)) + ')',
                             "ops/docs/security.md"});
   }
-  return is_in_service(status) ? int{Exit::ok} : int{unavailable};
+  return is_in_service(shared.status) ? int{Exit::ok} : int{unavailable};
 }
 
 /// A centre's board.toml is beside its site.toml.

@@ -1,10 +1,15 @@
 #include "nodes/vigie/query/verb_local.hpp"
 
 #include <CLI/CLI.hpp>
+#include <algorithm>
 #include <nlohmann/json.hpp>
+#include <utility>
+#include <vector>
 
 #include "messages/support/text.hpp"
 #include "nodes/vigie/common/hours.hpp"
+#include "nodes/vigie/query/status_problems.hpp"
+#include "nodes/vigie/query/status_source.hpp"
 
 namespace vigie::cli {
 namespace {
@@ -23,90 +28,113 @@ std::string obstacle_text(const std::string& code) {
   return code == "journal_unusable" ? "the journal of its local room cannot be opened" : code;
 }
 
-std::string closed_text(const std::string& site, const std::string& obstacle,
-                        const std::string& cut) {
-  const std::string state = site + (cut.empty() ? "" : " has been cut off since " + cut + ", and") +
-                            " is not working alone";
-  if (!obstacle.empty()) {
-    return state + ", and cannot: " + obstacle_text(obstacle) + " (" + obstacle + ')';
+struct LocalOptions {
+  std::string action, who, centre;
+};
+
+bool is_concerned(const CentreReply& centre, const std::string& action) {
+  const auto room = replies::read<replies::LocalRoom>(centre.json);
+  const bool is_cut_off = !centre.client->news().has_leader && room.unavailable.empty();
+  if (action == "confirm") return is_cut_off;
+  return has_local_work(room) || (is_cut_off && action.empty());
+}
+
+/// The first centre of the client file, unless the action concerns only another. Empty: any.
+Result<std::string> choose_centre(const Globals& globals, const Place& place,
+                                  const std::string& action) {
+  if (place.client.centres.size() < 2) return std::string();
+  std::vector<std::string> all, concerned;
+  for (const settings::Centre& centre : place.client.centres) all.push_back(centre.site);
+  Globals brief = globals;
+  if (action.empty()) brief.patience_s = std::min(brief.patience_s, other_centres_timeout_s);
+  const auto home = ask_each(globals, place, {all.front()}, QueryKind::local);
+  if (!home.empty() && is_concerned(home.front(), action)) return all.front();
+  for (const CentreReply& other :
+       ask_each(brief, place, {all.begin() + 1, all.end()}, QueryKind::local)) {
+    if (is_concerned(other, action)) concerned.push_back(other.client->welcome().site_name);
   }
-  if (cut.empty()) return state;
-  return state +
-         " yet: the cut must first last timing.work_alone_after (1 min by default). Until then "
-         "its hospitals get no answer";
+  if (concerned.empty()) return home.empty() ? std::string() : all.front();
+  if (concerned.size() == 1 || action.empty()) return concerned.front();
+  return bad_value("name one of " + support::join(concerned, ", ") + " with --centre");
+}
+
+Error local_refusal(const std::string& site, const std::string& action, Error error) {
+  if (action.empty()) return error;
+  if (error.code == Errc::wrong_state) {
+    error.what = site +
+                 (action == "confirm" ? " is in service, or cannot work alone"
+                                      : " is still cut off, or has no local room") +
+                 "; see `vigie local`, and --centre for another centre";
+  } else if (error.code == Errc::unauthorised) {
+    error.what = "only the site lead of " + site +
+                 " or a duty head can do this, or a reader in their absence; see `vigie local`";
+  }
+  return error;
+}
+
+int run_local(const Globals& globals, const LocalOptions& options) {
+  const std::string& action = options.action;
+  auto place = options.who.empty() ? open_place(globals) : place_of(globals, options.who);
+  if (!place) return complain(place.error());
+  const auto centre =
+      options.centre.empty() ? choose_centre(globals, *place, action) : options.centre;
+  if (!centre) return complain(centre.error()), Exit::usage;
+  if (!centre->empty()) {
+    if (const auto kept = keep_only(*place, *centre); !kept)
+      return complain(kept.error()), Exit::usage;
+  }
+  const auto client = connect(globals, *place);
+  if (!client) return complain(client.error());
+  const std::string site = (*client)->welcome().site_name;
+  const auto reply = ask<replies::LocalRoom>(globals, **client, QueryKind::local,
+                                             action.empty() ? "{}" : Json{{action, true}}.dump());
+  if (!reply) return complain(local_refusal(site, action, reply.error()));
+  const CentreNews& news = (*client)->news();
+  const std::string cut_off_since = news.has_leader ? "" : clock_text(news.since);
+  if (!globals.json) return print_line(local_room_text(site, *reply, cut_off_since)), Exit::ok;
+  Json row = to_json(*reply);
+  row["site"] = site;
+  row["cut_off_since"] = cut_off_since;
+  return print_json(row), Exit::ok;
 }
 
 }  // namespace
 
 std::string local_room_text(const std::string& site, const replies::LocalRoom& reply,
                             const std::string& cut_off_since) {
-  const std::string since = " since " + seconds_text(reply.since);
-  const std::string exams = "\nexams in the local waiting room: " + std::to_string(reply.exams);
-  if (reply.state == LocalState::awaiting) {
-    return site + " is cut off, and has awaited a confirmation to work alone" + since + ": " +
-           who_confirms(reply);
-  }
-  if (reply.state == LocalState::returning) {
-    return site + " has been returning to the federation" + since + exams;
-  }
+  const bool has_room = reply.state == LocalState::open || reply.state == LocalState::returning;
+  std::string text =
+      site + (has_local_work(reply) ? ": " + local_work_summary(reply) : " is not working alone");
+  if (!cut_off_since.empty()) text += "\nit has been cut off since " + cut_off_since;
   if (reply.state == LocalState::open) {
-    const std::string& by = reply.confirmed_by;
-    return site + " has been working alone" + since + (by.empty() ? "" : ", confirmed by " + by) +
-           exams + "\nits copy of the shared room dates from " + seconds_text(reply.shared_as_of);
+    if (!reply.confirmed_by.empty()) text += "\nconfirmed by " + reply.confirmed_by;
+    text += "\nits copy of the shared room dates from " + seconds_text(reply.shared_as_of);
+  } else if (!has_room && !reply.unavailable.empty()) {
+    text += "\nit cannot work alone: " + obstacle_text(reply.unavailable) + " (" +
+            reply.unavailable + ')';
+  } else if (!has_room && (!cut_off_since.empty() || reply.state == LocalState::awaiting)) {
+    text += "\nits hospitals get no answer: " + who_confirms(reply);
   }
-  return closed_text(site, reply.unavailable, cut_off_since);
+  if (!reply.outstanding) return text;
+  for (const replies::Outstanding& row : *reply.outstanding) text += '\n' + explain(row).what;
+  return text;
 }
-
-namespace {
-
-Error confirmation_refusal(const std::string& site, Error error) {
-  if (error.code == Errc::wrong_state) {
-    error.what = site + " does not await a confirmation; see `vigie local`";
-  } else if (error.code == Errc::unauthorised) {
-    error.what = "only the site lead of " + site +
-                 " or a duty head can confirm, or a reader in their absence; see `vigie local`";
-  }
-  return error;
-}
-
-int run_local(const Globals& globals, const std::string& who, bool confirms) {
-  const auto node = open_connection(globals, who);
-  if (!node) return complain(node.error());
-  const std::string site = node->client->welcome().site_name;
-  const auto reply = ask<replies::LocalRoom>(globals, *node->client, QueryKind::local,
-                                             confirms ? R"({"confirm":true})" : "{}");
-  if (!reply) return complain(confirms ? confirmation_refusal(site, reply.error()) : reply.error());
-  const CentreNews& news = node->client->news();
-  const std::string cut_off_since = news.has_leader ? "" : clock_text(news.since);
-  if (globals.json) {
-    Json row = to_json(*reply);
-    row["site"] = site;
-    row["cut_off_since"] = cut_off_since;
-    print_json(row);
-  } else if (confirms && reply->state == LocalState::awaiting) {
-    print_line(site + " is opening its local waiting room");
-  } else {
-    print_line(local_room_text(site, *reply, cut_off_since));
-  }
-  return Exit::ok;
-}
-
-}  // namespace
 
 void add_local(CLI::App& app, Globals& globals, int& code) {
   auto* verb = app.add_subcommand(
       "local",
-      "show whether a centre works alone, or confirm that it may\nIt asks the first centre of the "
-      "client file that answers. A centre that is cut off opens a local waiting room, by itself or "
-      "after `vigie local confirm`.");
-  auto who = std::make_shared<std::string>();
-  auto action = std::make_shared<std::string>();
-  verb->add_option("action", *action,
-                   "`confirm`: let the centre work alone until it is reconnected")
-      ->check(CLI::IsMember({"confirm"}));
-  verb->add_option("--person", *who,
+      "show whether a centre works alone, open its local room, or end it\nA centre that is cut off "
+      "opens a local waiting room, by itself or after `vigie local confirm`.");
+  auto options = std::make_shared<LocalOptions>();
+  verb->add_option("action", options->action,
+                   "`confirm`: open the local room now, at any time during a cut. `return`: once "
+                   "in service, close it without waiting for a steady link")
+      ->check(CLI::IsMember({"confirm", "return"}));
+  verb->add_option("--person", options->who,
                    "act as this person: id or name (default: the client file's owner)");
-  verb->callback([&, who, action] { code = run_local(globals, *who, !action->empty()); });
+  verb->add_option("--centre", options->centre,
+                   "ask this centre (default: the first that is cut off or has a local room)");
+  verb->callback([&, options] { code = run_local(globals, *options); });
 }
 
 }  // namespace vigie::cli

@@ -49,13 +49,14 @@ int status(const Globals& globals, const StatusOptions& options) {
     if (got.error().code == Errc::bad_value) return Exit::usage;
     return check ? unavailable : code;
   }
-  if (check && options.centre.empty()) add_local_rooms(globals, *place, got->status);
+  const CentreSource& shared = got->freshest();
   std::cout << (globals.json ? to_json(got->status).dump(2) + '\n'
-                             : status_text(got->status, options.wide));
+                             : status_text(got->status, options.wide, &shared.status));
   if (!check) return Exit::ok;
-  const int code = health_code(got->status);
-  if (!options.check_exams || code == unavailable) return code;
-  return std::max(code, check_exams(globals, *got->client));
+  if (!is_in_service(shared.status)) return unavailable;
+  const bool has_to_do = options.check_exams && !got->status.outstanding.empty();
+  const int code = has_to_do || health_code(got->status) != Exit::ok ? try_again : Exit::ok;
+  return options.check_exams ? std::max(code, check_exams(globals, *shared.client)) : code;
 }
 
 /// The filter that a node knows by another writing: a state, an urgency, a hospital. Empty: none.
@@ -214,9 +215,9 @@ void add_look(CLI::App& app, Globals& globals, int& code) {
       "--check", options->check,
       "exit 0 if healthy, 75 if a problem is listed (for example a centre out of "
       "service or returning, a full disk or an undelivered report), 69 without service");
-  state->add_flag(
-      "--check-exams", options->check_exams,
-      "like --check; also list overdue exams and requests, and exit 75 if there is one");
+  state->add_flag("--check-exams", options->check_exams,
+                  "like --check; also list overdue exams and requests, and exit 75 if there is one "
+                  "or a line `to do`");
   state->add_flag("--wide", options->wide,
                   "add the log indexes, digest, queues, deliveries and release of each centre");
   state->add_option("--centre", options->centre, "ask only this centre, even if out of service");

@@ -41,9 +41,9 @@ std::string local_state_text(const std::string& site, const LocalStatus& status,
              "partagee : la salle commune, telle qu'elle était à " +
              clock_text(status.shared_as_of);
     case LocalState::returning:
-      return site + " REJOINT LA FÉDÉRATION" + since +
-             " : les lectures en cours se terminent ici, les autres examens passent dans la salle "
-             "commune";
+      return site + " EST DE NOUVEAU EN SERVICE" + since +
+             " : tout passe par la salle commune, sauf les lectures locales en cours ; la salle "
+             "locale ferme quand la liaison est stable (ou : rejoindre)";
     case LocalState::closed:
       break;
   }
@@ -51,7 +51,12 @@ std::string local_state_text(const std::string& site, const LocalStatus& status,
 }
 
 std::string confirmation_text(const replies::LocalRoom& reply) {
-  if (reply.state != LocalState::awaiting) return {};
+  if (reply.steady_in_ms) {
+    return fmt::format(
+        "salle locale : {} examen(s), {} message(s) HL7 ; liaison jugée stable dans {}",
+        reply.exams, reply.stored_messages, duration_in_french(reply.steady_in_ms->value));
+  }
+  if (reply.state != LocalState::awaiting && !reply.may_confirm.value_or(false)) return {};
   if (reply.may_confirm.value_or(false)) {
     return "vérifiez par téléphone que les autres centres sont bien injoignables, puis confirmer : "
            "les demandes de ses hôpitaux seront lues ici jusqu'au retour de la liaison";
@@ -137,7 +142,8 @@ std::string ServiceNotices::on_centre_news(const std::string& site, const Centre
   if (!cut_off_since_.empty()) return {};
   cut_off_since_ = clock_text(news.since);
   if (news.local.state == LocalState::open) return {};  // the local room has its own notice
-  const std::string reports = is_at_hospital() ? "" : " ; un compte rendu signé est gardé ici";
+  const std::string reports =
+      is_at_hospital() ? "" : " ; un compte rendu signé est gardé ici (voir aussi : autonomie)";
   return bell_for(Alert::chime) + site + " EST COUPÉ des autres centres depuis " + cut_off_since_ +
          " : l'affichage date de ce moment, rien n'est enregistré" + reports + phone_advice();
 }

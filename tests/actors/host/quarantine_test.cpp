@@ -229,6 +229,81 @@ TEST(Quarantine, ACopyStartedLaterPutsBothOut) {
   EXPECT_EQ(night.seen(leader, site), "duplicate") << "the first one still speaks";
 }
 
+/// A copy of a follower runs for 12 seconds. @return What the leader thinks of the follower later.
+std::string after_a_clone(bool is_current, const std::function<void(codec::PeerFrame&)>& change) {
+  Night night;
+  Cluster& c = night.c;
+  night.submit(3);
+  c.run(3_s);
+  const SiteId leader = c.leader(), site = c.follower();
+  const PeerMemory real = c.host(leader).peers().at(site).memory;
+  codec::PeerFrame copy = frame_of(c, leader, site);
+  copy.header.instance = real.instance;
+  copy.header.boot = next(real.boot);
+  copy.header.run = 12345;
+  copy.header.transport = transport::version;
+  copy.header.held = is_current ? replica::LogPosition{{1000}, {1000}} : replica::LogPosition{};
+  change(copy);
+  for (int i = 0; i < 12; ++i) {
+    c.deliver_frame(leader, site, copy);
+    c.run(1_s);
+  }
+  EXPECT_NE(night.seen(leader, site), "");
+  c.run(6_s);
+  std::string seen(night.seen(leader, site));
+  c.kill(site);
+  c.start(site);
+  c.run(6_s);
+  EXPECT_EQ(night.seen(leader, site), seen) << "after a restart";
+  return seen;
+}
+
+TEST(Quarantine, ANodeOutlivesACloneThatReceivedNothing) {
+  for (const bool is_current : {false, true})
+    EXPECT_EQ(after_a_clone(is_current, [](auto&) {}), "");
+}
+
+TEST(Quarantine, ANodeStaysOutIfItsCloneMayHaveVoted) {
+  EXPECT_EQ(after_a_clone(true,
+                          [](auto& copy) {
+                            copy.raft.push_back({{}, {1}, replica::VoteAnswer{false, true}});
+                          }),
+            "forgot");
+  EXPECT_EQ(after_a_clone(true, [](auto& copy) { copy.status.emplace().reaches = {lyon}; }),
+            "forgot");
+}
+
+TEST(Quarantine, ARejoinAsksHospitalsToResendFromTheFirstOfSeveralCuts) {
+  Night night;
+  Cluster& c = night.c;
+  night.submit(1);
+  const SiteId leader = c.leader(), site = leader == marseille ? lyon : marseille;
+  const room::Scalars& scalars = c.host(leader).room().state().scalars();
+  const FedTime first_cut = scalars.at;
+  c.cut(site);
+  c.run(20_s);
+  c.heal(site);
+  c.run(5_s);
+  (void)c.local(site, one("between"));
+  c.run(1_s);
+  c.kill(site);
+  c.run(20_s);
+  night.order_site(SiteChange::rejoin, site);
+  ASSERT_FALSE(scalars.resends.empty());
+  for (const room::ResendTask& task : scalars.resends) {
+    EXPECT_LE(task.from, first_cut);
+    EXPECT_GE(task.until, first_cut + 46_s);
+  }
+  const room::ResendTask task = scalars.resends.front();
+  const std::size_t count = scalars.resends.size();
+  Client regulator(c, p_regulator, Role::regulator);
+  ASSERT_TRUE(regulator.attach(leader));
+  EXPECT_EQ(regulator.ask(ConfirmResend{task.hospital, previous(task.index)}).code,
+            Errc::wrong_state);
+  EXPECT_EQ(regulator.ask(ConfirmResend{task.hospital, task.index}).code, Errc::ok);
+  EXPECT_EQ(scalars.resends.size(), count - 1);
+}
+
 TEST(Quarantine, AQuarantinedNodeTellsItsStateAndNothingElse) {
   Night night;
   Cluster& c = night.c;

@@ -94,7 +94,7 @@ TEST(LocalNotices, ACentreThatIsNotAloneYetSaysWhy) {
   replies::LocalRoom reply;
   EXPECT_EQ(local_room_text("nice", reply), "nice is not working alone");
   EXPECT_TRUE(mentions(local_room_text("nice", reply, "03:10"), "cut off since 03:10"));
-  EXPECT_TRUE(mentions(local_room_text("nice", reply, "03:10"), "work_alone_after"));
+  EXPECT_TRUE(mentions(local_room_text("nice", reply, "03:10"), "ask its site lead"));
   reply.unavailable = "level_too_low";
   EXPECT_TRUE(mentions(local_room_text("nice", reply, "03:10"), "below level 9"));
 }

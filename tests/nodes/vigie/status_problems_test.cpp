@@ -76,7 +76,7 @@ TEST(StatusProblems, ALocalRoomIsAProblemUntilItIsHandedOver) {
   status.local_room.exams = 3;
   status.local_room.stored_messages = 1;
   EXPECT_EQ(listed(troubles(status)),
-            "lyon: handing its local work to the shared room (local exams: 3, stored HL7 "
+            "lyon: back in the shared room (local exams: 3, stored HL7 "
             "messages: 1) -> ops/docs/runbook-alerts.md#vigiereturnstuck");
   status.local_room.state = LocalState::open;
   status.in_service = false;
@@ -89,8 +89,12 @@ TEST(StatusProblems, AnotherCentreThatIsReturningFailsTheCheck) {
   status.sites[1].local_room.emplace();
   EXPECT_EQ(health_code(status), 0);
   status.sites[1].local_room->state = LocalState::returning;
+  status.sites[1].local_room->steady_in_ms = 41'500_ms;
+  EXPECT_EQ(health_code(status), 0) << "an empty room needs nobody";
+  EXPECT_NE(listed(warnings(status)).find("closes after 42 s"), std::string::npos);
+  status.sites[1].local_room->exams = 1;
   EXPECT_EQ(health_code(status), 75);
-  EXPECT_TRUE(listed(troubles(status)).starts_with("nice: handing its local work"));
+  EXPECT_TRUE(listed(troubles(status)).starts_with("nice: back in the shared room"));
 }
 
 TEST(StatusProblems, AnOlderCentresLocalRoomIsEmptyAndNoProblem) {

@@ -8,9 +8,29 @@ namespace {
 /// After this long without a call the duty head is alerted. The regulators may be at the lost
 /// centre.
 constexpr Millis phone_call_max = 2_min;
+/// After this long in service a centre has handed over its local room.
+constexpr Millis return_max = 1_h;
 
 bool lists_site(const std::vector<SiteId>& sites, SiteId site) {
   return std::ranges::find(sites, site) != sites.end();
+}
+
+void announce_resend(Context& ctx, EventKind kind, EstablishmentId id) {
+  const Establishment* hospital = ctx.directory().establishment(id);
+  announce(ctx, kind, hospital ? hospital->name : "").hospital = id;
+}
+
+void open_resend(Context& ctx, ResendTask task) {
+  auto& tasks = ctx.state.edit_scalars().resends;
+  const auto open = std::ranges::find_if(tasks, [&](const ResendTask& other) {
+    return other.hospital == task.hospital && other.site == task.site;
+  });
+  if (open != tasks.end()) {
+    task.from = open->from;
+    tasks.erase(open);
+  }
+  tasks.push_back(task);
+  announce_resend(ctx, EventKind::resend_needed, task.hospital);
 }
 
 }  // namespace
@@ -38,6 +58,55 @@ void update_phone_task(Context& ctx, const Exam& found) {
   } else {
     close_task(ctx, exam, TaskKind::phone_hospital);
   }
+}
+
+/// A cut is dated by the centre's last entry, because without a quorum nobody records its start.
+void follow_contacts(Context& ctx) {
+  if (!levels::asks_for_resends(ctx.level()) || ctx.state.local_room()) return;
+  auto& contacts = ctx.state.edit_scalars().contacts;
+  if (contacts.size() < ctx.directory().sites.size()) {
+    for (const Site& site : ctx.directory().sites) {
+      if (std::ranges::count(contacts, site.id, &CentreContact::site) == 0)
+        contacts.push_back({site.id, ctx.at, {}, {}});
+    }
+  }
+  for (CentreContact& contact : contacts) {
+    if (!ctx.state.is_reachable(contact.site)) {
+      if (!contact.cut_at) contact.cut_at = contact.heard_at;
+      contact.back_at = {};
+    } else if (contact.site == ctx.proposal.door) {
+      contact.heard_at = ctx.at;
+      if (!contact.back_at) contact.back_at = ctx.at;
+      if (ctx.at - contact.back_at >= return_max) contact.cut_at = {};
+    }
+  }
+}
+
+void ask_for_resends(Context& ctx, SiteId site, SiteChange change) {
+  auto& contacts = ctx.state.edit_scalars().contacts;
+  const auto contact = std::ranges::find(contacts, site, &CentreContact::site);
+  if (contact == contacts.end()) return;
+  // `vigie recover` writes its entries offline: no loss is recorded, and their time is the past.
+  const bool is_recovery = ctx.role == Role::node;
+  const bool may_have_lost = change == SiteChange::rejoin
+                                 ? is_recovery || contact->cut_at
+                                 : change == SiteChange::remove && !ctx.state.is_reachable(site);
+  if (!may_have_lost) return;
+  const FedTime from = contact->cut_at ? contact->cut_at : contact->heard_at;
+  *contact = {site, ctx.at, {}, {}};
+  for (const Establishment& hospital : ctx.directory().establishments) {
+    if (!lists_site(hospital.doors, site)) continue;
+    open_resend(ctx, {hospital.id, site, from, is_recovery ? FedTime{} : ctx.at, ctx.index});
+  }
+}
+
+Answer on_confirm_resend(Context& ctx, const ConfirmResend& command) {
+  const auto closed = std::erase_if(ctx.state.edit_scalars().resends, [&](const ResendTask& task) {
+    return task.hospital == command.hospital && task.index <= command.through;
+  });
+  if (closed == 0) return refuse(Errc::wrong_state, Why::no_task);
+  announce_resend(ctx, EventKind::resend_confirmed, command.hospital);
+  return {};
 }
 
 }  // namespace vigie::room

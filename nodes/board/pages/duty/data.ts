@@ -9,6 +9,7 @@ import {useDirectory, usePolling, useReply, useTicks} from '../common/queries';
 import type {Event, Exam, Me, Row} from '../common/types';
 import {isFinished, useExamList, useExamsIn, type ExamList} from '../exam/lists';
 import {worksAlone} from '../local/mode';
+import {useLocalRoom} from '../local/stored_changes';
 import {isLive} from '../shell/outage';
 import {isBeingRead, type Situation} from './situation';
 
@@ -85,6 +86,11 @@ export function useDutyData(link: Link, me: Me): DutyData {
   const reloads = link.role === 'support' ? [reloadReaders, reloadIncidents, room.reload, tasks.reload] : [];
   usePolling(() => reloads.forEach((reload) => reload()), supportPollMs);
   const directory = useDirectory();
+  // The status may come from a centre that does not hear this one.
+  const own = useLocalRoom()?.outstanding;
+  const others = status?.outstanding?.filter(
+    (one) => !own || !one.exam || one.site !== link.state.local?.site,
+  );
   const readingSince = useReadingSince(room.rows);
   const eligibility = useEligibility(room.rows);
   const exams = [...room.rows.filter((row) => !isFinished(row)), ...signed.rows, ...delivered.rows];
@@ -99,6 +105,8 @@ export function useDutyData(link: Link, me: Me): DutyData {
             directory,
             sites: status.sites,
             duty: status.duty,
+            outstanding: [...(own ?? []), ...(others ?? [])],
+            asOf: status.as_of,
             // In a local room, every session of a duty head may decide.
             heads:
               link.role === 'duty_head' &&

@@ -17,6 +17,7 @@ import {joined} from '../worklist/text';
 import {openTaskClosing, ResendAll, StepButton} from './exam_actions';
 import {holderText, openHandover} from './handover';
 import {LateReportDialog} from './late_report_dialog';
+import {OutstandingAction, OutstandingFacts} from './outstanding';
 import {Phone, ViewExam} from './parts';
 import {fold, toneOf, type Decision, type ExamDecision, type Incident} from './pending_decisions';
 import {ReaderShortlist} from './reader_dialogs';
@@ -165,6 +166,17 @@ function Card({urgency, title, facts, actions, children}: CardProps) {
 
 function DecisionCard({view, decision}: ViewProps & {decision: Decision}) {
   if ('row' in decision) return <ExamCard view={view} decision={decision} />;
+  if ('outstanding' in decision) {
+    const row = decision.outstanding;
+    return (
+      <Card
+        urgency={row.urgency}
+        title={tr(decision.group)}
+        facts={<OutstandingFacts view={view} row={row} />}
+        actions={<OutstandingAction view={view} row={row} />}
+      />
+    );
+  }
   if (decision.kind === 'absent') return <AbsenceCard view={view} shift={decision.shift} />;
   if (decision.kind === 'duty') {
     const take = (

@@ -1,6 +1,14 @@
 // Builds the duty head's list of pending decisions, most urgent first.
 
-import type {CentreStatus, DeliveryIncident, ExamState, Roster, ShiftRow, Urgency} from '../common/api_types';
+import type {
+  CentreStatus,
+  DeliveryIncident,
+  ExamState,
+  Outstanding,
+  Roster,
+  ShiftRow,
+  Urgency,
+} from '../common/api_types';
 import {urgencies} from '../common/states';
 import type {Row, Task} from '../common/types';
 import {isFinished} from '../exam/lists';
@@ -10,6 +18,7 @@ import {
   isRegulationOverdue,
   mayTakeDuty,
   regulationMs,
+  unlistedOutstanding,
   waitingSince,
   type Situation,
 } from './situation';
@@ -38,6 +47,7 @@ type Subject =
   | {kind: ExamTrouble | 'late_report'; row: Row}
   | {kind: 'task'; row: Row; task: Task}
   | {kind: IncidentKind; incident: Incident}
+  | {kind: Outstanding['kind']; outstanding: Outstanding}
   | {kind: 'absent'; shift: ShiftRow}
   | {kind: 'understaffed'; shortage: Roster['understaffed'][number]};
 
@@ -215,6 +225,27 @@ function ofIncidents(situation: Situation, tasks: Ranked[]): Ranked[] {
   );
 }
 
+function ofOutstanding(situation: Situation): Ranked[] {
+  return unlistedOutstanding(situation).map((outstanding) => {
+    const {kind, site, exam, establishment, urgency = 'p0', since} = outstanding;
+    const waiting = urgency === 'p0' ? vitalRank : 5 + urgencies.indexOf(urgency);
+    const ranks = {
+      side_after_report: vitalRank,
+      side_stored: vitalRank,
+      resend: pressingRank,
+      side_changed: 7,
+      local_wait: waiting,
+    };
+    return {
+      id: kind + site + (exam ?? establishment),
+      kind,
+      rank: ranks[kind],
+      since: Date.parse(since),
+      outstanding,
+    };
+  });
+}
+
 function ofRoster({roster, now}: Situation): Ranked[] {
   const absent = roster.shifts.filter((one) => one.state === 'absent');
   return [
@@ -240,7 +271,14 @@ export function decisionsOf(situation: Situation): Decision[] {
   const duty: Ranked[] = mayTakeDuty(situation) ? [{id: 'duty', kind: 'duty', rank: 2, since: 0}] : [];
   const tasks = ofTasks(situation);
   const counts = new Map<string, number>();
-  return [...duty, ...ofExams(situation), ...tasks, ...ofIncidents(situation, tasks), ...ofRoster(situation)]
+  return [
+    ...duty,
+    ...ofExams(situation),
+    ...tasks,
+    ...ofIncidents(situation, tasks),
+    ...ofOutstanding(situation),
+    ...ofRoster(situation),
+  ]
     .sort((a, b) => a.rank - b.rank || a.since - b.since)
     .map((one) => {
       const group = one.kind === 'task' ? 'task_' + one.task.task : 'duty_kind_' + one.kind;
@@ -281,6 +319,9 @@ export function toneOf({rank, group, kind}: Decision) {
 
 function alertOf(one: Decision) {
   if (one.kind === 'p0' || one.kind === 'unregulated') return 'alarm';
+  // A stored change stays until the return, whatever the duty head does, so it must not keep sounding.
+  if ('outstanding' in one)
+    return one.rank <= pressingRank && one.kind !== 'side_stored' ? 'chime' : undefined;
   if (one.kind === 'task') return one.rank <= pressingRank ? one.task.alert : undefined;
   return one.kind === 'overdue' ? one.row.alert : undefined;
 }

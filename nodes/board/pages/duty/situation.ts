@@ -4,13 +4,14 @@ import type {
   Duty,
   ExamState,
   Incidents,
+  Outstanding,
   ReaderRow,
   ReadersByFilter,
   Roster,
   Status,
   Urgency,
 } from '../common/api_types';
-import type {Directory, Me, Row} from '../common/types';
+import type {Directory, Me, Row, Task} from '../common/types';
 import {countOf, type ExamList} from '../exam/lists';
 
 export interface Situation {
@@ -22,6 +23,9 @@ export interface Situation {
   directory: Directory | null;
   sites: Status['sites'];
   duty: Duty;
+  outstanding: Outstanding[];
+  /** The log index of `outstanding`. */
+  asOf: number;
   /** The user is the duty head. */
   heads: boolean;
   /** The exams without a report. Its rows may be only the most urgent ones. */
@@ -109,15 +113,29 @@ export function standingOf({room, directory, now, isLive}: Situation, urgency: U
   };
 }
 
+/** Without the rows that the screen's own exams and tasks already show. */
+export function unlistedOutstanding({outstanding, room, tasks}: Situation) {
+  const isChange = ({task, alert}: Task) => !!alert && (task === 'ack_change' || task === 'review_change');
+  return outstanding.filter(({kind, exam}) => {
+    if (kind === 'local_wait') return !room.rows.some((row) => row.exam === exam);
+    return kind !== 'side_changed' || !tasks.some((row) => row.exam === exam && row.tasks.some(isChange));
+  });
+}
+
 /** The P0 exams: without a reader, offered, and all others. `oldestMs` is null if none of the first is listed. */
-export function vitalsOf({room, now}: Situation) {
+export function vitalsOf(situation: Situation) {
+  const {room, now} = situation;
+  const local = unlistedOutstanding(situation).filter(
+    (one) => one.kind === 'local_wait' && one.urgency === 'p0',
+  );
   const count = (states?: ExamState[]) => countOf(room, {urgency: 'p0', states});
   const listed = room.rows.filter((row) => row.urgency === 'p0' && row.state === 'READY');
+  const times = [...listed.map(waitingSince), ...local.map((one) => Date.parse(one.since))];
   const waiting = count(['READY']);
   const offered = count(['OFFERED']);
   return {
-    waiting,
-    oldestMs: listed.length ? Math.max(0, ...listed.map((row) => now - waitingSince(row))) : null,
+    waiting: waiting + local.length,
+    oldestMs: times.length ? Math.max(0, now - Math.min(...times)) : null,
     offered,
     others: count() - waiting - offered,
   };

@@ -57,7 +57,7 @@ addTexts({
   federation_state_halted: ['Arrêté', 'Halted'],
   federation_state_local_awaiting: ['Autonomie à confirmer', 'Awaits confirmation'],
   federation_state_local_open: ['En autonomie', 'Working alone'],
-  federation_state_local_returning: ['Rejoint la fédération', 'Rejoining'],
+  federation_state_local_returning: ['De nouveau en service', 'Back in service'],
   federation_leader: ['coordinateur', 'leader'],
   federation_origin_of_delays: ['point de mesure', 'measured from here'],
   federation_delay: ['liaison {0} ms', 'link {0} ms'],

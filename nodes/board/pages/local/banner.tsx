@@ -13,11 +13,11 @@ import {call, type Link} from '../common/link';
 import {useDirectory, useLinkState, usePolling, useReply} from '../common/queries';
 import {chime} from '../common/sound';
 import {durationText, moment} from '../common/time';
-import {Button} from '../design/controls';
+import {Button, Trouble, useAction} from '../design/controls';
 import {announce, withdraw} from '../design/notices';
 import {PhoneLink} from '../worklist/columns';
 import {SharedRoomLink} from './shared_waiting';
-import {useStoredChangePolling} from './stored_changes';
+import {useLocalRoomPolling} from './stored_changes';
 import {useWaitingRequests} from './waiting_requests';
 import './labels';
 
@@ -51,13 +51,21 @@ function ConfirmDialog({site, onClose}: {site: string; onClose: () => void}) {
   );
 }
 
-/** Who may confirm changes as people connect and leave, so it is polled. */
-export function ConfirmationBanner({link, local}: BannerProps) {
+/** Who may confirm changes as people connect and leave, so it is polled. Early in a cut only they see it. */
+export function ConfirmationBanner({
+  link,
+  site,
+  isAwaiting,
+}: {
+  link: Link;
+  site: string;
+  isAwaiting: boolean;
+}) {
   const [room, again] = useReply<LocalRoom>(link, 'local');
   usePolling(again);
   const [isAsking, setIsAsking] = useState(false);
-  useAlarm(room?.may_confirm ? tr('local_confirm_alarm') : '', 'once');
-  const site = placeName(local.site);
+  useAlarm(isAwaiting && room?.may_confirm ? tr('local_confirm_alarm') : '', 'once');
+  if (!isAwaiting && !room?.may_confirm) return null;
   const names = room?.confirmers?.join(', ');
   return (
     <>
@@ -65,16 +73,16 @@ export function ConfirmationBanner({link, local}: BannerProps) {
         className="banner calm local-banner row"
         role="status"
         data-region="local"
-        data-state={local.state}>
+        data-state={isAwaiting ? 'awaiting' : 'closed'}>
         <span>
-          <b>{tr('local_awaiting', site)}</b>{' '}
+          <b>{tr('local_awaiting', placeName(site))}</b>{' '}
           {room && !room.may_confirm && (names ? tr('local_confirmers', names) : tr('local_no_confirmer'))}
         </span>
         {room?.may_confirm && (
           <Button label={tr('local_confirm')} isSmall onClick={() => setIsAsking(true)} />
         )}
       </div>
-      {isAsking && <ConfirmDialog site={local.site} onClose={() => setIsAsking(false)} />}
+      {isAsking && <ConfirmDialog site={site} onClose={() => setIsAsking(false)} />}
     </>
   );
 }
@@ -100,9 +108,33 @@ function ReaderLinks() {
   );
 }
 
+/** What the closing of the local room still waits for. */
+function Closing({room}: {room: LocalRoom}) {
+  const [state, run] = useAction();
+  const {steady_in_ms: wait, exams = 0, stored_messages: messages = 0} = room;
+  if (wait === undefined) return null;
+  return (
+    <>
+      <span role="timer">
+        {exams + messages > 0 ? tr('local_left', exams, messages) : tr('local_empty')}{' '}
+        {wait > 0 ? tr('local_closes_in', durationText(wait)) : tr('local_closes_when_empty')}
+      </span>
+      {room.may_return && wait > 0 && (
+        <Button
+          label={tr('local_return')}
+          isSmall
+          disabled={state.isBusy}
+          onClick={() => run(() => call('local/return', {}))}
+        />
+      )}
+      {state.text && <Trouble text={state.text} />}
+    </>
+  );
+}
+
 export function AloneBanner({link, local, isAtHospital}: BannerProps & {isAtHospital: boolean}) {
   const site = placeName(local.site).toUpperCase();
-  useStoredChangePolling(link);
+  const room = useLocalRoomPolling(link);
   const isOpen = local.state === 'open';
   const title = tr(
     isOpen ? 'local_open' : 'local_returning',
@@ -125,6 +157,7 @@ export function AloneBanner({link, local, isAtHospital}: BannerProps & {isAtHosp
           {tr(detail)}
         </span>
       </span>
+      {room && !isAtHospital && <Closing room={room} />}
       {local.is_active && link.hasEvents && (
         <nav aria-label={tr('local_indicator')}>
           {link.role === 'reader' && <ReaderLinks />}
@@ -142,7 +175,7 @@ export function useModeNotices(link: Link) {
   useEffect(() => {
     const last = before.current;
     before.current = local;
-    if (local?.state === 'open' && last?.state !== 'open') chime();
+    if (local?.state === 'open' && (!last || last.state === 'awaiting')) chime();
     if (local) withdraw('local ended');
     if (!local && last && last.state !== 'awaiting') {
       announce({key: 'local ended', text: tr('local_ended', placeName(last.site)), tone: 'good'});

@@ -23,14 +23,13 @@ addTexts({
     'Il ne répond pas à cet écran, qui montre la salle commune.',
     'It does not answer this screen, which shows the shared room.',
   ],
-  local_returning: [
-    '{0} REJOINT LA FÉDÉRATION depuis {1}.',
-    '{0} HAS BEEN REJOINING THE FEDERATION since {1}.',
-  ],
-  local_returning_how: [
-    'Les lectures en cours se terminent ici ; les autres examens passent dans la salle commune.',
-    'Current readings finish here; the other exams move to the shared room.',
-  ],
+  local_returning: ['{0} EST DE NOUVEAU EN SERVICE.', '{0} IS BACK IN SERVICE.'],
+  local_returning_how: ['Tous les centres lisent ses demandes.', 'All centres read its requests.'],
+  local_left: ['Salle locale : {0} examen(s), {1} message(s).', 'Local room: {0} exam(s), {1} message(s).'],
+  local_empty: ['Salle locale vide.', 'The local room is empty.'],
+  local_closes_in: ['Fermeture dans {0} au plus tôt.', 'It closes in {0} at the earliest.'],
+  local_closes_when_empty: ['Elle ferme une fois vide.', 'It closes once it is empty.'],
+  local_return: ['Fermer la salle locale', 'Close the local room'],
   local_ended: ['{0} a rejoint la fédération : fin de l’autonomie.', '{0} has rejoined the federation.'],
   local_shared_link: ['Salle commune à {0}', 'Shared room at {0}'],
   local_shared_count: ['{0} examens', '{0} exams'],
@@ -52,8 +51,8 @@ addTexts({
 
   // The confirmation.
   local_awaiting: [
-    '{0} peut fonctionner en autonomie, sur confirmation.',
-    '{0} can work alone, once a person confirms it.',
+    '{0}, coupé des autres centres, peut fonctionner en autonomie, sur confirmation.',
+    '{0} is cut off and can work alone, once a person confirms it.',
   ],
   local_confirmers: ['La confirmation revient à {0}.', '{0} can confirm.'],
   local_no_confirmer: [

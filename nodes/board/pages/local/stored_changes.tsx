@@ -9,24 +9,30 @@ import type {Link} from '../common/link';
 import {usePolling, useReply} from '../common/queries';
 import {Signal, useSignal} from '../common/signal';
 
-let stored: LocalRoom['stored'];
+let current: LocalRoom | null = null;
 const changed = new Signal();
 
-function setStored(value: LocalRoom['stored']) {
-  stored = value;
+function setCurrent(value: LocalRoom | null) {
+  current = value;
   changed.emit();
 }
 
-export function useStoredChangePolling(link: Link) {
+export function useLocalRoomPolling(link: Link) {
   const [room, again] = useReply<LocalRoom>(link, 'local', () => false);
-  usePolling(again);
-  useEffect(() => setStored(room?.stored), [room]);
-  useEffect(() => () => setStored(undefined), []);
+  usePolling(again, room?.steady_in_ms === undefined ? undefined : 1000); // for the countdown
+  useEffect(() => setCurrent(room), [room]);
+  useEffect(() => () => setCurrent(null), []);
+  return room;
+}
+
+/** Null while the centre has no local room. */
+export function useLocalRoom() {
+  useSignal(changed);
+  return current;
 }
 
 export function StoredMessages({exam}: {exam: {exam: string}}) {
-  useSignal(changed);
-  const changes = stored?.find((one) => one.exam === exam.exam)?.changes;
+  const changes = useLocalRoom()?.stored?.find((one) => one.exam === exam.exam)?.changes;
   if (!changes) return null;
   return (
     <ul className="local-stored bad" data-region="stored-changes">

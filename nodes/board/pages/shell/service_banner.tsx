@@ -117,7 +117,11 @@ export function ServiceBanner({link, site}: {link: Link; site: string}) {
   const isServed = state.centreUp && (state.majority || worksAlone(state));
   if (local && !isAwaiting && isServed)
     return <AloneBanner link={link} local={local} isAtHospital={isAtHospital} />;
-  const confirmation = isAwaiting && <ConfirmationBanner link={link} local={local} />;
+  // A screen that has moved to another centre is not told that its own is cut off.
+  const mayBeCut = !state.majority || (!!state.centre && state.centre !== site);
+  const confirmation = (isAwaiting || (mayBeCut && !isAtHospital)) && (
+    <ConfirmationBanner link={link} site={local?.site ?? site} isAwaiting={isAwaiting} />
+  );
   if (!state.majority) {
     return (
       <>

@@ -3,7 +3,7 @@ import test from 'node:test';
 
 import type {DeliveryIncident} from 'pages/common/api_types';
 import {alarmOf, decisionsOf, fold} from 'pages/duty/pending_decisions';
-import type {Situation} from 'pages/duty/situation';
+import {vitalsOf, type Situation} from 'pages/duty/situation';
 
 import {ago, night, row, task} from './night';
 
@@ -76,4 +76,22 @@ test('a request that a regulator has opened and left undecided is a decision', (
     row(String(minutes), {state: 'IN_REGULATION', received_at: ago(minutes)}),
   );
   assert.deepEqual(idsOf(night(rows)), ['regulation6']);
+});
+
+test('a P0 in a local room counts as waiting, once', () => {
+  const outstanding = [
+    {
+      kind: 'local_wait',
+      site: 'nice',
+      establishment: 'chu',
+      phone: '',
+      exam: 'U',
+      urgency: 'p0',
+      since: ago(1),
+    } as const,
+  ];
+  for (const rows of [[], [row('U', {urgency: 'p0'})]]) {
+    const situation = night(rows, {outstanding});
+    assert.deepEqual([idsOf(situation).length, vitalsOf(situation).waiting], [1, 1]);
+  }
 });

@@ -33,6 +33,8 @@ export function night(rows: Row[], more: Partial<Situation> = {}): Situation {
     isLive: true,
     directory: {rules, people: []} as unknown as Directory,
     sites: [],
+    outstanding: [],
+    asOf: 0,
     duty: {
       number: 1,
       head: 'A',
