@@ -87,10 +87,13 @@ class AloneCentre(Cuttable):
     def automatic_reader(self, person: int) -> Desk:
         return self.desk("read", person, "--auto", "--read-seconds", "0")
 
+    def remote(self, role: str) -> int:
+        """A person of another centre."""
+        return next(person["id"] for person in self.toml("directory.toml")["person"]
+                    if role in person["roles"] and person["site"] != self.centre)
+
     def remote_reader(self) -> Desk:
-        """An automatic one, at the first centre."""
-        return self.automatic_reader(next(person["id"] for person in self.toml("directory.toml")["person"]
-                                          if "reader" in person["roles"] and person["site"] == self.sites[0]))
+        return self.automatic_reader(self.remote("reader"))
 
     def work_alone(self) -> None:
         """Cuts the centre off, and a reader opens its local room without waiting."""

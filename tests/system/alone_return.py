@@ -5,13 +5,13 @@ import threading
 import time
 
 import hl7_sender
-from alone_centre import AloneCentre, expect, stroke, with_side
+from alone_centre import OTHER_HOSPITAL, AloneCentre, Ward, expect, stroke, with_side
 from federation import Trouble, stop, wait_until
 from federation.cut import TIMEOUT, local_state, wait_for_state
 
 SIDE_SECONDS_MAX, FLAPPING_SECONDS_MAX, THIN_SECONDS_MAX = 3, 15, 10
 DOWN_SECONDS, PERIOD_SECONDS = 6, 60
-FINISHED_EXAMS, THIN_BITS_PER_SECOND = 500, 256_000
+FINISHED_EXAMS, SHARED_EXAMS, THIN_BITS_PER_SECOND = 500, 300, 256_000
 
 
 def within(seconds: float, limit: int, what: str) -> str:
@@ -22,19 +22,20 @@ def within(seconds: float, limit: int, what: str) -> str:
 
 def side(nodes: AloneCentre, _options: argparse.Namespace) -> str:
     """Then a reader of the centre gets shared work, while its local room still exists."""
-    def in_lyon(key: str) -> object:
-        return nodes.ask("exam", exam, config=nodes.only(nodes.sites[0]))[key]
+    def elsewhere(key: str) -> object:
+        return nodes.ask("exam", exam, config=regulator)[key]
+    regulator = nodes.person(nodes.remote("regulator"))
     nodes.own.send("SIDE", with_side("SIDE", "NW", "L"))
     exam = nodes.own.send("SIDE", with_side("SIDE", "SC", "L"))[0]
-    wait_until("the exam to be ready", lambda: in_lyon("ready_at"), TIMEOUT, every=0.5)
+    wait_until("the exam to be ready", lambda: elsewhere("ready_at"), TIMEOUT, every=0.5)
     nodes.work_alone()
     for count in range(200):
         nodes.own.send(f"UNKNOWN{count}", hl7_sender.cancellation(f"UNKNOWN{count}"))
     nodes.own.send_alone("SIDE", with_side("SIDE", "XO", "R"))
     handed_over = nodes.image_a_stroke(nodes.own, "WAITS")
     served = nodes.repair()
-    wait_until("the new side", lambda: in_lyon("side") == "right", TIMEOUT, every=0.1)
-    result = within(time.monotonic() - served, SIDE_SECONDS_MAX, "behind 200 messages, Lyon had the new side")
+    wait_until("the new side", lambda: elsewhere("side") == "right", TIMEOUT, every=0.1)
+    result = within(time.monotonic() - served, SIDE_SECONDS_MAX, "behind 200 messages, the side was shared")
     nodes.automatic_reader(nodes.readers[0]).hears("signed", TIMEOUT, exam=handed_over)
     nodes.wait_for_report("WAITS", "F")
     nodes.wait_for_hand_over()
@@ -43,24 +44,25 @@ def side(nodes: AloneCentre, _options: argparse.Namespace) -> str:
 
 
 def flapping(nodes: AloneCentre, _options: argparse.Namespace) -> str:
-    """A stroke is ordered at a different moment of each drop, and another between the drops."""
+    """A stroke is ordered at a different moment of each drop, and another after it."""
     def time_a_stroke() -> None:
         number, ordered = f"STROKE{len(delays)}", time.monotonic()
         nodes.own.send(number, stroke(number))
-        reader.hears("signed", TIMEOUT, exam=nodes.own.send(number, stroke(number, "SC", "CM"))[0])
+        nodes.own.send(number, stroke(number, "SC", "CM"))
+        nodes.wait_for_report(number, "F")
         delays.append(time.monotonic() - ordered)
     delays: list[float] = []
-    reader = nodes.remote_reader()
+    nodes.remote_reader()
     nodes.work_alone()
     nodes.repair()
     for moment in (0, 2, 5):
-        time_a_stroke()
         next_drop = time.monotonic() + PERIOD_SECONDS
         nodes.cut(nodes.centre)
         threading.Timer(DOWN_SECONDS, nodes.heal).start()
         time.sleep(moment)
         time_a_stroke()
-        time.sleep(max(0.0, next_drop - time.monotonic() - 3))
+        time_a_stroke()
+        time.sleep(max(0.0, next_drop - time.monotonic()))
     wait_for_state(nodes, nodes.centre, "closed")
     statuses = [nodes.statuses(f"STROKE{count}") for count in range(len(delays))]
     expect(statuses == [["F"]] * len(delays), f"the hospital received the statuses {statuses}")
@@ -73,6 +75,9 @@ def thin(nodes: AloneCentre, _options: argparse.Namespace) -> str:
     nodes.work_alone()
     for count in range(FINISHED_EXAMS):
         nodes.own.send_alone(f"F{count}", hl7_sender.order(f"F{count}", 1500, ready=True))
+    elsewhere = Ward(nodes, nodes.sites[0], OTHER_HOSPITAL)
+    for count in range(SHARED_EXAMS):
+        elsewhere.send(f"S{count}", hl7_sender.order(f"S{count}", 1500))
     wait_until("the reports", lambda: len(nodes.reports()) >= FINISHED_EXAMS, TIMEOUT, every=1)
     stop(local.process)
     exam = nodes.image_a_stroke(nodes.own, "WAITS")
@@ -86,6 +91,29 @@ def thin(nodes: AloneCentre, _options: argparse.Namespace) -> str:
     expect(nodes.count_in_log("out_of_service") == losses, f"{result}, but the centre lost service")
     nodes.check_agreement()
     return result
+
+
+def dead(nodes: AloneCentre, _options: argparse.Namespace) -> str:
+    """The last cut outlasts the local reader's shared session, which the import does not wait for."""
+    readers = nodes.remote_reader(), nodes.automatic_reader(nodes.readers[0])
+    nodes.cut(nodes.centre)
+    time.sleep(50)
+    nodes.repair()
+    time.sleep(3)
+    nodes.cut(nodes.centre)
+    cut = time.monotonic()
+    wait_for_state(nodes, nodes.centre, "awaiting")
+    result = within(time.monotonic() - cut, 50, "in the second drop, a confirmation was awaited")
+    nodes.work_alone()
+    nodes.image_a_stroke(nodes.other, "TWICE")
+    nodes.desk("regulate", nodes.remote("regulator"), "--auto", "--think-seconds", "0")
+    for segments in (stroke("TWICE"), stroke("TWICE", "SC", "CM")):
+        Ward(nodes, nodes.sites[0], OTHER_HOSPITAL).send("TWICE", segments)
+    time.sleep(70)
+    nodes.heal()
+    for reader in readers:
+        reader.hears("read_twice", 30)
+    return result + "; both readers learnt of a second reading"
 
 
 def restored(nodes: AloneCentre, _options: argparse.Namespace) -> str:

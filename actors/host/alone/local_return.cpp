@@ -6,6 +6,7 @@
 
 #include "actors/core/room/levels.hpp"
 #include "actors/core/room/patient_keys.hpp"
+#include "actors/core/room/twins.hpp"
 #include "messages/types/exam_number.hpp"
 #include "messages/types/node/failpoint.hpp"
 #include "ops/telemetry/log.hpp"
@@ -90,6 +91,7 @@ bool LocalReturn::work(Now now) {
 
 bool LocalReturn::take_back(Now now) {
   window_bytes_ = window_bytes_min;  // the next line may be thinner
+  has_twin_.clear();
   if (!is_due(now) || !room::levels::takes_moved_back(local_.room().level())) return false;
   remove_imported(now);
   const room::State& state = local_.room().state();
@@ -119,8 +121,10 @@ LocalReturn::Rank LocalReturn::rank_of(const Exam& exam) {
       std::ranges::any_of(exam.children, waits)) {
     return Rank::open;
   }
-  const bool is_awaited =
-      shared.order_of(key) || !exam.tasks.empty() || exam.state == ExamState::validated;
+  if (!has_twin_.contains(exam.id)) has_twin_[exam.id] = room::has_twin(shared, exam);
+  if (shared.order_of(key) || has_twin_[exam.id]) return Rank::duplicate;
+  const bool is_awaited = !exam.tasks.empty() || exam.state == ExamState::validated ||
+                          has(exam.flags, ExamFlag::goes_preliminary);
   return is_awaited ? Rank::awaited : Rank::finished;
 }
 

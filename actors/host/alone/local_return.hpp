@@ -46,9 +46,13 @@ class LocalReturn {
   bool is_done() const;
 
  private:
-  /// In the order of the hand-over. `awaited`: finished, but the shared room could have it read
-  /// again, or has a report to send or a task to show.
-  enum class Rank : std::uint8_t { open, awaited, finished };
+  /// In the order of the hand-over. All but the first are finished.
+  enum class Rank : std::uint8_t {
+    open,
+    duplicate,  ///< the shared room has it too, and could have it read again
+    awaited,    ///< the shared room has a report to send or a task to show
+    finished
+  };
 
   bool is_due(Now now);
   Rank rank_of(const Exam& exam);
@@ -61,21 +65,23 @@ class LocalReturn {
   void forward_parked_reports(Now now);
   void forward_memos(Now now);
   void remove_imported(Now now);
-  void propose_paced(Now now, Command command, std::size_t bytes, std::function<void(const Answer&)> done);
+  void propose_paced(Now now, Command command, std::size_t bytes,
+                     std::function<void(const Answer&)> done);
   void adapt_window(Now now);
 
   Host& shared_;
   Host& local_;
   LocalRoomPorts& ports_;
   const LocalRecord& record_;
-  std::set<ExamId> under_way_;  ///< from an import until its failure or the exam's removal
-  std::set<ExamId> refused_;    ///< their imports go alone, so that they hold up no other exam
+  std::set<ExamId> under_way_;     ///< from an import until its failure or the exam's removal
+  std::set<ExamId> refused_;       ///< their imports go alone, so that they hold up no other exam
   std::set<ReportId> forwarding_;  ///< parked reports, until their removal
   /// What was tried in this second. A step that fails is repeated in the next one.
   std::set<std::pair<ExamId, room::ReturnStep>> tried_;
   std::set<ReportId> tried_reports_;
   std::set<MemoKey> memos_under_way_;
   std::map<MemoKey, LogIndex> forwarded_memos_;  ///< with their local revision
+  std::map<ExamId, bool> has_twin_;              ///< searched once per contact
   RemoveExams to_remove_;
   struct {
     ImportExams command;
@@ -83,7 +89,8 @@ class LocalReturn {
     std::size_t bytes = 0;
   } next_import_;
   std::size_t window_bytes_ = window_bytes_min, bytes_in_flight_ = 0;
-  std::vector<std::pair<BootTime, std::size_t>> answered_;  ///< when each was proposed, and its size
+  std::vector<std::pair<BootTime, std::size_t>>
+      answered_;  ///< when each was proposed, and its size
   bool is_moving_ = false;
   LogIndex scanned_;  ///< the local room's index at the last scan
   BootTime second_ends_;
