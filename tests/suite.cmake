@@ -70,7 +70,7 @@ vigie_test(verify/test DEPS tests/verify messages/codec EXTERNAL nlohmann_json::
 # The deterministic simulator of the production code (tests/sim/README.md).
 vigie_module(tests/sim DEPS messages/types messages/codec actors/core/room actors/core/replica actors/host
              actors/supervisor storage/memory nodes/client nodes/site ops/telemetry
-             tests/verify/linear PRIVATE_DEPS nodes/link EXTERNAL PkgConfig::xxhash PUBLIC_EXTERNAL caf_core)
+             tests/verify/linear PRIVATE_DEPS nodes/link nodes/hospital EXTERNAL PkgConfig::xxhash PUBLIC_EXTERNAL caf_core)
 # The waiting room under the load of a night, without faults.
 vigie_module(tests/sim/night DEPS messages/types actors/core/room nodes/office/capacity)
 vigie_test(sim/night_test SLOW "Capacity*" TIMEOUT 180 DEPS tests/sim/night actors/core/search)

@@ -17,6 +17,11 @@ Directory founding_directory(const Options& options) {
       if (needs_level_9(directory)) site.works_alone = WorksAlone::automatic;
     }
   }
+  if (options.local_room == LocalRoom::as_released && !options.directed.empty()) {
+    add_feed_hospitals(directory, lone_site_of(options));
+    directory.sites.back().works_alone = WorksAlone::automatic;
+    directory.agreements.front().regulation = Regulation::none;
+  }
   const auto sound = directory.normalise();
   VIGIE_ASSERT(static_cast<bool>(sound));
   return directory;

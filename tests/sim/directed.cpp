@@ -11,8 +11,6 @@ namespace {
 
 // Catching up over a thin line.
 
-constexpr std::int64_t line_bits_per_second = 256'000;
-constexpr Time line_delay = 300 * ms;
 constexpr std::size_t order_bytes = 8'000;
 constexpr int missed_orders = 400;
 
@@ -124,10 +122,6 @@ Outcome large_directory(Options options) {
 
 // Broken links, slow disks, lost data. The liveness check does most of the judging.
 
-std::string seconds_text(Time span) {
-  return std::to_string(span / second) + "." + std::to_string(span % second / (second / 10)) + "s";
-}
-
 enum class Break { both_ways, to_leader, from_leader };
 
 Outcome broken_link(const Options& options, Break how) {
@@ -171,16 +165,6 @@ Outcome slow_disks(const Options& options) {
 }
 
 /// Wiped centres elect each other in terms that were used before, so the invariants do not apply.
-class NoInvariants final : public Watch {
-  void started(SiteId, const replica::Start&) override {}
-  void synced(SiteId, const WriteMark&) override {}
-  void applied(SiteId, const actors::Host&, const AppliedBatch&) override {}
-  void acted(SiteId, const actors::Host&) override {}
-  void peer_frame(SiteId, SiteId, const codec::PeerFrame&, const Promise&) override {}
-  void ended(SiteId) override {}
-  void delivered(SiteId, const DeliveryJob&) override {}
-};
-
 Outcome wiped_majority(const Options& options) {
   NoInvariants watch;
   DirectedRig rig(options, &watch);
@@ -215,6 +199,11 @@ const std::vector<DirectedRun>& directed_runs() {
       {"blocked_port", all, blocked_port},
       {"slow_disks", all, slow_disks},
       {"wiped_majority", all, wiped_majority},
+      {"stored_change", all, stored_change},
+      {"flapping_link", all, flapping_link},
+      {"thin_return", wide, thin_return},
+      {"phoned_in_cut", all, phoned_in_cut},
+      {"restored_copy", all, restored_copy},
   };
   return runs;
 }

@@ -17,4 +17,11 @@ struct DirectedRun {
 
 const std::vector<DirectedRun>& directed_runs();
 
+// directed_return.cpp
+Outcome stored_change(const Options& options);
+Outcome flapping_link(const Options& options);
+Outcome thin_return(const Options& options);
+Outcome phoned_in_cut(const Options& options);
+Outcome restored_copy(const Options& options);
+
 }  // namespace vigie::sim

@@ -11,6 +11,23 @@
 
 namespace vigie::sim {
 
+inline constexpr std::int64_t line_bits_per_second = 256'000;
+inline constexpr Time line_delay = 300 * ms;
+
+inline std::string seconds_text(Time span) {
+  return std::to_string(span / second) + "." + std::to_string(span % second / (second / 10)) + "s";
+}
+
+class NoInvariants final : public Watch {
+  void started(SiteId, const replica::Start&) override {}
+  void synced(SiteId, const WriteMark&) override {}
+  void applied(SiteId, const actors::Host&, const AppliedBatch&) override {}
+  void acted(SiteId, const actors::Host&) override {}
+  void peer_frame(SiteId, SiteId, const codec::PeerFrame&, const Promise&) override {}
+  void ended(SiteId) override {}
+  void delivered(SiteId, const DeliveryJob&) override {}
+};
+
 class DirectedRig {
  public:
   /// Runs until the cluster has a leader and the newest level. @param watch As for Cluster.

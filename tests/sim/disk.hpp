@@ -38,6 +38,11 @@ struct Platter {
   Time write_time = 0;                        ///< added to every synced write
   std::uint64_t capacity = 0;                 ///< bytes; 0: enough
   static constexpr std::uint64_t reserve = 96 * 1024;  ///< the guard's (design D17)
+  /// What a snapshot of the machine holds.
+  Platter image() const {
+    return {disk.image(), local ? std::optional(local->image()) : std::nullopt, stored_messages,
+            guard};
+  }
   bool intake_open() const { return capacity == 0 || disk.bytes() + reserve < capacity; }
   Time longest_write(const Profile& profile) const { return slow * profile.sync_max + write_time; }
 };

@@ -52,6 +52,8 @@ class FeedHospital final : public Target {
     Request request = next_request();
     const OrderKey key = request.key;
     enqueue({key, Submit{{request}, "M" + key.number}});
+    if (entries_.front()->is_cut_off() && chance_.percent(30))
+      town_.calls_in_cut.push_back(call_for(request, chance_.percent(50)));
     Time after = chance_.around(8 * second);
     if (chance_.percent(30)) {
       request.side = Side::left;

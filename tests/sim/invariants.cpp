@@ -234,6 +234,7 @@ void Invariants::check_room(SiteId site, const actors::Host& host) {
 // Leaders and promises.
 
 void Invariants::acted(SiteId site, const actors::Host& host) {
+  local_.look_at_node(site, host.node().service.mode() == NodeMode::quarantined);
   const replica::Replica& replica = host.replica();
   Node& node = nodes_[site.value];
   const bool leads = replica.is_leader();

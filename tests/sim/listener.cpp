@@ -17,6 +17,15 @@ const Exam* exam_of_order(const actors::Host* host, const OrderKey& key) {
 
 }  // namespace
 
+Submit call_for(Request order, bool names_patient) {
+  order.key.authority = "phone";
+  order.key.number = "T" + order.key.number;
+  order.flags = ExamFlag::phoned;
+  order.images_complete = true;
+  if (!names_patient) order.patient_key = {};
+  return {{order}, order.key.number};
+}
+
 void Listener::receive(const OrderKey& key, const Command& command, Done done) {
   if (!centre_.rooms() || centre_.is_paused()) return done(false);
   if (exam_of_order(centre_.local_host(), key)) return to_local(key, command, std::move(done));
@@ -35,6 +44,7 @@ void Listener::receive(const OrderKey& key, const Command& command, Done done) {
                             });
     return;
   }
+  if (centre_.rooms()->status().room == 0) return done(false);
   stored.push_back({key, command});
   done(true);
 }
@@ -69,12 +79,13 @@ void Listener::to_local(const OrderKey& key, const Command& command, Done done) 
 
 void Listener::replay() {
   auto& stored = centre_.platter().stored_messages;
-  if (stored.empty() || !centre_.rooms() || town_.world.now() < replay_at_) return;
-  if (centre_.rooms()->status().state == LocalState::open) return;
-  replay_at_ = town_.world.now() + 12 * second;
+  if (stored.empty() || !centre_.rooms() || replaying_in_ == centre_.life()) return;
+  if (centre_.rooms()->status().state == LocalState::open || !centre_.host()->is_in_service())
+    return;
+  replaying_in_ = centre_.life();
   centre_.propose(
       stored.front().command, [this, &stored, sent = stored.front()](const Answer& answer) {
-        replay_at_ = 0;
+        replaying_in_ = 0;
         if (client::is_temporary(answer.code) || stored.empty() || stored.front() != sent) return;
         stored.pop_front();
         town_.local.count(LocalCase::message_replayed);

@@ -8,6 +8,10 @@
 
 namespace vigie::sim {
 
+/// The call by which a hospital repeats an order that does not get through. It keeps the payload,
+/// by which LocalRules pairs the two.
+Submit call_for(Request order, bool names_patient);
+
 class Listener {
  public:
   /// Is not called if the node's process ends first.
@@ -20,6 +24,7 @@ class Listener {
   void receive(const OrderKey& key, const Command& command, Done done);
   /// Proposes the oldest stored command, unless the local room is open. Call once a second.
   void replay();
+  bool is_cut_off() const { return !centre_.host() || !centre_.host()->is_in_service(); }
 
  private:
   void to_shared(const OrderKey& key, const Command& command, Done done);
@@ -28,7 +33,7 @@ class Listener {
   Town& town_;
   Centre& centre_;
   Chance chance_;
-  Time replay_at_ = 0;
+  std::uint64_t replaying_in_ = 0;  ///< the life of the node in which an answer is awaited
 };
 
 }  // namespace vigie::sim

@@ -79,17 +79,12 @@ bool Liveness::has_leader() const { return leader() != nullptr; }
 
 /// Who of those whose place is in the majority has waited too long, if anybody.
 std::string Liveness::pending() {
-  // A client that knows no local room cannot order until a centre returns, which takes a minute.
-  const bool all_work_alone = std::ranges::all_of(town_.centres, [&](const auto& centre) {
-    return !centre || !centre->rooms() || !is_in_majority(centre->site) ||
-           centre->rooms()->status().state == LocalState::open;
-  });
   std::string found;
   for (const auto& person : people_) {
     const Caller* caller = person->caller();
     const bool excused =
         caller->is_lost() || caller->is_asleep() || !is_in_majority(caller->place());
-    if (excused || all_work_alone || person->waiting() == 0) {
+    if (excused || person->waiting() == 0) {
       waits_.erase(person.get());
       continue;
     }

@@ -17,6 +17,12 @@ bool has_conflict_task(const Exam& exam) {
   return std::ranges::count(exam.tasks, TaskKind::local_conflict, &Task::kind) > 0;
 }
 
+/// Such as the written order of a phoned exam that was linked, and has closed.
+bool is_ordered_again(const room::State& shared, ExamId id) {
+  const Exam* exam = shared.exams().find(id);
+  return exam && has(exam->flags, ExamFlag::reused_number);
+}
+
 /// As its hospital knows it: an import gives an exam another authority if its key is taken.
 OrderKey hospitals_key(const Exam& exam) {
   OrderKey key = exam.request.key;
@@ -55,6 +61,11 @@ void LocalRules::data_lost(SiteId site) {
 
 LocalRules::Order& LocalRules::order_of(const Exam& exam) {
   return orders_[{hospitals_key(exam), exam.request.patient_key}];
+}
+
+void LocalRules::look_at_node(SiteId site, bool is_quarantined) {
+  if (is_quarantined && centres_[site].state == LocalState::open)
+    findings_.add("I15", "a quarantined node works alone", {}, {}, site);
 }
 
 void LocalRules::look_at_local(SiteId site, const room::Room& room) {
@@ -110,24 +121,47 @@ void LocalRules::take(const room::State& shared, const Event& event) {
   }
   const bool is_import = event.kind == EventKind::exam_imported;
   const bool is_task =
-      event.kind == EventKind::task_opened && (event.text == name_of(TaskKind::settle_late) ||
-                                               event.text == name_of(TaskKind::local_conflict));
+      event.kind == EventKind::task_opened &&
+      (event.text == name_of(TaskKind::settle_late) ||
+       (event.text == name_of(TaskKind::phoned_before) && is_ordered_again(shared, event.exam)) ||
+       event.text == name_of(TaskKind::local_conflict));
   if (!is_import && !is_task && event.kind != EventKind::request_submitted) return;
   const Exam* exam = shared.exams().find(event.exam);
   if (!exam || exam->parent) return;
   Order& order = order_of(*exam);
   order.has_task = order.has_task || is_task;
-  // The written order of a phoned exam is a new order if it arrives after that exam has closed.
-  const bool is_ordered_again = event.kind == EventKind::request_submitted &&
-                                !is_local_exam(exam->id) &&
-                                has(exam->flags, ExamFlag::reused_number);
-  if (is_ordered_again && !order.first_shared && !order.may_be_final) order.finals.clear();
+  follow_examination(shared, *exam);
   if (!order.first_shared) {
     order.first_shared = exam->id;
     shared_orders_.insert(room::order_hash(exam->request.key));
     check_final(order);
   }
   if (is_import) check_import(shared, *exam);
+}
+
+void LocalRules::follow_examination(const room::State& shared, const Exam& exam) {
+  Examination& both = examinations_[exam.request.sealed];
+  const bool is_new = !std::exchange(both.part(exam).shared, exam.id);
+  both.is_of_cut |= is_new && (is_local_exam(exam.id) || !shared.scalars().unreachable.empty());
+  for (const ExamId id : {both.call.shared, both.order.shared}) {
+    const Exam* one = shared.exams().find(id);
+    both.has_task |=
+        one && (has_conflict_task(*one) || room::has_task(*one, TaskKind::phoned_before));
+    const bool may_be_erased = id && !one && shared.forgotten().changed;
+    both.is_judged |= is_new && (may_be_erased || shared.scalars().level < Level{10});
+  }
+  check_examination(both);
+}
+
+/// No room can know of both before the import, so the task may follow the second report until then.
+void LocalRules::check_examination(Examination& both) {
+  const auto is_done = [](const Examination::Part& one) { return one.shared && one.is_delivered; };
+  if (!both.is_of_cut || !is_done(both.call) || !is_done(both.order)) return;
+  if (std::exchange(both.is_judged, true)) return;
+  count(LocalCase::phoned_and_read_twice);
+  if (both.has_task) return;
+  findings_.add("I15", "a call and its order got two final reports without a task", {},
+                both.order.shared);
 }
 
 void LocalRules::check_import(const room::State& shared, const Exam& exam) {
@@ -302,6 +336,9 @@ void LocalRules::delivered(const DeliveryJob& job) {
     return count(LocalCase::sent_as_preliminary);
   }
   if (exam.local.room) count(LocalCase::sent_as_final);
+  Examination& both = examinations_[exam.request.sealed];
+  both.part(exam).is_delivered = true;
+  check_examination(both);
   order.finals.insert(report->id);
   delivered_finals_.insert(report->id);
   if (order.finals.size() > 1 && !order.has_task && !order.is_lost) {

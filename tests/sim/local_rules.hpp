@@ -7,12 +7,14 @@
 //   I15   a local report may be final only if the order enters the shared room by its own import;
 //         a hospital gets differing final reports only after a task; both readers of an exam that
 //         was read twice are notified, also if it had closed; a claimed exam is given to nobody;
-//         local exam ids are never reused
+//         local exam ids are never reused; a call during a cut and its order do not both get a
+//         final report without a task; a quarantined node offers no local room
 #pragma once
 
 #include <array>
 #include <map>
 #include <set>
+#include <string>
 #include <string_view>
 #include <vector>
 
@@ -31,7 +33,7 @@ namespace vigie::sim {
   X(addendum_arrived) X(message_replayed) X(copied_from_shared_room) X(moved_exam_taken_back)     \
   X(imported_waiting) X(imported_finished) X(imported_onto_known_order) X(imported_again)         \
   X(sent_as_final) X(sent_as_preliminary) X(final_after_preliminary) X(read_twice)              \
-  X(claimed) X(reopened_for_late_report)
+  X(claimed) X(reopened_for_late_report) X(phoned_and_read_twice)
 // clang-format on
 
 /// What the coverage floors count.
@@ -56,6 +58,7 @@ class LocalRules {
   void status(SiteId site, const LocalStatus& status);
   void ended(SiteId site) { centres_[site].state = LocalState::closed; }
   void data_lost(SiteId site);
+  void look_at_node(SiteId site, bool is_quarantined);
   void look_at_local(SiteId site, const room::Room& room);
   /// @param events Those that no node has applied before; `shared` is the state after them.
   void look_at_shared(const room::State& shared, const std::vector<const Event*>& events);
@@ -70,6 +73,7 @@ class LocalRules {
 
   /// @param still_alone Centres that have a local room still; it may hold what they acknowledged.
   void check_end(const std::set<SiteId>& still_alone);
+  std::uint64_t count_of(LocalCase what) const { return counts_[static_cast<std::size_t>(what)]; }
   const Counts& counts() const { return counts_; }
 
  private:
@@ -90,13 +94,26 @@ class LocalRules {
     bool is_acknowledged = false;
   };
   struct Order {
-    ExamId first_shared;                       ///< its first exam in the shared room
-    ExamId may_be_final;                       ///< a local exam whose report would go out as final
-    bool is_lost = false;                      ///< with the disk of that local room
-    bool has_task = false;                     ///< to settle a late report or a conflict
+    ExamId first_shared;    ///< its first exam in the shared room
+    ExamId may_be_final;    ///< a local exam whose report would go out as final
+    bool is_lost = false;   ///< with the disk of that local room
+    bool has_task = false;  ///< to settle a late report or a conflict, or to link
     std::set<ReportId> finals, preliminaries;  ///< that its hospital received
   };
 
+  /// A written order, and the call that repeats it under another number.
+  struct Examination {
+    struct Part {
+      ExamId shared;              ///< 0: the shared room does not have it yet
+      bool is_delivered = false;  ///< as final
+    };
+    Part call, order;
+    bool is_of_cut = false, has_task = false, is_judged = false;
+    Part& part(const Exam& exam) { return exam.request.key.authority == "phone" ? call : order; }
+  };
+
+  void follow_examination(const room::State& shared, const Exam& exam);
+  void check_examination(Examination& both);
   Order& order_of(const Exam& exam);
   void take(const room::State& shared, const Event& event);
   void check_final(const Order& order);
@@ -115,6 +132,7 @@ class LocalRules {
   std::set<ReportId> reports_under_way_;
   /// By key and patient, because hospitals use numbers again.
   std::map<std::pair<OrderKey, PatientKey>, Order> orders_;
+  std::map<std::string, Examination> examinations_;  ///< by patient payload
   std::map<ExamId, std::uint64_t> room_of_;
   std::set<Bits128> shared_orders_;
   std::set<ExamId> imported_;

@@ -363,6 +363,7 @@ void Nemesis::lift(const Fault& fault) {
     case FaultKind::crash_again:
       return town_.centre(fault.a).crash(100 * ms);
     case FaultKind::rollback:
+    case FaultKind::restored_copy:
       if (!calm_ && roll_back(fault)) count(fault.kind);
       return;
     default:

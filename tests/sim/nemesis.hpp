@@ -56,6 +56,8 @@ namespace vigie::sim {
   X(others_down)       /* or all other centres are down */                                        \
   X(crash_alone)       /* kill -9 while it works alone; sometimes its local room is lost */       \
   X(crash_in_return)   /* kill -9 at a failpoint of the local room */                             \
+  X(link_drop)         /* one of several short drops of its link after the cut */                 \
+  X(restored_copy)     /* all its disks are copied during the cut, and restored after the return */ \
   X(second_cut)        /* it is cut off again at such a failpoint */
 // clang-format on
 
@@ -145,8 +147,7 @@ class Nemesis final : public Target {
   const Fault* thin_line_fault_ = nullptr;                             ///< the one in force
   bool calm_ = false;
   struct Image {
-    storage::MemoryDisk disk;
-    std::optional<site::GuardMark> guard;
+    Platter platter;
     replica::LogPosition last;
   };
   std::map<std::uint32_t, Image> images_;  ///< by fault

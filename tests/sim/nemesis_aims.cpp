@@ -1,6 +1,7 @@
 // The faults that take aim: at what a disk holds, at a reader's lease, at the list of members. They
 // strike only where they can hit, and are counted only then.
 #include <algorithm>
+#include <utility>
 
 #include "tests/sim/nemesis.hpp"
 
@@ -20,7 +21,7 @@ bool Nemesis::may_lose_data() const {
 
 bool Nemesis::strike_data(const Fault& fault, SiteId at) {
   // The administrator promotes every centre that rejoins, so learners keep their data.
-  const bool loses_data = fault.kind == FaultKind::rot || fault.kind == FaultKind::rollback;
+  const bool loses_data = fault.kind != FaultKind::grow && fault.kind != FaultKind::shrink;
   if (loses_data && at.value > voters_of(town_.sites)) return false;
   Centre& centre = town_.centre(at);
   switch (fault.kind) {
@@ -29,10 +30,10 @@ bool Nemesis::strike_data(const Fault& fault, SiteId at) {
     case FaultKind::shrink:
       return administrator_.shrink();
     case FaultKind::rollback:
+    case FaultKind::restored_copy:
       if (may_lose_data()) {
         const replica::Replica& replica = centre.host()->replica();
-        images_[fault.number] = {centre.platter().disk.image(), centre.platter().guard,
-                                 replica.position(replica.stable())};
+        images_[fault.number] = {centre.platter().image(), replica.position(replica.stable())};
       }
       return false;  // it is one when the image is put back
     default:
@@ -53,9 +54,11 @@ bool Nemesis::roll_back(const Fault& fault) {
   if (found.empty() || !may_lose_data() || fault.span < 5 * second) return false;
   const Image& image = found.mapped();
   Centre& centre = town_.centre(fault.a);
+  const bool is_whole = fault.kind == FaultKind::restored_copy;
   const bool with_guard = fault.x & 1;
   for (std::size_t i = 1; i < town_.centres.size(); ++i) {  // whoever came since as well
     if (i == fault.a.value || !town_.centres[i]) continue;
+    if (is_whole && std::cmp_greater(i, town_.sites) && town_.centres[i]->life() == 0) continue;
     if (!town_.centres[i]->host()) return false;
     const auto& peers = town_.centres[i]->host()->peers();
     const auto peer = peers.find(fault.a);
@@ -63,8 +66,13 @@ bool Nemesis::roll_back(const Fault& fault) {
   }
   centre.crash(2 * second);
   invariants_.rolled_back(fault.a);
-  centre.platter().disk = image.disk;
-  if (with_guard) centre.platter().guard = image.guard;
+  centre.platter().disk = image.platter.disk;
+  if (is_whole) {
+    centre.lose_local_data();
+    centre.platter().local = image.platter.local;
+    centre.platter().stored_messages = image.platter.stored_messages;
+  }
+  if (with_guard) centre.platter().guard = image.platter.guard;
   centre.is_rolled_back(true);
   return true;
 }

@@ -22,6 +22,10 @@ void draw_local_faults(const Options& options, std::vector<Fault>& faults) {
     if (chance.percent(50)) add(FaultKind::crash_in_return, at, 1 * second);
     if (chance.percent(50))
       add(FaultKind::second_cut, at + span, chance.between(2 * second, 25 * second));
+    if (chance.percent(25)) add(FaultKind::restored_copy, at + span - second, 35 * second);
+    const Time period = chance.percent(35) ? chance.between(10 * second, 30 * second) : 0;
+    for (Time after = period; period > 0 && after < 80 * second; after += period)
+      add(FaultKind::link_drop, at + span + after, chance.between(2 * second, 6 * second));
     at += span + chance.between(90 * second, 300 * second);
   }
 }
@@ -36,6 +40,12 @@ void Nemesis::strike_local(const Fault& fault) {
       isolate(place, fault.a, ways != 0, ways != 1);
       return count(fault.kind);
     }
+    case FaultKind::link_drop:
+      isolate(place, fault.a, true, true);
+      return count(fault.kind);
+    case FaultKind::restored_copy:
+      if (centre.local_host()) strike_data(fault, fault.a);
+      return;
     case FaultKind::others_down:
       for (std::uint16_t i = 1; i <= town_.sites; ++i) {
         if (i != fault.a.value) town_.centre({i}).crash(fault.span);

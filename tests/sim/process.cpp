@@ -5,6 +5,7 @@
 #include "actors/core/room/exam_lookup.hpp"
 #include "messages/codec/client_codec.hpp"
 #include "messages/codec/peer_codec.hpp"
+#include "nodes/hospital/memory/twin_verdicts.hpp"
 #include "nodes/site/recovery.hpp"
 #include "ops/telemetry/node_metrics.hpp"
 
@@ -112,6 +113,7 @@ void Process::begin(const Birth& birth, const Profile& profile, site::RecoveredN
   s.peers_mark = std::move(recovered.peers_mark);
   s.quarantine = std::move(quarantine);
   s.founding = birth.founding;
+  s.compare_with_twins = hospital::compare_with_twins;
   s.complete_order = add_memo_to_order;
   s.patient_secret = {birth.seed, birth.instance.high};
   s.site_unreachable = profile.site_unreachable;

@@ -88,6 +88,7 @@ LocalRoom local_room_of(const Options& options) {
 }
 
 SiteId lone_site_of(const Options& options) {
+  if (!options.directed.empty()) return {static_cast<std::uint16_t>(options.sites)};
   const std::uint64_t drawn = options.seed * 0x9e3779b97f4a7c15u >> 40;
   return {static_cast<std::uint16_t>(1 + drawn % static_cast<std::uint64_t>(options.sites))};
 }

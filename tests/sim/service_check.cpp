@@ -18,6 +18,13 @@ constexpr Time slow_disks_remembered = 60 * second;
 
 std::string centre_text(SiteId site) { return "centre " + std::to_string(site.value); }
 
+bool has_waiting_p0(const room::State& local) {
+  return std::ranges::any_of(local.exams().slots(), [](const auto& item) {
+    const Exam& exam = item.second.record;
+    return exam.urgency == Urgency::p0 && stage_of(exam) == ExamState::ready;
+  });
+}
+
 }  // namespace
 
 void ServiceCheck::Counts::add(const Counts& other) {
@@ -90,6 +97,7 @@ void ServiceCheck::on_event(std::uint32_t, std::uint64_t) {
   for (std::uint16_t i = 1; i <= cluster_.options.sites; ++i) {
     if (!expected_.out_of_service[i] && now >= sites_[i].probe_at) probe({i});
     check({i});
+    check_return({i});
   }
 }
 
@@ -157,6 +165,28 @@ void ServiceCheck::check(SiteId site) {
     fail(site, "has a path to a quorum, but " + centre_text(reports.denied_by) +
                    " reports it, or itself, as out of service");
   }
+}
+
+void ServiceCheck::check_return(SiteId site) {
+  const Time now = cluster_.world.now();
+  SiteState& state = sites_[site.value];
+  Centre& centre = cluster_.centre(site);
+  const actors::Host* local = centre.local_host();
+  const bool is_bound = local && local->room().level() >= Level{10} &&
+                        expected_.in_service[site.value] && centre.host()->is_in_service() &&
+                        slowest_write_ <= cluster_.options.profile.sync_max;
+  const auto is_overdue = [&](Time& since, bool waits, Time limit) {
+    if (!is_bound || !waits) return since = 0, false;
+    if (since == 0) since = now;
+    return now - since >= limit;
+  };
+  const std::size_t stored = centre.platter().stored_messages.size();
+  const bool has_replayed = stored < std::exchange(state.stored, stored);
+  if (is_overdue(state.replay_due_since, stored > 0 && !has_replayed, replay_within))
+    fail(site, "is in service, but does not replay its stored messages");
+  const bool has_p0 = is_bound && has_waiting_p0(local->room().state());
+  if (is_overdue(state.hand_over_due_since, has_p0, hand_over_within))
+    fail(site, "is in service, but keeps a waiting P0 in its local room");
 }
 
 void ServiceCheck::fail(SiteId site, const std::string& what) {

@@ -5,6 +5,9 @@
 //   - a centre that must be in service commits its own command, and all such centres report it so;
 //   - a centre that must be out of service is reported so by itself and by every centre in service;
 //   - no centre is reported as in service for a whole bound while its own commands fail.
+//
+// On sound links and disks, a centre that is in service must also leave nothing urgent in its local
+// room, however recently the link came back.
 #pragma once
 
 #include <array>
@@ -16,6 +19,9 @@
 #include "tests/sim/topology.hpp"
 
 namespace vigie::sim {
+
+/// From being in service: until a stored message, and a waiting P0, are in the shared room.
+inline constexpr Time replay_within = 3 * second, hand_over_within = 10 * second;
 
 class ServiceCheck final : public Target {
  public:
@@ -57,6 +63,8 @@ class ServiceCheck final : public Target {
     Time claimed_since = 0;  ///< since when some centre has reported it as in service
     Time denied_since = 0;   ///< since when a centre that must be in service has denied that
     bool is_outage_counted = false;
+    std::size_t stored = 0;                              ///< messages that wait for their replay
+    Time replay_due_since = 0, hand_over_due_since = 0;  ///< 0: none is due
   };
   /// A centre that reports `site` as in service, and one that must be in service and does not.
   struct Reports {
@@ -69,6 +77,7 @@ class ServiceCheck final : public Target {
   void probe(SiteId site);
   void answered(SiteId site, const Answer& answer);
   void check(SiteId site);
+  void check_return(SiteId site);
   void fail(SiteId site, const std::string& what);
 
   Cluster& cluster_;

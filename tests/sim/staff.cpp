@@ -280,6 +280,7 @@ class Staff final : public Person {
 
   /// Who answers the phone: an exam begins before its order is there.
   void assist() {
+    for (Submit& call : std::exchange(town_.calls_in_cut, {})) caller_.send(std::move(call));
     if (!town_.calls.empty() && chance_.percent(70)) return phone();
     if (chance_.percent(30)) close_task();
   }

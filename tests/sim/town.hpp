@@ -63,8 +63,9 @@ struct Town {
     Request request;
   };
   std::deque<Call> calls{};
-  bool calm = false;     ///< nobody dawdles or wanders any more
-  bool closing = false;  ///< no new work
+  std::deque<Submit> calls_in_cut{};  ///< nobody links these to their orders
+  bool calm = false;                  ///< nobody dawdles or wanders any more
+  bool closing = false;               ///< no new work
   Centre& centre(SiteId site) { return *centres[site.value]; }
   Chance fork() { return chance.fork(); }
 };
