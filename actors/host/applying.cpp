@@ -136,7 +136,13 @@ void Host::apply(Now now, const std::vector<LogEntry>& entries) {
   }
   failpoint(Failpoint::apply_after);
   event_counts_.count(effects.events);
+  const bool is_redated =
+      std::ranges::count(effects.events, EventKind::clock_corrected, &Event::kind) > 0;
   batches_.publish(from, effects);
+  if (is_redated) {
+    leadership_.clock_corrected(now);
+    shell_.ports.publish(batches_.fresh());  // the subscribers' cards have the old dates
+  }
   reads_.applied(now);
 }
 

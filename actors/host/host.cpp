@@ -51,7 +51,7 @@ Host::Host(HostSettings settings, replica::Start start, room::Room room, std::ui
       snapshots_(shell_, archives_),
       store_and_forward_(shell_, proposals_, local()),
       reopening_(shell_, archives_, proposals_),
-      leadership_(shell_, halting_, peers_, service_, proposals_, leases_, orders_),
+      leadership_(shell_, halting_, peers_, service_, proposals_, leases_, orders_, timekeeping_),
       batches_(shell_, halting_),
       canary_(shell_, local()) {
   measures_.begin(shell_.room.state());
@@ -158,6 +158,8 @@ bool Host::pump(Now now) {
   }
   const bool more = snapshots_.step(now);
   if (service_.update(now)) peers_.tell_status(now, node_.own_status());
+  const bool is_time_outdated = shell_.clock.is_guess() || !is_within(utc(now) - shell_.keys_at);
+  if (is_time_outdated && is_in_service()) follow_time(now);
   presence_.watch_service(now, service_.is_cut_off(), service_.served_at());
   shell_.outbox.flush_peers(now.boot, shell_.ports);
   peer_input_.report_links(now);
@@ -214,13 +216,18 @@ Errc Host::why_idle() const {
   return service_.is_cut_off() ? Errc::no_leader : Errc::ok;
 }
 
-/// Keys begin and end although nobody changes the directory, also when a clock is put back.
-void Host::turn_keys(Now now) {
+/// Updates the time. Keys begin and end although nobody changes the directory, also when a clock is
+/// put back.
+void Host::follow_time(Now now) {
+  const UtcTime majority_before = shell_.majority_time;
+  timekeeping_.work(now, is_in_service());
   const UtcTime before = std::exchange(shell_.keys_at, shell_.utc(now));
   subscriptions_.check_qualifications();
-  const auto [from, to] = std::minmax(before, shell_.keys_at);
-  const UtcTime turn = directory().next_key_turn(from);
-  if (!turn || turn > to) return;
+  const auto has_turn = [&](UtcTime a, UtcTime b) {
+    const UtcTime turn = directory().next_key_turn(std::min(a, b));
+    return turn && turn <= std::max(a, b);
+  };
+  if (!has_turn(before, shell_.keys_at) && !has_turn(majority_before, shell_.majority_time)) return;
   shell_.ports.keys_turned();
   subscriptions_.end_blind();
   presence_.turn_keys(service_.mode());
@@ -229,7 +236,7 @@ void Host::turn_keys(Now now) {
 /// Once a second.
 void Host::housekeep(Now now) {
   housekeeping_at_ = now.boot + 1_s;
-  turn_keys(now);
+  follow_time(now);
   shell_.links.tick(now.boot);
   proposals_.resend(now, false);
   store_and_forward_.keep(now, why_idle() != Errc::ok);

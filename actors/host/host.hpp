@@ -34,6 +34,7 @@
 #include "actors/host/cluster/membership.hpp"
 #include "actors/host/cluster/peers.hpp"
 #include "actors/host/cluster/service.hpp"
+#include "actors/host/cluster/timekeeping.hpp"
 #include "actors/host/event_counts.hpp"
 #include "actors/host/peer_input.hpp"
 #include "actors/host/queries/node_view.hpp"
@@ -133,7 +134,7 @@ class Host {
   void notice_stall(Now now);
   void carry_out(Now now, replica::Output& output);
   void housekeep(Now now);
-  void turn_keys(Now now);
+  void follow_time(Now now);
   void leave_if_damaged();
   /// Why nothing is decided here, and will not be in a moment; ok: it is.
   Errc why_idle() const;
@@ -150,6 +151,7 @@ class Host {
   EventCounts event_counts_;
   Halting halting_;
   Peers peers_;
+  Timekeeping timekeeping_{shell_, peers_, local()};
   Proposals proposals_;
   Service service_;
   Checkpoints checkpoints_;
@@ -165,15 +167,16 @@ class Host {
   StoreAndForward store_and_forward_;
   Reopening reopening_;
   Erasure erasure_{shell_, archives_};
-  Expiry expiry_{shell_, peers_, archives_, local()};
+  Expiry expiry_{shell_, timekeeping_, archives_, local()};
   Auditing auditing_{shell_, local()};
   Leadership leadership_;
   EventBatches batches_;
   Canary canary_;
   Uploads uploads_;
-  const NodeView node_{shell_,     measures_, halting_,           peers_,
-                       proposals_, service_,  presence_,          leadership_transfer_,
-                       orders_,    archives_, store_and_forward_, erasure_};
+  const NodeView node_{shell_,      measures_, halting_,           peers_,
+                       proposals_,  service_,  presence_,          leadership_transfer_,
+                       orders_,     archives_, store_and_forward_, erasure_,
+                       timekeeping_};
   QueryRunner queries_{shell_, node_, archives_};
   Serving serving_{shell_,         node_,  proposals_, leases_,  leadership_, presence_,
                    subscriptions_, reads_, reopening_, uploads_, queries_};

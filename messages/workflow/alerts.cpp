@@ -70,7 +70,6 @@ Alert regulation_task_alert(TaskKind task, Urgency urgency, bool is_overdue) {
     case TaskKind::study_identity:
     case TaskKind::study_offered:
     case TaskKind::phoned_before:
-    case TaskKind::stale_exam:
       return alarm_if_p0(urgency, Alert::ring);
     case TaskKind::critical_result:
     case TaskKind::call_reader:

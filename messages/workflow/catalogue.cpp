@@ -216,6 +216,9 @@ constexpr Label label_rows[] = {
      "report not filed: ask the hospital for the written order"},
     {Group::task, "phoned_before", "examen peut-être en cours ou déjà lu, sous une autre demande",
      "possibly under way or already read, under another request"},
+    {Group::task, "stale_exam",
+     "sans suite depuis une semaine : annuler, ou dire le résultat à l'hôpital",
+     "idle for a week: cancel it, or tell the hospital the result"},
     // Not a TaskKind: the consoles list a pending cancellation among the tasks.
     {Group::task, "cancel_asked", "annulation demandée", "cancellation requested"},
 

@@ -183,8 +183,8 @@ std::size_t expired_count(const std::vector<TrailFile>& files, UtcTime now, int 
   while (protected_from > 0 && std::cmp_less(days.size(), keep_days)) {
     days.insert(files[--protected_from].day);
   }
-  std::size_t count = 0;
-  while (count < protected_from && files[count].day < oldest_kept) ++count;
+  std::size_t count = protected_from;  // a file before an expired one is older, whatever its date
+  while (count > 0 && files[count - 1].day >= oldest_kept) --count;
   return count;
 }
 

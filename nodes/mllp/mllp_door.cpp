@@ -7,6 +7,7 @@
 #include <atomic>
 #include <cstdint>
 #include <map>
+#include <mutex>
 #include <optional>
 #include <set>
 #include <thread>
@@ -163,7 +164,12 @@ struct MllpDoor::Implementation {
   std::unique_ptr<MllpServer> server;
   std::shared_ptr<const Directory> directory;
   hospital::Clocks clocks;
-  std::atomic<std::int64_t> utc_offset_ms{0};
+  std::mutex dates_mutex;
+  TimeScale shared_dates;  ///< under `dates_mutex`
+  TimeScale current_dates() {
+    const std::lock_guard lock(dates_mutex);
+    return shared_dates;
+  }
   /// Jobs in the clients' hands: what withdraw() knows them by, and their MSH-10.
   std::map<delivery::DeliveryKey, std::pair<MllpClient*, std::string>> jobs;
   /// Notices that a cancellation would outdate, by exam and MSH-10.
@@ -357,10 +363,10 @@ void MllpDoor::Implementation::tell(hospital::LiveFeed& feed, const hospital::No
     return;
   if (!is_ending && is_ended_unread(notice.exam.state)) return;
   const std::string number = exam_number(tries ? *trial.directory() : *directory, notice.exam.id);
-  const Millis utc_offset{tries ? 0 : utc_offset_ms.load()};
-  const UtcTime since{(notice.exam.state_since + utc_offset).value};
+  const TimeScale dates = tries ? TimeScale{} : current_dates();
+  const UtcTime since = dates.utc(notice.exam.state_since);
   auto message =
-      delivery::notice_message(notice.exam, number, notice.event, since, utc_offset, *feed.feed,
+      delivery::notice_message(notice.exam, number, notice.event, since, dates, *feed.feed,
                                clocks.of(notice.exam.request.establishment), directory.get());
   if (!message) {
     telemetry::log_error("notice_not_built", {{"exam", number}, {"code", message.error().code}});
@@ -471,8 +477,9 @@ void MllpDoor::directory_changed(std::shared_ptr<const Directory> directory) {
       [this, directory = std::move(directory)] { implementation_->set_directory(directory); });
 }
 
-void MllpDoor::clock_is(Millis utc_offset) {
-  implementation_->utc_offset_ms.store(utc_offset.value);
+void MllpDoor::clock_is(const TimeScale& dates) {
+  const std::lock_guard lock(implementation_->dates_mutex);
+  implementation_->shared_dates = dates;
 }
 
 void MllpDoor::second_passed() {
@@ -485,7 +492,7 @@ void MllpDoor::second_passed() {
     if (!implementation_->router || !implementation_->directory) return;
     implementation_->router->resume_replay();
     implementation_->stored_reports->update(implementation_->directory,
-                                            Millis{implementation_->utc_offset_ms.load()});
+                                            implementation_->current_dates());
   });
 }
 

@@ -22,6 +22,7 @@
 #include "messages/types/node/intake.hpp"
 #include "messages/types/node/local_room_port.hpp"
 #include "messages/types/node/report_sender.hpp"
+#include "messages/types/node/time_scale.hpp"
 #include "messages/types/result.hpp"
 #include "nodes/hospital/archive_reader.hpp"
 #include "nodes/mllp/door_times.hpp"
@@ -70,7 +71,7 @@ class MllpDoor : public ReportSender {
   void directory_changed(std::shared_ptr<const Directory> directory);
   /// From federation time to UTC, as of now: what hospitals are told has its time from it. Any
   /// thread.
-  void clock_is(Millis utc_offset);
+  void clock_is(const TimeScale& dates);
   /// Brings the gauges of silent feeds up to date; call about once a second. Any thread.
   void second_passed();
   /// Reads the certificates again whose files have changed, or all of them: for new connections.

@@ -8,7 +8,7 @@
 namespace vigie::door {
 
 void StoredReportSender::update(const std::shared_ptr<const Directory>& directory,
-                                Millis utc_offset) {
+                                const TimeScale& dates) {
   using Phase = LocalRoomPort::Phase;
   const Phase phase = local_.phase();
   if (phase != Phase::awaiting_confirmation && phase != Phase::open) return send_only({});
@@ -23,7 +23,7 @@ void StoredReportSender::update(const std::shared_ptr<const Directory>& director
         Jobs jobs;
         for (const std::vector<Exam>& exam : found) {
           if (exam.empty()) continue;
-          const Jobs own = delivery::stored_report_jobs(exam[0], stored, *directory, utc_offset);
+          const Jobs own = delivery::stored_report_jobs(exam[0], stored, *directory, dates);
           jobs.insert(jobs.end(), own.begin(), own.end());
         }
         send_only(jobs);

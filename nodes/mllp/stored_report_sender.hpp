@@ -8,6 +8,7 @@
 
 #include "actors/core/delivery/ledger.hpp"
 #include "messages/types/node/local_room_port.hpp"
+#include "messages/types/node/time_scale.hpp"
 #include "nodes/hospital/inbox.hpp"
 
 namespace vigie::door {
@@ -21,7 +22,7 @@ class StoredReportSender {
 
   /// Once a second. A report that has reached the shared room is withdrawn if it still waits here,
   /// so that it does not arrive after its final version.
-  void update(const std::shared_ptr<const Directory>& directory, Millis utc_offset);
+  void update(const std::shared_ptr<const Directory>& directory, const TimeScale& dates);
 
  private:
   using Jobs = std::vector<std::shared_ptr<const DeliveryJob>>;

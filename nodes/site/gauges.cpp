@@ -244,6 +244,10 @@ void set_gauges(actors::Rooms& rooms, actors::Now now, telemetry::NodeMetrics& m
   metrics.unreplicated.set(host.unreplicated());
   set_service(host, metrics.service);
   set_raft(host, now, metrics.raft);
+  const replies::ClockStatus clock = host.node().timekeeping.status(now);
+  metrics.raft.time_ahead.set(static_cast<double>(clock.ahead_ms.value) / 1000);
+  metrics.raft.time_unconfirmed.set(clock.unconfirmed ? 1 : 0);
+  metrics.raft.retention_suspended.set(clock.retention_suspended ? 1 : 0);
   set_room(host, host.fed_now(now), metrics.room);
   set_deliveries(rooms, now, metrics.room);
   set_refused_orders(rooms.shared().room().state(), metrics.room);

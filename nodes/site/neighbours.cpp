@@ -40,11 +40,13 @@ void add_configured_peers(std::vector<link::PeerAddress>& peers,
 }
 
 std::shared_ptr<const link::AllowList> allow_list(const std::vector<link::PeerAddress>& nodes,
-                                                  const Directory& directory, UtcTime now) {
+                                                  const Directory& directory, UtcTime now,
+                                                  const actors::Shell* shell) {
   std::vector<PublicKey> clients, revoked, administrators;
   for (const Key& key : directory.keys) {
-    if (!key.revoked && !key.has_begun(now)) continue;  // its client goes on trying
-    (key.is_good(now) ? clients : revoked).push_back(key.key);
+    const UtcTime at = shell ? shell->key_time(&key, now) : now;
+    if (!key.revoked && !key.has_begun(at)) continue;  // its client goes on trying
+    (key.is_good(at) ? clients : revoked).push_back(key.key);
     const Person* owner = directory.person(key.person);
     if (owner && owner->roles.contains(Role::administrator)) administrators.push_back(key.key);
   }

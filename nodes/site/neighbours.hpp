@@ -28,7 +28,9 @@ void add_configured_peers(std::vector<link::PeerAddress>& peers,
 
 /// The keys of `nodes` and of whoever stands in `directory`, as they are at `now`: one that has
 /// ended is turned away as a revoked one is, and one that has not begun as one that nobody knows.
+/// @param shell If given, each key is judged at its Shell::key_time().
 std::shared_ptr<const link::AllowList> allow_list(const std::vector<link::PeerAddress>& nodes,
-                                                  const Directory& directory, UtcTime now);
+                                                  const Directory& directory, UtcTime now,
+                                                  const actors::Shell* shell = nullptr);
 
 }  // namespace vigie::site

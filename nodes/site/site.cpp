@@ -85,6 +85,7 @@ struct Site::Parts {
   Directory founding;
   exporter::PrometheusMetrics registry;
   telemetry::NodeMetrics metrics;
+  CheckedClock clock;
   audit::Trail trail;  ///< outlives every thread that records
   ActorConfig config;
   caf::actor_system system;
@@ -124,7 +125,12 @@ struct Site::Parts {
         version(v),
         registry(s.site),
         metrics(registry, labels(s, v)),
-        trail({settings::audit_dir(s), s.audit.keep_days, s.audit.syslog, s.site}, metrics.audit),
+        trail({.folder = settings::audit_dir(s),
+               .keep_days = s.audit.keep_days,
+               .syslog = s.audit.syslog,
+               .centre = s.site,
+               .clock = [this] { return clock.now(); }},
+              metrics.audit),
         config(s.limits.actor_threads),
         system(config),
         ports(settings, supervised, metrics, trail),
@@ -181,6 +187,7 @@ Result<void> Site::Parts::start_room() {
   auto journal = storage::open_rocks(settings.data_dir.string(), storage::OpenMode::write, wanted);
   if (!journal) return journal.error();
   ports.reserve().look();
+  ports.connect(clock);
   trail.start();  // once the journal's lock shows that no other process is this node
   auto recovered = recover(**journal);
   if (!recovered) return recovered.error();

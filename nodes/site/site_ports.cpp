@@ -13,6 +13,17 @@
 
 namespace vigie::site {
 
+void CheckedClock::expect(UtcTime time) {
+  booted_utc_ms_ = time.value - actors::read_clocks().boot.value;
+}
+
+UtcTime CheckedClock::now() const {
+  const actors::Now own = actors::read_clocks();
+  const std::int64_t booted = booted_utc_ms_.load();
+  const UtcTime expected{booted + own.boot.value};
+  return booted == 0 || actors::is_within(expected - own.utc) ? own.utc : expected;
+}
+
 SitePorts::SitePorts(const settings::SiteSettings& settings, actors::SupervisedActors& supervised,
                      telemetry::NodeMetrics& metrics, AuditRecorder& audit)
     : settings_(settings),
@@ -108,7 +119,7 @@ void SitePorts::update_index_target() {
 
 void SitePorts::publish(AppliedBatchPtr batch) {
   commit_times_.committed(batch->to, CommitTimes::Clock::now());
-  if (door_) door_->clock_is(batch->dates.offset);
+  if (door_) door_->clock_is(batch->dates);
   supervised_.publish(batch);
 }
 
@@ -139,7 +150,8 @@ std::vector<link::PeerAddress> SitePorts::current_peers() const {
 void SitePorts::keys_turned() {
   link::Link* link = link_.load();
   if (!link || !host_) return;
-  link->allow(allow_list(current_peers(), host_->directory(), host_->keys_at()));
+  link->allow(
+      allow_list(current_peers(), host_->directory(), host_->keys_at(), &host_->node().shell));
   watch_own_key();
 }
 
@@ -157,6 +169,7 @@ void SitePorts::watch_own_key() {
 }
 
 void SitePorts::second_passed() {
+  if (clock_ && host_) clock_->expect(host_->node().shell.majority_time);
   reserve_.look();
   metrics_.storage.free_bytes.set(reserve_.space().free);
   metrics_.storage.size_bytes.set(reserve_.space().size);

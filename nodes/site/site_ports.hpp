@@ -23,6 +23,16 @@
 
 namespace vigie::site {
 
+/// For the audit trail: this machine's clock, unless the federation knows better. Any thread.
+class CheckedClock {
+ public:
+  void expect(UtcTime time);
+  UtcTime now() const;
+
+ private:
+  std::atomic<std::int64_t> booted_utc_ms_{0};  ///< 0: nothing is expected yet
+};
+
 class SitePorts final : public actors::Ports {
  public:
   SitePorts(const settings::SiteSettings& settings, actors::SupervisedActors& supervised,
@@ -30,6 +40,7 @@ class SitePorts final : public actors::Ports {
 
   // Before the room starts.
   void connect(actors::Disk& disk) { disk_ = &disk; }
+  void connect(CheckedClock& clock) { clock_ = &clock; }
   void connect(QueryThread& queries) { queries_ = &queries; }
   /// A quarantined node's guard file stays as it is.
   void connect(GuardKeeper& keeper) { keeper_ = &keeper; }
@@ -80,6 +91,7 @@ class SitePorts final : public actors::Ports {
   DiskReserve reserve_;
   door::MllpDoor* door_ = nullptr;
   actors::Disk* disk_ = nullptr;
+  CheckedClock* clock_ = nullptr;
   QueryThread* queries_ = nullptr;
   search::IndexTarget index_target_;  ///< as last sent to the query thread
   GuardKeeper* keeper_ = nullptr;

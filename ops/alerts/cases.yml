@@ -702,6 +702,28 @@ tests:
       - expr: 'count by (site) (ALERTS{alertname="VigieClockWrong",alertstate="firing"})'
         eval_time: 7m
         exp_samples: [{labels: '{site="bordeaux"}', value: 1}]
+  - name: VigieTimeWrong
+    interval: 1m
+    input_series:
+      - {series: 'vigie_federation_time_ahead_seconds{site="lyon"}', values: '50x5 -7200x4 0x10'}
+      - {series: 'vigie_federation_time_unconfirmed{site="lyon"}', values: '0x14 1x6'}
+    promql_expr_test:
+      - {expr: 'count by (severity) (ALERTS{alertname="VigieTimeWrong",alertstate="firing"})', eval_time: 7m, exp_samples: []}
+      - expr: 'count by (severity) (ALERTS{alertname="VigieTimeWrong",alertstate="firing"})'
+        eval_time: 9m
+        exp_samples: [{labels: '{severity="page"}', value: 1}]
+      - expr: 'count by (severity) (ALERTS{alertname="VigieTimeWrong",alertstate="firing"})'
+        eval_time: 19m
+        exp_samples: [{labels: '{severity="page"}', value: 1}]
+  - name: VigieRetentionSuspended
+    interval: 1m
+    input_series:
+      - {series: 'vigie_retention_suspended{site="lyon"}', values: '1x70'}
+    promql_expr_test:
+      - {expr: 'count by (severity) (ALERTS{alertname="VigieRetentionSuspended",alertstate="firing"})', eval_time: 50m, exp_samples: []}
+      - expr: 'count by (severity) (ALERTS{alertname="VigieRetentionSuspended",alertstate="firing"})'
+        eval_time: 65m
+        exp_samples: [{labels: '{severity="ticket"}', value: 1}]
   # Lyon's third and fourth do not come; bordeaux has been there for a moment only.
   - name: VigieCanaryFails
     interval: 1m

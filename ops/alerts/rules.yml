@@ -283,9 +283,24 @@ groups:
         labels: {severity: ticket, team: oncall}
         annotations:
           summary: >-
-            The clock at {{ $labels.site }} is off by {{ humanizeDuration $value }}. Exam timestamps are not affected,
-            but its log and its checks of keys and certificates are.
+            The clock at {{ $labels.site }} is off by {{ humanizeDuration $value }}. Its log and its checks of
+            certificates are affected.
           runbook: ops/docs/runbook-alerts.md#vigieclockwrong
+      - alert: VigieTimeWrong
+        expr: max(abs(vigie_federation_time_ahead_seconds)) > 60 or max(vigie_federation_time_unconfirmed) > 0
+        for: 2m
+        labels: {severity: page, team: oncall}
+        annotations:
+          summary: >-
+            Most centres' clocks do not show the federation's time. Reports may be dated wrongly, and valid keys refused.
+          runbook: ops/docs/runbook-alerts.md#vigietimewrong
+      - alert: VigieRetentionSuspended
+        expr: max(vigie_retention_suspended) > 0
+        for: 1h
+        labels: {severity: ticket, team: oncall}
+        annotations:
+          summary: No exam expires, because no majority of the clocks confirms the federation's time.
+          runbook: ops/docs/runbook-alerts.md#vigieretentionsuspended
       # Each centre submits a synthetic exam every five minutes. Two in a row have failed or are missing.
       - alert: VigieCanaryFails
         expr: >-

@@ -3,13 +3,16 @@
  * CLOCK_BOOTTIME and CLOCK_MONOTONIC, which leases and elections run by, stay as they are.
  *
  *   VIGIE_CHAOS_CONTROL   the file; layout as struct control, written by tests/chaos/shim.py
+ *   VIGIE_CHAOS_BOOT_ID   a file that is read instead of the kernel's boot_id, to imitate a reboot
  */
 #define _GNU_SOURCE
 #include <dlfcn.h>
 #include <errno.h>
 #include <fcntl.h>
 #include <stdint.h>
+#include <stdio.h>
 #include <stdlib.h>
+#include <string.h>
 #include <sys/mman.h>
 #include <sys/stat.h>
 #include <sys/time.h>
@@ -112,4 +115,10 @@ time_t time(time_t* out) {
   if (clock_gettime(CLOCK_REALTIME, &at) != 0) return -1;
   if (out != NULL) *out = at.tv_sec;
   return at.tv_sec;
+}
+
+FILE* fopen64(const char* restrict path, const char* restrict mode) {
+  REAL(fopen64);
+  const char* other = getenv("VIGIE_CHAOS_BOOT_ID");
+  return real(other != NULL && strcmp(path, "/proc/sys/kernel/random/boot_id") == 0 ? other : path, mode);
 }

@@ -5,6 +5,7 @@
 
 #include "tests/sim/directed_rig.hpp"
 #include "tests/sim/town.hpp"
+#include "tests/sim/wrong_clocks.hpp"
 
 namespace vigie::sim {
 namespace {
@@ -204,6 +205,9 @@ const std::vector<DirectedRun>& directed_runs() {
       {"thin_return", wide, thin_return},
       {"phoned_in_cut", all, phoned_in_cut},
       {"restored_copy", all, restored_copy},
+      {"cold_start_clocks", wide, cold_start_clocks},
+      {"corrected_clocks", wide, corrected_clocks},
+      {"clock_alone", wide, clock_alone},
   };
   return runs;
 }

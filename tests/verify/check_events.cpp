@@ -104,7 +104,7 @@ class Events {
     const bool reached = std::any_of(journals_.nodes().begin(), journals_.nodes().end(),
                                      [&](const Node& n) { return n.reaches(e.index); });
     if (!reached) return differ("event_differs", e, "is beyond every journal");
-    if (const auto at = journals_.at(e.index); at && *at != e.at) {
+    if (const auto at = journals_.at(e.index); at && !journals_.is_date_of(e.at, *at)) {
       differ("event_differs", e, "has another time than the log");
     }
     const Entry* entry = journals_.entry(e.index);

@@ -163,6 +163,18 @@ std::optional<FedTime> Journals::at(LogIndex i) const {
   return stamps_[i.value - 1];
 }
 
+bool Journals::is_date_of(FedTime shown, FedTime stamp) const {
+  FedTime date = stamp;
+  Millis offset;
+  for (const auto& [index, correction] : corrections_) {
+    if (date == shown) break;
+    if (correction.offset_before != offset) continue;
+    offset = offset + correction.offset_change;
+    if (stamp >= correction.since) date = date + correction.offset_change;
+  }
+  return date == shown;
+}
+
 void Journals::read(const std::vector<std::string>& paths, Verdict& verdict) {
   // The log that would win an election holds all that was ever committed (Raft, leader
   // completeness): where logs differ, what it says is taken.
@@ -357,6 +369,8 @@ void Journals::remember(LogIndex index, const Command& command) {
     }
   } else if (const auto* settle = std::get_if<SettleLate>(&command)) {
     if (settle->adopt) adopted_[index] = settle->report;
+  } else if (const auto* correction = std::get_if<ClockCorrection>(&command)) {
+    corrections_[index] = *correction;
   } else if (const auto* checkpoint = std::get_if<Checkpoint>(&command)) {
     checkpoints_[checkpoint->index] = checkpoint->digest;
   } else if (const auto* change = std::get_if<ApplyDirectory>(&command)) {

@@ -106,6 +106,8 @@ class Journals {
   std::optional<std::size_t> recipients(EstablishmentId establishment) const;
   /// The federation time that the room showed at `i`; nothing when the log does not begin at 1.
   std::optional<FedTime> at(LogIndex i) const;
+  /// Can a client be sent `shown` for that stamp, before or after a correction of the clock?
+  bool is_date_of(FedTime shown, FedTime stamp) const;
 
   const std::vector<ReportText>& texts() const { return texts_; }
   const std::vector<AckedDelivery>& acked() const { return acked_; }
@@ -150,6 +152,7 @@ class Journals {
   LogIndex base_{1};
   std::vector<Entry> entries_;  ///< from base_ on
   std::vector<FedTime> stamps_;
+  std::map<LogIndex, ClockCorrection> corrections_;
   std::vector<ReportText> texts_;
   std::vector<AckedDelivery> acked_;
   std::map<LogIndex, std::vector<std::uint64_t>> submits_;

@@ -215,16 +215,16 @@ hl7::ReportDocument document_of(const DeliveryJob& job, const Report& report) {
 }
 
 /// Version 0: CR if the hospital asked for the cancellation, else OC.
-Result<Outgoing> ending_message(const DeliveryJob& job, Millis utc_offset, const hl7::Feed& feed,
-                                const LocalClock& clock) {
+Result<Outgoing> ending_message(const DeliveryJob& job, const TimeScale& dates,
+                                const hl7::Feed& feed, const LocalClock& clock) {
   const Exam& exam = job.record;
   const bool was_asked = exam.state == ExamState::cancelled && exam.cancel_asked_at;
   hl7::ReportContent content;
   content.event = was_asked ? hl7::ReportEvent::cancelled : hl7::ReportEvent::refused;
   content.message_id = message_id(job);
   content.exam_number = job.exam_number;
-  content.sent_at = clock.at(to_utc(exam.state_since, utc_offset));
-  content.exam_time = exam_time(exam, utc_offset, clock);
+  content.sent_at = clock.at(dates.utc(exam.state_since));
+  content.exam_time = exam_time(exam, dates, clock);
   content.reader = clinician(job.author, job.author_rpps);
   set_ending_reason(exam, content);
   return build(exam, std::move(content), feed);
@@ -252,9 +252,9 @@ bool needs_pdf(const DeliveryJob& job, const hl7::Feed& feed) {
 
 Result<Outgoing> report_message(const DeliveryJob& job, const hl7::Feed& feed,
                                 const LocalClock& clock, std::string pdf) {
-  const Millis utc_offset = utc_offset_of(job);
+  const TimeScale& dates = job.dates;
   if (!job.version && is_ended_unread(job.record.state)) {
-    return ending_message(job, utc_offset, feed, clock);
+    return ending_message(job, dates, feed, clock);
   }
   const Report* report = report_to_send(job);
   if (report == nullptr) {
@@ -264,14 +264,14 @@ Result<Outgoing> report_message(const DeliveryJob& job, const hl7::Feed& feed,
   content.event = event_of(*report);
   content.message_id = message_id(job);
   content.exam_number = job.exam_number;
-  content.sent_at = clock.at(to_utc(report->at, utc_offset));
-  content.exam_time = exam_time(job.record, utc_offset, clock);
+  content.sent_at = clock.at(dates.utc(report->at));
+  content.exam_time = exam_time(job.record, dates, clock);
   content.reader = clinician(job.author, job.author_rpps);
   set_texts(job.record, *report, feed, content);
   if (is_version(report->kind)) {
     content.signed_at = content.sent_at;
     if (feed.cda) content.document = document_of(job, *report);
-    content.document.images_at = clock.at(to_utc(job.record.images_at, utc_offset));
+    content.document.images_at = clock.at(dates.utc(job.record.images_at));
     content.document.pdf = std::move(pdf);
     if (is_provisional(job.record)) make_provisional(job.record, *report, content);
   }
@@ -279,12 +279,12 @@ Result<Outgoing> report_message(const DeliveryJob& job, const hl7::Feed& feed,
 }
 
 Result<Outgoing> notice_message(const Exam& exam, std::string_view exam_number,
-                                hl7::ReportEvent event, UtcTime at, Millis utc_offset,
+                                hl7::ReportEvent event, UtcTime at, const TimeScale& dates,
                                 const hl7::Feed& feed, const LocalClock& clock,
                                 const Directory* directory) {
   hl7::ReportContent content;
   content.event = event;
-  std::int64_t became = (at - utc_offset).value;  // the same after the clock is corrected
+  std::int64_t became = exam.state_since.value;  // the same after the clock is corrected
   hl7::ReportHistory history;
   for (const Report& report : exam.reports) {  // a second preliminary report is another message
     const bool is_it =
@@ -300,7 +300,7 @@ Result<Outgoing> notice_message(const Exam& exam, std::string_view exam_number,
   content.message_id = message_id(exam_number, {}, feed.name, what);
   content.exam_number = exam_number;
   content.sent_at = clock.at(at);
-  content.exam_time = exam_time(exam, utc_offset, clock);
+  content.exam_time = exam_time(exam, dates, clock);
   fill_notice(exam, directory, content);
   return build(exam, std::move(content), feed, history);
 }

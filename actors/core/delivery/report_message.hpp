@@ -11,6 +11,7 @@
 #include "messages/hl7/reports/report.hpp"
 #include "messages/hl7/syntax/feed.hpp"
 #include "messages/types/node/applied.hpp"
+#include "messages/types/node/time_scale.hpp"
 #include "messages/types/result.hpp"
 
 namespace vigie::delivery {
@@ -34,21 +35,15 @@ bool needs_pdf(const DeliveryJob& job, const hl7::Feed& feed);
 /// The same for all versions of the job's report to its feed: the input of hl7::document_id().
 std::string document_series(const DeliveryJob& job);
 
-/// From federation time to UTC.
-inline Millis utc_offset_of(const DeliveryJob& job) {
-  return Millis{job.signed_at.value - job.record.signed_at.value};
-}
-
 /// The job is the notice of an ending that this feed (refusal = "ae") has already read in the
 /// acknowledgement of its own message: a refused ultrasound, or a cancel that took effect at once.
 bool is_told_by_acknowledgement(const DeliveryJob& job, const hl7::Feed& feed);
 
 /// What a hospital is told beside reports: refused, cancelled or not, a protocol, a preliminary.
 /// @param at When that became so; MSH-7.
-/// @param utc_offset From federation time to UTC.
 /// @param directory Names who decided, and the protocol in words; nullptr: numbers and codes alone.
 Result<Outgoing> notice_message(const Exam& exam, std::string_view exam_number,
-                                hl7::ReportEvent event, UtcTime at, Millis utc_offset,
+                                hl7::ReportEvent event, UtcTime at, const TimeScale& dates,
                                 const hl7::Feed& feed, const LocalClock& clock = {},
                                 const Directory* directory = nullptr);
 

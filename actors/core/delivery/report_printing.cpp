@@ -171,7 +171,7 @@ class Printer {
     if (!text.empty()) add(part, label, text);
   }
   hl7::LocalTime signed_at(const Report& report) const {
-    return clock_.at(to_utc(report.at, utc_offset_of(job_)));
+    return clock_.at(job_.dates.utc(report.at));
   }
 
   void letterhead() {
@@ -239,8 +239,7 @@ class Printer {
 
   void exam() {
     add(Printed::exam_field, {}, "Examen " + job_.exam_number);
-    field(Printed::exam_field, "Réalisé le",
-          french_time(exam_time(exam_, utc_offset_of(job_), clock_)));
+    field(Printed::exam_field, "Réalisé le", french_time(exam_time(exam_, job_.dates, clock_)));
     field(Printed::exam_field, "Modalité", modality_words(exam_.request.modality));
     field(Printed::exam_field, "N° d’accession", join_filled(exam_.request.accessions, ", "));
     if (exam_.parent) {

@@ -140,19 +140,15 @@ std::vector<std::string> preliminary_findings(const Exam& exam, const Report& re
   return out;
 }
 
-UtcTime to_utc(FedTime at, Millis utc_offset) {
-  return at ? UtcTime{(at + utc_offset).value} : UtcTime{};
-}
-
-hl7::LocalTime exam_time(const Exam& exam, Millis utc_offset, const LocalClock& clock) {
+hl7::LocalTime exam_time(const Exam& exam, const TimeScale& dates, const LocalClock& clock) {
   const auto sealed = hl7::unseal(exam.request.sealed);
   const auto said = sealed ? clock.read(sealed->exam_time) : hl7::LocalTime{};
-  return said.utc ? said : clock.at(to_utc(exam.first_image_at, utc_offset));
+  return said.utc ? said : clock.at(dates.utc(exam.first_image_at));
 }
 
 std::vector<std::shared_ptr<const DeliveryJob>> stored_report_jobs(
     Exam exam, const std::vector<FileReport>& stored, const Directory& directory,
-    Millis utc_offset) {
+    const TimeScale& dates) {
   std::vector<std::shared_ptr<const DeliveryJob>> jobs;
   const Establishment* hospital = directory.establishment(exam.request.establishment);
   if (hospital == nullptr) return jobs;
@@ -165,7 +161,7 @@ std::vector<std::shared_ptr<const DeliveryJob>> stored_report_jobs(
     job.exam_number = exam_number(directory, exam.id);
     job.record = exam;
     job.version = exam.reports.back().version;
-    job.signed_at = {(exam.signed_at + utc_offset).value};
+    job.dates = dates;
     job.has_dated_id = true;
     set_identities(job, directory, one.author, one.revision);
     for (const std::string& feed : hospital->recipients) {

@@ -11,6 +11,7 @@
 #include "messages/types/exam.hpp"
 #include "messages/types/node/applied.hpp"
 #include "messages/types/node/report_timeline.hpp"
+#include "messages/types/node/time_scale.hpp"
 
 namespace vigie::delivery {
 
@@ -43,11 +44,8 @@ std::string critical_before(const Exam& exam, const Report& report);
 /// by its code, or by its text where the reader gave no code. A withdrawal takes them back.
 std::vector<std::string> preliminary_findings(const Exam& exam, const Report& report);
 
-/// 0 stays 0.
-UtcTime to_utc(FedTime at, Millis utc_offset);
-
 /// When the examination was made: as its hospital says, else when its first image came.
-hl7::LocalTime exam_time(const Exam& exam, Millis utc_offset, const LocalClock& clock);
+hl7::LocalTime exam_time(const Exam& exam, const TimeScale& dates, const LocalClock& clock);
 
 // A signed report that goes out as preliminary, because its centre works alone and another centre
 // may be reading the same exam. The shared room sends the final report after the return.
@@ -63,9 +61,9 @@ inline constexpr std::string_view provisional_explanation =
 
 /// One job for each of the hospital's recipients and each of `stored` that is about `exam`, in that
 /// order. The reports are on this node's disk, and not in the shared room (rule 0).
-/// @param exam As the shared copy has it. @param utc_offset From federation time to UTC.
+/// @param exam As the shared copy has it.
 std::vector<std::shared_ptr<const DeliveryJob>> stored_report_jobs(
     Exam exam, const std::vector<FileReport>& stored, const Directory& directory,
-    Millis utc_offset);
+    const TimeScale& dates);
 
 }  // namespace vigie::delivery

@@ -64,13 +64,13 @@ Millis Period::ahead_at(UtcTime at) const {
   return ahead;
 }
 
-StatisticsCounter::StatisticsCounter(Period period, Millis utc_offset, FedTime now)
-    : period_(std::move(period)), utc_offset_(utc_offset), now_(now) {
+StatisticsCounter::StatisticsCounter(Period period, const TimeScale& dates, FedTime now)
+    : period_(std::move(period)), dates_(dates), now_(now) {
   counted_.by_day.resize(period_.days);
 }
 
 std::optional<std::size_t> StatisticsCounter::hour_of(FedTime at) const {
-  const UtcTime utc{(at + utc_offset_).value};
+  const UtcTime utc = dates_.utc(at);
   const Millis local = utc + period_.ahead_at(utc) - (UtcTime{} + 24_h * period_.first_day);
   if (local < 0_ms) return std::nullopt;
   const auto hour = static_cast<std::size_t>(local.value / (1_h).value);

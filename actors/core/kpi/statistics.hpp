@@ -11,6 +11,7 @@
 #include "actors/core/kpi/figures.hpp"
 #include "actors/core/kpi/outcome.hpp"
 #include "messages/types/directory.hpp"
+#include "messages/types/node/time_scale.hpp"
 
 namespace vigie::kpi {
 
@@ -65,8 +66,7 @@ struct Statistics {
 /// Memory: four bytes for each signed exam.
 class StatisticsCounter {
  public:
-  /// @param utc_offset UTC minus federation time.
-  StatisticsCounter(Period period, Millis utc_offset, FedTime now);
+  StatisticsCounter(Period period, const TimeScale& dates, FedTime now);
 
   bool is_in_period(FedTime received_at) const { return hour_of(received_at).has_value(); }
   /// Ignores an exam that was received outside the period.
@@ -81,7 +81,7 @@ class StatisticsCounter {
   void count_end(Turnaround& row, const Outcome& outcome) const;
 
   Period period_;
-  Millis utc_offset_;
+  TimeScale dates_;
   FedTime now_;
   Statistics counted_;
   std::array<std::vector<std::uint32_t>, urgency_count> seconds_;

@@ -222,6 +222,8 @@ void close_task(Context& ctx, Exam& exam, TaskKind kind);
 void drop_tasks(Exam& exam);
 /// When the next task is overdue; 0: none will be.
 FedTime task_due(const Exam& exam);
+/// Once a day, opens the task stale_exam. @param before The previous entry's timestamp.
+void review_stale_exams(Context& ctx, FedTime before);
 void ring_tasks(Context& ctx, Exam& exam);
 /// Ends an entry: opens and closes the tasks that follow from an exam's state, whichever command or
 /// deadline changed it.

@@ -47,6 +47,9 @@ struct ExportedExam {
 /// The exam with its child exams. @param id Its return_step() is `import`.
 /// @param opening Replaces the room's id, so that no earlier import counts as this exam's; 0: none.
 ExportedExam export_exam(const State& local, ExamId id, std::uint64_t opening = 0);
+/// An exported record with its timestamps moved to the shared room's time; an empty step moves
+/// none.
+std::string redated(std::string record, const ClockStep& step, const Rules& rules);
 
 /// The content of a record of ImportExams or ReadHere.
 struct ExamTransfer {

@@ -75,15 +75,6 @@ void remember(Session& session, std::uint64_t content_hash, const Answer& answer
 
 }  // namespace
 
-Answer on_clock_correction(Context& ctx, const ClockCorrection& command) {
-  const bool bounded = command.offset_change >= Millis{-1000} && command.offset_change <= 1_s;
-  if (!bounded) return refuse(Errc::bad_value, Why::clock_step);
-  Scalars& scalars = ctx.state.edit_scalars();
-  scalars.utc_offset = scalars.utc_offset + command.offset_change;
-  announce(ctx, EventKind::clock_corrected);
-  return {};
-}
-
 Answer on_set_level(Context& ctx, const SetLevel& command) {
   Scalars& scalars = ctx.state.edit_scalars();
   if (command.level < scalars.level || command.level > level_max) return refuse(Errc::bad_value);
@@ -314,12 +305,14 @@ Answer Room::apply(LogIndex index, FedTime at, const Proposal& proposal, Effects
   const std::size_t archived_before = out.archive.size();
   Scalars& scalars = state_.edit_scalars();
   scalars.index = index;
+  const FedTime before = scalars.at;
   if (at > scalars.at && at <= stamp_max) scalars.at = at;
   Context ctx{state_, index, scalars.at, proposal, {}, Role::none, out};
   if (begins_term(state_, proposal)) restart_offers(ctx);
   fire_deadlines(ctx, watch_roster(ctx));
   fire_unmatched(ctx);
   expire_memos(ctx);
+  review_stale_exams(ctx, before);
   // What the last entry left of it, followed when its time has come.
   if (scalars.duty.lost_since) follow_duty(ctx);
   ctx.door = proposal.door;

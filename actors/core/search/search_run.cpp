@@ -247,8 +247,8 @@ Result<Selection> selection_of(const SearchRequest& request, const views::View& 
   if (added) added = add_text_clauses(request.text, view.directory, reach, selection.clauses);
   if (!added) return added.error();
   if (request.names_patient() && reach.patients) selection.clauses.push_back(*reach.patients);
-  if (request.from) selection.from = view.state.fed(*request.from);
-  if (request.until) selection.below = Position{view.state.fed(*request.until), {}};
+  if (request.from) selection.from = view.state.dates().first_at(*request.from);
+  if (request.until) selection.below = Position{view.state.dates().first_at(*request.until), {}};
   if (request.after) {
     selection.below = std::min(*request.after, selection.below.value_or(*request.after));
   }

@@ -193,11 +193,11 @@ StatisticsRun::StatisticsRun(const views::View& view, StatisticsRequest request,
                              StatisticsScope scope)
     : request_(std::move(request)),
       scope_(scope),
-      counter_(request_.period, view.state.scalars().utc_offset, view.now),
+      counter_(request_.period, view.state.dates(), view.now),
       rules_(view.directory.rules),
       now_(view.now),
-      from_(view.state.fed(request_.period.earliest())),
-      until_(view.state.fed(request_.period.latest())),
+      from_(view.state.dates().first_at(request_.period.earliest())),
+      until_(view.state.dates().first_at(request_.period.latest())),
       below_{until_, {}} {
   if (!scope_.area) return;
   for (const Establishment& hospital : view.directory.establishments) {

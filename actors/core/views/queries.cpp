@@ -109,7 +109,8 @@ Result<replies::KeptReports> kept(const View& v, const std::string& argument,
 }
 
 Result<Viewer> viewer_of(const View& v, const Query& query, const PublicKey& key) {
-  auto viewer = vigie::viewer_of(v.directory, key, v.state.utc(v.now), query.person);
+  const UtcTime now = v.key_time ? v.key_time : v.state.utc(v.now);
+  auto viewer = vigie::viewer_of(v.directory, key, now, query.person);
   const room::Session* session =
       viewer ? v.state.session_of(viewer->person, viewer->role) : nullptr;
   if (session && session->live && session->key == viewer->key) viewer->post = session->post;

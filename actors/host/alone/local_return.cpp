@@ -82,6 +82,8 @@ bool LocalReturn::is_due(Now now) {
 
 bool LocalReturn::work(Now now) {
   if (!is_due(now)) return false;
+  const ClockStep step = local_.node().shell.clock.step_to(shared_.fed_now(now), now);
+  if (!is_within(step.change - to_shared_time_.change)) to_shared_time_ = step;
   adapt_window(now);
   remove_imported(now);
   forward_parked_reports(now);
@@ -158,6 +160,8 @@ void LocalReturn::hand_over(Now now) {
     if (!tried_.insert({id, step}).second) continue;
     auto exported =
         room::export_exam(state, id, static_cast<std::uint64_t>(record_.frozen_at.value));
+    exported.record =
+        room::redated(std::move(exported.record), to_shared_time_, state.directory().rules);
     bytes += exported.record.size();
     step == room::ReturnStep::move ? to_move.push_back(id)
                                    : add_to_import(now, id, std::move(exported));
@@ -244,7 +248,10 @@ void LocalReturn::forward_parked_reports(Now now) {
     if (waits || !tried_reports_.insert(id).second) continue;
     forwarding_.insert(id);
     has_proposed_ = true;
-    shared_.on_local(now, as_forwarded(slot.record), [this, id](const Answer& answer) {
+    FileReport report = as_forwarded(slot.record);
+    if (report.written >= to_shared_time_.since)
+      report.written = report.written + to_shared_time_.change;
+    shared_.on_local(now, std::move(report), [this, id](const Answer& answer) {
       has_answer_ = true;
       if (answer.code == Errc::ok) return to_remove_.reports.push_back(id);
       forwarding_.erase(id);

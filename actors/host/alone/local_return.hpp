@@ -83,6 +83,7 @@ class LocalReturn {
   std::map<MemoKey, LogIndex> forwarded_memos_;  ///< with their local revision
   std::map<ExamId, bool> has_twin_;              ///< searched once per contact
   RemoveExams to_remove_;
+  ClockStep to_shared_time_;  ///< kept steady, so that a repeated export has the same bytes
   struct {
     ImportExams command;
     std::vector<RemovedExam> exams;

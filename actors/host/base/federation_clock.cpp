@@ -21,13 +21,15 @@ bool take_number(std::string_view& text, std::int64_t& number) {
 
 std::string ClockMark::text() const {
   return std::to_string(boot.value) + separator + std::to_string(at.value) + separator +
-         machine_boot;
+         machine_boot + (alone_since ? '\n' + std::to_string(alone_since.value) : "");
 }
 
 std::optional<ClockMark> ClockMark::parse(std::string_view text) {
   ClockMark mark;
   if (!take_number(text, mark.boot.value) || !take_number(text, mark.at.value)) return {};
-  mark.machine_boot = text;
+  mark.machine_boot = text.substr(0, text.find('\n'));
+  text.remove_prefix(std::min(text.size(), mark.machine_boot.size() + 1));
+  if (!text.empty() && !take_number(text, mark.alone_since.value)) return {};
   return mark;
 }
 
@@ -38,25 +40,66 @@ FederationClock::FederationClock(std::string machine_boot, std::string_view text
   const auto mark = ClockMark::parse(text);
   const bool ran_on = mark && !machine_boot_.empty() && mark->machine_boot == machine_boot_ &&
                       mark->boot <= now.boot;
-  const FedTime other = ran_on ? mark->at + (now.boot - mark->boot) : FedTime{now.utc.value};
-  base_ = std::max(newest_, other);
+  if (!ran_on) return;
+  set(mark->at + (now.boot - mark->boot), now);
+  alone_since_ = mark->alone_since;
 }
 
-FedTime FederationClock::at(Now now) const {
+FedTime FederationClock::counted(Now now) const {
   return base_ ? base_ + (now.boot - since_) : FedTime{now.utc.value};
 }
 
-void FederationClock::heard(FedTime stamp, Now now) {
-  if (stamp < newest_ || (stamp == newest_ && base_ == newest_)) return;
-  newest_ = base_ = stamp;  // whatever was guessed at the start
+FedTime FederationClock::at(Now now) const {
+  return std::max(newest_, counted(now) + guessed_downtime_);
+}
+
+bool FederationClock::is_plausible(FedTime wall) const {
+  return wall >= newest_ - clock_tolerance && wall <= newest_ + 24_h * 7;
+}
+
+void FederationClock::guess(FedTime wall, Now now) {
+  if (!is_guess_) return;
+  guessed_downtime_ = is_plausible(wall) ? std::max(wall - counted(now), 0_ms) : 0_ms;
+}
+
+void FederationClock::set(FedTime time, Now now) {
+  base_ = std::max(newest_, time);
   since_ = now.boot;
+  trust_log();
+}
+
+void FederationClock::trust_log() {
+  is_guess_ = false;
+  guessed_downtime_ = {};
+}
+
+void FederationClock::set_alone(FedTime time, Now now) {
+  set(std::max(time, newest_ + 1_ms), now);
+  alone_since_ = base_;
+}
+
+void FederationClock::heard(FedTime stamp, Now now) {
+  if (stamp <= newest_) return;
+  newest_ = stamp;
+  if (!is_guess_ && stamp < counted(now)) return;  // a node that catches up hears old stamps
+  base_ = stamp;
+  since_ = now.boot;
+  guessed_downtime_ = {};
+}
+
+ClockStep FederationClock::step_to(FedTime shared, Now now) const {
+  const Millis ahead = at(now) - shared;
+  if (is_within(ahead)) return {};
+  FedTime since = alone_since_ ? alone_since_ : at(now);
+  if (ahead > 0_ms) since = std::min(since, surely_wrong_from(shared, ahead));
+  return {since, 0_ms - ahead};
 }
 
 std::string FederationClock::mark(Now now) {
   constexpr Millis interval = 1_s;
-  if (!base_ || (marked_ && now.boot - marked_ < interval)) return {};
+  if (is_guess_ || (marked_ && now.boot - marked_ < interval)) return {};
   marked_ = now.boot;
-  return ClockMark{machine_boot_, since_, base_}.text();
+  return ClockMark{machine_boot_, since_, base_, alone_since_}.text();
 }
 
 }  // namespace vigie::actors

@@ -1,6 +1,7 @@
 #include "actors/host/base/shell.hpp"
 
 #include "messages/codec/proposal_codec.hpp"
+#include "messages/types/access.hpp"
 
 namespace vigie::actors {
 
@@ -22,21 +23,29 @@ Shell::Shell(HostSettings wished, const replica::Start& start, room::Room begun,
       room(std::move(begun)),
       clock(settings.machine_boot, settings.clock_mark,
             std::max(room.now(), newest_stamp(start.entries)), now),
-      keys_at(utc(now)),
       held(replica.position(replica.last_index())),
       links(settings, replica),
       outbox(settings, replica, held, links) {
   const bool has_stamp = room.now() || newest_stamp(start.entries);
-  if (settings.first_stamp && !has_stamp) clock.heard(settings.first_stamp, now);
+  if (settings.first_stamp && !has_stamp) clock.set_alone(settings.first_stamp, now);
+  clock.guess(room.state().fed(now.utc), now);
+  keys_at = majority_time = utc(now);
 }
 
 const Directory& Shell::directory() const {
   return room.directory().version > 0 ? room.directory() : settings.founding;
 }
 
+UtcTime Shell::key_time(const Key* key, UtcTime usual) const {
+  if (!key || key->is_good(usual) || is_within(usual - majority_time)) return usual;
+  const Person* owner = directory().person(key->person);
+  const bool administers = owner && roles_through(*key, *owner).contains(Role::administrator);
+  return administers && !settings.local_room ? majority_time : usual;
+}
+
 Result<const Key*> Shell::good_key(const PublicKey& bytes) const {
   const Key* key = directory().key_with(bytes);
-  if (key && key->is_good(keys_at)) return key;
+  if (key && key->is_good(key_time(key, keys_at))) return key;
   const Why dates = key ? why_not_now(*key, keys_at) : Why::none;
   return dates == Why::none ? Error{Errc::unknown_key, {}} : error_of(Errc::unknown_key, dates);
 }

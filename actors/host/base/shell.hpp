@@ -53,7 +53,10 @@ struct Shell {
   /// Federation time as this node counts it: it goes on when nothing happens, and without a leader.
   FedTime now(Now now) const { return std::max(room.now(), clock.at(now)); }
   UtcTime utc(Now now) const { return room.state().utc(this->now(now)); }
-  /// Whose key it is, good at `keys_at`. @errors unknown_key: with the reason, if it is its dates.
+  /// The time at which a key's dates are judged: `usual`, unless it is an administrator's key that
+  /// only a wrong federation time makes invalid. That key must still be able to correct the time.
+  UtcTime key_time(const Key* key, UtcTime usual) const;
+  /// Whose key it is, good at key_time(). @errors unknown_key: with the reason, if it is its dates.
   Result<const Key*> good_key(const PublicKey& bytes) const;
   /// Of numbers that must never be mistaken for one of an earlier start: replayed entries carry
   /// them. In a folder made anew the starts are counted anew, hence the part that is drawn.
@@ -77,6 +80,7 @@ struct Shell {
   KeyId own_key;
   /// UTC for which this node's doors judge keys: of this second, so that all of them say the same.
   UtcTime keys_at;
+  UtcTime majority_time;  ///< like `keys_at`, unless most clocks contradict that; see Timekeeping
   replica::LogPosition held;  ///< end of the log at our start
   bool leads = false;         ///< and the room has caught up
   replica::SyncWatch syncs;   ///< fed with each write that is posted and confirmed

@@ -19,6 +19,19 @@ PersonId ended_by(const Exam& exam) {
   return {};
 }
 
+/// Clients read the times of an event as UTC.
+void convert_to_utc(std::vector<Event>& events, const TimeScale& dates) {
+  if (dates.steps.empty() && dates.offset == 0_ms) return;
+  const auto convert = [&](auto&... times) { ((times.value = dates.utc(times).value), ...); };
+  for (Event& event : events) {
+    convert(event.at);
+    if (!event.card) continue;
+    auto card = std::make_shared<ExamCard>(*event.card);
+    convert(card->received_at, card->ready_at, card->deadline, card->offered_until);
+    event.card = std::move(card);
+  }
+}
+
 }  // namespace
 
 std::shared_ptr<const DeliveryJob> EventBatches::job_for(const Exam& exam,
@@ -42,7 +55,7 @@ std::shared_ptr<const DeliveryJob> EventBatches::job_for(const Exam& exam,
                                                                  : &*version;
   const PersonId by = report ? report->author : delivery.version ? exam.reader : ended_by(exam);
   set_identities(*job, directory(), by, report ? report->revision : directory().revision());
-  job->signed_at = room_.state().utc(exam.signed_at);
+  job->dates = room_.state().dates();
   job->index = room_.applied();
   job->has_dated_id = room::levels::dates_message_ids(room_.level());
   const bool keeps_older_id = !delivery.detail.empty();  // see room::keep_message_ids()
@@ -73,7 +86,7 @@ std::shared_ptr<AppliedBatch> EventBatches::begun(LogIndex from) const {
   auto batch = std::make_shared<AppliedBatch>();
   batch->from = from;
   batch->to = room_.applied();
-  batch->at = room_.now();
+  batch->at = {room_.state().utc().value};
   batch->dates = room_.state().dates();
   batch->counts = room_.state().counts();
   return batch;
@@ -90,6 +103,7 @@ void EventBatches::publish(LogIndex from, room::Effects& effects) {
     }
   }
   batch->events = std::move(effects.events);
+  convert_to_utc(batch->events, batch->dates);
   ports_.publish(std::move(batch));
 }
 
@@ -152,6 +166,7 @@ AppliedBatchPtr EventBatches::fresh() const {
   auto batch = begun(room_.applied());
   batch->fresh = true;
   batch->view = view();
+  convert_to_utc(batch->view, batch->dates);
   if (halting_.is_halted()) return batch;  // no answer of a hospital's could be noted
   const auto& owed = room_.state().owed();
   for (auto at = owed.lower_bound({settings_.self, ExamId{}});

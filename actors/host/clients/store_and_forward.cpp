@@ -120,6 +120,7 @@ void StoreAndForward::keep(Now now, bool is_idle) {
     const bool is_new = !kept_.has(*report);
     if (is_new && !kept_.keep(std::move(*report))) continue;
     if (is_new) unwritten_.insert(pending.report);
+    if (is_new && shell_.clock.is_guess()) guessed_[pending.report] = now.boot;
     kept.push_back(&pending);
   }
   if (kept_.all().size() != before) write();
@@ -150,6 +151,7 @@ void StoreAndForward::written(std::uint64_t number) {
 
 void StoreAndForward::forget(const FileReport& report) {
   told_.erase(report_of(report));
+  guessed_.erase(report_of(report));
   kept_.forget(report);
   write();
 }
@@ -173,11 +175,16 @@ void StoreAndForward::forget_if_there(const Command& command, const Answer& answ
 }
 
 void StoreAndForward::file(Now now) {
-  if (!replica_.leader() || !may_keep()) return;
+  if (!replica_.leader() || !may_keep() || shell_.clock.is_guess()) return;
   for (const FileReport& report : kept_.in_order_of_filing()) {
     const ReportId id = report_of(report);
     if (!filing_.insert(id).second) continue;
-    local_(now, report, [this, id, report](const Answer& answer) {
+    FileReport dated = report;
+    if (const auto stored = guessed_.find(id); stored != guessed_.end()) {
+      const FedTime written = shell_.now(now) - (now.boot - stored->second);
+      if (!is_within(written - report.written)) dated.written = written;
+    }
+    local_(now, std::move(dated), [this, id, report](const Answer& answer) {
       filing_.erase(id);
       if (answer.code == Errc::ok) forget(report);  // else it is asked again within a second
     });

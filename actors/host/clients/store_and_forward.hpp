@@ -79,6 +79,7 @@ class StoreAndForward : Part {
   std::uint64_t last_write_ = 1, synced_ = 1;  ///< writes of them: the last, the last that is done
   std::set<ReportId> unwritten_;               ///< of these, what is not on the disk yet
   std::map<ReportId, Connection> told_;        ///< and over which connection that was said last
+  std::map<ReportId, BootTime> guessed_;       ///< when those were stored whose time is a guess
   std::set<ReportId> filing_;                  ///< of these, what is on the way to the room
 };
 

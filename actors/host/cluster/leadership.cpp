@@ -22,19 +22,21 @@ constexpr Millis calendars_extended_before = 24_h * 300;
 }  // namespace
 
 Leadership::Leadership(Shell& shell, const Halting& halting, Peers& peers, const Service& service,
-                       Proposals& proposals, Leases& leases, MembershipChanges& orders)
+                       Proposals& proposals, Leases& leases, MembershipChanges& orders,
+                       Timekeeping& timekeeping)
     : Part(shell),
       halting_(halting),
       peers_(peers),
       service_(service),
       proposals_(proposals),
       leases_(leases),
-      orders_(orders) {}
+      orders_(orders),
+      timekeeping_(timekeeping) {}
 
 void Leadership::work(Now now) {
   if (shell_.leads && !replica_.is_leader()) end();
   if (!shell_.leads && !halting_.is_halted() && replica_.is_settled_leader() &&
-      room_.applied() == replica_.applied()) {
+      room_.applied() == replica_.applied() && timekeeping_.settle(now)) {
     begin(now);
   }
   if (!shell_.leads) return;
@@ -95,10 +97,11 @@ void Leadership::found(Now now) {
   if (room_.directory().version > 0 || settings_.founding.keys.empty()) return;
   if (proposals_.is_founding()) return;
   if (!orders_.missing_voters().empty() || now.boot < found_at_) return;
+  if (!timekeeping_.settle(now)) return;
   found_at_ = now.boot + 1_s;
   Directory founding = settings_.founding;
   founding.version = 1;
-  if (const auto done = expand(founding, now.utc); !done) {
+  if (const auto done = expand(founding, shell_.utc(now)); !done) {
     telemetry::log_error("calendars_not_expanded", {{"why", done.error().what}});
     return;
   }
@@ -131,7 +134,7 @@ void Leadership::found_rest(Now now) {
   begun.calendars = room_.directory().calendars;  // which were expanded
   if (begun != room_.directory()) return;
   whole.version = 2;
-  if (!expand(whole, now.utc)) return;
+  if (!expand(whole, shell_.utc(now))) return;
   telemetry::log_info("founding_completed", {{"version", whole.version}});
   proposals_.propose_own(now, ApplyDirectory{std::move(whole)});
 }
@@ -148,17 +151,25 @@ Result<void> Leadership::expand(Directory& directory, UtcTime utc) const {
   return settings_.expand_calendars ? settings_.expand_calendars(directory, utc) : Result<void>{};
 }
 
+void Leadership::clock_corrected(Now now) {
+  extend_calendars_at_ = {};
+  if (shell_.leads) extend_calendars(now);
+}
+
 /// Long before they end they are made to know another year.
 void Leadership::extend_calendars(Now now) {
   const auto horizon = room_.directory().horizon();
   const UtcTime utc = room_.state().utc();
   if (!settings_.expand_calendars || !horizon || now.boot < extend_calendars_at_) return;
-  if (*horizon > utc + calendars_extended_before) return;
+  const bool begins_later = std::ranges::any_of(
+      room_.directory().calendars,
+      [&](const Calendar& c) { return !c.turns.empty() && c.turns.front().at > utc; });
+  if (!begins_later && *horizon > utc + calendars_extended_before) return;
   extend_calendars_at_ = now.boot + 1_h;
   Directory longer = room_.directory();
   ++longer.version;
   const auto done = expand(longer, utc);
-  if (!done || *longer.horizon() <= *horizon) {
+  if (!done || (!begins_later && *longer.horizon() <= *horizon)) {
     telemetry::log_error(
         "calendars_not_extended",
         {{"why", done ? "the time zone data on this machine ends earlier" : done.error().what},

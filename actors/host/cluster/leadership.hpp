@@ -12,13 +12,15 @@
 #include "actors/host/cluster/membership.hpp"
 #include "actors/host/cluster/peers.hpp"
 #include "actors/host/cluster/service.hpp"
+#include "actors/host/cluster/timekeeping.hpp"
 
 namespace vigie::actors {
 
 class Leadership : Part {
  public:
   Leadership(Shell& shell, const Halting& halting, Peers& peers, const Service& service,
-             Proposals& proposals, Leases& leases, MembershipChanges& orders);
+             Proposals& proposals, Leases& leases, MembershipChanges& orders,
+             Timekeeping& timekeeping);
 
   /// Begins or ends it, as the replica says, and does what is due.
   void work(Now now);
@@ -34,6 +36,8 @@ class Leadership : Part {
   void raise_level(Now now);
   /// Logs the founding voters that are missing, when they change and once a minute.
   void tell_of_founding(Now now);
+  /// The calendars may not cover the corrected date.
+  void clock_corrected(Now now);
   /// Calendars know a year and a little more.
   Result<void> expand(Directory& directory, UtcTime utc) const;
 
@@ -52,6 +56,7 @@ class Leadership : Part {
   Proposals& proposals_;
   Leases& leases_;
   MembershipChanges& orders_;
+  Timekeeping& timekeeping_;
   BootTime found_at_, extend_calendars_at_;  ///< not again before
   bool tick_proposed_ = false;
   Level level_proposed_;

@@ -349,6 +349,7 @@ void Peers::tell_status(Now now, const codec::SiteStatus& status) {
 void Peers::tell_status(Now now, SiteId site, codec::SiteStatus status) {
   const transport::Routes& routes = shell_.links.routes();
   status.utc = now.utc;
+  if (!shell_.clock.is_guess()) status.counted = shell_.now(now);
   status.refuses_you = !quarantine_of(all_.at(site)).empty();
   status.hears_you = routes.hears(now.boot, site);
   if (!settings_.is_quarantined()) status.reaches = routes.reached(now.boot);

@@ -214,6 +214,7 @@ replies::Status node_status(const NodeView& node, Now now) {
   status.members_wait = node.membership.waits();
   status.calendars_days = calendar_days_left(view);
   status.keys_ending = ending_keys(view);
+  if (now.boot) status.clock = node.timekeeping.status(now);
   status.duty = duty_status(view);
   for (const GroupId id : view.state.scalars().overflowing) {
     const ProviderGroup* group = view.directory.group(id);

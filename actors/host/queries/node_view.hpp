@@ -13,6 +13,7 @@
 #include "actors/host/cluster/membership.hpp"
 #include "actors/host/cluster/peers.hpp"
 #include "actors/host/cluster/service.hpp"
+#include "actors/host/cluster/timekeeping.hpp"
 #include "actors/host/storage/archives.hpp"
 #include "actors/host/storage/erasure.hpp"
 #include "messages/replies/status.hpp"
@@ -36,6 +37,7 @@ struct NodeView {
   const Archives& archives;
   const StoreAndForward& store_and_forward;
   const Erasure& erasure;
+  const Timekeeping& timekeeping;
 
   views::View room_view(Now now) const;
   codec::SiteStatus own_status() const;

@@ -84,7 +84,7 @@ using QueryHandler = QueryOutcome(const QueryCall&);
 
 QueryHandler answer_exams, answer_exam, answer_readers, answer_roster, answer_incidents;
 QueryHandler answer_aggregates, answer_kept, answer_accounts, answer_studies;
-QueryHandler answer_status, answer_federation, answer_directory;
+QueryHandler answer_status, answer_federation, answer_directory, answer_clock;
 QueryHandler answer_search, answer_statistics, answer_workload, answer_research, answer_patient;
 QueryHandler answer_audit, answer_record;
 

@@ -70,7 +70,7 @@ constexpr QueryRule query_rules[] = {
     {QueryKind::workload, answer_workload, Audit::exams, ErrorText::plain, StatedReason::omitted},
     {QueryKind::research, answer_research, Audit::all_written, ErrorText::plain,
      StatedReason::recorded, "research_export"},
-    {QueryKind::clock, refuse_unknown_query},
+    {QueryKind::clock, answer_clock, Audit::exams, ErrorText::plain},
 };
 
 constexpr bool has_rule_for_each_kind() {
@@ -189,7 +189,12 @@ void QueryRunner::answer(Now now, const AskedQuery& asked) {
 }
 
 QueryContext QueryRunner::context_of(Now now, const AskedQuery& asked) {
-  return {.view = node_.room_view(now),
+  views::View view = node_.room_view(now);
+  if (QueryKinds::of(QueryKind::status, QueryKind::directory, QueryKind::clock)
+          .contains(asked.query.kind)) {
+    view.key_time = shell_.key_time(directory().key_with(asked.key), shell_.utc(now));
+  }
+  return {.view = std::move(view),
           .query = asked.query,
           .key = asked.key,
           .audit = shell_.audit,

@@ -7,15 +7,15 @@
 
 #include "actors/host/base/retention_jobs.hpp"
 #include "actors/host/base/shell.hpp"
-#include "actors/host/cluster/peers.hpp"
+#include "actors/host/cluster/timekeeping.hpp"
 #include "actors/host/storage/archives.hpp"
 
 namespace vigie::actors {
 
 class Expiry : Part {
  public:
-  Expiry(Shell& shell, const Peers& peers, Archives& archives, Local local)
-      : Part(shell), peers_(peers), archives_(archives), local_(std::move(local)) {}
+  Expiry(Shell& shell, const Timekeeping& timekeeping, Archives& archives, Local local)
+      : Part(shell), timekeeping_(timekeeping), archives_(archives), local_(std::move(local)) {}
 
   /// Once a second.
   void work(Now now);
@@ -23,9 +23,7 @@ class Expiry : Part {
   void scanned(Now now, ExpiryScan scan);
 
  private:
-  bool is_clock_confirmed(Now now) const;
-
-  const Peers& peers_;
+  const Timekeeping& timekeeping_;
   Archives& archives_;
   Local local_;
   bool is_scanning_ = false;

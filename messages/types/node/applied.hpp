@@ -26,7 +26,6 @@ struct DeliveryJob {
   std::string feed;    ///< the recipient: a feed's name
   std::string author;  ///< name of the signer, and his RPPS number
   std::string author_rpps;
-  UtcTime signed_at;
   LogIndex index;
   bool has_dated_id = false;  ///< levels::dates_message_ids()
   bool has_exam_in_id = false;
@@ -37,7 +36,7 @@ struct DeliveryJob {
 /// What a batch of applied entries (from, to] brought forth. Immutable, shared by every desk.
 struct AppliedBatch {
   LogIndex from, to;
-  FedTime at;
+  FedTime at;  ///< as clients are sent it: converted with `dates`, like the events' times
   TimeScale dates;
   std::vector<Event> events;
   /// Deliveries that became this node's, by an entry of this batch.

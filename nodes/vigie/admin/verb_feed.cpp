@@ -124,7 +124,6 @@ Result<delivery::Outgoing> test_message(const hospital::LiveFeed& live, const Di
   job.version = ReportVersion{1};
   job.feed = live.settings.name;
   job.author = "ESSAI VIGIE";
-  job.signed_at = now;
   job.record.request.sealed = std::move(*order);
   job.record.received_at = job.record.signed_at = FedTime{now.value};
   Report report;

@@ -167,6 +167,7 @@ void add_demo(CLI::App& app, Globals& globals, int& code);
 void add_init(CLI::App& app, Globals& globals, int& code);
 void add_key(CLI::App& app, Globals& globals, int& code);
 void add_look(CLI::App& app, Globals& globals, int& code);
+void add_clock(CLI::App& app, Globals& globals, int& code);
 void add_doctor(CLI::App& app, Globals& globals, int& code);
 void add_submit(CLI::App& app, Globals& globals, int& code);
 void add_hospital(CLI::App& app, Globals& globals, int& code);

@@ -107,6 +107,22 @@ void add_clock_problems(Problems& all, const replies::Status& status) {
   }
 }
 
+void add_time_problems(Problems& all, const replies::ClockStatus& clock) {
+  const std::string page = alert_page("vigietimewrong");
+  if (clock.wrong) {
+    all.push_back({"the federation's time is " + duration_text({std::abs(clock.ahead_ms.value)}) +
+                       (clock.ahead_ms > 0_ms ? " ahead of" : " behind") +
+                       " most centres' clocks: see `vigie clock`",
+                   page});
+  }
+  if (clock.unconfirmed) {
+    all.push_back({"the federation's time is unconfirmed: check the centres' clocks", page});
+  }
+  if (clock.retention_suspended) {
+    all.push_back({"retention is suspended until most clocks show the federation's time", page});
+  }
+}
+
 void add_key_warning(Problems& all, const replies::Status& status) {
   const auto& keys = status.keys_ending;
   if (keys.empty()) return;
@@ -266,6 +282,7 @@ std::vector<StatusProblem> troubles(const replies::Status& status, bool is_serve
     if (row.local_room) add_local_room_problems(all, row.site, *row.local_room, row.in_service);
   }
   add_clock_problems(all, status);
+  add_time_problems(all, status.clock);
   return all;
 }
 

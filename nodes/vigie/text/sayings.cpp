@@ -43,6 +43,7 @@ constexpr TypedWord typed_words[] = {
     {"refused_message", "hl7"},
     {"order_awaited", "demande-ecrite"},
     {"phoned_before", "deja-lu"},
+    {"stale_exam", "sans-suite"},
     // Regions and skills: `chest` is both.
     {"head", "tete"},
     {"neck", "cou"},

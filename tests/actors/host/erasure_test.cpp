@@ -221,6 +221,30 @@ TEST_F(Erasing, NothingExpiresUntilAPeriodIsSetAndThenOnlyWhatIsOlder) {
   EXPECT_FALSE(holds(lyon, "KEPT"));
 }
 
+TEST_F(Erasing, NoCorrectionOfTheClockErasesAnExamEarly) {
+  const auto correct = [&](Millis clocks) {
+    c_.utc_error = clocks;
+    c_.run(2_s);
+    const Timekeeping& time = c_.host(lyon).node().timekeeping;
+    const ClockCorrection correction = time.correction(c_.now(), {});
+    EXPECT_FALSE(time.correct(c_.now(), correction, c_.now().utc + 1_h));
+    ASSERT_TRUE(time.correct(c_.now(), correction, c_.now().utc));
+    c_.run(2_s);
+    ASSERT_TRUE(time.allows_expiry(c_.now()));
+  };
+  closed("KEPT");
+  correct(24_h * 100);
+  keep_for(30);
+  correct({});
+  keep_for(0);
+  pass(24_h * 400);
+  correct({});
+  keep_for(30);
+  EXPECT_EQ(forgotten(), room::Forgotten{});
+  pass(24_h * 31);
+  EXPECT_NE(forgotten(), room::Forgotten{});
+}
+
 TEST_F(Erasing, NothingExpiresWhileMostClocksContradictTheFederationsTime) {
   closed("KEPT");
   pass(24_h * 400);

@@ -36,20 +36,35 @@ TEST(FederationClock, AMarkThatIsOlderThanTheLogTakesNothingBack) {
   EXPECT_EQ(clock.at(start), stamp + 60_s);
 }
 
-TEST(FederationClock, AfterABootUtcCountsUnlessTheLogIsAhead) {
+TEST(FederationClock, AfterABootOneClockCountsOnlyWithinAWeekAfterTheLog) {
   const std::string marks[] = {mark("other"), "", "rubbish", "12", "12 x m"};
   for (const std::string& text : marks) {
-    const FederationClock clock("m", text, stamp, start);
-    EXPECT_EQ(clock.at(start).value, start.utc.value) << text;
+    FederationClock clock("m", text, stamp, start);
+    for (const Millis wall : {2_h, 24_h * 400, 2_h * -1}) {
+      clock.guess(stamp + wall, start);
+      EXPECT_EQ(clock.at(start), wall == 2_h ? stamp + wall : stamp) << text;
+    }
+    EXPECT_EQ(clock.mark(start), "");
   }
-  const FederationClock unknown("", mark(""), stamp, start);
-  EXPECT_EQ(unknown.at(start).value, start.utc.value);
-  const FedTime ahead = stamp + 3600_s;
-  EXPECT_EQ(FederationClock("m", "", ahead, start).at(start), ahead);
+  EXPECT_TRUE(FederationClock("", mark(""), stamp, start).is_guess());
+}
+
+TEST(FederationClock, CatchingUpDoesNotSetItBack) {
+  FederationClock clock("m", mark("m"), stamp, start);
+  clock.heard(stamp + 1_s, later(1_h));
+  EXPECT_EQ(clock.at(later(1_h)), stamp + 1_h + 4_s);
+}
+
+TEST(FederationClock, ALocalRoomThatAnOlderReleaseLeftAheadIsMovedBack) {
+  const FedTime shared = stamp - 24_h * 400;
+  const ClockStep step = FederationClock("m", mark("m"), stamp, start).step_to(shared, start);
+  EXPECT_EQ(step.change, 24_h * -400 - 4_s);
+  EXPECT_TRUE(step.since > shared + 24_h && step.since < stamp - 24_h);
 }
 
 TEST(FederationClock, WhatTheLeaderStampsCountsMoreThanAGuessByUtc) {
   FederationClock clock("m", "", stamp, start);
+  clock.guess({start.utc.value}, start);
   ASSERT_EQ(clock.at(start).value, start.utc.value);
   clock.heard(stamp + 10_s, start);
   EXPECT_EQ(clock.at(later(1_s)), stamp + 11_s);
@@ -58,7 +73,7 @@ TEST(FederationClock, WhatTheLeaderStampsCountsMoreThanAGuessByUtc) {
 TEST(FederationClock, IsMarkedOnceASecondAndReadsItsOwnMark) {
   FederationClock clock("a b-c", "", {}, start);
   EXPECT_EQ(clock.mark(start), "");
-  clock.heard(stamp, start);
+  clock.set(stamp, start);
   const auto first = ClockMark::parse(clock.mark(start));
   ASSERT_TRUE(first);
   EXPECT_EQ(first->machine_boot, "a b-c");

@@ -45,7 +45,6 @@ std::shared_ptr<const DeliveryJob> job(std::uint64_t sequence = 1, std::string t
   out->feed = "ch-alpes-ris";
   out->author = "Dr A. MARTIN";
   out->author_rpps = "10101010101";
-  out->signed_at = UtcTime{1'773'486'000'000};
   out->record.id = out->exam;
   out->record.request.establishment = EstablishmentId{11};
   out->record.signed_at = FedTime{1'773'486'000'000};

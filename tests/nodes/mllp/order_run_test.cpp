@@ -349,7 +349,7 @@ TEST(OrderRun, WhatIsToldHasTheHospitalsTimeAlsoAfterTheClockWasCorrected) {
   Bench bench({feed});
   bench.lookup.rule = [](const ExamQuery&) { return std::vector{exam_of("A1")}; };
   bench.door.directory_changed(directory_in("Indian/Reunion"));
-  bench.door.clock_is(Millis{} - 10_min);
+  bench.door.clock_is({Millis{} - 10_min});
   bench.door.notify(first_exam, EventKind::protocol_assigned);
   Socket results = hospital.accept();
   EXPECT_EQ(field(results.next().value_or(""), "MSH", 7), "20260314145000+0400");

@@ -66,7 +66,7 @@ TEST(ClosedCentre, NoReaderIsAssumedInTheHoursThatOnlyItStaffed) {
 
 TEST(Workload, CountsTheTimeOfEveryReaderAndNamesNone) {
   const FedTime at{monday.value};
-  workload::Collector collector(at + 72_h, 0_ms);
+  workload::Collector collector(at + 72_h, {});
   Exam cancelled = passed_on_exam(at);
   cancelled.state = ExamState::cancelled;
   collector.add(cancelled);
@@ -86,7 +86,7 @@ TEST(Workload, CountsTheTimeOfEveryReaderAndNamesNone) {
 TEST(Workload, ShowsRegionsOnlyForFiveExamsOfPastDays) {
   const FedTime at{monday.value};
   const auto mix_size = [&](int exams, FedTime now) {
-    workload::Collector collector(now, 0_ms);
+    workload::Collector collector(now, {});
     for (int i = 0; i < exams; ++i) collector.add(passed_on_exam(at + 2_h));
     return capacity::parse_history(collector.json(at, true))->mix.size();
   };

@@ -30,7 +30,7 @@ room::Room founded_room() {
 
 /// As a node would reply at `now`.
 capacity::History history_of(const Service& service, UtcTime now) {
-  workload::Collector collector({now.value}, 0_ms);
+  workload::Collector collector({now.value}, {});
   for (const Exam& exam : service.exams()) collector.add(search::summary_of(exam));
   return *capacity::parse_history(collector.json({rig::monday.value}, true));
 }

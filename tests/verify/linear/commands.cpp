@@ -432,10 +432,13 @@ void Commands::operator()(const Forget& c) {
 }
 
 void Commands::operator()(const ClockCorrection& c) {
-  must(c.offset_change >= Millis{-1000} && c.offset_change <= 1_s, {E::bad_value});
+  const bool is_step = c.since && m.level_ >= Level{10};
+  must(is_step || (c.offset_change >= Millis{-1000} && c.offset_change <= 1_s), {E::bad_value});
+  must(!is_step || m.utc_offset_.value_or(c.offset_before) == c.offset_before, {E::stale});
+  may(is_step && !m.utc_offset_, {E::stale});
   may(!m.directory_followed_, {E::unknown_key, E::unauthorised});
   if (undecided()) m.utc_offset_.reset();
-  if (done()) m.correct_clock(c.offset_change);
+  if (done()) m.correct_clock({is_step ? std::min(c.since, m.at_) : FedTime{}, c.offset_change});
 }
 
 void Commands::operator()(const ChangeSite& c) {

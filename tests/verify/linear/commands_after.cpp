@@ -237,6 +237,9 @@ void Commands::operator()(const CloseTask& c) {
   may((exam->may & ended) != 0, {E::unknown_exam});
   must(c.task != TaskKind::critical_result || exam->critical || exam->critical_maybe,
        {E::wrong_state});
+  if (c.task == TaskKind::stale_exam && (exam->may & bit(S::validated)) != 0) {
+    m.go(c.exam, *exam, static_cast<States>(exam->may | bit(S::closed)));
+  }
   if (c.task == TaskKind::hand_over) {
     must(is_to_hand_over(*exam), {E::wrong_state}, "wrong_answer", "it is not to be handed over");
     must(role() == Role::duty_head, {E::unauthorised, E::wrong_state});

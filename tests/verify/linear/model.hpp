@@ -21,6 +21,7 @@
 #include <utility>
 #include <vector>
 
+#include "messages/types/node/time_scale.hpp"
 #include "tests/verify/linear/linear.hpp"
 
 namespace vigie::linear {
@@ -255,7 +256,7 @@ class Model {
   // model_hours.cpp: what goes by UTC and by the roster
   /// Nothing: nobody knows how the clocks were corrected.
   std::optional<UtcTime> utc(FedTime at) const;
-  void correct_clock(Millis change);
+  void correct_clock(const ClockStep& step);
   void take_directory(Directory directory);
   /// When a command changes the hours, what time did before it in its entry went by the old ones.
   struct Hours {
@@ -308,6 +309,7 @@ class Model {
   Directory directory_;
   bool directory_followed_ = true;  ///< false: a command changed it that is not modelled
   std::optional<Millis> utc_offset_ = Millis{};
+  std::vector<ClockStep> clock_steps_;
   std::optional<Hours> hours_before_;  ///< those of this entry, until its command changed them
   std::map<SessionId, Session> sessions_;
   std::map<ExamId, Exam> exams_;

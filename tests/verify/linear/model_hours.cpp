@@ -21,16 +21,17 @@ bool any_privilege(const Person* person, UtcTime now, const Is& is_right) {
 
 std::optional<UtcTime> Model::utc(FedTime at) const {
   if (!utc_offset_) return {};
-  return UtcTime{(at + *utc_offset_).value};
+  return date_of(at, *utc_offset_, clock_steps_);
 }
 
 void Model::keep_hours() {
   if (const auto now = utc(at_); now && !hours_before_) hours_before_ = {*now, directory_.roster};
 }
 
-void Model::correct_clock(Millis change) {
+void Model::correct_clock(const ClockStep& step) {
   keep_hours();
-  if (utc_offset_) utc_offset_ = *utc_offset_ + change;
+  if (utc_offset_) utc_offset_ = *utc_offset_ + step.change;
+  clock_steps_.push_back(step);
 }
 
 void Model::take_directory(Directory directory) {

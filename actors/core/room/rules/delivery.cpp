@@ -207,7 +207,7 @@ Answer on_delivery_result(Context& ctx, const DeliveryResult& command) {
 
 void close_exam(Context& ctx, ExamId id) {
   Exam& exam = ctx.state.edit_exam(id);
-  if (exam.state == ExamState::delivered) {
+  if (exam.state == ExamState::delivered || exam.state == ExamState::validated) {
     enter(ctx, exam, ExamState::closed);
     record(ctx, exam, EventKind::exam_closed);
   }

@@ -23,6 +23,25 @@ bool may_close(Role role, Role owner) {
          (role == Role::regulator && owner == Role::assistant);
 }
 
+/// A report that cannot be sent may be archived once a person has recorded that the hospital knows
+/// its newest version, and nothing else is left to do.
+bool may_close_undelivered(const Exam& exam) {
+  if (exam.state != ExamState::validated || !exam.tasks.empty() || exam.reports.empty())
+    return false;
+  return !has(exam.flags, ExamFlag::late_report | ExamFlag::critical) &&
+         has_event(exam, EventKind::result_told, exam.reports.back().index);
+}
+
+Answer close_undelivered(Context& ctx, Exam& exam) {
+  for (Delivery& delivery : exam.deliveries) {
+    if (delivery.state == DeliveryState::pending) delivery.state = DeliveryState::failed;
+  }
+  set_flag(exam, ExamFlag::undelivered, true);
+  Answer answer = done(exam);
+  close_exam(ctx, exam.id);
+  return answer;
+}
+
 }  // namespace
 
 void note(Context& ctx, Exam& exam, EventKind kind, std::string text) {
@@ -74,10 +93,33 @@ void ring_tasks(Context& ctx, Exam& exam) {
   }
 }
 
+void review_stale_exams(Context& ctx, FedTime before) {
+  // From 09:00 UTC, so that the tasks neither open nor become overdue at night.
+  const auto day_of = [&](FedTime at) { return (ctx.state.utc(at) - 9_h).value / (24_h).value; };
+  if (!levels::reviews_stale_exams(ctx.level()) || ctx.state.local_room()) return;
+  if (day_of(before) == day_of(ctx.at)) return;
+  const FedTime week_ago =
+      std::min(ctx.at - 24_h * 7, ctx.state.dates().first_at(ctx.utc() - 24_h * 7));
+  std::vector<ExamId> stale;
+  ctx.state.briefs().each([&](const ExamBrief& brief) {
+    if (brief.received_at > week_ago || stale.size() == limits::deadlines_per_entry) return;
+    const Exam& exam = *ctx.state.exams().find(brief.id);
+    const bool is_idle =
+        exam.state_since <= week_ago && (exam.notes.empty() || exam.notes.back().at <= week_ago);
+    const bool is_unfinished = is_open(exam) || exam.state == ExamState::validated;
+    if (is_idle && is_unfinished && !has_task(exam, TaskKind::stale_exam)) stale.push_back(exam.id);
+  });
+  for (const ExamId id : stale) open_task(ctx, ctx.state.edit_exam(id), TaskKind::stale_exam, 24_h);
+}
+
 void update_derived_tasks(Context& ctx) {
   const auto update = [&ctx](ExamId id) {
     const Exam* exam = ctx.state.exams().find(id);
     if (!exam) return;
+    const auto stale = find_task(exam->tasks, TaskKind::stale_exam);
+    if (stale != exam->tasks.end() && exam->state_since >= stale->since) {
+      close_task(ctx, ctx.state.edit_exam(id), TaskKind::stale_exam);
+    }
     if (levels::opens_phone_task(ctx.level())) update_phone_task(ctx, *exam);
     if (levels::opens_late_report_task(ctx.level())) update_late_report_task(ctx, *exam);
   };
@@ -113,6 +155,9 @@ Answer on_close_task(Context& ctx, const CloseTask& command) {
   if (command.task == TaskKind::settle_late) settle_disputed_reports(ctx, exam);
   if (command.task == TaskKind::local_conflict) settle_conflict(exam);
   if (command.task == TaskKind::new_report) cancel_replacement(ctx, exam);
+  if (command.task == TaskKind::stale_exam && may_close_undelivered(exam)) {
+    return close_undelivered(ctx, exam);
+  }
   return done(exam);
 }
 

@@ -89,7 +89,7 @@ Result<ResearchRequest> parse_research_request(std::string_view json, const Dire
 
 ResearchPage::ResearchPage(const room::State& state, const Directory& directory,
                            ResearchRequest request)
-    : request_(std::move(request)), codes_(directory), utc_offset_(state.scalars().utc_offset) {
+    : request_(std::move(request)), codes_(directory), dates_(state.dates()) {
   for (const Establishment& hospital : directory.establishments) {
     entities_[hospital.id] = hospital.legal_entity;
   }

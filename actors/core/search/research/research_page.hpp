@@ -17,6 +17,7 @@
 #include "actors/core/search/research/study_key.hpp"
 #include "messages/types/audit.hpp"
 #include "messages/types/directory.hpp"
+#include "messages/types/node/time_scale.hpp"
 
 namespace vigie::search {
 
@@ -84,11 +85,11 @@ class ResearchPage {
 
   std::optional<Candidate> candidate_of(const Exam& exam, LogIndex archived_at) const;
   std::vector<PatientKey> objection_keys_of(const Exam& exam) const;
-  UtcTime utc(FedTime at) const { return {(at + utc_offset_).value}; }
+  UtcTime utc(FedTime at) const { return dates_.utc(at); }
 
   ResearchRequest request_;
   KnownCodes codes_;
-  Millis utc_offset_;
+  TimeScale dates_;
   std::map<EstablishmentId, LegalEntityId> entities_;
   std::vector<Candidate> candidates_;
   std::size_t bytes_read_ = 0;

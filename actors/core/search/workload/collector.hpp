@@ -13,6 +13,7 @@
 
 #include "messages/replies/workload.hpp"
 #include "messages/types/exam.hpp"
+#include "messages/types/node/time_scale.hpp"
 
 namespace vigie::workload {
 
@@ -32,8 +33,7 @@ class Collector {
   /// A reader counts as being at work between two exams that are at most this far apart.
   static constexpr Millis idle_max = 2_h;
 
-  /// @param utc_offset UTC minus federation time.
-  Collector(FedTime now, Millis utc_offset) : now_(now), utc_offset_(utc_offset) {}
+  Collector(FedTime now, const TimeScale& dates) : now_(now), dates_(dates) {}
 
   /// Ignores a synthetic exam, one that was never ready, and one that was refused or cancelled.
   /// @param exam A whole exam, or its search::summary_of().
@@ -55,13 +55,13 @@ class Collector {
   };
   using Kind = std::tuple<Modality, Region, AgeClass>;
 
-  std::int64_t utc_s(FedTime at) const { return (at + utc_offset_).value / 1000; }
+  std::int64_t utc_s(FedTime at) const { return dates_.utc(at).value / 1000; }
   replies::IntegerRows exam_rows() const;
   replies::IntegerRows mix_rows() const;
   replies::IntegerRows reader_rows() const;
 
   FedTime now_;
-  Millis utc_offset_;
+  TimeScale dates_;
   std::vector<Row> rows_;
   std::map<Kind, std::uint32_t> mix_;
   std::vector<Holding> holdings_;

@@ -62,15 +62,14 @@ replies::IntegerRows reader_rows(const room::State& state, FedTime now) {
   return rows;
 }
 
-FedTime midnight_before(const room::State& state, FedTime at) {
+FedTime midnight_before(const room::State& state, FedTime at, std::int64_t days = 0) {
   constexpr std::int64_t day = (24_h).value;
-  return state.fed({state.utc(at).value / day * day});
+  return state.dates().first_at({(state.utc(at).value / day - days) * day});
 }
 
 FedTime start_of_period(const room::State& state, FedTime now, std::int64_t days) {
   const std::int64_t kept_days = state.directory().rules.keep_closed;
-  return midnight_before(state, now) -
-         24_h * (kept_days > 0 ? std::min(days, kept_days - 1) : days);
+  return midnight_before(state, now, kept_days > 0 ? std::min(days, kept_days - 1) : days);
 }
 
 }  // namespace
@@ -93,7 +92,7 @@ Result<std::int64_t> parse_days(std::string_view argument) {
 }
 
 HistoryRun::HistoryRun(const room::State& state, FedTime now, std::int64_t days)
-    : collector_(now, state.scalars().utc_offset),
+    : collector_(now, state.dates()),
       from_(start_of_period(state, now, days)),
       below_(midnight_before(state, now) + 24_h) {}
 

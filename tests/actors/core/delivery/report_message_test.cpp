@@ -22,7 +22,7 @@ DeliveryJob job() {
   out.record.request.key = {{5}, "RIS", "A1"};
   out.record.request.studies = {"1.2.3"};
   out.record.signed_at = FedTime{1'773'486'000'000};
-  out.signed_at = UtcTime{1'773'486'002'000};  // offset 2 s
+  out.dates = {2_s};
   Report report;
   report.version = ReportVersion{1};
   report.kind = ReportKind::final_;
@@ -71,7 +71,6 @@ TEST(ReportMessage, ALaterVersionLeavesTheFirstUnchangedAndIsACorrection) {
   corrected.at = FedTime{1'773'489'600'000};
   later.record.reports.push_back(corrected);
   later.record.signed_at = corrected.at;
-  later.signed_at = UtcTime{1'773'489'602'000};
   const auto after = report_message(later, feed());
   ASSERT_TRUE(before && after);
   EXPECT_EQ(before->bytes, after->bytes);

@@ -97,7 +97,7 @@ TEST(Statistics, AgreeWithAPlainRecountAcrossAChangeOfTheClocks) {
   for (std::uint64_t seed = 1; seed <= 40; ++seed) {
     std::mt19937_64 random(seed);
     const Period period = paris(autumn_day - static_cast<std::int64_t>(seed % 5), 1 + seed % 7);
-    StatisticsCounter counter(period, 0_ms, now);
+    StatisticsCounter counter(period, {0_ms}, now);
     std::vector<Outcome> exams;
     while (exams.size() < seed * seed / 2) counter.add(exams.emplace_back(random_outcome(random)));
     EXPECT_TRUE(counter.result() == recount(exams, period, now)) << "seed " << seed;
@@ -105,7 +105,7 @@ TEST(Statistics, AgreeWithAPlainRecountAcrossAChangeOfTheClocks) {
 }
 
 TEST(Statistics, TheRepeatedHourOfAutumnCountsAsOneHourOfTheDay) {
-  StatisticsCounter counter(paris(autumn_day, 1), 0_ms, {});
+  StatisticsCounter counter(paris(autumn_day, 1), {0_ms}, {});
   for (const Millis shift : {0_ms - 30_min, 30_min}) {
     counter.add(signed_after(1_min, autumn_change + shift));
   }
@@ -113,13 +113,13 @@ TEST(Statistics, TheRepeatedHourOfAutumnCountsAsOneHourOfTheDay) {
 }
 
 TEST(Statistics, DaysFollowUtcWhenFederationTimeDiffersFromIt) {
-  StatisticsCounter counter({autumn_day, 2}, 24_h, {});
+  StatisticsCounter counter({autumn_day, 2}, {24_h}, {});
   counter.add(signed_after(1_min));
   EXPECT_EQ(counter.result().by_day[1][2], 1U);
 }
 
 TEST(Statistics, AReportSignedAtItsDeadlineIsWithinTarget) {
-  StatisticsCounter counter(paris(autumn_day, 1), 0_ms, {});
+  StatisticsCounter counter(paris(autumn_day, 1), {0_ms}, {});
   for (const Millis turnaround : {10_min, 45_min, 45_min + 1_s}) {
     counter.add(signed_after(turnaround));
   }

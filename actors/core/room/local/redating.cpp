@@ -1,0 +1,39 @@
+// A centre that rebooted during a cut may have counted another time than the shared room.
+#include <algorithm>
+#include <cstdint>
+#include <string>
+
+#include "actors/core/room/local_rules.hpp"
+
+namespace vigie::room {
+namespace {
+
+/// Nothing sends a final report again, so the duty head must tell the hospital.
+void ask_to_tell_date(Exam& exam, FedTime now, Millis within) {
+  if (exam.notes.size() == limits::notes_count) exam.notes.pop_back();
+  exam.notes.push_back({static_cast<std::uint8_t>(EventKind::exam_imported),
+                        {},
+                        now,
+                        "horloge fausse : l'hôpital a reçu un compte rendu mal daté"});
+  if (!has_task(exam, TaskKind::local_conflict)) {
+    exam.tasks.push_back({TaskKind::local_conflict, false, now, now + within});
+  }
+}
+
+}  // namespace
+
+std::string redated(std::string record, const ClockStep& step, const Rules& rules) {
+  auto transfer = step.since ? read_transfer(record) : std::nullopt;
+  if (!transfer) return record;
+  for (Exam& exam : transfer->exams) {
+    const bool was_misdated = std::ranges::any_of(exam.reports, [&](const Report& report) {
+      return report.version && report.version <= exam.local.final_through &&
+             report.at >= step.since;
+    });
+    if (was_misdated) ask_to_tell_date(exam, exam.timeline.back().at, rules.task);
+    shift_timestamps(exam, step);
+  }
+  return transfer_bytes(*transfer);
+}
+
+}  // namespace vigie::room
