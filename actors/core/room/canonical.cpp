@@ -274,7 +274,7 @@ struct TimestampShift {
 
   void operator()(auto&... members) { (visit(members), ...); }
   void tails(auto&... members) { (visit(members), ...); }
-  void visit(FedTime& at) const {
+  void visit(FedTime& at) {
     if (at && at >= step.since) at = at + step.change;
   }
   template <class T>
