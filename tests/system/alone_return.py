@@ -95,7 +95,7 @@ def thin(nodes: AloneCentre, _options: argparse.Namespace) -> str:
 
 def dead(nodes: AloneCentre, _options: argparse.Namespace) -> str:
     """The last cut outlasts the local reader's shared session, which the import does not wait for."""
-    readers = nodes.remote_reader(), nodes.automatic_reader(nodes.readers[0])
+    readers = [nodes.desk("read", person) for person in (nodes.remote("reader"), nodes.readers[0])]
     nodes.cut(nodes.centre)
     time.sleep(50)
     nodes.repair()
@@ -109,6 +109,11 @@ def dead(nodes: AloneCentre, _options: argparse.Namespace) -> str:
     nodes.desk("regulate", nodes.remote("regulator"), "--auto", "--think-seconds", "0")
     for segments in (stroke("TWICE"), stroke("TWICE", "SC", "CM")):
         Ward(nodes, nodes.sites[0], OTHER_HOSPITAL).send("TWICE", segments)
+    for reader in readers:
+        reader.hears("offered", TIMEOUT)
+        reader.type("accepter")
+        reader.hears("reading", TIMEOUT)
+        reader.type("signer Pas de saignement.")
     time.sleep(70)
     nodes.heal()
     for reader in readers:
