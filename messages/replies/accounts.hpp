@@ -34,6 +34,9 @@ struct AccountChanges {
   std::optional<std::vector<AccountKey>> keys;
   bool more = false;                    ///< Further changed records follow.
   std::vector<AccountRecord> accounts;  ///< Changed after the request's `after`, oldest first.
+  /// From level 10. With an account's key as the request's `phrases`, `accounts` has the pieces of
+  /// its phrases instead, in the order of their keys.
+  bool stores_phrases = false;
 };
 
 }  // namespace vigie::replies

@@ -11,7 +11,7 @@
 
 namespace vigie::replies {
 
-/// For the argument `key=HEX`, only `version` and `id`.
+/// For the argument `key=HEX` or `key=own`, only `version`, `id` and `until_ms`.
 struct DirectoryPart {
   std::uint32_t version = 0;
   std::size_t bytes = 0;     ///< The size of the encoded directory. @sparse
@@ -19,7 +19,8 @@ struct DirectoryPart {
   std::optional<std::size_t> offset = {};
   /// The bytes from `offset` on, in Base64. Absent if `content` is that of `unless=CONTENT`.
   std::optional<std::string> part = {};
-  std::optional<KeyId> id = {};  ///< Of the key.
+  std::optional<KeyId> id = {};               ///< Of the key.
+  std::optional<std::int64_t> until_ms = {};  ///< With `id`: when that key expires; 0: never.
 };
 
 }  // namespace vigie::replies

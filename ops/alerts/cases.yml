@@ -758,6 +758,15 @@ tests:
       - expr: 'count by (site) (ALERTS{alertname="VigieBackupOld",alertstate="firing"})'
         eval_time: 1h15m
         exp_samples: [{labels: '{site="lyon"}', value: 1}]
+  - name: VigieSecondFactorLocked
+    interval: 1m
+    input_series:
+      - {series: 'vigie_second_factor_locks_total{site="lyon"}', values: '0x4 1x10'}
+    promql_expr_test:
+      - {expr: 'count by (site) (ALERTS{alertname="VigieSecondFactorLocked",alertstate="firing"})', eval_time: 4m, exp_samples: []}
+      - expr: 'count by (site) (ALERTS{alertname="VigieSecondFactorLocked",alertstate="firing"})'
+        eval_time: 6m
+        exp_samples: [{labels: '{site="lyon"}', value: 1}]
   # A reader's key ends after 14 days and an hour; no requester's ever does.
   - name: VigieKeyEnds
     interval: 1m

@@ -487,6 +487,14 @@ groups:
             The last key of a person with the role {{ $labels.role }} expires in {{ humanizeDuration $value }}. After
             that they cannot work until an administrator confirms a key.
           runbook: ops/docs/runbook-alerts.md#vigiekeyends
+      - alert: VigieSecondFactorLocked
+        expr: increase(vigie_second_factor_locks_total[1h]) > 0
+        labels: {severity: ticket, team: oncall}
+        annotations:
+          summary: >-
+            A board has reported to {{ $labels.site }} five wrong codes after a right password. The password may be
+            stolen, or its owner may be unable to log in.
+          runbook: ops/docs/runbook-alerts.md#vigiesecondfactorlocked
       - alert: VigieEventsMissed
         expr: increase(vigie_notify_gaps_total[10m]) > 0
         labels: {severity: ticket, team: oncall}

@@ -269,7 +269,9 @@ AuditMetrics::AuditMetrics(Metrics& m)
       syslog_failing(
           m.gauge("vigie_audit_syslog_failing", "1 while syslog accepts no audit lines")),
       syslog_dropped(m.counter("vigie_audit_syslog_dropped_lines_total",
-                               "Audit lines that were not copied to syslog")) {}
+                               "Audit lines that were not copied to syslog")),
+      factor_locks(m.counter("vigie_second_factor_locks_total",
+                             "Locks after repeated wrong codes that boards reported")) {}
 
 RoomMetrics::RoomMetrics(Metrics& m, const NodeLabels&)
     : digest(m.gauge("vigie_state_digest_low48", "Low 48 bits of the state's digest")),

@@ -113,6 +113,7 @@ struct AuditMetrics {
   Counter& lost;            ///< audit_lost_lines_total: dropped, or their sync failed
   Gauge& syslog_failing;    ///< audit_syslog_failing: 1 while the daemon takes no lines
   Counter& syslog_dropped;  ///< audit_syslog_dropped_lines_total
+  Counter& factor_locks;    ///< second_factor_locks_total: as boards report them
 };
 
 /// The replicated state: room, queue, readers, reports.

@@ -338,10 +338,15 @@ class Routes(BusyRoom):
         code = {"code": totp_code(self.ok(browser, "POST totp", {"password": new})["secret"])}
         self.ok(browser, "POST totp/confirm", code)
         self.ok(browser, "POST second-factor", code)
+        self.ok(browser, "POST recovery-codes", {"password": new})
+        self.ok(browser, "GET key-expiry")
         self.assertTrue(self.ok(browser, "GET me")["second_factor"]["totp"])
         self.refused(401, "second_factor", Board(self.address), "POST login", {**login, "password": new})
         for route, body in (("begin", None), ("finish", {"code": "C", "state": "S", "iss": "I"})):
             self.refused(404, "not_found", browser, "POST oidc/" + route, body)  # this board has no provider
+        administrator = self.at(ADMINISTRATOR)
+        key, = (row for row in self.ok(administrator, "GET keys")["keys"] if row["second_factor"] == "set")
+        self.ok(administrator, "POST keys/reset-second-factor", {"id": key["id"]})
 
     def test_unknown_names_give_a_warning_and_misspelt_ones_a_refusal(self):
         hospital = self.at(HOSPITAL)

@@ -83,7 +83,7 @@ class People(board_test.Web):
         reader.press("Menu")
         reader.press("Verrouiller")
         reader.reads("Écran verrouillé")
-        self.assertNotIn("ALMEIDA", reader.shown())
+        self.assertNotRegex(reader.run("return document.documentElement.outerHTML"), "ALMEIDA|saignement")
         reader.type("Mot de passe", READER["password"])
         reader.press("Déverrouiller")
         reader.reads("Cet examen vous est réservé")

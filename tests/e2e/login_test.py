@@ -17,14 +17,17 @@ from federation.board import Board, Refused, totp_code  # noqa: E402
 RELEASED = Path(__file__).resolve().parents[1] / "released/board-cd5ae5e"
 RELEASED_KEY = json.loads(next(RELEASED.glob("people/*.json")).read_text("utf-8"))["public"]
 RELEASED_LOGIN = {"name": "lecteur thorax Lyon", "password": "password of the released sample"}
-NAME, PERSON, HOSPITAL, AUDITOR = "régulateur 3", 203, 501, 408
+UPGRADED = RELEASED.with_name("board-04089d81")
+READER = {"name": "lecteur neuro Lyon", "password": "falaise tambour orange velours"}
+READER_SECRET = "KBMIG5E6RMCMVHDRNPKO2C6JFIO3KYTL"
+NAME, PERSON, HOSPITAL, AUDITOR, ADMINISTRATOR = "régulateur 3", 203, 501, 408, 403
 FIRST, SECOND = "falaise tambour orange velours", "brume citron marteau horizon"
 OTHER = "cerise volcan pupitre mouette"
 PATIENCE = 60  # seconds
 
 
 class LoginCase(demo.Case):
-    """The board of Lyon starts with an account of the previous release."""
+    """The boards start with the data of earlier releases."""
     sites, boards, has_key = ("lyon",), ("lyon",), True
 
     @classmethod
@@ -34,7 +37,15 @@ class LoginCase(demo.Case):
         if not cls.has_key:
             cls.nodes.edit("lyon/board.toml", (r"(?m)^key_file = .*\n", ""))
         shutil.copytree(RELEASED, cls.nodes.path("lyon", "board"), dirs_exist_ok=True)
+        for site in cls.boards:
+            folder = Path(cls.nodes.path(site, "board"))
+            shutil.copytree(UPGRADED / site, folder, copy_function=shutil.copy, dirs_exist_ok=True)
+            file = folder / "people" / next(UPGRADED.glob("lyon/people/*")).name
+            account = json.loads(file.read_text("utf-8"))
+            file.write_text(json.dumps({**account, "used_step": 0}))  # whatever this machine's date is
+        cls.reader_key = f'public = "{account["public"]}"'
         cls.nodes.start()
+        cls.nodes.vigie("key", "confirm", READER["name"], cls.reader_key, patience=PATIENCE)
         cls.nodes.vigie("key", "confirm", RELEASED_LOGIN["name"], f'public = "{RELEASED_KEY}"',
                         patience=PATIENCE)
         for site in cls.boards:
@@ -46,7 +57,8 @@ class LoginCase(demo.Case):
     def start_board(cls, site):
         Path(cls.nodes.log_file("board-" + site)).write_text("")
         cls.nodes.run("board-" + site, [cls.nodes.program("vigie-board"), cls.nodes.path(site, "board.toml"),
-                                        "--enter", cls.nodes.person(HOSPITAL)])
+                                        "--enter", cls.nodes.person(HOSPITAL),
+                                        "--enter", cls.nodes.person(ADMINISTRATOR)])
         cls.logged(site, "board_started")
 
     @classmethod
@@ -55,6 +67,10 @@ class LoginCase(demo.Case):
 
     def at(self, site):
         return Board("http://" + self.nodes.toml(site, "board.toml")["listen"])
+
+    def enter(self, site, position):
+        lines = self.nodes.log("board-" + site).splitlines()
+        return self.at(site).enter([line.split()[1] for line in lines if line.startswith("enter ")][position])
 
     def log_in(self, site, password, name=NAME, **more):
         browser = self.at(site)
@@ -139,9 +155,7 @@ class Logins(LoginCase):
         self.lyon.ask("login", {"name": NAME, "password": FIRST})
         self.lyon.ask("lock", {})
         self.message(older_tab, "locked")
-        link = next(line.split()[1] for line in self.nodes.log("board-lyon").splitlines()
-                    if line.startswith("enter "))
-        exam = self.at("lyon").enter(link).ask("requests", {
+        exam = self.enter("lyon", 0).ask("requests", {
             "modality": "CT", "urgency": "p0", "order": "MARKED-1", "procedure": "MARKED",
             "patient": {"name": "MARKED"}, "question": "MARKED"})["exam"]
         self.assertEqual(older_tab.hears("RequestSubmitted", PATIENCE, exam=exam)["card"]["alert"], "alarm")
@@ -194,15 +208,95 @@ class Logins(LoginCase):
         self.lyon = self.log_in("lyon", SECOND)
         self.assertFalse(self.lyon.ask("me")["second_factor"]["totp"])
 
+    def test_a_reader_of_the_previous_release_loses_their_phone(self):
+        self.lyon = self.log_in("lyon", **READER, code=totp_code(READER_SECRET))
+        self.assertEqual([cookie.expires for cookie in self.lyon.jar], [None])
+        self.codes = self.lyon.ask("recovery-codes", {"password": READER["password"]})["recovery_codes"]
+        self.check_the_phrases_of_two_boards_are_merged()
+        self.check_wrong_codes_lock_everywhere_and_a_recovery_code_works_once()
+        self.check_an_administrator_resets_the_second_factor_alone()
+        self.check_the_warning_before_a_key_expires()
+        self.check_audited("101", ("second_factor_lock", "ok"))
+        self.check_audited(str(ADMINISTRATOR), ("second_factor_reset", "ok"))
+        locks = (self.nodes.metric(site, "vigie_second_factor_locks_total") for site in self.sites)
+        self.assertIn(sum(locks), (1, 2))  # a killed board may send an event again
+        self.administer("vigie key revoke " + shlex.quote(self.reader_key))
+        self.refused("key_revoked", self.log_in, "bordeaux", **READER)
+
+    def phrases_at(self, browser, *abbreviations):
+        def arrived():
+            found = browser.ask("phrases")
+            return sorted(one["abbreviation"] for one in found["phrases"]) == list(abbreviations) and found
+        return demo.wait_until(f"the phrases {abbreviations}", arrived, PATIENCE)
+
+    def check_the_phrases_of_two_boards_are_merged(self):
+        found = self.phrases_at(self.lyon, "hsd", "hsd-2", "ras")  # without a login at Bordeaux
+        self.assertEqual(found["templates"][0]["text"], "Examen normal.\n" * 200)
+        kept = [one for one in found["phrases"] if one["abbreviation"] != "ras"]
+        self.lyon.ask(f"phrases?revision={found['revision']}", {"phrases": kept, "templates": []}, "PUT")
+
+    def check_wrong_codes_lock_everywhere_and_a_recovery_code_works_once(self):
+        self.refused("wrong_password", self.log_in, "bordeaux", OTHER, READER["name"], code="0")
+        self.refused("log_in", self.at("lyon").ask, "second-factor", {"code": "0"})  # neither counts
+        lyon, bordeaux = self.at("lyon"), self.at("bordeaux")
+        for route, body in (("login", READER), ("second-factor", {})):
+            for browser in (lyon, bordeaux):
+                self.refused("wrong_code", browser.ask, route, {**body, "code": "0"})
+                self.nodes.catch_up()
+        self.refused("codes_locked", bordeaux.ask, "second-factor", {"code": "0"})
+        demo.kill(self.nodes.running.pop("board-bordeaux"))
+        self.start_board("bordeaux")
+        right = totp_code(READER_SECRET, time.time() + 30)
+        self.refused("codes_locked", bordeaux.ask, "login", {**READER, "code": right})
+        self.lyon.ask("unlock", {"password": READER["password"]})  # an open login goes on
+        bordeaux.ask("second-factor", {"code": self.codes[0].upper().replace("-", " ")})
+        self.assertEqual(bordeaux.ask("me")["recovery"], {"codes_left": 9, "was_used": True})
+        self.phrases_at(bordeaux, "hsd", "hsd-2")
+        self.refused("wrong_code", lyon.ask, "second-factor", {"code": self.codes[0]})
+
+    def check_an_administrator_resets_the_second_factor_alone(self):
+        administrator = self.enter("bordeaux", 1)
+        key, = (row for row in administrator.ask("keys")["keys"] if row["public"] in self.reader_key)
+        self.assertEqual(key["second_factor"], "set")
+        self.refused("unauthorised", self.lyon.ask, "keys/reset-second-factor", {"id": key["id"]})
+        self.assertTrue(administrator.ask("keys/reset-second-factor", {"id": key["id"]})["replicated"])
+        self.nodes.catch_up()
+        browser = self.at("lyon")
+        asked = self.refused("second_factor", browser.ask, "login", {**READER, "code": self.codes[1]})
+        self.assertEqual((asked["setup"], asked["recovery"]), (True, False))
+        self.refused("log_in", self.lyon.ask, "me")
+        confirmed = browser.ask("totp/confirm", {"code": totp_code(browser.ask("totp", {})["secret"])})
+        self.assertEqual(len(confirmed["recovery_codes"]), 10)
+        self.assertEqual(browser.ask("drafts/note")["content"], {"text": "à rappeler"})
+        self.phrases_at(browser, "hsd", "hsd-2")
+        self.lyon = browser
+
+    def check_the_warning_before_a_key_expires(self):
+        self.assertEqual(self.lyon.ask("key-expiry")["warning"], "")
+        soon = time.strftime("%Y-%m-%d", time.gmtime(time.time() + 5 * 86400))
+        file = self.nodes.person(101)
+        key = self.nodes.ask("key", "show", str(Path(file).parent / self.nodes.toml(file)["key_file"]))
+        for public in (self.reader_key, f'public = "{key["public"]}"'):
+            self.nodes.vigie("key", "confirm", "101", public, "--until", soon, patience=PATIENCE)
+        self.nodes.catch_up()
+        self.assertRegex(self.lyon.ask("key-expiry")["warning"], r"expires in less than \d days")
+        self.assertIn("Votre clé d'accès expire", self.nodes.vigie("read", config=file, patience=PATIENCE))
+
     def test_a_released_account_works_at_a_centre_that_is_cut_off_and_events_wait_for_a_node(self):
         folder = Path(self.nodes.path("bordeaux", "board"))
         demo.wait_until("the account on Bordeaux's disk", lambda: any(
             RELEASED_KEY in file.read_text("utf-8") for file in folder.rglob("*.json")), PATIENCE)
+        before, during = ({"abbreviation": name, "text": "Normal."} for name in ("avant", "pendant"))
+        self.log_in("lyon", **RELEASED_LOGIN).ask("phrases?revision=0",
+                                                  {"phrases": [before], "templates": []}, "PUT")
         self.nodes.catch_up()
         demo.kill(*(self.nodes.running.pop(name)
                     for name in ("lyon", "marseille", "board-lyon", "board-bordeaux")))
         self.start_board("bordeaux")
-        self.assertEqual(self.log_in("bordeaux", **RELEASED_LOGIN).ask("me")["roles"], ["reader"])
+        alone = self.log_in("bordeaux", **RELEASED_LOGIN)
+        self.assertEqual(alone.ask("me")["roles"], ["reader"])
+        revision = self.phrases_at(alone, "avant")["revision"]
+        alone.ask(f"phrases?revision={revision}", {"phrases": [during], "templates": []}, "PUT")
 
         demo.kill(self.nodes.running.pop("bordeaux"))
         self.refused("wrong_password", self.log_in, "bordeaux", "typed in the wrong field", FIRST)
@@ -214,6 +308,7 @@ class Logins(LoginCase):
         self.check_audited("", ("login", "wrong_password"))
         for site in self.boards:
             self.logged(site, "accounts_replicated")
+        self.phrases_at(self.log_in("lyon", **RELEASED_LOGIN), "pendant")
 
 
 class UpgradedBoard(LoginCase):

@@ -232,6 +232,8 @@ constexpr bool asks_for_resends(Level level) { return level >= Level{10}; }
 constexpr bool keeps_identities(Level level) { return level >= Level{10}; }
 /// An assistant or auditor with an `establishment` acts for that hospital only.
 constexpr bool confines_to_hospital(Level level) { return level >= Level{10}; }
+/// `store_account` also stores the pieces of readers' phrases.
+constexpr bool stores_phrases(Level level) { return level >= Level{10}; }
 /// The directory says which protocols inject.
 inline constexpr Level of_injections{10};
 /// A correction keeps the report's critical mark, unless its author removes it.

@@ -3,7 +3,9 @@
 #include <algorithm>
 #include <vector>
 
+#include "actors/core/room/levels.hpp"
 #include "messages/support/text.hpp"
+#include "messages/types/node/phrase_piece.hpp"
 
 namespace vigie::views {
 namespace {
@@ -36,17 +38,40 @@ std::vector<replies::AccountKey> people_keys(const View& view) {
   return rows;
 }
 
+replies::AccountRecord account_record(const room::StoredAccount& stored) {
+  return {support::to_hex(stored.key), stored.revision, support::to_hex(stored.blob)};
+}
+
+Result<replies::AccountChanges> with_phrases(replies::AccountChanges reply, const View& view,
+                                             const Json& hex, const std::string& known) {
+  PublicKey owner{};
+  if (!hex.is_string() || !support::from_hex(hex.get<std::string>(), owner)) {
+    return bad_value("phrases: an account's key, in hexadecimal");
+  }
+  std::vector<const room::StoredAccount*> pieces;
+  LogIndex newest;
+  for (const auto& [key, slot] : view.state.accounts().slots()) {
+    if (PhrasePiece::owner_of(key) == PhrasePiece::owner_of(owner) && PhrasePiece::from(key)) {
+      pieces.push_back(&slot.record);
+      newest = std::max(newest, slot.record.revision);
+    }
+  }
+  reply.keys_digest = std::to_string(newest.value) + '/' + std::to_string(pieces.size());
+  if (reply.keys_digest == known) return reply;  // a page asks whenever it gets the focus
+  for (const room::StoredAccount* piece : pieces) reply.accounts.push_back(account_record(*piece));
+  return reply;
+}
+
 void add_changed_accounts(replies::AccountChanges& reply, const View& view, LogIndex after) {
   std::vector<const room::StoredAccount*> changed;
   for (const auto& [key, slot] : view.state.accounts().slots()) {
-    if (slot.record.revision > after) changed.push_back(&slot.record);
+    if (slot.record.revision > after && !PhrasePiece::from(key)) changed.push_back(&slot.record);
   }
   std::ranges::sort(changed, {}, &room::StoredAccount::revision);
   reply.more = changed.size() > accounts_per_reply;
   changed.resize(std::min(changed.size(), accounts_per_reply));
   for (const room::StoredAccount* account : changed) {
-    reply.accounts.push_back(
-        {support::to_hex(account->key), account->revision, support::to_hex(account->blob)});
+    reply.accounts.push_back(account_record(*account));
   }
 }
 
@@ -61,11 +86,13 @@ Result<replies::AccountChanges> accounts(const View& view, const std::string& ar
       (asked.contains("keys_digest") && !asked["keys_digest"].is_string())) {
     return bad_value("accounts: an object with the numbers after and directory, and keys_digest");
   }
+  replies::AccountChanges reply;
+  reply.stores_phrases = room::levels::stores_phrases(view.state.scalars().level);
   const std::string known = asked.value("keys_digest", "");
+  if (asked.contains("phrases")) return with_phrases(reply, view, asked["phrases"], known);
   const bool is_current =
       !known.empty() && asked.value("directory", std::uint64_t{0}) == view.directory.version;
   const std::string digest = is_current ? known : people_keys_digest(view);
-  replies::AccountChanges reply;
   reply.directory = view.directory.version;
   reply.second_factor = view.directory.rules.second_factor;
   reply.keys_digest = digest;

@@ -92,6 +92,7 @@ QueryOutcome answer_record(const QueryCall& call) {
   const auto events = parse_login_events(call.query.argument, (*board)->id);
   if (!events) return call.refuse(events.error());
   for (const LoginEvent& event : *events) {
+    if (event.what == "second_factor_lock") call.node->shell.metrics.audit.factor_locks.add();
     call.audit.record(event.who, {.kind = AuditKind::login,
                                   .what = event.what,
                                   .detail = event.detail,

@@ -30,7 +30,8 @@ Result<replies::DirectoryPart> key_reply(const Directory& directory, std::string
   if (!support::from_hex(hex, bytes)) return Error{Errc::bad_value, {}};
   const Key* key = directory.key_with(bytes);
   if (!key) return Error{Errc::not_found, {}};
-  return replies::DirectoryPart{.version = directory.version, .id = key->id};
+  return replies::DirectoryPart{
+      .version = directory.version, .id = key->id, .until_ms = key->until.value};
 }
 
 }  // namespace
@@ -70,6 +71,9 @@ std::shared_ptr<const Directory> DirectoryQuery::shared_copy(const Directory& di
 /// Only the replicated directory: the view has the founding one until there is any.
 QueryOutcome answer_directory(const QueryCall& call) {
   const Directory& directory = call.node->shell.room.directory();
+  if (call.query.argument == "key=own") {
+    return call.reply(key_reply(directory, support::to_hex(call.key)));
+  }
   return call.reply(call.directory_query->reply(directory, call.query.argument));
 }
 

@@ -27,6 +27,18 @@ paths:
             description: "The ids of the person's keys to revoke afterwards, as for a reset."
       x-reply: {$ref: CommandReply}
       x-errors: [404, 409]
+  /keys/reset-second-factor:
+    post:
+      operationId: resetSecondFactor
+      tags: [Administration]
+      summary: Removes an account's second factor, recovery codes and lock, and ends its logins; for administrators
+      description: "**The password alone then sets up a new factor.** The key, drafts and phrases stay."
+      x-body:
+        type: object
+        x-optional: []
+        properties:
+          id: {type: integer}
+      x-reply: {$ref: AccountChange}
   /keys/revoke:
     post:
       operationId: revokeKey
@@ -77,6 +89,7 @@ components:
           type: string
           description: "`pending`: not valid yet. `expiring`: valid for less than 14 days."
           enum: [valid, expiring, pending, expired, revoked]
+        second_factor: {type: string, enum: [none, set, locked], description: "`locked`: after repeated wrong codes."}
         from: {$ref: Timestamp}
         until: {$ref: Timestamp}
     KeyCandidate:

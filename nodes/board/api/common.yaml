@@ -96,7 +96,7 @@ components:
       description: >-
         `unauthorised`: your roles do not allow it. `reason_required`: the exam is not yours; repeat the request with a
         reason. `foreign_origin`: a browser sent it from another origin. At login: `wrong_password`, `wrong_code`,
-        `code_used`, `unconfirmed`, `key_revoked`.
+        `code_used`, `codes_locked`, `unconfirmed`, `key_revoked`.
       content: {application/json: {schema: {$ref: Refusal}}}
     NotFound:
       description: "`not_found`: the thing that the request names does not exist."

@@ -24,7 +24,7 @@ paths:
     post:
       operationId: passSecondFactor
       tags: [Login]
-      summary: Completes a pending login with the authenticator's code
+      summary: Completes a pending login with the authenticator's code, or a recovery code
       security: [cookie: []]
       x-body: {$ref: OneTimeCode}
       x-reply: {$ref: Done}
@@ -66,7 +66,7 @@ paths:
     post:
       operationId: requestReset
       tags: [Login]
-      summary: Generates a key to replace an account whose password or second factor is lost
+      summary: Generates a key to replace an account whose password is lost
       security: []
       x-body: {$ref: NewAccount}
       x-reply: {$ref: Enrolment}
@@ -101,7 +101,20 @@ paths:
       summary: Makes that secret the second factor, in place of any earlier one
       security: [cookie: []]
       x-body: {$ref: OneTimeCode}
-      x-reply: {$ref: AccountChange}
+      x-reply: {$ref: RecoveryCodes}
+      x-errors: [409]
+  /recovery-codes:
+    post:
+      operationId: renewRecoveryCodes
+      tags: [Login]
+      summary: Replaces the recovery codes of an account that has a second factor
+      security: [cookie: []]
+      x-body:
+        type: object
+        x-optional: []
+        properties:
+          password: {type: string, format: password}
+      x-reply: {$ref: RecoveryCodes}
       x-errors: [409]
   /lock:
     post:
@@ -152,6 +165,12 @@ components:
         - x-optional: []
           properties:
             replicated: {type: boolean, description: Whether the other boards can know of the change yet.}
+    RecoveryCodes:
+      allOf:
+        - $ref: AccountChange
+        - x-optional: []
+          properties:
+            recovery_codes: {type: array, items: {type: string}, description: Shown only now. Each works once; earlier ones no longer do.}
     Enrolment:
       allOf:
         - $ref: AccountChange
@@ -176,5 +195,6 @@ x-additions:
         type: array
         description: "With `second_factor`: what completes the login."
         items: {type: string, enum: [totp, oidc]}
+      recovery: {type: boolean, description: "With `second_factor`: a recovery code completes the login too."}
       setup: {type: boolean, description: "With `second_factor`: the account has none yet, and may set one up."}
       provider: {type: string, description: "With `second_factor`: the OpenID Connect provider's name."}

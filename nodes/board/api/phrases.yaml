@@ -10,8 +10,8 @@ paths:
       tags: [Drafts]
       summary: Replaces your phrases and templates, durably
       description: >-
-        For readers. The board stores up to 500 KiB, encrypted with your key, and never deletes them. Other boards do
-        not receive them. They must contain no patient data, because erasure does not reach them.
+        For readers. The board stores up to 500 KiB, encrypted with your key, and never deletes them. From level 10
+        every board has them. They must contain no patient data, because erasure does not reach them.
       parameters:
         - name: revision
           in: query
@@ -40,8 +40,8 @@ components:
       type: object
       x-optional: []
       properties:
-        phrases: {type: array, maxItems: 500, items: {$ref: Phrase}}
-        templates: {type: array, maxItems: 100, items: {$ref: PersonalTemplate}}
+        phrases: {type: array, description: You can save up to 500., items: {$ref: Phrase}}
+        templates: {type: array, description: You can save up to 100., items: {$ref: PersonalTemplate}}
     StoredPhrases:
       allOf:
         - $ref: Phrases

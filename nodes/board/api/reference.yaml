@@ -29,8 +29,20 @@ paths:
       tags: [Reference]
       summary: The French and English labels of states, tasks, regions, events and other names
       x-reply: {$ref: Labels}
+  /key-expiry:
+    get:
+      operationId: getKeyExpiry
+      tags: [Reference]
+      summary: When your key or token expires
+      x-reply: {$ref: KeyExpiry}
 components:
   schemas:
+    KeyExpiry:
+      type: object
+      x-optional: []
+      properties:
+        until: {$ref: Timestamp}
+        warning: {type: string, description: For the user. Empty until the last 14 days.}
     Me:
       type: object
       x-optional: [draft_key]
@@ -51,6 +63,12 @@ components:
           type: object
           x-optional: []
           properties: {required: {type: boolean}, totp: {type: boolean}, oidc: {type: boolean}}
+        recovery:
+          type: object
+          x-optional: []
+          properties:
+            codes_left: {type: integer}
+            was_used: {type: boolean, description: This login began with a recovery code.}
         accounts:
           type: object
           description: Whether this board shares its accounts with the other centres.

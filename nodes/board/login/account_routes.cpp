@@ -148,6 +148,7 @@ void store_password(const LoginCall& call, const std::optional<SealedKey>& seale
   if (!sealed) return refuse_weak_password(call);
   KnownAccount known = *call->service.account_of(*login);
   known.account.key = *sealed;
+  known.account.wrong_codes.clear();
   known.account.editions.password = known.account.editions.password.next(utc_now());
   call->service.change_credentials(*login, known,
                                    [call](const auto& saved) { call->reply_saved(saved); });

@@ -41,6 +41,10 @@ class AccountSync {
 
   const SyncState& state() const;
   bool requires_second_factor() const { return replica_.requires_second_factor(); }
+  /// The board's own connection. Null: it is down, or the room cannot store phrases.
+  UserConnection* phrases_connection() const {
+    return is_up() && !is_refused_ && replica_.stores_phrases() ? connection_ : nullptr;
+  }
   /// Accounts may have changed.
   std::function<void()> on_change;
 

@@ -110,12 +110,12 @@ class KeyTrial : public std::enable_shared_from_this<KeyTrial> {
       answer.headers.push_back(cookie);
       reply(std::move(answer));
     };
-    if (account.totp.empty() && !service_.requires_second_factor()) {
+    if (!account.needs_second_factor() && !service_.requires_second_factor()) {
       service_.complete(*login, call->request, "password");
       return call->reply(ok_answer());
     }
     service_.record(*login, call->request.from, "login", "second_factor", "password");
-    if (account.totp.empty() || call->text("code").empty()) {
+    if (!account.has_second_factor() || call->text("code").empty()) {
       return call->reply(service_.second_factor_refusal(call->request, *login));
     }
     call->request.headers["cookie"] = cookie.second.substr(0, cookie.second.find(';'));
@@ -199,6 +199,7 @@ std::vector<OpenRoute> login_routes(LoginService& service) {
           {"password", route(password_route)},
           {"totp", route(totp_route)},
           {"totp/confirm", route(totp_confirm_route)},
+          {"recovery-codes", route(recovery_codes_route)},
           {"lock", route(lock_route)},
           {"unlock", route(unlock_route)},
           {"logout", route(log_out_route)}};

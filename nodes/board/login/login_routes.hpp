@@ -58,6 +58,7 @@ void enrol_route(const LoginCall& call);
 void reset_route(const LoginCall& call);
 void password_route(const LoginCall& call);
 void second_factor_route(const LoginCall& call);
+void recovery_codes_route(const LoginCall& call);
 void totp_route(const LoginCall& call);
 void totp_confirm_route(const LoginCall& call);
 

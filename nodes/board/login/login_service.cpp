@@ -49,9 +49,10 @@ LoginService::LoginService(const settings::BoardSettings& settings, Accounts& ac
 // Cookies. Another port is another board: browsers send it both cookies.
 
 std::pair<std::string, std::string> LoginService::cookie(const std::string& token) const {
-  const std::string lasts = std::to_string(token.empty() ? 0 : settings_.login_lasts.value / 1000);
+  // Without Max-Age, the browser drops the cookie when it closes.
   return {"Set-Cookie", "vigie-" + std::to_string(settings_.listen.port) + '=' + token +
-                            "; Path=/; HttpOnly; SameSite=Strict; Max-Age=" + lasts +
+                            "; Path=/; HttpOnly; SameSite=Strict" +
+                            (token.empty() ? "; Max-Age=0" : "") +
                             (is_https(settings_) ? "; Secure" : "")};
 }
 

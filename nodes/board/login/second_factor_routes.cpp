@@ -1,4 +1,5 @@
-// The second factor: setting up TOTP, checking its codes, and the result of OpenID Connect.
+// The second factor: TOTP, recovery codes, and the result of OpenID Connect.
+#include <string>
 #include <utility>
 
 #include "nodes/board/json/timestamps.hpp"
@@ -9,16 +10,12 @@
 namespace vigie::board {
 namespace {
 
-/// An account that has a factor must pass it first, or the password alone would replace it.
-bool may_set_up_when_pending(const Account& account) {
-  return account.totp.empty() && !account.uses_provider;
-}
-
 /// The pending login that may set up TOTP, or else the full one. Null: the request was refused.
+/// An account that has a factor must pass it first, or the password alone would replace it.
 Login* totp_setup_login(const LoginCall& call) {
   Login* login = call->service.any_login(call->request);
   const KnownAccount* known = login ? call->service.account_of(*login) : nullptr;
-  if (known && login->is_pending && may_set_up_when_pending(known->account)) return login;
+  if (known && login->is_pending && !known->account.has_second_factor()) return login;
   return call->account_login();
 }
 
@@ -36,36 +33,87 @@ void refuse_code(const LoginCall& call, const Login& login, const char* event, b
                "code incorrect : vérifiez l'application d'authentification et son horloge");
 }
 
-/// The waiting room has ordered this use of the code among those at other boards, if it could.
-void finish_code_login(const LoginCall& call, const UsedCode& used) {
-  LoginService& service = call->service;
-  Login* login = service.any_login(call->request);
-  if (!login) return (void)call->account_login();
-  if (service.account_of(*login)->account.used != used) {
-    return refuse_code(call, *login, "login", true);
-  }
-  service.checks().forgive(code_subject(*login));
-  service.complete(*login, call->request, "totp");
-  call->reply(ok_answer());
+void refuse_recovery_code(const LoginCall& call, const Login& login) {
+  call->service.record(login, call->request.from, "login", "wrong_code", "recovery_code");
+  call->refuse(403, "wrong_code", "this recovery code is wrong, or has been used",
+               "ce code de secours est incorrect ou a déjà servi");
 }
 
-void verify_login_code(const LoginCall& call, const std::string& subject) {
-  LoginService& service = call->service;
-  const Login* login = service.any_login(call->request);
-  if (!login) {
-    service.checks().finish(subject, false);
-    return (void)call->account_login();
-  }
-  KnownAccount known = *service.account_of(*login);
-  const auto secret = open_totp(service.user_of(*login)->keys.secret_key, known.account.totp);
-  const auto step = totp_step_of(secret.value_or(""), call->text("code"), utc_now());
-  const bool is_fresh = step && *step > known.account.used.step;
-  service.checks().finish(subject, !is_fresh);
-  if (!is_fresh) return refuse_code(call, *login, "login", step.has_value());
-  known.account.used = {*step, draw_token(8)};
-  service.sync().save(known, [call, used = known.account.used](const AccountSync::Saved&) {
-    finish_code_login(call, used);
+void refuse_locked_codes(const LoginCall& call, const Login& login, Millis left) {
+  call->service.record(login, call->request.from, "login", "codes_locked", "totp");
+  const std::string wait = left > 2_h
+                               ? std::to_string((left.value - 1) / (1_h).value + 1) + " h"
+                               : std::to_string((left.value - 1) / (1_min).value + 1) + " min";
+  const std::string english = "too many wrong codes: wait " + wait +
+                              ", enter a recovery code, or call an administrator. If you did not "
+                              "type them, change your password";
+  const std::string french = "trop de codes incorrects : attendez " + wait +
+                             ", saisissez un code de secours ou appelez un administrateur. S'ils "
+                             "ne viennent pas de vous, changez de mot de passe";
+  call->refuse(403, "codes_locked", english.c_str(), french.c_str());
+}
+
+/// Replies once the count is stored, so that neither a restart nor another board gives more tries.
+void count_wrong_code(const LoginCall& call, const Login& login, KnownAccount known) {
+  const UtcTime now = utc_now();
+  known.account.wrong_codes.add(now);
+  const Millis left = known.account.wrong_codes.lock_left(now);
+  if (left > 0_ms) call->service.record(login, call->request.from, "second_factor_lock", "ok");
+  call->service.sync().save(known, [call, login, left](const AccountSync::Saved&) {
+    left > 0_ms ? refuse_locked_codes(call, login, left) : refuse_code(call, login, "login", false);
   });
+}
+
+/// The waiting room orders this use of a code among those at other boards, if it can.
+void use_code(const LoginCall& call, KnownAccount known, bool is_recovery) {
+  const std::string claim = draw_token(8);
+  (is_recovery ? known.account.recovery.claim : known.account.used.claim) = claim;
+  known.account.wrong_codes.clear();
+  call->service.sync().save(known, [call, claim, is_recovery](const AccountSync::Saved&) {
+    LoginService& service = call->service;
+    Login* login = service.any_login(call->request);
+    if (!login) return (void)call->account_login();
+    const Account& account = service.account_of(*login)->account;
+    if (is_recovery && account.recovery.claim != claim) return refuse_recovery_code(call, *login);
+    if (!is_recovery && account.used.claim != claim)
+      return refuse_code(call, *login, "login", true);
+    service.checks().forgive(code_subject(*login));
+    login->used_recovery_code = is_recovery;
+    service.complete(*login, call->request, is_recovery ? "recovery_code" : "totp");
+    call->reply(ok_answer());
+  });
+}
+
+/// Recovery codes are too long to guess, so they neither count towards the lock nor obey it.
+void verify_login_code(const LoginCall& call, const Login& login) {
+  LoginService& service = call->service;
+  KnownAccount known = *service.account_of(login);
+  Account& account = known.account;
+  if (const std::string hash = recovery_code_hash(account, call->text("code")); !hash.empty()) {
+    const bool is_right = account.recovery.unused.erase(hash) > 0;
+    service.checks().finish(code_subject(login), !is_right);
+    return is_right ? use_code(call, known, true) : refuse_recovery_code(call, login);
+  }
+  if (const Millis left = account.wrong_codes.lock_left(utc_now()); left > 0_ms) {
+    service.checks().finish(code_subject(login), true);
+    return refuse_locked_codes(call, login, left);
+  }
+  const auto secret = open_totp(service.user_of(login)->keys.secret_key, account.totp);
+  const auto step = totp_step_of(secret.value_or(""), call->text("code"), utc_now());
+  const bool is_fresh = step && *step > account.used.step;
+  service.checks().finish(code_subject(login), !is_fresh);
+  if (secret && !step) return count_wrong_code(call, login, known);
+  if (!is_fresh) return refuse_code(call, login, "login", step.has_value());
+  account.used.step = *step;
+  use_code(call, known, false);
+}
+
+/// Saves the account with new recovery codes, and replies with them.
+void issue_recovery_codes(const LoginCall& call, Login& login, KnownAccount known) {
+  const Json codes = {{"recovery_codes", renew_recovery_codes(known.account, utc_now())}};
+  login.used_recovery_code = false;
+  call->service.change_credentials(
+      login, known, [call, codes](const auto& saved) { call->reply_saved(saved, codes); });
 }
 
 void offer_totp_secret(const LoginCall& call, Login& login) {
@@ -94,15 +142,21 @@ void verify_new_totp(const LoginCall& call, const std::string& subject) {
   if (*step > account.used.step) account.used = {*step, draw_token(8)};
   service.record(*login, call->request.from, "second_factor", "ok", "totp");
   if (login->is_pending) service.complete(*login, call->request, "totp");
-  service.change_credentials(*login, known,
-                             [call](const auto& saved) { call->reply_saved(saved); });
+  account.wrong_codes.clear();
+  issue_recovery_codes(call, *login, known);
 }
 
 }  // namespace
 
 void check_login_code(const LoginCall& call, const Login& login) {
   const std::string subject = code_subject(login);
-  call->in_turn(subject, [call, subject] { verify_login_code(call, subject); });
+  call->in_turn(subject, [call, subject] {
+    if (const Login* current = call->service.any_login(call->request)) {
+      return verify_login_code(call, *current);
+    }
+    call->service.checks().finish(subject, false);
+    (void)call->account_login();
+  });
 }
 
 void second_factor_route(const LoginCall& call) {
@@ -131,6 +185,19 @@ void totp_confirm_route(const LoginCall& call) {
   call->in_turn(subject, [call, subject] { verify_new_totp(call, subject); });
 }
 
+void recovery_codes_route(const LoginCall& call) {
+  const Login* login = call->account_login();
+  if (!login) return;
+  if (!call->service.account_of(*login)->account.has_second_factor()) {
+    return call->refuse(409, "wrong_state", "set up a second factor first",
+                        "configurez d'abord un second facteur");
+  }
+  check_own_password(call, *login, "second_factor", [call](Login& proved) {
+    call->service.record(proved, call->request.from, "second_factor", "ok", "recovery_codes");
+    issue_recovery_codes(call, proved, *call->service.account_of(proved));
+  });
+}
+
 bool LoginService::requires_second_factor() const {
   return directory().rules.second_factor || sync_.requires_second_factor();
 }
@@ -138,23 +205,24 @@ bool LoginService::requires_second_factor() const {
 WebAnswer LoginService::second_factor_refusal(const WebRequest& request, const Login& login) {
   const Account& account = account_of(login)->account;
   const Person* person = directory().person(user_of(login)->person);
-  Json more = {{"methods", Json::array()}, {"setup", may_set_up_when_pending(account)}};
+  Json more = {{"methods", Json::array()}, {"setup", !account.has_second_factor()}};
+  more["recovery"] = !account.recovery.unused.empty();
   if (!account.totp.empty()) more["methods"].push_back("totp");
   if (has_provider_ && person && !person->rpps.empty()) {
     more["methods"].push_back("oidc");
     more["provider"] = settings_.oidc->name;
   }
-  if (may_set_up_when_pending(account)) {
+  if (!account.has_second_factor()) {
     return refusal(request, 401, "second_factor",
                    "a second factor is required: set one up with POST /api/v1/totp",
                    "un second facteur est obligatoire : configurez-en un", more);
   }
-  if (more["methods"].empty()) {
+  if (more["methods"].empty() && account.recovery.unused.empty()) {
     return refusal(request, 401, "second_factor",
                    "this board cannot check your professional card: use another centre's board, "
                    "or ask for a reset",
                    "ce tableau ne peut pas vérifier votre carte professionnelle : utilisez celui "
-                   "d'un autre centre, ou demandez la réinitialisation de votre compte",
+                   "d'un autre centre, ou demandez la réinitialisation de votre second facteur",
                    more);
   }
   return refusal(request, 401, "second_factor",
@@ -174,6 +242,7 @@ bool LoginService::pass_provider(const std::string& id, const WebRequest& reques
   if (!login || !login->is_pending) return false;
   KnownAccount known = *account_of(*login);
   known.account.uses_provider = true;
+  if (known.account.wrong_codes.count > 0) known.account.wrong_codes.clear();
   sync_.save(known);
   login->provider_logout_url = std::move(logout_url);
   complete(*login, request, "oidc");

@@ -1,4 +1,4 @@
-// The routes under drafts/, and phrases. Reads go through the disk thread too, so that they see
+// The routes under drafts/. Reads go through the disk thread too, so that they see
 // every write that was requested before them.
 #include <cstdint>
 #include <functional>
@@ -12,7 +12,6 @@
 #include "nodes/board/json/timestamps.hpp"
 #include "nodes/board/routes/route.hpp"
 #include "nodes/board/store/drafts.hpp"
-#include "nodes/board/store/phrases.hpp"
 #include "ops/telemetry/log.hpp"
 
 namespace vigie::board {
@@ -20,48 +19,6 @@ namespace {
 
 /// Used on the disk thread only.
 using DraftStore = std::shared_ptr<Drafts>;
-
-// GET and PUT phrases: the person's own phrases and report templates.
-
-Json phrases_json(const Draft& stored) {
-  Json json = {
-      {"revision", stored.revision}, {"phrases", Json::array()}, {"templates", Json::array()}};
-  if (stored.content.is_object()) json.update(stored.content);
-  return json;
-}
-
-void get_phrases(const DraftStore& store, const Call& call) {
-  const auto get = [store, author = call.user.keys] {
-    return good(phrases_json(store->get(author, phrases_key)));
-  };
-  call.board.disk.ask<WebAnswer>(get, call.reply);
-}
-
-void put_phrases(const DraftStore& store, const Call& call) {
-  const bool knows_roles = call.directory().version != 0;
-  if (knows_roles && !call.roles().contains(Role::reader)) {
-    return call.refuse(403, "unauthorised", "only readers have phrases",
-                       "seuls les radiologues ont des phrases types");
-  }
-  constexpr std::size_t unreadable = std::numeric_limits<std::size_t>::max();
-  const std::uint64_t revision = number_in(call.request.value("revision"), unreadable);
-  if (revision == unreadable) {
-    return call.refuse(bad_value("revision: the number that GET phrases returned"));
-  }
-  if (const auto fault = fault_in_phrases(call.body)) {
-    return call.refuse(400, "bad_value", fault->english.c_str(), fault->french.c_str());
-  }
-  const Json content = {{"phrases", call.body.at("phrases")},
-                        {"templates", call.body.at("templates")}};
-  const auto put = [store, author = call.user.keys, content, revision, request = call.kept] {
-    const auto stored = store->put(author, phrases_key, content, revision, utc_now());
-    if (stored) return good(phrases_json(*stored));
-    if (stored.error().code != Errc::stale) return refusal(*request, stored.error());
-    return refusal(*request, 409, "stale", "your phrases were changed in another window",
-                   "vos phrases ont été modifiées dans une autre fenêtre");
-  };
-  call.board.disk.ask<WebAnswer>(put, call.reply);
-}
 
 /// The roles whose screens have a text field that is saved.
 constexpr auto drafting_roles =
@@ -181,9 +138,6 @@ void add_draft_routes(Routes& routes, Services& board) {
   routes.every_second.emplace_back([drafts, &board, last_run = BootTime{}]() mutable {
     expire_drafts(drafts, board, last_run);
   });
-  const auto phrases = std::make_shared<Drafts>(board.settings.data / "phrases");
-  routes.add("GET", "phrases", std::bind_front(get_phrases, phrases));
-  routes.add("PUT", "phrases", std::bind_front(put_phrases, phrases));
 }
 
 }  // namespace vigie::board

@@ -1,6 +1,6 @@
-// GET keys, POST keys/confirm and POST keys/revoke, for administrators. The waiting room checks
-// each change again.
+// The routes under keys, for administrators. The waiting room checks each change of a key again.
 #include <algorithm>
+#include <functional>
 #include <map>
 #include <memory>
 #include <optional>
@@ -12,9 +12,11 @@
 #include "messages/types/directory.hpp"
 #include "messages/types/limits.hpp"
 #include "messages/types/node/key_change.hpp"
+#include "messages/workflow/key_expiry.hpp"
 #include "nodes/board/exams/form.hpp"
 #include "nodes/board/json/request_parameters.hpp"
 #include "nodes/board/json/timestamps.hpp"
+#include "nodes/board/login/login_routes.hpp"
 #include "nodes/board/routes/route.hpp"
 #include "nodes/board/routes/whole_directory.hpp"
 #include "nodes/board/store/accounts.hpp"
@@ -25,19 +27,22 @@ namespace {
 
 // The administrator's list of people's keys, and of the enrolments that wait for confirmation.
 
-constexpr Millis expiry_notice = 24_h * 14;
-
 const char* key_state(const Key& key, UtcTime now) {
   if (key.revoked) return "revoked";
   if (key.has_ended(now)) return "expired";
   if (!key.has_begun(now)) return "pending";
-  return key.has_ended(now + expiry_notice) ? "expiring" : "valid";
+  return key.has_ended(now + presentation::key_expiry_notice) ? "expiring" : "valid";
 }
 
 const char* key_kind(const Key& key, const Accounts& accounts) {
   if (accounts.find(key.key)) return "account";
   if (key.concentrator) return "concentrator";
   return key.role == Role::none ? "file" : "token";
+}
+
+const char* second_factor_state(const KnownAccount* known, UtcTime now) {
+  if (!known || !known->account.has_second_factor()) return "none";
+  return known->account.wrong_codes.lock_left(now) > 0_ms ? "locked" : "set";
 }
 
 Json key_row(const Directory& directory, const Accounts& accounts, const Key& key, UtcTime now) {
@@ -49,6 +54,7 @@ Json key_row(const Directory& directory, const Accounts& accounts, const Key& ke
           {"kind", key_kind(key, accounts)},
           {"role", key.role == Role::none ? std::string_view() : name_of(key.role)},
           {"state", key_state(key, now)},
+          {"second_factor", second_factor_state(accounts.find(key.key), now)},
           {"from", support::iso_utc(key.from)},
           {"until", support::iso_utc(key.until)}};
 }
@@ -218,6 +224,28 @@ void revoke_personal_key(const Call& call, const Directory& directory) {
   call.reply(field_refusal(call.request, field_error("id", "must be the id of a person's key")));
 }
 
+void reset_factor_of(const Key& key, const Call& call) {
+  LoginService& logins = call.board.logins;
+  const KnownAccount* found = logins.accounts().find(key.key);
+  if (!found || key.revoked) {
+    return call.reply(
+        field_refusal(call.request, field_error("id", "must be the id of an account's key")));
+  }
+  KnownAccount known = *found;
+  reset_second_factor(known.account, utc_now());
+  logins.audit().record({"second_factor_reset", "ok", call.request.from, call.user.person,
+                         call.user.key_id, "of_person_" + std::to_string(key.person.value)});
+  const LoginRequest request{logins, call.request, {}, call.reply};
+  logins.change_credentials({}, known,
+                            [request](const auto& saved) { request.reply_saved(saved); });
+}
+
+void reset_factor(const Call& call, const Directory& directory) {
+  const Key* key = personal_key(directory, call.body.value("id", Json()));
+  call.board.logins.sync().refresh(
+      call.if_logged_in(std::bind_front(reset_factor_of, key ? *key : Key{})));
+}
+
 }  // namespace
 
 void add_key_routes(Routes& routes, Services&) {
@@ -225,6 +253,8 @@ void add_key_routes(Routes& routes, Services&) {
   routes.add("GET", "keys", [keys](const Call& call) { as_administrator(*keys, call, list_keys); });
   routes.add("POST", "keys/confirm",
              [keys](const Call& call) { as_administrator(*keys, call, confirm_key); });
+  routes.add("POST", "keys/reset-second-factor",
+             [keys](const Call& call) { as_administrator(*keys, call, reset_factor); });
   routes.add("POST", "keys/revoke",
              [keys](const Call& call) { as_administrator(*keys, call, revoke_personal_key); });
 }

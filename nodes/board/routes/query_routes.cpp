@@ -2,9 +2,11 @@
 #include <memory>
 
 #include "actors/core/views/feeds_view.hpp"
+#include "messages/replies/directory.hpp"
 #include "messages/replies/incidents.hpp"
 #include "messages/support/timestamps.hpp"
 #include "messages/types/access.hpp"
+#include "messages/workflow/key_expiry.hpp"
 #include "messages/workflow/labels.hpp"
 #include "messages/workflow/service.hpp"
 #include "nodes/board/http/gzip.hpp"
@@ -26,7 +28,25 @@ void add_login_state(Json& me, const Call& call) {
   me["second_factor"] = {{"required", call.board.logins.requires_second_factor()},
                          {"totp", known && !known->account.totp.empty()},
                          {"oidc", known && known->account.uses_provider}};
+  me["recovery"] = {{"codes_left", known ? known->account.recovery.unused.size() : 0},
+                    {"was_used", login && login->used_recovery_code}};
   me["accounts"] = {{"state", state.name}, {"text", is_french ? state.french : state.english}};
+}
+
+/// Asks the node, because the key may have been extended since the connection's welcome.
+void get_key_expiry(const Call& call) {
+  call.ask_raw({0, QueryKind::directory, "key=own", {}},
+               [](const Call& resumed, const QueryReply& reply) {
+                 if (!resumed.user.connection->is_up())
+                   return resumed.refuse({Errc::unreachable, ""});
+                 const auto key = replies::parse<replies::DirectoryPart>(reply.json);
+                 const UtcTime until = key && key->until_ms
+                                           ? UtcTime{*key->until_ms}
+                                           : resumed.user.connection->client()->welcome().key_until;
+                 resumed.answer({{"until", support::iso_utc(until)},
+                                 {"warning", presentation::key_expiry_warning(
+                                                 until, utc_now(), language_of(resumed.request))}});
+               });
 }
 
 void get_me(const Call& call) {
@@ -112,6 +132,7 @@ void add_query_routes(Routes& routes, Services& board) {
       return reply(call);
     call.board.names.fetch(*call.user.connection, call.if_logged_in(reply));
   });
+  routes.add("GET", "key-expiry", get_key_expiry);
   routes.add("GET", "labels", get_labels);
   routes.add("GET", "status", get_status);
   routes.add("GET", "why/{name}", [](const Call& call) { call.relay(QueryKind::why, call.rest); });

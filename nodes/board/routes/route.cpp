@@ -134,6 +134,7 @@ Routes all_routes(Services& board) {
   add_exam_routes(routes, board);
   add_key_routes(routes, board);
   add_overview_routes(routes, board);
+  add_phrase_routes(routes, board);
   add_query_routes(routes, board);
   add_report_routes(routes, board);
   add_table_routes(routes, board);

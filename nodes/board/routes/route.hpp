@@ -112,6 +112,7 @@ void add_draft_routes(Routes& routes, Services& board);
 void add_exam_routes(Routes& routes, Services& board);
 void add_key_routes(Routes& routes, Services& board);
 void add_overview_routes(Routes& routes, Services& board);
+void add_phrase_routes(Routes& routes, Services& board);
 void add_query_routes(Routes& routes, Services& board);
 void add_report_routes(Routes& routes, Services& board);
 void add_table_routes(Routes& routes, Services& board);

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <iterator>
+#include <numeric>
 
 #include "messages/hl7/terms/codes.hpp"
 #include "messages/support/text.hpp"
@@ -14,6 +15,7 @@ namespace {
 constexpr std::int64_t argon2_operations_max = 16, argon2_bytes_max = 256 * 1024 * 1024;
 constexpr std::int64_t account_number_max = std::int64_t{1} << 53;
 constexpr std::size_t account_text_bytes = 256;
+constexpr std::size_t recovery_codes_count = 10, recovery_digits = 16;
 
 std::int64_t account_number(const Json& json, const char* key) {
   const auto at = json.find(key);
@@ -31,7 +33,60 @@ bool is_title(std::string_view word) {
   return std::ranges::find(titles, word) != std::end(titles);
 }
 
+RecoveryCodes recovery_codes_from(const Json& json) {
+  RecoveryCodes codes{
+      {account_number(json, "recovery_edition"), {account_number(json, "recovery_at")}},
+      {},
+      account_text(json, "recovery_claim")};
+  const std::string hashes = account_text(json, "recovery");
+  for (std::size_t at = 0; at + recovery_digits <= hashes.size(); at += recovery_digits) {
+    codes.unused.insert(hashes.substr(at, recovery_digits));
+  }
+  return codes;
+}
+
+RecoveryCodes merged_codes(RecoveryCodes codes, const RecoveryCodes& local) {
+  if (codes.edition != local.edition) return local.edition > codes.edition ? local : codes;
+  const auto is_used_here = [&](const std::string& hash) { return !local.unused.contains(hash); };
+  if (std::erase_if(codes.unused, is_used_here) > 0) codes.claim = local.claim;
+  return codes;
+}
+
 }  // namespace
+
+Millis WrongCodes::lock_left(UtcTime now) const {
+  if (count < count_to_lock) return {};
+  const Millis lasts =
+      std::min(5_min * (1 << std::min<std::int64_t>(count - count_to_lock, 9)), 24_h);
+  // A board whose clock was far ahead must not lock the account until that date.
+  return last - now > lasts ? 0_ms : std::max(last + lasts - now, 0_ms);
+}
+
+void reset_second_factor(Account& account, UtcTime now) {
+  account.totp.clear();
+  account.uses_provider = false;
+  account.editions.totp = account.editions.totp.next(now);
+  account.recovery = {account.recovery.edition.next(now)};
+  account.wrong_codes.clear();
+}
+
+std::vector<std::string> renew_recovery_codes(Account& account, UtcTime now) {
+  account.recovery = {account.recovery.edition.next(now)};
+  std::vector<std::string> codes(recovery_codes_count);
+  for (std::string& code : codes) {
+    code = draw_token(2) + '-' + draw_token(2) + '-' + draw_token(2) + '-' + draw_token(2);
+    account.recovery.unused.insert(recovery_code_hash(account, code));
+  }
+  return codes;
+}
+
+// A fast hash is enough: the code is of no use without the password, which opens the key itself.
+std::string recovery_code_hash(const Account& account, std::string_view typed) {
+  std::string digits = hl7::capitals(typed);
+  std::erase(digits, ' ');
+  if (digits.size() != recovery_digits) return {};
+  return hash_name(link::to_z85(account.id()) + digits).substr(0, recovery_digits);
+}
 
 bool is_account_name(std::string_view name) {
   const auto is_control = [](char c) { return static_cast<unsigned char>(c) < ' ' || c == 0x7f; };
@@ -69,6 +124,14 @@ Json account_json(const Account& account) {
   json["used_step"] = account.used.step;
   json["used_claim"] = account.used.claim;
   json["uses_provider"] = account.uses_provider;
+  const RecoveryCodes& codes = account.recovery;
+  json["recovery"] = std::accumulate(codes.unused.begin(), codes.unused.end(), std::string());
+  json["recovery_edition"] = codes.edition.number;
+  json["recovery_at"] = codes.edition.at.value;
+  json["recovery_claim"] = codes.claim;
+  json["wrong_round"] = account.wrong_codes.round;
+  json["wrong_count"] = account.wrong_codes.count;
+  json["wrong_at"] = account.wrong_codes.last.value;
   return json;
 }
 
@@ -96,6 +159,10 @@ std::optional<Account> account_from(const Json& json) {
       {account_number(json, "totp_edition"), {account_number(json, "totp_at")}}};
   account.used = {account_number(json, "used_step"), account_text(json, "used_claim")};
   account.uses_provider = json.contains("uses_provider") && json["uses_provider"] == true;
+  account.recovery = recovery_codes_from(json);
+  account.wrong_codes = {account_number(json, "wrong_round"),
+                         account_number(json, "wrong_count"),
+                         {account_number(json, "wrong_at")}};
   return account;
 }
 
@@ -110,7 +177,13 @@ Account merged(const Account& replicated, const Account& local) {
     account.editions.totp = local.editions.totp;
   }
   if (local.used.step > replicated.used.step) account.used = local.used;
-  account.uses_provider = replicated.uses_provider || local.uses_provider;
+  const auto uses_provider = [&](const Account& version) {
+    const bool was_reset = account.totp.empty() && version.editions.totp < account.editions.totp;
+    return version.uses_provider && !was_reset;
+  };
+  account.uses_provider = uses_provider(replicated) || uses_provider(local);
+  account.recovery = merged_codes(replicated.recovery, local.recovery);
+  account.wrong_codes = std::max(replicated.wrong_codes, local.wrong_codes);
   return account;
 }
 

@@ -7,8 +7,10 @@
 
 #include <cstdint>
 #include <optional>
+#include <set>
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "messages/types/time.hpp"
 #include "nodes/board/json/schema_json.hpp"
@@ -39,6 +41,31 @@ struct UsedCode {
   bool operator==(const UsedCode&) const = default;
 };
 
+/// Each replaces the second factor for one login.
+struct RecoveryCodes {
+  Edition edition;
+  std::set<std::string> unused = {};  ///< of recovery_code_hash()
+  std::string claim = {};             ///< of the last use, as in UsedCode
+  bool operator==(const RecoveryCodes&) const = default;
+};
+
+/// The wrong authenticator codes since the last login. Only a client that has the password adds
+/// one.
+struct WrongCodes {
+  static constexpr std::int64_t count_to_lock = 5;
+
+  std::int64_t round = 0;  ///< how often the count was cleared
+  std::int64_t count = 0;
+  UtcTime last = {};
+  auto operator<=>(const WrongCodes&) const = default;
+
+  /// How much longer authenticator codes are refused. The first lock lasts five minutes, and each
+  /// further wrong code doubles it, up to a day.
+  Millis lock_left(UtcTime now) const;
+  void add(UtcTime now) { *this = {round, count + 1, now}; }
+  void clear() { *this = {round + 1}; }
+};
+
 struct Account {
   std::string name;  ///< as typed at enrolment
   SealedKey key;
@@ -47,10 +74,22 @@ struct Account {
   Credentials editions = {};
   UsedCode used = {};
   bool uses_provider = false;  ///< a login has passed OpenID Connect
+  RecoveryCodes recovery = {};
+  WrongCodes wrong_codes = {};
   bool operator==(const Account&) const = default;
 
   const PublicKey& id() const { return key.public_key; }
+  bool has_second_factor() const { return !totp.empty() || uses_provider; }
+  /// Also after a reset, when the next login must set up a new one.
+  bool needs_second_factor() const { return !totp.empty() || editions.totp.number > 0; }
 };
+
+/// Keeps the key and the password, and so the drafts and phrases.
+void reset_second_factor(Account& account, UtcTime now);
+/// Replaces the recovery codes. @return The new ones, which the account does not reveal.
+std::vector<std::string> renew_recovery_codes(Account& account, UtcTime now);
+/// Ignores case, spaces and hyphens. Empty: `typed` does not have the length of a recovery code.
+std::string recovery_code_hash(const Account& account, std::string_view typed);
 
 /// Not empty, at most account_name_bytes, and without control characters.
 bool is_account_name(std::string_view name);

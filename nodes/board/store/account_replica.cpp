@@ -47,6 +47,7 @@ Result<bool> AccountReplica::take_reply(const std::string& text, UtcTime now) {
   // A reply without the key must not switch the second factor off.
   if (!reply || !reply->second_factor) return Error{Errc::malformed, "the node's reply"};
   requires_second_factor_ = *reply->second_factor;
+  stores_phrases_ = reply->stores_phrases;
   if (reply->keys) take_keys(*reply->keys, now);
   directory_version_ = reply->directory;
   keys_digest_ = reply->keys_digest;

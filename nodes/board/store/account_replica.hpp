@@ -31,6 +31,7 @@ class AccountReplica {
   bool is_synced() const { return is_synced_; }
   /// The directory's rule, as last read.
   bool requires_second_factor() const { return requires_second_factor_; }
+  bool stores_phrases() const { return is_synced_ && stores_phrases_; }
 
   /// Call after a local change of that account.
   void reconcile(const PublicKey& key, UtcTime now);
@@ -67,7 +68,7 @@ class AccountReplica {
   LogIndex cursor_;
   std::uint32_t directory_version_ = 0;
   std::string keys_digest_;
-  bool is_synced_ = false, requires_second_factor_ = false;
+  bool is_synced_ = false, requires_second_factor_ = false, stores_phrases_ = false;
 };
 
 }  // namespace vigie::board

@@ -28,16 +28,8 @@ std::vector<fs::path> files_in(const fs::path& folder) {
   return paths;
 }
 
-/// Files of the previous release have only `exam` and `content`.
 std::optional<Draft> read_draft(const fs::path& path, const link::KeyPair& author) {
-  const auto encrypted = files::read(path);
-  const auto text = encrypted ? open_text(author.secret_key, *encrypted) : std::nullopt;
-  const Json stored = text ? Json::parse(*text, nullptr, false) : Json();
-  if (!stored.is_object()) return std::nullopt;
-  return Draft{{stored.value("exam", ""), stored.value("kind", std::string(report_draft))},
-               stored.value("revision", std::uint64_t{1}),
-               UtcTime{stored.value("kept_at_ms", std::int64_t{0})},
-               stored.value("content", Json())};
+  return open_draft(files::read(path).value_or(""), author);
 }
 
 std::string encrypted_draft(const Draft& draft, const link::KeyPair& author) {
@@ -69,6 +61,17 @@ bool may_replace(const Draft& stored, const Json& content, std::optional<std::ui
 
 }  // namespace
 
+/// The oldest files have only `exam` and `content`.
+std::optional<Draft> open_draft(std::string_view encrypted, const link::KeyPair& author) {
+  const auto text = open_text(author.secret_key, encrypted);
+  const Json stored = text ? Json::parse(*text, nullptr, false) : Json();
+  if (!stored.is_object()) return std::nullopt;
+  return Draft{{stored.value("exam", ""), stored.value("kind", std::string(report_draft))},
+               stored.value("revision", std::uint64_t{1}),
+               UtcTime{stored.value("kept_at_ms", std::int64_t{0})},
+               stored.value("content", Json())};
+}
+
 Result<void> check(const DraftKey& key) {
   if (key.subject.empty() || key.subject.size() > subject_bytes_max || !is_utf8(key.subject)) {
     return bad_value("the draft's name: 1 to 128 bytes of UTF-8");
@@ -80,22 +83,22 @@ Result<void> check(const DraftKey& key) {
   return {};
 }
 
-fs::path Drafts::folder_of(const link::KeyPair& author) const {
-  return folder_ / hash_name(link::to_z85(author.public_key));
+fs::path Drafts::folder_of(const PublicKey& author) const {
+  return folder_ / hash_name(link::to_z85(author));
 }
 
-fs::path Drafts::path_of(const link::KeyPair& author, const DraftKey& key) const {
+fs::path Drafts::path_of(const PublicKey& author, const DraftKey& key) const {
   if (key.kind == report_draft) return folder_of(author) / hash_name(key.subject);
   return folder_of(author) / hash_name(key.kind + '\n' + key.subject).append(other_kinds_extension);
 }
 
 Draft Drafts::get(const link::KeyPair& author, const DraftKey& key) const {
-  return read_draft(path_of(author, key), author).value_or(Draft{key, 0, {}, Json()});
+  return read_draft(path_of(author.public_key, key), author).value_or(Draft{key, 0, {}, Json()});
 }
 
 std::vector<Draft> Drafts::list(const link::KeyPair& author, std::string_view kind) const {
   std::vector<Draft> found;
-  for (const fs::path& path : files_in(folder_of(author))) {
+  for (const fs::path& path : files_in(folder_of(author.public_key))) {
     const bool is_report = !path.has_extension();
     if (!is_report && path.extension() != other_kinds_extension) continue;  // half written
     if (kind != all_drafts && is_report != (kind == report_draft)) continue;
@@ -133,7 +136,7 @@ Result<Draft> Drafts::put(const link::KeyPair& author, const DraftKey& key, cons
   last_revision_ =
       std::max({last_revision_ + 1, stored.revision + 1, static_cast<std::uint64_t>(now.value)});
   Draft draft{key, last_revision_, now, content};
-  const fs::path path = path_of(author, key);
+  const fs::path path = path_of(author.public_key, key);
   const std::string bytes = encrypted_draft(draft, author);
   if (bytes.size() > quota_.bytes_each) {
     return Error{Errc::too_large,
@@ -153,7 +156,7 @@ Result<void> Drafts::remove(const link::KeyPair& author, const DraftKey& key,
   if (stored.revision == 0) return {};
   if (expected && *expected != stored.revision)
     return Error{Errc::stale, "a newer draft is stored"};
-  return files::remove(path_of(author, key));
+  return files::remove(path_of(author.public_key, key));
 }
 
 Result<UtcTime> Drafts::expiry_start(UtcTime now) {

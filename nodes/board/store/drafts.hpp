@@ -37,6 +37,8 @@ struct Draft {
   UtcTime kept_at;             ///< 0: unknown
   Json content;                ///< the page's own object
 };
+/// Decrypts a draft's file. Nothing: it is damaged, or another author's.
+std::optional<Draft> open_draft(std::string_view encrypted, const link::KeyPair& author);
 
 /// Per author, counted separately for reports and for all other kinds, so that forgotten short
 /// texts never keep a report from being saved.
@@ -73,11 +75,11 @@ class Drafts {
   /// draft cannot be decrypted without its author. The first call records when expiry began.
   /// @return How many were deleted. @errors io_error: the first failure; the others are deleted.
   Result<std::size_t> expire(UtcTime now);
+  std::filesystem::path path_of(const PublicKey& author, const DraftKey& key) const;
 
  private:
   Result<UtcTime> expiry_start(UtcTime now);
-  std::filesystem::path folder_of(const link::KeyPair& author) const;
-  std::filesystem::path path_of(const link::KeyPair& author, const DraftKey& key) const;
+  std::filesystem::path folder_of(const PublicKey& author) const;
   bool has_room(const std::filesystem::path& path, std::size_t bytes) const;
 
   std::filesystem::path folder_;

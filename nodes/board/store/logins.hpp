@@ -29,6 +29,7 @@ struct Login {
   Credentials credentials = {};
   std::string new_totp = {};             ///< a secret that awaits its first code
   std::string provider_logout_url = {};  ///< ends the session at the identity provider
+  bool used_recovery_code = false;
 };
 
 class Logins {

@@ -1,6 +1,4 @@
-// A radiologist's personal phrases and report templates. They are stored as one draft in a folder
-// of their own, in which nothing expires: encrypted with the person's key, and written by
-// compare-and-set.
+// The limits of a radiologist's personal phrases and report templates. PhraseFiles stores them.
 #pragma once
 
 #include <cstddef>
@@ -17,7 +15,7 @@ inline const DraftKey phrases_key{"phrases"};
 inline constexpr std::size_t phrases_count_max = 500, templates_count_max = 100;
 inline constexpr std::size_t abbreviation_bytes_max = 32, phrase_bytes_max = 4096;
 inline constexpr std::size_t template_name_bytes_max = 128, template_bytes_max = 32 * 1024;
-/// As JSON. With its envelope, this fits DraftQuota::bytes_each.
+/// As JSON.
 inline constexpr std::size_t phrases_bytes_max = 500 * 1024;
 
 struct PhrasesFault {

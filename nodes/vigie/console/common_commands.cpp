@@ -6,9 +6,11 @@
 #include <utility>
 
 #include "actors/core/room/visibility.hpp"
+#include "messages/replies/directory.hpp"
 #include "messages/support/text.hpp"
 #include "messages/types/exam_number.hpp"
 #include "messages/types/limits.hpp"
+#include "messages/workflow/key_expiry.hpp"
 #include "nodes/vigie/common/exam_list.hpp"
 #include "nodes/vigie/common/hours.hpp"
 #include "nodes/vigie/common/look.hpp"
@@ -346,6 +348,22 @@ void Console::read_here(const std::string& typed) {
     emit("read_here", {{"exam", number}, {"shared_exam", shared}, {"index", answer.index.value}},
          shared + " est repris dans la salle locale sous le numéro " + number +
              " ; son compte rendu partira comme PRÉLIMINAIRE");
+  });
+}
+
+void Console::warn_of_key_expiry() {
+  if (!client_->is_connected() || client_->now() < ask_key_at_) return;
+  const auto warn = [this](UtcTime until) {
+    const std::string text = presentation::key_expiry_warning(until, utc_now(), Language::french);
+    if (std::exchange(key_warning_, text) == text || text.empty()) return;
+    emit("key_expiring", {{"until_ms", until.value}}, text);
+  };
+  const bool is_first = !std::exchange(ask_key_at_, client_->now() + 1_min);
+  if (is_first) return warn(client_->welcome().key_until);
+  // The key's date may have changed since the welcome.
+  client_->query(QueryKind::directory, "key=own", [this, warn](const QueryReply& reply) {
+    const auto key = replies::read<replies::DirectoryPart>(json_in(reply));
+    warn({key.until_ms.value_or(client_->welcome().key_until.value)});
   });
 }
 

@@ -47,6 +47,7 @@ int Console::run() {
     }
     if (is_typed_) directory_updates_.poll(*client_, place_);
     if (is_typed_) report_outage();
+    if (is_typed_) warn_of_key_expiry();
     if (is_typed_) ask_about_confirmation(false);
     work(client_->now());
     if (typing_) typing_->poll();

@@ -176,12 +176,16 @@ class Console : public Worker {
   void at_connection(const client::ConnectionNews& news) override;
   /// Reports that no centre answers or, at a cut-off centre, the hospitals that try to send.
   void report_outage();
+  /// At the start, and whenever the warning's text changes.
+  void warn_of_key_expiry();
 
   UnsentInput unsent_;
   bool leaves_when_safe_ = false;  ///< input has ended: quit once no text is unsent
   Console* host_ = nullptr;
   std::string confirmation_text_;  ///< as last printed
   BootTime ask_confirmation_at_;
+  std::string key_warning_;  ///< as last printed
+  BootTime ask_key_at_;
   BootTime ask_status_at_;
   bool is_asking_status_ = false;
   StoredReports kept_;

@@ -7,6 +7,7 @@
 #include <iterator>
 
 #include "messages/support/text.hpp"
+#include "messages/types/limits.hpp"
 #include "nodes/board/store/logins.hpp"
 #include "storage/files/files.hpp"
 
@@ -189,6 +190,32 @@ TEST(LoggedIn, WrongPasswordsAreSlowedAndNeverLockOut) {
   EXPECT_EQ(tries.wait("bruno", now), 0_ms);
   tries.succeeded("anne");
   EXPECT_EQ(tries.wait("anne", now), 0_ms);
+}
+
+TEST(SecondFactor, TheLockAllowsAboutOneGuessADayAndEndsByItself) {
+  WrongCodes wrong;
+  UtcTime at;
+  for (; at < UtcTime{} + 24_h * 30; at = at + wrong.lock_left(at)) wrong.add(at);
+  EXPECT_LT(wrong.count, 45);
+  EXPECT_EQ(wrong.lock_left(wrong.last), 24_h);
+  EXPECT_EQ(wrong.lock_left(at - 24_h * 400), 0_ms) << "a wrong clock dated the last code";
+}
+
+TEST(SecondFactor, AMergeUndoesNeitherAResetNorTheUseOfARecoveryCode) {
+  Account here{std::string(account_name_bytes, '"'),
+               {link::make_key_pair().public_key, {}, {}, {}}};
+  here.uses_provider = true;
+  here.wrong_codes = {0, 7, {1}};
+  const auto codes = renew_recovery_codes(here, {1});
+  EXPECT_EQ(account_from(account_json(here)), here);
+  EXPECT_LT(account_json(here).dump().size(), limits::account_bytes / 2);
+  Account there = here;
+  here.recovery.unused.erase(recovery_code_hash(here, codes[0]));
+  there.recovery.unused.erase(recovery_code_hash(there, codes[1]));
+  EXPECT_EQ(merged(here, there).recovery.unused.size(), 8u);
+  reset_second_factor(there, {2});
+  EXPECT_EQ(merged(here, there), there);
+  EXPECT_EQ(merged(there, here), there);
 }
 
 }  // namespace

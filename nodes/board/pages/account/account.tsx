@@ -1,14 +1,15 @@
-// The dialog in which a logged-in user changes their password and sets up an authenticator app.
+// The dialog in which a user changes their password and second factor, and the account's banners.
 
-import {useState} from 'react';
+import {useEffect, useState} from 'react';
 
-import type {AccountChange, TotpSecret} from '../common/api_types';
+import type {AccountChange, KeyExpiry, RecoveryCodes, TotpSecret} from '../common/api_types';
 import {tr} from '../common/labels';
 import {call} from '../common/link';
+import {usePolling} from '../common/queries';
 import type {Me} from '../common/types';
 import {Button, Dialog} from '../design/controls';
 import {Form, useNewPassword, usePassword} from './forms';
-import {TotpSetup} from './second_factor';
+import {NewRecoveryCodes, TotpSetup} from './second_factor';
 
 function PasswordChange({onDone}: {onDone: (reply: AccountChange) => void}) {
   const [current, password] = usePassword(tr('password_current'), {isFirst: true});
@@ -25,8 +26,8 @@ function PasswordChange({onDone}: {onDone: (reply: AccountChange) => void}) {
 function TotpChange({onDone}: {onDone: (reply: AccountChange) => void}) {
   const [field, password] = usePassword(tr('password_current'), {isFirst: true});
   const [offer, setOffer] = useState<TotpSecret | null>(null);
-  const onCode = (code: string) => call<AccountChange>('totp/confirm', {code}).then(onDone);
-  if (offer) return <TotpSetup offer={offer} onCode={onCode} />;
+  if (offer)
+    return <TotpSetup offer={offer} confirm={(code) => call('totp/confirm', {code})} onDone={onDone} />;
   const send = () => call<TotpSecret>('totp', {password}).then(setOffer);
   return (
     <Form label={tr('totp_continue')} onSubmit={send}>
@@ -34,6 +35,26 @@ function TotpChange({onDone}: {onDone: (reply: AccountChange) => void}) {
     </Form>
   );
 }
+
+function RecoveryChange({onDone}: {onDone: (reply: AccountChange) => void}) {
+  const [field, password] = usePassword(tr('password_current'), {isFirst: true});
+  const [reply, setReply] = useState<RecoveryCodes | null>(null);
+  if (reply) return <NewRecoveryCodes reply={reply} onDone={onDone} />;
+  const send = () => call<RecoveryCodes>('recovery-codes', {password}).then(setReply);
+  return (
+    <Form label={tr('totp_continue')} onSubmit={send}>
+      {field}
+    </Form>
+  );
+}
+
+/** By the key of its title: a task's form, and the key of the text that follows it. */
+const taskForms: Record<string, [typeof PasswordChange, string]> = {
+  password_change: [PasswordChange, 'password_changed'],
+  totp_set_up: [TotpChange, 'totp_ready'],
+  totp_replace: [TotpChange, 'totp_ready'],
+  recovery_renew: [RecoveryChange, 'recovery_renewed'],
+};
 
 export function AccountDialog({
   me,
@@ -51,20 +72,24 @@ export function AccountDialog({
     setTask(next);
   };
   if (task) {
-    const isPassword = task === 'password_change';
-    const onDone = (reply: AccountChange) => {
-      const text = tr(isPassword ? 'password_changed' : 'totp_ready');
-      setOutcome(reply.replicated ? text : `${text} ${tr('account_local')}`);
+    const [Change, doneKey] = taskForms[task];
+    const leave = () => {
       setTask('');
       onChanged();
     };
+    const onDone = (reply: AccountChange) => {
+      const text = tr(doneKey);
+      setOutcome(reply.replicated ? text : `${text} ${tr('account_local')}`);
+      leave();
+    };
     return (
-      <Dialog key={task} title={tr(task)} onClose={() => setTask('')}>
-        {isPassword ? <PasswordChange onDone={onDone} /> : <TotpChange onDone={onDone} />}
+      <Dialog key={task} title={tr(task)} onClose={leave}>
+        <Change onDone={onDone} />
       </Dialog>
     );
   }
   const tasks = ['password_change', me.second_factor.totp ? 'totp_replace' : 'totp_set_up'];
+  if (me.second_factor.totp || me.second_factor.oidc) tasks.push('recovery_renew');
   return (
     <Dialog title={`${tr('account')} · ${me.name}`} onClose={onClose}>
       <p role="status">{outcome}</p>
@@ -78,14 +103,39 @@ export function AccountDialog({
   );
 }
 
-/** Shown to a user whose only second factor is the provider. */
-export function FallbackBanner({me, onOpen}: {me: Me; onOpen: () => void}) {
-  const [isDismissed, setIsDismissed] = useState(false);
-  if (isDismissed || !me.second_factor.oidc || me.second_factor.totp) return null;
+/** Once closed, it returns only with another text. */
+function Advice({text, onOpen}: {text: string; onOpen?: () => void}) {
+  const [dismissed, setDismissed] = useState('');
+  if (!text || text === dismissed) return null;
   return (
-    <div className="banner calm">
-      {tr('totp_fallback')} <Button label={tr('account')} onClick={onOpen} />{' '}
-      <Button label={tr('close')} onClick={() => setIsDismissed(true)} />
+    <div className="banner calm" role="status">
+      {text} {onOpen && <Button label={tr('account')} onClick={onOpen} />}{' '}
+      <Button label={tr('close')} onClick={() => setDismissed(text)} />
     </div>
+  );
+}
+
+function factorAdvice({second_factor: {totp, oidc}, recovery}: Me) {
+  if (recovery.was_used) return tr('recovery_used', recovery.codes_left);
+  if (totp) return recovery.codes_left === 0 ? tr('recovery_none') : '';
+  return oidc ? tr('totp_fallback') : '';
+}
+
+/** Warns of what could keep the user from logging in. */
+export function AccountBanners({me, onOpen}: {me: Me; onOpen: () => void}) {
+  const [expiry, setExpiry] = useState('');
+  const ask = () => {
+    call<KeyExpiry>('key-expiry').then(
+      ({warning}) => setExpiry(warning),
+      () => {},
+    );
+  };
+  useEffect(ask, [me]);
+  usePolling(ask, 60_000);
+  return (
+    <>
+      <Advice text={expiry} />
+      <Advice text={factorAdvice(me)} onOpen={onOpen} />
+    </>
   );
 }

@@ -32,8 +32,8 @@ addTexts({
   forgotten: ['Mot de passe oublié ?', 'Forgot your password?'],
   reset: ['Réinitialiser mon compte', 'Reset my account'],
   reset_how: [
-    'Mot de passe oublié ou téléphone perdu : choisissez un nouveau mot de passe. Rien ne change tant qu’un administrateur n’a pas confirmé. Vos brouillons et votre second facteur seront alors perdus.',
-    'If you forgot your password or lost your phone, choose a new password. Nothing changes until an administrator confirms it. Your drafts and your second factor are then lost.',
+    'Choisissez un nouveau mot de passe. Rien ne change tant qu’un administrateur n’a pas confirmé. Vos brouillons, vos phrases et votre second facteur seront alors perdus. Si seul votre téléphone est perdu, connectez-vous plutôt avec votre mot de passe.',
+    'Choose a new password. Nothing changes until an administrator confirms it. Your drafts, phrases and second factor are then lost. If you only lost your phone, log in with your password instead.',
   ],
   key_fingerprint: ['Empreinte à lui lire au téléphone :', 'Fingerprint to read out by phone:'],
   confirm_key: [
@@ -68,10 +68,34 @@ addTexts({
     'A second factor is required for access to patient data.',
   ],
   factor_none: [
-    'Votre second facteur n’est pas disponible sur ce tableau. Utilisez celui d’un autre centre, ou réinitialisez votre compte.',
-    'Your second factor is not available on this board. Use another centre’s board, or reset your account.',
+    'Votre second facteur n’est pas disponible sur ce tableau. Utilisez celui d’un autre centre, ou un code de secours.',
+    'Your second factor is not available on this board. Use another centre’s board, or a recovery code.',
   ],
   factor_lost: ['Téléphone ou carte perdus ?', 'Lost your phone or card?'],
+  factor_lost_how: [
+    'Sans code de secours, appelez un administrateur : il réinitialise votre second facteur, et vous gardez vos brouillons et vos phrases.',
+    'Without a recovery code, call an administrator. They reset your second factor, and you keep your drafts and phrases.',
+  ],
+  recovery_code: ['Code de secours', 'Recovery code'],
+  recovery_code_how: ['L’un de ceux que vous avez notés.', 'One of those that you wrote down.'],
+  recovery_keep: [
+    'Notez ces codes de secours, et gardez-les ailleurs que sur votre téléphone ou ce poste. Chacun remplace une fois votre second facteur. Ils ne seront plus affichés.',
+    'Write down these recovery codes, and keep them away from your phone and this workstation. Each replaces your second factor once. They will not be shown again.',
+  ],
+  recovery_noted: ['J’ai noté ces codes', 'I have written them down'],
+  recovery_renew: ['Créer de nouveaux codes de secours', 'Create new recovery codes'],
+  recovery_renewed: [
+    'Seuls les nouveaux codes de secours sont valables.',
+    'Only the new recovery codes work.',
+  ],
+  recovery_used: [
+    'Code de secours utilisé ; il en reste {0}. Si votre téléphone est perdu, changez d’application d’authentification.',
+    'You used a recovery code, and have {0} left. If your phone is lost, replace the authenticator app.',
+  ],
+  recovery_none: [
+    'Créez des codes de secours, pour pouvoir vous connecter sans votre téléphone.',
+    'Create recovery codes, so that you can log in without your phone.',
+  ],
   totp_code: ['Code à 6 chiffres', '6-digit code'],
   totp_code_how: ['Affiché par votre application d’authentification.', 'Shown by your authenticator app.'],
   totp_check: ['Valider', 'Confirm'],

@@ -2,7 +2,7 @@
 
 import './account.css';
 
-import {useEffect, useRef, useState, type ReactNode} from 'react';
+import {useEffect, useState, type ReactNode} from 'react';
 
 import {useAlarmTitles} from '../common/alarms';
 import {useKeys} from '../common/keys';
@@ -97,10 +97,7 @@ const links: {[page: string]: [Step['page'], string][]} = {
   ],
   enrol: [['login', 'back']],
   reset: [['login', 'back']],
-  second_factor: [
-    ['login', 'back'],
-    ['reset', 'factor_lost'],
-  ],
+  second_factor: [['login', 'back']],
 };
 
 /** @param props pending: the password was accepted before this page was loaded */
@@ -137,6 +134,11 @@ export function LogIn({onIn, pending, problem}: {onIn: () => void; pending?: Pen
       />
     );
   };
+  // The login is already complete while its new recovery codes are shown.
+  const leaveFor = async (next: Step['page']) => {
+    if (step.pending) await loginCall('logout', {}).catch(() => {});
+    setStep({page: next});
+  };
   const otherLanguage = () => {
     switchLanguage();
     setStep({...step});
@@ -155,7 +157,7 @@ export function LogIn({onIn, pending, problem}: {onIn: () => void; pending?: Pen
       </div>
       <div className="login-links">
         {links[page].map(([next, key]) => (
-          <Button key={key} kind="quiet" label={tr(key)} onClick={() => setStep({page: next})} />
+          <Button key={key} kind="quiet" label={tr(key)} onClick={() => leaveFor(next)} />
         ))}
         <Button kind="quiet" label={tr('language')} onClick={otherLanguage} />
       </div>
@@ -163,7 +165,6 @@ export function LogIn({onIn, pending, problem}: {onIn: () => void; pending?: Pen
   );
 }
 
-/** Covers the screen, which keeps running behind it. */
 export function Locked({
   name,
   onOpen,
@@ -177,34 +178,19 @@ export function Locked({
   const [state, run] = useAction();
   useKeys([], true);
   const alarms = useAlarmTitles();
-  const box = useRef<HTMLDialogElement | null>(null);
-  // Only the newest modal dialog takes input, even if it is hidden: this one has to be the newest.
-  const raise = () => {
-    if (!box.current) return;
-    box.current.close();
-    box.current.showModal();
-  };
-  useEffect(() => {
-    raise();
-    addEventListener('vigie-dialog', raise);
-    return () => removeEventListener('vigie-dialog', raise);
-  }, []);
-  const onClose = () => box.current && !box.current.open && raise();
   const onSubmit = () => call('unlock', {password}).then(onOpen);
   const actions = <Button label={tr('log_out')} onClick={() => run(onLeave)} />;
   return (
-    <dialog ref={box} className="veil" aria-label={tr('locked')} onClose={onClose}>
-      <div className="card-dialog panel">
-        <h1>{[tr('locked'), name].filter(Boolean).join(' · ')}</h1>
-        <p className="warn" role="status">
-          {alarms.join(' · ')}
-        </p>
-        <p>{tr('locked_how')}</p>
-        <Form label={tr('unlock')} onSubmit={onSubmit} actions={actions}>
-          {field}
-        </Form>
-        <Trouble text={state.text} />
-      </div>
-    </dialog>
+    <main className="card-dialog panel">
+      <h1>{[tr('locked'), name].filter(Boolean).join(' · ')}</h1>
+      <p className="warn" role="status">
+        {alarms.join(' · ')}
+      </p>
+      <p>{tr('locked_how')}</p>
+      <Form label={tr('unlock')} onSubmit={onSubmit} actions={actions}>
+        {field}
+      </Form>
+      <Trouble text={state.text} />
+    </main>
   );
 }

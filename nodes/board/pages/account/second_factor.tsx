@@ -2,13 +2,14 @@
 
 import {useState} from 'react';
 
-import type {TotpSecret} from '../common/api_types';
+import type {RecoveryCodes, TotpSecret} from '../common/api_types';
 import {tr} from '../common/labels';
 import type {Json} from '../common/types';
 import {Button, Field, Trouble, useAction} from '../design/controls';
 import {Form, loginCall} from './forms';
 
-function CodeForm({onCode}: {onCode: (code: string) => Promise<unknown>}) {
+/** @param props kind: the key of the field's label */
+function CodeForm({kind, onCode}: {kind: string; onCode: (code: string) => Promise<unknown>}) {
   const [code, setCode] = useState('');
   // Apps show the digits in groups.
   const send = () =>
@@ -19,8 +20,8 @@ function CodeForm({onCode}: {onCode: (code: string) => Promise<unknown>}) {
   return (
     <Form label={tr('totp_check')} onSubmit={send}>
       <Field
-        label={tr('totp_code')}
-        hint={tr('totp_code_how')}
+        label={tr(kind)}
+        hint={tr(kind + '_how')}
         value={code}
         onChange={setCode}
         isFirst
@@ -46,19 +47,44 @@ function QrCode({rows}: {rows: string[]}) {
   );
 }
 
-export function TotpSetup({offer, onCode}: {offer: TotpSecret; onCode: (code: string) => Promise<unknown>}) {
+export function NewRecoveryCodes({
+  reply,
+  onDone,
+}: {
+  reply: RecoveryCodes;
+  onDone: (reply: RecoveryCodes) => void;
+}) {
+  return (
+    <Form label={tr('recovery_noted')} onSubmit={async () => onDone(reply)}>
+      <p>{tr('recovery_keep')}</p>
+      <pre className="recovery-codes">{reply.recovery_codes.join('\n')}</pre>
+    </Form>
+  );
+}
+
+export function TotpSetup({
+  offer,
+  confirm,
+  onDone,
+}: {
+  offer: TotpSecret;
+  confirm: (code: string) => Promise<RecoveryCodes>;
+  onDone: (reply: RecoveryCodes) => void;
+}) {
+  const [reply, setReply] = useState<RecoveryCodes | null>(null);
+  if (reply) return <NewRecoveryCodes reply={reply} onDone={onDone} />;
   return (
     <>
       <p>{tr('totp_scan')}</p>
       <QrCode rows={offer.qr} />
       <code className="totp-secret">{offer.secret.replace(/(.{4})(?=.)/g, '$1 ')}</code>
-      <CodeForm onCode={onCode} />
+      <CodeForm kind="totp_code" onCode={(code) => confirm(code).then(setReply)} />
     </>
   );
 }
 
 /** The body of the refusal `second_factor`. */
-export type Pending = {methods: string[]; setup: boolean; provider?: string};
+export type Pending = {methods: string[]; setup: boolean; recovery: boolean; provider?: string};
 
 const returnKey = 'vigie.return_to';
 
@@ -100,6 +126,7 @@ export function SecondFactor({
   onTry: () => void;
 }) {
   const [offer, setOffer] = useState<TotpSecret | null>(null);
+  const [isLost, setIsLost] = useState(false);
   const [state, run] = useAction();
   const step = <T,>(path: string, body: object) => {
     onTry();
@@ -108,10 +135,13 @@ export function SecondFactor({
       throw error;
     });
   };
-  const sendTo = (path: string) => (code: string) => step(path, {code}).then(onIn);
-  if (offer) return <TotpSetup offer={offer} onCode={sendTo('totp/confirm')} />;
+  const onCode = (code: string) => step('second-factor', {code}).then(onIn);
+  if (offer)
+    return <TotpSetup offer={offer} confirm={(code) => step('totp/confirm', {code})} onDone={onIn} />;
   const hasCode = pending.methods.includes('totp');
   const hasProvider = pending.methods.includes('oidc');
+  const asksRecovery = isLost && pending.recovery;
+  const kind = asksRecovery ? 'recovery_code' : 'totp_code';
   const toProvider = () => run(() => step<{url: string}>('oidc/begin', {}).then(({url}) => leaveFor(url)));
   return (
     <>
@@ -134,7 +164,13 @@ export function SecondFactor({
         )}
       </div>
       <Trouble text={state.text} />
-      {hasCode && <CodeForm onCode={sendTo('second-factor')} />}
+      {(hasCode || asksRecovery) && <CodeForm key={kind} kind={kind} onCode={onCode} />}
+      {isLost && <p>{tr('factor_lost_how')}</p>}
+      {!isLost && !pending.setup && (
+        <div className="login-links">
+          <Button kind="quiet" label={tr('factor_lost')} onClick={() => setIsLost(true)} />
+        </div>
+      )}
     </>
   );
 }

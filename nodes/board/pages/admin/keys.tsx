@@ -3,7 +3,7 @@
 import {useState} from 'react';
 
 import {FormDialog} from '../actions/form_dialog';
-import type {Directory, KeyCandidate, KeyList, KeyRow, Person} from '../common/api_types';
+import type {AccountChange, Directory, KeyCandidate, KeyList, KeyRow, Person} from '../common/api_types';
 import {keyFingerprint} from '../common/key_fingerprint';
 import {placeName, tr} from '../common/labels';
 import {call} from '../common/link';
@@ -182,7 +182,23 @@ function RevokeDialog({
   );
 }
 
-type Step = {name: 'confirm'; candidate?: KeyCandidate} | {name: 'extend' | 'reset' | 'revoke'; key: KeyRow};
+function FactorDialog({row, onClose, onDone}: KeyDialogProps & {row: KeyRow}) {
+  const reset = async () => {
+    const {replicated} = await call<AccountChange>('keys/reset-second-factor', {id: row.id});
+    onDone(tr('admin_factor_done', row.person) + (replicated ? '' : ' ' + tr('account_local')));
+  };
+  const title = tr('admin_factor_reset');
+  return (
+    <FormDialog title={title} onClose={onClose} confirm={title} kind="danger" onConfirm={reset}>
+      <p className="callout alert">{tr('admin_factor_warning')}</p>
+      <KeyFacts row={row} />
+      <p>{tr('admin_factor_kept')}</p>
+    </FormDialog>
+  );
+}
+
+type KeyAction = 'extend' | 'factor' | 'reset' | 'revoke';
+type Step = {name: 'confirm'; candidate?: KeyCandidate} | {name: KeyAction; key: KeyRow};
 type Open = (step: Step) => void;
 
 const tones: Record<KeyRow['state'], Tone> = {
@@ -250,7 +266,7 @@ function Candidates({list, open}: {list: KeyList; open: Open}) {
 
 function KeyActions({row, open}: {row: KeyRow; open: Open}) {
   if (row.state === 'revoked') return null;
-  const button = (name: 'extend' | 'reset' | 'revoke') => (
+  const button = (name: KeyAction) => (
     <Button
       label={tr(name === 'extend' && !row.until ? 'admin_do_limit' : 'admin_do_' + name)}
       kind="quiet"
@@ -260,6 +276,7 @@ function KeyActions({row, open}: {row: KeyRow; open: Open}) {
   );
   return (
     <div className="admin-actions">
+      {row.second_factor !== 'none' && button('factor')}
       {row.kind === 'account' && button('reset')}
       {button('extend')}
       {button('revoke')}
@@ -274,6 +291,7 @@ function keyColumns(list: KeyList, open: Open): Column<KeyRow>[] {
       cell: (row) => (
         <>
           {row.person} {row.id === list.own_key && <Badge tone="info">{tr('admin_own_key')}</Badge>}
+          {row.second_factor === 'locked' && <Badge tone="bad">{tr('admin_factor_locked')}</Badge>}
         </>
       ),
     },
@@ -358,6 +376,7 @@ export function KeysTab({link, address, directory}: TabProps) {
       {step?.name === 'confirm' && (
         <ConfirmDialog {...dialog} candidate={step.candidate} directory={directory} />
       )}
+      {step?.name === 'factor' && <FactorDialog {...dialog} row={step.key} />}
       {step?.name === 'extend' && <ExtendDialog {...dialog} row={step.key} />}
       {(step?.name === 'reset' || step?.name === 'revoke') && (
         <RevokeDialog {...dialog} row={step.key} isReset={step.name === 'reset'} />

@@ -131,6 +131,21 @@ addTexts({
   admin_revoke_own: ['C’est la clé de votre propre session.', 'This is the key of your own login.'],
   admin_revoke_now: ['Révoquer définitivement', 'Revoke permanently'],
   admin_revoked: ['La clé n° {1} de {0} est révoquée.', 'Key {1} of {0} is revoked.'],
+  admin_do_factor: ['Téléphone perdu…', 'Lost phone…'],
+  admin_factor_locked: ['bloqué : codes incorrects', 'locked: wrong codes'],
+  admin_factor_reset: ['Réinitialiser le second facteur', 'Reset the second factor'],
+  admin_factor_warning: [
+    'Le mot de passe suffira pour configurer un nouveau second facteur. Rappelez d’abord la personne à un numéro connu. Si son mot de passe a pu être volé, réinitialisez plutôt tout le compte.',
+    'The password will be enough to set up a new second factor. First call the person back on a known number. If their password may be stolen, reset the whole account instead.',
+  ],
+  admin_factor_kept: [
+    'Ses sessions sont fermées et ses codes de secours annulés. Son mot de passe, ses brouillons et ses phrases sont conservés.',
+    'Their logins end and their recovery codes stop working. Their password, drafts and phrases stay.',
+  ],
+  admin_factor_done: [
+    'Second facteur réinitialisé. Demandez à {0} de se connecter maintenant.',
+    'The second factor is reset. Ask {0} to log in now.',
+  ],
   admin_reset_title: ['Réinitialiser un accès', 'Reset a login'],
   admin_reset_steps: [
     'La personne choisit ensuite un nouveau mot de passe par « Mot de passe oublié ? », et sa demande apparaît ici. Si rien ne presse, attendez cette demande : la confirmer révoque l’ancien compte.',

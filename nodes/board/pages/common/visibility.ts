@@ -4,7 +4,10 @@
 import {createContext, useContext} from 'react';
 
 export const VisibilityContext = createContext(true);
+/** True while the whole workspace is out of the document. */
+export const DetachedContext = createContext(false);
 
 export function useIsVisible() {
-  return useContext(VisibilityContext);
+  const isDetached = useContext(DetachedContext);
+  return useContext(VisibilityContext) && !isDetached;
 }

@@ -79,7 +79,6 @@ export function Dialog(props: {
       nested.close();
       nested.showModal();
     }
-    dispatchEvent(new CustomEvent('vigie-dialog'));
     return () => {
       dialog.close();
       if (before && before.isConnected) before.focus();

@@ -56,8 +56,8 @@ addTexts({
     'This file is not an export of templates and phrases.',
   ],
   phrases_where: [
-    'Conservés chiffrés sur ce serveur, pour vous seul. Exportez-les pour un autre centre, ou pour les retrouver après un mot de passe oublié.',
-    'Stored encrypted on this server, for you alone. Export them for another centre, or to get them back after a forgotten password.',
+    'Conservés chiffrés avec votre compte, pour vous seul. Exportez-les pour les retrouver après un mot de passe oublié.',
+    'Stored encrypted with your account, for you alone. Export them to get them back after a forgotten password.',
   ],
 });
 

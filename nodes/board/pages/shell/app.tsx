@@ -8,6 +8,7 @@ import '../design/print.css';
 import './shell.css';
 
 import {useEffect, useState} from 'react';
+import {createPortal} from 'react-dom';
 
 import {Locked, LogIn} from '../account/login';
 import {returnFromProvider, type Pending} from '../account/second_factor';
@@ -17,6 +18,7 @@ import {language, tr} from '../common/labels';
 import {onAccessChanged} from '../common/link';
 import {useSoundState} from '../common/sound';
 import type {Me} from '../common/types';
+import {DetachedContext} from '../common/visibility';
 import {followTheme} from '../design/theme';
 import {Wall} from '../federation/wall';
 import {StartPage} from '../start/start';
@@ -50,9 +52,12 @@ function SoundPrompt({me}: {me: Me}) {
   );
 }
 
+const workspace = document.createElement('div');
+const attachWorkspace = (parent: HTMLElement | null) => parent?.append(workspace);
+
 /**
- * A locked screen is hidden and keeps running, so that it still rings. When the login ends the
- * screen is removed; unsaved drafts wait for their author's next login.
+ * A locked screen is taken out of the document and keeps running, so that it still rings and keeps
+ * what was typed. When the login ends it is discarded; unsaved drafts wait for the next login.
  */
 function Board() {
   const [me, setMe] = useState<Me | null>(null);
@@ -98,11 +103,10 @@ function Board() {
   if (section === 'federation' && query.wall && ['', 'locked'].includes(code)) return <Wall />;
   return (
     <>
-      {me && (
-        <div hidden={!!code}>
-          <Workspace me={me} onAccountChanged={look} />
-        </div>
-      )}
+      {me && !code && <div ref={attachWorkspace} />}
+      <DetachedContext.Provider value={!!code}>
+        {me && createPortal(<Workspace me={me} onAccountChanged={look} />, workspace)}
+      </DetachedContext.Provider>
       {code === 'log_in' && <LogIn onIn={look} pending={access.pending} problem={problem} />}
       {code === 'locked' && <Locked name={me ? me.name : ''} onOpen={look} onLeave={logOut} />}
       {(hasFailed || code === 'loading') && (

@@ -2,7 +2,7 @@
 
 import {useState} from 'react';
 
-import {AccountDialog, FallbackBanner} from '../account/account';
+import {AccountBanners, AccountDialog} from '../account/account';
 import {href} from '../common/address';
 import {notificationPermission} from '../common/alarms';
 import {keySettings, knownKeys} from '../common/keys';
@@ -198,7 +198,7 @@ export function TopBar({me, link, roles, home, current, onAccountChanged}: TopBa
         </div>
       </header>
       {link && <ServiceBanner link={link} site={me.site} />}
-      <FallbackBanner me={me} onOpen={onAccount} />
+      <AccountBanners me={me} onOpen={onAccount} />
       {dialog === 'menu' && (
         <Menu
           isReader={me.roles.includes('reader')}

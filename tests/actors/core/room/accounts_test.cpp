@@ -1,4 +1,5 @@
 // I22: board accounts.
+#include "messages/types/node/phrase_piece.hpp"
 #include "tests/actors/core/room/large_directory.hpp"
 #include "tests/actors/core/room/privacy_night.hpp"
 
@@ -55,6 +56,35 @@ TEST_F(Accounts, ANewCandidateRemovesRevokedAccountsAndOldCandidates) {
   store(5);
   EXPECT_FALSE(find(3));
   EXPECT_TRUE(find(1) && find(4) && find(5));
+}
+
+TEST_F(Accounts, PiecesOfPhrasesComeInOrderAndLastAsLongAsTheirKey) {
+  const PhrasePiece piece{PhrasePiece::owner_of(added_key(1))};
+  const auto send = [&](std::size_t number, std::string blob, LogIndex revision = {}) {
+    return night.actor(p_board, Role::board, lyon)
+        .say(StoreAccount{piece.key(number), revision, std::move(blob)});
+  };
+  const auto is_stored = [&] { return night.room.state().accounts().contains(piece.key(0)); };
+  EXPECT_EQ(send(0, "a").code, Errc::wrong_state);
+  confirm(1);
+  EXPECT_EQ(send(1, "b").code, Errc::bad_value);
+  const LogIndex first = send(0, "a").index, last = send(1, "b").index;
+  EXPECT_EQ(send(0, "", first).code, Errc::stale) << "the version has grown since it was read";
+  night.pass(24_h * (limits::account_candidate_days + 1));
+  store(2);
+  EXPECT_TRUE(is_stored());
+  EXPECT_EQ(send(1, "", last).code, Errc::ok);
+  EXPECT_FALSE(is_stored());
+  EXPECT_EQ(send(0, "a").code, Errc::ok);
+  confirm(1, true), store(3);
+  EXPECT_FALSE(is_stored());
+}
+
+TEST_F(Accounts, AtLevel9APieceIsAnOrdinaryCandidate) {
+  Night old{with_privacy(), Level{9}};
+  EXPECT_EQ(
+      old.actor(p_board, Role::board, lyon).say(StoreAccount{PhrasePiece{}.key(1), {}, "x"}).code,
+      Errc::ok);
 }
 
 TEST_F(Accounts, AFloodOfCandidatesDisplacesOnlyTheOldestCandidates) {
