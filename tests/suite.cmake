@@ -20,7 +20,7 @@ vigie_test(messages/clinical DEPS messages/clinical)
 vigie_test(messages/hl7 SIM "Fuzz.FiftyThousand*" SLOW "Spelling.NoCharacter*" DEPS messages/hl7)
 vigie_test(actors/core/subscription DEPS actors/reader actors/regulator actors/queue)
 vigie_test(actors/core/delivery DEPS actors/core/delivery)
-vigie_test(actors/host SIM "*CrashMatrix*" TIMEOUT 300 WORDS_OF actors/core/room
+vigie_test(actors/host SIM "*CrashMatrix*" TIMEOUT 300 WORDS_OF actors/core/room messages/codec
            DEPS actors/host actors/core/room actors/core/replica messages/codec messages/hl7
            storage/memory nodes/site ops/telemetry EXTERNAL nlohmann_json::nlohmann_json)
 vigie_test(actors/loop DEPS actors/loop)

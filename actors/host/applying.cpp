@@ -190,6 +190,7 @@ void Host::apply_one(Now now, const LogEntry& entry, room::Effects& effects) {
   const std::optional before = is_told ? std::optional(room.directory()) : std::nullopt;
   auto subject = auditing_.before(entry.index, *proposal);
   const Answer answer = room.apply(entry.index, payload->at, *proposal, effects);
+  auditing_.follow_directory();
   if (subject) auditing_.applied(*proposal, answer, std::move(*subject));
   if (before && room.directory().version != before->version) {
     note_directory(*before, room.directory(), *proposal);

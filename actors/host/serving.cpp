@@ -3,6 +3,10 @@
 #include <utility>
 #include <variant>
 
+#include "actors/core/room/confinement.hpp"
+#include "actors/core/room/levels.hpp"
+#include "actors/core/room/visibility.hpp"
+#include "actors/host/clients/auditing.hpp"
 #include "messages/types/batch.hpp"
 #include "messages/types/holds.hpp"
 
@@ -116,6 +120,10 @@ void Serving::handle(Now now, ClientInput& in, ClientRequest& request) {
         may ? leadership_.expand(apply->directory, room_.state().utc()) : Result<void>{};
     if (!done) return refuse_early(done.error());
   }
+  queries_.listed().complete(request.command);
+  if (const auto allowed = check_privacy(*key, request); !allowed) {
+    return refuse_early(allowed.error());
+  }
   Pending pending;
   Proposal proposal;
   proposal.key = key->id;
@@ -139,6 +147,29 @@ void Serving::handle(Now now, ClientInput& in, ClientRequest& request) {
   pending.unreadable = std::move(refused);
   if (reopening_.brings_record(proposal, pending)) return;
   proposals_.propose(now, std::move(proposal), std::move(pending));
+}
+
+/// What the room does not check: an auditor's reason and, below level 10, the sender's hospital.
+Result<void> Serving::check_privacy(const Key& key, const ClientRequest& request) const {
+  const Command& command = request.command;
+  const std::string* reference = auditors_reason(command);
+  if (reference && !reference->empty() && !room::states_reference(*reference)) {
+    return error_of(Errc::bad_value, Why::reason_unclear);
+  }
+  if (room::levels::confines_to_hospital(room_.level())) return {};
+  // This node may not have applied the session's attach yet.
+  Accessor who{key.person, key.id, reference ? Role::auditor : Role::assistant};
+  const room::Session* session = room_.state().sessions().find(request.session);
+  if (session && session->key == key.id && !reference) {
+    who = {session->person, key.id, session->role, session->post};
+  }
+  auto allowed = room::check_confinement(room_.state(), who.person, who.role, command);
+  if (!allowed) {
+    const AuditedExam named{exam_of(command)};
+    shell_.audit.record(who,
+                        {AuditKind::command, name_of(command), {&named, 1}, Errc::unauthorised});
+  }
+  return allowed;
 }
 
 /// Only the entry node sets the members that are cleared here.

@@ -47,6 +47,7 @@ struct AuditSettings {
   std::filesystem::path dir;  ///< empty: data_dir + ".audit"
   int keep_days = 365;
   std::filesystem::path syslog;  ///< a Unix datagram socket; empty: no copy
+  bool syslog_rfc5424 = false;
   bool operator==(const AuditSettings&) const = default;
 };
 

@@ -98,6 +98,7 @@ void read_audit(TableReader& reader, SiteSettings& site) {
     }
   }
   reader.integer("keep_days", audit.keep_days, 30, 3660, "days");
+  reader.boolean("syslog_rfc5424", audit.syslog_rfc5424);
   if (reader.path("syslog", audit.syslog) && audit.syslog.native().size() > socket_path_bytes) {
     reader.problem("syslog", in_quotes(audit.syslog.string()),
                    "a socket's path of at most 107 bytes");

@@ -70,6 +70,7 @@ void write_audit(TomlWriter& out, const AuditSettings& audit) {
   out.header("audit");
   out.text_if("dir", audit.dir.string()).number("keep_days", audit.keep_days);
   out.text_if("syslog", audit.syslog.string());
+  if (audit.syslog_rfc5424) out.boolean("syslog_rfc5424", true);
 }
 
 void write_peer(TomlWriter& out, const Peer& peer) {

@@ -6,7 +6,16 @@ namespace vigie {
 namespace access_table {
 namespace {
 
-enum class Scope : std::uint8_t { none, tracking, observed, hospital, caseload, qualified, all };
+enum class Scope : std::uint8_t {
+  none,
+  tracking,
+  observed,
+  hospital,
+  caseload,
+  qualified,
+  posted,
+  all
+};
 using Queries = QueryKinds;
 
 struct Row {
@@ -59,6 +68,8 @@ Grant grant_of(const Row& row, const Person& person, bool need_to_know, UtcTime 
       return everywhere(reason_required);
     case Scope::qualified:
       return everywhere(person.is_qualified(row.role, now) ? clinical : tracking);
+    case Scope::posted:
+      return person.establishment ? Grant{clinical, hidden} : everywhere(clinical);
     case Scope::all:
       return everywhere(clinical);
   }
@@ -86,12 +97,15 @@ Viewer viewer_of(const Directory& directory, const Person& person, Set<Role> rol
   Viewer viewer;
   viewer.person = person.id;
   viewer.hospital = person.establishment;
+  bool has_first = false;
   for (const access_table::Row& row : access_table::rows) {
     const bool adds_to_others = need_to_know || row.role > Role::agency;
-    if (!roles.contains(row.role) || (!adds_to_others && viewer.role != Role::none)) continue;
+    if (!roles.contains(row.role) || (!adds_to_others && has_first)) continue;
+    has_first |= row.exams != access_table::Scope::posted || !person.establishment;
     access_table::add_grant(viewer, row, access_table::grant_of(row, person, need_to_know, now));
   }
   if (viewer.of_others == Disclosure::clinical) viewer.has_caseload = false;
+  if (viewer.only_hospital()) viewer.queries.bits &= ~QueryKinds::of(QueryKind::workload).bits;
   return viewer;
 }
 

@@ -11,6 +11,7 @@
 //   caseload    everything of the exams offered to, held by or signed by them, of those exams' parents and
 //               children, and of those patients' other exams; any other exam with a stated reason
 //   qualified   all, while the person has a qualification for the role; otherwise tracking
+//   posted      all; only of their hospital if the person has an `establishment`
 //   all         everything
 //
 // `follows`: may subscribe to the events of the whole waiting room, which are stripped by the same rule.
@@ -19,9 +20,10 @@
 //
 // With the directory's `need_to_know`, a person has what any of their roles gives. Without it the third column
 // counts, a `hospital` role without an `establishment` sees all, and of the roles above `auditor` only a
-// person's first in this table counts.
+// person's first in this table counts, and the next after a `posted` one that is limited to a hospital.
+// An auditor's `establishment` limits the queries audit, patient and research, whatever their other roles.
 ACCESS(duty_head,     all,       all,      true,  (waiting_room, studies, statistics, workload))
-ACCESS(assistant,     all,       all,      true,  (waiting_room, studies, workload))
+ACCESS(assistant,     posted,    posted,   true,  (waiting_room, studies, workload))
 ACCESS(regulator,     qualified, all,      true,  (waiting_room, studies))
 ACCESS(reader,        caseload,  all,      true,  (waiting_room))
 ACCESS(site_lead,     tracking,  all,      true,  (waiting_room, statistics, workload))

@@ -54,11 +54,11 @@ void append_number(std::string& out, std::uint64_t number) {
 
 bool is_plain(char c) { return c >= ' ' && c < 0x7f && c != '|' && c != '%'; }
 
-void append_escaped(std::string& out, std::string_view text) {
+void append_escaped(std::string& out, std::string_view text, std::string_view also = {}) {
   const bool keeps_high_bytes = is_utf8(text);
   for (const char c : text) {
     const auto byte = static_cast<unsigned char>(c);
-    if (is_plain(c) || (byte >= 0x80 && keeps_high_bytes)) {
+    if ((is_plain(c) && also.find(c) == also.npos) || (byte >= 0x80 && keeps_high_bytes)) {
       out += c;
     } else {
       out += '%' + support::to_hex({&c, 1});
@@ -78,6 +78,35 @@ void append_text(std::string& out, std::string_view text) {
     out += text;
   }
   out += '|';
+}
+
+constexpr std::string_view names_item = "names=";
+
+/// Extends the field that `out` ends with.
+void append_names(std::string& out, const Names& names) {
+  if (names.person.empty() && names.hospital.empty() && names.code.empty()) return;
+  out.pop_back();
+  if (out.back() != '|') out += ' ';
+  out += names_item;
+  for (const std::string_view name : {names.person, names.hospital, names.code}) {
+    append_escaped(out, name, " ;");
+    out += ';';
+  }
+  out.back() = '|';
+}
+
+/// Removes them from `detail`.
+Names take_names(std::string_view& detail) {
+  const std::size_t start = detail.rfind(' ') + 1;
+  if (!detail.substr(start).starts_with(names_item)) return {};
+  std::string_view rest = detail.substr(start + names_item.size());
+  detail = detail.substr(0, start == 0 ? 0 : start - 1);
+  Names names;
+  for (std::string_view* name : {&names.person, &names.hospital, &names.code}) {
+    *name = rest.substr(0, rest.find(';'));
+    rest.remove_prefix(std::min(rest.size(), name->size() + 1));
+  }
+  return names;
 }
 
 template <class Id>
@@ -129,7 +158,7 @@ std::optional<std::uint64_t> number_in(std::string_view digits) {
 }
 
 void append_body(std::string& out, std::string_view time, const Accessor& who, const Access& access,
-                 const AuditedExam& exam) {
+                 const AuditedExam& exam, const Names& names) {
   out.append(time) += '|';
   out.append(name_of(access.kind)) += '|';
   append_text(out, access.what);
@@ -145,6 +174,7 @@ void append_body(std::string& out, std::string_view time, const Accessor& who, c
   append_number(out, access.entry.value);
   append_text(out, access.reason);
   append_text(out, access.detail);
+  append_names(out, names);
   out += '\n';
 }
 
@@ -190,6 +220,7 @@ std::optional<Line> parse_line(std::string_view text) {
   line.order = fields[11];
   line.reason = fields[13];
   line.detail = fields[14];
+  line.names = take_names(line.detail);
   line.hashed = text.substr(0, at);
   const bool is_valid = line.sequence != 0 && line.time.size() == timestamp_bytes &&
                         read_id(fields[5], line.person) && read_id(fields[6], line.key) &&

@@ -30,9 +30,15 @@ std::string timestamp(UtcTime at);
 std::string_view name_of(AuditKind kind);
 std::optional<std::uint64_t> number_in(std::string_view digits);
 
+/// What a line's ids stood for when it was written. They end its detail, as "names=A;B;C".
+struct Names {
+  std::string_view person = {}, hospital = {};
+  std::string_view code = {};  ///< the letters that begin the exam's number
+};
+
 /// Appends a body and a newline. Access::reason is written as it is, and Access::exams is ignored.
 void append_body(std::string& out, std::string_view time, const Accessor& who, const Access& access,
-                 const AuditedExam& exam);
+                 const AuditedExam& exam, const Names& names = {});
 /// Appends the line that follows `head`, with its newline, and advances `head` to it.
 void append_line(std::string& out, AuditHead& head, std::string_view body);
 
@@ -48,11 +54,17 @@ struct Line {
   std::string_view order;
   LogIndex entry;
   std::string_view reason, detail;
+  Names names;  ///< not part of `detail`; empty in the lines of earlier releases
   Hash hash{};
   std::string_view hashed;  ///< all that precedes the hash
 
   bool follows(const Hash& previous) const;
   bool is_trail(std::string_view event) const { return kind == "trail" && what == event; }
+  /// Empty for the reasons of clinical commands, which earlier releases recorded.
+  std::string_view access_reason() const {
+    return kind != "command" || what == "forget" || what == "set_objection" ? reason : "";
+  }
+  bool is_of_rights() const { return kind == "command" && what.starts_with("right_"); }
   /// The value of `name` in a detail of the form "name=value name=value"; empty if it is absent.
   std::string_view detail_of(std::string_view name) const;
 };

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <limits>
+#include <map>
 #include <optional>
 #include <utility>
 
@@ -21,9 +22,11 @@ constexpr std::uint64_t line_bytes_max = 16 * 1024;
 
 class PageReader {
  public:
-  PageReader(const std::filesystem::path& folder, const PageRequest& request, std::size_t bytes)
+  PageReader(const std::filesystem::path& folder, const PageRequest& request, std::size_t bytes,
+             const HospitalOfExam& archive)
       : folder_(folder),
         request_(request),
+        archive_(archive),
         from_(request.from ? timestamp(request.from) : ""),
         until_(request.until && !request.verifies ? timestamp(request.until) : "~"),
         budget_(bytes) {
@@ -97,7 +100,7 @@ class PageReader {
     const auto line = parse_line(text);
     if (!request_.verifies) {
       if (!line) ++page_.damaged;
-      if (line && is_listed(*line)) page_.lines.emplace_back(text);
+      if (line && is_listed(*line)) list(text, *line);
     } else if (line) {
       check(file, *line);
       note(*line);
@@ -107,12 +110,33 @@ class PageReader {
     }
   }
 
-  bool is_listed(const Line& line) const {
+  void list(std::string_view text, const Line& line) {
+    std::string& listed = page_.lines.emplace_back(text);
+    if (!line.access_reason().empty()) return;
+    listed.erase(static_cast<std::size_t>(line.reason.data() - text.data()), line.reason.size());
+  }
+
+  EstablishmentId hospital_of(const Line& line) {
+    if (!line.exam) return line.hospital;
+    if (line.hospital) return hospitals_[line.exam] = line.hospital;
+    const auto [known, is_new] = hospitals_.try_emplace(line.exam);
+    if (is_new && archive_) known->second = archive_(line.exam);
+    return known->second;
+  }
+
+  bool concerns_person(const Line& line) const {
+    return line.person == request_.person ||
+           (line.is_of_rights() && number_in(line.detail_of("person")) == request_.person.value);
+  }
+
+  bool is_listed(const Line& line) {
     const auto& exams = request_.exams;
     return (exams.empty() || std::ranges::find(exams, line.exam) != exams.end()) &&
-           (!request_.person || line.person == request_.person) &&
+           (!request_.person || concerns_person(line)) &&
+           (!request_.with_reason || !line.access_reason().empty()) &&
            (request_.order.empty() || is_same_order(unescaped(line.order), request_.order)) &&
-           line.time >= from_ && line.time < until_;
+           line.time >= from_ && line.time < until_ &&
+           (!request_.hospital || hospital_of(line) == request_.hospital);
   }
 
   void check(const TrailFile& file, const Line& line) {
@@ -167,6 +191,8 @@ class PageReader {
 
   const std::filesystem::path& folder_;
   const PageRequest& request_;
+  const HospitalOfExam& archive_;
+  std::map<ExamId, EstablishmentId> hospitals_;
   const std::string from_, until_;
   std::uint64_t budget_;
   Page page_;
@@ -189,12 +215,13 @@ bool read_number(const Json& json, Number& out,
 
 bool read_member(const std::string& name, const Json& json, PageRequest& request) {
   if (name == "person") return read_number(json, request.person.value);
+  if (name == "hospital") return read_number(json, request.hospital.value);
   if (name == "from") return read_number(json, request.from.value, time_max);
   if (name == "until") return read_number(json, request.until.value, time_max);
   if (name == "file") return read_number(json, request.cursor.file);
   if (name == "offset") return read_number(json, request.cursor.offset);
-  if (name == "verify" && json.is_boolean()) {
-    request.verifies = json.get<bool>();
+  if ((name == "verify" || name == "with_reason") && json.is_boolean()) {
+    (name == "verify" ? request.verifies : request.with_reason) = json.get<bool>();
     return true;
   }
   if (name == "order" && json.is_string()) {
@@ -211,8 +238,9 @@ bool read_member(const std::string& name, const Json& json, PageRequest& request
 }  // namespace
 
 Result<Page> read_page(const std::filesystem::path& folder, const PageRequest& request,
-                       std::uint64_t written, std::size_t page_bytes) {
-  return PageReader(folder, request, page_bytes).read(written);
+                       std::uint64_t written, std::size_t page_bytes,
+                       const HospitalOfExam& archive) {
+  return PageReader(folder, request, page_bytes, archive).read(written);
 }
 
 /// An order number is left out, as it is whatever the auditor typed.
@@ -220,6 +248,8 @@ std::string summary_of(const PageRequest& request) {
   std::string text;
   if (request.person) text += " person=" + std::to_string(request.person.value);
   if (!request.order.empty()) text += " by=order";
+  if (request.hospital) text += " hospital=" + std::to_string(request.hospital.value);
+  if (request.with_reason) text += " with_reason=true";
   if (request.from) text += " from=" + timestamp(request.from);
   if (request.until) text += " until=" + timestamp(request.until);
   return text.empty() ? text : text.substr(1);
@@ -228,14 +258,14 @@ std::string summary_of(const PageRequest& request) {
 std::string to_json(const PageRequest& request) {
   Json exams = Json::array();
   for (const ExamId exam : request.exams) exams.push_back(exam.value);
-  return replies::json_text(Json{{"verify", request.verifies},
-                                 {"exams", exams},
-                                 {"order", request.order},
-                                 {"person", request.person.value},
-                                 {"from", request.from.value},
-                                 {"until", request.until.value},
-                                 {"file", request.cursor.file},
-                                 {"offset", request.cursor.offset}});
+  Json json{{"verify", request.verifies},  {"exams", exams},
+            {"order", request.order},      {"person", request.person.value},
+            {"from", request.from.value},  {"until", request.until.value},
+            {"file", request.cursor.file}, {"offset", request.cursor.offset}};
+  // Nodes of earlier releases refuse these members.
+  if (request.hospital) json["hospital"] = request.hospital.value;
+  if (request.with_reason) json["with_reason"] = true;
+  return replies::json_text(json);
 }
 
 Result<PageRequest> parse_request(std::string_view text) {

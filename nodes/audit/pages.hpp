@@ -4,6 +4,7 @@
 
 #include <cstdint>
 #include <filesystem>
+#include <functional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -28,9 +29,11 @@ struct PageRequest {
   // A line is listed if it passes every filter that is set.
   std::vector<ExamId> exams = {};
   std::string order = {};
-  PersonId person = {};
+  PersonId person = {};           ///< who acted, or whose rights changed
   UtcTime from = {}, until = {};  ///< `until` is excluded
   Cursor cursor = {};
+  EstablishmentId hospital = {};
+  bool with_reason = false;
   bool operator==(const PageRequest&) const = default;
 };
 
@@ -40,11 +43,15 @@ inline Cursor cursor_after(const Page& page) { return {page.file, page.offset}; 
 inline constexpr std::size_t page_bytes_default = 4 * 1024 * 1024;
 inline constexpr std::size_t page_lines_max = 1000;
 
+/// For a line that names an exam and not its hospital. 0: unknown.
+using HospitalOfExam = std::function<EstablishmentId(ExamId)>;
+
 /// @param written The last line that the node knows it wrote; 0 for a copied folder.
 /// @param page_bytes How much to read; more than the longest line.
 /// @errors io_error
 Result<Page> read_page(const std::filesystem::path& folder, const PageRequest& request,
-                       std::uint64_t written, std::size_t page_bytes = page_bytes_default);
+                       std::uint64_t written, std::size_t page_bytes = page_bytes_default,
+                       const HospitalOfExam& archive = {});
 
 /// The filters, for the line that records the query.
 std::string summary_of(const PageRequest& request);

@@ -1,14 +1,18 @@
 #include "nodes/audit/record.hpp"
 
 #include "messages/types/exam_number.hpp"
+#include "messages/types/node/identities.hpp"
 
 namespace vigie::audit {
 
 replies::AuditRecord record_of(const Directory& directory, const std::string& centre,
                                const Line& line) {
-  const Person* person = directory.person(line.person);
-  const Establishment* hospital = directory.establishment(line.hospital);
-  const std::string hospital_id = line.hospital ? std::to_string(line.hospital.value) : "";
+  const auto name = [&](std::string_view written, auto id, std::string PartyIdentity::*member) {
+    return written.empty() && id ? identity_of(directory, id, 0).*member : unescaped(written);
+  };
+  const std::string code = name(line.names.code, door_of(line.exam), &PartyIdentity::number);
+  std::string hospital = name(line.names.hospital, line.hospital, &PartyIdentity::name);
+  if (hospital.empty() && line.hospital) hospital = std::to_string(line.hospital.value);
   return {.time = std::string(line.time),
           .centre = centre,
           .sequence = line.sequence,
@@ -16,15 +20,23 @@ replies::AuditRecord record_of(const Directory& directory, const std::string& ce
           .what = unescaped(line.what),
           .outcome = unescaped(line.outcome),
           .person = line.person ? std::optional(line.person) : std::nullopt,
-          .name = person ? person->name : "",
+          .name = name(line.names.person, line.person, &PartyIdentity::name),
           .key = line.key ? std::optional(line.key) : std::nullopt,
           .role = std::string(line.role),
           .post = unescaped(line.post),
-          .exam = line.exam ? exam_number(directory, line.exam) : "",
-          .hospital = hospital ? hospital->name : hospital_id,
+          .exam = line.exam ? exam_number(code.empty() ? "???" : code, line.exam) : "",
+          .hospital = hospital,
           .order = unescaped(line.order),
-          .reason = unescaped(line.reason),
+          .reason = unescaped(line.access_reason()),
           .detail = unescaped(line.detail)};
+}
+
+EstablishmentId hospital_named(const Directory& directory, const std::string& name) {
+  if (const Establishment* hospital = directory.establishment_named(name)) return hospital->id;
+  for (const PartyIdentity& former : directory.former) {
+    if (former.kind == PartyKind::hospital && former.name == name) return {former.id};
+  }
+  return {};
 }
 
 }  // namespace vigie::audit

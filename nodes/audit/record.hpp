@@ -9,8 +9,11 @@
 
 namespace vigie::audit {
 
-/// Names are those of `directory`, which may be newer than the line.
+/// @param directory Only for a line without names, which gets the oldest that are known.
 replies::AuditRecord record_of(const Directory& directory, const std::string& centre,
                                const Line& line);
+
+/// Also by a former name, since the trail outlasts a hospital. 0: there is none.
+EstablishmentId hospital_named(const Directory& directory, const std::string& name);
 
 }  // namespace vigie::audit

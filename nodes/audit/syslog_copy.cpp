@@ -1,24 +1,35 @@
 #include "nodes/audit/syslog_copy.hpp"
 
+#include <fmt/core.h>
 #include <pthread.h>
 #include <sys/socket.h>
 #include <sys/un.h>
 #include <unistd.h>
 
 #include <algorithm>
+#include <array>
 #include <cerrno>
 #include <chrono>
 #include <utility>
 
+#include "nodes/audit/line.hpp"
 #include "ops/telemetry/log.hpp"
 
 namespace vigie::audit {
+namespace {
 
-/// Priority 110 is facility 13 (log audit) with severity 6 (informational).
-SyslogCopy::SyslogCopy(std::filesystem::path socket, const std::string& centre,
-                       telemetry::AuditMetrics& metrics)
+std::string host_name() {
+  std::array<char, 256> name{};
+  return ::gethostname(name.data(), name.size() - 1) == 0 && name[0] != 0 ? name.data() : "-";
+}
+
+}  // namespace
+
+SyslogCopy::SyslogCopy(std::filesystem::path socket, std::string centre,
+                       telemetry::AuditMetrics& metrics, bool is_rfc5424)
     : socket_(std::move(socket)),
-      header_("<110>vigie-audit: " + centre + ' '),
+      centre_(std::move(centre)),
+      host_(is_rfc5424 ? host_name() : ""),
       metrics_(metrics),
       thread_([this] { run(); }) {}
 
@@ -62,6 +73,15 @@ void SyslogCopy::run() {
   }
 }
 
+/// Priority 110 is facility 13 (log audit) with severity 6 (informational).
+std::string SyslogCopy::message_of(std::string_view text) const {
+  const auto line = host_.empty() ? std::nullopt : parse_line(text);
+  if (!line) return fmt::format("<110>vigie-audit: {} {}", centre_, text);
+  constexpr std::string_view utf8_mark = "\xef\xbb\xbf";
+  return fmt::format("<110>1 {} {} vigie-audit {} {} - {}{} {}", line->time, host_, ::getpid(),
+                     line->kind, utf8_mark, centre_, text);
+}
+
 int SyslogCopy::send(std::string_view& lines) {
   if (descriptor_ < 0) {
     descriptor_ = ::socket(AF_UNIX, SOCK_DGRAM | SOCK_CLOEXEC, 0);
@@ -74,7 +94,7 @@ int SyslogCopy::send(std::string_view& lines) {
   socket_.native().copy(address.sun_path, sizeof address.sun_path - 1);
   while (!lines.empty()) {
     const std::size_t end = lines.find('\n');
-    const std::string message = header_ + std::string(lines.substr(0, end));
+    const std::string message = message_of(lines.substr(0, end));
     if (::sendto(descriptor_, message.data(), message.size(), MSG_NOSIGNAL,
                  reinterpret_cast<const sockaddr*>(&address), sizeof address) < 0) {
       return errno;

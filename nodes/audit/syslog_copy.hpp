@@ -18,8 +18,8 @@ class SyslogCopy {
   static constexpr std::size_t queue_bytes_max = 4 * 1024 * 1024;
 
   /// @param socket A Unix datagram socket, such as /dev/log.
-  SyslogCopy(std::filesystem::path socket, const std::string& centre,
-             telemetry::AuditMetrics& metrics);
+  SyslogCopy(std::filesystem::path socket, std::string centre, telemetry::AuditMetrics& metrics,
+             bool is_rfc5424 = false);
   /// Sends what the daemon accepts at once.
   ~SyslogCopy();
   SyslogCopy(const SyslogCopy&) = delete;
@@ -32,10 +32,12 @@ class SyslogCopy {
   void run();
   /// Removes what was sent from `lines`. @return 0, or the errno that stopped it.
   int send(std::string_view& lines);
+  std::string message_of(std::string_view text) const;
   void report(int error);
 
   const std::filesystem::path socket_;
-  const std::string header_;
+  const std::string centre_;
+  const std::string host_;  ///< empty: the traditional header, which is all that journald parses
   telemetry::AuditMetrics& metrics_;
   int descriptor_ = -1;
   bool is_failing_ = false;

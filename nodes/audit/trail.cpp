@@ -8,8 +8,9 @@
 #include <functional>
 #include <utility>
 
+#include "messages/types/directory.hpp"
+#include "messages/types/exam_number.hpp"
 #include "nodes/audit/masking.hpp"
-#include "nodes/audit/pages.hpp"
 #include "ops/telemetry/log.hpp"
 
 namespace vigie::audit {
@@ -22,6 +23,13 @@ std::uint64_t mixed(std::uint64_t hash, std::uint64_t value) {
 
 /// Bounds the time for which one write holds the mutex.
 constexpr std::size_t batch_bytes = 64 * 1024;
+
+template <class Map>
+const typename Map::mapped_type& found_or_empty(const Map& map, typename Map::key_type key) {
+  static const typename Map::mapped_type empty{};
+  const auto at = map.find(key);
+  return at == map.end() ? empty : at->second;
+}
 
 }  // namespace
 
@@ -76,7 +84,8 @@ void Trail::open() {
   VIGIE_ASSERT(initialised >= 0);
   const std::lock_guard lock(mutex_);
   if (!settings_.syslog.empty()) {
-    syslog_ = std::make_unique<SyslogCopy>(settings_.syslog, settings_.centre, metrics_);
+    syslog_ = std::make_unique<SyslogCopy>(settings_.syslog, settings_.centre, metrics_,
+                                           settings_.is_rfc5424);
   }
   if (const auto opened = files_.open(); !opened) set_failing(opened.error());
   last_entry_ = files_.found_entry();
@@ -100,8 +109,17 @@ void Trail::run() {
   }
 }
 
+void Trail::set_directory(const Directory& directory) {
+  const std::lock_guard lock(mutex_);
+  for (const Person& one : directory.people) people_[one.id] = {one.name, one.establishment};
+  for (const Establishment& one : directory.establishments) hospitals_[one.id] = one.name;
+  for (const Site& one : directory.sites) codes_[one.id] = one.code;
+}
+
 void Trail::record(const Accessor& who, const Access& access) {
-  const bool folds = access.kind == AuditKind::read || access.kind == AuditKind::audit;
+  const bool is_download = access.outcome == Errc::ok && access.what.ends_with("_download");
+  const bool folds =
+      (access.kind == AuditKind::read && !is_download) || access.kind == AuditKind::audit;
   const std::uint64_t fingerprint = folds ? Repeats::fingerprint(who, access) : 0;
   const std::string reason = access.reason.empty() ? std::string() : masked_reason(access);
   Access written = access;
@@ -113,12 +131,13 @@ void Trail::record(const Accessor& who, const Access& access) {
   const UtcTime now = settings_.clock();
   if (access.entry) last_entry_ = access.entry;
   for (const AuditedExam& exam : exams) {
-    if (folds && repeats_.is_repeat(now, who.person, exam.exam, fingerprint)) continue;
+    if (folds && repeats_.is_repeat(now, who.person, exam.exam, fingerprint ^ exam.hospital.value))
+      continue;
     add(now, who, written, exam);
   }
 }
 
-void Trail::add(UtcTime now, const Accessor& who, Access access, const AuditedExam& exam) {
+void Trail::add(UtcTime now, const Accessor& who, Access access, AuditedExam exam) {
   if (waiting_bytes_ >= settings_.waiting_bytes_max && !write_all()) {
     ++dropped_;
     return metrics_.lost.add();
@@ -133,7 +152,12 @@ void Trail::add(UtcTime now, const Accessor& who, Access access, const AuditedEx
   std::string& batch = batches_.back();
   const std::size_t before = batch.size();
   access.entry = last_entry_;  // in every line, so that a restart reads only the last one
-  append_body(batch, formatted_, who, access, exam);
+  const auto& [name, employer] = found_or_empty(people_, who.person);
+  // A hospital's auditor also sees the logins and sessions of its staff.
+  if (!exam.exam && !exam.hospital && access.kind != AuditKind::command) exam.hospital = employer;
+  append_body(batch, formatted_, who, access, exam,
+              {name, found_or_empty(hospitals_, exam.hospital),
+               found_or_empty(codes_, door_of(exam.exam))});
   waiting_bytes_ += batch.size() - before;
 }
 
@@ -260,7 +284,11 @@ std::optional<AuditHead> Trail::synced_head() const {
 }
 
 Result<std::string> Trail::answer(const Accessor& auditor, std::string_view text) {
-  const auto request = parse_request(text);
+  auto request = parse_request(text);
+  if (const EstablishmentId own = auditor.only_hospital; own && request) {
+    const EstablishmentId asked = std::exchange(request->hospital, own);
+    if (asked && asked != own) request = Error{Errc::unauthorised, "you audit another hospital"};
+  }
   if (!request) {
     record(auditor, {.kind = AuditKind::audit, .what = "list", .outcome = request.error().code});
     return request.error();
@@ -276,7 +304,7 @@ Result<std::string> Trail::answer(const Accessor& auditor, std::string_view text
   write_all();
   const std::uint64_t written = files_.head().sequence;
   lock.unlock();
-  const auto page = read_page(settings_.folder, *request, written);
+  const auto page = read_page(settings_.folder, *request, written, page_bytes_default, archive_);
   if (!page) return page.error();
   return replies::json_text(*page);
 }

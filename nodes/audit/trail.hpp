@@ -11,14 +11,17 @@
 #include <deque>
 #include <filesystem>
 #include <functional>
+#include <map>
 #include <memory>
 #include <mutex>
 #include <string>
 #include <thread>
+#include <utility>
 #include <vector>
 
 #include "messages/types/audit.hpp"
 #include "nodes/audit/files.hpp"
+#include "nodes/audit/pages.hpp"
 #include "nodes/audit/syslog_copy.hpp"
 
 namespace vigie::audit {
@@ -53,6 +56,7 @@ struct TrailSettings {
   int keep_days = 365;
   std::filesystem::path syslog = {};  ///< empty: no copy
   std::string centre = {};
+  bool is_rfc5424 = false;
   std::size_t waiting_bytes_max = 16 * 1024 * 1024;
   std::function<UtcTime()> clock = system_time;
 };
@@ -74,8 +78,11 @@ class Trail final : public AuditRecorder {
   /// Retries what could not be written, writes a checkpoint when one is due, syncs, and deletes
   /// expired files. One thread at a time. It does not hold up record() while it syncs.
   void maintain();
+  /// Call it before answer(), whose thread then calls `lookup`.
+  void use_archive(HospitalOfExam lookup) { archive_ = std::move(lookup); }
 
   void record(const Accessor& who, const Access& access) override;
+  void set_directory(const Directory& directory) override;
   void flush() override;
   bool is_failing() const override;
   LogIndex last_entry() const override;
@@ -88,7 +95,7 @@ class Trail final : public AuditRecorder {
   bool sync();
   void expire(UtcTime now);
   // These need mutex_.
-  void add(UtcTime now, const Accessor& who, Access access, const AuditedExam& exam = {});
+  void add(UtcTime now, const Accessor& who, Access access, AuditedExam exam = {});
   void add_own(std::string_view what, std::string_view detail = {});
   bool write_batch();
   /// False if lines are still waiting.
@@ -98,10 +105,14 @@ class Trail final : public AuditRecorder {
   const TrailSettings settings_;
   telemetry::AuditMetrics& metrics_;
   std::unique_ptr<SyslogCopy> syslog_;
+  HospitalOfExam archive_;
 
   mutable std::mutex mutex_;
   Files files_;
   Repeats repeats_;
+  std::map<PersonId, std::pair<std::string, EstablishmentId>> people_;
+  std::map<EstablishmentId, std::string> hospitals_;
+  std::map<SiteId, std::string> codes_;
   std::deque<std::string> batches_;  ///< bodies that are not written yet; each is of one day
   std::size_t waiting_bytes_ = 0;
   std::uint64_t dropped_ = 0;  ///< since the last line that reported a loss

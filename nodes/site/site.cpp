@@ -8,6 +8,7 @@
 #include <random>
 #include <utility>
 
+#include "actors/core/room/blank.hpp"
 #include "actors/host/actor/room_actor.hpp"
 #include "actors/host/disk.hpp"
 #include "actors/supervisor/supervised_actors.hpp"
@@ -129,6 +130,7 @@ struct Site::Parts {
                .keep_days = s.audit.keep_days,
                .syslog = s.audit.syslog,
                .centre = s.site,
+               .is_rfc5424 = s.audit.syslog_rfc5424,
                .clock = [this] { return clock.now(); }},
               metrics.audit),
         config(s.limits.actor_threads),
@@ -257,6 +259,11 @@ Result<void> Site::Parts::start_room() {
   const auto complete = [this](actors::QueryCompletion done) {
     room.post_one(actors::Ask{[done = std::move(done)](Host&, Now now) { done(now); }});
   };
+  trail.use_archive([&archive = **journal](ExamId exam) {
+    const auto record = archive.archived(exam);
+    const auto trace = record && *record ? room::trace_of((*record)->bytes) : std::nullopt;
+    return trace ? trace->hospital : EstablishmentId{};
+  });
   queries = std::make_unique<QueryThread>(settings.data_dir, **journal, complete);
   ports.connect(*queries);
   disk = std::make_unique<Disk>(std::move(*journal), metrics, [this](actors::DiskDone done) {

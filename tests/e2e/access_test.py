@@ -7,6 +7,7 @@ import re
 import socket
 import sys
 import threading
+import urllib.request
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
@@ -38,6 +39,8 @@ PEOPLE = {
     402: ("support", NONE, NONE),
     407: ("agency", NONE, NONE),
     408: ("auditor", NONE, NONE),
+    305: ("assistant", {PAU}, {PAU}),
+    306: ("auditor", NONE, NONE),  # of ch-pau
 }
 WITHOUT_EVENTS = ("support", "agency", "auditor")
 
@@ -76,6 +79,9 @@ class Access(demo.Case):
         cls.change(303, r"establishment = .*", 'establishment = "ch-gap"')
         cls.change(304, r"roles = .*", 'roles = ["observer"]')
         cls.change(304, r"establishment = .*\n", "")
+        for person in (305, 306):
+            cls.change(person, r"roles = .*", f'roles = ["{PEOPLE[person][0]}"]')
+            cls.change(person, r"establishment = .*", 'establishment = "ch-pau"')
         host, port = nodes.toml("lyon", "site.toml")["feed"][0]["results"].removeprefix("mllp://").split(":")
         server = socket.create_server((host, int(port)))
         cls.addClassCleanup(server.close)
@@ -136,9 +142,9 @@ class Access(demo.Case):
         self.nodes.catch_up()
         return (signed, other, foreign), {person: list(ear.heard) for person, ear in ears.items()}
 
-    def at_board(self, person, path):
+    def at_board(self, person, path, body=None):
         try:
-            return self.boards[person].ask(path)
+            return self.boards[person].ask(path, body)
         except Refused as refused:
             return refused.body
 
@@ -190,6 +196,56 @@ class Access(demo.Case):
             self.assertIn(recorded, trail)
         self.assertEqual(marked(trail), NONE)
 
+    def trail(self, *filters, auditor=408):
+        return json.loads(self.at_terminal(auditor, "audit", "list", *filters, code=0))["records"]
+
+    def download(self, person, path, reason=""):
+        board = self.boards[person]
+        request = urllib.request.Request(f"{board.address}/api/v1/{path}", headers={"X-Vigie-Reason": reason})
+        with board.opener.open(request) as reply:
+            return reply.read()
+
+    def check_downloads(self, signed):
+        pdf = f"exams/{signed}/report.pdf"
+        self.assertEqual(marked(self.at_board(102, "search", {"reason": ".", "size": 200})), NONE)
+        self.assertEqual(self.at_board(102, pdf + "?reason=%C2%A0")["code"], "reason_required")
+        self.assertEqual(self.at_board(102, "reason", {"reason": "..."})["code"], "bad_value")
+        self.assertTrue(self.download(102, pdf, "r%C3%A9a").startswith(b"%PDF"))
+        for records in (self.trail("--hospital", "ch-gap", "--with-reason"),
+                        self.at_board(408, "audit", {"hospital": "ch-gap", "with_reason": True})["records"]):
+            self.assertEqual([(r["what"], r["reason"]) for r in records], [("exam_download", "réa")])
+        for person, file in ((501, "people.csv"), (102, "directory.xlsx")):
+            self.assertEqual(self.at_board(person, "exports/" + file)["code"], "unauthorised")
+            self.assertFalse(any(one["rpps"] for one in self.at_board(person, "directory")["people"]))
+        self.at_terminal(404, "directory", "export", self.nodes.path("people.xlsx"), code=77)
+        self.download(403, "exports/people.csv")
+        self.assertEqual([(r["person"], r["outcome"] == "ok") for r in self.trail()
+                          if r["what"] == "directory_download"],
+                         [(501, False), (102, False), (404, False), (403, True)])
+
+    def check_confinement(self, of_gap, of_pau):
+        self.assertEqual(marked(self.at_board(305, "search", {})), {PAU})
+        self.assertEqual(self.at_board(305, "incidents")["deliveries"], [])
+        self.assertEqual(self.at_board(305, "commands/claim", {"exam": of_gap})["why"], "another_hospital")
+        self.boards[305].do("provide_info", exam=of_pau, text="oui")
+        self.boards[201].do("hold", exam=of_pau, reason="enceinte de 12 SA")
+        reference = ("--reason", "DPO-1")
+        for verb in ("find", "forget", "object"):
+            self.at_terminal(306, "patient", verb, "ch-gap", "1501", *reference, code=77)
+        self.at_terminal(306, "patient", "object", "ch-pau", "1502", *reference, code=0)
+        self.at_terminal(306, "audit", "list", "--hospital", "ch-gap", code=77)
+        self.assertEqual(self.at_board(306, "audit", {"exam": of_gap})["records"], [])
+        own = self.trail(auditor=306)
+        self.assertEqual({r["hospital"] for r in own if r["exam"] != of_pau}, {"ch-pau"})
+        self.assertEqual([r["reason"] for r in own if r["what"] == "hold"], [""])
+
+    def check_rights(self):
+        self.change(406, r"roles = \[", 'roles = ["support", ')
+        self.set_need_to_know(True)
+        (record,) = self.at_board(408, "audit", {"person_id": 406, "kind": "command"})["records"]
+        self.assertEqual((record["person"], record["what"]), (403, "right_gained"))
+        self.assertRegex(record["detail"], r"^person=406 role=support \(.+\)$")
+
     def check_concentrator(self, signed, waiting):
         own = Path(self.nodes.person(601))
         for person, expected in ((101, {GAP}), (102, NONE), (403, NONE), (405, NONE)):  # 405 is at Bordeaux
@@ -213,7 +269,10 @@ class Access(demo.Case):
         self.assertEqual(set(tracked), set(whole) - {"order"} | {"withheld"})
         self.assertEqual((tracked["state"], tracked["sealed"]), ("VALIDATED", ""))
         self.check_reason(exams[2])
+        self.check_downloads(exams[0])
+        self.check_confinement(*exams[1:])
         self.check_concentrator(*exams[:2])
+        self.check_rights()
 
     def set_need_to_know(self, is_on):
         self.nodes.set_rules(need_to_know=is_on)

@@ -11,6 +11,7 @@ import shutil
 import socket
 import subprocess
 import sys
+import uuid
 from pathlib import Path
 
 sys.dont_write_bytecode = True
@@ -121,6 +122,8 @@ class ThreeCentres(Audited):
         self.assertEqual((refused["outcome"], shown["outcome"], shown["action"]), ("4", "0", "R"))
         self.assertEqual(shown["agent"][0]["who"]["identifier"]["value"], str(STRANGER))
         self.assertEqual(shown["entity"][0]["what"]["identifier"]["value"], exam)
+        self.assertEqual(shown["entity"][1]["what"]["type"], "Patient")
+        self.assertEqual(bundle["entry"][1]["fullUrl"], uuid.UUID(shown["id"]).urn)
         self.assertNotRegex(self.audit("list", "--format", "fhir").stdout, r':(""|null|\[\]|\{\})')
 
     def records_when_cut_off_and_killed(self, exam):
@@ -172,7 +175,7 @@ class ThreeCentres(Audited):
 class OneCentre(Audited):
     def test_care_goes_on_while_the_trail_and_syslog_fail_and_both_catch_up(self):
         nodes = self.nodes
-        nodes.write("lyon", nodes.text("lyon") + '\n[audit]\nsyslog = "log.socket"\n')
+        nodes.write("lyon", nodes.text("lyon") + '\n[audit]\nsyslog = "log.socket"\nsyslog_rfc5424 = true\n')
         obstacle = Path(nodes.path("lyon", "data.audit"))
         obstacle.touch()
         nodes.start()
@@ -189,7 +192,9 @@ class OneCentre(Audited):
             daemon.bind(nodes.path("lyon", "log.socket"))
             daemon.settimeout(PATIENCE)
             for line in self.lines("lyon"):
-                self.assertEqual(daemon.recv(4096).decode(), "<110>vigie-audit: lyon " + line)
+                _, time, kind, *_ = line.split("|")
+                header = rf"^<110>1 {time} \S+ vigie-audit \d+ {kind} - \ufefflyon "
+                self.assertRegex(daemon.recv(4096).decode(), header + re.escape(line) + "$")
 
         self.records_a_failed_login()
         self.refuses_bad_requests()

@@ -18,6 +18,7 @@ from federation.browser import Browser  # noqa: E402
 
 TIMEOUT = 90  # seconds; only a hang reaches it
 READER, REGULATOR, SUPPORT, ADMINISTRATOR, ASSISTANT, AUDITOR, HOSPITAL = 101, 201, 402, 403, 404, 408, 501
+STRANGER = 102  # a reader who is offered nothing
 ACCOUNT = {"name": "régulateur 3", "password": "girafe tabouret violon nuage ficelle"}
 
 
@@ -56,7 +57,7 @@ class Administration(demo.Case):
         cls.addClassCleanup(hospital.server_close)
         cls.addClassCleanup(hospital.shutdown)
         nodes.start()
-        people = (READER, REGULATOR, SUPPORT, ADMINISTRATOR, AUDITOR, HOSPITAL)
+        people = (READER, REGULATOR, SUPPORT, ADMINISTRATOR, AUDITOR, HOSPITAL, STRANGER)
         pages = ("--pages", os.environ["VIGIE_PAGES"]) if "VIGIE_PAGES" in os.environ else ()
         nodes.run("board", [nodes.program("vigie-board"), nodes.path("lyon", "board.toml"), *pages,
                             *(word for one in people for word in ("--enter", nodes.person(one)))])
@@ -208,7 +209,26 @@ class Administration(demo.Case):
         hospital = self.at(HOSPITAL)
         demo.wait_until("the delivery", lambda: hospital.ask("exams/" + exam)["state"] == "DELIVERED",
                         TIMEOUT)
+        self.check_a_download_with_a_reason(exam)
         self.check_an_auditor_sees_every_centre_or_is_told_which_is_missing()
+
+    def check_a_download_with_a_reason(self, exam):
+        page = self.page
+        page.open("about:blank")
+        page.open(f"{self.links[STRANGER]}#exam/{exam}")
+        for reason, shown in ((".", "Un mot suffit"), ("AVC", "CONCLUSION")):
+            page.type("Motif", reason, replace=True)
+            page.press("Accéder")
+            page.reads(shown, TIMEOUT)
+        page.driver.execute_cdp_cmd("Browser.setDownloadBehavior", {"behavior": "deny"})
+        page.press("Télécharger le PDF")
+        urls = "return performance.getEntries().map((one) => one.name).join()"
+        page.wait("the PDF", lambda: "report.pdf" in page.run(urls), TIMEOUT)
+        self.assertNotIn("AVC", page.run(urls))
+        self.open(AUDITOR, "#admin/audit?hospital=ch-gap&stated=1")
+        page.reads("compte rendu téléchargé", TIMEOUT)
+        self.picture("reasons")
+        self.assertTrue(all("AVC" in row for row in self.rows("audit")))
 
     def check_an_auditor_sees_every_centre_or_is_told_which_is_missing(self):
         self.nodes.catch_up()
@@ -218,9 +238,9 @@ class Administration(demo.Case):
         self.open(AUDITOR, "#admin/audit?order=CMD-77")
         rows = self.page.wait("the records", lambda: self.rows("audit"), TIMEOUT)
         self.picture("audit")
-        for pattern in ("signature.*Lyon", "renvoi demandé.*patient créé", "dossier de l’examen.*Bordeaux"):
+        for pattern in ("signature.*Lyon", "renvoi demandé.*Gap", "dossier de l’examen.*Bordeaux"):
             self.assertRegex("\0".join(rows), "(?s)" + pattern.replace(".*", "[^\0]*"))
-        self.assertNotIn("Liste incomplète", self.page.shown())
+        self.assertNotRegex(self.page.shown(), "Liste incomplète|patient créé")
         auditor, paged, page = self.at(AUDITOR), [], None
         while page != "":
             reply = auditor.ask("audit", {"order": "CMD-77", "size": 4, "page": page})

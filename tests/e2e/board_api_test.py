@@ -565,6 +565,7 @@ class Routes(BusyRoom):
             self.do(browser, "resend_report", exam=exam, reason="perdu par le RIS")
         self.assertNotIn("ROUSSEL", json.dumps(self.ok(self.at(SUPPORT), f"GET exams/{exam}")))
         self.assertTrue(self.ok(hospital, f"GET exams/{exam}/report.pdf").startswith(b"%PDF-"))
+        self.ok(reader, "POST reason", {"reason": "AVC"})
         self.check_examples(exam)
 
     def check_examples(self, exam):

@@ -81,6 +81,7 @@ class Federation(Case):
 
     def test_no_file_keeps_the_name_on_a_learner_a_centre_that_was_away_or_after_kill_9(self):
         nodes = self.nodes
+        nodes.edit("directory.toml", (r'roles = \["auditor"\]', rf'\g<0>\nestablishment = "{HOSPITAL}"'))
         nodes.start()
         self.cancelled("E1", "1001", FIRST)
         exams = [self.signed("E2", "1002", ERASED)]

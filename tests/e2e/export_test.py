@@ -42,6 +42,8 @@ class Export(guard.Guard):
     def setUp(self):
         super().setUp()
         self.nodes.set_rules(close_after="1 s")
+        self.nodes.edit("directory.toml",
+                        (rf'(id = {OTHER_REQUESTER}\n(?:.+\n)*?roles = \[)', r'\1"auditor", '))
         self.patients = (Patient(number) for number in itertools.count(1))
 
     def vigie(self, *words, person=AUDITOR, code=0):
@@ -88,6 +90,7 @@ class Export(guard.Guard):
         self.assertEqual(pseudonyms[0] & pseudonyms[1], set())
         self.check_audit_trail(first, exams)
         self.check_objection_and_erasure(first, exams)
+        self.check_another_hospitals_auditor(first)
         self.check_refusals(first)
         self.check_service_report(len(exams) - 1)
 
@@ -142,6 +145,11 @@ class Export(guard.Guard):
         for number in numbers:
             self.vigie("patient", "object", HOSPITAL, number, *REASON, "--withdraw")
         self.assertEqual(counts(), (1, 0, 1))
+
+    def check_another_hospitals_auditor(self, key):
+        self.assertTrue(rows_of(self.export(key)))
+        self.assertEqual(rows_of(self.export(key, person=OTHER_REQUESTER)), [])
+        self.export(key, "--hospital", HOSPITAL, person=OTHER_REQUESTER, code=77)
 
     def check_refusals(self, key):
         for person in (ADMINISTRATOR, DUTY_HEAD):

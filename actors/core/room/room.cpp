@@ -4,6 +4,7 @@
 #include <optional>
 #include <utility>
 
+#include "actors/core/room/confinement.hpp"
 #include "actors/core/room/exam_lookup.hpp"
 #include "actors/core/room/filing.hpp"
 #include "actors/core/room/imaging.hpp"
@@ -227,6 +228,10 @@ Answer execute(Context& ctx) {
     ctx.role = session->role;
   } else if (!opens) {
     ctx.role = Role::node;
+  }
+  if (levels::confines_to_hospital(ctx.level())) {
+    const auto allowed = check_confinement(ctx.state, ctx.by, ctx.role, ctx.proposal.command);
+    if (!allowed) return refuse(allowed.error());
   }
   if (is_refused_in_local_room(ctx)) {
     return refuse(Errc::wrong_state, Why::not_in_local_room,

@@ -1,6 +1,7 @@
 #include "actors/core/room/visibility.hpp"
 
 #include <algorithm>
+#include <string>
 
 #include "messages/types/assignment_events.hpp"
 
@@ -35,6 +36,19 @@ bool has_claimed(const Viewer& viewer, const Exam& exam) {
          exam.regulator == viewer.person;
 }
 
+/// One byte for each digit or letter, from Latin to Arabic. ASCII is in lower case.
+std::string letters_and_digits(std::string_view text) {
+  std::string found;
+  unsigned char lead = 0;
+  for (char c : text) {
+    if (c >= 'A' && c <= 'Z') c = static_cast<char>(c - 'A' + 'a');
+    const bool ends_letter = (lead >= 0xc3 && lead <= 0xc9) || (lead >= 0xce && lead <= 0xd9);
+    if (ends_letter || (c >= 'a' && c <= 'z') || (c >= '0' && c <= '9')) found += c;
+    lead = static_cast<unsigned char>(c);
+  }
+  return found;
+}
+
 }  // namespace
 
 Caseload caseload_of(const State& state, const Viewer& viewer) {
@@ -62,7 +76,17 @@ bool is_own_exam(const Exam& exam, PersonId reader) {
 }
 
 bool states_reason(std::string_view reason) {
-  return std::ranges::any_of(reason, [](char c) { return static_cast<unsigned char>(c) > ' '; });
+  constexpr std::string_view runs = "azertyuiop qsdfghjklm wxcvbn qwertyuiop asdfghjkl abcdefgh";
+  const std::string typed = letters_and_digits(reason);
+  if (typed.find_first_not_of("0123456789") == std::string::npos) return false;
+  if (typed.find_first_not_of(typed.front()) == std::string::npos) {
+    return typed == "aaa";  // an abdominal aortic aneurysm
+  }
+  return typed.size() < 3 || runs.find(typed) == std::string::npos;
+}
+
+bool states_reference(std::string_view reason) {
+  return states_reason(reason) || reason.find_first_of("123456789") != std::string::npos;
 }
 
 Disclosure disclosure_of(const Viewer& viewer, const Exam& exam, const Caseload& caseload,

@@ -22,8 +22,11 @@ Caseload caseload_of(const State& state, const Viewer& viewer);
 
 /// Whether the exam was ever offered to, held by or signed by the reader.
 bool is_own_exam(const Exam& exam, PersonId reader);
-/// Whether Query::reason states a reason: it is not blank.
+/// Whether the text can be a reason: "AVC", "EP" and "P0" can, because a doctor may be in a hurry.
+/// Punctuation, digits alone, one repeated letter and a run of keys cannot.
 bool states_reason(std::string_view reason);
+/// An auditor may also give the bare number of a request.
+bool states_reference(std::string_view reason);
 
 /// Reads only its arguments, so any thread may call it. Of `exam` it needs id, state, regulator,
 /// reader, last_reader, reserved_for, timeline, the reports' authors and kinds, and the request's

@@ -56,18 +56,22 @@ Result<replies::AreaFigures> figures(const View& v, const Viewer& viewer, const 
   if (!found) return found.error();
   const AreaId area = *found;
   const auto is_there = [&](AreaId smallest) { return !area || d.path_of(smallest).has(area); };
+  const bool is_confined = viewer.only_hospital() && viewer.roles.contains(Role::assistant);
+  const auto is_counted = [&](const Establishment& hospital) {
+    return is_there(hospital.area) && (!is_confined || hospital.id == viewer.hospital);
+  };
   std::array<Counts, urgency_count> all;
   for (const auto& [id, slot] : v.state.exams().slots()) {
     const Exam& e = slot.record;
     const Establishment* from = d.establishment(e.request.establishment);
-    if (e.parent || !from || !is_there(from->area)) continue;
+    if (e.parent || !from || !is_counted(*from)) continue;
     const Site* by = d.site(e.reading_site);
     all[static_cast<std::size_t>(e.urgency)].add(e, by && is_there(by->area));
   }
   replies::AreaFigures reply;
   reply.as_of = v.as_of();
   if (const Area* named = d.area(area)) reply.area = named->name;
-  reply.establishments = std::ranges::count_if(d.establishments, is_there, &Establishment::area);
+  reply.establishments = std::ranges::count_if(d.establishments, is_counted);
   for (std::size_t u = 0; u < all.size(); ++u) {
     reply.classes[static_cast<Urgency>(u)] = counts_row(all[u]);
   }

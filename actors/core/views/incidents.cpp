@@ -170,6 +170,25 @@ void add_refused(replies::Incidents& reply, const View& v, const Memo& memo) {
                            .since = v.utc(memo.at)});
 }
 
+/// A list that is not named here stays empty.
+replies::Incidents incidents_of(const std::string& hospital, const replies::Incidents& all) {
+  const auto own = [&](auto rows) {
+    std::erase_if(rows, [&](const auto& row) { return row.establishment != hospital; });
+    return rows;
+  };
+  replies::Incidents reply;
+  reply.as_of = all.as_of;
+  reply.complete = all.complete;
+  reply.late = own(all.late);
+  reply.deliveries = own(all.deliveries);
+  reply.kept = own(all.kept);
+  reply.images = own(all.images);
+  reply.tasks = own(all.tasks);
+  reply.refused = own(all.refused);
+  if (all.moved) reply.moved = own(*all.moved);
+  return reply;
+}
+
 }  // namespace
 
 replies::Incidents incidents(const View& v) {
@@ -198,8 +217,10 @@ replies::Incidents incidents(const View& v) {
 
 Result<replies::Incidents> incidents(const View& v, const Viewer& viewer,
                                      const std::string& argument, std::vector<AuditedExam>& shown) {
-  if (viewer.only_hospital()) return Error{Errc::unauthorised, {}};
+  const EstablishmentId own = viewer.only_hospital();
+  if (own && !viewer.roles.contains(Role::assistant)) return Error{Errc::unauthorised, {}};
   replies::Incidents reply = incidents(v);
+  if (own) reply = incidents_of(v.establishment(own), reply);
   for (replies::DeliveryIncident& row : reply.deliveries) {
     const std::string code(delivery_code(row.detail));
     if (code == row.detail) continue;
@@ -211,7 +232,7 @@ Result<replies::Incidents> incidents(const View& v, const Viewer& viewer,
       row.detail = code;
     }
   }
-  if (argument == feeds_argument) reply.feeds = feed_rows(v);
+  if (argument == feeds_argument && !own) reply.feeds = feed_rows(v);
   return reply;
 }
 

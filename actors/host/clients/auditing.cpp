@@ -8,6 +8,7 @@
 #include "actors/core/room/context.hpp"
 #include "actors/core/room/levels.hpp"
 #include "actors/core/room/local_room.hpp"
+#include "actors/host/clients/rights_audit.hpp"
 #include "messages/support/text.hpp"
 #include "messages/support/timestamps.hpp"
 #include "messages/types/batch.hpp"
@@ -24,7 +25,6 @@ struct CommandFacts {
   bool is_recorded = false;
   ExamId exam;
   const OrderKey* order = nullptr;  ///< names the exam if `exam` is 0
-  std::string_view reason;
 };
 
 /// Commands on exams are recognised by their members, so that a new one is recorded too. The result
@@ -35,17 +35,16 @@ CommandFacts audit_facts(const Command& command) {
         CommandFacts facts;
         facts.is_recorded = is_one_of<C, Attach, Submit, FileReport, Forget, WitnessAudit,
                                       NoteFinding, ApplyDirectory, ChangeKey, RotateKey, ChangeSite,
-                                      SetLevel, SetObjection, ImportExams>;
+                                      SetLevel, SetObjection, RetirePerson, ImportExams>;
         if constexpr (requires { c.exam.key; }) {
-          facts = {true, c.exam.id, &c.exam.key, {}};
+          facts = {true, c.exam.id, &c.exam.key};
         } else if constexpr (requires { ExamId{c.exam}; }) {
-          facts = {!std::is_same_v<C, DeliveryResult>, c.exam, nullptr, {}};
+          facts = {!std::is_same_v<C, DeliveryResult>, c.exam, nullptr};
         } else if constexpr (std::is_same_v<C, Amend>) {
-          facts = {true, {}, &c.request.key, {}};
+          facts = {true, {}, &c.request.key};
         } else if constexpr (std::is_same_v<C, FileReport>) {
           facts.exam = exam_of(c);
         }
-        if constexpr (requires { std::string_view(c.reason); }) facts.reason = c.reason;
         return facts;
       },
       command);
@@ -67,8 +66,10 @@ std::vector<AuditedExam> listed_exams(const Command& command, const Answer& answ
                        request.key.number});
     }
   } else if (const auto* forget = std::get_if<Forget>(&command)) {
-    for (const ExamId exam : forget->exams) exams.push_back({exam});
+    for (const ExamId exam : forget->exams) exams.push_back({exam, forget->listed_under});
     if (forget->hospital) exams.push_back({{}, forget->hospital});
+  } else if (const auto* objection = std::get_if<SetObjection>(&command)) {
+    exams.push_back({{}, objection->listed_under});
   } else if (const auto* import = std::get_if<ImportExams>(&command)) {
     for (const std::string& record : import->records) {
       const auto transfer = room::read_transfer(record);
@@ -106,8 +107,22 @@ std::string command_detail(const Command& command, const Answer& answer) {
 
 }  // namespace
 
+const std::string* auditors_reason(const Command& command) {
+  if (const auto* forget = std::get_if<Forget>(&command)) return &forget->reason;
+  const auto* objection = std::get_if<SetObjection>(&command);
+  return objection ? &objection->reason : nullptr;
+}
+
 Auditing::Auditing(Shell& shell, Local local)
-    : Part(shell), local_(std::move(local)), recorded_(shell.audit.last_entry()) {}
+    : Part(shell), local_(std::move(local)), recorded_(shell.audit.last_entry()) {
+  follow_directory();
+}
+
+void Auditing::follow_directory() {
+  const std::uint32_t version = room_.directory().version;
+  if (std::exchange(directory_version_, version) != version)
+    shell_.audit.set_directory(directory());
+}
 
 /// Such an entry cannot have a line yet, even if the log was restored to an earlier index.
 bool Auditing::is_of_this_process(const Proposal& proposal) const {
@@ -133,15 +148,15 @@ std::optional<Auditing::Subject> Auditing::before(LogIndex index, const Proposal
 Auditing::Subject Auditing::subject_of(const Command& command) const {
   const CommandFacts facts = audit_facts(command);
   Subject subject{facts.exam, {}};
-  if (facts.reason.empty() && (facts.exam || !facts.order)) return subject;
-  const ExamRef ref{facts.exam, facts.order ? *facts.order : OrderKey{}};
-  if (const Exam* exam = room::find_exam(room_.state(), ref)) {
-    subject.exam = exam->id;
-    if (!facts.reason.empty()) subject.sealed = exam->request.sealed;
-  } else if (const auto* read_here = std::get_if<ReadHere>(&command)) {
-    const auto copy = room::read_transfer(read_here->record);  // its patient's name is masked too
-    if (copy && !copy->exams.empty()) subject.sealed = copy->exams.front().request.sealed;
+  const bool is_founded = room_.directory().version != 0;
+  if (is_founded &&
+      holds_any<ApplyDirectory, ChangeKey, RotateKey, ChangeSite, RetirePerson>(command)) {
+    subject.directory = std::make_shared<const Directory>(room_.directory());
   }
+  const room::State& state = room_.state();
+  const Exam* exam = facts.exam || !facts.order ? state.exams().find(state.resolve(facts.exam))
+                                                : room::find_exam(state, {{}, *facts.order});
+  if (exam) subject = {facts.exam ? facts.exam : exam->id, exam->request.establishment};
   return subject;
 }
 
@@ -171,12 +186,11 @@ void Auditing::applied(const Proposal& proposal, const Answer& answer, Subject s
   if (head) return record_witness(*head);
 
   const CommandFacts facts = audit_facts(command);
-  if (!facts.reason.empty() && subject.sealed.empty()) {  // the command may have reopened it
-    if (const Exam* exam = room_.state().exams().find(subject.exam))
-      subject.sealed = exam->request.sealed;
-  }
-  const AuditedExam single{
-      subject.exam, {}, facts.order ? std::string_view(facts.order->number) : "", subject.sealed};
+  const Exam* entered = subject.hospital ? nullptr : room_.state().exams().find(answer.exam);
+  if (entered) subject.hospital = entered->request.establishment;
+  const AuditedExam single{subject.exam, subject.hospital,
+                           facts.order ? std::string_view(facts.order->number) : ""};
+  const std::string* reason = auditors_reason(command);
   const std::vector<AuditedExam> listed = listed_exams(command, answer);
   std::string detail = command_detail(command, answer);
   if (!is_of_this_process(proposal)) {
@@ -194,9 +208,10 @@ void Auditing::applied(const Proposal& proposal, const Answer& answer, Subject s
                             .what = name_of(command),
                             .exams = listed.empty() ? std::span(&single, 1) : std::span(listed),
                             .outcome = answer.code,
-                            .reason = facts.reason,
+                            .reason = reason ? std::string_view(*reason) : "",
                             .detail = detail,
                             .entry = recorded_});
+  if (subject.directory) record_rights(shell_.audit, who, *subject.directory, room_.directory());
   // Replies to clients are preceded by a flush; a hospital's acknowledgement leaves at once.
   if (!proposal.session) shell_.audit.flush();
 }
@@ -225,6 +240,7 @@ void Auditing::record_witness(const WitnessAudit& head) {
 }
 
 void Auditing::skipped(LogIndex from) {
+  follow_directory();
   const std::string detail =
       "entries=" + std::to_string(from.value + 1) + '-' + std::to_string(room_.applied().value);
   shell_.audit.record({}, {.kind = AuditKind::trail, .what = "snapshot", .detail = detail});

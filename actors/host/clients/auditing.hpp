@@ -2,6 +2,8 @@
 // entered the log here, and has the trail's checkpoints witnessed. QueryRunner records the queries.
 #pragma once
 
+#include <cstdint>
+#include <memory>
 #include <optional>
 #include <string>
 #include <vector>
@@ -10,13 +12,18 @@
 
 namespace vigie::actors {
 
+/// The reason of an erasure or an objection; nullptr for any other command. The trail records no
+/// other command's text, because clinicians write about the patient there.
+const std::string* auditors_reason(const Command& command);
+
 class Auditing : Part {
  public:
   /// What must be looked up before a command is applied, since it may close its exam.
   struct Subject {
     ExamId exam;
-    std::string sealed;               ///< only if the command has a reason
-    std::vector<Subject> steps = {};  ///< of a Batch
+    EstablishmentId hospital;
+    std::shared_ptr<const Directory> directory = {};  ///< if the command can change rights
+    std::vector<Subject> steps = {};                  ///< of a Batch
   };
 
   Auditing(Shell& shell, Local local);
@@ -25,6 +32,8 @@ class Auditing : Part {
   std::optional<Subject> before(LogIndex index, const Proposal& proposal) const;
   /// Call it before anything replies to the command's sender.
   void applied(const Proposal& proposal, const Answer& answer, Subject subject);
+  /// Gives the trail the names of the directory, if that has changed. Call it after each entry.
+  void follow_directory();
   /// Notes that the entries after `from` were replaced by a snapshot, and so have no lines.
   void skipped(LogIndex from);
   /// Once a second: proposes the trail's newest checkpoint, unless it is in the log already.
@@ -41,6 +50,7 @@ class Auditing : Part {
   LogIndex recorded_;  ///< the last entry that has a line
   std::optional<AuditHead> witnessed_;
   bool is_proposing_ = false;
+  std::optional<std::uint32_t> directory_version_;
 };
 
 }  // namespace vigie::actors

@@ -105,7 +105,7 @@ QueryOutcome answer_record(const QueryCall& call) {
 QueryOutcome answer_audit(const QueryCall& call) {
   const auto key = call.node->shell.good_key(call.key);
   if (!key) return QueryAnswer{key.error().code};
-  const Accessor auditor{(*key)->person, (*key)->id, Role::auditor};
+  const Accessor auditor{(*key)->person, (*key)->id, Role::auditor, {}, call.viewer.hospital};
   return QueryWork{[&trail = call.audit, auditor, request = call.query.argument](QuerySources&) {
     auto page = trail.answer(auditor, request);
     if (!page) return QueryAnswer{page.error().code, error_json(page.error().what)};

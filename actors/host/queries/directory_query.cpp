@@ -68,8 +68,12 @@ std::shared_ptr<const Directory> DirectoryQuery::shared_copy(const Directory& di
   return copy_;
 }
 
-/// Only the replicated directory: the view has the founding one until there is any.
+/// Only the replicated directory: the view has the founding one until there is any. A download
+/// is the spreadsheet of all people.
 QueryOutcome answer_directory(const QueryCall& call) {
+  if (call.query.is_download && !call.viewer.roles.contains(Role::administrator)) {
+    return call.refuse({Errc::unauthorised, {}});
+  }
   const Directory& directory = call.node->shell.room.directory();
   if (call.query.argument == "key=own") {
     return call.reply(key_reply(directory, support::to_hex(call.key)));

@@ -9,8 +9,10 @@
 #include "actors/core/room/blank.hpp"
 #include "actors/core/room/visibility.hpp"
 #include "actors/core/search/entry.hpp"
+#include "actors/core/search/research/objection.hpp"
 #include "actors/core/views/exam_view.hpp"
 #include "actors/core/views/studies_view.hpp"
+#include "actors/host/queries/listed_patients.hpp"
 #include "actors/host/queries/node_view.hpp"
 #include "actors/host/queries/patient_scan.hpp"
 #include "actors/host/queries/query_call.hpp"
@@ -140,7 +142,22 @@ class PatientListing {
     reply_.exams.push_back(std::move(row));
   }
 
+  /// What an erasure or an objection may name next.
+  void remember_listed() const {
+    const EstablishmentId hospital = request_.hospital;
+    const bool is_whole = request_.number.empty() && request_.exams.empty();
+    const auto add_number = [&](const std::string& number) {
+      call_.listed->add(search::objection_key(hospital, number), hospital);
+    };
+    if (!request_.number.empty()) add_number(request_.number);
+    for (const replies::PatientExam& row : reply_.exams) {
+      if (!is_whole || !row.late_reports.empty()) call_.listed->add(row.id, hospital);
+      if (!is_whole && row.patient) std::ranges::for_each(row.patient->numbers, add_number);
+    }
+  }
+
   QueryAnswer finish(std::optional<PatientCursor> next) {
+    remember_listed();
     reply_.as_of = view_.as_of();
     if (next) reply_.next = std::array{next->index.value, next->exam.value};
     // Without exams or terms the trail keeps only a reason's references, and so no name.
@@ -167,9 +184,12 @@ QueryOutcome answer_patient(const QueryCall& call) {
                        error_json("this centre has not handed over its local room, "
                                   "so the list could be incomplete: ask after its return")};
   }
-  if (!room::states_reason(call.query.reason)) return call.refuse({Errc::reason_required, {}});
+  if (!room::states_reference(call.query.reason)) return call.refuse({Errc::reason_required, {}});
   const auto parsed = parse_patient_request(call.query.argument);
   if (!parsed) return call.refuse(parsed.error());
+  if (call.viewer.hospital && parsed->hospital != call.viewer.hospital) {
+    return call.refuse_hospital(parsed->hospital);
+  }
   if (!call.node->archives.is_complete()) {
     return call.refuse({Errc::busy, "this centre is still fetching closed exams"});
   }

@@ -16,6 +16,7 @@
 namespace vigie::actors {
 
 class DirectoryQuery;
+class ListedPatients;
 struct NodeView;
 struct QueryCall;
 
@@ -51,6 +52,7 @@ struct QueryContext {
   Now now = {};
   DirectoryQuery* directory_query = nullptr;
   bool can_use_query_thread = false;
+  ListedPatients* listed = nullptr;
 };
 
 /// A step of a query that `viewer` may ask. The query's row in the table decides which of these
@@ -69,6 +71,8 @@ struct QueryCall : QueryContext {
   }
   /// @param error Its text may reach the client, so it must hold no patient data.
   [[nodiscard]] QueryAnswer refuse(const Error& error, Access access = {}) const;
+  /// Refuses an auditor who asked for `hospital` and is confined to another.
+  [[nodiscard]] QueryAnswer refuse_hospital(EstablishmentId hospital) const;
   /// Records as reply() does, for a reply that is formatted later.
   void record(Access access) const;
 };

@@ -6,6 +6,7 @@
 #include <optional>
 #include <utility>
 
+#include "actors/core/room/visibility.hpp"
 #include "actors/core/views/queries.hpp"
 #include "actors/host/queries/node_view.hpp"
 #include "messages/types/exam_number.hpp"
@@ -100,8 +101,14 @@ void record_query(const QueryContext& context, const Viewer& viewer, Audit audit
     named = refused_exam(context, access.outcome);
     if (named) access.exams = {&*named, 1};
   }
-  if (audit < Audit::all && access.exams.empty() && access.outcome != Errc::unauthorised) return;
-  if (access.what.empty()) access.what = rule_of(context.query).audit_name;
+  const bool is_download = context.query.is_download;
+  const bool is_notable =
+      (is_download && access.outcome == Errc::ok) || access.outcome == Errc::unauthorised;
+  if (audit < Audit::all && access.exams.empty() && !is_notable) return;
+  std::string what(access.what.empty() ? rule_of(context.query).audit_name : access.what);
+  if (is_download) what += "_download";
+  access.what = what;
+  if (!room::states_reference(access.reason)) access.reason = {};
   context.audit.record(accessor_of(viewer), access);
 }
 
@@ -165,6 +172,12 @@ QueryAnswer QueryCall::refuse(const Error& error, Access access) const {
   return refusal_of(query, error);
 }
 
+QueryAnswer QueryCall::refuse_hospital(EstablishmentId hospital) const {
+  const AuditedExam asked{{}, hospital};
+  return refuse({Errc::unauthorised, "you audit only " + view.establishment(viewer.hospital)},
+                {.exams = {&asked, 1}});
+}
+
 Result<Viewer> admit_query(const QueryContext& context) {
   const Query& query = context.query;
   auto viewer = views::viewer_of(context.view, query, context.key);
@@ -201,7 +214,8 @@ QueryContext QueryRunner::context_of(Now now, const AskedQuery& asked) {
           .node = &node_,
           .now = now,
           .directory_query = &directory_query_,
-          .can_use_query_thread = can_queue(asked.connection)};
+          .can_use_query_thread = can_queue(asked.connection),
+          .listed = &listed_};
 }
 
 bool QueryRunner::can_queue(Connection connection) const {

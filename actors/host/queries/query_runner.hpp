@@ -15,6 +15,7 @@
 
 #include "actors/host/base/shell.hpp"
 #include "actors/host/queries/directory_query.hpp"
+#include "actors/host/queries/listed_patients.hpp"
 #include "actors/host/queries/query_call.hpp"
 #include "actors/host/storage/archives.hpp"
 
@@ -45,6 +46,7 @@ class QueryRunner : Part {
   void answer(Now now, const AskedQuery& asked);
   /// Sends an answer, or queues work. The simulator has no query thread: Errc::unknown_command.
   void carry_out(const AskedQuery& asked, QueryOutcome outcome);
+  const ListedPatients& listed() const { return listed_; }
 
  private:
   QueryContext context_of(Now now, const AskedQuery& asked);
@@ -55,6 +57,7 @@ class QueryRunner : Part {
   const NodeView& node_;
   Archives& archives_;
   DirectoryQuery directory_query_;
+  ListedPatients listed_;
   std::size_t jobs_ = 0;  ///< queued or running
   std::map<Connection, std::size_t> jobs_of_;
 };

@@ -4,6 +4,7 @@
 #include <memory>
 #include <utility>
 
+#include "actors/core/room/visibility.hpp"
 #include "actors/core/search/research/research_page.hpp"
 #include "actors/host/queries/node_view.hpp"
 #include "actors/host/queries/query_call.hpp"
@@ -45,6 +46,13 @@ QueryOutcome answer_research(const QueryCall& call) {
   }
   auto request = search::parse_research_request(call.query.argument, view.directory);
   if (!request) return call.refuse(request.error());
+  if (!room::states_reference(call.query.reason)) return call.refuse({Errc::reason_required, {}});
+  if (const EstablishmentId own = call.viewer.hospital) {
+    for (const EstablishmentId asked : request->hospitals) {
+      if (asked != own) return call.refuse_hospital(asked);
+    }
+    request->hospitals = {own};
+  }
   if (!call.node->archives.is_complete()) {
     return call.refuse({Errc::busy, "this centre is still fetching closed exams"});
   }

@@ -121,6 +121,8 @@ components:
         exam: {$ref: ExamNumber}
         order: {type: string, description: "A hospital's order number, instead of `exam`."}
         person_id: {type: integer}
+        hospital: {type: string, description: "Its name. An auditor with an `establishment` gets only that one."}
+        with_reason: {type: boolean, description: Only accesses with a stated reason.}
         kind: {$ref: AuditKind, description: "Default: all but `witness` and `trail`."}
         from: {$ref: Timestamp}
         until: {$ref: Timestamp, description: Excluded.}

@@ -73,11 +73,17 @@ components:
         `allows` to that role, and adds its actions and alerts.
       schema: {$ref: Role}
     reason:
+      name: X-Vigie-Reason
+      in: header
+      description: >-
+        Why you open an exam that is not yours, in words: at most 200 bytes of UTF-8, percent-encoded. The audit trail
+        records it, so it must not name the patient.
+      schema: {type: string}
+    urlReason:
       name: reason
       in: query
-      description: >-
-        Why you open an exam that is not yours; at most 200 bytes. The audit trail records it, so it must not name the
-        patient.
+      deprecated: true
+      description: Use `X-Vigie-Reason`, because proxies log URLs.
       schema: {type: string}
   responses:
     Kept:

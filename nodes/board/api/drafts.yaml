@@ -7,7 +7,7 @@ paths:
       description: >-
         Show the reply's `text` to the radiologist, then sign the text as typed. RTF gets 400. The route works at a centre
         that is cut off and, while no node answers at all, for the last 32 exams that you opened.
-      parameters: [{$ref: exam}, {$ref: reason}]
+      parameters: [{$ref: exam}, {$ref: reason}, {$ref: urlReason}]
       x-body:
         type: object
         x-optional: [kind, templates]

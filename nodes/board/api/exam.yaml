@@ -4,7 +4,7 @@ paths:
       operationId: getExam
       tags: [Exams]
       summary: The full record of one open or closed exam
-      parameters: [{$ref: exam}, {$ref: role}, {$ref: reason}]
+      parameters: [{$ref: exam}, {$ref: role}, {$ref: reason}, {$ref: urlReason}]
       x-reply: {$ref: Exam}
       x-errors: [409]
   /exams:
@@ -42,7 +42,7 @@ paths:
       operationId: explainRouting
       tags: [Exams]
       summary: Why an exam was routed as it was
-      parameters: [{$ref: exam}, {$ref: reason}]
+      parameters: [{$ref: exam}, {$ref: reason}, {$ref: urlReason}]
       x-reply: {$ref: Why}
       x-errors: [409]
   /studies:

@@ -17,6 +17,9 @@ paths:
       operationId: getDirectory
       tags: [Reference]
       summary: Centres, hospitals, people and protocols, without keys and calendars
+      description: >-
+        RPPS numbers, privileges and qualifications are empty, except for administrators, duty heads, site leads, support
+        and the federation's auditors.
       parameters:
         - name: of
           in: query

@@ -7,6 +7,13 @@ paths:
       x-body: {$ref: SearchCriteria}
       x-reply: {$ref: SearchResults}
       x-errors: [404, 409]
+  /reason:
+    post:
+      operationId: checkReason
+      tags: [Exams]
+      summary: Answers 400 if the nodes would not take this text as a reason for access
+      x-body: {type: object, x-optional: [], properties: {reason: {type: string, example: AVC}}}
+      x-reply: {type: object, properties: {}}
 components:
   schemas:
     SearchCriteria:

@@ -31,7 +31,9 @@ paths:
       operationId: getExport
       tags: [Administration]
       summary: Returns people, hospitals or shifts as a spreadsheet, or the user's own shifts as iCalendar
-      description: For the roles that may read the directory. Importing an exported spreadsheet changes nothing.
+      description: >-
+        For the roles that may read the directory. Only an administrator gets the files with people, which is recorded.
+        Importing an exported spreadsheet changes nothing.
       parameters:
         - name: name
           in: path

@@ -473,4 +473,6 @@ Result<std::unique_ptr<Web>> Web::make(WebSettings settings) {
   return std::unique_ptr<Web>(std::move(web));
 }
 
+std::string percent_decoded(std::string_view text) { return decoded(text, false); }
+
 }  // namespace vigie::board

@@ -46,6 +46,8 @@ struct WebRequest {
   }
 };
 
+std::string percent_decoded(std::string_view text);
+
 /// The server adds `Cache-Control: no-store` unless `headers` has that header, because browsers
 /// write cacheable replies to disk, where patient data would outlive the login.
 struct WebAnswer {

@@ -50,10 +50,14 @@ DirectoryJson::Text& DirectoryJson::text(const std::shared_ptr<const Directory>&
   source_ = directory;
   Text& cached = texts_[static_cast<std::size_t>(form)];
   if (!cached.plain.empty()) return cached;
-  const bool is_whole = form == DirectoryForm::whole;
+  const bool is_whole = form != DirectoryForm::screens;
   Json json = is_whole ? schema_.directory(*directory) : schema_.directory(for_screens(*directory));
   for (std::size_t i = 0; is_whole && i < directory->people.size(); ++i) {
     json["people"][i]["role_names"] = role_names(directory->people[i].roles);
+    if (form != DirectoryForm::without_credentials) continue;
+    json["people"][i]["rpps"] = "";
+    json["people"][i]["privileges"] = Json::array();
+    json["people"][i]["qualifications"] = Json::array();
   }
   if (!is_whole) json["people"] = people_for_screens(*directory);
   cached.plain = json.dump(-1, ' ', false, Json::error_handler_t::replace);

@@ -16,6 +16,7 @@ Json role_names(Set<Role> roles);
 enum class DirectoryForm : std::uint8_t {
   whole,
   screens,  ///< without agreements and shifts; of the people, only readers and duty heads
+  without_credentials,  ///< whole, but RPPS numbers, privileges and qualifications are empty
 };
 
 class DirectoryJson {
@@ -32,7 +33,7 @@ class DirectoryJson {
  private:
   const SchemaJson& schema_;
   std::shared_ptr<const Directory> source_;
-  std::array<Text, 2> texts_;  ///< by form
+  std::array<Text, 3> texts_;  ///< by form
 };
 
 }  // namespace vigie::board

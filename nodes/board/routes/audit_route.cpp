@@ -13,6 +13,7 @@
 #include <utility>
 #include <vector>
 
+#include "actors/core/room/confinement.hpp"
 #include "messages/support/text.hpp"
 #include "messages/support/timestamps.hpp"
 #include "messages/types/exam_number.hpp"
@@ -20,6 +21,7 @@
 #include "nodes/audit/record.hpp"
 #include "nodes/board/connection/users.hpp"
 #include "nodes/board/exams/form.hpp"
+#include "nodes/board/json/audit_labels.hpp"
 #include "nodes/board/json/request_parameters.hpp"
 #include "nodes/board/routes/route.hpp"
 
@@ -181,6 +183,9 @@ Result<void> read_text_criterion(const std::string& key, const std::string& text
   } else if (key == "order") {
     if (text.size() > limits::name_bytes) return field_error(key, "must have at most 128 bytes");
     filters.order = text;
+  } else if (key == "hospital") {
+    filters.hospital = audit::hospital_named(directory, text);
+    if (!filters.hospital) return field_error(key, "no such hospital");
   } else if (key == "kind") {
     if (!is_audit_kind(text)) return field_error(key, "no such kind");
     criteria.kind = text;
@@ -197,23 +202,6 @@ Result<void> read_text_criterion(const std::string& key, const std::string& text
   return {};
 }
 
-/// Empty if the command has no French name.
-std::string_view command_label(std::string_view name) {
-  for (std::size_t i = 1; i < std::variant_size_v<Command>; ++i) {
-    if (command_info(i).name == name) return command_info(i).french;
-  }
-  return {};
-}
-
-/// Empty if `name` is no error code.
-std::string_view outcome_label(std::string_view name, Language language) {
-  for (std::uint16_t number = 1; number < 128; ++number) {
-    const ErrcInfo info = errc_info(static_cast<Errc>(number));
-    if (info.name == name) return language == Language::french ? info.french : info.text;
-  }
-  return {};
-}
-
 /// @errors bad_value, with the field in `about`.
 Result<AuditCriteria> audit_criteria_in(const Json& body, const Directory& directory) {
   AuditCriteria criteria;
@@ -224,6 +212,9 @@ Result<AuditCriteria> audit_criteria_in(const Json& body, const Directory& direc
     if (key == "person_id") {
       criteria.filters.person = PersonId{id_in(value)};
       if (!criteria.filters.person) return field_error(key, "must be a person's id");
+    } else if (key == "with_reason") {
+      if (!value.is_boolean()) return field_error(key, "must be true or false");
+      criteria.filters.with_reason = value.get<bool>();
     } else if (key == "size") {
       criteria.size = id_in(value);
       if (criteria.size < 1 || criteria.size > audit_size_max)
@@ -352,9 +343,7 @@ Json AuditQuery::take_reply(Language language) {
     if (!oldest) break;
     const audit::Line line = *audit::parse_line(oldest->reader->lines.front().text);
     replies::AuditRecord record = audit::record_of(*directory_, oldest->name, line);
-    const bool has_label = line.kind == "command" && language == Language::french;
-    record.what_text = has_label ? command_label(line.what) : "";
-    record.outcome_text = line.outcome == "ok" ? "" : outcome_label(line.outcome, language);
+    add_audit_labels(record, language);
     records.push_back(replies::to_json(record));
     oldest->reader->lines.pop_front();
   }
@@ -381,6 +370,9 @@ class AuditRoute {
   void start(const Call& call) {
     const auto criteria = audit_criteria_in(call.body, call.directory());
     if (!criteria) return call.reply(field_refusal(call.request, criteria.error()));
+    const EstablishmentId asked = criteria->filters.hospital;
+    const auto own = room::confined_to(call.directory(), call.user.person, Role::auditor);
+    if (asked && own && asked != own) return call.refuse({Errc::unauthorised, {}});
     if (running_.size() >= audit_queries_max) return call.refuse_queue_full();
     const std::uint64_t number = next_++;
     running_[number] = std::make_unique<AuditQuery>(

@@ -1,5 +1,6 @@
 // GET exams and GET exams/NUMBER: the node's reply, with the user's actions and alerts.
 // POST birth-date: how the order form will read what was typed.
+#include "actors/core/room/visibility.hpp"
 #include "messages/replies/search.hpp"
 #include "messages/support/timestamps.hpp"
 #include "messages/workflow/birth_date.hpp"
@@ -116,6 +117,15 @@ void search_exams(const Call& call) {
   });
 }
 
+void check_reason(const Call& call) {
+  const Json reason = call.body.value("reason", Json());
+  if (reason.is_string() && room::states_reason(reason.get<std::string>())) {
+    return call.answer(Json::object());
+  }
+  call.refuse(400, "bad_value", "Write the reason in words. One is enough, such as “stroke”.",
+              "Écrivez le motif en toutes lettres. Un mot suffit, par exemple « AVC ».");
+}
+
 }  // namespace
 
 void add_exam_routes(Routes& routes, Services&) {
@@ -126,6 +136,7 @@ void add_exam_routes(Routes& routes, Services&) {
   routes.add("GET", "exams/{name}", [](const Call& call) {
     call.ask(call.query_for(QueryKind::exam, call.rest), answer_exam);
   });
+  routes.add("POST", "reason", check_reason);
   routes.add("POST", "search", search_exams);
 }
 

@@ -82,8 +82,13 @@ void get_directory(DirectoryJson& texts, const Call& call) {
   const std::string of = call.request.value("of");
   if (!of.empty() && of != "screens")
     return call.refuse(bad_value("of: " + of + ": must be screens, or omitted"));
-  DirectoryJson::Text& text = texts.text(
-      call.board.names.directory(), of.empty() ? DirectoryForm::whole : DirectoryForm::screens);
+  constexpr auto managers =
+      Set<Role>::of(Role::administrator, Role::duty_head, Role::site_lead, Role::support);
+  const bool manages = (viewer.roles.bits & managers.bits) != 0 ||
+                       (viewer.roles.contains(Role::auditor) && !viewer.hospital);
+  const auto full = manages ? DirectoryForm::whole : DirectoryForm::without_credentials;
+  DirectoryJson::Text& text =
+      texts.text(call.board.names.directory(), of.empty() ? full : DirectoryForm::screens);
   call.reply(json_answer(call.request, text.plain, text.gzip));
 }
 

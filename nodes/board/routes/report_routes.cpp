@@ -238,10 +238,11 @@ void add_report_routes(Routes& routes, Services& board) {
   routes.add("GET", "exams/{name}/report.pdf", [service](const Call& call) {
     const auto version = version_asked(call.request);
     if (!version) return call.reply(field_refusal(call.request, version.error()));
-    call.ask(call.query_for(QueryKind::exam, call.rest),
-             [&service = *service, version = *version](const Call& current, Json& exam) {
-               render_report(service, current, replies::read<replies::ExamDetail>(exam), version);
-             });
+    Query download = call.query_for(QueryKind::exam, call.rest);
+    download.is_download = true;
+    call.ask(download, [&service = *service, version = *version](const Call& current, Json& exam) {
+      render_report(service, current, replies::read<replies::ExamDetail>(exam), version);
+    });
   });
   routes.add("POST", "exams/{name}/read-back", read_report_back);
 }

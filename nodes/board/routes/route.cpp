@@ -94,7 +94,8 @@ void Call::answer_file(const std::string& name, Result<std::string> bytes) const
 
 Query Call::query_for(QueryKind kind, const std::string& argument) const {
   Query query{0, kind, argument, {}};
-  query.reason = request.value("reason");
+  const std::string stated = request.header("x-vigie-reason");
+  query.reason = stated.empty() ? request.value("reason") : percent_decoded(stated);
   return query;
 }
 

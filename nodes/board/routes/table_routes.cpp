@@ -3,6 +3,7 @@
 // the directory that the preview was made from.
 #include <sodium.h>
 
+#include <algorithm>
 #include <optional>
 #include <utility>
 
@@ -200,6 +201,16 @@ void export_file(TableService& service, const Call& call) {
   });
 }
 
+/// The node decides who may download the list of people, and records it.
+void export_if_allowed(TableService& service, const Call& call) {
+  if (std::ranges::count(exported_tables(call.rest), tables::TableKind::people) == 0) {
+    return export_file(service, call);
+  }
+  Query download{0, QueryKind::directory, {}, {}};
+  download.is_download = true;
+  call.ask(download, [&service](const Call& resumed, Json&) { export_file(service, resumed); });
+}
+
 }  // namespace
 
 void add_table_routes(Routes& routes, Services& board) {
@@ -208,7 +219,8 @@ void add_table_routes(Routes& routes, Services& board) {
              [service](const Call& call) { import_files(*service, call, false); });
   routes.add("POST", "imports/apply",
              [service](const Call& call) { import_files(*service, call, true); });
-  routes.add("GET", "exports/{name}", [service](const Call& call) { export_file(*service, call); });
+  routes.add("GET", "exports/{name}",
+             [service](const Call& call) { export_if_allowed(*service, call); });
 }
 
 }  // namespace vigie::board

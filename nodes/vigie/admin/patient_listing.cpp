@@ -48,7 +48,7 @@ Result<replies::PatientExams> ask_for_page(const Globals& globals, client::Clien
       await_reply(client, std::move(query), globals.patience_s, /*ends_on_signal=*/true);
   if (!reply) return reply.error();
   const Errc code = reply->code;
-  if (code == Errc::unauthorised) {
+  if (code == Errc::unauthorised && reply->json.empty()) {
     return Error{code,
                  "only an auditor may run `vigie patient`: pass an auditor's client file with -C"};
   }

@@ -132,7 +132,7 @@ void Console::look_up(QueryKind kind, const TypedLine& line) {
   if (at != std::string::npos) {
     query.reason = typed.substr(std::min(at + flag.size() + 1, typed.size()));
     if (!room::states_reason(query.reason) || query.reason.size() > limits::query_reason_bytes) {
-      return emit_usage("--reason MOTIF : un motif de " +
+      return emit_usage("--reason MOTIF : un motif en toutes lettres, de " +
                         std::to_string(limits::query_reason_bytes) +
                         " octets au plus, sans nom de patient");
     }

@@ -2,9 +2,11 @@
 
 #include <fmt/core.h>
 
+#include <algorithm>
 #include <nlohmann/json.hpp>
 #include <utility>
 
+#include "messages/support/text.hpp"
 #include "nodes/audit/record.hpp"
 #include "nodes/vigie/common/look.hpp"
 
@@ -30,13 +32,27 @@ struct FhirEvent {
 FhirEvent fhir_event(const audit::Line& line) {
   if (line.kind == "login" || line.kind == "attach") return {"110114", "User Authentication", "E"};
   if (line.kind == "audit") return {"110101", "Audit Log Used", "R"};
-  if (line.kind == "delivery") return {"110106", "Export", "R"};
+  const bool is_export = line.what.ends_with("_export") || line.what.ends_with("_download");
+  if (is_export || line.kind == "delivery") return {"110106", "Export", "R"};
   if (line.kind == "read") return {"110110", "Patient Record", "R"};
   if (line.kind != "command") return {"110100", "Application Activity", "E"};
   if (line.what == "forget") return {"110110", "Patient Record", "D"};
   if (line.what == "submit") return {"110110", "Patient Record", "C"};
   return line.exam ? FhirEvent{"110110", "Patient Record", "U"}
                    : FhirEvent{"110113", "Security Alert", "E"};
+}
+
+/// FHIR allows no string of white space, so a text that may be one is quoted.
+std::string fhir_text(const std::string& text) {
+  const bool is_visible = std::ranges::any_of(text, [](char c) { return c > ' ' && c < 0x7f; });
+  return printable(is_visible ? text : '"' + text + '"');
+}
+
+/// A UUID of version 8, from the line's hash: the same in every export.
+std::string fhir_id(const audit::Line& line) {
+  const std::string hex = support::to_hex(line.hash);
+  return fmt::format("{}-{}-8{}-8{}-{}", hex.substr(0, 8), hex.substr(8, 4), hex.substr(12, 3),
+                     hex.substr(15, 3), hex.substr(18, 12));
 }
 
 Json fhir_reference(const std::string& system, const std::string& value) {
@@ -50,11 +66,21 @@ Json fhir_agent(const std::string& urn, const replies::AuditRecord& row, const a
                              : Json{{"display", line.kind == "login" ? "unknown" : row.centre}};
   if (line.key) agent["altId"] = fmt::format("key {}", line.key.value);
   if (!row.name.empty()) agent["name"] = row.name;
-  if (!line.post.empty()) agent["location"] = Json{{"display", row.post}};
+  if (!line.post.empty()) agent["location"] = Json{{"display", fhir_text(row.post)}};
   if (const std::string_view address = line.detail_of("address"); !address.empty()) {
     agent["network"] = {{"address", audit::unescaped(address)}, {"type", "2"}};
   }
   return agent;
+}
+
+/// The trail has no patient identifier, so the exam's number stands for one.
+Json fhir_patient(const std::string& urn, const std::string& exam) {
+  const std::string systems = "http://terminology.hl7.org/CodeSystem/";
+  Json what = fhir_reference(urn + "patient-of-exam", exam);
+  what["type"] = "Patient";
+  return {{"what", what},
+          {"type", {{"system", systems + "audit-entity-type"}, {"code", "1"}}},
+          {"role", {{"system", systems + "object-role"}, {"code", "1"}}}};
 }
 
 /// An AuditEvent of FHIR R4. FHIR allows no empty string, list or object.
@@ -64,6 +90,7 @@ Json fhir_audit_event(const std::string& federation, const replies::AuditRecord&
   const FhirEvent event = fhir_event(line);
   Json resource{
       {"resourceType", "AuditEvent"},
+      {"id", fhir_id(line)},
       {"type",
        {{"system", "http://dicom.nema.org/resources/ontology/DCM"},
         {"code", event.code},
@@ -76,16 +103,19 @@ Json fhir_audit_event(const std::string& federation, const replies::AuditRecord&
       {"outcomeDesc", row.outcome},
       {"agent", Json::array({fhir_agent(urn, row, line)})},
       {"source", {{"site", row.centre}, {"observer", fhir_reference(urn + "centre", row.centre)}}}};
-  if (!line.reason.empty()) resource["purposeOfEvent"] = Json::array({Json{{"text", row.reason}}});
+  if (!row.reason.empty())
+    resource["purposeOfEvent"] = Json::array({Json{{"text", fhir_text(row.reason)}}});
   Json entity = Json::object();
   if (line.exam) entity["what"] = fhir_reference(urn + "exam", row.exam);
   for (const auto& [name, value] : {std::pair{"sequence", std::to_string(row.sequence)},
-                                    {"hospital", printable(row.hospital)},
-                                    {"order", printable(row.order)},
-                                    {"detail", printable(row.detail)}}) {
-    if (!value.empty()) entity["detail"].push_back(Json{{"type", name}, {"valueString", value}});
+                                    {"hospital", row.hospital},
+                                    {"order", row.order},
+                                    {"detail", row.detail}}) {
+    if (!value.empty())
+      entity["detail"].push_back(Json{{"type", name}, {"valueString", fhir_text(value)}});
   }
   resource["entity"] = Json::array({entity});
+  if (line.exam) resource["entity"].push_back(fhir_patient(urn, row.exam));
   return resource;
 }
 
@@ -112,7 +142,8 @@ void AuditOutput::add(const std::string& centre, const audit::Line& line) {
   const replies::AuditRecord row = audit::record_of(directory_, centre, line);
   if (format_ == AuditFormat::json) return add_element(to_json(row));
   if (format_ == AuditFormat::fhir) {
-    return add_element(Json{{"resource", fhir_audit_event(federation_, row, line)}});
+    return add_element(Json{{"fullUrl", "urn:uuid:" + fhir_id(line)},
+                            {"resource", fhir_audit_event(federation_, row, line)}});
   }
   if (format_ == AuditFormat::csv) {
     const char* separator = "";

@@ -11,6 +11,7 @@
 
 #include "messages/support/timestamps.hpp"
 #include "messages/types/exam_number.hpp"
+#include "nodes/audit/record.hpp"
 #include "nodes/audit/verification.hpp"
 #include "nodes/vigie/common/cli.hpp"
 #include "nodes/vigie/common/live_directory.hpp"
@@ -122,7 +123,8 @@ Result<AuditSources> open_audit_sources(const Globals& globals,
 constexpr std::size_t audit_table_rows = 100;
 
 struct AuditOptions {
-  std::string exam, order, person, from, until, format;
+  std::string exam, order, person, hospital, from, until, format;
+  bool with_reason = false;
   std::vector<std::string> folders;
   std::size_t limit = 0, page = 1;
 };
@@ -224,6 +226,11 @@ Result<std::vector<ExamId>> exams_of_order(const AuditSources& sources, const st
 
 Result<audit::PageRequest> audit_request(const AuditSources& sources, const AuditOptions& options,
                                          audit::PageRequest request) {
+  request.with_reason = options.with_reason;
+  if (!options.hospital.empty()) {
+    request.hospital = audit::hospital_named(sources.directory, options.hospital);
+    if (!request.hospital) return bad_value("no hospital is named \"" + options.hospital + '"');
+  }
   if (!options.person.empty()) {
     const auto person = audited_person(sources.directory, options.person);
     if (!person) return person.error();
@@ -251,9 +258,9 @@ bool is_forbidden(const std::optional<Error>& error) {
 }
 
 int refuse_non_auditor() {
-  return complain(
-      {Errc::unauthorised,
-       "only an auditor may read the audit trail: pass an auditor's client file with -C"});
+  return complain({Errc::unauthorised,
+                   "only an auditor may read the audit trail, and a hospital's auditor only its "
+                   "lines: pass an auditor's client file with -C"});
 }
 
 void warn_missing(const std::string& centre, const Error& why) {
@@ -394,6 +401,8 @@ void add_audit(CLI::App& app, Globals& globals, int& code) {
         return order.size() > audit::field_bytes_max ? "no order number is so long" : "";
       });
   list->add_option("--person", options->person, "only what this person saw or did: id or name");
+  list->add_option("--hospital", options->hospital, "only this hospital's exams and staff");
+  list->add_flag("--with-reason", options->with_reason, "only accesses with a stated reason");
   list->add_option("--from", options->from,
                    "first day or time, in UTC: 2026-11-23 or 2026-11-23T17:00");
   list->add_option("--until", options->until, "last day (included) or time (excluded), in UTC");

@@ -144,8 +144,8 @@ void add_reason_option(CLI::App& verb, std::string& reason) {
   const auto check = [](const std::string& text) {
     const bool fits = room::states_reason(text) && text.size() <= limits::query_reason_bytes;
     return fits ? ""
-                : "write a reason of at most " + std::to_string(limits::query_reason_bytes) +
-                      " bytes";
+                : "write a reason in words, of at most " +
+                      std::to_string(limits::query_reason_bytes) + " bytes";
   };
   verb.add_option("--reason", reason,
                   "for a reader: why you open an exam that is not yours. It is recorded in the "

@@ -109,6 +109,18 @@ class Erasing : public ::testing::Test {
   decltype(Incarnation::value) attachments_ = 0;
 };
 
+TEST(ErasingForOneHospital, TheEntryNodeDoesNotBelieveTheClientAboutAnExamsHospital) {
+  Cluster cluster{{.change_founding = [](Directory& d) {
+    add_eraser(d);
+    d.people.back().establishment = room::test::edouard;
+  }}};
+  cluster.run(10_s);
+  Client auditor(cluster, p_eraser, Role::auditor);
+  ASSERT_TRUE(auditor.attach(cluster.leader()));
+  const Forget forged{{}, 0, {make_exam_id(lyon, 1)}, {}, {}, "DPO-1", {}, {}, room::test::edouard};
+  EXPECT_EQ(auditor.ask(forged).reason.why, Why::another_hospital);
+}
+
 TEST_F(Erasing, AListedExamLeavesEveryJournalAndItsNeighbourStays) {
   const ExamId exam = closed("ERASED");
   closed("KEPT");

@@ -118,7 +118,7 @@ TEST_F(SiteFile, WhatIsWrittenIsReadBack) {
   SiteSettings site = good(
       "mode = \"training\"\nprofile = \"overseas\"\nlog_level = \"debug\"\nlog_format = \"json\"\n"
       "[timing]\nheartbeat = \"200 ms\"\n[limits]\nintake_reserve = \"64 MiB\"\nhttp_threads = "
-      "2\n[audit]\ndir = \"trail\"\nkeep_days = 200\nsyslog = \"log\"\n" +
+      "2\n[audit]\ndir = \"trail\"\nkeep_days = 200\nsyslog = \"log\"\nsyslog_rfc5424 = true\n" +
       two_peers + feed +
       "results = \"mllp://localhost:6663\"\nsilent_after = \"night: 6 h\"\n"
       "[feed.identifiers]\nch-gap = [\"CHGAP\", \"050000116\"]\n"

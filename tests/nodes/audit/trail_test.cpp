@@ -7,6 +7,7 @@
 
 #include "messages/hl7/payload/sealed.hpp"
 #include "nodes/audit/masking.hpp"
+#include "nodes/audit/record.hpp"
 #include "tests/nodes/audit/trail_rig.hpp"
 
 namespace vigie::audit::test {
@@ -79,6 +80,49 @@ TEST(Masking, ThePatientsNamesAndNumbersLeaveAReason) {
   EXPECT_EQ(masked("frère de Müller", "MULLER"), "frère de ***");
   EXPECT_EQ(masked_reason({.reason = "demande Dupont DPO-2026-014 19710305"}),
             "*** *** DPO-2026-014 ***");
+}
+
+std::vector<std::string> listed_lines(Rig& rig, const PageRequest& request,
+                                      const Accessor& by = {}) {
+  return parse_page(rig.trail->answer(by, to_json(request)).value()).value().lines;
+}
+
+TEST(Trail, ALineKeepsTheNamesThatItWasWrittenWith) {
+  Rig rig;
+  rig.start();
+  Directory directory;
+  directory.people.emplace_back().id = anne.person;
+  directory.establishments.emplace_back().id = {3};
+  const std::vector<std::string> names = {"Anne d'Été", "a;b|c%20 names=x", "Anne Hiver"};
+  for (std::size_t i = 0; i < names.size(); ++i) {
+    directory.people[0].name = directory.establishments[0].name = names[i];
+    rig.trail->set_directory(directory);
+    rig.read(i + 1);
+  }
+  const auto lines = listed_lines(rig, {.person = anne.person});
+  for (std::size_t i = 0; i < names.size(); ++i) {
+    const auto record = record_of(directory, "lyon", *parse_line(lines.at(i)));
+    EXPECT_EQ(std::tie(record.name, record.hospital, record.detail),
+              std::tuple(names[i], names[i], ""));
+  }
+  EXPECT_EQ(rig.problems(), intact);
+}
+
+TEST(Trail, AnEarlierReleasesCommandIsListedForItsHospitalWithoutItsClinicalReason) {
+  Rig rig;
+  rig.start();
+  rig.trail->use_archive([](ExamId exam) { return EstablishmentId{exam.value == 7 ? 3U : 4U}; });
+  const std::vector<AuditedExam> exams = {{{7}, {}, {}, "sealed"}, {{8}}};
+  rig.trail->record(anne, {AuditKind::command, "refuse", exams, Errc::ok, "enceinte"});
+  rig.read(9, anne, "avis");
+  const Accessor confined{{}, {}, Role::auditor, {}, {3}};
+  const auto lines = listed_lines(rig, {}, confined);
+  ASSERT_EQ(lines.size(), 2U);
+  EXPECT_EQ(parse_line(lines[0])->reason, "");
+  EXPECT_EQ(listed_lines(rig, {.with_reason = true}), std::vector{lines[1]});
+  EXPECT_EQ(rig.trail->answer(confined, R"({"hospital":4})").error().code, Errc::unauthorised);
+  EXPECT_EQ(rig.count("enceinte"), 2U);
+  EXPECT_EQ(rig.problems(), intact);
 }
 
 TEST(Trail, ARestartContinuesTheChainAfterALastLineTornAnywhere) {

@@ -119,6 +119,9 @@ void Commands::authorise() {
          "the key may do nothing");
     may(is_good == Model::Sure::perhaps, {E::unknown_key, E::unauthorised});
     must(person && person->roles.contains(s.role), {E::unauthorised});
+    const bool is_confined =
+        person && person->establishment && (s.role == Role::assistant || s.role == Role::auditor);
+    may(is_confined && m.level_ >= Level{10}, {E::unauthorised});
   }
   const bool steers = !roles.empty() && !std::holds_alternative<TakeDuty>(p.command);
   if (s.role == Role::duty_head && steers) authorise_duty(s);

@@ -338,6 +338,8 @@ bool Model::is_one_unit(SessionId a, SessionId b) const {
 SessionId Model::pair_of(SessionId session) const {
   SessionId found;
   for (const auto& [id, s] : sessions_) {
+    const Person* person = s.role == Role::assistant ? directory_.person(s.person) : nullptr;
+    if (person && person->establishment && level_ >= Level{10}) continue;
     if (id != session && s.alive && is_one_unit(id, session)) found = id;
   }
   return found;

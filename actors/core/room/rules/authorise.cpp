@@ -1,7 +1,11 @@
 // Who may send what (commands.inc), decided in apply against the directory at that index (design
 // D10).
 #include <algorithm>
+#include <variant>
+#include <vector>
 
+#include "actors/core/room/blank.hpp"
+#include "actors/core/room/confinement.hpp"
 #include "actors/core/room/context.hpp"
 #include "actors/core/room/levels.hpp"
 #include "actors/core/room/local_rules.hpp"
@@ -15,7 +19,62 @@ bool is_leaders_duty(const Command& command) {
   return holds_any<Tick, ExpireSession, SiteContact, Checkpoint>(command);
 }
 
+/// Whether all that a command names is of one hospital. The command's own rule refuses what does
+/// not exist. Commands are recognised by their members, so that a new one is confined too.
+struct WithinHospital {
+  const State& state;
+  EstablishmentId hospital;
+
+  bool has(const Exam* exam) const { return !exam || exam->request.establishment == hospital; }
+  bool has(ExamId id) const { return has(state.exams().find(state.resolve(id))); }
+  bool has(const OrderKey& key) const { return has(find_exam(state, {{}, key})); }
+  bool has(const ExamRef& ref) const { return ref.id ? has(ref.id) : has(ref.key); }
+  bool has(const Request& order) const { return order.establishment == hospital && has(order.key); }
+  bool has(const MemoKey& key) const { return key.hospital == hospital; }
+  bool has(const Bits128& key) const {
+    const Unmatched* record = state.unmatched().find(key);
+    return !record || record->hospital == hospital;
+  }
+  template <class Item>
+  bool has(const std::vector<Item>& items) const {
+    return std::ranges::all_of(items, [this](const Item& item) { return this->has(item); });
+  }
+
+  bool operator()(const Forget& c) const {
+    return (!c.hospital || c.hospital == hospital) && has(c.memos) && has(c.unmatched) &&
+           (c.exams.empty() || c.listed_under == hospital);
+  }
+  bool operator()(const SetObjection& c) const { return c.listed_under == hospital; }
+  bool operator()(const Submit& c) const { return has(c.requests); }
+  bool operator()(const Amend& c) const { return has(c.request); }
+  bool operator()(const LinkOrder& c) const {
+    const auto closed = trace_of(c.record);
+    return has(c.exam) && has(c.same) && has(c.key) && (!closed || closed->hospital == hospital);
+  }
+  template <class C>
+  bool operator()(const C& c) const {
+    if constexpr (requires { c.exam; }) return has(c.exam);
+    if constexpr (requires { EstablishmentId{c.hospital}; }) return c.hospital == hospital;
+    return true;
+  }
+};
+
 }  // namespace
+
+EstablishmentId confined_to(const Directory& directory, PersonId person, Role role) {
+  if (role != Role::assistant && role != Role::auditor) return {};
+  const Person* found = directory.person(person);
+  return found && found->roles.contains(role) ? found->establishment : EstablishmentId{};
+}
+
+Result<void> check_confinement(const State& state, PersonId person, Role role,
+                               const Command& command) {
+  const EstablishmentId own = confined_to(state.directory(), person, role);
+  if (!own || !command_info(command.index()).is_for(role)) return {};
+  if (std::visit(WithinHospital{state, own}, command)) return {};
+  const Establishment* hospital = state.directory().establishment(own);
+  return error_of(Errc::unauthorised, Why::another_hospital, {hospital ? hospital->name : ""});
+}
 
 Errc authorise(const State& state, const Proposal& proposal, const Session* session) {
   // The first directory is brought by a node's own file: there is nobody yet who could allow it.

@@ -1,6 +1,7 @@
 // The regulator pair: claim, question, protocol, refusal (T3 to T7).
 #include <algorithm>
 
+#include "actors/core/room/confinement.hpp"
 #include "actors/core/room/context.hpp"
 #include "actors/core/room/order_changes.hpp"
 
@@ -106,7 +107,10 @@ void release_claims(Context& ctx, SessionId session) {
   if (claimed.empty()) return;
   SessionId other;  // of the pair: it goes on with what they had
   for (const auto& [id, slot] : ctx.state.sessions().slots()) {
-    if (id != session && is_one_unit(ctx.state, id, session)) other = id;
+    if (id == session || !is_one_unit(ctx.state, id, session)) continue;
+    // A confined assistant could hold a claim on an exam that they cannot see.
+    const EstablishmentId own = confined_to(ctx.directory(), slot.record.person, slot.record.role);
+    if (!own || !levels::confines_to_hospital(ctx.level())) other = id;
   }
   for (const ExamId id : claimed) {
     Exam& exam = ctx.state.edit_exam(id);

@@ -7,7 +7,7 @@ import type {AuditPage, AuditRecord, Directory} from '../common/api_types';
 import {addTexts, hasText, placeName, tr} from '../common/labels';
 import {call, type Refused} from '../common/link';
 import {dateText} from '../common/time';
-import {Button, Field} from '../design/controls';
+import {Button, Check, Field} from '../design/controls';
 import {Empty, Panel} from '../design/layout';
 import {Table, type Column} from '../design/table';
 import {Pending, personOptions, type TabProps} from './parts';
@@ -16,6 +16,8 @@ import {auditCriteria, auditFilters, auditKinds} from './rules';
 addTexts({
   admin_order_number: ['N° de demande de l’hôpital', 'Hospital’s order number'],
   admin_anybody: ['Toutes', 'Anybody'],
+  admin_with_reason: ['Ouverts avec un motif', 'Opened with a reason'],
+  admin_audit_confined: ['Seulement les examens et le personnel de {0}.', 'Only the exams and staff of {0}.'],
   admin_from_day: ['Du', 'From'],
   admin_until_day: ['Au', 'To'],
   admin_search: ['Interroger', 'Query'],
@@ -68,6 +70,11 @@ addTexts({
   admin_audit_witness: ['Contrôle entre centres', 'Check between centres'],
   admin_audit_trail: ['Tenue du journal', 'Trail maintenance'],
   admin_what_exam: ['dossier de l’examen', 'exam record'],
+  admin_what_exam_download: ['compte rendu téléchargé (PDF)', 'report downloaded (PDF)'],
+  admin_what_directory_download: ['liste du personnel téléchargée', 'list of people downloaded'],
+  admin_what_research_export: ['export pour la recherche', 'research export'],
+  admin_what_set_objection: ['opposition à la recherche', 'objection to research'],
+  admin_what_rule_changed: ['règle d’accès ou de conservation modifiée', 'access or retention rule changed'],
   admin_what_exams: ['liste d’examens', 'exam list'],
   admin_what_why: ['explication de l’attribution', 'routing explanation'],
   admin_what_search: ['recherche', 'search'],
@@ -180,10 +187,12 @@ function useAudit(filters: Query): [Found, (page: string) => void] {
 function AuditForm({
   filters,
   directory,
+  ownHospital,
   onSearch,
 }: {
   filters: Query;
   directory: Directory | null;
+  ownHospital: string;
   onSearch: (typed: Query) => void;
 }) {
   const [typed, setTyped] = useState(filters);
@@ -192,6 +201,9 @@ function AuditForm({
     value: typed[name],
     onChange: (value: string) => setTyped({...typed, [name]: value}),
   });
+  const hospitals = (directory?.establishments ?? [])
+    .map(({name}): [string, string] => [name, placeName(name)])
+    .sort((a, b) => a[1].localeCompare(b[1], 'fr'));
   const submit = (event: FormEvent) => {
     event.preventDefault();
     onSearch(typed);
@@ -205,6 +217,13 @@ function AuditForm({
         options={[['', tr('admin_anybody')], ...personOptions(directory)]}
         {...field('person')}
       />
+      {!ownHospital && (
+        <Field
+          label={tr('admin_hospital')}
+          options={[['', tr('admin_every')], ...hospitals]}
+          {...field('hospital')}
+        />
+      )}
       <Field
         label={tr('admin_type')}
         options={[
@@ -215,6 +234,11 @@ function AuditForm({
       />
       <Field label={tr('admin_from_day')} type="date" {...field('from')} />
       <Field label={tr('admin_until_day')} type="date" {...field('until')} />
+      <Check
+        label={tr('admin_with_reason')}
+        isOn={!!typed.stated}
+        onChange={(isOn) => setTyped({...typed, stated: isOn ? '1' : ''})}
+      />
       <button type="submit" className="button main">
         {tr('admin_search')}
       </button>
@@ -292,7 +316,7 @@ function auditColumns(): Column<AuditRecord>[] {
   ];
 }
 
-export function AuditTab({link, address, directory}: TabProps) {
+export function AuditTab({me, link, address, directory}: TabProps) {
   const filters = useMemo(() => auditFilters(address.query, link.now()), [JSON.stringify(address.query)]);
   const [found, load] = useAudit(filters);
   const search = (typed: Query) => {
@@ -303,7 +327,7 @@ export function AuditTab({link, address, directory}: TabProps) {
   const {records, missing, isBusy, failure, next} = found;
   return (
     <>
-      <AuditForm filters={filters} directory={directory} onSearch={search} />
+      <AuditForm filters={filters} directory={directory} ownHospital={me.establishment} onSearch={search} />
       <div role="alert">
         {failure && <p className="callout alert">{failure}</p>}
         {missing.length > 0 && (
@@ -314,7 +338,10 @@ export function AuditTab({link, address, directory}: TabProps) {
         )}
       </div>
       <Panel title={tr('admin_records')} count={records.length} isFlush region="audit">
-        <p className="admin-note">{tr('admin_audit_scope')}</p>
+        <p className="admin-note">
+          {me.establishment && tr('admin_audit_confined', placeName(me.establishment))}{' '}
+          {tr('admin_audit_scope')}
+        </p>
         {records.length > 0 && (
           <Table
             caption={tr('admin_list_of', tr('admin_records'))}

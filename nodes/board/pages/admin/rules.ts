@@ -89,8 +89,17 @@ export const auditKinds: AuditKind[] = [
 
 /** The address's filters. Without any, the screen shows today. */
 export function auditFilters(query: Query, now: number): Query {
-  const {exam = '', order = '', person = '', kind = '', from = '', until = ''} = query;
-  const filters = {exam, order, person, kind, from, until};
+  const {
+    exam = '',
+    order = '',
+    person = '',
+    kind = '',
+    from = '',
+    until = '',
+    hospital = '',
+    stated = '',
+  } = query;
+  const filters = {exam, order, person, kind, from, until, hospital, stated};
   return Object.values(filters).some(Boolean) ? filters : {...filters, from: dayOf(now)};
 }
 
@@ -100,6 +109,8 @@ export function auditCriteria(filters: Query, page: string): AuditCriteria {
     exam: filters.exam.trim() || undefined,
     order: filters.order.trim() || undefined,
     person_id: filters.person ? Number(filters.person) : undefined,
+    hospital: filters.hospital || undefined,
+    with_reason: !!filters.stated || undefined,
     kind: (filters.kind as AuditKind) || undefined,
     from: filters.from ? timestampOf(filters.from, 0) : undefined,
     until: filters.until ? timestampOf(filters.until, 24) : undefined,

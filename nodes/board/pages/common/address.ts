@@ -53,7 +53,7 @@ export function navigate(hash: string, isReplacement = false) {
 }
 
 /** Lets the browser save a text as a file. */
-export function download(name: string, type: string, text: string) {
+export function download(name: string, type: string, text: string | Blob) {
   const link = document.createElement('a');
   link.href = URL.createObjectURL(new Blob([text], {type}));
   link.download = name;

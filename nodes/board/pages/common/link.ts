@@ -43,6 +43,11 @@ export function personalKey(name: string) {
   return `${name}.${login.person}`;
 }
 
+/** A path for call(), which sends the stated reason in a header, because proxies log URLs. */
+export function withReason(path: string, reason?: string) {
+  return reason ? `${path}#${encodeURIComponent(reason)}` : path;
+}
+
 /**
  * Asks the board. Rejects with `Refused`; `unreachable` when it does not answer.
  * @param path behind /api/v1/
@@ -56,16 +61,22 @@ export async function call<T = Json>(
   person: string = login.person,
 ): Promise<T> {
   const sentIn = login;
-  const headers = {'Accept-Language': language(), 'Content-Type': 'application/json'};
+  const [target, reason] = path.split('#');
+  const headers = {
+    'Accept-Language': language(),
+    'Content-Type': 'application/json',
+    ...(reason && {'X-Vigie-Reason': reason}),
+  };
   let answer: Response;
   let json: Json;
   try {
-    answer = await fetch('/api/v1/' + path, {
+    answer = await fetch('/api/v1/' + target, {
       method: method || (body ? 'POST' : 'GET'),
       headers: person ? Object.assign({'X-Vigie-Person': person}, headers) : headers,
       cache: 'no-store',
       body: body && JSON.stringify(body),
     });
+    if (answer.headers.get('Content-Type') === 'application/pdf') return (await answer.blob()) as T;
     json = await answer.json();
   } catch (error) {
     throw new Refused('unreachable', '');

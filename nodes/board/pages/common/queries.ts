@@ -4,7 +4,7 @@ import {useCallback, useEffect, useRef, useState} from 'react';
 
 import type {CentreService} from './api_types';
 import {setPlaceNames} from './labels';
-import {call, Link, type Refused} from './link';
+import {call, Link, type Refused, withReason} from './link';
 import type {Directory, Event, Exam, Json, Message} from './types';
 
 /** Renders the component again at this interval. */
@@ -129,8 +129,7 @@ export function useExam(
   number: string,
   reason?: string,
 ): [Exam | null, () => void, Refused | null] {
-  const stated = reason ? '&reason=' + encodeURIComponent(reason) : '';
-  const path = number && `exams/${number}?role=${link.role}${stated}`;
+  const path = number && withReason(`exams/${number}?role=${link.role}`, reason);
   return useReply<Exam>(link, path, (event) => event.exam === number);
 }
 

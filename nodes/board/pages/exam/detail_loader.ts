@@ -1,6 +1,6 @@
 // Loads the details of a list's exams.
 
-import {call} from '../common/link';
+import {call, withReason} from '../common/link';
 import type {Exam} from '../common/types';
 
 const requestsMax = 4;
@@ -42,8 +42,9 @@ export class DetailLoader {
       }, repeatPauseMs);
       this.next();
     };
-    const stated = this.reason && '&reason=' + encodeURIComponent(this.reason);
-    call<Exam>(`exams/${number}?role=${this.role}${stated}`).then(this.onLoaded).then(finish, finish);
+    call<Exam>(withReason(`exams/${number}?role=${this.role}`, this.reason))
+      .then(this.onLoaded)
+      .then(finish, finish);
     this.next();
   }
 }

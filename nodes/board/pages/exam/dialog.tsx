@@ -5,7 +5,7 @@ import type {ReactNode} from 'react';
 import {AskText} from '../actions/form_dialog';
 import {examHref} from '../common/address';
 import {tr} from '../common/labels';
-import type {Link} from '../common/link';
+import {call, type Link, type Refused} from '../common/link';
 import {Dialog, Trouble} from '../design/controls';
 import {Icon} from '../design/icons';
 import {ExamView, useExamAccess} from './view';
@@ -34,6 +34,10 @@ export function AskReason({exam, choices, onReason, onClose}: AskReasonProps) {
       exam={exam}
       maxBytes={statedReasonBytes}
       onConfirm={async (reason) => {
+        // Only a refusal of the text keeps the dialog open: the node checks it in any case.
+        await call('reason', {reason}).catch((error: Refused) => {
+          if (error.code === 'bad_value') throw error;
+        });
         onReason(reason);
         return true;
       }}

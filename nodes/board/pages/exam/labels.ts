@@ -61,8 +61,8 @@ addTexts({
   ],
   access_title: ['Motif d’accès', 'Reason for access'],
   access_how: [
-    'Vous demandez des données de patients dont vous n’avez pas la charge. L’accès et son motif sont enregistrés. N’écrivez pas de nom de patient.',
-    'You are asking for data of patients who are not in your care. The access and its reason are recorded. Do not write a patient’s name.',
+    'Vous demandez des données de patients dont vous n’avez pas la charge. L’accès et son motif sont enregistrés. N’écrivez ni nom de patient ni détail clinique.',
+    'You are asking for data of patients who are not in your care. The access and its reason are recorded. Do not write a patient’s name or clinical details.',
   ],
   access_confirm: ['Accéder', 'Continue'],
   access_opinion: ['Avis demandé par un confrère', 'Opinion requested by a colleague'],

@@ -1,21 +1,36 @@
 // Printing and downloading a report. Both use the PDF that the board makes.
 
+import type {MouseEvent} from 'react';
+
+import {download} from '../common/address';
 import {addTexts, tr} from '../common/labels';
+import {call, withReason} from '../common/link';
+import {useAction} from '../design/controls';
 import {Icon} from '../design/icons';
 
 addTexts({pdf_print: ['Imprimer', 'Print'], pdf_download: ['Télécharger le PDF', 'Download the PDF']});
 
 /** @param version none: the newest; 0: the last preliminary report */
-function reportPdfUrl(exam: string, version?: number, reason?: string) {
-  const query = new URLSearchParams();
-  if (version !== undefined) query.set('version', String(version));
-  if (reason) query.set('reason', reason);
-  return `/api/v1/exams/${encodeURIComponent(exam)}/report.pdf${String(query) && '?' + query}`;
+function reportPdfPath(exam: string, version?: number) {
+  return `exams/${encodeURIComponent(exam)}/report.pdf${version === undefined ? '' : '?version=' + version}`;
+}
+
+const openedPdfMs = 600_000;
+
+/** A link cannot send the header with the reason, so the page fetches the file itself. */
+async function fetchPdf(path: string, name: string, isPrinted: boolean) {
+  const pdf = await call<Blob>(path);
+  if (isPrinted) {
+    const url = URL.createObjectURL(pdf);
+    setTimeout(() => URL.revokeObjectURL(url), openedPdfMs);
+    if (window.open(url, '_blank')) return;
+  }
+  download(name, pdf.type, pdf);
 }
 
 /** Opens the PDF in a new tab, from which the browser prints it. */
 export function printReport(exam: string, version?: number) {
-  window.open(reportPdfUrl(exam, version), '_blank', 'noopener');
+  window.open('/api/v1/' + reportPdfPath(exam, version), '_blank', 'noopener');
 }
 
 interface ReportPdfButtonsProps {
@@ -28,9 +43,16 @@ interface ReportPdfButtonsProps {
 }
 
 export function ReportPdfButtons({exam, version, reason, isCompact}: ReportPdfButtonsProps) {
-  const href = reportPdfUrl(exam, version, reason);
+  const path = reportPdfPath(exam, version);
+  const [state, run] = useAction();
   const link = (key: string) => ({
-    href,
+    href: '/api/v1/' + path,
+    onClick: (event: MouseEvent) => {
+      if (!reason) return;
+      event.preventDefault();
+      const name = `compte-rendu-${exam}-${version ? 'v' + version : 'preliminaire'}.pdf`;
+      run(() => fetchPdf(withReason(path, reason), name, key === 'pdf_print'));
+    },
     className: isCompact ? 'button quiet small icon-only' : 'button small',
     ...(isCompact && {title: tr(key), 'aria-label': `${tr(key)} ${exam}`}),
   });
@@ -44,6 +66,11 @@ export function ReportPdfButtons({exam, version, reason, isCompact}: ReportPdfBu
         <Icon name="download" />
         {!isCompact && tr('pdf_download')}
       </a>
+      {state.text && (
+        <span className="warn" role="alert">
+          {state.text}
+        </span>
+      )}
     </span>
   );
 }

@@ -4,7 +4,7 @@ import {useEffect} from 'react';
 
 import type {ExamState, RoutingDecision, Why} from '../common/api_types';
 import {addTexts, placeName, tr, trCount} from '../common/labels';
-import type {Link} from '../common/link';
+import {type Link, withReason} from '../common/link';
 import {useReply, useTicks} from '../common/queries';
 import {clock, moment} from '../common/time';
 import type {Card, Exam} from '../common/types';
@@ -51,7 +51,7 @@ interface RoutingProps {
 }
 
 export function Routing({exam, link, viewer = '', reason}: RoutingProps) {
-  const path = `why/${exam.exam}${reason ? '?reason=' + encodeURIComponent(reason) : ''}`;
+  const path = withReason('why/' + exam.exam, reason);
   const [why, again] = useReply<Why>(link, path, (event) => event.exam === exam.exam);
   const isOutdated = !!why && why.state !== exam.state;
   useEffect(() => {

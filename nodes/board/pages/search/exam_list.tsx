@@ -122,7 +122,7 @@ function useSearch(criteria: SearchCriteria | null): Search {
   return state.key === key ? {...state, refresh} : {results: null, error: '', at: 0, refresh};
 }
 
-const hospitalRoles = ['requester', 'technologist'];
+const hospitalRoles = ['requester', 'technologist', 'assistant', 'auditor'];
 const patientSorts = /^-?(patient|birth_date|patient_number|procedure)$/;
 
 const grouped = (count: number) => count.toLocaleString(language());

@@ -160,7 +160,8 @@ Result<replies::ResearchRows> ask_for_export_page(const Globals& globals, Live& 
   if (is_stopped()) return Error{Errc::stopping, "interrupted"};
   if (!page && page.error().code == Errc::unauthorised) {
     return Error{Errc::unauthorised,
-                 "`vigie export --pseudonymise` needs the role `auditor`: pass an auditor's client "
+                 "`vigie export --pseudonymise` needs the role `auditor`, for each hospital: pass "
+                 "an auditor's client "
                  "file with -C"};
   }
   if (!page || is_export_page(*page)) return page;

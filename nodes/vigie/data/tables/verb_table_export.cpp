@@ -96,7 +96,17 @@ Result<std::string> exported_bytes(const Globals& globals, const TableExportFlag
     return directory ? bytes_of(*directory, {}) : directory.error();
   }
   const auto live = ask_for_directory(globals, false);
-  return live ? bytes_of(live->directory, live->place.client.person) : live.error();
+  if (!live) return live.error();
+  if (flags.subject == tables::Subject::directory && flags.table != "hospitals") {
+    Query download{0, QueryKind::directory, {}, {}};
+    download.is_download = true;
+    const auto reply = await_reply(*live->client, download, globals.patience_s);
+    if (!reply) return reply.error();
+    if (reply->code != Errc::ok) {
+      return Error{reply->code, "exporting people needs an administrator's client file (-C)"};
+    }
+  }
+  return bytes_of(live->directory, live->place.client.person);
 }
 
 int export_table_file(const Globals& globals, const TableExportFlags& flags) {

@@ -108,7 +108,7 @@ TEST(AccessTable, WithNeedToKnow) {
                       {Role::technologist, of_hospital},
                       {Role::gateway, of_hospital},
                       {Role::regulator, tracks},  // the probe has no qualification
-                      {Role::assistant, all},
+                      {Role::assistant, {clinical, hidden, clinical}},
                       {Role::duty_head, all},
                       {Role::reader, {reason_required, reason_required, reason_required}},
                       {Role::site_lead, tracks},
@@ -134,7 +134,10 @@ TEST(AccessTable, WithoutNeedToKnowIsThatOfEarlierReleases) {
       Cells wanted = hospital ? Cells{clinical, hidden, hidden} : all;
       if (roles.contains(Role::support)) wanted = tracks;
       if (roles.contains(Role::agency)) wanted = none;
-      if ((roles.bits & ~limited.bits) != 0) wanted = all;
+      // Unlike then, a hospital's assistant sees no other hospital by that role.
+      const Roles confined = hospital ? Roles::of(Role::assistant) : Roles{};
+      if ((roles.bits & confined.bits) != 0) wanted.own = clinical;
+      if ((roles.bits & ~limited.bits & ~confined.bits) != 0) wanted = all;
       const Viewer viewer = vigie::viewer_of(d, probe, roles, room::test::begin);
       ASSERT_EQ(viewer.of(timone), wanted.own) << bits;
       ASSERT_EQ(viewer.of(edouard), wanted.foreign) << bits;
