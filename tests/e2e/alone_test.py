@@ -22,8 +22,13 @@ class WorkingAlone(demo.Case):
         self.addCleanup(nodes.end)
         nodes.found(seconds=2)
 
-    def test_a_hazard_reaches_the_exams_of_its_patient_in_the_other_room(self):
+    def phone(self, patient):
+        self.nodes.vigie("submit", "-e", OTHER_HOSPITAL, "--phoned", "--modality", "CT", "--procedure", "AVC",
+                         "--name", "ESSAI", "--given", patient)
+
+    def test_hazards_and_repeated_requests_are_noticed_in_the_other_room(self):
         nodes, iodine = self.nodes, ["AL1|1|DA|^Iode|SV"]
+        self.phone("CLAIRE")
         waiting, imaged = (nodes.other.send("ANNE", stroke(number))[0] for number in ("WAITING", "IMAGED"))
         nodes.regulator.hears("accepted", TIMEOUT, exam=imaged)
         nodes.other.send("ANNE", stroke("IMAGED", "SC", "CM"))
@@ -38,13 +43,19 @@ class WorkingAlone(demo.Case):
         local = nodes.other.send_alone("BERTHE", stroke("LOCAL"))
         Ward(nodes, "lyon", OTHER_HOSPITAL).send("BERTHE", stroke("ELSEWHERE") + iodine)
         regulator.hears("rings", TIMEOUT, event="TaskOpened")
+        self.phone("DENISE")
+        written = [nodes.other.send_alone(name, stroke(name)) for name in ("CLAIRE", "DENISE", "EMMA")]
+        regulator.hears("rings", TIMEOUT, event="TaskOpened", exam=written[0])
 
         nodes.heal()
         wait_for_state(nodes, OVERSEAS, "closed")
         for number in (waiting, imaged, local):
             exam = nodes.ask("exam", number, config=nodes.person(REGULATOR))
             self.assertEqual([one["kind"] for one in exam["order"]["hazards"]], ["allergy"], number)
-            self.assertEqual([one["task"] for one in exam["tasks"]], ["review_change"] * (number != local))
+            self.assertEqual([one["task"] for one in exam["tasks"]],
+                             ["phoned_before" if number == local else "review_change"])
+        self.assertEqual([[one["task"] for one in nodes.ask("exam", number)["tasks"]] for number in written],
+                         [["phoned_before"], ["phoned_before"], []])
         nodes.check_agreement()
 
     def test_strokes_are_delivered_during_a_cut_and_reach_the_shared_room(self):
