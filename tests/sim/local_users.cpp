@@ -180,14 +180,17 @@ void LocalUsers::on_event(std::uint32_t, std::uint64_t) {
 
 void LocalUsers::look_after(SiteId site) {
   Centre& centre = town_.centre(site);
-  if (!centre.rooms() || centre.is_paused()) return;
+  Team*& team = current_[site];
+  const bool is_running = centre.rooms() && !centre.is_paused();
+  // A restored room has the id of the one that they knew, but not its log.
+  const bool is_replaced = !centre.is_up() && centre.is_out();
+  if (team && (is_running ? team->room != centre.rooms()->status().room : is_replaced)) {
+    for (const auto& session : std::exchange(team, nullptr)->sessions) session->retire();
+  }
+  if (!is_running) return;
   listeners_[site.value - 1u]->replay();
   const LocalStatus& status = centre.rooms()->status();
   if (status.state == LocalState::awaiting) confirm(site);
-  Team*& team = current_[site];
-  if (team && team->room != status.room) {
-    for (const auto& session : std::exchange(team, nullptr)->sessions) session->retire();
-  }
   if (!status.room || !centre.local_host()) return;
   if (!team)
     team = teams_.emplace_back(std::make_unique<Team>(town_, findings_, site, status.room)).get();

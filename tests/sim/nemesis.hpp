@@ -123,6 +123,7 @@ class Nemesis final : public Target {
   void cut_again(const Fault& fault);
   bool strike_thin_line(const Fault& fault);
   void strike_slow_disks(const Fault& fault, SiteId leader);
+  bool will_reach_peers(SiteId site) const;
   bool roll_back(const Fault& fault);
   bool begin_race(const Fault& fault);
   void run_race();

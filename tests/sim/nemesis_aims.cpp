@@ -47,6 +47,23 @@ bool Nemesis::strike_data(const Fault& fault, SiteId at) {
   return true;
 }
 
+/// In the next seconds. A copy that starts while it is cut off cannot know that it is one.
+bool Nemesis::will_reach_peers(SiteId site) const {
+  const Time now = town_.world.now();
+  for (std::uint16_t i = 1; i <= town_.sites; ++i) {
+    const Network& network = town_.network;
+    const bool is_sound = network.can_send(site, {i}) && network.can_send({i}, site) &&
+                          !network.is_degraded(site, {i}) && !town_.centre({i}).is_paused();
+    if (i != site.value && !is_sound) return false;
+  }
+  const Time until = now + 8 * second;
+  return until < options_.faults_for && std::ranges::none_of(faults_, [&](const Fault& other) {
+           const bool recurs =
+               other.kind == FaultKind::flap || other.kind == FaultKind::very_slow_disks;
+           return other.at < until && other.at + (recurs ? other.span : 0) >= now;
+         });
+}
+
 /// The image goes back. With its guard file only the peers can know: then they must have heard, a
 /// while ago, of more than it holds (runbook-rejoin.md, "What three voters cannot promise").
 bool Nemesis::roll_back(const Fault& fault) {
@@ -55,7 +72,7 @@ bool Nemesis::roll_back(const Fault& fault) {
   const Image& image = found.mapped();
   Centre& centre = town_.centre(fault.a);
   const bool is_whole = fault.kind == FaultKind::restored_copy;
-  const bool with_guard = fault.x & 1;
+  const bool with_guard = (fault.x & 1) && (!is_whole || will_reach_peers(fault.a));
   for (std::size_t i = 1; i < town_.centres.size(); ++i) {  // whoever came since as well
     if (i == fault.a.value || !town_.centres[i]) continue;
     if (is_whole && std::cmp_greater(i, town_.sites) && town_.centres[i]->life() == 0) continue;
