@@ -20,6 +20,7 @@
 #include "nodes/board/pages.hpp"
 #include "nodes/board/store/password_strength.hpp"
 #include "ops/telemetry/log.hpp"
+#include "ops/telemetry/log_output.hpp"
 #include "ops/telemetry/version.hpp"
 
 namespace {
@@ -208,6 +209,7 @@ int main(int argc, char** argv) {
   if (!settings) return complain(settings.error());
   auto format = vigie::telemetry::LogFormat::text;
   vigie::telemetry::log_format_of(log_format.empty() ? settings->log_format : log_format, format);
+  vigie::telemetry::make_stderr_nonblocking();
   vigie::telemetry::start_log(vigie::telemetry::LogLevel::info, settings->site, format);
   std::optional<vigie::link::KeyPair> own_key;
   if (!settings->key_file.empty()) {
@@ -254,6 +256,7 @@ int main(int argc, char** argv) {
                              {{"address", address}, {"version", vigie::telemetry::version()}});
   const Upkeep upkeep(*web, certificate, key, state);
   web->run();
+  vigie::telemetry::release_log_reserve();
   ::sd_notify(0, "STOPPING=1\nSTATUS=Stopping");
   return 0;
 }

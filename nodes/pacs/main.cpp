@@ -19,6 +19,7 @@
 #include "ops/exporter/http_server.hpp"
 #include "ops/exporter/prometheus_metrics.hpp"
 #include "ops/telemetry/log.hpp"
+#include "ops/telemetry/log_output.hpp"
 #include "ops/telemetry/version.hpp"
 
 namespace vigie::pacs {
@@ -76,6 +77,7 @@ Result<void> poll_until_stopped(RoomLink& room, std::list<Poller>& pollers) {
 int serve(const settings::GatewaySettings& settings, client::ClientOptions options) {
   auto format = telemetry::LogFormat::text;
   telemetry::log_format_of(settings.log_format, format);
+  telemetry::make_stderr_nonblocking();
   telemetry::start_log(telemetry::LogLevel::info, settings.client.site, format);
   options.name = "vigie-pacs";
   auto client = client::Client::make(std::move(options));
@@ -97,6 +99,7 @@ int serve(const settings::GatewaySettings& settings, client::ClientOptions optio
   telemetry::log_info("gateway_started", {{"version", telemetry::version()}});
   ::sd_notify(0, "READY=1");
   const Result<void> ended = poll_until_stopped(room, pollers);
+  telemetry::release_log_reserve();
   ::sd_notify(0, "STOPPING=1");
   return ended ? 0 : fail(ended.error(), 75);
 }

@@ -16,6 +16,7 @@
 #include "config/settings/settings.hpp"
 #include "nodes/site/site.hpp"
 #include "ops/telemetry/log.hpp"
+#include "ops/telemetry/log_output.hpp"
 #include "ops/telemetry/version.hpp"
 
 #ifdef VIGIE_TCMALLOC
@@ -221,6 +222,7 @@ int main(int argc, char** argv) {
   vigie::telemetry::log_level_of(settings->log_level, level);
   auto format = vigie::telemetry::LogFormat::text;
   vigie::telemetry::log_format_of(log_format.empty() ? settings->log_format : log_format, format);
+  vigie::telemetry::make_stderr_nonblocking();
   vigie::telemetry::start_log(level, settings->site, format);
 
   auto site = start_site(*settings, std::chrono::seconds(address_wait_s), signals);
@@ -228,6 +230,7 @@ int main(int argc, char** argv) {
   if (!*site) return 0;
   vigie::telemetry::log_info("node_started", {{"version", version}});
   const int signal = attend(**site, signals);
+  vigie::telemetry::release_log_reserve();
   ::sd_notify(0, "STOPPING=1\nSTATUS=Stopping");
   vigie::telemetry::log_info("node_stopping", {{"signal", signal}});
   (*site)->stop();

@@ -10,6 +10,7 @@
 #include <mutex>
 
 #include "ops/exporter/process_usage.hpp"
+#include "ops/telemetry/log_output.hpp"
 
 namespace vigie::exporter {
 namespace {
@@ -53,12 +54,11 @@ struct PrometheusMetrics::Registry {
     threads = &gauge_of("process_threads", "Threads");
     gauge_of("process_start_time_seconds", "Start of the process, Unix time")
         .Set(process_start_seconds());
-    cpu = &prometheus::BuildCounter()
-               .Name("process_cpu_seconds_total")
-               .Help("Processor time, user and system")
-               .Labels(site)
-               .Register(all)
-               .Add({});
+    const auto counter_of = [this](const char* metric, const char* help) {
+      return &prometheus::BuildCounter().Name(metric).Help(help).Labels(site).Register(all).Add({});
+    };
+    cpu = counter_of("process_cpu_seconds_total", "Processor time, user and system");
+    dropped_lines = counter_of("vigie_log_dropped_lines_total", "Log lines that were not written");
   }
 
   void sample_process() {
@@ -68,6 +68,8 @@ struct PrometheusMetrics::Registry {
     threads->Set(static_cast<double>(usage.threads));
     const double more = usage.cpu_seconds - cpu->Value();
     if (more > 0) cpu->Increment(more);
+    dropped_lines->Increment(static_cast<double>(telemetry::dropped_log_lines()) -
+                             dropped_lines->Value());
   }
 
   std::mutex mutex;
@@ -80,6 +82,7 @@ struct PrometheusMetrics::Registry {
   prometheus::Gauge* open_fds = nullptr;
   prometheus::Gauge* threads = nullptr;
   prometheus::Counter* cpu = nullptr;
+  prometheus::Counter* dropped_lines = nullptr;
 };
 
 PrometheusMetrics::PrometheusMetrics(const std::string& site)

@@ -1,8 +1,6 @@
 #include "ops/telemetry/log.hpp"
 
 #include <spdlog/pattern_formatter.h>
-#include <spdlog/sinks/stdout_sinks.h>
-#include <spdlog/spdlog.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
@@ -13,6 +11,8 @@
 #include <map>
 #include <memory>
 #include <mutex>
+
+#include "ops/telemetry/log_output.hpp"
 
 namespace vigie::telemetry {
 namespace {
@@ -75,21 +75,11 @@ class Priority : public spdlog::custom_flag_formatter {
   }
 };
 
-std::unique_ptr<spdlog::logger> make_logger(const char* pattern) {
-  auto made =
-      std::make_unique<spdlog::logger>("vigie", std::make_shared<spdlog::sinks::stderr_sink_mt>());
-  made->set_level(spdlog::level::trace);  // log() has already decided
+std::unique_ptr<spdlog::formatter> make_formatter(const char* pattern) {
   auto format = std::make_unique<spdlog::pattern_formatter>(spdlog::pattern_time_type::utc);
   format->add_flag<Priority>('*');
   format->set_pattern(std::string(is_read_by_journal() ? "%*" : "") + pattern);
-  made->set_formatter(std::move(format));
-  return made;
-}
-
-spdlog::logger& sink(LogFormat format) {
-  static const auto text = make_logger("%Y-%m-%dT%H:%M:%S.%eZ %l %v");
-  static const auto json = make_logger(R"({"time":"%Y-%m-%dT%H:%M:%S.%eZ","level":"%l",%v})");
-  return format == LogFormat::json ? *json : *text;
+  return format;
 }
 
 spdlog::level::level_enum level_of(LogLevel level) {
@@ -171,6 +161,52 @@ std::string json_members(std::string_view name, std::initializer_list<Field> fie
   return line += '}';
 }
 
+class Logger {
+ public:
+  void log(LogLevel level, std::string_view name, std::initializer_list<Field> fields) {
+    const std::lock_guard lock(mutex_);
+    const bool may_use_reserve = is_stopping_ || level == LogLevel::error;
+    report_dropped(may_use_reserve);
+    if (!output_.write(line_of(level, name, fields), may_use_reserve)) ++dropped_;
+  }
+  void begin_stop() {
+    const std::lock_guard lock(mutex_);
+    is_stopping_ = true;
+    report_dropped(true);
+  }
+  std::uint64_t dropped() const { return dropped_; }
+
+ private:
+  void report_dropped(bool may_use_reserve) {
+    if (reported_ == dropped_) return;
+    const std::string line =
+        line_of(LogLevel::warning, "log_lines_dropped", {{"count", dropped_ - reported_}});
+    if (output_.write(line, may_use_reserve)) reported_ = dropped_;
+  }
+  std::string line_of(LogLevel level, std::string_view name, std::initializer_list<Field> fields) {
+    const bool is_json = line_format.load(std::memory_order_relaxed) == LogFormat::json;
+    const std::string event =
+        is_json ? json_members(name, fields) : log_line(name, site_name(), fields);
+    spdlog::memory_buf_t line;
+    (is_json ? json_ : text_)->format({"vigie", level_of(level), event}, line);
+    return {line.data(), line.size()};
+  }
+
+  std::mutex mutex_;
+  std::unique_ptr<spdlog::formatter> text_ = make_formatter("%Y-%m-%dT%H:%M:%S.%eZ %l %v");
+  std::unique_ptr<spdlog::formatter> json_ =
+      make_formatter(R"({"time":"%Y-%m-%dT%H:%M:%S.%eZ","level":"%l",%v})");
+  LogOutput output_;
+  std::atomic<std::uint64_t> dropped_ = 0;
+  std::uint64_t reported_ = 0;
+  bool is_stopping_ = false;
+};
+
+Logger& logger() {
+  static Logger instance;
+  return instance;
+}
+
 }  // namespace
 
 bool log_level_of(std::string_view name, LogLevel& out) {
@@ -238,12 +274,12 @@ bool log_enabled(LogLevel level) {
 }
 
 void log(LogLevel level, std::string_view name, std::initializer_list<Field> fields) {
-  if (!log_enabled(level)) return;
-  const LogFormat format = line_format.load(std::memory_order_relaxed);
-  const std::string line =
-      format == LogFormat::json ? json_members(name, fields) : log_line(name, site_name(), fields);
-  sink(format).log(level_of(level), spdlog::string_view_t(line.data(), line.size()));
+  if (log_enabled(level)) logger().log(level, name, fields);
 }
+
+void release_log_reserve() { logger().begin_stop(); }
+
+std::uint64_t dropped_log_lines() { return logger().dropped(); }
 
 std::string log_value(std::string_view value) {
   std::string out;

@@ -1,5 +1,7 @@
 #!/usr/bin/python3
 """Settings that only show in the process: its threads, its log."""
+import contextlib
+import fcntl
 import os
 import pathlib
 import re
@@ -41,6 +43,28 @@ class Settings(demo.Case):
         lines = nodes.log("lyon").splitlines()
         self.assertTrue(any(re.match(r"<6>\d{4}-\S+ info node_started ", line) for line in lines), lines)
         self.assertEqual([line for line in lines if not line.startswith("<")], [])
+
+    def test_a_log_that_is_not_read_stops_neither_node_nor_board(self) -> None:
+        nodes = self.federation("lyon")
+        os.mkfifo(nodes.log_file("lyon"))
+        os.symlink(nodes.log_file("lyon"), nodes.log_file("board"))
+        with open(os.open(nodes.log_file("lyon"), os.O_RDWR | os.O_NONBLOCK), "r+b", 0) as pipe:
+            fcntl.fcntl(pipe, fcntl.F_SETPIPE_SZ, 2**20)
+            while pipe.write(b"\n" * 4096):
+                pass
+            nodes.start()
+            nodes.run("board", [nodes.program("vigie-board"), nodes.path("lyon", "board.toml")])
+            board = demo.board.Board("http://" + nodes.toml("lyon", "board.toml")["listen"])
+
+            def answers():
+                with contextlib.suppress(OSError):
+                    return board.ask("openapi.json")
+            demo.wait_until("the board", answers)
+            self.assertGreater(nodes.metric("lyon", "vigie_log_dropped_lines_total"), 0)
+            self.assertEqual(nodes.stop("board"), 0)
+            pipe.read()
+            self.assertEqual(nodes.stop("lyon"), 0)
+            self.assertRegex(pipe.read().decode(), r"(?s)log_lines_dropped site=lyon count=.* node_stopped")
 
     def test_a_federation_that_nobody_could_change_is_not_founded(self) -> None:
         nodes = self.federation("lyon")
