@@ -200,7 +200,7 @@ vigie_pages(vigie-board nodes/board/pages "${CMAKE_BINARY_DIR}/openapi.json")
 vigie_module(nodes/pacs/tracker DEPS messages/types PRIVATE_DEPS messages/hl7)
 vigie_module(config/settings/pacs DEPS config/settings EXTERNAL tomlplusplus::tomlplusplus)
 vigie_module(nodes/pacs/qido DEPS nodes/pacs/tracker config/settings/pacs
-             EXTERNAL PkgConfig::curl nlohmann_json::nlohmann_json)
+             PRIVATE_DEPS messages/replies EXTERNAL PkgConfig::curl)
 vigie_program(vigie-pacs nodes/pacs DEPS nodes/pacs/qido nodes/client nodes/hospital messages/codec ops/telemetry
               ops/exporter messages/replies EXTERNAL PkgConfig::systemd)
 

@@ -16,7 +16,8 @@ namespace vigie::board {
 namespace {
 
 constexpr std::string_view api = "/api/v1/";
-constexpr Millis directory_lasts{60'000};  ///< between two checks for a new directory
+constexpr std::size_t page_body_bytes = 16 * 1024;  ///< read and ignored
+constexpr Millis directory_lasts{60'000};           ///< between two checks for a new directory
 
 /// The connection is released with the response: timeouts and unanswered queries hold copies of
 /// this function for much longer, and would use up the server's limit of connections.
@@ -24,6 +25,10 @@ Reply api_reply(Reply reply) {
   return [pending = std::make_shared<Reply>(std::move(reply))](WebAnswer answer) {
     if (const Reply send = std::exchange(*pending, nullptr)) send(std::move(answer));
   };
+}
+
+bool is_api_call(const WebRequest& request) {
+  return request.path.starts_with(api) && request.path.substr(api.size()) != "openapi.json";
 }
 
 WebAnswer bad_method(const WebRequest& request) {
@@ -50,6 +55,7 @@ WebSettings Board::web_settings() {
   web.private_key = settings_.private_key.string();
   web.trusted_proxies = settings_.trusted_proxies;
   web.is_https = is_https(settings_);
+  web.on_header = std::bind_front(&Board::admit, this);
   web.on_request = [this](const WebRequest& request, const Reply& reply) { take(request, reply); };
   web.may_open = [this](const WebRequest& request) {
     const bool is_ours = request.path == std::string(api) + "events";
@@ -87,20 +93,52 @@ void Board::begin(Web& web) {
 
 // From a request to whoever answers it.
 
+void Board::admit(const WebRequest& request, const Reply& refuse, const ReadBody& read_body) {
+  if (!is_api_call(request)) return read_body(page_body_bytes);
+  login_service_->admit(request, refuse, [this, request, refuse, read_body] {
+    if (const auto refused = access_refusal(request)) return refuse(*refused);
+    read_body(description_.body_bytes_max(request.method, request.path.substr(api.size())));
+  });
+}
+
+const OpenRoute* Board::open_route(const WebRequest& request) const {
+  const auto open =
+      std::ranges::find(open_routes_, request.path.substr(api.size()), &OpenRoute::path);
+  return open == open_routes_.end() || request.method != "POST" ? nullptr : &*open;
+}
+
+std::optional<WebAnswer> Board::access_refusal(const WebRequest& request) {
+  if (request.method != "GET" && !is_same_origin(request, settings_)) {
+    return refusal(
+        request, 403, "foreign_origin",
+        "the request comes from another origin; behind a proxy, check public_url in board.toml",
+        "la requête vient d'une autre adresse ; derrière un proxy, vérifiez public_url dans "
+        "board.toml");
+  }
+  const std::string path = request.path.substr(api.size());
+  if (!ignores_login(path) && login_service_->is_for_other_person(request)) {
+    return refusal(request, 401, "other_person",
+                   "another person has logged in on this browser: log in again",
+                   "une autre personne s'est connectée sur ce navigateur : reconnectez-vous");
+  }
+  if (open_route(request) && bearer_token(request)) {
+    return refusal(request, 403, "unauthorised", "this route is for people, and refuses a token",
+                   "ce chemin est réservé aux personnes et refuse un jeton");
+  }
+  WebAnswer why;
+  if (open_route(request) || login_service_->authenticate(request, why)) return std::nullopt;
+  return why;
+}
+
 void Board::take(const WebRequest& request, const Reply& reply) {
-  if (!request.path.starts_with("/api/")) return serve_page(request, reply);
+  if (!request.path.starts_with(api)) return serve_page(request, reply);
+  if (!is_api_call(request)) return serve_description(request, reply);
   const Reply respond = api_reply(reply);
-  if (!request.path.starts_with(api)) return serve_page(request, respond);
-  if (request.path.substr(api.size()) == "openapi.json") return serve_description(request, respond);
-  const auto handle = [this, respond](const WebRequest& admitted) {
-    try {
-      handle_api_call(admitted, respond);
-    } catch (const Json::exception& wrong) {  // a text where a number is wanted, for example
-      respond(refusal(admitted, bad_value(wrong.what())));
-    }
-  };
-  if (!bearer_token(request)) return handle(request);
-  login_service_->admit(request, respond, [handle, request] { handle(request); });
+  try {
+    handle_api_call(request, respond);
+  } catch (const Json::exception& wrong) {  // a text where a number is wanted, for example
+    respond(refusal(request, bad_value(wrong.what())));
+  }
 }
 
 void Board::open_socket(const WebRequest& request, const std::shared_ptr<WebSocket>& socket) {
@@ -115,33 +153,14 @@ void Board::open_socket(const WebRequest& request, const std::shared_ptr<WebSock
 }
 
 void Board::handle_api_call(const WebRequest& request, const Reply& reply) {
-  const bool changes = request.method != "GET";
-  if (changes && !is_same_origin(request, settings_)) {
-    return reply(refusal(
-        request, 403, "foreign_origin",
-        "the request comes from another origin; behind a proxy, check public_url in board.toml",
-        "la requête vient d'une autre adresse ; derrière un proxy, vérifiez public_url dans "
-        "board.toml"));
-  }
   Json body = request.body.empty() ? Json::object() : json_in(request.body);
-  if (changes && !body.is_object()) {
-    return reply(refusal(request, bad_value("the body is not a JSON object")));
+  if (request.method != "GET" && !body.is_object()) {
+    return reply(refusal(request, bad_value("the body is not a JSON object, or has more than 32 "
+                                            "levels or 256 keys in one object")));
   }
+  const OpenRoute* open = open_route(request);
+  if (!open) return dispatch(request, std::move(body), reply);
   const std::string path = request.path.substr(api.size());
-  if (!ignores_login(path) && login_service_->is_for_other_person(request)) {
-    return reply(refusal(
-        request, 401, "other_person", "another person has logged in on this browser: log in again",
-        "une autre personne s'est connectée sur ce navigateur : reconnectez-vous"));
-  }
-  const auto open = std::ranges::find(open_routes_, path, &OpenRoute::path);
-  if (open == open_routes_.end() || request.method != "POST") {
-    return dispatch(request, std::move(body), reply);
-  }
-  if (bearer_token(request)) {
-    return reply(refusal(request, 403, "unauthorised",
-                         "this route is for people, and refuses a token",
-                         "ce chemin est réservé aux personnes et refuse un jeton"));
-  }
   const auto warnings = description_.check(request, path, body);
   if (!warnings) return reply(field_refusal(request, warnings.error()));
   open->handle(request, body, with_warnings(reply, *warnings));

@@ -39,6 +39,9 @@ class Board {
   LoginService& login_service() { return *login_service_; }
 
  private:
+  void admit(const WebRequest& request, const Reply& refuse, const ReadBody& read_body);
+  std::optional<WebAnswer> access_refusal(const WebRequest& request);
+  const OpenRoute* open_route(const WebRequest& request) const;
   void take(const WebRequest& request, const Reply& reply);
   void handle_api_call(const WebRequest& request, const Reply& reply);
   void dispatch(const WebRequest& request, Json body, const Reply& reply);

@@ -11,6 +11,16 @@ from typing import Any
 
 from . import wait_until
 
+#: A test sets this to collect every reply and WebSocket message: method, target, status, content type, body.
+received: set[tuple[str, str, int, str, bytes]] | None = None
+
+
+def record(method: str, target: str, status: int, body: bytes, content_type: str = "application/json") -> Any:
+    """@return The body, decoded if it is JSON."""
+    if received is not None:
+        received.add((method, target, status, content_type, body))
+    return json.loads(body or b"{}") if content_type == "application/json" else body
+
 
 def totp_code(secret: str, seconds: float | None = None) -> str:
     """The code that an authenticator shows at that Unix time, by default now."""
@@ -46,9 +56,9 @@ class Board:
                                          method=method or ("GET" if body is None else "POST"))
         try:
             with self.opener.open(request, timeout=60) as answer:
-                return dict(json.load(answer))
+                return dict(record(request.get_method(), path, answer.status, answer.read()))
         except urllib.error.HTTPError as error:
-            raise Refused(error.code, json.loads(error.read() or b"{}")) from None
+            raise Refused(error.code, record(request.get_method(), path, error.code, error.read())) from None
 
     def do(self, command: str, role: str = "", **fields: Any) -> dict[str, Any]:
         return self.ask(f"commands/{command}" + (f"?role={role}" if role else ""), fields)
@@ -75,7 +85,7 @@ class Ear:
     def hear(self) -> None:
         try:
             while text := self.socket.recv():
-                self.heard.append(json.loads(text))
+                self.heard.append(record("GET", "events", 101, text.encode()))
         except Exception:  # closed, by whichever side
             pass
         self.is_over.set()

@@ -1,24 +1,16 @@
 """Validates the board's replies against its OpenAPI document. An undocumented key is a fault."""
+import json
 import re
 import urllib.parse
 
 import jsonschema
 
-#: Of a longer list only both ends are validated: its rows are alike, and validation is slow.
-ITEMS_MAX = 40
-
-
-def sampled(value):
-    if isinstance(value, dict):
-        return {key: sampled(member) for key, member in value.items()}
-    if isinstance(value, list):
-        return [sampled(item) for item in (value if len(value) <= ITEMS_MAX else value[:3] + value[-3:])]
-    return value
-
 
 class Description:
     def __init__(self, document):
         self.document, self.faults, self.strict_schemas = document, set(), {}
+        self.valid_items = set()
+        self.validator = jsonschema.validators.extend(jsonschema.Draft4Validator, {"items": self.check_items})
         #: By method and path, with their parameters resolved.
         self.operations = {
             (method.upper(), path.removeprefix("/api/v1/")):
@@ -38,26 +30,36 @@ class Description:
         return next((name for name, pattern in self.patterns.items() if pattern.fullmatch(path)), path)
 
     def strict(self, schema):
-        """As JSON Schema, without references, and closed to further keys."""
+        """An OpenAPI 3.0.3 schema as JSON Schema, without references, and closed to further keys."""
         if "$ref" in schema:
-            if schema["$ref"] not in self.strict_schemas:
-                self.strict_schemas[schema["$ref"]] = self.strict(self.resolved(schema))
-            return self.strict_schemas[schema["$ref"]]
-        out = dict(self.strict(schema["allOf"][0]) if "allOf" in schema else schema)
+            return self.strict(self.resolved(schema))
+        if id(schema) in self.strict_schemas:
+            return self.strict_schemas[id(schema)]
+        out = self.strict_schemas[id(schema)] = dict(schema)
         if "properties" in schema:
             out["properties"] = {name: self.strict(one) for name, one in schema["properties"].items()}
             out.setdefault("additionalProperties", False)
         for key in ("items", "additionalProperties"):
             if isinstance(schema.get(key), dict):
                 out[key] = self.strict(schema[key])
-        if "oneOf" in schema:
-            out["oneOf"] = [self.strict(one) for one in schema["oneOf"]]
-        return {"anyOf": [out, {"type": "null"}]} if schema.get("nullable") else out
+        for key in schema.keys() & {"allOf", "anyOf", "oneOf"}:
+            out[key] = [self.strict(one) for one in schema[key]]
+        if schema.get("nullable"):  # it widens only `type`: `enum` and `allOf` still apply
+            out["type"] = [schema["type"], "null"]
+        return out
 
-    def faults_of(self, name, schema, value):
-        errors = jsonschema.Draft4Validator(self.strict(schema)).iter_errors(sampled(value))
-        causes = (max(one.context, key=lambda part: len(part.absolute_path), default=one) for one in errors)
-        return {f"{name}: {re.sub(r'[0-9]+', '*', one.json_path)}: {one.message[:200]}" for one in causes}
+    def check_items(self, validator, schema, items, _):
+        """Lists repeat their rows from one reply to the next, so each is validated once."""
+        for index, item in enumerate(items if isinstance(items, list) else ()):
+            key = id(schema), repr(item)
+            errors = [] if key in self.valid_items else list(validator.descend(item, schema, path=index))
+            if not errors:
+                self.valid_items.add(key)
+            yield from errors
+
+    def check(self, name, schema, value):
+        for error in self.validator(self.strict(schema)).iter_errors(value):
+            self.faults.add(f"{name}: {re.sub(r'[0-9]+', '*', error.json_path)}: {error.message[:200]}")
 
     def check_reply(self, method, target, status, content_type, body):
         """A request that no operation describes must be refused."""
@@ -69,18 +71,19 @@ class Description:
             content = self.document["components"]["responses"]["NotFound"]["content"] if status >= 400 else {}
         if content_type not in content:
             self.faults.add(f"{name}: {content_type} is not described")
+        elif status == 101:
+            self.check_message(json.loads(body))
         elif content_type == "application/json":
-            self.faults |= self.faults_of(name, content[content_type]["schema"], body)
+            self.check(name, content[content_type]["schema"], json.loads(body))
 
     def take_faults(self):
         faults, self.faults = self.faults, set()
         return sorted(faults)
 
-    def message_faults(self, messages):
+    def check_message(self, message):
         kinds = self.document["components"]["schemas"]["EventMessage"]["oneOf"]
         by_op = {op: kind for kind in kinds for op in self.resolved(kind)["properties"]["op"]["enum"]}
-        return sorted({fault for one in list(messages)
-                       for fault in self.faults_of(one["op"], by_op[one["op"]], one)})
+        self.check(message["op"], by_op[message["op"]], message)
 
     def example_queries(self, method, path):
         """A query with the required parameters, and one more for each other parameter that has an example."""

@@ -1,6 +1,6 @@
 #!/usr/bin/python3
 """Every route and query parameter of the board's API, and every example in its guide. Each reply and each
-message of a WebSocket is validated against the OpenAPI document that the board serves.
+message of a WebSocket is validated against the OpenAPI document (see demo.Case).
 
 Each class has its own node and board. A run of all tests fails if they left out a route or a parameter.
 VIGIE_BOARD names another vigie-board to test, such as one built with AddressSanitizer.
@@ -15,6 +15,7 @@ import os
 import re
 import shlex
 import shutil
+import socket
 import subprocess
 import sys
 import unittest
@@ -26,8 +27,7 @@ from pathlib import Path
 sys.dont_write_bytecode = True
 sys.path.insert(0, os.path.dirname(os.path.abspath(__file__)))
 import demo  # noqa: E402
-from api_description import Description  # noqa: E402
-from federation.board import Board, totp_code  # noqa: E402
+from federation.board import Board, record, totp_code  # noqa: E402
 
 ROOT = Path(__file__).resolve().parents[2]
 README, GUIDE = ((ROOT / "nodes/board" / name).read_text("utf-8") for name in ("README.md", "api/README.md"))
@@ -92,7 +92,7 @@ class Api(demo.Case):
         shutil.copytree(RELEASED, cls.nodes.path("lyon", "board"), dirs_exist_ok=True)
         cls.address = "http://" + cls.nodes.toml("lyon", "board.toml")["listen"]
         cls.start_board()
-        Api.description = Description(Board(cls.address).ask("openapi.json"))
+        Api.description = demo.description()
 
     @classmethod
     def tearDownClass(cls):
@@ -125,7 +125,6 @@ class Api(demo.Case):
     def tearDown(self):
         self.assertNotIn("route_not_described", self.nodes.log("board"))
         self.assertEqual(self.sanitiser_report(), "")
-        self.assertEqual(self.description.take_faults(), [])
 
     def at(self, person):
         return Board(self.address).enter(self.links[person])
@@ -149,10 +148,8 @@ class Api(demo.Case):
         except urllib.error.HTTPError as error:
             answer = error
         with answer:
-            is_json = answer.headers.get_content_type() == "application/json"
-            reply = Reply(answer.status, json.load(answer) if is_json else answer.read(), answer.headers)
-        self.description.check_reply(method, target, reply.status, answer.headers.get_content_type(),
-                                     reply.json)
+            content = record(method, target, answer.status, answer.read(), answer.headers.get_content_type())
+        reply = Reply(answer.status, content, answer.headers)
         if reply.status == 200:
             self.succeeded.add((method, self.description.pattern_of(target)))
         self.note(method, target, has_run=reply.status != 401)
@@ -184,7 +181,6 @@ class Api(demo.Case):
     def listen(self, browser, role, query=""):
         self.note("GET", f"events?role={role}{query}")
         ear = browser.listen(role, query)
-        self.addCleanup(lambda: self.assertEqual(self.description.message_faults(ear.heard), []))
         self.addCleanup(ear.close)
         return ear
 
@@ -316,6 +312,43 @@ class Routes(BusyRoom):
         for query in ("sort=deadline", "size=ten", "page=-1", "of=nothing"):
             self.refused(400, "bad_value", head, "GET exams?" + query)
 
+    def first_status(self, request, *lines, browser=None):
+        """Sends the lines one by one after the request line, and nothing else."""
+        address = urllib.parse.urlsplit(self.address)
+        cookies = [f"Cookie: {one.name}={one.value}" for one in (browser.jar if browser else ())]
+        with socket.create_connection((address.hostname, address.port), TIMEOUT) as stream:
+            for line in (request.replace(" ", " /api/v1/") + " HTTP/1.1", *cookies, *lines):
+                stream.sendall(line.encode() + b"\r\n")
+            return int(stream.recv(12)[9:])
+
+    def test_a_body_is_read_only_after_the_login_and_up_to_its_routes_limit(self):
+        head = self.at(DUTY_HEAD)
+        for (method, path), operation in self.description.operations.items():
+            request, most = f"{method} {path.replace('{name}', 'x')}", operation["x-body-bytes"]
+            statuses = [self.first_status(request, f"Content-Length: {size}", "Expect: 100-continue", "",
+                                          browser=browser)
+                        for browser, size in ((None, most), (head, most), (head, most + 1))]
+            is_open = most <= 2**14 and ("Login" in operation["tags"] or path == "openapi.json")
+            self.assertIn(statuses, ([401, 100, 413], [100 if is_open else 401, 100, 413]), request)
+        chunked = ("POST login", "Transfer-Encoding: chunked", "")
+        self.assertEqual(self.first_status(*chunked, *["1000", " " * 0x1000] * 5), 413)
+        self.assertEqual(self.first_status(*chunked, "0", "X: " + "x" * 70_000, ""), 400)
+        self.assertEqual(self.first_status("GET me", *["X: " + "x" * 100] * 200), 431)
+        self.refused(431, "bad_request", head, "GET me", None, {"X": "x" * 2**14})
+
+    def test_wide_and_deep_bodies(self):
+        head, wide = self.at(DUTY_HEAD), {"a": [{}] * 80_000}
+        self.refused(401, "log_in", Board(self.address), "POST search", wide)
+        self.refused(413, "bad_request", Board(self.address), "POST login", wide)
+        self.refused(413, "bad_request", head, "POST search", wide)
+        for body in (dict.fromkeys(range(40_000)), json.loads('{"a":' * 33 + "0" + "}" * 33)):
+            self.refused(400, "bad_value", head, "PUT drafts/wide", body)
+        refusal = self.refused(400, "bad_value", head, "PUT phrases", {"phrases": [{"z" * 20: 0}] * 5000})
+        self.assertIn("too many unknown fields", refusal["text"])
+        ear = self.listen(head, "duty_head")
+        ear.socket.send(json.dumps({"op": "beat", "a": [{}] * 2000}))
+        self.assertTrue(ear.is_over.wait(TIMEOUT))
+
     def test_the_released_routes_still_work(self):
         self.assertLessEqual({("POST", "commands/" + name) for name in RELEASED_COMMANDS},
                              set(self.description.operations))
@@ -375,7 +408,7 @@ class Routes(BusyRoom):
         me = self.ok(self.at(READER), "GET me")
         missing = {key: value for key, value in me.items() if key != "person"}
         for wrong in ({**me, "extra": 1}, {**me, "roles": ["pilot"]}, {**me, "site": None}, missing):
-            self.description.check_reply("GET", "me", 200, "application/json", wrong)
+            self.description.check_reply("GET", "me", 200, "application/json", json.dumps(wrong))
             self.assertEqual(len(self.description.take_faults()), 1, wrong)
 
     def test_the_readme_programs_and_commands(self):
@@ -387,7 +420,9 @@ class Routes(BusyRoom):
                          ({"", "sh", "toml", "haproxy", *interpreters}, 12))
         curl = shlex.split(blocks["sh"].replace("https://garde.example.org", self.address))
         fetched = subprocess.check_output(curl, stderr=subprocess.DEVNULL, timeout=TIMEOUT)
-        self.assertEqual(json.loads(fetched), self.description.document)
+        served = json.loads(fetched)
+        served["info"]["version"] = "0"  # the board sets its release
+        self.assertEqual(served, self.description.document)
         printed = {}
         for language, command in interpreters.items():
             ran = subprocess.run(command, input=blocks[language], capture_output=True, text=True,
@@ -780,6 +815,7 @@ class Commands(BusyRoom):
             for role, body in itertools.product(sorted(roles) or ["reader"], bodies):
                 reply = self.send(people[role], f"POST {path}?role={role}", body)
                 self.assertEqual(reply.status == 200, reply.json["code"] == "ok", (path, reply.json))
+                self.assertNotEqual(reply.json["code"], "unknown_command", path)
 
 
 def tearDownModule():

@@ -13,7 +13,6 @@ import openpyxl
 sys.dont_write_bytecode = True
 sys.path.insert(0, os.path.dirname(os.path.abspath(__file__)))
 import demo  # noqa: E402
-from api_description import Description  # noqa: E402
 from federation.board import Board, Refused  # noqa: E402
 from federation.browser import Browser  # noqa: E402
 
@@ -102,15 +101,12 @@ class Capacity(demo.Case):
                 "return document.querySelector(arguments[0]).innerText", f"[data-key='{thin_night}']"))
             self.assertEqual(browser.complaints(), [])
         api = Board(address).enter(head)
-        description = Description(api.ask("openapi.json"))
         for path, key in (("capacity", "study"), ("capacity/forecast", "next_hour")):
             reply = api.ask(path)
             self.assertIn(key, reply)
-            description.check_reply("GET", path, 200, "application/json", reply)
             with self.assertRaises(Refused) as refused:  # although the board has the result
                 Board(address).enter(reader).ask(path)
             self.assertEqual(refused.exception.status, 403)
-        self.assertEqual(description.take_faults(), [])
         for query in ("growth=much", "growth=900", "zone=Mars/Olympus", "close=atlantis"):
             with self.assertRaises(Refused) as refused:
                 api.ask("capacity?" + query)

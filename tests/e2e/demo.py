@@ -1,4 +1,5 @@
 """A small federation of real nodes for a test: made, started, asked, ended with the test."""
+import functools
 import json
 import os
 import random
@@ -12,7 +13,7 @@ from pathlib import Path
 OPS = os.path.join(os.path.dirname(os.path.abspath(__file__)), "..", "..", "ops")
 sys.path.insert(0, OPS)
 
-from federation import ASSISTANT, Federation, Trouble, kill, stop, wait_until  # noqa: E402, F401
+from federation import ASSISTANT, Federation, Trouble, board, kill, stop, wait_until  # noqa: E402, F401
 from federation.desk import Desk  # noqa: E402
 from federation.ports import free_base  # noqa: E402
 
@@ -87,7 +88,24 @@ class Nodes(Federation):
         shutil.rmtree(self.folder)
 
 
+@functools.cache
+def description():
+    """The build's OpenAPI document. Only tests that use a board need its validator."""
+    from api_description import Description
+    return Description(json.loads((Path(BIN).parent / "openapi.json").read_bytes()))
+
+
 class Case(unittest.TestCase):
+    def run(self, result=None):
+        self.addCleanup(self.validate_board_replies)
+        return super().run(result)
+
+    def validate_board_replies(self):
+        if board.received:
+            for _ in range(len(board.received)):
+                description().check_reply(*board.received.pop())
+            self.assertEqual(description().take_faults(), [])
+
     def federation(self, *sites):
         made = Nodes(*sites)
         self.addCleanup(made.end)
@@ -124,4 +142,5 @@ def main():
     global BIN, LEVEL
     BIN = os.path.join(os.path.abspath(sys.argv.pop(1)), "bin")
     LEVEL = 2  # a federation that is founded goes from 1 to the newest in one step
+    board.received = set()
     unittest.main(module="__main__", verbosity=2, testLoader=Loader())

@@ -1,5 +1,6 @@
 #!/usr/bin/python3
 """Tokens for the board's API, at two boards of a federation that requires a second factor of people."""
+import concurrent.futures
 import hashlib
 import json
 import os
@@ -15,6 +16,7 @@ import demo  # noqa: E402
 import websocket  # noqa: E402
 from cryptography.hazmat.primitives.asymmetric.x25519 import X25519PrivateKey  # noqa: E402
 from cryptography.hazmat.primitives.serialization import Encoding, PublicFormat  # noqa: E402
+from federation.board import Board, Refused, record  # noqa: E402
 from login_rig import PASSWORD, TIMEOUT, Centres  # noqa: E402
 
 ADMINISTRATOR_AND_OBSERVER, HOSPITAL = "403", "501"
@@ -63,7 +65,7 @@ class Tokens(demo.Case):
             self.assertEqual([answer.headers.get_all(name) for name in (
                 "Set-Cookie", "Cache-Control", "X-Content-Type-Options", "Strict-Transport-Security")],
                 [None, ["no-store"], ["nosniff"], HSTS[site]], request)
-            return answer.status, json.load(answer)
+            return answer.status, record(method, path, answer.status, answer.read())
 
     def listen(self, token, role, site="lyon"):
         socket = websocket.create_connection(
@@ -74,7 +76,7 @@ class Tokens(demo.Case):
 
     @staticmethod
     def hears(socket, op):
-        while (message := json.loads(socket.recv()))["op"] != op:
+        while (message := record("GET", "events", 101, socket.recv().encode()))["op"] != op:
             if message["op"] == "ask":
                 socket.send('{"op": "beat"}')
         return message
@@ -116,6 +118,16 @@ class Tokens(demo.Case):
             self.assert_bad(token, site)
         self.assertNotIn(made["id"], self.states())
         self.assertEqual(self.states("--all")[made["id"]], "revoked")
+        self.check_polling_blocks_no_login(token)
+
+    def check_polling_blocks_no_login(self, revoked):
+        fresh = self.create(HOSPITAL, "requester")["token"]
+        with concurrent.futures.ThreadPoolExecutor(40) as pool:
+            polls = [pool.submit(self.send, token, "GET me") for token in (revoked, "vigie_") * 20]
+            self.assertEqual(self.send(fresh, "GET me")[0], 200)
+            with self.assertRaisesRegex(Refused, "wrong_password"):
+                Board(self.nodes.address("lyon")).ask("login", {"name": "inconnu", "password": PASSWORD})
+        self.assertEqual({poll.result()[1]["code"] for poll in polls}, {"bad_token"})
 
     def test_a_token_has_one_role_and_expires(self):
         made = self.create(ADMINISTRATOR_AND_OBSERVER, "observer")

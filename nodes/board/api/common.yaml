@@ -110,6 +110,9 @@ components:
     Conflict:
       description: The current state does not allow it, or the exam is unknown (`unknown_exam`) or `erased`.
       content: {application/json: {schema: {$ref: Refusal}}}
+    TooLarge:
+      description: "`bad_request`: the body exceeds the operation's `x-body-bytes` (413), or the header 16 KiB (431)."
+      content: {application/json: {schema: {$ref: Refusal}}}
     Locked:
       description: "`locked`: the login needs its password again (`POST unlock`)."
       content: {application/json: {schema: {$ref: Refusal}}}
@@ -194,6 +197,7 @@ components:
         index: {$ref: LogIndex}
         duplicate: {type: boolean}
 x-additions:
+  EventKind: {enum: [AiResultReceived]}  # a timeline's name for AiReceived
   Modality: {enum: [OT], description: "A DICOM code. Rows have `OT` where events have `OTHER`; commands take both."}
   ReportText: {required: [text]}
   ReviseReport: {required: [kind, text]}

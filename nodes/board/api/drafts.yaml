@@ -2,6 +2,7 @@ paths:
   /exams/{name}/read-back:
     post:
       operationId: readBack
+      x-body-bytes: 1048576
       tags: [Exams]
       summary: A report's text as the hospital will decode it, with warnings
       description: >-
@@ -36,6 +37,7 @@ paths:
       x-reply: {$ref: Draft}
     put:
       operationId: putDraft
+      x-body-bytes: 1048576
       tags: [Drafts]
       summary: Stores the body as the draft, durably
       description: >-

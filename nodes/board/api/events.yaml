@@ -55,7 +55,7 @@ components:
       x-optional: [holds_ms]
       properties:
         op: {type: string, enum: [beat]}
-        mark: {type: number}
+        mark: {type: number, nullable: true, description: Null if the heartbeat had none.}
         now: {$ref: Timestamp}
         locked: {type: boolean}
         holds_ms: {type: integer, description: The exam that you hold goes to no other person before `mark + holds_ms`.}

@@ -22,8 +22,10 @@ from typescript import declarations  # noqa: E402
 FOLDER = Path(__file__).resolve().parent
 PREFIX = "/api/v1"
 ERRORS = {202: "Kept", 400: "BadRequest", 401: "NotLoggedIn", 403: "Forbidden", 404: "NotFound",
-          409: "Conflict", 423: "Locked", 500: "Failure", 503: "Unavailable"}
-COMMON_ERRORS = [400, 401, 403, 423, 500, 503]
+          409: "Conflict", 413: "TooLarge", 423: "Locked", 431: "TooLarge", 500: "Failure",
+          503: "Unavailable"}
+COMMON_ERRORS = [400, 401, 403, 413, 423, 431, 500, 503]
+BODY_BYTES = 16 * 1024
 BASE_SCHEMAS = ["Study"]  # clients use them, although only other schemas extend them
 
 
@@ -109,8 +111,9 @@ def expanded(components: Json, node: Any, kind: str = "schemas") -> Any:
     if "$ref" not in out:
         return out
     reference, referred = target(components, out.pop("$ref"), kind)
-    if out.get("nullable"):
-        out["type"] = referred.get("type", "object")
+    if out.get("nullable"):  # it has no effect on a schema that is only referred to
+        more = {**out, "enum": [None]} if "enum" in referred else out
+        return expanded(components, extended(referred, more))
     return {"allOf": [{"$ref": reference}], **out} if out else {"$ref": reference}
 
 
@@ -119,6 +122,7 @@ def complete(operation: Json) -> None:
     for key in ("operationId", "summary", "tags"):
         if key not in operation:
             raise FragmentError(f"an operation lacks {key}: {operation.get('operationId', operation)}")
+    operation.setdefault("x-body-bytes", BODY_BYTES)
     parameters = operation.setdefault("parameters", [])
     if operation.get("security") != []:
         parameters += [{"$ref": "as"}, {"$ref": "person"}]

@@ -7,6 +7,7 @@ paths:
       x-reply: {$ref: StoredPhrases}
     put:
       operationId: putPhrases
+      x-body-bytes: 1048576
       tags: [Drafts]
       summary: Replaces your phrases and templates, durably
       description: >-

@@ -17,6 +17,7 @@ MEANINGS = {"exam": "ExamNumber", "moment": "Timestamp", "person": "DirectoryNam
             "establishment": "DirectoryName", "file": "PatientPayload"}
 BOARD_COMMANDS = ("attach", "detach")  # the board opens and closes sessions itself
 REPORT_COMMANDS = ("sign", "preliminary", "revise_report")  # stored locally while there is no leader
+LARGE_COMMANDS = ("submit", "apply_directory", "publish_roster", "reopen")
 TOKEN = re.compile(r'"(?:[^"\\]|\\.)*"|<[^>]*>|[-+.\w]+|[()\[\]]')
 COMMAND_ROW = re.compile(r'^COMMAND\(\w+, (\w+), (\w+),\s+\(([^)]*)\),\s+((?:"[^"]*"\s*)+),', re.MULTILINE)
 
@@ -137,7 +138,7 @@ class Protocol:
             roles = [role for role in re.findall(r"\w+", senders) if role != "node"]
             if roles == ["everyone"]:
                 roles = [role for role in self.enumerators("Role") if role not in ("", "node")]
-            if not roles:
+            if not roles or name in BOARD_COMMANDS:
                 continue
             summary = "".join(re.findall(r'"([^"]*)"', does))
             body = self.command_body(fields[name], finds.endswith("_reason"))
@@ -145,10 +146,8 @@ class Protocol:
                 "operationId": fields[name]["name"], "tags": ["Commands"], "x-roles": roles,
                 "summary": summary[0].upper() + summary[1:], "description": "By: " + ", ".join(roles),
                 "parameters": [{"$ref": "role"}], "x-body": body, "x-reply": {"$ref": "CommandReply"},
+                "x-body-bytes": (1024 if name in LARGE_COMMANDS else 256) * 1024,
                 "x-errors": [202, 404, 409] if name in REPORT_COMMANDS else [404, 409]}}
-            if name in BOARD_COMMANDS:
-                paths["/commands/" + name]["post"].update(
-                    deprecated=True, summary="Always refused: the board manages sessions itself")
         return paths
 
     def fragment(self) -> Json:

@@ -2,6 +2,7 @@ paths:
   /requests:
     post:
       operationId: requestExam
+      x-body-bytes: 262144
       tags: [Exams]
       summary: Requests an exam
       description: >-

@@ -2,6 +2,7 @@ paths:
   /imports/preview:
     post:
       operationId: previewImport
+      x-body-bytes: 1048576
       tags: [Administration]
       summary: Reads spreadsheets, and returns all errors or all changes; it changes nothing
       description: >-
@@ -12,6 +13,7 @@ paths:
   /imports/apply:
     post:
       operationId: applyImport
+      x-body-bytes: 1048576
       tags: [Administration]
       summary: Applies all changes of a preview, or none
       description: >-

@@ -68,7 +68,7 @@ std::string decoded(std::string_view text, bool is_query) {
 
 std::string_view view(beast::string_view text) { return {text.data(), text.size()}; }
 
-WebRequest request_of(Incoming& message) {
+WebRequest request_of(const Incoming& message) {
   WebRequest out;
   out.method = std::string(view(message.method_string()));
   std::string_view target = view(message.target());
@@ -87,8 +87,6 @@ WebRequest request_of(Incoming& message) {
     std::string& all = out.headers[small(view(field.name_string()))];
     all += (all.empty() ? "" : "; ") + std::string(view(field.value()));
   }
-  out.body = std::move(message.body());
-
   return out;
 }
 
@@ -132,7 +130,7 @@ class Channel : public WebSocket, public std::enable_shared_from_this<Channel> {
         [is_https = counted_->server().settings.is_https](ws::response_type& reply) {
           add_security_headers(reply, is_https);
         }));
-    stream_.read_message_max(web_body_bytes);
+    stream_.read_message_max(web_message_bytes);
     stream_.async_accept(
         *message, [me = shared_from_this(), message, request = std::move(request)](Code error) {
           if (error) return;
@@ -225,11 +223,45 @@ class Exchange : public std::enable_shared_from_this<Exchange> {
     parser_.emplace();
     parser_->header_limit(web_header_bytes);
     parser_->body_limit(web_body_bytes);
-    http::async_read_header(stream_, buffer_, *parser_,
-                            [me = shared_from_this()](Code error, std::size_t) {
-                              if (error) return me->refuse(error);
-                              me->read_body();
+    read_header(0);
+  }
+
+  /// Beast's own limit does not count the lines that it has already consumed.
+  void read_header(std::size_t consumed) {
+    Code error = http::error::need_more;
+    const std::size_t count = buffer_.size() > 0 ? parser_->put(buffer_.data(), error) : 0;
+    buffer_.consume(count);
+    consumed += count;
+    if (error && error != http::error::need_more) return refuse(error);
+    if (consumed + (error ? buffer_.size() : 0) > web_header_bytes)
+      return refuse(http::error::header_limit);
+    if (!error) return take_header();
+    stream_.async_read_some(buffer_.prepare(web_header_bytes),
+                            [me = shared_from_this(), consumed](Code failed, std::size_t size) {
+                              if (failed) return me->end();
+                              me->buffer_.commit(size);
+                              me->read_header(consumed);
                             });
+  }
+
+  void take_header() {
+    const WebSettings& settings = counted_->server().settings;
+    version_ = parser_->get().version();
+    request_ = request_of(parser_->get());
+    request_.from =
+        client_address(from_, request_.header("x-forwarded-for"), settings.trusted_proxies);
+    is_head_ = request_.method == "HEAD";
+    if (is_head_) request_.method = "GET";
+    if (parser_->is_done() && ws::is_upgrade(parser_->get()) && settings.may_open(request_)) {
+      const auto socket = std::make_shared<Channel>(std::move(stream_), std::move(counted_));
+      return socket->accept(std::make_shared<Incoming>(parser_->release()), std::move(request_));
+    }
+    settings.on_header(request_, reply(), [me = shared_from_this()](std::size_t bytes_max) {
+      if (me->parser_->content_length().value_or(0) > bytes_max)
+        return me->refuse(http::error::body_limit);
+      me->parser_->body_limit(bytes_max);  // for a chunked body
+      me->read_body();
+    });
   }
 
   void read_body() {
@@ -252,22 +284,14 @@ class Exchange : public std::enable_shared_from_this<Exchange> {
   }
 
   void take() {
-    auto message = std::make_shared<Incoming>(parser_->release());
-    version_ = message->version();
-    is_kept_ = message->keep_alive();
-    WebRequest request = request_of(*message);
-    Server& server = counted_->server();
-    request.from =
-        client_address(from_, request.header("x-forwarded-for"), server.settings.trusted_proxies);
-    is_head_ = request.method == "HEAD";
-    if (is_head_) request.method = "GET";
-    if (ws::is_upgrade(*message) && server.settings.may_open(request)) {
-      const auto socket = std::make_shared<Channel>(std::move(stream_), std::move(counted_));
-      return socket->accept(std::move(message), std::move(request));
-    }
+    request_.body = std::move(parser_->get().body());
     beast::get_lowest_layer(stream_).expires_never();  // an answer takes what it takes
-    server.settings.on_request(
-        request, [me = shared_from_this()](WebAnswer answer) { me->write(std::move(answer)); });
+    counted_->server().settings.on_request(std::exchange(request_, {}), reply());
+  }
+
+  Reply reply() {
+    is_kept_ = parser_->is_done() && parser_->keep_alive();
+    return [me = shared_from_this()](WebAnswer answer) { me->write(std::move(answer)); };
   }
 
   void write(WebAnswer answer) {
@@ -283,9 +307,22 @@ class Exchange : public std::enable_shared_from_this<Exchange> {
     beast::get_lowest_layer(stream_).expires_after(ms(web_patience * 4));
     http::async_write(stream_, *out, [me = shared_from_this(), out](Code error, std::size_t) {
       if (error) return;
-      if (!me->is_kept_) return me->end();
-      me->read();
+      if (me->is_kept_) return me->read();
+      if (me->parser_->is_done()) return me->end();
+      beast::get_lowest_layer(me->stream_).expires_after(ms(web_patience));
+      me->stop_sending();
+      me->discard(4 * web_body_bytes);
     });
+  }
+
+  /// Closing with unread input resets the connection, and the client may then lose the refusal.
+  void discard(std::size_t bytes_left) {
+    buffer_.clear();
+    stream_.async_read_some(buffer_.prepare(web_header_bytes),
+                            [me = shared_from_this(), bytes_left](Code error, std::size_t size) {
+                              if (error || size >= bytes_left) return me->end();
+                              me->discard(bytes_left - size);
+                            });
   }
 
   /// Of what cannot be read; whoever only went away is told nothing.
@@ -307,18 +344,23 @@ class Exchange : public std::enable_shared_from_this<Exchange> {
            {{"Connection", "close"}}});
   }
 
-  void end() {
+  void stop_sending() {
     Code ignored;
     if (!stream_.secure()) {
       stream_.next_layer().socket().shutdown(Tcp::socket::shutdown_send, ignored);
     }
+  }
+  void end() {
+    stop_sending();
     beast::get_lowest_layer(stream_).close();
   }
 
   WebStream stream_;
   std::shared_ptr<Counted> counted_;
   std::string from_;
-  beast::flat_buffer buffer_{web_header_bytes + web_body_bytes};
+  WebRequest request_;
+  /// Also limits the trailer of a chunked body: Beast throws on a field of 64 KiB.
+  beast::flat_buffer buffer_{2 * web_header_bytes};
   std::optional<http::request_parser<http::string_body>> parser_;
   unsigned version_ = 11;
   bool is_kept_ = false, is_head_ = false;

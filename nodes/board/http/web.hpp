@@ -21,7 +21,8 @@
 namespace vigie::board {
 
 inline constexpr std::size_t web_header_bytes = 16 * 1024;
-inline constexpr std::size_t web_body_bytes = 1024 * 1024;
+inline constexpr std::size_t web_body_bytes = 1024 * 1024;  ///< no route may allow more
+inline constexpr std::size_t web_message_bytes = 4096;      ///< from a WebSocket's client
 inline constexpr std::size_t web_connections = 512;
 /// Not read yet by a browser; beyond, its socket is closed, and it comes again with its cursor.
 inline constexpr std::size_t web_backlog_bytes = 4 * 1024 * 1024;
@@ -58,6 +59,8 @@ struct WebAnswer {
 };
 /// To be called once, on the loop's thread, whenever the answer is there.
 using Reply = std::function<void(WebAnswer)>;
+/// Reads a request's body and calls `on_request`, or replies 413 if it is longer.
+using ReadBody = std::function<void(std::size_t bytes_max)>;
 
 /// One browser's socket.
 class WebSocket {
@@ -75,6 +78,8 @@ struct WebSettings {
   std::string certificate, private_key;  ///< PEM files; empty: plain HTTP
   std::vector<settings::Network> trusted_proxies;
   bool is_https = false;  ///< for browsers, directly or through a proxy: replies carry HSTS
+  /// Gets each request without its body, and must lead to one call of either function.
+  std::function<void(const WebRequest&, Reply refuse, ReadBody)> on_header;
   std::function<void(const WebRequest&, Reply)> on_request;
   /// Wants a socket. @return false: refused, as on_request answers the same path.
   std::function<bool(const WebRequest&)> may_open;

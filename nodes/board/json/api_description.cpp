@@ -11,6 +11,9 @@ namespace {
 
 constexpr std::string_view path_prefix = "/api/v1/";
 constexpr std::size_t name_bytes_shown = 64;
+/// Each is compared with the spelling of every known field.
+constexpr std::size_t unknown_fields_max = 4096;
+constexpr std::size_t undescribed_body_bytes = 256 * 1024;
 
 /// An empty object if `object` lacks the key.
 const Json& member_of(const Json& object, const std::string& key) {
@@ -44,6 +47,7 @@ class RequestCheck {
 
   void check_query(const Json& parameters, const std::map<std::string, std::string>& query) {
     for (const auto& entry : query) {
+      if (warnings.size() >= ApiDescription::warnings_max) return;
       const bool is_known = std::ranges::any_of(parameters, [&](const Json& parameter) {
         const Json& one = resolved(document_, parameter);
         return one.at("in") == "query" && one.at("name") == entry.first;
@@ -73,6 +77,7 @@ class RequestCheck {
     if (!schema.contains("properties") || schema.contains("additionalProperties")) return {};
     const Json& fields = schema["properties"];
     Json known = Json::object();
+    known.get_ref<Json::object_t&>().reserve(object.size());  // growing would copy the values
     for (auto at = object.begin(); at != object.end(); ++at) {
       // Commands also take the protocol's own spelling, such as calledBack.
       const std::string key = is_command_ ? with_underscores(at.key()) : at.key();
@@ -80,6 +85,8 @@ class RequestCheck {
         if (auto checked = check_value(fields[key], *at, prefix + key + '.'); !checked)
           return checked;
         known[key] = std::move(*at);
+      } else if (++unknown_fields_ > unknown_fields_max) {
+        return bad_value(is_french_ ? "trop de champs inconnus" : "too many unknown fields");
       } else if (const std::string meant = field_meant(fields, key); !meant.empty()) {
         return misspelling(prefix + printable_name(at.key()), meant);
       } else {
@@ -114,6 +121,7 @@ class RequestCheck {
 
   const Json& document_;
   bool is_command_, is_french_;
+  std::size_t unknown_fields_ = 0;
 };
 
 }  // namespace
@@ -168,6 +176,11 @@ Result<RequestWarnings> ApiDescription::check(const WebRequest& request, std::st
       content.empty() ? no_fields : member_of(member_of(content, "application/json"), "schema");
   if (const auto checked = check.check_value(schema, body, {}); !checked) return checked.error();
   return std::move(check.warnings);
+}
+
+std::size_t ApiDescription::body_bytes_max(std::string_view method, std::string_view path) const {
+  const Json* described = operation(method, path);
+  return described ? described->at("x-body-bytes").get<std::size_t>() : undescribed_body_bytes;
 }
 
 bool ApiDescription::has_warnings_member(std::string_view method, std::string_view path) const {

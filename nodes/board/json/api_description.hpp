@@ -39,6 +39,7 @@ class ApiDescription {
   /// False for a reply that is a map, such as the labels: a client would take the warnings for an
   /// entry.
   bool has_warnings_member(std::string_view method, std::string_view path) const;
+  std::size_t body_bytes_max(std::string_view method, std::string_view path) const;
 
  private:
   /// Null: not described.

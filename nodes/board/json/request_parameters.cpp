@@ -3,6 +3,8 @@
 #include <charconv>
 #include <nlohmann/json.hpp>
 
+#include "messages/replies/untrusted_json.hpp"
+
 namespace vigie::board {
 
 std::size_t number_in(const std::string& text, std::size_t otherwise) {
@@ -21,17 +23,6 @@ std::string string_member(const Json& object, const char* name) {
   return at != object.end() && at->is_string() ? at->get<std::string>() : std::string();
 }
 
-Json json_in(std::string_view text) {
-  constexpr int depth_max = 32;
-  bool is_deep = false;
-  Json out = Json::parse(
-      text,
-      [&](int depth, Json::parse_event_t, Json&) {
-        is_deep = is_deep || depth > depth_max;
-        return depth <= depth_max;
-      },
-      false);
-  return is_deep ? Json(Json::value_t::discarded) : out;
-}
+Json json_in(std::string_view text) { return replies::parse_untrusted(text); }
 
 }  // namespace vigie::board

@@ -16,8 +16,7 @@ std::size_t number_in(const std::string& text, std::size_t otherwise);
 std::uint32_t id_in(const Json& value);
 /// Empty if the member is missing or not a string.
 std::string string_member(const Json& object, const char* name);
-/// Discarded where it is none. Nothing of what is nested deeper than anybody has use for: it would
-/// be copied, level by level.
+/// Discarded unless it is JSON within the limits of replies::parse_untrusted().
 Json json_in(std::string_view text);
 
 }  // namespace vigie::board

@@ -53,6 +53,7 @@ Json renamed(const Json& json, std::string (*name)(std::string_view)) {
   }
   if (!json.is_object()) return json;
   Json out = Json::object();
+  out.get_ref<Json::object_t&>().reserve(json.size());  // growing would copy the values
   for (const auto& [key, value] : json.items()) out[name(key)] = renamed(value, name);
   return out;
 }

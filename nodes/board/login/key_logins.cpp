@@ -12,6 +12,7 @@ constexpr Millis link_timeout{10'000};
 constexpr Millis token_timeout{5'000};  ///< nodes do not answer a key that they do not know
 
 WebAnswer token_refusal(const WebRequest& request, const Error& error) {
+  if (error.code == Errc::busy) return busy_refusal(request);
   if (error.code != Errc::unauthorised) return refusal(request, error);
   return refusal(request, 401, "bad_token", "this token is unknown, expired or revoked",
                  "ce jeton est inconnu, expiré ou révoqué");
@@ -22,20 +23,21 @@ WebAnswer token_refusal(const WebRequest& request, const Error& error) {
 void LoginService::admit(const WebRequest& request, const Reply& refuse,
                          std::function<void()> then) {
   if (!bearer_token(request) || login(request)) return then();
-  const std::string subject = "\ntoken\n" + request.from;
-  const auto done = [this, subject, request, refuse,
-                     then = std::move(then)](const Result<void>& outcome) {
-    checks_.finish(subject, !outcome && outcome.error().code == Errc::unauthorised);
+  // All malformed tokens of an address count as one, so that they cannot flood the audit trail.
+  const std::string token =
+      link::keys_of_api_token(*bearer_token(request)) ? token_in(request) : request.from;
+  const auto done = [request, refuse, then = std::move(then)](const Result<void>& outcome) {
     if (outcome) return then();
     refuse(token_refusal(request, outcome.error()));
   };
-  const auto check = [this, request, done] { check_token(request, done); };
-  if (!checks_.enqueue(subject, request.from, check)) refuse(busy_refusal(request));
+  if (!token_checks_.join(token, request.from, client::boot_now(), done)) return;
+  check_token(request, [this, token](const Result<void>& outcome) {
+    token_checks_.finish(token, outcome, client::boot_now());
+  });
 }
 
 void LoginService::check_token(const WebRequest& request,
                                const std::function<void(const Result<void>&)>& done) {
-  if (login(request)) return done({});  // a parallel request came first
   const auto refuse = [this, from = request.from, done](const User* user) {
     audit_.record({"login", "bad_token", from, user ? user->person : PersonId{},
                    user ? user->key_id : KeyId{}, "token"});

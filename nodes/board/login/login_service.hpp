@@ -17,6 +17,7 @@
 #include "nodes/board/login/login_audit.hpp"
 #include "nodes/board/store/logins.hpp"
 #include "nodes/board/store/secret_checks.hpp"
+#include "nodes/board/store/token_checks.hpp"
 
 namespace vigie::board {
 
@@ -131,6 +132,7 @@ class LoginService {
   AccountSync sync_;
   LoginAudit audit_;
   SecretChecks checks_;
+  TokenChecks token_checks_;
   Logins logins_;
   std::map<std::string, std::string> login_links_;  ///< account by path
   bool has_provider_ = false;

@@ -3,19 +3,19 @@
 #include <algorithm>
 #include <charconv>
 #include <cstdint>
-#include <nlohmann/json.hpp>
 #include <optional>
 #include <string>
 #include <utility>
 #include <vector>
 
+#include "messages/replies/untrusted_json.hpp"
 #include "messages/types/limits.hpp"
 #include "messages/types/utf8.hpp"
 
 namespace vigie::pacs {
 namespace {
 
-using Json = nlohmann::json;
+using replies::Json;
 
 /// One value as a line of text, without DICOM's padding. A name is an object.
 std::string text_of_value(const Json& value) {
@@ -84,7 +84,7 @@ imaging::SeriesRow series_row(const Json& row, std::uint32_t instances) {
 Result<imaging::Page> parse_page(imaging::SearchKind kind, std::string_view body) {
   imaging::Page page;
   if (body.empty()) return page;
-  const Json rows = Json::parse(body, nullptr, false);
+  const Json rows = replies::parse_untrusted(body, SIZE_MAX);
   if (!rows.is_array() ||
       !std::all_of(rows.begin(), rows.end(), [](const Json& row) { return row.is_object(); })) {
     return Error{Errc::malformed,

@@ -2,8 +2,12 @@
 
 #include <gtest/gtest.h>
 
+#include <algorithm>
+
 #include "messages/hl7/payload/sealed.hpp"
+#include "messages/replies/conversion.hpp"
 #include "messages/types/exam_number.hpp"
+#include "nodes/board/json/schema_parts.hpp"
 
 namespace vigie::board {
 namespace {
@@ -18,6 +22,7 @@ std::shared_ptr<const Directory> names() {
   Person person;
   person.id = {101};
   person.name = "Dr Anne";
+  person.roles = Set<Role>::of(Role::reader);
   made->people.push_back(person);
   Establishment hospital;
   hospital.id = {7};
@@ -126,6 +131,38 @@ TEST_F(InJson, ABadEncodingSpoilsNothing) {
   event.card = card;
   const std::string text = words.events({event}).dump();
   EXPECT_NE(text.find("caf\xef\xbf\xbd"), std::string::npos) << text;
+}
+
+template <class Enum, class Wire>
+std::string names_beyond_schema() {
+  const auto words = words_of(capnp::Schema::from<Wire>());
+  std::string out;
+  for (std::size_t i = 0; i < words.size(); ++i) {
+    const std::string name(name_of(static_cast<Enum>(i)));
+    if (words[i].empty() || words[i].starts_with("Reserved")) continue;  // not a value
+    if (std::ranges::count(words, name) == 0) out += '<' + name + '>';
+  }
+  return out;
+}
+
+// The OpenAPI document takes its enumerators from the schema, and replies from name_of(). Each
+// difference needs an entry in x-additions.
+TEST(SchemaJson, RepliesUseOnlyDescribedEnumerators) {
+  EXPECT_EQ((names_beyond_schema<AgeClass, schema::AgeClass>()), "");
+  EXPECT_EQ((names_beyond_schema<EventKind, schema::EventKind>()), "<AiResultReceived>");
+  EXPECT_EQ((names_beyond_schema<ExamState, schema::ExamState>()), "");
+  EXPECT_EQ((names_beyond_schema<LocalState, schema::LocalState>()), "");
+  EXPECT_EQ((names_beyond_schema<Membership, schema::Membership>()), "");
+  EXPECT_EQ((names_beyond_schema<Modality, schema::Modality>()), "<OT>");
+  EXPECT_EQ((names_beyond_schema<Purpose, schema::Purpose>()), "");
+  EXPECT_EQ((names_beyond_schema<Region, schema::Region>()), "");
+  EXPECT_EQ((names_beyond_schema<ReportKind, schema::ReportKind>()), "");
+  EXPECT_EQ((names_beyond_schema<Role, schema::Role>()), "");
+  EXPECT_EQ((names_beyond_schema<Side, schema::Side>()), "");
+  EXPECT_EQ((names_beyond_schema<StudyState, schema::StudyState>()), "");
+  EXPECT_EQ((names_beyond_schema<TaskKind, schema::TaskKind>()), "");
+  EXPECT_EQ((names_beyond_schema<Urgency, schema::Urgency>()), "");
+  EXPECT_EQ((names_beyond_schema<Verdict, schema::Verdict>()), "");
 }
 
 }  // namespace

@@ -214,7 +214,7 @@ export class Link {
     const heard = performance.now();
     if (message.op === 'beat') {
       this.ahead = Date.parse(message.now) - Date.now();
-      const held = message.holds_ms === undefined ? 0 : message.mark + message.holds_ms;
+      const held = message.holds_ms === undefined ? 0 : (message.mark ?? 0) + message.holds_ms;
       this.set({up: true, heard, heldUntil: held});
       if (message.locked) changeAccess('locked');
       return;
