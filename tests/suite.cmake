@@ -49,6 +49,9 @@ vigie_test(nodes/board SLOW "ActionNights.*" TIMEOUT 300 WORDS_OF actors/core/ro
            DEPS nodes/board/oidc nodes/board/exams nodes/board/http)
 vigie_test(nodes/office/tables DEPS nodes/office/tables config/settings EXTERNAL PkgConfig::spreadsheets)
 vigie_test(nodes/pacs DEPS nodes/pacs/qido messages/hl7)
+# How the processor time of each parser grows with its input.
+vigie_test(cost WORDS_OF orders actors/core/room nodes/office/tables
+           DEPS nodes/hospital messages/workflow nodes/office/sheets nodes/pacs/qido EXTERNAL PkgConfig::spreadsheets)
 vigie_program(vigie-bench tests/bench DEPS nodes/client config/settings nodes/link storage/rocks tests/ports
               nodes/search messages/hl7
               EXTERNAL CLI11::CLI11 nlohmann_json::nlohmann_json)

@@ -11,6 +11,7 @@ namespace vigie::settings {
 namespace {
 
 constexpr std::size_t shown_bytes_max = 80;
+constexpr int key_parts_max = 16;
 /// Several times the text of the largest directory. Parsing more would only delay the refusal.
 constexpr std::size_t file_bytes_max = 32 * 1024 * 1024;
 
@@ -22,6 +23,32 @@ std::string read_up_to(std::istream& in, std::size_t bytes) {
     text.append(buffer.data(), static_cast<std::size_t>(in.gcount()));
   }
   return text;
+}
+
+/// The position of the last quote of the string that opens at `at`.
+std::size_t end_of_string(std::string_view text, std::size_t at) {
+  const char quote = text[at];
+  std::string ending(3, quote);
+  if (!text.substr(at).starts_with(ending)) ending.resize(1);
+  for (at += ending.size(); at < text.size() && !text.substr(at).starts_with(ending); ++at) {
+    if (quote == '"' && text[at] == '\\') ++at;
+  }
+  return std::min(text.find_first_not_of(quote, at), text.size()) - 1;
+}
+
+/// toml++ limits nested values, but overflows the stack on a key such as a.a.a and so on.
+/// @return Its line; 0: there is none.
+unsigned line_of_deep_key(std::string_view text) {
+  int parts = 1;
+  for (std::size_t at = 0; at < text.size(); ++at) {
+    const char c = text[at];
+    if (c == '"' || c == '\'') at = end_of_string(text, at);
+    if (c == '#') at = std::min(text.find('\n', at), text.size()) - 1;
+    if (c == '\n' || c == ',') parts = 1;
+    if (c == '.' && ++parts > key_parts_max)
+      return 1 + static_cast<unsigned>(std::ranges::count(text.substr(0, at), '\n'));
+  }
+  return 0;
 }
 
 unsigned line_number(const toml::node& node) {
@@ -101,16 +128,16 @@ void TableReader::skip_rest() {
 }
 
 void TableReader::finish() const {
+  std::vector<std::string_view> allowed(asked_.begin(), asked_.end());
+  std::sort(allowed.begin(), allowed.end());
   const auto is_asked = [&](const toml::key& key) {
-    return std::find(asked_.begin(), asked_.end(), key.str()) != asked_.end();
+    return std::binary_search(allowed.begin(), allowed.end(), key.str());
   };
   bool has_unknown = false;
   for (const auto& [key, node] : table_) has_unknown |= !is_asked(key);
   if (!has_unknown) return;
-  std::vector<std::string> allowed = asked_;
-  std::sort(allowed.begin(), allowed.end());
   std::string list;
-  for (const std::string& key : allowed) list += (list.empty() ? "" : ", ") + key;
+  for (const std::string_view key : allowed) list.append(list.empty() ? "" : ", ").append(key);
   for (const auto& [key, node] : table_) {
     if (is_asked(key)) continue;
     const auto line = std::max(1u, static_cast<unsigned>(key.source().begin.line));
@@ -324,6 +351,11 @@ Result<void> read_toml(Problems& problems, const std::function<void(TableReader&
   if (text.size() > file_bytes_max) {
     problems.add(1, "file", "more than " + size_text(file_bytes_max),
                  "up to " + size_text(file_bytes_max));
+    return problems.error();
+  }
+  if (const unsigned line = line_of_deep_key(text)) {
+    problems.add(line, "syntax", "too many dots",
+                 "keys of up to " + std::to_string(key_parts_max) + " parts");
     return problems.error();
   }
   try {

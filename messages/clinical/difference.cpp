@@ -41,36 +41,13 @@ constexpr ImpactRow impact_table[] = {
     {Difference::set_aside, Impact::stop, Concern::set_aside}};
 static_assert(std::size(impact_table) == static_cast<std::size_t>(Difference::set_aside) + 1);
 
-/// The most alarming of what is known of a kind, or of one subject of it.
-Grade known_grade(const std::vector<Hazard>& known, HazardKind kind,
-                  const std::string& subject = {}) {
-  Grade grade = Grade::absent;
-  for (const Hazard& one : known) {
-    if (one.kind == kind && (subject.empty() || one.subjects.contains(subject)))
-      grade = std::max(grade, one.grade);
-  }
-  return grade;
-}
-
-int worst_renal_percent(const std::vector<Hazard>& known) {
-  int worst = 0;
-  for (const Hazard& one : known) worst = std::max(worst, one.renal_percent);
-  return worst;
-}
-
-bool is_repeated(const Hazard& hazard, const std::vector<Hazard>& known) {
-  const std::string text = normalised(hazard.text);
-  return std::ranges::any_of(known, [&](const Hazard& one) {
-    return one.kind == hazard.kind && normalised(one.text) == text;
-  });
-}
-
 void compare_hazards(const Facts& before, const Facts& after, std::vector<Change>& out) {
+  const KnownHazards earlier(before.hazards), later(after.hazards);
   for (const Hazard& hazard : after.hazards) {
-    if (const auto added = added_by(hazard, before.hazards)) out.push_back({*added, &hazard});
+    if (const auto added = added_by(hazard, earlier)) out.push_back({*added, &hazard});
   }
   for (const Hazard& hazard : before.hazards) {
-    if (added_by(hazard, after.hazards) == Difference::new_hazard)
+    if (added_by(hazard, later) == Difference::new_hazard)
       out.push_back({Difference::lifted_hazard, &hazard});
   }
 }
@@ -174,19 +151,42 @@ Assessment assess(const std::vector<Change>& changes) {
   return out;
 }
 
-std::optional<Difference> added_by(const Hazard& hazard, const std::vector<Hazard>& known) {
-  const int percent = hazard.renal_percent > 0 ? worst_renal_percent(known) : 0;
+KnownHazards::KnownHazards(const std::vector<Hazard>& hazards) {
+  for (const Hazard& hazard : hazards) add(hazard);
+}
+
+void KnownHazards::add(const Hazard& hazard) {
+  const auto raise = [&](const std::string& subject) {
+    if (hazard.grade > grade(hazard.kind, subject)) grades_[{hazard.kind, subject}] = hazard.grade;
+  };
+  raise({});
+  std::ranges::for_each(hazard.subjects, raise);
+  texts_.emplace(hazard.kind, normalised(hazard.text));
+  renal_percent_ = std::max(renal_percent_, hazard.renal_percent);
+}
+
+Grade KnownHazards::grade(HazardKind kind, const std::string& subject) const {
+  const auto at = grades_.find({kind, subject});
+  return at == grades_.end() ? Grade::absent : at->second;
+}
+
+bool KnownHazards::has_text_of(const Hazard& hazard) const {
+  return texts_.contains({hazard.kind, normalised(hazard.text)});
+}
+
+std::optional<Difference> added_by(const Hazard& hazard, const KnownHazards& known) {
+  const int percent = hazard.renal_percent > 0 ? known.worst_renal_percent() : 0;
   if (hazard.grade < Grade::possible) {
     const bool has_doubled = percent > 0 && hazard.renal_percent >= 2 * percent;
     const bool is_new =
-        has_doubled || (hazard.grade == Grade::unclear && !is_repeated(hazard, known));
+        has_doubled || (hazard.grade == Grade::unclear && !known.has_text_of(hazard));
     return is_new ? std::optional(Difference::unclear_hazard) : std::nullopt;
   }
-  Grade grade = known_grade(known, hazard.kind);
+  Grade grade = known.grade(hazard.kind);
   if (hazard.kind == HazardKind::pregnancy && grade >= Grade::present) return std::nullopt;
   Grade highest = hazard.subjects.empty() ? grade : Grade::absent;
   for (const std::string& subject : hazard.subjects) {
-    const Grade of_subject = known_grade(known, hazard.kind, subject);
+    const Grade of_subject = known.grade(hazard.kind, subject);
     grade = std::min(grade, of_subject);
     highest = std::max(highest, of_subject);
   }

@@ -3,8 +3,11 @@
 #pragma once
 
 #include <cstdint>
+#include <map>
 #include <optional>
+#include <set>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "messages/clinical/hazard.hpp"
@@ -52,9 +55,27 @@ enum class Difference : std::uint8_t {
 /// The table.
 Assessment assess(Difference difference);
 
+/// An index of hazards, to compare many others with.
+class KnownHazards {
+ public:
+  KnownHazards() = default;
+  explicit KnownHazards(const std::vector<Hazard>& hazards);
+  void add(const Hazard& hazard);
+
+  /// The most alarming of what is known of a kind, or of one subject of it.
+  Grade grade(HazardKind kind, const std::string& subject = {}) const;
+  int worst_renal_percent() const { return renal_percent_; }
+  bool has_text_of(const Hazard& hazard) const;
+
+ private:
+  std::map<std::pair<HazardKind, std::string>, Grade> grades_;
+  std::set<std::pair<HazardKind, std::string>> texts_;
+  int renal_percent_ = 0;
+};
+
 /// What `hazard` adds to those that are `known`: a kind, an allergen or a device, a higher grade,
 /// or a renal result that is worse by a quarter. Nothing if it only rewords them.
-std::optional<Difference> added_by(const Hazard& hazard, const std::vector<Hazard>& known);
+std::optional<Difference> added_by(const Hazard& hazard, const KnownHazards& known);
 
 struct Change {
   Difference difference;

@@ -139,9 +139,10 @@ bool denies_another(Terms label, Terms answer) {
   const auto asked =
       std::ranges::find_if(label, [](const Term& term) { return !term.name.empty(); });
   if (asked == label.end() || answer[0].is(Sense::no)) return false;
-  return std::ranges::any_of(answer, [&](const Term& term) {
-    return !term.name.empty() && std::ranges::count(label, term.name, &Term::name) == 0;
-  });
+  std::set<std::string_view> names;
+  for (const Term& term : label) names.insert(term.name);
+  return std::ranges::any_of(
+      answer, [&](const Term& term) { return !term.name.empty() && !names.contains(term.name); });
 }
 
 /// Gives a bare number the unit of its label. Where nothing is measured, 0 alone is no, and 1, "en

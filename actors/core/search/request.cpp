@@ -4,6 +4,7 @@
 #include <nlohmann/json.hpp>
 
 #include "actors/core/search/words.hpp"
+#include "messages/replies/untrusted_json.hpp"
 
 namespace vigie::search {
 namespace {
@@ -153,7 +154,7 @@ std::string SearchRequest::next_page(const Position& last) const {
 }
 
 Result<SearchRequest> parse_request(std::string_view json) {
-  const Json object = Json::parse(std::string(json), nullptr, false);
+  const Json object = replies::parse_untrusted(json);
   if (!object.is_object()) return bad_value("the criteria must be a JSON object");
   SearchRequest request;
   for (const auto& [key, value] : object.items()) {

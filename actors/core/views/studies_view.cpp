@@ -4,6 +4,7 @@
 
 #include "actors/core/room/imaging.hpp"
 #include "actors/core/views/exam_view.hpp"
+#include "messages/replies/untrusted_json.hpp"
 #include "messages/types/exam_number.hpp"
 #include "messages/types/limits.hpp"
 
@@ -20,7 +21,7 @@ struct StudiesRequest {
 
 Result<StudiesRequest> parse_studies_request(const View& v, const std::string& argument) {
   StudiesRequest request;
-  const Json object = argument.empty() ? Json::object() : Json::parse(argument, nullptr, false);
+  const Json object = argument.empty() ? Json::object() : replies::parse_untrusted(argument);
   if (!object.is_object()) return Error{Errc::bad_value, "the argument must be a JSON object"};
   for (const auto& [key, value] : object.items()) {
     if (key == "gateway" && value.is_boolean()) {

@@ -7,6 +7,7 @@
 #include "actors/core/room/blank.hpp"
 #include "actors/core/room/canonical.hpp"
 #include "actors/core/search/entry.hpp"
+#include "messages/replies/untrusted_json.hpp"
 
 namespace vigie::actors {
 namespace {
@@ -81,7 +82,7 @@ bool PatientRequest::matches_erased(ExamId exam, EstablishmentId its_hospital) c
 }
 
 Result<PatientRequest> parse_patient_request(std::string_view json) {
-  const RequestJson object = RequestJson::parse(json, nullptr, false);
+  const RequestJson object = replies::parse_untrusted(json);
   if (!object.is_object()) return Error{Errc::bad_value, "the argument is not a JSON object"};
   PatientRequest request;
   for (auto item = object.begin(); item != object.end(); ++item) {

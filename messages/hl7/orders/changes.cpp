@@ -89,34 +89,57 @@ bool is_kept(const ContextItem& old, const ContextItems& said) {
          !holds_item(said, {old.code, {}});
 }
 
-/// `now` is `old` with more text, or the same measurement with another time.
-bool continues(const ContextItem& now, const ContextItem& old, bool may_grow) {
-  if (now.code != old.code) return false;
-  if (may_grow && now.text.starts_with(without_earlier_mark(old.text))) return true;
-  const auto before = hazard_of(old), after = hazard_of(now);
-  return before && after && before->text == after->text && before->notes.empty();
+bool is_notable(const ContextItem& item, const Sealed& payload) {
+  const auto hazard =
+      is_safety(item.code) ? hazard_of(item, clinical_patient(payload)) : std::nullopt;
+  return hazard && hazard->grade >= clinical::Grade::unclear;
 }
+
+class Continuations {
+ public:
+  explicit Continuations(const ContextItems& items) {
+    for (const ContextItem& item : items) {
+      texts_.emplace(item.code, item.text);
+      if (const auto hazard = hazard_of(item)) hazards_.emplace(item.code, hazard->text);
+    }
+  }
+
+  /// One of the items is `old`, `old` with more text, or the same measurement with another time.
+  bool has_one_of(const ContextItem& old, bool may_grow) const {
+    if (texts_.contains({old.code, old.text})) return true;
+    const std::string start(without_earlier_mark(old.text));
+    const auto next = may_grow ? texts_.lower_bound({old.code, start}) : texts_.end();
+    if (next != texts_.end() && next->first == old.code && next->second.starts_with(start))
+      return true;
+    const auto hazard = hazard_of(old);
+    return hazard && hazard->notes.empty() && hazards_.contains({old.code, hazard->text});
+  }
+
+ private:
+  std::set<std::pair<std::string, std::string>> texts_, hazards_;  ///< each with its code
+};
 
 /// Puts back, lists or keeps each item of `known` that merge_items() has taken out of `out`.
 /// @return The codes of those that it has listed.
 std::set<std::string> keep_replaced(const ContextItems& known, const ContextItems& said,
                                     Sealed& out) {
+  if (out.context == known) return {};
   const ContextItems merged = out.context;
+  const Continuations continuations(merged);
+  const std::set<std::string> notable = notable_codes(out);
+  ContextItems nulls = said;
+  std::erase_if(nulls, [](const ContextItem& item) { return !item.text.empty(); });
   std::set<std::string> listed;
   std::set<std::string_view> labels;
   for (const ContextItem& old : known) {
     const bool is_merged = has_code_in(old, {"allergy", "implant", "precaution", "side"});
-    if (is_merged || (is_remark(old) && old.code != "performed") || holds_item(merged, old))
-      continue;
-    const auto goes_on = [&](const ContextItem& now) {
-      return continues(now, old, out.cut || is_kept(old, said));
-    };
-    if (std::ranges::any_of(merged, goes_on)) continue;
+    if (is_merged || (is_remark(old) && old.code != "performed")) continue;
+    if (continuations.has_one_of(old, out.cut || is_kept(old, nulls))) continue;
     const auto [label, value] = labelled(old);
-    if (is_kept(old, said)) {
+    if (is_kept(old, nulls)) {
       out.context.push_back(
           {old.code, std::string(without_earlier_mark(old.text)).append(earlier_mark)});
-    } else if (!is_worth_listing(old, out)) {
+    } else if (!is_worth_listing(old, out, notable)) {
       keep_earlier(out, label, value);
     } else if (labels.insert(label).second) {
       const std::string now = values_like(old, merged, known);
@@ -130,7 +153,7 @@ std::set<std::string> keep_replaced(const ContextItems& known, const ContextItem
 void list_new_hazards(const Sealed& base, const std::set<std::string>& listed, Sealed& out) {
   const auto is_known = [&](const ContextItem& item) { return holds_item(base.context, item); };
   if (std::ranges::all_of(out.context, is_known)) return;
-  const std::vector<clinical::Hazard> known = hazards_of(base);
+  const clinical::KnownHazards known(hazards_of(base));
   for (const clinical::Hazard& hazard : hazards_of(out)) {
     const std::string code(hl7::code_of(hazard.kind));
     const auto added = clinical::added_by(hazard, known);
@@ -265,19 +288,23 @@ bool asks_more(const ContextItems& known, const ContextItems& said) {
   return !clinical::compare(questions(known), questions(said)).empty();
 }
 
-bool is_worth_listing(const ContextItem& item, const Sealed& current) {
+std::set<std::string> notable_codes(const Sealed& payload) {
+  std::set<std::string> codes;
+  for (const ContextItem& item : payload.context) {
+    if (!codes.contains(item.code) && is_notable(item, payload)) codes.insert(item.code);
+  }
+  return codes;
+}
+
+bool is_worth_listing(const ContextItem& item, const Sealed& current,
+                      const std::set<std::string>& notable) {
   if (item.code == observation_code)
     return !is_imaging_dose(item.text) && !is_side_name(labelled(item).label);
   if (!is_safety(item.code)) {
     return has_code_in(
         item, {"question", "note", "history", "diagnosis", "instruction", "wanted", hold_code});
   }
-  const auto is_notable = [&](const ContextItem& one) {
-    const auto hazard =
-        one.code == item.code ? hazard_of(one, clinical_patient(current)) : std::nullopt;
-    return hazard && hazard->grade >= clinical::Grade::unclear;
-  };
-  return is_notable(item) || std::ranges::any_of(current.context, is_notable);
+  return notable.contains(item.code) || is_notable(item, current);
 }
 
 void keep_known_wording(const Sealed& base, Sealed& said) {

@@ -3,6 +3,7 @@
 // is not repeated stays with a mark, and any other replaced value goes into an `earlier` item.
 #pragma once
 
+#include <set>
 #include <string>
 #include <string_view>
 
@@ -31,9 +32,13 @@ Concerns procedure_differences(const Sealed& base, const Sealed& said, const Pro
 /// `said` has a question that is not a repetition, a part or a concatenation of the known ones.
 bool asks_more(const ContextItems& known, const ContextItems& said);
 
+/// The safety codes under which the payload has a hazard or a doubt.
+std::set<std::string> notable_codes(const Sealed& payload);
 /// A replaced or outdated value of this item is listed, rather than only kept.
-/// @param current The payload with the value that holds instead.
-bool is_worth_listing(const ContextItem& item, const Sealed& current);
+/// @param current The payload with the value that holds instead. @param notable Its
+/// notable_codes().
+bool is_worth_listing(const ContextItem& item, const Sealed& current,
+                      const std::set<std::string>& notable);
 
 /// Gives the items that only repeat `base`, in other capitals, accents or spacing, their known
 /// text.

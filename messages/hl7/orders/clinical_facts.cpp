@@ -98,9 +98,10 @@ std::vector<std::string> take_notes(std::string& text) {
   for (std::size_t at = 0;
        text.ends_with(note_end) && (at = text.rfind(note_start)) != text.npos;) {
     text.resize(text.size() - note_end.size());
-    notes.insert(notes.begin(), text.substr(std::min(at + note_start.size(), text.size())));
+    notes.push_back(text.substr(std::min(at + note_start.size(), text.size())));
     text.resize(at);
   }
+  std::ranges::reverse(notes);
   return notes;
 }
 
@@ -130,7 +131,7 @@ bool may_mention_hazard(const ContextItem& item) {
 }
 
 void add_mentions(const Sealed& payload, std::size_t index, clinical::Patient patient,
-                  std::vector<Hazard>& out) {
+                  clinical::KnownHazards& known, std::vector<Hazard>& out) {
   const auto own = std::ranges::find(out, index, &Hazard::item);
   const auto own_kind = own == out.end() ? std::nullopt : std::optional(own->kind);
   // "Contre-indication (pacemaker, grossesse) : Non" denies all that its label names.
@@ -141,7 +142,8 @@ void add_mentions(const Sealed& payload, std::size_t index, clinical::Patient pa
     const bool is_own =
         own_kind && (hazard.kind == own_kind || hazard.kind == HazardKind::precaution);
     hazard.item = index;
-    if (!is_own && clinical::added_by(hazard, out)) out.push_back(std::move(hazard));
+    if (!is_own && clinical::added_by(hazard, known))
+      known.add(out.emplace_back(std::move(hazard)));
   }
 }
 
@@ -175,7 +177,9 @@ std::size_t find_phrase(const std::string& words, std::initializer_list<const ch
 
 /// The other side counts in a correction, or where the question gives it to the examined limb. A
 /// symptom elsewhere, an old injury and a comparison do not.
-bool asks_other_side(const ContextItem& item, const Sealed& payload, bool is_corrected) {
+/// @param ordered The payload's procedure, which the first call that needs it fills in.
+bool asks_other_side(const ContextItem& item, const Sealed& payload, bool is_corrected,
+                     std::optional<clinical::Procedure>& ordered) {
   const std::string text = own_words(item), words = clinical::normalised(text);
   const auto says = [&](auto... phrases) { return find_phrase(words, {phrases...}) != words.npos; };
   const Side side = sides_in_report(
@@ -192,11 +196,11 @@ bool asks_other_side(const ContextItem& item, const Sealed& payload, bool is_cor
            "CONTROLAT", "PERFUS", "INDEMNE", "NORMAL", "HISTORY", "PREVIOUS", "OLD ") ||
       (says("IL Y A ") && says("AN ", "ANS ", "MOIS ")))
     return false;
-  const clinical::Procedure ordered = typed_procedure(payload);
+  if (!ordered) ordered = typed_procedure(payload);
   return std::ranges::any_of(support::split(text, ".,;\n"), [&](const std::string& clause) {
     const clinical::Procedure named = clinical::completed({{}, clause});
     return named.region == Region::limb && sides_in_report(clause) != Side::none &&
-           named.parts == ordered.parts;
+           named.parts == ordered->parts;
   });
 }
 
@@ -209,10 +213,12 @@ std::optional<Hazard> contrary_side_in(const Sealed& payload) {
   const bool is_corrected = std::ranges::any_of(payload.context, [](const ContextItem& item) {
     return item.code == "changed" && item.text.starts_with("Côté");
   });
+  std::optional<clinical::Procedure> procedure;
   for (std::size_t i = 0; i < payload.context.size(); ++i) {
     const ContextItem& item = payload.context[i];
     if (!may_mention_hazard(item) || item.text.find(side_warning) != std::string::npos ||
-        item.text.ends_with(earlier_mark) || !asks_other_side(item, payload, is_corrected))
+        item.text.ends_with(earlier_mark) ||
+        !asks_other_side(item, payload, is_corrected, procedure))
       continue;
     Hazard out;
     out.kind = HazardKind::precaution;
@@ -265,8 +271,9 @@ std::vector<Hazard> hazards_of(const Sealed& payload, AgeClass age_class) {
     if (auto hazard = hazard_of(payload.context[i], patient))
       out.emplace_back(*std::move(hazard)).item = i;
   }
+  clinical::KnownHazards known(out);
   for (std::size_t i = 0; i < payload.context.size(); ++i) {
-    if (may_mention_hazard(payload.context[i])) add_mentions(payload, i, patient, out);
+    if (may_mention_hazard(payload.context[i])) add_mentions(payload, i, patient, known, out);
   }
   if (auto warning = contrary_side_in(payload)) out.push_back(*std::move(warning));
   return out;

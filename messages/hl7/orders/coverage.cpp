@@ -246,6 +246,7 @@ Coverage::Coverage(const Group& group) : group_(group) {
 }
 
 void Coverage::add(std::string_view code, std::string text, std::string source) {
+  added_.emplace(code, text);
   items_.push_back({{std::string(code), std::move(text)}, std::move(source)});
 }
 

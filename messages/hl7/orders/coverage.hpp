@@ -8,6 +8,7 @@
 
 #include <initializer_list>
 #include <map>
+#include <set>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -43,6 +44,9 @@ class Coverage {
   /// The named place that shows this value of the field; empty: none does.
   std::string_view target_of(const Segment* segment, int field, const FieldValue& value) const;
   std::vector<FoundContext>& items() { return items_; }
+  bool has_item(std::string_view code, const std::string& text) const {
+    return added_.contains({std::string(code), text});
+  }
 
  private:
   struct Shown {
@@ -51,6 +55,7 @@ class Coverage {
   const Group& group_;
   std::vector<const Segment*> segments_, patient_segments_;
   std::vector<FoundContext> items_;
+  std::set<std::pair<std::string, std::string>> added_;  ///< code and text of each item
   std::map<std::pair<const Segment*, int>, std::vector<Shown>> shown_;
 };
 

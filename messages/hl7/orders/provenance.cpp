@@ -199,12 +199,13 @@ void drop_echoes(const Order& order, const Sealed& known, Sealed& said) {
   if (all.former.empty()) return;
   const std::uint32_t sender = sender_bit(all, order);
   if (is_echo(all, sender, phone_value(said))) said.callback_phone = known.callback_phone;
+  const clinical::KnownHazards hazards(hazards_of(known));
   std::erase_if(said.context, [&](const ContextItem& item) {
     // An order keeps the creatinine with which it was written, even if its system knows a newer
     // one.
     if (!is_echo(all, item.code == "creatinine" ? 0 : sender, item_value(item))) return false;
     const auto hazard = hazard_of(item, clinical_patient(known));
-    return !hazard || !clinical::added_by(*hazard, hazards_of(known));
+    return !hazard || !clinical::added_by(*hazard, hazards);
   });
 }
 

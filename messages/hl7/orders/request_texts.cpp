@@ -1,6 +1,7 @@
 // The clinical context that a message gives outside its OBX segments.
 #include <algorithm>
 #include <cstddef>
+#include <cstring>
 #include <string>
 #include <utility>
 #include <vector>
@@ -106,14 +107,10 @@ void add_second_patient(Coverage& coverage, const Segment* pid) {
 /// it. A text that the main one has already is not repeated.
 void add_labelled(Coverage& coverage, std::string_view code, const Segment* segment, int field,
                   const std::string& text) {
-  const auto& items = coverage.items();
-  const bool is_repeated = std::any_of(items.begin(), items.end(), [&](const FoundContext& found) {
-    return found.item.code == code && found.item.text == text;
-  });
   const std::string place = place_name(segment->name, field);
   const std::string label = label_prefix(field_label(segment->name, field), place);
   coverage.record(code, text, segment, field);
-  if (!text.empty() && !is_repeated) {
+  if (!text.empty() && !coverage.has_item(code, text)) {
     coverage.add(code, label + text, place);
   }
 }
@@ -241,7 +238,9 @@ void record_note(Coverage& coverage, std::string_view code, const Segment* nte,
                  const std::string& text) {
   for (int field = 3; field < static_cast<int>(nte->fields.size()); ++field) {
     const std::string part = whole_text(coverage.message(), nte, field);
-    if (text.find(part) != std::string::npos) coverage.record(code, part, nte, field);
+    // Unlike std::string::find(), memmem() takes linear time.
+    if (::memmem(text.data(), text.size(), part.data(), part.size()))
+      coverage.record(code, part, nte, field);
   }
 }
 

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cstddef>
 #include <iterator>
+#include <set>
 #include <string>
 #include <utility>
 #include <vector>
@@ -31,7 +32,7 @@ bool overwrites(const ContextItems& known, const ContextItem& item) {
   return alike.size() != count + 1;
 }
 
-bool would_stop(const clinical::Hazard& hazard, const std::vector<clinical::Hazard>& known) {
+bool would_stop(const clinical::Hazard& hazard, const clinical::KnownHazards& known) {
   const auto added = clinical::added_by(hazard, known);
   return added && clinical::assess(*added).impact == Impact::stop;
 }
@@ -83,22 +84,32 @@ void set_outdated_order_aside(const Sealed& base, const Protocol* protocol, Seal
   if (!other.empty()) keep_earlier(said, "Patient", other);
 }
 
-void set_outdated_item_aside(const Sealed& base, const ContextItem& item, Sealed& said) {
+/// What is read from the known payload once, for all the items of a late message.
+struct BaseSummary {
+  clinical::KnownHazards hazards;
+  std::set<std::string> notable_codes, repeated_codes = {};
+};
+
+void set_outdated_item_aside(const Sealed& base, BaseSummary& summary, const ContextItem& item,
+                             Sealed& said) {
   Sealed alone;
   alone.identity = base.identity;
   alone.order_time = base.order_time;
   alone.context = {item};
   const bool stops = std::ranges::any_of(hazards_of(alone), [&](const clinical::Hazard& hazard) {
-    return would_stop(hazard, hazards_of(base));
+    return would_stop(hazard, summary.hazards);
   });
   const auto [label, value] = labelled(item);
-  if (!stops && !is_worth_listing(item, base)) return keep_earlier(said, label, value);
+  if (!stops && !is_worth_listing(item, base, summary.notable_codes))
+    return keep_earlier(said, label, value);
   note_unapplied(said, stops ? Concerns::of(Concern::hazard) : Concerns{},
                  outdated_item(label, value));
   if (!stops || !is_safety(item.code)) return;
   // A clock is no proof that the hazard is over, so both values are shown.
+  const bool is_first = summary.repeated_codes.insert(item.code).second;
   for (const ContextItem& old : base.context) {
-    if (old.code == item.code && !holds_item(said.context, old)) said.context.push_back(old);
+    if (is_first && old.code == item.code && !holds_item(said.context, old))
+      said.context.push_back(old);
   }
   said.context.push_back(item);
 }
@@ -142,6 +153,7 @@ void note_unapplied(Sealed& sealed, Concerns concerns, const ContextItem& item, 
 void set_outdated_aside(const Sealed& base, Lateness late, const Protocol* protocol, Sealed& said) {
   if (!late.order && !late.facts) return;
   if (late.order) set_outdated_order_aside(base, protocol, said);
+  BaseSummary summary{clinical::KnownHazards(hazards_of(base)), notable_codes(base)};
   for (ContextItem& item : std::exchange(said.context, {})) {
     const bool is_fact =
         is_safety(item.code) || has_code_in(item, {"weight", "height", observation_code});
@@ -154,7 +166,7 @@ void set_outdated_aside(const Sealed& base, Lateness late, const Protocol* proto
     if (!is_late || (!is_known && !overwrites(base.context, item))) {
       said.context.push_back(std::move(item));
     } else if (!is_known && !is_emptied(item)) {
-      set_outdated_item_aside(base, item, said);
+      set_outdated_item_aside(base, summary, item, said);
     }
   }
 }
@@ -227,7 +239,7 @@ void note_cut_hazards(Sealed& sealed) {
   trial.former.append(notes_max * 2 * limits::name_bytes, ' ');
   const std::string bytes = seal_or(std::move(trial), {});
   if (bytes.size() < limits::sealed_bytes / 2) return;
-  const std::vector<clinical::Hazard> kept = hazards_of(unsealed(bytes));
+  const clinical::KnownHazards kept(hazards_of(unsealed(bytes)));
   std::size_t count = 0;
   for (const clinical::Hazard& hazard : hazards_of(sealed)) {
     if (!would_stop(hazard, kept) || ++count > notes_max) continue;

@@ -88,11 +88,8 @@ bool was_observed_before(const ContextItem& a, const ContextItem& b) {
   return first.compare(0, digits, second, 0, digits) < 0;
 }
 
-/// Applies `newer` to one known item. @return false when the known item is superseded.
+/// Applies `newer` to a known item of its code. @return false when the known item is superseded.
 bool survives(ContextItem& old, const ContextItem& newer) {
-  if (old.code != newer.code) {
-    return true;
-  }
   if (old == newer && has_no_value(old) && !is_emptied(old)) {
     return true;  // a stored "Pacemaker : " is not withdrawn by its own repetition
   }
@@ -143,6 +140,7 @@ bool is_more_important(const ContextItem& a, const ContextItem& b) {
 }
 
 void sort_by_importance(std::vector<ContextItem>& items) {
+  if (std::is_sorted(items.begin(), items.end(), is_more_important)) return;
   std::stable_sort(items.begin(), items.end(), is_more_important);
 }
 
@@ -153,12 +151,16 @@ bool is_later_observation(const ContextItem& item, const std::vector<ContextItem
 }
 
 void merge_items(std::vector<ContextItem>& known, const std::vector<ContextItem>& said) {
+  std::vector<char> is_repeated;
+  for (const ContextItem& newer : said) is_repeated.push_back(std::ranges::count(known, newer) > 0);
   std::vector<ContextItem> out;
+  out.reserve(known.size() + said.size());
   for (ContextItem old : known) {
     // A value that is only repeated does not remove the older one that is shown beside it.
     const auto leaves = [&](const ContextItem& newer) {
-      return ((is_safety(newer.code) || was_observed_before(old, newer)) &&
-              std::find(known.begin(), known.end(), newer) != known.end()) ||
+      return old.code != newer.code ||
+             (is_repeated[static_cast<std::size_t>(&newer - said.data())] &&
+              (is_safety(newer.code) || was_observed_before(old, newer))) ||
              survives(old, newer);
     };
     if (std::all_of(said.begin(), said.end(), leaves)) {

@@ -18,10 +18,8 @@ bool is_about_patient(const Message& message, const Segment& segment) {
 }
 
 /// A PID between two orders that names another patient: the orders after it are that patient's.
-bool begins_patient(const Message& message, const Segment& segment, const Segment* patient) {
-  const Segment* end = message.segments().data() + message.segments().size();
-  return segment.name == "PID" && patient != nullptr && segment.field(3) != patient->field(3) &&
-         std::any_of(&segment, end, [](const Segment& later) { return later.name == "ORC"; });
+bool begins_patient(const Segment& segment, const Segment* patient) {
+  return segment.name == "PID" && patient != nullptr && segment.field(3) != patient->field(3);
 }
 
 }  // namespace
@@ -109,10 +107,11 @@ std::vector<Group> order_groups(const Message& message, const Feed& feed) {
   head.pv1 = message.find("PV1");
   std::size_t row = 0;  // the first of the OBRs that stand in a row
   std::string_view before;
+  const auto orders = std::ranges::count(message.segments(), "ORC", &Segment::name);
   for (const Segment& segment : message.segments()) {
     const bool is_order = segment.name == "ORC";
     const bool is_further = segment.name == "OBR" && !out.empty() && out.back().obr != nullptr;
-    if (head.orc != nullptr && begins_patient(message, segment, head.pid)) {
+    if (head.orc != nullptr && head.orc->occurrence < orders && begins_patient(segment, head.pid)) {
       head.orc = head.pv1 = nullptr;
       head.pid = &segment;
       head.shared.clear();

@@ -1,6 +1,7 @@
 #include "messages/hl7/syntax/message.hpp"
 
 #include <algorithm>
+#include <map>
 
 #include "messages/support/text.hpp"
 
@@ -184,6 +185,8 @@ Checked<Message> Message::parse(std::string_view frame, std::optional<Charset> o
     }
     rest.remove_prefix(std::min(rest.find_first_not_of(" \t\r\n", end), rest.size()));
   }
+  std::map<std::string_view, int> counts;
+  for (Segment& segment : out.segments_) segment.occurrence = ++counts[segment.name];
   return out;
 }
 
@@ -204,10 +207,6 @@ std::optional<Refusal> Message::add(std::string_view line) {
   if (name == "MSH" && !segments_.empty()) {
     return malformed("MSH", 2, "Plusieurs segments MSH dans un message");
   }
-  segment.occurrence +=
-      static_cast<int>(std::count_if(segments_.begin(), segments_.end(), [&](const Segment& other) {
-        return other.name == segment.name;
-      }));
   segments_.push_back(std::move(segment));
   return std::nullopt;
 }

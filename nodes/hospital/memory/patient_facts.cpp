@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <cstddef>
+#include <set>
 #include <string_view>
 #include <utility>
 
@@ -21,9 +22,8 @@ constexpr std::string_view sent_mark = ", transmis le ";
 /// Replaced values stay, so that a system that repeats one does not make it current again.
 constexpr std::ptrdiff_t values_per_label_max = 4;
 
-bool is_same_fact(const Fact& one, const Fact& other) {
-  const auto as_sent = [](std::string_view text) { return text.substr(0, text.rfind(sent_mark)); };
-  return one.code == other.code && as_sent(one.text) == as_sent(other.text);
+std::pair<std::string_view, std::string_view> as_sent(const Fact& fact) {
+  return {fact.code, std::string_view(fact.text).substr(0, fact.text.rfind(sent_mark))};
 }
 
 bool is_same_measurement(const Fact& one, const Fact& other) {
@@ -80,7 +80,7 @@ void add_measurement(Facts& history, const Fact& fact, Arrival arrival,
   } else {
     const bool is_repeated = facts_beyond({fact}, history).empty();
     const bool replaces = replaces_value(said, reading_of(*last, patient), arrival);
-    if (is_repeated && (is_same_fact(*last, fact) || !said.is_alarming || !replaces)) return;
+    if (is_repeated && (as_sent(*last) == as_sent(fact) || !said.is_alarming || !replaces)) return;
     history.insert(replaces ? history.end() : last.base() - 1, fact);
   }
   if (std::ranges::count_if(history, is_alike) > values_per_label_max) {
@@ -143,9 +143,10 @@ Facts with_time(Facts facts, const hl7::MessageTime& time) {
 }
 
 Facts facts_beyond(Facts facts, const Facts& known) {
-  std::erase_if(facts, [&](const Fact& fact) {
-    return std::ranges::any_of(known, [&](const Fact& old) { return is_same_fact(old, fact); });
-  });
+  if (facts.empty()) return facts;
+  std::set<std::pair<std::string_view, std::string_view>> sent;
+  for (const Fact& old : known) sent.insert(as_sent(old));
+  std::erase_if(facts, [&](const Fact& fact) { return sent.contains(as_sent(fact)); });
   return facts;
 }
 
@@ -190,13 +191,14 @@ Facts facts_for(const hl7::Sealed& payload, Facts facts) {
   facts = facts_beyond(std::move(facts), payload.context);
   if (facts.empty()) return facts;
   const Facts own = facts_in(payload);
+  facts = facts_beyond(std::move(facts), own);
   std::erase_if(facts, [&](const Fact& fact) {
     if (alters_facts(own, fact)) return false;
     Facts merged = own;
     hl7::merge_items(merged, {fact});
     return merged.size() == own.size() || !reading_of(fact, payload).is_worth_keeping;
   });
-  return facts_beyond(std::move(facts), own);
+  return facts;
 }
 
 }  // namespace vigie::hospital

@@ -94,18 +94,23 @@ std::string_view attribute_named(pugi::xml_node node, std::string_view name) {
       .value();
 }
 
+/// Blank cells count towards no limit, so a shared or merged one must not be copied.
+bool is_blank_text(const std::string& text) {
+  return text.find_first_not_of(" \t\r\n") == std::string::npos;
+}
+
 /// A string item: plain, or in runs of different fonts.
 std::string string_of(pugi::xml_node item) {
   std::string text = child_named(item, "t").text().get();
   for (const pugi::xml_node run : item.children()) {
     if (local_name(run.name()) == "r") text += child_named(run, "t").text().get();
   }
-  if (text.find_first_not_of(" \t\r\n") == std::string::npos) return {};
+  if (is_blank_text(text)) return {};
   if (text.size() > cell_bytes_max) return text;
   for (auto at = text.find("_x000D_"); at != std::string::npos; at = text.find("_x000D_", at)) {
     text.erase(at, 7);  // the carriage return of a line break
   }
-  return text;
+  return is_blank_text(text) ? std::string() : text;
 }
 
 /// @param font Of a style, or of a run of text.
@@ -313,7 +318,7 @@ class XlsxReader {
       cell.is_struck |= flag_at(struck_styles_, style);
       if (!is_utf8(cell.text)) fail_as_damaged();
       const bool exceeds_limit = column > columns_max || cell.text.size() > cell_bytes_max;
-      if (cell.text.empty()) continue;
+      if (is_blank_text(cell.text)) continue;
       cells[column] = std::move(cell);
       if (exceeds_limit || builder_.has_failed()) break;
     }

@@ -1,13 +1,13 @@
 // nodes/office/sheets: what is written is read back, and bad or oversized files are refused with a
 // cause.
 #include <gtest/gtest.h>
-#include <zip.h>
 
 #include <map>
 #include <random>
 
 #include "nodes/office/sheets/reader.hpp"
 #include "nodes/office/sheets/table.hpp"
+#include "tests/nodes/office/tables/workbooks.hpp"
 
 namespace vigie::sheets {
 namespace {
@@ -32,32 +32,6 @@ Grid grid_in(std::string_view bytes) {
 bool is_refused_for(std::string_view bytes, const std::string& cause) {
   const Workbook book = workbook_in(bytes);
   return book.problem && book.problem->cause.english.find(cause) != std::string::npos;
-}
-
-std::string zipped(const std::map<std::string, std::string>& parts) {
-  zip_source_t* buffer = zip_source_buffer_create(nullptr, 0, 0, nullptr);
-  zip_source_keep(buffer);
-  zip_t* archive = zip_open_from_source(buffer, ZIP_TRUNCATE, nullptr);
-  for (const auto& [name, bytes] : parts) {
-    zip_file_add(archive, name.c_str(), zip_source_buffer(archive, bytes.data(), bytes.size(), 0),
-                 0);
-  }
-  zip_close(archive);
-  std::string bytes(1 << 20, '\0');
-  zip_source_open(buffer);
-  bytes.resize(static_cast<std::size_t>(zip_source_read(buffer, bytes.data(), bytes.size())));
-  zip_source_close(buffer);
-  zip_source_free(buffer);
-  return bytes;
-}
-
-std::string workbook_with(const std::string& worksheet, const std::string& properties = "") {
-  return zipped(
-      {{"xl/workbook.xml",
-        "<workbook>" + properties + R"(<sheets><sheet name="S" r:id="1"/></sheets></workbook>)"},
-       {"xl/_rels/workbook.xml.rels",
-        R"(<r><Relationship Id="1" Type="x/worksheet" Target="/xl/s.xml"/></r>)"},
-       {"xl/s.xml", "<worksheet>" + worksheet + "</worksheet>"}});
 }
 
 TEST(CsvWriter, MarksTextThatASpreadsheetWouldEvaluateOrConvert) {
