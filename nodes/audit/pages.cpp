@@ -6,6 +6,7 @@
 #include <optional>
 #include <utility>
 
+#include "messages/replies/untrusted_json.hpp"
 #include "messages/support/text.hpp"
 
 namespace vigie::audit {
@@ -269,7 +270,7 @@ std::string to_json(const PageRequest& request) {
 }
 
 Result<PageRequest> parse_request(std::string_view text) {
-  const Json json = Json::parse(text, nullptr, false);
+  const Json json = replies::parse_untrusted(text);
   if (!json.is_object()) return bad_value("the argument of an audit query is a JSON object");
   PageRequest request;
   for (const auto& [name, value] : json.items()) {

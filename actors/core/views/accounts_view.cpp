@@ -4,6 +4,7 @@
 #include <vector>
 
 #include "actors/core/room/levels.hpp"
+#include "messages/replies/untrusted_json.hpp"
 #include "messages/support/text.hpp"
 #include "messages/types/node/phrase_piece.hpp"
 
@@ -78,7 +79,7 @@ void add_changed_accounts(replies::AccountChanges& reply, const View& view, LogI
 }  // namespace
 
 Result<replies::AccountChanges> accounts(const View& view, const std::string& argument) {
-  const Json asked = Json::parse(argument.empty() ? "{}" : argument, nullptr, false);
+  const Json asked = replies::parse_untrusted(argument.empty() ? "{}" : argument);
   const auto is_number = [&](const char* key) {
     return !asked.contains(key) || asked[key].is_number_unsigned();
   };

@@ -14,6 +14,7 @@
 #include "actors/host/queries/outstanding.hpp"
 #include "actors/host/queries/query_runner.hpp"
 #include "messages/replies/local.hpp"
+#include "messages/replies/untrusted_json.hpp"
 #include "messages/types/exam_number.hpp"
 #include "messages/types/node/local_room_port.hpp"
 
@@ -102,7 +103,7 @@ enum class LocalAction { show, confirm, ask_return };
 /// Nothing: the argument is not {}, {"confirm": BOOLEAN} or {"return": BOOLEAN}.
 std::optional<LocalAction> local_action(const std::string& argument) {
   if (argument.empty()) return LocalAction::show;
-  const auto json = views::Json::parse(argument, nullptr, false);
+  const auto json = replies::parse_untrusted(argument);
   if (!json.is_object()) return std::nullopt;
   if (json.empty()) return LocalAction::show;
   const bool confirms = json.contains("confirm");

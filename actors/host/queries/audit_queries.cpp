@@ -6,6 +6,7 @@
 #include "actors/core/views/view.hpp"
 #include "actors/host/queries/node_view.hpp"
 #include "actors/host/queries/query_call.hpp"
+#include "messages/replies/untrusted_json.hpp"
 #include "messages/support/timestamps.hpp"
 
 namespace vigie::actors {
@@ -72,7 +73,7 @@ Result<LoginEvent> parse_login_event(const views::Json& json, KeyId sender) {
 }  // namespace
 
 Result<std::vector<LoginEvent>> parse_login_events(std::string_view text, KeyId sender) {
-  const views::Json json = views::Json::parse(text, nullptr, false);
+  const views::Json json = replies::parse_untrusted(text);
   const auto list = json.find("events");
   if (list == json.end() || !list->is_array() || list->empty() || list->size() > login_events_max) {
     return bad_value("\"events\" must list 1 to " + std::to_string(login_events_max) + " events");

@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <system_error>
 
+#include "messages/replies/untrusted_json.hpp"
 #include "messages/types/utf8.hpp"
 #include "nodes/board/json/request_parameters.hpp"
 #include "nodes/board/store/vault.hpp"
@@ -64,7 +65,8 @@ bool may_replace(const Draft& stored, const Json& content, std::optional<std::ui
 /// The oldest files have only `exam` and `content`.
 std::optional<Draft> open_draft(std::string_view encrypted, const link::KeyPair& author) {
   const auto text = open_text(author.secret_key, encrypted);
-  const Json stored = text ? Json::parse(*text, nullptr, false) : Json();
+  constexpr std::size_t depth_max = 64;  // above that of a request
+  const Json stored = text ? replies::parse_untrusted(*text, SIZE_MAX, depth_max) : Json();
   if (!stored.is_object()) return std::nullopt;
   return Draft{{stored.value("exam", ""), stored.value("kind", std::string(report_draft))},
                stored.value("revision", std::uint64_t{1}),
