@@ -123,6 +123,7 @@ class WorkingAlone(demo.Case):
         self.assertEqual(nodes.vigie("local", "--centre", "lyon"), "lyon is not working alone\n")
         exam = nodes.ask("exam", read, config=nodes.person(REGULATOR))
         self.assertEqual((exam["state"], exam["deliveries"][0]["state"]), ("VALIDATED", "acked"))
+        self.assertNotIn("ExamDelivered", [one["event"] for one in exam["timeline"]])
 
         nodes.kill9(OVERSEAS)
         self.assertRegex(nodes.vigie("journal", "kept", nodes.path(OVERSEAS, "data"), config=None),

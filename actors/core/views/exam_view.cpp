@@ -154,6 +154,23 @@ void withhold_from(const Viewer& viewer, const Directory& directory, Reply& exam
   exam.withheld = withheld_from(viewer);
 }
 
+/// Without the steps of a hand-over, and without the "delivered" of a report sent as preliminary.
+std::vector<TimelineItem> shown_timeline(const Exam& e) {
+  using enum EventKind;
+  std::vector<TimelineItem> items;
+  bool is_copied = false, is_preliminary = false;
+  for (const TimelineItem& item : e.timeline) {
+    const auto kind = static_cast<EventKind>(item.event);
+    if (kind == report_preliminary) is_preliminary = has(e.flags, ExamFlag::local);
+    if (kind == report_validated || kind == exam_imported) is_preliminary = false;
+    if (kind == exam_moved || (kind == exam_delivered && is_preliminary)) continue;
+    if (kind == exam_copied && is_copied && !item.by) continue;
+    is_copied = is_copied || kind == exam_copied;
+    items.push_back(item);
+  }
+  return items;
+}
+
 }  // namespace
 
 replies::ExamRow exam_row(const View& v, const Exam& e) {
@@ -253,10 +270,10 @@ replies::ExamDetail exam_detail(const View& v, const Exam& e) {
   row.received_stamp = e.received_at;
   row.first_image_at = v.utc(e.first_image_at);
   row.signed_at = v.utc(e.signed_at);
-  row.delivered_at = v.utc(e.delivered_at);
+  if (row.state == e.state) row.delivered_at = v.utc(e.delivered_at);
   for (const Report& r : e.reports) row.reports.push_back(report_row(v, e, r));
   for (const Delivery& d : e.deliveries) row.deliveries.push_back(delivery_row(v, e, d));
-  for (const TimelineItem& t : e.timeline) {
+  for (const TimelineItem& t : shown_timeline(e)) {
     row.timeline.push_back({.index = t.index,
                             .at = v.utc(t.at),
                             .event = static_cast<EventKind>(t.event),

@@ -143,7 +143,7 @@ void add_support_tasks(replies::Incidents& reply, const View& v, const Exam& e) 
   using enum TaskKind;
   constexpr auto of_clinicians = Set<TaskKind, std::uint32_t>::of(
       phone_hospital, settle_late, phone_preliminary, local_conflict, refused_message,
-      order_awaited, review_change, ack_change);
+      order_awaited, phoned_before, review_change, ack_change);
   for (const Task& t : e.tasks) {
     const bool is_listed = owner_of(t.kind) == Role::support || of_clinicians.contains(t.kind);
     if (!is_listed || !has_room(reply, reply.tasks.size())) continue;

@@ -198,6 +198,12 @@ class Page {
     if (is_french_) rows = {{"HEURE", "", "PAR", "VIA"}};
     // An import appends what happened in a local room.
     auto items = exam_.timeline;
+    // Two rooms' tasks and deliveries would double its length. Both have their own lists.
+    std::erase_if(items, [&](const replies::TimelineRow& t) {
+      using enum EventKind;
+      return exam_.has(ExamFlag::local) && (t.event == task_opened || t.event == task_closed ||
+                                            t.event == delivery_owed || t.event == delivery_acked);
+    });
     std::ranges::stable_sort(items, {}, &replies::TimelineRow::at);
     for (const auto& t : items) {
       std::vector<std::string> row = {named(Group::event, t.extras.name("event", t.event)), t.by,
@@ -237,7 +243,10 @@ class Page {
     }
     for (const auto& d : exam_.deliveries) {
       const bool is_notice = d.version.value == 0;
-      out_ << (d.preliminary ? say("preliminary report", "compte rendu préliminaire")
+      const bool is_preliminary =
+          d.preliminary ||
+          (!is_notice && exam_.has(ExamFlag::goes_preliminary) && !exam_.has(ExamFlag::moved));
+      out_ << (is_preliminary ? say("preliminary report", "compte rendu préliminaire")
                : is_notice ? say("refusal or cancellation notice", "avis de refus ou d'annulation")
                            : say("report version ", "compte rendu, version ") +
                                  std::to_string(d.version.value))
