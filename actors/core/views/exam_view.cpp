@@ -158,14 +158,19 @@ void withhold_from(const Viewer& viewer, const Directory& directory, Reply& exam
 std::vector<TimelineItem> shown_timeline(const Exam& e) {
   using enum EventKind;
   std::vector<TimelineItem> items;
-  bool is_copied = false, is_preliminary = false;
+  bool is_preliminary = false;
   for (const TimelineItem& item : e.timeline) {
     const auto kind = static_cast<EventKind>(item.event);
     if (kind == report_preliminary) is_preliminary = has(e.flags, ExamFlag::local);
     if (kind == report_validated || kind == exam_imported) is_preliminary = false;
     if (kind == exam_moved || (kind == exam_delivered && is_preliminary)) continue;
-    if (kind == exam_copied && is_copied && !item.by) continue;
-    is_copied = is_copied || kind == exam_copied;
+    const auto copy = kind == exam_copied
+                          ? std::ranges::find(items, item.event, &TimelineItem::event)
+                          : items.end();
+    if (copy != items.end()) {  // each room records it, and the local room's time is the true one
+      if (item.at < copy->at) *copy = item;
+      continue;
+    }
     items.push_back(item);
   }
   return items;

@@ -237,7 +237,9 @@ std::string after_a_clone(bool is_current, const std::function<void(codec::PeerF
   c.run(3_s);
   const SiteId leader = c.leader(), site = c.follower();
   const PeerMemory real = c.host(leader).peers().at(site).memory;
-  codec::PeerFrame copy = frame_of(c, leader, site);
+  codec::PeerFrame copy;
+  copy.header.federation = codec::federation_hash("test");
+  copy.header.site = site;
   copy.header.instance = real.instance;
   copy.header.boot = next(real.boot);
   copy.header.run = 12345;

@@ -118,28 +118,26 @@ export function ServiceBanner({link, site}: {link: Link; site: string}) {
   if (local && !isAwaiting && isServed)
     return <AloneBanner link={link} local={local} isAtHospital={isAtHospital} />;
   // A screen that has moved to another centre is not told that its own is cut off.
-  const mayBeCut = !state.majority || (!!state.centre && state.centre !== site);
-  const confirmation = (isAwaiting || (mayBeCut && !isAtHospital)) && (
-    <ConfirmationBanner link={link} site={local?.site ?? site} isAwaiting={isAwaiting} />
-  );
-  if (!state.majority) {
-    return (
-      <>
-        {banner(
+  const mayBeCut = !state.majority || !state.centreUp || (!!state.centre && state.centre !== site);
+  // The confirmation keeps its place, or a change of centre would close its dialog.
+  return (
+    <>
+      {!state.majority &&
+        banner(
           tr('cut_off', state.since ? durationText(link.now() - state.since) : '?'),
           ' ',
           link.role === 'reader' && tr('cut_off_reports'),
           advice || <HospitalsTrying />,
         )}
-        {confirmation}
-      </>
-    );
-  }
-  if (state.centreUp) return confirmation || null;
-  return (
-    <div className="banner calm" role="status" data-region="service">
-      {tr('centre_lost')}
-      {advice}
-    </div>
+      {state.majority && !state.centreUp && (
+        <div className="banner calm" role="status" data-region="service">
+          {tr('centre_lost')}
+          {advice}
+        </div>
+      )}
+      {(isAwaiting || (mayBeCut && !isAtHospital)) && (
+        <ConfirmationBanner link={link} site={local?.site ?? site} isAwaiting={isAwaiting} />
+      )}
+    </>
   );
 }
