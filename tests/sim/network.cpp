@@ -112,7 +112,10 @@ void Network::arrive(Parcel& p) {
   if (at == connections_.end()) return;
   Open& open = at->second;
   if (p.way == Way::to_client) {
-    if (open.client) open.client->node_frame(p.connection, p.bytes);
+    ClientSide* const client = open.client;
+    if (!client) return;
+    client->node_frame(p.connection, p.bytes);
+    for (const std::string& frame : p.following) client->node_frame(p.connection, frame);
     return;
   }
   NodeSide& server = node(p.to);
@@ -242,12 +245,14 @@ void Network::send_node(Connection connection, std::string bytes) {
            open.last_up);
 }
 
-void Network::send_client(SiteId from, Connection connection, std::string bytes) {
+void Network::send_client(SiteId from, Connection connection, std::string bytes,
+                          std::vector<std::string> following) {
   const auto at = connections_.find(connection);
   if (at == connections_.end() || at->second.to != from) return;
   Open& open = at->second;
-  dispatch({Way::to_client, from, open.place, connection, 0, std::move(bytes), {}},
-           world_.now() + open.late, open.last_down);
+  dispatch(
+      {Way::to_client, from, open.place, connection, 0, std::move(bytes), {}, std::move(following)},
+      world_.now() + open.late, open.last_down);
 }
 
 void Network::calm() {

@@ -66,7 +66,8 @@ class Network final : public Target, private ThinLine::Owner {
 
   // From nodes.
   void send_peer(SiteId from, SiteId to, std::string bytes, const Promise& promise);
-  void send_client(SiteId from, Connection connection, std::string bytes);
+  void send_client(SiteId from, Connection connection, std::string bytes,
+                   std::vector<std::string> following = {});
   void process_started(SiteId site);
   void process_ended(SiteId site, std::uint64_t life);
   /// It has other members than before: it hears again who of them is there.
@@ -122,6 +123,7 @@ class Network final : public Target, private ThinLine::Owner {
     std::uint64_t generation = 0;  ///< of the link
     std::string bytes;
     Promise promise;
+    std::vector<std::string> following = {};  ///< frames to a client that arrive with it
   };
   struct Path {
     Time delay = 0, clog = 0, last = 0;

@@ -261,9 +261,9 @@ void Process::send_clients(std::vector<std::pair<Connection, NodeMessage>> messa
     by_connection[connection].push_back(std::move(message));
   }
   for (const auto& [connection, mine] : by_connection) {
-    for (std::string& frame : codec::encode_node_frames(mine)) {
-      network_.send_client(site_, connection, std::move(frame));
-    }
+    // The pieces of a long reply are not numbered: they rely on TCP, so they share one fate.
+    std::vector<std::string> frames = codec::encode_node_frames(mine);
+    network_.send_client(site_, connection, frames.at(0), {frames.begin() + 1, frames.end()});
   }
 }
 
