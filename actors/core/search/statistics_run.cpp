@@ -8,6 +8,7 @@
 
 #include "actors/core/views/area_statistics.hpp"
 #include "messages/calendar/civil.hpp"
+#include "messages/replies/untrusted_json.hpp"
 #include "messages/support/timestamps.hpp"
 
 namespace vigie::search {
@@ -142,7 +143,7 @@ replies::ServiceFigures service_figures(const kpi::ServiceCounts& counts, const 
 }  // namespace
 
 Result<StatisticsRequest> parse_statistics_request(std::string_view json) {
-  const auto object = nlohmann::ordered_json::parse(json, nullptr, false);
+  const auto object = replies::parse_untrusted(json);
   if (!object.is_object()) return bad_value("the request must be a JSON object");
   StatisticsRequest request;
   for (auto member = object.begin(); member != object.end(); ++member) {

@@ -5,12 +5,13 @@
 #include "actors/host/queries/node_view.hpp"
 #include "actors/host/queries/query_call.hpp"
 #include "messages/replies/clock.hpp"
+#include "messages/replies/untrusted_json.hpp"
 #include "messages/support/timestamps.hpp"
 
 namespace vigie::actors {
 
 QueryOutcome answer_clock(const QueryCall& call) {
-  const auto json = replies::Json::parse(call.query.argument.substr(0, 256), nullptr, false);
+  const auto json = replies::parse_untrusted(call.query.argument);
   if (!json.is_object()) return call.refuse({Errc::bad_value, "the argument is no JSON object"});
   if (call.node->service.problem() != ServiceProblem::none) {
     return call.refuse({Errc::no_leader, "this centre is out of service"});

@@ -12,6 +12,7 @@
 #include "messages/calendar/civil.hpp"
 #include "messages/hl7/payload/sealed.hpp"
 #include "messages/replies/statistics.hpp"
+#include "messages/replies/untrusted_json.hpp"
 
 namespace vigie::search {
 namespace {
@@ -71,7 +72,7 @@ bool ResearchRequest::selects(EstablishmentId hospital, UtcTime received_at) con
 }
 
 Result<ResearchRequest> parse_research_request(std::string_view json, const Directory& directory) {
-  auto object = nlohmann::ordered_json::parse(json, nullptr, false);
+  auto object = replies::parse_untrusted(json);
   if (!object.is_object()) return bad_value("the request must be a JSON object");
   const std::string study = text_in(object["study"]), secret = text_in(object["secret"]);
   const auto key = StudyKey::of(study, secret);

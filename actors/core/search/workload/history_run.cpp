@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "actors/core/search/workload/collector.hpp"
+#include "messages/replies/untrusted_json.hpp"
 
 namespace vigie::workload {
 namespace {
@@ -81,7 +82,7 @@ std::string present_json(const room::State& state, FedTime now) {
 }
 
 Result<std::int64_t> parse_days(std::string_view argument) {
-  const auto object = nlohmann::ordered_json::parse(argument, nullptr, false);
+  const auto object = replies::parse_untrusted(argument);
   const auto days = object.find("days");
   if (object.size() == 1 && days != object.end() && days->is_number_integer()) {
     const auto count = days->get<std::int64_t>();
