@@ -46,7 +46,8 @@ class QueryRunnerTest : public PartRig, public ::testing::Test, search::Index {
   const NodeView node{
       shell,           idle.measures, idle.halting,           peers,
       idle.proposals,  idle.service,  idle.presence,          idle.leadership_transfer,
-      idle.membership, archives,      idle.store_and_forward, idle.erasure};
+      idle.membership, archives,      idle.store_and_forward, idle.erasure,
+      idle.timekeeping};
   QueryRunner runner{shell, node, archives};
 
  private:
