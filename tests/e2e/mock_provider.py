@@ -68,7 +68,8 @@ class Handler(http.server.BaseHTTPRequestHandler):
                                 "token_endpoint_auth_methods_supported": ["client_secret_post"],
                                 "userinfo_endpoint": issuer + "/userinfo",
                                 "end_session_endpoint": issuer + "/logout",
-                                "mtls_endpoint_aliases": {"token_endpoint": issuer + "/mtls/token"},
+                                "mtls_endpoint_aliases": {"token_endpoint": issuer + "/mtls/token",
+                                                          "authorization_endpoint": issuer + "/mtls/none"},
                                 **provider.discovery})
 
     def do_POST(self):

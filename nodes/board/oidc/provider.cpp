@@ -70,11 +70,14 @@ std::string authorization_url(const OidcSettings& settings, const std::string& e
   return with_query(endpoint, query);
 }
 
-/// Empty unless it is an https address. A provider may have others for mutual TLS (RFC 8705).
+/// Empty unless it is an https address. A provider may have others for mutual TLS (RFC 8705), which
+/// are not for the browser: it has no certificate.
 std::string endpoint_in(const Json& document, const char* name, const OidcSettings& settings) {
+  const bool is_for_browser = name == std::string_view("authorization_endpoint") ||
+                              name == std::string_view("end_session_endpoint");
   const auto aliases = document.find("mtls_endpoint_aliases");
-  const bool has_alias =
-      !settings.client_cert.empty() && aliases != document.end() && aliases->contains(name);
+  const bool has_alias = !is_for_browser && !settings.client_cert.empty() &&
+                         aliases != document.end() && aliases->contains(name);
   const std::string url = string_member(has_alias ? *aliases : document, name);
   return url.starts_with("https://") ? url : "";
 }
