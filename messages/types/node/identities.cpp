@@ -1,6 +1,7 @@
 #include "messages/types/node/identities.hpp"
 
 #include <algorithm>
+#include <limits>
 #include <map>
 #include <set>
 #include <string>
@@ -12,6 +13,10 @@
 
 namespace vigie {
 namespace {
+
+/// Earlier releases counted on from the highest id, and kept no record of the ids that they
+/// removed. This is far above those.
+constexpr std::uint32_t unrecorded_id_max = 1'000'000;
 
 PartyIdentity current_identity(const Directory&, const Person& person) {
   return {PartyKind::person, person.id.value, person.name, person.rpps};
@@ -93,6 +98,11 @@ Result<void> record_identities(const Directory& live, Directory& wanted) {
   }
   for (const auto& [key, is] : after) {
     const auto& earlier = past[key];
+    const bool has_unrecorded_ids = past.contains({is.kind, 0});  // see reserve_removed_ids()
+    if (earlier.empty() && has_unrecorded_ids && is.id <= unrecorded_id_max) {
+      return bad_value(is.name + ": its id may have been used before level 10: choose one from " +
+                       std::to_string(unused_id(wanted, is.kind)) + " on");
+    }
     const bool has_left = !before.contains(key) ||
                           (is.kind == PartyKind::person && live.person({is.id})->is_retired());
     for (const PartyIdentity* was : earlier) {
@@ -182,9 +192,7 @@ void set_identities(DeliveryJob& job, const Directory& directory, PersonId autho
 }
 
 std::uint32_t unused_id(const Directory& directory, PartyKind kind) {
-  // Earlier releases counted on from the highest id, and kept no record of the ids that they
-  // removed. This start is far above those.
-  std::uint32_t last = 1'000'000;
+  std::uint32_t last = unrecorded_id_max;
   const auto pass = [&](const auto& items) {
     if (!items.empty()) last = std::max(last, items.back().id.value);
   };
@@ -196,7 +204,6 @@ std::uint32_t unused_id(const Directory& directory, PartyKind kind) {
 }
 
 Result<void> keep_history(const Directory& live, Directory& wanted) {
-  const bool had_administrator = has_administrator(wanted, {});
   std::vector<Person> omitted;
   for (const Person& person : live.people) {
     if (!wanted.person(person.id)) omitted.push_back(as_retired(person));
@@ -204,7 +211,8 @@ Result<void> keep_history(const Directory& live, Directory& wanted) {
   wanted.people.insert(wanted.people.end(), omitted.begin(), omitted.end());
   std::ranges::sort(wanted.people, {}, &Person::id);
   keep_revoked_keys(live, wanted);
-  if (had_administrator && !has_administrator(wanted, {})) {
+  constexpr UtcTime for_ever{std::numeric_limits<std::int64_t>::max()};
+  if (has_administrator(live, for_ever) && !has_administrator(wanted, for_ever)) {
     return error_of(Errc::bad_value, Why::last_administrator);
   }
   if (const auto recorded = record_identities(live, wanted); !recorded) return recorded.error();

@@ -4,6 +4,7 @@
 #include <vector>
 
 #include "actors/core/room/context.hpp"
+#include "messages/types/limits.hpp"
 #include "messages/types/node/identities.hpp"
 #include "messages/types/node/key_change.hpp"
 #include "messages/types/node/site_change.hpp"
@@ -72,9 +73,13 @@ void reserve_removed_ids(Context& ctx) {
     for (const Report& report : ctx.state.exams().find(id)->reports) check(report.author);
   }
   ctx.state.briefs().each([&](const ExamBrief& exam) {
-    if (ctx.directory().establishment(exam.hospital)) return;
+    if (!exam.hospital || ctx.directory().establishment(exam.hospital)) return;
     removed.emplace(PartyKind::hospital, exam.hospital.value);
   });
+  // A full table has forgotten sessions. Id 0 stands for the ids that only the archive may know.
+  if (ctx.state.sessions().size() >= limits::sessions_count) {
+    removed.insert({{PartyKind::person, 0}, {PartyKind::hospital, 0}});
+  }
   if (removed.empty() || ctx.state.local_room()) return;
   Directory directory = ctx.directory();
   for (const auto& [kind, id] : removed) directory.former.push_back({kind, id});

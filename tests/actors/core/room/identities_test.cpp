@@ -6,6 +6,7 @@
 
 #include "actors/core/delivery/report_message.hpp"
 #include "actors/core/delivery/report_printing.hpp"
+#include "messages/types/limits.hpp"
 #include "tests/actors/core/room/two_rooms.hpp"
 
 namespace vigie::room::test {
@@ -96,6 +97,45 @@ TEST(Identities, AnIdRemovedAtLevelNineIsReservedWhenTheLevelRises) {
   EXPECT_TRUE(night.room.directory().former.empty());
   night.node(lyon, SetLevel{{10}});
   EXPECT_EQ(list_mia_as(night, "zoe", "7").reason.why, Why::id_reused);
+}
+
+TEST(Identities, AnIdThatOnlyTheArchiveKnowsIsNotReused) {
+  Night night(three_centres(), Level{9});
+  omit_mia(night);
+  night.is_checked = false;
+  Proposal proposal;
+  proposal.key = key_of(p_requester);
+  proposal.door = lyon;
+  for (std::uint64_t i = 0; i < limits::sessions_count; ++i) {
+    proposal.command = Attach{{10'000 + i}, {1}, {}, Role::requester, {}, ""};
+    night.apply(proposal);
+  }
+  night.node(lyon, SetLevel{{10}});
+  EXPECT_EQ(list_mia_as(night, "zoe", "7").code, Errc::bad_value);
+  const PersonId id{unused_id(night.room.directory(), PartyKind::person)};
+  const auto add = [&](Directory& d) {
+    d.people.push_back(reader(id, "zoe", marseille, set_of(Modality::ct)));
+  };
+  EXPECT_EQ(edit_directory_file(night, add).code, Errc::ok);
+}
+
+TEST(Identities, AnOldFileCannotLeaveOnlyRevokedAndExpiredAdministratorKeys) {
+  Directory live = Night().room.directory();
+  live.keys.emplace_back(Key{{9998}, {7, 7}, p_admin, {}}).until = UtcTime{} + 24_h;
+  Directory file = live;
+  std::ranges::find(live.keys, p_admin, &Key::person)->revoked = true;
+  live.keys.push_back({{9999}, {8, 8}, p_admin, {}});
+  EXPECT_TRUE(keep_history(live, file).error().what.starts_with("no administrator"));
+}
+
+TEST(Identities, AtTheLimitOfFormerNamesPeopleCanStillLeave) {
+  Directory live = Night().room.directory();
+  live.former.resize(limits::former_identities_bytes / 64, {PartyKind::person, 999});
+  Directory renamed = live, omitted = live;
+  renamed.people[0].name = "zoe";
+  EXPECT_EQ(keep_history(live, renamed).error().code, Errc::limit_reached);
+  std::erase_if(omitted.people, [](const Person& p) { return p.id == p_mia; });
+  EXPECT_TRUE(keep_history(live, omitted));
 }
 
 TEST(Identities, AReportFromACutOffCentreKeepsTheNameThatTheCentreKnew) {

@@ -98,6 +98,8 @@ TEST_F(LimitedKey, EndsTheRightsOfASessionInAnotherRole) {
   Directory d = next_directory(night);
   std::ranges::find(d.keys, key_of(p_admin), &Key::id)->role = Role::observer;
   EXPECT_FALSE(has_administrator(d, {}));
+  EXPECT_EQ(administrator().say(ApplyDirectory{d}).reason.why, Why::last_administrator);
+  d.keys.push_back({{9999}, {9, 9, 9}, p_admin, {}});
   ASSERT_EQ(administrator().say(ApplyDirectory{d}).code, Errc::ok);
   EXPECT_EQ(confirm(2, Role::none), Errc::unauthorised);
 }
