@@ -114,6 +114,18 @@ class Logins(LoginCase):
         self.assertTrue(all("address=127.0.0.1" in row["detail"] for row in rows))
         self.assertNotIn("falaise", json.dumps(rows))
 
+    def test_a_departure_ends_logins_and_sockets_at_every_board(self):
+        name = "régulateur 2"
+        self.administer(self.at("lyon").ask("enrol", {"name": name, "password": FIRST})["command"])
+        browsers = {site: self.log_in(site, FIRST, name) for site in self.boards}
+        ear = self.listen(browsers["bordeaux"])
+        self.administer("vigie directory retire " + browsers["lyon"].ask("me")["person"])
+        self.assertEqual(self.message(ear, "logged_out")["why"], "key_revoked")
+        for site, browser in browsers.items():
+            with self.assertRaisesRegex(Refused, "^40.*revoked"):
+                self.log_in(site, FIRST, name)
+            self.refused("log_in", browser.ask, "me")
+
     def test_guessable_passwords_are_refused(self):
         for code, password in (("bad_value", "ééééé"), ("weak_password", "1234567890"),
                                ("weak_password", "Régulateur4Lyon")):

@@ -19,7 +19,7 @@ from cryptography.hazmat.primitives.serialization import Encoding, PublicFormat 
 from federation.board import Board, Refused, record  # noqa: E402
 from login_rig import PASSWORD, TIMEOUT, Centres  # noqa: E402
 
-ADMINISTRATOR_AND_OBSERVER, HOSPITAL = "403", "501"
+ADMINISTRATOR_AND_OBSERVER, HOSPITAL, LEAVER = "403", "501", "502"
 BEHIND_A_PROXY = 'public_url = "https://garde.example.org"\ntrusted_proxies = ["127.0.0.1"]\n'
 HSTS = {"lyon": None, "bordeaux": ["max-age=31536000"]}  # by board
 FORM = {"establishment": "ch-gap", "modality": "CT", "region": "head", "procedure": "TDM crâne",
@@ -128,6 +128,21 @@ class Tokens(demo.Case):
             with self.assertRaisesRegex(Refused, "wrong_password"):
                 Board(self.nodes.address("lyon")).ask("login", {"name": "inconnu", "password": PASSWORD})
         self.assertEqual({poll.result()[1]["code"] for poll in polls}, {"bad_token"})
+
+    def test_a_departure_ends_tokens_and_sockets_at_every_board(self):
+        token = self.create(LEAVER, "requester")["token"]
+        sockets = [self.listen(token, "requester", site) for site in HSTS]
+        for socket in sockets:
+            self.hears(socket, "view")
+        file = Path(self.nodes.path("shown.toml"))
+        file.write_text(self.nodes.vigie("directory", "show"), "utf-8")
+        self.nodes.vigie("directory", "retire", LEAVER)
+        for site, socket in zip(HSTS, sockets):
+            self.hears(socket, "logged_out")
+            self.assert_bad(token, site)
+        self.nodes.vigie("directory", "apply", str(file))
+        self.assertIn("no difference", self.nodes.vigie("directory", "diff", str(file)))
+        self.assert_bad(token)
 
     def test_a_token_has_one_role_and_expires(self):
         made = self.create(ADMINISTRATOR_AND_OBSERVER, "observer")

@@ -104,6 +104,19 @@ int show(const Globals& globals) {
   return Exit::ok;
 }
 
+void warn_of_revocations(const Directory& live, const Directory& wanted) {
+  for (const Person& person : live.people) {
+    if (person.is_retired() || wanted.person(person.id)) continue;
+    std::cerr << "warning: the file omits " << person.name
+              << ": applying it revokes their keys, tokens and accounts permanently\n";
+  }
+  for (const Key& key : wanted.keys) {
+    const Key* known = key.person && !key.revoked ? live.key_with(key.key) : nullptr;
+    if (!known || !known->revoked) continue;
+    std::cerr << "warning: key " << key.id.value << " stays revoked: its owner needs a new one\n";
+  }
+}
+
 /// What `wanted` would change in `live`. @errors also: it is another federation's.
 Result<settings::DirectoryDiff> compare(const Directory& live, const Directory& wanted,
                                         const std::string& file, Level level) {
@@ -112,7 +125,10 @@ Result<settings::DirectoryDiff> compare(const Directory& live, const Directory& 
                                              "\", but this federation is \"" + live.federation +
                                              '"'};
   }
-  return settings::diff_directory(live, wanted, room::levels::keeps_identities(level));
+  const bool keeps_history = room::levels::keeps_identities(level);
+  auto found = settings::diff_directory(live, wanted, keeps_history);
+  if (found && keeps_history) warn_of_revocations(live, wanted);
+  return found;
 }
 
 int diff(const Globals& globals, const std::string& file) {
