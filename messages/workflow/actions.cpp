@@ -8,6 +8,7 @@
 #include <utility>
 
 #include "messages/types/limits.hpp"
+#include "messages/types/person_label.hpp"
 #include "messages/workflow/risks.hpp"
 
 namespace vigie::presentation {
@@ -18,7 +19,9 @@ bool is_users_exam(const Situation& s) {
   if (s.exam.reader == s.user) return true;
   if (!s.details || !is_final(s.exam.state)) return false;
   return std::ranges::any_of(s.details->reports, [&](const replies::ReportRow& report) {
-    return report.author == s.user && is_version(report.kind);
+    const Person* signer = s.directory.person(report.author_id);  // may have been renamed since
+    const std::string name = signer ? person_label(s.directory, *signer) : report.author;
+    return name == s.user && is_version(report.kind);
   });
 }
 

@@ -220,7 +220,7 @@ struct SchemaJson::Codec {
       [this](const std::string& name) {
         for (const Person& one : known->people) {
           const bool is_meant = name.ends_with(')') && name == name_with_rpps(one);
-          if (is_meant) return one.id.value;
+          if (is_meant && !one.is_retired()) return one.id.value;
         }
         return number_of<std::uint32_t>(name, known->people, "unknown person");
       }};
