@@ -49,7 +49,7 @@ std::vector<replies::ParkedIncident> parked_rows(const View& v) {
     if (parked.report.settled) continue;
     rows.push_back({.exam = exam_number(v.directory, parked.exam),
                     .report = id,
-                    .author = v.person(parked.report.author),
+                    .author = v.signer(parked.report),
                     .at = v.utc(parked.report.at)});
   }
   return rows;

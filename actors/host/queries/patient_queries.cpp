@@ -133,8 +133,7 @@ class PatientListing {
     for (const auto& [id, slot] : view_.state.parked().slots()) {
       if (slot.record.exam != row.id) continue;
       const Report& report = slot.record.report;
-      row.late_reports.push_back(
-          {view_.person(report.author), view_.utc(report.at), report.settled});
+      row.late_reports.push_back({view_.signer(report), view_.utc(report.at), report.settled});
       if (request_.is_export) row.late_reports.back().text = report.text;
     }
     // A row that was read from another struct has only the keys of that struct so far.
