@@ -83,6 +83,10 @@ class Clock(demo.Case):
         nodes.vigie("exams", config=administrator)
         self.assertEqual([self.days_ahead(exam) for exam in (first, second)], [0, 0])
         self.assertEqual(nodes.metric("lyon", "vigie_retention_suspended"), 0)
+        yesterday, tomorrow = (time.strftime("%F", time.localtime(time.time() + days * DAY)) for days in (-1, 1))
+        for bound, day, count in (("--until", tomorrow, 2), ("--from", yesterday, 2), ("--from", tomorrow, 0)):
+            found = nodes.vigie("search", bound, day, config=nodes.person(demo.ASSISTANT), code=None)
+            self.assertEqual(found.count("mesa-xyz"), count, bound + day)
         self.assertLess(nodes.status()["calendars_days"], 402)
 
         for role, pace in (("regulate", "think"), ("acquire", "acquire"), ("read", "read")):

@@ -91,13 +91,18 @@ Outcome corrected_clocks(const Options& options) {
   rig.cold_start(options.sites);
   const ExamId during = rig.commit({1}, rig.order(8)).exam;
   const UtcTime during_at = rig.true_time();
-  for (const Millis error : {0_ms, 24_h * 30, 0_ms, 2_h * -1, 0_ms}) {
+  for (const Millis error : {0_ms, 24_h * 30, 0_ms}) {
     rig.set_clocks(error);
     rig.correct();
     rig.require_time(error);
+    rig.require_received(before, before_at, "the order before the jump");
+    rig.require_received(during, during_at, "the order after the jump");
   }
-  rig.require_received(before, before_at, "the order before the jump");
-  rig.require_received(during, during_at, "the order after the jump");
+  rig.set_clocks(2_h);
+  rig.cold_start(options.sites);
+  rig.set_clocks({});
+  rig.correct();
+  rig.require_received(during, during_at, "the order before the second jump");
   for (const Millis error : {30_s, 0_ms}) {
     rig.set_clocks(error);
     rig.pass(5 * minute);
@@ -118,9 +123,8 @@ Outcome clock_alone(const Options& options) {
   Centre& centre = rig.cluster.centre({3});
   std::vector<std::pair<ExamId, UtcTime>> orders;
   const auto order_locally = [&] {
-    rig.await("the local room", 3 * minute, [&] {
-      return centre.rooms() && centre.rooms()->status().state == LocalState::open;
-    });
+    rig.await("the local room", 3 * minute,
+              [&] { return centre.rooms() && centre.rooms()->status().state == LocalState::open; });
     rig.pass(5 * second);
     centre.propose_locally(rig.order(8), [&](const Answer& answer) {
       orders.emplace_back(answer.exam, rig.true_time());

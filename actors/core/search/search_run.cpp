@@ -247,8 +247,10 @@ Result<Selection> selection_of(const SearchRequest& request, const views::View& 
   if (added) added = add_text_clauses(request.text, view.directory, reach, selection.clauses);
   if (!added) return added.error();
   if (request.names_patient() && reach.patients) selection.clauses.push_back(*reach.patients);
-  if (request.from) selection.from = view.state.dates().first_at(*request.from);
-  if (request.until) selection.below = Position{view.state.dates().first_at(*request.until), {}};
+  const TimeScale dates = view.state.dates();
+  selection.received = {dates, request.from.value_or(UtcTime{}), request.until.value_or(UtcTime{})};
+  if (request.from) selection.from = dates.first_at(*request.from);
+  if (request.until) selection.below = Position{end_before(dates, *request.until), {}};
   if (request.after) {
     selection.below = std::min(*request.after, selection.below.value_or(*request.after));
   }

@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "actors/core/search/row.hpp"
+#include "messages/types/node/date_range.hpp"
 #include "messages/types/set.hpp"
 
 namespace vigie::search {
@@ -29,15 +30,16 @@ struct Selection {
   Choices<ExamState> states = {any};
   Choices<Urgency> urgencies = {any};
   Choices<Modality> modalities = {any};
+  DateRange received = {};
 
   bool covers(const Position& at) const {
     return at.received_at >= from && (!below || at < *below);
   }
   /// Everything but the clauses.
   bool admits(const RowFacts& row) const {
-    return covers(row.position()) && (!hospital || row.hospital == hospital) &&
-           states.contains(row.state) && urgencies.contains(row.urgency) &&
-           modalities.contains(row.modality);
+    return covers(row.position()) && received.contains(row.position().received_at) &&
+           (!hospital || row.hospital == hospital) && states.contains(row.state) &&
+           urgencies.contains(row.urgency) && modalities.contains(row.modality);
   }
 };
 

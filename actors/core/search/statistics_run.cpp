@@ -10,6 +10,7 @@
 #include "messages/calendar/civil.hpp"
 #include "messages/replies/untrusted_json.hpp"
 #include "messages/support/timestamps.hpp"
+#include "messages/types/node/date_range.hpp"
 
 namespace vigie::search {
 namespace {
@@ -198,7 +199,7 @@ StatisticsRun::StatisticsRun(const views::View& view, StatisticsRequest request,
       rules_(view.directory.rules),
       now_(view.now),
       from_(view.state.dates().first_at(request_.period.earliest())),
-      until_(view.state.dates().first_at(request_.period.latest())),
+      until_(end_before(view.state.dates(), request_.period.latest())),
       below_{until_, {}} {
   if (!scope_.area) return;
   for (const Establishment& hospital : view.directory.establishments) {

@@ -94,7 +94,8 @@ void go_on(const storage::Journal& journal, ExpiryScan& scan, std::size_t bytes_
     if (!trace) {
       scan.problem = Error{Errc::corrupt, record_name(record.index, record.exam) + ": unreadable"};
     }
-    return is_current_expired = trace && trace->ended_at < scan.cutoff;
+    return is_current_expired =
+               trace && trace->ended_at < scan.cutoff && scan.expired.contains(trace->ended_at);
   });
   if (!read) scan.problem = read.error();
   if (read && is_current_expired) scan.through = current;

@@ -7,6 +7,7 @@
 #include <optional>
 
 #include "actors/core/room/forgotten.hpp"
+#include "messages/types/node/date_range.hpp"
 #include "messages/types/result.hpp"
 #include "messages/types/time.hpp"
 #include "storage/journal/journal.hpp"
@@ -39,6 +40,7 @@ Result<void> go_on(storage::Journal& journal, ErasureJob& job, std::size_t bytes
 /// Finds the highest index up to which every archived exam ended before `cutoff`.
 struct ExpiryScan {
   FedTime cutoff;
+  DateRange expired;            ///< must hold too: a correction of the clock changes dates only
   std::uint32_t keep_days = 0;  ///< the period that gave `cutoff`
   LogIndex limit;               ///< the archive is complete up to here
   LogIndex through;             ///< the result so far

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "actors/core/room/levels.hpp"
+#include "messages/types/node/date_range.hpp"
 #include "ops/telemetry/log.hpp"
 
 namespace vigie::actors {
@@ -137,11 +138,11 @@ ClockCorrection Timekeeping::correction(Now now, UtcTime since) const {
   const TimeScale dates = room_.state().dates();
   FedTime first = shell_.now(now);
   if (since) {
-    first = dates.first_at(since);
+    first = end_before(dates, since);
   } else if (!dates.steps.empty() && is_within(dates.steps.back().change - ahead)) {
     first = dates.steps.back().since;  // it undoes the last correction
   } else if (ahead > 0_ms) {
-    first = dates.first_at(surely_wrong_from(shell_.utc(now) - ahead, ahead));
+    first = end_before(dates, surely_wrong_from(shell_.utc(now) - ahead, ahead));
   }
   return {0_ms - ahead, std::clamp(first, FedTime{1}, shell_.now(now)), dates.offset};
 }

@@ -1,6 +1,5 @@
 #include "actors/host/storage/expiry.hpp"
 
-#include <algorithm>
 #include <utility>
 
 #include "actors/core/room/levels.hpp"
@@ -21,9 +20,8 @@ void Expiry::work(Now now) {
   keep_days_ = days;
   next_at_ = now.boot + expiry_retry;
   ExpiryScan scan;
-  // After a correction of the clock, an exam's age by its timestamp differs from that by its date.
-  scan.cutoff = std::min(shell_.now(now) - 24_h * days,
-                         room_.state().dates().first_at(shell_.utc(now) - 24_h * days));
+  scan.cutoff = shell_.now(now) - 24_h * days;
+  scan.expired = {room_.state().dates(), {}, shell_.utc(now) - 24_h * days};
   scan.keep_days = days;
   scan.limit = room_.applied();
   scan.through = room_.state().forgotten().through;

@@ -21,7 +21,7 @@ void redate_rotated_keys(Context& ctx, UtcTime from, UtcTime until, Millis chang
     const bool replaces_one = std::ranges::any_of(directory.keys, [&](const Key& old) {
       return old.person == key.person && old.id < key.id && old.until;
     });
-    if (replaces_one) key.from = key.from + change;
+    if (replaces_one) key.from = {(key.from + change).value / 60'000 * 60'000};  // whole minutes
   }
   if (directory.keys == ctx.directory().keys) return;
   ++directory.version;

@@ -98,14 +98,15 @@ void review_stale_exams(Context& ctx, FedTime before) {
   const auto day_of = [&](FedTime at) { return (ctx.state.utc(at) - 9_h).value / (24_h).value; };
   if (!levels::reviews_stale_exams(ctx.level()) || ctx.state.local_room()) return;
   if (day_of(before) == day_of(ctx.at)) return;
-  const FedTime week_ago =
-      std::min(ctx.at - 24_h * 7, ctx.state.dates().first_at(ctx.utc() - 24_h * 7));
+  const auto is_old = [&](FedTime at) {
+    return std::min(ctx.at - at, ctx.utc() - ctx.state.utc(at)) >= 24_h * 7;
+  };
   std::vector<ExamId> stale;
   ctx.state.briefs().each([&](const ExamBrief& brief) {
-    if (brief.received_at > week_ago || stale.size() == limits::deadlines_per_entry) return;
+    if (!is_old(brief.received_at) || stale.size() == limits::deadlines_per_entry) return;
     const Exam& exam = *ctx.state.exams().find(brief.id);
     const bool is_idle =
-        exam.state_since <= week_ago && (exam.notes.empty() || exam.notes.back().at <= week_ago);
+        is_old(exam.state_since) && (exam.notes.empty() || is_old(exam.notes.back().at));
     const bool is_unfinished = is_open(exam) || exam.state == ExamState::validated;
     if (is_idle && is_unfinished && !has_task(exam, TaskKind::stale_exam)) stale.push_back(exam.id);
   });

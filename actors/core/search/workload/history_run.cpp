@@ -63,12 +63,12 @@ replies::IntegerRows reader_rows(const room::State& state, FedTime now) {
   return rows;
 }
 
-FedTime midnight_before(const room::State& state, FedTime at, std::int64_t days = 0) {
+UtcTime midnight_before(const room::State& state, FedTime at, std::int64_t days = 0) {
   constexpr std::int64_t day = (24_h).value;
-  return state.dates().first_at({(state.utc(at).value / day - days) * day});
+  return {(state.utc(at).value / day - days) * day};
 }
 
-FedTime start_of_period(const room::State& state, FedTime now, std::int64_t days) {
+UtcTime start_of_period(const room::State& state, FedTime now, std::int64_t days) {
   const std::int64_t kept_days = state.directory().rules.keep_closed;
   return midnight_before(state, now, kept_days > 0 ? std::min(days, kept_days - 1) : days);
 }
@@ -94,8 +94,9 @@ Result<std::int64_t> parse_days(std::string_view argument) {
 
 HistoryRun::HistoryRun(const room::State& state, FedTime now, std::int64_t days)
     : collector_(now, state.dates()),
-      from_(start_of_period(state, now, days)),
-      below_(midnight_before(state, now) + 24_h) {}
+      period_{state.dates(), start_of_period(state, now, days)},
+      from_(period_.dates.first_at(period_.from)),
+      below_(state.fed(midnight_before(state, now) + 24_h)) {}
 
 void HistoryRun::read_room(const room::State& state, std::size_t count_max) {
   if (!next_in_room_) return;
@@ -104,14 +105,15 @@ void HistoryRun::read_room(const room::State& state, std::size_t count_max) {
   for (std::size_t count = 0; at != slots.end() && count < count_max; ++at, ++count) {
     const Exam& exam = (*at).second.record;
     in_room_.push_back(exam.id);
-    if (exam.received_at >= from_) collector_.add(exam);
+    if (period_.contains(exam.received_at)) collector_.add(exam);
   }
   next_in_room_ = at == slots.end() ? std::nullopt : std::optional((*at).first);
 }
 
 Result<void> HistoryRun::add_closed(search::Index& index, FedTime from) {
   std::vector<ExamId> closed;
-  const search::Selection selection{.from = from, .below = search::Position{below_, {}}};
+  const search::Selection selection{
+      .from = from, .below = search::Position{below_, {}}, .received = period_};
   const auto scanned = index.scan(selection, [&](const search::Row& row) {
     if (!std::ranges::binary_search(in_room_, row.exam)) closed.push_back(row.exam);
     return true;
@@ -132,7 +134,7 @@ void HistoryRun::read_index(search::Index& index) {
   const bool was_read = static_cast<bool>(add_closed(index, from));
   is_complete_ = is_complete_ && was_read && index.progress().is_complete();
   below_ = from;
-  const bool is_at_midnight = (from - from_).value % (24_h).value == 0;
+  const bool is_at_midnight = period_.dates.utc(from).value % (24_h).value == 0;
   if (from == from_ || (is_at_midnight && collector_.size() >= exams_max)) {
     reply_ = collector_.json(from, is_complete_);
   }

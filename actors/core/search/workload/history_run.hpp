@@ -11,6 +11,7 @@
 #include "actors/core/room/state.hpp"
 #include "actors/core/search/index.hpp"
 #include "actors/core/search/workload/collector.hpp"
+#include "messages/types/node/date_range.hpp"
 
 namespace vigie::workload {
 
@@ -48,6 +49,7 @@ class HistoryRun {
   Result<void> add_closed(search::Index& index, FedTime from);
 
   Collector collector_;
+  DateRange period_;
   FedTime from_;
   FedTime below_;  ///< the index has been read down to here
   std::optional<ExamId> next_in_room_ = ExamId{};

@@ -4,12 +4,13 @@
 #include <random>
 
 #include "actors/core/room/local_rules.hpp"
+#include "messages/types/node/date_range.hpp"
 #include "tests/actors/core/room/night.hpp"
 
 namespace vigie::room::test {
 namespace {
 
-TEST(TimeScale, FirstAtFindsTheFirstTimestampWithThatDateOrALaterOne) {
+TEST(TimeScale, BothBoundsOfADateAreExact) {
   std::mt19937 random(1);
   const auto below = [&](unsigned n) { return static_cast<std::int64_t>(random() % n); };
   for (int round = 0; round < 300; ++round) {
@@ -20,6 +21,9 @@ TEST(TimeScale, FirstAtFindsTheFirstTimestampWithThatDateOrALaterOne) {
     FedTime first{1};
     while (dates.utc(first) < when) first = first + 1_ms;
     ASSERT_EQ(dates.first_at(when), first) << round;
+    FedTime end{1000};
+    while (dates.utc(end - 1_ms) >= when) end = end - 1_ms;
+    ASSERT_EQ(end_before(dates, when), end) << round;
   }
 }
 
@@ -46,9 +50,10 @@ TEST(ClockStep, AKeyRotatedAtTheWrongTimeStaysValidAndShiftsAreFollowedAgain) {
   Night night(directory);
   night.pass(24_h * 400);
   const FedTime since = night.at - 1_h;
-  const RotateKey rotation{key_of(p_anne), PublicKey{7}, begin + 24_h * 401};
+  const RotateKey rotation{key_of(p_anne), PublicKey{7}, begin + 24_h * 401 + 40_s};
   ASSERT_EQ(night.actor(p_admin, Role::administrator, lyon).say(rotation).code, Errc::ok);
-  ASSERT_EQ(night.node(lyon, ClockCorrection{24_h * -400, since, {}}).code, Errc::ok);
+  ASSERT_EQ(night.node(lyon, ClockCorrection{24_h * -400 + 7_ms, since, {}}).code, Errc::ok);
+  EXPECT_TRUE(Directory(night.room.directory()).normalise());
   EXPECT_TRUE(night.room.directory().key_with(PublicKey{7})->is_good(night.room.state().utc()));
   EXPECT_EQ(night.room.state().utc(night.room.next_due()), begin + 1_h);
 }
