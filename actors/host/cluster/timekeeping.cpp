@@ -92,9 +92,9 @@ void Timekeeping::work(Now now, bool is_in_service) {
 
   const ClockReadings clocks = readings(now);
   const UtcTime utc = shell_.utc(now);
-  shell_.majority_time = clocks.nearest(utc);
   was_confirmed_ |= is_in_service && clocks.count_within(utc, clock_tolerance) > clocks.voters / 2;
-  const Millis behind = shell_.majority_time - utc;
+  const Millis behind = clocks.nearest(utc) - utc;
+  shell_.majority_time = is_within(behind) ? utc : utc + behind;
   if (shell_.leads && is_within(behind) && !is_within(behind, slew_from)) {
     clock.slew(std::clamp(behind, 0_ms - slew_per_second, slew_per_second));
   }
