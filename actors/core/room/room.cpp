@@ -197,7 +197,6 @@ Answer on_witness_audit(Context& ctx, const WitnessAudit& command) {
     if (const auto no = missing<Needs::needs>(ctx, command)) return *no; \
     return on_##name(ctx, command);                                      \
   }
-#include "actors/core/room/lost_centres.hpp"
 #include "messages/types/commands.inc"
 #undef COMMAND
 
