@@ -51,7 +51,7 @@ bool works_locally(Role role) {
 bool follows_its_exam(const Command& command) {
   if (holds_any<ReadHere>(command)) return false;
   if (holds_any<NoteStudy>(command)) return false;  // it carries a local log index
-  return exam_of(command) || holds_any<Submit, Amend>(command);
+  return exam_of(command) || holds_any<Submit, Amend, Cancel>(command);
 }
 
 }  // namespace vigie::client

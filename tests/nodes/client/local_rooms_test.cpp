@@ -37,6 +37,16 @@ TEST(RoomChoice, CommandFollowsItsExam) {
   EXPECT_EQ(RoomChoice{}.route(Claim{local_exam}, Role::regulator), Route::shared);
 }
 
+TEST(RoomChoice, AChangeByOrderNumberTriesBothRoomsAndSurvivesTheClosing) {
+  for (const Command& change : {Command{Amend{}}, Command{Cancel{}}}) {
+    RoomChoice choice = choice_in(LocalState::returning, true);
+    EXPECT_EQ(choice.route(change, Role::requester), Route::local_first);
+    EXPECT_TRUE(follows_its_exam(change));
+    choice.is_reachable = false;
+    EXPECT_EQ(choice.route(change, Role::requester), Route::shared);
+  }
+}
+
 TEST(RoomChoice, SharedRoomInServiceBeatsAnotherCentresOrAnUnreachableLocalRoom) {
   RoomChoice choice = choice_in(LocalState::open, true);
   choice.is_reachable = false;
