@@ -221,6 +221,20 @@ TEST_F(WorkingAlone, AChangeOvertakesOnlyTheStoredMessagesAboutOthers) {
   EXPECT_FALSE(router->expedite(request.key, request.patient_key));
 }
 
+TEST_F(WorkingAlone, ACancellationOfAnUnknownOrderDoesNotOvertakeTheMergeOfItsPatient) {
+  const std::string merged = pid("3003", "Léa");
+  send(merged + "MRG|1001^^^TIMONE^PI\r", "ADT^A40");
+  send(merged + limb("CA", "L"));
+  ordered_before(ExamState::requested);  // at another centre, during the cut
+  const Request request = shared.exams().at(0).request;
+  local.current = Phase::returning;
+  router->resume_replay();
+  while (router->stored_messages() > 1) ASSERT_TRUE(run_posted());
+  EXPECT_TRUE(router->expedite(request.key, {})) << "the cancellation is still stored";
+  settle();
+  EXPECT_EQ(shared.exams().at(0).state, ExamState::cancelled);
+}
+
 TEST_F(WorkingAlone, ARestoredMessageDoesNotUndoALaterChange) {
   ordered_before(ExamState::ready);
   send(lea + limb("XO", "B"));

@@ -165,6 +165,9 @@ class RoomChooser {
   void store(std::size_t i, bool is_local_too) {
     choice_.stored.push_back(i);
     for (const Subject subject : subjects(i)) choice_.subjects.push_back(subject);
+    // Not among subjects(): a new order must not be stored because its patient has a message.
+    if (const PatientKey patient = matches_.order(i).request.patient_key)
+      choice_.subjects.push_back(patient.low);
     const bool is_named = !is_local_too && !hl7::is_about_patient(matches_.order(i).action);
     for (const Exam* exam : rooms_.exams_of(i)) {
       if (is_named) choice_.stored_exams.push_back(exam->id);
