@@ -15,14 +15,19 @@ bool HazardSharing::work(Now now, bool is_returning) {
   if (std::exchange(is_returning_, is_returning) != is_returning) {
     checked_memos_.clear();
     checked_exams_.clear();
+    phase_since_ = shared_.room().state().scalars().at;
   } else if (now.boot < next_at_) {
     return false;
   }
   next_at_ = now.boot + 500_ms;
   for (const Memo* memo : local_.room().state().memos_of(MemoKind::patient)) {
-    if (!is_checked(*memo)) check_shared_exams(now, *memo);
+    if (is_checked(*memo)) continue;
+    checked_memos_[memo->key] = revisions_of(*memo);
+    check_shared_exams(now, memo->key.hospital, memo->payloads,
+                       [this, key = memo->key] { checked_memos_.erase(key); });
   }
   check_local_exams(now);
+  if (is_returning) check_new_shared_exams(now);
   return under_way_ > 0;
 }
 
@@ -44,12 +49,21 @@ bool HazardSharing::is_done() const {
          std::ranges::all_of(local_.room().state().memos_of(MemoKind::patient), is_shared);
 }
 
-void HazardSharing::check_shared_exams(Now now, const Memo& memo) {
+/// The memos are forwarded only after the stored messages, which can take minutes.
+void HazardSharing::check_new_shared_exams(Now now) {
+  const room::State& shared = shared_.room().state();
+  shared.briefs().each([&](const room::ExamBrief& brief) {
+    if (brief.received_at < phase_since_ || !checked_exams_.insert(brief.id).second) return;
+    check_shared_exams(now, brief.hospital, {shared.exams().find(brief.id)->request.sealed},
+                       [this, exam = brief.id] { checked_exams_.erase(exam); });
+  });
+}
+
+void HazardSharing::check_shared_exams(Now now, EstablishmentId hospital,
+                                       const std::vector<std::string>& patients,
+                                       const std::function<void()>& check_again) {
   const room::State &shared = shared_.room().state(), &local = local_.room().state();
-  const auto check_again = [this, key = memo.key] { checked_memos_.erase(key); };
-  checked_memos_[memo.key] = revisions_of(memo);
-  for (Amend& change :
-       shared_.settings().missing_facts(shared, local, memo.key.hospital, memo.payloads)) {
+  for (Amend& change : shared_.settings().missing_facts(shared, local, hospital, patients)) {
     const ExamRef order{{}, change.request.key};
     const Exam* exam = room::find_exam(shared, order);
     if (room::find_exam(local, order)) {
@@ -70,7 +84,9 @@ void HazardSharing::check_local_exams(Now now) {
   const room::State& local = local_.room().state();
   const room::State& other = is_returning_ ? shared_.room().state() : local;
   // The stored messages about a copy are older, so they come first.
-  if (shared_.local_room().stored_messages > 0 && !room::outdated_copies(local).empty()) return;
+  if (!is_returning_ && shared_.local_room().stored_messages > 0 &&
+      !room::outdated_copies(local).empty())
+    return;
   for (const auto& [id, slot] : local.exams().slots()) {
     const Request& request = slot.record.request;
     // The original of a copy has what the shared room knows; any other exam, what this room knows.

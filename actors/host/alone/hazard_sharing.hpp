@@ -13,7 +13,9 @@
 #include <functional>
 #include <map>
 #include <set>
+#include <string>
 #include <utility>
+#include <vector>
 
 #include "actors/host/alone/local_ports.hpp"
 #include "actors/host/host.hpp"
@@ -36,7 +38,10 @@ class HazardSharing {
   using Revisions = std::pair<LogIndex, LogIndex>;
   Revisions revisions_of(const Memo& memo) const;
   bool is_checked(const Memo& memo) const;
-  void check_shared_exams(Now now, const Memo& memo);
+  void check_new_shared_exams(Now now);
+  void check_shared_exams(Now now, EstablishmentId hospital,
+                          const std::vector<std::string>& patients,
+                          const std::function<void()>& check_again);
   void check_local_exams(Now now);
   void propose(Now now, Host& host, Command command, std::function<void()> check_again);
 
@@ -45,7 +50,8 @@ class HazardSharing {
   LocalRoomPorts& ports_;
   bool is_returning_ = false;
   std::map<MemoKey, Revisions> checked_memos_;  ///< in this phase
-  std::set<ExamId> checked_exams_;              ///< local exams, in this phase
+  std::set<ExamId> checked_exams_;              ///< of both rooms, in this phase
+  FedTime phase_since_;                         ///< in the shared room
   std::size_t under_way_ = 0;
   BootTime next_at_;
 };
