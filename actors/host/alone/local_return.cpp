@@ -1,8 +1,8 @@
 #include "actors/host/alone/local_return.hpp"
 
 #include <algorithm>
+#include <optional>
 #include <string>
-#include <tuple>
 
 #include "actors/core/room/levels.hpp"
 #include "actors/core/room/patient_keys.hpp"
@@ -76,7 +76,8 @@ bool LocalReturn::is_due(Now now) {
     tried_.clear();
     tried_reports_.clear();
   }
-  const bool has_changed = std::exchange(scanned_, local_.room().applied()) != scanned_;
+  const LogIndex applied = local_.room().applied();
+  const bool has_changed = std::exchange(scanned_, applied) != applied;
   return std::exchange(has_answer_, false) || has_changed || is_new_second;
 }
 
@@ -110,7 +111,7 @@ bool LocalReturn::take_back(Now now) {
   return std::exchange(has_proposed_, false);
 }
 
-LocalReturn::Rank LocalReturn::rank_of(const Exam& exam) {
+LocalReturn::Rank LocalReturn::rank_of(const Exam& exam, bool may_search) {
   const room::State &local = local_.room().state(), &shared = shared_.room().state();
   const auto waits = [&](ExamId id) {
     const Exam* one = local.exams().find(id);
@@ -123,40 +124,49 @@ LocalReturn::Rank LocalReturn::rank_of(const Exam& exam) {
       std::ranges::any_of(exam.children, waits)) {
     return Rank::open;
   }
-  if (!has_twin_.contains(exam.id)) has_twin_[exam.id] = room::has_twin(shared, exam);
-  if (shared.order_of(key) || has_twin_[exam.id]) return Rank::duplicate;
+  if (may_search && !has_twin_.contains(exam.id)) has_twin_[exam.id] = room::has_twin(shared, exam);
+  if (shared.order_of(key) || (has_twin_.contains(exam.id) && has_twin_[exam.id]))
+    return Rank::duplicate;
   const bool is_awaited = !exam.tasks.empty() || exam.state == ExamState::validated ||
                           has(exam.flags, ExamFlag::goes_preliminary);
   return is_awaited ? Rank::awaited : Rank::finished;
 }
 
-std::vector<std::pair<LocalReturn::Rank, ExamId>> LocalReturn::ranked_exams() {
+/// A search for twins passes over the shared room, so each scan makes only some of them.
+std::vector<LocalReturn::RankedExam> LocalReturn::ranked_exams() {
+  constexpr std::size_t searches_per_scan = 128;
+  const std::size_t searched_max = has_twin_.size() + searches_per_scan;
   const room::State& state = local_.room().state();
-  std::set<std::tuple<Rank, Urgency, FedTime, ExamId>> sorted;
+  std::vector<RankedExam> exams;
   state.briefs().each([&](const room::ExamBrief& brief) {
     if (under_way_.contains(brief.id)) return;
-    sorted.emplace(rank_of(*state.exams().find(brief.id)), brief.urgency, brief.received_at,
-                   brief.id);
+    const Rank rank = rank_of(*state.exams().find(brief.id), has_twin_.size() < searched_max);
+    exams.emplace_back(Priority{rank, brief.urgency}, brief.received_at, brief.id);
   });
-  std::vector<std::pair<Rank, ExamId>> exams;
-  exams.reserve(sorted.size());
-  for (const auto& [rank, urgency, at, id] : sorted) exams.emplace_back(rank, id);
+  std::ranges::sort(exams);
   return exams;
 }
 
 /// The memos precede the finished exams, because new shared orders need the hazards in them.
+/// While an exam waits for its stored messages, those of less urgent exams are not expedited.
 void LocalReturn::hand_over(Now now) {
   const room::State& state = local_.room().state();
   const bool is_replaying = ports_.stored_messages() > 0;
   const bool has_memos = !memos_to_forward(state, forwarded_memos_).empty();
   std::vector<ExamId> to_move;
   std::size_t bytes = bytes_in_flight_;
-  for (const auto& [rank, id] : ranked_exams()) {
+  std::optional<Priority> waiting;
+  for (const auto& [priority, received_at, id] : ranked_exams()) {
+    if (waiting && priority != *waiting) break;
     if (bytes >= window_bytes_ || to_move.size() == limits::returned_exams_count) break;
-    if (rank == Rank::finished && (is_replaying || has_memos)) break;
+    if (priority.first == Rank::finished && (is_replaying || has_memos)) break;
     const Exam& exam = *state.exams().find(id);
     const room::ReturnStep step = room::return_step(state, exam);
-    if (step == room::ReturnStep::stay || expedite_messages(ports_, state, exam)) continue;
+    if (step == room::ReturnStep::stay) continue;
+    if (expedite_messages(ports_, state, exam)) {
+      waiting = priority;
+      continue;
+    }
     if (!tried_.insert({id, step}).second) continue;
     auto exported =
         room::export_exam(state, id, static_cast<std::uint64_t>(record_.frozen_at.value));

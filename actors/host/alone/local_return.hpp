@@ -15,6 +15,7 @@
 #include <functional>
 #include <map>
 #include <set>
+#include <tuple>
 #include <utility>
 #include <vector>
 
@@ -53,10 +54,12 @@ class LocalReturn {
     awaited,    ///< the shared room has a report to send or a task to show
     finished
   };
+  using Priority = std::pair<Rank, Urgency>;
+  using RankedExam = std::tuple<Priority, FedTime, ExamId>;
 
   bool is_due(Now now);
-  Rank rank_of(const Exam& exam);
-  std::vector<std::pair<Rank, ExamId>> ranked_exams();
+  Rank rank_of(const Exam& exam, bool may_search);
+  std::vector<RankedExam> ranked_exams();
   void hand_over(Now now);
   void move_exams(Now now, std::vector<ExamId> exams);
   void add_to_import(Now now, ExamId exam, room::ExportedExam exported);

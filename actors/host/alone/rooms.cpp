@@ -137,7 +137,7 @@ std::string_view Rooms::obstacle() const {
 }
 
 void Rooms::follow_mode(Now now) {
-  if (std::exchange(followed_, mode_.state()) == followed_) return;
+  if (std::exchange(followed_, mode_.state()) == mode_.state()) return;
   if (followed_ == LocalState::open) stop_shared_orders();
   if (followed_ == LocalState::closed) return close(now);
   if (opening_) store_record(now);

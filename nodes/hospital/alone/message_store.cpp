@@ -220,8 +220,9 @@ bool MessageStore::has_any(const std::vector<Subject>& subjects) const {
 
 std::uint64_t MessageStore::next() const {
   const std::lock_guard lock(mutex_);
-  const std::set<std::uint64_t>& urgent = changing_.empty() ? expedited_ : changing_;
-  std::uint64_t number = urgent.empty() ? messages_.begin()->first : *urgent.begin();
+  // The latest expedited message is the likeliest to be about a patient who is waiting.
+  std::uint64_t number = expedited_.empty() ? messages_.begin()->first : *expedited_.rbegin();
+  if (!changing_.empty()) number = *changing_.begin();
   for (std::uint64_t later = 0; std::exchange(later, number) != number;) {
     for (const Subject subject : messages_.at(later).subjects) {
       number = std::min(number, *subjects_.at(subject).begin());
