@@ -1,5 +1,6 @@
 """The parts of `ops/check alone` about the time after the link is back."""
 import argparse
+import os
 import shutil
 import threading
 import time
@@ -10,6 +11,7 @@ from federation import Trouble, stop, wait_until
 from federation.cut import TIMEOUT, local_state, wait_for_state
 
 SIDE_SECONDS_MAX, FLAPPING_SECONDS_MAX, THIN_SECONDS_MAX = 3, 15, 10
+BACKLOG_PATIENTS, BACKLOG_SECONDS_MAX = 400, 5
 DOWN_SECONDS, PERIOD_SECONDS = 6, 60
 FINISHED_EXAMS, SHARED_EXAMS, THIN_BITS_PER_SECOND = 500, 300, 256_000
 
@@ -38,6 +40,28 @@ def side(nodes: AloneCentre, _options: argparse.Namespace) -> str:
     result = within(time.monotonic() - served, SIDE_SECONDS_MAX, "behind 200 messages, the side was shared")
     nodes.automatic_reader(nodes.readers[0]).hears("signed", TIMEOUT, exam=handed_over)
     nodes.wait_for_report("WAITS", "F")
+    nodes.wait_for_hand_over()
+    nodes.check_agreement()
+    return result
+
+
+def backlog(nodes: AloneCentre, _options: argparse.Namespace) -> str:
+    """The allergic patient's order comes after the link is back."""
+    def ask(*words: str) -> dict:
+        return nodes.ask(*words, config=nodes.person(nodes.remote("regulator")))
+    nodes.work_alone()
+    for patient in (f"P{count}" for count in range(BACKLOG_PATIENTS)):
+        nodes.own.send_alone(patient, with_side(patient, "NW", "L"))
+        nodes.own.send(patient, ["AL1|1|DA|^Latex|SV"], kind="ADT^A08")
+    for patient in ("WAITS", "ALLERGIC"):
+        nodes.own.send(patient, ["AL1|1|DA|^Iode|SV"], kind="ADT^A08")
+    waiting = nodes.image_a_stroke(nodes.own, "WAITS")
+    reader = nodes.remote_reader()
+    served = nodes.repair()
+    reader.hears("signed", TIMEOUT, exam=waiting)
+    exam = nodes.own.send("ALLERGIC", stroke("ALLERGIC"))[0]
+    wait_until("the allergy", lambda: ask("exam", exam)["order"].get("hazards"), TIMEOUT, every=0.2)
+    result = within(time.monotonic() - served, BACKLOG_SECONDS_MAX, "the stroke and the allergy were shared")
     nodes.wait_for_hand_over()
     nodes.check_agreement()
     return result
@@ -124,7 +148,7 @@ def dead(nodes: AloneCentre, _options: argparse.Namespace) -> str:
 def restored(nodes: AloneCentre, _options: argparse.Namespace) -> str:
     folder, backup = nodes.path(nodes.centre), nodes.path("backup")
     nodes.work_alone()
-    nodes.image_a_stroke(nodes.own, "ONCE")
+    exam = nodes.image_a_stroke(nodes.own, "ONCE")
     nodes.kill9(nodes.centre)
     shutil.copytree(folder, backup)
     nodes.spawn(nodes.centre)
@@ -143,5 +167,15 @@ def restored(nodes: AloneCentre, _options: argparse.Namespace) -> str:
     expect(not exams, "the restored node acknowledged an order")
     nodes.wait_for_log("local_room_frozen")
     expect(local_state(nodes, nodes.centre) == "closed", "the restored node works alone")
+    nodes.kill9(nodes.centre)
+    shutil.rmtree(nodes.path(nodes.centre, "data"))
+    os.remove(nodes.path(nodes.centre, "data.guard"))
+    nodes.vigie("site", "rejoin", nodes.centre, "--wait", "30")
+    closings = nodes.count_in_log("local_room_closed")
+    nodes.start(nodes.centre)
+    wait_until("the closing", lambda: nodes.count_in_log("local_room_closed") > closings, TIMEOUT, every=0.5)
+    nodes.wait_for_hand_over()
+    states = [(row["exam"], row["state"]) for row in nodes.ask("exams")["exams"]]
+    expect(states == [(exam, "DELIVERED")], f"the shared room has {states}")
     expect(len(nodes.reports()) == 1, f"the hospital received {nodes.reports()}")
-    return "the restored node froze its local room"
+    return "the restored node froze its local room, and handed it over after its rejoin"
