@@ -10,6 +10,7 @@
 #include "actors/core/room/imaging.hpp"
 #include "actors/core/room/late_reports.hpp"
 #include "actors/core/room/local_rules.hpp"
+#include "actors/core/room/lost_centres.hpp"
 #include "actors/core/room/patient_keys.hpp"
 #include "messages/types/holds.hpp"
 #include "messages/types/node/identities.hpp"
