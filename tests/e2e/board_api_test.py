@@ -341,6 +341,7 @@ class Routes(BusyRoom):
         self.refused(401, "log_in", Board(self.address), "POST search", wide)
         self.refused(413, "bad_request", Board(self.address), "POST login", wide)
         self.refused(413, "bad_request", head, "POST search", wide)
+        self.refused(413, "bad_request", head, "POST imports/preview", {"a": "x" * 12 * 2**20})
         for body in (dict.fromkeys(range(40_000)), json.loads('{"a":' * 33 + "0" + "}" * 33)):
             self.refused(400, "bad_value", head, "PUT drafts/wide", body)
         refusal = self.refused(400, "bad_value", head, "PUT phrases", {"phrases": [{"z" * 20: 0}] * 5000})

@@ -1,4 +1,4 @@
-// A plain or TLS stream under HTTP and WebSocket. Only web.cpp includes this header.
+// A plain or TLS stream under HTTP and WebSocket.
 #pragma once
 
 #include <array>

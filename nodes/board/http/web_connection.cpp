@@ -1,0 +1,358 @@
+#include "nodes/board/http/web_connection.hpp"
+
+#include <algorithm>
+#include <boost/asio/ip/tcp.hpp>
+#include <boost/asio/post.hpp>
+#include <boost/beast/core.hpp>
+#include <boost/beast/http.hpp>
+#include <boost/beast/ssl.hpp>
+#include <boost/beast/websocket.hpp>
+#include <boost/beast/websocket/ssl.hpp>
+#include <deque>
+#include <optional>
+
+#include "nodes/board/http/proxy.hpp"
+
+namespace vigie::board {
+namespace {
+
+namespace asio = boost::asio;
+namespace beast = boost::beast;
+namespace http = beast::http;
+namespace ws = beast::websocket;
+using Tcp = asio::ip::tcp;
+using Incoming = http::request<http::string_body>;
+
+std::string small(std::string_view name) {
+  std::string out(name);
+  std::transform(out.begin(), out.end(), out.begin(), [](char c) {
+    return c >= 'A' && c <= 'Z' ? static_cast<char>(c + ('a' - 'A')) : c;
+  });
+  return out;
+}
+
+int digit(char c) {
+  if (c >= '0' && c <= '9') return c - '0';
+  c = static_cast<char>(c | 0x20);
+  return c >= 'a' && c <= 'f' ? c - 'a' + 10 : -1;
+}
+
+/// %XX and, in queries, + for a blank.
+std::string decoded(std::string_view text, bool is_query) {
+  std::string out;
+  for (std::size_t i = 0; i < text.size(); ++i) {
+    const bool is_code = text[i] == '%' && i + 2 < text.size() + 0 && digit(text[i + 1]) >= 0 &&
+                         digit(text[i + 2]) >= 0;
+    if (is_code) {
+      out += static_cast<char>(digit(text[i + 1]) * 16 + digit(text[i + 2]));
+      i += 2;
+    } else {
+      out += is_query && text[i] == '+' ? ' ' : text[i];
+    }
+  }
+  return out;
+}
+
+std::string_view view(beast::string_view text) { return {text.data(), text.size()}; }
+
+WebRequest request_of(const Incoming& message) {
+  WebRequest out;
+  out.method = std::string(view(message.method_string()));
+  std::string_view target = view(message.target());
+  const auto mark = target.find('?');
+  out.path = decoded(target.substr(0, mark), false);
+  std::string_view rest = mark == std::string_view::npos ? "" : target.substr(mark + 1);
+  while (!rest.empty()) {
+    const auto end = std::min(rest.find('&'), rest.size());
+    const std::string_view pair = rest.substr(0, end);
+    const auto equals = std::min(pair.find('='), pair.size());
+    const std::string_view value = pair.substr(std::min(equals + 1, pair.size()));
+    if (!pair.empty()) out.query[decoded(pair.substr(0, equals), true)] = decoded(value, true);
+    rest = rest.substr(std::min(end + 1, rest.size()));
+  }
+  for (const auto& field : message) {
+    std::string& all = out.headers[small(view(field.name_string()))];
+    all += (all.empty() ? "" : "; ") + std::string(view(field.value()));
+  }
+  return out;
+}
+
+void add_security_headers(http::fields& headers, bool is_https) {
+  if (headers.count(http::field::cache_control) == 0) {
+    headers.set(http::field::cache_control, "no-store");
+  }
+  headers.set("X-Content-Type-Options", "nosniff");
+  if (is_https) headers.set(http::field::strict_transport_security, "max-age=31536000");
+}
+
+/// Counts a connection as long as it lives.
+class Counted {
+ public:
+  explicit Counted(Server& server) : server_(server) { ++server_.connections; }
+  ~Counted() { --server_.connections; }
+  Counted(const Counted&) = delete;
+  Counted& operator=(const Counted&) = delete;
+  Server& server() const { return server_; }
+
+ private:
+  Server& server_;
+};
+
+class Channel : public WebSocket, public std::enable_shared_from_this<Channel> {
+ public:
+  Channel(WebStream stream, std::shared_ptr<Counted> counted)
+      : stream_(std::move(stream)), counted_(std::move(counted)) {}
+
+  void accept(std::shared_ptr<Incoming> message, WebRequest request) {
+    beast::get_lowest_layer(stream_).expires_never();  // the socket has clocks of its own
+    ws::stream_base::timeout patience{ms(web_patience), ms(Millis{30'000}), true};
+    stream_.set_option(patience);
+    stream_.set_option(ws::stream_base::decorator(
+        [is_https = counted_->server().settings.is_https](ws::response_type& reply) {
+          add_security_headers(reply, is_https);
+        }));
+    stream_.read_message_max(web_message_bytes);
+    stream_.async_accept(
+        *message, [me = shared_from_this(), message, request = std::move(request)](Code error) {
+          if (error) return;
+          me->counted_->server().settings.on_socket(request, me);
+          me->read();
+        });
+  }
+
+  void send(const std::string& text) override {
+    if (is_over_ || is_closing_) return;
+    waiting_ += text.size();
+    if (waiting_ > web_backlog_bytes) return end();
+    queue_.push_back(text);
+    if (queue_.size() == 1) write();
+  }
+
+  void close() override {
+    if (is_over_ || std::exchange(is_closing_, true)) return;
+    if (queue_.empty()) say_end();
+  }
+
+ private:
+  void read() {
+    stream_.async_read(buffer_, [me = shared_from_this()](Code error, std::size_t) {
+      if (error) return me->end();
+      const std::string text = beast::buffers_to_string(me->buffer_.data());
+      me->buffer_.consume(me->buffer_.size());
+      if (me->on_text) me->on_text(text);
+      me->read();
+    });
+  }
+
+  void write() {
+    stream_.text(true);
+    stream_.async_write(asio::buffer(queue_.front()),
+                        [me = shared_from_this()](Code error, std::size_t) {
+                          if (error) return me->end();
+                          me->waiting_ -= me->queue_.front().size();
+                          me->queue_.pop_front();
+                          if (!me->queue_.empty()) return me->write();
+                          if (me->is_closing_) me->say_end();
+                        });
+  }
+
+  void say_end() {
+    stream_.async_close(ws::close_code::normal, [me = shared_from_this()](Code) { me->end(); });
+  }
+
+  /// Nothing more is sent. Who listens hears of it a moment later: this may be called by him.
+  void end() {
+    if (std::exchange(is_over_, true)) return;
+    beast::get_lowest_layer(stream_).close();
+    asio::post(stream_.get_executor(), [me = shared_from_this()] {
+      const auto told = std::exchange(me->on_close, {});
+      me->on_text = {};
+      if (told) told();
+    });
+  }
+
+  ws::stream<WebStream> stream_;
+  std::shared_ptr<Counted> counted_;
+  beast::flat_buffer buffer_;
+  std::deque<std::string> queue_;
+  std::size_t waiting_ = 0;
+  bool is_over_ = false, is_closing_ = false;
+};
+
+/// One connection, until it is a socket.
+class Exchange : public std::enable_shared_from_this<Exchange> {
+ public:
+  Exchange(WebStream stream, Server& server, std::string from)
+      : stream_(std::move(stream)),
+        counted_(std::make_shared<Counted>(server)),
+        from_(std::move(from)) {}
+
+  void begin() {
+    Secure* tls = stream_.secure();
+    if (!tls) return read();
+    beast::get_lowest_layer(stream_).expires_after(ms(web_patience));
+    tls->async_handshake(asio::ssl::stream_base::server, [me = shared_from_this()](Code error) {
+      if (!error) me->read();
+    });
+  }
+
+ private:
+  /// An idle connection may wait; a request that has begun may not.
+  void read() {
+    beast::get_lowest_layer(stream_).expires_after(
+        ms(buffer_.size() > 0 ? web_patience : web_idle));
+    parser_.emplace();
+    parser_->header_limit(web_header_bytes);
+    parser_->body_limit(web_body_bytes);
+    read_header(0);
+  }
+
+  /// Beast's own limit does not count the lines that it has already consumed.
+  void read_header(std::size_t consumed) {
+    Code error = http::error::need_more;
+    const std::size_t count = buffer_.size() > 0 ? parser_->put(buffer_.data(), error) : 0;
+    buffer_.consume(count);
+    consumed += count;
+    if (error && error != http::error::need_more) return refuse(error);
+    if (consumed + (error ? buffer_.size() : 0) > web_header_bytes)
+      return refuse(http::error::header_limit);
+    if (!error) return take_header();
+    stream_.async_read_some(buffer_.prepare(web_header_bytes),
+                            [me = shared_from_this(), consumed](Code failed, std::size_t size) {
+                              if (failed) return me->end();
+                              me->buffer_.commit(size);
+                              me->read_header(consumed);
+                            });
+  }
+
+  void take_header() {
+    const WebSettings& settings = counted_->server().settings;
+    version_ = parser_->get().version();
+    request_ = request_of(parser_->get());
+    request_.from =
+        client_address(from_, request_.header("x-forwarded-for"), settings.trusted_proxies);
+    is_head_ = request_.method == "HEAD";
+    if (is_head_) request_.method = "GET";
+    if (parser_->is_done() && ws::is_upgrade(parser_->get()) && settings.may_open(request_)) {
+      const auto socket = std::make_shared<Channel>(std::move(stream_), std::move(counted_));
+      return socket->accept(std::make_shared<Incoming>(parser_->release()), std::move(request_));
+    }
+    settings.on_header(request_, reply(), [me = shared_from_this()](std::size_t bytes_max) {
+      if (me->parser_->content_length().value_or(0) > bytes_max)
+        return me->refuse(http::error::body_limit);
+      me->parser_->body_limit(bytes_max);  // for a chunked body
+      me->read_body();
+    });
+  }
+
+  void read_body() {
+    beast::get_lowest_layer(stream_).expires_after(ms(web_patience));
+    if (view(parser_->get()[http::field::expect]) == "100-continue") return ask_on();
+    http::async_read(stream_, buffer_, *parser_,
+                     [me = shared_from_this()](Code error, std::size_t) {
+                       if (error) return me->refuse(error);
+                       me->take();
+                     });
+  }
+
+  void ask_on() {
+    const auto answer =
+        std::make_shared<http::response<http::empty_body>>(http::status::continue_, 11);
+    parser_->get().erase(http::field::expect);
+    http::async_write(stream_, *answer, [me = shared_from_this(), answer](Code error, std::size_t) {
+      if (!error) me->read_body();
+    });
+  }
+
+  void take() {
+    request_.body = std::move(parser_->get().body());
+    beast::get_lowest_layer(stream_).expires_never();  // an answer takes what it takes
+    counted_->server().settings.on_request(std::exchange(request_, {}), reply());
+  }
+
+  Reply reply() {
+    is_kept_ = parser_->is_done() && parser_->keep_alive();
+    return [me = shared_from_this()](WebAnswer answer) { me->write(std::move(answer)); };
+  }
+
+  void write(WebAnswer answer) {
+    const auto out = std::make_shared<http::response<http::string_body>>();
+    out->version(version_);
+    out->result(static_cast<unsigned>(answer.status));
+    out->keep_alive(is_kept_);
+    out->set(http::field::content_type, answer.type);
+    for (const auto& [name, value] : answer.headers) out->insert(name, value);
+    add_security_headers(*out, counted_->server().settings.is_https);
+    out->content_length(answer.body.size());
+    if (!is_head_) out->body() = std::move(answer.body);
+    beast::get_lowest_layer(stream_).expires_after(ms(web_patience * 4));
+    http::async_write(stream_, *out, [me = shared_from_this(), out](Code error, std::size_t) {
+      if (error) return;
+      if (me->is_kept_) return me->read();
+      if (me->parser_->is_done()) return me->end();
+      beast::get_lowest_layer(me->stream_).expires_after(ms(web_patience));
+      me->stop_sending();
+      me->discard(16 * web_body_bytes);  // more than any file that the command line takes
+    });
+  }
+
+  /// Closing with unread input resets the connection, and the client may then lose the refusal.
+  void discard(std::size_t bytes_left) {
+    buffer_.clear();
+    stream_.async_read_some(buffer_.prepare(web_header_bytes),
+                            [me = shared_from_this(), bytes_left](Code error, std::size_t size) {
+                              if (error || size >= bytes_left) return me->end();
+                              me->discard(bytes_left - size);
+                            });
+  }
+
+  /// Of what cannot be read; whoever only went away is told nothing.
+  void refuse(const Code& error) {
+    is_kept_ = false;
+    is_head_ = false;
+    if (error == http::error::header_limit) return complain(431, "the header is too long");
+    if (error == http::error::body_limit) return complain(413, "the request is too long");
+    const bool is_garbled =
+        error.category() == http::make_error_code(http::error::bad_method).category() &&
+        error != http::error::end_of_stream && error != http::error::partial_message;
+    if (is_garbled) return complain(400, "not an HTTP request: " + error.message());
+    end();
+  }
+  void complain(int status, const std::string& text) {
+    write({status,
+           "application/json",
+           "{\"code\": \"bad_request\", \"text\": \"" + text + "\"}",
+           {{"Connection", "close"}}});
+  }
+
+  void stop_sending() {
+    Code ignored;
+    if (!stream_.secure()) {
+      stream_.next_layer().socket().shutdown(Tcp::socket::shutdown_send, ignored);
+    }
+  }
+  void end() {
+    stop_sending();
+    beast::get_lowest_layer(stream_).close();
+  }
+
+  WebStream stream_;
+  std::shared_ptr<Counted> counted_;
+  std::string from_;
+  WebRequest request_;
+  /// Also limits the trailer of a chunked body: Beast throws on a field of 64 KiB.
+  beast::flat_buffer buffer_{2 * web_header_bytes};
+  std::optional<http::request_parser<http::string_body>> parser_;
+  unsigned version_ = 11;
+  bool is_kept_ = false, is_head_ = false;
+};
+
+}  // namespace
+
+void serve_connection(WebStream stream, Server& server, std::string from) {
+  std::make_shared<Exchange>(std::move(stream), server, std::move(from))->begin();
+}
+
+std::string percent_decoded(std::string_view text) { return decoded(text, false); }
+
+}  // namespace vigie::board
