@@ -1,5 +1,6 @@
 #include "messages/replies/untrusted_json.hpp"
 
+#include <algorithm>
 #include <map>
 #include <string>
 #include <utility>
@@ -60,14 +61,16 @@ struct BoundedBuilder {
     return values_left-- > 0;
   }
 
-  std::size_t keys_max, depth_max, values_left = 1'000'000;
+  std::size_t keys_max, depth_max, values_left;
   std::vector<Container> open = {Container{}};  ///< the first receives the result
 };
 
 }  // namespace
 
 Json parse_untrusted(std::string_view text, std::size_t keys_max, std::size_t depth_max) {
-  BoundedBuilder builder{keys_max, depth_max};
+  // This bounds the memory. DICOM JSON has about ten bytes per value.
+  const std::size_t values_max = std::max<std::size_t>(1'000'000, text.size() / 8);
+  BoundedBuilder builder{keys_max, depth_max, values_max};
   if (!Json::sax_parse(text, &builder)) return Json(Json::value_t::discarded);
   return std::move(builder.open.front().values.front());
 }

@@ -10,7 +10,7 @@
 namespace vigie::replies {
 
 /// Takes linear time. The result is discarded if `text` is not JSON, exceeds a limit or has more
-/// than a million values. Of a repeated key, the last value counts.
+/// than a million values at under 8 bytes each. Of a repeated key, the last value counts.
 /// @param keys_max Of one object. Each lookup or insertion in the result scans them all.
 Json parse_untrusted(std::string_view text, std::size_t keys_max = 256, std::size_t depth_max = 32);
 
