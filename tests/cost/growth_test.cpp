@@ -1,6 +1,6 @@
-// Each parser of outside input gets one large input, and sixteen that are a sixteenth of its size.
-// Linear work takes the same processor time for both, and quadratic work sixteen times as much for
-// the large one, on any machine. All patients are fictitious.
+// Each parser of outside input gets a large input, and one that is a sixteenth of its size. Per
+// byte, linear work takes the same processor time for both, and quadratic work sixteen times as
+// much for the large one, on any machine. All patients are fictitious.
 #include <gtest/gtest.h>
 #include <sys/mman.h>
 #include <unistd.h>
@@ -9,9 +9,11 @@
 #include <ctime>
 #include <functional>
 #include <string>
+#include <vector>
 
 #include "config/settings/directory_file.hpp"
 #include "messages/clinical/hazard.hpp"
+#include "messages/hl7/payload/context_merge.hpp"
 #include "messages/hl7/reports/report_changes.hpp"
 #include "messages/hl7/syntax/batch.hpp"
 #include "messages/replies/untrusted_json.hpp"
@@ -43,9 +45,9 @@ std::string repeated(std::string_view pattern, int count) {
 
 using Parser = std::function<void(const std::string&)>;
 
-double processor_time(const Parser& parse, const std::string& input, int runs) {
+double processor_time(const Parser& parse, const std::string& input) {
   const std::clock_t start = std::clock();
-  for (int i = 0; i < runs; ++i) parse(input);
+  parse(input);
   return static_cast<double>(std::clock() - start + 1);
 }
 
@@ -57,7 +59,8 @@ void expect_linear(const Parser& parse, int count, std::initializer_list<const c
     parse(small);  // builds static tables
     double ratio = ratio_max;
     for (int attempt = 0; attempt < attempts_max && ratio >= ratio_max; ++attempt) {
-      ratio = processor_time(parse, large, 1) / processor_time(parse, small, factor);
+      const double small_time = processor_time(parse, small);
+      ratio = processor_time(parse, large) / (factor * small_time);
     }
     EXPECT_LT(ratio, ratio_max) << pattern;
   }
@@ -120,6 +123,24 @@ TEST(Growth, ChangesOfAnOrder) {
   expect_linear(change, 96,
                 {"`NTE|1||@%\r`", "`AL1|1||@%\r`", "`OBX|1|ST|2160-0||80 @%\r`",
                  "NTE|1||`allergie au @%, `"});
+}
+
+TEST(Overwrites, PredictsTheMergeWithoutMakingIt) {
+  std::vector<hl7::ContextItem> items;
+  for (const char* code : {"allergy", "creatinine", "note"}) {
+    for (const std::string text : {"", "Iode", "Iode, choc", "Iodes", "DFG : ", "DFG : 30"}) {
+      items.push_back({code, text});
+      items.push_back({code, text + std::string(hl7::withdrawn_mark)});
+      items.push_back({code, text + ", le 14/03/2026"});
+    }
+  }
+  for (const auto& old : items) {
+    for (const auto& item : items) {
+      std::vector merged{old};
+      hl7::merge_items(merged, {item});
+      EXPECT_EQ(hl7::overwrites({old}, item), merged.size() != 2) << old.text << '|' << item.text;
+    }
+  }
 }
 
 TEST(Growth, ClinicalText) {

@@ -35,8 +35,8 @@ bool asks_more(const ContextItems& known, const ContextItems& said);
 /// The safety codes under which the payload has a hazard or a doubt.
 std::set<std::string> notable_codes(const Sealed& payload);
 /// A replaced or outdated value of this item is listed, rather than only kept.
-/// @param current The payload with the value that holds instead. @param notable Its
-/// notable_codes().
+/// @param current The payload with the value that holds instead.
+/// @param notable Its notable_codes().
 bool is_worth_listing(const ContextItem& item, const Sealed& current,
                       const std::set<std::string>& notable);
 

@@ -158,12 +158,15 @@ void add_unapplied(Sealed& sealed, const Unapplied& unapplied) {
 void bound_history(ContextItems& context) {
   std::size_t bytes = 0;
   for (const ContextItem& item : context) bytes += is_history(item) ? item.text.size() : 0;
-  while (bytes > history_bytes_max) {
-    const auto oldest = std::ranges::min_element(context, {}, history_rank);
-    bytes -= oldest->text.size();
-    context.erase(oldest);
-    flag_cut(context);
+  if (bytes <= history_bytes_max) return;
+  for (int rank = 0; bytes > history_bytes_max; ++rank) {
+    std::erase_if(context, [&](const ContextItem& item) {
+      if (bytes <= history_bytes_max || history_rank(item) != rank) return false;
+      bytes -= item.text.size();
+      return true;
+    });
   }
+  flag_cut(context);
 }
 
 }  // namespace vigie::hl7

@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <cstddef>
-#include <iterator>
 #include <set>
 #include <string>
 #include <utility>
@@ -21,16 +20,6 @@
 
 namespace vigie::hl7 {
 namespace {
-
-/// Would `item` do more to `known` than add itself?
-bool overwrites(const ContextItems& known, const ContextItem& item) {
-  ContextItems alike;
-  std::ranges::copy_if(known, std::back_inserter(alike),
-                       [&](const ContextItem& old) { return old.code == item.code; });
-  const std::size_t count = alike.size();
-  merge_items(alike, {item});
-  return alike.size() != count + 1;
-}
 
 bool would_stop(const clinical::Hazard& hazard, const clinical::KnownHazards& known) {
   const auto added = clinical::added_by(hazard, known);

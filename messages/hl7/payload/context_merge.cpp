@@ -109,6 +109,34 @@ bool survives(ContextItem& old, const ContextItem& newer) {
   return old.text == newer.text || !is_about(newer.text, subject_of(old));
 }
 
+/// An item of a later message. It is compared with every known item, and for nearly all of them
+/// one comparison of bytes decides.
+class NewerItem {
+ public:
+  NewerItem(const ContextItem& item, const std::vector<ContextItem>& known)
+      : item_(item), is_repeated_(std::find(known.begin(), known.end(), item) != known.end()) {
+    const bool acts_on_label = !is_taken_back(item) && (!accumulates(item) || has_no_value(item));
+    const std::string_view subject = subject_of(item);
+    start_ = acts_on_label ? merge_label(item) : subject.substr(0, subject.find(before_detail));
+  }
+
+  bool may_affect(const ContextItem& old) const {
+    return old.text.starts_with(start_) && old.code == item_.code;
+  }
+
+  /// As survives(), but a value that is only repeated does not remove the older one beside it.
+  bool leaves(ContextItem& old) const {
+    return !may_affect(old) ||
+           (is_repeated_ && (is_safety(item_.code) || was_observed_before(old, item_))) ||
+           survives(old, item_);
+  }
+
+ private:
+  const ContextItem& item_;
+  bool is_repeated_;
+  std::string_view start_;  ///< of the text of every item that it can mark, replace or repeat
+};
+
 /// Lower is more important. A long safety text must not push a short one out.
 int importance_of(const ContextItem& item) {
   constexpr std::size_t short_bytes_max = 512;
@@ -150,27 +178,29 @@ bool is_later_observation(const ContextItem& item, const std::vector<ContextItem
   });
 }
 
+bool overwrites(const std::vector<ContextItem>& known, const ContextItem& item) {
+  const NewerItem newer(item, known);
+  for (const ContextItem& old : known) {
+    if (!newer.may_affect(old)) continue;
+    ContextItem merged = old;
+    if (!newer.leaves(merged) || is_about(merged.text, item.text)) return true;
+  }
+  return has_no_value(item);
+}
+
 void merge_items(std::vector<ContextItem>& known, const std::vector<ContextItem>& said) {
-  std::vector<char> is_repeated;
-  for (const ContextItem& newer : said) is_repeated.push_back(std::ranges::count(known, newer) > 0);
+  std::vector<NewerItem> newer_items;
+  for (const ContextItem& item : said) newer_items.emplace_back(item, known);
   std::vector<ContextItem> out;
   out.reserve(known.size() + said.size());
-  for (ContextItem old : known) {
-    // A value that is only repeated does not remove the older one that is shown beside it.
-    const auto leaves = [&](const ContextItem& newer) {
-      return old.code != newer.code ||
-             (is_repeated[static_cast<std::size_t>(&newer - said.data())] &&
-              (is_safety(newer.code) || was_observed_before(old, newer))) ||
-             survives(old, newer);
-    };
-    if (std::all_of(said.begin(), said.end(), leaves)) {
-      out.push_back(std::move(old));
-    }
+  for (ContextItem& old : known) {
+    const auto leaves = [&](const NewerItem& newer) { return newer.leaves(old); };
+    if (std::all_of(newer_items.begin(), newer_items.end(), leaves)) out.push_back(std::move(old));
   }
   const auto kept = static_cast<std::ptrdiff_t>(out.size());
   for (const ContextItem& newer : said) {
     const bool is_known = std::any_of(out.begin(), out.begin() + kept, [&](const ContextItem& old) {
-      return old.code == newer.code && is_about(old.text, newer.text);
+      return is_about(old.text, newer.text) && old.code == newer.code;
     });
     if (!is_known && !has_no_value(newer)) {
       out.push_back(newer);

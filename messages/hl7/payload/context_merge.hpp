@@ -26,6 +26,9 @@ void sort_by_importance(std::vector<ContextItem>& items);
 /// `item` has a later time (OBX-14) than each of the known items that it would replace.
 bool is_later_observation(const ContextItem& item, const std::vector<ContextItem>& known);
 
+/// merge_items() would do anything else with `item` than add it to `known`.
+bool overwrites(const std::vector<ContextItem>& known, const ContextItem& item);
+
 /// Lays `said` over `known`, and sorts the result by importance.
 ///
 /// An item replaces the known items that have its code and its label ("LABEL : value"); an emptied
