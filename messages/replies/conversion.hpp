@@ -223,21 +223,4 @@ class ObjectReader {
 /// With these extras, any other member is written only if it is set.
 Extras only_keys(std::initializer_list<const char*> keys);
 
-template <class Reply>
-Json to_json(const Reply& reply) {
-  return json_of(reply);
-}
-
-template <class Reply>
-Reply read(const Json& json) {
-  Reply reply;
-  read_into(json, reply);
-  return reply;
-}
-
-template <class Reply>
-void withhold(Reply& reply, WithheldKeys keys) {
-  keep_tracked(reply, keys);
-}
-
 }  // namespace vigie::replies

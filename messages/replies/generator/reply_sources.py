@@ -77,7 +77,7 @@ def source_lines(replies: Replies, header: str) -> Iterator[str]:
     structs = [struct for struct in replies.structs.values() if struct.header == header]
     yield f"// Generated from messages/replies/{header}.hpp. Do not edit."
     yield f'#include "messages/replies/{header}.hpp"'
-    yield '#include "messages/replies/conversion.hpp"\n'
+    yield '#include "messages/replies/reply_definitions.hpp"\n'
     yield "namespace vigie::replies {\n"
     for name in sorted({inner.name for struct in structs for member in struct.members
                         for inner in replies.structs_in(member) if inner.header != header}):
