@@ -17,6 +17,7 @@ Directory staff() {
     Person& person = directory.people.emplace_back();
     person.id = {id};
     person.name = name;
+    person.roles.add(Role::reader);
   }
   return directory;
 }

@@ -18,6 +18,7 @@ struct ActionCommands : ::testing::Test {
     directory.sites.emplace_back().id = {1};
     directory.sites.back().code = "LYS";
     directory.people.emplace_back().id = {101};
+    directory.people.back().roles.add(Role::reader);
     directory.establishments.emplace_back().name = "ch-gap";
   }
 
