@@ -53,10 +53,13 @@ ListedExams waiting_exams_in(const room::State& state) {
   using enum ExamState;
   ListedExams exams;
   state.briefs().each([&](const room::ExamBrief& brief) {
-    if (!Set<ExamState, std::uint32_t>::of(requested, ready, offered, held).contains(brief.state)) return;
+    if (!Set<ExamState, std::uint32_t>::of(requested, ready, offered, held).contains(brief.state))
+      return;
     const Exam& exam = *state.exams().find(brief.id);
     if (exam.state == held && !has(exam.flags, ExamFlag::moved)) return;
-    exams.push_back(listed_exam(exam, state.utc(std::max(exam.ready_at, exam.received_at))));
+    // The time that a moved exam had spent waiting for its images does not count.
+    const FedTime start = exam.state == held ? exam.state_since : exam.received_at;
+    exams.push_back(listed_exam(exam, state.utc(exam.ready_at ? exam.ready_at : start)));
   });
   return exams;
 }
@@ -72,8 +75,11 @@ struct OutstandingRows {
 
   Outstanding& add(OutstandingKind kind, SiteId site, EstablishmentId id, UtcTime since) {
     const Establishment* hospital = view.directory.establishment(id);
-    rows.push_back({.kind = kind, .site = view.site(site), .establishment = view.establishment(id),
-                    .phone = hospital ? hospital->phone : "", .since = since});
+    rows.push_back({.kind = kind,
+                    .site = view.site(site),
+                    .establishment = view.establishment(id),
+                    .phone = hospital ? hospital->phone : "",
+                    .since = since});
     return rows.back();
   }
   void add(OutstandingKind kind, SiteId site, const codec::ListedExam& exam) {
@@ -100,7 +106,8 @@ void summarise_local_work(const room::State& shared, const room::State* local,
     const Exam* exam = shared.exams().find(change.exam);
     if (!exam) continue;
     // No room has applied it, so it has neither a state nor a time of its own.
-    summary.side_changes.push_back(listed_exam(*exam, summary.since ? summary.since : shared.utc()));
+    summary.side_changes.push_back(
+        listed_exam(*exam, summary.since ? summary.since : shared.utc()));
     summary.side_changes.back().state = ExamState::none;
   }
   summary.waiting_count = static_cast<std::uint32_t>(summary.waiting.size());
@@ -110,11 +117,13 @@ void summarise_local_work(const room::State& shared, const room::State* local,
 
 codec::LocalSummary own_local_summary(const Shell& shell) {
   const LocalRoomView& view = shell.local_room;
-  codec::LocalSummary summary{.state = view.status.state, .since = view.status.since,
+  codec::LocalSummary summary{.state = view.status.state,
+                              .since = view.status.since,
                               .is_frozen = view.is_frozen,
                               .exams = static_cast<std::uint32_t>(view.exams),
                               .stored_messages = static_cast<std::uint32_t>(view.stored_messages)};
-  if (shell.list_local_exams && view.exams + view.stored_messages > 0) shell.list_local_exams(summary);
+  if (shell.list_local_exams && view.exams + view.stored_messages > 0)
+    shell.list_local_exams(summary);
   return summary;
 }
 
@@ -135,7 +144,8 @@ std::vector<Outstanding> outstanding(const NodeView& node, Now now) {
   }
   for (const room::ResendTask& task : view.state.scalars().resends) {
     if (!view.directory.establishment(task.hospital)) continue;
-    Outstanding& row = all.add(OutstandingKind::resend, task.site, task.hospital, view.utc(task.from));
+    Outstanding& row =
+        all.add(OutstandingKind::resend, task.site, task.hospital, view.utc(task.from));
     if (task.until) row.until = view.utc(task.until);
   }
   std::ranges::stable_sort(all.rows, {}, [](const Outstanding& row) {
