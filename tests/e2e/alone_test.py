@@ -4,6 +4,7 @@ import pathlib
 import shutil
 import sys
 import tempfile
+from concurrent.futures import ThreadPoolExecutor
 
 sys.dont_write_bytecode = True
 HERE = pathlib.Path(__file__).resolve().parent
@@ -93,12 +94,14 @@ class WorkingAlone(demo.Case):
         nodes = self.nodes
         head, *centres = pathlib.Path(nodes.path("client.toml")).read_text("utf-8").split("[[centre]]")
         pathlib.Path(nodes.path("there.toml")).write_text("[[centre]]".join([head, *centres[::-1]]), "utf-8")
-        for config in ("client.toml", "there.toml"):
-            for words, code in (("status --check-exams --wide", 75), ("incidents", 0), ("doctor", 75)):
-                output = nodes.vigie(*words.split(), config=config, code=code)
-                for text in texts:
-                    self.assertIn(text, output, f"{words} with {config}")
-                self.assertNotIn("vigienodedown", output)
+        tools = {"status --check-exams --wide": 75, "incidents": 0, "doctor": 75}
+        with ThreadPoolExecutor(2 * len(tools)) as pool:
+            runs = {(words, config): pool.submit(nodes.vigie, *words.split(), config=config, code=code)
+                    for config in ("client.toml", "there.toml") for words, code in tools.items()}
+        for name, run in runs.items():
+            for text in texts:
+                self.assertIn(text, run.result(), name)
+            self.assertNotIn("vigienodedown", run.result())
         for kind in kinds:
             self.assertRegex(nodes.http(OVERSEAS, "/metrics"), f'vigie_outstanding_seconds.*kind="{kind}"')
 
@@ -128,10 +131,18 @@ class WorkingAlone(demo.Case):
         nodes.kill9(OVERSEAS)
         self.assertRegex(nodes.vigie("journal", "kept", nodes.path(OVERSEAS, "data"), config=None),
                          f"local exam {waiting} .* ch-gap WAITS")
+        guard = pathlib.Path(nodes.path(OVERSEAS, "data.guard"))
+        guard.unlink()  # the node quarantines itself
+        nodes.heal()
+        nodes.spawn(OVERSEAS)
+        at_lyon = ("status", "--wide", "--centre", "lyon")
+        demo.wait_until("the frozen room", lambda: "FROZEN" in nodes.vigie(*at_lyon), TIMEOUT, every=0.3)
+        self.assertIn(f"WAITING {waiting}", nodes.vigie(*at_lyon))
+
+        nodes.kill9(OVERSEAS)
         for folder in ("data", "data.local"):
             shutil.rmtree(nodes.path(OVERSEAS, folder))
-        pathlib.Path(nodes.path(OVERSEAS, "data.guard")).unlink()
-        nodes.heal()
+        guard.unlink(missing_ok=True)
         nodes.vigie("site", "rejoin", OVERSEAS, "--wait", "30")
         nodes.start(OVERSEAS)
         self.check_every_tool(("resend",), "RESEND ch-gap", f"RESEND {OTHER_HOSPITAL}")

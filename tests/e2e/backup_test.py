@@ -102,6 +102,7 @@ class Backup(Case):
         nodes.vigie("recover", data, "--lost", "bordeaux", "--lost", "marseille", config=None)
         nodes.start("lyon")
         demo.wait_until(f"the exams {exams}", lambda: self.exams() == exams)
+        self.assertRegex(nodes.vigie("incidents"), "RESEND ch-gap: .* marseille .* to the recovery")
         nodes.vigie("submit", "-e", "mesa-xyz", "-o", "AFTER")
         self.comes_back("bordeaux")
 
