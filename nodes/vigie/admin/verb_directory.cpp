@@ -178,9 +178,9 @@ int apply(const Globals& globals, const std::string& file, bool is_dry, bool ane
                               "they are left out",
                           "6 (`vigie level 6`); then apply this file again");
   }
+  if (const auto good = may_be_sent(wanted, level, file); !good) return complain(good.error());
   const auto found = compare(live, wanted, file, level);
   if (!found) return complain(found.error());
-  if (const auto good = may_be_sent(wanted, level, file); !good) return complain(good.error());
   Json row = diff_row(*found);
   row["warnings"] = json_of(checked->warnings);
   row["applied"] = false;
