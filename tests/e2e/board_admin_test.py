@@ -148,7 +148,7 @@ class Administration(demo.Case):
         self.wait_for_logout(second)
         listed = self.at(ADMINISTRATOR).ask("keys")
         self.assertEqual([row["public"] for row in listed["candidates"]], [other])
-        self.assertEqual([row["state"] for row in listed["keys"] if row["kind"] == "account"],
+        self.assertEqual([row["state"] for row in listed["keys"] if row["public"] in (public, replacement)],
                          ["revoked"] * 2)
 
     def test_a_person_leaves_in_one_step(self):
