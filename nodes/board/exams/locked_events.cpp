@@ -24,6 +24,8 @@ Json locked_event(const Json& event) {
     kept["card"] =
         only_members(event["card"], {"exam", "epoch", "state", "urgency", "alert", "establishment",
                                      "received_at", "ready_at", "deadline", "offered_until"});
+    // Every card has these members, and a locked screen keeps running in order to ring.
+    kept["card"].update({{"modality", ""}, {"flags", Json::array()}, {"images", 0}});
   }
   return kept;
 }

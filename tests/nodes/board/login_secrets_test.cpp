@@ -119,7 +119,8 @@ TEST(LockedEvents, KeepAlarmsAndLoseEveryTextAndUnknownMember) {
                 "placer_order": "MARKED", "answers": ["MARKED"], "protocols": ["MARKED"]}},
       {"kind": "TaskOpened", "text": "critical_result"}]})"));
   EXPECT_EQ(locked, Json::parse(R"({"op": "events", "events": [
-      {"kind": "UrgencySet", "alert": "alarm", "card": {"urgency": "p0"}},
+      {"kind": "UrgencySet", "alert": "alarm",
+       "card": {"urgency": "p0", "modality": "", "flags": [], "images": 0}},
       {"kind": "TaskOpened", "text": "critical_result"}], "locked": true})"));
 }
 

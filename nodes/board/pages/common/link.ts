@@ -4,7 +4,7 @@
 // counted on a monotonic clock from when the heartbeat was sent.
 
 import {language, withStateLabels} from './labels';
-import type {Event, Json, LinkState, Message} from './types';
+import type {Json, LinkState, Message} from './types';
 
 const beatEvery = 2000;
 const silence = 4500; // after this long without a reply, the connection counts as lost
@@ -97,14 +97,6 @@ export function command(name: string, role: string, fields: object) {
 export function randomId() {
   const halves = crypto.getRandomValues(new Uint32Array(2));
   return (BigInt(halves[0]) * BigInt(4294967296) + BigInt(halves[1])).toString();
-}
-
-/**
- * While the screen is locked, cards come without their clinical members. The screens keep running
- * in order to ring, so the members that they rely on are filled with empty values.
- */
-function completeLockedCard(event: Event) {
-  if (event.card) event.card = Object.assign({modality: '', flags: [], images: 0}, event.card);
 }
 
 /** The page's session in one role: its WebSocket, heartbeat and state. */
@@ -235,7 +227,6 @@ export class Link {
     }
     if (message.op === 'lost' && this.hasEvents)
       this.set({lost: message.text || message.code, isAttached: false});
-    if ('events' in message && message.locked) message.events.forEach(completeLockedCard);
     if (message.op === 'events' && message.events.some((event) => event.card)) this.beat();
     if (this.listeners.size === 0 || this.early.length > 0) {
       this.early.push(message);
