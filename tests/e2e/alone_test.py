@@ -12,7 +12,7 @@ sys.path[:0] = [str(HERE), str(HERE.parent / "system")]
 import demo  # noqa: E402
 from alone_centre import OTHER_HOSPITAL, OVERSEAS, REGULATOR, AloneCentre, Ward  # noqa: E402
 from alone_centre import stroke, with_side  # noqa: E402
-from federation import AUDITOR  # noqa: E402
+from federation import ASSISTANT, AUDITOR  # noqa: E402
 from federation.cut import TIMEOUT, wait_for_state  # noqa: E402
 
 
@@ -146,10 +146,18 @@ class WorkingAlone(demo.Case):
         nodes.vigie("site", "rejoin", OVERSEAS, "--wait", "30")
         nodes.start(OVERSEAS)
         self.check_every_tool(("resend",), "RESEND ch-gap", f"RESEND {OTHER_HOSPITAL}")
+        self.check_a_hospitals_assistant_sees_only_its_resend()
         nodes.vigie("duty", "--say", "prendre")
         nodes.vigie("duty", "--say", "renvoi-fait ch-gap")
         left = [row["establishment"] for row in nodes.ask("status")["outstanding"]]
         self.assertEqual(("ch-gap" in left, OTHER_HOSPITAL in left), (False, True))
+
+    def check_a_hospitals_assistant_sees_only_its_resend(self):
+        nodes = self.nodes
+        nodes.edit("directory.toml", (r'roles = \["assistant"\]', r'\g<0>\nestablishment = "ch-gap"'))
+        nodes.vigie("directory", "apply", nodes.path("directory.toml"))
+        rows = nodes.ask("status", config=nodes.person(ASSISTANT))["outstanding"]
+        self.assertEqual({row["establishment"] for row in rows}, {"ch-gap"})
 
 
 if __name__ == "__main__":

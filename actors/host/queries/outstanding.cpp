@@ -1,6 +1,7 @@
 #include "actors/host/queries/outstanding.hpp"
 
 #include <algorithm>
+#include <string>
 #include <tuple>
 #include <utility>
 
@@ -155,8 +156,13 @@ std::vector<Outstanding> outstanding(const NodeView& node, Now now) {
 }
 
 std::vector<Outstanding> outstanding(const NodeView& node, Now now, const Viewer& viewer) {
-  if (!viewer.may_ask(QueryKind::incidents) || viewer.only_hospital()) return {};
-  return outstanding(node, now);
+  if (!viewer.may_ask(QueryKind::incidents)) return {};
+  if (!viewer.only_hospital()) return outstanding(node, now);
+  if (!viewer.roles.contains(Role::assistant)) return {};
+  const std::string own = node.room_view(now).establishment(viewer.hospital);
+  std::vector<Outstanding> rows = outstanding(node, now);
+  std::erase_if(rows, [&](const Outstanding& row) { return row.establishment != own; });
+  return rows;
 }
 
 }  // namespace vigie::actors

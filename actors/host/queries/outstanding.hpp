@@ -22,7 +22,7 @@ const codec::LocalSummary* local_summary_of(const PeerView& peer, Now now);
 
 /// Most dangerous first.
 std::vector<replies::Outstanding> outstanding(const NodeView& node, Now now);
-/// Empty unless the viewer may see the incidents of all hospitals.
+/// Only of the hospitals whose incidents the viewer may see.
 std::vector<replies::Outstanding> outstanding(const NodeView& node, Now now, const Viewer& viewer);
 
 }  // namespace vigie::actors
