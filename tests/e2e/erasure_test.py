@@ -136,6 +136,21 @@ class Federation(Case):
 
 
 class Commands(Case):
+    def test_a_hospitals_auditor_is_told_to_repeat_an_erasure_after_a_restart(self):
+        nodes, words = self.nodes, ("forget", HOSPITAL, "3001", *REASON)
+        nodes.edit("directory.toml", (r'roles = \["auditor"\]', rf'\g<0>\nestablishment = "{HOSPITAL}"'))
+        nodes.start()
+        self.cancelled("R1", "3001", ERASED)
+        self.all_close()
+        with subprocess.Popen([nodes.program("vigie"), "-C", nodes.person(AUDITOR), "patient", *words],
+                              stdin=subprocess.PIPE, stderr=subprocess.PIPE, text=True) as asking:
+            self.assertTrue(any("cannot be undone" in line for line in asking.stderr))
+            demo.kill(nodes.running.pop("lyon"))
+            nodes.start()
+            _, refusal = asking.communicate("1\n", guard.PATIENCE)
+        self.assertIn("1 exam erased", self.patient(*words, typed="1\n"))
+        self.assertIn("Run this again", refusal)
+
     def test_find_export_the_refusals_a_leaving_hospital_and_a_restore(self):
         nodes, file = self.nodes, self.nodes.path("export")
         nodes.start()

@@ -341,6 +341,11 @@ bool is_erasure_confirmed(std::size_t count) {
   return std::getline(std::cin, typed) && typed == std::to_string(count);
 }
 
+/// A node accepts from a hospital's auditor only what it has listed itself since it started.
+Error listing_lost() {
+  return {Errc::stale, "the centre restarted or was replaced after the listing. Run this again"};
+}
+
 Result<LogIndex> send_forget(const Globals& globals, Live& live, Forget forget) {
   const auto session = attach(globals, *live.client, {live.place.client.person, Role::auditor});
   if (!session) return session.error();
@@ -351,6 +356,7 @@ Result<LogIndex> send_forget(const Globals& globals, Live& live, Forget forget) 
   }
   (void)send(globals, *live.client, **session, Detach{});
   if (answer->code == Errc::ok) return answer->index;
+  if (answer->reason.why == Why::another_hospital) return listing_lost();
   if (answer->code == Errc::wrong_state || answer->code == Errc::stale) {
     const std::string exam = answer->exam ? exam_number(live.directory, answer->exam) : "an exam";
     return Error{answer->code, "nothing was erased: " + exam +
@@ -410,6 +416,7 @@ Result<void> send_objections(const Globals& globals, Live& live, const PatientFl
                                           !flags.withdraws, flags.selection.reason});
     if (!answer) return Error{answer.error().code, "no reply; run this again, which is harmless"};
     if (answer->code != Errc::ok) sent = Error{answer->code, answer->text};
+    if (answer->reason.why == Why::another_hospital) sent = listing_lost();
   }
   (void)send(globals, *live.client, **session, Detach{});
   return sent;

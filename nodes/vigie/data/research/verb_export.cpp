@@ -161,8 +161,7 @@ Result<replies::ResearchRows> ask_for_export_page(const Globals& globals, Live& 
   if (!page && page.error().code == Errc::unauthorised) {
     return Error{Errc::unauthorised,
                  "`vigie export --pseudonymise` needs the role `auditor`, for each hospital: pass "
-                 "an auditor's client "
-                 "file with -C"};
+                 "an auditor's client file with -C"};
   }
   if (!page || is_export_page(*page)) return page;
   return Error{Errc::malformed, "the node exports other columns; use the `vigie` of its release"};
