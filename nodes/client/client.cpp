@@ -600,7 +600,7 @@ std::size_t request_bytes(const Request& r) {
 /// The most frequent commands are estimated. The others are encoded, so that no field is missed.
 std::size_t command_bytes(const Command& command) {
   const auto* submit = std::get_if<Submit>(&command);
-  if (submit && submit->assessments.empty() && submit->as_sent.empty()) {
+  if (submit && submit->assessments.empty() && submit->as_sent.empty() && submit->twins.empty()) {
     std::size_t sum = 64 + padded(submit->message_id) + sizeof(ExamId) * submit->seen.size();
     for (const Request& r : submit->requests) sum += request_bytes(r);
     return sum;
