@@ -53,6 +53,7 @@ void Administrator::on_event(std::uint32_t kind, std::uint64_t value) {
     if (looks_ % 5 == 0) change_key();
     if (looks_ % 10 == 2) change_person_key();
     if (looks_ % 20 == 8) move_site();
+    if (looks_ % 20 == 18) caller_.send(RetirePerson{{person_leaver + looks_ / 20 % leavers}});
   }
   town_.world.at(town_.world.now() + 2 * second, *this, look);
 }

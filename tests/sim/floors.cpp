@@ -60,13 +60,12 @@ bool is_one_of(std::size_t command) {
 }
 
 /// Nobody in this world gives these: there is one version, the clocks are what the leaders say, and
-/// no federation is recovered; nobody retires or confirms a resend, no roster is imported, no
-/// patient objects and no HL7 message is parsed. Those of a local room never enter the shared log,
-/// and are counted as a LocalCase.
+/// no federation is recovered; no roster is imported, no patient objects and no HL7 message is
+/// parsed. Those of a local room never enter the shared log, and are counted as a LocalCase.
 bool is_given(std::size_t command) {
-  return command != 0 && !is_one_of<ClockCorrection, SkipExamNumbers, PublishRoster, SetObjection,
-                                    RetirePerson, ConfirmResend, NoteRefusedMessage, FoundLocalRoom,
-                                    ReadHere, MoveExams, RemoveExams>(command);
+  return command != 0 &&
+         !is_one_of<ClockCorrection, SkipExamNumbers, PublishRoster, SetObjection,
+                    NoteRefusedMessage, FoundLocalRoom, ReadHere, MoveExams, RemoveExams>(command);
 }
 
 /// From here on in the variant they steer an exam under way or the guard (exam_command.hpp,

@@ -281,8 +281,16 @@ class Staff final : public Person {
   /// Who answers the phone: an exam begins before its order is there.
   void assist() {
     for (Submit& call : std::exchange(town_.calls_in_cut, {})) caller_.send(std::move(call));
+    confirm_resend();
     if (!town_.calls.empty() && chance_.percent(70)) return phone();
     if (chance_.percent(30)) close_task();
+  }
+  /// The home centre's list may be out of date, so some confirmations are refused.
+  void confirm_resend() {
+    const actors::Host* host = town_.centre(home_).host();
+    if (!host) return;
+    const auto& tasks = host->room().state().scalars().resends;
+    if (!tasks.empty()) caller_.send(ConfirmResend{tasks.front().hospital, tasks.front().index});
   }
   void phone() {
     const Town::Call call = town_.calls.front();

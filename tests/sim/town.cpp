@@ -195,6 +195,9 @@ Directory town_directory(int sites, Millis close_after) {
   }
   add_person(d, person_steering, Role::regulator, {1}, {}, false);
   add_person(d, person_assistant, Role::assistant, {1}, {}, false);
+  for (std::uint32_t n = 0; n < leavers; ++n) {
+    add_person(d, person_leaver + n, Role::assistant, {1}, {}, false);
+  }
   for (std::uint32_t n = 0; n < duty_heads; ++n) {
     add_person(d, person_duty_head + n, Role::duty_head, {1}, {}, false);
   }

@@ -21,6 +21,8 @@ inline constexpr std::uint32_t person_hospital = 100, person_regulator = 300,
                                person_requester = 600, person_technologist = 700,
                                person_auditor = 410, person_board = 420, person_pacs = 430,
                                person_imaging_regulator = 440, person_change_assistant = 450;
+/// Assistants whom the administrator retires during a run.
+inline constexpr std::uint32_t person_leaver = 460, leavers = 3;
 /// The id of the first hospital of add_feed_hospitals().
 inline constexpr std::uint32_t feed_hospital = 200;
 inline constexpr int hospitals_per_site = 1, readers_per_site = 3, regulators = 2, duty_heads = 2,
