@@ -79,11 +79,11 @@ class Twins : public ::testing::TestWithParam<std::tuple<Way, Stage, bool>>, pro
   const Stage stage = std::get<1>(GetParam());
   const bool is_other = std::get<2>(GetParam());
 };
-INSTANTIATE_TEST_SUITE_P(
-    EveryWay, Twins,
-    ::testing::Combine(::testing::ValuesIn(all_ways),
-                       ::testing::Values(Stage::waiting, Stage::reported, Stage::closed),
-                       ::testing::Bool()));
+INSTANTIATE_TEST_SUITE_P(EveryWay, Twins,
+                         ::testing::Combine(::testing::ValuesIn(all_ways),
+                                            ::testing::Values(Stage::waiting, Stage::reported,
+                                                              Stage::closed),
+                                            ::testing::Bool()));
 
 TEST_P(Twins, TheImportOpensOneTaskUnlessTheyAreKnownToDiffer) {
   for (const Way second : all_ways) {
@@ -156,6 +156,26 @@ TEST_F(TwinCases, ANumberThatWasTypedDuringACutIsNoticedAfterItsExamHasClosed) {
   order.procedure = "T1^Scanner thoracique";
   enter(shared, order);
   EXPECT_EQ(tasks(), 1);
+}
+
+TEST_F(TwinCases, AVitalOrderKeepsItsStandingProtocol) {
+  for (const Urgency asked : {Urgency::p0, Urgency::p2}) {
+    TwinRooms rooms;
+    ExamId exam;
+    for (const Way way : {Way::phone, Way::written}) {
+      Request order = rooms.request(way);
+      order.establishment = edouard;
+      order.key.legal_entity = {edouard.value};
+      order.key.number = "N1";
+      order.modality = Modality::cr;
+      order.protocol = "RX v1";
+      order.asked = asked;
+      exam = rooms.enter(rooms.shared, order);
+    }
+    EXPECT_EQ(rooms.tasks(), 1);
+    EXPECT_EQ(rooms.shared.state(exam),
+              asked == Urgency::p0 ? ExamState::protocolled : ExamState::requested);
+  }
 }
 
 TEST_F(TwinCases, AFollowUpThroughTheSameCentreIsQuiet) {

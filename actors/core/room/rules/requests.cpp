@@ -92,7 +92,8 @@ void admit(Context& ctx, Exam& exam, const std::vector<TwinCandidate>& twins) {
     open_task(ctx, exam, TaskKind::identity, ctx.rules().task);
   }
   const bool is_unauthorised = has(exam.flags, ExamFlag::unauthorised_modality);  // O19
-  const bool may_be_done = report_twins(ctx, exam, twins) && !(protocol && protocol->vital);
+  const bool is_vital = r.asked == Urgency::p0 || (protocol && protocol->vital);
+  const bool may_be_done = report_twins(ctx, exam, twins) && !is_vital;
   if (may_be_done || is_unauthorised || !agreement ||
       agreement->regulation == Regulation::required || !protocol) {
     return ask_review_if_needed(ctx, exam);
