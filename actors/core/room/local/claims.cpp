@@ -122,7 +122,8 @@ void expire_claim(Context& ctx, Exam& exam) {
 }
 
 void settle_claim(Context& ctx, Exam& exam) {
-  end_claim(ctx, exam);
+  // From level 10 on join_exam() ends it later, so that no reader is given a half-joined exam.
+  if (!levels::joins_unlinked_studies(ctx.level())) end_claim(ctx, exam);
   const auto& notes = exam.notes;
   const bool has_expired = std::ranges::count(notes, expiry_note, &Note::text) > 0;
   const bool may_have_conflict =

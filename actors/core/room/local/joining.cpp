@@ -336,6 +336,7 @@ void join_exam(Context& ctx, Exam& exam, const Arrival& arrival) {
   join_reports(ctx, exam, arrival);
   warn_of_wrong_study(ctx, exam, arrival);
   join_ending(ctx, exam, arrival);
+  end_claim(ctx, exam);
   const bool waits_for_images =
       exam.state == ExamState::protocolled || exam.state == ExamState::acquiring;
   if (waits_for_images && exam.request.images_complete) make_ready(ctx, exam);

@@ -84,6 +84,21 @@ TEST_F(Import, AFinalReportArrivesDeliveredAndIsNotSentAgain) {
   EXPECT_TRUE(shared.submit(marseille, shared.request("A1"), "MSG-A1").duplicate);
 }
 
+TEST_F(Import, ASuspendedExamThatWasRaisedAndSignedLocallyIsGivenToNobody) {
+  Actor& lea = shared.read(p_lea);
+  const ExamId exam = shared.being_read("A1", lea);
+  ASSERT_EQ(lea.say(Suspend{exam, shared.exam(exam).epoch}).code, Errc::ok);
+  open();
+  const ExamId there = copy(exam);
+  ASSERT_EQ(local().regulator().say(SetUrgency{{there, {}}, Urgency::p1, "worse"}).code, Errc::ok);
+  read(there, 1);
+  claim();
+  ASSERT_EQ(shared.state(exam), ExamState::suspended);
+  hand_over(there);
+  EXPECT_EQ(shared.count(EventKind::read_offered), 0u);
+  EXPECT_EQ(shared.state(exam), ExamState::validated);
+}
+
 TEST_F(Import, APreliminaryReportIsFollowedByTheFinalOne) {
   const ExamId exam = hand_over(order_and_read(open().request(edouard, "E1"), 1));
   EXPECT_EQ(shared.state(exam), ExamState::validated);
