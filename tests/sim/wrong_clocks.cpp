@@ -103,6 +103,13 @@ Outcome corrected_clocks(const Options& options) {
   rig.set_clocks({});
   rig.correct();
   rig.require_received(during, during_at, "the order before the second jump");
+  const ExamId between = rig.commit({1}, rig.order(8)).exam;
+  const UtcTime between_at = rig.true_time();
+  for (const Millis error : {2_h, 0_ms}) {
+    rig.set_clocks(error);
+    rig.correct();
+    rig.require_received(between, between_at, "the order between two opposite corrections");
+  }
   for (const Millis error : {30_s, 0_ms}) {
     rig.set_clocks(error);
     rig.pass(5 * minute);

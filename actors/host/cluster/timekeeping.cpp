@@ -139,8 +139,6 @@ ClockCorrection Timekeeping::correction(Now now, UtcTime since) const {
   FedTime first = shell_.now(now);
   if (since) {
     first = end_before(dates, since);
-  } else if (!dates.steps.empty() && is_within(dates.steps.back().change - ahead)) {
-    first = dates.steps.back().since;  // it undoes the last correction
   } else if (ahead > 0_ms) {
     first = end_before(dates, surely_wrong_from(shell_.utc(now) - ahead, ahead));
   }

@@ -8,13 +8,14 @@
 namespace vigie::room {
 namespace {
 
-/// Nothing sends a final report again, so the duty head must tell the hospital.
+/// The duty head must tell the hospital. Message and document ids change with the timestamps, so
+/// the hospital cannot match a repeated report or an addendum by them.
 void ask_to_tell_date(Exam& exam, FedTime now, Millis within) {
   if (exam.notes.size() == limits::notes_count) exam.notes.pop_back();
   exam.notes.push_back({static_cast<std::uint8_t>(EventKind::exam_imported),
                         {},
                         now,
-                        "horloge fausse : l'hôpital a reçu un compte rendu mal daté"});
+                        "horloge fausse : compte rendu mal daté à l'hôpital, doublon possible"});
   if (!has_task(exam, TaskKind::local_conflict)) {
     exam.tasks.push_back({TaskKind::local_conflict, false, now, now + within});
   }
