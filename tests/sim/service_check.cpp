@@ -172,7 +172,11 @@ void ServiceCheck::check_return(SiteId site) {
   SiteState& state = sites_[site.value];
   Centre& centre = cluster_.centre(site);
   const actors::Host* local = centre.local_host();
-  const bool is_bound = local && local->room().level() >= Level{10} &&
+  // A centre counts as in service during an election, although nothing can commit.
+  const bool has_leader = std::ranges::any_of(cluster_.centres, [](const auto& one) {
+    return one && one->host() && !one->is_paused() && one->host()->replica().is_leader();
+  });
+  const bool is_bound = has_leader && local && local->room().level() >= Level{10} &&
                         expected_.in_service[site.value] && centre.host()->is_in_service() &&
                         slowest_write_ <= cluster_.options.profile.sync_max;
   const auto is_overdue = [&](Time& since, bool waits, Time limit) {
