@@ -2,6 +2,7 @@
 #pragma once
 
 #include "messages/replies/reply.hpp"
+#include "messages/types/time.hpp"
 
 namespace vigie::replies {
 

@@ -23,7 +23,8 @@ class Clock(demo.Case):
     def setUp(self):
         self.nodes = self.federation("lyon", "bordeaux", "marseille")
         library = shim.compile_shim(self.nodes.folder)
-        self.levers = {site: shim.Levers(library, self.nodes.path(site + ".levers")) for site in self.nodes.sites}
+        self.levers = {site: shim.Levers(library, self.nodes.path(site + ".levers"))
+                       for site in self.nodes.sites}
         self.nodes.listen()
 
     def set_clocks(self, *days):
@@ -83,8 +84,10 @@ class Clock(demo.Case):
         nodes.vigie("exams", config=administrator)
         self.assertEqual([self.days_ahead(exam) for exam in (first, second)], [0, 0])
         self.assertEqual(nodes.metric("lyon", "vigie_retention_suspended"), 0)
-        yesterday, tomorrow = (time.strftime("%F", time.localtime(time.time() + days * DAY)) for days in (-1, 1))
-        for bound, day, count in (("--until", tomorrow, 2), ("--from", yesterday, 2), ("--from", tomorrow, 0)):
+        yesterday, tomorrow = (time.strftime("%F", time.localtime(time.time() + days * DAY))
+                               for days in (-1, 1))
+        for bound, day, count in (("--until", tomorrow, 2), ("--from", yesterday, 2),
+                                  ("--from", tomorrow, 0)):
             found = nodes.vigie("search", bound, day, config=nodes.person(demo.ASSISTANT), code=None)
             self.assertEqual(found.count("mesa-xyz"), count, bound + day)
         self.assertLess(nodes.status()["calendars_days"], 402)
@@ -93,7 +96,8 @@ class Clock(demo.Case):
             nodes.vigie(role, "--auto", "--count", "2", f"--{pace}-seconds", "0")
         for report in demo.wait_until("a report", lambda: list(Path(nodes.path("reports")).iterdir())):
             sent = demo.wait_until("its text", lambda: report.read_text("latin-1")).split("|")[6]
-            self.assertAlmostEqual(datetime.strptime(sent[:8], "%Y%m%d").timestamp(), time.time(), delta=2 * DAY)
+            self.assertAlmostEqual(datetime.strptime(sent[:8], "%Y%m%d").timestamp(), time.time(),
+                                   delta=2 * DAY)
 
 
 if __name__ == "__main__":
