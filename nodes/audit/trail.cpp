@@ -117,9 +117,12 @@ void Trail::set_directory(const Directory& directory) {
 }
 
 void Trail::record(const Accessor& who, const Access& access) {
-  const bool is_download = access.outcome == Errc::ok && access.what.ends_with("_download");
-  const bool folds =
-      (access.kind == AuditKind::read && !is_download) || access.kind == AuditKind::audit;
+  const bool is_download = access.kind == AuditKind::read && access.outcome == Errc::ok &&
+                           access.what.ends_with("_download");
+  // An auditor's commands begin with the same query, so a refusal may be the only line of one.
+  const bool is_auditor_refused = who.role == Role::auditor && access.outcome != Errc::ok;
+  const bool is_query = access.kind == AuditKind::read || access.kind == AuditKind::audit;
+  const bool folds = is_query && !is_download && !is_auditor_refused;
   const std::uint64_t fingerprint = folds ? Repeats::fingerprint(who, access) : 0;
   const std::string reason = access.reason.empty() ? std::string() : masked_reason(access);
   Access written = access;
