@@ -126,7 +126,11 @@ class PageReader {
   }
 
   bool concerns_person(const Line& line) const {
+    constexpr std::string_view prefix = "of_person_";
+    const std::string_view note = line.detail_of("note");
     return line.person == request_.person ||
+           (note.starts_with(prefix) &&
+            number_in(note.substr(prefix.size())) == request_.person.value) ||
            (line.is_of_rights() && number_in(line.detail_of("person")) == request_.person.value);
   }
 
