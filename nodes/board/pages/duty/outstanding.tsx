@@ -20,6 +20,7 @@ addTexts({
     'CÔTÉ MODIFIÉ : prévenir les autres centres',
     'SIDE CHANGED: tell the other centres',
   ],
+  duty_hospital_phone: ['hôpital :', 'hospital:'],
   duty_kind_resend: ['MESSAGES À FAIRE RENVOYER', 'MESSAGES MUST BE RESENT'],
   duty_resend_period: ['envoyés à {0} entre {1} et {2}', 'sent to {0} between {1} and {2}'],
   duty_resend_since: ['envoyés à {0} depuis {1}', 'sent to {0} since {1}'],
@@ -43,9 +44,10 @@ export function OutstandingFacts({view, row}: RowProps) {
   const age = row.kind !== 'side_stored' && tr('lasting', durationText(view.now - Date.parse(row.since)));
   const detail =
     row.kind === 'resend' ? periodText(row) : joined(row.site && row.exam, placeName(row.site), age);
+  const phoneLabel = row.kind === 'side_stored' && !!row.phone && tr('duty_hospital_phone');
   return (
     <>
-      <span>{joined(placeName(row.establishment), detail)}</span>
+      <span>{joined(placeName(row.establishment), detail, phoneLabel)}</span>
       <Phone number={row.kind === 'local_wait' ? centreOf(view, row.site)?.phone : row.phone} />
     </>
   );
