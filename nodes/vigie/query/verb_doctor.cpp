@@ -219,7 +219,7 @@ void look_at_recipients(Findings& out, const settings::SiteSettings& site) {
     out.troubles.push_back({site.site + ": " + fault.text, "ops/docs/hl7-results.md#recipients"});
   }
   if (faults.empty())
-    out.fine.push_back("recipients: the feeds of " + site.site + " match the directory");
+    out.fine.push_back("recipients: the settings file of " + site.site + " matches the directory");
 }
 
 /// In a folder of `vigie init`, the centres' settings are beside the client file.
