@@ -189,13 +189,12 @@ replies::Incidents incidents_of(const std::string& hospital, const replies::Inci
   return reply;
 }
 
-}  // namespace
-
-replies::Incidents incidents(const View& v) {
+/// @param own If set, other hospitals' late exams do not count towards the limit.
+replies::Incidents collect_incidents(const View& v, EstablishmentId own) {
   replies::Incidents reply;
   reply.as_of = v.as_of();
   const room::Listing late = room::list_exams(v.state, [&](const room::ExamBrief& exam) {
-    return room::is_late(v.state, exam, v.directory, v.now);
+    return (!own || exam.hospital == own) && room::is_late(v.state, exam, v.directory, v.now);
   });
   reply.complete = late.exams.size() == late.matching;
   for (const ExamId id : late.exams) add_late_exam(reply, v, *v.state.exams().find(id));
@@ -215,11 +214,15 @@ replies::Incidents incidents(const View& v) {
   return reply;
 }
 
+}  // namespace
+
+replies::Incidents incidents(const View& v) { return collect_incidents(v, {}); }
+
 Result<replies::Incidents> incidents(const View& v, const Viewer& viewer,
                                      const std::string& argument, std::vector<AuditedExam>& shown) {
   const EstablishmentId own = viewer.only_hospital();
   if (own && !viewer.roles.contains(Role::assistant)) return Error{Errc::unauthorised, {}};
-  replies::Incidents reply = incidents(v);
+  replies::Incidents reply = collect_incidents(v, own);
   if (own) reply = incidents_of(v.establishment(own), reply);
   for (replies::DeliveryIncident& row : reply.deliveries) {
     const std::string code(delivery_code(row.detail));
