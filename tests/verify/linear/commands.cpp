@@ -2,6 +2,8 @@
 #include "tests/verify/linear/commands.hpp"
 
 #include <algorithm>
+#include <cstdint>
+#include <set>
 #include <utility>
 
 #include "messages/types/limits.hpp"
@@ -442,6 +444,32 @@ void Commands::operator()(const ClockCorrection& c) {
   may(!m.directory_followed_, {E::unknown_key, E::unauthorised});
   if (undecided()) m.utc_offset_.reset();
   if (done()) m.correct_clock({is_step ? std::min(c.since, m.at_) : FedTime{}, c.offset_change});
+}
+
+/// Level 10 reserves the ids of removed people and hospitals, in a new version of the directory.
+void Commands::operator()(const SetLevel& c) {
+  out.predicted = false;
+  const Level before = std::exchange(m.level_, std::max(m.level_, c.level));
+  if (before >= Level{10} || c.level < Level{10}) return;
+  std::set<std::pair<PartyKind, std::uint32_t>> removed;
+  for (const auto& [id, one] : m.sessions_) {
+    if (one.person && !m.directory_.person(one.person))
+      removed.emplace(PartyKind::person, one.person.value);
+  }
+  for (const auto& [id, one] : m.exams_) {
+    const EstablishmentId hospital = one.request.establishment;
+    if (!hospital || m.directory_.establishment(hospital)) continue;
+    removed.emplace(PartyKind::hospital, hospital.value);
+    m.directory_followed_ &= (one.may & ended) == 0;  // it may have left the room
+  }
+  if (m.sessions_.size() >= limits::sessions_count) {
+    removed.insert({{PartyKind::person, 0}, {PartyKind::hospital, 0}});
+  }
+  if (removed.empty() || !done()) return;
+  Directory changed = m.directory_;
+  for (const auto& [kind, id] : removed) changed.former.push_back({kind, id});
+  ++changed.version;
+  m.take_directory(std::move(changed));
 }
 
 void Commands::operator()(const ChangeSite& c) {

@@ -103,10 +103,7 @@ struct Commands {
     out.predicted = false;
     m.directory_followed_ &= std::is_same_v<C, Checkpoint>;
   }
-  void operator()(const SetLevel& c) {
-    out.predicted = false;
-    m.level_ = std::max(m.level_, c.level);
-  }
+  void operator()(const SetLevel& c);
   void operator()(const ChangeSite& c);
   void operator()(const ChangeKey& c);
   void operator()(const ConfirmResend&) { out.predicted = false; }
