@@ -48,7 +48,8 @@ TEST(Auditing, NoTextOfAnyCommandIsRecordedButAnAuditorsReason) {
       quoting.steps.resize(subject->steps.size());
       auditing.applied(*proposal, quoting, std::move(*subject));
       recorded.insert(name_of(command));
-      if (std::exchange(trail.text, {}).find('~') != std::string::npos) marked.insert(name_of(command));
+      if (std::exchange(trail.text, {}).find('~') != std::string::npos)
+        marked.insert(name_of(command));
     }
   }
   EXPECT_GT(recorded.size(), 50U);

@@ -14,7 +14,8 @@ Directory with_staff_of(EstablishmentId hospital) {
 }
 
 TEST(Confinement, OnlyCommandsOnAnotherHospitalAreRefusedAndOnlyFromLevel10) {
-  for (const auto& [own, level] : {std::pair{timone, level_max}, {edouard, Level{9}}, {edouard, level_max}}) {
+  for (const auto& [own, level] :
+       {std::pair{timone, level_max}, {edouard, Level{9}}, {edouard, level_max}}) {
     Night night{with_staff_of(own), level};
     const ExamId exam = night.submit("A1");
     const OrderKey key = night.request("A1").key;
@@ -27,12 +28,14 @@ TEST(Confinement, OnlyCommandsOnAnotherHospitalAreRefusedAndOnlyFromLevel10) {
     };
     expect(p_assistant, Role::assistant,
            {Claim{exam}, AskInfo{exam, "?"}, ReleaseClaim{exam}, ProvideInfo{{{}, key}, "oui"},
-            CloseTask{exam, TaskKind::phone_hospital, "fait"}, LinkOrder{exam, {}}, LinkOrder{{}, key},
-            LinkOrder{{}, {}, exam}, Amend{night.request("A1"), "M2"}, ClearRefusedOrders{timone},
-            ConfirmResend{timone}});
+            CloseTask{exam, TaskKind::phone_hospital, "fait"}, LinkOrder{exam, {}},
+            LinkOrder{{}, key}, LinkOrder{{}, {}, exam}, Amend{night.request("A1"), "M2"},
+            ClearRefusedOrders{timone}, ConfirmResend{timone}});
     expect(p_auditor, Role::auditor,
-           {Forget{{}, 0, {exam}, {}, {}, "DPO-1", {}, {}, timone}, Forget{{}, 0, {}, timone, {}, "DPO-1"},
-            Forget{{}, 0, {}, {}, {}, "DPO-1", {}, {{timone, {}, {}}}}, SetObjection{{1, 2}, true, "DPO-1", timone}});
+           {Forget{{}, 0, {exam}, {}, {}, "DPO-1", {}, {}, timone},
+            Forget{{}, 0, {}, timone, {}, "DPO-1"},
+            Forget{{}, 0, {}, {}, {}, "DPO-1", {}, {{timone, {}, {}}}},
+            SetObjection{{1, 2}, true, "DPO-1", timone}});
   }
 }
 
@@ -48,10 +51,12 @@ TEST(Confinement, AnAssistantWhoAlsoRegulatesStillSeesEveryHospital) {
 }
 
 TEST(StatedReason, AShortWordIsOneAndFillerIsNot) {
-  for (const char* text : {"AVC", "EP", "P0", "AAA", "HSA ?", "réa", "op", "2e avis", "SAMU 05", "œil"}) {
+  for (const char* text :
+       {"AVC", "EP", "P0", "AAA", "HSA ?", "réa", "op", "2e avis", "SAMU 05", "œil"}) {
     EXPECT_TRUE(states_reason(text)) << text;
   }
-  for (const char* text : {"", " ", ".", "?!...", "\u00a0", "\u200b\u3164\u2800", "x", "xX x", "ééé", "aaaa", "1234", "azerty", "Qsdf.", "abc", "👍👌", "«»"}) {
+  for (const char* text : {"", " ", ".", "?!...", "\u00a0", "\u200b\u3164\u2800", "x", "xX x",
+                           "ééé", "aaaa", "1234", "azerty", "Qsdf.", "abc", "👍👌", "«»"}) {
     EXPECT_FALSE(states_reason(text)) << text;
   }
   EXPECT_TRUE(states_reference("2026-014"));
