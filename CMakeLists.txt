@@ -167,7 +167,8 @@ vigie_program(vigie nodes/vigie DEPS nodes/vigie/console nodes/vigie/query nodes
 vigie_module(nodes/office/capacity FOLDERS replay DEPS messages/replies
              PRIVATE_DEPS actors/core/room actors/core/kpi messages/calendar config/zones
              EXTERNAL Threads::Threads PUBLIC_EXTERNAL nlohmann_json::nlohmann_json)
-vigie_module(nodes/office/sheets DEPS messages/types EXTERNAL PkgConfig::spreadsheets PkgConfig::pugixml ${CSV_LIBRARY})
+vigie_module(nodes/office/sheets DEPS messages/types PRIVATE_DEPS messages/calendar
+             EXTERNAL PkgConfig::utf8proc PkgConfig::spreadsheets PkgConfig::pugixml ${CSV_LIBRARY})
 vigie_module(nodes/office/tables FOLDERS cells columns DEPS messages/replies messages/calendar nodes/office/sheets
              PRIVATE_DEPS messages/codec messages/workflow config/settings config/zones
              EXTERNAL PkgConfig::utf8proc PkgConfig::ical PUBLIC_EXTERNAL nlohmann_json::nlohmann_json)

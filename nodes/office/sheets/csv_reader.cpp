@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "messages/support/text.hpp"
 #include "messages/types/utf8.hpp"
 #include "nodes/office/sheets/formats.hpp"
 #include "nodes/office/sheets/table.hpp"
@@ -125,21 +126,21 @@ std::ptrdiff_t most_headings(std::string_view line, char separator, const IsHead
 }
 
 char separator_of(std::string_view text, const IsHeading& is_heading) {
-  constexpr int lines_max = 100;
-  char best = ';';
-  std::ptrdiff_t most = 0;
-  text = text.substr(0, 16 * cell_bytes_max);
-  for (int number = 0; number < lines_max && !text.empty(); ++number) {
-    const std::string_view line = text.substr(0, text.find('\n'));
-    text.remove_prefix(std::min(line.size() + 1, text.size()));
-    for (const char separator : {';', ',', '\t', '|'}) {
-      const std::ptrdiff_t count = most_headings(line, separator, is_heading);
-      if (count <= most) continue;
-      most = count;
-      best = separator;
+  constexpr std::size_t lines_max = 100;
+  std::vector<std::string> lines = support::split(text.substr(0, 16 * cell_bytes_max), "\n");
+  lines.resize(std::min(lines.size(), lines_max));
+  std::vector<std::pair<std::ptrdiff_t, int>> scores;
+  constexpr std::string_view separators = ";\t,|";
+  for (const char separator : separators) {
+    // One heading alone may be the first word of a title.
+    auto& [headings, lines_with_it] = scores.emplace_back(1, 0);
+    for (const std::string& line : lines) {
+      if (line.find(separator) == std::string::npos) continue;
+      ++lines_with_it;
+      headings = std::max(headings, most_headings(line, separator, is_heading));
     }
   }
-  return best;
+  return separators[static_cast<std::size_t>(std::ranges::max_element(scores) - scores.begin())];
 }
 
 }  // namespace

@@ -55,6 +55,8 @@ void find_tables(const ImportFile& file, Subject subject, std::vector<FoundTable
       skipped.push_back(table->problem_at(table->header.number, 0, other_table(*table)));
     } else {
       has_any = true;
+      if (const auto& limit = table->sheet.problem)
+        findings.problems.emplace_back(*limit).file = name;
       if (check_layout(*table, findings)) tables.push_back(std::move(*table));
     }
   }

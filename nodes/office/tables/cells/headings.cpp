@@ -44,6 +44,8 @@ constexpr Heading headings[] = {
     {Column::qualified_from, of_people, "Qualified from", "Qualification depuis le", ""},
     {Column::qualified_until, of_people, "Qualification expires", "Qualification expire le", ""},
     {Column::qualified_by, of_people, "Qualified by", "Qualification attestée par", ""},
+    {Column::left, of_people, "Left", "Parti",
+     "partie|parti le|départ|date de départ|date de sortie|a quitté|has left|left on|leaving date"},
     {Column::hospital_name, of_hospitals, "Hospital", "Hôpital",
      "nom|établissement|nom de l'établissement|nom de l'hôpital|raison sociale|name|establishment|"
      "hospital name|display name"},

@@ -32,6 +32,7 @@ enum class Column : std::uint8_t {
   qualified_from,
   qualified_until,
   qualified_by,
+  left,
   // Hospitals.
   hospital_name,
   finess,

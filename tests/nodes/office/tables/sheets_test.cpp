@@ -135,18 +135,88 @@ TEST(XlsxReader, MarksStruckCellsAndRuns) {
   EXPECT_EQ(struck, (std::vector{false, true, false, true}));
 }
 
+TEST(XlsxReader, TheFormatDecidesWhatANumberShows) {
+  const Grid cases = {{"h:mm", "n", "1.3333333333333335", "08:00"},
+                      {"[$-F400]H:MM:SS\\ AM/PM", "n", "1", "24:00"},
+                      {"[Red]hh\"h du matin\"mm;@", "n", "0.99999999999", "24:00"},
+                      {"[$-40C][h]:mm", "n", "1.3333333333333335", "32:00"},
+                      {"00\"h\"00", "n", "830", "08:30"},
+                      {"0\"h00\"", "n", "18", "18"},
+                      {"General", "n", " 7.9999999999999991 ", "8"},
+                      {"ddd d", "n", "46398", "2027-01-11"},
+                      {"h:mm", "d", "07:59:59.9999999999984025", "08:00"},
+                      {"h:mm", "d", "1899-12-31T08:00:00", "08:00"},
+                      {"d/m h:mm", "d", "2027-01-11T23:59:59.9999", "2027-01-12"},
+                      {"d/m h:mm", "d", "2027-01-11T18:00:00.000Z", "2027-01-11 18:00"},
+                      {"@", "str", "a_x000D__x000a__x00E9__x005F_x0041_", "a\né_x0041_"}};
+  for (const auto& one : cases) {
+    const std::string bytes =
+        styled_workbook("<numFmts><numFmt numFmtId='164' formatCode='" + one[0] +
+                            "'/></numFmts><cellXfs><xf numFmtId='164'/></cellXfs>",
+                        "<c r='b1' t='" + one[1] + "'><v>" + one[2] + "</v></c>");
+    EXPECT_EQ(grid_in(bytes), (Grid{{"", one[3]}})) << one[0];
+  }
+}
+
+TEST(XlsxReader, MarksHiddenAndMergedCells) {
+  const Sheet sheet =
+      workbook_in(
+          workbook_with(
+              "<cols><col min='3' max='3' "
+              "hidden='true'/></cols><sheetData><row><c><v>1</v></c><c><v>2</v></c>"
+              "<c><v>3</v></c></row><row hidden='1'><c r='D2'><v>4</v></c></row></sheetData>"
+              "<autoFilter><filterColumn><filters/></filterColumn></autoFilter>"
+              "<mergeCells><mergeCell ref='A1:B2'/></mergeCells>"))
+          .sheets.at(0);
+  const Row &first = sheet.rows.at(0), &second = sheet.rows.at(1);
+  EXPECT_EQ(first.cells.at(0).span, 2U);
+  EXPECT_FALSE(first.is_hidden || first.cells[0].is_hidden || first.cells[0].is_copy);
+  EXPECT_TRUE(first.cells.at(1).is_hidden && first.cells.at(2).is_hidden);
+  EXPECT_TRUE(second.is_hidden && second.cells.at(0).is_copy && sheet.is_filtered);
+}
+
+TEST(XlsxReader, FollowsRelationsAndNamesHiddenSheets) {
+  const std::string bytes =
+      zipped({{"_rels/.rels", "<r><R Type='x/officeDocument' Target='/a/b2.xml'/></r>"},
+              {"a/b2.xml",
+               "<w><sheets><s name='S' id='1'/><s name='H' id='1' state='hidden'/></sheets></w>"},
+              {"a/_rels/b2.xml.rels",
+               "<r><R Id='1' Type='x/worksheet' Target='../c/./s.xml'/><R Type='x/sharedStrings' "
+               "Target='none'/></r>"},
+              {"C\\s.xml", "<w><sheetData><row><c><v>1</v></c></row></sheetData></w>"}});
+  EXPECT_EQ(grid_in(bytes), (Grid{{"1"}}));
+  EXPECT_TRUE(workbook_in(bytes).sheets.at(1).is_hidden);
+}
+
+TEST(XlsxReader, ASheetBeyondALimitLeavesTheOthersReadable) {
+  const Workbook book =
+      workbook_in(*write_xlsx({{"wide", {std::vector<Value>(columns_max + 1, "x"), {"a"}}},
+                               {"note", {{std::string(cell_bytes_max + 1, 'x')}, {"a"}}},
+                               {"small", {{"x"}, {"a"}}}}));
+  ASSERT_EQ(book.sheets.size(), 3U);
+  for (const Sheet& sheet : book.sheets) {
+    EXPECT_EQ(sheet.problem.has_value(), sheet.name != "small");
+    EXPECT_EQ(sheet.rows.at(1).cells.at(0).text, "a");
+  }
+}
+
+TEST(CsvReader, FindsTheSeparatorWithoutKnownHeadings) {
+  EXPECT_EQ(grid_in(",1\nx,y; z\n"), (Grid{{"", "1"}, {"x", "y; z"}}));
+  EXPECT_EQ(grid_in("a, c;\nx;y, z\n"), (Grid{{"a, c"}, {"x", "y, z"}}));
+}
+
 TEST(Sheets, ADateIsWrittenAsADate) {
   const Table table{"t", {{Date{2027, 1, 4}}}};
   EXPECT_EQ(write_csv(table, CsvStyle::french),
             "\xef\xbb\xbf"
             "04/01/2027\r\n");
-  EXPECT_EQ(grid_in(*write_xlsx({table})), (Grid{{"46391"}}));
+  EXPECT_EQ(grid_in(*write_xlsx({table})), (Grid{{"2027-01-04"}}));
 }
 
 TEST(Sheets, AFileBeyondALimitIsRefused) {
   EXPECT_TRUE(is_refused_for(std::string(file_bytes_max + 1, 'a'), "larger than 8 MiB"));
   EXPECT_TRUE(is_refused_for(std::string(cell_bytes_max + 1, 'a'), "bytes in one cell"));
-  EXPECT_TRUE(is_refused_for(std::string(columns_max, ';') + "a", "more than 64 columns"));
+  EXPECT_TRUE(is_refused_for(std::string(columns_max, ';') + "a", "more than 400 columns"));
   std::string rows;
   for (std::size_t i = 0; i <= rows_max; ++i) rows += "1\n";
   EXPECT_TRUE(is_refused_for(rows, "more than 40000 rows"));
