@@ -104,6 +104,13 @@ struct CapacityHour {
   Nullable<double> staffed = {};  ///< The mean in the simulated days; null if none has this hour.
 };
 
+/// An hour of the day in which one urgency misses the tolerance, over all days of the week. @inline
+struct CapacityMiss {
+  std::size_t hour = 0;  ///< Local, in which the exams become ready.
+  Urgency urgency = Urgency::p2;
+  double delayed_percent = 0;  ///< Late for lack of a reader.
+};
+
 enum class Staffing : std::uint8_t { unrecognised, roster, history };
 std::string_view name_of(Staffing value);
 
@@ -124,6 +131,8 @@ struct CapacityPlan {
   std::vector<CapacityUrgency> urgencies;
   std::vector<CapacityNight> nights;
   std::vector<CapacityHour> hours;  ///< The 168 local hours of the week, from Monday 00:00.
+  /// With the readers of `hours`, which meet the tolerance only over the whole week.
+  std::vector<CapacityMiss> missed_hours;
 };
 
 /// @inline
