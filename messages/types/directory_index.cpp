@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "messages/types/directory.hpp"
+#include "messages/types/node/invitation.hpp"
 
 namespace vigie {
 namespace {
@@ -104,7 +105,7 @@ std::vector<const Key*> Directory::ending_keys(UtcTime now) const {
   for (const std::uint32_t at :
        has_key_index(*this) ? index.keys_by_person : positions_by(keys, &Key::person)) {
     const Key& key = keys[at];
-    if (!key.person || key.revoked || key.has_ended(now)) continue;
+    if (!key.person || key.revoked || key.has_ended(now) || is_invitation(key)) continue;
     if (std::exchange(person, key.person) != key.person) close_person();
     const Key*& known =
         last[key.concentrator ? last.size() - 1 : static_cast<std::size_t>(key.role)];
