@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cstdint>
 #include <fstream>
+#include <initializer_list>
 #include <set>
 #include <string_view>
 
@@ -16,7 +17,7 @@ namespace {
 constexpr std::size_t servers_max = 256;
 
 /// Plain HTTP only to this machine: searches and replies hold patients' identities.
-std::optional<std::string> parse_dicomweb_root(std::string_view url) {
+std::optional<std::string> parse_web_url(std::string_view url) {
   const bool is_tls = url.starts_with("https://");
   const auto is_unfit = [](char c) { return c <= ' ' || c > '~' || c == '?' || c == '#'; };
   if ((!is_tls && !url.starts_with("http://")) || url.size() > 1024) return std::nullopt;
@@ -26,7 +27,6 @@ std::optional<std::string> parse_dicomweb_root(std::string_view url) {
   auto endpoint = parse_connect(host);
   if (!endpoint) endpoint = parse_connect(host + ":443");
   if (!endpoint || (!is_tls && !is_loopback(*endpoint))) return std::nullopt;
-  while (url.ends_with('/')) url.remove_suffix(1);
   return std::string(url);
 }
 
@@ -40,27 +40,86 @@ std::optional<std::string> parse_scanner_time(std::string_view text) {
   return digits;
 }
 
-void read_access(TableReader& reader, PacsAccess& access) {
-  reader.parsed(
-      required("url"), access.url,
-      R"("https://HOST[:PORT]/PATH", without a password or a query; "http://" on loopback only)",
-      parse_dicomweb_root);
-  reader.file("ca_file", access.ca_file, FileKind::readable);
-  reader.duration("timeout", access.timeout, 100_ms, 2_min);
-  reader.text("user", access.user, 1, 128);
-  for (const char* key : {"password_file", "token_file"}) {
-    if (!reader.file(key, access.secret_file, FileKind::secret)) continue;
-    if (!read_pacs_secret(access.secret_file)) {
+/// DCMTK takes neither an IPv6 address nor more than 63 characters.
+std::optional<Endpoint> parse_dicom_address(std::string_view text) {
+  const auto address = parse_connect(text);
+  return address && !is_ipv6(*address) && text.size() <= 63 ? address : std::nullopt;
+}
+
+std::optional<std::string> parse_ae_title(std::string_view text) {
+  const auto is_unfit = [](char c) { return c < ' ' || c > '~' || c == '\\'; };
+  if (text.empty() || text.size() > 16 || text[0] == ' ' || std::ranges::any_of(text, is_unfit)) {
+    return std::nullopt;
+  }
+  return std::string(text);
+}
+
+void require_together(const TableReader& reader, const std::string& one, const std::string& other) {
+  if (reader.has(one) == reader.has(other)) return;
+  reader.problem(reader.has(one) ? other : one, "nothing",
+                 "both " + one + " and " + other + ", or neither");
+}
+
+void refuse_keys(TableReader& reader, std::initializer_list<const char*> keys,
+                 std::string_view allowed) {
+  for (const char* key : keys) {
+    std::string unused;
+    reader.parsed(key, unused, allowed, [](auto) { return std::optional<std::string>(); });
+  }
+}
+
+void read_secret_file(TableReader& reader, std::filesystem::path& file) {
+  std::string first;
+  for (const char* key : {"password_file", "token_file", "client_secret_file"}) {
+    if (!reader.file(key, file, FileKind::secret)) continue;
+    if (!read_pacs_secret(file)) {
       reader.problem(key, reader.shown(key), "a file with one line of 1 to 8192 bytes");
     }
+    if (!first.empty()) reader.problem(key, reader.shown(key), "this or " + first + ", not both");
+    first = key;
   }
-  if (reader.has("user") != reader.has("password_file")) {
-    reader.problem(reader.has("user") ? "password_file" : "user", "nothing",
-                   "both user and password_file, or neither");
-  }
-  if (reader.has("token_file") && reader.has("password_file")) {
-    reader.problem("token_file", reader.shown("token_file"), "a token or a password, not both");
-  }
+}
+
+void read_web_access(TableReader& reader, PacsAccess& access) {
+  const std::string urls =
+      R"("https://HOST[:PORT]/PATH", without a password or a query; "http://" on loopback only)";
+  reader.parsed(required("url"), access.url, urls + "; or `address` instead, for C-FIND",
+                parse_web_url);
+  while (access.url.ends_with('/')) access.url.pop_back();
+  reader.text("user", access.user, 1, 128);
+  reader.parsed("token_url", access.token_url, urls, parse_web_url);
+  reader.text("client_id", access.client_id, 1, 256);
+  if (reader.text("scope", access.scope, 1, 1024)) require_together(reader, "token_url", "scope");
+  read_secret_file(reader, access.secret_file);
+  require_together(reader, "user", "password_file");
+  require_together(reader, "token_url", "client_id");
+  require_together(reader, "client_id", "client_secret_file");
+  refuse_keys(reader, {"called_ae", "calling_ae", "tls"}, "only with `address`, for C-FIND");
+}
+
+void read_dicom_peer(TableReader& reader, DicomPeer& peer) {
+  reader.parsed("address", peer.address,
+                R"("HOST:PORT" with a name or an IPv4 address, in at most 63 characters)",
+                parse_dicom_address);
+  constexpr std::string_view titles = "an AE title: 1 to 16 ASCII characters, without a backslash";
+  reader.parsed(required("called_ae"), peer.called_ae, titles, parse_ae_title);
+  reader.parsed("calling_ae", peer.calling_ae, titles, parse_ae_title);
+  reader.boolean("tls", peer.has_tls);
+  if (!peer.has_tls) refuse_keys(reader, {"ca_file", "certificate_file"}, "only with tls = true");
+  refuse_keys(reader,
+              {"url", "user", "password_file", "token_file", "token_url", "client_id",
+               "client_secret_file", "scope"},
+              "only for DICOMweb, and not with `address`");
+}
+
+void read_access(TableReader& reader, PacsAccess& access) {
+  reader.has("address") ? read_dicom_peer(reader, access.dicom.emplace())
+                        : read_web_access(reader, access);
+  reader.file("ca_file", access.ca_file, FileKind::readable);
+  reader.file("certificate_file", access.certificate_file, FileKind::readable);
+  reader.file("certificate_key_file", access.certificate_key_file, FileKind::secret);
+  require_together(reader, "certificate_file", "certificate_key_file");
+  reader.duration("timeout", access.timeout, 100_ms, 2_min);
 }
 
 void read_hospital_policy(TableReader& reader, imaging::HospitalPolicy& policy) {

@@ -14,12 +14,24 @@
 
 namespace vigie::settings {
 
+/// A PACS that is searched by C-FIND.
+struct DicomPeer {
+  Endpoint address;
+  bool has_tls = true;
+  std::string called_ae = {}, calling_ae = "VIGIE";
+};
+
 struct PacsAccess {
-  std::string url;  ///< the DICOMweb root, without a final slash
+  std::string url;  ///< the DICOMweb root, without a final slash; empty with `dicom`
   std::filesystem::path ca_file;
   std::string user;                   ///< empty: `secret_file` holds a bearer token
   std::filesystem::path secret_file;  ///< empty: no authentication
   Millis timeout = 10_s;
+  std::filesystem::path certificate_file = {}, certificate_key_file = {};  ///< PEM; both or neither
+  /// OAuth client credentials, unless `token_url` is empty. `secret_file` holds the client's
+  /// secret.
+  std::string token_url = {}, client_id = {}, scope = {};
+  std::optional<DicomPeer> dicom = {};
 };
 
 struct PacsSettings {
