@@ -142,20 +142,21 @@ class Duplicate(demo.Case):
                 for row in self.nodes.ask("status", config=c)["sites"]))
 
     def test_a_second_node_of_a_site_is_heard_by_nobody(self):
-        self.heard_by_all("marseille")
+        leader = self.nodes.status()["sites"][0]["leader"]
+        self.heard_by_all(leader)
         before = self.nodes.status()
-        text = self.nodes.text("marseille")
+        text = self.nodes.text(leader)
         base = demo.free_base(1)
         for i, key in enumerate(("client_listen", "peer_listen", "http_listen")):
-            text = text.replace(f':{self.nodes.port("marseille", key)}"', f':{base + i}"')
+            text = text.replace(f':{self.nodes.port(leader, key)}"', f':{base + i}"')
         text = text[:text.index("[[feed]]")].replace('data_dir = "data"', 'data_dir = "data2"')
-        second = self.nodes.path("marseille", "second.toml")
+        second = self.nodes.path(leader, "second.toml")
         with open(second, "w", encoding="utf-8") as out:
             out.write(text)
         self.nodes.spawn("second", second)
         reason = 'vigie_messages_rejected_total{site="%s",door="peer",reason="duplicate_site"}'
-        for site in ("lyon", "bordeaux"):
-            demo.wait_until("a refusal", lambda s=site: self.nodes.metric(s, reason % s) > 0)
+        for site in set(self.nodes.sites) - {leader}:
+            demo.wait_until("repeated refusals", lambda s=site: self.nodes.metric(s, reason % s) > 5)
             demo.wait_until("the log line", lambda s=site: "duplicate_site" in self.nodes.log(s))
         (row,) = self.nodes.rows("submit", "-e", "mesa-xyz", "-o", "still")
         self.assertEqual(row["code"], "ok")

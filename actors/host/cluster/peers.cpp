@@ -71,6 +71,11 @@ std::string_view quarantine_of(const PeerView& peer) {
   return peer.mode == NodeMode::quarantined ? "itself" : "";
 }
 
+bool is_refused(const PeerView& peer) {
+  if (peer.forgot || peer.mode == NodeMode::quarantined) return true;
+  return peer.foreign && (peer.is_copied || quarantine_of(peer) != "duplicate");
+}
+
 PeerView* Peers::find(SiteId site) {
   const auto at = all_.find(site);
   return at == all_.end() ? nullptr : &at->second;
@@ -350,7 +355,7 @@ void Peers::tell_status(Now now, SiteId site, codec::SiteStatus status) {
   const transport::Routes& routes = shell_.links.routes();
   status.utc = now.utc;
   if (!shell_.clock.is_guess()) status.counted = shell_.now(now);
-  status.refuses_you = !quarantine_of(all_.at(site)).empty();
+  status.refuses_you = is_refused(all_.at(site));
   status.hears_you = routes.hears(now.boot, site);
   if (!settings_.is_quarantined()) status.reaches = routes.reached(now.boot);
   outbox_.to(site, codec::peer_status_bytes).status = std::move(status);

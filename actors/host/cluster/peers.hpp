@@ -41,6 +41,9 @@ struct PeerView {
 
 /// Why `peer` is not listened to: "duplicate", "forgot", "itself"; empty: it is.
 std::string_view quarantine_of(const PeerView& peer);
+/// A node whose duplicate has another data folder is still heard, so it must stay in service: as a
+/// leader, it would otherwise keep its followers and serve nobody.
+bool is_refused(const PeerView& peer);
 
 class Peers : Part {
  public:

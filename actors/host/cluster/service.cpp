@@ -144,7 +144,7 @@ void Service::note_cut_off(Now now) {
 // The other centres.
 
 ServiceProblem Service::examine_peer(Now now, SiteId site, const PeerView& peer) {
-  if (!quarantine_of(peer).empty()) return ServiceProblem::quarantined;
+  if (actors::is_refused(peer)) return ServiceProblem::quarantined;
   // Not last_heard, which a new leader resets.
   const bool is_heard =
       peer.level_heard && now.boot - peer.level_heard < settings_.site_unreachable;
