@@ -94,6 +94,7 @@ TEST_F(Import, ASuspendedExamThatWasRaisedAndSignedLocallyIsGivenToNobody) {
   read(there, 1);
   claim();
   ASSERT_EQ(shared.state(exam), ExamState::suspended);
+  shared.events.clear();
   hand_over(there);
   EXPECT_EQ(shared.count(EventKind::read_offered), 0u);
   EXPECT_EQ(shared.state(exam), ExamState::validated);
