@@ -286,10 +286,9 @@ bool LocalRules::has_arrived(const room::State& shared, ReportId id, const Local
   const bool is_in_exam = exam && std::ranges::any_of(exam->reports, [&](const Report& one) {
                             return one.id == id && one.kind != ReportKind::preliminary;
                           });
-  // An exam that was delivered long before its import closes with the next entry.
+  // An exam that ended long before its import closes at once. I11 then searches its archive record.
   const room::ImportRecord* import = shared.imports().find(report.exam);
-  const bool is_archived =
-      !exam && there == report.exam && import && std::ranges::count(import->reports, id) > 0;
+  const bool is_archived = !exam && there == report.exam && import && records_.was_transferred(id);
   if (!is_in_exam && !is_archived && !shared.parked().find(id))
     return !exam && shared.forgotten().changed && import;
   records_.imported(id, there, shared.scalars().index);

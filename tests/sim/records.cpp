@@ -168,8 +168,10 @@ void Records::committed(LogIndex index, FedTime at, const Proposal* proposal) {
         entry.imported.push_back({claim.exam, claim.shared, claim.key});
       const auto transfer = room::read_transfer(record);
       if (!transfer) continue;
-      for (const Exam& exam : transfer->exams)
+      for (const Exam& exam : transfer->exams) {
         entry.imported.push_back({exam.id, exam.local.shared, exam.request.key});
+        for (const Report& report : exam.reports) transferred_.insert(report.id);
+      }
     }
   }
   history_.log.push_back(std::move(entry));

@@ -5,6 +5,7 @@
 
 #include <array>
 #include <map>
+#include <set>
 #include <string>
 #include <unordered_map>
 #include <vector>
@@ -38,6 +39,8 @@ class Records {
   // From the watch.
   /// A report that was signed in a local room is in the shared one from `index` on.
   void imported(ReportId report, ExamId exam, LogIndex index) { reports_[report] = {exam, index}; }
+  /// True if a committed import contained the report.
+  bool was_transferred(ReportId report) const { return transferred_.contains(report); }
   /// Consecutive, each once.
   void committed(LogIndex index, FedTime at, const Proposal* proposal);
   /// Of every offer and every reading that began, in order.
@@ -82,6 +85,7 @@ class Records {
   std::map<ReportId, std::pair<ExamId, LogIndex>> reports_;
   std::map<ReportId, SiteId> kept_by_;  ///< of those that nobody else may have yet
   std::map<ExamId, LogIndex> exams_;
+  std::set<ReportId> transferred_;
 
  public:
   /// Epochs that an exam has had: (from index, epoch), for I10.

@@ -301,7 +301,20 @@ void Commands::operator()(const Amend& c) {
   exam->stopped |= exam->is(S::protocolled);
 }
 
+/// A written order's cancellation stops the exam that its hospital had entered by hand.
+void Model::allow_stop_of_twins(const ExamRef& cancelled) {
+  if (level_ < Level{10} || have_phoned_.empty()) return;
+  const Exam* order = find(cancelled.id);
+  const auto entity = (order ? order->request.key : cancelled.key).legal_entity;
+  for (auto& [id, exam] : exams_) {
+    const OrderKey& key = exam.request.key;
+    if (!entity || entity == key.legal_entity)
+      exam.stopped_maybe |= exam.phoned || key.authority == "board";
+  }
+}
+
 void Commands::operator()(const Cancel& c) {
+  m.allow_stop_of_twins(c.exam);
   Exam* exam = named(c.exam);
   if (!exam) return;
   // Cancelled again is cancelled. What is on hold counts as where it was.

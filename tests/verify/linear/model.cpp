@@ -146,6 +146,7 @@ void Model::blur_named(const Proposal& p) {
     if (Exam* exam = find(said.exam)) blur(said.exam, *exam);
   }
   take_imaging(p.command);
+  if (const auto* cancel = std::get_if<Cancel>(&p.command)) allow_stop_of_twins(cancel->exam);
   if (std::holds_alternative<AskRead>(p.command)) ++doors_[p.door].maybe;
   if (std::holds_alternative<TakeDuty>(p.command) || std::holds_alternative<OfferDuty>(p.command)) {
     duties_.clear();

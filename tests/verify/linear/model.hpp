@@ -222,6 +222,7 @@ class Model {
   void blur(ExamId id, Exam& exam);
   void blur_hand(Session& session);
   void blur_named(const Proposal& p);
+  void allow_stop_of_twins(const ExamRef& cancelled);
   void blur_named_order(const OrderKey& key);
   /// The order may belong to any exam from now on, or to none.
   void stop_following_order(const OrderKey& key);
