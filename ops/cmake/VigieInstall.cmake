@@ -40,6 +40,15 @@ install(DIRECTORY config/samples DESTINATION "${doc}/config" COMPONENT vigie)
 install(DIRECTORY ops/alerts/ DESTINATION "${CMAKE_INSTALL_DATAROOTDIR}/vigie/monitoring" COMPONENT vigie
         PATTERN "cases*" EXCLUDE)
 
+# `vigie install` and `vigie join`. Links give the build directory the installed layout.
+install(PROGRAMS ops/installer/vigie-install TYPE BIN COMPONENT vigie)
+install(DIRECTORY ops/installer DESTINATION share/vigie COMPONENT vigie
+        FILES_MATCHING PATTERN "*.py" PATTERN __pycache__ EXCLUDE)
+configure_file(ops/installer/vigie-install bin/vigie-install COPYONLY)
+file(MAKE_DIRECTORY "${CMAKE_BINARY_DIR}/share/vigie")
+file(CREATE_LINK "${CMAKE_SOURCE_DIR}/ops/installer" "${CMAKE_BINARY_DIR}/share/vigie/installer" SYMBOLIC)
+file(CREATE_LINK "${CMAKE_SOURCE_DIR}/ops/alerts" "${CMAKE_BINARY_DIR}/share/vigie/monitoring" SYMBOLIC)
+
 # The scripts of `vigie demo --stay`.
 install(DIRECTORY ops/story ops/federation ops/hospitals DESTINATION share/vigie/demo COMPONENT vigie
         FILES_MATCHING PATTERN "*.py" PATTERN viewer EXCLUDE PATTERN __pycache__ EXCLUDE)

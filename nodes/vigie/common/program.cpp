@@ -62,15 +62,15 @@ class HelpPage : public CLI::Formatter {
   }
 };
 
-[[noreturn]] void run_data_program(char** argv) {
+[[noreturn]] void run_companion(const char* name, char** argv) {
   std::error_code ignored;  // execv() reports the failure
   const auto program =
-      std::filesystem::read_symlink("/proc/self/exe", ignored).parent_path() / "vigie-data";
+      std::filesystem::read_symlink("/proc/self/exe", ignored).parent_path() / name;
   ::execv(program.c_str(), argv);
   const std::string cause = std::strerror(errno);
   std::cerr << "vigie: this subcommand needs " << program.string() << ": " << cause
             << "\n  In a source tree, build it: cmake --build "
-            << program.parent_path().parent_path().string() << " --target vigie-data\n";
+            << program.parent_path().parent_path().string() << " --target " << name << '\n';
   std::_Exit(Exit::unavailable);
 }
 
@@ -118,11 +118,16 @@ int run_program(CLI::App& app, Globals& globals, const int& code, int argc, char
 }
 
 void add_data_subcommands(CLI::App& app, char** argv) {
-  const auto forward = [argv](CLI::App& parent, const char* name, const char* summary) {
-    parent.add_subcommand(name, summary)->preparse_callback([argv](std::size_t) {
-      run_data_program(argv);
+  const auto forward = [argv](CLI::App& parent, const char* name, const char* summary,
+                              const char* program = "vigie-data") {
+    parent.add_subcommand(name, summary)->preparse_callback([argv, program](std::size_t) {
+      run_companion(program, argv);
     });
   };
+  forward(app, "install", "create or extend a federation from an inventory", "vigie-install");
+  forward(app, "join", "install this machine as a centre of an inventory", "vigie-install");
+  forward(app, "connect", "add a hospital and its HL7 feed, and test both directions",
+          "vigie-install");
   forward(app, "capacity", "estimate the readers needed, from the federation's history");
   forward(app, "export", "export pseudonymised exams for a study");
   forward(app, "service-report", "print a hospital's monthly service report");
