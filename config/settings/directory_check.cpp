@@ -53,7 +53,7 @@ class DirectoryChecker {
     check_numbers();
     const bool centres = s_.sites.is_sound && s_.people.is_sound;
     if (centres) check_posts();
-    if (centres && s_.shifts.is_sound) check_roster(s_, warnings_);
+    if (centres && s_.shifts.is_sound) check_roster(s_, today_, warnings_);
     if (s_.people.is_sound) check_hospital_staff();
     if (s_.people.is_sound && today_) check_dates();
     if (centres && s_.keys.is_sound) check_keys();

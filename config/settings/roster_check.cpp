@@ -87,7 +87,29 @@ std::vector<HeavyMonth> heavy_months(const Directory& directory) {
   return heavy;
 }
 
-void check_roster(const DirectorySource& source, Problems& warnings) {
+UtcTime privileged_until(const Person& reader, const Shift& shift) {
+  UtcTime last = shift.from;
+  for (const Privilege& one : reader.privileges) {
+    if (one.holds(shift.from)) last = std::max(last, one.until ? one.until : shift.until);
+  }
+  return std::min(last, shift.until);
+}
+
+std::map<const Person*, std::vector<std::size_t>> unprivileged_shifts(const Directory& directory,
+                                                                      UtcTime now) {
+  std::map<PersonId, const Person*> people;  // a file's directory is not sorted yet
+  for (const Person& person : directory.people) people[person.id] = &person;
+  std::map<const Person*, std::vector<std::size_t>> found;
+  for (std::size_t i = 0; i < directory.roster.size(); ++i) {
+    const Shift& shift = directory.roster[i];
+    const Person* reader = people[shift.person];
+    if (reader && shift.until > std::max(now, privileged_until(*reader, shift)))
+      found[reader].push_back(i);
+  }
+  return found;
+}
+
+void check_roster(const DirectorySource& source, UtcTime now, Problems& warnings) {
   const Directory& d = source.directory;
   for (const auto& [shift, on_guard] : crowded_shifts(d)) {
     const Site& site = site_of_shift(d, shift);
@@ -95,6 +117,11 @@ void check_roster(const DirectorySource& source, Problems& warnings) {
                   in_quotes(site.name) + ", where " + std::to_string(on_guard) +
                       " are on guard at " + moment_text(d.roster[shift].from),
                   "a centre with a post left: it has " + std::to_string(site.posts));
+  }
+  for (const auto& [reader, shifts] : unprivileged_shifts(d, now)) {
+    warn_of_shift(source, warnings, shifts.front(), "person",
+                  in_quotes(reader->name) + ", who has no valid privilege for this shift",
+                  "a reader who can receive offers until its end");
   }
   for (const HeavyMonth& month : heavy_months(d)) {
     warn_of_shift(source, warnings, month.first, "person",

@@ -4,6 +4,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <functional>
+#include <map>
 #include <optional>
 #include <string>
 #include <vector>
@@ -34,8 +35,14 @@ struct HeavyMonth {
 };
 std::vector<HeavyMonth> heavy_months(const Directory& directory);
 
-/// Warns of both, where sites, people and shifts were read without a problem.
-void check_roster(const DirectorySource& source, Problems& warnings);
+/// Until when in `shift` its reader is offered exams: its start if no privilege is valid then.
+UtcTime privileged_until(const Person& reader, const Shift& shift);
+/// For each reader, the positions of the shifts that end after `now` and after the last privilege.
+std::map<const Person*, std::vector<std::size_t>> unprivileged_shifts(const Directory& directory,
+                                                                      UtcTime now);
+
+/// Warns of all three, where sites, people and shifts were read without a problem.
+void check_roster(const DirectorySource& source, UtcTime now, Problems& warnings);
 
 /// How far the clocks of a time zone are ahead of UTC at an instant. Nothing: the zone is unknown.
 using ZoneOffset = std::function<std::optional<Millis>(const std::string& zone, UtcTime at)>;
