@@ -15,6 +15,7 @@
 
 #include "config/settings/pacs/pacs_file.hpp"
 #include "nodes/pacs/poller.hpp"
+#include "nodes/pacs/qido/qido_client.hpp"
 #include "nodes/pacs/room_link.hpp"
 #include "ops/exporter/http_server.hpp"
 #include "ops/exporter/prometheus_metrics.hpp"
@@ -87,7 +88,9 @@ int serve(const settings::GatewaySettings& settings, client::ClientOptions optio
   exporter::PrometheusMetrics metrics(settings.client.site);
   RoomLink room(std::move(*client), interval);
   std::list<Poller> pollers;
-  for (const auto& server : settings.servers) pollers.emplace_back(server, room, metrics);
+  for (const auto& server : settings.servers) {
+    pollers.emplace_back(server, std::make_unique<QidoClient>(server.access), room, metrics);
+  }
   std::unique_ptr<exporter::HttpServer> http;
   if (const auto& at = settings.http_listen) {
     auto started = exporter::HttpServer::start(at->host, at->port, 1, {metrics_route(metrics)});

@@ -1,11 +1,9 @@
 #include "nodes/pacs/poller.hpp"
 
 #include <algorithm>
-#include <string_view>
 #include <utility>
 #include <vector>
 
-#include "nodes/pacs/qido/dicom_json.hpp"
 #include "ops/telemetry/log.hpp"
 
 namespace vigie::pacs {
@@ -13,14 +11,8 @@ namespace {
 
 double seconds_of(Millis duration) { return static_cast<double>(duration.value) / 1000; }
 
-std::string_view search_name(imaging::SearchKind kind) {
-  constexpr std::string_view names[] = {"StudyInstanceUID", "AccessionNumber", "PatientID",
-                                        "StudyDate", "series"};
-  return names[static_cast<std::size_t>(kind)];
-}
-
 telemetry::Counter& requests(telemetry::Metrics& m, const std::string& pacs, const char* result) {
-  return m.counter("vigie_pacs_requests_total", "QIDO-RS requests to the PACS.",
+  return m.counter("vigie_pacs_requests_total", "Requests to the PACS.",
                    {{"pacs", pacs}, {"result", result}});
 }
 
@@ -34,7 +26,7 @@ telemetry::Counter& notes(telemetry::Metrics& m, const std::string& pacs, const 
 ServerMetrics::ServerMetrics(telemetry::Metrics& m, const std::string& pacs)
     : requests_ok(requests(m, pacs, "ok")),
       requests_failed(requests(m, pacs, "failed")),
-      request_seconds(m.histogram("vigie_pacs_request_seconds", "Duration of a QIDO-RS request.",
+      request_seconds(m.histogram("vigie_pacs_request_seconds", "Duration of a request.",
                                   {0.01, 0.03, 0.1, 0.3, 1, 3, 10}, {{"pacs", pacs}})),
       notes_ok(notes(m, pacs, "ok")),
       notes_stale(notes(m, pacs, "stale")),
@@ -52,10 +44,22 @@ ServerMetrics::ServerMetrics(telemetry::Metrics& m, const std::string& pacs)
                               {{"pacs", pacs}})),
       disabled_hospitals(m.gauge("vigie_pacs_disabled_hospitals",
                                  "Hospitals of pacs.toml that the directory does not enable.",
-                                 {{"pacs", pacs}})) {}
+                                 {{"pacs", pacs}})) {
+  for (std::size_t i = 0; i < imaging::search_kind_count; ++i) {
+    const auto kind = static_cast<imaging::SearchKind>(i);
+    search_failing_seconds[kind] =
+        &m.gauge("vigie_pacs_search_failing_seconds",
+                 "For how long a needed search of this kind has kept failing.",
+                 {{"pacs", pacs}, {"search", std::string(search_name(kind))}});
+  }
+}
 
-Poller::Poller(const settings::PacsSettings& settings, RoomLink& room, telemetry::Metrics& metrics)
-    : settings_(settings), room_(room), metrics_(metrics, settings.name), qido_(settings.access) {}
+Poller::Poller(const settings::PacsSettings& settings, std::unique_ptr<imaging::Source> source,
+               RoomLink& room, telemetry::Metrics& metrics)
+    : settings_(settings),
+      room_(room),
+      metrics_(metrics, settings.name),
+      source_(std::move(source)) {}
 
 void Poller::set_worklists(const Worklists& worklists, const imaging::Days& days) {
   std::vector<imaging::Worklist> own;
@@ -87,24 +91,28 @@ void Poller::set_worklists(const Worklists& worklists, const imaging::Days& days
 }
 
 void Poller::run() {
-  for (const HttpReply& reply : qido_.take_replies()) take_reply(reply, client::boot_now());
+  for (imaging::PageReply& reply : source_->take_replies()) take_reply(reply, client::boot_now());
   const BootTime now = client::boot_now();
   if (const auto active = trackers_.find(room_.active_room()); active != trackers_.end()) {
     const auto& [room, tracker] = *active;
     for (const imaging::StudyNote& note : tracker->take_notes()) send_note(room, tracker, note);
-    while (const auto request = tracker->next_request(now)) {
-      sent_.emplace(next_request_, Sent{tracker, request->number, request->kind, now});
-      qido_.get(next_request_++, request->target);
+    while (const auto request = now < paused_until_ ? std::nullopt : tracker->next_request(now)) {
+      sent_.emplace(next_request_, Sent{tracker, *request, now});
+      source_->send(next_request_++, request->query);
+    }
+    for (const auto& [kind, gauge] : metrics_.search_failing_seconds) {
+      gauge->set(seconds_of(tracker->failing_for(kind, now)));
     }
   }
   metrics_.failing_seconds.set(seconds_of(now - failing_since_.value_or(now)));
   metrics_.worklist_age_seconds.set(seconds_of(now - worklists_at_));
 }
 
-void Poller::take_reply(const HttpReply& reply, BootTime now) {
+void Poller::take_reply(imaging::PageReply& reply, BootTime now) {
   const Sent sent = sent_.extract(reply.request).mapped();
   metrics_.request_seconds.observe(seconds_of(now - sent.at));
   const Result<void> taken = take_page(reply, sent, now);
+  if (!taken && sent.request.is_probe && taken.error().code != Errc::busy) return;
   (taken ? metrics_.requests_ok : metrics_.requests_failed).add();
   if (taken) {
     const bool is_news = !std::exchange(has_answered_, true) || failing_since_.has_value();
@@ -112,21 +120,27 @@ void Poller::take_reply(const HttpReply& reply, BootTime now) {
     if (is_news && log_limit_.pass("answers", now)) {
       telemetry::log_info("pacs_answers", {{"pacs", settings_.name}});
     }
-    if (sent.kind == imaging::SearchKind::dates) report_unknown_senders(*sent.tracker);
+    if (sent.request.query.kind == imaging::SearchKind::dates)
+      report_unknown_senders(*sent.tracker);
     return;
   }
   if (!failing_since_) failing_since_ = sent.at;
   if (!log_limit_.pass(taken.error().what, now)) return;
-  telemetry::log_warning(
-      "pacs_request_failed",
-      {{"pacs", settings_.name}, {"search", search_name(sent.kind)}, {"why", taken.error().what}});
+  telemetry::log_warning("pacs_request_failed", {{"pacs", settings_.name},
+                                                 {"search", search_name(sent.request.query.kind)},
+                                                 {"why", taken.error().what}});
 }
 
-Result<void> Poller::take_page(const HttpReply& reply, const Sent& sent, BootTime now) {
-  auto page = reply.body ? parse_page(sent.kind, *reply.body) : reply.body.error();
-  if (page) return sent.tracker->on_page(sent.request, std::move(*page), now);
-  sent.tracker->on_failure(sent.request);
-  return page.error();
+Result<void> Poller::take_page(imaging::PageReply& reply, const Sent& sent, BootTime now) {
+  constexpr Millis pause_default = 5_s;
+  if (reply.page) return sent.tracker->on_page(sent.request.number, std::move(*reply.page), now);
+  const Error& error = reply.page.error();
+  if (error.code == Errc::busy) {
+    const Millis pause = reply.retry_after > 0_ms ? reply.retry_after : pause_default;
+    paused_until_ = std::max(paused_until_, now + pause);
+  }
+  sent.tracker->on_failure(sent.request.number, error.code, now);
+  return error;
 }
 
 void Poller::send_note(std::uint64_t room, const SharedTracker& tracker,

@@ -14,7 +14,6 @@
 #include <string>
 
 #include "config/settings/pacs/pacs_file.hpp"
-#include "nodes/pacs/qido/qido_client.hpp"
 #include "nodes/pacs/room_link.hpp"
 #include "nodes/pacs/tracker/tracker.hpp"
 #include "ops/telemetry/log_limit.hpp"
@@ -34,12 +33,14 @@ struct ServerMetrics {
   telemetry::Gauge& open_exams;
   telemetry::Gauge& unknown_studies;
   telemetry::Gauge& disabled_hospitals;
+  std::map<imaging::SearchKind, telemetry::Gauge*> search_failing_seconds;
 };
 
 class Poller {
  public:
-  /// The arguments must outlive it.
-  Poller(const settings::PacsSettings& settings, RoomLink& room, telemetry::Metrics& metrics);
+  /// The references must outlive it.
+  Poller(const settings::PacsSettings& settings, std::unique_ptr<imaging::Source> source,
+         RoomLink& room, telemetry::Metrics& metrics);
 
   void set_worklists(const Worklists& worklists, const imaging::Days& days);
   /// Does what is due, without waiting.
@@ -50,13 +51,12 @@ class Poller {
   using SharedTracker = std::shared_ptr<imaging::Tracker>;
   struct Sent {
     SharedTracker tracker;
-    std::uint64_t request = 0;  ///< the tracker's own number
-    imaging::SearchKind kind;
+    imaging::PageRequest request;
     BootTime at;
   };
 
-  void take_reply(const HttpReply& reply, BootTime now);
-  Result<void> take_page(const HttpReply& reply, const Sent& sent, BootTime now);
+  void take_reply(imaging::PageReply& reply, BootTime now);
+  Result<void> take_page(imaging::PageReply& reply, const Sent& sent, BootTime now);
   void send_note(std::uint64_t room, const SharedTracker& tracker, const imaging::StudyNote& note);
   void report_unknown_senders(const imaging::Tracker& tracker);
 
@@ -64,7 +64,8 @@ class Poller {
   RoomLink& room_;
   ServerMetrics metrics_;
   std::map<std::uint64_t, SharedTracker> trackers_;  ///< by Worklists::room
-  QidoClient qido_;
+  std::unique_ptr<imaging::Source> source_;
+  BootTime paused_until_;  ///< as the PACS has asked
   std::map<std::uint64_t, Sent> sent_;
   std::uint64_t next_request_ = 1;
   BootTime worklists_at_ = client::boot_now();

@@ -25,6 +25,7 @@ void add_exam(const replies::GatewayExam& row, imaging::Worklist& worklist) {
   exam.is_hurried = row.urgency == Urgency::p0 || row.acquisition_reported;
   exam.accessions = row.accessions;
   exam.studies = row.study_uids;
+  exam.modality = row.modality;
   exam.priors = row.priors;
   for (const replies::StudyCounts& study : row.studies) {
     exam.linked.push_back(study.study);

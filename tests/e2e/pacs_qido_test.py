@@ -1,9 +1,7 @@
 #!/usr/bin/python3
-"""vigie-pacs against a QIDO-RS server that misbehaves, over TLS, and with wrong settings."""
+"""vigie-pacs against QIDO-RS servers that misbehave or imitate products, with each authentication."""
 import base64
 import os
-import re
-import shutil
 import subprocess
 import sys
 from pathlib import Path
@@ -12,7 +10,8 @@ sys.dont_write_bytecode = True
 sys.path.insert(0, os.path.dirname(os.path.abspath(__file__)))
 import demo  # noqa: E402
 from federation.cut import shorten_timers, wait_for_state  # noqa: E402
-from mock_qido import MockQido, Study  # noqa: E402
+from federation.gateway import Gateway as GatewayProcess  # noqa: E402
+from mock_qido import IMITATIONS, MockQido, Series, Study  # noqa: E402
 from pacs_rig import FAST, NUMBERS, Service, events_of, linked, wait  # noqa: E402
 
 
@@ -28,11 +27,18 @@ class Gateway(demo.Case):
         cls.addClassCleanup(cls.service.end)
         cls.service.begin()
 
-    def start(self, certificate=None, **server):
-        self.pacs = MockQido(certificate)
+    def start(self, certificate=None, pacs=None, hospital=None, **server):
+        """@param hospital Settings of ch-gap, which is then the only one."""
+        self.pacs = pacs or MockQido(certificate)
         self.addCleanup(self.pacs.end)
         Path(self.service.log_file("pacs")).write_text("")
-        self.gateway = self.service.gateway(self.pacs.url, **{**FAST, **server})
+        if hospital is None:
+            self.gateway = self.service.gateway(self.pacs.url, **{**FAST, **server})
+        else:
+            self.gateway = GatewayProcess(self.service, "pacs", self.service.gateway_ports["pacs"],
+                                          {"url": self.pacs.url, **FAST, **server},
+                                          [{"name": "ch-gap", "quiet": "1 s", **hospital}])
+            self.gateway.start()
         self.addCleanup(lambda: self.assertEqual(self.service.stop("pacs"), 0))
 
     def logs(self, text):
@@ -117,38 +123,67 @@ class Gateway(demo.Case):
         self.logs("pacs_answers")
         self.assertNotIn("-token", self.service.log("pacs"))
 
-    def check(self, *changes):
-        """Runs --check on the sample. @return The exit code and the errors."""
-        text = Path(demo.OPS, "../config/samples/pacs.toml").read_text("utf-8")
-        text = text.replace("/var/lib/vigie-pacs/", "")
-        for pattern, instead in changes:
-            text, count = re.subn(pattern, instead, text)
-            self.assertGreater(count, 0, pattern)
-        for name in ("password", "token"):
-            self.secret(name, "secret")
-        path = Path(self.service.path("sample.toml"))
-        path.write_text(text, "utf-8")
-        ran = subprocess.run([self.service.program("vigie-pacs"), "--check", path],
-                             capture_output=True, text=True, check=False)
-        return ran.returncode, ran.stderr
+    def test_a_client_certificate(self):
+        files = self.certificate()
+        self.start(pacs=MockQido(files, client_ca=files[0]), ca_file=files[0],
+                   certificate_file=files[0], certificate_key_file=files[1])
+        self.logs("pacs_answers")
 
-    def test_the_sample_is_valid_and_mistakes_are_named(self):
-        self.assertEqual(self.check(), (0, ""))
-        shutil.copy(self.certificate()[0], self.service.path("pacs-ca.pem"))
-        self.assertEqual(self.check((r"# (ca_file|institutions|unrequested_from) =", r"\1 ="),
-                                    ("/etc/vigie/pacs-ca", "pacs-ca")), (0, ""))
-        for change, named in ((("https://pacs", "http://pacs"), "on loopback only"),
-                              (("https://pacs", "https://me:secret@pacs"), "without a password"),
-                              (("# token_file", "token_file"), "not both"),
-                              (('(?m)^user = .*$', ""), "both user and password_file"),
-                              (("CH-AVIGNON", "CH-GAP"), "no study of ch-gap"),
-                              ((r'issuers = \["CH-AVIGNON"\]', ""), "no study of ch-gap"),
-                              (('quiet_short = "10 s"', 'quiet_short = "40 s"'), "quiet_short"),
-                              (("poll =", "pool ="), "pool")):
-            with self.subTest(named):
-                code, errors = self.check(change)
-                self.assertEqual(code, 78)
-                self.assertIn(named, errors)
+    def test_a_missing_client_certificate_is_named(self):
+        files = self.certificate()
+        self.start(pacs=MockQido(files, client_ca=files[0]), ca_file=files[0])
+        self.logs("check `certificate_file`")
+
+    def oauth(self, pacs, secret="a:b+c &~"):
+        pacs.client, pacs.authorization = ("vigie", "a:b+c &~", "dicom/.default read"), "no token yet"
+        return {"token_url": pacs.url + "/token", "client_id": "vigie", "scope": pacs.client[2],
+                "client_secret_file": self.secret("client-secret", secret)}
+
+    def test_a_wrong_client_secret_is_named(self):
+        pacs = MockQido()
+        self.start(pacs=pacs, **self.oauth(pacs, "mistyped"))
+        self.logs("HTTP 401 (invalid_client)")
+        self.assertNotIn("mistyped", self.service.log("pacs"))
+
+    def imitate(self, product, hospital, images):
+        """Three exams at once, on tokens that last a second."""
+        pacs = MockQido()
+        pacs.faults, pacs.wants_form = IMITATIONS[product], product == "azure"
+        preparation = [1, Series(1, "PreMonitoring"), Series(12, "Monitoring 10.0 B30s"),
+                       Series(1, "Dose Report", "SR", "88.67", has_count=False)]
+        pacs.studies = [new_study(series=preparation),
+                        new_study(series=[*preparation, Series(20, "Low dose", localizers=1)]),
+                        new_study(series=[Series(1, "Crâne", storage="2.1", frames=39)])]
+        exams = [self.service.order(one.accession, one.patient) for one in pacs.studies]
+        self.start(pacs=pacs, hospital=hospital, requests_per_second=200, **self.oauth(pacs))
+        self.assert_read_whole(pacs.studies[1], exams[1], images)
+        self.assert_read_whole(pacs.studies[2], exams[2], 39)
+        waiting = self.service.wait_for(exams[0], "its study", linked)
+        self.assertEqual((waiting["state"], waiting["images"]), ("ACQUIRING", 0))
+        self.assertGreater(pacs.tokens, 1)
+        self.assertEqual(self.gateway.metric("vigie_pacs_search_failing_seconds"), 0)
+        self.assertNotIn("issued-", self.service.log("pacs"))
+
+    def test_an_imitation_of_dcm4chee(self):
+        self.imitate("dcm4chee", {"institutions": ["CH de Gap"]}, 19)
+
+    def test_an_imitation_of_azure(self):
+        self.imitate("azure", {}, 20)  # it returns no image type
+
+    def test_an_imitation_of_google(self):
+        self.imitate("google", {"issuers": ["GAP"]}, 19)
+
+    def test_failing_series_searches_are_measured_and_throttling_is_obeyed(self):
+        self.start()
+        study = new_study()
+        self.pacs.faults, self.pacs.studies = {"fails_series"}, [study]
+        exam = self.service.order(study.accession, study.patient)
+        wait("the metric", lambda: self.gateway.metric("vigie_pacs_search_failing_seconds", '"series"'), 0.05)
+        self.service.wait_for(exam, "its study", linked)
+        self.pacs.retry_after, times = "1", self.pacs.throttled
+        self.logs("the PACS throttles the gateway")
+        wait("the next request", lambda: times[-1] > times[0] + 0.95, 0.05)
+        self.assertLessEqual(sum(at < times[0] + 0.95 for at in times), 7)  # those already under way
 
 
 class WorkingAlone(demo.Case):

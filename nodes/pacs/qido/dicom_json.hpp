@@ -4,13 +4,12 @@
 #include <string_view>
 
 #include "messages/types/result.hpp"
-#include "nodes/pacs/tracker/search.hpp"
+#include "nodes/pacs/tracker/source.hpp"
 
 namespace vigie::pacs {
 
-/// An empty body is an empty page. Rows without a valid UID are left out, and texts are cut.
-/// @errors Errc::malformed: not a JSON array of objects, or a series without its number of
-/// instances. The error never quotes the body.
+/// An empty body is an empty page.
+/// @errors Errc::malformed: not a JSON array of objects. The error never quotes the body.
 Result<imaging::Page> parse_page(imaging::SearchKind kind, std::string_view body);
 
 }  // namespace vigie::pacs

@@ -1,135 +1,102 @@
 #include "nodes/pacs/qido/qido_client.hpp"
 
-#include <curl/curl.h>
+#include <fmt/core.h>
 
-#include <map>
 #include <utility>
 
-#include "messages/types/assert.hpp"
+#include "messages/support/text.hpp"
+#include "nodes/pacs/qido/dicom_json.hpp"
 
 namespace vigie::pacs {
 namespace {
 
-constexpr std::size_t body_bytes_max = 32 * 1024 * 1024;
+using imaging::SearchKind;
 
-struct Transfer {
-  std::uint64_t request = 0;
-  std::string body;
-  std::unique_ptr<CURL, decltype(&curl_easy_cleanup)> handle{curl_easy_init(), curl_easy_cleanup};
-};
-
-std::size_t append_to_body(char* bytes, std::size_t, std::size_t count, void* transfer) {
-  std::string& body = static_cast<Transfer*>(transfer)->body;
-  if (body.size() + count > body_bytes_max) return 0;
-  body.append(bytes, count);
-  return count;
-}
-
-template <class Value>
-bool set_option(CURL* curl, CURLoption option, Value value) {
-  return curl_easy_setopt(curl, option, value) == CURLE_OK;
-}
-
-bool set_transport(CURL* curl, const settings::PacsAccess& access) {
-  const bool has_own_ca = !access.ca_file.empty();
-  return set_option(curl, CURLOPT_PROTOCOLS_STR, "http,https") &&
-         set_option(curl, CURLOPT_PROXY, "") && set_option(curl, CURLOPT_NOSIGNAL, 1L) &&
-         set_option(curl, CURLOPT_QUICK_EXIT, 1L) &&  // does not wait for a DNS lookup that hangs
-         set_option(curl, CURLOPT_TIMEOUT_MS, long{access.timeout.value}) &&
-         set_option(curl, CURLOPT_USERAGENT, "vigie-pacs") &&
-         set_option(curl, CURLOPT_SSL_VERIFYPEER, 1L) &&
-         set_option(curl, CURLOPT_SSL_VERIFYHOST, 2L) &&
-         set_option(curl, CURLOPT_SSLVERSION, long{CURL_SSLVERSION_TLSv1_2}) &&
-         (!has_own_ca || (set_option(curl, CURLOPT_CAINFO, access.ca_file.c_str()) &&
-                          set_option(curl, CURLOPT_CAPATH, nullptr)));
-}
-
-Result<void> set_credentials(CURL* curl, const settings::PacsAccess& access) {
-  if (access.secret_file.empty()) return {};
-  const auto secret = settings::read_pacs_secret(access.secret_file);
-  if (!secret) return secret.error();
-  const bool is_set = access.user.empty()
-                          ? set_option(curl, CURLOPT_HTTPAUTH, CURLAUTH_BEARER) &&
-                                set_option(curl, CURLOPT_XOAUTH2_BEARER, secret->c_str())
-                          : set_option(curl, CURLOPT_USERNAME, access.user.c_str()) &&
-                                set_option(curl, CURLOPT_PASSWORD, secret->c_str());
-  if (!is_set) return Error{Errc::bad_configuration, "libcurl refuses the credentials"};
-  return {};
-}
-
-Result<std::string> outcome_of(Transfer& transfer, CURLcode code) {
-  if (code == CURLE_WRITE_ERROR) return Error{Errc::too_large, "the reply is larger than 32 MiB"};
-  if (code == CURLE_PEER_FAILED_VERIFICATION) {
-    return Error{Errc::unreachable,
-                 "the certificate is not trusted, has expired or names another host: check "
-                 "`ca_file` and `url`"};
+Result<imaging::Page> page_in(const HttpReply& reply, SearchKind kind) {
+  if (!reply.body) return reply.body.error();
+  const long status = reply.status;
+  if (status == 200 || status == 204 || status == 206) return parse_page(kind, *reply.body);
+  const auto error = [&](Errc code, const char* text) {
+    return Error{code, fmt::format("HTTP {}: {}", status, text)};
+  };
+  if (status == 429 || (status == 503 && reply.retry_after > 0_ms)) {
+    return error(
+        Errc::busy,
+        "the PACS throttles the gateway, which waits; if this recurs, lower `requests_per_second`");
   }
-  if (code != CURLE_OK) return Error{Errc::unreachable, curl_easy_strerror(code)};
-  long status = 0;
-  curl_easy_getinfo(transfer.handle.get(), CURLINFO_RESPONSE_CODE, &status);
-  if (status == 200 || status == 204) return std::move(transfer.body);
-  const std::string text = "HTTP " + std::to_string(status);
-  if (status == 401 || status == 403) {
-    return Error{Errc::unauthorised, text + ": the PACS refuses the password or token"};
-  }
-  if (status >= 500) return Error{Errc::unreachable, text + ": read the PACS's own log"};
-  return Error{Errc::bad_value, text + ": check that `url` is the DICOMweb root"};
+  if (status == 401 || status == 403)
+    return error(Errc::unauthorised, "the PACS refuses the password or token");
+  if (status >= 500) return error(Errc::unreachable, "read the PACS's own log");
+  if (status == 400)
+    return error(Errc::bad_value, "the PACS refuses this search; read its own log");
+  return error(Errc::bad_value, "check that `url` is the DICOMweb root");
 }
 
 }  // namespace
 
-struct QidoClient::Transfers {
-  CURLM* multi = curl_multi_init();
-  curl_slist* headers = curl_slist_append(nullptr, "Accept: application/dicom+json");
-  std::map<CURL*, std::unique_ptr<Transfer>> running;
-  std::vector<HttpReply> not_started;
-};
-
-QidoClient::QidoClient(settings::PacsAccess access) : access_(std::move(access)) {
-  static const CURLcode initialised = curl_global_init(CURL_GLOBAL_DEFAULT);
-  VIGIE_ASSERT(initialised == CURLE_OK);
-  transfers_ = std::make_unique<Transfers>();
-  VIGIE_ASSERT(transfers_->multi != nullptr && transfers_->headers != nullptr);
-}
-
-QidoClient::~QidoClient() {
-  for (const auto& entry : transfers_->running) {
-    curl_multi_remove_handle(transfers_->multi, entry.first);
-  }
-  transfers_->running.clear();
-  curl_multi_cleanup(transfers_->multi);
-  curl_slist_free_all(transfers_->headers);
-}
-
-void QidoClient::get(std::uint64_t request, const std::string& target) {
-  auto transfer = std::make_unique<Transfer>();
-  transfer->request = request;
-  CURL* const curl = transfer->handle.get();
-  VIGIE_ASSERT(curl != nullptr);
-  const auto fail = [&](Error why) {
-    transfers_->not_started.push_back({request, std::move(why)});
+std::string qido_target(const imaging::PageQuery& query, bool asks_extras) {
+  std::vector<std::string> values, fields;
+  for (const std::string& value : query.values) values.push_back(percent_encoded(value));
+  const auto ask_for = [&](const std::vector<imaging::Tag>& tags) {
+    for (const imaging::Tag tag : tags) fields.push_back(fmt::format("{:08X}", tag));
   };
-  if (const auto set = set_credentials(curl, access_); !set) return fail(set.error());
-  const bool is_started = set_transport(curl, access_) &&
-                          set_option(curl, CURLOPT_URL, (access_.url + '/' + target).c_str()) &&
-                          set_option(curl, CURLOPT_HTTPHEADER, transfers_->headers) &&
-                          set_option(curl, CURLOPT_WRITEFUNCTION, append_to_body) &&
-                          set_option(curl, CURLOPT_WRITEDATA, transfer.get()) &&
-                          curl_multi_add_handle(transfers_->multi, curl) == CURLM_OK;
-  if (!is_started) return fail({Errc::bad_configuration, "libcurl lacks a required option"});
-  transfers_->running.emplace(curl, std::move(transfer));
+  ask_for(attributes_of(query.kind));
+  if (asks_extras) ask_for(extra_attributes_of(query.kind));
+  const std::string page = fmt::format("includefield={}&limit={}&offset={}",
+                                       support::join(fields, ","), query.limit, query.offset);
+  if (query.kind >= SearchKind::series) {
+    return fmt::format("studies/{}/{}?{}", support::join(values, "/series/"),
+                       search_name(query.kind), page);
+  }
+  return fmt::format("studies?{}={}&{}", search_name(query.kind),
+                     support::join(values, query.kind == SearchKind::dates ? "-" : ","), page);
 }
 
-std::vector<HttpReply> QidoClient::take_replies() {
-  std::vector<HttpReply> replies = std::exchange(transfers_->not_started, {});
-  int count = 0;
-  curl_multi_perform(transfers_->multi, &count);
-  while (const CURLMsg* message = curl_multi_info_read(transfers_->multi, &count)) {
-    if (message->msg != CURLMSG_DONE) continue;
-    const auto ended = transfers_->running.extract(message->easy_handle);
-    replies.push_back({ended.mapped()->request, outcome_of(*ended.mapped(), message->data.result)});
-    curl_multi_remove_handle(transfers_->multi, ended.key());
+void QidoClient::send(std::uint64_t request, const imaging::PageQuery& query) {
+  pending_.emplace(request, Pending{query, !refuses_extras_[query.kind]});
+  start_pending();
+}
+
+void QidoClient::start_pending() {
+  const bool uses_oauth = !access_.token_url.empty();
+  for (auto& [request, pending] : pending_) {
+    if (pending.is_sent) continue;
+    const Result<std::string> secret = uses_oauth ? token_.get()
+                                       : access_.secret_file.empty()
+                                           ? std::string()
+                                           : settings::read_pacs_secret(access_.secret_file);
+    if (uses_oauth && secret && secret->empty()) return;
+    pending.is_sent = true;
+    if (!secret) {
+      http_.fail(request, secret.error());
+      continue;
+    }
+    if (uses_oauth) pending.token = *secret;
+    http_.send(request, {access_.url + '/' + qido_target(pending.query, pending.asks_extras),
+                         access_.user, *secret});
   }
+}
+
+/// A refused request is tried once with a new token, and once without the extra attributes.
+bool QidoClient::should_repeat(Pending& pending, const HttpReply& reply) {
+  if (reply.status == 401 && !pending.token.empty()) {
+    return !std::exchange(pending.was_unauthorised, true) && token_.discard(pending.token);
+  }
+  if (reply.status / 100 == 2 && !pending.asks_extras) refuses_extras_[pending.query.kind] = true;
+  return reply.status == 400 && std::exchange(pending.asks_extras, false);
+}
+
+std::vector<imaging::PageReply> QidoClient::take_replies() {
+  std::vector<imaging::PageReply> replies;
+  token_.poll();
+  for (const HttpReply& reply : http_.take_replies()) {
+    Pending& pending = pending_.at(reply.request);
+    pending.is_sent = false;
+    if (should_repeat(pending, reply)) continue;
+    replies.push_back({reply.request, page_in(reply, pending.query.kind), reply.retry_after});
+    pending_.erase(reply.request);
+  }
+  start_pending();
   return replies;
 }
 

@@ -1,40 +1,45 @@
-// HTTP GETs to one DICOMweb server, several at a time, without blocking (libcurl).
+// Searches a DICOMweb server by QIDO-RS (DICOM PS3.18 10.6).
 #pragma once
 
 #include <cstdint>
-#include <memory>
+#include <map>
 #include <string>
 #include <vector>
 
 #include "config/settings/pacs/pacs_file.hpp"
-#include "messages/types/result.hpp"
+#include "nodes/pacs/qido/http_client.hpp"
+#include "nodes/pacs/qido/oauth_token.hpp"
+#include "nodes/pacs/tracker/source.hpp"
 
 namespace vigie::pacs {
 
-struct HttpReply {
-  std::uint64_t request = 0;
-  /// Empty for 204. An error names the cause, and never the URL, which may hold a patient number.
-  Result<std::string> body;
-};
+/// The URL of a page, relative to the DICOMweb root. It may hold a patient number.
+std::string qido_target(const imaging::PageQuery& query, bool asks_extras);
 
-/// One thread. Redirects are not followed and no proxy is used, so credentials go only to `url`.
-class QidoClient {
+/// It reads each secret from its file when it uses it, so a renewed one needs no restart.
+class QidoClient : public imaging::Source {
  public:
-  explicit QidoClient(settings::PacsAccess access);
-  ~QidoClient();
-  QidoClient(const QidoClient&) = delete;
-  QidoClient& operator=(const QidoClient&) = delete;
+  explicit QidoClient(const settings::PacsAccess& access)
+      : access_(access), http_(access), token_(access) {}
 
-  /// Reads the password or token from its file each time, so a renewed one needs no restart.
-  /// @param target Relative to the DICOMweb root, already percent-encoded.
-  void get(std::uint64_t request, const std::string& target);
-  /// Advances the transfers. @return Those that have ended.
-  std::vector<HttpReply> take_replies();
+  void send(std::uint64_t request, const imaging::PageQuery& query) override;
+  std::vector<imaging::PageReply> take_replies() override;
 
  private:
-  struct Transfers;
+  struct Pending {
+    imaging::PageQuery query;
+    bool asks_extras = true, is_sent = false, was_unauthorised = false;
+    std::string token = {};
+  };
+
+  void start_pending();
+  bool should_repeat(Pending& pending, const HttpReply& reply);
+
   settings::PacsAccess access_;
-  std::unique_ptr<Transfers> transfers_;
+  HttpClient http_;
+  OauthToken token_;
+  std::map<std::uint64_t, Pending> pending_;
+  std::map<imaging::SearchKind, bool> refuses_extras_;
 };
 
 }  // namespace vigie::pacs

@@ -65,6 +65,27 @@ std::optional<std::size_t> hospital_of(const Policy& policy, const StudyRow& row
   return found;
 }
 
+bool lacks_institution(const Policy& policy, const StudyRow& row) {
+  return row.institution.empty() && std::ranges::any_of(policy.hospitals, [&](const auto& one) {
+           return !one.institutions.empty() && admits(one.issuers, row.issuer);
+         });
+}
+
+std::string institution_in(const Policy& policy, StudyRow row,
+                           const std::vector<SeriesRow>& series) {
+  std::string name;
+  std::optional<std::size_t> found;
+  for (const SeriesRow& one : series) {
+    row.institution = one.institution;
+    const auto hospital = hospital_of(policy, row);
+    if (found && hospital && hospital != found) return name + " and " + one.institution;
+    if (found || one.institution.empty()) continue;
+    name = one.institution;
+    found = hospital;
+  }
+  return name;
+}
+
 std::vector<StudyRow> rows_for(const Policy& policy, std::size_t hospital, const std::string& uid,
                                const std::vector<StudyRow>& found) {
   std::vector<StudyRow> rows;

@@ -12,7 +12,7 @@
 #include "messages/types/imaging_command.hpp"
 #include "messages/types/node/pacs_policy.hpp"
 #include "messages/types/study.hpp"
-#include "nodes/pacs/tracker/search.hpp"
+#include "nodes/pacs/tracker/source.hpp"
 
 namespace vigie::imaging {
 
@@ -26,6 +26,7 @@ struct WantedExam {
   std::vector<std::string> studies;  ///< named by its order, or linked
   std::vector<std::string> linked;
   std::vector<std::string> priors;
+  Modality modality{};
 };
 
 struct Record {
@@ -43,6 +44,14 @@ struct Worklist {
 
 /// The position in Policy::hospitals; nothing if no hospital fits, or more than one.
 std::optional<std::size_t> hospital_of(const Policy& policy, const StudyRow& row);
+
+/// The row has no InstitutionName, and its hospital depends on one.
+bool lacks_institution(const Policy& policy, const StudyRow& row);
+
+/// The InstitutionName of a study's series, for its row. One that fits a hospital is preferred,
+/// because an AI engine's series has its own. Names of two hospitals are joined, and then fit none.
+std::string institution_in(const Policy& policy, StudyRow row,
+                           const std::vector<SeriesRow>& series);
 
 /// The sender fills in the command's `establishment` and `patient` from the directory.
 struct StudyNote {

@@ -17,29 +17,36 @@ constexpr std::size_t values_per_search = 25;         // 25 UIDs keep the URL un
 constexpr std::size_t searches_max[] = {3, 1, 1, 2};  // running at once, by Queue
 constexpr std::int64_t burst_requests = 3;
 
-/// The first `count` values of `candidates`, the earliest first.
+/// The value that has been due for longest, with the next ones if it is among the `listed`.
 template <class Value>
-std::vector<Value> earliest(std::vector<std::pair<BootTime, Value>> candidates, std::size_t count) {
-  std::ranges::sort(candidates);
+std::vector<Value> next_values(std::vector<std::pair<BootTime, Value>> listed,
+                               const std::vector<std::pair<BootTime, Value>>& alone, BootTime now) {
+  std::ranges::sort(listed);
+  const auto first = std::ranges::min_element(alone);
+  if (first != alone.end() && (listed.empty() || *first < listed.front())) listed = {*first};
   std::vector<Value> values;
-  for (auto& candidate : candidates) {
-    if (values.size() < count) values.push_back(std::move(candidate.second));
+  if (listed.empty() || listed.front().first > now) return values;
+  for (auto& one : listed) {
+    if (values.size() < values_per_search) values.push_back(std::move(one.second));
   }
   return values;
 }
 
 }  // namespace
 
+Millis Tracker::spacing() const {
+  return {(1000 + policy_.requests_per_second - 1) / policy_.requests_per_second};
+}
+
 std::optional<PageRequest> Tracker::next_request(BootTime now) {
-  const Millis spacing{(1000 + policy_.requests_per_second - 1) / policy_.requests_per_second};
-  if (worklists_.empty() || now + spacing * burst_requests < paid_until_) return std::nullopt;
+  if (worklists_.empty() || now + spacing() * burst_requests < paid_until_) return std::nullopt;
   std::uint64_t number = next_page(false);
   if (number == 0) number = next_search(now);
   if (number == 0) return std::nullopt;
-  paid_until_ = std::max(paid_until_, now) + spacing;
+  paid_until_ = std::max(paid_until_, now) + spacing();
   Running& running = running_.at(number);
   running.is_sent = true;
-  return PageRequest{number, running.search.kind(), running.search.target()};
+  return PageRequest{number, running.search.query(), running.is_probe};
 }
 
 /// A search that waits for its next page; 0: none.
@@ -77,16 +84,36 @@ std::uint64_t Tracker::search_in(Queue queue, BootTime now) {
 
 Tracker::Queue Tracker::queue_of(const StudyKey& key, const Followed& study) const {
   if (!study.demand.is_open) return Queue::background;
-  const bool is_growing =
-      !study.watch.rows().empty() && study.watch.time_to_quiet(quiet_time(key, study)) > 0_ms;
-  return !study.asked_at || is_growing || study.watch.needs_series() ? Queue::arriving
-                                                                     : Queue::open;
+  const StudyWatch& watch = study.watch;
+  const bool is_new =
+      !study.asked_at && (watch.has_count() || study.record.state != StudyState::quiet);
+  const bool is_growing = !watch.rows().empty() && time_to_quiet(key, study) > 0_ms;
+  const bool has_changed = watch.has_count() && watch.needs_count() && total_of(watch.rows());
+  return is_new || is_growing || has_changed ? Queue::arriving : Queue::open;
+}
+
+/// Without counts, only listing every instance shows whether a series grows. The studies of a queue
+/// share a tenth of the rate limit for that. One more listing confirms the end of the quiet time.
+bool Tracker::is_relisting_due(const StudyKey& key, const Followed& study, BootTime now) const {
+  constexpr std::int64_t rows_per_spacing = 20;
+  if (study.contents.relisting_rows() == 0) return true;
+  if (time_to_quiet(key, study) > 0_ms && study.watch.needs_current_count(quiet_time(key, study)))
+    return true;
+  const Queue queue = queue_of(key, study);
+  std::int64_t rows = 0;
+  for (const auto& [other_key, other] : studies_) {
+    if (queue_of(other_key, other) == queue) rows += other.contents.relisting_rows();
+  }
+  return study.listed_at + spacing() * rows / rows_per_spacing <= now;
 }
 
 /// Nothing: only a sweep that finds it changed makes it due.
-std::optional<BootTime> Tracker::due_at(const StudyKey& key, const Followed& study) const {
-  if (!study.asked_at || study.watch.needs_series()) return BootTime{};
-  const Millis left = study.watch.time_to_quiet(quiet_time(key, study));
+std::optional<BootTime> Tracker::due_at(const StudyKey& key, const Followed& study,
+                                        BootTime now) const {
+  // After a start, the many studies of closed exams come last.
+  if (!study.asked_at)
+    return study.record.is_finished && !study.demand.is_wanted ? now : BootTime{};
+  const Millis left = time_to_quiet(key, study);
   const bool has_record = study.record.state != StudyState::none && !study.record.is_finished;
   const bool is_recorded_present = has_record && study.record.state != StudyState::gone;
   const bool is_present = !study.watch.rows().empty();
@@ -101,105 +128,120 @@ std::optional<BootTime> Tracker::due_at(const StudyKey& key, const Followed& stu
 }
 
 std::uint64_t Tracker::search_studies(Queue queue, BootTime now) {
-  std::vector<std::pair<BootTime, StudyKey>> candidates;
-  bool is_due = false;
+  if (const auto number = queue == Queue::arriving ? search_institution(true, now) : 0)
+    return number;
+  std::vector<std::pair<BootTime, StudyKey>> listed, alone;
   for (const auto& [key, study] : studies_) {
     if (study.is_running || queue_of(key, study) != queue) continue;
-    if (study.watch.needs_series()) return start_for(SearchKind::series, {key}, now);
-    const auto due = due_at(key, study);
+    if (study.is_listing) return start(*study.contents.next_query(key.second), now, {key});
+    if (study.watch.needs_count()) return start({SearchKind::series, {key.second}}, now, {key});
+    const auto due = due_at(key, study, now);
     if (!due || *due > now + policy_.poll / 2) continue;
-    const bool was_present = !study.watch.rows().empty() || study.record.state != StudyState::none;
-    if (study.watch.is_missing() && was_present) {
-      if (*due <= now) return start_for(SearchKind::studies, {key}, now);
-      continue;
-    }
-    is_due = is_due || *due <= now;
-    candidates.emplace_back(*due, key);
+    // Until a study allows the probe, lists are used only for studies that were never seen.
+    const bool was_present = !study.date.empty() || !study.watch.rows().empty() ||
+                             study.record.state != StudyState::none;
+    const bool is_alone = study.is_alone || (study.watch.is_missing() && was_present) ||
+                          !lists(SearchKind::studies).works.value_or(!was_present);
+    (is_alone ? alone : listed).emplace_back(*due, key);
   }
-  if (!is_due) return 0;
-  return start_for(SearchKind::studies, earliest(std::move(candidates), values_per_search), now);
+  auto keys = next_values(std::move(listed), alone, now);
+  return keys.empty() ? 0 : start_for(std::move(keys), now);
 }
 
 std::uint64_t Tracker::search_accessions(BootTime now) {
   // When there are too many for the rate limit, a hurried exam is asked for four times as often.
   constexpr std::int64_t hurried_weight = 4;
-  const bool has_lists = policy_.has_accession_lists.value_or(probe_.has_passed);
-  std::vector<std::pair<BootTime, std::string>> candidates;
-  bool is_due = false;
+  const bool has_lists =
+      policy_.has_accession_lists.value_or(lists(SearchKind::accessions).works == true);
+  std::vector<std::pair<BootTime, std::string>> listed, alone;
   for (const auto& [number, accession] : accessions_) {
+    if (accession.is_running) continue;
     const Millis late = accession.asked_at ? now - *accession.asked_at - policy_.poll : 1_h;
-    if (accession.is_running || (late < 0_ms && !has_lists)) continue;
-    is_due = is_due || late >= 0_ms;
     const bool is_weighted = accession.is_hurried && late > 0_ms;
-    candidates.emplace_back(now - late * (is_weighted ? hurried_weight : 1), number);
+    const BootTime due = now - late * (is_weighted ? hurried_weight : 1);
+    (has_lists && !accession.is_alone ? listed : alone).emplace_back(due, number);
   }
-  if (!is_due) return 0;
-  auto numbers = earliest(std::move(candidates), has_lists ? values_per_search : 1);
-  for (const std::string& number : numbers) {
-    accessions_.at(number).asked_at = now;
-    accessions_.at(number).is_running = true;
-  }
-  return start(SearchKind::accessions, std::move(numbers), now);
+  auto numbers = next_values(std::move(listed), alone, now);
+  return numbers.empty() ? 0 : start({SearchKind::accessions, std::move(numbers)}, now);
 }
 
-/// The known number stands in the middle, because a PACS may read only one end of a list.
-std::uint64_t Tracker::probe_lists(BootTime now) {
-  constexpr Millis retry_after = 1_h;
-  const bool is_settled = policy_.has_accession_lists.has_value() || probe_.has_passed;
-  const bool is_due = !probe_.asked_at || *probe_.asked_at + retry_after <= now;
-  if (is_settled || !is_due || probe_.accession.empty()) return 0;
-  probe_.asked_at = now;
-  probe_.search = start(SearchKind::accessions, {"VIGIE-1", probe_.accession, "VIGIE-2"}, now);
-  return probe_.search;
+std::uint64_t Tracker::probe_lists(SearchKind kind, BootTime now) {
+  constexpr Millis retry_after = 10_min;
+  ListSupport& support = lists(kind);
+  const bool is_set = kind == SearchKind::accessions && policy_.has_accession_lists.has_value();
+  if (is_set || support.works == true || support.known.empty() || now < support.probe_at) return 0;
+  support.probe_at = now + retry_after;
+  running_.emplace(++searches_,
+                   Running{.search = Search(list_probe(kind, support.known)), .is_probe = true});
+  return searches_;
 }
 
 std::uint64_t Tracker::search_background(BootTime now) {
-  std::uint64_t number = probe_lists(now);
-  if (number == 0) number = search_priors(now);
-  const bool is_sweep_due = !sweep_.asked_at || *sweep_.asked_at + policy_.sweep <= now;
-  if (number == 0 && is_sweep_due && !sweep_.is_running) {
-    sweep_ = {now, true};
-    number = start(SearchKind::dates, {days_.first, days_.last}, now);
+  for (const SearchKind kind : {SearchKind::studies, SearchKind::accessions}) {
+    if (const std::uint64_t number = probe_lists(kind, now)) return number;
   }
-  return number != 0 ? number : search_studies(Queue::background, now);
+  const Millis interval =
+      sweep_.failures ? std::min(policy_.sweep, policy_.poll * 5) : policy_.sweep;
+  if (!sweep_.is_running && (!sweep_.asked_at || *sweep_.asked_at + interval <= now)) {
+    return start({SearchKind::dates, {days_.first, days_.last}}, now);
+  }
+  for (int tries = 0; tries < 3; ++tries) {
+    const std::uint64_t turn = background_turn_++ % 3;
+    const std::uint64_t number = turn == 0   ? search_priors(now)
+                                 : turn == 1 ? search_institution(false, now)
+                                             : search_studies(Queue::background, now);
+    if (number != 0) return number;
+  }
+  return 0;
 }
 
+/// A hospital often sends priors after the current study, so the search repeats until the report.
+/// All exams together repeat at most two in each polling interval.
 std::uint64_t Tracker::search_priors(BootTime now) {
+  const Millis interval = policy_.poll * std::max<std::int64_t>(5, std::ssize(priors_) / 2);
+  std::vector<std::pair<BootTime, std::pair<ExamId, std::string>>> due;
   for (std::size_t hospital = 0; hospital < worklists_.size(); ++hospital) {
     for (const WantedExam& exam : worklists_[hospital].exams) {
       const StudyRow* row = exam.is_open ? linked_row(hospital, exam) : nullptr;
       if (!row || !is_searchable(row->patient_number)) continue;
       PriorSearch& search = priors_.at(exam.id);
       if (search.is_running) continue;
-      if (search.study != row->uid) search = {{}, row->uid};
-      if (search.is_done || (search.asked_at && now < *search.asked_at + policy_.poll * 5))
-        continue;
-      search.asked_at = now;
-      search.is_running = true;
-      const std::uint64_t number = start(SearchKind::patient, {row->patient_number}, now);
-      running_.at(number).exam = exam.id;
-      return number;
+      if (search.study != row->uid) search = {{}, row->uid, {}};
+      due.push_back({search.asked_at ? *search.asked_at + interval : BootTime{},
+                     {exam.id, row->patient_number}});
     }
+  }
+  const auto next = next_values({}, due, now);
+  return next.empty() ? 0 : start({SearchKind::patient, {next[0].second}}, now, {}, next[0].first);
+}
+
+std::uint64_t Tracker::search_institution(bool is_urgent, BootTime now) {
+  for (auto& [uid, search] : institutions_) {
+    if (!search.is_due || search.is_running || search.is_urgent != is_urgent) continue;
+    search.is_due = false;
+    return start({SearchKind::series, {uid}}, now);
   }
   return 0;
 }
 
-std::uint64_t Tracker::start(SearchKind kind, std::vector<std::string> values, BootTime now) {
-  running_.emplace(++searches_, Running{Search(kind, std::move(values), now), seen_});
+std::uint64_t Tracker::start(PageQuery query, BootTime now, std::vector<StudyKey> studies,
+                             ExamId exam) {
+  const bool continues_count = query.kind == SearchKind::instances;
+  Running running{Search(std::move(query)), std::move(studies), exam};
+  for (Lookup* lookup : lookups_of(running)) {
+    lookup->is_running = true;
+    if (continues_count) continue;
+    lookup->asked_at = now;
+    lookup->seen = seen_;
+  }
+  running_.emplace(++searches_, std::move(running));
   return searches_;
 }
 
-std::uint64_t Tracker::start_for(SearchKind kind, std::vector<StudyKey> studies, BootTime now) {
-  std::vector<std::string> uids;
-  for (const StudyKey& key : studies) {
-    Followed& study = studies_.at(key);
-    study.asked_at = now;
-    study.is_running = true;
-    if (std::ranges::count(uids, key.second) == 0) uids.push_back(key.second);
-  }
-  const std::uint64_t number = start(kind, std::move(uids), now);
-  running_.at(number).studies = std::move(studies);
-  return number;
+std::uint64_t Tracker::start_for(std::vector<StudyKey> studies, BootTime now) {
+  std::set<std::string> uids;
+  for (const StudyKey& key : studies) uids.insert(key.second);
+  return start({SearchKind::studies, {uids.begin(), uids.end()}}, now, std::move(studies));
 }
 
 }  // namespace vigie::imaging

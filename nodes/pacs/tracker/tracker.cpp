@@ -6,7 +6,8 @@ namespace vigie::imaging {
 namespace {
 
 std::string identity_in(const NoteStudy& note) {
-  return note.accession + '\n' + note.sealed + '\n' + note.second;
+  return note.accession + '\n' + note.sealed + '\n' + note.second + '\n' + note.date.substr(0, 8) +
+         std::string(name_of(note.modality));
 }
 
 }  // namespace
@@ -15,6 +16,8 @@ void Tracker::Demand::add(const Demand& other) {
   is_wanted = is_wanted || other.is_wanted;
   is_open = is_open || other.is_open;
   is_hurried = is_hurried || other.is_hurried;
+  if (other.is_open || modality == Modality::unknown) modality = other.modality;
+  unlinked.insert(other.unlinked.begin(), other.unlinked.end());
 }
 
 void Tracker::set_worklists(std::vector<Worklist> worklists, LogIndex as_of, Days days) {
@@ -31,10 +34,11 @@ void Tracker::index_demands() {
   by_accession_.clear();
   auto accessions = std::exchange(accessions_, {});
   auto priors = std::exchange(priors_, {});
-  for (auto& entry : accessions) entry.second.is_hurried = false;
+  for (auto& entry : accessions) entry.second.is_hurried = entry.second.is_awaited = false;
   for (std::size_t hospital = 0; hospital < worklists_.size(); ++hospital) {
     for (const WantedExam& exam : worklists_[hospital].exams) {
-      const Demand demand{true, exam.is_open, exam.is_hurried};
+      Demand demand{true, exam.is_open, exam.is_open && exam.is_hurried, exam.modality};
+      if (exam.is_open && exam.linked.empty()) demand.unlinked = {exam.id};
       for (const std::string& uid : exam.studies) {
         if (is_uid(uid)) by_uid_[{hospital, uid}].add(demand);
       }
@@ -42,7 +46,8 @@ void Tracker::index_demands() {
         if (!number.empty()) by_accession_[{hospital, number}].add(demand);
         if (!exam.is_open || !is_searchable(number)) continue;
         Accession& accession = accessions_.try_emplace(number, accessions[number]).first->second;
-        accession.is_hurried = accession.is_hurried || (exam.is_hurried && exam.linked.empty());
+        accession.is_awaited |= exam.linked.empty();
+        accession.is_hurried |= exam.is_hurried && exam.linked.empty();
       }
       if (exam.is_open && !exam.linked.empty()) priors_.emplace(exam.id, priors[exam.id]);
     }
@@ -57,7 +62,10 @@ void Tracker::refresh_studies(LogIndex as_of) {
     }
   }
   for (auto& [key, study] : studies_) {
-    study.demand = demand_for(key, study.accession);
+    const Demand before = std::exchange(study.demand, demand_for(key, study.accession));
+    // A note lets the room link a study that has an exam to a further order.
+    if (!std::ranges::includes(before.unlinked, study.demand.unlinked))
+      study.noted_identity.clear();
     if (as_of < study.record_as_of) continue;  // older than the answer to this gateway's own note
     const auto& records = worklists_[key.first].records;
     const auto found = records.find(key.second);
@@ -98,61 +106,24 @@ Millis Tracker::quiet_time(const StudyKey& key, const Followed& study) const {
   return study.demand.is_hurried ? policy.quiet_short : policy.quiet;
 }
 
-Result<void> Tracker::on_page(std::uint64_t number, Page page, BootTime now) {
-  Running& running = running_.at(number);
-  running.is_sent = false;
-  const Search::Progress progress = running.search.take(std::move(page));
-  if (progress == Search::Progress::too_long) {
-    on_failure(number);
-    return Error{Errc::too_large, "a search has more than " + std::to_string(Search::pages_max) +
-                                      " pages: the PACS may ignore its filter"};
-  }
-  if (progress == Search::Progress::complete) {
-    release(running);
-    if (number == probe_.search) probe_.has_passed = !running.search.studies().empty();
-    complete(running, now);
-    running_.erase(number);
-  }
-  return {};
+/// 0 also while nothing contradicts the room's "quiet", as after a restart or a failed search.
+Millis Tracker::time_to_quiet(const StudyKey& key, const Followed& study) const {
+  const bool is_settled = study.record.state == StudyState::quiet && study.record.images > 0 &&
+                          (!study.watch.has_count() || images_of(study) == study.record.images);
+  return is_settled ? 0_ms : study.watch.time_to_quiet(quiet_time(key, study));
 }
 
-void Tracker::on_failure(std::uint64_t number) {
-  const Running& running = running_.at(number);
-  release(running);
-  for (const StudyKey& key : running.studies) studies_.at(key).watch.on_failure();
-  running_.erase(number);
-}
-
-void Tracker::release(const Running& running) {
-  for (const StudyKey& key : running.studies) studies_.at(key).is_running = false;
-  if (running.search.kind() == SearchKind::dates) sweep_.is_running = false;
-  if (const auto at = priors_.find(running.exam); at != priors_.end())
-    at->second.is_running = false;
-  if (running.search.kind() != SearchKind::accessions) return;
-  for (const std::string& number : running.search.values()) {
-    if (const auto at = accessions_.find(number); at != accessions_.end()) {
-      at->second.is_running = false;
-    }
-  }
-}
-
-void Tracker::complete(const Running& running, BootTime now) {
-  const Search& search = running.search;
-  for (const StudyKey& key : running.studies) observe(key, running, now);
-  if (search.kind() == SearchKind::patient) note_priors(running);
-  if (search.kind() == SearchKind::accessions || search.kind() == SearchKind::dates) {
-    discover(search.studies());
-  }
-  if (search.kind() != SearchKind::dates) return;
-  unknown_senders_.clear();
-  for (const StudyRow& row : search.studies()) {
-    if (!hospital_of(policy_, row)) ++unknown_senders_[{row.issuer, row.institution}];
-  }
+/// Keeps the figure that an older gateway has reported for the same contents. Another one would
+/// announce late images after an upgrade, and two gateways would keep correcting each other.
+std::uint32_t Tracker::images_of(const Followed& study) {
+  const std::uint32_t recorded = study.record.images;
+  const bool is_older_count =
+      recorded > 0 && recorded == study.images_by_rows && recorded != study.noted.images;
+  return is_older_count ? recorded : study.watch.images();
 }
 
 void Tracker::discover(const std::vector<StudyRow>& rows) {
   for (const StudyRow& row : rows) {
-    if (is_searchable(row.accession)) probe_.accession = row.accession;
     const auto hospital = hospital_of(policy_, row);
     if (!hospital || !is_reportable(*hospital, row)) continue;
     const StudyKey key{*hospital, row.uid};
@@ -163,34 +134,17 @@ void Tracker::discover(const std::vector<StudyRow>& rows) {
     study.accession = row.accession;
     study.date = row.date;
     study.demand = demand_for(key, row.accession);
-    const bool is_unchanged = row.instances && std::ranges::count(study.watch.rows(), row) > 0;
-    if (!is_unchanged && !study.is_running) study.asked_at.reset();
+    const bool is_unchanged =
+        (row.instances || study.demand.is_open) && std::ranges::count(study.watch.rows(), row) > 0;
+    if (!is_unchanged && !study.is_running && !study.watch.needs_count()) study.asked_at.reset();
   }
 }
 
-void Tracker::observe(const StudyKey& key, const Running& running, BootTime now) {
-  const Search& search = running.search;
+void Tracker::report(const StudyKey& key, BootTime now) {
   Followed& study = studies_.at(key);
-  if (search.kind() == SearchKind::series) {
-    const ImageCount count = count_images(search.series(), total_of(study.watch.rows()).value_or(0),
-                                          policy_.hospitals[key.first].counts_captures);
-    study.watch.on_counted(count, search.started(), now, policy_.poll);
-  } else if (auto rows = rows_for(policy_, key.first, key.second, search.studies()); rows.empty()) {
-    study.watch.on_missing();
-  } else {
-    // A note has one accession number. Of two patients' rows it must be the one that an exam has.
-    const auto ordered = std::ranges::find_if(rows, [&](const StudyRow& row) {
-      return hospital_of(policy_, row) == key.first &&
-             by_accession_.contains({key.first, row.accession});
-    });
-    if (ordered != rows.end()) std::iter_swap(rows.begin(), ordered);
-    study.accession = rows.front().accession;
-    study.date = rows.front().date;
-    study.watch.on_found(std::move(rows), search.started(), policy_.poll);
-  }
   auto note = study.is_noting || now < study.refused_until ? std::nullopt : news_of(key, study);
   if (!note) return;
-  note->command.seen = running.seen;
+  note->command.seen = study.seen;
   study.is_noting = true;
   notes_.push_back(std::move(*note));
 }
@@ -207,21 +161,32 @@ std::optional<StudyNote> Tracker::news_of(const StudyKey& key, const Followed& s
     return StudyNote{key.first, {}, {.study = key.second, .state = StudyState::gone}};
   }
   // A second patient is reported before the series are counted, which a PACS may then refuse.
+  // So is a new study that cannot be counted, so that the room knows what its exam waits for.
   const bool is_counted = state != StudyState::none;
-  if (!is_counted && (rows.size() < 2 || study.watch.is_missing())) return std::nullopt;
+  const bool cannot_wait = rows.size() > 1 || (study.failures && record.state == StudyState::none);
+  if (!is_counted && (!cannot_wait || study.watch.is_missing())) return std::nullopt;
   const auto may_report = [&](const StudyRow& row) { return is_reportable(key.first, row); };
   if (std::ranges::none_of(rows, may_report)) return std::nullopt;
   StudyNote note = describe_study(key.first, rows);
   NoteStudy& command = note.command;
   command.state = is_counted ? state : StudyState::growing;
-  command.images = is_counted ? study.watch.images() : record.images;
+  command.images = is_counted ? images_of(study) : record.images;
+  const Modality modality = study.contents.modality(study.demand.modality);
+  if (modality != Modality::unknown) command.modality = modality;
+  return is_news(command, study) ? std::optional(std::move(note)) : std::nullopt;
+}
+
+bool Tracker::is_news(const NoteStudy& command, const Followed& study) {
+  const Record& record = study.record;
   const bool is_new_identity = identity_in(command) != study.noted_identity;
-  const bool is_news =
-      record.is_finished
-          ? command.images > record.images || (study.demand.is_wanted && is_new_identity)
-          : is_new_identity || command.images != record.images ||
-                (command.state != record.state && record.state != StudyState::quiet);
-  return is_news ? std::optional(std::move(note)) : std::nullopt;
+  if (record.is_finished) {
+    return command.images > record.images || (study.demand.is_wanted && is_new_identity);
+  }
+  if (is_new_identity || command.images != record.images) return true;
+  // The room lists a quiet study without images as growing.
+  if (command.images == 0 && record.state == StudyState::growing)
+    return command.state != study.noted.state;
+  return command.state != record.state && record.state != StudyState::quiet;
 }
 
 void Tracker::on_answer(const StudyNote& note, Errc code, LogIndex index, BootTime now) {
@@ -238,6 +203,8 @@ void Tracker::on_answer(const StudyNote& note, Errc code, LogIndex index, BootTi
                            command.state == StudyState::growing &&
                            command.images == study.record.images;
   if (!stays_quiet) study.record.state = command.state;
+  study.noted.state = command.state;
+  if (command.images == study.watch.images()) study.noted.images = command.images;
   study.record.images = command.images;
   study.record_as_of = index;
   study.noted_identity = identity_in(command);
@@ -254,17 +221,16 @@ const StudyRow* Tracker::linked_row(std::size_t hospital, const WantedExam& exam
   return nullptr;
 }
 
-void Tracker::note_priors(const Running& running) {
-  const auto search = priors_.find(running.exam);
+void Tracker::note_priors(ExamId id, const std::vector<StudyRow>& rows) {
+  const auto search = priors_.find(id);
   if (search == priors_.end()) return;
   for (std::size_t hospital = 0; hospital < worklists_.size(); ++hospital) {
     const auto& exams = worklists_[hospital].exams;
-    const auto exam = std::ranges::find(exams, running.exam, &WantedExam::id);
+    const auto exam = std::ranges::find(exams, id, &WantedExam::id);
     const StudyRow* row = exam == exams.end() ? nullptr : linked_row(hospital, *exam);
     if (!row || row->uid != search->second.study) continue;
-    search->second.is_done = true;
-    for (StudyNote& note : priors_of(policy_, hospital, *exam, *row, running.search.studies())) {
-      notes_.push_back(std::move(note));
+    for (StudyNote& note : priors_of(policy_, hospital, *exam, *row, rows)) {
+      if (search->second.noted.insert(note.command.study).second) notes_.push_back(std::move(note));
     }
   }
 }

@@ -3,13 +3,16 @@
 //
 // Searches by accession number and by date only discover UIDs. What is reported always comes from
 // a search by UID, which is the only one that shows every patient a study is filed under.
-// tracker.cpp follows the studies, and schedule.cpp chooses the next search.
+// tracker.cpp compares the studies with the room, schedule.cpp chooses the next search, and
+// replies.cpp takes its result.
 #pragma once
 
+#include <array>
 #include <cstddef>
 #include <cstdint>
 #include <map>
 #include <optional>
+#include <set>
 #include <string>
 #include <utility>
 #include <vector>
@@ -24,8 +27,8 @@ namespace vigie::imaging {
 
 struct PageRequest {
   std::uint64_t number = 0;
-  SearchKind kind = SearchKind::studies;
-  std::string target;  ///< see Search::target()
+  PageQuery query;
+  bool is_probe = false;  ///< it tries a capability, so its failure is no fault
 };
 
 /// YYYYMMDD. Studies of these days are reported even if no exam asks for them.
@@ -48,7 +51,11 @@ class Tracker {
   std::optional<PageRequest> next_request(BootTime now);
   /// @errors Errc::too_large: the search has too many pages, and has failed.
   Result<void> on_page(std::uint64_t number, Page page, BootTime now);
-  void on_failure(std::uint64_t number);
+  /// After Errc::busy the same request comes again, so the caller must pause first.
+  void on_failure(std::uint64_t number, Errc code, BootTime now);
+  /// The longest time for which one needed search of this kind has kept failing, even if others
+  /// succeed. Studies that no open exam wants are left out.
+  Millis failing_for(SearchKind kind, BootTime now) const;
 
   /// Each must be followed by on_answer().
   std::vector<StudyNote> take_notes() { return std::exchange(notes_, {}); }
@@ -66,43 +73,65 @@ class Tracker {
   enum class Queue : std::uint8_t { arriving, open, accessions, background };
   struct Demand {
     bool is_wanted = false, is_open = false, is_hurried = false;
+    Modality modality{};
+    std::set<ExamId> unlinked = {};  ///< the open exams among them that have no study yet
     void add(const Demand& other);
+  };
+  struct Failures {
+    SearchKind kind;
+    BootTime first, last;
+    int count = 0;
   };
   struct Lookup {
     std::optional<BootTime> asked_at;  ///< nothing: due at once
+    LogIndex seen;                     ///< the room's index at that time
     bool is_running = false;
+    bool is_alone = false;             ///< it may be what makes a list fail
+    std::optional<Failures> failures;  ///< since it last got its answer
   };
   struct Followed : Lookup {
     StudyWatch watch;
-    std::string accession, date;  ///< of the newest row, from any search
+    StudyContents contents;
+    bool is_listing = false;  ///< the count has its series, and awaits instances
+    bool was_missed_in_list = false;
+    BootTime listed_at;                ///< of the last current count
+    std::uint32_t images_by_rows = 0;  ///< of the last count
+    std::string accession, date;       ///< of the newest row, from any search
     Demand demand;
     Record record;
     LogIndex record_as_of;
     std::string noted_identity;  ///< as this process last reported it
+    Record noted;                ///< likewise
     bool is_noting = false;
     BootTime refused_until;
   };
   struct Accession : Lookup {
-    bool is_hurried = false;
+    bool is_hurried = false, is_awaited = false;
   };
   struct PriorSearch : Lookup {
-    std::string study;  ///< the linked study whose patient is searched for
-    bool is_done = false;
+    std::string study;            ///< the linked study whose patient is searched for
+    std::set<std::string> noted;  ///< a prior that the room declines is not sent again
   };
-  /// Whether the PACS takes lists of accession numbers, if the settings do not say.
-  struct ListProbe {
-    std::string accession;  ///< of a study that the PACS has
-    std::optional<BootTime> asked_at;
-    std::uint64_t search = 0;
-    bool has_passed = false;
+  /// InstitutionName belongs to a series, so most servers leave it out of a study's row.
+  struct InstitutionSearch : Lookup {
+    StudyRow row;
+    std::optional<std::string> name;
+    BootTime used_at;
+    bool is_due = true, is_urgent = false;
+  };
+  /// Whether the PACS takes lists of UIDs, or of accession numbers.
+  struct ListSupport {
+    std::optional<bool> works;
+    std::string known;  ///< such a value of a study that the PACS has
+    BootTime probe_at;
   };
   struct Running {
     Search search;
-    LogIndex seen;
     std::vector<StudyKey> studies = {};
     ExamId exam = {};  ///< whose priors are sought
     Queue queue = Queue::arriving;
-    bool is_sent = false;
+    bool is_sent = false, is_probe = false;
+    std::optional<BootTime> throttled_at = {};
   };
 
   // tracker.cpp
@@ -111,16 +140,31 @@ class Tracker {
   Demand demand_for(const StudyKey& key, const std::string& accession) const;
   bool is_reportable(std::size_t hospital, const StudyRow& row) const;
   Millis quiet_time(const StudyKey& key, const Followed& study) const;
-  void complete(const Running& running, BootTime now);
+  Millis time_to_quiet(const StudyKey& key, const Followed& study) const;
+  static std::uint32_t images_of(const Followed& study);
   void discover(const std::vector<StudyRow>& rows);
-  void observe(const StudyKey& key, const Running& running, BootTime now);
   std::optional<StudyNote> news_of(const StudyKey& key, const Followed& study) const;
-  void release(const Running& running);
+  static bool is_news(const NoteStudy& command, const Followed& study);
+  void report(const StudyKey& key, BootTime now);
   const StudyRow* linked_row(std::size_t hospital, const WantedExam& exam) const;
-  void note_priors(const Running& running);
+  void note_priors(ExamId id, const std::vector<StudyRow>& rows);
+
+  // replies.cpp
+  std::vector<Lookup*> lookups_of(const Running& running);
+  void fail_count(const StudyKey& key, bool is_optional, BootTime now);
+  void complete(const Running& running, BootTime now);
+  void take_studies(const Running& running, BootTime now);
+  std::set<std::string> add_institutions(std::vector<StudyRow>& rows, bool is_urgent, BootTime now);
+  void take_institution(const Search& search);
+  void observe(const StudyKey& key, std::vector<StudyRow> rows, bool is_list, BootTime now);
+  void take_contents(const StudyKey& key, const Search& search, BootTime now);
+  void end_count_if_listed(Followed& study, BootTime now);
 
   // schedule.cpp
-  std::optional<BootTime> due_at(const StudyKey& key, const Followed& study) const;
+  std::optional<BootTime> due_at(const StudyKey& key, const Followed& study, BootTime now) const;
+  bool is_relisting_due(const StudyKey& key, const Followed& study, BootTime now) const;
+  Millis spacing() const;
+  ListSupport& lists(SearchKind kind) { return lists_.at(static_cast<std::size_t>(kind)); }
   Queue queue_of(const StudyKey& key, const Followed& study) const;
   std::uint64_t search_in(Queue queue, BootTime now);
   std::uint64_t next_page(bool is_background) const;
@@ -129,9 +173,11 @@ class Tracker {
   std::uint64_t search_accessions(BootTime now);
   std::uint64_t search_background(BootTime now);
   std::uint64_t search_priors(BootTime now);
-  std::uint64_t probe_lists(BootTime now);
-  std::uint64_t start(SearchKind kind, std::vector<std::string> values, BootTime now);
-  std::uint64_t start_for(SearchKind kind, std::vector<StudyKey> studies, BootTime now);
+  std::uint64_t search_institution(bool is_urgent, BootTime now);
+  std::uint64_t probe_lists(SearchKind kind, BootTime now);
+  std::uint64_t start(PageQuery query, BootTime now, std::vector<StudyKey> studies = {},
+                      ExamId exam = {});
+  std::uint64_t start_for(std::vector<StudyKey> studies, BootTime now);
 
   Policy policy_;
   std::vector<Worklist> worklists_;
@@ -142,10 +188,12 @@ class Tracker {
   std::map<std::string, Accession> accessions_;
   std::map<ExamId, PriorSearch> priors_;
   Lookup sweep_;
-  ListProbe probe_;
+  std::map<std::string, InstitutionSearch> institutions_;  ///< by study UID
+  std::array<ListSupport, 2> lists_;
+  BootTime answered_at_;
   std::map<Sender, std::uint32_t> unknown_senders_;
   std::map<std::uint64_t, Running> running_;
-  std::uint64_t searches_ = 0, turn_ = 0;
+  std::uint64_t searches_ = 0, turn_ = 0, background_turn_ = 0;
   BootTime paid_until_;  ///< the rate limit: when the requests so far would have ended at that rate
   std::vector<StudyNote> notes_;
 };

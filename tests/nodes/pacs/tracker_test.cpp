@@ -4,141 +4,16 @@
 #include <gtest/gtest.h>
 
 #include <algorithm>
-#include <map>
 #include <string>
 #include <vector>
 
 #include "messages/hl7/payload/sealed.hpp"
+#include "tests/nodes/pacs/world.hpp"
 
 namespace vigie::imaging {
 namespace {
 
-StudyRow study(const std::string& uid, const std::string& accession,
-               const std::string& patient = "P1", const std::string& date = "20261226") {
-  return {.uid = uid,
-          .accession = accession,
-          .patient_number = patient,
-          .issuer = "GAP",
-          .patient_name = "MARTIN^Zoe",
-          .birth_date = "19590403",
-          .date = date,
-          .time = "210000"};
-}
-
-Policy two_hospitals() {
-  Policy policy;
-  policy.hospitals = {{.name = "gap", .issuers = {"GAP"}}, {.name = "pau", .issuers = {"PAU"}}};
-  return policy;
-}
-
-std::string parameter(const std::string& target, const std::string& name) {
-  const std::size_t at = target.find(name + '=');
-  if (at == std::string::npos) return {};
-  const std::size_t from = at + name.size() + 1;
-  return target.substr(from, target.find('&', from) - from);
-}
-
-class World {
- public:
-  explicit World(Policy policy = two_hospitals()) : tracker(std::move(policy)) {
-    for (Worklist& list : lists) list.is_enabled = true;
-  }
-
-  WantedExam& order(const std::string& accession) {
-    return lists[0].exams.emplace_back(
-        WantedExam{.id = ExamId{lists[0].exams.size() + 1}, .accessions = {accession}});
-  }
-  void store(const std::string& uid, const std::string& kind, std::uint32_t instances) {
-    series[uid][kind] = {.study = uid,
-                         .uid = uid + '.' + kind,
-                         .modality = kind == "SR" ? "SR" : "CT",
-                         .image_type = {"ORIGINAL", "PRIMARY", kind},
-                         .instances = instances};
-  }
-  void run(Millis duration) {
-    for (const BootTime end = now + duration; now < end; now = now + 50_ms) step();
-  }
-  Record record(const std::string& uid) const {
-    return lists[0].records.contains(uid) ? lists[0].records.at(uid) : Record{};
-  }
-
-  Tracker tracker;
-  std::vector<Worklist> lists{2};
-  std::vector<StudyRow> rows;
-  std::map<std::string, std::map<std::string, SeriesRow>> series;
-  std::vector<StudyNote> notes;
-  std::vector<std::string> targets;
-  bool is_down = false, is_stalled = false, ignores_filters = false, takes_lists = true;
-  BootTime now{1'000'000};
-
- private:
-  void step() {
-    if (now.value % 1000 == 0) tracker.set_worklists(lists, index_, {"20261225", "20261227"});
-    if (!is_stalled) {
-      for (const PageRequest& request : std::exchange(open_, {})) {
-        if (is_down) {
-          tracker.on_failure(request.number);
-        } else {
-          EXPECT_TRUE(tracker.on_page(request.number, page_for(request), now));
-        }
-      }
-    }
-    for (const StudyNote& note : tracker.take_notes()) apply(note);
-    while (auto request = tracker.next_request(now)) {
-      targets.push_back(request->target);
-      open_.push_back(*request);
-    }
-  }
-
-  void apply(const StudyNote& note) {
-    notes.push_back(note);
-    index_ = next(index_);
-    if (note.command.state != StudyState::prior) {
-      lists[note.hospital].records[note.command.study] = {note.command.state, note.command.images};
-    }
-    tracker.on_answer(note, Errc::ok, index_, now);
-  }
-
-  Page page_for(const PageRequest& request) {
-    Page page;
-    if (parameter(request.target, "offset") != "0") return page;
-    if (request.kind == SearchKind::series) {
-      const std::string uid = request.target.substr(8, request.target.find("/series") - 8);
-      for (const auto& entry : series[uid]) page.series.push_back(entry.second);
-    }
-    const std::string query = request.target.substr(0, request.target.find('&')) + ',';
-    for (StudyRow row : request.kind == SearchKind::series ? std::vector<StudyRow>{} : rows) {
-      const auto is_named = [&](const std::string& value) {
-        const bool is_first_only = !takes_lists && request.kind == SearchKind::accessions;
-        return query.find((is_first_only ? "=" : "") + value + ',') != std::string::npos;
-      };
-      const bool is_found = ignores_filters || request.kind == SearchKind::dates ||
-                            is_named(row.uid) || is_named(row.accession) ||
-                            is_named(row.patient_number);
-      if (!is_found) continue;
-      row.instances = 0;
-      for (const auto& entry : series[row.uid]) *row.instances += entry.second.instances;
-      page.studies.push_back(row);
-    }
-    page.size = page.studies.size() + page.series.size();
-    return page;
-  }
-
-  std::vector<PageRequest> open_;
-  LogIndex index_{1};
-};
-
-/// One exam whose study has had 24 images for `duration`.
-World with_images(Millis duration) {
-  World world;
-  world.order("A1");
-  world.rows = {study("1.1", "A1")};
-  world.store("1.1", "AXIAL", 24);
-  world.run(duration);
-  return world;
-}
-
-TEST(Tracker, ALocalizerAloneIsNeverQuiet) {
+TEST(Tracker, ALocalizerAloneIsReportedOnceAsQuietWithoutImages) {
   World world;
   world.order("A1");
   world.rows = {study("1.1", "A1")};
@@ -146,7 +21,8 @@ TEST(Tracker, ALocalizerAloneIsNeverQuiet) {
   world.run(2_min);
   EXPECT_EQ(world.record("1.1").state, StudyState::growing);
   EXPECT_EQ(world.record("1.1").images, 0u);
-  EXPECT_EQ(world.notes.size(), 1u);
+  ASSERT_EQ(world.notes.size(), 2u);
+  EXPECT_EQ(world.notes.back().command.state, StudyState::quiet);
 }
 
 TEST(Tracker, IsQuietWithinThreeSecondsOfTheQuietTime) {
@@ -294,6 +170,51 @@ TEST(Tracker, PriorsAreTheNewestSixteenOfTheSamePatientAndHospital) {
   EXPECT_EQ(world.notes.front().command.study, "2.2018");
   EXPECT_EQ(world.notes.back().command.study, "2.2003");
   EXPECT_EQ(world.notes.back().command.state, StudyState::prior);
+}
+
+TEST(Tracker, ALatePriorIsFoundUntilTheReport) {
+  World world = with_images(2_s);
+  world.lists[0].exams[0].linked = {"1.1"};
+  world.run(1_min);
+  world.notes.clear();
+  world.rows.push_back(study("2.1", "B", "P1", "20200101"));
+  world.run(11_s);
+  EXPECT_EQ(world.notes.size(), 1u);
+  world.lists[0].exams[0].is_open = false;
+  world.run(2_s);
+  world.rows.push_back(study("2.2", "C", "P1", "20210101"));
+  world.run(1_min);
+  EXPECT_EQ(world.notes.size(), 1u);
+}
+
+TEST(Tracker, OneStudyIsFollowedForTwoExams) {
+  World world = with_images(35_s);
+  world.lists[0].exams[0].linked = {"1.1"};
+  world.notes.clear();
+  world.order("A1");
+  world.run(10_s);
+  EXPECT_EQ(world.notes.size(), 1u) << "the room must see the study again for the second order";
+  world.lists[0].exams[1].linked = {"1.1"};
+  world.rows.push_back(study("2.1", "B", "P1", "20200101"));
+  world.run(11_s);
+  ASSERT_EQ(world.notes.size(), 3u);
+  EXPECT_NE(world.notes[1].command.exam, world.notes[2].command.exam);
+  world.lists[0].exams[0].is_open = false;
+  world.store("1.1", "CORONAL", 10);
+  world.run(3_s);
+  EXPECT_EQ(world.record("1.1").images, 34u);
+}
+
+TEST(Tracker, TheCountOfAnOlderGatewayStaysUntilTheStudyChanges) {
+  World world = with_images(0_s);
+  world.frames = 10;
+  world.lists[0].records["1.1"] = {StudyState::quiet, 24};
+  world.run(40_s);
+  EXPECT_EQ(world.record("1.1").images, 24u);
+  world.store("1.1", "CORONAL", 30);
+  world.series["1.1"]["CORONAL"].description = "Skeletal survey";
+  world.run(3_s);
+  EXPECT_EQ(world.record("1.1").images, 540u);
 }
 
 TEST(Tracker, UsesListsOfAccessionNumbersOnlyWhereTheyWork) {
