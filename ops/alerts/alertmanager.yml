@@ -16,7 +16,7 @@ global:
 
 route:
   receiver: oncall-mail
-  group_by: [alertname, site, establishment, urgency, role, pacs]
+  group_by: [alertname, site, establishment, urgency, role, pacs, cause, feed, centre, team]
   group_wait: 30s
   group_interval: 5m
   repeat_interval: 24h
@@ -26,6 +26,8 @@ route:
       group_wait: 0s
       group_interval: 1m
       repeat_interval: 50s  # a full minute would skip every other call
+    - matchers: [severity="detail"]
+      receiver: nobody
     - matchers: [severity="page", team=~"clinical|both"]
       receiver: duty-head-phone
       group_wait: 10s
@@ -44,12 +46,9 @@ inhibit_rules:
   # When the service has stopped, the engineer's other alerts are its consequences. Clinical alerts are never inhibited.
   - source_matchers: [alertname="VigieNoLeader"]
     target_matchers: [team="oncall"]
-  # One call is enough for a centre that is down, cut off, quarantined or halted.
+  # One call is enough for a centre that is down.
   - source_matchers: [alertname="VigieNodeDown"]
     target_matchers: [team="oncall", alertname!="VigieNodeDown"]
-    equal: [site]
-  - source_matchers: [alertname=~"VigieCutOff|VigieQuarantined|VigieHalted"]
-    target_matchers: [alertname=~"VigieNodeRestarts|VigieNotReplicated|VigieCanaryFails"]
     equal: [site]
 
 receivers:
@@ -74,6 +73,8 @@ receivers:
   - name: clinical-mail
     email_configs:
       - {to: guard-office@guard.example}
+  # A cause is sent as a part of its page.
+  - name: nobody
   # A service outside the centres that raises an alarm when these calls stop.
   - name: watchdog-lyon
     webhook_configs:

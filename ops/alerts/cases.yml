@@ -318,7 +318,7 @@ tests:
       - {expr: 'count by (site, severity) (ALERTS{alertname="VigieArchiveDamaged",alertstate="firing"})', eval_time: 2m, exp_samples: []}
       - expr: 'count by (site, severity) (ALERTS{alertname="VigieArchiveDamaged",alertstate="firing"})'
         eval_time: 3m
-        exp_samples: [{labels: '{site="lyon",severity="page"}', value: 1}]
+        exp_samples: [{labels: '{site="lyon",severity="detail"}', value: 1}]
   - name: VigieCutOff
     interval: 30s
     input_series:
@@ -348,7 +348,7 @@ tests:
       - {expr: 'count by (severity) (ALERTS{alertname="VigieMajorityAtRisk",alertstate="firing"})', eval_time: 8m, exp_samples: []}
       - expr: 'count by (severity) (ALERTS{alertname="VigieMajorityAtRisk",alertstate="firing"})'
         eval_time: 11m
-        exp_samples: [{labels: '{severity="page"}', value: 1}]
+        exp_samples: [{labels: '{severity="ticket"}', value: 1}]
   - name: VigieNodeRestarts
     interval: 30s
     input_series:
@@ -494,7 +494,7 @@ tests:
       - {expr: 'count by (severity) (ALERTS{alertname="VigieReportUndelivered",alertstate="firing"})', eval_time: 10m, exp_samples: []}
       - expr: 'count by (severity) (ALERTS{alertname="VigieReportUndelivered",alertstate="firing"})'
         eval_time: 12m
-        exp_samples: [{labels: '{severity="page"}', value: 1}]
+        exp_samples: [{labels: '{severity="detail"}', value: 1}]
   # It speaks to Bordeaux at first.
   - name: VigieFeedSilent
     interval: 30s
@@ -546,7 +546,7 @@ tests:
       - {expr: 'count by (severity,urgency) (ALERTS{alertname="VigieExamWaits",alertstate="firing"})', eval_time: 5m, exp_samples: []}
       - expr: 'count by (severity,urgency) (ALERTS{alertname="VigieExamWaits",alertstate="firing"})'
         eval_time: 6m
-        exp_samples: [{labels: '{severity="page",urgency="p0"}', value: 1}]
+        exp_samples: [{labels: '{severity="detail",urgency="p0"}', value: 1}]
   - name: VigieExamWaits
     interval: 30s
     input_series:
@@ -570,7 +570,7 @@ tests:
       - {expr: 'count by (severity,urgency) (ALERTS{alertname="VigieExamWaits",alertstate="firing"})', eval_time: 9m, exp_samples: []}
       - expr: 'count by (severity,urgency) (ALERTS{alertname="VigieExamWaits",alertstate="firing"})'
         eval_time: 12m
-        exp_samples: [{labels: '{severity="page",urgency="p1"}', value: 1}]
+        exp_samples: [{labels: '{severity="detail",urgency="p1"}', value: 1}]
   - name: VigieRequestWaits
     interval: 30s
     input_series:
@@ -580,7 +580,7 @@ tests:
       - {expr: 'count by (severity,urgency) (ALERTS{alertname="VigieRequestWaits",alertstate="firing"})', eval_time: 10m, exp_samples: []}
       - expr: 'count by (severity,urgency) (ALERTS{alertname="VigieRequestWaits",alertstate="firing"})'
         eval_time: 11m
-        exp_samples: [{labels: '{severity="page",urgency="p1"}', value: 1}]
+        exp_samples: [{labels: '{severity="detail",urgency="p1"}', value: 1}]
   - name: VigieRequestWaits
     interval: 30s
     input_series:
@@ -602,7 +602,7 @@ tests:
       - {expr: 'count by (severity) (ALERTS{alertname="VigieNobodyReads",alertstate="firing"})', eval_time: 5m, exp_samples: []}
       - expr: 'count by (severity) (ALERTS{alertname="VigieNobodyReads",alertstate="firing"})'
         eval_time: 7m
-        exp_samples: [{labels: '{severity="page"}', value: 1}]
+        exp_samples: [{labels: '{severity="detail"}', value: 1}]
   - name: VigieDutyLost
     interval: 30s
     input_series:
@@ -612,7 +612,7 @@ tests:
       - {expr: 'count by (severity) (ALERTS{alertname="VigieDutyLost",alertstate="firing"})', eval_time: 7m, exp_samples: []}
       - expr: 'count by (severity) (ALERTS{alertname="VigieDutyLost",alertstate="firing"})'
         eval_time: 8m
-        exp_samples: [{labels: '{severity="page"}', value: 1}]
+        exp_samples: [{labels: '{severity="detail"}', value: 1}]
   # A node that restarts counts its log again; that is no news.
   - name: VigieLateReport
     interval: 30s
@@ -831,8 +831,8 @@ tests:
         eval_time: 5m
         exp_samples:
           - {labels: '{alertname="VigieNoLeader"}', value: 1}
-          - {labels: '{alertname="VigieQuarantined",site="bordeaux"}', value: 1}
-          - {labels: '{alertname="VigieQuarantined",site="marseille"}', value: 1}
+          - {labels: '{alertname="VigieNodeDamaged",site="bordeaux"}', value: 1}
+          - {labels: '{alertname="VigieNodeDamaged",site="marseille"}', value: 1}
   # The quorum is lost at 5m, the last node at 10m, and an empty one answers from 12m. All is well again at 30m.
   - name: clinical alerts outlast the quorum
     interval: 1m
@@ -851,7 +851,7 @@ tests:
       - {series: 'vigie_exam_oldest_request_seconds{site="pau",urgency="p0"}', values: '_x12 0x28'}
       - {series: 'vigie_duty_lost_seconds{site="pau"}', values: '_x12 0x28'}
     promql_expr_test:
-      - expr: 'count by (alertname) (ALERTS{alertstate="firing",team=~"clinical|both"})'
+      - expr: 'count by (alertname) (ALERTS{alertstate="firing",team=~"clinical|both",alertname!="VigieStaffNeeded"})'
         eval_time: 4m
         exp_samples:
           - {labels: '{alertname="VigieExamWaits"}', value: 1}
@@ -859,7 +859,7 @@ tests:
           - {labels: '{alertname="VigieNobodyReads"}', value: 1}
           - {labels: '{alertname="VigieDutyLost"}', value: 1}
           - {labels: '{alertname="VigieUrgentReportUndelivered"}', value: 1}
-      - expr: 'count by (alertname) (ALERTS{alertstate="firing",team=~"clinical|both"})'
+      - expr: 'count by (alertname) (ALERTS{alertstate="firing",team=~"clinical|both",alertname!="VigieStaffNeeded"})'
         eval_time: 8m
         exp_samples:
           - {labels: '{alertname="VigieExamWaits"}', value: 1}
@@ -868,7 +868,7 @@ tests:
           - {labels: '{alertname="VigieDutyLost"}', value: 1}
           - {labels: '{alertname="VigieUrgentReportUndelivered"}', value: 1}
           - {labels: '{alertname="VigieNoLeader"}', value: 1}
-      - expr: 'count by (alertname) (ALERTS{alertstate="firing",team=~"clinical|both"})'
+      - expr: 'count by (alertname) (ALERTS{alertstate="firing",team=~"clinical|both",alertname!="VigieStaffNeeded"})'
         eval_time: 11m
         exp_samples:
           - {labels: '{alertname="VigieExamWaits"}', value: 1}
@@ -877,7 +877,7 @@ tests:
           - {labels: '{alertname="VigieDutyLost"}', value: 1}
           - {labels: '{alertname="VigieUrgentReportUndelivered"}', value: 1}
           - {labels: '{alertname="VigieNoLeader"}', value: 1}
-      - expr: 'count by (alertname) (ALERTS{alertstate="firing",team=~"clinical|both"})'
+      - expr: 'count by (alertname) (ALERTS{alertstate="firing",team=~"clinical|both",alertname!="VigieStaffNeeded"})'
         eval_time: 29m
         exp_samples:
           - {labels: '{alertname="VigieExamWaits"}', value: 1}
@@ -886,7 +886,7 @@ tests:
           - {labels: '{alertname="VigieDutyLost"}', value: 1}
           - {labels: '{alertname="VigieUrgentReportUndelivered"}', value: 1}
           - {labels: '{alertname="VigieNoLeader"}', value: 1}
-      - {expr: 'count by (alertname) (ALERTS{alertstate="firing",team=~"clinical|both"})', eval_time: 31m, exp_samples: []}
+      - {expr: 'count by (alertname) (ALERTS{alertstate="firing",team=~"clinical|both",alertname!="VigieStaffNeeded"})', eval_time: 31m, exp_samples: []}
   # Pau was cut off long before, and its view does not count.
   - name: a wait that passes its limit without a quorum
     interval: 30s
@@ -902,3 +902,105 @@ tests:
       - expr: 'count by (urgency) (ALERTS{alertname="VigieExamWaits",alertstate="firing"})'
         eval_time: 6m
         exp_samples: [{labels: '{urgency="p0"}', value: 1}]
+  - name: a long cut is one page for the engineer and one for the duty head
+    interval: 1m
+    input_series:
+      - {series: 'up{job="vigie",site="lyon"}', values: '1x20'}
+      - {series: 'vigie_in_service{site="lyon"}', values: '1x20'}
+      - {series: 'vigie_in_service{site="pau"}', values: '0x20'}
+      - {series: 'vigie_intake_unreplicated{site="pau"}', values: '1x20'}
+      - {series: 'vigie_canary_total{site="pau",result="ok"}', values: '5x20'}
+      - {series: 'vigie_local_room_state{site="pau",state="awaiting"}', values: '0 1 0x18'}
+      - {series: 'vigie_local_room_state{site="pau",state="open"}', values: '0 0 1x18'}
+    promql_expr_test:
+      - expr: 'count by (alertname) (count_over_time(ALERTS{severity="page",alertstate="firing"}[1h]))'
+        eval_time: 20m
+        exp_samples: [{labels: '{alertname="VigieCentreFailing"}', value: 1}, {labels: '{alertname="VigieCentreAlone"}', value: 1}]
+    alert_rule_test:
+      - alertname: VigieCentreAlone
+        eval_time: 1m
+        exp_alerts:
+          - exp_labels: {severity: page, team: clinical, site: pau}
+            exp_annotations:
+              summary: "Phone the centre pau, and check that a reader is logged in there. Confirm on its board that it works alone (VigieAwaitsConfirmation). It is cut off from the other centres (VigieCutOff)."
+              runbook: ops/docs/runbook-alerts.md#vigiecentrealone
+  - name: a full disk is one page, also just after its repair
+    interval: 1m
+    input_series:
+      - {series: 'up{job="vigie",site="lyon"}', values: '1x20'}
+      - {series: 'vigie_in_service{site="lyon"}', values: '1x20'}
+      - {series: 'vigie_storage_intake_stopped{site="lyon"}', values: '1x14 0x5'}
+      - {series: 'vigie_audit_failing{site="lyon"}', values: '1x14 0x5'}
+      - {series: 'vigie_canary_total{site="lyon",result="ok"}', values: '5x18 6 6'}
+    promql_expr_test:
+      - expr: 'count by (alertname) (count_over_time(ALERTS{severity="page",alertstate="firing"}[1h]))'
+        eval_time: 20m
+        exp_samples: [{labels: '{alertname="VigieDiskUnwritable"}', value: 1}]
+  - name: a disagreement is one page
+    interval: 1m
+    input_series:
+      - {series: 'up{job="vigie",site="lyon"}', values: '1x20'}
+      - {series: 'vigie_in_service{site="lyon"}', values: '1x20'}
+      - {series: 'vigie_state_digest_mismatches_total{site="lyon"}', values: '0 1x5'}
+      - {series: 'vigie_state_digest_mismatches_total{site="pau"}', values: '0 1x5'}
+    promql_expr_test:
+      - expr: 'count by (alertname) (count_over_time(ALERTS{severity="page",alertstate="firing"}[1h]))'
+        eval_time: 5m
+        exp_samples: [{labels: '{alertname="VigieNodeDamaged"}', value: 1}]
+    alert_rule_test:
+      - alertname: VigieNodeDamaged
+        eval_time: 5m
+        exp_alerts:
+          - exp_labels: {severity: page, team: oncall, cause: VigieRoomsDiffer, detail: One centre may show wrong exam data}
+            exp_annotations:
+              summary: "Find the damaged node. One centre may show wrong exam data (VigieRoomsDiffer)."
+              runbook: ops/docs/runbook-alerts.md#vigienodedamaged
+  - name: an undelivered urgent report is one page
+    interval: 1m
+    input_series:
+      - {series: 'up{job="vigie",site="lyon"}', values: '1x20'}
+      - {series: 'vigie_in_service{site="lyon"}', values: '1x20'}
+      - {series: 'vigie_urgent_report_undelivered_seconds{site="lyon",establishment="chu"}', values: '0+60x20'}
+      - {series: 'vigie_reports_oldest_undelivered_seconds{site="lyon"}', values: '0+60x20'}
+    promql_expr_test:
+      - expr: 'count by (alertname) (count_over_time(ALERTS{severity="page",alertstate="firing"}[1h]))'
+        eval_time: 20m
+        exp_samples: [{labels: '{alertname="VigieUrgentReportUndelivered"}', value: 1}]
+  - name: a page about a side has the phone number
+    interval: 1m
+    input_series:
+      - {series: 'up{job="vigie",site="lyon"}', values: '1x20'}
+      - {series: 'vigie_in_service{site="lyon"}', values: '1x20'}
+      - {series: 'vigie_outstanding_seconds{kind="side_stored",establishment="chu",phone="04 00"}', values: '0+60x5'}
+    promql_expr_test:
+      - expr: 'count by (alertname) (count_over_time(ALERTS{severity="page",alertstate="firing"}[1h]))'
+        eval_time: 2m
+        exp_samples: [{labels: '{alertname="VigiePhoneHospital"}', value: 1}]
+    alert_rule_test:
+      - alertname: VigiePhoneHospital
+        eval_time: 2m
+        exp_alerts:
+          - exp_labels: {severity: page, team: clinical, establishment: chu, phone: 04 00, cause: VigieSideUnacknowledged, detail: A report may name the wrong side}
+            exp_annotations:
+              summary: "Phone chu: 04 00. A report may name the wrong side (VigieSideUnacknowledged)."
+              runbook: ops/docs/runbook-alerts.md#vigiephonehospital
+  - name: one failing kind of search pages, unless it is for priors
+    interval: 1m
+    input_series:
+      - {series: 'up{job="vigie",site="lyon"}', values: '1x20'}
+      - {series: 'vigie_in_service{site="lyon"}', values: '1x20'}
+      - {series: 'vigie_pacs_failing_seconds{pacs="a"}', values: '0x2'}
+      - {series: 'vigie_pacs_search_failing_seconds{pacs="a",search="series"}', values: '90x2'}
+      - {series: 'vigie_pacs_search_failing_seconds{pacs="b",search="PatientID"}', values: '90x2'}
+    promql_expr_test:
+      - expr: 'count by (alertname) (count_over_time(ALERTS{severity="page",alertstate="firing"}[1h]))'
+        eval_time: 1m
+        exp_samples: [{labels: '{alertname="VigieImagesMissing"}', value: 1}]
+    alert_rule_test:
+      - alertname: VigieImagesMissing
+        eval_time: 1m
+        exp_alerts:
+          - exp_labels: {severity: page, team: both, pacs: a}
+            exp_annotations:
+              summary: "Exams may be waiting for images in the PACS a. A technologist or regulator can mark them complete. Its searches fail (VigiePacsSilent)."
+              runbook: ops/docs/runbook-alerts.md#vigieimagesmissing

@@ -1,13 +1,14 @@
 # Vigie's alert rules. prometheus.yml, beside this file, loads them.
 #
-# severity: page (a phone call, also at night) or ticket (mail, for the next working day).
+# severity: page (a phone call, also at night), detail (a cause: it raises a page, whose text has its label `detail`)
+#           or ticket (mail, for the next working day).
 # team:     oncall (the engineer), clinical (the duty head) or both.
 # runbook:  the section that says what to do, relative to /usr/share/doc/vigie.
 #
 # Every node exports the whole waiting room, so figures about the room are taken once, from nodes that are in service.
 # A node that restarts replays its log and counts it again; min() over the nodes hides that jump.
 groups:
-  # The rules of a group are evaluated in order, so these alerts do not wait a further interval for their records.
+  # The rules of a group are evaluated in order, so a record, a cause and its page take one evaluation together.
   - name: vigie-service
     rules:
       # What each node says of itself: 1 while its own proposals commit. The other terms cover releases that lack
@@ -68,6 +69,265 @@ groups:
           or (((vigie_urgent_report_undelivered_seconds and on (site) vigie:node_freshest)
           or vigie:urgent_report_undelivered_seconds:max) unless on () vigie:node_current))
 
+      # --- Causes ---
+      # A centre that is down, quarantined or halted has its own alert.
+      - alert: VigieCutOff
+        expr: >-
+          (vigie:site_in_service == 0 and on () vigie:node_current)
+          unless on (site) (up{job="vigie"} == 0 or vigie:quarantined or vigie_apply_halted == 1)
+        for: 1m
+        labels: {severity: detail, team: oncall, detail: It is cut off from the other centres}
+        annotations:
+          summary: >-
+            {{ $labels.site }} is out of service: its requests are not being committed. Until it works alone, reports signed
+            there do not reach the hospitals, and its hospitals must use another centre or phone.
+          runbook: ops/docs/runbook-alerts.md#vigiecutoff
+      # The next five alerts come from the centre's own node. During a cut, only its own Prometheus may see them.
+      - alert: VigieAwaitsConfirmation
+        expr: max by (site) (vigie_local_room_state{state="awaiting"}) == 1
+        labels: {severity: detail, team: both, detail: Confirm on its board that it works alone}
+        annotations:
+          summary: >-
+            {{ $labels.site }} is cut off, and does not answer its hospitals. Confirm on its board that it works alone.
+          runbook: ops/docs/runbook-alerts.md#vigieawaitsconfirmation
+      - alert: VigieWorksAlone
+        expr: max by (site) (vigie_local_room_state{state="open"}) == 1
+        labels: {severity: detail, team: both, detail: It works alone and needs a reader there}
+        annotations:
+          summary: >-
+            {{ $labels.site }} is working alone. It reads for its own hospitals, and those exams are on its disk only.
+          runbook: ops/docs/runbook-alerts.md#vigieworksalone
+      - alert: VigieReturnStuck
+        expr: >-
+          max by (site) ((vigie_local_room_exams > 0 and on (site) vigie_local_room_state{state="returning"} == 1)
+          or (vigie_local_room_stored_messages > 0 and on (site) vigie_local_room_state{state=~"closed|returning"} == 1))
+        for: 15m
+        labels: {severity: detail, team: oncall, detail: It has not handed over its local exams}
+        annotations:
+          summary: >-
+            {{ $labels.site }} is back in service, but has not handed over all its local exams and messages in 15 minutes.
+          runbook: ops/docs/runbook-alerts.md#vigiereturnstuck
+      - alert: VigieLocalRoomUnusable
+        expr: max by (site) (vigie_local_room_unusable) == 1
+        labels: {severity: detail, team: both, detail: The exams of its local room are not being read}
+        annotations:
+          summary: >-
+            {{ $labels.site }} cannot open the journal of its local room. It cannot work alone, and any exams in that journal
+            are not being read.
+          runbook: ops/docs/runbook-alerts.md#vigielocalroomunusable
+      - alert: VigieStoredMessageRefused
+        expr: max by (site) (increase(vigie_local_room_failed_replays_total[15m])) > 0
+        labels: {severity: detail, team: both, detail: An acknowledged HL7 message has had no effect}
+        annotations:
+          summary: >-
+            An HL7 message that {{ $labels.site }} acknowledged while working alone has had no effect. The hospital believes
+            that it did: phone it.
+          runbook: ops/docs/runbook-alerts.md#vigiestoredmessagerefused
+      - alert: VigieSideUnacknowledged
+        # Any other change of side is shown to the technologist or reader before the report.
+        expr: max by (establishment, phone) (vigie_outstanding_seconds{kind=~"side_after_report|side_stored"})
+        for: 2m
+        labels: {severity: detail, team: clinical, detail: A report may name the wrong side}
+        annotations:
+          summary: >-
+            {{ $labels.establishment }} has changed an exam's side, and its report may have the old one. Phone {{ $labels.phone }}.
+          runbook: ops/docs/runbook-alerts.md#vigiesideunacknowledged
+      - alert: VigieResendNeeded
+        expr: max by (centre) (vigie_outstanding_seconds{kind="resend"})
+        labels: {severity: detail, team: clinical, detail: Acknowledged orders may be lost and must be resent}
+        annotations:
+          summary: >-
+            {{ $labels.centre }} may have lost orders that it had acknowledged. Its hospitals must be asked to resend them.
+          runbook: ops/docs/runbook-alerts.md#vigieresendneeded
+      - alert: VigieNodeRestarts
+        expr: changes(process_start_time_seconds{job="vigie"}[15m]) >= 3
+        labels: {severity: detail, team: oncall, detail: It keeps restarting}
+        annotations:
+          summary: >-
+            The node at {{ $labels.site }} restarted {{ $value }} times in 15 minutes. Its hospitals and users lose
+            their connections each time.
+          runbook: ops/docs/runbook-alerts.md#vigienoderestarts
+      - alert: VigieQuarantined
+        expr: vigie:quarantined
+        for: 1m  # if the service has stopped, VigieNoLeader comes first and inhibits this
+        labels: {severity: detail, team: oncall, detail: It has lost data or was cloned}
+        annotations:
+          summary: >-
+            {{ $labels.site }} has lost data or was cloned, and is out of service until it rejoins. With three voters,
+            one more failure stops the service.
+          runbook: ops/docs/runbook-alerts.md#vigiequarantined
+      - alert: VigieHalted
+        expr: vigie_apply_halted == 1
+        labels: {severity: detail, team: oncall, detail: A log entry crashes it}
+        annotations:
+          summary: >-
+            {{ $labels.site }} has halted at a log entry that crashed it three times, and is out of service.
+          runbook: ops/docs/runbook-alerts.md#vigiehalted
+      - alert: VigieRoomsDiffer
+        expr: increase(vigie_state_digest_mismatches_total[15m]) > 0
+        labels: {severity: detail, team: oncall, detail: One centre may show wrong exam data}
+        annotations:
+          summary: >-
+            {{ $labels.site }} and another centre computed different waiting rooms. One of them may be showing wrong
+            exam data.
+          runbook: ops/docs/runbook-alerts.md#vigieroomsdiffer
+      - alert: VigieNotReplicated
+        expr: vigie_intake_unreplicated > 0
+        for: 2m
+        labels: {severity: detail, team: oncall, detail: Its requests are not being committed}
+        annotations:
+          summary: >-
+            {{ $labels.site }} has had uncommitted requests for two minutes. Its hospitals and users are waiting for
+            replies.
+          runbook: ops/docs/runbook-alerts.md#vigienotreplicated
+      # Each centre submits a synthetic exam every five minutes. Two in a row have failed or are missing.
+      - alert: VigieCanaryFails
+        expr: >-
+          sum by (site) (increase(vigie_canary_total{result="ok"}[11m])) == 0
+          and on (site) vigie_canary_total{result="ok"} offset 11m
+        labels: {severity: detail, team: oncall, detail: Its synthetic exams fail}
+        annotations:
+          summary: >-
+            Synthetic exams at {{ $labels.site }} have failed for ten minutes. Real requests are probably failing too;
+            its hospitals must use another centre or phone.
+          runbook: ops/docs/runbook-alerts.md#vigiecanaryfails
+      - alert: VigieIntakeStopped
+        expr: vigie_storage_intake_stopped == 1
+        labels: {severity: detail, team: oncall, detail: It is full and new requests are refused}
+        annotations:
+          summary: >-
+            The disk at {{ $labels.site }} is full. The centre refuses new requests until space is freed.
+          runbook: ops/docs/runbook-alerts.md#vigieintakestopped
+      - alert: VigieArchiveDamaged
+        expr: vigie_archive_file_damaged == 1
+        labels: {severity: detail, team: oncall, detail: Its archive is damaged}
+        annotations:
+          summary: >-
+            An archive file at {{ $labels.site }} is damaged. The node can fail at its next compaction or restart, and
+            must rejoin now.
+          runbook: ops/docs/runbook-alerts.md#vigiearchivedamaged
+      - alert: VigieAuditFailing
+        expr: vigie_audit_failing == 1
+        for: 1m
+        labels: {severity: detail, team: oncall, detail: Do not restart the node while its audit trail is only in memory}
+        annotations:
+          summary: >-
+            {{ $labels.site }} cannot write its audit trail. Care goes on, but the records are only in memory: do not
+            restart the node.
+          runbook: ops/docs/runbook-alerts.md#vigieauditfailing
+      - alert: VigieReportUndelivered
+        expr: max(vigie_reports_oldest_undelivered_seconds) > 600
+        for: 1m
+        labels: {severity: detail, team: oncall, detail: A signed report has waited ten minutes}
+        annotations:
+          summary: >-
+            A hospital has waited {{ humanizeDuration $value }} for a signed report. A patient's treatment may depend on
+            it.
+          runbook: ops/docs/runbook-alerts.md#vigiereportundelivered
+      - alert: VigieFeedSilent
+        # Not while the hospital is sending to another centre.
+        expr: >-
+          vigie_feed_silent_alert == 1
+          unless on (feed) (vigie_feed_silent_seconds < 1800 unless on (site, feed) vigie_feed_silent_alert == 1)
+        for: 2m
+        labels: {severity: detail, team: oncall, detail: Its orders may not be arriving}
+        annotations:
+          summary: >-
+            {{ $labels.feed }} has sent nothing to {{ $labels.site }} for longer than expected. Its orders may not be
+            arriving.
+          runbook: ops/docs/runbook-alerts.md#vigiefeedsilent
+      - alert: VigieOrderRefused
+        # The regulators see it at once.
+        expr: max by (establishment, phone) (vigie_orders_refused and on (site) vigie:node_current) > 0
+        for: 5m
+        labels: {severity: detail, team: both, detail: An order or a change was refused}
+        annotations:
+          summary: >-
+            An HL7 message from {{ $labels.establishment }} was refused, and no regulator has dealt with it. Phone the
+            hospital{{ with $labels.phone }}: {{ . }}{{ end }}.
+          runbook: ops/docs/runbook-alerts.md#vigieorderrefused
+      - alert: VigieExamWaits
+        expr: >-
+          vigie:exam_oldest_wait_seconds:max{urgency="p0"} > 300
+          or vigie:exam_oldest_wait_seconds:max{urgency="p1"} > 900
+          or vigie:local_wait_seconds:max{urgency="p0"} > 300
+          or vigie:local_wait_seconds:max{urgency="p1"} > 600
+        labels: {severity: detail, team: clinical, detail: An urgent exam is waiting too long for a reader}
+        annotations:
+          summary: >-
+            An urgent exam ({{ $labels.urgency }}) has waited {{ humanizeDuration $value }} for a
+            reader{{ with $labels.site }} in the local room of {{ . }}{{ end }}.
+          runbook: ops/docs/runbook-alerts.md#vigieexamwaits
+      - alert: VigieRequestWaits
+        expr: >-
+          vigie:exam_oldest_request_seconds:max{urgency="p0"} > 300
+          or vigie:exam_oldest_request_seconds:max{urgency="p1"} > 600
+        labels: {severity: detail, team: clinical, detail: An urgent request is waiting too long for a regulator}
+        annotations:
+          summary: >-
+            No regulator has claimed an urgent request ({{ $labels.urgency }}) for {{ humanizeDuration $value }}. The
+            patient is not being imaged.
+          runbook: ops/docs/runbook-alerts.md#vigierequestwaits
+      - alert: VigieNobodyReads
+        expr: >-
+          max(vigie:exam_oldest_wait_seconds:max) > 60
+          and on () vigie:readers:max == 0
+        for: 1m
+        labels: {severity: detail, team: clinical, detail: Exams are waiting and no reader is logged in}
+        annotations:
+          summary: >-
+            Exams are waiting, and no reader is logged in at any centre.
+          runbook: ops/docs/runbook-alerts.md#vigienobodyreads
+      - alert: VigieDutyLost
+        # After five minutes a deputy has taken over, if there is one.
+        expr: vigie:duty_lost_seconds:max > 420
+        labels: {severity: detail, team: clinical, detail: The duty head is unreachable and has no deputy}
+        annotations:
+          summary: >-
+            The duty head has been unreachable for {{ humanizeDuration $value }}, and no deputy has taken over. Exams
+            are still read, but the duty head's decisions are waiting.
+          runbook: ops/docs/runbook-alerts.md#vigiedutylost
+      # Two gateways may watch one PACS. A page needs all of them to fail; one that fails alone is a ticket.
+      - record: vigie:pacs_watched
+        expr: count by (pacs) (vigie_pacs_worklist_age_seconds < 30)
+      - alert: VigiePacsNotWatched
+        expr: >-
+          (max by (pacs) (max_over_time(vigie_pacs_worklist_age_seconds[1d])) unless on (pacs) vigie:pacs_watched)
+          or (count(up{job="vigie-pacs"}) unless on () count(up{job="vigie-pacs"} == 1) unless on ()
+          max_over_time(vigie_pacs_worklist_age_seconds[1d]))
+        for: 1m
+        labels: {severity: detail, team: both, detail: No gateway is watching it}
+        annotations:
+          summary: >-
+            No gateway reports the images in the PACS {{ $labels.pacs }}. Exams become ready only when a technologist or
+            regulator marks their images complete.
+          runbook: ops/docs/runbook-alerts.md#vigiepacsnotwatched
+      - alert: VigiePacsSilent
+        # Priors are sought by PatientID, and delay no exam. The second metric covers the previous release.
+        expr: >-
+          min by (pacs) (max without (search) (vigie_pacs_search_failing_seconds{search!="PatientID"})
+          or vigie_pacs_failing_seconds) > 60
+        labels: {severity: detail, team: both, detail: Its searches fail}
+        annotations:
+          summary: >-
+            Searches in the PACS {{ $labels.pacs }} have failed for {{ humanizeDuration $value }}. Exams do not become
+            ready, and readers may be unable to open images.
+          runbook: ops/docs/runbook-alerts.md#vigiepacssilent
+      - alert: VigiePacsUnknownHospital
+        expr: max by (pacs) (vigie_pacs_unknown_studies + vigie_pacs_disabled_hospitals) > 0
+        for: 2m
+        labels: {severity: detail, team: oncall, detail: Some studies fit no enabled hospital}
+        annotations:
+          summary: >-
+            The PACS {{ $labels.pacs }} has studies, or a hospital, that the gateway cannot report. An exam may be waiting
+            for those images.
+          runbook: ops/docs/runbook-alerts.md#vigiepacsunknownhospital
+      - record: vigie:cause
+        expr: >-
+          group without (alertname, alertstate, severity, instance, job)
+          (label_replace(ALERTS{alertstate="firing",severity="detail"}, "cause", "$1", "alertname", "(.+)"))
+
+      # --- Pages ---
       # Also when the nodes have a leader but commit nothing, and when no node answers.
       - alert: VigieNoLeader
         expr: count(up{job="vigie"}) unless on () vigie:node_current
@@ -78,27 +338,6 @@ groups:
             The service has stopped: no centre that this Prometheus can reach is in service. No request is accepted and no
             exam is assigned, except at a centre that works alone. Hospitals must phone.
           runbook: ops/docs/runbook-alerts.md#vigienoleader
-      # A centre that is down, quarantined or halted has its own alert.
-      - alert: VigieCutOff
-        expr: >-
-          (vigie:site_in_service == 0 and on () vigie:node_current)
-          unless on (site) (up{job="vigie"} == 0 or vigie:quarantined or vigie_apply_halted == 1)
-        for: 1m
-        labels: {severity: page, team: oncall}
-        annotations:
-          summary: >-
-            {{ $labels.site }} is out of service: its requests are not being committed. Until it works alone, reports signed
-            there do not reach the hospitals, and its hospitals must use another centre or phone.
-          runbook: ops/docs/runbook-alerts.md#vigiecutoff
-      - alert: VigieLinkRelayed
-        expr: max by (site, peer, via) (vigie_peer_relayed and on (site) vigie:node_current)
-        for: 2m
-        labels: {severity: ticket, team: oncall}
-        annotations:
-          summary: >-
-            {{ $labels.site }} reaches {{ $labels.peer }} only through {{ $labels.via }}. It is in service, but the direct link
-            is broken.
-          runbook: ops/docs/runbook-alerts.md#vigielinkrelayed
       # From signature to call: 45 s, plus at most 15 s each for scrape and evaluation, 10 s of group_wait, and 3 s for
       # each Alertmanager that is ahead in the cluster. The 45 s allow one attempt from a second centre.
       - alert: VigieUrgentReportUndelivered
@@ -109,6 +348,117 @@ groups:
             {{ $labels.establishment }} has not received a {{ $labels.urgency }} report that was signed
             {{ humanizeDuration $value }} ago. Phone the result now{{ with $labels.phone }}: {{ . }}{{ end }}.
           runbook: ops/docs/runbook-alerts.md#vigieurgentreportundelivered
+      - alert: VigieNodeDown
+        expr: up{job="vigie"} == 0
+        for: 1m
+        labels: {severity: page, team: oncall}
+        annotations:
+          summary: >-
+            The node at {{ $labels.site }} does not answer. Its hospitals and users must use another centre. With three
+            voters, one more failure stops the service.
+          runbook: ops/docs/runbook-alerts.md#vigienodedown
+      - alert: VigieNotWatched
+        expr: absent(up{job="vigie"})  # after a restart of Prometheus, five minutes after the last scrape
+        for: 1m
+        labels: {severity: page, team: oncall}
+        annotations:
+          summary: >-
+            This Prometheus is not monitoring any node, so it cannot raise any other alert.
+          runbook: ops/docs/runbook-alerts.md#vigienotwatched
+      - alert: VigieTimeWrong
+        expr: max(abs(vigie_federation_time_ahead_seconds)) > 60 or max(vigie_federation_time_unconfirmed) > 0
+        for: 2m
+        labels: {severity: page, team: oncall}
+        annotations:
+          summary: >-
+            Most centres' clocks do not show the federation's time. Reports may be dated wrongly, and valid keys refused.
+          runbook: ops/docs/runbook-alerts.md#vigietimewrong
+      # After a repair, the next synthetic exam is up to five minutes away.
+      - alert: VigieCentreFailing
+        expr: >-
+          group by (site) (vigie:cause{cause=~"Vigie(CutOff|ReturnStuck)"}
+          or (vigie:cause{cause=~"Vigie(AwaitsConfirmation|WorksAlone|NotReplicated)"}
+          unless on (site) vigie:cause{cause=~"Vigie(Quarantined|Halted)"})
+          or (vigie:cause{cause="VigieCanaryFails"} unless on (site)
+          last_over_time(ALERTS{alertstate="firing",alertname=~"Vigie(NodeDown|Quarantined|Halted|IntakeStopped)"}[6m])))
+        labels: {severity: page, team: oncall}
+        annotations:
+          summary: >-
+            Restore the service at {{ $labels.site }}.{{ range printf "vigie:cause{site=%q}" $labels.site | query | sortByLabel "cause" }}
+            {{ .Labels.detail }} ({{ .Labels.cause }}).{{ end }}
+          runbook: ops/docs/runbook-alerts.md#vigiecentrefailing
+      # Every node of a disagreement reports it.
+      - alert: VigieNodeDamaged
+        expr: >-
+          group by (site) (vigie:cause{cause=~"Vigie(Quarantined|Halted|ArchiveDamaged|NodeRestarts)"})
+          or group by (cause, detail) (vigie:cause{cause="VigieRoomsDiffer"})
+        labels: {severity: page, team: oncall}
+        annotations:
+          summary: >-
+            {{ if $labels.cause }}Find the damaged node. {{ $labels.detail }} ({{ $labels.cause }}).{{ else -}}
+            Repair the node at {{ $labels.site }}.{{ range printf "vigie:cause{site=%q}" $labels.site | query | sortByLabel "cause" }}
+            {{ .Labels.detail }} ({{ .Labels.cause }}).{{ end }}{{ end }}
+          runbook: ops/docs/runbook-alerts.md#vigienodedamaged
+      - alert: VigieDiskUnwritable
+        expr: >-
+          group by (site) (vigie:cause{cause=~"Vigie(IntakeStopped|AuditFailing|LocalRoomUnusable)"})
+        labels: {severity: page, team: oncall}
+        annotations:
+          summary: >-
+            Repair the disk at {{ $labels.site }}.{{ range printf "vigie:cause{site=%q}" $labels.site | query | sortByLabel "cause" }}
+            {{ .Labels.detail }} ({{ .Labels.cause }}).{{ end }}
+          runbook: ops/docs/runbook-alerts.md#vigiediskunwritable
+      # An urgent report of that age has already paged.
+      - alert: VigieHospitalLink
+        expr: >-
+          group by (cause, detail, feed, establishment) (vigie:cause{cause=~"Vigie(FeedSilent|OrderRefused)"})
+          or vigie:cause{cause="VigieStoredMessageRefused"}
+          or (vigie:cause{cause="VigieReportUndelivered"} unless on () vigie:urgent_report_undelivered_seconds:max > 600)
+        labels: {severity: page, team: oncall}
+        annotations:
+          summary: >-
+            Check the HL7 link with {{ or $labels.feed $labels.establishment "a hospital" }}.
+            {{ $labels.detail }} ({{ $labels.cause }}).
+          runbook: ops/docs/runbook-alerts.md#vigiehospitallink
+      - alert: VigieImagesMissing
+        expr: >-
+          group by (pacs, team) (vigie:cause{cause=~"Vigie(PacsNotWatched|PacsSilent|PacsUnknownHospital)"})
+        labels: {severity: page}
+        annotations:
+          summary: >-
+            Exams may be waiting for images in the PACS {{ $labels.pacs }}. A technologist or regulator can mark them
+            complete.{{ range printf "vigie:cause{cause=~'VigiePacs.*',pacs=%q}" $labels.pacs | query | sortByLabel "cause" }}
+            {{ .Labels.detail }} ({{ .Labels.cause }}).{{ end }}
+          runbook: ops/docs/runbook-alerts.md#vigieimagesmissing
+      # The duty head's pages. In the last two, each cause may concern another patient, so each one calls.
+      - alert: VigieCentreAlone
+        expr: >-
+          group by (site) (vigie:cause{cause=~"Vigie(AwaitsConfirmation|WorksAlone)"})
+        labels: {severity: page, team: clinical}
+        annotations:
+          summary: >-
+            Phone the centre {{ $labels.site }}, and check that a reader is logged in
+            there.{{ range printf "vigie:cause{site=%q}" $labels.site | query | sortByLabel "cause" }}
+            {{ .Labels.detail }} ({{ .Labels.cause }}).{{ end }}
+          runbook: ops/docs/runbook-alerts.md#vigiecentrealone
+      - alert: VigiePhoneHospital
+        expr: >-
+          vigie:cause{cause=~"Vigie(SideUnacknowledged|ResendNeeded|OrderRefused|StoredMessageRefused|LocalRoomUnusable)"}
+        labels: {severity: page, team: clinical}
+        annotations:
+          summary: >-
+            Phone {{ with or $labels.centre $labels.site }}the hospitals of {{ . }}{{ else }}{{ $labels.establishment }}{{ end }}
+            {{- with $labels.phone }}: {{ . }}{{ end }}. {{ $labels.detail }} ({{ $labels.cause }}).
+          runbook: ops/docs/runbook-alerts.md#vigiephonehospital
+      - alert: VigieStaffNeeded
+        expr: >-
+          vigie:cause{cause=~"Vigie(ExamWaits|RequestWaits|NobodyReads|DutyLost)"}
+        labels: {severity: page, team: clinical}
+        annotations:
+          summary: >-
+            Call in staff{{ with $labels.urgency }} for a {{ . }}{{ end }}{{ with $labels.site }} at {{ . }}{{ end }}.
+            {{ $labels.detail }} ({{ $labels.cause }}).
+          runbook: ops/docs/runbook-alerts.md#vigiestaffneeded
 
   - name: vigie-recorded
     rules:
@@ -133,132 +483,26 @@ groups:
 
   - name: vigie-centres
     rules:
-      - alert: VigieNodeDown
-        expr: up{job="vigie"} == 0
-        for: 1m
-        labels: {severity: page, team: oncall}
-        annotations:
-          summary: >-
-            The node at {{ $labels.site }} does not answer. Its hospitals and users must use another centre. With three
-            voters, one more failure stops the service.
-          runbook: ops/docs/runbook-alerts.md#vigienodedown
-      - alert: VigieNotWatched
-        expr: absent(up{job="vigie"})  # after a restart of Prometheus, five minutes after the last scrape
-        for: 1m
-        labels: {severity: page, team: oncall}
-        annotations:
-          summary: >-
-            This Prometheus is not monitoring any node, so it cannot raise any other alert.
-          runbook: ops/docs/runbook-alerts.md#vigienotwatched
-      # The next five alerts come from the centre's own node. During a cut, only its own Prometheus may see them.
-      - alert: VigieAwaitsConfirmation
-        expr: max by (site) (vigie_local_room_state{state="awaiting"}) == 1
-        labels: {severity: page, team: both}
-        annotations:
-          summary: >-
-            {{ $labels.site }} is cut off, and does not answer its hospitals. Confirm on its board that it works alone.
-          runbook: ops/docs/runbook-alerts.md#vigieawaitsconfirmation
-      - alert: VigieWorksAlone
-        expr: max by (site) (vigie_local_room_state{state="open"}) == 1
-        labels: {severity: page, team: both}
-        annotations:
-          summary: >-
-            {{ $labels.site }} is working alone. It reads for its own hospitals, and those exams are on its disk only.
-          runbook: ops/docs/runbook-alerts.md#vigieworksalone
-      - alert: VigieReturnStuck
-        expr: >-
-          max by (site) ((vigie_local_room_exams > 0 and on (site) vigie_local_room_state{state="returning"} == 1)
-          or (vigie_local_room_stored_messages > 0 and on (site) vigie_local_room_state{state=~"closed|returning"} == 1))
-        for: 15m
-        labels: {severity: page, team: oncall}
-        annotations:
-          summary: >-
-            {{ $labels.site }} is back in service, but has not handed over all its local exams and messages in 15 minutes.
-          runbook: ops/docs/runbook-alerts.md#vigiereturnstuck
-      - alert: VigieLocalRoomUnusable
-        expr: max by (site) (vigie_local_room_unusable) == 1
-        labels: {severity: page, team: both}
-        annotations:
-          summary: >-
-            {{ $labels.site }} cannot open the journal of its local room. It cannot work alone, and any exams in that journal
-            are not being read.
-          runbook: ops/docs/runbook-alerts.md#vigielocalroomunusable
-      - alert: VigieStoredMessageRefused
-        expr: max by (site) (increase(vigie_local_room_failed_replays_total[15m])) > 0
-        labels: {severity: page, team: both}
-        annotations:
-          summary: >-
-            An HL7 message that {{ $labels.site }} acknowledged while working alone has had no effect. The hospital believes
-            that it did: phone it.
-          runbook: ops/docs/runbook-alerts.md#vigiestoredmessagerefused
-      - alert: VigieSideUnacknowledged
-        # Any other change of side is shown to the technologist or reader before the report.
-        expr: max by (establishment, phone) (vigie_outstanding_seconds{kind=~"side_after_report|side_stored"})
+      - alert: VigieLinkRelayed
+        expr: max by (site, peer, via) (vigie_peer_relayed and on (site) vigie:node_current)
         for: 2m
-        labels: {severity: page, team: clinical}
+        labels: {severity: ticket, team: oncall}
         annotations:
           summary: >-
-            {{ $labels.establishment }} has changed an exam's side, and its report may have the old one. Phone {{ $labels.phone }}.
-          runbook: ops/docs/runbook-alerts.md#vigiesideunacknowledged
-      - alert: VigieResendNeeded
-        expr: max by (centre) (vigie_outstanding_seconds{kind="resend"})
-        labels: {severity: page, team: clinical}
-        annotations:
-          summary: >-
-            {{ $labels.centre }} may have lost orders that it had acknowledged. Its hospitals must be asked to resend them.
-          runbook: ops/docs/runbook-alerts.md#vigieresendneeded
+            {{ $labels.site }} reaches {{ $labels.peer }} only through {{ $labels.via }}. It is in service, but the direct link
+            is broken.
+          runbook: ops/docs/runbook-alerts.md#vigielinkrelayed
       - alert: VigieMajorityAtRisk
-        # For federations that tolerate two failures; a single one is VigieNodeDown or VigieCutOff.
+        # For federations that tolerate two failures. Each missing centre has already paged.
         expr: >-
           vigie:voters_up <= floor(max(vigie_raft_voters) / 2) + 1
           and max(vigie_raft_voters) - vigie:voters_up > 1
         for: 2m
-        labels: {severity: page, team: oncall}
+        labels: {severity: ticket, team: oncall}
         annotations:
           summary: >-
             Only {{ $value }} voting centres are in service. One more failure stops the service.
           runbook: ops/docs/runbook-alerts.md#vigiemajorityatrisk
-      - alert: VigieNodeRestarts
-        expr: changes(process_start_time_seconds{job="vigie"}[15m]) >= 3
-        labels: {severity: page, team: oncall}
-        annotations:
-          summary: >-
-            The node at {{ $labels.site }} restarted {{ $value }} times in 15 minutes. Its hospitals and users lose
-            their connections each time.
-          runbook: ops/docs/runbook-alerts.md#vigienoderestarts
-      - alert: VigieQuarantined
-        expr: vigie:quarantined
-        for: 1m  # if the service has stopped, VigieNoLeader comes first and inhibits this
-        labels: {severity: page, team: oncall}
-        annotations:
-          summary: >-
-            {{ $labels.site }} has lost data or was cloned, and is out of service until it rejoins. With three voters,
-            one more failure stops the service.
-          runbook: ops/docs/runbook-alerts.md#vigiequarantined
-      - alert: VigieHalted
-        expr: vigie_apply_halted == 1
-        labels: {severity: page, team: oncall}
-        annotations:
-          summary: >-
-            {{ $labels.site }} has halted at a log entry that crashed it three times, and is out of service.
-          runbook: ops/docs/runbook-alerts.md#vigiehalted
-      - alert: VigieRoomsDiffer
-        expr: increase(vigie_state_digest_mismatches_total[15m]) > 0
-        labels: {severity: page, team: oncall}
-        annotations:
-          summary: >-
-            {{ $labels.site }} and another centre computed different waiting rooms. One of them may be showing wrong
-            exam data.
-          runbook: ops/docs/runbook-alerts.md#vigieroomsdiffer
-      - alert: VigieNotReplicated
-        expr: vigie_intake_unreplicated > 0
-        for: 2m
-        labels: {severity: page, team: oncall}
-        annotations:
-          summary: >-
-            {{ $labels.site }} has had uncommitted requests for two minutes. Its hospitals and users are waiting for
-            replies.
-          runbook: ops/docs/runbook-alerts.md#vigienotreplicated
       - alert: VigieLeaderChanges
         expr: sum(increase(vigie_raft_leader_changes_total[15m])) > 3
         for: 1m
@@ -286,14 +530,6 @@ groups:
             The clock at {{ $labels.site }} is off by {{ humanizeDuration $value }}. Its log and its checks of
             certificates are affected.
           runbook: ops/docs/runbook-alerts.md#vigieclockwrong
-      - alert: VigieTimeWrong
-        expr: max(abs(vigie_federation_time_ahead_seconds)) > 60 or max(vigie_federation_time_unconfirmed) > 0
-        for: 2m
-        labels: {severity: page, team: oncall}
-        annotations:
-          summary: >-
-            Most centres' clocks do not show the federation's time. Reports may be dated wrongly, and valid keys refused.
-          runbook: ops/docs/runbook-alerts.md#vigietimewrong
       - alert: VigieRetentionSuspended
         expr: max(vigie_retention_suspended) > 0
         for: 1h
@@ -301,17 +537,6 @@ groups:
         annotations:
           summary: No exam expires, because no majority of the clocks confirms the federation's time.
           runbook: ops/docs/runbook-alerts.md#vigieretentionsuspended
-      # Each centre submits a synthetic exam every five minutes. Two in a row have failed or are missing.
-      - alert: VigieCanaryFails
-        expr: >-
-          sum by (site) (increase(vigie_canary_total{result="ok"}[11m])) == 0
-          and on (site) vigie_canary_total{result="ok"} offset 11m
-        labels: {severity: page, team: oncall}
-        annotations:
-          summary: >-
-            Synthetic exams at {{ $labels.site }} have failed for ten minutes. Real requests are probably failing too;
-            its hospitals must use another centre or phone.
-          runbook: ops/docs/runbook-alerts.md#vigiecanaryfails
       # The objective is 99.9 % within 30 s. It has been missed over three days, and over the last six hours.
       - alert: VigieCanarySlow
         expr: vigie:canary_late:ratio3d > 0.001 and vigie:canary_late:ratio6h > 0.001
@@ -332,13 +557,6 @@ groups:
 
   - name: vigie-disks
     rules:
-      - alert: VigieIntakeStopped
-        expr: vigie_storage_intake_stopped == 1
-        labels: {severity: page, team: oncall}
-        annotations:
-          summary: >-
-            The disk at {{ $labels.site }} is full. The centre refuses new requests until space is freed.
-          runbook: ops/docs/runbook-alerts.md#vigieintakestopped
       - alert: VigieDiskFilling
         # The prediction needs at least three hours of history.
         expr: >-
@@ -378,14 +596,6 @@ groups:
           summary: >-
             {{ $labels.site }} found damaged records on its disk. The other centres have copies of them.
           runbook: ops/docs/runbook-alerts.md#vigiediskdamaged
-      - alert: VigieArchiveDamaged
-        expr: vigie_archive_file_damaged == 1
-        labels: {severity: page, team: oncall}
-        annotations:
-          summary: >-
-            An archive file at {{ $labels.site }} is damaged. The node can fail at its next compaction or restart, and
-            must rejoin now.
-          runbook: ops/docs/runbook-alerts.md#vigiearchivedamaged
       - alert: VigieErasurePending
         expr: vigie_storage_erasure_pending == 1
         for: 1h
@@ -394,15 +604,6 @@ groups:
           summary: >-
             {{ $labels.site }} has not completed an erasure for an hour. Erased patient data is still on its disk.
           runbook: ops/docs/runbook-alerts.md#vigieerasurepending
-      - alert: VigieAuditFailing
-        expr: vigie_audit_failing == 1
-        for: 1m
-        labels: {severity: page, team: oncall}
-        annotations:
-          summary: >-
-            {{ $labels.site }} cannot write its audit trail. Care goes on, but the records are only in memory: do not
-            restart the node.
-          runbook: ops/docs/runbook-alerts.md#vigieauditfailing
       - alert: VigieAuditLinesLost
         expr: increase(vigie_audit_lost_lines_total[1h]) > 0
         labels: {severity: ticket, team: oncall}
@@ -421,15 +622,6 @@ groups:
 
   - name: vigie-doors
     rules:
-      - alert: VigieReportUndelivered
-        expr: max(vigie_reports_oldest_undelivered_seconds) > 600
-        for: 1m
-        labels: {severity: page, team: oncall}
-        annotations:
-          summary: >-
-            A hospital has waited {{ humanizeDuration $value }} for a signed report. A patient's treatment may depend on
-            it.
-          runbook: ops/docs/runbook-alerts.md#vigiereportundelivered
       - alert: VigieReportPdfFails
         expr: increase(vigie_report_pdfs_total{result="failed"}[1h]) > 0
         labels: {severity: ticket, team: oncall}
@@ -437,28 +629,6 @@ groups:
           summary: >-
             {{ $labels.site }} could not render a report as a PDF. The hospital was sent its text instead.
           runbook: ops/docs/runbook-alerts.md#vigiereportpdffails
-      - alert: VigieFeedSilent
-        # Not while the hospital is sending to another centre.
-        expr: >-
-          vigie_feed_silent_alert == 1
-          unless on (feed) (vigie_feed_silent_seconds < 1800 unless on (site, feed) vigie_feed_silent_alert == 1)
-        for: 2m
-        labels: {severity: page, team: oncall}
-        annotations:
-          summary: >-
-            {{ $labels.feed }} has sent nothing to {{ $labels.site }} for longer than expected. Its orders may not be
-            arriving.
-          runbook: ops/docs/runbook-alerts.md#vigiefeedsilent
-      - alert: VigieOrderRefused
-        # The regulators see it at once.
-        expr: max by (establishment, phone) (vigie_orders_refused and on (site) vigie:node_current) > 0
-        for: 5m
-        labels: {severity: page, team: both}
-        annotations:
-          summary: >-
-            An HL7 message from {{ $labels.establishment }} was refused, and no regulator has dealt with it. Phone the
-            hospital{{ with $labels.phone }}: {{ . }}{{ end }}.
-          runbook: ops/docs/runbook-alerts.md#vigieorderrefused
       - alert: VigieKeysRefused
         expr: >-
           sum by (site, reason) (increase(vigie_handshakes_refused_total[5m])) > 5
@@ -508,18 +678,6 @@ groups:
     rules:
       - alert: VigieExamWaits
         expr: >-
-          vigie:exam_oldest_wait_seconds:max{urgency="p0"} > 300
-          or vigie:exam_oldest_wait_seconds:max{urgency="p1"} > 900
-          or vigie:local_wait_seconds:max{urgency="p0"} > 300
-          or vigie:local_wait_seconds:max{urgency="p1"} > 600
-        labels: {severity: page, team: clinical}
-        annotations:
-          summary: >-
-            An urgent exam ({{ $labels.urgency }}) has waited {{ humanizeDuration $value }} for a
-            reader{{ with $labels.site }} in the local room of {{ . }}{{ end }}.
-          runbook: ops/docs/runbook-alerts.md#vigieexamwaits
-      - alert: VigieExamWaits
-        expr: >-
           vigie:exam_oldest_wait_seconds:max{urgency="p2"} > 2700
           or vigie:exam_oldest_wait_seconds:max{urgency="p3"} > 7200
         labels: {severity: ticket, team: clinical}
@@ -528,41 +686,12 @@ groups:
           runbook: ops/docs/runbook-alerts.md#vigieexamwaits
       - alert: VigieRequestWaits
         expr: >-
-          vigie:exam_oldest_request_seconds:max{urgency="p0"} > 300
-          or vigie:exam_oldest_request_seconds:max{urgency="p1"} > 600
-        labels: {severity: page, team: clinical}
-        annotations:
-          summary: >-
-            No regulator has claimed an urgent request ({{ $labels.urgency }}) for {{ humanizeDuration $value }}. The
-            patient is not being imaged.
-          runbook: ops/docs/runbook-alerts.md#vigierequestwaits
-      - alert: VigieRequestWaits
-        expr: >-
           vigie:exam_oldest_request_seconds:max{urgency="p2"} > 1800
           or vigie:exam_oldest_request_seconds:max{urgency="p3"} > 3600
         labels: {severity: ticket, team: clinical}
         annotations:
           summary: No regulator has claimed a request ({{ $labels.urgency }}) for {{ humanizeDuration $value }}.
           runbook: ops/docs/runbook-alerts.md#vigierequestwaits
-      - alert: VigieNobodyReads
-        expr: >-
-          max(vigie:exam_oldest_wait_seconds:max) > 60
-          and on () vigie:readers:max == 0
-        for: 1m
-        labels: {severity: page, team: clinical}
-        annotations:
-          summary: >-
-            Exams are waiting, and no reader is logged in at any centre.
-          runbook: ops/docs/runbook-alerts.md#vigienobodyreads
-      - alert: VigieDutyLost
-        # After five minutes a deputy has taken over, if there is one.
-        expr: vigie:duty_lost_seconds:max > 420
-        labels: {severity: page, team: clinical}
-        annotations:
-          summary: >-
-            The duty head has been unreachable for {{ humanizeDuration $value }}, and no deputy has taken over. Exams
-            are still read, but the duty head's decisions are waiting.
-          runbook: ops/docs/runbook-alerts.md#vigiedutylost
       - alert: VigieLateReport
         expr: min(increase(vigie_reports_total{kind="late"}[1h])) > 0
         labels: {severity: ticket, team: clinical}
@@ -622,31 +751,8 @@ groups:
             within guard hours.
           runbook: ops/docs/runbook-alerts.md#vigiecalendarsend
 
-  # Two gateways may watch one PACS. A page needs all of them to fail; one that fails alone is a ticket.
   - name: vigie-pacs
     rules:
-      - record: vigie:pacs_watched
-        expr: count by (pacs) (vigie_pacs_worklist_age_seconds < 30)
-      - alert: VigiePacsNotWatched
-        expr: >-
-          (max by (pacs) (max_over_time(vigie_pacs_worklist_age_seconds[1d])) unless on (pacs) vigie:pacs_watched)
-          or (count(up{job="vigie-pacs"}) unless on () count(up{job="vigie-pacs"} == 1) unless on ()
-          max_over_time(vigie_pacs_worklist_age_seconds[1d]))
-        for: 1m
-        labels: {severity: page, team: both}
-        annotations:
-          summary: >-
-            No gateway reports the images in the PACS {{ $labels.pacs }}. Exams become ready only when a technologist or
-            regulator marks their images complete.
-          runbook: ops/docs/runbook-alerts.md#vigiepacsnotwatched
-      - alert: VigiePacsSilent
-        expr: min by (pacs) (vigie_pacs_failing_seconds) > 60
-        labels: {severity: page, team: both}
-        annotations:
-          summary: >-
-            Every request to the PACS {{ $labels.pacs }} has failed for {{ humanizeDuration $value }}. Exams do not become
-            ready, and readers may be unable to open images.
-          runbook: ops/docs/runbook-alerts.md#vigiepacssilent
       - alert: VigiePacsGatewayFails
         expr: >-
           max by (site) (up{job="vigie-pacs"} == 0 or vigie_pacs_worklist_age_seconds > 30
@@ -658,15 +764,6 @@ groups:
           summary: >-
             The PACS gateway of {{ $labels.site }} is down, or some of its searches or reports keep failing.
           runbook: ops/docs/runbook-alerts.md#vigiepacsgatewayfails
-      - alert: VigiePacsUnknownHospital
-        expr: max by (pacs) (vigie_pacs_unknown_studies + vigie_pacs_disabled_hospitals) > 0
-        for: 2m
-        labels: {severity: page, team: oncall}
-        annotations:
-          summary: >-
-            The PACS {{ $labels.pacs }} has studies, or a hospital, that the gateway cannot report. An exam may be waiting
-            for those images.
-          runbook: ops/docs/runbook-alerts.md#vigiepacsunknownhospital
 
   - name: vigie-watchdog
     rules:

@@ -76,6 +76,7 @@ class Drill:
     @param shorter Of the rule: what stands there, and what is waited for instead.
     @param within Seconds after the fault in which the call is promised; 0: no promise.
     @param calls The receivers that must all be called; none: any.
+    @param paged_as The page of the underlying fault, if this alert is only its consequence.
     @param ends The page's command that exits 0 once all is well.
     """
     alert: str
@@ -88,6 +89,7 @@ class Drill:
     ends: str = ""
     within: int = 0
     calls: tuple[str, ...] = ()
+    paged_as: str = ""
 
     @property
     def name(self) -> str:
@@ -105,6 +107,10 @@ class Drill:
         def first_calls() -> list[float]:
             rows = stage.calls(self.alert, since, status="firing", **self.labels)
             first = {row["who"]: float(row["at"]) for row in reversed(rows)}
+            if rows and rows[0]["severity"] == "detail":  # its page may have called for an earlier cause
+                first = {row["who"]: float(row["at"]) for page in (self.paged_as, *pages_of(self.alert))
+                         for row in stage.calls(page, 0, status="firing")
+                         if row.get("cause", self.alert) == self.alert and stage.is_active(page)}
             return list(first.values()) if set(self.calls) <= set(first) else []
         late = self.within or self.waits() + self.grows + 2 * EVERY + GROUPS + SLACK
         return max(wait_until(f"the call of {self.name}", first_calls, late, every=1))
@@ -174,6 +180,13 @@ def rules() -> list[dict[str, Any]]:
             for rule in group["rules"]]
 
 
+def pages_of(cause: str) -> list[str]:
+    """The pages that an alert of the severity `detail` raises."""
+    return [rule["alert"] for rule in rules() if "alert" in rule and any(
+        re.fullmatch(names, cause)
+        for names in re.findall(r'(?<!\) )vigie:cause\{cause=~?"(.+?)"', rule["expr"]))]
+
+
 def section(page: str, anchor: str) -> str:
     """From its heading to the next one; without an anchor the whole page."""
     text = (DOCS / page).read_text("utf-8")
@@ -193,7 +206,7 @@ def with_links(text: str, depth: int) -> str:
 @cache
 def page_of(alert: str) -> str:
     """What somebody reads whom it called: the page's beginning, its section, and what that leads to."""
-    begin = (DOCS / HOME).read_text("utf-8").partition("\n## Centres")[0]
+    begin = (DOCS / HOME).read_text("utf-8").partition("\n## VigieNoLeader")[0]
     return re.sub(r"\s+", " ", begin + with_links(section(HOME, alert), 2))
 
 

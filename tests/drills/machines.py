@@ -123,7 +123,8 @@ def one_disk_is_freed(stage: Stage) -> None:
 
 CANARY = Scene("canary", ("lyon",), ((Drill("VigieCanaryFails", one_disk_is_filled, (
     At(OFFICE, "vigie status --check"), At("lyon", "journalctl -u vigied | grep canary"), one_disk_is_freed),
-    {"site": "lyon"}, grows=660, lasts=330),),), lambda stage: stage.mount_small_disk(256))
+    {"site": "lyon"}, grows=660, lasts=330, paged_as="VigieDiskUnwritable"),),),
+    lambda stage: stage.mount_small_disk(256))
 
 
 # --- data that are not what they should be --------------------------------------------------------

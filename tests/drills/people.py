@@ -175,7 +175,7 @@ def request_waits(stage: Stage) -> dict[str, str]:
 REQUESTS = Scene("requests", ("lyon",), ((
     Drill("VigieRequestWaits", urgent_request_waits, (
         At(OFFICE, "vigie exams REQUESTED"), Types("201", "vigie regulate", "prendre N")),
-        {"severity": "page"}, grows=600),
+        {"severity": "detail"}, grows=600),
     Drill("VigieRequestWaits", request_waits, (
         At(OFFICE, "vigie exams REQUESTED"), Types("401", "vigie duty", "sans-protocole N MOTIF")),
         {"severity": "ticket"}, grows=120, shorter={"> 1800": "> 120"})),))
@@ -224,7 +224,7 @@ WAITS = Scene("waits", ("lyon",), (
          {"severity": "ticket"}, grows=120, shorter={"> 2700": "> 120"})),
     (Drill("VigieExamWaits", vital_exam_waits, (
         At(OFFICE, "vigie exams open"), At(OFFICE, "vigie why LYS-001Q"), neuro_sits, neuro_accepts),
-        {"severity": "page"}, grows=300),)))
+        {"severity": "detail"}, grows=300),)))
 
 
 # --- figures of the guard -------------------------------------------------------------------------

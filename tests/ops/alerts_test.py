@@ -18,7 +18,7 @@ sys.dont_write_bytecode = True
 from pages_test import ROOT, anchors  # noqa: E402
 sys.path[:0] = [str(ROOT / folder) for folder in ('tests/drills', 'tests/chaos', 'ops')]
 from alertmanagers import PEER_TIMEOUT, alertmanager_command, alertmanager_config, read_calls  # noqa: E402
-from drill import missing, seconds  # noqa: E402
+from drill import missing, pages_of, seconds  # noqa: E402
 from drills import NOT_HERE, SCENES  # noqa: E402
 from federation import kill, launch, wait_until  # noqa: E402
 from federation.ports import free_base  # noqa: E402
@@ -27,6 +27,12 @@ ALERTS = ROOT / 'ops/alerts'
 EXPORTED = re.compile(r'"((?:vigie|process)_\w+)"')
 NAMED = re.compile(r'\b(?:vigie|process)_\w+')
 SUFFIX = re.compile(r'_(?:bucket|sum|count)$')
+#: Causes that fire while their team has no page, and merged pages without a cause. No case may have any.
+UNPAGED = ' or '.join([*(
+    f'(ALERTS{{alertstate="firing",severity="detail",team=~"{team}|both"}} unless on () '
+    f'ALERTS{{alertstate="firing",severity="page",alertname!="VigieNotWatched",team=~"{team}|both"}})'
+    for team in ('oncall', 'clinical')),
+    '(ALERTS{severity="page",cause!=""} unless on (cause) vigie:cause)'])
 
 
 def load(name: str) -> Any:
@@ -54,6 +60,8 @@ class Alerts(unittest.TestCase):
              for text in expressions(json.loads(file.read_text(encoding='utf-8')))]
     rules = [rule for group in load('rules.yml')['groups'] for rule in group['rules']]
     alerts = [rule for rule in rules if 'alert' in rule]
+    causes = [alert for alert in alerts if alert['labels']['severity'] == 'detail']
+    merged = {page for cause in causes for page in pages_of(cause['alert'])}
 
     def test_rules_and_samples_load(self) -> None:
         run('promtool', 'check', 'rules', 'rules.yml')
@@ -71,6 +79,9 @@ class Alerts(unittest.TestCase):
     def test_the_cases_pass(self) -> None:
         """Cases that last for hours have samples five minutes apart, and are evaluated as rarely."""
         cases = load('cases.yml') | {'rule_files': [str(ALERTS / 'rules.yml')]}
+        for case in cases['tests']:
+            for moment in {asked['eval_time'] for asked in case['promql_expr_test']}:
+                case['promql_expr_test'].append({'expr': UNPAGED, 'eval_time': moment, 'exp_samples': []})
         for is_long, every in ((False, cases['evaluation_interval']), (True, '5m')):
             tests = [case for case in cases['tests'] if (case['interval'] == '5m') == is_long]
             with tempfile.NamedTemporaryFile('w', suffix='.yml') as file:
@@ -81,9 +92,9 @@ class Alerts(unittest.TestCase):
     def test_an_urgent_report_pages_within_two_minutes_with_nine_centres(self) -> None:
         group, = [group for group in load('rules.yml')['groups']
                   if any(rule.get('alert') == 'VigieUrgentReportUndelivered' for rule in group['rules'])]
-        *earlier, alert = group['rules']
+        names = [rule.get('alert') for rule in group['rules']]
+        *earlier, alert = group['rules'][:names.index('VigieUrgentReportUndelivered') + 1]
         record, _, limit = alert['expr'].partition(' > ')
-        self.assertEqual(alert['alert'], 'VigieUrgentReportUndelivered')
         self.assertIn(record, [rule.get('record') for rule in earlier], 'it would wait for another group')
         route = load('alertmanager.yml')['route']
         self.assertIn('establishment', route['group_by'], 'a second hospital would wait for group_interval')
@@ -94,6 +105,15 @@ class Alerts(unittest.TestCase):
                                    (ROOT / 'actors/core/views/undelivered.hpp').read_text(encoding='utf-8'))
         self.assertLess(int(listed_after), int(limit))
 
+    def test_the_engineer_has_ten_pages_and_each_cause_raises_one_in_the_same_evaluation(self) -> None:
+        pages = [alert for alert in self.alerts if alert['labels']['severity'] == 'page']
+        self.assertLessEqual(sum(page['labels'].get('team') != 'clinical' for page in pages), 10)
+        self.assertEqual([page for page in pages if page['alert'] in self.merged and 'for' in page], [])
+        order = [rule.get('alert') or rule['record'] for rule in load('rules.yml')['groups'][0]['rules']]
+        for name in (cause['alert'] for cause in self.causes):
+            self.assertLess(order.index(name), order.index('vigie:cause'))
+            self.assertLess(order.index('vigie:cause'), min(map(order.index, pages_of(name))))
+
     def test_each_fires_in_one_case_and_is_silent_in_another(self) -> None:
         seen = {True: set(), False: set()}  # type: dict[bool, set[str]]
         for case in load('cases.yml')['tests']:
@@ -101,7 +121,7 @@ class Alerts(unittest.TestCase):
                 named = re.search(r'alertname="(\w+)"', asked['expr'])
                 if named:
                     seen[bool(asked['exp_samples'])].add(named[1])
-        names = {alert['alert'] for alert in self.alerts} - {'VigieWatchdog'}  # it is never silent
+        names = {alert['alert'] for alert in self.alerts} - {'VigieWatchdog'} - self.merged
         self.assertGreater(len(names), 20)
         self.assertEqual(seen, {True: names, False: names})
 
@@ -123,12 +143,12 @@ class Alerts(unittest.TestCase):
                 self.assertIn(anchor, anchors(ROOT / page))
                 self.assertTrue(alert['annotations']['summary'])
                 if alert['alert'] != 'VigieWatchdog':
-                    self.assertIn(alert['labels']['severity'], ('page', 'ticket'))
-                    self.assertIn(alert['labels']['team'], ('oncall', 'clinical', 'both'))
+                    self.assertIn(alert['labels']['severity'], ('page', 'detail', 'ticket'))
+                    self.assertIn(alert['labels'].get('team', 'both'), ('oncall', 'clinical', 'both'))
 
     def test_each_is_drilled_as_its_page_says(self) -> None:
         drilled = [drill for scene in SCENES for drill in scene.drills()]
-        self.assertEqual({drill.alert for drill in drilled} | set(NOT_HERE),
+        self.assertEqual({drill.alert for drill in drilled} | set(NOT_HERE) | self.merged,
                          {alert['alert'] for alert in self.alerts})
         for drill in drilled:
             with self.subTest(drill.name):
@@ -145,6 +165,7 @@ class Alerts(unittest.TestCase):
         self.assertEqual(goes_to('severity=page', 'team=clinical'), 'duty-head-phone')
         self.assertEqual(goes_to('severity=page', 'team=both'), 'duty-head-phone,oncall-phone')
         self.assertEqual(goes_to('severity=page', 'team=oncall'), 'oncall-phone')
+        self.assertEqual(goes_to('severity=detail', 'team=clinical'), 'nobody')
         self.assertEqual(goes_to('severity=ticket', 'team=clinical'), 'clinical-mail')
         self.assertEqual(goes_to('severity=ticket', 'team=oncall'), 'oncall-mail')
 
@@ -229,14 +250,14 @@ class Cluster(unittest.TestCase):
 
         # What another centre has already sent, and what follows from a known fault, is not sent.
         self.fire('marseille', report('ch-gap'))
-        self.fire('lyon', {'alertname': 'VigieNodeRestarts', 'site': 'bordeaux'})
+        self.fire('lyon', {'alertname': 'VigieNodeDamaged', 'site': 'bordeaux'})
         # A stopped service also reaches the duty head, and hides no clinical alert.
         self.fire('marseille', {'alertname': 'VigieNoLeader', 'team': 'both'})
         expected += both('VigieNoLeader')
         self.pages(*expected)
-        self.fire('marseille', {'alertname': 'VigieQuarantined', 'site': 'lyon'}, report('ch-pau'),
-                  {'alertname': 'VigieExamWaits', 'team': 'clinical'})
-        expected += ['duty-head-phone VigieExamWaits', *both('VigieUrgentReportUndelivered ch-pau')]
+        self.fire('marseille', {'alertname': 'VigieNodeDamaged', 'site': 'lyon'}, report('ch-pau'),
+                  {'alertname': 'VigieStaffNeeded', 'team': 'clinical'})
+        expected += ['duty-head-phone VigieStaffNeeded', *both('VigieUrgentReportUndelivered ch-pau')]
         self.assertEqual(self.pages(*expected), dict.fromkeys(expected, 1))
 
 
