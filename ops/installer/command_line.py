@@ -4,7 +4,7 @@ import os
 import sys
 from pathlib import Path
 
-from . import machine, workstation
+from . import connect, machine, workstation
 from .system import Failure, run, say
 
 
@@ -34,6 +34,8 @@ def make_parser() -> argparse.ArgumentParser:
 
 def main() -> int:
     os.umask(0o022)
+    if next((word for word in sys.argv if word in ("install", "join", "connect")), "") == "connect":
+        return connect.main(sys.argv[1:])
     os.environ.pop("VIGIE_CONFIG", None)
     os.environ["PATH"] = f"{Path(sys.argv[0]).resolve().parent}:/usr/sbin:/usr/bin:/sbin:/bin"
     try:

@@ -2,6 +2,7 @@
 import json
 import re
 import tempfile
+from datetime import date
 from pathlib import Path
 from typing import NamedTuple
 
@@ -34,6 +35,8 @@ def toml_value(value: object) -> str:
         return "{ " + ", ".join(f"{key} = {toml_value(item)}" for key, item in value.items()) + " }"
     if isinstance(value, list) and value and isinstance(value[0], dict):
         return "[\n" + "".join(f"  {toml_value(item)},\n" for item in value) + "]"
+    if isinstance(value, date):
+        return value.isoformat()
     return json.dumps(value, ensure_ascii=False, default=str)
 
 

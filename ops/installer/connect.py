@@ -1,0 +1,200 @@
+"""vigie connect: adds a hospital to the directory, and its feed to each of its centres.
+
+Feeds are in each centre's site.toml, so the command runs itself there over ssh, with --here. Every centre
+checks the feed before anything is changed.
+"""
+import argparse
+import os
+import re
+import shlex
+import subprocess
+import sys
+import tempfile
+import time
+import tomllib
+from datetime import date
+from pathlib import Path
+from typing import Any
+
+from .connect_feed import FIRST_PORT, connect_here, feed_tables, host_of, output_of
+from .settings import toml
+from .system import Failure, Table, say
+
+ID_EPOCH = 1_767_225_600  # ids grow with the time, as in messages/types/node/new_id.hpp
+
+
+def parser() -> argparse.ArgumentParser:
+    made = argparse.ArgumentParser(
+        prog="vigie connect", allow_abbrev=False, epilog="See ops/docs/connect-a-hospital.md.",
+        description="Add a hospital and its HL7 feed, and test both directions (administrator). The nodes of "
+                    "its centres restart, one at a time. Running it again only repeats the tests.")
+    add = made.add_argument
+    add("name", metavar="HOSPITAL", help="its short name, such as ch-gap; the feed is HOSPITAL-ris")
+    add("-C", "--config", default=os.environ.get("VIGIE_CONFIG"), help="the administrator's client file")
+    add("--centres", nargs="+", metavar="CENTRE", help="its home centre, then the fallback centres")
+    add("--phone", help="the number to call when a report does not arrive")
+    add("--signed-by", nargs=2, metavar=("HOSPITAL", "SERVICE"), help="the signatories of a new agreement")
+    add("--finess", help="its FINESS number")
+    add("--display-name", help="its full name, for screens and reports")
+    add("--zone", help="its time zone (default: that of the only calendar, or Europe/Paris if there is none)")
+    add("--results", required=True, metavar="URL", help="where reports go: mllp[s]://HOST:PORT")
+    add("--from", dest="senders", nargs="+", metavar="NETWORK",
+        help="where orders come from (default: the address in --results)")
+    protection = made.add_mutually_exclusive_group(required=True)
+    protection.add_argument("--vpn", action="store_true", help="the network encrypts the traffic")
+    protection.add_argument("--tls", metavar="DIR", help="mutual TLS, with hospital-ca.pem, centre.pem and "
+                                                         "centre.key in this folder of each centre")
+    add("--port", type=int, help="for orders (default: the next free one, from 6661)")
+    add("--first-port", type=int, default=FIRST_PORT, help=argparse.SUPPRESS)
+    add("--set", action="append", default=[], metavar="KEY=VALUE", help="another [[feed]] setting")
+    add("--ssh", default="ssh root@{host}", metavar="COMMAND",
+        help="runs a command as root at {host} or {centre} (default: %(default)s); "
+             "`none` prints the command instead")
+    add("--dry-run", action="store_true", help="check and print the changes, but make none")
+    add("--here", action="store_true", help="only add and test the feed at this centre")
+    add("--site", type=Path, default=Path("/etc/vigie/site.toml"), help="with --here (default: %(default)s)")
+    return made
+
+
+def add_row(directory: Table, kind: str, row: Table, first_id: int = 1) -> Table:
+    rows: list[Table] = directory.setdefault(kind, [])
+    rows.append({"id": max([first_id, *(one["id"] + 1 for one in rows)]), **row})
+    return rows[-1]
+
+
+def find(directory: Table, kind: str, key: str, value: Any) -> Table | None:
+    return next((row for row in directory.get(kind, []) if row.get(key) == value), None)
+
+
+def calendar_name(directory: Table, zone: str | None) -> str:
+    zones = {one["zone"] for one in directory.get("calendar", [])} or {"Europe/Paris"}
+    if not zone and len(zones) > 1:
+        raise Failure(f"give the hospital's time zone with --zone: {' or '.join(sorted(zones))}")
+    zone = zone or zones.pop()
+    name = re.sub("[^a-z0-9]", "-", zone.lower())
+    known = find(directory, "calendar", "zone", zone)
+    return str((known or add_row(directory, "calendar", {"name": name, "zone": zone}))["name"])
+
+
+def add_hospital(directory: Table, options: argparse.Namespace) -> Table:
+    name = options.name
+    hospital = find(directory, "establishment", "name", name)
+    if not hospital:
+        if not options.centres or not options.phone:
+            raise Failure(f"{name} is not in the directory: a new hospital needs --centres and --phone")
+        if find(directory, "entity", "name", name):  # its hospitals share their patient numbers
+            raise Failure(f"{name} is the name of a legal entity: add the hospital to the directory first")
+        add_row(directory, "entity", {"name": name})
+        row = {"name": name, "legal_entity": name, "calendar": calendar_name(directory, options.zone)}
+        hospital = add_row(directory, "establishment", row, int(time.time()) - ID_EPOCH)
+    given = {"doors": options.centres, "phone": options.phone, "finess": options.finess,
+             "display_name": options.display_name,
+             "calendar": options.zone and calendar_name(directory, options.zone)}
+    hospital.update({key: value for key, value in given.items() if value})
+    if f"{name}-ris" not in hospital.setdefault("recipients", []):
+        hospital["recipients"].append(f"{name}-ris")
+    return hospital
+
+
+def agreed_modalities(directory: Table, hospital: Table) -> set[str]:
+    names = {"establishments": {hospital["name"]}, "entities": {hospital["legal_entity"]}, "areas": set()}
+    area = find(directory, "area", "name", hospital.get("area"))
+    while area:
+        names["areas"].add(area["name"])
+        area = find(directory, "area", "name", area.get("within"))
+    return {modality for one in directory.get("agreement", []) for modality in one["modalities"]
+            if one.get("until", date.max) > date.today()
+            if not names.keys() & one.keys() or any(names[key] & set(one.get(key, [])) for key in names)}
+
+
+def add_agreement(directory: Table, hospital: Table, signatories: list[str] | None) -> None:
+    """For the modalities that have none: with all centres, at any hour, and with regulation."""
+    name, agreed = hospital["name"], agreed_modalities(directory, hospital)
+    if not agreed and not signatories:
+        raise Failure(f"no agreement covers {name}: name its signatories with --signed-by")
+    read = {modality for person in directory["person"] for privilege in person.get("privilege", [])
+            for modality in privilege["modalities"]}
+    if not read:
+        raise Failure("an agreement needs a radiologist: add one first, with `vigie invite`")
+    missing = sorted(read - agreed - {"US"})
+    if not signatories or not missing or find(directory, "agreement", "name", name):
+        return
+    if not find(directory, "group", "name", "tous"):
+        add_row(directory, "group", {"name": "tous", "sites": [site["name"] for site in directory["site"]]})
+    requester, provider = ({"by": one, "on": date.today()} for one in signatories)
+    directory.setdefault("agreement", []).append(
+        {"name": name, "kind": "provider", "establishments": [name], "modalities": missing,
+         "group": "tous", "regulation": "required", "requester": requester, "provider": provider})
+
+
+def change_directory(options: argparse.Namespace, *flags: str) -> tuple[list[str], str]:
+    """Returns the hospital's centres, and the changes."""
+    directory = tomllib.loads(output_of("vigie", "-C", options.config, "directory", "show"))
+    hospital = add_hospital(directory, options)
+    # So that it normally has the same port at each of its centres.
+    options.first_port = FIRST_PORT + directory["establishment"].index(hospital)
+    add_agreement(directory, hospital, options.signed_by)
+    with tempfile.NamedTemporaryFile("w", encoding="utf-8", suffix=".new") as file:
+        print(toml(directory), file=file, flush=True)
+        changes = output_of("vigie", "-C", options.config, "directory", "apply", file.name, *flags)
+    return hospital["doors"], changes
+
+
+def centre_command(options: argparse.Namespace, *flags: str) -> str:
+    words = ["vigie", "connect", options.name, "--here", "--results", options.results]
+    words += ["--tls", options.tls] if options.tls else ["--vpn"]
+    words += ["--from", *options.senders] if options.senders else []
+    words += ["--port", str(options.port)] if options.port else ["--first-port", str(options.first_port)]
+    return shlex.join([*words, *(f"--set={one}" for one in options.set), *flags])
+
+
+def run_at(centre: str, options: argparse.Namespace, *flags: str) -> int:
+    known = find(tomllib.loads(Path(options.config).read_text("utf-8")), "centre", "site", centre)
+    if not known:
+        raise Failure(f"{options.config} does not have the address of {centre}")
+    ssh = [word.replace("{host}", host_of(known["address"])).replace("{centre}", centre)
+           for word in shlex.split(options.ssh)]
+    code = subprocess.run([*ssh, centre_command(options, *flags)], check=False).returncode
+    if code == 255:
+        raise Failure(f"`{shlex.join(ssh)}` failed: see --ssh, or give `--ssh none` to work without it")
+    return code
+
+
+def connect(options: argparse.Namespace) -> int:
+    if not options.config:
+        raise Failure("give the administrator's client file with -C, or set VIGIE_CONFIG")
+    feed_tables(options, "127.0.0.1", 0)  # refuses wrong options before any centre is asked
+    centres, changes = change_directory(options, "--dry-run")
+    if len(centres) == 1:
+        say(f"warning: with one centre, {options.name} is not served while {centres[0]} is down")
+    for centre in centres if options.ssh != "none" else []:
+        if code := run_at(centre, options, "--dry-run"):
+            raise Failure(f"{centre} cannot take the feed, and nothing was changed", code)
+    print(changes if options.dry_run else change_directory(options)[1], end="", flush=True)
+    if options.dry_run:
+        return 0
+    if options.ssh == "none":
+        print(f"Run this as root at {', then at '.join(centres)}:\n  {centre_command(options)}")
+        return 0
+    if code := max(run_at(centre, options) for centre in centres):
+        raise Failure(f"{options.name} is not ready: correct the above, then run this command again", code)
+    print(f"{options.name} is connected. Give its IT department the addresses for orders, in that order.")
+    return 0
+
+
+def main(argv: list[str]) -> int:
+    words = list(argv)
+    words.remove("connect")
+    try:
+        options = parser().parse_args(words)
+    except SystemExit as end:
+        return os.EX_USAGE if end.code else 0
+    os.environ["PATH"] = f"{Path(sys.argv[0]).resolve().parent}:{os.environ.get('PATH', '/bin')}:/sbin"
+    try:
+        return connect_here(options) if options.here else connect(options)
+    except KeyboardInterrupt:
+        say("\nInterrupted. To continue, run the command again.")
+        return 130
+    except (Failure, OSError, tomllib.TOMLDecodeError) as error:
+        print(f"vigie: {error}", file=sys.stderr)
+        return error.code if isinstance(error, Failure) else os.EX_IOERR

@@ -1,0 +1,91 @@
+#!/usr/bin/python3
+"""vigie connect on three real nodes. Scripts stand in for ssh and systemctl."""
+import os
+import subprocess
+import sys
+from pathlib import Path
+
+sys.dont_write_bytecode = True
+sys.path.insert(0, os.path.dirname(os.path.abspath(__file__)))
+import demo  # noqa: E402
+
+SSH = '#!/bin/sh\nCENTRE=$1 exec sh -c "$2 --port $((PORT + ${#1})) --site $FOLDER/$1/site.toml"\n'
+SYSTEMCTL = """#!/bin/sh
+touch "$FOLDER/$CENTRE/restart"
+while [ -e "$FOLDER/$CENTRE/restart" ]; do sleep 0.02; done
+test ! -e "$FOLDER/$CENTRE/failed"
+"""
+
+
+class Connect(demo.Case):
+    def setUp(self):
+        self.nodes = nodes = self.federation("lyon", "bordeaux", "marseille")
+        nodes.edit("directory.toml",
+                   ('name = "commune scanner et IRM"', r'\g<0>\nestablishments = ["ch-gap"]'))
+        nodes.start()
+        nodes.listen()
+        for name, text in (("ssh", SSH), ("systemctl", SYSTEMCTL)):
+            Path(nodes.path(name)).write_text(text)
+            Path(nodes.path(name)).chmod(0o700)
+        self.restarted = []
+        self.port = demo.free_base(1)
+
+    def restart_as_asked(self):
+        for asked in Path(self.nodes.folder).glob("*/restart"):
+            site = asked.parent.name
+            self.restarted.append(site)
+            self.nodes.stop(site)
+            self.nodes.spawn(site)
+            node = self.nodes.running[site]
+            demo.wait_until(site, lambda: node.poll() or self.nodes.is_ready(site))
+            failed = asked.with_name("failed")
+            failed.touch() if node.poll() else failed.unlink(missing_ok=True)
+            asked.unlink()
+
+    def connect(self, code, *more, name="ch-essai"):
+        """The centres share one address here, so each gets a port of its own."""
+        nodes = self.nodes
+        variables = {"PATH": f"{nodes.folder}:{demo.BIN}:{os.environ['PATH']}", "FOLDER": nodes.folder,
+                     "PORT": str(self.port)}
+        process = subprocess.Popen(
+            [nodes.program("vigie"), "-C", nodes.path("client.toml"), "connect", name, "--vpn",
+             "--ssh", nodes.path("ssh") + " {centre}", "--centres", "marseille", "lyon", "--phone", "04 00",
+             "--results", nodes.toml("lyon", "site.toml")["feed"][0]["results"],
+             "--signed-by", 'l\'hôpital "Essai"', "la garde", *more],
+            stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True, env=os.environ | variables)
+        demo.wait_until("vigie connect", lambda: self.restart_as_asked() or process.poll() is not None, 120)
+        output = process.communicate()[0]
+        self.assertEqual(process.returncode, code, output)
+        return output
+
+    def state(self):
+        return [self.nodes.vigie("directory", "show"), *map(self.nodes.text, self.nodes.sites)]
+
+    def test_a_hospital_is_connected_once_and_mistakes_change_nothing(self):
+        nodes, before = self.nodes, self.state()
+        self.assertIn("too wide", self.connect(78, "--from", "0.0.0.0/0"))
+        self.assertIn("nice", self.connect(78, "--centres", "nice"))
+        self.assertIn("charset", self.connect(78, "--set", "charset=latin"))
+        self.assertEqual(self.state(), before)
+
+        output = self.connect(0)
+        self.assertEqual((output.count("test order accepted"), output.count("delivered")), (2, 2), output)
+        self.assertEqual(nodes.ask("exams")["exams"], [])
+        self.assertIn("+ agreement", output)
+        after = self.state()
+        self.assertLessEqual({line for line in before[0].splitlines() if "version" not in line},
+                             set(after[0].splitlines()))
+        self.connect(0)
+        self.assertIn("each address once", self.connect(78, name="ch-voisin"))
+        self.assertEqual((self.state(), self.restarted), (after, ["marseille", "lyon"]))
+
+        taken = nodes.toml("bordeaux", "site.toml")["http_listen"]
+        self.assertIn("previous settings", self.connect(78, "--set", f"listen={taken}"))
+        nodes.stop("bordeaux")
+        demo.wait_until("the loss", lambda: nodes.metric("marseille", "vigie_site_in_service{") == 2)
+        self.assertIn("could stop the service", self.connect(75, "--set", "sections=true"))
+        self.assertEqual(self.state(), after)
+
+
+if __name__ == "__main__":
+    demo.main()
