@@ -371,6 +371,10 @@ RECORD(ChangeKey, schema::ChangeKey,
   VALUE(revoke, Revoke)
   STRICT_ENUM(role, Role))
 
+RECORD(AcceptInvitation, schema::AcceptInvitation,
+  KEY(invitation, Invitation)
+  KEY(key, Key))
+
 RECORD(ConfirmResend, schema::ConfirmResend,
   VALUE(hospital, Hospital)
   VALUE(through, Through))

@@ -563,6 +563,7 @@ struct Command {
     clearRefusedOrders @84 :ClearRefusedOrders;
     retirePerson @85 :RetirePerson;
     confirmResend @86 :ConfirmResend;
+    acceptInvitation @87 :AcceptInvitation;
   }
 }
 
@@ -1517,6 +1518,14 @@ struct NoteRefusedOrder {
   order @5 :Text;
   reason @6 :Text;
   # At most `details`.
+}
+
+struct AcceptInvitation {
+  # From level 10 on: exchanges an open invitation for the key of its holder's new account.
+  invitation @0 :Data;
+  # The secret of the invitation link, 32 bytes.
+  key @1 :Data;
+  # The account's public key, 32 bytes.
 }
 
 struct ConfirmResend {

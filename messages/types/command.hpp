@@ -304,6 +304,12 @@ struct ChangeKey {
   Role role = Role::none;  ///< limits a new key to this role; a known key keeps its limit
   bool operator==(const ChangeKey&) const = default;
 };
+/// Exchanges an open invitation for the key of its holder's new account.
+struct AcceptInvitation {
+  PublicKey invitation{};  ///< the secret of the link
+  PublicKey key{};
+  bool operator==(const AcceptInvitation&) const = default;
+};
 /// A person leaves: their roles, keys, sessions and shifts end (retire_person()).
 struct RetirePerson {
   PersonId person;

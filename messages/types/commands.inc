@@ -266,3 +266,6 @@ COMMAND(RetirePerson, retire_person, nothing, (administrator),
 COMMAND(ConfirmResend, confirm_resend, nothing, (regulator, assistant, duty_head, support),
         "records that a hospital has resent what a lost centre may have held",
         "renvoi confirmé")
+COMMAND(AcceptInvitation, accept_invitation, nothing, (board),
+        "confirms the key of an invited person, and ends the invitation",
+        "")
