@@ -34,6 +34,7 @@ def parser() -> argparse.ArgumentParser:
     add("--centres", nargs="+", metavar="CENTRE", help="its home centre, then the fallback centres")
     add("--phone", help="the number to call when a report does not arrive")
     add("--signed-by", nargs=2, metavar=("HOSPITAL", "SERVICE"), help="the signatories of a new agreement")
+    add("--legal-basis", metavar="TEXT", help='of that agreement, such as "CSP L. 6146-2"')
     add("--finess", help="its FINESS number")
     add("--display-name", help="its full name, for screens and reports")
     add("--zone", help="its time zone (default: that of the only calendar, or Europe/Paris if there is none)")
@@ -107,9 +108,9 @@ def agreed_modalities(directory: Table, hospital: Table) -> set[str]:
             if not names.keys() & one.keys() or any(names[key] & set(one.get(key, [])) for key in names)}
 
 
-def add_agreement(directory: Table, hospital: Table, signatories: list[str] | None) -> None:
+def add_agreement(directory: Table, hospital: Table, options: argparse.Namespace) -> None:
     """For the modalities that have none: with all centres, at any hour, and with regulation."""
-    name, agreed = hospital["name"], agreed_modalities(directory, hospital)
+    name, signatories, agreed = options.name, options.signed_by, agreed_modalities(directory, hospital)
     if not agreed and not signatories:
         raise Failure(f"no agreement covers {name}: name its signatories with --signed-by")
     read = {modality for person in directory["person"] for privilege in person.get("privilege", [])
@@ -124,7 +125,8 @@ def add_agreement(directory: Table, hospital: Table, signatories: list[str] | No
     requester, provider = ({"by": one, "on": date.today()} for one in signatories)
     directory.setdefault("agreement", []).append(
         {"name": name, "kind": "provider", "establishments": [name], "modalities": missing,
-         "group": "tous", "regulation": "required", "requester": requester, "provider": provider})
+         "group": "tous", "regulation": "required", "requester": requester, "provider": provider}
+        | ({"legal_basis": options.legal_basis} if options.legal_basis else {}))
 
 
 def change_directory(options: argparse.Namespace, *flags: str) -> tuple[list[str], str]:
@@ -133,11 +135,12 @@ def change_directory(options: argparse.Namespace, *flags: str) -> tuple[list[str
     hospital = add_hospital(directory, options)
     # So that it normally has the same port at each of its centres.
     options.first_port = FIRST_PORT + directory["establishment"].index(hospital)
-    add_agreement(directory, hospital, options.signed_by)
+    add_agreement(directory, hospital, options)
     with tempfile.NamedTemporaryFile("w", encoding="utf-8", suffix=".new") as file:
         print(toml(directory), file=file, flush=True)
         changes = output_of("vigie", "-C", options.config, "directory", "apply", file.name, *flags)
-    return hospital["doors"], changes
+    others_warnings = rf'(?m)^warning: (?!.*"{options.name}").*\n'
+    return hospital["doors"], re.sub(others_warnings, "", changes)
 
 
 def centre_command(options: argparse.Namespace, *flags: str) -> str:

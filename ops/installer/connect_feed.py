@@ -28,10 +28,11 @@ RESTART_SECONDS = 120
 def output_of(*words: str | Path) -> str:
     """Vigie's programs explain their own failures. Lines of a temporary file would not help."""
     result = attempt(*words)
+    text = result.stdout + (result.stderr if result.returncode else "")
+    text = re.sub(r"(?m)^(?:vigied?: )?(?:\S+\.new:\d+: )|^vigie: ", "", text)
     if result.returncode:
-        text = re.sub(r"(?m)^vigie: |\S+\.new:\d+: ", "", result.stdout + result.stderr)
         raise Failure(text.strip(), abs(result.returncode))
-    return result.stdout
+    return text
 
 
 def port_of(address: str) -> int:
