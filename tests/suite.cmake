@@ -58,7 +58,7 @@ vigie_program(vigie-bench tests/bench DEPS nodes/client config/settings nodes/li
 
 # The independent checker (ops/verify) shares only the message types and the codec with the product. Its dump
 # program alone reads journals.
-vigie_module(tests/verify/linear DEPS messages/types)
+vigie_module(tests/verify/linear DEPS messages/types EXTERNAL PkgConfig::sodium)
 vigie_module(tests/verify DEPS messages/types tests/verify/linear PRIVATE_DEPS messages/codec
              EXTERNAL nlohmann_json::nlohmann_json PkgConfig::sodium)
 vigie_program(vigie-verify tests/verify/program DEPS tests/verify)

@@ -74,7 +74,7 @@ void note_key(const Key* was, const Key& key, PersonId by) {
 /// Could it change the directory?
 bool concerns_directory(const Command& command) {
   return holds_any<ApplyDirectory, ChangeSite, RotateKey, ChangeKey, MoveSite, SetShift,
-                   RetirePerson>(command);
+                   RetirePerson, AcceptInvitation>(command);
 }
 
 /// @param proposal Which made `now` of `before`.

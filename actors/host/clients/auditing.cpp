@@ -33,9 +33,10 @@ CommandFacts audit_facts(const Command& command) {
   return std::visit(
       []<class C>(const C& c) {
         CommandFacts facts;
-        facts.is_recorded = is_one_of<C, Attach, Submit, FileReport, Forget, WitnessAudit,
-                                      NoteFinding, ApplyDirectory, ChangeKey, RotateKey, ChangeSite,
-                                      SetLevel, SetObjection, RetirePerson, ImportExams>;
+        facts.is_recorded =
+            is_one_of<C, Attach, Submit, FileReport, Forget, WitnessAudit, NoteFinding,
+                      ApplyDirectory, ChangeKey, RotateKey, ChangeSite, SetLevel, SetObjection,
+                      RetirePerson, ImportExams, AcceptInvitation>;
         if constexpr (requires { c.exam.key; }) {
           facts = {true, c.exam.id, &c.exam.key};
         } else if constexpr (requires { ExamId{c.exam}; }) {
@@ -150,7 +151,8 @@ Auditing::Subject Auditing::subject_of(const Command& command) const {
   Subject subject{facts.exam, {}};
   const bool is_founded = room_.directory().version != 0;
   if (is_founded &&
-      holds_any<ApplyDirectory, ChangeKey, RotateKey, ChangeSite, RetirePerson>(command)) {
+      holds_any<ApplyDirectory, ChangeKey, RotateKey, ChangeSite, RetirePerson, AcceptInvitation>(
+          command)) {
     subject.directory = std::make_shared<const Directory>(room_.directory());
   }
   const room::State& state = room_.state();

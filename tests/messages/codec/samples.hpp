@@ -286,6 +286,7 @@ inline std::vector<Command> commands() {
       ClearRefusedOrders{{812}, 1, {9004}},
       RetirePerson{{2015}},
       ConfirmResend{{301}, {9004}},
+      AcceptInvitation{{1, 2}, {3, 4}},
   };
 }
 

@@ -1,6 +1,8 @@
 // What is common to all commands; those about sessions and the room.
 #include "tests/verify/linear/commands.hpp"
 
+#include <sodium.h>
+
 #include <algorithm>
 #include <cstdint>
 #include <set>
@@ -8,6 +10,7 @@
 
 #include "messages/types/limits.hpp"
 #include "messages/types/node/identities.hpp"
+#include "messages/types/node/invitation.hpp"
 #include "messages/types/node/key_change.hpp"
 #include "messages/types/node/site_change.hpp"
 
@@ -80,7 +83,7 @@ std::vector<Role> roles_for(const Command& command) {
       name == "retire_person")
     return {R::administrator};
   if (name == "forget" || name == "set_objection") return {R::auditor};
-  if (name == "store_account") return {R::board};
+  if (name == "store_account" || name == "accept_invitation") return {R::board};
   if (name == "attach" || name == "detach" || name == "unknown") return {};
   return {R::node};
 }
@@ -487,6 +490,20 @@ void Commands::operator()(const ChangeKey& c) {
   Directory changed = m.directory_;
   if (!done() || !change_key(changed, c, m.utc(m.at_).value_or(UtcTime{}))) return;
   if (changed.version != m.directory_.version) m.take_directory(std::move(changed));
+}
+
+void Commands::operator()(const AcceptInvitation& c) {
+  out.predicted = false;
+  PublicKey entry{};
+  const std::size_t prefix = invitation_prefix.size();
+  std::ranges::copy(invitation_prefix, entry.begin());
+  crypto_generichash(&entry[prefix], entry.size() - prefix, c.invitation.data(),
+                     c.invitation.size(), nullptr, 0);
+  const Key* used = m.directory_.key_with(entry);
+  if (!done() || !used) return;
+  Directory changed = m.directory_;
+  for (Key& key : changed.keys) key.revoked |= key.person == used->person && is_invitation(key);
+  if (change_key(changed, {c.key, used->person, {}, {}}, {})) m.take_directory(std::move(changed));
 }
 
 void Commands::operator()(const RetirePerson& c) {

@@ -107,6 +107,7 @@ struct Commands {
   void operator()(const ChangeSite& c);
   void operator()(const ChangeKey& c);
   void operator()(const ConfirmResend&) { out.predicted = false; }
+  void operator()(const AcceptInvitation& c);
   void operator()(const MoveSite& c);
   void operator()(const RetirePerson& c);
   void operator()(const Forget& c);

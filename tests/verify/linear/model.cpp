@@ -174,6 +174,7 @@ void Model::blur_named(const Proposal& p) {
                          !std::holds_alternative<ChangeKey>(p.command) &&
                          !std::holds_alternative<MoveSite>(p.command) &&
                          !std::holds_alternative<RetirePerson>(p.command) &&
+                         !std::holds_alternative<AcceptInvitation>(p.command) &&
                          !std::holds_alternative<ChangeSite>(p.command);
   for (const OrderKey& key : said.orders) {
     const auto order = orders_.find(key);

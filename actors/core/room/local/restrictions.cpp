@@ -46,6 +46,7 @@ bool is_refused_in_local_room(const Context& ctx) {
     case CommandNumber::rotate_key:
     case CommandNumber::change_key:
     case CommandNumber::retire_person:
+    case CommandNumber::accept_invitation:
     case CommandNumber::set_shift:
     case CommandNumber::publish_roster:
     case CommandNumber::store_account:

@@ -1,4 +1,5 @@
 // I22: board accounts.
+#include "actors/core/room/invitations.hpp"
 #include "messages/types/node/phrase_piece.hpp"
 #include "tests/actors/core/room/large_directory.hpp"
 #include "tests/actors/core/room/privacy_night.hpp"
@@ -14,6 +15,19 @@ struct Accounts : ::testing::Test {
   void confirm(std::uint32_t key, bool revoke = false) {
     const ChangeKey change{added_key(key), p_anne, {}, {}, false, revoke};
     ASSERT_EQ(night.actor(p_admin, Role::administrator, lyon).say(change).code, Errc::ok);
+  }
+  void invite(std::uint32_t secret) {
+    const UtcTime now = night.room.state().utc();
+    const ChangeKey change{invitation_key(added_key(secret)),
+                           p_anne,
+                           {},
+                           now - Millis{now.value % (1_min).value} + 1_h};
+    ASSERT_EQ(night.actor(p_admin, Role::administrator, lyon).say(change).code, Errc::ok);
+  }
+  Errc accept(const PublicKey& secret, std::uint32_t key) {
+    return night.actor(p_board, Role::board, lyon)
+        .say(AcceptInvitation{secret, added_key(key)})
+        .code;
   }
   const StoredAccount* find(std::uint32_t key) {
     return night.room.state().accounts().find(added_key(key));
@@ -33,6 +47,24 @@ TEST_F(Accounts, AWriteReplacesOnlyTheRevisionThatItNames) {
   EXPECT_EQ(find(1)->blob, "second");
   EXPECT_EQ(find(1)->revision, second.index);
   EXPECT_TRUE(night.out.events.empty());
+}
+
+TEST_F(Accounts, AnInvitationConfirmsOneNewKeyForTheHolderOfItsSecret) {
+  invite(7), invite(8), confirm(2);
+  EXPECT_EQ(accept(invitation_key(added_key(7)), 1), Errc::not_found);
+  EXPECT_EQ(accept(added_key(7), 2), Errc::bad_value);
+  ASSERT_EQ(accept(added_key(7), 1), Errc::ok);
+  const Key key = *night.room.state().directory().key_with(added_key(1));
+  EXPECT_EQ(key.person, p_anne);
+  EXPECT_TRUE(key.is_good(night.room.state().utc() + 24_h * 364));
+  EXPECT_EQ(accept(added_key(7), 3), Errc::not_found);
+  EXPECT_EQ(accept(added_key(8), 3), Errc::not_found);
+}
+
+TEST_F(Accounts, AnInvitationExpires) {
+  invite(7);
+  night.pass(1_h);
+  EXPECT_EQ(accept(added_key(7), 1), Errc::not_found);
 }
 
 TEST_F(Accounts, NeedABoundedBlobAndAKeyThatIsNotRevoked) {

@@ -69,6 +69,7 @@ std::vector<Row> table() {
       {"RotateKey", RotateKey{}, "qtraRhlsogAub"},
       {"WitnessAudit", WitnessAudit{lyon}, "N"},
       {"Forget", Forget{}, "uN"},
+      {"AcceptInvitation", AcceptInvitation{}, "b"},
       {"StoreAccount", StoreAccount{}, "b"},
       {"ResendReport", ResendReport{}, "hsA"},
       {"PostMessage", PostMessage{}, "qtraRh"},

@@ -515,6 +515,7 @@ TEST(Cells, EveryStateAndEveryCommandAboutAnExamIsWalked) {
                                        "move_site",
                                        "confirm_resend",
                                        "retire_person",
+                                       "accept_invitation",
                                        "witness_audit",
                                        "store_account",
                                        "skip_exam_numbers",
