@@ -137,6 +137,7 @@ vigie_module(nodes/mllp DEPS messages/types config/settings ops/telemetry messag
              nodes/hospital nodes/pdf PRIVATE_DEPS storage/files EXTERNAL OpenSSL::SSL Threads::Threads)
 vigie_module(nodes/client DEPS messages/types config/settings nodes/link PRIVATE_DEPS messages/codec
              EXTERNAL cppzmq libzmq nlohmann_json::nlohmann_json PkgConfig::sodium)
+vigie_module(nodes/invitation DEPS messages/types PRIVATE_DEPS actors/core/room config/settings nodes/link)
 
 vigie_module(nodes/site DEPS config/settings
              PRIVATE_DEPS messages/codec messages/hl7 actors/core/room actors/core/kpi
@@ -157,7 +158,7 @@ vigie_module(nodes/vigie/console DEPS nodes/vigie/text)
 vigie_module(nodes/vigie/query DEPS nodes/vigie/text nodes/audit
              PRIVATE_DEPS messages/calendar storage/rocks nodes/mllp)
 vigie_module(nodes/vigie/admin DEPS nodes/vigie/text nodes/hospital
-             PRIVATE_DEPS nodes/mllp actors/core/search actors/core/replica storage/rocks)
+             PRIVATE_DEPS nodes/invitation nodes/mllp actors/core/search actors/core/replica storage/rocks)
 include(VigieSamples)
 vigie_module(nodes/vigie/journal DEPS nodes/vigie/common actors/core/room actors/core/kpi actors/core/replica
              storage/rocks)
@@ -190,7 +191,7 @@ vigie_module(nodes/board/exams DEPS nodes/board/store nodes/hospital nodes/pdf)
 vigie_module(nodes/board/oidc DEPS nodes/board/http nodes/board/store EXTERNAL PkgConfig::curl PkgConfig::qrencode
              OpenSSL::Crypto)
 vigie_program(vigie-board nodes/board FOLDERS connection login routes
-              DEPS nodes/office/capacity nodes/office/service_report
+              DEPS nodes/invitation nodes/office/capacity nodes/office/service_report
                    nodes/board/oidc nodes/board/http nodes/board/exams config/settings config/zones nodes/client nodes/audit
               nodes/office/tables ops/telemetry EXTERNAL CLI11::CLI11 PkgConfig::systemd)
 add_dependencies(vigie-board vigie-pdf)

@@ -1,6 +1,7 @@
 // `vigie`: the command line of a federation.
 #include <CLI/CLI.hpp>
 
+#include "nodes/vigie/admin/verb_invite.hpp"
 #include "nodes/vigie/common/cli.hpp"
 #include "nodes/vigie/common/program.hpp"
 #include "nodes/vigie/query/verb_local.hpp"
@@ -20,6 +21,7 @@ int main(int argc, char** argv) {
   add_demo(app, globals, code);
   add_init(app, globals, code);
   add_key(app, globals, code);
+  add_invite(app, globals, code);
   add_token(app, globals, code);
   add_look(app, globals, code);
   add_search(app, globals, code);

@@ -151,6 +151,36 @@ class Administration(demo.Case):
         self.assertEqual([row["state"] for row in listed["keys"] if row["public"] in (public, replacement)],
                          ["revoked"] * 2)
 
+    def test_a_new_radiologist_is_invited(self):
+        name = "Zoé d'Essai & <b>"  # fictitious
+
+        def is_refused(link):
+            with self.assertRaises(Refused) as caught:
+                Board(self.address).ask("enrol", {**ACCOUNT, "invitation": re.findall(r"\w{64}", link)[0]})
+            return caught.exception.code == "bad_invitation"
+        first = self.nodes.ask("invite", name, "--rpps", "99900070014", "--centre", "lyon")["link"]
+        self.assertEqual(self.nodes.status()["keys_ending"], [])
+        self.open(ADMINISTRATOR, "#admin/keys")
+        self.page.press("Inviter une personne")
+        self.page.type("Prénom et nom", name)
+        self.page.type("Numéro RPPS", "99900070014")
+        self.picture("invite")
+        self.page.press("Créer le lien")
+        self.page.reads("uniquement à " + name, TIMEOUT)
+        self.picture("invitation")
+        link = self.page.run("return document.querySelector('dialog code').innerText")
+        self.assertTrue(is_refused(first), "a new link replaces it")
+        self.page.open(link)
+        self.page.reads("Votre nom de connexion")
+        for field in self.page.run("return [...document.querySelectorAll('[type=password]')]"):
+            field.send_keys(ACCOUNT["password"])
+        self.picture("invited")
+        self.page.press("Créer mon compte")
+        self.page.wait("the login", lambda: self.page.run("return document.body?.dataset.person") == name,
+                       TIMEOUT)
+        self.assertTrue(is_refused(link))
+        self.assertEqual(self.logged_in({**ACCOUNT, "name": name}).ask("me")["roles"], ["reader"])
+
     def test_a_person_leaves_in_one_step(self):
         login = {**ACCOUNT, "name": "manipulateur ch-avignon"}
         public = Board(self.address).ask("enrol", login)["public"]

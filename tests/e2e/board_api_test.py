@@ -658,6 +658,17 @@ class Routes(BusyRoom):
         self.assertEqual(self.refused(400, "bad_value", administrator, "POST keys/revoke",
                                       {"id": 0})["field"], "id")
 
+    def test_an_invitation_needs_an_administrator_and_a_sound_person(self):
+        administrator = self.at(ADMINISTRATOR)
+        new = {"person": "Zoé", "rpps": "99900070014", "centre": "lyon"}
+        self.refused(403, "unauthorised", self.at(DUTY_HEAD), "POST keys/invite", new)
+        for field, value in (("person", " "), ("rpps", "99900070015"), ("centre", "nice"),
+                             ("modalities", "CT,scanner"), ("regulator_until", "2020-01-01")):
+            refusal = self.refused(400, "bad_value", administrator, "POST keys/invite", {**new, field: value})
+            self.assertEqual(refusal["field"], field)
+        self.refused(400, "bad_value", administrator, "POST keys/invite", {"person": "support"})
+        self.ok(administrator, "POST keys/invite", {"person": "Support technique"})
+
     def test_spreadsheets_are_imported_and_exported(self):
         administrator = self.at(ADMINISTRATOR)
         content = base64.b64encode(b"Name;Roles\nsupport bis;support\n").decode()

@@ -39,6 +39,23 @@ paths:
         properties:
           id: {type: integer}
       x-reply: {$ref: AccountChange}
+  /keys/invite:
+    post:
+      operationId: invitePerson
+      tags: [Administration]
+      summary: Creates an invitation link, which works once within 72 hours; for administrators
+      description: With `rpps` and `centre`, it adds a radiologist to the directory first. It needs level 10.
+      x-body:
+        type: object
+        x-optional: [rpps, centre, modalities, regulator_until]
+        properties:
+          person: {type: string, description: "A whole name, or an id."}
+          rpps: {type: string}
+          centre: {type: string}
+          modalities: {type: string, description: "Default: `CT,MR,CR,DX`."}
+          regulator_until: {type: string, description: The date on which their qualification as a regulator ends.}
+      x-reply: {$ref: Invitation}
+      x-errors: [409]
   /keys/revoke:
     post:
       operationId: revokeKey
@@ -70,6 +87,13 @@ paths:
       x-reply: {$ref: AuditPage}
 components:
   schemas:
+    Invitation:
+      type: object
+      x-optional: []
+      properties:
+        path: {type: string, description: Append it to any board's address. It contains the secret.}
+        person: {type: string}
+        until: {type: string, description: When the link expires.}
     KeyRow:
       type: object
       x-optional: []
@@ -82,8 +106,8 @@ components:
           type: string
           description: >-
             `account`: this board knows an account with this key. `token`: it is limited to one role. `concentrator`: it
-            acts for the people of a centre. `file`: any other.
-          enum: [account, token, concentrator, file]
+            acts for the people of a centre. `invitation`: an invitation link. `file`: any other.
+          enum: [account, token, concentrator, file, invitation]
         role: {$ref: Role, description: "The only role in which it acts; empty: all of its person's."}
         state:
           type: string

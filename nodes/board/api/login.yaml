@@ -56,7 +56,7 @@ paths:
     post:
       operationId: enrol
       tags: [Login]
-      summary: Generates a key, which an administrator must confirm
+      summary: Generates a key, which an administrator or an invitation confirms
       description: Repeating it returns the same key. A name that has an account gets 409 `known`.
       security: []
       x-body: {$ref: NewAccount}
@@ -155,8 +155,11 @@ components:
         code: {type: string, example: "123456"}
     NewAccount:
       type: object
-      x-optional: []
+      x-optional: [invitation]
       properties:
+        invitation:
+          type: string
+          description: "The secret of an invitation link, which confirms the key at once. If it is not valid: 403 `bad_invitation`."
         name: {type: string, description: As in the directory.}
         password: {type: string, format: password, minLength: 10, description: "If it is easy to guess: 400 `weak_password`."}
     AccountChange:

@@ -2,6 +2,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "messages/support/text.hpp"
 #include "nodes/board/json/timestamps.hpp"
 #include "nodes/board/login/login_routes.hpp"
 #include "nodes/board/store/password_strength.hpp"
@@ -94,6 +95,35 @@ void store_enrolment(const LoginCall& call, const char* event, const KnownAccoun
   });
 }
 
+void refuse_invitation(const LoginCall& call) {
+  call->service.audit().record({"enrol", "bad_invitation", call->request.from});
+  call->refuse(403, "bad_invitation",
+               "this link is incomplete, has expired or was already used. If you did not use it "
+               "yourself, tell an administrator, who can send you another",
+               "ce lien est incomplet, expiré ou déjà utilisé. Si vous ne l'avez pas utilisé "
+               "vous-même, prévenez un administrateur, qui vous en enverra un autre");
+}
+
+/// The account is stored only once the waiting room has confirmed its key.
+void enrol_invited(const LoginCall& call, const Account& account) {
+  AcceptInvitation command{{}, account.id()};
+  if (!support::from_hex(call->text("invitation"), command.invitation))
+    return refuse_invitation(call);
+  const bool is_sent = call->service.sync().accept(command, [call, account](Errc code) {
+    if (code == Errc::not_found) return refuse_invitation(call);
+    if (code != Errc::ok) return call->reply(refusal(call->request, Error{code, ""}));
+    store_enrolment(call, "enrol", {account, KeyState::confirmed});
+  });
+  if (is_sent) return;
+  const SyncState& state = call->service.sync().state();
+  if (std::string_view(state.name) == "replicated") {
+    return call->reply(refusal(call->request, Error{Errc::no_leader, ""}));
+  }
+  call->refuse(503, "unreachable", state.english, state.french);
+}
+
+bool is_invited(const LoginCall& call) { return call->body.contains("invitation"); }
+
 void finish_enrolment(const LoginCall& call, const char* event, const EnrolmentJob& job,
                       const EnrolmentOutcome& outcome) {
   LoginService& service = call->service;
@@ -103,6 +133,7 @@ void finish_enrolment(const LoginCall& call, const char* event, const EnrolmentJ
   // Every other reply says that the password is not that of a confirmed account.
   const bool is_proved = found && found->state == KeyState::confirmed;
   service.checks().finish(call->password_subject(name), !job.existing.empty() && !is_proved);
+  if (found && is_invited(call)) return enrol_invited(call, found->account);
   if (found) return store_enrolment(call, event, KnownAccount(*found));
   if (outcome.existing) return call->reply(busy_refusal(call->request));  // displaced meanwhile
   if (job.owner) {
@@ -115,6 +146,7 @@ void finish_enrolment(const LoginCall& call, const char* event, const EnrolmentJ
     service.audit().record({event, "weak_password", from});
     return refuse_weak_password(call);
   }
+  if (is_invited(call)) return enrol_invited(call, {name, *outcome.fresh, utc_now()});
   if (!service.accounts().admit_candidate(from, utc_now())) {
     service.audit().record({event, "busy", from});
     return call->refuse(503, "busy",
@@ -132,7 +164,8 @@ void enrol(const LoginCall& call, bool is_reset) {
   }
   if (!check_password_length(call, call->text("password"))) return;
   call->in_turn(call->password_subject(name), [call, is_reset] {
-    const auto job = std::make_shared<const EnrolmentJob>(enrolment_job(call, is_reset));
+    const auto job =
+        std::make_shared<const EnrolmentJob>(enrolment_job(call, is_reset || is_invited(call)));
     call->service.hashing().ask<EnrolmentOutcome>(
         [job] { return run_enrolment(*job); },
         [call, job, is_reset](EnrolmentOutcome outcome) {

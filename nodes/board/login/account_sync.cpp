@@ -136,6 +136,14 @@ void AccountSync::save(const KnownAccount& known, std::function<void(const Saved
   send_next();
 }
 
+bool AccountSync::accept(const AcceptInvitation& command, const std::function<void(Errc)>& then) {
+  if (!is_up() || is_refused_ || !connection_->client()->news().has_leader) return false;
+  connection_->send(Role::board, command, [this, then](const Answer& answer) {
+    loop_.post([then, code = answer.code] { then(code); });
+  });
+  return true;
+}
+
 void AccountSync::write_files(std::uint64_t saving) {
   const auto writes = std::make_shared<const Accounts::Writes>(accounts_.take_writes());
   disk_.ask<Result<void>>(

@@ -36,6 +36,8 @@ class AccountSync {
   /// Changes the account in memory at once. `then` runs when it is on disk and, if the node has a
   /// leader, in the waiting room, for which it waits five seconds.
   void save(const KnownAccount& known, std::function<void(const Saved&)> then = {});
+  /// @return false, without calling `then`: the waiting room cannot take a command now.
+  bool accept(const AcceptInvitation& command, const std::function<void(Errc)>& then);
   /// Once a second.
   void sweep();
 

@@ -11,6 +11,7 @@
 #include "messages/support/timestamps.hpp"
 #include "messages/types/directory.hpp"
 #include "messages/types/limits.hpp"
+#include "messages/types/node/invitation.hpp"
 #include "messages/types/node/key_change.hpp"
 #include "messages/workflow/key_expiry.hpp"
 #include "nodes/board/exams/form.hpp"
@@ -20,6 +21,7 @@
 #include "nodes/board/routes/route.hpp"
 #include "nodes/board/routes/whole_directory.hpp"
 #include "nodes/board/store/accounts.hpp"
+#include "nodes/invitation/plan.hpp"
 #include "nodes/link/curve.hpp"
 
 namespace vigie::board {
@@ -31,11 +33,13 @@ const char* key_state(const Key& key, UtcTime now) {
   if (key.revoked) return "revoked";
   if (key.has_ended(now)) return "expired";
   if (!key.has_begun(now)) return "pending";
+  if (is_invitation(key)) return "valid";
   return key.has_ended(now + presentation::key_expiry_notice) ? "expiring" : "valid";
 }
 
 const char* key_kind(const Key& key, const Accounts& accounts) {
   if (accounts.find(key.key)) return "account";
+  if (is_invitation(key)) return "invitation";
   if (key.concentrator) return "concentrator";
   return key.role == Role::none ? "file" : "token";
 }
@@ -179,9 +183,9 @@ Result<std::vector<ChangeKey>> confirmation_in(const Json& body, const Directory
   return changes;
 }
 
-void send_key_changes(UserConnection& connection, std::vector<ChangeKey> changes,
+void send_key_changes(UserConnection& connection, std::vector<Command> changes,
                       const client::Done& done) {
-  const ChangeKey first = changes.front();
+  const Command first = changes.front();
   changes.erase(changes.begin());
   connection.send(Role::administrator, first, [&connection, changes, done](const Answer& answer) {
     if (answer.code != Errc::ok || changes.empty()) return done(answer);
@@ -203,7 +207,25 @@ void change_keys(const Call& call, Directory trial, const std::vector<ChangeKey>
                               {{"why", "last_administrator"}}));
   }
   reply_when_answered(call, [&](const client::Done& done, const std::function<void()>&) {
-    send_key_changes(*call.user.connection, changes, done);
+    send_key_changes(*call.user.connection, {changes.begin(), changes.end()}, done);
+  });
+}
+
+void invite_person(const Call& call, const Directory& directory) {
+  const auto text = [&](const char* key) { return string_member(call.body, key); };
+  const auto plan = invitation::plan(
+      directory, call.user.connection->client()->welcome().level,
+      {text("person"), text("rpps"), text("centre"), text("modalities"), text("regulator_until")},
+      utc_now());
+  if (!plan) return call.reply(field_refusal(call.request, plan.error()));
+  const Json made = {{"path", plan->path},
+                     {"person", plan->person.name},
+                     {"until", support::iso_utc(plan->until)}};
+  reply_when_answered(call, [&](const client::Done& done, const std::function<void()>&) {
+    send_key_changes(*call.user.connection, plan->commands,
+                     [call, made, done](const Answer& answer) {
+                       answer.code == Errc::ok ? call.reply(good(made)) : done(answer);
+                     });
   });
 }
 
@@ -253,6 +275,8 @@ void add_key_routes(Routes& routes, Services&) {
   routes.add("GET", "keys", [keys](const Call& call) { as_administrator(*keys, call, list_keys); });
   routes.add("POST", "keys/confirm",
              [keys](const Call& call) { as_administrator(*keys, call, confirm_key); });
+  routes.add("POST", "keys/invite",
+             [keys](const Call& call) { as_administrator(*keys, call, invite_person); });
   routes.add("POST", "keys/reset-second-factor",
              [keys](const Call& call) { as_administrator(*keys, call, reset_factor); });
   routes.add("POST", "keys/revoke",

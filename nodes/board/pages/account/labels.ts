@@ -24,6 +24,10 @@ addTexts({
   // Enrolment and reset.
   first_time: ['Première connexion ?', 'First login?'],
   enrol: ['Créer mon compte', 'Create my account'],
+  invited_how: [
+    'Choisissez un mot de passe. Votre nom de connexion est « {0} ».',
+    'Choose a password. Your login name is “{0}”.',
+  ],
   enrol_how: [
     'Choisissez un mot de passe. Un administrateur devra ensuite confirmer votre compte.',
     'Choose a password. An administrator must then confirm your account.',

@@ -165,6 +165,28 @@ export function LogIn({onIn, pending, problem}: {onIn: () => void; pending?: Pen
   );
 }
 
+/** The page of an invitation link. Once the account exists, the ordinary login takes over. */
+export function Invited({invitation, name, onDone}: {invitation: string; name: string; onDone: () => void}) {
+  const [fields, typed] = useNewPassword(tr('password'));
+  const send = async () => {
+    const account = {name, password: typed()};
+    await loginCall('enrol', {...account, invitation});
+    // Another person may be logged in here, whose screen must not follow a failed login.
+    await loginCall('logout', {});
+    await loginCall('login', account).then(onDone, onDone);
+  };
+  return (
+    <main className="card-dialog panel">
+      <h1>{tr('enrol')}</h1>
+      <p>{tr('invited_how', name)}</p>
+      <Form label={tr('enrol')} onSubmit={send} actions={<Button label={tr('back')} onClick={onDone} />}>
+        <input hidden readOnly autoComplete="username" value={name} />
+        {fields}
+      </Form>
+    </main>
+  );
+}
+
 export function Locked({
   name,
   onOpen,

@@ -12,6 +12,7 @@ import {dateText, moment} from '../common/time';
 import {Button, Check, Field} from '../design/controls';
 import {Badge, Line, Panel, type Tone} from '../design/layout';
 import {Table, type Column} from '../design/table';
+import {InviteDialog} from './invite';
 import {Filters, Pending, personOptions, Rows, setFilters, TextFilter, type TabProps} from './parts';
 import {dayOf, listedKeys, publicKeyIn, replacedKeys, timestampOf} from './rules';
 
@@ -198,7 +199,7 @@ function FactorDialog({row, onClose, onDone}: KeyDialogProps & {row: KeyRow}) {
 }
 
 type KeyAction = 'extend' | 'factor' | 'reset' | 'revoke';
-type Step = {name: 'confirm'; candidate?: KeyCandidate} | {name: KeyAction; key: KeyRow};
+type Step = {name: 'confirm' | 'invite'; candidate?: KeyCandidate} | {name: KeyAction; key: KeyRow};
 type Open = (step: Step) => void;
 
 const tones: Record<KeyRow['state'], Tone> = {
@@ -278,7 +279,7 @@ function KeyActions({row, open}: {row: KeyRow; open: Open}) {
     <div className="admin-actions">
       {row.second_factor !== 'none' && button('factor')}
       {row.kind === 'account' && button('reset')}
-      {button('extend')}
+      {row.kind !== 'invitation' && button('extend')}
       {button('revoke')}
     </div>
   );
@@ -355,7 +356,10 @@ export function KeysTab({link, address, directory}: TabProps) {
         isFlush
         region="keys"
         actions={
-          <Button label={tr('admin_add_key')} icon="plus" isSmall onClick={() => open({name: 'confirm'})} />
+          <>
+            <Button label={tr('invite')} kind="main" isSmall onClick={() => open({name: 'invite'})} />
+            <Button label={tr('admin_add_key')} icon="plus" isSmall onClick={() => open({name: 'confirm'})} />
+          </>
         }>
         <Filters>
           <TextFilter address={address} label={tr('admin_filter_keys')} />
@@ -376,6 +380,7 @@ export function KeysTab({link, address, directory}: TabProps) {
       {step?.name === 'confirm' && (
         <ConfirmDialog {...dialog} candidate={step.candidate} directory={directory} />
       )}
+      {step?.name === 'invite' && <InviteDialog directory={directory} onClose={() => dialog.onDone('')} />}
       {step?.name === 'factor' && <FactorDialog {...dialog} row={step.key} />}
       {step?.name === 'extend' && <ExtendDialog {...dialog} row={step.key} />}
       {(step?.name === 'reset' || step?.name === 'revoke') && (

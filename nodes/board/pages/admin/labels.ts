@@ -70,6 +70,7 @@ addTexts({
   admin_show_revoked: ['Révoquées', 'Revoked'],
   admin_show_all: ['Toutes', 'All'],
   admin_kind_account: ['Compte du tableau', 'Board account'],
+  admin_kind_invitation: ['Invitation', 'Invitation'],
   admin_kind_token: ['Jeton', 'Token'],
   admin_kind_concentrator: ['Concentrateur', 'Concentrator'],
   admin_kind_file: ['Fichier de clé', 'Key file'],

@@ -10,7 +10,7 @@ import './shell.css';
 import {useEffect, useState} from 'react';
 import {createPortal} from 'react-dom';
 
-import {Locked, LogIn} from '../account/login';
+import {Invited, Locked, LogIn} from '../account/login';
 import {returnFromProvider, type Pending} from '../account/second_factor';
 import {useAddress} from '../common/address';
 import {setScreenTitle, useAlarm} from '../common/alarms';
@@ -98,6 +98,8 @@ function Board() {
   }, [me]);
   useAlarm(code === 'log_in' && pagePerson ? tr('logged_out') : '', 'once');
   const {section, item, query} = useAddress();
+  if (section === 'invitation')
+    return <Invited invitation={item} name={query.name ?? ''} onDone={startAfresh} />;
   if (section === 'start' && !code) return <StartPage secret={item} />;
   // The wall display has no patient data, so it stays visible while the login is locked.
   if (section === 'federation' && query.wall && ['', 'locked'].includes(code)) return <Wall />;
