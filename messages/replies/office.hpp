@@ -28,6 +28,29 @@ struct ImportChange {
   std::string detail;
 };
 
+/// A sheet, or one of several tables on a sheet, and what became of its cells.
+struct ImportBlock {
+  std::string id;     ///< For `blocks` in the request. Empty: it cannot be chosen.
+  std::string place;  ///< Its file, sheet and cells.
+  bool is_chosen = false;
+  std::vector<std::string> used = {};    ///< Which cells were read, and as what.
+  std::vector<std::string> unused = {};  ///< The other cells that are not empty.
+};
+
+struct ImportEntry {
+  /// `gap`: guard hours without a reader.
+  /// @values unchanged added removed gap
+  std::string kind;
+  std::string centre;  ///< Empty for a gap that is not one centre's.
+  std::string hours;   ///< In local time.
+  std::string text;    ///< The reader, or who is missing.
+};
+
+struct ImportDay {
+  std::string label;
+  std::vector<ImportEntry> entries = {};  ///< Those that begin on this day, by centre and time.
+};
+
 struct ImportPreview {
   std::uint32_t version = 0;  ///< Of the directory that the files were compared with.
   std::size_t problem_count = 0;
@@ -38,6 +61,11 @@ struct ImportPreview {
   std::vector<ImportChange> changes = {};
   std::size_t unchanged = 0;  ///< Rows that change nothing.
   bool has_effect = false;    ///< There is something to apply.
+  /// Shifts that are removed only with `allow_removals`. The first warnings say why.
+  std::size_t removals_to_confirm = 0;
+  std::vector<ImportBlock> blocks = {};
+  /// The resulting roster at the files' centres: up to 60 whole weeks, each from Monday.
+  std::vector<ImportDay> calendar = {};
 };
 
 /// @inline

@@ -116,6 +116,9 @@ class FirstImport(WithBoard):
         self.assertFalse(self.nodes.ask("roster", "import", ROSTER, *period, "--yes")["has_effect"])
         self.assertIn("- lecteur neuro Lyon: Mon 2027-03-29",
                       self.nodes.vigie("roster", "import", ROSTER, "--dry-run"))
+        self.assertIn("--allow-removals", self.nodes.vigie("roster", "import", ROSTER, "--yes", code=64))
+        shorter = upload("roster", Path(ROSTER).read_text("utf-8"), version=self.live()["version"])
+        self.assertEqual(self.refusal(administrator, "imports/apply", shorter), 400)
         readers = [shift["person"] for shift in self.live()["shift"]]
         self.assertEqual((len(readers), "lecteur thorax Lyon" in readers, NAMESAKE in readers),
                          (8, True, False))
@@ -201,6 +204,15 @@ class Tables(WithBoard):
                 field.dispatchEvent(new Event('input', {bubbles: true}));
             }""")
             page.reads("Bordeaux, sam. 10/04/2027 – sam. 10/04/2027", TIMEOUT)
+            page.press("Appliquer les changements")
+            page.reads("Import terminé : avril.csv", TIMEOUT)
+            later = self.file("later.csv", "Date;Horaires;Lecteur\n" + good.replace("10/", "12/"))
+            self.nodes.vigie("roster", "import", later, "--add", "--yes")
+            self.nodes.catch_up()
+            page.press("Bordeaux")
+            choose(good, "Bordeaux perdrait 1 garde hors des jours du fichier", "consent")
+            self.assertIsNone(page.find("Appliquer", "button:enabled"))
+            page.press("Je confirme les retraits")
             page.press("Appliquer les changements")
             page.reads("Import terminé : avril.csv", TIMEOUT)
             self.assertEqual(page.complaints(), [])

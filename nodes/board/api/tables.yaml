@@ -18,7 +18,8 @@ paths:
       summary: Applies all changes of a preview, or none
       description: >-
         Send the preview's request again, with its `version`. 409: the directory or the roster has changed since, and nothing
-        was imported; make a new preview.
+        was imported; make a new preview. 400: the files have errors, or the preview has `removals_to_confirm` and the
+        request lacks `allow_removals`.
       x-body:
         allOf:
           - {$ref: ImportRequest}
@@ -62,7 +63,7 @@ components:
   schemas:
     ImportRequest:
       type: object
-      x-optional: [only_add, discard_swaps, from, to, all_centres, rename]
+      x-optional: [only_add, discard_swaps, from, to, all_centres, rename, sites, blocks, allow_removals]
       properties:
         into: {type: string, enum: [directory, roster]}
         files:
@@ -80,6 +81,17 @@ components:
             the whole month that they correct.
         to: {type: string, format: date, description: Included.}
         all_centres: {type: boolean, description: Also replace the shifts of centres that have no row in the files.}
+        sites:
+          type: array
+          items: {type: string}
+          description: >-
+            The centres whose shifts are replaced. If there is one, rows without a centre are at it. By default those that
+            the files state, or else those of their rows.
+        blocks:
+          type: array
+          items: {type: string}
+          description: The sheets or blocks to import, by their `id` in a preview.
+        allow_removals: {type: boolean, description: Consent to the preview's `removals_to_confirm`.}
         rename: {type: boolean, description: Let a known RPPS or FINESS number get a wholly different name.}
     ImportFile:
       type: object

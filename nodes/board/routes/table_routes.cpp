@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <optional>
 #include <utility>
+#include <variant>
 
 #include "nodes/board/exams/form.hpp"
 #include "nodes/board/json/request_parameters.hpp"
@@ -40,6 +41,7 @@ struct ImportRequest {
   std::vector<tables::ImportFile> files;
   tables::ImportOptions options;
   std::optional<std::uint32_t> version;  ///< to apply it to; nothing: a preview
+  bool allows_removals = false;
 };
 
 std::optional<tables::ImportFile> uploaded_file(const Json& file) {
@@ -68,6 +70,9 @@ Result<ImportRequest> import_request_in(const Json& body, bool applies) {
   request.options.discards_swaps = body.value("discard_swaps", false);
   request.options.replaces_all_centres = body.value("all_centres", false);
   request.options.allows_renames = body.value("rename", false);
+  request.options.centres = body.value("sites", std::vector<std::string>());
+  request.options.blocks = body.value("blocks", std::vector<std::string>());
+  request.allows_removals = body.value("allow_removals", false);
   if (body.contains("from") || body.contains("to")) {
     const auto period =
         tables::typed_days("from", body.value("from", ""), "to", body.value("to", ""));
@@ -95,11 +100,25 @@ Role import_role(Set<Role> roles, tables::Subject subject) {
   return roles.contains(Role::site_lead) ? Role::site_lead : Role::none;
 }
 
-void send_import(const Call& call, Role role, std::optional<Command> command) {
-  if (!command) {
-    return call.refuse(400, "bad_value",
-                       "The files have errors or change nothing: see the preview.",
-                       "Les fichiers ont des erreurs ou ne changent rien : voyez l'aperçu.");
+using CommandOrRefusal = std::variant<Command, sheets::Message>;
+
+CommandOrRefusal requested_command(const Directory& directory, const ImportRequest& request) {
+  const auto plan = tables::plan_import(directory, request.files, request.options);
+  if (!plan.has_effect()) {
+    return sheets::Message{"The files have errors or change nothing: see the preview.",
+                           "Les fichiers ont des erreurs ou ne changent rien : voyez l'aperçu."};
+  }
+  if (plan.removals_to_confirm > 0 && !request.allows_removals) {
+    return sheets::Message{
+        "Nothing was imported: the preview's removals need consent (allow_removals).",
+        "Rien n'a été importé : les retraits de l'aperçu doivent être confirmés (allow_removals)."};
+  }
+  return tables::import_command(directory, plan, request.options.role);
+}
+
+void send_import(const Call& call, Role role, CommandOrRefusal command) {
+  if (const auto* refusal = std::get_if<sheets::Message>(&command)) {
+    return call.refuse(400, "bad_value", refusal->english.c_str(), refusal->french.c_str());
   }
   reply_when_answered(call, [&](const client::Done& done, const std::function<void()>&) {
     UserConnection& connection = *call.user.connection;
@@ -108,7 +127,7 @@ void send_import(const Call& call, Role role, std::optional<Command> command) {
       done(answer);
       if (answer.code == Errc::ok) names.fetch(connection, [] {});
     };
-    connection.send(role, std::move(*command), refresh);
+    connection.send(role, std::get<Command>(std::move(command)), refresh);
   });
 }
 
@@ -119,14 +138,12 @@ void plan_import_on(TableService& service, const Call& call, const SharedDirecto
   options.now = utc_now();
   options.level = call.user.connection->client()->welcome().level;
   options.own_centre = person ? person->site : SiteId{};
-  const auto plan = [directory, request] {
-    return tables::plan_import(*directory, request->files, request->options);
-  };
   if (!request->version) {
     return service.run<std::string>(
         call,
-        [plan, directory, language = language_of(call.request)] {
-          return json_text(tables::preview_of(plan(), directory->version, language));
+        [request, directory, language = language_of(call.request)] {
+          const auto plan = tables::plan_import(*directory, request->files, request->options);
+          return json_text(tables::preview_of(plan, directory->version, language));
         },
         [](const Call& resumed, std::string json) { resumed.answer_text(std::move(json)); });
   }
@@ -136,14 +153,9 @@ void plan_import_on(TableService& service, const Call& call, const SharedDirecto
         "The directory or the roster has changed since the preview. Nothing was imported.",
         "L'annuaire ou le tableau de garde a changé depuis l'aperçu. Rien n'a été importé.");
   }
-  service.run<std::optional<Command>>(
-      call,
-      [plan, directory, role = options.role]() -> std::optional<Command> {
-        const tables::ImportPlan made = plan();
-        if (!made.has_effect()) return std::nullopt;
-        return tables::import_command(*directory, made, role);
-      },
-      [role = options.role](const Call& resumed, std::optional<Command> command) {
+  service.run<CommandOrRefusal>(
+      call, [request, directory] { return requested_command(*directory, *request); },
+      [role = options.role](const Call& resumed, CommandOrRefusal command) {
         send_import(resumed, role, std::move(command));
       });
 }

@@ -12,6 +12,7 @@
 #include "messages/types/node/key_change.hpp"
 #include "nodes/office/sheets/reader.hpp"
 #include "nodes/office/tables/merging.hpp"
+#include "nodes/office/tables/review/roster_review.hpp"
 
 namespace vigie::tables {
 namespace {
@@ -142,6 +143,7 @@ void check_whole(const Directory& before, Directory& after, const ImportOptions&
     }
   }
   if (options.subject == Subject::directory) {
+    review_privileges(before, after, options.now, findings);
     check_count(codec::encode_directory(after).size() / 1024, limits::directory_bytes / 1024,
                 {"KiB of directory", "Kio d'annuaire"}, findings);
   }
@@ -156,14 +158,14 @@ void check_whole(const Directory& before, Directory& after, const ImportOptions&
   }
 }
 
-/// By place. Of several problems in one cell, the first explains the others.
-void order_problems(std::vector<sheets::Problem>& problems) {
+/// By place. Of several errors in one cell, the first explains the others.
+void order_problems(std::vector<sheets::Problem>& problems, bool are_errors) {
   const auto place = [](const sheets::Problem& p) {
     return std::tie(p.file, p.sheet, p.row, p.column);
   };
   std::ranges::stable_sort(problems, {}, place);
   const auto is_repeat = [&](const sheets::Problem& a, const sheets::Problem& b) {
-    return place(a) == place(b) && (a.column > 0 || a.cause == b.cause);
+    return place(a) == place(b) && ((are_errors && a.column > 0) || a.cause == b.cause);
   };
   problems.erase(std::unique(problems.begin(), problems.end(), is_repeat), problems.end());
 }
@@ -216,8 +218,8 @@ ImportPlan plan_import(const Directory& directory, const std::vector<ImportFile>
     check_whole(directory, plan.directory, options, findings);
   }
   if (!findings.problems.empty()) plan = {};
-  order_problems(plan.problems = std::move(findings.problems));
-  order_problems(plan.warnings = std::move(findings.warnings));
+  order_problems(plan.problems = std::move(findings.problems), true);
+  order_problems(plan.warnings = std::move(findings.warnings), false);
   return plan;
 }
 
@@ -229,18 +231,28 @@ Command import_command(const Directory& before, const ImportPlan& plan, Role rol
 replies::ImportPreview preview_of(const ImportPlan& plan, std::uint32_t version,
                                   Language language) {
   constexpr std::array actions = {"added", "changed", "removed", "kept"};
+  std::vector<sheets::Problem> warnings = plan.removal_warnings;
+  warnings.insert(warnings.end(), plan.gaps.begin(), plan.gaps.end());
+  warnings.insert(warnings.end(), plan.warnings.begin(), plan.warnings.end());
   replies::ImportPreview preview{.version = version,
                                  .problem_count = plan.problems.size(),
                                  .problems = problem_rows(plan.problems, language),
-                                 .warning_count = plan.warnings.size(),
-                                 .warnings = problem_rows(plan.warnings, language),
+                                 .warning_count = warnings.size(),
+                                 .warnings = problem_rows(warnings, language),
                                  .unchanged = plan.unchanged,
-                                 .has_effect = plan.has_effect()};
+                                 .has_effect = plan.has_effect(),
+                                 .removals_to_confirm = plan.removals_to_confirm};
   for (const sheets::Message& period : plan.periods) preview.periods.push_back(period.in(language));
   for (const Change& change : plan.changes) {
     preview.changes.push_back({actions.at(static_cast<std::size_t>(change.action)),
                                std::string(name_of(change.table)), change.subject,
                                change.detail.in(language)});
+  }
+  for (const auto& [day, entries] : plan.calendar) {
+    preview.calendar.push_back({day_text(day, language)});
+    for (const auto& [kind, centre, hours, text] : entries) {
+      preview.calendar.back().entries.push_back({kind, centre, hours, text.in(language)});
+    }
   }
   return preview;
 }

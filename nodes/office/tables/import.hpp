@@ -4,6 +4,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <map>
 #include <optional>
 #include <string>
 #include <vector>
@@ -40,6 +41,9 @@ struct ImportOptions {
   std::optional<DayRange> period = {};
   bool replaces_all_centres = false;  ///< also those without a row in the files
   bool allows_renames = false;        ///< a known number may get a wholly different name
+  /// As typed: the centres whose shifts are replaced, and the sheets or blocks to read.
+  /// Empty: the files decide.
+  std::vector<std::string> centres = {}, blocks = {};
 };
 
 struct Change {
@@ -55,6 +59,12 @@ struct Change {
   sheets::Message detail;
 };
 
+/// As replies::ImportEntry.
+struct CalendarEntry {
+  std::string kind, centre, hours;
+  sheets::Message text;
+};
+
 struct ImportPlan {
   std::vector<sheets::Problem> problems;  ///< by file and row; with any, there are no changes
   std::vector<sheets::Problem> warnings;
@@ -62,6 +72,10 @@ struct ImportPlan {
   std::size_t unchanged = 0;             ///< rows
   std::vector<sheets::Message> periods;  ///< whose shifts the files replace
   Directory directory;                   ///< the next version, if has_effect()
+  /// Unless it is 0, the caller needs the user's explicit consent before it applies the plan.
+  std::size_t removals_to_confirm = 0;
+  std::vector<sheets::Problem> removal_warnings, gaps;       ///< the preview's first warnings
+  std::map<LocalTime, std::vector<CalendarEntry>> calendar;  ///< the days of whole weeks
 
   bool has_effect() const;
 };

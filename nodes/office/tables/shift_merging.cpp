@@ -1,6 +1,6 @@
-// The rows replace the shifts of their periods (replaced_periods.hpp). What SetShift has changed
-// (Directory::swaps) stays: a shift that it took out is not put back, and one that it made is not
-// removed.
+// The rows replace the shifts of their periods (review/replaced_periods.hpp). What SetShift has
+// changed (Directory::swaps) stays: a shift that it took out is not put back, and one that it made
+// is not removed.
 #include <algorithm>
 #include <map>
 #include <set>
@@ -8,14 +8,14 @@
 #include <utility>
 #include <vector>
 
-#include "config/settings/roster_check.hpp"
 #include "messages/calendar/civil.hpp"
 #include "messages/types/limits.hpp"
 #include "nodes/office/tables/columns/centre_clocks.hpp"
 #include "nodes/office/tables/columns/name_index.hpp"
 #include "nodes/office/tables/columns/shift_hours.hpp"
 #include "nodes/office/tables/merging.hpp"
-#include "nodes/office/tables/replaced_periods.hpp"
+#include "nodes/office/tables/review/roster_review.hpp"
+#include "nodes/office/tables/review/scope.hpp"
 
 namespace vigie::tables {
 namespace {
@@ -28,29 +28,6 @@ bool begins_with_two_numbers(const std::string& text) {
   const std::size_t separator = text.find_first_not_of(digits);
   return (separator == 1 || separator == 2) &&
          text.find_first_of(digits, separator) == separator + 1;
-}
-
-/// A shift that is over or more than a year ahead, or whose length suggests swapped times.
-void warn_of_hours(const TableRow& row, const Shift& shift, const CentreClocks& clocks,
-                   UtcTime now) {
-  const Column date = start_date_column(row);
-  if (shift.until <= now) {
-    row.warn(date, {"this shift is in the past; check its date",
-                    "cette garde est dans le passé ; vérifiez sa date"});
-  } else if (shift.from > now + 24_h * 366) {
-    row.warn(date, {"this shift is more than a year ahead; check its date",
-                    "cette garde est dans plus d'un an ; vérifiez sa date"});
-  }
-  const LocalTime start = clocks.local(shift.site, shift.from);
-  const Millis length = clocks.local(shift.site, shift.until) - start;
-  const bool is_day_and_night = length == 24_h && start - midnight_of(start) <= 14_h;
-  const bool is_usual = shift.until - shift.from >= 1_h && (length <= 20_h || is_day_and_night);
-  if (is_usual) return;
-  const std::int64_t minutes = (shift.until - shift.from).value / (1_min).value;
-  row.warn(start_column(row),
-           bilingual("this shift lasts {} h {} min; check its start and end",
-                     "cette garde dure {} h {} min ; vérifiez son début et sa fin", minutes / 60,
-                     minutes % 60));
 }
 
 /// A shift at another centre than the one after which its worksheet is named.
@@ -69,19 +46,6 @@ void warn_of_sheet_name(const TableRow& row, const Shift& shift, const Directory
                      "la feuille s'appelle « {} », mais cette garde est à {} ; seule "
                      "compte la colonne Centre, ou à défaut le centre du lecteur",
                      excerpt(sheet), display_name_of(*directory.site(shift.site))));
-}
-
-/// The second half of a night, written under the date of the first half in the row above.
-void warn_of_split_night(const TableRow& row, const Shift& shift, const Shift& above,
-                         const CentreClocks& clocks) {
-  if (above.site != shift.site || above.from < shift.until) return;
-  const LocalTime start = clocks.local(shift.site, shift.from);
-  if (start - midnight_of(start) >= 6_h || clocks.local(shift.site, above.until) != start + 24_h)
-    return;
-  row.warn(start_date_column(row), {"this shift is in the night before that of the row above; "
-                                    "after midnight, write the next day's date",
-                                    "cette garde a lieu la nuit qui précède celle de la ligne "
-                                    "au-dessus ; après minuit, écrivez la date du lendemain"});
 }
 
 /// Dates such as 2/1, 2/2 and 2/3, which are days of one month if the month comes first.
@@ -140,43 +104,70 @@ class ShiftMerger {
         roster_(d_.roster.begin(), d_.roster.end()) {}
 
   void merge(const std::vector<TableRow>& rows) {
-    read(rows);
-    const ReplacedPeriods periods(rows_, d_.roster, options_, clocks_);
+    const std::set<SiteId> named = named_centres();
+    std::vector<ListedShift> shifts = read(rows, named.size() == 1 ? *named.begin() : SiteId{});
+    covered_ = settle_centres(shifts, named, d_, clocks_, options_);
+    list_all(shifts);
+    const ReplacedPeriods periods(rows_, covered_, d_.roster, options_, clocks_);
     plan_.periods = periods.texts(d_);
     if (!options_.discards_swaps) find_swaps();
     remove_unlisted(periods);
     warn_of_survivors(periods);
     add_listed();
     if (!findings_.problems.empty()) return;
+    ask_consent(periods);
+    warn_of_other_centres();
     warn_of_interruptions();
     make_room();
     list_changes();
     d_.roster.assign(roster_.begin(), roster_.end());
     std::ranges::stable_sort(d_.roster, {}, &Shift::from);
-    warn_of_load();
+    review_roster({rows_, added_, removed_}, options_, clocks_, plan_);
   }
 
  private:
   using Cover = ReplacedPeriods::Cover;
 
-  void read(const std::vector<TableRow>& rows) {
+  std::set<SiteId> named_centres() const {
+    std::set<SiteId> named;
+    for (const std::string& name : options_.centres) {
+      const auto& found = centres_.matches(tidied(name));
+      if (found.size() == 1) {
+        named.insert({static_cast<SiteId::rep>(*found.begin())});
+      } else {
+        findings_.problems.push_back(
+            {bilingual("\"{}\" is not one of the centres", "« {} » n'est pas l'un des centres",
+                       excerpt(tidied(name)))});
+      }
+    }
+    return named;
+  }
+
+  std::vector<ListedShift> read(const std::vector<TableRow>& rows, SiteId stated) const {
     const ReaderIndex readers(d_);
-    std::map<Shift, Shift> published;
-    for (const RosterSwap& swap : d_.swaps) published[to_the_minute(swap.before)] = swap.before;
-    for (const Shift& shift : roster_) published[to_the_minute(shift)] = shift;
     refuse_month_first_dates(rows);
-    Shift above;
+    std::vector<ListedShift> shifts;
     for (const TableRow& row : rows) {
       const Person* reader = readers.find(row);
       const bool is_at_home = reader && row.text(Column::centre).empty();
-      const SiteId centre = is_at_home ? reader->site : centres_.find<SiteId>(row, Column::centre);
+      const SiteId centre = is_at_home ? (stated ? stated : reader->site)
+                                       : centres_.find<SiteId>(row, Column::centre);
       if (is_at_home && !centre) row.refuse(Column::centre, "no centre", "le centre manque");
       const Shift who_and_where{reader ? reader->id : PersonId{}, centre, {}, {}};
       for (const Shift& shift : shifts_in(row, who_and_where, clocks_)) {
-        warn_of_split_night(row, shift, std::exchange(above, shift), clocks_);
-        const auto known = published.find(shift);
-        if (reader) list(row, known == published.end() ? shift : known->second);
+        if (reader) shifts.push_back({shift, &row, is_at_home});
       }
+    }
+    return shifts;
+  }
+
+  void list_all(const std::vector<ListedShift>& shifts) {
+    std::map<Shift, Shift> published;
+    for (const RosterSwap& swap : d_.swaps) published[to_the_minute(swap.before)] = swap.before;
+    for (const Shift& shift : roster_) published[to_the_minute(shift)] = shift;
+    for (const ListedShift& one : shifts) {
+      const auto known = published.find(one.shift);
+      list(*one.row, known == published.end() ? one.shift : known->second);
     }
   }
 
@@ -219,7 +210,7 @@ class ShiftMerger {
               " ; reste de garde, suite à un changement depuis la publication"});
       } else if (may_change(shift)) {
         roster_.erase(shift);
-        removed_.push_back(shift);
+        removed_.insert(shift);
         if (cover == Cover::certain) continue;
         findings_.warnings.push_back(
             {about(shift, {" is removed, because the file corrects its month and no longer has it; "
@@ -247,10 +238,11 @@ class ShiftMerger {
         {" stays, because it is outside the period; to remove it, state the period (--from, --to)",
          " est conservée, car elle est hors de la période ; pour la retirer, indiquez la période "
          "(--from, --to)"});
+    if (covered_.size() < 2 || !options_.centres.empty()) return;  // not meant for all centres
     warn_of_staying(staying[Cover::same_days],
-                    {" stays, because the file has no row for its centre; to remove it, replace "
+                    {" stays, because the file does not cover its centre; to remove it, replace "
                      "all centres (--all-centres)",
-                     " est conservée, car le fichier n'a aucune ligne pour son centre ; pour la "
+                     " est conservée, car le fichier ne couvre pas son centre ; pour la "
                      "retirer, remplacez tous les centres (--all-centres)"});
   }
 
@@ -274,8 +266,7 @@ class ShiftMerger {
               " ; n'est pas remis de garde, suite à un changement depuis la publication"});
       } else if (can_add(*row, shift)) {
         roster_.insert(shift);
-        added_.push_back(shift);
-        warn_of_hours(*row, shift, clocks_, options_.now);
+        added_.insert(shift);
         warn_of_sheet_name(*row, shift, d_, centres_);
       }
     }
@@ -307,6 +298,44 @@ class ShiftMerger {
       return true;
     }
     return false;
+  }
+
+  void ask_consent(const ReplacedPeriods& periods) {
+    std::map<SiteId, CentreLoss> losses;
+    const auto night = [&](const Shift& one) {
+      return night_of(clocks_.local(one.site, one.from));
+    };
+    std::set<LocalTime> nights;
+    for (const Shift& shift : listed_) nights.insert(night(shift));
+    for (const Shift& shift : added_) --losses[shift.site].net_by_night[night(shift)];
+    for (const Shift& shift : d_.roster) {
+      const Cover cover = periods.cover_of(shift);
+      CentreLoss& loss = losses[shift.site];
+      if (cover >= Cover::inferred) ++loss.published;
+      if (!removed_.contains(shift)) continue;
+      ++loss.removed;
+      ++loss.net_by_night[night(shift)];
+      if (cover == Cover::inferred &&
+          (night(shift) < *nights.begin() || night(shift) > *nights.rbegin()))
+        ++loss.outside;
+    }
+    // Only --all-centres removes at other centres, and it is consent.
+    for (const SiteId centre : covered_) losses[centre].ask_consent(*d_.site(centre), plan_);
+  }
+
+  void warn_of_other_centres() const {
+    std::set<SiteId> seen = covered_;
+    for (const auto& [shift, row] : rows_) {
+      if (options_.only_adds || !seen.insert(shift.site).second) continue;
+      row->warn(
+          Column::centre,
+          bilingual(
+              "the file is not the roster of {}, so its rows there only add shifts; to replace "
+              "that centre's shifts, state all the file's centres (--site)",
+              "le fichier n'est pas le tableau de {} : ses lignes ne font qu'y ajouter des gardes "
+              "; pour remplacer celles de ce centre, indiquez tous les centres du fichier (--site)",
+              display_name_of(*d_.site(shift.site))));
+    }
   }
 
   void warn_of_interruptions() const {
@@ -342,31 +371,6 @@ class ShiftMerger {
     for (auto& [order, change] : changes_) plan_.changes.push_back(std::move(change));
   }
 
-  /// Only about the rows that the import adds.
-  void warn_of_load() const {
-    const std::set<Shift> added(added_.begin(), added_.end());
-    for (const auto& [position, on_guard] : settings::crowded_shifts(d_)) {
-      const Shift& shift = d_.roster[position];
-      if (!added.contains(shift)) continue;
-      rows_.at(shift)->warn(
-          Column::centre,
-          bilingual("more readers are on guard then ({}) than the centre has posts ({})",
-                    "il y a alors plus de lecteurs de garde ({}) que de postes au centre ({})",
-                    on_guard + 1, d_.site(shift.site)->posts));
-    }
-    for (const settings::HeavyMonth& month : settings::heavy_months(d_)) {
-      const Shift& first = d_.roster[month.first];
-      if (!added.contains(first)) continue;
-      rows_.at(first)->warn(
-          Column::name,
-          bilingual("{} has {} shifts that month, {} % of their working hours; the limit is {} %",
-                    "{} a {} gardes ce mois-là, soit {} % de son temps de travail ; le plafond est "
-                    "de {} %",
-                    name_of(first), month.shifts, month.percent,
-                    settings::guard_share_max_percent));
-    }
-  }
-
   std::string name_of(const Shift& shift) const { return labels_.at(shift.person); }
 
   std::string shift_text(const Shift& shift, Language language) const {
@@ -400,7 +404,8 @@ class ShiftMerger {
   std::set<Shift> listed_;  ///< in the files
   ListedShifts rows_;
   std::set<Shift> withdrawn_, pinned_;  ///< taken out, and made, by SetShift
-  std::vector<Shift> removed_, added_;
+  std::set<Shift> removed_, added_;
+  std::set<SiteId> covered_;
   std::multimap<std::pair<UtcTime, SiteId>, Change> changes_;
 };
 

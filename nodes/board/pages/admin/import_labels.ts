@@ -12,12 +12,12 @@ addTexts({
   import_title_roster: ['Tableau de garde', 'Roster'],
   import_title_directory: ['Personnes et hôpitaux', 'People and hospitals'],
   import_how_roster: [
-    'Une ligne par garde : Date, Début, Fin, Nom ou RPPS, Centre, à l’heure locale du centre. Sans période indiquée, le fichier remplace les gardes de ses centres pour ses jours, ou pour tout le mois qu’il corrige.',
-    'One row for each shift: Date, Start, End, Name or RPPS, Centre, in the centre’s local time. Unless you state a period, the file replaces its centres’ shifts on its days, or in the whole month that it corrects.',
+    'Une grille (jours et lignes de garde) ou une liste (Date, Début, Fin, Nom), à l’heure locale du centre. Le fichier remplace les gardes des centres et de la période indiqués, ou à défaut de ceux qu’il contient.',
+    'A grid (days and guard lines) or a list (Date, Start, End, Name), in the centre’s local time. The file replaces the shifts of the centres and period that you state, or else of those that it contains.',
   ],
   import_how_directory: [
-    'Une ligne par personne (Nom, RPPS, Rôles, Centre, Habilitations) ou par hôpital (Hôpital, FINESS, Centres). L’import ajoute et modifie ; il ne supprime rien.',
-    'One row for each person (Name, RPPS, Roles, Centre, Privileges) or hospital (Hospital, FINESS, Centres). An import adds and changes; it removes nothing.',
+    'Une ligne par personne (Nom, RPPS, Rôles, Centre, Habilitations) ou par hôpital (Hôpital, FINESS, Centres). L’import ajoute et modifie ; la colonne Parti signale un départ.',
+    'One row for each person (Name, RPPS, Roles, Centre, Privileges) or hospital (Hospital, FINESS, Centres). An import adds and changes; the column Left marks a person who has left.',
   ],
   import_files: ['Importer', 'Import'],
   import_choose: ['Choisir des fichiers', 'Choose files'],
@@ -39,6 +39,7 @@ addTexts({
     'Autoriser les changements de nom complets, pour un même numéro RPPS ou FINESS',
     'Allow renaming: a known RPPS or FINESS number may get a wholly different name',
   ],
+  import_sites: ['Centres du fichier', 'Centres of the file'],
   import_from: ['Période du', 'Period from'],
   import_to: ['au', 'to'],
   import_period_incomplete: [
@@ -63,8 +64,8 @@ addTexts({
   import_reading: ['Lecture des fichiers…', 'Reading the files…'],
   import_problems: ['Erreurs à corriger', 'Errors to correct'],
   import_problems_how: [
-    'Rien n’a été importé. Corrigez le fichier, enregistrez-le, puis choisissez-le de nouveau.',
-    'Nothing was imported. Correct the file, save it, then choose it again.',
+    'Rien n’a été importé. Complétez les choix de cette page, ou corrigez le fichier et choisissez-le de nouveau.',
+    'Nothing was imported. Complete the choices on this page, or correct the file and choose it again.',
   ],
   import_warnings: ['Points à vérifier', 'Points to check'],
   import_listed: ['Seules les {0} premières lignes sont listées.', 'Only the first {0} are listed.'],
@@ -83,6 +84,18 @@ addTexts({
   import_unchanged: ['Sans changement', 'Unchanged'],
   import_periods: ['Remplace les gardes de :', 'Replaces the shifts of:'],
   import_nothing: ['Ces fichiers ne changent rien.', 'These files change nothing.'],
+  import_blocks: ['Feuilles et cellules lues', 'Sheets and cells read'],
+  import_used: ['Utilisé : {0}', 'Used: {0}'],
+  import_unused: ['Non utilisé : {0}', 'Not used: {0}'],
+  import_calendar: ['Calendrier', 'Calendar'],
+  import_calendar_legend: [
+    'Le tableau après l’import : + ajout, − retrait, ! heures de garde sans lecteur',
+    'The roster after the import: + added, − removed, ! guard hours without a reader',
+  ],
+  import_allow_removals: [
+    'Je confirme les retraits signalés ({0})',
+    'I confirm the removals in the warnings ({0})',
+  ],
   import_apply: ['Appliquer les changements', 'Apply the changes'],
   import_cancel: ['Abandonner', 'Discard'],
   import_stale: [

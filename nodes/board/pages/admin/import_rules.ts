@@ -19,7 +19,7 @@ export const exportsOf: Record<Subject, string[]> = {
 };
 
 export type Options = Omit<ImportRequest, 'into' | 'files'>;
-type Switch = Exclude<keyof Options, 'from' | 'to'>;
+type Switch = Exclude<keyof Options, 'from' | 'to' | 'sites' | 'blocks'>;
 
 export const switchesOf: Record<Subject, Switch[]> = {
   roster: ['only_add', 'all_centres', 'discard_swaps'],
@@ -28,8 +28,13 @@ export const switchesOf: Record<Subject, Switch[]> = {
 
 /** The options to send. Null: the period lacks a day, ends before it begins, or a year is still being typed. */
 export function sentOptions({from = '', to = '', ...switches}: Options): Options | null {
-  if (switches.only_add || (!from && !to)) return switches;
+  if (switches.all_centres) delete switches.sites;
+  if (!from && !to) return switches;
   return from >= '2000' && from <= to ? {...switches, from, to} : null;
+}
+
+export function toggled(items: string[], item: string) {
+  return items.includes(item) ? items.filter((one) => one !== item) : [...items, item];
 }
 
 export function isWithinLimits(files: {size: number}[]) {

@@ -1,23 +1,17 @@
 // Import and export of spreadsheets: `#admin/tables?of=roster|directory`.
 
-import {useEffect, useRef, useState, type DragEvent, type ReactNode} from 'react';
+import {useEffect, useRef, useState, type DragEvent} from 'react';
 
 import {href} from '../common/address';
-import type {
-  ImportChange,
-  ImportFile,
-  ImportPreview,
-  ImportProblem,
-  ImportRequest,
-} from '../common/api_types';
+import type {Directory, ImportFile, ImportPreview, ImportRequest} from '../common/api_types';
 import {language, tr} from '../common/labels';
 import {call, Refused} from '../common/link';
-import {Button, Field, Trouble, useAction} from '../design/controls';
+import {Button, Check, Field, Trouble, useAction} from '../design/controls';
 import {Icon} from '../design/icons';
-import {Badge, Panel, Stat, Tabs, type Tone} from '../design/layout';
-import type {Column} from '../design/table';
+import {Panel, Tabs} from '../design/layout';
+import {Preview} from './import_preview';
 import {
-  actionCounts,
+  toggled,
   exportsOf,
   importFile,
   isWithinLimits,
@@ -29,120 +23,10 @@ import {
   type Options,
   type Subject,
 } from './import_rules';
-import {Rows, type TabProps} from './parts';
+import type {TabProps} from './parts';
 import './import_labels';
 
-const tones: Record<ImportChange['action'], Tone> = {
-  added: 'good',
-  changed: 'info',
-  removed: 'bad',
-  kept: 'warn',
-};
-
-const numbered = <T,>(rows: T[]) => rows.map((row, number) => ({...row, number}));
-const keyOf = (row: {number: number}) => String(row.number);
-
-function problemColumns(): Column<ImportProblem>[] {
-  return [
-    {title: tr('import_file'), cell: (one) => [one.file, one.sheet].filter(Boolean).join(' · ')},
-    {title: tr('import_row'), cell: (one) => one.row || '', isNumeric: true},
-    {title: tr('import_column'), cell: (one) => [one.column, one.heading].filter(Boolean).join(' · ')},
-    {title: tr('import_cause'), cell: (one) => one.text, className: 'import-text'},
-  ];
-}
-
-function changeColumns(): Column<ImportChange>[] {
-  return [
-    {
-      title: tr('import_change'),
-      cell: ({action}) => <Badge tone={tones[action]}>{tr('import_action_' + action)}</Badge>,
-    },
-    {title: tr('import_subject'), cell: (one) => one.subject},
-    {title: tr('import_detail'), cell: (one) => one.detail, className: 'import-text'},
-  ];
-}
-
-interface ProblemsProps {
-  title: string;
-  region: string;
-  problems: ImportProblem[];
-  count: number;
-  children?: ReactNode;
-}
-
-function Problems({title, region, problems, count, children}: ProblemsProps) {
-  if (count === 0) return null;
-  return (
-    <Panel title={title} count={count} region={region} isFlush>
-      {children}
-      {count > problems.length && <p className="admin-note">{tr('import_listed', problems.length)}</p>}
-      <Rows caption={title} columns={problemColumns()} rows={numbered(problems)} keyOf={keyOf} />
-    </Panel>
-  );
-}
-
-function Summary({preview}: {preview: ImportPreview}) {
-  return (
-    <div className="import-summary row">
-      <div className="stats">
-        {actionCounts(preview.changes).map(({action, count}) => (
-          <Stat key={action} label={tr('import_action_' + action)} value={count} tone={tones[action]} />
-        ))}
-        <Stat label={tr('import_unchanged')} value={preview.unchanged} />
-      </div>
-      {!preview.has_effect && <p role="status">{tr('import_nothing')}</p>}
-      {preview.periods.length > 0 && (
-        <div className="soft">
-          {tr('import_periods')}
-          <ul>
-            {preview.periods.map((period) => (
-              <li key={period}>{period}</li>
-            ))}
-          </ul>
-        </div>
-      )}
-    </div>
-  );
-}
-
-/** @param props actions: the buttons that apply or discard it */
-function Preview({preview, actions}: {preview: ImportPreview; actions: ReactNode}) {
-  const {changes} = preview;
-  return (
-    <>
-      <Problems
-        title={tr('import_problems')}
-        region="import-problems"
-        problems={preview.problems}
-        count={preview.problem_count}>
-        <p className="callout alert" role="alert">
-          {tr('import_problems_how')}
-        </p>
-      </Problems>
-      <Problems
-        title={tr('import_warnings')}
-        region="import-warnings"
-        problems={preview.warnings}
-        count={preview.warning_count}
-      />
-      {preview.problem_count === 0 && (
-        <Panel title={tr('import_changes')} region="import-changes" actions={actions} isFlush>
-          <Summary preview={preview} />
-          {changes.length > 0 && (
-            <Rows
-              caption={tr('import_changes')}
-              columns={changeColumns()}
-              rows={numbered(changes)}
-              keyOf={keyOf}
-            />
-          )}
-        </Panel>
-      )}
-    </>
-  );
-}
-
-export function TablesTab({me, address}: TabProps) {
+export function TablesTab({me, address, directory}: TabProps) {
   const subjects = subjectsOf(me.roles);
   const subject = subjects.find((one) => one === address.query.of) ?? subjects[0];
   return (
@@ -157,7 +41,7 @@ export function TablesTab({me, address}: TabProps) {
           }))}
         />
       )}
-      <Import key={subject} subject={subject} />
+      <Import key={subject} subject={subject} sites={directory?.sites ?? []} />
     </div>
   );
 }
@@ -182,9 +66,11 @@ interface Previewed {
   preview: ImportPreview;
   /** It replaces a preview that was out of date when the user applied it. */
   isRenewed: boolean;
+  /** Consent holds for this preview only. */
+  allowsRemovals?: boolean;
 }
 
-function Import({subject}: {subject: Subject}) {
+function Import({subject, sites}: {subject: Subject; sites: Directory['sites']}) {
   const [options, setOptions] = useState<Options>({});
   const [files, setFiles] = useState<ImportFile[]>([]);
   const [previewed, setPreviewed] = useState<Previewed | null>(null);
@@ -210,12 +96,13 @@ function Import({subject}: {subject: Subject}) {
   const choose = (chosen: File[]) => {
     if (state.isBusy || chosen.length === 0) return;
     setDone('');
+    setOptions({...options, blocks: undefined});
     setFiles([]);
     run(async () => setFiles(await readFiles(chosen)));
   };
-  const apply = async ({request, options: of, preview}: Previewed) => {
+  const apply = async ({request, options: of, preview, allowsRemovals}: Previewed) => {
     try {
-      await call('imports/apply', {...request, version: preview.version});
+      await call('imports/apply', {...request, version: preview.version, allow_removals: allowsRemovals});
     } catch (error) {
       if ((error as Refused).code !== 'stale') throw error;
       return show(request, of, true);
@@ -227,12 +114,20 @@ function Import({subject}: {subject: Subject}) {
 
   const actions = shown && (
     <>
+      {shown.preview.removals_to_confirm > 0 && (
+        <Check
+          label={tr('import_allow_removals', shown.preview.removals_to_confirm)}
+          confirm="removals"
+          isOn={shown.allowsRemovals ?? false}
+          onChange={(allowsRemovals) => setPreviewed({...shown, allowsRemovals})}
+        />
+      )}
       <Button label={tr('import_cancel')} kind="quiet" disabled={state.isBusy} onClick={() => setFiles([])} />
       {shown.preview.has_effect && (
         <Button
           label={tr('import_apply')}
           kind="main"
-          disabled={state.isBusy}
+          disabled={state.isBusy || (shown.preview.removals_to_confirm > 0 && !shown.allowsRemovals)}
           onClick={() => run(() => apply(shown))}
         />
       )}
@@ -244,7 +139,8 @@ function Import({subject}: {subject: Subject}) {
         <Panel title={`${tr('import_files')} · ${tr('import_title_' + subject)}`} region="import">
           <p className="soft">{tr('import_how_' + subject)}</p>
           <FileChoice names={files.map((file) => file.name)} isBusy={state.isBusy} onChoose={choose} />
-          {subject === 'roster' && !options.only_add && <Period options={options} onChange={setOptions} />}
+          {subject === 'roster' && <Centres sites={sites} options={options} onChange={setOptions} />}
+          {subject === 'roster' && <Period options={options} onChange={setOptions} />}
           <Switches subject={subject} options={options} onChange={setOptions} />
         </Panel>
         <Exports subject={subject} />
@@ -255,7 +151,13 @@ function Import({subject}: {subject: Subject}) {
         {shown?.isRenewed && <p className="callout">{tr('import_stale')}</p>}
         {done && <p className="callout calm">{done}</p>}
       </div>
-      {shown && <Preview preview={shown.preview} actions={actions} />}
+      {shown && (
+        <Preview
+          preview={shown.preview}
+          actions={actions}
+          onChoose={(blocks) => setOptions({...options, blocks})}
+        />
+      )}
     </>
   );
 }
@@ -305,6 +207,24 @@ interface OptionsProps {
   onChange: (options: Options) => void;
 }
 
+function Centres({sites, options, onChange}: OptionsProps & {sites: Directory['sites']}) {
+  const stated = options.sites ?? [];
+  if (options.all_centres) return null;
+  return (
+    <div className="import-options row" role="group" aria-label={tr('import_sites')}>
+      <span className="soft">{tr('import_sites')}</span>
+      {sites.map(({name, display_name}) => (
+        <Check
+          key={name}
+          label={display_name || name}
+          isOn={stated.includes(name)}
+          onChange={() => onChange({...options, sites: toggled(stated, name)})}
+        />
+      ))}
+    </div>
+  );
+}
+
 function Period({options, onChange}: OptionsProps) {
   return (
     <div className="import-options row import-period inline-fields">
@@ -328,14 +248,12 @@ function Switches({subject, options, onChange}: OptionsProps & {subject: Subject
   return (
     <div className="import-options row">
       {switchesOf[subject].map((name) => (
-        <label key={name}>
-          <input
-            type="checkbox"
-            checked={options[name] ?? false}
-            onChange={() => onChange({...options, [name]: !options[name]})}
-          />{' '}
-          {tr('import_' + name)}
-        </label>
+        <Check
+          key={name}
+          label={tr('import_' + name)}
+          isOn={options[name] ?? false}
+          onChange={(isOn) => onChange({...options, [name]: isOn})}
+        />
       ))}
     </div>
   );

@@ -1,7 +1,6 @@
 #include <unistd.h>
 
 #include <CLI/CLI.hpp>
-#include <algorithm>
 #include <array>
 #include <cerrno>
 #include <cstring>
@@ -13,7 +12,6 @@
 #include <string>
 
 #include "config/settings/directory_file.hpp"
-#include "messages/support/text.hpp"
 #include "nodes/office/sheets/reader.hpp"
 #include "nodes/office/tables/cells/words.hpp"
 #include "nodes/office/tables/import.hpp"
@@ -22,6 +20,7 @@
 #include "nodes/vigie/common/hours.hpp"
 #include "nodes/vigie/common/live_directory.hpp"
 #include "nodes/vigie/data/subcommands.hpp"
+#include "nodes/vigie/data/tables/import_text.hpp"
 #include "storage/files/files.hpp"
 
 namespace vigie::cli {
@@ -139,73 +138,13 @@ Result<ImportTarget> file_target(const std::string& file) {
   return target;
 }
 
-/// "roster.xlsx, January, row 12, column C (Start): "
-std::string problem_place(const sheets::Problem& problem, Language language) {
-  const bool is_french = language == Language::french;
-  std::vector<std::string> parts = {problem.file, problem.sheet};
-  if (problem.row) parts.push_back((is_french ? "ligne " : "row ") + std::to_string(problem.row));
-  if (problem.column) {
-    parts.push_back((is_french ? "colonne " : "column ") + sheets::column_letters(problem.column) +
-                    (problem.heading.empty() ? "" : " (" + problem.heading + ')'));
-  }
-  std::erase(parts, "");
-  return parts.empty() ? "" : support::join(parts, ", ") + ": ";
-}
-
-sheets::Message plan_summary(const tables::ImportPlan& plan) {
-  using Action = tables::Change::Action;
-  if (const std::size_t errors = plan.problems.size(); errors > 0) {
-    return {tables::counted(errors, "error", "errors") + "; nothing was imported",
-            tables::counted(errors, "erreur", "erreurs") + " ; rien n'a été importé"};
-  }
-  const auto count = [&](Action action) {
-    return std::to_string(std::ranges::count(plan.changes, action, &tables::Change::action));
-  };
-  sheets::Message summary = support::bilingual(
-      "to add: {}, to change: {}, to remove: {}, unchanged: {}",
-      "à ajouter : {}, à modifier : {}, à retirer : {}, sans changement : {}", count(Action::added),
-      count(Action::changed), count(Action::removed), plan.unchanged);
-  const auto add = [&](const std::string& number, const char* english, const char* french) {
-    if (number == "0") return;
-    summary.english += english + number;
-    summary.french += french + number;
-  };
-  add(count(Action::kept), ", kept as swapped: ", ", échanges conservés : ");
-  add(std::to_string(plan.warnings.size()), "; warnings: ", " ; points à vérifier : ");
-  return summary;
-}
-
-/// A line for each warning, problem and change, then a summary. Safe to print.
-std::string plan_text(const tables::ImportPlan& plan, Language language) {
-  constexpr std::array signs = {"+ ", "~ ", "- ", "= "};
-  const bool is_french = language == Language::french;
-  std::string text;
-  const auto add = [&](const std::string& line) { text += on_one_line(line) + '\n'; };
-  for (const sheets::Message& period : plan.periods) {
-    add((is_french ? "remplace les gardes de " : "replaces the shifts of ") + period.in(language));
-  }
-  for (const tables::Change& change : plan.changes) {
-    add(signs.at(static_cast<std::size_t>(change.action)) + change.subject + ": " +
-        change.detail.in(language));
-  }
-  for (const sheets::Problem& warning : plan.warnings) {
-    add(problem_place(warning, language) + (is_french ? "attention : " : "warning: ") +
-        warning.cause.in(language));
-  }
-  for (const sheets::Problem& problem : plan.problems) {
-    add(problem_place(problem, language) + problem.cause.in(language));
-  }
-  add(plan_summary(plan).in(language));
-  return text;
-}
-
 struct TableImportFlags {
   tables::Subject subject = tables::Subject::directory;
-  std::vector<std::string> files;
+  std::vector<std::string> files, centres, blocks;
   std::string directory_file, first_day, last_day;
   Language language = Language::english;
   std::uint32_t if_version = 0;
-  bool is_dry = false, is_confirmed = false;
+  bool is_dry = false, is_confirmed = false, allows_removals = false;
   bool only_adds = false, discards_swaps = false, takes_console = false;
   bool replaces_all_centres = false, allows_renames = false;
 };
@@ -220,9 +159,8 @@ Result<std::vector<tables::ImportFile>> read_import_files(const std::vector<std:
   return files;
 }
 
-bool asks_and_hears_yes(Language language) {
-  std::cout << (language == Language::french ? "Appliquer ces changements ? [o/N] "
-                                             : "Apply these changes? [y/N] ")
+bool is_answered_yes(const sheets::Message& question, Language language) {
+  std::cout << question.in(language) << (language == Language::french ? " ? [o/N] " : "? [y/N] ")
             << std::flush;
   std::string answer;
   std::getline(std::cin, answer);
@@ -238,7 +176,19 @@ int confirm_and_apply(const Globals& globals, const TableImportFlags& flags,
                                      std::to_string(flags.if_version) + ": nothing was imported"});
   }
   const bool may_ask = !globals.json && ::isatty(STDIN_FILENO);
-  if (!flags.is_confirmed && !(may_ask && asks_and_hears_yes(flags.language))) {
+  const auto agrees = [&](const sheets::Message& question) {
+    return may_ask && is_answered_yes(question, flags.language);
+  };
+  if (plan.removals_to_confirm > 0 && !flags.allows_removals &&
+      (flags.is_confirmed || !agrees({"Confirm the removals in the warnings above",
+                                      "Confirmer les retraits signalés ci-dessus"}))) {
+    const sheets::Message refusal{
+        "nothing was imported: the removals need consent (--allow-removals)",
+        "rien n'a été importé : les retraits doivent être confirmés (--allow-removals)"};
+    std::cerr << "vigie: " << refusal.in(flags.language) << '\n';
+    return Exit::usage;
+  }
+  if (!flags.is_confirmed && !agrees({"Apply these changes", "Appliquer ces changements"})) {
     std::cerr << "vigie: nothing was imported" << (may_ask ? "\n" : ": add --yes to apply this\n");
     return Exit::usage;
   }
@@ -262,6 +212,8 @@ Result<void> set_import_options(tables::ImportOptions& options, const TableImpor
   options.only_adds = flags.only_adds;
   options.discards_swaps = flags.discards_swaps;
   options.replaces_all_centres = flags.replaces_all_centres;
+  options.centres = flags.centres;
+  options.blocks = flags.blocks;
   options.allows_renames = flags.allows_renames;
   if (flags.first_day.empty() && flags.last_day.empty()) return {};
   const auto period = tables::typed_days("--from", flags.first_day, "--to", flags.last_day);
@@ -274,11 +226,21 @@ void add_roster_import_options(CLI::App& verb, TableImportFlags& flags) {
   auto* add = verb.add_flag("--add", flags.only_adds, "only add shifts, and remove none");
   auto* from = verb.add_option("--from", flags.first_day,
                                "the first day whose shifts are replaced, such as 01/03/2027");
-  from->excludes(add)->needs(
-      verb.add_option("--to", flags.last_day, "the last such day")->needs(from));
+  from->needs(verb.add_option("--to", flags.last_day, "the last such day")->needs(from));
+  auto* site = verb.add_option("--site", flags.centres,
+                               "a centre whose shifts are replaced; may be repeated. If there is "
+                               "one, rows without a centre are at it")
+                   ->allow_extra_args(false);
+  verb.add_option(
+          "--sheet", flags.blocks,
+          "a sheet to import, by name, or a block, by its number in the preview; may be repeated")
+      ->allow_extra_args(false);
+  verb.add_flag("--allow-removals", flags.allows_removals,
+                "consent to the removals that the preview asks to confirm; --yes does not");
   verb.add_flag("--all-centres", flags.replaces_all_centres,
                 "also remove the period's shifts at centres that have no row in the files")
-      ->excludes(add);
+      ->excludes(add)
+      ->excludes(site);
   verb.add_flag("--discard-swaps", flags.discards_swaps,
                 "let the files override the changes made by duty heads and site leads");
   verb.add_flag("--take", flags.takes_console,
@@ -295,13 +257,14 @@ int import_tables(const Globals& globals, const TableImportFlags& flags) {
   if (const auto set = set_import_options(target->options, flags); !set)
     return complain(set.error());
   const tables::ImportPlan plan = tables::plan_import(target->directory, *files, target->options);
-  if (!globals.json) std::cout << plan_text(plan, flags.language) << std::flush;
+  const auto preview = tables::preview_of(plan, target->directory.version, flags.language);
+  if (!globals.json) write_import_preview(std::cout, preview, flags.language);
   const bool is_due = plan.has_effect() && !flags.is_dry;
   int code = plan.problems.empty() ? Exit::ok : Exit::refused;
   if (is_due) code = confirm_and_apply(globals, flags, *target, plan);
   const bool is_applied = is_due && code == Exit::ok;
   if (globals.json) {
-    Json row = to_json(tables::preview_of(plan, target->directory.version, flags.language));
+    Json row = to_json(preview);
     row["applied"] = is_applied;
     tell(globals, row, {});
   } else if (is_applied) {
@@ -321,7 +284,7 @@ void add_table_import(CLI::App& parent, tables::Subject subject, Globals& global
             "by default their days, or the whole month that they correct. They keep the shifts "
             "that a duty head or site lead has changed."
           : "import people and hospitals from spreadsheets\nAdds and changes them by RPPS and "
-            "FINESS number, and removes none.";
+            "FINESS number, and retires the people who are marked as having left.";
   CLI::App& verb = *parent.add_subcommand(
       "import", purpose +
                     " Prints the changes (+ added, ~ changed, - removed, = kept) and asks before "

@@ -202,9 +202,7 @@ TEST(RosterImport, AStatedPeriodIsReplacedExactly) {
   stated.period = *typed_days("from", "02/03/2027", "to", "2027-03-08");
   const ImportPlan plan = plan_of(published, march_nights({7}), stated);
   EXPECT_EQ(plan.directory.roster, with_nights({1, 7, 9}, {3}).roster);
-  expect_warnings(
-      plan,
-      {"0: the shift of Radiologue pédiatrique (Wed 2027-03-03 18h00 – 08h00, marseille) stays"});
+  expect_warnings(plan, {});
   EXPECT_EQ(imported(published, "Période;02/03/2027;08/03/2027\n" + march_nights({7}), into_roster)
                 .roster,
             plan.directory.roster);

@@ -14,8 +14,8 @@ namespace vigie::tables {
 using Texts = std::vector<std::string>;
 
 inline constexpr UtcTime new_year_2027{1'798'761'600'000};
-inline constexpr ImportOptions into_directory{Subject::directory, new_year_2027};
-inline constexpr ImportOptions into_roster{Subject::roster, new_year_2027};
+inline const ImportOptions into_directory{Subject::directory, new_year_2027};
+inline const ImportOptions into_roster{Subject::roster, new_year_2027};
 
 inline std::string sample(const std::string& name) {
   std::ostringstream bytes;

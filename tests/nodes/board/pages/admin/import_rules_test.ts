@@ -25,11 +25,11 @@ test('a file is sent byte for byte, and the largest fits a request', () => {
   assert.ok(JSON.stringify(importFile('a.csv', largest)).length < 1020 * 1024);
 });
 
-test('a period is sent only when it is whole, and not when the import only adds', () => {
+test('a period is sent only when it is whole, also when the import only adds: dates may lack a year', () => {
   const march = {from: '2027-03-01', to: '2027-03-31'};
   assert.deepEqual(sentOptions(march), march);
   assert.deepEqual(sentOptions({from: '', to: '', rename: true}), {rename: true});
-  assert.deepEqual(sentOptions({...march, only_add: true}), {only_add: true});
+  assert.deepEqual(sentOptions({...march, only_add: true}), {...march, only_add: true});
   for (const from of ['', '0002-03-01', '2027-04-01']) assert.equal(sentOptions({...march, from}), null);
 });
 

@@ -1,4 +1,4 @@
-#include "nodes/office/tables/replaced_periods.hpp"
+#include "nodes/office/tables/review/replaced_periods.hpp"
 
 #include <algorithm>
 #include <utility>
@@ -10,8 +10,6 @@ namespace {
 
 /// A longer gap ends a period, so that one mistyped year does not remove a year of shifts.
 constexpr Millis period_gap_max = 24_h * 7;
-/// A shift that begins earlier in the day may be the end of the previous day's night.
-constexpr Millis night_end = 6_h;
 /// A file that omits a centre's shifts on more days than these covers only a part of the month.
 constexpr std::size_t omitted_days_max = 2;
 
@@ -19,18 +17,23 @@ LocalTime end_of_day(LocalTime time) { return midnight_of(time) + 24_h - 1_ms; }
 
 }  // namespace
 
-ReplacedPeriods::ReplacedPeriods(const ListedShifts& listed, const std::vector<Shift>& published,
-                                 const ImportOptions& options, const CentreClocks& clocks)
+ReplacedPeriods::ReplacedPeriods(const ListedShifts& listed, const std::set<SiteId>& centres,
+                                 const std::vector<Shift>& published, const ImportOptions& options,
+                                 const CentreClocks& clocks)
     : clocks_(clocks) {
   if (options.only_adds) return;
   Starts unstated, before;
+  std::map<SiteId, std::map<Span, std::set<LocalTime>>> stated;
   std::set<LocalTime> corrected;
   for (const auto& [shift, row] : listed) {
-    if (const auto days = options.period ? options.period : row->table().period) {
-      state(shift, *row, *days);
-    } else {
-      unstated[shift.site].insert(start_of(shift));
-    }
+    const auto days = stated_days(*row, options);
+    if (days) check_within(shift, *row, *days);
+    if (!centres.contains(shift.site)) continue;
+    (days ? stated[shift.site][{days->first, end_of_day(days->last)}] : unstated[shift.site])
+        .insert(start_of(shift));
+  }
+  for (const auto& [centre, spans] : stated) {
+    for (const auto& [span, starts] : spans) certain_[centre].push_back(by_nights(span, starts));
   }
   for (const Shift& shift : published) {
     before[shift.site].insert(start_of(shift));
@@ -40,17 +43,20 @@ ReplacedPeriods::ReplacedPeriods(const ListedShifts& listed, const std::vector<S
   for (const auto& [centre, spans] : replaced_)
     anywhere_.insert(anywhere_.end(), spans.begin(), spans.end());
   join(anywhere_);
-  if (!options.replaces_all_centres) return;
   for (const auto& [centre, starts] : before) {
+    if (!options.replaces_all_centres && !centres.contains(centre)) continue;
     if (!replaced_.contains(centre)) certain_[centre] = replaced_[centre] = anywhere_;
   }
 }
 
-void ReplacedPeriods::state(const Shift& shift, const TableRow& row, DayRange days) {
-  const Span span{days.first, end_of_day(days.last)};
-  Spans& spans = certain_[shift.site];
-  if (std::ranges::find(spans, span) == spans.end()) spans.push_back(span);
-  if (Span{span.first, span.last + night_end}.contains(start_of(shift))) return;
+/// Files that finish their last night after midnight leave the night before their first day alone.
+ReplacedPeriods::Span ReplacedPeriods::by_nights(Span days, const std::set<LocalTime>& starts) {
+  if (*starts.rbegin() <= days.last) return days;
+  return {std::min(*starts.begin(), days.first + night_end), *starts.rbegin()};
+}
+
+void ReplacedPeriods::check_within(const Shift& shift, const TableRow& row, DayRange days) const {
+  if (Span{days.first, end_of_day(days.last) + night_end}.contains(start_of(shift))) return;
   const auto in = [&](Language language) {
     return day_text(days.first, language) + " – " + day_text(days.last, language);
   };
@@ -94,7 +100,7 @@ void ReplacedPeriods::widen(SiteId centre, const std::set<LocalTime>& published,
     std::set<LocalTime> days;
     for (auto at = published.lower_bound(span.first); at != published.end() && *at <= span.last;
          ++at) {
-      if (!any_contains(certain_.at(centre), *at)) days.insert(midnight_of(*at - night_end));
+      if (!any_contains(certain_.at(centre), *at)) days.insert(night_of(*at));
     }
     if (days.size() <= days_max) return replaced_[centre].push_back(span);
   }
@@ -109,7 +115,7 @@ ReplacedPeriods::Cover ReplacedPeriods::cover_of(const Shift& shift) const {
   if (any_contains(replaced->second, start)) return Cover::inferred;
   const auto months = months_.find(shift.site);
   const bool is_near =
-      months != months_.end() && months->second.contains(month_around(start).first);
+      months != months_.end() && months->second.contains(month_around(night_of(start)).first);
   return is_near ? Cover::same_month : Cover::none;
 }
 

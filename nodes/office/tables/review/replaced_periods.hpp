@@ -1,4 +1,4 @@
-// Whose shifts a roster import replaces, and on which days (ops/docs/spreadsheets.md).
+// Whose shifts a roster import replaces, and on which days (ops/docs/roster-import.md).
 //
 // A file cannot show that its first or last shift was deleted. Unless the user or the file states
 // the period, it is therefore inferred: a file that repeats a month's published shifts, and omits
@@ -10,6 +10,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <map>
+#include <optional>
 #include <set>
 #include <vector>
 
@@ -21,20 +22,29 @@ namespace vigie::tables {
 
 using ListedShifts = std::map<Shift, const TableRow*>;
 
+/// A shift that begins earlier in the day may be the end of the previous day's night.
+inline constexpr Millis night_end = 6_h;
+inline LocalTime night_of(LocalTime start) { return midnight_of(start - night_end); }
+
+inline std::optional<DayRange> stated_days(const TableRow& row, const ImportOptions& options) {
+  return options.period ? options.period : row.table().period;
+}
+
 class ReplacedPeriods {
  public:
   enum class Cover : std::uint8_t {
     none,
     same_month,  ///< outside the periods, in a month for which the files have rows of its centre
-    same_days,   ///< at a centre without any row, on days that are replaced at another
+    same_days,   ///< at a centre that is not covered, on days that are replaced at another
     inferred,    ///< replaced, although the rows of its centre do not reach its day
     certain      ///< replaced
   };
 
   /// Refuses the rows that are outside a stated period.
   /// @param published The roster before the import.
-  ReplacedPeriods(const ListedShifts& listed, const std::vector<Shift>& published,
-                  const ImportOptions& options, const CentreClocks& clocks);
+  ReplacedPeriods(const ListedShifts& listed, const std::set<SiteId>& centres,
+                  const std::vector<Shift>& published, const ImportOptions& options,
+                  const CentreClocks& clocks);
 
   Cover cover_of(const Shift& shift) const;
   /// "Lyon, Mon 2027-03-01 – Wed 2027-03-31 (Europe/Paris)" for each.
@@ -53,8 +63,9 @@ class ReplacedPeriods {
   static bool any_contains(const Spans& spans, LocalTime time);
   static Spans spans_of(const std::set<LocalTime>& starts);
   static void join(Spans& spans);
+  static Span by_nights(Span days, const std::set<LocalTime>& starts);
 
-  void state(const Shift& shift, const TableRow& row, DayRange days);
+  void check_within(const Shift& shift, const TableRow& row, DayRange days) const;
   void widen(SiteId centre, const std::set<LocalTime>& published, const Spans& candidates,
              std::size_t days_max);
   void infer(const Starts& listed, const Starts& published, const std::set<LocalTime>& corrected);
