@@ -5,7 +5,7 @@
 #include <utility>
 
 #include "messages/types/directory.hpp"
-#include "messages/types/node/invitation.hpp"
+#include "messages/types/invitation.hpp"
 
 namespace vigie {
 namespace {

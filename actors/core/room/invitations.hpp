@@ -1,7 +1,7 @@
 // What the room and the clients that issue invitations must compute alike.
 #pragma once
 
-#include "messages/types/node/invitation.hpp"
+#include "messages/types/invitation.hpp"
 
 namespace vigie::room {
 

@@ -8,9 +8,9 @@
 #include <set>
 #include <utility>
 
+#include "messages/types/invitation.hpp"
 #include "messages/types/limits.hpp"
 #include "messages/types/node/identities.hpp"
-#include "messages/types/node/invitation.hpp"
 #include "messages/types/node/key_change.hpp"
 #include "messages/types/node/site_change.hpp"
 
