@@ -160,6 +160,11 @@ class Tables(WithBoard):
         self.nodes.edit("founding.toml", ("from = 2027-03-28T06:00:00Z", "from = 2027-03-28T08:00:00+01:00"))
         self.assertIn('which is 2027-03-28 09:00 at "marseille"',
                       self.nodes.vigie("directory", "check", file, config=None))
+        expiry = self.file("expiry.csv", "Nom;RPPS;Habilitations\nneuro;99900070014;TDM, en formation\n")
+        far = self.file("far.csv", "Date;Horaires;Nom\n05/05/2037;18h-8h;Radiologue neuro\n")
+        for subject, table in (("directory", expiry), ("roster", far)):
+            self.nodes.vigie(subject, "import", table, "--directory", file, "--yes", config=None)
+        self.assertIn("no valid privilege", self.nodes.vigie("directory", "check", file, config=None))
 
     def test_the_open_duty_console_learns_of_an_import(self):
         head = self.desk(self.nodes, "duty")

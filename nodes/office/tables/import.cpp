@@ -10,6 +10,7 @@
 #include "messages/types/limits.hpp"
 #include "messages/types/node/identities.hpp"
 #include "messages/types/node/key_change.hpp"
+#include "messages/types/node/new_id.hpp"
 #include "nodes/office/sheets/reader.hpp"
 #include "nodes/office/tables/merging.hpp"
 #include "nodes/office/tables/review/roster_review.hpp"
@@ -192,10 +193,7 @@ std::uint32_t new_id(const Directory& directory, PartyKind kind, UtcTime now) {
     };
     return kind == PartyKind::person ? after(directory.people) : after(directory.establishments);
   }
-  // A restored backup, a file and a room below level 10 do not know every id that was issued. So
-  // ids also grow with the time, by one a second from 2026 on.
-  const auto seconds = std::clamp<std::int64_t>(now.value / 1000 - 1'767'225'600, 0, 2'000'000'000);
-  return std::max(unused_id(directory, kind), static_cast<std::uint32_t>(seconds));
+  return new_live_id(directory, kind, now);
 }
 
 bool ImportPlan::has_effect() const {

@@ -112,10 +112,10 @@ class ShiftMerger {
     plan_.periods = periods.texts(d_);
     if (!options_.discards_swaps) find_swaps();
     remove_unlisted(periods);
-    warn_of_survivors(periods);
     add_listed();
     if (!findings_.problems.empty()) return;
     ask_consent(periods);
+    if (plan_.removals_to_confirm == 0) warn_of_survivors(periods);  // it advises removing more
     warn_of_other_centres();
     warn_of_interruptions();
     make_room();
