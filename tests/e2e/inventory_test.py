@@ -1,0 +1,95 @@
+#!/usr/bin/python3
+"""`vigie install` without machines: inventories, tokens and generated files. ops/check install has the rest."""
+import concurrent.futures
+import os
+import re
+import socket
+import subprocess
+import sys
+import tempfile
+import unittest
+from pathlib import Path
+
+sys.dont_write_bytecode = True
+sys.path.insert(0, os.path.dirname(os.path.abspath(__file__)))
+import demo  # noqa: E402
+from installer import channel, inventory, monitoring  # noqa: E402
+from installer.system import Failure, with_generated_part  # noqa: E402
+
+SAMPLE = re.sub(r"(?m)^(## |#)(?=\w+ = )", "",
+                Path(demo.OPS, "../config/samples/inventory.toml").read_text("utf-8"))
+
+
+class Inventory(unittest.TestCase):
+    def setUp(self):
+        self.folder = Path(self.enterContext(tempfile.TemporaryDirectory()))
+        self.file = self.folder / "inventory.toml"
+
+    def install(self, text, encoding="utf-8"):
+        """The tokens expire before the first attempt to connect."""
+        self.file.write_text(text, encoding)
+        return subprocess.run([Path(demo.BIN, "vigie"), "install", self.file, "--wait", "0"],
+                              capture_output=True, text=True, check=False)
+
+    def test_a_wrong_inventory_is_refused_before_anything_is_written(self):
+        for right, wrong, message in (
+                ('"BDX"', '"LYS"', "centre[2].code"), ('"bordeaux"', '"../Bordeaux"', "centre[2].name"),
+                ('"voter"', '"learner"', "an odd number of voters"), ('"wan"', '"fast"', "profile"),
+                ("10.8.0.3", "10.8.0.1", "centre[3].address"), ("10.8.0.3", "10.8.0.3:7400", "without a port"),
+                ("posts = 4", "post = 4", "centre[1].post: unknown"), ("= 90", "= true", "a whole number"),
+                ('code = "MRS"', "", "centre[3].code is missing"), ('"garde-sud"', "garde", "line 9"),
+                ("smtp =", "#", "needs alerts.smtp"), ("{centre}", "", "alerts.watchdog")):
+            with self.subTest(wrong):
+                result = self.install(SAMPLE.replace(right, wrong))
+                self.assertEqual(result.returncode, 78, result.stderr)
+                self.assertIn(message, result.stderr)
+                self.assertEqual(list(self.folder.iterdir()), [self.file])
+
+    def test_a_file_from_windows_gives_each_centre_its_own_expiring_token(self):
+        text = SAMPLE.replace("\n", "\r\n").replace("Claire", r'Éloïse \"Lise\"')
+        result = self.install(text.replace("10.8.0.3", "2001:db8::3"), "utf-8-sig")
+        self.assertIn("expired without lyon, bordeaux, marseille", result.stderr)
+        self.assertEqual(len(set(re.findall(r"vigie join \S+ (\S+)", result.stdout))), 3)
+
+    def test_every_alert_has_a_destination_that_alertmanager_accepts(self):
+        monitoring.SAMPLES = Path(demo.OPS, "alerts")
+        self.file.write_text(SAMPLE, "utf-8")
+        sample = inventory.load(self.file)
+        for receiver in monitoring.alertmanager(sample, sample.centre[1])["receivers"]:
+            self.assertTrue(receiver.get("email_configs") or receiver["webhook_configs"], receiver)
+        for sample.alerts in (sample.alerts, inventory.Alerts()):
+            files = monitoring.files(sample, sample.centre[1])["prometheus-alertmanager"]
+            self.file.write_text(files["/etc/prometheus/alertmanager.yml"], "utf-8")
+            subprocess.run(["amtool", "check-config", self.file], stdout=subprocess.DEVNULL, check=True)
+
+    def test_the_operators_settings_are_never_replaced(self):
+        first = with_generated_part("", "id = 1\n") + "[[feed]]\n"
+        self.assertEqual(with_generated_part(first, "id = 1\n"), first)
+        self.assertRegex(with_generated_part(first, "id = 2\n"), r"\nid = 2\n#.*\n\[\[feed\]\]\n$")
+        for by_hand in ("id = 1\n", first.replace("id = 1", "id = 3"), "priority = 1\n" + first):
+            self.assertIsNone(with_generated_part(by_hand, "id = 2\n"))
+
+
+class Tokens(unittest.TestCase):
+    def setUp(self):
+        self.tokens = channel.Tokens()
+        self.token = self.tokens.issue("lyon")
+
+    def join(self, token):
+        """What Lyon receives with that token, after an unrelated connection."""
+        with channel.listen("127.0.0.1", 0) as listener, concurrent.futures.ThreadPoolExecutor() as pool:
+            received = pool.submit(lambda: channel.accept(listener, token).receive())
+            socket.create_connection(listener.getsockname()).close()
+            if connection := self.tokens.connect("lyon", *listener.getsockname()):
+                connection.send(site="lyon")
+            return received.result()
+
+    def test_only_the_centres_own_token_of_this_run_works_and_only_once(self):
+        self.assertRaisesRegex(Failure, "not the token of lyon", self.join, self.tokens.issue("bordeaux"))
+        self.assertRaisesRegex(Failure, "printed last", self.join, channel.Tokens().issue("lyon"))
+        self.assertEqual(self.join(self.token), {"site": "lyon"})
+        self.assertRaises(Failure, self.join, self.token)
+
+
+if __name__ == "__main__":
+    demo.main()
