@@ -3,8 +3,10 @@
 the same message."""
 import ctypes
 import os
+import re
 import socket
 import sys
+from pathlib import Path
 
 sys.dont_write_bytecode = True
 sys.path.insert(0, os.path.dirname(os.path.abspath(__file__)))
@@ -144,6 +146,13 @@ class Submit(demo.Case):
         self.nodes.vigie("-C", files["101"], "finding", exam, "aidoc", "3.1", config=None, code=77)
         self.nodes.vigie("-C", files["501"], "finding", exam, "aidoc", "3.1", "--person", "101",
                          config=None, code=78)
+
+    def test_a_client_file_needs_neither_a_person_nor_a_copy_of_the_directory(self):
+        people, alone = Path(self.nodes.path("people")), Path(self.nodes.path("alone", "client.toml"))
+        text = re.sub(r"(?m)^person = .*", "", next(people.glob("501-*.toml")).read_text("utf-8"))
+        alone.parent.mkdir()
+        alone.write_text(text.replace('key_file = "', 'key_file = "../people/'), "utf-8")
+        self.nodes.vigie("-C", str(alone), "submit", "-o", "ALONE", config=None)
 
     # domain O5
     def test_submit_says_why_ultrasound_goes_elsewhere(self):

@@ -10,6 +10,7 @@
 #include "nodes/vigie/admin/hl7_file.hpp"
 #include "nodes/vigie/common/cli.hpp"
 #include "nodes/vigie/common/hours.hpp"
+#include "nodes/vigie/common/live_directory.hpp"
 #include "nodes/vigie/common/request.hpp"
 #include "nodes/vigie/common/text_input.hpp"
 #include "nodes/vigie/text/protocol_choice.hpp"
@@ -331,7 +332,7 @@ int submit_file(const Globals& globals, const SubmitFlags& flags, const Place& h
 }
 
 int submit(const Globals& globals, const SubmitFlags& flags) {
-  const auto here = open_place(globals);
+  const auto here = open_place_with_directory(globals);
   if (!here) return complain(here.error());
   if (!here->directory) {
     return complain({Errc::not_found, "no directory.toml beside " + here->file.string() +

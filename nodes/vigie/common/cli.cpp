@@ -20,6 +20,7 @@
 #include "messages/types/person_label.hpp"
 #include "nodes/link/curve.hpp"
 #include "nodes/vigie/common/hours.hpp"
+#include "nodes/vigie/common/live_directory.hpp"
 #include "nodes/vigie/common/text_input.hpp"
 
 namespace vigie::cli {
@@ -178,7 +179,7 @@ bool is_personal(const Place& place) {
 }
 
 Result<std::optional<Place>> who_acts(const Globals& globals, const std::string& named, Role role) {
-  auto here = open_place(globals);
+  auto here = open_place_with_directory(globals);
   if (!here) return here.error();
   const bool is_own = is_personal(*here);
   if (!named.empty()) {
@@ -258,6 +259,8 @@ Result<Connection> open_connection(const Globals& globals, const std::string& wh
   auto place = who.empty() ? open_place(globals) : place_of(globals, who);
   auto client = place ? connect(globals, *place) : place.error();
   if (!client) return client.error();
+  const Welcome& welcome = (*client)->welcome();
+  if (!place->client.person && !welcome.concentrator) place->client.person = welcome.person;
   return Connection{std::move(*place), std::move(*client)};
 }
 

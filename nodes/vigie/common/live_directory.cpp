@@ -68,6 +68,18 @@ Result<Live> ask_for_directory(const Globals& globals, bool linearizable) {
   return Live{std::move(*node), std::move(*directory)};
 }
 
+Result<Place> open_place_with_directory(const Globals& globals) {
+  if (auto place = open_place(globals); !place || place->directory) return place;
+  auto node = open_connection(globals);
+  if (!node) return node.error();
+  Place& place = node->place;
+  // Some subcommands work without it; the others report that it is missing.
+  if (auto live = fetch_directory(globals, *node->client, false))
+    place.directory = std::move(*live);
+  if (place.client.person) place.name = place.person(place.client.person);
+  return std::move(place);
+}
+
 Json diff_row(const settings::DirectoryDiff& diff) {
   Json added = Json::array(), removed = Json::array(), changed = Json::array();
   for (const auto& item : diff.added) added.push_back(json_of(item));

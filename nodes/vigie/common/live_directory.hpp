@@ -18,6 +18,10 @@ Result<Live> ask_for_directory(const Globals& globals, bool linearizable);
 Result<Directory> fetch_directory(const Globals& globals, client::Client& client,
                                   bool linearizable);
 
+/// As open_place(), for a subcommand that acts as a person. Without a directory.toml beside the
+/// client file, the federation supplies the directory and the key's owner.
+Result<Place> open_place_with_directory(const Globals& globals);
+
 Json diff_row(const settings::DirectoryDiff& diff);
 /// "no difference", or a line for each.
 std::string diff_text(const settings::DirectoryDiff& diff);

@@ -10,6 +10,7 @@
 
 #include "messages/types/exam_number.hpp"
 #include "nodes/vigie/common/hours.hpp"
+#include "nodes/vigie/common/live_directory.hpp"
 #include "nodes/vigie/text/offer.hpp"
 #include "nodes/vigie/text/sayings.hpp"
 #include "nodes/vigie/text/service_notices.hpp"
@@ -339,7 +340,7 @@ int run_all(const Globals& globals, const ConsoleFlags& flags, Role role, MakeWo
 
 Result<std::vector<Place>> choose_people(const Globals& globals, const ConsoleFlags& flags,
                                          Role role) {
-  auto here = open_place(globals);
+  auto here = open_place_with_directory(globals);
   if (!here) return here.error();
   const bool is_of_somebody = is_personal(*here);
   std::vector<Place> chosen;
