@@ -107,8 +107,9 @@ def listen(address: str, port: int = PORT) -> socket.socket:
         family = socket.AF_INET6 if ":" in address else socket.AF_INET
         return socket.create_server((address, port), family=family)
     except OSError as error:
-        raise Failure(f"cannot listen on port {port} of {address}: {os.strerror(error.errno or 0)}. Check "
-                      "that the command is meant for this machine, and is not running already") from error
+        cause = error.strerror.partition(" (")[0]
+        raise Failure(f"cannot listen on port {port} of {address}: {cause}. Check that the command is meant "
+                      "for this machine, and is not running already") from error
 
 
 def accept(listener: socket.socket, token: str, seconds: float = LISTEN_SECONDS) -> Channel:

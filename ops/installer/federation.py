@@ -62,6 +62,16 @@ class Federation:
         if centre.role == "voter" and self.sites()[centre.name]["member"] != "voter":
             run(*self.command, "site", "promote", centre.name, f"--wait={CATCH_UP_SECONDS}")
 
+    def add_to_common_group(self, centre: Centre) -> None:
+        """`vigie connect` makes its agreements with the group "tous"."""
+        directory = self.directory()
+        for group in directory.get("group", []):
+            if group["name"] == "tous" and centre.name not in group.setdefault("sites", []):
+                group["sites"].append(centre.name)
+                with tempfile.NamedTemporaryFile("w", encoding="utf-8") as file:
+                    print(toml(directory), file=file, flush=True)
+                    run(*self.command, "directory", "apply", file.name)
+
     def authorise(self, centre: Centre, keys: Table) -> None:
         """Confirms the board's and the on-call key, and revokes those of the centre's previous machine."""
         known = self.directory()["key"]

@@ -57,17 +57,17 @@ def read_value(kind: typing.Any, value: object, place: str) -> object:
                 for number, item in enumerate(value, 1)]
     if type(value) is not kind or not str(value).isprintable():
         expected = {str: "one line of text in quotes", int: "a whole number"}.get(kind, "1 to 64 tables")
-        raise Failure(f"{place}: found {value!r}, expected {expected}")
+        raise Failure(f"{place}: got {value!r}; allowed: {expected}")
     return value
 
 
 def read_record(kind: type[Record], table: object, place: str) -> Record:
     if not isinstance(table, dict):
-        raise Failure(f"{place[:-1]}: found {table!r}, expected a table")
+        raise Failure(f"{place[:-1]}: got {table!r}; allowed: a table")
     fields = {field.name: field for field in dataclasses.fields(kind)}
     for key in table:
         if key not in fields:
-            raise Failure(f"{place}{key}: unknown key, expected one of {', '.join(fields)}")
+            raise Failure(f"{place}{key}: unknown key; allowed: one of {', '.join(fields)}")
     for key, field in fields.items():
         if key not in table and field.default is field.default_factory:  # both are MISSING
             raise Failure(f"{place}{key} is missing")
@@ -76,16 +76,16 @@ def read_record(kind: type[Record], table: object, place: str) -> Record:
 
 def normalise_addresses(centres: list[Centre]) -> None:
     for index, centre in enumerate(centres):
-        found = f'centre[{index + 1}].address: found "{centre.address}"'
+        got = f'centre[{index + 1}].address: got "{centre.address}"'
         try:
             address = ipaddress.ip_address(centre.address.removeprefix("[").removesuffix("]"))
         except ValueError as error:
-            raise Failure(f"{found}, expected an IPv4 or IPv6 address without a port") from error
+            raise Failure(f"{got}; allowed: an IPv4 or IPv6 address without a port") from error
         if address.is_unspecified or address.is_multicast or (address.is_loopback and len(centres) > 1):
-            raise Failure(f"{found}, expected an address at which the other centres reach it")
+            raise Failure(f"{got}; allowed: an address at which the other centres reach it")
         centre.address = str(address)
         if any(other.address == centre.address for other in centres[:index]):
-            raise Failure(f"{found} again, expected a machine for each centre")
+            raise Failure(f"{got} again; allowed: a machine for each centre")
 
 
 def check_alerts(alerts: Alerts) -> None:
@@ -96,7 +96,7 @@ def check_alerts(alerts: Alerts) -> None:
     for key, value in dataclasses.asdict(alerts).items():
         pattern, expected = forms.get(key, destination)
         if value and not re.fullmatch(pattern, value):
-            raise Failure(f'alerts.{key}: found "{value}", expected {expected}')
+            raise Failure(f'alerts.{key}: got "{value}"; allowed: {expected}')
         if re.fullmatch(MAIL, value) and not (alerts.smtp and alerts.smtp_from):
             raise Failure(f"alerts.{key}: a mail address needs alerts.smtp and alerts.smtp_from")
 

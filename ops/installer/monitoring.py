@@ -6,7 +6,7 @@ import yaml  # type: ignore[import]
 
 from .inventory import MAIL, Centre, Inventory
 from .settings import HTTP_PORT
-from .system import Table
+from .system import Table, checksum
 
 SAMPLES = Path(__file__).parents[1] / "monitoring"
 CLUSTER_PORT = 9094
@@ -49,9 +49,10 @@ def files(inventory: Inventory, own: Centre) -> dict[str, dict[str, str]]:
     """Texts by unit and path. The web interfaces have no login, so they listen on loopback only."""
     cluster = [f"--cluster.listen-address={own.endpoint(CLUSTER_PORT)}", "--cluster.peer-timeout=3s",
                *(f"--cluster.peer={centre.endpoint(CLUSTER_PORT)}" for centre in inventory.centre)]
+    rules = checksum((SAMPLES / "rules.yml").read_text("utf-8"))  # so that new rules restart Prometheus
     return {
         "prometheus": {
-            "/etc/prometheus/prometheus.yml": yaml.safe_dump(prometheus(inventory)),
+            "/etc/prometheus/prometheus.yml": f"# Rules: {rules}\n" + yaml.safe_dump(prometheus(inventory)),
             "/etc/default/prometheus": 'ARGS="--web.listen-address=127.0.0.1:9090"\n'},
         "prometheus-alertmanager": {
             "/etc/prometheus/alertmanager.yml": yaml.safe_dump(alertmanager(inventory, own)),

@@ -21,6 +21,9 @@ ONCALL_KEY = Path("/etc/vigie/oncall.key")
 PROTOCOLS = (("TDM v1", "TDM sans injection", "CT", False), ("TDM-IV v1", "TDM avec injection", "CT", True),
              ("IRM v1", "IRM sans injection", "MR", False), ("IRM-IV v1", "IRM avec injection", "MR", True),
              ("RADIO-CR v1", "Radiographie", "CR", False), ("RADIO-DX v1", "Radiographie", "DX", False))
+#: Translates the programs' messages about their own files.
+INVENTORY_WORDS = {"site[": "centre[", "[[site]]": "[[centre]]", "person[1].name": "administrator",
+                   "rules.": "", ", this site and its peers": ""}
 
 
 class Member(NamedTuple):
@@ -89,7 +92,7 @@ def check_file(path: Path, table: Table, *program: str) -> None:
         output = result.stdout + result.stderr
         text = "\n".join(re.findall(rf"(?m)^(?!warning).*{re.escape(str(path))}:\d+: (.*)$", output))
         text = re.sub(r"peer\[(\d+)\]", lambda peer: f"site[{int(peer[1]) + 1}]", text or output)
-        for theirs, ours in (("site[", "centre["), ("person[1].name", "administrator"), ("rules.", "")):
+        for theirs, ours in INVENTORY_WORDS.items():
             text = text.replace(theirs, ours)
         raise Failure(re.sub(r"\n(person|key)\[.*| \(line \d+\)", "", text))
 

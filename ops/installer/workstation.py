@@ -13,7 +13,7 @@ from pathlib import Path
 
 from . import monitoring, settings
 from .channel import PORT, Channel, Tokens
-from .federation import Federation
+from .federation import ACCOUNTS, Federation
 from .inventory import Centre, Inventory, load
 from .settings import Member, toml
 from .system import Failure, Table, checksum, public_key, read, run, say, with_generated_part, write
@@ -136,8 +136,12 @@ class Installation:
 
     def extend(self, joined: list[tuple[Centre, Channel]]) -> None:
         for centre, _ in joined:
+            if centre.name not in self.sites:
+                self.record(centre, group="pending")
             self.federation.admit(centre, self.recorded(centre, "node"), self.has_moved(centre))
-            self.record(centre, address=centre.address)
+            if self.recorded(centre, "group"):
+                self.federation.add_to_common_group(centre)
+            self.record(centre, address=centre.address, group="")
         self.sites = self.federation.sites()
         for centre, channel in joined:  # one at a time, because a node may restart
             say(f"Waiting for {centre.name} to be in service.")
@@ -171,7 +175,7 @@ class Installation:
             self.write_client_file(self.client_file)
         if outdated := [one for one in centres
                         if self.recorded(one, "plan") not in ("", checksum(self.plan(one)))]:
-            say("\nThese centres keep working, but their settings or monitoring are out of date.")
+            say("These centres keep working, but their settings or monitoring are out of date.")
             for joined in self.joins(outdated):
                 self.set_up([joined])
         say(f"{self.inventory.federation} is installed." if new or outdated else "Nothing to change.")
@@ -192,6 +196,8 @@ def install(path: Path, reinstall: list[str], seconds: int) -> None:
     try:
         inventory = load(path)
         settings.check(inventory)
+        if inventory.administrator.lower().startswith(tuple(f"{name}-" for name, _ in ACCOUNTS.values())):
+            raise Failure("administrator: this name is reserved for a machine's account")
         if unknown := set(reinstall) - {centre.name for centre in inventory.centre}:
             raise Failure(f"it has no centre {min(unknown)} to reinstall", os.EX_USAGE)
         fcntl.flock(os.open(folder, os.O_RDONLY), fcntl.LOCK_EX | fcntl.LOCK_NB)

@@ -1,5 +1,5 @@
 #!/usr/bin/python3
-"""`vigie install` without machines: inventories, tokens and generated files. ops/check install has the rest."""
+"""`vigie install` without machines: inventories, tokens and generated files."""
 import concurrent.futures
 import os
 import re
@@ -35,7 +35,7 @@ class Inventory(unittest.TestCase):
         for right, wrong, message in (
                 ('"BDX"', '"LYS"', "centre[2].code"), ('"bordeaux"', '"../Bordeaux"', "centre[2].name"),
                 ('"voter"', '"learner"', "an odd number of voters"), ('"wan"', '"fast"', "profile"),
-                ("10.8.0.3", "10.8.0.1", "centre[3].address"), ("10.8.0.3", "10.8.0.3:7400", "without a port"),
+                ("10.8.0.3", "10.8.0.1", "centre[3].address"), (".0.3", ".0.3:7400", "without a port"),
                 ("posts = 4", "post = 4", "centre[1].post: unknown"), ("= 90", "= true", "a whole number"),
                 ('code = "MRS"', "", "centre[3].code is missing"), ('"garde-sud"', "garde", "line 9"),
                 ("smtp =", "#", "needs alerts.smtp"), ("{centre}", "", "alerts.watchdog")):
@@ -56,7 +56,8 @@ class Inventory(unittest.TestCase):
         self.file.write_text(SAMPLE, "utf-8")
         sample = inventory.load(self.file)
         for receiver in monitoring.alertmanager(sample, sample.centre[1])["receivers"]:
-            self.assertTrue(receiver.get("email_configs") or receiver["webhook_configs"], receiver)
+            destinations = receiver.get("email_configs") or receiver["webhook_configs"]
+            self.assertEqual(bool(destinations), receiver["name"] != "nobody", receiver)
         for sample.alerts in (sample.alerts, inventory.Alerts()):
             files = monitoring.files(sample, sample.centre[1])["prometheus-alertmanager"]
             self.file.write_text(files["/etc/prometheus/alertmanager.yml"], "utf-8")
