@@ -116,6 +116,13 @@ std::string export_calendar(const Directory& directory, PersonId reader, UtcTime
     if (shift.person != reader) continue;
     icalcomponent_add_component(calendar, shift_event(directory, shift, now, language));
   }
+  // RFC 5545 requires a component, and a time zone shows nothing in the reader's calendar.
+  if (icalcomponent_count_components(calendar, ICAL_ANY_COMPONENT) == 0) {
+    icalcomponent_add_component(
+        calendar, icalcomponent_new_from_string(
+                      "BEGIN:VTIMEZONE\nTZID:UTC\nBEGIN:STANDARD\nDTSTART:19700101T000000\n"
+                      "TZOFFSETFROM:+0000\nTZOFFSETTO:+0000\nEND:STANDARD\nEND:VTIMEZONE\n"));
+  }
   char* bytes = icalcomponent_as_ical_string_r(calendar);
   std::string text(bytes);
   icalmemory_free_buffer(bytes);

@@ -22,6 +22,36 @@ std::string code_for(const std::string& name) {
   return support::join_filled(split(code.substr(0, code_bytes_max), " "), "-");
 }
 
+/// Shortens a name that is too long for a code. Its place is usually the first or the last word
+/// that is not common to many hospitals, so those two are kept longest.
+std::string code_from_name(const std::string& name) {
+  if (folded(name).size() <= code_bytes_max) return code_for(name);
+  constexpr std::string_view kinds =
+      "centre|groupe|groupement|hospitalier|hospitalo|hopital|hopitaux|universitaire|"
+      "universitaires|"
+      "regional|intercommunal|departemental|general|specialise|prive|public|etablissement|sante|"
+      "clinique|polyclinique|assistance|publique|instruction|armees";
+  std::string initials;
+  std::vector<std::string> words;
+  for (const std::string& word : split(folded(name), " ")) {
+    if (is_listed(word, "d|de|des|du|l|la|le|les|et|site")) continue;
+    if (is_listed(word, kinds)) {
+      if (words.empty() && initials.size() < 5) initials += word.front();
+    } else if (initials.empty() && words.empty() && place_words(word).empty()) {
+      initials = word;  // such as CHU
+    } else {
+      words.push_back(word);
+    }
+  }
+  const auto joined = [&] { return initials + ' ' + support::join_filled(words, " "); };
+  while (words.size() > 2 && joined().size() > code_bytes_max) {
+    const auto common = std::ranges::find_if(
+        words, [](const std::string& word) { return is_listed(word, "saint|sainte|sur|sous|en"); });
+    words.erase(common == words.end() ? words.begin() + 1 : common);
+  }
+  return code_for(joined());
+}
+
 /// As a number, a French phone number has lost its leading zero.
 std::string phone_in(const TableRow& row) {
   const std::string& phone = row.text(Column::phone);
@@ -31,7 +61,7 @@ std::string phone_in(const TableRow& row) {
 }
 
 std::vector<std::string> recipients_in(const TableRow& row) {
-  std::vector<std::string> feeds = split(row.text(Column::recipients), list_separators);
+  std::vector<std::string> feeds = items_in(row, Column::recipients, settings::is_name);
   if (feeds.size() > recipients_max || !std::ranges::all_of(feeds, settings::is_name)) {
     row.refuse(Column::recipients, "\"{}\" is not a list of up to 8 feed names (a-z, 0-9 and -)",
                "« {} » n'est pas une liste d'au plus 8 noms de flux (a-z, 0-9 et -)");
@@ -158,7 +188,7 @@ class HospitalMerger {
     Establishment hospital;
     hospital.id = {new_id(d_, PartyKind::hospital, options_.now)};
     const std::string& code = row.text(Column::code);
-    hospital.name = code_for(code.empty() ? row.text(Column::hospital_name) : code);
+    hospital.name = code.empty() ? code_from_name(row.text(Column::hospital_name)) : code_for(code);
     return hospital;
   }
 
@@ -199,7 +229,8 @@ class HospitalMerger {
 
   std::vector<SiteId> centres_in(const TableRow& row) const {
     std::vector<SiteId> centres;
-    for (const std::string& name : split(row.text(Column::centres), list_separators)) {
+    const auto is_known = [&](const std::string& name) { return !centres_.matches(name).empty(); };
+    for (const std::string& name : items_in(row, Column::centres, is_known)) {
       const SiteId id{static_cast<SiteId::rep>(centres_.find(row, Column::centres, name))};
       if (id && std::ranges::find(centres, id) == centres.end()) centres.push_back(id);
     }

@@ -25,7 +25,7 @@ struct ImportFile {
 };
 
 enum class Subject : std::uint8_t {
-  directory,  ///< people and hospitals: adds and changes, never removes
+  directory,  ///< people and hospitals: removes only people marked as having left
   roster      ///< replaces the shifts of the centres and days that the files cover
 };
 
@@ -44,6 +44,7 @@ struct ImportOptions {
   /// As typed: the centres whose shifts are replaced, and the sheets or blocks to read.
   /// Empty: the files decide.
   std::vector<std::string> centres = {}, blocks = {};
+  bool is_offline = false;  ///< into a directory file, for which no level applies
 };
 
 struct Change {

@@ -19,6 +19,12 @@ void merge_people(const std::vector<TableRow>& rows, const ImportOptions& option
 void merge_shifts(const std::vector<TableRow>& rows, const ImportOptions& options, ImportPlan& plan,
                   Findings& findings);
 
+/// Whether the row says that its person has left by now. @param known Null: not in the directory.
+bool has_left(const TableRow& row, const Directory& directory, const Person* known, UtcTime now);
+/// Retires the person, as `vigie directory retire` does.
+void merge_departure(const TableRow& row, const Person* known, const ImportOptions& options,
+                     ImportPlan& plan);
+
 /// For a row whose register number is `known_name`'s, and whose name has nothing in common with it.
 inline Message wholly_different_name(const std::string& number, const std::string& known_name,
                                      const std::string& name) {

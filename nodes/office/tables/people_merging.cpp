@@ -81,6 +81,11 @@ class PeopleMerger {
     if (is_identified || !known) read_name(row, person);
     read_cells(row, person);
     if (!is_identified) return;
+    const bool leaves = has_left(row, d_, known, options_.now);
+    if (known && (rpps->empty() || known->rpps.empty()))
+      check_same_person(row, *known, person, leaves);
+    if (leaves && known) rows_[known->id] = &row;
+    if (leaves) return merge_departure(row, known, options_, plan_);
     if (known && known->is_retired()) {
       row.warn(Column::rpps, {"this person has left; the row reinstates them, without their keys",
                               "cette personne est partie ; la ligne la réintègre, sans ses clés"});
@@ -151,6 +156,24 @@ class PeopleMerger {
                            excerpt(name)));
     }
     return known;
+  }
+
+  /// A row that only a name identifies may mean a namesake, whose rights would go to this person.
+  static void check_same_person(const TableRow& row, const Person& known, const Person& edited,
+                                bool leaves) {
+    const auto moves = [](auto from, auto to) { return from && to && from != to; };
+    const bool has_other_job =
+        edited.roles.bits != 0 && (known.roles.bits & edited.roles.bits) == 0;
+    if (!has_other_job && !moves(known.establishment, edited.establishment) &&
+        !moves(known.area, edited.area))
+      return;
+    const Message cause = bilingual(
+        "the directory has {} with another hospital, area or role, and this row changes that "
+        "person; if it means a namesake, make the names differ",
+        "l'annuaire connaît {} avec un autre hôpital, territoire ou rôle, et cette ligne modifie "
+        "cette personne ; s'il s'agit d'un homonyme, distinguez les noms",
+        known.name);
+    leaves ? row.refuse(Column::name, cause) : row.warn(Column::name, cause);
   }
 
   /// Two doctors may share a name, but one wrong digit always breaks the check digit.
@@ -265,7 +288,10 @@ class PeopleMerger {
   void check(const TableRow& row, const Person& person) const {
     if (person.name.empty()) row.refuse(Column::name, "the name is missing", "le nom manque");
     if (person.roles.bits == 0) {
-      return row.refuse(Column::roles, "the role is missing", "le rôle manque");
+      return row.refuse(
+          Column::roles,
+          "the role is missing; for a person who has left, write yes in a column \"Left\"",
+          "le rôle manque ; pour un départ, écrivez oui dans une colonne « Parti »");
     }
     if (person.roles.contains(Role::agency) != static_cast<bool>(person.area)) {
       row.refuse(Column::area, "a health agency needs an area, and no other role has one",

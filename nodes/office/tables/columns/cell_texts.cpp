@@ -54,6 +54,8 @@ std::string cell_text(const Directory& directory, const Person& person, Column c
       return name_or_nothing(directory.establishment(person.establishment));
     case Column::area:
       return name_or_nothing(directory.area(person.area));
+    case Column::left:
+      return {};
     default:
       return qualification_text(person, column, language);
   }

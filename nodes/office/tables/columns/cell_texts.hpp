@@ -11,10 +11,10 @@
 namespace vigie::tables {
 
 inline constexpr std::array person_columns = {
-    Column::name,        Column::rpps,   Column::roles,          Column::centre,
-    Column::privileges,  Column::skills, Column::institution,    Column::home_hours,
-    Column::hospital,    Column::area,   Column::qualified_from, Column::qualified_until,
-    Column::qualified_by};
+    Column::name,         Column::rpps,   Column::roles,          Column::centre,
+    Column::privileges,   Column::skills, Column::institution,    Column::home_hours,
+    Column::hospital,     Column::area,   Column::qualified_from, Column::qualified_until,
+    Column::qualified_by, Column::left};
 inline constexpr std::array hospital_columns = {
     Column::hospital_name, Column::finess,     Column::code,      Column::entity,
     Column::centres,       Column::area,       Column::calendar,  Column::phone,

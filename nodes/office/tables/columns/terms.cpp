@@ -12,6 +12,7 @@ namespace {
 using presentation::Group;
 
 constexpr std::size_t privileges_max = 16;
+constexpr std::string_view conjunctions = "et|and|&";
 
 /// The words for the values of one enumeration: the screens' labels, and synonyms.
 class Vocabulary {
@@ -78,16 +79,35 @@ struct Vocabularies {
 
   Vocabularies() {
     roles.remove(Role::node);
-    roles.add(Role::reader, "lectrice|radiologue|radiologist");
-    roles.add(Role::regulator, "régulatrice");
-    roles.add(Role::technologist, "manipulatrice|MERM");
+    roles.add(Role::reader,
+              "lectrice|radiologue|radiologist|médecin radiologue|téléradiologue|médecin "
+              "téléradiologue|teleradiologist|neuroradiologue|radiologue lecteur|médecin "
+              "lecteur|radiologue de garde|radiologue senior");
+    roles.add(Role::regulator, "régulatrice|médecin régulateur|radiologue régulateur");
+    roles.add(Role::requester,
+              "demandeur|médecin demandeur|urgentiste|médecin urgentiste|emergency physician");
+    roles.add(Role::duty_head, "cheffe de garde");
+    roles.add(Role::administrator, "administratrice");
+    roles.add(Role::technologist, "MERM|radiographer");
+    for (const std::string title : {"manipulateur", "manipulatrice", "manip"}) {
+      for (const char* field : {"", " radio", " en radiologie", " en électroradiologie médicale",
+                                " d'électroradiologie médicale"}) {
+        roles.add(Role::technologist, title + field);
+      }
+    }
     roles.add(Role::assistant, "assistante");
-    skills.add(Skill::paediatric, "pédiatrique|pediatric");
+    skills.add(Skill::paediatric, "pédiatrique|pediatric|radiopédiatrie");
     modalities.remove(Modality::us);  // not read at a distance
-    modalities.add(Modality::ct, "scanner");
+    modalities.add(Modality::ct, "scanner|scanners|scan|tomodensitométrie|CT scan");
+    ages.add(AgeClass::adult, "adultes|adults");
+    ages.add(AgeClass::child, "enfants|children");
+    ages.add(AgeClass::infant, "nourrissons|infants");
     for (const Modality modality : {Modality::cr, Modality::dx}) {  // one label means both
       const std::string code(vigie::name_of(modality));
-      modalities.add(modality, "radio|RX");
+      modalities.add(
+          modality,
+          "radio|radios|RX|radiographies|radio standard|radiographie standard|radiologie "
+          "standard|radio conventionnelle|radiographie conventionnelle|radiologie conventionnelle");
       modalities.write_as(modality, {code, code});
     }
     ages.write_as(AgeClass::child, {"child", "enfant"});
@@ -100,10 +120,15 @@ const Vocabularies& vocabularies() {
   return all;
 }
 
+const std::string& text_with_lines(const sheets::Cell& cell) {
+  return cell.raw.empty() || cell.text.empty() ? cell.text : cell.raw;
+}
+
 std::uint16_t bits_in(const TableRow& row, Column column, const Vocabulary& vocabulary) {
   std::uint16_t bits = 0;
-  for (const std::string& word : split(row.text(column), list_separators)) {
-    if (!vocabulary.read(word, bits)) row.refuse(column, vocabulary.unknown(word));
+  const auto read = [&](const std::string& word) { return vocabulary.read(word, bits); };
+  for (const std::string& word : items_in(row, column, read)) {
+    if (!read(word)) row.refuse(column, vocabulary.unknown(word));
   }
   return bits;
 }
@@ -135,22 +160,26 @@ void refuse_privilege(const TableRow& row, const Message& cause) {
                   "dans « TDM, radiographie | IRM, enfant, supervisé, expire le 01/07/2027 »"});
 }
 
-/// @return False: `term` is not about an expiry.
-bool read_expiry(const TableRow& row, const std::string& term, Privilege& privilege) {
-  for (const std::string_view start : {"expire le ", "Expire le ", "expires ", "Expires "}) {
-    if (!term.starts_with(start)) continue;
-    const DateTime found = date_time_in({term.substr(start.size())}, 0);
-    if (found.fault) refuse_privilege(row, *found.fault);
-    if (found.day) privilege.until = {found.day->value};
-    return found.day || found.fault;
+/// Removes an expiry from the end of `term`. @return False: it has none.
+bool take_expiry(std::string& term, Privilege& privilege, std::optional<Message>& fault) {
+  for (const std::string_view start : {"expire le ", "expires ", "jusqu'au ", "jusqu’au "}) {
+    const std::size_t at = support::lower_case(term).find(start);
+    if (at == std::string::npos) continue;
+    const DateTime found = date_time_in({term.substr(at + start.size())}, 0);
+    if (!found.day && !found.fault) return false;
+    if (found.fault) fault = found.fault;
+    const bool is_last_day = start.starts_with('j');
+    if (found.day) privilege.until = UtcTime{found.day->value} + (is_last_day ? 24_h : 0_ms);
+    term.resize(at);
+    return true;
   }
   return false;
 }
 
-bool read_privilege_word(const std::string& word, Privilege& privilege) {
+bool read_restriction(const std::string& word, Privilege& privilege) {
   const Vocabularies& known = vocabularies();
   const std::string key = folded(word);
-  if (is_listed(key, "supervise|supervisee|supervised")) {
+  if (is_listed(key, "supervise|supervisee|supervises|supervised|sous supervision")) {
     privilege.status = std::max(privilege.status, PrivilegeStatus::supervised);
     return true;
   }
@@ -159,51 +188,134 @@ bool read_privilege_word(const std::string& word, Privilege& privilege) {
     return true;
   }
   return is_listed(key, "autonome|autonomous") ||
-         known.modalities.read(word, privilege.modalities.bits) ||
          known.regions.read(word, privilege.regions.bits) ||
          known.ages.read(word, privilege.ages.bits);
 }
 
-/// In "CT, adult; MRI, child", each restriction may be meant for one modality. Reading that as one
-/// privilege would also grant CT of children.
-bool may_be_several_privileges(const std::string& text) {
-  std::vector<bool> runs;  // of modalities (true), and of restrictions
-  for (const std::string& word : split(text, ",;+/")) {
-    std::uint16_t bits = 0;
-    const bool is_modality = vocabularies().modalities.read(word, bits);
-    if (runs.empty() || runs.back() != is_modality) runs.push_back(is_modality);
-  }
-  return std::count(runs.begin(), runs.end(), true) > 1;
-}
-
-Privilege privilege_in(const TableRow& row, const std::string& text) {
-  const std::size_t problems = row.problem_count();
-  Privilege privilege;
-  for (const std::string& term : split(text, ",;+")) {  // a date has slashes
-    if (read_expiry(row, term, privilege)) continue;
-    for (const std::string& word : split(term, "/")) {
-      if (read_privilege_word(word, privilege)) continue;
-      refuse_privilege(row, bilingual("\"{}\" is not a modality, a region, an age group, "
-                                      "\"supervised\", \"trainee\" or \"expires DATE\"",
-                                      "« {} » n'est ni une modalité, ni une région, un âge, « "
-                                      "supervisé », « en formation » ou « expire le DATE »",
-                                      excerpt(word)));
+/// The text of one privilege.
+class WrittenPrivilege {
+ public:
+  explicit WrittenPrivilege(const std::string& text) : text_(tidied(text)) {
+    const std::vector<std::string> lines = split(text, "\r\n");
+    const auto is_continued = [](const std::string& line) {
+      return line.find_last_of(",;/+") == line.size() - 1;
+    };
+    const bool has_separate_lines =
+        lines.size() > 1 && !std::all_of(lines.begin(), lines.end() - 1, is_continued);
+    for (const std::string& item : split(text_, ",;+")) {
+      const std::size_t first = is_modality_.size();
+      for (std::string term : split(item, "()")) {
+        const bool expires = take_expiry(term, privilege, unreadable_);
+        for (const std::string& words : split(term, "/")) read_words(words);
+        if (expires) is_modality_.push_back(false);
+        // A slash alone separates terms, like a comma.
+        const bool is_list = term == item && term.find('/') != std::string::npos;
+        has_attached_ |= !is_list && is_mixed_from(first);
+      }
     }
+    has_attached_ |= has_separate_lines && is_mixed_from(0);
   }
-  if (row.problem_count() > problems) return privilege;
-  if (may_be_several_privileges(text)) {
-    refuse_privilege(
-        row, bilingual("\"{}\" may be one privilege or several",
-                       "« {} » peut désigner une ou plusieurs habilitations", excerpt(text)));
-  } else if (privilege.modalities.bits == 0) {
-    refuse_privilege(row,
-                     bilingual("the privilege \"{}\" needs a modality",
-                               "l'habilitation « {} » doit citer une modalité", excerpt(text)));
+
+  std::optional<Message> fault() const {
+    if (unreadable_) return unreadable_;
+    if (may_be_several()) {
+      return bilingual("\"{}\" may be one privilege or several",
+                       "« {} » peut désigner une ou plusieurs habilitations", excerpt(text_));
+    }
+    if (privilege.modalities.bits != 0) return std::nullopt;
+    return bilingual("the privilege \"{}\" needs a modality",
+                     "l'habilitation « {} » doit citer une modalité", excerpt(text_));
   }
-  return privilege;
+
+  Privilege privilege;
+
+ private:
+  void read_words(const std::string& text) {
+    const std::size_t first = is_modality_.size();
+    std::vector<std::string> words = split(folded(text), " ");
+    const bool has_words = !words.empty();
+    while (!words.empty() && take_term(words)) continue;
+    has_attached_ |= is_mixed_from(first);
+    if (unreadable_ || (has_words && words.empty())) return;
+    unreadable_ = bilingual(
+        "\"{}\" is not a modality, a region, an age group, \"supervised\", \"trainee\" or "
+        "\"expires DATE\"",
+        "« {} » n'est ni une modalité, ni une région, un âge, « supervisé », « en formation » ou « "
+        "expire le DATE »",
+        excerpt(text));
+  }
+
+  /// Removes the longest known term from the start of `words`.
+  bool take_term(std::vector<std::string>& words) {
+    constexpr std::ptrdiff_t term_words_max = 6;
+    for (auto end = words.begin() + std::min(std::ssize(words), term_words_max);
+         end != words.begin(); --end) {
+      const std::string term = support::join_filled(std::vector(words.begin(), end), " ");
+      const bool is_modality = vocabularies().modalities.read(term, privilege.modalities.bits);
+      if (is_modality || read_restriction(term, privilege)) {
+        is_modality_.push_back(is_modality);
+      } else if (!is_listed(term, conjunctions)) {
+        continue;
+      }
+      words.erase(words.begin(), end);
+      return true;
+    }
+    return false;
+  }
+
+  bool is_mixed_from(std::size_t first) const {
+    const auto from = is_modality_.begin() + static_cast<std::ptrdiff_t>(first);
+    return std::adjacent_find(from, is_modality_.end(), std::not_equal_to()) != is_modality_.end();
+  }
+
+  /// In "CT, adult; MRI, child" or "CT, MRI (child)", a restriction may be meant for one modality.
+  bool may_be_several() const {
+    std::vector<bool> runs = is_modality_;
+    if (!has_attached_) runs.erase(std::unique(runs.begin(), runs.end()), runs.end());
+    return std::count(runs.begin(), runs.end(), true) > 1;
+  }
+
+  std::string text_;
+  std::optional<Message> unreadable_;
+  std::vector<bool> is_modality_;  ///< for each term; the others are restrictions
+  bool has_attached_ = false;      ///< a restriction stands beside a modality, without a separator
+};
+
+/// A line break or a closing bracket ends a privilege, if the whole text is not clearly one.
+void add_privileges(const TableRow& row, const std::string& text, std::vector<Privilege>& all) {
+  const WrittenPrivilege whole(text);
+  std::vector<WrittenPrivilege> parts;
+  for (const std::string& part : split(text, ")\n")) {
+    if (!folded(part).empty()) parts.emplace_back(part);
+  }
+  const auto is_sound = [](const WrittenPrivilege& one) { return !one.fault(); };
+  if (is_sound(whole)) return all.push_back(whole.privilege);
+  if (parts.size() < 2 || !std::ranges::all_of(parts, is_sound))
+    return refuse_privilege(row, *whole.fault());
+  for (const WrittenPrivilege& part : parts) all.push_back(part.privilege);
 }
 
 }  // namespace
+
+std::vector<std::string> items_in(const TableRow& row, Column column,
+                                  const std::function<bool(const std::string&)>& is_known) {
+  std::vector<std::string> items;
+  for (const std::string& part : split(text_with_lines(row.cell(column)), ",;/+")) {
+    for (const std::string& line : split(part, is_known(tidied(part)) ? "" : "\n")) {
+      const bool is_one = is_known(tidied(line));
+      items.emplace_back();
+      for (const std::string& word : split(tidied(line), " ")) {
+        if (!is_one && is_listed(support::lower_case(word), conjunctions)) {
+          items.emplace_back();
+        } else {
+          items.back() += (items.back().empty() ? "" : " ") + word;
+        }
+      }
+    }
+  }
+  std::erase(items, "");
+  return items;
+}
 
 std::string roles_text(Set<Role> roles, Language language) {
   return vocabularies().roles.text(roles.bits, language);
@@ -238,15 +350,15 @@ Set<Modality> authorised_in(const TableRow& row) {
 }
 
 std::vector<Privilege> privileges_in(const TableRow& row) {
-  const std::vector<std::string> texts = split(row.text(Column::privileges), "|");
-  if (texts.size() > privileges_max) {
+  std::vector<Privilege> privileges;
+  for (const std::string& text : split(text_with_lines(row.cell(Column::privileges)), "|")) {
+    if (!tidied(text).empty()) add_privileges(row, text, privileges);
+  }
+  if (privileges.size() > privileges_max) {
     row.refuse(Column::privileges,
                bilingual("more than {} privileges", "plus de {} habilitations", privileges_max));
     return {};
   }
-  std::vector<Privilege> privileges;
-  privileges.reserve(texts.size());
-  for (const std::string& text : texts) privileges.push_back(privilege_in(row, text));
   return privileges;
 }
 

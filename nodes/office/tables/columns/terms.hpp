@@ -1,6 +1,7 @@
 // Roles, skills, modalities and privileges as the text of one cell, in French or English.
 #pragma once
 
+#include <functional>
 #include <string>
 #include <vector>
 
@@ -9,8 +10,10 @@
 
 namespace vigie::tables {
 
-/// What separates the items of a list in a cell.
-inline constexpr std::string_view list_separators = ",;/+";
+/// The items of a list in a cell. Line breaks, "et" and "and" separate them too, unless they are
+/// within a known item.
+std::vector<std::string> items_in(const TableRow& row, Column column,
+                                  const std::function<bool(const std::string&)>& is_known);
 
 std::string roles_text(Set<Role> roles, Language language);
 std::string skills_text(Set<Skill> skills, Language language);

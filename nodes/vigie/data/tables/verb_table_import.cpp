@@ -124,6 +124,7 @@ Result<ImportTarget> file_target(const std::string& file) {
   auto directory = settings::load_directory(file);
   if (!directory) return directory.error();
   ImportTarget target{std::move(directory).value(), {}, {}};
+  target.options.is_offline = true;
   target.apply = [file, text = std::move(text).value()](
                      const Directory& before, const tables::ImportPlan& plan) -> Result<void> {
     const auto now = read_file_up_to(file, directory_file_bytes_max);

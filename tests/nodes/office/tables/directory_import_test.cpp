@@ -1,4 +1,5 @@
 // People and hospitals.
+#include "messages/types/node/identities.hpp"
 #include "nodes/office/tables/export.hpp"
 #include "nodes/office/tables/typed_values.hpp"
 #include "tests/nodes/office/tables/samples.hpp"
@@ -158,7 +159,7 @@ TEST(DirectoryImport, RestrictionsOfDifferentModalitiesAreNeverMerged) {
   const auto plan = [](const std::string& cell) {
     return plan_of(staffed(), "RPPS;Habilitations\n99900070014;\"" + cell + '"', into_directory);
   };
-  for (const std::string separator : {", ", " ; ", " / ", " + ", "\n"}) {
+  for (const std::string separator : {", ", " ; ", " / ", " + ", " et "}) {
     expect_problems(plan("TDM, adulte" + separator + "IRM, enfant"), {"B2: "});
     expect_problems(plan("adulte, TDM" + separator + "enfant, IRM"), {"B2: "});
   }
@@ -176,6 +177,84 @@ TEST(DirectoryImport, AWrongPrivilegeGetsAnExampleThatIsAccepted) {
     EXPECT_EQ(imported(staffed(), row + example, into_directory).people[0].privileges.size(), 2U)
         << example;
   }
+}
+
+TEST(DirectoryImport, UsualSpellingsMeanWhatTheExportWrites) {
+  const auto reader = [](const std::string& column, const std::string& cell) {
+    return "RPPS;" + column + "\n99900070014;\"" + cell + '"';
+  };
+  const std::vector<Texts> cases = {
+      {"Habilitations", "Scanner et IRM", "TDM, IRM"},
+      {"Habilitations", "- Scanner\n- IRM\n- Radio standard\n", "TDM, IRM, CR, DX"},
+      {"Habilitations", "Scanner (supervisé)", "TDM, supervisé"},
+      {"Habilitations", "Scanner (adultes, supervisé) et IRM", "TDM, adulte, supervisé | IRM"},
+      {"Habilitations", "TDM\nIRM, enfant", "TDM | IRM, enfant"},
+      {"Habilitations", "TDM,\nIRM, enfant", "TDM / IRM / enfant"},
+      {"Habilitations", "IRM jusqu'au 30/06/2027", "IRM, expire le 01/07/2027"},
+      {"Rôles", "Médecin radiologue et chef de garde\nsupport",
+       "lecteur, chef de\ngarde, support"}};
+  for (const Texts& one : cases) {
+    EXPECT_EQ(imported(staffed(), reader(one[0], one[1]), into_directory).people[0],
+              imported(staffed(), reader(one[0], one[2]), into_directory).people[0])
+        << one[1];
+  }
+  for (const char* unclear :
+       {"TDM et IRM (supervisé)", "TDM/IRM enfant", "TDM sauf enfant", "TDM\nIRM\nenfant"}) {
+    expect_problems(plan_of(staffed(), reader("Habilitations", unclear), into_directory), {"B2: "});
+  }
+}
+
+TEST(DirectoryImport, ANewCodeKeepsThePlaceAndAnOldCodeStays) {
+  const std::vector<Texts> cases = {
+      {"Centre Hospitalier de Foix", "centre-hospitalier-de-foix"},
+      {"Centre Hospitalier Universitaire d'Exemple", "chu-exemple"},
+      {"Centre Hospitalier Intercommunal de Val-sur-Rive", "chi-val-sur-rive"},
+      {"CHU de Fictiville - Hôpital Guillaume et René Untel", "chu-fictiville-rene-untel"}};
+  for (const Texts& one : cases) {
+    const std::string file = "Hôpital;Centres\n" + one[0] + ";Lyon et Bordeaux";
+    Directory directory = imported(staffed(), file, into_directory);
+    EXPECT_EQ(std::exchange(directory.establishments.back().name, "older-code"), one[1]);
+    EXPECT_EQ(imported(directory, file, into_directory), directory);
+  }
+}
+
+TEST(DirectoryImport, ANamesakeAtAnotherHospitalIsNoticed) {
+  const std::string file = "Nom;Rôles;Hôpital;Parti\nLéa Exemple;manip radio;hopital-exemple-";
+  const Directory directory = imported(staffed(), file + "nord", into_directory);
+  expect_warnings(plan_of(directory, file + "sud", into_directory), {"A2: the directory has Léa"});
+  expect_problems(
+      plan_of(directory, file + "sud;oui", {Subject::directory, new_year_2027, Level{10}}),
+      {"A2: the directory has Léa"});
+}
+
+TEST(DirectoryImport, APersonMarkedAsLeftIsRetired) {
+  Directory before = staffed();
+  before.roster.push_back(
+      {.person = {1}, .site = {1}, .from = new_year_2027 - 6_h, .until = new_year_2027 + 7_h});
+  before.keys = {{KeyId{1}, PublicKey{1}, PersonId{7}, SiteId{}},
+                 {KeyId{2}, PublicKey{2}, PersonId{1}, SiteId{}}};
+  ASSERT_TRUE(before.normalise());
+  Directory after = before;
+  ASSERT_TRUE(retire_person(after, {1}, new_year_2027) && after.normalise());
+  const ImportOptions options{Subject::directory, new_year_2027, Level{10}};
+  const std::string row = "RPPS;Parti\n99900070014;";
+  for (const char* mark : {"Oui", "30/12/2026"}) {
+    EXPECT_EQ(imported(before, row + mark, options), after);
+    EXPECT_EQ(imported(after, row + mark, options), after);
+  }
+  for (const char* mark : {"non", "31/12/2026", "01/02/2027"}) {
+    EXPECT_EQ(imported(before, row + mark, options), before) << mark;
+  }
+  expect_problems(plan_of(before, row + "oui ?", options), {"B2: \"oui ?\" is not yes"});
+  expect_problems(plan_of(before, row + "oui", into_directory), {"B2: a departure needs level 10"});
+  expect_warnings(plan_of(before, "Nom;Parti\nInconnu;x", options), {"B2: this person is not in"});
+  EXPECT_FALSE(plan_of(before, "Nom;Parti\nAdministrateur du service;x", options).problems.empty());
+}
+
+TEST(DirectoryExport, ACalendarWithoutShiftsHasAComponent) {
+  const std::string text = export_calendar(staffed(), {1}, new_year_2027, Language::french);
+  EXPECT_NE(text.find("TZOFFSETTO:+0000\r\nEND:STANDARD\r\nEND:VTIMEZONE"), std::string::npos)
+      << text;
 }
 
 TEST(TypedValues, AreReadAsPeopleSeeThem) {
