@@ -61,7 +61,7 @@ class Capacity(demo.Case):
 
     def check_command(self, today):
         workbook = self.nodes.path("capacity.xlsx")
-        study = self.nodes.ask("capacity", "--out", workbook, "--urgency", "p0", code=75)
+        study = self.nodes.ask("capacity", "--out", workbook, "--urgency", "p0", "--language", "fr", code=75)
         history, plan = study["history"], study["plan"]
         self.assertEqual(history["quality"], "limited")
         self.assertEqual((history["exams_by_urgency"][0], plan["hours"][20]["by_urgency"][0]), (0, None))
@@ -74,11 +74,18 @@ class Capacity(demo.Case):
         # The day may have changed since `today` was read.
         self.assertIn((datetime.date.fromisoformat(worst["date"]) - today).days, (2, 3))
         sheets = openpyxl.load_workbook(workbook)
-        header, *rows = sheets["hours"].values
-        self.assertEqual([row[header.index("readers")] for row in rows],
+        header, *rows = sheets["heures"].values
+        self.assertEqual([row[header.index("Effectif requis")] for row in rows],
                          [hour["readers"] for hour in plan["hours"]])
-        self.assertEqual([row[0].date().isoformat() for row in list(sheets["nights"].values)[1:]],
+        self.assertEqual([row[0].date().isoformat() for row in list(sheets["nuits"].values)[1:]],
                          [night["date"] for night in plan["nights"]])
+        self.assertEqual(rows[0][0], "lundi")
+        self.assertEqual(set(list(sheets["urgences"].values)[1][3:]), {None})  # no P0 exam
+        self.assertTrue(plan["missed_hours"])
+        summary = [row[:2] for row in sheets["synthèse"].values]
+        for miss in plan["missed_hours"]:
+            self.assertGreater(miss["delayed_percent"], study["tolerance_percent"])
+            self.assertIn(("{hour:02}:00-{hour:02}:59".format(**miss), miss["urgency"].upper()), summary)
         later = (today + datetime.timedelta(days=40)).strftime("%d/%m/%Y")
         text = self.nodes.vigie("capacity", "--growth", "20", "--days", "1", "--from", later)
         self.assertIn("NO SHIFT IS PUBLISHED for 1 night from", text)

@@ -186,6 +186,9 @@ class Export(guard.Guard):
         report(*month, "--to", self.nodes.path("month.xlsx"), "--language", "en")
         sheet = openpyxl.load_workbook(self.nodes.path("month.xlsx")).active
         self.assertIn(("Requests", requests), [row[:2] for row in sheet.values])
+        self.assertTrue(sheet.sheet_properties.pageSetUpPr.fitToPage)
+        self.assertLess({"Turnaround", "Urgency"}, {cell.value for cell in sheet["A"] if cell.font.bold})
+        self.assertIn("counts after 6 min", sheet["A"][-1].value)
         for person in (OTHER_REQUESTER, SUPPORT):
             report(person=person, code=77)
         for wrong in ("2027-13", "9999-01"):

@@ -1,6 +1,7 @@
 #include "nodes/office/capacity/needed.hpp"
 
 #include <algorithm>
+#include <cmath>
 #include <numeric>
 #include <optional>
 
@@ -43,8 +44,16 @@ ByHour<int> candidate_week(const ByHour<double>& load, double wait_probability) 
   return readers;
 }
 
-Result<Scores> try_week(const Directory& directory, const Model& model, UtcTime week,
-                        const ByHour<int>& readers, const Effort& effort) {
+/// By the local hour of the day: one hour of the week has too few exams to be judged.
+using DayScores = std::array<Scores, 24>;
+
+void add_scores(Scores& sum, const Scores& more) {
+  for (std::size_t urgency = 0; urgency < sum.size(); ++urgency) sum[urgency].add(more[urgency]);
+}
+
+Result<DayScores> try_week(const Directory& directory, const Model& model, UtcTime week,
+                           const ByHour<int>& readers, const Effort& effort,
+                           std::size_t repeats = 1) {
   const UtcTime end = week + 1_h * hours_per_week, until = end + 24_h;
   std::vector<int> counts;
   for (UtcTime hour = week; hour < until; hour = hour + 1_h) {
@@ -55,23 +64,40 @@ Result<Scores> try_week(const Directory& directory, const Model& model, UtcTime 
   constexpr double candidates_usual = 7;
   const double affordable = static_cast<double>(effort.exams) / candidates_usual /
                             std::max(model.demand().per_week(), 1.0);
-  std::vector<Scores> runs(std::clamp<std::size_t>(static_cast<std::size_t>(affordable), 2, 12));
+  std::vector<DayScores> runs(repeats *
+                              std::clamp<std::size_t>(static_cast<std::size_t>(affordable), 2, 12));
   const auto done = for_each_run(runs.size(), effort, [&](std::size_t run, Random& random) {
     const std::vector<Arrival> arrivals = model.draw(week, end, random);
     const auto replayed = replay(directory, staff, arrivals, until, effort.is_cancelled);
     if (!replayed) return Result<void>(replayed.error());
     for (std::size_t i = 0; i < arrivals.size(); ++i) {
-      runs[run].of(arrivals[i].urgency).add(arrivals[i], replayed->readings[i], until);
+      Scores& scores = runs[run][model.clock().hour_of_week(arrivals[i].ready_at) % 24];
+      scores.of(arrivals[i].urgency).add(arrivals[i], replayed->readings[i], until);
     }
     return Result<void>();
   });
   if (!done) return done.error();
-  Scores pooled{};
-  for (const Scores& run : runs) {
-    for (std::size_t urgency = 0; urgency < run.size(); ++urgency)
-      pooled[urgency].add(run[urgency]);
+  DayScores pooled{};
+  for (const DayScores& run : runs) {
+    for (std::size_t hour = 0; hour < run.size(); ++hour) add_scores(pooled[hour], run[hour]);
   }
   return pooled;
+}
+
+/// Leaves out an excess of less than one standard error, which chance alone often gives.
+std::vector<replies::CapacityMiss> missed_hours(const DayScores& day, double tolerance) {
+  constexpr double exams_min = 20;
+  std::vector<replies::CapacityMiss> missed;
+  for (std::size_t hour = 0; hour < day.size(); ++hour) {
+    for (std::size_t urgency = 0; urgency < urgency_count; ++urgency) {
+      const Score& score = day[hour][urgency];
+      if (score.exams < exams_min) continue;
+      const double share = score.delayed / score.exams;
+      if (share <= tolerance + std::sqrt(tolerance * (1 - tolerance) / score.exams)) continue;
+      missed.push_back({hour, static_cast<Urgency>(urgency), tenths(100 * share)});
+    }
+  }
+  return missed;
 }
 
 int reader_hours_of(const ByHour<int>& readers) {
@@ -135,7 +161,8 @@ Result<Needed> readers_needed(const Directory& directory, const Model& model, Ut
     if (leaner && leaner->reader_hours == reader_hours_of(readers)) continue;
     const auto scores = try_week(directory, model, week, readers, effort);
     if (!scores) return scores.error();
-    const Trial trial{probability, reader_hours_of(readers), *scores};
+    Trial trial{probability, reader_hours_of(readers), {}};
+    for (const Scores& hour : *scores) add_scores(trial.scores, hour);
     for (std::size_t urgency = 0; urgency < chosen.size(); ++urgency) {
       if (is_met[urgency]) continue;
       is_met[urgency] = trial.delayed_share(urgency) <= tolerance;
@@ -146,7 +173,10 @@ Result<Needed> readers_needed(const Directory& directory, const Model& model, Ut
     if (are_all_met()) break;
     leaner = trial;
   }
-  return Needed{hours_for(model, load, chosen), are_all_met()};
+  const auto advised =
+      try_week(directory, model, week, candidate_week(load, std::ranges::min(chosen)), effort, 2);
+  if (!advised) return advised.error();
+  return Needed{hours_for(model, load, chosen), are_all_met(), missed_hours(*advised, tolerance)};
 }
 
 }  // namespace vigie::capacity

@@ -6,6 +6,7 @@
 #pragma once
 
 #include <array>
+#include <vector>
 
 #include "nodes/office/capacity/model.hpp"
 #include "nodes/office/capacity/runs.hpp"
@@ -20,6 +21,7 @@ struct Needed {
   };
   ByHour<Hour> hours;
   bool is_met = true;  ///< false: even the most generous candidate did not suffice
+  std::vector<replies::CapacityMiss> missed_hours = {};
 };
 
 /// @param week The start of the simulated week, for the agreements and calendars; a whole hour.

@@ -140,6 +140,7 @@ replies::CapacityPlan plan_reply(const Rules& rules, const Plan& plan, const Evi
       tenths(std::accumulate(plan.arrivals.begin(), plan.arrivals.end(), 0.0) / 7);
   reply.posts = plan.posts;
   reply.targets_met = plan.needed.is_met;
+  reply.missed_hours = plan.needed.missed_hours;
   reply.service = tenths(outlook.all);
   for (std::size_t i = 0; i < outlook.by_urgency.size(); ++i) {
     const auto urgency = static_cast<Urgency>(i);

@@ -130,7 +130,7 @@ class Writer {
             minutes_cell(counts.median_seconds),
             minutes_cell(counts.p90_seconds),
             minutes_cell(target_seconds),
-            count_cell(counts.late),
+            counts.reported == 0U ? sheets::Value{} : count_cell(counts.late),
             count_cell(counts.within_target_percent)};
   }
 
@@ -204,16 +204,25 @@ class Writer {
     table.rows.push_back({std::string("Incident"), in({"Exams", "Examens"})});
     for (const auto& [kind, label] : incident_rows) {
       for (const auto& [counted, exams] : service_.incidents) {
-        if (counted == kind) add(table, label, exams);
+        const bool is_absent = exams == 0 && !month_.has_feed && counted.starts_with("delivery_");
+        if (counted == kind) add(table, label, is_absent ? std::nullopt : std::optional(exams));
       }
     }
     add(table, {"At least one incident", "Au moins un incident"}, service_.with_incident);
-    return {
-        "incidents", std::move(table),
-        in({"An exam can count in several rows. Delivery after the signature is expected "
-            "within ",
-            "Un examen peut figurer sur plusieurs lignes. Délai de remise après signature : "}) +
-            duration(service_.delivery_target_seconds) + '.'};
+    const Text waits = support::bilingual(
+        "An exam can count in several rows. A wait for a radiologist counts after {} without an "
+        "offer, or after three refusals; for a P0, as soon as nobody is free or two offers fail. ",
+        "Un examen peut figurer sur plusieurs lignes. L’attente d’un radiologue compte après {} "
+        "sans proposition, ou après trois refus ; pour un P0, dès que personne n’est libre ou que "
+        "deux propositions échouent. ",
+        duration(month_.reader_wait.value / 1000));
+    const Text delivery = support::bilingual("Delivery after the signature is expected within {}.",
+                                             "Délai de remise après signature : {}.",
+                                             duration(service_.delivery_target_seconds));
+    const Text no_feed = {
+        "This hospital has no report feed, so delivery is not measured.",
+        "Cet établissement n’a pas de flux de comptes rendus : la remise n’est pas mesurée."};
+    return {"incidents", std::move(table), in(waits) + in(month_.has_feed ? delivery : no_feed)};
   }
 
   const Month& month_;
@@ -283,6 +292,7 @@ replies::ServiceReport reply_of(const Month& month, const Report& report) {
 
 sheets::Table as_one_table(const Report& report) {
   sheets::Table sheet{"Vigie", {Row{report.title}, Row{report.period}}};
+  sheet.is_document = true;
   for (const std::string& warning : report.warnings) sheet.rows.push_back({warning});
   for (const Section& section : report.sections) {
     sheet.rows.emplace_back();
@@ -302,6 +312,8 @@ Result<Month> month_of(const Directory& directory, const std::string& hospital,
   const Calendar* its_calendar = directory.calendar(named->calendar);
   Month month;
   month.hospital = named->name;
+  month.has_feed = !named->recipients.empty();
+  month.reader_wait = directory.rules.relax_overflow * 2;
   month.zone = its_calendar ? its_calendar->zone : "Europe/Paris";
   const auto present = zones::offsets_of(month.zone, now, now);
   if (!present) return present.error();

@@ -20,6 +20,8 @@ struct Month {
   std::string zone;  ///< of the hospital's calendar; Europe/Paris if it has none
   bool has_ended = false;
   std::string query;  ///< the argument of QueryKind::statistics
+  bool has_feed = true;
+  Millis reader_wait = {};  ///< after which the room reports that an exam has no reader
 
   std::string text() const;  ///< "2027-01"
 };

@@ -28,6 +28,9 @@ struct Table {
   std::string name;  ///< of its worksheet: at most 31 characters, and none of []:*?/ or backslash
   std::vector<std::vector<Value>> rows;  ///< the first after the titles is the header
   std::uint32_t title_rows = 0;
+  /// For reading and printing: empty rows separate sections, each of which begins with its title.
+  /// A row of one cell is a paragraph, and each run of longer rows begins with a header.
+  bool is_document = false;
 };
 
 enum class Format : std::uint8_t { csv, xlsx };

@@ -5,86 +5,225 @@
 #include <algorithm>
 #include <cmath>
 #include <fstream>
+#include <map>
 #include <sstream>
 
+#include "messages/support/text.hpp"
 #include "nodes/office/sheets/table.hpp"
+#include "nodes/office/sheets/xlsx_cells.hpp"
 
 namespace vigie::sheets {
 namespace {
 
-struct Formats {
-  lxw_format* text;
-  lxw_format* header;
-  lxw_format* date;
+constexpr double line_points = 15;
+
+/// What a cell's format may have.
+enum Look : unsigned {
+  as_text = 1,
+  as_date = 2,
+  with_tenths = 4,
+  in_bold = 8,
+  wrapped = 16,
+  at_right = 32,
+  ruled = 64,
+  shaded = 128,
+  enlarged = 256,
+  as_header = as_text | in_bold | wrapped | shaded
 };
 
-Formats add_formats(lxw_workbook* book) {
-  const Formats formats{workbook_add_format(book), workbook_add_format(book),
-                        workbook_add_format(book)};
-  format_set_num_format(formats.text, "@");
-  format_set_num_format(formats.header, "@");
-  format_set_bold(formats.header);
-  constexpr std::uint8_t short_local_date = 14;
-  format_set_num_format_index(formats.date, short_local_date);
-  return formats;
+class Formats {
+ public:
+  explicit Formats(lxw_workbook* book) : book_(book) {}
+
+  lxw_format* with(unsigned look) {
+    constexpr std::uint8_t short_local_date = 14;
+    lxw_format*& format = formats_[look];
+    if (format || look == 0) return format;
+    format = workbook_add_format(book_);
+    if (look & as_text) format_set_num_format(format, "@");
+    if (look & as_date) format_set_num_format_index(format, short_local_date);
+    if (look & with_tenths) format_set_num_format(format, "0.0");
+    if (look & in_bold) format_set_bold(format);
+    if (look & wrapped) format_set_text_wrap(format);
+    if (look & wrapped) format_set_align(format, LXW_ALIGN_VERTICAL_CENTER);
+    if (look & (at_right | as_date))
+      format_set_align(format, look & at_right ? LXW_ALIGN_RIGHT : LXW_ALIGN_LEFT);
+    if (look & ruled) format_set_bottom(format, LXW_BORDER_HAIR);
+    if (look & shaded) format_set_bg_color(format, 0xE8ECF0);
+    if (look & enlarged) format_set_font_size(format, 13);
+    return format;
+  }
+
+ private:
+  lxw_workbook* book_;
+  std::map<unsigned, lxw_format*> formats_;
+};
+
+/// A spreadsheet would decode a text such as _x0041_.
+std::string escaped(std::string text) {
+  for (auto at = text.find("_x"); at != std::string::npos; at = text.find("_x", at + 1)) {
+    if (!escape_at(std::string_view(text).substr(at))) continue;
+    text.insert(at, "_x005F");
+    at += 6;
+  }
+  return text;
 }
 
-lxw_error write_value(lxw_worksheet* sheet, lxw_row_t row, lxw_col_t column, const Value& value,
-                      lxw_format* text_format, lxw_format* date_format) {
-  if (const auto* text = std::get_if<std::string>(&value)) {
-    return worksheet_write_string(sheet, row, column, text->c_str(), text_format);
+/// Spreadsheets do not fit a row's height to merged cells, so it is estimated.
+double height_of(const Value& value, std::size_t width) {
+  const auto* text = std::get_if<std::string>(&value);
+  std::size_t lines = 1, used = 0;
+  for (const std::string& word : support::split(text ? *text : "", " ")) {
+    if (used > 0 && used + word.size() > width) ++lines, used = 0;
+    used += word.size() + 1;
   }
-  if (const auto* whole = std::get_if<std::int64_t>(&value)) {
-    return worksheet_write_number(sheet, row, column, static_cast<double>(*whole), nullptr);
-  }
-  if (const auto* date = std::get_if<Date>(&value)) {
-    lxw_datetime day{date->year, date->month, date->day, 0, 0, 0};
-    return worksheet_write_datetime(sheet, row, column, &day, date_format);
-  }
-  const auto* real = std::get_if<double>(&value);
-  if (!real || !std::isfinite(*real)) return LXW_NO_ERROR;
-  return worksheet_write_number(sheet, row, column, *real, nullptr);
+  return line_points * static_cast<double>(lines);
 }
 
-/// A column without numbers is formatted as text, so that what people add keeps its zeros too.
-void lay_out(lxw_worksheet* sheet, const Table& table, const Formats& formats) {
-  for (std::size_t column = 0; column < table.rows.at(table.title_rows).size(); ++column) {
-    std::size_t width = 10;
-    bool is_text = true;
-    for (const auto& row : table.rows) {
-      if (column >= row.size() || std::holds_alternative<std::monostate>(row[column])) continue;
-      const auto* text = std::get_if<std::string>(&row[column]);
-      if (text) width = std::max(width, std::min<std::size_t>(text->size(), 48));
-      is_text = is_text && text;
+/// Writes one table, to be printed on A4 pages that have all its columns.
+class SheetWriter {
+ public:
+  SheetWriter(lxw_worksheet* sheet, const Table& table, Formats& formats)
+      : sheet_(sheet), table_(table), formats_(formats) {}
+
+  lxw_error write() {
+    constexpr std::uint8_t a4 = 9;
+    worksheet_set_paper(sheet_, a4);
+    worksheet_fit_to_pages(sheet_, 1, 0);
+    worksheet_set_footer(sheet_, "&L&A&R&P / &N");
+    measure_columns();
+    table_.is_document ? write_document() : write_list();
+    return error_;
+  }
+
+ private:
+  struct ColumnLayout {
+    std::size_t width = 11;
+    bool has_numbers = false;
+  };
+
+  bool is_header(lxw_row_t row) const {
+    if (!table_.is_document) return row == table_.title_rows;
+    return row == 0 || table_.rows[row - 1].size() < 2;
+  }
+
+  void measure_columns() {
+    for (lxw_row_t row = 0; row < table_.rows.size(); ++row) {
+      const std::vector<Value>& cells = table_.rows[row];
+      if (table_.is_document && cells.size() < 2) continue;
+      columns_.resize(std::max(columns_.size(), cells.size()));
+      for (std::size_t i = 0; i < cells.size(); ++i) {
+        const auto* text = std::get_if<std::string>(&cells[i]);
+        columns_[i].has_numbers |= !text && !std::holds_alternative<std::monostate>(cells[i]);
+        if (!text) continue;
+        for (const std::string& unbroken : support::split(*text, is_header(row) ? " " : "")) {
+          columns_[i].width = std::clamp<std::size_t>(unbroken.size() + 2, columns_[i].width, 50);
+        }
+      }
     }
-    const auto at = static_cast<lxw_col_t>(column);
-    worksheet_set_column(sheet, at, at, static_cast<double>(width + 2),
-                         is_text ? formats.text : nullptr);
+    for (lxw_col_t i = 0; const ColumnLayout& column : columns_) {
+      // A column without numbers is formatted as text, so that what people add keeps its zeros too.
+      worksheet_set_column(sheet_, i, i, static_cast<double>(column.width),
+                           column.has_numbers ? nullptr : formats_.with(as_text));
+      width_ += columns_[i++].width;
+    }
   }
-  worksheet_freeze_panes(sheet, table.title_rows + 1, 0);
-}
 
-lxw_error add_worksheet(lxw_workbook* book, const Table& table, const Formats& formats) {
+  void write_list() {
+    constexpr std::size_t portrait_width_max = 130;
+    if (width_ > portrait_width_max) worksheet_set_landscape(sheet_);
+    worksheet_gridlines(sheet_, LXW_SHOW_ALL_GRIDLINES);
+    worksheet_freeze_panes(sheet_, table_.title_rows + 1, 0);
+    worksheet_repeat_rows(sheet_, table_.title_rows, table_.title_rows);
+    for (lxw_row_t row = 0; row < table_.rows.size() && !error_; ++row) write_cells(row);
+  }
+
+  /// Pages break between sections.
+  void write_document() {
+    // A wider sheet is reduced more, so that more of its rows fit on a page.
+    const double page_points = 7.7 * static_cast<double>(std::max<std::size_t>(width_, 90));
+    worksheet_gridlines(sheet_, LXW_HIDE_ALL_GRIDLINES);
+    worksheet_ignore_errors(sheet_, LXW_IGNORE_NUMBER_STORED_AS_TEXT, "A1:Z999");
+    std::vector<lxw_row_t> breaks;
+    double y = 0, page_y = 0, section_y = 0;
+    for (lxw_row_t row = 0, section = 0; row < table_.rows.size(); ++row) {
+      const std::size_t count = table_.rows[row].size();
+      y += count == 1 ? write_paragraph(row, row == section) : write_cells(row);
+      if (count == 0) section = row + 1, section_y = y;
+      if (y - page_y <= page_points || section_y == page_y) continue;
+      breaks.push_back(section);
+      page_y = section_y;
+    }
+    breaks.push_back(0);
+    if (breaks.size() > 1) worksheet_set_h_pagebreaks(sheet_, breaks.data());
+  }
+
+  /// @return The row's height, like write_cells().
+  double write_paragraph(lxw_row_t row, bool is_title) {
+    const Value& text = table_.rows[row].front();
+    const unsigned look = is_title ? wrapped | in_bold | enlarged : wrapped;
+    if (columns_.size() > 1) {
+      worksheet_merge_range(sheet_, row, 0, row, static_cast<lxw_col_t>(columns_.size() - 1), "",
+                            formats_.with(look));
+    }
+    write_value(row, 0, text, look);
+    const double height =
+        is_title ? 1.4 * height_of(text, width_ * 4 / 5) : height_of(text, width_);
+    worksheet_set_row(sheet_, row, height, nullptr);
+    return height;
+  }
+
+  double write_cells(lxw_row_t row) {
+    double height = line_points;
+    for (lxw_col_t column = 0; const Value& value : table_.rows[row]) {
+      unsigned look = is_header(row) ? as_header : 0U;
+      if (std::holds_alternative<std::string>(value)) look |= as_text;
+      if (column > 0 && (table_.is_document || (look && columns_[column].has_numbers)))
+        look |= at_right;
+      if (table_.is_document)
+        look |= std::holds_alternative<double>(value) ? ruled | with_tenths : ruled;
+      if (is_header(row)) height = std::max(height, height_of(value, columns_[column].width - 1));
+      write_value(row, column++, value, look);
+    }
+    if (is_header(row)) worksheet_set_row(sheet_, row, height, nullptr);
+    return height;
+  }
+
+  void write_value(lxw_row_t row, lxw_col_t column, const Value& value, unsigned look) {
+    if (error_) return;
+    lxw_format* format = formats_.with(look);
+    if (const auto* text = std::get_if<std::string>(&value)) {
+      error_ = worksheet_write_string(sheet_, row, column, escaped(*text).c_str(), format);
+    } else if (const auto* whole = std::get_if<std::int64_t>(&value)) {
+      error_ = worksheet_write_number(sheet_, row, column, static_cast<double>(*whole), format);
+    } else if (const auto* date = std::get_if<Date>(&value)) {
+      lxw_datetime day{date->year, date->month, date->day, 0, 0, 0};
+      error_ = worksheet_write_datetime(sheet_, row, column, &day, formats_.with(look | as_date));
+    } else if (const auto* real = std::get_if<double>(&value); real && std::isfinite(*real)) {
+      error_ = worksheet_write_number(sheet_, row, column, *real, format);
+    } else {
+      error_ = worksheet_write_blank(sheet_, row, column, format);
+    }
+  }
+
+  lxw_worksheet* sheet_;
+  const Table& table_;
+  Formats& formats_;
+  std::vector<ColumnLayout> columns_;
+  std::size_t width_ = 0;  ///< of all columns, in characters
+  lxw_error error_ = LXW_NO_ERROR;
+};
+
+lxw_error add_worksheet(lxw_workbook* book, const Table& table, Formats& formats) {
   if (const lxw_error error = workbook_validate_sheet_name(book, table.name.c_str())) return error;
   lxw_worksheet* sheet = workbook_add_worksheet(book, table.name.c_str());
-  if (!sheet) return LXW_ERROR_MEMORY_MALLOC_FAILED;
-  if (table.rows.empty()) return LXW_NO_ERROR;
-  lay_out(sheet, table, formats);
-  for (lxw_row_t row = 0; row < table.rows.size(); ++row) {
-    lxw_format* format = row == table.title_rows ? formats.header : formats.text;
-    lxw_col_t column = 0;
-    for (const Value& value : table.rows[row]) {
-      const lxw_error error = write_value(sheet, row, column++, value, format, formats.date);
-      if (error) return error;
-    }
-  }
-  return LXW_NO_ERROR;
+  return sheet ? SheetWriter(sheet, table, formats).write() : LXW_ERROR_MEMORY_MALLOC_FAILED;
 }
 
 Result<std::string> write_workbook_at(const std::string& path, const std::vector<Table>& tables) {
   lxw_workbook* book = workbook_new(path.c_str());
   if (!book) return Error{Errc::io_error, "cannot create a workbook"};
-  const Formats formats = add_formats(book);
+  Formats formats(book);
   for (const Table& table : tables) {
     if (const lxw_error error = add_worksheet(book, table, formats)) {
       lxw_workbook_free(book);

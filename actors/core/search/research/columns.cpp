@@ -165,8 +165,12 @@ constexpr ResearchColumn columns[] = {
                               row.exam.signed_at);
      }},
     {"signed_to_delivered_s", Type::seconds,
-     "From the signature until every recipient had acknowledged the report.",
-     [](Source row) { return seconds_between(row.exam.signed_at, row.outcome.delivered_at); }},
+     "From the signature until every recipient had acknowledged the report. Empty without a "
+     "recipient.",
+     [](Source row) {
+       const bool was_sent = !row.exam.deliveries.empty();
+       return seconds_between(row.exam.signed_at, was_sent ? row.outcome.delivered_at : FedTime{});
+     }},
     {"target_s", Type::seconds, "The target for the turnaround, from the agreement or the rules.",
      [](Source row) { return seconds_between(row.exam.first_image_at, row.exam.deadline); }},
     {"within_target", Type::code, "Whether the report was signed in time. Empty without a report.",

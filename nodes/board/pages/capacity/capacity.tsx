@@ -57,6 +57,10 @@ function HoursPanel({plan, tolerance}: PlanProps) {
   const [weekday, setWeekday] = useState(new Date(plan.from).getUTCDay() || 7);
   const title = tr('capacity_hours');
   const hours = plan.hours.filter((hour) => hour.weekday === weekday);
+  const missed = plan.missed_hours.map(
+    (one) =>
+      `${hourText(one.hour)} (${one.urgency.toUpperCase()}, ${Math.round(one.delayed_percent)}\u00a0%)`,
+  );
   const tabs = [1, 2, 3, 4, 5, 6, 7].map((day) => ({
     label: weekdayText(day),
     isCurrent: day === weekday,
@@ -76,6 +80,7 @@ function HoursPanel({plan, tolerance}: PlanProps) {
         greatest={Math.max(...plan.hours.map((hour) => Math.max(hour.high, hour.staffed ?? 0)))}
       />
       <p className="capacity-note">{tr('capacity_hours_note', tolerance)}</p>
+      {missed.length > 0 && <p className="capacity-note">{tr('capacity_missed', missed.join(', '))}</p>}
       <details>
         <summary>{tr('show_table')}</summary>
         <Table caption={title} rows={hours} keyOf={(row) => String(row.hour)} columns={hourTableColumns()} />

@@ -67,8 +67,12 @@ addTexts({
   capacity_measured: ['{0} examens mesurés', '{0} exams measured'],
   capacity_hours: ['Radiologues nécessaires par heure', 'Readers needed in each hour'],
   capacity_hours_note: [
-    'Pour que, dans chaque niveau d’urgence, au plus {0} % des examens soient en retard faute de radiologue, si chacun peut tout lire.',
-    'So that at most {0} % of each urgency’s exams are late for lack of a reader, if each may read every exam.',
+    'Pour que, sur la semaine et dans chaque niveau d’urgence, au plus {0} % des examens soient en retard faute de radiologue, si chacun peut tout lire.',
+    'So that, over the week, at most {0} % of each urgency’s exams are late for lack of a reader, if each may read every exam.',
+  ],
+  capacity_missed: [
+    'Avec ces effectifs, la tolérance reste dépassée à : {0}.',
+    'With these numbers, the tolerance is still missed at: {0}.',
   ],
   capacity_weekday: ['Jour de la semaine', 'Day of the week'],
   capacity_hour: ['Heure', 'Hour'],

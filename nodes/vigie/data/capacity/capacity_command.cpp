@@ -3,94 +3,28 @@
 
 #include <CLI/CLI.hpp>
 #include <algorithm>
-#include <iostream>
 #include <nlohmann/json.hpp>
 #include <thread>
 #include <vector>
 
-#include "messages/calendar/civil.hpp"
 #include "nodes/office/capacity/study.hpp"
 #include "nodes/office/sheets/table.hpp"
 #include "nodes/office/tables/typed_values.hpp"
 #include "nodes/vigie/common/cli.hpp"
 #include "nodes/vigie/common/live_directory.hpp"
 #include "nodes/vigie/data/capacity/capacity_text.hpp"
+#include "nodes/vigie/data/document.hpp"
 #include "nodes/vigie/data/subcommands.hpp"
 #include "storage/files/files.hpp"
 
 namespace vigie::cli {
 namespace {
 
-sheets::Value capacity_cell(const Json& value) {
-  if (value.is_string()) return value.get<std::string>();
-  if (value.is_number_integer()) return value.get<std::int64_t>();
-  if (value.is_number()) return value.get<double>();
-  return {};
-}
-
-struct FlatRow {
-  std::vector<sheets::Value> names, values;
-
-  void add(const std::string& name, const Json& value) {
-    if (!value.is_structured()) {
-      names.emplace_back(name);
-      return values.push_back(capacity_cell(value));
-    }
-    const std::string prefix = name == "by_urgency"                ? "readers_p"
-                               : name.empty() || name == "service" ? ""
-                                                                   : name + '_';
-    for (const auto& member : value.items()) add(prefix + member.key(), member.value());
-  }
-};
-
-sheets::Date night_date(const replies::CapacityNight& night) {
-  const auto day = calendar::parse_iso_day(night.date);
-  const calendar::CivilTime date = calendar::civil_time(UtcTime{} + 24_h * day.value_or(0));
-  return {date.year, date.month, date.day};
-}
-
-sheets::Table nights_table(const std::vector<replies::CapacityNight>& nights) {
-  sheets::Table table{
-      "nights",
-      {{"Night of", "Verdict", "Fewest readers", "Most readers", "Reader-hours short",
-        "Most short at", "Exams", "Mean turnaround (min)", "Turnaround low", "Turnaround high",
-        "Worst urgency", "Late for lack of a reader (%)", "Late low", "Late high"}}};
-  for (const replies::CapacityNight& night : nights) {
-    sheets::Value hour, urgency;
-    if (night.shortest_hour) hour = fmt::format("{:02}h00", *night.shortest_hour);
-    if (night.worst_urgency) urgency = std::string(name_of(*night.worst_urgency));
-    const auto &turnaround = night.service.turnaround_minutes, &late = night.worst_delayed_percent;
-    table.rows.push_back({night_date(night), std::string(name_of(night.verdict)),
-                          std::int64_t{night.readers_min}, std::int64_t{night.readers_max},
-                          night.missing_reader_hours, hour, night.service.exams.mean,
-                          turnaround.mean, turnaround.low, turnaround.high, urgency, late.mean,
-                          late.low, late.high});
-  }
-  return table;
-}
-
-sheets::Table flat_table(const char* name, const Json& objects) {
-  sheets::Table table{name, {}};
-  for (const Json& object : objects) {
-    FlatRow row;
-    row.add({}, object);
-    if (table.rows.empty()) table.rows.push_back(std::move(row.names));
-    table.rows.push_back(std::move(row.values));
-  }
-  return table;
-}
-
-/// The tables `hours`, `nights` and `urgencies`. A column is named after its key in the JSON, such
-/// as `wait_minutes_low`.
-std::vector<sheets::Table> capacity_tables(const replies::CapacityPlan& plan) {
-  return {flat_table("hours", to_json(plan.hours)), nights_table(plan.nights),
-          flat_table("urgencies", to_json(plan.urgencies))};
-}
-
 struct CapacityFlags {
   capacity::Question question;
   bool next_hour = false;
   std::string urgency, out, table = "hours";
+  Language language = Language::english;
 };
 
 capacity::Effort effort_of_command() {
@@ -114,7 +48,7 @@ Result<capacity::History> fetch_history(const Globals& globals, const Live& live
 }
 
 int show_forecast(const Globals& globals, const Live& live, const capacity::Question& question,
-                  capacity::History history) {
+                  capacity::History history, Language language) {
   const auto text = ask_workload(globals, *live.client, capacity::present_argument());
   const auto present = text ? capacity::parse_present(*text) : text.error();
   if (!present) return complain(present.error());
@@ -124,7 +58,8 @@ int show_forecast(const Globals& globals, const Live& live, const capacity::Ques
   const auto forecast = capacity::forecast_of(live.directory, model, *present, effort_of_command());
   if (!forecast) return complain(forecast.error());
   const replies::CapacityForecast reply = capacity::forecast_reply(*forecast);
-  globals.json ? print_json(to_json(reply)) : write_forecast(std::cout, reply);
+  globals.json ? print_json(to_json(reply))
+               : print_document(forecast_document(reply, language), language);
   return reply.next_hour ? Exit::ok : Exit::try_again;
 }
 
@@ -143,14 +78,17 @@ Result<replies::CapacityStudy> study_with_baseline(const Directory& directory,
 }
 
 Result<void> write_capacity_tables(files::NewFile& file, const CapacityFlags& flags,
-                                   const replies::CapacityPlan& plan) {
-  const std::vector<sheets::Table> tables = capacity_tables(plan);
+                                   const replies::CapacityStudy& study) {
+  const auto table = [&](const std::string& name) {
+    return plan_table(*study.plan, name, flags.language);
+  };
   if (sheets::format_of(flags.out) == sheets::Format::csv) {
-    file.out() << sheets::write_csv(*std::ranges::find(tables, flags.table, &sheets::Table::name),
-                                    sheets::CsvStyle::french);
+    file.out() << sheets::write_csv(table(flags.table), sheets::CsvStyle::french);
     return file.commit();
   }
-  const auto workbook = sheets::write_xlsx(tables);
+  const std::string urgency = lacks_urgency(study, flags.urgency) ? "" : flags.urgency;
+  const auto workbook = sheets::write_xlsx({study_document(study, urgency, flags.language),
+                                            table("hours"), table("nights"), table("urgencies")});
   if (!workbook) return workbook.error();
   file.out() << *workbook;
   return file.commit();
@@ -185,14 +123,17 @@ int run_capacity(const Globals& globals, const CapacityFlags& flags) {
   if (!question) return complain(question.error());
   auto history = fetch_history(globals, *live, flags.question.weeks);
   if (!history) return complain(history.error());
-  if (flags.next_hour) return show_forecast(globals, *live, *question, std::move(*history));
+  if (flags.next_hour)
+    return show_forecast(globals, *live, *question, std::move(*history), flags.language);
   const auto reply = study_with_baseline(live->directory, *history, *question);
   if (!reply) return complain(reply.error());
-  globals.json ? print_json(to_json(*reply)) : write_study(std::cout, *reply, flags.urgency);
+  globals.json
+      ? print_json(to_json(*reply))
+      : print_document(study_document(*reply, flags.urgency, flags.language), flags.language);
   if (!reply->plan) return Exit::try_again;
   const int code = lacks_urgency(*reply, flags.urgency) ? Exit::try_again : Exit::ok;
   if (flags.out.empty()) return code;
-  const auto written = write_capacity_tables(file, flags, *reply->plan);
+  const auto written = write_capacity_tables(file, flags, *reply);
   return written ? code : complain(written.error());
 }
 
@@ -256,6 +197,7 @@ void add_capacity(CLI::App& app, Globals& globals, int& code) {
       ->check(CLI::Range(1, capacity::history_weeks_max));
   command->add_option("--zone", flags->question.zone,
                       "the time zone (default: the first calendar's, or Europe/Paris)");
+  add_language_option(*command, flags->language, "language of the text and the tables");
   CLI::Option* const next_hour = command->add_flag(
       "--next-hour", flags->next_hour, "forecast the next hour, with and without one more reader");
   for (CLI::Option* option : add_study_options(*command, *flags)) option->excludes(next_hour);

@@ -5,12 +5,12 @@
 #include <algorithm>
 #include <cmath>
 #include <optional>
-#include <ostream>
 
+#include "messages/support/bilingual.hpp"
 #include "messages/support/text.hpp"
+#include "messages/workflow/labels.hpp"
 #include "nodes/office/capacity/forecast.hpp"
 #include "nodes/office/tables/cells/words.hpp"
-#include "nodes/vigie/common/cli.hpp"
 
 namespace vigie::cli {
 namespace capacity_text {
@@ -18,22 +18,9 @@ namespace {
 
 using replies::CapacityHistory, replies::CapacityPlan, replies::CapacityStudy;
 using replies::HistoryQuality, replies::NightVerdict;
-using Rows = std::vector<std::vector<std::string>>;
-
-std::string number(auto value, int decimals = 0) {
-  return fmt::format("{:.{}f}", static_cast<double>(value), decimals);
-}
-
-std::string range(const replies::CapacityRange& values, int decimals = 0) {
-  const std::string low = number(values.low, decimals), high = number(values.high, decimals);
-  return low == high ? low : number(values.mean, decimals) + " (" + low + '-' + high + ')';
-}
+using Row = std::vector<sheets::Value>;
 
 std::string hour_text(std::size_t hour) { return fmt::format("{:02}:00", hour); }
-
-std::string counted(auto count, const std::string& noun) {
-  return tables::counted(static_cast<std::size_t>(std::llround(count)), noun, noun + 's');
-}
 
 bool has_roster(const CapacityPlan& plan) { return plan.staffing == replies::Staffing::roster; }
 
@@ -44,193 +31,340 @@ std::optional<std::size_t> exams_of(const CapacityStudy& study, const std::strin
   return study.history.exams_by_urgency[static_cast<std::size_t>(one)];
 }
 
-std::string count_nights(const CapacityPlan& plan, NightVerdict verdict) {
-  if (!has_roster(plan)) return "no roster";
-  return number(std::ranges::count(plan.nights, verdict, &replies::CapacityNight::verdict));
-}
-
-void write_history(std::ostream& out, const CapacityHistory& history) {
-  out << "History: " << counted(history.days, "day") << ", " << counted(history.exams, "exam")
-      << ", " << counted(history.readings, "reading");
-  if (history.readings > 0) {
-    out << "; mean turnaround " << number(history.turnaround_minutes, 1) << " min";
-  }
-  out << ".\n";
-  if (!history.complete) {
-    out << "warning: the node is building its search index, so exams are missing and the load is "
-           "underestimated. Try again later.\n";
-  }
-}
-
-void write_shortage(std::ostream& out, const CapacityHistory& history) {
-  if (history.days >= history.days_wanted && history.readings >= history.readings_wanted) {
-    return;
-  }
-  out << (history.quality == HistoryQuality::limited
-              ? "warning: the history is short, so these figures are "
-                "rough. Reliable ones need "
-              : "There is too little history. An estimate needs ")
-      << history.days_wanted << " days and " << history.readings_wanted << " readings.\n";
-}
-
-void write_reading_times(std::ostream& out, const CapacityHistory& history) {
-  Rows rows = {{"MODALITY", "READINGS", "MEAN", "MEDIAN", "8 IN 10", ""}};
-  for (const auto& row : history.modalities) {
-    rows.push_back({std::string(name_of(row.modality)), number(row.readings),
-                    number(row.mean_minutes, 1), number(row.median_minutes, 1),
-                    number(row.p10_minutes, 1) + '-' + number(row.p90_minutes, 1),
-                    row.too_few ? "too few: all modalities' times are used" : ""});
-  }
-  out << "\nReading times, in minutes\n";
-  write_table(out, rows);
-}
-
 int readers_of(const replies::CapacityHour& hour, const std::string& urgency) {
   Urgency one{};
   if (!urgency_of(urgency, one)) return hour.readers;
   return hour.by_urgency[static_cast<std::size_t>(one)].value_or(0);
 }
 
-std::string readers_cell(const replies::CapacityHour& hour, const std::string& urgency) {
-  if (!urgency.empty()) return std::to_string(readers_of(hour, urgency));
-  if (hour.low == hour.high) return number(hour.low);
-  return fmt::format("{} ({}-{})", hour.readers, hour.low, hour.high);
-}
+struct Document {
+  Language language;
+  sheets::Table sheet = {in("summary", "synthèse"), {}, 0, true};
 
-void write_needed(std::ostream& out, const CapacityStudy& study, const std::string& urgency) {
-  constexpr std::size_t urgency_exams_good = 30;
-  if (const auto exams = exams_of(study, urgency); exams && *exams < urgency_exams_good) {
-    out << "\nwarning: the history has only " << counted(*exams, urgency + " exam")
-        << ", so the next table is rough.\n";
+  std::string in(std::string_view english, std::string_view french, const auto&... values) const {
+    return support::bilingual(english, french, values...).in(language);
   }
-  const CapacityPlan& plan = *study.plan;
-  Rows rows = {{"HOUR", "MON", "TUE", "WED", "THU", "FRI", "SAT", "SUN"}};
-  for (std::size_t hour = 0; hour < 24; ++hour) {
-    rows.push_back({hour_text(hour)});
-    for (std::size_t day = 0; day < 7; ++day) {
-      rows.back().push_back(readers_cell(plan.hours[24 * day + hour], urgency));
+  void row(Row cells) { sheet.rows.push_back(std::move(cells)); }
+  void line(const auto&... text) { row({in(text...)}); }
+  void warn(const auto&... text) { row({in("warning: ", "attention : ") + in(text...)}); }
+  void section(const auto&... title) {
+    row({});
+    line(title...);
+  }
+  void header(const auto&... text) {
+    const std::vector<std::string> headings = support::split(in(text...), "|");
+    row(Row(headings.begin(), headings.end()));
+  }
+
+  std::string number(auto value, int decimals = 0) const {
+    std::string text = fmt::format("{:.{}f}", static_cast<double>(value), decimals);
+    if (language == Language::french) std::ranges::replace(text, '.', ',');
+    return text;
+  }
+  std::string range(const replies::CapacityRange& values, int decimals = 0) const {
+    const std::string low = number(values.low, decimals), high = number(values.high, decimals);
+    return low == high ? low : number(values.mean, decimals) + " (" + low + '-' + high + ')';
+  }
+  std::string counted(auto count, std::string_view english, std::string_view french) const {
+    const std::string noun = in(english, french);
+    return tables::counted(static_cast<std::size_t>(std::llround(count)), noun, noun + 's');
+  }
+  std::string day(const std::string& iso) const {
+    return in("{0}-{1}-{2}", "{2}/{1}/{0}", iso.substr(0, 4), iso.substr(5, 2), iso.substr(8));
+  }
+  std::string count_nights(const CapacityPlan& plan, NightVerdict verdict) const {
+    if (!has_roster(plan)) return verdict_text(NightVerdict::no_roster, language);
+    return number(std::ranges::count(plan.nights, verdict, &replies::CapacityNight::verdict));
+  }
+
+  void add_history(const CapacityHistory& history) {
+    const std::string mean = in("; mean turnaround {} min", " ; délai moyen {} min",
+                                number(history.turnaround_minutes, 1));
+    line("History: {}, {}, {}{}.", "Historique : {}, {}, {}{}.",
+         counted(history.days, "day", "jour"), counted(history.exams, "exam", "examen"),
+         counted(history.readings, "reading", "lecture"), history.readings > 0 ? mean : "");
+    if (history.complete) return;
+    warn(
+        "the node is building its search index, so exams are missing and the load is "
+        "underestimated. Try again later.",
+        "le centre construit son index : des examens manquent et la charge est sous-estimée. "
+        "Réessayez plus tard.");
+  }
+
+  void add_shortage(const CapacityHistory& history) {
+    if (history.days >= history.days_wanted && history.readings >= history.readings_wanted) return;
+    const std::string wanted = in("{} days and {} readings", "{} jours et {} lectures",
+                                  history.days_wanted, history.readings_wanted);
+    if (history.quality == HistoryQuality::limited) {
+      return warn("the history is short, so these figures are rough. Reliable ones need {}.",
+                  "l’historique est court, et ces chiffres approximatifs. Il faudrait {}.", wanted);
+    }
+    line("There is too little history. An estimate needs {}.",
+         "L’historique est trop court. Une estimation demande {}.", wanted);
+  }
+
+  void add_definitions() {
+    line("A range (low-high) holds 8 outcomes in 10.",
+         "Une fourchette (bas-haut) couvre 8 cas sur 10.");
+    line(
+        "Late for lack of a reader: signed after its target, having waited over 1 min for a "
+        "reader.",
+        "Retard faute d’effectif : signé après sa cible, avec plus de 1 min d’attente d’un "
+        "radiologue.");
+  }
+
+  void add_reading_times(const CapacityHistory& history) {
+    section("Reading times, in minutes", "Durées de lecture, en minutes");
+    header("Modality|Readings|Mean|Median|Range", "Modalité|Lectures|Moyenne|Médiane|Fourchette");
+    for (const auto& one : history.modalities) {
+      const std::string code(name_of(one.modality));
+      const bool shares_label = one.modality == Modality::cr || one.modality == Modality::dx;
+      row({presentation::label(presentation::Group::modality, code, language) +
+               (shares_label ? ' ' + code : "") + (one.too_few ? " *" : ""),
+           number(one.readings), one.mean_minutes, one.median_minutes,
+           number(one.p10_minutes, 1) + '-' + number(one.p90_minutes, 1)});
+    }
+    if (std::ranges::none_of(history.modalities, &replies::ReadingTimes::too_few)) return;
+    line("* Too few readings: the times of all modalities are used.",
+         "* Trop peu de lectures : les durées de toutes les modalités sont utilisées.");
+  }
+
+  void add_week(const CapacityPlan& plan, const std::string& urgency) {
+    header("Hour|Mon|Tue|Wed|Thu|Fri|Sat|Sun", "Heure|lun.|mar.|mer.|jeu.|ven.|sam.|dim.");
+    Row totals(8, std::int64_t{0});
+    totals[0] = "total";
+    for (std::size_t hour = 0; hour < 24; ++hour) {
+      row({hour_text(hour)});
+      for (std::size_t weekday = 0; weekday < 7; ++weekday) {
+        const replies::CapacityHour& one = plan.hours[24 * weekday + hour];
+        const int readers = readers_of(one, urgency);
+        std::get<std::int64_t>(totals[weekday + 1]) += readers;
+        sheet.rows.back().emplace_back(urgency.empty()
+                                           ? range({1.0 * one.low, 1.0 * readers, 1.0 * one.high})
+                                           : number(readers));
+      }
+    }
+    row(totals);
+  }
+
+  void add_needed(const CapacityStudy& study, const std::string& urgency) {
+    constexpr std::size_t urgency_exams_good = 30;
+    const CapacityPlan& plan = *study.plan;
+    section("Readers needed ({})", "Radiologues nécessaires ({})", study.zone);
+    line(
+        "Over the whole week, not in each hour, at most {} % of {} exams are then late for lack of "
+        "a reader.",
+        "Sur la semaine, et non à chaque heure, au plus {} % des examens {} sont alors en retard "
+        "faute d’effectif.",
+        study.tolerance_percent,
+        urgency.empty() ? in("each urgency's", "de chaque urgence") : urgency);
+    if (const auto exams = exams_of(study, urgency); exams && *exams < urgency_exams_good) {
+      warn("the history has only {} of this urgency, so this table is rough.",
+           "avec {} de cette urgence dans l’historique, ce tableau est approximatif.",
+           counted(*exams, "exam", "examen"));
+    }
+    add_week(plan, urgency);
+    line("For all urgencies: {} reader-hours a week, for {} a day.",
+         "Toutes urgences : {} heures de radiologue par semaine, pour {} par jour.",
+         plan.reader_hours_per_week, counted(plan.exams_per_day, "exam", "examen"));
+    if (!plan.targets_met) {
+      warn("even these numbers missed the tolerance in the simulation.",
+           "même ces effectifs dépassent la tolérance dans la simulation.");
+    }
+    if (plan.readers_peak <= plan.posts) return;
+    warn("the peak needs {}; the centres have {}.", "la pointe demande {} ; les centres ont {}.",
+         counted(plan.readers_peak, "reader", "radiologue"), counted(plan.posts, "post", "poste"));
+  }
+
+  void add_missed_hours(const CapacityStudy& study) {
+    section("Hours that miss the tolerance of {} %", "Heures qui dépassent la tolérance de {} %",
+            study.tolerance_percent);
+    line("With the readers needed for all urgencies, over all days of the week.",
+         "Avec l’effectif nécessaire pour toutes les urgences, tous jours confondus.");
+    if (study.plan->missed_hours.empty()) {
+      return line("The simulation found none.", "La simulation n’en a trouvé aucune.");
+    }
+    header("Hour|Urgency|Late for lack of a reader %", "Heure|Urgence|Retard faute d’effectif %");
+    for (const replies::CapacityMiss& miss : study.plan->missed_hours) {
+      row({fmt::format("{0:02}:00-{0:02}:59", miss.hour), urgency_code(miss.urgency),
+           number(miss.delayed_percent)});
     }
   }
-  rows.push_back({"total"});
-  for (std::size_t day = 0; day < 7; ++day) {
-    int reader_hours = 0;
-    for (std::size_t hour = 0; hour < 24; ++hour)
-      reader_hours += readers_of(plan.hours[24 * day + hour], urgency);
-    rows.back().push_back(std::to_string(reader_hours));
-  }
-  out << "\nReaders needed (" << study.zone << "), so that at most " << study.tolerance_percent
-      << " % of " << (urgency.empty() ? "each urgency's" : urgency)
-      << " exams are late for lack of a reader\n";
-  write_table(out, rows);
-  out << "For all urgencies: " << counted(plan.reader_hours_per_week, "reader-hour")
-      << " a week, for " << counted(plan.exams_per_day, "exam") << " a day.\n";
-  if (!plan.targets_met) {
-    out << "warning: even these numbers missed the tolerance in the simulation.\n";
-  }
-  if (plan.readers_peak > plan.posts) {
-    out << "warning: the peak needs " << counted(plan.readers_peak, "reader")
-        << "; the centres have " << counted(plan.posts, "post") << ".\n";
-  }
-}
 
-std::vector<std::string> service_row(std::string name, std::string target,
-                                     const replies::CapacityService& service) {
-  if (service.exams.high == 0) return {std::move(name), std::move(target), "0", "", "", "", "", ""};
-  return {std::move(name),
-          std::move(target),
-          number(service.exams.mean),
-          range(service.wait_minutes, 1),
-          range(service.turnaround_minutes, 1),
-          range(service.on_time_percent),
-          number(service.reachable_percent),
-          range(service.delayed_percent)};
-}
+  Row service_row(const std::string& name, const sheets::Value& target,
+                  const replies::CapacityService& service) const {
+    if (service.exams.high == 0) return {name, target, "0", {}, {}, {}, {}, {}};
+    return {name,
+            target,
+            number(service.exams.mean),
+            range(service.wait_minutes, 1),
+            range(service.turnaround_minutes, 1),
+            range(service.on_time_percent),
+            number(service.reachable_percent),
+            range(service.delayed_percent)};
+  }
 
-void write_service(std::ostream& out, const CapacityPlan& plan) {
-  Rows rows = {{"URGENCY", "TARGET", "EXAMS", "WAIT", "TURNAROUND", "ON TIME %", "WITHOUT WAITS %",
-                "LATE, NO READER %"}};
-  for (const auto& row : plan.urgencies) {
-    rows.push_back(
-        service_row(std::string(name_of(row.urgency)), number(row.target_minutes), row.service));
+  void add_service(const CapacityPlan& plan) {
+    section("Expected from {} to {}, with {}", "Prévision du {} au {}, avec {}", day(plan.from),
+            day(plan.to),
+            has_roster(plan) ? in("the published roster", "le tableau de garde publié")
+                             : in("the usual readers", "l’effectif habituel"));
+    header("Urgency|Target|Exams|Wait|Turnaround|On time %|At best %|Late for lack of a reader %",
+           "Urgence|Cible|Examens|Attente|Délai|À temps %|Au mieux %|Retard faute d’effectif %");
+    for (const auto& one : plan.urgencies) {
+      row(service_row(urgency_code(one.urgency), number(one.target_minutes), one.service));
+    }
+    row(service_row(in("all", "toutes"), {}, plan.service));
+    line(
+        "Times are means, in minutes. Wait: for a reader. Turnaround: from first image to "
+        "signature.",
+        "Durées moyennes, en minutes. Attente : d’un radiologue. Délai : de la première image à la "
+        "signature.");
+    line("On time: signed within the target. At best: on time if no exam waited for a reader.",
+         "À temps : signés dans la cible. Au mieux : à temps si aucun examen n’attendait de "
+         "radiologue.");
+    if (plan.service.unread.mean < 1) return;
+    warn("exams that are never read, for lack of readers who may read them: {}.",
+         "examens jamais lus, faute de radiologue habilité : {}.", range(plan.service.unread));
   }
-  rows.push_back(service_row("all", "", plan.service));
-  out << "\nExpected from " << plan.from << " to " << plan.to << ", "
-      << (has_roster(plan) ? "with the published roster"
-                           : "with the usual readers (these nights have no roster)")
-      << "; mean times in minutes\n";
-  write_table(out, rows);
-  if (plan.service.unread.mean >= 1) {
-    out << "warning: exams that are never read, for lack of readers who may read them: "
-        << range(plan.service.unread) << ".\n";
-  }
-}
 
-void write_nights(std::ostream& out, const CapacityPlan& plan) {
-  const std::string nights = counted(plan.nights.size(), "night");
-  if (!has_roster(plan)) {
-    out << "\nwarning: NO SHIFT IS PUBLISHED for " << nights << " from " << plan.from
-        << ", so no night is judged. The figures above assume the usual readers.\n";
-    return;
-  }
-  Rows rows = {{"NIGHT", "VERDICT", "READERS", "READER-HOURS SHORT", "MOST AT", "TURNAROUND",
-                "LATE, NO READER %"}};
-  for (const replies::CapacityNight& night : plan.nights) {
-    if (night.verdict == NightVerdict::sufficient) continue;
-    std::string readers = number(night.readers_min), worst;
+  Row night_row(const replies::CapacityNight& night) const {
+    std::string readers = number(night.readers_min);
+    sheets::Value hour, turnaround, worst;
     if (night.readers_max != night.readers_min) readers += '-' + number(night.readers_max);
+    if (night.shortest_hour) hour = hour_text(*night.shortest_hour);
+    if (night.service.exams.high > 0) turnaround = range(night.service.turnaround_minutes);
     if (night.worst_urgency) {
-      worst =
-          fmt::format("{}: {}", name_of(*night.worst_urgency), range(night.worst_delayed_percent));
+      worst = in("{}: {}", "{} : {}", urgency_code(*night.worst_urgency),
+                 range(night.worst_delayed_percent));
     }
-    rows.push_back({night.date, std::string(name_of(night.verdict)), readers,
-                    number(night.missing_reader_hours),
-                    night.shortest_hour ? hour_text(*night.shortest_hour) : "",
-                    range(night.service.turnaround_minutes), worst});
+    return {day(night.date),
+            verdict_text(night.verdict, language),
+            readers,
+            number(night.missing_reader_hours),
+            hour,
+            turnaround,
+            worst};
   }
-  out << '\n'
-      << nights << ": " << count_nights(plan, NightVerdict::understaffed) << " understaffed, "
-      << count_nights(plan, NightVerdict::borderline) << " borderline, "
-      << count_nights(plan, NightVerdict::sufficient) << " sufficient\n";
-  if (rows.size() > 1) write_table(out, rows);
-}
 
-std::string scenario_text(const replies::CapacityScenario& scenario) {
-  std::vector<std::string> parts;
-  if (!scenario.join_like.empty())
-    parts.push_back("a hospital like " + scenario.join_like + " joins");
-  if (const int exams = scenario.join_exams_per_day; exams != 0) {
-    parts.push_back(fmt::format("a hospital with {} a day joins", counted(exams, "exam")));
+  void add_nights(const CapacityPlan& plan) {
+    using enum NightVerdict;
+    const std::string nights = counted(plan.nights.size(), "night", "nuit");
+    if (!has_roster(plan)) {
+      return warn("NO SHIFT IS PUBLISHED for {} from {}, so no night is judged.",
+                  "AUCUNE GARDE N’EST PUBLIÉE pour {} à partir du {} : aucune nuit n’est évaluée.",
+                  nights, day(plan.from));
+    }
+    section("{}: {} understaffed, {} borderline, {} sufficient",
+            "{} : {} en sous-effectif, {} à la limite, {} à effectif suffisant", nights,
+            count_nights(plan, understaffed), count_nights(plan, borderline),
+            count_nights(plan, sufficient));
+    const auto is_sufficient = [](const auto& night) {
+      return night.verdict == NightVerdict::sufficient;
+    };
+    if (std::ranges::all_of(plan.nights, is_sufficient)) return;
+    header("Night|Verdict|Readers|Hours short|Worst hour|Turnaround|Late for lack of a reader %",
+           "Nuit|Verdict|Effectif|Heures manquantes|Pire heure|Délai|Retard faute d’effectif %");
+    for (const replies::CapacityNight& night : plan.nights) {
+      if (!is_sufficient(night)) row(night_row(night));
+    }
+    line(
+        "Hours short: reader-hours needed but not on the roster. Worst hour: when most are "
+        "missing.",
+        "Heures manquantes : nécessaires, mais absentes du tableau. Pire heure : celle où il en "
+        "manque le plus.");
+    line("The last column is for the urgency that is late most often.",
+         "La dernière colonne porte sur l’urgence la plus souvent en retard.");
   }
-  if (!scenario.close.empty()) parts.push_back(scenario.close + " closes");
-  if (scenario.growth_percent != 0) {
-    parts.push_back(fmt::format("the volume changes by {} %", scenario.growth_percent));
-  }
-  return on_one_line(support::join(parts, ", and "));
-}
 
-void write_comparison(std::ostream& out, const CapacityStudy& study) {
-  Rows rows = {{""},
-               {"exams a day"},
-               {"reader-hours needed a week"},
-               {"readers needed at the peak"},
-               {"posts"},
-               {"mean turnaround, minutes"},
-               {"late for lack of a reader, %"},
-               {"understaffed nights"}};
-  for (const bool is_baseline : {true, false}) {
-    const CapacityPlan& plan = is_baseline ? *study.baseline : *study.plan;
-    auto row = rows.begin();
-    for (const std::string& cell :
-         {std::string(is_baseline ? "TODAY" : "THEN"), number(plan.exams_per_day),
-          number(plan.reader_hours_per_week), number(plan.readers_peak), number(plan.posts),
-          range(plan.service.turnaround_minutes, 1), range(plan.service.delayed_percent),
-          count_nights(plan, NightVerdict::understaffed)}) {
-      (row++)->push_back(cell);
+  std::string scenario_text(const replies::CapacityScenario& scenario) const {
+    const auto& [growth, exams, like, close] = scenario;
+    const std::vector<std::string> parts = {
+        like.empty() ? "" : in("a hospital like {} joins", "un hôpital comme {} s’ajoute", like),
+        exams == 0 ? ""
+                   : in("a hospital with {} a day joins", "un hôpital à {} par jour s’ajoute",
+                        counted(exams, "exam", "examen")),
+        close.empty() ? "" : in("{} closes", "{} ferme", close),
+        growth == 0 ? "" : in("the volume changes by {} %", "le volume varie de {} %", growth)};
+    return support::join_filled(parts, in(", and ", ", et si "));
+  }
+
+  void add_comparison(const CapacityStudy& study) {
+    const CapacityPlan &today = *study.baseline, &then = *study.plan;
+    section("If {} (the tables below include this)",
+            "Si {} (les tableaux suivants en tiennent compte)", scenario_text(study.scenario));
+    header(" |Today|Then", " |Aujourd’hui|Après");
+    const auto compare = [&](const char* english, const char* french, auto member) {
+      row({in(english, french), number(today.*member), number(then.*member)});
+    };
+    compare("exams a day", "examens par jour", &CapacityPlan::exams_per_day);
+    compare("reader-hours needed a week", "heures requises par semaine",
+            &CapacityPlan::reader_hours_per_week);
+    compare("readers needed at the peak", "effectif requis à la pointe",
+            &CapacityPlan::readers_peak);
+    compare("posts", "postes", &CapacityPlan::posts);
+    row({in("mean turnaround, minutes", "délai moyen, minutes"),
+         range(today.service.turnaround_minutes, 1), range(then.service.turnaround_minutes, 1)});
+    row({in("late for lack of a reader, %", "retard faute d’effectif, %"),
+         range(today.service.delayed_percent), range(then.service.delayed_percent)});
+    row({in("understaffed nights", "nuits en sous-effectif"),
+         count_nights(today, NightVerdict::understaffed),
+         count_nights(then, NightVerdict::understaffed)});
+  }
+
+  void add_study(const CapacityStudy& study, const std::string& urgency) {
+    line("Staffing study", "Étude des effectifs");
+    add_history(study.history);
+    add_shortage(study.history);
+    if (!study.plan) return;
+    if (lacks_urgency(study, urgency)) {
+      return line("The history has no {} exam. Try more --weeks, or leave out --urgency.",
+                  "L’historique n’a aucun examen {}. Augmentez --weeks, ou retirez --urgency.",
+                  urgency);
+    }
+    add_definitions();
+    add_reading_times(study.history);
+    if (study.baseline) add_comparison(study);
+    add_needed(study, urgency);
+    add_missed_hours(study);
+    add_service(*study.plan);
+    add_nights(*study.plan);
+    if (const auto& last = study.plan->roster_continues_to) {
+      line("The roster continues to {}: use --from or --days for its later nights.",
+           "Le tableau continue jusqu’au {} : voyez la suite avec --from ou --days.", day(*last));
     }
   }
-  out << "\nIf " << scenario_text(study.scenario) << " (the tables below include this)\n";
-  write_table(out, rows);
-}
+
+  void add_forecast(const replies::CapacityForecast& forecast) {
+    add_history(forecast.history);
+    if (!forecast.next_hour) {
+      return line("There is too little history. A forecast needs {} readings.",
+                  "L’historique est trop court. Une prévision demande {} lectures.",
+                  capacity::Forecast::readings_min);
+    }
+    if (forecast.history.quality == HistoryQuality::insufficient) {
+      warn("the history is short, so this forecast is rough.",
+           "l’historique est court, et cette prévision approximative.");
+    }
+    add_definitions();
+    const auto& [arrivals, staffed, extra] = *forecast.next_hour;
+    section(
+        "Now: {} waiting, {} reading or free. Exams expected within the hour: {}.",
+        "Examens en attente : {}. Radiologues présents : {}. Examens attendus dans l’heure : {}.",
+        forecast.waiting, forecast.readers, range(arrivals));
+    header("In one hour|As staffed|One more reader in {} min",
+           "Dans une heure|Effectif prévu|Un radiologue de plus dans {} min",
+           forecast.call_in_minutes);
+    row({in("exams waiting", "examens en attente"), range(staffed.waiting), range(extra.waiting)});
+    row({in("late for lack of a reader", "en retard faute d’effectif"), range(staffed.delayed),
+         range(extra.delayed)});
+    row({in("longest wait, minutes", "plus longue attente, minutes"),
+         range(staffed.longest_wait_minutes), range(extra.longest_wait_minutes)});
+    if (forecast.omitted == 0) return;
+    warn("exams at the end of the queue that count only as waiting: {}.",
+         "examens en fin de file, comptés seulement comme en attente : {}.", forecast.omitted);
+  }
+};
 
 }  // namespace
 }  // namespace capacity_text
@@ -239,54 +373,17 @@ bool lacks_urgency(const replies::CapacityStudy& study, const std::string& urgen
   return capacity_text::exams_of(study, urgency) == std::size_t{0};
 }
 
-void write_study(std::ostream& out, const replies::CapacityStudy& study,
-                 const std::string& urgency) {
-  using namespace capacity_text;
-  write_history(out, study.history);
-  write_shortage(out, study.history);
-  if (!study.plan) return;
-  if (lacks_urgency(study, urgency)) {
-    out << "The history has no " << urgency
-        << " exam, so the readers needed for that urgency cannot be "
-           "estimated. Try more --weeks, or leave out --urgency.\n";
-    return;
-  }
-  out << "A range in brackets holds 8 outcomes in 10.\n";
-  write_reading_times(out, study.history);
-  if (study.baseline) write_comparison(out, study);
-  write_needed(out, study, urgency);
-  write_service(out, *study.plan);
-  write_nights(out, *study.plan);
-  if (const auto& last = study.plan->roster_continues_to) {
-    out << "The roster continues to " << *last << ": use --from or --days for its later nights.\n";
-  }
+sheets::Table study_document(const replies::CapacityStudy& study, const std::string& urgency,
+                             Language language) {
+  capacity_text::Document document{language};
+  document.add_study(study, urgency);
+  return document.sheet;
 }
 
-void write_forecast(std::ostream& out, const replies::CapacityForecast& forecast) {
-  using namespace capacity_text;
-  write_history(out, forecast.history);
-  if (!forecast.next_hour) {
-    out << "There is too little history. A forecast needs " << capacity::Forecast::readings_min
-        << " readings.\n";
-    return;
-  }
-  if (forecast.history.quality == HistoryQuality::insufficient) {
-    out << "warning: the history is short, so this forecast is rough.\n";
-  }
-  const auto& [arrivals, staffed, extra] = *forecast.next_hour;
-  out << "Now: " << forecast.waiting << " waiting, " << forecast.readers
-      << " reading or free. Exams expected within the hour: " << range(arrivals) << ".\n\n";
-  Rows rows = {{"IN ONE HOUR", "AS STAFFED",
-                "ONE MORE READER IN " + number(forecast.call_in_minutes) + " MIN"},
-               {"exams waiting", range(staffed.waiting), range(extra.waiting)},
-               {"late for lack of a reader", range(staffed.delayed), range(extra.delayed)},
-               {"longest wait, minutes", range(staffed.longest_wait_minutes),
-                range(extra.longest_wait_minutes)}};
-  write_table(out, rows);
-  if (forecast.omitted > 0) {
-    out << "warning: exams at the end of the queue that count only as waiting: " << forecast.omitted
-        << ".\n";
-  }
+sheets::Table forecast_document(const replies::CapacityForecast& forecast, Language language) {
+  capacity_text::Document document{language};
+  document.add_forecast(forecast);
+  return document.sheet;
 }
 
 }  // namespace vigie::cli

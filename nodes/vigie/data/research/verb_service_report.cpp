@@ -1,9 +1,7 @@
 // vigie service-report: one hospital's volume, turnaround, critical results and incidents of a
 // month.
-#include <fmt/core.h>
 
 #include <CLI/CLI.hpp>
-#include <algorithm>
 #include <iostream>
 #include <nlohmann/json.hpp>
 
@@ -11,6 +9,7 @@
 #include "nodes/office/tables/typed_values.hpp"
 #include "nodes/vigie/common/hours.hpp"
 #include "nodes/vigie/common/live_directory.hpp"
+#include "nodes/vigie/data/document.hpp"
 #include "nodes/vigie/data/subcommands.hpp"
 #include "storage/files/files.hpp"
 
@@ -21,31 +20,6 @@ struct ServiceReportFlags {
   std::string hospital, month, file;
   Language language = Language::french;
 };
-
-std::string report_cell_text(const sheets::Value& cell, Language language) {
-  if (const auto* text = std::get_if<std::string>(&cell)) return *text;
-  if (const auto* count = std::get_if<std::int64_t>(&cell)) return std::to_string(*count);
-  const auto* minutes = std::get_if<double>(&cell);
-  if (!minutes) return "-";
-  std::string text = fmt::format("{:.1f}", *minutes);
-  if (language == Language::french) std::ranges::replace(text, '.', ',');
-  return text;
-}
-
-void print_service_report(const service_report::Report& report, Language language) {
-  std::cout << on_one_line(report.title) << '\n' << on_one_line(report.period) << '\n';
-  for (const std::string& warning : report.warnings) std::cout << warning << '\n';
-  for (const service_report::Section& section : report.sections) {
-    std::vector<std::vector<std::string>> rows;
-    for (const auto& cells : section.table.rows) {
-      auto& row = rows.emplace_back();
-      for (const sheets::Value& cell : cells) row.push_back(report_cell_text(cell, language));
-    }
-    std::cout << '\n' << section.table.name << '\n';
-    print_table(rows);
-    if (!section.note.empty()) std::cout << section.note << '\n';
-  }
-}
 
 Result<void> write_service_report(const service_report::Report& report,
                                   const ServiceReportFlags& flags) {
@@ -85,7 +59,7 @@ int run_service_report(const Globals& globals, const ServiceReportFlags& flags) 
                      {"warnings", report->warnings}});
     print_json(json);
   } else if (flags.file.empty()) {
-    print_service_report(*report, flags.language);
+    print_document(service_report::as_one_table(*report), flags.language);
   } else {
     std::cout << on_one_line(flags.file + ": " + report->title) << '\n';
     for (const std::string& warning : report->warnings) std::cout << warning << '\n';

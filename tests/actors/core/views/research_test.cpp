@@ -1,10 +1,10 @@
 // The pseudonymised export of actors/core/search/research: keys, columns, and who is left out.
 #include <gtest/gtest.h>
+
 #include <algorithm>
 #include <map>
-#include <set>
-
 #include <nlohmann/json.hpp>
+#include <set>
 
 #include "actors/core/room/blank.hpp"
 #include "actors/core/search/research/objection.hpp"
@@ -146,6 +146,9 @@ TEST_F(Research, ARowHasTheExamsDurationsAndOnlyValuesOfTheDictionary) {
                           {"critical_to_acknowledged_s", "3"},
                           {"incidents", ""}};
   for (const auto& [name, value] : expected) EXPECT_EQ(rows[0].at(name), value) << name;
+  Exam without_feed = night.exam(exam);
+  without_feed.deliveries.clear();
+  EXPECT_EQ(cell(without_feed, "signed_to_delivered_s"), "");
   for (const ResearchColumn& column : research_columns()) {
     const std::string& value = rows[0].at(std::string(column.name));
     if (column.type != ResearchColumn::Type::code) continue;

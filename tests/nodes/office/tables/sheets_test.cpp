@@ -45,8 +45,8 @@ TEST(CsvWriter, MarksTextThatASpreadsheetWouldEvaluateOrConvert) {
 }
 
 TEST(Sheets, AnyTextIsReadBackAsItWasWritten) {
-  const std::vector<std::string> pieces = {"'", "\"", "=", "-", ";", ",",  " ", "\n",
-                                           "é", "0",  "x", "<", "&", "＝", "\t"};
+  const std::vector<std::string> pieces = {"'", "\"", "=", "-", ";",  ",",  " ",      "\n", "é",
+                                           "0", "x",  "<", "&", "＝", "\t", "_x0041", "_"};
   std::mt19937 random(1);
   Table table{"t", {{"a", "b"}}};
   Grid expected = {{"a", "b"}};
