@@ -62,6 +62,10 @@ class Channel:
         self.send(**message)
         return self.receive()
 
+    def __del__(self) -> None:
+        self.lines.close()
+        self.stream.close()
+
     def lost(self) -> Failure:
         return Failure(f"{self.peer} has stopped or is unreachable. See its output, then run `vigie install` "
                        "again on the workstation", os.EX_TEMPFAIL)

@@ -152,7 +152,7 @@ class Submit(demo.Case):
         text = re.sub(r"(?m)^person = .*", "", next(people.glob("501-*.toml")).read_text("utf-8"))
         alone.parent.mkdir()
         alone.write_text(text.replace('key_file = "', 'key_file = "../people/'), "utf-8")
-        self.nodes.vigie("-C", str(alone), "submit", "-o", "ALONE", config=None)
+        self.nodes.vigie("-C", str(alone), "submit", "-e", "ch-gap", "-o", "ALONE", config=None)
 
     # domain O5
     def test_submit_says_why_ultrasound_goes_elsewhere(self):
