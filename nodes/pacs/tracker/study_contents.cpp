@@ -45,7 +45,7 @@ bool is_picture(const SeriesRow& series, const InstanceRow& instance, bool count
 }
 
 InstanceRow instance_in(const SeriesRow& row) {
-  return {.sop_class = row.sop_class, .image_type = row.image_type};
+  return {row.uid, {}, row.sop_class, row.image_type};
 }
 
 /// The median by class, type and frames, which a few other instances do not change.

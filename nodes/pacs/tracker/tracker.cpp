@@ -158,7 +158,8 @@ std::optional<StudyNote> Tracker::news_of(const StudyKey& key, const Followed& s
     const bool is_recorded =
         record.state == StudyState::growing || record.state == StudyState::quiet;
     if (!is_recorded || record.is_finished) return std::nullopt;
-    return StudyNote{key.first, {}, {.study = key.second, .state = StudyState::gone}};
+    return StudyNote{
+        key.first, {}, {.establishment = {}, .study = key.second, .state = StudyState::gone}};
   }
   // A second patient is reported before the series are counted, which a PACS may then refuse.
   // So is a new study that cannot be counted, so that the room knows what its exam waits for.
