@@ -52,8 +52,7 @@ void add_scores(Scores& sum, const Scores& more) {
 }
 
 Result<DayScores> try_week(const Directory& directory, const Model& model, UtcTime week,
-                           const ByHour<int>& readers, const Effort& effort,
-                           std::size_t repeats = 1) {
+                           const ByHour<int>& readers, const Effort& effort) {
   const UtcTime end = week + 1_h * hours_per_week, until = end + 24_h;
   std::vector<int> counts;
   for (UtcTime hour = week; hour < until; hour = hour + 1_h) {
@@ -64,8 +63,7 @@ Result<DayScores> try_week(const Directory& directory, const Model& model, UtcTi
   constexpr double candidates_usual = 7;
   const double affordable = static_cast<double>(effort.exams) / candidates_usual /
                             std::max(model.demand().per_week(), 1.0);
-  std::vector<DayScores> runs(repeats *
-                              std::clamp<std::size_t>(static_cast<std::size_t>(affordable), 2, 12));
+  std::vector<DayScores> runs(std::clamp<std::size_t>(static_cast<std::size_t>(affordable), 2, 12));
   const auto done = for_each_run(runs.size(), effort, [&](std::size_t run, Random& random) {
     const std::vector<Arrival> arrivals = model.draw(week, end, random);
     const auto replayed = replay(directory, staff, arrivals, until, effort.is_cancelled);
@@ -174,7 +172,7 @@ Result<Needed> readers_needed(const Directory& directory, const Model& model, Ut
     leaner = trial;
   }
   const auto advised =
-      try_week(directory, model, week, candidate_week(load, std::ranges::min(chosen)), effort, 2);
+      try_week(directory, model, week, candidate_week(load, std::ranges::min(chosen)), effort);
   if (!advised) return advised.error();
   return Needed{hours_for(model, load, chosen), are_all_met(), missed_hours(*advised, tolerance)};
 }

@@ -15,7 +15,7 @@
 namespace vigie::sheets {
 namespace {
 
-constexpr double line_points = 15;
+constexpr double line_points = 16;
 
 /// What a cell's format may have.
 enum Look : unsigned {
@@ -48,7 +48,8 @@ class Formats {
     if (look & wrapped) format_set_align(format, LXW_ALIGN_VERTICAL_CENTER);
     if (look & (at_right | as_date))
       format_set_align(format, look & at_right ? LXW_ALIGN_RIGHT : LXW_ALIGN_LEFT);
-    if (look & ruled) format_set_bottom(format, LXW_BORDER_HAIR);
+    if (look & ruled) format_set_bottom(format, LXW_BORDER_THIN);
+    if (look & ruled) format_set_bottom_color(format, 0xC8CCD0);
     if (look & shaded) format_set_bg_color(format, 0xE8ECF0);
     if (look & enlarged) format_set_font_size(format, 13);
     return format;
@@ -89,6 +90,7 @@ class SheetWriter {
   lxw_error write() {
     constexpr std::uint8_t a4 = 9;
     worksheet_set_paper(sheet_, a4);
+    worksheet_set_margins(sheet_, 0.5, 0.5, 0.5, 0.65);  // inches
     worksheet_fit_to_pages(sheet_, 1, 0);
     worksheet_set_footer(sheet_, "&L&A&R&P / &N");
     measure_columns();
@@ -141,7 +143,7 @@ class SheetWriter {
   /// Pages break between sections.
   void write_document() {
     // A wider sheet is reduced more, so that more of its rows fit on a page.
-    const double page_points = 7.7 * static_cast<double>(std::max<std::size_t>(width_, 90));
+    const double page_points = 7.9 * static_cast<double>(std::max<std::size_t>(width_, 90));
     worksheet_gridlines(sheet_, LXW_HIDE_ALL_GRIDLINES);
     worksheet_ignore_errors(sheet_, LXW_IGNORE_NUMBER_STORED_AS_TEXT, "A1:Z999");
     std::vector<lxw_row_t> breaks;
@@ -185,7 +187,7 @@ class SheetWriter {
       if (is_header(row)) height = std::max(height, height_of(value, columns_[column].width - 1));
       write_value(row, column++, value, look);
     }
-    if (is_header(row)) worksheet_set_row(sheet_, row, height, nullptr);
+    if (is_header(row) || table_.is_document) worksheet_set_row(sheet_, row, height, nullptr);
     return height;
   }
 
