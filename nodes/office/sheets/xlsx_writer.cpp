@@ -50,6 +50,7 @@ class Formats {
       format_set_align(format, look & at_right ? LXW_ALIGN_RIGHT : LXW_ALIGN_LEFT);
     if (look & ruled) format_set_bottom(format, LXW_BORDER_THIN);
     if (look & ruled) format_set_bottom_color(format, 0xC8CCD0);
+    if (look & at_right) format_set_indent(format, 1);  // keeps neighbouring headings apart
     if (look & shaded) format_set_bg_color(format, 0xE8ECF0);
     if (look & enlarged) format_set_font_size(format, 13);
     return format;
@@ -119,7 +120,7 @@ class SheetWriter {
         columns_[i].has_numbers |= !text && !std::holds_alternative<std::monostate>(cells[i]);
         if (!text) continue;
         for (const std::string& unbroken : support::split(*text, is_header(row) ? " " : "")) {
-          columns_[i].width = std::clamp<std::size_t>(unbroken.size() + 2, columns_[i].width, 50);
+          columns_[i].width = std::clamp<std::size_t>(unbroken.size() + 3, columns_[i].width, 50);
         }
       }
     }
@@ -184,7 +185,7 @@ class SheetWriter {
         look |= at_right;
       if (table_.is_document)
         look |= std::holds_alternative<double>(value) ? ruled | with_tenths : ruled;
-      if (is_header(row)) height = std::max(height, height_of(value, columns_[column].width - 1));
+      if (is_header(row)) height = std::max(height, height_of(value, columns_[column].width - 2));
       write_value(row, column++, value, look);
     }
     if (is_header(row) || table_.is_document) worksheet_set_row(sheet_, row, height, nullptr);
