@@ -89,6 +89,8 @@ struct UnmatchedStudy : StudyRow {
   std::string reason;          ///< Of the dismissal.
   std::optional<FindingRow> result;
   std::optional<Withheld> withheld;
+  std::optional<std::string> misfit;  ///< Of an offer: `other_date` or `other_modality`. @tracked
+  std::optional<ExamNumber> shared_with;  ///< Of an offer: an exam that has it already. @tracked
 };
 
 /// The studies and AI results that belong to no exam. Those that wait for a decision come first.

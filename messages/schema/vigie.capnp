@@ -6,6 +6,8 @@
 #     a client, a NodeFrame to a client, or a PeerFrame between nodes. A log entry holds a Proposal.
 #   - For every id, 0 means "none". `ms` means milliseconds. Unless marked as UTC, timestamps are in
 #     federation time: milliseconds since about 1970, which never go backwards; 0 means "never".
+#     The timestamps of an Event and its ExamCard are UTC, with all clock corrections applied. They can
+#     go backwards after a correction, so order events by their index.
 #   - Text is UTF-8. Data is carried unchanged, because a hospital's text may be in any character set.
 #   - Size limits, in bytes: `name` 128, `details` 1,024, `sealed` 16,384, `report` 32,768. A field's
 #     limit is `name` unless its comment gives another. A field over its limit gets `bad_value`, and a
@@ -977,7 +979,8 @@ enum TaskKind {
   studyIdentity @16;
   # A study has the exam's number but not clearly its patient. Link or dismiss it (SettleStudy).
   studyOffered @17;
-  # A study of the exam's patient has none of its numbers. Link or dismiss it.
+  # A study of the exam's patient has none of its numbers, another date or modality, or another exam.
+  # Link it, or close the task.
   studyGone @18;
   # The PACS no longer has a study that is linked to the exam.
   unreadMessage @19;
@@ -995,6 +998,9 @@ enum TaskKind {
   phonedBefore @25;
   # This may be the order of a phoned exam that is already reported.
   staleExam @26;
+  # Nothing has happened to the exam for a week.
+  imagesStalled @27;
+  # The images have stopped without completing the exam, or a reader has declined them.
 }
 
 struct CloseTask {
@@ -1968,6 +1974,7 @@ struct Event {
   index @3 :UInt64;
   # The log entry's index.
   at @4 :Int64 $means(moment);
+  # Corrected UTC, as are the timestamps of the card.
   exam @5 :UInt64 $means(exam);
   session @6 :UInt64;
   # The session that the event concerns; 0: none in particular.

@@ -46,6 +46,7 @@ Role owner_of(TaskKind kind) {
     case TaskKind::order_awaited:
     case TaskKind::phoned_before:
     case TaskKind::stale_exam:
+    case TaskKind::images_stalled:
       return Role::regulator;
     case TaskKind::images_after_report:
     case TaskKind::ack_change:

@@ -48,7 +48,8 @@ constexpr std::array<std::string_view, task_kind_count> task_kinds = {"none",
                                                                       "refused_message",
                                                                       "order_awaited",
                                                                       "phoned_before",
-                                                                      "stale_exam"};
+                                                                      "stale_exam",
+                                                                      "images_stalled"};
 constexpr std::array<std::string_view, 5> verdicts = {"none", "positive", "negative", "doubt",
                                                       "unknown"};
 constexpr std::array<std::string_view, 5> study_states = {"none", "growing", "quiet", "gone",

@@ -216,7 +216,7 @@ enum class TaskKind : std::uint8_t {
   phone_hospital,       ///< a P0 or P1 waits for images, and its hospital's centre is lost
   settle_late,          ///< a late report stands beside one that another reader signed
   study_identity,       ///< a study has the exam's number, but not clearly its patient
-  study_offered,        ///< a study of its patient has none of its numbers: link it?
+  study_offered,        ///< a study of its patient may be its own: link it?
   study_gone,           ///< the PACS no longer has a linked study
   unread_message,       ///< a message on a reported exam has not been read
   phone_preliminary,    ///< a report signed in a local room went out as preliminary: phone it
@@ -225,9 +225,10 @@ enum class TaskKind : std::uint8_t {
   refused_message,      ///< an HL7 message was acknowledged locally, and refused after the return
   order_awaited,        ///< a phoned exam is reported, and still has no written order
   phoned_before,        ///< this may be the order of a phoned exam that is already reported
-  stale_exam            ///< nothing has happened to it for a week: finish it or end it
+  stale_exam,           ///< nothing has happened to it for a week: finish it or end it
+  images_stalled        ///< its images have stopped without completing it, or were declined (T10)
 };
-inline constexpr int task_kind_count = 27;
+inline constexpr int task_kind_count = 28;
 /// Open until somebody of its owner's role (owner_of()), or what it waited for, closes it; past
 /// `due` it rings at the duty head's, once.
 struct Task {

@@ -19,7 +19,7 @@ enum class Modality : std::uint8_t;
 enum class StudyState : std::uint8_t {
   none,
   growing,  ///< its images are still arriving
-  quiet,    ///< it has images, and their count has not changed for the gateway's quiet time
+  quiet,    ///< unchanged for the gateway's quiet time, with images or with only documents
   gone,     ///< the PACS no longer has it
   prior     ///< only in NoteStudy: an earlier study of an exam's patient
 };

@@ -69,6 +69,7 @@ Alert regulation_task_alert(TaskKind task, Urgency urgency, bool is_overdue) {
     case TaskKind::review_change:
     case TaskKind::study_identity:
     case TaskKind::study_offered:
+    case TaskKind::images_stalled:
     case TaskKind::phoned_before:
       return alarm_if_p0(urgency, Alert::ring);
     case TaskKind::critical_result:

@@ -219,6 +219,8 @@ constexpr Label label_rows[] = {
     {Group::task, "stale_exam",
      "sans suite depuis une semaine : annuler, ou dire le résultat à l'hôpital",
      "idle for a week: cancel it, or tell the hospital the result"},
+    {Group::task, "images_stalled", "images incomplètes : appeler le manipulateur",
+     "images incomplete: call the technologist"},
     // Not a TaskKind: the consoles list a pending cancellation among the tasks.
     {Group::task, "cancel_asked", "annulation demandée", "cancellation requested"},
 
@@ -365,6 +367,11 @@ constexpr Label label_rows[] = {
     {Group::study, "unrequested", "sans demande", "without a request"},
     {Group::study, "doubt", "IDENTITÉ À VÉRIFIER", "CHECK THE IDENTITY", Emphasis::warning},
     {Group::study, "offered", "rattachement à confirmer", "link to be confirmed"},
+    {Group::study, "other_date", "LA DATE NE CORRESPOND PAS à la demande",
+     "THE DATE DOES NOT FIT the request", Emphasis::warning},
+    {Group::study, "other_modality", "AUTRE MODALITÉ que celle demandée",
+     "NOT THE MODALITY that was requested", Emphasis::warning},
+    {Group::study, "shared", "images déjà rattachées à", "images already linked to"},
     {Group::study, "dismissed", "écartée", "dismissed"},
     {Group::study, "closed", "examen clos", "exam closed"},
     {Group::study, "result", "résultat d'IA sans examen", "AI result without an exam"},

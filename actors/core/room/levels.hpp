@@ -242,5 +242,11 @@ constexpr bool keeps_critical_mark(Level level) { return level >= Level{10}; }
 constexpr bool takes_paragraphs(Level level) { return level >= Level{10}; }
 /// A reader's session records that its pause comes from an expired offer.
 constexpr bool records_missed_offer(Level level) { return level >= Level{10}; }
+/// A study is linked by itself only if its date and modality fit the order.
+constexpr bool checks_study_fit(Level level) { return level >= Level{10}; }
+/// A linked study is offered to its patient's other exams, and child exams get late priors.
+constexpr bool shares_studies(Level level) { return level >= Level{10}; }
+/// Stalled or declined images are a task, and a study of documents does not delay its exam.
+constexpr bool opens_stalled_task(Level level) { return level >= Level{10}; }
 
 }  // namespace vigie::room::levels

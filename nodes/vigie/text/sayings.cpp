@@ -44,6 +44,7 @@ constexpr TypedWord typed_words[] = {
     {"order_awaited", "demande-ecrite"},
     {"phoned_before", "deja-lu"},
     {"stale_exam", "sans-suite"},
+    {"images_stalled", "incomplet"},
     // Regions and skills: `chest` is both.
     {"head", "tete"},
     {"neck", "cou"},
