@@ -21,6 +21,16 @@ bool is_same_birth_date(std::string_view one, std::string_view other);
 /// number that is not the exam's main one counts only with the same birth date. Names never decide.
 bool is_patient_of(std::string_view exam_sealed, std::string_view study_sealed);
 
+// study_fit.cpp
+
+bool is_fitting_modality(Modality ordered, Modality found);
+/// @param date As in Study.
+bool is_fitting_date(const State& state, const Exam& exam, const std::string& date);
+/// True if the order has that UID. Linking a study adds its UID to the order.
+bool names_study(const Exam& exam, const std::string& uid);
+/// "other_date" or "other_modality"; empty if the study fits, and below level 10.
+std::string_view misfit_of(const State& state, const Exam& exam, const Study& study);
+
 // linked_studies.cpp: the studies of one exam, and when its images are complete.
 
 /// The exam's copy of that study; nullptr: it is not linked.
@@ -34,6 +44,11 @@ void notify_readers(Context& ctx, Exam& exam, EventKind kind, const std::string&
 void store_study(Context& ctx, Exam& exam, Study study);
 /// Takes a linked study off, and notifies the exam's readers. @param why The event's text.
 Study take_study_off(Context& ctx, Exam& exam, std::string uid, const char* why);
+/// True while a link that the room made is undone if the study stops fitting.
+inline bool must_fit(const Context& ctx, const Exam& exam, const Study& study) {
+  return levels::checks_study_fit(ctx.level()) && !study.linked_by &&
+         stage_of(exam) <= ExamState::ready;
+}
 /// True if HL7 "done" is not enough to complete the images of this hospital's exam.
 bool is_left_to_pacs(const Context& ctx, EstablishmentId hospital);
 /// True if only its studies or a person can complete its images, and never a timeout.
@@ -43,6 +58,17 @@ inline bool waits_for_pacs(const Exam& exam) {
 
 // study_matching.cpp: which exam a study belongs to.
 
+struct Placement {
+  std::vector<ExamId> linked;  ///< the exams that have the study, then those that get it
+  UnmatchedStatus status = UnmatchedStatus::unrequested;  ///< without any
+  ExamId exam = {};                                       ///< to which that status refers
+};
+/// What place_study() would do.
+Placement placement_of(const State& state, const Unmatched& record);
+/// The study as one without a request, at the exam's hospital.
+Unmatched record_of(const Exam& exam, Study study);
+/// False if the exam has that study, has rejected it, or takes none.
+bool may_get(const Exam& exam, const Unmatched& record);
 /// Links the study to the exams that it matches, or else stores `record` with its new status.
 /// @return The first exam to which it is linked; 0: none.
 ExamId place_study(Context& ctx, Unmatched record);
@@ -62,6 +88,22 @@ void remember_closed_studies(Context& ctx, const Exam& exam);
 /// Alerts for images without a request, and expiry.
 void fire_unmatched(Context& ctx);
 
+// shared_studies.cpp
+
+/// Links the studies of the patient's other exams that match this one too.
+void link_shared_studies(Context& ctx, const Exam& exam);
+/// Offers the others to the exams that have no study, and withdraws outdated offers.
+void offer_shared_studies(Context& ctx);
+
+// acquisition.cpp
+
+/// Exam::reminders in ACQUIRING, after a person has closed the task images_stalled.
+inline constexpr std::uint8_t stall_deferred = 2;
+/// Opens images_stalled for an exam in ACQUIRING.
+void open_stalled_task(Context& ctx, Exam& exam);
+/// Ends an entry: closes that task if images arrive again, or the exam no longer waits for them.
+void update_stalled_task(Context& ctx, const Exam& exam);
+
 // studies.cpp
 
 /// A regulator's decision: takes a linked study off, rejects it, and matches it again.
@@ -73,5 +115,7 @@ void add_prior(std::vector<Prior>& priors, Prior prior);
 
 /// Adds a waiting AI result to the exams that it matches, if there are any now.
 void place_result(Context& ctx, Unmatched result);
+/// Before a study is linked to a further exam: gives that exam the results that have arrived.
+void share_results(Context& ctx, const Exam& exam, const std::string& uid);
 
 }  // namespace vigie::room

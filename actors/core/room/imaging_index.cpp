@@ -72,6 +72,7 @@ void State::index_pacs_exams() {
 
 void State::unlist(const Unmatched& record) {
   unmatched_by_hospital_.erase({record.hospital, record.key});
+  shared_offers_.erase(record.key);
   unmatched_due_.erase({due_of(record), record.key});
 }
 
@@ -81,6 +82,7 @@ void State::put_unmatched(Unmatched record) {
   if (before) unlist(*before);
   if (record.status != UnmatchedStatus::closed)
     unmatched_by_hospital_.emplace(record.hospital, key);
+  if (is_shared(record)) shared_offers_.insert(key);
   if (const FedTime due = due_of(record)) unmatched_due_.emplace(due, key);
   if (before) {
     tables_.unmatched.edit(key) = std::move(record);

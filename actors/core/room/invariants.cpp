@@ -62,7 +62,13 @@ void check_studies(Check& check, const Exam& e) {
     const Unmatched& record = *state.unmatched().find(key);
     has_doubt |= record.exam == e.id && record.status == UnmatchedStatus::doubt;
     has_offer |= record.exam == e.id && record.status == UnmatchedStatus::offered;
+    if (record.exam != e.id || !is_shared(record)) continue;
+    check.expect(!linked_study(e, record.study.uid) &&
+                     !exams_linked_to(state, record.hospital, record.study.uid).empty(),
+                 "I23 a shared offer is of another exam's study", e);
   }
+  check.expect(e.state == ExamState::acquiring || !has_task(e, TaskKind::images_stalled),
+               "T10 only an exam that waits for images is stalled", e);
   check.expect(has_doubt == has_task(e, TaskKind::study_identity) &&
                    has_offer == has_task(e, TaskKind::study_offered),
                "I23 a study in doubt or on offer is a task", e);

@@ -216,6 +216,8 @@ class State {
   const std::set<ExamId>& pacs_exams() const { return pacs_exams_; }
   /// The keys of the hospital's unmatched records that are not closed.
   std::vector<Bits128> unmatched_of(EstablishmentId hospital) const;
+  /// The keys of the records for which is_shared() holds.
+  const std::set<Bits128>& shared_offers() const { return shared_offers_; }
   /// (due_of(), key).
   const std::set<std::pair<FedTime, Bits128>>& unmatched_due() const { return unmatched_due_; }
   /// The person's session for that role; none when he never had one or it was forgotten.
@@ -312,6 +314,7 @@ class State {
   std::set<ExamId> pacs_exams_;
   std::set<std::pair<EstablishmentId, Bits128>> unmatched_by_hospital_;
   std::set<std::pair<FedTime, Bits128>> unmatched_due_;
+  std::set<Bits128> shared_offers_;
   MemoIndex memo_index_;
   mutable ExamBriefs briefs_;
   Savepoint* savepoint_ = nullptr;

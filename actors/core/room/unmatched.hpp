@@ -1,5 +1,6 @@
 // Studies and AI results that belong to no exam in the room (level 9). A study is either linked to
-// exams, and is then part of their records, or has one record here.
+// exams, and is then part of their records, or has one record here. From level 10 on, a linked
+// study also has a record for each further exam to which it is offered.
 #pragma once
 
 #include <string>
@@ -26,7 +27,7 @@ constexpr std::string_view name_of(UnmatchedStatus status) {
 }
 
 struct Unmatched {
-  Bits128 key;  ///< study_key(), or the hash of a result
+  Bits128 key;  ///< study_key(), or the hash of a result or of a shared offer
   EstablishmentId hospital;
   UnmatchedStatus status = UnmatchedStatus::unrequested;
   Study study = {};      ///< of a result: its UID, accession number and patient
@@ -46,6 +47,12 @@ void fields(F&& f, T& x) {
 
 inline Bits128 study_key(EstablishmentId hospital, const std::string& uid) {
   return hash_canonical(hospital, uid);
+}
+
+/// True for the offer of a study that another exam has.
+inline bool is_shared(const Unmatched& record) {
+  return record.status == UnmatchedStatus::offered &&
+         record.key != study_key(record.hospital, record.study.uid);
 }
 
 /// An order often follows its images by a moment.

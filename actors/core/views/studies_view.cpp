@@ -80,6 +80,12 @@ replies::UnmatchedStudy unmatched_row(const View& v, const Unmatched& record) {
   row.dismissed_by = v.person(record.dismissed_by);
   row.reason = record.reason;
   if (record.status == UnmatchedStatus::result) row.result = finding_row(v, record.finding);
+  if (record.status != UnmatchedStatus::offered) return row;
+  const Exam* exam = v.state.exams().find(record.exam);
+  const std::string_view misfit = exam ? room::misfit_of(v.state, *exam, record.study) : "";
+  if (!misfit.empty()) row.misfit = misfit;
+  const auto owners = room::exams_linked_to(v.state, record.hospital, record.study.uid);
+  if (!owners.empty()) row.shared_with = exam_name(v, owners.front());
   return row;
 }
 
@@ -123,7 +129,8 @@ replies::GatewayList gateway_list(const View& v, const StudiesRequest& request,
   for (const auto& [key, slot] : v.state.unmatched().slots()) {
     const Unmatched& record = slot.record;
     const bool is_study = record.status != UnmatchedStatus::result && !record.study.uid.empty();
-    if (!is_study || !is_listed_for(viewer, request, record.hospital)) continue;
+    if (!is_study || is_shared(record) || !is_listed_for(viewer, request, record.hospital))
+      continue;
     list.studies.push_back({study_counts(record.study), v.establishment(record.hospital),
                             status_of(record), exam_name(v, record.exam)});
   }

@@ -106,7 +106,13 @@ std::string task_decided_by(std::string_view name, const std::string& exam) {
   if (name == "urgency_asked") {
     return "urgence " + exam + " p0 MOTIF ou fait " + exam + " urgence MOTIF";
   }
-  if (name == "study_identity" || name == "study_offered") {
+  if (name == "images_stalled") {
+    return fmt::format("voir {0}, puis complet {0} IMAGES ou fait {0} incomplet MOTIF", exam);
+  }
+  if (name == "study_offered") {
+    return fmt::format("voir {0}, puis rattacher {0} ETUDE MOTIF ou fait {0} etude MOTIF", exam);
+  }
+  if (name == "study_identity") {
     return "voir " + exam + ", puis rattacher " + exam +
            " ETUDE MOTIF ou ecarter-etude HOPITAL ETUDE MOTIF";
   }
@@ -281,6 +287,7 @@ std::string noted(const Event& event) {
   const bool is_answered =
       event.kind == EventKind::info_provided && event.card && !event.card->answers.empty();
   if (event.kind == EventKind::study_unlinked) {
+    if (event.text == "misfit") return "(autre date ou autre modalité)";
     return event.text == "identity" ? "(identité à vérifier)" : "(par un régulateur)";
   }
   if (is_answered) return ": " + event.card->answers.back();

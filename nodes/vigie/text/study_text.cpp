@@ -63,13 +63,21 @@ std::string identity_text(const std::string& sealed, Language language) {
 }
 
 std::string study_line(const replies::UnmatchedStudy& study, Language language) {
-  return study_summary(study, study.extras.name("status", study.status), {}, language);
+  const auto label = [&](std::string_view name) {
+    return presentation::label(Group::study, name, language);
+  };
+  return on_one_line(
+      join_filled({study_summary(study, study.extras.name("status", study.status), {}, language),
+                   study.misfit ? label(*study.misfit) : "",
+                   study.shared_with ? label("shared") + ' ' + *study.shared_with : ""},
+                  in_language(language, "; ", " ; ")));
 }
 
 std::string study_commands(const replies::UnmatchedStudy& study) {
   const std::string exam = study.exam, uid = study.study;
   const std::string link = "rattacher " + (exam.empty() ? "N" : exam) + ' ' + uid + " MOTIF";
   if (study.status == replies::StudyStatus::dismissed) return on_one_line(link);
+  if (study.shared_with) return on_one_line(link + " ou fait " + exam + " etude MOTIF");
   return on_one_line(link + " ou ecarter-etude " + study.establishment + ' ' + uid + " MOTIF");
 }
 

@@ -72,6 +72,24 @@ bool report_acquisition(Context& ctx, Exam& exam) {
 
 }  // namespace
 
+void open_stalled_task(Context& ctx, Exam& exam) {
+  if (!levels::opens_stalled_task(ctx.level())) return;
+  exam.reminders = 1;
+  open_task(ctx, exam, TaskKind::images_stalled, ctx.rules().task);
+}
+
+void update_stalled_task(Context& ctx, const Exam& found) {
+  // Images that began during a hold can stall too.
+  if (found.state == ExamState::protocolled && waits_for_pacs(found)) {
+    Exam& exam = ctx.state.edit_exam(found.id);
+    enter(ctx, exam, ExamState::acquiring);
+    record(ctx, exam, EventKind::acquisition_started);
+  }
+  const bool is_stalled = found.state == ExamState::acquiring && found.reminders > 0;
+  if (!is_stalled && has_task(found, TaskKind::images_stalled))
+    close_task(ctx, ctx.state.edit_exam(found.id), TaskKind::images_stalled);
+}
+
 Answer on_acquisition_started(Context& ctx, const AcquisitionStarted& command) {
   const Exam* found = find_exam(ctx.state, command.exam);
   if (const auto no = refusal(ctx, found)) return *no;

@@ -184,6 +184,7 @@ void images_stop(Context& ctx, Exam& exam) {
   if (!exam.images_at && !exam.imaging.reported_at) return images_do_not_come(ctx, exam);
   if (exam.images_expected == 0 && !waits_for_pacs(exam)) return make_ready(ctx, exam);
   remind(ctx, exam, EventKind::images_stalled);
+  open_stalled_task(ctx, exam);
 }
 
 void still_held(Context& ctx, Exam& exam) {
@@ -250,6 +251,9 @@ Deadline deadline_of(const Exam& exam, const Directory& directory) {
     case ExamState::protocolled:
       return {protocol_due(exam, rules), protocol_waits};
     case ExamState::acquiring:
+      if (exam.reminders == stall_deferred && !exam.notes.empty()) {  // closing it left a note
+        return {exam.notes.back().at + rules.images_stalled * 3, open_stalled_task};
+      }
       return {images_due(exam, directory), images_stop};
     case ExamState::ready:
       return {waiting_due(exam, rules), relax};

@@ -38,6 +38,12 @@ bool is_result_of(const Exam& exam, const Study& named) {
          is_patient_of(study->sealed, named.sealed);
 }
 
+/// A result on a study that does not fit waits until a regulator links that study.
+bool is_of_misfit(const State& state, const Exam& exam, const std::string& uid) {
+  const Unmatched* record = state.unmatched().find(study_key(exam.request.establishment, uid));
+  return record && is_candidate(*record) && !misfit_of(state, exam, record->study).empty();
+}
+
 struct ResultMatch {
   std::vector<ExamId> exams;
   bool has_other_patient = false;  ///< another patient's exam has its number
@@ -51,10 +57,10 @@ ResultMatch match_result(const State& state, const Unmatched& result) {
     const std::vector<std::string>& rejected = exam.imaging.rejected;
     const bool is_rejected = std::ranges::find(rejected, named.uid) != rejected.end();
     if (is_rejected || is_ended_unread(exam.state)) continue;
-    if (is_result_of(exam, named)) {
-      match.exams.push_back(id);
-    } else {
+    if (!is_result_of(exam, named)) {
       match.has_other_patient = true;
+    } else if (!is_of_misfit(state, exam, named.uid)) {
+      match.exams.push_back(id);
     }
   }
   return match;
@@ -138,6 +144,20 @@ void place_result(Context& ctx, Unmatched result) {
   const std::vector<ExamId> exams = match_result(ctx.state, result).exams;
   for (const ExamId id : exams) (void)add_result(ctx, *ctx.state.exams().find(id), result.finding);
   if (!exams.empty()) drop_unmatched(ctx, result.key);
+}
+
+/// A stored result does not name its study. With several, "nothing found" may be about another one.
+void share_results(Context& ctx, const Exam& exam, const std::string& uid) {
+  if (!levels::shares_studies(ctx.level())) return;
+  for (const ExamId id : exams_linked_to(ctx.state, exam.request.establishment, uid)) {
+    const Exam& owner = *ctx.state.exams().find(id);
+    if (is_another(owner.request.patient_key, exam.request.patient_key)) continue;
+    for (const Finding& finding : owner.findings) {
+      const bool may_mislead =
+          finding.verdict == Verdict::negative && owner.imaging.studies.size() > 1;
+      if (finding.verdict != Verdict::none && !may_mislead) (void)add_result(ctx, exam, finding);
+    }
+  }
 }
 
 Answer on_note_finding(Context& ctx, const NoteFinding& command) {

@@ -38,7 +38,7 @@ void withdraw_completion(Context& ctx, Exam& exam) {
   const bool has_none = !is_growing && !has_study_in(exam, StudyState::quiet);
   const ExamState stage = stage_of(exam);
   if (has_none && stage <= ExamState::ready) exam.images_at = {};
-  const bool is_void = stage < ExamState::ready ? is_growing || has_none
+  const bool is_void = stage < ExamState::ready ? is_growing || exam.images == 0
                                                 : stage == ExamState::ready && exam.images == 0;
   if (!is_void || !exam.imaging.is_complete) return;
   exam.imaging.is_complete = exam.request.images_complete = false;
@@ -53,7 +53,7 @@ void withdraw_completion(Context& ctx, Exam& exam) {
 void complete_if_quiet(Context& ctx, Exam& exam) {
   const bool is_quiet =
       has_study_in(exam, StudyState::quiet) && !has_study_in(exam, StudyState::growing);
-  if (!is_quiet || stage_of(exam) >= ExamState::ready) return;
+  if (!is_quiet || exam.images == 0 || stage_of(exam) >= ExamState::ready) return;
   if (!std::exchange(exam.request.images_complete, true)) exam.imaging.is_complete = true;
   if (exam.state == ExamState::acquiring) make_ready(ctx, exam);
 }
@@ -138,7 +138,9 @@ void store_study(Context& ctx, Exam& exam, Study study) {
   }
   if (!has_study_in(exam, StudyState::gone)) close_task(ctx, exam, TaskKind::study_gone);
   // After WantImages the studies are still quiet, and only a change completes the images again.
-  if (has_grown || before.state == StudyState::growing) complete_if_quiet(ctx, exam);
+  const bool adds_nothing = exam.ready_at && study.state == StudyState::quiet && study.images == 0;
+  if ((has_grown || before.state == StudyState::growing) && !adds_nothing)
+    complete_if_quiet(ctx, exam);
   ctx.state.reindex(exam);
 }
 
@@ -159,6 +161,11 @@ Study take_study_off(Context& ctx, Exam& exam, std::string uid, const char* why)
   notify_readers(ctx, exam, EventKind::study_unlinked, why);
   if (!has_study_in(exam, StudyState::gone)) close_task(ctx, exam, TaskKind::study_gone);
   if (study.state == StudyState::growing) complete_if_quiet(ctx, exam);
+  // A study that stays with another exam is not listed as in doubt.
+  const bool is_unnoticed = std::string_view(why) != "regulator" &&
+                            exam.state == ExamState::acquiring &&
+                            !exams_linked_to(ctx.state, exam.request.establishment, uid).empty();
+  if (is_unnoticed) open_stalled_task(ctx, exam);
   ctx.state.reindex(exam);
   return study;
 }

@@ -2,6 +2,7 @@
 #include <algorithm>
 
 #include "actors/core/room/context.hpp"
+#include "actors/core/room/imaging.hpp"
 
 namespace vigie::room {
 namespace {
@@ -102,6 +103,7 @@ Answer on_decline_offer(Context& ctx, const DeclineOffer& command) {
     exam.images_at = exam.imaging.reported_at = {};
     exam.imaging.is_complete = false;
     record(ctx, exam, EventKind::images_stalled, "declined").card = card_of(exam);
+    open_stalled_task(ctx, exam);
     ctx.state.reindex(exam);
   } else {
     if (is_vital) {
@@ -191,6 +193,8 @@ Answer on_want_images(Context& ctx, const WantImages& command) {
   exam.request.images_complete = false;
   exam.images_expected = 0;
   exam.images_at = {};
+  // The earlier "done" would make the new images overdue at once.
+  if (levels::opens_stalled_task(ctx.level())) exam.imaging.reported_at = {};
   enter(ctx, exam, ExamState::acquiring);
   Event& event = record(ctx, exam, EventKind::images_wanted, command.reason);
   event.session = session;

@@ -41,7 +41,11 @@ Study updated(const Context& ctx, Study known, const NoteStudy& c) {
     return known;
   }
   const bool stays_quiet = known.state == StudyState::quiet && known.images == c.images;
-  const bool is_quiet = c.images > 0 && (c.state == StudyState::quiet || stays_quiet);
+  // Unlike a localizer, a report in a study of its own announces no scan.
+  const bool has_only_documents =
+      levels::opens_stalled_task(ctx.level()) && c.modality == Modality::unknown;
+  const bool is_quiet =
+      (c.images > 0 || has_only_documents) && (c.state == StudyState::quiet || stays_quiet);
   known.state = is_quiet ? StudyState::quiet : StudyState::growing;
   if (c.images > known.images) known.images_at = ctx.at;
   known.images = c.images;
@@ -73,24 +77,48 @@ bool puts_link_in_doubt(const Exam& exam, const Study& known, const Study& newer
   return !known.linked_by && !is_same_identity && !is_patient_of(exam.request.sealed, newer.sealed);
 }
 
+/// A gateway names only one modality of a study that has several. An exam keeps the one that fitted
+/// it, unless images were deleted.
+Study copy_for(const Context& ctx, const Exam& exam, Study newer) {
+  const Study& known = *linked_study(exam, newer.uid);
+  newer.linked_by = known.linked_by;
+  const bool still_has_it =
+      known.modality != Modality::unknown && known.images > 0 && newer.images >= known.images;
+  if (levels::checks_study_fit(ctx.level()) && still_has_it &&
+      !is_fitting_modality(exam.request.modality, newer.modality))
+    newer.modality = known.modality;
+  return newer;
+}
+
+bool stops_fitting(const Context& ctx, const Exam& exam, const Study& known, const Study& newer) {
+  if (!must_fit(ctx, exam, known) || newer.state == StudyState::gone) return false;
+  return !is_fitting_modality(exam.request.modality, newer.modality) ||
+         (is_fitting_date(ctx.state, exam, known.date) &&
+          !is_fitting_date(ctx.state, exam, newer.date));
+}
+
+/// If the link comes off, `record` gets the status that says why.
+void update_link(Context& ctx, Exam& exam, Unmatched& record) {
+  const Study known = *linked_study(exam, record.study.uid);
+  const Study newer = copy_for(ctx, exam, record.study);
+  const bool is_in_doubt = puts_link_in_doubt(exam, known, newer);
+  if (!is_in_doubt && !stops_fitting(ctx, exam, known, newer)) return store_study(ctx, exam, newer);
+  (void)take_study_off(ctx, exam, known.uid, is_in_doubt ? "identity" : "misfit");
+  record.status = is_in_doubt ? UnmatchedStatus::doubt : UnmatchedStatus::offered;
+  record.exam = exam.id;
+}
+
 Answer note_linked(Context& ctx, const NoteStudy& c, const std::vector<ExamId>& linked) {
-  const Study first = *linked_study(*ctx.state.exams().find(linked.front()), c.study);
+  const Exam& owner = *ctx.state.exams().find(linked.front());
+  const Study first = *linked_study(owner, c.study);
   Unmatched record{study_key(c.establishment, c.study), c.establishment};
   record.study = updated(ctx, first, c);
-  if (is_outdated(c, first, record.study)) return refuse(Errc::stale, Why::study_changed);
-  const bool is_same = record.study == first;
-  if (!is_same) record.study.changed = ctx.index;
-  for (const ExamId id : is_same ? std::vector<ExamId>{} : linked) {
-    Exam& exam = ctx.state.edit_exam(id);
-    const Study known = *linked_study(exam, c.study);
-    record.study.linked_by = known.linked_by;
-    if (puts_link_in_doubt(exam, known, record.study)) {
-      (void)take_study_off(ctx, exam, c.study, "identity");
-      record.status = UnmatchedStatus::doubt;
-      record.exam = id;
-    } else {
-      store_study(ctx, exam, record.study);
-    }
+  const Study newer = copy_for(ctx, owner, record.study);
+  if (is_outdated(c, first, newer)) return refuse(Errc::stale, Why::study_changed);
+  const bool is_same = newer == first;
+  if (!is_same) {
+    record.study.changed = ctx.index;
+    for (const ExamId id : linked) update_link(ctx, ctx.state.edit_exam(id), record);
   }
   if (c.state == StudyState::gone) return answer_for(linked.front(), is_same);
   record.study.linked_by = {};
@@ -135,6 +163,14 @@ Answer note_unlinked(Context& ctx, const NoteStudy& c) {
   return answer_for(exam, is_same && !exam);
 }
 
+void set_priors(Context& ctx, Exam& exam, std::vector<Prior> priors) {
+  exam.imaging.priors = std::move(priors);
+  Event& event =
+      mention(ctx, exam, EventKind::prior_found, std::to_string(prior_uids(exam).size()));
+  event.session = in_hand_of(exam);
+  if (event.session) event.card = card_of(exam);
+}
+
 /// A prior is never in doubt: unless its patient is clearly the exam's, it is refused.
 Answer note_prior(Context& ctx, const NoteStudy& c) {
   const Exam* found = ctx.state.exams().find(c.exam);
@@ -152,11 +188,12 @@ Answer note_prior(Context& ctx, const NoteStudy& c) {
             {c.study, std::string(patient_number_in(c.sealed)), c.modality, c.date, c.description});
   if (priors == found->imaging.priors) return done_again(*found);
   Exam& exam = ctx.state.edit_exam(c.exam);
-  exam.imaging.priors = std::move(priors);
-  Event& event =
-      mention(ctx, exam, EventKind::prior_found, std::to_string(prior_uids(exam).size()));
-  event.session = in_hand_of(exam);
-  if (event.session) event.card = card_of(exam);
+  set_priors(ctx, exam, std::move(priors));
+  for (const ExamId id : exam.children) {
+    const Exam* child = ctx.state.exams().find(id);
+    if (child && is_open(*child) && levels::shares_studies(ctx.level()))
+      set_priors(ctx, ctx.state.edit_exam(id), exam.imaging.priors);
+  }
   return done(exam);
 }
 
@@ -173,20 +210,37 @@ const Unmatched* listed_study(const State& state, EstablishmentId hospital,
   return record && record->status != UnmatchedStatus::closed ? record : nullptr;
 }
 
+/// A study without an exam, or one that an exam of the same patient has.
+const Study* linkable_study(const Context& ctx, const Exam& exam, const std::string& uid) {
+  const Request& order = exam.request;
+  if (const Unmatched* record = listed_study(ctx.state, order.establishment, uid))
+    return &record->study;
+  if (!levels::shares_studies(ctx.level())) return nullptr;
+  for (const ExamId id : exams_linked_to(ctx.state, order.establishment, uid)) {
+    const Exam& owner = *ctx.state.exams().find(id);
+    const Study* study = linked_study(owner, uid);
+    const bool is_theirs = !is_another(order.patient_key, owner.request.patient_key) ||
+                           is_patient_of(order.sealed, owner.request.sealed);
+    if (is_theirs && study->state != StudyState::gone) return study;
+  }
+  return nullptr;
+}
+
 Answer link_by_hand(Context& ctx, const Exam& found, const SettleStudy& c) {
   if (linked_study(found, c.study)) return done_again(found);
   if (found.parent || is_ended_unread(found.state)) return wrong_state(found);
-  const Unmatched* record = listed_study(ctx.state, found.request.establishment, c.study);
-  if (!record) return refuse_unlisted(ctx, found.request.establishment, c.study);
+  const Study* known = linkable_study(ctx, found, c.study);
+  if (!known) return refuse_unlisted(ctx, found.request.establishment, c.study);
   if (found.imaging.studies.size() >= limits::studies_count) {
     return refuse(Errc::limit_reached, Why::studies_full);
   }
-  Study study = record->study;
+  Study study = *known;
   study.linked_by = ctx.by;
-  drop_unmatched(ctx, record->key);
+  drop_unmatched(ctx, study_key(found.request.establishment, c.study));
   Exam& exam = ctx.state.edit_exam(found.id);
   std::erase(exam.imaging.rejected, c.study);
   note(ctx, exam, EventKind::study_linked, c.reason);
+  share_results(ctx, exam, c.study);
   store_study(ctx, exam, std::move(study));
   return done(exam);
 }

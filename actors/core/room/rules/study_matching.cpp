@@ -1,6 +1,7 @@
 // Which exam a study belongs to, within its hospital (T33):
 //
 //   the exam's accession number or UID, and its patient    linked
+//   the same, with another date or modality                offered: task study_offered
 //   such a number, and another patient or two patients     doubt: task study_identity
 //   no such number, and its patient waits for images       offered: task study_offered
 //   none of these                                          unrequested: an alert after two minutes
@@ -13,13 +14,6 @@ namespace vigie::room {
 namespace {
 
 using Status = UnmatchedStatus;
-
-bool may_get(const Exam& exam, const Unmatched& record) {
-  const std::vector<std::string>& rejected = exam.imaging.rejected;
-  return exam.request.establishment == record.hospital && !exam.parent &&
-         !is_ended_unread(exam.state) && !linked_study(exam, record.study.uid) &&
-         std::ranges::find(rejected, record.study.uid) == rejected.end();
-}
 
 /// The exams that have the study's number, or for which it is in doubt already. A hospital may use
 /// a number again, so those without a report come first.
@@ -41,21 +35,24 @@ std::vector<const Exam*> numbered_exams(const State& state, const Unmatched& rec
 /// An offer stays when a person completes the exam's images meanwhile.
 ExamId exam_to_offer(const State& state, const Unmatched& record) {
   if (!record.study.patient) return {};
-  ExamId first;
+  ExamId first, fitting;
   for (const ExamId id : state.exams_of(record.study.patient)) {
     const Exam& exam = *state.exams().find(id);
     if (!may_get(exam, record)) continue;
     if (record.status == Status::offered && record.exam == id) return id;
     const bool waits = stage_of(exam) < ExamState::ready && !has(exam.flags, ExamFlag::announced);
     if (waits && !first) first = id;
+    if (waits && !fitting && misfit_of(state, exam, record.study).empty()) fitting = id;
   }
-  return first;
+  return fitting ? fitting : first;
 }
 
 /// @param same_patient The first of `numbered` whose patient is the study's; 0: none.
 std::pair<Status, ExamId> status_of(const State& state, const Unmatched& record,
                                     const std::vector<const Exam*>& numbered, ExamId same_patient) {
-  if (record.status == Status::closed) return {Status::closed, record.exam};
+  const bool is_wanted_again = levels::checks_study_fit(state.scalars().level) && same_patient &&
+                               stage_of(*state.exams().find(same_patient)) < ExamState::ready;
+  if (record.status == Status::closed && !is_wanted_again) return {Status::closed, record.exam};
   if (same_patient) return {Status::offered, same_patient};
   if (record.dismissed_by) return {Status::dismissed, {}};
   const auto is_current = [&](const Exam* exam) { return exam->id == record.exam; };
@@ -63,6 +60,16 @@ std::pair<Status, ExamId> status_of(const State& state, const Unmatched& record,
   if (!numbered.empty()) return {Status::doubt, numbered.front()->id};
   const ExamId offer = exam_to_offer(state, record);
   return {offer ? Status::offered : Status::unrequested, offer};
+}
+
+/// A follow-up order may reuse the accession number of a study that has been reported.
+bool was_read_before(const State& state, const Exam& exam, const std::string& uid,
+                     const std::vector<ExamId>& linked) {
+  if (!levels::checks_study_fit(state.scalars().level) || names_study(exam, uid)) return false;
+  return std::ranges::any_of(linked, [&](ExamId id) {
+    const FedTime signed_at = state.exams().find(id)->signed_at;
+    return signed_at && signed_at <= exam.received_at;
+  });
 }
 
 void update_study_tasks(Context& ctx, EstablishmentId hospital, ExamId id) {
@@ -88,12 +95,6 @@ void announce_studies(Context& ctx, EventKind kind, EstablishmentId hospital) {
   announce(ctx, kind, found ? found->name : std::string()).hospital = hospital;
 }
 
-Unmatched record_of(const Exam& exam, Study study) {
-  const EstablishmentId hospital = exam.request.establishment;
-  const Bits128 key = study_key(hospital, study.uid);
-  return {key, hospital, Status::unrequested, std::move(study)};
-}
-
 /// The exam was cancelled or refused. Its images may be those of an order that replaces it.
 void release_studies(Context& ctx, Exam& exam) {
   std::vector<Study> studies = std::exchange(exam.imaging.studies, {});
@@ -108,7 +109,8 @@ void release_studies(Context& ctx, Exam& exam) {
 }
 
 /// The hospital can move an order to another patient. A corrected birth date is not such a move.
-void check_linked_patient(Context& ctx, ExamId id) {
+/// The modality can change too, or become known.
+void check_links(Context& ctx, ExamId id) {
   const Exam& exam = *ctx.state.exams().find(id);
   const auto is_foreign = [&](std::string_view number) {
     return !lists_patient_number(exam.request.sealed, number);
@@ -120,16 +122,20 @@ void check_linked_patient(Context& ctx, ExamId id) {
   for (const std::string& uid : exam.imaging.rejected) {  // the order may name it again
     std::erase(ctx.state.edit_exam(id).request.studies, uid);
   }
-  std::vector<std::string> foreign;
+  std::vector<std::pair<std::string, Status>> wrong;
   for (const Study& study : exam.imaging.studies) {
-    if (!study.linked_by && is_foreign(patient_number_in(study.sealed)))
-      foreign.push_back(study.uid);
+    if (!study.linked_by && is_foreign(patient_number_in(study.sealed))) {
+      wrong.emplace_back(study.uid, Status::doubt);
+    } else if (must_fit(ctx, exam, study) &&
+               !is_fitting_modality(exam.request.modality, study.modality)) {
+      wrong.emplace_back(study.uid, Status::offered);
+    }
   }
-  for (const std::string& uid : foreign) {
-    Unmatched record =
-        record_of(exam, take_study_off(ctx, ctx.state.edit_exam(id), uid, "identity"));
+  for (const auto& [uid, status] : wrong) {
+    const char* why = status == Status::doubt ? "identity" : "misfit";
+    Unmatched record = record_of(exam, take_study_off(ctx, ctx.state.edit_exam(id), uid, why));
     if (record.study.state == StudyState::gone) continue;
-    record.status = Status::doubt;
+    record.status = status;
     record.exam = id;
     (void)place_study(ctx, std::move(record));
   }
@@ -146,7 +152,7 @@ void match_waiting(Context& ctx, const Exam& exam) {
       const bool is_concerned = record->exam == exam.id ||
                                 has_number(exam, study.accession, study.uid) ||
                                 (study.patient && study.patient == exam.request.patient_key);
-      if (!is_concerned) continue;
+      if (!is_concerned || is_shared(*record)) continue;
       ctx.state.reindex(exam);
       of_results ? place_result(ctx, *record) : void(place_study(ctx, *record));
     }
@@ -155,25 +161,49 @@ void match_waiting(Context& ctx, const Exam& exam) {
 
 }  // namespace
 
-ExamId place_study(Context& ctx, Unmatched record) {
+bool may_get(const Exam& exam, const Unmatched& record) {
+  const std::vector<std::string>& rejected = exam.imaging.rejected;
+  return exam.request.establishment == record.hospital && !exam.parent &&
+         !is_ended_unread(exam.state) && !linked_study(exam, record.study.uid) &&
+         std::ranges::find(rejected, record.study.uid) == rejected.end();
+}
+
+Unmatched record_of(const Exam& exam, Study study) {
+  const EstablishmentId hospital = exam.request.establishment;
+  const Bits128 key = study_key(hospital, study.uid);
+  return {key, hospital, Status::unrequested, std::move(study)};
+}
+
+Placement placement_of(const State& state, const Unmatched& record) {
   const Study& study = record.study;
-  const std::vector<ExamId> linked = exams_linked_to(ctx.state, record.hospital, study.uid);
-  const std::vector<const Exam*> numbered = numbered_exams(ctx.state, record);
-  ExamId first = linked.empty() ? ExamId{} : linked.front(), same_patient;
+  std::vector<ExamId> linked = exams_linked_to(state, record.hospital, study.uid);
+  const std::vector<const Exam*> numbered = numbered_exams(state, record);
+  ExamId same_patient;
   for (const Exam* exam : numbered) {
     if (!study.second.empty() || !is_patient_of(exam->request.sealed, study.sealed)) continue;
     if (!same_patient) same_patient = exam->id;
-    const bool has_its_exam = first || record.status == Status::closed;
+    const bool has_its_exam = !linked.empty() || record.status == Status::closed;
     const bool is_full = exam->imaging.studies.size() >= limits::studies_count;
     if (record.dismissed_by || is_full || (has_its_exam && !is_open(*exam))) continue;
-    store_study(ctx, ctx.state.edit_exam(exam->id), study);
-    if (!first) first = exam->id;
+    if (misfit_of(state, *exam, study).empty() && !was_read_before(state, *exam, study.uid, linked))
+      linked.push_back(exam->id);
   }
-  if (first) {
+  if (!linked.empty()) return {std::move(linked)};
+  const auto [status, exam] = status_of(state, record, numbered, same_patient);
+  return {{}, status, exam};
+}
+
+ExamId place_study(Context& ctx, Unmatched record) {
+  const auto [linked, status, exam] = placement_of(ctx.state, record);
+  for (const ExamId id : linked) {
+    if (linked_study(*ctx.state.exams().find(id), record.study.uid)) continue;
+    share_results(ctx, *ctx.state.exams().find(id), record.study.uid);
+    store_study(ctx, ctx.state.edit_exam(id), record.study);
+  }
+  if (!linked.empty()) {
     drop_unmatched(ctx, record.key);
-    return first;
+    return linked.front();
   }
-  const auto [status, exam] = status_of(ctx.state, record, numbered, same_patient);
   if (status != record.status || !record.since) record.since = ctx.at;
   record.status = status;
   record.exam = exam;
@@ -228,7 +258,7 @@ void reject_candidates(Context& ctx, Exam& exam, TaskKind kind) {
     const Unmatched* record = ctx.state.unmatched().find(key);
     if (!record || record->exam != exam.id || record->status != status) continue;
     reject_study(exam, record->study.uid);
-    (void)place_study(ctx, *record);
+    is_shared(*record) ? drop_unmatched(ctx, key) : void(place_study(ctx, *record));
   }
 }
 
@@ -244,10 +274,12 @@ void match_changed_exams(Context& ctx) {
     if (!exam || exam->parent) continue;
     if (exam->imaging != Imaging{}) {
       is_ended_unread(exam->state) ? release_studies(ctx, ctx.state.edit_exam(exam->id))
-                                   : check_linked_patient(ctx, exam->id);
+                                   : check_links(ctx, exam->id);
     }
+    link_shared_studies(ctx, *exam);
     if (ctx.state.unmatched().size() > 0) match_waiting(ctx, *exam);
   }
+  offer_shared_studies(ctx);
 }
 
 void remember_closed_studies(Context& ctx, const Exam& exam) {

@@ -121,6 +121,7 @@ void update_derived_tasks(Context& ctx) {
     if (stale != exam->tasks.end() && exam->state_since >= stale->since) {
       close_task(ctx, ctx.state.edit_exam(id), TaskKind::stale_exam);
     }
+    if (levels::opens_stalled_task(ctx.level())) update_stalled_task(ctx, *exam);
     if (levels::opens_phone_task(ctx.level())) update_phone_task(ctx, *exam);
     if (levels::opens_late_report_task(ctx.level())) update_late_report_task(ctx, *exam);
   };
@@ -149,6 +150,8 @@ Answer on_close_task(Context& ctx, const CloseTask& command) {
   close_task(ctx, exam, command.task);
   // Who was told by phone knows it.
   if (command.task == TaskKind::call_technologist) exam.protocol_acked = exam.protocol_version;
+  if (command.task == TaskKind::images_stalled && exam.state == ExamState::acquiring)
+    exam.reminders = stall_deferred;
   if (command.task == TaskKind::critical_result) set_flag(exam, ExamFlag::critical, false);
   if (command.task == TaskKind::identity) set_flag(exam, ExamFlag::other_patient, false);
   if (command.task == TaskKind::ack_change) clear_unacked(exam);

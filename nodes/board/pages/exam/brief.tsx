@@ -10,10 +10,12 @@ import {moment} from '../common/time';
 import type {Card, Exam, Note, Report, Row} from '../common/types';
 import {criticalText, protocolText, Side} from './facts';
 import {ExamNotes} from './history';
+import {Studies} from './images';
 import {ChangedValues} from './order';
 import {ReportText} from './report_text';
 
 addTexts({
+  images_declined: ['Un radiologue n’a pas pu les lire.', 'A radiologist could not read them.'],
   brief_phoned: ['Déjà dit au téléphone', 'Already given by phone'],
   brief_quote: ['« {0} »', '“{0}”'],
 });
@@ -116,6 +118,16 @@ function ChangeToReview({exam}: {exam: Exam}) {
   );
 }
 
+function StalledImages({exam}: {exam: Exam}) {
+  const last = exam.timeline?.filter(({event}) => event === 'ReadDeclined' || event === 'ReadOffered').pop();
+  return (
+    <>
+      {last?.event === 'ReadDeclined' && <p className="bad">{tr('images_declined')}</p>}
+      <Studies exam={exam} isStalled />
+    </>
+  );
+}
+
 /** Why a task was opened: the hospital's reason, what it changed, or why a report was withdrawn. */
 const reasons: Record<string, ComponentType<{exam: Exam}>> = {
   urgency_asked: ({exam}) => {
@@ -123,6 +135,7 @@ const reasons: Record<string, ComponentType<{exam: Exam}>> = {
     return note ? <Quote note={note} /> : null;
   },
   review_change: ChangeToReview,
+  images_stalled: StalledImages,
   ack_change: ChangedValues,
   phoned_before: () => null,
   review_local: ExamNotes,

@@ -86,7 +86,7 @@ function References({exam}: {exam: Exam}) {
   );
 }
 
-export function Studies({exam}: {exam: Exam}) {
+export function Studies({exam, isStalled}: {exam: Exam; isStalled?: boolean}) {
   const accessions = exam.accessions.map((one) => tr('images_accession', one));
   return (
     <div data-region="studies">
@@ -104,11 +104,11 @@ export function Studies({exam}: {exam: Exam}) {
                   .join(' · ')}
               </small>
             </span>
-            <Badge tone={studyTones[study.state]}>{tr('images_' + study.state)}</Badge>
+            {!isStalled && <Badge tone={studyTones[study.state]}>{tr('images_' + study.state)}</Badge>}
           </li>
         ))}
       </ul>
-      <References exam={exam} />
+      {!isStalled && <References exam={exam} />}
     </div>
   );
 }

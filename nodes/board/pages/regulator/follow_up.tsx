@@ -175,12 +175,13 @@ function CtInstead({link, exam, onCall}: {link: Link; exam: string; onCall: (for
   return <Button label={tr('reg_instead')} isSmall onClick={() => onCall(insteadOfUltrasound(details))} />;
 }
 
-/** An exam whose images have stopped, or were declined as incomplete, is in no list and has no task. */
+/** Below level 10, an exam whose images have stopped or were declined has no task. */
 function useStalledNotices({link, openRecord}: Screen, rows: Row[]) {
   const [stalled, setStalled] = useState<string[]>([]);
   const acquiring = rows.filter((row) => row.state === 'ACQUIRING').map((row) => row.exam);
   useMessages(link, (message) => {
     if (message.op !== 'events') return;
+    if (message.events.some((one) => one.kind === 'TaskOpened' && one.text === 'images_stalled')) return;
     const exams = message.events.filter((one) => one.kind === 'ImagesStalled').map((one) => one.exam ?? '');
     if (exams.length > 0) setStalled((before) => [...before, ...exams].slice(-stalledMax));
   });
@@ -189,7 +190,7 @@ function useStalledNotices({link, openRecord}: Screen, rows: Row[]) {
       .filter((exam) => stalled.includes(exam))
       .map((exam) => ({
         key: 'state_ACQUIRING ' + exam,
-        text: tr('reg_notice', exam, tr('reg_stalled')),
+        text: tr('reg_notice', exam, taskText('images_stalled')),
         tone: 'warn',
         onOpen: () => openRecord(exam),
       })),

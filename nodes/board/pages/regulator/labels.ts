@@ -94,7 +94,11 @@ addTexts({
   reg_messages: ['Messages non lus', 'Unread messages'],
   reg_read: ['Lire et répondre', 'Read and reply'],
   reg_protocolled: ['Protocolés, pas commencés', 'Protocol assigned, not started'],
-  reg_stalled: ['images incomplètes, appelez le manipulateur', 'images incomplete; call the technologist'],
+  reg_stalled_wait: ['Attendre les images', 'Wait for the images'],
+  reg_stalled_wait_how: [
+    'La tâche revient si elles n’arrivent pas.',
+    'The task returns if they do not arrive.',
+  ],
   reg_change_seen: ['Modification vérifiée', 'Change reviewed'],
   reg_tasks: ['Tâches', 'Tasks'],
   reg_late: ['EN RETARD', 'OVERDUE'],
@@ -195,6 +199,7 @@ addTexts({
     'Les images ne seront plus proposées pour cet examen. Elles restent parmi les images sans demande.',
     'The images are no longer offered for this exam. They stay among the images without a request.',
   ],
+  reg_study_reject_shared: ['Cet examen attend ses propres images.', 'This exam waits for its own images.'],
   reg_study_unlink: ['Détacher', 'Unlink'],
   reg_study_unlink_confirm: ['Détacher les images', 'Unlink the images'],
   reg_study_unlink_how: [

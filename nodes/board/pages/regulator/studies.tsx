@@ -18,7 +18,7 @@ import {joined} from '../worklist/text';
 import type {Screen} from './context';
 import {IdentityComparison} from './identities';
 import {callForStudy, type CallForm} from './phone_form';
-import {isStudyEvent, openDecision, openExamSearch, sidesOf} from './study_dialogs';
+import {isStudyEvent, OfferReasons, openDecision, openExamSearch, sidesOf} from './study_dialogs';
 import {groupStudies, studyName, studyNumbers, studyProgress} from './study_list';
 import type {Todo} from './task_list';
 import {CloseTask, useHospitalPhones} from './tasks';
@@ -88,6 +88,7 @@ function StudyCard({screen, kind, study, exam, children}: StudyCardProps) {
         <p className="soft">
           {tr(study.patients.length > 1 ? 'reg_study_two_patients' : `reg_study_${kind}_how`)}
         </p>
+        <OfferReasons study={study} />
         {kind !== 'gone' && <p className="soft">{studyProgress(study)}</p>}
       </div>
       <IdentityComparison sides={sidesOf(study, exam)} />
@@ -118,7 +119,7 @@ function Candidate({screen, study, todos}: {screen: Screen; study: UnmatchedStud
     <StudyCard screen={screen} kind={isOffer ? 'offered' : 'doubt'} study={study} exam={exam}>
       <Button
         label={tr('reg_study_link_here')}
-        kind={isOffer ? 'main' : 'plain'}
+        kind={isOffer && !study.misfit ? 'main' : 'plain'}
         onClick={() => decide('link')}
       />
       <Button label={tr('reg_study_link_other')} onClick={() => openExamSearch(screen, study)} />
@@ -127,11 +128,13 @@ function Candidate({screen, study, todos}: {screen: Screen; study: UnmatchedStud
           screen={screen}
           todo={todo}
           label={tr('reg_study_reject')}
-          text={tr('reg_study_reject_how')}
+          text={tr(study.shared_with ? 'reg_study_reject_shared' : 'reg_study_reject_how')}
           onDone={reload}
         />
       )}
-      <Button label={tr('reg_study_dismiss')} kind="quiet" onClick={() => decide('dismiss')} />
+      {!study.shared_with && (
+        <Button label={tr('reg_study_dismiss')} kind="quiet" onClick={() => decide('dismiss')} />
+      )}
     </StudyCard>
   );
 }

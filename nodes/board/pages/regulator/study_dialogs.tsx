@@ -40,6 +40,12 @@ export function sidesOf(study: Study, exam: Exam | null): IdentitySide[] {
   return [ofExam, ...ofStudy];
 }
 
+/** Why the room did not link an offered study by itself. */
+export function OfferReasons({study: {misfit, shared_with}}: {study: Partial<UnmatchedStudy>}) {
+  const text = joined(misfit && tr('study_' + misfit), shared_with && `${tr('study_shared')} ${shared_with}`);
+  return text ? <p className={misfit ? 'callout alert' : 'callout calm'}>{text}</p> : null;
+}
+
 interface Decision {
   action: 'link' | 'unlink' | 'dismiss';
   study: Study;
@@ -61,6 +67,7 @@ function DecisionDialog({screen, action, hospital, depth, ...decision}: Decision
   const path = action === 'link' ? `studies?establishment=${encodeURIComponent(hospital)}` : '';
   const [list] = useReply<StudyList>(link, path, isStudyEvent);
   const study = list?.studies.find((one) => one.study === decision.study.study) ?? decision.study;
+  const offer = list?.studies.find((one) => one.study === study.study && one.exam === decision.exam);
   const [checkedKey, setCheckedKey] = useState('');
 
   const sides = sidesOf(study, exam);
@@ -94,9 +101,10 @@ function DecisionDialog({screen, action, hospital, depth, ...decision}: Decision
       fields={[reasonField()]}
       review={() => ({content: check, isPassed: isShown && (!needsCheck || checkedKey === key)})}
       confirm={label}
-      kind={action === 'link' && !needsCheck ? 'main' : 'danger'}
+      kind={action === 'link' && !needsCheck && !offer?.misfit ? 'main' : 'danger'}
       onConfirm={send}>
       {isShown ? <IdentityComparison sides={sides} /> : <p className="soft">{tr('loading')}</p>}
+      {offer && <OfferReasons study={offer} />}
       {study.patients.length > 1 && <p className="callout alert">{tr('reg_study_two_patients')}</p>}
       {refusal && <Trouble text={refusal.message} />}
     </FormDialog>

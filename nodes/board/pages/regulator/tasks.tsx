@@ -6,7 +6,7 @@ import {AskText, reasonBytes} from '../actions/form_dialog';
 import {useAlarm} from '../common/alarms';
 import {placeName, tr} from '../common/labels';
 import {command, type Link} from '../common/link';
-import {useDirectory, useMessages} from '../common/queries';
+import {useDirectory, useExam, useMessages} from '../common/queries';
 import {Button, Trouble, useAction} from '../design/controls';
 import {ExamBrief, TaskReason} from '../exam/brief';
 import {isFinished} from '../exam/lists';
@@ -115,6 +115,22 @@ function CallAnswers(props: TodoProps) {
   );
 }
 
+function StalledAnswers(props: TodoProps) {
+  const {screen, todo, onDone} = props;
+  const [exam] = useExam(screen.link, todo.row.exam);
+  return (
+    <>
+      <CloseTask label={tr('reg_stalled_wait')} text={tr('reg_stalled_wait_how')} {...props} />
+      <ExamActions
+        screen={screen}
+        exam={exam ?? todo.row}
+        names={['acquisition_partial', 'acquisition_complete']}
+        onDone={onDone}
+      />
+    </>
+  );
+}
+
 function PhonedAnswers(props: TodoProps) {
   return (
     <>
@@ -126,6 +142,7 @@ function PhonedAnswers(props: TodoProps) {
 
 const decisions: Record<string, (props: TodoProps) => JSX.Element> = {
   urgency_asked: UrgencyAnswers,
+  images_stalled: StalledAnswers,
   phoned_before: PhonedAnswers,
   review_change: ChangeAnswers,
 };

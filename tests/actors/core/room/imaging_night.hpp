@@ -25,7 +25,8 @@ inline Directory with_pacs() {
 
 class ImagingNight : public Night {
  public:
-  explicit ImagingNight(Directory directory = with_pacs()) : Night(std::move(directory)) {}
+  explicit ImagingNight(Directory directory = with_pacs(), Level level = level_max)
+      : Night(std::move(directory), level) {}
 
   Request order_of(const std::string& accession, const std::string& patient,
                    EstablishmentId hospital = timone) const {

@@ -444,6 +444,8 @@ void play_imaging_step(ImagingNight& night, std::mt19937& random) {
                   8 * static_cast<std::uint32_t>(below(4)));
   study.seen.value -= below(3);
   study.exam = exam;
+  study.modality = static_cast<Modality>(below(4) ? 1 : below(4));
+  if (below(8) == 0) study.date = "20190301";
   if (below(12) == 0) study.second = payload_of("P9");
   Request order = night.order_of(accession, patient);
   order.key.number += one("-");
@@ -460,7 +462,8 @@ void play_imaging_step(ImagingNight& night, std::mt19937& random) {
       [&] { night.report(study); },
       [&] { night.settle(exam, uid, static_cast<StudyAction>(1 + below(3))); },
       [&] {
-        night.regulator().say(CloseTask{exam, static_cast<TaskKind>(16 + below(4)), "r"});
+        night.regulator().say(
+            CloseTask{exam, static_cast<TaskKind>(below(4) ? 16 + below(4) : 27), "r"});
       },
       [&] {
         night.node(lyon, night.result(accession, patient, static_cast<Verdict>(1 + below(4))));
