@@ -170,7 +170,8 @@ vigie_module(nodes/office/capacity FOLDERS replay DEPS messages/replies
              EXTERNAL Threads::Threads PUBLIC_EXTERNAL nlohmann_json::nlohmann_json)
 vigie_module(nodes/office/sheets DEPS messages/types PRIVATE_DEPS messages/calendar
              EXTERNAL PkgConfig::utf8proc PkgConfig::spreadsheets PkgConfig::pugixml ${CSV_LIBRARY})
-vigie_module(nodes/office/tables FOLDERS cells columns review DEPS messages/replies messages/calendar nodes/office/sheets
+vigie_module(nodes/office/tables FOLDERS cells columns layout review
+             DEPS messages/replies messages/calendar nodes/office/sheets
              PRIVATE_DEPS messages/codec messages/workflow config/settings config/zones
              EXTERNAL PkgConfig::utf8proc PkgConfig::ical PUBLIC_EXTERNAL nlohmann_json::nlohmann_json)
 vigie_module(nodes/office/service_report DEPS messages/replies nodes/office/sheets

@@ -11,7 +11,7 @@ bool has_left(const TableRow& row, const Directory& directory, const Person* kno
   const std::string word = support::lower_case(row.text(Column::left));
   if (word.empty() || is_listed(word, "non|no|n|faux|false|0|-|–")) return false;
   if (is_listed(word, "oui|yes|x|vrai|true|1|parti|partie|left")) return true;
-  const DateTime last = date_time_in(row.cell(Column::left), row.table().sheet.serial_of_1970);
+  const DateTime last = date_time_in(row.cell(Column::left), row.table().serial_of_1970);
   if (!last.day || last.fault) {
     row.refuse(Column::left, "\"{}\" is not yes, no or a last day such as 04/01/2027",
                "« {} » n'est ni oui, ni non, ni un dernier jour comme 04/01/2027");

@@ -99,7 +99,7 @@ class HospitalMerger {
     known ? check_identity(row, *known, hospital, *finess) : warn_of_namesake(row, hospital);
     const bool has_default = !known && !hospital.calendar && d_.calendars.size() == 1;
     if (has_default) hospital.calendar = d_.calendars.front().id;
-    if (row.table().has(Column::finess) && *finess != hospital.finess) {
+    if (row.has(Column::finess) && *finess != hospital.finess) {
       warn_of_check_digit(row, Column::finess, *finess);
       hospital.finess = *finess;
     }

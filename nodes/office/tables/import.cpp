@@ -11,65 +11,27 @@
 #include "messages/types/node/identities.hpp"
 #include "messages/types/node/key_change.hpp"
 #include "messages/types/node/new_id.hpp"
-#include "nodes/office/sheets/reader.hpp"
+#include "nodes/office/tables/layout/file_reading.hpp"
 #include "nodes/office/tables/merging.hpp"
 #include "nodes/office/tables/review/roster_review.hpp"
 
 namespace vigie::tables {
 namespace {
 
-Message no_header(Subject subject) {
-  if (subject == Subject::roster) {
-    return {"no header with columns such as Date, Start, End, Name, RPPS and Centre",
-            "aucun en-tête avec des colonnes comme Date, Début, Fin, Nom, RPPS et Centre"};
-  }
-  return {"no header with columns such as Name, RPPS and Centre, or Hospital and FINESS",
-          "aucun en-tête avec des colonnes comme Nom, RPPS et Centre, ou Hôpital et FINESS"};
-}
-
-Message other_table(const FoundTable& table) {
-  if (table.kind == TableKind::shifts) {
-    return {"this table has shifts, which are imported into the roster",
-            "ce tableau contient des gardes, à importer dans le tableau de garde"};
-  }
-  return {
-      "this table has no columns Start and End: people and hospitals are imported into the "
-      "directory",
-      "ce tableau n'a pas de colonnes Début et Fin : personnes et hôpitaux s'importent dans "
-      "l'annuaire"};
-}
-
-/// A sheet that is not for this import is a warning, or a problem if the file has no other.
-void find_tables(const ImportFile& file, Subject subject, std::vector<FoundTable>& tables,
-                 Findings& findings) {
-  const std::string name = excerpt(tidied(file.name));
-  sheets::Workbook book = sheets::read_workbook(file.bytes, is_heading);
-  if (book.problem) return void(findings.problems.emplace_back(*book.problem).file = name);
-  std::vector<sheets::Problem> skipped;
-  bool has_any = false;
-  for (sheets::Sheet& sheet : book.sheets) {
-    if (sheet.rows.empty()) continue;
-    const std::string sheet_name = sheet.name = tidied(sheet.name);
-    auto table = find_table(name, std::move(sheet), subject == Subject::roster);
-    if (!table) {
-      skipped.push_back({no_header(subject), 0, 0, "", name, sheet_name});
-    } else if ((table->kind == TableKind::shifts) != (subject == Subject::roster)) {
-      skipped.push_back(table->problem_at(table->header.number, 0, other_table(*table)));
+std::set<SiteId> named_centres(const Directory& directory, const ImportOptions& options,
+                               Findings& findings) {
+  const NameIndex centres = centre_index(directory);
+  std::set<SiteId> named;
+  for (const std::string& name : options.centres) {
+    if (const auto& found = centres.matches(tidied(name)); found.size() == 1) {
+      named.insert({static_cast<SiteId::rep>(*found.begin())});
     } else {
-      has_any = true;
-      if (const auto& limit = table->sheet.problem)
-        findings.problems.emplace_back(*limit).file = name;
-      if (check_layout(*table, findings)) tables.push_back(std::move(*table));
+      findings.problems.push_back(
+          {bilingual("\"{}\" is not one of the centres", "« {} » n'est pas l'un des centres",
+                     excerpt(tidied(name)))});
     }
   }
-  if (!has_any && skipped.empty()) skipped.push_back({no_header(subject), 0, 0, "", name});
-  for (sheets::Problem& problem : skipped) {
-    if (has_any) {
-      problem.cause.english.insert(0, "sheet ignored: ");
-      problem.cause.french.insert(0, "feuille ignorée : ");
-    }
-    (has_any ? findings.warnings : findings.problems).push_back(std::move(problem));
-  }
+  return named;
 }
 
 bool check_count(std::size_t count, std::size_t most, const Message& what, Findings& findings) {
@@ -80,20 +42,24 @@ bool check_count(std::size_t count, std::size_t most, const Message& what, Findi
   return false;
 }
 
-void merge_tables(const std::vector<FoundTable>& tables, const ImportOptions& options,
-                  ImportPlan& plan, Findings& findings) {
-  const auto hospitals = rows_of(tables, TableKind::hospitals, findings);
-  const auto people = rows_of(tables, TableKind::people, findings);
-  const auto shifts = rows_of(tables, TableKind::shifts, findings);
+void merge_files(const Directory& directory, const std::vector<ImportFile>& files,
+                 const ImportOptions& options, ImportPlan& plan, Findings& findings) {
+  const auto clocks = CentreClocks::of(directory);
+  if (!clocks) return findings.problems.push_back({{clocks.error().what, clocks.error().what}});
+  const std::set<SiteId> named = named_centres(directory, options, findings);
+  FileReading found(directory, *clocks, options, named.size() == 1 ? *named.begin() : SiteId{},
+                    findings);
+  found.read(files);
+  plan.blocks = std::move(found.accounts);
   const bool fits =
-      check_count(hospitals.size(), limits::establishments_count, {"hospitals", "hôpitaux"},
+      check_count(found.hospitals.size(), limits::establishments_count, {"hospitals", "hôpitaux"},
                   findings) &&
-      check_count(people.size(), limits::people_count, {"people", "personnes"}, findings) &&
-      check_count(shifts.size(), limits::roster_count, {"shifts", "gardes"}, findings);
+      check_count(found.people.size(), limits::people_count, {"people", "personnes"}, findings) &&
+      check_count(found.shifts.size(), limits::roster_count, {"shifts", "gardes"}, findings);
   if (!fits) return;
-  if (!hospitals.empty()) merge_hospitals(hospitals, options, plan);
-  if (!people.empty()) merge_people(people, options, plan);
-  if (!shifts.empty()) merge_shifts(shifts, options, plan, findings);
+  if (!found.hospitals.empty()) merge_hospitals(found.hospitals, options, plan);
+  if (!found.people.empty()) merge_people(found.people, options, plan);
+  if (!found.shifts.empty()) merge_shifts(found.shifts, named, *clocks, options, plan, findings);
 }
 
 PublishRoster roster_change(const Directory& before, const Directory& after) {
@@ -184,6 +150,12 @@ std::vector<replies::ImportProblem> problem_rows(const std::vector<sheets::Probl
   return rows;
 }
 
+std::vector<std::string> texts_in(const std::vector<Message>& messages, Language language) {
+  std::vector<std::string> texts;
+  for (const Message& message : messages) texts.push_back(message.in(language));
+  return texts;
+}
+
 }  // namespace
 
 std::uint32_t new_id(const Directory& directory, PartyKind kind, UtcTime now) {
@@ -206,16 +178,14 @@ ImportPlan plan_import(const Directory& directory, const std::vector<ImportFile>
   ImportPlan plan;
   plan.directory = directory;
   Findings findings;
-  std::vector<FoundTable> tables;
   if (check_count(files.size(), import_files_max, {"files", "fichiers"}, findings)) {
-    for (const ImportFile& file : files) find_tables(file, options.subject, tables, findings);
+    merge_files(directory, files, options, plan, findings);
   }
-  merge_tables(tables, options, plan, findings);
   if (findings.problems.empty() && plan.has_effect()) {
     ++plan.directory.version;
     check_whole(directory, plan.directory, options, findings);
   }
-  if (!findings.problems.empty()) plan = {};
+  if (!findings.problems.empty()) plan.blocks = std::exchange(plan, {}).blocks;
   order_problems(plan.problems = std::move(findings.problems), true);
   order_problems(plan.warnings = std::move(findings.warnings), false);
   return plan;
@@ -240,7 +210,11 @@ replies::ImportPreview preview_of(const ImportPlan& plan, std::uint32_t version,
                                  .unchanged = plan.unchanged,
                                  .has_effect = plan.has_effect(),
                                  .removals_to_confirm = plan.removals_to_confirm};
-  for (const sheets::Message& period : plan.periods) preview.periods.push_back(period.in(language));
+  preview.periods = texts_in(plan.periods, language);
+  for (const auto& [id, place, is_chosen, used, unused] : plan.blocks) {
+    preview.blocks.push_back(
+        {id, place, is_chosen, texts_in(used, language), texts_in(unused, language)});
+  }
   for (const Change& change : plan.changes) {
     preview.changes.push_back({actions.at(static_cast<std::size_t>(change.action)),
                                std::string(name_of(change.table)), change.subject,

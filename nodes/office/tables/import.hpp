@@ -66,6 +66,13 @@ struct CalendarEntry {
   sheets::Message text;
 };
 
+/// As replies::ImportBlock.
+struct BlockAccount {
+  std::string id, place;
+  bool is_chosen = false;
+  std::vector<sheets::Message> used = {}, unused = {};
+};
+
 struct ImportPlan {
   std::vector<sheets::Problem> problems;  ///< by file and row; with any, there are no changes
   std::vector<sheets::Problem> warnings;
@@ -77,6 +84,7 @@ struct ImportPlan {
   std::size_t removals_to_confirm = 0;
   std::vector<sheets::Problem> removal_warnings, gaps;       ///< the preview's first warnings
   std::map<LocalTime, std::vector<CalendarEntry>> calendar;  ///< the days of whole weeks
+  std::vector<BlockAccount> blocks;                          ///< also if there are problems
 
   bool has_effect() const;
 };

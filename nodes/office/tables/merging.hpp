@@ -2,6 +2,7 @@
 // the changes, and reports problems through the rows. Only this module includes it.
 #pragma once
 
+#include <set>
 #include <span>
 #include <vector>
 
@@ -9,6 +10,7 @@
 #include "nodes/office/tables/cells/table_row.hpp"
 #include "nodes/office/tables/columns/cell_texts.hpp"
 #include "nodes/office/tables/import.hpp"
+#include "nodes/office/tables/review/scope.hpp"
 
 namespace vigie::tables {
 
@@ -16,7 +18,9 @@ void merge_hospitals(const std::vector<TableRow>& rows, const ImportOptions& opt
                      ImportPlan& plan);
 void merge_people(const std::vector<TableRow>& rows, const ImportOptions& options,
                   ImportPlan& plan);
-void merge_shifts(const std::vector<TableRow>& rows, const ImportOptions& options, ImportPlan& plan,
+/// @param named The centres that the user stated.
+void merge_shifts(std::vector<ListedShift>& shifts, const std::set<SiteId>& named,
+                  const CentreClocks& clocks, const ImportOptions& options, ImportPlan& plan,
                   Findings& findings);
 
 /// Whether the row says that its person has left by now. @param known Null: not in the directory.
@@ -41,7 +45,7 @@ bool is_edited(const Directory& directory, const Item& item, const TableRow& row
   const auto differs = [&](Language language) {
     return row.text(column) != tidied(cell_text(directory, item, column, language));
   };
-  return row.table().has(column) && differs(Language::french) && differs(Language::english);
+  return row.has(column) && differs(Language::french) && differs(Language::english);
 }
 
 /// "Centre: lyon → brest; Skills: chest" for the columns that differ. @param before Null: new.

@@ -148,7 +148,7 @@ class PeopleMerger {
     const std::set<std::uint32_t>& found = people_.matches(name);
     const Person* known = found.empty() ? nullptr : d_.person({*found.begin()});
     if (!rpps.empty()) return found.size() == 1 && known->rpps.empty() ? known : nullptr;
-    if (found.size() > 1 || (known && !known->rpps.empty() && row.table().has(Column::rpps))) {
+    if (found.size() > 1 || (known && !known->rpps.empty() && row.has(Column::rpps))) {
       row.refuse(Column::rpps,
                  bilingual("the directory has \"{}\" with an RPPS number; give it in this row too",
                            "l'annuaire connaît « {} » avec un numéro RPPS ; indiquez-le aussi sur "
@@ -240,11 +240,10 @@ class PeopleMerger {
     }
     std::erase(person.qualifications, Qualification{Role::regulator});
     // A list of radiologists needs no column of roles.
-    if (person.roles.bits == 0 && !row.table().has(Column::roles)) person.roles.add(Role::reader);
+    if (person.roles.bits == 0 && !row.has(Column::roles)) person.roles.add(Role::reader);
     // In such a list, a radiologist's hospital is where they are employed.
     const bool is_employer = person.roles == Set<Role>::of(Role::reader) && !before.establishment &&
-                             row.table().has(Column::hospital) &&
-                             !row.table().has(Column::institution);
+                             row.has(Column::hospital) && !row.has(Column::institution);
     if (is_employer) person.institution = std::exchange(person.establishment, {});
   }
 

@@ -8,7 +8,6 @@
 #include <utility>
 #include <vector>
 
-#include "messages/calendar/civil.hpp"
 #include "messages/types/limits.hpp"
 #include "nodes/office/tables/columns/centre_clocks.hpp"
 #include "nodes/office/tables/columns/name_index.hpp"
@@ -19,55 +18,6 @@
 
 namespace vigie::tables {
 namespace {
-
-// Finds shifts that are valid, but are probably not what their rows were meant to say.
-
-/// As in "2/1/2027", where nothing but their order tells the day from the month.
-bool begins_with_two_numbers(const std::string& text) {
-  constexpr const char* digits = "0123456789";
-  const std::size_t separator = text.find_first_not_of(digits);
-  return (separator == 1 || separator == 2) &&
-         text.find_first_of(digits, separator) == separator + 1;
-}
-
-/// A shift at another centre than the one after which its worksheet is named.
-void warn_of_sheet_name(const TableRow& row, const Shift& shift, const Directory& directory,
-                        const NameIndex& centres) {
-  const std::string& sheet = row.table().sheet.name;
-  std::set<std::uint32_t> named = centres.matches(sheet);
-  for (const std::string& word : split(folded(sheet), " ")) {
-    const bool may_be_month = word.size() <= 3;  // "mar", which may also be a centre's code
-    if (!may_be_month) named.insert(centres.matches(word).begin(), centres.matches(word).end());
-  }
-  if (named.empty() || named.contains(shift.site.value)) return;
-  row.warn(Column::centre,
-           bilingual("the sheet is named \"{}\", but this shift is at {}; only the "
-                     "column Centre, or else the reader's own centre, counts",
-                     "la feuille s'appelle « {} », mais cette garde est à {} ; seule "
-                     "compte la colonne Centre, ou à défaut le centre du lecteur",
-                     excerpt(sheet), display_name_of(*directory.site(shift.site))));
-}
-
-/// Dates such as 2/1, 2/2 and 2/3, which are days of one month if the month comes first.
-void refuse_month_first_dates(const std::vector<TableRow>& rows) {
-  std::set<int> days, months;
-  for (const TableRow& row : rows) {
-    const std::string& text = row.text(start_date_column(row));
-    const auto day = begins_with_two_numbers(text) ? date_time_in({text}, 0).day : std::nullopt;
-    if (!day) return;
-    const calendar::CivilTime civil = calendar::civil_time({day->value});
-    days.insert(civil.day);
-    months.insert(civil.month);
-    if (civil.day > 12 || days.size() > 1) return;
-  }
-  if (months.size() < 3) return;
-  rows.front().refuse(
-      start_date_column(rows.front()),
-      "\"{}\" and the other dates differ only in their second number, so the month may come first; "
-      "write them as 2027-01-31, or save as XLSX",
-      "« {} » et les autres dates ne diffèrent que par leur deuxième nombre : le mois vient "
-      "peut-être en premier ; écrivez-les comme 2027-01-31, ou enregistrez en XLSX");
-}
 
 /// Cells have no seconds, but SetShift may.
 Shift to_the_minute(Shift shift) {
@@ -99,13 +49,10 @@ class ShiftMerger {
         plan_(plan),
         d_(plan.directory),
         findings_(findings),
-        centres_(centre_index(d_)),
         labels_(person_labels(d_)),
         roster_(d_.roster.begin(), d_.roster.end()) {}
 
-  void merge(const std::vector<TableRow>& rows) {
-    const std::set<SiteId> named = named_centres();
-    std::vector<ListedShift> shifts = read(rows, named.size() == 1 ? *named.begin() : SiteId{});
+  void merge(std::vector<ListedShift>& shifts, const std::set<SiteId>& named) {
     covered_ = settle_centres(shifts, named, d_, clocks_, options_);
     list_all(shifts);
     const ReplacedPeriods periods(rows_, covered_, d_.roster, options_, clocks_);
@@ -127,39 +74,6 @@ class ShiftMerger {
 
  private:
   using Cover = ReplacedPeriods::Cover;
-
-  std::set<SiteId> named_centres() const {
-    std::set<SiteId> named;
-    for (const std::string& name : options_.centres) {
-      const auto& found = centres_.matches(tidied(name));
-      if (found.size() == 1) {
-        named.insert({static_cast<SiteId::rep>(*found.begin())});
-      } else {
-        findings_.problems.push_back(
-            {bilingual("\"{}\" is not one of the centres", "« {} » n'est pas l'un des centres",
-                       excerpt(tidied(name)))});
-      }
-    }
-    return named;
-  }
-
-  std::vector<ListedShift> read(const std::vector<TableRow>& rows, SiteId stated) const {
-    const ReaderIndex readers(d_);
-    refuse_month_first_dates(rows);
-    std::vector<ListedShift> shifts;
-    for (const TableRow& row : rows) {
-      const Person* reader = readers.find(row);
-      const bool is_at_home = reader && row.text(Column::centre).empty();
-      const SiteId centre = is_at_home ? (stated ? stated : reader->site)
-                                       : centres_.find<SiteId>(row, Column::centre);
-      if (is_at_home && !centre) row.refuse(Column::centre, "no centre", "le centre manque");
-      const Shift who_and_where{reader ? reader->id : PersonId{}, centre, {}, {}};
-      for (const Shift& shift : shifts_in(row, who_and_where, clocks_)) {
-        if (reader) shifts.push_back({shift, &row, is_at_home});
-      }
-    }
-    return shifts;
-  }
 
   void list_all(const std::vector<ListedShift>& shifts) {
     std::map<Shift, Shift> published;
@@ -267,7 +181,6 @@ class ShiftMerger {
       } else if (can_add(*row, shift)) {
         roster_.insert(shift);
         added_.insert(shift);
-        warn_of_sheet_name(*row, shift, d_, centres_);
       }
     }
   }
@@ -398,7 +311,6 @@ class ShiftMerger {
   ImportPlan& plan_;
   Directory& d_;
   Findings& findings_;
-  NameIndex centres_;
   std::map<PersonId, std::string> labels_;
   std::set<Shift> roster_;  ///< becomes the new one
   std::set<Shift> listed_;  ///< in the files
@@ -411,11 +323,10 @@ class ShiftMerger {
 
 }  // namespace
 
-void merge_shifts(const std::vector<TableRow>& rows, const ImportOptions& options, ImportPlan& plan,
+void merge_shifts(std::vector<ListedShift>& shifts, const std::set<SiteId>& named,
+                  const CentreClocks& clocks, const ImportOptions& options, ImportPlan& plan,
                   Findings& findings) {
-  const auto clocks = CentreClocks::of(plan.directory);
-  if (!clocks) return findings.problems.push_back({{clocks.error().what, clocks.error().what}});
-  ShiftMerger(options, *clocks, plan, findings).merge(rows);
+  ShiftMerger(options, clocks, plan, findings).merge(shifts, named);
 }
 
 }  // namespace vigie::tables

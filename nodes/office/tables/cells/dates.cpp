@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <array>
+#include <cctype>
 #include <cmath>
 #include <span>
 #include <vector>
@@ -49,6 +50,11 @@ std::vector<std::string> tokens_of(std::string_view text) {
     const std::string_view token = text.substr(at, end - at);
     if (token != " ") tokens.push_back(is_word ? folded(token) : std::string(token));
   }
+  const auto remark = std::ranges::find(tokens, "ferie");  // "01/01 (férié)"
+  if (remark != tokens.end() && tokens.end() - remark <= 2) {
+    tokens.erase(remark, tokens.end());
+    while (!tokens.empty() && is_listed(tokens.back(), "(|-|,|jour")) tokens.pop_back();
+  }
   return tokens;
 }
 
@@ -69,14 +75,47 @@ class DateTimeParser {
     return found_;
   }
 
+  WrittenDay parse_day() {
+    for (const auto form : {&DateTimeParser::day_first, &DateTimeParser::year_first,
+                            &DateTimeParser::month_name_first}) {
+      for (const bool has_weekday : {true, false}) {
+        at_ = 0;
+        found_ = {};
+        unsigned weekdays = has_weekday ? take_weekdays() : 0;
+        if (at_end()) return {.weekdays = weekdays};
+        const Written date = (this->*form)();
+        if (!date.day || *date.day > 31 || (!date.year && date.month > 12)) continue;
+        if (!weekdays) weekdays = take_weekdays();
+        if (date.month && (take("t|a|at|,|-") || !at_end()) && !(read_time() && read_offset()))
+          continue;
+        if (at_end())
+          return {date.month.value_or(0), *date.day, weekdays, date.year.has_value(), found_.time};
+      }
+    }
+    return {};
+  }
+
  private:
+  /// Also by the first letters of their French names.
+  unsigned take_weekdays() {
+    unsigned days = 0;
+    for (std::size_t i = 0; i < weekday_names.size() && !at_end() && !tokens_[at_].empty(); ++i) {
+      if (is_listed(tokens_[at_], weekday_names[i]) || weekday_names[i].starts_with(tokens_[at_]))
+        days |= 1U << i;
+    }
+    if (days == 0) return 0;
+    ++at_;
+    take(".");
+    take(",");
+    return days;
+  }
   bool at_end() const { return at_ == tokens_.size(); }
   bool take(std::string_view any_of) {
     if (at_end() || !is_listed(tokens_[at_], any_of)) return false;
     return ++at_, true;
   }
   std::optional<int> number(std::size_t digits_min, std::size_t digits_max) {
-    if (at_end() || !is_decimal_digit(tokens_[at_].front())) return std::nullopt;
+    if (at_end() || !is_decimal_digit(tokens_[at_][0])) return std::nullopt;
     if (tokens_[at_].size() < digits_min || tokens_[at_].size() > digits_max) return std::nullopt;
     return std::stoi(tokens_[at_++]);
   }
@@ -111,7 +150,8 @@ class DateTimeParser {
     const bool has_year = take("/|-|.");
     if (!date.month || !(has_year || is_named)) return date;
     date.year = number(4, 4);
-    if (const auto year = !date.year && has_year ? number(2, 2) : std::nullopt) {
+    if (const auto year =
+            !date.year && (has_year || at_ + 1 == tokens_.size()) ? number(2, 2) : std::nullopt) {
       date.year = 2000 + *year;
     }
     return date;
@@ -159,9 +199,11 @@ class DateTimeParser {
     auto hour = number(1, 2);
     if (!hour) return false;
     std::optional<int> minute = 0;
+    int hours_max = 24;
     if (take("h|heure|heures")) {
       minute = number(2, 2).value_or(0);
     } else if (take(":")) {
+      hours_max = 48;  // the format [h]:mm shows the next morning as 32:00
       minute = number(2, 2);
       if (take(":") && (number(2, 2) != 0 || (take(".") && number(1, 9) != 0))) return false;
     }
@@ -170,7 +212,7 @@ class DateTimeParser {
       if (*hour < 1 || *hour > 12) return false;
       hour = *hour % 12 + (is_pm ? 12 : 0);
     }
-    if (!minute || *minute > 59 || *hour * 60 + *minute > 24 * 60) return false;
+    if (!minute || *minute > 59 || *hour * 60 + *minute > hours_max * 60) return false;
     found_.time = 1_h * *hour + 1_min * *minute;
     return true;
   }
@@ -220,7 +262,67 @@ DateTime serial_date_time(const sheets::Cell& cell, std::int64_t serial_of_1970)
   return found;
 }
 
+/// The longest time that ends or begins at `edge`, with its other edge.
+std::optional<std::pair<Millis, std::size_t>> time_beside(std::string_view text, std::size_t edge,
+                                                          bool is_before) {
+  const auto is_inner = [&](std::size_t at) {
+    return at < text.size() && std::isalnum(static_cast<unsigned char>(text[at]));
+  };
+  for (std::size_t size = std::min<std::size_t>(12, is_before ? edge : text.size() - edge);
+       size > 0; --size) {
+    const std::size_t other = is_before ? edge - size : edge + size;
+    if (is_inner(other - 1) == is_inner(other) || is_inner(other) != is_before) continue;
+    const DateTime found = DateTimeParser(text.substr(std::min(edge, other), size)).parse();
+    if (found.time && !found.fault && !found.day && !found.ahead && *found.time <= 24_h) {
+      return std::pair(*found.time == 24_h ? 0_h : *found.time, other);
+    }
+  }
+  return std::nullopt;
+}
+
 }  // namespace
+
+std::vector<ClockHours> take_hours(std::string& text) {
+  std::vector<ClockHours> all;
+  for (const std::string_view between : {"->", "-", "–", "—", "→", "à", " a ", " to ", "/"}) {
+    for (auto at = text.find(between); at != std::string::npos; at = text.find(between, at + 1)) {
+      const auto from = time_beside(text, at, true),
+                 until = time_beside(text, at + between.size(), false);
+      if (!from || !until) continue;
+      // Bare numbers are something else in "Ligne 1 - 18h-8h", "11-17 janvier" and "24h/24".
+      const auto is_bare = [&](std::size_t begin, std::size_t end) {
+        return text.find_first_not_of("0123456789 ", begin) >= end;
+      };
+      const bool begins_next = text.find_first_of("-/", until->second) == until->second;
+      if (is_bare(at + between.size(), until->second) ||
+          (is_bare(from->second, at) && (text[at - 1] == ' ' || begins_next)))
+        continue;
+      all.push_back({from->first, until->first});
+      text.erase(at = from->second, until->second - from->second);
+    }
+  }
+  return all;
+}
+
+bool WrittenDay::fits(LocalTime date) const {
+  return (!day || day == calendar::civil_time({date.value}).day) &&
+         (!weekdays || (weekdays >> weekday_of(date) & 1U));
+}
+
+WrittenDay written_day_in(const sheets::Cell& cell) {
+  if (const WrittenDay shown = DateTimeParser(cell.text).parse_day(); shown || !cell.number)
+    return shown;
+  const DateTime serial = serial_date_time(cell, sheets::Sheet{}.serial_of_1970);
+  if (!serial.day) return {};
+  const calendar::CivilTime civil = calendar::civil_time({serial.day->value});
+  return {civil.month, civil.day, 0, true, serial.time};
+}
+
+int month_named(std::string_view word) {
+  const auto at =
+      std::ranges::find_if(month_names, [&](auto names) { return is_listed(word, names); });
+  return at == month_names.end() ? 0 : static_cast<int>(at - month_names.begin() + 1);
+}
 
 DateTime date_time_in(const sheets::Cell& cell, std::int64_t serial_of_1970) {
   return cell.number ? serial_date_time(cell, serial_of_1970) : DateTimeParser(cell.text).parse();

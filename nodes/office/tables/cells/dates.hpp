@@ -7,6 +7,7 @@
 #include <string>
 #include <string_view>
 #include <utility>
+#include <vector>
 
 #include "messages/calendar/local_time.hpp"
 #include "nodes/office/sheets/reader.hpp"
@@ -18,7 +19,7 @@ using calendar::LocalTime;
 /// What a cell says of a moment: a date, a time of day, or both.
 struct DateTime {
   std::optional<LocalTime> day;          ///< its midnight
-  std::optional<Millis> time;            ///< whole minutes, up to 24 h
+  std::optional<Millis> time;            ///< whole minutes, up to 48 h
   std::optional<Millis> ahead;           ///< of UTC, if the cell says so
   std::optional<sheets::Message> fault;  ///< it cannot be read, or is ambiguous
 };
@@ -29,6 +30,32 @@ DateTime date_time_in(const sheets::Cell& cell, std::int64_t serial_of_1970);
 /// The two times of "18h-8h", "18:00 – 08:00" or "de 18h à 8h". Nothing: there are not two.
 std::optional<std::pair<std::string, std::string>> two_times_in(std::string_view text);
 
+/// Times of day. An end that is not later than the start is on the next day.
+struct ClockHours {
+  Millis from, until;
+  bool operator==(const ClockHours&) const = default;
+};
+
+/// Removes the hours from a text such as "Nuit (18h-8h)".
+std::vector<ClockHours> take_hours(std::string& text);
+
+/// A day as far as a cell states it: "04/01/2027", "4 janv.", "lun. 4", "4" or "L". It may not
+/// exist.
+struct WrittenDay {
+  int month = 0, day = 0;  ///< 0: not written
+  unsigned weekdays = 0;   ///< bit 0 is Monday; "M" stands for two
+  bool has_year = false;
+  std::optional<Millis> time = {};
+
+  explicit operator bool() const { return day > 0 || weekdays > 0; }
+  /// By its number and its weekday.
+  bool fits(LocalTime date) const;
+};
+
+WrittenDay written_day_in(const sheets::Cell& cell);
+
+/// 1 for "janvier" or "jan"; 0: no month. @param word Folded.
+int month_named(std::string_view word);
 /// 0 for "lundi" or "Mon.". Nothing: the text is not a weekday alone.
 std::optional<std::size_t> weekday_named(std::string_view text);
 /// 0 for a Monday.

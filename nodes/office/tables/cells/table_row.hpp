@@ -1,8 +1,10 @@
-// A sheet whose header was recognised, and its rows. A row reports problems with their place.
+// A table that was found on a sheet, and its rows. A row reports problems with their place.
 #pragma once
 
 #include <cstddef>
+#include <cstdint>
 #include <map>
+#include <memory>
 #include <optional>
 #include <string>
 #include <vector>
@@ -19,34 +21,45 @@ struct Findings {
   std::vector<sheets::Problem> warnings;
 };
 
+/// A cell and its address. False if it is empty.
+struct Source {
+  static inline const sheets::Cell empty{};
+  const sheets::Cell* cell = &empty;
+  std::uint32_t row = 0, column = 0;  ///< from 1
+  bool is_in_hidden_row = false;
+
+  const std::string& text() const { return cell->text; }
+  explicit operator bool() const { return !cell->text.empty(); }
+};
+
+Source source_at(const sheets::Row& row, std::uint32_t column);
+
 struct FoundTable {
   TableKind kind = TableKind::people;
-  std::string file;
-  sheets::Sheet sheet;  ///< the rows below the header, their texts tidied
-  sheets::Row header;
-  std::map<Column, std::uint32_t> columns;  ///< from 1
+  std::string file, sheet;
+  std::int64_t serial_of_1970 = 0;
+  std::map<std::uint32_t, std::string> headings = {};  ///< by column
   /// From a row above the header with the cells "Période", a first and a last day.
   std::optional<DayRange> period = {};
 
-  bool has(Column column) const { return columns.contains(column); }
   /// @param column From 1; 0: none.
   sheets::Problem problem_at(std::uint32_t row, std::uint32_t column, Message cause) const;
 };
 
-/// Finds the header among the first rows, and which table it begins. Nothing: there is none.
-std::optional<FoundTable> find_table(const std::string& file, sheets::Sheet sheet,
-                                     bool expects_shifts);
-/// Reports columns that are unknown or given twice, and cells that are struck through or lack a
-/// heading or a value.
-/// @return False: the header has a problem, so the rows cannot be read.
-bool check_layout(const FoundTable& table, Findings& findings);
-
+/// One person, hospital or shift. In a grid, its cells come from several rows of the sheet.
 class TableRow {
  public:
-  TableRow(const FoundTable& table, const sheets::Row& row, Findings& findings)
-      : table_(table), row_(row), findings_(findings) {}
+  TableRow(const FoundTable& table, std::uint32_t row, Findings& findings)
+      : number(row), table_(&table), findings_(&findings) {}
 
-  const FoundTable& table() const { return table_; }
+  void set(Column column, const Source& source) { fields_[column] = {source, nullptr}; }
+  /// With the text that the cell stands for, such as a date with its year.
+  void set(Column column, const Source& source, std::string text);
+  void report_to(Findings& findings) { findings_ = &findings; }
+
+  bool has(Column column) const { return fields_.contains(column); }
+  Source source(Column column) const { return has(column) ? fields_.at(column).source : Source{}; }
+  const FoundTable& table() const { return *table_; }
   /// Empty also if the table has no such column.
   const std::string& text(Column column) const { return cell(column).text; }
   const sheets::Cell& cell(Column column) const;
@@ -60,19 +73,23 @@ class TableRow {
   void refuse(Column column, std::string_view english, std::string_view french) const;
   void warn(Column column, Message cause) const;
   /// Of the whole import so far: compare two to learn whether a step has refused anything.
-  std::size_t problem_count() const { return findings_.problems.size(); }
+  std::size_t problem_count() const { return findings_->problems.size(); }
+
+  std::uint32_t number;   ///< of its row in the sheet
+  std::size_t order = 0;  ///< among the shifts of all files
 
  private:
   sheets::Problem problem_in(Column column, Message cause) const;
 
-  const FoundTable& table_;
-  const sheets::Row& row_;
-  Findings& findings_;
-};
+  struct Field {
+    Source source;
+    std::shared_ptr<const sheets::Cell> completed;
+  };
 
-/// The rows of all tables of one kind.
-std::vector<TableRow> rows_of(const std::vector<FoundTable>& tables, TableKind kind,
-                              Findings& findings);
+  const FoundTable* table_;
+  Findings* findings_;
+  std::map<Column, Field> fields_;
+};
 
 // Readers of single cells. Each refuses the cell in its row if it cannot read it.
 

@@ -68,21 +68,4 @@ bool share_a_word(const NameWords& one, const NameWords& other);
 /// person_label() of everybody, without its quadratic cost.
 std::map<PersonId, std::string> person_labels(const Directory& directory);
 
-class ReaderIndex {
- public:
-  /// @param directory Must outlive this object, with the same people.
-  explicit ReaderIndex(const Directory& directory);
-
-  /// Those with that RPPS number or that exact name; else those with the same words in any order
-  /// and case, without a title such as "Dr".
-  std::vector<const Person*> matches(const std::string& name_or_rpps) const;
-  /// A row with both must have a name that fits the number. Null: the row was refused.
-  const Person* find(const TableRow& row) const;
-
- private:
-  const Person* find_by_rpps(const TableRow& row, const std::string& rpps) const;
-
-  std::multimap<std::string, const Person*> exact_, by_words_;
-};
-
 }  // namespace vigie::tables

@@ -17,14 +17,8 @@ struct Boundary {
 };
 
 Column end_column(const TableRow& row) {
-  const bool is_in_hours = row.text(Column::end).empty() && row.table().has(Column::hours);
+  const bool is_in_hours = row.text(Column::end).empty() && row.has(Column::hours);
   return is_in_hours ? Column::hours : Column::end;
-}
-
-Column separate_date_column(const TableRow& row) {
-  const bool is_in_day = !row.table().has(Column::date) && row.table().has(Column::day) &&
-                         !weekday_named(row.text(Column::day));
-  return is_in_day ? Column::day : Column::date;
 }
 
 DateTime time_cell(const TableRow& row, Column column, bool is_start) {
@@ -41,7 +35,7 @@ DateTime time_cell(const TableRow& row, Column column, bool is_start) {
 /// Nothing: a cell was refused.
 std::optional<Boundary> boundary_in(const TableRow& row, bool is_start) {
   const Column column = is_start ? start_column(row) : end_column(row);
-  const Column date_column = is_start ? separate_date_column(row) : Column::end_date;
+  const Column date_column = is_start ? Column::date : Column::end_date;
   const std::size_t problems = row.problem_count();
   const DateTime date = row.date_time(date_column);
   DateTime found = time_cell(row, column, is_start);
@@ -50,7 +44,7 @@ std::optional<Boundary> boundary_in(const TableRow& row, bool is_start) {
   if (!row.text(date_column).empty() && (!date.day || (found.day && found.day != date.day))) {
     row.refuse(date_column, "\"{}\" is not the date of this shift",
                "« {} » n'est pas la date de cette garde");
-  } else if (found.fault || !found.time) {
+  } else if (found.fault || !found.time || (is_start && *found.time > 24_h)) {
     row.refuse(column, column == Column::hours
                            ? Message{"write two times, such as 18h-8h",
                                      "écrivez deux heures, par exemple 18h-8h"}
@@ -67,7 +61,7 @@ std::optional<Boundary> boundary_in(const TableRow& row, bool is_start) {
 /// Refuses a weekday or hours that contradict the other cells. Labels such as "nuit" state neither.
 void check_repeated_cells(const TableRow& row, const Boundary& start, const Boundary& end) {
   const auto weekday = weekday_named(row.text(Column::day));
-  const auto day = date_time_in(row.cell(Column::day), row.table().sheet.serial_of_1970).day;
+  const auto day = date_time_in(row.cell(Column::day), row.table().serial_of_1970).day;
   if ((weekday && *weekday != weekday_of(*start.written.day)) ||
       (day && day != start.written.day)) {
     row.refuse(Column::day, "\"{}\" is not the day of this shift's date",
@@ -138,19 +132,22 @@ std::vector<Shift> in_two_parts(const TableRow& row, const Shift& shift, LocalTi
 }  // namespace
 
 Column start_column(const TableRow& row) {
-  const bool is_in_hours = row.text(Column::start).empty() && row.table().has(Column::hours);
+  const bool is_in_hours = row.text(Column::start).empty() && row.has(Column::hours);
   return is_in_hours ? Column::hours : Column::start;
 }
 
 Column start_date_column(const TableRow& row) {
-  const Column separate = separate_date_column(row);
-  return row.text(separate).empty() ? start_column(row) : separate;
+  return row.text(Column::date).empty() ? start_column(row) : Column::date;
 }
 
-std::vector<Shift> shifts_in(const TableRow& row, Shift shift, const CentreClocks& clocks) {
+std::vector<Shift> shifts_in(const TableRow& row, Shift shift, const CentreClocks& clocks,
+                             bool is_in_utc) {
   auto start = boundary_in(row, true), end = boundary_in(row, false);
   if (!start || !end || !shift.site) return {};
   check_repeated_cells(row, *start, *end);
+  for (DateTime* written : {&start->written, &end->written}) {
+    if (is_in_utc && !written->ahead) written->ahead = 0_ms;
+  }
   if (!end->written.day) {
     end->written.day = midnight_of(start->shown());
     if (end->shown() <= start->shown()) end->written.day = *end->written.day + 24_h;

@@ -17,6 +17,7 @@ Column start_date_column(const TableRow& row);
 /// @param shift Its person and its centre; without a centre, the cells are only checked.
 /// @return One shift. Two for a guard of 24 hours on the clock that lasts 25, because no shift may.
 /// None: the row was refused.
-std::vector<Shift> shifts_in(const TableRow& row, Shift shift, const CentreClocks& clocks);
+std::vector<Shift> shifts_in(const TableRow& row, Shift shift, const CentreClocks& clocks,
+                             bool is_in_utc);
 
 }  // namespace vigie::tables

@@ -107,7 +107,8 @@ class RosterReview {
       const bool has_own_evening = std::ranges::count(evenings[day], shift.site, &Shift::site) > 0;
       const bool is_written_later = std::ranges::any_of(evenings[day], [&](const Shift& evening) {
         return change_.listed.contains(evening) &&
-               (evening.site == shift.site || !has_own_evening) && &row_of(evening) < &row;
+               (evening.site == shift.site || !has_own_evening) &&
+               row_of(evening).order < row.order;
       });
       const int signs = int{evenings[day - 24_h].size() < pairs} +
                         int{mornings[day + 24_h].size() < pairs} + int{is_written_later};

@@ -1,7 +1,7 @@
 #include <CLI/CLI.hpp>
 
 #include "config/settings/directory_file.hpp"
-#include "nodes/office/tables/columns/name_index.hpp"
+#include "nodes/office/tables/columns/reader_index.hpp"
 #include "nodes/office/tables/export.hpp"
 #include "nodes/office/tables/typed_values.hpp"
 #include "nodes/vigie/common/hours.hpp"

@@ -141,7 +141,7 @@ TEST(RosterImport, ListsAllErrorsWithRowAndColumn) {
                               "Radiologue neuro;10/01/2027 18h;8h\n"
                               "Radiologue neuro;11/01/2027 7h;9h;bordeaux\n",
               into_roster),
-      {"2: several readers are named", "A3: no reader", "B3: the date \"01/13/2027 18h\"",
+      {"A2: several readers are named", "A3: no reader", "B3: the date \"01/13/2027 18h\"",
        "C3: \"25h\" is not", "D3: centre \"paris\"", "B4: the weekday",
        "C5: the shift does not end after", "C6: the shift lasts more than 24",
        "B7: the time is missing", "B9: Radiologue neuro is already on guard then, in row 8"});
@@ -236,8 +236,8 @@ TEST(RosterImport, WarnsOfImprobableShifts) {
         {{name, {{"Nom", "Début", "Fin"}, {"Radiologue neuro", "04/01/2027 18h", "8h"}}}});
     return plan_of(staffed(), *book, into_roster);
   };
-  expect_warnings(on_sheet("Bordeaux janvier"),
-                  {"2: the sheet is named \"Bordeaux janvier\", but this shift is at lyon"});
+  expect_warnings(on_sheet("CHU Bordeaux"),
+                  {"A2: a title or the sheet names bordeaux, but this shift is at lyon"});
   expect_warnings(on_sheet("Lyon"), {});
 }
 
