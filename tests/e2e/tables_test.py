@@ -220,8 +220,23 @@ class Tables(WithBoard):
             page.press("Je confirme les retraits")
             page.press("Appliquer les changements")
             page.reads("Import terminé : avril.csv", TIMEOUT)
+            self.one_of_two_rival_sheets_is_chosen(page)
             self.assertEqual(page.complaints(), [])
         self.assertEqual(self.live()["shift"][-1]["from"], utc(2027, 4, 10, 16))
+
+    def one_of_two_rival_sheets_is_chosen(self, page):
+        book = openpyxl.Workbook()
+        for name, hours in (("Plan A", "18h-8h"), ("Plan B", "20h-8h")):
+            sheet = book.create_sheet(name)
+            for row in (("Date", "Horaires", "Nom"), ("03/06/2027", hours, "lecteur neuro Bordeaux")):
+                sheet.append(row)
+        book.save(file := self.nodes.path("juin.xlsx"))
+        self.assertIn("+ lecteur neuro Bordeaux: Thu 2027-06-03 20h00",
+                      self.nodes.vigie("roster", "import", "--sheet", "Plan B", file, "--dry-run"))
+        page.run("return document.querySelector('input[type=file]')").send_keys(file)
+        page.reads("Erreurs à corriger", TIMEOUT)
+        page.press("juin.xlsx, Plan B")
+        page.reads("jeu. 03/06/2027 20h00 – 08h00, Bordeaux", TIMEOUT)
 
 
 if __name__ == "__main__":

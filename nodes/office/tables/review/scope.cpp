@@ -91,6 +91,27 @@ class CentreChoice {
   std::map<SiteId, std::multiset<UtcTime>> listed_starts_, published_starts_;
 };
 
+/// A few rows apart, such as reinforcements or a month's last days, join their file's largest
+/// table.
+std::map<const FoundTable*, TableShifts> shifts_by_table(std::vector<ListedShift>& listed) {
+  std::map<const FoundTable*, TableShifts> tables;
+  std::map<std::string, TableShifts*> largest;
+  for (ListedShift& one : listed) {
+    TableShifts& own = tables[&one.row->table()];
+    own.push_back(&one);
+    TableShifts*& best = largest[one.row->table().file];
+    if (!best || best->size() < own.size()) best = &own;
+  }
+  for (auto& [table, own] : tables) {
+    TableShifts& best = *largest.at(table->file);
+    if (&best == &own || own.size() >= roster_rows_min || own.front()->title_centre) continue;
+    best.insert(best.end(), own.begin(), own.end());
+    own.clear();
+  }
+  std::erase_if(tables, [](const auto& one) { return one.second.empty(); });
+  return tables;
+}
+
 }  // namespace
 
 std::set<SiteId> settle_centres(std::vector<ListedShift>& listed, const std::set<SiteId>& named,
@@ -98,11 +119,10 @@ std::set<SiteId> settle_centres(std::vector<ListedShift>& listed, const std::set
                                 const ImportOptions& options) {
   if (options.only_adds) return {};
   if (!named.empty()) return named;
-  std::map<const FoundTable*, TableShifts> tables;
-  for (ListedShift& one : listed) tables[&one.row->table()].push_back(&one);
   CentreChoice choice(listed, directory, clocks, options);
   std::set<SiteId> covered;
-  for (const auto& [table, shifts] : tables) covered.merge(choice.centres_of(shifts));
+  for (const auto& [table, shifts] : shifts_by_table(listed))
+    covered.merge(choice.centres_of(shifts));
   return covered;
 }
 

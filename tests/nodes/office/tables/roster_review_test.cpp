@@ -100,6 +100,14 @@ TEST(RosterScope, OneRowAtAnotherCentreOnlyAdds) {
   expect_problems(reviewed(planned(), rows, stating(1, 28, {"paris"})), {"0: \"paris\" is not"});
 }
 
+TEST(RosterScope, ASmallSecondTableDoesNotCoverAnotherCentre) {
+  const std::string more =
+      "\nRenforts\nDate;Début;Fin;RPPS;Centre\n2/2/2027;18h;23h;99900070014;bordeaux\n";
+  const ImportPlan plan = reviewed(planned(), february(1) + more);
+  EXPECT_EQ(texts_of(plan.problems), Texts{});
+  EXPECT_EQ(shifts_at(plan, "bordeaux"), 29);
+}
+
 TEST(RosterScope, LargeRemovalsAndThoseBeyondTheFileNeedConsent) {
   EXPECT_EQ(reviewed(planned(), guard(1, 1) + guard(1, 5)).removals_to_confirm, 3U);
   EXPECT_EQ(reviewed(planned(), february(2, "lyon") + february(1, "bordeaux")).removals_to_confirm,
