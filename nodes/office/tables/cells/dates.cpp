@@ -294,7 +294,8 @@ std::vector<ClockHours> take_hours(std::string& text) {
         return text.find_first_not_of("0123456789 ", begin) >= end;
       };
       const bool begins_next = text.find_first_of("-/", until->second) == until->second;
-      if (is_bare(at + between.size(), until->second) ||
+      const bool is_night = between == "-" && from->first >= 17_h && until->first <= 9_h;
+      if ((is_bare(at + between.size(), until->second) && !is_night) ||
           (is_bare(from->second, at) && (text[at - 1] == ' ' || begins_next)))
         continue;
       all.push_back({from->first, until->first});

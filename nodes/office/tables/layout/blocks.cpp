@@ -163,13 +163,16 @@ class PartFinder {
 
   /// Its headings are free text, so it is known by the days and the readers below it.
   bool is_grid_header(std::size_t at) {
-    if (count_days(at) > (parts_.empty() ? 1 : 0) || has_reader(at)) return false;
     const std::vector<Source> row = cells(at);
+    const bool may_show_month = parts_.empty() && words_.day(row.front()).day == 1;
+    if (count_days(at) > int{may_show_month}) return false;
     const bool has_date = columns_in(row, TableKind::shifts).contains(Column::date);
+    if ((!has_date && count_days(at + 1) + count_days(at + 2) == 0) || has_reader(at)) return false;
     if (has_date && count_days(at) == 0 && row.size() > 1 && count_lines(at) > 0) return true;
     if (list_kind(at + 1) || is_row_of_days(at + 1)) return false;
     const bool is_first = parts_.empty() || parts_.back().kind != TableKind::shifts;
-    if (!has_date && !is_first && (count_lines(at) < 2 || (is_list_ && !follows_gap(at))))
+    if (!has_date && !is_first &&
+        (count_lines(at) < (is_list_ ? 2 : 1) || (is_list_ && !follows_gap(at))))
       return false;
     const std::size_t next = cells(at + 1).size() == 1 && count_days(at + 1) == 0 ? at + 2 : at + 1;
     return count_days(next) > 0 && is_above_reader(at, [&](const Source& cell, std::size_t below) {
@@ -198,10 +201,11 @@ class PartFinder {
   /// A title such as "Congés" between the rows of one table, and the title that ends those rows.
   bool changes_subject(std::size_t at) {
     if (parts_.empty() || is_across() || parts_.back().kind != TableKind::shifts ||
-        cells(at).size() > 1 || count_days(at) > 0 || count_days(at + 1) == 0)
+        cells(at).size() > 1 || count_days(at) > 0 ||
+        count_days(cells(at + 1).size() == 1 ? at + 2 : at + 1) == 0)
       return false;
     const Label& title = label(at);
-    if (title.has(Term::absence)) return title.is_understood();
+    if (title.has(Term::absence) || title.has(Term::other_subject)) return title.is_understood();
     return title.has(Term::old_version) || (parts_.back().borrows_header && title.has(Term::guard));
   }
 
@@ -264,27 +268,37 @@ std::uint32_t second_table_column(const BlockPart& part, RosterWords& words) {
   return cut > end && cut <= *readers.rbegin() ? cut : 0;
 }
 
-void add_part(const BlockPart& part, RosterWords& words, std::vector<Block>& blocks) {
-  Block own{{part}};
+Block titled_block(const BlockPart& part, RosterWords& words) {
+  Block block{{part}};
   for (const sheets::Row& row : part.titles) {
-    const std::vector<Source> cells = part.cells_in({&row, 1});
-    const Label& title = words.label(joined_text(cells));
-    if (title.unknown_words.size() < 3) own.terms.insert(title.terms.begin(), title.terms.end());
-    own.has_unknown_title |= !title.is_understood() && !title.has(Term::guard);
+    const Label& title = words.label(joined_text(part.cells_in({&row, 1})));
+    // Below "Tableau de garde", a sentence about leaves is a remark.
+    const bool is_remark = !title.is_understood() && block.terms.contains(Term::guard);
+    for (const Term term : title.terms) {
+      if (term == Term::other_subject ? title.is_understood() && !title.has_hours() : !is_remark)
+        block.terms.insert(term);
+    }
+    block.unknown_words.insert(title.unknown_words.begin(), title.unknown_words.end());
   }
-  if (words.label(source_at(part.header.front(), part.left).text()).has(Term::absence))
-    own.terms.insert(Term::absence);
-  const auto continues = [&](const Block& block) {
-    const BlockPart& above = block.parts.back();
-    const bool is_alike = part.has_days_across ? above.has_days_across
-                                               : joined_text(part.cells_in(part.header)) ==
-                                                     joined_text(above.cells_in(above.header));
-    return is_alike && above.left == part.left && !own.has_unknown_title &&
-           !own.terms.contains(Term::absence) && !own.terms.contains(Term::old_version) &&
-           !own.terms.contains(Term::guard);
+  const Source corner = source_at(part.header.front(), part.left);
+  if (words.label(corner.text()).has(Term::absence)) block.terms.insert(Term::absence);
+  return block;
+}
+
+void add_part(const BlockPart& part, RosterWords& words, std::vector<Block>& blocks) {
+  Block own = titled_block(part, words);
+  bool is_new =
+      blocks.empty() || !std::ranges::includes(blocks.back().unknown_words, own.unknown_words);
+  for (const Term term :
+       {Term::absence, Term::old_version, Term::other_subject, Term::guard, Term::reader}) {
+    is_new |= own.terms.contains(term);
+  }
+  const auto shape = [](const BlockPart& one) {
+    return std::pair(one.left, one.has_days_across ? "" : joined_text(one.cells_in(one.header)));
   };
-  if (!blocks.empty() && continues(blocks.back())) return blocks.back().parts.push_back(part);
-  blocks.push_back(std::move(own));
+  if (is_new || shape(part) != shape(blocks.back().parts.back()))
+    return blocks.push_back(std::move(own));
+  blocks.back().parts.push_back(part);
 }
 
 }  // namespace

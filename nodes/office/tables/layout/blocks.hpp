@@ -31,8 +31,8 @@ struct BlockPart {
 /// Several parts where a header is repeated, such as for each week.
 struct Block {
   std::vector<BlockPart> parts;
-  std::set<Term> terms = {};  ///< of its titles
-  bool has_unknown_title = false;
+  std::set<Term> terms = {};                 ///< of its titles
+  std::set<std::string> unknown_words = {};  ///< likewise
 };
 
 /// @param rows Tidied, and none of them empty.

@@ -125,8 +125,6 @@ void FileReading::read_sheet(const std::string& file, const sheets::Sheet& sheet
   std::vector<Block> blocks = find_blocks(sheet.rows, words_, options_.subject == Subject::roster);
   if (blocks.empty())
     blocks.push_back({{{.titles = SheetRows(sheet.rows).first(0), .body = sheet.rows}}});
-  // A sheet's first title may say anything, such as the name of the hospital.
-  blocks.front().has_unknown_title = false;
   for (Block& block : blocks) {
     if (candidates_.size() > blocks_max) return;
     Candidate& one = *found.emplace_back(&candidates_.emplace_back());
@@ -134,6 +132,7 @@ void FileReading::read_sheet(const std::string& file, const sheets::Sheet& sheet
     one.table = {block.parts.front().kind, file, sheet.name, sheet.serial_of_1970};
     block.terms.insert(name.terms.begin(), name.terms.end());
     if (sheet.name.empty() && file_label.has(Term::absence)) block.terms.insert(Term::absence);
+    if (&block != &blocks.front() && !block.unknown_words.empty()) context.line = {};
     one.block = std::move(block);
     read_block(one, context);
   }
@@ -216,9 +215,14 @@ bool FileReading::choose_by_default(const Candidates& found) {
   const Candidates open = plausible_among(found);
   const auto is_unknown = [&](const Candidate* one) {
     const Label& name = words_.label(one->table.sheet);
-    const bool is_plain = name.is_understood() && !name.has(Term::other_subject) &&
-                          !name.has(Term::total) && !name.has(Term::reader);
-    return one->block.has_unknown_title || (!is_plain && open.front()->sheet != open.back()->sheet);
+    const bool is_plain = name.is_understood() && !name.has(Term::total) && !name.has(Term::reader);
+    // A title may name the hospital, if it heads a roster or is the same everywhere.
+    const std::set<std::string>& words = one->block.unknown_words;
+    const bool is_shared = std::ranges::includes(
+        (one == open.front() ? open.back() : open.front())->block.unknown_words, words);
+    const bool heads_roster = one == open.front() && one->block.terms.contains(Term::guard);
+    return (!is_shared && !heads_roster) || one->block.terms.contains(Term::other_subject) ||
+           (!is_plain && open.front()->sheet != open.back()->sheet);
   };
   if (open.size() < 2 || (std::ranges::none_of(open, is_unknown) && !have_rival_shifts(open)))
     return true;

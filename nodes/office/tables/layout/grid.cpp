@@ -92,7 +92,9 @@ GridField Grid::describe(std::size_t index, std::vector<Source>& inherited) cons
     const Source own = cell(level, index);
     has_own |= bool(own);
     if (has_own) inherited[level] = own;
-    if (const auto column = column_named(TableKind::shifts, own.text())) field.column = column;
+    if (const auto column = column_named(TableKind::shifts, own.text());
+        column && field.column != Column::date)
+      field.column = column;
   }
   for (const Source& one : inherited) {
     if (!one || (!has_own && field.readers == 0)) continue;
@@ -101,6 +103,10 @@ GridField Grid::describe(std::size_t index, std::vector<Source>& inherited) cons
     Label inner = words_.label(one.text());
     inner.complete_from(field.label);
     field.label = std::move(inner);
+  }
+  if (field.label.hours.empty() && field.headings.size() > 1) {  // a start, then an end
+    field.label.hours =
+        words_.label(field.headings.end()[-2].text() + " - " + field.headings.back().text()).hours;
   }
   field.heading = joined_text(field.headings);
   field.label.unknown_words = words_.label(field.heading).unknown_words;
@@ -208,7 +214,8 @@ void Grid::find_lines(std::vector<GridField>& fields) {
     if (is_line(field, is_apart || heads_totals)) {
       lines.push_back(field);
       is_apart = false;
-    } else if (!field.column && !is_complete_list && holds_labels(field)) {
+    } else if (!field.column && (!is_complete_list || field.label.has(Term::guard)) &&
+               holds_labels(field)) {
       labels.push_back(field);
     } else if (field.column.value_or(Column::name) == Column::name) {
       ignore(field);

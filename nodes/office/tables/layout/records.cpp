@@ -40,8 +40,8 @@ RecordReader::RecordReader(const BlockPart& part, const Grid& grid, BlockReading
     : grid_(grid), reading_(reading), words_(words), sheet_(sheet) {
   for (const sheets::Row& row : part.titles) read_title(part.cells_in({&row, 1}), true);
   for (const auto& [column, field] : grid.known) {
-    const bool is_corner =
-        (column == Column::date || column == Column::day) && !field.label.has(Term::daytime);
+    const bool is_corner = (column == Column::date || column == Column::day) &&
+                           !words_.label(field.heading).has(Term::daytime);
     if (is_corner) read_title(field.headings, true);
   }
 }
@@ -66,16 +66,23 @@ void RecordReader::read_title(const std::vector<Source>& cells, bool is_above_he
       (is_above_header || title.is_understood() || (cells.size() == 1 && !title.centres.empty())) &&
       sheet_.state(title);
   const bool is_harmless =
-      title.is_understood() || title.has(Term::total) || (is_above_header && cells.size() < 3);
+      (title.is_understood() && !title.has(Term::absence) && !title.has(Term::other_subject) &&
+       !title.has(Term::old_version) && !title.is_line()) ||
+      title.has(Term::total) || (is_above_header && cells.size() < 3);
   for (const Source& cell : cells) {
     if (is_used)
       reading_.account.use(cell, bilingual("title \"{}\"", "titre « {} »", excerpt(cell.text())));
     if (is_harmless || weekday_named(cell.text())) reading_.account.excuse(cell);
   }
-  if (is_used && !is_above_header && !title.is_understood()) {
-    reading_.account.warn(cells.front(),
-                          {"this title is not understood; check the rows below it",
-                           "ce titre n'est pas compris ; vérifiez les lignes qui le suivent"});
+  const bool is_overruled = std::ranges::any_of(grid_.lines, [&](const GridField& line) {
+    return (title.has_hours() && line.label.has_hours()) ||
+           (!title.centres.empty() && !line.label.centres.empty());
+  });
+  if (is_used && !is_above_header && (!title.is_understood() || is_overruled)) {
+    reading_.account.warn(
+        cells.front(),
+        {"this title is not applied in full; check the rows below it",
+         "ce titre n'est pas entièrement appliqué ; vérifiez les lignes qui le suivent"});
   }
 }
 
@@ -116,8 +123,13 @@ void RecordReader::continue_previous(TableRow& row, const TableRow& previous) {
       if (previous.source(column)) row.set(column, previous.source(column));
     }
   };
-  if (!grid_.known.contains(Column::name) && !grid_.known.contains(Column::rpps))
+  if (!grid_.known.contains(Column::name) && !grid_.known.contains(Column::rpps) &&
+      !row.source(Column::centre) && previous.source(Column::centre)) {
+    reading_.account.warn_once(row.source(Column::centre),
+                               {"an empty centre is read as the centre before it",
+                                "un centre vide est lu comme le centre précédent"});
     take({Column::centre});
+  }
   if (!row.has(Column::date) || row.source(Column::date) || !previous.source(Column::date) ||
       words_.day(row.source(Column::start)).month)
     return;

@@ -1,6 +1,8 @@
 #include "nodes/office/tables/layout/roster_words.hpp"
 
 #include <algorithm>
+#include <functional>
+#include <map>
 #include <optional>
 #include <string_view>
 #include <utility>
@@ -30,7 +32,7 @@ constexpr std::pair<Term, std::string_view> roster_terms[] = {
      "voeux|"
      "desiderata|annule|annulee|annulation|leave|holidays|off|unavailable|unavailability|"
      "availability|"
-     "wishes|cancelled|pas de garde"},
+     "wishes|contrainte|empechement|ne pouvant|ne peut|cancelled|pas de garde"},
     {Term::old_version,
      "ancien|ancienne|old|brouillon|draft|copie|copy|archive|obsolete|modele|template|sauvegarde|"
      "backup"},
@@ -46,7 +48,8 @@ constexpr std::pair<Term, std::string_view> roster_terms[] = {
      "trimestre|t|periode|period|feuil|feuille|sheet|page|sous|jour ferie|jours "
      "ferie|ferie|horaire|"
      "teleradiologie|radiologie|imagerie|senior|junior|titulaire|premier|premiere|second|seconde|"
-     "deuxieme|neuro|neuroradiologie|pediatrie|pediatrique|general|generale|scanner|tdm|irm|"
+     "deuxieme|vacances de|vacances d|vacances "
+     "scolaire|neuro|neuroradiologie|pediatrie|pediatrique|general|generale|scanner|tdm|irm|"
      "urgence"}};
 
 constexpr std::string_view unfilled_texts =
@@ -55,12 +58,15 @@ constexpr std::string_view unfilled_texts =
     "neant|ferme|ferie|pas de garde|n a|x|xx|xxx|0|tbd|tbc|unfilled|open|none|nobody|closed";
 
 std::optional<Term> term_named(std::string_view words) {
-  for (const auto& [term, list] : roster_terms) {
-    if (is_listed(words, list) ||
-        (words.ends_with('s') && is_listed(words.substr(0, words.size() - 1), list)))
-      return term;
-  }
-  return std::nullopt;
+  static const auto terms = [] {
+    std::map<std::string, Term, std::less<>> all;
+    for (const auto& [term, list] : roster_terms) {
+      for (const std::string& one : split(list, "|")) all.insert({{one, term}, {one + 's', term}});
+    }
+    return all;
+  }();
+  const auto found = terms.find(words);
+  return found == terms.end() ? std::nullopt : std::optional(found->second);
 }
 
 class LabelParser {
@@ -80,6 +86,10 @@ class LabelParser {
       // What follows is the date of an edition, not that of the roster.
       is_edition_ |= is_listed(
           words_[at_], "mis|mise|maj|version|edite|imprime|modifie|fait|valide|updated|printed");
+      if (words_[at_] == "le" && number(at_ + 1)) {  // "Lyon, le 15 décembre"
+        is_edition_ = true;
+        label_.unknown_words.push_back(words_[at_]);
+      }
       if (!take_date() && !take_phrase()) take_word();
     }
     return std::move(label_);
@@ -104,7 +114,9 @@ class LabelParser {
     int month = month_named(words_[at_]);
     if (!value && !month) return false;
     if (is_edition_) return ++at_, true;
-    if (is_year(at_)) {
+    if (is_year(at_) && is_year(at_ + 1)) {
+      ++at_;  // "2026-2027" states neither
+    } else if (is_year(at_)) {
       if (!label_.year) label_.year = value - int{label_.last_month < label_.month};
     } else if (value && value <= 31 && follows("du|from|of") && !label_.month) {
       label_.day = value;
@@ -114,7 +126,7 @@ class LabelParser {
     } else if (value > 24 && value < 38 && words_.size() == 2 && label_.month) {
       label_.year = 2000 + value;  // "janv.-27"
     } else if (value && number(at_ - 1) && !label_.month) {
-      label_.terms.insert(Term::vague_hours);  // "20-8"
+      label_.terms.insert(Term::vague_hours);  // "8-20"
     }
     if (month) label_.last_month = month;
     if (!label_.month) label_.month = month;
@@ -155,7 +167,8 @@ class LabelParser {
     const std::string& word = words_[at_++];
     std::string letters = word;
     std::erase_if(letters, [](char c) { return c >= '0' && c <= '9'; });
-    if (const auto term = letters == "h" ? Term::vague_hours : term_named(letters)) {
+    if (const auto term =
+            letters == "h" || word == "00" ? Term::vague_hours : term_named(letters)) {
       label_.terms.insert(*term);
     } else if (!letters.empty()) {
       label_.unknown_words.push_back(word);

@@ -75,6 +75,8 @@ class ShiftReader {
         read_cell(*row, grid_.at(record, line), line, label_of(record, line));
       }
     }
+    if (absences_ > 1 && absences_ * 2 > grid_.record_count())
+      reading_.block.terms.insert(Term::absence);
   }
 
  private:
@@ -124,6 +126,7 @@ class ShiftReader {
                                 "« {} » n'est pas une garde : non importé", excerpt(cell.text())));
         return leave_out();
       }
+      ++absences_;
       account_.warn(
           cell, bilingual("the shift is imported despite \"{}\"; delete it if it does not count",
                           "la garde est importée malgré « {} » ; effacez-la si elle ne compte pas",
@@ -150,6 +153,9 @@ class ShiftReader {
 
   Label label_of(std::size_t record, const GridField& line) {
     Label label = line.label;
+    const auto dates = grid_.known.find(Column::date);
+    if (dates != grid_.known.end() && dates->second.label.has(Term::weekend))
+      label.terms.insert(Term::weekend);
     for (const GridField& field : grid_.labels) {
       const Source source = grid_.at(record, field);
       account_.use(source, bilingual("guard line (\"{}\")", "ligne de garde (« {} »)",
@@ -358,6 +364,7 @@ class ShiftReader {
   SheetContext& sheet_;
   Grid grid_;
   RecordReader records_;
+  std::size_t absences_ = 0;  ///< remarks such as "Congé"
   SiteId centre_above_;
   std::optional<bool> is_by_nights_;
   std::set<std::pair<const sheets::Cell*, Shift>> read_;  ///< a merged cell is met more than once
@@ -366,7 +373,6 @@ class ShiftReader {
 }  // namespace
 
 void read_shifts(BlockReading& reading, RosterContext& roster, SheetContext& sheet) {
-  if (reading.block.has_unknown_title) sheet.line = {};
   for (const BlockPart& part : reading.block.parts) {
     for (const Source& heading : part.cells_in(part.header)) {
       if (!part.has_days_across) reading.table.headings[heading.column] = heading.text();
