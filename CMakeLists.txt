@@ -204,8 +204,11 @@ vigie_module(nodes/pacs/tracker DEPS messages/types PRIVATE_DEPS messages/hl7)
 vigie_module(config/settings/pacs DEPS config/settings EXTERNAL tomlplusplus::tomlplusplus)
 vigie_module(nodes/pacs/qido DEPS nodes/pacs/tracker config/settings/pacs
              PRIVATE_DEPS messages/replies EXTERNAL PkgConfig::curl)
-vigie_program(vigie-pacs nodes/pacs DEPS nodes/pacs/qido nodes/client nodes/hospital messages/codec ops/telemetry
-              ops/exporter messages/replies EXTERNAL PkgConfig::systemd)
+# DCMTK is named and not looked for, so that everything else configures and builds without it (ops/setup --images).
+vigie_module(nodes/pacs/cfind DEPS nodes/pacs/tracker config/settings/pacs PRIVATE_DEPS messages/hl7
+             EXTERNAL dcmtls dcmnet dcmdata oflog ofstd OpenSSL::SSL Threads::Threads)
+vigie_program(vigie-pacs nodes/pacs DEPS nodes/pacs/qido nodes/pacs/cfind nodes/client nodes/hospital messages/codec
+              ops/telemetry ops/exporter messages/replies EXTERNAL PkgConfig::systemd)
 
 include(tests/suite.cmake)
 include(VigieInstall)

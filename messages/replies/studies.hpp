@@ -1,6 +1,7 @@
 // Studies and AI results, and the replies to QueryKind::studies.
 #pragma once
 
+#include <array>
 #include <cstdint>
 #include <optional>
 #include <string>
@@ -131,6 +132,26 @@ struct GatewayList {
   Level level;                        ///< The feature level.
   std::vector<GatewayExam> exams;     ///< Of the hospitals with `images_from_pacs`.
   std::vector<GatewayStudy> studies;  ///< Every study without an exam.
+};
+
+/// A gateway's argument `preview`, with `establishment`. The members are those of NoteStudy.
+struct StudyPreview {
+  std::string study;
+  std::string accession;
+  std::string sealed;
+  std::string second;
+  std::array<std::uint64_t, 2> patient = {};
+  Modality modality = Modality::unknown;
+  std::string date;
+  std::uint32_t images = 0;
+};
+
+/// The reply to it: where that study would go. Nothing is stored.
+struct StudyMatch {
+  std::vector<ExamNumber> linked;
+  StudyStatus status = StudyStatus::unrecognised;  ///< Only without a link.
+  ExamNumber exam;
+  std::string misfit;  ///< As in UnmatchedStudy, or empty.
 };
 
 }  // namespace vigie::replies

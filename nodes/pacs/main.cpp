@@ -1,5 +1,4 @@
-// vigie-pacs: reports the studies in DICOMweb servers to the waiting room
-// (ops/docs/connect-a-pacs.md).
+// vigie-pacs: reports the studies in a PACS to the waiting room (ops/docs/connect-a-pacs.md).
 #include <getopt.h>
 #include <systemd/sd-daemon.h>
 
@@ -14,6 +13,8 @@
 #include <utility>
 
 #include "config/settings/pacs/pacs_file.hpp"
+#include "nodes/pacs/cfind/cfind_client.hpp"
+#include "nodes/pacs/check.hpp"
 #include "nodes/pacs/poller.hpp"
 #include "nodes/pacs/qido/qido_client.hpp"
 #include "nodes/pacs/room_link.hpp"
@@ -27,18 +28,21 @@ namespace vigie::pacs {
 namespace {
 
 constexpr const char* usage =
-    R"(Reports the studies in DICOMweb servers to the waiting room, until SIGTERM or SIGINT.
+    R"(Reports the studies in each PACS to the waiting room, until SIGTERM or SIGINT.
 
 Usage: vigie-pacs [OPTIONS] PACS.toml
 
 Options:
-  -h, --help    Print this help message and exit
-  --version     Print the version and exit
-  --check       Check the settings and the key file, and exit
+  -h, --help          Print this help message and exit
+  --version           Print the version and exit
+  --check             Check the settings and the key file, print what each PACS supports,
+                      and exit. Valid settings give exit code 0, even if a PACS is down
+  --accession NUMBER  With --check: show how this number's studies would be counted and matched
 
 config/samples/pacs.toml describes the settings.
 Exit codes (sysexits.h): 0 stopped, 64 usage, 75 listen address in use or missing, or session
-refused, 78 configuration error.
+refused, 78 configuration error. With --accession: 66 no such study, 69 a PACS or the waiting
+room failed.
 )";
 
 volatile std::sig_atomic_t is_stopping = 0;
@@ -57,6 +61,26 @@ std::string local_day(int days_from_today) {
   return {text.data(), std::strftime(text.data(), text.size(), "%Y%m%d", &local)};
 }
 
+/// It includes tomorrow, because a hospital's clock may be ahead.
+imaging::Days recent_days() { return {local_day(-1), local_day(1)}; }
+
+std::unique_ptr<imaging::Source> source_for(const settings::PacsAccess& access) {
+  return access.dicom ? make_cfind_client(access) : std::make_unique<QidoClient>(access);
+}
+
+int check(const settings::GatewaySettings& settings, client::Client& room, const char* accession) {
+  using enum imaging::SearchKind;
+  const auto [from, to] = recent_days();
+  const auto query = accession ? imaging::PageQuery{accessions, {accession}}
+                               : imaging::PageQuery{dates, {from, to}};
+  CheckResult result = CheckResult::no_study;
+  for (const auto& server : settings.servers) {
+    result = std::max(result, check_pacs(server, *source_for(server.access), query, room));
+  }
+  if (!accession || result == CheckResult::passed) return 0;
+  return result == CheckResult::failed ? 69 : 66;
+}
+
 Result<void> poll_until_stopped(RoomLink& room, std::list<Poller>& pollers) {
   BootTime watchdog_due;
   while (!is_stopping) {
@@ -64,8 +88,7 @@ Result<void> poll_until_stopped(RoomLink& room, std::list<Poller>& pollers) {
     const bool is_waiting = std::ranges::any_of(pollers, &Poller::has_requests);
     if (const auto polled = room.poll(is_waiting ? 5_ms : 40_ms); !polled) return polled;
     if (const auto worklists = room.take_worklists()) {
-      const imaging::Days days{local_day(-1), local_day(1)};  // a hospital's clock may be ahead
-      for (Poller& poller : pollers) poller.set_worklists(*worklists, days);
+      for (Poller& poller : pollers) poller.set_worklists(*worklists, recent_days());
     }
     for (Poller& poller : pollers) poller.run();
     if (client::boot_now() < watchdog_due) continue;
@@ -75,21 +98,18 @@ Result<void> poll_until_stopped(RoomLink& room, std::list<Poller>& pollers) {
   return {};
 }
 
-int serve(const settings::GatewaySettings& settings, client::ClientOptions options) {
+int serve(const settings::GatewaySettings& settings, std::unique_ptr<client::Client> client) {
   auto format = telemetry::LogFormat::text;
   telemetry::log_format_of(settings.log_format, format);
   telemetry::make_stderr_nonblocking();
   telemetry::start_log(telemetry::LogLevel::info, settings.client.site, format);
-  options.name = "vigie-pacs";
-  auto client = client::Client::make(std::move(options));
-  if (!client) return fail(client.error(), 78);
   Millis interval = 1_s;
   for (const auto& server : settings.servers) interval = std::min(interval, server.policy.poll / 2);
   exporter::PrometheusMetrics metrics(settings.client.site);
-  RoomLink room(std::move(*client), interval);
+  RoomLink room(std::move(client), interval);
   std::list<Poller> pollers;
   for (const auto& server : settings.servers) {
-    pollers.emplace_back(server, std::make_unique<QidoClient>(server.access), room, metrics);
+    pollers.emplace_back(server, source_for(server.access), room, metrics);
   }
   std::unique_ptr<exporter::HttpServer> http;
   if (const auto& at = settings.http_listen) {
@@ -107,28 +127,43 @@ int serve(const settings::GatewaySettings& settings, client::ClientOptions optio
   return ended ? 0 : fail(ended.error(), 75);
 }
 
+int start(const char* file, bool is_check, const char* accession) {
+  const auto settings = settings::load_gateway(file);
+  if (!settings) return fail(settings.error(), 78);
+  auto options = client::options_from(settings->client);
+  if (!options) return fail(options.error(), 78);
+  options->name = "vigie-pacs";
+  auto client = client::Client::make(std::move(*options));
+  if (!client) return fail(client.error(), 78);
+  std::signal(SIGPIPE, SIG_IGN);
+  if (is_check) return check(*settings, **client, accession);
+  for (const int number : {SIGTERM, SIGINT}) std::signal(number, [](int) { is_stopping = 1; });
+  return serve(*settings, std::move(*client));
+}
+
 int run(int argc, char** argv) {
   constexpr option flags[] = {{"help", no_argument, nullptr, 'h'},
                               {"version", no_argument, nullptr, 'v'},
                               {"check", no_argument, nullptr, 'c'},
+                              {"accession", required_argument, nullptr, 'a'},
                               {}};
   bool is_check = false;
+  const char* accession = nullptr;
   for (int flag = 0; (flag = ::getopt_long(argc, argv, "h", flags, nullptr)) != -1;) {
     if (flag == '?') return 64;
     is_check = true;
-    if (flag == 'c') continue;
+    if (flag == 'a') accession = optarg;
+    if (flag == 'a' || flag == 'c') continue;
     std::fputs(flag == 'h' ? usage : ("vigie-pacs " + telemetry::version() + '\n').c_str(), stdout);
     return 0;
   }
   if (optind != argc - 1) return fail(bad_value("expected one settings file (see --help)"), 64);
-  const auto settings = settings::load_gateway(argv[optind]);
-  if (!settings) return fail(settings.error(), 78);
-  auto options = client::options_from(settings->client);
-  if (!options) return fail(options.error(), 78);
-  if (is_check) return 0;
-  std::signal(SIGPIPE, SIG_IGN);
-  for (const int number : {SIGTERM, SIGINT}) std::signal(number, [](int) { is_stopping = 1; });
-  return serve(*settings, std::move(*options));
+  if (accession && !imaging::is_searchable(accession)) {
+    return fail(bad_value("--accession: a PACS takes an empty number, * ? , and \\ as a wildcard "
+                          "or a list. The gateway finds such a study by UID or date"),
+                64);
+  }
+  return start(argv[optind], is_check, accession);
 }
 
 }  // namespace

@@ -2,6 +2,7 @@
 import json
 import re
 import socket
+import subprocess
 from pathlib import Path
 from typing import Any
 
@@ -46,6 +47,10 @@ class Gateway:
 
     def start(self) -> None:
         self.federation.run(self.name, [self.federation.program("vigie-pacs"), self.settings])
+
+    def check(self, *words: str) -> subprocess.CompletedProcess[str]:
+        return subprocess.run([self.federation.program("vigie-pacs"), "--check", *words, self.settings],
+                              capture_output=True, text=True, timeout=120, check=False)
 
     def metric(self, name: str, label: str = "") -> float:
         """The sum of the samples that have `label`; 0 while the gateway does not answer."""

@@ -15,6 +15,12 @@ PLUGINS = ("OrthancDicomWeb", "OrthancWebViewer", "ServeFolders")
 NO_DELAY = "TCP_NODELAY=1"  # DCMTK otherwise waits 40 ms for each image
 
 
+def confined(ports: list[int], *command: str) -> list[str]:
+    """The command that runs a DICOM server so that it is reachable only at these ports of loopback."""
+    return [sys.executable, "-I", os.path.join(HERE, "confine.py"), ",".join(map(str, ports)),
+            "env", NO_DELAY, *command]
+
+
 class Orthanc:
     """It runs as the process "orthanc" of `federation`. @param port HTTP; DICOM is the next one."""
 
@@ -22,10 +28,11 @@ class Orthanc:
         self.federation, self.port = federation, port
         self.url = f"http://127.0.0.1:{port}"
         self.dicomweb = self.url + "/dicom-web"
+        self.cfind = {"address": f"127.0.0.1:{port + 1}", "called_ae": "PACS", "tls": False}
         self.viewer = self.url + "/vigie/open.html?study={study}"
         self.log = federation.log_file("orthanc")
 
-    def start(self, *flags: str) -> None:
+    def start(self, *flags: str, **more: Any) -> None:
         folder = self.federation.path("orthanc")
         os.makedirs(folder, exist_ok=True)
         settings = Path(folder, "orthanc.json")
@@ -35,11 +42,12 @@ class Orthanc:
             "RemoteAccessAllowed": False, "AuthenticationEnabled": False, "ExecuteLuaEnabled": False,
             "RestApiWriteToFileSystemEnabled": False, "SyncStorageArea": False, "HttpThreadsCount": 16,
             "StableAge": 1,  # until then the viewer shows a spinner
+            "DicomModalities": {"vigie": {"AET": "VIGIE", "Host": "127.0.0.1", "Port": 104, "AllowFind": True,
+                                          "AllowStore": False, "AllowGet": False, "AllowMove": False}},
             "Plugins": [f"/usr/share/orthanc/plugins/lib{name}.so" for name in PLUGINS],
-            "ServeFolders": {"/vigie": os.path.join(HERE, "viewer")}}, indent=1), "utf-8")
-        self.federation.run("orthanc", [sys.executable, "-I", os.path.join(HERE, "confine.py"),
-                                        f"{self.port},{self.port + 1}", "env", NO_DELAY, "/usr/sbin/Orthanc",
-                                        *flags, str(settings)])
+            "ServeFolders": {"/vigie": os.path.join(HERE, "viewer")}, **more}, indent=1), "utf-8")
+        self.federation.run("orthanc",
+                            confined([self.port, self.port + 1], "/usr/sbin/Orthanc", *flags, str(settings)))
         wait_until("Orthanc to answer", self.answers, 240, self.log)
 
     def answers(self) -> bool:

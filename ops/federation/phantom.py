@@ -94,12 +94,3 @@ def write_series(folder: str, study: Study, series: int = 2, slices: int = 24, s
         data.add_new("PixelData", "OW", (head(z_mm, size, has_bleed) + 1024).astype("<u2").tobytes())
         save(data, folder)
     return folder
-
-
-def write_structured_report(folder: str, study: Study, series: int) -> str:
-    """An empty report, such as an AI engine adds to a study. @return `folder`"""
-    data = instance(study, series, 1, uid.BasicTextSRStorage, "SR")
-    data.update({"ValueType": "CONTAINER", "ContinuityOfContent": "SEPARATE", "CompletionFlag": "COMPLETE",
-                 "VerificationFlag": "UNVERIFIED"})
-    save(data, folder)
-    return folder

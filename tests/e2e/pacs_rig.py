@@ -22,10 +22,12 @@ def wait(what, check, every=0.2):
     return demo.wait_until(what, check, TIMEOUT, every=every)
 
 
-def order_message(number, accession, patient, place="ch-gap", status="", uid=""):
+def order_message(number, accession, patient, place="ch-gap", status="", uid="", modality="CT",
+                  procedure=""):
     """@param status ORC-5; CM reports the exam as done."""
-    obr = ["OBR", "1", number, "", "ACQK001^TDM crâne sans injection^CCAM", *[""] * 20]
-    obr[18], obr[24] = accession, "CT"
+    head = {"CT": "ACQK001^TDM crâne sans injection^CCAM", "MR": "ACQN001^IRM crâne sans injection^CCAM"}
+    obr = ["OBR", "1", number, "", procedure or head[modality], *[""] * 20]
+    obr[18], obr[24] = accession, modality
     control, facility = "SC" if status else "NW", place.replace("-", "").upper()
     return "\r".join((
         rf"MSH|^~\&|RIS|{facility}|VIGIE|GARDE|||ORM^O01|{control}{number}|P|2.5.1||||||UNICODE UTF-8",

@@ -1,25 +1,29 @@
 #!/usr/bin/python3
 """From storescu through a real Orthanc and vigie-pacs to the reader and the regulator.
 
-The numbers are those of `ops/check imaging`, which also runs the slow checks 6 and 8."""
+One hospital is searched by QIDO-RS and the other by C-FIND. Each scenario uses the same patient and accession
+numbers at both, so it also shows that hospitals do not cross."""
 import base64
-import datetime
+import itertools
 import os
 import re
 import sys
 import tempfile
+import time
 from dataclasses import replace
 from pathlib import Path
 
 sys.dont_write_bytecode = True
 sys.path.insert(0, os.path.dirname(os.path.abspath(__file__)))
 import demo  # noqa: E402
-from federation import phantom  # noqa: E402
+from federation import gateway, phantom  # noqa: E402
 from federation.orthanc import Orthanc  # noqa: E402
-from pacs_rig import (BIRTH_DATE, FAST, NAME, NUMBERS, TIMEOUT, Service, events_of, linked,  # noqa: E402
-                      order_message, tasks_of, wait)
+from hl7_engines_test import ENGINE_FEED  # noqa: E402
+from pacs_rig import (BIRTH_DATE, ISSUERS, NAME, NUMBERS, TIMEOUT, Service, events_of, hospital,  # noqa: E402
+                      linked, order_message, tasks_of, wait)
+from pacs_scenarios import REPORT, SCENARIOS, SETTLED  # noqa: E402
 
-SEARCHES = {("GET", "studies"), ("GET", "studies/UID/series")}
+PROTOCOLS = {"ch-gap": "qido", "ch-pau": "cfind"}
 
 
 def new_study(**more):
@@ -27,77 +31,181 @@ def new_study(**more):
     return replace(phantom.Study(f"ACC{number:04}", f"IPP{number:04}", NAME, BIRTH_DATE, "GAP"), **more)
 
 
-def is_quiet(detail):
-    return detail["linked_studies"][0]["state"] == "quiet"
+def write_headers(folder, study, count, series=2, first=1, **tags):
+    """CT instances without pixels. @param tags By DICOM keyword; None leaves one out. @return `folder`"""
+    tags = {"ImageType": ["ORIGINAL", "PRIMARY", "AXIAL"], "SeriesDescription": "Crâne", **tags}
+    for number in range(first, first + count):
+        data = phantom.instance(study, series, number, phantom.uid.CTImageStorage, "CT")
+        data.update({keyword: value for keyword, value in tags.items() if value is not None})
+        phantom.save(data, folder)
+    return folder
 
 
 class WithOrthanc(demo.Case):
-    SITES = ("lyon",)
+    SITES, STALLED = ("lyon",), None
 
     @classmethod
     def setUpClass(cls):
-        cls.service = Service(*cls.SITES)
-        cls.addClassCleanup(cls.service.end)
+        cls.service = service = Service(*cls.SITES)
+        cls.addClassCleanup(service.end)
         for site in cls.SITES:
-            cls.service.edit(f"{site}/site.toml", ("cda = false", "cda = true"))
-        cls.orthanc = Orthanc(cls.service, cls.service.pacs_port)
+            service.edit(f"{site}/site.toml", ("cda = false", "cda = true"))
+        service.edit("directory.toml", (r"\Z", '\n[[engine]]\nname = "triage"\nraises_per_hour = 9\n'
+                                               'finding = [{ code = "haemorrhage", ceiling = "p1" }]\n'))
+        service.set_rules(images_stalled=cls.STALLED)
+        feed = ENGINE_FEED.format(port=service.pacs_port + 4, engine="triage")
+        service.write("lyon", service.text("lyon") + feed.replace('"ch-gap"', '"ch-gap", "ch-pau"'))
+        cls.orthanc = Orthanc(service, service.pacs_port)
         cls.orthanc.start("--verbose-http")
-        cls.service.listen()
-        cls.service.begin(cls.orthanc.viewer)
+        service.listen()
+        service.begin(cls.orthanc.viewer)
 
     def folder(self):
         return tempfile.mkdtemp(dir=self.service.folder)
 
-    def send(self, study, series=2, slices=2, kind="AXIAL"):
-        self.orthanc.store(phantom.write_series(self.folder(), study, series, slices, 16, kind=kind))
+    def send(self, study, series=2, slices=2, **tags):
+        self.orthanc.store(write_headers(self.folder(), study, slices, series, **tags))
 
     def order(self, study, **more):
         return self.service.order(study.accession, study.patient_number, **more)
 
 
+class Case:
+    """One scenario at one hospital."""
+
+    def __init__(self, test, scenario, study, place):
+        self.test, self.place, self.name = test, place, f"{scenario.__name__} over {PROTOCOLS[place]}"
+        self.study = replace(study, issuer=ISSUERS[place], uid=f"{study.uid}.{next(NUMBERS)}")
+        self.steps, self.facts = scenario(self), {}
+        self.awaited = next(self.steps)
+
+    def order(self, accession=None, **more):
+        accession = self.study.accession if accession is None else accession
+        message = order_message("N" + accession, accession, self.study.patient_number, self.place, **more)
+        return self.test.service.send(message, self.place)
+
+    def send(self, count=2, study=1, **more):
+        """@param more Members of phantom.Study, and arguments of write_headers(). @return The study's UID."""
+        members = {key: more.pop(key) for key in list(more) if hasattr(self.study, key)}
+        sent = replace(self.study, uid=f"{self.study.uid}.{study}", **members)
+        self.test.unsent.append(write_headers(self.test.folder(), sent, count, **more))
+        return sent.uid
+
+    def delete(self, uid):
+        self.test.orthanc.delete(uid)
+
+    def regulate(self, line):
+        self.test.regulator.type(line)
+
+    def engine_finds_a_bleed(self, uid):
+        """The result names only the study, so it needs the gateway's link."""
+        message = "\r".join((rf"MSH|^~\&|TRIAGE||VIGIE|{self.place}|||ORU^R01|1|P|2.5",
+                             f"PID|||{self.study.patient_number}||ESSAI||{BIRTH_DATE}|F", "OBR|1",
+                             "OBX|1|ST|bleed||YES||||||F", f"ZDS|{uid}", ""))
+        listener = ("lyon", "127.0.0.1", self.test.service.port("lyon", "triage"))
+        ack = hospital.send(message.encode(), [listener], TIMEOUT).ack
+        assert ack.accepted, ack.error
+
+    def advance(self):
+        if self.awaited is SETTLED:
+            self.awaited = next(self.steps)
+        while self.awaited not in (None, SETTLED):
+            exam, expected = self.awaited
+            detail = self.test.service.exam(exam)
+            facts = {**detail, "is_ready": "ExamReady" in events_of(detail), "tasks": tasks_of(detail),
+                     "linked": sorted(linked(detail))}
+            self.facts = {key: facts[key] for key in expected}
+            if self.facts != expected:
+                return
+            try:
+                self.awaited = self.steps.send(detail)
+            except StopIteration:
+                self.awaited = None
+
+
 class Acceptance(WithOrthanc):
+    STALLED = "2 s"
+
     @classmethod
     def setUpClass(cls):
         super().setUpClass()
-        cls.gateway = cls.service.gateway(cls.orthanc.dicomweb, **FAST)
+        accesses, cls.gateways = ({"url": cls.orthanc.dicomweb}, cls.orthanc.cfind), []
+        ports = cls.service.gateway_ports.values()
+        for (place, name), access, port in zip(PROTOCOLS.items(), accesses, ports):
+            server = {**access, "poll": "1 s", "sweep": "1 s", "requests_per_second": 200, "timeout": "1 min"}
+            hospitals = [{"name": place, "issuers": [ISSUERS[place]], "quiet": "1 s"}]
+            cls.gateways.append(gateway.Gateway(cls.service, name, port, server, hospitals))
+            cls.gateways[-1].start()
+        cls.regulator = demo.Desk(cls.service, "regulate", "--person", "202")
+        cls.addClassCleanup(cls.regulator.end)
+        cls.regulator.hears("attached", TIMEOUT)
 
-    def tearDown(self):
-        """In every scenario, the log names no patient and only searches reach the PACS."""
-        self.assertNotRegex(self.service.log("pacs"), r"(?i)LEB|AUTRE|IPP\d|ACC\d|2\.25\.|" + BIRTH_DATE)
-        self.assertLessEqual(self.requests(), SEARCHES)
-        self.assertNotIn("frames", self.service.log("orthanc"))
+    def settle(self):
+        """Until a study that is sent now has been found by each gateway's sweep, and has become quiet."""
+        witnesses = [new_study(issuer=issuer) for issuer in ISSUERS.values()]
+        self.orthanc.store(*(write_headers(self.folder(), one, 2) for one in witnesses))
+        for one in witnesses:
+            wait("a quiet study", lambda: self.service.unmatched(one.uid).get("state") == "quiet", 0.5)
 
-    def requests(self):
+    def test_the_scenarios_over_qido_and_cfind(self):
+        self.unsent = []
+        studies = {scenario: new_study() for scenario in SCENARIOS}
+        cases = [Case(self, scenario, study, place)
+                 for scenario, study in studies.items() for place in PROTOCOLS]
+        deadline = time.monotonic() + TIMEOUT
+        while (running := [case for case in cases if case.awaited]) and time.monotonic() < deadline:
+            if self.unsent:
+                self.orthanc.store(*self.unsent)
+                self.unsent.clear()
+            if any(case.awaited is SETTLED for case in running):
+                self.settle()
+            else:
+                time.sleep(1)  # fewer lookups, which cost more than the searches
+            for case in running:
+                case.advance()
+        for case in running:
+            with self.subTest(case.name):
+                self.assertEqual(case.facts, case.awaited[1])
+        self.check_the_previews({scenario.__name__: study for scenario, study in studies.items()})
+        self.check_the_logs()
+
+    def check_the_previews(self, studies):
+        for one, (name, match) in zip(itertools.cycle(self.gateways), (
+                ("localizer_inside_a_series", "instances 5, images 4\n +Match: linked to"),
+                ("study_of_2019", "Match: not linked.*its date"),
+                ("radiograph_for_a_ct_order", "Match: not linked.*its modality"),
+                ("one_uid_with_two_patients", "Match: not linked.*two patients"))):
+            ran = one.check("--accession", studies[name].accession)
+            self.assertRegex(ran.stdout, match)
+            self.assertNotRegex(ran.stdout, " no: |LEB|SECOND|IPP")
+            self.assertEqual(ran.returncode, 0)
+
+    def check_the_logs(self):
+        """They name no patient, and only searches reach the PACS."""
+        for name in PROTOCOLS.values():
+            self.assertIn("pacs_answers", self.service.log(name))
+            self.assertNotRegex(self.service.log(name), r"(?i)LEB|AUTRE|IPP\d|ACC\d|2\.25\.|" + BIRTH_DATE)
         logged = re.findall(r"\(http\) (\w+) /dicom-web/(\S+)", self.service.log("orthanc"))
-        return {(method, re.sub(r"[\d.]+", "UID", path)) for method, path in logged}
+        self.assertEqual({method + " " + re.sub(r"[\d.]+", "UID", path) for method, path in logged},
+                         {"GET studies", "GET studies/UID/series", "GET studies/UID/series/UID/instances"})
 
-    def pass_a_quiet_time(self):
-        """Until a study that is sent now has been found by a sweep, and has become quiet."""
-        witness = new_study()
-        self.send(witness, slices=1)
-        wait("a later study to be quiet", lambda: self.service.unmatched(witness.uid).get("state") == "quiet")
-
-    def reader_of(self, exam):
+    def test_a_reader_is_notified_of_changes_and_the_report_names_the_study(self):
+        study = new_study()
+        exam, stray = self.order(study), replace(study, uid=new_study().uid)
+        self.send(study)
+        self.send(stray)
+        self.service.wait_for(exam, "two studies", lambda one: one["images"] == 4)
         reader = self.service.reader_of(exam)
         self.addCleanup(reader.end)
         reader.type("absent")
-        return reader
-
-    def sign(self, reader, exam):
+        self.send(study, 3)
+        self.orthanc.delete(stray.uid)
+        for event in ("ImagesAdded", "StudyGone"):
+            reader.hears("heard", TIMEOUT, exam=exam, event=event)
+        self.regulator.type(f"detacher {exam} {stray.uid} erreur")
+        detail = self.service.wait_for(
+            exam, "one quiet study", lambda one: [row["state"] for row in one["linked_studies"]] == ["quiet"])
         reader.type("signer Hématome profond gauche.")
-        reader.hears("signed", TIMEOUT, exam=exam)
-
-    def test_01_an_exam_is_ready_after_its_slices_and_its_report_names_the_study(self):
-        study = new_study()
-        exam = self.order(study)
-        self.send(study, 1, 1, "LOCALIZER")
-        self.service.wait_for(exam, "a link", linked)
-        self.pass_a_quiet_time()
-        self.assertEqual(self.service.exam(exam)["state"], "ACQUIRING")
-        self.send(study, slices=24)
-        self.service.wait_ready(exam)
-        detail = self.service.wait_for(exam, "24 images", lambda one: one["images"] == 24)
-        self.sign(self.reader_of(exam), exam)
 
         def report():
             texts = (file.read_text("latin-1") for file in Path(self.service.path("reports")).glob("*.hl7"))
@@ -106,103 +214,15 @@ class Acceptance(WithOrthanc):
         self.assertIn(study.uid, oru)
         self.assertIn(study.uid, base64.b64decode(re.search(r"\^Base64\^([^|\r]+)", oru)[1]).decode())
 
-    def test_02_done_in_hl7_is_not_ready_and_images_may_come_before_their_order(self):
-        study = new_study()
-        exam = self.service.send(order_message("DONE", study.accession, study.patient_number))
-        self.service.wait_for(exam, "a protocol", lambda one: one["protocol"])
-        self.service.send(order_message("DONE", study.accession, study.patient_number, status="CM"))
-        early = new_study()
-        self.send(early)
-        wait("images without a request", lambda: self.service.unmatched(early.uid).get("state") == "quiet")
-        self.assertEqual(self.service.unmatched(early.uid)["status"], "unrequested")
-        detail = self.service.exam(exam)
-        self.assertTrue(detail["acquisition_reported_at"])
-        self.assertNotIn("ExamReady", events_of(detail))
-        self.send(study)
-        self.assertEqual(linked(self.service.wait_ready(self.order(early))), [early.uid])
-        self.assertEqual(self.service.unmatched(early.uid), {})
-        rows = self.service.ask("exams")["exams"]
-        self.assertEqual([row["accession"] for row in rows].count(early.accession), 1)
-        self.service.wait_ready(exam)
-
-    def test_03_a_late_series_is_announced_and_a_late_report_or_a_repeat_is_not(self):
-        study = new_study()
-        exam = self.order(study)
-        self.send(study, slices=1)
-        reader = self.reader_of(exam)
-        self.send(study, 3, 1)
-        reader.hears("heard", TIMEOUT, exam=exam, event="ImagesAdded")
-        self.service.wait_for(exam, "quiet", is_quiet)
-        self.sign(reader, exam)
-        self.orthanc.store(phantom.write_structured_report(self.folder(), study, 9))
-        self.send(study, 3, 1)
-        self.pass_a_quiet_time()
-        detail = self.service.exam(exam)
-        self.assertEqual((detail["images"], tasks_of(detail)), (2, []))
-        self.send(study, 4, 1)
-        detail = self.service.wait_for(exam, "3 images", lambda one: one["images"] == 3 and is_quiet(one))
+        self.send(study, 9, 1, **REPORT)
+        self.send(study, 3)
+        self.settle()
+        before = self.service.exam(exam)
+        self.assertEqual((before["images"], tasks_of(before)), (4, []))
+        self.send(study, 4)
+        detail = self.service.wait_for(exam, "6 images", lambda one: one["images"] == 6)
         self.assertEqual(tasks_of(detail), ["images_after_report"])
-        self.assertEqual(events_of(detail).count("TaskOpened"), 1)
-
-    def test_04_another_patient_is_a_task_and_hospitals_do_not_cross(self):
-        study = new_study()
-        doubted = self.order(study)
-        self.send(replace(study, patient_number="OTHER", name="AUTRE^Paul"))
-        at_gap = new_study()
-        at_pau = replace(at_gap, issuer="PAU", uid=at_gap.uid + ".1")
-        last_year = at_gap.at - datetime.timedelta(days=365)
-        priors = [replace(one, accession="OLD", uid=one.uid + ".2", at=last_year) for one in (at_gap, at_pau)]
-        exams = [self.order(at_gap), self.order(at_pau, place="ch-pau")]
-        for one in (*priors, at_gap, at_pau):
-            self.send(one, slices=1)
-        for exam, own, prior in zip(exams, (at_gap, at_pau), priors):
-            self.service.wait_ready(exam)
-            detail = self.service.wait_for(exam, "a prior", lambda one: one["priors"])
-            self.assertEqual((linked(detail), detail["priors"]), ([own.uid], [prior.uid]))
-        detail = self.service.wait_for(doubted, "a task", tasks_of)
-        self.assertEqual((tasks_of(detail), linked(detail), detail["images"]), (["study_identity"], [], 0))
-        self.assertIn("LEBŒUF", detail["sealed"])
-        self.assertIn("AUTRE", detail["candidate_studies"][0]["patients"][0]["sealed"])
-
-    def test_04_a_uid_with_two_patients_is_a_task(self):
-        study = new_study()
-        self.send(study, slices=1)
-        self.send(replace(study, patient_number="SECOND", accession="ELSE"), slices=1)
-        wait("both patients", lambda: len(self.service.unmatched(study.uid).get("patients", [])) == 2)
-        detail = self.service.wait_for(self.order(study), "a task", tasks_of)
-        self.assertEqual((tasks_of(detail), linked(detail)), (["study_identity"], []))
-
-    def test_05_empty_and_wildcard_accession_numbers_match_no_other_study(self):
-        study = new_study(accession="A1")
-        exams = [self.service.order(accession, study.patient_number) for accession in ("", "A*", "A1,A2")]
-        self.send(study)
-        self.send(replace(study, accession="", uid=study.uid + ".1"))
-        self.pass_a_quiet_time()
-        for exam in exams:
-            detail = self.service.exam(exam)
-            self.assertEqual((linked(detail), detail["images"]), ([], 0))
-        self.assertEqual(self.service.unmatched(study.uid)["status"], "offered")
-
-    def test_07_a_deleted_study_is_announced_and_can_be_unlinked(self):
-        study = new_study()
-        exam = self.order(study)
-        self.send(study)
-        reader = self.reader_of(exam)
-        self.orthanc.delete(study.uid)
-        reader.hears("heard", TIMEOUT, exam=exam, event="StudyGone")
-        self.assertEqual(tasks_of(self.service.exam(exam)), ["study_gone"])
-        regulator = self.desk(self.service, "regulate", "--person", "202")
-        regulator.hears("attached", TIMEOUT)
-        regulator.type(f"detacher {exam} {study.uid} envoi erroné")
-        detail = self.service.wait_for(exam, "no link", lambda one: not linked(one))
-        self.assertEqual((detail["studies"], tasks_of(detail)), ([], []))
-        self.sign(reader, exam)
-
-    def test_11_the_log_has_no_patient_and_only_searches_reach_the_pacs(self):
-        # tearDown checks both logs; this shows that they are not empty.
-        self.pass_a_quiet_time()
-        self.assertIn("pacs_answers", self.service.log("pacs"))
-        self.assertEqual(self.requests(), SEARCHES)
+        self.assertEqual(events_of(detail).count("TaskOpened"), events_of(before).count("TaskOpened") + 1)
 
     def test_orthanc_is_reachable_on_loopback_only(self):
         def listeners(table):

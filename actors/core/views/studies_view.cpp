@@ -1,8 +1,10 @@
 #include "actors/core/views/studies_view.hpp"
 
 #include <algorithm>
+#include <optional>
 
 #include "actors/core/room/imaging.hpp"
+#include "actors/core/room/patient_keys.hpp"
 #include "actors/core/views/exam_view.hpp"
 #include "messages/replies/untrusted_json.hpp"
 #include "messages/types/exam_number.hpp"
@@ -17,6 +19,7 @@ using room::UnmatchedStatus;
 struct StudiesRequest {
   bool is_for_gateway = false;
   EstablishmentId hospital;
+  std::optional<replies::StudyPreview> preview;
 };
 
 Result<StudiesRequest> parse_studies_request(const View& v, const std::string& argument) {
@@ -26,6 +29,8 @@ Result<StudiesRequest> parse_studies_request(const View& v, const std::string& a
   for (const auto& [key, value] : object.items()) {
     if (key == "gateway" && value.is_boolean()) {
       request.is_for_gateway = value.get<bool>();
+    } else if (key == "preview" && value.is_object()) {
+      request.preview = replies::read<replies::StudyPreview>(value);
     } else if (key == "establishment" && value.is_string()) {
       const Establishment* named = v.directory.establishment_named(value.get<std::string>());
       if (!named) return Error{Errc::unknown_establishment, {}};
@@ -137,6 +142,44 @@ replies::GatewayList gateway_list(const View& v, const StudiesRequest& request,
   return list;
 }
 
+/// The record that a NoteStudy with these values would leave for matching.
+Unmatched previewed_record(const View& v, EstablishmentId hospital,
+                           const replies::StudyPreview& preview) {
+  const Bits128 key = room::study_key(hospital, preview.study);
+  const Unmatched* known = v.state.unmatched().find(key);
+  Unmatched record = known ? *known : Unmatched{key, hospital};
+  Study& study = record.study;
+  if (preview.images > study.images) study.images_at = v.now;
+  study.uid = preview.study;
+  study.accession = preview.accession;
+  study.sealed = preview.sealed;
+  study.second = preview.second;
+  study.patient = room::stored_patient_key(v.state, {preview.patient[0], preview.patient[1]});
+  study.modality = preview.modality;
+  study.date = preview.date;
+  study.images = preview.images;
+  return record;
+}
+
+/// It reveals whether a patient is an exam's, so each exam that it names is audited.
+replies::StudyMatch study_match(const View& v, Unmatched record, std::vector<AuditedExam>& shown) {
+  const room::Placement placement = room::placement_of(v.state, record);
+  replies::StudyMatch match;
+  for (const ExamId id : placement.linked) {
+    match.linked.push_back(exam_name(v, id));
+    shown.push_back(audited(*v.state.exams().find(id)));
+  }
+  if (!match.linked.empty()) return match;
+  record.status = placement.status;
+  match.status = status_of(record);
+  match.exam = exam_name(v, placement.exam);
+  if (const Exam* exam = v.state.exams().find(placement.exam)) {
+    match.misfit = room::misfit_of(v.state, *exam, record.study);
+    shown.push_back(audited(*exam));
+  }
+  return match;
+}
+
 /// What waits for a decision first, then the newest first.
 std::vector<const Unmatched*> listed_records(const View& v, const StudiesRequest& request,
                                              const Viewer& viewer) {
@@ -229,7 +272,9 @@ Result<Json> studies(const View& v, const std::string& argument, const Viewer& v
   if (!request) return request.error();
   if (!request->is_for_gateway) return to_json(regulator_list(v, *request, viewer, shown));
   if (!viewer.roles.contains(Role::gateway)) return Error{Errc::unauthorised, {}};
-  return to_json(gateway_list(v, *request, viewer));
+  if (!request->preview) return to_json(gateway_list(v, *request, viewer));
+  if (!is_listed_for(viewer, *request, request->hospital)) return Error{Errc::unauthorised, {}};
+  return to_json(study_match(v, previewed_record(v, request->hospital, *request->preview), shown));
 }
 
 }  // namespace vigie::views

@@ -90,6 +90,12 @@ Result<Survey> survey(const Policy& policy, PageQuery query, const FetchPage& fe
     }
     auto study = examine(policy, row, fetch, found);
     if (!study) return study.error();
+    study->rows = {study->row};
+    for (const StudyRow& other : by_uid->found().studies) {
+      if (other.patient_number != row.patient_number || other.birth_date != row.birth_date ||
+          other.issuer != row.issuer)
+        study->rows.push_back(other);
+    }
     result.studies.push_back(std::move(*study));
     probe_searches(row, fetch, found);
     result.capabilities = found;

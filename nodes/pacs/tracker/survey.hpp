@@ -38,6 +38,7 @@ struct SurveyedStudy {
   std::vector<SurveyedSeries> series;
   std::uint32_t images = 0;
   Modality modality{};
+  std::vector<StudyRow> rows = {};  ///< `row`, then those of other patients who have its UID
 };
 
 struct Survey {

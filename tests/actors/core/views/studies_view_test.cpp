@@ -83,6 +83,18 @@ TEST_F(StudiesView, AGatewayGetsNumbersAndNoPatient) {
   EXPECT_EQ(list(p_admin, R"({"gateway":true})").error().code, Errc::unauthorised);
 }
 
+TEST_F(StudiesView, OnlyAGatewayPreviewsAMatchAndThatIsAudited) {
+  const auto preview = [&](PersonId person, const char* patient) {
+    const Json study{{"study", "1.9"}, {"accession", "N1"}, {"sealed", payload_of(patient)}};
+    return list(person,
+                Json{{"gateway", true}, {"establishment", "timone"}, {"preview", study}}.dump());
+  };
+  EXPECT_EQ((*preview(p_pacs, "P1"))["linked"].size(), 1u);
+  EXPECT_EQ((*preview(p_pacs, "P2"))["status"], "doubt");
+  EXPECT_EQ(shown.size(), 1u);
+  EXPECT_EQ(preview(p_admin, "P1").error().code, Errc::unauthorised);
+}
+
 TEST_F(StudiesView, AnAuditorFindsAPatientsStudiesAndResults) {
   EXPECT_EQ(unmatched_of_patient(view(), timone, "P3", shown).size(), 2u);
   EXPECT_EQ(unmatched_of_patient(view(), timone, "P1", shown).size(), 0u);
