@@ -126,6 +126,7 @@ std::string Floors::table() const {
           " raised by engines=" + std::to_string(guard_.raised) +
           " refused by an engine's limit=" + std::to_string(guard_.capped) +
           " quotas used up=" + std::to_string(guard_.full) +
+          " stalled tasks=" + std::to_string(guard_.stalled_tasks) +
           " phone tasks=" + std::to_string(guard_.phone_tasks) +
           " late report tasks=" + std::to_string(guard_.late_report_tasks);
   text += "\nlocal room: runs_with_return=" + std::to_string(runs_with_return_);
@@ -167,6 +168,7 @@ std::vector<std::string> Floors::missing() const {
   if (guard_.raised == 0) all.push_back("exam raised by an engine");
   if (guard_.capped == 0) all.push_back("engine at its hourly limit");
   if (guard_.full == 0) all.push_back("quota used up");
+  if (guard_.stalled_tasks == 0) all.push_back("task for stalled images");
   if (guard_.phone_tasks == 0) all.push_back("task to phone a hospital");
   if (guard_.late_report_tasks == 0) all.push_back("task to settle a late report");
   if (service_.relayed == 0) all.push_back("commit through a relay");

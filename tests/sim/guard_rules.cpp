@@ -27,6 +27,7 @@ void GuardRules::Counts::add(const Counts& other) {
   raised += other.raised;
   capped += other.capped;
   full += other.full;
+  stalled_tasks += other.stalled_tasks;
   phone_tasks += other.phone_tasks;
   late_report_tasks += other.late_report_tasks;
 }
@@ -36,7 +37,10 @@ void GuardRules::take(const Event& event, const Directory& directory) {
     counts_.handed_over += event.text == "handed over";
     counts_.followed += event.text == "succession";
   }
+  if (event.kind == EventKind::study_linked) imaged_.insert(event.exam);
+  if (event.kind == EventKind::report_validated) imaged_.erase(event.exam);
   if (event.kind == EventKind::task_opened) {
+    counts_.stalled_tasks += event.text == name_of(TaskKind::images_stalled);
     counts_.phone_tasks += event.text == name_of(TaskKind::phone_hospital);
     counts_.late_report_tasks += event.text == name_of(TaskKind::settle_late);
   }
@@ -127,6 +131,26 @@ void GuardRules::look(SiteId site, const room::State& state) {
   }
   for (const room::GuardCount& count : state.scalars().guard_counts) {
     check_quota(site, state, count);
+  }
+  for (const ExamId id : imaged_) {
+    if (const Exam* exam = state.exams().find(id)) check_studies(site, state, *exam);
+  }
+}
+
+/// The gateways send studies with a modality only at level 10.
+void GuardRules::check_studies(SiteId site, const room::State& state, const Exam& exam) {
+  const LogIndex index = state.scalars().index;
+  for (const Study& study : exam.imaging.studies) {
+    if (study.modality == Modality::unknown || exam.state > ExamState::ready) continue;
+    if (!study.linked_by &&
+        (study.date.starts_with("1999") || study.modality != exam.request.modality))
+      findings_.add("T33", "a study that does not fit is linked", index, exam.id, site);
+    const FedTime last = std::max(
+        {exam.images_at, exam.state_since, exam.notes.empty() ? FedTime{} : exam.notes.back().at});
+    const bool has_stopped = exam.state == ExamState::acquiring && exam.images_at &&
+                             last + state.directory().rules.images_stalled * 4 < state.scalars().at;
+    if (has_stopped && exam.tasks.empty())
+      findings_.add("T10", "its images have stopped, and it has no task", index, exam.id, site);
   }
 }
 

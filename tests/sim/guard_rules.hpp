@@ -7,6 +7,8 @@
 //   O22  no more exams come under an agreement in one guard than its quota
 //   O17  what was read is not on the list of what a guard left unread
 //   T17  each version of a report is owed to each recipient
+//   T33  only a regulator links a study that does not fit
+//   T10  an exam whose study has stopped changing has a task
 #pragma once
 
 #include <map>
@@ -38,7 +40,7 @@ class GuardRules {
     std::uint64_t raised = 0;       ///< exams, by an engine
     std::uint64_t capped = 0;       ///< findings of an engine that had raised too many
     std::uint64_t full = 0;         ///< guards in which an agreement's quota was used up
-    std::uint64_t phone_tasks = 0, late_report_tasks = 0;  ///< opened
+    std::uint64_t phone_tasks = 0, late_report_tasks = 0, stalled_tasks = 0;  ///< opened
     void add(const Counts& other);
   };
   const Counts& counts() const { return counts_; }
@@ -46,6 +48,7 @@ class GuardRules {
  private:
   void check_finding(const Event& event, const Directory& directory);
   void check_given(const Event& event);
+  void check_studies(SiteId site, const room::State& state, const Exam& exam);
   void check_quota(SiteId site, const room::State& state, const room::GuardCount& count);
 
   struct Hour {
@@ -53,6 +56,7 @@ class GuardRules {
     std::uint32_t raised = 0;
   };
   Findings& findings_;
+  std::set<ExamId> imaged_;  ///< a study was linked to them
   const Board& board_;
   std::map<std::uint32_t, PersonId> heads_;   ///< by the duty's number
   std::map<std::string, Hour> hours_;         ///< by engine

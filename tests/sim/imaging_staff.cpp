@@ -27,7 +27,9 @@ class PacsGateway final : public PeriodicCaller {
     const std::uint64_t number = newest - std::min(newest, chance_.below(3));
     const Time age = town_.world.now() - static_cast<Time>(number) * study_period;
     const NoteStudy study = study_at(number, age, room.applied());
-    if (chance_.percent(40)) order(number);
+    if (chance_.percent(40)) order(number, number);
+    if (room.level() >= Level{10} && number % 2 == 0 && chance_.percent(30))
+      add_second_order(number, study);
     caller_.send(study, [this, study](const Answer& answer) {
       if (answer.code == Errc::ok && answer.exam && chance_.percent(20))
         find_prior(study, answer.exam);
@@ -59,7 +61,20 @@ class PacsGateway final : public PeriodicCaller {
     return study;
   }
 
-  void order(std::uint64_t number) {
+  /// Of the same patient. It gets no study, an old one, an MR or a localizer: see GuardRules.
+  void add_second_order(std::uint64_t number, NoteStudy study) {
+    const std::uint64_t kind = number / 2 % 4, second_number = number + 100'000;
+    order(second_number, number);
+    if (kind == 0) return;
+    study.study = "7." + std::to_string(number);
+    study.accession = accession_of(second_number);
+    study.modality = kind == 2 ? Modality::mr : Modality::ct;
+    if (kind == 1) study.date = "19990301";
+    if (kind == 3) study.images = 0;
+    caller_.send(std::move(study));
+  }
+
+  void order(std::uint64_t number, std::uint64_t patient) {
     Request r;
     r.key = {LegalEntityId{imaging_hospital.value}, "PACS", std::to_string(number)};
     r.establishment = imaging_hospital;
@@ -67,8 +82,8 @@ class PacsGateway final : public PeriodicCaller {
     r.region = Region::head;
     r.age_class = AgeClass::adult;
     r.accessions = {accession_of(number)};
-    r.sealed = imaged_patient(number);
-    r.patient_key = patient_of(number);
+    r.sealed = imaged_patient(patient);
+    r.patient_key = patient_of(patient);
     caller_.send(Submit{{r}, accession_of(number)});
   }
 
@@ -91,6 +106,8 @@ class ImagingRegulator final : public PeriodicCaller {
     settle(room.state());
     const ExamId exam = town_.tracks.board().any(chance_, [](const Board::Row&) { return true; });
     if (!exam) return;
+    if (town_.tracks.board().row(exam)->tasks.contains("images_stalled"))
+      caller_.send(CloseTask{exam, TaskKind::images_stalled, "called"});
     const PostMessage message{
         exam, {1 + chance_.below(4)}, addressees()[chance_.below(5)], "CANARY"};
     caller_.send(message);

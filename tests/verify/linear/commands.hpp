@@ -82,7 +82,7 @@ struct Commands {
   void operator()(const ResendReport& c);
   void operator()(const PostMessage& c);
   void operator()(const ReadMessages& c);
-  void operator()(const NoteStudy&) { imaging(); }
+  void operator()(const NoteStudy& c);
   void operator()(const SettleStudy&) { imaging(); }
   void operator()(const NoteFinding&) { imaging(); }
   void operator()(const Batch& c);

@@ -94,7 +94,7 @@ void Commands::operator()(const Accept& c) {
   ++exam->protocols;
   exam->urgency = protocol && protocol->vital ? Urgency::p0 : c.urgency;
   exam->urgency_known = true;
-  if (modality == Modality::unknown) exam->request.modality = c.modality;
+  if (c.modality != Modality::unknown) exam->request.modality = c.modality;
   std::vector<const Agreement*> agreements;
   for (const FedTime at : {exam->received, m.at_}) {
     const auto utc = m.utc(at);

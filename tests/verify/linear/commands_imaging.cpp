@@ -1,5 +1,6 @@
 // Messages on an exam (T34), and what the model gives up for studies and AI results (T33).
 #include <algorithm>
+#include <string>
 
 #include "messages/types/limits.hpp"
 #include "tests/verify/linear/commands.hpp"
@@ -51,6 +52,22 @@ void Commands::operator()(const ReadMessages& c) {
   const auto known = exam->messages.find(c.through);
   must(known != exam->messages.end(), {Errc::not_found});
   may(known != exam->messages.end() && !known->second.is_sure, {Errc::not_found});
+}
+
+/// Judges an exam's first study. The margin of years allows for corrections of the clock.
+void Commands::operator()(const NoteStudy& c) {
+  const bool is_linked = seen && seen->code == Errc::ok && c.state != StudyState::prior;
+  const Exam* exam = is_linked && m.level_ >= Level{10} ? m.find(seen->exam) : nullptr;
+  if (exam && !exam->blurred && !exam->stopped_maybe) {  // a joined order may have changed it
+    const std::string long_ago = std::to_string(1970 + m.at_.value / (24_h * 366).value - 3);
+    const bool is_old = c.date.size() >= 8 && c.date > "1900" && c.date < long_ago;
+    const Modality ordered = exam->request.modality;
+    const bool is_other = (ordered == Modality::ct || ordered == Modality::mr) &&
+                          c.modality != Modality::unknown && c.modality != ordered;
+    if (is_other || (is_old && !exam->numbers.contains(c.study)))
+      m.fault("wrong_answer", "a study was linked to an order that it does not fit", seen->exam);
+  }
+  imaging();
 }
 
 void Commands::imaging() {

@@ -38,6 +38,18 @@ class Guard {
   }
 };
 
+TEST(JudgedStudy, ARadiographIsNotLinkedToACtOrder) {
+  for (const Modality modality : {Modality::ct, Modality::cr}) {
+    Guard g;
+    g.night.node(SetLevel{Level{10}});
+    g.night.attach(Story::gateway, 10, Role::gateway);
+    const NoteStudy study{
+        .establishment = {1}, .study = "1.1", .state = StudyState::quiet, .modality = modality};
+    g.night.ask(Story::gateway, study).replies.front().answer.exam = g.exam;
+    modality == Modality::cr ? g.faulty("wrong_answer") : g.sound();
+  }
+}
+
 TEST(JudgedDuty, OnlyWhoHasItGivesItsCommands) {
   for (const Errc told : {Errc::unauthorised, Errc::ok}) {
     Guard g;
