@@ -24,8 +24,9 @@ from federation.board import Board, Refused  # noqa: E402
 from federation.browser import Browser  # noqa: E402
 from hospitals import mllp  # noqa: E402
 from login_rig import PASSWORD  # noqa: E402
-from mock_qido import MockQido, Study  # noqa: E402
+from mock_qido import MockQido, Series, Study  # noqa: E402
 from pacs_rig import FAST, order_message  # noqa: E402
+from typing_test import Screen  # noqa: E402
 
 HOSPITAL, TECHNOLOGIST, REGULATOR, COLLEAGUE = "501", "301", "201", "202"
 HEAD, DEPUTY, SUPPORT, READER, SECOND_READER = "401", "405", "402", "101", "104"
@@ -356,6 +357,65 @@ class Screens(demo.Case):
         self.look("technologist-pacs")
         self.browser.type("Dose", "850\n")
         self.until("the dose", lambda: self.exam(exam)["dose"] == "PDL 850 mGy.cm")
+
+        self.become(REGULATOR)
+        (third,) = glob.glob(self.nodes.path("people", "203-*.toml"))
+        console = Screen(self.nodes, "regulate", person=third.removesuffix(".toml"))
+        self.addCleanup(console.end)
+        console.sees("session ouverte")
+        self.decide_on_misfits_and_a_shared_study(pacs, console)
+        self.resolve_stalled_images(pacs, console)
+
+    def decide_on_misfits_and_a_shared_study(self, pacs, console):
+        head, chest, neck = (self.accept(self.submit(order_message(n, "A" + n, "75"))) for n in "567")
+        offer = "[data-region=study-offered]"
+        pacs.studies += [Study("2.25.5", "A5", "75", date="20190301"),
+                         Study("2.25.6", "A5", "75", [Series(1, modality="CR", storage="1")])]
+        for reason in ("LA DATE NE CORRESPOND PAS", "AUTRE MODALITÉ"):
+            self.reads(reason, offer)
+        console.type("etudes\r")
+        console.sees("AUTRE MODALITÉ", console.sees("ch-gap : 2.25.6"))
+        self.look("regulator-misfits")
+        self.click(offer + "[data-study='2.25.6'] .actions > button:nth-of-type(3)")
+        self.decide("Ne plus proposer", "radio du service")
+        self.lacks("AUTRE MODALITÉ")
+        self.press("Rattacher à cet examen")
+        self.reads("LA DATE NE CORRESPOND PAS", "dialog")
+        self.look("regulator-link-misfit")
+        self.decide("Rattacher les images", "second avis")
+        pacs.studies.append(Study("2.25.7", "A5", "75"))
+        self.reads("déjà rattachées à " + head, offer)
+        self.look("regulator-shared-study")
+        console.sees(f"rattacher {neck} 2.25.7 MOTIF ou fait")
+        console.type(f"rattacher {neck} 2.25.7 une seule hélice\r")
+        self.lacks(neck, offer)
+        self.click(f"{offer}[data-exam={chest}] .main")
+        self.decide("Rattacher les images", "une seule hélice")
+        self.assertEqual({self.exam(one)["state"] for one in (head, chest, neck)}, {"READY"})
+
+    def resolve_stalled_images(self, pacs, console):
+        task, path = "[data-region=images_stalled]", self.nodes.path("short-stall.toml")
+        with open(path, "w", encoding="utf-8") as file:
+            file.write(re.sub(r'(images_stalled = ).*', r'\1"1 s"', self.nodes.vigie("directory", "show")))
+        self.nodes.vigie("directory", "apply", path)
+        exam = self.accept(self.submit(order_message("N8", "A8", "78")), urgency="p1")
+        pacs.studies.append(Study("2.25.8", "A8", "78", [1]))
+        self.reads("Aucune image", task)
+        self.look("regulator-stalled")
+        console.sees(f"complet {exam} IMAGES")
+        console.type(f"complet {exam} 12\r")
+        self.lacks(exam, task)
+        ear = self.api(READER).listen("reader")
+        self.addCleanup(ear.close)
+        self.api(READER).do("set_reader", mode="free")
+        ear.hears("ReadOffered", SECONDS)
+        self.api(READER).do("decline_offer", exam=exam, reason="images")
+        self.reads("n’a pas pu les lire", task)
+        self.look("regulator-declined")
+        self.press("Lire avec ces images-là")
+        self.click("dialog .main")
+        self.lacks(exam, task)
+        self.assertEqual(self.exam(exam)["tasks"], [])
 
     def test_a_phone_call_is_a_draft_that_the_next_call_does_not_inherit(self):
         self.become(REGULATOR)

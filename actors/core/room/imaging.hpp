@@ -80,7 +80,8 @@ std::size_t count_unmatched(const State& state, EstablishmentId hospital, Unmatc
 /// No gateway links that study to this exam, or proposes it, again.
 void reject_study(Exam& exam, const std::string& uid);
 /// Closing the task `kind` rejects the studies that it is about.
-void reject_candidates(Context& ctx, Exam& exam, TaskKind kind);
+/// @param only Not empty: only the study with that UID. @return false: there was none.
+bool reject_candidates(Context& ctx, Exam& exam, TaskKind kind, std::string_view only = {});
 /// Ends an entry: matches the studies and results that wait against the exams that have changed.
 void match_changed_exams(Context& ctx);
 /// The exam leaves the room. Its studies must not come back as images without a request.

@@ -246,6 +246,15 @@ Answer link_by_hand(Context& ctx, const Exam& found, const SettleStudy& c) {
 }
 
 Answer unlink_by_hand(Context& ctx, const Exam& found, const SettleStudy& c) {
+  if (levels::shares_studies(ctx.level()) && has_task(found, TaskKind::study_offered) &&
+      !c.study.empty()) {
+    Exam& exam = ctx.state.edit_exam(found.id);
+    if (reject_candidates(ctx, exam, TaskKind::study_offered, c.study)) {
+      note(ctx, exam, EventKind::study_dismissed, c.reason);
+      record(ctx, exam, EventKind::study_dismissed);
+      return done(exam);
+    }
+  }
   if (!linked_study(found, c.study)) {
     const std::vector<std::string>& rejected = found.imaging.rejected;
     const bool is_again = std::ranges::find(rejected, c.study) != rejected.end();

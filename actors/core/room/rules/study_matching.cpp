@@ -3,7 +3,7 @@
 //   the exam's accession number or UID, and its patient    linked
 //   the same, with another date or modality                offered: task study_offered
 //   such a number, and another patient or two patients     doubt: task study_identity
-//   no such number, and its patient waits for images       offered: task study_offered
+//   no such number, but it fits its patient's waiting exam offered: task study_offered
 //   none of these                                          unrequested: an alert after two minutes
 #include <algorithm>
 #include <utility>
@@ -15,11 +15,26 @@ namespace {
 
 using Status = UnmatchedStatus;
 
+/// An exam also goes by the numbers of its studies. That must not bring it a study which was ruled
+/// out for another exam with that number.
+void drop_borrowers(const State& state, const Study& study, std::vector<ExamId>& numbered) {
+  const auto has_rejected_it = [&](ExamId id) {
+    return std::ranges::count(state.exams().find(id)->imaging.rejected, study.uid) > 0;
+  };
+  if (std::ranges::none_of(numbered, has_rejected_it)) return;
+  std::erase_if(numbered, [&](ExamId id) {
+    const Exam& exam = *state.exams().find(id);
+    return !names_study(exam, study.uid) &&
+           std::ranges::count(exam.request.accessions, study.accession) == 0;
+  });
+}
+
 /// The exams that have the study's number, or for which it is in doubt already. A hospital may use
 /// a number again, so those without a report come first.
 std::vector<const Exam*> numbered_exams(const State& state, const Unmatched& record) {
   std::vector<ExamId> ids =
       state.exams_numbered(record.hospital, record.study.accession, record.study.uid);
+  if (levels::shares_studies(state.scalars().level)) drop_borrowers(state, record.study, ids);
   const bool is_listed = std::ranges::find(ids, record.exam) != ids.end();
   if (record.status == Status::doubt && !is_listed) ids.push_back(record.exam);
   std::vector<const Exam*> exams;
@@ -35,16 +50,15 @@ std::vector<const Exam*> numbered_exams(const State& state, const Unmatched& rec
 /// An offer stays when a person completes the exam's images meanwhile.
 ExamId exam_to_offer(const State& state, const Unmatched& record) {
   if (!record.study.patient) return {};
-  ExamId first, fitting;
+  ExamId first;
   for (const ExamId id : state.exams_of(record.study.patient)) {
     const Exam& exam = *state.exams().find(id);
     if (!may_get(exam, record)) continue;
     if (record.status == Status::offered && record.exam == id) return id;
     const bool waits = stage_of(exam) < ExamState::ready && !has(exam.flags, ExamFlag::announced);
-    if (waits && !first) first = id;
-    if (waits && !fitting && misfit_of(state, exam, record.study).empty()) fitting = id;
+    if (waits && !first && misfit_of(state, exam, record.study).empty()) first = id;
   }
-  return fitting ? fitting : first;
+  return first;
 }
 
 /// @param same_patient The first of `numbered` whose patient is the study's; 0: none.
@@ -252,14 +266,18 @@ void reject_study(Exam& exam, const std::string& uid) {
   std::erase(exam.request.studies, uid);
 }
 
-void reject_candidates(Context& ctx, Exam& exam, TaskKind kind) {
+bool reject_candidates(Context& ctx, Exam& exam, TaskKind kind, std::string_view only) {
+  bool has_any = false;
   const Status status = kind == TaskKind::study_identity ? Status::doubt : Status::offered;
   for (const Bits128& key : ctx.state.unmatched_of(exam.request.establishment)) {
     const Unmatched* record = ctx.state.unmatched().find(key);
     if (!record || record->exam != exam.id || record->status != status) continue;
+    if (!only.empty() && record->study.uid != only) continue;
+    has_any = true;
     reject_study(exam, record->study.uid);
     is_shared(*record) ? drop_unmatched(ctx, key) : void(place_study(ctx, *record));
   }
+  return has_any;
 }
 
 void match_changed_exams(Context& ctx) {

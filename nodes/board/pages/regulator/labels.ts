@@ -196,10 +196,11 @@ addTexts({
   ],
   reg_study_reject: ['Pas cet examen', 'Not this exam'],
   reg_study_reject_how: [
-    'Les images ne seront plus proposées pour cet examen. Elles restent parmi les images sans demande.',
-    'The images are no longer offered for this exam. They stay among the images without a request.',
+    'Les images ne seront plus proposées pour cet examen. Sans autre examen, elles restent parmi les images sans demande.',
+    'The images are no longer offered for this exam. Without another exam, they stay among the images without a request.',
   ],
-  reg_study_reject_shared: ['Cet examen attend ses propres images.', 'This exam waits for its own images.'],
+  reg_study_reject_confirm: ['Ne plus proposer', 'Stop offering'],
+  reg_study_reject_done: ['Images écartées pour {0}', 'Images ruled out for {0}'],
   reg_study_unlink: ['Détacher', 'Unlink'],
   reg_study_unlink_confirm: ['Détacher les images', 'Unlink the images'],
   reg_study_unlink_how: [

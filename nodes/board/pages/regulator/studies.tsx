@@ -77,6 +77,7 @@ function StudyCard({screen, kind, study, exam, children}: StudyCardProps) {
     <article
       className={'reg-study ' + (kind === 'offered' ? 'tone-info' : 'tone-bad')}
       data-region={'study-' + kind}
+      data-study={study.study}
       data-exam={exam.exam}>
       <div>
         <h3>
@@ -113,7 +114,10 @@ function Candidate({screen, study, todos}: {screen: Screen; study: UnmatchedStud
   const isOffer = study.status === 'offered';
   const task = isOffer ? 'study_offered' : 'study_identity';
   const todo = todos.find((one) => one.row.exam === exam.exam && one.task.task === task);
-  const decide = (action: 'link' | 'dismiss') =>
+  // Below level 10, where no offer has a reason, an exam's offers are only rejected together.
+  const rejectsSingly =
+    isOffer && [study, ...(exam.candidate_studies ?? [])].some((one) => one.misfit || one.shared_with);
+  const decide = (action: 'link' | 'dismiss' | 'reject') =>
     openDecision(screen, {action, study, hospital: study.establishment, exam: exam.exam});
   return (
     <StudyCard screen={screen} kind={isOffer ? 'offered' : 'doubt'} study={study} exam={exam}>
@@ -123,12 +127,13 @@ function Candidate({screen, study, todos}: {screen: Screen; study: UnmatchedStud
         onClick={() => decide('link')}
       />
       <Button label={tr('reg_study_link_other')} onClick={() => openExamSearch(screen, study)} />
-      {todo && (
+      {rejectsSingly && <Button label={tr('reg_study_reject')} onClick={() => decide('reject')} />}
+      {todo && !rejectsSingly && (
         <CloseTask
           screen={screen}
           todo={todo}
           label={tr('reg_study_reject')}
-          text={tr(study.shared_with ? 'reg_study_reject_shared' : 'reg_study_reject_how')}
+          text={tr('reg_study_reject_how')}
           onDone={reload}
         />
       )}

@@ -47,7 +47,7 @@ export function OfferReasons({study: {misfit, shared_with}}: {study: Partial<Unm
 }
 
 interface Decision {
-  action: 'link' | 'unlink' | 'dismiss';
+  action: 'link' | 'unlink' | 'dismiss' | 'reject';
   study: Study;
   hospital: string;
   /** Empty when a study without a request is dismissed. */
@@ -77,7 +77,12 @@ function DecisionDialog({screen, action, hospital, depth, ...decision}: Decision
   const isShown = !decision.exam || !!exam;
   const target = decision.exam ? {exam: decision.exam} : {establishment: hospital};
   const send = async ({reason}: Values) => {
-    await command('settle_study', link.role, {...target, study: study.study, action, reason});
+    await command('settle_study', link.role, {
+      ...target,
+      study: study.study,
+      action: action === 'reject' ? 'unlink' : action,
+      reason,
+    });
     for (let i = 0; i < depth; i++) screen.closeDialog();
     screen.confirm(tr(`reg_study_${action}_done`, decision.exam));
   };
