@@ -193,8 +193,10 @@ Answer on_want_images(Context& ctx, const WantImages& command) {
   exam.request.images_complete = false;
   exam.images_expected = 0;
   exam.images_at = {};
-  // The earlier "done" would make the new images overdue at once.
-  if (levels::opens_stalled_task(ctx.level())) exam.imaging.reported_at = {};
+  if (levels::opens_stalled_task(ctx.level())) {
+    exam.imaging.reported_at = {};  // it would make the new images overdue at once
+    exam.imaging.is_complete = false;
+  }
   enter(ctx, exam, ExamState::acquiring);
   Event& event = record(ctx, exam, EventKind::images_wanted, command.reason);
   event.session = session;
