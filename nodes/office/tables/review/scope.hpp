@@ -8,7 +8,7 @@
 
 #include "nodes/office/tables/cells/table_row.hpp"
 #include "nodes/office/tables/columns/centre_clocks.hpp"
-#include "nodes/office/tables/import.hpp"
+#include "nodes/office/tables/review/import_plan.hpp"
 
 namespace vigie::tables {
 
