@@ -30,7 +30,8 @@ SECTIONS = {
     'nodes/vigie/query/verb_incidents.cpp': ('incidents',),
 }
 SECTIONS |= {f'nodes/vigie/{folder}/verb_{verb}.cpp': ('Other subcommands',) for folder, verbs in {
-    'admin': ('demo', 'feed', 'finding', 'init', 'key', 'level', 'resend', 'site', 'submit', 'token'),
+    'admin': ('demo', 'feed', 'finding', 'init', 'invite', 'key', 'level', 'resend', 'site', 'submit',
+              'token'),
     'journal': ('backup', 'journal', 'recover', 'replay', 'restore', 'stored_reports', 'verify'),
     'query': ('doctor', 'local', 'search', 'watch')}.items() for verb in verbs}
 SECTIONS |= {f'{name}.cpp': ('Other subcommands',) for name in (

@@ -82,7 +82,7 @@ double height_of(const Value& value, std::size_t width) {
   return line_points * static_cast<double>(lines);
 }
 
-/// Writes one table, to be printed on A4 pages that have all its columns.
+/// Writes one table, to be printed on pages that have all its columns.
 class SheetWriter {
  public:
   SheetWriter(lxw_worksheet* sheet, const Table& table, Formats& formats)

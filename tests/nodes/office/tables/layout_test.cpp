@@ -113,7 +113,7 @@ TEST(Layouts, GiveTheirShiftsAsWorkbooksAndAsCsv) {
   }
 }
 
-/// @param place As in "file, A1:D9". @param column From 0.
+/// @param place As in "file, B2:C9". @param column From 0.
 bool covers(const std::string& place, std::size_t row, std::size_t column) {
   const Texts corners = support::split(place.substr(place.rfind(' ') + 1), ":");
   const auto letter = static_cast<char>('A' + column);
