@@ -5,11 +5,11 @@ import sys
 from pathlib import Path
 
 from . import connect, machine, workstation
-from .system import Failure, run, say
+from .system import Failure, Parser, run, say
 
 
 def make_parser() -> argparse.ArgumentParser:
-    parser = argparse.ArgumentParser(prog="vigie", description="Installs a federation of guard centres.")
+    parser = Parser(prog="vigie", description="Installs a federation of guard centres.")
     parser.add_argument("--version", action="version",
                         version=run("vigie", "--version").replace("vigie", "vigie-install"))
     subcommands = parser.add_subparsers(dest="subcommand", required=True)

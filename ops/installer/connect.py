@@ -18,16 +18,17 @@ from typing import Any
 
 from .connect_feed import FIRST_PORT, connect_here, feed_tables, host_of, output_of
 from .settings import toml
-from .system import Failure, Table, say
+from .system import Failure, Parser, Table, say
 
 ID_EPOCH = 1_767_225_600  # ids grow with the time, as in messages/types/node/new_id.hpp
 
 
 def parser() -> argparse.ArgumentParser:
-    made = argparse.ArgumentParser(
+    made = Parser(
         prog="vigie connect", allow_abbrev=False, epilog="See ops/docs/connect-a-hospital.md.",
         description="Add a hospital and its HL7 feed, and test both directions (administrator). The nodes of "
-                    "its centres restart, one at a time. Running it again only repeats the tests.")
+                    "its centres restart, one at a time. Running it again replaces the feed, so repeat "
+                    "all earlier options.")
     add = made.add_argument
     add("name", metavar="HOSPITAL", help="its short name, such as ch-gap; the feed is HOSPITAL-ris")
     add("-C", "--config", default=os.environ.get("VIGIE_CONFIG"), help="the administrator's client file")
