@@ -48,7 +48,7 @@ void print_capabilities(const imaging::Capabilities& found) {
   print("Search for instances", found.has_instance_search,
         found.has_series_counts
             ? "the gateway judges each series as a whole, and counts files instead of frames"
-            : "THE GATEWAY CANNOT COUNT IMAGES, so no exam becomes ready");
+            : "FAILED: the gateway cannot count images, so no exam becomes ready");
   print("Image types", found.has_image_types,
         "the gateway recognises localizers by description and size");
   print("Series descriptions", found.has_descriptions,

@@ -52,7 +52,8 @@ void Tracker::on_failure(std::uint64_t number, Errc code, BootTime now) {
   if (is_list) lists(query.kind).works = lists(query.kind).works.value_or(false);
   for (Lookup* lookup : lookups_of(running)) {
     const Failures before = lookup->failures.value_or(Failures{query.kind, now, now});
-    lookup->failures = {query.kind, before.first, now, before.count + 1};
+    lookup->failures = {query.kind, before.first, now,
+                        before.kind == query.kind ? before.count + 1 : 1};
     lookup->is_running = false;
     lookup->is_alone |= code == Errc::bad_value || answered_at_ > before.last;
   }
@@ -96,8 +97,12 @@ Millis Tracker::failing_for(SearchKind kind, BootTime now) const {
 void Tracker::complete(const Running& running, BootTime now) {
   const Search& search = running.search;
   for (Lookup* lookup : lookups_of(running)) {
-    lookup->is_running = lookup->is_alone = false;
-    if (running.studies.empty()) lookup->failures.reset();  // a study's last until it is counted
+    lookup->is_running = false;
+    // A study keeps its failures until it is counted. It also stays out of lists, because each list
+    // that fails would restart its quiet time.
+    if (!running.studies.empty()) continue;
+    lookup->is_alone = false;
+    lookup->failures.reset();
   }
   if (running.is_probe) {
     lists(search.query().kind).works = search.is_exact();

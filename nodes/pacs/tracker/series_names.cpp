@@ -44,6 +44,7 @@ bool is_listed(std::string_view list, const std::string& word) {
 struct Description {
   bool names_localizer = false, names_planning = false, names_report = false;
   bool begins_with_name = false, has_other_words = false;
+  bool names_weighting = false;  ///< such as T2
 };
 
 /// @return How many words from `first` on form a name, which it records; 0: none.
@@ -74,6 +75,7 @@ Description read_description(const std::string& text) {
     if (length == 0 && words[i].size() > 2 && !is_listed(neutral_words, words[i])) {
       found.has_other_words = true;
     }
+    found.names_weighting |= is_listed(" T STIR FLAIR ", words[i]);
     i += std::max<std::size_t>(length, 1);
   }
   return found;
@@ -89,7 +91,7 @@ std::uint32_t auxiliary_images_max(const SeriesRow& series) {
     // smallest CT of a head has about 20 slices.
     if (!found.has_other_words || (is_mr && found.names_localizer)) return is_mr ? 400 : 80;
     if (found.begins_with_name) return is_mr ? 49 : 19;
-    return 11;
+    return is_mr && !found.names_weighting ? 49 : 11;
   }
   if (!found.names_report) return 0;
   if (!found.has_other_words) return 19;

@@ -119,7 +119,9 @@ std::uint32_t Tracker::images_of(const Followed& study) {
   const std::uint32_t recorded = study.record.images;
   const bool is_older_count =
       recorded > 0 && recorded == study.images_by_rows && recorded != study.noted.images;
-  return is_older_count ? recorded : study.watch.images();
+  const bool would_complete_wrongly =
+      study.watch.images() == 0 && study.record.state != StudyState::quiet;
+  return is_older_count && !would_complete_wrongly ? recorded : study.watch.images();
 }
 
 void Tracker::discover(const std::vector<StudyRow>& rows) {

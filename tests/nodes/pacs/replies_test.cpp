@@ -44,6 +44,37 @@ TEST(Fallback, SimultaneousExamsCompleteWhateverThePacsDoesWithLists) {
   }
 }
 
+TEST(Fallback, ExamsCompleteIfOnlyListsLongerThanTheProbeFail) {
+  World world = with_exams(8);
+  world.failure = [](const PageQuery& query) {
+    return query.kind == SearchKind::studies && query.values.size() > 3 ? Errc::unreachable
+                                                                        : Errc::ok;
+  };
+  world.run(90_s);
+  for (const StudyRow& row : world.rows) EXPECT_TRUE(is_quiet(world, row.uid));
+}
+
+TEST(Fallback, FailedSeriesSearchesDoNotUseUpTheTriesForInstances) {
+  World world = with_exams(1);
+  world.frames = 10;
+  int series = 0, instances = 0;
+  world.failure = [&](const PageQuery& query) {
+    const bool fails = (query.kind == SearchKind::series && ++series <= 2) ||
+                       (query.kind == SearchKind::instances && ++instances == 1);
+    return fails ? Errc::unreachable : Errc::ok;
+  };
+  world.run(60_s);
+  EXPECT_EQ(world.record("9.0").images, 240u);
+}
+
+TEST(Fallback, MonitoringThatAnOlderGatewayCountedCompletesNothing) {
+  World world = with_exams(1, true);
+  world.series["9.0"]["AXIAL"].description = "Monitoring";
+  world.lists[0].records["9.0"] = {StudyState::growing, 24};
+  world.run(40_s);
+  EXPECT_EQ(world.record("9.0").images, 0u);
+}
+
 TEST(Fallback, OneFailingStudyIsMeasuredAndDelaysNoOther) {
   for (const auto kind : {SearchKind::studies, SearchKind::series, SearchKind::instances}) {
     World world = with_exams(3);

@@ -122,6 +122,7 @@ TEST(SeriesNames, MonitoringLocalizersAndReportsAreNoImages) {
       "Exam Summary|Compte-rendu dosimétrique|Screen Save");
   expect_images("MR", 128, 0,
                 "AAHead_Scout_64ch-head-coil|AAHScout|SmartBrain|Care_Bolus_cor|BolusTrak");
+  expect_images("MR", 15, 0, "Rachis repérage|Brain Survey|Genou loc sag");
   expect_images("MR", 27, 0,
                 "3-Plane Loc|3Plane Loc SSFSE|Survey_SHC|Repérage rachis|localizer_tra|ASSET cal");
 }
