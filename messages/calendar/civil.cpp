@@ -2,15 +2,12 @@
 
 #include <date/date.h>
 
+#include "messages/calendar/holidays.hpp"
+
 namespace vigie::calendar {
 namespace {
 
 constexpr std::int64_t day_ms = (24_h).value;
-
-date::sys_days day_of(UtcTime at) {
-  const std::int64_t days = (at.value >= 0 ? at.value : at.value - day_ms + 1) / day_ms;
-  return date::sys_days{date::days{days}};
-}
 
 }  // namespace
 

@@ -9,8 +9,15 @@
 #include <vector>
 
 #include "messages/types/result.hpp"
+#include "messages/types/time.hpp"
 
 namespace vigie::calendar {
+
+inline date::sys_days day_of(UtcTime at) {
+  constexpr std::int64_t day_ms = (24_h).value;
+  const std::int64_t days = (at.value >= 0 ? at.value : at.value - day_ms + 1) / day_ms;
+  return date::sys_days{date::days{days}};
+}
 
 /// A day of every year: a date, or so many days after Easter Sunday.
 struct Holiday {

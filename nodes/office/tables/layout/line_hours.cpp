@@ -1,7 +1,5 @@
 #include "nodes/office/tables/layout/line_hours.hpp"
 
-#include <date/date.h>
-
 #include <algorithm>
 #include <utility>
 
@@ -26,8 +24,7 @@ LineHours::LineHours(const Directory& directory, const CentreClocks& clocks) {
 std::optional<ClockHours> LineHours::on(LocalTime day, SiteId centre, const Label& line) const {
   const auto& [evening, morning, holidays] = rules_.at(centre);
   const bool is_day_off =
-      weekday_of(day) >= 5 ||
-      calendar::is_holiday(holidays, date::sys_days{date::days{day.value / (24_h).value}});
+      weekday_of(day) >= 5 || calendar::is_holiday(holidays, calendar::day_of({day.value}));
   const auto parts =
       std::ranges::count_if(line.terms, [](Term one) { return one < Term::vague_hours; });
   if (line.hours.size() == 1) {

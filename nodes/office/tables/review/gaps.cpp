@@ -7,6 +7,7 @@
 
 #include "config/settings/roster_check.hpp"
 #include "config/zones/zones.hpp"
+#include "messages/calendar/holidays.hpp"
 
 namespace vigie::tables {
 namespace {
@@ -23,10 +24,11 @@ struct GuardSlot {
 std::vector<GuardSlot> guard_slots(Calendar calendar, const Intervals& checked, UtcTime now) {
   const UtcTime from = std::max(checked.front().from, now) - 48_h;
   const UtcTime until = std::min(checked.back().until, now + 24_h * zones::horizon_days) + 48_h;
-  const auto day = [](UtcTime at) { return date::sys_days{date::days{at.value / (24_h).value}}; };
   const auto offsets = zones::offsets_of(calendar.zone, from - 48_h, until + 48_h);
   // No node accepts a directory with such a calendar.
-  if (!offsets || !calendar::expand(calendar, *offsets, day(from), day(until))) return {};
+  if (!offsets ||
+      !calendar::expand(calendar, *offsets, calendar::day_of(from), calendar::day_of(until)))
+    return {};
   std::vector<GuardSlot> slots;
   for (std::size_t i = 0; i + 1 < calendar.turns.size(); ++i) {
     const Turn& turn = calendar.turns[i];
