@@ -966,6 +966,15 @@ tests:
       - expr: 'count by (alertname) (count_over_time(ALERTS{severity="page",alertstate="firing"}[1h]))'
         eval_time: 20m
         exp_samples: [{labels: '{alertname="VigieUrgentReportUndelivered"}', value: 1}]
+  - name: an urgent report does not hide an older one
+    interval: 1m
+    input_series:
+      - {series: 'vigie_urgent_report_undelivered_seconds{site="lyon",establishment="chu"}', values: '700+60x5'}
+      - {series: 'vigie_reports_oldest_undelivered_seconds{site="lyon"}', values: '5000+60x5'}
+    promql_expr_test:
+      - expr: 'count by (alertname) (ALERTS{severity="page",cause="VigieReportUndelivered"})'
+        eval_time: 5m
+        exp_samples: [{labels: '{alertname="VigieHospitalLink"}', value: 1}]
   - name: a page about a side has the phone number
     interval: 1m
     input_series:

@@ -405,15 +405,17 @@ groups:
         labels: {severity: page, team: oncall}
         annotations:
           summary: >-
-            Repair the disk at {{ $labels.site }}.{{ range printf "vigie:cause{site=%q}" $labels.site | query | sortByLabel "cause" }}
+            Repair the disk at {{ $labels.site }}, and check VigieAuditFailing before any
+            restart.{{ range printf "vigie:cause{site=%q}" $labels.site | query | sortByLabel "cause" }}
             {{ .Labels.detail }} ({{ .Labels.cause }}).{{ end }}
           runbook: ops/docs/runbook-alerts.md#vigiediskunwritable
-      # An urgent report of that age has already paged.
+      # If the oldest report is an urgent one, it has already paged.
       - alert: VigieHospitalLink
         expr: >-
           group by (cause, detail, feed, establishment) (vigie:cause{cause=~"Vigie(FeedSilent|OrderRefused)"})
           or vigie:cause{cause="VigieStoredMessageRefused"}
-          or (vigie:cause{cause="VigieReportUndelivered"} unless on () vigie:urgent_report_undelivered_seconds:max > 600)
+          or (vigie:cause{cause="VigieReportUndelivered"} unless on ()
+          max(vigie:urgent_report_undelivered_seconds:max) >= max(vigie_reports_oldest_undelivered_seconds) - 60)
         labels: {severity: page, team: oncall}
         annotations:
           summary: >-
