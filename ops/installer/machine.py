@@ -6,6 +6,7 @@ import tomllib
 from pathlib import Path
 
 from . import channel
+from .connect_feed import Node, wait_for
 from .settings import BOARD_KEY, CERTIFICATE, CERTIFICATE_KEY, NODE_DATA, NODE_KEY, ONCALL_KEY, toml
 from .system import (Failure, Table, attempt, checksum, public_key, read, run, say, wait_until,
                      with_generated_part, write)
@@ -108,6 +109,9 @@ class Machine:
         if founding:
             write(FOUNDING, plan["founding"])
         self.update({SITE: plan["site"] + toml(founding)})
+        must_restart = read(ETC / "started" / "vigied") != checksum(restart_settings(SITE))
+        if must_restart and not founding and not (node := Node(SITE)).outage():
+            wait_for(node.restart_risk, 3)
         start("vigied", restart_settings(SITE))
         # The next centre must not restart before this one is back.
         if not founding:

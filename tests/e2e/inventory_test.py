@@ -9,11 +9,12 @@ import sys
 import tempfile
 import unittest
 from pathlib import Path
+from unittest import mock
 
 sys.dont_write_bytecode = True
 sys.path.insert(0, os.path.dirname(os.path.abspath(__file__)))
 import demo  # noqa: E402
-from installer import channel, inventory, monitoring  # noqa: E402
+from installer import channel, inventory, machine, monitoring  # noqa: E402
 from installer.system import Failure, with_generated_part  # noqa: E402
 
 SAMPLE = re.sub(r"(?m)^(## |#)(?=\w+ = )", "",
@@ -62,6 +63,15 @@ class Inventory(unittest.TestCase):
             files = monitoring.files(sample, sample.centre[1])["prometheus-alertmanager"]
             self.file.write_text(files["/etc/prometheus/alertmanager.yml"], "utf-8")
             subprocess.run(["amtool", "check-config", self.file], stdout=subprocess.DEVNULL, check=True)
+
+    def test_join_does_not_restart_a_node_that_the_quorum_needs(self):
+        metrics = {"in_service": [1], "site_in_service": [1, 1, 0], "raft_voters": [3]}
+        etc = Path(self.enterContext(tempfile.TemporaryDirectory()))
+        (etc / "site.toml").write_text('site = "lyon"', "utf-8")
+        with (mock.patch.multiple(machine, ETC=etc, SITE=etc / "site.toml", start=self.fail),
+              mock.patch.object(machine.Node, "samples", side_effect=metrics.get),
+              self.assertRaisesRegex(Failure, "could stop the service")):
+            machine.Machine.start_node(mock.Mock(), {"founding": "", "site": ""})
 
     def test_the_operators_settings_are_never_replaced(self):
         first = with_generated_part("", "id = 1\n") + "[[feed]]\n"
