@@ -13,9 +13,9 @@ struct ClockRequest {
 };
 
 struct ClockPlan {
-  UtcTime now;       ///< The federation's time.
-  Millis change_ms;  ///< What a correction adds; 0 if none is needed.
-  UtcTime since;     ///< It moves the dates from this one on.
+  UtcTime now;               ///< The federation's time.
+  Millis change_ms;          ///< What a correction adds; 0 if none is needed.
+  UtcTime since;             ///< It moves the dates from this one on.
   bool unconfirmed = false;  ///< The clocks disagree.
   Extras extras = {};
 };

@@ -1,5 +1,5 @@
-// Twins are two exams, under two order keys, that may be one examination (level 10). Unless a person
-// is told, the patient is scanned twice or the hospital gets two final reports.
+// Twins are two exams, under two order keys, that may be one examination (level 10). Unless a
+// person is told, the patient is scanned twice or the hospital gets two final reports.
 //
 // A phoned exam and its written order are always looked for. Around a cut a hospital tries every
 // way that it has, so the calls and forms that repeat an order count too, and so do two orders that

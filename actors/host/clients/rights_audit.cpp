@@ -61,7 +61,8 @@ struct RightsDifference {
     compare_place("area=", with.area(person.area), other.area);
     for (const Qualification& one : person.qualifications) {
       if (std::ranges::count(other.qualifications, one) > 0) continue;
-      record(person, fmt::format("qualification={}{}", name_of(one.role), validity_text(one.from, one.until)));
+      record(person, fmt::format("qualification={}{}", name_of(one.role),
+                                 validity_text(one.from, one.until)));
     }
   }
 
@@ -70,7 +71,8 @@ struct RightsDifference {
                 fmt::format("person={} {} ({})", person.id.value, right, person.name));
   }
   void record_line(const AuditedExam& place, const std::string& detail) const {
-    trail.record(by, {.kind = AuditKind::command, .what = what, .exams = {&place, 1}, .detail = detail});
+    trail.record(
+        by, {.kind = AuditKind::command, .what = what, .exams = {&place, 1}, .detail = detail});
   }
 };
 

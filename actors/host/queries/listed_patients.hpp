@@ -28,7 +28,8 @@ class ListedPatients {
     } else if (auto* forget = std::get_if<Forget>(&command); forget && !forget->exams.empty()) {
       const EstablishmentId first = hospital_of(forget->exams.front());
       const auto is_same = [&](ExamId exam) { return hospital_of(exam) == first; };
-      forget->listed_under = std::ranges::all_of(forget->exams, is_same) ? first : EstablishmentId{};
+      forget->listed_under =
+          std::ranges::all_of(forget->exams, is_same) ? first : EstablishmentId{};
     }
   }
 

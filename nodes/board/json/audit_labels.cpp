@@ -32,7 +32,7 @@ std::string_view outcome_label(std::string_view name, Language language) {
 /// "Anne gains the role auditor", from the detail "person=405 role=auditor (Anne)".
 std::string rights_sentence(const std::string& detail, bool is_gained, Language language) {
   static const std::map<std::string, std::string_view> french = {
-      {"role", "le rôle"}, {"hospital", "le rattachement à"}, {"centre", "le centre"},
+      {"role", "le rôle"},       {"hospital", "le rattachement à"},   {"centre", "le centre"},
       {"area", "le territoire"}, {"qualification", "l’habilitation"}, {"key", "la clé n°"}};
   const std::vector<std::string> words = support::split(detail, " =");
   const std::size_t open = detail.find('(');
@@ -40,9 +40,11 @@ std::string rights_sentence(const std::string& detail, bool is_gained, Language 
   const std::string name = detail.substr(open + 1, detail.size() - open - 2);
   const std::string& kind = words[2];
   std::string value = words[3];
-  if (kind == "role" || kind == "qualification") value = presentation::label(presentation::Group::role, value, language);
+  if (kind == "role" || kind == "qualification")
+    value = presentation::label(presentation::Group::role, value, language);
   return language == Language::french
-             ? fmt::format("{} {} {} {}", name, is_gained ? "reçoit" : "perd", french.at(kind), value)
+             ? fmt::format("{} {} {} {}", name, is_gained ? "reçoit" : "perd", french.at(kind),
+                           value)
              : fmt::format("{} {} the {} {}", name, is_gained ? "gains" : "loses", kind, value);
 }
 

@@ -65,7 +65,8 @@ Result<Draft> PhraseFiles::put(const link::KeyPair& reader, const Json& lists,
                                std::uint64_t revision, UtcTime now) {
   Draft stored = get(reader);
   if (stored.revision != 0 && shown_phrases(stored.content) == lists) return stored;  // a retry
-  return drafts_.put(reader, phrases_key, edited_phrases(stored.content, lists, now), revision, now);
+  return drafts_.put(reader, phrases_key, edited_phrases(stored.content, lists, now), revision,
+                     now);
 }
 
 Result<PhraseUpload> PhraseFiles::merge(const link::KeyPair& reader,

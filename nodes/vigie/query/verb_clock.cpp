@@ -21,7 +21,8 @@ std::string clock_plan_text(const replies::ClockPlan& plan) {
   if (plan.unconfirmed) return now + "; the centres' clocks disagree: set them";
   if (plan.change_ms == 0_ms) return now + ", and needs no correction";
   return fmt::format(
-      "{}, {} {} most centres' clocks\n`vigie clock correct` sets it to {}, and moves the dates from {} on by as much",
+      "{}, {} {} most centres' clocks\n`vigie clock correct` sets it to {}, and moves the dates "
+      "from {} on by as much",
       now, duration_text({std::abs(plan.change_ms.value)}),
       plan.change_ms < 0_ms ? "ahead of" : "behind", moment_text(plan.now + plan.change_ms),
       moment_text(plan.since));
@@ -52,7 +53,8 @@ int run_clock(const Globals& globals, bool corrects, const std::string& typed_si
 void add_clock(CLI::App& app, Globals& globals, int& code) {
   auto* verb = app.add_subcommand(
       "clock",
-      "compare the federation's time with the centres' clocks, or correct it\nFor an administrator, "
+      "compare the federation's time with the centres' clocks, or correct it\nFor an "
+      "administrator, "
       "even if the wrong time has expired their key. No lease or deadline gains or loses time.");
   auto action = std::make_shared<std::string>();
   auto since = std::make_shared<std::string>();

@@ -1,5 +1,5 @@
-// A study that was taken off an exam in a local room, and that the shared exam still has (level 10).
-// A report may then be of another patient's images, so a closed exam is reopened for it.
+// A study that was taken off an exam in a local room, and that the shared exam still has (level
+// 10). A report may then be of another patient's images, so a closed exam is reopened for it.
 #include <algorithm>
 #include <string>
 #include <utility>

@@ -155,7 +155,8 @@ std::set<ExamId> ids_to_compare(const State& state, const Exam& exam, bool is_ac
   for (const ExamId id : r.patient_key ? state.exams_of(r.patient_key) : std::vector<ExamId>()) {
     if (is_across_rooms || state.entered_by_hand().contains(id)) ids.insert(id);
   }
-  if (!is_across_rooms && !is_near_cut(state, exam.received_at - retention_of(MemoKind::closed_exam)))
+  if (!is_across_rooms &&
+      !is_near_cut(state, exam.received_at - retention_of(MemoKind::closed_exam)))
     return ids;
   ids.insert(state.entered_by_hand().begin(), state.entered_by_hand().end());
   if (const OrderRecord* same = state.order_of(order_hash(r.key))) ids.insert(same->exam);
