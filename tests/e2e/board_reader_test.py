@@ -223,10 +223,11 @@ class ReaderScreen(board_test.Web):
         self.page.wait("the offer", lambda: self.detail(exam)["state"] == "OFFERED")
         reader.do("decline_offer", exam=exam, epoch=self.detail(exam)["epoch"], reason="images")
         reader.do("set_reader", mode="away")
-        self.page.reads_in("notice-strip", exam, "images incomplètes")
+        self.page.reads_in("images_stalled", exam, "Images incomplètes", "n’a pas pu les lire")
         self.api(TECHNOLOGIST).do("acquisition_complete", exam=exam, images=20)
         self.order("SUIVANT")  # the screen reloads its lists at once
-        self.page.wait("the notice to go", lambda: not self.page.has("[data-notice]"))
+        self.page.wait("the task to go",
+                       lambda: not self.page.has("[data-notice], [data-region=images_stalled]"))
 
     def test_a_dialogs_text_stays_with_its_exam(self):
         page = self.page
