@@ -239,7 +239,10 @@ Errc Peers::recognise(Now now, PeerView& peer, const codec::PeerHeader& header) 
   const bool is_clone = peer.clone_run != 0 && header.run == peer.clone_run;
   if (is_clone && now.boot - peer.level_heard < foreign_shown) return two_speak(now, peer, header);
   if (known.former && header.instance == known.former) {
-    peer.forgot |= !known.instance || known.instance == known.former;
+    const bool is_replaced = known.instance && known.instance != known.former;
+    peer.forgot |= !is_replaced;
+    // A copy from before a rejoin must learn that it is refused, so that it freezes its local room.
+    if (is_replaced && now.boot - peer.level_heard > frames_under_way) two_speak(now, peer, header);
     return Errc::quarantined;
   }
   // Left over from the life before, or of one who is in this life and does not know it yet: that

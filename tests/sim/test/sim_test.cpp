@@ -141,6 +141,12 @@ TEST(Simulation, WhatAnAmendedOrderMakesUrgentIsSetAsideNoMore) {
   expect_clean(options);
 }
 
+TEST(Simulation, ACopyFromBeforeARejoinSendsNoSecondFinalReport) {
+  Options options = options_of("storage", 1229000553);
+  options.faults_for = 144 * second;
+  expect_clean(options);
+}
+
 // ops/test derives VIGIE_RUN_SEED from the commit. A seed that fails here is a finding: the printed
 // command replays it.
 TEST(Simulation, FreshSeedsAreClean) {
