@@ -14,8 +14,7 @@ HERE = os.path.dirname(os.path.abspath(__file__))
 ROOT = os.path.dirname(os.path.dirname(HERE))
 sys.path[:0] = [HERE, os.path.join(ROOT, "tests", "chaos"), os.path.join(ROOT, "ops")]
 
-import table  # noqa: E402
-from drill import Cause, Drill, Played, missing, told  # noqa: E402
+from drill import Cause, Drill, missing, told  # noqa: E402
 from drills import NOT_HERE, SCENES  # noqa: E402
 from network import NotPermitted  # noqa: E402
 from scene import Scene  # noqa: E402
@@ -27,7 +26,6 @@ def parse(words: list[str]) -> argparse.Namespace:
     parser = argparse.ArgumentParser(prog="ops/check drills", add_help=False, allow_abbrev=False)
     parser.add_argument("--only", default="")
     parser.add_argument("--list", action="store_true")
-    parser.add_argument("--page", action="store_true")
     parser.add_argument("--keep", default="")
     parser.add_argument("--bin", required=True)
     try:
@@ -47,7 +45,7 @@ class Run:
         self.args, self.begun = args, time.monotonic()
         self.work = tempfile.mkdtemp(prefix="vigie-drills.", dir=os.environ.get("VIGIE_TMP", "/var/tmp"))
         self.stages: list[Stage] = []
-        self.played: list[Played] = []
+        self.passed: list[str] = []
         self.failed: dict[str, str] = {}
         # Its threads live as long as it: a node ends with the thread that started it.
         self.threads = ThreadPoolExecutor(100)
@@ -89,7 +87,8 @@ class Run:
 
     def drill(self, stage: Stage, drill: Drill, cause: Cause) -> None:
         try:
-            self.played.append(drill.play(stage, cause, self.say))
+            drill.play(stage, cause, self.say)
+            self.passed.append(drill.name)
         except Exception as why:
             self.failed[drill.name] = str(why)
             self.say(f"{drill.name}: FAILED: {why}")
@@ -100,10 +99,7 @@ class Run:
         futures: list[Future[None]] = [self.threads.submit(self.play, scene, library) for scene in scenes]
         for future in futures:
             future.result()
-        rows = table.rows(self.played, NOT_HERE if not self.args.only else {})
-        print("\n".join(table.lines(rows)), flush=True)
-        if self.args.page:
-            table.renew(rows)
+        print(f"drills: {len(self.passed)} passed, {len(self.failed)} failed", flush=True)
         for name, why in self.failed.items():
             print(f"drills: {name}: {why}", file=sys.stderr)
         return 1 if self.failed else 0

@@ -70,7 +70,7 @@ def seconds(duration: str) -> int:
 @dataclass(frozen=True)
 class Drill:
     """
-    @param breaks Its docstring is the table's. It may return what the page's examples stand for here.
+    @param breaks Its docstring describes the fault. It may return what the page's examples stand for here.
     @param grows Seconds until what is broken passes the rule's bound.
     @param lasts Seconds that the rule looks back: so long it goes on after the mending.
     @param shorter Of the rule: what stands there, and what is waited for instead.
@@ -118,7 +118,7 @@ class Drill:
     def is_over(self, stage: Stage) -> bool:
         return not stage.is_active(self.alert, **self.labels)
 
-    def play(self, stage: Stage, cause: Cause, say: Callable[[str], None]) -> "Played":
+    def play(self, stage: Stage, cause: Cause, say: Callable[[str], None]) -> None:
         since = time.time()
         say(f"{self.name}: {told(self.breaks)}")
         names = cause.happens(stage)
@@ -135,9 +135,7 @@ class Drill:
                    self.lasts + 4 * EVERY + SLACK, every=1)
         if self.ends:
             wait_until(f"`{self.ends}`", lambda: stage.type(OFFICE, self.ends)[0] == 0, 60, every=1)
-        mended = time.time() - begun
-        say(f"{self.name}: over after {mended:.0f} s")
-        return Played(self, max(0.0, rang - broken), mended)
+        say(f"{self.name}: over after {time.time() - begun:.0f} s")
 
     def take(self, stage: Stage, step: At | Types | Others, names: dict[str, str],
              say: Callable[[str], None]) -> None:
@@ -158,13 +156,6 @@ class Drill:
         else:
             say(f"{self.name}: {told(step)}")
             step(stage)
-
-
-@dataclass(frozen=True)
-class Played:
-    drill: Drill
-    called: float
-    mended: float
 
 
 def told(deed: Callable[..., Any]) -> str:
