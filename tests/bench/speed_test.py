@@ -83,8 +83,19 @@ class Speed(unittest.TestCase):
         self.assertEqual([round(8 * int(bar.get("width")) / int(bars[-1].get("width"))) for bar in bars],
                          [1, 2, 4, 8])
 
+    def test_pairs_alternate_their_order_and_ratios_are_taken_within_pairs(self):
+        replies = [f'{{"cycles_per_s": {rate}}}' for rate in (100, 200, 900, 300, 1000, 500)]
+        with unittest.mock.patch.object(speed, "run", side_effect=replies) as run, \
+                unittest.mock.patch.object(speed, "tell"):
+            runs = speed.measure_pairs({"this": ["b"], "other": ["a"]}, 16, 3)
+        self.assertEqual("".join(call.args[0][0] for call in run.call_args_list), "abbaab")
+        self.assertEqual(speed.compared(runs, "cycles_per_s"),
+                         {"this": 500, "other": 300, "ratio": 2, "min": 0.5, "max": 3})
+        self.assertEqual(set(speed.compared(runs, "cpu_us_per_exam").values()), {None})
+
     def test_words_that_it_does_not_know_are_refused(self):
-        for words in (["--only", "vigie,kafka"], ["--rounds", "0"], ["--seconds", "x"], ["more"]):
+        for words in (["--only", "vigie,kafka"], ["--rounds", "0"], ["--seconds", "x"], ["more"],
+                      ["--loads", "1"], ["--against", "HEAD", "--page"]):
             done = subprocess.run([PROGRAM, *words], capture_output=True, text=True, timeout=20)
             self.assertEqual((done.returncode, done.stdout), (64, ""), done.stderr)
 
