@@ -47,8 +47,8 @@ class Pages(unittest.TestCase):
                                   if not ((DOCS / name).is_file() or (ROOT / name).is_file())], [], page.name)
 
     def test_the_index_has_a_line_for_each(self) -> None:
-        rows = re.findall(r'^\| \[[^]]+\]\(([^)]+)\) \|', (DOCS / 'README.md').read_text(encoding='utf-8'),
-                          flags=re.M)
+        index = (DOCS / 'README.md').read_text(encoding='utf-8')
+        rows = re.findall(r'^(?:-|\d+\.) \[[^]]+\]\((?!\.\./)([^)]+)\)', index, flags=re.M)
         there = [str(page.relative_to(DOCS)) for page in DOCS.rglob('*.md')]
         self.assertEqual(sorted(rows), sorted(set(there) - {'README.md'}))
 
