@@ -30,7 +30,7 @@ install(CODE [[
 install(DIRECTORY ops/docs DESTINATION "${doc}/ops" COMPONENT vigie)
 file(GLOB_RECURSE pages RELATIVE "${CMAKE_SOURCE_DIR}" actors/README.md messages/README.md nodes/README.md
      tests/README.md)
-foreach(page IN LISTS pages ITEMS README.md ARCHITECTURE.md CHANGELOG.md)
+foreach(page IN LISTS pages ITEMS README.md ARCHITECTURE.md CHANGELOG.md messages/schema/vigie.capnp)
   get_filename_component(folder "${page}" DIRECTORY)
   install(FILES "${page}" DESTINATION "${doc}/${folder}" COMPONENT vigie)
 endforeach()

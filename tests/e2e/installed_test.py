@@ -13,6 +13,7 @@ from pathlib import Path
 sys.dont_write_bytecode = True
 sys.path.insert(0, os.path.dirname(os.path.abspath(__file__)))
 import demo  # noqa: E402
+import reference  # noqa: E402
 from federation.board import Board  # noqa: E402
 from federation.browser import Browser  # noqa: E402
 
@@ -94,6 +95,8 @@ class Installed(unittest.TestCase):
         page = self.pages[self.doc / "ops/docs/command-line.md"]
         self.assertEqual([name for name in self.completed("")
                           if not re.search(rf"(`|vigie ){name}\b", page)], [])
+        self.assertEqual(page.splitlines(), reference.regenerated(page, self.prefix / "bin").splitlines(),
+                         "run ops/reference.py BUILD")
 
     def start_demo(self, *words):
         """@return The process, and the directory that it must leave empty."""

@@ -1,5 +1,5 @@
 #!/usr/bin/python3
-"""Every rule that is cited by its number is on the rules page, and none is there that nobody cites.
+"""Every rule that is cited by its number is stated, and the rules page has none that nobody cites.
 
 Reads comments, Python's docstrings, the texts that begin with a number, and the pages.
 """
@@ -73,12 +73,18 @@ def listed() -> list[tuple[str, str]]:
             for row in re.findall(r'^\| `?([A-Z]\d+b?|\w+ §[\d.]+)`? \|', text, flags=re.M)]
 
 
+def listed_elsewhere() -> list[tuple[str, str]]:
+    return [(section, row) for section, page in (('Domain', 'requirements.md'), ('Faults', 'faults.md'))
+            for row in re.findall(r'^\| ([A-Z]\d+) \|', (DOCS / page).read_text('utf-8'), flags=re.M)]
+
+
 class Rules(unittest.TestCase):
     cited = cited()
     listed = listed()
 
-    def test_each_that_is_cited_is_on_the_page(self) -> None:
-        self.assertEqual({rule: by for rule, by in self.cited.items() if rule not in self.listed}, {})
+    def test_each_that_is_cited_is_stated(self) -> None:
+        stated = self.listed + listed_elsewhere()
+        self.assertEqual({rule: by for rule, by in self.cited.items() if rule not in stated}, {})
         self.assertGreater(len(self.cited), 150)
 
     def test_each_on_the_page_is_cited_and_there_once(self) -> None:
