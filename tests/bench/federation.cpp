@@ -8,10 +8,12 @@
 #include <unistd.h>
 
 #include <algorithm>
+#include <ctime>
 #include <fstream>
 
 #include "config/settings/directory_file.hpp"
 #include "config/settings/settings.hpp"
+#include "nodes/client/client.hpp"
 #include "storage/rocks/rocks_journal.hpp"
 #include "tests/bench/country.hpp"
 #include "tests/ports/ports.hpp"
@@ -25,7 +27,8 @@ void write_file(const std::filesystem::path& path, const std::string& text) {
 
 Directory make_directory(const std::vector<std::string>& names,
                          const std::vector<link::KeyPair>& node_keys,
-                         const std::vector<link::KeyPair>& client_keys) {
+                         const std::vector<link::KeyPair>& client_keys,
+                         const link::KeyPair& administrator_key) {
   static constexpr const char* codes[] = {"LYS", "BDX", "MRS"};
   Directory d;
   d.version = 1;
@@ -79,7 +82,7 @@ Directory make_directory(const std::vector<std::string>& names,
   administrator.roles = {};
   administrator.roles.add(Role::administrator);
   d.people.push_back(administrator);
-  d.keys.push_back({{key++}, link::make_key_pair().public_key, administrator.id, {}, false, false});
+  d.keys.push_back({{key++}, administrator_key.public_key, administrator.id, {}, false, false});
   d.groups.push_back(std::move(group));
   Establishment hospital;
   hospital.id = {1};
@@ -102,6 +105,23 @@ Directory make_directory(const std::vector<std::string>& names,
   d.rules.close_after = 1_s;
   d.rules.need_to_know = true;
   return d;
+}
+
+double cpu_seconds(pid_t pid) {
+  clockid_t clock{};
+  timespec used{};
+  if (::clock_getcpuclockid(pid, &clock) == 0) ::clock_gettime(clock, &used);
+  return static_cast<double>(used.tv_sec) + static_cast<double>(used.tv_nsec) / 1e9;
+}
+
+void add_wakeups(const std::filesystem::path& thread, Cost& cost) {
+  std::string name;
+  std::getline(std::ifstream(thread / "comm"), name);
+  std::ifstream status(thread / "status");
+  double count = 0;
+  for (std::string word; status >> word;) {
+    if (word == "voluntary_ctxt_switches:" && status >> count) cost.wakeups[name] += count;
+  }
 }
 
 }  // namespace
@@ -134,7 +154,7 @@ Result<std::unique_ptr<Federation>> Federation::make(const std::filesystem::path
 }
 
 Result<void> Federation::write(const std::filesystem::path& country) {
-  directory_ = make_directory(names_, node_keys_, client_keys_);
+  directory_ = make_directory(names_, node_keys_, client_keys_, administrator_key_);
   if (!country.empty()) {
     auto loaded = settings::load_directory(country);
     if (!loaded) return loaded.error();
@@ -168,6 +188,13 @@ void Federation::write_settings(std::size_t n) const {
   s.http_listen.port = port(n, 2);
   s.log_level = "warning";
   s.limits = limits_;
+  if (has_minimal_timers_) {
+    const Millis election = n == 0 ? 6_s : 60_s;
+    s.timing = {.heartbeat = 2_s,
+                .election_min = election,
+                .election_max = election * 2,
+                .site_unreachable_after = 60_s};
+  }
   for (std::size_t other = 0; other < names_.size(); ++other) {
     if (other == n) continue;
     settings::Peer peer;
@@ -183,6 +210,30 @@ void Federation::write_settings(std::size_t n) const {
 void Federation::set_snapshot_every(std::uint64_t entries) {
   limits_.snapshot_every = entries;
   for (std::size_t n = 0; n < names_.size(); ++n) write_settings(n);
+}
+
+void Federation::minimise_timers() {
+  has_minimal_timers_ = true;
+  for (std::size_t n = 0; n < names_.size(); ++n) write_settings(n);
+}
+
+bool Federation::set_close_after(Millis delay) {
+  auto options = client::options_from(client(0, false));
+  if (!options) return false;
+  options->keys = administrator_key_;
+  options->silence = 60_s;
+  auto administrator = client::Client::make(std::move(*options));
+  if (!administrator) return false;
+  directory_.rules.close_after = delay;
+  ++directory_.version;
+  client::SessionWish wish;
+  wish.role = Role::administrator;
+  std::optional<Errc> code;
+  bool has_left = false;
+  client::Session& session = (*administrator)->open(std::move(wish), {});
+  session.send(ApplyDirectory{directory_}, [&](const Answer& answer) { code = answer.code; });
+  session.send(Detach{}, [&](const Answer&) { has_left = true; });
+  return (*administrator)->poll_until([&] { return has_left; }, 60_s) && code == Errc::ok;
 }
 
 settings::ClientSettings Federation::client(int node, bool failover) const {
@@ -247,13 +298,11 @@ Cost Federation::cost() const {
     statm >> total >> resident;
     cost.rss_mb =
         std::max(cost.rss_mb, static_cast<double>(resident * ::sysconf(_SC_PAGESIZE)) / 1e6);
-    std::ifstream stat(proc + "/stat");
-    std::string word;
-    for (int i = 1; i <= 13 && stat >> word; ++i) {
+    cost.cpu_s += cpu_seconds(pid);
+    std::error_code ended;
+    for (const auto& thread : std::filesystem::directory_iterator(proc + "/task", ended)) {
+      add_wakeups(thread, cost);
     }
-    long user = 0, system = 0;
-    stat >> user >> system;
-    cost.cpu_s += static_cast<double>(user + system) / static_cast<double>(::sysconf(_SC_CLK_TCK));
   }
   return cost;
 }

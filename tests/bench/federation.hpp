@@ -6,6 +6,7 @@
 
 #include <cstdint>
 #include <filesystem>
+#include <map>
 #include <memory>
 #include <string>
 #include <vector>
@@ -24,6 +25,8 @@ inline constexpr int readers_per_site = 256;
 struct Cost {
   double rss_mb = 0;  ///< of the one that has most
   double cpu_s = 0;   ///< of all
+  /// Voluntary context switches of all, by thread name.
+  std::map<std::string, double> wakeups;
 };
 
 /// What a node's journal holds.
@@ -53,6 +56,10 @@ class Federation {
   void keep() { keep_ = true; }
   /// Log entries between two snapshots, of nodes that are started from now on.
   void set_snapshot_every(std::uint64_t entries);
+  /// Timers fire rarely, and the first node leads. Call it before the first start.
+  void minimise_timers();
+  /// Changes the rule in the running federation. @return false: it was refused, or took a minute.
+  bool set_close_after(Millis delay);
 
   int nodes() const { return static_cast<int>(names_.size()); }
   const std::string& name(int node) const { return names_[static_cast<std::size_t>(node)]; }
@@ -80,10 +87,11 @@ class Federation {
   std::vector<std::string> names_;
   std::vector<std::uint16_t> ports_;
   std::vector<link::KeyPair> node_keys_, client_keys_;
+  link::KeyPair administrator_key_ = link::make_key_pair();
   std::vector<pid_t> pids_;
   Directory directory_;
   settings::SiteLimits limits_;
-  bool keep_ = false;
+  bool keep_ = false, has_minimal_timers_ = false;
 };
 
 }  // namespace vigie::bench

@@ -62,6 +62,7 @@ bool Load::connect(Millis patience) {
     auto options = client::options_from(federation_.client(n, settings_.failover));
     if (!options) return false;
     options->name = "bench-" + federation_.name(n);
+    if (settings_.slow_nodes) options->probe_after = options->silence = options->leaderless = 5_min;
     if (!settings_.history_dir.empty()) {
       options->history = settings_.history_dir + "/" + options->name + ".jsonl";
     }
@@ -125,7 +126,8 @@ void Load::begin() {
 
 void Load::run(Lane& lane) {
   while (!stop_) {
-    for (; lane.to_submit > 0 && feeding_; --lane.to_submit) submit(lane);
+    for (; lane.to_submit > 0 && feeding_ && submitted_ < submitted_max_; --lane.to_submit)
+      submit(lane);
     Millis wait = 100_ms;
     if (settings_.outstanding == 0 && feeding_ && lane.node == 0) {
       const Nanos now = nanos_now();

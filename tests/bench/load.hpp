@@ -41,6 +41,7 @@ struct LoadSettings {
   bool looks = false;       ///< clients ask what is shown, too (Looker)
   std::string history_dir;  ///< empty: no histories
   int readers = 0;          ///< sessions; 0: as many as outstanding, -1: none
+  bool slow_nodes = false;  ///< clients neither probe nor leave a silent node
   std::size_t payload_bytes = 200;
   Urgency urgency = Urgency::p2;
   Modality modality = Modality::ct;  ///< the readers may read no other
@@ -53,6 +54,8 @@ class Load {
   /// Connects and attaches everything. @return false: not within `patience`.
   bool connect(Millis patience);
   void begin();
+  /// Submits no exam beyond this total, until it is raised.
+  void limit_to(std::uint64_t exams) { submitted_max_ = exams; }
   /// No new exams from now on; waits until those under way are done, at most `patience`.
   bool drain(Millis patience);
   /// Submits `count` exams that nobody reads (readers are away), at most `window` unanswered.
@@ -76,7 +79,7 @@ class Load {
   int number_ = 0;  ///< in this process: two loads never send the same order
   std::vector<std::unique_ptr<Lane>> lanes_;
   std::atomic<bool> stop_{false}, feeding_{false};
-  std::atomic<std::uint64_t> completed_{0}, submitted_{0};
+  std::atomic<std::uint64_t> completed_{0}, submitted_{0}, submitted_max_{UINT64_MAX};
   std::atomic<Nanos> next_at_{0};
   std::mutex mutex_;  ///< of begun_ and assigned_
   std::map<std::string, Nanos> begun_;

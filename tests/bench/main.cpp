@@ -2,9 +2,11 @@
 #include <unistd.h>
 
 #include <CLI/CLI.hpp>
+#include <cmath>
 #include <csignal>
 #include <cstdio>
 #include <ctime>
+#include <iostream>
 #include <nlohmann/json.hpp>
 
 #include "tests/bench/floor.hpp"
@@ -24,7 +26,7 @@ struct Options {
   int nodes = 3, outstanding = 64, backlog = 0, rounds = 20, exams = 365'000, screens = 1;
   std::size_t payload_bytes = LoadSettings{}.payload_bytes;
   double seconds = 5, warm_up = 1, every_ms = 15;
-  std::string dir = "/var/tmp", history, directory;
+  std::string dir = "/var/tmp", history, directory, vigied;
   bool json = false;
 };
 
@@ -58,16 +60,66 @@ double own_cpu() {
   return static_cast<double>(t.tv_sec) + static_cast<double>(t.tv_nsec) / 1e9;
 }
 
+/// @return Null if the node refuses or does not reply.
+Json query(const settings::ClientSettings& settings, QueryKind kind, const std::string& argument) {
+  auto options = client::options_from(settings);
+  if (!options) return {};
+  options->silence = 60_s;
+  auto client = client::Client::make(std::move(*options));
+  if (!client) return {};
+  std::optional<Json> found;
+  (*client)->query(kind, argument, [&](const QueryReply& reply) {
+    found = reply.code == Errc::ok ? Json::parse(reply.json, nullptr, false) : Json();
+  });
+  (*client)->poll_until([&] { return found.has_value(); }, 60_s);
+  return found.value_or(Json());
+}
+
+bool is_indexed(const Federation& f, int node) {
+  Json found = query(f.client(node, false), QueryKind::search, R"({"size":1,"status":"finished"})");
+  return found.is_object() && found["complete"] == true && found["exams"][0]["archived"] == true;
+}
+
+/// Waits for the work that signed exams still cause: closing, indexing and compactions.
+/// @return false: it did not end within two minutes.
+bool catch_up(const Federation& f) {
+  constexpr double idle_cpu_s = 0.01;  // per 100 ms
+  pause_for(f.directory().rules.close_after);
+  int indexed = 0;
+  for (const Nanos end = nanos_now() + 120'000'000'000; nanos_now() < end;) {
+    const double before = f.cost().cpu_s;
+    pause_for(100_ms);
+    if (f.cost().cpu_s - before > idle_cpu_s) continue;
+    if (indexed == f.nodes()) return true;
+    while (indexed < f.nodes() && is_indexed(f, indexed)) ++indexed;
+  }
+  return false;
+}
+
+Json wakeups_per_cycle(Cost before, const Cost& after, double cycles) {
+  Json threads = {{"all", 0}};
+  double all = 0;
+  for (const auto& [name, count] : after.wakeups) {
+    const double each = (count - before.wakeups[name]) / cycles;
+    if (each >= 0.005) threads[name] = std::round(each * 100) / 100;
+    all += each;
+  }
+  threads["all"] = std::round(all * 100) / 100;
+  return threads;
+}
+
 Json measure(Federation& f, Load& load, const Options& o) {
   pause_for(ms_of(o.warm_up));
   load.forget_samples();
+  const Cost first = f.cost();
   const std::uint64_t before = load.completed();
   const Nanos begun = nanos_now();
-  const double cpu = f.cost().cpu_s, driver = own_cpu();
+  const double driver = own_cpu();
   pause_for(ms_of(o.seconds));
   const double seconds = static_cast<double>(nanos_now() - begun) / 1e9;
   const auto cycles = static_cast<double>(load.completed() - before);
-  const double cpu_us = (f.cost().cpu_s - cpu) * 1e6, driver_us = (own_cpu() - driver) * 1e6;
+  const Cost last = f.cost();
+  const double cpu_us = (last.cpu_s - first.cpu_s) * 1e6, driver_us = (own_cpu() - driver) * 1e6;
   const Nanos longest_gap = load.totals().longest_gap;
   const double private_mb = f.private_mb();
   const bool drained = load.drain(20_s);
@@ -83,6 +135,7 @@ Json measure(Federation& f, Load& load, const Options& o) {
           {"private_mb", private_mb},
           {"cpu_us_per_cycle", cpu_us / std::max(cycles, 1.0)},
           {"driver_us_per_cycle", driver_us / std::max(cycles, 1.0)},
+          {"wakeups_per_cycle", wakeups_per_cycle(first, last, std::max(cycles, 1.0))},
           {"acked", t.acked},
           {"completed", t.completed},
           {"refused", t.refused},
@@ -110,7 +163,7 @@ bool fill_backlog(Federation& f, int count, Modality modality = Modality::ct) {
 }
 
 int dispatch(const Options& o) {
-  auto f = Federation::make(o.dir, beside("vigied"), o.nodes, o.directory);
+  auto f = Federation::make(o.dir, o.vigied, o.nodes, o.directory);
   if (!f) return fail(f.error().what);
   (*f)->start_all();
   if (o.backlog > 0 && !fill_backlog(**f, o.backlog)) return fail("backlog not filled");
@@ -121,6 +174,7 @@ int dispatch(const Options& o) {
   if (o.backlog > 0) settings.urgency = Urgency::p1;
   Load load(**f, settings);
   if (!load.connect(15_s)) return fail("clients could not attach within 15 s");
+  const double cpu_before_s = (*f)->cost().cpu_s;
   load.begin();
   Json row = {{"test", "dispatch"},
               {"nodes", o.nodes},
@@ -128,14 +182,50 @@ int dispatch(const Options& o) {
               {"backlog", o.backlog},
               {"establishments", (*f)->directory().establishments.size()}};
   row.update(measure(**f, load, o));
+  const bool has_caught_up = catch_up(**f);
+  const double exams = std::max(static_cast<double>(load.completed()), 1.0);
+  if (has_caught_up) row["cpu_us_per_exam"] = ((*f)->cost().cpu_s - cpu_before_s) * 1e6 / exams;
   row["folder"] = o.history.empty() ? "" : (*f)->folder().string();
   print(o, row);
   if (!o.history.empty()) keep(**f);
+  if (!has_caught_up) return fail("the search index did not catch up");
   return row["lost"] == 0 && row["doubles"] == 0 ? 0 : 1;
 }
 
+/// For a profiler that counts between two points at which the nodes have no work left. The
+/// work must not depend on their speed, so cycles run one at a time and a step's exams close
+/// together.
+int steps(const Options& o) {
+  auto f = Federation::make(o.dir, o.vigied, o.nodes);
+  if (!f) return fail(f.error().what);
+  (*f)->minimise_timers();
+  (*f)->start_all();
+  LoadSettings settings;
+  settings.outstanding = 1;
+  settings.slow_nodes = true;
+  Load load(**f, settings);
+  if (!load.connect(3_min)) return fail("clients could not attach within 3 minutes");
+  load.limit_to(0);
+  load.begin();
+  for (std::uint64_t count = 0; std::cin >> count;) {
+    const std::uint64_t total = load.completed() + count;
+    if (!(*f)->set_close_after(1_h)) return fail("the directory could not be changed");
+    load.limit_to(total);
+    for (const Nanos end = nanos_now() + 600'000'000'000; load.completed() < total;
+         pause_for(20_ms)) {
+      if (nanos_now() > end) return fail("the cycles were not completed within 10 minutes");
+    }
+    pause_for(1_s);
+    if (!(*f)->set_close_after(1_s)) return fail("the directory could not be changed");
+    if (!catch_up(**f)) return fail("the search index did not catch up");
+    std::cout << total << std::endl;
+  }
+  (*f)->stop_all();
+  return 0;
+}
+
 int push(const Options& o) {
-  auto f = Federation::make(o.dir, beside("vigied"), o.nodes);
+  auto f = Federation::make(o.dir, o.vigied, o.nodes);
   if (!f) return fail(f.error().what);
   (*f)->start_all();
   LoadSettings settings;
@@ -154,7 +244,7 @@ int push(const Options& o) {
 /// As push(), behind a backlog that no reader may read, while screens ask about it. The screens use
 /// the node that takes the orders, and open during the measurement.
 int screens(const Options& o) {
-  auto f = Federation::make(o.dir, beside("vigied"), o.nodes);
+  auto f = Federation::make(o.dir, o.vigied, o.nodes);
   if (!f) return fail(f.error().what);
   (*f)->start_all();
   if (!fill_backlog(**f, o.backlog, Modality::mr)) return fail("backlog not filled");
@@ -200,18 +290,9 @@ int screens(const Options& o) {
 }
 
 int leader_of(const Federation& f) {
-  auto options = client::options_from(f.client(0, true));
-  if (!options) return -1;
-  auto client = client::Client::make(std::move(*options));
-  if (!client) return -1;
-  std::string leader;
-  bool answered = false;
-  (*client)->query(QueryKind::status, "", [&](const QueryReply& reply) {
-    answered = true;
-    const Json status = Json::parse(reply.json, nullptr, false);
-    if (status.is_object()) leader = status["sites"][0].value("leader", "");
-  });
-  (*client)->poll_until([&] { return answered; }, 5_s);
+  Json status = query(f.client(0, true), QueryKind::status, "");
+  if (!status.is_object()) return -1;
+  const std::string leader = status["sites"][0].value("leader", "");
   for (int n = 0; n < f.nodes(); ++n) {
     if (f.name(n) == leader) return n;
   }
@@ -232,7 +313,7 @@ bool flows_within(const Load& load, int seconds) {
 /// kill -9 of the leader under 100 exams a second, `rounds` times: the longest gap without an
 /// assignment, and what was lost.
 int failover(const Options& o, int signal) {
-  auto f = Federation::make(o.dir, beside("vigied"), 3);
+  auto f = Federation::make(o.dir, o.vigied, 3);
   if (!f) return fail(f.error().what);
   (*f)->start_all();
   LoadSettings settings;
@@ -300,7 +381,7 @@ int floor(const Options& o) {
 }
 
 int footprint(const Options& o) {
-  auto f = Federation::make(o.dir, beside("vigied"), o.nodes);
+  auto f = Federation::make(o.dir, o.vigied, o.nodes);
   if (!f) return fail(f.error().what);
   const auto row = vigie::bench::footprint(**f, o.backlog, o.seconds);
   if (!row) return fail(row.error().what);
@@ -363,6 +444,7 @@ void add_load(CLI::App& app, TrafficSettings& t, int& code) {
 
 int main(int argc, char** argv) {
   Options o;
+  o.vigied = beside("vigied");
   CLI::App app{"Measures Vigie with real nodes: CURVE on, every write synced, data on a disk.",
                "vigie-bench"};
   app.require_subcommand(1);
@@ -371,6 +453,8 @@ int main(int argc, char** argv) {
     verb->add_option("--nodes", o.nodes, "centres, 1 to 3")->check(CLI::Range(1, 3));
     verb->add_option("--seconds", o.seconds, "seconds to measure, after a one-second warm-up");
     verb->add_option("--dir", o.dir, "folder on a real disk for the nodes' data");
+    verb->add_option("--vigied", o.vigied, "the nodes' program (default: beside this one)")
+        ->check(CLI::ExistingFile);
     verb->add_option("--history", o.history,
                      "folder for the clients' histories; dispatch and failover then keep the "
                      "nodes' folders too")
@@ -390,7 +474,17 @@ int main(int argc, char** argv) {
   d->add_option("--directory", o.directory,
                 "add the hospitals, people and agreements of this file, such as "
                 "config/samples/federation-8/directory.toml");
+  d->footer(
+      "CPU time and wake-ups (voluntary context switches) are sums over the nodes.\n"
+      "Figures per cycle cover the measured seconds. cpu_us_per_exam covers the whole run,\n"
+      "until every exam is closed and in every node's search index.");
   d->callback([&] { code = dispatch(o); });
+  auto* c = app.add_subcommand("steps",
+                               "for ops/check instructions: reads numbers, runs that many cycles "
+                               "one at a time, and prints a line once their exams are indexed");
+  c->add_option("--dir", o.dir, "folder for the nodes' data");
+  c->add_option("--vigied", o.vigied, "the nodes' program")->check(CLI::ExistingFile);
+  c->callback([&] { code = steps(o); });
   auto* p = common(app.add_subcommand(
       "push", "latency from submission to assignment, with one exam every 15 ms"));
   p->callback([&] { code = push(o); });

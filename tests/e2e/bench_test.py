@@ -26,6 +26,8 @@ class Bench(unittest.TestCase):
         said = self.bench("dispatch", "--nodes", "3", "--seconds", "1", "-C", "8")
         self.assertEqual((said["test"], said["nodes"], said["folder"]), ("dispatch", 3, ""))
         self.assertGreater(said["cycles_per_s"], 0)
+        self.assertGreater(said["cpu_us_per_exam"], 0)
+        self.assertGreater(said["wakeups_per_cycle"]["all"], 0)
         self.assertEqual(os.listdir(self.folder), [])
 
     def test_both_sides_of_the_evidence_are_kept(self):
