@@ -87,7 +87,9 @@ class Federation(Case):
         exams = [self.signed("E2", "1002", ERASED)]
         kept = self.cancelled("E3", "1003", KEPT)
         self.all_close()
-        # This erasure also moves the other exams into compressed table files.
+        # This erasure also moves the other exams into compressed table files, in each index that exists.
+        demo.wait_until("an index on every node", lambda: all(
+            os.path.isdir(nodes.path(site, "data", "search")) for site in self.sites))
         self.patient("forget", HOSPITAL, "1001", *REASON, "--yes")
         exams.append(self.cancelled("E4", "1002", ERASED))
         self.all_close()
