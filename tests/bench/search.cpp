@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <chrono>
 #include <cstdlib>
+#include <ctime>
 #include <random>
 #include <thread>
 
@@ -26,6 +27,16 @@ constexpr std::int64_t first_ms = 1'700'000'000'000, ms_between_exams = 86'400; 
 
 double ms_since(Clock::time_point begun) {
   return std::chrono::duration<double, std::milli>(Clock::now() - begun).count();
+}
+
+/// The CPU time of all threads, once RocksDB's have finished their work.
+double settled_cpu_us() {
+  std::clock_t before = 0;
+  do {
+    before = std::clock();
+    std::this_thread::sleep_for(std::chrono::milliseconds(500));
+  } while (std::clock() - before > CLOCKS_PER_SEC / 1000);
+  return 1e6 * static_cast<double>(before) / CLOCKS_PER_SEC;
 }
 
 /// One of `count` names; low ranks are far more frequent, as with real ones.
@@ -109,27 +120,47 @@ class Bench {
     state_.settle();
   }
 
-  Result<void> fill_archive() {
+  Result<void> fill_archive(std::uint64_t last) {
     storage::WriteBatch batch;
-    for (std::uint64_t number = 1; number <= count_; ++number) {
+    while (archived_ < last) {
+      const std::uint64_t number = ++archived_;
       const Exam exam = made_up_exam(number, count_);
       batch.archive.push_back({{number}, exam.id, room::canonical_bytes(exam)});
-      if (batch.archive.size() < 100 && number < count_) continue;
+      if (batch.archive.size() < 100 && number < last) continue;
       if (auto written = journal_.write(std::exchange(batch, {})); !written) return written;
     }
     return {};
   }
 
-  /// @return Seconds until the index is up to date with the archive and with `forgotten`.
-  Result<double> update_index(const room::Forgotten& forgotten) {
+  /// @return Seconds until the index is up to date with that many records and with `forgotten`.
+  Result<double> update_index(std::uint64_t records, const room::Forgotten& forgotten = {}) {
     using Pace = search::SearchIndex::Pace;
     const auto begun = Clock::now();
-    index_.aim_at({count_, std::make_shared<room::Forgotten>(forgotten)});
+    index_.aim_at({records, std::make_shared<room::Forgotten>(forgotten)});
     for (Pace pace = Pace::busy; pace != Pace::idle; pace = index_.step()) {
       if (failure_) return *failure_;
       if (pace == Pace::polling) std::this_thread::sleep_for(std::chrono::milliseconds(10));
     }
     return ms_since(begun) / 1000;
+  }
+
+  /// Indexes most exams as a rebuild does, and the last ones singly, as they close in production.
+  Result<Json> time_indexing() {
+    const std::uint64_t singly = count_ / 50, rebuilt = count_ - singly;
+    if (auto filled = fill_archive(rebuilt); !filled) return filled.error();
+    double begun_us = settled_cpu_us();
+    const auto seconds = update_index(rebuilt);
+    if (!seconds) return seconds.error();
+    const double rebuild_us = settled_cpu_us() - begun_us;
+    begun_us += rebuild_us;
+    while (archived_ < count_) {
+      if (auto filled = fill_archive(archived_ + 1); !filled) return filled.error();
+      if (auto updated = update_index(archived_); !updated) return updated.error();
+    }
+    const double singly_us = settled_cpu_us() - begun_us;  // with making and archiving the exams
+    return Json{{"rebuild_s", *seconds},
+                {"rebuild_cpu_us_per_exam", rebuild_us / static_cast<double>(rebuilt)},
+                {"singly_cpu_us_per_exam", singly_us / static_cast<double>(singly)}};
   }
 
   /// By kind of search: its latency, and the mean number of rows.
@@ -154,6 +185,7 @@ class Bench {
     for (auto& [kind, all] : times) {
       std::ranges::sort(all);
       table[kind] = {{"p50_ms", all[all.size() / 2]},
+                     {"p99_ms", all[(all.size() * 99 - 1) / 100]},
                      {"max_ms", all.back()},
                      {"rows", rows[kind] / all.size()}};
     }
@@ -230,7 +262,7 @@ class Bench {
   }
 
   storage::Journal& journal_;
-  std::uint64_t count_;
+  std::uint64_t count_, archived_ = 0;
   std::optional<Error> failure_;
   search::SearchIndex index_;
   Directory directory_;
@@ -242,9 +274,8 @@ Result<Json> measure_in(const std::filesystem::path& folder, std::uint64_t count
       storage::open_rocks(folder, storage::OpenMode::write, {"bench", "lyon", {1, 1}, {}});
   if (!journal) return journal.error();
   Bench bench(folder / search::search_folder, **journal, count);
-  if (auto filled = bench.fill_archive(); !filled) return filled.error();
-  const auto rebuild = bench.update_index({});
-  if (!rebuild) return rebuild.error();
+  const auto indexing = bench.time_indexing();
+  if (!indexing) return indexing;
   auto row = bench.time_searches(rounds);
   if (!row) return row;
   double slowest = 0;
@@ -255,14 +286,14 @@ Result<Json> measure_in(const std::filesystem::path& folder, std::uint64_t count
     const std::uintmax_t size = file.file_size(is_gone);
     if (!is_gone) bytes += size;
   }
-  const auto erasure = bench.update_index({{count / 10}, {}, {}, {count}});
+  const auto erasure = bench.update_index(count, {{count / 10}, {}, {}, {count}});
   if (!erasure) return erasure.error();
   row->update({{"test", "search"},
                {"exams", count},
                {"slowest_ms", slowest},
-               {"rebuild_s", *rebuild},
                {"erase_tenth_s", *erasure},
                {"index_mb", static_cast<double>(bytes) / 1e6}});
+  row->update(*indexing);
   return row;
 }
 
