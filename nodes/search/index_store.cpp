@@ -1,21 +1,27 @@
-// The keys of the search index. Numbers are big-endian and inverted, so the newest exam sorts
-// first.
+// RocksDB's work grows with the number of keys, so a key holds a list with the items of many exams.
+// An item is a Place, a length and some bytes. A commit appends to each list once, and RocksDB
+// joins the parts when it writes a file. The lists are thus the same for batches of any size.
 //
-//   m                     IndexMark
-//   e EXAM                Entry
-//   r DAY GROUP           a block: the rows of that day's exams among 64 consecutive ids, by
-//                         descending id. A scan reads blocks far faster than a key for each row.
-//   s TIME EXAM           kpi::Outcome
-//   t TERM 0 TIME EXAM    nothing; a posting
-//   o TERM 0 TIME EXAM    the hospital; TERM is the order number. Erasure leaves these keys, as it
-//                         leaves the order number in the archive.
-//   x HOSPITAL TIME EXAM  nothing; an erased exam. Its blank in the archive has the same facts.
+//   r DAY RECORD/64             rows
+//   s DAY RECORD/64             StoredOutcome
+//   e EXAM/64                   exam ids, to find the earlier record of an exam that closes again
+//   t FIELD BUCKET RECORD/4096  terms (the postings). A lookup reads all lists of the term's
+//   bucket. o FIELD BUCKET RECORD/4096  StoredOrder. Erasure leaves these, as it leaves the order
+//   number in
+//                               the archive.
+//
+// Two kinds of keys hold no list:
+//
+//   m                           IndexMark
+//   x HOSPITAL TIME EXAM        an erased exam. Its blank in the archive has the same facts.
+//
+// Numbers in keys are big-endian and inverted, so the newest sorts first.
 #include "nodes/search/index_store.hpp"
 
 #include <algorithm>
-#include <compare>
+#include <cstring>
 #include <iterator>
-#include <limits>
+#include <map>
 #include <utility>
 #include <vector>
 
@@ -39,31 +45,30 @@ void fields(F&& f, T& x) {
   f(x.outcome, x.archived_at);
 }
 
+struct StoredOrder {
+  Position at;
+  EstablishmentId hospital;
+  Term term;
+};
+template <class F, room::Is<StoredOrder> T>
+void fields(F&& f, T& x) {
+  f(x.at.received_at, x.at.exam, x.hospital, x.term);
+}
+
 namespace {
 
 namespace index_key {
 
-constexpr std::string_view mark = "m", entries = "e", blocks = "r", outcomes = "s";
+constexpr const char *mark = "m", *rows = "r", *outcomes = "s", *postings = "t", *orders = "o";
+constexpr std::uint32_t records_per_block = 64, records_per_segment = 4096, buckets = 16;
 constexpr std::size_t position_bytes = 16;
-constexpr std::uint64_t rows_per_block = 64;
 constexpr std::uint64_t sign_bit = std::uint64_t{1} << 63;
 
-/// Where a row is. A scan visits the greatest first.
-struct RowPlace {
-  std::uint64_t day = 0;
-  ExamId exam;
-  auto operator<=>(const RowPlace&) const = default;
-};
-
-RowPlace place_of(const Position& at) {
-  const std::int64_t day = std::max(at.received_at, FedTime{}).value / scan_disorder_max.value;
-  return {static_cast<std::uint64_t>(day), at.exam};
-}
-
-std::string descending(std::uint64_t number) {
-  std::string bytes;
-  for (int shift = 56; shift >= 0; shift -= 8) bytes += static_cast<char>(~number >> shift);
-  return bytes;
+template <std::unsigned_integral Number>
+std::string descending(Number number) {
+  char bytes[sizeof number];
+  for (std::size_t i = sizeof number; i-- > 0; number >>= 8) bytes[i] = static_cast<char>(~number);
+  return {bytes, sizeof bytes};
 }
 
 /// The reverse, of the first 8 bytes.
@@ -75,7 +80,7 @@ std::uint64_t number_in(std::string_view bytes) {
   return ~inverted;
 }
 
-std::string entry(ExamId exam) { return std::string(entries) + descending(exam.value); }
+std::string ids(ExamId exam) { return 'e' + descending(exam.value / records_per_block); }
 
 std::string position(const Position& at) {
   return descending(static_cast<std::uint64_t>(at.received_at.value) ^ sign_bit) +
@@ -88,45 +93,108 @@ Position position_in(std::string_view key) {
   return {{static_cast<std::int64_t>(number_in(bytes) ^ sign_bit)}, {number_in(bytes.substr(8))}};
 }
 
-std::string block(const RowPlace& place) {
-  return std::string(blocks) + descending(place.day) +
-         descending(place.exam.value / rows_per_block);
+std::string block(const char* kind, Place place) {
+  return kind + descending(place.day) + descending(place.record / records_per_block);
 }
-std::uint64_t day_of_block(std::string_view key) { return number_in(key.substr(1)); }
-
-std::string outcome(const Position& at) { return std::string(outcomes) + position(at); }
 
 /// What the keys of a hospital's erased exams start with.
 std::string erased(EstablishmentId hospital) { return 'x' + descending(hospital.value); }
 
-/// What the postings of all terms that start with `prefix` start with.
-std::string postings_starting(const Term& prefix) { return 't' + prefix; }
-/// What the postings of `term` start with.
-std::string postings(const Term& term) { return postings_starting(term) + '\0'; }
-std::string orders(std::string_view number) { return 'o' + order_term(number) + '\0'; }
+/// How much of a term chooses its bucket. Names are searched by their first letters, and birth
+/// dates by their year.
+std::size_t stem_bytes(char field) {
+  if (field == 'n') return 1 + 3;
+  return field == 'b' ? 1 + 4 : std::string::npos;
+}
+
+/// What the keys of the lists that may have `term` start with.
+std::string bucket(const char* kind, std::string_view term) {
+  const Bits128 hash = room::hash_of(term.substr(0, stem_bytes(term[0])));
+  return {*kind, term[0], static_cast<char>(hash.low % buckets)};
+}
+/// The same for all terms that start with `prefix`.
+std::string buckets_starting(const Term& prefix) {
+  if (prefix.size() >= stem_bytes(prefix[0])) return bucket(postings, prefix);
+  return {*postings, prefix[0]};
+}
+std::string segment(Place place) { return descending(place.record / records_per_segment); }
 
 }  // namespace index_key
 
 using Cursor = storage::SearchDatabase::Cursor;
-using index_key::RowPlace;
-using Places = std::vector<RowPlace>;  ///< ascending, without duplicates
+using Places = std::vector<Place>;  ///< ascending, without duplicates
 using VisitRow = std::function<bool(const Row&)>;
 
-Error damaged_block() { return {Errc::corrupt, "a block of rows is damaged or missing"}; }
+Error undecodable(const std::string& what) { return {Errc::corrupt, what + " cannot be decoded"}; }
+
+struct Item {
+  Place place;
+  std::string_view bytes;  ///< under 1 kB: terms and the texts of a row are cut
+};
+constexpr std::size_t item_header_bytes = sizeof(Place) + sizeof(std::uint16_t);
+
+void append_item(std::string& list, const Item& item) {
+  const auto size = static_cast<std::uint16_t>(item.bytes.size());
+  char header[item_header_bytes];
+  std::memcpy(header, &item.place, sizeof(Place));
+  std::memcpy(header + sizeof(Place), &size, sizeof size);
+  list.append(header, sizeof header).append(item.bytes);
+}
+
+/// Moves the first item out of `list`. False: it is empty or damaged.
+bool take_item(std::string_view& list, Item& item) {
+  std::uint16_t size = 0;
+  if (list.size() < item_header_bytes) return false;
+  std::memcpy(&item.place, list.data(), sizeof(Place));
+  std::memcpy(&size, list.data() + sizeof(Place), sizeof size);
+  if (list.size() < item_header_bytes + size) return false;
+  item.bytes = {list.data() + item_header_bytes, size};
+  list.remove_prefix(item_header_bytes + size);
+  return true;
+}
+
+enum class Visited : std::uint8_t { more, done, damaged };
+
+/// Visits the items of the lists whose key starts with `prefix`, from the key `first` on.
+template <class Visit>
+Result<void> scan_items(Cursor& it, std::string_view prefix, std::string_view first, Visit visit) {
+  for (it.seek(first); it.key().starts_with(prefix); it.next()) {
+    Item item;
+    for (std::string_view list = it.value(); !list.empty();) {
+      const Visited visited = take_item(list, item) ? visit(item) : Visited::damaged;
+      if (visited == Visited::damaged) return undecodable("a list");
+      if (visited == Visited::done) return {};
+    }
+  }
+  return it.status();
+}
+
+Place least_place(const Selection& selection) { return place_of(selection.from, 0); }
+Place greatest_place(const Selection& selection) {
+  return selection.below ? place_of(selection.below->received_at, place_max.record) : place_max;
+}
 
 Result<Places> places_of(Cursor& it, const Clause& clause, const Selection& selection) {
-  std::vector<std::string> starts;
-  std::ranges::transform(clause.terms, std::back_inserter(starts), index_key::postings);
-  std::ranges::transform(clause.prefixes, std::back_inserter(starts), index_key::postings_starting);
-  Places places;
-  for (const std::string& start : starts) {
-    for (it.seek(start); it.key().starts_with(start); it.next()) {
-      const Position at = index_key::position_in(it.key());
-      if (selection.covers(at)) places.push_back(index_key::place_of(at));
-    }
-    if (const auto status = it.status(); !status) return status.error();
+  std::map<std::string, Clause> by_bucket;
+  for (const Term& term : clause.terms) {
+    by_bucket[index_key::bucket(index_key::postings, term)].terms.push_back(term);
   }
-  std::sort(places.begin(), places.end());
+  for (const Term& prefix : clause.prefixes) {
+    by_bucket[index_key::buckets_starting(prefix)].prefixes.push_back(prefix);
+  }
+  const Place least = least_place(selection), greatest = greatest_place(selection);
+  Places places;
+  for (const auto& [bucket, part] : by_bucket) {
+    const auto read = scan_items(it, bucket, bucket, [&, &wanted = part](const Item& item) {
+      const auto starts = [&](const Term& prefix) { return item.bytes.starts_with(prefix); };
+      const bool matches = std::ranges::count(wanted.terms, item.bytes) > 0 ||
+                           std::ranges::any_of(wanted.prefixes, starts);
+      if (matches && least <= item.place && item.place <= greatest) places.push_back(item.place);
+      return Visited::more;
+    });
+    if (!read) return read.error();
+  }
+  std::stable_sort(places.begin(), places.end());  // faster than sort() on ascending runs
   places.erase(std::unique(places.begin(), places.end()), places.end());
   return places;
 }
@@ -151,58 +219,38 @@ Result<Places> places_of_all_clauses(Cursor& it, const Selection& selection) {
 
 Result<void> scan_places(Cursor& it, const Places& places, const Selection& selection,
                          const VisitRow& visit) {
-  RowPlace open_block;
-  std::string_view rest;
-  for (auto place = places.rbegin(); place != places.rend(); ++place) {
-    const RowPlace block{place->day, {place->exam.value / index_key::rows_per_block}};
-    if (place == places.rbegin() || block != open_block) {
-      const std::string key = index_key::block(*place);
-      if (place != places.rbegin()) it.next();  // many matches are in consecutive blocks
-      if (it.key() != key) it.seek(key);
-      if (const auto status = it.status(); !status) return status.error();
-      if (it.key() != key) return damaged_block();
-      open_block = block;
-      rest = it.value();
+  for (auto end = places.end(); end != places.begin();) {
+    Place start = *(end - 1);
+    start.record -= start.record % index_key::records_per_block;
+    const std::string key = index_key::block(index_key::rows, start);
+    if (it.key() != key) it.seek(key);
+    if (const auto status = it.status(); !status) return status;
+    std::string_view list = it.key() == key ? it.value() : "";
+    const auto first = std::lower_bound(places.begin(), end, start);
+    for (auto place = first; place != end; ++place) {
+      Item item;
+      do {
+        if (!take_item(list, item)) return Error{Errc::corrupt, "a posting has no row"};
+      } while (item.place != *place);
+      Row row;
+      if (!take_row(item.bytes, row)) return undecodable("a row");
+      if (selection.admits(row) && !visit(row)) return {};
     }
-    Row row;
-    do {
-      if (!take_row(rest, row)) return damaged_block();
-    } while (row.exam != place->exam);
-    if (selection.admits(row) && !visit(row)) break;
+    end = first;
+    const bool is_next_wanted =
+        end != places.begin() && (end - 1)->record + index_key::records_per_block >= start.record;
+    if (is_next_wanted) it.next();  // cheaper than a seek
   }
   return {};
 }
 
-Result<void> scan_days(Cursor& it, const Selection& selection, const VisitRow& visit) {
-  const FedTime last = selection.below ? selection.below->received_at
-                                       : FedTime{std::numeric_limits<std::int64_t>::max()};
-  const ExamId greatest{std::numeric_limits<std::uint64_t>::max()};
-  const std::uint64_t first_day = index_key::place_of({selection.from, {}}).day;
-  it.seek(index_key::block(index_key::place_of({last, greatest})));
-  for (; it.key().starts_with(index_key::blocks); it.next()) {
-    if (index_key::day_of_block(it.key()) < first_day) break;
-    Row row;
-    for (std::string_view rest = it.value(); !rest.empty();) {
-      if (!take_row(rest, row)) return damaged_block();
-      if (selection.admits(row) && !visit(row)) return {};
-    }
-  }
-  return it.status();
-}
-
-/// The keys of all postings of `entry`.
-std::vector<std::string> posting_keys(const Entry& entry) {
-  const std::string position = index_key::position(entry.position());
-  std::vector<std::string> keys;
-  for (const Term& term : terms_of(entry)) {
-    keys.push_back(index_key::postings(term) + position);
-  }
-  return keys;
-}
-
-Error undecodable(const std::string& what) { return {Errc::corrupt, what + " cannot be decoded"}; }
-
 }  // namespace
+
+Place place_of(FedTime received_at, std::uint64_t record) {
+  const std::int64_t day = received_at.value / scan_disorder_max.value;
+  return {static_cast<std::uint32_t>(std::clamp<std::int64_t>(day, 0, place_max.day)),
+          static_cast<std::uint32_t>(record)};
+}
 
 Result<std::optional<IndexMark>> IndexStore::mark() const {
   const auto bytes = database_->get(index_key::mark);
@@ -213,79 +261,84 @@ Result<std::optional<IndexMark>> IndexStore::mark() const {
   return std::optional{mark};
 }
 
-Result<std::optional<Entry>> IndexStore::entry(ExamId exam) const {
-  const auto changed = entries_.find(exam);
-  const Result<std::string> bytes =
-      changed != entries_.end() ? changed->second : database_->get(index_key::entry(exam));
-  if (!bytes) return bytes.error();
-  if (bytes->empty()) return std::optional<Entry>{};
-  auto found = decode_entry(*bytes);
-  if (!found) return undecodable("an entry");
-  return found;
-}
-
-Result<void> IndexStore::put(const Entry& added, const std::optional<kpi::Outcome>& outcome) {
-  const auto earlier = entry(added.exam.id);
-  if (!earlier) return earlier.error();
-  if (*earlier) {
-    if (auto removed = remove(**earlier); !removed) return removed;
+Result<void> IndexStore::put(Place place, const Entry& entry,
+                             const std::optional<kpi::Outcome>& outcome) {
+  const Exam& exam = entry.exam;
+  const std::string ids_key = index_key::ids(exam.id), id = index_key::descending(exam.id.value);
+  auto ids = database_->get(ids_key);
+  if (!ids) return ids.error();
+  Item earlier;
+  for (std::string_view list = *ids; take_item(list, earlier);) {
+    if (earlier.bytes == id) remove(earlier.place, exam.id);
   }
-  if (kpi::first_of(added.exam, EventKind::exam_reopened)) {  // its earlier record may be erased
-    database_->erase(index_key::erased(added.exam.request.establishment) +
-                     index_key::position(added.position()));
+  append_item(*ids, {place, id});
+  database_->put(ids_key, std::move(*ids));  // whole, so that the next get() reads no file
+  if (kpi::first_of(exam, EventKind::exam_reopened)) {  // its earlier record may be erased
+    database_->put(
+        index_key::erased(exam.request.establishment) + index_key::position(entry.position()), {});
   }
-  entries_[added.exam.id] = encode(added);
-  for (std::string& key : posting_keys(added)) database_->put(std::move(key), {});
+  const auto append = [&](const std::string& key, std::string_view bytes) {
+    append_item(database_->tail(key), {place, bytes});
+  };
+  const std::string segment = index_key::segment(place);
+  for (const Term& term : terms_of(entry)) {
+    append(index_key::bucket(index_key::postings, term) + segment, term);
+  }
+  append(index_key::block(index_key::rows, place), encode_row(entry));
   if (outcome) {
-    database_->put(index_key::outcome(added.position()),
-                   room::canonical_bytes(StoredOutcome{*outcome, added.archived_at}));
+    append(index_key::block(index_key::outcomes, place),
+           room::canonical_bytes(StoredOutcome{*outcome, entry.archived_at}));
   }
-  return set_row(added.position(), encode_row(added));
-}
-
-Result<void> IndexStore::remove(const Entry& removed) {
-  entries_[removed.exam.id].clear();
-  database_->erase(index_key::outcome(removed.position()));
-  for (const std::string& key : posting_keys(removed)) database_->erase(key);
-  return set_row(removed.position(), {});
-}
-
-Result<void> IndexStore::set_row(const Position& at, std::string_view row) {
-  const auto [changed, is_first] = blocks_.try_emplace(index_key::block(index_key::place_of(at)));
-  std::string& block = changed->second;
-  if (is_first) {
-    auto stored = database_->get(changed->first);
-    if (!stored) return stored.error();
-    block = std::move(*stored);
-  }
-  std::size_t start = 0, replaced = 0;
-  for (std::string_view rest = block; !rest.empty(); start = block.size() - rest.size()) {
-    Row other;
-    if (!take_row(rest, other)) return undecodable("a block of rows");
-    if (other.exam == at.exam) replaced = block.size() - rest.size() - start;
-    if (other.exam <= at.exam) break;
-  }
-  block.replace(start, replaced, row);
   return {};
 }
 
-void IndexStore::put_order(std::string_view number, const Position& at, EstablishmentId hospital) {
-  database_->put(index_key::orders(number) + index_key::position(at),
-                 room::canonical_bytes(hospital));
+// The record may be a blank by now, so its terms are unknown and every bucket is searched.
+void IndexStore::remove(Place place, ExamId exam) {
+  removed_.push_back(place);
+  lists_of_removed_.insert({index_key::ids(exam), index_key::block(index_key::outcomes, place)});
+  const bool is_first_of_block =
+      lists_of_removed_.insert(index_key::block(index_key::rows, place)).second;
+  if (!is_first_of_block) return;
+  for (const char field : term_fields) {
+    for (char bucket = 0; bucket < char{index_key::buckets}; ++bucket) {
+      lists_of_removed_.insert(std::string{*index_key::postings, field, bucket} +
+                               index_key::segment(place));
+    }
+  }
+}
+
+Result<void> IndexStore::apply_removals() {
+  std::ranges::sort(removed_);
+  for (const std::string& key : std::exchange(lists_of_removed_, {})) {
+    const auto stored = database_->get(key);
+    if (!stored) return stored.error();
+    std::string kept;
+    Item item;
+    for (std::string_view list = *stored; !list.empty();) {
+      if (!take_item(list, item)) return undecodable("a list");
+      if (!std::ranges::binary_search(removed_, item.place)) append_item(kept, item);
+    }
+    if (kept.size() < stored->size()) database_->put(key, std::move(kept));
+  }
+  removed_.clear();
+  return {};
+}
+
+void IndexStore::put_order(Place place, std::string_view number, const Position& at,
+                           EstablishmentId hospital) {
+  const StoredOrder order{at, hospital, order_term(number)};
+  const std::string key =
+      index_key::bucket(index_key::orders, order.term) + index_key::segment(place);
+  append_item(database_->tail(key), {place, room::canonical_bytes(order)});
 }
 
 void IndexStore::put_erased(const Position& at, EstablishmentId hospital) {
-  database_->put(index_key::erased(hospital) + index_key::position(at), {});
+  database_->put(index_key::erased(hospital) + index_key::position(at), "erased");
 }
 
 Result<void> IndexStore::commit(const IndexMark& mark) {
-  const auto set = [this](std::string key, std::string& value) {
-    value.empty() ? database_->erase(std::move(key))
-                  : database_->put(std::move(key), std::move(value));
-  };
-  for (auto& [exam, bytes] : std::exchange(entries_, {})) set(index_key::entry(exam), bytes);
-  for (auto& [key, block] : std::exchange(blocks_, {})) set(key, block);
-  database_->put(std::string(index_key::mark), room::canonical_bytes(mark));
+  if (auto applied = apply_removals(); !applied) return applied;
+  database_->put(index_key::mark, room::canonical_bytes(mark));
   return database_->commit();
 }
 
@@ -293,8 +346,13 @@ Result<void> IndexStore::commit(const IndexMark& mark) {
 // their postings, and reads only the blocks that those name.
 Result<void> IndexStore::scan(const Selection& selection,
                               const std::function<bool(const Row&)>& visit) const {
+  if (selection.clauses.empty()) {
+    const Place least = least_place(selection);
+    return scan_rows(greatest_place(selection), [&](Place place, const Row& row) {
+      return place.day >= least.day && (!selection.admits(row) || visit(row));
+    });
+  }
   Cursor it(*database_);
-  if (selection.clauses.empty()) return scan_days(it, selection, visit);
   const auto places = places_of_all_clauses(it, selection);
   if (!places) return places.error();
   return scan_places(it, *places, selection, visit);
@@ -304,14 +362,28 @@ Result<void> IndexStore::scan_outcomes(
     FedTime from, Position below,
     const std::function<bool(const kpi::Outcome&, LogIndex)>& visit) const {
   Cursor it(*database_);
-  // A position followed by a zero byte sorts right after that position.
-  it.seek(index_key::outcome(below) + '\0');
-  for (; it.key().starts_with(index_key::outcomes); it.next()) {
-    StoredOutcome stored;
-    if (!room::from_canonical(it.value(), stored)) return undecodable("an outcome");
-    if (stored.outcome.received_at < from || !visit(stored.outcome, stored.archived_at)) break;
-  }
-  return it.status();
+  std::vector<StoredOutcome> of_day;  // in the order of the archive
+  const auto position = [](const StoredOutcome& one) {
+    return Position{one.outcome.received_at, one.outcome.exam};
+  };
+  const auto visit_day = [&] {
+    std::ranges::sort(of_day, std::greater{}, position);
+    return std::ranges::all_of(std::exchange(of_day, {}), [&](const StoredOutcome& one) {
+      return visit(one.outcome, one.archived_at);
+    });
+  };
+  Place last = place_of(below.received_at, place_max.record);
+  const std::string first = index_key::block(index_key::outcomes, last);
+  const auto read = scan_items(it, index_key::outcomes, first, [&](const Item& item) {
+    if (item.place < place_of(from, 0)) return Visited::done;
+    if (std::exchange(last, item.place).day != item.place.day && !visit_day()) return Visited::done;
+    StoredOutcome one;
+    if (!room::from_canonical(item.bytes, one)) return Visited::damaged;
+    if (one.outcome.received_at >= from && position(one) < below) of_day.push_back(one);
+    return Visited::more;
+  });
+  if (read) visit_day();
+  return read;
 }
 
 Result<void> IndexStore::scan_erased(EstablishmentId hospital, FedTime from, FedTime until,
@@ -329,26 +401,31 @@ Result<void> IndexStore::scan_erased(EstablishmentId hospital, FedTime from, Fed
 
 Result<void> IndexStore::find_order(
     std::string_view number, const std::function<bool(ExamId, EstablishmentId)>& visit) const {
-  const std::string prefix = index_key::orders(number);
+  const Term term = order_term(number);
+  const std::string bucket = index_key::bucket(index_key::orders, term);
+  std::map<Position, EstablishmentId, std::greater<>> found;
   Cursor it(*database_);
-  for (it.seek(prefix); it.key().starts_with(prefix); it.next()) {
-    EstablishmentId hospital;
-    if (!room::from_canonical(it.value(), hospital)) return undecodable("an order");
-    if (!visit(index_key::position_in(it.key()).exam, hospital)) break;
+  const auto read = scan_items(it, bucket, bucket, [&](const Item& item) {
+    StoredOrder order;
+    if (!room::from_canonical(item.bytes, order)) return Visited::damaged;
+    if (order.term == term) found[order.at] = order.hospital;
+    return Visited::more;
+  });
+  if (!read) return read;
+  for (const auto& [at, hospital] : found) {
+    if (!visit(at.exam, hospital)) break;
   }
-  return it.status();
+  return {};
 }
 
-Result<void> IndexStore::scan_entries(ExamId first,
-                                      const std::function<bool(const Entry&)>& visit) const {
+Result<void> IndexStore::scan_rows(Place first,
+                                   const std::function<bool(Place, const Row&)>& visit) const {
   Cursor it(*database_);
-  it.seek(index_key::entry(first));
-  for (; it.key().starts_with(index_key::entries); it.next()) {
-    const auto found = decode_entry(it.value());
-    if (!found) return undecodable("an entry");
-    if (!visit(*found)) break;
-  }
-  return it.status();
+  Row row;
+  return scan_items(it, index_key::rows, index_key::block(index_key::rows, first), [&](Item& item) {
+    if (!take_row(item.bytes, row)) return Visited::damaged;
+    return visit(item.place, row) ? Visited::more : Visited::done;
+  });
 }
 
 }  // namespace vigie::search

@@ -1,9 +1,7 @@
 #include "nodes/search/search_index.hpp"
 
 #include <algorithm>
-#include <limits>
 #include <utility>
-#include <vector>
 
 #include "actors/core/room/blank.hpp"
 #include "actors/core/room/canonical.hpp"
@@ -11,7 +9,7 @@
 namespace vigie::search {
 namespace {
 
-constexpr std::size_t records_per_step = 256, entries_per_step = 1024;
+constexpr std::size_t records_per_step = 1024, rows_per_step = 4096;
 
 }  // namespace
 
@@ -101,20 +99,20 @@ Result<SearchIndex::Pace> SearchIndex::follow_archive() {
   if (mark_.records >= target_.records || !target_.may_grow) return Pace::idle;
   // Records beyond the room's count may have been fetched from a peer before earlier ones are
   // stored.
-  const auto wanted = std::min<std::uint64_t>(records_per_step, target_.records - mark_.records);
-  std::vector<storage::ArchiveRecord> records;
+  const std::uint64_t first = mark_.records,
+                      end = std::min(first + records_per_step, target_.records);
+  Result<void> added;
   const auto read = archive_.scan_archive_from(mark_.index, mark_.exam, [&](const auto& record) {
-    records.push_back(record);
-    return records.size() < wanted;
+    added = add(record);
+    mark_.index = record.index;
+    mark_.exam = ExamId{record.exam.value + 1};
+    return ++mark_.records < end && added;
   });
-  if (records.empty() && !read) return stall(read.error());  // until the scrub has repaired it
-  if (records.empty()) return stall({Errc::not_found, "the archive lacks records of the room"});
-  for (const storage::ArchiveRecord& record : records) {
-    if (auto added = add(record); !added) return added.error();
+  if (!added) return added.error();
+  if (mark_.records == first) {  // a damaged record stalls it until the scrub has repaired that
+    return stall(read ? Error{Errc::not_found, "the archive lacks records of the room"}
+                      : read.error());
   }
-  mark_.index = records.back().index;
-  mark_.exam = ExamId{records.back().exam.value + 1};
-  mark_.records += records.size();
   if (auto committed = store_->commit(mark_); !committed) return committed.error();
   is_stalled_ = false;
   return mark_.records < target_.records ? Pace::busy : Pace::idle;
@@ -124,28 +122,29 @@ Result<void> SearchIndex::add(const storage::ArchiveRecord& record) {
   if (room::is_blank(record.bytes)) {
     const auto trace = room::trace_of(record.bytes);
     if (!trace) return {};
-    store_->put_order(trace->order_number, {trace->received_at, record.exam}, trace->hospital);
+    store_->put_order(place_of(trace->received_at, mark_.records), trace->order_number,
+                      {trace->received_at, record.exam}, trace->hospital);
     store_->put_erased({trace->received_at, record.exam}, trace->hospital);
     return {};
   }
   Exam exam;
   if (!room::from_canonical(record.bytes, exam) || has(exam.flags, ExamFlag::canary)) return {};
-  const Entry entry = entry_of(summary_of(exam), record.index);
-  store_->put_order(exam.request.key.number, entry.position(), exam.request.establishment);
-  if (!is_covered(entry)) return store_->put(entry, kpi::outcome_of(exam));
-  store_->put_erased(entry.position(), exam.request.establishment);
+  const auto outcome = kpi::outcome_of(exam);
+  const Place place = place_of(exam.received_at, mark_.records);
+  const EstablishmentId hospital = exam.request.establishment;
+  const Entry entry = entry_of(std::move(exam), record.index);
+  store_->put_order(place, entry.exam.request.key.number, entry.position(), hospital);
+  if (!target_.forgotten->covers(record.index, record.exam, hospital)) {
+    return store_->put(place, entry, outcome);
+  }
+  store_->put_erased(entry.position(), hospital);
   return {};
-}
-
-bool SearchIndex::is_covered(const Entry& entry) const {
-  return target_.forgotten->covers(entry.archived_at, entry.exam.id,
-                                   entry.exam.request.establishment);
 }
 
 Result<SearchIndex::Pace> SearchIndex::erase() {
   if (!erasure_) {
     if (mark_.erased == target_.forgotten->changed) return Pace::idle;
-    erasure_ = {target_.forgotten->changed, ExamId{std::numeric_limits<std::uint64_t>::max()}};
+    erasure_ = {target_.forgotten->changed, place_max};
   }
   if (erasure_->next) return remove_covered();
   const auto compacted = store_->database().finish_compaction();
@@ -161,19 +160,17 @@ Result<SearchIndex::Pace> SearchIndex::erase() {
 
 Result<SearchIndex::Pace> SearchIndex::remove_covered() {
   std::size_t seen = 0;
-  const ExamId first = *std::exchange(erasure_->next, std::nullopt);
-  Result<void> removed;
-  const auto scanned = store_->scan_entries(first, [&](const Entry& entry) {
-    if (++seen > entries_per_step) {
-      erasure_->next = entry.exam.id;
-    } else if (is_covered(entry)) {
-      removed = store_->remove(entry);
-      store_->put_erased(entry.position(), entry.exam.request.establishment);
+  const Place first = *std::exchange(erasure_->next, std::nullopt);
+  const auto scanned = store_->scan_rows(first, [&](Place place, const Row& row) {
+    if (++seen > rows_per_step) {
+      erasure_->next = place;
+    } else if (target_.forgotten->covers(row.archived_at, row.exam, row.hospital)) {
+      store_->remove(place, row.exam);
+      store_->put_erased(row.position(), row.hospital);
     }
-    return removed && !erasure_->next;
+    return !erasure_->next;
   });
   if (!scanned) return scanned.error();
-  if (!removed) return removed.error();
   if (auto committed = store_->commit(mark_); !committed) return committed.error();
   if (!erasure_->next) store_->database().begin_compaction();
   return Pace::busy;
@@ -192,11 +189,16 @@ Result<void> SearchIndex::scan(const Selection& selection,
   }));
 }
 
-Result<Entry> SearchIndex::entry(ExamId exam) {
-  if (!store_) return Error{Errc::corrupt, "the index was discarded"};
-  auto found = store_->entry(exam);
-  if (found && *found) return std::move(**found);
-  return checked(found ? Error{Errc::corrupt, "a row has no entry"} : found.error()).error();
+/// From the archive. A rebuild would not repair a failure here, so the index stays.
+Result<Entry> SearchIndex::entry(ExamId id) {
+  const auto found = archive_.archived(id);
+  if (!found) return found.error();
+  if (!*found) return Error{Errc::unknown_exam, {}};
+  const storage::ArchiveRecord& record = **found;
+  if (room::is_blank(record.bytes)) return Error{Errc::erased, {}};
+  Exam exam;
+  if (room::from_canonical(record.bytes, exam)) return entry_of(summary_of(exam), record.index);
+  return Error{Errc::corrupt, "archive record " + std::to_string(record.index.value)};
 }
 
 Result<void> SearchIndex::scan_outcomes(FedTime from, Position below,

@@ -60,10 +60,10 @@ class SearchIndex final : public Index {
   Progress progress() const override;
 
  private:
-  /// An erasure removes the covered entries, then compacts the files.
+  /// An erasure removes the covered exams, then compacts the files.
   struct Erasure {
-    LogIndex changed;            ///< which state of Forgotten it carries out
-    std::optional<ExamId> next;  ///< the next entry to look at; nothing: the compaction runs
+    LogIndex changed;           ///< which state of Forgotten it carries out
+    std::optional<Place> next;  ///< the next row to look at; nothing: the compaction runs
   };
 
   Result<Pace> try_step();
@@ -72,7 +72,6 @@ class SearchIndex final : public Index {
   Result<void> add(const storage::ArchiveRecord& record);
   Result<Pace> erase();
   Result<Pace> remove_covered();
-  bool is_covered(const Entry& entry) const;
   IndexMark empty_mark() const;
   void discard(const Error& cause);
   /// Discards the index if a query of it has failed.

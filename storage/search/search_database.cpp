@@ -2,63 +2,67 @@
 
 #include <rocksdb/cache.h>
 #include <rocksdb/db.h>
-#include <rocksdb/slice_transform.h>
+#include <rocksdb/merge_operator.h>
 #include <rocksdb/table.h>
 #include <rocksdb/write_batch.h>
 
-#include <algorithm>
 #include <chrono>
-#include <cstdint>
-#include <tuple>
+#include <deque>
+#include <map>
 
 #include "storage/wal/rocks_status.hpp"
 
 namespace vigie::storage {
 namespace {
 
-/// RocksDB's log quotes keys, which hold patients' names.
+/// RocksDB's log may quote stored data, and no erasure would reach it.
 class DiscardedLog final : public rocksdb::Logger {
  public:
   using rocksdb::Logger::Logv;
   void Logv(const char*, va_list) override {}
 };
 
+class Concatenation final : public rocksdb::MergeOperator {
+ public:
+  const char* Name() const override { return "vigie.concatenation"; }
+  bool FullMergeV2(const MergeOperationInput& in, MergeOperationOutput* out) const override {
+    out->new_value = in.existing_value ? in.existing_value->ToStringView() : "";
+    for (const rocksdb::Slice& part : in.operand_list) out->new_value += part.ToStringView();
+    return true;
+  }
+  bool PartialMergeMulti(const rocksdb::Slice&, const std::deque<rocksdb::Slice>& parts,
+                         std::string* joined, rocksdb::Logger*) const override {
+    joined->clear();
+    for (const rocksdb::Slice& part : parts) *joined += part.ToStringView();
+    return true;
+  }
+};
+
 rocksdb::Options index_options() {
   constexpr std::size_t mebibyte = 1024 * 1024;
   rocksdb::BlockBasedTableOptions table;
   table.block_cache = rocksdb::NewLRUCache(4 * mebibyte, 0);
+  table.block_size = 16 * 1024;
   rocksdb::Options options;
   options.table_factory.reset(rocksdb::NewBlockBasedTableFactory(table));
   options.create_if_missing = true;
-  options.compression = rocksdb::kLZ4Compression;
+  options.compression = rocksdb::kNoCompression;  // a total or a sort reads every row
   options.write_buffer_size = 4 * mebibyte;
   options.arena_block_size = 64 * 1024;
   options.target_file_size_base = 16 * mebibyte;
   options.max_bytes_for_level_base = 16 * mebibyte;
   options.max_open_files = 64;
   options.allow_fallocate = false;
-  // The memtable starts each search from the last key of the same kind. It needs a single writer.
-  options.allow_concurrent_memtable_write = false;
-  options.memtable_insert_with_hint_prefix_extractor.reset(rocksdb::NewCappedPrefixTransform(1));
+  options.merge_operator = std::make_shared<Concatenation>();
   options.bytes_per_sync = mebibyte;  // so that the journal's syncs do not wait behind a whole file
   options.max_bgerror_resume_count = 0;
   options.stats_dump_period_sec = options.stats_persist_period_sec = 0;
   options.info_log = std::make_shared<DiscardedLog>();
-  // The manifest holds each file's first and last key. A new one at each change forgets old files.
-  options.max_manifest_file_size = 1;
+  options.max_manifest_file_size = mebibyte;
   // The thread pools are shared. The index compacts on one thread, which leaves one to the journal.
   options.max_background_jobs = 2;
   options.env->IncBackgroundThreadsIfNeeded(2, rocksdb::Env::Priority::LOW);
   return options;
-}
-
-/// Sorts as the key's first eight bytes do, which decides most comparisons.
-std::uint64_t sort_prefix(std::string_view key) {
-  std::uint64_t prefix = 0;
-  for (std::size_t i = 0; i < sizeof prefix; ++i) {
-    prefix = prefix << 8 | (i < key.size() ? static_cast<std::uint8_t>(key[i]) : 0);
-  }
-  return prefix;
 }
 
 }  // namespace
@@ -93,26 +97,28 @@ SearchDatabase::~SearchDatabase() {
   compaction_.wait();
 }
 
-Result<std::string> SearchDatabase::get(std::string_view key) const {
+Result<std::string> SearchDatabase::get(const std::string& key) const {
+  const auto changed = changes_.find(key);
+  if (changed != changes_.end() && changed->second.is_whole) return changed->second.bytes;
   std::string value;
   const auto status = db_->Get({}, key, &value);
   if (!status.ok() && !status.IsNotFound()) return to_error(status);
+  if (changed != changes_.end()) value += changed->second.bytes;
   return value;
 }
 
-// The changes are sorted first: the memtable inserts ascending keys at a fraction of the cost of
-// scattered ones.
 Result<void> SearchDatabase::commit() {
-  std::vector<std::tuple<std::uint64_t, std::string_view, std::size_t>> order;
-  order.reserve(changes_.size());
-  for (const Change& change : changes_) {
-    order.emplace_back(sort_prefix(change.key), change.key, order.size());
-  }
-  std::sort(order.begin(), order.end());
+  std::map<std::string_view, const Change*> sorted;  // the memtable inserts ascending keys faster
+  for (const auto& [key, change] : changes_) sorted.emplace(key, &change);
   rocksdb::WriteBatch batch;
-  for (const auto& [prefix, key, position] : order) {
-    const std::optional<std::string>& value = changes_[position].value;
-    value ? batch.Put(key, *value) : batch.Delete(key);
+  for (const auto& [key, change] : sorted) {
+    if (!change->is_whole) {
+      batch.Merge(key, change->bytes);
+    } else if (change->bytes.empty()) {
+      batch.Delete(key);
+    } else {
+      batch.Put(key, change->bytes);
+    }
   }
   changes_.clear();
   rocksdb::WriteOptions options;

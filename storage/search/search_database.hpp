@@ -1,6 +1,7 @@
 // The RocksDB database under the search index: ordered keys and values, whose meaning only
 // nodes/search knows. It has no write-ahead log, so a crash leaves the state of an earlier commit.
-// Keys may hold patients' names: an erased key is in no file after a compaction and a flush().
+// A replaced value is in no file after a compaction and a flush(). A key may stay in the manifest,
+// so it must hold no patient data.
 #pragma once
 
 #include <filesystem>
@@ -9,8 +10,8 @@
 #include <optional>
 #include <string>
 #include <string_view>
+#include <unordered_map>
 #include <utility>
-#include <vector>
 
 #include "messages/types/result.hpp"
 
@@ -47,31 +48,31 @@ class SearchDatabase {
   explicit SearchDatabase(std::unique_ptr<rocksdb::DB> db);
   ~SearchDatabase();
 
-  /// The committed value; empty if the key is absent.
-  Result<std::string> get(std::string_view key) const;
+  /// With the changes that await commit(); empty if the key is absent.
+  Result<std::string> get(const std::string& key) const;
 
-  void put(std::string key, std::string value) {
-    changes_.push_back({std::move(key), std::move(value)});
-  }
-  void erase(std::string key) { changes_.push_back({std::move(key), std::nullopt}); }
-  /// Applies all of those changes or none, and forgets them. The last change of a key counts.
+  /// An empty value erases the key.
+  void put(const std::string& key, std::string value) { changes_[key] = {std::move(value), true}; }
+  /// What the caller appends to this is appended to the key's value, which is not read for that.
+  std::string& tail(const std::string& key) { return changes_[key].bytes; }
+  /// Applies all of those changes or none. Cost: one write for each key, however often it changed.
   Result<void> commit();
 
-  /// Starts to rewrite every file without the erased keys, on RocksDB's threads.
+  /// Starts to rewrite every file without the replaced values, on RocksDB's threads.
   void begin_compaction();
   /// Nothing while the compaction runs; then its outcome, once.
   std::optional<Result<void>> finish_compaction();
-  /// Writes what was committed to the disk, and starts a manifest that names only current files.
+  /// Writes what was committed to the disk.
   Result<void> flush();
 
  private:
   struct Change {
-    std::string key;
-    std::optional<std::string> value;  ///< nothing: the key is erased
+    std::string bytes;
+    bool is_whole = false;  ///< else they follow the stored value
   };
 
   std::unique_ptr<rocksdb::DB> db_;
-  std::vector<Change> changes_;
+  std::unordered_map<std::string, Change> changes_;
   std::future<Result<void>> compaction_;
 };
 

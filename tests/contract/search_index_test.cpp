@@ -97,7 +97,7 @@ TEST_F(SearchIndexTest, FindsWhatAScanOfAllExamsFinds) {
   std::mt19937 random(1);
   const auto below = [&](std::uint32_t end) { return static_cast<std::uint32_t>(random() % end); };
   const auto word = [&] {
-    std::string letters(1 + below(3), 'a');
+    std::string letters(1 + below(4), 'a');
     for (char& letter : letters) letter = "abc"[below(3)];
     return letters;
   };
@@ -107,6 +107,8 @@ TEST_F(SearchIndexTest, FindsWhatAScanOfAllExamsFinds) {
     Exam exam = exam_of(1 + below(300), word() + ' ' + word(), 1 + below(4));  // some close twice
     exam.received_at = moment();
     archive(exam);
+    if (below(4) == 0) settle();
+    if (i % 150 == 0) reopen();  // so that a list has parts in several files
     newest[exam.id.value] = search::entry_of(search::summary_of(exam), {records});
   }
   settle();
@@ -149,6 +151,22 @@ TEST_F(SearchIndexTest, HasOneOutcomeForEachExamUntilItIsErased) {
   EXPECT_EQ(index->entry({3})->archived_at, LogIndex{5});
 }
 
+TEST_F(SearchIndexTest, OutcomesComeNewestFirstInWhateverOrderExamsClosed) {
+  for (const std::uint64_t id : {5u, 1u, 7u, 3u, 4u, 8u, 2u, 6u}) {
+    Exam exam = exam_of(id, "Roux");
+    exam.received_at = FedTime{} + 7_h * static_cast<std::int64_t>(id);
+    archive(exam);
+  }
+  settle();
+  EXPECT_EQ(outcomes(FedTime{} + 35_h, {FedTime{} + 56_h, {8}}), (Ids{7, 6, 5}));
+  Ids first;
+  EXPECT_TRUE(index->scan_outcomes({}, {FedTime{} + 99_h, {}}, [&](const kpi::Outcome& outcome) {
+    first.push_back(outcome.exam.value);
+    return first.size() < 3;
+  }));
+  EXPECT_EQ(first, (Ids{8, 7, 6}));
+}
+
 TEST_F(SearchIndexTest, KnowsAHospitalsErasedExamsDuringAndAfterTheErasure) {
   const auto erased = [&](FedTime from, FedTime until) {
     Ids ids;
@@ -172,7 +190,7 @@ TEST_F(SearchIndexTest, KnowsAHospitalsErasedExamsDuringAndAfterTheErasure) {
 }
 
 TEST_F(SearchIndexTest, IsIncompleteUntilItHasReadTheArchiveAndContinuesAfterARestart) {
-  for (std::uint64_t id = 1; id <= 300; ++id) archive(exam_of(id, "Roux"));
+  for (std::uint64_t id = 1; id <= 1100; ++id) archive(exam_of(id, "Roux"));
   EXPECT_FALSE(index->progress().is_complete()) << "before it knows the room";
   aim();
   EXPECT_EQ(index->step(), SearchIndex::Pace::busy);
@@ -181,7 +199,7 @@ TEST_F(SearchIndexTest, IsIncompleteUntilItHasReadTheArchiveAndContinuesAfterARe
   aim();
   EXPECT_EQ(index->step(), SearchIndex::Pace::idle) << "one step was left";
   EXPECT_TRUE(index->progress().is_complete());
-  EXPECT_EQ(named("roux").size(), 300u);
+  EXPECT_EQ(named("roux").size(), 1100u);
   EXPECT_TRUE(events.empty());
 }
 
@@ -221,6 +239,53 @@ TEST_F(SearchIndexTest, AnIndexOfAnotherDataDirectoryIsReplaced) {
   journal.reset();
 }
 
+TEST_F(SearchIndexTest, AnIndexOfAnEarlierFormatIsReplaced) {
+  archive(exam_of(1, "Roux"));
+  settle();
+  index.reset();
+  {
+    search::IndexStore store(*SearchDatabase::open(place.folder));
+    search::IndexMark mark = **store.mark();
+    mark.format = 4;
+    store.database().put("tnzzqxjkvw", "posting");
+    ASSERT_TRUE(store.commit(mark));
+  }
+  ASSERT_TRUE(has_file_with("qxjkvw"));
+  reopen();
+  settle();
+  EXPECT_EQ(events, std::vector<std::string>{"search_index_rebuilding"});
+  EXPECT_EQ(named("roux"), Ids{1});
+  EXPECT_FALSE(has_file_with("qxjkvw"));
+}
+
+TEST_F(SearchIndexTest, ContinuesFromTheFilesThatACrashLeaves) {
+  archive(exam_of(1, "Roux"));
+  settle();
+  reopen();
+  archive(exam_of(2, "Roux"));
+  settle();
+  const RocksPlace crashed;
+  fs::copy(place.folder, crashed.folder);
+  index.reset();
+  fs::remove_all(place.folder);
+  fs::copy(crashed.folder, place.folder);
+  reopen();
+  settle();
+  EXPECT_EQ(named("roux"), (Ids{2, 1}));
+  EXPECT_EQ(found({}), (Ids{2, 1}));
+  EXPECT_TRUE(events.empty());
+}
+
+TEST_F(SearchIndexTest, ARecordThatIsBlankedAfterAScanHasNoEntry) {
+  const Exam exam = exam_of(1, "Roux");
+  archive(exam);
+  settle();
+  EXPECT_EQ(index->entry({1})->patient.birth_name, "Roux");
+  ASSERT_TRUE(journal->replace_archived({{{1}, {1}, room::blank_of(room::canonical_bytes(exam))}}));
+  EXPECT_EQ(index->entry({1}).error().code, Errc::erased);
+  EXPECT_TRUE(events.empty());
+}
+
 TEST_F(SearchIndexTest, WaitsForDiskSpaceAndForRecordsThatTheArchiveLacks) {
   archive(exam_of(1, "Roux"));
   may_grow = false;
@@ -234,7 +299,6 @@ TEST_F(SearchIndexTest, WaitsForDiskSpaceAndForRecordsThatTheArchiveLacks) {
   EXPECT_EQ(named("roux"), Ids{1});
 }
 
-/// The names repeat nothing, so compression leaves them readable.
 TEST_F(SearchIndexTest, AnErasedExamLeavesTheResultsAtOnceAndThenEveryFile) {
   Exam by_age = exam_of(1, "zzqxjkvw"), by_hospital = exam_of(2, "zzwvkjxq", 2);
   Exam reopened = exam_of(3, "zzjqwxkv");
@@ -253,8 +317,29 @@ TEST_F(SearchIndexTest, AnErasedExamLeavesTheResultsAtOnceAndThenEveryFile) {
   settle();
   EXPECT_EQ(index->erased(), forgotten.changed);
   for (const char* name : {"qxjkvw", "wvkjxq", "jqwxkv"}) EXPECT_FALSE(has_file_with(name)) << name;
-  EXPECT_FALSE(has_file_with("tnzz")) << "the manifest names a file's last key";
   EXPECT_EQ(named("corrected"), Ids{3});
+}
+
+TEST_F(SearchIndexTest, AnErasureOfSeveralStepsLeavesNoValueInAnyList) {
+  for (std::uint64_t id = 1; id <= 4500; ++id) {
+    const std::string value = (id % 3 ? "777777" : "kept") + std::to_string(id);
+    Exam exam = exam_of(id, value, id % 3 ? 2 : 1);
+    exam.received_at = FedTime{} + 1_h * static_cast<std::int64_t>(id % 50);
+    exam.request.accessions = {value};
+    if (id % 3) exam.request.patient_key = {777777, id};
+    archive(exam);
+  }
+  settle();
+  forgotten = {{}, {}, {{{2}, {records}}}, {records}};
+  settle();
+  EXPECT_EQ(found({{{{}, search::name_terms("kept")}}}).size(), 1500u);
+  EXPECT_TRUE(events.empty());
+  index.reset();
+  const auto database = *SearchDatabase::open(place.folder);
+  SearchDatabase::Cursor it(*database);
+  for (it.seek(""); !it.key().empty(); it.next()) {
+    ASSERT_EQ(it.value().find("777777"), std::string_view::npos) << it.key().front();
+  }
 }
 
 TEST_F(SearchIndexTest, ARebuildIndexesOnlyTheOrderNumberOfAnErasedExam) {

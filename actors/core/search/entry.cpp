@@ -4,7 +4,6 @@
 #include <iterator>
 #include <utility>
 
-#include "actors/core/room/canonical.hpp"
 #include "actors/core/room/visibility.hpp"
 #include "actors/core/search/words.hpp"
 #include "messages/hl7/orders/order.hpp"
@@ -12,14 +11,6 @@
 #include "messages/types/event.hpp"
 
 namespace vigie::search {
-
-template <class F, room::Is<Entry> T>
-void fields(F&& f, T& x) {
-  // The exam comes last, because its optional tail ends only where the bytes do.
-  f(x.patient.birth_name, x.patient.usual_name, x.patient.given, x.patient.birth_date,
-    x.patient.sex, x.patient.numbers, x.archived_at, x.exam);
-}
-
 namespace {
 
 Term term_of(char field, std::string_view value) {
@@ -130,21 +121,14 @@ Entry entry_of(Exam summary, LogIndex archived_at) {
   return {std::move(summary), std::move(patient), archived_at};
 }
 
-std::string encode(const Entry& entry) { return room::canonical_bytes(entry); }
-
-std::optional<Entry> decode_entry(std::string_view bytes) {
-  Entry entry;
-  if (!room::from_canonical(bytes, entry)) return std::nullopt;
-  return entry;
-}
-
-std::vector<Term> terms_of(const Entry& entry) { return terms_in_fields(entry, "abehiknoprwx"); }
+std::vector<Term> terms_of(const Entry& entry) { return terms_in_fields(entry, term_fields); }
 
 std::vector<Term> terms_in_fields(const Entry& entry, std::string_view fields) {
   const auto wants = [&](char field) { return fields.find(field) != std::string_view::npos; };
   const Exam& exam = entry.exam;
   const Patient& patient = entry.patient;
   std::vector<Term> terms;
+  terms.reserve(2 * fields.size());
   if (wants('e')) {
     terms.push_back(exam_term(exam.id));
     std::ranges::transform(exam.local.numbers, std::back_inserter(terms), exam_term);

@@ -2,7 +2,6 @@
 #pragma once
 
 #include <compare>
-#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -38,14 +37,13 @@ struct Entry {
 /// A copy of what a row of results shows and of what room::visibility reads. It is cheap enough for
 /// the dispatch thread: it leaves out reports' texts and does not parse the patient payload.
 Exam summary_of(const Exam& exam);
-/// @param summary From summary_of().
+/// @param summary From summary_of(); or the whole exam, if only its row and terms are kept.
 Entry entry_of(Exam summary, LogIndex archived_at);
-
-std::string encode(const Entry& entry);
-std::optional<Entry> decode_entry(std::string_view bytes);
 
 /// One letter that names the field, then the normalised value. It contains no zero byte.
 using Term = std::string;
+/// The letters of all fields. Erasure looks for terms in these only.
+inline constexpr std::string_view term_fields = "abehiknoprwx";
 inline constexpr std::size_t term_bytes_max = 200;  ///< of the value; a longer one is cut
 /// Sorted, without duplicates.
 std::vector<Term> terms_of(const Entry& entry);

@@ -2,7 +2,7 @@
 // the archive. Query thread only.
 //
 // The index never shows an erased exam or a synthetic one. It shows an exam that was reopened as it
-// was when it last closed. After Errc::corrupt or Errc::io_error it rebuilds itself.
+// was when it last closed. After a scan has failed, it rebuilds itself.
 #pragma once
 
 #include <cstdint>
@@ -34,7 +34,8 @@ class Index {
   /// Visits the rows that match, the newest day first, until `visit` returns false.
   virtual Result<void> scan(const Selection& selection,
                             const std::function<bool(const Row&)>& visit) = 0;
-  /// Of an exam that a scan has just visited.
+  /// Of an exam that a scan has just visited. Cost: reads its archive record.
+  /// @errors erased: since that scan; others if the archive cannot be read.
   virtual Result<Entry> entry(ExamId exam) = 0;
   /// Visits the closed exams with this order number, newest first, erased ones included.
   virtual Result<void> find_order(std::string_view number,

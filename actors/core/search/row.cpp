@@ -77,6 +77,7 @@ std::string encode_row(const Entry& entry) {
     return numbers.empty() ? std::string() : sort_text(numbers.front());
   };
   std::string bytes;
+  bytes.reserve(sizeof(RowFacts) + sort_text_bytes_max);
   append_values(bytes, exam.id.value, exam.received_at.value, entry.archived_at.value,
                 turnaround ? turnaround->value : RowFacts::unsigned_exam,
                 request.establishment.value, exam.reader.value, exam.state, exam.urgency,

@@ -446,7 +446,7 @@ void SearchRun::read_page(Index& index) {
       page_.push_back(is_parsed ? std::move(*open) : entry_of(std::move(open->exam), {}));
     } else if (auto closed = index.entry(rows[i].position.exam)) {
       page_.push_back(std::move(*closed));
-    } else {
+    } else if (closed.error().code != Errc::erased) {
       has_index_failed_ = true;
     }
   }

@@ -5,6 +5,8 @@
 #include <algorithm>
 #include <array>
 
+#include "messages/support/text.hpp"
+
 namespace vigie::search {
 namespace {
 
@@ -26,8 +28,23 @@ bool is_in_word(utf8proc_int32_t character) {
          category == UTF8PROC_CATEGORY_LO || category == UTF8PROC_CATEGORY_ND;
 }
 
-/// Appends the folded form of one character to the last word, or starts the next word.
-void append_folded(std::vector<std::string>& words, utf8proc_int32_t character) {
+void end_word(std::string& words) {
+  if (!words.empty() && words.back() != ' ') words += ' ';
+}
+
+/// As append_folded(), without Unicode's tables.
+void append_ascii(std::string& words, char character) {
+  if (character >= 'A' && character <= 'Z') {
+    words += static_cast<char>(character - 'A' + 'a');
+  } else if ((character >= 'a' && character <= 'z') || (character >= '0' && character <= '9')) {
+    words += character;
+  } else {
+    end_word(words);
+  }
+}
+
+/// Appends the folded form of one character to the last word, or ends that word.
+void append_folded(std::string& words, utf8proc_int32_t character) {
   constexpr auto options =
       static_cast<utf8proc_option_t>(UTF8PROC_CASEFOLD | UTF8PROC_DECOMPOSE | UTF8PROC_COMPAT |
                                      UTF8PROC_STRIPMARK | UTF8PROC_IGNORE);
@@ -37,13 +54,13 @@ void append_folded(std::vector<std::string>& words, utf8proc_int32_t character) 
   for (std::ptrdiff_t i = 0; i < std::min(count, std::ssize(parts)); ++i) {
     const utf8proc_int32_t part = parts[static_cast<std::size_t>(i)];
     if (!is_in_word(part)) {
-      words.emplace_back();
+      end_word(words);
     } else if (const std::string_view plain = plain_spelling(part); !plain.empty()) {
-      words.back() += plain;
+      words += plain;
     } else {
       std::array<utf8proc_uint8_t, 4> bytes{};
       const auto length = utf8proc_encode_char(part, bytes.data());
-      words.back().append(bytes.begin(), bytes.begin() + length);
+      words.append(bytes.begin(), bytes.begin() + length);
     }
   }
 }
@@ -51,25 +68,25 @@ void append_folded(std::vector<std::string>& words, utf8proc_int32_t character) 
 }  // namespace
 
 std::vector<std::string> words_of(std::string_view text) {
-  std::vector<std::string> words(1);
+  return support::split(sort_text(text), " ");
+}
+
+std::string sort_text(std::string_view text) {
+  std::string words;
   while (!text.empty()) {
+    if (static_cast<unsigned char>(text.front()) < 0x80) {
+      append_ascii(words, text.front());
+      text.remove_prefix(1);
+      continue;
+    }
     utf8proc_int32_t character = 0;
     const auto length = utf8proc_iterate(reinterpret_cast<const utf8proc_uint8_t*>(text.data()),
                                          std::ssize(text), &character);
     append_folded(words, length > 0 ? character : ' ');
     text.remove_prefix(length > 0 ? static_cast<std::size_t>(length) : 1);
   }
-  std::erase(words, std::string{});
+  if (words.ends_with(' ')) words.pop_back();
   return words;
-}
-
-std::string sort_text(std::string_view text) {
-  std::string joined;
-  for (const std::string& word : words_of(text)) {
-    if (!joined.empty()) joined += ' ';
-    joined += word;
-  }
-  return joined;
 }
 
 }  // namespace vigie::search
