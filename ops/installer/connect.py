@@ -27,8 +27,8 @@ def parser() -> argparse.ArgumentParser:
     made = Parser(
         prog="vigie connect", allow_abbrev=False, epilog="See ops/docs/connect-a-hospital.md.",
         description="Add a hospital and its HL7 feed, and test both directions (administrator). The nodes of "
-                    "its centres restart, one at a time. Running it again replaces the feed, so repeat "
-                    "all earlier options.")
+                    "its centres restart, one at a time. To change the feed, repeat the whole command; "
+                    "it is refused if it omits a current setting.")
     add = made.add_argument
     add("name", metavar="HOSPITAL", help="its short name, such as ch-gap; the feed is HOSPITAL-ris")
     add("-C", "--config", default=os.environ.get("VIGIE_CONFIG"), help="the administrator's client file")
@@ -49,6 +49,8 @@ def parser() -> argparse.ArgumentParser:
     add("--port", type=int, help="for orders (default: the next free one, from 6661)")
     add("--first-port", type=int, default=FIRST_PORT, help=argparse.SUPPRESS)
     add("--set", action="append", default=[], metavar="KEY=VALUE", help="another [[feed]] setting")
+    add("--unset", action="extend", nargs="+", default=[], metavar="KEY",
+        help="return these [[feed]] settings to their defaults")
     add("--ssh", default="ssh root@{host}", metavar="COMMAND",
         help="runs a command as root at {host} or {centre} (default: %(default)s); "
              "`none` prints the command instead")
@@ -109,6 +111,15 @@ def agreed_modalities(directory: Table, hospital: Table) -> set[str]:
             if not names.keys() & one.keys() or any(names[key] & set(one.get(key, [])) for key in names)}
 
 
+def amend_agreement(agreement: Table, options: argparse.Namespace) -> None:
+    if options.legal_basis:
+        agreement["legal_basis"] = options.legal_basis
+    signatories = [agreement.get(party, {}).get("by") for party in ("requester", "provider")]
+    if options.signed_by and options.signed_by != signatories:
+        raise Failure(f"the agreement {options.name} has other signatories: omit --signed-by, or change them "
+                      "with `vigie directory apply`")
+
+
 def add_agreement(directory: Table, hospital: Table, options: argparse.Namespace) -> None:
     """For the modalities that have none: with all centres, at any hour, and with regulation."""
     name, signatories, agreed = options.name, options.signed_by, agreed_modalities(directory, hospital)
@@ -118,8 +129,10 @@ def add_agreement(directory: Table, hospital: Table, options: argparse.Namespace
             for modality in privilege["modalities"]}
     if not read:
         raise Failure("an agreement needs a radiologist: add one first, with `vigie invite`")
+    if own := find(directory, "agreement", "name", name):
+        return amend_agreement(own, options)
     missing = sorted(read - agreed - {"US"})
-    if not signatories or not missing or find(directory, "agreement", "name", name):
+    if not signatories or not missing:
         return
     if not find(directory, "group", "name", "tous"):
         add_row(directory, "group", {"name": "tous", "sites": [site["name"] for site in directory["site"]]})
@@ -148,6 +161,7 @@ def centre_command(options: argparse.Namespace, *flags: str) -> str:
     words = ["vigie", "connect", options.name, "--here", "--results", options.results]
     words += ["--tls", options.tls] if options.tls else ["--vpn"]
     words += ["--from", *options.senders] if options.senders else []
+    words += ["--unset", *options.unset] if options.unset else []
     words += ["--port", str(options.port)] if options.port else ["--first-port", str(options.first_port)]
     return shlex.join([*words, *(f"--set={one}" for one in options.set), *flags])
 

@@ -10,6 +10,7 @@ import ipaddress
 import itertools
 import os
 import re
+import shlex
 import shutil
 import socket
 import time
@@ -17,12 +18,13 @@ import tomllib
 from collections.abc import Callable
 from pathlib import Path
 
-from .settings import toml
+from .settings import toml, toml_value
 from .system import Failure, Table, attempt, run, say, wait_until
 
 TEST_HOST = "127.86.73.71"
 FIRST_PORT = 6661
 RESTART_SECONDS = 120
+TLS_FILES = {"client_ca": "hospital-ca.pem", "server_cert": "centre.pem", "server_key": "centre.key"}
 
 
 def output_of(*words: str | Path) -> str:
@@ -68,8 +70,7 @@ def feed_tables(options: argparse.Namespace, host: str, port: int) -> tuple[Tabl
             "transport": "tls" if options.tls else "vpn", "allow_from": list(map(str, senders)),
             "results": options.results}
     if options.tls:
-        files = {"client_ca": "hospital-ca.pem", "server_cert": "centre.pem", "server_key": "centre.key"}
-        feed |= {key: os.path.join(options.tls, file) for key, file in files.items()}
+        feed |= {key: os.path.join(options.tls, file) for key, file in TLS_FILES.items()}
     for text in options.set:
         feed |= setting(text)
     return feed, {"name": f"{name}-test", "establishments": [name], "trial": True,
@@ -93,6 +94,41 @@ def with_feeds(text: str, name: str, feeds: tuple[Table, Table]) -> str:
         if other["name"] in (feed["name"] for feed in feeds):
             raise Failure(f"the feed {other['name']} was written by hand: edit it in site.toml")
     return before + begin + "".join(f"[[feed]]\n{toml(feed)}" for feed in feeds) + end + after
+
+
+def omitted_settings(options: argparse.Namespace, old: Table, new: Table) -> Table:
+    """The settings of the old feed that would be removed or reset although no option names them."""
+    named = {"results", "transport", *options.unset, *(text.partition("=")[0] for text in options.set)}
+    if options.senders:
+        named.add("allow_from")
+    if options.port and host_of(old["listen"]) == host_of(new["listen"]):
+        named.add("listen")
+    if options.tls and tls_folder(old):
+        named.update(TLS_FILES)
+    return {key: value for key, value in old.items() if key not in named and new.get(key) != value}
+
+
+def tls_folder(feed: Table) -> str:
+    """The argument of --tls that gives this feed's files, if there is one."""
+    folder = os.path.dirname(feed.get("client_ca", ""))
+    is_standard = all(feed.get(key) == os.path.join(folder, file) for key, file in TLS_FILES.items())
+    return folder if is_standard else ""
+
+
+def refuse_omissions(options: argparse.Namespace, old: Table, new: Table) -> None:
+    """Keeping omitted settings instead would leave a newly added centre without them."""
+    omitted = omitted_settings(options, old, new)
+    words = ["--from", *omitted["allow_from"]] if "allow_from" in omitted else []
+    for key, value in omitted.items():
+        if key != "allow_from":
+            words += ["--set", f"{key}={value if isinstance(value, str) else toml_value(value)}"]
+    remedy = f"add: {shlex.join(words)}"
+    if old.get("transport") == "tls" and new["transport"] != "tls" and "transport" not in options.unset:
+        omitted["transport"] = "tls"
+        remedy = f"replace --vpn with: --tls {shlex.quote(tls_folder(old) or 'DIR')}"
+    if omitted:
+        raise Failure(f"{old['name']} has settings that this command omits.\n"
+                      f"  To keep them, {remedy}\n  To remove them, add: --unset {' '.join(omitted)}")
 
 
 def wait_for(problem: Callable[[], str], seconds: int) -> None:
@@ -192,6 +228,9 @@ def connect_here(options: argparse.Namespace) -> int:
     host = node.settings.get("client_listen", "127.0.0.1:").rpartition(":")[0]
     feed, test_feed = feeds = feed_tables(options, host, choose_port(options, node.settings.get("feed", [])))
     text = with_feeds(node.text, options.name, feeds)
+    for old in node.settings.get("feed", []):
+        if old["name"] == feed["name"]:
+            refuse_omissions(options, old, feed)
     must_restart = text != node.text or node.previous.exists()
     if must_restart:
         node.check(text)

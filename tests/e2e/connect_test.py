@@ -1,13 +1,17 @@
 #!/usr/bin/python3
 """vigie connect on three real nodes. Scripts stand in for ssh and systemctl."""
 import os
+import shlex
 import subprocess
 import sys
+import unittest
 from pathlib import Path
 
 sys.dont_write_bytecode = True
 sys.path.insert(0, os.path.dirname(os.path.abspath(__file__)))
 import demo  # noqa: E402
+from installer import connect, connect_feed  # noqa: E402
+from installer.system import Failure  # noqa: E402
 
 SSH = '#!/bin/sh\nCENTRE=$1 exec sh -c "$2 --port $((PORT + ${#1})) --site $FOLDER/$1/site.toml"\n'
 SYSTEMCTL = """#!/bin/sh
@@ -85,6 +89,50 @@ class Connect(demo.Case):
         demo.wait_until("the loss", lambda: nodes.metric("marseille", "vigie_site_in_service{") == 2)
         self.assertIn("could stop the service", self.connect(75, "--set", "sections=true"))
         self.assertEqual(self.state(), after)
+
+    def test_a_second_run_neither_drops_nor_ignores_an_option(self):
+        self.connect(0, "--set", "sections=true")
+        before = self.state()
+        self.assertIn("add: --set sections=true", self.connect(78, "--centres", "bordeaux", "lyon"))
+        self.assertIn("other signatories", self.connect(78, "--signed-by", "un", "autre"))
+        self.assertEqual(self.state(), before)
+        self.connect(0, "--unset", "sections", "--legal-basis", "article 12")
+        self.assertNotIn("sections", self.nodes.toml("lyon", "site.toml")["feed"][-2])
+        self.assertIn("article 12", self.state()[0])
+
+
+class OmittedOptions(unittest.TestCase):
+    def rerun(self, first, second):
+        """Returns the old feed and the new one."""
+        runs = [connect.parser().parse_args(shlex.split(f"ch-gap --results mllps://10.8.4.7:6663 {words}"))
+                for words in (first, second)]
+        old, new = (connect_feed.feed_tables(one, "10.8.0.1", one.port or 6661)[0] for one in runs)
+        connect_feed.refuse_omissions(runs[1], old, new)
+        return old, new
+
+    def test_the_refusal_prints_options_that_keep_or_remove_the_setting(self):
+        for option in ("--from 10.8.4.0/24 10.8.5.1", "--set client_cert=/c.pem --set client_key=/c.key",
+                       "--set client_ca=/other.pem", "--set listen=10.9.0.1:6661", "--set trial=true",
+                       "--set 'charset=UNICODE UTF-8'", """--set 'identifiers={ch-gap=["GAP"]}'"""):
+            with self.subTest(option):
+                first = f"--tls /tls {option}"
+                with self.assertRaises(Failure) as refusal:
+                    self.rerun(first, "--tls /tls")
+                keep, remove = (line.partition("add:")[2] for line in str(refusal.exception).splitlines()[1:])
+                self.assertEqual(*self.rerun(first, f"--tls /tls {keep}"))
+                self.assertNotEqual(*self.rerun(first, f"--tls /tls {remove}"))
+
+    def test_tls_is_turned_off_only_on_request(self):
+        self.assertRaisesRegex(Failure, "--tls /tls", self.rerun, "--tls /tls", "--vpn")
+        self.rerun("--tls /tls", "--vpn --unset client_ca server_cert server_key transport")
+
+    def test_a_new_address_for_reports_does_not_block_orders_from_the_old_one(self):
+        with self.assertRaisesRegex(Failure, "--from 10.8.4.7/32"):
+            self.rerun("--vpn", "--vpn --results mllp://10.8.4.8:6663")
+
+    def test_what_an_option_names_may_change(self):
+        self.rerun("--vpn --set text=tx", "--tls /tls --set text=ft --from 10.8.5.1 --port 7000")
+        self.rerun("--tls /tls", "--tls /renewed")
 
 
 if __name__ == "__main__":
