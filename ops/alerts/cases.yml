@@ -174,6 +174,24 @@ tests:
       - expr: 'count by (team) (ALERTS{alertname="VigieNoLeader",alertstate="firing"})'
         eval_time: 6m
         exp_samples: [{labels: '{team="both"}', value: 1}]
+  - name: a cut-off centre does not claim that the others have stopped
+    interval: 30s
+    input_series:
+      - {series: 'up{job="vigie",site="lyon"}', values: '1x4'}
+      - {series: 'up{job="vigie",site="bordeaux"}', values: '0x4'}
+      - {series: 'up{job="vigie",site="marseille"}', values: '0x4'}
+      - {series: 'vigie_in_service{site="lyon"}', values: '0x4'}
+    promql_expr_test: []
+    alert_rule_test:
+      - alertname: VigieNoLeader
+        eval_time: 2m
+        exp_alerts:
+          - exp_labels: {severity: page, team: both}
+            exp_annotations:
+              summary: >-
+                No service at lyon. Hospitals must phone, unless their centre works alone. No answer from bordeaux,
+                marseille: phone to ask whether the service continues there.
+              runbook: ops/docs/runbook-alerts.md#vigienoleader
   # No node answers at all.
   - name: VigieNoLeader
     interval: 30s

@@ -328,15 +328,19 @@ groups:
           (label_replace(ALERTS{alertstate="firing",severity="detail"}, "cause", "$1", "alertname", "(.+)"))
 
       # --- Pages ---
-      # Also when the nodes have a leader but commit nothing, and when no node answers.
+      # Also when the nodes have a leader but commit nothing, and when no node answers. The Prometheus of a cut-off
+      # centre cannot tell whether the others are in service, so the text names the centres that it reaches.
       - alert: VigieNoLeader
         expr: count(up{job="vigie"}) unless on () vigie:node_current
         for: 30s
         labels: {severity: page, team: both}
         annotations:
           summary: >-
-            The service has stopped: no centre that this Prometheus can reach is in service. No request is accepted and no
-            exam is assigned, except at a centre that works alone. Hospitals must phone.
+            No service{{ range $i, $node := query "up{job='vigie'} == 1" | sortByLabel "site" }}{{ if $i }},{{ else }} at{{ end }}
+            {{ $node.Labels.site }}{{ end }}. Hospitals must phone, unless their centre works
+            alone.{{ with query "up{job='vigie'} == 0" | sortByLabel "site" }} No answer
+            from{{ range $i, $node := . }}{{ if $i }},{{ end }} {{ $node.Labels.site }}{{ end }}: phone to ask whether
+            the service continues there.{{ end }}
           runbook: ops/docs/runbook-alerts.md#vigienoleader
       # From signature to call: 45 s, plus at most 15 s each for scrape and evaluation, 10 s of group_wait, and 3 s for
       # each Alertmanager that is ahead in the cluster. The 45 s allow one attempt from a second centre.
@@ -354,8 +358,8 @@ groups:
         labels: {severity: page, team: oncall}
         annotations:
           summary: >-
-            The node at {{ $labels.site }} does not answer. Its hospitals and users must use another centre. With three
-            voters, one more failure stops the service.
+            The node at {{ $labels.site }} does not answer: it may be stopped or cut off. Its hospitals and users must use
+            another centre, unless it works alone. With three voters, one more failure stops the service.
           runbook: ops/docs/runbook-alerts.md#vigienodedown
       - alert: VigieNotWatched
         expr: absent(up{job="vigie"})  # after a restart of Prometheus, five minutes after the last scrape

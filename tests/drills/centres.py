@@ -54,7 +54,7 @@ LOST = Scene("lost", ("lyon", "bordeaux", "marseille"), (
     (Drill("VigieCutOff", line_is_cut, (
         At(OFFICE, "vigie status"), At(OFFICE, "vigie incidents"),
         At(OFFICE, "vigie status --centre marseille"),
-        At("marseille", "journalctl -u vigied | grep -E 'out_of_service|site_lost'"), line_is_repaired),
+        At("marseille", "journalctl -u vigied | grep -E 'out_of_service|majority_lost'"), line_is_repaired),
         {"site": "marseille"}, grows=15, ends=CHECK),),
     (Drill("VigieLinkRelayed", one_link_is_cut, (
         At(OFFICE, "vigie status"), At("lyon", "journalctl -u vigied | grep peer_relayed"), line_is_repaired),
