@@ -23,6 +23,7 @@ inline constexpr std::size_t columns_max = 400;      ///< a year, with one day i
 inline constexpr std::size_t cells_max = 1'500'000;  ///< of a file, with the gaps in its rows
 inline constexpr std::size_t cell_bytes_max = 4096;
 inline constexpr std::size_t sheets_max = 64;
+inline constexpr std::size_t notes_max = 400;  ///< of a sheet
 
 struct Cell {
   std::string text;  ///< UTF-8; a date or a time of a workbook as in "2027-01-11 18:00"
@@ -42,6 +43,12 @@ struct Row {
   bool is_hidden = false;
 };
 
+/// A comment that is attached to a cell.
+struct Note {
+  std::uint32_t row = 0, column = 0;
+  std::string text;
+};
+
 struct Sheet {
   std::string name;                     ///< empty for a CSV file
   std::vector<Row> rows;                ///< those that are not empty
@@ -50,6 +57,7 @@ struct Sheet {
   bool is_filtered = false;  ///< a filter is in force, so a hidden row may still be meant
   /// It exceeds a limit, and `rows` has only enough to tell whether the caller needs this sheet.
   std::optional<Problem> problem = {};
+  std::vector<Note> notes = {};  ///< the first notes_max
 };
 
 struct Workbook {

@@ -167,6 +167,18 @@ bool has_filter(pugi::xml_node sheet_or_table) {
          child_named(sheet_or_table, "sheetPr").attribute("filterMode").as_bool();
 }
 
+void read_notes(pugi::xml_node comments, std::vector<Note>& notes) {
+  for (const pugi::xml_node comment : child_named(comments, "commentList").children()) {
+    if (notes.size() == notes_max) return;
+    std::string text;
+    for (const pugi::xml_node run : child_named(comment, "text").children())
+      text += (local_name(run.name()) == "t" ? run : child_named(run, "t")).child_value();
+    const auto [row, column] = address_of(attribute_named(comment, "ref"));
+    notes.push_back(
+        {row, column, text.size() <= cell_bytes_max && is_utf8(text) ? unescaped(text) : "…"});
+  }
+}
+
 class XlsxReader {
  public:
   explicit XlsxReader(std::string_view bytes) : archive_(bytes) {}
@@ -229,11 +241,11 @@ class XlsxReader {
     return relations;
   }
 
-  /// Some programs refer to a table of strings that they neither write nor use.
+  /// Some programs refer to strings or comments that they neither write nor use.
   void for_each_part(const Relations& relations, std::string_view type,
                      const std::function<void(pugi::xml_node)>& read_root) {
     for (auto [at, end] = relations.equal_range(type); at != end && !builder_.has_failed(); ++at) {
-      if (type == "/sharedStrings" && !archive_.has(at->second)) continue;
+      if ((type == "/sharedStrings" || type == "/comments") && !archive_.has(at->second)) continue;
       if (pugi::xml_document part; load(at->second, part)) read_root(part.document_element());
     }
   }
@@ -264,8 +276,11 @@ class XlsxReader {
     if (!load(part, document)) return;
     sheet.is_filtered = has_filter(document.document_element());
     read_rows(document.document_element(), sheet.serial_of_1970);
+    const Relations relations = relations_of(part);
+    for_each_part(relations, "/comments",
+                  [&](pugi::xml_node root) { read_notes(root, sheet.notes); });
     if (std::ranges::none_of(sheet.rows, &Row::is_hidden)) return;
-    for_each_part(relations_of(part), "/table",
+    for_each_part(relations, "/table",
                   [&](pugi::xml_node table) { sheet.is_filtered |= has_filter(table); });
   }
 

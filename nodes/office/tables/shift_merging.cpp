@@ -194,9 +194,10 @@ class ShiftMerger {
           start_column(row),
           about(*other, pinned_.contains(*other)
                             ? Message{" was set since publication, and overlaps this row; correct "
-                                      "the row, or use --discard-swaps",
+                                      "the row, or undo the swaps (--discard-swaps)",
                                       " a été fixée depuis la publication, et chevauche "
-                                      "cette ligne ; corrigez la ligne, ou annulez les échanges"}
+                                      "cette ligne ; corrigez la ligne, ou annulez les échanges "
+                                      "(--discard-swaps)"}
                             : Message{" is in the roster, and overlaps this row",
                                       " figure au tableau, et chevauche cette ligne"}));
     } else if (const Shift* taken = overlapping(withdrawn_, d_, shift)) {
@@ -204,9 +205,10 @@ class ShiftMerger {
           start_column(row),
           about(*taken,
                 {" was withdrawn since publication, and this row would put the "
-                 "reader back at other hours; correct the row, or use --discard-swaps",
+                 "reader back at other hours; correct the row, or undo the swaps (--discard-swaps)",
                  " a été retirée depuis la publication, et cette ligne remettrait "
-                 "le lecteur à d'autres heures ; corrigez la ligne, ou annulez les échanges"}));
+                 "le lecteur à d'autres heures ; corrigez la ligne, ou annulez les échanges "
+                 "(--discard-swaps)"}));
     } else {
       return true;
     }

@@ -40,8 +40,16 @@ std::set<std::string> letter_pairs(const std::string& name) {
   return pairs;
 }
 
+/// Rosters that are put on a wall have a telephone number after each name.
+std::string without_phone_number(const std::string& text) {
+  const std::size_t end = text.find_last_not_of("0123456789 .()") + 1;
+  std::string digits = folded(text.substr(end));
+  std::erase(digits, ' ');
+  return end > 0 && digits.size() == 10 && digits.starts_with('0') ? text.substr(0, end) : text;
+}
+
 NamedReader named_reader(const std::string& text) {
-  NamedReader one{tidied(text)};
+  NamedReader one{without_phone_number(tidied(text))};
   one.hours = take_hours(one.name);
   if (!one.hours.empty()) one.name = support::trim(one.name, " ():,");
   return one;
@@ -111,6 +119,11 @@ Readers ReaderIndex::meant_by(const std::string& name) const {
   return {found.begin(), found.end()};
 }
 
+bool ReaderIndex::is_mentioned_in(const std::string& text) const {
+  return std::ranges::any_of(
+      name_words(text), [&](const std::string& word) { return by_short_form_.contains(word); });
+}
+
 std::vector<NamedReader> ReaderIndex::names_in(const sheets::Cell& cell) const {
   if (!matches(cell.text).empty()) return {{cell.text}};
   NamedReader whole = named_reader(cell.text);
@@ -176,7 +189,14 @@ const Person* ReaderIndex::find(const TableRow& row) const {
   if (!rpps->empty()) return find_by_rpps(row, *rpps);
   const std::string name = person_name_in(row);
   const Readers found = meant_by(name);
-  if (found.empty()) {
+  if (found.empty() && name.find_first_of("(>0123456789") != std::string::npos &&
+      is_mentioned_in(name)) {
+    row.refuse(Column::name,
+               "\"{}\" is more than a name; keep only the readers on guard, as in \"Aulne 18h-23h "
+               "/ Noyer 23h-8h\"",
+               "« {} » contient plus qu'un nom ; ne gardez que les lecteurs de garde, comme dans « "
+               "Aulne 18h-23h / Noyer 23h-8h »");
+  } else if (found.empty()) {
     const std::string nearest = nearest_to(name);
     const Message advice = nearest.empty() ? Message{"give the full name or the RPPS number",
                                                      "indiquez le nom complet ou le numéro RPPS"}

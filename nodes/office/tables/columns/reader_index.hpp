@@ -31,6 +31,8 @@ class ReaderIndex {
   std::vector<NamedReader> names_in(const sheets::Cell& cell) const;
   /// A row with a name and a number must have a name that fits it. Null: the row was refused.
   const Person* find(const TableRow& row) const;
+  /// Whether a word of the text is a reader's surname.
+  bool is_mentioned_in(const std::string& text) const;
 
  private:
   void add_short_forms(const Person& person);

@@ -106,6 +106,12 @@ Message role_of(Column column, const std::string& heading) {
 
 Message unknown_column() { return {"unknown column: ignored", "colonne inconnue : ignorée"}; }
 
+Message unapplied_remark(const std::string& text) {
+  return bilingual("the remark \"{}\" is not applied; if it counts, correct the table",
+                   "la remarque « {} » n'est pas appliquée ; si elle compte, corrigez le tableau",
+                   excerpt(text));
+}
+
 Message repeated_column(std::uint32_t first) {
   return bilingual(
       "this column means the same as column {}; rename or remove one",

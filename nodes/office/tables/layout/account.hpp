@@ -52,6 +52,7 @@ class CellAccount {
 /// The role of the cells of a known column, with its heading if that is another word.
 Message role_of(Column column, const std::string& heading);
 Message unknown_column();
+Message unapplied_remark(const std::string& text);
 Message repeated_column(std::uint32_t first);
 
 }  // namespace vigie::tables

@@ -5,6 +5,7 @@
 #include <map>
 #include <utility>
 
+#include "messages/calendar/civil.hpp"
 #include "messages/support/text.hpp"
 #include "nodes/office/sheets/table.hpp"
 
@@ -55,6 +56,34 @@ bool has_only_whole_days(const BlockReading& reading, RosterWords& words) {
                      &end = words.day(row.source(Column::end));
     return start.month && end.month && !start.time && !end.time;
   });
+}
+
+void warn_of_notes(BlockReading& reading, const sheets::Sheet& sheet) {
+  for (const sheets::Note& note : sheet.notes) {
+    reading.account.warn({.row = note.row, .column = note.column},
+                         unapplied_remark(tidied(note.text)));
+  }
+}
+
+/// A copy of last month's sheet may still have its title or its dates.
+void warn_of_other_month(BlockReading& reading, RosterWords& words) {
+  const FoundTable& table = reading.table;
+  const std::string name =
+      words.label(table.sheet).month ? table.sheet : table.file.substr(table.file.rfind('/') + 1);
+  // A month in digits is often that of the day on which the file was saved.
+  if (std::ranges::none_of(split(folded(name), " "), month_named)) return;
+  const Label& label = words.label(name);
+  const auto months_to = [&](int month) { return (month + 12 - label.month) % 12; };
+  const auto within = std::ranges::count_if(reading.shifts, [&](const ListedShift& one) {
+    return months_to(calendar::civil_time(one.shift.from).month) <= months_to(label.last_month);
+  });
+  if (!label.month || within * 4 >= std::ssize(reading.shifts)) return;
+  reading.account.warn(
+      {},
+      bilingual("most shifts are not in the month that \"{}\" names; check the title and the dates",
+                "la plupart des gardes ne sont pas dans le mois qu'indique « {} » ; vérifiez le "
+                "titre et les dates",
+                name));
 }
 
 std::set<Shift> shift_set(const BlockReading& reading) {
@@ -111,7 +140,12 @@ void FileReading::read_file(const ImportFile& file) {
   } else if (choose_by_default(found)) {
     report_exclusions(found);
   }
-  for (Candidate* one : found) take(*one);
+  const sheets::Sheet* noted = nullptr;
+  for (Candidate* one : found) {
+    if (!one->exclusion && std::exchange(noted, one->sheet) != one->sheet)
+      warn_of_notes(*one, *noted);
+    take(*one);
+  }
 }
 
 void FileReading::read_sheet(const std::string& file, const sheets::Sheet& sheet,
@@ -150,6 +184,7 @@ void FileReading::read_block(Candidate& one, SheetContext& context) {
     read_items(one);
   } else {
     read_shifts(one, roster_, context);
+    warn_of_other_month(one, words_);
     const BlockPart& first = one.block.parts.front();
     if (!one.rows.empty() || !one.findings.problems.empty()) {
       one.id = std::to_string(++last_id_);

@@ -235,10 +235,16 @@ void Grid::use_heading(const Source& source) {
 void Grid::ignore(const GridField& field) {
   if (field.headings.empty() || (part_.has_days_across && field.filled == 0)) return;
   const bool is_expected = field.label.has(Term::total) ||
+                           (field.label.has(Term::week) && field.label.is_understood() &&
+                            field.readers == 0 && !field.label.is_line()) ||
                            (field.label.has(Term::absence) && field.label.is_understood());
   for (std::size_t at = 0; at < levels_ + records_; ++at) {
     const Source one = cell(at, field.index);
     if (is_expected || !words_.has_reader(one)) account_.excuse(one);
+    if (at < levels_ || !field.label.has(Term::other_subject) || words_.has_reader(one)) continue;
+    const Label& remark = words_.label(one.text());
+    if ((remark.mentions_time() && !words_.day(one)) || words_.readers.is_mentioned_in(one.text()))
+      account_.warn(one, unapplied_remark(one.text()));
   }
   if (is_expected || field.readers > 0) return;
   account_.warn(field.headings.back(),

@@ -21,8 +21,13 @@ std::map<Column, Source> read_header(const BlockPart& part, BlockReading& readin
     const auto column = column_named(part.kind, heading.text());
     if (!column) {
       reading.account.warn(heading, unknown_column());
-      for (const sheets::Row& row : part.body)
-        reading.account.excuse(source_at(row, heading.column));
+      for (const sheets::Row& row : part.body) {
+        const Source cell = source_at(row, heading.column);
+        reading.account.excuse(cell);
+        if (is_listed(folded(cell.text()),
+                      "interne|docteur junior|en formation|supervise|resident|trainee"))
+          reading.account.warn(cell, unapplied_remark(cell.text()));
+      }
     } else if (const auto [first, is_new] = columns.emplace(*column, heading); !is_new) {
       reading.account.refuse(heading, repeated_column(first->second.column));
     } else {

@@ -5,6 +5,18 @@
 #include <utility>
 
 namespace vigie::tables {
+namespace {
+
+/// As "le samedi, début à 13h" does, unlike the opening hours of an office.
+bool qualifies_hours(const Label& remark) {
+  return remark.mentions_time() && !remark.is_understood() &&
+         (remark.has(Term::guard) || remark.has(Term::weekend) || remark.has(Term::night) ||
+          std::ranges::any_of(remark.unknown_words, [](const std::string& word) {
+            return weekday_named(word).has_value();
+          }));
+}
+
+}  // namespace
 
 bool SheetContext::state(const Label& title) {
   if (title.has(Term::absence) || title.has(Term::total) || title.has(Term::other_subject))
@@ -65,6 +77,9 @@ void RecordReader::read_title(const std::vector<Source>& cells, bool is_above_he
   const bool is_used =
       (is_above_header || title.is_understood() || (cells.size() == 1 && !title.centres.empty())) &&
       sheet_.state(title);
+  const bool is_nota_bene = text.starts_with("NB :") || text.starts_with("NB:");
+  if (!is_used && cells.size() == 1 && (is_nota_bene || qualifies_hours(title)))
+    return reading_.account.warn(cells.front(), unapplied_remark(text));
   const bool is_harmless =
       (title.is_understood() && !title.has(Term::absence) && !title.has(Term::other_subject) &&
        !title.has(Term::old_version) && !title.is_line()) ||
@@ -162,10 +177,11 @@ bool RecordReader::complete_day(TableRow& row, Column column) {
     reading_.account.refuse(
         source,
         bilingual("the date of \"{}\" is unknown, or does not fit its weekday or month; write it "
-                  "in full, or state the month and year in a title or with --from and --to",
+                  "in full, or give each week or month its own dates, with the month and year in a "
+                  "title or as the period (--from, --to)",
                   "la date de « {} » est inconnue, ou contredit son jour de la semaine ou son mois "
-                  "; écrivez-la en entier, ou indiquez le mois et l'année dans un titre ou avec "
-                  "--from et --to",
+                  "; écrivez-la en entier, ou donnez à chaque semaine ou mois ses propres dates, "
+                  "avec le mois et l'année en titre ou comme période (--from, --to)",
                   excerpt(source.text())));
     return false;
   }

@@ -120,6 +120,8 @@ class LabelParser {
       if (!label_.year) label_.year = value - int{label_.last_month < label_.month};
     } else if (value && value <= 31 && follows("du|from|of") && !label_.month) {
       label_.day = value;
+    } else if (value && value < label_.day && follows("au|to") && !label_.month) {
+      begins_month_before_ = true;  // "du 29 au 4 avril"
     } else if (value && value <= 12 && !follows("semaine|sem|s|week|trimestre|ligne") &&
                (is_year(at_ + 1) || is_year(at_ - 1) || (label_.day && number(at_ - 1)))) {
       month = value;
@@ -129,7 +131,7 @@ class LabelParser {
       label_.terms.insert(Term::vague_hours);  // "8-20"
     }
     if (month) label_.last_month = month;
-    if (!label_.month) label_.month = month;
+    if (month && !label_.month) label_.month = begins_month_before_ ? (month + 10) % 12 + 1 : month;
     const bool is_whole_day = value == 24 && take_phrase();
     if (!is_whole_day) ++at_;
     return true;
@@ -179,6 +181,7 @@ class LabelParser {
   std::vector<std::string> words_;
   std::size_t at_ = 0;
   bool is_edition_ = false;
+  bool begins_month_before_ = false;
   Label label_;
 };
 

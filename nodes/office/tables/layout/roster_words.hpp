@@ -46,6 +46,7 @@ struct Label {
   bool has_hours() const {
     return !hours.empty() || (!terms.empty() && *terms.begin() <= Term::vague_hours);
   }
+  bool mentions_time() const { return !hours.empty() || has(Term::vague_hours); }
   bool is_line() const { return has_hours() || !centres.empty(); }
   /// Takes the centre and the hours that it lacks from a label further away.
   void complete_from(const Label& outer);

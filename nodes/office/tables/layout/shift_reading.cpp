@@ -44,6 +44,29 @@ void refuse_month_first_dates(const std::deque<TableRow>& rows) {
       "peut-être en premier ; écrivez-les comme 2027-01-31, ou enregistrez en XLSX");
 }
 
+/// A date such as 13/02 between 12/01 and 14/01.
+void warn_of_stray_dates(const std::deque<TableRow>& rows) {
+  std::vector<std::pair<LocalTime, const TableRow*>> days;
+  for (const TableRow& row : rows) {
+    const auto day = row.date_time(start_date_column(row)).day;
+    if (day && (days.empty() || days.back().first != *day)) days.emplace_back(*day, &row);
+  }
+  const auto number = [&](std::size_t at) {
+    return calendar::civil_time({days[at].first.value}).day;
+  };
+  for (std::size_t i = 1; i + 1 < days.size(); ++i) {
+    const auto [day, row] = days[i];
+    const LocalTime before = days[i - 1].first, after = days[i + 1].first;
+    const bool fits_by_number = number(i - 1) <= number(i) && number(i) <= number(i + 1);
+    if (!fits_by_number || after < before || after - before > 24_h * 7 ||
+        (before < day && day < after))
+      continue;
+    row->warn(start_date_column(*row),
+              {"this date has another month or year than those around it; check it",
+               "cette date n'a pas le mois ou l'année de celles qui l'entourent ; vérifiez-la"});
+  }
+}
+
 std::string clock_hours_text(ClockHours hours) {
   return time_text(LocalTime{} + hours.from) + "–" + time_text(LocalTime{} + hours.until);
 }
@@ -380,6 +403,7 @@ void read_shifts(BlockReading& reading, RosterContext& roster, SheetContext& she
     ShiftReader(part, reading, roster, sheet).read();
   }
   refuse_month_first_dates(reading.rows);
+  warn_of_stray_dates(reading.rows);
 }
 
 }  // namespace vigie::tables

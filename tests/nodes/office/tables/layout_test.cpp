@@ -170,6 +170,11 @@ TEST(Layouts, EveryTableOfPeopleOnASheetIsRead) {
   EXPECT_EQ(plan.changes.size(), 2U);
 }
 
+TEST(Layouts, ATraineeInAnUnknownColumnIsReported) {
+  expect_warnings(plan_of(staffed(), "Nom;Rôles;Statut\nUn;support;Interne\n", into_directory),
+                  {"C1: unknown column", "C2: the remark"});
+}
+
 TEST(Layouts, TheUserChoosesByNameOrNumber) {
   const auto all = layouts();
   const std::string book = as_workbook(*std::ranges::find(all, "two versions", &Layout::title));
@@ -194,18 +199,19 @@ TEST(Layouts, TheStatedPeriodCompletesDates) {
   }
 }
 
-TEST(Layouts, AMergedNameCountsForEachDayAndAHiddenOneForNone) {
+TEST(Layouts, AMergedNameCountsForEachDayAndAHiddenOneOrANoteForNone) {
   const auto row = [](const std::string& attributes, const Texts& cells) {
     std::string xml = "<row" + attributes + '>';
     for (const std::string& text : cells) xml += "<c t='str'><v>" + text + "</v></c>";
     return xml + "</row>";
   };
-  const ImportPlan plan = roster_from(
-      sheets::workbook_with("<sheetData>" + row("", {"", "16/01/2027", "17/01/2027"}) +
-                            row("", {"18h-8h", "Aulne"}) + row(" hidden='1'", {"", "Buis"}) +
-                            "</sheetData><mergeCells><mergeCell ref='B2:C2'/></mergeCells>"));
+  const ImportPlan plan = roster_from(sheets::workbook_with(
+      "<sheetData>" + row("", {"", "16/01/2027", "17/01/2027"}) + row("", {"18h-8h", "Aulne"}) +
+          row(" hidden='1'", {"", "Buis"}) +
+          "</sheetData><mergeCells><mergeCell ref='B2:C2'/></mergeCells>",
+      "", "<comment ref='C4'><text><t>Dr </t><r><t>If</t></r></text></comment>"));
   EXPECT_EQ(shifts_of(plan), "Al16:18-8 Al17:18-8");
-  expect_warnings(plan, {"B3: hidden shifts"});
+  expect_warnings(plan, {"B3: hidden shifts", "C4: the remark \"Dr If\""});
 }
 
 }  // namespace

@@ -25,12 +25,15 @@ inline std::string zipped(const std::map<std::string, std::string>& parts) {
   return bytes;
 }
 
-inline std::string workbook_with(const std::string& worksheet, const std::string& properties = "") {
+inline std::string workbook_with(const std::string& worksheet, const std::string& properties = "",
+                                 const std::string& comments = "") {
   return zipped(
       {{"xl/workbook.xml",
         "<workbook>" + properties + R"(<sheets><sheet name="S" r:id="1"/></sheets></workbook>)"},
        {"xl/_rels/workbook.xml.rels",
         R"(<r><Relationship Id="1" Type="x/worksheet" Target="/xl/s.xml"/></r>)"},
+       {"xl/_rels/s.xml.rels", R"(<r><Relationship Type="x/comments" Target="c.xml"/></r>)"},
+       {"xl/c.xml", "<comments><commentList>" + comments + "</commentList></comments>"},
        {"xl/s.xml", "<worksheet>" + worksheet + "</worksheet>"}});
 }
 
