@@ -7,7 +7,7 @@ import {tr} from '../common/labels';
 import {Check} from '../design/controls';
 import {Badge, Panel, Stat, type Tone} from '../design/layout';
 import type {Column} from '../design/table';
-import {actionCounts, toggled} from './import_rules';
+import {actionCounts, toggled, withoutFlags} from './import_rules';
 import {Rows} from './parts';
 
 const tones: Record<ImportChange['action'], Tone> = {
@@ -25,7 +25,7 @@ function problemColumns(): Column<ImportProblem>[] {
     {title: tr('import_file'), cell: (one) => [one.file, one.sheet].filter(Boolean).join(' · ')},
     {title: tr('import_row'), cell: (one) => one.row || '', isNumeric: true},
     {title: tr('import_column'), cell: (one) => [one.column, one.heading].filter(Boolean).join(' · ')},
-    {title: tr('import_cause'), cell: (one) => one.text, className: 'import-text'},
+    {title: tr('import_cause'), cell: (one) => withoutFlags(one.text), className: 'import-text'},
   ];
 }
 
@@ -102,7 +102,7 @@ function Blocks({blocks, onChoose}: {blocks: ImportBlock[]; onChoose: PreviewPro
             <strong>{place}</strong>
           )}
           {used.length > 0 && <p className="soft">{tr('import_used', used.join(' · '))}</p>}
-          {unused.length > 0 && <p className="warn">{tr('import_unused', unused.join(' · '))}</p>}
+          {unused.length > 0 && <p className="warn">{tr('import_unused', withoutFlags(unused.join(' · ')))}</p>}
         </div>
       ))}
     </Panel>

@@ -33,6 +33,11 @@ export function sentOptions({from = '', to = '', ...switches}: Options): Options
   return from >= '2000' && from <= to ? {...switches, from, to} : null;
 }
 
+/** A message names an option in words, and then its command-line flag in brackets. */
+export function withoutFlags(message: string) {
+  return message.replace(/ \(--[a-z][a-z\d, -]*\)/g, '');
+}
+
 export function toggled(items: string[], item: string) {
   return items.includes(item) ? items.filter((one) => one !== item) : [...items, item];
 }

@@ -8,6 +8,7 @@ import {
   sentOptions,
   subjectsOf,
   uploadKibMax,
+  withoutFlags,
 } from 'pages/admin/import_rules';
 import {currentTab} from 'pages/admin/rules';
 
@@ -44,4 +45,9 @@ test('the summary counts only the actions that occur', () => {
     {action: 'added', count: 2},
     {action: 'removed', count: 1},
   ]);
+});
+
+test('messages are shown without their command-line flags', () => {
+  assert.equal(withoutFlags('all cells (choose it (--sheet 2))'), 'all cells (choose it)');
+  assert.equal(withoutFlags('a period (--from, --to) or add (--add) (3)'), 'a period or add (3)');
 });
