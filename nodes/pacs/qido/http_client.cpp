@@ -91,16 +91,11 @@ HttpReply reply_of(Transfer& transfer, CURLcode code) {
 
 }  // namespace
 
-std::string percent_encoded(std::string_view text) {
-  constexpr std::string_view hex = "0123456789ABCDEF";
-  std::string out;
-  for (const char c : text) {
-    const bool is_plain = (c >= '0' && c <= '9') || (c >= 'A' && c <= 'Z') ||
-                          (c >= 'a' && c <= 'z') || c == '.' || c == '-' || c == '_' || c == '~';
-    const auto byte = static_cast<unsigned char>(c);
-    out += is_plain ? std::string{c} : std::string{'%', hex[byte / 16u], hex[byte % 16u]};
-  }
-  return out;
+std::string percent_encoded(const std::string& text) {
+  const std::unique_ptr<char, decltype(&curl_free)> encoded(
+      curl_easy_escape(nullptr, text.c_str(), static_cast<int>(text.size())), curl_free);
+  VIGIE_ASSERT(encoded != nullptr);
+  return encoded.get();
 }
 
 struct HttpClient::Transfers {

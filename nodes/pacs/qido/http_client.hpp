@@ -4,7 +4,6 @@
 #include <cstdint>
 #include <memory>
 #include <string>
-#include <string_view>
 #include <vector>
 
 #include "config/settings/pacs/pacs_file.hpp"
@@ -12,7 +11,7 @@
 
 namespace vigie::pacs {
 
-std::string percent_encoded(std::string_view text);
+std::string percent_encoded(const std::string& text);
 
 struct HttpRequest {
   std::string url;
