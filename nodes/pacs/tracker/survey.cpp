@@ -1,5 +1,6 @@
 #include "nodes/pacs/tracker/survey.hpp"
 
+#include <set>
 #include <utility>
 
 #include "nodes/pacs/tracker/notes.hpp"
@@ -81,8 +82,10 @@ Result<Survey> survey(const Policy& policy, PageQuery query, const FetchPage& fe
   if (!search) return search.error();
   Survey result;
   Capabilities found;
+  std::set<std::pair<std::string, std::string>> senders;
   for (const StudyRow& row : search->found().studies) {
-    if (result.studies.size() == studies_max) break;
+    const bool is_new_sender = senders.emplace(row.issuer, row.institution).second;
+    if (result.studies.size() >= studies_max && !is_new_sender) continue;
     const auto by_uid = run_search({SearchKind::studies, {row.uid}}, fetch);
     if (!by_uid) return by_uid.error();
     if (by_uid->found().studies.empty()) {

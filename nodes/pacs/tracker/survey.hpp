@@ -43,7 +43,7 @@ struct SurveyedStudy {
 
 struct Survey {
   std::optional<Capabilities> capabilities;  ///< nothing: there was no study to try them on
-  std::vector<SurveyedStudy> studies;        ///< at most 8
+  std::vector<SurveyedStudy> studies;        ///< the first 8, and one of each further sender
 };
 
 /// Sends one request and waits for its reply.

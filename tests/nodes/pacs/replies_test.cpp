@@ -173,6 +173,15 @@ TEST(Load, ThreeThousandImagesAmongAHundredOpenExams) {
   }
 }
 
+TEST(Survey, ShowsAnUnknownSenderAfterManyKnownOnes) {
+  World world = with_exams(20);
+  world.rows.back().issuer = "DAX";
+  const Survey found = *survey(two_hospitals(), {SearchKind::dates, {"20261225", "20261227"}},
+                               [&](const PageQuery& query) { return world.page_for(query); });
+  ASSERT_EQ(found.studies.size(), 9u);
+  EXPECT_FALSE(found.studies.back().hospital);
+}
+
 TEST(Survey, ReportsWhatThePacsLacks) {
   for (const bool has : {true, false}) {
     World world = with_exams(2);
