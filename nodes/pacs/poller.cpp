@@ -149,9 +149,7 @@ void Poller::send_note(std::uint64_t room, const SharedTracker& tracker,
   room_.send(room, hospital, note, [this, tracker, note, &hospital](const Answer& answer) {
     const BootTime now = client::boot_now();
     tracker->on_answer(note, answer.code, answer.index, now);
-    const bool is_prior = note.command.state == StudyState::prior;
-    // The room also checks a prior's patient, and declines one that is not the exam's.
-    if (answer.code == Errc::stale || (is_prior && answer.code != Errc::ok)) {
+    if (answer.code == Errc::stale || imaging::is_declined_prior(note.command, answer.code)) {
       return metrics_.notes_stale.add();
     }
     if (answer.code == Errc::ok) return metrics_.notes_ok.add();

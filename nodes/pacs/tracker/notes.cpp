@@ -135,4 +135,10 @@ std::vector<StudyNote> priors_of(const Policy& policy, std::size_t hospital, con
   return notes;
 }
 
+bool is_declined_prior(const NoteStudy& command, Errc answer) {
+  return command.state == StudyState::prior &&
+         (answer == Errc::other_patient || answer == Errc::wrong_state ||
+          answer == Errc::unknown_exam);
+}
+
 }  // namespace vigie::imaging

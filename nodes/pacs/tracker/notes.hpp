@@ -73,4 +73,7 @@ StudyNote describe_study(std::size_t hospital, const std::vector<StudyRow>& rows
 std::vector<StudyNote> priors_of(const Policy& policy, std::size_t hospital, const WantedExam& exam,
                                  const StudyRow& current, std::vector<StudyRow> found);
 
+/// The room has judged that this prior does not suit its exam, which is no fault.
+bool is_declined_prior(const NoteStudy& command, Errc answer);
+
 }  // namespace vigie::imaging

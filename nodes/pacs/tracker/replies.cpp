@@ -127,7 +127,7 @@ void Tracker::take_studies(const Running& running, BootTime now) {
     if (undecided.contains(key.second)) continue;
     observe(key, rows_for(policy_, key.first, key.second, rows), query.values.size() > 1, now);
   }
-  if (query.kind == SearchKind::patient) note_priors(running.exam, rows);
+  if (query.kind == SearchKind::patient) note_priors(running.exam, rows, now);
   if (query.kind == SearchKind::accessions || query.kind == SearchKind::dates) discover(rows);
   if (query.kind != SearchKind::dates) return;
   std::erase_if(institutions_, [&](const auto& entry) {

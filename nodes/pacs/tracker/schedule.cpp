@@ -123,7 +123,9 @@ std::optional<BootTime> Tracker::due_at(const StudyKey& key, const Followed& stu
     return *study.asked_at + (is_moving ? std::min(policy_.poll / 2, left) : policy_.poll);
   }
   if (is_moving) return *study.asked_at + policy_.poll;
-  if (study.record.is_finished && !study.demand.is_wanted) return std::nullopt;
+  const bool needs_retry =
+      *study.asked_at < study.refused_until || (study.failures && study.watch.rows().size() < 2);
+  if (study.record.is_finished && !study.demand.is_wanted && !needs_retry) return std::nullopt;
   return *study.asked_at + policy_.sweep;
 }
 

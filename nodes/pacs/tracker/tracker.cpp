@@ -194,7 +194,15 @@ bool Tracker::is_news(const NoteStudy& command, const Followed& study) {
 
 void Tracker::on_answer(const StudyNote& note, Errc code, LogIndex index, BootTime now) {
   const NoteStudy& command = note.command;
-  if (command.state == StudyState::prior) return;
+  if (command.state == StudyState::prior) {
+    const auto search = priors_.find(command.exam);
+    if (code == Errc::ok || search == priors_.end()) return;
+    search->second.noted.erase(command.study);
+    // The order's identity may be corrected later, so even a declined prior is offered again.
+    if (is_declined_prior(command, code))
+      search->second.refused_until[command.study] = now + policy_.sweep * 5;
+    return;
+  }
   Followed& study = studies_.at({note.hospital, command.study});
   study.is_noting = false;
   if (code != Errc::ok) {
@@ -224,7 +232,7 @@ const StudyRow* Tracker::linked_row(std::size_t hospital, const WantedExam& exam
   return nullptr;
 }
 
-void Tracker::note_priors(ExamId id, const std::vector<StudyRow>& rows) {
+void Tracker::note_priors(ExamId id, const std::vector<StudyRow>& rows, BootTime now) {
   const auto search = priors_.find(id);
   if (search == priors_.end()) return;
   for (std::size_t hospital = 0; hospital < worklists_.size(); ++hospital) {
@@ -233,6 +241,7 @@ void Tracker::note_priors(ExamId id, const std::vector<StudyRow>& rows) {
     const StudyRow* row = exam == exams.end() ? nullptr : linked_row(hospital, *exam);
     if (!row || row->uid != search->second.study) continue;
     for (StudyNote& note : priors_of(policy_, hospital, *exam, *row, rows)) {
+      if (now < search->second.refused_until[note.command.study]) continue;
       if (search->second.noted.insert(note.command.study).second) notes_.push_back(std::move(note));
     }
   }

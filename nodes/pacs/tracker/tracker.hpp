@@ -110,7 +110,8 @@ class Tracker {
   };
   struct PriorSearch : Lookup {
     std::string study;            ///< the linked study whose patient is searched for
-    std::set<std::string> noted;  ///< a prior that the room declines is not sent again
+    std::set<std::string> noted;  ///< under way, or accepted
+    std::map<std::string, BootTime> refused_until = {};
   };
   /// InstitutionName belongs to a series, so most servers leave it out of a study's row.
   struct InstitutionSearch : Lookup {
@@ -147,7 +148,7 @@ class Tracker {
   static bool is_news(const NoteStudy& command, const Followed& study);
   void report(const StudyKey& key, BootTime now);
   const StudyRow* linked_row(std::size_t hospital, const WantedExam& exam) const;
-  void note_priors(ExamId id, const std::vector<StudyRow>& rows);
+  void note_priors(ExamId id, const std::vector<StudyRow>& rows, BootTime now);
 
   // replies.cpp
   std::vector<Lookup*> lookups_of(const Running& running);

@@ -187,6 +187,42 @@ TEST(Tracker, ALatePriorIsFoundUntilTheReport) {
   EXPECT_EQ(world.notes.size(), 1u);
 }
 
+TEST(Tracker, APriorIsSentAgainSoonAfterAFailureAndLaterIfItWasDeclined) {
+  for (const Errc answer : {Errc::busy, Errc::other_patient}) {
+    World world = with_images(35_s);
+    world.lists[0].exams[0].linked = {"1.1"};
+    world.rows.push_back(study("2.1", "B", "P1", "20200101"));
+    world.answer = answer;
+    world.run(5_s);
+    world.answer = Errc::ok;
+    world.notes.clear();
+    world.run(11_s);
+    EXPECT_EQ(world.notes.size(), answer == Errc::busy ? 1u : 0u);
+    world.run(11_min);
+    EXPECT_EQ(world.notes.size(), 1u);
+  }
+}
+
+TEST(Tracker, LateImagesOfAClosedExamSurviveAFailedNoteOrCount) {
+  for (const bool is_note_failing : {true, false}) {
+    World world = with_images(35_s);
+    world.lists[0].exams.clear();
+    world.lists[0].records["1.1"].is_finished = true;
+    world.run(2_s);
+    world.store("1.1", "CORONAL", 30);
+    world.answer = is_note_failing ? Errc::busy : Errc::ok;
+    world.failure = [&](const PageQuery& query) {
+      return !is_note_failing && query.kind == SearchKind::series ? Errc::unreachable : Errc::ok;
+    };
+    world.run(1_min);
+    ASSERT_EQ(world.record("1.1").images, 24u);
+    world.answer = Errc::ok;
+    world.failure = [](const PageQuery&) { return Errc::ok; };
+    world.run(3_min);
+    EXPECT_EQ(world.record("1.1").images, 54u) << is_note_failing;
+  }
+}
+
 TEST(Tracker, OneStudyIsFollowedForTwoExams) {
   World world = with_images(35_s);
   world.lists[0].exams[0].linked = {"1.1"};

@@ -84,6 +84,7 @@ class World {
   std::size_t instance_rows = 0;
   std::uint32_t frames = 1;
   std::function<Errc(const PageQuery&)> failure = [](const PageQuery&) { return Errc::ok; };
+  Errc answer = Errc::ok;  ///< to every note
   BootTime now{1'000'000};
 
  private:
@@ -108,6 +109,7 @@ class World {
 
   void apply(const StudyNote& note) {
     notes.push_back(note);
+    if (answer != Errc::ok) return tracker.on_answer(note, answer, {}, now);
     index_ = next(index_);
     if (note.command.state != StudyState::prior) {
       Record& record = lists[note.hospital].records[note.command.study];
