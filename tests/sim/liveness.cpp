@@ -31,6 +31,19 @@ bool is_kept_by_roster(const room::State& state, const Exam& exam, PersonId read
   return roster.anybody && (!roster.own || exam.relax_step < 2);
 }
 
+std::string local_remains(Centre& centre) {
+  std::string text = ": " + std::to_string(centre.platter().stored_messages.size()) + " messages";
+  if (!centre.local_host()) return text;
+  const room::State& state = centre.local_host()->room().state();
+  text += ", " + std::to_string(state.parked().size()) + " reports";
+  for (const auto& [id, slot] : state.exams().slots()) {
+    text += ", exam " + std::to_string(id.value) + " after";
+    for (const TimelineItem& item : slot.record.timeline)
+      text += " " + std::string(name_of(static_cast<EventKind>(item.event)));
+  }
+  return text;
+}
+
 }  // namespace
 
 Liveness::Liveness(Town& town, Nemesis& nemesis, std::vector<std::unique_ptr<Person>>& people,
@@ -158,7 +171,7 @@ std::string Liveness::disagreement() const {
     }
     if (!centre->host()->replica().is_member()) continue;
     if (centre->platter().local || !centre->platter().stored_messages.empty()) {
-      return name + " has not finished its return";
+      return name + " has not finished its return" + local_remains(*centre);
     }
     const LogIndex applied = centre->host()->room().applied();
     all.emplace(applied, centre->host()->room().digest());

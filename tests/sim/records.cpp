@@ -169,7 +169,7 @@ void Records::committed(LogIndex index, FedTime at, const Proposal* proposal) {
       const auto transfer = room::read_transfer(record);
       if (!transfer) continue;
       for (const Exam& exam : transfer->exams) {
-        entry.imported.push_back({exam.id, exam.local.shared, exam.request.key});
+        entry.imported.push_back({exam.id, exam.local.shared, exam.request.key, exam.state});
         for (const Report& report : exam.reports) transferred_.insert(report.id);
       }
     }

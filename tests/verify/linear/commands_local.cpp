@@ -9,6 +9,7 @@ void Model::take_imported(const Committed& entry) {
   for (const Imported& imported : entry.imported) {
     blur(imported.local, exams_[imported.local]);
     if (Exam* original = find(imported.copy_of)) blur(imported.copy_of, *original);
+    if (imported.state == ExamState::cancelled) allow_stop_of_twins({{}, imported.key});
     const bool was_known = orders_.contains(imported.key);
     stop_following_order(imported.key);
     doors_[entry.proposal->door].maybe += was_known;  // its report may call for a further reading

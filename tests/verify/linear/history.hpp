@@ -84,6 +84,7 @@ struct Imported {
   ExamId local;
   ExamId copy_of;  ///< the shared exam that it was copied from; 0: none
   OrderKey key;
+  ExamState state = ExamState::none;  ///< none: only a claim was imported
 };
 
 /// A committed entry. No proposal: a leader's no-op or a change of members.
