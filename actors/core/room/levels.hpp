@@ -248,5 +248,7 @@ constexpr bool checks_study_fit(Level level) { return level >= Level{10}; }
 constexpr bool shares_studies(Level level) { return level >= Level{10}; }
 /// Stalled or declined images are a task, and a study of documents does not delay its exam.
 constexpr bool opens_stalled_task(Level level) { return level >= Level{10}; }
+/// A login that takes over a session does not supersede itself when its Attach is repeated.
+constexpr bool repeats_take_over(Level level) { return level >= Level{10}; }
 
 }  // namespace vigie::room::levels

@@ -322,6 +322,9 @@ void Commands::operator()(const Attach& c) {
     }
   } else if (id == c.session) {
     may(c.incarnation.value != 1, {E::superseded, E::no_session, E::bad_value});
+  } else if (s.login == c.session && s.alive && !s.last && !s.lost && s.door == p.door &&
+             s.key == p.key) {
+    return;  // a repeated take-over changes nothing
   }
   if (undecided()) s.blurred = true;
   if (done()) attached(id, c, who);
@@ -344,6 +347,7 @@ void Commands::attached(SessionId id, const Attach& c, PersonId who) {
   s.door = p.door;
   s.lost = false;
   s.key = p.key;
+  if (m.level_ >= Level{10}) s.login = c.session;
   m.unreachable_.erase(p.door);  // D8: an attach through a lost centre shows that it is back
   if (!undecided()) m.reach_unsure_.erase(p.door);
   s.incarnation = as;

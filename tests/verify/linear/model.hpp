@@ -82,7 +82,8 @@ class Model {
  public:
   struct Session {
     PersonId person;
-    KeyId key;  ///< that attached it
+    KeyId key;        ///< that attached it
+    SessionId login;  ///< the id that its last Attach named; level 10
     Role role = Role::none;
     SiteId site, door;  ///< of the post; through which it is reached, 0: not known
     bool lost = false;  ///< through none: nothing is offered until its next word

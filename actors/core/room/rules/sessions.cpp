@@ -114,6 +114,18 @@ Answer open_session(Context& ctx, const Attach& command, PersonId person) {
   return attached(ctx.state.insert_session(std::move(session)), false);
 }
 
+/// The chain of answers starts from this value after a take-over. Until the first request, it
+/// therefore identifies the login and its entry node, which may propose the Attach twice.
+Bits128 login_mark(const Context& ctx, const Attach& command) {
+  return {command.session.value, ctx.proposal.door.value};
+}
+
+bool is_repeated(const Context& ctx, const Attach& command, const Session& known) {
+  if (!known.live || known.key != ctx.proposal.key || known.door != ctx.proposal.door) return false;
+  if (known.id == command.session) return known.incarnation == command.incarnation;
+  return levels::repeats_take_over(ctx.level()) && known.answers_hash == login_mark(ctx, command);
+}
+
 Answer take_over(Context& ctx, const Attach& command, SessionId id) {
   Session& session = ctx.state.edit_session(id);
   session.incarnation = next(session.incarnation);
@@ -124,6 +136,7 @@ Answer take_over(Context& ctx, const Attach& command, SessionId id) {
   session.door = ctx.proposal.door;
   session.last_request = {};
   session.answers.clear();
+  if (levels::repeats_take_over(ctx.level())) session.answers_hash = login_mark(ctx, command);
   if (command.site) session.site = command.site;
   if (!command.post.empty()) session.post = command.post;
   if (!session.live) {
@@ -175,12 +188,8 @@ Answer on_attach(Context& ctx, const Attach& command) {
   if (!known && one_at_a_time(command.role)) known = ctx.state.session_of(*person, command.role);
   if (known) {
     if (known->person != *person || known->role != command.role) return refuse(Errc::unauthorised);
-    const bool same = known->id == command.session;
-    if (same && known->live && known->incarnation == command.incarnation &&
-        known->key == ctx.proposal.key && known->door == ctx.proposal.door) {
-      return attached(*known, true);
-    }
-    if (same && command.incarnation <= known->incarnation) {
+    if (is_repeated(ctx, command, *known)) return attached(*known, true);
+    if (known->id == command.session && command.incarnation <= known->incarnation) {
       Answer older = refuse(Errc::superseded);
       older.session = known->id;
       older.incarnation = known->incarnation;

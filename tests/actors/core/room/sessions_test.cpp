@@ -60,6 +60,19 @@ TEST(Sessions, ASecondLoginOfOnePersonTakesTheFirstOver) {
   EXPECT_EQ(anne.free().code, Errc::superseded);
 }
 
+TEST(Sessions, ASecondLoginThatIsProposedTwiceDoesNotSupersedeItselfFromLevel10) {
+  for (const Level level : {Level{9}, Level{10}}) {
+    Night night(three_centres(), level);
+    night.read(p_anne);
+    const auto log_in = [&](SessionId id) {
+      return night.apply(attach(p_anne, id, {1}, {}, Role::reader, lyon, bordeaux)).incarnation;
+    };
+    const Incarnation first = log_in({777}), repeated = log_in({777});
+    EXPECT_EQ(repeated == first, level == Level{10});
+    EXPECT_GT(log_in({778}), repeated);
+  }
+}
+
 TEST(Sessions, TheFirstConsoleIsNotTakenForTheSecondWhenItAsksForTheNextIncarnation) {
   Night night;
   Actor& anne = night.read(p_anne);
