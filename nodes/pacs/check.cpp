@@ -115,6 +115,8 @@ CheckResult check_pacs(const settings::PacsSettings& server, imaging::Source& so
     return CheckResult::no_study;
   }
   print_capabilities(*survey->capabilities);
+  if (!survey->capabilities->has_instance_search && !survey->capabilities->has_series_counts)
+    return CheckResult::failed;
   if (has_accession) {
     return print_matches(server.policy, *survey, room) ? CheckResult::passed : CheckResult::failed;
   }
