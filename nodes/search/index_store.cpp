@@ -5,10 +5,8 @@
 //   r DAY RECORD/64             rows
 //   s DAY RECORD/64             StoredOutcome
 //   e EXAM/64                   exam ids, to find the earlier record of an exam that closes again
-//   t FIELD BUCKET RECORD/4096  terms (the postings). A lookup reads all lists of the term's
-//   bucket. o FIELD BUCKET RECORD/4096  StoredOrder. Erasure leaves these, as it leaves the order
-//   number in
-//                               the archive.
+//   t FIELD BUCKET RECORD/4096  terms (the postings); a lookup reads all lists of its bucket
+//   o FIELD BUCKET RECORD/4096  StoredOrder, which erasure leaves, like the archive's order number
 //
 // Two kinds of keys hold no list:
 //

@@ -1,6 +1,7 @@
 #include "storage/rocks/rocks_options.hpp"
 
 #include <rocksdb/cache.h>
+#include <rocksdb/filter_policy.h>
 #include <rocksdb/table.h>
 
 #include <memory>
@@ -24,6 +25,8 @@ rocksdb::ColumnFamilyOptions family(const std::shared_ptr<rocksdb::Cache>& cache
   table.block_cache = cache;
   table.block_size = 16 * 1024;
   table.format_version = 5;
+  // The archive's files overlap, so a lookup would otherwise decompress a block of each.
+  table.filter_policy.reset(rocksdb::NewBloomFilterPolicy(10));
   rocksdb::ColumnFamilyOptions options;
   options.table_factory.reset(rocksdb::NewBlockBasedTableFactory(table));
   options.write_buffer_size = buffer_bytes;
