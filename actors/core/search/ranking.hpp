@@ -3,11 +3,11 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <map>
 #include <memory>
 #include <optional>
 #include <string>
 #include <string_view>
-#include <unordered_map>
 #include <vector>
 
 #include "actors/core/search/row.hpp"
@@ -89,7 +89,7 @@ class Ranking {
 
   Sort sort_;
   std::size_t count_ = 0;
-  std::unordered_map<std::uint32_t, Name> names_;  ///< of hospitals or people, if sorted by them
+  std::map<std::uint32_t, Name> names_;  ///< of the hospitals or the people, if sorted by them
   std::vector<Ranked> rows_;
   bool is_full_ = false;  ///< and rows_[count_ - 1] is the last of the first `count_` rows
 };
