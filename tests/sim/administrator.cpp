@@ -2,6 +2,7 @@
 
 #include <cstring>
 
+#include "actors/core/room/invitations.hpp"
 #include "messages/types/node/site_change.hpp"
 
 namespace vigie::sim {
@@ -52,6 +53,8 @@ void Administrator::on_event(std::uint32_t kind, std::uint64_t value) {
   if (caller_.session().unanswered() == 0) {
     if (looks_ % 5 == 0) change_key();
     if (looks_ % 10 == 2) change_person_key();
+    if (looks_ == 12)
+      caller_.send(ChangeKey{room::invitation_key(invitation_secret), {person_assistant}, {}, {}});
     if (looks_ % 20 == 8) move_site();
     if (looks_ % 20 == 18) caller_.send(RetirePerson{{person_leaver + looks_ / 20 % leavers}});
   }

@@ -2,6 +2,8 @@
 // that compete to update the same accounts.
 #include "tests/sim/periodic_caller.hpp"
 
+#include "actors/core/room/invitations.hpp"
+
 namespace vigie::sim {
 namespace {
 
@@ -50,6 +52,9 @@ class AccountWriter final : public PeriodicCaller {
 
  private:
   void act(const room::Room& room) override {
+    const Key* invitation = room.directory().key_with(room::invitation_key(invitation_secret));
+    if (invitation && !invitation->revoked)
+      caller_.send(AcceptInvitation{invitation_secret, {0xcc, 2}});
     const PublicKey candidate{0xee, 0xee};
     StoreAccount command;
     command.key = chance_.percent(30) ? candidate : key_of({person_reader});

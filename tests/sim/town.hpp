@@ -31,6 +31,8 @@ inline constexpr std::uint32_t keep_closed_days = 1;
 
 /// Everyone in it is known; version 1 is proposed by the first leader.
 Directory town_directory(int sites, Millis close_after = 5_min);
+/// The administrator invites the assistant with it once in a run, and the boards race to accept.
+inline constexpr PublicKey invitation_secret{0xcc, 1};
 /// Adds an auditor, boards, PACS gateways and a retention period, so that the federation starts at
 /// level 9.
 void add_privacy(Directory& directory);

@@ -169,6 +169,12 @@ TEST(Simulation, EveryFaultTransitionAndOrderWasExercised) {
     }
   }
   floors.add(expect_clean(options_of("storage", 6)));  // has the rare fault crash_all
+  // A third of the seeds have boards, and an eighth close exams during a cut.
+  for (const std::uint64_t seed : {5, 6, 13, 18, 21, 24, 27}) {
+    Options options = options_of("lan", seed);
+    options.faults_for = 225 * second;
+    floors.add(expect_clean(options));
+  }
   for (std::uint64_t seed = 11; seed <= 15; ++seed) {
     Options options = options_of(profile_names()[seed % profile_names().size()], seed);
     options.faults_for = 30 * minute;

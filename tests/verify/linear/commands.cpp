@@ -504,7 +504,7 @@ void Commands::operator()(const AcceptInvitation& c) {
   crypto_generichash(&entry[prefix], entry.size() - prefix, c.invitation.data(),
                      c.invitation.size(), nullptr, 0);
   const Key* used = m.directory_.key_with(entry);
-  if (!done() || !used) return;
+  if (!done() || !used || used->revoked) return;
   Directory changed = m.directory_;
   for (Key& key : changed.keys) key.revoked |= key.person == used->person && is_invitation(key);
   if (change_key(changed, {c.key, used->person, {}, {}}, {})) m.take_directory(std::move(changed));
