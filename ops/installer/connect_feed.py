@@ -110,7 +110,7 @@ def omitted_settings(options: argparse.Namespace, old: Table, new: Table) -> Tab
 
 def tls_folder(feed: Table) -> str:
     """The argument of --tls that gives this feed's files, if there is one."""
-    folder = os.path.dirname(feed.get("client_ca", ""))
+    folder: str = os.path.dirname(feed.get("client_ca", ""))
     is_standard = all(feed.get(key) == os.path.join(folder, file) for key, file in TLS_FILES.items())
     return folder if is_standard else ""
 
