@@ -26,12 +26,15 @@ def parse(words: list[str]) -> argparse.Namespace:
     parser = argparse.ArgumentParser(prog="ops/check drills", add_help=False, allow_abbrev=False)
     parser.add_argument("--only", default="")
     parser.add_argument("--list", action="store_true")
+    parser.add_argument("--page", action="store_true")  # a released flag
     parser.add_argument("--keep", default="")
     parser.add_argument("--bin", required=True)
     try:
         args = parser.parse_args(words)
     except SystemExit:
         sys.exit(64)
+    if args.page:
+        print("drills: --page changes no page; the times are in the log of this run", file=sys.stderr)
     args.only = [name for name in args.only.split(",") if name]
     known = {drill.alert for scene in SCENES for drill in scene.drills()}
     if unknown := [name for name in args.only if name not in known]:
