@@ -155,8 +155,10 @@ enum class Visited : std::uint8_t { more, done, damaged };
 
 /// Visits the items of the lists whose key starts with `prefix`, from the key `first` on.
 template <class Visit>
-Result<void> scan_items(Cursor& it, std::string_view prefix, std::string_view first, Visit visit) {
-  for (it.seek(first); it.key().starts_with(prefix); it.next()) {
+Result<void> scan_items(Cursor& it, std::string_view prefix, std::string_view first, Visit visit,
+                        bool is_backwards = false) {
+  is_backwards ? it.seek_back(first) : it.seek(first);
+  for (; it.key().starts_with(prefix); is_backwards ? it.previous() : it.next()) {
     Item item;
     for (std::string_view list = it.value(); !list.empty();) {
       const Visited visited = take_item(list, item) ? visit(item) : Visited::damaged;
@@ -215,6 +217,19 @@ Result<Places> places_of_all_clauses(Cursor& it, const Selection& selection) {
   return common;
 }
 
+Result<void> scan_days(Cursor& it, const Selection& selection, const VisitRow& visit) {
+  const Place least = least_place(selection), greatest = greatest_place(selection);
+  Row row;
+  const auto visit_item = [&](Item& item) {
+    if (item.place.day < least.day || item.place.day > greatest.day) return Visited::done;
+    if (!decode_row(item.bytes, row)) return Visited::damaged;
+    return !selection.admits(row) || visit(row) ? Visited::more : Visited::done;
+  };
+  const bool is_backwards = selection.prefers_oldest_first;
+  const std::string first = index_key::block(index_key::rows, is_backwards ? least : greatest);
+  return scan_items(it, index_key::rows, first, visit_item, is_backwards);
+}
+
 Result<void> scan_places(Cursor& it, const Places& places, const Selection& selection,
                          const VisitRow& visit) {
   for (auto end = places.end(); end != places.begin();) {
@@ -231,7 +246,7 @@ Result<void> scan_places(Cursor& it, const Places& places, const Selection& sele
         if (!take_item(list, item)) return Error{Errc::corrupt, "a posting has no row"};
       } while (item.place != *place);
       Row row;
-      if (!take_row(item.bytes, row)) return undecodable("a row");
+      if (!decode_row(item.bytes, row)) return undecodable("a row");
       if (selection.admits(row) && !visit(row)) return {};
     }
     end = first;
@@ -344,13 +359,8 @@ Result<void> IndexStore::commit(const IndexMark& mark) {
 // their postings, and reads only the blocks that those name.
 Result<void> IndexStore::scan(const Selection& selection,
                               const std::function<bool(const Row&)>& visit) const {
-  if (selection.clauses.empty()) {
-    const Place least = least_place(selection);
-    return scan_rows(greatest_place(selection), [&](Place place, const Row& row) {
-      return place.day >= least.day && (!selection.admits(row) || visit(row));
-    });
-  }
   Cursor it(*database_);
+  if (selection.clauses.empty()) return scan_days(it, selection, visit);
   const auto places = places_of_all_clauses(it, selection);
   if (!places) return places.error();
   return scan_places(it, *places, selection, visit);
@@ -421,7 +431,7 @@ Result<void> IndexStore::scan_rows(Place first,
   Cursor it(*database_);
   Row row;
   return scan_items(it, index_key::rows, index_key::block(index_key::rows, first), [&](Item& item) {
-    if (!take_row(item.bytes, row)) return Visited::damaged;
+    if (!decode_row(item.bytes, row)) return Visited::damaged;
     return visit(item.place, row) ? Visited::more : Visited::done;
   });
 }

@@ -81,6 +81,7 @@ rocksdb::DBOptions rocks_options(OpenMode mode) {
   options.stats_dump_period_sec = 0;
   options.stats_persist_period_sec = 0;
   options.max_open_files = 128;
+  options.table_cache_numshardbits = 0;  // small shards would evict open files long before that
   options.skip_stats_update_on_db_open = true;
   options.bytes_per_sync = mebibyte;  // what they write reaches the disk as it comes
   // One thread writes.

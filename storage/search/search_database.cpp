@@ -52,6 +52,7 @@ rocksdb::Options index_options() {
   options.target_file_size_base = 16 * mebibyte;
   options.max_bytes_for_level_base = 16 * mebibyte;
   options.max_open_files = 64;
+  options.table_cache_numshardbits = 0;  // small shards would evict open files long before that
   options.allow_fallocate = false;
   options.merge_operator = std::make_shared<Concatenation>();
   options.bytes_per_sync = mebibyte;  // so that the journal's syncs do not wait behind a whole file
@@ -76,6 +77,8 @@ SearchDatabase::Cursor::Cursor(const SearchDatabase& database) {
 SearchDatabase::Cursor::~Cursor() = default;
 void SearchDatabase::Cursor::seek(std::string_view target) { iterator_->Seek(target); }
 void SearchDatabase::Cursor::next() { iterator_->Next(); }
+void SearchDatabase::Cursor::seek_back(std::string_view target) { iterator_->SeekForPrev(target); }
+void SearchDatabase::Cursor::previous() { iterator_->Prev(); }
 std::string_view SearchDatabase::Cursor::key() const {
   return iterator_->Valid() ? iterator_->key().ToStringView() : std::string_view{};
 }

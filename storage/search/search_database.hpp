@@ -24,7 +24,7 @@ namespace vigie::storage {
 
 class SearchDatabase {
  public:
-  /// Visits the committed keys in ascending order.
+  /// Visits the committed keys in order.
   class Cursor {
    public:
     explicit Cursor(const SearchDatabase& database);
@@ -33,6 +33,9 @@ class SearchDatabase {
     /// Moves to the first key that is not less than `target`.
     void seek(std::string_view target);
     void next();
+    /// Moves to the last key that is not greater than `target`.
+    void seek_back(std::string_view target);
+    void previous();
     /// Empty before the first seek(), after the last key and after a failure.
     std::string_view key() const;
     /// Valid until the cursor moves.

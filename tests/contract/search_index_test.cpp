@@ -57,7 +57,8 @@ class SearchIndexTest : public ::testing::Test {
     std::map<search::Position, std::uint64_t, std::greater<>> rows;
     EXPECT_TRUE(index->scan(selection, [&](const search::Row& row) {
       const FedTime oldest = rows.empty() ? row.received_at : rows.rbegin()->first.received_at;
-      EXPECT_LT(row.received_at, oldest + search::scan_disorder_max);
+      EXPECT_TRUE(selection.prefers_oldest_first ||
+                  row.received_at < oldest + search::scan_disorder_max);
       EXPECT_TRUE(rows.emplace(row.position(), row.exam.value).second);
       return true;
     }));
@@ -137,6 +138,8 @@ TEST_F(SearchIndexTest, FindsWhatAScanOfAllExamsFinds) {
     Ids expected;
     for (const auto& [position, id] : matching) expected.push_back(id);
     ASSERT_EQ(found(selection), expected) << "round " << round;
+    selection.prefers_oldest_first = true;
+    ASSERT_EQ(found(selection), expected) << "round " << round << ", oldest first";
   }
 }
 

@@ -31,7 +31,7 @@ class Index {
  public:
   virtual ~Index() = default;
 
-  /// Visits the rows that match, the newest day first, until `visit` returns false.
+  /// Visits the rows that match, by default the newest day first, until `visit` returns false.
   virtual Result<void> scan(const Selection& selection,
                             const std::function<bool(const Row&)>& visit) = 0;
   /// Of an exam that a scan has just visited. Cost: reads its archive record.

@@ -9,6 +9,7 @@
 namespace vigie::search {
 namespace {
 
+constexpr std::size_t name_buckets = 512;
 constexpr std::string_view column_names[] = {
     "received_at", "urgency",   "state",   "modality",   "hospital",       "reader",
     "turnaround",  "accession", "patient", "birth_date", "patient_number", "procedure"};
@@ -28,20 +29,23 @@ Result<Sort> sort_named(std::string_view name) {
 }
 
 Ranking::Ranking(Sort sort, std::size_t count, const Directory& directory)
-    : sort_(sort), count_(count) {
+    : sort_(sort), count_(count), names_(name_buckets) {
+  const auto add_name = [&](auto id, std::string text) {
+    names_[id.value % name_buckets][id.value].text = std::move(text);
+  };
   if (sort.column == Column::hospital) {
-    for (const Establishment& one : directory.establishments) {
-      names_[one.id.value].text = display_name_of(one);
-    }
+    for (const Establishment& one : directory.establishments)
+      add_name(one.id, display_name_of(one));
   } else if (sort.column == Column::reader) {
-    for (const Person& one : directory.people) names_[one.id.value].text = one.name;
+    for (const Person& one : directory.people) add_name(one.id, one.name);
   }
 }
 
 /// Folded on first use, which is on the query thread.
 std::string_view Ranking::name_of(std::uint32_t id) {
-  const auto found = names_.find(id);
-  if (found == names_.end()) return {};
+  auto& bucket = names_[id % name_buckets];
+  const auto found = bucket.find(id);
+  if (found == bucket.end()) return {};
   Name& name = found->second;
   if (!std::exchange(name.is_folded, true)) name.text = sort_text(name.text);
   return name.text;

@@ -41,6 +41,11 @@ struct Sort {
 
   bool is_in_brief() const { return column <= Column::modality; }
   bool is_patient_data() const { return column >= Column::patient; }
+  /// Ranking is fastest when the first rows come first, and hospitals count their numbers up.
+  bool favours_old_exams() const {
+    return !is_descending && (column == Column::received_at || column == Column::accession ||
+                              column == Column::patient_number);
+  }
 };
 
 /// "patient", or "-patient" for descending order. @errors bad_value, with the columns' names.
@@ -89,7 +94,9 @@ class Ranking {
 
   Sort sort_;
   std::size_t count_ = 0;
-  std::map<std::uint32_t, Name> names_;  ///< of the hospitals or the people, if sorted by them
+  /// Of the hospitals or the people, if sorted by them. Every row looks one up, so they are in
+  /// buckets by id.
+  std::vector<std::map<std::uint32_t, Name>> names_;
   std::vector<Ranked> rows_;
   bool is_full_ = false;  ///< and rows_[count_ - 1] is the last of the first `count_` rows
 };

@@ -90,13 +90,13 @@ std::string encode_row(const Entry& entry) {
   return bytes;
 }
 
-bool take_row(std::string_view& bytes, Row& row) {
+bool decode_row(std::string_view bytes, Row& row) {
   return take_values(bytes, row.exam.value, row.received_at.value, row.archived_at.value,
                      row.turnaround_ms, row.hospital.value, row.reader.value, row.state,
                      row.urgency, row.modality) &&
          take_text(bytes, row.patient) && take_text(bytes, row.birth_date) &&
          take_text(bytes, row.patient_number) && take_text(bytes, row.accession) &&
-         take_text(bytes, row.procedure);
+         take_text(bytes, row.procedure) && bytes.empty();
 }
 
 }  // namespace vigie::search

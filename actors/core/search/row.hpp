@@ -42,7 +42,7 @@ Row row_of(const room::ExamBrief& brief);
 
 /// In this machine's byte order: the index never leaves its node.
 std::string encode_row(const Entry& entry);
-/// Reads the row at the start of `bytes`, and removes it from them. False: they are damaged.
-bool take_row(std::string_view& bytes, Row& row);
+/// False: the bytes are damaged.
+bool decode_row(std::string_view bytes, Row& row);
 
 }  // namespace vigie::search

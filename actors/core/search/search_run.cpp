@@ -1,6 +1,7 @@
 #include "actors/core/search/search_run.hpp"
 
 #include <algorithm>
+#include <bitset>
 #include <optional>
 #include <utility>
 
@@ -249,6 +250,7 @@ Result<Selection> selection_of(const SearchRequest& request, const views::View& 
   if (request.names_patient() && reach.patients) selection.clauses.push_back(*reach.patients);
   const TimeScale dates = view.state.dates();
   selection.received = {dates, request.from.value_or(UtcTime{}), request.until.value_or(UtcTime{})};
+  selection.prefers_oldest_first = request.sort.favours_old_exams();
   if (request.from) selection.from = dates.first_at(*request.from);
   if (request.until) selection.below = Position{end_before(dates, *request.until), {}};
   if (request.after) {
@@ -414,9 +416,8 @@ void SearchRun::match_open_exams() {
                                                        : Entry{std::move(exam), {}, {}});
     if (!has_terms(selection_.clauses, *entry)) continue;
     const std::string bytes = encode_row(*entry);
-    std::string_view rest = bytes;
     Row row;
-    if (!take_row(rest, row) || !selection_.admits(row)) continue;
+    if (!decode_row(bytes, row) || !selection_.admits(row)) continue;
     ++total_;
     ranking_.add(row, std::move(entry));
   }
@@ -425,8 +426,11 @@ void SearchRun::match_open_exams() {
 void SearchRun::match_closed_exams(Index& index) {
   const bool wants_closed = (selection_.states.bits & finished_states.bits) != 0;
   if (wants_closed) {
+    std::bitset<65'536> filter;  // spares most rows the binary search
+    for (const ExamId exam : in_room_) filter.set(exam.value % filter.size());
     has_index_failed_ = !index.scan(selection_, [&](const Row& row) {
-      if (std::ranges::binary_search(in_room_, row.exam)) return true;
+      const bool may_be_open = filter[row.exam.value % filter.size()];
+      if (may_be_open && std::ranges::binary_search(in_room_, row.exam)) return true;
       ++total_;
       ranking_.add(row);
       return request_.count || !ranking_.is_settled_at(row);

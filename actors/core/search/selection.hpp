@@ -31,6 +31,7 @@ struct Selection {
   Choices<Urgency> urgencies = {any};
   Choices<Modality> modalities = {any};
   DateRange received = {};
+  bool prefers_oldest_first = false;  ///< a scan may then visit the rows in any order
 
   bool covers(const Position& at) const {
     return at.received_at >= from && (!below || at < *below);

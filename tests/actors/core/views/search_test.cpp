@@ -36,9 +36,8 @@ struct ListIndex final : Index {
                     const std::function<bool(const Row&)>& visit) override {
     for (const Entry& one : entries()) {
       const std::string bytes = encode_row(one);
-      std::string_view rest = bytes;
       Row row;
-      EXPECT_TRUE(take_row(rest, row) && rest.empty());
+      EXPECT_TRUE(decode_row(bytes, row));
       if (selection.admits(row) && has_terms(selection.clauses, one) && !visit(row)) break;
     }
     return {};
