@@ -69,7 +69,7 @@ def row(**values):
 
 class MockQido:
     """`faults` may hold 204, repeats, short_pages, ignores_filters, ignores_offset, fails_series,
-    and those of IMITATIONS. A row has only the attributes that `includefield` names."""
+    warns_of_more, and those of IMITATIONS. A row has only the attributes that `includefield` names."""
 
     def __init__(self, certificate=None, client_ca=None):
         self.studies, self.faults, self.authorization = [], set(), None
@@ -97,6 +97,9 @@ class MockQido:
                 self.send_response(status)
                 if status == 429:
                     self.send_header("Retry-After", mock.retry_after)
+                if "warns_of_more" in mock.faults:
+                    self.send_header("Warning", "299 mock: The fuzzymatching parameter is not supported.")
+                    self.send_header("Warning", "299 mock: There are 2 additional results")
                 self.send_header("Content-Length", str(len(body)))
                 self.end_headers()
                 self.wfile.write(body)

@@ -72,6 +72,12 @@ class Gateway(demo.Case):
                     self.service.wait_for(exam, "a protocol", lambda one: one["protocol"])
                 self.assert_read_whole(study, exam, 17)
 
+    def test_results_that_cannot_be_reached_are_an_error(self):
+        self.start()
+        self.pacs.faults = {"ignores_offset", "short_pages", "warns_of_more"}
+        self.pacs.studies = [new_study()]
+        self.logs("its limit on results is too low")
+
     def test_a_stall_is_no_quiet_time(self):
         self.start(timeout="1 s")
         study = new_study(growth=10 ** 6)

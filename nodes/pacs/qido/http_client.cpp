@@ -86,6 +86,12 @@ HttpReply reply_of(Transfer& transfer, CURLcode code) {
   curl_easy_getinfo(transfer.handle.get(), CURLINFO_RESPONSE_CODE, &reply.status);
   curl_easy_getinfo(transfer.handle.get(), CURLINFO_RETRY_AFTER, &seconds);
   reply.retry_after = 1_s * std::clamp<curl_off_t>(seconds, 0, 900);
+  curl_header* warning = nullptr;
+  for (std::size_t i = 0; curl_easy_header(transfer.handle.get(), "Warning", i, CURLH_HEADER, -1,
+                                           &warning) == CURLHE_OK;
+       ++i) {
+    reply.warnings += warning->value;
+  }
   return reply;
 }
 

@@ -25,7 +25,8 @@ struct HttpReply {
   /// An error names the cause, and never the URL, which may hold a patient number.
   Result<std::string> body;
   long status = 0;
-  Millis retry_after = {};  ///< at most 15 minutes
+  Millis retry_after = {};    ///< at most 15 minutes
+  std::string warnings = {};  ///< the values of all Warning headers
 };
 
 /// One thread. Redirects are not followed and no proxy is used, so credentials go only to `url`.

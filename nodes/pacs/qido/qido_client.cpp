@@ -15,7 +15,14 @@ using imaging::SearchKind;
 Result<imaging::Page> page_in(const HttpReply& reply, SearchKind kind) {
   if (!reply.body) return reply.body.error();
   const long status = reply.status;
-  if (status == 200 || status == 204 || status == 206) return parse_page(kind, *reply.body);
+  if (status == 200 || status == 204 || status == 206) {
+    auto page = parse_page(kind, *reply.body);
+    // DICOM PS3.18 prescribes the text. Its older editions capitalise "additional".
+    if (page)
+      page->has_more = reply.warnings.find("additional results") != std::string::npos ||
+                       reply.warnings.find("Additional results") != std::string::npos;
+    return page;
+  }
   const auto error = [&](Errc code, const char* text) {
     return Error{code, fmt::format("HTTP {}: {}", status, text)};
   };

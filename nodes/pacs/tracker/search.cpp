@@ -45,7 +45,15 @@ Result<bool> Search::take(Page page) {
   const std::size_t rows =
       query_.kind == SearchKind::instances ? found_.instances.size() : seen_.size();
   if (query_.is_sample && rows >= query_.limit) return true;
-  if (page.is_last || page.size == 0 || pages_without_news_ == pages_without_news_max) return true;
+  if (page.is_last || page.size == 0) return true;
+  if (pages_without_news_ > 0 && page.size == query_.limit && !query_.is_sample) {
+    query_.limit *= 8;  // without `offset`, only a larger page reaches the further rows
+    pages_without_news_ = 0;
+  }
+  if (pages_without_news_ == pages_without_news_max) {
+    if (!page.has_more || query_.is_sample) return true;
+    return Error{Errc::too_large, "the PACS ignores `offset`, and its limit on results is too low"};
+  }
   if (++pages_ < pages_max) return false;
   return Error{Errc::too_large, "a search has more than " + std::to_string(pages_max) +
                                     " pages: the PACS may ignore its filter"};

@@ -19,7 +19,8 @@ class Search {
 
   /// For the next page.
   const PageQuery& query() const { return query_; }
-  /// @return Whether the search is complete. @errors Errc::too_large: its pages do not end.
+  /// @return Whether the search is complete.
+  /// @errors Errc::too_large: its pages do not end, or the PACS withholds some of them.
   Result<bool> take(Page page);
 
   /// The rows that match, each once. A study has one row for each patient that it is filed under.

@@ -80,7 +80,8 @@ struct Page {
   std::vector<SeriesRow> series;
   std::vector<InstanceRow> instances;
   std::size_t size = 0;
-  bool is_last = false;  ///< false: the search goes on until a page is empty
+  bool is_last = false;   ///< false: the search goes on until a page is empty
+  bool has_more = false;  ///< the PACS warned that it left results out
 };
 
 struct PageReply {

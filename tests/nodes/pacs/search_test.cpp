@@ -3,6 +3,7 @@
 
 #include <gtest/gtest.h>
 
+#include <algorithm>
 #include <string>
 
 #include "nodes/pacs/qido/dicom_json.hpp"
@@ -38,6 +39,24 @@ TEST(Search, EndsWhenTheOffsetIsIgnoredAndFailsWhenPagesNeverEnd) {
     EXPECT_TRUE(endless.take(page_of({std::to_string(pages)})));
   }
   EXPECT_EQ(endless.take(page_of({"0"})).error().code, Errc::too_large);
+}
+
+TEST(Search, FindsEveryRowOrFailsWhenTheOffsetIsIgnored) {
+  for (const std::size_t cap : {100, 200, 1000, 100'000}) {
+    for (const std::size_t total : {1, 199, 200, 201, 1600, 1601}) {
+      Search search({SearchKind::accessions, {"A 1&x"}});
+      Result<bool> is_complete = false;
+      while (is_complete && !*is_complete) {
+        std::vector<std::string> uids(std::min({total, cap, search.query().limit}));
+        for (std::size_t i = 0; i < uids.size(); ++i) uids[i] = std::to_string(i);
+        Page page = page_of(uids);
+        page.has_more = uids.size() < total;
+        is_complete = search.take(page);
+      }
+      EXPECT_EQ(static_cast<bool>(is_complete), total <= cap) << total << " of " << cap;
+      EXPECT_EQ(search.found().studies.size(), std::min(total, cap));
+    }
+  }
 }
 
 TEST(Search, DropsTheSeriesOfOtherStudies) {
