@@ -149,7 +149,7 @@ set_tests_properties(contract contract/faults e2e/alone e2e/audit e2e/backup e2e
                      e2e/directory e2e/erasure e2e/feed e2e/hl7_filing
                      e2e/hl7_results e2e/in_service e2e/keys e2e/login e2e/notify
                      e2e/pacs e2e/pacs_qido e2e/privacy_defaults e2e/rejoin e2e/roster e2e/tls e2e/token e2e/typing
-                     e2e/pacs_cfind nodes/site ops/readme PROPERTIES PROCESSORS 1)
+                     e2e/pacs_cfind e2e/second_login nodes/site ops/readme PROPERTIES PROCESSORS 1)
 # Only `ops/check full` runs the tests with the label long. ops/test runs all the others.
 set_property(TEST e2e/attack e2e/bench e2e/board_load e2e/board_walk e2e/verify ops/layers ops/lint sim/capacity
              sim/test/slow APPEND PROPERTY LABELS long)

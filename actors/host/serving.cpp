@@ -199,7 +199,7 @@ void Serving::handle(Now now, ClientInput& in, Renew& r) {
   const bool own = key && (!session || session->key == (*key)->id);
   const bool is_old = session && r.incarnation < session->incarnation;
   if (!own || is_old) {  // its person sits elsewhere now
-    const Errc code = own ? Errc::superseded : Errc::unauthorised;
+    const Errc code = key && is_old ? Errc::superseded : Errc::unauthorised;
     const RenewAck refused{r.session, r.incarnation, r.mark, 0_ms, code};
     return outbox_.tell(in.connection, refused);
   }

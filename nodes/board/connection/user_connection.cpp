@@ -195,6 +195,11 @@ client::SessionHandler UserConnection::handler(Role role) {
     }
   };
   handler.lost = [this, role](client::Session&, const Answer& answer) {
+    for (auto& [number, watch] : listeners_) {  // the node would refuse each renewal of these
+      if (watch.listener.role == role && watch.subscription != 0) {
+        client_->unsubscribe(std::exchange(watch.subscription, 0));
+      }
+    }
     tell(role, {{"op", "lost"},
                 {"code", errc_name(answer.code)},
                 {"text", vigie::text_of(Error{answer.code, answer.text, answer.reason},
