@@ -135,7 +135,7 @@ void Load::run(Lane& lane) {
         next_at_ = next_at_ + settings_.every;
         submit(lane);
       }
-      wait = Millis{std::max<Nanos>(0, (next_at_ - nanos_now()) / 1'000'000)};
+      wait = Millis{std::max<Nanos>(0, (next_at_ - nanos_now() + 999'999) / 1'000'000)};
     }
     (void)lane.client->poll(wait);
   }
