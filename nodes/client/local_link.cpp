@@ -54,9 +54,24 @@ void LocalLink::on_shared_leaves(const Endpoint& centre) {
   }
 }
 
+/// Only a centre's own node announces its local room. Null: the shared connection is at that node,
+/// or the client has no own centre or no session that could work there.
+const Endpoint* LocalLink::home_to_follow() const {
+  const ClientOptions& options = shared_.options_;
+  if (options.home.empty() || is_home(shared_.connected_) || shared_.welcome().level < Level{9}) {
+    return nullptr;
+  }
+  const auto home = std::ranges::find(options.endpoints, options.home, &Endpoint::site);
+  const auto works = [](const auto& entry) {
+    return works_locally(entry.first->wish().role) && entry.first->state() != Session::State::lost;
+  };
+  return home != options.endpoints.end() && std::ranges::any_of(pairs_, works) ? &*home : nullptr;
+}
+
 /// The centre is in service again; or it is not the client's own, which has found service elsewhere
 /// and has nothing left to finish there.
 bool LocalLink::is_needless() const {
+  if (choice_.is_home && home_to_follow()) return false;
   if (quiet_since_) return shared_.now() - *quiet_since_ >= notice_timeout;
   const bool is_served_elsewhere =
       choice_.has_service && shared_.is_connected() && shared_.connected_.site != centre_.site;
@@ -67,12 +82,21 @@ bool LocalLink::is_needless() const {
          });
 }
 
-Result<void> LocalLink::step() {
-  if (!client_ && !heard_ && !is_busy_) return {};
+Result<void> LocalLink::choose_centre() {
   if (std::exchange(is_room_refused_, false) && !heard_) heard_ = Heard{centre_, {}};
-  if (heard_) {
-    if (auto taken = take(*std::exchange(heard_, std::nullopt)); !taken) return taken;
-  }
+  if (heard_) return take(*std::exchange(heard_, std::nullopt));
+  if (const Endpoint* home = client_ ? nullptr : home_to_follow()) return take({*home, {}});
+  // An unreachable centre must not keep the client out of the only room that it can use.
+  const bool is_stranded = client_ && room_ == 0 && !choice_.is_reachable && !choice_.has_service;
+  const bool has_other = shared_.is_connected() && shared_.connected_.site != centre_.site &&
+                         shared_.news().local.state != LocalState::closed;
+  if (is_stranded && has_other) return take({shared_.connected_, shared_.news().local});
+  return {};
+}
+
+Result<void> LocalLink::step() {
+  if (!client_ && !heard_ && !is_busy_ && !home_to_follow()) return {};
+  if (auto chosen = choose_centre(); !chosen) return chosen;
   if (client_ && is_needless()) {
     choice_.status = {};
     disconnect();
@@ -108,6 +132,7 @@ Result<void> LocalLink::connect(std::uint64_t room) {
   if (!made) return made.error();
   client_ = std::move(*made);
   client_->room_ = room_ = room;
+  client_->centre_keys_ = shared_.centre_keys_;
   client_->history_.set_room(room);
   client_->on_connection = [this](const ConnectionNews& news) { on_connection(news); };
   client_->on_complaint = [this](const Complaint& complaint) {
@@ -127,6 +152,17 @@ void LocalLink::on_connection(const ConnectionNews& news) {
   if (news.up && room_ == 0) quiet_since_ = shared_.now();
   if (!news.up && room_ == 0 && !heard_) heard_ = Heard{centre_, {}};  // nothing can be confirmed
   is_room_refused_ = !news.up && room_ != 0 && news.reason.code == Errc::wrong_state;
+  if (news.up || room_ != 0) return;
+  client_->centre_keys_ = shared_.centre_keys_;  // the centre may have rotated its key
+  // A confirmation must reach neither another centre, nor this one during a later outage.
+  client_->queries_.clear();
+  for (auto& [number, asked] : std::exchange(queries_, {})) {
+    if (asked.query.argument.empty() || asked.query.argument == "{}") {
+      shared_.query_here(std::move(asked.query), std::move(asked.done));
+    } else if (asked.done) {
+      asked.done({0, Errc::unreachable, {}, true, {}});
+    }
+  }
 }
 
 void LocalLink::disconnect() {

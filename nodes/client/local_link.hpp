@@ -1,6 +1,6 @@
-// A Client's second connection, to a centre that is cut off. It follows that centre's state, and
-// once the centre works alone it carries the sessions, subscriptions and queries of its local room.
-// The connection is itself a Client, with that one endpoint.
+// A Client's second connection, to a centre that is cut off, or to its own centre while another one
+// serves it. It follows that centre's state, and once the centre works alone it carries the
+// sessions, subscriptions and queries of its local room. The connection is itself a Client.
 #pragma once
 
 #include <map>
@@ -69,7 +69,9 @@ class LocalLink {
   };
 
   bool is_home(const Endpoint& centre) const;
+  const Endpoint* home_to_follow() const;
   bool is_needless() const;
+  Result<void> choose_centre();
   Result<void> take(const Heard& heard);
   Result<void> connect(std::uint64_t room);
   void disconnect();

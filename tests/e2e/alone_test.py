@@ -105,6 +105,25 @@ class WorkingAlone(demo.Case):
         for kind in kinds:
             self.assertRegex(nodes.http(OVERSEAS, "/metrics"), f'vigie_outstanding_seconds.*kind="{kind}"')
 
+    def reader_who_tries_lyon_first(self, person):
+        file = pathlib.Path(self.nodes.person(person))
+        head = file.read_text("utf-8").partition("[[centre]]")[0]
+        _, *centres = pathlib.Path(self.nodes.path("client.toml")).read_text("utf-8").partition("[[centre]]")
+        file.write_text(head + "".join(centres), "utf-8")
+        return self.nodes.automatic_reader(person)
+
+    def test_a_reader_who_is_connected_elsewhere_gets_the_exams_of_their_own_centre(self):
+        self.reader_who_tries_lyon_first(self.nodes.readers[0])
+        self.nodes.cut(OVERSEAS)
+        wait_for_state(self.nodes, OVERSEAS, "open")
+        self.nodes.image_a_stroke(self.nodes.other, "READ")
+        self.nodes.wait_for_report("READ", "P")
+
+    def test_a_reader_whose_own_centre_is_down_hears_of_another_local_room(self):
+        reader = self.reader_who_tries_lyon_first(self.nodes.remote("reader"))
+        self.nodes.kill9("lyon")
+        reader.hears("local", TIMEOUT, site=OVERSEAS, state="open")
+
     def test_every_tool_shows_the_local_work_and_then_its_loss(self):
         nodes = self.nodes
         sided = nodes.own.send("SIDED", with_side("SIDED", "NW", "L"))[0]
