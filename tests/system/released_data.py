@@ -9,8 +9,7 @@ from federation.board import Board, Refused
 
 SITE, PATIENT = "lyon", "TEMOIN"
 ADMINISTRATOR, OTHER_READER = "client.toml", 109
-#: Today's board would refuse this as a new password.
-ACCOUNT = {"name": "lecteur thorax Lyon", "password": "1234567890"}
+WEAK_PASSWORD, STRONG_PASSWORD = "1234567890", "une phrase assez longue"
 DRAFT = {"text": "Épanchement pleural gauche."}
 PRIVACY_RULES = "[rules]\nneed_to_know = true\nkeep_closed = 90\n"
 
@@ -26,6 +25,10 @@ class ReleasedData:
 
     def __init__(self, nodes: demo.Nodes) -> None:
         self.nodes = nodes
+        #: Releases from level 9 on start with the privacy rules, and refuse weak passwords.
+        self.was_private = self.has_need_to_know()
+        self.account = {"name": "lecteur thorax Lyon",
+                        "password": STRONG_PASSWORD if self.was_private else WEAK_PASSWORD}
         number, sender = hl7_sender.new_number(), hl7_sender.Sender(nodes, SITE)
         (self.exam,) = sender.send(PATIENT, hl7_sender.order(number))
         sender.send(PATIENT, hl7_sender.cancellation(number))
@@ -35,7 +38,7 @@ class ReleasedData:
                     config=None)
         self.backup_index = self.restore("by-older")
         board = self.start_board()
-        nodes.vigie(*shlex.split(board.ask("enrol", ACCOUNT)["command"])[1:])
+        nodes.vigie(*shlex.split(board.ask("enrol", self.account)["command"])[1:])
         self.log_in(board).ask(f"drafts/{self.exam}", DRAFT, "PUT")
         nodes.stop("board")
 
@@ -55,7 +58,7 @@ class ReleasedData:
     def log_in(self, board: Board) -> Board:
         def logged_in() -> Board | None:
             try:
-                board.ask("login", ACCOUNT)
+                board.ask("login", self.account)
             except Refused as refused:
                 require(refused.status == 503 or refused.code == "unconfirmed", f"login: {refused}")
                 return None
@@ -83,25 +86,35 @@ class ReleasedData:
         return "need_to_know = true" in self.nodes.vigie("directory", "show")
 
     def check_while_mixed(self) -> None:
+        if self.was_private:
+            return self.check_privacy()
         self.apply_privacy_rules(None)
         require(not self.has_need_to_know(), "need_to_know was accepted while an older node was running")
 
-    def check_after_upgrade(self) -> None:
-        """Everything opens, everybody has the access of before, and no exam is erased."""
+    def check_open_access(self) -> None:
         nodes = self.nodes
         for config in (*map(nodes.only, nodes.sites), nodes.person(OTHER_READER)):
             require(self.sees_patient(config), f"the closed exam {self.exam} is not shown with {config}")
         warnings = json.dumps(nodes.ask("doctor", code=None)["warnings"])
         for setting in ("need_to_know", "keep_closed", "second_factor", "key_file"):
             require(setting in warnings, f"vigie doctor does not warn of {setting}: {warnings}")
+
+    def check_after_upgrade(self) -> None:
+        """Everything opens, everybody has the access of before, and no exam is erased."""
+        if not self.was_private:
+            self.check_open_access()
         require(self.restore("by-newer") == self.backup_index, "the older backup restores to another index")
         draft = self.log_in(self.start_board()).ask(f"drafts/{self.exam}")
         require(draft["content"] == DRAFT, f"the older board's draft is now {draft}")
-        nodes.stop("board")
+        self.nodes.stop("board")
 
     def turn_on_privacy(self) -> None:
-        self.apply_privacy_rules(0)
-        self.nodes.catch_up()
+        if not self.was_private:
+            self.apply_privacy_rules(0)
+            self.nodes.catch_up()
+        self.check_privacy()
+
+    def check_privacy(self) -> None:
         for config in (ADMINISTRATOR, self.nodes.person(OTHER_READER)):
             require(not self.sees_patient(config), f"{config} sees the patient despite need_to_know")
         require(self.sees_patient(self.nodes.person(demo.ASSISTANT)),
