@@ -31,8 +31,11 @@ def totp_code(secret: str, seconds: float | None = None) -> str:
 
 class Refused(RuntimeError):
     def __init__(self, status: int, body: dict[str, Any]):
-        super().__init__(f"{status} {body.get('code')}: {body.get('text')}")
+        super().__init__(status, body)  # pickle constructs a copy from these
         self.status, self.code, self.body = status, str(body.get("code")), body
+
+    def __str__(self) -> str:
+        return f"{self.status} {self.code}: {self.body.get('text')}"
 
 
 class Board:
