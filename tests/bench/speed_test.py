@@ -95,7 +95,8 @@ class Speed(unittest.TestCase):
 
     def test_words_that_it_does_not_know_are_refused(self):
         for words in (["--only", "vigie,kafka"], ["--rounds", "0"], ["--seconds", "x"], ["more"],
-                      ["--loads", "1"], ["--against", "HEAD", "--page"]):
+                      ["--loads", "1"], ["--against", "HEAD", "--page"], ["--against", "/"],
+                      ["--against", "HEAD", "--loads", "0"]):
             done = subprocess.run([PROGRAM, *words], capture_output=True, text=True, timeout=20)
             self.assertEqual((done.returncode, done.stdout), (64, ""), done.stderr)
 
