@@ -6,7 +6,7 @@
 
 namespace vigie::limits {
 
-// Frames (design.md, table of limits).
+// Frames.
 inline constexpr std::size_t client_frame_bytes = 64 * 1024;
 inline constexpr std::size_t directory_frame_bytes = 256 * 1024;  ///< an ApplyDirectory alone
 inline constexpr std::size_t peer_frame_bytes = 1024 * 1024;
