@@ -72,6 +72,7 @@ class Access(demo.Case):
     def setUpClass(cls):
         nodes = cls.nodes = demo.Nodes("lyon", "bordeaux", "marseille")
         cls.addClassCleanup(nodes.end)
+        cls.pau_exams = set()  # of all cases, which share one audit trail
         cls.change(202, r"from = [\d-]+, until = [\d-]+", "from = 2020-01-05, until = 2021-01-05")
         cls.change(502, r"roles = .*", 'roles = ["requester", "observer"]')
         cls.change(302, r"establishment = .*\n", "")
@@ -121,6 +122,7 @@ class Access(demo.Case):
             demo.wait_until(f"the view of {person}", lambda e=ear: any(m["op"] == "view" for m in e.heard))
         signed, other = self.request(501, GAP, number), self.request(501, GAP, number + 1)
         foreign = self.request(502, PAU, number)
+        self.pau_exams.add(foreign)
         regulator, reader = self.boards[201], self.boards[101]
         regulator.do("claim", exam=signed)
         regulator.do("accept", exam=signed, relevance="yes", protocol="CRANE-TDM v2", urgency="p0")
@@ -236,7 +238,7 @@ class Access(demo.Case):
         self.at_terminal(306, "audit", "list", "--hospital", "ch-gap", code=77)
         self.assertEqual(self.at_board(306, "audit", {"exam": of_gap})["records"], [])
         own = self.trail(auditor=306)
-        self.assertEqual({r["hospital"] for r in own if r["exam"] != of_pau}, {"ch-pau"})
+        self.assertEqual({r["hospital"] for r in own if r["exam"] not in self.pau_exams}, {"ch-pau"})
         self.assertEqual([r["reason"] for r in own if r["what"] == "hold"], [""])
 
     def check_rights(self):
