@@ -20,6 +20,8 @@ namespace {
 using S = ExamState;
 using E = Errc;
 
+constexpr std::string_view wrong_role = "the role may not";
+
 /// messages/README.md, table of commands: who may. Empty: everyone.
 std::vector<Role> roles_for(const Command& command) {
   const std::string_view name = name_of(command);
@@ -80,11 +82,11 @@ std::vector<Role> roles_for(const Command& command) {
   }
   if (name == "settle_late") return {R::reader, R::duty_head};
   if (name == "change_site" || name == "set_level" || name == "apply_directory" ||
-      name == "retire_person")
+      name == "retire_person" || name == "change_key" || name == "move_site")
     return {R::administrator};
   if (name == "forget" || name == "set_objection") return {R::auditor};
   if (name == "store_account" || name == "accept_invitation") return {R::board};
-  if (name == "attach" || name == "detach" || name == "unknown") return {};
+  if (name == "attach" || name == "detach" || name == "rotate_key" || name == "unknown") return {};
   return {R::node};
 }
 
@@ -105,6 +107,8 @@ void Commands::run() {
     p.session ? authorise() : authorise_node();
   }
   if (p.session || out.must.empty()) std::visit(*this, p.command);
+  // The role is checked even for a command whose result is not predicted.
+  out.predicted |= out.why == wrong_role && seen && seen->code == E::ok;
 }
 
 /// The role may, and the person still has it.
@@ -114,7 +118,7 @@ void Commands::authorise() {
   if (std::exchange(s.lost, false)) s.door = p.door;
   const bool may_role =
       roles.empty() || std::find(roles.begin(), roles.end(), s.role) != roles.end();
-  must(may_role, {E::unauthorised}, "wrong_answer", "the role may not");
+  must(may_role, {E::unauthorised}, "wrong_answer", wrong_role);
   may(s.key != p.key, {E::unauthorised});
   if (!m.directory_.keys.empty()) {
     const Key* key = m.directory_.key(p.key);
@@ -529,6 +533,7 @@ void Commands::operator()(const RotateKey& c) {
   Directory changed = m.directory_;
   RotateKey change = c;
   if (!change.key) change.key = p.key;
+  must(role() == Role::administrator || change.key == p.key, {E::unauthorised});
   if (!done() || !rotate_key(changed, change, m.utc(m.at_).value_or(UtcTime{}))) return;
   if (changed == m.directory_) return;
   ++changed.version;

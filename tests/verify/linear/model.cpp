@@ -172,6 +172,7 @@ void Model::blur_named(const Proposal& p) {
                          !std::holds_alternative<PublishRoster>(p.command) &&
                          !std::holds_alternative<ApplyDirectory>(p.command) &&
                          !std::holds_alternative<ChangeKey>(p.command) &&
+                         !std::holds_alternative<RotateKey>(p.command) &&
                          !std::holds_alternative<MoveSite>(p.command) &&
                          !std::holds_alternative<RetirePerson>(p.command) &&
                          !std::holds_alternative<AcceptInvitation>(p.command) &&
