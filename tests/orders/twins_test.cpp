@@ -1,6 +1,7 @@
 // One examination that is requested in both rooms during a cut. The patients are fictitious.
 #include <string>
 #include <tuple>
+#include <vector>
 
 #include "nodes/hospital/memory/twin_verdicts.hpp"
 #include "tests/actors/core/room/two_rooms.hpp"
@@ -135,6 +136,30 @@ TEST_F(TwinCases, ACallThatIsEnteredAfterTheImportIsNoticed) {
   EXPECT_EQ(tasks(), 0);
   enter(shared, request(Way::phone_with_name));
   EXPECT_EQ(tasks(), 1);
+}
+
+TEST_F(TwinCases, EveryCallThatAnImportedReportMayRepeatGetsTheTask) {
+  cut();
+  Night& alone = open();
+  const ExamId exam = enter(alone, request(Way::written));
+  read(alone.complete(alone.accepted(exam)), 2);
+  for (int i = 0; i < 20; ++i) enter(shared, request(Way::phone_unnamed));
+  for (int i = 0; i < 20; ++i) enter(shared, request(Way::phone_with_name, true));
+  come_back(exam);
+  EXPECT_EQ(tasks(), 20);
+}
+
+TEST_F(TwinCases, AnOrderKeepsItsTaskUntilEverySimilarCallHasAnotherOrder) {
+  cut();
+  std::vector<ExamId> calls;
+  for (int i = 0; i < 8; ++i) calls.push_back(enter(shared, request(Way::phone_unnamed)));
+  const ExamId order = enter(shared, request(Way::written));
+  for (; !calls.empty(); calls.pop_back()) {
+    EXPECT_TRUE(has_task(shared.exam(order), TaskKind::phoned_before)) << calls.size();
+    const ExamId other = enter(shared, request(Way::written, true));
+    ASSERT_EQ(shared.regulator().say(LinkOrder{calls.back(), {}, other}).code, Errc::ok);
+  }
+  EXPECT_EQ(tasks(), 0);
 }
 
 TEST_F(TwinCases, TheNameOutweighsAMisheardNumberAndSide) {

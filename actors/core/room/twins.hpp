@@ -28,7 +28,7 @@ struct TwinCandidate {
 /// The exams of `state`, closed ones too, with which a new exam must be compared. It may be of
 /// another room (LocalFacts::room). Cost: then, or if it is entered by hand, linear in the exams.
 std::vector<TwinCandidate> twin_candidates(const State& state, const Exam& exam);
-/// The likeliest of them, after the verdicts of `stated` that have this position.
+/// All the likeliest of them, after the verdicts of `stated` that have this position.
 std::vector<TwinCandidate> twins_of(const State& state, const Exam& exam,
                                     std::span<const Twin> stated = {}, std::size_t position = 0);
 inline bool has_twin(const State& shared, const Exam& local) {

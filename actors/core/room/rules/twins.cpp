@@ -227,7 +227,6 @@ std::vector<TwinCandidate> twin_candidates(const State& state, const Exam& exam)
 
 std::vector<TwinCandidate> twins_of(const State& state, const Exam& exam,
                                     std::span<const Twin> stated, std::size_t position) {
-  constexpr std::size_t named_max = 4;
   if (!levels::finds_twins(state.scalars().level)) return {};
   std::vector<TwinCandidate> found = twin_candidates(state, exam);
   for (const Twin& verdict : stated) {
@@ -239,7 +238,6 @@ std::vector<TwinCandidate> twins_of(const State& state, const Exam& exam,
   for (const TwinCandidate& one : found) best = std::max(best, one.likeness);
   std::erase_if(found, [&](const TwinCandidate& one) { return one.likeness < best; });
   std::ranges::reverse(found);
-  found.resize(std::min(found.size(), named_max));
   return found;
 }
 
