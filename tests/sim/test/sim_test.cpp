@@ -51,11 +51,11 @@ TEST(Simulation, KnownSeedsOfEachProfileAreClean) {
 
 // A phoned exam gets its order number after its delivery, or after the model stopped following it;
 // its written order arrives after it has closed; all centres work alone when the faults end; the
-// reply to a key rotation is lost.
+// reply to a key rotation is lost; a replayed message commits while its centre catches up.
 TEST(Simulation, TheCheckersAcceptRareCorrectRuns) {
   for (Options options : {options_of("overseas", 1227064322), options_of("chaos", 1227064709),
                           options_of("storage", 1227091973), options_of("chaos", 1227091884),
-                          options_of("chaos", 1229190024)}) {
+                          options_of("chaos", 1229190024), options_of("wan", 1230011561)}) {
     options.faults_for = 144 * minute / 60;
     expect_no_violation(options);
   }
