@@ -213,7 +213,8 @@ class ReaderScreen(board_test.Web):
         page.reads("En pause")
         page.wait("the title to be calm", lambda: "MANQUÉ" not in page.driver.title)
         self.accept(exam)
-        self.assertFalse(page.has("[data-notice]"))
+        self.assertEqual(page.run(
+            "return [...document.querySelectorAll('[data-notice]')].map((one) => one.innerText)"), [])
 
     def test_the_regulator_sees_images_declined_as_incomplete_until_they_are_complete(self):
         self.enter(REGULATOR)
@@ -638,6 +639,7 @@ class ReaderScreen(board_test.Web):
 
         page.keys("stable")
         self.api(HOSPITAL).do("post_message", exam=earlier, message="1", to="reader", text="Merci")
+        self.addCleanup(self.api(READER).do, "read_messages", exam=earlier)
         page.reads_in("notice-strip", earlier)
         self.assertNotIn("(!)", page.driver.title)
         self.api(HOSPITAL).do("post_message", exam=exam, message="2", to="reader", text="Pupille en mydriase")
