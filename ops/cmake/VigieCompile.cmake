@@ -24,15 +24,16 @@ function(_vigie_precompiled kind)
   target_link_libraries(${target} PRIVATE vigie_flags ${P_EXTERNAL})
   target_compile_options(${target} PRIVATE "SHELL:-Xclang -fno-pch-timestamp")  # for ccache
   if(kind STREQUAL optimised)
-    target_compile_options(${target} PRIVATE -O2)
+    target_compile_options(${target} PRIVATE -O2 -D_FORTIFY_SOURCE=2)
     return()
   endif()
   target_compile_options(${target} PRIVATE -fpch-codegen)
   set(header "${CMAKE_BINARY_DIR}/CMakeFiles/${target}.dir/cmake_pch.hxx.pch")
   set(object "${CMAKE_BINARY_DIR}/generated/${target}.o")
   add_custom_command(OUTPUT "${object}" DEPENDS ${target} "${header}" VERBATIM
-                     COMMAND "${CMAKE_CXX_COMPILER}" ${VIGIE_SANITIZER_FLAGS} -fno-omit-frame-pointer
-                             -ffunction-sections -fdata-sections -c "${header}" -o "${object}")
+                     COMMAND "${CMAKE_CXX_COMPILER}" ${VIGIE_SANITIZER_FLAGS} ${VIGIE_HARDENING_FLAGS}
+                             -fno-omit-frame-pointer -ffunction-sections -fdata-sections
+                             -c "${header}" -o "${object}")
   add_library(${target}_code STATIC EXCLUDE_FROM_ALL "${object}")
   set_target_properties(${target}_code PROPERTIES LINKER_LANGUAGE CXX)
   target_link_libraries(${target}_code INTERFACE vigie_messages_types ${P_EXTERNAL})
@@ -84,10 +85,10 @@ function(vigie_compile)
       # Optimised code is not split for quick edits: inlining needs the whole module.
       set_target_properties(${target} PROPERTIES UNITY_BUILD_BATCH_SIZE 0)
       if(target IN_LIST C_TESTED OR target IN_LIST C_HOT)
-        target_compile_options(${target} PRIVATE -O2)
+        target_compile_options(${target} PRIVATE -O2 -D_FORTIFY_SOURCE=2)
         list(PREPEND fastest_first ${target})
       else()
-        target_compile_options(${target} PRIVATE -O1)
+        target_compile_options(${target} PRIVATE -O1 -D_FORTIFY_SOURCE=2)
         list(APPEND fastest_first ${target})
       endif()
       if(VIGIE_OPTIMISE)

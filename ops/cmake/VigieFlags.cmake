@@ -10,6 +10,12 @@ if(CMAKE_UNITY_BUILD AND CMAKE_CXX_COMPILER_ID STREQUAL GNU)
   target_compile_options(vigie_flags INTERFACE -Wno-subobject-linkage -Wno-shadow -Wshadow=local)
 endif()
 
+# Debian's hardening flags (dpkg-buildflags with hardening=+all), in every preset so that the tests run with them.
+# _FORTIFY_SOURCE works only in optimised code, so VigieCompile.cmake adds it together with -O.
+set(VIGIE_HARDENING_FLAGS -fPIE -fstack-protector-strong -Wformat -Werror=format-security)
+target_compile_options(vigie_flags INTERFACE ${VIGIE_HARDENING_FLAGS})
+add_link_options(-pie LINKER:-z,relro,-z,now,-z,noexecstack)
+
 if(CMAKE_CXX_COMPILER_ID STREQUAL Clang)
   # GCC's -Wconversion leaves sign conversions out, and both compilers must accept the same code.
   target_compile_options(vigie_flags INTERFACE -Wno-sign-conversion)

@@ -8,9 +8,6 @@ set(doc "${CMAKE_INSTALL_DATAROOTDIR}/doc/vigie")
 set(packaging "${CMAKE_SOURCE_DIR}/ops/packaging")
 
 install(TARGETS vigied vigie vigie-data vigie-board vigie-pacs vigie-pdf RUNTIME COMPONENT vigie)
-foreach(program vigied vigie vigie-data vigie-board vigie-pacs vigie-pdf)
-  target_link_options(${program} PRIVATE LINKER:-z,relro,-z,now)
-endforeach()
 install(FILES "${packaging}/vigied.service" "${packaging}/vigie-board.service" "${packaging}/vigie-pacs.service"
               "${packaging}/vigie-backup.service" "${packaging}/vigie-backup.timer"
         DESTINATION lib/systemd/system COMPONENT vigie)
@@ -121,7 +118,7 @@ file(RELATIVE_PATH up "/${CMAKE_INSTALL_LIBDIR}/pkgconfig" /)
 string(REGEX REPLACE "/$" "" up "${up}")
 configure_file("${packaging}/vigie.pc.in" "${found}/vigie.pc" @ONLY)
 include(CMakePackageConfigHelpers)
-write_basic_package_version_file("${found}/VigieConfigVersion.cmake" COMPATIBILITY SameMinorVersion)
+write_basic_package_version_file("${found}/VigieConfigVersion.cmake" COMPATIBILITY SameMajorVersion)
 install(FILES "${found}/vigie.pc" DESTINATION "${CMAKE_INSTALL_LIBDIR}/pkgconfig" COMPONENT vigie-dev)
 install(FILES "${packaging}/VigieConfig.cmake" "${found}/VigieConfigVersion.cmake"
         DESTINATION "${CMAKE_INSTALL_LIBDIR}/cmake/Vigie" COMPONENT vigie-dev)
