@@ -79,6 +79,7 @@ vigie_module(actors/core/search FOLDERS workload research
              EXTERNAL PkgConfig::utf8proc PkgConfig::sodium)
 vigie_module(actors/core/replica DEPS messages/types EXTERNAL PkgConfig::xxhash)
 vigie_module(actors/core/transport DEPS messages/types)
+vigie_module(actors/core/budget DEPS messages/types)
 vigie_module(actors/core/subscription DEPS messages/types)
 vigie_module(actors/core/delivery DEPS messages/types messages/calendar messages/hl7 PRIVATE_DEPS messages/workflow
              EXTERNAL PkgConfig::sodium)
@@ -106,7 +107,8 @@ vigie_module(config/zones DEPS messages/types messages/calendar EXTERNAL date::d
 vigie_module(actors/loop DEPS messages/types PUBLIC_EXTERNAL caf_core)
 vigie_module(actors/host FOLDERS base cluster storage clients queries alone actor
              DEPS messages/types messages/codec actors/core/room actors/core/views actors/core/kpi
-             actors/core/search actors/core/replica actors/core/transport storage/journal ops/telemetry PRIVATE_DEPS actors/loop
+             actors/core/search actors/core/replica actors/core/transport actors/core/budget storage/journal
+             ops/telemetry PRIVATE_DEPS actors/loop
              EXTERNAL PkgConfig::sodium Threads::Threads
              PUBLIC_EXTERNAL caf_core)
 
@@ -120,7 +122,7 @@ vigie_module(actors/supervisor DEPS messages/types actors/delivery
              PRIVATE_DEPS actors/reader actors/regulator actors/queue ops/telemetry)
 
 # Network adapters and programs.
-vigie_module(nodes/link DEPS messages/types EXTERNAL cppzmq libzmq PkgConfig::sodium)
+vigie_module(nodes/link DEPS messages/types PRIVATE_DEPS actors/core/budget EXTERNAL cppzmq libzmq PkgConfig::sodium)
 vigie_module(nodes/search DEPS actors/core/search storage/journal storage/search)
 # The audit trail's files: the node writes them, and the command line reads and verifies them.
 vigie_module(nodes/audit DEPS messages/replies ops/telemetry PRIVATE_DEPS messages/calendar messages/hl7

@@ -7,6 +7,7 @@ vigie_test(messages/codec WORDS_OF actors/core/room DEPS messages/codec messages
 vigie_test(actors/core/replica TIMEOUT 180 SIM "RandomSim.*" DEPS actors/core/replica)
 vigie_test(messages/workflow WORDS_OF actors/core/room DEPS messages/workflow actors/core/views messages/hl7)
 vigie_test(actors/core/transport DEPS actors/core/transport)
+vigie_test(actors/core/budget DEPS actors/core/budget)
 vigie_test(messages/calendar DEPS messages/calendar)
 vigie_test(messages/support DEPS messages/support)
 vigie_test(storage/files DEPS storage/files)

@@ -126,8 +126,12 @@ void Host::on_time(Now now) {
 }
 
 BootTime Host::next_deadline(Now now) const {
-  if (is_quarantined()) return housekeeping_at_;
-  BootTime next = std::min(shell_.replica.next_deadline(), housekeeping_at_);
+  BootTime next = housekeeping_at_;
+  for (const auto due : {queries_.next_due(), subscriptions_.next_due()}) {
+    if (due) next = std::min(next, std::max(*due, now.boot));
+  }
+  if (is_quarantined()) return next;
+  next = std::min(next, shell_.replica.next_deadline());
   if (const auto lost = presence_.next_deadline(now)) next = std::min(next, *lost);
   if (const BootTime slice = snapshots_.next_step()) next = std::min(next, slice);
   if (const auto piece = shell_.links.next_deadline(now.boot)) next = std::min(next, *piece);
@@ -163,6 +167,8 @@ bool Host::pump(Now now) {
   presence_.watch_service(now, service_.is_cut_off(), service_.served_at());
   shell_.outbox.flush_peers(now.boot, shell_.ports);
   peer_input_.report_links(now);
+  subscriptions_.work(now);
+  queries_.end_round(now);
   shell_.outbox.flush_clients(shell_.ports);
   shell_.ports.await_write(!after_write_.empty() || shell_.replica.awaits_own_disk());
   expected_deadline_ = next_deadline(now);
@@ -244,6 +250,7 @@ void Host::housekeep(Now now) {
   proposals_.expire(now, why_idle());
   reads_.expire(now);
   uploads_.expire(now.boot);
+  shell_.slowed.expire(now.boot);
   service_.housekeep(now);
   service_.update(now);  // the status goes out below in any case
   peers_.watch_leader(now);

@@ -58,6 +58,8 @@ class Host {
   // Inputs. Call pump() after a batch of them.
   void on_client(Now now, ClientInput input) { serving_.on_client(now, input); }
   void on_client_gone(Connection connection) { serving_.on_client_gone(connection); }
+  /// The link has slowed this key.
+  void on_key_slowed(Now now, const PublicKey& key) { shell_.note_slowed(now, key); }
   void on_local(Now now, Command command, std::function<void(const Answer&)> done) {
     serving_.on_local(now, std::move(command), std::move(done));
   }

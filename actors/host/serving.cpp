@@ -41,6 +41,7 @@ void Serving::on_client(Now now, ClientInput& in) {
 void Serving::on_client_gone(Connection connection) {
   presence_.lose(connection);
   reads_.lose(connection);
+  queries_.lose(connection);
   subscriptions_.lose(connection);
   proposals_.lose(connection);
 }
@@ -98,6 +99,10 @@ void Serving::handle(Now now, ClientInput& in, ClientRequest& request) {
   if (const Errc code = refused_now(now, request.command); code != Errc::ok) {
     return refuse_early({code, {}});
   }
+  if (exceeds_share(*key, request)) {
+    shell_.note_slowed(now, in.key);
+    return refuse_early({Errc::busy, {}});
+  }
   const auto* sits = std::get_if<Attach>(&request.command);
   if (sits && sits->site && !directory().site(sits->site)) {
     return refuse_early(error_of(Errc::bad_value, Why::centre_unknown));
@@ -147,6 +152,24 @@ void Serving::handle(Now now, ClientInput& in, ClientRequest& request) {
   pending.unreadable = std::move(refused);
   if (reopening_.brings_record(proposal, pending)) return;
   proposals_.propose(now, std::move(proposal), std::move(pending));
+}
+
+/// The link limits the rate of a key's commands. These two limits are for what a rate does not
+/// bound: a concentrator's commands that wait for a commit, and sessions that a program leaks.
+bool Serving::exceeds_share(const Key& key, const ClientRequest& request) const {
+  constexpr std::size_t pending_max = 32'768;
+  constexpr std::size_t sessions_per_key = 256;
+  constexpr std::size_t sessions_shared = limits::sessions_count * 3 / 4;
+  if (key.concentrator && proposals_.count() >= pending_max) return true;
+  const auto& sessions = room_.state().sessions();
+  const bool opens_session = holds_any<Attach>(request.command) && !sessions.find(request.session);
+  if (!opens_session || sessions.size() < sessions_shared) return false;
+  std::size_t live = 0, own = 0;
+  for (const auto& [id, slot] : sessions.slots()) {
+    if (slot.record.live) ++live;
+    if (slot.record.live && slot.record.key == key.id) ++own;
+  }
+  return live >= sessions_shared && own >= sessions_per_key;
 }
 
 /// What the room does not check: an auditor's reason and, below level 10, the sender's hospital.
@@ -211,7 +234,7 @@ void Serving::handle(Now now, ClientInput& in, Subscribe& wish) {
   if (wish.from > room_.applied()) {
     return reads_.defer(now, {in.connection, in.key, wish}, wish.from);
   }
-  subscriptions_.subscribe(in.connection, in.key, wish);
+  subscriptions_.subscribe(now, in.connection, in.key, wish);
 }
 
 void Serving::handle(Now now, ClientInput& in, Query& query) {

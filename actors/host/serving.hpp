@@ -47,6 +47,7 @@ class Serving : Part {
   void handle(Now now, ClientInput& in, UploadPart& part);
   bool refuse_quarantined(const ClientInput& in);
   Errc refused_now(Now now, const Command& command) const;
+  bool exceeds_share(const Key& key, const ClientRequest& request) const;
   Result<void> check_privacy(const Key& key, const ClientRequest& request) const;
   void complete_order(Now now, Proposal& proposal) const;
 

@@ -196,7 +196,8 @@ RECORD(SiteStatus, schema::SiteStatus,
   VALUE(counted, Counted)
   OMIT_EMPTY(VALUES(reaches, Reaches, limits::sites_count))
   OMIT_EMPTY(LIST(services, Services, limits::sites_count))
-  OMIT_IF(x.local == LocalSummary{}, STRUCT(local, Local)))
+  OMIT_IF(x.local == LocalSummary{}, STRUCT(local, Local))
+  OMIT_EMPTY(VALUES(slowed_keys, SlowedKeys, slowed_keys_count)))
 
 RECORD(ArchiveWish, schema::ArchiveWish,
   VALUE(through, Through)

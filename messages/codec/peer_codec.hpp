@@ -69,6 +69,8 @@ struct LocalSummary {
   bool operator==(const LocalSummary&) const = default;
 };
 
+inline constexpr std::size_t slowed_keys_count = 16;
+
 /// What a node says of itself once a second: for status, never for apply().
 struct SiteStatus {
   std::uint32_t sessions = 0;  ///< live ones that it carries
@@ -97,6 +99,7 @@ struct SiteStatus {
   LogIndex erased{};  ///< the room::Forgotten::changed up to which its erasure is complete
   FedTime counted{};  ///< federation time, as it has counted it without a reboot; 0: unknown
   LocalSummary local{};
+  std::vector<KeyId> slowed_keys{};  ///< of clients that have exceeded their budget lately
   bool operator==(const SiteStatus&) const = default;
 };
 
@@ -170,7 +173,8 @@ std::size_t peer_bytes(const PeerFrame& frame);
 inline constexpr std::size_t peer_archive_wish_bytes = 48;
 inline constexpr std::size_t peer_renewal_bytes = 40;  ///< a Renewal or its acknowledgement
 inline constexpr std::size_t peer_read_bytes = 24;     ///< a read or its answer
-inline constexpr std::size_t peer_status_bytes = 1024 + 2 * listed_exams_count * 32;
+inline constexpr std::size_t peer_status_bytes =
+    1024 + 2 * listed_exams_count * 32 + slowed_keys_count * 4 + 8;
 inline constexpr std::size_t peer_fixed_bytes = 384;  ///< header, flow, framing
 
 }  // namespace vigie::codec

@@ -2715,6 +2715,8 @@ struct SiteStatus {
   counted @26 :Int64;
   # Federation time, as it has counted it without a reboot; 0: unknown.
   local @27 :LocalSummary;
+  slowedKeys @28 :List(UInt32);
+  # At most 16 keys whose clients it has slowed in the last minute.
 }
 
 struct ListedExam {

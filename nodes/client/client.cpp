@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "messages/codec/client_codec.hpp"
+#include "messages/codec/read_receipt.hpp"
 #include "messages/types/exam_number.hpp"
 #include "nodes/client/local_link.hpp"
 
@@ -14,6 +15,10 @@ namespace vigie::client {
 namespace {
 
 constexpr std::size_t messages_per_frame = 256;
+constexpr std::size_t queries_in_flight_max = 32;
+/// A burst of any size is accepted. Only a backlog that is both long and old refuses a query.
+constexpr std::size_t query_backlog_max = 10'000;
+constexpr Millis query_backlog_age_max{2000};
 constexpr Millis watch_retry{500};
 constexpr Millis watch_again{100};
 constexpr Millis local_pause_max{100};  // see Wires::local_frames
@@ -146,6 +151,7 @@ void Client::leave(const Error& why) {
   frames_.clear();
   for (auto& [id, uploading] : uploads_) uploading.upload.pause();
   for (auto& [number, asked] : queries_) asked.json.clear();
+  last_query_sent_ = queries_in_flight_ = 0;
   for (const auto& s : sessions_) s->on_disconnected();
   endpoint_ = (endpoint_ + 1) % options_.endpoints.size();
   const std::size_t rounds = ++failures_ / options_.endpoints.size();
@@ -192,6 +198,7 @@ void Client::run_timers() {
 
 Millis Client::time_left(Millis timeout) const {
   const BootTime at = now();
+  if (!refused_queries_.empty()) return 0_ms;
   if (!connection_.is_open()) return std::clamp(connect_at_ - at, 0_ms, timeout);
   BootTime next = at + timeout;
   for (const auto& s : sessions_) next = std::min(next, s->next_time());
@@ -240,6 +247,7 @@ Result<void> Client::flush() {
 }
 
 Result<void> Client::send_due() {
+  report_refused_queries();
   run_timers();
   return flush();
 }
@@ -414,14 +422,34 @@ void Client::query_here(Query query, std::function<void(const QueryReply&)> done
   query.query = next_query_++;
   query.seen = is_local ? LogIndex{} : seen_;
   if (!query.person) query.person = options_.person;
-  Asked asked{std::move(query), {}, std::move(done)};
-  if (welcomed_) ask(asked.query);
-  queries_.emplace(asked.query.query, std::move(asked));
+  const bool is_overloaded = queries_.size() >= query_backlog_max &&
+                             now() - queries_.begin()->second.since >= query_backlog_age_max;
+  // A node does not answer a frame that is too long, and the query would keep its place for ever.
+  const bool is_too_large = frame_bytes(query) > limits::client_frame_bytes;
+  if (is_overloaded || is_too_large) {
+    refused_queries_.emplace_back(is_too_large ? Errc::too_large : Errc::busy, std::move(done));
+    return;
+  }
+  const std::uint64_t number = query.query;
+  queries_.emplace(number, Asked{std::move(query), {}, std::move(done), now()});
+  ask_waiting();
 }
 
-void Client::ask(const Query& query) {
-  history_.query(now(), query);
-  push(query);
+void Client::ask_waiting() {
+  while (welcomed_ && queries_in_flight_ < queries_in_flight_max) {
+    const auto next = queries_.upper_bound(last_query_sent_);
+    if (next == queries_.end()) return;
+    last_query_sent_ = next->first;
+    ++queries_in_flight_;
+    history_.query(now(), next->second.query);
+    push(next->second.query);
+  }
+}
+
+void Client::report_refused_queries() {
+  for (const auto& [code, done] : std::exchange(refused_queries_, {})) {
+    if (done) done({0, code, {}, true, {}});
+  }
 }
 
 // Receiving.
@@ -429,6 +457,10 @@ void Client::ask(const Query& query) {
 void Client::take(std::string_view frame) {
   auto messages = codec::decode_node(frame);
   heard_at_ = now();
+  if (welcomed_ && ++frames_read_ == codec::frames_per_read_receipt) {
+    frames_read_ = 0;
+    push(codec::read_receipt);
+  }
   if (!messages) {
     leaving_ = lost(Why::node_garbled, {messages.error().what});
     return;
@@ -460,7 +492,9 @@ void Client::handle(Welcome& welcome) {
   if (on_connection) on_connection({endpoint.site, true, {}});
   for (std::size_t i = 0; i < sessions_.size(); ++i) sessions_[i]->on_connected();
   for (auto& [number, watch] : watches_) subscribe(number, watch);
-  for (auto& [number, asked] : queries_) ask(asked.query);
+  ask_waiting();
+  frames_read_ = 0;
+  push(codec::read_receipt);
 }
 
 /// A node cut off from the others goes on saying so, and so does one that applies nothing more;
@@ -539,11 +573,13 @@ void Client::tell(std::uint32_t number, Watch& watch, Cursor::Verdict verdict,
 
 void Client::handle(QueryReply& reply) {
   const auto at = queries_.find(reply.query);
-  if (at == queries_.end()) return;
+  if (at == queries_.end() || reply.query > last_query_sent_) return;
   at->second.json += reply.json;
   if (!reply.last) return;
   Asked asked = std::move(at->second);
   queries_.erase(at);
+  --queries_in_flight_;
+  ask_waiting();
   seen_ = std::max(seen_, reply.as_of);
   reply.json = std::move(asked.json);
   // An older node checks the argument's size before it finds that it does not know the kind.

@@ -124,7 +124,9 @@ class Client : private Lane {
   void unsubscribe(std::uint32_t number);
 
   /// Asks about the applied state; asked again after a reconnection. `done` is called once with the
-  /// whole reply; its code may be one of "not now" (50 to 69).
+  /// whole reply; its code may be one of "not now" (50 to 69). At most 32 queries are under way,
+  /// and the others wait in order. While over 10,000 wait, the oldest for over 2 s, a new one gets
+  /// busy.
   void query(QueryKind kind, std::string argument, std::function<void(const QueryReply&)> done,
              bool linearizable = false);
   /// The same for a query with a reason or a person. Its `query` and `seen` are filled in here.
@@ -163,6 +165,7 @@ class Client : private Lane {
     Query query;
     std::string json;
     std::function<void(const QueryReply&)> done;
+    BootTime since;
   };
   struct Watch {
     Desk desk = Desk::none;
@@ -219,7 +222,8 @@ class Client : private Lane {
   void handle(Cover& cover);
   void handle(Gap& gap);
   void handle(QueryReply& reply);
-  void ask(const Query& query);
+  void ask_waiting();
+  void report_refused_queries();
   void handle(Complaint& complaint);
   void handle(CentreNews& news);
   void subscribe(std::uint32_t number, Watch& watch);
@@ -262,6 +266,11 @@ class Client : private Lane {
   std::uint32_t next_subscription_ = 1;
   std::map<std::uint64_t, Asked> queries_;
   std::uint64_t next_query_ = 1;
+  std::uint64_t last_query_sent_ = 0;  ///< on this connection; those after it wait
+  std::size_t queries_in_flight_ = 0;
+  /// Their callbacks are called by the next poll(), so that one may ask again without recursion.
+  std::vector<std::pair<Errc, std::function<void(const QueryReply&)>>> refused_queries_;
+  std::int64_t frames_read_ = 0;  ///< on this connection, since the last read receipt
 
   std::map<SessionId, Uploading> uploads_;
   std::vector<ClientMessage> outbox_;

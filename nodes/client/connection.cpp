@@ -50,7 +50,9 @@ struct Connection::Sockets {
     set(dealer, ZMQ_LINGER, 0);
     set(dealer, ZMQ_IPV6, uses_ipv6(endpoint) ? 1 : 0);
     set(dealer, ZMQ_SNDHWM, 1000);
-    set(dealer, ZMQ_RCVHWM, 10'000);
+    // A full receive queue can abort the process (nodes/link/sockets.cpp). The node bounds this one
+    // instead: it closes the connection when the Client's read receipts stop.
+    set(dealer, ZMQ_RCVHWM, 0);
     set(dealer, ZMQ_MAXMSGSIZE, static_cast<std::int64_t>(2 * limits::client_frame_bytes));
     set(dealer, ZMQ_RECONNECT_IVL, -1);  // the Client decides where to go next
     set(dealer, ZMQ_CONNECT_TIMEOUT, 1500);

@@ -15,6 +15,8 @@ constexpr Millis large_silence{60'000};  // a large one takes long to replicate 
 constexpr Millis renewal_retry{1000};    // and an unanswered renewal
 constexpr Millis renewal_max{10'000};
 constexpr Millis subscribe_retry{200};
+constexpr std::size_t backlog_max = 100'000;
+constexpr Millis backlog_age_max{2000};
 constexpr BootTime never{INT64_MAX};
 
 Millis pause(int attempts) { return {std::min<std::int64_t>(20 << std::min(attempts, 8), 2000)}; }
@@ -62,11 +64,20 @@ void Session::send_here(Command command, Done done) {
     if (done) done(refused);
     return;
   }
-  backlog_.push_back(
-      {std::move(command), std::move(done), false, bytes > limits::client_frame_bytes});
+  if (is_overloaded() && !is_report(command)) {
+    refused_.push_back(std::move(done));
+    return due(lane_.now());
+  }
+  const bool is_large = bytes > limits::client_frame_bytes;
+  backlog_.push_back({std::move(command), std::move(done), false, is_large, lane_.now()});
   come_back_here();
   pump();
   if (is_shut_out_) hand_in();
+}
+
+/// A burst of any size is accepted. Only a backlog that is both long and old refuses a command.
+bool Session::is_overloaded() const {
+  return backlog_.size() >= backlog_max && lane_.now() - backlog_.front().since >= backlog_age_max;
 }
 
 void Session::come_back() { router_ ? router_->come_back() : come_back_here(); }
@@ -362,7 +373,7 @@ void Session::drop_answered() {
 
 void Session::lose(const Answer& answer) {
   state_ = State::lost;
-  next_time_ = never;
+  next_time_ = refused_.empty() ? never : lane_.now();
   holds_until_ = {};
   take_up_requeued();
   for (auto sent = window_.rbegin(); sent != window_.rend(); ++sent) {
@@ -497,6 +508,9 @@ void Session::on_complaint() {
 void Session::on_time() {
   const BootTime now = lane_.now();
   next_time_ = never;
+  for (const Done& done : std::exchange(refused_, {})) {
+    if (done) done(refuse(Error{Errc::busy, {}}));
+  }
   if (state_ != State::lost) watch_lease(now);
   if (state_ == State::waiting || state_ == State::lost) return;
   if (state_ == State::attaching) {

@@ -83,6 +83,7 @@ struct SessionHandler {
 
 /// Told once. `code` is the room's; never one of "try again" (50 to 69) but `kept`: the session is
 /// over before the room has this report, and the centre that keeps it hands it on all the same.
+/// And `busy`: see Session::send().
 using Done = std::function<void(const Answer&)>;
 
 /// Sends a session's commands to the shared or a local room. Client gives each session one.
@@ -112,8 +113,10 @@ class Session {
   /// Numbers and sends `command`; until it is answered it is sent again as often as needed, here
   /// or at another centre. At most 32 are under way, the rest waits in order. `done` gets
   /// too_large at once when it fits no frame, superseded when the session is lost (kept: see Done).
-  /// Once its Detach is done a session stays `detached`, until something more is sent.
-  /// While a centre works alone, the command goes to the room that has its exam.
+  /// While over 100,000 wait, the oldest for over 2 s, it gets busy from the next poll and nothing
+  /// is sent; a report is never refused so. Once its Detach is done a session stays `detached`,
+  /// until something more is sent. While a centre works alone, the command goes to the room that
+  /// has its exam.
   void send(Command command, Done done = {});
   /// The same to one room. `done` gets wrong_state if there is no local room, or if it closes.
   void send_to(RoomKind room, Command command, Done done = {});
@@ -144,7 +147,7 @@ class Session {
 
   // What the client tells.
   /// unanswered(), without the local room's.
-  std::size_t unanswered_here() const { return unanswered_ + backlog_.size(); }
+  std::size_t unanswered_here() const { return unanswered_ + backlog_.size() + refused_.size(); }
   void on_connected();
   void on_disconnected();
   void on_answer(const ClientAnswer& message);
@@ -169,6 +172,7 @@ class Session {
     Done done;
     bool is_kept = false;   ///< a centre has this report on its disk
     bool is_large = false;  ///< a directory above limits::client_frame_bytes
+    BootTime since{};
   };
   struct Sent : Asked {
     RequestNo request;
@@ -179,6 +183,7 @@ class Session {
 
   const Session& serving() const { return router_ ? router_->serving_session() : *this; }
   void send_here(Command command, Done done);
+  bool is_overloaded() const;
   void come_back_here();
   /// Takes back the unanswered commands that match. One that was sent may still be applied.
   std::vector<Asked> withdraw(bool (*matches)(const Command&));
@@ -222,8 +227,9 @@ class Session {
   std::size_t unanswered_ = 0;
   std::deque<Asked> backlog_;
   std::vector<Asked> requeued_;
-  bool is_shut_out_ = false;  ///< nothing can be decided where it is, as it was told last
-  bool has_left_ = false;     ///< its own Detach ended it
+  std::vector<Done> refused_;  ///< as busy; on_time() calls them
+  bool is_shut_out_ = false;   ///< nothing can be decided where it is, as it was told last
+  bool has_left_ = false;      ///< its own Detach ended it
   RequestNo next_;
   BootTime attach_again_, renew_at_, subscribe_at_, next_time_;
   int attach_attempts_ = 0;

@@ -6,11 +6,14 @@
 namespace vigie::link {
 
 AllowList::AllowList(std::vector<PublicKey> clients, std::vector<Peer> peers,
-                     std::vector<PublicKey> revoked, std::vector<PublicKey> administrators)
+                     std::vector<PublicKey> revoked, std::vector<PublicKey> administrators,
+                     std::vector<PublicKey> concentrators)
     : clients_(std::move(clients)),
       revoked_(std::move(revoked)),
       administrators_(std::move(administrators)),
+      concentrators_(std::move(concentrators)),
       peers_(std::move(peers)) {
+  std::ranges::sort(concentrators_);
   std::ranges::sort(administrators_);
   std::ranges::sort(clients_);
   std::ranges::sort(revoked_);
@@ -28,6 +31,10 @@ Standing AllowList::client(const PublicKey& key) const {
 
 bool AllowList::is_administrator(const PublicKey& key) const {
   return client(key) == Standing::allowed && std::ranges::binary_search(administrators_, key);
+}
+
+bool AllowList::is_concentrator(const PublicKey& key) const {
+  return std::ranges::binary_search(concentrators_, key);
 }
 
 SiteId AllowList::peer(const PublicKey& key) const {

@@ -24,12 +24,15 @@ class AllowList {
   /// A key in `revoked` is revoked, wherever else it stands.
   /// @param administrators Those of `clients` whose frames may be long.
   AllowList(std::vector<PublicKey> clients, std::vector<Peer> peers,
-            std::vector<PublicKey> revoked = {}, std::vector<PublicKey> administrators = {});
+            std::vector<PublicKey> revoked = {}, std::vector<PublicKey> administrators = {},
+            std::vector<PublicKey> concentrators = {});
 
   /// Standing of `key` as a client. Cost: O(log n).
   Standing client(const PublicKey& key) const;
   /// May a frame of this client be as long as a directory? Cost: O(log n).
   bool is_administrator(const PublicKey& key) const;
+  /// Cost: O(log n).
+  bool is_concentrator(const PublicKey& key) const;
   /// The site that `key` speaks for as a peer; 0 if none, or revoked. Cost: O(log n).
   SiteId peer(const PublicKey& key) const;
 
@@ -39,6 +42,7 @@ class AllowList {
   std::vector<PublicKey> clients_;
   std::vector<PublicKey> revoked_;
   std::vector<PublicKey> administrators_;
+  std::vector<PublicKey> concentrators_;
   std::vector<Peer> peers_;
 };
 

@@ -50,6 +50,10 @@ void Link::wake_at(BootTime due) { thread_->wake_at(due); }
 
 void Link::consumed(std::size_t frames, std::size_t bytes) { thread_->consumed(frames, bytes); }
 
+void Link::grant_frames(ConnectionId connection, std::int64_t frames) {
+  thread_->grant_frames(connection, frames);
+}
+
 void Link::stop() { thread_->stop(); }
 
 Stats Link::stats() const { return thread_->stats(); }

@@ -2,7 +2,7 @@
 // connect, one DEALER to each peer, a ROUTER where clients connect (the door). What it carries are
 // opaque frames of bytes; what they mean is for the Handler.
 //
-//   client --CURVE--> ROUTER --on_clients--> Handler ...(other threads)... send_clients --> client
+//   client --CURVE--> ROUTER --on_client---> Handler ...(other threads)... send_clients --> client
 //   peer   --CURVE--> ROUTER --on_peers----> Handler ...                   send_peers  --> DEALER
 //
 // Peers and clients have a ZeroMQ context and an I/O thread each, so that a flood of clients cannot
@@ -39,6 +39,7 @@ struct ClientFrame {
   ConnectionId connection;
   PublicKey key{};
   std::string_view bytes;
+  bool is_concentrator = false;  ///< as the AllowList says
 };
 
 /// A frame from the node of site `from`. `bytes` is good until the callback returns.
@@ -75,8 +76,10 @@ class Handler {
   virtual ~Handler() = default;
   /// First call, before Link::start() returns: sockets are bound, `link` may be used.
   virtual void on_started(Link& link) = 0;
-  /// 1 to 1024 frames, each to be paid back with Link::consumed() once dealt with.
-  virtual void on_clients(const std::vector<ClientFrame>& frames) = 0;
+  /// The frame is to be paid back with Link::consumed() once dealt with.
+  /// @return What it costs its key, in microseconds. A key may spend one second per second, and
+  /// LinkSettings::budget_burst at once; its further frames wait.
+  virtual std::int64_t on_client(const ClientFrame& frame) = 0;
   /// 1 to 1024 frames.
   virtual void on_peers(const std::vector<PeerFrame>& frames) = 0;
   /// Our connection to `site` is made: what is sent now goes out.
@@ -84,8 +87,11 @@ class Handler {
   /// It is lost: at once when its process died, after heartbeat interval + timeout when it is
   /// silent.
   virtual void on_peer_lost(SiteId site) = 0;
-  /// A frame could not go out: that connection is closed. Found out only by sending.
+  /// The connection is closed: found by sending to it, or by a check in one round of each second.
+  /// Called again if more is sent to it.
   virtual void on_client_gone(ConnectionId connection) = 0;
+  /// Frames of this key wait for its budget, or the link has closed one of its connections.
+  virtual void on_key_slowed(const PublicKey&) {}
   /// As often as somebody comes.
   virtual void on_refused(const Refusal&) {}
   /// The node of `site` is there, and its handshake has failed time and again: it does not take
@@ -135,8 +141,14 @@ struct LinkSettings {
   /// For keys that the AllowList calls administrators; 0: as for all clients.
   std::size_t administrator_frame_bytes = 0;
   std::size_t peer_frame_bytes = limits::peer_frame_bytes;
-  int client_queue_frames = 1000;  ///< per connection and direction
-  int peer_queue_frames = 1000;    ///< per peer and direction
+  int client_queue_frames = 1000;  ///< to be sent, per connection
+  int peer_queue_frames = 1000;    ///< to be sent, per peer
+  Millis budget_burst = 2000_ms;   ///< see Handler::on_client()
+  /// Of frames that wait for their turn: as budget::Limits. Beyond them a connection is closed.
+  std::size_t waiting_bytes_per_key = 1024 * 1024;
+  std::size_t waiting_bytes = 8 * 1024 * 1024;
+  std::size_t connections_per_key = 128;  ///< a further one closes the one that is idle longest
+  std::int64_t unread_frames = 10'000;    ///< see Link::grant_frames()
   Heartbeat client_heartbeat{1000_ms, 3000_ms};
   Heartbeat peer_heartbeat{200_ms, 600_ms};
   Millis handshake = 2000_ms;  ///< a connection not authenticated by then is closed
@@ -144,9 +156,9 @@ struct LinkSettings {
   Millis reconnect_max = 1000_ms;
   Resolve resolve = resolve_host;
   Millis resolve_every = 10'000_ms;
-  /// Clients are not read while more than this was handed over and not consumed().
+  /// Clients' frames wait while more than this was handed over and not consumed().
   std::size_t credit_frames = 20'000;
-  std::size_t credit_bytes = 32 * 1024 * 1024;
+  std::size_t credit_bytes = 4 * 1024 * 1024;
   bool self_test = true;            ///< see Link::start(); only tests may want to skip it
   Millis self_test_bound = 300_ms;  ///< a stranger that got no answer by then was not let in
 };
@@ -195,9 +207,14 @@ class Link {
   /// before. Any thread.
   void wake_at(BootTime due);
 
-  /// Pays back credit for frames got by Handler::on_clients, each once, with the size of its bytes.
+  /// Pays back credit for frames got by Handler::on_client, each once, with the size of its bytes.
   /// Any thread.
   void consumed(std::size_t frames, std::size_t bytes);
+
+  /// For a client that reports what it has read. The first call allows LinkSettings::unread_frames
+  /// frames to be sent to it, and each later call `frames` more. Beyond them its connection is
+  /// closed, so that its own memory stays bounded. Link thread only.
+  void grant_frames(ConnectionId connection, std::int64_t frames);
 
   /// Ends the link thread and closes every socket; what is not sent is dropped. Idempotent. Not
   /// from the link thread.

@@ -19,8 +19,11 @@ namespace vigie::link {
 namespace {
 
 constexpr std::size_t frames_per_round = 1024;
-constexpr std::size_t client_bytes_per_round = 1024 * 1024;
-constexpr std::size_t peer_bytes_per_round = 8 * 1024 * 1024;
+constexpr std::size_t bytes_per_round = 8 * 1024 * 1024;
+/// Reading a client's frame only queues it, and must be faster than any sender.
+constexpr std::size_t client_frames_read_per_round = 8192;
+/// Keeps a round short, so that a new order or a peer's frame waits for little other work.
+constexpr std::int64_t client_cost_per_round_us = 20'000;
 
 /// Order of the fixed descriptors in waits_; the monitors follow.
 struct Wait {
@@ -74,7 +77,6 @@ void LinkThread::Batch::release() {
 LinkThread::LinkThread(LinkSettings settings, Handler& handler)
     : settings_(std::move(settings)), handler_(handler), allow_(settings_.allow) {
   batch_.bodies.resize(frames_per_round);
-  batch_.connections.resize(frames_per_round);
 }
 
 LinkThread::~LinkThread() { stop(); }
@@ -168,6 +170,11 @@ void LinkThread::consumed(std::size_t frames, std::size_t bytes) {
   if (paused_.load() && !above(2)) mailbox_.poke();
 }
 
+void LinkThread::grant_frames(ConnectionId connection, std::int64_t frames) {
+  VIGIE_ASSERT(on_link_thread());
+  clients_.grant_frames(connection, frames);
+}
+
 /// True when more than 1/`part` of the credit is out.
 bool LinkThread::above(std::size_t part) const {
   const auto frames = handed_frames_.load() - consumed_frames_.load();
@@ -229,6 +236,8 @@ Result<void> LinkThread::make_sockets() try {
   auto client_endpoint = bind(sockets_->client_router, settings_.client_endpoint);
   if (!client_endpoint) return client_endpoint.error();
   client_endpoint_ = *client_endpoint;
+  const std::string port = client_endpoint_.substr(client_endpoint_.rfind(':') + 1);
+  clients_.set_port(static_cast<std::uint16_t>(std::stoul(port)));
   auto connected = sockets_->peers.set(settings_.peers);
   if (!connected) return connected;
   build_waits();
@@ -253,11 +262,12 @@ void LinkThread::loop() {
     }
     if (std::exchange(monitors_ready_, false)) told_ |= sockets_->peers.watch();
     if (peers_ready_) read_peers();
-    if (clients_ready_ && has_credit()) read_clients();
+    if (clients_ready_) read_clients();
+    serve_clients();
     if (wake_due()) handler_.on_wake();
     if (std::exchange(told_, false)) handler_.after_batch();
     if (!outbox_.empty()) continue;
-    if (!peers_ready_ && !(clients_ready_ && has_credit())) sleep();
+    if (!peers_ready_ && !clients_ready_) sleep();
   }
 }
 
@@ -290,8 +300,7 @@ void LinkThread::send(ToClient&& frame, std::vector<ConnectionId>& slow) {
   if (zmq_send(router, to.bytes, sizeof to.bytes, ZMQ_DONTWAIT | ZMQ_SNDMORE) < 0) {
     if (zmq_errno() == EHOSTUNREACH) {
       stats_.dropped.client_gone.add();
-      told_ = true;
-      return handler_.on_client_gone(frame.connection);
+      return clients_.on_unreachable(frame.connection);
     }
     VIGIE_ASSERT(zmq_errno() == EAGAIN || zmq_errno() == EINTR);
     stats_.dropped.client_full.add();
@@ -303,28 +312,29 @@ void LinkThread::send(ToClient&& frame, std::vector<ConnectionId>& slow) {
   VIGIE_ASSERT(zmq_msg_send(body.handle(), router, ZMQ_DONTWAIT) >= 0);
   stats_.clients_out.frames.add();
   stats_.clients_out.bytes.add(size);
+  clients_.on_sent(frame.connection);
 }
 
-void LinkThread::fill(Batch& batch, zmq::socket_t& router, std::size_t frame_bytes_max,
-                      std::size_t bytes_max) {
-  batch.count = 0;
-  batch.drained = false;
+void LinkThread::fill_from_peers() {
+  batch_.count = 0;
+  batch_.drained = false;
   std::size_t bytes = 0;
   zmq::message_t routing_id;
-  for (std::size_t n = 0; n < frames_per_round && bytes < bytes_max; ++n) {
-    auto& body = batch.bodies[batch.count];
-    const auto got = receive(router, routing_id, body, batch.connections[batch.count]);
+  ConnectionId from;
+  for (std::size_t n = 0; n < frames_per_round && bytes < bytes_per_round; ++n) {
+    auto& body = batch_.bodies[batch_.count];
+    const auto got = receive(sockets_->peer_router, routing_id, body, from);
     if (got == Got::nothing) {
-      batch.drained = true;
+      batch_.drained = true;
       return;
     }
     if (got == Got::malformed) {
       stats_.rejected.malformed.add();
-    } else if (body.size() > frame_bytes_max) {
+    } else if (body.size() > settings_.peer_frame_bytes) {
       stats_.rejected.too_large.add();
     } else {
       bytes += body.size();
-      ++batch.count;
+      ++batch_.count;
       yield_policy_.heard(bytes);
     }
   }
@@ -340,7 +350,7 @@ std::optional<PublicKey> LinkThread::known_key(zmq::message_t& body) {
 }
 
 void LinkThread::read_peers() {
-  fill(batch_, sockets_->peer_router, settings_.peer_frame_bytes, peer_bytes_per_round);
+  fill_from_peers();
   peers_ready_ = !batch_.drained;
   const auto list = allowed();  // after the receive: see Link::allow()
   peer_frames_.clear();
@@ -366,40 +376,64 @@ void LinkThread::read_peers() {
 }
 
 void LinkThread::read_clients() {
-  fill(batch_, sockets_->client_router,
-       std::max(settings_.client_frame_bytes, settings_.administrator_frame_bytes),
-       client_bytes_per_round);
-  clients_ready_ = !batch_.drained;
-  const auto list = allowed();
-  client_frames_.clear();
+  zmq::message_t routing_id, body;
+  ConnectionId from;
   std::size_t bytes = 0;
-  for (std::size_t i = 0; i < batch_.count; ++i) {
-    auto& body = batch_.bodies[i];
-    const auto key = known_key(body);
-    if (!key) continue;
-    const auto standing = list->client(*key);
-    if (standing != Standing::allowed) {
-      const bool revoked = standing == Standing::revoked;
-      (revoked ? stats_.rejected.revoked_key : stats_.rejected.unknown_key).add();
-      witness_.came_in(&*key);
+  for (std::size_t n = 0; n < client_frames_read_per_round && bytes < bytes_per_round; ++n) {
+    const Got got = receive(sockets_->client_router, routing_id, body, from);
+    if (got == Got::nothing) {
+      clients_ready_ = false;
+      return;
+    }
+    if (got == Got::malformed) {
+      stats_.rejected.malformed.add();
       continue;
     }
-    if (body.size() > settings_.client_frame_bytes && !list->is_administrator(*key)) {
-      stats_.rejected.too_large.add();
-      continue;
-    }
-    bytes += body.size();
-    client_frames_.push_back({batch_.connections[i], *key, body.to_string_view()});
+    yield_policy_.heard(bytes += body.size());
+    admit(from, body);
   }
-  if (!client_frames_.empty()) {
-    stats_.clients_in.frames.add(client_frames_.size());
-    stats_.clients_in.bytes.add(bytes);
-    handed_frames_.fetch_add(client_frames_.size());
-    handed_bytes_.fetch_add(bytes);
-    handler_.on_clients(client_frames_);
+}
+
+void LinkThread::admit(ConnectionId connection, zmq::message_t& body) {
+  const auto key = known_key(body);
+  const auto list = allowed();  // after the receive: see Link::allow()
+  if (!key || !is_allowed(*list, *key)) return;
+  const bool may_be_long =
+      body.size() <= settings_.administrator_frame_bytes && list->is_administrator(*key);
+  if (body.size() > settings_.client_frame_bytes && !may_be_long) {
+    return stats_.rejected.too_large.add();
+  }
+  clients_.on_frame({boot_ms()}, connection, *key, sender_descriptor(body), body.to_string());
+}
+
+bool LinkThread::is_allowed(const AllowList& list, const PublicKey& key) {
+  const Standing standing = list.client(key);
+  if (standing == Standing::allowed) return true;
+  const bool is_revoked = standing == Standing::revoked;
+  (is_revoked ? stats_.rejected.revoked_key : stats_.rejected.unknown_key).add();
+  witness_.came_in(&key);
+  return false;
+}
+
+void LinkThread::serve_clients() {
+  const BootTime now{boot_ms()};
+  std::int64_t spent_us = 0;
+  for (std::size_t n = 0; n < frames_per_round && spent_us < client_cost_per_round_us; ++n) {
+    auto frame = has_credit() ? clients_.take(now) : std::nullopt;
+    if (!frame) break;
+    const auto list = allowed();  // its key may have been revoked while it waited
+    if (!is_allowed(*list, frame->key)) continue;
+    frame->is_concentrator = list->is_concentrator(frame->key);
+    stats_.clients_in.frames.add();
+    stats_.clients_in.bytes.add(frame->bytes.size());
+    handed_frames_.fetch_add(1);
+    handed_bytes_.fetch_add(frame->bytes.size());
+    const std::int64_t cost_us = handler_.on_client(*frame);
+    clients_.charge(now, frame->key, cost_us);
+    spent_us += cost_us;
     told_ = true;
   }
-  batch_.release();
+  told_ |= clients_.report(now);
 }
 
 void LinkThread::build_waits() {
@@ -422,12 +456,11 @@ bool LinkThread::wake_due() {
 
 void LinkThread::sleep() {
   if (!mailbox_.prepare_sleep()) return;
-  // Without credit the clients' descriptor, which stays readable, would keep us awake. It is not
-  // read while we are paused, hence clients_ready_ once we are not.
-  const bool paused = paused_.load();
-  waits_[Wait::clients].events = paused ? 0 : POLLIN;
-  const std::int64_t due = wake_at_.load();
-  const std::int64_t wait = due == 0 ? -1 : std::clamp<std::int64_t>(due - boot_ms(), 0, 60'000);
+  constexpr std::int64_t wait_max_ms = 60'000;
+  std::optional<BootTime> due = has_credit() ? clients_.next_due() : std::nullopt;
+  if (const BootTime wake{wake_at_.load()}) due = std::min(due.value_or(wake), wake);
+  const std::int64_t wait =
+      due ? std::clamp<std::int64_t>(due->value - boot_ms(), 0, wait_max_ms) : -1;
   int ready = ::poll(waits_.data(), waits_.size(), static_cast<int>(wait));
   if (ready > 0 && yield_policy_.is_due()) {
     const std::int64_t begun = steady_us();
@@ -440,7 +473,7 @@ void LinkThread::sleep() {
   const auto fired = [&](std::size_t at) { return ready > 0 && waits_[at].revents != 0; };
   mailbox_.awake(fired(Wait::mail));
   peers_ready_ |= fired(Wait::peers);
-  clients_ready_ |= paused || fired(Wait::clients);
+  clients_ready_ |= fired(Wait::clients);
   zap_ready_ |= fired(Wait::peer_zap) || fired(Wait::client_zap);
   for (std::size_t at = Wait::fixed; at < waits_.size(); ++at) monitors_ready_ |= fired(at);
 }

@@ -15,6 +15,7 @@
 #include <vector>
 #include <zmq.hpp>
 
+#include "nodes/link/clients.hpp"
 #include "nodes/link/link.hpp"
 #include "nodes/link/mailbox.hpp"
 #include "nodes/link/peers.hpp"
@@ -47,6 +48,7 @@ class LinkThread {
   void wake_at(BootTime due);
   void allow(std::shared_ptr<const AllowList> list);
   void consumed(std::size_t frames, std::size_t bytes);
+  void grant_frames(ConnectionId connection, std::int64_t frames);
 
   const Stats& stats() const { return stats_; }
   const std::string& client_endpoint() const { return client_endpoint_; }
@@ -55,10 +57,9 @@ class LinkThread {
  private:
   /// Everything that lives only on the link thread, in order of making.
   struct Sockets;
-  /// One side's batch, kept from round to round to spare allocations.
+  /// The peers' frames of one round, kept from round to round to spare allocations.
   struct Batch {
     std::vector<zmq::message_t> bodies;
-    std::vector<ConnectionId> connections;
     std::size_t count = 0;
     bool drained = true;  ///< the ROUTER had no more
     void release();
@@ -70,8 +71,10 @@ class LinkThread {
   void dispatch(Mail& mail);
   void read_peers();
   void read_clients();
-  void fill(Batch& batch, zmq::socket_t& router, std::size_t frame_bytes_max,
-            std::size_t bytes_max);
+  void admit(ConnectionId connection, zmq::message_t& body);
+  void serve_clients();
+  bool is_allowed(const AllowList& list, const PublicKey& key);
+  void fill_from_peers();
   std::optional<PublicKey> known_key(zmq::message_t& body);
   void send(ToClient&& frame, std::vector<ConnectionId>& slow);
   bool has_credit();
@@ -109,7 +112,7 @@ class LinkThread {
   std::unique_ptr<Sockets> sockets_;
   Mail outbox_;  ///< posted by callbacks: no lock, no wake-up
   Batch batch_;
-  std::vector<ClientFrame> client_frames_;
+  Clients clients_{settings_, handler_};
   std::vector<PeerFrame> peer_frames_;
   std::vector<pollfd> waits_;
   YieldPolicy yield_policy_;

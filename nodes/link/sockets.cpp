@@ -28,7 +28,10 @@ int milliseconds(Millis span) { return static_cast<int>(span.value); }
 void configure(zmq::socket_t& socket, const LinkSettings& settings, const Kind& kind) {
   set(socket, ZMQ_LINGER, 0);
   set(socket, ZMQ_SNDHWM, kind.queue_frames);
-  set(socket, ZMQ_RCVHWM, kind.queue_frames);
+  // libzmq 4.3.4 aborts the process if a connection breaks while its receive queue is full, and a
+  // heartbeat then falls due or is among the bytes already read. So the queue has no limit, and the
+  // link thread empties it in every round (ops/docs/decisions/0018-client-budgets.md).
+  set(socket, ZMQ_RCVHWM, 0);
   // Twice the limit: what is a little too large is counted by us and costs nobody his connection;
   // beyond, ZeroMQ cuts the connection without reading on.
   const std::size_t longest = std::max(2 * kind.frame_bytes, kind.long_frame_bytes + curve_bytes);
@@ -170,6 +173,8 @@ zmq::message_t to_message(std::string&& bytes) {
       kept->data(), kept->size(), [](void*, void* hint) { delete static_cast<std::string*>(hint); },
       kept);
 }
+
+int sender_descriptor(zmq::message_t& body) { return zmq_msg_get(body.handle(), ZMQ_SRCFD); }
 
 std::optional<PublicKey> sender_key(zmq::message_t& body) {
   const char* user = zmq_msg_gets(body.handle(), "User-Id");

@@ -27,7 +27,7 @@ struct Kind {
 Kind kind_of_clients(const LinkSettings& settings);
 Kind kind_of_peers(const LinkSettings& settings);
 
-/// A CURVE server ROUTER: mandatory, no linger, bounded, authenticated by the ZAP handler.
+/// A CURVE server ROUTER: mandatory, no linger, authenticated by the ZAP handler.
 zmq::socket_t make_router(zmq::context_t& context, const LinkSettings& settings, const Kind& kind);
 
 /// A CURVE client DEALER to `peer`, not connected yet. Queues only while connected, so that a peer
@@ -80,6 +80,9 @@ struct RoutingId {
 
 /// `bytes` as a ZeroMQ message; large ones without a copy.
 zmq::message_t to_message(std::string&& bytes);
+
+/// The TCP socket on which the message arrived. It belongs to ZeroMQ, which may have closed it.
+int sender_descriptor(zmq::message_t& body);
 
 /// The sender's key as the ZAP handler named it; nothing if the connection has none.
 std::optional<PublicKey> sender_key(zmq::message_t& body);

@@ -29,9 +29,10 @@ struct Flow {
   Counter bytes;
 };
 
-/// Since start. Every frame that came in or was to go out is in exactly one count.
+/// Since start. A frame is in at most one count; those that a closed connection left waiting are in
+/// none.
 struct Stats {
-  Flow clients_in;   ///< handed to Handler::on_clients
+  Flow clients_in;   ///< handed to Handler::on_client
   Flow clients_out;  ///< given to ZeroMQ
   Flow peers_in;     ///< handed to Handler::on_peers
   Flow peers_out;    ///< given to ZeroMQ
@@ -61,7 +62,7 @@ struct Stats {
 
   Counter peers_up;       ///< connections to peers made
   Counter peers_lost;     ///< and lost
-  Counter credit_pauses;  ///< times that clients were not read for lack of credit
+  Counter credit_pauses;  ///< times that clients were not served for lack of credit
   Counter wakeups;        ///< returns from the blocking wait
 };
 

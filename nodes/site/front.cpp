@@ -2,6 +2,8 @@
 
 #include "messages/codec/client_codec.hpp"
 #include "messages/codec/peer_codec.hpp"
+#include "messages/codec/read_receipt.hpp"
+#include "nodes/site/frame_cost.hpp"
 #include "ops/telemetry/log.hpp"
 
 namespace vigie::site {
@@ -60,23 +62,30 @@ bool Front::greeted(const link::ClientFrame& frame, const std::vector<ClientMess
   return true;
 }
 
-void Front::on_clients(const std::vector<link::ClientFrame>& frames) {
-  for (const link::ClientFrame& frame : frames) {
-    ++frames_;
-    bytes_ += frame.bytes.size();
-    auto messages = codec::decode_client(frame.bytes);
-    if (!messages) {
-      complain(frame.connection, messages.error());
-      continue;
-    }
-    if (!greeted(frame, *messages)) {
-      complain(frame.connection, {Errc::wrong_version, "send Hello first"});
-      continue;
-    }
-    for (ClientMessage& message : *messages) {
+std::int64_t Front::on_client(const link::ClientFrame& frame) {
+  ++frames_;
+  bytes_ += frame.bytes.size();
+  const std::int64_t opening_us =
+      greeted_.contains(frame.connection.value) ? 0 : connection_cost_us;
+  auto messages = codec::decode_client(frame.bytes);
+  if (!messages || !greeted(frame, *messages)) {
+    complain(frame.connection,
+             messages ? Error{Errc::wrong_version, "send Hello first"} : messages.error());
+    return command_cost_us;
+  }
+  const std::int64_t cost_us = frame_cost_us(*messages, frame.bytes.size(), frame.is_concentrator);
+  for (ClientMessage& message : *messages) {
+    if (codec::is_read_receipt(message)) {
+      link_->grant_frames(frame.connection, codec::frames_per_read_receipt);
+    } else {
       clients_.push_back({frame.connection.value, frame.key, std::move(message)});
     }
   }
+  return opening_us + cost_us;
+}
+
+void Front::on_key_slowed(const PublicKey& key) {
+  add(actors::Ask{[key](actors::Host& host, actors::Now now) { host.on_key_slowed(now, key); }});
 }
 
 void Front::on_peers(const std::vector<link::PeerFrame>& frames) {

@@ -35,7 +35,8 @@ class Front : public link::Handler {
   void on_started(link::Link& link) override;
   void on_stopping() override;
   void on_wake() override { add(actors::TimePassed{}); }
-  void on_clients(const std::vector<link::ClientFrame>& frames) override;
+  std::int64_t on_client(const link::ClientFrame& frame) override;
+  void on_key_slowed(const PublicKey& key) override;
   void on_peers(const std::vector<link::PeerFrame>& frames) override;
   void on_peer_up(SiteId site) override { add(actors::PeerChange{site, true}); }
   void on_peer_lost(SiteId site) override { add(actors::PeerChange{site, false}); }

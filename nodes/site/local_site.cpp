@@ -97,6 +97,7 @@ class LocalSite::Running final : public actors::Ports {
     node_.ports.send_clients(std::move(messages));
   }
   void write(actors::DiskJob job) override { disk_->post(std::move(job)); }
+  std::int64_t thread_time_us() const override { return node_.ports.thread_time_us(); }
   bool has_query_thread() const override { return true; }
   /// No exam closes in a local room, so there is no archive to wait for.
   void run_query(actors::QueryJob job) override { queries_->post(std::move(job)); }

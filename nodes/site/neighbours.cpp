@@ -42,18 +42,20 @@ void add_configured_peers(std::vector<link::PeerAddress>& peers,
 std::shared_ptr<const link::AllowList> allow_list(const std::vector<link::PeerAddress>& nodes,
                                                   const Directory& directory, UtcTime now,
                                                   const actors::Shell* shell) {
-  std::vector<PublicKey> clients, revoked, administrators;
+  std::vector<PublicKey> clients, revoked, administrators, concentrators;
   for (const Key& key : directory.keys) {
     const UtcTime at = shell ? shell->key_time(&key, now) : now;
     if (!key.revoked && !key.has_begun(at)) continue;  // its client goes on trying
     (key.is_good(at) ? clients : revoked).push_back(key.key);
+    if (key.concentrator) concentrators.push_back(key.key);
     const Person* owner = directory.person(key.person);
     if (owner && owner->roles.contains(Role::administrator)) administrators.push_back(key.key);
   }
   std::vector<link::AllowList::Peer> peers;
   for (const link::PeerAddress& p : nodes) peers.push_back({p.key, p.site});
   return std::make_shared<const link::AllowList>(std::move(clients), std::move(peers),
-                                                 std::move(revoked), std::move(administrators));
+                                                 std::move(revoked), std::move(administrators),
+                                                 std::move(concentrators));
 }
 
 }  // namespace vigie::site

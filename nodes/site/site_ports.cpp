@@ -1,6 +1,7 @@
 #include "nodes/site/site_ports.hpp"
 
 #include <algorithm>
+#include <ctime>
 #include <iterator>
 #include <map>
 #include <utility>
@@ -93,6 +94,12 @@ void SitePorts::await_write(bool is_awaited) {
   const bool was_awaited = awaits_write_.exchange(is_awaited);
   link::Link* link = link_.load();
   if (link && is_awaited && !was_awaited) link->hurry();  // the disk may have left word already
+}
+
+std::int64_t SitePorts::thread_time_us() const {
+  timespec used{};
+  clock_gettime(CLOCK_THREAD_CPUTIME_ID, &used);
+  return static_cast<std::int64_t>(used.tv_sec) * 1'000'000 + used.tv_nsec / 1000;
 }
 
 /// Through the disk thread, which first stores the closed exams that it holds back.

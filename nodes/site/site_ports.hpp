@@ -60,6 +60,7 @@ class SitePorts final : public actors::Ports {
   void await_write(bool is_awaited) override;
   /// Any thread.
   const std::atomic<bool>& awaits_write() const { return awaits_write_; }
+  std::int64_t thread_time_us() const override;
   bool has_query_thread() const override { return true; }
   void run_query(actors::QueryJob job) override;
   bool is_index_erased(const room::Forgotten& erased) override {

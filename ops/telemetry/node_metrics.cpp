@@ -429,6 +429,8 @@ DoorMetrics::DoorMetrics(Metrics& m, const NodeLabels& labels)
       refused_keys(counters(m, "vigie_handshakes_refused_total",
                             "Connections of clients and peers whose key was refused", "reason",
                             {"unknown_key", "revoked_key", "malformed"})),
+      slowed_clients(counters(m, "vigie_client_slowed_total",
+                              "Seconds in which a key exceeded its budget", "key", {})),
       rejected_client(rejected(m, "client", errc_names())),
       rejected_peer(rejected(m, "peer", errc_names())),
       rejected_mllp(rejected(m, "mllp", with(errc_names(), hl7_reasons()))),

@@ -202,6 +202,7 @@ struct DoorMetrics {
   DoorMetrics(Metrics& metrics, const NodeLabels& labels);
   Labelled<Gauge> connections;        ///< connections{role}: peer (made from here), mllp
   Labelled<Counter> refused_keys;     ///< handshakes_refused_total{reason}: unknown_key, ...
+  Labelled<Counter> slowed_clients;   ///< client_slowed_total{key}: seconds; room's thread only
   Labelled<Counter> rejected_client;  ///< messages_rejected_total{door="client",reason}: Errc names
   Labelled<Counter> rejected_peer;    ///< messages_rejected_total{door="peer",reason}: Errc names
   Labelled<Counter> rejected_mllp;    ///< ...{door="mllp",reason}: Errc names, and hl7_* (0357)

@@ -104,6 +104,8 @@ class Ports {
   virtual void write(DiskJob job) = 0;
   /// Does anything wait for the write that is under way? Else word of it is in no hurry.
   virtual void await_write(bool) {}
+  /// The processor time that the calling thread has used; any thread. 0: work counts as free.
+  virtual std::int64_t thread_time_us() const { return 0; }
   virtual bool has_query_thread() const { return false; }
   /// Runs `job` on the query thread once the archive has the records of all earlier write() calls,
   /// then its completion on the room's thread.

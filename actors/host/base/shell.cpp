@@ -50,6 +50,10 @@ Result<const Key*> Shell::good_key(const PublicKey& bytes) const {
   return dates == Why::none ? Error{Errc::unknown_key, {}} : error_of(Errc::unknown_key, dates);
 }
 
+void Shell::note_slowed(Now now, const PublicKey& bytes) {
+  if (const Key* key = directory().key_with(bytes)) slowed.add(now.boot, *key);
+}
+
 std::string Shell::centre_name(SiteId site) const {
   const Site* named = directory().site(site);
   return named ? named->name : std::to_string(site.value);

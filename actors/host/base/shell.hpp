@@ -14,6 +14,7 @@
 #include "actors/host/base/federation_clock.hpp"
 #include "actors/host/base/outbox.hpp"
 #include "actors/host/base/ports.hpp"
+#include "actors/host/base/slowed_keys.hpp"
 #include "messages/types/audit.hpp"
 #include "messages/types/wire.hpp"
 #include "ops/telemetry/node_metrics.hpp"
@@ -67,6 +68,8 @@ struct Shell {
   void learn_own_key();
   /// Added to timeouts: a commit may wait for the write under way, and then for its own.
   Millis slow_disk_allowance() const { return std::min(syncs.latest(), 10_s) * 2; }
+  /// The key has exceeded its budget.
+  void note_slowed(Now now, const PublicKey& bytes);
   /// For free text in logs.
   std::string centre_name(SiteId site) const;
 
@@ -86,6 +89,7 @@ struct Shell {
   replica::SyncWatch syncs;   ///< fed with each write that is posted and confirmed
   LocalRoomView local_room;   ///< the centre's, in both Hosts
   std::function<void(codec::LocalSummary&)> list_local_exams;  ///< empty: there are none
+  SlowedKeys slowed{metrics.door};
   PeerLinks links;
   Outbox outbox;
 };

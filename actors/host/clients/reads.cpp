@@ -14,6 +14,17 @@ void begin_anew_beyond(LogIndex last, Subscribe& wish) {
   if (wish.from > last) wish.from = {};
 }
 
+/// A connection may always have a few waiting, so that one client cannot take every place.
+template <class Range, class GetWish>
+bool has_no_place(const Range& waiting, Connection connection, GetWish get_wish) {
+  constexpr std::size_t places_per_connection = 32;
+  if (waiting.size() < deferred_max) return false;
+  std::size_t own = 0;
+  return std::ranges::any_of(waiting, [&](const auto& one) {
+    return get_wish(one).connection == connection && ++own == places_per_connection;
+  });
+}
+
 }  // namespace
 
 Reads::Reads(Shell& shell, const Peers& peers, Proposals& proposals, Serve serve)
@@ -29,11 +40,18 @@ void Reads::defer(Now now, Wish wish, LogIndex seen) {
     const auto* waits = std::get_if<Subscribe>(&d.wish.what);
     return waits && again && d.wish.connection == wish.connection && *waits == *again;
   };
-  if (std::any_of(deferred_.begin(), deferred_.end(), is_same)) return;
-  if (deferred_.size() >= deferred_max) {
-    return outbox_.tell(wish.connection, Complaint{Errc::busy, "this node is catching up"});
-  }
+  if (again && std::any_of(deferred_.begin(), deferred_.end(), is_same)) return;
+  const auto get_wish = [](const Deferred& d) -> const Wish& { return d.wish; };
+  if (has_no_place(deferred_, wish.connection, get_wish)) return refuse_as_busy(now, wish);
   deferred_.push_back({std::move(wish), seen, now.boot});
+}
+
+void Reads::refuse_as_busy(Now now, const Wish& wish) {
+  shell_.note_slowed(now, wish.key);
+  if (const auto* query = std::get_if<Query>(&wish.what)) {
+    return outbox_.tell(wish.connection, QueryReply{query->query, Errc::busy, {}, true, {}});
+  }
+  outbox_.tell(wish.connection, Complaint{Errc::busy, "this node is catching up"});
 }
 
 void Reads::applied(Now now) {
@@ -52,9 +70,8 @@ void Reads::applied(Now now) {
 void Reads::read_fresh(Now now, Wish wish) {
   // Who leads may be of a release that does not know the question.
   if (room_.level() < Level{3}) return propose_barrier(now, std::move(wish));
-  if (fresh_.size() >= deferred_max) {
-    return outbox_.tell(wish.connection, Complaint{Errc::busy, "this node is catching up"});
-  }
+  const auto get_wish = [](const auto& read) -> const Wish& { return read.second.wish; };
+  if (has_no_place(fresh_, wish.connection, get_wish)) return refuse_as_busy(now, wish);
   fresh_.emplace(++last_number_, Fresh{std::move(wish), now.boot, {}, {}});
 }
 
@@ -168,7 +185,7 @@ void Reads::passed(const Pending& barrier, const Answer& answer) {
     }
     begin_anew_beyond(room_.applied(), std::get<Subscribe>(wish.what));
   }
-  serve_({}, std::move(wish));
+  deferred_.push_back({std::move(wish), {}, barrier.since});  // applied() follows at once
 }
 
 void Reads::expire(Now now) {

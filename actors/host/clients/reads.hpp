@@ -76,6 +76,7 @@ class Reads : Part {
     BootTime since;
     LogIndex index;  ///< the leader's answer; 0: none yet
   };
+  void refuse_as_busy(Now now, const Wish& wish);
   void propose_barrier(Now now, Wish wish);
   void end_barriers(Errc code, const std::function<bool(const Barrier&)>& is_over);
   void pass_barriers();

@@ -1,5 +1,7 @@
 #include "actors/host/clients/subscriptions.hpp"
 
+#include <algorithm>
+
 #include "messages/types/limits.hpp"
 
 namespace vigie::actors {
@@ -14,7 +16,31 @@ bool gets_same_events(const Viewer& a, const Viewer& b) {
 
 }  // namespace
 
-void Subscriptions::subscribe(Connection connection, const PublicKey& key, const Subscribe& wish) {
+void Subscriptions::subscribe(Now now, Connection connection, const PublicKey& key,
+                              const Subscribe& wish) {
+  if (waiting_.is_full(key)) return outbox_.tell(connection, Complaint{Errc::busy, "subscribe"});
+  waiting_.push(now.boot, {key, connection}, wish);
+  work(now);
+  if (waiting_.is_slowed(now.boot, key)) shell_.note_slowed(now, key);
+}
+
+void Subscriptions::work(Now now) {
+  while (const auto next = waiting_.pop(now.boot)) {
+    const auto& [source, wish] = *next;
+    serve(source.connection, source.key, wish);
+    waiting_.charge(now.boot, source.key, cost_us(wish));
+  }
+}
+
+/// A role actor builds the view later, so its cost is estimated from the size of the waiting room.
+std::int64_t Subscriptions::cost_us(const Subscribe& wish) const {
+  constexpr std::int64_t fixed_us = 100, per_exam_us = 250, view_max_us = 250'000;
+  if (wish.desk == Desk::none || wish.desk == Desk::reader) return fixed_us;
+  const auto exams = static_cast<std::int64_t>(room_.state().exams().size());
+  return fixed_us + std::min(exams * per_exam_us, view_max_us);
+}
+
+void Subscriptions::serve(Connection connection, const PublicKey& key, const Subscribe& wish) {
   const auto refuse = [&](Errc code) { outbox_.tell(connection, Complaint{code, "subscribe"}); };
   if (wish.desk == Desk::none) {
     all_.erase({connection, wish.subscription});
@@ -108,6 +134,7 @@ void Subscriptions::check_qualifications() {
 }
 
 void Subscriptions::lose(Connection connection) {
+  waiting_.drop(connection);
   std::erase_if(all_, [&](const auto& f) { return f.first.first == connection; });
 }
 

@@ -3,8 +3,10 @@
 
 #include <cstdint>
 #include <map>
+#include <optional>
 #include <utility>
 
+#include "actors/core/budget/fair_queue.hpp"
 #include "actors/host/base/shell.hpp"
 #include "messages/types/access.hpp"
 
@@ -14,8 +16,12 @@ class Subscriptions : Part {
  public:
   explicit Subscriptions(Shell& shell) : Part(shell) {}
 
-  /// Begins, changes or ends a subscription, or refuses it.
-  void subscribe(Connection connection, const PublicKey& key, const Subscribe& wish);
+  /// Begins, changes or ends a subscription, or refuses it. A subscription begins with a view, so a
+  /// key that subscribes too often waits for its budget.
+  void subscribe(Now now, Connection connection, const PublicKey& key, const Subscribe& wish);
+  /// Serves those that have waited.
+  void work(Now now);
+  std::optional<BootTime> next_due() const { return waiting_.next_due(); }
   /// Whoever has it now sits elsewhere, or at `but`.
   void end_of(SessionId session, Connection but);
   /// Ends the subscriptions of those whom the directory lets see less, or others, than before, and
@@ -32,6 +38,8 @@ class Subscriptions : Part {
     Viewer viewer;
   };
   using Address = std::pair<Connection, std::uint32_t>;  ///< and number of the subscription
+  void serve(Connection connection, const PublicKey& key, const Subscribe& wish);
+  std::int64_t cost_us(const Subscribe& wish) const;
   /// Whether the connection already has as many other subscriptions of this kind as it may.
   bool is_full(const Address& address, Desk desk) const;
   /// @errors unauthorised, no_session.
@@ -41,6 +49,8 @@ class Subscriptions : Part {
   void end(const Address& address);
 
   std::map<Address, Follower> all_;
+  budget::FairQueue<Subscribe> waiting_{
+      {.burst = 2_s, .weight_per_key = 4096, .weight_total = 16'384}};
 };
 
 }  // namespace vigie::actors

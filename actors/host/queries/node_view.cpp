@@ -176,6 +176,7 @@ codec::SiteStatus NodeView::own_status() const {
   status.disk_slow = leadership_transfer.is_disk_slow();
   service.report(status);
   status.local = own_local_summary(shell);
+  status.slowed_keys = shell.slowed.listed();
   status.kept = replica.position(std::min(replica.stable(), replica.commit()));
   for (const auto& [id, slot] : shell.room.state().sessions().slots()) {
     const room::Session& s = slot.record;

@@ -51,7 +51,7 @@ struct QueryContext {
   const NodeView* node = nullptr;
   Now now = {};
   DirectoryQuery* directory_query = nullptr;
-  bool can_use_query_thread = false;
+  bool has_query_thread = false;
   ListedPatients* listed = nullptr;
 };
 

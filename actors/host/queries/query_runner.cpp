@@ -1,5 +1,6 @@
 #include "actors/host/queries/query_runner.hpp"
 
+#include <algorithm>
 #include <exception>
 #include <iterator>
 #include <memory>
@@ -84,6 +85,23 @@ static_assert(has_rule_for_each_kind(), "query_rules needs one row for each Quer
 
 const QueryRule& rule_of(const Query& query) {
   return query_rules[query.kind <= query_kind_last ? static_cast<std::size_t>(query.kind) : 0];
+}
+
+/// The room's thread also dispatches, so a key may use a quarter of it, and half of the query
+/// thread.
+constexpr std::int64_t room_thread_weight = 4, query_thread_weight = 2;
+constexpr std::int64_t reply_bytes_per_us = 8;
+/// After this much, a round starts no further query: orders and peers' frames go first.
+constexpr std::int64_t round_time_max_us = 500;
+
+/// A quick query does not wait behind one that needs a place on the query thread.
+enum Lane : std::uint8_t { quick_lane, query_thread_lane };
+
+Lane lane_of(QueryKind kind) {
+  using enum QueryKind;
+  constexpr auto slow =
+      QueryKinds::of(exams, search, audit, patient, statistics, workload, research);
+  return kind <= query_kind_last && slow.contains(kind) ? query_thread_lane : quick_lane;
 }
 
 /// The exam that a refused query named, although the reply does not admit that it exists.
@@ -197,8 +215,68 @@ QueryOutcome start_query(const QueryContext& context) {
   return rule_of(context.query).handler({context, std::move(*viewer)});
 }
 
-void QueryRunner::answer(Now now, const AskedQuery& asked) {
-  carry_out(asked, start_query(context_of(now, asked)));
+QueryRunner::QueryRunner(Shell& shell, const NodeView& node, Archives& archives)
+    : Part(shell),
+      node_(node),
+      archives_(archives),
+      waiting_(waiting_limits, [this](const budget::Source& from) { return may_start(from); }) {}
+
+void QueryRunner::answer(Now now, AskedQuery asked) {
+  if (asked.query.kind == QueryKind::record) {  // it writes the audit trail, so it is never dropped
+    return carry_out(now, asked, start_query(context_of(now, asked)));
+  }
+  const budget::Source source{asked.key, asked.connection, lane_of(asked.query.kind)};
+  if (must_refuse(now, source)) {
+    shell_.note_slowed(now, asked.key);
+    return send(asked, {Errc::busy});
+  }
+  const std::size_t weight = 1 + asked.query.argument.size() / sizeof(Query);
+  waiting_.push(now.boot, source, std::move(asked.query), weight);
+  run_waiting(now);
+  if (waiting_.is_slowed(now.boot, asked.key)) shell_.note_slowed(now, asked.key);
+}
+
+bool QueryRunner::must_refuse(Now now, const budget::Source& source) const {
+  const budget::Backlog backlog = waiting_.backlog(source);
+  if (backlog.count < backlog_guaranteed) return false;
+  return now.boot - backlog.since > backlog_age_max || waiting_.is_full(source.key);
+}
+
+bool QueryRunner::may_start(const budget::Source& source) const {
+  if (source.lane == quick_lane) return true;
+  const auto is_own = [&](const auto& job) { return job->asked.key == source.key; };
+  const auto own = static_cast<std::size_t>(std::ranges::count_if(jobs_, is_own));
+  return jobs_.size() < jobs_max && own < jobs_per_key_max;
+}
+
+void QueryRunner::run_waiting(Now now) {
+  while (round_time_us_ < round_time_max_us) {
+    auto next = waiting_.pop(now.boot);
+    if (!next) return;
+    const AskedQuery asked{next->first.connection, next->first.key, std::move(next->second)};
+    const std::int64_t begun_us = ports_.thread_time_us();
+    carry_out(now, asked, start_query(context_of(now, asked)));
+    const std::int64_t time_us = ports_.thread_time_us() - begun_us;
+    round_time_us_ += time_us;
+    charge(now, asked.key, time_us * room_thread_weight);
+  }
+}
+
+void QueryRunner::end_round(Now now) {
+  run_waiting(now);
+  round_time_us_ = 0;
+}
+
+void QueryRunner::charge(Now now, const PublicKey& key, std::int64_t cost_us) {
+  waiting_.charge(now.boot, key, cost_us);
+  if (waiting_.is_slowed(now.boot, key)) shell_.note_slowed(now, key);
+}
+
+void QueryRunner::lose(Connection connection) {
+  waiting_.drop(connection);
+  for (const auto& job : jobs_) {
+    if (job->asked.connection == connection) job->is_abandoned = true;
+  }
 }
 
 QueryContext QueryRunner::context_of(Now now, const AskedQuery& asked) {
@@ -214,37 +292,42 @@ QueryContext QueryRunner::context_of(Now now, const AskedQuery& asked) {
           .node = &node_,
           .now = now,
           .directory_query = &directory_query_,
-          .can_use_query_thread = can_queue(asked.connection),
+          .has_query_thread = ports_.has_query_thread(),
           .listed = &listed_};
 }
 
-bool QueryRunner::can_queue(Connection connection) const {
-  const auto own = jobs_of_.find(connection);
-  const bool has_too_many = own != jobs_of_.end() && own->second >= jobs_per_connection_max;
-  return ports_.has_query_thread() && jobs_ < jobs_max && !has_too_many;
-}
-
-void QueryRunner::carry_out(const AskedQuery& asked, QueryOutcome outcome) {
-  if (const auto* done = std::get_if<QueryAnswer>(&outcome)) return send(asked, *done);
+void QueryRunner::carry_out(Now now, const AskedQuery& asked, QueryOutcome outcome,
+                            bool is_first_step) {
+  if (const auto* done = std::get_if<QueryAnswer>(&outcome)) {
+    send(asked, *done);
+    return charge(now, asked.key, std::ssize(done->text) / reply_bytes_per_us);
+  }
   if (!ports_.has_query_thread()) return send(asked, {Errc::unknown_command});
-  if (!can_queue(asked.connection)) return send(asked, {Errc::busy});
-  ++jobs_;
-  ++jobs_of_[asked.connection];
+  const auto job = jobs_.emplace_back(std::make_shared<Job>());
+  job->asked = asked;
   archives_.write_rest();
-  ports_.run_query([this, asked,
+  // A local room may close meanwhile: only its ports outlive the job.
+  ports_.run_query([this, &ports = ports_, job, is_first_step,
                     work = std::get<QueryWork>(std::move(outcome))](QuerySources& sources) {
-    // Shared, so that a long reply is not copied on its way between the threads.
-    auto next = std::make_shared<QueryWork::Next>(run_query_work(work, asked.query.kind, sources));
-    return [this, asked, next](Now now) { finish_job(now, asked, *next); };
+    const std::int64_t begun_us = ports.thread_time_us();
+    if (!job->is_abandoned) job->next = run_query_work(work, job->asked.query.kind, sources);
+    job->time_us = ports.thread_time_us() - begun_us;
+    return [this, job, is_first_step](Now at) { finish_job(at, job, is_first_step); };
   });
 }
 
-void QueryRunner::finish_job(Now now, const AskedQuery& asked, const QueryWork::Next& next) {
-  --jobs_;
-  if (--jobs_of_[asked.connection] == 0) jobs_of_.erase(asked.connection);
+/// Only the first step is charged, so that one long export does not delay its key's other queries.
+void QueryRunner::finish_job(Now now, const std::shared_ptr<Job>& job, bool is_first_step) {
+  std::erase(jobs_, job);
+  const AskedQuery& asked = job->asked;
+  if (is_first_step) charge(now, asked.key, job->time_us * query_thread_weight);
+  if (job->is_abandoned) return;
   if (!shell_.good_key(asked.key)) return send(asked, {Errc::unknown_key});
-  if (const auto* done = std::get_if<QueryAnswer>(&next)) return send(asked, *done);
-  carry_out(asked, resume_query(context_of(now, asked), std::get<QueryStep>(next)));
+  if (auto* done = std::get_if<QueryAnswer>(&job->next)) {
+    return carry_out(now, asked, std::move(*done));
+  }
+  const QueryStep& step = std::get<QueryStep>(job->next);
+  carry_out(now, asked, resume_query(context_of(now, asked), step), false);
 }
 
 void QueryRunner::send(const AskedQuery& asked, const QueryAnswer& reply) {

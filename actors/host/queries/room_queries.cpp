@@ -30,6 +30,23 @@ views::View view_with_node_facts(const QueryCall& call) {
   return view;
 }
 
+std::vector<replies::SlowedKey> slowed_keys(const QueryCall& call) {
+  std::vector<replies::SlowedKey> rows;
+  const Shell& shell = call.node->shell;
+  const auto add = [&](SiteId site, const std::vector<KeyId>& ids) {
+    for (const KeyId id : ids) {
+      const Key* key = call.view.directory.key(id);
+      if (key) rows.push_back({shell.centre_name(site), id, call.view.person(key->person)});
+    }
+  };
+  add(shell.settings.self, shell.slowed.listed());
+  for (const auto& [site, peer] : call.node->peers.all()) {
+    const bool is_recent = peer.status && call.now.boot - peer.status_at <= SlowedKeys::listed_for;
+    if (is_recent) add(site, peer.status->slowed_keys);
+  }
+  return rows;
+}
+
 }  // namespace
 
 /// A long list is formatted on the query thread, because a duty screen asks for it every second and
@@ -42,7 +59,7 @@ QueryOutcome answer_exams(const QueryCall& call) {
   for (const views::ListedExam& row : list->rows) {
     if (row.shows_patient()) shown.push_back(audited(row.exam));
   }
-  if (list->rows.size() <= rows_on_room_thread_max || !call.can_use_query_thread) {
+  if (list->rows.size() <= rows_on_room_thread_max || !call.has_query_thread) {
     return call.reply(views::exam_list_json(call.view, *list, call.viewer), {.exams = shown});
   }
   call.record({.exams = shown});
@@ -77,8 +94,9 @@ QueryOutcome answer_roster(const QueryCall& call) {
 
 QueryOutcome answer_incidents(const QueryCall& call) {
   std::vector<AuditedExam> shown;
-  const auto incidents =
+  auto incidents =
       views::incidents(view_with_node_facts(call), call.viewer, call.query.argument, shown);
+  if (incidents && call.node && !call.viewer.only_hospital()) incidents->slowed = slowed_keys(call);
   return call.reply(incidents, {.exams = shown});
 }
 

@@ -87,6 +87,13 @@ std::string refused_line(const replies::RefusedMessage& row) {
                      row.phone.empty() ? "" : "; phone " + row.phone);
 }
 
+std::string slowed_line(const replies::SlowedKey& row) {
+  return fmt::format(
+      "key {} ({}) is slowed at {}: its program asks for more than its budget; see "
+      "client-budgets.md",
+      row.key.value, row.person, row.site);
+}
+
 /// Empty if nothing is wrong.
 std::string centre_line(const replies::CentreIncident& row) {
   std::vector<std::string> faults;
@@ -116,6 +123,7 @@ std::vector<std::string> incident_lines(const replies::Incidents& incidents) {
   for (const auto& row : incidents.parked) rest.push_back(parked_line(row));
   for (const auto& row : incidents.images) rest.push_back(images_line(row));
   for (const auto& row : incidents.tasks) rest.push_back(task_line(row));
+  for (const auto& row : incidents.slowed) rest.push_back(slowed_line(row));
   p0.insert(p0.end(), p1.begin(), p1.end());
   p0.insert(p0.end(), rest.begin(), rest.end());
   return p0;

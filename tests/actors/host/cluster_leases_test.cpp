@@ -21,6 +21,22 @@ TEST(Cluster, ARenewalThroughAFollowerIsAckedAfterARound) {
   EXPECT_GE(heard.at, sent + 4_ms);
 }
 
+TEST(Cluster, AProgramThatLeaksSessionsLeavesRoomForOthers) {
+  Cluster c;
+  c.elect();
+  Client leak(c, p_requester, Role::requester);
+  ASSERT_TRUE(leak.attach(c.leader()));
+  for (std::uint64_t id = 1000; id < 1000 + limits::sessions_count; ++id) {
+    const Attach attach{SessionId{id}, Incarnation{1}, {}, Role::requester, {}, {}, {}};
+    c.say(leak.door, leak.connection, p_requester,
+          ClientRequest{attach.session, attach.incarnation, {}, {}, attach});
+    if (id % 256 == 0) c.run(20_ms);
+  }
+  c.run(1_s);
+  EXPECT_EQ(c.heard<ClientAnswer>(leak.connection).back().second.answer.code, Errc::busy);
+  EXPECT_TRUE(Client(c, p_anne, Role::reader, bordeaux).attach(c.leader()));
+}
+
 TEST(Cluster, ALeaderThatIsCutOffAcksNoRenewal) {
   Cluster c;
   c.elect();

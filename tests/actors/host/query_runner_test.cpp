@@ -18,8 +18,16 @@ class QueryRunnerTest : public PartRig, public ::testing::Test, search::Index {
   bool has_query_thread() const override { return has_thread; }
   void run_query(QueryJob job) override { queued.push_back(std::move(job)); }
 
+  std::int64_t thread_time_us() const override { return time_us += step_us; }
+
+  void search(Connection connection, PersonId person = p_head) {
+    runner.answer(now, {connection, key_of(person), {1, QueryKind::search, "{}", {}}});
+  }
+  void list_readers(Connection connection, PersonId person = p_head) {
+    runner.answer(now, {connection, key_of(person), {1, QueryKind::readers, {}, {}}});
+  }
   void ask(Connection connection, std::string json = "{}", PublicKey key = key_of(p_head)) {
-    runner.carry_out({connection, key, {}}, QueryWork{[json](QuerySources&) {
+    runner.carry_out(now, {connection, key, {}}, QueryWork{[json](QuerySources&) {
                        if (json.empty()) throw std::runtime_error("a failed job");
                        return QueryAnswer{Errc::ok, json};
                      }});
@@ -35,6 +43,8 @@ class QueryRunnerTest : public PartRig, public ::testing::Test, search::Index {
   }
 
   bool has_thread = true;
+  std::int64_t step_us = 0;  ///< what each query takes
+  mutable std::int64_t time_us = 0;
   std::deque<QueryJob> queued;
   storage::MemoryDisk disk;
   std::unique_ptr<storage::Journal> journal =
@@ -67,18 +77,62 @@ class QueryRunnerTest : public PartRig, public ::testing::Test, search::Index {
   search::Progress progress() const override { return {}; }
 };
 
-TEST_F(QueryRunnerTest, TheQueueIsBoundedForEachConnectionAndInAll) {
-  constexpr std::size_t each = QueryRunner::jobs_per_connection_max;
-  for (Connection connection = 1; queued.size() < QueryRunner::jobs_max; ++connection) {
-    for (std::size_t i = 0; i <= each; ++i) ask(connection);
-    ASSERT_EQ(codes(), std::vector{Errc::busy});
+TEST_F(QueryRunnerTest, OneKeyTakesFewPlacesOnTheQueryThreadAndItsQuickQueriesPass) {
+  for (int i = 0; i < 100; ++i) search(1);
+  EXPECT_EQ(queued.size(), QueryRunner::jobs_per_key_max);
+  list_readers(1);
+  EXPECT_EQ(codes(), std::vector{Errc::ok});
+  search(2, p_regulator);
+  EXPECT_EQ(queued.size(), QueryRunner::jobs_per_key_max + 1);
+  for (; !queued.empty(); runner.end_round(now)) run_all();
+  EXPECT_EQ(codes(), std::vector(101, Errc::ok));
+  EXPECT_TRUE(shell.slowed.listed().empty());
+}
+
+TEST_F(QueryRunnerTest, ABurstCompletesWhileAnotherKeyIsServedAtOnce) {
+  step_us = 10'000;
+  constexpr std::size_t burst = 2000;
+  for (std::size_t i = 0; i < burst; ++i) list_readers(1);
+  EXPECT_EQ(codes().size(), 1u) << "a round is short";
+  for (int round = 0; round < 100; ++round) runner.end_round(now);
+  std::size_t answered = 1 + codes().size();
+  EXPECT_LE(answered, 26u) << "a quarter of a second";
+  list_readers(2, p_regulator);
+  EXPECT_EQ(codes(), std::vector{Errc::ok});
+  EXPECT_EQ(shell.slowed.listed(), std::vector{shell.directory().key_with(key_of(p_head))->id});
+  while (const auto due = runner.next_due()) {
+    pass(std::max(*due - now.boot, 0_ms));
+    runner.end_round(now);
+    answered += static_cast<std::size_t>(std::ranges::count(codes(), Errc::ok));
   }
-  ask(99);
+  EXPECT_EQ(answered, burst);
+  shell.slowed.expire(now.boot + SlowedKeys::listed_for + 1_s);
+  EXPECT_TRUE(shell.slowed.listed().empty());
+}
+
+TEST_F(QueryRunnerTest, ALoopGetsBusyButNotAnotherConnectionOfItsKey) {
+  for (int i = 0; i < 100; ++i) search(1);
+  pass(QueryRunner::backlog_age_max + 1_ms);
+  search(2);
+  EXPECT_TRUE(codes().empty());
+  search(1);
   EXPECT_EQ(codes(), std::vector{Errc::busy});
+}
+
+TEST_F(QueryRunnerTest, TheNumberOfWaitingQueriesIsBounded) {
+  const std::size_t places =
+      QueryRunner::waiting_limits.weight_total + QueryRunner::jobs_per_key_max;
+  for (std::size_t i = 0; i < places + 2; ++i) search(1);
+  EXPECT_EQ(codes(), std::vector{Errc::busy});
+}
+
+TEST_F(QueryRunnerTest, TheWorkOfAClosedConnectionIsDropped) {
+  for (int i = 0; i < 100; ++i) search(1);
+  runner.lose(1);
   run_all();
-  EXPECT_EQ(codes(), std::vector(QueryRunner::jobs_max, Errc::ok));
-  ask(1);
-  EXPECT_EQ(queued.size(), 1u);
+  runner.end_round(now);
+  EXPECT_TRUE(queued.empty());
+  EXPECT_TRUE(codes().empty());
 }
 
 TEST_F(QueryRunnerTest, AnExamThatHasJustClosedGoesToTheDiskFirst) {

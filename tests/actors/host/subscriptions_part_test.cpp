@@ -10,11 +10,27 @@ namespace {
 
 constexpr Subscribe all_events{1, Desk::all, {}, {}};
 
+TEST(Subscriptions, ALoopWaitsForItsBudgetAndDelaysNoOtherKey) {
+  PartRig rig;
+  Subscriptions followers(rig.shell);
+  constexpr std::size_t loop = 21'000;
+  for (std::size_t i = 0; i < loop; ++i) {
+    followers.subscribe(rig.now, 4, key_of(p_regulator), all_events);
+  }
+  EXPECT_LT(rig.subscribed.size(), loop);
+  followers.subscribe(rig.now, 5, key_of(p_head), all_events);
+  EXPECT_EQ(rig.subscribed.back().first, 5u);
+  EXPECT_EQ(rig.shell.slowed.listed().size(), 1u);
+  rig.pass(1_s);
+  followers.work(rig.now);
+  EXPECT_EQ(rig.subscribed.size(), loop + 1);
+}
+
 TEST(Subscriptions, MaySeeNothingMoreOnceTheirKeyIsRevoked) {
   PartRig rig;
   Subscriptions followers(rig.shell);
-  followers.subscribe(4, key_of(p_regulator), all_events);
-  followers.subscribe(5, key_of(p_head), all_events);
+  followers.subscribe(rig.now, 4, key_of(p_regulator), all_events);
+  followers.subscribe(rig.now, 5, key_of(p_head), all_events);
   ASSERT_EQ(rig.subscribed.size(), 2u);
   followers.end_blind();
   EXPECT_EQ(rig.subscribed.size(), 2u);
@@ -31,7 +47,7 @@ TEST(Subscriptions, MaySeeNothingMoreOnceTheirKeyIsRevoked) {
 TEST(Subscriptions, MaySeeNothingMoreOnceTheirKeyHasEnded) {
   PartRig rig;
   Subscriptions followers(rig.shell);
-  followers.subscribe(4, key_of(p_regulator), all_events);
+  followers.subscribe(rig.now, 4, key_of(p_regulator), all_events);
   for (Key& key : rig.shell.settings.founding.keys) {
     if (key.key == key_of(p_regulator)) key.until = rig.shell.keys_at + 1_s;
   }
@@ -42,7 +58,7 @@ TEST(Subscriptions, MaySeeNothingMoreOnceTheirKeyHasEnded) {
   ASSERT_EQ(rig.subscribed.size(), 2u);
   EXPECT_EQ(rig.subscribed[1].second.desk, Desk::none);
   (void)rig.told();
-  followers.subscribe(4, key_of(p_regulator), all_events);
+  followers.subscribe(rig.now, 4, key_of(p_regulator), all_events);
   EXPECT_EQ(std::get<Complaint>(rig.told().at(0).second).code, Errc::unauthorised);
 }
 
@@ -53,7 +69,7 @@ TEST(Subscriptions, OfARegulatorStartAgainWhenTheQualificationEnds) {
   std::ranges::find(founding.people, p_regulator, &Person::id)->qualifications[0].until =
       rig.shell.keys_at + 1_s;
   Subscriptions followers(rig.shell);
-  followers.subscribe(4, key_of(p_regulator), all_events);
+  followers.subscribe(rig.now, 4, key_of(p_regulator), all_events);
   followers.check_qualifications();
   EXPECT_EQ(rig.subscribed.size(), 1u);
   rig.shell.keys_at = rig.shell.keys_at + 1_s;
@@ -70,7 +86,7 @@ TEST(Subscriptions, AreLimitedPerConnection) {
   PartRig rig;
   Subscriptions subscriptions(rig.shell);
   const auto is_accepted = [&](Connection connection, std::uint32_t number, Desk desk) {
-    subscriptions.subscribe(connection, key_of(p_regulator), {number, desk, {}, {}});
+    subscriptions.subscribe(rig.now, connection, key_of(p_regulator), {number, desk, {}, {}});
     return rig.told().empty();
   };
   for (std::uint32_t n = 1; n <= limits::subscriptions_per_connection; ++n) {
@@ -87,7 +103,7 @@ TEST(Subscriptions, AreLimitedPerConnection) {
 TEST(Subscriptions, OfADeskNeedItsSession) {
   PartRig rig;
   Subscriptions followers(rig.shell);
-  followers.subscribe(4, key_of(p_anne), {1, Desk::reader, {77}, {}});
+  followers.subscribe(rig.now, 4, key_of(p_anne), {1, Desk::reader, {77}, {}});
   EXPECT_TRUE(rig.subscribed.empty());
   const auto told = rig.told();
   ASSERT_EQ(told.size(), 1u);
@@ -97,8 +113,8 @@ TEST(Subscriptions, OfADeskNeedItsSession) {
 TEST(Subscriptions, EndASubscriptionWithoutASession) {
   PartRig rig;
   Subscriptions followers(rig.shell);
-  followers.subscribe(4, key_of(p_regulator), all_events);
-  followers.subscribe(4, key_of(p_regulator), {1, Desk::none, {}, {}});
+  followers.subscribe(rig.now, 4, key_of(p_regulator), all_events);
+  followers.subscribe(rig.now, 4, key_of(p_regulator), {1, Desk::none, {}, {}});
   ASSERT_EQ(rig.subscribed.size(), 2u);
   EXPECT_EQ(rig.subscribed[1].second.desk, Desk::none);
   EXPECT_TRUE(rig.told().empty());

@@ -13,6 +13,7 @@
 #include <mutex>
 
 #include "messages/codec/client_codec.hpp"
+#include "messages/codec/read_receipt.hpp"
 #include "messages/types/limits.hpp"
 #include "nodes/link/link.hpp"
 #include "tests/actors/core/room/members.hpp"
@@ -57,6 +58,9 @@ class FakeNode : public link::Handler {
     }
     return found;
   }
+  std::ptrdiff_t queries() {
+    return std::ranges::count_if(got(), [](auto& m) { return std::holds_alternative<Query>(m); });
+  }
   int hellos() {
     const auto all = got();
     return static_cast<int>(std::count_if(
@@ -64,7 +68,8 @@ class FakeNode : public link::Handler {
   }
 
   std::atomic<bool> answers_hello{true}, answers_requests{true}, has_leader{true};
-  std::atomic<bool> times_out{false};
+  std::atomic<bool> times_out{false}, answers_queries{true};
+  std::atomic<int> receipts{0};
   std::atomic<bool> knows_uploads{true}, knows_level_9{true};
   std::atomic<std::size_t> uploaded_bytes{0};
   std::vector<CentreKeys> centres;  ///< told to whoever comes
@@ -81,18 +86,22 @@ class FakeNode : public link::Handler {
   void on_peer_up(SiteId) override {}
   void on_peer_lost(SiteId) override {}
   void on_client_gone(link::ConnectionId) override {}
-  void on_clients(const std::vector<link::ClientFrame>& frames) override {
-    for (const auto& frame : frames) {
-      last_ = frame.connection.value;
-      auto messages = codec::decode_client(frame.bytes);
-      ASSERT_TRUE(messages) << messages.error().what;
-      for (ClientMessage& m : *messages) {
-        handle(frame.connection, m);
-        std::lock_guard lock(mutex_);
-        got_.push_back(std::move(m));
+  std::int64_t on_client(const link::ClientFrame& frame) override {
+    last_ = frame.connection.value;
+    auto messages = codec::decode_client(frame.bytes);
+    EXPECT_TRUE(messages) << messages.error().what;
+    if (!messages) return 0;
+    for (ClientMessage& m : *messages) {
+      if (codec::is_read_receipt(m)) {
+        ++receipts;
+        continue;
       }
-      raw_->consumed(1, frame.bytes.size());
+      handle(frame.connection, m);
+      std::lock_guard lock(mutex_);
+      got_.push_back(std::move(m));
     }
+    raw_->consumed(1, frame.bytes.size());
+    return 0;
   }
   void handle(link::ConnectionId to, const ClientMessage& message) {
     if (std::holds_alternative<Hello>(message) && answers_hello) {
@@ -103,6 +112,7 @@ class FakeNode : public link::Handler {
       welcome.mode = NodeMode::connected;
       send(to, {welcome});
     } else if (const auto* q = std::get_if<Query>(&message)) {
+      if (!answers_queries) return;
       const bool is_long = q->refused == Errc::too_large || q->argument.size() > limits::name_bytes;
       if (!knows_level_9 && is_long) {
         return send(to, {QueryReply{q->query, Errc::too_large, LogIndex{9}, true, {}}});
@@ -196,6 +206,56 @@ TEST_F(Clients, ShakesHandsAndAttaches) {
   EXPECT_TRUE(connected_to(*client, "lyon"));
   EXPECT_EQ(client->seen(), LogIndex{100});
   EXPECT_TRUE(std::holds_alternative<Hello>(lyon.got().front()));
+}
+
+TEST_F(Clients, TakeOnlyAWindowOfQueriesToEachCentreAndCompleteABurst) {
+  FakeNode bordeaux("bordeaux", {keys_.public_key}), lyon("lyon", {keys_.public_key});
+  bordeaux.answers_queries = false;
+  auto client = make(options({&bordeaux, &lyon}));
+  std::vector<int> answered;
+  for (int i = 0; i < 500; ++i) {
+    client->query(QueryKind::status, {}, [&, i](const QueryReply& reply) {
+      if (reply.code == Errc::ok) answered.push_back(i);
+    });
+  }
+  ASSERT_TRUE(pump(*client, [&] { return bordeaux.queries() >= 32; }));
+  bordeaux.stop();
+  ASSERT_TRUE(pump(*client, [&] { return answered.size() == 500; }));
+  EXPECT_EQ(bordeaux.queries(), 32);
+  EXPECT_TRUE(std::ranges::is_sorted(answered));
+}
+
+TEST_F(Clients, RefuseQueriesFromTheNextPollOnceTheirBacklogIsLongAndOld) {
+  FakeNode lyon("lyon", {keys_.public_key});
+  lyon.answers_queries = false;
+  auto client = make(options({&lyon}));
+  std::vector<Errc> codes;
+  const auto ask = [&](std::string argument = {}) {
+    client->query(QueryKind::status, argument, [&](const auto& r) { codes.push_back(r.code); });
+  };
+  for (int i = 0; i < 12'000; ++i) ask();
+  ask(std::string(limits::client_frame_bytes, 'x'));
+  clock_ = clock_ + 2_s;
+  ask();
+  EXPECT_TRUE(codes.empty());
+  EXPECT_EQ(client->pause(), 0_ms);
+  ASSERT_TRUE(client->poll(0_ms));
+  EXPECT_EQ(codes, (std::vector{Errc::too_large, Errc::busy}));
+}
+
+TEST_F(Clients, SendAReadReceiptAtFirstAndAfterEachThousandFrames) {
+  FakeNode lyon("lyon", {keys_.public_key});
+  auto client = make(options({&lyon}));
+  ASSERT_TRUE(pump(*client, [&] { return lyon.receipts == 1; }));
+  int read = 0;
+  client->on_complaint = [&](const Complaint&) { ++read; };
+  for (int sent = 1; sent <= codec::frames_per_read_receipt; ++sent) {
+    lyon.say({Complaint{Errc::busy, {}}});
+    if (sent % 100 != 0) continue;
+    EXPECT_EQ(lyon.receipts, 1);
+    ASSERT_TRUE(pump(*client, [&] { return read == sent; }));
+  }
+  EXPECT_TRUE(pump(*client, [&] { return lyon.receipts == 2; }));
 }
 
 ApplyDirectory too_large_for_a_frame() {

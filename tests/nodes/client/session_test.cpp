@@ -100,6 +100,21 @@ class SessionRules : public ::testing::Test {
   Errc lost_ = Errc::ok;
 };
 
+TEST_F(SessionRules, ALongAndOldBacklogRefusesCommandsButNoReport) {
+  Session& session = live();
+  std::vector<Errc> codes;
+  const Done done = [&](const Answer& answer) { codes.push_back(answer.code); };
+  constexpr std::size_t burst = 100'100;
+  for (std::size_t i = 0; i < burst; ++i) session.send(AcceptOffer{}, done);
+  pass(2_s);
+  session.send(AcceptOffer{}, done);
+  session.send(Sign{}, done);
+  EXPECT_TRUE(codes.empty());
+  session.on_time();
+  EXPECT_EQ(codes, std::vector{Errc::busy});
+  EXPECT_EQ(session.unanswered(), burst + 1);
+}
+
 TEST_F(SessionRules, AGapOfAFederationMadeAnewTakesBackWhatWasSeen) {
   live().on_gap({session_->subscription(), {}, LogIndex{90}, {}});
   EXPECT_FALSE(lane_.anew) << "its first view";

@@ -36,18 +36,17 @@ class Recorder : public Handler {
   };
 
   void on_started(Link& started) override { link = &started; }
-  void on_clients(const std::vector<ClientFrame>& frames) override {
+  std::int64_t on_client(const ClientFrame& f) override {
     tell([&] {
-      for (const auto& f : frames) {
-        clients.push_back({f.connection, f.key, {}, std::string(f.bytes)});
-        client_bytes += f.bytes.size();
-      }
+      clients.push_back({f.connection, f.key, {}, std::string(f.bytes)});
+      client_bytes += f.bytes.size();
     });
-    for (const auto& f : frames) {
-      if (echo) answers.push_back({f.connection, std::string(f.bytes)});
-      if (pay) link->consumed(1, f.bytes.size());
-    }
-    if (!answers.empty()) link->send_clients(std::exchange(answers, {}));
+    if (echo) link->send_clients({{f.connection, std::string(f.bytes)}});
+    if (pay) link->consumed(1, f.bytes.size());
+    return cost_us;
+  }
+  void on_key_slowed(const PublicKey& key) override {
+    tell([&] { slowed.push_back(key); });
   }
   void on_peers(const std::vector<PeerFrame>& frames) override {
     tell([&] {
@@ -87,6 +86,7 @@ class Recorder : public Handler {
   Link* link = nullptr;
   std::atomic<bool> echo{false};
   bool pay = true;
+  std::int64_t cost_us = 0;
   std::string greeting;
   std::mutex mutex;
   std::condition_variable changed;
@@ -97,6 +97,7 @@ class Recorder : public Handler {
   std::vector<SiteId> lost;
   std::vector<ConnectionId> gone;
   std::vector<ConnectionId> slow;
+  std::vector<PublicKey> slowed;
   int batches = 0;
 
  private:
@@ -108,7 +109,6 @@ class Recorder : public Handler {
     }
     changed.notify_all();
   }
-  std::vector<ToClient> answers;
 };
 
 /// Loops until `condition` holds, letting other threads run; false after `patience`.
