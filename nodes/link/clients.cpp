@@ -78,6 +78,13 @@ void Clients::on_sent(ConnectionId connection) {
   if (--*client->second.frames_granted < 0) close(connection);
 }
 
+/// A client that sends receipts also keeps a window of queries, in which a lost reply would hold
+/// its place for ever. After a reconnection it asks again.
+void Clients::on_dropped(ConnectionId connection) {
+  const auto client = clients_.find(connection);
+  if (client != clients_.end() && client->second.frames_granted) close(connection);
+}
+
 void Clients::grant_frames(ConnectionId connection, std::int64_t frames) {
   const auto client = clients_.find(connection);
   if (client == clients_.end()) return;

@@ -28,6 +28,8 @@ class Clients {
   /// A frame could not be sent, because the connection has closed.
   void on_unreachable(ConnectionId connection) { forget(connection); }
   void on_sent(ConnectionId connection);
+  /// A frame was dropped, because the send queue is full.
+  void on_dropped(ConnectionId connection);
   /// See Link::grant_frames().
   void grant_frames(ConnectionId connection, std::int64_t frames);
 

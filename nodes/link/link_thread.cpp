@@ -304,6 +304,7 @@ void LinkThread::send(ToClient&& frame, std::vector<ConnectionId>& slow) {
     }
     VIGIE_ASSERT(zmq_errno() == EAGAIN || zmq_errno() == EINTR);
     stats_.dropped.client_full.add();
+    clients_.on_dropped(frame.connection);
     if (std::ranges::find(slow, frame.connection) == slow.end()) slow.push_back(frame.connection);
     return;
   }

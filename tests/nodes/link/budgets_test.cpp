@@ -124,5 +124,19 @@ TEST_F(Budgets, AClientIsDisconnectedOnceItsReadReceiptsStop) {
   expect_only_the_first_closed(*client);
 }
 
+TEST_F(Budgets, AClientThatSendsReceiptsIsDisconnectedRatherThanLeftWithoutAReply) {
+  settings_.client_queue_frames = 4;
+  settings_.unread_frames = INT64_MAX;
+  open();
+  auto client = connect(faulty_);
+  const ConnectionId connection = first_connection();
+  link_->call([=, this] { link_->grant_frames(connection, 0); });
+  ASSERT_TRUE(eventually([&] {
+    link_->send_clients({{connection, std::string(limits::client_frame_bytes, 'e')}});
+    return !recorder_.read([&] { return recorder_.gone.empty(); });
+  }));
+  EXPECT_GE(link_->stats().dropped.client_full.value(), 1u);
+}
+
 }  // namespace
 }  // namespace vigie::link
