@@ -71,6 +71,11 @@ class Installed(unittest.TestCase):
         if Path(demo.OPS, "../.git").exists():
             self.assertRegex(versions.pop(), r"^\d+\.\d+\.\d+\+[0-9a-f]{7}$")
 
+    def test_every_program_is_hardened(self):
+        ran = subprocess.run([Path(demo.OPS, "../tests/system/hardening"), os.path.dirname(demo.BIN),
+                              *self.prefix.glob("bin/*")], capture_output=True, text=True, check=False)
+        self.assertEqual((ran.returncode, ran.stderr), (0, ""))
+
     def completed(self, *words):
         """What bash offers for the last of `words`."""
         script = ('. "$0"; COMP_WORDS=(vigie "$@"); COMP_CWORD=$#; _vigie vigie "${!#}"; '
