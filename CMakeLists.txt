@@ -231,4 +231,4 @@ set(hot messages_support
 list(TRANSFORM tested PREPEND vigie_)
 list(TRANSFORM hot PREPEND vigie_)
 vigie_compile(TESTED ${tested} HOT ${hot} vigie-bench UNOPTIMISED
-              "^vigie(_nodes_vigie_.*|-(data|scenarios|sim|pdf|hl7|forge|history|journal-dump|fuzz-seeds|example))?$")
+              "^vigie(_nodes_vigie_.*|-(data|scenarios|sim|pdf|hl7|forge|history|journal-dump|fuzz-seeds|example|faulty-client))?$")

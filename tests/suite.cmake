@@ -92,6 +92,7 @@ endif()
 vigie_program(vigie-scenarios tests/scenarios/runner DEPS tests/sim EXTERNAL CLI11::CLI11)
 file(GLOB scenarios CONFIGURE_DEPENDS "${CMAKE_SOURCE_DIR}/tests/scenarios/*.txt")
 _vigie_add_test(scenarios scenario 120 NEEDS vigie-scenarios COMMAND vigie-scenarios ${scenarios})
+vigie_program(vigie-faulty-client tests/system/faulty_client DEPS nodes/client)
 vigie_program(vigie-hl7 tests/hl7 DEPS messages/hl7 EXTERNAL nlohmann_json::nlohmann_json)
 
 # Fuzz targets for every decoder and for apply() (tests/fuzz).
@@ -126,7 +127,7 @@ vigie_script_test(ops/lint ops/lint_test.py e2e 180)
 
 # Tests with real processes. Every tests/e2e/NAME_test.py is the test e2e/NAME.
 set(programs vigied vigie vigie-data vigie-board vigie-pdf vigie-pacs vigie-verify vigie-journal-dump vigie-forge
-             vigie-history vigie-hl7 vigie-bench)
+             vigie-history vigie-hl7 vigie-bench vigie-faulty-client vigie-client)
 add_custom_target(programs DEPENDS ${programs})
 set(longest alarms attack board_people board_reader board_screens board_walk chaos)
 file(GLOB scripts CONFIGURE_DEPENDS RELATIVE "${CMAKE_SOURCE_DIR}/tests" "${CMAKE_SOURCE_DIR}/tests/e2e/*_test.py")

@@ -168,6 +168,11 @@ class Federation:
     def http(self, site: str, path: str) -> str:
         return fetch(socket.create_connection(("127.0.0.1", self.port(site, "http_listen")), 5), path)
 
+    def metric(self, site: str, name: str) -> float:
+        """The sum of a metric's samples whose name and labels begin with `name`."""
+        return sum(float(line.rsplit(" ", 1)[1]) for line in self.http(site, "/metrics").splitlines()
+                   if line.startswith(name))
+
     def is_ready(self, site: str) -> bool:
         try:
             return " 200 " in self.http(site, "/readyz").partition("\n")[0]

@@ -78,11 +78,6 @@ class Nodes(Federation):
         said = self.vigie("status", "--json", code=None, patience=2)
         return json.loads(said) if said else None
 
-    def metric(self, site, name):
-        """The sum of a metric's samples whose name and labels begin with `name`."""
-        return sum(float(line.rsplit(" ", 1)[1]) for line in self.http(site, "/metrics").splitlines()
-                   if line.startswith(name))
-
     def end(self):
         kill(*self.running.values())
         shutil.rmtree(self.folder)

@@ -45,16 +45,19 @@ class Sender:
         self.site, self.port = site, nodes.port(site, feed["name"])
         self.facility = feed["identifiers"][feed["establishments"][0]][-1]
 
+    def frame(self, patient: str, segments: list[str], kind: str = "ORM^O01") -> bytes:
+        header = (f"MSH|^~\\&|RIS|{self.facility}|VIGIE|GARDE|{time.strftime('%Y%m%d%H%M%S')}||{kind}|"
+                  f"{new_number()}|P|2.5.1")
+        identity = segment("PID", {3: f"{patient}^^^{self.facility}^PI", 5: f"ESSAI^{patient}",
+                                   7: "19700101", 8: "F"})
+        return ("\x0b" + "\r".join([header, identity, *segments]) + "\r\x1c\r").encode()
+
     def send(self, patient: str, segments: list[str], seconds: float = 60,
              kind: str = "ORM^O01") -> list[str]:
         """Sends one message, and repeats it until it is acknowledged. @return The exam numbers.
 
         @raise Trouble The node rejected it, or did not acknowledge it within `seconds`."""
-        header = (f"MSH|^~\\&|RIS|{self.facility}|VIGIE|GARDE|{time.strftime('%Y%m%d%H%M%S')}||{kind}|"
-                  f"{new_number()}|P|2.5.1")
-        identity = segment("PID", {3: f"{patient}^^^{self.facility}^PI", 5: f"ESSAI^{patient}",
-                                   7: "19700101", 8: "F"})
-        frame = ("\x0b" + "\r".join([header, identity, *segments]) + "\r\x1c\r").encode()
+        frame = self.frame(patient, segments, kind)
         end = time.monotonic() + seconds
         while (left := end - time.monotonic()) > 0:
             reply = self.exchange(frame, left)

@@ -4,14 +4,29 @@ import subprocess
 import sys
 from pathlib import Path
 
+ROOT = Path(__file__).resolve().parents[2]
+
 
 def programs(*targets: str) -> str:
     """VIGIE_BIN, or the release preset's folder of programs. Exits with 70 if the targets do not build."""
     if given := os.environ.get("VIGIE_BIN"):
         return os.path.abspath(given)
-    script = Path(__file__).resolve().parents[2] / "ops" / "check.d" / "built"
+    script = ROOT / "ops" / "check.d" / "built"
     built = subprocess.run([script, "--quiet", "release", *targets], stdout=subprocess.PIPE, text=True,
                            check=False)
     if built.returncode:
         sys.exit(70)
     return os.path.join(built.stdout.strip(), "bin")
+
+
+def tree_of(commit: str) -> str:
+    """The commit's files, extracted once below build/commits. @raise CalledProcessError"""
+    name = subprocess.check_output(["git", "rev-parse", "--verify", "--quiet", commit + "^{commit}"],
+                                   cwd=ROOT, text=True).strip()
+    tree = os.path.join(ROOT, "build", "commits", name)
+    if not os.path.exists(tree):
+        os.makedirs(tree + ".part", exist_ok=True)
+        subprocess.run(["bash", "-o", "pipefail", "-c", 'git archive "$0" | tar -xC "$1.part"', name, tree],
+                       cwd=ROOT, check=True)
+        os.rename(tree + ".part", tree)
+    return tree
