@@ -100,6 +100,9 @@ _vigie_parts(vigie_nodes_client parts)
 list(TRANSFORM parts REPLACE "(.+)" "$<TARGET_OBJECTS:\\1>")
 add_library(vigie-client STATIC ${parts})
 set_target_properties(vigie-client PROPERTIES LINKER_LANGUAGE CXX)
+if(_vigie_precompiles AND NOT VIGIE_OPTIMISE)  # unoptimised modules lack the precompiled header's code
+  target_sources(vigie-client PRIVATE "${CMAKE_BINARY_DIR}/generated/vigie_precompiled_plain.o")
+endif()
 install(TARGETS vigie-client ARCHIVE COMPONENT vigie-dev)
 
 set(headers "")

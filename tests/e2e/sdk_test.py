@@ -1,0 +1,45 @@
+#!/usr/bin/python3
+"""A program that was written for a released SDK builds against the installed SDK of today, and works."""
+import os
+import subprocess
+import sys
+import tarfile
+import tempfile
+from pathlib import Path
+
+sys.dont_write_bytecode = True
+sys.path.insert(0, os.path.dirname(os.path.abspath(__file__)))
+import demo  # noqa: E402
+
+EXAMPLE = Path(__file__).resolve().parents[1] / "released/sdk-example-04089d81.tar.xz"
+RELEASED_VERSIONS = ("0.1", "0.1.0", "0.2", "0.2.0")
+
+
+class ReleasedExample(demo.Case):
+    def succeed(self, *command):
+        ran = subprocess.run(command, capture_output=True, text=True, check=False)
+        self.assertEqual(ran.returncode, 0, ran.stdout + ran.stderr)
+        return ran.stdout
+
+    def test_it_builds_with_every_released_version_number_and_queries_a_node(self):
+        work = Path(self.enterContext(tempfile.TemporaryDirectory(prefix="vigie-sdk-")))
+        self.succeed("cmake", "--install", Path(demo.BIN).parent, "--prefix", work / "usr",
+                     "--component", "vigie-dev")
+        with tarfile.open(EXAMPLE) as archive:
+            archive.extractall(work / "example")
+        (work / "versions.cmake").write_text(
+            "".join(f"find_package(Vigie {version} REQUIRED)\n" for version in RELEASED_VERSIONS))
+        # An unoptimised library contains the precompiled header's code, some of which cannot be linked.
+        is_release = "VIGIE_OPTIMISE:BOOL=ON" in Path(demo.BIN, "../CMakeCache.txt").read_text("utf-8")
+        self.succeed("cmake", "-GNinja", "-S", work / "example", "-B", work / "build",
+                     f"-DCMAKE_PREFIX_PATH={work}/usr", f"-DCMAKE_PROJECT_INCLUDE={work}/versions.cmake",
+                     *(() if is_release else ("-DCMAKE_EXE_LINKER_FLAGS=-Wl,--gc-sections",)))
+        self.succeed("cmake", "--build", work / "build")
+
+        nodes = self.federation("lyon")
+        nodes.start()
+        self.assertIn('"site":"lyon"', self.succeed(work / "build/centres", nodes.path("client.toml")))
+
+
+if __name__ == "__main__":
+    demo.main()
