@@ -22,9 +22,11 @@ struct DoorTimes {
   Millis trouble_first = 1_min;
   int refusals_max = 10;    ///< answers AR, then the delivery has failed
   int temporary_max = 300;  ///< the same, of temporary rejections: about a day
-  int connections_per_feed = 8;
+  std::size_t connections_per_feed = 8;
+  std::size_t connections_reserve = 256;  ///< beyond those, for all feeds together
+  std::size_t running_per_feed = 8;       ///< messages under way; the next ones wait
   /// Of messages that are not finished or not begun, over all connections: one of the largest and
-  /// many usual ones. Beyond it, whoever holds most is sent away.
+  /// many usual ones. Beyond it, the sender that holds most loses its fullest connection.
   std::size_t held_bytes_max = limits::mllp_frame_bytes + limits::mllp_frame_bytes / 2;
 };
 

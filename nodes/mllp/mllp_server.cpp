@@ -14,8 +14,9 @@ namespace vigie::door {
 namespace {
 
 constexpr std::size_t turns_max = 32;                   // of one connection, side by side
-constexpr std::size_t frames_waiting_max = 32;          // then we read no further
-constexpr std::size_t unsent_bytes_max = 1024 * 1024;   // likewise
+constexpr std::size_t bytes_per_round = 16 * 1024;      // read from one connection
+constexpr int accepts_per_round = 16;                   // of one listener
+constexpr std::size_t unsent_bytes_max = 1024 * 1024;   // then we read no further
 constexpr std::size_t skipped_bytes_max = 1024 * 1024;  // outside frames: it does not speak MLLP
 constexpr Millis accept_pause = 1_s;                    // when out of descriptors
 constexpr std::uint64_t told_max = 20;                  // lines a second about who was sent away
@@ -35,7 +36,11 @@ MllpServer::MllpServer(Loop& loop, const DoorTimes& times, hospital::FeedIntake&
       intake_(intake),
       metrics_(metrics),
       feeds_(std::move(feeds)),
-      certificates_(std::move(certificates)) {}
+      certificates_(std::move(certificates)),
+      shares_(times.connections_per_feed, times.connections_reserve),
+      budgets_(
+          loop, times, metrics, [this](ConnectionId id) { begin_turns(id); },
+          [this](ConnectionId id) { close(id, Errc::timeout); }) {}
 
 MllpServer::~MllpServer() {
   while (!connections_.empty()) close(connections_.begin()->first);
@@ -64,7 +69,7 @@ Result<void> MllpServer::listen() {
     listener->fd = *fd;
     listener->feeds = {feed};
     Listener* raw = bound[listener->endpoint] = listener.get();
-    listener->watch = loop_.watch(*fd, EPOLLIN, [this, raw](std::uint32_t) { accept_all(*raw); });
+    listener->watch = loop_.watch(*fd, EPOLLIN, [this, raw](std::uint32_t) { accept_some(*raw); });
     listeners_.push_back(std::move(listener));
   }
   return {};
@@ -79,8 +84,8 @@ std::uint16_t MllpServer::port_of(std::string_view feed) const {
   return 0;
 }
 
-void MllpServer::accept_all(Listener& listener) {
-  while (true) {
+void MllpServer::accept_some(Listener& listener) {
+  for (int count = 0; count < accepts_per_round; ++count) {
     SocketAddress from;
     const int fd = ::accept4(listener.fd, from.get(), &from.size, SOCK_CLOEXEC | SOCK_NONBLOCK);
     if (fd >= 0) {
@@ -100,27 +105,25 @@ void MllpServer::admit(Listener& listener, int fd, const SocketAddress& source) 
   std::vector<hospital::LiveFeed*> candidates;
   std::copy_if(listener.feeds.begin(), listener.feeds.end(), std::back_inserter(candidates),
                [&](const auto* feed) { return is_allowed(feed->settings.allow_from, source); });
-  const auto places = candidates.size() * static_cast<std::size_t>(times_.connections_per_feed);
-  if (candidates.empty() || (connection_counts_[candidates.front()] >= places &&
-                             !close_longest_idle(candidates.front()))) {
-    const Errc reason = candidates.empty() ? Errc::unauthorised : Errc::limit_reached;
-    metrics_.rejected_mllp.of(errc_name(reason)).add();
+  if (candidates.empty()) {
+    metrics_.rejected_mllp.of(errc_name(Errc::unauthorised)).add();
     if (may_tell()) {
       telemetry::log_warning("mllp_connection_refused",
                              {{"listen", settings::text_of(listener.endpoint)},
-                              {"code", reason},
+                              {"code", Errc::unauthorised},
                               {"from", source.host()}});
     }
     reset(fd);
     return;
   }
-  ++connection_counts_[candidates.front()];
   prepare(fd);
   const ConnectionId id = next_id_++;
   auto connection = std::make_unique<Connection>();
   const auto tls = certificates_.find(candidates.front());
   const bool encrypted = tls != certificates_.end();
   connection->last_active = id;
+  connection->sender = {candidates.front(), candidates.size()};
+  shares_.add(connection->sender);
   connection->candidates = std::move(candidates);
   connection->stream = std::make_unique<Stream>(fd, End::server, encrypted ? tls->second : nullptr);
   connection->watch = loop_.watch(fd, connection->stream->wanted(),
@@ -135,25 +138,32 @@ void MllpServer::admit(Listener& listener, int fd, const SocketAddress& source) 
     });
   }
   connections_[id] = std::move(connection);
+  while (const auto sender = shares_.over_limit()) close_one_of(*sender);
   metrics_.connections.of("mllp").set(connections_.size());
 }
 
-/// Some senders never close a connection. One that has not shown its certificate goes first.
-/// @return false: each of the feed's connections has a message under way.
-bool MllpServer::close_longest_idle(const hospital::LiveFeed* feed) {
+/// Some senders never close a connection, so the longest idle one goes, and first one that has not
+/// shown its certificate. If there is none but the newest connection, that one goes.
+void MllpServer::close_one_of(const Sender& sender) {
   std::map<std::pair<bool, std::uint64_t>, ConnectionId> idle;
+  ConnectionId newest = 0;
   for (const auto& [id, one] : connections_) {
-    if (one->candidates.front() != feed || !one->is_idle() || one->reader.in_frame()) continue;
+    if (one->sender != sender) continue;
+    newest = id;
+    if (one->is_idle() && !one->reader.in_frame())
+      idle[{one->stream->is_ready(), one->last_active}] = id;
+  }
+  for (const auto& [rank, id] : idle) {
     // A sender that wants no acknowledgement would not repeat what is still unread.
     char byte = 0;
-    if (::recv(one->stream->fd(), &byte, 1, MSG_PEEK) > 0) continue;
-    idle[{one->stream->is_ready(), one->last_active}] = id;
+    if (id == newest || ::recv(find(id)->stream->fd(), &byte, 1, MSG_PEEK) > 0) continue;
+    if (may_tell()) {
+      telemetry::log_info("mllp_idle_connection_closed",
+                          {{"feed", sender.first_feed->settings.name}});
+    }
+    return close(id);
   }
-  if (idle.empty()) return false;
-  if (may_tell())
-    telemetry::log_info("mllp_idle_connection_closed", {{"feed", feed->settings.name}});
-  close(idle.begin()->second);
-  return true;
+  close(newest, Errc::limit_reached);
 }
 
 MllpServer::Connection* MllpServer::find(ConnectionId id) {
@@ -164,11 +174,11 @@ MllpServer::Connection* MllpServer::find(ConnectionId id) {
 void MllpServer::ready(ConnectionId id, std::uint32_t events) {
   Connection& connection = *find(id);
   connection.last_active = next_id_++;
-  if ((events & (EPOLLERR | EPOLLHUP)) != 0) return close(id);
-  if (!connection.stream->flush()) return close(id);
-  if ((events & EPOLLIN) != 0 || !connection.stream->is_ready()) {
+  if ((events & (EPOLLERR | EPOLLHUP)) != 0 || !connection.stream->flush()) {
+    break_off(id);
+  } else if ((events & EPOLLIN) != 0 || !connection.stream->is_ready()) {
     const std::size_t before = connection.frames.size();
-    if (!take_bytes(connection)) {
+    if (!take_bytes(connection, bytes_per_round)) {
       return close(id, connection.stream->is_ready() ? Errc::too_large : Errc::unauthorised);
     }
     guard_frame(id, connection, connection.frames.size() > before);
@@ -177,8 +187,20 @@ void MllpServer::ready(ConnectionId id, std::uint32_t events) {
   relieve();
 }
 
+/// A sender may write a few orders and close without reading an answer. Those that could have run
+/// side by side must not be lost because their feed's budget made them wait. The rest is dropped.
+void MllpServer::break_off(ConnectionId id) {
+  Connection& connection = *find(id);
+  if (!connection.stream->is_ready()) return close(id);
+  if (!connection.ended) take_bytes(connection, Stream::bytes_per_call);
+  if (connection.frames.size() > turns_max) connection.frames.resize(turns_max);
+  connection.ended = connection.is_broken = true;
+  loop_.unwatch(connection.watch);
+  loop_.cancel(std::exchange(connection.frame_deadline, 0));
+}
+
 std::size_t MllpServer::Connection::held_bytes() const {
-  std::size_t bytes = reader.held_bytes();
+  std::size_t bytes = reader.held_bytes() + stream->unsent() + (next ? next->bytes.size() : 0);
   for (const Waiting& waiting : frames) bytes += waiting.frame.content.size();
   return bytes;
 }
@@ -214,20 +236,22 @@ std::string MllpServer::Connection::answer(const Turn& turn) {
   return out.empty() ? out : hl7::frame(out);
 }
 
-/// Keeps what all senders together have us hold within bounds: who holds most goes, and sends
-/// again.
+/// Bounds the memory of all connections together. The sender that is reset sends again.
 void MllpServer::relieve() {
   while (held_bytes_ > times_.held_bytes_max) {
-    const auto heaviest = std::ranges::max_element(
-        connections_, {}, [](const auto& entry) { return entry.second->counted_bytes; });
+    std::map<Sender, std::size_t> by_sender;
+    for (const auto& [id, one] : connections_) by_sender[one->sender] += one->counted_bytes;
+    const auto heaviest = std::ranges::max_element(connections_, {}, [&](const auto& entry) {
+      return std::pair(by_sender[entry.second->sender], entry.second->counted_bytes);
+    });
     close(heaviest->first, Errc::limit_reached);
   }
 }
 
 /// @return false: what it sends is no MLLP, or no certificate was shown.
-bool MllpServer::take_bytes(Connection& connection) {
+bool MllpServer::take_bytes(Connection& connection, std::size_t bytes_max) {
   std::string bytes;
-  if (!connection.stream->read(bytes)) {
+  if (!connection.stream->read(bytes, bytes_max)) {
     if (!connection.stream->is_ready()) return false;
     connection.ended = true;
   }
@@ -258,20 +282,34 @@ void MllpServer::begin_turns(ConnectionId id) {
   while (Connection* connection = find(id)) {
     if (!connection->next) {
       if (connection->frames.empty() || connection->turns.size() >= turns_max) break;
-      const Waiting& first = connection->frames.front();
-      const bool is_empty_batch = first.framing.batch && first.frame.content.empty();
-      connection->next = is_empty_batch ? hospital::Prepared{}
-                                        : intake_.prepare(connection->candidates, first.frame);
-      connection->next_framing = first.framing;
-      connection->frames.pop_front();
+      prepare_next(*connection);
     }
     const bool busy = !connection->turns.empty();
-    if (busy && (connection->next->alone || connection->turns.back().alone)) break;
+    if (busy && (connection->next->alone || connection->turns.back().alone)) {
+      if (connection->is_broken) return close(id);
+      break;
+    }
+    if (const auto* feed = connection->next->feed; feed && !budgets_.has_place(feed)) {
+      budgets_.enqueue(feed, id);
+      break;
+    }
     hospital::Prepared prepared = std::move(*connection->next);
     connection->next.reset();
     begin(id, *connection, std::move(prepared));
   }
   settle(id);
+}
+
+void MllpServer::prepare_next(Connection& connection) {
+  const Waiting& first = connection.frames.front();
+  const bool is_empty_batch = first.framing.batch && first.frame.content.empty();
+  connection.next =
+      is_empty_batch ? hospital::Prepared{} : intake_.prepare(connection.candidates, first.frame);
+  connection.next_framing = first.framing;
+  connection.frames.pop_front();
+  if (!connection.next->facts.hospital) return;
+  shares_.remove(std::exchange(connection.sender, {connection.next->feed}));
+  shares_.add(connection.sender);
 }
 
 void MllpServer::begin(ConnectionId id, Connection& connection, hospital::Prepared prepared) {
@@ -281,10 +319,13 @@ void MllpServer::begin(ConnectionId id, Connection& connection, hospital::Prepar
   turn.alone = prepared.alone;
   turn.framing = std::move(connection.next_framing);
   if (prepared.feed == nullptr) return replied(id, number, {});
-  turn.deadline = loop_.after(times_.answer_max, [this, id] { close(id, Errc::timeout); });
+  auto free_place = budgets_.take_place(prepared.feed, id);
   // May answer at once, and close: `connection` is not to be used after it.
   intake_.run(std::move(prepared),
-              [this, id, number](hospital::Reply reply) { replied(id, number, std::move(reply)); });
+              [this, id, number, free_place = std::move(free_place)](hospital::Reply reply) {
+                free_place();
+                replied(id, number, std::move(reply));
+              });
 }
 
 void MllpServer::replied(ConnectionId id, std::uint64_t number, hospital::Reply reply) {
@@ -293,7 +334,6 @@ void MllpServer::replied(ConnectionId id, std::uint64_t number, hospital::Reply 
   const auto turn = std::find_if(connection->turns.begin(), connection->turns.end(),
                                  [&](const Turn& t) { return t.number == number; });
   turn->reply = std::move(reply);
-  loop_.cancel(std::exchange(turn->deadline, 0));
   answer_in_order(id);
   // Outside of whatever loop began this turn.
   if (find(id) != nullptr) {
@@ -312,8 +352,9 @@ void MllpServer::answer_in_order(ConnectionId id) {
     last = connection.turns.front().reply->reset;
     connection.turns.pop_front();
   }
-  const bool written = out.empty() || connection.stream->write(out);
-  if (last || !written) close(id);
+  const bool has_failed = !out.empty() && !connection.is_broken && !connection.stream->write(out);
+  if (last) return close(id);
+  if (has_failed) break_off(id);
 }
 
 /// Says what to wait for next, and closes what is over.
@@ -322,14 +363,22 @@ void MllpServer::settle(ConnectionId id) {
   if (connection == nullptr) return;
   held_bytes_ -= std::exchange(connection->counted_bytes, connection->held_bytes());
   held_bytes_ += connection->counted_bytes;
+  if (connection->is_broken) {
+    if (connection->frames.empty() && !connection->next) close(id);
+    return;
+  }
   if (connection->ended && connection->is_idle() && connection->stream->unsent() == 0) {
     if (connection->reader.in_frame()) return close(id, fault_of(connection->reader));
     connection->stream->all_is_answered();
     return close(id);
   }
-  const bool reading = !connection->ended && connection->frames.size() < frames_waiting_max &&
+  const bool reading = !connection->ended && connection->frames.empty() && !connection->next &&
                        connection->stream->unsent() < unsent_bytes_max;
-  if (!reading) loop_.cancel(std::exchange(connection->frame_deadline, 0));
+  if (reading) {
+    guard_frame(id, *connection, false);
+  } else {
+    loop_.cancel(std::exchange(connection->frame_deadline, 0));
+  }
   loop_.change(connection->watch, connection->stream->wanted(reading));
 }
 
@@ -340,7 +389,7 @@ void MllpServer::close(ConnectionId id, Errc reason) {
   if (may_tell()) {
     const std::string& failure = connection->stream->failure();
     telemetry::log_warning("mllp_connection_closed",
-                           {{"feed", connection->candidates.front()->settings.name},
+                           {{"feed", connection->sender.first_feed->settings.name},
                             {"code", reason},
                             {"why", failure.empty() ? std::string_view("-") : failure},
                             {"unanswered", connection->turns.size()}});
@@ -366,9 +415,9 @@ void MllpServer::close(ConnectionId id) {
   if (at == connections_.end()) return;
   loop_.unwatch(at->second->watch);
   loop_.cancel(at->second->frame_deadline);
-  for (const Turn& turn : at->second->turns) loop_.cancel(turn.deadline);
+  if (const auto& next = at->second->next) budgets_.dequeue(next->feed, id);
   held_bytes_ -= at->second->counted_bytes;
-  --connection_counts_[at->second->candidates.front()];
+  shares_.remove(at->second->sender);
   connections_.erase(at);
   metrics_.connections.of("mllp").set(connections_.size());
 }

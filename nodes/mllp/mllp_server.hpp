@@ -19,7 +19,9 @@
 #include "messages/hl7/syntax/mllp.hpp"
 #include "nodes/hospital/intake/feed_intake.hpp"
 #include "nodes/hospital/live_feed.hpp"
+#include "nodes/mllp/connection_shares.hpp"
 #include "nodes/mllp/door_times.hpp"
+#include "nodes/mllp/feed_budgets.hpp"
 #include "nodes/mllp/frame_reader.hpp"
 #include "nodes/mllp/loop.hpp"
 #include "nodes/mllp/socket_address.hpp"
@@ -72,10 +74,10 @@ class MllpServer {
     std::uint64_t number = 0;
     bool alone = false;
     std::optional<hospital::Reply> reply;
-    TimerId deadline = 0;
   };
   struct Connection {
     std::vector<hospital::LiveFeed*> candidates;
+    Sender sender;
     std::unique_ptr<Stream> stream;
     FrameReader reader;
     WatchId watch = 0;
@@ -83,10 +85,11 @@ class MllpServer {
     std::deque<Waiting> frames;  ///< complete, not begun
     Framing next_framing;
     std::vector<std::string> batch_answers;  ///< so far, to the batch that is being answered
-    std::optional<hospital::Prepared>
-        next;                       ///< the first of them, understood, waiting to run alone
+    /// The first of them, understood. It waits to run alone, or for its feed's budget.
+    std::optional<hospital::Prepared> next;
     std::deque<Turn> turns;         ///< begun, not answered
     bool ended = false;             ///< the sender has finished; answers may still go
+    bool is_broken = false;         ///< no answer can go, but its last orders are still started
     std::size_t counted_bytes = 0;  ///< its share of held_bytes_
     std::uint64_t last_active = 0;  ///< orders the connections by their last event
     bool is_idle() const { return turns.empty() && frames.empty() && !next; }
@@ -95,16 +98,17 @@ class MllpServer {
     /// What can be written now that `turn` has its reply.
     std::string answer(const Turn& turn);
   };
-  using ConnectionId = std::uint64_t;
 
-  void accept_all(Listener& listener);
+  void accept_some(Listener& listener);
   void admit(Listener& listener, int fd, const SocketAddress& source);
-  bool close_longest_idle(const hospital::LiveFeed* feed);
+  void close_one_of(const Sender& sender);
   void ready(ConnectionId id, std::uint32_t events);
-  bool take_bytes(Connection& connection);
+  bool take_bytes(Connection& connection, std::size_t bytes_max);
+  void break_off(ConnectionId id);
   void relieve();
   void guard_frame(ConnectionId id, Connection& connection, bool finished_some);
   void begin_turns(ConnectionId id);
+  void prepare_next(Connection& connection);
   void begin(ConnectionId id, Connection& connection, hospital::Prepared prepared);
   void replied(ConnectionId id, std::uint64_t turn, hospital::Reply reply);
   void answer_in_order(ConnectionId id);
@@ -122,8 +126,8 @@ class MllpServer {
   Certificates certificates_;
   std::vector<std::unique_ptr<Listener>> listeners_;
   std::map<ConnectionId, std::unique_ptr<Connection>> connections_;
-  /// By the first of their candidate feeds.
-  std::map<const hospital::LiveFeed*, std::size_t> connection_counts_;
+  ConnectionShares shares_;
+  FeedBudgets budgets_;
   std::size_t held_bytes_ = 0;  ///< of all connections, as of their last settle()
   std::uint64_t next_id_ = 1;
   std::uint64_t told_ = 0;  ///< in this second

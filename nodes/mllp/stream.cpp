@@ -13,6 +13,7 @@
 #include <array>
 #include <cerrno>
 #include <cstring>
+#include <utility>
 
 #include "config/settings/values.hpp"
 #include "nodes/mllp/socket_address.hpp"
@@ -20,7 +21,6 @@
 namespace vigie::door {
 namespace {
 
-constexpr std::size_t bytes_per_read = 256 * 1024;
 constexpr std::array<unsigned char, 10> session_scope = {'v', 'i', 'g', 'i', 'e',
                                                          '-', 'm', 'l', 'l', 'p'};
 
@@ -153,11 +153,11 @@ void Stream::all_is_answered() {
 
 bool Stream::is_ready() const { return ssl_ == nullptr || SSL_is_init_finished(ssl_) == 1; }
 
-bool Stream::read(std::string& into) {
-  if (ssl_ != nullptr) return read_tls(into);
+bool Stream::read(std::string& into, std::size_t bytes_max) {
+  if (ssl_ != nullptr) return read_tls(into, bytes_max);
   std::array<char, 64 * 1024> chunk;
-  for (std::size_t total = 0; total < bytes_per_read;) {
-    const ssize_t got = ::recv(fd_, chunk.data(), chunk.size(), 0);
+  for (std::size_t total = 0; total < bytes_max;) {
+    const ssize_t got = ::recv(fd_, chunk.data(), std::min(chunk.size(), bytes_max - total), 0);
     if (got == 0) return false;
     if (got < 0) return errno == EAGAIN || errno == EINTR;
     into.append(chunk.data(), static_cast<std::size_t>(got));
@@ -166,7 +166,7 @@ bool Stream::read(std::string& into) {
   return true;
 }
 
-bool Stream::read_tls(std::string& into) {
+bool Stream::read_tls(std::string& into, std::size_t bytes_max) {
   std::array<char, 16 * 1024> chunk;
   // All that OpenSSL holds must be taken: the descriptor would not tell of it again.
   while (true) {
@@ -174,7 +174,7 @@ bool Stream::read_tls(std::string& into) {
     const int got = SSL_read(ssl_, chunk.data(), static_cast<int>(chunk.size()));
     if (got <= 0) return again(got) && flush();
     into.append(chunk.data(), static_cast<std::size_t>(got));
-    if (into.size() >= bytes_per_read && SSL_pending(ssl_) == 0) return true;
+    if (into.size() >= bytes_max && SSL_pending(ssl_) == 0) return true;
   }
 }
 
@@ -186,10 +186,7 @@ bool Stream::again(int outcome) {
 }
 
 bool Stream::write(std::string_view bytes) {
-  if (sent_ == out_.size()) {
-    out_.clear();
-    sent_ = 0;
-  }
+  out_.erase(0, std::exchange(sent_, 0));
   out_.append(bytes);
   return flush();
 }
@@ -197,7 +194,7 @@ bool Stream::write(std::string_view bytes) {
 bool Stream::flush() {
   while (sent_ < out_.size()) {
     const char* from = out_.data() + sent_;
-    const std::size_t left = std::min(out_.size() - sent_, bytes_per_read);
+    const std::size_t left = std::min(out_.size() - sent_, bytes_per_call);
     if (ssl_ != nullptr) {
       ERR_clear_error();
       const int put = SSL_write(ssl_, from, static_cast<int>(left));

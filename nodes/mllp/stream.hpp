@@ -40,6 +40,8 @@ class TlsContext {
 /// as taken when the connection is closed cleanly behind it. all_is_answered() allows that.
 class Stream {
  public:
+  static constexpr std::size_t bytes_per_call = 256 * 1024;
+
   /// Takes ownership of `fd`, which does not block. @param tls nullptr: plain.
   /// @param peer_name For clients: host name or address that the other's certificate must carry.
   Stream(int fd, End end, const std::shared_ptr<TlsContext>& tls,
@@ -56,9 +58,9 @@ class Stream {
   /// Why TLS gave up, for a log: what is wrong with the other's certificate, or what the other said
   /// of ours ("certificate purpose", "expired", "unknown issuer"). Empty: it did not.
   const std::string& failure() const { return failure_; }
-  /// Appends what has arrived to `into`, at most about 256 KiB a call.
+  /// Appends what has arrived to `into`, at most about `bytes_max`.
   /// @return false: the other side has closed, or the connection failed: close it.
-  bool read(std::string& into);
+  bool read(std::string& into, std::size_t bytes_max = bytes_per_call);
   /// Puts `bytes` behind what waits, and writes what can be written.
   /// @return false: the connection failed.
   bool write(std::string_view bytes);
@@ -70,7 +72,7 @@ class Stream {
   std::uint32_t wanted(bool reading = true) const;
 
  private:
-  bool read_tls(std::string& into);
+  bool read_tls(std::string& into, std::size_t bytes_max);
   bool again(int outcome);
 
   int fd_;

@@ -208,6 +208,7 @@ struct DoorMetrics {
   Labelled<Counter> rejected_mllp;    ///< ...{door="mllp",reason}: Errc names, and hl7_* (0357)
   Labelled<Counter> feed_messages;    ///< feed_messages_total{feed}
   Labelled<Counter> feed_unconcerned;  ///< feed_unconcerned_total{feed}: of no exam here
+  Labelled<Counter> feed_slowed;       ///< feed_slowed_total{feed}: beyond its budget
   Labelled<Gauge> feed_silent;         ///< feed_silent_seconds{feed}: since its last message
   Labelled<Gauge> feed_late;           ///< feed_silent_alert{feed}: 1 beyond its silent_after
   /// certificate_expiry_timestamp_seconds{feed,certificate="client_ca"}: of the one in use; 0: none

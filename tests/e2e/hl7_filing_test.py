@@ -135,7 +135,7 @@ class OneCentre(Filing):
 
     def test_idle_connections_lock_nobody_out(self):
         self.nodes.start()
-        idle = [self.connect() for _ in range(8)]
+        idle = [self.connect() for _ in range(8 + 256)]
         for mllp in reversed(idle):
             mllp.sendall(hl7_text.framed(order("I1")))
             mllp.recv(65536)

@@ -56,6 +56,10 @@ class CountingMetrics : public telemetry::Metrics {
     std::unique_lock lock(mutex());
     return changed().wait_for(lock, patience, [&] { return counters_[what].value == wanted; });
   }
+  bool reaches_at_least(const std::string& what, std::uint64_t wanted) {
+    std::unique_lock lock(mutex());
+    return changed().wait_for(lock, patience, [&] { return counters_[what].value >= wanted; });
+  }
   bool is_observed(const std::string& what, std::uint64_t times) {
     std::unique_lock lock(mutex());
     return changed().wait_for(lock, patience, [&] { return observations_[what].times == times; });

@@ -279,8 +279,10 @@ TEST(MllpServer, AnIdleConnectionOutlivesTheFramesClock) {
   EXPECT_EQ(field(idle.next().value_or(""), "MSA", 1), "AA");
 }
 
-TEST(MllpServer, TurnsTheNinthConnectionAwayOnlyIfNoneIsIdle) {
-  Bench bench;
+TEST(MllpServer, TurnsAConnectionBeyondTheLimitAwayOnlyIfNoneIsIdle) {
+  DoorTimes times;
+  times.connections_reserve = 0;
+  Bench bench({alpes()}, times);
   bench.intake.rule = [](const Command&) { return accepted(); };
   std::vector<Socket> eight;
   for (int i = 0; i < 8; ++i) eight.emplace_back(bench.connect()).raw("\x0BMSH|");

@@ -1,0 +1,52 @@
+#include "nodes/mllp/feed_budgets.hpp"
+
+#include <algorithm>
+#include <memory>
+#include <utility>
+
+namespace vigie::door {
+
+FeedBudgets::FeedBudgets(Loop& loop, const DoorTimes& times, telemetry::DoorMetrics& metrics,
+                         Notify resume, Notify time_out)
+    : loop_(loop),
+      times_(times),
+      metrics_(metrics),
+      resume_(std::move(resume)),
+      time_out_(std::move(time_out)) {}
+
+std::function<void()> FeedBudgets::take_place(Feed feed, ConnectionId connection) {
+  ++budgets_[feed].running;
+  const auto is_taken = std::make_shared<bool>(true);
+  const TimerId deadline = loop_.after(times_.answer_max, [=, this] {
+    *is_taken = false;
+    time_out_(connection);
+    // They would wait as long again, and must be free to turn to another centre.
+    for (const ConnectionId waiting : std::exchange(budgets_[feed].queue, {})) time_out_(waiting);
+    free_place(feed);
+  });
+  return [=, this] {
+    if (!std::exchange(*is_taken, false)) return;
+    loop_.cancel(deadline);
+    // In the next round, so that messages that are answered at once take turns too.
+    loop_.inbox()->post([=, this] { free_place(feed); });
+  };
+}
+
+void FeedBudgets::enqueue(Feed feed, ConnectionId connection) {
+  std::deque<ConnectionId>& queue = budgets_[feed].queue;
+  if (std::ranges::find(queue, connection) != queue.end()) return;
+  queue.push_back(connection);
+  metrics_.feed_slowed.of(feed->settings.name).add();
+}
+
+void FeedBudgets::free_place(Feed feed) {
+  Budget& budget = budgets_[feed];
+  --budget.running;
+  while (has_place(feed) && !budget.queue.empty()) {
+    const ConnectionId first = budget.queue.front();
+    budget.queue.pop_front();
+    resume_(first);
+  }
+}
+
+}  // namespace vigie::door
