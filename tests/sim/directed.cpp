@@ -12,7 +12,6 @@ namespace {
 
 // Catching up over a thin line.
 
-constexpr std::size_t order_bytes = 8'000;
 constexpr int missed_orders = 400;
 
 enum class Source { log, snapshot, archive };
@@ -40,15 +39,6 @@ std::uint64_t archive_bytes(Centre& centre) {
         return true;
       });
   return scanned ? bytes : 0;
-}
-
-/// Repeats one order, which grows the log but not the room, until a snapshot covers the present.
-void force_snapshot(DirectedRig& rig, SiteId leader) {
-  const Submit repeated = rig.order(order_bytes);
-  const LogIndex index = rig.commit(leader, repeated).index;
-  while (rig.is_ok() && rig.host(leader).replica().snapshot().index < index) {
-    rig.commit(leader, repeated);
-  }
 }
 
 /// Waits until `site` has applied `index`, for which it must receive `bytes` of payload. All else
@@ -88,7 +78,7 @@ Outcome catch_up(Options options, Source source) {
     rig.await("the exams to close", 5 * minute,
               [&] { return rig.host(leader).room().state().exams().size() == 0; });
   }
-  if (source != Source::log) force_snapshot(rig, leader);
+  if (source != Source::log) rig.force_snapshot(leader);
   if (!rig.is_ok()) return rig.finish({});
 
   const actors::Host& sender = rig.host(leader);
@@ -201,6 +191,8 @@ const std::vector<DirectedRun>& directed_runs() {
       {"slow_disks", all, slow_disks},
       {"wiped_majority", all, wiped_majority},
       {"stored_change", all, stored_change},
+      {"replay_behind_backlog", wide, replay_behind_backlog},
+      {"replaced_preliminary", all, replaced_preliminary},
       {"flapping_link", all, flapping_link},
       {"thin_return", wide, thin_return},
       {"phoned_in_cut", all, phoned_in_cut},

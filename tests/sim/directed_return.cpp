@@ -64,6 +64,14 @@ class ReturnRig final : public DirectedRig, private Target {
     send(request.key, Submit{{request}, "M" + request.key.number});
     return request.key;
   }
+  void change_side(Request request) {
+    request.side = Side::right;
+    send(request.key, Amend{request, "X", false, 0, {Impact::stop, Concerns::of(Concern::side)}});
+  }
+  Time await_change_of_side(const OrderKey& key) {
+    return await("the change of side to reach the shared room", replay_within,
+                 [&] { return shared_exam(key)->request.side == Side::right; });
+  }
 
   /// In the local room, or else at the first centre.
   Caller& log_in(std::uint32_t person, Role role, bool is_local) {
@@ -137,16 +145,65 @@ class ReturnRig final : public DirectedRig, private Target {
 
 Outcome stored_change(const Options& options) {
   ReturnRig rig(options);
-  Request request = rig.stroke();
-  const OrderKey key = rig.send(request);
+  const Request request = rig.stroke();
+  rig.send(request);
   rig.work_alone();
-  request.side = Side::right;
-  rig.send(key, Amend{request, "X", false, 0, {Impact::stop, Concerns::of(Concern::side)}});
+  rig.change_side(request);
   rig.flap();
   rig.come_back();
-  const Time took = rig.await("the change of side to reach the shared room", replay_within,
-                              [&] { return rig.shared_exam(key)->request.side == Side::right; });
-  return rig.finish("change_after=" + seconds_text(took));
+  return rig.finish("change_after=" + seconds_text(rig.await_change_of_side(request.key)));
+}
+
+/// The first change commits at once, but its entry returns behind 4 s of other centres' orders.
+Outcome replay_behind_backlog(const Options& options) {
+  ReturnRig rig(options);
+  const Request requests[] = {rig.stroke(), rig.stroke()};
+  for (const Request& request : requests) rig.send(request);
+  rig.work_alone();
+  for (const Request& request : requests) rig.change_side(request);
+  rig.cluster.network.throttle(rig.lone.site, line_bits_per_second, line_delay);
+  rig.come_back();
+  for (int i = 0; i < 16; ++i) {
+    rig.cluster.centre({1}).propose(rig.order(order_bytes), [](const Answer&) {});
+  }
+  rig.await_change_of_side(requests[0].key);
+  const Time lag = rig.await("the centre to apply the first change", 30 * second,
+                             [&] { return rig.lone.platter().stored_messages.size() < 2; });
+  rig.require(lag > replay_within + second, "the backlog did not delay the centre");
+  const Time took = rig.await_change_of_side(requests[1].key);
+  return rig.finish("lag=" + seconds_text(lag) + " next_change_after=" + seconds_text(took));
+}
+
+/// The hospital never answers, so the second preliminary report stays pending throughout.
+Outcome replaced_preliminary(const Options& options) {
+  int sends = 0;
+  ReturnRig rig(options);
+  rig.lone.follow([&](const DeliveryJob&) {
+    ++sends;
+    return Reception{.after = 60 * minute, .silent = true};
+  });
+  Caller& reader = rig.reader(false);
+  const client::Session& session = reader.session();
+  rig.send(rig.stroke());
+  rig.await("an offer", minute, [&] { return static_cast<bool>(session.exam()); });
+  rig.say(reader, AcceptOffer{session.exam(), session.epoch()});
+  for (const int number : {1, 2}) {
+    const ReportId report{rig.cluster.chance.draw() | 1};
+    rig.say(reader, Preliminary{session.exam(), session.epoch(), report, std::to_string(number)});
+    rig.await("a preliminary report to be sent", 5 * second, [&] { return sends == number; });
+  }
+  rig.isolate(rig.lone.site, true);
+  rig.pass(15 * second);  // until its connections are closed
+  if (!rig.is_ok()) return rig.finish({});
+  rig.force_snapshot(rig.cluster.leader());
+  const std::uint64_t installs = rig.cluster.invariants.installs();
+  rig.come_back();
+  rig.pass(10 * second);
+  rig.require(rig.cluster.invariants.installs() > installs, "the centre needed no snapshot");
+  rig.require(sends == 2, "a snapshot made the centre repeat a report that it was sending");
+  rig.lone.crash(second);
+  rig.pass(10 * second);  // I11 demands that the new process sends it
+  return rig.finish({});
 }
 
 /// The first stroke waits in the local room. The others arrive at each second around a drop.

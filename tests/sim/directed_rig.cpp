@@ -73,6 +73,12 @@ Submit DirectedRig::order(std::size_t bytes) {
   return submit;
 }
 
+void DirectedRig::force_snapshot(SiteId leader) {
+  const Submit repeated = order(order_bytes);
+  const LogIndex index = commit(leader, repeated).index;
+  while (is_ok() && host(leader).replica().snapshot().index < index) commit(leader, repeated);
+}
+
 Outcome DirectedRig::finish(std::string measured) {
   Outcome outcome = outcome_of(cluster, service);
   outcome.measured = std::move(measured);

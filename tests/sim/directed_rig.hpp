@@ -13,6 +13,7 @@ namespace vigie::sim {
 
 inline constexpr std::int64_t line_bits_per_second = 256'000;
 inline constexpr Time line_delay = 300 * ms;
+inline constexpr std::size_t order_bytes = 8'000;
 
 inline std::string seconds_text(Time span) {
   return std::to_string(span / second) + "." + std::to_string(span % second / (second / 10)) + "s";
@@ -50,6 +51,8 @@ class DirectedRig {
   Answer commit(SiteId site, Command command);
   /// A new order with `bytes` of incompressible text.
   Submit order(std::size_t bytes);
+  /// Repeats one order, which grows the log but not the room, until a snapshot covers the present.
+  void force_snapshot(SiteId leader);
 
   /// @param measured For the run's line of output.
   Outcome finish(std::string measured);

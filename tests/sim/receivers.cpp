@@ -27,9 +27,9 @@ void Receivers::send(std::shared_ptr<const DeliveryJob> job,
                      std::function<void(SendOutcome, std::string)> done) {
   const Key key{job->exam, job->version, job->recipient};
   expected_.erase(key);
-  in_hand_.insert(key);
+  in_hand_[key] = ++last_;
   const Reception r = receive(*job);
-  waiting_.emplace(++last_, Waiting{std::move(job), std::move(done), r.outcome, r.silent});
+  waiting_.emplace(last_, Waiting{std::move(job), std::move(done), r.outcome, r.silent});
   answer_at(world_.now() + r.after, last_);
 }
 
@@ -92,7 +92,7 @@ void Receivers::answer(std::uint64_t number) {
                          : watch_.delivered(door_, *w.job);
   }
   if (w.outcome == SendOutcome::unknown_feed || w.outcome == SendOutcome::withdrawn) {
-    in_hand_.erase({w.job->exam, w.job->version, w.job->recipient});
+    std::erase_if(in_hand_, [number](const auto& held) { return held.second == number; });
   }
   w.done(w.outcome, w.outcome == SendOutcome::delivered ? "AA" : "AR");
 }

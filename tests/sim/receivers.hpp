@@ -5,7 +5,6 @@
 #include <functional>
 #include <map>
 #include <memory>
-#include <set>
 #include <tuple>
 
 #include "actors/core/room/state.hpp"
@@ -70,8 +69,8 @@ class Receivers final : public ReportSender {
   std::uint64_t last_ = 0;
   std::map<Key, BootTime> expected_;
   /// Sent by this life and not given back: a hospital may be silent for a minute, and an answer
-  /// may wait for a leader.
-  std::set<Key> in_hand_;
+  /// may wait for a leader. The value numbers the latest job, which may replace an unanswered one.
+  std::map<Key, std::uint64_t> in_hand_;
   bool calm_ = false, silent_ = false;
   Script script_;
 

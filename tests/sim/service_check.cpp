@@ -25,10 +25,11 @@ bool has_waiting_p0(const room::State& local) {
   });
 }
 
-/// A replayed message stays stored until its centre has applied the committed entry too.
-bool has_unshared_message(Centre& centre, const std::vector<linear::Committed>& log) {
+/// A replayed message stays stored until its centre has applied the committed entry too. The next
+/// one is planned from the result, so it is not due before that.
+bool is_replay_due(Centre& centre, const std::vector<linear::Committed>& log) {
   const auto& stored = centre.platter().stored_messages;
-  if (stored.size() != 1) return !stored.empty();
+  if (stored.empty()) return false;
   return std::ranges::none_of(log, [&](const linear::Committed& entry) {
     return entry.index > centre.host()->room().applied() && entry.proposal &&
            entry.proposal->door == centre.site && entry.proposal->command == stored.front().command;
@@ -196,9 +197,8 @@ void ServiceCheck::check_return(SiteId site) {
   };
   const std::size_t stored = centre.platter().stored_messages.size();
   const bool has_replayed = stored < std::exchange(state.stored, stored);
-  const bool has_unshared =
-      is_bound && has_unshared_message(centre, cluster_.records.history().log);
-  if (is_overdue(state.replay_due_since, has_unshared && !has_replayed, replay_within))
+  const bool is_due = is_bound && is_replay_due(centre, cluster_.records.history().log);
+  if (is_overdue(state.replay_due_since, is_due && !has_replayed, replay_within))
     fail(site, "is in service, but does not replay its stored messages");
   const bool has_p0 = is_bound && has_waiting_p0(local->room().state());
   if (is_overdue(state.hand_over_due_since, has_p0, hand_over_within))
