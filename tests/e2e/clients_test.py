@@ -23,17 +23,16 @@ class FaultyClients(unittest.TestCase):
         self.addCleanup(evening.end)
         evening.begin("overseas")  # its election timeout outlasts the pauses of a busy machine
         evening.play(4, PAUSE)
-        self.assertEqual(evening.slowed_keys(), set())
+        self.assertEqual(evening.slowed_clients(), {})
         self.assertNotIn("slowed", evening.vigie("incidents", patience=50))
 
-        key_of = {key.get("person"): key["id"] for key in evening.toml("directory.toml")["key"]}
-        name_of = {person["id"]: person["name"] for person in evening.toml("directory.toml")["person"]}
-        looper = name_of[PERSON_OF_MODE["queries"]]
-        evening.start_faults(every_fault(leaked=520, replayed=500))  # a board has 512 connections
-        evening.play(20, PAUSE, lambda: key_of[looper] in evening.slowed_keys())
-        self.assertIn(f"key {key_of[looper]} ({looper}) is slowed", evening.vigie("incidents", patience=50))
-        self.assertLessEqual(evening.slowed_keys(),
-                             {key_of[name_of[person]] for person in PERSON_OF_MODE.values()})
+        # A key may have 128 connections, and a board 512. Whether a loop is slowed depends on the machine.
+        evening.start_faults(every_fault(connections=160, sockets=520, replayed=300))
+        key = evening.wait_for("the leak to be slowed", lambda: evening.slowed_clients().get("leak"))
+        line = f"key {key} ({evening.owners[key]}) is slowed"
+        evening.wait_for(line, lambda: line in evening.vigie("incidents", patience=50))
+        evening.play(20, PAUSE)
+        self.assertLessEqual(evening.slowed_clients().keys(), PERSON_OF_MODE.keys())
         evening.stop_faults()
         evening.check_nothing_is_lost()
 

@@ -30,7 +30,7 @@ STROKE_HOSPITAL, CT_HOSPITAL, REPLAYING_HOSPITAL, LEAKING_HOSPITAL = ("ch-avigno
 READERS, REGULATORS = (101, 102, 104, 105, 107, 108), dict(zip(SITES, (201, 202, 203)))
 REPLAYING_REQUESTER = 501
 #: Each faulty client has a key of its own.
-PERSON_OF_MODE = {"queries": 103, "commands": 106, "burst": 106, "events": 109, "reconnect": 305, "leak": 306,
+PERSON_OF_MODE = {"queries": 103, "burst": 106, "commands": 106, "events": 109, "reconnect": 305, "leak": 306,
                   "subscribe": 404, "overflow": 204}
 OPEN_ORDERS, STROKES_PER_CT = 500, 10
 STROKE_AGREEMENT = f"""[[agreement]]
@@ -57,9 +57,10 @@ class Fault(NamedTuple):
         return self.mode in ("events", "burst", "replay")
 
 
-def every_fault(leaked: int, replayed: int) -> list[Fault]:
+def every_fault(connections: int, sockets: int, replayed: int) -> list[Fault]:
     return [Fault("queries"), Fault("commands", 1000), Fault("reconnect"), Fault("subscribe", 16),
-            Fault("overflow", 16), Fault("leak", leaked), Fault("sockets", leaked), Fault("replay", replayed)]
+            Fault("overflow", 16), Fault("leak", connections), Fault("sockets", sockets),
+            Fault("replay", replayed)]
 
 
 def boot_ms() -> float:
@@ -107,6 +108,9 @@ class Evening(Cuttable):
         resource.setrlimit(resource.RLIMIT_NOFILE, (descriptors_max, descriptors_max))
         self.make(free_base(len(SITES)), "--profile", profile)
         self.configure()
+        directory = self.toml("directory.toml")
+        self.names = {person["id"]: person["name"] for person in directory["person"]}
+        self.owners = {key["id"]: key.get("person") or key["node"] for key in directory["key"]}
         self.listen()
         self.start()
         self.leader = next(site for site in SITES if self.metric(site, "vigie_raft_is_leader"))
@@ -155,14 +159,13 @@ class Evening(Cuttable):
 
     # --- ordinary work ----------------------------------------------------------------------------
 
-    def play(self, strokes_min: int, pause: float,
-             is_enough: Callable[[], Any] = lambda: True) -> list[float]:
+    def play(self, strokes_min: int, pause: float) -> list[float]:
         """Sends a stroke every `pause` seconds, however late the earlier ones are, until every fault has
-        reached its size and is_enough(). @return Each stroke's milliseconds from order to first offer."""
+        reached its size. @return Each stroke's milliseconds from order to first offer."""
         begun, sent, cts = time.monotonic(), [], []
-        while not (self.have_faults_reached_their_size() and len(sent) >= strokes_min and is_enough()):
+        while not (self.have_faults_reached_their_size() and len(sent) >= strokes_min):
             expect(time.monotonic() < begun + strokes_min * pause + self.timeout,
-                   f"the evening did not end; still running: {', '.join(self.faults)}")
+                   "a faulty client did not finish, or did not open all its connections")
             sent.append((boot_ms(), self.senders.submit(self.order, self.strokes)))
             if len(sent) % STROKES_PER_CT == 1 and (not cts or cts[-1].done()):
                 cts.append(self.regulating.submit(self.regulate, SITES[len(cts) % len(SITES)]))
@@ -268,10 +271,12 @@ class Evening(Cuttable):
     def current_terms(self) -> list[float]:
         return [self.metric(site, "vigie_raft_term") for site in SITES]
 
-    def slowed_keys(self) -> set[int]:
-        """According to the nodes' metrics."""
+    def slowed_clients(self) -> dict[str, int]:
+        """The keys in the nodes' metric, by the faulty client's mode or else by their owner's name."""
         metrics = "".join(self.http(site, "/metrics") for site in SITES)
-        return set(map(int, re.findall(r'(?m)^vigie_client_slowed_total\{.*\bkey="(\d+)"', metrics)))
+        slowed = set(map(int, re.findall(r'(?m)^vigie_client_slowed_total\{.*\bkey="(\d+)"', metrics)))
+        modes = {self.names[person]: mode for mode, person in PERSON_OF_MODE.items()}
+        return {modes.get(owner, owner): key for key, owner in self.owners.items() if key in slowed}
 
     def peak_memory(self) -> dict[str, int]:
         """Each node's highest resident size so far, in bytes."""
