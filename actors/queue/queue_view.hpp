@@ -1,8 +1,13 @@
 // What an observer of the waiting room is sent (Desk::all in the protocol): every event, or those
-// of one hospital's exams. The view is the open exams with their states, without cards. Pure.
+// of one hospital's exams. The view is the most urgent open exams of each state, without cards.
+// A subscriber learns of the others from their next event. Pure.
 #pragma once
 
 #include <absl/container/btree_map.h>
+
+#include <cstddef>
+#include <optional>
+#include <vector>
 
 #include "actors/core/subscription/role_view.hpp"
 
@@ -10,10 +15,12 @@ namespace vigie::actors {
 
 class QueueView final : public subscription::RoleView {
  public:
+  static constexpr std::size_t shown_per_state_max = 1000;
+
   static bool wants(const Event&) { return true; }
 
   bool carries(const Event& event) const override { return wants(event); }
-  void update(const Event& event) override;
+  subscription::Replacement update(const Event& event) override;
   void clear() override { exams_.clear(); }
   void show(const subscription::Subscriber& subscriber, FedTime at, Gap& gap) const override;
 
@@ -24,6 +31,9 @@ class QueueView final : public subscription::RoleView {
     EstablishmentId hospital;
     Epoch epoch;
   };
+  /// In ascending order.
+  std::vector<ExamId> most_urgent(std::optional<subscription::Topic> hospital) const;
+
   absl::btree_map<ExamId, OpenExam> exams_;
 };
 

@@ -57,7 +57,7 @@ bool ReaderView::wants(const Event& event) {
   }
 }
 
-void ReaderView::update(const Event& event) {
+subscription::Replacement ReaderView::update(const Event& event) {
   update_mode(event);
   const auto held = exams_.find(event.session);
   const bool is_same_exam = held != exams_.end() && held->second.exam == event.exam;
@@ -71,6 +71,7 @@ void ReaderView::update(const Event& event) {
     // A client that subscribes later must get the current order, not the one first offered.
     held->second.card = event.card;
   }
+  return {};
 }
 
 void ReaderView::update_mode(const Event& event) {

@@ -19,7 +19,7 @@ class ReaderView final : public subscription::RoleView {
     return subscriber.session.value;
   }
   bool is_addressed() const override { return true; }
-  void update(const Event& event) override;
+  subscription::Replacement update(const Event& event) override;
   void clear() override;
   void show(const subscription::Subscriber& subscriber, FedTime at, Gap& gap) const override;
   /// While an offer is open, because a dead connection shows only when something is sent on it.

@@ -1,5 +1,7 @@
 #include "actors/regulator/regulator_view.hpp"
 
+#include <algorithm>
+#include <iterator>
 #include <utility>
 
 namespace vigie::actors {
@@ -71,21 +73,88 @@ bool RegulatorView::wants(const Event& event) {
   }
 }
 
-void RegulatorView::update(const Event& event) {
-  if (!event.exam) return;
-  const auto known = exams_.find(event.exam);
-  auto card = event.card || known == exams_.end() ? event.card : known->second.card;
-  if (waits_for_regulator(event.state, card.get())) {
-    exams_.insert_or_assign(known, event.exam, event)->second.card = std::move(card);
-  } else if (known != exams_.end()) {
-    exams_.erase(known);
+RegulatorView::Rank RegulatorView::rank_of(const Event& request) {
+  const bool is_asked_vital =
+      request.card && has(request.card->flags, ExamFlag::asked_stat | ExamFlag::urgency_lowered);
+  const std::int64_t arrival = request.card ? request.card->received_at.value : 0;
+  // Most announced exams are never taken up, so the newest come first.
+  return {is_asked_vital ? Urgency::p0 : request.urgency,
+          request.state == ExamState::held ? -arrival : arrival, request.exam};
+}
+
+void RegulatorView::Window::balance(std::vector<ExamId>& entered) {
+  while (!outside.empty()) {
+    if (inside.size() == shown_per_state_max) {
+      if (*inside.rbegin() < *outside.begin()) return;
+      outside.insert(inside.extract(std::prev(inside.end())));
+    }
+    entered.push_back(outside.begin()->exam);
+    inside.insert(outside.extract(outside.begin()));
   }
 }
 
-void RegulatorView::show(const subscription::Subscriber& subscriber, FedTime, Gap& gap) const {
-  for (const auto& [id, event] : exams_) {
-    if (is_for(subscriber, event)) gap.view.push_back(event);
+subscription::Replacement RegulatorView::update(const Event& event) {
+  if (!event.exam) return {};
+  const auto known = exams_.extract(event.exam);
+  const Event* before = known ? &known.mapped() : nullptr;
+  auto card = event.card || !before ? event.card : before->card;
+  Event* after = nullptr;
+  if (waits_for_regulator(event.state, card.get())) {
+    after = &exams_.emplace(event.exam, event).first->second;
+    after->card = std::move(card);
   }
+  return {move(std::nullopt, event, before, after), move(topic_of(event), event, before, after)};
+}
+
+std::optional<std::vector<Event>> RegulatorView::move(Hospital hospital, const Event& event,
+                                                      const Event* before, const Event* after) {
+  Window* left = before ? &windows_[{hospital, before->state}] : nullptr;
+  Window* joined = after ? &windows_[{hospital, after->state}] : nullptr;
+  const bool was_outside = left && left->outside.erase(rank_of(*before)) > 0;
+  if (left) left->inside.erase(rank_of(*before));
+  if (joined) joined->outside.insert(rank_of(*after));
+  std::vector<ExamId> entered;
+  if (left) left->balance(entered);
+  if (joined) joined->balance(entered);
+  if (!was_outside) std::erase(entered, event.exam);
+
+  const bool is_withheld =
+      joined && joined->outside.contains(rank_of(*after)) &&
+      (event.kind == EventKind::request_submitted || event.kind == EventKind::regulation_overdue);
+  if (entered.empty() && !is_withheld) return std::nullopt;
+  std::vector<Event> sent;
+  for (const ExamId exam : entered) sent.push_back(deferred_submission(exam, event));
+  if (!is_withheld) sent.push_back(event);
+  return sent;
+}
+
+Event RegulatorView::deferred_submission(ExamId exam, const Event& cause) const {
+  const Event& request = exams_.at(exam);
+  Event event;
+  event.kind = EventKind::request_submitted;
+  event.urgency = request.urgency;
+  event.state = request.state;
+  event.index = cause.index;
+  event.at = cause.at;
+  event.exam = exam;
+  event.text = "deferred";
+  event.card = request.card;
+  event.hospital = request.hospital;
+  return event;
+}
+
+void RegulatorView::clear() {
+  exams_.clear();
+  windows_.clear();
+}
+
+void RegulatorView::show(const subscription::Subscriber& subscriber, FedTime, Gap& gap) const {
+  const Hospital hospital = topic_of(subscriber);
+  for (auto at = windows_.lower_bound({hospital, ExamState::none});
+       at != windows_.end() && at->first.first == hospital; ++at) {
+    for (const Rank& rank : at->second.inside) gap.view.push_back(exams_.at(rank.exam));
+  }
+  std::ranges::sort(gap.view, {}, &Event::exam);
 }
 
 }  // namespace vigie::actors

@@ -28,17 +28,41 @@ std::size_t weight_of(const AppliedBatch& batch) {
   return bytes;
 }
 
+std::size_t weight_of(const SentBatch& batch) {
+  const bool is_shared = batch.with_topic == batch.without_topic;
+  return weight_of(*batch.without_topic) + (is_shared ? 0 : weight_of(*batch.with_topic));
+}
+
+/// The events that replace others, by position in their batch.
+using Replacements = std::map<std::size_t, std::vector<Event>>;
+
+AppliedBatchPtr with_replacements(const AppliedBatchPtr& batch, const Replacements& replacements) {
+  if (replacements.empty()) return batch;
+  auto changed = std::make_shared<AppliedBatch>();
+  changed->from = batch->from;
+  changed->to = batch->to;
+  for (std::size_t i = 0; i < batch->events.size(); ++i) {
+    const auto at = replacements.find(i);
+    if (at == replacements.end()) {
+      changed->events.push_back(batch->events[i]);
+    } else {
+      changed->events.insert(changed->events.end(), at->second.begin(), at->second.end());
+    }
+  }
+  return changed;
+}
+
 }  // namespace
 
-void EventHistory::add(const AppliedBatchPtr& batch) {
-  batches_.push_back({batch, weight_of(*batch)});
+void EventHistory::add(const SentBatch& batch) {
+  batches_.push_back({batch, weight_of(batch)});
   bytes_ += batches_.back().bytes;
-  event_count_ += batch->events.size();
+  event_count_ += batch.without_topic->events.size();
   while (event_count_ > limits::events_retained_count || bytes_ > limits::events_retained_bytes) {
     const Retained& oldest = batches_.front();
-    from_ = oldest.batch->to;
+    from_ = oldest.batch.without_topic->to;
     bytes_ -= oldest.bytes;
-    event_count_ -= oldest.batch->events.size();
+    event_count_ -= oldest.batch.without_topic->events.size();
     batches_.pop_front();
   }
 }
@@ -54,23 +78,39 @@ void Publisher::apply(const AppliedBatchPtr& batch, ClientMessages& out) {
   VIGIE_ASSERT(batch->from == index_);
   index_ = batch->to;
   at_ = batch->at;
+  const std::optional<SentBatch> sent = update_view(batch);
   Covers covers;
-  bool is_carried = false;
-  for (const Event& event : batch->events) {
-    if (!view_->carries(event)) continue;
-    is_carried = true;
-    view_->update(event);
-    if (subscribers_.empty()) continue;
-    collect(view_->topic_of(event), event, covers);
-    collect(std::nullopt, event, covers);
-  }
+  if (sent && !subscribers_.empty()) collect(*sent, covers);
   if (batch->erases) {
     history_.reset(index_);  // it may hold the cards of the erased exams
-  } else if (is_carried) {
-    history_.add(batch);
+  } else if (sent) {
+    history_.add(*sent);
   }
   for (auto& [address, events] : covers) {
     send_cover(subscribers_.at(address), std::move(events), out);
+  }
+}
+
+std::optional<SentBatch> Publisher::update_view(const AppliedBatchPtr& batch) {
+  bool is_carried = false;
+  Replacements without_topic, with_topic;
+  for (std::size_t i = 0; i < batch->events.size(); ++i) {
+    if (!view_->carries(batch->events[i])) continue;
+    is_carried = true;
+    Replacement replacement = view_->update(batch->events[i]);
+    if (replacement.without_topic) without_topic[i] = std::move(*replacement.without_topic);
+    if (replacement.with_topic) with_topic[i] = std::move(*replacement.with_topic);
+  }
+  if (!is_carried) return std::nullopt;
+  return SentBatch{with_replacements(batch, without_topic), with_replacements(batch, with_topic)};
+}
+
+void Publisher::collect(const SentBatch& batch, Covers& covers) const {
+  for (const Event& event : batch.without_topic->events) {
+    if (view_->carries(event)) collect(std::nullopt, event, covers);
+  }
+  for (const Event& event : batch.with_topic->events) {
+    if (view_->carries(event)) collect(view_->topic_of(event), event, covers);
   }
 }
 
@@ -118,7 +158,9 @@ void Publisher::subscribe(const Subscriber& subscriber, ClientMessages& out) {
 
 std::vector<Event> Publisher::missed_by(const Subscriber& subscriber) const {
   std::vector<Event> missed;
-  for (const auto& [batch, bytes] : history_.batches()) {
+  const bool has_topic = view_->topic_of(subscriber).has_value();
+  for (const auto& [sent, bytes] : history_.batches()) {
+    const AppliedBatchPtr& batch = has_topic ? sent.with_topic : sent.without_topic;
     if (batch->to <= subscriber.cursor) continue;
     for (const Event& event : batch->events) {
       const bool is_new = event.index > subscriber.cursor;

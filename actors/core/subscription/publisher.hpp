@@ -18,16 +18,22 @@
 
 namespace vigie::subscription {
 
+/// A batch as the two kinds of subscriber get it. Both are the room's own batch, unless the view
+/// has replaced one of its events.
+struct SentBatch {
+  AppliedBatchPtr without_topic, with_topic;
+};
+
 /// The recent batches from which a subscriber can resume, bounded in events and in bytes.
 class EventHistory {
  public:
   struct Retained {
-    AppliedBatchPtr batch;
+    SentBatch batch;
     std::size_t bytes = 0;
   };
 
   /// Shares the batch, and drops the oldest ones beyond limits::events_retained_*.
-  void add(const AppliedBatchPtr& batch);
+  void add(const SentBatch& batch);
   /// Drops everything. The history then begins after `index`.
   void reset(LogIndex index);
 
@@ -76,6 +82,9 @@ class Publisher {
 
   Subscriber& add(const Subscriber& subscriber);
   void reset(const AppliedBatch& fresh, ClientMessages& out);
+  /// Updates the view. @return nullopt: the batch has no event of this role.
+  std::optional<SentBatch> update_view(const AppliedBatchPtr& batch);
+  void collect(const SentBatch& batch, Covers& covers) const;
   void collect(std::optional<Topic> topic, const Event& event, Covers& covers) const;
   std::vector<Event> missed_by(const Subscriber& subscriber) const;
   void send_cover(Subscriber& subscriber, std::vector<Event> events, ClientMessages& out);

@@ -4,6 +4,7 @@
 
 #include <cstdint>
 #include <optional>
+#include <vector>
 
 #include "messages/types/access.hpp"
 #include "messages/types/wire.hpp"
@@ -27,6 +28,11 @@ struct Subscriber {
 /// An event goes to the subscribers of its topic, and to the subscribers that have no topic.
 using Topic = std::uint64_t;
 
+/// What subscribers are sent in place of an event. nullopt: the event itself.
+struct Replacement {
+  std::optional<std::vector<Event>> without_topic, with_topic;
+};
+
 class RoleView {
  public:
   virtual ~RoleView() = default;
@@ -42,7 +48,8 @@ class RoleView {
   /// Whether a subscriber is sent only the events that the room addresses to its session.
   virtual bool is_addressed() const { return false; }
 
-  virtual void update(const Event& event) = 0;
+  /// The result must depend only on the events so far, because a subscriber may resume elsewhere.
+  virtual Replacement update(const Event& event) = 0;
   virtual void clear() = 0;
   /// Fills in the view of `gap`, as of the index `gap.to` and its timestamp `at`.
   virtual void show(const Subscriber& subscriber, FedTime at, Gap& gap) const = 0;

@@ -230,6 +230,13 @@ void RegulatorConsole::list() {
     emit("request", request_json(place_, *card), text_of(*card) + ", prise ou en question");
   }
   if (waiting_.empty() && at_work_.empty()) emit("empty", {}, "aucune demande en attente");
+  if (!may_lack_requests()) return;
+  query<replies::ExamList>(std::string(name_of(ExamState::requested)), [this](const auto& all) {
+    if (all.matching <= waiting_.size()) return;
+    emit("cut", {{"matching", all.matching}},
+         std::to_string(all.matching) +
+             " demandes attendent : les plus urgentes sont affichées, les autres suivront");
+  });
 }
 
 void RegulatorConsole::list_announced() {
@@ -251,6 +258,9 @@ void RegulatorConsole::take_announced(const std::string& number) {
 void RegulatorConsole::claim(const std::string& number) {
   const bool is_any = number.empty() && is_interactive();
   const auto all = is_any ? cards_waiting() : cards_named(number);
+  if (all.empty() && may_lack_requests()) {
+    if (const auto exam = typed_exam_number(*place_.directory, number)) return send_claim(*exam);
+  }
   if (all.empty()) {
     return emit("nothing", {}, is_any ? "aucune demande en attente" : "aucune demande " + number);
   }
@@ -259,21 +269,32 @@ void RegulatorConsole::claim(const std::string& number) {
     for (const auto& card : all) text += "\n  " + text_of(*card);
     return emit_usage(text);
   }
-  const auto& card = all.front();
-  send(*session_, Claim{card->exam}, [this, card](const Answer& answer) {
-    if (answer.code != Errc::ok) return refused(Claim{card->exam}, answer);
-    const auto changed = card_of(card->exam);  // since it was typed
-    claimed_ = changed ? *changed : *card;
-    is_claimed_changed_ = claimed_->revision != card->revision;
-    shown_.clear();
-    Json row = request_json(place_, *claimed_);
-    const auto protocols = presentation::protocol_advice(*place_.directory, *claimed_, {});
-    row["protocols"] = replies::to_json(protocols);
-    const std::string advice =
-        protocols.suggested.empty() ? "" : " ; protocole suggéré : " + protocols.suggested.front();
-    emit("claimed", row, "prise : " + place_.exam(card->exam) + advice);
-    fetch_exam(card->exam, [this](const auto& exam) { tell_questions(exam); });
+  send_claim(all.front()->exam);
+}
+
+void RegulatorConsole::send_claim(ExamId exam) {
+  send(*session_, Claim{exam}, [this, exam, card = card_of(exam)](const Answer& answer) {
+    if (answer.code != Errc::ok) return refused(Claim{exam}, answer);
+    const auto current = card_of(exam) ? card_of(exam) : card;
+    claimed_.reset();
+    awaited_card_ = current ? ExamId{} : exam;
+    if (!current) return;
+    if (!card) tell_request(*current, {});
+    take_claimed(*current, card && card->revision != current->revision);
   });
+}
+
+void RegulatorConsole::take_claimed(const ExamCard& card, bool is_changed) {
+  claimed_ = card;
+  is_claimed_changed_ = is_changed;
+  shown_.clear();
+  Json row = request_json(place_, card);
+  const auto protocols = presentation::protocol_advice(*place_.directory, card, {});
+  row["protocols"] = replies::to_json(protocols);
+  const std::string advice =
+      protocols.suggested.empty() ? "" : " ; protocole suggéré : " + protocols.suggested.front();
+  emit("claimed", row, "prise : " + place_.exam(card.exam) + advice);
+  fetch_exam(card.exam, [this](const auto& exam) { tell_questions(exam); });
 }
 
 std::vector<std::shared_ptr<const ExamCard>> RegulatorConsole::cards_named(

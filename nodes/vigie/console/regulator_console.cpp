@@ -35,6 +35,7 @@ Result<void> RegulatorConsole::begin() {
   wished.is_local_only = is_hosted();
   has_view_ = false;
   claimed_.reset();
+  awaited_card_ = {};
   session_ = &client_->open(wished, std::move(mine));
   early_until_ = client_->now() + 10_s;
   if (!is_hosted()) emit_commands();
@@ -56,6 +57,11 @@ void RegulatorConsole::happened(const Event& event) {
   if (is_review || is_ended_unread(event.state)) reviews_.erase(event.exam);
   if (is_review && event.card) reviews_[event.exam] = event.card->revision;
   if (!take_message_event(event, role_)) tell_pair(event, is_given);
+  if (event.exam == awaited_card_ && event.card && event.state == ExamState::in_regulation) {
+    awaited_card_ = {};
+    tell_request(*event.card, {});
+    take_claimed(*event.card, false);
+  }
   if (claimed_ && claimed_->exam == event.exam) {
     event.state == ExamState::in_regulation ? refresh_claimed(event) : claimed_.reset();
   }

@@ -67,6 +67,11 @@ class RegulatorConsole : public Console {
   void list();
   /// What waits; or what the other of the pair has, to go on with it.
   void claim(const std::string& number);
+  void send_claim(ExamId exam);
+  /// @param is_changed Since the user typed the command.
+  void take_claimed(const ExamCard& card, bool is_changed);
+  /// A node sends only the most urgent requests of a longer queue than this.
+  bool may_lack_requests() const { return waiting_.size() > 200; }
   std::shared_ptr<const ExamCard> card_of(ExamId exam) const;
   /// The most urgent first.
   std::vector<std::shared_ptr<const ExamCard>> cards_waiting() const;
@@ -94,8 +99,9 @@ class RegulatorConsole : public Console {
   std::map<ExamId, std::shared_ptr<const ExamCard>> at_work_;  ///< claimed by somebody
   std::map<ExamId, std::shared_ptr<const ExamCard>> announced_;
   std::optional<ExamCard> claimed_;
-  bool is_claimed_changed_ = false;          ///< by the hospital, other than quietly
-  std::map<ExamId, Event> news_;             ///< what is to be told of requests, if they wait still
+  ExamId awaited_card_;              ///< claimed by its number, from the back of a long queue
+  bool is_claimed_changed_ = false;  ///< by the hospital, other than quietly
+  std::map<ExamId, Event> news_;     ///< what is to be told of requests, if they wait still
   std::map<ExamId, std::uint32_t> reviews_;  ///< the revision printed with each review_change task
   presentation::EventAlerts alerts_{role_, place_.client.person};
   DayService day_service_;
