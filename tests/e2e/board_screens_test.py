@@ -883,10 +883,20 @@ class Screens(demo.Case):
         self.take_duty()
         self.api(HOSPITAL)
 
-        def wait_for_reader(i):
-            self.api(HEAD).do("bypass", "duty_head", exam=self.request(f"P{i}"), reason="afflux")
+        def wait_for_reader(exam):
+            self.api(HEAD).do("bypass", "duty_head", exam=exam, reason="afflux")
         with ThreadPoolExecutor(8) as pool:
-            list(pool.map(wait_for_reader, range(1005)))
+            exams = list(pool.map(self.request, (f"P{i}" for i in range(1004))))
+            last = self.request("DERNIER")
+            self.become(REGULATOR)
+            self.reads("1005", ".reg-waiting .count")
+            self.reads("Les 200 plus urgentes")
+            vital = self.request("VITAL", urgency="p0")
+            self.reads("VITAL", ".reg-list li:first-child")
+            self.api(HOSPITAL).do("cancel", exam=vital, reason="erreur")
+            list(pool.map(wait_for_reader, exams))
+        self.reads("DERNIER", ".reg-list li:only-child")
+        wait_for_reader(last)
         self.become(HEAD)
         self.reads("Aucun P0 sans lecteur")
         stroke = self.ready("LEROY", "p0")

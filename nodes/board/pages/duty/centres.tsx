@@ -52,7 +52,7 @@ addTexts({
 /** Minutes of work after which readers make more errors. */
 const longWorkMinutes = 480;
 
-export function Centres({view}: ViewProps) {
+export function Centres({view, hasReaders}: ViewProps & {hasReaders: boolean}) {
   const {readers, roster, now} = view;
   const count = (state: string) => readers.filter((one) => one.state === state).length;
   const counts = [
@@ -63,17 +63,17 @@ export function Centres({view}: ViewProps) {
   ];
   const leaving = roster.shifts.filter((one) => one.state === 'present' && leavesSoon(one, now)).length;
   return (
-    <Panel title={tr('duty_readers')} count={readers.length} region="readers">
+    <Panel title={tr('duty_readers')} count={hasReaders ? readers.length : undefined} region="readers">
       {readers.length > 0 && <p className="duty-summary soft">{tr('duty_counts', ...counts)}</p>}
       {leaving > 0 && <p className="duty-summary warn">{tr('duty_leaving', leaving)}</p>}
       {view.sites.map((site) => (
-        <Centre key={site.id} view={view} site={site} />
+        <Centre key={site.id} view={view} site={site} hasReaders={hasReaders} />
       ))}
     </Panel>
   );
 }
 
-function Centre({view, site}: ViewProps & {site: CentreStatus}) {
+function Centre({view, site, hasReaders}: ViewProps & {site: CentreStatus; hasReaders: boolean}) {
   const own = view.readers.filter((one) => one.site === site.site).sort(byAvailability);
   const tone = !site.in_service ? 'bad' : view.isLive ? 'good' : 'neutral';
   return (
@@ -100,7 +100,7 @@ function Centre({view, site}: ViewProps & {site: CentreStatus}) {
           )}
         </span>
       </div>
-      {own.length === 0 && <p className="duty-summary soft">{tr('duty_nobody_there')}</p>}
+      {hasReaders && own.length === 0 && <p className="duty-summary soft">{tr('duty_nobody_there')}</p>}
       <ul className="duty-list">
         {own.map((reader) => (
           <ReaderLine key={reader.reader} view={view} reader={reader} />

@@ -67,6 +67,8 @@ interface DutyData {
   lists: ExamList[];
   /** A list from which decisions are derived was cut. */
   mayLackDecisions: boolean;
+  /** The situation does not wait for these parts, which are empty until they have arrived. */
+  hasArrived: {readers: boolean; roster: boolean; decisions: boolean};
 }
 
 export function useDutyData(link: Link, me: Me): DutyData {
@@ -123,5 +125,10 @@ export function useDutyData(link: Link, me: Me): DutyData {
         : null,
     lists: [room, tasks],
     mayLackDecisions: signed.isCut || delivered.isCut || incidents?.complete === false,
+    hasArrived: {
+      readers: !!readers,
+      roster: !!roster,
+      decisions: !!(readers && roster && incidents) && [tasks, signed, delivered].every((one) => one.isLoaded),
+    },
   };
 }

@@ -52,7 +52,7 @@ addTexts({
 export function Duty({me, link}: ScreenProps) {
   const [drawDialog, open] = useDialogStack<DutyView>();
   const {spoken, markOwn} = useEventAlerts(link);
-  const {situation, lists, mayLackDecisions} = useDutyData(link, me);
+  const {situation, lists, mayLackDecisions, hasArrived} = useDutyData(link, me);
   const askedAt = useRef(new Map<string, number>()).current;
   const view: DutyView | null = situation && {
     ...situation,
@@ -83,7 +83,11 @@ export function Duty({me, link}: ScreenProps) {
       <div className="duty-columns">
         <div className="duty-work">
           <div>
-            <Decisions view={view} all={decisions} mayLackSome={mayLackDecisions} />
+            {hasArrived.decisions || decisions.length > 0 ? (
+              <Decisions view={view} all={decisions} mayLackSome={mayLackDecisions} />
+            ) : (
+              <PendingList link={link} />
+            )}
             <Notices />
           </div>
           <OpenExamsPanel view={view} />
@@ -91,8 +95,8 @@ export function Duty({me, link}: ScreenProps) {
         <div className="duty-staff">
           {!worksAlone(link.state) && <DutyHolder view={view} />}
           {!worksAlone(link.state) && <ForecastPanel link={link} />}
-          <Centres view={view} />
-          <RosterPanel view={view} />
+          <Centres view={view} hasReaders={hasArrived.readers} />
+          {hasArrived.roster && <RosterPanel view={view} />}
         </div>
       </div>
       <p className="visually-hidden" aria-live="polite">
@@ -132,7 +136,7 @@ function VitalBar({view, decisionCount}: ViewProps & {decisionCount: number}) {
       </b>
       {isVital && oldestMs !== null && <b className="number">{durationText(oldestMs)}</b>}
       {isVital && offeredText && <span>{offeredText}</span>}
-      {unregulated > 0 && <b>{tr('duty_unregulated', unregulated)}</b>}
+      {unregulated > 0 && <b>{tr('duty_unregulated', (view.room.isCut ? '≥ ' : '') + unregulated)}</b>}
       {others > 0 && <span>{tr('duty_vital_others', others)}</span>}
       {decisionCount > 0 && (
         <span className="page-actions">

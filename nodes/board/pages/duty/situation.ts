@@ -95,7 +95,8 @@ export function standingOf({room, directory, now, isLive}: Situation, urgency: U
   const tightFrom = urgency === 'p0' ? 0 : targetMs * nearTargetShare; // a P0 should not wait at all
   const requests = room.rows.filter((row) => row.urgency === urgency && isUndecided(row));
   const isOverdue = requests.some((row) => isRegulationOverdue(row, now));
-  const otherwise = isOverdue ? 'regulation' : requests.length > 0 ? 'requested' : 'ok';
+  const undecided = countOf(room, {urgency, states: ['REQUESTED', 'IN_REGULATION']});
+  const otherwise = isOverdue ? 'regulation' : undecided > 0 ? 'requested' : 'ok';
   const verdict = !targetMs || oldestMs <= tightFrom ? otherwise : oldestMs < targetMs ? 'tight' : 'late';
   const waiting = countOf(room, {urgency, states: waitingStates});
   const isPartial = waiting > listed.length;

@@ -1,18 +1,21 @@
 // Loads a hospital's exams with their details, and remembers which items the user has seen on this
 // computer.
 
-import {useEffect, useMemo, useState} from 'react';
+import {useEffect, useMemo, useRef, useState} from 'react';
 
 import {actionsOf} from '../actions/actions';
+import type {ExamState} from '../common/api_types';
 import {personalKey, type Link} from '../common/link';
 import {useLinkState, useMessages, usePolling} from '../common/queries';
 import type {Exam, Row} from '../common/types';
 import {DetailLoader} from '../exam/detail_loader';
-import {isFinished, useExamList, type ExamList} from '../exam/lists';
+import {countOf, isFinished, useExamList, type ExamList} from '../exam/lists';
 import {isFromSharedCopy, worksAlone} from '../local/mode';
 import {withSharedRows} from '../local/shared_rows';
 import type {HospitalExam} from './exam_state';
 import type {IsSeen} from './needs';
+
+const statesToAct: ExamState[] = ['NEEDS_INFO', 'PROTOCOLLED', 'ACQUIRING', 'VALIDATED', 'DELIVERED'];
 
 /**
  * Opinions between readers are not the hospital's business. A second reading is; so is a
@@ -46,14 +49,24 @@ export function useExams(link: Link, hospital: string): [HospitalExam[], ExamLis
   const list = useExamList(link, hospital, (event) => !!event.exam);
   // A cut list keeps open exams first: it may lack a critical result or a withdrawal.
   const tasks = useExamList(link, list.isCut ? 'tasks' : '', (event) => !!event.exam);
+  // Nor may a backlog of requests hide a question, an exam to perform or a report.
+  const isHidden = (one: ExamState) =>
+    countOf(list, {states: [one]}) > list.rows.filter((row) => row.state === one).length;
+  const hidden = statesToAct.map((one) =>
+    useExamList(link, isHidden(one) ? one : '', (event) => !!event.exam),
+  );
+  const wasLoaded = useRef(false);
+  wasLoaded.current ||= list.isLoaded && statesToAct.every((one, i) => !isHidden(one) || hidden[i].isLoaded);
   const state = useLinkState(link);
   const shared = useExamList(link, worksAlone(state) ? hospital : '', () => false, 'shared');
   usePolling(() => link.state.majority && shared.reload()); // it sends no events
   const rows = useMemo(() => {
     const listed = new Set(list.rows.map((row) => row.exam));
-    const unlisted = tasks.rows.filter((row) => row.establishment === hospital && !listed.has(row.exam));
+    const unlisted = [tasks, ...hidden]
+      .flatMap((one) => one.rows)
+      .filter((row) => row.establishment === hospital && !listed.has(row.exam) && listed.add(row.exam));
     return withSharedRows([...list.rows, ...unlisted], shared.rows).filter(concernsHospital);
-  }, [list, tasks, shared]);
+  }, [list, tasks, shared, ...hidden]);
   useEffect(() => {
     // Details that lag behind their row are loaded again: a request may have failed.
     const outdated = rows.filter(
@@ -64,7 +77,10 @@ export function useExams(link: Link, hospital: string): [HospitalExam[], ExamLis
   }, [rows]);
   useMessages(link, (message) => {
     if (message.op === 'view') Object.keys(details).forEach((number) => loader.load(number));
-    if (message.op === 'events') message.events.forEach(({exam}) => exam && loader.load(exam, true));
+    if (message.op !== 'events') return;
+    for (const {exam} of message.events) {
+      if (exam && (!list.isCut || details[exam])) loader.load(exam, true);
+    }
   });
   const exams = useMemo(
     () =>
@@ -75,7 +91,7 @@ export function useExams(link: Link, hospital: string): [HospitalExam[], ExamLis
       })),
     [rows, details, state.majority, worksAlone(state)],
   );
-  return [exams, list];
+  return [exams, {...list, isLoaded: list.isLoaded && wasLoaded.current}];
 }
 
 /** The exam that the user has selected. It stays when an event takes it off the list, and follows its order

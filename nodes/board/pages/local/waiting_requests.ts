@@ -17,7 +17,8 @@ function setCount(value: number) {
 
 /** @param link a regulator's */
 export function useRequestCounting(link: Link) {
-  const {length} = useExamsIn(link, 'REQUESTED').rows;
+  const {matching, rows} = useExamsIn(link, 'REQUESTED');
+  const length = matching || rows.length;
   useEffect(() => {
     setCount(length);
     return () => setCount(0);

@@ -93,8 +93,8 @@ export function Availability({mode, aside, onResume}: {mode: string; aside: stri
         'panel availability tone-' + (mode === 'free' ? 'good' : mode === 'missed' ? 'bad' : 'neutral')
       }>
       <div role="status">
-        <h2>{tr('reader_mode_' + mode)}</h2>
-        <p className="soft">{tr(`reader_mode_${mode}_how`)}</p>
+        <h2>{tr(mode ? 'reader_mode_' + mode : 'loading')}</h2>
+        {mode && <p className="soft">{tr(`reader_mode_${mode}_how`)}</p>}
       </div>
       <div className="actions">
         {aside && <Button label={tr('resume', aside)} kind="main" onClick={resume} />}

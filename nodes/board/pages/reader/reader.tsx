@@ -67,7 +67,7 @@ function useAlarmUntilTouched(): (title: string, sound: string) => void {
  */
 function useRoom(link: Link, onEvent: (event: Event, before: Assignment | null) => void) {
   const [assignment, setAssignment] = useState<Assignment | null>(null);
-  const [mode, setMode] = useState('off');
+  const [mode, setMode] = useState(''); // empty until the view has arrived
   const [aside, setAside] = useState('');
   const latest = useRef(assignment); // two messages may come before the next render
   // A centre that is behind, or cut off, still shows as assigned what was signed here.

@@ -12,7 +12,7 @@ import {Button, Trouble, useAction} from '../design/controls';
 import {Badge, Panel} from '../design/layout';
 import {useNotices} from '../design/notices';
 import {TaskReason} from '../exam/brief';
-import {countOf, CutNote, useExamList, useExamsIn} from '../exam/lists';
+import {countOf, CutNote, useExamsIn, type ExamList} from '../exam/lists';
 import {UnreadBadge} from '../messages/thread';
 import {
   column,
@@ -28,7 +28,7 @@ import type {Screen} from './context';
 import {MergeButton} from './merge';
 import {taskText} from './notices';
 import {insteadOfUltrasound, type CallForm} from './phone_form';
-import {inState, isAnnounced, type Item, type Requests} from './requests';
+import {inState, isAnnounced, totalOf, type Item, type Requests} from './requests';
 import type {Todo} from './task_list';
 import {CloseTask, useHospitalPhones, type TodoProps} from './tasks';
 
@@ -200,16 +200,16 @@ function useStalledNotices({link, openRecord}: Screen, rows: Row[]) {
 interface FollowUpProps {
   screen: Screen;
   requests: Requests;
+  open: ExamList;
   todos: Todo[];
   unread: Row[];
   onTasksChanged: () => void;
   onCall: (form: CallForm) => void;
 }
 
-export function FollowUp({screen, requests, todos, unread, onTasksChanged, onCall}: FollowUpProps) {
+export function FollowUp({screen, requests, open, todos, unread, onTasksChanged, onCall}: FollowUpProps) {
   useTicks(5000);
   const {link} = screen;
-  const open = useExamList(link, 'open');
   const refused = useExamsIn(link, 'REFUSED');
   const {rows, reload} = open;
   usePolling(reload, reloadMs);
@@ -284,8 +284,19 @@ export function FollowUp({screen, requests, todos, unread, onTasksChanged, onCal
       <Entries screen={screen} name="cancels" entries={cancellations} />
       <Entries screen={screen} name="tasks" entries={tasks} />
       <Entries screen={screen} name="messages" entries={messages} />
-      <Entries screen={screen} name="needs_info" entries={questions} />
-      <Entries screen={screen} name="announced" entries={announced} note={tr('reg_announced_how')} />
+      <Entries
+        screen={screen}
+        name="needs_info"
+        entries={questions}
+        count={totalOf(questions.length, countOf(open, {states: ['NEEDS_INFO']}))}
+      />
+      <Entries
+        screen={screen}
+        name="announced"
+        entries={announced}
+        count={totalOf(announced.length, countOf(open, {states: ['HELD']}) - held.length)}
+        note={tr('reg_announced_how')}
+      />
       <Entries screen={screen} name="ultrasound" entries={ultrasounds} note={tr('reg_ultrasound_how')} />
       <Entries screen={screen} name="held" entries={held} firstCount={3} />
       <Entries

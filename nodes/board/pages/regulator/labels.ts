@@ -6,6 +6,10 @@ addTexts({
   // The queue.
   reg_waiting: ['À réguler', 'To regulate'],
   reg_elsewhere: ['Prises par un collègue : {0}', 'With a colleague: {0}'],
+  reg_cut: [
+    'Les {0} plus urgentes sont affichées. Les autres suivront.',
+    'The {0} most urgent ones are shown. The others will follow.',
+  ],
   reg_none: ['Aucune demande en attente', 'No request is waiting'],
   reg_none_how: ['La prochaine demande sonnera ici.', 'The next request will ring here.'],
   reg_unread: ['Message non lu', 'Unread message'],

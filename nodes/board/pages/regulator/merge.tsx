@@ -11,7 +11,7 @@ import {moment} from '../common/time';
 import type {Exam, Row} from '../common/types';
 import {Button, Dialog, Field, Trouble, useAction} from '../design/controls';
 import {examText} from '../exam/facts';
-import {isFinished, useExamList} from '../exam/lists';
+import {CutNote, isFinished, useExamList} from '../exam/lists';
 import {UrgencyCode} from '../worklist/columns';
 import {joined} from '../worklist/text';
 import type {Screen} from './context';
@@ -73,7 +73,8 @@ interface MergeProps {
 function MergeDialog({screen, exam, onDone}: MergeProps) {
   const {link} = screen;
   const [details] = useExam(link, exam.exam);
-  const candidates = candidatesFor(exam, useExamList(link, exam.establishment).rows);
+  const list = useExamList(link, exam.establishment);
+  const candidates = candidatesFor(exam, list.rows);
   // The task phoned_before names its exams, which are reported or closed, in notes.
   const reported = (details?.notes ?? []).filter((one) => one.event === 'TaskOpened').map((one) => one.text);
   const numbers = [...new Set([...reported, ...candidates.map((one) => one.exam)])];
@@ -122,7 +123,10 @@ function MergeDialog({screen, exam, onDone}: MergeProps) {
   return (
     <Dialog title={title} exam={exam.exam} onClose={screen.closeDialog} isWide>
       <Candidate number={exam.exam} link={link} />
-      <h3 className="part">{tr(numbers.length ? 'reg_join_which' : 'reg_join_none')}</h3>
+      <h3 className="part">
+        {tr(numbers.length ? 'reg_join_which' : list.isLoaded && details ? 'reg_join_none' : 'loading')}
+      </h3>
+      <CutNote lists={[list]} />
       {numbers.slice(0, candidatesMax).map((one) => (
         <Candidate key={one} number={one} link={link} target={details} onChoose={setOther} />
       ))}

@@ -5,15 +5,16 @@ import type {KeyboardEvent} from 'react';
 import {placeName, tr} from '../common/labels';
 import type {Link} from '../common/link';
 import {patientAge, patientName} from '../common/patient';
-import {useTicks} from '../common/queries';
+import {usePolling, useTicks} from '../common/queries';
 import {durationText} from '../common/time';
 import {Badge, Empty, Panel} from '../design/layout';
 import {Side} from '../exam/facts';
+import {countOf, type ExamList} from '../exam/lists';
 import {PendingList} from '../shell/outage';
 import {UrgencyCode} from '../worklist/columns';
 import {classes, joined} from '../worklist/text';
 import type {RegulationState} from './regulation_state';
-import {inState, isOverdue, isVital, receivedAt, type Item} from './requests';
+import {inState, isOverdue, isVital, receivedAt, shownMax, totalOf, type Item} from './requests';
 
 const queueButtons = () => [...document.querySelectorAll<HTMLElement>('.reg-item')];
 
@@ -78,23 +79,28 @@ interface QueueProps {
   user: string;
   link: Link;
   state: RegulationState;
+  /** All open exams, which give the length of a long queue. */
+  open: ExamList;
   /** The exams with an unread message. */
   unread: string[];
   onOpen: (item: Item) => void;
 }
 
-export function Queue({user, link, state, unread, onOpen}: QueueProps) {
+export function Queue({user, link, state, open, unread, onOpen}: QueueProps) {
   useTicks();
   const waiting = inState(state.requests, 'REQUESTED');
   const claimed = inState(state.requests, 'IN_REGULATION');
   const mine = claimed.filter((one) => one.by === user);
   const others = claimed.filter((one) => one.by !== user);
-  const items = [...mine, ...waiting, ...others];
+  const items = [...mine, ...waiting.slice(0, shownMax), ...others];
+  const isCut = waiting.length > shownMax;
+  const total = totalOf(waiting.length, open.isLoaded ? countOf(open, {states: ['REQUESTED']}) : undefined);
+  usePolling(() => isCut && open.reload()); // a request at the back of a long queue comes without an event
   return (
     <div className="reg-waiting">
       <Panel
         title={tr('reg_waiting')}
-        count={waiting.length}
+        count={state.isLoaded ? total : undefined}
         actions={others.length > 0 && <small>{tr('reg_elsewhere', others.length)}</small>}
         isFlush>
         {!state.isLoaded && <PendingList link={link} />}
@@ -103,6 +109,7 @@ export function Queue({user, link, state, unread, onOpen}: QueueProps) {
             <p>{tr('reg_none_how')}</p>
           </Empty>
         )}
+        {isCut && <p className="panel-note warn">{tr('reg_cut', shownMax)}</p>}
         <ul className="reg-list" onKeyDown={moveFocus}>
           {items.map((item) => (
             <li key={item.exam}>

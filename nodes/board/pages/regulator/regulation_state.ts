@@ -50,14 +50,15 @@ export class RegulationState {
     }
   }
 
-  /** Requests that were waiting before the page opened ring only if they are vital. */
+  /** Requests that were waiting before the page opened, or move up from a backlog, ring only if they are vital. */
   private applyEvent(event: Event) {
     const {exam = ''} = event;
     const isNew = !this.requests.has(exam) || event.kind === 'RegulationOverdue';
+    const hasWaited = !this.isLoaded || (event.kind === 'RequestSubmitted' && event.text === 'deferred');
     applyToRequests(this.requests, event);
     const item = this.requests.get(exam);
     if (item?.state !== 'REQUESTED') this.ringing.delete(exam);
-    else if (isNew && (this.isLoaded || isVital(item))) this.ringing.add(exam);
+    else if (isNew && (!hasWaited || isVital(item))) this.ringing.add(exam);
     if (exam === this.chosen) this.followChosen(eventLabel(event));
   }
 

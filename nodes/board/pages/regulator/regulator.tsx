@@ -99,6 +99,7 @@ export function Regulator({me, link}: ScreenProps) {
   const {state, choose, leave, mute} = useRegulation(me, link);
   const {current} = state;
   const calls = useCalls();
+  const open = useExamList(link, 'open');
   const tasks = useExamList(link, 'tasks');
   const unread = useExamList(link, 'messages');
   const todos = arrangeTasks(tasks.rows);
@@ -113,6 +114,7 @@ export function Regulator({me, link}: ScreenProps) {
 
   const isPhysician = link.role === 'regulator';
   const waiting = inState(state.requests, 'REQUESTED');
+  const idleText = waiting.length === 0 ? 'reg_idle_empty' : isPhysician ? 'reg_idle' : 'reg_idle_assistant';
   const closeDialog = () => openDialog(null);
   const screen: Screen = {link, openDialog, closeDialog, openRecord, confirm};
   const claim = (exam: string) => run(() => command('claim', link.role, {exam}).then(() => choose(exam)));
@@ -199,6 +201,7 @@ export function Regulator({me, link}: ScreenProps) {
           user={me.name}
           link={link}
           state={state}
+          open={open}
           unread={unread.rows.map((row) => row.exam)}
           onOpen={openRequest}
         />
@@ -216,17 +219,13 @@ export function Regulator({me, link}: ScreenProps) {
               onLeave={() => leave(current.exam)}
             />
           ) : (
-            <Idle
-              screenKeys={screenKeys}
-              text={tr(
-                waiting.length === 0 ? 'reg_idle_empty' : isPhysician ? 'reg_idle' : 'reg_idle_assistant',
-              )}
-            />
+            <Idle screenKeys={screenKeys} text={tr(state.isLoaded ? idleText : 'loading')} />
           )}
           <PendingStudies screen={screen} studies={studies} todos={todos.ofStudies} onCall={openCall} />
           <FollowUp
             screen={screen}
             requests={state.requests}
+            open={open}
             todos={todos.others}
             unread={unread.rows}
             onTasksChanged={tasks.reload}

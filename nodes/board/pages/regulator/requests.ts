@@ -66,6 +66,19 @@ export function inState(requests: Requests, state: ExamState) {
     .sort((a, b) => rank(a).localeCompare(rank(b)) || receivedAt(a) - receivedAt(b));
 }
 
+/** A node sends at least this many requests of each state, the most urgent first. */
+export const shownMax = 200;
+
+/**
+ * How many requests of one state there are; undefined until that is known.
+ * @param sent how many the page has been sent
+ * @param counted by a list, which lags behind the events
+ */
+export function totalOf(sent: number, counted: number | undefined) {
+  if (sent <= shownMax) return sent;
+  return counted === undefined ? undefined : Math.max(sent, counted);
+}
+
 export function isOverdue(item: Item, now: number) {
   return item.state === 'REQUESTED' && now - receivedAt(item) > (isVital(item) ? vitalClaimMs : claimMs);
 }

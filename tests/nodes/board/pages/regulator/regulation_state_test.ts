@@ -4,7 +4,7 @@ import test from 'node:test';
 import 'pages/regulator/labels';
 import {noticesOf} from 'pages/regulator/notices';
 import {RegulationState} from 'pages/regulator/regulation_state';
-import {inState, isOverdue} from 'pages/regulator/requests';
+import {inState, isOverdue, totalOf} from 'pages/regulator/requests';
 import {arrangeTasks} from 'pages/regulator/task_list';
 
 const at = (minute) => `2026-01-05T22:0${minute}:00Z`;
@@ -35,6 +35,20 @@ test('a request that asks for P0 comes first, then urgency, then arrival', () =>
     inState(requests, 'REQUESTED').map((one) => one.exam),
     ['vital', 'urgent', 'early', 'late'],
   );
+});
+
+test('a request that moves up from a backlog rings only if it is vital', () => {
+  const state = opened();
+  const deferred = [submitted('routine'), submitted('vital', 'p0')].map((one) => ({...one, text: 'deferred'}));
+  state.apply([...deferred, submitted('new')], false);
+  assert.equal(state.requests.size, 3);
+  assert.deepEqual([...state.ringing], ['vital', 'new']);
+});
+
+test('the length of a long queue is unknown until a list has counted it', () => {
+  assert.equal(totalOf(3, 4), 3);
+  assert.equal(totalOf(500, undefined), undefined);
+  assert.equal(totalOf(500, 20000), 20000);
 });
 
 test('a vital request is overdue sooner than another', () => {
