@@ -36,6 +36,22 @@ WebAnswer bad_method(const WebRequest& request) {
                  "ce chemin n'accepte pas cette méthode");
 }
 
+WebAnswer busy_answer(const WebRequest& request) {
+  WebAnswer answer = refusal(request, 503, "busy",
+                             "you have too many requests in progress at this board: try again",
+                             "vous avez trop de requêtes en cours sur ce tableau : réessayez");
+  answer.headers.emplace_back("Retry-After", "1");
+  return answer;
+}
+
+void log_slowed(const Sender& sender, std::string_view limit, std::size_t count) {
+  telemetry::log_warning("sender_slowed", {{"person", sender.person},
+                                           {"key", sender.key},
+                                           {"address", sender.address},
+                                           {"limit", limit},
+                                           {"count", count}});
+}
+
 }  // namespace
 
 Board::Board(settings::BoardSettings settings, Accounts people,
@@ -55,6 +71,14 @@ WebSettings Board::web_settings() {
   web.private_key = settings_.private_key.string();
   web.trusted_proxies = settings_.trusted_proxies;
   web.is_https = is_https(settings_);
+  web.sender_of = [this](const WebRequest& request) {
+    const Login* login = login_service_->login(request);
+    const User* user = login ? login_service_->user_of(*login) : nullptr;
+    return user ? Sender{request.from, user->person, user->key_id} : Sender{request.from};
+  };
+  web.is_query = is_query;
+  web.busy_answer = busy_answer;
+  web.on_slowed = log_slowed;
   web.on_header = std::bind_front(&Board::admit, this);
   web.on_request = [this](const WebRequest& request, const Reply& reply) { take(request, reply); };
   web.may_open = [this](const WebRequest& request) {

@@ -1,4 +1,5 @@
 // vigie-board: the web board of one guard centre.
+#include <sys/resource.h>
 #include <sys/signalfd.h>
 #include <systemd/sd-daemon.h>
 #include <unistd.h>
@@ -203,6 +204,10 @@ int main(int argc, char** argv) {
   }
   vigie::board::read_pages_from(pages);
   std::signal(SIGPIPE, SIG_IGN);
+  if (rlimit files{}; ::getrlimit(RLIMIT_NOFILE, &files) == 0) {
+    files.rlim_cur = files.rlim_max;
+    ::setrlimit(RLIMIT_NOFILE, &files);
+  }
   const sigset_t signals = hang_up();  // no thread of the board's is ended by it
   pthread_sigmask(SIG_BLOCK, &signals, nullptr);
   auto settings = vigie::settings::load_board(path);

@@ -5,6 +5,7 @@ import http.client
 import json
 import os
 import re
+import resource
 import shlex
 import signal
 import socket
@@ -195,6 +196,42 @@ class Boards(Web):
                 other_hears.do("set_urgency", exam=exam, urgency=f"p{i % 3}", reason="x" * 100)
             other.hears("UrgencySet", exam=exam, urgency="p1")
         self.assertLess(self.resident_mb("lyon"), 160)
+
+    def connect(self, site):
+        host, port = self.address(site).removeprefix("http://").split(":")
+        return self.enterContext(socket.create_connection((host, int(port)), 60))
+
+    def test_a_leaking_pool_loses_its_oldest_connections_and_locks_nobody_out(self):
+        resource.setrlimit(resource.RLIMIT_NOFILE, (resource.getrlimit(resource.RLIMIT_NOFILE)[1],) * 2)
+        head = self.at("lyon", "401")
+        ear = head.listen("duty_head")
+        self.addCleanup(ear.close)
+        leaked = [self.connect("lyon") for _ in range(1100)]
+        exam = self.at("lyon", "501").ask("requests", {**FORM, "id": "leak"})["exam"]
+        ear.hears("RequestSubmitted", exam=exam)
+        self.assertEqual(leaked[0].recv(1), b"")
+        self.assertEqual(self.nodes.log("board-lyon").count("address=127.0.0.1 limit=connections"), 1)
+
+    def test_a_sender_with_too_many_queries_can_still_send_commands_and_slows_nobody_else(self):
+        hospital = self.at("lyon", "502")
+        cookie = "; ".join(f"{c.name}={c.value}" for c in hospital.jar)
+        searches = [self.connect("lyon") for _ in range(128)]
+        for stream in searches:  # each is in progress while the board waits for its body
+            stream.sendall((f"POST /api/v1/search HTTP/1.1\r\nHost: x\r\nCookie: {cookie}\r\n"
+                            "Content-Length: 2\r\nExpect: 100-continue\r\n\r\n").encode())
+            self.assertIn(b" 100 ", stream.recv(1000))
+        with self.assertRaises(Refused) as refused:
+            hospital.ask("exams")
+        self.assertEqual((refused.exception.status, refused.exception.code), (503, "busy"))
+        own = {key: value for key, value in FORM.items() if key != "establishment"}
+        exam = hospital.ask("requests", {**own, "id": "busy"})["exam"]
+        self.assertEqual(self.at("lyon", "201").ask("exams/" + exam)["exam"], exam)
+        self.assertRegex(self.nodes.log("board-lyon"), r"sender_slowed .*person=502 .*limit=queries")
+        for stream in searches:
+            stream.sendall(b"{}")
+        for stream in searches:
+            self.assertIn(b"HTTP/1.1 200 ", stream.recv(1000))
+        hospital.ask("exams")
 
     def test_a_reader_goes_on_when_the_node_dies(self):
         reader, ear = self.sit_down("bordeaux", "105")

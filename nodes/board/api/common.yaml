@@ -121,7 +121,8 @@ components:
       content: {application/json: {schema: {$ref: Refusal}}}
     Unavailable:
       description: >-
-        Temporary. With `on_its_way`, a command has had no answer for 20 seconds, and may still be executed.
+        Temporary. With `on_its_way`, a command has had no answer for 20 seconds, and may still be executed. With
+        `busy`, too many requests are in progress, and this one was not executed: wait a second, and repeat it.
       content: {application/json: {schema: {$ref: Refusal}}}
   schemas:
     ExamNumber: {type: string, description: Empty if there is none., example: LYS-7K2Q}

@@ -7,7 +7,8 @@ paths:
       description: >-
         Each message from the board is an `EventMessage`. Send a `Heartbeat` every few seconds: after 12 seconds without
         one the board closes the socket. Without a socket your offers go to others after a few seconds, and the exam that
-        you hold when its lease ends. A request that is no WebSocket upgrade gets 404.
+        you hold when its lease ends. A request that is no WebSocket upgrade gets 404. One key can have 64
+        sockets, and after 64 at once can open two a second; beyond that the reply is 503 `busy`.
       parameters:
         - {name: role, in: query, required: true, description: One of your roles., schema: {$ref: Role}}
         - name: from
@@ -41,7 +42,10 @@ components:
         - $ref: SocketSignal
     EventBatch:
       type: object
-      description: A `view` is the current state, and replaces all that is displayed. `events` follow their commit.
+      description: >-
+        A `view` is the current state, and replaces all that is displayed. `events` follow their commit. A view has only
+        the most urgent exams of each state: 500 for a regulator or an assistant, who is sent the others as they move up,
+        and 1,000 for the other roles. `GET exams` counts all of them.
       x-optional: [mode, missed_offer, locked]
       properties:
         op: {type: string, enum: [view, events]}

@@ -22,9 +22,8 @@ Desk desk_of(Role role) {
 }
 
 constexpr const char* mode_names[] = {"off", "free", "away", "rest"};
-constexpr Millis query_timeout{10'000};
 constexpr Millis session_grace{5'000};  ///< a page that is loaded again takes less
-constexpr int rounds_max = 64;          // then others have their turn
+constexpr Millis pump_time_max{5};      ///< then other users have their turn
 
 }  // namespace
 
@@ -98,10 +97,12 @@ void UserConnection::finish_connect(const Result<PersonId>& who) {
 /// The SDK's sockets signal an edge: they are asked until they have nothing more.
 void UserConnection::pump() {
   if (!client_) return;
-  int rounds = 0;
+  const BootTime end = client::boot_now() + pump_time_max;
+  bool has_more = false;
   do {
     (void)client_->poll(0_ms);  // its only fault is a history that cannot be written: there is none
-  } while (client_->has_more() && ++rounds < rounds_max);
+    has_more = client_->has_more();
+  } while (has_more && client::boot_now() < end);
   const client::Wires wires = client_->wires();
   if (wires.number != wires_ || wires.frames < 0) {
     wires_ = wires.number;
@@ -113,7 +114,7 @@ void UserConnection::pump() {
     local_frames_ = watch(wires.local_frames);
     local_news_ = watch(wires.local_news);
   }
-  const Millis pause = rounds == rounds_max ? 0_ms : client_->pause();
+  const Millis pause = has_more ? 0_ms : client_->pause();
   timer_ = loop_.after(pause, [this] { pump(); });
 }
 
@@ -128,23 +129,17 @@ void UserConnection::ask(QueryKind kind, const std::string& argument,
 }
 
 void UserConnection::ask(Query query, std::function<void(const QueryReply&)> then,
-                         std::optional<client::RoomKind> room) {
+                         std::optional<client::RoomKind> room, Turn turn) {
   open();
-  const std::uint64_t number = next_question_++;
-  const auto answer = [this, number, then = std::move(then)](const QueryReply& reply) {
-    if (questions_.erase(number) > 0) then(reply);
+  const auto send = [this, query = std::move(query), room](PendingQueries::OnReply on_reply) {
+    if (room) {
+      client_->send_query_to(*room, query, std::move(on_reply));
+    } else {
+      client_->send_query(query, std::move(on_reply));
+    }
+    soon();
   };
-  questions_[number] = loop_.after(query_timeout, [answer] {
-    QueryReply late;
-    late.code = Errc::unreachable;
-    answer(late);
-  });
-  if (room) {
-    client_->send_query_to(*room, std::move(query), answer);
-  } else {
-    client_->send_query(std::move(query), answer);
-  }
-  soon();
+  queries_.add(send, std::move(then), std::move(turn));
 }
 
 void UserConnection::send(Role role, Command command, client::Done done,
@@ -296,7 +291,7 @@ std::optional<Millis> UserConnection::holds_for(Role role) const {
 
 bool UserConnection::rest() {
   if (!client_) return true;
-  if (!questions_.empty() || !waiting_.empty()) return false;
+  if (!queries_.is_empty() || !waiting_.empty()) return false;
   for (const auto& [role, desk] : desks_) {
     if (desk.session && desk.session->unanswered() > 0) return false;
   }

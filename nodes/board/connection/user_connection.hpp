@@ -11,6 +11,7 @@
 #include <optional>
 #include <string>
 
+#include "nodes/board/connection/pending_queries.hpp"
 #include "nodes/board/http/loop.hpp"
 #include "nodes/board/json/schema_json.hpp"
 #include "nodes/client/client.hpp"
@@ -40,13 +41,13 @@ class UserConnection {
   bool has_local_room() const;
   client::Client* client() { return client_.get(); }
 
-  /// Without an answer after `query_timeout`: Errc::unreachable.
+  /// Without an answer within PendingQueries::timeout: Errc::unreachable.
   void ask(QueryKind kind, const std::string& argument,
            std::function<void(const QueryReply&)> then);
   /// The same for a query with a stated reason.
   /// @param room nullopt: the SDK chooses.
   void ask(Query query, std::function<void(const QueryReply&)> then,
-           std::optional<client::RoomKind> room = std::nullopt);
+           std::optional<client::RoomKind> room = std::nullopt, Turn turn = {});
   /// In that role, whose session is opened if there is none.
   /// @param kept The report is on a centre's disk; the answer comes later.
   void send(Role role, Command command, client::Done done, std::function<void()> kept = {});
@@ -107,8 +108,7 @@ class UserConnection {
   std::map<std::uint64_t, Watch> listeners_;
   std::uint64_t next_listener_ = 1;
   std::vector<std::function<void(Result<PersonId>)>> waiting_;  ///< for a connection
-  std::map<std::uint64_t, Waiting> questions_;                  ///< without an answer so far
-  std::uint64_t next_question_ = 1;
+  PendingQueries queries_{loop_};
   std::map<Role, Waiting> closing_;  ///< desks that nobody shows any more
   Waiting connect_timer_, frames_, news_, local_frames_, local_news_, timer_, pumping_;
   std::uint64_t wires_ = 0;  ///< of which connection frames_ and news_ are

@@ -49,6 +49,12 @@ std::string client_address(const std::string& peer, const std::string& forwarded
   return text.substr(0, text.find('/'));
 }
 
+bool is_trusted_proxy(const std::string& peer,
+                      const std::vector<settings::Network>& trusted_proxies) {
+  const auto address = parse_address(peer);
+  return address && is_trusted(*address, trusted_proxies);
+}
+
 bool is_https(const settings::BoardSettings& settings) {
   return !settings.certificate.empty() || !settings.public_url.empty();
 }

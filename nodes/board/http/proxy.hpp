@@ -16,6 +16,9 @@ namespace vigie::board {
 std::string client_address(const std::string& peer, const std::string& forwarded_for,
                            const std::vector<settings::Network>& trusted_proxies);
 
+bool is_trusted_proxy(const std::string& peer,
+                      const std::vector<settings::Network>& trusted_proxies);
+
 /// Whether browsers use HTTPS, to the board or to its proxy.
 bool is_https(const settings::BoardSettings& settings);
 

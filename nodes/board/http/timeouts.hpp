@@ -1,4 +1,4 @@
-// Timers that no caller holds: each lasts until it fires or this object is destroyed.
+// Timers that no caller holds: each lasts until it fires, is cancelled or this object is destroyed.
 #pragma once
 
 #include <cstdint>
@@ -16,13 +16,16 @@ class Timeouts {
   Timeouts(const Timeouts&) = delete;
   Timeouts& operator=(const Timeouts&) = delete;
 
-  void start(Millis delay, std::function<void()> work) {
+  /// @return A number for cancel().
+  std::uint64_t start(Millis delay, std::function<void()> work) {
     const std::uint64_t number = next_++;
     timers_[number] = loop_.after(delay, [this, number, work = std::move(work)] {
       work();
       timers_.erase(number);
     });
+    return number;
   }
+  void cancel(std::uint64_t number) { timers_.erase(number); }
 
  private:
   Loop& loop_;

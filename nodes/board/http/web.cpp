@@ -59,9 +59,8 @@ class Watched : public std::enable_shared_from_this<Watched> {
 
 class BeastWeb : public Web {
  public:
-  explicit BeastWeb(WebSettings settings) : signals_(io_, SIGINT, SIGTERM), accepting_(io_) {
-    server_.settings = std::move(settings);
-  }
+  explicit BeastWeb(WebSettings settings)
+      : server_(std::move(settings)), signals_(io_, SIGINT, SIGTERM), accepting_(io_) {}
 
   Result<void> listen() {
     const WebSettings& wish = server_.settings;
@@ -149,7 +148,7 @@ class BeastWeb : public Web {
   void begin(Tcp::socket socket) {
     Code error;
     const auto from = socket.remote_endpoint(error).address().to_string();
-    if (error || server_.connections >= web_connections) return;
+    if (error) return;
     socket.set_option(Tcp::no_delay(true), error);
     Plain plain(std::move(socket));
     WebStream wire = tls_ ? WebStream(std::move(plain), *tls_) : WebStream(std::move(plain));

@@ -1,7 +1,8 @@
 // The HTTP and WebSocket server (Boost.Beast, one thread), with or without TLS. It knows no routes.
 //
-// Header size, body size, request time and the number of connections are limited. A client that
-// stops reading is disconnected and delays no other.
+// Header size, body size and request time are limited, and so are the connections (connections.hpp)
+// and each sender's work (budgets.hpp). A client that stops reading is disconnected and delays no
+// other.
 #pragma once
 
 #include <cstddef>
@@ -16,6 +17,7 @@
 
 #include "config/settings/values.hpp"
 #include "messages/types/result.hpp"
+#include "nodes/board/http/budgets.hpp"
 #include "nodes/board/http/loop.hpp"
 
 namespace vigie::board {
@@ -23,8 +25,8 @@ namespace vigie::board {
 inline constexpr std::size_t web_header_bytes = 16 * 1024;
 inline constexpr std::size_t web_body_bytes = 1024 * 1024;  ///< no route may allow more
 inline constexpr std::size_t web_message_bytes = 4096;      ///< from a WebSocket's client
-inline constexpr std::size_t web_connections = 512;
-/// Not read yet by a browser; beyond, its socket is closed, and it comes again with its cursor.
+inline constexpr std::size_t web_connections = 2048;        ///< or half the limit on open files
+/// A socket is closed if more than this waits behind the message that is being written.
 inline constexpr std::size_t web_backlog_bytes = 4 * 1024 * 1024;
 inline constexpr Millis web_patience{15'000};  ///< for a whole request, and for an answer's way
 inline constexpr Millis web_idle{75'000};      ///< between two requests
@@ -36,6 +38,8 @@ struct WebRequest {
   std::map<std::string, std::string> headers;  ///< names in small letters
   std::string body;
   std::string from;  ///< the client's address: see client_address()
+  /// Whether the client has closed the connection, or at least its own half of it.
+  std::function<bool()> is_abandoned = [] { return false; };
 
   std::string header(const std::string& name) const {
     const auto at = headers.find(name);
@@ -78,7 +82,13 @@ struct WebSettings {
   std::string certificate, private_key;  ///< PEM files; empty: plain HTTP
   std::vector<settings::Network> trusted_proxies;
   bool is_https = false;  ///< for browsers, directly or through a proxy: replies carry HSTS
-  /// Gets each request without its body, and must lead to one call of either function.
+  /// Whose budget a request or socket uses.
+  std::function<Sender(const WebRequest&)> sender_of;
+  std::function<bool(const WebRequest&)> is_query;
+  /// The reply beyond that budget.
+  std::function<WebAnswer(const WebRequest&)> busy_answer;
+  decltype(Budgets::on_slowed) on_slowed;
+  /// Gets each admitted request without its body, and must lead to one call of either function.
   std::function<void(const WebRequest&, Reply refuse, ReadBody)> on_header;
   std::function<void(const WebRequest&, Reply)> on_request;
   /// Wants a socket. @return false: refused, as on_request answers the same path.

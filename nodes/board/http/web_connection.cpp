@@ -1,8 +1,12 @@
 #include "nodes/board/http/web_connection.hpp"
 
+#include <poll.h>
+#include <sys/resource.h>
+
 #include <algorithm>
 #include <boost/asio/ip/tcp.hpp>
 #include <boost/asio/post.hpp>
+#include <boost/asio/steady_timer.hpp>
 #include <boost/beast/core.hpp>
 #include <boost/beast/http.hpp>
 #include <boost/beast/ssl.hpp>
@@ -22,6 +26,21 @@ namespace http = beast::http;
 namespace ws = beast::websocket;
 using Tcp = asio::ip::tcp;
 using Incoming = http::request<http::string_body>;
+
+/// A client that repeats a refused request at once then costs the board little.
+constexpr Millis busy_delay{250};
+
+BootTime steady_now() {
+  const auto time = std::chrono::steady_clock::now().time_since_epoch();
+  return {std::chrono::duration_cast<std::chrono::milliseconds>(time).count()};
+}
+
+/// The other half of the descriptors is for the connections to the nodes, and for files.
+std::size_t connections_max() {
+  rlimit files{};
+  if (::getrlimit(RLIMIT_NOFILE, &files) != 0) return web_connections;
+  return std::min<std::size_t>(web_connections, files.rlim_cur / 2);
+}
 
 std::string small(std::string_view name) {
   std::string out(name);
@@ -85,45 +104,37 @@ void add_security_headers(http::fields& headers, bool is_https) {
   if (is_https) headers.set(http::field::strict_transport_security, "max-age=31536000");
 }
 
-/// Counts a connection as long as it lives.
-class Counted {
- public:
-  explicit Counted(Server& server) : server_(server) { ++server_.connections; }
-  ~Counted() { --server_.connections; }
-  Counted(const Counted&) = delete;
-  Counted& operator=(const Counted&) = delete;
-  Server& server() const { return server_; }
-
- private:
-  Server& server_;
-};
-
 class Channel : public WebSocket, public std::enable_shared_from_this<Channel> {
  public:
-  Channel(WebStream stream, std::shared_ptr<Counted> counted)
-      : stream_(std::move(stream)), counted_(std::move(counted)) {}
+  Channel(WebStream stream, Server& server, std::unique_ptr<Connections::Slot> slot,
+          std::unique_ptr<Budgets::Ticket> ticket)
+      : stream_(std::move(stream)),
+        server_(server),
+        slot_(std::move(slot)),
+        ticket_(std::move(ticket)) {}
 
   void accept(std::shared_ptr<Incoming> message, WebRequest request) {
     beast::get_lowest_layer(stream_).expires_never();  // the socket has clocks of its own
     ws::stream_base::timeout patience{ms(web_patience), ms(Millis{30'000}), true};
     stream_.set_option(patience);
     stream_.set_option(ws::stream_base::decorator(
-        [is_https = counted_->server().settings.is_https](ws::response_type& reply) {
+        [is_https = server_.settings.is_https](ws::response_type& reply) {
           add_security_headers(reply, is_https);
         }));
     stream_.read_message_max(web_message_bytes);
     stream_.async_accept(
         *message, [me = shared_from_this(), message, request = std::move(request)](Code error) {
           if (error) return;
-          me->counted_->server().settings.on_socket(request, me);
+          me->server_.settings.on_socket(request, me);
           me->read();
         });
   }
 
   void send(const std::string& text) override {
     if (is_over_ || is_closing_) return;
+    if (!queue_.empty() && waiting_ - queue_.front().size() > web_backlog_bytes) return end();
     waiting_ += text.size();
-    if (waiting_ > web_backlog_bytes) return end();
+    ticket_->charge(text.size(), steady_now());
     queue_.push_back(text);
     if (queue_.size() == 1) write();
   }
@@ -172,7 +183,9 @@ class Channel : public WebSocket, public std::enable_shared_from_this<Channel> {
   }
 
   ws::stream<WebStream> stream_;
-  std::shared_ptr<Counted> counted_;
+  Server& server_;
+  std::unique_ptr<Connections::Slot> slot_;
+  std::unique_ptr<Budgets::Ticket> ticket_;
   beast::flat_buffer buffer_;
   std::deque<std::string> queue_;
   std::size_t waiting_ = 0;
@@ -184,10 +197,14 @@ class Exchange : public std::enable_shared_from_this<Exchange> {
  public:
   Exchange(WebStream stream, Server& server, std::string from)
       : stream_(std::move(stream)),
-        counted_(std::make_shared<Counted>(server)),
+        server_(server),
+        delay_(stream_.get_executor()),
         from_(std::move(from)) {}
 
   void begin() {
+    const bool is_proxy = is_trusted_proxy(from_, server_.settings.trusted_proxies);
+    slot_ = server_.connections.admit(from_, is_proxy, [this] { end(); });
+    if (!slot_) return;
     Secure* tls = stream_.secure();
     if (!tls) return read();
     beast::get_lowest_layer(stream_).expires_after(ms(web_patience));
@@ -226,15 +243,28 @@ class Exchange : public std::enable_shared_from_this<Exchange> {
   }
 
   void take_header() {
-    const WebSettings& settings = counted_->server().settings;
+    const WebSettings& settings = server_.settings;
     version_ = parser_->get().version();
     request_ = request_of(parser_->get());
     request_.from =
         client_address(from_, request_.header("x-forwarded-for"), settings.trusted_proxies);
     is_head_ = request_.method == "HEAD";
     if (is_head_) request_.method = "GET";
-    if (parser_->is_done() && ws::is_upgrade(parser_->get()) && settings.may_open(request_)) {
-      const auto socket = std::make_shared<Channel>(std::move(stream_), std::move(counted_));
+    request_.is_abandoned = [me = weak_from_this()] {
+      const auto here = me.lock();
+      return !here || here->has_client_left();
+    };
+    const bool is_socket =
+        parser_->is_done() && ws::is_upgrade(parser_->get()) && settings.may_open(request_);
+    const Work work = is_socket                     ? Work::socket
+                      : settings.is_query(request_) ? Work::query
+                                                    : Work::command;
+    ticket_ = server_.budgets.admit(settings.sender_of(request_), work, steady_now());
+    if (!ticket_) return refuse_as_busy();
+    slot_->set_idle(false);
+    if (is_socket) {
+      const auto socket = std::make_shared<Channel>(std::move(stream_), server_, std::move(slot_),
+                                                    std::move(ticket_));
       return socket->accept(std::make_shared<Incoming>(parser_->release()), std::move(request_));
     }
     settings.on_header(request_, reply(), [me = shared_from_this()](std::size_t bytes_max) {
@@ -242,6 +272,18 @@ class Exchange : public std::enable_shared_from_this<Exchange> {
         return me->refuse(http::error::body_limit);
       me->parser_->body_limit(bytes_max);  // for a chunked body
       me->read_body();
+    });
+  }
+
+  bool has_client_left() {
+    pollfd state{stream_.next_layer().socket().native_handle(), POLLRDHUP, 0};
+    return state.fd < 0 || ::poll(&state, 1, 0) > 0;
+  }
+
+  void refuse_as_busy() {
+    delay_.expires_after(ms(busy_delay));
+    delay_.async_wait([me = shared_from_this()](Code) {
+      me->reply()(me->server_.settings.busy_answer(me->request_));
     });
   }
 
@@ -267,7 +309,7 @@ class Exchange : public std::enable_shared_from_this<Exchange> {
   void take() {
     request_.body = std::move(parser_->get().body());
     beast::get_lowest_layer(stream_).expires_never();  // an answer takes what it takes
-    counted_->server().settings.on_request(std::exchange(request_, {}), reply());
+    server_.settings.on_request(std::exchange(request_, {}), reply());
   }
 
   Reply reply() {
@@ -282,11 +324,13 @@ class Exchange : public std::enable_shared_from_this<Exchange> {
     out->keep_alive(is_kept_);
     out->set(http::field::content_type, answer.type);
     for (const auto& [name, value] : answer.headers) out->insert(name, value);
-    add_security_headers(*out, counted_->server().settings.is_https);
+    add_security_headers(*out, server_.settings.is_https);
     out->content_length(answer.body.size());
     if (!is_head_) out->body() = std::move(answer.body);
     beast::get_lowest_layer(stream_).expires_after(ms(web_patience * 4));
     http::async_write(stream_, *out, [me = shared_from_this(), out](Code error, std::size_t) {
+      me->ticket_.reset();
+      me->slot_->set_idle(true);
       if (error) return;
       if (me->is_kept_) return me->read();
       if (me->parser_->is_done()) return me->end();
@@ -337,7 +381,10 @@ class Exchange : public std::enable_shared_from_this<Exchange> {
   }
 
   WebStream stream_;
-  std::shared_ptr<Counted> counted_;
+  Server& server_;
+  std::unique_ptr<Connections::Slot> slot_;
+  std::unique_ptr<Budgets::Ticket> ticket_;  ///< from a request's header to the end of its reply
+  asio::steady_timer delay_;
   std::string from_;
   WebRequest request_;
   /// Also limits the trailer of a chunked body: Beast throws on a field of 64 KiB.
@@ -348,6 +395,13 @@ class Exchange : public std::enable_shared_from_this<Exchange> {
 };
 
 }  // namespace
+
+Server::Server(WebSettings wanted) : settings(std::move(wanted)), connections(connections_max()) {
+  budgets.on_slowed = settings.on_slowed;
+  connections.on_limit = [this](const std::string& address) {
+    budgets.report({address}, "connections", steady_now());
+  };
+}
 
 void serve_connection(WebStream stream, Server& server, std::string from) {
   std::make_shared<Exchange>(std::move(stream), server, std::move(from))->begin();

@@ -2,9 +2,10 @@
 #pragma once
 
 #include <chrono>
-#include <cstddef>
 #include <string>
 
+#include "nodes/board/http/budgets.hpp"
+#include "nodes/board/http/connections.hpp"
 #include "nodes/board/http/web.hpp"
 #include "nodes/board/http/web_stream.hpp"
 
@@ -14,8 +15,13 @@ inline std::chrono::milliseconds ms(Millis time) { return std::chrono::milliseco
 
 /// What a connection needs of the server.
 struct Server {
+  explicit Server(WebSettings wanted);
+  Server(const Server&) = delete;
+  Server& operator=(const Server&) = delete;
+
   WebSettings settings;
-  std::size_t connections = 0;
+  Connections connections;
+  Budgets budgets;
 };
 
 /// Serves `stream` until it closes. `server` must outlive the stream's event loop.

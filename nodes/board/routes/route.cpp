@@ -15,18 +15,21 @@ namespace {
 
 constexpr std::size_t gzip_bytes_min = 16 * 1024;
 
-void ask_with_archive(UserConnection& connection, const Query& query,
+void ask_with_archive(UserConnection& connection, const Query& query, const Turn& turn,
                       const std::function<void(const QueryReply&)>& then) {
   if (query.kind != QueryKind::exam && query.kind != QueryKind::why) {
-    return connection.ask(query, then);
+    return connection.ask(query, then, std::nullopt, turn);
   }
   // Only the connection calls this function, so it is still there.
-  connection.ask(query, [&connection, query, then](const QueryReply& first) {
-    if (!client::may_be_archived(first.code, first.json)) return then(first);
-    connection.ask(client::archive_query(query), [first, then](const QueryReply& second) {
-      then(client::is_archive_reply_better(first.code, second.code) ? second : first);
-    });
-  });
+  connection.ask(
+      query,
+      [&connection, query, then](const QueryReply& first) {
+        if (!client::may_be_archived(first.code, first.json)) return then(first);
+        connection.ask(client::archive_query(query), [first, then](const QueryReply& second) {
+          then(client::is_archive_reply_better(first.code, second.code) ? second : first);
+        });
+      },
+      std::nullopt, turn);
 }
 
 constexpr Millis command_timeout{20'000};
@@ -54,7 +57,8 @@ WebAnswer command_reply(const WebRequest& request, const Directory& names, const
 
 /// Only the first of the three replies is sent: see api_reply() in board.cpp.
 void reply_when_answered(const Call& call, const Sending& start) {
-  call.board.timeouts.start(command_timeout, [request = call.kept, reply = call.reply] {
+  const auto timeout = call.board.timeouts.start(command_timeout, [request = call.kept,
+                                                                   reply = call.reply] {
     reply(refusal(*request, 503, "on_its_way",
                   "no answer yet: the command may still be executed when a centre is back in "
                   "service. If it is urgent, phone",
@@ -62,12 +66,17 @@ void reply_when_answered(const Call& call, const Sending& start) {
                   "c'est urgent, téléphonez"));
   });
   start(
-      [call](const Answer& answer) {
+      [call, timeout](const Answer& answer) {
+        call.board.timeouts.cancel(timeout);
         call.reply(command_reply(call.request, call.directory(), answer));
       },
       [call] {
         call.refuse({Errc::kept, ""});
       });
+}
+
+bool is_query(const WebRequest& request) {
+  return request.method == "GET" || request.path == "/api/v1/search";
 }
 
 std::string Call::user_name() const {
@@ -103,11 +112,12 @@ void Call::ask_raw(const Query& query,
                    std::function<void(const Call&, const QueryReply&)> then) const {
   const auto resume = if_logged_in(std::move(then));
   const std::string room = request.value("room");
-  if (room.empty()) return ask_with_archive(*user.connection, query, resume);
+  const Turn turn = is_query(request) ? Turn{request.is_abandoned} : Turn{};
+  if (room.empty()) return ask_with_archive(*user.connection, query, turn, resume);
   if (room != "shared" && room != "local")
     return refuse(bad_value("room: must be shared or local"));
   user.connection->ask(query, resume,
-                       room == "local" ? client::RoomKind::local : client::RoomKind::shared);
+                       room == "local" ? client::RoomKind::local : client::RoomKind::shared, turn);
 }
 
 void Call::ask(const Query& query, std::function<void(const Call&, Json&)> then) const {

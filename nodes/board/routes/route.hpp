@@ -29,6 +29,9 @@ struct Services {
   Timeouts timeouts{loop};
 };
 
+/// Whether the request uses its sender's budget of queries, and not that of commands.
+bool is_query(const WebRequest& request);
+
 /// An authenticated request. A copy can reply later.
 struct Call {
   Services& board;
