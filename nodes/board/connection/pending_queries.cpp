@@ -1,5 +1,6 @@
 #include "nodes/board/connection/pending_queries.hpp"
 
+#include <algorithm>
 #include <utility>
 
 namespace vigie::board {
@@ -43,9 +44,22 @@ void PendingQueries::receive(std::uint64_t number, const QueryReply& reply) {
   if (replied_.size() == 1) handling_ = loop_.after(0_ms, [this] { handle_next_reply(); });
 }
 
+Waiting PendingQueries::hold_replies() {
+  const Waiting hold = std::make_shared<bool>();
+  hold_ = hold;
+  return hold;
+}
+
 void PendingQueries::handle_next_reply() {
-  const std::uint64_t number = replied_.front();
-  replied_.pop_front();
+  const auto next = std::ranges::find_if(replied_, [this](std::uint64_t one) {
+    return hold_.expired() || all_.at(one).reply->json.size() <= short_reply_bytes;
+  });
+  if (next == replied_.end()) {
+    handling_ = loop_.after(5_ms, [this] { handle_next_reply(); });
+    return;
+  }
+  const std::uint64_t number = *next;
+  replied_.erase(next);
   if (!replied_.empty()) handling_ = loop_.after(0_ms, [this] { handle_next_reply(); });
   finish(number, *std::exchange(all_.at(number).reply, std::nullopt));
   send_waiting();

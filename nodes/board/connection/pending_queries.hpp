@@ -1,6 +1,6 @@
 // One user's queries that have no reply yet, with their timeouts.
 //
-// The board's one thread spends tens of milliseconds on a long list. So the queries of a user's
+// A reply can be long, and one thread serves all users. So the queries of a user's
 // requests take turns: only a few are with the node at once, and their replies are handled one in
 // each round of the event loop, between the work of other users.
 #pragma once
@@ -10,6 +10,7 @@
 #include <deque>
 #include <functional>
 #include <map>
+#include <memory>
 #include <optional>
 
 #include "messages/types/wire.hpp"
@@ -28,6 +29,7 @@ class PendingQueries {
   using OnReply = std::function<void(const QueryReply&)>;
   using Send = std::function<void(OnReply)>;
   static constexpr std::size_t sent_max = 16;
+  static constexpr std::size_t short_reply_bytes = 64 * 1024;
   static constexpr Millis timeout{10'000};
 
   explicit PendingQueries(Loop& loop) : loop_(loop) {}
@@ -36,6 +38,8 @@ class PendingQueries {
 
   /// Calls `then` once: with Errc::unreachable if there is no reply within `timeout`.
   void add(Send send, OnReply then, Turn turn);
+  /// Holds back the long replies that take turns, until the result is dropped on any thread.
+  [[nodiscard]] Waiting hold_replies();
   bool is_empty() const { return all_.empty(); }
 
  private:
@@ -61,6 +65,7 @@ class PendingQueries {
   std::size_t turns_held_ = 0;
   std::uint64_t next_ = 1;
   Waiting handling_;
+  std::weak_ptr<void> hold_;
 };
 
 }  // namespace vigie::board

@@ -48,6 +48,8 @@ class UserConnection {
   /// @param room nullopt: the SDK chooses.
   void ask(Query query, std::function<void(const QueryReply&)> then,
            std::optional<client::RoomKind> room = std::nullopt, Turn turn = {});
+  /// See PendingQueries.
+  [[nodiscard]] Waiting hold_replies() { return queries_.hold_replies(); }
   /// In that role, whose session is opened if there is none.
   /// @param kept The report is on a centre's disk; the answer comes later.
   void send(Role role, Command command, client::Done done, std::function<void()> kept = {});

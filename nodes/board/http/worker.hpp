@@ -32,9 +32,10 @@ class Worker {
   /// `work` on its thread, `done` with what came of it on the loop's.
   template <class T>
   void ask(std::function<T()> work, std::function<void(T)> done) {
-    add([this, work = std::move(work), done = std::move(done)] {
+    add([this, work = std::move(work), done = std::move(done)]() mutable {
       const auto came = std::make_shared<T>(work());
-      loop_.post([done, came] { done(std::move(*came)); });
+      // Moved, because it may own a connection, which only the loop's thread may destroy.
+      loop_.post([done = std::move(done), came] { done(std::move(*came)); });
     });
   }
   std::size_t waiting() const {

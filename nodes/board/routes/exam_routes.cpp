@@ -29,8 +29,11 @@ ExamAnnotator annotator_for(const Call& call) {
   return annotator;
 }
 
-void answer_exam_list(const Call& call, Json& reply) {
-  const WebRequest& request = call.request;
+/// Runs on any thread.
+WebAnswer exam_list_answer(const WebRequest& request, const ExamAnnotator& annotator,
+                           const std::string& node_reply) {
+  const Json reply = Json::parse(node_reply, nullptr, false);
+  if (!reply.is_object()) return refusal(request, {Errc::malformed, "the node's reply"});
   auto list = replies::read<replies::ExamList>(reply);
   list.now = utc_now();
   if (request.value("sort").ends_with("name")) {  // otherwise only the rows of the page need one
@@ -38,10 +41,26 @@ void answer_exam_list(const Call& call, Json& reply) {
   }
   const auto arranged =
       arrange_exams(list, {request.value("sort"), request.value("page"), request.value("size")});
-  if (!arranged) return call.refuse(arranged.error());
-  const ExamAnnotator annotator = annotator_for(call);
+  if (!arranged) return refusal(request, arranged.error());
   for (replies::ExamRow& row : list.exams) annotator.annotate(row);
-  call.answer(replies::to_json(list));
+  return text_answer(request, dumped(replies::to_json(list)));
+}
+
+/// A long list would hold up every screen, so a worker prepares it. The user's next long one waits
+/// for that, which gives each user one place in the worker's queue.
+void answer_exam_list(Worker& worker, const Call& call, const QueryReply& found) {
+  if (found.code != Errc::ok) return call.refuse({found.code, found.json});
+  const ExamAnnotator annotator = annotator_for(call);
+  if (found.json.size() <= PendingQueries::short_reply_bytes) {
+    return call.reply(exam_list_answer(call.request, annotator, found.json));
+  }
+  worker.ask<WebAnswer>(
+      [request = call.kept, annotator, json = found.json,
+       annotators_directory = call.board.names.directory(),
+       hold = call.user.connection->hold_replies()] {
+        return exam_list_answer(*request, annotator, json);
+      },
+      call.reply);
 }
 
 void answer_exam(const Call& call, Json& reply) {
@@ -128,10 +147,11 @@ void check_reason(const Call& call) {
 
 }  // namespace
 
-void add_exam_routes(Routes& routes, Services&) {
+void add_exam_routes(Routes& routes, Services& board) {
   routes.add("POST", "birth-date", answer_birth_date);
-  routes.add("GET", "exams", [](const Call& call) {
-    call.ask({0, QueryKind::exams, call.request.value("of"), {}}, answer_exam_list);
+  routes.add("GET", "exams", [worker = std::make_shared<Worker>(board.loop)](const Call& call) {
+    call.ask_raw({0, QueryKind::exams, call.request.value("of"), {}},
+                 std::bind_front(answer_exam_list, std::ref(*worker)));
   });
   routes.add("GET", "exams/{name}", [](const Call& call) {
     call.ask(call.query_for(QueryKind::exam, call.rest), answer_exam);

@@ -86,11 +86,13 @@ std::string Call::user_name() const {
 
 void Call::answer(const Json& json) const { answer_text(dumped(json)); }
 
-void Call::answer_text(std::string json) const {
+WebAnswer text_answer(const WebRequest& request, std::string json) {
   std::string gzip;
-  if (json.size() >= gzip_bytes_min) return reply(json_answer(request, json, gzip));
-  reply({200, "application/json", std::move(json), {}});
+  if (json.size() >= gzip_bytes_min) return json_answer(request, json, gzip);
+  return {200, "application/json", std::move(json), {}};
 }
+
+void Call::answer_text(std::string json) const { reply(text_answer(request, std::move(json))); }
 
 void Call::answer_file(const std::string& name, Result<std::string> bytes) const {
   if (!bytes) return refuse(bytes.error());

@@ -32,6 +32,9 @@ struct Services {
 /// Whether the request uses its sender's budget of queries, and not that of commands.
 bool is_query(const WebRequest& request);
 
+/// Status 200 with this JSON text, compressed if it is long.
+WebAnswer text_answer(const WebRequest& request, std::string json);
+
 /// An authenticated request. A copy can reply later.
 struct Call {
   Services& board;

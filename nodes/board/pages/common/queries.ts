@@ -32,6 +32,7 @@ export function useLinkState(link: Link) {
   return link.state;
 }
 
+const slowPauseMaxMs = 3000;
 const transientCodes = new Set(['unreachable', 'locked', 'no_leader', 'timeout', 'busy']);
 
 /** Calls `hear` with each message of the link. */
@@ -43,7 +44,7 @@ export function useMessages(link: Link, hear: (message: Message) => void) {
 
 /**
  * The reply to a query. The query is repeated after each view, and at most once a second after an event
- * for which `concerns` is true.
+ * for which `concerns` is true. A slow query is repeated less often, and only once it is answered.
  * @param path empty: no query is sent
  * @returns the reply, or null until it arrives; a function that repeats the query; and the newest
  *   refusal, if repeating would not help
@@ -55,7 +56,7 @@ export function useReply<T = Json>(
 ): [T | null, () => void, Refused | null] {
   const [reply, setReply] = useState<{path: string; json: T} | null>(null);
   const [refusal, setRefusal] = useState<{path: string; error: Refused} | null>(null);
-  const work = useRef({timer: 0, last: 0, asked: 0, shown: 0, path});
+  const work = useRef({timer: 0, last: 0, asked: 0, shown: 0, path, isPending: false, isOutdated: false});
   work.current.path = path;
   const ask: () => void = useCallback(() => {
     const wanted = work.current.path;
@@ -63,26 +64,40 @@ export function useReply<T = Json>(
     work.current.last = performance.now();
     clearTimeout(work.current.timer);
     work.current.timer = 0;
+    work.current.isPending = !!wanted;
+    work.current.isOutdated = false;
     if (!wanted) return;
+    const finish = () => {
+      if (number !== work.current.asked) return;
+      work.current.isPending = false;
+      const tookMs = performance.now() - work.current.last;
+      if (work.current.isOutdated) schedule(Math.min(tookMs, slowPauseMaxMs));
+    };
     call<T>(wanted).then(
       (json) => {
+        finish();
         if (work.current.path !== wanted || number < work.current.shown) return;
         work.current.shown = number;
         setReply({path: wanted, json});
         setRefusal(null);
       },
       (error) => {
+        finish();
         if (number !== work.current.asked) return;
         if (!transientCodes.has(error.code)) return setRefusal({path: wanted, error});
         if (!work.current.timer) work.current.timer = window.setTimeout(ask, 1000);
       },
     );
   }, []);
-  const soon = useCallback(() => {
+  function schedule(pauseMs = 0) {
     if (work.current.timer) return;
-    const wait = Math.max(50, work.current.last + 1000 - performance.now());
+    const wait = Math.max(50, pauseMs, work.current.last + 1000 - performance.now());
     work.current.timer = window.setTimeout(ask, wait);
-  }, [ask]);
+  }
+  const soon = useCallback(() => {
+    if (work.current.isPending) work.current.isOutdated = true;
+    else schedule();
+  }, []);
   useEffect(() => {
     ask();
     return () => {
@@ -98,8 +113,9 @@ export function useReply<T = Json>(
     return before !== local?.state;
   };
   useMessages(link, (message) => {
-    if (message.op === 'view' || message.op === 'attached') soon();
-    if (message.op === 'majority' && hasLocalChange(message)) soon();
+    // These do not wait for a pending query, which may have gone to a centre that is down.
+    if (message.op === 'view' || message.op === 'attached') schedule();
+    if (message.op === 'majority' && hasLocalChange(message)) schedule();
     if (message.op === 'events' && message.events.some(concerns || (() => true))) soon();
   });
   return [

@@ -128,7 +128,8 @@ export function useDutyData(link: Link, me: Me): DutyData {
     hasArrived: {
       readers: !!readers,
       roster: !!roster,
-      decisions: !!(readers && roster && incidents) && [tasks, signed, delivered].every((one) => one.isLoaded),
+      decisions:
+        !!(readers && roster && incidents) && [tasks, signed, delivered].every((one) => one.isLoaded),
     },
   };
 }

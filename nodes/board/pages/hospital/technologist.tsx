@@ -177,7 +177,9 @@ export function Technologist({me, link}: ScreenProps) {
       {list.isLoaded ? (
         <div className="hospital-making">
           <div>
-            {current ? (
+            {current && !current.timeline && !current.isBeforeCut ? (
+              <PendingList link={link} /> // a row has neither the patient nor the allergies
+            ) : current ? (
               <CurrentExam
                 key={current.exam}
                 link={link}

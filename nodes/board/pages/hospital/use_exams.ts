@@ -33,7 +33,7 @@ const versionOf = (row: Row) =>
 const isPressing = (row: Row) =>
   row.flags.includes('critical') ||
   row.tasks.length > 0 ||
-  row.state === 'NEEDS_INFO' ||
+  ['NEEDS_INFO', 'PROTOCOLLED', 'ACQUIRING'].includes(row.state) ||
   (row.urgency === 'p0' && !isFinished(row));
 
 /**
@@ -78,8 +78,9 @@ export function useExams(link: Link, hospital: string): [HospitalExam[], ExamLis
   useMessages(link, (message) => {
     if (message.op === 'view') Object.keys(details).forEach((number) => loader.load(number));
     if (message.op !== 'events') return;
-    for (const {exam} of message.events) {
-      if (exam && (!list.isCut || details[exam])) loader.load(exam, true);
+    for (const {exam, state: after} of message.events) {
+      const isBacklog = list.isCut && after === 'REQUESTED'; // loaded when its row changes
+      if (exam && !isBacklog) loader.load(exam, true);
     }
   });
   const exams = useMemo(

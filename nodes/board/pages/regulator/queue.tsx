@@ -109,7 +109,7 @@ export function Queue({user, link, state, open, unread, onOpen}: QueueProps) {
             <p>{tr('reg_none_how')}</p>
           </Empty>
         )}
-        {isCut && <p className="panel-note warn">{tr('reg_cut', shownMax)}</p>}
+        {isCut && <p className="panel-note">{tr('reg_cut', shownMax)}</p>}
         <ul className="reg-list" onKeyDown={moveFocus}>
           {items.map((item) => (
             <li key={item.exam}>

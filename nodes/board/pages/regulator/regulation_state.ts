@@ -50,7 +50,7 @@ export class RegulationState {
     }
   }
 
-  /** Requests that were waiting before the page opened, or move up from a backlog, ring only if they are vital. */
+  /** A request from before the page opened, or from a backlog, rings only if it is vital. */
   private applyEvent(event: Event) {
     const {exam = ''} = event;
     const isNew = !this.requests.has(exam) || event.kind === 'RegulationOverdue';

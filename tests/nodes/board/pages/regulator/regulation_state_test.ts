@@ -39,7 +39,8 @@ test('a request that asks for P0 comes first, then urgency, then arrival', () =>
 
 test('a request that moves up from a backlog rings only if it is vital', () => {
   const state = opened();
-  const deferred = [submitted('routine'), submitted('vital', 'p0')].map((one) => ({...one, text: 'deferred'}));
+  const backlog = [submitted('routine'), submitted('vital', 'p0')];
+  const deferred = backlog.map((one) => ({...one, text: 'deferred'}));
   state.apply([...deferred, submitted('new')], false);
   assert.equal(state.requests.size, 3);
   assert.deepEqual([...state.ringing], ['vital', 'new']);
