@@ -90,6 +90,18 @@ def until_available(request: Callable[[], Any], seconds: float) -> None:
     wait_until("a board to be available", is_done, seconds)
 
 
+class Hospital(Ward):
+    """Stops repeating an order when its node has exited."""
+
+    def __init__(self, evening: "Evening", name: str):
+        super().__init__(evening, evening.leader, name)
+        self.node = evening.running[evening.leader]
+
+    def exchange(self, frame: bytes, seconds: float) -> str:
+        expect(self.node.poll() is None, f"{self.site} has exited with {self.node.returncode}")
+        return super().exchange(frame, seconds)
+
+
 class Evening(Cuttable):
     """@param timeout Seconds for any one step."""
 
@@ -115,7 +127,7 @@ class Evening(Cuttable):
         self.start()
         self.leader = next(site for site in SITES if self.metric(site, "vigie_raft_is_leader"))
         self.terms = self.current_terms()
-        self.strokes, self.cts = (Ward(self, self.leader, name) for name in (STROKE_HOSPITAL, CT_HOSPITAL))
+        self.strokes, self.cts = (Hospital(self, name) for name in (STROKE_HOSPITAL, CT_HOSPITAL))
         self.start_faults([Fault("replay", OPEN_ORDERS)])
         self.staff()
         wait_until("the open orders", self.have_faults_reached_their_size, self.timeout)
@@ -177,7 +189,7 @@ class Evening(Cuttable):
         expect(all(offer["urgency"] == "p0" for offer in offers.values()), "a stroke is not a P0")
         return [offers[exam]["t"] - at for exam, at in ordered_at.items()]
 
-    def order(self, ward: Ward) -> str:
+    def order(self, ward: Hospital) -> str:
         number = f"E{next(self.numbers)}"
         segments = stroke(number, "SC", "CM") if ward is self.strokes else hl7_sender.order(number)
         exam = ward.send(number, segments, self.timeout)[0]
