@@ -1,13 +1,8 @@
 // What an observer of the waiting room is sent (Desk::all in the protocol): every event, or those
-// of one hospital's exams. The view is the most urgent open exams of each state, without cards.
-// A subscriber learns of the others from their next event. Pure.
+// of one hospital's exams. The view is the open exams with their states, without cards. Pure.
 #pragma once
 
 #include <absl/container/btree_map.h>
-
-#include <cstddef>
-#include <optional>
-#include <vector>
 
 #include "actors/core/subscription/role_view.hpp"
 
@@ -15,8 +10,6 @@ namespace vigie::actors {
 
 class QueueView final : public subscription::RoleView {
  public:
-  static constexpr std::size_t shown_per_state_max = 1000;
-
   static bool wants(const Event&) { return true; }
 
   bool carries(const Event& event) const override { return wants(event); }
@@ -31,9 +24,6 @@ class QueueView final : public subscription::RoleView {
     EstablishmentId hospital;
     Epoch epoch;
   };
-  /// In ascending order.
-  std::vector<ExamId> most_urgent(std::optional<subscription::Topic> hospital) const;
-
   absl::btree_map<ExamId, OpenExam> exams_;
 };
 

@@ -44,8 +44,8 @@ components:
       type: object
       description: >-
         A `view` is the current state, and replaces all that is displayed. `events` follow their commit. A view has only
-        the most urgent exams of each state: 500 for a regulator or an assistant, who is sent the others as they move up,
-        and 1,000 for the other roles. `GET exams` counts all of them.
+        the most urgent exams: 500 of each state for a regulator or an assistant, who is sent the others as they move up,
+        and 10,000 for the other roles. `GET exams` counts all of them.
       x-optional: [mode, missed_offer, locked]
       properties:
         op: {type: string, enum: [view, events]}

@@ -21,6 +21,15 @@ Desk desk_of(Role role) {
   }
 }
 
+/// A node sends every open exam in the view of Desk::all, which would hold up the board's thread.
+std::vector<Event> most_urgent(std::vector<Event> view) {
+  constexpr std::size_t view_exams_max = 10'000;
+  if (view.size() <= view_exams_max) return view;
+  std::ranges::stable_sort(view, {}, &Event::urgency);
+  view.resize(view_exams_max);
+  return view;
+}
+
 constexpr const char* mode_names[] = {"off", "free", "away", "rest"};
 constexpr Millis session_grace{5'000};  ///< a page that is loaded again takes less
 constexpr Millis pump_time_max{5};      ///< then other users have their turn
@@ -220,7 +229,8 @@ void UserConnection::follow(Watch& watch, const client::Session& session) {
   watch.subscription = client_->subscribe(
       desk_of(watch.listener.role), watch.cursor,
       [this, hear, mine, annotator, role = watch.listener.role](bool is_view, LogIndex cursor,
-                                                                const std::vector<Event>& events) {
+                                                                const std::vector<Event>& all) {
+        const std::vector<Event> events = is_view ? most_urgent(all) : all;
         Json told = {{"op", is_view ? "view" : "events"}, {"cursor", cursor.value}};
         const bool is_his = role == Role::reader && desks_[role].session == mine;
         if (is_his) told["mode"] = mode_names[static_cast<std::size_t>(mine->mode())];

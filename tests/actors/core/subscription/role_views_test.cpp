@@ -56,25 +56,6 @@ TEST(QueueView, ShowsTheOpenExams) {
   EXPECT_TRUE(output.gap(1).view.empty()) << "a client of the first release";
 }
 
-TEST(QueueView, ShowsTheMostUrgentExamsOfEachState) {
-  constexpr std::size_t shown = actors::QueueView::shown_per_state_max;
-  std::vector<Event> open;
-  for (std::uint64_t exam = 1; exam <= 2 * shown; ++exam) {
-    open.push_back(event_at(1, EventKind::request_submitted, {}, exam));
-  }
-  open[2 * shown - 2].urgency = Urgency::p0;
-  open[2 * shown - 1].state = ExamState::protocolled;
-  Publisher publisher(std::make_unique<actors::QueueView>());
-  Output output;
-  publisher.apply(fresh(1, open), output.messages);
-  publisher.subscribe({{anna, 1}, annas, seeing(), {}}, output.messages);
-  const std::vector<Event>& view = output.gap(0).view;
-  ASSERT_EQ(view.size(), shown + 1);
-  EXPECT_EQ(view[shown - 2].exam, ExamId{shown - 1});
-  EXPECT_EQ(view[shown - 1].urgency, Urgency::p0);
-  EXPECT_EQ(view[shown].state, ExamState::protocolled);
-}
-
 TEST(ReaderView, SendsOnlyTheEventsOfTheReadersSession) {
   Publisher publisher(std::make_unique<actors::ReaderView>());
   Output output;
