@@ -106,7 +106,7 @@ struct RefusedMessage {
   Extras extras = {};
 };
 
-/// A key that asks a centre for more than its budget. @inline
+/// @inline
 struct SlowedKey {
   std::string site;  ///< The centre that slows it.
   KeyId key;
@@ -168,7 +168,7 @@ struct Incidents {
   /// Refused HL7 messages, until they get through, a regulator dismisses them or a day has passed.
   /// @optional
   std::vector<RefusedMessage> refused;
-  /// The keys that were slowed in the last minute, at most 16 for each centre. @sparse
+  /// Keys that exceeded their budget in the last minute, at most 16 for each centre. @sparse
   std::vector<SlowedKey> slowed;
   /// Only in a local room. Unsigned exams whose transfer to the shared room has not ended.
   std::optional<std::vector<MovedIncident>> moved;

@@ -226,20 +226,18 @@ void QueryRunner::answer(Now now, AskedQuery asked) {
     return carry_out(now, asked, start_query(context_of(now, asked)));
   }
   const budget::Source source{asked.key, asked.connection, lane_of(asked.query.kind)};
-  if (must_refuse(now, source)) {
-    shell_.note_slowed(now, asked.key);
-    return send(asked, {Errc::busy});
-  }
+  const budget::Backlog backlog = waiting_.backlog(source);
+  const Millis age = now.boot - backlog.since;
+  const bool is_refused =
+      backlog.count >= backlog_guaranteed && (age > backlog_age_max || waiting_.is_full(asked.key));
+  // On a busy machine, a loop waits for the query thread before it has spent its budget.
+  const bool is_held_up = backlog.count >= backlog_guaranteed / 2 && age > 1_s;
+  if (is_refused || is_held_up) shell_.note_slowed(now, asked.key);
+  if (is_refused) return send(asked, {Errc::busy});
   const std::size_t weight = 1 + asked.query.argument.size() / sizeof(Query);
   waiting_.push(now.boot, source, std::move(asked.query), weight);
   run_waiting(now);
   if (waiting_.is_slowed(now.boot, asked.key)) shell_.note_slowed(now, asked.key);
-}
-
-bool QueryRunner::must_refuse(Now now, const budget::Source& source) const {
-  const budget::Backlog backlog = waiting_.backlog(source);
-  if (backlog.count < backlog_guaranteed) return false;
-  return now.boot - backlog.since > backlog_age_max || waiting_.is_full(source.key);
 }
 
 bool QueryRunner::may_start(const budget::Source& source) const {

@@ -77,7 +77,6 @@ class QueryRunner : Part {
   };
 
   QueryContext context_of(Now now, const AskedQuery& asked);
-  bool must_refuse(Now now, const budget::Source& source) const;
   bool may_start(const budget::Source& source) const;
   void run_waiting(Now now);
   void charge(Now now, const PublicKey& key, std::int64_t cost_us);

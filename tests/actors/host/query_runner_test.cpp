@@ -119,6 +119,15 @@ TEST_F(QueryRunnerTest, ALoopGetsBusyButNotAnotherConnectionOfItsKey) {
   EXPECT_EQ(codes(), std::vector{Errc::busy});
 }
 
+TEST_F(QueryRunnerTest, ALoopThatWaitsForTheQueryThreadIsNamed) {
+  for (int i = 0; i < 31; ++i) search(1);
+  EXPECT_TRUE(shell.slowed.listed().empty());
+  pass(2_s);
+  search(1);
+  EXPECT_TRUE(codes().empty());
+  EXPECT_EQ(shell.slowed.listed().size(), 1u);
+}
+
 TEST_F(QueryRunnerTest, TheNumberOfWaitingQueriesIsBounded) {
   const std::size_t places =
       QueryRunner::waiting_limits.weight_total + QueryRunner::jobs_per_key_max;
