@@ -14,6 +14,13 @@ FeedBudgets::FeedBudgets(Loop& loop, const DoorTimes& times, telemetry::DoorMetr
       resume_(std::move(resume)),
       time_out_(std::move(time_out)) {}
 
+/// A backlog keeps its places busy all the time, and another feed's message waits for all of them
+/// when the processor is the limit. With four places it takes at most about five times as long.
+bool FeedBudgets::has_place(Feed feed) {
+  const Budget& budget = budgets_[feed];
+  return budget.running < times_.running_per_feed / (budget.is_slowed ? 2 : 1);
+}
+
 std::function<void()> FeedBudgets::take_place(Feed feed, ConnectionId connection) {
   ++budgets_[feed].running;
   const auto is_taken = std::make_shared<bool>(true);
@@ -36,6 +43,7 @@ void FeedBudgets::enqueue(Feed feed, ConnectionId connection) {
   std::deque<ConnectionId>& queue = budgets_[feed].queue;
   if (std::ranges::find(queue, connection) != queue.end()) return;
   queue.push_back(connection);
+  budgets_[feed].is_slowed = true;
   metrics_.feed_slowed.of(feed->settings.name).add();
 }
 
@@ -47,6 +55,7 @@ void FeedBudgets::free_place(Feed feed) {
     budget.queue.pop_front();
     resume_(first);
   }
+  if (budget.running == 0) budget.is_slowed = false;
 }
 
 }  // namespace vigie::door

@@ -29,7 +29,7 @@ class FeedBudgets {
   FeedBudgets(Loop& loop, const DoorTimes& times, telemetry::DoorMetrics& metrics, Notify resume,
               Notify time_out);
 
-  bool has_place(Feed feed) { return budgets_[feed].running < times_.running_per_feed; }
+  bool has_place(Feed feed);
   /// Takes a free place. It stays taken when the connection closes, because the room still has the
   /// work. @return A function that frees it; so does DoorTimes::answer_max.
   std::function<void()> take_place(Feed feed, ConnectionId connection);
@@ -40,6 +40,7 @@ class FeedBudgets {
  private:
   struct Budget {
     std::size_t running = 0;
+    bool is_slowed = false;          ///< from the first message that waits until none is under way
     std::deque<ConnectionId> queue;  ///< empty while there is a free place
   };
   void free_place(Feed feed);

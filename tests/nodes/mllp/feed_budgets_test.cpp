@@ -48,6 +48,8 @@ TEST(FeedBudgets, AReplayWaitsUnreadWhileAnotherHospitalIsServedAndIsThenAccepte
 
   replay.finish();
   accept_commands(bench, 0, budget);
+  ASSERT_TRUE(bench.metrics.reaches("vigie_feed_messages_total ch-alpes-ris", budget * 3 / 2 + 1))
+      << "a backlog gets half of the places";
   accept_commands(bench, budget + 1, count + 1);
   for (std::size_t i = 0; i < count; ++i)
     ASSERT_EQ(field(replay.next().value_or(""), "MSA", 2), "A" + std::to_string(i));
@@ -98,10 +100,14 @@ TEST(FeedBudgets, ARoomThatDoesNotAnswerResetsTheWaitingConnectionsAndFreesTheBu
   second.raw(many_orders(1));
   EXPECT_TRUE(first.is_reset());
   EXPECT_TRUE(second.is_reset());
-  const std::size_t before = bench.intake.count();
-  Socket again = bench.connect();
-  again.raw(many_orders(1));
-  EXPECT_TRUE(bench.intake.wait_for(before + 1));
+  bench.intake.rule = [](const Command&) { return accepted(); };
+  bool is_served = false;  // each place that is still taken may cost one more reset
+  for (std::size_t tries = 0; tries <= budget && !is_served; ++tries) {
+    Socket again = bench.connect();
+    again.raw(many_orders(1));
+    is_served = is_accepted(again);
+  }
+  EXPECT_TRUE(is_served);
 }
 
 TEST(ConnectionShares, ALeakingPoolLosesOnlyItsOwnOldestConnections) {
