@@ -3,14 +3,45 @@
 #include <utility>
 #include <variant>
 
+#include "actors/core/room/canonical.hpp"
 #include "actors/core/room/confinement.hpp"
+#include "actors/core/room/context.hpp"
 #include "actors/core/room/levels.hpp"
 #include "actors/core/room/visibility.hpp"
 #include "actors/host/clients/auditing.hpp"
 #include "messages/types/batch.hpp"
 #include "messages/types/holds.hpp"
+#include "ops/telemetry/exception_boundary.hpp"
 
 namespace vigie::actors {
+namespace {
+
+/// What the regulators are shown if a client's order cannot be completed.
+NoteRefusedOrder internal_error_of(const room::State& state, const Proposal& proposal) {
+  const Request* request = nullptr;
+  if (const auto* submit = std::get_if<Submit>(&proposal.command)) {
+    if (!submit->requests.empty()) request = &submit->requests.front();
+  } else if (const auto* amend = std::get_if<Amend>(&proposal.command)) {
+    request = &amend->request;
+  } else {
+    const auto* answer = std::get_if<ProvideInfo>(&proposal.command);
+    const Exam* exam =
+        room::find_exam(state, answer ? answer->exam : ExamRef{exam_of(proposal.command), {}});
+    if (exam) request = &exam->request;
+  }
+  NoteRefusedOrder entry;
+  if (request) {
+    entry.hospital = request->establishment;
+    entry.order = request->key.number.substr(0, request->key.number.find('\n'));
+  }
+  entry.subject = room::hash_of("client\n" + entry.order).low;
+  entry.content = proposal.content_hash;
+  entry.feed = "client";
+  entry.reason = "Saisie refusée : Erreur interne de Vigie : à régler par téléphone";
+  return entry;
+}
+
+}  // namespace
 
 Serving::Serving(Shell& shell, const NodeView& node, Proposals& proposals, Leases& leases,
                  const Leadership& leadership, ClientPresence& presence,
@@ -55,8 +86,7 @@ void Serving::on_local(Now now, Command command, std::function<void(const Answer
   Proposal proposal;
   proposal.key = shell_.own_key;
   proposal.command = std::move(command);
-  if (settings_.compare_with_twins)
-    settings_.compare_with_twins(room_.state(), nullptr, proposal.command);
+  compare_with_twins(proposal.command);
   Pending pending;
   pending.done = std::move(done);
   if (reopening_.brings_record(proposal, pending)) return;
@@ -137,7 +167,9 @@ void Serving::handle(Now now, ClientInput& in, ClientRequest& request) {
   proposal.request = request.request;
   proposal.content_hash = request.content_hash;
   proposal.command = std::move(request.command);
-  complete_order(now, proposal);
+  if (const auto completed = complete_order(now, proposal); !completed) {
+    return refuse_early(completed.error());
+  }
   if (auto* a = std::get_if<Attach>(&proposal.command)) {
     proposal.session = a->session;
     proposal.incarnation = a->incarnation;
@@ -196,7 +228,7 @@ Result<void> Serving::check_privacy(const Key& key, const ClientRequest& request
 }
 
 /// Only the entry node sets the members that are cleared here.
-void Serving::complete_order(Now now, Proposal& proposal) const {
+Result<void> Serving::complete_order(Now now, Proposal& proposal) {
   if (auto* submit = std::get_if<Submit>(&proposal.command)) {
     submit->assessments.clear();
     submit->as_sent.clear();
@@ -207,13 +239,29 @@ void Serving::complete_order(Now now, Proposal& proposal) const {
     link->sealed.clear();
     link->assessment = {};
   } else if (!holds_any<ProvideInfo>(proposal.command)) {
-    return;
+    return {};
   }
-  if (!settings_.complete_order) return;
-  settings_.complete_order(room_.state(), nullptr, shell_.utc(now), proposal);
-  if (settings_.compare_with_twins)
-    settings_.compare_with_twins(room_.state(), nullptr, proposal.command);
+  if (!settings_.complete_order) return {};
+  const NoteRefusedOrder entry =
+      internal_error_of(room_.state(), proposal);  // a throw may empty it
+  const auto complete = [&] {
+    settings_.complete_order(room_.state(), nullptr, shell_.utc(now), proposal);
+  };
+  if (!telemetry::completes("order_completion", complete)) {
+    if (room::levels::keeps_memos(room_.level())) on_local(now, entry, [](const Answer&) {});
+    return bad_value(entry.reason);
+  }
+  compare_with_twins(proposal.command);
   if (!proposal.follow_up.steps.empty()) proposal.node_key = shell_.own_key;
+  return {};
+}
+
+/// After an exception the command goes on, and the room finds twins by numbers and traits alone.
+/// The cause may be another exam, and a refused import would keep a centre from returning.
+void Serving::compare_with_twins(Command& command) const {
+  if (!settings_.compare_with_twins) return;
+  (void)telemetry::completes(
+      "twin_comparison", [&] { settings_.compare_with_twins(room_.state(), nullptr, command); });
 }
 
 void Serving::handle(Now now, ClientInput& in, Renew& r) {

@@ -49,7 +49,8 @@ class Serving : Part {
   Errc refused_now(Now now, const Command& command) const;
   bool exceeds_share(const Key& key, const ClientRequest& request) const;
   Result<void> check_privacy(const Key& key, const ClientRequest& request) const;
-  void complete_order(Now now, Proposal& proposal) const;
+  Result<void> complete_order(Now now, Proposal& proposal);
+  void compare_with_twins(Command& command) const;
 
   const NodeView& node_;
   Proposals& proposals_;

@@ -57,4 +57,13 @@ hl7::Refusal ultrasound_refusal(const std::string& recourse) {
                                (recourse.empty() ? "" : " ; recours : " + recourse));
 }
 
+hl7::Refusal internal_error() {
+  constexpr hl7::ErrorCode application_internal_error{207};
+  return {application_internal_error, {}, "Erreur interne de Vigie : à régler par téléphone"};
+}
+
+bool is_internal_error(const hl7::Refusal& refusal) {
+  return refusal.code == internal_error().code;
+}
+
 }  // namespace vigie::hospital

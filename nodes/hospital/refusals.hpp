@@ -14,5 +14,8 @@ bool is_not_now(Errc code);
 hl7::Refusal refusal_of(Errc code);
 /// @param recourse Where the hospital can have an ultrasound done; may be empty.
 hl7::Refusal ultrasound_refusal(const std::string& recourse);
+/// The node threw an exception on this message. AE, because AR would have it sent again for ever.
+hl7::Refusal internal_error();
+bool is_internal_error(const hl7::Refusal& refusal);
 
 }  // namespace vigie::hospital

@@ -15,6 +15,7 @@
 #include "messages/types/limits.hpp"
 #include "nodes/hospital/live_feed.hpp"
 #include "nodes/mllp/socket_address.hpp"
+#include "ops/telemetry/exception_boundary.hpp"
 #include "ops/telemetry/log.hpp"
 
 namespace vigie::door {
@@ -184,7 +185,8 @@ void MllpClient::ready() {
 void MllpClient::answered(const std::string& frame) {
   const hl7::Feed unknown;
   const hl7::Feed& feed = feed_.feed ? *feed_.feed : unknown;
-  const hl7::AckReading ack = hl7::parse_ack(frame, {}, feed);
+  hl7::AckReading ack;  // if unreadable, it counts as the answer to another message
+  (void)telemetry::completes("hl7_reading", [&] { ack = hl7::parse_ack(frame, {}, feed); });
   if (ack.is_rejection() && !has(ack.control_id) && delivery::exam_in_message_id(ack.control_id)) {
     return rejected_(ack);
   }

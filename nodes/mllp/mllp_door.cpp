@@ -34,6 +34,7 @@
 #include "nodes/mllp/pdf_queue.hpp"
 #include "nodes/mllp/recipient_rules.hpp"
 #include "nodes/mllp/stored_report_sender.hpp"
+#include "ops/telemetry/exception_boundary.hpp"
 #include "ops/telemetry/log.hpp"
 
 namespace vigie::door {
@@ -66,6 +67,14 @@ delivery::DeliveryKey queue_key(Origin origin, delivery::DeliveryKey key) {
   constexpr std::uint8_t local_bit = 0x80;  // a hospital has at most eight recipients
   if (origin == Origin::local_room) key.recipient |= local_bit;
   return key;
+}
+
+/// After an exception the message fails like any other that cannot be built.
+template <class Build>
+auto built(std::string_view stage, const Build& build) {
+  decltype(build()) result = bad_value("internal error");
+  (void)telemetry::completes(stage, [&] { result = build(); });
+  return result;
 }
 
 /// Most changes of a directory are keys, people and shifts, on which no feed depends.
@@ -183,11 +192,15 @@ void MllpDoor::Implementation::allow_working_alone(const hospital::OrderRun::Por
     if (feed == nullptr) return Error{Errc::not_found, "site.toml no longer has this feed"};
     return feed_intake.parse(*feed, stored.content, stored.positions);
   };
-  router.emplace(settings.self, shared, *settings.local_room, settings.stored_messages,
-                 settings.federation, parse,
-                 [this](hospital::LiveFeed& feed, const hospital::Notice& notice) {
-                   tell(feed, notice, false);
-                 });
+  router.emplace(
+      settings.self, shared, *settings.local_room, settings.stored_messages, settings.federation,
+      parse,
+      [this](hospital::LiveFeed& feed, const hospital::Notice& notice) {
+        tell(feed, notice, false);
+      },
+      [this](const hospital::StoredMessage& stored) {
+        feed_intake.list_lost(*feed_named(stored.feed), stored.content);
+      });
   router->load();
   feed_intake.set_router(*router, *settings.local_room);
   stored_reports.emplace(*settings.local_room, lookup, local_sender, loop.inbox());
@@ -289,7 +302,7 @@ void MllpDoor::Implementation::send(delivery::DeliveryKey key,
     pdf ? enqueue(key, *job, done, count_pdf(*job, std::move(*pdf)))
         : done(SendOutcome::withdrawn, {});
   };
-  pdfs.add(job->feed, {key, std::move(render), std::move(rendered)});
+  pdfs.add(job->feed, {key, [render] { return built("report_pdf", render); }, std::move(rendered)});
 }
 
 /// @return Empty after a failure: the report must arrive all the same, so its CDA gets the text.
@@ -322,7 +335,9 @@ void MllpDoor::Implementation::enqueue(delivery::DeliveryKey key, const Delivery
   if (!feed->feed->written) {  // another centre has taken its orders so far
     feed->feed->written = hl7::charset_of(hl7::unsealed(job.record.request.sealed).charset);
   }
-  auto message = delivery::report_message(job, *feed->feed, clocks.of(job), std::move(pdf));
+  auto message = built("report", [&] {
+    return delivery::report_message(job, *feed->feed, clocks.of(job), std::move(pdf));
+  });
   if (!message) {
     telemetry::log_error("report_not_built",
                          {{"exam", job.exam_number}, {"code", message.error().code}});
@@ -365,9 +380,10 @@ void MllpDoor::Implementation::tell(hospital::LiveFeed& feed, const hospital::No
   const std::string number = exam_number(tries ? *trial.directory() : *directory, notice.exam.id);
   const TimeScale dates = tries ? TimeScale{} : current_dates();
   const UtcTime since = dates.utc(notice.exam.state_since);
-  auto message =
-      delivery::notice_message(notice.exam, number, notice.event, since, dates, *feed.feed,
-                               clocks.of(notice.exam.request.establishment), directory.get());
+  auto message = built("notice", [&] {
+    return delivery::notice_message(notice.exam, number, notice.event, since, dates, *feed.feed,
+                                    clocks.of(notice.exam.request.establishment), directory.get());
+  });
   if (!message) {
     telemetry::log_error("notice_not_built", {{"exam", number}, {"code", message.error().code}});
     return;

@@ -8,6 +8,7 @@
 #include <cerrno>
 #include <utility>
 
+#include "ops/telemetry/exception_boundary.hpp"
 #include "ops/telemetry/log.hpp"
 
 namespace vigie::door {
@@ -207,7 +208,8 @@ std::size_t MllpServer::Connection::held_bytes() const {
 
 void MllpServer::Connection::add(hospital::Frame frame) {
   if (frame.content == hl7::mllp_ack || frame.content == hl7::mllp_nak) return;
-  auto batch = std::make_shared<hl7::Batch>(hl7::split_batch(frame.content));
+  auto batch = std::make_shared<hl7::Batch>();
+  (void)telemetry::completes("hl7_batch", [&] { *batch = hl7::split_batch(frame.content); });
   if (!batch->is_batch()) return frames.push_back({std::move(frame), {}});
   std::vector<std::string> messages = std::exchange(batch->messages, {});
   if (frame.too_long || messages.size() > hl7::batch_messages_max) {

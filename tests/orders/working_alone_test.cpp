@@ -6,6 +6,7 @@
 #include <filesystem>
 #include <fstream>
 #include <set>
+#include <stdexcept>
 
 #include "nodes/hospital/alone/message_router.hpp"
 #include "tests/orders/hospital_line.hpp"
@@ -92,22 +93,33 @@ class WorkingAlone : public testing::Test {
         room::test::marseille, hospital::OrderRun::Ports{intake, shared, inbox}, local,
         folder / "messages", "test",
         [this](const hospital::StoredMessage& message) -> Result<hospital::Received> {
+          if (throws_on(message.content, Bug::in_parser)) throw std::out_of_range("substr");
           hospital::Received all = received(message.content), some = all;
           some.orders.clear();
           for (const std::size_t i : message.positions) some.orders.push_back(all.orders.at(i));
           return some;
         },
-        [](hospital::LiveFeed&, const hospital::Notice&) {});
+        [](hospital::LiveFeed&, const hospital::Notice&) {},
+        [this](const hospital::StoredMessage& message) { lost.push_back(message.content); });
     router->load();
   }
 
   hospital::Received received(const std::string& content) {
     const auto message = hl7::Message::parse(content, {});
-    return {&feed,
-            {std::make_shared<Directory>(shared.night.room.directory()), "test", false},
-            "M",
-            hl7::map_message(*message, shared.feed, {2026, 3, 14}).value(),
-            {}};
+    hospital::Received out{
+        &feed,
+        {std::make_shared<Directory>(shared.night.room.directory()), "test", false},
+        "M",
+        hl7::map_message(*message, shared.feed, {2026, 3, 14}).value(),
+        {}};
+    if (throws_on(content, Bug::in_planner))
+      out.context.time.offset_minutes = [](UtcTime) -> int { throw std::out_of_range("substr"); };
+    return out;
+  }
+
+  enum class Bug { none, in_parser, in_planner };
+  bool throws_on(const std::string& content, Bug where) const {
+    return bug == where && content.find("AUBIN") != std::string::npos;
   }
 
   hospital::Verdict verdict_on(const std::string& segments, const std::string& type) {
@@ -148,6 +160,8 @@ class WorkingAlone : public testing::Test {
     bring_to(shared, state);
   }
 
+  Bug bug = Bug::none;  ///< that Léa's messages meet
+  std::vector<std::string> lost;
   Hospital shared;
   SharedIntake intake{shared};
   SecondRoom local{shared};
@@ -319,6 +333,36 @@ TEST_F(WorkingAlone, AMessageThatTheSharedRoomCannotTakeBecomesATask) {
   start_return();
   EXPECT_EQ(router->stored_messages(), 0u);
   EXPECT_TRUE(has_task(shared.exams().at(0), TaskKind::refused_message));
+}
+
+TEST_F(WorkingAlone, AMessageThatThrowsIsRefusedAndTheNextIsTaken) {
+  ordered_before(ExamState::ready);
+  bug = Bug::in_planner;
+  const hospital::Verdict verdict = verdict_on(lea + limb("XO", "R"), "ORM^O01");
+  ASSERT_TRUE(hospital::refusal_in(verdict));
+  EXPECT_EQ(static_cast<int>(hospital::refusal_in(verdict)->code), 207);
+  EXPECT_EQ(router->stored_messages(), 0u);
+  EXPECT_EQ(send(noe + orc("NW", "B1")), hl7::Stored::local);
+}
+
+TEST_F(WorkingAlone, AStoredMessageThatThrowsIsReportedAndDoesNotBlockTheNext) {
+  ordered_before(ExamState::ready);
+  shared.order(noe + orc("NW", "B1"));
+  shared.night.accepted(shared.exams().at(1).id);
+  shared.night.complete(shared.exams().at(1).id);
+  for (const Bug where : {Bug::in_parser, Bug::in_planner}) {
+    const std::string note = "note " + std::to_string(sent);
+    local.current = Phase::open;
+    bug = Bug::none;
+    send(lea + limb("XO", "R"));
+    send(noe + orc("XO", "B1") + "NTE|1||" + note + "\r");
+    bug = where;
+    start_return();
+    EXPECT_EQ(router->stored_messages(), 0u);
+    EXPECT_TRUE(shows(shared.exams().at(1), {}, note));
+  }
+  EXPECT_EQ(lost.size(), 2u);
+  EXPECT_EQ(router->failed_replays(), 2u);
 }
 
 TEST_F(WorkingAlone, AnotherPatientUnderASharedExamsNumberGetsAnotherKey) {

@@ -7,6 +7,7 @@
 #include "actors/core/room/context.hpp"
 #include "actors/core/room/local_room.hpp"
 #include "actors/host/alone/local_return.hpp"
+#include "ops/telemetry/exception_boundary.hpp"
 
 namespace vigie::actors {
 
@@ -63,7 +64,7 @@ void HazardSharing::check_shared_exams(Now now, EstablishmentId hospital,
                                        const std::vector<std::string>& patients,
                                        const std::function<void()>& check_again) {
   const room::State &shared = shared_.room().state(), &local = local_.room().state();
-  for (Amend& change : shared_.settings().missing_facts(shared, local, hospital, patients)) {
+  for (Amend& change : missing_facts(now, shared, local, hospital, patients)) {
     const ExamRef order{{}, change.request.key};
     const Exam* exam = room::find_exam(shared, order);
     if (room::find_exam(local, order)) {
@@ -93,11 +94,26 @@ void HazardSharing::check_local_exams(Now now) {
     const bool is_copy = static_cast<bool>(slot.record.local.shared);
     if (is_copy == is_returning_ || !checked_exams_.insert(id).second) continue;
     for (Amend& change :
-         shared_.settings().missing_facts(local, other, request.establishment, {request.sealed})) {
+         missing_facts(now, local, other, request.establishment, {request.sealed})) {
       if (change.request.key != request.key) continue;
       propose(now, local_, std::move(change), [this, exam = id] { checked_exams_.erase(exam); });
     }
   }
+}
+
+std::vector<Amend> HazardSharing::missing_facts(Now now, const room::State& state,
+                                                const room::State& other, EstablishmentId hospital,
+                                                const std::vector<std::string>& patients) {
+  std::vector<Amend> changes;
+  const auto find = [&] {
+    changes = shared_.settings().missing_facts(state, other, hospital, patients);
+  };
+  if (telemetry::completes("hazard_sharing", find)) return changes;
+  NoteRefusedOrder entry{hospital, 1, static_cast<std::uint64_t>(phase_since_.value), "-"};
+  entry.reason =
+      "Erreur interne de Vigie : un risque signalé pendant l'autonomie peut manquer sur un examen";
+  propose(now, is_returning_ ? shared_ : local_, std::move(entry), [] {});
+  return {};
 }
 
 /// Any other refusal by the room means that the exam has ended.

@@ -43,6 +43,10 @@ class HazardSharing {
                           const std::vector<std::string>& patients,
                           const std::function<void()>& check_again);
   void check_local_exams(Now now);
+  /// HostSettings::missing_facts. After an exception there are none, and the regulators are told.
+  std::vector<Amend> missing_facts(Now now, const room::State& state, const room::State& other,
+                                   EstablishmentId hospital,
+                                   const std::vector<std::string>& patients);
   void propose(Now now, Host& host, Command command, std::function<void()> check_again);
 
   Host& shared_;

@@ -9,6 +9,7 @@
 #include "nodes/hospital/plan/exam_changes.hpp"
 #include "nodes/hospital/plan/order_plan.hpp"
 #include "nodes/hospital/plan/order_requests.hpp"
+#include "ops/telemetry/exception_boundary.hpp"
 
 namespace vigie::hospital {
 namespace {
@@ -226,13 +227,17 @@ BothRooms::BothRooms(OrderRun::Context context, std::vector<hl7::Order> orders)
 /// The local room comes first: an exam that leaves it in between is in the shared copy by then.
 void BothRooms::look_up(ExamLookup& local, const OrderRun::Ports& shared, OrderRun::Context context,
                         std::vector<hl7::Order> orders, Done done) {
-  const auto rooms = std::make_shared<BothRooms>(std::move(context), std::move(orders));
+  std::shared_ptr<BothRooms> rooms;
+  const auto make = [&] {
+    rooms = std::make_shared<BothRooms>(std::move(context), std::move(orders));
+  };
+  if (!telemetry::completes("hl7_matching", make)) return done(nullptr);
   local.find(rooms->queries_.all(), [=, done = std::move(done)](Found in_local) {
     shared.inbox->post([=, in_local = std::move(in_local)] {
       shared.lookup.find(rooms->queries_.all(), [=](Found in_shared) {
         shared.inbox->post([=, in_shared = std::move(in_shared)] {
-          rooms->match(in_local, in_shared, shared.lookup.level());
-          done(rooms);
+          const auto match = [&] { rooms->match(in_local, in_shared, shared.lookup.level()); };
+          done(telemetry::completes("hl7_matching", match) ? rooms : nullptr);
         });
       });
     });

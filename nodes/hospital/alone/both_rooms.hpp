@@ -26,7 +26,8 @@ class BothRooms {
  public:
   using Done = std::function<void(const std::shared_ptr<const BothRooms>&)>;
 
-  /// @param shared Only its lookup and inbox are used. @param done Runs on the listener's thread.
+  /// @param shared Only its lookup and inbox are used.
+  /// @param done Runs on the listener's thread. Gets null after an exception.
   static void look_up(ExamLookup& local, const OrderRun::Ports& shared, OrderRun::Context context,
                       std::vector<hl7::Order> orders, Done done);
 

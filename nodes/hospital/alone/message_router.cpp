@@ -1,6 +1,7 @@
 #include "nodes/hospital/alone/message_router.hpp"
 
 #include <algorithm>
+#include <optional>
 #include <string>
 #include <utility>
 
@@ -9,6 +10,7 @@
 #include "nodes/hospital/plan/exam_changes.hpp"
 #include "nodes/hospital/plan/order_plan.hpp"
 #include "nodes/hospital/refusals.hpp"
+#include "ops/telemetry/exception_boundary.hpp"
 #include "ops/telemetry/log.hpp"
 
 namespace vigie::hospital {
@@ -74,18 +76,52 @@ std::vector<hl7::Order> orders_about(const OrderKey& key, const BothRooms& rooms
   return orders;
 }
 
+/// What a stored message still has to do in the shared room.
+struct Remainder {
+  Received message;
+  std::vector<ExamId> exams;
+  bool is_conflict = false;
+};
+
+Remainder remainder_of(const Received& message, const BothRooms& rooms, LogIndex seen,
+                       SiteId self) {
+  Remainder rest{message, {}};
+  rest.message.orders.clear();
+  for (std::size_t i = 0; i < message.orders.size(); ++i) {
+    if (is_left_to_import(message.orders[i], rooms, i)) continue;
+    rest.message.orders.push_back(message.orders[i]);
+    for (const Exam* exam : rooms.exams_of(i)) {
+      const Exam* shared = rooms.in_shared_copy(*exam);
+      if (shared == nullptr || has_left(*shared)) continue;
+      rest.exams.push_back(shared->id);
+      rest.is_conflict = rest.is_conflict || (overwrites(rooms.matches(), i, *shared) &&
+                                              was_changed(*shared, seen, self));
+    }
+  }
+  return rest;
+}
+
+/// nullopt: it threw.
+std::optional<Result<Received>> parsed(const MessageReplay::Parse& parse,
+                                       const StoredMessage& stored) {
+  std::optional<Result<Received>> message;
+  (void)telemetry::completes("hl7_reading", [&] { message = parse(stored); });
+  return message;
+}
+
 Verdict nothing_stored() { return {hl7::Answer(hl7::Taken{{}, hl7::Stored::nothing}), {}}; }
 
 }  // namespace
 
 MessageReplay::MessageReplay(SiteId self, OrderRun::Ports shared, LocalRoomPort& local,
-                             MessageStore& store, Parse parse, Tell tell)
+                             MessageStore& store, Parse parse, Tell tell, ListLost list_lost)
     : self_(self),
       shared_(std::move(shared)),
       local_(local),
       store_(store),
       parse_(std::move(parse)),
-      tell_(std::move(tell)) {}
+      tell_(std::move(tell)),
+      list_lost_(std::move(list_lost)) {}
 
 void MessageReplay::resume() {
   using Phase = LocalRoomPort::Phase;
@@ -93,9 +129,11 @@ void MessageReplay::resume() {
   const Phase phase = local_.phase();
   const std::uint64_t number = store_.next();
   if ((phase != Phase::returning && phase != Phase::closed) || !store_.is_synced(number)) return;
-  auto message = parse_(store_.all().at(number));
-  if (!message && message.error().code == Errc::busy) return;
+  const auto result = parsed(parse_, store_.all().at(number));
+  if (result && !*result && result->error().code == Errc::busy) return;
   under_way_ = number;
+  if (!result) return give_up();
+  const Result<Received>& message = *result;
   if (!message) {
     log_failure("-", message.error().what);
     return finish();
@@ -103,37 +141,33 @@ void MessageReplay::resume() {
   if (message->orders.empty()) return run(*message, {});
   BothRooms::look_up(local_, shared_, message->context, message->orders,
                      [this, message = *message](const std::shared_ptr<const BothRooms>& rooms) {
-                       on_found(message, *rooms);
+                       on_found(message, rooms.get());
                      });
 }
 
-void MessageReplay::on_found(const Received& message, const BothRooms& rooms) {
+void MessageReplay::on_found(const Received& message, const BothRooms* rooms) {
   const LogIndex seen = store_.all().at(under_way_).seen;
   // In a restored copy, a message may be older than this centre's own changes too.
   const SiteId self = local_.is_frozen() ? SiteId{} : self_;
-  std::vector<ExamId> exams;
-  bool is_conflict = false;
-  Received rest = message;
-  rest.orders.clear();
-  for (std::size_t i = 0; i < message.orders.size(); ++i) {
-    if (is_left_to_import(message.orders[i], rooms, i)) continue;
-    rest.orders.push_back(message.orders[i]);
-    for (const Exam* exam : rooms.exams_of(i)) {
-      const Exam* shared = rooms.in_shared_copy(*exam);
-      if (shared == nullptr || has_left(*shared)) continue;
-      exams.push_back(shared->id);
-      is_conflict = is_conflict ||
-                    (overwrites(rooms.matches(), i, *shared) && was_changed(*shared, seen, self));
-    }
-  }
-  if (rest.orders.empty()) return finish();
-  if (!is_conflict) return run(rest, exams);
-  report_refusal(rest, {{}, {}, "La demande a été modifiée entre-temps par une autre voie"}, exams);
+  Remainder rest;
+  const auto compare = [&] { rest = remainder_of(message, *rooms, seen, self); };
+  if (!rooms || !telemetry::completes("hl7_replay", compare)) return give_up();
+  if (rest.message.orders.empty()) return finish();
+  if (!rest.is_conflict) return run(rest.message, rest.exams);
+  report_refusal(rest.message, {{}, {}, "La demande a été modifiée entre-temps par une autre voie"},
+                 rest.exams);
+}
+
+void MessageReplay::give_up() {
+  list_lost_(store_.all().at(under_way_));
+  log_failure("-", "internal error");
+  finish();
 }
 
 void MessageReplay::run(const Received& message, const std::vector<ExamId>& exams) {
   run_in(shared_, message, [this, message, exams](const Verdict& verdict) {
     if (const hl7::Refusal* refusal = refusal_in(verdict)) {
+      if (is_internal_error(*refusal) && exams.empty()) return give_up();
       return report_refusal(message, *refusal, exams);
     }
     if (const Errc* code = std::get_if<Errc>(&verdict.answer)) {
@@ -226,7 +260,9 @@ void CopyUpdater::apply_stored(const Exam& copy, std::uint64_t number) {
   for (auto at = store_.all().upper_bound(number); at != store_.all().end(); ++at) {
     const std::vector<Subject>& own = at->second.subjects;
     if (std::ranges::find_first_of(own, subjects) == own.end()) continue;
-    auto message = parse_(at->second);
+    const auto result = parsed(parse_, at->second);
+    if (!result) continue;
+    const Result<Received>& message = *result;
     if (!message && message.error().code == Errc::busy) return finish(Errc::busy);
     if (!message || message->orders.empty()) continue;
     const auto applied = [this, copy, number = at->first](const Verdict& verdict) {
@@ -235,8 +271,9 @@ void CopyUpdater::apply_stored(const Exam& copy, std::uint64_t number) {
     };
     auto found = [this, applied, copy, number = at->first,
                   about = *message](const std::shared_ptr<const BothRooms>& rooms) mutable {
-      about.orders = orders_about(copy.request.key, *rooms);
-      if (about.orders.empty()) return apply_stored(copy, number);
+      const auto select = [&] { about.orders = orders_about(copy.request.key, *rooms); };
+      if (!rooms || !telemetry::completes("hl7_replay", select) || about.orders.empty())
+        return apply_stored(copy, number);
       run_in({local_, local_, shared_.inbox}, about, applied);
     };
     return BothRooms::look_up(local_, shared_, message->context, message->orders, found);
@@ -246,14 +283,16 @@ void CopyUpdater::apply_stored(const Exam& copy, std::uint64_t number) {
 
 MessageRouter::MessageRouter(SiteId self, const OrderRun::Ports& shared, LocalRoomPort& local,
                              std::filesystem::path folder, std::string federation,
-                             MessageReplay::Parse parse, MessageReplay::Tell tell)
+                             MessageReplay::Parse parse, MessageReplay::Tell tell,
+                             MessageReplay::ListLost list_lost)
     : shared_(shared),
       local_room_(local),
       local_{local, local, shared.inbox},
       federation_(std::move(federation)),
       store_(std::move(folder), shared.inbox),
       copies_(shared, local, store_, federation_, parse),
-      replay_(self, shared, local, store_, std::move(parse), std::move(tell)) {}
+      replay_(self, shared, local, store_, std::move(parse), std::move(tell),
+              std::move(list_lost)) {}
 
 bool MessageRouter::is_needed() const {
   const LocalRoomPort::Phase phase = local_room_.phase();
@@ -275,7 +314,11 @@ void MessageRouter::route(const JobPtr& job) {
   BothRooms::look_up(local_room_, shared_, job->message.context, job->message.orders,
                      [this, job](const std::shared_ptr<const BothRooms>& rooms) {
                        const bool is_open = local_room_.phase() == LocalRoomPort::Phase::open;
-                       job->choice = choose_rooms(*rooms, is_open, store_);
+                       const auto choose = [&] {
+                         job->choice = choose_rooms(*rooms, is_open, store_);
+                       };
+                       if (!rooms || !telemetry::completes("hl7_routing", choose))
+                         return job->done({hl7::Answer(internal_error()), {}});
                        if (!job->choice.is_for_shared_room) return take_over_next(job);
                        run_in(shared_, std::move(job->message), std::move(job->done));
                      });

@@ -31,12 +31,14 @@ class MessageReplay {
   /// The stored orders of a message. @errors Errc::busy: not yet; any other: never.
   using Parse = std::function<Result<Received>(const StoredMessage&)>;
   using Tell = std::function<void(LiveFeed&, const Notice&)>;
+  /// Shows the regulators a message that was given up after an exception.
+  using ListLost = std::function<void(const StoredMessage&)>;
 
   /// A message that the shared room cannot take is then refused, so that the return goes on.
   static constexpr int tries_max = 30;
 
   MessageReplay(SiteId self, OrderRun::Ports shared, LocalRoomPort& local, MessageStore& store,
-                Parse parse, Tell tell);
+                Parse parse, Tell tell, ListLost list_lost);
 
   /// Goes on unless a message is under way. Call once a second, which also paces the retries.
   void resume();
@@ -45,7 +47,8 @@ class MessageReplay {
   std::uint64_t failures() const { return failures_; }
 
  private:
-  void on_found(const Received& message, const BothRooms& rooms);
+  void on_found(const Received& message, const BothRooms* rooms);
+  void give_up();
   void run(const Received& message, const std::vector<ExamId>& exams);
   void report_refusal(const Received& message, const hl7::Refusal& refusal,
                       std::vector<ExamId> exams);
@@ -58,6 +61,7 @@ class MessageReplay {
   MessageStore& store_;
   Parse parse_;
   Tell tell_;
+  ListLost list_lost_;
   std::uint64_t under_way_ = 0;  ///< the message's number; 0: none
   int tries_ = 0;                ///< since a message was last finished
   std::atomic<std::uint64_t> failures_ = 0;
@@ -99,7 +103,7 @@ class MessageRouter final : public Router {
   /// @param local Outlives it. @param folder Of the stored messages.
   MessageRouter(SiteId self, const OrderRun::Ports& shared, LocalRoomPort& local,
                 std::filesystem::path folder, std::string federation, MessageReplay::Parse parse,
-                MessageReplay::Tell tell);
+                MessageReplay::Tell tell, MessageReplay::ListLost list_lost);
 
   /// Reads the messages that an earlier process stored. Before the listener's thread starts.
   void load() { replay_.count_failures(store_.load()); }

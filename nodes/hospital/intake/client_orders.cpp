@@ -12,6 +12,8 @@
 #include "messages/replies/exam_list.hpp"
 #include "nodes/hospital/feed_map.hpp"
 #include "nodes/hospital/plan/order_plan.hpp"
+#include "nodes/hospital/refusals.hpp"
+#include "ops/telemetry/exception_boundary.hpp"
 
 namespace vigie::hospital {
 namespace {
@@ -79,6 +81,8 @@ Answer duplicate_of(const Exam& exam) {
   return answer;
 }
 
+Answer failed() { return refuse(bad_value(internal_error().text)); }
+
 bool carries_order(const Step& step, const hl7::Order& order) {
   const auto* submit = std::get_if<Submit>(&step.command);
   if (!submit) return step.order == &order;
@@ -129,7 +133,7 @@ class ClientRun : public std::enable_shared_from_this<ClientRun> {
   /// An order number finds any hospital's exam. If that is another order, the list of all exams
   /// with the number names the right one.
   void on_any_exam(std::size_t i, const std::string& json) {
-    pending_[i].exams = open_exam_in(json, key(i), *directory_);
+    if (!takes_exam(i, json)) return finish(failed());
     if (!pending_[i].exams.empty()) return look_up(i + 1);
     ask(i, QueryKind::exams, key(i).number, &ClientRun::on_list);
   }
@@ -145,17 +149,24 @@ class ClientRun : public std::enable_shared_from_this<ClientRun> {
   }
 
   void on_exam(std::size_t i, const std::string& json) {
-    pending_[i].exams = open_exam_in(json, key(i), *directory_);
-    look_up(i + 1);
+    takes_exam(i, json) ? look_up(i + 1) : finish(failed());
+  }
+
+  bool takes_exam(std::size_t i, const std::string& json) {
+    return telemetry::completes(
+        "form_lookup", [&] { pending_[i].exams = open_exam_in(json, key(i), *directory_); });
   }
 
   void make_plan() {
-    auto planned = plan(pending_, {.directory = *directory_,
-                                   .federation = directory_->federation,
-                                   .level = {},  // a client's commands are the same at every level
-                                   .is_news = round_ > 1,
-                                   .time = {{}, now_},
-                                   .source = OrderSource::client});
+    const Surroundings around{.directory = *directory_,
+                              .federation = directory_->federation,
+                              .level = {},  // a client's commands are the same at every level
+                              .is_news = round_ > 1,
+                              .time = {{}, now_},
+                              .source = OrderSource::client};
+    std::variant<Plan, hl7::Refusal> planned;
+    if (!telemetry::completes("form_planning", [&] { planned = plan(pending_, around); }))
+      return finish(failed());
     if (const auto* refusal = std::get_if<hl7::Refusal>(&planned)) {
       return finish(refuse(refusal->code == hl7::ErrorCode::unknown_key
                                ? error_of(Errc::other_patient, Why::order, {refusal->received})
@@ -221,10 +232,7 @@ class ClientRun : public std::enable_shared_from_this<ClientRun> {
   Plan plan_;
 };
 
-}  // namespace
-
-void send_orders(ClientPorts ports, Submit submit, std::shared_ptr<const Directory> directory,
-                 UtcTime now, OrdersDone done) {
+std::vector<hl7::Order> orders_in(Submit& submit) {
   std::vector<hl7::Order> orders;
   for (Request& request : submit.requests) {
     hl7::Order& order = orders.emplace_back();
@@ -233,6 +241,16 @@ void send_orders(ClientPorts ports, Submit submit, std::shared_ptr<const Directo
     order.time = hl7::unsealed(order.request.sealed).order_time;
     order.states_order = true;
   }
+  return orders;
+}
+
+}  // namespace
+
+void send_orders(ClientPorts ports, Submit submit, std::shared_ptr<const Directory> directory,
+                 UtcTime now, OrdersDone done) {
+  std::vector<hl7::Order> orders;
+  if (!telemetry::completes("form_reading", [&] { orders = orders_in(submit); }))
+    return done(std::vector(submit.requests.size(), failed()));
   std::make_shared<ClientRun>(std::move(ports), std::move(orders), std::move(directory), now,
                               std::move(done))
       ->begin_round();

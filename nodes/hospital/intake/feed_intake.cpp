@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "actors/core/delivery/report_message.hpp"
+#include "actors/core/room/canonical.hpp"
 #include "messages/hl7/engines/engine_result.hpp"
 #include "messages/hl7/orders/fields.hpp"
 #include "messages/hl7/orders/map.hpp"
@@ -14,6 +15,7 @@
 #include "nodes/hospital/intake/trial_room.hpp"
 #include "nodes/hospital/live_feed.hpp"
 #include "nodes/hospital/refusals.hpp"
+#include "ops/telemetry/exception_boundary.hpp"
 #include "ops/telemetry/log.hpp"
 
 namespace vigie::hospital {
@@ -127,6 +129,31 @@ void log_not_taken(const Prepared& prepared, Errc code) {
                           {"advice", advice}});
 }
 
+/// As much as can be read of a frame whose reading threw. Any step may be the one that throws.
+Prepared unreadable(const std::vector<LiveFeed*>& candidates, std::string_view frame) {
+  const auto active =
+      std::ranges::find_if(candidates, [](auto* one) { return one->feed.has_value(); });
+  Prepared out;
+  out.feed = active == candidates.end() ? candidates.front() : *active;
+  out.content = internal_error();
+  out.facts.feed = out.feed->settings.name;
+  out.facts.content = room::hash_of(frame).low;
+  (void)telemetry::completes("hl7_header", [&] {
+    out.header = hl7::read_header(frame, {});
+    out.facts = message_facts(frame, out.header, *out.feed, {});
+    out.facts.hospital = likely_hospital(frame, out.header, candidates);
+  });
+  for (LiveFeed* one : candidates) {
+    if (one->feed && std::ranges::count(one->feed->establishments, out.facts.hospital,
+                                        &hl7::FeedEstablishment::id) > 0) {
+      out.feed = one;
+      out.facts.feed = one->settings.name;
+      break;
+    }
+  }
+  return out;
+}
+
 }  // namespace
 
 FeedIntake::FeedIntake(OrderRun::Ports ports, TrialRoom& trial, SendAttempts& attempts,
@@ -175,7 +202,7 @@ std::optional<SendAttempts::Sender> FeedIntake::sender_of(const Prepared& prepar
   return std::nullopt;
 }
 
-Prepared FeedIntake::prepare(const std::vector<LiveFeed*>& candidates, const Frame& frame) {
+Prepared FeedIntake::read(const std::vector<LiveFeed*>& candidates, const Frame& frame) const {
   Prepared chosen = choose_feed(candidates, frame);
   const std::string name = new_name_in(chosen);
   if (!name.empty() && candidates.size() > 1 && begins_with(chosen, hl7::Action::update_context)) {
@@ -192,6 +219,13 @@ Prepared FeedIntake::prepare(const std::vector<LiveFeed*>& candidates, const Fra
   chosen.facts = message_facts(frame.content, chosen.header, *chosen.feed,
                                orders ? orders->front().request.establishment
                                       : likely_hospital(frame.content, chosen.header, candidates));
+  return chosen;
+}
+
+Prepared FeedIntake::prepare(const std::vector<LiveFeed*>& candidates, const Frame& frame) {
+  Prepared chosen;
+  if (!telemetry::completes("hl7_reading", [&] { chosen = read(candidates, frame); }))
+    chosen = unreadable(candidates, frame.content);
   if (chosen.written) chosen.feed->feed->written = chosen.written;
   metrics_.feed_messages.of(chosen.feed->settings.name).add();
   if (router_) chosen.bytes = frame.content;
@@ -260,8 +294,7 @@ void FeedIntake::take_acknowledgement(const Prepared& prepared,
   if (!feed.feed) return done({{}, true});
   hl7::Header header = prepared.header;
   header.application_ack = "NE";
-  const Reply reply{hl7::build_ack(header, *feed.feed, hl7::Taken{}, next_id(),
-                                   hl7::timestamp(feed.clock.at(utc_now())))};
+  const Reply reply = acknowledge(header, feed, hl7::Taken{});
   const auto& ack = std::get<hl7::AckReading>(prepared.content);
   if (!ack.is_rejection() || feed.settings.trial || feed.settings.engine) return done(reply);
   rejections_.add({ack, prepared.facts.hospital, feed.settings.name, directory_},
@@ -277,11 +310,19 @@ void FeedIntake::take_rejection(LiveFeed& feed, const hl7::AckReading& ack) {
 
 /// A local room's list ends with that room, so the shared room gets each entry too.
 void FeedIntake::list_refusal(const Prepared& prepared, const Verdict& verdict) {
-  if (prepared.feed->settings.trial || prepared.feed->settings.engine) return;
+  const hl7::Refusal* refusal = refusal_in(verdict);
+  const bool is_internal = refusal && is_internal_error(*refusal);
+  if (prepared.feed->settings.trial || (prepared.feed->settings.engine && !is_internal)) return;
   refused_.answered(prepared.facts, verdict);
   if (local_room_ && local_room_->phase() == LocalRoomPort::Phase::open) {
     refused_locally_->answered(prepared.facts, verdict);
   }
+}
+
+void FeedIntake::list_lost(LiveFeed& feed, const std::string& content) {
+  hl7::Refusal refusal = internal_error();
+  refusal.text += ". L'établissement l'ignore : son message a été acquitté pendant l'autonomie";
+  list_refusal(unreadable({&feed}, content), {hl7::Answer(std::move(refusal)), {}});
 }
 
 void FeedIntake::second_passed() {
@@ -393,9 +434,29 @@ Reply FeedIntake::reply_to(const Prepared& prepared, const Verdict& verdict) {
                              {{"feed", name}, {"received", refusal->received}});
     }
   }
-  const std::string time = hl7::timestamp(prepared.feed->clock.at(utc_now()));
-  if (prepared.feed->settings.trial) trial_.note(name, time, prepared.header.control_id, answer);
-  return {hl7::build_ack(prepared.header, *prepared.feed->feed, answer, next_id(), time), false};
+  if (prepared.feed->settings.trial) {
+    trial_.note(name, hl7::timestamp(prepared.feed->clock.at(utc_now())),
+                prepared.header.control_id, answer);
+  }
+  return acknowledge(prepared.header, *prepared.feed, answer);
+}
+
+/// If the message's own header cannot be echoed, its id alone must do.
+Reply FeedIntake::acknowledge(const hl7::Header& header, const LiveFeed& feed,
+                              const hl7::Answer& answer) {
+  Reply reply;
+  const auto echoes = [&](const hl7::Header& echoed) {
+    return telemetry::completes("hl7_acknowledgement", [&] {
+      reply.messages = hl7::build_ack(echoed, *feed.feed, answer, next_id(),
+                                      hl7::timestamp(feed.clock.at(utc_now())));
+    });
+  };
+  if (echoes(header)) return reply;
+  hl7::Header plain;
+  plain.found = true;
+  plain.control_id = header.control_id;
+  reply.reset = !echoes(plain);
+  return reply;
 }
 
 /// At most 19 signs: MSH-10 has room for 20.

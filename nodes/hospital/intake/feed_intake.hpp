@@ -74,6 +74,7 @@ class FeedIntake {
   void set_router(Router& router, LocalRoomPort& local_room);
   /// Parses a stored message of `feed` again. @param positions Of the orders that are wanted.
   /// @errors Errc::busy: there is no directory yet; any other: the feed no longer accepts it.
+  /// The caller provides the exception boundary.
   Result<Received> parse(LiveFeed& feed, const std::string& content,
                          const std::vector<std::size_t>& positions);
 
@@ -84,11 +85,14 @@ class FeedIntake {
   void run(Prepared prepared, std::function<void(Reply)> done);
   /// For the results connection: the hospital rejects a message that it had acknowledged.
   void take_rejection(LiveFeed& feed, const hl7::AckReading& ack);
+  /// Shows the regulators a stored message that was acknowledged, and that cannot be replayed.
+  void list_lost(LiveFeed& feed, const std::string& content);
   void second_passed();
 
  private:
   void take_acknowledgement(const Prepared& prepared, const std::function<void(Reply)>& done);
   void list_refusal(const Prepared& prepared, const Verdict& verdict);
+  Prepared read(const std::vector<LiveFeed*>& candidates, const Frame& frame) const;
   Prepared understand(LiveFeed& feed, const Frame& frame) const;
   Prepared choose_feed(const std::vector<LiveFeed*>& candidates, const Frame& frame) const;
   std::optional<SendAttempts::Sender> sender_of(const Prepared& prepared, bool is_only_feed) const;
@@ -96,6 +100,7 @@ class FeedIntake {
   Received received_in(Prepared& prepared);
   OrderRun::Ports ports_of(const LiveFeed& feed) const;
   Reply reply_to(const Prepared& prepared, const Verdict& verdict);
+  Reply acknowledge(const hl7::Header& header, const LiveFeed& feed, const hl7::Answer& answer);
   std::string next_id();
 
   OrderRun::Ports ports_;

@@ -12,6 +12,7 @@
 #include "nodes/hospital/memory/patient_facts.hpp"
 #include "nodes/hospital/memory/patient_memory.hpp"
 #include "nodes/hospital/refusals.hpp"
+#include "ops/telemetry/exception_boundary.hpp"
 
 namespace vigie::hospital {
 namespace {
@@ -19,11 +20,6 @@ namespace {
 constexpr int conflicts_max = 3;
 /// Single commands are not checked against the memos, so they are the last resort.
 constexpr int outdated_batches_max = 16;
-
-std::vector<hl7::Order> completed(std::vector<hl7::Order> orders, std::string_view federation) {
-  for (hl7::Order& order : orders) complete(order, federation);
-  return orders;
-}
 
 bool is_new_order(const hl7::Order& order) { return order.action == hl7::Action::submit; }
 bool is_new_ultrasound(const hl7::Order& order) { return is_new_order(order) && order.ultrasound; }
@@ -151,8 +147,7 @@ Verdict OrderOutcome::verdict(const std::vector<Exam>& records, const Directory&
 OrderRun::OrderRun(Ports ports, Context context, std::vector<hl7::Order> orders)
     : ports_(std::move(ports)),
       context_(std::move(context)),
-      orders_(completed(std::move(orders), context_.federation)),
-      lookups_(orders_, context_.federation, OrderSource::feed),
+      orders_(std::move(orders)),
       outcome_(context_.can_tell) {}
 
 template <class Value>
@@ -160,8 +155,9 @@ std::function<void(Value)> OrderRun::await(State state, void (OrderRun::*handler
   state_ = state;
   return [self = shared_from_this(), state, handler](Value value) {
     self->ports_.inbox->post([self, state, handler, value = std::move(value)] {
+      if (self->state_ == State::done) return;  // the port threw after it had taken this callback
       VIGIE_ASSERT(self->state_ == state);
-      ((*self).*handler)(value);
+      self->advance([&] { ((*self).*handler)(value); });
     });
   };
 }
@@ -169,6 +165,17 @@ std::function<void(Value)> OrderRun::await(State state, void (OrderRun::*handler
 void OrderRun::start(std::function<void(Verdict)> done) {
   VIGIE_ASSERT(state_ == State::idle);
   done_ = std::move(done);
+  advance([this] { begin(); });
+}
+
+void OrderRun::advance(const std::function<void()>& work) {
+  if (!telemetry::completes("hl7_planning", work)) refuse(internal_error());
+  if (state_ == State::done) std::exchange(done_, nullptr)(std::move(*verdict_));
+}
+
+void OrderRun::begin() {
+  for (hl7::Order& order : orders_) complete(order, context_.federation);
+  lookups_.emplace(orders_, context_.federation, OrderSource::feed);
   if (std::ranges::any_of(orders_, is_new_ultrasound)) {
     // A feed without notices learns of the refusal only by AE, which says that nothing was stored.
     if (!context_.can_tell && std::ranges::count_if(orders_, is_new_order) > 1) {
@@ -180,34 +187,34 @@ void OrderRun::start(std::function<void(Verdict)> done) {
 }
 
 void OrderRun::look_up() {
-  ports_.lookup.find(lookups_.queries(), await(State::looking_up, &OrderRun::on_found));
+  ports_.lookup.find(lookups_->queries(), await(State::looking_up, &OrderRun::on_found));
 }
 
 bool OrderRun::keeps_memos() const { return room::levels::keeps_memos(ports_.lookup.level()); }
 
 std::variant<Plan, hl7::Refusal> OrderRun::plan_for(bool is_sure) const {
-  return plan_with_memory(lookups_,
+  return plan_with_memory(*lookups_,
                           {*context_.directory, context_.federation, ports_.lookup.level(), is_sure,
                            new_orders_ == NewOrders::differ, context_.unknown_status, context_.time,
                            OrderSource::feed, archived_});
 }
 
 void OrderRun::on_found(const Found& found) {
-  lookups_.take_exams(found);
+  lookups_->take_exams(found);
   if (!keeps_memos()) return on_recalled({});
-  ports_.lookup.recall(lookups_.keys(), await(State::looking_up, &OrderRun::on_recalled));
+  ports_.lookup.recall(lookups_->keys(), await(State::looking_up, &OrderRun::on_recalled));
 }
 
 void OrderRun::on_recalled(const std::vector<Memo>& found) {
   std::vector<Memo> memos = found;
-  if (context_.merges) context_.merges->recall(lookups_.keys(), memos);
-  lookups_.take_memos(std::move(memos)) ? look_up() : read_archive();
+  if (context_.merges) context_.merges->recall(lookups_->keys(), memos);
+  lookups_->take_memos(std::move(memos)) ? look_up() : read_archive();
 }
 
 /// A new order never waits for the disk.
 void OrderRun::read_archive() {
   std::vector<ExamId> closed;
-  for (const Exam* exam : lookups_.exams()) {
+  for (const Exam* exam : lookups_->exams()) {
     if (has_left(*exam)) closed.push_back(exam->id);
   }
   if (closed.empty() || !ports_.archive || std::ranges::all_of(orders_, is_new_order))
@@ -268,7 +275,7 @@ void OrderRun::propose_next() {
 }
 
 void OrderRun::propose_batch(bool checks_exams) {
-  Batch batch = lookups_.guard(checks_exams ? lookups_.queries().size() : 0);
+  Batch batch = lookups_->guard(checks_exams ? lookups_->queries().size() : 0);
   for (const Step& step : plan_.steps) batch.steps.push_back(batched(step));
   ports_.intake.propose(std::move(batch), await(State::proposing, &OrderRun::on_batch_answer));
 }
@@ -344,13 +351,13 @@ void OrderRun::on_read_back(const Found& found) {
   Verdict verdict = outcome_.verdict(records, *context_.directory);
   const bool is_taken = std::holds_alternative<hl7::Taken>(std::get<hl7::Answer>(verdict.answer));
   if (is_taken && context_.merges && !keeps_memos())
-    context_.merges->remember(orders_, lookups_.memos());
+    context_.merges->remember(orders_, lookups_->memos());
   finish(std::move(verdict));
 }
 
 void OrderRun::finish(Verdict verdict) {
   state_ = State::done;
-  std::exchange(done_, nullptr)(std::move(verdict));
+  verdict_ = std::move(verdict);
 }
 
 }  // namespace vigie::hospital

@@ -7,9 +7,9 @@
 //   proposing    the room's answer    reading_back; looking_up if the plan was outdated
 //   reading_back the changed exams    done
 //
-// Every state can also end in done, with a refusal or an error. A plan that has several commands,
-// or relies on an exam being absent or on memos, is a Batch: the room repeats the lookups and
-// applies all or none.
+// Every state can also end in done, with a refusal, an error or an exception. A plan that has
+// several commands, or relies on an exam being absent or on memos, is a Batch: the room repeats the
+// lookups and applies all or none.
 //
 // Below level 9, and when a batch is too large, outdated too often or in conflict with itself,
 // the commands are proposed one by one, new requests first. If a later one is refused, the answer
@@ -19,6 +19,7 @@
 #include <cstddef>
 #include <functional>
 #include <memory>
+#include <optional>
 #include <string>
 #include <variant>
 #include <vector>
@@ -132,6 +133,9 @@ class OrderRun : public std::enable_shared_from_this<OrderRun> {
   /// Enters `state`. @return a callback for any thread, which runs `handler` on the listener's.
   template <class Value>
   std::function<void(Value)> await(State state, void (OrderRun::*handler)(const Value&));
+  /// Runs `work` inside the exception boundary, and then passes on the verdict if there is one.
+  void advance(const std::function<void()>& work);
+  void begin();
   void make_plan();
   bool keeps_memos() const;
   std::variant<Plan, hl7::Refusal> plan_for(bool is_sure) const;
@@ -143,9 +147,10 @@ class OrderRun : public std::enable_shared_from_this<OrderRun> {
   Ports ports_;
   Context context_;
   std::vector<hl7::Order> orders_;
-  OrderLookups lookups_;
+  std::optional<OrderLookups> lookups_;  ///< from begin() on
   std::vector<Exam> archived_;
   std::function<void(Verdict)> done_;
+  std::optional<Verdict> verdict_;
 
   State state_ = State::idle;
   Replica replica_ = Replica::may_lag;

@@ -97,9 +97,14 @@ void RefusedOrders::refused(const MessageFacts& message, const hl7::Refusal& ref
   // The patient of a result is read only if it is about a hazard.
   const bool is_result =
       hl7::is_result_type(message.type) && refusal.place.text().starts_with("PID");
-  const auto orders = is_result ? std::vector<hl7::Outline::Order>(1) : orders_at_stake(message);
+  auto orders = is_result ? std::vector<hl7::Outline::Order>(1) : orders_at_stake(message);
+  // After an exception, nothing is known about how much the message matters.
+  const bool is_other = orders.empty() && is_internal_error(refusal);
+  if (is_other) orders.emplace_back();
   for (const hl7::Outline::Order& order : orders) {
-    const std::string_view heading = is_result ? "Résultat refusé" : refusal_heading(order.control);
+    const std::string_view heading = is_other    ? "Message refusé"
+                                     : is_result ? "Résultat refusé"
+                                                 : refusal_heading(order.control);
     if (is_routine(refusal, heading, orders.size())) continue;
     NoteRefusedOrder entry;
     entry.hospital = message.hospital;
@@ -110,8 +115,8 @@ void RefusedOrders::refused(const MessageFacts& message, const hl7::Refusal& ref
     entry.feed = message.feed;
     entry.control = order.control;
     entry.order = order.number;
-    entry.reason =
-        std::string(message.type == "ADT" ? "Allergie refusée" : heading) + " : " + refusal.text;
+    entry.reason = std::string(message.type == "ADT" && !is_other ? "Allergie refusée" : heading) +
+                   " : " + refusal.text;
     queue(room::refusal_key(entry.hospital, entry.subject), entry);
   }
   flush();

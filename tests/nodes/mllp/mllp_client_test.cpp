@@ -1,6 +1,7 @@
 // Reports on their way to a hospital: the same bytes until it has acknowledged them.
 #include <algorithm>
 #include <future>
+#include <stdexcept>
 
 #include "messages/hl7/text/base64.hpp"
 #include "tests/nodes/mllp/door_fixture.hpp"
@@ -450,6 +451,17 @@ TEST(ReportPdf, RenderingDelaysNoOrderAndKeepsTheOrderOfReports) {
   EXPECT_EQ(receive_document(results), "A1 application/pdf");
   EXPECT_EQ(receive_document(results), "A3 application/pdf");
   EXPECT_TRUE(bench.metrics.reaches("vigie_report_pdfs_total ok", 2));
+}
+
+TEST(ReportPdf, AfterAnExceptionTheReportIsDeliveredAsText) {
+  Hospital hospital;
+  Outcomes outcomes;
+  Bench bench({wanting_pdf(hospital)}, quick(), true, no_names,
+              [](const auto&) -> Result<std::string> { throw std::out_of_range("substr"); });
+  bench.door.send(job_with_patient(1), outcomes.note());
+  Socket results = hospital.accept();
+  EXPECT_EQ(receive_document(results), "A1 text/plain");
+  EXPECT_EQ(outcomes.at(0).first, SendOutcome::delivered);
 }
 
 TEST(ReportPdf, AfterAFailureTheReportIsDeliveredAsTextAndCounted) {
