@@ -19,6 +19,8 @@ class RoomPair {
   const room::Room& room() const { return first_; }
   const room::State& state() const { return first_.state(); }
   const std::vector<room::ArchivedExam>& archive() const { return archive_; }
+  /// To the last proposal that was applied.
+  const Answer& answer() const { return answer_; }
 
   /// @return Errc::bad_value, and nothing is applied, if the codec refuses the proposal.
   Errc apply(const Proposal& sent, FedTime at) {
@@ -26,7 +28,8 @@ class RoomPair {
     if (!proposal) return Errc::bad_value;
     const LogIndex index = next(first_.applied());
     room::Effects first_effects, second_effects;
-    const Errc code = first_.apply(index, at, *proposal, first_effects).code;
+    answer_ = first_.apply(index, at, *proposal, first_effects);
+    const Errc code = answer_.code;
     if (code != Errc::ok && std::holds_alternative<Batch>(proposal->command)) {
       proposal->command = Batch{};
     }
@@ -58,6 +61,7 @@ class RoomPair {
 
   room::Room first_, second_;
   std::vector<room::ArchivedExam> archive_;
+  Answer answer_;
 };
 
 }  // namespace vigie::fuzz

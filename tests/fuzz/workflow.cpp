@@ -28,7 +28,7 @@ class Workflow {
   explicit Workflow(Input& input) : in_(input) {
     require(shared_, from_node({1}, ApplyDirectory{directory_with_all_roles()}));
     require(shared_, from_node({1}, SetLevel{level_max}));
-    log_in(shared_, {});
+    log_in_everyone(shared_, {}, now_);
     require(shared_, WorkflowProposals(in_, shared_.room()).from_permitted_sender(TakeDuty{}));
   }
 
@@ -42,20 +42,6 @@ class Workflow {
   void require(RoomPair& pair, const Proposal& proposal) const {
     check(pair.apply(proposal, now_) == Errc::ok,
           "the room accepts " + std::string(name_of(proposal.command)));
-  }
-
-  void log_in(RoomPair& pair, SiteId only_site) const {
-    for (const Person& person : pair.room().directory().people) {
-      for (std::size_t number = 1; number < role_count; ++number) {
-        const auto role = static_cast<Role>(number);
-        if (!person.roles.contains(role)) continue;
-        const SiteId site = only_site ? only_site : person.site;
-        const SessionId session{person.id.value * role_count + number};
-        Proposal proposal = from_node(site, Attach{session, {1}, {}, role, site, ""});
-        proposal.key = key_of(person.id);
-        pair.apply(proposal, now_);
-      }
-    }
   }
 
   Millis pause() {
@@ -98,7 +84,7 @@ class Workflow {
     if (local_.emplace().apply(from_node(isolated_site, founding), now_) != Errc::ok) {
       return local_.reset();
     }
-    log_in(*local_, isolated_site);
+    log_in_everyone(*local_, isolated_site, now_);
   }
 
   void copy_to_local_room() {

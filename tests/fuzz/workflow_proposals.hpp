@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "tests/fuzz/proposals.hpp"
+#include "tests/fuzz/room_pair.hpp"
 
 namespace vigie::fuzz {
 
@@ -28,6 +29,21 @@ inline Proposal from_session(const room::Session& session, Command command) {
   proposal.request = next(session.last_request);
   proposal.command = std::move(command);
   return proposal;
+}
+
+/// @param only_site The centre of a local room; 0 for the shared room.
+inline void log_in_everyone(RoomPair& pair, SiteId only_site, FedTime now) {
+  for (const Person& person : pair.room().directory().people) {
+    for (std::size_t number = 1; number < role_count; ++number) {
+      const auto role = static_cast<Role>(number);
+      if (!person.roles.contains(role)) continue;
+      const SiteId site = only_site ? only_site : person.site;
+      const SessionId session{person.id.value * role_count + number};
+      Proposal proposal = from_node(site, Attach{session, {1}, {}, role, site, ""});
+      proposal.key = key_of(person.id);
+      pair.apply(proposal, now);
+    }
+  }
 }
 
 class WorkflowProposals : private Proposals {
