@@ -17,6 +17,14 @@ Clients::Clients(const LinkSettings& settings, Handler& handler)
       handler_(handler),
       queue_({settings.budget_burst, settings.waiting_bytes_per_key, settings.waiting_bytes}) {}
 
+/// A leaked socket that reconnects by itself sends nothing, so no key can be charged for it.
+void Clients::on_accepted(int descriptor) {
+  silent_.emplace_back(descriptor, port_);
+  if (silent_.size() <= settings_.silent_connections) return;
+  silent_.front().shut_down();
+  silent_.pop_front();
+}
+
 void Clients::on_frame(BootTime now, ConnectionId connection, const PublicKey& key, int descriptor,
                        std::string bytes) {
   const std::size_t weight = bytes.size() + frame_overhead_bytes;
@@ -24,11 +32,25 @@ void Clients::on_frame(BootTime now, ConnectionId connection, const PublicKey& k
   if (const auto client = clients_.find(connection); client != clients_.end()) {
     client->second.last_frame = ++frame_count_;
   } else {
+    const TcpSocket socket = claim_socket(connection, descriptor);
     make_room(now, key);
-    clients_.emplace(connection, Client{key, {descriptor, port_}, ++frame_count_});
+    clients_.emplace(connection, Client{key, socket, ++frame_count_});
   }
   if (queue_.is_slowed(now, key)) slowed_.insert(key);
   if (queue_.is_full(key)) close(ConnectionId{queue_.largest_backlog(key).connection});
+}
+
+/// A frame may be read after its connection has closed and a later one has got its descriptor.
+/// ZeroMQ numbers connections in order, so the socket belongs to the one with the later number.
+TcpSocket Clients::claim_socket(ConnectionId connection, int descriptor) {
+  const TcpSocket socket(descriptor, port_);
+  std::erase(silent_, socket);
+  for (auto& [other, client] : clients_) {
+    if (client.socket != socket) continue;
+    if (static_cast<std::int32_t>(other.value - connection.value) > 0) return {};
+    client.socket = {};
+  }
+  return socket;
 }
 
 /// A new connection is never refused: the one that has been idle longest gives way to it.
@@ -69,6 +91,7 @@ void Clients::forget_closed(BootTime now) {
     if (!is_served && !client.socket.is_open()) closed.push_back(connection);
   }
   for (const ConnectionId connection : closed) forget(connection);
+  std::erase_if(silent_, [](const TcpSocket& socket) { return !socket.is_open(); });
   check_at_ = now + 1_s;
 }
 

@@ -5,6 +5,7 @@
 #pragma once
 
 #include <cstdint>
+#include <deque>
 #include <map>
 #include <optional>
 #include <set>
@@ -22,6 +23,8 @@ class Clients {
 
   /// Of the listener; call it before the first frame.
   void set_port(std::uint16_t port) { port_ = port; }
+  /// A new TCP connection, whose key is not known yet.
+  void on_accepted(int descriptor);
   /// @param descriptor Of the TCP connection that carried the frame.
   void on_frame(BootTime now, ConnectionId connection, const PublicKey& key, int descriptor,
                 std::string bytes);
@@ -48,6 +51,7 @@ class Clients {
     std::optional<std::int64_t> frames_granted = {};
   };
 
+  TcpSocket claim_socket(ConnectionId connection, int descriptor);
   void make_room(BootTime now, const PublicKey& key);
   void close(ConnectionId connection);
   void forget_closed(BootTime now);
@@ -61,6 +65,7 @@ class Clients {
   std::uint16_t port_ = 0;
   BootTime check_at_;                       ///< the next forget_closed()
   std::map<ConnectionId, Client> clients_;  ///< those that have sent a frame
+  std::deque<TcpSocket> silent_;            ///< those that have not, oldest first
   std::set<ConnectionId> gone_;             ///< for report()
   std::set<PublicKey> slowed_;              ///< for report()
 };

@@ -148,6 +148,7 @@ struct LinkSettings {
   std::size_t waiting_bytes_per_key = 1024 * 1024;
   std::size_t waiting_bytes = 8 * 1024 * 1024;
   std::size_t connections_per_key = 128;  ///< a further one closes the one that is idle longest
+  std::size_t silent_connections = 4096;  ///< without a frame so far; then the oldest is closed
   std::int64_t unread_frames = 10'000;    ///< see Link::grant_frames()
   Heartbeat client_heartbeat{1000_ms, 3000_ms};
   Heartbeat peer_heartbeat{200_ms, 600_ms};

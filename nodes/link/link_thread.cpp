@@ -27,7 +27,7 @@ constexpr std::int64_t client_cost_per_round_us = 20'000;
 
 /// Order of the fixed descriptors in waits_; the monitors follow.
 struct Wait {
-  enum : std::size_t { mail, peers, clients, peer_zap, client_zap, fixed };
+  enum : std::size_t { mail, peers, clients, peer_zap, client_zap, accepts, fixed };
 };
 
 /// Signals are for the main thread.
@@ -58,6 +58,7 @@ struct LinkThread::Sockets {
         client_zap(client_context, true, std::move(client_judge)),
         peer_router(make_router(peer_context, settings, kind_of_peers(settings))),
         client_router(make_router(client_context, settings, kind_of_clients(settings))),
+        accepts(client_context, client_router, "accepts", ZMQ_EVENT_ACCEPTED),
         peers(peer_context, settings, stats, handler, std::move(found)) {}
 
   zmq::context_t peer_context{1};
@@ -66,6 +67,7 @@ struct LinkThread::Sockets {
   ZapHandler client_zap;
   zmq::socket_t peer_router;
   zmq::socket_t client_router;
+  Monitor accepts;  ///< after `client_router`: destroyed first
   Peers peers;
 };
 
@@ -257,6 +259,7 @@ void LinkThread::loop() {
     dispatch(own);
     if (stop) return handler_.on_stopping();
     if (std::exchange(zap_ready_, false)) {
+      for (int fd = -1; sockets_->accepts.next(&fd);) clients_.on_accepted(fd);
       sockets_->peer_zap.answer(stats_.refused);
       sockets_->client_zap.answer(stats_.refused);
     }
@@ -445,6 +448,7 @@ void LinkThread::build_waits() {
   waits_[Wait::clients] = wait_on(descriptor(sockets_->client_router));
   waits_[Wait::peer_zap] = wait_on(descriptor(sockets_->peer_zap.socket()));
   waits_[Wait::client_zap] = wait_on(descriptor(sockets_->client_zap.socket()));
+  waits_[Wait::accepts] = wait_on(descriptor(sockets_->accepts.socket()));
   for (const int fd : sockets_->peers.descriptors()) waits_.push_back(wait_on(fd));
 }
 
@@ -475,7 +479,7 @@ void LinkThread::sleep() {
   mailbox_.awake(fired(Wait::mail));
   peers_ready_ |= fired(Wait::peers);
   clients_ready_ |= fired(Wait::clients);
-  zap_ready_ |= fired(Wait::peer_zap) || fired(Wait::client_zap);
+  zap_ready_ |= fired(Wait::peer_zap) || fired(Wait::client_zap) || fired(Wait::accepts);
   for (std::size_t at = Wait::fixed; at < waits_.size(); ++at) monitors_ready_ |= fired(at);
 }
 

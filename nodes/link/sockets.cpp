@@ -121,17 +121,19 @@ Monitor::Monitor(zmq::context_t& context, zmq::socket_t& watched, const std::str
   const std::string address = "inproc://monitor-" + name;
   if (zmq_socket_monitor(watched.handle(), address.c_str(), events) != 0) throw zmq::error_t();
   set(pair_, ZMQ_LINGER, 0);
+  set(pair_, ZMQ_RCVHWM, 0);  // a full queue would block the I/O thread
   pair_.connect(address);
 }
 
 Monitor::~Monitor() { zmq_socket_monitor(watched_.handle(), nullptr, 0); }
 
-std::optional<int> Monitor::next() {
+std::optional<int> Monitor::next(int* value) {
   zmq::message_t event;
   if (zmq_msg_recv(event.handle(), pair_.handle(), ZMQ_DONTWAIT) < 0) return std::nullopt;
   std::uint16_t number = 0;
-  VIGIE_ASSERT(event.size() >= sizeof number);
+  VIGIE_ASSERT(event.size() >= sizeof number + sizeof *value);
   std::memcpy(&number, event.data(), sizeof number);
+  if (value) std::memcpy(value, event.data<char>() + sizeof number, sizeof *value);
   while (event.more() && zmq_msg_recv(event.handle(), pair_.handle(), ZMQ_DONTWAIT) >= 0) {
   }
   return number;

@@ -56,7 +56,8 @@ class Monitor {
   Monitor& operator=(const Monitor&) = delete;
 
   /// The next event (ZMQ_EVENT_*), if any is waiting.
-  std::optional<int> next();
+  /// @param value Gets the event's value, which is a descriptor for most.
+  std::optional<int> next(int* value = nullptr);
   zmq::socket_t& socket() { return pair_; }
 
  private:

@@ -10,16 +10,19 @@ namespace vigie::link {
 
 class TcpSocket {
  public:
+  /// A closed one.
+  TcpSocket() = default;
   /// Counts as closed unless `descriptor` is a connection to the listener at `port`.
   TcpSocket(int descriptor, std::uint16_t port);
 
   bool is_open() const;
   /// Both ends then see the connection close. Does nothing if it is closed already.
   void shut_down() const;
+  bool operator==(const TcpSocket&) const = default;
 
  private:
-  int descriptor_;
-  std::uint64_t cookie_;  ///< 0: closed
+  int descriptor_ = -1;
+  std::uint64_t cookie_ = 0;  ///< 0: closed
 };
 
 }  // namespace vigie::link

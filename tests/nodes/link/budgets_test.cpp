@@ -110,6 +110,18 @@ TEST_F(Budgets, ALeakingPoolLosesItsIdlestConnection) {
   for (Client* client : {active.get(), bystander.get(), newest.get()}) expect_service(*client);
 }
 
+TEST_F(Budgets, ConnectionsThatSendNothingAreLimitedToo) {
+  settings_.silent_connections = 1;
+  open();
+  auto served = connect(other_);
+  Client oldest(link_->client_endpoint(), faulty_, node_.public_key);
+  ASSERT_EQ(oldest.await_event(ZMQ_EVENT_HANDSHAKE_SUCCEEDED), ZMQ_EVENT_HANDSHAKE_SUCCEEDED);
+  const Client newest(link_->client_endpoint(), faulty_, node_.public_key);
+  EXPECT_EQ(oldest.await_event(ZMQ_EVENT_DISCONNECTED), ZMQ_EVENT_DISCONNECTED);
+  expect_service(*served);
+  EXPECT_TRUE(recorder_.read([&] { return recorder_.gone.empty(); }));
+}
+
 TEST_F(Budgets, AClientIsDisconnectedOnceItsReadReceiptsStop) {
   settings_.unread_frames = 5;
   open();
