@@ -7,6 +7,10 @@
 namespace vigie::actors {
 namespace {
 
+bool has_long_view(const Subscribe& wish) {
+  return wish.desk == Desk::all || wish.desk == Desk::regulator;
+}
+
 bool gets_same_events(const Viewer& a, const Viewer& b) {
   const bool has_same_hospital = a.hospital == b.hospital && a.of_hospital == b.of_hospital;
   const bool ignores_hospital = a.of_hospital == a.of_others && b.of_hospital == b.of_others;
@@ -19,38 +23,47 @@ bool gets_same_events(const Viewer& a, const Viewer& b) {
 void Subscriptions::subscribe(Now now, Connection connection, const PublicKey& key,
                               const Subscribe& wish) {
   if (waiting_.is_full(key)) return outbox_.tell(connection, Complaint{Errc::busy, "subscribe"});
-  waiting_.push(now.boot, {key, connection}, wish);
+  const bool is_new = wishes_.insert_or_assign({connection, wish.subscription}, wish).second;
+  // Its own lane, so that a reader's subscription does not wait behind long views.
+  const std::uint8_t lane = has_long_view(wish) ? 1 : 0;
+  if (is_new) waiting_.push(now.boot, {key, connection, lane}, wish.subscription);
   work(now);
   if (waiting_.is_slowed(now.boot, key)) shell_.note_slowed(now, key);
 }
 
 void Subscriptions::work(Now now) {
   while (const auto next = waiting_.pop(now.boot)) {
-    const auto& [source, wish] = *next;
-    serve(source.connection, source.key, wish);
-    waiting_.charge(now.boot, source.key, cost_us(wish));
+    constexpr std::int64_t fixed_us = 100;
+    const auto& [source, number] = *next;
+    const Subscribe wish = wishes_.extract({source.connection, number}).mapped();
+    const bool gets_view = serve(source.connection, source.key, wish) && has_long_view(wish);
+    waiting_.charge(now.boot, source.key, fixed_us + (gets_view ? view_cost_us() : 0));
   }
 }
 
 /// A role actor builds the view later, so its cost is estimated from the size of the waiting room.
-std::int64_t Subscriptions::cost_us(const Subscribe& wish) const {
-  constexpr std::int64_t fixed_us = 100, per_exam_us = 250, view_max_us = 250'000;
-  if (wish.desk == Desk::none || wish.desk == Desk::reader) return fixed_us;
+std::int64_t Subscriptions::view_cost_us() const {
+  constexpr std::int64_t per_exam_us = 250, view_max_us = 250'000;
   const auto exams = static_cast<std::int64_t>(room_.state().exams().size());
-  return fixed_us + std::min(exams * per_exam_us, view_max_us);
+  return std::min(exams * per_exam_us, view_max_us);
 }
 
-void Subscriptions::serve(Connection connection, const PublicKey& key, const Subscribe& wish) {
-  const auto refuse = [&](Errc code) { outbox_.tell(connection, Complaint{code, "subscribe"}); };
+bool Subscriptions::serve(Connection connection, const PublicKey& key, const Subscribe& wish) {
+  const auto refuse = [&](Errc code) {
+    outbox_.tell(connection, Complaint{code, "subscribe"});
+    return false;
+  };
   if (wish.desk == Desk::none) {
     all_.erase({connection, wish.subscription});
-    return ports_.subscribe(connection, wish, {});
+    ports_.subscribe(connection, wish, {});
+    return true;
   }
   const auto viewer = viewer_for(key, wish);
   if (!viewer) return refuse(viewer.error().code);
   if (is_full({connection, wish.subscription}, wish.desk)) return refuse(Errc::limit_reached);
   all_[{connection, wish.subscription}] = {key, wish, *viewer};
   ports_.subscribe(connection, wish, *viewer);
+  return true;
 }
 
 Result<Viewer> Subscriptions::viewer_for(const PublicKey& bytes, const Subscribe& wish) const {
@@ -135,6 +148,8 @@ void Subscriptions::check_qualifications() {
 
 void Subscriptions::lose(Connection connection) {
   waiting_.drop(connection);
+  wishes_.erase(wishes_.lower_bound({connection, 0}),
+                wishes_.upper_bound({connection, UINT32_MAX}));
   std::erase_if(all_, [&](const auto& f) { return f.first.first == connection; });
 }
 

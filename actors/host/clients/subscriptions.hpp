@@ -38,8 +38,9 @@ class Subscriptions : Part {
     Viewer viewer;
   };
   using Address = std::pair<Connection, std::uint32_t>;  ///< and number of the subscription
-  void serve(Connection connection, const PublicKey& key, const Subscribe& wish);
-  std::int64_t cost_us(const Subscribe& wish) const;
+  /// @return false: it is refused.
+  bool serve(Connection connection, const PublicKey& key, const Subscribe& wish);
+  std::int64_t view_cost_us() const;
   /// Whether the connection already has as many other subscriptions of this kind as it may.
   bool is_full(const Address& address, Desk desk) const;
   /// @errors unauthorised, no_session.
@@ -49,7 +50,9 @@ class Subscriptions : Part {
   void end(const Address& address);
 
   std::map<Address, Follower> all_;
-  budget::FairQueue<Subscribe> waiting_{
+  /// Clients repeat a subscription that is not answered, so only the latest of each number waits.
+  std::map<Address, Subscribe> wishes_;
+  budget::FairQueue<std::uint32_t> waiting_{
       {.burst = 2_s, .weight_per_key = 4096, .weight_total = 16'384}};
 };
 

@@ -242,9 +242,12 @@ void QueryRunner::answer(Now now, AskedQuery asked) {
 
 bool QueryRunner::may_start(const budget::Source& source) const {
   if (source.lane == quick_lane) return true;
-  const auto is_own = [&](const auto& job) { return job->asked.key == source.key; };
-  const auto own = static_cast<std::size_t>(std::ranges::count_if(jobs_, is_own));
-  return jobs_.size() < jobs_max && own < jobs_per_key_max;
+  return jobs_.size() < jobs_max && jobs_of(source.key) < jobs_per_key_max;
+}
+
+std::size_t QueryRunner::jobs_of(const PublicKey& key) const {
+  const auto is_own = [&](const auto& job) { return job->asked.key == key; };
+  return static_cast<std::size_t>(std::ranges::count_if(jobs_, is_own));
 }
 
 void QueryRunner::run_waiting(Now now) {
@@ -314,17 +317,26 @@ void QueryRunner::carry_out(Now now, const AskedQuery& asked, QueryOutcome outco
   });
 }
 
-/// Only the first step is charged, so that one long export does not delay its key's other queries.
+/// The later steps are charged only to a key that uses all its places, so that one long export does
+/// not delay its key's other queries.
 void QueryRunner::finish_job(Now now, const std::shared_ptr<Job>& job, bool is_first_step) {
-  std::erase(jobs_, job);
   const AskedQuery& asked = job->asked;
-  if (is_first_step) charge(now, asked.key, job->time_us * query_thread_weight);
-  if (job->is_abandoned) return;
+  const bool is_charged = is_first_step || jobs_of(asked.key) == jobs_per_key_max;
+  std::erase(jobs_, job);
+  const std::int64_t begun_us = ports_.thread_time_us();
+  if (!job->is_abandoned) continue_after(now, *job);
+  const std::int64_t time_us = ports_.thread_time_us() - begun_us;
+  round_time_us_ += time_us;
+  if (!is_charged) return;
+  charge(now, asked.key, job->time_us * query_thread_weight + time_us * room_thread_weight);
+}
+
+void QueryRunner::continue_after(Now now, Job& job) {
+  const AskedQuery& asked = job.asked;
   if (!shell_.good_key(asked.key)) return send(asked, {Errc::unknown_key});
-  if (auto* done = std::get_if<QueryAnswer>(&job->next)) {
+  if (auto* done = std::get_if<QueryAnswer>(&job.next))
     return carry_out(now, asked, std::move(*done));
-  }
-  const QueryStep& step = std::get<QueryStep>(job->next);
+  const QueryStep& step = std::get<QueryStep>(job.next);
   carry_out(now, asked, resume_query(context_of(now, asked), step), false);
 }
 

@@ -78,9 +78,11 @@ class QueryRunner : Part {
 
   QueryContext context_of(Now now, const AskedQuery& asked);
   bool may_start(const budget::Source& source) const;
+  std::size_t jobs_of(const PublicKey& key) const;
   void run_waiting(Now now);
   void charge(Now now, const PublicKey& key, std::int64_t cost_us);
   void finish_job(Now now, const std::shared_ptr<Job>& job, bool is_first_step);
+  void continue_after(Now now, Job& job);
   void send(const AskedQuery& asked, const QueryAnswer& reply);
 
   const NodeView& node_;

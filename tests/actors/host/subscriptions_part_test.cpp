@@ -21,9 +21,10 @@ TEST(Subscriptions, ALoopWaitsForItsBudgetAndDelaysNoOtherKey) {
   followers.subscribe(rig.now, 5, key_of(p_head), all_events);
   EXPECT_EQ(rig.subscribed.back().first, 5u);
   EXPECT_EQ(rig.shell.slowed.listed().size(), 1u);
+  const std::size_t served = rig.subscribed.size();
   rig.pass(1_s);
   followers.work(rig.now);
-  EXPECT_EQ(rig.subscribed.size(), loop + 1);
+  EXPECT_EQ(rig.subscribed.size(), served + 1) << "the repetitions wait as one";
 }
 
 TEST(Subscriptions, MaySeeNothingMoreOnceTheirKeyIsRevoked) {
