@@ -11,7 +11,7 @@ sys.dont_write_bytecode = True
 sys.path.insert(0, os.path.dirname(os.path.abspath(__file__)))
 import demo  # noqa: E402
 
-EXAMPLE = Path(__file__).resolve().parents[1] / "released/sdk-example-04089d81.tar.xz"
+EXAMPLE = Path(__file__).resolve().parents[1] / "released/sdk/example-04089d81.tar.xz"
 RELEASED_VERSIONS = ("0.1", "0.1.0", "0.2", "0.2.0")
 
 
