@@ -250,6 +250,8 @@ void Host::housekeep(Now now) {
   proposals_.expire(now, why_idle());
   reads_.expire(now);
   uploads_.expire(now.boot);
+  for (const EstablishmentId id : shell_.ports.backlogged_hospitals())
+    shell_.slowed.add(now.boot, id);
   shell_.slowed.expire(now.boot);
   service_.housekeep(now);
   service_.update(now);  // the status goes out below in any case

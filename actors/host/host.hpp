@@ -179,9 +179,10 @@ class Host {
                        proposals_,  service_,  presence_,          leadership_transfer_,
                        orders_,     archives_, store_and_forward_, erasure_,
                        timekeeping_};
-  QueryRunner queries_{shell_, node_, archives_};
+  ClientFaults faults_{shell_, local()};
+  QueryRunner queries_{shell_, node_, archives_, faults_};
   Serving serving_{shell_,         node_,  proposals_, leases_,  leadership_, presence_,
-                   subscriptions_, reads_, reopening_, uploads_, queries_};
+                   subscriptions_, reads_, reopening_, uploads_, queries_,    faults_};
   PeerReceiver peer_input_{shell_,  node_,  peers_,    service_,   proposals_,
                            leases_, reads_, archives_, scrubbing_, snapshots_};
 

@@ -3,7 +3,6 @@
 #include <utility>
 #include <variant>
 
-#include "actors/core/room/canonical.hpp"
 #include "actors/core/room/confinement.hpp"
 #include "actors/core/room/context.hpp"
 #include "actors/core/room/levels.hpp"
@@ -16,29 +15,14 @@
 namespace vigie::actors {
 namespace {
 
-/// What the regulators are shown if a client's order cannot be completed.
-NoteRefusedOrder internal_error_of(const room::State& state, const Proposal& proposal) {
-  const Request* request = nullptr;
-  if (const auto* submit = std::get_if<Submit>(&proposal.command)) {
-    if (!submit->requests.empty()) request = &submit->requests.front();
-  } else if (const auto* amend = std::get_if<Amend>(&proposal.command)) {
-    request = &amend->request;
-  } else {
-    const auto* answer = std::get_if<ProvideInfo>(&proposal.command);
-    const Exam* exam =
-        room::find_exam(state, answer ? answer->exam : ExamRef{exam_of(proposal.command), {}});
-    if (exam) request = &exam->request;
-  }
-  NoteRefusedOrder entry;
-  if (request) {
-    entry.hospital = request->establishment;
-    entry.order = request->key.number.substr(0, request->key.number.find('\n'));
-  }
-  entry.subject = room::hash_of("client\n" + entry.order).low;
-  entry.content = proposal.content_hash;
-  entry.feed = "client";
-  entry.reason = "Saisie refusée : Erreur interne de Vigie : à régler par téléphone";
-  return entry;
+/// The order that a command is about; null: unknown.
+const Request* ordered_in(const room::State& state, const Command& command) {
+  if (const auto* submit = std::get_if<Submit>(&command))
+    return submit->requests.empty() ? nullptr : &submit->requests.front();
+  if (const auto* amend = std::get_if<Amend>(&command)) return &amend->request;
+  const auto* answer = std::get_if<ProvideInfo>(&command);
+  const Exam* exam = room::find_exam(state, answer ? answer->exam : ExamRef{exam_of(command), {}});
+  return exam ? &exam->request : nullptr;
 }
 
 }  // namespace
@@ -46,7 +30,7 @@ NoteRefusedOrder internal_error_of(const room::State& state, const Proposal& pro
 Serving::Serving(Shell& shell, const NodeView& node, Proposals& proposals, Leases& leases,
                  const Leadership& leadership, ClientPresence& presence,
                  Subscriptions& subscriptions, Reads& reads, Reopening& reopening, Uploads& uploads,
-                 QueryRunner& queries)
+                 QueryRunner& queries, ClientFaults& faults)
     : Part(shell),
       node_(node),
       proposals_(proposals),
@@ -57,7 +41,8 @@ Serving::Serving(Shell& shell, const NodeView& node, Proposals& proposals, Lease
       reads_(reads),
       reopening_(reopening),
       uploads_(uploads),
-      queries_(queries) {}
+      queries_(queries),
+      faults_(faults) {}
 
 void Serving::on_client(Now now, ClientInput& in) {
   // Version and federation come first: after a bad Hello only another Hello is looked at.
@@ -242,14 +227,16 @@ Result<void> Serving::complete_order(Now now, Proposal& proposal) {
     return {};
   }
   if (!settings_.complete_order) return {};
-  const NoteRefusedOrder entry =
-      internal_error_of(room_.state(), proposal);  // a throw may empty it
+  // An exception may leave the command empty.
+  const Request* order = ordered_in(room_.state(), proposal.command);
+  const EstablishmentId hospital = order ? order->establishment : EstablishmentId{};
+  const std::string number = order ? order->key.number : "";
   const auto complete = [&] {
     settings_.complete_order(room_.state(), nullptr, shell_.utc(now), proposal);
   };
   if (!telemetry::completes("order_completion", complete)) {
-    if (room::levels::keeps_memos(room_.level())) on_local(now, entry, [](const Answer&) {});
-    return bad_value(entry.reason);
+    faults_.list_failed_order(now, hospital, number);
+    return bad_value(failed_order_reason);
   }
   compare_with_twins(proposal.command);
   if (!proposal.follow_up.steps.empty()) proposal.node_key = shell_.own_key;

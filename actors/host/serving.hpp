@@ -5,6 +5,7 @@
 #include <functional>
 
 #include "actors/host/base/shell.hpp"
+#include "actors/host/clients/client_faults.hpp"
 #include "actors/host/clients/reads.hpp"
 #include "actors/host/clients/reopening.hpp"
 #include "actors/host/clients/subscriptions.hpp"
@@ -27,7 +28,8 @@ class Serving : Part {
  public:
   Serving(Shell& shell, const NodeView& node, Proposals& proposals, Leases& leases,
           const Leadership& leadership, ClientPresence& presence, Subscriptions& subscriptions,
-          Reads& reads, Reopening& reopening, Uploads& uploads, QueryRunner& queries);
+          Reads& reads, Reopening& reopening, Uploads& uploads, QueryRunner& queries,
+          ClientFaults& faults);
 
   void on_client(Now now, ClientInput& input);
   void on_client_gone(Connection connection);
@@ -62,6 +64,7 @@ class Serving : Part {
   Reopening& reopening_;
   Uploads& uploads_;
   QueryRunner& queries_;
+  ClientFaults& faults_;
 };
 
 }  // namespace vigie::actors

@@ -197,7 +197,8 @@ RECORD(SiteStatus, schema::SiteStatus,
   OMIT_EMPTY(VALUES(reaches, Reaches, limits::sites_count))
   OMIT_EMPTY(LIST(services, Services, limits::sites_count))
   OMIT_IF(x.local == LocalSummary{}, STRUCT(local, Local))
-  OMIT_EMPTY(VALUES(slowed_keys, SlowedKeys, slowed_keys_count)))
+  OMIT_EMPTY(VALUES(slowed_keys, SlowedKeys, slowed_senders_count))
+  OMIT_EMPTY(VALUES(slowed_hospitals, SlowedHospitals, slowed_senders_count)))
 
 RECORD(ArchiveWish, schema::ArchiveWish,
   VALUE(through, Through)

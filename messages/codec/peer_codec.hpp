@@ -69,7 +69,7 @@ struct LocalSummary {
   bool operator==(const LocalSummary&) const = default;
 };
 
-inline constexpr std::size_t slowed_keys_count = 16;
+inline constexpr std::size_t slowed_senders_count = 16;
 
 /// What a node says of itself once a second: for status, never for apply().
 struct SiteStatus {
@@ -100,6 +100,7 @@ struct SiteStatus {
   FedTime counted{};  ///< federation time, as it has counted it without a reboot; 0: unknown
   LocalSummary local{};
   std::vector<KeyId> slowed_keys{};  ///< of clients that have exceeded their budget lately
+  std::vector<EstablishmentId> slowed_hospitals{};  ///< likewise, for HL7 feeds
   bool operator==(const SiteStatus&) const = default;
 };
 
@@ -174,7 +175,7 @@ inline constexpr std::size_t peer_archive_wish_bytes = 48;
 inline constexpr std::size_t peer_renewal_bytes = 40;  ///< a Renewal or its acknowledgement
 inline constexpr std::size_t peer_read_bytes = 24;     ///< a read or its answer
 inline constexpr std::size_t peer_status_bytes =
-    1024 + 2 * listed_exams_count * 32 + slowed_keys_count * 4 + 8;
+    1024 + 2 * listed_exams_count * 32 + 2 * (slowed_senders_count * 4 + 8);
 inline constexpr std::size_t peer_fixed_bytes = 384;  ///< header, flow, framing
 
 }  // namespace vigie::codec

@@ -114,6 +114,13 @@ struct SlowedKey {
   Extras extras = {};
 };
 
+/// @inline
+struct SlowedHospital {
+  std::string site;  ///< The centre that slows its HL7 feed.
+  DirectoryName establishment;
+  Extras extras = {};
+};
+
 enum class FeedState : std::uint8_t {
   unrecognised,
   failed,
@@ -170,6 +177,8 @@ struct Incidents {
   std::vector<RefusedMessage> refused;
   /// Keys that exceeded their budget in the last minute, at most 16 for each centre. @sparse
   std::vector<SlowedKey> slowed;
+  /// Likewise, hospitals whose HL7 feeds had a backlog for over 5 seconds. @sparse
+  std::vector<SlowedHospital> slowed_hospitals;
   /// Only in a local room. Unsigned exams whose transfer to the shared room has not ended.
   std::optional<std::vector<MovedIncident>> moved;
   std::optional<std::vector<FeedRow>> feeds;  ///< Only with the argument `feeds`. @no_api

@@ -248,6 +248,10 @@ enum QueryKind {
   # For an auditor: the pseudonymised export.
   clock @22;
   # For an administrator: shows or corrects the federation's clock.
+  fault @23;
+  # Reports a fault that only the client can see. With {"slowed": true}: a board is slowing this key.
+  # With {"hospital": ID, "order": NUMBER}: an internal error kept the client from sending that order,
+  # which the regulators then see as refused. Needs no session. Nodes up to 0.2.0 reply unknown_command.
 }
 
 struct NodeFrame {
@@ -2717,6 +2721,8 @@ struct SiteStatus {
   local @27 :LocalSummary;
   slowedKeys @28 :List(UInt32);
   # At most 16 keys whose clients it has slowed in the last minute.
+  slowedHospitals @29 :List(UInt32);
+  # Likewise, at most 16 hospitals whose HL7 feeds it has slowed.
 }
 
 struct ListedExam {

@@ -28,7 +28,7 @@ struct Row {
 using enum QueryKind;
 constexpr Queries waiting_room =
     Queries::of(status, exams, exam, why, readers, directory, roster, incidents, aggregates, kept,
-                search, federation, local);
+                search, federation, local, fault);
 static_assert(static_cast<int>(query_kind_last) < 32 && role_count <= 16, "too many for a Set");
 
 template <class... Kinds>

@@ -16,7 +16,7 @@
 //
 // `follows`: may subscribe to the events of the whole waiting room, which are stripped by the same rule.
 // `waiting_room` stands for status, exams, exam, why, readers, directory, roster, incidents, aggregates,
-// kept, search, federation and local.
+// kept, search, federation, local and fault.
 //
 // With the directory's `need_to_know`, a person has what any of their roles gives. Without it the third column
 // counts, a `hospital` role without an `establishment` sees all, and of the roles above `auditor` only a
@@ -30,10 +30,10 @@ ACCESS(site_lead,     tracking,  all,      true,  (waiting_room, statistics, wor
 ACCESS(administrator, tracking,  all,      true,  (waiting_room, studies, statistics, workload, QueryKind::clock))
 ACCESS(observer,      observed,  all,      true,  (waiting_room, statistics))
 ACCESS(node,          all,       all,      true,  (waiting_room, studies, statistics, workload))
-ACCESS(agency,        none,      none,     false, (aggregates, statistics, local))
+ACCESS(agency,        none,      none,     false, (aggregates, statistics, local, fault))
 ACCESS(support,       tracking,  tracking, false, (waiting_room))
 ACCESS(requester,     hospital,  hospital, true,  (waiting_room, statistics))
 ACCESS(technologist,  hospital,  hospital, true,  (waiting_room, studies, statistics))
 ACCESS(gateway,       hospital,  hospital, true,  (waiting_room, studies))
-ACCESS(auditor,       none,      none,     false, (status, directory, audit, patient, federation, local, research))
+ACCESS(auditor,       none,      none,     false, (status, directory, audit, patient, federation, local, research, fault))
 ACCESS(board,         none,      none,     false, (status, directory, accounts, record, local))

@@ -115,15 +115,16 @@ enum class QueryKind : std::uint8_t {
   workload,
   research,
   clock,
+  fault,
 };
-inline constexpr QueryKind query_kind_last = QueryKind::clock;
+inline constexpr QueryKind query_kind_last = QueryKind::fault;
 using QueryKinds = Set<QueryKind, std::uint32_t>;
 constexpr std::string_view name_of(QueryKind kind) {
   constexpr std::string_view names[] = {
       "none",       "status",  "exams",     "exam",       "why",     "readers",
       "directory",  "roster",  "incidents", "aggregates", "kept",    "search",
       "audit",      "patient", "accounts",  "record",     "studies", "federation",
-      "statistics", "local",   "workload",  "research",   "clock"};
+      "statistics", "local",   "workload",  "research",   "clock",   "fault"};
   static_assert(std::size(names) == static_cast<std::size_t>(query_kind_last) + 1);
   return names[static_cast<std::size_t>(kind)];
 }

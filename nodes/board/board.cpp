@@ -63,6 +63,11 @@ Board::Board(settings::BoardSettings settings, Accounts people,
 
 Board::~Board() = default;
 
+User* Board::user_of(const WebRequest& request) {
+  const Login* login = login_service_->login(request);
+  return login ? login_service_->user_of(*login) : nullptr;
+}
+
 WebSettings Board::web_settings() {
   WebSettings web;
   web.host = settings_.listen.host;
@@ -72,12 +77,14 @@ WebSettings Board::web_settings() {
   web.trusted_proxies = settings_.trusted_proxies;
   web.is_https = is_https(settings_);
   web.sender_of = [this](const WebRequest& request) {
-    const Login* login = login_service_->login(request);
-    const User* user = login ? login_service_->user_of(*login) : nullptr;
+    const User* user = user_of(request);
     return user ? Sender{request.from, user->person, user->key_id} : Sender{request.from};
   };
   web.is_query = is_query;
-  web.busy_answer = busy_answer;
+  web.busy_answer = [this](const WebRequest& request) {
+    if (User* user = user_of(request)) user->connection->report_slowed();
+    return busy_answer(request);
+  };
   web.on_slowed = log_slowed;
   web.on_header = std::bind_front(&Board::admit, this);
   web.on_request = [this](const WebRequest& request, const Reply& reply) { take(request, reply); };

@@ -39,6 +39,8 @@ class Board {
   LoginService& login_service() { return *login_service_; }
 
  private:
+  /// Null: the request has no valid login.
+  User* user_of(const WebRequest& request);
   void admit(const WebRequest& request, const Reply& refuse, const ReadBody& read_body);
   std::optional<WebAnswer> access_refusal(const WebRequest& request);
   const OpenRoute* open_route(const WebRequest& request) const;

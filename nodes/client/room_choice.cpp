@@ -35,6 +35,7 @@ Route RoomChoice::route(const Query& query) const {
       return is_first_search_page(query.argument) ? Route::both : Route::shared;
     case QueryKind::incidents:  // with an argument it is about the node's feeds
       return is_local && query.argument.empty() ? Route::local : Route::shared;
+    case QueryKind::fault:
     case QueryKind::readers:
     case QueryKind::roster:
     case QueryKind::studies:

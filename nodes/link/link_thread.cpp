@@ -286,16 +286,13 @@ void LinkThread::dispatch(Mail& mail) {
   }
   for (auto& frame : mail.peers) sockets_->peers.send(std::move(frame));
   if (!mail.clients.empty()) {
-    std::vector<ConnectionId> slow;
-    for (auto& frame : mail.clients) send(std::move(frame), slow);
-    for (const auto connection : slow) handler_.on_client_slow(connection);
-    told_ |= !slow.empty();
+    for (auto& frame : mail.clients) send(std::move(frame));
     clients_ready_ = true;
   }
   mail.clear();
 }
 
-void LinkThread::send(ToClient&& frame, std::vector<ConnectionId>& slow) {
+void LinkThread::send(ToClient&& frame) {
   const auto size = frame.bytes.size();
   if (size > settings_.client_frame_bytes) return stats_.dropped.too_large.add();
   const RoutingId to(frame.connection);
@@ -307,9 +304,7 @@ void LinkThread::send(ToClient&& frame, std::vector<ConnectionId>& slow) {
     }
     VIGIE_ASSERT(zmq_errno() == EAGAIN || zmq_errno() == EINTR);
     stats_.dropped.client_full.add();
-    clients_.on_dropped(frame.connection);
-    if (std::ranges::find(slow, frame.connection) == slow.end()) slow.push_back(frame.connection);
-    return;
+    return clients_.on_dropped(frame.connection);
   }
   // The routing id found a queue with room: the body follows it there.
   auto body = to_message(std::move(frame.bytes));

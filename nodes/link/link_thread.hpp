@@ -76,7 +76,7 @@ class LinkThread {
   bool is_allowed(const AllowList& list, const PublicKey& key);
   void fill_from_peers();
   std::optional<PublicKey> known_key(zmq::message_t& body);
-  void send(ToClient&& frame, std::vector<ConnectionId>& slow);
+  void send(ToClient&& frame);
   bool has_credit();
   bool above(std::size_t part) const;
   void sleep();

@@ -53,7 +53,7 @@ struct Stats {
 
   struct Dropped {         ///< was to go out, did not
     Counter client_gone;   ///< connection closed: Handler::on_client_gone
-    Counter client_full;   ///< the client reads too slowly: Handler::on_client_slow
+    Counter client_full;   ///< the client reads too slowly
     Counter peer_down;     ///< not connected
     Counter peer_full;     ///< connected, its queue full
     Counter peer_unknown;  ///< no such peer

@@ -18,7 +18,12 @@ FeedBudgets::FeedBudgets(Loop& loop, const DoorTimes& times, telemetry::DoorMetr
 /// when the processor is the limit. With four places it takes at most about five times as long.
 bool FeedBudgets::has_place(Feed feed) {
   const Budget& budget = budgets_[feed];
-  return budget.running < times_.running_per_feed / (budget.is_slowed ? 2 : 1);
+  return budget.running < times_.running_per_feed / (budget.slowed_since ? 2 : 1);
+}
+
+bool FeedBudgets::has_backlog(Feed feed) {
+  const BootTime since = budgets_[feed].slowed_since;
+  return since && hospital::steady_now() - since >= times_.backlog_after;
 }
 
 std::function<void()> FeedBudgets::take_place(Feed feed, ConnectionId connection) {
@@ -43,7 +48,7 @@ void FeedBudgets::enqueue(Feed feed, ConnectionId connection) {
   std::deque<ConnectionId>& queue = budgets_[feed].queue;
   if (std::ranges::find(queue, connection) != queue.end()) return;
   queue.push_back(connection);
-  budgets_[feed].is_slowed = true;
+  if (BootTime& since = budgets_[feed].slowed_since; !since) since = hospital::steady_now();
   metrics_.feed_slowed.of(feed->settings.name).add();
 }
 
@@ -55,7 +60,7 @@ void FeedBudgets::free_place(Feed feed) {
     budget.queue.pop_front();
     resume_(first);
   }
-  if (budget.running == 0) budget.is_slowed = false;
+  if (budget.running == 0) budget.slowed_since = {};
 }
 
 }  // namespace vigie::door

@@ -30,6 +30,8 @@ class FeedBudgets {
               Notify time_out);
 
   bool has_place(Feed feed);
+  /// Whether the feed has been slowed for DoorTimes::backlog_after without a break.
+  bool has_backlog(Feed feed);
   /// Takes a free place. It stays taken when the connection closes, because the room still has the
   /// work. @return A function that frees it; so does DoorTimes::answer_max.
   std::function<void()> take_place(Feed feed, ConnectionId connection);
@@ -40,7 +42,7 @@ class FeedBudgets {
  private:
   struct Budget {
     std::size_t running = 0;
-    bool is_slowed = false;          ///< from the first message that waits until none is under way
+    BootTime slowed_since;           ///< from the first message that waits until none is under way
     std::deque<ConnectionId> queue;  ///< empty while there is a free place
   };
   void free_place(Feed feed);

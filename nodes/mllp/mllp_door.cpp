@@ -173,6 +173,8 @@ struct MllpDoor::Implementation {
   std::unique_ptr<MllpServer> server;
   std::shared_ptr<const Directory> directory;
   hospital::Clocks clocks;
+  std::mutex backlog_mutex;
+  std::vector<EstablishmentId> backlogged;  ///< under `backlog_mutex`
   std::mutex dates_mutex;
   TimeScale shared_dates;  ///< under `dates_mutex`
   TimeScale current_dates() {
@@ -505,6 +507,10 @@ void MllpDoor::second_passed() {
     implementation_->store_learned_sets();
     implementation_->warnings.confirm();
     implementation_->feed_intake.second_passed();
+    if (implementation_->server) {
+      const std::lock_guard lock(implementation_->backlog_mutex);
+      implementation_->backlogged = implementation_->server->backlogged_hospitals();
+    }
     if (!implementation_->router || !implementation_->directory) return;
     implementation_->router->resume_replay();
     implementation_->stored_reports->update(implementation_->directory,
@@ -524,6 +530,11 @@ std::string MllpDoor::trials() const { return implementation_->trial.lines(); }
 
 std::vector<HospitalTrying> MllpDoor::hospitals_trying() const {
   return implementation_->attempts.list(hospital::steady_now());
+}
+
+std::vector<EstablishmentId> MllpDoor::backlogged_hospitals() const {
+  const std::lock_guard lock(implementation_->backlog_mutex);
+  return implementation_->backlogged;
 }
 
 std::uint16_t MllpDoor::port_of(std::string_view feed) const {

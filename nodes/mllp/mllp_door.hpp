@@ -81,6 +81,8 @@ class MllpDoor : public ReportSender {
   std::string trials() const;
   /// The hospitals whose messages could not be accepted lately. Any thread.
   std::vector<HospitalTrying> hospitals_trying() const;
+  /// The hospitals whose feeds had a backlog at the last second_passed(). Any thread.
+  std::vector<EstablishmentId> backlogged_hospitals() const;
   /// The port that `feed` listens on; 0: it does not. For settings with port 0. After start().
   std::uint16_t port_of(std::string_view feed) const;
 

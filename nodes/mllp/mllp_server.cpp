@@ -85,6 +85,15 @@ std::uint16_t MllpServer::port_of(std::string_view feed) const {
   return 0;
 }
 
+std::vector<EstablishmentId> MllpServer::backlogged_hospitals() {
+  std::vector<EstablishmentId> hospitals;
+  for (const auto& [id, one] : connections_) {
+    if (one->next && one->next->facts.hospital && budgets_.has_backlog(one->next->feed))
+      hospitals.push_back(one->next->facts.hospital);
+  }
+  return hospitals;
+}
+
 void MllpServer::accept_some(Listener& listener) {
   for (int count = 0; count < accepts_per_round; ++count) {
     SocketAddress from;

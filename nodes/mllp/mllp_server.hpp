@@ -51,6 +51,8 @@ class MllpServer {
   }
   /// 0: it does not listen.
   std::uint16_t port_of(std::string_view feed) const;
+  /// The senders of the messages that are next in a feed's backlog.
+  std::vector<EstablishmentId> backlogged_hospitals();
 
  private:
   struct Listener {

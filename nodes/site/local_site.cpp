@@ -98,6 +98,9 @@ class LocalSite::Running final : public actors::Ports {
   }
   void write(actors::DiskJob job) override { disk_->post(std::move(job)); }
   std::int64_t thread_time_us() const override { return node_.ports.thread_time_us(); }
+  std::vector<EstablishmentId> backlogged_hospitals() const override {
+    return node_.ports.backlogged_hospitals();
+  }
   bool has_query_thread() const override { return true; }
   /// No exam closes in a local room, so there is no archive to wait for.
   void run_query(actors::QueryJob job) override { queries_->post(std::move(job)); }

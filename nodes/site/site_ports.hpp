@@ -75,6 +75,9 @@ class SitePorts final : public actors::Ports {
   std::vector<HospitalTrying> hospitals_trying() const override {
     return door_ ? door_->hospitals_trying() : std::vector<HospitalTrying>{};
   }
+  std::vector<EstablishmentId> backlogged_hospitals() const override {
+    return door_ ? door_->backlogged_hospitals() : std::vector<EstablishmentId>{};
+  }
   void second_passed() override;
   [[noreturn]] void leave(int code) override { std::_Exit(code); }
 

@@ -226,7 +226,11 @@ class Boards(Web):
         own = {key: value for key, value in FORM.items() if key != "establishment"}
         exam = hospital.ask("requests", {**own, "id": "busy"})["exam"]
         self.assertEqual(self.at("lyon", "201").ask("exams/" + exam)["exam"], exam)
-        self.assertRegex(self.nodes.log("board-lyon"), r"sender_slowed .*person=502 .*limit=queries")
+        key = re.search(r"sender_slowed .*person=502 key=(\d+) .*limit=queries",
+                        self.nodes.log("board-lyon"))[1]
+        demo.wait_until("the key in the incidents", lambda: f"key {key} (" in self.nodes.vigie("incidents"))
+        self.assertRegex("".join(self.nodes.http(site, "/metrics") for site in self.nodes.sites),
+                         rf'vigie_client_slowed_total{{.*key="{key}"')
         for stream in searches:
             stream.sendall(b"{}")
         for stream in searches:

@@ -120,16 +120,24 @@ TEST_F(Exceptions, InAStoredMessageTellTheRegulatorThatTheHospitalDoesNotKnow) {
   EXPECT_NE(refused().find("acquitté"), std::string::npos);
 }
 
-TEST_F(Exceptions, InAFormAnswerTheSenderAndSendNothing) {
+TEST_F(Exceptions, InAFormAreAnsweredAndReportedToTheNode) {
   hl7::Sealed payload;
   payload.context = {{"question", fatal_text}};
   Submit submit{{h.night.request("A1")}, "F1"};
   submit.requests[0].sealed = hl7::seal(payload).value();
   std::vector<Answer> answers;
+  std::vector<replies::FaultReport> reports;
+  const auto ask = [&](QueryKind kind, const std::string& argument, auto then) {
+    if (kind == QueryKind::fault)
+      reports.push_back(replies::parse<replies::FaultReport>(argument).value());
+    then({});
+  };
   const Bug bug;
-  hospital::send_orders({[](QueryKind, const auto&, auto then) { then({}); },
-                         [](const Command&, auto) { ADD_FAILURE(); }},
-                        std::move(submit), directory, {}, [&](const auto& all) { answers = all; });
+  hospital::send_orders({ask, [](const Command&, auto) { ADD_FAILURE(); }}, submit, directory, {},
+                        [&](const auto& all) { answers = all; });
+  ASSERT_EQ(reports.size(), 1u);
+  EXPECT_EQ(reports[0].hospital, submit.requests[0].establishment);
+  EXPECT_EQ(reports[0].order, "A1");
   ASSERT_EQ(answers.size(), 1u);
   EXPECT_EQ(answers[0].code, Errc::bad_value);
   EXPECT_TRUE(answers[0].text.starts_with("Erreur interne")) << answers[0].text;

@@ -32,7 +32,7 @@ struct OrderClient {
     return submit;
   }
 
-  std::vector<Answer> send_all(Submit submit) {
+  std::vector<Answer> send_all(const Submit& submit) {
     Night& night = line.night;
     hospital::ClientPorts ports;
     ports.ask = [&](QueryKind kind, const std::string& argument, const auto& then) {
@@ -48,8 +48,7 @@ struct OrderClient {
       then(line.from_client(command));
     };
     std::vector<Answer> answers;
-    hospital::send_orders(ports, std::move(submit),
-                          std::make_shared<Directory>(night.room.directory()), {},
+    hospital::send_orders(ports, submit, std::make_shared<Directory>(night.room.directory()), {},
                           [&](const auto& all) { answers = all; });
     return answers;
   }

@@ -290,6 +290,9 @@ class Evening(Cuttable):
         modes = {self.names[person]: mode for mode, person in PERSON_OF_MODE.items()}
         return {modes.get(owner, owner): key for key, owner in self.owners.items() if key in slowed}
 
+    def slowed_hospitals(self) -> set[str]:
+        return {row["establishment"] for row in self.ask("incidents", patience=50).get("slowed_hospitals", [])}
+
     def peak_memory(self) -> dict[str, int]:
         """Each node's highest resident size so far, in bytes."""
         status = {site: Path(f"/proc/{self.running[site].pid}/status").read_text("utf-8") for site in SITES}

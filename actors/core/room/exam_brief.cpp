@@ -45,6 +45,8 @@ ExamBrief brief_of(const Exam& exam) {
           .has_had_reader = has_had_reader(exam),
           .has_reminder = exam.reminders > 0,
           .is_undelivered = std::ranges::any_of(exam.deliveries, is_unacknowledged),
+          .has_delivery = !exam.deliveries.empty(),
+          .has_parent = exam.parent != ExamId{},
           .has_message = !exam.messages.empty(),
           .has_unacked_change = has(exam.flags, ExamFlag::unacked_change),
           .has_assignment =

@@ -30,6 +30,8 @@ struct ExamBrief {
   bool has_had_reader : 1 = false;  ///< it was offered, reserved or reported on at some time
   bool has_reminder : 1 = false;    ///< in its present state
   bool is_undelivered : 1 = false;  ///< a delivery is pending or has failed
+  bool has_delivery : 1 = false;
+  bool has_parent : 1 = false;
   bool has_message : 1 = false;
   bool has_unacked_change : 1 = false;
   bool has_assignment : 1 =

@@ -1,6 +1,7 @@
 #include "actors/core/room/state.hpp"
 
 #include <algorithm>
+#include <numeric>
 
 #include "actors/core/room/savepoint.hpp"
 #include "messages/types/exam_number.hpp"
@@ -84,7 +85,11 @@ void State::load_exam(Exam&& exam, std::string_view bytes, const Bits128& hash) 
 }
 
 bool State::waits_for_long(const Exam& exam) const {
-  return is_waiting(exam) && waiting_.size() > short_queue;
+  if (is_waiting(exam)) return waiting_.size() > short_queue;
+  const bool is_queued = exam.state == ExamState::requested || exam.state == ExamState::held ||
+                         exam.state == ExamState::protocolled;
+  const auto& by_urgency = counts_[static_cast<std::size_t>(exam.state)];
+  return is_queued && std::reduce(by_urgency.begin(), by_urgency.end()) > short_queue;
 }
 
 void State::erase_exam(ExamId id) {

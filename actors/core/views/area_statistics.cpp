@@ -11,11 +11,13 @@ struct Counts {
   std::uint32_t requests = 0, open = 0, reported = 0, refused = 0, cancelled = 0, read_in_area = 0;
   std::int64_t minutes = 0;  ///< from ready to report, of all that were reported
 
-  void add(const Exam& e, bool read_there) {
+  void add(const room::ExamBrief& e) {
     ++requests;
-    if (is_open(e)) ++open;
+    if (e.is_open) ++open;
     if (e.state == ExamState::refused) ++refused;
     if (e.state == ExamState::cancelled) ++cancelled;
+  }
+  void add_report(const Exam& e, bool read_there) {
     if (!e.signed_at) return;
     ++reported;
     if (read_there) ++read_in_area;
@@ -61,13 +63,16 @@ Result<replies::AreaFigures> figures(const View& v, const Viewer& viewer, const 
     return is_there(hospital.area) && (!is_confined || hospital.id == viewer.hospital);
   };
   std::array<Counts, urgency_count> all;
-  for (const auto& [id, slot] : v.state.exams().slots()) {
-    const Exam& e = slot.record;
-    const Establishment* from = d.establishment(e.request.establishment);
-    if (e.parent || !from || !is_counted(*from)) continue;
-    const Site* by = d.site(e.reading_site);
-    all[static_cast<std::size_t>(e.urgency)].add(e, by && is_there(by->area));
-  }
+  v.state.briefs().each([&](const room::ExamBrief& brief) {
+    const Establishment* from = d.establishment(brief.hospital);
+    if (brief.has_parent || !from || !is_counted(*from)) return;
+    Counts& counts = all[static_cast<std::size_t>(brief.urgency)];
+    counts.add(brief);
+    if (brief.is_open && !brief.has_had_reader) return;
+    const Exam& exam = *v.state.exams().find(brief.id);
+    const Site* by = d.site(exam.reading_site);
+    counts.add_report(exam, by && is_there(by->area));
+  });
   replies::AreaFigures reply;
   reply.as_of = v.as_of();
   if (const Area* named = d.area(area)) reply.area = named->name;

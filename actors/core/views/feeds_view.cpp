@@ -34,16 +34,17 @@ void count_delivery(FeedTraffic& feed, const Exam& exam, const Delivery& deliver
 
 std::map<EstablishmentId, HospitalTraffic> hospital_traffic(const View& v) {
   std::map<EstablishmentId, HospitalTraffic> all;
-  for (const auto& [id, slot] : v.state.exams().slots()) {
-    const Exam& exam = slot.record;
-    HospitalTraffic& hospital = all[exam.request.establishment];
-    if (!exam.parent) hospital.last_order = std::max(hospital.last_order, exam.received_at);
+  v.state.briefs().each([&](const room::ExamBrief& brief) {
+    HospitalTraffic& hospital = all[brief.hospital];
+    if (!brief.has_parent) hospital.last_order = std::max(hospital.last_order, brief.received_at);
+    if (!brief.has_delivery) return;
+    const Exam& exam = *v.state.exams().find(brief.id);
     for (const Delivery& delivery : exam.deliveries) {
       if (delivery.recipient >= hospital.feeds.size())
         hospital.feeds.resize(delivery.recipient + 1u);
       count_delivery(hospital.feeds[delivery.recipient], exam, delivery);
     }
-  }
+  });
   return all;
 }
 

@@ -125,6 +125,8 @@ class Ports {
   virtual bool intake_open() = 0;
   /// Hospitals whose messages this node's MLLP listener could not accept lately.
   virtual std::vector<HospitalTrying> hospitals_trying() const { return {}; }
+  /// Hospitals whose messages that listener has been slowing for several seconds.
+  virtual std::vector<EstablishmentId> backlogged_hospitals() const { return {}; }
   /// Once a second.
   virtual void second_passed() = 0;
   /// Ends the process at once: no destructor may touch anything any more. @param code sysexits.h.

@@ -14,7 +14,7 @@
 #include "actors/host/base/federation_clock.hpp"
 #include "actors/host/base/outbox.hpp"
 #include "actors/host/base/ports.hpp"
-#include "actors/host/base/slowed_keys.hpp"
+#include "actors/host/base/slowed_senders.hpp"
 #include "messages/types/audit.hpp"
 #include "messages/types/wire.hpp"
 #include "ops/telemetry/node_metrics.hpp"
@@ -89,7 +89,7 @@ struct Shell {
   replica::SyncWatch syncs;   ///< fed with each write that is posted and confirmed
   LocalRoomView local_room;   ///< the centre's, in both Hosts
   std::function<void(codec::LocalSummary&)> list_local_exams;  ///< empty: there are none
-  SlowedKeys slowed{metrics.door};
+  SlowedSenders slowed{metrics.door};
   PeerLinks links;
   Outbox outbox;
 };

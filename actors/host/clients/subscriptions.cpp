@@ -37,15 +37,19 @@ void Subscriptions::work(Now now) {
     const auto& [source, number] = *next;
     const Subscribe wish = wishes_.extract({source.connection, number}).mapped();
     const bool gets_view = serve(source.connection, source.key, wish) && has_long_view(wish);
-    waiting_.charge(now.boot, source.key, fixed_us + (gets_view ? view_cost_us() : 0));
+    const std::int64_t view_us = gets_view ? view_cost_us(all_.at({source.connection, number})) : 0;
+    waiting_.charge(now.boot, source.key, fixed_us + view_us);
   }
 }
 
 /// A role actor builds the view later, so its cost is estimated from the size of the waiting room.
-std::int64_t Subscriptions::view_cost_us() const {
-  constexpr std::int64_t per_exam_us = 250, view_max_us = 250'000;
+std::int64_t Subscriptions::view_cost_us(const Follower& follower) const {
+  constexpr std::int64_t per_exam_us = 250, window_max_us = 250'000;
+  constexpr std::int64_t per_row_us = 50, rows_max_us = 1'000'000;
   const auto exams = static_cast<std::int64_t>(room_.state().exams().size());
-  return std::min(exams * per_exam_us, view_max_us);
+  const bool shows_all = follower.wish.desk == Desk::all && !follower.viewer.only_hospital();
+  const std::int64_t rows_us = shows_all ? std::min(exams * per_row_us, rows_max_us) : 0;
+  return std::max(std::min(exams * per_exam_us, window_max_us), rows_us);
 }
 
 bool Subscriptions::serve(Connection connection, const PublicKey& key, const Subscribe& wish) {

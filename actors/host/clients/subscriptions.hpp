@@ -40,7 +40,7 @@ class Subscriptions : Part {
   using Address = std::pair<Connection, std::uint32_t>;  ///< and number of the subscription
   /// @return false: it is refused.
   bool serve(Connection connection, const PublicKey& key, const Subscribe& wish);
-  std::int64_t view_cost_us() const;
+  std::int64_t view_cost_us(const Follower& follower) const;
   /// Whether the connection already has as many other subscriptions of this kind as it may.
   bool is_full(const Address& address, Desk desk) const;
   /// @errors unauthorised, no_session.

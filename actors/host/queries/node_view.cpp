@@ -176,7 +176,8 @@ codec::SiteStatus NodeView::own_status() const {
   status.disk_slow = leadership_transfer.is_disk_slow();
   service.report(status);
   status.local = own_local_summary(shell);
-  status.slowed_keys = shell.slowed.listed();
+  status.slowed_keys = shell.slowed.keys();
+  status.slowed_hospitals = shell.slowed.hospitals();
   status.kept = replica.position(std::min(replica.stable(), replica.commit()));
   for (const auto& [id, slot] : shell.room.state().sessions().slots()) {
     const room::Session& s = slot.record;

@@ -15,6 +15,7 @@
 
 namespace vigie::actors {
 
+class ClientFaults;
 class DirectoryQuery;
 class ListedPatients;
 struct NodeView;
@@ -53,6 +54,7 @@ struct QueryContext {
   DirectoryQuery* directory_query = nullptr;
   bool has_query_thread = false;
   ListedPatients* listed = nullptr;
+  ClientFaults* faults = nullptr;
 };
 
 /// A step of a query that `viewer` may ask. The query's row in the table decides which of these
@@ -90,6 +92,6 @@ QueryHandler answer_exams, answer_exam, answer_readers, answer_roster, answer_in
 QueryHandler answer_aggregates, answer_kept, answer_accounts, answer_studies;
 QueryHandler answer_status, answer_federation, answer_directory, answer_clock;
 QueryHandler answer_search, answer_statistics, answer_workload, answer_research, answer_patient;
-QueryHandler answer_audit, answer_record;
+QueryHandler answer_audit, answer_record, answer_fault;
 
 }  // namespace vigie::actors

@@ -73,6 +73,7 @@ constexpr QueryRule query_rules[] = {
     {QueryKind::research, answer_research, Audit::all_written, ErrorText::plain,
      StatedReason::recorded, "research_export"},
     {QueryKind::clock, answer_clock, Audit::exams, ErrorText::plain},
+    {QueryKind::fault, answer_fault, Audit::exams, ErrorText::plain},
 };
 
 constexpr bool has_rule_for_each_kind() {
@@ -215,14 +216,17 @@ QueryOutcome start_query(const QueryContext& context) {
   return rule_of(context.query).handler({context, std::move(*viewer)});
 }
 
-QueryRunner::QueryRunner(Shell& shell, const NodeView& node, Archives& archives)
+QueryRunner::QueryRunner(Shell& shell, const NodeView& node, Archives& archives,
+                         ClientFaults& faults)
     : Part(shell),
       node_(node),
       archives_(archives),
+      faults_(faults),
       waiting_(waiting_limits, [this](const budget::Source& from) { return may_start(from); }) {}
 
 void QueryRunner::answer(Now now, AskedQuery asked) {
-  if (asked.query.kind == QueryKind::record) {  // it writes the audit trail, so it is never dropped
+  // These two report something to the node, so they are never dropped.
+  if (asked.query.kind == QueryKind::record || asked.query.kind == QueryKind::fault) {
     return carry_out(now, asked, start_query(context_of(now, asked)));
   }
   const budget::Source source{asked.key, asked.connection, lane_of(asked.query.kind)};
@@ -294,7 +298,8 @@ QueryContext QueryRunner::context_of(Now now, const AskedQuery& asked) {
           .now = now,
           .directory_query = &directory_query_,
           .has_query_thread = ports_.has_query_thread(),
-          .listed = &listed_};
+          .listed = &listed_,
+          .faults = &faults_};
 }
 
 void QueryRunner::carry_out(Now now, const AskedQuery& asked, QueryOutcome outcome,

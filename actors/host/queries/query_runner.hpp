@@ -54,7 +54,7 @@ class QueryRunner : Part {
   /// A connection with no more than these waiting is never refused.
   static constexpr std::size_t backlog_guaranteed = 32;
 
-  QueryRunner(Shell& shell, const NodeView& node, Archives& archives);
+  QueryRunner(Shell& shell, const NodeView& node, Archives& archives, ClientFaults& faults);
 
   /// Replies exactly once, now or later, unless the connection is lost. Errc::busy: too many of
   /// its queries wait.
@@ -87,6 +87,7 @@ class QueryRunner : Part {
 
   const NodeView& node_;
   Archives& archives_;
+  ClientFaults& faults_;
   DirectoryQuery directory_query_;
   ListedPatients listed_;
   budget::FairQueue<Query> waiting_;

@@ -30,21 +30,22 @@ views::View view_with_node_facts(const QueryCall& call) {
   return view;
 }
 
-std::vector<replies::SlowedKey> slowed_keys(const QueryCall& call) {
-  std::vector<replies::SlowedKey> rows;
+void add_slowed_senders(const QueryCall& call, replies::Incidents& incidents) {
   const Shell& shell = call.node->shell;
-  const auto add = [&](SiteId site, const std::vector<KeyId>& ids) {
-    for (const KeyId id : ids) {
+  const auto add = [&](SiteId site, const auto& keys, const auto& hospitals) {
+    const std::string centre = shell.centre_name(site);
+    for (const KeyId id : keys) {
       const Key* key = call.view.directory.key(id);
-      if (key) rows.push_back({shell.centre_name(site), id, call.view.person(key->person)});
+      if (key) incidents.slowed.push_back({centre, id, call.view.person(key->person)});
     }
+    for (const EstablishmentId id : hospitals)
+      incidents.slowed_hospitals.push_back({centre, call.view.establishment(id)});
   };
-  add(shell.settings.self, shell.slowed.listed());
+  add(shell.settings.self, shell.slowed.keys(), shell.slowed.hospitals());
   for (const auto& [site, peer] : call.node->peers.all()) {
-    const bool is_recent = peer.status && call.now.boot - peer.status_at <= SlowedKeys::listed_for;
-    if (is_recent) add(site, peer.status->slowed_keys);
+    if (peer.status && call.now.boot - peer.status_at <= SlowedSenders::listed_for)
+      add(site, peer.status->slowed_keys, peer.status->slowed_hospitals);
   }
-  return rows;
 }
 
 }  // namespace
@@ -96,7 +97,7 @@ QueryOutcome answer_incidents(const QueryCall& call) {
   std::vector<AuditedExam> shown;
   auto incidents =
       views::incidents(view_with_node_facts(call), call.viewer, call.query.argument, shown);
-  if (incidents && call.node && !call.viewer.only_hospital()) incidents->slowed = slowed_keys(call);
+  if (incidents && call.node && !call.viewer.only_hospital()) add_slowed_senders(call, *incidents);
   return call.reply(incidents, {.exams = shown});
 }
 

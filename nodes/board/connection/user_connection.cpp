@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "messages/replies/fault.hpp"
 #include "nodes/board/exams/annotations.hpp"
 
 namespace vigie::board {
@@ -149,6 +150,14 @@ void UserConnection::ask(Query query, std::function<void(const QueryReply&)> the
     soon();
   };
   queries_.add(send, std::move(then), std::move(turn));
+}
+
+void UserConnection::report_slowed() {
+  const BootTime now = client::boot_now();
+  if (!is_up() || now < slowed_report_due_) return;
+  slowed_report_due_ = now + 1_s;
+  ask(QueryKind::fault, replies::json_text(replies::FaultReport{.slowed = true}),
+      [](const QueryReply&) {});
 }
 
 void UserConnection::send(Role role, Command command, client::Done done,

@@ -48,6 +48,8 @@ class UserConnection {
   /// @param room nullopt: the SDK chooses.
   void ask(Query query, std::function<void(const QueryReply&)> then,
            std::optional<client::RoomKind> room = std::nullopt, Turn turn = {});
+  /// Tells the node, at most once a second, that the board is slowing this key.
+  void report_slowed();
   /// See PendingQueries.
   [[nodiscard]] Waiting hold_replies() { return queries_.hold_replies(); }
   /// In that role, whose session is opened if there is none.
@@ -111,6 +113,7 @@ class UserConnection {
   std::uint64_t next_listener_ = 1;
   std::vector<std::function<void(Result<PersonId>)>> waiting_;  ///< for a connection
   PendingQueries queries_{loop_};
+  BootTime slowed_report_due_;
   std::map<Role, Waiting> closing_;  ///< desks that nobody shows any more
   Waiting connect_timer_, frames_, news_, local_frames_, local_news_, timer_, pumping_;
   std::uint64_t wires_ = 0;  ///< of which connection frames_ and news_ are

@@ -8,8 +8,6 @@
 #include "messages/workflow/birth_date.hpp"
 #include "nodes/board/store/vault.hpp"
 #include "nodes/hospital/feed_map.hpp"
-#include "nodes/hospital/refusals.hpp"
-#include "ops/telemetry/exception_boundary.hpp"
 
 namespace vigie::board {
 namespace {
@@ -128,9 +126,7 @@ Result<Submit> request_in(const Json& form, const Directory& directory, UtcTime 
   const std::string name = text_of(form, "establishment");
   const Establishment* establishment = directory.establishment_named(name);
   if (!establishment) return Error{Errc::unknown_establishment, "establishment: " + name};
-  Result<hl7::Order> order = bad_value(hospital::internal_error().text);
-  (void)telemetry::completes("form_reading",
-                             [&] { order = hl7::order_of(*entered, hospital::french_day(now)); });
+  auto order = hl7::order_of(*entered, hospital::french_day(now));
   if (!order) return order.error();
   Request& request = order->request;
   if (const auto set = set_codes(form, request); !set) return set.error();

@@ -8,6 +8,7 @@
 #include "nodes/board/json/timestamps.hpp"
 #include "nodes/board/routes/route.hpp"
 #include "nodes/hospital/intake/client_orders.hpp"
+#include "ops/telemetry/exception_boundary.hpp"
 
 namespace vigie::board {
 namespace {
@@ -79,18 +80,33 @@ void run_command(const Call& call) {
   });
 }
 
+Error report_failed_form(const Call& call, Role role, const Json& form) {
+  const std::string name = string_member(form, "establishment"),
+                    number = string_member(form, "order");
+  const Establishment* ordering = call.directory().establishment_named(name);
+  if (!ordering) return {Errc::unknown_establishment, "establishment: " + name};
+  return hospital::report_failed_order(
+      order_ports(*call.user.connection, role),
+      {.hospital = ordering->id, .order = number.size() <= limits::name_bytes ? number : ""});
+}
+
 void request_exam(const Call& call) {
   Json form = call.body;
   const Person* person = call.directory().person(call.user.person);
   const Establishment* own =
       person ? call.directory().establishment(person->establishment) : nullptr;
   if (own && !form.contains("establishment")) form["establishment"] = own->name;
-  auto submit = request_in(form, call.directory(), utc_now(), language_of(call.request));
-  if (!submit) return call.reply(field_refusal(call.request, submit.error()));
   const auto role = role_for(call, "submit");
+  Result<Submit> submit = Submit{};
+  const auto read = [&] {
+    submit = request_in(form, call.directory(), utc_now(), language_of(call.request));
+  };
+  if (!telemetry::completes("form_reading", read))
+    return call.refuse(role ? report_failed_form(call, *role, form) : role.error());
+  if (!submit) return call.reply(field_refusal(call.request, submit.error()));
   if (!role) return call.refuse(role.error());
   reply_when_answered(call, [&](const client::Done& done, const std::function<void()>&) {
-    hospital::send_orders(order_ports(*call.user.connection, *role), std::move(*submit),
+    hospital::send_orders(order_ports(*call.user.connection, *role), *submit,
                           call.board.names.directory(), utc_now(),
                           [done](const auto& answers) { done(answers.front()); });
   });

@@ -81,7 +81,10 @@ Answer duplicate_of(const Exam& exam) {
   return answer;
 }
 
-Answer failed() { return refuse(bad_value(internal_error().text)); }
+Answer failed(const ClientPorts& ports, const Request& request) {
+  return refuse(
+      report_failed_order(ports, {.hospital = request.establishment, .order = request.key.number}));
+}
 
 bool carries_order(const Step& step, const hl7::Order& order) {
   const auto* submit = std::get_if<Submit>(&step.command);
@@ -133,7 +136,7 @@ class ClientRun : public std::enable_shared_from_this<ClientRun> {
   /// An order number finds any hospital's exam. If that is another order, the list of all exams
   /// with the number names the right one.
   void on_any_exam(std::size_t i, const std::string& json) {
-    if (!takes_exam(i, json)) return finish(failed());
+    if (!takes_exam(i, json)) return fail();
     if (!pending_[i].exams.empty()) return look_up(i + 1);
     ask(i, QueryKind::exams, key(i).number, &ClientRun::on_list);
   }
@@ -149,7 +152,7 @@ class ClientRun : public std::enable_shared_from_this<ClientRun> {
   }
 
   void on_exam(std::size_t i, const std::string& json) {
-    takes_exam(i, json) ? look_up(i + 1) : finish(failed());
+    takes_exam(i, json) ? look_up(i + 1) : fail();
   }
 
   bool takes_exam(std::size_t i, const std::string& json) {
@@ -166,7 +169,7 @@ class ClientRun : public std::enable_shared_from_this<ClientRun> {
                               .source = OrderSource::client};
     std::variant<Plan, hl7::Refusal> planned;
     if (!telemetry::completes("form_planning", [&] { planned = plan(pending_, around); }))
-      return finish(failed());
+      return fail();
     if (const auto* refusal = std::get_if<hl7::Refusal>(&planned)) {
       return finish(refuse(refusal->code == hl7::ErrorCode::unknown_key
                                ? error_of(Errc::other_patient, Why::order, {refusal->received})
@@ -213,6 +216,11 @@ class ClientRun : public std::enable_shared_from_this<ClientRun> {
     send(step + 1);
   }
 
+  void fail() {
+    for (const Looked& one : pending_) answers_[one.order] = failed(ports_, one.order->request);
+    finish({});
+  }
+
   void finish(const Answer& for_unanswered) {
     std::vector<Answer> all;
     for (const hl7::Order& order : orders_) {
@@ -232,11 +240,11 @@ class ClientRun : public std::enable_shared_from_this<ClientRun> {
   Plan plan_;
 };
 
-std::vector<hl7::Order> orders_in(Submit& submit) {
+std::vector<hl7::Order> orders_in(const Submit& submit) {
   std::vector<hl7::Order> orders;
-  for (Request& request : submit.requests) {
+  for (const Request& request : submit.requests) {
     hl7::Order& order = orders.emplace_back();
-    order.request = with_codes_in_payload(std::move(request));
+    order.request = with_codes_in_payload(request);
     order.message_id = submit.message_id;
     order.time = hl7::unsealed(order.request.sealed).order_time;
     order.states_order = true;
@@ -246,11 +254,20 @@ std::vector<hl7::Order> orders_in(Submit& submit) {
 
 }  // namespace
 
-void send_orders(ClientPorts ports, Submit submit, std::shared_ptr<const Directory> directory,
-                 UtcTime now, OrdersDone done) {
+Error report_failed_order(const ClientPorts& ports, const replies::FaultReport& order) {
+  ports.ask(QueryKind::fault, replies::json_text(order), [](const QueryReply&) {});
+  return bad_value(internal_error().text);
+}
+
+void send_orders(ClientPorts ports, const Submit& submit,
+                 std::shared_ptr<const Directory> directory, UtcTime now, OrdersDone done) {
   std::vector<hl7::Order> orders;
-  if (!telemetry::completes("form_reading", [&] { orders = orders_in(submit); }))
-    return done(std::vector(submit.requests.size(), failed()));
+  if (!telemetry::completes("form_reading", [&] { orders = orders_in(submit); })) {
+    std::vector<Answer> answers;
+    answers.reserve(submit.requests.size());
+    for (const Request& request : submit.requests) answers.push_back(failed(ports, request));
+    return done(answers);
+  }
   std::make_shared<ClientRun>(std::move(ports), std::move(orders), std::move(directory), now,
                               std::move(done))
       ->begin_round();

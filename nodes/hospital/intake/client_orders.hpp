@@ -10,6 +10,7 @@
 #include <string>
 #include <vector>
 
+#include "messages/replies/fault.hpp"
 #include "messages/types/command.hpp"
 #include "messages/types/directory.hpp"
 #include "messages/types/wire.hpp"
@@ -26,7 +27,10 @@ using OrdersDone = std::function<void(const std::vector<Answer>&)>;
 
 /// @param submit At least one request, each with its own key, and a message id.
 /// @param now For comparing the orders' timestamps, which are mainland France's if without zone.
-void send_orders(ClientPorts ports, Submit submit, std::shared_ptr<const Directory> directory,
-                 UtcTime now, OrdersDone done);
+void send_orders(ClientPorts ports, const Submit& submit,
+                 std::shared_ptr<const Directory> directory, UtcTime now, OrdersDone done);
+
+/// Tells the regulators that an exception has stopped this order. @return The sender's refusal.
+Error report_failed_order(const ClientPorts& ports, const replies::FaultReport& order);
 
 }  // namespace vigie::hospital

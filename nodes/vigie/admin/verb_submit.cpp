@@ -102,7 +102,7 @@ class Senders {
     std::string door;
   };
   /// @return one for each request.
-  Result<std::vector<Sent>> send(const Establishment& establishment, Submit submit) {
+  Result<std::vector<Sent>> send(const Establishment& establishment, const Submit& submit) {
     if (!file_of_.contains(establishment.id)) {
       auto place = sender(globals_, flags_, *directory_, establishment);
       if (!place) return place.error();
@@ -113,7 +113,7 @@ class Senders {
       file_of_[establishment.id] = file;
     }
     Open& one = open_.at(file_of_.at(establishment.id));
-    const auto answers = carry_out(one, std::move(submit));
+    const auto answers = carry_out(one, submit);
     if (!answers) return answers.error();
     std::vector<Sent> sent;
     for (const Answer& answer : *answers)
@@ -126,7 +126,7 @@ class Senders {
     std::unique_ptr<client::Client> client;
     client::Session* session = nullptr;
   };
-  Result<std::vector<Answer>> carry_out(Open& by, Submit submit) const {
+  Result<std::vector<Answer>> carry_out(Open& by, const Submit& submit) const {
     Result<std::vector<Answer>> result = std::vector<Answer>();
     hospital::ClientPorts ports;
     ports.ask = [&](QueryKind kind, const std::string& argument, const auto& then) {
@@ -141,7 +141,7 @@ class Senders {
       if (answer) return then(*answer);
       result = answer.error();
     };
-    hospital::send_orders(std::move(ports), std::move(submit), directory_, utc_now(),
+    hospital::send_orders(std::move(ports), submit, directory_, utc_now(),
                           [&](const auto& answers) { result = answers; });
     return result;
   }
@@ -313,7 +313,7 @@ int submit_file(const Globals& globals, const SubmitFlags& flags, const Place& h
     }
     const auto requests = request->submit.requests;
     const Establishment* place = here.directory->establishment(requests.front().establishment);
-    const auto sent = senders.send(*place, std::move(request->submit));
+    const auto sent = senders.send(*place, request->submit);
     if (!sent && sent.error().code == Errc::unauthorised) {
       note(tell_refusal(globals, message_id_of(message), sent.error()));
       continue;

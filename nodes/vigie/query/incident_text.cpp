@@ -94,6 +94,13 @@ std::string slowed_line(const replies::SlowedKey& row) {
       row.key.value, row.person, row.site);
 }
 
+std::string slowed_line(const replies::SlowedHospital& row) {
+  return fmt::format(
+      "hospital {} is slowed at {}: its HL7 feed has a backlog, and its new orders may wait behind "
+      "it; see client-budgets.md",
+      row.establishment, row.site);
+}
+
 /// Empty if nothing is wrong.
 std::string centre_line(const replies::CentreIncident& row) {
   std::vector<std::string> faults;
@@ -124,6 +131,7 @@ std::vector<std::string> incident_lines(const replies::Incidents& incidents) {
   for (const auto& row : incidents.images) rest.push_back(images_line(row));
   for (const auto& row : incidents.tasks) rest.push_back(task_line(row));
   for (const auto& row : incidents.slowed) rest.push_back(slowed_line(row));
+  for (const auto& row : incidents.slowed_hospitals) rest.push_back(slowed_line(row));
   p0.insert(p0.end(), p1.begin(), p1.end());
   p0.insert(p0.end(), rest.begin(), rest.end());
   return p0;

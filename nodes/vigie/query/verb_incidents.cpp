@@ -110,8 +110,7 @@ void add_incidents(CLI::App& app, Globals& globals, int& code) {
       "list current incidents, undelivered urgent reports first\nOne line each for undelivered "
       "reports, changes of side, waiting local exams, refused orders, centres that are out of "
       "service, overdue exams, missing images, open tasks and "
-      "slowed keys. It "
-      "shows no clinical data.");
+      "slowed senders. It shows no clinical data.");
   auto options = std::make_shared<IncidentsOptions>();
   verb->add_option("--person", options->who,
                    "act as this person: id or name (default: the client file's owner)");

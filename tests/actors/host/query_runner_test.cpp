@@ -58,7 +58,8 @@ class QueryRunnerTest : public PartRig, public ::testing::Test, search::Index {
       idle.proposals,  idle.service,  idle.presence,          idle.leadership_transfer,
       idle.membership, archives,      idle.store_and_forward, idle.erasure,
       idle.timekeeping};
-  QueryRunner runner{shell, node, archives};
+  ClientFaults faults{shell, {}};
+  QueryRunner runner{shell, node, archives, faults};
 
  private:
   Result<void> scan(const search::Selection&,
@@ -86,7 +87,7 @@ TEST_F(QueryRunnerTest, OneKeyTakesFewPlacesOnTheQueryThreadAndItsQuickQueriesPa
   EXPECT_EQ(queued.size(), QueryRunner::jobs_per_key_max + 1);
   for (; !queued.empty(); runner.end_round(now)) run_all();
   EXPECT_EQ(codes(), std::vector(101, Errc::ok));
-  EXPECT_TRUE(shell.slowed.listed().empty());
+  EXPECT_TRUE(shell.slowed.keys().empty());
 }
 
 TEST_F(QueryRunnerTest, ABurstCompletesWhileAnotherKeyIsServedAtOnce) {
@@ -99,15 +100,15 @@ TEST_F(QueryRunnerTest, ABurstCompletesWhileAnotherKeyIsServedAtOnce) {
   EXPECT_LE(answered, 26u) << "a quarter of a second";
   list_readers(2, p_regulator);
   EXPECT_EQ(codes(), std::vector{Errc::ok});
-  EXPECT_EQ(shell.slowed.listed(), std::vector{shell.directory().key_with(key_of(p_head))->id});
+  EXPECT_EQ(shell.slowed.keys(), std::vector{shell.directory().key_with(key_of(p_head))->id});
   while (const auto due = runner.next_due()) {
     pass(std::max(*due - now.boot, 0_ms));
     runner.end_round(now);
     answered += static_cast<std::size_t>(std::ranges::count(codes(), Errc::ok));
   }
   EXPECT_EQ(answered, burst);
-  shell.slowed.expire(now.boot + SlowedKeys::listed_for + 1_s);
-  EXPECT_TRUE(shell.slowed.listed().empty());
+  shell.slowed.expire(now.boot + SlowedSenders::listed_for + 1_s);
+  EXPECT_TRUE(shell.slowed.keys().empty());
 }
 
 TEST_F(QueryRunnerTest, ALoopGetsBusyButNotAnotherConnectionOfItsKey) {
@@ -121,11 +122,11 @@ TEST_F(QueryRunnerTest, ALoopGetsBusyButNotAnotherConnectionOfItsKey) {
 
 TEST_F(QueryRunnerTest, ALoopThatWaitsForTheQueryThreadIsNamed) {
   for (int i = 0; i < 31; ++i) search(1);
-  EXPECT_TRUE(shell.slowed.listed().empty());
+  EXPECT_TRUE(shell.slowed.keys().empty());
   pass(2_s);
   search(1);
   EXPECT_TRUE(codes().empty());
-  EXPECT_EQ(shell.slowed.listed().size(), 1u);
+  EXPECT_EQ(shell.slowed.keys().size(), 1u);
 }
 
 TEST_F(QueryRunnerTest, TheNumberOfWaitingQueriesIsBounded) {

@@ -20,7 +20,7 @@ TEST(Subscriptions, ALoopWaitsForItsBudgetAndDelaysNoOtherKey) {
   EXPECT_LT(rig.subscribed.size(), loop);
   followers.subscribe(rig.now, 5, key_of(p_head), all_events);
   EXPECT_EQ(rig.subscribed.back().first, 5u);
-  EXPECT_EQ(rig.shell.slowed.listed().size(), 1u);
+  EXPECT_EQ(rig.shell.slowed.keys().size(), 1u);
   const std::size_t served = rig.subscribed.size();
   rig.pass(1_s);
   followers.work(rig.now);

@@ -457,6 +457,8 @@ inline codec::PeerFrame peer_frame() {
   f.status->via = {3};
   f.status->erased = {99};
   f.status->hears_you = true;
+  f.status->slowed_keys = {{7}};
+  f.status->slowed_hospitals = {{8}, {9}};
   for (std::uint16_t site = 1; site <= limits::sites_count; ++site) {
     f.status->reaches.push_back({site});
     f.status->services.push_back({{site}, 3, {2}});

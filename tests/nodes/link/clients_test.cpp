@@ -241,7 +241,7 @@ TEST_F(Door, UnknownConnectionIsGoneAndTooLargeAnswersAreDropped) {
   EXPECT_TRUE(eventually([&] { return link_->stats().dropped.too_large.value() == 1; }));
 }
 
-TEST_F(Door, SlowClientLosesFramesAndIsNamedOthersGoOn) {
+TEST_F(Door, SlowClientLosesFramesAndOthersGoOn) {
   auto settings = settings_of(node_keys_);
   settings.client_queue_frames = 4;
   open(settings);
@@ -253,11 +253,8 @@ TEST_F(Door, SlowClientLosesFramesAndIsNamedOthersGoOn) {
     std::vector<ToClient> frames;
     frames.push_back({connection, std::string(limits::client_frame_bytes, 'e')});
     link_->send_clients(std::move(frames));
-    std::lock_guard lock(recorder_.mutex);
-    return !recorder_.slow.empty();
+    return link_->stats().dropped.client_full.value() > 0;
   }));
-  EXPECT_EQ(recorder_.read([&] { return recorder_.slow.front(); }), connection);
-  EXPECT_GE(link_->stats().dropped.client_full.value(), 1u);
   recorder_.echo = true;
   auto other = connect(other_keys_);
   expect_service(*other);

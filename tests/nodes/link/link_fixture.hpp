@@ -63,9 +63,6 @@ class Recorder : public Handler {
   void on_client_gone(ConnectionId connection) override {
     tell([&] { gone.push_back(connection); });
   }
-  void on_client_slow(ConnectionId connection) override {
-    tell([&] { slow.push_back(connection); });
-  }
   void after_batch() override {
     tell([&] { ++batches; });
   }
@@ -96,7 +93,6 @@ class Recorder : public Handler {
   std::vector<SiteId> up;
   std::vector<SiteId> lost;
   std::vector<ConnectionId> gone;
-  std::vector<ConnectionId> slow;
   std::vector<PublicKey> slowed;
   int batches = 0;
 

@@ -55,6 +55,23 @@ TEST(FeedBudgets, AReplayWaitsUnreadWhileAnotherHospitalIsServedAndIsThenAccepte
     ASSERT_EQ(field(replay.next().value_or(""), "MSA", 2), "A" + std::to_string(i));
 }
 
+TEST(FeedBudgets, OnlyALastingBacklogNamesItsHospital) {
+  for (const bool is_lasting : {false, true}) {
+    DoorTimes times = without_deadlines();
+    times.backlog_after = is_lasting ? 0_ms : 1_h;
+    Bench bench({alpes(), pau()}, times);
+    Socket replay = bench.connect(), other = bench.connect();
+    replay.raw(many_orders(20));
+    ASSERT_TRUE(bench.metrics.reaches("vigie_feed_slowed_total ch-alpes-ris", 1));
+    bench.door.second_passed();
+    other.message(order_of_pau());  // its answer passes the listener's inbox after that second
+    accept_commands(bench, budget, budget + 1);
+    ASSERT_TRUE(is_accepted(other));
+    const EstablishmentId replaying = bench.intake.as<Submit>(0).requests.at(0).establishment;
+    EXPECT_EQ(bench.door.backlogged_hospitals(), std::vector(is_lasting ? 1 : 0, replaying));
+  }
+}
+
 TEST(FeedBudgets, TheConnectionsOfAFeedShareItsBudgetInTurn) {
   constexpr std::size_t connections = 40;
   Bench bench({alpes()}, without_deadlines());

@@ -405,6 +405,16 @@ TEST(RandomNights, BehindALongQueueExamsWaitPackedAlsoAfterARestart) {
   EXPECT_EQ(loaded->state().exams().decoded_count(), State::short_queue);
 }
 
+TEST(RandomNights, ExamsAreAlsoPackedInALongQueueForRegulationOrAcquisition) {
+  Night night(busy_centres());
+  night.is_checked = false;
+  for (std::size_t n = 0; n < State::short_queue + 200; ++n) {
+    night.protocolled("P" + std::to_string(n));
+    night.submit("R" + std::to_string(n));
+  }
+  EXPECT_LE(night.room.state().exams().decoded_count(), 2 * State::short_queue + 2);
+}
+
 /// Whether an exam is packed differs from node to node, so no answer, event or digest may show it.
 TEST(RandomNights, ARoomOfPackedExamsDoesWhatAnyOtherDoes) {
   for (std::uint64_t seed : seeds(20'001, 2)) {

@@ -1,0 +1,30 @@
+// Shows a client's faults to the people who must act on them. The regulators see an order that an
+// internal error stopped, at this node or in the client. On-call engineers see a key that a board
+// slows. A client reports what only it can see with QueryKind::fault.
+#pragma once
+
+#include <string_view>
+#include <utility>
+
+#include "actors/host/base/shell.hpp"
+#include "messages/replies/fault.hpp"
+
+namespace vigie::actors {
+
+inline constexpr const char* failed_order_reason =
+    "Saisie refusée : Erreur interne de Vigie : à régler par téléphone";
+
+class ClientFaults : Part {
+ public:
+  ClientFaults(Shell& shell, Local propose) : Part(shell), propose_(std::move(propose)) {}
+
+  /// @errors unknown_establishment; unauthorised: the sender may not order for that hospital.
+  Result<void> report(Now now, const Viewer& sender, const replies::FaultReport& fault);
+  /// Proposes it for the regulators' list of refused orders, which exists from level 10 on.
+  void list_failed_order(Now now, EstablishmentId hospital, std::string_view number);
+
+ private:
+  Local propose_;
+};
+
+}  // namespace vigie::actors
