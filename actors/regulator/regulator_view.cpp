@@ -96,30 +96,40 @@ void RegulatorView::Window::balance(std::vector<ExamId>& entered) {
 subscription::Replacement RegulatorView::update(const Event& event) {
   if (!event.exam) return {};
   const auto known = exams_.extract(event.exam);
-  const Event* before = known ? &known.mapped() : nullptr;
-  auto card = event.card || !before ? event.card : before->card;
-  Event* after = nullptr;
+  const WaitingRequest* before = known ? &known.mapped() : nullptr;
+  auto card = event.card || !before ? event.card : before->card();
+  WaitingRequest* after = nullptr;
   if (waits_for_regulator(event.state, card.get())) {
-    after = &exams_.emplace(event.exam, event).first->second;
-    after->card = std::move(card);
+    after = &exams_[event.exam];
+    after->event = event;
+    after->event.card = std::move(card);
+    after->rank = rank_of(after->event);
   }
   return {move(std::nullopt, event, before, after), move(topic_of(event), event, before, after)};
 }
 
+void RegulatorView::replace_card(const PackedCard& card) {
+  const auto at = exams_.find(card.exam);
+  if (at == exams_.end()) return;
+  at->second.event.card.reset();
+  at->second.unpack = card.unpack;
+}
+
 std::optional<std::vector<Event>> RegulatorView::move(Hospital hospital, const Event& event,
-                                                      const Event* before, const Event* after) {
-  Window* left = before ? &windows_[{hospital, before->state}] : nullptr;
-  Window* joined = after ? &windows_[{hospital, after->state}] : nullptr;
-  const bool was_outside = left && left->outside.erase(rank_of(*before)) > 0;
-  if (left) left->inside.erase(rank_of(*before));
-  if (joined) joined->outside.insert(rank_of(*after));
+                                                      const WaitingRequest* before,
+                                                      const WaitingRequest* after) {
+  Window* left = before ? &windows_[{hospital, before->event.state}] : nullptr;
+  Window* joined = after ? &windows_[{hospital, after->event.state}] : nullptr;
+  const bool was_outside = left && left->outside.erase(before->rank) > 0;
+  if (left) left->inside.erase(before->rank);
+  if (joined) joined->outside.insert(after->rank);
   std::vector<ExamId> entered;
   if (left) left->balance(entered);
   if (joined) joined->balance(entered);
   if (!was_outside) std::erase(entered, event.exam);
 
   const bool is_withheld =
-      joined && joined->outside.contains(rank_of(*after)) &&
+      joined && joined->outside.contains(after->rank) &&
       (event.kind == EventKind::request_submitted || event.kind == EventKind::regulation_overdue);
   if (entered.empty() && !is_withheld) return std::nullopt;
   std::vector<Event> sent;
@@ -129,7 +139,8 @@ std::optional<std::vector<Event>> RegulatorView::move(Hospital hospital, const E
 }
 
 Event RegulatorView::deferred_submission(ExamId exam, const Event& cause) const {
-  const Event& request = exams_.at(exam);
+  const WaitingRequest& waiting = exams_.at(exam);
+  const Event& request = waiting.event;
   Event event;
   event.kind = EventKind::request_submitted;
   event.urgency = request.urgency;
@@ -138,7 +149,7 @@ Event RegulatorView::deferred_submission(ExamId exam, const Event& cause) const 
   event.at = cause.at;
   event.exam = exam;
   event.text = "deferred";
-  event.card = request.card;
+  event.card = waiting.card();
   event.hospital = request.hospital;
   return event;
 }
@@ -152,7 +163,10 @@ void RegulatorView::show(const subscription::Subscriber& subscriber, FedTime, Ga
   const Hospital hospital = topic_of(subscriber);
   for (auto at = windows_.lower_bound({hospital, ExamState::none});
        at != windows_.end() && at->first.first == hospital; ++at) {
-    for (const Rank& rank : at->second.inside) gap.view.push_back(exams_.at(rank.exam));
+    for (const Rank& rank : at->second.inside) {
+      const WaitingRequest& request = exams_.at(rank.exam);
+      gap.view.emplace_back(request.event).card = request.card();
+    }
   }
   std::ranges::sort(gap.view, {}, &Event::exam);
 }

@@ -28,6 +28,7 @@ class RegulatorView final : public subscription::RoleView {
 
   bool carries(const Event& event) const override { return wants(event); }
   subscription::Replacement update(const Event& event) override;
+  void replace_card(const PackedCard& card) override;
   void clear() override;
   void show(const subscription::Subscriber& subscriber, FedTime at, Gap& gap) const override;
 
@@ -40,6 +41,12 @@ class RegulatorView final : public subscription::RoleView {
     ExamId exam;
     auto operator<=>(const Rank&) const = default;
   };
+  struct WaitingRequest {
+    Rank rank;
+    Event event;  ///< the latest, with the latest card unless that is packed
+    decltype(PackedCard::unpack) unpack = {};
+    std::shared_ptr<const ExamCard> card() const { return unpack ? unpack() : event.card; }
+  };
   struct Window {
     std::set<Rank> inside, outside;
     /// Moves requests across the edge until `inside` has the first ones.
@@ -50,11 +57,11 @@ class RegulatorView final : public subscription::RoleView {
   static Rank rank_of(const Event& request);
   /// Moves the exam of `event` from its place `before` to its place `after`; null: it has none.
   /// @return What the subscribers of `hospital` are sent, unless that is just `event`.
-  std::optional<std::vector<Event>> move(Hospital hospital, const Event& event, const Event* before,
-                                         const Event* after);
+  std::optional<std::vector<Event>> move(Hospital hospital, const Event& event,
+                                         const WaitingRequest* before, const WaitingRequest* after);
   Event deferred_submission(ExamId exam, const Event& cause) const;
 
-  std::map<ExamId, Event> exams_;  ///< the latest event, with the latest card
+  std::map<ExamId, WaitingRequest> exams_;
   std::map<std::pair<Hospital, ExamState>, Window> windows_;
 };
 

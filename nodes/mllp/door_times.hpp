@@ -25,6 +25,7 @@ struct DoorTimes {
   std::size_t connections_per_feed = 8;
   std::size_t connections_reserve = 256;  ///< beyond those, for all feeds together
   std::size_t running_per_feed = 8;       ///< messages under way; the next ones wait
+  Millis yield_for = 1_s;                 ///< a slowed feed has one place after another's message
   Millis backlog_after = 5_s;             ///< a feed that is slowed for longer is an incident
   /// Of messages that are not finished or not begun, over all connections: one of the largest and
   /// many usual ones. Beyond it, the sender that holds most loses its fullest connection.

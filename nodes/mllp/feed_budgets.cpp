@@ -15,10 +15,12 @@ FeedBudgets::FeedBudgets(Loop& loop, const DoorTimes& times, telemetry::DoorMetr
       time_out_(std::move(time_out)) {}
 
 /// A backlog keeps its places busy all the time, and another feed's message waits for all of them
-/// when the processor is the limit. With four places it takes at most about five times as long.
+/// when the processor is the limit. So it gets half of them, and only one while other feeds send.
 bool FeedBudgets::has_place(Feed feed) {
   const Budget& budget = budgets_[feed];
-  return budget.running < times_.running_per_feed / (budget.slowed_since ? 2 : 1);
+  if (!budget.slowed_since) return budget.running < times_.running_per_feed;
+  const bool yields = hospital::steady_now() < budget.yields_until;
+  return budget.running < (yields ? 1 : times_.running_per_feed / 2);
 }
 
 bool FeedBudgets::has_backlog(Feed feed) {
@@ -28,6 +30,11 @@ bool FeedBudgets::has_backlog(Feed feed) {
 
 std::function<void()> FeedBudgets::take_place(Feed feed, ConnectionId connection) {
   ++budgets_[feed].running;
+  if (!budgets_[feed].slowed_since) {
+    for (auto& [other, budget] : budgets_) {
+      if (budget.slowed_since) budget.yields_until = hospital::steady_now() + times_.yield_for;
+    }
+  }
   const auto is_taken = std::make_shared<bool>(true);
   const TimerId deadline = loop_.after(times_.answer_max, [=, this] {
     *is_taken = false;

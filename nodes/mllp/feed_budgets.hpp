@@ -42,8 +42,9 @@ class FeedBudgets {
  private:
   struct Budget {
     std::size_t running = 0;
-    BootTime slowed_since;           ///< from the first message that waits until none is under way
-    std::deque<ConnectionId> queue;  ///< empty while there is a free place
+    BootTime slowed_since;  ///< from the first message that waits until none is under way
+    BootTime yields_until;
+    std::deque<ConnectionId> queue;  ///< empty while no message is under way
   };
   void free_place(Feed feed);
 

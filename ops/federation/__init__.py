@@ -36,11 +36,11 @@ def wait_until(what: str, check: Callable[[], Value | None], seconds: float = 20
 
 
 def launch(command: list[str], log: str, environment: dict[str, str] | None = None, *,
-           survives: bool = False) -> subprocess.Popen[bytes]:
+           survives: bool = False, own_session: bool = True) -> subprocess.Popen[bytes]:
     """A process beside us. @param survives It goes on when we end, however that happens."""
     with open(log, "ab") as out:
         return subprocess.Popen([*(() if survives else ("setpriv", "--pdeathsig", "KILL")), *command],
-                                stdin=subprocess.DEVNULL, stdout=out, stderr=out, start_new_session=True,
+                                stdin=subprocess.DEVNULL, stdout=out, stderr=out, start_new_session=own_session,
                                 env={**os.environ, **(environment or {})})
 
 

@@ -18,7 +18,7 @@ from typing import Any, NamedTuple
 
 import hl7_sender
 from alone_centre import Ward, expect, stroke
-from federation import Trouble, kill, stop, wait_until
+from federation import Trouble, kill, launch, stop, wait_until
 from federation.board import Board, Refused
 from federation.cut import Cuttable
 from federation.desk import Desk
@@ -68,15 +68,6 @@ def boot_ms() -> float:
     return 1000 * time.clock_gettime(time.CLOCK_BOOTTIME)
 
 
-def renice_session(pid: int, niceness: int) -> bool:
-    """With autogroups, `nice` counts only within a session. @return False: try again in 100 ms."""
-    try:
-        Path(f"/proc/{pid}/autogroup").write_text(str(niceness), "utf-8")
-    except OSError as error:
-        return not isinstance(error, BlockingIOError)
-    return True
-
-
 def until_available(request: Callable[[], Any], seconds: float) -> None:
     """Repeats a request that the board answers with 503. A closed connection is a failure."""
     def is_done() -> bool:
@@ -103,17 +94,22 @@ class Hospital(Ward):
 
 
 class Evening(Cuttable):
-    """@param timeout Seconds for any one step."""
+    """@param timeout Seconds for any one step.
+    @param is_timed The faulty clients stand for other machines, and get only idle processor time."""
 
-    def __init__(self, folder: str, bin_dir: str, timeout: float):
+    def __init__(self, folder: str, bin_dir: str, timeout: float, is_timed: bool = False):
         super().__init__(folder, bin_dir, SITES)
         self.timeout, self.desks, self.screen = timeout, [], None
         self.faults: dict[str, Fault] = {}  # those that are running, by process name
         self.counters: dict[str, dict[str, int]] = {}  # of those that have ended, by mode
         self.sdk_program, self.may_abort, self.aborts = self.program("vigie-faulty-client"), False, 0
-        self.niceness = 0  # of the faulty clients
+        self.is_timed = is_timed
         self.numbers, self.orders, self.replayed = itertools.count(1), set(), 0
         self.senders, self.regulating = ThreadPoolExecutor(6), ThreadPoolExecutor(1)
+
+    def run(self, name: str, command: list[str]) -> None:
+        # With autogroups, Linux compares priorities only within a session.
+        self.running[name] = launch(command, self.log_file(name), own_session=not self.is_timed)
 
     def begin(self, profile: str) -> None:
         descriptors_max = resource.getrlimit(resource.RLIMIT_NOFILE)[1]
@@ -226,8 +222,7 @@ class Evening(Cuttable):
         for fault in faults:
             name = f"faulty-{fault.mode}"
             self.faults[name] = fault
-            self.run(name, ["nice", "-n", str(self.niceness), *self.command_of(fault)])
-            wait_until("its priority", lambda: renice_session(self.running[name].pid, self.niceness))
+            self.run(name, ["chrt", "--idle", "0"] * self.is_timed + self.command_of(fault))
 
     def command_of(self, fault: Fault) -> list[str]:
         peers = [sys.executable, str(Path(__file__).with_name("faulty_peers.py"))]
@@ -291,7 +286,8 @@ class Evening(Cuttable):
         return {modes.get(owner, owner): key for key, owner in self.owners.items() if key in slowed}
 
     def slowed_hospitals(self) -> set[str]:
-        return {row["establishment"] for row in self.ask("incidents", patience=50).get("slowed_hospitals", [])}
+        rows = self.ask("incidents", patience=50).get("slowed_hospitals", [])
+        return {row["establishment"] for row in rows}
 
     def peak_memory(self) -> dict[str, int]:
         """Each node's highest resident size so far, in bytes."""

@@ -84,12 +84,15 @@ void State::load_exam(Exam&& exam, std::string_view bytes, const Bits128& hash) 
   tables_.exams.load(id, std::move(exam), bytes, hash, can_wait);
 }
 
+bool State::has_long_queue(ExamState state) const {
+  const auto& by_urgency = counts_[static_cast<std::size_t>(state)];
+  return std::reduce(by_urgency.begin(), by_urgency.end()) > short_queue;
+}
+
 bool State::waits_for_long(const Exam& exam) const {
-  if (is_waiting(exam)) return waiting_.size() > short_queue;
-  const bool is_queued = exam.state == ExamState::requested || exam.state == ExamState::held ||
-                         exam.state == ExamState::protocolled;
-  const auto& by_urgency = counts_[static_cast<std::size_t>(exam.state)];
-  return is_queued && std::reduce(by_urgency.begin(), by_urgency.end()) > short_queue;
+  const bool is_queued = is_waiting(exam) || exam.state == ExamState::requested ||
+                         exam.state == ExamState::held || exam.state == ExamState::protocolled;
+  return is_queued && has_long_queue(exam.state);
 }
 
 void State::erase_exam(ExamId id) {

@@ -190,6 +190,8 @@ class State {
   /// Exams with a delivery pending, by its owner.
   const std::set<std::pair<SiteId, ExamId>>& owed() const { return owed_; }
   const ExamCounts& counts() const { return counts_; }
+  /// Whether more than `short_queue` exams are in this state.
+  bool has_long_queue(ExamState state) const;
   /// Exams that are VALIDATED or DELIVERED.
   const std::set<ExamId>& reported() const { return reported_; }
   /// Exams for which is_urgent_without_images() holds.

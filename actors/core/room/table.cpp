@@ -143,6 +143,14 @@ void Table<Id, Record>::evict(const Id& id) {
 }
 
 template <class Id, class Record>
+Block Table<Id, Record>::block_of(const Id& id) const {
+  const auto at = cells_.find(id);
+  VIGIE_ASSERT(edited_.empty() && at != cells_.end());
+  build_block(at->second);
+  return at->second.block;
+}
+
+template <class Id, class Record>
 const Bits128& Table<Id, Record>::digest() const {
   for (const Id& id : unhashed_) {
     Decoded* const decoded = already_decoded(id);
@@ -231,13 +239,17 @@ void Table<Id, Record>::drop(Cell& cell) {
 }
 
 template <class Id, class Record>
+void Table<Id, Record>::build_block(Cell& cell) const {
+  if (cell.block) return;
+  Writer writer;
+  writer.put(cell.decoded->record);
+  if (cell.decoded->is_unhashed) set_hash(*cell.decoded, hash_of(writer.bytes()));
+  cell.block = Block(writer.bytes(), cell.decoded->hash);
+}
+
+template <class Id, class Record>
 void Table<Id, Record>::evict_cell(Cell& cell) {
-  if (!cell.block) {
-    Writer writer;
-    writer.put(cell.decoded->record);
-    if (cell.decoded->is_unhashed) set_hash(*cell.decoded, hash_of(writer.bytes()));
-    cell.block = Block(writer.bytes(), cell.decoded->hash);
-  }
+  build_block(cell);
   drop(cell);
 }
 

@@ -109,6 +109,8 @@ class Table {
   void settle();
   /// Keeps only the block of a record, if it is still there. Right after settle() only.
   void evict(const Id& id);
+  /// The record as it is now, sharing the table's memory. Must exist. Between entries only.
+  Block block_of(const Id& id) const;
 
   /// Cost: linear in the records that were changed since it was last asked for.
   const Bits128& digest() const;
@@ -127,6 +129,7 @@ class Table {
   Decoded* already_decoded(const Id& id) const;
   Decoded& use(const Id& id, Cell& cell) const;
   void drop(Cell& cell);
+  void build_block(Cell& cell) const;
   void evict_cell(Cell& cell);
   void evict_some(std::size_t steps);
   void mark_edited(Decoded& decoded);

@@ -36,17 +36,17 @@ std::size_t weight_of(const SentBatch& batch) {
 /// The events that replace others, by position in their batch.
 using Replacements = std::map<std::size_t, std::vector<Event>>;
 
-AppliedBatchPtr with_replacements(const AppliedBatchPtr& batch, const Replacements& replacements) {
+AppliedBatchPtr with_replacements(const RoleView& view, const AppliedBatchPtr& batch,
+                                  const Replacements& replacements) {
   if (replacements.empty()) return batch;
   auto changed = std::make_shared<AppliedBatch>();
   changed->from = batch->from;
   changed->to = batch->to;
   for (std::size_t i = 0; i < batch->events.size(); ++i) {
-    const auto at = replacements.find(i);
-    if (at == replacements.end()) {
-      changed->events.push_back(batch->events[i]);
-    } else {
+    if (const auto at = replacements.find(i); at != replacements.end()) {
       changed->events.insert(changed->events.end(), at->second.begin(), at->second.end());
+    } else if (view.carries(batch->events[i])) {
+      changed->events.push_back(batch->events[i]);
     }
   }
   return changed;
@@ -102,7 +102,11 @@ std::optional<SentBatch> Publisher::update_view(const AppliedBatchPtr& batch) {
     if (replacement.with_topic) with_topic[i] = std::move(*replacement.with_topic);
   }
   if (!is_carried) return std::nullopt;
-  return SentBatch{with_replacements(batch, without_topic), with_replacements(batch, with_topic)};
+  for (const PackedCard& card : batch->packed_cards) view_->replace_card(card);
+  SentBatch sent{with_replacements(*view_, batch, without_topic),
+                 with_replacements(*view_, batch, with_topic)};
+  if (sent.without_topic->events.empty() && sent.with_topic->events.empty()) return std::nullopt;
+  return sent;
 }
 
 void Publisher::collect(const SentBatch& batch, Covers& covers) const {
@@ -129,6 +133,7 @@ void Publisher::reset(const AppliedBatch& fresh, ClientMessages& out) {
   for (const Event& event : fresh.view) {
     if (view_->carries(event)) view_->update(event);
   }
+  for (const PackedCard& card : fresh.packed_cards) view_->replace_card(card);
   for (auto& [address, subscriber] : subscribers_) send_gap(subscriber, out);
 }
 

@@ -82,7 +82,7 @@ class Publisher {
 
   Subscriber& add(const Subscriber& subscriber);
   void reset(const AppliedBatch& fresh, ClientMessages& out);
-  /// Updates the view. @return nullopt: the batch has no event of this role.
+  /// Updates the view. @return nullopt: this role is sent no event of the batch.
   std::optional<SentBatch> update_view(const AppliedBatchPtr& batch);
   void collect(const SentBatch& batch, Covers& covers) const;
   void collect(std::optional<Topic> topic, const Event& event, Covers& covers) const;

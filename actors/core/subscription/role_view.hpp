@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "messages/types/access.hpp"
+#include "messages/types/node/applied.hpp"
 #include "messages/types/wire.hpp"
 
 namespace vigie::subscription {
@@ -50,6 +51,8 @@ class RoleView {
 
   /// The result must depend only on the events so far, because a subscriber may resume elsewhere.
   virtual Replacement update(const Event& event) = 0;
+  /// A view that keeps this exam's card can keep the packed one instead.
+  virtual void replace_card(const PackedCard&) {}
   virtual void clear() = 0;
   /// Fills in the view of `gap`, as of the index `gap.to` and its timestamp `at`.
   virtual void show(const Subscriber& subscriber, FedTime at, Gap& gap) const = 0;

@@ -19,17 +19,38 @@ PersonId ended_by(const Exam& exam) {
   return {};
 }
 
-/// Clients read the times of an event as UTC.
+/// Clients read the times of a card and of an event as UTC.
+std::shared_ptr<const ExamCard> card_in_utc(const ExamCard& original, const TimeScale& dates) {
+  const auto convert = [&](auto&... times) { ((times.value = dates.utc(times).value), ...); };
+  auto card = std::make_shared<ExamCard>(original);
+  convert(card->received_at, card->ready_at, card->deadline, card->offered_until);
+  return card;
+}
+
 void convert_to_utc(std::vector<Event>& events, const TimeScale& dates) {
   if (dates.steps.empty() && dates.offset == 0_ms) return;
-  const auto convert = [&](auto&... times) { ((times.value = dates.utc(times).value), ...); };
   for (Event& event : events) {
-    convert(event.at);
-    if (!event.card) continue;
-    auto card = std::make_shared<ExamCard>(*event.card);
-    convert(card->received_at, card->ready_at, card->deadline, card->offered_until);
-    event.card = std::move(card);
+    event.at.value = dates.utc(event.at).value;
+    if (event.card) event.card = card_in_utc(*event.card, dates);
   }
+}
+
+std::vector<PackedCard> packed_cards_of(const std::vector<Event>& events,
+                                        const room::State& state) {
+  std::vector<PackedCard> cards;
+  for (const Event& event : events) {
+    const bool waits = event.state == ExamState::requested || event.state == ExamState::held;
+    if (!waits || !event.card || !state.has_long_queue(event.state)) continue;
+    if (!state.exams().contains(event.exam)) continue;
+    auto unpack = [block = state.exams().block_of(event.exam), dates = state.dates()] {
+      Exam exam;
+      const bool is_whole = room::from_canonical(block.bytes(), exam);
+      VIGIE_ASSERT(is_whole);
+      return card_in_utc(*room::card_of(exam), dates);
+    };
+    cards.push_back({event.exam, std::move(unpack)});
+  }
+  return cards;
 }
 
 }  // namespace
@@ -104,6 +125,7 @@ void EventBatches::publish(LogIndex from, room::Effects& effects) {
   }
   batch->events = std::move(effects.events);
   convert_to_utc(batch->events, batch->dates);
+  batch->packed_cards = packed_cards_of(batch->events, room_.state());
   ports_.publish(std::move(batch));
 }
 
@@ -167,6 +189,7 @@ AppliedBatchPtr EventBatches::fresh() const {
   batch->fresh = true;
   batch->view = view();
   convert_to_utc(batch->view, batch->dates);
+  batch->packed_cards = packed_cards_of(batch->view, room_.state());
   if (halting_.is_halted()) return batch;  // no answer of a hospital's could be noted
   const auto& owed = room_.state().owed();
   for (auto at = owed.lower_bound({settings_.self, ExamId{}});

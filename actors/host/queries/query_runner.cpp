@@ -96,12 +96,12 @@ constexpr std::int64_t reply_bytes_per_us = 8;
 constexpr std::int64_t round_time_max_us = 500;
 
 /// A quick query does not wait behind one that needs a place on the query thread.
-enum Lane : std::uint8_t { quick_lane, query_thread_lane };
+enum Lane : std::uint8_t { quick_lane, query_thread_lane, list_lane };
 
 Lane lane_of(QueryKind kind) {
   using enum QueryKind;
-  constexpr auto slow =
-      QueryKinds::of(exams, search, audit, patient, statistics, workload, research);
+  if (kind == exams) return list_lane;
+  constexpr auto slow = QueryKinds::of(search, audit, patient, statistics, workload, research);
   return kind <= query_kind_last && slow.contains(kind) ? query_thread_lane : quick_lane;
 }
 
@@ -246,6 +246,11 @@ void QueryRunner::answer(Now now, AskedQuery asked) {
 
 bool QueryRunner::may_start(const budget::Source& source) const {
   if (source.lane == quick_lane) return true;
+  // A list holds a copy of its exams while it waits for the query thread.
+  const auto is_own_list = [&](const auto& job) {
+    return job->asked.key == source.key && job->asked.query.kind == QueryKind::exams;
+  };
+  if (source.lane == list_lane && std::ranges::any_of(jobs_, is_own_list)) return false;
   return jobs_.size() < jobs_max && jobs_of(source.key) < jobs_per_key_max;
 }
 

@@ -5,6 +5,7 @@
 #pragma once
 
 #include <cstdint>
+#include <functional>
 #include <memory>
 #include <string>
 #include <vector>
@@ -33,6 +34,12 @@ struct DeliveryJob {
   PartyIdentity hospital = {};  ///< as it was when the report was signed
 };
 
+/// An exam's card in a form that shares the room's memory. It may be unpacked on any thread.
+struct PackedCard {
+  ExamId exam;
+  std::function<std::shared_ptr<const ExamCard>()> unpack;
+};
+
 /// What a batch of applied entries (from, to] brought forth. Immutable, shared by every desk.
 struct AppliedBatch {
   LogIndex from, to;
@@ -45,6 +52,9 @@ struct AppliedBatch {
   /// `view`, and `owed` is everything owed.
   bool fresh = false;
   std::vector<Event> view;
+  /// As of `to`, for the cards in `events` or `view` whose exams are in a long queue for
+  /// regulation.
+  std::vector<PackedCard> packed_cards;
   /// Counts for gauges, as of `to`.
   ExamCounts counts{};
   /// False for what this node had in its log before it started: it may have been acted upon.

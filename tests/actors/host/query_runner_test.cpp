@@ -90,6 +90,17 @@ TEST_F(QueryRunnerTest, OneKeyTakesFewPlacesOnTheQueryThreadAndItsQuickQueriesPa
   EXPECT_TRUE(shell.slowed.keys().empty());
 }
 
+TEST_F(QueryRunnerTest, AKeyHasOneListOnTheQueryThreadAndItsSearchesPass) {
+  const AskedQuery list{1, key_of(p_head), {1, QueryKind::exams, {}, {}}};
+  runner.carry_out(now, list, QueryWork{[](QuerySources&) { return QueryAnswer{Errc::ok, "{}"}; }});
+  runner.answer(now, list);
+  search(1);
+  EXPECT_TRUE(codes().empty());
+  EXPECT_EQ(queued.size(), 2u);
+  for (; !queued.empty(); runner.end_round(now)) run_all();
+  EXPECT_EQ(codes(), std::vector(3, Errc::ok));
+}
+
 TEST_F(QueryRunnerTest, ABurstCompletesWhileAnotherKeyIsServedAtOnce) {
   step_us = 10'000;
   constexpr std::size_t burst = 2000;

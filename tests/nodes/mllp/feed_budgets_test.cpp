@@ -9,6 +9,7 @@ constexpr std::size_t budget = DoorTimes{}.running_per_feed;
 DoorTimes without_deadlines(std::size_t connections_reserve = DoorTimes{}.connections_reserve) {
   DoorTimes times;
   times.answer_max = times.frame_max = 1_h;
+  times.yield_for = 0_ms;
   times.connections_reserve = connections_reserve;
   return times;
 }
@@ -53,6 +54,24 @@ TEST(FeedBudgets, AReplayWaitsUnreadWhileAnotherHospitalIsServedAndIsThenAccepte
   accept_commands(bench, budget + 1, count + 1);
   for (std::size_t i = 0; i < count; ++i)
     ASSERT_EQ(field(replay.next().value_or(""), "MSA", 2), "A" + std::to_string(i));
+}
+
+TEST(FeedBudgets, AReplayHasOnePlaceWhileAnotherHospitalSends) {
+  DoorTimes times = without_deadlines();
+  times.yield_for = 1_h;
+  Bench bench({alpes(), pau()}, times);
+  Socket replay = bench.connect(), other = bench.connect();
+  replay.raw(many_orders(20));
+  ASSERT_TRUE(bench.metrics.reaches("vigie_feed_slowed_total ch-alpes-ris", 1));
+  other.message(order_of_pau());
+  ASSERT_TRUE(bench.intake.wait_for(budget + 1));
+  accept_commands(bench, 0, budget + 1);
+  for (std::size_t i = budget + 1; i <= 20; ++i) {
+    ASSERT_TRUE(bench.intake.wait_for(i + 1));
+    ASSERT_TRUE(is_accepted(replay));
+    EXPECT_EQ(bench.intake.count(), i + 1);
+    bench.intake.answer(i, accepted());
+  }
 }
 
 TEST(FeedBudgets, OnlyALastingBacklogNamesItsHospital) {

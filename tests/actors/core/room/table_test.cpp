@@ -79,6 +79,20 @@ TEST(Table, WhatIsPutAwayAndTakenOutAgainStillGivesWayToOthers) {
   EXPECT_EQ(few.digest(), few.recomputed_digest());
 }
 
+TEST(Table, ASharedBlockOutlastsTheEditAndRemovalOfItsRecord) {
+  Exams table(4);
+  table.insert({1}, exam(1, "old"));
+  table.settle();
+  const Block old = table.block_of({1});
+  EXPECT_EQ(table.digest(), table.recomputed_digest());
+  table.edit({1}).reason = "new";
+  table.settle();
+  EXPECT_EQ(table.block_of({1}).bytes(), canonical_bytes(exam(1, "new")));
+  EXPECT_EQ(table.digest(), table.recomputed_digest());
+  table.erase({1});
+  EXPECT_EQ(old.bytes(), canonical_bytes(exam(1, "old")));
+}
+
 TEST(Block, BytesAreTheSameAgain) {
   for (std::size_t size = 0; size < 200; ++size) {
     std::string bytes(size, '\0');
