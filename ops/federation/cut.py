@@ -121,11 +121,11 @@ class Cuttable(Federation):
         rows = self.ask("status", config=self.only(site), code=None, patience=50)["sites"]
         return dict(next(row for row in rows if row["site"] == site))
 
-    def wait_for_equal_digests(self) -> None:
+    def wait_for_equal_digests(self, seconds: float = TIMEOUT) -> None:
         def are_equal() -> bool:
             rows = [self.own_status(site) for site in self.sites]
             return len({(row["applied_index"], row["digest"]) for row in rows}) == 1
-        wait_until("the same index and digest at every centre", are_equal, TIMEOUT, every=0.5)
+        wait_until("the same index and digest at every centre", are_equal, seconds, every=0.5)
 
     def verify(self) -> dict[str, Any]:
         """Stops everything and runs ops/verify. @return Its result. @raise Trouble It found a violation."""

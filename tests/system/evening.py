@@ -33,6 +33,7 @@ REPLAYING_REQUESTER = 501
 PERSON_OF_MODE = {"queries": 103, "burst": 106, "commands": 106, "events": 109, "reconnect": 305, "leak": 306,
                   "subscribe": 404, "overflow": 204}
 OPEN_ORDERS, STROKES_PER_CT = 500, 10
+LAST_REMINDER_SECONDS = 300  # after a waiting order; the log grows until then
 STROKE_AGREEMENT = f"""[[agreement]]
 name = "AVC"
 kind = "provider"
@@ -299,7 +300,7 @@ class Evening(Cuttable):
             row["order"] for row in self.reports() if row["status"] == "F"})
         waiting = self.ask("exams", config=self.person(REPLAYING_REQUESTER), patience=50)["matching"]
         expect(waiting == self.replayed, f"{self.replayed} replayed orders became {waiting} exams")
-        self.wait_for_equal_digests()
+        self.wait_for_equal_digests(LAST_REMINDER_SECONDS + self.timeout)
         acknowledged = max((one["index"] for one in self.counters.values()), default=0)
         expect(self.own_status(self.leader)["applied_index"] >= acknowledged, "a command is lost")
         expect(self.current_terms() == self.terms, "there was an election")

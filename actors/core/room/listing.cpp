@@ -1,6 +1,7 @@
 #include "actors/core/room/listing.hpp"
 
 #include <algorithm>
+#include <array>
 #include <tuple>
 
 #include "actors/core/room/levels.hpp"
@@ -8,11 +9,26 @@
 
 namespace vigie::room {
 
-bool is_late(const State& state, const ExamBrief& brief, const Directory& directory, FedTime now) {
-  if (!brief.is_open) return false;
-  if (brief.deadline) return brief.deadline < now;
-  return brief.state == ExamState::requested &&
-         is_late(*state.exams().find(brief.id), directory, now);
+std::function<bool(const ExamBrief&)> late_filter(const State& state, const Directory& directory,
+                                                  FedTime now) {
+  const Rules& rules = directory.rules;
+  std::array shortest = {rules.target_p0, rules.target_p1, rules.target_p2, rules.target_p3};
+  auto longest = shortest;
+  for (const Agreement& agreement : directory.agreements) {
+    for (std::size_t urgency = 0; urgency < urgency_count; ++urgency) {
+      const Millis target = agreement.targets[urgency];
+      if (target > 0_ms) shortest[urgency] = std::min(shortest[urgency], target);
+      longest[urgency] = std::max(longest[urgency], target);
+    }
+  }
+  return [=, &state, &directory](const ExamBrief& brief) {
+    if (!brief.is_open) return false;
+    if (brief.deadline) return brief.deadline < now;
+    const auto urgency = static_cast<std::size_t>(brief.urgency);
+    const Millis age = now - brief.received_at;
+    if (brief.state != ExamState::requested || age <= shortest[urgency]) return false;
+    return age > longest[urgency] || is_late(*state.exams().find(brief.id), directory, now);
+  };
 }
 
 Listing list_exams(const State& state, const std::function<bool(const ExamBrief&)>& matches) {

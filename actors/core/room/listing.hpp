@@ -17,8 +17,9 @@ struct Listing {
   ExamCounts counts{};        ///< of all matching exams
 };
 
-/// As is_late() of the exam, which it reads only if that is a request without a deadline.
-bool is_late(const State& state, const ExamBrief& brief, const Directory& directory, FedTime now);
+/// is_late() for briefs. It decodes a request only if the answer depends on its agreement.
+std::function<bool(const ExamBrief&)> late_filter(const State& state, const Directory& directory,
+                                                  FedTime now);
 
 /// The exams for which `matches` holds, by id. If they are too many, the most urgent ones in order
 /// of urgency; exams that need no more work come last. Cost: one pass over the briefs.

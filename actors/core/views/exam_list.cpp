@@ -110,9 +110,7 @@ Choice choice_of(const View& v, const std::string& filter, const Viewer& viewer)
     };
   }
   if (filter == "open") return [](const ExamBrief& e) { return e.awaits_report; };
-  if (filter == "late") {
-    return [&v](const ExamBrief& e) { return room::is_late(v.state, e, v.directory, v.now); };
-  }
+  if (filter == "late") return room::late_filter(v.state, v.directory, v.now);
   if (filter == "tasks") return [](const ExamBrief& e) { return e.has_task || e.is_cancel_asked; };
   return with_words(v, filter);
 }

@@ -193,8 +193,9 @@ replies::Incidents incidents_of(const std::string& hospital, const replies::Inci
 replies::Incidents collect_incidents(const View& v, EstablishmentId own) {
   replies::Incidents reply;
   reply.as_of = v.as_of();
+  const auto is_late = room::late_filter(v.state, v.directory, v.now);
   const room::Listing late = room::list_exams(v.state, [&](const room::ExamBrief& exam) {
-    return (!own || exam.hospital == own) && room::is_late(v.state, exam, v.directory, v.now);
+    return (!own || exam.hospital == own) && is_late(exam);
   });
   reply.complete = late.exams.size() == late.matching;
   for (const ExamId id : late.exams) add_late_exam(reply, v, *v.state.exams().find(id));

@@ -142,6 +142,33 @@ TEST(Look, FindsByItsOrderWhatAFullRoomHasPacked) {
   }
 }
 
+TEST(Look, FindsLateRequestsWithoutDecodingALongQueue) {
+  Night night;
+  night.is_checked = false;
+  constexpr std::size_t count = 2 * room::State::short_queue;
+  for (std::size_t n = 0; n < count; ++n) night.submit(std::to_string(n));
+  const std::size_t decoded = night.room.state().exams().decoded_count();
+  for (const std::size_t late : {std::size_t{0}, count}) {
+    EXPECT_EQ((*ask(night, QueryKind::exams, "late"))["matching"], late);
+    EXPECT_TRUE(ask(night, QueryKind::incidents, "feeds"));
+    EXPECT_EQ(night.room.state().exams().decoded_count(), decoded);
+    night.pass(3_h);
+  }
+}
+
+TEST(Look, ARequestIsLateByTheTargetOfItsAgreement) {
+  for (const Millis target : {0_ms, 20_min, 90_min}) {
+    Directory directory = room::test::three_centres();
+    for (Agreement& agreement : directory.agreements) agreement.targets.fill(target);
+    Night night(directory);
+    night.submit("A1");
+    night.pass(target > 0_ms ? target : directory.rules.target_p2);
+    EXPECT_EQ((*ask(night, QueryKind::exams, "late"))["matching"], 0);
+    night.pass(1_ms);
+    EXPECT_EQ((*ask(night, QueryKind::exams, "late"))["matching"], 1);
+  }
+}
+
 TEST(Look, TellsOfCentresThatOnlyTheNodeMisses) {
   const Night night;
   View view = view_of(night);
