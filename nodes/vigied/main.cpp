@@ -105,6 +105,14 @@ void give_back_free_memory() {
 #endif
 }
 
+/// By default the threads keep up to 32 MiB of free objects, which are never given back.
+void limit_thread_caches() {
+#ifdef VIGIE_TCMALLOC
+  constexpr std::size_t bytes = std::size_t{8} << 20U;
+  MallocExtension::instance()->SetNumericProperty("tcmalloc.max_total_thread_cache_bytes", bytes);
+#endif
+}
+
 /// Gives free memory back each second meanwhile. @return The signal; -1: none came.
 int wait_for(const sigset_t& signals, std::uint64_t pause_us) {
   int signal = -1;
@@ -169,6 +177,7 @@ int attend(vigie::site::Site& site, const sigset_t& signals) {
 }  // namespace
 
 int main(int argc, char** argv) {
+  limit_thread_caches();
   CLI::App app{
       "Runs the Vigie node of one guard centre until SIGTERM or SIGINT. SIGHUP reloads the\n"
       "certificates of hospital feeds.\n"
