@@ -250,8 +250,12 @@ void Host::housekeep(Now now) {
   proposals_.expire(now, why_idle());
   reads_.expire(now);
   uploads_.expire(now.boot);
-  for (const EstablishmentId id : shell_.ports.backlogged_hospitals())
+  for (const EstablishmentId id : shell_.ports.backlogged_hospitals()) {
+    const Establishment* hospital = shell_.directory().establishment(id);
+    if (hospital && std::ranges::count(shell_.slowed.hospitals(), id) == 0)
+      telemetry::log_warning("hospital_slowed", {{"establishment", hospital->name}});
     shell_.slowed.add(now.boot, id);
+  }
   shell_.slowed.expire(now.boot);
   service_.housekeep(now);
   service_.update(now);  // the status goes out below in any case

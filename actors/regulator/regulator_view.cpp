@@ -104,6 +104,7 @@ subscription::Replacement RegulatorView::update(const Event& event) {
     after->event = event;
     after->event.card = std::move(card);
     after->rank = rank_of(after->event);
+    if (!event.card && before && before->unpack) replace_card({event.exam, before->unpack});
   }
   return {move(std::nullopt, event, before, after), move(topic_of(event), event, before, after)};
 }

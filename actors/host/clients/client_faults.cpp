@@ -35,6 +35,14 @@ Result<void> ClientFaults::report(Now now, const Viewer& sender,
   return {};
 }
 
+std::uint64_t ClientFaults::subject_of(Now now, EstablishmentId hospital, std::string_view number) {
+  auto& recent = recent_subjects_[hospital];
+  std::erase_if(recent, [&](const auto& one) { return now.boot - one.second > 1_h; });
+  const std::uint64_t subject = room::hash_of("client\n" + std::string(number)).low;
+  if (recent.size() < listed_per_hour_max) recent.emplace(subject, now.boot);
+  return recent.contains(subject) ? subject : room::hash_of("client").low;
+}
+
 void ClientFaults::list_failed_order(Now now, EstablishmentId hospital, std::string_view number) {
   if (!room::levels::keeps_memos(room_.level())) return;
   NoteRefusedOrder entry{hospital};
@@ -42,7 +50,7 @@ void ClientFaults::list_failed_order(Now now, EstablishmentId hospital, std::str
   const auto is_control = [](unsigned char byte) { return byte < ' ' || byte == 0x7F; };
   if (number.size() <= limits::name_bytes && std::ranges::none_of(number, is_control))
     entry.order = number;
-  entry.subject = room::hash_of("client\n" + std::string(number)).low;
+  entry.subject = subject_of(now, hospital, number);
   // A later attempt may carry a new allergy, so it is listed again after a dismissal.
   entry.content = static_cast<std::uint64_t>(shell_.now(now).value);
   entry.feed = "client";

@@ -3,6 +3,9 @@
 // slows. A client reports what only it can see with QueryKind::fault.
 #pragma once
 
+#include <cstddef>
+#include <cstdint>
+#include <map>
 #include <string_view>
 #include <utility>
 
@@ -16,6 +19,10 @@ inline constexpr const char* failed_order_reason =
 
 class ClientFaults : Part {
  public:
+  /// A hospital's further orders share one entry, so that they cannot displace its refused HL7
+  /// orders.
+  static constexpr std::size_t listed_per_hour_max = 8;
+
   ClientFaults(Shell& shell, Local propose) : Part(shell), propose_(std::move(propose)) {}
 
   /// @errors unknown_establishment; unauthorised: the sender may not order for that hospital.
@@ -24,7 +31,10 @@ class ClientFaults : Part {
   void list_failed_order(Now now, EstablishmentId hospital, std::string_view number);
 
  private:
+  std::uint64_t subject_of(Now now, EstablishmentId hospital, std::string_view number);
+
   Local propose_;
+  std::map<EstablishmentId, std::map<std::uint64_t, BootTime>> recent_subjects_;
 };
 
 }  // namespace vigie::actors

@@ -98,10 +98,14 @@ constexpr std::int64_t round_time_max_us = 500;
 /// A quick query does not wait behind one that needs a place on the query thread.
 enum Lane : std::uint8_t { quick_lane, query_thread_lane, list_lane };
 
-Lane lane_of(QueryKind kind) {
+Lane lane_of(const Query& query) {
   using enum QueryKind;
-  if (kind == exams) return list_lane;
-  constexpr auto slow = QueryKinds::of(search, audit, patient, statistics, workload, research);
+  const QueryKind kind = query.kind;
+  // An order is looked up by its number before it is sent, and must not wait behind a long list.
+  if (kind == exams && query.argument.find_first_of("0123456789") == std::string::npos)
+    return list_lane;
+  constexpr auto slow =
+      QueryKinds::of(exams, search, audit, patient, statistics, workload, research);
   return kind <= query_kind_last && slow.contains(kind) ? query_thread_lane : quick_lane;
 }
 
@@ -229,7 +233,7 @@ void QueryRunner::answer(Now now, AskedQuery asked) {
   if (asked.query.kind == QueryKind::record || asked.query.kind == QueryKind::fault) {
     return carry_out(now, asked, start_query(context_of(now, asked)));
   }
-  const budget::Source source{asked.key, asked.connection, lane_of(asked.query.kind)};
+  const budget::Source source{asked.key, asked.connection, lane_of(asked.query)};
   const budget::Backlog backlog = waiting_.backlog(source);
   const Millis age = now.boot - backlog.since;
   const bool is_refused =

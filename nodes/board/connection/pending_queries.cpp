@@ -9,8 +9,8 @@ void PendingQueries::add(Send send_query, OnReply then, Turn turn) {
   const std::uint64_t number = next_++;
   const bool must_wait = turn.is_abandoned && turns_held_ == sent_max;
   Pending& query = all_[number] = {std::move(send_query), std::move(then), std::move(turn)};
-  query.timer = loop_.after(timeout, [this, number] {
-    fail(number, Errc::unreachable);
+  query.timer = loop_.after(timeout, [this, number, must_wait, before = turns_answered_] {
+    fail(number, must_wait && turns_answered_ > before ? Errc::busy : Errc::unreachable);
     send_waiting();
   });
   must_wait ? waiting_.push_back(number) : send(number);
@@ -38,6 +38,7 @@ void PendingQueries::receive(std::uint64_t number, const QueryReply& reply) {
   const auto at = all_.find(number);
   if (at == all_.end()) return;
   if (!at->second.holds_turn) return finish(number, reply);
+  ++turns_answered_;
   at->second.timer = {};
   at->second.reply = reply;
   replied_.push_back(number);

@@ -36,7 +36,8 @@ class PendingQueries {
   PendingQueries(const PendingQueries&) = delete;
   PendingQueries& operator=(const PendingQueries&) = delete;
 
-  /// Calls `then` once: with Errc::unreachable if there is no reply within `timeout`.
+  /// Calls `then` once: with Errc::unreachable if there is no reply within `timeout`, or with
+  /// Errc::busy if it has waited behind queries that the node was answering.
   void add(Send send, OnReply then, Turn turn);
   /// Holds back the long replies that take turns, until the result is dropped on any thread.
   [[nodiscard]] Waiting hold_replies();
@@ -63,6 +64,7 @@ class PendingQueries {
   std::map<std::uint64_t, Pending> all_;
   std::deque<std::uint64_t> waiting_, replied_;
   std::size_t turns_held_ = 0;
+  std::uint64_t turns_answered_ = 0;
   std::uint64_t next_ = 1;
   Waiting handling_;
   std::weak_ptr<void> hold_;

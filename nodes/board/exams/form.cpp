@@ -51,12 +51,6 @@ std::string text_of(const Json& form, const char* key) {
   return at->is_string() ? at->get<std::string>() : at->dump();
 }
 
-/// Without the hospital's number, an order has one of the board's until `link_order` replaces it.
-std::string order_number_in(const Json& form) {
-  const std::string id = text_of(form, "id"), order = text_of(form, "order");
-  return !order.empty() ? order : hash_name(id.empty() ? draw_token() : id);
-}
-
 Result<hl7::OrderForm> read_form(const Json& form, UtcTime now, Language language) {
   if (const auto checked = check_types(form, language); !checked) return checked.error();
   const Json patient = form.value("patient", Json());
@@ -114,6 +108,11 @@ void set_origin(const Json& form, const Establishment& hospital, Request& reques
 }
 
 }  // namespace
+
+std::string order_number_in(const Json& form) {
+  const std::string id = text_of(form, "id"), order = text_of(form, "order");
+  return !order.empty() ? order : hash_name(id.empty() ? draw_token() : id);
+}
 
 Error field_error(const std::string& field, const std::string& cause) {
   return {Errc::bad_value, field + ": " + cause, {Why::none, {field}}};

@@ -13,6 +13,9 @@ namespace vigie::board {
 /// bad_value with the text "FIELD: CAUSE", and the field as the only item of `reason.about`.
 Error field_error(const std::string& field, const std::string& cause);
 
+/// Without the hospital's number, an order has one of the board's until `link_order` replaces it.
+std::string order_number_in(const Json& form);
+
 /// nodes/board/api/request.yaml lists the keys of `form`.
 /// @errors unknown_establishment; bad_value: see field_error().
 Result<Submit> request_in(const Json& form, const Directory& directory, UtcTime now,

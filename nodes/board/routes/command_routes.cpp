@@ -81,8 +81,7 @@ void run_command(const Call& call) {
 }
 
 Error report_failed_form(const Call& call, Role role, const Json& form) {
-  const std::string name = string_member(form, "establishment"),
-                    number = string_member(form, "order");
+  const std::string name = string_member(form, "establishment"), number = order_number_in(form);
   const Establishment* ordering = call.directory().establishment_named(name);
   if (!ordering) return {Errc::unknown_establishment, "establishment: " + name};
   return hospital::report_failed_order(

@@ -68,6 +68,14 @@ TEST_F(FaultReports, AFailedFormReachesTheRegulatorsWhateverItsNumber) {
   for (const auto& row : refused) EXPECT_EQ(row.reason, failed_order_reason);
 }
 
+TEST_F(FaultReports, ALoopCannotFillItsHospitalsList) {
+  for (int number = 0; number < 40; ++number)
+    report(p_requester, {.hospital = room::test::timone, .order = std::to_string(number)});
+  const auto refused = incidents().refused;
+  EXPECT_EQ(refused.size(), ClientFaults::listed_per_hour_max + 1);
+  EXPECT_EQ(std::ranges::count(refused, "39", &replies::RefusedMessage::order), 1);
+}
+
 TEST_F(FaultReports, AFormThatFailsAgainAfterADismissalIsListedAgain) {
   Client regulator(c, p_regulator, Role::regulator);
   ASSERT_TRUE(regulator.attach(lyon));

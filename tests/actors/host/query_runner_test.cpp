@@ -96,6 +96,8 @@ TEST_F(QueryRunnerTest, AKeyHasOneListOnTheQueryThreadAndItsSearchesPass) {
   runner.answer(now, list);
   search(1);
   EXPECT_TRUE(codes().empty());
+  runner.answer(now, {1, key_of(p_head), {2, QueryKind::exams, "A1", {}}});
+  EXPECT_EQ(codes(), std::vector{Errc::ok}) << "and so does the lookup of an order";
   EXPECT_EQ(queued.size(), 2u);
   for (; !queued.empty(); runner.end_round(now)) run_all();
   EXPECT_EQ(codes(), std::vector(3, Errc::ok));
