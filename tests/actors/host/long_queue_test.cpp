@@ -76,10 +76,10 @@ TEST_F(LongQueue, AViewOfAllExamsIsChargedByItsSize) {
     for (std::uint32_t number = 1; number <= 16; ++number) {
       subscriptions.subscribe(now, 4, key_of(p_regulator), {number, Desk::all, {}, {}});
     }
-    EXPECT_EQ(subscribed.size(), 2u);
+    EXPECT_EQ(subscribed.size(), 3u);
     pass(1_s);
     subscriptions.work(now);
-    EXPECT_EQ(subscribed.size(), 3u);
+    EXPECT_EQ(subscribed.size(), 4u);
   });
 }
 
