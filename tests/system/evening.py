@@ -18,6 +18,7 @@ from typing import Any, NamedTuple
 
 import hl7_sender
 from alone_centre import Ward, expect, stroke
+from faulty_peers import NOTE_BYTES
 from federation import Trouble, kill, launch, stop, wait_until
 from federation.board import Board, Refused
 from federation.cut import Cuttable
@@ -125,10 +126,13 @@ class Evening(Cuttable):
         self.leader = next(site for site in SITES if self.metric(site, "vigie_raft_is_leader"))
         self.terms = self.current_terms()
         self.strokes, self.cts = (Hospital(self, name) for name in (STROKE_HOSPITAL, CT_HOSPITAL))
-        self.start_faults([Fault("replay", OPEN_ORDERS)])
+        ward = Hospital(self, REPLAYING_HOSPITAL)  # it awaits each acknowledgement here, and is not slowed
+        sent = [self.senders.submit(ward.send, f"O{i}", hl7_sender.order(f"O{i}", NOTE_BYTES), self.timeout)
+                for i in range(OPEN_ORDERS)]
         self.staff()
-        wait_until("the open orders", self.have_faults_reached_their_size, self.timeout)
-        self.counters.clear()
+        for order in sent:
+            self.result_of(order)
+        self.replayed = OPEN_ORDERS
 
     def configure(self) -> None:
         self.set_rules(relax_any="100 ms", relax_overflow="200 ms")
