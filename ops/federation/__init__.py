@@ -40,8 +40,8 @@ def launch(command: list[str], log: str, environment: dict[str, str] | None = No
     """A process beside us. @param survives It goes on when we end, however that happens."""
     with open(log, "ab") as out:
         return subprocess.Popen([*(() if survives else ("setpriv", "--pdeathsig", "KILL")), *command],
-                                stdin=subprocess.DEVNULL, stdout=out, stderr=out, start_new_session=own_session,
-                                env={**os.environ, **(environment or {})})
+                                stdin=subprocess.DEVNULL, stdout=out, stderr=out,
+                                start_new_session=own_session, env={**os.environ, **(environment or {})})
 
 
 def kill(*processes: subprocess.Popen[Any]) -> None:

@@ -1,11 +1,10 @@
-// Layout: hash, size, reference count, then each line of 64 bytes as two masks of its words (which
-// have no zero byte, which have some) and those words. A word with some zeros is a mask of its
-// other bytes, and these bytes. The layout exists only in memory.
+// Layout: hash, size, then each line of 64 bytes as two masks of its words (which have no zero
+// byte, which have some) and those words. A word with some zeros is a mask of its other bytes, and
+// these bytes. The layout exists only in memory.
 #include "actors/core/room/block.hpp"
 
 #include <algorithm>
 #include <array>
-#include <atomic>
 #include <bit>
 #include <cstddef>
 #include <cstdint>
@@ -15,13 +14,7 @@ namespace vigie::room {
 namespace {
 
 constexpr std::size_t word_bytes = 8, line_words = 8, line_bytes = line_words * word_bytes;
-constexpr std::size_t hash_bytes = sizeof(Bits128),
-                      count_offset = hash_bytes + sizeof(std::uint32_t);
-constexpr std::size_t head_bytes = count_offset + sizeof(std::uint32_t);
-
-std::atomic_ref<std::uint32_t> reference_count(char* data) {
-  return std::atomic_ref(*reinterpret_cast<std::uint32_t*>(data + count_offset));
-}
+constexpr std::size_t hash_bytes = sizeof(Bits128), head_bytes = hash_bytes + sizeof(std::uint32_t);
 
 /// Bit i is set if byte i of `word` is not zero.
 unsigned nonzero_bytes(std::uint64_t word) {
@@ -92,17 +85,8 @@ Block::Block(std::string_view bytes, const Bits128& hash) {
   }
   std::array<char, line_bytes> rest{};
   if (bytes.copy(rest.data(), line_bytes) > 0) end = encode_line(rest.data(), end);
-  data_.reset(new char[static_cast<std::size_t>(end - begin)]);
+  data_ = std::make_shared<char[]>(static_cast<std::size_t>(end - begin));
   std::copy(begin, end, data_.get());
-  reference_count(data_.get()).store(1, std::memory_order_relaxed);
-}
-
-Block::Block(const Block& other) : data_(other.data_.get()) {
-  if (data_) ++reference_count(data_.get());
-}
-
-void Block::Release::operator()(char* data) const {
-  if (--reference_count(data) == 0) delete[] data;
 }
 
 Bits128 Block::hash() const {

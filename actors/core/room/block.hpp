@@ -10,18 +10,12 @@
 
 namespace vigie::room {
 
-/// Zero bytes, about half of a waiting exam, take no memory. Copies share the allocation, also
-/// between threads.
+/// Zero bytes, about half of a waiting exam, take no memory. Copies share the allocation.
 class Block {
  public:
   Block() = default;
   /// @param hash What the record adds to its table's digest.
   Block(std::string_view bytes, const Bits128& hash);
-  Block(const Block& other);
-  Block(Block&&) noexcept = default;
-  Block& operator=(const Block& other) { return *this = Block(other); }
-  Block& operator=(Block&&) noexcept = default;
-  ~Block() = default;
 
   /// False for a default or moved-from block, which has neither hash nor bytes.
   explicit operator bool() const { return data_ != nullptr; }
@@ -30,12 +24,7 @@ class Block {
   std::string bytes() const;
 
  private:
-  /// The reference count is in the allocation: a shared_ptr would add 30 bytes to each waiting
-  /// exam.
-  struct Release {
-    void operator()(char* data) const;
-  };
-  std::unique_ptr<char, Release> data_;
+  std::shared_ptr<char[]> data_;
 };
 
 }  // namespace vigie::room
