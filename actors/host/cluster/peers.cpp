@@ -236,7 +236,9 @@ Errc Peers::recognise(Now now, PeerView& peer, const codec::PeerHeader& header) 
     return Errc::superseded;  // what this node knows of it: see hear_log()
   }
   reinstate(now, peer, header);
-  const bool is_clone = peer.clone_run != 0 && header.run == peer.clone_run;
+  // If the reinstated process falls silent, the supposed clone becomes the known one.
+  const bool is_clone =
+      peer.clone_run != 0 && header.run == peer.clone_run && header.run != known.run;
   if (is_clone && now.boot - peer.level_heard < foreign_shown) return two_speak(now, peer, header);
   if (known.former && header.instance == known.former) {
     const bool is_replaced = known.instance && known.instance != known.former;

@@ -265,6 +265,33 @@ TEST(Quarantine, ANodeOutlivesACloneThatReceivedNothing) {
     EXPECT_EQ(after_a_clone(is_current, [](auto&) {}), "");
 }
 
+TEST(Quarantine, ALateFrameFromBeforeARestartDoesNotMakeANodeItsOwnClone) {
+  Night night;
+  Cluster& c = night.c;
+  c.run(3_s);
+  const SiteId leader = c.leader(), site = c.follower();
+  const PeerMemory before = c.host(leader).peers().at(site).memory;
+  c.kill(site);
+  codec::PeerFrame late;
+  late.header.federation = codec::federation_hash("test");
+  late.header.site = site;
+  late.header.instance = before.instance;
+  late.header.boot = before.boot;
+  late.header.run = before.run;
+  late.header.transport = transport::version;
+  codec::PeerFrame restarted = late;
+  restarted.header.boot = next(before.boot);
+  restarted.header.run = 12345;
+  restarted.header.held = {{1000}, {1000}};
+  for (int second = 0; second < 20; ++second) {
+    c.deliver_frame(leader, site, second == 3 ? late : restarted);
+    c.run(1_s);
+    if (second != 4) continue;
+    EXPECT_EQ(night.seen(leader, site), "duplicate");
+  }
+  EXPECT_EQ(night.seen(leader, site), "");
+}
+
 TEST(Quarantine, ANodeStaysOutIfItsCloneMayHaveVoted) {
   EXPECT_EQ(after_a_clone(true,
                           [](auto& copy) {
