@@ -141,11 +141,7 @@ void read_board(TableReader& reader, BoardSettings& board) {
 }  // namespace
 
 Result<BoardSettings> load_board(const std::filesystem::path& path) {
-  BoardSettings board;
-  Problems problems(path.string());
-  const auto read = read_toml(problems, [&](TableReader& reader) { read_board(reader, board); });
-  if (!read) return read.error();
-  return board;
+  return load_toml(path, read_board);
 }
 
 std::string write_board(const BoardSettings& board) {

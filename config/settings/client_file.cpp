@@ -20,11 +20,7 @@ void read_client(TableReader& reader, ClientSettings& client) {
 }  // namespace
 
 Result<ClientSettings> load_client(const std::filesystem::path& path) {
-  ClientSettings client;
-  Problems problems(path.string());
-  const auto read = read_toml(problems, [&](TableReader& reader) { read_client(reader, client); });
-  if (!read) return read.error();
-  return client;
+  return load_toml(path, read_client);
 }
 
 std::string write_client(const ClientSettings& client) {

@@ -12,6 +12,7 @@
 #include "messages/calendar/holidays.hpp"
 #include "messages/calendar/local_time.hpp"
 #include "messages/codec/directory_codec.hpp"
+#include "messages/support/text.hpp"
 #include "messages/types/limits.hpp"
 #include "messages/types/person_label.hpp"
 
@@ -124,13 +125,15 @@ std::optional<std::string> viewer(std::string_view text) {
   return has_any && is_whole ? std::optional<std::string>(text) : std::nullopt;
 }
 
+bool is_site_code(std::string_view text) {
+  return text.size() == 3 && std::ranges::all_of(text, support::is_upper);
+}
+
 /// DICOM PS3.5, value representation AE.
-std::optional<std::string> ae_title(std::string_view text) {
-  const bool is_fine =
-      !text.empty() && text.size() <= limits::ae_title_bytes && text.front() != ' ' &&
-      text.back() != ' ' &&
-      std::ranges::all_of(text, [](char c) { return c >= ' ' && c < '\x7f' && c != '\\'; });
-  return is_fine ? std::optional<std::string>(text) : std::nullopt;
+bool is_ae_title(std::string_view text) {
+  return !text.empty() && text.size() <= limits::ae_title_bytes && text.front() != ' ' &&
+         text.back() != ' ' &&
+         std::ranges::all_of(text, [](char c) { return c >= ' ' && c < '\x7f' && c != '\\'; });
 }
 
 class DirectoryReader {
@@ -190,7 +193,7 @@ class DirectoryReader {
     Area& area = d_.areas.emplace_back();
     r.id(required("id"), area.id, id16_max);
     r.text(required("name"), area.name, 1, limits::name_bytes);
-    r.choice<AreaKind>(
+    r.choice(
         required("kind"), area.kind,
         {{"ght", AreaKind::ght}, {"territory", AreaKind::territory}, {"region", AreaKind::region}});
     if (areas_.reference(r, "within", area.within)) {
@@ -207,10 +210,10 @@ class DirectoryReader {
     LegalEntity& entity = d_.entities.emplace_back();
     r.id(required("id"), entity.id);
     r.text(required("name"), entity.name, 1, limits::name_bytes);
-    r.choice<EntityKind>("kind", entity.kind,
-                         {{"public", EntityKind::public_},
-                          {"private", EntityKind::private_},
-                          {"mutualist", EntityKind::mutualist}});
+    r.choice("kind", entity.kind,
+             {{"public", EntityKind::public_},
+              {"private", EntityKind::private_},
+              {"mutualist", EntityKind::mutualist}});
     entities_.add(r, entity.name, entity.id);
   }
 
@@ -218,13 +221,7 @@ class DirectoryReader {
     Site& site = d_.sites.emplace_back();
     r.id(required("id"), site.id, 64);
     r.name(required("name"), site.name);
-    r.parsed(required("code"), site.code, "three capital letters",
-             [](std::string_view text) -> std::optional<std::string> {
-               const bool capitals =
-                   text.size() == 3 && std::all_of(text.begin(), text.end(),
-                                                   [](char c) { return c >= 'A' && c <= 'Z'; });
-               return capitals ? std::optional<std::string>(text) : std::nullopt;
-             });
+    r.parsed(required("code"), site.code, "three capital letters", text_if(is_site_code));
     areas_.reference(r, "area", site.area);
     r.integer<std::uint16_t>("posts", site.posts, 0, 1000);
     r.tables("post", 1000, [&](TableReader& t) { read_post(t, site); });
@@ -281,10 +278,7 @@ class DirectoryReader {
     r.id(required("id"), place.id);
     r.name(required("name"), place.name);
     entities_.reference(r, required("legal_entity"), place.legal_entity);
-    r.parsed("finess", place.finess, "9 digits (the second may be A or B)",
-             [](std::string_view text) -> std::optional<std::string> {
-               return is_finess(text) ? std::optional<std::string>(text) : std::nullopt;
-             });
+    r.parsed("finess", place.finess, "9 digits (the second may be A or B)", text_if(is_finess));
     areas_.reference(r, "area", place.area);
     calendars_.reference(r, "calendar", place.calendar);
     sites_.references(r, required("doors"), place.doors, 1);
@@ -305,7 +299,7 @@ class DirectoryReader {
              });
     r.parsed("ae_title", place.ae_title,
              "1 to 16 ASCII characters, without \\ and without leading or trailing spaces",
-             ae_title);
+             text_if(is_ae_title));
     read_modalities(r, "authorised", place.authorised);
     r.tables("recourse", 16, [&](TableReader& t) {
       Recourse& recourse = place.recourses.emplace_back();
@@ -315,11 +309,8 @@ class DirectoryReader {
                                "minutes");
       t.boolean("paediatric", recourse.paediatric);
     });
-    r.list<std::string>("recipients", place.recipients, 0, 8,
-                        "the name of a feed (1 to 32 characters of a-z, 0-9 and -)",
-                        [](std::string_view text) -> std::optional<std::string> {
-                          return is_name(text) ? std::optional<std::string>(text) : std::nullopt;
-                        });
+    r.list("recipients", place.recipients, 0, 8,
+           "the name of a feed (1 to 32 characters of a-z, 0-9 and -)", text_if(is_name));
     establishments_.add(r, place.name, place.id);
     once_.add(r, "finess", place.finess);
   }
@@ -327,10 +318,10 @@ class DirectoryReader {
   void read_agreement(TableReader& r) {
     Agreement& agreement = d_.agreements.emplace_back();
     r.text(required("name"), agreement.name, 1, limits::name_bytes);
-    r.choice<AgreementKind>("kind", agreement.kind,
-                            {{"host", AgreementKind::host},
-                             {"provider", AgreementKind::provider},
-                             {"pool", AgreementKind::pool}});
+    r.choice("kind", agreement.kind,
+             {{"host", AgreementKind::host},
+              {"provider", AgreementKind::provider},
+              {"pool", AgreementKind::pool}});
     r.text("legal_basis", agreement.legal_basis, 0, limits::name_bytes);
     establishments_.references(r, "establishments", agreement.establishments, 0);
     entities_.references(r, "entities", agreement.entities, 0);
@@ -338,23 +329,18 @@ class DirectoryReader {
     read_modalities(r, required("modalities"), agreement.modalities);
     groups_.reference(r, required("group"), agreement.group);
     groups_.reference(r, "overflow", agreement.overflow);
-    r.choice<Regulation>("regulation", agreement.regulation,
-                         {{"required", Regulation::required},
-                          {"after", Regulation::after},
-                          {"none", Regulation::none}});
+    r.choice("regulation", agreement.regulation,
+             {{"required", Regulation::required},
+              {"after", Regulation::after},
+              {"none", Regulation::none}});
     r.integer<std::uint16_t>("pool_min", agreement.pool_min, 1, 4096);
-    r.list<std::string>("after", agreement.after, 0, agreements_count,
-                        "the name of an [[agreement]] above",
-                        [&](std::string_view text) -> std::optional<std::string> {
-                          if (!agreements_.contains(text)) return std::nullopt;
-                          return std::string(text);
-                        });
+    r.list("after", agreement.after, 0, agreements_count, "the name of an [[agreement]] above",
+           text_if([&](std::string_view text) { return agreements_.contains(text); }));
     agreements_.insert(agreement.name);
     r.integer<std::uint16_t>("quota", agreement.quota, 1, 0xffff, "exams per guard shift");
     r.integer<std::uint16_t>("readers_min", agreement.readers_min, 1, 1000, "readers");
-    constexpr const char* targets[] = {"target_p0", "target_p1", "target_p2", "target_p3"};
     for (std::size_t u = 0; u < agreement.targets.size(); ++u) {
-      r.duration(targets[u], agreement.targets[u], 1_min, 24_h);
+      r.duration(target_keys[u], agreement.targets[u], 1_min, 24_h);
     }
     read_bands(r, agreement.bands);
     r.date("from", agreement.from);
@@ -368,7 +354,7 @@ class DirectoryReader {
     r.id(required("id"), person.id);
     r.text(required("name"), person.name, 1, limits::name_bytes);
     r.parsed("rpps", person.rpps, "11 digits, or 12 that begin with 8", parse_rpps);
-    read_roles(r, person.roles);
+    read_set(r, required("roles"), person.roles, role_count - 1, roles_allowed, personal_role);
     sites_.reference(r, "site", person.site);
     establishments_.reference(r, "establishment", person.establishment);
     establishments_.reference(r, "institution", person.institution);
@@ -376,7 +362,7 @@ class DirectoryReader {
     r.integer<std::uint16_t>("home_hours", person.home_hours, 1, 168, "hours a week");
     r.tables("privilege", 16, [&](TableReader& t) { read_privilege(t, person); });
     r.tables("qualification", 16, [&](TableReader& t) { read_qualification(t, person); });
-    read_skills(r, person.skills);
+    read_set(r, "skills", person.skills, 16, skills_allowed, known_skill);
     people_.add(r, person);
     once_.add(r, "rpps", person.rpps);
     if (person.roles.contains(Role::reader)) readers_.insert(person.id);
@@ -458,8 +444,7 @@ class DirectoryReader {
     r.tables("finding", limits::ceilings_count, [&](TableReader& t) {
       Ceiling& ceiling = engine.ceilings.emplace_back();
       t.text(required("code"), ceiling.finding, 1, limits::name_bytes);
-      t.choice<Urgency>(required("ceiling"), ceiling.urgency,
-                        {{"p1", Urgency::p1}, {"p2", Urgency::p2}});
+      t.choice(required("ceiling"), ceiling.urgency, {{"p1", Urgency::p1}, {"p2", Urgency::p2}});
     });
     once_.add(r, "engine", engine.name);
   }
@@ -507,35 +492,7 @@ class DirectoryReader {
 
   void read_rules(TableReader& r) {
     Rules& rules = d_.rules;
-    r.duration("offer_timeout", rules.offer_timeout, 100_ms, 10_min);
-    r.duration("offer_timeout_p0", rules.offer_timeout_p0, 100_ms, 10_min);
-    r.duration("claim_lease", rules.claim_lease, 1_s, 1_h);
-    r.duration("relax_any", rules.relax_any, 0_ms, 24_h);
-    r.duration("relax_overflow", rules.relax_overflow, 0_ms, 24_h);
-    r.duration("target_p0", rules.target_p0, 1_min, 24_h);
-    r.duration("target_p1", rules.target_p1, 1_min, 24_h);
-    r.duration("target_p2", rules.target_p2, 1_min, 24_h);
-    r.duration("target_p3", rules.target_p3, 1_min, 24_h);
-    r.duration("info_reminder", rules.info_reminder, 1_s, 24_h);
-    r.duration("no_images", rules.no_images, 1_s, 24_h);
-    r.duration("images_stalled", rules.images_stalled, 1_s, 24_h);
-    r.duration("delivery_owner_timeout", rules.delivery_owner_timeout, 1_s, 1_h);
-    r.duration("close_after", rules.close_after, 1_s, 720_h);
-    r.duration("bundle", rules.bundle, 0_ms, 24_h);
-    r.duration("agreement_grace", rules.agreement_grace, 0_ms, 24_h);
-    r.duration("protocol_ack", rules.protocol_ack, 1_s, 24_h);
-    r.duration("cancel_answer", rules.cancel_answer, 1_s, 1_h);
-    r.duration("hold_reminder", rules.hold_reminder, 1_s, 24_h);
-    r.duration("reserve", rules.reserve, 0_ms, 24_h);
-    r.duration("preliminary_reminder", rules.preliminary_reminder, 1_s, 24_h);
-    r.duration("critical_ack", rules.critical_ack, 1_s, 24_h);
-    r.duration("undelivered", rules.undelivered, 1_s, 24_h);
-    r.duration("undelivered_call", rules.undelivered_call, 1_s, 24_h);
-    r.duration("task", rules.task, 1_s, 24_h);
-    r.duration("duty_succession", rules.duty_succession, 1_s, 24_h);
-    r.duration("no_show", rules.no_show, 0_ms, 12_h);
-    r.duration("overflow_open", rules.overflow_open, 0_ms, 24_h);
-    r.duration("overflow_close", rules.overflow_close, 0_ms, 24_h);
+    for (const auto& [key, member, min, max] : rule_times) r.duration(key, rules.*member, min, max);
     r.boolean("need_to_know", rules.need_to_know);
     r.integer<std::uint32_t>("keep_closed", rules.keep_closed, 1, limits::keep_closed_days, "days");
     r.boolean("second_factor", rules.second_factor);

@@ -38,29 +38,14 @@ std::optional<Role> personal_role(std::string_view text) {
 }
 
 void read_modalities(TableReader& r, Key key, Set<Modality>& out) {
-  std::vector<Modality> found;
-  r.list<Modality>(key, found, 1, 16, modalities_allowed, remote_modality);
-  for (const Modality modality : found) out.add(modality);
-}
-
-void read_skills(TableReader& r, Set<Skill>& out) {
-  std::vector<Skill> found;
-  r.list<Skill>("skills", found, 1, 16, skills_allowed, known_skill);
-  for (const Skill skill : found) out.add(skill);
-}
-
-void read_roles(TableReader& r, Set<Role>& out) {
-  std::vector<Role> found;
-  r.list<Role>(required("roles"), found, 1, role_count - 1, roles_allowed, personal_role);
-  for (const Role role : found) out.add(role);
+  read_set(r, key, out, 16, modalities_allowed, remote_modality);
 }
 
 void read_post(TableReader& r, Site& site) {
   Post post;
   r.text(required("name"), post.name, 1, limits::name_bytes);
-  r.choice<PostKind>(
-      "kind", post.kind,
-      {{"centre", PostKind::centre}, {"host", PostKind::host}, {"home", PostKind::home}});
+  r.choice("kind", post.kind,
+           {{"centre", PostKind::centre}, {"host", PostKind::host}, {"home", PostKind::home}});
   if (std::ranges::find(site.enrolled, post.name, &Post::name) != site.enrolled.end()) {
     r.problem("name", in_quotes(post.name) + " again", "each post of a site once");
   }
@@ -98,22 +83,18 @@ void read_bands(TableReader& r, Set<Band>& out) {
 void read_privilege(TableReader& r, Person& person) {
   Privilege& privilege = person.privileges.emplace_back();
   read_modalities(r, required("modalities"), privilege.modalities);
-  std::vector<Region> regions;
-  r.list<Region>("regions", regions, 1, 8, regions_allowed, known_region);
-  for (const Region region : regions) privilege.regions.add(region);
-  std::vector<AgeClass> ages;
-  r.list<AgeClass>("ages", ages, 1, 3, "adult, child, infant", known_age);
-  for (const AgeClass age : ages) privilege.ages.add(age);
-  r.choice<PrivilegeStatus>("status", privilege.status,
-                            {{"autonomous", PrivilegeStatus::autonomous},
-                             {"supervised", PrivilegeStatus::supervised},
-                             {"trainee", PrivilegeStatus::trainee}});
+  read_set(r, "regions", privilege.regions, 8, regions_allowed, known_region);
+  read_set(r, "ages", privilege.ages, 3, "adult, child, infant", known_age);
+  r.choice("status", privilege.status,
+           {{"autonomous", PrivilegeStatus::autonomous},
+            {"supervised", PrivilegeStatus::supervised},
+            {"trainee", PrivilegeStatus::trainee}});
   r.date("until", privilege.until);
 }
 
 void read_qualification(TableReader& r, Person& person) {
   Qualification& qualification = person.qualifications.emplace_back();
-  r.choice<Role>(required("role"), qualification.role, {{"regulator", Role::regulator}});
+  r.choice(required("role"), qualification.role, {{"regulator", Role::regulator}});
   r.date(required("from"), qualification.from);
   r.date(required("until"), qualification.until);
   r.text("by", qualification.by, 0, limits::name_bytes);

@@ -2,6 +2,7 @@
 #include <map>
 
 #include "config/settings/directory_file.hpp"
+#include "config/settings/directory_tables.hpp"
 #include "config/settings/toml_writer.hpp"
 #include "messages/types/node/identities.hpp"
 #include "messages/types/person_label.hpp"
@@ -132,9 +133,9 @@ void write_agreements(TomlWriter& out, const Directory& d) {
     if (agreement.pool_min) out.number("pool_min", agreement.pool_min);
     if (agreement.quota) out.number("quota", agreement.quota);
     if (agreement.readers_min) out.number("readers_min", agreement.readers_min);
-    constexpr const char* targets[] = {"target_p0", "target_p1", "target_p2", "target_p3"};
     for (std::size_t u = 0; u < agreement.targets.size(); ++u) {
-      if (agreement.targets[u] > 0_ms) out.text(targets[u], duration_text(agreement.targets[u]));
+      if (agreement.targets[u] > 0_ms)
+        out.text(target_keys[u], duration_text(agreement.targets[u]));
     }
     out.list_if("after", agreement.after).list_if("bands", names_of(agreement.bands));
     if (agreement.from) out.date("from", agreement.from);
@@ -227,39 +228,8 @@ void write_roster(TomlWriter& out, const Directory& d) {
 }
 
 void write_rules(TomlWriter& out, const Rules& rules) {
-  const auto time = [&](std::string_view key, Millis value) {
-    out.text(key, duration_text(value));
-  };
   out.header("rules");
-  time("offer_timeout", rules.offer_timeout);
-  time("offer_timeout_p0", rules.offer_timeout_p0);
-  time("claim_lease", rules.claim_lease);
-  time("relax_any", rules.relax_any);
-  time("relax_overflow", rules.relax_overflow);
-  time("target_p0", rules.target_p0);
-  time("target_p1", rules.target_p1);
-  time("target_p2", rules.target_p2);
-  time("target_p3", rules.target_p3);
-  time("info_reminder", rules.info_reminder);
-  time("no_images", rules.no_images);
-  time("images_stalled", rules.images_stalled);
-  time("delivery_owner_timeout", rules.delivery_owner_timeout);
-  time("close_after", rules.close_after);
-  time("bundle", rules.bundle);
-  time("agreement_grace", rules.agreement_grace);
-  time("protocol_ack", rules.protocol_ack);
-  time("cancel_answer", rules.cancel_answer);
-  time("hold_reminder", rules.hold_reminder);
-  time("reserve", rules.reserve);
-  time("preliminary_reminder", rules.preliminary_reminder);
-  time("critical_ack", rules.critical_ack);
-  time("undelivered", rules.undelivered);
-  time("undelivered_call", rules.undelivered_call);
-  time("task", rules.task);
-  time("duty_succession", rules.duty_succession);
-  time("no_show", rules.no_show);
-  time("overflow_open", rules.overflow_open);
-  time("overflow_close", rules.overflow_close);
+  for (const RuleTime& time : rule_times) out.text(time.key, duration_text(rules.*time.member));
   // Left out where unset, so that the previous release can read the file.
   if (rules.need_to_know) out.boolean("need_to_know", true);
   if (rules.keep_closed) out.number("keep_closed", rules.keep_closed, "days");

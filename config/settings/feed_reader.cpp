@@ -6,6 +6,7 @@
 #include <string>
 #include <utility>
 
+#include "config/settings/directory_tables.hpp"
 #include "messages/support/text.hpp"
 #include "messages/types/limits.hpp"
 
@@ -14,13 +15,10 @@ namespace {
 
 constexpr std::size_t finding_rules_max = 256, engine_texts_max = 64;
 
+bool is_short(std::string_view text) { return !text.empty() && text.size() <= limits::name_bytes; }
+
 void read_engine_texts(TableReader& reader, const char* key, std::vector<std::string>& out) {
-  reader.list<std::string>(key, out, 0, engine_texts_max, "a text of 1 to 128 bytes",
-                           [](std::string_view text) -> std::optional<std::string> {
-                             if (text.empty() || text.size() > limits::name_bytes)
-                               return std::nullopt;
-                             return std::string(text);
-                           });
+  reader.list(key, out, 0, engine_texts_max, "a text of 1 to 128 bytes", text_if(is_short));
 }
 
 /// @param seen The code, finding and value of every earlier rule: each has one meaning.
@@ -52,25 +50,16 @@ constexpr std::array<std::string_view, 5> charsets = {"UNICODE UTF-8", "8859/15"
 constexpr std::array<std::string_view, 11> versions = {"2.1",   "2.2", "2.3", "2.3.1", "2.4", "2.5",
                                                        "2.5.1", "2.6", "2.7", "2.7.1", "2.8"};
 
+auto text_among(const auto& values) {
+  return text_if([&values](std::string_view text) { return std::ranges::count(values, text) > 0; });
+}
+
 template <std::size_t N>
 bool one_of(TableReader& reader, Key key, std::string& out,
             const std::array<std::string_view, N>& values) {
   std::string allowed;
   for (const auto value : values) allowed += (allowed.empty() ? "" : ", ") + in_quotes(value);
-  return reader.parsed(key, out, allowed, [&](std::string_view text) {
-    return std::find(values.begin(), values.end(), text) != values.end()
-               ? std::optional<std::string>(text)
-               : std::nullopt;
-  });
-}
-
-std::optional<std::string> as_name(std::string_view text) {
-  return is_name(text) ? std::optional<std::string>(text) : std::nullopt;
-}
-
-std::optional<std::string> as_text(std::string_view text) {
-  return !text.empty() && text.size() <= limits::name_bytes ? std::optional<std::string>(text)
-                                                            : std::nullopt;
+  return reader.parsed(key, out, allowed, text_among(values));
 }
 
 // Struct_IdNat is "1" and the FINESS number.
@@ -85,7 +74,7 @@ void read_connection(TableReader& reader, FeedSettings& feed) {
   reader.list<Network>("allow_from", feed.allow_from, 1, 64,
                        "a network such as \"10.8.4.0/24\" or \"2001:db8:4::/48\", or one address",
                        parse_network);
-  reader.choice<Transport>(
+  reader.choice(
       "transport", feed.transport,
       {{"loopback", Transport::loopback}, {"tls", Transport::tls}, {"vpn", Transport::vpn}});
   reader.file("client_ca", feed.client_ca, FileKind::readable);
@@ -139,36 +128,34 @@ void check_certificates(const TableReader& reader) {
 }
 
 void read_dialect(TableReader& reader, FeedSettings& feed) {
-  reader.choice<FeedProfile>(
+  reader.choice(
       "profile", feed.profile,
       {{"swf", FeedProfile::swf}, {"tlr", FeedProfile::tlr}, {"custom", FeedProfile::custom}});
-  reader.choice<FeedKey>("key", feed.key,
-                         {{"placer", FeedKey::placer}, {"accession", FeedKey::accession}});
+  reader.choice("key", feed.key, {{"placer", FeedKey::placer}, {"accession", FeedKey::accession}});
   reader.boolean("accession_in_obr3", feed.accession_in_obr3);
   reader.text("authority", feed.authority, 0, limits::name_bytes);
   one_of(reader, "charset", feed.charset, charsets);
   one_of(reader, "version", feed.version, versions);
-  reader.choice<FeedText>("text", feed.text, {{"ft", FeedText::ft}, {"tx", FeedText::tx}});
-  reader.choice<FeedAck>("ack", feed.ack, {{"aa", FeedAck::aa}, {"ca", FeedAck::ca}});
+  reader.choice("text", feed.text, {{"ft", FeedText::ft}, {"tx", FeedText::tx}});
+  reader.choice("ack", feed.ack, {{"aa", FeedAck::aa}, {"ca", FeedAck::ca}});
   reader.boolean("preliminary", feed.preliminary);
   reader.boolean("sections", feed.sections);
-  reader.choice<FeedAddendum>("addendum", feed.addendum,
-                              {{"whole", FeedAddendum::whole}, {"append", FeedAddendum::append}});
+  reader.choice("addendum", feed.addendum,
+                {{"whole", FeedAddendum::whole}, {"append", FeedAddendum::append}});
   reader.boolean("cda", feed.cda);
-  reader.choice<FeedCdaFormat>("cda_format", feed.cda_format,
-                               {{"text", FeedCdaFormat::text}, {"pdf", FeedCdaFormat::pdf}});
+  reader.choice("cda_format", feed.cda_format,
+                {{"text", FeedCdaFormat::text}, {"pdf", FeedCdaFormat::pdf}});
   if (feed.cda_format == FeedCdaFormat::pdf && !feed.cda) {
     reader.problem("cda", reader.shown("cda"), "true: cda_format = \"pdf\" needs it");
   }
-  reader.choice<FeedProtocolAck>(
-      "protocol_ack", feed.protocol_ack,
-      {{"none", FeedProtocolAck::none}, {"client", FeedProtocolAck::client}});
-  reader.choice<FeedRefusal>("refusal", feed.refusal,
-                             {{"message", FeedRefusal::message}, {"ae", FeedRefusal::ae}});
-  reader.choice<FeedUnknownStatus>("unknown_status", feed.unknown_status,
-                                   {{"list", FeedUnknownStatus::list},
-                                    {"request", FeedUnknownStatus::request},
-                                    {"refuse", FeedUnknownStatus::refuse}});
+  reader.choice("protocol_ack", feed.protocol_ack,
+                {{"none", FeedProtocolAck::none}, {"client", FeedProtocolAck::client}});
+  reader.choice("refusal", feed.refusal,
+                {{"message", FeedRefusal::message}, {"ae", FeedRefusal::ae}});
+  reader.choice("unknown_status", feed.unknown_status,
+                {{"list", FeedUnknownStatus::list},
+                 {"request", FeedUnknownStatus::request},
+                 {"refuse", FeedUnknownStatus::refuse}});
   reader.text("callback_phone", feed.callback_phone, 0, limits::name_bytes);
   reader.text("platform", feed.platform, 0, limits::name_bytes);
   reader.parsed("silent_after", feed.silent_after,
@@ -180,7 +167,7 @@ void read_identifiers(TableReader& reader, FeedSettings& feed) {
   std::set<std::string> seen;
   for (const std::string& name : reader.keys()) {
     std::vector<std::string> texts;
-    reader.list<std::string>(name.c_str(), texts, 1, 32, "a text of 1 to 128 bytes", as_text);
+    reader.list(name.c_str(), texts, 1, 32, "a text of 1 to 128 bytes", text_if(is_short));
     if (std::find(feed.establishments.begin(), feed.establishments.end(), name) ==
         feed.establishments.end()) {
       reader.problem(name, in_quotes(name), "an establishment of this feed");
@@ -206,14 +193,8 @@ void read_procedure(TableReader& reader, FeedProcedure& procedure) {
                   if (found == Modality::unknown) return std::nullopt;
                   return found;
                 });
-  reader.parsed("region", procedure.region,
-                "head, neck, chest, abdomen_pelvis, spine, limb, whole_body",
-                [](std::string_view text) -> std::optional<Region> {
-                  const Region found = region_of(text);
-                  if (found == Region::unknown) return std::nullopt;
-                  return found;
-                });
-  reader.choice<Side>(
+  reader.parsed("region", procedure.region, regions_allowed, known_region);
+  reader.choice(
       "side", procedure.side,
       {{"none", Side::none}, {"left", Side::left}, {"right", Side::right}, {"both", Side::both}});
   reader.text("pathway", procedure.pathway, 0, limits::name_bytes);
@@ -262,20 +243,13 @@ void write_finding_rules(TomlWriter& out, const FeedEngine& engine) {
 
 void read_feed(TableReader& reader, const std::vector<std::string>& sites, FeedSettings& feed) {
   reader.name(required("name"), feed.name);
-  reader.list<std::string>(required("establishments"), feed.establishments, 1, 64,
-                           "a name of the directory (1 to 32 characters of a-z, 0-9 and -)",
-                           as_name);
+  reader.list(required("establishments"), feed.establishments, 1, 64,
+              "a name of the directory (1 to 32 characters of a-z, 0-9 and -)", text_if(is_name));
   reader.boolean("trial", feed.trial);
   read_connection(reader, feed);
   check_transport(reader, feed);
   check_certificates(reader);
-  reader.list<std::string>("doors", feed.doors, 1, 16, "this site or one of its peers",
-                           [&](std::string_view text) -> std::optional<std::string> {
-                             if (std::find(sites.begin(), sites.end(), text) == sites.end()) {
-                               return std::nullopt;
-                             }
-                             return std::string(text);
-                           });
+  reader.list("doors", feed.doors, 1, 16, "this site or one of its peers", text_among(sites));
   read_dialect(reader, feed);
   reader.table("identifiers", [&](TableReader& table) { read_identifiers(table, feed); });
   reader.tables("procedure", 1024,

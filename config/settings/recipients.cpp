@@ -11,10 +11,6 @@
 namespace vigie::settings {
 namespace {
 
-bool lists_name(const std::vector<std::string>& names, std::string_view name) {
-  return std::ranges::find(names, name) != names.end();
-}
-
 std::vector<std::string> names_in(const std::string& text, char between) {
   std::vector<std::string> out;
   std::istringstream in(text);
@@ -54,7 +50,7 @@ void check_served(const FeedsByName& feeds, std::string_view site, const ReportR
     const auto at = feeds.find(recipient);
     const FeedSettings* feed = at == feeds.end() ? nullptr : at->second;
     const bool is_served =
-        feed && feed->results && (feed->doors.empty() || lists_name(feed->doors, site));
+        feed && feed->results && (feed->doors.empty() || std::ranges::count(feed->doors, site));
     if (!is_served) out.push_back(not_served(recipient, feed, route));
   }
 }
@@ -107,9 +103,10 @@ std::vector<RecipientFault> recipient_faults(const std::vector<FeedSettings>& fe
   std::vector<RecipientFault> out;
   for (const ReportRoute& route : routes) {
     for (const FeedSettings* feed : expect_reports[route.establishment]) {
-      if (!lists_name(route.recipients, feed->name)) out.push_back(not_a_recipient(*feed, route));
+      if (!std::ranges::count(route.recipients, feed->name))
+        out.push_back(not_a_recipient(*feed, route));
     }
-    if (lists_name(route.doors, site)) check_served(by_name, site, route, out);
+    if (std::ranges::count(route.doors, site)) check_served(by_name, site, route, out);
   }
   return out;
 }

@@ -228,11 +228,7 @@ std::filesystem::path local_room_dir(const std::filesystem::path& data_dir) {
 }
 
 Result<SiteSettings> load_site(const std::filesystem::path& path) {
-  SiteSettings site;
-  Problems problems(path.string());
-  const auto read = read_toml(problems, [&](TableReader& reader) { read_site(reader, site); });
-  if (!read) return read.error();
-  return site;
+  return load_toml(path, read_site);
 }
 
 }  // namespace vigie::settings

@@ -184,4 +184,14 @@ class TableReader {
 /// also those that `read` added.
 Result<void> read_toml(Problems& problems, const std::function<void(TableReader&)>& read);
 
+/// The settings that `read` takes from a file. @errors As read_toml().
+template <class Settings>
+Result<Settings> load_toml(const std::string& file, void (*read)(TableReader&, Settings&)) {
+  Settings settings;
+  Problems problems(file);
+  const auto result = read_toml(problems, [&](TableReader& root) { read(root, settings); });
+  if (!result) return result.error();
+  return settings;
+}
+
 }  // namespace vigie::settings

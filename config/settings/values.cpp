@@ -4,7 +4,6 @@
 
 #include <algorithm>
 #include <array>
-#include <charconv>
 #include <chrono>
 #include <cstdio>
 
@@ -13,33 +12,19 @@
 namespace vigie::settings {
 namespace {
 
-bool is_digit(char c) { return c >= '0' && c <= '9'; }
-bool is_lower(char c) { return c >= 'a' && c <= 'z'; }
-bool is_upper(char c) { return c >= 'A' && c <= 'Z'; }
-
-bool all_digits(std::string_view text) { return std::all_of(text.begin(), text.end(), is_digit); }
-
-template <class Int>
-std::optional<Int> parse_number(std::string_view text) {
-  Int value{};
-  const auto [end, failed] = std::from_chars(text.data(), text.data() + text.size(), value);
-  if (failed != std::errc{} || end != text.data() + text.size()) return std::nullopt;
-  return value;
-}
-
 std::optional<UtcTime> parse_day(std::string_view year, std::string_view month,
                                  std::string_view day) {
-  const auto y = parse_number<std::uint16_t>(year);
-  const auto m = parse_number<std::uint16_t>(month);
-  const auto d = parse_number<std::uint16_t>(day);
+  const auto y = support::parse_number<std::uint16_t>(year);
+  const auto m = support::parse_number<std::uint16_t>(month);
+  const auto d = support::parse_number<std::uint16_t>(day);
   return y && m && d ? utc_midnight(*y, *m, *d) : std::nullopt;
 }
 
 /// HH:MM.
 std::optional<Millis> parse_hour(std::string_view text) {
   if (text.size() != 5 || text[2] != ':') return std::nullopt;
-  const auto hours = parse_number<std::uint16_t>(text.substr(0, 2));
-  const auto minutes = parse_number<std::uint16_t>(text.substr(3));
+  const auto hours = support::parse_number<std::uint16_t>(text.substr(0, 2));
+  const auto minutes = support::parse_number<std::uint16_t>(text.substr(3));
   if (!hours || !minutes || *hours > 23 || *minutes > 59) return std::nullopt;
   return 1_h * *hours + 1_min * *minutes;
 }
@@ -90,19 +75,18 @@ Ipv6Address masked(Ipv6Address address, unsigned prefix) {
 }
 
 bool is_host_name(std::string_view text) {
-  const auto allowed = [](char c) {
-    return is_digit(c) || is_lower(c) || is_upper(c) || c == '-' || c == '.';
-  };
+  const auto allowed = [](char c) { return support::is_alphanumeric(c) || c == '-' || c == '.'; };
   return !text.empty() && text.size() <= 253 && text.front() != '-' && text.front() != '.' &&
          std::all_of(text.begin(), text.end(), allowed) &&
-         std::any_of(text.begin(), text.end(), [](char c) { return is_lower(c) || is_upper(c); });
+         std::any_of(text.begin(), text.end(),
+                     [](char c) { return support::is_lower(c) || support::is_upper(c); });
 }
 
 std::optional<Endpoint> parse_endpoint(std::string_view text, bool names, bool any_port) {
   const auto colon = text.rfind(':');
   if (colon == std::string_view::npos) return std::nullopt;
   const std::string_view host = text.substr(0, colon);
-  const auto port = parse_number<std::uint16_t>(text.substr(colon + 1));
+  const auto port = support::parse_number<std::uint16_t>(text.substr(colon + 1));
   if (!port || (*port == 0 && !any_port)) return std::nullopt;
   if (host.starts_with('[') && host.ends_with(']')) {
     const auto address = parse_ipv6(host.substr(1, host.size() - 2));
@@ -128,9 +112,9 @@ constexpr std::array<Unit, 3> size_units = {
 template <std::size_t N>
 std::optional<std::int64_t> parse_with_unit(std::string_view text, const std::array<Unit, N>& units,
                                             std::int64_t most) {
-  const auto end = std::find_if_not(text.begin(), text.end(), is_digit);
+  const auto end = std::find_if_not(text.begin(), text.end(), support::is_digit);
   const auto digits = static_cast<std::size_t>(end - text.begin());
-  const auto number = parse_number<std::int64_t>(text.substr(0, digits));
+  const auto number = support::parse_number<std::int64_t>(text.substr(0, digits));
   std::string_view unit = text.substr(digits);
   if (unit.starts_with(' ')) unit.remove_prefix(1);
   const auto at =
@@ -215,7 +199,7 @@ std::optional<Network> parse_network(std::string_view text) {
   const std::uint8_t bits = ipv6 ? 128 : 32;
   const auto prefix = slash == std::string_view::npos
                           ? std::optional<std::uint8_t>(bits)
-                          : parse_number<std::uint8_t>(text.substr(slash + 1));
+                          : support::parse_number<std::uint8_t>(text.substr(slash + 1));
   if (!prefix || *prefix < 1 || *prefix > bits) return std::nullopt;
   if (ipv6) {
     // A mapped network would match nothing: contains() takes such sources for IPv4.
@@ -307,14 +291,16 @@ std::string text_of(const PublicKey& key) {
 
 bool is_name(std::string_view text) {
   return !text.empty() && text.size() <= 32 && text.front() != '-' &&
-         std::all_of(text.begin(), text.end(),
-                     [](char c) { return is_lower(c) || is_digit(c) || c == '-'; });
+         std::all_of(text.begin(), text.end(), [](char c) {
+           return support::is_lower(c) || support::is_digit(c) || c == '-';
+         });
 }
 bool is_finess(std::string_view text) {
-  return text.size() == 9 && is_digit(text[0]) &&
-         (is_digit(text[1]) || text[1] == 'A' || text[1] == 'B') && all_digits(text.substr(2));
+  return text.size() == 9 && support::is_digit(text[0]) &&
+         (support::is_digit(text[1]) || text[1] == 'A' || text[1] == 'B') &&
+         support::all_digits(text.substr(2));
 }
-bool is_rpps(std::string_view text) { return text.size() == 11 && all_digits(text); }
+bool is_rpps(std::string_view text) { return text.size() == 11 && support::all_digits(text); }
 
 std::optional<std::string> parse_rpps(std::string_view text) {
   if (text.size() == 12 && text.front() == '8') text.remove_prefix(1);
@@ -326,7 +312,7 @@ bool has_check_digit(std::string_view number) {
   bool is_doubled = false;
   for (std::size_t i = number.size(); i-- > 0; is_doubled = !is_doubled) {
     const char c = number[i];
-    const int digit = is_digit(c) ? c - '0' : c - 'A' + 1;
+    const int digit = support::is_digit(c) ? c - '0' : c - 'A' + 1;
     const int counted = is_doubled ? 2 * digit : digit;
     sum += counted > 9 ? counted - 9 : counted;
   }

@@ -5,6 +5,7 @@
 // that use the SDK do not link it.
 #pragma once
 
+#include <charconv>
 #include <optional>
 #include <span>
 #include <string>
@@ -20,6 +21,24 @@ std::string to_hex(std::span<const unsigned char> bytes);
 std::optional<std::string> from_hex(std::string_view digits);
 /// Fills `bytes`. Returns false unless the digits are valid and have exactly that size.
 bool from_hex(std::string_view digits, std::span<unsigned char> bytes);
+
+constexpr bool is_digit(char c) { return c >= '0' && c <= '9'; }
+constexpr bool is_upper(char c) { return c >= 'A' && c <= 'Z'; }
+constexpr bool is_lower(char c) { return c >= 'a' && c <= 'z'; }
+constexpr bool is_alphanumeric(char c) { return is_digit(c) || is_upper(c) || is_lower(c); }
+/// True for an empty text too.
+constexpr bool all_digits(std::string_view text) {
+  return text.find_first_not_of("0123456789") == std::string_view::npos;
+}
+
+/// Returns nothing unless the whole text is a decimal number that fits the type.
+template <class Number>
+std::optional<Number> parse_number(std::string_view text) {
+  Number number{};
+  const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), number);
+  if (error != std::errc{} || end != text.data() + text.size()) return std::nullopt;
+  return number;
+}
 
 std::string lower_case(std::string_view text);
 std::string upper_case(std::string_view text);

@@ -150,11 +150,7 @@ std::string_view name_of(AuditKind kind) {
 }
 
 std::optional<std::uint64_t> number_in(std::string_view digits) {
-  std::uint64_t number = 0;
-  const char* end = digits.data() + digits.size();
-  const auto read = std::from_chars(digits.data(), end, number);
-  if (read.ec != std::errc{} || read.ptr != end) return std::nullopt;
-  return number;
+  return support::parse_number<std::uint64_t>(digits);
 }
 
 void append_body(std::string& out, std::string_view time, const Accessor& who, const Access& access,

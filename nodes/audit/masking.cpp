@@ -5,6 +5,7 @@
 
 #include "actors/core/search/words.hpp"
 #include "messages/hl7/payload/sealed.hpp"
+#include "messages/support/text.hpp"
 
 namespace vigie::audit {
 namespace {
@@ -12,13 +13,11 @@ namespace {
 constexpr std::string_view mask = "***";
 constexpr std::ptrdiff_t number_digits_min = 6;
 
-bool is_digit(char c) { return c >= '0' && c <= '9'; }
+bool is_in_word(char c) { return support::is_alphanumeric(c) || (c & 0x80) != 0; }
 
-bool is_in_word(char c) {
-  return is_digit(c) || (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c & 0x80) != 0;
+bool is_in_number(char c) {
+  return support::is_digit(c) || c == '/' || c == '.' || c == '-' || c == ' ';
 }
-
-bool is_in_number(char c) { return is_digit(c) || c == '/' || c == '.' || c == '-' || c == ' '; }
 
 /// Passes each longest run of characters that `is_in` accepts through `replace`.
 template <class Replace>
@@ -42,7 +41,7 @@ std::string without_numbers(std::string_view text) {
   return with_runs(text, is_in_number, [](std::string_view run, std::size_t at) {
     const std::size_t start = at == 0 ? 0 : std::min(run.find(' '), run.size());
     const std::string_view rest = run.substr(start);
-    if (std::ranges::count_if(rest, is_digit) < number_digits_min) return std::string(run);
+    if (std::ranges::count_if(rest, support::is_digit) < number_digits_min) return std::string(run);
     const std::size_t first = start + rest.find_first_of("0123456789");
     const std::size_t last = run.find_last_of("0123456789");
     return std::string(run.substr(0, first)).append(mask).append(run.substr(last + 1));
@@ -80,7 +79,7 @@ std::string masked_reason(const Access& access) {
     return with_runs(
         reason, [](char c) { return c != ' '; },
         [](std::string_view word, std::size_t) {
-          return std::ranges::any_of(word, is_digit) ? word : mask;
+          return std::ranges::any_of(word, support::is_digit) ? word : mask;
         });
   }
   const std::set<std::string> hidden = private_words(access);

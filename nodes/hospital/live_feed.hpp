@@ -23,6 +23,11 @@ inline BootTime steady_now() {
   return {std::chrono::duration_cast<std::chrono::milliseconds>(since).count()};
 }
 
+inline UtcTime utc_now() {
+  const auto since = std::chrono::system_clock::now().time_since_epoch();
+  return {std::chrono::duration_cast<std::chrono::milliseconds>(since).count()};
+}
+
 struct LiveFeed {
   settings::FeedSettings settings;
   /// None until a directory names this centre as one of its doors, and knows its hospitals.

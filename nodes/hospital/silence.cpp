@@ -3,14 +3,6 @@
 #include "ops/telemetry/log.hpp"
 
 namespace vigie::hospital {
-namespace {
-
-UtcTime wall_clock() {
-  const auto since = std::chrono::system_clock::now().time_since_epoch();
-  return {std::chrono::duration_cast<std::chrono::milliseconds>(since).count()};
-}
-
-}  // namespace
 
 Millis silence_allowed(const std::vector<settings::SilenceRule>& rules, int hour) {
   const settings::Band band = hour < 8    ? settings::Band::night
@@ -31,7 +23,7 @@ Millis silence_allowed(const LiveFeed& feed, UtcTime now) {
 void watch_silence(LiveFeed& feed, telemetry::DoorMetrics& metrics) {
   const auto quiet = std::chrono::duration_cast<std::chrono::milliseconds>(
       std::chrono::steady_clock::now() - feed.last_message);
-  const Millis allowed = silence_allowed(feed, wall_clock());
+  const Millis allowed = silence_allowed(feed, utc_now());
   const bool late = !feed.settings.trial && allowed > 0_ms && quiet.count() > allowed.value;
   metrics.feed_silent.of(feed.settings.name).set(quiet.count() / 1000);
   metrics.feed_late.of(feed.settings.name).set(late ? 1 : 0);

@@ -18,6 +18,7 @@
 #include "messages/types/wire.hpp"
 #include "ops/telemetry/labelled.hpp"
 #include "ops/telemetry/metrics.hpp"
+#include "ops/telemetry/version.hpp"
 
 namespace vigie::telemetry {
 
@@ -31,32 +32,84 @@ struct NodeLabels {
   Buckets spans = {};
 };
 
+/// Names of all codes of the catalogue but ok, in ascending number.
+std::vector<std::string> errc_names();
+/// errc_names(), then HL7 table 0357: hl7_segment_sequence, hl7_required_field, ...
+std::vector<std::string> mllp_reasons();
+/// The reason for an HL7 error code (100 .. 204); "hl7_application_error" for any other.
+std::string hl7_reason(int code);
+
+/// What the groups below declare their metrics with.
+class MetricGroup {
+ public:
+  explicit MetricGroup(Metrics& metrics, NodeLabels labels = {})
+      : metrics_(metrics), labels_(std::move(labels)) {}
+
+ protected:
+  using Names = std::vector<std::string>;
+
+  Counter& counter(const char* name, const char* help) { return metrics_.counter(name, help); }
+  Gauge& gauge(const char* name, const char* help) { return metrics_.gauge(name, help); }
+  Labelled<Counter> counters(const char* name, const char* help, const char* label, Names values);
+  Labelled<Gauge> gauges(const char* name, const char* help, const char* label, Names values);
+  Labelled<Histogram> histograms(const char* name, const char* help, const Buckets& buckets,
+                                 const char* label, Names values);
+
+  static Names local_state_names();
+  static Names role_names();  ///< of people
+  static Names urgency_names() { return {"p0", "p1", "p2", "p3"}; }
+  static Names decline_names() { return {"images", "skill", "conflict"}; }
+  static Names mode_names();
+  static Names command_names();
+  static Names event_names();
+
+  static const Buckets short_times, canary_times, waiting_times;
+
+  Metrics& metrics_;
+  NodeLabels labels_;
+};
+
 /// Which centres are in service: those whose own proposals commit.
-struct ServiceMetrics {
-  explicit ServiceMetrics(Metrics& metrics);
-  Gauge& in_service;         ///< in_service: this centre
-  GaugeSet site_in_service;  ///< site_in_service{centre}: every centre, as this node knows it
-  GaugeSet problems;         ///< service_problem{centre,reason}: 1 for each that is out of service
-  GaugeSet relayed;          ///< peer_relayed{peer,via}: 1 for each peer reached through another
+struct ServiceMetrics : MetricGroup {
+  using MetricGroup::MetricGroup;
+  Gauge& in_service = gauge("vigie_in_service", "1 while this centre's own proposals commit");
+  /// By centre.
+  GaugeSet site_in_service{metrics_, "vigie_site_in_service",
+                           "1 while a centre is in service; reliable if this node is in service"};
+  /// By centre and reason.
+  GaugeSet problems{metrics_, "vigie_service_problem",
+                    "1 for each centre that is out of service, by reason"};
+  /// By peer and via.
+  GaugeSet relayed{metrics_, "vigie_peer_relayed",
+                   "1 for each peer that is reached only through a relay"};
 };
 
 /// local_room_*: the room of a centre that works alone. Of the other metrics, only
 /// RoomMetrics::urgent_undelivered counts its exams.
-struct LocalRoomMetrics {
-  explicit LocalRoomMetrics(Metrics& metrics);
-  Labelled<Gauge> phase;  ///< local_room_state{state}: 1 for the current LocalState
-  Gauge& exams_left;      ///< local_room_exams: not yet handed to the shared room
-  Labelled<Gauge>
-      longest_wait;         ///< local_room_oldest_wait_seconds{urgency}: for a regulator or reader
-  Gauge& stored_messages;   ///< local_room_stored_messages: HL7, acknowledged and not replayed
-  Gauge& unusable;          ///< local_room_unusable: 1 while its journal cannot be opened
-  Counter& imported;        ///< local_room_imported_total: exams; a changed one counts again
-  Counter& failed_replays;  ///< local_room_failed_replays_total: stored messages that were refused
+struct LocalRoomMetrics : MetricGroup {
+  using MetricGroup::MetricGroup;
+  Labelled<Gauge> phase =
+      gauges("vigie_local_room_state", "1 for the current state of the local room", "state",
+             local_state_names());
+  Gauge& exams_left =
+      gauge("vigie_local_room_exams", "Exams that only this centre's local room has");
+  Labelled<Gauge> longest_wait = gauges(
+      "vigie_local_room_oldest_wait_seconds",
+      "Longest wait for a regulator or a reader in the local room", "urgency", urgency_names());
+  Gauge& stored_messages = gauge("vigie_local_room_stored_messages",
+                                 "Acknowledged HL7 messages that wait for the shared room");
+  Gauge& unusable =
+      gauge("vigie_local_room_unusable", "1 while the local room's journal cannot be opened");
+  /// An exam that has changed counts again.
+  Counter& imported = counter("vigie_local_room_imported_total",
+                              "Exams of this centre's local room that the shared room imported");
+  Counter& failed_replays = counter("vigie_local_room_failed_replays_total",
+                                    "Stored HL7 messages that the shared room refused");
 };
 
 /// raft_*: the replicated log, as this node sees it. `role` is in the order of replica::Role,
 /// learner last.
-struct RaftMetrics {
+struct RaftMetrics : MetricGroup {
   RaftMetrics(Metrics& metrics, const NodeLabels& labels);
   /// Sets 1 for `position` (as replica::Role; 4 = learner) and 0 for the rest.
   void set_role(std::size_t position);
@@ -64,60 +117,93 @@ struct RaftMetrics {
   void forget_peers();
   /// A centre that has joined since. On the thread that sets what is said of peers.
   void learn_peer(const std::string& name);
-  Gauge& has_leader;                   ///< raft_has_leader: 1 when a leader is known
-  Gauge& is_leader;                    ///< raft_is_leader
-  Labelled<Gauge> role;                ///< raft_role{role}: state set
-  Gauge& term;                         ///< raft_term
-  Gauge& commit_index;                 ///< raft_commit_index
-  Gauge& applied_index;                ///< raft_applied_index
-  Gauge& voters;                       ///< raft_voters
-  Counter& leader_changes;             ///< raft_leader_changes_total: times this node began to lead
-  Labelled<Counter> proposals_failed;  ///< raft_proposals_failed_total{reason}: Errc names
-  Histogram& commit_seconds;           ///< raft_commit_duration_seconds: as leader
-  Labelled<Gauge> peer_lag;            ///< raft_peer_lag_entries{peer}: leader only, else 0
-  Labelled<Gauge> peer_last_contact;   ///< raft_peer_last_contact_seconds{peer}
-  Labelled<Gauge> peer_up;             ///< raft_peer_up{peer}: 1 while connected
-  Labelled<Gauge> clock_offset;        ///< clock_offset_seconds{peer}
-  Gauge& time_ahead;                   ///< federation_time_ahead_seconds
-  Gauge& time_unconfirmed;             ///< federation_time_unconfirmed
-  Gauge& retention_suspended;          ///< retention_suspended
+  Gauge& has_leader = gauge("vigie_raft_has_leader", "1 while this node knows a leader");
+  Gauge& is_leader = gauge("vigie_raft_is_leader", "1 while this node is the leader");
+  Labelled<Gauge> role = gauges("vigie_raft_role", "1 for the current role", "role",
+                                {"follower", "pre_candidate", "candidate", "leader", "learner"});
+  Gauge& term = gauge("vigie_raft_term", "Current term");
+  Gauge& commit_index = gauge("vigie_raft_commit_index", "Highest index known to be committed");
+  Gauge& applied_index = gauge("vigie_raft_applied_index", "Highest index applied to the room");
+  Gauge& voters = gauge("vigie_raft_voters", "Voters of the current configuration");
+  Counter& leader_changes =
+      counter("vigie_raft_leader_changes_total", "Times this node became the leader");
+  Labelled<Counter> proposals_failed =
+      counters("vigie_raft_proposals_failed_total", "Proposals that were not committed", "reason",
+               errc_names());
+  Histogram& commit_seconds =
+      metrics_.histogram("vigie_raft_commit_duration_seconds",
+                         "Time from append to commit, on the leader", short_times);
+  Labelled<Gauge> peer_lag =
+      gauges("vigie_raft_peer_lag_entries",
+             "Entries that a peer lacks; 0 unless this node is the leader", "peer", labels_.peers);
+  Labelled<Gauge> peer_last_contact =
+      gauges("vigie_raft_peer_last_contact_seconds", "Time since the last message from a peer",
+             "peer", labels_.peers);
+  Labelled<Gauge> peer_up =
+      gauges("vigie_raft_peer_up", "1 while the link to a peer is up", "peer", labels_.peers);
+  Labelled<Gauge> clock_offset =
+      gauges("vigie_clock_offset_seconds",
+             "How far a peer's clock is ahead of this node's, less the network delay", "peer",
+             labels_.peers);
+  Gauge& time_ahead = gauge("vigie_federation_time_ahead_seconds",
+                            "How far the federation's time is ahead of a majority of the clocks");
+  Gauge& time_unconfirmed = gauge("vigie_federation_time_unconfirmed",
+                                  "1 while the clocks have disagreed since this node started");
+  Gauge& retention_suspended =
+      gauge("vigie_retention_suspended", "1 while no exam expires because of the clocks");
   /// raft_peer_quarantined{peer,reason}: duplicate, forgot, itself; in that order.
   std::vector<Labelled<Gauge>> peer_quarantined;
 };
 
 /// storage_*: the disk.
-struct StorageMetrics {
-  explicit StorageMetrics(Metrics& metrics);
-  Histogram& sync_seconds;  ///< storage_sync_duration_seconds: one gathered write and its sync
-  Counter& synced_entries;  ///< storage_synced_entries_total
-  Gauge& free_bytes;        ///< storage_free_bytes, of the data folder's file system
-  Gauge& size_bytes;        ///< storage_size_bytes, of the same
-  Gauge& journal_bytes;     ///< storage_journal_bytes
-  Gauge& intake_stopped;    ///< storage_intake_stopped: 1 below the reserve (design D17)
-  Gauge& last_backup;       ///< storage_last_backup_timestamp_seconds: 0, there is none
-  Gauge& slow;              ///< storage_slow: 1 while syncs take over a second; it should not lead
-  /// storage_checksum_errors_total{kind}: log, snapshot, node (each ends the process), archive.
-  Labelled<Counter> checksum_errors;
-  Counter& scrubs;         ///< storage_scrubs_total: times everything stored was read and checked
-  Counter& repaired;       ///< archive_repaired_total: damaged records replaced by a peer's
-  Gauge& archive_damaged;  ///< archive_damaged_records: known ones that no peer has whole
-  Gauge& archive_file_damaged;  ///< archive_file_damaged: 1 if the node must rejoin: page
-  Gauge& erasure_pending;  ///< storage_erasure_pending: 1 until the latest erasure is complete here
+struct StorageMetrics : MetricGroup {
+  using MetricGroup::MetricGroup;
+  Histogram& sync_seconds =
+      metrics_.histogram("vigie_storage_sync_duration_seconds",
+                         "Duration of a batched write and its sync", short_times);
+  Counter& synced_entries =
+      counter("vigie_storage_synced_entries_total", "Log entries made durable");
+  Gauge& free_bytes =
+      gauge("vigie_storage_free_bytes", "Free space on the data directory's file system");
+  Gauge& size_bytes = gauge("vigie_storage_size_bytes", "Size of the data directory's file system");
+  Gauge& journal_bytes = gauge("vigie_storage_journal_bytes", "Bytes of the journal on disk");
+  Gauge& intake_stopped = gauge("vigie_storage_intake_stopped",
+                                "1 while requests are refused because the disk is full");
+  Gauge& last_backup = gauge("vigie_storage_last_backup_timestamp_seconds",
+                             "Time of this centre's last backup, in Unix time; 0 if there is none");
+  Gauge& slow = gauge("vigie_storage_slow", "1 while syncs take more than a second");
+  /// Each kind but "archive" ends the process.
+  Labelled<Counter> checksum_errors =
+      counters("vigie_storage_checksum_errors_total", "Stored records found to be damaged", "kind",
+               {"log", "snapshot", "node", "archive"});
+  Counter& scrubs = counter("vigie_storage_scrubs_total", "Completed checks of all stored data");
+  Counter& repaired =
+      counter("vigie_archive_repaired_total", "Damaged archive records repaired from a peer");
+  Gauge& archive_damaged = gauge("vigie_archive_damaged_records",
+                                 "Damaged archive records for which no peer has an intact copy");
+  Gauge& archive_file_damaged = gauge("vigie_archive_file_damaged",
+                                      "1 if an archive file is damaged and the node must rejoin");
+  Gauge& erasure_pending =
+      gauge("vigie_storage_erasure_pending", "1 until this node has completed the latest erasure");
 };
 
 /// audit_*: the node's audit trail.
-struct AuditMetrics {
-  explicit AuditMetrics(Metrics& metrics);
-  Counter& lines;           ///< audit_lines_total: written
-  Gauge& failing;           ///< audit_failing: 1 while lines wait in memory
-  Counter& lost;            ///< audit_lost_lines_total: dropped, or their sync failed
-  Gauge& syslog_failing;    ///< audit_syslog_failing: 1 while the daemon takes no lines
-  Counter& syslog_dropped;  ///< audit_syslog_dropped_lines_total
-  Counter& factor_locks;    ///< second_factor_locks_total: as boards report them
+struct AuditMetrics : MetricGroup {
+  using MetricGroup::MetricGroup;
+  Counter& lines = counter("vigie_audit_lines_total", "Lines written to the audit trail");
+  Gauge& failing = gauge("vigie_audit_failing", "1 while the audit trail cannot be written");
+  Counter& lost =
+      counter("vigie_audit_lost_lines_total", "Audit lines that were dropped or whose sync failed");
+  Gauge& syslog_failing =
+      gauge("vigie_audit_syslog_failing", "1 while syslog accepts no audit lines");
+  Counter& syslog_dropped = counter("vigie_audit_syslog_dropped_lines_total",
+                                    "Audit lines that were not copied to syslog");
+  Counter& factor_locks = counter("vigie_second_factor_locks_total",
+                                  "Locks after repeated wrong codes that boards reported");
 };
 
 /// The replicated state: room, queue, readers, reports.
-struct RoomMetrics {
+struct RoomMetrics : MetricGroup {
   RoomMetrics(Metrics& metrics, const NodeLabels& labels);
   Gauge& exams(ExamState state, Urgency urgency) const {
     return *exams_[static_cast<std::size_t>(state)][static_cast<std::size_t>(urgency)];
@@ -125,40 +211,79 @@ struct RoomMetrics {
   /// The digest's low 48 bits (design D1), which a double holds exactly: compare sites only where
   /// state_digest_index is equal. No label carries it, as each value would be a new series.
   void set_digest(LogIndex index, const Bits128& digest);
-  Gauge& digest;               ///< state_digest_low48
-  Gauge& digest_index;         ///< state_digest_index: where it was taken
-  Gauge& apply_halted;         ///< apply_halted: 1 while it applies nothing more: page
-  Counter& digest_mismatches;  ///< state_digest_mismatches_total: page
-  Gauge& archive_complete;     ///< archive_complete: 0 while it fetches what it missed (D13)
-  Counter& archives_refused;   ///< archive_refused_total: a peer's was not what was archived
-  Gauge& level;                ///< state_level
-  Gauge& directory_version;    ///< state_directory_version
-  Gauge& calendar_horizon;     ///< calendar_horizon_seconds: +Inf without calendars
-  /// key_expiry_timestamp_seconds{role}: when the first person of the role is without a key.
-  Labelled<Gauge> key_ends;
-  Labelled<Counter> commands;          ///< commands_applied_total{command}
-  Labelled<Counter> commands_refused;  ///< commands_refused_total{reason}: answered so by apply
-  Counter& duplicates;                 ///< commands_repeated_total: answered from memory (D6)
-  Labelled<Counter> events;            ///< events_total{event}
-  Labelled<Gauge> oldest_wait;         ///< exam_oldest_wait_seconds{urgency}: since READY
-  Labelled<Gauge> oldest_request;      ///< exam_oldest_request_seconds{urgency}: untouched
-  Labelled<Histogram> wait_seconds;    ///< exam_wait_seconds{urgency}: READY to offered
-  Gauge& offers_open;                  ///< offers_open
-  Labelled<Counter> offers;            ///< offers_total{result}
-  Labelled<Gauge> readers;             ///< readers{state}: free, offered, reading, away, rest, off
-  Gauge& sessions;                     ///< sessions: live ones, of any role, at this centre's door
-  Labelled<Counter> reports;           ///< reports_total{kind}: preliminary, final, late
-  Gauge& kept_reports;                 ///< reports_kept: on this node's disk alone
-  Gauge& undelivered;                  ///< reports_undelivered
-  Gauge& oldest_undelivered;           ///< reports_oldest_undelivered_seconds
-  /// urgent_report_undelivered_seconds{establishment,phone,urgency,stage}: see views::urgent_waits
-  GaugeSet urgent_undelivered;
-  GaugeSet refused_orders;       ///< orders_refused{establishment,phone}
-  GaugeSet outstanding;          ///< outstanding_seconds{centre,establishment,kind,phone,urgency}
-  Labelled<Counter> deliveries;  ///< deliveries_total{result}: acked, failed
-  Gauge& duty_number;            ///< duty_number: 0 until somebody takes it
-  Gauge& duty_lost;              ///< duty_lost_seconds: its head out of reach for so long
-  Gauge& overflowing;            ///< groups_overflowing
+  Gauge& digest = gauge("vigie_state_digest_low48", "Low 48 bits of the state's digest");
+  Gauge& digest_index = gauge("vigie_state_digest_index", "Log index of state_digest_low48");
+  Gauge& apply_halted = gauge("vigie_apply_halted", "1 while this node is halted at a log entry");
+  Counter& digest_mismatches = counter("vigie_state_digest_mismatches_total",
+                                       "Times this node's state differed from the leader's");
+  Gauge& archive_complete =
+      gauge("vigie_archive_complete",
+            "1 if every closed exam is archived here; 0 while some are being fetched");
+  Counter& archives_refused =
+      counter("vigie_archive_refused_total", "Archives from peers that failed verification");
+  Gauge& level = gauge("vigie_state_level", "Feature level of the federation");
+  Gauge& directory_version = gauge("vigie_state_directory_version", "Version of the directory");
+  /// +Inf without calendars.
+  Gauge& calendar_horizon =
+      gauge("vigie_calendar_horizon_seconds",
+            "Time until the first guard calendar ends; the leader extends them");
+  Labelled<Gauge> key_ends = gauges(
+      "vigie_key_expiry_timestamp_seconds",
+      "Earliest time at which a person in this role has no valid key, in Unix time; 0 if never",
+      "role", role_names());
+  Labelled<Counter> commands =
+      counters("vigie_commands_applied_total",
+               "Commands applied, including refused and repeated ones", "command", command_names());
+  Labelled<Counter> commands_refused =
+      counters("vigie_commands_refused_total", "Commands that the state machine refused", "reason",
+               errc_names());
+  Counter& duplicates = counter("vigie_commands_repeated_total",
+                                "Repeated commands that were given their earlier reply");
+  Labelled<Counter> events =
+      counters("vigie_events_total", "Events derived from applied entries", "event", event_names());
+  Labelled<Gauge> oldest_wait =
+      gauges("vigie_exam_oldest_wait_seconds", "Longest current wait of a ready exam for a reader",
+             "urgency", urgency_names());
+  Labelled<Gauge> oldest_request =
+      gauges("vigie_exam_oldest_request_seconds",
+             "Longest current wait of a request for a regulator", "urgency", urgency_names());
+  Labelled<Histogram> wait_seconds =
+      histograms("vigie_exam_wait_seconds", "Time from READY to the first offer", waiting_times,
+                 "urgency", urgency_names());
+  Gauge& offers_open = gauge("vigie_offers_open", "Exams offered and not yet accepted");
+  Labelled<Counter> offers =
+      counters("vigie_offers_total", "Offers, by outcome", "result",
+               {"accepted", "automatic", "declined", "expired", "withdrawn"});
+  Labelled<Gauge> readers = gauges("vigie_readers", "Logged-in readers, by state", "state",
+                                   {"free", "offered", "reading", "away", "rest", "off"});
+  Gauge& sessions = gauge("vigie_sessions", "Live client sessions on this node");
+  Labelled<Counter> reports =
+      counters("vigie_reports_total", "Reports received", "kind", {"preliminary", "final", "late"});
+  Gauge& kept_reports =
+      gauge("vigie_reports_kept", "Reports stored on this node's disk and not yet forwarded");
+  Gauge& undelivered = gauge("vigie_reports_undelivered", "Exams with a pending delivery");
+  Gauge& oldest_undelivered =
+      gauge("vigie_reports_oldest_undelivered_seconds",
+            "Age of the oldest undelivered report: pending, failed or stored here");
+  /// By establishment, phone, urgency and stage: see views::urgent_waits.
+  GaugeSet urgent_undelivered{
+      metrics_, "vigie_urgent_report_undelivered_seconds",
+      "Longest wait of a hospital for a signed P0 or P1 report, if over 30 s"};
+  /// By establishment and phone.
+  GaugeSet refused_orders{metrics_, "vigie_orders_refused",
+                          "Refused HL7 messages that have not got through and are not dismissed"};
+  /// By centre, establishment, kind, phone and urgency.
+  GaugeSet outstanding{
+      metrics_, "vigie_outstanding_seconds",
+      "Age of the oldest waiting local exam, unacknowledged change of side or task to resend"};
+  Labelled<Counter> deliveries = counters("vigie_deliveries_total", "Report deliveries, by outcome",
+                                          "result", {"acked", "failed"});
+  Gauge& duty_number =
+      gauge("vigie_duty_number", "Sequence number of the duty; 0 before the first duty head");
+  Gauge& duty_lost =
+      gauge("vigie_duty_lost_seconds", "Time since the duty head became unreachable");
+  Gauge& overflowing =
+      gauge("vigie_groups_overflowing", "Groups whose overflow is open because of load");
 
  private:
   std::array<std::array<Gauge*, urgency_count>, exam_state_count> exams_;
@@ -167,85 +292,133 @@ struct RoomMetrics {
 /// The measures of the guard (ops/docs/measures.md): counted by actors/core/kpi, shown when
 /// somebody scrapes. Histograms by urgency; "report" is the moment when it is available to the
 /// hospital.
-struct GuardMetrics {
+struct GuardMetrics : MetricGroup {
   GuardMetrics(Metrics& metrics, const NodeLabels& labels);
   /// exams_reported_total{origin,reading}: by the centre whose door took the request, and the
   /// centre whose reader signed.
   Counter& reported(std::string_view origin, std::string_view reading) const;
   /// A centre that has joined since. On the thread that shows these figures.
   void learn_centre(const std::string& name);
-  Labelled<Histogram> request_to_report;      ///< exam_request_to_report_seconds{urgency}
-  Labelled<Histogram> protocol_to_report;     ///< exam_protocol_to_report_seconds{urgency}
-  Labelled<Histogram> first_image_to_report;  ///< exam_first_image_to_report_seconds{urgency}
-  Labelled<Histogram> ready_to_report;        ///< exam_ready_to_report_seconds{urgency}
-  Labelled<Histogram> ready_to_signed;        ///< exam_ready_to_signed_seconds{urgency}
-  Labelled<Histogram> request_to_touch;       ///< regulation_request_to_touch_seconds{urgency}
-  Labelled<Histogram> request_to_protocol;    ///< regulation_request_to_protocol_seconds{urgency}
-  Labelled<Counter> late;                     ///< exams_late_total{urgency}: beyond the target
-  Counter& offers_made;                       ///< offers_made_total: each to be accepted
-  Labelled<Counter> declines;                 ///< offers_declined_total{reason}
-  Counter& reads;                             ///< reads_total: begun
-  Counter& interruptions;                     ///< read_interruptions_total: target 0 (F7)
-  Labelled<Gauge> posts;                      ///< posts{centre}
-  Labelled<Gauge> posts_staffed;              ///< posts_staffed{centre}: a reader is logged in
-  Labelled<Counter> logged_seconds;           ///< reader_logged_seconds_total{centre}
-  Labelled<Counter> busy_seconds;             ///< reader_busy_seconds_total{centre}
-  Labelled<Gauge> slow;  ///< establishments_slow{urgency}: hospitals that wait longer (Q10)
+  Labelled<Histogram> request_to_report =
+      histograms("vigie_exam_request_to_report_seconds", "Time from request to delivered report",
+                 labels_.spans, "urgency", urgency_names());
+  Labelled<Histogram> protocol_to_report = histograms(
+      "vigie_exam_protocol_to_report_seconds", "Time from first protocol to delivered report",
+      labels_.spans, "urgency", urgency_names());
+  Labelled<Histogram> first_image_to_report = histograms(
+      "vigie_exam_first_image_to_report_seconds", "Time from first image to delivered report",
+      labels_.spans, "urgency", urgency_names());
+  Labelled<Histogram> ready_to_report =
+      histograms("vigie_exam_ready_to_report_seconds", "Time from READY to delivered report",
+                 labels_.spans, "urgency", urgency_names());
+  Labelled<Histogram> ready_to_signed =
+      histograms("vigie_exam_ready_to_signed_seconds", "Time from READY to signature",
+                 labels_.spans, "urgency", urgency_names());
+  Labelled<Histogram> request_to_touch = histograms(
+      "vigie_regulation_request_to_touch_seconds", "Time from request to a regulator's first claim",
+      labels_.spans, "urgency", urgency_names());
+  Labelled<Histogram> request_to_protocol = histograms(
+      "vigie_regulation_request_to_protocol_seconds",
+      "Time from request to the regulator's protocol", labels_.spans, "urgency", urgency_names());
+  Labelled<Counter> late =
+      counters("vigie_exams_late_total", "Exams whose report missed the target for its urgency",
+               "urgency", urgency_names());
+  Counter& offers_made = counter("vigie_offers_made_total", "Offers that needed a reader's answer");
+  Labelled<Counter> declines =
+      counters("vigie_offers_declined_total", "Offers declined, by the reader's reason", "reason",
+               decline_names());
+  Counter& reads = counter("vigie_reads_total", "Readings started");
+  Counter& interruptions = counter("vigie_read_interruptions_total",
+                                   "Events about another exam sent to a reader who is reading");
+  Labelled<Gauge> posts =
+      gauges("vigie_posts", "Reading posts of a centre", "centre", labels_.centres);
+  Labelled<Gauge> posts_staffed = gauges(
+      "vigie_posts_staffed", "Reading posts with a reader logged in", "centre", labels_.centres);
+  Labelled<Counter> logged_seconds =
+      counters("vigie_reader_logged_seconds_total", "Time that a centre's readers were logged in",
+               "centre", labels_.centres);
+  Labelled<Counter> busy_seconds =
+      counters("vigie_reader_busy_seconds_total", "Time that a centre's readers spent reading",
+               "centre", labels_.centres);
+  Labelled<Gauge> slow = gauges("vigie_establishments_slow",
+                                "Hospitals that wait over 1.5 times the mean for the urgency",
+                                "urgency", urgency_names());
 
  private:
-  Metrics& metrics_;
   std::vector<std::pair<std::string, Labelled<Counter>>> reported_;  ///< by origin; "other" last
 };
 
 /// What comes in and goes out.
-struct DoorMetrics {
-  DoorMetrics(Metrics& metrics, const NodeLabels& labels);
-  Labelled<Gauge> connections;        ///< connections{role}: peer (made from here), mllp
-  Labelled<Counter> refused_keys;     ///< handshakes_refused_total{reason}: unknown_key, ...
-  Labelled<Counter> slowed_clients;   ///< client_slowed_total{key}: seconds; room's thread only
-  Labelled<Counter> rejected_client;  ///< messages_rejected_total{door="client",reason}: Errc names
-  Labelled<Counter> rejected_peer;    ///< messages_rejected_total{door="peer",reason}: Errc names
-  Labelled<Counter> rejected_mllp;    ///< ...{door="mllp",reason}: Errc names, and hl7_* (0357)
-  Labelled<Counter> feed_messages;    ///< feed_messages_total{feed}
-  Labelled<Counter> feed_unconcerned;  ///< feed_unconcerned_total{feed}: of no exam here
-  Labelled<Counter> feed_slowed;       ///< feed_slowed_total{feed}: beyond its budget
-  Labelled<Gauge> feed_silent;         ///< feed_silent_seconds{feed}: since its last message
-  Labelled<Gauge> feed_late;           ///< feed_silent_alert{feed}: 1 beyond its silent_after
-  /// certificate_expiry_timestamp_seconds{feed,certificate="client_ca"}: of the one in use; 0: none
-  Labelled<Gauge> client_ca_ends;
-  Labelled<Gauge> server_cert_ends;  ///< ...{certificate="server_cert"}
-  Labelled<Gauge> client_cert_ends;  ///< ...{certificate="client_cert"}
-  Labelled<Counter> canaries;        ///< canary_total{result}: ok, bad
-  Histogram& canary_seconds;         ///< canary_duration_seconds
-  Counter& event_gaps;               ///< notify_gaps_total: subscriptions that missed events
-  Labelled<Histogram>
-      answer_seconds;             ///< feed_answer_duration_seconds{answer}: taken, refused, none
-  Labelled<Counter> report_pdfs;  ///< report_pdfs_total{result}: ok, failed
+struct DoorMetrics : MetricGroup {
+  using MetricGroup::MetricGroup;
+  /// "peer" counts those that this node made.
+  Labelled<Gauge> connections =
+      gauges("vigie_connections", "Open connections", "role", {"peer", "mllp"});
+  Labelled<Counter> refused_keys = counters(
+      "vigie_handshakes_refused_total", "Connections of clients and peers whose key was refused",
+      "reason", {"unknown_key", "revoked_key", "malformed"});
+  /// On the room's thread only.
+  Labelled<Counter> slowed_clients = counters(
+      "vigie_client_slowed_total", "Seconds in which a key exceeded its budget", "key", {});
+  Labelled<Counter> rejected_client = rejected("client", errc_names());
+  Labelled<Counter> rejected_peer = rejected("peer", errc_names());
+  Labelled<Counter> rejected_mllp = rejected("mllp", mllp_reasons());
+  Labelled<Counter> feed_messages =
+      counters("vigie_feed_messages_total", "HL7 messages received", "feed", labels_.feeds);
+  Labelled<Counter> feed_unconcerned =
+      counters("vigie_feed_unconcerned_total",
+               "Acknowledged HL7 messages that concern no known exam", "feed", labels_.feeds);
+  Labelled<Counter> feed_slowed = counters(
+      "vigie_feed_slowed_total",
+      "HL7 messages that waited because their feed had too many under way", "feed", labels_.feeds);
+  Labelled<Gauge> feed_silent = gauges("vigie_feed_silent_seconds",
+                                       "Time since a feed's last message", "feed", labels_.feeds);
+  Labelled<Gauge> feed_late =
+      gauges("vigie_feed_silent_alert",
+             "1 while a feed has been silent for longer than silent_after", "feed", labels_.feeds);
+  Labelled<Gauge> client_ca_ends = certificate_ends("client_ca", labels_.feeds);
+  Labelled<Gauge> server_cert_ends = certificate_ends("server_cert", labels_.feeds);
+  Labelled<Gauge> client_cert_ends = certificate_ends("client_cert", labels_.feeds);
+  Labelled<Counter> canaries =
+      counters("vigie_canary_total", "Synthetic exams submitted by this centre, by result",
+               "result", {"ok", "bad"});
+  Histogram& canary_seconds = metrics_.histogram("vigie_canary_duration_seconds",
+                                                 "Time to accept a synthetic exam", canary_times);
+  Counter& event_gaps =
+      counter("vigie_notify_gaps_total", "Subscriptions that missed events and had to reload");
+  Labelled<Histogram> answer_seconds =
+      histograms("vigie_feed_answer_duration_seconds", "Time to acknowledge an HL7 message",
+                 short_times, "answer", {"taken", "refused", "none"});
+  Labelled<Counter> report_pdfs =
+      counters("vigie_report_pdfs_total", "PDFs rendered for CDA documents, by result", "result",
+               {"ok", "failed"});
+
+ private:
+  Labelled<Counter> rejected(const char* door, Names reasons);
+  Labelled<Gauge> certificate_ends(const char* certificate, Names feeds);
 };
 
-struct NodeMetrics {
+struct NodeMetrics : MetricGroup {
   NodeMetrics(Metrics& metrics, const NodeLabels& labels);
   /// Sets 1 for `mode`, 0 for the others.
   void set_mode(NodeMode mode);
-  Labelled<Gauge> mode;      ///< site_mode{mode}: state set of NodeMode
-  Gauge& unreplicated;       ///< intake_unreplicated: taken here, not yet on a majority
-  Gauge& build;              ///< build_info{version,commit,level_max}: 1
-  Histogram& stall_seconds;  ///< event_loop_stall_seconds: how late the room's loop was
-  ServiceMetrics service;
-  LocalRoomMetrics local_room;
-  RaftMetrics raft;
-  StorageMetrics storage;
-  AuditMetrics audit;
-  RoomMetrics room;
-  GuardMetrics guard;
-  DoorMetrics door;
+  Labelled<Gauge> mode = gauges("vigie_site_mode", "1 for the current mode", "mode", mode_names());
+  Gauge& unreplicated =
+      gauge("vigie_intake_unreplicated", "Commands received here that are not yet committed");
+  Gauge& build = metrics_.gauge("vigie_build_info", "Always 1; the labels identify the build",
+                                {{"commit", commit()},
+                                 {"level_max", std::to_string(level_max.value)},
+                                 {"version", labels_.version}});
+  Histogram& stall_seconds = metrics_.histogram("vigie_event_loop_stall_seconds",
+                                                "Delay of the main event loop", short_times);
+  ServiceMetrics service{metrics_};
+  LocalRoomMetrics local_room{metrics_};
+  RaftMetrics raft{metrics_, labels_};
+  StorageMetrics storage{metrics_};
+  AuditMetrics audit{metrics_};
+  RoomMetrics room{metrics_, labels_};
+  GuardMetrics guard{metrics_, labels_};
+  DoorMetrics door{metrics_, labels_};
 };
-
-/// Names of all codes of the catalogue but ok, in ascending number.
-std::vector<std::string> errc_names();
-/// HL7 table 0357 as reasons: hl7_segment_sequence, hl7_required_field, ...
-std::vector<std::string> hl7_reasons();
-/// The reason for an HL7 error code (100 .. 204); "hl7_application_error" for any other.
-std::string hl7_reason(int code);
 
 }  // namespace vigie::telemetry

@@ -92,6 +92,15 @@ std::optional<std::string> read(const fs::path& path) try {
   return std::nullopt;
 }
 
+std::vector<fs::path> list(const fs::path& folder) {
+  std::vector<fs::path> paths;
+  std::error_code error;
+  for (fs::directory_iterator at(folder, error), end; !error && at != end; at.increment(error)) {
+    paths.push_back(at->path());
+  }
+  return paths;
+}
+
 Result<void> remove(const fs::path& path) {
   if (::unlink(path.c_str()) == 0) return sync_parent(path);
   if (errno == ENOENT || errno == ENOTDIR) return {};

@@ -9,6 +9,7 @@
 #include <optional>
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "messages/types/result.hpp"
 
@@ -35,6 +36,8 @@ Result<void> replace(const std::filesystem::path& path, std::string_view bytes,
                      const Options& options = {});
 /// Returns nothing if the file cannot be opened or read to its end.
 std::optional<std::string> read(const std::filesystem::path& path);
+/// The entries of a folder, as far as it can be read.
+std::vector<std::filesystem::path> list(const std::filesystem::path& folder);
 /// Durable on return. A missing file is no error. @errors io_error.
 Result<void> remove(const std::filesystem::path& path);
 /// Makes the creation, renaming or removal of `path` durable. @errors io_error.

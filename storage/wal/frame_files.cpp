@@ -7,9 +7,9 @@
 
 #include <algorithm>
 #include <array>
-#include <charconv>
 #include <optional>
 
+#include "messages/support/text.hpp"
 #include "storage/journal/bytes.hpp"
 #include "storage/journal/crc32c.hpp"
 #include "storage/journal/part_sums.hpp"
@@ -78,11 +78,7 @@ bool is_followed(std::uint32_t file, std::string_view tail, std::uint64_t next,
 
 std::optional<std::uint32_t> number_in(std::string_view name, std::string_view kind) {
   if (!name.starts_with(kind)) return std::nullopt;
-  name.remove_prefix(kind.size());
-  std::uint32_t number = 0;
-  const auto read = std::from_chars(name.data(), name.data() + name.size(), number);
-  const bool is_whole = read.ec == std::errc{} && read.ptr == name.data() + name.size();
-  return is_whole ? std::optional{number} : std::nullopt;
+  return support::parse_number<std::uint32_t>(name.substr(kind.size()));
 }
 
 /// So that a folder's listing shows them in order.

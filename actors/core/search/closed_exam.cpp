@@ -1,7 +1,6 @@
 #include "actors/core/search/closed_exam.hpp"
 
 #include <algorithm>
-#include <utility>
 #include <vector>
 
 #include "actors/core/room/blank.hpp"

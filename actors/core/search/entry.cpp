@@ -8,6 +8,7 @@
 #include "actors/core/search/words.hpp"
 #include "messages/hl7/orders/order.hpp"
 #include "messages/hl7/payload/sealed.hpp"
+#include "messages/support/text.hpp"
 #include "messages/types/event.hpp"
 
 namespace vigie::search {
@@ -22,12 +23,7 @@ Term term_of(char field, std::string_view value) {
 
 /// Hospitals' numbers are compared without case and without the spaces around them.
 Term number_term(char field, std::string_view number) {
-  const std::size_t first = std::min(number.find_first_not_of(' '), number.size());
-  Term term = term_of(field, number.substr(first, number.find_last_not_of(' ') + 1 - first));
-  for (std::size_t i = 1; i < term.size(); ++i) {
-    if (term[i] >= 'a' && term[i] <= 'z') term[i] = static_cast<char>(term[i] - 'a' + 'A');
-  }
-  return term;
+  return term_of(field, support::upper_case(support::trim(number, " ")));
 }
 
 Patient patient_of(const hl7::Sealed& sealed) {

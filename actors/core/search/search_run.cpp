@@ -162,10 +162,7 @@ std::vector<Alternatives> parts_of(const std::string& text, const Directory& dir
       words.resize(words.size() - 3);
     }
   }
-  const auto is_digits = [](const std::string& word) {
-    return word.find_first_not_of("0123456789") == std::string::npos;
-  };
-  if (words.size() > 1 && std::ranges::all_of(words, is_digits)) {  // a number in groups
+  if (words.size() > 1 && std::ranges::all_of(words, support::all_digits)) {  // a number in groups
     add_as_number(parts.emplace_back(), support::join(words, ""), directory);
     add_as_number(parts.back(), text, directory);
     return parts;

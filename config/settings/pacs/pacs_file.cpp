@@ -200,11 +200,7 @@ void read_gateway(TableReader& reader, GatewaySettings& gateway) {
 }  // namespace
 
 Result<GatewaySettings> load_gateway(const std::filesystem::path& path) {
-  GatewaySettings gateway;
-  Problems problems(path.string());
-  const auto read = read_toml(problems, [&](TableReader& root) { read_gateway(root, gateway); });
-  if (!read) return read.error();
-  return gateway;
+  return load_toml(path, read_gateway);
 }
 
 Result<std::string> read_pacs_secret(const std::filesystem::path& file) {

@@ -5,7 +5,6 @@
 #include <map>
 #include <set>
 #include <utility>
-#include <vector>
 
 #include "messages/clinical/difference.hpp"
 #include "messages/clinical/words.hpp"
@@ -20,6 +19,7 @@
 #include "messages/hl7/terms/codes.hpp"
 #include "messages/hl7/terms/free_text.hpp"
 #include "messages/hl7/terms/side_words.hpp"
+#include "messages/support/text.hpp"
 
 namespace vigie::hl7 {
 namespace {
@@ -247,7 +247,7 @@ std::string phone_digits(std::string_view phone) {
   constexpr std::size_t national_digits = 9;
   std::string digits = capitals(phone);
   std::erase(digits, ' ');
-  const bool is_number = digits.find_first_not_of("0123456789") == std::string::npos;
+  const bool is_number = support::all_digits(digits);
   return is_number && digits.size() > national_digits
              ? digits.substr(digits.size() - national_digits)
              : digits;

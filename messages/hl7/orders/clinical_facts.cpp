@@ -113,10 +113,6 @@ HazardKind kind_of_item(const ContextItem& item) {
   return clinical::kind_named(item.text).value_or(HazardKind::precaution);
 }
 
-bool is_withdrawn_item(const ContextItem& item) {
-  return item.text.find(withdrawn_mark) != std::string::npos;
-}
-
 /// Not Vigie's own remarks, the record of earlier versions, or the name of a person or a ward.
 bool may_mention_hazard(const ContextItem& item) {
   std::string text = item.text;
@@ -124,7 +120,7 @@ bool may_mention_hazard(const ContextItem& item) {
   if (is_one_of(place.substr(0, 3), "PID NK1") ||
       is_one_of(place, "PV1-3 PV1-6 PV1-7 PV1-10 ORC-12 OBR-16"))
     return false;
-  return !is_withdrawn_item(item) && !is_emptied(item) &&
+  return !is_taken_back(item) && !is_emptied(item) &&
          (is_safety(item.code) ||
           is_one_of(item.code,
                     "other question observation note history diagnosis instruction urgency"));
@@ -257,7 +253,7 @@ std::optional<Hazard> hazard_of(const ContextItem& item, clinical::Patient patie
   Hazard out = clinical::read_hazard(kind_of_item(item), text, std::move(notes), patient);
   out.time = std::move(time);
   if (text.starts_with(side_warning)) out.grade = clinical::Grade::present;
-  if (is_withdrawn_item(item)) {
+  if (is_taken_back(item)) {
     out.grade = clinical::Grade::unanswered;
     out.renal_percent = 0;
   }
@@ -332,10 +328,10 @@ std::string readable_text(const ContextItem& item) {
   if (is_address || is_one_of(place.substr(0, 3), "ZFD ZFV")) return {};
   if (item.code == "other" && place.starts_with('Z')) text = private_field_in_words(text);
   // A lone caret between digits is text: "TA 18^10".
-  const auto is_digit = [](char c) { return c >= '0' && c <= '9'; };
   std::string out;
   for (std::size_t i = 0; i < text.size(); ++i) {
-    if (text[i] != '^' || (i > 0 && is_digit(text[i - 1]) && is_digit(text[i + 1]))) {
+    if (text[i] != '^' ||
+        (i > 0 && support::is_digit(text[i - 1]) && support::is_digit(text[i + 1]))) {
       out += text[i];
     } else if (!out.ends_with(' ')) {
       out += ' ';

@@ -13,17 +13,7 @@ namespace {
 
 constexpr std::string_view rpps_root = "1.2.250.1.71.4.2.1";
 
-bool all_digits(std::string_view text) {
-  return !text.empty() && text.find_first_not_of("0123456789") == std::string_view::npos;
-}
-
-int number(std::string_view digits) {
-  int out = 0;
-  for (const char c : digits) {
-    out = out * 10 + (c - '0');
-  }
-  return out;
-}
+int number(std::string_view digits) { return support::parse_number<int>(digits).value_or(0); }
 
 /// .8 NIR and .9 NIA; .10 (test) and .11 (demonstration) only in a training federation.
 bool is_ins(std::string_view authority, FederationMode federation) {
@@ -36,7 +26,8 @@ bool is_ins(std::string_view authority, FederationMode federation) {
 }
 
 bool is_date(std::string_view year, std::string_view month, std::string_view day) {
-  const bool are_digits = all_digits(year) && all_digits(month) && all_digits(day);
+  const bool are_digits =
+      support::all_digits(year) && support::all_digits(month) && support::all_digits(day);
   return are_digits && year.size() == 4 && year >= "1850" && year < "2200" && month.size() <= 2 &&
          number(month) >= 1 && number(month) <= 12 && day.size() <= 2 && number(day) >= 1 &&
          number(day) <= 31;
@@ -228,7 +219,7 @@ Clinician clinician_of(const Group& group, const Segment* segment, int field) {
   const std::string id = group.text(segment, field, 1);
   const std::string type = group.text(segment, field, 13);
   const bool untyped = type.empty() && group.text(segment, field, 9, 2) == rpps_root;
-  if (!all_digits(id) || !(type == "RPPS" || type == "IDNPS" || untyped)) {
+  if (id.empty() || !support::all_digits(id) || !(type == "RPPS" || type == "IDNPS" || untyped)) {
     return out;
   }
   if (id.size() == 11) {

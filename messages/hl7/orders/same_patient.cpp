@@ -1,7 +1,6 @@
 #include "messages/hl7/orders/same_patient.hpp"
 
 #include <algorithm>
-#include <charconv>
 #include <cstddef>
 #include <cstdint>
 #include <iterator>
@@ -13,6 +12,7 @@
 #include "messages/hl7/orders/order.hpp"
 #include "messages/hl7/syntax/message.hpp"
 #include "messages/hl7/terms/codes.hpp"
+#include "messages/support/text.hpp"
 
 namespace vigie::hl7 {
 namespace {
@@ -102,10 +102,8 @@ bool is_swapped(const Identity& one, const Identity& other) {
 bool are_generations(const Identity& one, const Identity& other) {
   constexpr int years_min = 12;
   const auto year = [](const Identity& who) {
-    int out = 0;
-    const std::string_view digits = std::string_view(who.birth_date).substr(0, 4);
-    const auto [end, error] = std::from_chars(digits.data(), digits.data() + digits.size(), out);
-    return error == std::errc{} && end == digits.data() + 4 ? out : 0;
+    if (who.birth_date.size() < 4) return 0;
+    return support::parse_number<int>(who.birth_date.substr(0, 4)).value_or(0);
   };
   const int a = year(one), b = year(other);
   return a > 0 && b > 0 && std::max(a, b) - std::min(a, b) >= years_min;

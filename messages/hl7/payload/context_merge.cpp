@@ -46,10 +46,6 @@ bool accumulates(const ContextItem& item) {
          (item.code == "note" && merge_label(item).ends_with("(NTE-3)"));
 }
 
-bool is_taken_back(const ContextItem& item) {
-  return item.text.find(withdrawn_mark) != std::string::npos;
-}
-
 std::string_view subject_of(const ContextItem& item) {
   return std::string_view(item.text).substr(0, item.text.find(withdrawn_mark));
 }

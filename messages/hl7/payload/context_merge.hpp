@@ -10,6 +10,9 @@ namespace vigie::hl7 {
 
 /// Follows the subject of an item that the hospital has taken back (OBX-11 W or D, IAM-6 D).
 inline constexpr std::string_view withdrawn_mark = " (ERRONÉ ou SUPPRIMÉ selon l'hôpital)";
+inline bool is_taken_back(const ContextItem& item) {
+  return item.text.find(withdrawn_mark) != std::string::npos;
+}
 
 /// Enclose a comment (NTE) in the text of the item that it follows, before that item's time.
 inline constexpr std::string_view note_start = ", note « ", note_end = " »";

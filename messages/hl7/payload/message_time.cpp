@@ -6,6 +6,7 @@
 #include <optional>
 
 #include "messages/calendar/civil.hpp"
+#include "messages/support/text.hpp"
 
 namespace vigie::hl7 {
 namespace {
@@ -22,14 +23,8 @@ struct WrittenTime {
   std::optional<std::int64_t> offset_ms;
 };
 
-bool are_decimal(std::string_view text) {
-  return text.find_first_not_of("0123456789") == std::string_view::npos;
-}
-
 int decimal_at(std::string_view text, std::size_t at, std::size_t count) {
-  int out = 0;
-  for (const char c : text.substr(std::min(at, text.size()), count)) out = out * 10 + (c - '0');
-  return out;
+  return support::parse_number<int>(text.substr(std::min(at, text.size()), count)).value_or(0);
 }
 
 /// YYYYMMDD[HH[MM[SS[.S...]]]][+ZZZZ]
@@ -37,7 +32,7 @@ std::optional<WrittenTime> read_timestamp(std::string_view text) {
   WrittenTime out;
   if (const std::size_t sign = text.find_first_of("+-"); sign != std::string_view::npos) {
     const std::string_view zone = text.substr(sign + 1);
-    if (zone.size() != 4 || !are_decimal(zone) || zone > "1400") return std::nullopt;
+    if (zone.size() != 4 || !support::all_digits(zone) || zone > "1400") return std::nullopt;
     const std::int64_t ms =
         decimal_at(zone, 0, 2) * ms_per_hour + decimal_at(zone, 2, 2) * ms_per_minute;
     out.offset_ms = text[sign] == '-' ? -ms : ms;
@@ -47,7 +42,7 @@ std::optional<WrittenTime> read_timestamp(std::string_view text) {
   const std::string_view fraction = text.substr(std::min(digits.size() + 1, text.size()));
   const bool is_whole = digits.size() >= 8 && digits.size() <= 14 && digits.size() % 2 == 0;
   const bool fraction_fits = fraction.empty() || (digits.size() == 14 && fraction.size() <= 4);
-  if (!is_whole || !fraction_fits || !are_decimal(digits) || !are_decimal(fraction))
+  if (!is_whole || !fraction_fits || !support::all_digits(digits) || !support::all_digits(fraction))
     return std::nullopt;
   const auto day = calendar::day_number(decimal_at(digits, 0, 4), decimal_at(digits, 4, 2),
                                         decimal_at(digits, 6, 2));

@@ -8,6 +8,7 @@
 
 #include "messages/hl7/orders/context.hpp"
 #include "messages/hl7/syntax/message.hpp"
+#include "messages/support/text.hpp"
 
 namespace vigie::hl7 {
 namespace {
@@ -34,8 +35,7 @@ bool is_oid(std::string_view text) {
   const auto arcs = split(text, '.', 64);
   return arcs.size() > 1 && text.size() <= 64 &&
          std::all_of(arcs.begin(), arcs.end(), [](std::string_view arc) {
-           return arc.find_first_not_of("0123456789") == std::string_view::npos && !arc.empty() &&
-                  (arc.size() == 1 || arc[0] != '0');
+           return support::all_digits(arc) && !arc.empty() && (arc.size() == 1 || arc[0] != '0');
          });
 }
 
@@ -68,7 +68,7 @@ Bearer bearer_of(const Sealed& sealed) {
   out.usual_name = known.usual_name;
   out.given = known.given;
   out.birth_date = known.birth_date.substr(0, 8);
-  if (out.birth_date.find_first_not_of("0123456789") != std::string::npos) {
+  if (!support::all_digits(out.birth_date)) {
     out.birth_date.clear();
   }
   const auto message = Message::parse("MSH|^~\\&|\r" + sealed.pid, Charset::utf8);

@@ -4,6 +4,7 @@
 #include <cstddef>
 
 #include "messages/hl7/text/charset.hpp"
+#include "messages/support/text.hpp"
 #include "messages/types/limits.hpp"
 
 namespace vigie::hl7 {
@@ -177,9 +178,7 @@ std::string text_of(const Message& message, const Segment* msa, const Segment* e
 /// Of table 0357 or the hospital's own.
 std::string error_of(const Message& message, const Segment* err) {
   for (const std::string& number : {message.text(err, 3), message.text(err, 1, 4)}) {
-    const bool is_number =
-        std::all_of(number.begin(), number.end(), [](char c) { return c >= '0' && c <= '9'; });
-    if (!number.empty() && number.size() <= error_digits_max && is_number) {
+    if (!number.empty() && number.size() <= error_digits_max && support::all_digits(number)) {
       return number;
     }
   }

@@ -6,6 +6,7 @@
 
 #include "messages/hl7/syntax/message.hpp"
 #include "messages/hl7/syntax/mllp.hpp"
+#include "messages/support/text.hpp"
 #include "messages/types/limits.hpp"
 
 namespace vigie::hl7 {
@@ -13,11 +14,7 @@ namespace {
 
 constexpr std::string_view batch_line_ends = "\r\n\x1C";
 
-bool is_separator_sign(char c) {
-  const bool is_alphanumeric =
-      (c >= '0' && c <= '9') || (c >= 'A' && c <= 'Z') || (c >= 'a' && c <= 'z');
-  return c > ' ' && !is_alphanumeric;
-}
+bool is_separator_sign(char c) { return c > ' ' && !support::is_alphanumeric(c); }
 
 /// Text may hold line ends, so "BTS, option ..." must not pass for a trailer.
 bool is_envelope(std::string_view line, char separator) {

@@ -10,17 +10,14 @@ namespace {
 
 constexpr std::size_t repetitions_max = 64;
 
-bool is_upper(char c) { return c >= 'A' && c <= 'Z'; }
-bool is_digit(char c) { return c >= '0' && c <= '9'; }
-bool is_small(char c) { return c >= 'a' && c <= 'z'; }
-bool is_letter(char c) { return is_upper(c) || is_small(c); }
+bool is_letter(char c) { return support::is_upper(c) || support::is_lower(c); }
 bool is_blank(char c) { return c == ' ' || c == '\t' || c == '\r' || c == '\n'; }
 
 constexpr std::string_view line_ends = "\r\n";
 constexpr std::string_view byte_order_mark = "\xEF\xBB\xBF";
 
 /// Can separate: a printable ASCII sign that no text is made of.
-bool is_separator(char c) { return c > ' ' && c < 0x7F && !is_digit(c) && !is_letter(c); }
+bool is_separator(char c) { return c > ' ' && c < 0x7F && !support::is_digit(c) && !is_letter(c); }
 
 /// "MSH|^~\&" and the like. MSH-2 may be shorter than four signs: the usual ones fill it up.
 std::optional<Separators> read_separators(std::string_view text) {
@@ -72,7 +69,7 @@ constexpr std::string_view bare_segments[] = {"EVN", "PID", "PD1", "PV1", "PV2",
 /// text before it.
 bool begins_segment(std::string_view text, char field) {
   const std::string_view name = text.substr(0, 3);
-  const auto name_sign = [](char c) { return is_letter(c) || is_digit(c); };
+  const auto name_sign = [](char c) { return is_letter(c) || support::is_digit(c); };
   if (name.size() < 3 || !is_letter(name[0]) || !name_sign(name[1]) || !name_sign(name[2])) {
     return false;
   }
@@ -193,7 +190,7 @@ Checked<Message> Message::parse(std::string_view frame, std::optional<Charset> o
 std::optional<Refusal> Message::add(std::string_view line) {
   const std::string_view name = line.substr(0, 3);
   if (!begins_segment(line, separators_.field) ||
-      !std::none_of(name.begin(), name.end(), is_small)) {
+      !std::none_of(name.begin(), name.end(), support::is_lower)) {
     return malformed(
         {}, 1, "Ligne " + std::to_string(segments_.size() + 1) + " : ce n'est pas un segment");
   }

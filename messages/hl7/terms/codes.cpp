@@ -8,6 +8,7 @@
 
 #include "messages/hl7/syntax/message.hpp"
 #include "messages/hl7/text/charset.hpp"
+#include "messages/support/text.hpp"
 
 namespace vigie::hl7 {
 namespace {
@@ -131,14 +132,11 @@ int haste_of_interval(std::string_view word) {
   constexpr std::pair<std::string_view, int> units[] = {{"TS", 3600}, {"TM", 60}, {"TH", 1},
                                                         {"TD", 0},    {"TW", 0},  {"TL", 0}};
   const std::string_view digits = word.substr(std::min<std::size_t>(2, word.size()));
-  if (digits.empty() || digits.find_first_not_of("0123456789") != std::string_view::npos) {
+  if (digits.empty() || !support::all_digits(digits)) {
     return -1;
   }
   constexpr std::size_t digits_max = 4;
-  int count = 0;
-  for (const char c : digits.substr(0, digits_max)) {
-    count = count * 10 + (c - '0');
-  }
+  const int count = support::parse_number<int>(digits).value_or(0);
   for (const auto& [unit, an_hour] : units) {
     if (word.starts_with(unit)) {
       return digits.size() <= digits_max && count <= an_hour ? 3 : 0;
@@ -262,10 +260,8 @@ bool same_text(std::string_view a, std::string_view b) {
 
 bool is_in_capitals(std::string_view word) {
   const std::string plain = encode(word, Charset::ascii);
-  const auto is_small = [](char c) { return c >= 'a' && c <= 'z'; };
-  const auto is_capital = [](char c) { return c >= 'A' && c <= 'Z'; };
-  return std::none_of(plain.begin(), plain.end(), is_small) &&
-         std::count_if(plain.begin(), plain.end(), is_capital) > 1;
+  return std::ranges::none_of(plain, support::is_lower) &&
+         std::ranges::count_if(plain, support::is_upper) > 1;
 }
 
 std::string capitals(std::string_view text) {
@@ -359,7 +355,7 @@ bool is_urgency_word(std::string_view code) {
 bool is_more_urgent(std::string_view code, std::string_view other) {
   const auto rank = [](std::string_view text) {
     const int haste = haste_of(text);
-    const bool is_number = text.find_first_not_of("0123456789") == std::string_view::npos;
+    const bool is_number = support::all_digits(text);
     return haste >= 0 ? 2 * haste : is_number ? -1 : 1;
   };
   return rank(code) > rank(other);

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "messages/hl7/terms/codes.hpp"
+#include "messages/support/text.hpp"
 
 namespace vigie::hl7 {
 namespace {
@@ -12,8 +13,7 @@ constexpr std::size_t field_parts_max = 512;
 
 /// Bytes beyond ASCII are parts of letters.
 bool is_word_byte(char c) {
-  return static_cast<unsigned char>(c) >= 0x80 || (c >= '0' && c <= '9') ||
-         (c >= 'A' && c <= 'Z') || (c >= 'a' && c <= 'z');
+  return static_cast<unsigned char>(c) >= 0x80 || support::is_alphanumeric(c);
 }
 
 }  // namespace

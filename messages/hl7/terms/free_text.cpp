@@ -9,6 +9,7 @@
 #include "messages/hl7/terms/field_values.hpp"
 #include "messages/hl7/terms/side_words.hpp"
 #include "messages/hl7/text/charset.hpp"
+#include "messages/support/text.hpp"
 
 namespace vigie::hl7 {
 namespace {
@@ -18,7 +19,7 @@ constexpr std::size_t components_max = 64;
 /// Names a coding system, after a text. Without a code before it, only what cannot be a word.
 bool is_scheme(std::string_view part, bool has_code) {
   const auto is_sign = [](char c) {
-    return (c >= '0' && c <= '9') || (c >= 'A' && c <= 'Z') || (c >= 'a' && c <= 'z') ||
+    return support::is_alphanumeric(c) ||
            std::string_view("._-+").find(c) != std::string_view::npos;
   };
   return same_text(part, "L") || same_text(part, "LN") || part.starts_with("99") ||

@@ -12,6 +12,7 @@
 #include "messages/hl7/terms/field_values.hpp"
 #include "messages/hl7/text/charset.hpp"
 #include "messages/hl7/text/spelling.hpp"
+#include "messages/support/text.hpp"
 
 namespace vigie::hl7 {
 namespace {
@@ -64,7 +65,7 @@ bool is_paired_part(std::string_view word) {
 }
 
 bool is_numeral(const TextWord& word) {
-  return !word.upper.empty() && word.upper.find_first_not_of("0123456789") == std::string::npos;
+  return !word.upper.empty() && support::all_digits(word.upper);
 }
 
 /// Only a blank or a hyphen stands between the two.

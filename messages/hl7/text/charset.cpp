@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <array>
 
+#include "messages/support/text.hpp"
+
 namespace vigie::hl7 {
 namespace {
 
@@ -173,14 +175,8 @@ std::string_view transliterate(std::uint32_t c) {
 bool is_space(char c) { return c == ' ' || c == '\t' || c == '\r' || c == '\n'; }
 
 std::string canonical(std::string_view name) {
-  std::string out;
-  for (const char c : name) {
-    if (c >= 'a' && c <= 'z') {
-      out.push_back(static_cast<char>(c - 'a' + 'A'));
-    } else if (!is_space(c) && c != '-' && c != '_' && c != '/') {
-      out.push_back(c);
-    }
-  }
+  std::string out = support::upper_case(name);
+  std::erase_if(out, [](char c) { return is_space(c) || c == '-' || c == '_' || c == '/'; });
   return out;
 }
 

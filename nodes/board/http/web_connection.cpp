@@ -15,6 +15,7 @@
 #include <deque>
 #include <optional>
 
+#include "messages/support/text.hpp"
 #include "nodes/board/http/proxy.hpp"
 
 namespace vigie::board {
@@ -42,28 +43,13 @@ std::size_t connections_max() {
   return std::min<std::size_t>(web_connections, files.rlim_cur / 2);
 }
 
-std::string small(std::string_view name) {
-  std::string out(name);
-  std::transform(out.begin(), out.end(), out.begin(), [](char c) {
-    return c >= 'A' && c <= 'Z' ? static_cast<char>(c + ('a' - 'A')) : c;
-  });
-  return out;
-}
-
-int digit(char c) {
-  if (c >= '0' && c <= '9') return c - '0';
-  c = static_cast<char>(c | 0x20);
-  return c >= 'a' && c <= 'f' ? c - 'a' + 10 : -1;
-}
-
 /// %XX and, in queries, + for a blank.
 std::string decoded(std::string_view text, bool is_query) {
   std::string out;
   for (std::size_t i = 0; i < text.size(); ++i) {
-    const bool is_code = text[i] == '%' && i + 2 < text.size() + 0 && digit(text[i + 1]) >= 0 &&
-                         digit(text[i + 2]) >= 0;
-    if (is_code) {
-      out += static_cast<char>(digit(text[i + 1]) * 16 + digit(text[i + 2]));
+    const bool is_code = text[i] == '%' && i + 2 < text.size();
+    if (const auto byte = is_code ? support::from_hex(text.substr(i + 1, 2)) : std::nullopt) {
+      out += *byte;
       i += 2;
     } else {
       out += is_query && text[i] == '+' ? ' ' : text[i];
@@ -90,7 +76,7 @@ WebRequest request_of(const Incoming& message) {
     rest = rest.substr(std::min(end + 1, rest.size()));
   }
   for (const auto& field : message) {
-    std::string& all = out.headers[small(view(field.name_string()))];
+    std::string& all = out.headers[support::lower_case(view(field.name_string()))];
     all += (all.empty() ? "" : "; ") + std::string(view(field.value()));
   }
   return out;

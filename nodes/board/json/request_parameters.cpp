@@ -1,16 +1,14 @@
 #include "nodes/board/json/request_parameters.hpp"
 
-#include <charconv>
 #include <nlohmann/json.hpp>
 
 #include "messages/replies/untrusted_json.hpp"
+#include "messages/support/text.hpp"
 
 namespace vigie::board {
 
 std::size_t number_in(const std::string& text, std::size_t otherwise) {
-  std::size_t out = 0;
-  const auto read = std::from_chars(text.data(), text.data() + text.size(), out);
-  return read.ec == std::errc{} && read.ptr == text.data() + text.size() ? out : otherwise;
+  return support::parse_number<std::size_t>(text).value_or(otherwise);
 }
 
 std::uint32_t id_in(const Json& value) {

@@ -4,7 +4,6 @@
 #include <capnp/compat/json.h>
 #include <capnp/message.h>
 
-#include <charconv>
 #include <cstdint>
 #include <functional>
 #include <nlohmann/json.hpp>
@@ -14,6 +13,7 @@
 #include <vector>
 
 #include "messages/schema/vigie.capnp.h"
+#include "messages/support/text.hpp"
 #include "nodes/board/json/patient_json.hpp"
 #include "nodes/board/json/schema_json.hpp"
 #include "nodes/board/json/schema_parts.hpp"
@@ -39,12 +39,10 @@ inline std::string text_in(JsonText::Reader value) {
 
 template <class T>
 T number_in(const std::string& text, const char* what) {
-  T out{};
-  if (text.empty()) return out;
-  const auto read = std::from_chars(text.data(), text.data() + text.size(), out);
-  const bool is_good = read.ec == std::errc{} && read.ptr == text.data() + text.size();
-  want(is_good, what, text);
-  return out;
+  if (text.empty()) return {};
+  const auto number = support::parse_number<T>(text);
+  want(number.has_value(), what, text);
+  return number.value_or(T{});
 }
 
 // Its handlers are never deleted through their base, which has no virtual destructor.

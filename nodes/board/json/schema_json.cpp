@@ -4,7 +4,6 @@
 #include <capnp/message.h>
 #include <capnp/serialize.h>
 
-#include <charconv>
 #include <cmath>
 #include <cstring>
 #include <functional>

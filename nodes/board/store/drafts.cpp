@@ -20,15 +20,6 @@ constexpr std::size_t subject_bytes_max = 128, kind_bytes_max = 64;
 /// a rollback it does not offer an addendum or a form as a report.
 constexpr std::string_view other_kinds_extension = ".text";
 
-std::vector<fs::path> files_in(const fs::path& folder) {
-  std::vector<fs::path> paths;
-  std::error_code error;
-  for (fs::directory_iterator at(folder, error), end; !error && at != end; at.increment(error)) {
-    paths.push_back(at->path());
-  }
-  return paths;
-}
-
 std::optional<Draft> read_draft(const fs::path& path, const link::KeyPair& author) {
   return open_draft(files::read(path).value_or(""), author);
 }
@@ -100,7 +91,7 @@ Draft Drafts::get(const link::KeyPair& author, const DraftKey& key) const {
 
 std::vector<Draft> Drafts::list(const link::KeyPair& author, std::string_view kind) const {
   std::vector<Draft> found;
-  for (const fs::path& path : files_in(folder_of(author.public_key))) {
+  for (const fs::path& path : files::list(folder_of(author.public_key))) {
     const bool is_report = !path.has_extension();
     if (!is_report && path.extension() != other_kinds_extension) continue;  // half written
     if (kind != all_drafts && is_report != (kind == report_draft)) continue;
@@ -117,7 +108,7 @@ std::vector<Draft> Drafts::list(const link::KeyPair& author, std::string_view ki
 bool Drafts::has_room(const fs::path& path, std::size_t bytes) const {
   std::size_t count = 1;
   std::uintmax_t total = bytes;
-  for (const fs::path& other : files_in(path.parent_path())) {
+  for (const fs::path& other : files::list(path.parent_path())) {
     if (other == path || other.extension() != path.extension()) continue;
     std::error_code error;
     const std::uintmax_t size = fs::file_size(other, error);
@@ -176,8 +167,8 @@ Result<std::size_t> Drafts::expire(UtcTime now) {
   if (!start) return start.error();
   std::size_t count = 0;
   std::optional<Error> failure;
-  for (const fs::path& author : files_in(folder_)) {
-    for (const fs::path& path : files_in(author)) {
+  for (const fs::path& author : files::list(folder_)) {
+    for (const fs::path& path : files::list(author)) {
       if (!has_expired(path, *start, now)) continue;
       const auto removed = files::remove(path);
       if (removed) ++count;

@@ -8,7 +8,6 @@
 #include <set>
 #include <string>
 #include <tuple>
-#include <utility>
 
 #include "messages/types/utf8.hpp"
 #include "nodes/board/json/request_parameters.hpp"

@@ -15,8 +15,7 @@ constexpr std::size_t totp_secret_bytes = 20, totp_digits = 6, totp_drift_steps 
 std::string uri_component(std::string_view text) {
   std::string out;
   for (const char c : text) {
-    const bool is_plain = (c >= '0' && c <= '9') || (c >= 'A' && c <= 'Z') ||
-                          (c >= 'a' && c <= 'z') || c == '-' || c == '.';
+    const bool is_plain = support::is_alphanumeric(c) || c == '-' || c == '.';
     out += is_plain ? std::string(1, c) : '%' + support::to_hex({&c, 1});
   }
   return out;
@@ -47,8 +46,7 @@ std::optional<std::int64_t> totp_step_of(std::string_view secret, std::string co
   static const int started = ::oath_init();
   VIGIE_ASSERT(started == OATH_OK);
   std::erase(code, ' ');
-  const bool is_code =
-      code.size() == totp_digits && code.find_first_not_of("0123456789") == std::string::npos;
+  const bool is_code = code.size() == totp_digits && support::all_digits(code);
   if (!is_code || secret.empty()) return std::nullopt;
   int offset = 0;
   const int outcome = ::oath_totp_validate2(

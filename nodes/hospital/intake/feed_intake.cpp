@@ -23,11 +23,6 @@ namespace {
 
 constexpr std::size_t new_names_max = 16;
 
-UtcTime utc_now() {
-  const auto since = std::chrono::system_clock::now().time_since_epoch();
-  return {std::chrono::duration_cast<std::chrono::milliseconds>(since).count()};
-}
-
 /// The name of its hospital, where the feed does not know it but took the message all the same.
 std::string new_name_in(const Prepared& prepared) {
   const auto* orders = std::get_if<std::vector<hl7::Order>>(&prepared.content);

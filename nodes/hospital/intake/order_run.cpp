@@ -73,10 +73,6 @@ bool may_change_memos(const hl7::Order& order) {
           !facts_in(hl7::unsealed(order.request.sealed)).empty());
 }
 
-bool lists_exam(const std::vector<ExamId>& ids, ExamId id) {
-  return std::ranges::find(ids, id) != ids.end();
-}
-
 bool is_harmless_refusal(const Step& step, Errc code) {
   if (code == Errc::ok) return false;
   return may_be_refused(step) || (code == Errc::wrong_state && reports_progress(step));
@@ -118,7 +114,7 @@ bool OrderOutcome::add(const Step& step, const Answer& answer) {
 
 void OrderOutcome::add_exams(const Answer& answer) {
   for (const ExamId id : answer.exams.empty() ? std::vector{answer.exam} : answer.exams) {
-    if (id && !lists_exam(exams_, id)) exams_.push_back(id);
+    if (id && !std::ranges::count(exams_, id)) exams_.push_back(id);
   }
 }
 
@@ -132,9 +128,9 @@ Verdict OrderOutcome::verdict(const std::vector<Exam>& records, const Directory&
     if (exam.state == ExamState::refused && exam.request.modality == Modality::us) {
       if (!can_notify_) return {hl7::Answer(ultrasound_refusal(exam.reason)), {}};
       notices.push_back({exam, hl7::ReportEvent::refused});
-    } else if (lists_exam(not_cancelled_, exam.id)) {
+    } else if (std::ranges::count(not_cancelled_, exam.id)) {
       notices.push_back({exam, hl7::ReportEvent::cannot_cancel});
-    } else if (lists_exam(cancelled_, exam.id) && can_notify_) {
+    } else if (std::ranges::count(cancelled_, exam.id) && can_notify_) {
       notices.push_back({exam, hl7::ReportEvent::cancelled});
     }
   }

@@ -1,12 +1,12 @@
 #include "nodes/hospital/intake/trial_room.hpp"
 
 #include <algorithm>
-#include <chrono>
 #include <utility>
 
 #include "actors/core/room/exam_lookup.hpp"
 #include "messages/types/exam_number.hpp"
 #include "messages/types/wire.hpp"
+#include "nodes/hospital/live_feed.hpp"
 #include "ops/telemetry/log.hpp"
 
 namespace vigie::hospital {
@@ -14,12 +14,6 @@ namespace {
 
 constexpr std::size_t trial_exams_max = 4096;  // then it begins anew
 constexpr std::size_t trial_lines_max = 256;
-
-/// Federation time of a room that has no federation.
-FedTime trial_now() {
-  const auto since = std::chrono::system_clock::now().time_since_epoch();
-  return {std::chrono::duration_cast<std::chrono::milliseconds>(since).count()};
-}
 
 /// "ESS" (essai), or the next that no centre has.
 std::string free_code(const Directory& directory) {
@@ -59,7 +53,7 @@ Answer TrialRoom::apply(Command command) {
   }
   proposal.command = std::move(command);
   room::Effects nobody_hears;
-  return room_.apply(next(room_.applied()), trial_now(), proposal, nobody_hears);
+  return room_.apply(next(room_.applied()), FedTime{utc_now().value}, proposal, nobody_hears);
 }
 
 void TrialRoom::propose(Command command, std::function<void(const Answer&)> done) {

@@ -4,6 +4,7 @@
 #include <utf8proc.h>
 
 #include <array>
+#include <charconv>
 #include <cmath>
 #include <map>
 
@@ -106,7 +107,7 @@ std::optional<Cell> date_time_cell(double number, NumberFormat format,
 Cell number_cell(double number, NumberFormat format, std::int64_t serial_of_1970) {
   if (auto shown = date_time_cell(number, format, serial_of_1970)) return *shown;
   // Spreadsheets show 15 digits, which hides the rounding errors of formulas.
-  number = whole_text_as<double>(fmt::format("{:.15g}", number)).value_or(number);
+  number = support::parse_number<double>(fmt::format("{:.15g}", number)).value_or(number);
   std::array<char, 400> digits{};  // without an exponent, since it may be an RPPS number
   char* end = std::to_chars(digits.begin(), digits.end(), number, std::chars_format::fixed).ptr;
   return {std::string(digits.data(), end), number};
@@ -123,7 +124,7 @@ std::optional<double> iso_serial(std::string_view text, std::int64_t serial_of_1
   if (text.size() > 64) return std::nullopt;
   for (const std::string& part : support::split(text.substr(0, text.find_first_of("Z+-")), "T :")) {
     if (part.empty()) continue;
-    const auto count = whole_text_as<double>(part);
+    const auto count = support::parse_number<double>(part);
     if (!count || !(*count <= 60)) return std::nullopt;
     serial += *count * unit;
     unit /= 60;
@@ -204,12 +205,13 @@ std::optional<Cell> XlsxCells::value_of(pugi::xml_node node, NumberFormat format
   if (value.empty()) return child_named(node, "f") ? Cell{"=", {}, true} : Cell{};
   if (type == "b") return Cell{saved.text().as_bool() ? "TRUE" : "FALSE"};
   if (type == "s") {
-    const auto index = whole_text_as<std::size_t>(value);
+    const auto index = support::parse_number<std::size_t>(value);
     if (!index || *index >= strings_.size()) return std::nullopt;
     return Cell{.text = strings_[*index].first, .is_struck = strings_[*index].second};
   }
   const bool is_iso = type == "d";
-  const auto number = is_iso ? iso_serial(value, serial_of_1970) : whole_text_as<double>(value);
+  const auto number =
+      is_iso ? iso_serial(value, serial_of_1970) : support::parse_number<double>(value);
   if (!number || !std::isfinite(*number)) return Cell{shown_text(value), {}, !is_iso};
   return number_cell(*number,
                      is_iso && format != NumberFormat::elapsed ? NumberFormat::time : format,

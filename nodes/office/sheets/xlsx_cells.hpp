@@ -1,7 +1,6 @@
 // What one cell of a workbook shows, from its value and its style. Only this module includes it.
 #pragma once
 
-#include <charconv>
 #include <cstdint>
 #include <optional>
 #include <pugixml.hpp>
@@ -26,14 +25,6 @@ inline std::string_view attribute_named(pugi::xml_node node, std::string_view na
   return node
       .find_attribute([&](pugi::xml_attribute one) { return local_name(one.name()) == name; })
       .value();
-}
-
-template <class Number>
-std::optional<Number> whole_text_as(std::string_view text) {
-  Number number{};
-  const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), number);
-  if (error != std::errc{} || end != text.data() + text.size()) return std::nullopt;
-  return number;
 }
 
 /// The character of an escape such as _x000A_ at the start of `text`.

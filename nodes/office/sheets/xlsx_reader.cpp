@@ -102,7 +102,7 @@ CellAddress address_of(std::string_view text) {
   for (; at < std::min<std::size_t>(text.size(), 3) && text[at] >= 'A'; ++at) {
     address.column = address.column * 26 + static_cast<std::uint32_t>(text[at] & 0x1f);
   }
-  address.row = whole_text_as<std::uint32_t>(text.substr(at)).value_or(0);
+  address.row = support::parse_number<std::uint32_t>(text.substr(at)).value_or(0);
   return address.row && address.column ? address : CellAddress{};
 }
 
@@ -291,7 +291,7 @@ class XlsxReader {
     for (const pugi::xml_node row : child_named(sheet, "sheetData").children()) {
       if (local_name(row.name()) != "row") continue;
       const auto next =
-          whole_text_as<std::uint32_t>(attribute_named(row, "r")).value_or(number + 1);
+          support::parse_number<std::uint32_t>(attribute_named(row, "r")).value_or(number + 1);
       if (next <= number) fail_as_damaged();
       if (builder_.has_failed() || builder_.is_sheet_full()) return;
       number = next;

@@ -55,8 +55,7 @@ std::string code_from_name(const std::string& name) {
 /// As a number, a French phone number has lost its leading zero.
 std::string phone_in(const TableRow& row) {
   const std::string& phone = row.text(Column::phone);
-  const bool is_short = phone.size() == 9 && phone.front() != '0' &&
-                        phone.find_first_not_of("0123456789") == std::string::npos;
+  const bool is_short = phone.size() == 9 && phone.front() != '0' && support::all_digits(phone);
   return is_short ? '0' + phone : phone;
 }
 

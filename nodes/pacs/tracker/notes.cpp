@@ -8,13 +8,14 @@
 
 #include "messages/hl7/payload/sealed.hpp"
 #include "messages/hl7/syntax/message.hpp"
+#include "messages/support/text.hpp"
 #include "messages/types/limits.hpp"
 
 namespace vigie::imaging {
 namespace {
 
 bool has_digits(std::string_view text, std::size_t count) {
-  return text.size() == count && text.find_first_not_of("0123456789") == std::string_view::npos;
+  return text.size() == count && support::all_digits(text);
 }
 
 /// YYYYMMDD, with HHMMSS if the row has at least the minute; empty without a valid date.
@@ -40,10 +41,6 @@ Modality main_modality(const StudyRow& row) {
     if (modality != Modality::unknown && modality != Modality::other) return modality;
   }
   return Modality::unknown;
-}
-
-bool is_in(const std::vector<std::string>& values, const std::string& value) {
-  return std::ranges::count(values, value) > 0;
 }
 
 bool admits(const std::vector<std::string>& values, const std::string& value) {
@@ -119,15 +116,15 @@ std::vector<StudyNote> priors_of(const Policy& policy, std::size_t hospital, con
                                  row.patient_number == current.patient_number &&
                                  !row.birth_date.empty() && row.birth_date == current.birth_date;
     const bool is_older = !timestamp_of(row).empty() && timestamp_of(row) < timestamp_of(current);
-    return !is_same_patient || !is_older || is_in(exam.studies, row.uid) ||
-           is_in(exam.accessions, row.accession);
+    return !is_same_patient || !is_older || std::ranges::count(exam.studies, row.uid) ||
+           std::ranges::count(exam.accessions, row.accession);
   });
   std::ranges::sort(found, std::greater{},
                     [](const StudyRow& row) { return timestamp_of(row) + ' ' + row.uid; });
   found.resize(std::min(found.size(), limits::priors_count));
   std::vector<StudyNote> notes;
   for (const StudyRow& row : found) {
-    if (is_in(exam.priors, row.uid)) continue;
+    if (std::ranges::count(exam.priors, row.uid)) continue;
     NoteStudy& command = notes.emplace_back(describe_study(hospital, {row})).command;
     command.state = StudyState::prior;
     command.exam = exam.id;

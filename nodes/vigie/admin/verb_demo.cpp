@@ -6,7 +6,6 @@
 #include <sys/socket.h>
 #include <unistd.h>
 
-#include <CLI/CLI.hpp>
 #include <csignal>
 #include <cstdint>
 #include <filesystem>
@@ -29,7 +28,7 @@
 #include "nodes/vigie/admin/demo_history.hpp"
 #include "nodes/vigie/admin/demo_processes.hpp"
 #include "nodes/vigie/admin/demonstration.hpp"
-#include "nodes/vigie/common/cli.hpp"
+#include "nodes/vigie/common/options.hpp"
 
 namespace vigie::cli {
 namespace {
@@ -408,19 +407,18 @@ int run_demo_verb(const Globals& globals, const DemoFlags& flags) {
 }  // namespace
 
 void add_demo(CLI::App& app, Globals& globals, int& code) {
-  auto flags = std::make_shared<DemoFlags>();
   auto* verb = app.add_subcommand(
       "demo",
       "show one exam from HL7 order to report, on three temporary nodes\nIt takes a few seconds, "
       "uses only 127.0.0.1 and $TMPDIR, and leaves nothing behind. It does not touch an installed "
       "centre.");
+  auto* flags = run_with_flags(*verb, globals, code, run_demo_verb);
   verb->add_option("--base-port", flags->base_port,
                    "the first of 400 ports to use (default: a free range)");
   verb->add_flag("--stay", flags->stays,
                  "instead, stay up until Ctrl-C with fictitious patients, and print a link to try "
                  "each role in a browser (needs python3)");
   verb->add_option("--write-history", flags->history)->group("");  // only for ops/story
-  verb->callback([&globals, &code, flags] { code = run_demo_verb(globals, *flags); });
 }
 
 }  // namespace vigie::cli

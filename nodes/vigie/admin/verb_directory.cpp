@@ -2,7 +2,6 @@
 // has.
 #include <fmt/core.h>
 
-#include <CLI/CLI.hpp>
 #include <algorithm>
 #include <iostream>
 #include <nlohmann/json.hpp>
@@ -16,6 +15,7 @@
 #include "nodes/vigie/admin/key_update.hpp"
 #include "nodes/vigie/common/hours.hpp"
 #include "nodes/vigie/common/live_directory.hpp"
+#include "nodes/vigie/common/options.hpp"
 
 namespace vigie::cli {
 namespace {
@@ -244,7 +244,7 @@ void add_directory(CLI::App& app, Globals& globals, int& code) {
       "check",
       "check a directory file; needs no running federation\nPrints FILE:LINE: for "
       "each problem (exit 78) and each warning (exit 0).");
-  c->add_option("FILE", *file, "a directory.toml")->required();
+  add_required(*c, "FILE", *file, "a directory.toml");
   c->callback([&, file] { code = check(globals, *file); });
   directory
       ->add_subcommand("show",
@@ -255,14 +255,14 @@ void add_directory(CLI::App& app, Globals& globals, int& code) {
       "diff",
       "show what a file would change\nPrints one line per item (+ added, - removed, "
       "~ changed), or \"no difference\".");
-  d->add_option("FILE", *file, "a directory.toml; its `version` is ignored")->required();
+  add_required(*d, "FILE", *file, "a directory.toml; its `version` is ignored");
   d->callback([&, file] { code = diff(globals, *file); });
   auto* a = directory->add_subcommand(
       "apply",
       "replace the live directory with a file (administrator)\nChecks the file and "
       "prints the changes first. Exit 75: the directory changed in the meantime.");
   auto is_dry = std::make_shared<bool>(false);
-  a->add_option("FILE", *file, "a directory.toml; its `version` is ignored")->required();
+  add_required(*a, "FILE", *file, "a directory.toml; its `version` is ignored");
   auto anew = std::make_shared<bool>(false);
   a->add_flag("--dry-run", *is_dry, "check the file and print the changes, but do not apply it");
   a->add_flag(
@@ -274,9 +274,8 @@ void add_directory(CLI::App& app, Globals& globals, int& code) {
       "retire",
       "end the access of a person who leaves (administrator)\nRevokes their keys, tokens and "
       "accounts permanently, and releases their exams and shifts.");
-  auto person = std::make_shared<std::string>();
-  r->add_option("PERSON", *person, "id, RPPS number or full name")->required();
-  r->callback([&, person] { code = retire(globals, *person); });
+  auto* person = run_with_flags(*r, globals, code, retire);
+  add_required(*r, "PERSON", *person, "id, RPPS number or full name");
 }
 
 }  // namespace vigie::cli

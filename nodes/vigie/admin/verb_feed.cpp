@@ -1,6 +1,5 @@
 // vigie feed test: sends a hospital a report that is marked as a test, the way its node sends
 // reports: the same settings, certificates, words and patience.
-#include <CLI/CLI.hpp>
 #include <csignal>
 
 #include "actors/core/delivery/report_message.hpp"
@@ -13,8 +12,8 @@
 #include "nodes/hospital/hospital_clocks.hpp"
 #include "nodes/mllp/mllp_client.hpp"
 #include "nodes/pdf/renderer.hpp"
-#include "nodes/vigie/common/cli.hpp"
 #include "nodes/vigie/common/hours.hpp"
+#include "nodes/vigie/common/options.hpp"
 #include "ops/telemetry/log.hpp"
 
 namespace vigie::cli {
@@ -224,14 +223,13 @@ void add_feed(CLI::App& app, Globals& globals, int& code) {
       "results address with the node's settings, so run this on the node's machine as the node's "
       "user. Exit 0: accepted, "
       "65: refused, 69: no answer, 78: the directory does not name the feed as a recipient.");
-  auto wish = std::make_shared<FeedTestWish>();
-  test->add_option("NAME", wish->feed, "the feed's name")->required();
+  auto* wish = run_with_flags(*test, globals, code, test_feed);
+  add_required(*test, "NAME", wish->feed, "the feed's name");
   test->add_option("--site", wish->site_file,
                    "the node's site.toml (default: those beside the client file)");
   test->add_flag("--live", wish->is_live,
                  "send P instead of T in MSH-11, for systems that refuse test messages; only the "
                  "patient, the order and the text are then marked ESSAI");
-  test->callback([&, wish] { code = test_feed(globals, *wish); });
 }
 
 }  // namespace vigie::cli

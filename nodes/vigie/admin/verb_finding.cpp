@@ -1,10 +1,8 @@
 // vigie finding: the result of an AI engine about an exam, sent as a gateway.
 #include <fmt/core.h>
 
-#include <CLI/CLI.hpp>
-
-#include "nodes/vigie/common/cli.hpp"
 #include "nodes/vigie/common/look.hpp"
+#include "nodes/vigie/common/options.hpp"
 
 namespace vigie::cli {
 namespace {
@@ -60,14 +58,13 @@ void add_finding(CLI::App& app, Globals& globals, int& code) {
       "finding",
       "submit an AI engine's finding for an exam\nIt may raise the exam's urgency up to the "
       "finding's ceiling, never lower it, and is stored beside the report (exit 65: refused).");
-  auto flags = std::make_shared<Flags>();
-  verb->add_option("exam", flags->exam, "number of the exam")->required();
-  verb->add_option("engine", flags->engine, "the engine's name in the directory")->required();
-  verb->add_option("version", flags->version, "the engine's version")->required();
+  auto* flags = run_with_flags(*verb, globals, code, finding);
+  add_required(*verb, "exam", flags->exam, "number of the exam");
+  add_required(*verb, "engine", flags->engine, "the engine's name in the directory");
+  add_required(*verb, "version", flags->version, "the engine's version");
   verb->add_option("finding", flags->finding, "the finding's code; omit it if nothing was found");
   verb->add_option("--person", flags->person,
                    "act as this person, by id or name (default: the owner of the -C file)");
-  verb->callback([&, flags] { code = finding(globals, *flags); });
 }
 
 }  // namespace vigie::cli

@@ -1,10 +1,9 @@
 // vigie init DIR: a demonstration federation in one folder.
-#include <CLI/CLI.hpp>
 #include <algorithm>
 #include <nlohmann/json.hpp>
 
 #include "nodes/vigie/admin/demonstration.hpp"
-#include "nodes/vigie/common/cli.hpp"
+#include "nodes/vigie/common/options.hpp"
 
 namespace vigie::cli {
 namespace {
@@ -136,8 +135,8 @@ void add_init(CLI::App& app, Globals& globals, int& code) {
       "steps. Nine centres, one of them overseas:\nvigie init DIR --site "
       "lyon,bordeaux,marseille,rennes,dijon,clermont,saint-etienne --learner brest --overseas "
       "reunion");
-  auto flags = std::make_shared<InitFlags>();
-  verb->add_option("DIR", flags->folder, "folder to create")->required();
+  auto* flags = run_with_flags(*verb, globals, code, init);
+  add_required(*verb, "DIR", flags->folder, "folder to create");
   verb->add_option("--site", flags->sites,
                    "a centre, as NAME or NAME=HOST:PORT; repeat it or separate with commas. The "
                    "number of voters must be odd (default: lyon, bordeaux, marseille)")
@@ -165,7 +164,6 @@ void add_init(CLI::App& app, Globals& globals, int& code) {
                  "create a training federation, which accepts test messages (MSH-11 T or D)");
   verb->add_flag("--second-factor", flags->second_factor,
                  "require a second factor at the web boards, as a real installation should");
-  verb->callback([&, flags] { code = init(globals, *flags); });
 }
 
 }  // namespace vigie::cli

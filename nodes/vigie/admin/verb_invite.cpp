@@ -1,6 +1,5 @@
 #include "nodes/vigie/admin/verb_invite.hpp"
 
-#include <CLI/CLI.hpp>
 #include <algorithm>
 #include <memory>
 #include <nlohmann/json.hpp>
@@ -11,6 +10,7 @@
 #include "nodes/invitation/plan.hpp"
 #include "nodes/vigie/common/hours.hpp"
 #include "nodes/vigie/common/live_directory.hpp"
+#include "nodes/vigie/common/options.hpp"
 
 namespace vigie::cli {
 namespace {
@@ -64,8 +64,8 @@ void add_invite(CLI::App& app, Globals& globals, int& code) {
       "print a link with which a person creates their account (administrator)\nThe link works "
       "once, for 72 hours, and replaces the person's earlier links. With --rpps and --centre, a "
       "new radiologist is added to the directory first.");
-  const auto flags = std::make_shared<InviteFlags>();
-  verb->add_option("PERSON", flags->invitee.person, "a whole name, or an id")->required();
+  auto* flags = run_with_flags(*verb, globals, code, invite);
+  add_required(*verb, "PERSON", flags->invitee.person, "a whole name, or an id");
   verb->add_option("--rpps", flags->invitee.rpps, "a new radiologist's RPPS number");
   verb->add_option("--centre", flags->invitee.centre, "their home centre");
   verb->add_option("--modalities", flags->invitee.modalities,
@@ -76,7 +76,6 @@ void add_invite(CLI::App& app, Globals& globals, int& code) {
                    "a new person's other roles, such as duty_head,site_lead or auditor");
   verb->add_option("--board", flags->board,
                    "the board's address (default: port 7403 of the person's centre)");
-  verb->callback([&globals, &code, flags] { code = invite(globals, *flags); });
 }
 
 }  // namespace vigie::cli

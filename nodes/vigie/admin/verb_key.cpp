@@ -3,7 +3,6 @@
 // vigie key rotate: another key takes the place of one, and both are good meanwhile.
 #include <fmt/core.h>
 
-#include <CLI/CLI.hpp>
 #include <algorithm>
 #include <nlohmann/json.hpp>
 
@@ -12,6 +11,7 @@
 #include "nodes/vigie/admin/key_update.hpp"
 #include "nodes/vigie/common/hours.hpp"
 #include "nodes/vigie/common/live_directory.hpp"
+#include "nodes/vigie/common/options.hpp"
 
 namespace vigie::cli {
 namespace {
@@ -292,39 +292,34 @@ int rotate(const Globals& globals, const RotateFlags& flags) {
 }
 
 void add_rotate(CLI::App& key, Globals& globals, int& code) {
-  auto flags = std::make_shared<RotateFlags>();
   auto* verb = key.add_subcommand(
       "rotate",
       "replace a key; both keys are valid for a time\nPUBLIC is the new public key, as printed by "
       "`vigie key new`. It inherits the old key's expiry date. A person's old key expires after "
       "--days. A centre's old key does not: revoke it once the node runs with the new key.\n"
       "vigie key rotate 'public = \"...\"' --of lyon");
-  verb->add_option(
-          "PUBLIC", flags->next,
-          "the 40-character key, its whole `public = ...` line, or a file that contains it")
-      ->required();
+  auto* flags = run_with_flags(*verb, globals, code, rotate);
+  add_required(*verb, "PUBLIC", flags->next,
+               "the 40-character key, its whole `public = ...` line, or a file that contains it");
   verb->add_option("--of", flags->of,
                    "the old key: its id, its public key or a centre's name; needs an administrator "
                    "(default: the client file's key)");
   verb->add_option("--days", flags->days, "days for which a person's old key stays valid")
       ->check(CLI::Range(1, 31))
       ->capture_default_str();
-  verb->callback([&globals, &code, flags] { code = rotate(globals, *flags); });
 }
 
 void add_confirm(CLI::App& key, Globals& globals, int& code) {
-  auto flags = std::make_shared<ConfirmFlags>();
   auto* verb = key.add_subcommand(
       "confirm",
       "authorise a person's key (administrator)\nPut PUBLIC in single quotes, because the shell "
       "interprets some of its characters:\n"
       "vigie key confirm 104 'public = \"...\"' --until 2027-06-30\n"
       "For a key that is already confirmed, this changes its dates.");
-  verb->add_option("PERSON", flags->person, "name or id in the directory")->required();
-  verb->add_option(
-          "PUBLIC", flags->key,
-          "the 40-character key, its whole `public = ...` line, or a file that contains it")
-      ->required();
+  auto* flags = run_with_flags(*verb, globals, code, confirm);
+  add_required(*verb, "PERSON", flags->person, "name or id in the directory");
+  add_required(*verb, "PUBLIC", flags->key,
+               "the 40-character key, its whole `public = ...` line, or a file that contains it");
   verb->add_option("--until", flags->until,
                    "expiry: a date (midnight UTC), or a time such as "
                    "2027-06-30T12:00+02:00 (default: in one year, at noon UTC)");
@@ -336,7 +331,6 @@ void add_confirm(CLI::App& key, Globals& globals, int& code) {
   verb->add_option("--role", flags->role,
                    "limit a new key to this one of the person's roles, permanently; needs level 9")
       ->excludes(concentrator);
-  verb->callback([&globals, &code, flags] { code = confirm(globals, *flags); });
 }
 
 }  // namespace
@@ -349,10 +343,10 @@ void add_key(CLI::App& app, Globals& globals, int& code) {
       key->add_subcommand("new",
                           "generate a key pair in a new file\nFILE gets mode 0600 and is never "
                           "overwritten (exit 73). Prints the 40-character public key.");
-  fresh->add_option("FILE", *file, "key file to create")->required();
+  add_required(*fresh, "FILE", *file, "key file to create");
   fresh->callback([&, file] { code = new_key(globals, *file); });
   auto* show = key->add_subcommand("show", "print the public key of a file");
-  show->add_option("FILE", *file, "key file")->required();
+  add_required(*show, "FILE", *file, "key file");
   show->callback([&, file] { code = show_key(globals, *file); });
   add_confirm(*key, globals, code);
   add_rotate(*key, globals, code);
@@ -361,9 +355,8 @@ void add_key(CLI::App& app, Globals& globals, int& code) {
       "revoke a key permanently (administrator)\nThe key stays listed and cannot be confirmed "
       "again. Its owner must generate a new one.");
   auto which = std::make_shared<std::string>();
-  out->add_option("KEY", *which,
-                  "the key's id, or the public key as for `confirm`; may be a centre's key")
-      ->required();
+  add_required(*out, "KEY", *which,
+               "the key's id, or the public key as for `confirm`; may be a centre's key");
   auto is_now = std::make_shared<bool>(false);
   out->add_flag("--now", *is_now, "revoke a centre's key even if its node still uses it");
   out->callback([&, which, is_now] { code = revoke(globals, *which, *is_now); });

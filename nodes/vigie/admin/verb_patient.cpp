@@ -2,7 +2,6 @@
 // a hospital that leaves (ops/docs/runbook-erasure.md).
 #include <fmt/core.h>
 
-#include <CLI/CLI.hpp>
 #include <algorithm>
 #include <chrono>
 #include <iostream>
@@ -21,7 +20,7 @@
 #include "messages/types/exam_number.hpp"
 #include "messages/types/limits.hpp"
 #include "nodes/vigie/admin/patient_listing.hpp"
-#include "nodes/vigie/common/cli.hpp"
+#include "nodes/vigie/common/options.hpp"
 #include "nodes/vigie/text/exam_text.hpp"
 #include "nodes/vigie/text/offer.hpp"
 #include "nodes/vigie/text/study_text.hpp"
@@ -451,19 +450,16 @@ int set_objection(const Globals& globals, const PatientFlags& flags) {
 }
 
 void add_objection_options(CLI::App& verb, PatientFlags& flags) {
-  verb.add_option("HOSPITAL", flags.selection.hospital, "the hospital's name in the directory")
-      ->required();
-  verb.add_option("NUMBER", flags.selection.number, "the patient's number (IPP) at that hospital")
-      ->required();
-  verb.add_option("--reason", flags.selection.reason,
-                  "the request's reference, such as DPO-2026-014, for the audit trail")
-      ->required();
+  add_required(verb, "HOSPITAL", flags.selection.hospital, "the hospital's name in the directory");
+  add_required(verb, "NUMBER", flags.selection.number,
+               "the patient's number (IPP) at that hospital");
+  add_required(verb, "--reason", flags.selection.reason,
+               "the request's reference, such as DPO-2026-014, for the audit trail");
   verb.add_flag("--withdraw", flags.withdraws, "the patient no longer objects");
 }
 
 void add_patient_selection(CLI::App& verb, PatientSelection& selection) {
-  verb.add_option("HOSPITAL", selection.hospital, "the hospital's name in the directory")
-      ->required();
+  add_required(verb, "HOSPITAL", selection.hospital, "the hospital's name in the directory");
   auto* number = verb.add_option("NUMBER", selection.number,
                                  "the patient's number (IPP) at that hospital, current or former");
   auto* exams = verb.add_option("--exam", selection.exams,
@@ -472,9 +468,8 @@ void add_patient_selection(CLI::App& verb, PatientSelection& selection) {
   verb.add_flag("--all", selection.is_whole_hospital, "every exam of the hospital")
       ->excludes(number)
       ->excludes(exams);
-  verb.add_option("--reason", selection.reason,
-                  "the request's reference, such as DPO-2026-014, for the audit trail")
-      ->required();
+  add_required(verb, "--reason", selection.reason,
+               "the request's reference, such as DPO-2026-014, for the audit trail");
 }
 
 }  // namespace
@@ -501,7 +496,7 @@ void add_patient(CLI::App& app, Globals& globals, int& code) {
           "exam closes during the export it has two lines, and the later one counts.",
           export_patient);
   add_patient_selection(*to_file, flags->selection);
-  to_file->add_option("--to", flags->file, "file to create (exit 73 if it exists)")->required();
+  add_required(*to_file, "--to", flags->file, "file to create (exit 73 if it exists)");
   to_file->add_flag("--text", flags->as_text, "write French text instead, for a patient to read");
 
   auto* forget = add("forget",

@@ -1,10 +1,9 @@
 // vigie resend: support or the duty head sends a report to its hospital again.
-#include <CLI/CLI.hpp>
 #include <utility>
 
 #include "messages/support/text.hpp"
-#include "nodes/vigie/common/cli.hpp"
 #include "nodes/vigie/common/look.hpp"
+#include "nodes/vigie/common/options.hpp"
 
 namespace vigie::cli {
 namespace {
@@ -73,8 +72,8 @@ void add_resend(CLI::App& app, Globals& globals, int& code) {
       "sends the deliveries that failed, or else the newest version. Later versions follow the one "
       "that is sent. A closed exam is reopened for this. For a refused or cancelled exam it sends "
       "the notice again.");
-  auto flags = std::make_shared<ResendFlags>();
-  verb->add_option("EXAM", flags->exam, "the exam's number, such as MRS-7K2Q")->required();
+  auto* flags = run_with_flags(*verb, globals, code, resend_report);
+  add_required(*verb, "EXAM", flags->exam, "the exam's number, such as MRS-7K2Q");
   verb->add_option("REASON", flags->reason, "stored with the exam; at most 128 bytes");
   verb->add_option("--version", flags->version, "send this version of the report and later ones");
   verb->add_option("--person", flags->person,
@@ -82,7 +81,6 @@ void add_resend(CLI::App& app, Globals& globals, int& code) {
                    "first support person)");
   verb->add_flag("--take", flags->takes_session,
                  "proceed even if this person has a console or screen open, which then closes");
-  verb->callback([&, flags] { code = resend_report(globals, *flags); });
 }
 
 }  // namespace vigie::cli

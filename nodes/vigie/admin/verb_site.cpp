@@ -1,6 +1,5 @@
 // vigie site add|promote|rejoin|move|remove: who is in the federation. The order is a command of an
 // administrator, written into the log; whoever leads then changes the members, one at a time.
-#include <CLI/CLI.hpp>
 #include <chrono>
 #include <iostream>
 #include <optional>
@@ -9,6 +8,7 @@
 #include "config/settings/values.hpp"
 #include "messages/replies/status.hpp"
 #include "nodes/vigie/common/live_directory.hpp"
+#include "nodes/vigie/common/options.hpp"
 
 namespace vigie::cli {
 namespace {
@@ -177,11 +177,10 @@ void add_site(CLI::App& app, Globals& globals, int& code) {
   };
   const auto [add, a] = make(SiteChange::add, "add",
                              "add a centre as a learner, which receives the log but does not vote");
-  add->add_option("NAME=HOST:PORT", a->name,
-                  "its name, and the address at which the other nodes reach it")
-      ->required();
-  add->add_option("--key", a->key, "its public key (`vigie key show`)")->required();
-  add->add_option("--code", a->code, "three letters that start its exam numbers")->required();
+  add_required(*add, "NAME=HOST:PORT", a->name,
+               "its name, and the address at which the other nodes reach it");
+  add_required(*add, "--key", a->key, "its public key (`vigie key show`)");
+  add_required(*add, "--code", a->code, "three letters that start its exam numbers");
   add->add_option("--id", a->id, "its number, as in its site.toml (default: the next free one)")
       ->check(CLI::Range(1, 64));
   add->add_option("--area", a->area, "id of the [[area]] it is in, for \"territory first\"")
@@ -194,23 +193,22 @@ void add_site(CLI::App& app, Globals& globals, int& code) {
   const auto [promote, p] = make(
       SiteChange::promote, "promote",
       "make a learner a voter\nCompletes once its log has caught up and its archive is verified.");
-  promote->add_option("NAME", p->name, "the site")->required();
+  add_required(*promote, "NAME", p->name, "the site");
   const auto [rejoin, r] =
       make(SiteChange::rejoin, "rejoin",
            "readmit a centre that lost its data, as a learner\nSee ops/docs/runbook-rejoin.md");
-  rejoin->add_option("NAME", r->name, "the site")->required();
+  add_required(*rejoin, "NAME", r->name, "the site");
   rejoin->add_option("--key", r->key, "its new public key, if it has one");
   rejoin->add_option("--address", r->address, "HOST:PORT, if it moved");
-  auto moved = std::make_shared<SiteFlags>();
   auto* move = site->add_subcommand(
       "move",
       "change the address at which the other nodes reach a centre\nThe centre keeps its data and "
       "its vote. See ops/docs/runbook-new-centre.md");
-  move->add_option("NAME=HOST:PORT", moved->name, "its name and its new address")->required();
-  move->callback([&globals, &code, moved] { code = move_centre(globals, *moved); });
+  auto* moved = run_with_flags(*move, globals, code, move_centre);
+  add_required(*move, "NAME=HOST:PORT", moved->name, "its name and its new address");
   const auto [remove, x] =
       make(SiteChange::remove, "remove", "remove a centre; its id is never reused");
-  remove->add_option("NAME", x->name, "the site")->required();
+  add_required(*remove, "NAME", x->name, "the site");
 }
 
 }  // namespace vigie::cli

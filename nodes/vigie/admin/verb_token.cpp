@@ -2,16 +2,15 @@
 //
 // In the directory a token is a key that is limited to one role and has an end date. The nodes
 // enforce both, so the token is valid, and is revoked, at every centre at once.
-#include <CLI/CLI.hpp>
 #include <nlohmann/json.hpp>
 
 #include "config/settings/values.hpp"
 #include "nodes/link/api_token.hpp"
 #include "nodes/vigie/admin/key_update.hpp"
-#include "nodes/vigie/common/cli.hpp"
 #include "nodes/vigie/common/hours.hpp"
 #include "nodes/vigie/common/live_directory.hpp"
 #include "nodes/vigie/common/look.hpp"
+#include "nodes/vigie/common/options.hpp"
 
 namespace vigie::cli {
 namespace {
@@ -133,14 +132,11 @@ void add_token(CLI::App& app, Globals& globals, int& code) {
       "create a token for a program (administrator)\nThe token is printed once. The program sends "
       "it to any centre's board in the header `Authorization: Bearer TOKEN`.\n"
       "vigie token create 405 --role observer --until 2027-06-30");
-  create->add_option("PERSON", flags->person, "the program's name or id in the directory")
-      ->required();
-  create->add_option("--role", flags->role, "the only role in which the token acts")->required();
-  create
-      ->add_option("--until", flags->until,
-                   "expiry, within two years: a date (midnight UTC), or a time such as "
-                   "2027-06-30T12:00+02:00")
-      ->required();
+  add_required(*create, "PERSON", flags->person, "the program's name or id in the directory");
+  add_required(*create, "--role", flags->role, "the only role in which the token acts");
+  add_required(*create, "--until", flags->until,
+               "expiry, within two years: a date (midnight UTC), or a time such as "
+               "2027-06-30T12:00+02:00");
   create->callback([&globals, &code, flags] { code = create_token(globals, *flags); });
 
   auto* list = token->add_subcommand("list", "list the tokens, without their secrets");
@@ -149,7 +145,7 @@ void add_token(CLI::App& app, Globals& globals, int& code) {
 
   auto* revoke = token->add_subcommand(
       "revoke", "revoke a token permanently (administrator)\nIts open connections are closed.");
-  revoke->add_option("ID", flags->id, "as `vigie token list` shows it")->required();
+  add_required(*revoke, "ID", flags->id, "as `vigie token list` shows it");
   revoke->callback([&globals, &code, flags] { code = revoke_token(globals, *flags); });
 }
 

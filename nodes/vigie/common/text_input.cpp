@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "messages/hl7/text/charset.hpp"
+#include "messages/support/text.hpp"
 #include "messages/types/exam_number.hpp"
 #include "messages/types/limits.hpp"
 
@@ -14,11 +15,10 @@ namespace {
 constexpr std::string_view byte_order_mark = "\xef\xbb\xbf";
 
 bool is_code(std::string_view word) {
-  const auto is_capital = [](char c) { return c >= 'A' && c <= 'Z'; };
   const auto may_be = [&](char c) {
-    return is_capital(c) || (c >= '0' && c <= '9') || c == '.' || c == '-' || c == '_';
+    return support::is_upper(c) || support::is_digit(c) || c == '.' || c == '-' || c == '_';
   };
-  return word.size() >= 2 && word.size() <= limits::name_bytes && is_capital(word.front()) &&
+  return word.size() >= 2 && word.size() <= limits::name_bytes && support::is_upper(word.front()) &&
          word.back() != '.' && std::all_of(word.begin(), word.end(), may_be);
 }
 

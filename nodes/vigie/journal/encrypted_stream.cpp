@@ -1,7 +1,5 @@
 #include "nodes/vigie/journal/encrypted_stream.hpp"
 
-#include <algorithm>
-
 #include "messages/types/assert.hpp"
 
 namespace vigie::cli {

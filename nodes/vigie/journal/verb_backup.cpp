@@ -1,11 +1,11 @@
 // vigie backup DIR FILE --to PUBLIC: a consistent copy of a node's journal, signed with the node's
 // key and encrypted to the backup key. The node may keep running.
-#include <CLI/CLI.hpp>
 #include <algorithm>
 #include <iostream>
 
 #include "messages/support/timestamps.hpp"
 #include "nodes/vigie/common/hours.hpp"
+#include "nodes/vigie/common/options.hpp"
 #include "nodes/vigie/journal/backup_records.hpp"
 #include "nodes/vigie/journal/centre_keys.hpp"
 #include "nodes/vigie/journal/encrypted_stream.hpp"
@@ -146,26 +146,22 @@ int back_up(const Globals& globals, const BackupFlags& flags) {
 }  // namespace
 
 void add_backup(CLI::App& app, Globals& globals, int& code) {
-  auto flags = std::make_shared<BackupFlags>();
   auto* verb = app.add_subcommand(
       "backup",
       "write a signed, encrypted backup of a node's data\nThe node may be running. Its data is "
       "verified first. See ops/docs/runbook-backup.md.");
-  verb->add_option("DIR", flags->dir, data_dir_help)->required();
-  verb->add_option(
-          "FILE", flags->file,
-          "file to create (exit 73 if it exists), or a directory in which to create a file "
-          "named after the centre and the time")
-      ->required();
-  verb->add_option("--to", flags->to,
-                   "public key to encrypt to: 40 characters, or a file that contains them")
-      ->required();
+  auto* flags = run_with_flags(*verb, globals, code, back_up);
+  add_required(*verb, "DIR", flags->dir, data_dir_help);
+  add_required(*verb, "FILE", flags->file,
+               "file to create (exit 73 if it exists), or a directory in which to create a file "
+               "named after the centre and the time");
+  add_required(*verb, "--to", flags->to,
+               "public key to encrypt to: 40 characters, or a file that contains them");
   verb->add_option("--sign-with", flags->sign_with,
                    "the node's key file (default: key_file of the site.toml beside the data "
                    "directory, or of /etc/vigie/site.toml)");
   verb->add_option("--keep", flags->keep, "keep only this many of the centre's backups in FILE")
       ->check(CLI::Range(1, 10000));
-  verb->callback([&globals, &code, flags] { code = back_up(globals, *flags); });
 }
 
 }  // namespace vigie::cli

@@ -2,13 +2,12 @@
 // folder, as it is at one moment. Nothing is changed.
 #include <fmt/core.h>
 
-#include <CLI/CLI.hpp>
 #include <filesystem>
 #include <iostream>
 #include <nlohmann/json.hpp>
 
 #include "messages/codec/proposal_codec.hpp"
-#include "nodes/vigie/common/cli.hpp"
+#include "nodes/vigie/common/options.hpp"
 #include "nodes/vigie/journal/journal_folder.hpp"
 #include "storage/journal/record.hpp"
 #include "storage/rocks/rocks_journal.hpp"
@@ -164,7 +163,7 @@ void add_journal(CLI::App& app, Globals& globals, int& code) {
   auto* print = verb->add_subcommand("dump", "print the log, one JSON object per line");
   auto raw = std::make_shared<bool>(false);
   auto from = std::make_shared<std::uint64_t>(0);
-  print->add_option("DIR", *dir, data_dir_help)->required();
+  add_required(*print, "DIR", *dir, data_dir_help);
   print->add_flag("--raw", *raw, "print the binary log records (ops/docs/format-journal.md)");
   print->add_option("--from", *from, "first index to print");
   print->callback([&, dir, raw, from] { code = dump(*dir, *raw, *from); });

@@ -2,7 +2,6 @@
 // checks the node's key, prints what may be missing, and has the operator name the lost centres.
 #include <unistd.h>
 
-#include <CLI/CLI.hpp>
 #include <algorithm>
 #include <charconv>
 #include <iostream>
@@ -13,6 +12,7 @@
 #include "messages/support/text.hpp"
 #include "messages/types/exam_number.hpp"
 #include "nodes/vigie/common/hours.hpp"
+#include "nodes/vigie/common/options.hpp"
 #include "nodes/vigie/journal/centre_keys.hpp"
 #include "nodes/vigie/journal/journal_folder.hpp"
 #include "nodes/vigie/journal/single_node_recovery.hpp"
@@ -199,15 +199,15 @@ int recover(const Globals& globals, const RecoverFlags& flags) {
 }  // namespace
 
 void add_recover(CLI::App& app, Globals& globals, int& code) {
-  auto flags = std::make_shared<RecoverFlags>();
   auto* verb = app.add_subcommand(
       "recover",
       "continue with one centre after the majority is lost for good\nRun it on that centre's "
       "machine, with the node stopped. It prints what may be lost, and changes nothing until you "
       "name the lost centres. Their data is refused from then on. New exam numbers continue past "
       "any that the lost centres may have issued. See ops/docs/runbook-backup.md.");
-  verb->add_option("DIR", flags->dir, "the survivor's data directory, or one from `vigie restore`")
-      ->required();
+  auto* flags = run_with_flags(*verb, globals, code, recover);
+  add_required(*verb, "DIR", flags->dir,
+               "the survivor's data directory, or one from `vigie restore`");
   verb->add_option("--lost", flags->lost, "name of a lost centre, instead of the prompt; repeat it")
       ->allow_extra_args(false);
   verb->add_option("--for", flags->settings,
@@ -215,7 +215,6 @@ void add_recover(CLI::App& app, Globals& globals, int& code) {
                    "data directory, or /etc/vigie/site.toml)");
   verb->add_option("--node-key", flags->key,
                    "the centre's new public key (default: the one in key_file of its site.toml)");
-  verb->callback([&globals, &code, flags] { code = recover(globals, *flags); });
 }
 
 }  // namespace vigie::cli

@@ -4,7 +4,6 @@
 // is changed.
 #include <fmt/core.h>
 
-#include <CLI/CLI.hpp>
 #include <map>
 #include <nlohmann/json.hpp>
 #include <utility>
@@ -15,8 +14,8 @@
 #include "actors/core/room/load_room.hpp"
 #include "messages/codec/proposal_codec.hpp"
 #include "messages/types/exam_number.hpp"
-#include "nodes/vigie/common/cli.hpp"
 #include "nodes/vigie/common/hours.hpp"
+#include "nodes/vigie/common/options.hpp"
 #include "nodes/vigie/journal/journal_folder.hpp"
 #include "nodes/vigie/journal/kpi_table.hpp"
 
@@ -239,15 +238,14 @@ void add_replay(CLI::App& journal_verb, Globals& globals, int& code) {
       "rebuild the state from snapshot and log, and compare digests\nAlso checks the state's "
       "invariants. Exit code 1: a digest differs, and its index is printed. 65: the data is "
       "damaged.");
-  auto wish = std::make_shared<Wish>();
-  verb->add_option("DIR", wish->dir, data_dir_help)->required();
+  auto* wish = run_with_flags(*verb, globals, code, replay);
+  add_required(*verb, "DIR", wish->dir, data_dir_help);
   verb->add_option("--to", wish->to, "last index to apply");
   verb->add_option("--exam", wish->exam, "print the events of this exam, given by number or id");
   verb->add_flag("--kpi", wish->with_figures,
                  "print the service metrics (ops/docs/measures.md) of the entries after the "
                  "snapshot: delays, offers, interruptions, and counts by agreement, centre and "
                  "hospital");
-  verb->callback([&, wish] { code = replay(globals, *wish); });
 }
 
 }  // namespace vigie::cli

@@ -2,13 +2,13 @@
 // marker (design D16), so no node serves from it until `vigie recover` has run.
 #include <fmt/core.h>
 
-#include <CLI/CLI.hpp>
 #include <fstream>
 #include <iostream>
 #include <random>
 
 #include "config/settings/settings.hpp"
 #include "nodes/vigie/common/hours.hpp"
+#include "nodes/vigie/common/options.hpp"
 #include "nodes/vigie/journal/backup_records.hpp"
 #include "nodes/vigie/journal/centre_keys.hpp"
 #include "nodes/vigie/journal/encrypted_stream.hpp"
@@ -205,18 +205,16 @@ int restore(const Globals& globals, const RestoreFlags& flags) {
 }  // namespace
 
 void add_restore(CLI::App& app, Globals& globals, int& code) {
-  auto flags = std::make_shared<RestoreFlags>();
   auto* verb = app.add_subcommand(
       "restore",
       "create a data directory from a backup\nThe whole file and its signature are checked before "
       "anything is written. The signer must be a centre that the file of --for or -C lists. An "
       "unsigned backup gives a warning. Inspect the result with `vigie journal`, or continue with "
       "`vigie recover`. See ops/docs/runbook-backup.md.");
-  verb->add_option("FILE", flags->file, "file written by `vigie backup`")->required();
-  verb->add_option("DIR", flags->dir, "data directory to create; must be absent or empty")
-      ->required();
-  verb->add_option("--key", flags->key, "secret key file that the backup is encrypted to")
-      ->required();
+  auto* flags = run_with_flags(*verb, globals, code, restore);
+  add_required(*verb, "FILE", flags->file, "file written by `vigie backup`");
+  add_required(*verb, "DIR", flags->dir, "data directory to create; must be absent or empty");
+  add_required(*verb, "--key", flags->key, "secret key file that the backup is encrypted to");
   verb->add_option("--for", flags->settings,
                    "site.toml of the centre to restore; the backup may be from any centre of its "
                    "federation");
@@ -227,7 +225,6 @@ void add_restore(CLI::App& app, Globals& globals, int& code) {
       ->allow_extra_args(false);
   verb->add_flag("--require-signature", flags->requires_signature,
                  "refuse a backup whose signer cannot be verified (exit 77)");
-  verb->callback([&globals, &code, flags] { code = restore(globals, *flags); });
 }
 
 }  // namespace vigie::cli

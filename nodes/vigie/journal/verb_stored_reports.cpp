@@ -1,6 +1,5 @@
 // vigie journal kept DIR: prints the reports that a node has stored and not yet forwarded. They
 // exist nowhere else, so the operator reads them before discarding a data directory.
-#include <CLI/CLI.hpp>
 #include <iostream>
 #include <iterator>
 
@@ -8,7 +7,7 @@
 #include "messages/codec/stored_reports_codec.hpp"
 #include "messages/types/exam_number.hpp"
 #include "messages/types/node/local_room_port.hpp"
-#include "nodes/vigie/common/cli.hpp"
+#include "nodes/vigie/common/options.hpp"
 #include "nodes/vigie/journal/journal_folder.hpp"
 #include "storage/rocks/rocks_journal.hpp"
 
@@ -101,11 +100,10 @@ int print_kept(const Globals& globals, const std::string& dir) {
 }  // namespace
 
 void add_kept(CLI::App& journal_verb, Globals& globals, int& code) {
-  auto dir = std::make_shared<std::string>();
   auto* verb = journal_verb.add_subcommand(
       "kept", "print the signed reports and local exams that this node has not yet forwarded");
-  verb->add_option("DIR", *dir, data_dir_help)->required();
-  verb->callback([&, dir] { code = print_kept(globals, *dir); });
+  auto* dir = run_with_flags(*verb, globals, code, print_kept);
+  add_required(*verb, "DIR", *dir, data_dir_help);
 }
 
 std::string local_work_text(const std::filesystem::path& data_dir) {

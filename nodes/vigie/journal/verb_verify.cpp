@@ -2,12 +2,11 @@
 // is changed. Each part is checked for itself, so that damage of one does not hide that of another.
 #include <fmt/core.h>
 
-#include <CLI/CLI.hpp>
 #include <algorithm>
 #include <nlohmann/json.hpp>
 
 #include "actors/core/room/blank.hpp"
-#include "nodes/vigie/common/cli.hpp"
+#include "nodes/vigie/common/options.hpp"
 #include "nodes/vigie/journal/journal_folder.hpp"
 
 namespace vigie::cli {
@@ -207,9 +206,8 @@ void add_verify(CLI::App& journal_verb, Globals& globals, int& code) {
       "check a data directory for damage\nChecks the log, snapshot, node records, archive, the "
       "state's invariants and the storage engine's checksums separately. Exit code 65: damaged; "
       "each damaged record is listed. 75: the running node changed the data too fast; try again.");
-  auto dir = std::make_shared<std::string>();
-  verb->add_option("DIR", *dir, data_dir_help)->required();
-  verb->callback([&, dir] { code = verify(globals, *dir); });
+  auto* dir = run_with_flags(*verb, globals, code, verify);
+  add_required(*verb, "DIR", *dir, data_dir_help);
 }
 
 }  // namespace vigie::cli

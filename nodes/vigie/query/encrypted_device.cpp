@@ -7,6 +7,8 @@
 #include <string>
 #include <vector>
 
+#include "storage/files/files.hpp"
+
 namespace vigie::cli {
 namespace fs = std::filesystem;
 namespace {
@@ -54,16 +56,6 @@ std::optional<Mount> mount_of(const fs::path& folder, const fs::path& root) {
   return found;
 }
 
-/// Empty if the folder does not exist.
-std::vector<fs::path> entries_in(const fs::path& folder) {
-  std::vector<fs::path> entries;
-  std::error_code error;
-  for (fs::directory_iterator at(folder, error), end; !error && at != end; at.increment(error)) {
-    entries.push_back(at->path());
-  }
-  return entries;
-}
-
 /// cryptsetup also makes CRYPT-VERITY and CRYPT-INTEGRITY devices, which do not encrypt.
 bool is_dm_crypt(const fs::path& device) {
   std::string uuid;
@@ -78,7 +70,8 @@ bool are_all_encrypted(const std::vector<fs::path>& devices, int layers_left) {
     fs::path device = fs::canonical(link, error);
     if (error) return false;
     if (fs::exists(device / "partition", error)) device = device.parent_path();
-    return is_dm_crypt(device) || are_all_encrypted(entries_in(device / "slaves"), layers_left - 1);
+    return is_dm_crypt(device) ||
+           are_all_encrypted(files::list(device / "slaves"), layers_left - 1);
   };
   return layers_left > 0 && !devices.empty() && std::ranges::all_of(devices, is_encrypted);
 }
@@ -91,9 +84,9 @@ std::vector<fs::path> devices_of(const Mount& mount, const fs::path& root) {
   // Btrfs has an anonymous device number, and the mount table names only one of its devices.
   const fs::path source = fs::canonical(root / fs::path(mount.source).relative_path(), error);
   if (error) return {};
-  for (const fs::path& file_system : entries_in(root / "sys/fs/btrfs")) {
+  for (const fs::path& file_system : files::list(root / "sys/fs/btrfs")) {
     const fs::path devices = file_system / "devices";
-    if (fs::exists(devices / source.filename(), error)) return entries_in(devices);
+    if (fs::exists(devices / source.filename(), error)) return files::list(devices);
   }
   return {};
 }

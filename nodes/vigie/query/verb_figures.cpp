@@ -1,10 +1,9 @@
 // vigie figures: counts of an area, for its health agency; never an exam.
 #include <fmt/core.h>
 
-#include <CLI/CLI.hpp>
-
 #include "messages/replies/statistics.hpp"
 #include "nodes/vigie/common/look.hpp"
+#include "nodes/vigie/common/options.hpp"
 #include "nodes/vigie/common/text_input.hpp"
 
 namespace vigie::cli {
@@ -62,11 +61,9 @@ void add_figures(CLI::App& app, Globals& globals, int& code) {
       "figures",
       "count an area's exams by urgency, for its health agency\nCovers the exams in the waiting "
       "room. Counts from 1 to 4 are shown as \"<5\". An agency sees only its own area.");
-  auto options = std::make_shared<FiguresWish>();
+  auto* options = run_with_flags(*verb, globals, code, figures);
   verb->add_option("AREA", options->area, "name or id of the area (default: all areas)");
-  verb->add_option("--person", options->who,
-                   "act as this person: id or name (default: the client file's owner)");
-  verb->callback([&, options] { code = figures(globals, *options); });
+  add_person_option(*verb, options->who);
 }
 
 }  // namespace vigie::cli

@@ -1,10 +1,10 @@
 // vigie incidents: what support has to look after; nothing clinical.
-#include <CLI/CLI.hpp>
 #include <iostream>
 #include <memory>
 #include <optional>
 #include <utility>
 
+#include "nodes/vigie/common/options.hpp"
 #include "nodes/vigie/query/incident_text.hpp"
 #include "nodes/vigie/query/status_problems.hpp"
 #include "nodes/vigie/query/status_source.hpp"
@@ -111,12 +111,10 @@ void add_incidents(CLI::App& app, Globals& globals, int& code) {
       "reports, changes of side, waiting local exams, refused orders, centres that are out of "
       "service, overdue exams, missing images, open tasks and "
       "slowed senders. It shows no clinical data.");
-  auto options = std::make_shared<IncidentsOptions>();
-  verb->add_option("--person", options->who,
-                   "act as this person: id or name (default: the client file's owner)");
+  auto* options = run_with_flags(*verb, globals, code, incidents);
+  add_person_option(*verb, options->who);
   verb->add_option("--centre", options->centre,
                    "ask only this centre (default: all that are needed)");
-  verb->callback([&, options] { code = incidents(globals, *options); });
 }
 
 }  // namespace vigie::cli

@@ -1,6 +1,5 @@
 #include "nodes/vigie/query/verb_local.hpp"
 
-#include <CLI/CLI.hpp>
 #include <algorithm>
 #include <nlohmann/json.hpp>
 #include <utility>
@@ -8,6 +7,7 @@
 
 #include "messages/support/text.hpp"
 #include "nodes/vigie/common/hours.hpp"
+#include "nodes/vigie/common/options.hpp"
 #include "nodes/vigie/query/status_problems.hpp"
 #include "nodes/vigie/query/status_source.hpp"
 
@@ -125,16 +125,14 @@ void add_local(CLI::App& app, Globals& globals, int& code) {
       "local",
       "show whether a centre works alone, open its local room, or end it\nA centre that is cut off "
       "opens a local waiting room, by itself or after `vigie local confirm`.");
-  auto options = std::make_shared<LocalOptions>();
+  auto* options = run_with_flags(*verb, globals, code, run_local);
   verb->add_option("action", options->action,
                    "`confirm`: open the local room now, at any time during a cut. `return`: once "
                    "in service, close it without waiting for a steady link")
       ->check(CLI::IsMember({"confirm", "return"}));
-  verb->add_option("--person", options->who,
-                   "act as this person: id or name (default: the client file's owner)");
+  add_person_option(*verb, options->who);
   verb->add_option("--centre", options->centre,
                    "ask this centre (default: the first that is cut off or has a local room)");
-  verb->callback([&, options] { code = run_local(globals, *options); });
 }
 
 }  // namespace vigie::cli

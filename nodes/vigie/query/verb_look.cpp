@@ -1,7 +1,6 @@
 // vigie status, exams, exam, why: the node's replies, as tables for people or passed on as JSON.
 #include <fmt/core.h>
 
-#include <CLI/CLI.hpp>
 #include <iostream>
 
 #include "actors/core/room/visibility.hpp"
@@ -13,6 +12,7 @@
 #include "nodes/vigie/common/exam_list.hpp"
 #include "nodes/vigie/common/hours.hpp"
 #include "nodes/vigie/common/look.hpp"
+#include "nodes/vigie/common/options.hpp"
 #include "nodes/vigie/common/text_input.hpp"
 #include "nodes/vigie/query/status_problems.hpp"
 #include "nodes/vigie/query/status_source.hpp"
@@ -210,7 +210,7 @@ void add_look(CLI::App& app, Globals& globals, int& code) {
       "show which centres are in service, the duty head and any problems\nA centre is in service "
       "while its own requests are committed. The answer comes from the first centre of the client "
       "file that is in service.");
-  auto options = std::make_shared<StatusOptions>();
+  auto* options = run_with_flags(*state, globals, code, status);
   state->add_flag(
       "--check", options->check,
       "exit 0 if healthy, 75 if a problem is listed (for example a centre out of "
@@ -221,7 +221,6 @@ void add_look(CLI::App& app, Globals& globals, int& code) {
   state->add_flag("--wide", options->wide,
                   "add the log indexes, digest, queues, deliveries and release of each centre");
   state->add_option("--centre", options->centre, "ask only this centre, even if out of service");
-  state->callback([&, options] { code = status(globals, *options); });
 
   auto argument = std::make_shared<std::string>();
   auto* list = app.add_subcommand(
@@ -236,9 +235,8 @@ void add_look(CLI::App& app, Globals& globals, int& code) {
   list->callback([&, argument] { code = exams(globals, *argument); });
 
   auto* one = app.add_subcommand("exam", "show one exam with its tasks, timeline and reports");
-  one->add_option("ID", *argument,
-                  "exam number (MRS-7K2Q or mrs7k2q), exam id as in events, or order number")
-      ->required();
+  add_required(*one, "ID", *argument,
+               "exam number (MRS-7K2Q or mrs7k2q), exam id as in events, or order number");
   auto stated = std::make_shared<std::string>();
   add_reason_option(*one, *stated);
   one->callback([&, argument, stated] { code = exam(globals, *argument, *stated); });
@@ -248,7 +246,7 @@ void add_look(CLI::App& app, Globals& globals, int& code) {
                          "explain an exam's assignment, or why it is waiting\nShows the decision, "
                          "the candidates' scores and why other logged-in readers were excluded. "
                          "For a waiting exam, shows what excludes each reader now.");
-  reason->add_option("ID", *argument, "as for `vigie exam`")->required();
+  add_required(*reason, "ID", *argument, "as for `vigie exam`");
   add_reason_option(*reason, *stated);
   reason->callback([&, argument, stated] { code = why(globals, *argument, *stated); });
 }

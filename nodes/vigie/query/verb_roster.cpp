@@ -1,13 +1,13 @@
 // vigie roster: who is on guard when, as it stands, and who did not come.
 #include <fmt/core.h>
 
-#include <CLI/CLI.hpp>
 #include <iostream>
 
 #include "config/settings/centre_zones.hpp"
 #include "messages/replies/roster.hpp"
 #include "nodes/vigie/common/hours.hpp"
 #include "nodes/vigie/common/live_directory.hpp"
+#include "nodes/vigie/common/options.hpp"
 #include "nodes/vigie/text/shifts.hpp"
 
 namespace vigie::cli {
@@ -63,8 +63,7 @@ void add_roster(CLI::App& app, Globals& globals, int& code) {
       "show the readers' shifts and absences\nOne row for each current or "
       "upcoming shift. Change shifts with `vigie duty` or `vigie lead`, or import them.");
   auto who = std::make_shared<std::string>();
-  verb->add_option("--person", *who,
-                   "act as this person: id or name (default: the client file's owner)");
+  add_person_option(*verb, *who);
   auto days = std::make_shared<unsigned>(1);
   verb->add_option("--days", *days, "include shifts that start within this many days (default: 1)")
       ->check(CLI::Range(1, 366));

@@ -1,7 +1,6 @@
 // vigie search: finds open and closed exams.
 #include <fmt/core.h>
 
-#include <CLI/CLI.hpp>
 #include <iostream>
 #include <map>
 #include <nlohmann/json.hpp>
@@ -9,8 +8,8 @@
 #include "messages/replies/search.hpp"
 #include "messages/support/text.hpp"
 #include "messages/types/limits.hpp"
-#include "nodes/vigie/common/cli.hpp"
 #include "nodes/vigie/common/hours.hpp"
+#include "nodes/vigie/common/options.hpp"
 
 namespace vigie::cli {
 namespace {
@@ -150,7 +149,7 @@ void add_search(CLI::App& app, Globals& globals, int& code) {
       "find open and closed exams, newest first\nAn exam must meet all criteria. `vigie exam` "
       "shows one of the results. Exits with 75 if results may be missing, because the centre is "
       "building its index.");
-  auto options = std::make_shared<SearchOptions>();
+  auto* options = run_with_flags(*verb, globals, code, search_exams);
   const auto add_text = [&](const char* flag, const char* key, const char* help) {
     verb->add_option(flag, options->texts[key], help);
   };
@@ -181,7 +180,6 @@ void add_search(CLI::App& app, Globals& globals, int& code) {
   add_text("--page", "page", "continue a search: the value printed below its last page");
   verb->add_option("--reason", options->reason,
                    "why a reader searches beyond their own patients; it is recorded");
-  verb->callback([&, options] { code = search_exams(globals, *options); });
 }
 
 }  // namespace vigie::cli

@@ -6,7 +6,6 @@
 #include <optional>
 #include <utility>
 
-#include "messages/types/exam_number.hpp"
 #include "nodes/vigie/common/cli.hpp"
 
 namespace vigie::cli {

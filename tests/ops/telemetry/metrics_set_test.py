@@ -3,19 +3,19 @@
 
 Takes the handles from ops/telemetry/node_metrics.hpp and wants the node's sources to call set, add
 or observe of each, or to pass it on; and wants each label value that is a literal in
-node_metrics.cpp in some `.handle.of(...)`.
+that header in some `.handle.of(...)`.
 """
 import pathlib
 import re
 import unittest
 
 ROOT = pathlib.Path(__file__).resolve().parents[3]
-HANDLE = re.compile(r'^  (?:Counter|Gauge|Histogram)& (\w+);|^  (?:Labelled<\w+>|GaugeSet) (\w+);', re.M)
+HANDLE = re.compile(r'^  (?:Counter|Gauge|Histogram)& (\w+) =|^  (?:Labelled<\w+>|GaugeSet) (\w+)(?: =|\{)', re.M)
 # Set through a member function of the metrics, which then is what the node has to call.
 THROUGH = {'role': 'set_role', 'digest': 'set_digest', 'digest_index': 'set_digest',
            'mode': 'set_mode'}
 # A row of handles and the literal values of its label.
-MADE = re.compile(r'\b(\w+)\(\s*(?:counters|gauges|histograms)\(m,[^(){}]*\{([^{}]*)\}\)')
+MADE = re.compile(r'\b(\w+) =\s*(?:counters|gauges|histograms)\([^(){}]*\{([^{}]*)\}\)')
 
 
 def node_sources():
@@ -35,7 +35,6 @@ def keys(source, handle):
 
 class EveryMetric(unittest.TestCase):
     header = (ROOT / 'ops/telemetry/node_metrics.hpp').read_text()
-    made = (ROOT / 'ops/telemetry/node_metrics.cpp').read_text()
     source = node_sources()
     handles = [one or two for one, two in HANDLE.findall(header)]
 
@@ -50,7 +49,7 @@ class EveryMetric(unittest.TestCase):
 
     def test_is_set_for_every_value_of_its_label(self):
         seen = 0
-        for handle, values in MADE.findall(self.made):
+        for handle, values in MADE.findall(self.header):
             told = ' '.join(keys(self.source, handle))
             for value in re.findall(r'"(\w+)"', values) if handle not in THROUGH else []:
                 seen += 1

@@ -203,8 +203,7 @@ void FileReading::choose_as_asked(const Candidates& found) {
     if (one->id.empty()) continue;
     one->exclusion = Message{"not chosen", "non choisi"};
     for (const std::string& asked : options_.blocks) {
-      const bool is_id = asked.size() < 4 && !asked.starts_with('0') &&
-                         asked.find_first_not_of("0123456789") == std::string::npos;
+      const bool is_id = asked.size() < 4 && !asked.starts_with('0') && support::all_digits(asked);
       if (is_id ? asked != one->id : folded(asked) != folded(one->table.sheet)) continue;
       one->exclusion.reset();
       unmatched_.erase(asked);

@@ -1,7 +1,6 @@
 // vigie capacity: staffing advice from the federation's own history (ops/docs/capacity.md).
 #include <fmt/core.h>
 
-#include <CLI/CLI.hpp>
 #include <algorithm>
 #include <nlohmann/json.hpp>
 #include <thread>
@@ -10,8 +9,8 @@
 #include "nodes/office/capacity/study.hpp"
 #include "nodes/office/sheets/table.hpp"
 #include "nodes/office/tables/typed_values.hpp"
-#include "nodes/vigie/common/cli.hpp"
 #include "nodes/vigie/common/live_directory.hpp"
+#include "nodes/vigie/common/options.hpp"
 #include "nodes/vigie/data/capacity/capacity_text.hpp"
 #include "nodes/vigie/data/document.hpp"
 #include "nodes/vigie/data/subcommands.hpp"
@@ -192,7 +191,7 @@ void add_capacity(CLI::App& app, Globals& globals, int& code) {
       "estimate the readers needed, from the federation's history\nReplays the measured arrivals "
       "and reading times through the routing rules. Shows the readers needed in each hour and the "
       "understaffed nights of the roster. Exits with 75 if there is too little history.");
-  const auto flags = std::make_shared<CapacityFlags>();
+  auto* flags = run_with_flags(*command, globals, code, run_capacity);
   command->add_option("--weeks", flags->question.weeks, "how many weeks of history (default: 4)")
       ->check(CLI::Range(1, capacity::history_weeks_max));
   command->add_option("--zone", flags->question.zone,
@@ -201,7 +200,6 @@ void add_capacity(CLI::App& app, Globals& globals, int& code) {
   CLI::Option* const next_hour = command->add_flag(
       "--next-hour", flags->next_hour, "forecast the next hour, with and without one more reader");
   for (CLI::Option* option : add_study_options(*command, *flags)) option->excludes(next_hour);
-  command->callback([&, flags] { code = run_capacity(globals, *flags); });
 }
 
 }  // namespace vigie::cli

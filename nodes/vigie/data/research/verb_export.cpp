@@ -1,7 +1,6 @@
 // vigie export: pseudonymised exams for research and quality work, and the keys of studies.
 #include <sodium/randombytes.h>
 
-#include <CLI/CLI.hpp>
 #include <algorithm>
 #include <cstddef>
 #include <filesystem>
@@ -24,6 +23,7 @@
 #include "nodes/office/tables/typed_values.hpp"
 #include "nodes/vigie/admin/patient_listing.hpp"
 #include "nodes/vigie/common/live_directory.hpp"
+#include "nodes/vigie/common/options.hpp"
 #include "nodes/vigie/data/subcommands.hpp"
 #include "storage/files/files.hpp"
 
@@ -363,7 +363,7 @@ void add_export(CLI::App& app, Globals& globals, int& code) {
       "export pseudonymised exams for a study\nFor the auditor. One row for each finished exam, "
       "without the patients who object. Each row is recorded in the audit trail. See "
       "ops/docs/data-exports.md.");
-  auto flags = std::make_shared<ResearchFlags>();
+  auto* flags = run_with_flags(*verb, globals, code, run_export);
   auto* key = verb->add_option("--pseudonymise,--pseudonymize", flags->key_file,
                                "export with the study's key in this file")
                   ->type_name("KEY");
@@ -391,7 +391,6 @@ void add_export(CLI::App& app, Globals& globals, int& code) {
                  "print the data dictionary, and export nothing")
       ->excludes(key)
       ->excludes(new_key);
-  verb->callback([&globals, &code, flags] { code = run_export(globals, *flags); });
 }
 
 }  // namespace vigie::cli

@@ -1,7 +1,6 @@
 // vigie service-report: one hospital's volume, turnaround, critical results and incidents of a
 // month.
 
-#include <CLI/CLI.hpp>
 #include <iostream>
 #include <nlohmann/json.hpp>
 
@@ -9,6 +8,7 @@
 #include "nodes/office/tables/typed_values.hpp"
 #include "nodes/vigie/common/hours.hpp"
 #include "nodes/vigie/common/live_directory.hpp"
+#include "nodes/vigie/common/options.hpp"
 #include "nodes/vigie/data/document.hpp"
 #include "nodes/vigie/data/subcommands.hpp"
 #include "storage/files/files.hpp"
@@ -75,14 +75,12 @@ void add_service_report(CLI::App& app, Globals& globals, int& code) {
       "print a hospital's monthly service report\nVolume, turnaround against targets, critical "
       "results and incidents, for the hospital's local month. Exit code 75: the centre's search "
       "index is incomplete. See ops/docs/data-exports.md.");
-  auto flags = std::make_shared<ServiceReportFlags>();
-  verb->add_option("HOSPITAL", flags->hospital, "the hospital's name, code or FINESS number")
-      ->required();
+  auto* flags = run_with_flags(*verb, globals, code, run_service_report);
+  add_required(*verb, "HOSPITAL", flags->hospital, "the hospital's name, code or FINESS number");
   verb->add_option("--month", flags->month,
                    "such as 2027-01 or 01/2027 (default: the last month that has ended)");
   verb->add_option("--to", flags->file, "a .csv or .xlsx file to create (exit 73 if it exists)");
   add_language_option(*verb, flags->language, "language of the report");
-  verb->callback([&globals, &code, flags] { code = run_service_report(globals, *flags); });
 }
 
 }  // namespace vigie::cli

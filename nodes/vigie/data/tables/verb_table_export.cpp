@@ -1,4 +1,3 @@
-#include <CLI/CLI.hpp>
 
 #include "config/settings/directory_file.hpp"
 #include "nodes/office/tables/columns/reader_index.hpp"
@@ -6,6 +5,7 @@
 #include "nodes/office/tables/typed_values.hpp"
 #include "nodes/vigie/common/hours.hpp"
 #include "nodes/vigie/common/live_directory.hpp"
+#include "nodes/vigie/common/options.hpp"
 #include "nodes/vigie/data/subcommands.hpp"
 #include "storage/files/files.hpp"
 
@@ -135,10 +135,9 @@ void add_table_export(CLI::App& parent, tables::Subject subject, Globals& global
                     "overwritten. See ops/docs/spreadsheets.md.");
   const auto flags = std::make_shared<TableExportFlags>();
   flags->subject = subject;
-  verb.add_option("FILE", flags->file,
-                  is_roster ? "a new .xlsx or .csv file, or .ics for one reader's calendar"
-                            : "a new .xlsx or .csv file")
-      ->required();
+  add_required(verb, "FILE", flags->file,
+               is_roster ? "a new .xlsx or .csv file, or .ics for one reader's calendar"
+                         : "a new .xlsx or .csv file");
   verb.add_option("--directory", flags->directory_file,
                   "read this directory.toml instead of the live federation");
   add_language_option(verb, flags->language, "language of the headings and values");
