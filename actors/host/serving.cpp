@@ -275,7 +275,7 @@ void Serving::handle(Now now, ClientInput& in, Subscribe& wish) {
 void Serving::handle(Now now, ClientInput& in, Query& query) {
   if (query.linearizable) return reads_.read_fresh(now, {in.connection, in.key, query});
   // A login or a fault is recorded however far behind this node is.
-  const bool is_report = query.kind == QueryKind::record || query.kind == QueryKind::fault;
+  const bool is_report = reports_to_node(query.kind);
   if (query.seen > room_.applied() && !is_report) {
     return reads_.defer(now, {in.connection, in.key, query}, query.seen);
   }

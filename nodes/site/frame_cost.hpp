@@ -9,6 +9,7 @@
 #include <variant>
 #include <vector>
 
+#include "actors/host/queries/query_runner.hpp"
 #include "messages/types/wire.hpp"
 
 namespace vigie::site {
@@ -26,8 +27,8 @@ inline std::int64_t frame_cost_us(const std::vector<ClientMessage>& messages, st
   std::int64_t queries_us = 0;  // a concentrator gets no more of these
   for (const ClientMessage& message : messages) {
     if (const auto* query = std::get_if<Query>(&message)) {
-      const bool skips_queue = query->kind == QueryKind::local ||
-                               query->kind == QueryKind::record || query->kind == QueryKind::fault;
+      const bool skips_queue =
+          query->kind == QueryKind::local || actors::reports_to_node(query->kind);
       queries_us += skips_queue ? command_cost_us : message_cost_us;
     } else {
       work_us += std::holds_alternative<ClientRequest>(message) ? command_cost_us : message_cost_us;

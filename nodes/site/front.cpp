@@ -84,10 +84,6 @@ std::int64_t Front::on_client(const link::ClientFrame& frame) {
   return opening_us + cost_us;
 }
 
-void Front::on_key_slowed(const PublicKey& key) {
-  add(actors::Ask{[key](actors::Host& host, actors::Now now) { host.on_key_slowed(now, key); }});
-}
-
 void Front::on_peers(const std::vector<link::PeerFrame>& frames) {
   for (const link::PeerFrame& frame : frames) {
     auto decoded = codec::decode_peer(frame.bytes);
@@ -110,8 +106,7 @@ void Front::on_client_gone(link::ConnectionId connection) {
   if (!clients_.empty()) add(actors::ClientInputs{std::move(clients_)});
   clients_.clear();
   add(actors::ClientGone{connection.value});
-  add(actors::Ask{
-      [this, connection](actors::Host&, actors::Now) { supervised_.forget(connection.value); }});
+  add(actors::Fence{[this, connection] { supervised_.forget(connection.value); }});
 }
 
 /// On the room's thread, which knows whose key it is.
@@ -119,9 +114,8 @@ void Front::on_refused(const link::Refusal& refusal) {
   const std::string signs = link::to_z85(refusal.key);
   const auto left_out = refusals_.pass(signs + refusal.from, actors::read_clocks().boot);
   if (!left_out) return;
-  add(actors::Ask{[refusal, signs, more = *left_out](actors::Host& host, actors::Now) {
-    const Key* key = host.directory().key_with(refusal.key);
-    const std::string_view fault = fault_of(key, host.keys_at());
+  const auto log = [refusal, signs, more = *left_out](const Key* key, UtcTime keys_at) {
+    const std::string_view fault = fault_of(key, keys_at);
     telemetry::log_warning("key_refused", {{"door", refusal.is_peer ? "peer" : "client"},
                                            {"from", refusal.from},
                                            {"public", signs.substr(0, 8)},
@@ -130,7 +124,8 @@ void Front::on_refused(const link::Refusal& refusal) {
                                            {"node", key ? key->node : SiteId{}},
                                            {"why", fault.empty() ? "no_node" : fault},
                                            {"more", more}});
-  }});
+  };
+  add(actors::FindKey{refusal.key, log});
 }
 
 void Front::on_peer_refuses(SiteId site) {
@@ -145,9 +140,7 @@ void Front::after_batch() {
   if (!clients_.empty()) add(actors::ClientInputs{std::move(clients_)});
   clients_.clear();
   if (frames_ > 0) {  // credit is paid back once the room has dealt with the batch
-    add(actors::Ask{[this, frames = frames_, bytes = bytes_](actors::Host&, actors::Now) {
-      pay(frames, bytes);
-    }});
+    add(actors::Fence{[this, frames = frames_, bytes = bytes_] { pay(frames, bytes); }});
     frames_ = bytes_ = 0;
   }
   if (batch_) room_.post(std::move(batch_));

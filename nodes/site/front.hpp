@@ -36,7 +36,7 @@ class Front : public link::Handler {
   void on_stopping() override;
   void on_wake() override { add(actors::TimePassed{}); }
   std::int64_t on_client(const link::ClientFrame& frame) override;
-  void on_key_slowed(const PublicKey& key) override;
+  void on_key_slowed(const PublicKey& key) override { add(actors::KeySlowed{key}); }
   void on_peers(const std::vector<link::PeerFrame>& frames) override;
   void on_peer_up(SiteId site) override { add(actors::PeerChange{site, true}); }
   void on_peer_lost(SiteId site) override { add(actors::PeerChange{site, false}); }

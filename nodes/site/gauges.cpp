@@ -154,8 +154,8 @@ void set_outstanding(const actors::Host& host, actors::Now now, telemetry::RoomM
   metrics.outstanding.set(std::move(ages));
 }
 
-void set_deliveries(actors::Rooms& rooms, actors::Now at, telemetry::RoomMetrics& room) {
-  const actors::Host& host = rooms.shared();
+void set_deliveries(const actors::Host& host, const actors::Host* local, actors::Now at,
+                    telemetry::RoomMetrics& room) {
   const FedTime now = host.fed_now(at);
   views::View view{host.room().state(), host.directory(), now};
   view.kept = host.kept_reports();
@@ -169,7 +169,7 @@ void set_deliveries(actors::Rooms& rooms, actors::Now at, telemetry::RoomMetrics
 
   telemetry::GaugeSet::Values urgent;
   add_urgent_waits(view, pending, urgent);
-  if (const actors::Host* local = rooms.local()) {
+  if (local) {
     const room::State& state = local->room().state();
     add_urgent_waits({state, local->directory(), local->fed_now(at)},
                      views::undelivered(state, views::undelivered_exams(state)), urgent);
@@ -210,15 +210,15 @@ void set_room(const actors::Host& host, FedTime now, telemetry::RoomMetrics& roo
   set_sessions(state, host.settings().self, room);
 }
 
-void set_local_room(actors::Rooms& rooms, actors::Now now, telemetry::LocalRoomMetrics& metrics) {
-  const actors::LocalRoomView& view = rooms.shared().local_room();
+void set_local_room(const actors::Host& host, const actors::Host* local, actors::Now now,
+                    telemetry::LocalRoomMetrics& metrics) {
+  const actors::LocalRoomView& view = host.local_room();
   for (std::size_t state = 0; state + 1 < metrics.phase.size(); ++state) {
     metrics.phase.at(state).set(state == static_cast<std::size_t>(view.status.state) ? 1 : 0);
   }
   metrics.exams_left.set(view.exams);
   metrics.stored_messages.set(view.stored_messages);
   metrics.unusable.set(view.unavailable == actors::local_journal_unusable ? 1 : 0);
-  const actors::Host* local = rooms.local();
   for (std::size_t u = 0; u < urgency_count; ++u) {
     const auto oldest = [&](const auto& by_age) {
       return room::oldest(by_age, static_cast<Urgency>(u), local->fed_now(now));
@@ -238,8 +238,8 @@ double last_backup(const std::filesystem::path& data_dir) {
   return at;
 }
 
-void set_gauges(actors::Rooms& rooms, actors::Now now, telemetry::NodeMetrics& metrics) {
-  const actors::Host& host = rooms.shared();
+void set_gauges(const actors::Host& host, const actors::Host* local, actors::Now now,
+                telemetry::NodeMetrics& metrics) {
   metrics.set_mode(host.node().service.mode());
   metrics.unreplicated.set(host.unreplicated());
   set_service(host, metrics.service);
@@ -249,10 +249,10 @@ void set_gauges(actors::Rooms& rooms, actors::Now now, telemetry::NodeMetrics& m
   metrics.raft.time_unconfirmed.set(clock.unconfirmed ? 1 : 0);
   metrics.raft.retention_suspended.set(clock.retention_suspended ? 1 : 0);
   set_room(host, host.fed_now(now), metrics.room);
-  set_deliveries(rooms, now, metrics.room);
-  set_refused_orders(rooms.shared().room().state(), metrics.room);
+  set_deliveries(host, local, now, metrics.room);
+  set_refused_orders(host.room().state(), metrics.room);
   set_outstanding(host, now, metrics.room);
-  set_local_room(rooms, now, metrics.local_room);
+  set_local_room(host, local, now, metrics.local_room);
 }
 
 }  // namespace vigie::site

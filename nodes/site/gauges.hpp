@@ -11,7 +11,8 @@ namespace vigie::site {
 /// When `vigie backup` last read this data folder, in seconds since 1970; 0: never. Any thread.
 double last_backup(const std::filesystem::path& data_dir);
 
-/// On the room's thread.
-void set_gauges(actors::Rooms& rooms, actors::Now now, telemetry::NodeMetrics& metrics);
+/// On the room's thread. @param local Null without a local room.
+void set_gauges(const actors::Host& host, const actors::Host* local, actors::Now now,
+                telemetry::NodeMetrics& metrics);
 
 }  // namespace vigie::site

@@ -3,7 +3,6 @@
 #include <random>
 #include <utility>
 
-#include "actors/core/room/exam_lookup.hpp"
 #include "actors/core/room/levels.hpp"
 #include "actors/core/room/local_room.hpp"
 #include "actors/host/alone/local_ports.hpp"
@@ -21,10 +20,8 @@ LocalRoomPort::Phase LocalAccess::phase() const {
 }
 
 void LocalAccess::propose(Command command, std::function<void(const Answer&)> done) {
-  room_.post_one(actors::AskRooms{[command = std::move(command), done = std::move(done)](
-                                      actors::Rooms& rooms, actors::Now now) mutable {
-    rooms.propose_local(now, std::move(command), std::move(done));
-  }});
+  room_.post_one(
+      actors::ProposeCommand{actors::to_local_room, std::move(command), std::move(done)});
 }
 
 void LocalAccess::take_over(ExamId shared, std::function<void(const Answer&)> done) {
@@ -33,38 +30,25 @@ void LocalAccess::take_over(ExamId shared, std::function<void(const Answer&)> do
 
 void LocalAccess::find(std::vector<ExamQuery> queries,
                        std::function<void(std::vector<std::vector<Exam>>)> done) {
-  room_.post_one(actors::AskRooms{[this, queries = std::move(queries), done = std::move(done)](
-                                      actors::Rooms& rooms, actors::Now) {
-    const actors::Host* local = rooms.local();
-    if (local) level_ = std::max(local->room().level(), room::levels::of_local_rooms);
-    done(local ? room::look_up(local->room().state(), queries)
-               : std::vector<std::vector<Exam>>(queries.size()));
-  }});
+  auto reply = [this, done = std::move(done)](auto found, std::optional<Level> level) {
+    if (level) level_ = std::max(*level, room::levels::of_local_rooms);
+    done(std::move(found));
+  };
+  room_.post_one(actors::FindExams{actors::to_local_room, std::move(queries), std::move(reply)});
 }
 
 void LocalAccess::recall(std::vector<MemoKey> keys, std::function<void(std::vector<Memo>)> done) {
-  room_.post_one(actors::AskRooms{
-      [keys = std::move(keys), done = std::move(done)](actors::Rooms& rooms, actors::Now) {
-        const actors::Host* local = rooms.local();
-        done(local ? room::recall(local->room().state(), keys, &rooms.shared().room().state())
-                   : std::vector<Memo>());
-      }});
+  room_.post_one(actors::FindMemos{actors::to_local_room, std::move(keys), std::move(done)});
 }
 
 void LocalAccess::catch_up(std::function<void(Errc)> done) {
-  room_.post_one(actors::AskRooms{[done = std::move(done)](actors::Rooms& rooms, actors::Now now) {
-    actors::Host* local = rooms.local();
-    local ? local->on_barrier(now, done) : done(Errc::no_leader);
-  }});
+  room_.post_one(actors::CatchUp{actors::to_local_room, std::move(done)});
 }
 
 Level LocalAccess::level() const { return level_; }
 
 void LocalAccess::outdated_copies(std::function<void(std::vector<Exam>)> done) {
-  room_.post_one(actors::AskRooms{[done = std::move(done)](actors::Rooms& rooms, actors::Now) {
-    const actors::Host* local = rooms.local();
-    done(local ? room::outdated_copies(local->room().state()) : std::vector<Exam>{});
-  }});
+  room_.post_one(actors::GetOutdatedCopies{std::move(done)});
 }
 
 void LocalAccess::confirm_copy(ExamId copy, std::function<void(const Answer&)> done) {
@@ -72,8 +56,7 @@ void LocalAccess::confirm_copy(ExamId copy, std::function<void(const Answer&)> d
 }
 
 void LocalAccess::stored_reports(std::function<void(std::vector<FileReport>)> done) {
-  room_.post_one(actors::Ask{
-      [done = std::move(done)](actors::Host& host, actors::Now) { done(host.kept_reports()); }});
+  room_.post_one(actors::GetStoredReports{std::move(done)});
 }
 
 /// The Ports of the local Host.
@@ -114,12 +97,10 @@ class LocalSite::Running final : public actors::Ports {
   [[noreturn]] void leave(int code) override { node_.ports.leave(code); }
 
  private:
-  /// Any thread.
-  void post(std::function<void(actors::Host&, actors::Now)> task) const;
-
   const Node& node_;
   /// Read and written on the room's thread only.
   const std::shared_ptr<bool> is_current_ = std::make_shared<bool>(true);
+  const actors::Target opening_{true, is_current_};
   telemetry::NodeMetrics metrics_{telemetry::no_metrics(), {}};
   actors::LocalAudit audit_;
   BlackBoxFile black_box_;
@@ -133,18 +114,16 @@ LocalSite::Running::Running(const Node& node, const std::filesystem::path& folde
     : node_(node), audit_(node.trail, applied) {
   black_box_.open(folder / "applying");
   queries_ = std::make_unique<QueryThread>(folder, *journal, [this](actors::QueryCompletion done) {
-    post([done = std::move(done)](actors::Host&, actors::Now now) { done(now); });
+    node_.room.post_one(actors::QueryDone{opening_, std::move(done)});
   });
   queries_->aim_at({0, std::make_shared<const room::Forgotten>(), true});
   disk_ = std::make_unique<actors::Disk>(std::move(journal), metrics_, [this](actors::DiskDone d) {
-    post([done = std::move(d)](actors::Host& host, actors::Now now) mutable {
-      host.on_disk_done(now, std::move(done));
-    });
+    node_.room.post_one(actors::LocalDiskDone{opening_, std::move(d)});
   });
   auto setup =
       supervised_setup(node.settings, node.ports, node.access, node.hospitals.local_sender());
   setup.post_to_room = [this](actors::SupervisedActors::RoomTask task) {
-    post([task = std::move(task)](actors::Host& host, actors::Now) { task(host.fresh_batch()); });
+    node_.room.post_one(actors::GetFreshBatch{opening_, std::move(task)});
   };
   setup.audit = &audit_;
   supervised_.start(node.system, std::move(setup));
@@ -154,13 +133,6 @@ LocalSite::Running::~Running() {
   queries_->stop();
   supervised_.stop();
   disk_->stop();
-}
-
-void LocalSite::Running::post(std::function<void(actors::Host&, actors::Now)> task) const {
-  node_.room.post_one(actors::AskRooms{
-      [is_current = is_current_, task = std::move(task)](actors::Rooms& rooms, actors::Now now) {
-        if (*is_current && rooms.local()) task(*rooms.local(), now);
-      }});
 }
 
 LocalSite::LocalSite(const Node& node)

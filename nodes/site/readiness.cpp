@@ -2,8 +2,6 @@
 
 #include <nlohmann/json.hpp>
 
-#include "actors/host/host.hpp"
-
 namespace vigie::site {
 namespace {
 
@@ -40,13 +38,6 @@ std::string_view unready_reason(const Readiness& node) {
 }
 
 }  // namespace
-
-Readiness readiness_of(const actors::Host& host, bool intake_open) {
-  const SiteId leader = host.replica().leader();
-  const Site* relay = leader ? host.directory().site(host.relay_to(leader)) : nullptr;
-  return {host.node().service.problem(), intake_open, host.node().service.is_refused(),
-          relay ? relay->name : std::string{}, host.local_room().status.state};
-}
 
 ReadyAnswer readiness(const Readiness& node) {
   const bool in_service = node.problem == actors::ServiceProblem::none;

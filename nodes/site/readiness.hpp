@@ -5,26 +5,11 @@
 
 #include <string>
 
-#include "actors/host/cluster/service_problem.hpp"
-#include "messages/types/wire.hpp"
-
-namespace vigie::actors {
-class Host;
-}
+#include "actors/host/actor/room_actor.hpp"
 
 namespace vigie::site {
 
-/// The default describes a node whose room does not answer: nothing commits there.
-struct Readiness {
-  actors::ServiceProblem problem = actors::ServiceProblem::not_committing;
-  bool intake_open = true;
-  bool is_refused = false;  ///< quarantined by its peers, and not by itself
-  std::string via = {};     ///< the centre that relays its messages to the leader; empty: none
-  LocalState local_room = LocalState::closed;
-};
-
-/// On the room's thread.
-Readiness readiness_of(const actors::Host& host, bool intake_open);
+using actors::Readiness;
 
 struct ReadyAnswer {
   int status = 503;

@@ -3,9 +3,7 @@
 #pragma once
 
 #include <atomic>
-#include <cstdint>
 #include <functional>
-#include <memory>
 #include <vector>
 
 #include "actors/host/actor/room_actor.hpp"
@@ -19,16 +17,28 @@ class RoomLookup final : public ExamLookup, public hospital::ArchiveReader {
   explicit RoomLookup(actors::RoomHandle& room) : room_(room) {}
   /// @param done Called on the room's thread.
   void find(std::vector<ExamQuery> queries,
-            std::function<void(std::vector<std::vector<Exam>>)> done) override;
-  void recall(std::vector<MemoKey> keys, std::function<void(std::vector<Memo>)> done) override;
-  void catch_up(std::function<void(Errc)> done) override;
-  void read_closed(std::vector<ExamId> exams, std::function<void(std::vector<Exam>)> done) override;
-  Level level() const override { return {level_->load()}; }
+            std::function<void(std::vector<std::vector<Exam>>)> done) override {
+    auto reply = [this, done = std::move(done)](auto found, std::optional<Level> level) {
+      level_ = *level;
+      done(std::move(found));
+    };
+    room_.post_one(actors::FindExams{actors::to_shared_room, std::move(queries), std::move(reply)});
+  }
+  void recall(std::vector<MemoKey> keys, std::function<void(std::vector<Memo>)> done) override {
+    room_.post_one(actors::FindMemos{actors::to_shared_room, std::move(keys), std::move(done)});
+  }
+  void catch_up(std::function<void(Errc)> done) override {
+    room_.post_one(actors::CatchUp{actors::to_shared_room, std::move(done)});
+  }
+  void read_closed(std::vector<ExamId> exams,
+                   std::function<void(std::vector<Exam>)> done) override {
+    room_.post_one(actors::FindClosedExams{std::move(exams), std::move(done)});
+  }
+  Level level() const override { return level_; }
 
  private:
   actors::RoomHandle& room_;
-  std::shared_ptr<std::atomic<std::uint16_t>> level_ =
-      std::make_shared<std::atomic<std::uint16_t>>(std::uint16_t{1});
+  std::atomic<Level> level_{Level{1}};  ///< as of the last find()
 };
 
 }  // namespace vigie::site

@@ -44,6 +44,12 @@ using actors::Host;
 using actors::Now;
 using actors::RoomHandle;
 
+/// A room that takes longer than a second counts as not answering.
+template <class Value>
+bool is_answered(const std::future<Value>& reply) {
+  return reply.wait_for(std::chrono::seconds(1)) == std::future_status::ready;
+}
+
 /// CAF without its configuration file, with few workers and without idle work.
 struct ActorConfig : caf::actor_system_config {
   explicit ActorConfig(int threads) {
@@ -103,6 +109,7 @@ struct Site::Parts {
   GuardKeeper guard_keeper;
   BlackBoxFile black_box;  ///< outlives the room
   std::unique_ptr<link::Link> link;
+  PublicKey own_key{};
   std::unique_ptr<exporter::HttpServer> http;
   LinkCounts link_counts;
   GuardFigures guard_figures;        ///< on the room's thread
@@ -152,29 +159,15 @@ struct Site::Parts {
   Result<void> start_room();
   Result<void> start_link();
   Result<void> start_http();
-  /// Runs `ask` on the room's thread and waits for it, at most a second.
-  bool ask_room(std::function<void(actors::Rooms&, Now)> ask);
   /// Nothing: the room did not answer in time.
   std::optional<Readiness> ask_readiness();
 };
 
-bool Site::Parts::ask_room(std::function<void(actors::Rooms&, Now)> ask) {
-  auto done = std::make_shared<std::promise<void>>();
-  auto waiting = done->get_future();
-  room.post_one(actors::AskRooms{[ask = std::move(ask), done](actors::Rooms& rooms, Now now) {
-    ask(rooms, now);
-    done->set_value();
-  }});
-  return waiting.wait_for(std::chrono::seconds(1)) == std::future_status::ready;
-}
-
 std::optional<Readiness> Site::Parts::ask_readiness() {
-  auto seen = std::make_shared<Readiness>();  // outlives an answer that comes late
-  const bool is_answered = ask_room([this, seen](actors::Rooms& rooms, Now) {
-    *seen = readiness_of(rooms.shared(), ports.intake_open());
-  });
-  if (!is_answered) return std::nullopt;
-  return *seen;
+  auto seen = std::make_shared<std::promise<Readiness>>();  // outlives an answer that comes late
+  auto reply = seen->get_future();
+  room.post_one(actors::GetReadiness{[seen](Readiness value) { seen->set_value(value); }});
+  return is_answered(reply) ? std::optional(reply.get()) : std::nullopt;
 }
 
 Result<void> Site::Parts::start_room() {
@@ -257,7 +250,7 @@ Result<void> Site::Parts::start_room() {
   host.build = build_number(version);
   host.site_unreachable = settings.timing.site_unreachable_after;
   const auto complete = [this](actors::QueryCompletion done) {
-    room.post_one(actors::Ask{[done = std::move(done)](Host&, Now now) { done(now); }});
+    room.post_one(actors::QueryDone{actors::to_shared_room, std::move(done)});
   };
   trail.use_archive([&archive = **journal](ExamId exam) {
     const auto record = archive.archived(exam);
@@ -272,13 +265,23 @@ Result<void> Site::Parts::start_room() {
   ports.connect(*disk);
   auto node = std::make_shared<RecoveredNode>(std::move(*recovered));
   actors::Surroundings around;
-  around.local_room = {{settings.timing.work_alone_after, settings.timing.return_after}, &local};
+  around.connect_link = [this](const Host& shared) { ports.connect(*link, own_key, shared); };
+  around.export_metrics = [this](const Host& shared, const Host* local_host, Now now) {
+    set_gauges(shared, local_host, now, metrics);
+    guard_figures.show(shared, metrics);
+    const std::uint64_t failed = hospitals.failed_replays();
+    metrics.local_room.failed_replays.add(failed - std::exchange(failed_replays, failed));
+  };
+  const actors::LocalRoomSetup alone{
+      {settings.timing.work_alone_after, settings.timing.return_after}, &local};
   room.start(
       system,
-      [this, host, node] {
-        return std::make_unique<Host>(host, std::move(node->start), std::move(node->room),
-                                      random_number(), actors::read_clocks(), ports, metrics,
-                                      trail);
+      [this, host, node, alone] {
+        auto shared =
+            std::make_unique<Host>(host, std::move(node->start), std::move(node->room),
+                                   random_number(), actors::read_clocks(), ports, metrics, trail);
+        auto rooms = std::make_unique<actors::Rooms>(*shared, alone, actors::read_clocks());
+        return actors::HostedRooms{std::move(shared), std::move(rooms)};
       },
       [this](BootTime due) { front.wake_at(due); }, std::move(around));
   return {};
@@ -300,8 +303,8 @@ Result<void> Site::Parts::start_link() {
   auto started = link::Link::start(std::move(s), front);
   if (!started) return started.error();
   link = std::move(*started);
-  room.post_one(actors::Ask{
-      [this, own = keys->public_key](Host& host, Now) { ports.connect(*link, own, host); }});
+  own_key = keys->public_key;
+  room.post_one(actors::LinkStarted{});
   return {};
 }
 
@@ -321,13 +324,10 @@ Result<void> Site::Parts::start_http() {
   const auto refresh = [this] {
     link_counts.update(link->stats(), metrics.door);
     metrics.storage.last_backup.set(last_backup(settings.data_dir));
-    const bool is_answered = ask_room([this](actors::Rooms& rooms, Now now) {
-      set_gauges(rooms, now, metrics);
-      guard_figures.show(rooms.shared(), metrics);
-      const std::uint64_t failed = hospitals.failed_replays();
-      metrics.local_room.failed_replays.add(failed - std::exchange(failed_replays, failed));
-    });
-    if (!is_answered) metrics.service.in_service.set(0);  // as /readyz says
+    auto updated = std::make_shared<std::promise<void>>();
+    const auto reply = updated->get_future();
+    room.post_one(actors::UpdateMetrics{[updated] { updated->set_value(); }});
+    if (!is_answered(reply)) metrics.service.in_service.set(0);  // as /readyz says
   };
   auto server = exporter::HttpServer::start(settings.http_listen.host, settings.http_listen.port,
                                             settings.limits.http_threads,
@@ -344,7 +344,7 @@ Result<void> Site::Parts::start_http() {
 void Site::Parts::start_supervised() {
   auto setup = supervised_setup(settings, ports, room, hospitals);
   setup.post_to_room = [this](actors::SupervisedActors::RoomTask task) {
-    room.post_one(actors::Ask{[task](Host& host, Now) { task(host.fresh_batch()); }});
+    room.post_one(actors::GetFreshBatch{actors::to_shared_room, std::move(task)});
   };
   setup.audit = &trail;
   supervised.start(system, std::move(setup));

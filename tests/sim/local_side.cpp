@@ -20,7 +20,7 @@ class LocalSide::Opening final : public actors::Ports, private Intake {
     actors::SupervisedActors::Setup setup;
     setup.send_clients = [this](auto messages) { send_clients(std::move(messages)); };
     setup.post_to_room = [this](actors::SupervisedActors::RoomTask task) {
-      ask([task](actors::Rooms& rooms, actors::Now) { task(rooms.local()->fresh_batch()); });
+      parts_.room.post_one(actors::GetFreshBatch{opening_, std::move(task)});
     };
     setup.clock = [this] { return parts_.ground.clocks().boot; };
     setup.exit_process = parts.exit_process;
@@ -32,6 +32,7 @@ class LocalSide::Opening final : public actors::Ports, private Intake {
     supervised_.request_stop();
     receivers_.drop_all();
     disk_.reset();
+    *is_current_ = false;
   }
   void work_disk() {
     if (!disk_->has_work() || disk_->is_busy()) return;
@@ -60,27 +61,22 @@ class LocalSide::Opening final : public actors::Ports, private Intake {
   }
 
  private:
-  /// Drops `task` if this opening is over when the room actor gets to it.
-  void ask(std::function<void(actors::Rooms&, actors::Now)> task) {
-    parts_.room.post_one(actors::AskRooms{[this, task](actors::Rooms& rooms, actors::Now now) {
-      if (disk_ && rooms.local()) task(rooms, now);
-    }});
-  }
   void propose(Command command, std::function<void(const Answer&)> done) override {
-    ask([command, done](actors::Rooms& rooms, actors::Now now) {
-      rooms.propose_local(now, command, done);
-    });
+    parts_.room.post_one(actors::ProposeCommand{opening_, std::move(command), std::move(done)});
   }
   void finish_write() {
     if (!disk_) return;
     std::vector<WriteMark> marks;
-    auto done = std::make_shared<std::vector<actors::DiskDone>>(disk_->finish(marks));
-    ask([done](actors::Rooms& rooms, actors::Now now) {
-      for (actors::DiskDone& one : *done) rooms.local()->on_disk_done(now, std::move(one));
-    });
+    auto inputs = std::make_shared<std::vector<actors::RoomInput>>();
+    for (actors::DiskDone& done : disk_->finish(marks)) {
+      inputs->emplace_back(actors::LocalDiskDone{opening_, std::move(done)});
+    }
+    parts_.room.post(std::move(inputs));
   }
 
   Parts& parts_;
+  const std::shared_ptr<bool> is_current_ = std::make_shared<bool>(true);
+  const actors::Target opening_{true, is_current_};
   std::optional<Disk> disk_;  ///< empty once closed
   Receivers receivers_;
   actors::SupervisedActors supervised_;

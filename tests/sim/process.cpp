@@ -86,8 +86,7 @@ void Process::start_supervised() {
   actors::SupervisedActors::Setup setup;
   setup.send_clients = [this](auto messages) { send_clients(std::move(messages)); };
   setup.post_to_room = [this](actors::SupervisedActors::RoomTask task) {
-    room_.post_one(
-        actors::Ask{[task](actors::Host& host, actors::Now) { task(host.fresh_batch()); }});
+    room_.post_one(actors::GetFreshBatch{actors::to_shared_room, std::move(task)});
   };
   setup.clock = [this] { return ground_.clocks().boot; };
   setup.exit_process = [this](int code) { exit(code); };
@@ -137,17 +136,20 @@ void Process::begin(const Birth& birth, const Profile& profile, site::RecoveredN
     exit(code);
     host_ = nullptr;
   };
-  if (birth.local_timing) around.local_room = {*birth.local_timing, &local_side_};
+  actors::LocalRoomSetup alone;
+  if (birth.local_timing) alone = {*birth.local_timing, &local_side_};
   room_.start(
       actors_.system(),
-      [this, s, node, seed = birth.seed] {
+      [this, s, node, alone, seed = birth.seed] {
         auto host = std::make_unique<actors::Host>(s, std::move(node->start), std::move(node->room),
                                                    seed, ground_.clocks(), *this, metrics());
         host_ = host.get();
-        return host;
+        auto rooms = std::make_unique<actors::Rooms>(*host, alone, ground_.clocks());
+        rooms_ = rooms.get();
+        return actors::HostedRooms{std::move(host), std::move(rooms)};
       },
       [this](BootTime due) { ground_.arm(due); }, std::move(around));
-  add(actors::AskRooms{[this](actors::Rooms& rooms, actors::Now) { rooms_ = &rooms; }});
+  add(actors::LinkStarted{});
 }
 
 void Process::exit(int code) {
@@ -195,18 +197,15 @@ void Process::client_gone(Connection connection) {
   if (!clients_.empty()) add(actors::ClientInputs{std::move(clients_)});
   clients_.clear();
   add(actors::ClientGone{connection});
-  add(actors::Ask{
-      [this, connection](actors::Host&, actors::Now) { supervised_.forget(connection); }});
+  add(actors::Fence{[this, connection] { supervised_.forget(connection); }});
 }
 
 void Process::propose(Command command, std::function<void(const Answer&)> done) {
-  add(actors::LocalCommand{std::move(command), std::move(done)});
+  add(actors::ProposeCommand{actors::to_shared_room, std::move(command), std::move(done)});
 }
 
 void Process::propose_locally(Command command, std::function<void(const Answer&)> done) {
-  add(actors::AskRooms{
-      [command = std::move(command), done = std::move(done)](
-          actors::Rooms& rooms, actors::Now now) { rooms.propose_local(now, command, done); }});
+  add(actors::ProposeCommand{actors::to_local_room, std::move(command), std::move(done)});
 }
 
 void Process::close_round() {

@@ -6,6 +6,8 @@
 #include <cstdlib>
 #include <functional>
 #include <memory>
+#include <optional>
+#include <string>
 #include <variant>
 #include <vector>
 
@@ -13,7 +15,25 @@
 
 namespace vigie::actors {
 
-// Inputs of the room actor. Each message carries a vector of them.
+/// The room that an input is for; by default, the shared one.
+struct Target {
+  bool is_local = false;
+  /// If set, only one opening of the local room: the room's thread clears the flag at its end.
+  std::shared_ptr<const bool> is_current = {};
+};
+inline const Target to_shared_room{}, to_local_room{true};
+
+/// The default describes a node whose room does not answer: nothing commits there.
+struct Readiness {
+  ServiceProblem problem = ServiceProblem::not_committing;
+  bool intake_open = true;
+  bool is_refused = false;  ///< quarantined by its peers, and not by itself
+  std::string via = {};     ///< the centre that relays its messages to the leader; empty: none
+  LocalState local_room = LocalState::closed;
+};
+
+// Notifications. Those for a local room that has closed are dropped.
+struct LinkStarted {};
 struct ClientInputs {
   std::vector<ClientInput> inputs;
 };
@@ -28,19 +48,74 @@ struct PeerChange {
   SiteId site;
   bool up = false;
 };
-struct LocalCommand {
+struct KeySlowed {
+  PublicKey key;
+};
+struct LocalDiskDone {
+  Target room;
+  DiskDone result;
+};
+struct QueryDone {
+  Target room;
+  QueryCompletion completion;  ///< returned by a job that this room gave to the query thread
+};
+struct TimePassed {};  ///< behind the other inputs: they are drained before time (design D8)
+
+// Requests. `done` is called on the room's thread, and must not block. Without a local room, a
+// request for it gets an empty result or Errc::no_leader.
+struct ProposeCommand {  ///< as this node; dropped if it names an opening that has ended
+  Target room;
   Command command;
   std::function<void(const Answer&)> done;
 };
-struct TimePassed {};  ///< behind the other inputs: they are drained before time (design D8)
-struct Ask {           ///< runs on the room's thread
-  std::function<void(Host&, Now)> ask;
+struct CatchUp {  ///< a read barrier: see Host::on_barrier()
+  Target room;
+  std::function<void(Errc)> done;
 };
-struct AskRooms {  ///< likewise; the only input that reaches the local room's Host directly
-  std::function<void(Rooms&, Now)> ask;
+struct FindExams {
+  Target room;
+  std::vector<ExamQuery> queries;
+  std::function<void(std::vector<std::vector<Exam>>, std::optional<Level>)> done;
 };
-using RoomInput = std::variant<ClientInputs, ClientGone, PeerInput, PeerChange, LocalCommand,
-                               DiskDone, TimePassed, Ask, AskRooms>;
+struct FindMemos {
+  Target room;
+  std::vector<MemoKey> keys;
+  std::function<void(std::vector<Memo>)> done;
+};
+struct FindClosedExams {  ///< in the archive, except erased ones
+  std::vector<ExamId> exams;
+  std::function<void(std::vector<Exam>)> done;
+};
+struct FindKey {  ///< in the directory; null if it is unknown
+  PublicKey key;
+  std::function<void(const Key*, UtcTime keys_at)> done;
+};
+struct GetOutdatedCopies {  ///< in the local room
+  std::function<void(std::vector<Exam>)> done;
+};
+struct GetStoredReports {  ///< on this node's disk, not yet in the shared room
+  std::function<void(std::vector<FileReport>)> done;
+};
+struct GetFreshBatch {  ///< for a restarted actor; dropped if the room has closed
+  Target room;
+  std::function<void(AppliedBatchPtr)> done;
+};
+struct GetReadiness {
+  std::function<void(Readiness)> done;
+};
+struct UpdateMetrics {
+  std::function<void()> done;
+};
+struct Fence {  ///< answered once the room has taken all earlier inputs
+  std::function<void()> done;
+};
+
+using RoomInput =
+    std::variant<ClientInputs, ClientGone, PeerInput, PeerChange, LinkStarted, KeySlowed, DiskDone,
+                 LocalDiskDone, QueryDone, TimePassed, ProposeCommand, CatchUp, FindExams,
+                 FindMemos, FindClosedExams, FindKey, GetOutdatedCopies, GetStoredReports,
+                 GetFreshBatch, GetReadiness, UpdateMetrics, Fence>;
+/// One CAF message. Its inputs are handled in order.
 using RoomInputs = std::shared_ptr<std::vector<RoomInput>>;
 
 /// The clocks of this machine.
@@ -51,10 +126,18 @@ struct Surroundings {
   std::function<Now()> clocks = read_clocks;
   /// The actor threw: ends the process. @param code sysexits.h. If it returns, the actor has ended.
   std::function<void(int code)> leave = [](int code) { std::_Exit(code); };
-  LocalRoomSetup local_room;
+  /// The read-only outputs of LinkStarted and UpdateMetrics.
+  std::function<void(const Host&)> connect_link = [](const Host&) {};
+  std::function<void(const Host& shared, const Host* local, Now)> export_metrics = [](auto&&...) {};
 };
 
-/// The room actor, for those who only send to it. Copyable; any thread.
+/// What the actor owns.
+struct HostedRooms {
+  std::unique_ptr<Host> shared;
+  std::unique_ptr<Rooms> rooms;
+};
+
+/// The room actor, for those who only send to it. Any thread.
 class RoomHandle : public Intake {
  public:
   RoomHandle();
@@ -66,7 +149,7 @@ class RoomHandle : public Intake {
   using Arm = std::function<void(BootTime due)>;
 
   /// Spawns the actor in `system`. `make` is called on the actor's thread, first thing.
-  void start(caf::actor_system& system, std::function<std::unique_ptr<Host>()> make, Arm arm,
+  void start(caf::actor_system& system, std::function<HostedRooms()> make, Arm arm,
              Surroundings around = {});
   void post(RoomInputs inputs);
   template <class Input>

@@ -229,8 +229,7 @@ QueryRunner::QueryRunner(Shell& shell, const NodeView& node, Archives& archives,
       waiting_(waiting_limits, [this](const budget::Source& from) { return may_start(from); }) {}
 
 void QueryRunner::answer(Now now, AskedQuery asked) {
-  // These two report something to the node, so they are never dropped.
-  if (asked.query.kind == QueryKind::record || asked.query.kind == QueryKind::fault) {
+  if (reports_to_node(asked.query.kind)) {
     return carry_out(now, asked, start_query(context_of(now, asked)));
   }
   const budget::Source source{asked.key, asked.connection, lane_of(asked.query)};

@@ -30,6 +30,11 @@
 
 namespace vigie::actors {
 
+/// These queries report something to the node, so they are never queued or dropped.
+constexpr bool reports_to_node(QueryKind kind) {
+  return kind == QueryKind::record || kind == QueryKind::fault;
+}
+
 /// A client's query, and where its reply goes.
 struct AskedQuery {
   Connection connection = 0;
