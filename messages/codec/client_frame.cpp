@@ -82,7 +82,8 @@ RECORD(Query, schema::Query,
   VALUE(seen, Seen)
   VALUE(linearizable, Linearizable)
   VALUE(person, Person)
-  VALUE(is_download, IsDownload))
+  VALUE(is_download, IsDownload)
+  ENUM(role, Role))
 
 RECORD(UploadPart, schema::UploadPart,
   VALUE(upload, Upload)

@@ -107,6 +107,10 @@ RECORD(AcquisitionComplete, schema::AcquisitionComplete,
   VALUE(partial, Partial)
   OMIT_EMPTY(TEXT(dose, Dose, limits::dose_bytes)))
 
+RECORD(RecordDose, schema::RecordDose,
+  STRUCT(exam, Exam)
+  TEXT(dose, Dose, limits::dose_bytes))
+
 RECORD(SetReader, schema::SetReader,
   STRICT_ENUM(mode, Mode)
   STRICT_ENUM(accept, Accept))
@@ -130,14 +134,16 @@ RECORD(Preliminary, schema::ReportText,
   GROUP(epoch, Epoch)
   VALUE(report, Report)
   DATA(text, Text, limits::report_bytes)
-  OMIT_EMPTY(NAME(critical, Critical)))
+  OMIT_EMPTY(NAME(critical, Critical))
+  VALUE(revision, Revision))
 
 RECORD(Sign, schema::ReportText,
   VALUE(exam, Exam)
   GROUP(epoch, Epoch)
   VALUE(report, Report)
   DATA(text, Text, limits::report_bytes)
-  OMIT_EMPTY(NAME(critical, Critical)))
+  OMIT_EMPTY(NAME(critical, Critical))
+  VALUE(revision, Revision))
 
 RECORD(SettleLate, schema::SettleLate,
   VALUE(exam, Exam)
@@ -251,7 +257,8 @@ RECORD(ReviseReport, schema::ReviseReport,
   ENUM(kind, Kind)
   DATA(text, Text, limits::report_bytes)
   OMIT_EMPTY(NAME(critical, Critical))
-  VALUE(drops_critical, DropsCritical))
+  VALUE(drops_critical, DropsCritical)
+  VALUE(revision, Revision))
 
 RECORD(AckCritical, schema::ExamRef,
   FLAT(exam))

@@ -1,5 +1,5 @@
-// What a user can do with an exam, and should know first. The node supplies the facts, and
-// messages/workflow derives the rest.
+// What a user can do with an exam, and should know first. The node runs the room's checks, and
+// messages/workflow adds the forms.
 #pragma once
 
 #include <cstddef>
@@ -13,42 +13,6 @@
 #include "messages/types/time.hpp"
 
 namespace vigie::replies {
-
-/// An input of the room's rules that an exam's other keys do not show.
-enum class Fact : std::uint8_t {
-  unrecognised,
-  // The exam. The first three also hold while it is on hold.
-  regulated,
-  acquisition_begun,
-  images_complete,
-  question_open,
-  answers_full,
-  children_full,
-  reports_full,
-  messages_full,
-  withdrawn,
-  deliverable,
-  reopenable,
-  below_level_9,
-  takes_paragraphs,
-  in_local_room,
-  needs_other_reading,
-  // The person who asks.
-  off_duty,
-  unqualified,
-  other_hospital,
-  claimed_as_regulator,
-  claimed_as_assistant,
-  last_reader,
-  wrote_late,
-  wrote_preliminary,
-  wrote_version,
-  saw_messages,
-  has_exam,
-  has_set_aside,
-  supervised
-};
-std::string_view name_of(Fact value);
 
 /// A command, or one use of a command that has several. @name ActionName
 enum class ActionName : std::uint8_t {
@@ -107,6 +71,21 @@ enum class ActionName : std::uint8_t {
   want_images
 };
 std::string_view name_of(ActionName value);
+
+/// An action whose check passes. @inline
+struct CheckedAction {
+  ActionName name = ActionName::unrecognised;
+  /// If its first field is a choice that the room restricts: the values that pass. @sparse
+  std::vector<std::string> options = {};
+  Extras extras = {};
+};
+
+/// @inline
+struct CheckedActions {
+  std::uint32_t level = 0;  ///< The room's feature level.
+  std::vector<CheckedAction> actions;
+  Extras extras = {};
+};
 
 enum class FieldKind : std::uint8_t {
   unrecognised,

@@ -82,6 +82,12 @@ struct ReportRow {
   bool is_utf8 = true;
   /// Its author did not know of a change of side, procedure or modality. @sparse @tracked
   bool misses_change = false;
+  /// A `late` text that the room did not send: the request had changed, or its author is
+  /// supervised. Unless it is `settled`, its author can send it again after the review. @sparse
+  /// @tracked
+  bool held = false;
+  std::optional<ReportKind> held_as =
+      {};  ///< With `held`: the kind that its author wanted. @tracked
   /// How a local room sent it, if the hospital has nothing else of this text. @tracked
   std::optional<SentAs> sent_as = {};
   /// With `sent_as`: it is late, and another report is current. @tracked
@@ -165,6 +171,8 @@ struct ExamDetail : ExamRow {
   DirectoryName reserved_for;        ///< @tracked
   std::vector<ExamNumber> children;  ///< Its additional readings. @tracked
   std::vector<OpinionRow> opinions;
+  /// In an open supervision: the texts of the original exam that this reading reviews. @sparse
+  std::vector<ReportRow> under_review;
   std::vector<NoteRow> notes;
   std::vector<FindingRow> findings;
   /// `received_at` in federation time. It never changes. @decimal
@@ -175,7 +183,7 @@ struct ExamDetail : ExamRow {
   std::vector<ReportRow> reports;       ///< @tracked
   std::vector<DeliveryRow> deliveries;  ///< @tracked
   std::vector<TimelineRow> timeline;    ///< @tracked
-  using ExamRow::facts;
+  using ExamRow::checked;
   using ExamRow::withheld;
   /// For the duty head: the readers that `direct` accepts now. @no_api
   std::optional<std::vector<DirectoryName>> assignable_readers;

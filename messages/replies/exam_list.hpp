@@ -85,8 +85,8 @@ struct ExamRow {
   /// In a local room, the shared exam of which it is a copy. @tracked
   std::optional<ExamNumber> shared_exam;
   std::optional<Withheld> withheld;
-  /// For the board: the further inputs of the room's rules, for the person who asks. @no_api
-  std::optional<std::vector<Fact>> facts;
+  /// If the query names a `role`: what the room accepts now from the person who asks. @no_api
+  std::optional<CheckedActions> checked;
   /// The commands that you may send for the exam, as far as this reply shows. @board
   std::optional<std::vector<std::string>> allows;
   /// With `role`, the number of unread messages to that role. @board @optional

@@ -196,6 +196,9 @@ struct Query {
 
   isDownload @7 :Bool;
   # The caller makes a file of the reply, such as a PDF. The audit trail records a download.
+
+  role @8 :Role;
+  # If set, each exam in the reply has `checked`: the actions that the person has now in this role.
 }
 
 enum QueryKind {
@@ -570,6 +573,7 @@ struct Command {
     retirePerson @85 :RetirePerson;
     confirmResend @86 :ConfirmResend;
     acceptInvitation @87 :AcceptInvitation;
+    recordDose @88 :RecordDose;
   }
 }
 
@@ -809,6 +813,10 @@ struct ReportText {
   critical @5 :Text;
   # The code of a critical finding that the hospital must acknowledge. For a preliminary report, from
   # level 9 on.
+  revision @6 :UInt32;
+  # From level 11 on: the exam's `revision` as the author saw it; 0: not stated. If the patient, side,
+  # procedure, modality, region or injection has changed since, the text is stored and not sent. The
+  # reply is then `stale` with the reason `request_changed`, and the reader still has the exam.
 }
 
 struct ExamReason {
@@ -909,6 +917,8 @@ struct ReviseReport {
   # withdrawal.
   dropsCritical @5 :Bool;
   # From level 10 on, a correction without `critical` keeps the report's mark unless this is set.
+  revision @6 :UInt32;
+  # As in ReportText; ignored for a withdrawal.
 }
 
 struct ResendReport {
@@ -922,6 +932,13 @@ struct ResendReport {
   # Not empty; stored with the exam.
   record @3 :Data;
   # Left empty by clients, as in Reopen.
+}
+
+struct RecordDose {
+  # From level 11 on: records the radiation dose, without completing the images.
+  exam @0 :ExamRef;
+  dose @1 :Text;
+  # With its unit; 1 to 256 bytes. It replaces an earlier one.
 }
 
 struct AckChange {
@@ -1005,6 +1022,10 @@ enum TaskKind {
   # Nothing has happened to the exam for a week.
   imagesStalled @27;
   # The images have stopped without completing the exam, or a reader has declined them.
+  unapprovedScan @28;
+  # The hospital reports a scan without a protocol, on hold or past a change, or an impossible dose.
+  unsentRevision @29;
+  # A supervised reader's addendum or correction waits for its review, or to be sent again after it.
 }
 
 struct CloseTask {
@@ -1967,6 +1988,7 @@ enum EventKind {
   refusalsChanged @107;
   resendNeeded @108;
   resendConfirmed @109;
+  reportHeld @110;
 }
 
 struct Event {

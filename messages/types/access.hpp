@@ -33,6 +33,7 @@ struct Viewer {
   Disclosure of_others = Disclosure::hidden;
   bool has_caseload = false;  ///< sees their own exams, and any other with a stated reason
   std::string post = {};      ///< of their session, if the caller knows it; for the audit trail
+  Role acts_as = Role::none;  ///< Query::role; it grants nothing
 
   bool may_ask(QueryKind kind) const { return queries.contains(kind); }
   /// For an exam of that hospital, before the caseload and a reason count.

@@ -142,6 +142,12 @@ struct AcquisitionComplete {
   std::string dose = {};  ///< with its unit; replaces an earlier one; level 9
   bool operator==(const AcquisitionComplete&) const = default;
 };
+/// Says nothing about the images. Level 11.
+struct RecordDose {
+  ExamRef exam;
+  std::string dose;  ///< with its unit; replaces an earlier one
+  bool operator==(const RecordDose&) const = default;
+};
 
 // Reading.
 struct SetReader {
@@ -171,7 +177,8 @@ struct Preliminary {
   Epoch epoch;
   ReportId report;
   std::string text;
-  std::string critical = {};  ///< as in Sign
+  std::string critical = {};   ///< as in Sign
+  std::uint32_t revision = 0;  ///< as in Sign
   bool operator==(const Preliminary&) const = default;
 };
 /// A validated report. Kept whatever its epoch (T16b).
@@ -180,7 +187,8 @@ struct Sign {
   Epoch epoch;
   ReportId report;
   std::string text;
-  std::string critical = {};  ///< coded finding that the hospital must acknowledge; empty: none
+  std::string critical = {};   ///< coded finding that the hospital must acknowledge; empty: none
+  std::uint32_t revision = 0;  ///< Stops::revision() as its author saw it; 0: not stated; level 11
   bool operator==(const Sign&) const = default;
 };
 /// The reader's choice about a LATE report of another (T16b).

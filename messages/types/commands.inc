@@ -269,3 +269,6 @@ COMMAND(ConfirmResend, confirm_resend, nothing, (regulator, assistant, duty_head
 COMMAND(AcceptInvitation, accept_invitation, nothing, (board),
         "confirms the key of an invited person, and ends the invitation",
         "")
+COMMAND(RecordDose, record_dose, own_exam, (technologist, gateway, regulator),
+        "records the radiation dose, without completing the images",
+        "dose enregistrée")

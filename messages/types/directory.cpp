@@ -31,41 +31,10 @@ std::string_view name_of(Role role) {
 }
 
 Role owner_of(TaskKind kind) {
-  switch (kind) {
-    case TaskKind::undelivered:
-      return Role::support;
-    case TaskKind::call_hospital:
-    case TaskKind::identity:
-    case TaskKind::review_change:
-    case TaskKind::urgency_asked:
-    case TaskKind::phone_hospital:
-    case TaskKind::study_identity:
-    case TaskKind::study_offered:
-    case TaskKind::study_gone:
-    case TaskKind::unread_message:
-    case TaskKind::order_awaited:
-    case TaskKind::phoned_before:
-    case TaskKind::stale_exam:
-    case TaskKind::images_stalled:
-      return Role::regulator;
-    case TaskKind::images_after_report:
-    case TaskKind::ack_change:
-    case TaskKind::phone_preliminary:
-      return Role::reader;
-    case TaskKind::new_report:
-    case TaskKind::hand_over:
-    case TaskKind::settle_late:
-    case TaskKind::review_local:
-    case TaskKind::local_conflict:
-    case TaskKind::refused_message:
-      return Role::duty_head;
-    case TaskKind::none:
-    case TaskKind::call_technologist:
-    case TaskKind::find_patient:
-    case TaskKind::call_reader:
-    case TaskKind::critical_result:
-      break;
-  }
+#define TASK(name, owner) \
+  if (kind == TaskKind::name) return Role::owner;
+#include "messages/types/tasks.inc"
+#undef TASK
   return Role::assistant;
 }
 

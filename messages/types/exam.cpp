@@ -22,34 +22,11 @@ constexpr std::array<std::string_view, exam_state_count> states = {
 constexpr std::array<std::string_view, filter_count> filters = {
     "eligible", "modality", "skill",      "age",      "group",  "site_unreachable",
     "not_free", "excluded", "privileges", "reserved", "roster", "shift_end"};
-constexpr std::array<std::string_view, task_kind_count> task_kinds = {"none",
-                                                                      "call_technologist",
-                                                                      "find_patient",
-                                                                      "call_reader",
-                                                                      "critical_result",
-                                                                      "undelivered",
-                                                                      "call_hospital",
-                                                                      "images_after_report",
-                                                                      "new_report",
-                                                                      "hand_over",
-                                                                      "identity",
-                                                                      "review_change",
-                                                                      "ack_change",
-                                                                      "urgency_asked",
-                                                                      "phone_hospital",
-                                                                      "settle_late",
-                                                                      "study_identity",
-                                                                      "study_offered",
-                                                                      "study_gone",
-                                                                      "unread_message",
-                                                                      "phone_preliminary",
-                                                                      "review_local",
-                                                                      "local_conflict",
-                                                                      "refused_message",
-                                                                      "order_awaited",
-                                                                      "phoned_before",
-                                                                      "stale_exam",
-                                                                      "images_stalled"};
+constexpr std::array<std::string_view, task_kind_count> task_kinds = {
+#define TASK(name, owner) #name,
+#include "messages/types/tasks.inc"
+#undef TASK
+};
 constexpr std::array<std::string_view, 5> verdicts = {"none", "positive", "negative", "doubt",
                                                       "unknown"};
 constexpr std::array<std::string_view, 5> study_states = {"none", "growing", "quiet", "gone",

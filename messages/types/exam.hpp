@@ -199,36 +199,11 @@ struct TimelineItem {
 
 /// What somebody has to do about an exam, by when. Numbers are stable.
 enum class TaskKind : std::uint8_t {
-  none,
-  call_technologist,    ///< the protocol was not acknowledged (T6)
-  find_patient,         ///< no image came (T9)
-  call_reader,          ///< his lease ended on a P0 or P1 (T14)
-  critical_result,      ///< to be acknowledged by the hospital
-  undelivered,          ///< a report does not arrive (T17)
-  call_hospital,        ///< tell the result on the phone: it does not arrive (T17)
-  images_after_report,  ///< the author looks at what came late (T30)
-  new_report,           ///< the only report was withdrawn (T27)
-  hand_over,            ///< its hospital's guard is over and it is unread: kept or given (O17)
-  identity,             ///< its number is another patient's too: the same one, or another?
-  review_change,        ///< the order changed after the protocol, or a message was set aside
-  ack_change,           ///< the report's author has not acknowledged such a change
-  urgency_asked,        ///< the hospital asks for a higher urgency than it may set
-  phone_hospital,       ///< a P0 or P1 waits for images, and its hospital's centre is lost
-  settle_late,          ///< a late report stands beside one that another reader signed
-  study_identity,       ///< a study has the exam's number, but not clearly its patient
-  study_offered,        ///< a study of its patient may be its own: link it?
-  study_gone,           ///< the PACS no longer has a linked study
-  unread_message,       ///< a message on a reported exam has not been read
-  phone_preliminary,    ///< a report signed in a local room went out as preliminary: phone it
-  review_local,         ///< a reader regulated or steered the exam in a local room
-  local_conflict,       ///< a local room and the shared room disagree; the notes say on what
-  refused_message,      ///< an HL7 message was acknowledged locally, and refused after the return
-  order_awaited,        ///< a phoned exam is reported, and still has no written order
-  phoned_before,        ///< this may be the order of a phoned exam that is already reported
-  stale_exam,           ///< nothing has happened to it for a week: finish it or end it
-  images_stalled        ///< its images have stopped without completing it, or were declined (T10)
+#define TASK(name, owner) name,
+#include "messages/types/tasks.inc"
+#undef TASK
 };
-inline constexpr int task_kind_count = 28;
+inline constexpr int task_kind_count = 30;
 /// Open until somebody of its owner's role (owner_of()), or what it waited for, closes it; past
 /// `due` it rings at the duty head's, once.
 struct Task {
@@ -385,7 +360,7 @@ struct Exam {
   Purpose purpose = Purpose::none;
   bool is_mandatory = false;      ///< a child without which its parent is not signed
   ExamId parent;                  ///< of a child
-  std::vector<ExamId> children;   ///< at most limits::children_count
+  std::vector<ExamId> children;   ///< at most limits::children_max
   std::vector<Task> tasks;        ///< open ones, at most one of a kind
   std::vector<Note> notes;        ///< the newest limits::notes_count
   std::vector<Finding> findings;  ///< at most limits::findings_count
@@ -403,6 +378,10 @@ struct Exam {
   // From level 10 on.
   Stops stops = {};
   std::vector<std::string> unlinked_studies = {};  ///< local room only: the UIDs unlinked there
+  // From level 11 on.
+  /// Texts that were stored instead of sent, each with the kind that its author wanted.
+  /// Unless `settled`, one waits for its review and to be sent again (R13, T48).
+  std::vector<Report> held_texts = {};
   bool operator==(const Exam&) const = default;
 };
 

@@ -167,6 +167,7 @@ struct ReviseReport {
   std::string critical = {};  ///< as in Sign; ignored for a withdrawal
   /// From level 10 on, a correction without `critical` keeps the report's mark unless this is set.
   bool drops_critical = false;
+  std::uint32_t revision = 0;  ///< as in Sign; ignored for a withdrawal
   bool operator==(const ReviseReport&) const = default;
 };
 /// Makes deliveries pending again. Later versions follow the one that is sent again, so that the

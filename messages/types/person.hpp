@@ -37,6 +37,11 @@ inline constexpr int role_count = 16;  ///< Set<Role> and CommandInfo::roles hav
 std::string_view name_of(Role role);
 /// Whose task that is.
 Role owner_of(TaskKind kind);
+/// A regulator also closes the assistant's tasks, and the duty head all.
+constexpr bool may_close(Role role, Role owner) {
+  return role == owner || role == Role::duty_head ||
+         (role == Role::regulator && owner == Role::assistant);
+}
 bool role_of(std::string_view name, Role& out);
 
 /// How far a reader's training is (domain R13). Numbers are stable.

@@ -16,62 +16,9 @@ namespace vigie {
 
 /// Why something was refused or failed. What to do about each: errc_info().
 enum class Errc : std::uint16_t {
-  ok = 0,
-  // What was sent (1..19): sending the same again cannot succeed.
-  malformed = 1,
-  too_large = 2,
-  wrong_version = 3,
-  unauthorised = 4,
-  unknown_key = 5,
-  wrong_federation = 6,
-  unknown_command = 7,
-  level_too_low = 8,
-  bad_value = 9,
-  duplicate_site = 10,
-  // What the room answers (20..49): nothing was changed.
-  stale = 20,
-  superseded = 21,
-  request_reused = 22,
-  old_request = 23,
-  retry_from = 24,
-  no_session = 25,
-  unknown_exam = 26,
-  wrong_state = 27,
-  not_holder = 28,
-  not_eligible = 29,
-  site_full = 30,
-  unknown_establishment = 31,
-  modality_excluded = 32,
-  limit_reached = 33,
-  already_final = 34,
-  unknown_protocol = 35,
-  acquisition_begun = 36,
-  busy_reader = 37,
-  unknown_person = 38,
-  gap = 39,
-  unknown_key_order = 40,
-  other_patient = 41,
-  reason_required = 42,
-  erased = 43,
-  moved = 44,
-  // Not now (50..69): try again, with the same request number.
-  no_leader = 50,
-  busy = 51,
-  stopping = 52,
-  timeout = 53,
-  unreachable = 54,
-  kept = 55,
-  // This machine (70..89): for the one who runs the site.
-  disk_full = 70,
-  io_error = 71,
-  corrupt = 72,
-  foreign_folder = 73,
-  locked = 74,
-  port_in_use = 75,
-  bad_configuration = 76,
-  not_found = 77,
-  quarantined = 78,
-  apply_halted = 79,
+#define ERRC(number, code, ...) code = number,
+#include "messages/types/errors.inc"
+#undef ERRC
 };
 
 /// A code's name, text and advice, for logs, the wire's documentation and people.

@@ -1,4 +1,4 @@
-// The wording that the room stores, for reasons that are shown in other words (reason.cpp).
+// The wording that the room stores, for reasons that are shown in other words (reasons.inc).
 // Never change a row: a replayed journal would get another digest.
 {Why::off_duty, "%1: the duty is not yours"},
 {Why::another_centre, "another centre"},

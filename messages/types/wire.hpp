@@ -19,7 +19,7 @@ namespace vigie {
 inline constexpr std::uint16_t protocol_version_min = 1;
 inline constexpr std::uint16_t protocol_version = 1;
 /// The room's level that this build can apply.
-inline constexpr Level level_max{10};
+inline constexpr Level level_max{11};
 /// From this level on, every node can receive a directory above limits::directory_frame_bytes.
 inline constexpr Level large_directory_level{9};
 
@@ -142,6 +142,7 @@ struct Query {
   std::string reason = {};    ///< why an exam outside the person's own work is opened; recorded
   PersonId person = {};       ///< for whom a concentrator asks; ignored for other keys
   bool is_download = false;   ///< the reply becomes a file; the audit trail says so
+  Role role = Role::none;     ///< exams then list the actions that the person has in this role
   bool operator==(const Query&) const = default;
 };
 

@@ -1,7 +1,5 @@
-// The table of what a person can do with an exam. The board sends the actions that are valid now
-// to the browser, which draws them, and the consoles take their commands and help from it.
-//
-// The room still decides. tests/nodes/board/actions_test.cpp checks that the two agree.
+// The forms of what a person can do with an exam. The board sends the browser those whose check in
+// the room passes, and the consoles take their commands and help from the same table.
 #pragma once
 
 #include <optional>
@@ -27,13 +25,8 @@ struct Situation {
   Role role = Role::none;
   bool has_local_room = false;  ///< the user's centre has one
 
-  /// ExamState::closed for any exam of the archive, even a cancelled one.
-  ExamState state() const;
-  bool has(replies::Fact fact) const;
-  bool has(ExamFlag flag) const { return exam.has(flag); }
-  bool has(TaskKind task) const { return exam.has(task); }
-  bool has(ExamState wanted) const { return state() == wanted; }
-  bool is_hospital() const { return role == Role::requester || role == Role::technologist; }
+  /// Null unless the node says that its check passes.
+  const replies::CheckedAction* checked(replies::ActionName name) const;
 };
 
 /// A value that the user supplies.
@@ -41,7 +34,6 @@ struct FieldDefinition {
   std::string_view key;  ///< the command's member
   replies::FieldKind kind = replies::FieldKind::text;
   std::size_t bytes_max = 0;
-  /// The values that are valid now.
   std::vector<std::string> (*options)(const Situation&) = nullptr;
   bool is_optional = false;
   /// If set, the field is asked only when the action's first field has this value.
@@ -64,44 +56,32 @@ struct ConsoleStep {
   std::string_view variant = {};  ///< distinguishes the steps of one action
 };
 
-using States = Set<ExamState, std::uint32_t>;
-
-/// The states in which the room accepts a command from some roles.
-struct Permission {
-  Set<Role> roles;
-  std::uint32_t states = 0;  ///< States::bits
-};
+constexpr Set<Role> by(auto... roles) { return Set<Role>::of(roles...); }
 
 struct ActionDefinition {
   replies::ActionName name;
   CommandNumber command;
-  std::vector<Permission> permissions;
-  /// What must have happened to the exam, such as the request that the action answers.
-  bool (*occasion)(const Situation&) = nullptr;
-  /// The rest of the room's rule. An action that would change nothing is not valid either.
-  bool (*condition)(const Situation&) = nullptr;
   Json fixed = {};  ///< constant members of the command
   /// Members of the command that repeat what the user was shown.
   Json (*shown)(const Situation&) = nullptr;
   std::vector<FieldDefinition> fields = {};
   bool is_dangerous = false;
   std::vector<ConsoleCommand> console = {};
-  bool is_in_allows = true;  ///< see allowed_commands()
   std::vector<ConsoleStep> steps = {};
-
-  bool is_for(Role role) const;
 };
 
-/// In the order of the consoles' help. A name occurs at most once for each role.
+/// In the order of the consoles' help. `cancel` has a row for each of its two words.
 std::span<const ActionDefinition> action_table();
-
-/// Whether the role has the action in that state or, without one, in any state. This is all that an
-/// event lets a client check: the action's other conditions need the exam.
-bool permits(replies::ActionName action, Role role, std::optional<ExamState> state = {});
+std::string command_name(CommandNumber command);
 
 /// The actions that the room accepts now.
 std::vector<replies::Action> valid_actions(const Situation& situation);
 
+// action_outline.cpp
+/// Whether the role can ever have the action in that state or, without one, in any state.
+bool permits(replies::ActionName action, Role role, std::optional<ExamState> state = {});
+/// For an older node, which checks no actions. In doubt an action is offered, and the room decides.
+bool is_likely(replies::ActionName action, const Situation& situation);
 /// The API's older `allows`: the commands whose permission and occasion hold for one of `roles`, in
 /// the order of their numbers, then close_task if there is a task. The room may still refuse them.
 std::vector<std::string> allowed_commands(Situation situation, Set<Role> roles);

@@ -77,6 +77,7 @@ Alert regulation_task_alert(TaskKind task, Urgency urgency, bool is_overdue) {
     case TaskKind::call_hospital:
     case TaskKind::study_gone:
     case TaskKind::unread_message:
+    case TaskKind::unapproved_scan:
       return Alert::chime;
     default:
       return is_overdue ? Alert::chime : Alert::notice;
@@ -359,11 +360,6 @@ Alert exam_alert(const replies::ExamDetail& exam, Role role) {
 
 std::uint32_t unread_count(const replies::ExamRow& exam, Role role) {
   return exam.unread_for(addressee_of(role));
-}
-
-bool may_close(Role role, Role owner) {
-  return role == Role::duty_head || owner == role ||
-         (role == Role::regulator && owner == Role::assistant);
 }
 
 bool asks_vital(const Event& event) {

@@ -57,8 +57,6 @@ Alert exam_alert(const replies::ExamDetail& exam, Role role);
 /// How many of the exam's messages to that role are unread.
 std::uint32_t unread_count(const replies::ExamRow& exam, Role role);
 
-/// A regulator may also close an assistant's tasks, and the duty head any.
-bool may_close(Role role, Role owner);
 /// A hospital asked for P0, which only a regulator may grant. The exam is a P1 meanwhile.
 bool asks_vital(const Event& event);
 /// Some hospitals announce all their exams. Such an exam starts on hold and ends by itself.

@@ -73,6 +73,7 @@ constexpr std::pair<EventKind, std::string_view> english_events[] = {
     {EventKind::refusals_changed, "list of refused messages changed"},
     {EventKind::resend_needed, "messages must be resent"},
     {EventKind::resend_confirmed, "resending confirmed"},
+    {EventKind::report_held, "text stored, NOT SENT"},
     {EventKind::resend_asked, "resend requested"}};
 
 const Label* find_label(Group group, std::string_view name) {
@@ -139,6 +140,7 @@ Emphasis emphasis_of(Group group, std::string_view name) {
 
 std::string report_standing(const replies::ExamRow& exam, const replies::ReportRow& report) {
   const std::string kind = report.extras.name("kind", report.kind);
+  if (report.held) return report.settled ? "held" : "held_for_review";
   if (report.kind == ReportKind::late) {
     // A node also sends a stored report as preliminary, and the room does not learn of that.
     if (!report.sent_as) return exam.has(ExamFlag::read_twice) ? "late_unsure" : kind;

@@ -4,6 +4,8 @@
 
 #include "messages/hl7/reports/report_changes.hpp"
 #include "messages/hl7/reports/report_sections.hpp"
+#include "messages/support/text.hpp"
+#include "messages/workflow/labels.hpp"
 
 namespace vigie::presentation {
 namespace {
@@ -12,6 +14,22 @@ std::vector<replies::TextRun> reply_runs(const std::vector<hl7::TextRun>& runs) 
   std::vector<replies::TextRun> out;
   for (const hl7::TextRun& run : runs) out.push_back({run.text, run.is_changed});
   return out;
+}
+
+/// "côté GAUCHE → DROIT" of the room's "side: left -> right".
+std::string change_label(const std::string& change, Language language) {
+  const std::size_t colon = change.find(": "), arrow = change.find(" -> ");
+  const std::string concern = change.substr(0, colon);
+  std::string text = label(Group::concern, concern, language);
+  for (const Group group : {Group::side, Group::modality, Group::region}) {
+    if (concern != name_of(group) || arrow == change.npos) continue;
+    const auto value = [&](const std::string& name) {
+      return has_label(group, name) ? label(group, name, language) : "?";
+    };
+    text += ' ' + value(change.substr(colon + 2, arrow - colon - 2)) + " → " +
+            value(change.substr(arrow + 4));
+  }
+  return text;
 }
 
 }  // namespace
@@ -42,6 +60,18 @@ std::vector<replies::ReportChange> report_changes(const replies::ExamDetail& exa
     changes.push_back({passage.heading, reply_runs(passage.before), reply_runs(passage.after)});
   }
   return changes;
+}
+
+std::string unsent_text_reason(Reason reason, Language language) {
+  if (reason.why == Why::awaits_review) return text_of(reason, language);
+  if (reason.why == Why::kept_preliminary)
+    return text_of(reason, language) + ". " + label(Group::code, "sign_again", language);
+  if (reason.why != Why::request_changed || reason.about.size() < 2) return {};
+  std::vector<std::string> changes;
+  for (const std::string& change : support::split(reason.about[1], ";"))
+    changes.push_back(change_label(change.substr(change.starts_with(' ') ? 1 : 0), language));
+  reason.about[1] = support::join(changes, ", ");
+  return text_of(reason, language);
 }
 
 }  // namespace vigie::presentation

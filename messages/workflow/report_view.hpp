@@ -6,6 +6,7 @@
 
 #include "messages/replies/exam.hpp"
 #include "messages/replies/order.hpp"
+#include "messages/types/reason.hpp"
 
 namespace vigie::presentation {
 
@@ -15,5 +16,8 @@ std::vector<replies::ReportPart> report_parts(std::string_view text);
 /// Empty unless `report`, one of the exam's, is a correction.
 std::vector<replies::ReportChange> report_changes(const replies::ExamDetail& exam,
                                                   const replies::ReportRow& report);
+
+/// Why the room has stored a text instead of sending it, for its author; empty for other reasons.
+std::string unsent_text_reason(Reason reason, Language language);
 
 }  // namespace vigie::presentation

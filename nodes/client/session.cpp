@@ -290,8 +290,9 @@ void Session::answered(Sent& sent, const Answer& answer) {
   }
   // The centre files what it keeps, whatever has become of the exam by now.
   const Why why = answer.reason.why;
-  const bool is_his_still = why == Why::kept_preliminary || why == Why::filed_late;  // to be signed
-  const bool is_last_word = answer.code == Errc::ok || answer.code == Errc::stale || is_his_still;
+  const bool must_resend =
+      why == Why::kept_preliminary || why == Why::filed_late || why == Why::awaits_review;
+  const bool is_last_word = answer.code == Errc::ok || answer.code == Errc::stale || must_resend;
   finish(sent, is_last_word ? answer : told_of(sent.is_kept, answer));
 }
 

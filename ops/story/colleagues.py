@@ -96,6 +96,7 @@ class Colleagues:
             self.do(REGULATOR, "refuse", exam=exam, reason=reason, called_back=True)
 
     def acquire(self, exam: str, hospital: str, modality: str) -> None:
+        self.do_if_offered(self.technologists[hospital], "technologist", exam, "ack_change")
         self.do(self.technologists[hospital], "acquisition_complete", exam=exam,
                 images=IMAGES.get(modality, 2))
 

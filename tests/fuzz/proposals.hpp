@@ -341,6 +341,7 @@ class Proposals {
     if (number == Command(RetirePerson{}).index()) return RetirePerson{person()};
     if (number == Command(ConfirmResend{}).index()) return ConfirmResend{{301}, {9004}};
     if (number == Command(AcceptInvitation{}).index()) return AcceptInvitation{{1}, {2}};
+    if (number == Command(RecordDose{}).index()) return RecordDose{ref(), reason()};
     if (number == Command(MoveSite{}).index()) return MoveSite{text(), text()};
     if (number == Command(Forget{}).index()) {
       if (in_.chance(30)) return Forget{{in_.number(room_.applied().value)}, 1};

@@ -19,6 +19,7 @@ Directory directory_with_all_roles() {
   directory.calendars.front().turns.resize(48);
   for (Person& person : directory.people) {
     if (person.roles.contains(Role::support)) person.roles.add(Role::auditor);
+    if (person.id.value == people_count) person.privileges[0].status = PrivilegeStatus::supervised;
   }
   return directory;
 }

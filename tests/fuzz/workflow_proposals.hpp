@@ -101,6 +101,10 @@ class WorkflowProposals : private Proposals {
   ReportId new_report() const {
     return {((std::uint64_t{only_site_.value} + 1) << 32) + room_.applied().value};
   }
+  /// Unstated, stale or current. It reads no input, so the corpus keeps its meaning.
+  std::uint32_t revision(const Exam& subject) const {
+    return static_cast<std::uint32_t>(room_.applied().value % (subject.stops.revision() + 1));
+  }
 
   Submit new_order() {
     Request order = request();
@@ -140,12 +144,19 @@ class WorkflowProposals : private Proposals {
         return Resume{id};
       case ExamState::validated:
       case ExamState::delivered:
-        return ReviseReport{id, new_report(), static_cast<ReportKind>(4 + in_.below(3)), "text"};
+        return ReviseReport{
+            id,    new_report(),     static_cast<ReportKind>(4 + in_.below(3)), "text", "",
+            false, revision(subject)};
       case ExamState::refused:
       case ExamState::cancelled:
         return new_order();
       default:
-        return Sign{id, subject.epoch, new_report(), "text", in_.chance(80) ? "" : "bleed"};
+        return Sign{id,
+                    subject.epoch,
+                    new_report(),
+                    "text",
+                    in_.chance(80) ? "" : "bleed",
+                    revision(subject)};
     }
   }
 
@@ -219,10 +230,10 @@ class WorkflowProposals : private Proposals {
   Command recent_command() {
     using enum CommandNumber;
     constexpr CommandNumber numbers[] = {
-        note_study,         note_study,          note_study,           settle_study,
-        note_finding,       post_message,        read_messages,        forget,
-        publish_roster,     set_objection,       note_refused_message, remember,
-        note_refused_order, clear_refused_orders};
+        note_study,         note_study,           note_study,           settle_study,
+        note_finding,       post_message,         read_messages,        forget,
+        publish_roster,     set_objection,        note_refused_message, remember,
+        note_refused_order, clear_refused_orders, record_dose};
     return numbered_command(static_cast<std::uint16_t>(numbers[in_.below(std::size(numbers))]));
   }
 

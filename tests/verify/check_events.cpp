@@ -37,8 +37,8 @@ std::vector<std::string_view> makers_of(EventKind kind) {
       return {"take_over"};
     case EventKind::order_linked:
       return {"link_order"};
-    case EventKind::read_asked:
-      return {"ask_read", "sign", "settle_late", "file_report"};  // of who is supervised
+    case EventKind::read_asked:  // also a review, or the reading that follows a withdrawal
+      return {"ask_read", "sign", "settle_late", "file_report", "revise_report", "close_task"};
     case EventKind::duty_offered:
       return {"offer_duty"};
     case EventKind::exam_handed_over:

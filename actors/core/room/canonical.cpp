@@ -258,12 +258,26 @@ void fields(F&& f, RevisionsTail<T> tail) {
   for (auto& report : tail.exam.reports) f(report.revision);
 }
 
+template <Is<Exam> T>
+struct HeldTail {
+  T& exam;
+
+  bool is_empty() const { return exam.held_texts.empty(); }
+};
+template <class F, class T>
+void fields(F&& f, HeldTail<T> tail) {
+  f(tail.exam.held_texts);
+  for (auto& text : tail.exam.held_texts) f(text.revision);
+}
+
 template <class F, Is<Exam> T>
 void fields_and_tails(F& f, T& x) {
   fields(f, x);
   Level9Tail<T> level_9{x};
   RevisionsTail<T> revisions{x};
-  f.tails(level_9, x.local, x.stops, revisions, x.unlinked_studies);  // append a new member here
+  HeldTail<T> held{x};
+  // Append a new member here.
+  f.tails(level_9, x.local, x.stops, revisions, x.unlinked_studies, held);
 }
 
 }  // namespace

@@ -378,7 +378,7 @@ constexpr Skill last_of(Skill) { return Skill::paediatric; }
 constexpr ExamState last_of(ExamState) { return ExamState::suspended; }
 constexpr ExamFlag last_of(ExamFlag) { return ExamFlag{0xffff'ffff}; }
 constexpr ReportKind last_of(ReportKind) { return ReportKind::withdrawal; }
-constexpr TaskKind last_of(TaskKind) { return TaskKind::images_stalled; }
+constexpr TaskKind last_of(TaskKind) { return TaskKind{task_kind_count - 1}; }
 constexpr Verdict last_of(Verdict) { return Verdict::unknown; }
 constexpr StudyState last_of(StudyState) { return StudyState::gone; }
 constexpr Filter last_of(Filter) { return Filter::shift_end; }

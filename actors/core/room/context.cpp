@@ -106,7 +106,7 @@ void enter(Context& ctx, Exam& exam, ExamState state) {
   exam.reminders = 0;
 }
 
-bool may_speak_for(const Context& ctx, EstablishmentId establishment) {
+bool may_speak_for(const Attempt& ctx, EstablishmentId establishment) {
   const Person* person = ctx.directory().person(ctx.by);
   return !person || !person->establishment || person->establishment == establishment;
 }

@@ -6,6 +6,7 @@
 #include <string_view>
 #include <vector>
 
+#include "actors/core/room/checks.hpp"
 #include "actors/core/room/levels.hpp"
 #include "actors/core/room/state.hpp"
 #include "messages/types/event.hpp"
@@ -59,6 +60,10 @@ struct Context {
   Epoch epoch() const { return {state.local_room(), index.value}; }
   UtcTime utc() const { return state.utc(at); }
   FedTime fed(UtcTime when) const { return state.fed(when); }
+  /// An effect can call whatever a check can.
+  operator Attempt() const {  // NOLINT(google-explicit-constructor)
+    return {state, by, role, proposal.session, exam, levels::refuses_unsafe(level())};
+  }
 };
 
 /// Why it is so, in code and in words.
@@ -122,15 +127,12 @@ inline bool is_reason(const std::string& text) {
   return !text.empty() && text.size() <= limits::name_bytes;
 }
 /// Of a question or a phoned result.
-inline std::size_t paragraph_bytes_max(const Context& ctx) {
+inline std::size_t paragraph_bytes_max(const Attempt& ctx) {
   return levels::takes_paragraphs(ctx.level()) ? limits::paragraph_bytes : limits::name_bytes;
 }
-inline Answer refuse_paragraph(const Context& ctx, Why below_level_10) {
+inline Answer refuse_paragraph(const Attempt& ctx, Why below_level_10) {
   if (!levels::takes_paragraphs(ctx.level())) return refuse(Errc::bad_value, below_level_10);
   return refuse(Errc::bad_value, Why::paragraph_size, {std::to_string(limits::paragraph_bytes)});
-}
-inline bool is_refused_as_rtf(const Context& ctx, std::string_view report) {
-  return levels::refuses_rich_text(ctx.level()) && report.find("{\\rtf") != std::string_view::npos;
 }
 inline Answer refuse_reason() { return refuse(Errc::bad_value, Why::reason_size); }
 
@@ -148,6 +150,10 @@ inline bool is_being_read(const Exam& exam) {
   return is_in_hand(exam.state) || exam.state == ExamState::suspended;
 }
 
+inline bool has_begun(const Exam& exam) {
+  return stage_of(exam) > ExamState::protocolled || exam.first_image_at;
+}
+
 /// Moves `exam` on: state, since when, reminders.
 void enter(Context& ctx, Exam& exam, ExamState state);
 
@@ -158,7 +164,7 @@ inline bool is_another(const PatientKey& one, const PatientKey& other) {
   return one && other && one != other;
 }
 /// False when the sender belongs to another hospital than `establishment`.
-bool may_speak_for(const Context& ctx, EstablishmentId establishment);
+bool may_speak_for(const Attempt& ctx, EstablishmentId establishment);
 /// The agreement that covers the exam's modality, in force when it came, or else now: its provider
 /// groups are kept for this exam's life. Flags the exam when there is none, and with a reason when
 /// its hospital is not authorised for the modality. @return it; nullptr: none.
@@ -169,8 +175,7 @@ inline void set_flag(Exam& exam, ExamFlag flag, bool on) {
   exam.flags = static_cast<ExamFlag>(on ? bits | one : bits & ~one);
 }
 
-/// Each command has its rule, on_NAME, in the file of what it is about. obey() finds first what its
-/// row of commands.inc wants found, or refuses it.
+/// on_NAME is a command's effect. obey() calls it if check_command() has no objection.
 #define COMMAND(Type, name, ...)                       \
   Answer on_##name(Context& ctx, const Type& command); \
   Answer obey(Context& ctx, const Type& command);
@@ -196,10 +201,6 @@ void take_announced(Context& ctx, Exam& exam);
 void apply_changed_order(Context& ctx, Exam& exam, const Request& newer,
                          const Assessment& assessment);
 // steering.cpp
-/// What no duty head's word overrules: privileges, age, a centre out of reach.
-Filter why_not_directed(const State& state, const Exam& exam, const Session& session);
-/// The reader has a P2 or P3, and has set no other exam aside.
-bool may_set_aside(const State& state, const Session& reader);
 /// A hospital releases only its own hold, never that of a regulator or the duty head.
 bool is_held_by_hospital(const Exam& exam);
 void change_urgency(Context& ctx, Exam& exam, Urgency urgency);
@@ -228,22 +229,6 @@ void ring_tasks(Context& ctx, Exam& exam);
 /// Ends an entry: opens and closes the tasks that follow from an exam's state, whichever command or
 /// deadline changed it.
 void update_derived_tasks(Context& ctx);
-// children.cpp
-/// Is there a reading without which it may not be signed?
-bool has_open_mandatory(const State& state, const Exam& exam);
-/// R13: its author is not autonomous for it, and nobody has read it again.
-bool needs_supervision(const State& state, const Exam& exam, PersonId author);
-void ask_supervision(Context& ctx, ExamId exam);
-/// F8: a colleague reads it too, where its protocol wants it. @param exam Being read since now.
-void invite_colleague(Context& ctx, ExamId exam);
-/// Its report goes to its parent.
-void child_was_read(Context& ctx, Exam& child);
-/// True if its report was withdrawn, and no reading that replaces it is under way.
-bool needs_replacement(const State& state, const Exam& parent);
-/// Starts the reading that replaces the withdrawn report of `parent`, unless one is under way.
-void ask_replacement(Context& ctx, ExamId parent);
-/// Cancels that reading if it is still open.
-void cancel_replacement(Context& ctx, const Exam& parent);
 // messages.cpp
 /// When an unread message on a reported exam becomes a task; 0: never.
 FedTime message_due(const Exam& exam);
@@ -278,12 +263,9 @@ void site_is_back(Context& ctx, SiteId site);
 /// Nobody is there any more: its offers return at once, what it owes hospitals goes to other doors.
 void leave_door(Context& ctx, SiteId door);
 // regulation.cpp
-/// The session and its pair's: who regulates at one post of a centre is one unit (R1).
-bool is_one_unit(const State& state, SessionId a, SessionId b);
-/// A question that its hospital has not answered, whatever the exam's state is by now.
-bool is_asked(const State& state, const Exam& exam);
 /// Names the exam's protocol, the next version, and what follows from it.
 void set_protocol(Context& ctx, Exam& exam, const Protocol& protocol);
+void release_claim(Context& ctx, Exam& exam, const char* why = "");
 void release_claims(Context& ctx, SessionId session);
 // assignment.cpp
 /// T10: the exam enters the waiting room, to be given.
@@ -313,26 +295,11 @@ void give_to_free(Context& ctx);
 /// What comes when an exam has left his hand: what he had set aside, or the first he may read.
 void next_for(Context& ctx, SessionId session);
 // reading.cpp
-/// Takes up again what he had set aside.
-Answer resume_reading(Context& ctx, const Exam& exam);
 void bring_back(Context& ctx, Exam& exam);
 /// What he had set aside was his to read; away, he does not.
 void return_set_aside(Context& ctx, SessionId session);
 /// Not to him again.
 void exclude(Exam& exam, PersonId reader);
-// reports.cpp
-/// T16: `report` is the exam's first version. Frees the reader who had it, and gives them the next.
-void validate(Context& ctx, Exam& exam, Report report);
-/// Beside the exam, shown to whoever has it now (T16b). Not lost when there are too many.
-Answer keep_late(Context& ctx, Exam& exam, Report report);
-// after_report.cpp
-ReportVersion next_version(const Exam& exam);
-/// Adds `report`, whose kind is set, as the next version of a signed exam and delivers it.
-void add_version(Context& ctx, Exam& exam, Report report);
-/// Requires the hospital's acknowledgement if `report` has a critical result.
-void raise_critical(Context& ctx, Exam& exam, const Report& report);
-// resend.cpp
-std::optional<Answer> why_not_resent(const State& state, const Exam& exam, ReportVersion asked);
 // reopen.cpp
 /// Decodes the archive record of a closed exam, after checking it against the stored hash.
 Result<Exam> read_archived(const Context& ctx, ExamId id, const std::string& record);
@@ -344,8 +311,6 @@ Exam& reopen_exam(Context& ctx, Exam exam, const std::string& reason);
 bool drops_report_of_erased(Context& ctx, ExamId exam);
 /// This entry holds data of an erased exam: the nodes must erase their logs up to it.
 void mark_entry_for_erasure(const Context& ctx);
-// reports.cpp
-Report make_report(const Context& ctx, ReportId id, const Epoch& epoch, const std::string& text);
 // delivery.cpp
 void owe_deliveries(Context& ctx, Exam& exam, ReportVersion version);
 /// Queues the notice that `exam` was refused or cancelled for each recipient of its hospital.

@@ -104,6 +104,8 @@ inline constexpr std::uint8_t stall_deferred = 2;
 void open_stalled_task(Context& ctx, Exam& exam);
 /// Ends an entry: closes that task if images arrive again, or the exam no longer waits for them.
 void update_stalled_task(Context& ctx, const Exam& exam);
+/// The hospital reports a scan: opens the task unapproved_scan if a person would have been refused.
+void note_scan(Context& ctx, Exam& exam);
 
 // studies.cpp
 

@@ -20,11 +20,13 @@ void update_late_report_task(Context& ctx, const Exam& exam);
 void settle_disputed_reports(Context& ctx, Exam& exam);
 /// Clears ExamFlag::late_report once no late report of the exam is unsettled.
 void clear_late_flag(Exam& exam);
+/// Where the exam stores `late`. Below level 11, a preliminary report with its id is found first.
+std::vector<Report>::iterator late_report_slot(const Context& ctx, Exam& exam, const Report& late);
 
 /// Stores a report for an exam that is not in the room, and announces its task.
 void park_report(Context& ctx, ExamId exam, Report report);
 /// The parked report that `command` names, if the room's level can settle it; else nullptr.
-const ParkedReport* parked_report_of(const Context& ctx, const SettleLate& command);
+const ParkedReport* parked_report_of(const Attempt& ctx, const SettleLate& command);
 
 // The two commands that work on an exam that is not in the room.
 Answer obey_without_exam(Context& ctx, const SettleLate& command);

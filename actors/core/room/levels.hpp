@@ -31,25 +31,15 @@ constexpr bool closes_every_task(Level level) { return level >= Level{2}; }
 /// The number of a command that the room does not know yet: it is answered as a node of that level
 /// answers it, which knows no more than the number. 0: it is known.
 inline std::uint16_t unknown_before(Level level, const Command& command) {
-  if (level >= Level{10}) return 0;
-  if (level == Level{9} && command.index() < static_cast<std::size_t>(CommandNumber::remember))
-    return 0;
-  if (command.index() >= static_cast<std::size_t>(CommandNumber::post_message)) {
-    return static_cast<std::uint16_t>(command.index());
-  }
-  if (std::holds_alternative<WitnessAudit>(command)) return 65;
-  if (std::holds_alternative<Forget>(command)) return 66;
-  if (std::holds_alternative<StoreAccount>(command)) return 67;
-  if (std::holds_alternative<ChangeKey>(command)) return 63;
-  if (std::holds_alternative<MoveSite>(command)) return 64;
-  if (std::holds_alternative<AckChange>(command)) return 60;
-  if (std::holds_alternative<ResendReport>(command)) return 61;
-  if (std::holds_alternative<SkipExamNumbers>(command)) return 62;
-  if (level >= Level{7}) return 0;
-  if (std::holds_alternative<RotateKey>(command)) return 59;
-  if (level >= Level{3}) return 0;
-  if (std::holds_alternative<FileReport>(command)) return 57;
-  return std::holds_alternative<ReaderContact>(command) ? 58 : 0;
+  using enum CommandNumber;
+  const auto number = static_cast<CommandNumber>(command.index());
+  const Level needed = number >= record_dose   ? Level{11}
+                       : number >= remember    ? Level{10}
+                       : number >= ack_change  ? Level{9}
+                       : number >= rotate_key  ? Level{7}
+                       : number >= file_report ? Level{3}
+                                               : Level{};
+  return level >= needed ? 0 : static_cast<std::uint16_t>(number);
 }
 /// A door files what its readers wrote while nobody led.
 constexpr bool keeps_reports(Level level) { return level >= Level{3}; }
@@ -250,5 +240,21 @@ constexpr bool shares_studies(Level level) { return level >= Level{10}; }
 constexpr bool opens_stalled_task(Level level) { return level >= Level{10}; }
 /// A login that takes over a session does not supersede itself when its Attach is repeated.
 constexpr bool repeats_take_over(Level level) { return level >= Level{10}; }
+
+// Level 11 also knows `record_dose` (unknown_before()).
+
+/// The room refuses what only the screens withheld before (T47), and a hospital's system that
+/// reports such a scan opens a task.
+constexpr bool refuses_unsafe(Level level) { return level >= Level{11}; }
+/// A review covers the text that its reader was shown, and every version needs one (R13).
+constexpr bool reviews_each_text(Level level) { return level >= Level{11}; }
+/// A text that was written for an earlier revision of the request is stored and not sent (T48).
+constexpr bool holds_outdated_text(Level level) { return level >= Level{11}; }
+/// Any version of a report that is not UTF-8 is marked, as the first one is.
+constexpr bool marks_every_encoding(Level level) { return level >= Level{11}; }
+/// A child exam's urgency and data follow its parent's (T49).
+constexpr bool follows_parent(Level level) { return level >= Level{11}; }
+/// A withdrawn report has a new reading or the task new_report until it is replaced (T27).
+constexpr bool insists_on_replacement(Level level) { return level >= Level{11}; }
 
 }  // namespace vigie::room::levels

@@ -4,6 +4,7 @@
 #include <optional>
 #include <utility>
 
+#include "actors/core/room/children.hpp"
 #include "actors/core/room/confinement.hpp"
 #include "actors/core/room/exam_lookup.hpp"
 #include "actors/core/room/filing.hpp"
@@ -34,17 +35,17 @@ bool begins_term(const State& state, const Proposal& proposal) {
 /// What a row of commands.inc wants found.
 enum class Needs { nothing, exam, exam_reason, own_exam, own_exam_reason };
 
-/// An answer: it is not there.
+/// Sets `ctx.exam`, then runs the checks of the command's row and of its rule.
 template <Needs needs, class C>
-std::optional<Answer> missing(Context& ctx, const C& command) {
+Refusal find_and_check(Attempt& ctx, const C& command) {
   constexpr bool is_own = needs == Needs::own_exam || needs == Needs::own_exam_reason;
   if constexpr (is_own) {
     ctx.exam = find_exam(ctx.state, command.exam);
   } else if constexpr (needs != Needs::nothing) {
     ctx.exam = ctx.state.exams().find(command.exam);
   }
-  if constexpr (requires { obey_without_exam(ctx, command); }) {
-    if (!ctx.exam) return obey_without_exam(ctx, command);
+  if constexpr (requires { check_closed(ctx, command); }) {
+    if (!ctx.exam) return check_closed(ctx, command);
   }
   if (needs != Needs::nothing && !ctx.exam) return refuse(Errc::unknown_exam);
   if (is_own && !may_speak_for(ctx, ctx.exam->request.establishment)) {
@@ -53,7 +54,19 @@ std::optional<Answer> missing(Context& ctx, const C& command) {
   if constexpr (needs == Needs::exam_reason || needs == Needs::own_exam_reason) {
     if (!is_reason(command.reason)) return refuse_reason();
   }
-  return std::nullopt;
+  if constexpr (requires { check(ctx, command); }) return check(ctx, command);
+  return {};
+}
+
+template <Needs needs, class C>
+Answer check_and_apply(Context& ctx, const C& command, Answer (*effect)(Context&, const C&)) {
+  Attempt attempt = ctx;
+  if (Refusal no = find_and_check<needs>(attempt, command)) return std::move(*no);
+  ctx.exam = attempt.exam;
+  if constexpr (requires { obey_without_exam(ctx, command); }) {
+    if (!ctx.exam) return obey_without_exam(ctx, command);
+  }
+  return effect(ctx, command);
 }
 
 /// As a node of before it would.
@@ -88,6 +101,13 @@ Answer on_set_level(Context& ctx, const SetLevel& command) {
   }
   if (!levels::keeps_identities(before) && levels::keeps_identities(command.level)) {
     reserve_removed_ids(ctx);
+  }
+  if (!levels::follows_parent(before) && levels::follows_parent(command.level)) {
+    std::vector<ExamId> to_update;  // by update_families(), which looks at the edited exams
+    ctx.state.briefs().each([&](const ExamBrief& exam) {
+      if (exam.has_parent || is_final(exam.state)) to_update.push_back(exam.id);
+    });
+    for (const ExamId id : to_update) (void)ctx.state.edit_exam(id);
   }
   if (!levels::opens_late_report_task(before) && levels::opens_late_report_task(command.level)) {
     for (const ExamId id : ctx.state.reported()) {
@@ -193,10 +213,12 @@ Answer on_witness_audit(Context& ctx, const WitnessAudit& command) {
   return {};
 }
 
-#define COMMAND(Type, name, needs, ...)                                  \
-  Answer obey(Context& ctx, const Type& command) {                       \
-    if (const auto no = missing<Needs::needs>(ctx, command)) return *no; \
-    return on_##name(ctx, command);                                      \
+#define COMMAND(Type, name, needs, ...)                            \
+  Refusal check_command(Attempt ctx, const Type& command) {        \
+    return find_and_check<Needs::needs>(ctx, command);             \
+  }                                                                \
+  Answer obey(Context& ctx, const Type& command) {                 \
+    return check_and_apply<Needs::needs>(ctx, command, on_##name); \
   }
 #include "messages/types/commands.inc"
 #undef COMMAND
@@ -323,6 +345,7 @@ Answer Room::apply(LogIndex index, FedTime at, const Proposal& proposal, Effects
   ctx.door = proposal.door;
   Answer answer = answer_request(ctx);
   match_changed_exams(ctx);
+  update_families(ctx);
   give_waiting(ctx);
   follow_duty(ctx);
   update_derived_tasks(ctx);

@@ -7,7 +7,7 @@
 #include "actors/core/room/late_reports.hpp"
 #include "actors/core/room/listing.hpp"
 #include "actors/core/room/visibility.hpp"
-#include "actors/core/views/exam_facts.hpp"
+#include "actors/core/views/exam_actions.hpp"
 #include "actors/core/views/exam_view.hpp"
 #include "messages/types/exam_number.hpp"
 #include "messages/types/limits.hpp"
@@ -22,6 +22,7 @@ bool has_news_for(const View& v, const Exam& e, PersonId author) {
   });
   const bool is_author = std::ranges::count(e.reports, author, &Report::author) > 0;
   if (is_author && room::has_task(e, TaskKind::images_after_report)) return true;
+  if (is_author && room::has_task(e, TaskKind::unsent_revision)) return true;
   if (is_author && room::has_task(e, TaskKind::phone_preliminary)) return true;
   if ((is_author || e.last_reader == author) && has(e.flags, ExamFlag::read_twice)) return true;
   if ((is_author || e.reader == author) && has_unread_message(e, Role::reader)) return true;
@@ -139,7 +140,7 @@ Result<ExamList> select_exams(const View& v, const std::string& filter, const Vi
   list.rows.reserve(listing.exams.size());
   const auto add_row = [&](const Exam& exam) {
     const Disclosure disclosure = room::disclosure_of(viewer, exam, v.state);
-    list.rows.push_back({exam, disclosure, facts_of(v, exam, viewer.person, disclosure)});
+    list.rows.push_back({exam, disclosure, checked_actions(v, exam, viewer, disclosure)});
   };
   for (const ExamId id : listing.exams) add_row(*v.state.exams().find(id));
   if (filter != "tasks" || hospital) return list;
@@ -160,7 +161,7 @@ Json exam_list_json(const View& v, const ExamList& list, const Viewer& viewer) {
   reply.exams.reserve(list.rows.size());
   for (const ListedExam& row : list.rows) {
     reply.exams.push_back(exam_row(v, row.exam, viewer, row.disclosure));
-    reply.exams.back().facts = row.facts;
+    reply.exams.back().checked = row.checked;
   }
   return to_json(reply);
 }

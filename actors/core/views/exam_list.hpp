@@ -14,7 +14,7 @@ namespace vigie::views {
 struct ListedExam {
   Exam exam;
   Disclosure disclosure = Disclosure::hidden;
-  std::vector<replies::Fact> facts = {};
+  std::optional<replies::CheckedActions> checked = {};
 
   /// False also for the stand-in of a closed exam, which has no patient.
   bool shows_patient() const {

@@ -1,9 +1,11 @@
 #include "actors/core/views/exam_view.hpp"
 
 #include <algorithm>
+#include <utility>
 
+#include "actors/core/room/children.hpp"
 #include "actors/core/room/local_room.hpp"
-#include "actors/core/views/exam_facts.hpp"
+#include "actors/core/views/exam_actions.hpp"
 #include "actors/core/views/studies_view.hpp"
 #include "messages/types/exam_number.hpp"
 #include "messages/types/node/report_timeline.hpp"
@@ -139,9 +141,19 @@ replies::ReportRow report_row(const View& v, const Exam& e, const Report& r) {
                          .text = r.text,
                          .is_utf8 = is_utf8(r.text),
                          .misses_change = warns_of_missed_change(e, r),
+
                          .sent_as = sent_as(e, r),
                          .revision = r.revision};
   if (row.sent_as) row.replaced = r.kind == ReportKind::late && is_final(e.state);
+  return row;
+}
+
+/// Its kind is `late`, which released clients know as a text that the hospital does not have.
+replies::ReportRow held_row(const View& v, const Exam& e, Report text) {
+  const ReportKind wanted = std::exchange(text.kind, ReportKind::late);
+  replies::ReportRow row = report_row(v, e, text);
+  row.held = true;
+  row.held_as = wanted;
   return row;
 }
 
@@ -265,6 +277,12 @@ replies::ExamDetail exam_detail(const View& v, const Exam& e) {
   row.reserved_for = v.person(e.reserved_for);
   for (const ExamId child : e.children) row.children.push_back(exam_number(v.directory, child));
   row.opinions = opinions_of(v, e);
+  const bool reviews = e.purpose == Purpose::supervision && is_open(e);
+  if (const Exam* parent = reviews ? v.state.exams().find(e.parent) : nullptr) {
+    for (const Report* text : room::texts_to_review(*parent))
+      row.under_review.push_back(is_version(text->kind) ? held_row(v, *parent, *text)
+                                                        : report_row(v, *parent, *text));
+  }
   for (const Note& n : e.notes) {
     row.notes.push_back({.at = v.utc(n.at),
                          .event = static_cast<EventKind>(n.event),
@@ -277,6 +295,10 @@ replies::ExamDetail exam_detail(const View& v, const Exam& e) {
   row.signed_at = v.utc(e.signed_at);
   if (row.state == e.state) row.delivered_at = v.utc(e.delivered_at);
   for (const Report& r : e.reports) row.reports.push_back(report_row(v, e, r));
+  for (const Report& text : e.held_texts) {
+    const auto is_newer = [&](const replies::ReportRow& r) { return r.index > text.index; };
+    row.reports.insert(std::ranges::find_if(row.reports, is_newer), held_row(v, e, text));
+  }
   for (const Delivery& d : e.deliveries) row.deliveries.push_back(delivery_row(v, e, d));
   for (const TimelineItem& t : shown_timeline(e)) {
     row.timeline.push_back({.index = t.index,
@@ -302,16 +324,18 @@ replies::ExamRow exam_row(const View& v, const Exam& e, const Viewer& viewer,
 replies::ExamDetail exam_detail(const View& v, const Exam& e, const Viewer& viewer,
                                 Disclosure disclosure) {
   replies::ExamDetail exam = exam_detail(v, e);
-  if (disclosure == Disclosure::clinical) {
-    exam.assignable_readers = assignable_readers(v, e, viewer.person);
-    exam.supervised_reports = supervised_reports(v, e, viewer.person);
-  } else {
+  if (viewer.only_hospital()) {  // the hospital must not act on a text that was not sent
+    std::erase_if(exam.reports, [](const replies::ReportRow& report) { return report.held; });
+    exam.under_review.clear();
+  }
+  if (disclosure != Disclosure::clinical) {
     withhold_from(viewer, v.directory, exam);
     for (replies::DeliveryRow& delivery : exam.deliveries) {
       delivery.detail = std::string(delivery_code(delivery.detail));
     }
   }
-  exam.facts = facts_of(v, e, viewer.person, disclosure);
+  exam.checked = checked_actions(v, e, viewer, disclosure);
+  if (disclosure == Disclosure::clinical) add_duty_choices(v, e, viewer, exam);
   return exam;
 }
 

@@ -114,6 +114,7 @@ Result<Viewer> viewer_of(const View& v, const Query& query, const PublicKey& key
   const room::Session* session =
       viewer ? v.state.session_of(viewer->person, viewer->role) : nullptr;
   if (session && session->live && session->key == viewer->key) viewer->post = session->post;
+  if (viewer) viewer->acts_as = query.role;
   return viewer;
 }
 

@@ -15,8 +15,10 @@ def either(names: list[str]) -> str:
 
 def protocol_names(enum: str) -> list[str]:
     """The names of an enum of messages/types, if it is one that the page lists."""
+    if enum == "TaskKind":
+        return re.findall(r"(?m)^TASK\((\w+)", (FOLDER.parent / "types/tasks.inc").read_text("utf-8"))[1:]
     if enum not in ("AgeClass", "ExamState", "LocalState", "Membership", "Purpose", "ReportKind", "Side",
-                    "TaskKind", "Urgency"):
+                    "Urgency"):
         return []
     code = "".join(header.read_text("utf-8") for header in (FOLDER.parent / "types").glob("*.hpp"))
     (body,) = re.findall(rf"enum class {enum} : \S+ \{{([^}}]*)", re.sub("//.*", "", code))
@@ -31,7 +33,7 @@ class ReplyLists:
         """@param sections The heading under which each struct is listed."""
         self.replies = replies
         self.sections = sections
-        self.places = {"Fact": "", **sections}  # where each type is described; only the board reads facts
+        self.places = dict(sections)  # where each type is described
         self.described: set[int] = set()  # an inherited member is the same object in each struct
 
     def own_members(self, struct: Struct) -> list[Member]:

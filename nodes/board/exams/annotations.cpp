@@ -32,19 +32,21 @@ void annotate_row(const ExamAnnotator& asker, replies::ExamRow& row,
                                    : presentation::exam_alert(row, role));
     for (replies::TaskRow& task : row.tasks) {
       task.alert = alert_name(presentation::task_alert(task, row.urgency, role));
-      task.may_close = presentation::may_close(role, task.owner);
+      task.may_close = may_close(role, task.owner);
     }
   }
-  row.facts.reset();
+  row.checked.reset();
 }
 
 void add_labels(replies::ExamDetail& exam) {
-  for (replies::ReportRow& report : exam.reports) {
+  const auto label_report = [&exam](replies::ReportRow& report) {
     report.parts = presentation::report_parts(report.text);
     report.changes = presentation::report_changes(exam, report);
     std::string standing = presentation::report_standing(exam, report);
     if (standing != report.extras.name("kind", report.kind)) report.standing = std::move(standing);
-  }
+  };
+  for (replies::ReportRow& report : exam.reports) label_report(report);
+  for (replies::ReportRow& report : exam.under_review) label_report(report);
   const auto add_label = [](auto& item) {
     item.said =
         presentation::label(presentation::Group::event, item.extras.name("event", item.event));

@@ -29,6 +29,11 @@ ExamAnnotator annotator_for(const Call& call) {
   return annotator;
 }
 
+Query with_role(const Call& call, Query query) {
+  query.role = annotator_for(call).role;
+  return query;
+}
+
 /// Runs on any thread.
 WebAnswer exam_list_answer(const WebRequest& request, const ExamAnnotator& annotator,
                            const std::string& node_reply) {
@@ -150,11 +155,11 @@ void check_reason(const Call& call) {
 void add_exam_routes(Routes& routes, Services& board) {
   routes.add("POST", "birth-date", answer_birth_date);
   routes.add("GET", "exams", [worker = std::make_shared<Worker>(board.loop)](const Call& call) {
-    call.ask_raw({0, QueryKind::exams, call.request.value("of"), {}},
+    call.ask_raw(with_role(call, {0, QueryKind::exams, call.request.value("of"), {}}),
                  std::bind_front(answer_exam_list, std::ref(*worker)));
   });
   routes.add("GET", "exams/{name}", [](const Call& call) {
-    call.ask(call.query_for(QueryKind::exam, call.rest), answer_exam);
+    call.ask(with_role(call, call.query_for(QueryKind::exam, call.rest)), answer_exam);
   });
   routes.add("POST", "reason", check_reason);
   routes.add("POST", "search", search_exams);

@@ -6,6 +6,7 @@
 #include "messages/support/timestamps.hpp"
 #include "messages/types/exam_number.hpp"
 #include "messages/types/person_label.hpp"
+#include "messages/workflow/report_view.hpp"
 #include "nodes/board/http/gzip.hpp"
 #include "nodes/board/json/timestamps.hpp"
 #include "nodes/client/archive_lookup.hpp"
@@ -40,6 +41,8 @@ WebAnswer command_reply(const WebRequest& request, const Directory& names, const
   for (const ExamId exam : answer.exams) more["exams"].push_back(exam_number(names, exam));
   more["index"] = answer.index.value;
   more["duplicate"] = answer.duplicate;
+  const std::string unsent = presentation::unsent_text_reason(answer.reason, language_of(request));
+  if (!unsent.empty()) more["text"] = unsent;
   if (answer.code != Errc::ok)
     return refusal(request, {answer.code, answer.text, answer.reason}, more);
   Json body = {{"code", "ok"}};

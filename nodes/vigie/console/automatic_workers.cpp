@@ -51,6 +51,7 @@ class Reading final : public Robot {
     ReportId report;
     BootTime sign_at{};  ///< 0: it is only offered
     bool is_signing = false;
+    std::uint32_t revision = 0;
   };
 
   Result<void> begin() override {
@@ -78,6 +79,7 @@ class Reading final : public Robot {
     if (is_old && is_given(event.kind)) return;  // of a centre that is behind
     const bool is_in_hand = hand_ && hand_->exam == event.exam;
     if (is_given(event.kind)) return given(event);
+    if (is_in_hand && event.card) hand_->revision = event.card->revision;
     if (event.kind == EventKind::report_validated) {
       if (is_in_hand && !hand_->is_signing) hand_.reset();
     } else if (is_taken_away(event.kind)) {
@@ -91,6 +93,7 @@ class Reading final : public Robot {
   void given(const Event& event) {
     const bool is_new = !hand_ || hand_->exam != event.exam || hand_->epoch != event.epoch;
     if (is_new) hand_ = Hand{event.exam, event.epoch, ReportId{client::draw_id()}};
+    if (event.card) hand_->revision = event.card->revision;
     if (event.kind == EventKind::read_accepted) return started();
     const Event offer = with_phone(place_, event);
     if (is_new)
@@ -130,20 +133,21 @@ class Reading final : public Robot {
                         ".\nRésultat : examen lu à distance pour la démonstration.\nConclusion : "
                         "pas d'anomalie aiguë décelée. Relu par " +
                         place_.name + ".",
-                    {}};
+                    {},
+                    hand_->revision};
     session_->send(sign, [this, sign](const Answer& answer) { is_signed(sign, answer); });
   }
 
   void is_signed(const Sign& sign, const Answer& answer) {
-    const bool is_in = answer.code == Errc::ok || answer.code == Errc::stale;
+    const bool is_in = is_recorded(answer);
     const bool is_his = hand_ && hand_->epoch == sign.epoch;
-    const bool is_over = ends_reading(answer.code);
+    const bool is_over = ends_reading(answer);
     if (is_in || answer.code == Errc::kept) written_[sign.exam] = sign.epoch;
     if (is_his && is_over) hand_.reset();
     if (is_his && !is_over) {  // it is still his: the room may have this text beside the exam
       hand_->is_signing = false;
       hand_->report = ReportId{client::draw_id()};
-      hand_->sign_at = client_->now() + 60_s;
+      hand_->sign_at = client_->now() + (answer.reason.why == Why::request_changed ? 1_s : 60_s);
     }
     if (!is_in) return refused(sign, answer);
     tell_signed(sign, answer);

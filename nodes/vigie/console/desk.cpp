@@ -241,7 +241,7 @@ void Console::settle_late(const std::string& number, bool adopt, std::function<v
   if (number.empty()) return wrong("de quel examen ?");
   const auto settle = [this, number, adopt, then, wrong](const auto& row) {
     for (const replies::ReportRow& report : row.reports) {
-      if (report.kind != ReportKind::late || report.settled) continue;
+      if (report.kind != ReportKind::late || report.settled || report.held) continue;
       return send_and_report(*session_, SettleLate{row.id, report.report, adopt}, then);
     }
     wrong(number + " : aucun compte rendu tardif n'attend");
@@ -256,8 +256,10 @@ void Console::emit_staleness() const {
 
 void Console::tell_questions(const replies::ExamDetail& exam) const {
   for (const auto& note : exam.notes) {
-    if (note.event != EventKind::info_requested) continue;
     const std::string text = note.text, number = exam.exam;
+    if (note.event == EventKind::acquisition_reported && exam.has(TaskKind::unapproved_scan))
+      emit("unapproved_scan", {{"exam", number}, {"text", text}}, number + " : ATTENTION, " + text);
+    if (note.event != EventKind::info_requested) continue;
     emit("question", {{"exam", number}, {"parent", ""}, {"purpose", ""}, {"text", text}},
          number + " : demandé à l'hôpital : " + text);
   }
@@ -293,6 +295,12 @@ void Console::refused(const Command& command, const Answer& answer) {
   if (is_report(command) && answer.code != Errc::kept) {
     unsent_.on_refusal(report_in(command), unsent_text(command));
   }
+  const std::string number = is_report(command) ? place_.exam(exam_of(command)) : "";
+  if (typing_ && answer.reason.why == Why::report_withdrawn)
+    typing_->entry().is_resumed_by(number, "rectifier " + number);
+  // In a pipe, the next `signer` would send the outdated draft without showing it.
+  if (typing_ && answer.reason.why == Why::request_changed && !is_interactive())
+    typing_->entry().taken(number, text_in(command));
   Worker::refused(command, answer);
 }
 
@@ -360,7 +368,7 @@ void Console::tell_done(const Command& command, const Answer& answer, Role role)
 void Console::remind_of_critical(const std::string& exam, Role role) const {
   query_quietly<replies::ExamDetail>(exam, [this, exam, role](const auto& row) {
     if (!row.has(TaskKind::critical_result)) return;
-    const bool may = presentation::may_close(role, owner_of(TaskKind::critical_result));
+    const bool may = may_close(role, owner_of(TaskKind::critical_result));
     emit_usage(exam + " : la tâche « " + in_french(Group::task, "critical_result") + " » reste ; " +
                (may ? task_typed("critical_result", exam) + " : c'est fait"
                     : "la régulation la clôt, ou l'hôpital qui l'accuse"));
@@ -375,14 +383,11 @@ void Console::execute(client::Session& session, Result<Command> typed,
                   [this, &session, command = *revision, then](const std::string& text, auto told) {
                     ReviseReport written = command;
                     written.text = text;
-                    keep_critical(written);
-                    const auto tell = [told, then](bool done) {
+                    complete_revision(written);
+                    send_and_report(session, written, [told, then](bool done) {
                       told(done);
                       if (then) then(done);
-                    };
-                    const bool adds = written.kind == ReportKind::addendum && is_interactive();
-                    adds ? add_to_report(session, written, tell)
-                         : send_and_report(session, written, tell);
+                    });
                   }};
     errand.word =
         action_word(ActionName::revise_report, name_of(revision->kind)) + ' ' + errand.exam;
@@ -395,24 +400,6 @@ void Console::execute(client::Session& session, Result<Command> typed,
   }
   emit_usage(typed ? "il manque le texte" : typed.error().what);
   if (then) then(false);
-}
-
-void Console::add_to_report(client::Session& session, const ReviseReport& addendum,
-                            const std::function<void(bool)>& then) {
-  const std::string number = place_.exam(addendum.exam);
-  const auto send = [this, &session, addendum, then] { send_and_report(session, addendum, then); };
-  unsent_.add_text(addendum.report, unsent_text(addendum));
-  const auto look = [this, number, then, send, addendum](const auto& exam) {
-    if (!exam.has(TaskKind::new_report)) return send();
-    unsent_.remove_text(addendum.report);
-    emit_usage(number +
-               " : REFUSÉ, son compte rendu est retiré, il n'y a rien à compléter ; "
-               "rectifier " +
-               number + " en écrit un nouveau");
-    typing_->entry().is_resumed_by(number, "rectifier " + number);
-    then(false);
-  };
-  query<replies::ExamDetail>(number, look, [send](const std::string&) { send(); });
 }
 
 client::SessionHandler Console::handler() {

@@ -41,8 +41,8 @@ class Console : public Worker {
   virtual std::string left_behind() const { return {}; }
   /// What this desk was shown of an exam that it has before it, for `voir`; empty: nothing.
   virtual std::string told_of(ExamId) const { return {}; }
-  /// Below level 10 the room does not carry a report's critical mark over to its correction.
-  virtual void keep_critical(ReviseReport&) {}
+  /// Adds what the console knows of the exam to an addendum or a correction.
+  virtual void complete_revision(ReviseReport&) {}
   /// Whom to call about an exam that this desk has before it; empty: it is not known.
   virtual std::string phone_of(ExamId) const { return {}; }
   /// A word was typed that waits for something else: `quitter` from a pipe waits for it.
@@ -91,7 +91,7 @@ class Console : public Worker {
   /// Prints the studies that have no exam.
   void list_studies();
 
-  /// What was asked of its hospital.
+  /// What was asked of its hospital, and the cause of an open task unapproved_scan.
   void tell_questions(const replies::ExamDetail& exam) const;
   /// A centre keeps a signed report of theirs about it, which is on its way.
   bool is_kept(const std::string& exam) const { return kept_.has_signed(exam); }
@@ -155,9 +155,6 @@ class Console : public Worker {
   /// Texts that a desk before this one kept: those that arrived are dropped, the others told.
   void look_at_texts();
   void look_at_text(const replies::ExamDetail& exam, const std::string& number);
-  /// What is added to a report that was withdrawn makes no new one: they are told what does.
-  void add_to_report(client::Session& session, const ReviseReport& addendum,
-                     const std::function<void(bool)>& then);
   void leave();
   /// @param is_asked Prints who may confirm even if that has not changed.
   void ask_about_confirmation(bool is_asked);

@@ -186,7 +186,9 @@ void ReaderConsole::write_preliminary(const Hand& begun_in, const std::string& b
   const auto send = [this, hand = begun_in, critical](const std::string& text, auto told) {
     const Hand now = still(hand);
     const ReportId report{client::draw_id()};
-    send_and_report(*session_, Preliminary{now.exam, now.epoch, report, text, critical}, told);
+    const auto seen = orders_[place_.exam(now.exam)].revision;
+    send_and_report(*session_, Preliminary{now.exam, now.epoch, report, text, critical, seen},
+                    told);
   };
   const std::string what = "compte rendu préliminaire" + critical_mark(critical) + " de " + number;
   write({number, what, send, critical, "preliminaire"}, typed.text);

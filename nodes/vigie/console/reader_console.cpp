@@ -178,7 +178,7 @@ void ReaderConsole::tell_news(const std::string& op, const Json& row, const std:
 void ReaderConsole::tell_beside(const replies::ExamDetail& exam) {
   for (const auto& report : exam.reports) {
     const std::string author = report.author, number = exam.exam;
-    const bool waits = report.kind == ReportKind::late && !report.settled;
+    const bool waits = report.kind == ReportKind::late && !report.settled && !report.held;
     if (!waits || author == place_.name) continue;
     emit("beside", {{"exam", number}},
          fmt::format("{0}{1} : un compte rendu signé de {2} est gardé à côté (voir {1}) ; adopter "
@@ -248,6 +248,15 @@ void ReaderConsole::started() {
   if (hand_->accepted) return;
   hand_->accepted = true;
   tell_reading(hand_->exam);
+  if (hand_->card && hand_->card->purpose != Purpose::supervision) return;
+  // The review covers the texts that are stored now, which may be more than at the offer.
+  fetch_exam(hand_->exam, [this](const auto& exam) {
+    for (const replies::ReportRow& one : exam.under_review) {
+      emit("under_review", json_with(one, "exam", exam.exam),
+           fmt::format("{} : À RELIRE, texte de {}{} :\n{}", exam.exam, one.author,
+                       critical_mark(one.critical, ""), one.text));
+    }
+  });
 }
 
 void ReaderConsole::work(BootTime now) {
@@ -288,15 +297,16 @@ void ReaderConsole::type_early(BootTime now) {
 void ReaderConsole::sign(const Hand& signed_now, const std::string& text,
                          const std::string& critical, const std::function<void(bool)>& told) {
   if (hand_ && hand_->epoch == signed_now.epoch) hand_->signing = true;
-  const Sign command{signed_now.exam, signed_now.epoch, signed_now.report, text, critical};
+  const auto seen = orders_[place_.exam(signed_now.exam)].revision;
+  const Sign command{signed_now.exam, signed_now.epoch, signed_now.report, text, critical, seen};
   send(*session_, command, [this, command, told](const Answer& answer) {
-    const bool is_in = answer.code == Errc::ok || answer.code == Errc::stale;
+    const bool is_in = is_recorded(answer);
     const bool is_safe = is_in || answer.code == Errc::kept;
     if (is_safe) written_[command.exam] = command.epoch;
     if (hand_ && hand_->epoch == command.epoch) {
       hand_->signing = false;
       hand_->report = ReportId{client::draw_id()};  // the room may have kept the refused text
-      if (ends_reading(answer.code)) hand_.reset();
+      if (ends_reading(answer)) hand_.reset();
     }
     is_in ? on_signed(command, answer) : refused(command, answer);
     if (told) told(is_safe);

@@ -65,6 +65,9 @@ class ReaderConsole : public Console {
     std::optional<KnownOrder> shown;  ///< as the last change was printed
     std::optional<KnownOrder> seen;   ///< as `vu` acknowledged it
     presentation::ReportFile file;    ///< as last fetched; `order` may be newer
+    replies::ReportRow unsent;        ///< the reader's newest text that is held for a review
+    bool is_withdrawn = false;
+    std::uint32_t revision = 0;  ///< as printed before the text began, or acknowledged since
   };
 
   std::string left_behind() const override;
@@ -160,7 +163,8 @@ class ReaderConsole : public Console {
   Review review(const std::string& number, const std::string& word, const std::string& text);
   void send_from_pipe(const Errand& errand, const std::string& text,
                       const std::function<void(bool)>& told);
-  void keep_critical(ReviseReport& revision) override;
+  void complete_revision(ReviseReport& revision) override;
+  void refused(const Command& command, const Answer& answer) override;
   void warn_program(const std::string& number, const std::string& text);
 
   // In reader_local.cpp.

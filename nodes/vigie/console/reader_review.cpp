@@ -119,6 +119,11 @@ void ReaderConsole::fetch_order(const std::string& number, const std::function<v
     watched.order = order_in(exam);
     watched.order.phone = phone_to_call(place_, exam.establishment, exam.callback_phone);
     watched.file = presentation::report_file(exam);
+    watched.is_withdrawn = exam.has(TaskKind::new_report);
+    watched.unsent = {};
+    for (const replies::ReportRow& one : exam.reports) {
+      if (one.held && !one.settled && one.author == place_.name) watched.unsent = one;
+    }
     then();
   });
 }
@@ -171,6 +176,7 @@ void ReaderConsole::acknowledge_change(const std::string& number) {
   if (!watched.shown) return emit_usage(number + " : aucune modification à voir");
   const KnownOrder shown = *watched.shown;
   watched.seen = shown;
+  watched.revision = shown.revision;
   const AckChange command{{*typed_exam_number(*place_.directory, number), {}, {}},
                           shown.modality,
                           shown.side,
@@ -191,6 +197,8 @@ void ReaderConsole::tell_opinions(const replies::ExamDetail& exam) {
          fmt::format("{} : {}\n  question de {} : {}\n  réponse de {} : {}", exam.exam,
                      in_french(Group::purpose, name_of(opinion.purpose)), opinion.asked_by,
                      opinion.question, opinion.reader, opinion.text));
+    if (exam.has(TaskKind::unsent_revision) && &opinion == &exam.opinions.back())
+      news_.list_tasks();
   }
 }
 
@@ -199,6 +207,11 @@ Review ReaderConsole::review(const std::string& number, const std::string& word,
   Watched& watched = orders_[number];
   Review out = review_of(watched.order, watched.file, text, word == "rectifier");
   if (word == "rectifier") review_correction(watched.file.report, text, out);
+  if (word == "completer" && watched.is_withdrawn)  // a room below level 11 would accept it
+    out.refusal = text_of(Reason{Why::report_withdrawn}, Language::french) + " (rectifier)";
+  if (text == watched.unsent.text)
+    out.notes.push_back("c'est votre texte soumis à relecture" +
+                        critical_mark(watched.unsent.critical, ""));
   if (std::string note = preliminary_note(watched.order); !note.empty() && word != "preliminaire") {
     out.notes.push_back(std::move(note));
   }
@@ -210,11 +223,20 @@ Review ReaderConsole::review(const std::string& number, const std::string& word,
   return out;
 }
 
-void ReaderConsole::keep_critical(ReviseReport& revision) {
-  if (revision.kind != ReportKind::correction || revision.drops_critical || !is_interactive())
-    return;
-  if (revision.critical.empty())
-    revision.critical = orders_[place_.exam(revision.exam)].file.critical;
+void ReaderConsole::complete_revision(ReviseReport& revision) {
+  const Watched& watched = orders_[place_.exam(revision.exam)];
+  revision.revision = watched.revision;
+  if (!revision.critical.empty() || revision.drops_critical || !is_interactive()) return;
+  // Below level 10 the room does not carry a report's critical mark over to its correction.
+  if (revision.kind == ReportKind::correction) revision.critical = watched.file.critical;
+  if (revision.text == watched.unsent.text) revision.critical = watched.unsent.critical;
+}
+
+void ReaderConsole::refused(const Command& command, const Answer& answer) {
+  Console::refused(command, answer);
+  if (answer.reason.why != Why::request_changed) return;
+  const std::string number = place_.exam(exam_of(command));
+  fetch_order(number, [this, number] { tell_change(number); });
 }
 
 void ReaderConsole::warn_program(const std::string& number, const std::string& text) {
@@ -257,13 +279,15 @@ void ReaderConsole::send_from_pipe(const Errand& errand, const std::string& text
 
 void ReaderConsole::write(Errand errand, const std::string& begun) {
   const std::string number = errand.exam, word = errand.word.substr(0, errand.word.find(' '));
+  const bool revises = word == "completer" || word == "rectifier";
+  orders_[number].revision = orders_[number].order.revision;
   if (!is_interactive()) {
     errand.send = [this, plain = errand](const std::string& text, const auto& told) {
       send_from_pipe(plain, text, told);
     };
     return Console::write(std::move(errand), begun);
   }
-  if (word == "completer" || word == "rectifier") errand.what += critical_mark(errand.critical, "");
+  if (revises) errand.what += critical_mark(errand.critical, "");
   errand.review = [this, number, word, drops = errand.drops_critical](const std::string& text) {
     Review out = review(number, word, text);
     const auto is_loss = [](const auto& one) { return one.code == presentation::critical_lost; };
@@ -273,10 +297,13 @@ void ReaderConsole::write(Errand errand, const std::string& begun) {
     return out;
   };
   errand.acknowledge = [this, number] { acknowledge_change(number); };
-  errand.prepare = [this, number, word](const auto& prepared) {
+  errand.prepare = [this, number, word, revises](const auto& prepared) {
     if (hand_ && hand_->card && place_.exam(hand_->exam) == number) return;
-    fetch_order(number, [this, number, word, prepared] {
-      prepared(word == "rectifier" ? orders_[number].file.report : std::string());
+    fetch_order(number, [this, number, word, revises, prepared] {
+      Watched& watched = orders_[number];
+      if (revises || !watched.revision) watched.revision = watched.order.revision;
+      if (revises && !watched.unsent.text.empty()) return prepared(watched.unsent.text);
+      prepared(word == "rectifier" ? watched.file.report : std::string());
     });
   };
   Console::write(std::move(errand), begun);

@@ -203,7 +203,7 @@ void RegulatorConsole::list_tasks() {
     for (const replies::ExamRow& row : most_urgent_first(reply)) {
       const std::string phone = phone_to_call(place_, row.establishment);
       for (const replies::TaskRow& task : tasks_of(row)) {
-        if (!presentation::may_close(Role::regulator, task.owner)) continue;
+        if (!may_close(Role::regulator, task.owner)) continue;
         any = true;
         emit("task", json_with(task, "exam", row.exam),
              row.exam + " : " + task_text(task, row.exam, phone, role_));

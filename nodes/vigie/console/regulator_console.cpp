@@ -125,7 +125,7 @@ void RegulatorConsole::ring(const Event& event, Alert alert) {
   }
   const bool is_about_question =
       event.kind == EventKind::info_overdue || event.kind == EventKind::info_provided;
-  if (!is_about_question) return;
+  if (!is_about_question && event.text != name_of(TaskKind::unapproved_scan)) return;
   fetch_exam(event.exam, [this](const auto& exam) { tell_questions(exam); });
 }
 

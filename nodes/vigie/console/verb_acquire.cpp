@@ -218,8 +218,7 @@ class Technologists : public Console {
     return Arguments{*exam, *counts};
   }
 
-  /// An unacknowledged change stops a person. A program cannot be asked: the room refuses its start
-  /// but takes its images, and the reader acknowledges instead.
+  /// An unacknowledged change stops a person at every level. A program gets the room's answer.
   bool may_proceed(ExamId exam) const {
     if (!changes_.contains(exam)) return true;
     ask_for_acknowledgement(exam);
@@ -251,6 +250,10 @@ class Technologists : public Console {
     if (dose_at != std::string::npos) command.dose = line.text.substr(dose_at + dose_mark.size());
     send(*session_, std::move(command), [this, exam = typed->exam](const Answer& answer) {
       if (answer.code != Errc::ok) return refused(AcquisitionComplete{{exam, {}}, {}, {}}, answer);
+      if (answer.reason.why == Why::dose_only) {
+        return emit("dose_only", {{"exam", place_.exam(exam)}},
+                    "\a" + place_.exam(exam) + " : " + text_of(answer.reason, Language::french));
+      }
       waiting_.erase(exam);
       tell_complete(exam, answer);
     });

@@ -360,7 +360,7 @@ std::vector<Syntax> syntaxes_of(Role role) {
   if (role == Role::regulator || role == Role::assistant) all.push_back(phoned_syntax);
   for (const presentation::ActionDefinition& action : presentation::action_table()) {
     for (const presentation::ConsoleCommand& typed : action.console) {
-      if (!action.is_for(role) || typed.except.contains(role)) continue;
+      if (!presentation::permits(action.name, role) || typed.except.contains(role)) continue;
       all.push_back({.usage = fmt::format("{} {}", typed.word, typed.arguments),
                      .meaning = typed.meaning,
                      .read = [&](Rest& rest) { return read_action(rest, action, typed.choice); },

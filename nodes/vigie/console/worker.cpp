@@ -41,9 +41,15 @@ bool leaves_late_report(EventKind kind) {
          kind == EventKind::read_released;
 }
 
-bool ends_reading(Errc code) {
-  return code == Errc::ok || code == Errc::stale || code == Errc::kept ||
-         code == Errc::not_holder || code == Errc::already_final || code == Errc::unknown_exam;
+bool is_recorded(const Answer& answer) {
+  return answer.code == Errc::ok ||
+         (answer.code == Errc::stale && answer.reason.why != Why::request_changed);
+}
+
+bool ends_reading(const Answer& answer) {
+  const Errc code = answer.code;
+  return is_recorded(answer) || code == Errc::kept || code == Errc::not_holder ||
+         code == Errc::already_final || code == Errc::unknown_exam;
 }
 
 Result<void> Worker::need_directory(const std::string& use) const {

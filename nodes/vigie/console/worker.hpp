@@ -34,7 +34,9 @@ bool brings_to_acquisition(const Event& event);
 /// Whether a reader who loses an exam in this way can still sign it, as a late report.
 bool leaves_late_report(EventKind kind);
 /// Whether the exam is no longer the reader's after this answer to a signature.
-bool ends_reading(Errc code);
+bool ends_reading(const Answer& answer);
+/// Whether the room has taken a signature, as the report or as a late one.
+bool is_recorded(const Answer& answer);
 
 class Worker {
  public:

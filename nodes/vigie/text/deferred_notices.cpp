@@ -116,7 +116,7 @@ void DeferredNotices::tell_beside(const replies::ExamDetail& exam) {
   std::set<ReportId>& beside = beside_[number];
   for (const auto& report : exam.reports) {
     const ReportId id = report.report;
-    const bool waits = report.kind == ReportKind::late && !report.settled;
+    const bool waits = report.kind == ReportKind::late && !report.settled && !report.held;
     if (waits && report.author == desk_.name && beside.insert(id).second) {
       desk_.emit("beside", {{"exam", number}},
                  number + " : un texte de vous est gardé à côté, " +

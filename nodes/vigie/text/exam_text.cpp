@@ -225,6 +225,10 @@ class Page {
   }
 
   void write_reports() {
+    for (const auto& r : exam_.under_review) {
+      out_ << say("to review, by ", "à relire, de ") << r.author << '\n';
+      write_quoted(r.text);
+    }
     for (const auto& r : exam_.reports) {
       out_ << say("report, ", "") << kind_text(r);
       if (r.version.value > 0) out_ << ", version " << r.version.value;

@@ -6,6 +6,7 @@
 #include <set>
 
 #include "messages/workflow/actions.hpp"
+#include "messages/workflow/report_view.hpp"
 #include "nodes/vigie/common/text_input.hpp"
 
 namespace vigie::cli {
@@ -45,6 +46,8 @@ constexpr TypedWord typed_words[] = {
     {"phoned_before", "deja-lu"},
     {"stale_exam", "sans-suite"},
     {"images_stalled", "incomplet"},
+    {"unapproved_scan", "hors-protocole"},
+    {"unsent_revision", "non-envoye"},
     // Regions and skills: `chest` is both.
     {"head", "tete"},
     {"neck", "cou"},
@@ -123,8 +126,15 @@ std::string task_decided_by(std::string_view name, const std::string& exam) {
 std::string task_typed(std::string_view name, const std::string& exam) {
   const std::string decided = task_decided_by(name, exam);
   if (!decided.empty()) return decided;
+  if (name == "unsent_revision") {
+    return fmt::format(
+        "son auteur le reprend par completer {0} ou rectifier {0} ; pour y renoncer : fait {0} "
+        "non-envoye MOTIF",
+        exam);
+  }
   const bool needs_look = name == "settle_late" || name == "review_local" ||
-                          name == "local_conflict" || name == "refused_message";
+                          name == "local_conflict" || name == "refused_message" ||
+                          name == "unapproved_scan";
   return fmt::format("{}fait {} {} COMMENTAIRE", needs_look ? "voir " + exam + ", puis " : "", exam,
                      task_word(name));
 }
@@ -134,14 +144,13 @@ std::string task_text(const replies::TaskRow& task, const std::string& exam,
   using enum TaskKind;
   static const std::set calls = {call_hospital,  call_technologist, critical_result,
                                  phone_hospital, phone_preliminary, refused_message,
-                                 order_awaited};
+                                 order_awaited,  unapproved_scan};
   const std::string name = task.extras.name("task", task.task);
-  return fmt::format(
-      "{}{} ({}{}{})", in_french(Group::task, name),
-      calls.contains(task.task) && !phone.empty() ? " au " + phone : "",
-      in_french(Group::role, task.extras.name("owner", task.owner)),
-      task.overdue ? ", EN RETARD" : "",
-      presentation::may_close(hearer, task.owner) ? " ; " + task_typed(name, exam) : "");
+  return fmt::format("{}{} ({}{}{})", in_french(Group::task, name),
+                     calls.contains(task.task) && !phone.empty() ? " au " + phone : "",
+                     in_french(Group::role, task.extras.name("owner", task.owner)),
+                     task.overdue ? ", EN RETARD" : "",
+                     may_close(hearer, task.owner) ? " ; " + task_typed(name, exam) : "");
 }
 
 std::string report_said(std::string_view kind) {
@@ -237,8 +246,7 @@ std::string typed_next(const Event& event, Role hearer, const std::string& exam)
   }
   TaskKind task = TaskKind::none;
   if (event.kind != EventKind::task_opened || !task_kind_of(event.text, task)) return {};
-  return presentation::may_close(hearer, owner_of(task)) ? task_typed(event.text, exam)
-                                                         : std::string();
+  return may_close(hearer, owner_of(task)) ? task_typed(event.text, exam) : std::string();
 }
 
 std::string warnings_text(ExamFlag flags) {
@@ -298,6 +306,8 @@ std::string noted(const Event& event) {
 
 std::string why_not(const Answer& refusal) {
   Reason reason = refusal.reason;
+  const std::string unsent = presentation::unsent_text_reason(reason, Language::french);
+  if (!unsent.empty()) return unsent;
   const bool is_of_state = reason.why == Why::state && !reason.about.empty();
   if (is_of_state) reason.about.front() = in_french(Group::state, reason.about.front());
   const bool is_of_reader = reason.why == Why::filter && !reason.about.empty();

@@ -93,7 +93,7 @@ bool has_report(const replies::ExamDetail& exam, ReportId report) {
 bool has_text(const replies::ExamDetail& exam, const std::string& author, const Draft& draft) {
   return std::ranges::any_of(exam.reports, [&](const replies::ReportRow& one) {
     const bool is_enough = one.kind != ReportKind::preliminary || draft.word == "preliminaire";
-    return is_enough && one.author == author && one.text == draft.text;
+    return is_enough && !one.held && one.author == author && one.text == draft.text;
   });
 }
 

@@ -287,6 +287,7 @@ inline std::vector<Command> commands() {
       RetirePerson{{2015}},
       ConfirmResend{{301}, {9004}},
       AcceptInvitation{{1, 2}, {3, 4}},
+      RecordDose{{{77}, {}}, "PDL 850 mGy.cm"},
   };
 }
 

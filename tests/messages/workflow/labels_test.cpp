@@ -9,6 +9,7 @@
 #include "messages/replies/exam_list.hpp"
 #include "messages/types/event.hpp"
 #include "messages/types/person.hpp"
+#include "messages/workflow/report_view.hpp"
 
 namespace vigie::presentation {
 namespace {
@@ -101,6 +102,15 @@ TEST(Labels, AReportIsNamedAsItsHospitalReceivedIt) {
             "replaced_final");
   EXPECT_EQ(standing("local", R"({"kind":"late","sent_as":"preliminary","replaced":true})"),
             "replaced_preliminary");
+}
+
+TEST(Labels, AChangedRequestIsWordedWithoutCodes) {
+  const Reason changed{Why::request_changed,
+                       {"", "side:  -> right; procedure; modality: CT -> MR"}};
+  EXPECT_EQ(unsent_text_reason(changed, Language::french),
+            "la demande a changé depuis son affichage (côté ? → DROIT, examen, modalité TDM → IRM) "
+            ": votre texte est conservé, NON ENVOYÉ");
+  EXPECT_EQ(unsent_text_reason({Why::report_kept}, Language::french), "");
 }
 
 }  // namespace

@@ -131,8 +131,8 @@ TEST(Sayings, WhoMayNotCloseATaskIsNotToldWhatClosesIt) {
             "RÉSULTAT CRITIQUE à transmettre (assistant ; fait A critique COMMENTAIRE)");
   EXPECT_EQ(task_text(task, "A", "", Role::site_lead),
             "RÉSULTAT CRITIQUE à transmettre (assistant)");
-  EXPECT_FALSE(presentation::may_close(Role::reader, Role::assistant));
-  EXPECT_FALSE(presentation::may_close(Role::assistant, Role::regulator));
+  EXPECT_FALSE(may_close(Role::reader, Role::assistant));
+  EXPECT_FALSE(may_close(Role::assistant, Role::regulator));
 }
 
 TEST(Sayings, TheWordsForATaskAreToldToWhoMayTypeThem) {

@@ -37,7 +37,8 @@ std::vector<Role> roles_for(const Command& command) {
   if (name == "accept" || name == "refuse") return {R::regulator};
   if (name == "acquisition_started") return {R::technologist, R::assistant, R::gateway};
   if (name == "images_progress") return {R::technologist, R::gateway};
-  if (name == "acquisition_complete") return {R::technologist, R::regulator, R::gateway};
+  if (name == "acquisition_complete" || name == "record_dose")
+    return {R::technologist, R::regulator, R::gateway};
   if (name == "set_reader" || name == "accept_offer" || name == "decline_offer" ||
       name == "release" || name == "preliminary" || name == "sign") {
     return {R::reader};
@@ -461,6 +462,9 @@ void Commands::operator()(const ClockCorrection& c) {
 void Commands::operator()(const SetLevel& c) {
   out.predicted = false;
   const Level before = std::exchange(m.level_, std::max(m.level_, c.level));
+  if (before < Level{11}) {
+    for (const auto& [id, exam] : m.exams_) m.doubt_child_urgencies(exam);
+  }
   if (before >= Level{10} || c.level < Level{10}) return;
   std::set<std::pair<PartyKind, std::uint32_t>> removed;
   for (const auto& [id, one] : m.sessions_) {

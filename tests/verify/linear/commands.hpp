@@ -36,6 +36,7 @@ struct Commands {
   void operator()(const AcquisitionStarted& c);
   void operator()(const ImagesProgress& c);
   void operator()(const AcquisitionComplete& c);
+  void operator()(const RecordDose& c);
   void operator()(const SetReader& c);
   void operator()(const AcceptOffer& c);
   void operator()(const DeclineOffer& c);
@@ -174,6 +175,13 @@ struct Commands {
   void paragraph(std::string_view text);
   /// T45: refused if the exam was stopped since it had that revision.
   void shown(const Exam& exam, std::uint32_t revision);
+  /// T48: the text was held, or may have been, because the request has changed since that revision.
+  bool is_outdated(Exam& exam, std::uint32_t revision);
+  /// T47: from level 11 on a person is refused where a hospital's system gets a task.
+  bool is_checked_person() const {
+    return m.level_ >= Level{11} && role() != Role::gateway && role() != Role::node;
+  }
+  void takes_dose(const Exam& exam);
   void reasoned(std::string_view reason);
   /// A hospital's people speak for their own house only.
   void of_his_house(const Exam& exam);

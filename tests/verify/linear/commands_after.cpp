@@ -154,6 +154,8 @@ void Commands::take_child(const Exam& parent, ExamId id, const AskRead& c) {
   child.parent = c.exam;
   child.stopped_maybe = true;
   child.urgency = parent.urgency;
+  if (m.level_ >= Level{11} && c.purpose == Purpose::second_opinion)
+    child.urgency = std::max(child.urgency, Urgency::p2);
   child.urgency_known = parent.urgency_known;
   child.group = parent.group;
   child.overflow = parent.overflow;
@@ -207,6 +209,7 @@ void Commands::operator()(const ReviseReport& c) {
     may(true, {E::not_holder});
   }
   may(true, {E::limit_reached});
+  if (c.kind != ReportKind::withdrawal && is_outdated(*exam, c.revision)) return;
   const bool may_be_gone = (exam->may & ended) != 0;  // then it changed nothing, or all
   if (!seen && out.must.empty() && may_be_gone) return m.blur(c.exam, *exam);
   if (seen ? seen->code == E::ok : out.must.empty()) revised(c.exam, *exam, c);

@@ -11,6 +11,7 @@ using E = Errc;
 
 /// The shortest time without an image after which an exam may count as complete (T10).
 constexpr Millis quiet_least = 30_s;
+constexpr States before_protocol = bits(S::requested, S::in_regulation, S::needs_info);
 
 }  // namespace
 
@@ -164,12 +165,43 @@ void Commands::operator()(const ImagesProgress& c) {
   m.due_.emplace(m.at_ + quiet_least, id_);
 }
 
+void Commands::takes_dose(const Exam& exam) {
+  must(!exam.parent, {E::wrong_state}, "wrong_answer", "the dose is its parent's");
+  must(exam.request.modality != Modality::mr, {E::bad_value}, "wrong_answer", "an MRI has no dose");
+}
+
+void Commands::operator()(const RecordDose& c) {
+  must(m.level_ >= Level{11}, {E::unknown_command});
+  Exam* exam = named(c.exam);
+  if (!exam) return;
+  of_his_house(*exam);
+  must(!c.dose.empty(), {E::bad_value});
+  state(*exam, everything & ~ended, {E::wrong_state});
+  if (!is_checked_person()) return;
+  must((exam->stages() & ~before_protocol) != 0, {E::wrong_state}, "wrong_answer",
+       "it has no protocol");
+  may((exam->stages() & before_protocol) != 0, {E::wrong_state});
+  takes_dose(*exam);
+}
+
 void Commands::operator()(const AcquisitionComplete& c) {
   Exam* exam = named(c.exam);
   if (!exam) return;
   may(!exam->is(S::acquiring), {E::wrong_state, E::unknown_exam, E::unauthorised});
   may((exam->may & ended) != 0, {E::unknown_key_order});
+  must(!c.partial || role() == Role::regulator, {E::unauthorised});
+  const bool may_lack_images =
+      is_checked_person() && c.images == 0 && c.studies.empty() && c.accessions.empty();
+  if (is_checked_person()) {
+    const bool is_paused = exam->is(S::held) && (exam->from & bit(S::ready)) == 0;
+    must((exam->may & ~before_protocol) != 0 && !is_paused, {E::wrong_state}, "wrong_answer",
+         "it has no protocol, or is on hold");
+    may(role() == Role::technologist && exam->stopped_maybe, {E::wrong_state});
+    may(c.partial && may_lack_images, {E::wrong_state});
+    if (!c.dose.empty()) takes_dose(*exam);
+  }
   if (!done()) return;
+  if (may_lack_images && !c.dose.empty()) return m.blur(id_, *exam);  // a dose completes nothing
   if (!exam->first_image) exam->first_image = m.at_;
   if (!exam->imaged) exam->imaged = m.at_;
   exam->images = std::max(exam->images, c.images);
@@ -239,12 +271,22 @@ void Commands::operator()(const Release& c) {
   if (done()) m.back_to_queue(c.exam, *exam);
 }
 
+/// The model does not know which changes bear on a report, nor what becomes of a held text.
+bool Commands::is_outdated(Exam& exam, std::uint32_t revision) {
+  if (m.level_ < Level{11} || revision == 0 || (revision == 1 && !exam.stopped_maybe)) return false;
+  if (!out.must.empty() || (seen && seen->code != E::stale)) return false;
+  may(true, {E::stale});
+  m.blur(id_, exam);
+  return true;
+}
+
 void Commands::operator()(const Preliminary& c) {
   Exam* exam = named(c.exam);
   if (!exam) return;
   mine(*exam, c.epoch, held);
   may(exam->reports.contains(c.report), {E::already_final, E::wrong_state});
   may(true, {E::limit_reached});
+  if (is_outdated(*exam, c.revision)) return;
   exam->authors[c.report] = who();
   exam->critical_maybe |= !c.critical.empty();
   if (done()) set(c.exam, *exam, bit(S::preliminary));
@@ -260,6 +302,7 @@ void Commands::finish(ExamId id, Exam& exam, ReportId report) {
   exam.critical |= exam.criticals.contains(report);
   exam.wish = {};
   exam.wish_maybe = false;
+  m.doubt_child_urgencies(exam);
   if (exam.parent) {  // its report goes to its parent
     exam.trail |= bit(S::validated);
     set(id, exam, bit(S::delivered));
@@ -309,6 +352,7 @@ void Commands::operator()(const Sign& c) {
                       (exam->may & his_to_read) == 0;
     may(!last || offered, {E::stale, E::not_holder, E::wrong_state});
   }
+  if (is_outdated(*exam, c.revision)) return;
   // T16: what must be read first is read first. The text is kept meanwhile.
   must(!awaits_others(*exam, true), {E::wrong_state, E::stale}, "wrong_answer",
        "a mandatory reading is open");

@@ -82,6 +82,8 @@ void Commands::operator()(const AckProtocol& c) {
   Exam* exam = named(c.exam);
   if (!exam) return;
   of_his_house(*exam);
+  if (m.level_ >= Level{11})
+    state(*exam, everything & ~bits(S::refused, S::cancelled), {E::wrong_state});
   must(c.version > 0 && c.version <= exam->protocols, {E::bad_value});
   may((exam->stages() & before_images) != 0, {E::bad_value});
   may((exam->may & ended) != 0, {E::unknown_exam, E::bad_value});
@@ -160,6 +162,13 @@ void Commands::operator()(const SetUrgency& c) {
   must(steers || !exam->urgency_known || wanted <= exam->urgency, {E::bad_value}, "wrong_answer",
        "a hospital's urgency only rises");
   may(!steers && !exam->urgency_known, {E::bad_value});
+  if (const Exam* parent = m.level_ >= Level{11} ? m.exam(exam->parent) : nullptr) {
+    const bool blocks = parent->mandatory.contains(id_);
+    const bool is_sure = parent->urgency_known && (parent->may & over) == 0;
+    must(!blocks || !is_sure || wanted <= parent->urgency, {E::bad_value}, "wrong_answer",
+         "its parent waits for it");
+    may(blocks && !is_sure, {E::bad_value});
+  }
   if (done()) m.set_urgency(id_, *exam, wanted, true);
 }
 

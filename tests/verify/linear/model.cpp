@@ -41,6 +41,7 @@ Prediction Model::apply(const Committed& entry, const Evidence& seen) {
     has_new_order_ = std::ranges::any_of(seen.shown, [](const Shown* one) {
       return !one->view && one->event.kind == EventKind::request_submitted;
     });
+    expect_review(p, seen.answer);
     if (numbered(p, seen.answer, out)) {
       Commands commands{*this, p, seen.answer, out};
       commands.run();
@@ -68,12 +69,48 @@ Prediction Model::apply(const Committed& entry, const Evidence& seen) {
 /// From level 9 on a withdrawal may start a child exam, whose number no answer names. That child's
 /// report becomes the parent's, so the parent's state is unknown from here on.
 void Model::expect_replacement(const Proposal& p) {
+  const auto* closed = std::get_if<CloseTask>(&p.command);
+  if (level_ >= Level{11} && closed && closed->task == TaskKind::new_report) ++doors_[p.door].maybe;
   const auto* filed = std::get_if<FileReport>(&p.command);
   const auto* revision =
       filed ? std::get_if<ReviseReport>(&filed->report) : std::get_if<ReviseReport>(&p.command);
   if (level_ < Level{9} || !revision || revision->kind != ReportKind::withdrawal) return;
   ++doors_[p.door].maybe;
   if (Exam* parent = find(revision->exam)) blur(revision->exam, *parent);
+}
+
+/// R13: a supervised reader's text may start a review, whose number no answer names. The model does
+/// not compare texts, so it stops following that exam.
+void Model::expect_review(const Proposal& p, const Answer* seen) {
+  const auto* filed = std::get_if<FileReport>(&p.command);
+  const auto* settled = std::get_if<SettleLate>(&p.command);
+  if (!filed && !(settled && settled->adopt) && !is_report(p.command)) return;
+  const auto is_limited = [](const Person& person) {
+    return std::ranges::any_of(person.privileges, [](const Privilege& one) {
+      return one.status != PrivilegeStatus::autonomous;
+    });
+  };
+  const auto session = sessions_.find(p.session);
+  const bool is_reader = session != sessions_.end() && session->second.role == Role::reader;
+  const Person* signer = directory_.person(filed       ? filed->author
+                                           : is_reader ? session->second.person
+                                                       : PersonId{});
+  if (!(signer ? is_limited(*signer) : std::ranges::any_of(directory_.people, is_limited))) return;
+  const ExamId id = filed ? exam_of(*filed) : exam_of(p.command);
+  Exam* exam = find(id);
+  if (!exam || std::holds_alternative<Preliminary>(p.command)) return;
+  if (filed || !seen || seen->code != Errc::ok) ++doors_[p.door].maybe;
+  blur(id, *exam);
+}
+
+/// T49: they follow their parent, unless a person has set them.
+void Model::doubt_child_urgencies(const Exam& parent) {
+  if (level_ < Level{11}) return;
+  for (const ExamId id : parent.children) {
+    Exam& child = exams_[id];
+    if (child.blurred || is_over(id)) continue;
+    set_urgency(id, child, std::min(child.urgency, parent.urgency), false);
+  }
 }
 
 void Model::fault(std::string_view kind, std::string what, ExamId exam) {
@@ -248,6 +285,7 @@ void Model::set_urgency(ExamId id, Exam& exam, Urgency urgency, bool known) {
   exam.offer_unsure |= exam.urgency != urgency;
   exam.urgency = urgency;
   exam.urgency_known = known;
+  doubt_child_urgencies(exam);
   const bool frees_aside = level_ >= Level{5} && urgency <= Urgency::p1;
   if (frees_aside && (exam.may & bit(S::suspended)) != 0) {  // it waits for nobody
     return known && exam.is(S::suspended) ? back_to_queue(id, exam)

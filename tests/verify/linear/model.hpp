@@ -216,6 +216,8 @@ class Model {
   void fault(std::string_view kind, std::string what, ExamId exam);
   void restart_offers();
   void expect_replacement(const Proposal& p);
+  void expect_review(const Proposal& p, const Answer* seen);
+  void doubt_child_urgencies(const Exam& parent);
   void end_offer(ExamId id, Exam& exam);
   void fire_deadlines();
   void go(ExamId id, Exam& exam, States to);

@@ -116,7 +116,7 @@ class Groups {
       step.index = a->index;
       step.duplicate = a->duplicate;
       step.exam = o.said.exam ? o.said.exam : a->exam;
-      if (!says_something(step)) return;
+      if (!says_something(step) || a->reason.why == Why::request_changed) return;
     }
     if (step.what == "amend" || step.what == "attach") return;
     if (!o.said.exam && o.said.orders.empty()) return;

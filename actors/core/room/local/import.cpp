@@ -7,6 +7,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "actors/core/room/children.hpp"
 #include "actors/core/room/filing.hpp"
 #include "actors/core/room/imaging.hpp"
 #include "actors/core/room/late_reports.hpp"
@@ -128,7 +129,7 @@ ExamId create_imported(Context& ctx, const Arrival& arrival, const OrderRecord& 
 ExamId create_child(Context& ctx, const Arrival& arrival) {
   const Exam* parent = ctx.state.exams().find(arrival.exam.parent);
   const ExamId id = create_imported(ctx, arrival, {});
-  const bool is_listed = parent && parent->children.size() < limits::children_count;
+  const bool is_listed = parent && parent->children.size() < children_limit(ctx.level());
   const bool is_replacement = arrival.exam.purpose == Purpose::replacement;
   const bool is_needed = is_listed && !is_ended_unread(parent->state) &&
                          (!is_replacement || needs_replacement(ctx.state, *parent));
@@ -139,7 +140,10 @@ ExamId create_child(Context& ctx, const Arrival& arrival) {
 }
 
 void park_new_reports(Context& ctx, ExamId closed, const Arrival& arrival) {
-  for (Report report : arrival.exam.reports) {
+  std::vector<Report> texts = arrival.exam.reports;
+  for (const Report& held : arrival.exam.held_texts)
+    texts.emplace_back(held).kind = ReportKind::late;
+  for (Report& report : texts) {
     const bool is_signed = report.kind != ReportKind::preliminary && !report.settled;
     if (!is_signed || arrival.has_brought(report.id)) continue;
     const Session* author = ctx.state.session_of(report.author, Role::reader);

@@ -7,6 +7,7 @@
 #include "actors/core/room/late_reports.hpp"
 #include "actors/core/room/local_rules.hpp"
 #include "actors/core/room/order_changes.hpp"
+#include "actors/core/room/reports.hpp"
 
 namespace vigie::room {
 namespace {
@@ -161,6 +162,11 @@ void join_reports(Context& ctx, Exam& exam, const Arrival& arrival) {
     } else {
       add_version(ctx, exam, std::move(report));
     }
+  }
+  for (Report text : local.held_texts) {
+    if (arrival.before && text.index <= arrival.before->revision) continue;
+    text.index = ctx.index;
+    hold_text(exam, std::move(text));
   }
   join_critical_ack(ctx, exam, local);
   join_change_ack(ctx, exam, arrival);

@@ -8,6 +8,7 @@
 #include "actors/core/room/imaging.hpp"
 #include "actors/core/room/local_rules.hpp"
 #include "actors/core/room/order_changes.hpp"
+#include "actors/core/room/reports.hpp"
 
 namespace vigie::room {
 namespace {
@@ -294,7 +295,7 @@ void join_tasks(Context& ctx, Exam& exam, const Arrival& arrival) {
   for (const Task& task : local.tasks) {
     const bool is_carried =
         task.kind == TaskKind::identity || task.kind == TaskKind::review_change ||
-        task.kind == TaskKind::phoned_before ||
+        task.kind == TaskKind::phoned_before || task.kind == TaskKind::unapproved_scan ||
         (task.kind == TaskKind::urgency_asked && is_open(exam)) ||
         (task.kind == TaskKind::images_after_report && is_final(exam.state)) ||
         (task.kind == TaskKind::phone_preliminary && exam.state == ExamState::validated);

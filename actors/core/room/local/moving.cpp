@@ -4,6 +4,7 @@
 
 #include "actors/core/room/imaging.hpp"
 #include "actors/core/room/local_rules.hpp"
+#include "actors/core/room/reports.hpp"
 
 namespace vigie::room {
 namespace {

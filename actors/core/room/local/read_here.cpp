@@ -86,9 +86,7 @@ Answer announce_copy(Context& ctx, Exam& exam, const std::string& reason) {
 }
 
 Answer take_local(Context& ctx, const Exam& found, const std::string& reason) {
-  if (!may_speak_for(ctx, found.request.establishment)) return refuse(Errc::unauthorised);
-  const bool may_take_back = ctx.role != Role::node || levels::takes_moved_back(ctx.level());
-  if (!is_moved(found) || !is_open(found) || !may_take_back) return done_again(found);
+  if (const auto no = check_read_here(ctx, found, false)) return *no;
   Exam& exam = ctx.state.edit_exam(found.id);
   for (const Exam* one : family_of(ctx.state, exam)) take_back(ctx, ctx.state.edit_exam(one->id));
   return announce_copy(ctx, exam, reason);
@@ -107,6 +105,17 @@ std::vector<Exam> outdated_copies(const State& local) {
 
 ReadHere copy_confirmation(ExamId copy) { return {copy, "stored messages applied"}; }
 
+Refusal check_read_here(const Attempt& ctx, const Exam& exam, bool is_shared) {
+  if (is_shared && (!is_open(exam) || exam.parent))
+    return refuse(Errc::unknown_exam, Why::not_readable_here);
+  if (!may_speak_for(ctx, exam.request.establishment)) return refuse(Errc::unauthorised);
+  if (is_shared) return {};
+  const bool may_take_back = ctx.role != Role::node || levels::takes_moved_back(ctx.level());
+  if (!is_moved(exam) || !is_open(exam) || !may_take_back) return done_again(exam);
+  const bool leaves_parent = ctx.is_strict && exam.parent && ctx.role != Role::node;
+  return leaves_parent ? refuse(Errc::bad_value, Why::ask_parent) : Refusal{};
+}
+
 Answer on_read_here(Context& ctx, const ReadHere& command) {
   if (!ctx.state.local_room()) return refuse(Errc::wrong_state, Why::no_local_room);
   if (ctx.role != Role::node && !is_reason(command.reason)) return refuse_reason();
@@ -115,11 +124,9 @@ Answer on_read_here(Context& ctx, const ReadHere& command) {
     return confirms ? confirm_copy(ctx, *here) : take_local(ctx, *here, command.reason);
   }
   auto transfer = read_transfer(command.record);
-  if (!transfer || !is_open(transfer->exams.front()) || transfer->exams.front().parent) {
-    return refuse(Errc::unknown_exam, Why::not_readable_here);
-  }
+  if (!transfer) return refuse(Errc::unknown_exam, Why::not_readable_here);
   Exam& shared = transfer->exams.front();
-  if (!may_speak_for(ctx, shared.request.establishment)) return refuse(Errc::unauthorised);
+  if (const auto no = check_read_here(ctx, shared, true)) return *no;
   const Exam* same = find_exam(ctx.state, {{}, shared.request.key});
   if (same && (!is_ended_unread(same->state) || ctx.role == Role::node)) {
     const bool is_other = same->local.shared != shared.id &&

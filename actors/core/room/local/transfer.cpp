@@ -33,7 +33,7 @@ std::optional<ExamTransfer> read_transfer(std::string_view record) {
   Reader reader(record);
   reader(number, transfer.revision, transfer.order, exams);
   const bool is_whole = reader.ok() && reader.at_end() && number == transfer_format;
-  if (!is_whole || exams.empty() || exams.size() > 1 + limits::children_count) return std::nullopt;
+  if (!is_whole || exams.empty() || exams.size() > 1 + limits::children_max) return std::nullopt;
   for (const std::string& bytes : exams) {
     if (!from_canonical(bytes, transfer.exams.emplace_back())) return std::nullopt;
   }
@@ -80,6 +80,7 @@ void detach_from_room(const Context& ctx, Exam& exam) {
   });
   for (TimelineItem& item : exam.timeline) item.index = ctx.index;
   for (Report& report : exam.reports) report.index = ctx.index;
+  for (Report& text : exam.held_texts) text.index = ctx.index;
   for (Decision& decision : exam.decisions) decision.index = ctx.index;
   for (Study& study : exam.imaging.studies) study.changed = ctx.index;
 }
@@ -102,6 +103,7 @@ std::string record_for_local(const State& shared, ExamId id) {
   ExamTransfer transfer{shared.scalars().index, order_record_of(shared, found->id), {*found}};
   Exam& exam = transfer.exams.front();
   exam.reports.clear();
+  exam.held_texts.clear();
   exam.deliveries.clear();
   exam.timeline.clear();
   exam.decisions.clear();

@@ -1,6 +1,7 @@
 // Who reads what: decided inside the entry that made it possible (design D4, domain §5.5).
 #include <algorithm>
 
+#include "actors/core/room/children.hpp"
 #include "actors/core/room/context.hpp"
 #include "actors/core/room/local_room.hpp"
 

@@ -76,6 +76,14 @@ Result<void> check_confinement(const State& state, PersonId person, Role role,
   return error_of(Errc::unauthorised, Why::another_hospital, {hospital ? hospital->name : ""});
 }
 
+bool may_send(const State& state, const Person& person, Role role, const Command& command) {
+  if (!person.roles.contains(qualifying_role(state, person, role))) return false;
+  // Of all who hold the role, one has the duty and its rights (R3).
+  if (role == Role::duty_head && !holds_any<TakeDuty>(command) && !has_duty(state, person.id))
+    role = Role::none;
+  return command_info(command.index()).is_for(role);
+}
+
 Errc authorise(const State& state, const Proposal& proposal, const Session* session) {
   // The first directory is brought by a node's own file: there is nobody yet who could allow it.
   const bool founding =
@@ -89,16 +97,12 @@ Errc authorise(const State& state, const Proposal& proposal, const Session* sess
     const Person* person = state.directory().person(session->person);
     if (!person) return Errc::unauthorised;
     const Role held = qualifying_role(state, *person, session->role);
-    if (!person->roles.contains(held)) return Errc::unauthorised;
     const bool is_limited = levels::limits_concentrators(state.scalars().level) &&
                             !roles_through(*key, *person).contains(held);
-    if (is_limited) return Errc::unauthorised;
-    role = session->role;
-    // Of all who hold the role, one has the duty and its rights (R3).
-    const bool takes_it = holds_any<TakeDuty>(proposal.command);
-    if (role == Role::duty_head && !takes_it && !has_duty(state, session->person))
-      role = Role::none;
-  } else if (key->node) {
+    const bool may = !is_limited && may_send(state, *person, session->role, proposal.command);
+    return may ? Errc::ok : Errc::unauthorised;
+  }
+  if (key->node) {
     if (key->node != proposal.door) return Errc::unauthorised;
     const Site* site = state.directory().site(key->node);
     if (!site) return Errc::unauthorised;

@@ -4,25 +4,17 @@
 // its parent instead of a hospital. An opinion never overwrites its parent's report.
 #include <algorithm>
 
+#include "actors/core/room/children.hpp"
 #include "actors/core/room/context.hpp"
 #include "actors/core/room/local_rules.hpp"
 #include "actors/core/room/order_changes.hpp"
+#include "actors/core/room/reports.hpp"
 
 namespace vigie::room {
 namespace {
 
-bool is_over(const Exam& exam) {
-  return is_final(exam.state) || exam.state == ExamState::refused ||
-         exam.state == ExamState::cancelled;
-}
-
-bool wrote_of(const Exam& exam, PersonId person) {
-  return std::any_of(exam.reports.begin(), exam.reports.end(),
-                     [&](const Report& r) { return r.author == person; });
-}
-
 /// Who asks for what, when (domain §5.2). A reader asks about what he holds or wrote.
-Errc may_ask(const Context& ctx, const Exam& exam, Purpose purpose) {
+Errc may_ask(const Attempt& ctx, const Exam& exam, Purpose purpose) {
   if (exam.parent) return Errc::wrong_state;  // a child has no children
   const bool finished = purpose == Purpose::second_opinion;
   const bool in_time =
@@ -31,9 +23,8 @@ Errc may_ask(const Context& ctx, const Exam& exam, Purpose purpose) {
   if (ctx.role == Role::requester) {
     if (!finished || !may_speak_for(ctx, exam.request.establishment)) return Errc::unauthorised;
   } else if (ctx.role == Role::reader) {
-    const bool his = finished
-                         ? wrote_of(exam, ctx.by)
-                         : exam.reader_session == ctx.proposal.session && is_in_hand(exam.state);
+    const bool his = finished ? std::ranges::count(exam.reports, ctx.by, &Report::author) > 0
+                              : exam.reader_session == ctx.session && is_in_hand(exam.state);
     if (in_time && !his) return Errc::not_holder;
   }
   return in_time ? Errc::ok : Errc::wrong_state;
@@ -49,7 +40,10 @@ Exam child_of(const Context& ctx, const Exam& parent, const AskRead& command) {
   child.request.key = {};
   child.answers = parent.answers;
   child.origin_site = ctx.proposal.door;
-  child.urgency = parent.urgency;
+  const bool follows = levels::follows_parent(ctx.level());
+  child.urgency = follows ? derived_urgency(child, parent) : parent.urgency;
+  set_flag(child, ExamFlag::pinned,
+           follows && blocks_parent(child, parent) && has(parent.flags, ExamFlag::pinned));
   child.skill = command.skill != Skill::general ? command.skill : parent.skill;
   if (command.purpose == Purpose::region) child.request.region = command.region;
   child.agreement = parent.agreement;
@@ -62,9 +56,9 @@ Exam child_of(const Context& ctx, const Exam& parent, const AskRead& command) {
   child.instructions = parent.instructions;
   child.imaging.priors = parent.imaging.priors;
   child.received_at = child.images_at = child.first_image_at = ctx.at;
-  // Not by who read it already; of a split he may take a part. The author of a withdrawn report may
-  // be the only reader on duty.
-  if (command.purpose != Purpose::region && command.purpose != Purpose::replacement) {
+  // Not by who read it already; of a split he may take a part. For a signed exam's next version,
+  // one of its authors may be the only autonomous reader on duty.
+  if (command.purpose != Purpose::region && (is_open(parent) || !blocks_parent(child, parent))) {
     if (parent.reader) exclude(child, parent.reader);
     for (const Report& r : parent.reports) exclude(child, r.author);
   }
@@ -88,48 +82,40 @@ Exam& add_child(Context& ctx, const AskRead& command) {
   return kept;
 }
 
-/// The reading that replaces the withdrawn report of `parent`, while it is open; 0: there is none.
-ExamId open_replacement(const State& state, const Exam& parent) {
-  for (const ExamId id : parent.children) {
-    const Exam* child = state.exams().find(id);
-    if (child && child->purpose == Purpose::replacement && !is_over(*child)) return id;
-  }
-  return {};
-}
-
 }  // namespace
 
+std::vector<const Exam*> open_children(const State& state, const Exam& parent) {
+  std::vector<const Exam*> open;
+  for (const ExamId id : parent.children) {
+    const Exam* child = state.exams().find(id);
+    if (child && is_open(*child)) open.push_back(child);
+  }
+  return open;
+}
+
 bool has_open_mandatory(const State& state, const Exam& exam) {
-  return std::any_of(exam.children.begin(), exam.children.end(), [&](ExamId id) {
-    const Exam* child = state.exams().find(id);
-    return child && child->is_mandatory && !is_over(*child);
-  });
+  return std::ranges::any_of(open_children(state, exam), &Exam::is_mandatory);
 }
 
-bool needs_supervision(const State& state, const Exam& exam, PersonId author) {
-  const Person* person = state.directory().person(author);
-  if (exam.parent || !person || exam.children.size() >= limits::children_count) return false;
-  const bool was_read = std::any_of(exam.children.begin(), exam.children.end(), [&](ExamId id) {
-    const Exam* child = state.exams().find(id);
-    return child && child->purpose == Purpose::supervision && is_final(child->state);
-  });
-  const Request& r = exam.request;
-  const auto may_as = [&](PrivilegeStatus status) {
-    return std::any_of(person->privileges.begin(), person->privileges.end(),
-                       [&](const Privilege& p) {
-                         return p.status == status && p.holds(state.utc()) &&
-                                p.covers(r.modality, r.region, r.age_class);
-                       });
-  };
-  return !was_read && may_as(PrivilegeStatus::supervised) && !may_as(PrivilegeStatus::autonomous);
+ExamId open_child(const State& state, const Exam& parent, Purpose purpose) {
+  const auto open = open_children(state, parent);
+  const auto found = std::ranges::find(open, purpose, &Exam::purpose);
+  return found == open.end() ? ExamId{} : (*found)->id;
 }
 
-void ask_supervision(Context& ctx, ExamId exam) {
-  AskRead command;
-  command.exam = exam;
-  command.purpose = Purpose::supervision;
-  command.question = "supervised";
-  (void)add_child(ctx, command);
+std::size_t children_limit(Level level) {
+  return levels::reviews_each_text(level) ? limits::children_max : limits::children_count;
+}
+
+bool require_reading(Context& ctx, const Exam& parent, Purpose purpose) {
+  const bool replaces = purpose == Purpose::replacement;
+  const bool is_full = replaces && parent.reports.size() >= limits::reports_per_exam &&
+                       !levels::insists_on_replacement(ctx.level());
+  if (open_child(ctx.state, parent, purpose)) return true;
+  if (parent.parent || is_full || parent.children.size() >= children_limit(ctx.level()))
+    return false;
+  add_child(ctx, {parent.id, purpose, {}, {}, {}, false, replaces ? "withdrawn" : "supervised"});
+  return true;
 }
 
 void invite_colleague(Context& ctx, ExamId id) {
@@ -161,27 +147,18 @@ void child_was_read(Context& ctx, Exam& child) {
 }
 
 bool needs_replacement(const State& state, const Exam& parent) {
-  return has_task(parent, TaskKind::new_report) && !open_replacement(state, parent);
+  const bool lacks_report = levels::insists_on_replacement(state.scalars().level)
+                                ? is_withdrawn(parent)
+                                : has_task(parent, TaskKind::new_report);
+  return lacks_report && !open_child(state, parent, Purpose::replacement);
 }
 
-void ask_replacement(Context& ctx, ExamId parent) {
-  const Exam& exam = *ctx.state.exams().find(parent);
-  const bool has_space = exam.children.size() < limits::children_count &&
-                         exam.reports.size() < limits::reports_per_exam;
-  if (!has_space || open_replacement(ctx.state, exam)) return;
-  AskRead command;
-  command.exam = parent;
-  command.purpose = Purpose::replacement;
-  command.question = "withdrawn";
-  (void)add_child(ctx, command);
-}
-
-void cancel_replacement(Context& ctx, const Exam& parent) {
-  const ExamId id = open_replacement(ctx.state, parent);
+void cancel_child(Context& ctx, const Exam& parent, Purpose purpose) {
+  const ExamId id = open_child(ctx.state, parent, purpose);
   if (id) cancel_exam(ctx, ctx.state.edit_exam(id), "parent");
 }
 
-Answer on_ask_read(Context& ctx, const AskRead& command) {
+Refusal check(const Attempt& ctx, const AskRead& command) {
   const Exam* found = ctx.exam;
   if (command.purpose == Purpose::none || command.purpose == Purpose::replacement)
     return refuse(Errc::bad_value, Why::purpose);
@@ -200,7 +177,9 @@ Answer on_ask_read(Context& ctx, const AskRead& command) {
   }
   const bool himself = command.reader && command.reader == found->reader;
   if (himself) return refuse(Errc::not_eligible, Why::reads_it);
-  return done(add_child(ctx, command));
+  return {};
 }
+
+Answer on_ask_read(Context& ctx, const AskRead& command) { return done(add_child(ctx, command)); }
 
 }  // namespace vigie::room

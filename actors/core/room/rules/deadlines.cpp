@@ -7,6 +7,7 @@
 #include "actors/core/room/filing.hpp"
 #include "actors/core/room/imaging.hpp"
 #include "actors/core/room/local_rules.hpp"
+#include "actors/core/room/reports.hpp"
 
 namespace vigie::room {
 namespace {
@@ -172,13 +173,7 @@ void report_does_not_arrive(Context& ctx, Exam& exam) {
   rename_owners(ctx, exam, ctx.at - ctx.rules().delivery_owner_timeout);
 }
 
-void claim_ran_out(Context& ctx, Exam& exam) {
-  exam.regulator_session = {};
-  exam.claimed_until = {};
-  exam.epoch = ctx.epoch();
-  enter(ctx, exam, ExamState::requested);
-  record(ctx, exam, EventKind::regulation_released, "timeout").card = card_of(exam);
-}
+void claim_ran_out(Context& ctx, Exam& exam) { release_claim(ctx, exam, "timeout"); }
 
 void images_stop(Context& ctx, Exam& exam) {
   if (!exam.images_at && !exam.imaging.reported_at) return images_do_not_come(ctx, exam);
@@ -203,7 +198,10 @@ void order_does_not_come(Context& ctx, Exam& exam) {
     open_task(ctx, exam, TaskKind::order_awaited, ctx.rules().close_after);
 }
 
-void close(Context& ctx, Exam& exam) { close_exam(ctx, exam.id); }
+void close(Context& ctx, Exam& exam) {
+  if (!awaits_replacement(ctx, exam)) return close_exam(ctx, exam.id);
+  open_task(ctx, exam, TaskKind::new_report, ctx.rules().task);
+}
 
 /// Only the shared room closes exams, and not before the duty head has seen what a cut has left.
 bool stays_in_room(const Exam& exam) {

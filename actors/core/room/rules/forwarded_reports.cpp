@@ -5,6 +5,8 @@
 
 #include "actors/core/room/context.hpp"
 #include "actors/core/room/late_reports.hpp"
+#include "actors/core/room/order_changes.hpp"
+#include "actors/core/room/reports.hpp"
 
 namespace vigie::room {
 namespace {
@@ -41,6 +43,15 @@ bool is_there(const State& state, const Exam* exam, const FileReport& command) {
          (exam && std::any_of(exam->reports.begin(), exam->reports.end(), is));
 }
 
+/// The reader's own request has arrived too, and they have been told that it was not sent.
+bool was_held(const Exam* exam, const FileReport& command, const Report& text) {
+  const auto revision = std::visit([](const auto& c) { return c.revision; }, command.report);
+  return exam && std::ranges::any_of(exam->held_texts, [&](const Report& held) {
+           return held.id == text.id && held.text == text.text && held.settled &&
+                  changes_since(*exam, revision);
+         });
+}
+
 /// What its author has signed since says more; his preliminary text stays for who looks back.
 void keep_overtaken(Context& ctx, ExamId id, Report report) {
   const Exam* found = ctx.state.exams().find(id);
@@ -71,7 +82,8 @@ Answer on_file_report(Context& ctx, const FileReport& command) {
   theirs.written_revision = command.revision;
   const auto is_done = [&] {
     const Exam* exam = ctx.state.exams().find(id);
-    return is_there(ctx.state, exam, command) || is_replaced(exam, command);
+    return is_there(ctx.state, exam, command) || is_replaced(exam, command) ||
+           was_held(exam, command, late);
   };
   Answer answer;
   if (!is_done()) {
@@ -81,7 +93,7 @@ Answer on_file_report(Context& ctx, const FileReport& command) {
   if (is_overtaken && levels::keeps_overtaken_texts(ctx.level())) {
     keep_overtaken(ctx, id, late_report(theirs, command));
   }
-  if (!is_done()) {
+  if (!is_done() && answer.reason.why != Why::awaits_review) {
     const Exam* exam = ctx.state.exams().find(id);
     Report kept = late_report(theirs, command);
     if (drops_report_of_erased(ctx, id)) {

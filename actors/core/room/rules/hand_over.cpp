@@ -14,7 +14,7 @@ void guard_is_over(Context& ctx, Exam& exam) {
   open_task(ctx, exam, TaskKind::hand_over, ctx.rules().task);
 }
 
-Answer on_hand_over(Context& ctx, const HandOver& command) {
+Refusal check(const Attempt& ctx, const HandOver& command) {
   const Exam* found = ctx.exam;
   const bool hospital = ctx.role == Role::requester;
   if (command.kept && hospital) return refuse(Errc::unauthorised, Why::guard_keeps);
@@ -24,7 +24,11 @@ Answer on_hand_over(Context& ctx, const HandOver& command) {
     return is_early ? refuse(Errc::wrong_state, Why::guard_not_over) : wrong_state(*found);
   }
   if (!command.kept && is_being_read(*found)) return wrong_state(*found);  // it is all but done
-  Exam& exam = ctx.state.edit_exam(found->id);
+  return {};
+}
+
+Answer on_hand_over(Context& ctx, const HandOver& command) {
+  Exam& exam = ctx.state.edit_exam(ctx.exam->id);
   note(ctx, exam, EventKind::exam_handed_over, command.reason);
   record(ctx, exam, EventKind::exam_handed_over, command.kept ? "kept" : "day service").card =
       card_of(exam);

@@ -113,6 +113,12 @@ void clear_late_flag(Exam& exam) {
   }
 }
 
+std::vector<Report>::iterator late_report_slot(const Context& ctx, Exam& exam, const Report& late) {
+  return levels::reviews_each_text(ctx.level())
+             ? std::ranges::find(exam.reports, late)
+             : std::ranges::find(exam.reports, late.id, &Report::id);
+}
+
 void park_report(Context& ctx, ExamId exam, Report report) {
   if (ctx.state.parked().find(report.id)) return;
   const ReportId id = report.id;
@@ -123,30 +129,37 @@ void park_report(Context& ctx, ExamId exam, Report report) {
   }
 }
 
-const ParkedReport* parked_report_of(const Context& ctx, const SettleLate& command) {
+const ParkedReport* parked_report_of(const Attempt& ctx, const SettleLate& command) {
   if (!levels::opens_late_report_task(ctx.level())) return nullptr;
   const ParkedReport* parked = ctx.state.parked().find(command.report);
   return parked && parked->exam == command.exam ? parked : nullptr;
 }
 
-Answer obey_without_exam(Context& ctx, const SettleLate& command) {
+Refusal check_closed(const Attempt& ctx, const SettleLate& command) {
   const ParkedReport* parked = parked_report_of(ctx, command);
   if (!parked) return refuse(Errc::unknown_exam);
   if (ctx.role != Role::duty_head) return refuse(Errc::not_holder);
   if (command.adopt) return refuse(Errc::already_final);
-  if (!parked->report.settled) return settle_parked(ctx, command.exam, {&parked->report});
+  if (!parked->report.settled) return {};
   Answer again;
   again.exam = command.exam;
   again.duplicate = true;
   return again;
 }
 
-Answer obey_without_exam(Context& ctx, const CloseTask& command) {
+Answer obey_without_exam(Context& ctx, const SettleLate& command) {
+  return settle_parked(ctx, command.exam, {&parked_report_of(ctx, command)->report});
+}
+
+Refusal check_closed(const Attempt& ctx, const CloseTask& command) {
   const bool is_task =
       command.task == TaskKind::settle_late && closed_exam_with_task(ctx.state, command.exam);
   if (!is_task) return refuse(Errc::unknown_exam);
   if (!is_reason(command.reason)) return refuse_reason();
-  if (ctx.role != Role::duty_head) return refuse(Errc::unauthorised);
+  return ctx.role == Role::duty_head ? Refusal{} : refuse(Errc::unauthorised);
+}
+
+Answer obey_without_exam(Context& ctx, const CloseTask& command) {
   return settle_parked(ctx, command.exam, unsettled_parked(ctx.state, command.exam));
 }
 

@@ -4,6 +4,7 @@
 #include <limits>
 #include <utility>
 
+#include "actors/core/room/children.hpp"
 #include "actors/core/room/imaging.hpp"
 
 namespace vigie::room {
@@ -22,6 +23,7 @@ std::uint32_t image_total(const Exam& exam) {
 }
 
 void images_arrive(Context& ctx, Exam& exam) {
+  if (stage_of(exam) == ExamState::protocolled && !exam.first_image_at) note_scan(ctx, exam);
   close_task(ctx, exam, TaskKind::find_patient);
   if (!exam.first_image_at) exam.first_image_at = ctx.at;
   exam.images_at = ctx.at;
@@ -103,10 +105,8 @@ void notify_readers(Context& ctx, Exam& exam, EventKind kind, const std::string&
     event.card = card_of(read);
   };
   notify(exam);
-  for (const ExamId id : exam.children) {
-    const Exam* found = ctx.state.exams().find(id);
-    if (!found || !is_open(*found)) continue;
-    Exam& child = ctx.state.edit_exam(id);
+  for (const Exam* found : open_children(ctx.state, exam)) {
+    Exam& child = ctx.state.edit_exam(found->id);
     child.request.studies = exam.request.studies;
     child.images = exam.images;
     notify(child);

@@ -11,7 +11,7 @@ namespace {
 /// After the report nobody has the exam open, and its reader may have left.
 constexpr Millis unread_message_max = 30_min;
 
-std::optional<Answer> why_no_part(const Context& ctx, const Exam& exam) {
+Refusal why_no_part(const Attempt& ctx, const Exam& exam) {
   if (ctx.role == Role::requester || ctx.role == Role::technologist) {
     if (!may_speak_for(ctx, exam.request.establishment)) return refuse(Errc::unauthorised);
   }
@@ -45,6 +45,13 @@ bool lacks_mark(const ExamMessage& message, Role addressee, PersonId person) {
          std::ranges::find(message.read, person, &ReadMark::by) == message.read.end();
 }
 
+/// More than the exam has if the command names an unknown message.
+std::size_t shown_count(const Exam& exam, const ReadMessages& command) {
+  if (!command.through) return exam.messages.size();
+  const auto last = std::ranges::find(exam.messages, command.through, &ExamMessage::id);
+  return static_cast<std::size_t>(last - exam.messages.begin()) + 1;
+}
+
 }  // namespace
 
 FedTime message_due(const Exam& exam) {
@@ -65,7 +72,7 @@ void escalate_messages(Context& ctx, Exam& exam) {
   }
 }
 
-Answer on_post_message(Context& ctx, const PostMessage& command) {
+Refusal check(const Attempt& ctx, const PostMessage& command) {
   const Exam& found = *ctx.exam;
   if (const auto refusal = why_no_part(ctx, found)) return *refusal;
   if (!command.message) return refuse(Errc::bad_value, Why::message_id_missing);
@@ -85,7 +92,11 @@ Answer on_post_message(Context& ctx, const PostMessage& command) {
   if (found.messages.size() >= limits::messages_count) {
     return refuse(Errc::limit_reached, Why::messages_full);
   }
-  Exam& exam = ctx.state.edit_exam(found.id);
+  return {};
+}
+
+Answer on_post_message(Context& ctx, const PostMessage& command) {
+  Exam& exam = ctx.state.edit_exam(ctx.exam->id);
   exam.messages.push_back({command.message, ctx.by, ctx.role, command.to, ctx.at, command.text});
   // A reader's note is for the exam's next reader.
   const bool is_note =
@@ -95,22 +106,22 @@ Answer on_post_message(Context& ctx, const PostMessage& command) {
   return done(exam);
 }
 
-Answer on_read_messages(Context& ctx, const ReadMessages& command) {
+Refusal check(const Attempt& ctx, const ReadMessages& command) {
   const Exam& found = *ctx.exam;
   if (const auto refusal = why_no_part(ctx, found)) return *refusal;
-  auto shown = found.messages.end();
-  if (command.through) {
-    shown = std::ranges::find(found.messages, command.through, &ExamMessage::id);
-    if (shown == found.messages.end()) return refuse(Errc::not_found, Why::no_such_message);
-    ++shown;
-  }
+  const std::size_t count = shown_count(found, command);
+  if (count > found.messages.size()) return refuse(Errc::not_found, Why::no_such_message);
+  const auto is_new = [&](const auto& m) { return lacks_mark(m, addressee_of(ctx.role), ctx.by); };
+  if (std::none_of(found.messages.data(), found.messages.data() + count, is_new))
+    return done_again(found);
+  return {};
+}
+
+Answer on_read_messages(Context& ctx, const ReadMessages& command) {
+  Exam& exam = ctx.state.edit_exam(ctx.exam->id);
   const Role addressee = addressee_of(ctx.role);
-  const auto is_new = [&](const ExamMessage& m) { return lacks_mark(m, addressee, ctx.by); };
-  if (std::none_of(found.messages.begin(), shown, is_new)) return done_again(found);
-  const auto count = static_cast<std::size_t>(shown - found.messages.begin());
-  Exam& exam = ctx.state.edit_exam(found.id);
-  for (std::size_t i = 0; i < count; ++i) {
-    if (!is_new(exam.messages[i])) continue;
+  for (std::size_t i = 0, count = shown_count(exam, command); i < count; ++i) {
+    if (!lacks_mark(exam.messages[i], addressee, ctx.by)) continue;
     std::vector<ReadMark>& marks = exam.messages[i].read;
     if (marks.size() == limits::read_marks_count) marks.erase(marks.begin());
     marks.push_back({ctx.by, ctx.at});

@@ -8,6 +8,10 @@
 #include <string_view>
 #include <vector>
 
+#include "actors/core/room/children.hpp"
+#include "actors/core/room/reports.hpp"
+#include "messages/types/node/report_timeline.hpp"
+
 namespace vigie::room {
 namespace {
 
@@ -135,14 +139,12 @@ bool change_and_stop(Context& ctx, Exam& exam, const Request& newer, bool is_sid
 }
 
 /// The technologist has the exam until its images are complete; from then on a reader has it.
-bool has_exam(const Context& ctx, const Exam& exam) {
+bool has_exam(const Attempt& ctx, const Exam& exam) {
   if (ctx.role != Role::reader) return stage_of(exam) <= ExamState::acquiring;
   if (!is_final(exam.state)) {
-    return is_being_read(exam) && exam.reader_session == ctx.proposal.session;
+    return is_being_read(exam) && exam.reader_session == ctx.session;
   }
-  return std::ranges::any_of(exam.reports, [&](const Report& report) {
-    return is_version(report.kind) && report.author == ctx.by;
-  });
+  return is_author(exam, ctx.by);
 }
 
 }  // namespace
@@ -181,17 +183,15 @@ void announce_change(Context& ctx, Exam& exam, Impact impact) {
 }
 
 void update_children(Context& ctx, const Exam& parent, const Assessment& assessment) {
-  for (const ExamId id : parent.children) {
-    const Exam* found = ctx.state.exams().find(id);
-    if (!found || !is_open(*found)) continue;
-    Exam& child = ctx.state.edit_exam(id);
+  for (const Exam* found : open_children(ctx.state, parent)) {
+    Exam& child = ctx.state.edit_exam(found->id);
     Request newer = parent.request;
     if (child.purpose == Purpose::region) newer.region = child.request.region;
     child.request.sealed = newer.sealed;
     child.request.callback_phone = newer.callback_phone;
     child.request.studies = newer.studies;
     if (newer.patient_key != child.request.patient_key) child.imaging.priors.clear();
-    if (newer.patient_key) ctx.state.set_patient(id, newer.patient_key);
+    if (newer.patient_key) ctx.state.set_patient(child.id, newer.patient_key);
     change_and_stop(ctx, child, newer, true, assessment);
     announce_change(ctx, child, assessment.impact);
   }
@@ -219,9 +219,37 @@ void clear_unacked(Exam& exam) {
   exam.stops.unacked = {};
 }
 
-bool has_changed_since(const Context& ctx, const Exam& exam, std::uint32_t revision) {
+bool has_changed_since(const Attempt& ctx, const Exam& exam, std::uint32_t revision) {
   return levels::assesses_changes(ctx.level()) && revision != 0 &&
          revision != exam.stops.revision();
+}
+
+std::optional<Reason> changes_since(const Exam& exam, std::uint32_t revision) {
+  if (revision == 0) return std::nullopt;
+  // After the protocol each stop has one item. If any is missing, the request counts as changed.
+  std::int64_t unseen = std::int64_t{exam.stops.revision()} - revision;
+  std::optional<FedTime> since;
+  for (auto item = exam.timeline.rbegin(); item != exam.timeline.rend() && unseen > 0; ++item) {
+    const bool bears = is_event(*item, EventKind::procedure_changed);
+    if (bears) since = item->at;
+    if (bears || is_event(*item, EventKind::warning_received)) --unseen;
+  }
+  if (unseen == 0 && !since) return std::nullopt;
+  std::string names, details;
+  for (const Concern concern : list_of(bearing_on_report)) {
+    const std::string name(name_of(concern));
+    const auto newest = std::find_if(exam.notes.rbegin(), exam.notes.rend(), [&](const Note& n) {
+      return n.event == static_cast<std::uint8_t>(EventKind::procedure_changed) && n.at >= since &&
+             n.text.starts_with(name);
+    });
+    if (newest == exam.notes.rend()) continue;
+    names += (names.empty() ? "" : ",") + name;
+    // A session remembers its answers, so they hold no free text of an order.
+    details +=
+        (details.empty() ? "" : "; ") + (concern == Concern::procedure ? name : newest->text);
+  }
+  if (names.empty()) names = details = name_of(Concern::other);
+  return Reason{Why::request_changed, {names, details}};
 }
 
 EventKind timeline_kind_of(Concerns concerns) {
@@ -230,7 +258,7 @@ EventKind timeline_kind_of(Concerns concerns) {
   return bears ? EventKind::procedure_changed : EventKind::warning_received;
 }
 
-Answer on_ack_change(Context& ctx, const AckChange& command) {
+Refusal check(const Attempt& ctx, const AckChange& command) {
   const Exam* found = ctx.exam;
   const Request& current = found->request;
   const bool has_revision = command.revision != 0 && levels::assesses_changes(ctx.level());
@@ -242,7 +270,11 @@ Answer on_ack_change(Context& ctx, const AckChange& command) {
   }
   if (!has(found->flags, ExamFlag::unacked_change)) return done_again(*found);
   if (!has_exam(ctx, *found)) return with_state(refuse(Errc::not_holder), *found);
-  Exam& exam = ctx.state.edit_exam(found->id);
+  return {};
+}
+
+Answer on_ack_change(Context& ctx, const AckChange&) {
+  Exam& exam = ctx.state.edit_exam(ctx.exam->id);
   clear_unacked(exam);
   Event& event = record(ctx, exam, EventKind::change_acked);
   event.card = card_of(exam);

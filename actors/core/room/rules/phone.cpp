@@ -61,20 +61,6 @@ void take_urgency(Context& ctx, Exam& exam, const Exam& order) {
   }
 }
 
-/// The order's own exam can be joined before its protocol. If `into` was phoned and is reported,
-/// or `own` is suspected of repeating it, also until it has images; if both, until it is read.
-bool may_join(const Context& ctx, const Exam& own, const Exam& into) {
-  const ExamState stage = stage_of(own);
-  const bool is_awaited =
-      levels::awaits_written_order(ctx.level()) && is_entered_by_hand(into) && is_final(into.state);
-  const bool is_suspected = is_entered_by_hand(into) && (has_task(own, TaskKind::phoned_before) ||
-                                                         has_task(into, TaskKind::phoned_before));
-  const ExamState last = is_awaited && is_suspected   ? ExamState::offered
-                         : is_awaited || is_suspected ? ExamState::protocolled
-                                                      : ExamState::needs_info;
-  return !own.parent && stage <= last;
-}
-
 Exam& edit_or_reopen(Context& ctx, const Exam& found) {
   if (found.state != ExamState::closed) return ctx.state.edit_exam(found.id);
   return reopen_exam(ctx, found, "demande écrite reçue");
@@ -108,20 +94,21 @@ Answer announce_link(Context& ctx, Exam& exam, const std::string& number,
   return done(exam);
 }
 
-bool was_ended(const Exam& exam) {
-  return exam.state == ExamState::refused || exam.state == ExamState::cancelled;
-}
-
 /// Two numbers, or one that two patients seemed to have: a person says that it is one request.
-Answer join(Context& ctx, const Exam& found, const LinkOrder& command) {
+Refusal check_join(const Attempt& ctx, const Exam& found, const LinkOrder& command) {
   const ExamId same = command.same;
   const Exam* own = ctx.state.exams().find(same);
   if (!own || same == found.id) return refuse(Errc::unknown_exam);
   if (own->request.key.legal_entity != found.request.key.legal_entity) {
     return refuse(Errc::bad_value, Why::same_entity);
   }
-  if (was_ended(found)) return wrong_state(found);
-  if (!may_join(ctx, *own, found) || was_ended(*own)) return wrong_state(*own);
+  if (is_ended_unread(found.state)) return wrong_state(found);
+  if (!may_join(ctx, *own, found)) return wrong_state(*own);
+  return {};
+}
+
+Answer join(Context& ctx, const Exam& found, const LinkOrder& command) {
+  const Exam* own = ctx.state.exams().find(command.same);
   Exam& exam = edit_or_reopen(ctx, found);
   const bool was_filed = is_document_filed(exam);
   // A form without a number takes its written order as a call does.
@@ -136,7 +123,7 @@ Answer join(Context& ctx, const Exam& found, const LinkOrder& command) {
   take_request(ctx, exam, order, has(exam.flags, ExamFlag::phoned), assessment);
   take_urgency(ctx, exam, *own);
   if (!command.sealed.empty()) exam.request.sealed = command.sealed;
-  cancel_exam(ctx, ctx.state.edit_exam(same), std::string(joined_reason));
+  cancel_exam(ctx, ctx.state.edit_exam(command.same), std::string(joined_reason));
   if (is_wanted && has(exam.flags, ExamFlag::announced)) take_announced(ctx, exam);
   if (is_written_order) {
     take_order_key(ctx, exam, order.key);
@@ -149,11 +136,23 @@ Answer join(Context& ctx, const Exam& found, const LinkOrder& command) {
 
 }  // namespace
 
-Answer on_link_order(Context& ctx, const LinkOrder& command) {
+/// The order's own exam can be joined before its protocol. If `into` was phoned and is reported,
+/// or `own` is suspected of repeating it, also until it has images; if both, until it is read.
+bool may_join(const Attempt& ctx, const Exam& own, const Exam& into) {
+  const ExamState stage = stage_of(own);
+  const bool is_awaited =
+      levels::awaits_written_order(ctx.level()) && is_entered_by_hand(into) && is_final(into.state);
+  const bool is_suspected = is_entered_by_hand(into) && (has_task(own, TaskKind::phoned_before) ||
+                                                         has_task(into, TaskKind::phoned_before));
+  const ExamState last = is_awaited && is_suspected   ? ExamState::offered
+                         : is_awaited || is_suspected ? ExamState::protocolled
+                                                      : ExamState::needs_info;
+  return !own.parent && stage <= last;
+}
+
+Refusal check(const Attempt& ctx, const LinkOrder& command) {
   const Exam* found = ctx.exam;
-  if (command.same && levels::knows_announced(ctx.level())) {
-    return join(ctx, *found, command);
-  }
+  if (command.same && levels::knows_announced(ctx.level())) return check_join(ctx, *found, command);
   const OrderKey& key = command.key;
   const bool fits = !key.number.empty() && key.number.size() <= limits::name_bytes &&
                     key.authority.size() <= limits::name_bytes &&
@@ -164,7 +163,7 @@ Answer on_link_order(Context& ctx, const LinkOrder& command) {
   const bool has_lost_key =
       awaits_order && known && known->exam != found->id && is_final(found->state);
   if (found->request.key == key && !has_lost_key) return done_again(*found);
-  if (was_ended(*found)) return wrong_state(*found);
+  if (is_ended_unread(found->state)) return wrong_state(*found);
   const bool began_on_the_phone = has(found->flags, ExamFlag::phoned);
   if (!began_on_the_phone) return refuse(Errc::wrong_state, Why::has_its_order);
   const Exam* own = known ? ctx.state.exams().find(known->exam) : nullptr;
@@ -174,7 +173,16 @@ Answer on_link_order(Context& ctx, const LinkOrder& command) {
   const bool is_others = own && levels::links_one_patient(ctx.level()) &&
                          is_another(own->request.patient_key, found->request.patient_key);
   if (is_others) return refuse(Errc::other_patient, Why::order, {key.number});
-  Exam& exam = edit_or_reopen(ctx, *found);
+  return {};
+}
+
+Answer on_link_order(Context& ctx, const LinkOrder& command) {
+  if (command.same && levels::knows_announced(ctx.level())) return join(ctx, *ctx.exam, command);
+  const OrderKey& key = command.key;
+  const OrderRecord* known = ctx.state.order_of(order_hash(key));
+  const Exam* own = known ? ctx.state.exams().find(known->exam) : nullptr;
+  const bool awaits_order = levels::awaits_written_order(ctx.level());
+  Exam& exam = edit_or_reopen(ctx, *ctx.exam);
   const bool was_filed = is_document_filed(exam);
   take_order_key(ctx, exam, key);
   if (!awaits_order) set_flag(exam, ExamFlag::phoned, false);
@@ -190,13 +198,17 @@ Answer on_link_order(Context& ctx, const LinkOrder& command) {
   return announce_link(ctx, exam, key.number, assessment);
 }
 
+Refusal check_closed(const Attempt& ctx, const LinkOrder&) {
+  return levels::awaits_written_order(ctx.level()) ? Refusal{} : refuse(Errc::unknown_exam);
+}
+
 Answer obey_without_exam(Context& ctx, const LinkOrder& command) {
-  if (!levels::awaits_written_order(ctx.level())) return refuse(Errc::unknown_exam);
   const auto closed = read_archived(ctx, command.exam, command.record);
   if (!closed) return refuse(closed.error());
   if (!is_entered_by_hand(*closed)) return refuse(Errc::wrong_state, Why::has_its_order);
   ctx.exam = &*closed;
-  Answer answer = on_link_order(ctx, command);
+  const Refusal no = check(ctx, command);
+  Answer answer = no ? *no : on_link_order(ctx, command);
   ctx.exam = nullptr;
   return answer;
 }

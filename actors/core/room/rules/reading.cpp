@@ -1,30 +1,30 @@
 // The reader's side of an assignment: ready, accept, decline, give back (T11 to T14).
 #include <algorithm>
 
+#include "actors/core/room/children.hpp"
 #include "actors/core/room/context.hpp"
 #include "actors/core/room/imaging.hpp"
 
 namespace vigie::room {
 namespace {
 
-/// The exam, if the sender's session has it in hand under `epoch` and in `wanted` state.
-Result<ExamId> in_my_hand(const Context& ctx, ExamId id, const Epoch& epoch, bool held) {
+/// The sender must have the exam under `epoch`: accepted, or else on offer.
+Refusal check_assignment(const Attempt& ctx, ExamId id, const Epoch& epoch, bool is_accepted) {
   const Exam* exam = ctx.state.exams().find(id);
-  if (!exam) return Error{Errc::unknown_exam, {}};
-  if (exam->epoch != epoch) return in_state(Errc::stale, *exam);
-  if (exam->reader_session != ctx.proposal.session) return Error{Errc::not_holder, {}};
-  if (held ? !is_in_hand(exam->state) : exam->state != ExamState::offered) {
-    return in_state(Errc::wrong_state, *exam);
-  }
-  return id;
+  const auto refusal = [&](const Error& error) {
+    Answer answer = refuse(error);
+    answer.exam = id;
+    if (exam) answer.epoch = exam->epoch;
+    return answer;
+  };
+  if (!exam) return refusal({Errc::unknown_exam, {}});
+  if (exam->epoch != epoch) return refusal(in_state(Errc::stale, *exam));
+  if (exam->reader_session != ctx.session) return refusal({Errc::not_holder, {}});
+  if (is_accepted ? is_in_hand(exam->state) : exam->state == ExamState::offered) return {};
+  return wrong_state(*exam);
 }
 
-Answer refuse_with_epoch(const Context& ctx, ExamId id, const Error& error) {
-  Answer answer = refuse(error);
-  answer.exam = id;
-  if (const Exam* exam = ctx.state.exams().find(id)) answer.epoch = exam->epoch;
-  return answer;
-}
+constexpr std::string_view decline_reasons[] = {"none", "images", "skill", "conflict", "other"};
 
 }  // namespace
 
@@ -55,16 +55,18 @@ Answer on_set_reader(Context& ctx, const SetReader& command) {
   return answer;
 }
 
-Answer on_accept_offer(Context& ctx, const AcceptOffer& command) {
+Refusal check(const Attempt& ctx, const AcceptOffer& command) {
   const Exam* found = ctx.state.exams().find(command.exam);
   const bool again = found && found->epoch == command.epoch && is_in_hand(found->state) &&
-                     found->reader_session == ctx.proposal.session;
+                     found->reader_session == ctx.session;
   if (again) {
     return done_again(*found);
   }
-  const auto mine = in_my_hand(ctx, command.exam, command.epoch, false);
-  if (!mine) return refuse_with_epoch(ctx, command.exam, mine.error());
-  Exam& exam = ctx.state.edit_exam(*mine);
+  return check_assignment(ctx, command.exam, command.epoch, false);
+}
+
+Answer on_accept_offer(Context& ctx, const AcceptOffer& command) {
+  Exam& exam = ctx.state.edit_exam(command.exam);
   exam.offered_until = {};
   enter(ctx, exam, ExamState::reading);
   Event& event = record(ctx, exam, EventKind::read_accepted);
@@ -75,20 +77,23 @@ Answer on_accept_offer(Context& ctx, const AcceptOffer& command) {
   return answer;
 }
 
-Answer on_decline_offer(Context& ctx, const DeclineOffer& command) {
-  const auto mine = in_my_hand(ctx, command.exam, command.epoch, false);
-  if (!mine) return refuse_with_epoch(ctx, command.exam, mine.error());
-  static constexpr std::string_view reasons[] = {"none", "images", "skill", "conflict", "other"};
+Refusal check(const Attempt& ctx, const DeclineOffer& command) {
+  if (auto no = check_assignment(ctx, command.exam, command.epoch, false)) return no;
   const auto reason = static_cast<std::size_t>(command.reason);
-  if (reason == 0 || reason >= std::size(reasons))
+  if (reason == 0 || reason >= std::size(decline_reasons))
     return refuse(Errc::bad_value, Why::decline_reason);
-  Exam& exam = ctx.state.edit_exam(*mine);
+  return {};
+}
+
+Answer on_decline_offer(Context& ctx, const DeclineOffer& command) {
+  Exam& exam = ctx.state.edit_exam(command.exam);
   const bool no_images = command.reason == DeclineReason::images;
   const bool is_vital = levels::calls_for_vital(ctx.level()) && exam.urgency == Urgency::p0;
   if (!is_vital) ++exam.declines;
   if (!no_images) exclude(exam, ctx.by);
   record_leaving(ctx, exam, EventKind::read_declined,
-                 no_images ? ExamState::acquiring : ExamState::ready, std::string(reasons[reason]))
+                 no_images ? ExamState::acquiring : ExamState::ready,
+                 std::string(decline_reasons[static_cast<std::size_t>(command.reason)]))
       .session = exam.reader_session;
   const SessionId session = exam.reader_session;
   take_from_reader(ctx, exam);
@@ -117,13 +122,14 @@ Answer on_decline_offer(Context& ctx, const DeclineOffer& command) {
   return done(exam);
 }
 
+Refusal check(const Attempt& ctx, const Release& command) {
+  if (auto no = check_assignment(ctx, command.exam, command.epoch, true)) return no;
+  if (!is_reason(command.reason)) return refuse_reason();
+  return {};
+}
+
 Answer on_release(Context& ctx, const Release& command) {
-  const auto mine = in_my_hand(ctx, command.exam, command.epoch, true);
-  if (!mine) return refuse_with_epoch(ctx, command.exam, mine.error());
-  if (command.reason.empty() || command.reason.size() > limits::name_bytes) {
-    return refuse(Errc::bad_value, Why::reason_size);
-  }
-  Exam& exam = ctx.state.edit_exam(*mine);
+  Exam& exam = ctx.state.edit_exam(command.exam);
   exclude(exam, ctx.by);
   exam.last_reader = ctx.by;
   const SessionId session = exam.reader_session;
@@ -135,15 +141,18 @@ Answer on_release(Context& ctx, const Release& command) {
   return done(exam);
 }
 
-Answer on_suspend(Context& ctx, const Suspend& command) {
-  const auto mine = in_my_hand(ctx, command.exam, command.epoch, true);
-  if (!mine) return refuse_with_epoch(ctx, command.exam, mine.error());
-  const Exam& found = *ctx.state.exams().find(*mine);
+Refusal check(const Attempt& ctx, const Suspend& command) {
+  if (auto no = check_assignment(ctx, command.exam, command.epoch, true)) return no;
+  const Exam& found = *ctx.state.exams().find(command.exam);
   if (found.urgency <= Urgency::p1) return refuse(Errc::bad_value, Why::only_p2_p3);
-  const SessionId id = found.reader_session;
-  if (ctx.state.sessions().find(id)->suspended)
+  if (ctx.state.sessions().find(ctx.session)->suspended)
     return refuse(Errc::busy_reader, Why::one_at_a_time);
-  Exam& exam = ctx.state.edit_exam(*mine);
+  return {};
+}
+
+Answer on_suspend(Context& ctx, const Suspend& command) {
+  const SessionId id = ctx.proposal.session;
+  Exam& exam = ctx.state.edit_exam(command.exam);
   record_leaving(ctx, exam, EventKind::read_suspended, ExamState::suspended).session = id;
   take_from_reader(ctx, exam);
   enter(ctx, exam, ExamState::suspended);
@@ -169,24 +178,16 @@ void bring_back(Context& ctx, Exam& exam) {
   ctx.state.reindex(session);
 }
 
-Answer resume_reading(Context& ctx, const Exam& found) {
-  if (found.reader_session != ctx.proposal.session) return refuse(Errc::not_holder);
-  if (found.state != ExamState::suspended) {
-    return refuse(in_state(Errc::wrong_state, found));
-  }
-  const Session* session = ctx.state.sessions().find(ctx.proposal.session);
-  if (session->exam) return refuse(Errc::busy_reader);
-  Exam& exam = ctx.state.edit_exam(found.id);
-  bring_back(ctx, exam);
-  return done(exam);
+Refusal check(const Attempt& ctx, const WantImages& command) {
+  if (auto no = check_assignment(ctx, command.exam, command.epoch, true)) return no;
+  if (!is_reason(command.reason)) return refuse_reason();
+  if (ctx.state.exams().find(command.exam)->parent)
+    return refuse(Errc::wrong_state, Why::ask_parent);
+  return {};
 }
 
 Answer on_want_images(Context& ctx, const WantImages& command) {
-  const auto mine = in_my_hand(ctx, command.exam, command.epoch, true);
-  if (!mine) return refuse_with_epoch(ctx, command.exam, mine.error());
-  if (!is_reason(command.reason)) return refuse_reason();
-  Exam& exam = ctx.state.edit_exam(*mine);
-  if (exam.parent) return refuse(Errc::wrong_state, Why::ask_parent);
+  Exam& exam = ctx.state.edit_exam(command.exam);
   note(ctx, exam, EventKind::images_wanted, command.reason);
   const SessionId session = leave_hand(ctx, exam);
   reserve(ctx, exam, ctx.by);  // it returns to him

@@ -12,41 +12,7 @@ bool is_regulating(const Session& s) {
   return s.live && (s.role == Role::regulator || s.role == Role::assistant);
 }
 
-/// The exam, if this session or its pair's has claimed it and it is in regulation.
-Result<ExamId> claimed_by_me(const Context& ctx, ExamId id) {
-  const Exam* exam = ctx.state.exams().find(id);
-  if (!exam) return Error{Errc::unknown_exam, {}};
-  if (exam->state != ExamState::in_regulation) {
-    return in_state(Errc::wrong_state, *exam);
-  }
-  if (!is_one_unit(ctx.state, exam->regulator_session, ctx.proposal.session)) {
-    return Error{Errc::not_holder, {}};
-  }
-  return id;
-}
-
-/// Images do not wait for a protocol everywhere.
-void images_came_before(Context& ctx, Exam& exam) {
-  if (exam.request.images_complete) return make_ready(ctx, exam);
-  if (!exam.first_image_at) return;
-  enter(ctx, exam, ExamState::acquiring);
-  record(ctx, exam, EventKind::acquisition_started);
-}
-
-void release_claim(Context& ctx, Exam& exam) {
-  exam.regulator_session = {};
-  exam.claimed_until = {};
-  exam.epoch = ctx.epoch();
-  enter(ctx, exam, ExamState::requested);
-  record(ctx, exam, EventKind::regulation_released).card = card_of(exam);
-}
-
-bool are_too_long(const Context& ctx, const std::string& instructions) {
-  return instructions.size() > limits::message_bytes && levels::keeps_added_texts(ctx.level());
-}
-
-}  // namespace
-
+/// A question that its hospital has not answered, whatever the exam's state is by now.
 bool is_asked(const State& state, const Exam& exam) {
   if (exam.state == ExamState::needs_info) return true;
   const bool may = is_open(exam) && exam.state >= ExamState::requested;
@@ -57,6 +23,7 @@ bool is_asked(const State& state, const Exam& exam) {
          questions > std::ssize(exam.answers);
 }
 
+/// The session and its pair's: who regulates at one post of a centre is one unit (R1).
 bool is_one_unit(const State& state, SessionId a, SessionId b) {
   if (a == b) return true;
   const Session* one = state.sessions().find(a);
@@ -65,10 +32,46 @@ bool is_one_unit(const State& state, SessionId a, SessionId b) {
          !one->post.empty() && one->post == other->post && one->site == other->site;
 }
 
-Answer on_claim(Context& ctx, const Claim&) {
+/// The sender or the other member of their pair must have claimed the exam.
+Refusal check_claim(const Attempt& ctx, ExamId id) {
+  const Exam* exam = ctx.state.exams().find(id);
+  if (!exam) return refuse(Errc::unknown_exam);
+  if (exam->state != ExamState::in_regulation) return refuse(in_state(Errc::wrong_state, *exam));
+  if (!is_one_unit(ctx.state, exam->regulator_session, ctx.session))
+    return refuse(Errc::not_holder);
+  return {};
+}
+
+Modality accepted_modality(const Exam& exam, const Accept& command) {
+  return command.modality != Modality::unknown ? command.modality : exam.request.modality;
+}
+
+/// Images do not wait for a protocol everywhere.
+void images_came_before(Context& ctx, Exam& exam) {
+  if (exam.request.images_complete) return make_ready(ctx, exam);
+  if (!exam.first_image_at) return;
+  enter(ctx, exam, ExamState::acquiring);
+  record(ctx, exam, EventKind::acquisition_started);
+}
+
+bool are_too_long(const Attempt& ctx, const std::string& instructions) {
+  return instructions.size() > limits::message_bytes && levels::keeps_added_texts(ctx.level());
+}
+
+}  // namespace
+
+void release_claim(Context& ctx, Exam& exam, const char* why) {
+  exam.regulator_session = {};
+  exam.claimed_until = {};
+  exam.epoch = ctx.epoch();
+  enter(ctx, exam, ExamState::requested);
+  record(ctx, exam, EventKind::regulation_released, why).card = card_of(exam);
+}
+
+Refusal check(const Attempt& ctx, const Claim&) {
   const Exam* found = ctx.exam;
   const bool mine = found->state == ExamState::in_regulation &&
-                    is_one_unit(ctx.state, found->regulator_session, ctx.proposal.session);
+                    is_one_unit(ctx.state, found->regulator_session, ctx.session);
   if (!mine && found->state == ExamState::in_regulation) return refuse(Errc::not_holder);
   if (!mine && found->state != ExamState::requested && found->state != ExamState::needs_info) {
     return wrong_state(*found);
@@ -78,9 +81,13 @@ Answer on_claim(Context& ctx, const Claim&) {
   if (needs_one && !(person && person->is_qualified(Role::regulator, ctx.utc()))) {
     return refuse(Errc::unauthorised, Why::no_qualification);
   }
-  Exam& exam = ctx.state.edit_exam(found->id);
+  return {};
+}
+
+Answer on_claim(Context& ctx, const Claim&) {
+  Exam& exam = ctx.state.edit_exam(ctx.exam->id);
   exam.claimed_until = ctx.at + ctx.rules().claim_lease;
-  if (mine) return done(exam);  // a renewal
+  if (exam.state == ExamState::in_regulation) return done(exam);  // a renewal
   mark_shown(exam);
   exam.regulator = ctx.by;
   exam.regulator_session = ctx.proposal.session;
@@ -89,10 +96,12 @@ Answer on_claim(Context& ctx, const Claim&) {
   return done(exam);
 }
 
+Refusal check(const Attempt& ctx, const ReleaseClaim& command) {
+  return check_claim(ctx, command.exam);
+}
+
 Answer on_release_claim(Context& ctx, const ReleaseClaim& command) {
-  const auto mine = claimed_by_me(ctx, command.exam);
-  if (!mine) return refuse(mine.error());
-  Exam& exam = ctx.state.edit_exam(*mine);
+  Exam& exam = ctx.state.edit_exam(command.exam);
   release_claim(ctx, exam);
   return done(exam);
 }
@@ -122,16 +131,19 @@ void release_claims(Context& ctx, SessionId session) {
   }
 }
 
-Answer on_ask_info(Context& ctx, const AskInfo& command) {
-  const auto mine = claimed_by_me(ctx, command.exam);
-  if (!mine) return refuse(mine.error());
+Refusal check(const Attempt& ctx, const AskInfo& command) {
+  if (auto no = check_claim(ctx, command.exam)) return no;
   if (command.question.empty() || command.question.size() > paragraph_bytes_max(ctx)) {
     return refuse_paragraph(ctx, Why::question_size);
   }
-  if (ctx.state.exams().find(*mine)->answers.size() >= limits::answers_count) {
+  if (ctx.state.exams().find(command.exam)->answers.size() >= limits::answers_count) {
     return refuse(Errc::limit_reached, Why::answers_full);
   }
-  Exam& exam = ctx.state.edit_exam(*mine);
+  return {};
+}
+
+Answer on_ask_info(Context& ctx, const AskInfo& command) {
+  Exam& exam = ctx.state.edit_exam(command.exam);
   if (levels::keeps_questions(ctx.level())) {
     note(ctx, exam, EventKind::info_requested, command.question);
   }
@@ -143,7 +155,7 @@ Answer on_ask_info(Context& ctx, const AskInfo& command) {
   return done(exam);
 }
 
-Answer on_provide_info(Context& ctx, const ProvideInfo& command) {
+Refusal check(const Attempt& ctx, const ProvideInfo& command) {
   const Exam* found = find_exam(ctx.state, command.exam);
   if (!found) return refuse(Errc::unknown_exam);
   if (!is_asked(ctx.state, *found)) return wrong_state(*found);
@@ -153,7 +165,11 @@ Answer on_provide_info(Context& ctx, const ProvideInfo& command) {
   if (found->answers.size() >= limits::answers_count) {
     return refuse(Errc::limit_reached, Why::answers_full);
   }
-  Exam& exam = ctx.state.edit_exam(found->id);
+  return {};
+}
+
+Answer on_provide_info(Context& ctx, const ProvideInfo& command) {
+  Exam& exam = ctx.state.edit_exam(find_exam(ctx.state, command.exam)->id);
   exam.answers.push_back(command.text);
   if (exam.state == ExamState::needs_info) enter(ctx, exam, ExamState::requested);
   if (exam.held_from == ExamState::needs_info) exam.held_from = ExamState::requested;
@@ -163,9 +179,8 @@ Answer on_provide_info(Context& ctx, const ProvideInfo& command) {
   return done(exam);
 }
 
-Answer on_accept(Context& ctx, const Accept& command) {
-  const auto mine = claimed_by_me(ctx, command.exam);
-  if (!mine) return refuse(mine.error());
+Refusal check(const Attempt& ctx, const Accept& command) {
+  if (auto no = check_claim(ctx, command.exam)) return no;
   const Protocol* protocol = ctx.directory().protocol(command.protocol);
   if (!protocol) return refuse(Errc::unknown_protocol, Why::protocol, {command.protocol});
   if (command.relevance.empty() || command.relevance.size() > limits::name_bytes) {
@@ -173,14 +188,19 @@ Answer on_accept(Context& ctx, const Accept& command) {
   }
   if (are_too_long(ctx, command.instructions))
     return refuse(Errc::too_large, Why::instructions_size);
-  const Exam& before = *ctx.state.exams().find(*mine);
+  const Exam& before = *ctx.state.exams().find(command.exam);
   if (has_changed_since(ctx, before, command.revision))
     return refuse(Errc::stale, Why::order_changed);
-  const Modality modality =
-      command.modality != Modality::unknown ? command.modality : before.request.modality;
+  const Modality modality = accepted_modality(before, command);
   if (modality == Modality::us) return refuse(Errc::modality_excluded);
   if (modality == Modality::unknown) return refuse(Errc::bad_value, Why::modality_missing);
-  Exam& exam = ctx.state.edit_exam(*mine);
+  return {};
+}
+
+Answer on_accept(Context& ctx, const Accept& command) {
+  const Protocol* protocol = ctx.directory().protocol(command.protocol);
+  Exam& exam = ctx.state.edit_exam(command.exam);
+  const Modality modality = accepted_modality(exam, command);
   const bool changed = exam.request.modality != modality;
   exam.request.modality = modality;
   set_flag(exam, ExamFlag::modality_unknown, false);
@@ -191,6 +211,10 @@ Answer on_accept(Context& ctx, const Accept& command) {
   exam.skill = protocol->skill;
   exam.urgency = protocol->vital ? Urgency::p0 : command.urgency;
   set_flag(exam, ExamFlag::urgency_lowered, false);
+  // The regulator knew of a scan that was reported before the claim.
+  const auto scan = std::ranges::find(exam.tasks, TaskKind::unapproved_scan, &Task::kind);
+  if (scan != exam.tasks.end() && scan->since <= exam.state_since)
+    close_task(ctx, exam, scan->kind);
   exam.reason = command.relevance;
   exam.regulator = ctx.by;
   exam.regulator_session = {};
@@ -217,18 +241,22 @@ void set_protocol(Context& ctx, Exam& exam, const Protocol& protocol) {
   enter(ctx, exam, ExamState::protocolled);
 }
 
-Answer on_revise_protocol(Context& ctx, const ReviseProtocol& command) {
-  const Exam* found = ctx.exam;
-  if (found->state != ExamState::protocolled) {
-    return wrong_state(*found);
+Refusal check(const Attempt& ctx, const ReviseProtocol& command) {
+  if (ctx.exam->state != ExamState::protocolled) {
+    return wrong_state(*ctx.exam);
   }
   const Protocol* protocol = ctx.directory().protocol(command.protocol);
   if (!protocol) return refuse(Errc::unknown_protocol, Why::protocol, {command.protocol});
   if (are_too_long(ctx, command.instructions))
     return refuse(Errc::too_large, Why::instructions_size);
-  if (has_changed_since(ctx, *found, command.revision))
+  if (has_changed_since(ctx, *ctx.exam, command.revision))
     return refuse(Errc::stale, Why::order_changed);
-  Exam& exam = ctx.state.edit_exam(found->id);
+  return {};
+}
+
+Answer on_revise_protocol(Context& ctx, const ReviseProtocol& command) {
+  const Protocol* protocol = ctx.directory().protocol(command.protocol);
+  Exam& exam = ctx.state.edit_exam(ctx.exam->id);
   const Protocol* before = ctx.directory().protocol(exam.protocol);
   const bool is_protocols = before && exam.request.region == before->region;
   if (is_protocols && protocol->region != Region::unknown && levels::revises_region(ctx.level())) {
@@ -250,15 +278,20 @@ Answer on_revise_protocol(Context& ctx, const ReviseProtocol& command) {
   return done(exam);
 }
 
-Answer on_ack_protocol(Context& ctx, const AckProtocol& command) {
+Refusal check(const Attempt& ctx, const AckProtocol& command) {
   const Exam* found = ctx.exam;
+  if (ctx.is_strict && is_ended_unread(found->state)) return wrong_state(*found);
   if (command.version == 0 || command.version > found->protocol_version) {
     return refuse(Errc::bad_value, Why::protocol_version);
   }
   if (command.version <= found->protocol_acked) {
     return done_again(*found);
   }
-  Exam& exam = ctx.state.edit_exam(found->id);
+  return {};
+}
+
+Answer on_ack_protocol(Context& ctx, const AckProtocol& command) {
+  Exam& exam = ctx.state.edit_exam(ctx.exam->id);
   exam.protocol_acked = command.version;
   record(ctx, exam, EventKind::protocol_acked, std::to_string(command.version));
   if (exam.protocol_acked == exam.protocol_version) {
@@ -267,14 +300,15 @@ Answer on_ack_protocol(Context& ctx, const AckProtocol& command) {
   return done(exam);
 }
 
-Answer on_refuse(Context& ctx, const Refuse& command) {
-  const auto mine = claimed_by_me(ctx, command.exam);
-  if (!mine) return refuse(mine.error());
-  if (command.reason.empty() || command.reason.size() > limits::name_bytes) {
-    return refuse(Errc::bad_value, Why::reason_size);
-  }
+Refusal check(const Attempt& ctx, const Refuse& command) {
+  if (auto no = check_claim(ctx, command.exam)) return no;
+  if (!is_reason(command.reason)) return refuse_reason();
   if (!command.called_back) return refuse(Errc::bad_value, Why::call_back_first);
-  Exam& exam = ctx.state.edit_exam(*mine);
+  return {};
+}
+
+Answer on_refuse(Context& ctx, const Refuse& command) {
+  Exam& exam = ctx.state.edit_exam(command.exam);
   exam.reason = command.reason;
   exam.regulator_session = {};
   exam.claimed_until = {};

@@ -44,15 +44,20 @@ bool is_erased(const Context& ctx, ExamId id, const std::string& record) {
 
 }  // namespace
 
+Result<void> check_reopening(const State& state, ExamId id) {
+  const OrderRecord* order = state.orders().find(id);
+  if (!order || !order->closed_at) return error_of(Errc::unknown_exam, Why::none);
+  if (order->unread) return error_of(Errc::wrong_state, Why::never_read);
+  return {};
+}
+
 Result<Exam> read_archived(const Context& ctx, ExamId id, const std::string& record) {
   if (is_erased(ctx, id, record)) {
     if (!record.empty() && !is_blank(record)) mark_entry_for_erasure(ctx);
     return error_of(Errc::erased, Why::none);
   }
-  const OrderRecord* order = ctx.state.orders().find(id);
-  if (!order || !order->closed_at) return error_of(Errc::unknown_exam, Why::none);
-  if (order->unread) return error_of(Errc::wrong_state, Why::never_read);
-  if (record.empty() || hash_of(record) != order->record) {
+  if (const auto may = check_reopening(ctx.state, id); !may) return may.error();
+  if (record.empty() || hash_of(record) != ctx.state.orders().find(id)->record) {
     return error_of(Errc::not_found, Why::record_elsewhere);
   }
   Exam exam;
@@ -73,9 +78,13 @@ Exam& reopen_exam(Context& ctx, Exam exam, const std::string& reason) {
   return back;
 }
 
-Answer on_reopen(Context& ctx, const Reopen& command) {
+Refusal check(const Attempt& ctx, const Reopen& command) {
   if (const Exam* here = ctx.state.exams().find(command.exam)) return wrong_state(*here);
   if (!is_reason(command.reason)) return refuse_reason();
+  return {};
+}
+
+Answer on_reopen(Context& ctx, const Reopen& command) {
   auto exam = read_archived(ctx, command.exam, command.record);
   if (!exam) return refuse(exam.error());
   return done(reopen_exam(ctx, std::move(*exam), command.reason));

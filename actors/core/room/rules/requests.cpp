@@ -409,6 +409,13 @@ bool changes_patient(const Context& ctx, const std::vector<Request>& requests, c
          std::any_of(requests.begin(), requests.end(), differs);
 }
 
+Answer refuse_begun(const Exam& exam) {
+  Answer no = refuse(in_state(Errc::acquisition_begun, exam));
+  if (is_open(exam) && !exam.parent) no.reason = {Why::cancel_asked};
+  no.exam = exam.id;
+  return no;
+}
+
 }  // namespace
 
 ExamId next_exam_id(Context& ctx) {
@@ -506,7 +513,12 @@ Answer on_amend(Context& ctx, const Amend& command) {
   return answer;
 }
 
-Answer on_cancel(Context& ctx, const Cancel& command) {
+bool needs_consent_to_cancel(Role role, const Exam& exam) {
+  const bool steers = role == Role::regulator || role == Role::duty_head;
+  return has_begun(exam) && !(exam.parent && steers && is_open(exam));
+}
+
+Refusal check(const Attempt& ctx, const Cancel& command) {
   const Exam* found = find_exam(ctx.state, command.exam);
   if (!found) return refuse(Errc::unknown_key_order, Why::order, {command.exam.key.number});
   if (found->state == ExamState::cancelled) {
@@ -514,20 +526,21 @@ Answer on_cancel(Context& ctx, const Cancel& command) {
   }
   if (!may_speak_for(ctx, found->request.establishment)) return refuse(Errc::unauthorised);
   if (found->state == ExamState::refused) return refuse(Errc::wrong_state, Why::state, {"REFUSED"});
+  if (!needs_consent_to_cancel(ctx.role, *found)) return {};
+  const bool is_new = is_open(*found) && !found->parent &&
+                      !(ctx.is_strict && has(found->flags, ExamFlag::cancel_asked));
+  if (!is_new) return refuse_begun(*found);
+  return {};
+}
+
+Answer on_cancel(Context& ctx, const Cancel& command) {
+  Exam& exam = ctx.state.edit_exam(find_exam(ctx.state, command.exam)->id);
   const std::string reason = command.reason.substr(0, limits::name_bytes);
-  const ExamState stage = stage_of(*found);
-  const bool steers = ctx.role == Role::regulator || ctx.role == Role::duty_head;
-  const bool child = found->parent && steers && stage < ExamState::validated;
-  if (!child && (stage > ExamState::protocolled || found->first_image_at)) {
-    // What has begun is cancelled by who regulates or reads it (T21).
-    const bool open = stage < ExamState::validated && !found->parent;
-    if (open) ask_cancel(ctx, ctx.state.edit_exam(found->id), reason);
-    Answer no = refuse(in_state(Errc::acquisition_begun, *found));
-    if (open) no.reason = {Why::cancel_asked};
-    no.exam = found->id;
-    return no;
+  if (needs_consent_to_cancel(ctx.role, exam)) {
+    ask_cancel(ctx, exam, reason);
+    return refuse_begun(exam);
   }
-  Exam& exam = ctx.state.edit_exam(found->id);
+  const bool steers = ctx.role == Role::regulator || ctx.role == Role::duty_head;
   if (!steers && levels::delivers_ending_notice(ctx.level())) exam.cancel_asked_at = ctx.at;
   if (!steers) stop_phoned_exams(ctx, exam);
   cancel_exam(ctx, exam, reason);

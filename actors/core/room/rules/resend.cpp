@@ -136,7 +136,7 @@ void resend_for_filing(Context& ctx, Exam& exam, bool was_filed) {
   is_open(exam) ? owe_preliminary(ctx, exam) : resend(ctx, exam, *hospital, first);
 }
 
-std::optional<Answer> why_not_resent(const State& state, const Exam& exam, ReportVersion asked) {
+Refusal why_not_resent(const State& state, const Exam& exam, ReportVersion asked) {
   const std::vector<ReportVersion> versions = deliverable_versions(exam);
   if (versions.empty() || is_moved(exam)) return wrong_state(exam);
   if (asked && std::ranges::find(versions, asked) == versions.end()) {
@@ -147,11 +147,14 @@ std::optional<Answer> why_not_resent(const State& state, const Exam& exam, Repor
   return std::nullopt;
 }
 
-Answer on_resend_report(Context& ctx, const ResendReport& command) {
+Refusal check(const Attempt& ctx, const ResendReport& command) {
   if (!is_reason(command.reason)) return refuse_reason();
-  if (const Exam* open = ctx.state.exams().find(command.exam)) {
-    if (const auto refusal = why_not_resent(ctx.state, *open, command.version)) return *refusal;
-  } else {
+  const Exam* exam = ctx.state.exams().find(command.exam);
+  return exam ? why_not_resent(ctx.state, *exam, command.version) : Refusal{};
+}
+
+Answer on_resend_report(Context& ctx, const ResendReport& command) {
+  if (!ctx.state.exams().find(command.exam)) {
     auto archived = read_archived(ctx, command.exam, command.record);
     if (!archived) return refuse(archived.error());
     if (const auto refusal = why_not_resent(ctx.state, *archived, command.version)) return *refusal;

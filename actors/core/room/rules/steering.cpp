@@ -2,7 +2,9 @@
 // steps, to the readers without a protocol (T14, T21, T22, T28, F3). Each with its reason, kept as
 // a note.
 #include <algorithm>
+#include <utility>
 
+#include "actors/core/room/children.hpp"
 #include "actors/core/room/context.hpp"
 #include "actors/core/room/local_rules.hpp"
 #include "actors/core/room/order_changes.hpp"
@@ -41,9 +43,7 @@ void go_on(Context& ctx, Exam& exam) {
 /// The P0 does not wait for his word: whoever is free is offered it meanwhile.
 Answer direct_to_who_reads(Context& ctx, const Exam& found, const Session& reader,
                            const std::string& reason) {
-  if (!ask_to_set_aside(ctx, found, reader)) {
-    return refuse(Errc::busy_reader, Why::cannot_set_aside);
-  }
+  ask_to_set_aside(ctx, found, reader);
   Exam& exam = ctx.state.edit_exam(found.id);
   std::erase(exam.excluded, reader.person);
   end_claim(ctx, exam);
@@ -53,13 +53,16 @@ Answer direct_to_who_reads(Context& ctx, const Exam& found, const Session& reade
   return done(exam);
 }
 
-/// A moved exam stays on hold. Its hospital's pause takes effect where the exam goes on.
-Answer pause_moved(Context& ctx, const Exam& found, bool is_paused, const std::string& reason) {
+Refusal check_moved_pause(const Attempt& ctx, bool is_paused) {
+  const Exam& found = *ctx.exam;
   if (ctx.role != Role::node) return wrong_state(found);
   if (found.local.was_held == is_paused) return done_again(found);
-  const bool has_begun = stage_of(found) > ExamState::protocolled || found.first_image_at;
-  if (is_paused ? has_begun : !is_held_by_hospital(found)) return wrong_state(found);
-  Exam& exam = ctx.state.edit_exam(found.id);
+  if (is_paused ? has_begun(found) : !is_held_by_hospital(found)) return wrong_state(found);
+  return {};
+}
+
+/// A moved exam stays on hold. Its hospital's pause takes effect where the exam goes on.
+Answer pause_moved(Context& ctx, Exam& exam, bool is_paused, const std::string& reason) {
   exam.local.was_held = is_paused;
   if (is_paused) note(ctx, exam, EventKind::exam_held, reason);
   record(ctx, exam, is_paused ? EventKind::exam_held : EventKind::exam_resumed, reason);
@@ -88,18 +91,15 @@ std::vector<SessionId> end_cancelled(Context& ctx, Exam& exam, std::string reaso
   owe_ending_notice(ctx, exam);
   std::vector<SessionId> freed;
   if (session) freed.push_back(session);
-  for (const ExamId id : exam.children) {
-    const Exam* child = ctx.state.exams().find(id);
-    if (!child || !is_open(*child)) continue;
-    const auto more = end_cancelled(ctx, ctx.state.edit_exam(id), "parent");
+  for (const Exam* child : open_children(ctx.state, exam)) {
+    const auto more = end_cancelled(ctx, ctx.state.edit_exam(child->id), "parent");
     freed.insert(freed.end(), more.begin(), more.end());
   }
   ctx.state.reindex(exam);
   return freed;
 }
 
-}  // namespace
-
+/// What no duty head's word overrules: privileges, age, a centre out of reach.
 Filter why_not_directed(const State& state, const Exam& exam, const Session& session) {
   routing::ReaderView reader = state.view_of(session);
   reader.free = true;
@@ -109,16 +109,37 @@ Filter why_not_directed(const State& state, const Exam& exam, const Session& ses
   return routing::filter_for(state.directory(), his, reader);
 }
 
+/// The reader has a P2 or P3, and has set no other exam aside.
+bool may_set_aside(const State& state, const Session& reader) {
+  const Exam* current = state.exams().find(reader.exam);
+  return current && current->urgency > Urgency::p1 && !reader.suspended;
+}
+
+bool is_vital_and_ready(const Attempt& ctx) {
+  return ctx.exam->urgency == Urgency::p0 && ctx.exam->state >= ExamState::ready &&
+         levels::asks_who_reads(ctx.level());
+}
+
+/// What a SetUrgency comes to.
+struct UrgencyChange {
+  Urgency wanted;
+  bool is_capped;  ///< a hospital asks for more than it may set
+  bool is_same;
+  bool is_answer;  ///< to such a request
+};
+UrgencyChange urgency_change(const Attempt& ctx, Urgency asked) {
+  const Urgency wanted = is_hospital(ctx.role) ? std::max(asked, Urgency::p1) : asked;
+  return {wanted, wanted > asked && levels::tells_urgency(ctx.level()), wanted == ctx.exam->urgency,
+          !is_hospital(ctx.role) && has_task(*ctx.exam, TaskKind::urgency_asked)};
+}
+
+}  // namespace
+
 bool is_held_by_hospital(const Exam& exam) {
   const auto hold = std::find_if(exam.notes.rbegin(), exam.notes.rend(), [](const Note& n) {
     return n.event == static_cast<std::uint8_t>(EventKind::exam_held);
   });
   return hold != exam.notes.rend() && !hold->by && !has(exam.flags, ExamFlag::announced);
-}
-
-bool may_set_aside(const State& state, const Session& reader) {
-  const Exam* current = state.exams().find(reader.exam);
-  return current && current->urgency > Urgency::p1 && !reader.suspended;
 }
 
 bool ask_to_set_aside(Context& ctx, const Exam& vital, const Session& reader) {
@@ -165,23 +186,24 @@ void refuse_cancel(Context& ctx, Exam& exam, std::string why) {
   if (levels::tells_urgency(ctx.level())) event.session = in_hand_of(exam);
 }
 
-Answer on_set_urgency(Context& ctx, const SetUrgency& command) {
+Refusal check(const Attempt& ctx, const SetUrgency& command) {
   const Exam* found = ctx.exam;
   if (!is_open(*found)) return wrong_state(*found);
-  const bool hospital = is_hospital(ctx.role);
-  const Urgency wanted = hospital ? std::max(command.urgency, Urgency::p1) : command.urgency;
-  const bool is_capped = wanted > command.urgency && levels::tells_urgency(ctx.level());
-  const bool is_same = wanted == found->urgency;
-  const bool is_answer = !hospital && has_task(*found, TaskKind::urgency_asked);
-  if (is_same && !is_capped && !is_answer) {
-    return done_again(*found);
-  }
+  const auto [wanted, is_capped, is_same, is_answer] = urgency_change(ctx, command.urgency);
+  if (is_same && !is_capped && !is_answer) return done_again(*found);
   const bool has_it_already = is_capped && command.urgency == found->urgency;
   if (has_it_already && levels::opens_urgency_task(ctx.level())) return done_again(*found);
-  if (hospital && wanted > found->urgency) {
+  if (is_hospital(ctx.role) && wanted > found->urgency)
     return refuse(Errc::bad_value, Why::only_rises);
-  }
-  Exam& exam = ctx.state.edit_exam(found->id);
+  const Exam* parent = ctx.is_strict ? ctx.state.exams().find(found->parent) : nullptr;
+  if (parent && blocks_parent(*found, *parent) && wanted > derived_urgency(*found, *parent))
+    return refuse(Errc::bad_value, Why::follows_parent);
+  return {};
+}
+
+Answer on_set_urgency(Context& ctx, const SetUrgency& command) {
+  const auto [wanted, is_capped, is_same, is_answer] = urgency_change(ctx, command.urgency);
+  Exam& exam = ctx.state.edit_exam(ctx.exam->id);
   note(ctx, exam, EventKind::urgency_set, command.reason);
   if (levels::tells_urgency(ctx.level())) set_flag(exam, ExamFlag::urgency_lowered, is_capped);
   if (!is_same) change_urgency(ctx, exam, wanted);
@@ -203,8 +225,9 @@ void change_urgency(Context& ctx, Exam& exam, Urgency urgency) {
   if (rises && is_in_hand(exam.state)) {
     ctx.out.shorter_leases.push_back({exam.reader_session, exam.urgency});
   }
-  exam.urgency = urgency;
+  const Urgency before = std::exchange(exam.urgency, urgency);
   if (exam.deadline) set_deadline(ctx.directory(), exam);
+  update_child_urgencies(ctx, exam, before);
   const bool is_aside = exam.state == ExamState::suspended && urgency <= Urgency::p1;
   if (rises && is_aside && levels::frees_urgent_aside(ctx.level())) {
     if (urgency == Urgency::p0) exam.relax_step = 2;
@@ -221,17 +244,21 @@ void change_urgency(Context& ctx, Exam& exam, Urgency urgency) {
   ctx.to_give.push_back(exam.id);
 }
 
-Answer on_hold(Context& ctx, const Hold& command) {
+Refusal check(const Attempt& ctx, const Hold&) {
   const Exam* found = ctx.exam;
   if (found->state == ExamState::held) {
-    return is_moved(*found) ? pause_moved(ctx, *found, true, command.reason) : done_again(*found);
+    return is_moved(*found) ? check_moved_pause(ctx, true) : done_again(*found);
   }
   if (!is_open(*found)) return wrong_state(*found);
-  const bool has_begun = stage_of(*found) > ExamState::protocolled || found->first_image_at;
-  if (ctx.role == Role::node && has_begun) return wrong_state(*found);
+  if (ctx.role == Role::node && has_begun(*found)) return wrong_state(*found);
   // A reader is not interrupted by a regulator (F7).
   if (is_being_read(*found) && ctx.role != Role::duty_head) return wrong_state(*found);
-  Exam& exam = ctx.state.edit_exam(found->id);
+  return {};
+}
+
+Answer on_hold(Context& ctx, const Hold& command) {
+  Exam& exam = ctx.state.edit_exam(ctx.exam->id);
+  if (exam.state == ExamState::held) return pause_moved(ctx, exam, true, command.reason);
   exam.held_from = goes_on_from(stage_of(exam));
   const bool given = exam.state == ExamState::offered || is_being_read(exam);
   const SessionId session = given ? leave_hand(ctx, exam) : SessionId{};
@@ -244,22 +271,34 @@ Answer on_hold(Context& ctx, const Hold& command) {
   return done(exam);
 }
 
-Answer on_resume(Context& ctx, const Resume&) {
+Refusal check(const Attempt& ctx, const Resume&) {
   const Exam* found = ctx.exam;
-  if (ctx.role == Role::reader) return resume_reading(ctx, *found);
+  if (ctx.role == Role::reader) {
+    if (found->reader_session != ctx.session) return refuse(Errc::not_holder);
+    if (found->state != ExamState::suspended) return refuse(in_state(Errc::wrong_state, *found));
+    return ctx.state.sessions().find(ctx.session)->exam ? refuse(Errc::busy_reader) : Refusal{};
+  }
   if (found->state != ExamState::held) return wrong_state(*found);
-  if (is_moved(*found)) return pause_moved(ctx, *found, false, {});
+  if (is_moved(*found)) return check_moved_pause(ctx, false);
   if (ctx.role == Role::node && !is_held_by_hospital(*found)) return wrong_state(*found);
-  Exam& exam = ctx.state.edit_exam(found->id);
-  go_on(ctx, exam);
+  return {};
+}
+
+Answer on_resume(Context& ctx, const Resume&) {
+  Exam& exam = ctx.state.edit_exam(ctx.exam->id);
+  if (is_moved(exam)) return pause_moved(ctx, exam, false, {});
+  ctx.role == Role::reader ? bring_back(ctx, exam) : go_on(ctx, exam);
   return done(exam);
 }
 
+Refusal check(const Attempt& ctx, const TakeOver&) {
+  const bool given = ctx.exam->state == ExamState::offered || is_being_read(*ctx.exam);
+  if (!given) return wrong_state(*ctx.exam);
+  return {};
+}
+
 Answer on_take_over(Context& ctx, const TakeOver& command) {
-  const Exam* found = ctx.exam;
-  const bool given = found->state == ExamState::offered || is_being_read(*found);
-  if (!given) return wrong_state(*found);
-  Exam& exam = ctx.state.edit_exam(found->id);
+  Exam& exam = ctx.state.edit_exam(ctx.exam->id);
   exclude(exam, exam.reader);
   note(ctx, exam, EventKind::read_taken_over, command.reason);
   const SessionId session = leave_hand(ctx, exam);
@@ -269,7 +308,7 @@ Answer on_take_over(Context& ctx, const TakeOver& command) {
   return done(exam);
 }
 
-Answer on_direct(Context& ctx, const Direct& command) {
+Refusal check(const Attempt& ctx, const Direct& command) {
   const Exam* found = ctx.exam;
   const bool may = found->state >= ExamState::protocolled && found->state <= ExamState::offered;
   if (!may) return wrong_state(*found);
@@ -280,11 +319,17 @@ Answer on_direct(Context& ctx, const Direct& command) {
       filter != Filter::eligible) {
     return refuse(Errc::not_eligible, Why::filter, {std::string(name_of(filter))});
   }
-  const bool is_vital = found->urgency == Urgency::p0 && found->state >= ExamState::ready;
-  if (is_vital && levels::asks_who_reads(ctx.level()) && is_reading(ctx.state, session)) {
-    return direct_to_who_reads(ctx, *found, *session, command.reason);
-  }
-  Exam& exam = ctx.state.edit_exam(found->id);
+  const bool is_busy = is_reading(ctx.state, session) && !may_set_aside(ctx.state, *session);
+  if (is_busy && is_vital_and_ready(ctx)) return refuse(Errc::busy_reader, Why::cannot_set_aside);
+  return {};
+}
+
+Answer on_direct(Context& ctx, const Direct& command) {
+  const Session* session = ctx.state.session_of(command.reader, Role::reader);
+  const bool is_vital = is_vital_and_ready(ctx);
+  if (is_vital && is_reading(ctx.state, session))
+    return direct_to_who_reads(ctx, *ctx.exam, *session, command.reason);
+  Exam& exam = ctx.state.edit_exam(ctx.exam->id);
   if (levels::keeps_directed_offer(ctx.level()) && session->exam == exam.id) {
     note(ctx, exam, EventKind::exam_directed, command.reason);
     record(ctx, exam, EventKind::exam_directed, command.reason);
@@ -300,8 +345,7 @@ Answer on_direct(Context& ctx, const Direct& command) {
     record_leaving(ctx, exam, EventKind::offer_withdrawn, ExamState::ready, "directed").session =
         was_offered_to;
   }
-  const bool is_for_him = is_vital && levels::asks_who_reads(ctx.level());
-  if (is_for_him && session->exam != exam.id) withdraw_offer(ctx, session->id, "directed");
+  if (is_vital && session->exam != exam.id) withdraw_offer(ctx, session->id, "directed");
   reserve(ctx, exam, command.reader);
   if (offered || exam.state == ExamState::ready) {
     wake(ctx, session->id);
@@ -311,25 +355,36 @@ Answer on_direct(Context& ctx, const Direct& command) {
   return done(exam);
 }
 
+Refusal check(const Attempt& ctx, const Pin&) {
+  if (!is_open(*ctx.exam)) return wrong_state(*ctx.exam);
+  return {};
+}
+
 Answer on_pin(Context& ctx, const Pin& command) {
-  const Exam* found = ctx.exam;
-  if (!is_open(*found)) return wrong_state(*found);
-  Exam& exam = ctx.state.edit_exam(found->id);
+  Exam& exam = ctx.state.edit_exam(ctx.exam->id);
   set_flag(exam, ExamFlag::pinned, command.on);
   note(ctx, exam, EventKind::exam_pinned, command.reason);
   record(ctx, exam, EventKind::exam_pinned, command.on ? "on" : "off");
   if (exam.state == ExamState::ready) ctx.to_give.push_back(exam.id);
+  for (const Exam* child : open_children(ctx.state, exam)) {
+    if (blocks_parent(*child, exam) && levels::follows_parent(ctx.level()))
+      (void)obey(ctx, Pin{child->id, command.on, command.reason});
+  }
   return done(exam);
 }
 
-Answer on_answer_cancel(Context& ctx, const AnswerCancel& command) {
+Refusal check(const Attempt& ctx, const AnswerCancel&) {
   const Exam* found = ctx.exam;
   if (!has(found->flags, ExamFlag::cancel_asked)) return wrong_state(*found);
   const bool being_read = is_being_read(*found);
-  const bool his = being_read && found->reader_session == ctx.proposal.session;
+  const bool his = being_read && found->reader_session == ctx.session;
   const bool may = ctx.role == Role::duty_head || (ctx.role == Role::reader ? his : !being_read);
   if (!may) return refuse(Errc::not_holder);
-  Exam& exam = ctx.state.edit_exam(found->id);
+  return {};
+}
+
+Answer on_answer_cancel(Context& ctx, const AnswerCancel& command) {
+  Exam& exam = ctx.state.edit_exam(ctx.exam->id);
   if (command.granted) {
     cancel_exam(ctx, exam, command.reason);
   } else {
@@ -339,7 +394,7 @@ Answer on_answer_cancel(Context& ctx, const AnswerCancel& command) {
   return done(exam);
 }
 
-Answer on_bypass(Context& ctx, const Bypass& command) {
+Refusal check(const Attempt& ctx, const Bypass&) {
   const Exam* found = ctx.exam;
   const bool is_before =
       found->state >= ExamState::requested && found->state <= ExamState::acquiring;
@@ -347,7 +402,11 @@ Answer on_bypass(Context& ctx, const Bypass& command) {
   if (found->request.modality == Modality::unknown) {
     return refuse(Errc::bad_value, Why::modality_unknown);
   }
-  Exam& exam = ctx.state.edit_exam(found->id);
+  return {};
+}
+
+Answer on_bypass(Context& ctx, const Bypass& command) {
+  Exam& exam = ctx.state.edit_exam(ctx.exam->id);
   exam.regulator_session = {};
   exam.claimed_until = {};
   if (exam.protocol.empty()) set_flag(exam, ExamFlag::bypassed, true);

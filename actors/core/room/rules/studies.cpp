@@ -197,7 +197,7 @@ Answer note_prior(Context& ctx, const NoteStudy& c) {
   return done(exam);
 }
 
-Answer refuse_unlisted(const Context& ctx, EstablishmentId hospital, const std::string& uid) {
+Answer refuse_unlisted(const Attempt& ctx, EstablishmentId hospital, const std::string& uid) {
   const std::vector<ExamId> linked = exams_linked_to(ctx.state, hospital, uid);
   if (linked.empty()) return refuse(Errc::not_found, Why::study_unknown);
   return refuse(Errc::wrong_state, Why::study_is_linked,
@@ -211,7 +211,7 @@ const Unmatched* listed_study(const State& state, EstablishmentId hospital,
 }
 
 /// A study without an exam, or one that an exam of the same patient has.
-const Study* linkable_study(const Context& ctx, const Exam& exam, const std::string& uid) {
+const Study* linkable_study(const Attempt& ctx, const Exam& exam, const std::string& uid) {
   const Request& order = exam.request;
   if (const Unmatched* record = listed_study(ctx.state, order.establishment, uid))
     return &record->study;
@@ -226,7 +226,7 @@ const Study* linkable_study(const Context& ctx, const Exam& exam, const std::str
   return nullptr;
 }
 
-Answer link_by_hand(Context& ctx, const Exam& found, const SettleStudy& c) {
+Refusal check_link(const Attempt& ctx, const Exam& found, const SettleStudy& c) {
   if (linked_study(found, c.study)) return done_again(found);
   if (found.parent || is_ended_unread(found.state)) return wrong_state(found);
   const Study* known = linkable_study(ctx, found, c.study);
@@ -234,7 +234,11 @@ Answer link_by_hand(Context& ctx, const Exam& found, const SettleStudy& c) {
   if (found.imaging.studies.size() >= limits::studies_count) {
     return refuse(Errc::limit_reached, Why::studies_full);
   }
-  Study study = *known;
+  return {};
+}
+
+Answer link_by_hand(Context& ctx, const Exam& found, const SettleStudy& c) {
+  Study study = *linkable_study(ctx, found, c.study);
   study.linked_by = ctx.by;
   drop_unmatched(ctx, study_key(found.request.establishment, c.study));
   Exam& exam = ctx.state.edit_exam(found.id);
@@ -312,7 +316,7 @@ Answer on_note_study(Context& ctx, const NoteStudy& command) {
   return linked.empty() ? note_unlinked(ctx, command) : note_linked(ctx, command, linked);
 }
 
-Answer on_settle_study(Context& ctx, const SettleStudy& command) {
+Refusal check(const Attempt& ctx, const SettleStudy& command) {
   if (command.action == StudyAction::none) {
     return refuse(Errc::bad_value, Why::field_bad, {"action"});
   }
@@ -320,6 +324,11 @@ Answer on_settle_study(Context& ctx, const SettleStudy& command) {
   const bool needs_exam = command.exam || command.action != StudyAction::dismiss;
   if (needs_exam && !exam) return refuse(Errc::unknown_exam);
   if (!is_reason(command.reason)) return refuse_reason();
+  return command.action == StudyAction::link ? check_link(ctx, *exam, command) : Refusal{};
+}
+
+Answer on_settle_study(Context& ctx, const SettleStudy& command) {
+  const Exam* exam = ctx.state.exams().find(command.exam);
   if (command.action == StudyAction::link) return link_by_hand(ctx, *exam, command);
   if (command.action == StudyAction::unlink) return unlink_by_hand(ctx, *exam, command);
   return dismiss_study(ctx, exam ? exam->request.establishment : command.establishment, command);

@@ -2,6 +2,7 @@
 #include <algorithm>
 #include <functional>
 
+#include "actors/core/room/children.hpp"
 #include "actors/core/room/context.hpp"
 #include "actors/core/room/filing.hpp"
 #include "actors/core/room/imaging.hpp"
@@ -9,18 +10,13 @@
 #include "actors/core/room/local_rules.hpp"
 #include "actors/core/room/lost_centres.hpp"
 #include "actors/core/room/order_changes.hpp"
+#include "actors/core/room/reports.hpp"
 
 namespace vigie::room {
 namespace {
 
 auto find_task(auto& tasks, TaskKind kind) {
   return std::find_if(tasks.begin(), tasks.end(), [&](const Task& t) { return t.kind == kind; });
-}
-
-/// The pair is one unit: a regulator does his assistant's tasks, and the duty head all.
-bool may_close(Role role, Role owner) {
-  return role == owner || role == Role::duty_head ||
-         (role == Role::regulator && owner == Role::assistant);
 }
 
 /// A report that cannot be sent may be archived once a person has recorded that the hospital knows
@@ -39,6 +35,16 @@ Answer close_undelivered(Context& ctx, Exam& exam) {
   set_flag(exam, ExamFlag::undelivered, true);
   Answer answer = done(exam);
   close_exam(ctx, exam.id);
+  return answer;
+}
+
+Answer close_new_report(Context& ctx, const Exam& exam) {
+  Answer answer = done(exam);
+  if (awaits_replacement(ctx, exam)) {
+    if (require_reading(ctx, exam, Purpose::replacement)) explain(answer, Why::reading_continues);
+  } else {
+    cancel_child(ctx, exam, Purpose::replacement);
+  }
   return answer;
 }
 
@@ -131,18 +137,21 @@ void update_derived_tasks(Context& ctx) {
   for (const ExamId id : ctx.state.urgent_without_images()) update(id);
 }
 
-Answer on_close_task(Context& ctx, const CloseTask& command) {
-  const Exam* found = ctx.exam;
+Refusal check(const Attempt& ctx, const CloseTask& command) {
   const bool is_known =
       levels::closes_every_task(ctx.level()) || command.task <= TaskKind::new_report;
-  const auto task = find_task(found->tasks, is_known ? command.task : TaskKind::none);
-  if (task == found->tasks.end()) return refuse(Errc::wrong_state, Why::no_task);
+  const auto task = find_task(ctx.exam->tasks, is_known ? command.task : TaskKind::none);
+  if (task == ctx.exam->tasks.end()) return refuse(Errc::wrong_state, Why::no_task);
   if (!may_close(ctx.role, owner_of(task->kind))) return refuse(Errc::unauthorised);
   const bool is_change =
       task->kind == TaskKind::review_change || task->kind == TaskKind::ack_change;
-  if (is_change && has_changed_since(ctx, *found, command.revision))
+  if (is_change && has_changed_since(ctx, *ctx.exam, command.revision))
     return refuse(Errc::stale, Why::changed_again);
-  Exam& exam = ctx.state.edit_exam(found->id);
+  return {};
+}
+
+Answer on_close_task(Context& ctx, const CloseTask& command) {
+  Exam& exam = ctx.state.edit_exam(ctx.exam->id);
   note(ctx, exam, EventKind::task_closed, command.reason);
   if (command.task == TaskKind::study_identity || command.task == TaskKind::study_offered) {
     reject_candidates(ctx, exam, command.task);
@@ -158,8 +167,12 @@ Answer on_close_task(Context& ctx, const CloseTask& command) {
   if (command.task == TaskKind::urgency_asked) set_flag(exam, ExamFlag::urgency_lowered, false);
   if (command.task == TaskKind::settle_late) settle_disputed_reports(ctx, exam);
   if (command.task == TaskKind::local_conflict) settle_conflict(exam);
-  if (command.task == TaskKind::new_report) cancel_replacement(ctx, exam);
-  if (command.task == TaskKind::stale_exam && may_close_undelivered(exam)) {
+  if (command.task == TaskKind::unsent_revision) {
+    for (Report& held : exam.held_texts) held.settled = true;
+  }
+  if (command.task == TaskKind::new_report) return close_new_report(ctx, exam);
+  if (command.task == TaskKind::stale_exam && may_close_undelivered(exam) &&
+      !awaits_replacement(ctx, exam)) {
     return close_undelivered(ctx, exam);
   }
   return done(exam);

@@ -38,6 +38,7 @@ std::vector<Row> table() {
       {"Refuse", Refuse{}, "r"},
       {"AcquisitionStarted", AcquisitionStarted{}, "tgaN"},
       {"ImagesProgress", ImagesProgress{}, "tgN"},
+      {"RecordDose", RecordDose{}, "tgr"},
       {"AcquisitionComplete", AcquisitionComplete{}, "tgrN"},
       {"SetReader", SetReader{}, "R"},
       {"AcceptOffer", AcceptOffer{}, "R"},

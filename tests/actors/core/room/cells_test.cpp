@@ -248,6 +248,10 @@ const std::map<std::string, Make>& commands() {
        [](Scene& s) {
          return ImagesProgress{{s.exam, {}}, 200, 0};
        }},
+      {"record_dose",
+       [](Scene& s) -> Command {
+         return RecordDose{{s.exam, {}}, "1 mGy"};
+       }},
       {"acquisition_complete",
        [](Scene& s) {
          return AcquisitionComplete{{s.exam, {}}, {}, {}, 200, false};

@@ -95,7 +95,7 @@ struct NotJoined {
             // Rules join these, only for certain values or together with other members.
             &x.state, &x.held_from, &x.flags, &x.urgency, &x.reader, &x.excluded, &x.critical,
             &x.cancel_asked_at, &x.children, &x.tasks, &x.deliveries, &x.delivered_at, &x.local,
-            &x.stops, &x.unlinked_studies};
+            &x.stops, &x.unlinked_studies, &x.held_texts};
   }
   static Members of(const Request& x) {
     return {// A change of an order never changes these.

@@ -109,19 +109,18 @@ TEST_F(Replies, WithoutNeedToKnowWithheldKeysAreAbsent) {
   EXPECT_FALSE(received().timeline.empty());
 }
 
-TEST_F(Replies, ATrackedExamsFactsDoNotDependOnWithheldMembers) {
-  const Exam& plain = night.exam(exam);
-  Exam asked = plain, answered = plain;
-  asked.notes.emplace_back().event = static_cast<std::uint8_t>(EventKind::info_requested);
-  answered.answers.resize(limits::answers_count);
-  answered.messages.resize(limits::messages_count, plain.messages.at(0));
-  const auto facts = [&](const Exam& one, Disclosure disclosure) {
-    return exam_detail(view(), one, viewer(), disclosure).facts;
+TEST_F(Replies, ATrackedExamsActionsDoNotDependOnWithheldMembers) {
+  Viewer regulator = viewer();
+  regulator.person = night.regulator().person;
+  regulator.acts_as = Role::regulator;
+  const auto actions = [&](Disclosure disclosure) {
+    return to_json(exam_detail(view(), night.exam(exam), regulator, disclosure)).at("checked");
   };
-  for (const Exam& other : {asked, answered}) {
-    EXPECT_EQ(facts(other, Disclosure::tracking), facts(plain, Disclosure::tracking));
-    EXPECT_NE(facts(other, Disclosure::clinical), facts(plain, Disclosure::clinical));
-  }
+  const Json tracked = actions(Disclosure::tracking), whole = actions(Disclosure::clinical);
+  for (std::uint64_t id = 1; id <= limits::messages_count; ++id)
+    night.requester().say(PostMessage{exam, {1000 + id}, Role::regulator, "news"});
+  EXPECT_EQ(actions(Disclosure::tracking), tracked);
+  EXPECT_NE(actions(Disclosure::clinical), whole);
 }
 
 }  // namespace

@@ -1,0 +1,193 @@
+// What becomes of a reader's text: reviews (R13), withdrawals (T27) and changed requests (T48).
+#include "actors/core/room/children.hpp"
+#include "actors/core/room/reports.hpp"
+#include "tests/actors/core/room/night.hpp"
+
+namespace vigie::room::test {
+namespace {
+
+/// Bruno is supervised.
+struct Admitted : ::testing::Test {
+  static Directory directory() {
+    Directory d = three_centres();
+    std::ranges::find(d.people, p_bruno, &Person::id)->privileges[0].status =
+        PrivilegeStatus::supervised;
+    return d;
+  }
+  void start(Actor& reader, Urgency urgency = Urgency::p3) {
+    exam = night.being_read("1", reader, urgency);
+    reader.away();
+  }
+  ExamId child(Purpose purpose) {
+    return open_child(night.room.state(), night.exam(exam), purpose);
+  }
+  ExamId take(Purpose purpose) {
+    lea.next();
+    lea.away();
+    EXPECT_EQ(night.exam(lea.in_hand()).purpose, purpose);
+    return lea.in_hand();
+  }
+  void review() {
+    EXPECT_EQ(lea.say(Sign{take(Purpose::supervision), {}, {++id}, "agreed"}).code, Errc::ok);
+  }
+  Answer sign(Actor& reader, const char* text, std::uint32_t revision = 0) {
+    return reader.say(Sign{exam, {}, {++id}, text, "", revision});
+  }
+  Answer revise(Actor& sender, ReportKind kind, const char* text, std::uint32_t revision = 0) {
+    return sender.say(ReviseReport{exam, {++id}, kind, text, "", false, revision});
+  }
+  void sign_reviewed() {
+    start(bruno);
+    EXPECT_EQ(sign(bruno, "haematoma").reason.why, Why::kept_preliminary);
+    review();
+    EXPECT_EQ(sign(bruno, "haematoma").code, Errc::ok);
+  }
+  void change(Side side, Concern concern = Concern::side) {
+    Request order = night.exam(exam).request;
+    order.side = side;
+    order.sealed += "+";
+    const Amend amend{order, std::to_string(++id), false, 0, {Impact::stop, Concerns::of(concern)}};
+    EXPECT_EQ(night.node(marseille, amend).code, Errc::ok);
+  }
+  int versions() const { return next_version(night.exam(exam)).value - 1; }
+  bool is_due(TaskKind task) const { return has_task(night.exam(exam), task); }
+
+  Night night{directory()};
+  Actor &anne = night.read(p_anne), &bruno = night.read(p_bruno), &lea = night.read(p_lea);
+  ExamId exam;
+  std::uint64_t id = 0;
+};
+
+TEST_F(Admitted, EachRevisionOfASupervisedReaderWaitsForItsOwnReview) {
+  sign_reviewed();
+  for (const ReportKind kind : {ReportKind::correction, ReportKind::addendum}) {
+    const int before = versions();
+    const ReviseReport command{exam, {++id}, kind, "no haematoma"};
+    EXPECT_EQ(bruno.say(command).reason.why, Why::awaits_review);
+    EXPECT_EQ(bruno.say(command).reason.why, Why::awaits_review);
+    review();
+    EXPECT_EQ(versions(), before) << "the reviewer may have disagreed";
+    EXPECT_TRUE(is_due(TaskKind::unsent_revision));
+    EXPECT_EQ(bruno.say(command).code, Errc::ok);
+    EXPECT_TRUE(bruno.say(command).duplicate);
+    EXPECT_EQ(versions(), before + 1);
+    EXPECT_TRUE(night.exam(exam).tasks.empty());
+  }
+}
+
+TEST_F(Admitted, AReviewCoversOnlyTheTextThatItsReaderWasShown) {
+  start(bruno);
+  sign(bruno, "haematoma");
+  const ExamId first = take(Purpose::supervision);
+  sign(bruno, "nothing");
+  lea.sign(first, ++id);
+  EXPECT_EQ(sign(bruno, "nothing").reason.why, Why::kept_preliminary);
+  const ExamId second = take(Purpose::supervision);
+  sign(bruno, "nothing");
+  lea.sign(second, ++id);
+  EXPECT_EQ(sign(bruno, "nothing").code, Errc::ok);
+}
+
+TEST_F(Admitted, AReviewCoversNeitherAnotherKindNorAnotherSide) {
+  sign_reviewed();
+  revise(bruno, ReportKind::addendum, "no fracture");
+  review();
+  EXPECT_EQ(revise(bruno, ReportKind::correction, "no fracture").reason.why, Why::awaits_review);
+  change(Side::right);
+  EXPECT_EQ(revise(bruno, ReportKind::addendum, "no fracture").reason.why, Why::awaits_review);
+  Exam stored;
+  EXPECT_TRUE(from_canonical(canonical_bytes(night.exam(exam)), stored));
+  EXPECT_EQ(stored, night.exam(exam));
+}
+
+TEST_F(Admitted, ANewTextUnderAHeldIdIsForwarded) {
+  start(anne);
+  change(Side::right);
+  sign(anne, "left knee", 1);
+  night.node(lyon, FileReport{p_anne, night.at, Sign{exam, {}, {id}, "right knee", "", 2}});
+  EXPECT_EQ(versions(), 1);
+}
+
+TEST_F(Admitted, CancelledReviewsNeverExemptAText) {
+  start(bruno);
+  for (std::size_t i = 0; i < limits::children_max + 2; ++i) {
+    EXPECT_EQ(sign(bruno, "nothing").code,
+              i < limits::children_max ? Errc::wrong_state : Errc::limit_reached);
+    night.regulator().cancel(child(Purpose::supervision));
+  }
+  EXPECT_EQ(night.exam(exam).children.size(), limits::children_max);
+}
+
+TEST_F(Admitted, AnUnreviewedTextNeverEndsAReplacement) {
+  sign_reviewed();
+  revise(bruno, ReportKind::correction, "nothing");
+  review();
+  revise(night.head(), ReportKind::withdrawal, "wrong");
+  EXPECT_EQ(revise(bruno, ReportKind::correction, "nothing").reason.why, Why::awaits_review);
+  night.node(lyon, FileReport{p_bruno, night.at,
+                              ReviseReport{exam, {++id}, ReportKind::correction, "forwarded"}});
+  const ExamId replacement = take(Purpose::replacement);
+  bruno.say(Sign{replacement, {}, {++id}, "late"});
+  EXPECT_EQ(night.head().settle(replacement, id, true).reason.why, Why::reading_open);
+  EXPECT_TRUE(is_withdrawn(night.exam(exam)) && is_due(TaskKind::new_report));
+}
+
+TEST_F(Admitted, ACriticalAddendumIsReviewedAsAnEmergencyUntilItIsDropped) {
+  sign_reviewed();
+  bruno.say(ReviseReport{exam, {++id}, ReportKind::addendum, "embolism", "EP"});
+  EXPECT_EQ(night.exam(child(Purpose::supervision)).urgency, Urgency::p1);
+  EXPECT_EQ(bruno.say(CloseTask{exam, TaskKind::unsent_revision, "artefact"}).code, Errc::ok);
+  EXPECT_FALSE(child(Purpose::supervision) || is_due(TaskKind::unsent_revision));
+}
+
+TEST_F(Admitted, AWithdrawnReportHasAReadingOrATaskUntilAWholeTextReplacesIt) {
+  start(anne);
+  sign(anne, "nothing");
+  revise(anne, ReportKind::withdrawal, "wrong");
+  for (const ReportKind kind : {ReportKind::addendum, ReportKind::withdrawal})
+    EXPECT_EQ(revise(anne, kind, "more").reason.why, Why::report_withdrawn);
+  const CloseTask closing{exam, TaskKind::new_report, "seen"};
+  EXPECT_EQ(night.head().say(closing).reason.why, Why::reading_continues);
+  EXPECT_EQ(night.head().cancel(child(Purpose::replacement)).code, Errc::ok);
+  EXPECT_EQ(night.head().say(closing).code, Errc::ok);
+  night.acknowledge(exam);
+  night.node(marseille, DeliveryResult{exam, {2}, 0, DeliveryOutcome::acked, "AA"});
+  night.wait(13_h);
+  EXPECT_TRUE(is_due(TaskKind::new_report));
+  lea.sign(take(Purpose::replacement), ++id);
+  EXPECT_FALSE(is_withdrawn(night.exam(exam)) || is_due(TaskKind::new_report));
+}
+
+TEST_F(Admitted, ATextForTheOtherSideIsStoredAndNotSent) {
+  start(anne);
+  change(Side::left);
+  change(Side::right);
+  change(Side::right, Concern::hazard);
+  EXPECT_EQ(anne.say(Preliminary{exam, {}, {++id}, "left knee", "", 2}).code, Errc::stale);
+  const Answer answer = sign(anne, "left knee", 2);
+  EXPECT_EQ(answer.code, Errc::stale);
+  EXPECT_EQ(answer.reason.about, (std::vector<std::string>{"side", "side: left -> right"}));
+  EXPECT_EQ(night.exam(exam).held_texts.back().text, "left knee");
+  night.head().settle(exam, id, true);
+  night.node(lyon, FileReport{p_anne, night.at, Sign{exam, {}, {id}, "left knee", "", 2}});
+  EXPECT_TRUE(night.exam(exam).deliveries.empty());
+  EXPECT_EQ(anne.in_hand(), exam);
+  EXPECT_EQ(anne.say(Sign{exam, {}, {id}, "right knee", "", 3}).code, Errc::ok)
+      << "a hazard does not bear on it";
+  EXPECT_EQ(revise(anne, ReportKind::addendum, "left", 2).reason.why, Why::request_changed);
+  EXPECT_EQ(revise(anne, ReportKind::correction, "left", 9).reason.why, Why::request_changed);
+  EXPECT_EQ(versions(), 1);
+  EXPECT_EQ(revise(anne, ReportKind::withdrawal, "wrong side", 2).code, Errc::ok);
+}
+
+TEST_F(Admitted, ATextWithoutARevisionOrAForwardedOneGoesOutWithATask) {
+  start(anne);
+  change(Side::right);
+  night.node(lyon, FileReport{p_anne, night.at, Sign{exam, {}, {++id}, "left knee", "", 1}});
+  EXPECT_EQ(revise(anne, ReportKind::addendum, "caf\xe9").reason.why, Why::not_utf8);
+  EXPECT_EQ(versions(), 2);
+  EXPECT_TRUE(is_due(TaskKind::ack_change));
+}
+
+}  // namespace
+}  // namespace vigie::room::test
