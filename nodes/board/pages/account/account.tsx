@@ -23,29 +23,26 @@ function PasswordChange({onDone}: {onDone: (reply: AccountChange) => void}) {
   );
 }
 
-function TotpChange({onDone}: {onDone: (reply: AccountChange) => void}) {
+/** Asks for the current password, and sends it to `path`. */
+function PasswordCheck<T>({path, onReply}: {path: string; onReply: (reply: T) => void}) {
   const [field, password] = usePassword(tr('password_current'), {isFirst: true});
-  const [offer, setOffer] = useState<TotpSecret | null>(null);
-  if (offer)
-    return <TotpSetup offer={offer} confirm={(code) => call('totp/confirm', {code})} onDone={onDone} />;
-  const send = () => call<TotpSecret>('totp', {password}).then(setOffer);
   return (
-    <Form label={tr('totp_continue')} onSubmit={send}>
+    <Form label={tr('totp_continue')} onSubmit={() => call<T>(path, {password}).then(onReply)}>
       {field}
     </Form>
   );
 }
 
+function TotpChange({onDone}: {onDone: (reply: AccountChange) => void}) {
+  const [offer, setOffer] = useState<TotpSecret | null>(null);
+  if (!offer) return <PasswordCheck path="totp" onReply={setOffer} />;
+  return <TotpSetup offer={offer} confirm={(code) => call('totp/confirm', {code})} onDone={onDone} />;
+}
+
 function RecoveryChange({onDone}: {onDone: (reply: AccountChange) => void}) {
-  const [field, password] = usePassword(tr('password_current'), {isFirst: true});
   const [reply, setReply] = useState<RecoveryCodes | null>(null);
-  if (reply) return <NewRecoveryCodes reply={reply} onDone={onDone} />;
-  const send = () => call<RecoveryCodes>('recovery-codes', {password}).then(setReply);
-  return (
-    <Form label={tr('totp_continue')} onSubmit={send}>
-      {field}
-    </Form>
-  );
+  if (!reply) return <PasswordCheck path="recovery-codes" onReply={setReply} />;
+  return <NewRecoveryCodes reply={reply} onDone={onDone} />;
 }
 
 /** By the key of its title: a task's form, and the key of the text that follows it. */
@@ -56,15 +53,13 @@ const taskForms: Record<string, [typeof PasswordChange, string]> = {
   recovery_renew: [RecoveryChange, 'recovery_renewed'],
 };
 
-export function AccountDialog({
-  me,
-  onChanged,
-  onClose,
-}: {
+interface AccountDialogProps {
   me: Me;
   onChanged: () => void;
   onClose: () => void;
-}) {
+}
+
+export function AccountDialog({me, onChanged, onClose}: AccountDialogProps) {
   const [task, setTask] = useState(''); // the key of its title
   const [outcome, setOutcome] = useState('');
   const begin = (next: string) => {

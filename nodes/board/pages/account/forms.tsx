@@ -2,12 +2,12 @@
 
 import './labels';
 
-import {useState, type FormEvent, type ReactNode} from 'react';
+import {useState, type ReactNode} from 'react';
 
 import {tr} from '../common/labels';
 import {call, Refused} from '../common/link';
 import type {Json} from '../common/types';
-import {Field, Trouble, useAction} from '../design/controls';
+import {Field, submitting, Trouble, useAction} from '../design/controls';
 
 /**
  * A request that is part of a login. It names no person, because the page may still act for the
@@ -17,25 +17,18 @@ export function loginCall<T = Json>(path: string, body: object) {
   return call<T>(path, body, 'POST', '');
 }
 
-/** Enter submits it, and a refusal is shown above its buttons. */
-export function Form({
-  label,
-  onSubmit,
-  actions,
-  children,
-}: {
+interface FormProps {
   label: string;
   onSubmit: () => Promise<unknown>;
   actions?: ReactNode;
   children?: ReactNode;
-}) {
+}
+
+/** Enter submits it, and a refusal is shown above its buttons. */
+export function Form({label, onSubmit, actions, children}: FormProps) {
   const [state, run] = useAction();
-  const submit = (event: FormEvent) => {
-    event.preventDefault();
-    run(onSubmit);
-  };
   return (
-    <form onSubmit={submit}>
+    <form onSubmit={submitting(() => run(onSubmit))}>
       {children}
       <Trouble text={state.text} />
       <div className="actions">

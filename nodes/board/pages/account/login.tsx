@@ -23,17 +23,13 @@ export interface Step {
   problem?: string;
 }
 
-function PasswordForm({
-  nameField,
-  name,
-  onIn,
-  onStep,
-}: {
+interface NamedFormProps {
   nameField: ReactNode;
   name: string;
-  onIn: () => void;
   onStep: (step: Step) => void;
-}) {
+}
+
+function PasswordForm({nameField, name, onIn, onStep}: NamedFormProps & {onIn: () => void}) {
   const [field, password] = usePassword(tr('password'));
   const [post, setPost] = useState(localStorage.getItem('vigie.post') || '');
   const send = () => {
@@ -53,17 +49,7 @@ function PasswordForm({
   );
 }
 
-function NewAccountForm({
-  nameField,
-  name,
-  path,
-  onStep,
-}: {
-  nameField: ReactNode;
-  name: string;
-  path: string;
-  onStep: (step: Step) => void;
-}) {
+function NewAccountForm({nameField, name, path, onStep}: NamedFormProps & {path: string}) {
   const [fields, typed] = useNewPassword(tr(path === 'reset' ? 'password_new' : 'password'));
   const send = async () =>
     onStep({page: 'login', unconfirmed: await loginCall(path, {name, password: typed()})});
@@ -88,17 +74,6 @@ function AdminCommand({reply}: {reply: Json}) {
     </div>
   );
 }
-
-/** The other pages to which each one leads, with the keys of their buttons. */
-const links: {[page: string]: [Step['page'], string][]} = {
-  login: [
-    ['enrol', 'first_time'],
-    ['reset', 'forgotten'],
-  ],
-  enrol: [['login', 'back']],
-  reset: [['login', 'back']],
-  second_factor: [['login', 'back']],
-};
 
 /** @param props pending: the password was accepted before this page was loaded */
 export function LogIn({onIn, pending, problem}: {onIn: () => void; pending?: Pending; problem?: string}) {
@@ -139,6 +114,9 @@ export function LogIn({onIn, pending, problem}: {onIn: () => void; pending?: Pen
     if (step.pending) await loginCall('logout', {}).catch(() => {});
     setStep({page: next});
   };
+  const linkTo = (next: Step['page'], key: string) => (
+    <Button key={key} kind="quiet" label={tr(key)} onClick={() => leaveFor(next)} />
+  );
   const otherLanguage = () => {
     switchLanguage();
     setStep({...step});
@@ -156,9 +134,9 @@ export function LogIn({onIn, pending, problem}: {onIn: () => void; pending?: Pen
         {form()}
       </div>
       <div className="login-links">
-        {links[page].map(([next, key]) => (
-          <Button key={key} kind="quiet" label={tr(key)} onClick={() => leaveFor(next)} />
-        ))}
+        {page === 'login'
+          ? [linkTo('enrol', 'first_time'), linkTo('reset', 'forgotten')]
+          : [linkTo('login', 'back')]}
         <Button kind="quiet" label={tr('language')} onClick={otherLanguage} />
       </div>
     </main>
@@ -187,15 +165,13 @@ export function Invited({invitation, name, onDone}: {invitation: string; name: s
   );
 }
 
-export function Locked({
-  name,
-  onOpen,
-  onLeave,
-}: {
+interface LockedProps {
   name: string;
   onOpen: () => void;
   onLeave: () => Promise<void>;
-}) {
+}
+
+export function Locked({name, onOpen, onLeave}: LockedProps) {
   const [field, password] = usePassword(tr('password'), {isFirst: true});
   const [state, run] = useAction();
   useKeys([], true);

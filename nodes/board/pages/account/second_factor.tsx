@@ -47,13 +47,12 @@ function QrCode({rows}: {rows: string[]}) {
   );
 }
 
-export function NewRecoveryCodes({
-  reply,
-  onDone,
-}: {
+interface NewRecoveryCodesProps {
   reply: RecoveryCodes;
   onDone: (reply: RecoveryCodes) => void;
-}) {
+}
+
+export function NewRecoveryCodes({reply, onDone}: NewRecoveryCodesProps) {
   return (
     <Form label={tr('recovery_noted')} onSubmit={async () => onDone(reply)}>
       <p>{tr('recovery_keep')}</p>
@@ -62,15 +61,13 @@ export function NewRecoveryCodes({
   );
 }
 
-export function TotpSetup({
-  offer,
-  confirm,
-  onDone,
-}: {
+interface TotpSetupProps {
   offer: TotpSecret;
   confirm: (code: string) => Promise<RecoveryCodes>;
   onDone: (reply: RecoveryCodes) => void;
-}) {
+}
+
+export function TotpSetup({offer, confirm, onDone}: TotpSetupProps) {
   const [reply, setReply] = useState<RecoveryCodes | null>(null);
   if (reply) return <NewRecoveryCodes reply={reply} onDone={onDone} />;
   return (
@@ -114,17 +111,14 @@ export async function returnFromProvider(): Promise<string> {
   );
 }
 
-export function SecondFactor({
-  pending,
-  onIn,
-  onExpired,
-  onTry,
-}: {
+interface SecondFactorProps {
   pending: Pending;
   onIn: () => void;
   onExpired: () => void;
   onTry: () => void;
-}) {
+}
+
+export function SecondFactor({pending, onIn, onExpired, onTry}: SecondFactorProps) {
   const [offer, setOffer] = useState<TotpSecret | null>(null);
   const [isLost, setIsLost] = useState(false);
   const [state, run] = useAction();

@@ -7,7 +7,7 @@ import type {Directory} from '../common/api_types';
 import {tr} from '../common/labels';
 import {useReply} from '../common/queries';
 import type {SectionProps} from '../common/screen';
-import {Empty, PageHeader, Tabs} from '../design/layout';
+import {EmptyPanel, PageHeader, Tabs} from '../design/layout';
 import {AuditTab} from './audit';
 import {DirectoryTab} from './directory';
 import {FeedsTab} from './feeds';
@@ -50,11 +50,7 @@ export function Administration(props: SectionProps) {
       {mayOpen(tab, me.roles) ? (
         <Tab {...props} directory={directory} />
       ) : (
-        <div className="panel">
-          <Empty icon="key" title={tr('admin_only_' + tab)}>
-            <p>{tr('admin_how_' + tab)}</p>
-          </Empty>
-        </div>
+        <EmptyPanel icon="key" title={tr('admin_only_' + tab)} hint={tr('admin_how_' + tab)} />
       )}
     </div>
   );

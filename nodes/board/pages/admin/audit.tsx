@@ -1,15 +1,16 @@
 // The audit trail of all centres. The nodes record each query, so this tab never polls.
 
-import {useEffect, useMemo, useRef, useState, type FormEvent} from 'react';
+import {useEffect, useMemo, useRef, useState} from 'react';
 
 import {href, navigate, type Query} from '../common/address';
 import type {AuditPage, AuditRecord, Directory} from '../common/api_types';
-import {addTexts, hasText, placeName, tr} from '../common/labels';
+import {addTexts, hasText, placeName, placeOptions, tr} from '../common/labels';
 import {call, type Refused} from '../common/link';
 import {dateText} from '../common/time';
-import {Button, Check, Field} from '../design/controls';
+import {Button, Check, Field, submitting} from '../design/controls';
 import {Empty, Panel} from '../design/layout';
 import {Table, type Column} from '../design/table';
+import {joined} from '../worklist/text';
 import {Pending, personOptions, type TabProps} from './parts';
 import {auditCriteria, auditFilters, auditKinds} from './rules';
 
@@ -186,54 +187,31 @@ function useAudit(filters: Query): [Found, (page: string) => void] {
   return [found, load];
 }
 
-function AuditForm({
-  filters,
-  directory,
-  ownHospital,
-  onSearch,
-}: {
+interface AuditFormProps {
   filters: Query;
   directory: Directory | null;
   ownHospital: string;
   onSearch: (typed: Query) => void;
-}) {
+}
+
+function AuditForm({filters, directory, ownHospital, onSearch}: AuditFormProps) {
   const [typed, setTyped] = useState(filters);
   useEffect(() => setTyped(filters), [filters]);
   const field = (name: string) => ({
     value: typed[name],
     onChange: (value: string) => setTyped({...typed, [name]: value}),
   });
-  const hospitals = (directory?.establishments ?? [])
-    .map(({name}): [string, string] => [name, placeName(name)])
-    .sort((a, b) => a[1].localeCompare(b[1], 'fr'));
-  const submit = (event: FormEvent) => {
-    event.preventDefault();
-    onSearch(typed);
-  };
+  const choice = (name: string, label: string, options: [string, string][], any = 'admin_every') => (
+    <Field label={tr(label)} options={[['', tr(any)], ...options]} {...field(name)} />
+  );
+  const kinds = auditKinds.map((kind): [string, string] => [kind, tr('admin_audit_' + kind)]);
   return (
-    <form className="admin-filters admin-criteria" onSubmit={submit}>
+    <form className="admin-filters admin-criteria" onSubmit={submitting(() => onSearch(typed))}>
       <Field label={tr('admin_exam_number')} {...field('exam')} />
       <Field label={tr('admin_order_number')} {...field('order')} />
-      <Field
-        label={tr('person')}
-        options={[['', tr('admin_anybody')], ...personOptions(directory)]}
-        {...field('person')}
-      />
-      {!ownHospital && (
-        <Field
-          label={tr('admin_hospital')}
-          options={[['', tr('admin_every')], ...hospitals]}
-          {...field('hospital')}
-        />
-      )}
-      <Field
-        label={tr('admin_type')}
-        options={[
-          ['', tr('admin_every')],
-          ...auditKinds.map((kind): [string, string] => [kind, tr('admin_audit_' + kind)]),
-        ]}
-        {...field('kind')}
-      />
+      {choice('person', 'person', personOptions(directory), 'admin_anybody')}
+      {!ownHospital && choice('hospital', 'admin_hospital', placeOptions(directory?.establishments))}
+      {choice('kind', 'admin_type', kinds)}
       <Field label={tr('admin_from_day')} type="date" {...field('from')} />
       <Field label={tr('admin_until_day')} type="date" {...field('until')} />
       <Check
@@ -284,9 +262,7 @@ function auditColumns(): Column<AuditRecord>[] {
             <span className={row.outcome === 'queued' ? 'soft' : 'warn'}> — {outcomeText(row)}</span>
           )}
           <small>
-            {[tr('admin_audit_' + row.kind), row.reason && tr('admin_stated_reason', row.reason)]
-              .filter(Boolean)
-              .join(' · ')}
+            {joined(tr('admin_audit_' + row.kind), row.reason && tr('admin_stated_reason', row.reason))}
           </small>
         </>
       ),

@@ -2,15 +2,15 @@
 
 import {useState, type ReactNode} from 'react';
 
-import {FormDialog} from '../actions/form_dialog';
+import {FormDialog, type Option} from '../actions/form_dialog';
 import {href} from '../common/address';
 import type {Directory, Establishment, Person, Protocol, Site} from '../common/api_types';
 import {modalityText, placeName, tr} from '../common/labels';
 import {command} from '../common/link';
-import {Button, Field} from '../design/controls';
+import {Button} from '../design/controls';
 import {Badge, Tabs} from '../design/layout';
 import type {Column} from '../design/table';
-import {Filters, Pending, Rows, setFilters, TextFilter, type TabProps} from './parts';
+import {Filters, Pending, Rows, type TabProps} from './parts';
 import {matches} from './rules';
 
 /** A column whose text the filter searches. */
@@ -23,17 +23,14 @@ const asCode = (text: string) => <code>{text}</code>;
 const asNumber = (text: string) => <span className="number">{text}</span>;
 const roleText = (role: string) => tr('role_' + role);
 
-function Listing<T>({
-  title,
-  columns,
-  rows,
-  filter,
-}: {
+interface ListingProps<T> {
   title: string;
   columns: TextColumn<T>[];
   rows: T[];
   filter: string;
-}) {
+}
+
+function Listing<T>({title, columns, rows, filter}: ListingProps<T>) {
   const listed = rows
     .map((row, index) => ({index, texts: columns.map((column) => String(column.text(row) ?? ''))}))
     .filter(({texts}) => matches(filter, texts))
@@ -41,10 +38,8 @@ function Listing<T>({
   return (
     <Rows
       caption={tr('admin_list_of', title)}
-      columns={columns.map(({title: heading, from, isNumeric, show}, i) => ({
-        title: heading,
-        from,
-        isNumeric,
+      columns={columns.map(({show, ...column}, i) => ({
+        ...column,
         cell: ({texts, index}: (typeof listed)[number]) =>
           show && texts[i] ? show(texts[i], rows[index]) : texts[i],
       }))}
@@ -55,10 +50,7 @@ function Listing<T>({
 }
 
 function RetireDialog({person, onClose}: {person: Person; onClose: () => void}) {
-  const retire = async () => {
-    await command('retire_person', 'administrator', {person: String(person.id)});
-    onClose();
-  };
+  const retire = () => command('retire_person', 'administrator', {person: String(person.id)}).then(onClose);
   return (
     <FormDialog
       title={tr('admin_retire_title', person.name, person.rpps || person.id)}
@@ -142,6 +134,8 @@ export function DirectoryTab({me, address, directory}: TabProps) {
   const roles = [...new Set(directory.people.flatMap((person) => person.role_names ?? []))];
   const people = directory.people.filter((person) => !role || person.role_names?.some((one) => one === role));
   const actions = me.roles.includes('administrator') ? [retireColumn(setLeaving)] : [];
+  const options = ['', ...roles].map((one): Option => [one, one ? roleText(one) : tr('admin_every')]);
+  const byRole = {name: 'role', label: tr('admin_role'), options};
   const listing = {title: tr('admin_of_' + of), filter: q};
   return (
     <div className="panel flush" data-region="directory">
@@ -154,17 +148,7 @@ export function DirectoryTab({me, address, directory}: TabProps) {
           href: href('admin', 'directory', {of: name}),
         }))}
       />
-      <Filters>
-        <TextFilter address={address} label={tr('admin_filter')} />
-        {of === 'people' && (
-          <Field
-            label={tr('admin_role')}
-            value={role}
-            options={[['', tr('admin_every')], ...roles.map((one): [string, string] => [one, roleText(one)])]}
-            onChange={(value) => setFilters(address, {role: value})}
-          />
-        )}
-      </Filters>
+      <Filters address={address} label={tr('admin_filter')} choice={of === 'people' ? byRole : undefined} />
       {of === 'people' && <Listing {...listing} columns={[...personColumns(), ...actions]} rows={people} />}
       {leaving && <RetireDialog person={leaving} onClose={() => setLeaving(null)} />}
       {of === 'hospitals' && (

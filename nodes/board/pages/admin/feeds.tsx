@@ -3,18 +3,18 @@
 import {useState} from 'react';
 
 import type {Values} from '../actions/actions';
-import {FormDialog, reasonField} from '../actions/form_dialog';
+import {FormDialog, reasonField, type Option} from '../actions/form_dialog';
 import type {DeliveryIncident, FeedList, FeedRow} from '../common/api_types';
 import {placeName, tr, trCount} from '../common/labels';
 import {command, Refused} from '../common/link';
 import {usePolling, useReply} from '../common/queries';
 import {moment} from '../common/time';
-import {Button, Field} from '../design/controls';
+import {Button} from '../design/controls';
 import {Badge, Panel, type Tone} from '../design/layout';
-import type {Column} from '../design/table';
+import {numeric, type Column} from '../design/table';
 import {Urgency} from '../exam/context';
 import {ExamLink} from '../worklist/columns';
-import {Filters, Pending, Rows, setFilters, TextFilter, type TabProps} from './parts';
+import {Filters, Pending, Rows, useStep, type TabProps} from './parts';
 import {matches, tabRoles} from './rules';
 
 const tones: Record<FeedRow['state'], Tone> = {
@@ -106,30 +106,23 @@ function deliveryColumns(resend: (exams: string[]) => void): Column<DeliveryInci
       ),
     },
     {title: tr('admin_since'), from: 'tablet', cell: (row) => moment(row.since)},
-    {
-      title: tr('admin_actions'),
-      isNumeric: true,
-      cell: (row) =>
-        row.state === 'failed' ? (
-          <Button label={tr('admin_do_resend')} isSmall onClick={() => resend([row.exam])} />
-        ) : (
-          <span className="soft">{tr('admin_retried')}</span>
-        ),
-    },
+    numeric(tr('admin_actions'), (row) =>
+      row.state === 'failed' ? (
+        <Button label={tr('admin_do_resend')} isSmall onClick={() => resend([row.exam])} />
+      ) : (
+        <span className="soft">{tr('admin_retried')}</span>
+      ),
+    ),
   ];
 }
 
-function FeedCentres({centres}: {centres: FeedRow['centres']}) {
-  return (
-    <>
-      {centres.map(({site, in_service}, i) => (
-        <span key={site} className={in_service ? undefined : 'bad'}>
-          {i > 0 && ', '}
-          {in_service ? placeName(site) : tr('admin_centre_down', placeName(site))}
-        </span>
-      ))}
-    </>
-  );
+function centresCell({centres}: FeedRow) {
+  return centres.map(({site, in_service}, i) => (
+    <span key={site} className={in_service ? undefined : 'bad'}>
+      {i > 0 && ', '}
+      {in_service ? placeName(site) : tr('admin_centre_down', placeName(site))}
+    </span>
+  ));
 }
 
 function feedColumns(): Column<FeedRow>[] {
@@ -141,7 +134,7 @@ function feedColumns(): Column<FeedRow>[] {
       title: tr('admin_state'),
       cell: (row) => <Badge tone={tones[row.state]}>{tr('admin_feed_' + row.state)}</Badge>,
     },
-    {title: tr('admin_served_by'), from: 'laptop', cell: (row) => <FeedCentres centres={row.centres} />},
+    {title: tr('admin_served_by'), from: 'laptop', cell: centresCell},
     {title: tr('admin_last_order'), from: 'laptop', cell: (row) => moment(row.last_order_at)},
     {title: tr('admin_last_delivery'), from: 'tablet', cell: (row) => moment(row.last_delivered_at)},
     {title: tr('admin_acked'), from: 'tablet', isNumeric: true, cell: (row) => count(row.acked, '')},
@@ -154,8 +147,7 @@ export function FeedsTab({me, link, address}: TabProps) {
   const [list, again, refused] = useReply<FeedList>(link, 'feeds', (event) =>
     /^(Delivery|Resend)/.test(event.kind),
   );
-  const [resent, setResent] = useState<string[] | null>(null);
-  const [done, setDone] = useState('');
+  const {step: resent, open: resend, outcome, ...dialog} = useStep<string[]>(again);
   usePolling(again);
   if (!list) return <Pending refused={refused} />;
   const {q = '', state = ''} = address.query;
@@ -165,33 +157,13 @@ export function FeedsTab({me, link, address}: TabProps) {
   const feeds = (list.feeds ?? [])
     .filter((row) => isListed(row.establishment, row.feed))
     .filter((row) => !state || ['bad', 'warn'].includes(tones[row.state]));
-  const resend = (exams: string[]) => {
-    setDone('');
-    setResent(exams);
-  };
-  const onDone = (text: string) => {
-    setResent(null);
-    setDone(text);
-    again();
-  };
+  const options = ['', 'trouble'].map((one): Option => [one, tr(one ? 'admin_in_trouble' : 'admin_every')]);
+  const byState = {name: 'state', label: tr('admin_feeds'), options};
   const role = [link.role, ...me.roles].find((one) => tabRoles.feeds.includes(one)) ?? link.role;
   return (
     <>
-      <p className="callout calm admin-done" role="status">
-        {done}
-      </p>
-      <Filters>
-        <TextFilter address={address} label={tr('admin_filter_feeds')} />
-        <Field
-          label={tr('admin_feeds')}
-          value={state}
-          options={[
-            ['', tr('admin_every')],
-            ['trouble', tr('admin_in_trouble')],
-          ]}
-          onChange={(value) => setFilters(address, {state: value})}
-        />
-      </Filters>
+      {outcome}
+      <Filters address={address} label={tr('admin_filter_feeds')} choice={byState} />
       <Panel
         title={tr('admin_undelivered')}
         count={deliveries.length}
@@ -234,7 +206,7 @@ export function FeedsTab({me, link, address}: TabProps) {
           />
         )}
       </Panel>
-      {resent && <ResendDialog exams={resent} role={role} onClose={() => setResent(null)} onDone={onDone} />}
+      {resent && <ResendDialog exams={resent} role={role} {...dialog} />}
     </>
   );
 }

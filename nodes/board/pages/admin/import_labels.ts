@@ -75,7 +75,6 @@ addTexts({
   import_cause: ['Cause', 'Cause'],
   import_changes: ['Aperçu des changements', 'Preview of the changes'],
   import_change: ['Changement', 'Change'],
-  import_subject: ['Nom', 'Name'],
   import_detail: ['Détail', 'Detail'],
   import_action_added: ['Ajout', 'Added'],
   import_action_changed: ['Modification', 'Changed'],

@@ -35,24 +35,23 @@ function changeColumns(): Column<ImportChange>[] {
       title: tr('import_change'),
       cell: ({action}) => <Badge tone={tones[action]}>{tr('import_action_' + action)}</Badge>,
     },
-    {title: tr('import_subject'), cell: (one) => one.subject},
+    {title: tr('admin_name'), cell: (one) => one.subject},
     {title: tr('import_detail'), cell: (one) => one.detail, className: 'import-text'},
   ];
 }
 
-interface ProblemsProps {
-  title: string;
-  region: string;
-  problems: ImportProblem[];
-  count: number;
-  children?: ReactNode;
-}
-
-function Problems({title, region, problems, count, children}: ProblemsProps) {
+function Problems({preview, kind}: {preview: ImportPreview; kind: 'problem' | 'warning'}) {
+  const title = tr(`import_${kind}s`);
+  const problems = preview[`${kind}s`];
+  const count = preview[`${kind}_count`];
   if (count === 0) return null;
   return (
-    <Panel title={title} count={count} region={region} isFlush>
-      {children}
+    <Panel title={title} count={count} region={`import-${kind}s`} isFlush>
+      {kind === 'problem' && (
+        <p className="callout alert" role="alert">
+          {tr('import_problems_how')}
+        </p>
+      )}
       {count > problems.length && <p className="admin-note">{tr('import_listed', problems.length)}</p>}
       <Rows
         caption={title}
@@ -77,7 +76,7 @@ function Summary({preview}: {preview: ImportPreview}) {
       {preview.periods.length > 0 && (
         <div className="soft">
           {tr('import_periods')}
-          <ul>
+          <ul className="import-periods">
             {preview.periods.map((period) => (
               <li key={period}>{period}</li>
             ))}
@@ -102,7 +101,9 @@ function Blocks({blocks, onChoose}: {blocks: ImportBlock[]; onChoose: PreviewPro
             <strong>{place}</strong>
           )}
           {used.length > 0 && <p className="soft">{tr('import_used', used.join(' · '))}</p>}
-          {unused.length > 0 && <p className="warn">{tr('import_unused', withoutFlags(unused.join(' · ')))}</p>}
+          {unused.length > 0 && (
+            <p className="warn">{tr('import_unused', withoutFlags(unused.join(' · ')))}</p>
+          )}
         </div>
       ))}
     </Panel>
@@ -146,21 +147,8 @@ export function Preview({preview, actions, onChoose}: PreviewProps) {
   const {changes} = preview;
   return (
     <>
-      <Problems
-        title={tr('import_problems')}
-        region="import-problems"
-        problems={preview.problems}
-        count={preview.problem_count}>
-        <p className="callout alert" role="alert">
-          {tr('import_problems_how')}
-        </p>
-      </Problems>
-      <Problems
-        title={tr('import_warnings')}
-        region="import-warnings"
-        problems={preview.warnings}
-        count={preview.warning_count}
-      />
+      <Problems preview={preview} kind="problem" />
+      <Problems preview={preview} kind="warning" />
       <Blocks blocks={preview.blocks} onChoose={onChoose} />
       {preview.problem_count === 0 && (
         <Panel title={tr('import_changes')} region="import-changes" actions={actions} isFlush>

@@ -2,19 +2,19 @@
 
 import {useState} from 'react';
 
-import {FormDialog} from '../actions/form_dialog';
+import {FormDialog, type Option} from '../actions/form_dialog';
 import type {AccountChange, Directory, KeyCandidate, KeyList, KeyRow, Person} from '../common/api_types';
 import {keyFingerprint} from '../common/key_fingerprint';
 import {placeName, tr} from '../common/labels';
 import {call} from '../common/link';
 import {usePolling, useReply} from '../common/queries';
-import {dateText, moment} from '../common/time';
+import {dateText, moment, timestampOf} from '../common/time';
 import {Button, Check, Field} from '../design/controls';
 import {Badge, Line, Panel, type Tone} from '../design/layout';
-import {Table, type Column} from '../design/table';
+import {numeric, Table, type Column} from '../design/table';
 import {InviteDialog} from './invite';
-import {Filters, Pending, personOptions, Rows, setFilters, TextFilter, type TabProps} from './parts';
-import {dayOf, listedKeys, publicKeyIn, replacedKeys, timestampOf} from './rules';
+import {Filters, Pending, personOptions, Rows, useStep, type TabProps} from './parts';
+import {dayOf, listedKeys, publicKeyIn, replacedKeys} from './rules';
 
 interface KeyDialogProps {
   list: KeyList;
@@ -22,6 +22,8 @@ interface KeyDialogProps {
   /** @param text what was done, for the screen */
   onDone: (text: string) => void;
 }
+
+type RowDialogProps = KeyDialogProps & {row: KeyRow};
 
 /** A key ends at noon, so that it does not end during a night's duty. */
 function useExpiry(list: KeyList) {
@@ -135,7 +137,7 @@ function KeyFacts({row}: {row: KeyRow}) {
   );
 }
 
-function ExtendDialog({list, row, onClose, onDone}: KeyDialogProps & {row: KeyRow}) {
+function ExtendDialog({list, row, onClose, onDone}: RowDialogProps) {
   const expiry = useExpiry(list);
   const extend = async () => {
     const body = {public: row.public, person_id: row.person_id, until: expiry.until};
@@ -155,13 +157,7 @@ function ExtendDialog({list, row, onClose, onDone}: KeyDialogProps & {row: KeyRo
   );
 }
 
-function RevokeDialog({
-  list,
-  row,
-  isReset,
-  onClose,
-  onDone,
-}: KeyDialogProps & {row: KeyRow; isReset: boolean}) {
+function RevokeDialog({list, row, isReset, onClose, onDone}: RowDialogProps & {isReset: boolean}) {
   const revoke = async () => {
     await call('keys/revoke', {id: row.id});
     onDone(tr(isReset ? 'admin_was_reset' : 'admin_revoked', row.person, row.id));
@@ -183,7 +179,7 @@ function RevokeDialog({
   );
 }
 
-function FactorDialog({row, onClose, onDone}: KeyDialogProps & {row: KeyRow}) {
+function FactorDialog({row, onClose, onDone}: RowDialogProps) {
   const reset = async () => {
     const {replicated} = await call<AccountChange>('keys/reset-second-factor', {id: row.id});
     onDone(tr('admin_factor_done', row.person) + (replicated ? '' : ' ' + tr('account_local')));
@@ -232,18 +228,14 @@ function Candidates({list, open}: {list: KeyList; open: Open}) {
     {title: tr('admin_asked_at'), from: 'tablet', cell: (row) => moment(row.enrolled_at)},
     {title: tr('admin_asked_from'), from: 'laptop', cell: (row) => row.address || tr('admin_other_board')},
     {title: tr('admin_lapses_at'), from: 'laptop', cell: (row) => dateText(row.lapses_at)},
-    {
-      title: tr('admin_actions'),
-      isNumeric: true,
-      cell: (candidate) => (
-        <Button
-          label={tr('admin_examine')}
-          kind="main"
-          isSmall
-          onClick={() => open({name: 'confirm', candidate})}
-        />
-      ),
-    },
+    numeric(tr('admin_actions'), (candidate) => (
+      <Button
+        label={tr('admin_examine')}
+        kind="main"
+        isSmall
+        onClick={() => open({name: 'confirm', candidate})}
+      />
+    )),
   ];
   const title = tr('admin_candidates');
   return (
@@ -324,31 +316,18 @@ export function KeysTab({link, address, directory}: TabProps) {
     'keys',
     (event) => event.kind === 'DirectoryApplied',
   );
-  const [step, setStep] = useState<Step | null>(null);
-  const [done, setDone] = useState('');
+  const {step, open, outcome, ...ending} = useStep<Step>(again);
   usePolling(again);
   if (!list || !directory) return <Pending refused={refused} />;
   const {q = '', state = ''} = address.query;
   const keys = listedKeys(list.keys, q, state);
-  const open = (next: Step) => {
-    setDone('');
-    setStep(next);
-  };
-  const dialog = {
-    list,
-    onClose: () => setStep(null),
-    onDone: (text: string) => {
-      setStep(null);
-      setDone(text);
-      again();
-    },
-  };
+  const dialog = {list, ...ending};
   const states = ['', 'expiring', 'expired', 'revoked', 'all'];
+  const options = states.map((one): Option => [one, tr('admin_show_' + (one || 'usable'))]);
+  const byState = {name: 'state', label: tr('admin_state'), options};
   return (
     <>
-      <p className="callout calm admin-done" role="status">
-        {done}
-      </p>
+      {outcome}
       <Candidates list={list} open={open} />
       <Panel
         title={tr('admin_keys')}
@@ -361,15 +340,7 @@ export function KeysTab({link, address, directory}: TabProps) {
             <Button label={tr('admin_add_key')} icon="plus" isSmall onClick={() => open({name: 'confirm'})} />
           </>
         }>
-        <Filters>
-          <TextFilter address={address} label={tr('admin_filter_keys')} />
-          <Field
-            label={tr('admin_state')}
-            value={state}
-            options={states.map((one) => [one, tr('admin_show_' + (one || 'usable'))])}
-            onChange={(value) => setFilters(address, {state: value})}
-          />
-        </Filters>
+        <Filters address={address} label={tr('admin_filter_keys')} choice={byState} />
         <Rows
           caption={tr('admin_list_of', tr('admin_keys'))}
           columns={keyColumns(list, open)}

@@ -1,6 +1,6 @@
 // What the tabs of the administration screen share.
 
-import {useEffect, useState, type ReactNode} from 'react';
+import {useEffect, useState} from 'react';
 
 import {href, navigate, type Address, type Query} from '../common/address';
 import type {Directory} from '../common/api_types';
@@ -17,12 +17,20 @@ export interface TabProps extends SectionProps {
 }
 
 /** Replaces parameters of the current address. */
-export function setFilters(address: Address, changes: Query) {
+function setFilters(address: Address, changes: Query) {
   navigate(href(address.section, address.item, {...address.query, ...changes}), true);
 }
 
-/** The parameter `q`. The field has its own state, because the address changes only after the keystroke. */
-export function TextFilter({address, label}: {address: Address; label: string}) {
+interface FiltersProps {
+  address: Address;
+  /** Of the text field, which sets the parameter `q`. */
+  label: string;
+  /** A list that sets the parameter `name`. */
+  choice?: {name: string; label: string; options: [string, string][]};
+}
+
+/** The text field has its own state, because the address changes only after the keystroke. */
+export function Filters({address, label, choice}: FiltersProps) {
   const addressed = address.query.q ?? '';
   const [typed, setTyped] = useState(addressed);
   useEffect(() => {
@@ -32,11 +40,33 @@ export function TextFilter({address, label}: {address: Address; label: string}) 
     setTyped(q);
     setFilters(address, {q});
   };
-  return <Field label={label} type="search" value={typed} onChange={change} />;
+  return (
+    <div className="admin-filters">
+      <Field label={label} type="search" value={typed} onChange={change} />
+      {choice && (
+        <Field
+          {...choice}
+          value={address.query[choice.name] ?? ''}
+          onChange={(value) => setFilters(address, {[choice.name]: value})}
+        />
+      )}
+    </div>
+  );
 }
 
-export function Filters({children}: {children: ReactNode}) {
-  return <div className="admin-filters">{children}</div>;
+/** A tab's open dialog, and the line that confirms what the last one did. */
+export function useStep<T>(reload: () => void) {
+  const [{step, done}, set] = useState<{step?: T; done?: string}>({});
+  const onDone = (text: string) => {
+    set({done: text});
+    reload();
+  };
+  const outcome = (
+    <p className="callout calm admin-done" role="status">
+      {done}
+    </p>
+  );
+  return {step, outcome, open: (next: T) => set({step: next}), onClose: () => set({}), onDone};
 }
 
 /** Stands in for a reply that has not come, or was refused. */

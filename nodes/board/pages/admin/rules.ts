@@ -2,6 +2,8 @@
 
 import type {Query} from '../common/address';
 import type {AuditCriteria, AuditKind, KeyRow, Role} from '../common/api_types';
+import {timestampOf} from '../common/time';
+import {localDay} from '../statistics/period';
 import {folded} from '../worklist/text';
 
 /** The nodes enforce access. These lists choose the first tab, and let the others say who may open them. */
@@ -65,15 +67,7 @@ export function publicKeyIn(text: string) {
 export function dayOf(at: number, daysLater = 0) {
   const day = new Date(at);
   day.setDate(day.getDate() + daysLater);
-  const two = (n: number) => String(n).padStart(2, '0');
-  return `${day.getFullYear()}-${two(day.getMonth() + 1)}-${two(day.getDate())}`;
-}
-
-/** That hour of a day on this machine's clock. A text that is no day is left for the board to refuse. */
-export function timestampOf(day: string, hour: number) {
-  const at = new Date(`${day}T00:00`);
-  at.setHours(hour);
-  return Number.isNaN(at.getTime()) ? day : at.toISOString();
+  return localDay(day.getTime());
 }
 
 export const auditKinds: AuditKind[] = [
@@ -89,17 +83,8 @@ export const auditKinds: AuditKind[] = [
 
 /** The address's filters. Without any, the screen shows today. */
 export function auditFilters(query: Query, now: number): Query {
-  const {
-    exam = '',
-    order = '',
-    person = '',
-    kind = '',
-    from = '',
-    until = '',
-    hospital = '',
-    stated = '',
-  } = query;
-  const filters = {exam, order, person, kind, from, until, hospital, stated};
+  const names = ['exam', 'order', 'person', 'kind', 'from', 'until', 'hospital', 'stated'];
+  const filters = Object.fromEntries(names.map((name) => [name, query[name] ?? '']));
   return Object.values(filters).some(Boolean) ? filters : {...filters, from: dayOf(now)};
 }
 

@@ -2,6 +2,7 @@
 
 import {useEffect, useState} from 'react';
 
+import type {Option} from '../actions/form_dialog';
 import {href, navigate, type Query} from '../common/address';
 import type {
   CapacityHistory,
@@ -10,14 +11,14 @@ import type {
   CapacityPlan,
   CapacityStudy,
 } from '../common/api_types';
-import {modalityText, placeName, tr, trCount} from '../common/labels';
+import {modalityText, placeOptions, tr, trCount} from '../common/labels';
 import type {Link} from '../common/link';
 import {useDirectory, useReply} from '../common/queries';
 import type {SectionProps} from '../common/screen';
 import {durationText} from '../common/time';
 import {Field} from '../design/controls';
-import {Badge, Empty, PageHeader, Panel, Refusal, Stat, Tabs} from '../design/layout';
-import {Table, type Column} from '../design/table';
+import {Badge, Empty, EmptyPanel, PageHeader, Panel, Refusal, Stat, Tabs} from '../design/layout';
+import {numeric, Table, type Column} from '../design/table';
 import {
   countNights,
   hourColumn,
@@ -35,10 +36,6 @@ import {Estimate, RangeChart} from './range_chart';
 interface PlanProps {
   plan: CapacityPlan;
   tolerance: number;
-}
-
-function numeric<T>(title: string, cell: Column<T>['cell'], from?: Column<T>['from']): Column<T> {
-  return {title, cell, from, isNumeric: true};
 }
 
 function hourTableColumns(): Column<CapacityHour>[] {
@@ -82,7 +79,7 @@ function HoursPanel({plan, tolerance}: PlanProps) {
       <p className="capacity-note">{tr('capacity_hours_note', tolerance)}</p>
       {missed.length > 0 && <p className="capacity-note">{tr('capacity_missed', missed.join(', '))}</p>}
       <details>
-        <summary>{tr('show_table')}</summary>
+        <summary className="soft">{tr('show_table')}</summary>
         <Table caption={title} rows={hours} keyOf={(row) => String(row.hour)} columns={hourTableColumns()} />
       </details>
     </Panel>
@@ -211,7 +208,7 @@ function FirstDay({query}: {query: Query}) {
 
 function ScenarioForm({query}: {query: Query}) {
   const directory = useDirectory();
-  const choice = (name: string, label: string, none: string, options: [string, string][]) => (
+  const choice = (name: string, label: string, none: string, options: Option[]) => (
     <Field
       label={label}
       value={query[name] ?? ''}
@@ -219,21 +216,18 @@ function ScenarioForm({query}: {query: Query}) {
       onChange={(value) => navigate(href('capacity', '', {...query, [name]: value}))}
     />
   );
-  const places = (list: {name: string}[] = [], text = (name: string) => name) =>
-    list
-      .map(({name}): [string, string] => [name, text(placeName(name))])
-      .sort((a, b) => a[1].localeCompare(b[1]));
-  const growths = [-20, -10, 10, 20, 30, 50].map((percent): [string, string] => [
+  const growths = [-20, -10, 10, 20, 30, 50].map((percent): Option => [
     String(percent),
     `${percent > 0 ? '+' : '−'}${Math.abs(percent)} %`,
   ]);
-  const hospitals = places(directory?.establishments, (name) => tr('capacity_join_like', name));
+  const hospitals = placeOptions(directory?.establishments);
+  const joining = hospitals.map(([name, text]): Option => [name, tr('capacity_join_like', text)]);
   return (
     <div className="capacity-scenario inline-fields">
       <FirstDay query={query} />
       {choice('growth', tr('capacity_growth'), tr('capacity_unchanged'), growths)}
-      {choice('join_like', tr('capacity_join'), tr('capacity_none'), hospitals)}
-      {choice('close', tr('capacity_close'), tr('capacity_none'), places(directory?.sites))}
+      {choice('join_like', tr('capacity_join'), tr('capacity_none'), joining)}
+      {choice('close', tr('capacity_close'), tr('capacity_none'), placeOptions(directory?.sites))}
     </div>
   );
 }
@@ -314,13 +308,8 @@ function Totals({plan, baseline, exams}: {plan: CapacityPlan; baseline?: Capacit
 function Results({study, baseline}: {study: CapacityStudy; baseline?: CapacityPlan}) {
   const {plan, history, tolerance_percent: tolerance} = study;
   if (!plan) {
-    return (
-      <div className="panel">
-        <Empty icon="chart" title={tr('capacity_insufficient')}>
-          <p>{historyText('capacity_insufficient_hint', study)}</p>
-        </Empty>
-      </div>
-    );
+    const hint = historyText('capacity_insufficient_hint', study);
+    return <EmptyPanel icon="chart" title={tr('capacity_insufficient')} hint={hint} />;
   }
   return (
     <>
@@ -360,9 +349,7 @@ export function Capacity({link, address: {query}}: SectionProps) {
       {study && <Results study={study} baseline={isChanged ? today.study?.plan : undefined} />}
       {!study && !refusal && (
         <div className="panel" role="status">
-          <Empty icon="clock" title={tr('capacity_computing')}>
-            <p>{tr('capacity_computing_hint')}</p>
-          </Empty>
+          <Empty icon="clock" title={tr('capacity_computing')} hint={tr('capacity_computing_hint')} />
         </div>
       )}
     </div>

@@ -27,8 +27,8 @@ export function numberText(value: number, decimals = 0) {
 }
 
 /** "11–14"; empty if both bounds round to the same number. */
-export function boundsText({low, high}: CapacityRange, decimals = 0) {
-  const bounds = [numberText(low, decimals), numberText(high, decimals)];
+export function boundsText({low, high}: CapacityRange) {
+  const bounds = [numberText(low), numberText(high)];
   return bounds[0] === bounds[1] ? '' : bounds.join('–');
 }
 

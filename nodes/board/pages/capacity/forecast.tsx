@@ -6,7 +6,7 @@ import type {Link} from '../common/link';
 import {usePolling, useReply} from '../common/queries';
 import {clock} from '../common/time';
 import {Panel} from '../design/layout';
-import {Table} from '../design/table';
+import {numeric, Table} from '../design/table';
 import {rangeText} from './figures';
 import {Estimate} from './range_chart';
 
@@ -31,16 +31,10 @@ function NextHour({forecast}: {forecast: CapacityForecast}) {
         keyOf={([key]) => key}
         columns={[
           {title: tr('capacity_in_an_hour'), cell: ([, text]) => text},
-          {
-            title: tr('capacity_as_staffed'),
-            cell: ([key]) => <Estimate range={hour.as_staffed[key]} />,
-            isNumeric: true,
-          },
-          {
-            title: tr('capacity_extra_reader', forecast.call_in_minutes),
-            cell: ([key]) => <Estimate range={hour.with_extra_reader[key]} />,
-            isNumeric: true,
-          },
+          numeric(tr('capacity_as_staffed'), ([key]) => <Estimate range={hour.as_staffed[key]} />),
+          numeric(tr('capacity_extra_reader', forecast.call_in_minutes), ([key]) => (
+            <Estimate range={hour.with_extra_reader[key]} />
+          )),
         ]}
       />
       {!history.complete && <p className="capacity-note">{tr('capacity_forecast_rough')}</p>}

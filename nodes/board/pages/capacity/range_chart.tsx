@@ -4,13 +4,14 @@ import './capacity.css';
 
 import type {CapacityRange} from '../common/api_types';
 import {tr} from '../common/labels';
+import {LegendItem} from '../design/layout';
 import {boundsText, numberText, ticksTo, type ChartColumn} from './figures';
 
-export function Estimate({range, decimals = 0}: {range: CapacityRange; decimals?: number}) {
-  const bounds = boundsText(range, decimals);
+export function Estimate({range}: {range: CapacityRange}) {
+  const bounds = boundsText(range);
   return (
     <span className="estimate">
-      {numberText(range.mean, decimals)}
+      {numberText(range.mean)}
       {bounds && <small> ({bounds})</small>}
     </span>
   );
@@ -33,19 +34,10 @@ export function RangeChart({label, columns, tones, markLabel, greatest = 0}: Ran
     <div className="range-chart" role="img" aria-label={label}>
       <ul className="range-legend legend">
         {tones.map(([tone, text]) => (
-          <li key={tone}>
-            <i className={'range-bar is-' + tone} />
-            {text}
-          </li>
+          <LegendItem key={tone} className={'range-bar is-' + tone} text={text} />
         ))}
-        <li>
-          <i className="range-interval" />
-          {tr('capacity_interval')}
-        </li>
-        <li>
-          <i className="range-mark" />
-          {markLabel}
-        </li>
+        <LegendItem className="range-interval" text={tr('capacity_interval')} />
+        <LegendItem className="range-mark" text={markLabel} />
       </ul>
       <div className={columns.length > 14 ? 'range-plot is-dense' : 'range-plot'}>
         {ticks.map((tick) => (

@@ -7,6 +7,9 @@ import {useIsVisible} from './visibility';
 /** isUnasked: it belongs to something that appears by itself, such as an offer */
 export type Shortcut = {key: string; label: string; run: () => void; isUnasked?: boolean};
 
+/** The properties of a button that does the same as the shortcut. */
+export const buttonOf = ({key, label, run}: Shortcut) => ({label, hint: key, onClick: run});
+
 /** Ctrl+Enter, or Cmd+Enter on a Mac. It also works while typing. */
 export const submitKey = 'ctrl+↵';
 

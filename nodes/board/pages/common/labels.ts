@@ -233,6 +233,12 @@ export function placeName(name: string | undefined) {
   return name.split('-').map(spell).join(' ');
 }
 
+/** The options of a choice of hospital or centre, sorted by display name. */
+export function placeOptions(places: {name: string}[] = []) {
+  const options = places.map(({name}): [string, string] => [name, placeName(name)]);
+  return options.sort((a, b) => a[1].localeCompare(b[1], 'fr'));
+}
+
 /** The name of an event, or of an item of an exam's timeline or notes. */
 export function eventLabel(event: {kind?: string; event?: string}) {
   return tr('event_' + (event.kind || event.event));

@@ -4,6 +4,7 @@
 // counted on a monotonic clock from when the heartbeat was sent.
 
 import {language, withStateLabels} from './labels';
+import {onWindow, Signal} from './signal';
 import type {Json, LinkState, Message} from './types';
 
 const beatEvery = 2000;
@@ -119,20 +120,19 @@ export class Link {
   private readonly listeners = new Set<(message: Message) => void>();
   /** Messages that arrived before the screen's first listener. */
   private readonly early: Message[] = [];
-  private readonly watchers = new Set<() => void>();
+  readonly stateChanged = new Signal();
   /** How far the board's clock is ahead of this machine's, in milliseconds. */
   private ahead = 0;
   private touched = true;
   private socket: WebSocket | null = null;
   private isOver = false;
   private readonly timer = setInterval(() => this.beat(), beatEvery);
-  private readonly touch = () => {
+  private readonly stopWatchingUser = onWindow(['keydown', 'pointerdown', 'pointermove'], () => {
     this.touched = true;
-  };
+  });
 
   constructor(readonly role: string) {
     this.hasEvents = !['agency', 'auditor'].includes(role);
-    for (const kind of ['keydown', 'pointerdown', 'pointermove']) addEventListener(kind, this.touch);
     this.open();
   }
 
@@ -151,20 +151,9 @@ export class Link {
     };
   }
 
-  /**
-   * @param tell when `state` has changed
-   * @returns ends it
-   */
-  watch(tell: () => void): () => void {
-    this.watchers.add(tell);
-    return () => {
-      this.watchers.delete(tell);
-    };
-  }
-
   set(changes: Partial<LinkState>) {
     this.state = Object.assign({}, this.state, changes);
-    this.watchers.forEach((tell) => tell());
+    this.stateChanged.emit();
   }
 
   open() {
@@ -242,9 +231,7 @@ export class Link {
   close() {
     this.isOver = true;
     clearInterval(this.timer);
-    for (const kind of ['keydown', 'pointerdown', 'pointermove']) {
-      removeEventListener(kind, this.touch);
-    }
+    this.stopWatchingUser();
     if (this.socket) this.socket.close();
   }
 }

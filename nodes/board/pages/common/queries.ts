@@ -28,7 +28,7 @@ export function useLink(role: string) {
 /** Renders the component again whenever the link's state changes. */
 export function useLinkState(link: Link) {
   const [, draw] = useState(0);
-  useEffect(() => link.watch(() => draw((n) => n + 1)), [link]);
+  useEffect(() => link.stateChanged.subscribe(() => draw((n) => n + 1)), [link]);
   return link.state;
 }
 

@@ -23,3 +23,12 @@ export class Signal {
 export function useSignal(signal: Signal) {
   return useSyncExternalStore(signal.subscribe, () => signal.count);
 }
+
+/** Listens to these events of the window, until the returned function is called. */
+export function onWindow<K extends keyof WindowEventMap>(
+  kinds: K[],
+  listener: (event: WindowEventMap[K]) => void,
+) {
+  kinds.forEach((kind) => addEventListener(kind, listener));
+  return () => kinds.forEach((kind) => removeEventListener(kind, listener));
+}

@@ -13,15 +13,8 @@ audio.onstatechange = () => {
   if (!isBlocked()) wasMissed = false;
   stateChanged.emit();
 };
-for (const kind of ['keydown', 'click']) {
-  addEventListener(
-    kind,
-    () => {
-      if (isBlocked()) audio.resume();
-    },
-    true,
-  );
-}
+const unblock = () => isBlocked() && audio.resume();
+for (const kind of ['keydown', 'click']) addEventListener(kind, unblock, true);
 
 /** The user has just opened the page, and sees its alarms. A reload can happen unattended. */
 function isJustOpened() {

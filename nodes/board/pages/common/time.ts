@@ -31,3 +31,10 @@ export function moment(at: string | number) {
   const date = day.toLocaleDateString('fr-FR');
   return `${day.getFullYear() === today.getFullYear() ? date.slice(0, 5) : date} ${clock(at)}`;
 }
+
+/** That hour of a day on this machine's clock. A text that is no day is left for the board to refuse. */
+export function timestampOf(day: string, hour: number) {
+  const at = new Date(`${day}T00:00`);
+  at.setHours(hour);
+  return Number.isNaN(at.getTime()) ? day : at.toISOString();
+}

@@ -1,12 +1,13 @@
 // Buttons, dialogs and fields.
 
-import {useEffect, useId, useRef, useState, type ReactNode} from 'react';
+import {useEffect, useId, useRef, useState, type ComponentProps, type FormEvent, type ReactNode} from 'react';
 
 import {useAlarmTitles, useHasVitalAlarm} from '../common/alarms';
 import {submitKey, useKeys} from '../common/keys';
 import {tr, trCount} from '../common/labels';
 import type {Refused} from '../common/link';
 import {useIsVisible} from '../common/visibility';
+import {classes} from '../worklist/text';
 import {Icon, type IconName} from './icons';
 
 interface ButtonProps {
@@ -25,13 +26,11 @@ interface ButtonProps {
 }
 
 export function Button(props: ButtonProps) {
-  const {label, hint, icon, isIconOnly} = props;
+  const {label, hint, icon, isIconOnly, kind = 'plain'} = props;
   return (
     <button
       type="button"
-      className={['button', props.kind || 'plain', isIconOnly && 'icon-only', props.isSmall && 'small']
-        .filter(Boolean)
-        .join(' ')}
+      className={classes('button', kind, isIconOnly && 'icon-only', props.isSmall && 'small')}
       onClick={props.onClick}
       disabled={props.disabled}
       aria-pressed={props.isPressed}
@@ -46,6 +45,22 @@ export function Button(props: ButtonProps) {
     </button>
   );
 }
+
+/** A link that looks like a button. */
+export function LinkButton({label, icon, ...link}: ComponentProps<'a'> & {label: string; icon?: IconName}) {
+  return (
+    <a {...link} className={classes('button', link.className)}>
+      {icon && <Icon name={icon} />}
+      {label}
+    </a>
+  );
+}
+
+/** A form's `onSubmit` that keeps the browser from loading another page. */
+export const submitting = (send: () => unknown) => (event: FormEvent) => {
+  event.preventDefault();
+  send();
+};
 
 /**
  * A modal dialog. It opens at its top; Escape closes it, and the focus returns to where it was. It

@@ -1,6 +1,6 @@
 // The parts from which every screen is laid out.
 
-import {useId, type ReactNode} from 'react';
+import {useId, type ComponentProps, type ReactNode} from 'react';
 
 import {Icon, type IconName} from './icons';
 
@@ -84,18 +84,15 @@ export function Badge({tone = 'neutral', children}: {tone?: Tone; children: Reac
   return <span className={'badge tone-' + tone}>{children}</span>;
 }
 
-/** One large figure. Put several in an element of the class `stats`. */
-export function Stat({
-  label,
-  value,
-  detail,
-  tone = 'neutral',
-}: {
+interface StatProps {
   label: ReactNode;
   value: ReactNode;
   detail?: ReactNode;
   tone?: Tone;
-}) {
+}
+
+/** One large figure. Put several in an element of the class `stats`. */
+export function Stat({label, value, detail, tone = 'neutral'}: StatProps) {
   return (
     <div className={'stat tone-' + tone}>
       <span className="stat-label">{label}</span>
@@ -105,22 +102,40 @@ export function Stat({
   );
 }
 
-/** Stands in for an empty list, and says what will fill it. */
-export function Empty({
-  icon = 'inbox',
-  title,
-  children,
-}: {
+interface EmptyProps {
   icon?: IconName;
   title: string;
+  hint?: string;
   children?: ReactNode;
-}) {
+}
+
+/** Stands in for an empty list, and says what will fill it. */
+export function Empty({icon = 'inbox', title, hint, children}: EmptyProps) {
   return (
     <div className="empty">
       <Icon name={icon} />
       <p className="empty-title">{title}</p>
+      {hint && <p>{hint}</p>}
       {children}
     </div>
+  );
+}
+
+export function EmptyPanel({role, ...empty}: EmptyProps & {role?: string}) {
+  return (
+    <div className="panel" role={role}>
+      <Empty {...empty} />
+    </div>
+  );
+}
+
+/** An item of a chart's legend. The other properties style its swatch. */
+export function LegendItem({text, ...swatch}: ComponentProps<'i'> & {text: string}) {
+  return (
+    <li>
+      <i {...swatch} />
+      {text}
+    </li>
   );
 }
 

@@ -17,6 +17,10 @@ export interface Column<T> {
   isTitleHidden?: boolean;
 }
 
+export function numeric<T>(title: string, cell: Column<T>['cell'], from?: Column<T>['from']): Column<T> {
+  return {title, cell, from, isNumeric: true};
+}
+
 export interface TableProps<T> {
   /** For screen readers. */
   caption: string;
@@ -57,17 +61,7 @@ function Heading<T>({column, sort, onSort}: {column: Column<T>} & Pick<TableProp
   );
 }
 
-export function Table<T>({
-  caption,
-  columns,
-  rows,
-  keyOf,
-  sort,
-  onSort,
-  hrefOf,
-  onOpen,
-  examOf,
-}: TableProps<T>) {
+export function Table<T>({caption, columns, rows, keyOf, hrefOf, onOpen, examOf, ...order}: TableProps<T>) {
   const open = (row: T, target: EventTarget) => {
     const isOwnControl = (target as Element).closest('a, button, input, label, dialog');
     if (isOwnControl || String(getSelection() ?? '')) return;
@@ -80,7 +74,7 @@ export function Table<T>({
         <thead>
           <tr>
             {columns.map((column) => (
-              <Heading key={column.title} column={column} sort={sort} onSort={onSort} />
+              <Heading key={column.title} column={column} {...order} />
             ))}
           </tr>
         </thead>

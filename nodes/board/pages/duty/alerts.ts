@@ -7,6 +7,7 @@ import {useAlarm} from '../common/alarms';
 import {tr} from '../common/labels';
 import type {Link} from '../common/link';
 import {useMessages} from '../common/queries';
+import {onWindow} from '../common/signal';
 import {chime} from '../common/sound';
 import {announce, withdraw} from '../design/notices';
 import {announcementKey, textOf} from './event_text';
@@ -16,15 +17,6 @@ import {alarmOf, type Decision} from './pending_decisions';
 const calledRoles = ['duty_head', 'site_lead'];
 const reminderMs = 60000;
 
-/** Calls `onTouch` at every key and click, which show that the user is at the screen. */
-function useTouch(onTouch: () => void) {
-  useEffect(() => {
-    const kinds = ['keydown', 'pointerdown'];
-    kinds.forEach((kind) => addEventListener(kind, onTouch));
-    return () => kinds.forEach((kind) => removeEventListener(kind, onTouch));
-  }, []);
-}
-
 /**
  * A single ring may be missed, so pressing decisions ring again each minute: a vital one until the
  * page is touched, the others once.
@@ -32,7 +24,8 @@ function useTouch(onTouch: () => void) {
 export function useDecisionAlarm(link: Link, decisions: Decision[]) {
   const alarm = calledRoles.includes(link.role) ? alarmOf(decisions) : null;
   const [isHeard, setIsHeard] = useState(false);
-  useTouch(() => setIsHeard(true));
+  // A key or a click shows that the user is at the screen.
+  useEffect(() => onWindow(['keydown', 'pointerdown'], () => setIsHeard(true)), []);
   useEffect(() => {
     if (!alarm) return undefined;
     setIsHeard(false);

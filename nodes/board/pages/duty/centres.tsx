@@ -116,7 +116,7 @@ function ReaderLine({view, reader}: ViewProps & {reader: ReaderRow}) {
   const shift = presentShift(view, reader);
   const maySetAway = mayManage(view, reader.site) && ['free', 'rest'].includes(reader.state);
   return (
-    <li>
+    <li className="row">
       <span className="duty-name">{reader.reader}</span>
       {maySetAway && (
         <Button label={tr('duty_set_away')} kind="quiet" isSmall onClick={() => openAway(view, reader)} />
@@ -175,10 +175,7 @@ function openCentre(view: DutyView, {site, closed_posts, degraded}: CentreStatus
         key: 'works',
         label: tr('duty_degraded'),
         value: degraded ? 'degraded' : 'normal',
-        options: [
-          ['normal', tr('duty_works_normal')],
-          ['degraded', tr('duty_works_degraded')],
-        ],
+        options: ['normal', 'degraded'].map((one) => [one, tr('duty_works_' + one)]),
       },
       reasonField(),
     ],

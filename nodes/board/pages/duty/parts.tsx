@@ -2,6 +2,7 @@
 
 import {examHref} from '../common/address';
 import {tr} from '../common/labels';
+import {LinkButton} from '../design/controls';
 import {Icon} from '../design/icons';
 
 export function Phone({number}: {number: string | undefined}) {
@@ -24,8 +25,6 @@ export function ExamLink({exam}: {exam: string}) {
 /** The same link where it stands among buttons. */
 export function ViewExam({exam, label}: {exam: string; label?: string}) {
   return (
-    <a className="button quiet small" href={examHref(exam)}>
-      {label ?? `${tr('view')} ${exam}`}
-    </a>
+    <LinkButton label={label ?? `${tr('view')} ${exam}`} className="quiet small" href={examHref(exam)} />
   );
 }

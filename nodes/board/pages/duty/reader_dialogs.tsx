@@ -81,12 +81,12 @@ export function ReaderShortlist({view, row, place}: RowProps & {place: number}) 
   const spare = view.readers.find(({reader}) => offRoster.includes(reader));
   return (
     <ul className="duty-who">
-      {some.length === 0 && <li className="warn">{tr('duty_who_nobody')}</li>}
+      {some.length === 0 && <li className="row warn">{tr('duty_who_nobody')}</li>}
       {some.map((one, i) => {
         const {reader, site} = one.reader;
         const at = askedAt(one);
         return (
-          <li key={reader}>
+          <li key={reader} className="row">
             <Button
               label={tr('duty_ask_' + one.approach, reader)}
               kind={i === 0 && !at ? 'main' : 'plain'}
@@ -100,7 +100,7 @@ export function ReaderShortlist({view, row, place}: RowProps & {place: number}) 
         );
       })}
       {spare && (
-        <li>
+        <li className="row">
           <Button
             label={tr('duty_add_to_roster', spare.reader)}
             isSmall

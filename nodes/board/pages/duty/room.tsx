@@ -8,7 +8,7 @@ import {durationText} from '../common/time';
 import type {Row} from '../common/types';
 import {Button} from '../design/controls';
 import {Badge, Panel, type Tone} from '../design/layout';
-import {Table, type Column} from '../design/table';
+import {numeric, Table, type Column} from '../design/table';
 import {Urgency} from '../exam/context';
 import {Side} from '../exam/facts';
 import {countOf} from '../exam/lists';
@@ -109,15 +109,11 @@ function columnsOf({now, directory}: DutyView): Column<Row>[] {
     },
     {title: tr('search_column_hospital'), cell: (row) => placeName(row.establishment), from: 'tablet'},
     {title: tr('search_column_state'), cell: stateCell},
-    {
-      title: tr('duty_column_wait'),
-      isNumeric: true,
-      cell: (row) => (
-        <span className={deadlineOf(row, directory) < now ? 'bad' : undefined}>
-          {durationText(now - waitingSince(row))}
-        </span>
-      ),
-    },
+    numeric(tr('duty_column_wait'), (row) => (
+      <span className={deadlineOf(row, directory) < now ? 'bad' : undefined}>
+        {durationText(now - waitingSince(row))}
+      </span>
+    )),
   ];
 }
 

@@ -6,7 +6,7 @@ import {href} from '../common/address';
 import type {ReaderRow, ShiftRow} from '../common/api_types';
 import {addTexts, placeName, tr} from '../common/labels';
 import {moment} from '../common/time';
-import {Button, Dialog} from '../design/controls';
+import {Button, Dialog, LinkButton} from '../design/controls';
 import {Badge, Panel} from '../design/layout';
 import {commandShift, defaultEnd, localTime, readerNames, splitShifts, utcHours} from './shifts';
 import {mayManage} from './situation';
@@ -140,9 +140,7 @@ export function RosterPanel({view}: ViewProps) {
   const mayAdd = view.heads || view.role === 'site_lead';
   const add = (
     <>
-      <a className="button quiet small" href={href('admin', 'tables')}>
-        {tr('duty_roster_import')}
-      </a>
+      <LinkButton label={tr('duty_roster_import')} className="quiet small" href={href('admin', 'tables')} />
       <Button label={tr('duty_shift_add')} icon="plus" isSmall onClick={() => openNewShift(view)} />
     </>
   );
@@ -164,7 +162,7 @@ function Shifts({view, shifts}: ViewProps & {shifts: ShiftRow[]}) {
   return (
     <ul className="duty-list">
       {shifts.map((shift) => (
-        <li key={shift.reader + shift.from + shift.site}>
+        <li key={shift.reader + shift.from + shift.site} className="row">
           <span className="duty-name">{shift.reader}</span>
           {mayManage(view, shift.site) && (
             <Button label={tr('duty_change')} kind="quiet" isSmall onClick={() => openChoice(view, shift)} />

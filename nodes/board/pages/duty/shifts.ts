@@ -28,19 +28,12 @@ export function readerNames({roster, readers, directory}: Situation): string[] {
 }
 
 /** A shift as the command `set_shift` names it. */
-interface Shift {
-  person: string;
-  site: string;
-  from: string;
-  until: string;
-}
-
-export function commandShift({reader, site, from, until}: ShiftRow): Shift {
+export function commandShift({reader, site, from, until}: ShiftRow) {
   return {person: reader, site, from, until};
 }
 
 /** @param typed as in localTime() */
-export function utcHours(typed: Record<string, string>): Pick<Shift, 'from' | 'until'> {
+export function utcHours(typed: Record<string, string>) {
   return {from: new Date(typed.from).toISOString(), until: new Date(typed.until).toISOString()};
 }
 

@@ -4,6 +4,7 @@ import {useLayoutEffect, useRef, useState} from 'react';
 
 import {tr, trCount} from '../common/labels';
 import type {FederationCentre, FederationFlow, FederationState} from '../common/api_types';
+import {LegendItem} from '../design/layout';
 import {
   arrowOf,
   BADGE_HEIGHT,
@@ -202,27 +203,12 @@ function Legend({state}: {state: FederationState}) {
   return (
     <div className="federation-legend">
       <ul className="legend" aria-hidden="true">
-        <li>
-          <i className="key-line active" />
-          {tr('federation_key_active')}
-        </li>
-        <li>
-          <i className="key-line active p1" />
-          {tr('federation_key_including', 'P1')}
-        </li>
-        <li>
-          <i className="key-line active p0" />
-          {tr('federation_key_including', 'P0')}
-        </li>
-        <li>
-          <i className="key-line" />
-          {tr('federation_key_recent', state.recent_minutes)}
-        </li>
+        <LegendItem className="key-line active" text={tr('federation_key_active')} />
+        <LegendItem className="key-line active p1" text={tr('federation_key_including', 'P1')} />
+        <LegendItem className="key-line active p0" text={tr('federation_key_including', 'P0')} />
+        <LegendItem className="key-line" text={tr('federation_key_recent', state.recent_minutes)} />
         {READER_KINDS.map((kind) => (
-          <li key={kind}>
-            <i className={'key-dot reader-' + kind} />
-            {tr('federation_key_' + kind)}
-          </li>
+          <LegendItem key={kind} className={'key-dot reader-' + kind} text={tr('federation_key_' + kind)} />
         ))}
       </ul>
       <p>{tr('federation_note')}</p>

@@ -5,14 +5,14 @@ import './federation.css';
 import {useEffect, useState, type ReactNode} from 'react';
 
 import {href} from '../common/address';
-import type {FederationState, FederationStep, FederationWaiting} from '../common/api_types';
+import type {FederationFlow, FederationState, FederationStep, FederationWaiting} from '../common/api_types';
 import {hasText, tr, trCount} from '../common/labels';
 import {call, type Refused} from '../common/link';
 import {useTicks} from '../common/queries';
 import {clock, durationText} from '../common/time';
-import {Icon} from '../design/icons';
+import {LinkButton} from '../design/controls';
 import {PageHeader, Panel} from '../design/layout';
-import {Table} from '../design/table';
+import {numeric, Table} from '../design/table';
 import {Diagram} from './diagram';
 import {centreName, centreStatus, readerCount, warningOf, type Feed} from './status';
 
@@ -145,7 +145,7 @@ function Tables({state}: {state: FederationState}) {
   const centres = state.centres.map((centre) => ({...centre, ...centreStatus(state, centre)}));
   return (
     <>
-      <Table
+      <Table<(typeof centres)[number]>
         caption={tr('federation_centres')}
         rows={centres}
         keyOf={(row) => row.site}
@@ -156,13 +156,13 @@ function Tables({state}: {state: FederationState}) {
             cell: (row) => row.text + (row.isLeader ? ', ' + tr('federation_leader') : ''),
           },
           {title: tr('federation_column_link'), cell: (row) => row.link},
-          {title: tr('federation_column_busy'), cell: (row) => row.readers.busy, isNumeric: true},
-          {title: tr('federation_column_free'), cell: (row) => row.readers.free, isNumeric: true},
-          {title: tr('federation_column_paused'), cell: (row) => row.readers.paused, isNumeric: true},
+          numeric(tr('federation_column_busy'), (row) => row.readers.busy),
+          numeric(tr('federation_column_free'), (row) => row.readers.free),
+          numeric(tr('federation_column_paused'), (row) => row.readers.paused),
         ]}
       />
       {state.flows.length > 0 && (
-        <Table
+        <Table<FederationFlow>
           caption={tr('federation_flows')}
           rows={state.flows}
           keyOf={(row) => `${row.origin}>${row.reading}`}
@@ -170,12 +170,8 @@ function Tables({state}: {state: FederationState}) {
             {title: tr('federation_column_origin'), cell: (row) => centreName(state, row.origin)},
             {title: tr('federation_column_reading'), cell: (row) => centreName(state, row.reading)},
             {title: tr('federation_column_urgency'), cell: (row) => row.urgency?.toUpperCase()},
-            {title: tr('federation_column_active'), cell: (row) => row.being_read, isNumeric: true},
-            {
-              title: tr('federation_column_signed', state.recent_minutes),
-              cell: (row) => row.signed,
-              isNumeric: true,
-            },
+            numeric(tr('federation_column_active'), (row) => row.being_read),
+            numeric(tr('federation_column_signed', state.recent_minutes), (row) => row.signed),
           ]}
         />
       )}
@@ -238,11 +234,9 @@ export function FederationView({isWall, actions}: {isWall: boolean; actions: Rea
 
 /** The wall screen opens in a tab of its own, so that this tab's session and alarms go on. */
 export function Federation() {
+  const url = href('federation', '', {wall: '1'});
   const wall = (
-    <a className="button" href={href('federation', '', {wall: '1'})} target="_blank" rel="noopener">
-      <Icon name="screen" />
-      {tr('federation_wall')}
-    </a>
+    <LinkButton label={tr('federation_wall')} icon="screen" href={url} target="_blank" rel="noopener" />
   );
   return <FederationView isWall={false} actions={wall} />;
 }

@@ -94,26 +94,15 @@ function polygon(count: number, box: Box): Point[] {
   const points = Array.from({length: count}, (_, i) =>
     turned({x: 0, y: -1}, -first - (2 * Math.PI * i) / count),
   );
-  const share = (value: number, all: number[]) => {
+  const share = (at: Point, axis: keyof Point) => {
+    const all = points.map((point) => point[axis]);
     const low = Math.min(...all),
       span = Math.max(...all) - low;
-    return span < 1e-6 ? 0.5 : (value - low) / span;
+    return span < 1e-6 ? 0.5 : (at[axis] - low) / span;
   };
-  return points.map(({x, y}) => ({
-    x:
-      box.left +
-      box.width *
-        share(
-          x,
-          points.map((point) => point.x),
-        ),
-    y:
-      box.top +
-      box.height *
-        share(
-          y,
-          points.map((point) => point.y),
-        ),
+  return points.map((at) => ({
+    x: box.left + box.width * share(at, 'x'),
+    y: box.top + box.height * share(at, 'y'),
   }));
 }
 

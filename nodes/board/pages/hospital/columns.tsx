@@ -34,18 +34,16 @@ export function ExamTable({exams, columns, ...table}: ExamTableProps) {
   return <WorkTable rows={exams} columns={all} keyOf={numberOf} examOf={numberOf} {...table} />;
 }
 
-/** The header of a card about one exam. */
-export function CardHeader({
-  title,
-  exam,
-  children,
-}: {
+interface CardHeaderProps {
   title: string;
   exam: HospitalExam;
   children?: ReactNode;
-}) {
+}
+
+/** The header of a card about one exam. */
+export function CardHeader({title, exam, children}: CardHeaderProps) {
   return (
-    <header>
+    <header className="row">
       <h2>{title}</h2>
       <UrgencyCode value={exam.urgency} />
       {children}

@@ -97,9 +97,7 @@ function InProgress(props: TableProps & {link: Link; list: ExamList; phone: stri
       {exams.length > 0 ? (
         <ExamTable caption={title} exams={exams} columns={columns} onOpen={onOpen} />
       ) : (
-        <Empty title={tr('hospital_none_under_way')}>
-          <p>{tr('hospital_none_under_way_how')}</p>
-        </Empty>
+        <Empty title={tr('hospital_none_under_way')} hint={tr('hospital_none_under_way_how')} />
       )}
     </Panel>
   );
@@ -131,12 +129,9 @@ function ReportStatus({exam, isNew}: {exam: HospitalExam; isNew: boolean}) {
 const signedAt = (exam: HospitalExam) => lastReport(exam)?.at ?? since(exam);
 
 function reportColumns(isNew: (exam: HospitalExam) => boolean) {
+  const status = (exam: HospitalExam) => <ReportStatus exam={exam} isNew={isNew(exam)} />;
   return [
-    column<HospitalExam>(
-      'status',
-      (exam) => <ReportStatus exam={exam} isNew={isNew(exam)} />,
-      tr('hospital_report'),
-    ),
+    column('status', status, tr('hospital_report')),
     column<HospitalExam>('time', (exam) => moment(signedAt(exam)), tr('hospital_signed')),
   ];
 }

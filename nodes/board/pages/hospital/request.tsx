@@ -1,14 +1,15 @@
 // The form that requests an exam. Sending it again updates the same request.
 
-import {useEffect, useRef, useState, type ComponentProps, type FormEvent, type ReactNode} from 'react';
+import {useEffect, useRef, useState, type ComponentProps, type ReactNode} from 'react';
 
 import type {BirthDate, CommandReply, Rules} from '../common/api_types';
 import {tr} from '../common/labels';
 import {call, randomId} from '../common/link';
 import {useDirectory} from '../common/queries';
+import {onWindow} from '../common/signal';
 import {urgencies} from '../common/states';
 import {clock, durationText} from '../common/time';
-import {Button, Check, Field, Trouble, useAction} from '../design/controls';
+import {Button, Check, Field, submitting, Trouble, useAction} from '../design/controls';
 import {DraftStatus} from '../drafts/draft_status';
 import {useDraft} from '../drafts/drafts';
 import {readBirthDate, useBirthDate} from '../exam/birth_date';
@@ -39,22 +40,23 @@ function field({form, set}: PartProps, key: string, more?: Partial<ComponentProp
   return <Field label={label} value={form[key] || ''} onChange={set(key)} {...more} />;
 }
 
-interface ChoiceProps {
+interface ChoiceProps extends PartProps {
+  /** The key of its value in the form. */
+  name: string;
   label: string;
-  value: string;
   options: [string, ReactNode][];
   className?: string;
-  onChange: (value: string) => void;
 }
 
 /** Radio buttons that look like buttons. */
-function Choice({label, value, options, className = '', onChange}: ChoiceProps) {
+function Choice({form, set, name, label, options, className = ''}: ChoiceProps) {
+  const value = form[name] || '';
   return (
     <fieldset className={'hospital-choice choices ' + className}>
       <legend>{label}</legend>
       {options.map(([one, text]) => (
         <label key={one} className="button" data-on={one === value || undefined}>
-          <input type="radio" name={label} checked={one === value} onChange={() => onChange(one)} /> {text}
+          <input type="radio" name={label} checked={one === value} onChange={() => set(name)(one)} /> {text}
         </label>
       ))}
     </fieldset>
@@ -66,7 +68,7 @@ function choices(keys: string[], prefix: string): [string, string][] {
 }
 
 function Patient(props: PartProps & {exams: HospitalExam[]; birthHint: string}) {
-  const {form, birth, set, exams, birthHint} = props;
+  const {form, birth, exams, birthHint} = props;
   const duplicate = duplicateOf(form, birth, exams);
   return (
     <>
@@ -78,12 +80,7 @@ function Patient(props: PartProps & {exams: HospitalExam[]; birthHint: string}) 
       <div className="fields">
         {field(props, 'birth', {hint: birthHint})}
         {field(props, 'number')}
-        <Choice
-          label={tr('hospital_sex')}
-          value={form.sex || ''}
-          options={choices(['F', 'M'], 'sex_')}
-          onChange={set('sex')}
-        />
+        <Choice {...props} name="sex" label={tr('hospital_sex')} options={choices(['F', 'M'], 'sex_')} />
       </div>
       <div role="status">
         {duplicate && (
@@ -114,27 +111,16 @@ function Recourse({hospital, birth}: {hospital: string; birth: BirthDate}) {
 
 function What(props: PartProps & {hospital: string}) {
   const {form, birth, set, hospital} = props;
-  const kind = form.kind || '';
+  const options = choices(kinds, 'hospital_ask_');
   const toggle = () => set('instead')(form.instead ? '' : 'yes');
   return (
     <>
-      <Choice
-        label={tr('hospital_what')}
-        value={kind}
-        className="grid"
-        options={choices(kinds, 'hospital_ask_')}
-        onChange={set('kind')}
-      />
-      {kind.startsWith('US') && <Recourse hospital={hospital} birth={birth} />}
+      <Choice {...props} name="kind" label={tr('hospital_what')} className="grid" options={options} />
+      {form.kind?.startsWith('US') && <Recourse hospital={hospital} birth={birth} />}
       {wantsUltrasound(form, birth) && (
         <Check label={tr('hospital_ultrasound_first')} isOn={!!form.instead} onChange={toggle} />
       )}
-      <Choice
-        label={tr('context_side')}
-        value={form.side || ''}
-        options={sideOptions()}
-        onChange={set('side')}
-      />
+      <Choice {...props} name="side" label={tr('context_side')} options={sideOptions()} />
       {field(props, 'procedure')}
     </>
   );
@@ -147,7 +133,7 @@ function targetText(urgency: (typeof urgencies)[number], rules?: Rules) {
   return ms > 0 ? tr('hospital_soon', durationText(ms)) : '';
 }
 
-function HowSoon({form, set}: PartProps) {
+function HowSoon(props: PartProps) {
   const rules = useDirectory()?.rules;
   const texts = urgencies.map((one): [string, ReactNode] => [
     one,
@@ -158,15 +144,7 @@ function HowSoon({form, set}: PartProps) {
       <span>{targetText(one, rules)}</span>
     </>,
   ]);
-  return (
-    <Choice
-      label={tr('field_urgency')}
-      value={form.urgency}
-      className="tall"
-      options={texts}
-      onChange={set('urgency')}
-    />
-  );
+  return <Choice {...props} name="urgency" label={tr('field_urgency')} className="tall" options={texts} />;
 }
 
 function Safety(props: PartProps) {
@@ -209,13 +187,11 @@ function Contact(props: PartProps) {
 
 /** Escape puts the form aside; what was written stays. */
 function useEscape(onClose: () => void) {
-  useEffect(() => {
-    const press = (event: KeyboardEvent) => {
+  useEffect(() =>
+    onWindow(['keydown'], (event) => {
       if (event.key === 'Escape' && !document.querySelector('dialog[open]')) onClose();
-    };
-    addEventListener('keydown', press);
-    return () => removeEventListener('keydown', press);
-  });
+    }),
+  );
 }
 
 /** The new request that this person has begun. */
@@ -277,12 +253,11 @@ export function RequestForm({hospital, exams, known, onSent, onClose}: RequestFo
     draft.clear();
   };
   const lacks = missing(form, isRefused);
-  const submit = (event: FormEvent) => {
-    event.preventDefault();
+  const submit = submitting(() => {
     setIsTried(true);
     if (lacks.length > 0) box.current?.querySelector<HTMLElement>(':is(input, textarea):invalid')?.focus();
     else run(send);
-  };
+  });
   const title = form.exam ? tr('hospital_complete', form.exam) : tr('hospital_new');
   const part = {form, birth, set};
   return (

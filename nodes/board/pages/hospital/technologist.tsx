@@ -4,7 +4,7 @@ import {useEffect, useState} from 'react';
 
 import {actionOf, commandFields, offers} from '../actions/actions';
 import type {ActionName} from '../common/api_types';
-import {useKeys, type Shortcut} from '../common/keys';
+import {buttonOf, useKeys, type Shortcut} from '../common/keys';
 import {placeName, tr, trCount} from '../common/labels';
 import {command, type Link} from '../common/link';
 import {useDirectory, useTicks} from '../common/queries';
@@ -12,7 +12,7 @@ import type {ScreenProps} from '../common/screen';
 import {clock, moment} from '../common/time';
 import {Button, Trouble, useAction} from '../design/controls';
 import {Icon} from '../design/icons';
-import {Badge, Empty, Panel} from '../design/layout';
+import {Badge, EmptyPanel, Panel} from '../design/layout';
 import {Notices} from '../design/notices';
 import {protocolText} from '../exam/facts';
 import {AckChange, owesAck, reasonText} from '../exam/history';
@@ -191,11 +191,7 @@ export function Technologist({me, link}: ScreenProps) {
                 onNext={next}
               />
             ) : (
-              <div className="panel">
-                <Empty icon="check" title={tr('making_none')}>
-                  <p>{tr('making_none_how')}</p>
-                </Empty>
-              </div>
+              <EmptyPanel icon="check" title={tr('making_none')} hint={tr('making_none_how')} />
             )}
             <NeedCards link={link} needs={questions} phone={phone} onSeen={markSeen} onOpen={open} />
           </div>
@@ -301,15 +297,16 @@ function CurrentExam({link, exam, isSeen, onSeen, onOpen, onConfirmed, onNext}: 
     onSeen(protocolKey(exam));
     send('ack_protocol');
   };
-  const start = () => send('acquisition_started');
+  const seen = {key: 'v', label: tr('making_seen'), run: acknowledge};
+  const start = {key: 'd', label: tr('making_begin'), run: () => send('acquisition_started')};
   const focusCount = () => document.querySelector<HTMLElement>('[data-purpose=images]')?.focus();
   const finish = (confirmation: string) => {
     onConfirmed(confirmation);
     onNext();
   };
   const keys: (Shortcut | false)[] = [
-    isNew && !isBlocked && {key: 'v', label: tr('making_seen'), run: acknowledge},
-    mayStart && !isBlocked && {key: 'd', label: tr('making_begin'), run: start},
+    isNew && !isBlocked && seen,
+    mayStart && !isBlocked && start,
     {key: 'i', label: tr('field_images'), run: focusCount},
     isOver && {key: 'n', label: tr('making_go_on'), run: onNext},
     {key: 'e', label: tr('hospital_whole'), run: onOpen},
@@ -347,15 +344,7 @@ function CurrentExam({link, exam, isSeen, onSeen, onOpen, onConfirmed, onNext}: 
           <h2>{tr('making_steps')}</h2>
           {isChanged && !isOver && <p className="warn">{tr('making_ack_first')}</p>}
           <div className="actions">
-            {isNew && !isOver && (
-              <Button
-                label={tr('making_seen')}
-                hint="v"
-                kind="main"
-                disabled={isDisabled}
-                onClick={acknowledge}
-              />
-            )}
+            {isNew && !isOver && <Button {...buttonOf(seen)} kind="main" disabled={isDisabled} />}
             {isStarted && (
               <span className="good">
                 <Icon name="check" /> {tr('making_begun', clock(since(exam)))}
@@ -363,11 +352,9 @@ function CurrentExam({link, exam, isSeen, onSeen, onOpen, onConfirmed, onNext}: 
             )}
             {!isStarted && !isOver && (
               <Button
-                label={tr('making_begin')}
-                hint="d"
+                {...buttonOf(start)}
                 kind={isNew ? 'plain' : 'main'}
                 disabled={isDisabled || !mayStart}
-                onClick={start}
               />
             )}
           </div>

@@ -51,16 +51,14 @@ function ConfirmDialog({site, onClose}: {site: string; onClose: () => void}) {
   );
 }
 
-/** Who may confirm changes as people connect and leave, so it is polled. Early in a cut only they see it. */
-export function ConfirmationBanner({
-  link,
-  site,
-  isAwaiting,
-}: {
+interface ConfirmationBannerProps {
   link: Link;
   site: string;
   isAwaiting: boolean;
-}) {
+}
+
+/** Who may confirm changes as people connect and leave, so it is polled. Early in a cut only they see it. */
+export function ConfirmationBanner({link, site, isAwaiting}: ConfirmationBannerProps) {
   const [room, again] = useReply<LocalRoom>(link, 'local');
   usePolling(again);
   const [isAsking, setIsAsking] = useState(false);

@@ -10,7 +10,7 @@ import type {SectionProps} from '../common/screen';
 import {isOneOf} from '../common/states';
 import {durationText, moment} from '../common/time';
 import type {Exam, Row} from '../common/types';
-import {Button} from '../design/controls';
+import {Button, LinkButton} from '../design/controls';
 import {Badge, Empty, PageHeader, Panel} from '../design/layout';
 import {Table, type Column} from '../design/table';
 import {Urgency} from '../exam/context';
@@ -160,9 +160,7 @@ function SharedExams({me, link}: SectionProps) {
     <div className="local-shared" data-region="shared-room">
       <PageHeader title={tr('local_shared_title')}>
         {needsReason && <Button label={tr('local_show_patients')} onClick={() => setIsAskingReason(true)} />}
-        <a className="button plain" href={href(link.role)}>
-          {tr('shell_return')}
-        </a>
+        <LinkButton label={tr('shell_return')} href={href(link.role)} />
       </PageHeader>
       <p className="callout">
         {majority

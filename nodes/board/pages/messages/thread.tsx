@@ -18,6 +18,7 @@ import {Icon} from '../design/icons';
 import {Badge} from '../design/layout';
 import {DraftStatus} from '../drafts/draft_status';
 import {useDraft} from '../drafts/drafts';
+import {classes} from '../worklist/text';
 import {addresseeOf, addresseesFor, defaultAddressee, unreadFor} from './conversation';
 
 const messageBytes = 1024;
@@ -34,10 +35,7 @@ function MessageItem({message, role}: {message: ExamMessage; role: string}) {
   const isNew = unreadFor(role, [message]).length > 0;
   const mark = message.read[message.read.length - 1];
   return (
-    <li
-      className={['message', sender === addresseeOf(role) && 'own', isNew && 'new']
-        .filter(Boolean)
-        .join(' ')}>
+    <li className={classes('message', sender === addresseeOf(role) && 'own', isNew && 'new')}>
       <div className="message-head">
         <b>{message.from}</b>
         <small>

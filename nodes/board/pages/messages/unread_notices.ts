@@ -11,6 +11,7 @@ import type {Link} from '../common/link';
 import {useMessages, usePolling, useReply} from '../common/queries';
 import type {Row} from '../common/types';
 import {useNotices} from '../design/notices';
+import {joined} from '../worklist/text';
 import {addresseeOf} from './conversation';
 
 const roles = ['requester', 'technologist', 'regulator', 'reader', 'duty_head'];
@@ -35,9 +36,7 @@ export function UnreadNotices({link}: {link: Link}) {
     rows.map(({exam, establishment, unread = 0}) => ({
       key: `messages ${exam} ${unread}`,
       exam,
-      text: [trCount('thread_count', unread), exam, !isAtHospital && placeName(establishment)]
-        .filter(Boolean)
-        .join(' · '),
+      text: joined(trCount('thread_count', unread), exam, !isAtHospital && placeName(establishment)),
       tone: 'info',
     })),
   );

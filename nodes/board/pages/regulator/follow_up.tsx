@@ -3,7 +3,7 @@
 import {useState, type ReactNode} from 'react';
 
 import type {ActionName, ExamState} from '../common/api_types';
-import {placeName, tr} from '../common/labels';
+import {tr} from '../common/labels';
 import {command, type Link} from '../common/link';
 import {useExam, useMessages, usePolling, useTicks} from '../common/queries';
 import {durationText} from '../common/time';
@@ -18,7 +18,7 @@ import {
   column,
   ExamCell,
   PatientCell,
-  PhoneLink,
+  PlaceCell,
   UrgencyCode,
   WithPhones,
   WorkTable,
@@ -78,14 +78,10 @@ function Entries({screen, name, entries, count, note, firstCount = 6}: EntriesPr
     column<Entry>('patient', ({exam}) => <Patient screen={screen} exam={exam} />),
     column<Entry>('exam', ({exam}) => <ExamCell exam={exam} text={exam.name} />),
     column<Entry>('place', ({exam}) => (
-      <>
-        {placeName(exam.establishment)}
-        <small>
-          <PhoneLink
-            phone={('callback_phone' in exam && exam.callback_phone) || phoneOf(exam.establishment)}
-          />
-        </small>
-      </>
+      <PlaceCell
+        name={exam.establishment}
+        phone={('callback_phone' in exam && exam.callback_phone) || phoneOf(exam.establishment)}
+      />
     )),
     column<Entry>('status', ({status}) => status),
     column<Entry>('actions', ({actions}) => <div className="row-actions">{actions}</div>),

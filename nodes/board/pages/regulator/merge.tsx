@@ -1,6 +1,6 @@
 // Merges two exams: a phone request and its order, or one patient's request under two numbers.
 
-import {useState, type FormEvent} from 'react';
+import {useState} from 'react';
 
 import {FormDialog} from '../actions/form_dialog';
 import {tr} from '../common/labels';
@@ -9,7 +9,7 @@ import {patientAge, patientName} from '../common/patient';
 import {useDirectory, useExam} from '../common/queries';
 import {moment} from '../common/time';
 import type {Exam, Row} from '../common/types';
-import {Button, Dialog, Field, Trouble, useAction} from '../design/controls';
+import {Button, Dialog, Field, submitting, Trouble, useAction} from '../design/controls';
 import {examText} from '../exam/facts';
 import {CutNote, isFinished, useExamList} from '../exam/lists';
 import {UrgencyCode} from '../worklist/columns';
@@ -100,10 +100,7 @@ function MergeDialog({screen, exam, onDone}: MergeProps) {
     isPhoned && hasOrder(second)
       ? sendKey(second.order_authority, second.placer_order)
       : send({exam: second.exam, same: exam.exam});
-  const submit = (event: FormEvent) => {
-    event.preventDefault();
-    if (order.trim()) run(() => sendKey(authority, order.trim()));
-  };
+  const submit = submitting(() => order.trim() && run(() => sendKey(authority, order.trim())));
 
   if (other && details) {
     const sideOf = (one: Exam) => ({title: one.exam, detail: describe(one), patient: one.sealed?.patient});

@@ -1,14 +1,14 @@
 // The form for a phone request, made for the keyboard: a few letters select the hospital and the
 // exam, the other fields have defaults, and Enter sends.
 
-import {useId, useRef, useState, type ComponentProps, type FormEvent, type KeyboardEvent} from 'react';
+import {useId, useRef, useState, type ComponentProps, type KeyboardEvent} from 'react';
 
 import type {CommandReply} from '../common/api_types';
 import {useKeys} from '../common/keys';
 import {modalityText, tr} from '../common/labels';
 import {call, type Link} from '../common/link';
 import {useDirectory} from '../common/queries';
-import {Button, Dialog, Field, Trouble, useAction} from '../design/controls';
+import {Button, Dialog, Field, submitting, Trouble, useAction} from '../design/controls';
 import {DraftStatus} from '../drafts/draft_status';
 import {useDraft} from '../drafts/drafts';
 import {useBirthDate} from '../exam/birth_date';
@@ -164,10 +164,6 @@ export function PhoneDialog({link, first, onClose, onSent}: PhoneDialogProps) {
       else onSent(reply.exam ?? '', read.urgency);
     });
   };
-  const submit = (event: FormEvent) => {
-    event.preventDefault();
-    send();
-  };
   const abandon = () => {
     discard();
     onClose();
@@ -189,7 +185,7 @@ export function PhoneDialog({link, first, onClose, onSent}: PhoneDialogProps) {
   );
   return (
     <Dialog title={tr('reg_phoned')} onClose={onClose} isWide actions={actions}>
-      <form onSubmit={submit}>
+      <form onSubmit={submitting(send)}>
         <div className="fields">
           <Picker
             label={tr('reg_hospital')}

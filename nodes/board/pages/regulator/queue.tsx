@@ -105,9 +105,7 @@ export function Queue({user, link, state, open, unread, onOpen}: QueueProps) {
         isFlush>
         {!state.isLoaded && <PendingList link={link} />}
         {state.isLoaded && items.length === 0 && (
-          <Empty icon="check" title={tr('reg_none')}>
-            <p>{tr('reg_none_how')}</p>
-          </Empty>
+          <Empty icon="check" title={tr('reg_none')} hint={tr('reg_none_how')} />
         )}
         {isCut && <p className="panel-note">{tr('reg_cut', shownMax)}</p>}
         <ul className="reg-list" onKeyDown={moveFocus}>

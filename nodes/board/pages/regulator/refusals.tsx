@@ -44,7 +44,7 @@ function HospitalRefusals({link, messages, through}: RefusalsProps) {
     run(() => command('clear_refused_orders', link.role, {hospital: establishment || undefined, through}));
   return (
     <section className="panel attention tone-warn" data-region="refused-messages">
-      <header>
+      <header className="row">
         <div role="alert">
           <h2>{tr('reg_hl7_refused')}</h2>
         </div>

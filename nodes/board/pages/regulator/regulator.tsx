@@ -9,7 +9,7 @@ import {useEffect, useReducer, useRef, useState} from 'react';
 
 import {useAddressedExam} from '../common/address';
 import {useAlarm} from '../common/alarms';
-import type {Shortcut} from '../common/keys';
+import {buttonOf, type Shortcut} from '../common/keys';
 import {tr} from '../common/labels';
 import {command, randomId, type Link} from '../common/link';
 import {useMessages} from '../common/queries';
@@ -155,7 +155,6 @@ export function Regulator({me, link}: ScreenProps) {
   };
   const toQueue = {key: 'l', label: tr('reg_list'), run: focusQueue};
   const screenKeys: Shortcut[] = [...(isPhysician ? [next] : []), call, vitalCall, toQueue, silence];
-  const buttonOf = ({key, label, run: onClick}: Shortcut) => ({label, hint: key, onClick});
 
   return (
     <>

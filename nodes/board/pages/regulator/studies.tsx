@@ -13,7 +13,7 @@ import {moment} from '../common/time';
 import type {Exam} from '../common/types';
 import {Button} from '../design/controls';
 import {Badge, Panel} from '../design/layout';
-import {column, PhoneLink, UrgencyCode, WorkTable} from '../worklist/columns';
+import {column, PhoneLink, PlaceCell, UrgencyCode, WorkTable} from '../worklist/columns';
 import {joined} from '../worklist/text';
 import type {Screen} from './context';
 import {IdentityComparison} from './identities';
@@ -21,7 +21,7 @@ import {callForStudy, type CallForm} from './phone_form';
 import {isStudyEvent, OfferReasons, openDecision, openExamSearch, sidesOf} from './study_dialogs';
 import {groupStudies, studyName, studyNumbers, studyProgress} from './study_list';
 import type {Todo} from './task_list';
-import {CloseTask, useHospitalPhones} from './tasks';
+import {CloseTask, RecordButton, useHospitalPhones} from './tasks';
 
 /** Images that have stayed without a request ring until they are dealt with or muted. */
 export function useStudies(link: Link) {
@@ -96,12 +96,7 @@ function StudyCard({screen, kind, study, exam, children}: StudyCardProps) {
       <div className="actions">
         {mayDecide(screen) ? children : <span className="soft">{tr('reg_for_physician')}</span>}
         <span className="page-actions">
-          <Button
-            label={tr('reg_record')}
-            kind="quiet"
-            icon="document"
-            onClick={() => screen.openRecord(exam.exam)}
-          />
+          <RecordButton screen={screen} exam={exam.exam} label={tr('reg_record')} />
         </span>
       </div>
     </article>
@@ -199,12 +194,7 @@ function StudyTable({name, studies, firstCount, status, actions}: StudyTableProp
       </>
     )),
     column<UnmatchedStudy>('place', ({establishment}) => (
-      <>
-        {placeName(establishment)}
-        <small>
-          <PhoneLink phone={phoneOf(establishment)} />
-        </small>
-      </>
+      <PlaceCell name={establishment} phone={phoneOf(establishment)} />
     )),
     column<UnmatchedStudy>('status', status),
     column<UnmatchedStudy>('actions', (study) => <div className="row-actions">{actions?.(study)}</div>),

@@ -1,7 +1,7 @@
 // The regulator's decisions on a study: link, unlink and dismiss. Each needs a reason, and is
 // confirmed with the patients side by side.
 
-import {useEffect, useState, type FormEvent} from 'react';
+import {useEffect, useState} from 'react';
 
 import {offers, type Values} from '../actions/actions';
 import {FormDialog, reasonField} from '../actions/form_dialog';
@@ -12,7 +12,7 @@ import {patientAge, patientName} from '../common/patient';
 import {useExam, useReply} from '../common/queries';
 import {moment} from '../common/time';
 import type {Exam} from '../common/types';
-import {Button, Check, Dialog, Field, Trouble, useAction} from '../design/controls';
+import {Button, Check, Dialog, Field, submitting, Trouble, useAction} from '../design/controls';
 import {examText} from '../exam/facts';
 import {UrgencyCode} from '../worklist/columns';
 import {joined} from '../worklist/text';
@@ -145,10 +145,7 @@ function FindExamDialog({screen, study}: {screen: Screen; study: UnmatchedStudy}
     run(() => call<SearchResults>('search', criteria).then(setResults));
   };
   useEffect(search, []);
-  const submit = (event: FormEvent) => {
-    event.preventDefault();
-    if (!state.isBusy) search();
-  };
+  const submit = submitting(() => !state.isBusy && search());
   const sealed = study.patients[0]?.sealed;
   const rows = results?.exams.filter(canTakeStudy) ?? [];
   return (

@@ -152,6 +152,10 @@ export function useHospitalPhones() {
   return (hospital?: string) => directory?.establishments.find((one) => one.name === hospital)?.phone;
 }
 
+export function RecordButton({screen, exam, label}: {screen: Screen; exam: string; label: string}) {
+  return <Button label={label} kind="quiet" icon="document" onClick={() => screen.openRecord(exam)} />;
+}
+
 export function PressingTask(props: TodoProps) {
   const {screen, todo} = props;
   const {row, task} = todo;
@@ -165,7 +169,7 @@ export function PressingTask(props: TodoProps) {
       }
       data-exam={row.exam}
       data-region={task.task}>
-      <header>
+      <header className="row">
         <div role="alert">
           <h2>{taskText(task.task)}</h2>
         </div>
@@ -178,12 +182,7 @@ export function PressingTask(props: TodoProps) {
       {task.task === 'phone_hospital' && <p>{tr('reg_call_how')}</p>}
       <div className="actions">
         {task.may_close ? <Answers {...props} /> : <p className="soft">{tr('reg_for_physician')}</p>}
-        <Button
-          label={`${tr('reg_record')} ${row.exam}`}
-          kind="quiet"
-          icon="document"
-          onClick={() => screen.openRecord(row.exam)}
-        />
+        <RecordButton screen={screen} exam={row.exam} label={`${tr('reg_record')} ${row.exam}`} />
       </div>
     </section>
   );

@@ -12,6 +12,7 @@ import {call, type Refused} from '../common/link';
 import {patientName} from '../common/patient';
 import {useLinkState} from '../common/queries';
 import type {SectionProps} from '../common/screen';
+import {onWindow} from '../common/signal';
 import {clock, dateText, durationText} from '../common/time';
 import type {Me} from '../common/types';
 import {Button} from '../design/controls';
@@ -77,9 +78,7 @@ function useFilters(me: Me, query: Query): AddressFilters {
 function useRefresh(refresh: () => void) {
   useEffect(() => {
     let isTouched = false;
-    const touch = () => (isTouched = true);
-    const kinds = ['keydown', 'pointermove', 'pointerdown'];
-    for (const kind of kinds) addEventListener(kind, touch);
+    const stopWatching = onWindow(['keydown', 'pointermove', 'pointerdown'], () => (isTouched = true));
     const timer = setInterval(() => {
       if (!isTouched || document.hidden || document.querySelector('.found-list tbody:hover')) return;
       isTouched = false;
@@ -87,7 +86,7 @@ function useRefresh(refresh: () => void) {
     }, refreshMs);
     return () => {
       clearInterval(timer);
-      for (const kind of kinds) removeEventListener(kind, touch);
+      stopWatching();
     };
   }, [refresh]);
 }
@@ -158,24 +157,28 @@ export function ExamList({me, link, address}: SectionProps) {
           choosesHospital={!me.establishment || !me.roles.every((role) => hospitalRoles.includes(role))}
         />
         <div className="filter-notes">
-          {isForeign && <p className="callout">{tr('search_foreign')}</p>}
+          {isForeign && <p className="callout row">{tr('search_foreign')}</p>}
           {results && !results.complete && (
-            <p className="callout" role="alert">
+            <p className="callout row" role="alert">
               {tr('search_incomplete', results.indexed_percent)}
             </p>
           )}
           {results?.restricted && (
             <Restriction filters={filters} onReason={(text) => setStated({sealed, reason: text})} />
           )}
-          {reason && <p className="callout">{tr('search_widened', reason)}</p>}
+          {reason && <p className="callout row">{tr('search_widened', reason)}</p>}
         </div>
-        <ExamTable
-          rows={results?.exams ?? []}
-          seesPatients={seesPatients.current}
-          isAlone={worksAlone(state) && !state.majority}
-          sort={filters.sort || defaultSort}
-          onSort={(sort) => go({...filters, sort: sort === defaultSort ? '' : sort, page: ''})}
-        />
+        <div className="found-list" data-region="found">
+          <Table
+            caption={tr('search_results')}
+            columns={columnsOf(seesPatients.current, worksAlone(state) && !state.majority)}
+            rows={results?.exams ?? []}
+            keyOf={(row) => row.exam}
+            hrefOf={(row) => examHref(row.exam)}
+            sort={filters.sort || defaultSort}
+            onSort={(sort) => go({...filters, sort: sort === defaultSort ? '' : sort, page: ''})}
+          />
+        </div>
         {results?.exams.length ? (
           <Pager filters={filters} results={results} go={go} />
         ) : (
@@ -190,7 +193,7 @@ export function ExamList({me, link, address}: SectionProps) {
 function Restriction({filters, onReason}: {filters: Filters; onReason: (reason: string) => void}) {
   const [isAsking, setIsAsking] = useState(false);
   return (
-    <div className="callout calm">
+    <div className="callout calm row">
       {tr(patientSorts.test(filters.sort) ? 'search_restricted_sort' : 'search_restricted')}
       {(filters.text || filters.birth_date) && (
         <Button label={tr('search_widen')} isSmall onClick={() => setIsAsking(true)} />
@@ -241,6 +244,9 @@ function Pager({filters, results, go}: ListPartProps & {results: SearchResults})
     go({...filters, page: to > 1 ? String(to) : ''});
     scrollTo(0, 0);
   };
+  const arrow = (label: string, icon: 'left' | 'right', to: number, disabled: boolean) => (
+    <Button label={tr(label)} icon={icon} isIconOnly disabled={disabled} onClick={() => turn(to)} />
+  );
   return (
     <nav className="pager row" aria-label={tr('search_pages')}>
       <span className="soft number">{tr('search_rows', grouped(first), grouped(last), grouped(total))}</span>
@@ -248,21 +254,9 @@ function Pager({filters, results, go}: ListPartProps & {results: SearchResults})
       {lastPage > 1 && (
         <div className="page-actions">
           {page > 2 && <Button label={tr('search_first')} kind="quiet" isSmall onClick={() => turn(1)} />}
-          <Button
-            label={tr('search_previous')}
-            icon="left"
-            isIconOnly
-            disabled={page === 1}
-            onClick={() => turn(page - 1)}
-          />
+          {arrow('search_previous', 'left', page - 1, page === 1)}
           <span className="number">{tr('search_page', page)}</span>
-          <Button
-            label={tr('search_next')}
-            icon="right"
-            isIconOnly
-            disabled={page >= lastPage}
-            onClick={() => turn(page + 1)}
-          />
+          {arrow('search_next', 'right', page + 1, page >= lastPage)}
         </div>
       )}
     </nav>
@@ -300,17 +294,15 @@ const birth: Cell = ({patient}) => (
   </span>
 );
 
-const procedure: Cell = (row) => {
-  return (
-    <>
-      <span>{row.name}</span>
-      <small>
-        <Side exam={row} /> {row.purpose && tr('purpose_' + row.purpose)}
-      </small>
-      <StoredMessages exam={row} />
-    </>
-  );
-};
+const procedure: Cell = (row) => (
+  <>
+    <span>{row.name}</span>
+    <small>
+      <Side exam={row} /> {row.purpose && tr('purpose_' + row.purpose)}
+    </small>
+    <StoredMessages exam={row} />
+  </>
+);
 
 const urgency: Cell = (row) => (
   <span className={'urgency ' + row.urgency} title={tr('urgency_' + row.urgency)}>
@@ -345,6 +337,7 @@ function column(sortKey: string, cell: Cell, more?: Partial<Column<SearchRow>>):
   };
 }
 
+/** @param isAlone The rows that are not the local room's are outdated. */
 function columnsOf(seesPatients: boolean, isAlone: boolean): Column<SearchRow>[] {
   const ofPatient = [
     column('patient', name),
@@ -362,29 +355,4 @@ function columnsOf(seesPatients: boolean, isAlone: boolean): Column<SearchRow>[]
     column('turnaround', turnaround, {from: 'tablet', isNumeric: true}),
     column('accession', (row) => row.accession, {from: 'laptop'}),
   ];
-}
-
-interface ExamTableProps {
-  rows: SearchRow[];
-  seesPatients: boolean;
-  /** The rows that are not the local room's are outdated. */
-  isAlone: boolean;
-  sort: string;
-  onSort: (sort: string) => void;
-}
-
-export function ExamTable({rows, seesPatients, isAlone, sort, onSort}: ExamTableProps) {
-  return (
-    <div className="found-list" data-region="found">
-      <Table
-        caption={tr('search_results')}
-        columns={columnsOf(seesPatients, isAlone)}
-        rows={rows}
-        keyOf={(row) => row.exam}
-        hrefOf={(row) => examHref(row.exam)}
-        sort={sort}
-        onSort={onSort}
-      />
-    </div>
-  );
 }

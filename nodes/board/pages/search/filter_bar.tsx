@@ -1,19 +1,19 @@
 // The exam list's filters. A choice applies at once, and a typed text with Enter.
 
-import {useEffect, useMemo, useState, type FormEvent} from 'react';
+import {useEffect, useMemo, useState} from 'react';
 
+import type {Option} from '../actions/form_dialog';
 import type {ExamState} from '../common/api_types';
-import {modalityText, placeName, tr} from '../common/labels';
+import {modalityText, placeOptions, tr} from '../common/labels';
 import {useDirectory} from '../common/queries';
 import {hasRole} from '../common/roles';
 import {urgencies} from '../common/states';
 import type {Directory} from '../common/types';
-import {Button, Field} from '../design/controls';
+import {Button, Field, submitting} from '../design/controls';
 import {Icon} from '../design/icons';
 import {stateText} from './cells';
 import {countFilters, isWholeDay, noFilters, type Filters} from './filters';
 
-type Option = [value: string, text: string];
 type Choice = 'hospital' | 'reader' | 'modality' | 'urgency' | 'state';
 
 const modalities = ['CT', 'MR', 'CR,DX', 'US', 'XA', 'NM', 'PT', 'MG', 'OT'];
@@ -35,11 +35,10 @@ const capitalised = (text: string) => text.charAt(0).toUpperCase() + text.slice(
 
 function optionsOf(directory: Directory | null): Record<Choice, Option[]> {
   const {compare} = new Intl.Collator();
-  const sorted = (all: Option[]) => all.sort((a, b) => compare(a[1], b[1]));
   const readers = directory?.people.filter((one) => hasRole(one, 'reader')) ?? [];
   return {
-    hospital: sorted(directory?.establishments.map(({name}) => [name, placeName(name)]) ?? []),
-    reader: sorted(readers.map(({id, name}) => [String(id), name])),
+    hospital: placeOptions(directory?.establishments),
+    reader: readers.sort((a, b) => compare(a.name, b.name)).map(({id, name}) => [String(id), name]),
     modality: modalities.map((one) => [one, modalityText(firstOf(one))]),
     urgency: urgencies.map((one) => [one, `${one.toUpperCase()} ${tr('urgency_' + one)}`]),
     state: [
@@ -69,31 +68,18 @@ export function FilterBar({filters, onChange, seesPatients, choosesHospital}: Fi
     setDraft(wanted);
     if (isWholeDay(wanted.from) && isWholeDay(wanted.until)) onChange({...wanted, page: ''});
   };
-  const submit = (event: FormEvent) => {
-    event.preventDefault();
-    apply(draft);
-  };
+  const submit = submitting(() => apply(draft));
+  const field = (key: keyof Filters) => ({
+    label: tr('search_' + key),
+    value: draft[key],
+    onChange: (value: string) => apply({...draft, [key]: value}),
+  });
   const choice = (key: Choice) => {
     // An address may hold a value that is not among the options, such as a reader who has left.
     const isOther = draft[key] && !options[key].some(([value]) => value === draft[key]);
     const other: Option[] = isOther ? [[draft[key], tr('search_other')]] : [];
-    return (
-      <Field
-        label={tr('search_' + key)}
-        options={[['', tr('search_any')], ...options[key], ...other]}
-        value={draft[key]}
-        onChange={(value) => apply({...draft, [key]: value})}
-      />
-    );
+    return <Field {...field(key)} options={[['', tr('search_any')], ...options[key], ...other]} />;
   };
-  const day = (key: 'from' | 'until') => (
-    <Field
-      label={tr('search_' + key)}
-      type="date"
-      value={draft[key]}
-      onChange={(value) => apply({...draft, [key]: value})}
-    />
-  );
   const count = countFilters(filters);
   return (
     <form className={isUnfolded ? 'filter-bar unfolded' : 'filter-bar'} role="search" onSubmit={submit}>
@@ -148,8 +134,8 @@ export function FilterBar({filters, onChange, seesPatients, choosesHospital}: Fi
         {choice('modality')}
         {choosesHospital && choice('hospital')}
         {choice('reader')}
-        {day('from')}
-        {day('until')}
+        <Field {...field('from')} type="date" />
+        <Field {...field('until')} type="date" />
       </div>
     </form>
   );

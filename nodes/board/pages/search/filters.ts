@@ -2,6 +2,7 @@
 
 import {href, type Query} from '../common/address';
 import type {SearchCriteria} from '../common/api_types';
+import {timestampOf} from '../common/time';
 
 export const pageSize = 50;
 /** A node skips at most 10,000 rows. */
@@ -61,13 +62,6 @@ export function countFilters({sort, page, ...narrowing}: Filters) {
 /** A date field reports the years 0002, 0020 and 0202 while 2026 is being typed. */
 export const isWholeDay = (day: string) => day === '' || /^(19|20)\d\d-\d\d-\d\d$/.test(day);
 
-/** When a day begins on this computer's clock. What is no day is left for the board to refuse. */
-function midnight(day: string, daysLater: number) {
-  const at = new Date(day + 'T00:00');
-  at.setDate(at.getDate() + daysLater);
-  return Number.isNaN(at.getTime()) ? day : at.toISOString();
-}
-
 export function criteriaOf(filters: Filters, reason: string): SearchCriteria {
   const {hospital, reader, modality, urgency, state, from, until, mine, sort} = filters;
   const isStatus = state === 'open' || state === 'finished';
@@ -78,8 +72,8 @@ export function criteriaOf(filters: Filters, reason: string): SearchCriteria {
     modality,
     urgency,
     [isStatus ? 'status' : 'state']: state,
-    from: from && midnight(from, 0),
-    until: until && midnight(until, 1),
+    from: from && timestampOf(from, 0),
+    until: until && timestampOf(until, 24),
     mine: mine !== '',
     sort,
     reason,

@@ -11,10 +11,11 @@ import {call, type Link} from '../common/link';
 import {useTicks} from '../common/queries';
 import {clock} from '../common/time';
 import type {Me} from '../common/types';
-import {Button, Dialog, Trouble, useAction} from '../design/controls';
+import {Button, Dialog, LinkButton, Trouble, useAction} from '../design/controls';
 import {Icon, type IconName} from '../design/icons';
 import {NoticeButton} from '../design/notices';
 import {applyTheme, useTheme} from '../design/theme';
+import {joined} from '../worklist/text';
 import {screens, sections} from './sections';
 import {ServiceBanner, ServiceIndicator} from './service_banner';
 import {logOut} from './session';
@@ -44,24 +45,16 @@ function Menu({isReader, onClose, onAccount}: MenuProps) {
       .then(() => call('me'))
       .then(onClose, onClose);
   };
-  const actions = [
-    <Button key="lock" label={tr('lock')} onClick={lock} />,
-    onAccount && <Button key="account" label={tr('account')} onClick={onAccount} />,
-    isReader && (
-      <a
-        key="shifts"
-        className="button"
-        href={`/api/v1/exports/my-shifts.ics?language=${language()}`}
-        download>
-        {tr('menu_my_shifts')}
-      </a>
-    ),
-    <Button key="language" label={tr('language')} onClick={otherLanguage} />,
-    <Button key="leave" label={tr('log_out')} onClick={() => run(logOut)} />,
-  ];
+  const shifts = `/api/v1/exports/my-shifts.ics?language=${language()}`;
   return (
     <Dialog title={tr('menu')} onClose={onClose} region="menu">
-      <div className="menu">{actions}</div>
+      <div className="menu">
+        <Button label={tr('lock')} onClick={lock} />
+        {onAccount && <Button label={tr('account')} onClick={onAccount} />}
+        {isReader && <LinkButton label={tr('menu_my_shifts')} href={shifts} download />}
+        <Button label={tr('language')} onClick={otherLanguage} />
+        <Button label={tr('log_out')} onClick={() => run(logOut)} />
+      </div>
       <details>
         <summary>{tr('keys')}</summary>
         <p>{tr('keys_how')}</p>
@@ -186,9 +179,7 @@ export function TopBar({me, link, roles, home, current, onAccountChanged}: TopBa
         <div className="end">
           {link?.hasEvents && <NotificationSwitch />}
           <div className="identity">
-            <span className="who">
-              {[me.name, placeName(me.establishment || me.site)].filter(Boolean).join(' · ')}
-            </span>
+            <span className="who ellipsis">{joined(me.name, placeName(me.establishment || me.site))}</span>
             {link && <ServiceIndicator link={link} />}
           </div>
           <time>{clock(link ? link.now() : Date.now())}</time>

@@ -10,7 +10,7 @@ import {useLink} from '../common/queries';
 import type {Me} from '../common/types';
 import {VisibilityContext} from '../common/visibility';
 import {Button} from '../design/controls';
-import {Empty} from '../design/layout';
+import {Empty, EmptyPanel} from '../design/layout';
 import {UnsentNotices} from '../exam/unsent_notices';
 import {LocalRegulation} from '../local/borrowed_screens';
 import {UnreadNotices} from '../messages/unread_notices';
@@ -35,12 +35,9 @@ class ErrorBoundary extends Component<{children: ReactNode}, {text: string}> {
   render() {
     if (!this.state.text) return this.props.children;
     return (
-      <div className="panel" role="alert">
-        <Empty icon="alert" title={tr('broken')}>
-          <p>{this.state.text}</p>
-          <Button label={tr('reload')} kind="main" onClick={() => location.reload()} />
-        </Empty>
-      </div>
+      <EmptyPanel role="alert" icon="alert" title={tr('broken')} hint={this.state.text}>
+        <Button label={tr('reload')} kind="main" onClick={() => location.reload()} />
+      </EmptyPanel>
     );
   }
 }
@@ -67,7 +64,7 @@ function AlarmBanner({role, section}: {role: string; section: string}) {
   if (titles.length === 0) return null;
   return (
     <div className="banner sticky hidden-alarms" role="alert" data-region="hidden-alarms">
-      <span>{titles.join(' · ')}</span> <a href={href(role)}>{tr('shell_return')}</a>
+      <span className="ellipsis">{titles.join(' · ')}</span> <a href={href(role)}>{tr('shell_return')}</a>
     </div>
   );
 }

@@ -57,20 +57,18 @@ function urgencyName(urgency: string) {
 function turnaround(reply: StatisticsReply): Figure {
   const rows = reply.urgencies;
   const minutes = (seconds: number | null) => (seconds === null ? null : Math.round(seconds / 6) / 10);
+  const series = (name: 'median' | 'p90', colour: number) => ({
+    label: tr('statistics_series_' + name),
+    colour,
+    values: rows.map((row) => minutes(row[`${name}_seconds`])),
+  });
   return {
     name: 'turnaround',
     note: tr('statistics_turnaround_note'),
     bars: {
       labels: rows.map((row) => row.urgency.toUpperCase()),
       isHorizontal: true,
-      series: [
-        {
-          label: tr('statistics_series_median'),
-          colour: 1,
-          values: rows.map((row) => minutes(row.median_seconds)),
-        },
-        {label: tr('statistics_series_p90'), colour: 7, values: rows.map((row) => minutes(row.p90_seconds))},
-      ],
+      series: [series('median', 1), series('p90', 7)],
       marks: {label: tr('statistics_series_target'), values: rows.map((row) => row.target_seconds / 60)},
     },
     head: [

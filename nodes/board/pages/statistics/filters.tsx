@@ -3,27 +3,21 @@
 import {useEffect, useState} from 'react';
 
 import {href, navigate, type Query} from '../common/address';
-import {placeName, tr} from '../common/labels';
+import {placeOptions, tr} from '../common/labels';
 import {useDirectory} from '../common/queries';
 import {Field} from '../design/controls';
 import {Tabs} from '../design/layout';
 import {presetOf, PRESETS, problemOf, type Period} from './period';
 
-/** Options for a list of hospitals, by their real names. */
-export function useHospitals() {
-  return (useDirectory()?.establishments ?? [])
-    .map(({name}): [string, string] => [name, placeName(name)])
-    .sort((a, b) => a[1].localeCompare(b[1]));
-}
-
-function HospitalChoice({query}: {query: Query}) {
-  const hospitals = useHospitals();
+/** @param props item: of the page's address. none: the text of the empty choice. */
+export function HospitalChoice({item = '', query, none}: {item?: string; query: Query; none: string}) {
+  const hospitals = placeOptions(useDirectory()?.establishments);
   return (
     <Field
       label={tr('statistics_hospital')}
       value={query.hospital ?? ''}
-      options={[['', tr('statistics_all_hospitals')], ...hospitals]}
-      onChange={(hospital) => navigate(href('statistics', '', {...query, hospital}))}
+      options={[['', none], ...hospitals]}
+      onChange={(hospital) => navigate(href('statistics', item, {...query, hospital}))}
     />
   );
 }
@@ -38,7 +32,8 @@ export function Filters({query, period, mayChooseHospital}: FiltersProps) {
   const [typed, setTyped] = useState(period);
   useEffect(() => setTyped(period), [period.from, period.to]);
   const address = (days: Query) => href('statistics', '', {...days, hospital: query.hospital ?? ''});
-  const change = (changed: Period) => {
+  const change = (end: keyof Period) => (day: string) => {
+    const changed = {...typed, [end]: day};
     setTyped(changed);
     if (!problemOf(changed)) navigate(address({...changed}), true);
   };
@@ -53,19 +48,9 @@ export function Filters({query, period, mayChooseHospital}: FiltersProps) {
           href: address({last: String(days)}),
         }))}
       />
-      <Field
-        type="date"
-        label={tr('statistics_from')}
-        value={typed.from}
-        onChange={(from) => change({...typed, from})}
-      />
-      <Field
-        type="date"
-        label={tr('statistics_to')}
-        value={typed.to}
-        onChange={(to) => change({...typed, to})}
-      />
-      {mayChooseHospital && <HospitalChoice query={query} />}
+      <Field type="date" label={tr('statistics_from')} value={typed.from} onChange={change('from')} />
+      <Field type="date" label={tr('statistics_to')} value={typed.to} onChange={change('to')} />
+      {mayChooseHospital && <HospitalChoice query={query} none={tr('statistics_all_hospitals')} />}
       {problem && (
         <p className="bad" role="alert">
           {tr(problem)}

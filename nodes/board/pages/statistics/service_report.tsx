@@ -5,12 +5,11 @@ import type {ServiceReport, ServiceReportSection} from '../common/api_types';
 import {language, tr} from '../common/labels';
 import type {Link} from '../common/link';
 import {useReply} from '../common/queries';
-import {Button, Field} from '../design/controls';
-import {Icon} from '../design/icons';
-import {Empty, PageHeader, Panel, Refusal} from '../design/layout';
+import {Button, Field, LinkButton} from '../design/controls';
+import {EmptyPanel, PageHeader, Panel, Refusal} from '../design/layout';
 import {Table} from '../design/table';
 import {cellText} from './figures';
-import {useHospitals} from './filters';
+import {HospitalChoice} from './filters';
 import {localDay, monthsUpTo, monthText} from './period';
 
 const MONTHS_OFFERED = 36;
@@ -35,24 +34,15 @@ function Section({section: {name, title, note, columns, rows}}: {section: Servic
 }
 
 function Choices({link, query, month}: {link: Link; query: Query; month: string}) {
-  const hospitals = useHospitals();
   const months = [...new Set([...monthsUpTo(localDay(link.now()), MONTHS_OFFERED), month])];
-  const choose = (changed: Query) => navigate(href('statistics', 'report', {...query, ...changed}));
   return (
     <div className="statistics-filters row inline-fields">
-      {!query.own && (
-        <Field
-          label={tr('statistics_hospital')}
-          value={query.hospital ?? ''}
-          options={[['', '–'], ...hospitals]}
-          onChange={(hospital) => choose({hospital})}
-        />
-      )}
+      {!query.own && <HospitalChoice item="report" query={query} none="–" />}
       <Field
         label={tr('statistics_month')}
         value={month}
         options={months.map((one) => [one, monthText(one, language()) || '–'])}
-        onChange={(chosen) => choose({month: chosen})}
+        onChange={(chosen) => navigate(href('statistics', 'report', {...query, month: chosen}))}
       />
     </div>
   );
@@ -60,26 +50,23 @@ function Choices({link, query, month}: {link: Link; query: Query; month: string}
 
 /** `query.own` hides the choice of hospital from a person who sees only one; the node enforces that. */
 export function ServiceReportPage({link, query}: {link: Link; query: Query}) {
-  const parameters = new URLSearchParams({
-    hospital: query.hospital ?? '',
-    language: language(),
-    ...(query.month ? {month: query.month} : {}),
-  });
+  const parameters = new URLSearchParams({hospital: query.hospital ?? '', language: language()});
+  if (query.month) parameters.set('month', query.month);
   const path = query.hospital ? 'service-report?' + parameters : '';
+  const workbook = '/api/v1/service-report.xlsx?' + parameters;
   const [report, , refusal] = useReply<ServiceReport>(link, path, () => false);
   return (
     <div className="statistics service-report" data-region="service-report">
       <PageHeader title={report?.title ?? tr('statistics_report')}>
-        <a className="button quiet" href={href('statistics')}>
-          <Icon name="left" />
-          {tr('section_statistics')}
-        </a>
+        <LinkButton
+          label={tr('section_statistics')}
+          icon="left"
+          className="quiet"
+          href={href('statistics')}
+        />
         {report && (
           <>
-            <a className="button" href={'/api/v1/service-report.xlsx?' + parameters} download>
-              <Icon name="download" />
-              {tr('statistics_workbook')}
-            </a>
+            <LinkButton label={tr('statistics_workbook')} icon="download" href={workbook} download />
             <Button label={tr('statistics_print')} icon="print" kind="main" onClick={() => window.print()} />
           </>
         )}
@@ -101,11 +88,7 @@ export function ServiceReportPage({link, query}: {link: Link; query: Query}) {
           <p className="figure-note">{report.period}</p>
         </>
       )}
-      {!path && (
-        <div className="panel">
-          <Empty icon="document" title={tr('statistics_choose_hospital')} />
-        </div>
-      )}
+      {!path && <EmptyPanel icon="document" title={tr('statistics_choose_hospital')} />}
       {path && !report && !refusal && <p className="empty">{tr('loading')}</p>}
     </div>
   );

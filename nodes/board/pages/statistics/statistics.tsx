@@ -22,7 +22,7 @@ import type {SectionProps} from '../common/screen';
 import {durationText} from '../common/time';
 import {Button} from '../design/controls';
 import {Icon} from '../design/icons';
-import {Empty, PageHeader, Panel, Refusal, Stat} from '../design/layout';
+import {Empty, EmptyPanel, LegendItem, PageHeader, Panel, Refusal, Stat} from '../design/layout';
 import {Table} from '../design/table';
 import {token, useTheme} from '../design/theme';
 import {csvOf, type Cell} from './csv';
@@ -78,7 +78,7 @@ function FigurePanel({reply, figure}: {reply: StatisticsReply; figure: Figure}) 
             table
           ) : (
             <details>
-              <summary>{tr('show_table')}</summary>
+              <summary className="soft">{tr('show_table')}</summary>
               {table}
             </details>
           )}
@@ -136,11 +136,7 @@ function Results({reply, now}: {reply: StatisticsReply; now: number}) {
         <p className="callout calm">{tr('statistics_masked', reply.masked_below)}</p>
       )}
       {reply.all.requests === 0 ? (
-        <div className="panel">
-          <Empty icon="chart" title={tr('statistics_empty')}>
-            <p>{tr('statistics_empty_hint')}</p>
-          </Empty>
-        </div>
+        <EmptyPanel icon="chart" title={tr('statistics_empty')} hint={tr('statistics_empty_hint')} />
       ) : (
         <>
           <Totals reply={reply} />
@@ -163,11 +159,8 @@ function reportHref({scope}: StatisticsReply, mayChooseHospital: boolean) {
 function Overview({link, address: {query}}: SectionProps) {
   const period = periodOf(query, localDay(link.now()));
   const zone = Intl.DateTimeFormat().resolvedOptions().timeZone;
-  const parameters = new URLSearchParams({
-    ...period,
-    zone,
-    ...(query.hospital ? {hospital: query.hospital} : {}),
-  });
+  const parameters = new URLSearchParams({...period, zone});
+  if (query.hospital) parameters.set('hospital', query.hospital);
   const path = problemOf(period) ? '' : 'statistics?' + parameters;
   const [reply, refresh, refusal] = useReply<StatisticsReply>(link, path, () => false);
   // The reply says whether this person is limited to one hospital or area.
@@ -278,17 +271,9 @@ function BarChart({bars, label}: {bars: Bars; label: string}) {
     <>
       <ul className="chart-legend legend" aria-hidden="true">
         {bars.series.map((series) => (
-          <li key={series.label}>
-            <i style={{background: colourOf(series.colour)}} />
-            {series.label}
-          </li>
+          <LegendItem key={series.label} style={{background: colourOf(series.colour)}} text={series.label} />
         ))}
-        {bars.marks && (
-          <li>
-            <i className="mark" />
-            {bars.marks.label}
-          </li>
-        )}
+        {bars.marks && <LegendItem className="mark" text={bars.marks.label} />}
       </ul>
       <div className="chart">
         <canvas ref={canvas} role="img" aria-label={label} />

@@ -6,7 +6,7 @@ import './worklist.css';
 import {useState, type ReactNode} from 'react';
 
 import {examHref} from '../common/address';
-import {addTexts, tr, trCount} from '../common/labels';
+import {addTexts, placeName, tr, trCount} from '../common/labels';
 import {patientAge, patientName} from '../common/patient';
 import type {Sealed} from '../common/types';
 import {Button} from '../design/controls';
@@ -101,6 +101,17 @@ export function ExamCell({exam, text}: {exam: {exam: string; side?: string}; tex
       {text} <Side exam={exam} />
       <small>
         <ExamLink exam={exam.exam} />
+      </small>
+    </>
+  );
+}
+
+export function PlaceCell({name, phone}: {name?: string; phone?: string}) {
+  return (
+    <>
+      {placeName(name)}
+      <small>
+        <PhoneLink phone={phone} />
       </small>
     </>
   );
