@@ -1,4 +1,5 @@
 """A client of a centre's web board: its API with a cookie, and its events over a WebSocket."""
+import contextlib
 import http.cookiejar
 import json
 import subprocess
@@ -86,21 +87,17 @@ class Ear:
         threading.Thread(target=self.beat, daemon=True).start()
 
     def hear(self) -> None:
-        try:
+        with contextlib.suppress(Exception):  # closed, by whichever side
             while text := self.socket.recv():
                 self.heard.append(record("GET", "events", 101, text.encode()))
-        except Exception:  # closed, by whichever side
-            pass
         self.is_over.set()
 
     def beat(self) -> None:
         mark = 0
-        while not self.is_over.wait(1):
-            mark += 1000
-            try:
+        with contextlib.suppress(Exception):
+            while not self.is_over.wait(1):
+                mark += 1000
                 self.socket.send(json.dumps({"op": "beat", "mark": mark, "active": True}))
-            except Exception:
-                return
 
     def events(self, kind: str) -> list[dict[str, Any]]:
         return [event for message in list(self.heard) for event in message.get("events", [])

@@ -2,7 +2,6 @@
 import os
 import shutil
 from collections.abc import Callable
-from types import TracebackType
 from typing import Any
 
 from . import Trouble, wait_until
@@ -60,8 +59,7 @@ class Browser:
     def __enter__(self) -> "Browser":
         return self
 
-    def __exit__(self, kind: type[BaseException] | None, error: BaseException | None,
-                 trace: TracebackType | None) -> None:
+    def __exit__(self, *_: object) -> None:
         self.end()
 
     def end(self) -> None:

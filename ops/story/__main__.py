@@ -88,11 +88,9 @@ def replay(federation: Demonstration, teller: Teller) -> int:
     federation.load()
     try:
         play(federation, teller.line)
-    except (OSError, Refused) as error:
-        print(f"ops/run: {error}", file=sys.stderr)
-        return 1
-    except Trouble as trouble:
-        print(f"ops/run: {trouble}" + (f"; read {trouble.log}" if trouble.log else ""), file=sys.stderr)
+    except (OSError, Refused, Trouble) as error:
+        log = getattr(error, "log", "")
+        print(f"ops/run: {error}" + (f"; read {log}" if log else ""), file=sys.stderr)
         return 1
     except KeyboardInterrupt:
         return 130

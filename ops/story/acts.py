@@ -3,9 +3,9 @@
 Each step waits for the condition that the next one needs, never for a time: a reader who must be busy
 during a kill signs only when told to. The verdict is therefore the same on a slow or loaded machine.
 """
-import json
 import os
 import time
+from pathlib import Path
 
 import alone
 import generator
@@ -17,7 +17,7 @@ from checker import Checker
 from clients import REPORT, Client, HeldReader, stop_all
 from demonstration import SITES, TIMEOUT, Demonstration
 from federation import Trouble, wait_until
-from history import Failure
+from history import Failure, lines_of
 from hospitals.traffic import Message
 from report import Teller, centre_table, tally, timeline_table
 from scenes import Scenes
@@ -72,8 +72,6 @@ class Story:
         self.link_to_start_page()
         self.act_alone()
         self.act_five()
-        self.teller.act("An independent checker compares clients, hospitals and the nodes' logs")
-        self.stop_nodes()
         verdict = self.verify()
         return {"ok": bool(verdict.get("ok")) and not self.problems,
                 **{key: verdict.get(key) for key in ("reports_delivered", "lost", "double_assignments",
@@ -123,8 +121,7 @@ class Story:
     def plan_from_file(self, path: str) -> None:
         """Marseille's exam is the first new order of a hospital of Marseille; up to six new orders
         of others go first, to keep the readers of Lyon and Marseille busy."""
-        with open(path, "rb") as file:
-            found = [self.message_of(text) for text in hl7_text.frames_of(file.read())]
+        found = [self.message_of(text) for text in hl7_text.frames_of(Path(path).read_bytes())]
         if not found:
             raise Trouble(f"{path}: no message in it (0x0B message 0x1C 0x0D, or bare MSH lines)")
         new = [m for m in found if m.orders]
@@ -159,9 +156,7 @@ class Story:
 
     def history_of(self, person: int) -> str:
         """`people/104-lecteur-neuro-bordeaux.toml` writes lecteur-neuro-bordeaux.jsonl."""
-        files = os.listdir(self.federation.path("people"))
-        stem = next(f for f in files if f.startswith(f"{person}-") and f.endswith(".toml"))
-        return stem.split("-", 1)[1].removesuffix(".toml") + ".jsonl"
+        return Path(self.federation.person(person)).stem.partition("-")[2] + ".jsonl"
 
     def readers_of(self, *sites: str) -> list[int]:
         """Without the guest, whose own figures the evening's short readings would distort."""
@@ -213,11 +208,10 @@ class Story:
         self.senders.wait(TIMEOUT)
 
         def all_busy():
-            fed.check_alive()
             under_way = [r for r in self.room() if r["state"] in ("REQUESTED", "IN_REGULATION", "PROTOCOLLED",
                                                                   "ACQUIRING")]
             return all(c.in_hand() for c in self.early.values()) or (self.options.orders and not under_way)
-        wait_until("the first orders to be read", all_busy, TIMEOUT, self.desks[0].log, 0.2)
+        fed.wait("the first orders to be read", all_busy, self.desks[0].log, 0.2)
         for person, client in list(self.early.items()):
             if not client.in_hand():  # an order of --orders may be one that nobody reads
                 stop_all([self.early.pop(person)])
@@ -242,13 +236,11 @@ class Story:
         self.tell("marseille", f"the images of {self.star_exam} are complete")
 
         def taken():
-            fed.check_alive()
             for person in free:
                 if self.early[person].in_hand() not in ("", self.star_exam):  # left over from act 1
                     self.early[person].sign()
             return next((p for p, c in self.early.items() if c.seen("reading", exam=self.star_exam)), 0)
-        self.star_reader = wait_until(f"a reader for {self.star_exam}", taken, TIMEOUT,
-                                      fed.log_file(fed.leader()), 0.02)
+        self.star_reader = fed.wait(f"a reader for {self.star_exam}", taken, fed.log_file(fed.leader()), 0.02)
         event = self.early[self.star_reader].seen("reading", exam=self.star_exam)
         self.tell(self.people[self.star_reader]["site"],
                   f"{self.name(self.star_reader)} reads {self.star_exam}, "
@@ -319,11 +311,7 @@ class Story:
                               f"{self.star_exam} is DELIVERED")
 
     def reports(self) -> list[dict]:
-        try:
-            with open(self.federation.path("reports.log"), encoding="utf-8") as file:
-                rows = [json.loads(line) for line in file.read().split("\n")[:-1]]
-        except OSError:
-            return []
+        rows = lines_of(self.federation.path("reports.log"))
         return [row for row in rows if row["op"] == "report" and row["control"] == "RE"]
 
     def reports_delivered(self) -> int:
@@ -345,8 +333,7 @@ class Story:
 
     def revive(self, site: str) -> None:
         begun = time.monotonic()
-        self.federation.spawn(site)
-        self.federation.wait_ready([site])
+        self.federation.start_nodes([site])
         row = self.federation.status_of(site)
         self.tell(site, f"restarts from its disk in {time.monotonic() - begun:.1f} s and catches up "
                         f"(log index {row['applied_index']})")
@@ -415,12 +402,11 @@ class Story:
         fed = self.federation
 
         def same():
-            fed.check_alive()
             by_site = {site: fed.status_of(site) for site in SITES}
             views = {(row["applied_index"], row["digest"]) for row in by_site.values()}
             return by_site if len(views) == 1 else None
         try:
-            by_site = wait_until("the same applied index and digest at all three", same, TIMEOUT, every=0.3)
+            by_site = fed.wait("the same applied index and digest at all three", same, every=0.3)
         except Trouble as trouble:
             by_site = {site: fed.status_of(site) for site in SITES}
             self.problem(str(trouble))
@@ -440,19 +426,16 @@ class Story:
         teller.raw("  " + why.strip().replace("\n", "\n  "), True)
         teller.act("Act 5: three nodes, one state")
         teller.table(centre_table(SITES, rows, by_site))
-        teller.act("An independent checker compares clients, hospitals and the nodes' logs")
-        self.stop_nodes()
         verdict = self.verify()
         result = self.result(star, verdict)
         self.judge(result, star)
         result["ok"] = result["ok"] and not self.problems
         return result
 
-    def stop_nodes(self) -> None:
+    def verify(self) -> dict:
+        self.teller.act("An independent checker compares clients, hospitals and the nodes' logs")
         for site in self.federation.stop(SITES):
             self.problem(f"{site} did not stop on SIGTERM; read {self.federation.log_file(site)}")
-
-    def verify(self) -> dict:
         self.checker.wait()
         verdict, problem = self.checker.verdict(self.federation.folder)
         if problem:

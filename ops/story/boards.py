@@ -10,8 +10,7 @@ import secrets
 import shutil
 from pathlib import Path
 
-from demonstration import TIMEOUT, Demonstration
-from federation import wait_until
+from demonstration import Demonstration
 
 START = "start"
 #: Each board's centre, and its port above that centre's client port. `vigie init` gives its own board 3.
@@ -50,11 +49,10 @@ def start_board(federation: Demonstration, board: str, *people: int) -> None:
 
 def login_link(federation: Demonstration, person: int) -> str:
     def printed() -> list[str]:
-        federation.check_alive()
         logs = "".join(log.read_text("utf-8", "replace")
                        for log in Path(federation.folder).glob("board-*.log"))
         return re.findall(rf"(?m)^enter (\S+) {re.escape(federation.person(person))}$", logs)
-    return wait_until(f"the login link of person {person}", printed, TIMEOUT, federation.folder)[0]
+    return federation.wait(f"the login link of person {person}", printed, federation.folder)[0]
 
 
 class StartPage:

@@ -1,9 +1,11 @@
 """The independent checker (ops/verify) at the end of the story. Where it is not built yet, it is built
 while the story plays, and so are the boards: nobody waits for them before there is something to see."""
+import contextlib
 import json
 import os
 import signal
 import subprocess
+from pathlib import Path
 from typing import Any
 
 from federation import Trouble, launch
@@ -41,8 +43,7 @@ class Checker:
         """Whether vigie-board is there, and not about to be replaced."""
         if not self.build:
             return os.path.exists(os.path.join(self.bin, "vigie-board"))
-        with open(self.log, encoding="utf-8", errors="replace") as file:
-            return BOARD_BUILT in file.read()
+        return BOARD_BUILT in self.output()
 
     def wait(self) -> None:
         """@raise Trouble it does not build."""
@@ -50,18 +51,15 @@ class Checker:
             return
         bar = Bar("Building the checker", self.teller.out)
         while self.build.poll() is None:
-            bar.show(self.progress())
-            try:
+            bar.show(["", *self.output().split("\n")][-2])  # the last whole line
+            with contextlib.suppress(subprocess.TimeoutExpired):
                 self.build.wait(1)
-            except subprocess.TimeoutExpired:
-                pass
         bar.end()
         if self.build.returncode != 0:
             raise Trouble("the checker failed to build", self.log)
 
-    def progress(self) -> str:
-        with open(self.log, encoding="utf-8", errors="replace") as file:
-            return ([""] + file.read().split("\n")[:-1])[-1]
+    def output(self) -> str:
+        return Path(self.log).read_text("utf-8", "replace")
 
     def stop(self) -> None:
         """Ends a build that nobody waits for any more."""

@@ -45,6 +45,14 @@ class Client(Desk):
                 exam = ""
         return exam
 
+    def decide(self, exam: str, line: str, outcome: str) -> None:
+        """A regulator claims the request, types `line`, and waits for the row `outcome`."""
+        self.hears("request", exam=exam)
+        self.type(f"prendre {exam}")
+        self.hears("claimed", exam=exam)
+        self.type(line)
+        self.hears(outcome, exam=exam)
+
     def sign(self, text: str = REPORT) -> None:
         """Signs the exam in hand, if there is one, and waits until the room has the report."""
         if exam := self.in_hand():

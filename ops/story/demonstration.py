@@ -3,6 +3,7 @@
 Its folder is all there is to know: DIR/<site>/{site.toml,data,vigied.log}, DIR/people, DIR/histories,
 DIR/reports, and DIR/demo.json, which says what runs.
 """
+import contextlib
 import json
 import os
 import shutil
@@ -10,10 +11,11 @@ import signal
 import socket
 import sys
 import time
-from collections.abc import Iterable
+from collections.abc import Callable, Iterable, Sequence
+from pathlib import Path
 from typing import Any
 
-from federation import Federation, Trouble, kill, wait_until
+from federation import Federation, Trouble, Value, kill, wait_until
 from federation.ports import free_base
 
 HERE = os.path.dirname(os.path.abspath(__file__))
@@ -31,8 +33,7 @@ TIMEOUT = 240
 def is_ours(pid: int, word: str) -> bool:
     """Does `pid` still run what it was started as? Ids of processes are used again."""
     try:
-        with open(f"/proc/{pid}/cmdline", "rb") as file:
-            return word.encode() in file.read()
+        return word.encode() in Path(f"/proc/{pid}/cmdline").read_bytes()
     except OSError:
         return False
 
@@ -76,15 +77,13 @@ class Demonstration(Federation):
 
     def save(self) -> None:
         state = {"pids": self.pids, "listener": self.listener, "bin": self.bin, "guest_exam": self.guest_exam}
-        with open(self.path(MARKER + ".new"), "w", encoding="utf-8") as file:
-            json.dump(state, file)
+        Path(self.path(MARKER + ".new")).write_text(json.dumps(state), "utf-8")
         os.replace(self.path(MARKER + ".new"), self.path(MARKER))
 
     def load(self) -> bool:
         """What an earlier run left running. @return is there anything."""
         try:
-            with open(self.path(MARKER), encoding="utf-8") as file:
-                state = json.load(file)
+            state = json.loads(Path(self.path(MARKER)).read_bytes())
         except (OSError, ValueError):
             return False
         self.pids = {name: pid for name, pid in state["pids"].items() if is_ours(pid, self.folder)}
@@ -99,10 +98,10 @@ class Demonstration(Federation):
         self.pids[name] = self.running[name].pid
         self.save()
 
-    def start_nodes(self) -> None:
-        for site in SITES:
+    def start_nodes(self, sites: Sequence[str] = SITES) -> None:
+        for site in sites:
             self.spawn(site)
-        self.wait_ready(SITES)
+        self.wait_ready(sites)
 
     def start_hospital(self, forward: str) -> None:
         command = [sys.executable, os.path.join(HERE, "hospital.py"), "--listen", self.listener,
@@ -147,16 +146,21 @@ class Demonstration(Federation):
         return stubborn
 
     def signal(self, name: str, number: int) -> None:
-        try:
+        with contextlib.suppress(ProcessLookupError):
             if is_ours(self.pids[name], self.folder):
                 os.kill(self.pids[name], number)
-        except ProcessLookupError:
-            pass
 
     def is_alive(self, name: str) -> bool:
         if name in self.running:
             return self.running[name].poll() is None
         return name in self.pids and is_ours(self.pids[name], self.folder)
+
+    def wait(self, what: str, check: Callable[[], Value | None], log: str = "", every: float = 0.05) -> Value:
+        """As wait_until(), but fails as soon as a process ends that nobody stopped."""
+        def checked() -> Value | None:
+            self.check_alive()
+            return check()
+        return wait_until(what, checked, TIMEOUT, log, every)
 
     def check_alive(self) -> None:
         """@raise Trouble if a process ended that nobody stopped."""
@@ -172,10 +176,7 @@ class Demonstration(Federation):
 
     def wait_ready(self, sites: Iterable[str]) -> None:
         for site in sites:
-            def is_up(site: str = site) -> bool:
-                self.check_alive()
-                return self.is_ready(site)
-            wait_until(f"{site} to be ready (/readyz)", is_up, TIMEOUT, self.log_file(site))
+            self.wait(f"{site} to be ready (/readyz)", lambda: self.is_ready(site), self.log_file(site))
 
     def seen_by(self, site: str) -> list[dict[str, Any]]:
         """All centres, as this one knows them."""
@@ -188,21 +189,15 @@ class Demonstration(Federation):
     def wait_same(self) -> None:
         """Until each node knows of all others, and all are at one index."""
         def same() -> bool:
-            self.check_alive()
             views = [row for site in SITES for row in self.seen_by(site)]
             return len({(row["applied_index"], row["digest"]) for row in views}) == 1
-        wait_until("all nodes to report the same log index", same, TIMEOUT,
-                   self.log_file(SITES[0]), 0.2)
+        self.wait("all nodes to report the same log index", same, self.log_file(SITES[0]), 0.2)
 
     def leader(self) -> str:
         def known() -> str:
-            for site in SITES:
-                if self.is_alive(site):
-                    try:
-                        row = self.status_of(site)
-                    except Trouble:
-                        continue
-                    if row.get("raft") == "leader":
+            for site in filter(self.is_alive, SITES):
+                with contextlib.suppress(Trouble):
+                    if self.status_of(site).get("raft") == "leader":
                         return site
             return ""
         return wait_until("a leader", known, TIMEOUT)

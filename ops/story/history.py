@@ -3,6 +3,7 @@ he, or the federation, without an answer. Format: ops/docs/format-history.md."""
 import glob
 import json
 import os
+from itertools import takewhile
 
 
 def lines_of(path: str) -> list[dict]:
@@ -39,13 +40,9 @@ class Failure:
                 "session_kept": self.session_kept(mine), "exam_kept": self.exam_kept(mine, exam)}
 
     def reader_gap(self, lines: list[dict]) -> int:
-        connected = ""
-        for line in lines:
-            if line["t"] > self.at_ms:
-                break
-            if line["op"] == "connected":
-                connected = line["site"]
-        if connected != self.site:
+        before = takewhile(lambda line: line["t"] <= self.at_ms, lines)
+        sites = [line["site"] for line in before if line["op"] == "connected"]
+        if sites[-1:] != [self.site]:
             return 0
         back = False
         for line in lines:
@@ -74,14 +71,11 @@ class Failure:
 
     def until_signed(self, lines: list[dict]) -> list[dict]:
         """From the assignment that he held when it happened to its signature's answer."""
-        out = []
-        for line in lines:
-            out.append(line)
-            if line["t"] < self.at_ms:
-                continue
-            if line["op"] == "answer" and line.get("command") == "sign" and line["code"] == "ok":
-                return out
-        return out
+        for count, line in enumerate(lines, 1):
+            is_signed = line["op"] == "answer" and line.get("command") == "sign" and line["code"] == "ok"
+            if is_signed and line["t"] >= self.at_ms:
+                return lines[:count]
+        return lines
 
     def session_kept(self, lines: list[dict]) -> bool:
         """One session before and after, and never told that it had ended."""
@@ -116,8 +110,5 @@ class Failure:
 
 def last(sessions: set, lines: list[dict]) -> str:
     """The session that was attached last, of those named."""
-    found = ""
-    for line in lines:
-        if line["op"] == "answer" and line.get("attached") in sessions:
-            found = line["attached"]
-    return found
+    return next((line["attached"] for line in reversed(lines)
+                 if line["op"] == "answer" and line.get("attached") in sessions), "")

@@ -27,12 +27,12 @@ def segments(message: bytes) -> list[list[str]]:
     return [line.split("|") for line in re.split(r"[\r\n]+", text) if line]
 
 
-def field(message: bytes, name: str, number: int, default: str = "") -> str:
+def field(message: bytes, name: str, number: int) -> str:
     for found in segments(message):
         if found[0] == name:
             at = number - 1 if name == "MSH" else number
-            return found[at] if at < len(found) else default
-    return default
+            return found[at] if at < len(found) else ""
+    return ""
 
 
 def control_id(message: bytes) -> str:
@@ -75,13 +75,3 @@ class Ack:
         """Exam numbers named in MSA-3: `exam=MRS-7K2Q,MRS-7K3S ack=REPLICATED`."""
         found = re.search(r"exam=(\S+)", self.text)
         return found[1].split(",") if found else []
-
-
-def acks_of(output: bytes) -> list[Ack]:
-    """What mllp_send printed: a line per answer, each framed as it came."""
-    acks = []
-    for part in output.split(END):
-        part = part.strip(START + CR + b"\n")
-        if part.startswith(b"MSH"):
-            acks.append(Ack(part))
-    return acks

@@ -15,12 +15,11 @@ import os
 import re
 import socket
 import subprocess
-import sys
 import tempfile
 import threading
 import time
 
-from hl7_text import CR, END, START, acks_of, control_id, field, framed
+from hl7_text import CR, END, START, Ack, control_id, field, framed
 
 MLLP_SEND = "/usr/bin/mllp_send"  # Debian's; another Python may come first in PATH
 
@@ -56,21 +55,14 @@ class Listener:
     def serve(self, connection: socket.socket) -> None:
         onward, data = None, b""
         with connection:
-            while True:
-                try:
-                    piece = connection.recv(65536)
-                    if not piece:
-                        return
-                    data += piece
-                    while END in data:
-                        frame, data = data.split(END, 1)
-                        message = frame[frame.rfind(START) + 1:]
-                        answer, onward = self.take(message, onward)
+            try:
+                while piece := connection.recv(65536):
+                    *frames, data = (data + piece).split(END)
+                    for frame in frames:
+                        answer, onward = self.take(frame.lstrip(CR).rpartition(START)[2], onward)
                         connection.sendall(answer)
-                        data = data.lstrip(CR)
-                except OSError as error:  # no answer: it will be sent again
-                    self.note("trouble", text=str(error))
-                    return
+            except OSError as error:  # no answer: it will be sent again
+                self.note("trouble", text=str(error))
 
     def take(self, message: bytes, onward):
         """Files a message. @return the answer, and the connection onward."""
@@ -126,8 +118,8 @@ def send_once(message: bytes, host: str, port: int, seconds: float = 12):
                                   stdin=subprocess.DEVNULL, timeout=seconds, check=False)
         except subprocess.TimeoutExpired:
             return None
-    acks = acks_of(done.stdout)
-    return acks[0] if acks else None
+    answers = (part.strip(START + CR + b"\n") for part in done.stdout.split(END))
+    return next((Ack(answer) for answer in answers if answer.startswith(b"MSH")), None)
 
 
 def send(message: bytes, doors: list[tuple[str, str, int]], seconds: float = 60) -> Sent:
@@ -146,7 +138,7 @@ def send(message: bytes, doors: list[tuple[str, str, int]], seconds: float = 60)
     raise TimeoutError(f"no door answered message {control_id(message)} in {seconds:.0f} s")
 
 
-def main() -> int:
+def main() -> None:
     parser = argparse.ArgumentParser(description="A hospital's listener for reports.")
     parser.add_argument("--listen", required=True, metavar="HOST:PORT")
     parser.add_argument("--reports", required=True, metavar="DIR")
@@ -155,8 +147,7 @@ def main() -> int:
     options = parser.parse_args()
     host, _, port = options.listen.rpartition(":")
     Listener(host, int(port), options.reports, options.log, options.forward).run()
-    return 0
 
 
 if __name__ == "__main__":
-    sys.exit(main())
+    main()

@@ -10,7 +10,7 @@ import hl7_text
 import hospital
 from clients import Client
 from demonstration import TIMEOUT, Demonstration
-from federation import ASSISTANT, Trouble, gateway, phantom, wait_until
+from federation import ASSISTANT, Trouble, gateway, phantom
 from federation.orthanc import Orthanc
 from hospitals.catalogue import HEAD
 from hospitals.styles import ENCODINGS
@@ -61,11 +61,7 @@ def accept(federation: Demonstration, exam: str) -> None:
                     if (one["modality"], one["region"]) == ("CT", "head") and not one.get("vital"))
     regulator = Client(federation, "images-regulator", ["regulate", "--person", "203"], has_history=False)
     try:
-        regulator.hears("request", exam=exam)
-        regulator.type(f"prendre {exam}")
-        regulator.hears("claimed")
-        regulator.type(f"accepter {protocol} p1")
-        regulator.hears("accepted")
+        regulator.decide(exam, f"accepter {protocol} p1", "accepted")
     finally:
         regulator.end(TIMEOUT)
 
@@ -89,11 +85,9 @@ def play(federation: Demonstration, teller: Teller, star: Message) -> str:
     teller.line("scanner", f"storescu sends a localizer and {SLICES} generated slices, with a bleed")
 
     def is_ready() -> bool:
-        federation.check_alive()
         detail = federation.ask("exam", exam, config=federation.person(ASSISTANT))
         return bool(detail["state"] == "READY" and detail["images"] == SLICES and detail["priors"])
-    wait_until(f"the gateway to report the images of {exam}", is_ready, TIMEOUT, federation.log_file("pacs"),
-               0.3)
+    federation.wait(f"the gateway to report the images of {exam}", is_ready, federation.log_file("pacs"), 0.3)
     teller.line("room", f"{exam} is READY: {SLICES} images, no more for {QUIET}, and one prior study")
     teller.line("viewer", orthanc.viewer.format(study=study.uid))
     return exam

@@ -24,8 +24,8 @@ import past_weeks  # noqa: E402
 import replay  # noqa: E402
 from boards import GUESTS, StartPage  # noqa: E402
 from colleagues import Colleagues, Row  # noqa: E402
-from demonstration import SUSPENDED, TIMEOUT, Demonstration  # noqa: E402
-from federation import Trouble, wait_until  # noqa: E402
+from demonstration import SUSPENDED, Demonstration  # noqa: E402
+from federation import Trouble  # noqa: E402
 from federation.board import Refused  # noqa: E402
 from hospitals import traffic  # noqa: E402
 from hospitals.catalogue import ABDOMEN, KINDS, PLAIN_CT, Kind  # noqa: E402
@@ -83,11 +83,8 @@ def begin(federation: Demonstration, page: StartPage) -> None:
     links = page.start_roles(head)
     log = federation.log_file("night")
     federation.run("night", [sys.executable, os.path.abspath(__file__), federation.folder, federation.bin])
-
-    def is_stocked() -> bool:
-        federation.check_alive()
-        return STOCKED in Path(log).read_text("utf-8", "replace")
-    wait_until("the night's first exams", is_stocked, TIMEOUT, log)
+    federation.wait("the night's first exams", lambda: STOCKED in Path(log).read_text("utf-8", "replace"),
+                    log)
     page.offer(links)
     attempt(lambda: Colleagues(federation).ask(head, "capacity"))  # starts the study, which takes a while
 

@@ -6,6 +6,7 @@ import threading
 import time
 import unicodedata
 from collections import Counter
+from datetime import datetime
 
 
 class Teller:
@@ -67,9 +68,7 @@ def tally(rows: list[dict]) -> str:
 
 def centre_table(sites, rows: list[dict], by_site: dict) -> list[list]:
     """A row per centre, from the exams' rows and each node's own status."""
-    head = ["centre", "orders received", "exams read", "p0", "p1", "p2", "p3", "raft", "applied",
-            "digest"]
-    table = [head]
+    table = [["centre", "orders received", "exams read", "p0", "p1", "p2", "p3", "raft", "applied", "digest"]]
     for site in sites:
         read = [r for r in rows if r["reading_site"] == site and not r["parent"]]
         status = by_site[site]
@@ -80,17 +79,7 @@ def centre_table(sites, rows: list[dict], by_site: dict) -> list[list]:
 
 
 def timeline_table(exam: dict) -> list[list]:
-    first = None
-    table = [["index", "at", "event", "by", "centre"]]
-    for item in exam["timeline"]:
-        seconds = clock(item["at"])
-        first = seconds if first is None else first
-        table.append([item["index"], f"+{seconds - first:.3f} s", item["event"], item["by"],
-                      item["site"]])
-    return table
-
-
-def clock(iso: str) -> float:
-    """Seconds of the day of an ISO time."""
-    hours, minutes, seconds = iso[11:].rstrip("Z").split(":")
-    return int(hours) * 3600 + int(minutes) * 60 + float(seconds)
+    times = [datetime.fromisoformat(item["at"]).timestamp() for item in exam["timeline"]]
+    rows = [[item["index"], f"+{at - times[0]:.3f} s", item["event"], item["by"], item["site"]]
+            for item, at in zip(exam["timeline"], times)]
+    return [["index", "at", "event", "by", "centre"], *rows]

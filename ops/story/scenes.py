@@ -62,10 +62,6 @@ class Scenes:
         desk.hears("attached")
         return desk
 
-    def leave(self, desk: Client) -> None:
-        self.desks.remove(desk)
-        desk.end(TIMEOUT)
-
     def story(self, kind: Kind, hospital: Hospital = GAP, ages: range = range(60, 90)) -> Story:
         """The first case of this kind, for a new patient."""
         patient = replace(self.generator.patient(generator.now(), ages=ages), hazards=())
@@ -90,13 +86,6 @@ class Scenes:
     def submit(self, *words: str) -> dict:
         return self.federation.rows("submit", *words)[0]
 
-    def accept(self, regulator: Client, exam: str, protocol: str, urgency: str = "") -> None:
-        regulator.hears("request", exam=exam)
-        regulator.type(f"prendre {exam}")
-        regulator.hears("claimed", exam=exam)
-        regulator.type(f"accepter {protocol} {urgency}".strip())
-        regulator.hears("accepted", exam=exam)
-
     def make(self, exam: str) -> None:
         """Its images are there."""
         technologist = self.desk("acquire", "--person", self.technologist())
@@ -104,7 +93,8 @@ class Scenes:
         technologist.hears("acquisition_started", exam=exam)
         technologist.type(f"complet {exam} 300")
         technologist.hears("images_complete", exam=exam)
-        self.leave(technologist)
+        self.desks.remove(technologist)
+        technologist.end(TIMEOUT)
 
     def technologist(self) -> str:
         for person in self.federation.toml("directory.toml")["person"]:
@@ -133,12 +123,12 @@ class Scenes:
         regulator = self.regulator = self.desk("regulate")
         waiting = [self.order(self.story(kind))["exam"] for kind in (HEAD, COLIC, SPINE)]
         for exam in waiting:
-            self.accept(regulator, exam, self.stories[exam].kind.protocol, "p2")
+            regulator.decide(exam, f"accepter {self.stories[exam].kind.protocol} p2", "accepted")
             self.make(exam)
         row = self.submit("-e", HOSPITAL, "--phoned", "--procedure", STROKE.label, "--region", "head")
         exam = row["exam"]
         self.tell("lyon", f"the assistant records a phone call: {exam}, a stroke, before its order exists")
-        self.accept(regulator, exam, "AVC-TDM v3")
+        regulator.decide(exam, "accepter AVC-TDM v3", "accepted")
         self.make(exam)
         reader = self.desk("read", "--person", "104", "--accept-at-once")
         offered = self.state(reader.hears("reading")["exam"])
@@ -262,8 +252,7 @@ requester = {{ by = "direction de ch-compiegne", on = 2026-01-05 }}
 provider = {{ by = "direction de la garde", on = 2026-01-05 }}
 
 [rules]""", 1)
-        with open(self.federation.path("directory.toml"), "w", encoding="utf-8") as file:
-            file.write(text)
+        Path(self.federation.path("directory.toml")).write_text(text, "utf-8")
 
     def begin_the_guard(self, begins: datetime.datetime) -> None:
         if (left := (begins - now()).total_seconds()) > 5:
@@ -288,10 +277,5 @@ provider = {{ by = "direction de la garde", on = 2026-01-05 }}
             raise Trouble(f"the duty was not handed over: {duty}")
         self.tell("bordeaux", f"{duty['head']} takes over the duty after reviewing the open exams: "
                               f"{', '.join(exams)}")
-        regulator = self.regulator
         for exam in exams:  # Compiègne's two are no longer wanted
-            regulator.hears("request", exam=exam)
-            regulator.type(f"prendre {exam}")
-            regulator.hears("claimed", exam=exam)
-            regulator.type("refuser examen fictif de la démonstration")
-            regulator.hears("refuse", exam=exam)
+            self.regulator.decide(exam, "refuser examen fictif de la démonstration", "refuse")

@@ -1,20 +1,18 @@
+x-tags: [Administration]
 paths:
   /keys:
     get:
       operationId: listKeys
-      tags: [Administration]
       summary: People's keys, and the enrolments that wait for confirmation; for administrators
       x-reply: {$ref: KeyList}
   /keys/confirm:
     post:
       operationId: confirmKey
-      tags: [Administration]
       summary: Gives a person a key, or a known key a new expiry date; for administrators
       description: >-
         **Anybody who can reach a board can enrol under any name.** Confirming the key gives them that person's access,
         so first verify that the key is the person's. It needs level 9. Repeating it is harmless.
       x-body:
-        type: object
         required: [public, person_id]
         properties:
           public: {type: string, minLength: 40, maxLength: 40}
@@ -30,11 +28,9 @@ paths:
   /keys/reset-second-factor:
     post:
       operationId: resetSecondFactor
-      tags: [Administration]
       summary: Removes an account's second factor, recovery codes and lock, and ends its logins; for administrators
       description: "**The password alone then sets up a new factor.** The key, drafts and phrases stay."
-      x-body:
-        type: object
+      x-body: &key_id
         x-optional: []
         properties:
           id: {type: integer}
@@ -42,11 +38,9 @@ paths:
   /keys/invite:
     post:
       operationId: invitePerson
-      tags: [Administration]
       summary: Creates an invitation link, which works once within 72 hours; for administrators
       description: With `rpps` and `centre`, it adds a radiologist to the directory first. It needs level 10.
       x-body:
-        type: object
         x-optional: [rpps, centre, modalities, regulator_until]
         properties:
           person: {type: string, description: "A whole name, or an id."}
@@ -59,26 +53,19 @@ paths:
   /keys/revoke:
     post:
       operationId: revokeKey
-      tags: [Administration]
       summary: Revokes a key permanently, and ends its logins at every board; for administrators
-      x-body:
-        type: object
-        x-optional: []
-        properties:
-          id: {type: integer}
+      x-body: *key_id
       x-reply: {$ref: CommandReply}
       x-errors: [404, 409]
   /feeds:
     get:
       operationId: listFeeds
-      tags: [Administration]
       summary: The feeds through which hospitals receive reports, and the undelivered reports; not for hospitals
       description: The command `resend_report` sends a report again.
       x-reply: {$ref: FeedList}
   /audit:
     post:
       operationId: queryAudit
-      tags: [Administration]
       summary: The audit records of all centres that meet the criteria, oldest first; for auditors
       description: >-
         Each centre records the query. **The list is incomplete if `missing` is not empty.** A search that takes more than
@@ -88,14 +75,12 @@ paths:
 components:
   schemas:
     Invitation:
-      type: object
       x-optional: []
       properties:
         path: {type: string, description: Append it to any board's address. It contains the secret.}
         person: {type: string}
         until: {type: string, description: When the link expires.}
     KeyRow:
-      type: object
       x-optional: []
       properties:
         id: {type: integer}
@@ -117,7 +102,6 @@ components:
         from: {$ref: Timestamp}
         until: {$ref: Timestamp}
     KeyCandidate:
-      type: object
       description: An enrolment or a reset that waits for an administrator.
       x-optional: []
       properties:
@@ -129,7 +113,6 @@ components:
         enrolled_at: {$ref: Timestamp}
         lapses_at: {$ref: Timestamp}
     KeyList:
-      type: object
       x-optional: []
       properties:
         now: {$ref: Timestamp}
@@ -140,7 +123,6 @@ components:
       type: string
       enum: [read, command, attach, delivery, login, audit, witness, trail]
     AuditCriteria:
-      type: object
       properties:
         exam: {$ref: ExamNumber}
         order: {type: string, description: "A hospital's order number, instead of `exam`."}
@@ -153,7 +135,6 @@ components:
         size: {type: integer, minimum: 1, maximum: 1000, default: 100}
         page: {type: string, description: "`next` of the previous reply, with the same criteria."}
     AuditPage:
-      type: object
       x-optional: []
       properties:
         records: {type: array, items: {$ref: AuditRecord}}
@@ -162,7 +143,6 @@ components:
           type: array
           description: The centres whose records are absent or incomplete.
           items:
-            type: object
             x-optional: []
             properties:
               centre: {type: string}

@@ -44,7 +44,6 @@ components:
   parameters:
     as:
       name: as
-      in: query
       description: As the header `X-Vigie-Person`, for a WebSocket or a link.
       schema: {type: string}
     person:
@@ -67,7 +66,6 @@ components:
       schema: {type: string, example: LYS-7K2Q}
     role:
       name: role
-      in: query
       description: >-
         Which of your roles to act in. For a command the default is the first that may send it. For a query it limits
         `allows` to that role, and adds its actions and alerts.
@@ -81,56 +79,44 @@ components:
       schema: {type: string}
     urlReason:
       name: reason
-      in: query
       deprecated: true
       description: Use `X-Vigie-Reason`, because proxies log URLs.
       schema: {type: string}
   responses:
     Kept:
       description: "`kept`: there is no leader. Your report is on a centre's disk, and will be forwarded."
-      content: {application/json: {schema: {$ref: Refusal}}}
     BadRequest:
       description: The request is wrong, and repeating it cannot succeed. `field` may name the field at fault.
-      content: {application/json: {schema: {$ref: Refusal}}}
     NotLoggedIn:
       description: >-
         `log_in`: there is no valid login, and `why` may say what ended it (`key_revoked`, `credentials_changed`,
         `expired`). `second_factor`: the login is pending. `bad_token`: the token is unknown, expired or revoked.
         `other_person`: the login is not that of the person named in the request.
-      content: {application/json: {schema: {$ref: Refusal}}}
     Forbidden:
       description: >-
         `unauthorised`: your roles do not allow it. `reason_required`: the exam is not yours; repeat the request with a
         reason. `foreign_origin`: a browser sent it from another origin. At login: `wrong_password`, `wrong_code`,
         `code_used`, `codes_locked`, `unconfirmed`, `key_revoked`.
-      content: {application/json: {schema: {$ref: Refusal}}}
     NotFound:
       description: "`not_found`: the thing that the request names does not exist."
-      content: {application/json: {schema: {$ref: Refusal}}}
     Conflict:
       description: The current state does not allow it, or the exam is unknown (`unknown_exam`) or `erased`.
-      content: {application/json: {schema: {$ref: Refusal}}}
     TooLarge:
       description: "`bad_request`: the body exceeds the operation's `x-body-bytes` (413), or the header 16 KiB (431)."
-      content: {application/json: {schema: {$ref: Refusal}}}
     Locked:
       description: "`locked`: the login needs its password again (`POST unlock`)."
-      content: {application/json: {schema: {$ref: Refusal}}}
     Failure:
       description: The board or a node cannot read or write its disk.
-      content: {application/json: {schema: {$ref: Refusal}}}
     Unavailable:
       description: >-
         Temporary. With `on_its_way`, a command has had no answer for 20 seconds, and may still be executed. With
         `busy`, too many requests are in progress, and this one was not executed: wait a second, and repeat it.
-      content: {application/json: {schema: {$ref: Refusal}}}
   schemas:
     ExamNumber: {type: string, description: Empty if there is none., example: LYS-7K2Q}
     ExamRef:
       description: An exam number, or the hospital's own identifier of the order.
       oneOf: [{$ref: ExamNumber}, {$ref: OrderKey}]
     ExamCommand:
-      type: object
       x-optional: []
       properties:
         exam: {$ref: ExamRef}
@@ -142,7 +128,6 @@ components:
       example: "2026-11-23T20:14:07.123Z"
     LogIndex: {type: integer, format: int64, description: A position in the replicated log.}
     Epoch:
-      type: object
       description: Identifies one assignment of an exam. The board fills it in for the exam that you hold.
       properties:
         origin: {oneOf: [{type: string}, {type: integer, format: int64}]}
@@ -154,26 +139,22 @@ components:
         reacts, and `alarm` does so with the P0 sound.
       enum: [notice, chime, ring, alarm]
     CountsByUrgency:
-      type: object
       x-optional: []
       properties: {p0: {type: integer}, p1: {type: integer}, p2: {type: integer}, p3: {type: integer}}
     RequestWarnings:
       type: array
       description: The first 20 fields and query parameters of the request that the board ignored.
       items:
-        type: object
         x-optional: []
         properties:
           code: {type: string, enum: [unknown_field, unknown_parameter]}
           name: {type: string}
           text: {type: string}
     Done:
-      type: object
       x-optional: []
       properties:
         code: {type: string, enum: [ok]}
     CommandReply:
-      type: object
       required: [code, index, duplicate]
       properties:
         code: {type: string, enum: [ok]}
@@ -185,7 +166,6 @@ components:
         why: {type: string, description: The name of that text.}
         about: {type: array, items: {type: string}, description: The values in that text.}
     Refusal:
-      type: object
       required: [code, text]
       properties:
         code: {type: string, description: "Stable, for programs.", example: unknown_exam}

@@ -1,3 +1,4 @@
+x-tags: [Drafts]
 paths:
   /exams/{name}/read-back:
     post:
@@ -10,7 +11,6 @@ paths:
         that is cut off and, while no node answers at all, for the last 32 exams that you opened.
       parameters: [{$ref: exam}, {$ref: reason}, {$ref: urlReason}]
       x-body:
-        type: object
         x-optional: [kind, templates]
         properties:
           text: {type: string}
@@ -24,21 +24,18 @@ paths:
   /drafts:
     get:
       operationId: listDrafts
-      tags: [Drafts]
       summary: Your drafts, newest first
       parameters: [{$ref: draftKind}]
       x-reply: {$ref: DraftList}
   /drafts/{name}:
     get:
       operationId: getDraft
-      tags: [Drafts]
       summary: One draft and its revision
       parameters: [{$ref: draftName}, {$ref: draftKind}]
       x-reply: {$ref: Draft}
     put:
       operationId: putDraft
       x-body-bytes: 1048576
-      tags: [Drafts]
       summary: Stores the body as the draft, durably
       description: >-
         Any JSON object of up to 512 KiB. Without `revision` the write is unconditional, except that a numeric `version`
@@ -49,7 +46,6 @@ paths:
       x-errors: [409]
     delete:
       operationId: deleteDraft
-      tags: [Drafts]
       summary: Deletes the draft
       parameters: [{$ref: draftName}, {$ref: draftKind}, {$ref: draftRevision}]
       x-reply: {$ref: DraftChange}
@@ -64,19 +60,16 @@ components:
       schema: {type: string}
     draftKind:
       name: kind
-      in: query
       description: Up to 64 characters from `a-z0-9_.:-`. In a list, `all` selects every kind.
       schema: {type: string, default: report}
     draftRevision:
       name: revision
-      in: query
       description: >-
         The revision that you last saw; 0 for none. If another window has changed or deleted the draft since, the board
         changes nothing and answers 409 `stale` with the current `draft`. Repeating a success is no conflict.
       schema: {type: integer, format: int64}
   schemas:
     ReadBack:
-      type: object
       x-optional: [questions, critical]
       properties:
         text: {type: string}
@@ -94,7 +87,6 @@ components:
           description: "Template fields that are left in the text, such as `[taille]`; the first 20."
           items: {type: string}
     Draft:
-      type: object
       x-optional: []
       properties:
         exam: {type: string, description: The draft's name.}
@@ -103,7 +95,6 @@ components:
         content: {type: object, additionalProperties: true, nullable: true}
         kept_at: {$ref: Timestamp, nullable: true}
     DraftList:
-      type: object
       x-optional: []
       properties:
         drafts: {type: array, items: {$ref: Draft}}

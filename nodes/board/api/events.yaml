@@ -1,8 +1,8 @@
+x-tags: [Events]
 paths:
   /events:
     get:
       operationId: openEvents
-      tags: [Events]
       summary: A WebSocket that opens a session in one of your roles, and carries its events
       description: >-
         Each message from the board is an `EventMessage`. Send a `Heartbeat` every few seconds: after 12 seconds without
@@ -10,9 +10,8 @@ paths:
         you hold when its lease ends. A request that is no WebSocket upgrade gets 404. One key can have 64
         sockets, and after 64 at once can open two a second; beyond that the reply is 503 `busy`.
       parameters:
-        - {name: role, in: query, required: true, description: One of your roles., schema: {$ref: Role}}
+        - {name: role, required: true, description: One of your roles., schema: {$ref: Role}}
         - name: from
-          in: query
           description: The cursor to resume after. Without it the events begin with a `view`.
           schema: {$ref: LogIndex}
       x-client-messages: {$ref: Heartbeat}
@@ -24,7 +23,6 @@ paths:
 components:
   schemas:
     Heartbeat:
-      type: object
       x-optional: [active]
       properties:
         op: {type: string, enum: [beat]}
@@ -41,7 +39,6 @@ components:
         - $ref: LoggedOut
         - $ref: SocketSignal
     EventBatch:
-      type: object
       description: >-
         A `view` is the current state, and replaces all that is displayed. `events` follow their commit. A view has only
         the most urgent exams: 500 of each state for a regulator or an assistant, who is sent the others as they move up,
@@ -55,7 +52,6 @@ components:
         missed_offer: {type: boolean, description: "With `mode`: the reader is away because an offer expired."}
         locked: {type: boolean, description: "The login is locked: events keep their alerts, but no patient data or text."}
     HeartbeatReply:
-      type: object
       x-optional: [holds_ms]
       properties:
         op: {type: string, enum: [beat]}
@@ -64,13 +60,11 @@ components:
         locked: {type: boolean}
         holds_ms: {type: integer, description: The exam that you hold goes to no other person before `mark + holds_ms`.}
     SessionOpened:
-      type: object
       x-optional: []
       properties:
         op: {type: string, enum: [attached]}
         site: {type: string, description: The centre that carries the session.}
     CentreConnection:
-      type: object
       description: The board's connection to a centre was lost or is back.
       x-optional: []
       properties:
@@ -79,7 +73,6 @@ components:
         up: {type: boolean}
         text: {type: string}
     CentreService:
-      type: object
       description: Whether the centre is in service. Sent first, and at each change.
       x-optional: [local, is_silent]
       properties:
@@ -89,7 +82,6 @@ components:
         is_silent: {type: boolean, description: "The cut-off centre has stopped answering too, so it stores nothing."}
         local: {$ref: LocalMode}
     LocalMode:
-      type: object
       description: Present while a centre awaits a confirmation, works alone or returns. Times are Unix times in ms.
       x-optional: []
       properties:
@@ -99,7 +91,6 @@ components:
         since: {type: integer, format: int64, description: Of this state.}
         shared_as_of: {type: integer, format: int64, description: Of the centre's copy of the shared room.}
     SessionLost:
-      type: object
       description: The session ended, for example because another program took it over.
       x-optional: [text]
       properties:
@@ -107,7 +98,6 @@ components:
         code: {type: string}
         text: {type: string}
     LoggedOut:
-      type: object
       description: The login has ended, or is another person's. The socket closes.
       required: [op]
       properties:
@@ -116,7 +106,6 @@ components:
         code: {type: string}
         text: {type: string}
     SocketSignal:
-      type: object
       description: >-
         `lease_over`: the exam that you hold may now be given to another person. `ask`: send a heartbeat now. `locked`:
         the login is locked. `unlocked`: a complete `view` follows.

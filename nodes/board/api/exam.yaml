@@ -1,8 +1,8 @@
+x-tags: [Exams]
 paths:
   /exams/{name}:
     get:
       operationId: getExam
-      tags: [Exams]
       summary: The full record of one open or closed exam
       parameters: [{$ref: exam}, {$ref: role}, {$ref: reason}, {$ref: urlReason}]
       x-reply: {$ref: Exam}
@@ -10,7 +10,6 @@ paths:
   /exams:
     get:
       operationId: listExams
-      tags: [Exams]
       summary: The exams in the waiting room
       description: >-
         Without `sort`, and among equal values, exams that are open or have a task come first, ordered by urgency,
@@ -18,20 +17,17 @@ paths:
         `page` then apply to those only.
       parameters:
         - name: of
-          in: query
           description: >-
             `open`, `late`, `tasks`, `mine` (news about your reports), `messages` (with an unread message for your role),
             `left` (exams that you lost), a state, an
             urgency, a hospital, or an exam or order number. Default: all.
           schema: {type: string}
         - name: sort
-          in: query
           description: A key of the rows, or `-KEY` for descending order. Rows without a value come last.
           schema: {type: string}
-        - {name: page, in: query, description: From 1., schema: {type: integer}}
-        - {name: size, in: query, description: "Rows per page. Default: all.", schema: {type: integer}}
+        - {name: page, description: From 1., schema: {type: integer}}
+        - {name: size, description: "Rows per page. Default: all.", schema: {type: integer}}
         - name: room
-          in: query
           description: While the centre works alone the default is its local room, and during the return both rooms.
           schema: {type: string, enum: [shared, local]}
         - $ref: role
@@ -40,7 +36,6 @@ paths:
   /why/{name}:
     get:
       operationId: explainRouting
-      tags: [Exams]
       summary: Why an exam was routed as it was
       parameters: [{$ref: exam}, {$ref: reason}, {$ref: urlReason}]
       x-reply: {$ref: Why}
@@ -48,14 +43,12 @@ paths:
   /studies:
     get:
       operationId: listStudies
-      tags: [Exams]
       summary: Studies and AI results in a PACS that belong to no exam yet
       description: >-
         For regulators, assistants, the duty head and technologists; an administrator gets it without patients. The command
         `settle_study` links or dismisses a study.
       parameters:
         - name: establishment
-          in: query
           description: "A hospital's name. Default: all that you may see."
           schema: {type: string, example: ch-gap}
       x-reply: {$ref: StudyList}
@@ -63,7 +56,6 @@ paths:
 components:
   schemas:
     Patient:
-      type: object
       description: Empty keys are left out.
       properties:
         birth_name: {type: string}
@@ -78,12 +70,10 @@ components:
         validated: {type: boolean}
         visit: {type: string}
     PatientPayload:
-      type: object
       description: The patient and the clinical information. Empty keys are left out. Commands do not take it.
       properties:
         patient: {$ref: Patient}
         requester:
-          type: object
           properties: {name: {type: string}, given: {type: string}, rpps: {type: string}}
         callback_phone: {type: string}
         procedure: {type: string}
@@ -92,13 +82,11 @@ components:
           type: array
           description: Clinical information. **Show every item, also one whose code you do not know.**
           items:
-            type: object
             x-optional: []
             properties: {code: {type: string, example: allergy}, text: {type: string}}
         documents:
           type: array
           items:
-            type: object
             x-optional: []
             properties: {label: {type: string}, type: {type: string}, size_bytes: {type: integer}}
         cut: {type: boolean, description: "Some information did not fit: ask the hospital."}

@@ -58,8 +58,10 @@ def merge(document: Json, fragment: Json, depth: int = 3) -> None:
             raise FragmentError(f"{key} is defined twice")
 
 
-def require_others(node: Any) -> None:
-    """Turns each x-optional into `required`."""
+def complete_objects(node: Any) -> None:
+    """Gives each schema with properties its type, and turns each x-optional into `required`."""
+    if isinstance(node, dict) and "properties" in node:
+        node.setdefault("type", "object")
     if isinstance(node, dict) and "x-optional" in node:
         optional = node.pop("x-optional")
         if unknown := set(optional) - set(node["properties"]):
@@ -67,7 +69,7 @@ def require_others(node: Any) -> None:
         if required := [name for name in node["properties"] if name not in optional]:
             node["required"] = required
     for child in node.values() if isinstance(node, dict) else node if isinstance(node, list) else ():
-        require_others(child)
+        complete_objects(child)
 
 
 def extended(base: Json, more: Json) -> Json:
@@ -109,7 +111,7 @@ def expanded(components: Json, node: Any, kind: str = "schemas") -> Any:
     out = {key: expanded(components, value, "parameters" if key == "parameters" else "schemas")
            for key, value in flattened(components, node).items()}
     if "$ref" not in out:
-        return out
+        return {"in": "query", **out} if "name" in out and "schema" in out else out
     reference, referred = target(components, out.pop("$ref"), kind)
     if out.get("nullable"):  # it has no effect on a schema that is only referred to
         more = {**out, "enum": [None]} if "enum" in referred else out
@@ -117,10 +119,14 @@ def expanded(components: Json, node: Any, kind: str = "schemas") -> Any:
     return {"allOf": [{"$ref": reference}], **out} if out else {"$ref": reference}
 
 
+def operations(document: Json) -> list[Json]:
+    return [operation for item in document.get("paths", {}).values() for operation in item.values()]
+
+
 def complete(operation: Json) -> None:
     """Adds what all operations share."""
     for key in ("operationId", "summary", "tags"):
-        if key not in operation:
+        if not operation.get(key):
             raise FragmentError(f"an operation lacks {key}: {operation.get('operationId', operation)}")
     operation.setdefault("x-body-bytes", BODY_BYTES)
     parameters = operation.setdefault("parameters", [])
@@ -153,7 +159,10 @@ def read_fragments() -> tuple[Json, list[tuple[str, Json]]]:
     for file in sorted(FOLDER.glob("*.yaml"), key=lambda path: (path.stem != "common", path)):
         try:
             fragment = plain(yaml.compose(file.read_text("utf-8"), yaml.CSafeLoader))
-            require_others(fragment)
+            complete_objects(fragment)
+            tags = fragment.pop("x-tags", [])
+            for operation in operations(fragment):
+                operation.setdefault("tags", tags)
             additions += fragment.pop("x-additions", {}).items()
             merge(document, fragment)
         except (FragmentError, yaml.YAMLError) as error:
@@ -177,13 +186,13 @@ def build() -> Json:
     for name, more in additions:
         document["components"]["schemas"][name] = extended(target(document["components"], name)[1], more)
     document["paths"] = {PREFIX + path.removeprefix(PREFIX): item for path, item in document["paths"].items()}
-    for item in document["paths"].values():
-        for operation in item.values():
-            complete(operation)
+    for operation in operations(document):
+        complete(operation)
+    for response in document["components"]["responses"].values():
+        response.setdefault("content", {"application/json": {"schema": {"$ref": "Refusal"}}})
     document = expanded(document["components"], document)
-    for item in document["paths"].values():
-        for operation in item.values():
-            allow_warnings(document["components"], operation["responses"])
+    for operation in operations(document):
+        allow_warnings(document["components"], operation["responses"])
     allow_warnings(document["components"], document["components"]["responses"])
     return document
 

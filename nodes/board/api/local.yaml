@@ -1,14 +1,13 @@
+x-tags: [Service]
 paths:
   /local:
     get:
       operationId: getLocalRoom
-      tags: [Service]
       summary: Whether the centre works alone, and who may confirm that
       x-reply: {$ref: LocalRoom}
   /local/confirm:
     post:
       operationId: confirmLocalRoom
-      tags: [Service]
       summary: Lets a centre that is cut off work alone, at any time during the cut
       description: >-
         For the centre's site lead or a duty head, and for a reader if neither is connected to the centre or answers.
@@ -18,7 +17,6 @@ paths:
   /local/return:
     post:
       operationId: returnLocalRoom
-      tags: [Service]
       summary: Closes the local room as soon as it is empty, without waiting for a steady link
       description: For those who may confirm, once the centre is in service. It is recorded in the audit trail.
       x-reply: {$ref: LocalRoom}

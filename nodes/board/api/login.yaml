@@ -1,13 +1,12 @@
+x-tags: [Login]
 paths:
   /login:
     post:
       operationId: logIn
-      tags: [Login]
       summary: Logs in, and sets the cookie for all other requests
       description: With a second factor, the right password gives 401 `second_factor` and the cookie of a pending login.
       security: []
       x-body:
-        type: object
         required: [name, password]
         properties:
           name: {type: string}
@@ -23,7 +22,6 @@ paths:
   /second-factor:
     post:
       operationId: passSecondFactor
-      tags: [Login]
       summary: Completes a pending login with the authenticator's code, or a recovery code
       security: [cookie: []]
       x-body: {$ref: OneTimeCode}
@@ -31,7 +29,6 @@ paths:
   /oidc/begin:
     post:
       operationId: beginProviderLogin
-      tags: [Login]
       summary: For a pending login, returns the address of the OpenID Connect provider
       security: [cookie: []]
       x-reply:
@@ -40,11 +37,9 @@ paths:
   /oidc/finish:
     post:
       operationId: finishProviderLogin
-      tags: [Login]
       summary: Completes a pending login with the provider's response
       security: [cookie: []]
       x-body:
-        type: object
         required: [state]
         properties:
           code: {type: string, description: Absent if the user cancelled.}
@@ -55,7 +50,6 @@ paths:
   /enrol:
     post:
       operationId: enrol
-      tags: [Login]
       summary: Generates a key, which an administrator or an invitation confirms
       description: Repeating it returns the same key. A name that has an account gets 409 `known`.
       security: []
@@ -65,7 +59,6 @@ paths:
   /reset:
     post:
       operationId: requestReset
-      tags: [Login]
       summary: Generates a key to replace an account whose password is lost
       security: []
       x-body: {$ref: NewAccount}
@@ -73,11 +66,9 @@ paths:
   /password:
     post:
       operationId: changePassword
-      tags: [Login]
       summary: Changes the password; the key, and so the drafts, stay
       security: [cookie: []]
       x-body:
-        type: object
         x-optional: []
         properties:
           password: {type: string, format: password}
@@ -86,18 +77,15 @@ paths:
   /totp:
     post:
       operationId: generateTotpSecret
-      tags: [Login]
       summary: Generates a secret for an authenticator
       security: [cookie: []]
       x-body:
-        type: object
         properties:
           password: {type: string, format: password, description: A pending login sends none.}
       x-reply: {$ref: TotpSecret}
   /totp/confirm:
     post:
       operationId: confirmTotpSecret
-      tags: [Login]
       summary: Makes that secret the second factor, in place of any earlier one
       security: [cookie: []]
       x-body: {$ref: OneTimeCode}
@@ -106,11 +94,9 @@ paths:
   /recovery-codes:
     post:
       operationId: renewRecoveryCodes
-      tags: [Login]
       summary: Replaces the recovery codes of an account that has a second factor
       security: [cookie: []]
-      x-body:
-        type: object
+      x-body: &password
         x-optional: []
         properties:
           password: {type: string, format: password}
@@ -119,26 +105,19 @@ paths:
   /lock:
     post:
       operationId: lock
-      tags: [Login]
       summary: Locks this login until the password is entered again
       security: [cookie: []]
       x-reply: {$ref: Done}
   /unlock:
     post:
       operationId: unlock
-      tags: [Login]
       summary: Unlocks this login
       security: [cookie: []]
-      x-body:
-        type: object
-        x-optional: []
-        properties:
-          password: {type: string, format: password}
+      x-body: *password
       x-reply: {$ref: Done}
   /logout:
     post:
       operationId: logOut
-      tags: [Login]
       summary: Ends this login, and clears the browser's cache
       security: [cookie: []]
       x-reply:
@@ -149,12 +128,10 @@ paths:
 components:
   schemas:
     OneTimeCode:
-      type: object
       x-optional: []
       properties:
         code: {type: string, example: "123456"}
     NewAccount:
-      type: object
       x-optional: [invitation]
       properties:
         invitation:

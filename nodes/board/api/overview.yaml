@@ -1,8 +1,8 @@
+x-tags: [Service]
 paths:
   /federation:
     get:
       operationId: getFederation
-      tags: [Service]
       summary: The centres, the waiting room and the flows between centres
       description: >-
         As one node sees them. The reply has only counts, times and the names of centres, so a locked login may
@@ -11,30 +11,25 @@ paths:
   /statistics:
     get:
       operationId: getStatistics
-      tags: [Service]
       summary: Turnaround, volume and flows of a period
       description: >-
         Counts the open and closed exams received on the days from `from` to `to`. A hospital gets its own exams.
         An agency gets its area, with counts from 1 to 4 replaced by null.
       parameters:
         - name: from
-          in: query
           required: true
           description: The first day.
           schema: {type: string, format: date}
           example: "2026-03-01"
         - name: to
-          in: query
           required: true
           description: The last day, included. A period has at most 366 days.
           schema: {type: string, format: date}
           example: "2026-03-31"
         - name: zone
-          in: query
           description: The IANA time zone of the days and hours.
           schema: {type: string, default: Europe/Paris, maxLength: 64}
         - name: hospital
-          in: query
           description: Count only this hospital, by its name in the directory. Not for an agency.
           schema: {type: string, maxLength: 200}
           example: ch-gap

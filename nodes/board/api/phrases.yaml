@@ -1,21 +1,19 @@
+x-tags: [Drafts]
 paths:
   /phrases:
     get:
       operationId: getPhrases
-      tags: [Drafts]
       summary: Your personal phrases and report templates
       x-reply: {$ref: StoredPhrases}
     put:
       operationId: putPhrases
       x-body-bytes: 1048576
-      tags: [Drafts]
       summary: Replaces your phrases and templates, durably
       description: >-
         For readers. The board stores up to 500 KiB, encrypted with your key, and never deletes them. From level 10
         every board has them. They must contain no patient data, because erasure does not reach them.
       parameters:
         - name: revision
-          in: query
           required: true
           description: The revision that you last read. If it is no longer the newest, the answer is 409 `stale`.
           schema: {type: integer, format: int64, example: 0}
@@ -25,20 +23,17 @@ paths:
 components:
   schemas:
     Phrase:
-      type: object
       x-optional: []
       properties:
         abbreviation: {type: string, description: "Unique, without spaces, up to 32 bytes."}
         text: {type: string, description: "Up to 4,096 bytes."}
     PersonalTemplate:
-      type: object
       x-optional: [protocol]
       properties:
         name: {type: string, description: "Unique, up to 128 bytes."}
         protocol: {type: string, description: "The protocol's code, in any version. Empty: all exams."}
         text: {type: string, description: Up to 32 KiB.}
     Phrases:
-      type: object
       x-optional: []
       properties:
         phrases: {type: array, description: You can save up to 500., items: {$ref: Phrase}}

@@ -1,53 +1,46 @@
+x-tags: [Reference]
 paths:
   /openapi.json:
     get:
       operationId: getOpenApi
-      tags: [Reference]
       summary: This document
       security: []
       x-reply: {type: object}
   /me:
     get:
       operationId: getMe
-      tags: [Reference]
       summary: The logged-in user and their roles
       x-reply: {$ref: Me}
   /directory:
     get:
       operationId: getDirectory
-      tags: [Reference]
       summary: Centres, hospitals, people and protocols, without keys and calendars
       description: >-
         RPPS numbers, privileges and qualifications are empty, except for administrators, duty heads, site leads, support
         and the federation's auditors.
       parameters:
         - name: of
-          in: query
           description: "`screens`: without agreements and shifts and, of the people, only readers and duty heads."
           schema: {type: string, enum: [screens]}
       x-reply: {$ref: Directory}
   /labels:
     get:
       operationId: getLabels
-      tags: [Reference]
       summary: The French and English labels of states, tasks, regions, events and other names
       x-reply: {$ref: Labels}
   /key-expiry:
     get:
       operationId: getKeyExpiry
-      tags: [Reference]
       summary: When your key or token expires
       x-reply: {$ref: KeyExpiry}
 components:
   schemas:
     KeyExpiry:
-      type: object
       x-optional: []
       properties:
         until: {$ref: Timestamp}
         warning: {type: string, description: For the user. Empty until the last 14 days.}
     Me:
-      type: object
       x-optional: [draft_key]
       properties:
         name: {type: string}
@@ -63,24 +56,20 @@ components:
         now: {$ref: Timestamp}
         has_account: {type: boolean, description: False for a token or a demonstration link.}
         second_factor:
-          type: object
           x-optional: []
           properties: {required: {type: boolean}, totp: {type: boolean}, oidc: {type: boolean}}
         recovery:
-          type: object
           x-optional: []
           properties:
             codes_left: {type: integer}
             was_used: {type: boolean, description: This login began with a recovery code.}
         accounts:
-          type: object
           description: Whether this board shares its accounts with the other centres.
           x-optional: []
           properties:
             state: {type: string, enum: [replicated, no_key, key_refused, no_node]}
             text: {type: string}
     Label:
-      type: object
       x-optional: [emphasis]
       properties:
         fr: {type: string}

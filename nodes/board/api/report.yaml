@@ -1,8 +1,8 @@
+x-tags: [Exams]
 paths:
   /exams/{name}/report.pdf:
     get:
       operationId: getReportPdf
-      tags: [Exams]
       summary: Returns one version of an open or closed exam's report as a PDF
       description: >-
         It needs the right to see the exam's patient data, and the audit trail records the access. A version that was
@@ -11,7 +11,6 @@ paths:
       parameters:
         - {$ref: exam}
         - name: version
-          in: query
           description: 0 is the preliminary report. The default is the newest version, else the preliminary report.
           schema: {type: integer, minimum: 0, example: 1}
         - {$ref: reason}

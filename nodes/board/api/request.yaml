@@ -1,9 +1,9 @@
+x-tags: [Exams]
 paths:
   /requests:
     post:
       operationId: requestExam
       x-body-bytes: 262144
-      tags: [Exams]
       summary: Requests an exam
       description: >-
         The patient and the side are read by the same rules as in a hospital's HL7 order. A form that repeats the
@@ -17,11 +17,9 @@ paths:
   /birth-date:
     post:
       operationId: readBirthDate
-      tags: [Exams]
       summary: Reads a typed birth date
       description: As `POST /requests` reads `patient.birth_date`, so that a form can show the result first.
       x-body:
-        type: object
         required: [text]
         properties:
           text: {type: string, example: 3/4/59}
@@ -29,20 +27,17 @@ paths:
 components:
   schemas:
     BirthDate:
-      type: object
       required: [birth_date]
       properties:
         birth_date: {type: string, description: "As an order stores it: YYYYMMDD, a year, or the words that were typed."}
         years: {type: integer, description: The patient's age. Absent for words.}
     ExamForm:
-      type: object
       required: [modality]
       properties:
         establishment: {type: string, description: The hospital's name in the directory. Its own staff may omit it.}
         order: {type: string, description: "The hospital's order number, if there is one."}
         id: {type: string, description: "Without `order`: any text of yours, which makes a repeated request harmless."}
         patient:
-          type: object
           properties:
             name: {type: string}
             given: {type: string}

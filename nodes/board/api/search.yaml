@@ -1,8 +1,8 @@
+x-tags: [Exams]
 paths:
   /search:
     post:
       operationId: searchExams
-      tags: [Exams]
       summary: Finds open and closed exams that meet all criteria
       x-body: {$ref: SearchCriteria}
       x-reply: {$ref: SearchResults}
@@ -10,14 +10,12 @@ paths:
   /reason:
     post:
       operationId: checkReason
-      tags: [Exams]
       summary: Answers 400 if the nodes would not take this text as a reason for access
-      x-body: {type: object, x-optional: [], properties: {reason: {type: string, example: AVC}}}
-      x-reply: {type: object, properties: {}}
+      x-body: {x-optional: [], properties: {reason: {type: string, example: AVC}}}
+      x-reply: {properties: {}}
 components:
   schemas:
     SearchCriteria:
-      type: object
       properties:
         text:
           type: string

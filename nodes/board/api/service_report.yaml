@@ -1,13 +1,13 @@
+x-tags: [Service]
 paths:
   /service-report:
     get:
       operationId: getServiceReport
-      tags: [Service]
       summary: A hospital's monthly service report, ready to be laid out
       description: >-
         Volume, turnaround against targets, critical results and incidents of the exams received in one of the
         hospital's local months. For those who may see that hospital's statistics.
-      parameters:
+      parameters: &report
         - {$ref: report_hospital}
         - {$ref: report_month}
         - {$ref: report_language}
@@ -15,12 +15,8 @@ paths:
   /service-report.xlsx:
     get:
       operationId: getServiceReportWorkbook
-      tags: [Service]
       summary: The same report as a workbook
-      parameters:
-        - {$ref: report_hospital}
-        - {$ref: report_month}
-        - {$ref: report_language}
+      parameters: *report
       responses:
         "200":
           description: One worksheet.
@@ -36,20 +32,17 @@ components:
   parameters:
     report_hospital:
       name: hospital
-      in: query
       required: true
       description: Its name in the directory.
       schema: {type: string, maxLength: 200}
       example: ch-gap
     report_month:
       name: month
-      in: query
       description: The default is the last month that has ended at the hospital.
       schema: {type: string, pattern: '^\d{4}-\d{2}$'}
       example: "2026-03"
     report_language:
       name: language
-      in: query
       description: Of the report's texts.
       schema: {type: string, enum: [fr, en], default: fr}
       example: en

@@ -1,12 +1,11 @@
+x-tags: [Service]
 paths:
   /status:
     get:
       operationId: getStatus
-      tags: [Service]
       summary: The centres, the waiting room by urgency, and the duty head
       parameters:
         - name: room
-          in: query
           description: "`local`: the counts of the local room of a centre that works alone."
           schema: {type: string, enum: [shared, local]}
       x-errors: [409]
@@ -14,9 +13,8 @@ paths:
   /figures:
     get:
       operationId: getFigures
-      tags: [Service]
       summary: Counts and delays of an area's exams that are in the waiting room
       parameters:
-        - {name: of, in: query, description: "An area's name or id. Default: all.", schema: {type: string}}
+        - {name: of, description: "An area's name or id. Default: all.", schema: {type: string}}
       x-reply: {$ref: Figures}
       x-errors: [404]

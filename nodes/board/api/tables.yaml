@@ -1,9 +1,9 @@
+x-tags: [Administration]
 paths:
   /imports/preview:
     post:
       operationId: previewImport
       x-body-bytes: 1048576
-      tags: [Administration]
       summary: Reads spreadsheets, and returns all errors or all changes; it changes nothing
       description: >-
         An administrator imports into the directory or the roster, a duty head into the roster, and a site lead into their own
@@ -14,7 +14,6 @@ paths:
     post:
       operationId: applyImport
       x-body-bytes: 1048576
-      tags: [Administration]
       summary: Applies all changes of a preview, or none
       description: >-
         Send the preview's request again, with its `version`. 409: the directory or the roster has changed since, and nothing
@@ -23,8 +22,7 @@ paths:
       x-body:
         allOf:
           - {$ref: ImportRequest}
-          - type: object
-            x-optional: []
+          - x-optional: []
             properties:
               version: {type: integer}
       x-reply: {$ref: CommandReply}
@@ -32,7 +30,6 @@ paths:
   /exports/{name}:
     get:
       operationId: getExport
-      tags: [Administration]
       summary: Returns people, hospitals or shifts as a spreadsheet, or the user's own shifts as iCalendar
       description: >-
         For the roles that may read the directory. Only an administrator gets the files with people, which is recorded.
@@ -45,7 +42,6 @@ paths:
             type: string
             enum: [directory.xlsx, people.csv, hospitals.csv, roster.xlsx, roster.csv, my-shifts.ics]
         - name: language
-          in: query
           description: Of headings and values. The default is the request's language.
           schema: {type: string, enum: [fr, en], example: fr}
       responses:
@@ -62,7 +58,6 @@ paths:
 components:
   schemas:
     ImportRequest:
-      type: object
       x-optional: [only_add, discard_swaps, from, to, all_centres, rename, sites, blocks, allow_removals]
       properties:
         into: {type: string, enum: [directory, roster]}
@@ -94,7 +89,6 @@ components:
         allow_removals: {type: boolean, description: Consent to the preview's `removals_to_confirm`.}
         rename: {type: boolean, description: Let a known RPPS or FINESS number get a wholly different name.}
     ImportFile:
-      type: object
       x-optional: []
       properties:
         name: {type: string, description: For messages. The content decides between CSV and XLSX.}

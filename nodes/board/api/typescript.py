@@ -1,8 +1,7 @@
 """Writes the schemas of an OpenAPI document as TypeScript types."""
 import json
-from typing import Any
 
-Json = dict[str, Any]
+from protocol_schemas import Json
 
 SCALARS = {"string": "string", "integer": "number", "number": "number", "boolean": "boolean"}
 

@@ -7,7 +7,7 @@ import {useState, type ReactNode} from 'react';
 import {tr} from '../common/labels';
 import {call, Refused} from '../common/link';
 import type {Json} from '../common/types';
-import {Field, submitting, Trouble, useAction} from '../design/controls';
+import {Button, Field, submitting, Trouble, useAction} from '../design/controls';
 
 /**
  * A request that is part of a login. It names no person, because the page may still act for the
@@ -32,9 +32,7 @@ export function Form({label, onSubmit, actions, children}: FormProps) {
       {children}
       <Trouble text={state.text} />
       <div className="actions">
-        <button className="button main" type="submit" disabled={state.isBusy}>
-          {label}
-        </button>
+        <Button label={label} kind="main" disabled={state.isBusy} />
         {actions}
       </div>
     </form>

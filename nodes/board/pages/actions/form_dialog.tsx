@@ -128,13 +128,7 @@ function OpenForm({draft, ...props}: FormDialogProps & {draft?: FormDraft}) {
     </button>
   );
   return (
-    <Dialog
-      title={props.title}
-      exam={props.exam}
-      region={props.region}
-      isWide={props.isWide}
-      actions={confirm}
-      onClose={props.onClose}>
+    <Dialog {...props} actions={confirm}>
       <form
         id={id}
         onSubmit={submit}

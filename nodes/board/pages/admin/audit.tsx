@@ -219,9 +219,7 @@ function AuditForm({filters, directory, ownHospital, onSearch}: AuditFormProps) 
         isOn={!!typed.stated}
         onChange={(isOn) => setTyped({...typed, stated: isOn ? '1' : ''})}
       />
-      <button type="submit" className="button main">
-        {tr('admin_search')}
-      </button>
+      <Button label={tr('admin_search')} kind="main" />
     </form>
   );
 }

@@ -3,6 +3,8 @@
 
 import {useEffect, useMemo, useSyncExternalStore} from 'react';
 
+import {onWindow} from './signal';
+
 export type Query = Record<string, string>;
 
 export interface Address {
@@ -36,10 +38,7 @@ export function examHref(exam: string) {
   return href('exam', exam);
 }
 
-function subscribe(onChange: () => void) {
-  addEventListener('hashchange', onChange);
-  return () => removeEventListener('hashchange', onChange);
-}
+const subscribe = (onChange: () => void) => onWindow(['hashchange'], onChange);
 
 export function useAddress() {
   const hash = useSyncExternalStore(subscribe, () => location.hash);

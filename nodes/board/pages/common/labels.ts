@@ -187,6 +187,11 @@ export function switchLanguage() {
   document.documentElement.lang = pageLanguage;
 }
 
+export function reloadInOtherLanguage() {
+  switchLanguage();
+  location.reload();
+}
+
 /** @param about fills {0}, {1}... */
 export function tr(key: string, ...about: (string | number)[]) {
   const word = words[key];

@@ -12,7 +12,8 @@ import {Icon, type IconName} from './icons';
 
 interface ButtonProps {
   label: string;
-  onClick: () => void;
+  /** Without it, the button submits its form. */
+  onClick?: () => void;
   /** Its keyboard shortcut. */
   hint?: string;
   kind?: 'main' | 'danger' | 'plain' | 'quiet';
@@ -29,7 +30,7 @@ export function Button(props: ButtonProps) {
   const {label, hint, icon, isIconOnly, kind = 'plain'} = props;
   return (
     <button
-      type="button"
+      type={props.onClick ? 'button' : 'submit'}
       className={classes('button', kind, isIconOnly && 'icon-only', props.isSmall && 'small')}
       onClick={props.onClick}
       disabled={props.disabled}

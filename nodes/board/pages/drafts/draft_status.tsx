@@ -2,6 +2,7 @@
 
 import {tr} from '../common/labels';
 import {Button} from '../design/controls';
+import {joined} from '../worklist/text';
 import {valueOf, type Version} from './draft_versions';
 import type {DraftHandle} from './drafts';
 
@@ -40,11 +41,7 @@ export function DraftStatus<T>({draft, describe}: DraftStatusProps<T>) {
 
 function describeForm(value: unknown): string {
   if (!value || typeof value !== 'object') return typeof value === 'string' ? value : '';
-  return Object.entries(value)
-    .filter(([key]) => key !== 'id')
-    .map(([, member]) => describeForm(member))
-    .filter(Boolean)
-    .join(' · ');
+  return joined(...Object.entries(value).map(([key, member]) => key !== 'id' && describeForm(member)));
 }
 
 function OtherVersion<T>({draft, version, describe}: DraftStatusProps<T> & {version: Version}) {

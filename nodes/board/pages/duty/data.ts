@@ -7,7 +7,7 @@ import type {Incidents, ReaderList, ReadersByFilter, Roster, Status, Why} from '
 import {call, type Link} from '../common/link';
 import {useDirectory, usePolling, useReply, useTicks} from '../common/queries';
 import type {Event, Exam, Me, Row} from '../common/types';
-import {isFinished, useExamList, useExamsIn, type ExamList} from '../exam/lists';
+import {isFinished, useExamList, type ExamList} from '../exam/lists';
 import {worksAlone} from '../local/mode';
 import {useLocalRoom} from '../local/stored_changes';
 import {isLive} from '../shell/outage';
@@ -82,8 +82,8 @@ export function useDutyData(link: Link, me: Me): DutyData {
   const tasks = useExamList(link, 'tasks');
   // A late report may stand beside a signed one, too.
   const isOfReport = (event: Event) => reportEvents.includes(event.kind);
-  const signed = useExamsIn(link, 'VALIDATED', isOfReport);
-  const delivered = useExamsIn(link, 'DELIVERED', isOfReport);
+  const signed = useExamList(link, 'VALIDATED', isOfReport);
+  const delivered = useExamList(link, 'DELIVERED', isOfReport);
   // Support may not subscribe to events, which carry patient data, so its screen polls.
   const reloads = link.role === 'support' ? [reloadReaders, reloadIncidents, room.reload, tasks.reload] : [];
   usePolling(() => reloads.forEach((reload) => reload()), supportPollMs);

@@ -59,7 +59,7 @@ interface ExamDialogProps {
   children?: ReactNode;
 }
 
-export function ExamDialog({number, link, onClose, revision, reason, isReadOnly, children}: ExamDialogProps) {
+export function ExamDialog({number, link, onClose, reason, children, ...view}: ExamDialogProps) {
   const access = useExamAccess(link, number, reason);
   const {exam, refusal} = access;
   if (access.needsReason) {
@@ -76,13 +76,7 @@ export function ExamDialog({number, link, onClose, revision, reason, isReadOnly,
       isWide
       actions={children}>
       {exam && (
-        <ExamView
-          key={number}
-          exam={exam}
-          access={access}
-          link={link}
-          revision={revision}
-          isReadOnly={isReadOnly}>
+        <ExamView key={number} exam={exam} access={access} link={link} {...view}>
           <a className="button quiet" href={examHref(number)} onClick={onClose}>
             <Icon name="expand" />
             {tr('exam_open_page')}

@@ -12,6 +12,7 @@ import {useDirectory} from '../common/queries';
 import {moment} from '../common/time';
 import type {Card, Directory, Exam, Note, Sealed} from '../common/types';
 import {Badge, Line} from '../design/layout';
+import {joined} from '../worklist/text';
 import {Urgency} from './context';
 import {describeFinding} from './findings';
 import {Changes, OrderItems, OrderSummary, OtherInformation} from './order';
@@ -34,7 +35,7 @@ function sideText({side}: {side?: string}) {
 
 /** "Scanner du genou · côté GAUCHE". */
 export function examText(exam: {name?: string; side?: string}) {
-  return [exam.name, sideText(exam)].filter(Boolean).join(' · ');
+  return joined(exam.name, sideText(exam));
 }
 
 /** The protocol's name, or its code if the directory has none. */
@@ -44,7 +45,7 @@ export function protocolText(code: string | undefined, directory: Directory | nu
 
 /** The patient in one line, for a list or a dialog. */
 export function patientLine({sealed, establishment}: Pick<Card, 'sealed' | 'establishment'>) {
-  return [patientName(sealed), patientAge(sealed), placeName(establishment)].filter(Boolean).join(' · ');
+  return joined(patientName(sealed), patientAge(sealed), placeName(establishment));
 }
 
 export function Side({exam}: {exam: {side?: string}}) {
@@ -113,14 +114,12 @@ export function NoteLines({notes, event, label}: {notes?: Note[]; event: string;
 /** @param props hasName false under a banner, which has the name and the patient number */
 function Patient({sealed, hasName}: {sealed?: Sealed; hasName: boolean}) {
   const who = sealed?.patient ?? {};
-  const numbers = [
+  const numbers = joined(
     hasName && who.number && 'IPP ' + who.number,
     who.ins && 'INS ' + who.ins,
     who.visit && tr('exam_visit', who.visit),
     who.former_numbers && tr('exam_former', who.former_numbers.join(', ')),
-  ]
-    .filter(Boolean)
-    .join(' · ');
+  );
   return (
     <Line label={tr('patient')}>
       {hasName && (

@@ -6,8 +6,10 @@ import {useKeys} from '../common/keys';
 import {addTexts, modalityText, tr, trCount} from '../common/labels';
 import {useDirectory} from '../common/queries';
 import type {Exam} from '../common/types';
+import {LinkButton} from '../design/controls';
 import {Icon} from '../design/icons';
 import {Badge, type Tone} from '../design/layout';
+import {joined} from '../worklist/text';
 import {compactTimeText, viewerUrl} from './viewer';
 
 addTexts({
@@ -66,7 +68,7 @@ export function OpenImages({exam, hint, label = tr('open_images'), isSmall, onOp
 const studyTones: Record<string, Tone> = {growing: 'info', quiet: 'good', gone: 'bad'};
 
 const studyTitle = (study: {modality?: string; description?: string}) =>
-  [modalityText(study.modality), study.description].filter(Boolean).join(' · ') || tr('exam');
+  joined(modalityText(study.modality), study.description) || tr('exam');
 
 /** What a reader needs to find the images in their own console. */
 function References({exam}: {exam: Exam}) {
@@ -90,19 +92,13 @@ export function Studies({exam, isStalled}: {exam: Exam; isStalled?: boolean}) {
   const accessions = exam.accessions.map((one) => tr('images_accession', one));
   return (
     <div data-region="studies">
-      <p>
-        {[exam.images ? trCount('images_count', exam.images) : tr('images_none'), ...accessions].join(' · ')}
-      </p>
+      <p>{joined(exam.images ? trCount('images_count', exam.images) : tr('images_none'), ...accessions)}</p>
       <ul className="studies">
         {exam.linked_studies?.map((study) => (
           <li key={study.study}>
             <span>
               {studyTitle(study)}
-              <small>
-                {[compactTimeText(study.date), trCount('images_count', study.images)]
-                  .filter(Boolean)
-                  .join(' · ')}
-              </small>
+              <small>{joined(compactTimeText(study.date), trCount('images_count', study.images))}</small>
             </span>
             {!isStalled && <Badge tone={studyTones[study.state]}>{tr('images_' + study.state)}</Badge>}
           </li>
@@ -121,11 +117,7 @@ export function PacsPriors({exam}: {exam: Exam}) {
   const viewerLink = (studies: string[]) => {
     const url = viewerUrl(template, {studies});
     return (
-      url && (
-        <a className="button small" href={url} target="_blank" rel="noreferrer">
-          {tr('view')}
-        </a>
-      )
+      url && <LinkButton className="small" href={url} target="_blank" rel="noreferrer" label={tr('view')} />
     );
   };
   return (

@@ -108,8 +108,3 @@ export function CutNote({lists}: {lists: ExamList[]}) {
     </p>
   );
 }
-
-/** The exams in one state. */
-export function useExamsIn(link: Link, state: ExamState, concerns?: (event: Event) => boolean) {
-  return useExamList(link, state, concerns);
-}

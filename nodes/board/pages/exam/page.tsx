@@ -6,7 +6,7 @@ import {href} from '../common/address';
 import {tr} from '../common/labels';
 import type {Link} from '../common/link';
 import type {SectionProps} from '../common/screen';
-import {Button} from '../design/controls';
+import {Button, LinkButton} from '../design/controls';
 import {Empty} from '../design/layout';
 import {DutyActions} from '../duty/exam_actions';
 import {AskReason} from './dialog';
@@ -42,9 +42,7 @@ function OneExam({number, link}: {number: string; link: Link}) {
   return (
     <ExamView exam={exam} access={access} link={link} actions={<DutyActions exam={exam} />}>
       {actingRoles.includes(link.role) && !!exam.actions?.length && (
-        <a className="button main" href={href(link.role, exam.exam)}>
-          {tr('exam_act')}
-        </a>
+        <LinkButton className="main" href={href(link.role, exam.exam)} label={tr('exam_act')} />
       )}
       {history.length > 1 && (
         <Button label={tr('back')} icon="left" kind="quiet" onClick={() => history.back()} />

@@ -82,9 +82,9 @@ interface ExamViewProps {
   actions?: ReactNode;
 }
 
-export function ExamView({exam, access, link, revision, isReadOnly, children, actions}: ExamViewProps) {
+export function ExamView({exam, access, link, children, actions, ...mode}: ExamViewProps) {
   const {again, reason} = access;
-  const shown = isReadOnly ? {...exam, actions: []} : exam;
+  const shown = mode.isReadOnly ? {...exam, actions: []} : exam;
   return (
     <div className="exam-view">
       <PatientBanner exam={exam}>
@@ -92,7 +92,7 @@ export function ExamView({exam, access, link, revision, isReadOnly, children, ac
         <OpenImages exam={exam} />
         {children}
       </PatientBanner>
-      {(isReadOnly || exam.archived) && exam.received_at && <ReadOnlyNotice exam={exam} />}
+      {(mode.isReadOnly || exam.archived) && exam.received_at && <ReadOnlyNotice exam={exam} />}
       <CutNotes exam={exam} link={link} />
       <Standing exam={exam} />
       {actions}
@@ -100,14 +100,7 @@ export function ExamView({exam, access, link, revision, isReadOnly, children, ac
         <div className="exam-main">
           <Question exam={exam} />
           <AckChange exam={shown} link={link} onDone={again} />
-          <Reports
-            exam={shown}
-            link={link}
-            revision={revision}
-            reason={reason}
-            isReadOnly={isReadOnly}
-            onDone={again}
-          />
+          <Reports exam={shown} link={link} reason={reason} onDone={again} {...mode} />
           <Opinions exam={exam} />
           <div className="part">
             <h2>{tr('exam_request', exam.exam)}</h2>

@@ -135,9 +135,11 @@ function Question({link, need: {exam, isNoted}, children}: BodyProps) {
       <p className="hospital-question">{exam.open_question}</p>
       <div className="hospital-answer">
         <Field label={tr('hospital_answer')} value={draft.value} onChange={draft.set} purpose="answer" />
-        <button type="submit" className="button main" disabled={!text || state.isBusy || exam.isBeforeCut}>
-          {tr('hospital_answer_send')}
-        </button>
+        <Button
+          label={tr('hospital_answer_send')}
+          kind="main"
+          disabled={!text || state.isBusy || exam.isBeforeCut}
+        />
         {children}
       </div>
       <div className="hospital-answer-state">

@@ -289,9 +289,7 @@ export function RequestForm({hospital, exams, known, onSent, onClose}: RequestFo
         </div>
       </div>
       <div className="actions hospital-send">
-        <button type="submit" className="button main" disabled={state.isBusy}>
-          {tr('hospital_send')}
-        </button>
+        <Button label={tr('hospital_send')} kind="main" disabled={state.isBusy} />
         <button type="button" className="button" onClick={onClose}>
           {tr('hospital_later')}
           <kbd aria-hidden>ESC</kbd>

@@ -5,7 +5,7 @@ import {useEffect} from 'react';
 
 import type {Link} from '../common/link';
 import {Signal, useSignal} from '../common/signal';
-import {useExamsIn} from '../exam/lists';
+import {useExamList} from '../exam/lists';
 
 let count = 0;
 const changed = new Signal();
@@ -17,7 +17,7 @@ function setCount(value: number) {
 
 /** @param link a regulator's */
 export function useRequestCounting(link: Link) {
-  const {matching, rows} = useExamsIn(link, 'REQUESTED');
+  const {matching, rows} = useExamList(link, 'REQUESTED');
   const length = matching || rows.length;
   useEffect(() => {
     setCount(length);

@@ -12,7 +12,7 @@ import {durationText, moment} from '../common/time';
 import type {Me} from '../common/types';
 import {Button} from '../design/controls';
 import {Empty, Panel, Stat} from '../design/layout';
-import {Table, type Column} from '../design/table';
+import {numeric, Table, type Column} from '../design/table';
 import {Urgency} from '../exam/context';
 import {examText} from '../exam/facts';
 import {ReportPdfButtons} from '../exam/pdf';
@@ -73,11 +73,7 @@ function columns(onShow: Show): Column<SearchRow>[] {
       ),
     },
     {title: tr('field_urgency'), from: 'laptop', cell: (row) => <Urgency value={row.urgency} />},
-    {
-      title: tr('history_signed'),
-      isNumeric: true,
-      cell: (row) => moment(row.signed_at) || tr('state_' + row.state),
-    },
+    numeric(tr('history_signed'), (row) => moment(row.signed_at) || tr('state_' + row.state)),
     {
       title: tr('history_report'),
       from: 'tablet',

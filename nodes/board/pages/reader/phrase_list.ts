@@ -1,6 +1,6 @@
 // Changes to a reader's list of personal phrases and templates. The board checks the result.
 
-import type {PersonalTemplate, Phrase, Phrases} from '../common/api_types';
+import type {Phrases} from '../common/api_types';
 import {protocolFamily} from './normal_reports';
 
 export type EntryKind = 'phrases' | 'templates';
@@ -31,12 +31,8 @@ function phrasesOf(entries: Entry[]): Phrases {
   const sorted = (kind: EntryKind) =>
     entries.filter((one) => one.kind === kind).sort((a, b) => a.name.localeCompare(b.name, 'fr'));
   return {
-    phrases: sorted('phrases').map(({name, text}): Phrase => ({abbreviation: name, text})),
-    templates: sorted('templates').map(({name, protocol, text}): PersonalTemplate => ({
-      name,
-      protocol,
-      text,
-    })),
+    phrases: sorted('phrases').map(({name, text}) => ({abbreviation: name, text})),
+    templates: sorted('templates').map(({name, protocol, text}) => ({name, protocol, text})),
   };
 }
 
@@ -58,12 +54,8 @@ export function withImported(all: Phrases, imported: Phrases) {
 export function parseExport(json: string): Phrases | null {
   try {
     const entries = entriesOf(JSON.parse(json));
-    if (
-      !entries.every(({name, protocol, text}) =>
-        [name, protocol, text].every((one) => typeof one === 'string'),
-      )
-    )
-      return null;
+    const texts = entries.flatMap(({name, protocol, text}) => [name, protocol, text]);
+    if (texts.some((one) => typeof one !== 'string')) return null;
     // A text area has no carriage returns, and the editor counts positions in its text.
     return phrasesOf(entries.map((one) => ({...one, text: one.text.replace(/\r\n?/g, '\n')})));
   } catch {

@@ -7,6 +7,7 @@ import type {Phrases, StoredPhrases} from '../common/api_types';
 import {addTexts, tr} from '../common/labels';
 import {call, Refused, type Link} from '../common/link';
 import {useDirectory, useReply} from '../common/queries';
+import {onWindow} from '../common/signal';
 import {Button, Dialog, Field, Trouble, useAction} from '../design/controls';
 import {protocolText} from '../exam/facts';
 import {normalReportFor} from './normal_reports';
@@ -68,10 +69,7 @@ export type PhraseStore = ReturnType<typeof usePhrases>;
 export function usePhrases(link: Link) {
   const [loaded, again] = useReply<StoredPhrases>(link, 'phrases', () => false);
   const [saved, setSaved] = useState<StoredPhrases | null>(null);
-  useEffect(() => {
-    addEventListener('focus', again); // the user may come from another tab
-    return () => removeEventListener('focus', again);
-  }, [again]);
+  useEffect(() => onWindow(['focus'], again), [again]); // the user may come from another tab
   /** Applies the change to the newest list, so that it keeps what another tab has stored. */
   const change = async (changed: (all: Phrases) => Phrases) => {
     const newest = await call<StoredPhrases>('phrases');
@@ -98,6 +96,7 @@ function EntryDialog({entry, store, onClose}: EntryDialogProps) {
     setForm({...form, ...changes});
     setAsked('');
   };
+  const bound = (key: keyof Entry) => ({value: form[key], onChange: (typed: string) => set({[key]: typed})});
   const save = (after: Entry | null) =>
     run(() => store.change((all) => withEntry(all, entry.name ? entry : null, after)).then(onClose));
   const chosen = protocols.find((one) => one.code === protocol);
@@ -128,25 +127,18 @@ function EntryDialog({entry, store, onClose}: EntryDialogProps) {
       onClose={() => (form === entry ? onClose() : setAsked('abandon'))}
       actions={actions}>
       <div className="fields">
-        <Field
-          label={tr(`phrases_${kind}_name`)}
-          value={name}
-          onChange={(typed) => set({name: typed})}
-          isFirst
-        />
+        <Field label={tr(`phrases_${kind}_name`)} {...bound('name')} isFirst />
         {kind === 'templates' && (
           <Field
             label={tr('field_protocol')}
-            value={protocol}
-            onChange={(code) => set({protocol: code})}
+            {...bound('protocol')}
             options={[['', tr('phrases_any_protocol')], ...options]}
           />
         )}
       </div>
       <Field
         label={tr('field_text')}
-        value={text}
-        onChange={(typed) => set({text: typed})}
+        {...bound('text')}
         hint={tr('phrases_text_how')}
         isLong
         rows={kind === 'templates' ? 12 : 4}
@@ -207,7 +199,7 @@ export function PhrasesDialog({store, protocol = '', onInsert, onClose}: Phrases
             <li key={entry.name}>
               <span>
                 <b>{entry.name}</b> <span className="soft">{protocolText(entry.protocol, directory)}</span>
-                <small>{entry.text}</small>
+                <small className="ellipsis">{entry.text}</small>
               </span>
               {onInsert && <Button label={tr('phrases_insert')} isSmall onClick={() => onInsert(entry)} />}
               <Button label={tr('phrases_edit')} kind="quiet" isSmall onClick={() => setEdited(entry)} />

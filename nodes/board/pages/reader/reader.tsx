@@ -11,10 +11,12 @@ import {tr} from '../common/labels';
 import type {Link} from '../common/link';
 import {useMessages} from '../common/queries';
 import type {ScreenProps} from '../common/screen';
+import {onWindow} from '../common/signal';
 import type {Event} from '../common/types';
 import {useIsVisible} from '../common/visibility';
 import {Button, Dialog} from '../design/controls';
 import {announce, Notices, withdraw} from '../design/notices';
+import {useConfirmation} from '../worklist/confirmation';
 import {
   announcementOf,
   assignmentAfter,
@@ -31,31 +33,13 @@ import {Reading, type Opened} from './reading';
 
 const confirmationMs = 60_000;
 
-/** The outcome of the user's last action. It needs no reply, and goes after a minute. */
-function useConfirmation() {
-  const [shown, setShown] = useState({text: ''});
-  useEffect(() => {
-    const timer = shown.text ? setTimeout(() => setShown({text: ''}), confirmationMs) : undefined;
-    return () => clearTimeout(timer);
-  }, [shown]);
-  const line = (
-    <p className="last-action" role="status">
-      {shown.text}
-    </p>
-  );
-  return [line, (text: string) => setShown({text})] as const;
-}
-
 /** An alarm for something that needs no answer: the next key or click ends it. */
 function useAlarmUntilTouched(): (title: string, sound: string) => void {
   const [alarm, setAlarm] = useState({title: '', sound: ''});
   useAlarm(alarm.title, alarm.sound);
   useEffect(() => {
     if (!alarm.title) return undefined;
-    const end = () => setAlarm({title: '', sound: ''});
-    const kinds = ['keydown', 'click'];
-    kinds.forEach((kind) => addEventListener(kind, end));
-    return () => kinds.forEach((kind) => removeEventListener(kind, end));
+    return onWindow(['keydown', 'click'], () => setAlarm({title: '', sound: ''}));
   }, [alarm]);
   // A single chime does not replace an alarm that repeats.
   return (title, sound) => setAlarm((before) => (before.title && sound === 'once' ? before : {title, sound}));
@@ -98,7 +82,12 @@ function useRoom(link: Link, onEvent: (event: Event, before: Assignment | null) 
 
 export function Reader({me, link}: ScreenProps) {
   const phrases = usePhrases(link);
-  const [confirmation, confirm] = useConfirmation();
+  const [outcome, confirm] = useConfirmation(confirmationMs);
+  const confirmation = (
+    <p className="last-action" role="status">
+      {outcome}
+    </p>
+  );
   const raise = useAlarmUntilTouched();
   const [opened, setOpened] = useState<Opened | null>(null);
   const [shown, setShown] = useState({exam: '', purpose: ''});

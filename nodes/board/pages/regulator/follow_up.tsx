@@ -12,7 +12,7 @@ import {Button, Trouble, useAction} from '../design/controls';
 import {Badge, Panel} from '../design/layout';
 import {useNotices} from '../design/notices';
 import {TaskReason} from '../exam/brief';
-import {countOf, CutNote, useExamsIn, type ExamList} from '../exam/lists';
+import {countOf, CutNote, useExamList, type ExamList} from '../exam/lists';
 import {UnreadBadge} from '../messages/thread';
 import {
   column,
@@ -206,7 +206,7 @@ interface FollowUpProps {
 export function FollowUp({screen, requests, open, todos, unread, onTasksChanged, onCall}: FollowUpProps) {
   useTicks(5000);
   const {link} = screen;
-  const refused = useExamsIn(link, 'REFUSED');
+  const refused = useExamList(link, 'REFUSED');
   const {rows, reload} = open;
   usePolling(reload, reloadMs);
   usePolling(onTasksChanged, reloadMs);

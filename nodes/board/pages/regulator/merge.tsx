@@ -139,9 +139,7 @@ function MergeDialog({screen, exam, onDone}: MergeProps) {
               list={authorities}
             />
           </div>
-          <button className="button" type="submit" disabled={!order.trim() || state.isBusy}>
-            {tr('reg_join')}
-          </button>
+          <Button label={tr('reg_join')} disabled={!order.trim() || state.isBusy} />
         </form>
       )}
       <Trouble text={state.text} />

@@ -160,9 +160,7 @@ function FindExamDialog({screen, study}: {screen: Screen; study: UnmatchedStudy}
       </p>
       <form className="reg-study-search" role="search" onSubmit={submit}>
         <Field label={tr('reg_study_search')} value={text} onChange={setText} type="search" isFirst />
-        <button type="submit" className="button" disabled={state.isBusy}>
-          {tr('reg_study_search_go')}
-        </button>
+        <Button label={tr('reg_study_search_go')} disabled={state.isBusy} />
       </form>
       <Trouble text={state.text} />
       {rows.map((row) => (

@@ -98,9 +98,7 @@ export function FilterBar({filters, onChange, seesPatients, choosesHospital}: Fi
             onChange={({target: {value: text}}) => (text ? setDraft : apply)({...draft, text})}
           />
         </label>
-        <button type="submit" className="button main">
-          {tr('search')}
-        </button>
+        <Button label={tr('search')} kind="main" />
         <span className="filter-toggle">
           <Button
             label={tr('search_filters') + (count ? ` (${count})` : '')}

@@ -6,7 +6,7 @@ import {AccountBanners, AccountDialog} from '../account/account';
 import {href} from '../common/address';
 import {notificationPermission} from '../common/alarms';
 import {keySettings, knownKeys} from '../common/keys';
-import {addTexts, language, placeName, switchLanguage, tr} from '../common/labels';
+import {addTexts, language, placeName, reloadInOtherLanguage, tr} from '../common/labels';
 import {call, type Link} from '../common/link';
 import {useTicks} from '../common/queries';
 import {clock} from '../common/time';
@@ -36,10 +36,6 @@ function Menu({isReader, onClose, onAccount}: MenuProps) {
     setIsSingle(!isSingle);
   };
   const [state, run] = useAction();
-  const otherLanguage = () => {
-    switchLanguage();
-    location.reload();
-  };
   const lock = () => {
     call('lock', {})
       .then(() => call('me'))
@@ -52,7 +48,7 @@ function Menu({isReader, onClose, onAccount}: MenuProps) {
         <Button label={tr('lock')} onClick={lock} />
         {onAccount && <Button label={tr('account')} onClick={onAccount} />}
         {isReader && <LinkButton label={tr('menu_my_shifts')} href={shifts} download />}
-        <Button label={tr('language')} onClick={otherLanguage} />
+        <Button label={tr('language')} onClick={reloadInOtherLanguage} />
         <Button label={tr('log_out')} onClick={() => run(logOut)} />
       </div>
       <details>

@@ -9,7 +9,7 @@ import './labels';
 import {useEffect, useState} from 'react';
 
 import {setScreenTitle} from '../common/alarms';
-import {switchLanguage, tr} from '../common/labels';
+import {reloadInOtherLanguage, tr} from '../common/labels';
 import {Button} from '../design/controls';
 import {Empty} from '../design/layout';
 import {FederationView} from '../federation/federation';
@@ -85,10 +85,6 @@ export function StartPage({secret}: {secret: string}) {
     );
   }
   const isOpen = !!demonstration.links.reader;
-  const otherLanguage = () => {
-    switchLanguage();
-    location.reload();
-  };
   return (
     <main className="start">
       <div>
@@ -98,7 +94,7 @@ export function StartPage({secret}: {secret: string}) {
             Vigie
           </h1>
           <span className="soft">{tr('start_title')}</span>
-          <Button kind="quiet" label={tr('language')} onClick={otherLanguage} />
+          <Button kind="quiet" label={tr('language')} onClick={reloadInOtherLanguage} />
         </header>
         <p className="start-summary">{tr('start_summary')}</p>
         <h2 aria-live="polite">{tr(isOpen ? 'start_choose' : 'start_wait')}</h2>

@@ -4,9 +4,7 @@ import {useEffect, useState} from 'react';
 
 import {Icon} from '../design/icons';
 
-const shownMs = 12000;
-
-export function useConfirmation(): [string, (text: string) => void] {
+export function useConfirmation(shownMs = 12000): [string, (text: string) => void] {
   // An object, so that the same text twice starts the timer again.
   const [shown, setShown] = useState({text: ''});
   useEffect(() => {
