@@ -39,7 +39,7 @@ class Chance {
   std::int64_t around(std::int64_t mean) { return between(0, mean) + between(0, mean); }
   template <class List>
   auto& one_of(List& all) {
-    return all[below(all.size())];
+    return all[below(std::size(all))];
   }
   /// A stream of its own: what one part of the world draws does not move the others.
   Chance fork() { return Chance(draw()); }

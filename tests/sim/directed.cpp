@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <string>
 
+#include "tests/sim/command_storm.hpp"
 #include "tests/sim/directed_rig.hpp"
 #include "tests/sim/town.hpp"
 #include "tests/sim/wrong_clocks.hpp"
@@ -173,6 +174,22 @@ Outcome wiped_majority(const Options& options) {
   return rig.finish({});
 }
 
+Outcome command_storm(const Options& options) {
+  Cluster cluster(options);  // for its trace and findings: it does not run
+  Outcome out;
+  out.storm = run_command_storm(cluster.world, cluster.findings, options.seed, 200);
+  for (std::size_t i = 0; i < out.storm.size(); ++i) {
+    const std::string name(safety_case_names[i]);
+    out.measured += (i == 0 ? "" : " ") + name + "=" + std::to_string(out.storm[i]);
+    if (out.storm[i] == 0 && !cluster.findings.any())
+      cluster.findings.add("floor", "never: " + name);
+  }
+  out.seed = options.seed;
+  out.hash = cluster.world.hash();
+  out.violations = cluster.findings.all();
+  return out;
+}
+
 }  // namespace
 
 const std::vector<DirectedRun>& directed_runs() {
@@ -200,6 +217,7 @@ const std::vector<DirectedRun>& directed_runs() {
       {"cold_start_clocks", wide, cold_start_clocks},
       {"corrected_clocks", wide, corrected_clocks},
       {"clock_alone", wide, clock_alone},
+      {"command_storm", {"lan"}, command_storm},
   };
   return runs;
 }

@@ -94,6 +94,8 @@ void Floors::add(const Outcome& r) {
   for (std::size_t i = 0; i < commands_.size(); ++i) commands_[i] += r.commands[i];
   for (std::size_t i = 0; i < done_.size(); ++i) done_[i] += r.done[i];
   for (std::size_t i = 0; i < local_.size(); ++i) local_[i] += r.local[i];
+  for (std::size_t i = 0; i < safety_.size(); ++i) safety_[i] += r.safety[i];
+  for (std::size_t i = 0; i < storm_.size(); ++i) storm_[i] += r.storm[i];
   runs_with_return_ += r.local_count(LocalCase::returned) > 0;
   guard_.add(r.guard);
   service_.add(r.service);
@@ -133,6 +135,11 @@ std::string Floors::table() const {
   for (std::size_t i = 0; i < local_.size(); ++i) {
     text += " " + std::string(local_case_names[i]) + "=" + std::to_string(local_[i]);
   }
+  text += "\nsafety (federation+storm):";
+  for (std::size_t i = 0; i < safety_.size(); ++i) {
+    text += " " + std::string(safety_case_names[i]) + "=" + std::to_string(safety_[i]) + "+" +
+            std::to_string(storm_[i]);
+  }
   text += "\nliveness: commits=" + std::to_string(service_.commits) +
           " relayed=" + std::to_string(service_.relayed) +
           " thin_line=" + std::to_string(service_.thin_line) +
@@ -163,6 +170,11 @@ std::vector<std::string> Floors::missing() const {
   for (std::size_t i = 0; i < local_.size(); ++i) {
     if (local_[i] == 0) all.push_back("local room: " + std::string(local_case_names[i]));
   }
+  for (std::size_t i = 0; i < safety_.size(); ++i) {
+    if (safety_[i] + storm_[i] == 0) all.push_back("safety: " + std::string(safety_case_names[i]));
+  }
+  if (safety_[static_cast<std::size_t>(SafetyCase::signature_reviewed)] == 0)
+    all.push_back("reviewed signature in a federation");
   if (guard_.handed_over == 0) all.push_back("duty handed over");
   if (guard_.followed == 0) all.push_back("duty taken by a deputy");
   if (guard_.raised == 0) all.push_back("exam raised by an engine");

@@ -26,6 +26,7 @@ class Floors {
   Records::Done done_{};
   GuardRules::Counts guard_;
   LocalRules::Counts local_{};
+  SafetyRules::Counts safety_{}, storm_{};
   std::uint64_t runs_with_return_ = 0;
   ServiceCheck::Counts service_;
   std::uint64_t installs_ = 0, blanks_ = 0, in_order_ = 0, by_deadline_ = 0;

@@ -23,7 +23,8 @@ Invariants::Invariants(World& world, Findings& findings, Records& records, int s
       exams_(findings, records),
       guard_(findings, exams_.board()),
       privacy_(world, findings),
-      local_(findings, records) {
+      local_(findings, records),
+      safety_(findings) {
   for (std::uint16_t i = 1; i <= sites; ++i) members_.push_back({{i}, i <= voters_of(sites), 0, 0});
 }
 
@@ -200,6 +201,7 @@ void Invariants::applied(SiteId site, const actors::Host& host, const AppliedBat
   if (ahead && log_.size() > before.value) local_.look_at_shared(host.room().state(), fresh);
   guard_.look(site, host.room().state());
   privacy_.look(site, host.room().state());
+  safety_.follow_shared(host);
   check_room(site, host);
 }
 
@@ -385,8 +387,16 @@ void Invariants::check_reports(SiteId site, const actors::Host& host,
       const Report& kept = open->reports[i];
       found = found || (kept.id == report && kept.kind != ReportKind::preliminary);
     }
+    // A held text gives way to the same text under another id.
+    const auto held = safety_.held_texts().find(report);
+    const bool was_held = held != safety_.held_texts().end();
+    if (!found && open && was_held) {
+      found = std::ranges::count(open->held_texts, held->second, &Report::text) > 0 ||
+              std::ranges::count(open->reports, held->second, &Report::text) > 0;
+    }
     if (!found && !open) {
-      found = is_archived(exam, journal, report) || privacy_.is_forgotten(exam, journal);
+      found = is_archived(exam, journal, was_held ? ReportId{} : report) ||
+              privacy_.is_forgotten(exam, journal);
     }
     if (!found && !is_just_closed(exam))
       findings_.add("I11", "an acknowledged report is lost", index, exam, site);

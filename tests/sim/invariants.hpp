@@ -1,4 +1,4 @@
-// The invariants of the catalogue (faults I1 to I22), each under its number, checked as the world
+// The invariants of the catalogue (faults I1 to I26), each under its number, checked as the world
 // runs: what an event changed, never all there is. Where one is checked:
 //
 //   I1   equal logs                        applied(): every entry against the first node's
@@ -27,6 +27,9 @@
 //   I20  no patient in logs                program: canaries in what was logged
 //   I21  erasure                           PrivacyRules
 //   I22  accounts                          PrivacyRules
+//   I24  supervised texts are reviewed     SafetyRules
+//   I25  a withdrawn report is replaced    SafetyRules
+//   I26  urgency of a blocking reading     SafetyRules
 #pragma once
 
 #include <array>
@@ -42,6 +45,7 @@
 #include "tests/sim/local_rules.hpp"
 #include "tests/sim/privacy_rules.hpp"
 #include "tests/sim/records.hpp"
+#include "tests/sim/safety_rules.hpp"
 #include "tests/sim/watch.hpp"
 
 namespace vigie::sim {
@@ -66,6 +70,7 @@ class Invariants final : public Watch {
   }
   void acted_locally(SiteId site, const actors::Host& host) override {
     local_.look_at_local(site, host.room());
+    safety_.follow_local(site, host);
   }
   void delivered_locally(SiteId, const DeliveryJob& job) override { local_.delivered(job); }
   void local_data_lost(SiteId site) override { local_.data_lost(site); }
@@ -81,6 +86,7 @@ class Invariants final : public Watch {
   const GuardRules& guard() const { return guard_; }
   PrivacyRules& privacy() { return privacy_; }
   LocalRules& local() { return local_; }
+  const SafetyRules& safety() const { return safety_; }
   LogIndex committed() const { return {log_.size()}; }
   /// By the committed log.
   const std::vector<Member>& members() const { return members_; }
@@ -135,6 +141,7 @@ class Invariants final : public Watch {
   GuardRules guard_;
   PrivacyRules privacy_;
   LocalRules local_;
+  SafetyRules safety_;
   Commands commands_{};
   std::vector<Member> members_;                                ///< by the committed log
   std::map<std::pair<Term, SiteId>, std::set<SiteId>> votes_;  ///< synced: for whom, by whom

@@ -129,7 +129,10 @@ void Liveness::look_at_offers() {
                        (!view->only_vital || exam->urgency == Urgency::p0) &&
                        !is_kept_by_roster(state, *exam, view->person) &&
                        may_be_read_at(state.directory(), *exam, view->site);
-      if (may) waits = id;
+      const bool needs_autonomy =
+          exam->purpose == Purpose::supervision || exam->purpose == Purpose::replacement;
+      if (may && !(needs_autonomy && is_supervised_reader(state.directory(), view->person)))
+        waits = id;
     }
     if (waits) break;
   }

@@ -281,14 +281,16 @@ bool LocalRules::has_arrived(const room::State& shared, const Message& message) 
 }
 
 bool LocalRules::has_arrived(const room::State& shared, ReportId id, const LocalReport& report) {
-  const ExamId there = shared.resolve(report.exam);
+  const room::ImportRecord* import = shared.imports().find(report.exam);
+  const ExamId there = import ? import->exam : report.exam;
+  // A restored copy brings its child exams a second time, and they get new ids.
+  const bool is_own_exam = shared.resolve(report.exam) == report.exam;
   const Exam* exam = shared.exams().find(there);
   const bool is_in_exam = exam && std::ranges::any_of(exam->reports, [&](const Report& one) {
                             return one.id == id && one.kind != ReportKind::preliminary;
                           });
   // An exam that ended long before its import closes at once. I11 then searches its archive record.
-  const room::ImportRecord* import = shared.imports().find(report.exam);
-  const bool is_archived = !exam && there == report.exam && import && records_.was_transferred(id);
+  const bool is_archived = !exam && is_own_exam && import && records_.was_transferred(id);
   if (!is_in_exam && !is_archived && !shared.parked().find(id))
     return !exam && shared.forgotten().changed && import;
   records_.imported(id, there, shared.scalars().index);
@@ -308,8 +310,10 @@ void LocalRules::check_end(const std::set<SiteId>& still_alone) {
   for (const ReportId id : reports_under_way_) {
     const LocalReport& report = reports_.at(id);
     if (!report.is_acknowledged || still_alone.contains(report.site)) continue;
-    findings_.add("I7", "a report signed in a local room did not reach the shared room", {},
-                  report.exam, report.site);
+    findings_.add("I7",
+                  "report " + std::to_string(id.value) +
+                      ", signed in a local room, did not reach the shared room",
+                  {}, report.exam, report.site);
   }
   for (const auto& [exam, since] : parked_since_) {
     if (shared_at_ - since < reopening_within) continue;

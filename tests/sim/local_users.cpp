@@ -3,6 +3,8 @@
 #include <functional>
 #include <optional>
 
+#include "actors/core/room/children.hpp"
+
 namespace vigie::sim {
 namespace {
 
@@ -75,6 +77,9 @@ class LocalSession {
     if (has(exam->flags, ExamFlag::cancel_asked) && chance_.percent(50))
       return caller_.send(AnswerCancel{held.exam, true, "agreed"});
     if (!chance_.percent(town_.calm ? 40 : 15)) return;
+    // The centre may have no reader for the review, and an exam returns only once it is released.
+    if (town_.calm && room::has_open_mandatory(local.room().state(), *exam))
+      return caller_.send(Release{held.exam, held.epoch, "waits for a review"});
     if (town_.calm || !chance_.percent(8)) return sign(held);
     released_ = held;
     caller_.send(Release{held.exam, held.epoch, "interrupted"});
@@ -108,6 +113,8 @@ class LocalSession {
         Sign{held.exam, held.epoch, report, "read locally", chance_.percent(8) ? "embolism" : ""},
         [this, report, exam = held.exam](const Answer& answer) {
           const Errc code = answer.code;
+          town_.world.note("signed_locally " + std::string(errc_name(code)), exam.value,
+                           report.value);
           if (code == Errc::ok) signed_ = exam;
           if (code == Errc::ok || code == Errc::stale || code == Errc::already_final ||
               code == Errc::unknown_exam) {

@@ -18,6 +18,7 @@ class PeriodicCaller : public Person {
     town.world.join(*this);
     client::SessionWish wish;
     wish.role = role;
+    if (role == Role::reader) wish.site = home, wish.desk = Desk::reader;
     caller_.open(std::move(wish), {});
     town.world.at(town.world.now() + pause, *this, 0);
   }

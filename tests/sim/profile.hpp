@@ -68,5 +68,9 @@ struct Options {
 LocalRoom local_room_of(const Options& options);
 /// The centre that those seeds cut off.
 SiteId lone_site_of(const Options& options);
+/// One seed in seven has supervised readers, and clients that send any command in any state.
+inline bool has_erratic_users(const Options& options) {
+  return options.seed % 7 == 0 && options.directed.empty() && !options.leader_kills_only;
+}
 
 }  // namespace vigie::sim

@@ -37,6 +37,9 @@ void Records::asked(const std::string& who, const ClientRequest& r, Time now) {
   at->second = {};  // or its number was left over by a command refused before the log
   at->second.kind = r.command.index();
   at->second.floor = told_max_;
+  // Sent again under its id, it may become a preliminary report, which the next one replaces.
+  if (is_report(r.command) && outdated_.contains(report_in(r.command)))
+    reports_.erase(report_in(r.command));
   if (matters(r.command)) at->second.command = r.command;
 }
 
@@ -99,8 +102,11 @@ void Records::judge(Open& open, const ClientAnswer& m) {
                         answer.code == Errc::already_final || answer.code == Errc::unknown_exam;
       if (kept) reports_[sign->report] = {sign->exam, answer.index};
     }
+    if (answer.reason.why == Why::request_changed) outdated_.insert(report_in(open.command));
     const auto* revise = std::get_if<ReviseReport>(&open.command);
-    if (revise && answer.code == Errc::ok) reports_[revise->report] = {revise->exam, answer.index};
+    const bool is_held = answer.reason.why == Why::request_changed;
+    if (revise && (answer.code == Errc::ok || is_held))
+      reports_[revise->report] = {revise->exam, answer.index};
     if (std::holds_alternative<Submit>(open.command) && answer.code == Errc::ok) {
       exams_.emplace(answer.exam, answer.index);
     }
@@ -170,7 +176,9 @@ void Records::committed(LogIndex index, FedTime at, const Proposal* proposal) {
       if (!transfer) continue;
       for (const Exam& exam : transfer->exams) {
         entry.imported.push_back({exam.id, exam.local.shared, exam.request.key, exam.state});
-        for (const Report& report : exam.reports) transferred_.insert(report.id);
+        for (const Report& report : exam.reports) {
+          if (report.kind != ReportKind::preliminary) transferred_.insert(report.id);
+        }
       }
     }
   }

@@ -86,6 +86,7 @@ class Records {
   std::map<ReportId, SiteId> kept_by_;  ///< of those that nobody else may have yet
   std::map<ExamId, LogIndex> exams_;
   std::set<ReportId> transferred_;
+  std::set<ReportId> outdated_;  ///< stored, and not sent, because the request had changed
 
  public:
   /// Epochs that an exam has had: (from index, epoch), for I10.

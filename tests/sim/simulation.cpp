@@ -2,6 +2,7 @@
 
 #include <chrono>
 
+#include "tests/sim/command_storm.hpp"
 #include "tests/sim/directed.hpp"
 #include "tests/sim/liveness.hpp"
 #include "tests/sim/local_users.hpp"
@@ -47,11 +48,15 @@ class Simulation {
 };
 
 void Simulation::populate() {
+  town_.is_erratic = has_erratic_users(options_);
   std::uint32_t hospital = person_hospital;
   // Some nights are thin: then the same reader is given the same exam again and again. And some
   // are short of staff: then exams wait for readers, and their order matters.
   const std::uint64_t night = chance_.below(100);
-  const int readers = night < 10 ? 1 : night < 20 ? 2 : readers_per_site;
+  const int readers = town_.is_erratic ? readers_per_site
+                      : night < 10     ? 1
+                      : night < 20     ? 2
+                                       : readers_per_site;
   for (std::uint16_t i = 1; i <= options_.sites; ++i) {
     for (int n = 0; n < hospitals_per_site; ++n) {
       const std::uint32_t house = hospital - person_hospital;
@@ -63,7 +68,11 @@ void Simulation::populate() {
       ++hospital;
     }
     std::uint32_t reader = person_reader + (i - 1u) * readers_per_site;
-    for (int n = 0; n < readers; ++n, ++reader) people_.push_back(make_reader(town_, reader, {i}));
+    for (int n = 0; n < readers; ++n, ++reader) {
+      const bool is_erratic = town_.is_erratic && n > 0 && i + n <= 3;  // two supervised, one not
+      people_.push_back(is_erratic ? make_erratic_user(town_, Role::reader, reader, {i})
+                                   : make_reader(town_, reader, {i}));
+    }
   }
   for (std::uint32_t n = 0; n < regulators; ++n) {
     const auto at = static_cast<std::uint16_t>(1 + n % static_cast<std::uint32_t>(options_.sites));
@@ -75,6 +84,10 @@ void Simulation::populate() {
   people_.push_back(make_staff(town_, Role::duty_head, person_duty_head + 1, {2}));
   for (std::uint16_t i = 1; i <= options_.sites; ++i) {
     people_.push_back(make_staff(town_, Role::site_lead, person_site_lead + i, {i}));
+  }
+  if (town_.is_erratic) {
+    people_.push_back(make_erratic_user(town_, Role::support, person_support, {2}));
+    people_.push_back(make_erratic_user(town_, Role::gateway, person_erratic_gateway, {3}));
   }
   if (!needs_level_9(cluster_.founding)) return;
   people_.push_back(make_auditor(town_));
@@ -129,7 +142,10 @@ Outcome Simulation::run() {
     }
   }
   const linear::Findings found = judge();
+  const SafetyRules::Counts storm =
+      run_command_storm(cluster_.world, findings_, options_.seed, 1 + options_.faults_for / minute);
   Outcome out = outcome_of(cluster_, service_);
+  out.storm = storm;
   out.judged = found.swept;
   out.reads = found.reads;
   out.in_order = found.in_order;
@@ -172,6 +188,7 @@ Outcome outcome_of(Cluster& cluster, const ServiceCheck& service) {
   out.exams = invariants.exams().counts();
   out.guard = invariants.guard().counts();
   out.local = invariants.local().counts();
+  out.safety = invariants.safety().counts();
   out.service = service.counts();
   out.commands = invariants.commands();
   out.done = cluster.records.done();

@@ -33,6 +33,7 @@ struct Outcome {
   ExamTracks::Counts exams;
   GuardRules::Counts guard;
   LocalRules::Counts local{};
+  SafetyRules::Counts safety{}, storm{};  ///< in the federation, and in the command storm
   ServiceCheck::Counts service;
   Invariants::Commands commands{};  ///< committed
   Records::Done done{};             ///< answered OK

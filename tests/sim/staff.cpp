@@ -55,6 +55,8 @@ class Staff final : public Person {
   enum Kind : std::uint32_t { look, go_on, link };
 
   void act() {
+    if (town_.is_erratic && role_ != Role::site_lead && chance_.percent(20))
+      return send_any_command(town_, chance_, caller_, house_);
     switch (role_) {
       case Role::regulator:
         return regulate();
@@ -326,6 +328,9 @@ class Staff final : public Person {
       set_urgency([](const Row&) { return true; });
     } else if (roll < 70) {
       ack_critical();
+    } else if (town_.is_erratic && roll < 85) {
+      const ExamId exam = any([](const Row& row) { return row.state >= S::acquiring; });
+      if (exam) caller_.send(RecordDose{{exam, {}}, std::to_string(roll) + " mGy.cm"});
     }
   }
   void ack_critical() {

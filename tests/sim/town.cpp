@@ -126,6 +126,16 @@ void add_privacy(Directory& directory) {
   directory.engines.push_back({"triage", 6, {{"haemorrhage", Urgency::p1}}});
 }
 
+void add_erratic_users(Directory& directory) {
+  for (vigie::Person& person : directory.people) {
+    if (person.roles.contains(Role::reader) &&
+        (person.id.value - person_reader) % readers_per_site == 1)
+      person.privileges.front().status = PrivilegeStatus::supervised;
+  }
+  add_person(directory, person_support, Role::support, {}, {}, false);
+  add_person(directory, person_erratic_gateway, Role::gateway, {}, {}, false);
+}
+
 void add_feed_hospitals(Directory& directory, SiteId site) {
   const SiteId next{static_cast<std::uint16_t>(1 + site.value % directory.sites.size())};
   Establishment added = directory.establishments.front();

@@ -21,6 +21,7 @@ inline constexpr std::uint32_t person_hospital = 100, person_regulator = 300,
                                person_requester = 600, person_technologist = 700,
                                person_auditor = 410, person_board = 420, person_pacs = 430,
                                person_imaging_regulator = 440, person_change_assistant = 450;
+inline constexpr std::uint32_t person_support = 470, person_erratic_gateway = 471;
 /// Assistants whom the administrator retires during a run.
 inline constexpr std::uint32_t person_leaver = 460, leavers = 3;
 /// The id of the first hospital of add_feed_hospitals().
@@ -36,6 +37,8 @@ inline constexpr PublicKey invitation_secret{0xcc, 1};
 /// Adds an auditor, boards, PACS gateways and a retention period, so that the federation starts at
 /// level 9.
 void add_privacy(Directory& directory);
+/// Makes each centre's second reader supervised, and adds a support user and a gateway.
+void add_erratic_users(Directory& directory);
 /// Adds two hospitals near `site` that have only an HL7 feed: one to that centre alone, and one to
 /// the next centre too.
 void add_feed_hospitals(Directory& directory, SiteId site);
@@ -70,6 +73,7 @@ struct Town {
   std::deque<Submit> calls_in_cut{};  ///< nobody links these to their orders
   bool calm = false;                  ///< nobody dawdles or wanders any more
   bool closing = false;               ///< no new work
+  bool is_erratic = false;            ///< see has_erratic_users()
   Centre& centre(SiteId site) { return *centres[site.value]; }
   Chance fork() { return chance.fork(); }
 };
@@ -96,6 +100,10 @@ std::unique_ptr<Person> make_reader(Town& town, std::uint32_t number, SiteId hom
 std::unique_ptr<Person> make_pacs_gateway(Town& town, std::uint32_t number, SiteId home);
 std::unique_ptr<Person> make_imaging_regulator(Town& town);
 std::unique_ptr<Person> make_change_assistant(Town& town);
+/// See any_command.hpp.
+std::unique_ptr<Person> make_erratic_user(Town& town, Role role, std::uint32_t number, SiteId home);
+/// @param hospital Whose exam it is about; 0: any.
+void send_any_command(Town& town, Chance& chance, Caller& caller, EstablishmentId hospital = {});
 std::unique_ptr<Person> make_auditor(Town& town);
 std::unique_ptr<Person> make_board(Town& town, PrivacyRules& rules, std::uint32_t number,
                                    SiteId home);

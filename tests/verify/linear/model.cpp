@@ -95,10 +95,12 @@ void Model::expect_review(const Proposal& p, const Answer* seen) {
   const Person* signer = directory_.person(filed       ? filed->author
                                            : is_reader ? session->second.person
                                                        : PersonId{});
-  if (!(signer ? is_limited(*signer) : std::ranges::any_of(directory_.people, is_limited))) return;
   const ExamId id = filed ? exam_of(*filed) : exam_of(p.command);
-  Exam* exam = find(id);
+  Exam* exam = std::ranges::any_of(directory_.people, is_limited) ? find(id) : nullptr;
   if (!exam || std::holds_alternative<Preliminary>(p.command)) return;
+  // It may be a review, whose end starts the next one.
+  if (exam->blurred && level_ >= Level{11}) ++doors_[p.door].maybe;
+  if (signer && !is_limited(*signer)) return;
   if (filed || !seen || seen->code != Errc::ok) ++doors_[p.door].maybe;
   blur(id, *exam);
 }

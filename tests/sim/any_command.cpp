@@ -1,0 +1,209 @@
+#include "tests/sim/any_command.hpp"
+
+#include <optional>
+
+#include "tests/sim/periodic_caller.hpp"
+
+namespace vigie::sim {
+namespace {
+
+class CommandGenerator {
+ public:
+  CommandGenerator(Chance& chance, const room::Session& sender, const Exam& exam)
+      : chance_(chance), sender_(sender), exam_(exam) {}
+
+  Command any() {
+    using N = CommandNumber;
+    static constexpr N favoured[] = {N::set_urgency, N::close_task, N::revise_report, N::sign,
+                                     N::settle_late, N::amend,      N::cancel};
+    for (;;) {
+      const std::size_t number = chance_.percent(25)
+                                     ? static_cast<std::size_t>(chance_.one_of(favoured))
+                                     : 1 + chance_.below(std::variant_size_v<Command> - 1);
+      if (!command_info(number).is_for(sender_.role)) continue;
+      if (auto command = numbered(static_cast<N>(number))) return std::move(*command);
+    }
+  }
+
+  Command reading_step() {
+    if (exam_.state == ExamState::offered) return AcceptOffer{exam_.id, exam_.epoch};
+    return is_final(exam_.state) ? text<ReviseReport>() : text<Sign>();
+  }
+
+ private:
+  /// Nothing: that command is not about an exam.
+  std::optional<Command> numbered(CommandNumber number) {
+    using N = CommandNumber;
+    const ExamId id = exam_.id;
+    const ExamRef ref{id, {}};
+    const Request& order = exam_.request;
+    const char* const why = "reason";
+    // clang-format off
+    switch (number) {
+      case N::amend: return amend();
+      case N::cancel: return Cancel{ref, why};
+      case N::claim: return Claim{id};
+      case N::release_claim: return ReleaseClaim{id};
+      case N::ask_info: return AskInfo{id, "creatinine?"};
+      case N::provide_info: return ProvideInfo{ref, "60 umol/l"};
+      case N::accept: return Accept{id, "R1", protocol(), pick<Urgency>(0, 3), {}, {}, {}, revision()};
+      case N::refuse: return Refuse{id, why, true};
+      case N::revise_protocol: return ReviseProtocol{id, protocol(), why, {}, revision()};
+      case N::ack_protocol: return AckProtocol{ref, exam_.protocol_version};
+      case N::ack_change: return AckChange{ref, order.modality, order.side, order.procedure, revision()};
+      case N::acquisition_started: return AcquisitionStarted{ref};
+      case N::images_progress: return ImagesProgress{ref, coin() ? 60u : 120u, 120};
+      case N::acquisition_complete:
+        return AcquisitionComplete{ref, {}, {}, coin() ? 120u : 0u, chance_.percent(20), coin() ? "" : "9 mGy.cm"};
+      case N::record_dose: return RecordDose{ref, std::to_string(chance_.below(900)) + " mGy.cm"};
+      case N::accept_offer: return AcceptOffer{id, epoch()};
+      case N::decline_offer: return DeclineOffer{id, epoch(), pick<DeclineReason>(1, 4)};
+      case N::release: return Release{id, epoch(), why};
+      case N::suspend: return Suspend{id, epoch()};
+      case N::want_images: return WantImages{id, epoch(), why};
+      case N::preliminary: return text<Preliminary>();
+      case N::sign: return text<Sign>();
+      case N::revise_report: return text<ReviseReport>();
+      case N::settle_late:
+        return SettleLate{id, exam_.reports.empty() ? ReportId{1} : chance_.one_of(exam_.reports).id, coin()};
+      case N::ask_read: return AskRead{id, pick<Purpose>(1, 5), Skill::general, Region::head, {}, coin(), why};
+      case N::set_urgency: return SetUrgency{ref, pick<Urgency>(0, 3), why};
+      case N::hold: return Hold{id, why};
+      case N::resume: return Resume{id};
+      case N::take_over: return TakeOver{id, why};
+      case N::direct: return Direct{id, {person_reader + pick<std::uint32_t>(0, 5)}, why};
+      case N::pin: return Pin{id, coin(), why};
+      case N::bypass: return Bypass{id, why};
+      case N::answer_cancel: return AnswerCancel{id, coin(), why};
+      case N::hand_over: return HandOver{ref, coin(), why};
+      case N::tell_result: return TellResult{id, "ward", "it bleeds"};
+      case N::ack_critical: return AckCritical{ref};
+      case N::close_task: return CloseTask{id, task(), why, revision()};
+      case N::link_order: return LinkOrder{id, {order.key.legal_entity, "H", "L" + std::to_string(id.value)}};
+      case N::add_finding: return AddFinding{ref, "gleamer", "2", "haemorrhage"};
+      case N::settle_study: return SettleStudy{id, {}, "1.2.3", pick<StudyAction>(1, 3), why};
+      case N::reopen: return Reopen{id, why};
+      case N::resend_report: return ResendReport{id, {}, why};
+      case N::post_message: return PostMessage{id, {chance_.draw() | 1}, Role::regulator, "call me"};
+      case N::read_messages: return ReadMessages{id};
+      case N::read_here: return ReadHere{id, why};
+      default: return std::nullopt;
+    }
+    // clang-format on
+  }
+
+  /// Mostly repeats the sender's last text that was not sent, as its review requires.
+  template <class C>
+  Command text() {
+    constexpr bool is_revision = std::is_same_v<C, ReviseReport>;
+    C command;
+    command.exam = exam_.id;
+    command.report = {chance_.draw() | 1};
+    command.text = "text " + std::to_string(chance_.below(6));
+    command.critical = chance_.percent(10) ? "embolism" : "";
+    command.revision = revision();
+    if constexpr (is_revision) {
+      command.kind = pick<ReportKind>(4, 6);
+    } else {
+      command.epoch = epoch();
+    }
+    std::vector<Report> stored = exam_.reports;
+    stored.insert(stored.end(), exam_.held_texts.begin(), exam_.held_texts.end());
+    for (const Report& own : stored) {
+      const bool is_replaced = is_revision && own.kind == ReportKind::preliminary;
+      if (own.author != sender_.person || is_replaced) continue;
+      if (!chance_.percent(own.version || own.settled ? 10 : 85)) continue;
+      if (coin()) command.report = own.id;
+      if (chance_.percent(90)) command.text = own.text, command.critical = own.critical;
+      if constexpr (is_revision) {
+        if (own.kind >= ReportKind::addendum && chance_.percent(80)) command.kind = own.kind;
+      }
+    }
+    return command;
+  }
+
+  std::optional<Command> amend() {
+    if (exam_.parent) return std::nullopt;  // it has no order
+    Amend change{exam_.request, "XO"};
+    change.request.patient_key = {};
+    change.request.flags = ExamFlag::none;
+    if (coin()) change.request.side = pick<Side>(1, 3);
+    change.request.asked = pick<Urgency>(1, 3);
+    return change;
+  }
+
+  template <class T>
+  T pick(std::int64_t first, std::int64_t last) {
+    return static_cast<T>(chance_.between(first, last));
+  }
+  bool coin() { return chance_.percent(50); }
+  const char* protocol() { return chance_.percent(80) ? "TDM v1" : "AVC v3"; }
+  Epoch epoch() { return {exam_.epoch.origin, chance_.percent(90) ? exam_.epoch.index : 1}; }
+  std::uint32_t revision() {
+    const std::uint32_t current = exam_.stops.revision();
+    return chance_.percent(70) ? current : pick<std::uint32_t>(0, current);
+  }
+  TaskKind task() {
+    if (exam_.tasks.empty()) return pick<TaskKind>(1, task_kind_count - 1);
+    return chance_.one_of(exam_.tasks).kind;
+  }
+
+  Chance& chance_;
+  const room::Session& sender_;
+  const Exam& exam_;
+};
+
+class ErraticUser final : public PeriodicCaller {
+ public:
+  ErraticUser(Town& town, Role role, std::uint32_t number, SiteId home)
+      : PeriodicCaller(town, role, number, home, role == Role::reader ? 4 * second : 20 * second) {}
+
+ private:
+  void act(const room::Room& room) override {
+    const room::Session* session = room.state().sessions().find(caller_.session().id());
+    if (!session || session->role != Role::reader || chance_.percent(20))
+      return send_any_command(town_, chance_, caller_);
+    if (!session->exam && session->mode != ReaderMode::free) return caller_.send(SetReader{});
+    const ExamId id = session->exam && chance_.percent(75) ? session->exam : any_signed(*session);
+    const Exam* exam = room.state().exams().find(id);
+    if (!exam) return;
+    caller_.send(chance_.percent(75) ? next_reading_step(chance_, *session, *exam)
+                                     : any_command(chance_, *session, *exam));
+  }
+
+  ExamId any_signed(const room::Session& session) {
+    return town_.tracks.board().any(chance_, [&](const Board::Row& row) {
+      return row.reader == session.person && is_final(row.state) && !row.parent;
+    });
+  }
+};
+
+}  // namespace
+
+Command any_command(Chance& chance, const room::Session& sender, const Exam& exam) {
+  return CommandGenerator(chance, sender, exam).any();
+}
+
+Command next_reading_step(Chance& chance, const room::Session& reader, const Exam& exam) {
+  return CommandGenerator(chance, reader, exam).reading_step();
+}
+
+void send_any_command(Town& town, Chance& chance, Caller& caller, EstablishmentId hospital) {
+  const actors::Host* host = town.centre(caller.door()).host();
+  if (!host || host->room().level() < Level{11}) return;
+  const room::State& state = host->room().state();
+  // The checks of local rooms follow every message about the feed hospitals' orders.
+  const ExamId id = town.tracks.board().any(chance, [&](const Board::Row& row) {
+    return hospital ? row.establishment == hospital : row.establishment.value < feed_hospital;
+  });
+  const room::Session* session = state.sessions().find(caller.session().id());
+  const Exam* exam = state.exams().find(id);
+  if (session && exam) caller.send(any_command(chance, *session, *exam));
+}
+
+std::unique_ptr<Person> make_erratic_user(Town& town, Role role, std::uint32_t number,
+                                          SiteId home) {
+  return std::make_unique<ErraticUser>(town, role, number, home);
+}
+
+}  // namespace vigie::sim

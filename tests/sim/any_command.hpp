@@ -1,0 +1,15 @@
+// Users who send any command about an exam in any state, as a faulty program may. Their revisions
+// and epochs are current or stale, and their texts and report ids new or repeated.
+#pragma once
+
+#include "actors/core/room/state.hpp"
+#include "tests/sim/chance.hpp"
+
+namespace vigie::sim {
+
+/// A command of the sender's role, whatever the exam's state.
+Command any_command(Chance& chance, const room::Session& sender, const Exam& exam);
+/// What takes this reader's exam, or the report that they signed, a step further.
+Command next_reading_step(Chance& chance, const room::Session& reader, const Exam& exam);
+
+}  // namespace vigie::sim

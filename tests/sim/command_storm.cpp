@@ -1,0 +1,263 @@
+#include "tests/sim/command_storm.hpp"
+
+#include <algorithm>
+#include <memory>
+
+#include "actors/core/room/invariants.hpp"
+#include "actors/core/room/local_room.hpp"
+#include "tests/sim/any_command.hpp"
+#include "tests/sim/town.hpp"
+
+namespace vigie::sim {
+namespace {
+
+class CommandStorm {
+ public:
+  CommandStorm(World& world, Findings& findings, Chance chance)
+      : world_(world), findings_(findings), chance_(chance), rules_(findings) {}
+
+  SafetyRules::Counts run() {
+    Directory directory = town_directory(3, 2_min);
+    add_erratic_users(directory);
+    require(from_node(shared_, ApplyDirectory{directory}));
+    require(from_node(shared_, SetLevel{level_max}));
+    log_in(shared_);
+    const std::int64_t cut_at = chance_.between(0, steps);
+    for (std::int64_t n = 0; n < steps && !findings_.any(); ++n) {
+      now_ = now_ + (chance_.permille(3) ? 150_s : Millis{chance_.between(1, 400)});
+      if (n == cut_at) open_local_room();
+      if (local_ && chance_.percent(5)) chance_.percent(50) ? copy_exam() : return_exam();
+      step(local_ && chance_.percent(60) ? *local_ : shared_);
+    }
+    check_room(shared_);
+    if (local_) check_room(*local_);
+    return rules_.counts();
+  }
+
+ private:
+  static constexpr std::int64_t steps = 1000;
+  static constexpr SiteId centre{1};
+  static constexpr std::uint32_t readers = 6;
+  static constexpr std::pair<std::uint32_t, Role> staff[] = {
+      {person_regulator, Role::regulator},
+      {person_duty_head, Role::duty_head},
+      {person_assistant, Role::assistant},
+      {person_requester, Role::requester},
+      {person_technologist, Role::technologist},
+      {person_hospital, Role::gateway},
+      {person_support, Role::support}};
+
+  struct Place {
+    room::Room room;
+    std::vector<ExamId> recent;  ///< the few exams that get the commands, with their children
+  };
+
+  void step(Place& place) {
+    if (!archive_.empty() && chance_.permille(5)) {
+      const room::ArchivedExam closed = chance_.one_of(archive_);
+      if (send(shared_, person_duty_head, Reopen{closed.exam, "reason", closed.bytes}).code ==
+          Errc::ok)
+        watch(shared_, closed.exam);
+    }
+    if (chance_.percent(25)) return read(place, some_reader());
+    const Exam* exam = some_exam(place);
+    if (!exam || chance_.percent(1)) return submit(place);
+    if (!exam->children.empty() && chance_.percent(35)) {
+      const ExamId id =
+          chance_.percent(70) ? exam->children.back() : chance_.one_of(exam->children);
+      if (const Exam* child = place.room.state().exams().find(id)) exam = child;
+    }
+    if (chance_.percent(30)) return advance(place, *exam);
+    const std::uint32_t person = some_sender(*exam);
+    if (const room::Session* sender = session(place, person))
+      send(place, person, any_command(chance_, *sender, *exam));
+  }
+
+  std::uint32_t some_reader() {
+    return person_reader + static_cast<std::uint32_t>(chance_.below(readers));
+  }
+  std::uint32_t some_sender(const Exam& exam) {
+    const std::uint64_t roll = chance_.below(100);
+    if (roll < 30) return exam.reader && roll < 20 ? exam.reader.value : some_reader();
+    return roll < 50   ? person_duty_head
+           : roll < 70 ? person_regulator
+                       : chance_.one_of(staff).first;
+  }
+  const Exam* some_exam(Place& place) {
+    if (place.recent.empty()) return nullptr;
+    const ExamId id = chance_.one_of(place.recent);
+    const Exam* exam = place.room.state().exams().find(id);
+    if (!exam || (is_ended_unread(exam->state) && chance_.percent(20)))
+      std::erase(place.recent, id);
+    return exam;
+  }
+  static void watch(Place& place, ExamId exam) {
+    if (place.recent.size() == 5) place.recent.erase(place.recent.begin());
+    place.recent.push_back(exam);
+  }
+
+  void submit(Place& place) {
+    Request order;
+    order.key = {{person_hospital}, "H", std::to_string(++orders_)};
+    order.establishment = {person_hospital};
+    order.modality = chance_.percent(80) ? Modality::ct : Modality::mr;
+    order.region = Region::chest;
+    order.age_class = AgeClass::adult;
+    order.patient_key = {1, orders_};
+    order.sealed = "patient " + order.key.number;
+    watch(place, from_node(place, Submit{{order}, "NW"}).exam);
+  }
+
+  /// The exam's usual next step.
+  void advance(Place& place, const Exam& exam) {
+    const ExamId id = exam.id;
+    const auto pending =
+        std::ranges::find(exam.deliveries, DeliveryState::pending, &Delivery::state);
+    if (pending != exam.deliveries.end()) {
+      from_node(place, DeliveryResult{id, pending->version, pending->recipient,
+                                      DeliveryOutcome::acked, "AA"});
+    } else if (exam.state < ExamState::protocolled) {
+      const char* protocol = exam.request.modality == Modality::mr ? "IRM v1" : "TDM v1";
+      send(place, person_regulator, Claim{id});
+      send(place, person_regulator, Accept{id, "R1", protocol, Urgency::p3});
+    } else if (exam.state < ExamState::ready) {
+      from_node(place, AcquisitionComplete{{id, {}}, {}, {}, 120});
+    } else if (exam.state == ExamState::held) {
+      send(place, person_regulator, Resume{id});
+    } else if (const room::Session* reader = session(place, exam.reader.value)) {
+      send(place, exam.reader.value, next_reading_step(chance_, *reader, exam));
+    }
+  }
+
+  void read(Place& place, std::uint32_t person) {
+    const room::Session& reader = *session(place, person);
+    if (const Exam* exam = place.room.state().exams().find(reader.exam)) {
+      send(place, person, next_reading_step(chance_, reader, *exam));
+    } else if (reader.suspended) {
+      send(place, person, Resume{reader.suspended});
+    } else if (reader.mode != ReaderMode::free) {
+      send(place, person, SetReader{ReaderMode::free, static_cast<AcceptMode>(chance_.below(2))});
+    }
+  }
+
+  void open_local_room() {
+    const auto id = static_cast<std::uint64_t>(now_.value);
+    local_ = std::make_unique<Place>();
+    require(from_node(*local_, room::local_founding(shared_.room.state(), centre, id)));
+    log_in(*local_);
+  }
+
+  void copy_exam() {
+    const Exam* exam = some_exam(shared_);
+    if (!exam) return;
+    const ReadHere copy{exam->id, "reason", room::record_for_local(shared_.room.state(), exam->id)};
+    const Answer answer = send(*local_, person_reader, copy);
+    if (answer.code == Errc::ok && !answer.duplicate) watch(*local_, answer.exam);
+    for (const Exam& outdated : room::outdated_copies(local_->room.state()))
+      from_node(*local_, room::copy_confirmation(outdated.id));
+  }
+
+  /// At times the exam stays in the local room, where it can change and be imported again.
+  void return_exam() {
+    const room::State& local = local_->room.state();
+    const Exam* exam = some_exam(*local_);
+    if (!exam || (exam->reports.empty() && chance_.percent(80))) return;
+    const ExamId id = exam->id;
+    from_node(*local_, MoveExams{{id}});
+    exam = local.exams().find(id);
+    if (!exam || room::return_step(local, *exam) != room::ReturnStep::import) return;
+    const room::ExportedExam exported = room::export_exam(local, id);
+    if (from_node(shared_, ImportExams{{exported.record}}).code != Errc::ok) return;
+    watch(shared_, shared_.room.state().resolve(id));
+    if (chance_.percent(70)) from_node(*local_, RemoveExams{{{id, exported.hash}}});
+  }
+
+  /// A session has its person's number. A local room does not admit every role.
+  void log_in(Place& place) {
+    const auto attach = [&](std::uint32_t person, Role role) {
+      Proposal proposal;
+      proposal.key = place.room.directory().key_with(key_of({person}))->id;
+      proposal.command = Attach{{person}, {1}, {}, role, centre, ""};
+      return apply(place, proposal);
+    };
+    for (const auto& [person, role] : staff) attach(person, role);
+    for (std::uint32_t n = 0; n < readers; ++n) require(attach(person_reader + n, Role::reader));
+    send(place, person_duty_head, TakeDuty{});
+  }
+  static const room::Session* session(const Place& place, std::uint32_t person) {
+    return place.room.state().sessions().find({person});
+  }
+
+  /// Some texts arrive as those that a node has stored and forwarded.
+  Answer send(Place& place, std::uint32_t person, Command command) {
+    const room::Session* sender = session(place, person);
+    if (!sender) return refuse(Error{Errc::no_session, {}});
+    if (sender->role == Role::reader && chance_.percent(8)) {
+      const FedTime written = now_ - Millis{chance_.between(0, 5000)};
+      if (const auto* sign = std::get_if<Sign>(&command))
+        return from_node(place, FileReport{{person}, written, *sign});
+      if (const auto* revise = std::get_if<ReviseReport>(&command))
+        return from_node(place, FileReport{{person}, written, *revise});
+    }
+    Proposal proposal;
+    proposal.key = sender->key;
+    proposal.session = sender->id;
+    proposal.incarnation = sender->incarnation;
+    proposal.request = next(sender->last_request);
+    proposal.command = std::move(command);
+    return apply(place, proposal);
+  }
+  Answer from_node(Place& place, Command command) {
+    Proposal proposal;
+    proposal.key = {centre.value};
+    proposal.command = std::move(command);
+    return apply(place, proposal);
+  }
+  Answer apply(Place& place, Proposal& proposal) {
+    proposal.door = centre;
+    world_.note(name_of(proposal.command), exam_of(proposal.command).value, proposal.session.value);
+    room::Effects effects;
+    Answer answer = rules_.apply(place.room, now_, proposal, effects);
+    for (const Event& event : effects.events)
+      world_.note(name_of(event.kind), event.exam.value, event.by.value);
+    world_.note(errc_name(answer.code), answer.index.value, report_in(proposal.command).value);
+    archive_.insert(archive_.end(), effects.archive.begin(), effects.archive.end());
+    return answer;
+  }
+
+  void require(const Answer& answer) {
+    if (answer.code != Errc::ok)
+      findings_.add("setup", std::string(errc_name(answer.code)) + " " + answer.text, answer.index);
+  }
+  void check_room(const Place& place) {
+    if (findings_.any()) return;
+    rules_.check_all(place.room.state());
+    for (const std::string& what : room::violations(place.room))
+      findings_.add(what.substr(0, what.find(' ')), what + ", after a command storm");
+  }
+
+  World& world_;
+  Findings& findings_;
+  Chance chance_;
+  SafetyRules rules_;
+  FedTime now_{1'700'000'000'000};
+  Place shared_;
+  std::unique_ptr<Place> local_;
+  std::vector<room::ArchivedExam> archive_;
+  std::uint64_t orders_ = 0;
+};
+
+}  // namespace
+
+SafetyRules::Counts run_command_storm(World& world, Findings& findings, std::uint64_t seed,
+                                      std::int64_t rounds) {
+  Chance chance(seed);
+  SafetyRules::Counts total{};
+  for (; rounds > 0 && !findings.any(); --rounds) {
+    const SafetyRules::Counts counts = CommandStorm(world, findings, chance.fork()).run();
+    for (std::size_t i = 0; i < total.size(); ++i) total[i] += counts[i];
+  }
+  return total;
+}
+
+}  // namespace vigie::sim

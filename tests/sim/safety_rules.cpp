@@ -1,0 +1,245 @@
+#include "tests/sim/safety_rules.hpp"
+
+#include <algorithm>
+
+#include "messages/codec/proposal_codec.hpp"
+#include "messages/types/assignment_events.hpp"
+
+namespace vigie::sim {
+namespace {
+
+/// All exams are checked this often, in case an entry changes one without an event.
+constexpr std::uint64_t entries_per_full_check = 256;
+
+bool is_autonomous_reader(const Directory& directory, PersonId id) {
+  const auto* person = directory.person(id);
+  return person && person->roles.contains(Role::reader) && !is_supervised_reader(directory, id);
+}
+
+bool was_adopted_by_autonomous_reader(const Directory& directory, const Exam& exam) {
+  return std::ranges::any_of(exam.timeline, [&](const TimelineItem& item) {
+    return static_cast<EventKind>(item.event) == EventKind::report_validated &&
+           is_autonomous_reader(directory, item.by);
+  });
+}
+
+/// The hospital's next version depends on this child exam.
+bool decides_report(const Exam& child) {
+  return child.purpose == Purpose::supervision || child.purpose == Purpose::replacement;
+}
+
+}  // namespace
+
+bool is_supervised_reader(const Directory& directory, PersonId id) {
+  const auto* person = directory.person(id);
+  return person && !person->privileges.empty() &&
+         std::ranges::count(person->privileges, PrivilegeStatus::autonomous, &Privilege::status) ==
+             0;
+}
+
+void SafetyRules::follow_local(SiteId site, const actors::Host& host) {
+  Replay& copy = replays_[site];
+  const room::Room& local = host.room();
+  // The centre has restarted, was restored from a copy, or has opened another room.
+  const std::uint64_t opening = copy.room.state().local_room();
+  if (local.applied() < copy.checked || (opening && opening != local.state().local_room()))
+    copy = Replay();
+  if (local.applied() == copy.checked) return;
+  replay(copy, host);
+  if (copy.room.applied() == local.applied() && copy.room.digest() != local.digest())
+    copy = Replay();
+}
+
+void SafetyRules::replay(Replay& copy, const actors::Host& host) {
+  if (host.room().applied() <= copy.checked) return;
+  copy.checked = host.room().applied();
+  const replica::Log& log = host.replica().log();
+  if (copy.room.applied() < log.base()) return check_all(host.room().state());
+  while (copy.room.applied() < copy.checked) {
+    const LogEntry& entry = log.at(next(copy.room.applied()));
+    room::Effects effects;
+    if (entry.kind == EntryKind::noop) {
+      copy.room.skip(entry.index);
+    } else if (entry.kind == EntryKind::configuration) {
+      copy.room.apply_members(entry.index, *replica::decode_members(entry.payload.bytes()));
+    } else if (const auto payload = codec::split_entry_payload(entry.payload.bytes()); !payload) {
+      copy.room.apply_undecodable(entry.index, {}, effects);
+    } else if (const auto proposal = codec::decode_proposal(payload->proposal)) {
+      (void)apply(copy.room, payload->at, *proposal, effects);
+    } else {
+      copy.room.apply_undecodable(entry.index, payload->at, effects);
+    }
+  }
+}
+
+Answer SafetyRules::apply(room::Room& room, FedTime at, const Proposal& proposal,
+                          room::Effects& effects) {
+  const Level before = room.level();
+  Answer answer = room.apply(next(room.applied()), at, proposal, effects);
+  const room::State& state = room.state();
+  std::set<ExamId> parents;
+  const auto add = [&](ExamId id) {
+    if (const Exam* exam = state.exams().find(id)) parents.insert(exam->parent ? exam->parent : id);
+  };
+  add(answer.exam);
+  add(exam_of(proposal.command));
+  for (const Event& event : effects.events) add(event.exam);
+  for (const ExamId id : parents) {
+    if (const Exam* parent = state.exams().find(id)) check_family(state, *parent);
+  }
+  for (const room::ArchivedExam& closed : effects.archive) {
+    if (before >= Level{11} && seen(state, closed.exam).is_withdrawn)
+      fail("I25", "an exam was archived with its report withdrawn", state, closed.exam);
+  }
+  if (room.level() != before || room.applied().value % entries_per_full_check == 0)
+    check_all(state);
+  note_if_held(state, proposal.command);
+  count_refusal(state, answer);
+  return answer;
+}
+
+void SafetyRules::check_all(const room::State& state) {
+  for (const auto& [id, slot] : state.exams().slots()) {
+    if (!slot.record.parent) check_family(state, slot.record);
+  }
+}
+
+void SafetyRules::check_family(const room::State& state, const Exam& parent) {
+  for (const ExamId id : parent.children) {
+    const Exam* child = state.exams().find(id);
+    if (!child) continue;
+    if (decides_report(*child)) check_versions(state, *child);
+    if (child->purpose == Purpose::supervision) follow_review(state, *child, parent);
+    check_urgency(state, *child, parent);
+  }
+  check_versions(state, parent);
+  check_withdrawal(state, parent);
+}
+
+void SafetyRules::follow_review(const room::State& state, const Exam& review, const Exam& parent) {
+  Seen& last = seen(state, review.id);
+  TimelineItem taken;
+  for (const TimelineItem& item : review.timeline) {
+    if (is_given(static_cast<EventKind>(item.event))) taken = item;
+  }
+  if (std::exchange(last.taken, taken) != taken) {
+    last.shown.clear();
+    for (const Report& report : parent.reports) {
+      if (!report.version && !report.settled) last.shown.insert(report.text);
+    }
+    for (const Report& held : parent.held_texts) {
+      if (!held.settled) last.shown.insert(held.text);
+    }
+  }
+  for (const Report& report : review.reports) {
+    if (report.version)
+      reviewed_.try_emplace(report.id, last.shown).first->second.insert(report.text);
+  }
+}
+
+SafetyRules::Texts SafetyRules::reviewed_texts(const room::State& state, const Exam& exam) const {
+  Texts texts;
+  for (const ExamId id : exam.children) {
+    const Exam* child = state.exams().find(id);
+    if (!child) continue;
+    for (const Report& report : child->reports) {
+      const auto found = reviewed_.find(report.id);
+      if (found != reviewed_.end()) texts.insert(found->second.begin(), found->second.end());
+    }
+  }
+  return texts;
+}
+
+void SafetyRules::check_versions(const room::State& state, const Exam& exam) {
+  for (const Report& report : exam.reports) {
+    if (!report.version || report.kind == ReportKind::withdrawal) continue;
+    if (!versions_.emplace(report.id, report.text).second) continue;
+    if (!is_supervised_reader(state.directory(), report.author)) continue;
+    const bool is_first = report.kind == ReportKind::final_;
+    if (is_first && was_adopted_by_autonomous_reader(state.directory(), exam)) continue;
+    count(is_first ? SafetyCase::signature_reviewed : SafetyCase::revision_reviewed, true);
+    count(SafetyCase::local_review, state.local_room() != 0);
+    if (reviewed_texts(state, exam).contains(report.text)) continue;
+    fail("I24",
+         "version " + std::to_string(report.version.value) + ", by supervised reader " +
+             std::to_string(report.author.value) + ", was not reviewed",
+         state, exam.id);
+  }
+}
+
+void SafetyRules::check_withdrawal(const room::State& state, const Exam& exam) {
+  ReportVersion withdrawal, whole_text;
+  for (const Report& report : exam.reports) {
+    if (report.kind == ReportKind::withdrawal) withdrawal = std::max(withdrawal, report.version);
+    if (report.kind == ReportKind::correction) whole_text = std::max(whole_text, report.version);
+  }
+  if (!withdrawal) return;
+  const bool was_withdrawn =
+      std::exchange(seen(state, exam.id).is_withdrawn, withdrawal > whole_text);
+  if (withdrawal < whole_text) return count(SafetyCase::withdrawn_and_replaced, was_withdrawn);
+  const bool has_task = std::ranges::count(exam.tasks, TaskKind::new_report, &Task::kind) > 0;
+  const bool has_reading = std::ranges::any_of(exam.children, [&](ExamId id) {
+    const Exam* child = state.exams().find(id);
+    return child && child->purpose == Purpose::replacement && vigie::is_open(*child);
+  });
+  count(SafetyCase::withdrawn_with_task_only, has_task && !has_reading);
+  count(SafetyCase::withdrawn_with_reading_only, has_reading && !has_task);
+  count(SafetyCase::local_withdrawal, !was_withdrawn && state.local_room() != 0);
+  if (!has_task && !has_reading)
+    fail("I25", "a withdrawn report has neither a new reading nor a task", state, exam.id);
+}
+
+void SafetyRules::check_urgency(const room::State& state, const Exam& child, const Exam& parent) {
+  const bool blocks = decides_report(child) || (child.is_mandatory && vigie::is_open(parent));
+  if (!blocks || !vigie::is_open(child)) return;
+  const Urgency before = std::exchange(seen(state, child.id).urgency, child.urgency);
+  count(SafetyCase::blocking_reading_raised, parent.urgency < before);
+  count(SafetyCase::local_blocking_reading, state.local_room() != 0);
+  if (child.urgency <= parent.urgency) return;
+  fail("I26",
+       "a " + std::string(name_of(parent.urgency)) + " waits for a " +
+           std::string(name_of(child.urgency)) + " " + std::string(name_of(child.purpose)),
+       state, parent.id);
+}
+
+void SafetyRules::note_if_held(const room::State& state, const Command& command) {
+  const auto note = [&](const auto& sent) {
+    const Exam* exam = state.exams().find(state.resolve(sent.exam));
+    if (exam && std::ranges::count(exam->held_texts, sent.text, &Report::text) > 0)
+      held_texts_[sent.report] = sent.text;
+  };
+  if (const auto* sign = std::get_if<Sign>(&command)) note(*sign);
+  if (const auto* revise = std::get_if<ReviseReport>(&command)) note(*revise);
+  if (const auto* forwarded = std::get_if<FileReport>(&command))
+    std::visit(note, forwarded->report);
+}
+
+void SafetyRules::count_refusal(const room::State& state, const Answer& answer) {
+  const Why why = answer.reason.why;
+  count(SafetyCase::request_changed, why == Why::request_changed);
+  count(SafetyCase::lowering_refused, why == Why::follows_parent);
+  if (why != Why::kept_preliminary && why != Why::awaits_review) return;
+  const Exam* exam = state.exams().find(answer.exam);
+  if (!exam || !is_supervised_reader(state.directory(), exam->reader)) return;
+  count(why == Why::awaits_review ? SafetyCase::revision_waits : SafetyCase::signature_waits, true);
+  count(SafetyCase::other_text_after_review, !reviewed_texts(state, *exam).empty());
+}
+
+/// Adds the family's timelines, as "index:event/person".
+void SafetyRules::fail(const char* invariant, std::string what, const room::State& state,
+                       ExamId id) {
+  if (state.scalars().level < Level{11}) return;
+  if (state.local_room()) what += ", in a local room";
+  for (const auto& [member, slot] : state.exams().slots()) {
+    if (member != id && slot.record.parent != id) continue;
+    what += "; " + std::string(member == id ? "timeline" : name_of(slot.record.purpose));
+    for (const TimelineItem& item : slot.record.timeline) {
+      what += " " + std::to_string(item.index.value) + ":" +
+              std::string(name_of(static_cast<EventKind>(item.event))) + "/" +
+              std::to_string(item.by.value);
+    }
+  }
+  findings_.add(invariant, std::move(what), state.scalars().index, id);
+}
+
+}  // namespace vigie::sim

@@ -1,0 +1,102 @@
+// The safety rules of level 11, in the shared room and in local rooms. They read the exams' records
+// and call none of the room's predicates.
+//
+//   I24   a supervised reader's text becomes a version, other than a withdrawal, only after an
+//         autonomous reader has signed a review that showed it, or has adopted it
+//   I25   an exam whose report was withdrawn has a new report, an open replacement reading or the
+//         task new_report, and is archived only with a new report
+//   I26   a reading that blocks its parent is at least as urgent as the parent
+#pragma once
+
+#include <array>
+#include <map>
+#include <set>
+#include <string>
+#include <string_view>
+#include <utility>
+
+#include "actors/core/room/room.hpp"
+#include "actors/host/host.hpp"
+#include "tests/sim/findings.hpp"
+
+namespace vigie::sim {
+
+// clang-format off
+#define VIGIE_SIM_SAFETY_CASES(X)                                                              \
+  X(signature_waits) X(revision_waits) X(signature_reviewed) X(revision_reviewed)              \
+  X(other_text_after_review) X(request_changed) X(withdrawn_with_task_only)                    \
+  X(withdrawn_with_reading_only) X(withdrawn_and_replaced) X(blocking_reading_raised)          \
+  X(lowering_refused) X(local_review) X(local_withdrawal) X(local_blocking_reading)
+// clang-format on
+
+/// The situations in which these rules can fail, for the floors.
+enum class SafetyCase {
+#define X(name) name,
+  VIGIE_SIM_SAFETY_CASES(X)
+#undef X
+};
+inline constexpr std::string_view safety_case_names[] = {
+#define X(name) #name,
+    VIGIE_SIM_SAFETY_CASES(X)
+#undef X
+};
+
+/// A simulated reader has the same status for every exam.
+bool is_supervised_reader(const Directory& directory, PersonId person);
+
+class SafetyRules {
+ public:
+  using Counts = std::array<std::uint64_t, std::size(safety_case_names)>;
+
+  explicit SafetyRules(Findings& findings) : findings_(findings) {}
+
+  /// Applies the next entry to `room`, and checks the families of exams that it concerns.
+  Answer apply(room::Room& room, FedTime at, const Proposal& proposal, room::Effects& effects);
+  /// A node applies entries in batches, so these two replay its log on a room of their own.
+  void follow_shared(const actors::Host& host) { replay(replays_[SiteId{}], host); }
+  void follow_local(SiteId site, const actors::Host& host);
+  void check_all(const room::State& state);
+
+  /// The texts that a room has held, by the id under which they were sent.
+  const std::map<ReportId, std::string>& held_texts() const { return held_texts_; }
+  const Counts& counts() const { return counts_; }
+
+ private:
+  using Texts = std::set<std::string>;
+  struct Replay {
+    room::Room room;
+    LogIndex checked;  ///< ahead of `room` if the log was compacted before it was replayed
+  };
+  /// An exam as it was last seen in one room.
+  struct Seen {
+    bool is_withdrawn = false;
+    Urgency urgency = Urgency::p0;
+    TimelineItem taken;  ///< a review's last assignment
+    Texts shown;         ///< the texts that waited in its parent then
+  };
+
+  void replay(Replay& copy, const actors::Host& host);
+  void check_family(const room::State& state, const Exam& parent);
+  void follow_review(const room::State& state, const Exam& review, const Exam& parent);
+  Texts reviewed_texts(const room::State& state, const Exam& exam) const;
+  void check_versions(const room::State& state, const Exam& exam);
+  void check_withdrawal(const room::State& state, const Exam& exam);
+  void check_urgency(const room::State& state, const Exam& child, const Exam& parent);
+  void note_if_held(const room::State& state, const Command& command);
+  void count_refusal(const room::State& state, const Answer& answer);
+  void fail(const char* invariant, std::string what, const room::State& state, ExamId id);
+  Seen& seen(const room::State& state, ExamId id) { return seen_[{state.local_room(), id}]; }
+  void count(SafetyCase what, bool happened) {
+    counts_[static_cast<std::size_t>(what)] += happened;
+  }
+
+  Findings& findings_;
+  std::map<SiteId, Replay> replays_;  ///< centre 0: the shared room
+  std::map<std::pair<std::uint64_t, ExamId>, Seen> seen_;
+  std::map<ReportId, Texts> reviewed_;  ///< by the reviewer's report, whose id an import keeps
+  std::set<std::pair<ReportId, std::string>> versions_;  ///< checked where they first appeared
+  std::map<ReportId, std::string> held_texts_;
+  Counts counts_{};
+};
+
+}  // namespace vigie::sim
