@@ -140,7 +140,8 @@ Emphasis emphasis_of(Group group, std::string_view name) {
 
 std::string report_standing(const replies::ExamRow& exam, const replies::ReportRow& report) {
   const std::string kind = report.extras.name("kind", report.kind);
-  if (report.held) return report.settled ? "held" : "held_for_review";
+  if (report.held_as == ReportKind::addendum) return "held_addendum";
+  if (report.held) return report.held_as == ReportKind::correction ? "held_correction" : "held";
   if (report.kind == ReportKind::late) {
     // A node also sends a stored report as preliminary, and the room does not learn of that.
     if (!report.sent_as) return exam.has(ExamFlag::read_twice) ? "late_unsure" : kind;

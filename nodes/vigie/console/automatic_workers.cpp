@@ -287,12 +287,21 @@ class Acquiring final : public Robot {
     }
   }
 
+  /// work() then completes the exam again.
+  void acknowledge_change(client::Session& session, ExamId exam) {
+    if (waiting_.contains(exam)) waiting_[exam].due = client_->now() + 1_s;
+    fetch_exam(exam, [&session, exam](const auto& row) {
+      session.send(AckChange{{exam, {}}, row.modality, row.side, row.procedure, row.revision});
+    });
+  }
+
   /// Accession numbers and studies are what the hospital's order and its PACS say of them.
   void complete(client::Session& session, ExamId exam) {
     AcquisitionComplete command;
     command.exam.id = exam;
     command.images = 300;
-    session.send(command, [this, command, exam](const Answer& answer) {
+    session.send(command, [this, &session, command, exam](const Answer& answer) {
+      if (answer.reason.why == Why::change_unacked) return acknowledge_change(session, exam);
       waiting_.erase(exam);
       if (answer.code != Errc::ok) return refused(command, answer);
       tell_complete(exam, answer);

@@ -253,7 +253,8 @@ void ReaderConsole::started() {
   fetch_exam(hand_->exam, [this](const auto& exam) {
     for (const replies::ReportRow& one : exam.under_review) {
       emit("under_review", json_with(one, "exam", exam.exam),
-           fmt::format("{} : À RELIRE, texte de {}{} :\n{}", exam.exam, one.author,
+           fmt::format("{} : À RELIRE, {} de {}{} :\n{}", exam.exam,
+                       report_said(name_of(one.held_as.value_or(one.kind))), one.author,
                        critical_mark(one.critical, ""), one.text));
     }
   });

@@ -207,7 +207,8 @@ Review ReaderConsole::review(const std::string& number, const std::string& word,
   Watched& watched = orders_[number];
   Review out = review_of(watched.order, watched.file, text, word == "rectifier");
   if (word == "rectifier") review_correction(watched.file.report, text, out);
-  if (word == "completer" && watched.is_withdrawn)  // a room below level 11 would accept it
+  // From level 11 on, the room refuses it.
+  if (word == "completer" && watched.is_withdrawn && client_->welcome().level < Level{11})
     out.refusal = text_of(Reason{Why::report_withdrawn}, Language::french) + " (rectifier)";
   if (text == watched.unsent.text)
     out.notes.push_back("c'est votre texte soumis à relecture" +
@@ -302,7 +303,8 @@ void ReaderConsole::write(Errand errand, const std::string& begun) {
     fetch_order(number, [this, number, word, revises, prepared] {
       Watched& watched = orders_[number];
       if (revises || !watched.revision) watched.revision = watched.order.revision;
-      if (revises && !watched.unsent.text.empty()) return prepared(watched.unsent.text);
+      const auto kind = word == "rectifier" ? ReportKind::correction : ReportKind::addendum;
+      if (revises && watched.unsent.held_as == kind) return prepared(watched.unsent.text);
       prepared(word == "rectifier" ? watched.file.report : std::string());
     });
   };

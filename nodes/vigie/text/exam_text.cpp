@@ -226,7 +226,7 @@ class Page {
 
   void write_reports() {
     for (const auto& r : exam_.under_review) {
-      out_ << say("to review, by ", "à relire, de ") << r.author << '\n';
+      out_ << label("to review", "à relire") << kind_text(r) << ", " << r.author << '\n';
       write_quoted(r.text);
     }
     for (const auto& r : exam_.reports) {

@@ -154,7 +154,7 @@ std::string task_text(const replies::TaskRow& task, const std::string& exam,
 }
 
 std::string report_said(std::string_view kind) {
-  const bool is_noun = kind == "addendum" || kind == "correction";
+  const bool is_noun = kind.ends_with("addendum") || kind.ends_with("correction");
   return (is_noun ? "" : "compte rendu ") + in_french(Group::report, kind);
 }
 

@@ -96,6 +96,7 @@ TEST(Labels, AReportIsNamedAsItsHospitalReceivedIt) {
             "final_pending");
   EXPECT_EQ(standing("late_report", R"({"kind":"late"})"), "late");
   EXPECT_EQ(standing("read_twice", R"({"kind":"late"})"), "late_unsure");
+  EXPECT_EQ(standing("read_twice", R"({"kind":"late","held":true,"held_as":"final"})"), "held");
   EXPECT_EQ(standing("local", R"({"kind":"late","sent_as":"preliminary"})"), "late_preliminary");
   EXPECT_EQ(standing("local", R"({"kind":"late","sent_as":"final"})"), "late_final");
   EXPECT_EQ(standing("local", R"({"kind":"late","sent_as":"final","replaced":true})"),

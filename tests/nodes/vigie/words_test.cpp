@@ -47,7 +47,7 @@ TEST_F(ActionCommands, EachIsAcceptedAsItsHelpDescribesIt) {
     for (const auto& typed : action.console) {
       for (const Role role : {Role::requester, Role::technologist, Role::regulator, Role::assistant,
                               Role::reader, Role::duty_head}) {
-        if (!action.is_for(role) || typed.except.contains(role)) continue;
+        if (!presentation::permits(action.name, role) || typed.except.contains(role)) continue;
         const auto command =
             parse(std::string(typed.word) + ' ' + std::string(typed.arguments), role);
         ASSERT_TRUE(command) << command.error().what;

@@ -23,6 +23,8 @@ export interface Details {
   epoch?: Epoch;
   /** the version of the report from which a correction started */
   basis?: number;
+  /** the revision of the request when the text was begun */
+  seen?: number;
 }
 
 export type Content = Version & Details;

@@ -239,7 +239,8 @@ export class Draft {
     const before = this.content || {};
     const own = typeof value === 'string' ? {text: value} : {value};
     const edit = (before.edit ?? 0) + 1;
-    this.replace({...before, ...details, ...own, report: randomId(), branch: this.branch, edit});
+    const seen = before.seen ?? details?.seen;
+    this.replace({...before, ...details, ...own, seen, report: randomId(), branch: this.branch, edit});
   }
 
   /** Deletes this tab's version. Other tabs' versions stay: they were not sent. */

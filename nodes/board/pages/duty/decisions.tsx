@@ -14,7 +14,7 @@ import {TaskReason} from '../exam/brief';
 import {Side} from '../exam/facts';
 import {UrgencyCode} from '../worklist/columns';
 import {joined} from '../worklist/text';
-import {openTaskClosing, ResendAll, StepButton} from './exam_actions';
+import {closingOf, openTaskClosing, ResendAll, StepButton} from './exam_actions';
 import {holderText, openHandover} from './handover';
 import {LateReportDialog} from './late_report_dialog';
 import {OutstandingAction, OutstandingFacts} from './outstanding';
@@ -280,8 +280,8 @@ function TaskRemedies({view, row, task}: ViewProps & {row: Row; task: Task}) {
       <StepButtons view={view} row={row} names={names} />
       {mayClose && (
         <Button
-          label={tr(task.task === 'identity' ? 'duty_two_patients' : 'duty_step_done')}
-          kind={names ? 'plain' : 'main'}
+          label={task.task === 'identity' ? tr('duty_two_patients') : closingOf(task.task)[0]}
+          kind={names || task.task === 'unsent_revision' ? 'plain' : 'main'}
           isSmall
           onClick={() => openTaskClosing(view, row, task)}
         />
@@ -355,7 +355,7 @@ function AbsenceCard({view, shift}: ViewProps & {shift: ShiftRow}) {
 }
 
 /**
- * The task can be closed by hand only when no reading is under way.
+ * Closing the task restarts a replacement reading that was cancelled.
  * @param props row: of the withdrawn report
  */
 function Replacement({view, row, task}: ViewProps & {row: Row; task: Task}) {
@@ -366,9 +366,14 @@ function Replacement({view, row, task}: ViewProps & {row: Row; task: Task}) {
   return (
     <div className="duty-line">
       <span className="bad">{tr('duty_replacement_none')}</span>
-      <StepButton view={view} row={row} name="ask_read" isMain />
+      <StepButton view={view} row={row} name="ask_read" />
       {view.heads && (
-        <Button label={tr('duty_no_new_report')} isSmall onClick={() => openTaskClosing(view, row, task)} />
+        <Button
+          label={tr('duty_restart')}
+          kind="main"
+          isSmall
+          onClick={() => openTaskClosing(view, row, task)}
+        />
       )}
     </div>
   );

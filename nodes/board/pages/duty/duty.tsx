@@ -60,7 +60,11 @@ export function Duty({me, link}: ScreenProps) {
     askedAt,
     open,
     confirm: (text) => announce({key: 'confirmation', text, tone: 'good'}),
-    send: async (name, fields) => markOwn(String((await command(name, link.role, fields)).index)),
+    send: async (name, fields) => {
+      const answer = await command(name, link.role, fields);
+      markOwn(String(answer.index));
+      return answer;
+    },
   };
   useEffect(() => shareView(view));
   useEffect(() => () => shareView(null), []);

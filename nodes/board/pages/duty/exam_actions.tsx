@@ -24,10 +24,14 @@ addTexts({
     'La tâche disparaît pour tous. Dites comment elle a été faite.',
     'The task is closed for all users. Describe how it was done.',
   ],
-  duty_no_new_report: ['Clore sans nouveau compte rendu', 'Close without a new report'],
-  duty_how_no_new_report: [
-    'Ce patient n’a aucun compte rendu valable, et plus rien ne le rappellera. Dites qui lit ses images.',
-    'This patient has no valid report, and there will be no more reminders. Enter who will read the images.',
+  duty_restart: ['Relancer la nouvelle lecture', 'Restart the new reading'],
+  duty_how_restart: [
+    'Ce patient n’a aucun compte rendu valable. Ses images seront proposées à un autre radiologue.',
+    'This patient has no valid report. The images will be offered to another radiologist.',
+  ],
+  duty_not_restarted: [
+    'La tâche est close, mais AUCUNE LECTURE N’EST RELANCÉE : demandez une seconde lecture.',
+    'The task is closed, but NO READING WAS RESTARTED: ask for a second reading.',
   ],
   duty_done: ['{0} : {1}, c’est fait', '{0}: {1}, done'],
   duty_actions: ['Actions du chef de garde', 'Duty head’s actions'],
@@ -92,17 +96,30 @@ export function ResendAll({view, exams}: ViewProps & {exams: string[]}) {
   return <Button label={label} kind="main" isSmall onClick={ask} />;
 }
 
+/** The button's label and its explanation, where closing a task does not mean that it is done. */
+const closings: Record<string, string[]> = {
+  new_report: ['duty_restart', 'duty_how_restart'],
+  unsent_revision: ['unsent_drop', 'unsent_drop_how'],
+};
+export const closingOf = (task: string) =>
+  (closings[task] ?? ['duty_step_done', 'duty_how_done']).map((key) => tr(key));
+
 export function openTaskClosing(view: DutyView, row: Row, {task}: Task) {
+  const [confirm, text] = closingOf(task);
   openAsk(view, (now) => ({
     title: `${tr('task_' + task)} · ${row.exam}`,
     exam: row.exam,
     purpose: 'close_' + task,
-    text: tr(task === 'new_report' ? 'duty_how_no_new_report' : 'duty_how_done'),
+    text,
     children: <ExamBrief link={now.link} row={row} />,
     fields: [reasonField()],
-    confirm: tr(task === 'new_report' ? 'duty_no_new_report' : 'duty_step_done'),
-    run: ({reason}) => now.send('close_task', {exam: row.exam, task, reason, revision: row.revision}),
-    done: () => tr('duty_done', row.exam, tr('task_' + task)),
+    confirm,
+    run: async ({reason}) => {
+      const {why} = await now.send('close_task', {exam: row.exam, task, reason, revision: row.revision});
+      // A room below level 11 only closes the task.
+      if (task === 'new_report' && why !== 'reading_continues') throw new Error(tr('duty_not_restarted'));
+    },
+    done: () => tr('duty_done', row.exam, task in closings ? confirm : tr('task_' + task)),
   }));
 }
 

@@ -57,7 +57,7 @@ export function LateReportDialog({view, number}: ViewProps & {number: string}) {
   const [state, run] = useAction();
   // The text that was shown first is the one that is settled, whatever arrives meanwhile.
   const shown = useRef('');
-  const unsettled = exam?.reports.filter((one) => one.kind === 'late' && !one.settled) ?? [];
+  const unsettled = exam?.reports.filter((one) => one.kind === 'late' && !one.settled && !one.held) ?? [];
   shown.current ||= unsettled[0]?.report ?? '';
   const late = unsettled.find((one) => one.report === shown.current);
   const close = () => view.open(null);

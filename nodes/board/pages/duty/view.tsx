@@ -15,7 +15,7 @@ export interface DutyView extends Situation {
   open: (draw: Draw<DutyView> | null) => void;
   /** Confirms to the user what they have just done. */
   confirm: (text: string) => void;
-  send: (command: string, fields: object) => Promise<void>;
+  send: (command: string, fields: object) => Promise<{why?: string}>;
 }
 
 export interface ViewProps {
@@ -38,7 +38,7 @@ export function useSharedView() {
 }
 
 interface Question extends Form {
-  run: (values: Values) => Promise<void>;
+  run: (values: Values) => Promise<unknown>;
   /** The confirmation. */
   done: (values: Values) => string;
 }

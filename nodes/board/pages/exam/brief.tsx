@@ -17,6 +17,7 @@ import {ReportText} from './report_text';
 addTexts({
   images_declined: ['Un radiologue n’a pas pu les lire.', 'A radiologist could not read them.'],
   brief_phoned: ['Déjà dit au téléphone', 'Already given by phone'],
+  brief_scan: ['Examen déjà fait : {0}', 'Already scanned: {0}'],
   brief_quote: ['« {0} »', '“{0}”'],
 });
 
@@ -128,6 +129,12 @@ function StalledImages({exam}: {exam: Exam}) {
   );
 }
 
+export function UnapprovedScan({exam}: {exam: Exam | null}) {
+  if (!exam?.tasks.some((one) => one.task === 'unapproved_scan')) return null;
+  const causes = notesOf(exam, 'AcquisitionReported').map((one) => one.text);
+  return <p className="bad">{tr('brief_scan', causes.join(' ; '))}</p>;
+}
+
 /** Why a task was opened: the hospital's reason, what it changed, or why a report was withdrawn. */
 const reasons: Record<string, ComponentType<{exam: Exam}>> = {
   urgency_asked: ({exam}) => {
@@ -136,6 +143,10 @@ const reasons: Record<string, ComponentType<{exam: Exam}>> = {
   },
   review_change: ChangeToReview,
   images_stalled: StalledImages,
+  unapproved_scan: UnapprovedScan,
+  unsent_revision: ({exam}) => (
+    <ReportTexts reports={exam.reports.filter((one) => one.held && !one.settled)} />
+  ),
   ack_change: ChangedValues,
   phoned_before: () => null,
   review_local: ExamNotes,

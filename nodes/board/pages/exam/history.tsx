@@ -36,6 +36,9 @@ function Review({exam}: {exam: Exam}) {
   return <p data-region="review">{tr(isPending ? 'change_unreviewed' : 'change_reviewed')}</p>;
 }
 
+/** By exam: the newest revision of its request that the user has acknowledged on this page. */
+export const ackedRevisions = new Map<string, number>();
+
 interface AckChangeProps {
   exam: Card | Exam | null;
   link: Link;
@@ -56,8 +59,10 @@ export function AckChange({exam, link, onDone}: AckChangeProps) {
     return details && wasStopped ? <Review exam={details} /> : null;
   }
   const action = actionOf(details, 'ack_change');
-  const acknowledge = () =>
-    action && run(() => command(action.command, link.role, commandFields(action, exam.exam))).then(onDone);
+  const acknowledge = () => {
+    ackedRevisions.set(exam.exam, exam.revision ?? 0);
+    if (action) run(() => command(action.command, link.role, commandFields(action, exam.exam))).then(onDone);
+  };
   return (
     <div
       className={isUnacked ? 'callout alert' : details?.ready_at ? 'order-changes' : 'callout'}

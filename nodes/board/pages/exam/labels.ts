@@ -90,6 +90,24 @@ addTexts({
     'The regulator has reviewed the protocol since the change.',
   ],
   change_ack: ['J’ai pris connaissance de la modification', 'I acknowledge the change'],
+  unsent_waits: [
+    'L’hôpital n’a PAS ce texte. Renvoyez-le après sa relecture ; téléphonez tout de suite un résultat urgent.',
+    'The hospital does NOT have this text. Send it again after its review; phone an urgent result now.',
+  ],
+  unsent_reviewed: [
+    'L’hôpital n’a PAS ce texte. Si vous le modifiez, il devra être relu. Relecture de {0} :',
+    'The hospital does NOT have this text. If you change it, it needs another review. Review by {0}:',
+  ],
+  unsent_resend: ['Renvoyer ce texte', 'Send this text again'],
+  unsent_drop: ['Renoncer à l’envoi', 'Give up sending'],
+  unsent_drop_how: [
+    'L’hôpital ne recevra AUCUN des textes soumis à relecture pour cet examen.',
+    'The hospital will receive NONE of this exam’s texts that are held for review.',
+  ],
+  under_review: [
+    'À superviser : son auteur pourra l’envoyer après votre réponse',
+    'To review: its author can send it after your answer',
+  ],
   question_supervised: ['Lecture à superviser', 'A reading to supervise'],
   question_withdrawn: [
     'Le compte rendu a été retiré : un nouveau est attendu',

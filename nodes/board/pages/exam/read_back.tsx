@@ -16,7 +16,8 @@ import {preliminaryWarning} from '../local/mode';
 import {PreliminaryWarning} from '../local/reports';
 import {unreadFor} from '../messages/conversation';
 import {criticalCode, Flags, NoteLines} from './facts';
-import {AckChange, owesAck} from './history';
+import {AckChange, ackedRevisions, owesAck} from './history';
+import {Changes} from './order';
 import {PatientBanner} from './patient_banner';
 
 addTexts({
@@ -151,6 +152,9 @@ function TextToSign({text}: {text: string}) {
   );
 }
 
+/** The command's fields that the read-back decides. */
+export type Confirmed = {critical: string; revision?: number};
+
 interface ReadBackProps {
   exam: Card | Exam;
   link: Link;
@@ -158,6 +162,8 @@ interface ReadBackProps {
   kind: string;
   /** as typed; it does not change while the dialog is open */
   text: string;
+  /** of the request, when the text was begun */
+  revision?: number;
   /** from which the text may have been begun */
   templates?: string[];
   /** another tab wrote something else */
@@ -166,7 +172,7 @@ interface ReadBackProps {
   hasImageChange?: boolean;
   /** another reader's text, which is adopted as it is */
   isSigned?: boolean;
-  onSend: (critical: string, dropsCritical: boolean) => Promise<unknown>;
+  onSend: (confirmed: Confirmed, dropsCritical: boolean) => Promise<unknown>;
   onClose: () => void;
 }
 
@@ -175,11 +181,14 @@ export function ReadBack(props: ReadBackProps) {
   const [details, again] = useExam(link, props.exam.exam);
   const exam = details || props.exam;
   const unread = unreadFor('reader', details?.messages ?? []).pop()?.message;
-  const basis = [exam.side, exam.modality, unread].join();
+  const basis = [exam.side, exam.modality, exam.revision, unread].join();
   const {decoded, error} = useDecoded(props, basis);
-  // A correction keeps its report's critical mark until the author changes it.
-  const [isCritical = !!decoded?.critical, setIsCritical] = useState<boolean>();
-  const [code = decoded?.critical ?? '', setCode] = useState<string>();
+  // A correction, or a text that is sent again, keeps its critical mark until the author changes it.
+  const isSupervised = details?.opinions?.some((one) => one.purpose === 'supervision');
+  const stored = details?.reports.filter((one) => (one.held || isSupervised) && one.text === text).pop();
+  const mark = stored?.critical ?? decoded?.critical ?? '';
+  const [isCritical = !!mark, setIsCritical] = useState<boolean>();
+  const [code = mark, setCode] = useState<string>();
   const [confirmed, setConfirmed] = useState<string[]>([]);
   useEffect(() => setConfirmed([]), [basis, exam.procedure]);
   const [state, run] = useAction();
@@ -189,10 +198,13 @@ export function ReadBack(props: ReadBackProps) {
   const kind = sentKind.current;
 
   const isChanged = (exam.flags || []).includes('unacked_change');
+  // Another person's acknowledgement does not show that the author has seen the change.
+  const [begun = Infinity] = useState(props.revision ?? props.exam.revision);
+  const isUnseen = (exam.revision ?? 0) > Math.max(begun, ackedRevisions.get(exam.exam) ?? 0);
   const warnings: string[] = [
     ...(decoded?.warnings ?? []).filter((one) => one !== 'critical_lost' || !isCritical),
     ...(props.hasImageChange ? ['images_changed'] : []),
-    ...(isChanged && details && !owesAck(details) ? ['changed'] : []),
+    ...((isUnseen || (isChanged && details)) && !owesAck(details) ? ['changed'] : []),
     ...(props.hasOtherVersion ? ['other_version'] : []),
   ];
   const isReady =
@@ -213,9 +225,8 @@ export function ReadBack(props: ReadBackProps) {
       // The signature does not wait for this. If it fails, the message only stays unread.
       command('read_messages', 'reader', {exam: exam.exam, through: unread}).catch(() => undefined);
     }
-    run(() =>
-      props.onSend(isCritical ? code.trim() || criticalCode : '', warnings.includes('critical_lost')),
-    );
+    const fields = {critical: isCritical ? code.trim() || criticalCode : '', revision: exam.revision};
+    run(() => props.onSend(fields, warnings.includes('critical_lost'))).then((isSent) => isSent || again());
   };
   const sendLabel = tr(kind === 'preliminary' ? 'preliminary_now' : 'sign_now');
   useKeys([{key: submitKey, label: sendLabel, run: send}]);
@@ -268,6 +279,7 @@ export function ReadBack(props: ReadBackProps) {
         <Flags exam={exam} />
       </PatientBanner>
       <AckChange exam={details} link={link} onDone={again} />
+      {isUnseen && !isChanged && <Changes order={exam.order} />}
       {details && !props.isSigned && <AlreadySaid exam={details} />}
       {goesPreliminary && <PreliminaryWarning exam={exam} link={link} />}
       {!(goesPreliminary && kind === 'final') && (
@@ -285,6 +297,7 @@ export type Snapshot = {
   kind: string;
   text: string;
   report: string;
+  revision?: number;
   hasOtherVersion: boolean;
   forget: () => void;
 };
@@ -295,11 +308,11 @@ export type Snapshot = {
  * @returns forget() deletes the draft unless it has changed since
  */
 export function snapshotOf({source}: DraftHandle<string>, kind: string, text: string): Snapshot {
-  const {report, others} = source.content || {};
+  const {report, others, seen} = source.content || {};
   const forget = () => {
     if (source.content?.report === report) source.clear();
   };
-  return {kind, text, report: report || '', hasOtherVersion: !!others && others.length > 0, forget};
+  return {kind, text, report: report || '', revision: seen, hasOtherVersion: !!others?.length, forget};
 }
 
 /** Deletes a draft that the exam already has as a version: the reply to its signature was lost. */

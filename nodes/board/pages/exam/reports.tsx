@@ -13,7 +13,7 @@ import {criticalText} from './facts';
 import {ReportPdfButtons} from './pdf';
 import {ReadBack} from './read_back';
 import {ReportText} from './report_text';
-import {Revision, versionsOf, Withdrawal, type ExamProps} from './revision';
+import {Resend, Revision, revisionKinds, versionsOf, Withdrawal, type ExamProps} from './revision';
 
 /** The later version that ended this one's validity, if any. */
 function successorOf(exam: Exam, report: Report) {
@@ -107,6 +107,7 @@ interface TextsProps extends ExamProps {
 /** Every text of an exam, the newest first. */
 export function Texts({exam, link, onDone, isReadOnly, reason}: TextsProps) {
   const maySettle = !isReadOnly && offers(exam, 'keep_late');
+  const mayResend = !isReadOnly && revisionKinds(exam).includes('correction');
   return (
     <>
       {exam.reports
@@ -114,7 +115,10 @@ export function Texts({exam, link, onDone, isReadOnly, reason}: TextsProps) {
         .reverse()
         .map((report) => (
           <OneText key={report.report + report.kind} exam={exam} report={report} reason={reason}>
-            {maySettle && report.kind === 'late' && !report.settled && (
+            {mayResend && report.held && !report.settled && (
+              <Resend exam={exam} link={link} onDone={onDone} held={report} />
+            )}
+            {maySettle && report.kind === 'late' && !report.settled && !report.held && (
               <SettleLate exam={exam} link={link} onDone={onDone} report={report} />
             )}
           </OneText>
@@ -135,10 +139,6 @@ function Delivery({delivery}: {delivery: Exam['deliveries'][0]}) {
       {state !== 'acked' && detail && ` (${detail})`}
     </p>
   );
-}
-
-function revisionKinds(exam: Exam) {
-  return actionOf(exam, 'revise_report')?.fields.find((one) => one.key === 'kind')?.options ?? [];
 }
 
 /**

@@ -2,18 +2,19 @@
 
 import {useRef, useState} from 'react';
 
-import {AskText} from '../actions/form_dialog';
+import {actionOf} from '../actions/actions';
+import {AskText, reasonBytes} from '../actions/form_dialog';
 import {submitKey, useKeys} from '../common/keys';
 import {tr} from '../common/labels';
-import {command, randomId, type Link} from '../common/link';
+import {command, randomId, type Link, type Refused} from '../common/link';
 import {clock, dateText} from '../common/time';
-import type {Exam} from '../common/types';
+import type {Exam, Report} from '../common/types';
 import {Button, excessBytes, Field} from '../design/controls';
 import {DraftStatus} from '../drafts/draft_status';
 import {useDraft} from '../drafts/drafts';
 import {usePhonePrompt} from '../local/reports';
 import {patientLine} from './facts';
-import {ReadBack, reportBytes, snapshotOf, useForgetSigned, type Snapshot} from './read_back';
+import {ReadBack, reportBytes, snapshotOf, useForgetSigned, type Confirmed, type Snapshot} from './read_back';
 
 export type ExamProps = {exam: Exam; link: Link; onDone: () => void};
 type RevisionProps = ExamProps & {onClose: () => void};
@@ -32,29 +33,95 @@ function currentText(exam: Exam) {
   }, '');
 }
 
+export function revisionKinds(exam: Exam) {
+  return actionOf(exam, 'revise_report')?.fields.find((one) => one.key === 'kind')?.options ?? [];
+}
+
+/** A text that the room holds for a review keeps its draft, and is then shown with `Resend`. */
+function SignRevision({exam, link, asked, onDone, onClose}: RevisionProps & {asked: Snapshot}) {
+  const promptToPhone = usePhonePrompt(exam, link);
+  const isHeld = useRef(false);
+  const send = async (confirmed: Confirmed, drops_critical: boolean) => {
+    const {report, kind, text} = asked;
+    const fields = {exam: exam.exam, report, kind, text, drops_critical, ...confirmed};
+    const answer = await command('revise_report', link.role, fields).catch((error: Refused) => {
+      isHeld.current = error.body?.why === 'awaits_review';
+      throw error;
+    });
+    promptToPhone(answer);
+    asked.forget();
+    onDone();
+  };
+  return (
+    <ReadBack
+      exam={exam}
+      link={link}
+      onSend={send}
+      onClose={() => (isHeld.current ? onDone() : onClose())}
+      {...asked}
+    />
+  );
+}
+
+/** The author sends a held text again after its review, or gives it up. */
+export function Resend({exam, link, onDone, held}: ExamProps & {held: Report}) {
+  const {report, text = '', held_as: kind = 'addendum'} = held;
+  const [dialog, setDialog] = useState<'' | 'send' | 'drop'>('');
+  const draft = useDraft(exam.exam, kind, '');
+  const review = exam.opinions?.filter((one) => one.purpose === 'supervision').pop();
+  const isPending = !!review && !review.text && review.state !== 'CANCELLED';
+  const forget = () => (draft.value.trim() === text ? draft.clear() : undefined);
+  const close = () => {
+    setDialog('');
+    onDone();
+  };
+  const asked = {kind, text, report, revision: draft.source.content?.seen, hasOtherVersion: false, forget};
+  return (
+    <div className="callout" role="alert" data-region="unsent">
+      <p>{review?.text ? tr('unsent_reviewed', review.reader) : tr('unsent_waits')}</p>
+      {review?.text && <pre className="report">{review.text}</pre>}
+      <div className="actions">
+        <Button
+          label={tr('unsent_resend')}
+          kind="main"
+          disabled={isPending}
+          onClick={() => setDialog('send')}
+        />
+        <Button label={tr('unsent_drop')} kind="quiet" onClick={() => setDialog('drop')} />
+      </div>
+      {dialog === 'send' && (
+        <SignRevision exam={exam} link={link} asked={asked} onDone={close} onClose={close} />
+      )}
+      {dialog === 'drop' && (
+        <AskText
+          title={tr('unsent_drop')}
+          label={tr('reason')}
+          text={tr('unsent_drop_how')}
+          exam={exam.exam}
+          purpose="close_unsent_revision"
+          maxBytes={reasonBytes}
+          confirm={tr('unsent_drop')}
+          onConfirm={(reason) =>
+            command('close_task', link.role, {exam: exam.exam, task: 'unsent_revision', reason}).then(forget)
+          }
+          onClose={close}
+        />
+      )}
+    </div>
+  );
+}
+
 /** Writes an addendum, or a correction, which starts from the current report. */
 export function Revision({exam, link, onDone, kind, onClose}: RevisionProps & {kind: string}) {
   const isCorrection = kind === 'correction';
   const start = isCorrection ? currentText(exam) : '';
   const newest = versionsOf(exam).length;
-  const promptToPhone = usePhonePrompt(exam, link);
   const draft = useDraft(exam.exam, kind, '');
   useForgetSigned(draft, exam);
   const {text = start, basis = newest} = draft.source.content || {};
   const [asked, setAsked] = useState<Snapshot | null>(null);
   const isReady = !!text.trim() && text.trim() !== start.trim() && !excessBytes(text, reportBytes);
-  const send = async (critical: string, dropsCritical: boolean) => {
-    if (!asked) return;
-    const answer = await command('revise_report', link.role, {
-      exam: exam.exam,
-      report: asked.report,
-      kind,
-      text: asked.text,
-      critical,
-      drops_critical: dropsCritical,
-    });
-    promptToPhone(answer);
-    asked.forget();
+  const finish = () => {
     onClose();
     onDone();
   };
@@ -71,7 +138,9 @@ export function Revision({exam, link, onDone, kind, onClose}: RevisionProps & {k
       <Field
         label={tr('revise_' + kind)}
         value={text}
-        onChange={(typed: string) => draft.source.edit(typed, {about: patientLine(exam), basis})}
+        onChange={(typed: string) =>
+          draft.source.edit(typed, {about: patientLine(exam), basis, seen: exam.revision})
+        }
         isLong
         isFirst
         rows={isCorrection ? 10 : 3}
@@ -89,7 +158,9 @@ export function Revision({exam, link, onDone, kind, onClose}: RevisionProps & {k
         <Button label={tr('back')} onClick={onClose} />
         <DraftStatus draft={{...draft, value: text}} />
       </div>
-      {asked && <ReadBack exam={exam} link={link} onSend={send} onClose={() => setAsked(null)} {...asked} />}
+      {asked && (
+        <SignRevision exam={exam} link={link} asked={asked} onDone={finish} onClose={() => setAsked(null)} />
+      )}
     </div>
   );
 }

@@ -97,7 +97,7 @@ export function usesXRays({modality}: HospitalExam) {
 
 /** The dose can follow the images, because a PACS gateway completes an exam without the technologist. */
 export function canRecordDose(exam: HospitalExam) {
-  return offers(exam, 'record_dose');
+  return offers(exam, 'record_dose') && usesXRays(exam) && !!exam.ready_at && !isToPerform(exam);
 }
 
 /** A scanner states the dose-length product in one unit. Radiography units differ, so the user chooses. */

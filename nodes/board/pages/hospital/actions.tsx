@@ -15,6 +15,7 @@ import {ExamDialog} from '../exam/dialog';
 import type {ExamList} from '../exam/lists';
 import {printReport} from '../exam/pdf';
 import {ReadHereButton} from '../local/before_cut';
+import {usesXRays} from './acquisition';
 import {DoseDialog} from './completion';
 import {nameOf, reportsOf, type HospitalExam} from './exam_state';
 import {useSelectedExam} from './use_exams';
@@ -43,6 +44,7 @@ const actionKeys: [ActionName, string][] = [
 
 /** A hospital asks only for a second reading, and does not choose its reader. */
 function hospitalAction(exam: HospitalExam, name: ActionName) {
+  if (name === 'record_dose' && !usesXRays(exam)) return undefined;
   return answered(actionOf(exam, name), name === 'ask_read' ? {purpose: 'second_opinion', reader: ''} : {});
 }
 

@@ -2,7 +2,7 @@
 
 import {useEffect, useState, type FormEvent} from 'react';
 
-import {offers} from '../actions/actions';
+import {actionOf, offers} from '../actions/actions';
 import {FormDialog} from '../actions/form_dialog';
 import {tr, trCount} from '../common/labels';
 import {command, type Link} from '../common/link';
@@ -59,7 +59,8 @@ function useDose(exam: HospitalExam) {
   };
   /** Sends the dose alone, and resolves to the confirmation. */
   const send = async (link: Link) => {
-    await command('acquisition_complete', link.role, {exam: exam.exam, dose: text});
+    const name = actionOf(exam, 'record_dose')?.command ?? 'record_dose';
+    await command(name, link.role, {exam: exam.exam, dose: text});
     finish();
     return tr('making_dose_saved', nameOf(exam));
   };
@@ -169,7 +170,7 @@ export function CompletionForm({link, exam, isBlocked, onDone}: CompletionProps 
   );
 }
 
-/** The dose of an exam whose images are already complete. */
+/** Records the dose without completing the images. */
 export function DoseDialog({link, exam, onDone, onClose}: CompletionProps & {onClose: () => void}) {
   const dose = useDose(exam);
   useEffect(() => document.querySelector<HTMLElement>('dialog[open] [data-purpose=dose]')?.focus(), []);
@@ -179,7 +180,7 @@ export function DoseDialog({link, exam, onDone, onClose}: CompletionProps & {onC
       exam={exam.exam}
       onClose={onClose}
       confirm={tr('making_dose_save')}
-      isBlocked={!dose.text || !!dose.error || !canRecordDose(exam)}
+      isBlocked={!dose.text || !!dose.error}
       onConfirm={() => dose.send(link).then(onDone)}>
       <ExamLine exam={exam} />
       <div className="fields">{dose.fields}</div>

@@ -54,6 +54,8 @@ export function announcementOf(before: Assignment | null, event: Event): Notice 
   const {exam = '', kind} = event;
   const key = 'announcement ' + exam;
   const isHeld = before?.exam === exam;
+  if (kind === 'ChildRead' && event.text === 'supervision')
+    return {key: `${key} ${kind}`, text: `${exam} : ${tr('reader_reviewed')}`, tone: 'info'};
   const isShown = kind === 'ReadTwice' ? event.state !== 'CLOSED' : isHeld && kind.startsWith('Study');
   if (hasText('notice_' + kind) && !isShown) {
     const tone = isHeld || ['CriticalAcked', 'ReportRevised'].includes(kind) ? 'info' : 'warn';

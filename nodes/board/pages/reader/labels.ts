@@ -91,6 +91,7 @@ addTexts({
     'l’hôpital a accusé réception du résultat critique',
     'the hospital has acknowledged the critical result',
   ],
+  reader_reviewed: ['relecture faite, à vous de renvoyer votre texte', 'reviewed: send your text again'],
   notice_ChildRead: ['un avis a été rendu', 'an opinion has been given'],
   notice_ReportRevised: ['le compte rendu a une nouvelle version', 'the report has a new version'],
   notice_ReportLate: ['un autre lecteur a signé un texte', 'another reader has signed a text'],

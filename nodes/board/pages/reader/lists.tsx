@@ -141,7 +141,7 @@ function ExamButton({row, onShow}: {row: Row; onShow: Show}) {
       )}
       {row.flags.includes('read_twice') && <span className="warn">{' ' + tr('flag_read_twice')}</span>}
       {row.tasks
-        .filter(({task}) => task === 'phone_preliminary' || task === 'images_after_report')
+        .filter(({task}) => ['phone_preliminary', 'images_after_report', 'unsent_revision'].includes(task))
         .map(({task}) => (
           <span key={task} className="warn">
             {' ' + tr('task_' + task)}
@@ -172,6 +172,7 @@ export function News({link, openExam, onShow}: {link: Link; openExam?: string; o
         (row) =>
           row.flags.includes('unacked_change') ||
           row.flags.includes('read_twice') ||
+          hasTask(row, 'unsent_revision') ||
           hasTask(row, 'images_after_report'),
       )}>
       <summary>

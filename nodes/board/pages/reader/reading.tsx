@@ -10,6 +10,7 @@ import {useExam, usePolling, useTicks} from '../common/queries';
 import {clock} from '../common/time';
 import type {Card, Epoch, Exam, Me} from '../common/types';
 import {Button} from '../design/controls';
+import {ReportTexts} from '../exam/brief';
 import {ExamFacts, Flags, highlightedNotes, NoteLines} from '../exam/facts';
 import {FileTabs} from '../exam/file_tabs';
 import {AckChange, ExamNotes, Opinions, owesAck, Question} from '../exam/history';
@@ -86,6 +87,12 @@ export function Reading(props: ReadingProps) {
           <AckChange exam={known} link={link} onDone={again} />
           {details && isAssigned && <CancelRequest host={host} exam={details} />}
           <Question exam={details} />
+          {details?.under_review && (
+            <div className="part" data-region="under-review">
+              <h2>{tr('under_review')}</h2>
+              <ReportTexts reports={details.under_review} />
+            </div>
+          )}
           <div className="standing row">
             <Flags exam={exam} />
           </div>

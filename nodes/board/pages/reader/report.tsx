@@ -20,6 +20,7 @@ import {
   reportBytes,
   snapshotOf,
   useForgetSigned,
+  type Confirmed,
   type Snapshot,
 } from '../exam/read_back';
 import {warnUnsent} from '../exam/unsent_notices';
@@ -97,16 +98,17 @@ async function sign(
   exam: Card | Exam,
   epoch: Epoch,
   {report, text}: Snapshot,
-  critical: string,
+  confirmed: Confirmed,
   promptToPhone: (answer: Json) => boolean,
   link: Link,
 ) {
   try {
-    const answer = await command('sign', 'reader', {exam: exam.exam, epoch, report, text, critical});
+    const answer = await command('sign', 'reader', {exam: exam.exam, epoch, report, text, ...confirmed});
     if (!isOpinion(exam) && promptToPhone(answer)) return '';
     if (answer.code !== 'kept') return tr(isOpinion(exam) ? 'answered' : 'signed', exam.exam);
     warnOf(exam.exam, report, tr('kept', exam.exam));
   } catch (error) {
+    if ((error as Refused).body?.why === 'request_changed') throw error;
     // Another reader has the exam, or has signed it: the room keeps the text as a late one.
     if (!(error instanceof Refused && ['stale', 'already_final'].includes(error.code))) throw error;
     // A centre that works alone sends a shared exam's stored report before the room has seen it.
@@ -135,7 +137,7 @@ export function Editor(props: EditorProps) {
   const {exam, details, epoch, isLate, confirm} = props;
   const directory = useDirectory();
   const promptToPhone = usePhonePrompt(exam, props.link);
-  const draft = useDraft(exam.exam, 'report', '', {epoch, about: patientLine(exam)});
+  const draft = useDraft(exam.exam, 'report', '', {epoch, about: patientLine(exam), seen: exam.revision});
   useForgetSigned(draft, details);
   const typed = draft.source.content?.text;
   const isReport = !exam.parent || templatePurposes.includes(exam.purpose ?? '');
@@ -150,16 +152,16 @@ export function Editor(props: EditorProps) {
   useKeys([submitKey, 's'].map((key) => ({key, label: tr('sign'), run: () => review('final')})));
   if (!draft.isLoaded) return <section className="panel editor">{tr('loading')}</section>;
 
-  const send = async (critical: string) => {
+  const send = async (confirmed: Confirmed) => {
     if (!asked) return;
     if (asked.kind === 'preliminary') {
-      const fields = {exam: exam.exam, epoch, report: randomId(), text: asked.text, critical};
+      const fields = {exam: exam.exam, epoch, report: randomId(), text: asked.text, ...confirmed};
       const answer = await command('preliminary', 'reader', fields);
       if (answer.code === 'kept') warnOf(exam.exam, fields.report, tr('kept', exam.exam));
       else confirm(tr('preliminary_sent', exam.exam));
       setAsked(null);
     } else {
-      confirm(await whileSigning(exam.exam, sign(exam, epoch, asked, critical, promptToPhone, props.link)));
+      confirm(await whileSigning(exam.exam, sign(exam, epoch, asked, confirmed, promptToPhone, props.link)));
       asked.forget();
       props.onSigned();
     }
@@ -199,6 +201,7 @@ export function Editor(props: EditorProps) {
           link={props.link}
           kind={isLate && asked.kind === 'final' ? 'late' : asked.kind}
           text={asked.text}
+          revision={asked.revision}
           templates={templatesIn(asked.text, [
             ...(normal ? [normalText(normal)] : []),
             ...props.phrases.all.templates.map((one) => one.text),

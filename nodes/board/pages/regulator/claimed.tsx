@@ -3,7 +3,15 @@
 import {useEffect, useRef, useState} from 'react';
 
 import {AskText, reasonBytes} from '../actions/form_dialog';
-import {arrangeProtocols, isDoubtful, Mismatch, RiskList, risksOf, RiskSummary, type Risks} from '../actions/protocols';
+import {
+  arrangeProtocols,
+  isDoubtful,
+  Mismatch,
+  RiskList,
+  risksOf,
+  RiskSummary,
+  type Risks,
+} from '../actions/protocols';
 import type {Exchange, Protocol} from '../common/api_types';
 import type {Shortcut} from '../common/keys';
 import {tr} from '../common/labels';
@@ -14,7 +22,7 @@ import type {Card} from '../common/types';
 import {Button, Dialog, excessBytes, Field, Trouble, useAction} from '../design/controls';
 import {DraftStatus} from '../drafts/draft_status';
 import {useDraft} from '../drafts/drafts';
-import {ExamLine} from '../exam/brief';
+import {ExamLine, UnapprovedScan} from '../exam/brief';
 import {ExamFacts, Flags} from '../exam/facts';
 import {AckChange} from '../exam/history';
 import {ChangedValues} from '../exam/order';
@@ -205,6 +213,7 @@ export function Claimed(props: ClaimedProps) {
           <div className="reg-warnings">
             <Flags exam={{...card, flags}} />
           </div>
+          <UnapprovedScan exam={details} />
           <AckChange exam={details ?? card} link={link} />
           {/* Answers stand beside their questions, not among the facts. */}
           <ExamFacts
