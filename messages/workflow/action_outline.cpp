@@ -164,10 +164,11 @@ bool is_likely(replies::ActionName action, const Situation& s) {
       s.details && s.details->archived == true ? ExamState::closed : s.exam.state;
   const bool awaits_images = state == ExamState::protocolled || state == ExamState::acquiring;
   if (!fits_outline(action, s, state)) return false;
-  if (s.role == Role::reader && !is_users_exam(s)) return action == tell_result;
+  if (s.role == Role::reader && !is_users_exam(s))
+    return action == tell_result || action == sign || action == post_message;
   if (action == pin || action == unpin) return s.exam.has(ExamFlag::pinned) == (action == unpin);
-  if (action == cancel || action == ask_cancel)
-    return (state < ExamState::acquiring) == (action == cancel);
+  const bool has_begun = is_original(s) && (s.exam.ready_at || state == ExamState::acquiring);
+  if (action == cancel || action == ask_cancel) return has_begun == (action == ask_cancel);
   if (action == keep || action == give) return s.exam.has(TaskKind::hand_over);
   if (action == ack_protocol) return s.details->protocol_acked < s.details->protocol_version;
   if (action == acquisition_started) return state == ExamState::protocolled;

@@ -44,7 +44,7 @@ Names late_reports(const Situation& s) {
   Names ids;
   if (!s.details) return ids;
   for (const replies::ReportRow& late : s.details->reports) {
-    if (late.kind == ReportKind::late && !late.settled)
+    if (late.kind == ReportKind::late && !late.settled && !late.held)
       ids.push_back(std::to_string(late.report.value));
   }
   return ids;

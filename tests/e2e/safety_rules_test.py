@@ -257,6 +257,8 @@ class SafetyRules(demo.Case):
         console.type(".")
         console.hears("refused", TIMEOUT, why="request_changed")
         self.assertIsNone(console.seen("signed"))
+        console.type("signer " + LEFT)  # begun after the change, and still about the other side
+        demo.wait_until("another refusal", lambda: sum(row["op"] == "refused" for row in console.said) == 2)
         console.type(f"vu\nsigner\n{RIGHT}\n.")
         self.assert_delivered(exam, RIGHT, never=LEFT)
 

@@ -24,6 +24,8 @@ Admission admission_of(const Attempt& ctx, const Exam& exam, const Report& repor
 Answer admit_report(Context& ctx, Exam& exam, Report report, std::uint32_t revision = 0);
 /// The sender has the exam under that epoch.
 bool holds(const Attempt& ctx, const Exam& exam, const Epoch& epoch);
+/// With limits::reports_per_exam texts, these fit into an archive record.
+inline constexpr std::size_t held_texts_max = 12;
 /// Adds it to Exam::held_texts, in place of the one with its id or else of the oldest settled one.
 void hold_text(Exam& exam, Report text);
 

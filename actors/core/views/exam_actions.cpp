@@ -31,9 +31,10 @@ struct Trial {
     return person && !room::levels::unknown_before(ctx.level(), command) &&
            room::may_send(ctx.state, *person, ctx.role, command);
   }
-  template <class C>
-  bool passes(const C& command) const {
-    return may_send(command) && !room::check_command(ctx, command);
+  bool passes(const auto& command, std::optional<Why> ignored = {}) const {
+    if (!may_send(command)) return false;
+    const room::Refusal no = room::check_command(ctx, command);
+    return !no || no->reason.why == ignored;
   }
   void add(ActionName name, const auto& command) {
     if (passes(command)) actions.push_back({name});
@@ -87,8 +88,7 @@ void try_acquisition(Trial& t) {
   study.exam = t.id;
   study.reason = typed;
   study.action = StudyAction::link;
-  const auto no = t.may_send(study) ? room::check_command(t.ctx, study) : std::nullopt;
-  if (no && no->reason.why == Why::study_unknown) t.actions.push_back({link_study});
+  if (t.passes(study, Why::study_unknown)) t.actions.push_back({link_study});
   study.action = StudyAction::unlink;
   t.add(unlink_study, study);
 }
@@ -139,12 +139,14 @@ void try_reports(Trial& t) {
   Report signature;
   signature.kind = ReportKind::final_;
   signature.epoch = t.exam.epoch;
-  if (room::admission_of(t.ctx, t.exam, signature) != Admission::late)
+  // Any signature is stored. It is offered unless it would only be a late report.
+  const Admission admission = room::admission_of(t.ctx, t.exam, signature);
+  if (admission == Admission::sent || (admission == Admission::waits && is_in_hand(t.exam.state)))
     t.add(sign, Sign{t.id, t.exam.epoch, {unused_id}, typed});
   for (const auto kind : {ReportKind::addendum, ReportKind::correction, ReportKind::withdrawal})
     t.add(revise_report, name_of(kind), ReviseReport{t.id, {unused_id}, kind, typed});
   for (const Report& late : t.exam.reports) {
-    if (room::admission_of(t.ctx, t.exam, late) == Admission::sent)
+    if (late.kind == ReportKind::late && room::admission_of(t.ctx, t.exam, late) == Admission::sent)
       t.add(adopt_late, std::to_string(late.id.value), SettleLate{t.id, late.id, true});
   }
   t.add(tell_result, TellResult{t.id, typed, typed});
@@ -157,6 +159,18 @@ void try_archived(Trial& t) {
   t.add(ActionName::reopen, Reopen{t.id, typed});
   if (!room::why_not_resent(t.ctx.state, t.exam, {}))
     t.add(ActionName::resend_report, ResendReport{t.id, {}, typed});
+}
+
+/// The result must not reveal the exam's notes, answers, messages or region.
+void hide_clinical(Trial& t) {
+  using enum ActionName;
+  const PostMessage message{t.id, {unused_id}, Role::regulator, typed};
+  std::erase_if(t.actions, [&](const replies::CheckedAction& action) {
+    constexpr ActionName clinical[] = {ask_info, post_message, read_messages, adopt_late};
+    return std::ranges::count(clinical, action.name) > 0 ||
+           (action.name == provide_info && t.exam.state != ExamState::needs_info);
+  });
+  if (t.passes(message, Why::messages_full)) t.actions.push_back({post_message});
 }
 
 }  // namespace
@@ -175,15 +189,11 @@ std::optional<replies::CheckedActions> checked_actions(const View& v, const Exam
   }
   for (const Task& task : exam.tasks)
     t.add(ActionName::close_task, name_of(task.kind), CloseTask{t.id, task.kind, typed});
-  for (const Report& late : exam.reports)
-    t.add(ActionName::keep_late, std::to_string(late.id.value), SettleLate{t.id, late.id, false});
-  // These would reveal the notes, answers, messages or region.
-  std::erase_if(t.actions, [&](const replies::CheckedAction& action) {
-    using enum ActionName;
-    constexpr ActionName clinical[] = {ask_info, provide_info, post_message, read_messages,
-                                       adopt_late};
-    return disclosure != Disclosure::clinical && std::ranges::count(clinical, action.name) > 0;
-  });
+  for (const Report& late : exam.reports) {
+    if (late.kind == ReportKind::late)
+      t.add(ActionName::keep_late, std::to_string(late.id.value), SettleLate{t.id, late.id, false});
+  }
+  if (disclosure != Disclosure::clinical) hide_clinical(t);
   return replies::CheckedActions{t.ctx.level().value, std::move(t.actions)};
 }
 

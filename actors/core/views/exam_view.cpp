@@ -141,7 +141,6 @@ replies::ReportRow report_row(const View& v, const Exam& e, const Report& r) {
                          .text = r.text,
                          .is_utf8 = is_utf8(r.text),
                          .misses_change = warns_of_missed_change(e, r),
-
                          .sent_as = sent_as(e, r),
                          .revision = r.revision};
   if (row.sent_as) row.replaced = r.kind == ReportKind::late && is_final(e.state);

@@ -298,8 +298,9 @@ void Console::refused(const Command& command, const Answer& answer) {
   const std::string number = is_report(command) ? place_.exam(exam_of(command)) : "";
   if (typing_ && answer.reason.why == Why::report_withdrawn)
     typing_->entry().is_resumed_by(number, "rectifier " + number);
-  // In a pipe, the next `signer` would send the outdated draft without showing it.
-  if (typing_ && answer.reason.why == Why::request_changed && !is_interactive())
+  // In a pipe, the next command would send this draft without showing it, perhaps as another kind.
+  constexpr Why not_to_resume[] = {Why::request_changed, Why::awaits_review, Why::report_withdrawn};
+  if (typing_ && std::ranges::count(not_to_resume, answer.reason.why) > 0 && !is_interactive())
     typing_->entry().taken(number, text_in(command));
   Worker::refused(command, answer);
 }

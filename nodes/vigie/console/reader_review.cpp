@@ -213,6 +213,9 @@ Review ReaderConsole::review(const std::string& number, const std::string& word,
   if (text == watched.unsent.text)
     out.notes.push_back("c'est votre texte soumis à relecture" +
                         critical_mark(watched.unsent.critical, ""));
+  else if (word == "completer" && watched.unsent.held_as == ReportKind::addendum &&
+           !watched.unsent.critical.empty())
+    out.notes.emplace_back("il reste un RÉSULTAT CRITIQUE");
   if (std::string note = preliminary_note(watched.order); !note.empty() && word != "preliminaire") {
     out.notes.push_back(std::move(note));
   }
@@ -230,7 +233,9 @@ void ReaderConsole::complete_revision(ReviseReport& revision) {
   if (!revision.critical.empty() || revision.drops_critical || !is_interactive()) return;
   // Below level 10 the room does not carry a report's critical mark over to its correction.
   if (revision.kind == ReportKind::correction) revision.critical = watched.file.critical;
-  if (revision.text == watched.unsent.text) revision.critical = watched.unsent.critical;
+  if (watched.unsent.held_as == revision.kind &&
+      (revision.text == watched.unsent.text || !watched.unsent.critical.empty()))
+    revision.critical = watched.unsent.critical;
 }
 
 void ReaderConsole::refused(const Command& command, const Answer& answer) {
@@ -251,8 +256,12 @@ void ReaderConsole::warn_program(const std::string& number, const std::string& t
     warn("altered", "l'hôpital lira :\n" + found.text, Json{{"text", found.text}});
   }
   for (const auto& [code, what] : found.doubts) warn(code, what, Json::object());
-  const Watched& watched = orders_[number];
+  Watched& watched = orders_[number];
   if (watched.order.is_changed && !watched.seen) {
+    // A program need not acknowledge, but a text about the other side predates the change.
+    for (const auto& [code, what] : found.doubts) {
+      if (code == "opposite_side") watched.revision = 1;
+    }
     warn("unacked_change", change_text(watched.order), Json::object());
   }
 }

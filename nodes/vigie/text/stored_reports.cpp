@@ -68,6 +68,7 @@ std::string filed_text(const replies::KeptReport& row, const replies::ExamDetail
   const std::string there = number + " : enregistré (voir " + number + ")";
   for (const auto& report : exam.reports) {
     if (report.report != row.report) continue;
+    if (report.held) return number + " : texte NON ENVOYÉ, à renvoyer (voir " + number + ')';
     if (report.kind != ReportKind::late) {
       if (exam.deliveries.empty()) return there;
       const bool is_there = std::ranges::all_of(exam.deliveries, [](const auto& delivery) {

@@ -110,7 +110,7 @@ void hold_text(Exam& exam, Report text) {
     return r.id == text.id && r.author == text.author && (r.settled || !text.settled);
   });
   const auto oldest = std::ranges::find_if(held, &Report::settled);
-  if (held.size() >= limits::reports_per_exam && oldest != held.end()) held.erase(oldest);
+  if (held.size() >= held_texts_max && oldest != held.end()) held.erase(oldest);
   held.push_back(std::move(text));
 }
 

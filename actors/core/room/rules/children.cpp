@@ -140,6 +140,13 @@ void child_was_read(Context& ctx, Exam& child) {
   record(ctx, parent, EventKind::child_read, std::string(name_of(child.purpose))).session =
       levels::notifies_author(ctx.level()) ? responsible_reader(ctx.state, parent)
                                            : in_hand_of(parent);
+  // A text that arrived during this review needs the next one.
+  const auto is_unreviewed = [&](const Report& held) {
+    return !held.settled && needs_supervision(ctx.state, parent, held.author, held);
+  };
+  if (child.purpose == Purpose::supervision && is_final(parent.state) &&
+      std::ranges::any_of(parent.held_texts, is_unreviewed))
+    require_reading(ctx, parent, Purpose::supervision);
   if (child.purpose != Purpose::replacement) return;
   Report report = child.reports.back();
   report.kind = ReportKind::correction;

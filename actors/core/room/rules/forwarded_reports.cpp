@@ -43,12 +43,11 @@ bool is_there(const State& state, const Exam* exam, const FileReport& command) {
          (exam && std::any_of(exam->reports.begin(), exam->reports.end(), is));
 }
 
-/// The reader's own request has arrived too, and they have been told that it was not sent.
+/// The reader's own request has arrived too, and its reply said that it was not sent.
 bool was_held(const Exam* exam, const FileReport& command, const Report& text) {
   const auto revision = std::visit([](const auto& c) { return c.revision; }, command.report);
   return exam && std::ranges::any_of(exam->held_texts, [&](const Report& held) {
-           return held.id == text.id && held.text == text.text && held.settled &&
-                  changes_since(*exam, revision);
+           return held.id == text.id && held.text == text.text && changes_since(*exam, revision);
          });
 }
 
@@ -104,6 +103,10 @@ Answer on_file_report(Context& ctx, const FileReport& command) {
       answer = keep_late(theirs, ctx.state.edit_exam(id), std::move(kept));
     }
   }
+  // That reply may be lost, so an addendum or correction becomes its author's task.
+  if (std::holds_alternative<ReviseReport>(command.report) &&
+      was_held(ctx.state.exams().find(id), command, late))
+    std::ranges::find(ctx.state.edit_exam(id).held_texts, late.id, &Report::id)->settled = false;
   ctx.to_give.insert(ctx.to_give.end(), theirs.to_give.begin(), theirs.to_give.end());
   answer.text = answer.code == Errc::ok ? "" : std::string(errc_name(answer.code));
   answer.code = Errc::ok;

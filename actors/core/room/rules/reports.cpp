@@ -132,8 +132,7 @@ Refusal check(const Attempt& ctx, const ReviseReport& command) {
     return !held.settled && (held.text != command.text || held.kind != command.kind ||
                              held.critical != command.critical);
   });
-  if (std::cmp_greater_equal(waiting, limits::reports_per_exam) &&
-      command.kind != ReportKind::withdrawal)
+  if (std::cmp_greater_equal(waiting, held_texts_max) && command.kind != ReportKind::withdrawal)
     return refuse(Errc::limit_reached);
   return exam.reports.size() < limits::reports_per_exam ? Refusal{} : refuse(Errc::limit_reached);
 }

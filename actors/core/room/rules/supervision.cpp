@@ -31,6 +31,10 @@ bool has_reviewed(const Exam& review, const Exam& parent, const Report& report) 
   const auto is_before = [&](const Report& r) {
     return r.index <= taken.index && r.at <= taken.at;
   };
+  // A reviewer in a local room saw only the texts that were imported with the review.
+  const bool is_imported = std::ranges::any_of(review.timeline, [&](const TimelineItem& item) {
+    return is_event(item, EventKind::exam_imported) && item.index == taken.index;
+  });
   const auto is_same = [&](const Report& r) {
     return r.text == report.text && (r.critical.empty() || !report.critical.empty());
   };
@@ -47,6 +51,7 @@ bool has_reviewed(const Exam& review, const Exam& parent, const Report& report) 
   return (is_open(parent) && is_same(*own)) ||
          std::ranges::any_of(texts_to_review(parent), [&](const Report* shown) {
            return is_same(*shown) && is_before(*shown) &&
+                  (!is_imported || shown->index == taken.index) &&
                   (is_open(parent) || shown->kind == report.kind);
          });
 }

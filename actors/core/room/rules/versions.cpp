@@ -36,6 +36,20 @@ void notify_earlier_readers(Context& ctx, Exam& exam, PersonId author) {
   notify_read_twice(ctx, exam, std::move(readers));
 }
 
+/// A correction also replaces those that its author tried before it, unless they are critical.
+void drop_held_copies(Exam& exam, const Report& sent) {
+  const auto is_copy = [&](const Report& held) {
+    return held.kind == sent.kind && held.text == sent.text &&
+           (held.critical.empty() || !sent.critical.empty());
+  };
+  for (Report& held : exam.held_texts) {
+    if (is_copy(held) || sent.kind != ReportKind::correction) break;
+    held.settled |= held.kind == sent.kind && held.author == sent.author &&
+                    (held.critical.empty() || !sent.critical.empty());
+  }
+  std::erase_if(exam.held_texts, is_copy);
+}
+
 }  // namespace
 
 ReportVersion next_version(const Exam& exam) {
@@ -132,12 +146,7 @@ void validate(Context& ctx, Exam& exam, Report report) {
 void add_version(Context& ctx, Exam& exam, Report report) {
   take_back(ctx, exam);
   const ReportKind kind = report.kind;
-  std::erase_if(exam.held_texts,
-                [&](const Report& r) { return r.kind == kind && r.text == report.text; });
-  // A whole text replaces its author's earlier attempts at one.
-  for (Report& held : exam.held_texts)
-    held.settled |=
-        kind == ReportKind::correction && held.kind == kind && held.author == report.author;
+  drop_held_copies(exam, report);
   const ReportVersion version = report.version = next_version(exam);
   const SessionId previous_author = responsible_reader(ctx.state, exam);
   exam.reports.push_back(std::move(report));

@@ -100,6 +100,17 @@ TEST_F(Admitted, AReviewCoversNeitherAnotherKindNorAnotherSide) {
   EXPECT_EQ(stored, night.exam(exam));
 }
 
+TEST_F(Admitted, ATextThatArrivesDuringAReviewGetsTheNextOne) {
+  sign_reviewed();
+  revise(bruno, ReportKind::correction, "small haematoma");
+  const ExamId first = take(Purpose::supervision);
+  revise(bruno, ReportKind::correction, "two haematomas");
+  lea.sign(first, ++id);
+  EXPECT_EQ(revise(bruno, ReportKind::correction, "small haematoma").code, Errc::ok);
+  review();
+  EXPECT_EQ(revise(bruno, ReportKind::correction, "two haematomas").code, Errc::ok);
+}
+
 TEST_F(Admitted, ANewTextUnderAHeldIdIsForwarded) {
   start(anne);
   change(Side::right);
