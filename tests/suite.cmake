@@ -46,7 +46,7 @@ vigie_test(nodes/site DEPS nodes/site nodes/link nodes/client messages/codec con
            actors/host ops/telemetry tests/ports)
 vigie_test(nodes/vigie RUNS vigie vigie-data WORDS_OF actors/core/room
            DEPS nodes/vigie/console nodes/vigie/query nodes/vigie/journal storage/memory)
-vigie_test(nodes/board SLOW "ActionNights.*" TIMEOUT 300 WORDS_OF actors/core/room
+vigie_test(nodes/board WORDS_OF actors/core/room
            DEPS nodes/board/oidc nodes/board/exams nodes/board/http)
 vigie_test(nodes/office/tables DEPS nodes/office/tables config/settings EXTERNAL PkgConfig::spreadsheets)
 vigie_test(nodes/pacs DEPS nodes/pacs/qido messages/hl7)

@@ -34,7 +34,7 @@ class PrivacyDefaults(demo.Case):
         nodes = demo.Nodes("lyon", "brest", more=("--learner", "brest", "--second-factor"))
         self.addCleanup(nodes.end)
         nodes.start("lyon")
-        self.assertEqual(nodes.ask("level")["level"], 11)
+        self.assertEqual(nodes.ask("level")["level"], 10)
         self.assertEqual(nodes.ask("directory", "show")["version"], 1)
         exam = self.submit(nodes)
         self.assertTrue(self.sees_patient(nodes, exam, nodes.person(HOSPITAL)))

@@ -165,6 +165,7 @@ class Holders {
     for (const AnswerLine& a : history_.answers) {
       const ExamId exam = history_.invokes[a.invoke].exam;
       if (!is_temporary(a.code)) done[a.name] = a.index;
+      if (a.held) continue;
       if (a.command == "accept_offer" && a.code == Errc::ok) {
         add(a.name.session, a, Moment::What::given, exam, a.index);
       } else if (a.command == "sign" && !is_temporary(a.code) && a.index) {

@@ -260,6 +260,7 @@ class FileReader {
     out.index = {f.number("index")};
     out.exam = {f.number_or_none("exam")};
     out.epoch = f.epoch();
+    out.held = f.flag("held");
     out.duplicate = f.flag("duplicate");
     out.attached = {f.hex_or_none("attached")};
     out.as = {static_cast<std::uint32_t>(f.number_or_none("as"))};

@@ -57,6 +57,7 @@ struct AnswerLine {
   std::vector<ExamId> exams;
   Epoch epoch;
   bool duplicate = false;
+  bool held = false;  ///< the text was not sent, and its reader still has the exam
   SessionId attached;
   Incarnation as;
   RequestNo next;

@@ -22,6 +22,7 @@ Answer answer_of(const AnswerLine& a) {
   answer.incarnation = a.as;
   answer.next = a.next;
   answer.duplicate = a.duplicate;
+  if (a.held) answer.reason.why = Why::request_changed;
   return answer;
 }
 

@@ -27,14 +27,12 @@ bool has_reviewed(const Exam& review, const Exam& parent, const Report& report) 
   for (const TimelineItem& item : review.timeline) {
     if (is_given(static_cast<EventKind>(item.event))) taken = item;
   }
-  // An import gives one index to all that it brings, and a forwarded report has an earlier time.
-  const auto is_before = [&](const Report& r) {
-    return r.index <= taken.index && r.at <= taken.at;
-  };
-  // A reviewer in a local room saw only the texts that were imported with the review.
-  const bool is_imported = std::ranges::any_of(review.timeline, [&](const TimelineItem& item) {
+  // An import gives one index to all that it brings, so what a local reviewer saw is not known.
+  const auto is_import = [&](const TimelineItem& item) {
     return is_event(item, EventKind::exam_imported) && item.index == taken.index;
-  });
+  };
+  if (std::ranges::any_of(review.timeline, is_import)) return false;
+  const auto is_before = [&](const Report& r) { return r.index <= taken.index; };
   const auto is_same = [&](const Report& r) {
     return r.text == report.text && (r.critical.empty() || !report.critical.empty());
   };
@@ -44,14 +42,13 @@ bool has_reviewed(const Exam& review, const Exam& parent, const Report& report) 
   if (std::ranges::any_of(parent.reports, outdates)) return false;
   const auto own = std::ranges::find(review.reports, ReportKind::final_, &Report::kind);
   const auto is_later_change = [&](const TimelineItem& item) {
-    return is_event(item, EventKind::procedure_changed) &&
-           (item.index > own->index || item.at > own->at);
+    return is_event(item, EventKind::procedure_changed) && item.index > own->index;
   };
   if (std::ranges::any_of(parent.timeline, is_later_change)) return false;
   return (is_open(parent) && is_same(*own)) ||
          std::ranges::any_of(texts_to_review(parent), [&](const Report* shown) {
            return is_same(*shown) && is_before(*shown) &&
-                  (!is_imported || shown->index == taken.index) &&
+
                   (is_open(parent) || shown->kind == report.kind);
          });
 }
