@@ -34,11 +34,17 @@ Query with_role(const Call& call, Query query) {
   return query;
 }
 
+/// A node of release 0.2.0 adds this key for its own board. It is not part of the API.
+void drop_facts(Json& exam) {
+  if (exam.is_object()) exam.erase("facts");
+}
+
 /// Runs on any thread.
 WebAnswer exam_list_answer(const WebRequest& request, const ExamAnnotator& annotator,
                            const std::string& node_reply) {
-  const Json reply = Json::parse(node_reply, nullptr, false);
+  Json reply = Json::parse(node_reply, nullptr, false);
   if (!reply.is_object()) return refusal(request, {Errc::malformed, "the node's reply"});
+  for (Json& row : reply["exams"]) drop_facts(row);
   auto list = replies::read<replies::ExamList>(reply);
   list.now = utc_now();
   if (request.value("sort").ends_with("name")) {  // otherwise only the rows of the page need one
@@ -69,6 +75,7 @@ void answer_exam_list(Worker& worker, const Call& call, const QueryReply& found)
 }
 
 void answer_exam(const Call& call, Json& reply) {
+  drop_facts(reply);
   auto exam = replies::read<replies::ExamDetail>(reply);
   exam.now = utc_now();
   call.user.recent.remember(exam);
