@@ -3,8 +3,6 @@
 #include <functional>
 #include <optional>
 
-#include "actors/core/room/children.hpp"
-
 namespace vigie::sim {
 namespace {
 
@@ -77,9 +75,6 @@ class LocalSession {
     if (has(exam->flags, ExamFlag::cancel_asked) && chance_.percent(50))
       return caller_.send(AnswerCancel{held.exam, true, "agreed"});
     if (!chance_.percent(town_.calm ? 40 : 15)) return;
-    // The centre may have no reader for the review, and an exam returns only once it is released.
-    if (town_.calm && room::has_open_mandatory(local.room().state(), *exam))
-      return caller_.send(Release{held.exam, held.epoch, "waits for a review"});
     if (town_.calm || !chance_.percent(8)) return sign(held);
     released_ = held;
     caller_.send(Release{held.exam, held.epoch, "interrupted"});

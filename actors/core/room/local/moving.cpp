@@ -2,6 +2,7 @@
 // after it unless it has changed meanwhile (T39).
 #include <algorithm>
 
+#include "actors/core/room/children.hpp"
 #include "actors/core/room/imaging.hpp"
 #include "actors/core/room/local_rules.hpp"
 #include "actors/core/room/reports.hpp"
@@ -27,12 +28,21 @@ bool follows_ended_order(const State& state, const Exam& exam) {
   });
 }
 
+/// A reader who waits for a mandatory reading cannot finish, and only another centre may have a
+/// reader for it.
+bool reader_can_finish(const State& state, const Exam& exam) {
+  return is_being_read(exam) &&
+         !(levels::follows_parent(state.scalars().level) && exam.state == ExamState::preliminary &&
+           has_open_mandatory(state, exam));
+}
+
 void hold_for_move(Context& ctx, Exam& exam) {
   exam.local.was_held = exam.state == ExamState::held;
   const ExamState stage = stage_of(exam);
-  if (exam.state == ExamState::offered) {
-    record_leaving(ctx, exam, EventKind::offer_withdrawn, ExamState::held, "moved").session =
-        exam.reader_session;
+  if (in_hand_of(exam)) {
+    const auto kind =
+        is_in_hand(exam.state) ? EventKind::read_released : EventKind::offer_withdrawn;
+    record_leaving(ctx, exam, kind, ExamState::held, "moved").session = exam.reader_session;
     leave_hand(ctx, exam);
   }
   exam.regulator_session = {};
@@ -42,7 +52,7 @@ void hold_for_move(Context& ctx, Exam& exam) {
       stage == ExamState::in_regulation ? ExamState::requested : std::min(stage, ExamState::ready);
 }
 
-/// @return The session from which an offer was withdrawn; 0: none.
+/// @return The session that had the exam or its offer; 0: none.
 SessionId mark_moved(Context& ctx, Exam& exam) {
   const SessionId offered_to = in_hand_of(exam);
   if (is_open(exam)) hold_for_move(ctx, exam);
@@ -77,7 +87,7 @@ ReturnStep return_step(const State& local, const Exam& exam) {
   if (exam.parent || follows_ended_order(local, exam)) return ReturnStep::stay;
   ReturnStep step = ReturnStep::import;
   for (const Exam* one : family_of(local, exam)) {
-    if (is_being_read(*one) || is_being_delivered(local, *one)) return ReturnStep::stay;
+    if (reader_can_finish(local, *one) || is_being_delivered(local, *one)) return ReturnStep::stay;
     if (!is_moved(*one)) step = ReturnStep::move;
   }
   return step;

@@ -56,6 +56,8 @@ export function announcementOf(before: Assignment | null, event: Event): Notice 
   const isHeld = before?.exam === exam;
   if (kind === 'ChildRead' && event.text === 'supervision')
     return {key: `${key} ${kind}`, text: `${exam} : ${tr('reader_reviewed')}`, tone: 'info'};
+  if (kind === 'ReadReleased' && event.text === 'moved')
+    return {key, text: tr('taken_away', exam, tr('code_moved')), tone: 'info'};
   const isShown = kind === 'ReadTwice' ? event.state !== 'CLOSED' : isHeld && kind.startsWith('Study');
   if (hasText('notice_' + kind) && !isShown) {
     const tone = isHeld || ['CriticalAcked', 'ReportRevised'].includes(kind) ? 'info' : 'warn';

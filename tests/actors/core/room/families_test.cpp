@@ -61,6 +61,22 @@ TEST(Families, AChildsReaderGetsTheAnswersAndImagesThatArriveLater) {
   EXPECT_EQ(night.exam(child).images, 300u);
 }
 
+TEST(Families, AnExamThatWaitsForItsReviewLeavesTheLocalRoom) {
+  TwoRooms rooms;
+  rooms.open();
+  Night& local = rooms.local();
+  Actor& mia = local.read(p_mia);
+  const ExamId exam = local.being_read("1", mia, Urgency::p0);
+  const ExamId review = further_reading(mia, exam, Purpose::supervision);
+  local.node(marseille, MoveExams{{exam}});
+  EXPECT_EQ(mia.sign(exam, 1).reason.why, Why::kept_preliminary);
+  local.pass(local.room.directory().rules.delivery_owner_timeout);
+  local.node(marseille, MoveExams{{exam}});
+  EXPECT_TRUE(has(local.exam(review).flags, ExamFlag::moved));
+  EXPECT_FALSE(mia.in_hand());
+  EXPECT_EQ(local.exam(exam).reports.size(), 1u);
+}
+
 TEST(Families, AMovedChildIsTakenBackOnlyWithItsParent) {
   TwoRooms rooms;
   rooms.open();
