@@ -183,9 +183,11 @@ void ServiceCheck::check_return(SiteId site) {
   SiteState& state = sites_[site.value];
   Centre& centre = cluster_.centre(site);
   const actors::Host* local = centre.local_host();
-  // A centre counts as in service during an election, although nothing can commit.
-  const bool has_leader = std::ranges::any_of(cluster_.centres, [](const auto& one) {
-    return one && one->host() && !one->is_paused() && one->host()->replica().is_leader();
+  // A centre counts as in service during an election, although nothing can commit. An isolated
+  // leader keeps its role until its own timeout, which may be longer than that election.
+  const bool has_leader = std::ranges::any_of(cluster_.centres, [this](const auto& one) {
+    return one && one->host() && !one->is_paused() && one->host()->replica().is_leader() &&
+           !expected_.out_of_service[one->site.value];
   });
   const bool is_bound = has_leader && local && local->room().level() >= Level{10} &&
                         expected_.in_service[site.value] && centre.host()->is_in_service() &&
