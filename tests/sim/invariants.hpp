@@ -1,4 +1,4 @@
-// The invariants of the catalogue (faults I1 to I26), each under its number, checked as the world
+// The invariants I1 to I26 of ops/docs/rules.md, each under its number, checked as the world
 // runs: what an event changed, never all there is. Where one is checked:
 //
 //   I1   equal logs                        applied(): every entry against the first node's

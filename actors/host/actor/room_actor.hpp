@@ -59,7 +59,7 @@ struct QueryDone {
   Target room;
   QueryCompletion completion;  ///< returned by a job that this room gave to the query thread
 };
-struct TimePassed {};  ///< behind the other inputs: they are drained before time (design D8)
+struct TimePassed {};  ///< queued last, so that waiting renewals precede lease expiry (D8)
 
 // Requests. `done` is called on the room's thread, and must not block. Without a local room, a
 // request for it gets an empty result or Errc::no_leader.

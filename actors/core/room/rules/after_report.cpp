@@ -1,4 +1,4 @@
-// After the report: a result is told by phone, or a critical one is acknowledged (T25).
+// Records a phoned result (T25), and the hospital's acknowledgement of a critical result.
 #include <algorithm>
 
 #include "actors/core/room/context.hpp"

@@ -103,7 +103,7 @@ void validate(Context& ctx, Exam& exam, Report report) {
     record_leaving(ctx, exam, EventKind::offer_withdrawn, ExamState::validated, "signed").session =
         was_in_hand_of;
   }
-  // The duty head has adopted another's: who reads it must know that it is no longer his.
+  // If the duty head has adopted a late report, the current reader loses the exam and is notified.
   const bool decided = is_being_read(exam) && was_in_hand_of != ctx.proposal.session;
   if (decided) {
     record_leaving(ctx, exam, EventKind::read_taken_over, ExamState::validated, "signed").session =
@@ -150,7 +150,7 @@ void add_version(Context& ctx, Exam& exam, Report report) {
   const ReportVersion version = report.version = next_version(exam);
   const SessionId previous_author = responsible_reader(ctx.state, exam);
   exam.reports.push_back(std::move(report));
-  enter(ctx, exam, ExamState::validated);  // T17's clock begins anew
+  enter(ctx, exam, ExamState::validated);  // restarts the delivery timeouts (T17)
   exam.delivered_at = {};
   Event& event = record(ctx, exam, EventKind::report_revised, std::string(name_of(kind)));
   if (levels::notifies_author(ctx.level())) event.session = previous_author;
