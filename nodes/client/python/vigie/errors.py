@@ -1,0 +1,45 @@
+"""The results that a caller must not overlook."""
+from .values import Request
+
+
+class Error(Exception):
+    """str() is a message for the radiologist; `code` and `why` are those of the HTTP API."""
+
+    def __init__(self, message: str, code: str = "", why: str = ""):
+        super().__init__(message)
+        self.code, self.why = code, why
+
+
+class Changed(Error):
+    """The request has changed, and the text was not delivered. Show `request`, then acknowledge()."""
+
+    def __init__(self, request: Request):
+        names = ", ".join(request.changes)
+        super().__init__("the request has changed" + (names and ": " + names), "stale", "request_changed")
+        self.request = request
+
+
+class AwaitsReview(Error):
+    """The text is preliminary until a colleague has read the exam. wait_for_review(), then sign again."""
+
+
+class TakenAway(Error):
+    """The exam is no longer this reader's. The room keeps a signed text as a late report."""
+
+
+class OffDuty(Error):
+    """Vigie has taken the reader off duty. Alert them, and call set_mode() when they answer."""
+
+
+class Refused(Error):
+    """Nothing was done."""
+
+
+class Unreachable(Error):
+    """No board answered the login, or the answer to Reader.send() was lost."""
+
+
+class Closed(Error):
+    """The Reader has ended: by close() (`stopping`), a login elsewhere (`superseded`) or a revoked token.
+
+    The next Reader sends a signed text that was still unanswered."""

@@ -1,0 +1,5 @@
+cmake_minimum_required(VERSION 3.25)
+project(reader CXX)
+find_package(Vigie REQUIRED)
+add_executable(reader main.cpp)
+target_link_libraries(reader Vigie::client)
