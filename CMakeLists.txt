@@ -61,18 +61,21 @@ set(VIGIE_SUPPORT vigie_messages_support)
 vigie_module(messages/replies DEPS messages/types PUBLIC_EXTERNAL nlohmann_json::nlohmann_json)
 include(VigieReplies)
 vigie_module(messages/clinical DEPS messages/types EXTERNAL PkgConfig::utf8proc)
+vigie_module(messages/identity DEPS messages/types)
 vigie_module(messages/hl7 FOLDERS text syntax terms payload orders engines reports
-             DEPS messages/types messages/clinical PRIVATE_DEPS messages/calendar
+             DEPS messages/types messages/clinical messages/identity PRIVATE_DEPS messages/calendar
              EXTERNAL PkgConfig::sodium PkgConfig::utf8proc PkgConfig::pugixml)
 
 # Cores: deterministic logic without clocks, threads or I/O.
 vigie_module(actors/core/routing DEPS messages/types PUBLIC_EXTERNAL absl::btree absl::inlined_vector)
-vigie_module(actors/core/room FOLDERS rules local DEPS messages/types actors/core/routing
+vigie_module(actors/core/room FOLDERS rules local DEPS messages/types messages/identity actors/core/routing
              EXTERNAL PkgConfig::xxhash PkgConfig::sodium)
 vigie_module(actors/core/kpi DEPS messages/types actors/core/room)
-vigie_module(actors/core/views DEPS messages/replies actors/core/room)
 vigie_module(messages/workflow DEPS messages/replies PRIVATE_DEPS messages/calendar messages/hl7
              PUBLIC_EXTERNAL nlohmann_json::nlohmann_json)
+vigie_module(actors/core/delivery DEPS messages/types messages/calendar messages/hl7 PRIVATE_DEPS messages/workflow
+             EXTERNAL PkgConfig::sodium)
+vigie_module(actors/core/views DEPS messages/replies actors/core/room PRIVATE_DEPS messages/hl7 actors/core/delivery)
 vigie_module(actors/core/search FOLDERS workload research
              DEPS messages/types actors/core/room actors/core/views actors/core/kpi
              PRIVATE_DEPS messages/calendar messages/hl7 messages/workflow
@@ -81,8 +84,6 @@ vigie_module(actors/core/replica DEPS messages/types EXTERNAL PkgConfig::xxhash)
 vigie_module(actors/core/transport DEPS messages/types)
 vigie_module(actors/core/budget DEPS messages/types)
 vigie_module(actors/core/subscription DEPS messages/types)
-vigie_module(actors/core/delivery DEPS messages/types messages/calendar messages/hl7 PRIVATE_DEPS messages/workflow
-             EXTERNAL PkgConfig::sodium)
 
 # Storage.
 vigie_module(storage/files DEPS messages/types)
@@ -108,7 +109,7 @@ vigie_module(actors/loop DEPS messages/types PUBLIC_EXTERNAL caf_core)
 vigie_module(actors/host FOLDERS base cluster storage clients queries alone actor
              DEPS messages/types messages/codec actors/core/room actors/core/views actors/core/kpi
              actors/core/search actors/core/replica actors/core/transport actors/core/budget storage/journal
-             ops/telemetry PRIVATE_DEPS actors/loop
+             ops/telemetry PRIVATE_DEPS actors/loop actors/core/delivery
              EXTERNAL PkgConfig::sodium Threads::Threads
              PUBLIC_EXTERNAL caf_core)
 
@@ -123,6 +124,7 @@ vigie_module(actors/supervisor DEPS messages/types actors/delivery
 
 # Network adapters and programs.
 vigie_module(nodes/link DEPS messages/types PRIVATE_DEPS actors/core/budget EXTERNAL cppzmq libzmq PkgConfig::sodium)
+vigie_module(nodes/http_client DEPS messages/types EXTERNAL PkgConfig::curl)
 vigie_module(nodes/search DEPS actors/core/search storage/journal storage/search)
 # The audit trail's files: the node writes them, and the command line reads and verifies them.
 vigie_module(nodes/audit DEPS messages/replies ops/telemetry PRIVATE_DEPS messages/calendar messages/hl7
@@ -137,7 +139,7 @@ vigie_module(nodes/hospital FOLDERS plan memory intake alone
              actors/core/room PRIVATE_DEPS config/zones storage/files EXTERNAL PkgConfig::sodium)
 vigie_module(nodes/mllp DEPS messages/types config/settings ops/telemetry messages/hl7 actors/core/delivery
              nodes/hospital nodes/pdf PRIVATE_DEPS storage/files EXTERNAL OpenSSL::SSL Threads::Threads)
-vigie_module(nodes/client DEPS messages/types config/settings nodes/link PRIVATE_DEPS messages/codec
+vigie_module(nodes/client DEPS messages/types config/settings nodes/link PRIVATE_DEPS messages/codec storage/files
              EXTERNAL cppzmq libzmq nlohmann_json::nlohmann_json PkgConfig::sodium)
 vigie_module(nodes/invitation DEPS messages/types PRIVATE_DEPS actors/core/room config/settings nodes/link)
 
@@ -191,21 +193,20 @@ vigie_module(nodes/board/json DEPS messages/codec messages/schema messages/calen
 vigie_module(nodes/board/store DEPS nodes/board/json nodes/board/http nodes/link storage/files PRIVATE_DEPS ops/telemetry
              EXTERNAL PkgConfig::oath ${ZXCVBN_LIBRARY})
 vigie_module(nodes/board/exams DEPS nodes/board/store nodes/hospital nodes/pdf)
-vigie_module(nodes/board/oidc DEPS nodes/board/http nodes/board/store EXTERNAL PkgConfig::curl PkgConfig::qrencode
-             OpenSSL::Crypto)
+vigie_module(nodes/board/oidc DEPS nodes/board/http nodes/board/store PRIVATE_DEPS nodes/http_client
+             EXTERNAL PkgConfig::qrencode OpenSSL::Crypto)
 vigie_program(vigie-board nodes/board FOLDERS connection login routes
               DEPS nodes/invitation nodes/office/capacity nodes/office/service_report
                    nodes/board/oidc nodes/board/http nodes/board/exams config/settings config/zones nodes/client nodes/audit
-              nodes/office/tables ops/telemetry EXTERNAL CLI11::CLI11 PkgConfig::systemd)
+              nodes/office/tables ops/telemetry ops/exporter EXTERNAL CLI11::CLI11 PkgConfig::systemd)
 add_dependencies(vigie-board vigie-pdf)
 vigie_api_description(nodes/board/api "${CMAKE_BINARY_DIR}/openapi.json")
 vigie_pages(vigie-board nodes/board/pages "${CMAKE_BINARY_DIR}/openapi.json")
 
 # The PACS gateway: another client of the nodes. Neither vigied nor vigie links any of it.
-vigie_module(nodes/pacs/tracker DEPS messages/types PRIVATE_DEPS messages/hl7)
+vigie_module(nodes/pacs/tracker DEPS messages/types PRIVATE_DEPS messages/hl7 actors/core/room)
 vigie_module(config/settings/pacs DEPS config/settings EXTERNAL tomlplusplus::tomlplusplus)
-vigie_module(nodes/pacs/qido DEPS nodes/pacs/tracker config/settings/pacs
-             PRIVATE_DEPS messages/replies EXTERNAL PkgConfig::curl)
+vigie_module(nodes/pacs/qido DEPS nodes/pacs/tracker config/settings/pacs nodes/http_client PRIVATE_DEPS messages/replies)
 # DCMTK is named and not looked for, so that everything else configures and builds without it (ops/setup --images).
 vigie_module(nodes/pacs/cfind DEPS nodes/pacs/tracker config/settings/pacs PRIVATE_DEPS messages/hl7
              EXTERNAL dcmtls dcmnet dcmdata oflog ofstd OpenSSL::SSL Threads::Threads)
@@ -220,7 +221,7 @@ set_target_properties(vigie_actors_core_room PROPERTIES UNITY_BUILD_BATCH_SIZE 2
 set_target_properties(vigie-board PROPERTIES UNITY_BUILD_BATCH_SIZE 12)
 
 # `tested`: where the simulator and the randomised tests spend their time. `hot`: the rest of a command's path.
-set(tested messages_types messages_codec messages_clinical messages_hl7
+set(tested messages_types messages_codec messages_clinical messages_identity messages_hl7
            actors_core_routing actors_core_room actors_core_replica
            actors_core_transport actors_host storage_journal storage_memory storage_wal
            nodes_office_capacity tests_sim)
@@ -231,4 +232,4 @@ set(hot messages_support
 list(TRANSFORM tested PREPEND vigie_)
 list(TRANSFORM hot PREPEND vigie_)
 vigie_compile(TESTED ${tested} HOT ${hot} vigie-bench UNOPTIMISED
-              "^vigie(_nodes_vigie_.*|-(data|scenarios|sim|pdf|hl7|forge|history|journal-dump|fuzz-seeds|example|faulty-client))?$")
+              "^vigie(_nodes_vigie_.*|-(data|scenarios|sim|pdf|hl7|forge|history|journal-dump|fuzz-seeds|example.*|reader-probe|faulty-client))?$")

@@ -17,6 +17,7 @@ vigie_test(actors/core/room SLOW "RandomNights.*:Rules.EachOfThem*:Cells.*"
 vigie_test(actors/core/kpi WORDS_OF actors/core/room DEPS actors/core/kpi actors/core/room)
 vigie_test(actors/core/views WORDS_OF actors/core/room DEPS actors/core/views actors/core/room
            actors/core/search actors/host messages/hl7)
+vigie_test(messages/identity DEPS messages/identity)
 vigie_test(messages/clinical DEPS messages/clinical)
 vigie_test(messages/hl7 SIM "Fuzz.FiftyThousand*" SLOW "Spelling.NoCharacter*" DEPS messages/hl7)
 vigie_test(actors/core/subscription DEPS actors/reader actors/regulator actors/queue)
@@ -40,6 +41,8 @@ vigie_test(nodes/mllp DEPS nodes/mllp nodes/hospital actors/core/delivery EXTERN
 # HL7 orders applied to a waiting room, without sockets.
 vigie_test(orders TIMEOUT 600 SLOW "Confusion.*:Markers.*" WORDS_OF actors/core/room actors/core/views
            DEPS nodes/hospital messages/hl7 actors/core/room actors/core/views actors/host)
+vigie_test(orders/identities TIMEOUT 1800 WORDS_OF orders actors/core/room
+           DEPS nodes/hospital messages/hl7 actors/core/room)
 vigie_test(nodes/client WORDS_OF actors/core/room DEPS nodes/client nodes/link messages/codec)
 vigie_module(tests/ports)
 vigie_test(nodes/site DEPS nodes/site nodes/link nodes/client messages/codec config/settings
@@ -74,7 +77,8 @@ vigie_test(verify/test DEPS tests/verify messages/codec EXTERNAL nlohmann_json::
 # The deterministic simulator of the production code (tests/sim/README.md).
 vigie_module(tests/sim DEPS messages/types messages/codec actors/core/room actors/core/replica actors/host
              actors/supervisor storage/memory nodes/client nodes/site ops/telemetry
-             tests/verify/linear PRIVATE_DEPS nodes/link nodes/hospital EXTERNAL PkgConfig::xxhash PUBLIC_EXTERNAL caf_core)
+             tests/verify/linear PRIVATE_DEPS nodes/link nodes/hospital actors/core/delivery
+             EXTERNAL PkgConfig::xxhash PUBLIC_EXTERNAL caf_core)
 # The waiting room under the load of a night, without faults.
 vigie_module(tests/sim/night DEPS messages/types actors/core/room nodes/office/capacity)
 vigie_test(sim/night_test SLOW "Capacity*" TIMEOUT 180 DEPS tests/sim/night actors/core/search)
@@ -93,6 +97,7 @@ vigie_program(vigie-scenarios tests/scenarios/runner DEPS tests/sim EXTERNAL CLI
 file(GLOB scenarios CONFIGURE_DEPENDS "${CMAKE_SOURCE_DIR}/tests/scenarios/*.txt")
 _vigie_add_test(scenarios scenario 120 NEEDS vigie-scenarios COMMAND vigie-scenarios ${scenarios})
 vigie_program(vigie-faulty-client tests/system/faulty_client DEPS nodes/client)
+vigie_program(vigie-reader-probe tests/e2e/reading DEPS nodes/client)
 vigie_program(vigie-hl7 tests/hl7 DEPS messages/hl7 EXTERNAL nlohmann_json::nlohmann_json)
 
 # Fuzz targets for every decoder and for apply() (tests/fuzz).
@@ -128,9 +133,10 @@ vigie_script_test(ops/lint ops/lint_test.py e2e 180)
 
 # Tests with real processes. Every tests/e2e/NAME_test.py is the test e2e/NAME.
 set(programs vigied vigie vigie-data vigie-board vigie-pdf vigie-pacs vigie-verify vigie-journal-dump vigie-forge
-             vigie-history vigie-hl7 vigie-bench vigie-faulty-client vigie-client)
+             vigie-history vigie-hl7 vigie-bench vigie-faulty-client vigie-client vigie-reader-probe vigie-example-reader)
 add_custom_target(programs DEPENDS ${programs})
-set(longest alarms attack board_people board_reader board_screens board_walk chaos)
+set(longest alarms attack board_clinical board_failover board_people board_reader board_screens board_viewer
+            board_gaps board_move board_walk chaos hl7_failover installed pacs pacs_busy pacs_qido reader_library)
 file(GLOB scripts CONFIGURE_DEPENDS RELATIVE "${CMAKE_SOURCE_DIR}/tests" "${CMAKE_SOURCE_DIR}/tests/e2e/*_test.py")
 foreach(script IN LISTS scripts)
   string(REGEX REPLACE "^e2e/(.*)_test.py$" "\\1" name "${script}")
@@ -149,10 +155,10 @@ vigie_script_test(ops/tiers ops/tiers_test.py e2e 60 RUNS ${test_programs})
 
 # These wait for more than half of their time, so two of them share a processor.
 set_tests_properties(contract contract/faults e2e/alone e2e/audit e2e/backup e2e/board e2e/board_people e2e/desks
-                     e2e/directory e2e/erasure e2e/feed e2e/hl7_filing
-                     e2e/hl7_results e2e/in_service e2e/keys e2e/login e2e/notify
+                     e2e/balancer e2e/board_health e2e/directory e2e/erasure e2e/feed e2e/hl7_failover e2e/hl7_filing
+                     e2e/hl7_links e2e/hl7_results e2e/in_service e2e/keys e2e/login e2e/notify e2e/pacs_failover
                      e2e/pacs e2e/pacs_qido e2e/privacy_defaults e2e/rejoin e2e/roster e2e/tls e2e/token e2e/typing
-                     e2e/pacs_cfind e2e/second_login nodes/site ops/readme PROPERTIES PROCESSORS 1)
+                     e2e/pacs_busy e2e/pacs_cfind e2e/reader_library e2e/second_login nodes/site ops/readme PROPERTIES PROCESSORS 1)
 # Only `ops/check full` runs the tests with the label long. ops/test runs all the others.
 set_property(TEST e2e/attack e2e/bench e2e/board_load e2e/board_walk e2e/verify ops/layers ops/lint sim/capacity
              sim/test/slow APPEND PROPERTY LABELS long)

@@ -18,19 +18,19 @@ constexpr auto before_next_try = std::chrono::seconds(1);
 /// By the number that people have: an outage is explained exam by exam. What the hospital said may
 /// name a patient, so it is not told here.
 void log_outcome(const DeliveryJob& job, SendOutcome outcome) {
-  if (outcome == SendOutcome::withdrawn || outcome == SendOutcome::unwanted) return;
   const bool is_there = outcome == SendOutcome::delivered;
+  if (!is_there && outcome != SendOutcome::failed && outcome != SendOutcome::unknown_feed &&
+      outcome != SendOutcome::refused && outcome != SendOutcome::refused_after_commit)
+    return;
+  static constexpr const char* names[][2] = {{"report_not_delivered", "report_delivered"},
+                                             {"ending_not_delivered", "ending_delivered"},
+                                             {"preliminary_not_delivered", "preliminary_delivered"},
+                                             {"notice_failed", "notice_delivered"}};
+  const DeliveryKind kind = std::min(delivery_kind(job.version), DeliveryKind::protocol);
   const auto level = is_there ? telemetry::log_info : telemetry::log_warning;
-  const char* delivered = job.version ? "report_delivered" : "ending_delivered";
-  const char* not_delivered = job.version ? "report_not_delivered" : "ending_not_delivered";
-  const bool is_preliminary = job.version == preliminary_version;
-  if (is_preliminary) {
-    delivered = "preliminary_delivered";
-    not_delivered = "preliminary_not_delivered";
-  }
-  level(is_there ? delivered : not_delivered,
+  level(names[static_cast<std::size_t>(kind)][is_there ? 1 : 0],
         {{"exam", job.exam_number},
-         {"version", is_preliminary ? ReportVersion{} : job.version},
+         {"version", kind == DeliveryKind::report ? job.version : ReportVersion{}},
          {"feed", job.feed},
          {"why", is_there                               ? "acknowledged"
                  : outcome == SendOutcome::unknown_feed ? "no such feed here"
@@ -60,7 +60,8 @@ class DeliveryActor final : public DeliveryHandle::base {
         },
         [this](const ReportSent& sent) {
           const auto& [key, job] = sent.request;
-          if (const auto at = sending_.find(key); at != sending_.end()) sending_.erase(at);
+          const auto at = sending_.find(key);
+          if (at != sending_.end() && is_last(sent.outcome)) sending_.erase(at);
           delivery::Effects effects;
           ledger_.sent(key, sent.outcome, sent.detail, effects, job.get());
           carry_out(effects);
@@ -101,6 +102,7 @@ class DeliveryActor final : public DeliveryHandle::base {
   }
 
   void carry_out(const delivery::Propose& effect) {
+    if (!effect.needs_answer) return intake_.propose(effect.result, [](const Answer&) {});
     if (!effect.later) return propose(effect);
     delayed_anon_send(DeliveryHandle(this), before_next_try, ProposeAgain{effect});
   }
@@ -112,15 +114,12 @@ class DeliveryActor final : public DeliveryHandle::base {
                     });
   }
 
-  /// Protocols and preliminary reports that some feeds want to hear of, as they happen; and
-  /// cancellations and moves, which outdate such notices. A copied exam needs its stored messages.
   void notify(const AppliedBatch& batch) {
     if (batch.fresh || !batch.live) return;
     for (const Event& event : batch.events) {
       const bool told =
           event.kind == EventKind::protocol_assigned || event.kind == EventKind::protocol_revised ||
-          event.kind == EventKind::report_preliminary || event.kind == EventKind::exam_cancelled ||
-          event.kind == EventKind::exam_moved || event.kind == EventKind::exam_copied;
+          event.kind == EventKind::report_preliminary || event.kind == EventKind::exam_copied;
       if (told) sender_.notify(event.exam, event.kind);
     }
   }
@@ -146,7 +145,6 @@ bool concerns_hospitals(const Event& event, const DeliverySetup& setup) {
     case EventKind::exam_removed:
       return true;
     case EventKind::exam_delivered:
-    case EventKind::exam_cancelled:
       return setup.has_feeds;
     default:
       return false;

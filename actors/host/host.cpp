@@ -4,6 +4,7 @@
 #include <utility>
 #include <variant>
 
+#include "actors/core/room/levels.hpp"
 #include "messages/types/node/failpoint.hpp"
 #include "ops/telemetry/log.hpp"
 
@@ -147,6 +148,7 @@ bool Host::pump(Now now) {
   presence_.tell_of_lost(now);
   peer_input_.report_links(now);
   reads_.ask_leader(now);
+  if (links_level_ != room().level() && is_in_service()) note_links(now);
   proposals_.send(now);
   while (!is_quarantined() && shell_.replica.has_output()) {
     replica::Output output = shell_.replica.take_output();
@@ -279,7 +281,18 @@ void Host::housekeep(Now now) {
   erasure_.work(now);
   scrubbing_.work(now, !archives_.is_complete() || snapshots_.is_busy());
   shell_.ports.second_passed();
+  note_links(now);
   peers_.tell_status(now, node_.own_status());
+}
+
+void Host::note_links(Now now) {
+  shell_.has_served |= is_in_service();
+  links_level_ = is_in_service() ? room().level() : Level{};
+  NoteLinks note = shell_.ports.link_changes(room().state(), fed_now(now), is_in_service());
+  if (note.links.empty() || !room::levels::delivers_every_message(links_level_)) return;
+  if (std::exchange(is_noting_links_, true)) return;
+  note.links.resize(std::min(note.links.size(), noted_links_max));
+  on_local(now, std::move(note), [this](const Answer&) { is_noting_links_ = false; });
 }
 
 void Host::show_local_room(const LocalRoomView& view) {

@@ -136,6 +136,7 @@ class Host {
   void notice_stall(Now now);
   void carry_out(Now now, replica::Output& output);
   void housekeep(Now now);
+  void note_links(Now now);
   void follow_time(Now now);
   void leave_if_damaged();
   /// Why nothing is decided here, and will not be in a moment; ok: it is.
@@ -192,6 +193,8 @@ class Host {
   };
   std::deque<AfterWrite> after_write_;
   BootTime housekeeping_at_;
+  Level links_level_;  ///< at which note_links() last ran; 0: it was out of service
+  bool is_noting_links_ = false;
   BootTime expected_deadline_;
 };
 

@@ -1,11 +1,13 @@
 #include "actors/host/serving.hpp"
 
+#include <algorithm>
 #include <utility>
 #include <variant>
 
 #include "actors/core/room/confinement.hpp"
 #include "actors/core/room/context.hpp"
 #include "actors/core/room/levels.hpp"
+#include "actors/core/room/reader_sessions.hpp"
 #include "actors/core/room/visibility.hpp"
 #include "actors/host/clients/auditing.hpp"
 #include "messages/types/batch.hpp"
@@ -23,6 +25,16 @@ const Request* ordered_in(const room::State& state, const Command& command) {
   const auto* answer = std::get_if<ProvideInfo>(&command);
   const Exam* exam = room::find_exam(state, answer ? answer->exam : ExamRef{exam_of(command), {}});
   return exam ? &exam->request : nullptr;
+}
+
+/// Of a reader whose client names none. 0: the session stays at its centre and post.
+SiteId centre_for(const room::State& state, PersonId person, const std::string& post, UtcTime now) {
+  const room::Session* known = state.session_of(person, Role::reader);
+  const bool goes_on = known && (known->live || room::keeps_mode(*known, state.scalars().at));
+  const Site* last = known ? state.directory().site(known->site) : nullptr;
+  const bool has_post = last && std::ranges::count(last->enrolled, known->post, &Post::name) > 0;
+  const bool stays = post.empty() ? goes_on || has_post : goes_on && known->post == post;
+  return stays ? SiteId{} : centre_of_reader(state.directory(), person, post, now);
 }
 
 }  // namespace
@@ -159,6 +171,10 @@ void Serving::handle(Now now, ClientInput& in, ClientRequest& request) {
     proposal.session = a->session;
     proposal.incarnation = a->incarnation;
     proposal.request = {};
+    if (a->role == Role::reader && !a->site) {
+      a->site =
+          centre_for(room_.state(), a->person ? a->person : key->person, a->post, shell_.utc(now));
+    }
     pending.since = proposals_.forget_attaches(*a);
   }
   pending.connection = in.connection;
@@ -261,13 +277,20 @@ void Serving::handle(Now now, ClientInput& in, Renew& r) {
     const RenewAck refused{r.session, r.incarnation, r.mark, 0_ms, code};
     return outbox_.tell(in.connection, refused);
   }
-  presence_.heard(now, r.session, r.incarnation, in.connection);
+  presence_.heard(now, r, in.connection);
   leases_.renew(now, {r.session, r.incarnation, r.mark, settings_.self}, in.connection);
 }
 
 void Serving::handle(Now now, ClientInput& in, Subscribe& wish) {
   if (wish.from > room_.applied()) {
     return reads_.defer(now, {in.connection, in.key, wish}, wish.from);
+  }
+  // After a cut, a login can overtake its reader's stored report. A restarted client does not know
+  // of that report, and would present the signed exam as unread.
+  const room::Session* session = room_.state().sessions().find(wish.session);
+  const bool is_first_state = wish.desk == Desk::reader && !wish.from && session;
+  if (is_first_state && node_.store_and_forward.is_forwarding_signature_of(session->person)) {
+    return outbox_.tell(in.connection, Complaint{Errc::busy, "subscribe"});
   }
   subscriptions_.subscribe(now, in.connection, in.key, wish);
 }

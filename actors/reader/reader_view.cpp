@@ -2,8 +2,6 @@
 
 #include <utility>
 
-#include "messages/types/assignment_events.hpp"
-
 namespace vigie::actors {
 
 bool ReaderView::wants(const Event& event) {
@@ -32,6 +30,7 @@ bool ReaderView::wants(const Event& event) {
     case EventKind::report_overdue:
     case EventKind::delivery_failed:
     case EventKind::ai_received:
+    case EventKind::task_opened:
     case EventKind::set_aside_asked:
     case EventKind::urgency_set:
     case EventKind::info_provided:
@@ -57,47 +56,36 @@ bool ReaderView::wants(const Event& event) {
   }
 }
 
-subscription::Replacement ReaderView::update(const Event& event) {
-  update_mode(event);
-  const auto held = exams_.find(event.session);
-  const bool is_same_exam = held != exams_.end() && held->second.exam == event.exam;
-  if (is_given(event.kind)) {
-    Event shown = event;  // an accepted offer keeps the card that it was offered with
-    if (!shown.card && is_same_exam) shown.card = held->second.card;
-    exams_.insert_or_assign(held, event.session, std::move(shown));
-  } else if (is_taken_away(event.kind)) {
-    if (is_same_exam || !event.exam) exams_.erase(event.session);
-  } else if (is_same_exam && event.card) {
-    // A client that subscribes later must get the current order, not the one first offered.
-    held->second.card = event.card;
-  }
-  return {};
+bool ReaderView::set_reader(const ReaderState& reader) {
+  const auto known = readers_.find(reader.session);
+  if (known != readers_.end()) return std::exchange(known->second, reader) != reader;
+  // A person gets another session only after the room has forgotten the previous one.
+  std::erase_if(readers_, [&](const auto& old) {
+    return !old.second.is_in_contact && old.second.person == reader.person;
+  });
+  readers_[reader.session] = reader;
+  return true;
 }
 
-void ReaderView::update_mode(const Event& event) {
-  if (event.kind == EventKind::session_ended) modes_.erase(event.session);
-  if (event.kind == EventKind::reader_changed || event.kind == EventKind::session_attached) {
-    modes_[event.session] = event;
-  }
+std::optional<ReaderState> ReaderView::reader_of(const subscription::Subscriber& subscriber,
+                                                 LogIndex index, FedTime at) const {
+  const auto known = readers_.find(subscriber.session);
+  ReaderState reader = known == readers_.end() ? ReaderState{} : known->second;
+  reader.as_of = index;
+  reader.at = at;
+  return reader;
 }
 
-void ReaderView::clear() {
-  exams_.clear();
-  modes_.clear();
-}
-
-void ReaderView::show(const subscription::Subscriber& subscriber, FedTime, Gap& gap) const {
-  const auto held = exams_.find(subscriber.session);
-  if (held != exams_.end()) gap.view.push_back(held->second);
-  const auto mode = modes_.find(subscriber.session);
-  if (mode == modes_.end()) return;
-  gap.mode = mode->second.mode;
-  gap.missed_offer = mode->second.missed_offer;
+void ReaderView::show(const subscription::Subscriber& subscriber, FedTime at, Gap& gap) const {
+  gap.reader = reader_of(subscriber, gap.to, at);
+  gap.view = as_events(*gap.reader);
+  gap.mode = gap.reader->mode;
+  gap.missed_offer = gap.reader->off_duty == OffDuty::missed_offer;
 }
 
 bool ReaderView::needs_heartbeat(const subscription::Subscriber& subscriber) const {
-  const auto held = exams_.find(subscriber.session);
-  return held != exams_.end() && held->second.kind == EventKind::read_offered;
+  const auto known = readers_.find(subscriber.session);
+  return known != readers_.end() && known->second.is_offered();
 }
 
 }  // namespace vigie::actors

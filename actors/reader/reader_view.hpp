@@ -1,5 +1,5 @@
-// What a reader is sent: the events of the reader's own session. The view is the one exam that the
-// reader is offered or holds, and the reader's mode. Pure.
+// What a reader is sent: the events of the reader's own session, and with them the reader's
+// whole state as the room has it. Pure.
 #pragma once
 
 #include <map>
@@ -19,17 +19,17 @@ class ReaderView final : public subscription::RoleView {
     return subscriber.session.value;
   }
   bool is_addressed() const override { return true; }
-  subscription::Replacement update(const Event& event) override;
-  void clear() override;
+  subscription::Replacement update(const Event&) override { return {}; }
+  bool set_reader(const ReaderState& reader) override;
+  std::optional<ReaderState> reader_of(const subscription::Subscriber& subscriber, LogIndex index,
+                                       FedTime at) const override;
+  void clear() override { readers_.clear(); }
   void show(const subscription::Subscriber& subscriber, FedTime at, Gap& gap) const override;
   /// While an offer is open, because a dead connection shows only when something is sent on it.
   bool needs_heartbeat(const subscription::Subscriber& subscriber) const override;
 
  private:
-  void update_mode(const Event& event);
-
-  std::map<SessionId, Event> exams_;  ///< the offer or its acceptance
-  std::map<SessionId, Event> modes_;
+  std::map<SessionId, ReaderState> readers_;
 };
 
 }  // namespace vigie::actors

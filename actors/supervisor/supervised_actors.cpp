@@ -73,7 +73,9 @@ class RoleRoute {
   void publish(const AppliedBatchPtr& batch) {
     backlog_.push_back(batch);
     backlog_size_ += 1 + batch->events.size();
-    const bool is_awaited = !subscribers_.empty() && std::ranges::any_of(batch->events, wants_);
+    const bool has_states = desk_ == Desk::reader && !batch->readers.empty();
+    const bool is_awaited =
+        !subscribers_.empty() && (has_states || std::ranges::any_of(batch->events, wants_));
     if (is_awaited || batch->fresh || backlog_size_ >= backlog_size_max) send_backlog();
   }
 

@@ -99,6 +99,22 @@ std::optional<std::string> parse_public_url(std::string_view url) {
   return origin;
 }
 
+/// Only a board on loopback serves plain HTTP.
+std::optional<std::string> parse_board_url(std::string_view url) {
+  constexpr std::string_view plain = "http://";
+  if (!url.starts_with(plain)) return parse_public_url(url);
+  if (url.ends_with('/')) url.remove_suffix(1);
+  const auto endpoint = parse_connect(url.substr(std::min(plain.size(), url.size())));
+  return endpoint && is_loopback(*endpoint) ? std::optional(std::string(url)) : std::nullopt;
+}
+
+void read_other_boards(TableReader& table, std::vector<OtherBoard>& boards) {
+  for (const std::string& site : table.keys()) {
+    table.parsed(site.c_str(), boards.emplace_back(OtherBoard{site, {}}).url,
+                 R"("https://HOST" or "https://HOST:PORT", without a path)", parse_board_url);
+  }
+}
+
 void read_proxy(TableReader& reader, BoardSettings& board) {
   reader.parsed("public_url", board.public_url,
                 R"("https://HOST" or "https://HOST:PORT", without a path)", parse_public_url);
@@ -133,6 +149,8 @@ void read_board(TableReader& reader, BoardSettings& board) {
   });
   reader.duration("lock_after", board.lock_after, Millis{60'000}, Millis{12 * 3'600'000});
   reader.duration("login_lasts", board.login_lasts, Millis{600'000}, Millis{24 * 3'600'000});
+  reader.table("other_boards",
+               [&](TableReader& table) { read_other_boards(table, board.other_boards); });
   read_oidc(reader, board.oidc);
   read_centres(reader, board.centres);
   if (!board.site.empty()) check_site(reader, board.site, board.centres);
@@ -158,6 +176,10 @@ std::string write_board(const BoardSettings& board) {
   out.text("data", board.data.string(), "users' encrypted keys and drafts; mode 0700");
   out.text_if("key_file", board.key_file.string());
   if (board.log_format != "text") out.text("log_format", board.log_format);
+  std::vector<std::string> others;
+  for (const auto& [site, url] : board.other_boards)
+    others.push_back(site + " = " + in_quotes(url));
+  if (!others.empty()) out.table("other_boards", support::join(others, ", "));
   write_oidc(out, board.oidc);
   write_centres(out, board.centres);
   return out.str();

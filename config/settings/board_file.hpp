@@ -33,6 +33,12 @@ struct OidcSettings {
   bool operator==(const OidcSettings&) const = default;
 };
 
+struct OtherBoard {
+  std::string site;
+  std::string url;  ///< its origin, as browsers write it
+  bool operator==(const OtherBoard&) const = default;
+};
+
 struct BoardSettings {
   std::string federation;
   std::string site;  ///< the centre at whose posts its readers sit
@@ -50,6 +56,8 @@ struct BoardSettings {
   std::string log_format = "text";       ///< text, json
   std::vector<Centre> centres;           ///< in failover order, its own first
   std::optional<OidcSettings> oidc;
+  /// Where pages move when this board fails, and whose pages may call it. Needs key_file.
+  std::vector<OtherBoard> other_boards;
   bool operator==(const BoardSettings&) const = default;
 };
 

@@ -7,6 +7,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <filesystem>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -74,6 +75,7 @@ struct SiteSettings {
   Endpoint client_listen{"127.0.0.1", 7400};
   Endpoint peer_listen{"127.0.0.1", 7401};
   Endpoint http_listen{"127.0.0.1", 7402};
+  std::optional<Endpoint> ready_listen;
   Profile profile = Profile::lan;
   Timing timing;  ///< the profile's, with [timing] over it
   bool voter = true;

@@ -38,6 +38,7 @@ void read_identity(TableReader& reader, SiteSettings& site) {
   reader.listen("client_listen", site.client_listen);
   reader.listen("peer_listen", site.peer_listen);
   reader.listen("http_listen", site.http_listen, true);
+  if (Endpoint ready; reader.listen("ready_listen", ready)) site.ready_listen = ready;
   reader.parsed(
       "log_level", site.log_level, R"("debug", "info", "warning", "error")",
       [](std::string_view text) -> std::optional<std::string> {
@@ -167,6 +168,7 @@ void read_listeners(TableReader& reader, SiteSettings& site,
   add(reader, "client_listen", site.client_listen, "client_listen");
   add(reader, "peer_listen", site.peer_listen, "peer_listen");
   add(reader, "http_listen", site.http_listen, "http_listen");
+  if (site.ready_listen) add(reader, "ready_listen", *site.ready_listen, "ready_listen");
   Uses names("each feed name once");
   reader.tables("feed", limits::feeds_count, [&](TableReader& table) {
     FeedSettings& feed = site.feeds.emplace_back();

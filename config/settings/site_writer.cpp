@@ -30,6 +30,7 @@ void write_identity(TomlWriter& out, const SiteSettings& site) {
   out.text("client_listen", text_of(site.client_listen));
   out.text("peer_listen", text_of(site.peer_listen));
   out.text("http_listen", text_of(site.http_listen), "/metrics, /healthz, /readyz");
+  if (site.ready_listen) out.text("ready_listen", text_of(*site.ready_listen));
   out.text("log_level", site.log_level);
   // Left out by default, because earlier releases refuse the key.
   if (site.log_format != "text") out.text("log_format", site.log_format);

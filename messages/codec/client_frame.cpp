@@ -62,7 +62,8 @@ RECORD(ClientRequest, schema::ClientMessage::Body::Request,
 RECORD(Renew, schema::Renew,
   VALUE(session, Session)
   VALUE(incarnation, Incarnation)
-  VALUE(mark, Mark))
+  VALUE(mark, Mark)
+  VALUE(contact_timeout, ContactTimeoutMs))
 
 RECORD(Subscribe, schema::Subscribe,
   VALUE(subscription, Subscription)

@@ -158,6 +158,35 @@ RECORD(DeliveryResult, schema::DeliveryResult,
   TEXT(detail, Detail, details_bytes)
   VALUE(as_of, AsOf))
 
+RECORD(NotifySender, schema::NotifySender,
+  VALUE(exam, Exam)
+  NAME(feed, Feed))
+
+RECORD(LinkDirection, schema::LinkDirection,
+  VALUE(message_at, MessageAt)
+  VALUE(certificate_ends, CertificateEnds)
+  VALUE(fault, Fault)
+  REQUIRE(x.fault <= LinkFault::silent, bad_value, Fault)
+  VALUE(failing_since, FailingSince)
+  VALUE(is_down, IsDown))
+
+RECORD(LinkRecord, schema::LinkRecord,
+  NAME(feed, Feed)
+  VALUES(hospitals, Hospitals, limits::establishments_count)
+  VALUE(takes_protocols, TakesProtocols)
+  STRUCT(inbound, Inbound)
+  STRUCT(outbound, Outbound))
+
+RECORD(NoteLinks, schema::NoteLinks,
+  LIST(links, Links, noted_links_max)
+  VALUE(is_stopping, IsStopping))
+
+RECORD(AmendClosed, schema::AmendClosed,
+  VALUE(exam, Exam)
+  STRUCT(change, Change)
+  DATA(record, Record, limits::reopened_bytes)
+  VALUE(archived_at, ArchivedAt))
+
 RECORD(ExpireSession, schema::ExpireSession,
   VALUE(session, Session)
   VALUE(incarnation, Incarnation))
@@ -201,6 +230,10 @@ RECORD(ReviseProtocol, schema::ReviseProtocol,
   NAME(reason, Reason)
   OMIT_EMPTY(TEXT(instructions, Instructions, limits::message_bytes))
   VALUE(revision, Revision))
+
+RECORD(AckReport, schema::AckReport,
+  STRUCT(exam, Exam)
+  VALUE(version, Version))
 
 RECORD(AckProtocol, schema::AckProtocol,
   STRUCT(exam, Exam)
@@ -304,7 +337,8 @@ RECORD(AddFinding, schema::AddFinding,
   STRUCT(exam, Exam)
   NAME(engine, Engine)
   NAME(version, Version)
-  NAME(finding, Finding))
+  NAME(finding, Finding)
+  OMIT_EMPTY(DATA(record, Record, limits::reopened_bytes)))
 
 RECORD(SetSite, schema::SetSite,
   VALUE(site, Site)
@@ -462,7 +496,8 @@ RECORD(NoteFinding, schema::NoteFinding,
   NAME(version, Version)
   NAME(finding, Finding)
   ENUM(verdict, Verdict)
-  NAME(value, Value))
+  NAME(value, Value)
+  OMIT_EMPTY(DATA(record, Record, limits::reopened_bytes)))
 
 RECORD(FoundLocalRoom, schema::FoundLocalRoom,
   VALUE(room, Room)

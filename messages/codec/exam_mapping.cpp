@@ -93,6 +93,22 @@ SHARED_RECORD(Event, schema::Event,
   NOT_SENT(hospital)
   NOT_SENT(by_time)
   VALUE(missed_offer, MissedOffer))
+
+SHARED_RECORD(ReaderState, schema::ReaderState,
+  VALUE(as_of, AsOf)
+  VALUE(at, At)
+  VALUE(session, Session)
+  VALUE(person, Person)
+  VALUE(site, Site)
+  ENUM(mode, Mode)
+  ENUM(accept, Accept)
+  ENUM(off_duty, OffDuty)
+  VALUE(is_in_contact, IsInContact)
+  CUSTOM(card, if (x.card) write(wire.initCard(), *x.card),
+               if (wire.hasCard()) x.card = read_card(wire.getCard()))
+  VALUE(awaits_review, AwaitsReview)
+  VALUE(set_aside, SetAside)
+  VALUE(lease, LeaseMs))
 // clang-format on
 
 }  // namespace vigie::codec

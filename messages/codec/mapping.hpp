@@ -37,6 +37,8 @@ void write(schema::ExamRequest::Builder wire, const Request& x);
 void read(schema::ExamRequest::Reader wire, Request& x);
 void write(schema::Event::Builder wire, const Event& x);
 void read(schema::Event::Reader wire, Event& x);
+void write(schema::ReaderState::Builder wire, const ReaderState& x);
+void read(schema::ReaderState::Reader wire, ReaderState& x);
 void write(schema::Shift::Builder wire, const Shift& x);
 void read(schema::Shift::Reader wire, Shift& x);
 void write(schema::Site::Builder wire, const Site& x);

@@ -36,15 +36,19 @@ std::size_t bytes_of(const std::vector<Event>& events) {
   return sum;
 }
 
+std::size_t bytes_of(const std::optional<ReaderState>& reader) {
+  return !reader ? 0 : 80 + (reader->card ? bytes_of(*reader->card) : 0);
+}
+
 std::size_t bytes_of(const Welcome& m) { return bytes_of(m.federation) + bytes_of(m.site_name); }
 std::size_t bytes_of(const ClientAnswer& m) {
   return 144 + bytes_of(m.answer.text) + 8 * m.answer.exams.size() +
          bytes_of(m.answer.reason.about);
 }
 std::size_t bytes_of(const RenewAck&) { return 0; }
-std::size_t bytes_of(const Cover& m) { return bytes_of(m.events); }
-std::size_t bytes_of(const Gap& m) { return bytes_of(m.view); }
-std::size_t bytes_of(const QueryReply& m) { return bytes_of(m.json); }
+std::size_t bytes_of(const Cover& m) { return bytes_of(m.events) + bytes_of(m.reader); }
+std::size_t bytes_of(const Gap& m) { return bytes_of(m.view) + bytes_of(m.reader); }
+std::size_t bytes_of(const QueryReply& m) { return bytes_of(m.json) + bytes_of(m.reader); }
 std::size_t bytes_of(const CentreNews&) { return 0; }
 std::size_t bytes_of(const UploadAck&) { return 0; }
 std::size_t bytes_of(const Complaint& m) { return bytes_of(m.what); }
@@ -102,8 +106,12 @@ void split_events(const Message& whole, const std::vector<Event>& events,
     (part.*list).push_back(event);
     bytes += more;
   }
+  if (bytes + bytes_of(whole.reader) > part_budget) {
+    out.add(std::exchange(part, begin_part()), std::exchange(bytes, 8));
+  }
   part.to = whole.to;
-  out.add(std::move(part), bytes);
+  part.reader = whole.reader;
+  out.add(std::move(part), bytes + bytes_of(whole.reader));
 }
 
 void split(const Cover& m, Frames& out) { split_events(m, m.events, &Cover::events, out); }

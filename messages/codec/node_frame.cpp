@@ -58,7 +58,8 @@ RECORD(Cover, schema::Cover,
   VALUE(subscription, Subscription)
   VALUE(from, From)
   VALUE(to, To)
-  LIST(events, Events, events_per_message))
+  LIST(events, Events, events_per_message)
+  OPTIONAL(reader, Reader))
 
 RECORD(Gap, schema::Gap,
   VALUE(subscription, Subscription)
@@ -66,14 +67,16 @@ RECORD(Gap, schema::Gap,
   VALUE(to, To)
   LIST(view, View, events_per_message)
   ENUM(mode, Mode)
-  VALUE(missed_offer, MissedOffer))
+  VALUE(missed_offer, MissedOffer)
+  OPTIONAL(reader, Reader))
 
 RECORD(QueryReply, schema::QueryReply,
   VALUE(query, Query)
   VALUE(code, Code)
   VALUE(as_of, AsOf)
   VALUE(last, Last)
-  DATA(json, Json, limits::client_frame_bytes))
+  DATA(json, Json, limits::client_frame_bytes)
+  OPTIONAL(reader, Reader))
 
 RECORD(Complaint, schema::Complaint,
   VALUE(code, Code)

@@ -37,6 +37,10 @@ struct AccountChanges {
   /// From level 10. With an account's key as the request's `phrases`, `accounts` has the pieces of
   /// its phrases instead, in the order of their keys.
   bool stores_phrases = false;
+  /// From level 11. If the request has `marks`, `accounts` includes the changed slots of marks.
+  bool stores_marks = false;
+  /// With `marks`: the valid keys of boards, in hexadecimal.
+  std::optional<std::vector<std::string>> board_keys;
 };
 
 }  // namespace vigie::replies

@@ -94,6 +94,8 @@ struct ReportRow {
   std::optional<bool> replaced = {};
   /// The length of the directory's `former` when it was signed. @sparse @tracked
   std::uint16_t revision = 0;
+  /// The id of its CDA document for the first recipient; level 11. @sparse @tracked
+  std::string document_id = {};
   /// The label (group `report`) to show in place of `kind`, because of a cut.
   /// @board @optional @schema {"example": "sent_preliminary"}
   std::optional<std::string> standing = {};
@@ -107,16 +109,30 @@ struct ReportRow {
 enum class DeliveryStatus : std::uint8_t { unrecognised, pending, acked, failed };
 std::string_view name_of(DeliveryStatus value);
 
+enum class MessageKind : std::uint8_t {
+  unrecognised,
+  report,
+  ending,
+  preliminary,
+  protocol,
+  not_cancelled,
+  chart_withdrawal
+};
+std::string_view name_of(MessageKind value);
+
 /// @name Delivery
 struct DeliveryRow {
-  std::string recipient;  ///< The feed's name. @tracked
-  ReportVersion version;  ///< 0: a preliminary report, a refusal or a cancellation. @tracked
-  std::string owner;      ///< The delivering centre. @tracked
+  std::string recipient;                                ///< The feed's name. @tracked
+  ReportVersion version;                                ///< 0 unless `kind` is `report`. @tracked
+  std::string owner;                                    ///< The delivering centre. @tracked
   DeliveryStatus state = DeliveryStatus::unrecognised;  ///< @tracked
   UtcTime since;                                        ///< @tracked
   /// The hospital's answer; only its code if you may not see the patient. @tracked
   std::string detail;
-  bool preliminary = false;  ///< @sparse @tracked
+  bool preliminary = false;              ///< @sparse @tracked
+  std::optional<MessageKind> kind = {};  ///< An older node omits it. @tracked
+  bool retrying = false;        ///< It has `failed`, and is still being sent. @sparse @tracked
+  std::string patient_id = {};  ///< The patient number that it went under; only in an exam. @sparse
   Extras extras = {};
 };
 
@@ -162,6 +178,7 @@ struct ExamDetail : ExamRow {
   std::vector<LinkedStudy> linked_studies;
   std::vector<UnmatchedStudy> candidate_studies;  ///< To link or to dismiss.
   std::vector<PriorStudy> prior_studies;          ///< Found in the PACS, newest first.
+  std::vector<PriorStudy> possible_priors;        ///< **May be another patient's.** @optional
   /// When HL7 said "done", if the PACS had to confirm. @tracked @optional
   UtcTime acquisition_reported_at;
   std::uint16_t protocol_version = 0;  ///< @tracked
@@ -175,6 +192,8 @@ struct ExamDetail : ExamRow {
   std::vector<ReportRow> under_review;
   std::vector<NoteRow> notes;
   std::vector<FindingRow> findings;
+  /// Results that may be another patient's or another exam's. @sparse
+  std::vector<FindingRow> possible_findings = {};
   /// `received_at` in federation time. It never changes. @decimal
   Blank<FedTime> received_stamp;
   UtcTime first_image_at;               ///< @tracked @optional
@@ -190,6 +209,7 @@ struct ExamDetail : ExamRow {
   /// For the duty head: the late reports that cannot be adopted before a supervision. @no_api
   /// @sparse
   std::vector<ReportId> supervised_reports;
+  bool unopened = false;  ///< The hospital must send `ack_report` for the newest version. @sparse
   std::optional<bool> archived;  ///< The exam is closed, and was read from the archive.
   std::optional<UtcTime> now;    ///< @board
   using ExamRow::alert;

@@ -106,6 +106,20 @@ struct RefusedMessage {
   Extras extras = {};
 };
 
+struct LinkIncident {
+  DirectoryName establishment;
+  std::string feed;
+  std::string phone;            ///< The hospital's.
+  std::string site;             ///< A centre that sees it.
+  bool inbound = true;          ///< It concerns the hospital's messages, and not those sent to it.
+  std::string cause;            ///< A name of the label group `link`.
+  UtcTime since;                ///< Empty for the warning `certificate_ending`.
+  UtcTime last_message_at;      ///< In this direction, at any centre; up to ten minutes behind.
+  UtcTime certificate_ends_at;  ///< Of the hospital's certificate at that message.
+  bool urgent = false;          ///< Orders or reports are held up, so the regulator is alerted.
+  Extras extras = {};
+};
+
 /// @inline
 struct SlowedKey {
   std::string site;  ///< The centre that slows it.
@@ -175,6 +189,7 @@ struct Incidents {
   /// Refused HL7 messages, until they get through, a regulator dismisses them or a day has passed.
   /// @optional
   std::vector<RefusedMessage> refused;
+  std::vector<LinkIncident> links;  ///< HL7 links that fail, or soon will. @sparse
   /// Keys that exceeded their budget in the last minute, at most 16 for each centre. @sparse
   std::vector<SlowedKey> slowed;
   /// Likewise, hospitals whose HL7 feeds had a backlog for over 5 seconds. @sparse

@@ -25,6 +25,8 @@ struct KeptReport {
   Blank<Urgency> urgency;
   DirectoryName establishment;
   std::string callback_phone;
+  bool withheld =
+      false;  ///< No preliminary copy is sent: it is outdated, late, unreviewed or an opinion.
   Extras extras;
 };
 

@@ -44,6 +44,7 @@ struct SearchRow {
   std::string procedure;
   Nullable<SearchPatient> patient;  ///< @ref Patient
   std::optional<SentAs> local;      ///< Only in a local room: how its report is sent. @tracked
+  std::optional<bool> uncertain;    ///< With `priors_of`: it may be another patient's. @tracked
   std::optional<Withheld> withheld;
   std::optional<std::string> name;  ///< What every screen calls the exam. @board @optional
   Extras extras;

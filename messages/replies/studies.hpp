@@ -24,8 +24,9 @@ struct FindingRow {
   /// **Only `negative` means that nothing was found.**
   /// @optional @values positive negative doubt unknown
   Verdict verdict = Verdict::none;
-  std::string subject;  ///< The code of what the engine looked for. @optional
-  std::string value;    ///< The engine's own words. @optional
+  std::string subject;      ///< The code of what the engine looked for. @optional
+  std::string value;        ///< The engine's own words. @optional
+  std::string caveat = {};  ///< Of a possible one, what is in doubt: `patient` or `exam`. @sparse
   Extras extras = {};
 };
 
@@ -42,6 +43,7 @@ struct StudyCounts {
   std::string accession;                ///< @tracked
   std::uint32_t images = 0;             ///< Without localizers and structured reports. @tracked
   StudyState state = StudyState::none;  ///< @tracked @values none growing quiet gone
+  bool unknown_hospital = false;        ///< No series names its hospital. @tracked @sparse
   Extras extras = {};
 };
 
@@ -90,7 +92,8 @@ struct UnmatchedStudy : StudyRow {
   std::string reason;          ///< Of the dismissal.
   std::optional<FindingRow> result;
   std::optional<Withheld> withheld;
-  std::optional<std::string> misfit;  ///< Of an offer: `other_date` or `other_modality`. @tracked
+  /// Of an offer: `other_date`, `other_modality`, `unknown_hospital`, `possible_patient`. @tracked
+  std::optional<std::string> misfit;
   std::optional<ExamNumber> shared_with;  ///< Of an offer: an exam that has it already. @tracked
 };
 
@@ -118,6 +121,7 @@ struct GatewayExam {
   std::vector<std::string> study_uids;
   std::vector<StudyCounts> studies;  ///< The linked ones.
   std::vector<std::string> priors;
+  std::vector<std::string> patient_numbers;  ///< Of an open exam: current, then former ones.
 };
 
 struct GatewayStudy : StudyCounts {
@@ -126,7 +130,7 @@ struct GatewayStudy : StudyCounts {
   ExamNumber exam;
 };
 
-/// What a gateway gets for `{"gateway": true}`. It has no patient data.
+/// What a gateway gets for `{"gateway": true}`. Its only patient data is `patient_numbers`.
 struct GatewayList {
   LogIndex as_of;
   Level level;                        ///< The feature level.

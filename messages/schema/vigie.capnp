@@ -135,6 +135,10 @@ struct Renew {
   mark @2 :UInt64;
   # The client's clock at the time of sending, in any unit; echoed in RenewAck. Count the lease from
   # this time, never from the arrival of the acknowledgement.
+
+  contactTimeoutMs @3 :Int64;
+  # A reader is out of contact, and gets no offer, unless another renewal comes within this time.
+  # 0: only when the connection closes. Nodes up to 0.2.0 ignore it.
 }
 
 struct Subscribe {
@@ -255,6 +259,9 @@ enum QueryKind {
   # Reports a fault that only the client can see. With {"slowed": true}: a board is slowing this key.
   # With {"hospital": ID, "order": NUMBER}: an internal error kept the client from sending that order,
   # which the regulators then see as refused. Needs no session. Nodes up to 0.2.0 reply unknown_command.
+  reader @24;
+  # The asking reader's state, in QueryReply.reader. Needs no session. Nodes up to 0.2.0 reply
+  # unknown_command.
 }
 
 struct NodeFrame {
@@ -394,6 +401,40 @@ struct Cover {
   to @2 :UInt64;
   events @3 :List(Event);
   # At most 4,096.
+  reader @4 :ReaderState;
+  # For a `reader` subscription: the state at `to`. Absent from a heartbeat and from a first part.
+}
+
+enum OffDuty {
+  # Why a reader is away without having chosen it.
+  none @0;
+  missedOffer @1;
+  setAway @2;
+  # By the duty head or the site lead.
+}
+
+struct ReaderState {
+  # A reader's whole state, which replaces the client's. Nodes up to 0.2.0 do not send it.
+  asOf @0 :UInt64;
+  at @1 :Int64 $means(moment);
+  # Of the log entry `asOf`.
+  session @2 :UInt64;
+  person @3 :UInt32 $means(person);
+  site @4 :UInt16 $means(site);
+  # The reader's centre.
+  mode @5 :ReaderMode;
+  # Out of contact: the mode that the reader will have on return.
+  accept @6 :AcceptMode;
+  offDuty @7 :OffDuty;
+  isInContact @8 :Bool;
+  card @9 :ExamCard;
+  # The offered or held exam, with its epoch, revision and unacknowledged changes.
+  awaitsReview @10 :Bool;
+  # A colleague must read the exam before its report can be final.
+  setAside @11 :UInt64 $means(exam);
+  # The exam that waits while the reader has a P0.
+  leaseMs @12 :Int64;
+  # The length that a renewal grants now.
 }
 
 struct Gap {
@@ -409,6 +450,8 @@ struct Gap {
   # For a `reader` subscription: the reader's mode, such as `away` after an offer expired.
   missedOffer @5 :Bool;
   # As in Event.
+  reader @6 :ReaderState;
+  # As in Cover.
 }
 
 struct QueryReply {
@@ -420,6 +463,8 @@ struct QueryReply {
   # False: more pieces of the same reply follow; join their `json` in order.
   json @4 :Data;
   # UTF-8. Keys are English and stable; times are ISO-8601 UTC. A piece may end inside a character.
+  reader @5 :ReaderState;
+  # The reply to the query `reader`.
 }
 
 struct CentreNews {
@@ -574,6 +619,10 @@ struct Command {
     confirmResend @86 :ConfirmResend;
     acceptInvitation @87 :AcceptInvitation;
     recordDose @88 :RecordDose;
+    notifySender @89 :NotifySender;
+    noteLinks @90 :NoteLinks;
+    amendClosed @91 :AmendClosed;
+    ackReport @92 :AckReport;
   }
 }
 
@@ -587,7 +636,7 @@ struct Attach {
   role @3 :Role;
   # The session has the rights of this role only, not of the person's other roles.
   site @4 :UInt16 $means(site);
-  # The centre where the person works; 0: none.
+  # The centre where the person works. With 0, a reader's comes from their post or the directory.
   post @5 :Text;
   # The post's name. If the centre lists its posts (Site.enrolled), a reader must name one of them.
   accept @6 :AcceptMode;
@@ -837,6 +886,12 @@ struct ReviseProtocol {
   # As in Accept.
 }
 
+struct AckReport {
+  # From level 11 on: a hospital without recipients has opened this version of the report.
+  exam @0 :ExamRef;
+  version @1 :UInt16;
+}
+
 struct AckProtocol {
   # The technologist has seen the protocol.
   exam @0 :ExamRef;
@@ -967,7 +1022,7 @@ enum TaskKind {
   # Something that a person must do about an exam.
   none @0;
   callTechnologist @1;
-  # The protocol was not acknowledged.
+  # The protocol was not delivered, or not acknowledged.
   findPatient @2;
   # No images have arrived.
   callReader @3;
@@ -975,7 +1030,7 @@ enum TaskKind {
   criticalResult @4;
   # The hospital must acknowledge a critical result.
   undelivered @5;
-  # A report has not been delivered.
+  # A message has not reached the hospital. Closing the task ends the retries of a refused one.
   callHospital @6;
   # Give the result by phone, because the report has not been delivered.
   imagesAfterReport @7;
@@ -1026,6 +1081,10 @@ enum TaskKind {
   # The hospital reports a scan without a protocol, on hold or past a change, or an impossible dose.
   unsentRevision @29;
   # A supervised reader's addendum or correction waits for its review, or to be sent again after it.
+  wrongChart @30;
+  # A withdrawal has not reached a chart that the exam has left: phone the hospital.
+  aiResult @31;
+  # An AI result may be this exam's, or the author of its report has not seen it.
 }
 
 struct CloseTask {
@@ -1119,6 +1178,8 @@ struct AddFinding {
   version @2 :Text;
   finding @3 :Text;
   # A code; empty: no finding.
+  record @4 :Data;
+  # Left empty by clients, as in Reopen.
 }
 
 struct SetSite {
@@ -1175,7 +1236,7 @@ struct SettleLate {
 }
 
 struct DeliveryResult {
-  # From a node: the outcome of a report's delivery.
+  # From a node: the outcome of a message's delivery.
   exam @0 :UInt64 $means(exam);
   version @1 :UInt16;
   # 1 is the first signed text.
@@ -1196,6 +1257,50 @@ enum DeliveryOutcome {
   # From level 10 on: after an acknowledgement.
   unwanted @4;
   # From level 10 on: the feed takes no preliminary reports.
+  unanswered @5;
+  # From level 11 on, like the next two. The message stays pending.
+  refused @6;
+  refusedAfterCommit @7;
+}
+
+struct NotifySender {
+  # From a node, from level 11 on: sends this feed the exam's ending, or the notice that it was not cancelled.
+  exam @0 :UInt64 $means(exam);
+  feed @1 :Text;
+}
+
+struct NoteLinks {
+  # From a node, from level 11 on: replaces these records of its centre's feeds; at most 256.
+  links @0 :List(LinkRecord);
+  isStopping @1 :Bool;
+  # The node is about to stop, as its operator has asked.
+}
+
+struct LinkRecord {
+  feed @0 :Text;
+  hospitals @1 :List(UInt32);
+  # Empty: the centre no longer has the feed.
+  takesProtocols @2 :Bool;
+  inbound @3 :LinkDirection;
+  outbound @4 :LinkDirection;
+}
+
+struct LinkDirection {
+  # See messages/types/link.hpp.
+  messageAt @0 :Int64;
+  certificateEnds @1 :Int64;
+  fault @2 :UInt8;
+  failingSince @3 :Int64;
+  isDown @4 :Bool;
+}
+
+struct AmendClosed {
+  # From a node, from level 11 on: reopens a closed exam to follow a merge or move of its patient.
+  exam @0 :UInt64 $means(exam);
+  change @1 :Amend;
+  record @2 :Data;
+  # As in Reopen.
+  archivedAt @3 :UInt64;
 }
 
 struct ExpireSession {
@@ -1401,6 +1506,8 @@ struct NoteFinding {
   verdict @7 :Verdict;
   value @8 :Text;
   # The engine's own words.
+  record @9 :Data;
+  # Left empty by clients, as in Reopen.
 }
 
 struct FoundLocalRoom {
@@ -1989,6 +2096,7 @@ enum EventKind {
   resendNeeded @108;
   resendConfirmed @109;
   reportHeld @110;
+  reportOpened @111;
 }
 
 struct Event {

@@ -25,7 +25,7 @@
 ACCESS(duty_head,     all,       all,      true,  (waiting_room, studies, statistics, workload))
 ACCESS(assistant,     posted,    posted,   true,  (waiting_room, studies, workload))
 ACCESS(regulator,     qualified, all,      true,  (waiting_room, studies))
-ACCESS(reader,        caseload,  all,      true,  (waiting_room))
+ACCESS(reader,        caseload,  all,      true,  (waiting_room, QueryKind::reader))
 ACCESS(site_lead,     tracking,  all,      true,  (waiting_room, statistics, workload))
 ACCESS(administrator, tracking,  all,      true,  (waiting_room, studies, statistics, workload, QueryKind::clock))
 ACCESS(observer,      observed,  all,      true,  (waiting_room, statistics))

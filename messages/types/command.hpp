@@ -17,6 +17,7 @@
 #include "messages/types/guard_command.hpp"
 #include "messages/types/ids.hpp"
 #include "messages/types/imaging_command.hpp"
+#include "messages/types/link.hpp"
 #include "messages/types/local_command.hpp"
 #include "messages/types/memo.hpp"
 #include "messages/types/privacy_command.hpp"
@@ -35,7 +36,11 @@ enum class DeliveryOutcome : std::uint8_t {
   acked,
   failed,
   rejected,  ///< after an acknowledgement; level 10
-  unwanted   ///< the feed takes no preliminary reports; level 10
+  unwanted,  ///< the feed takes no preliminary reports, or the next version contains it; level 10
+  // From level 11 on. The message stays pending.
+  unanswered,
+  refused,
+  refused_after_commit  ///< it needs a new MSH-10, or the hospital could drop it as a duplicate
 };
 
 /// Opens a session, or takes it over with the next incarnation, from any centre (design D7).
@@ -78,6 +83,14 @@ struct Amend {
   std::uint64_t seen = 0;
   Assessment assessment = {};
   bool operator==(const Amend&) const = default;
+};
+/// Reopens a closed exam and amends it, because its hospital has merged or moved its patient.
+struct AmendClosed {
+  ExamId exam;
+  Amend change;
+  std::string record = {};    ///< from the entry node's archive, as in Reopen
+  LogIndex archived_at = {};  ///< of that record
+  bool operator==(const AmendClosed&) const = default;
 };
 struct Cancel {
   ExamRef exam;
@@ -208,6 +221,13 @@ struct DeliveryResult {
   std::string detail;
   LogIndex as_of = {};  ///< of the record that was sent; 0: not checked
   bool operator==(const DeliveryResult&) const = default;
+};
+/// From an entry node, before it acknowledges a message from `feed`. That feed is sent the exam's
+/// ending or, if the exam goes on, the notice that it was not cancelled.
+struct NotifySender {
+  ExamId exam;
+  std::string feed;
+  bool operator==(const NotifySender&) const = default;
 };
 /// A listener has refused an HL7 order. No member holds patient data.
 struct NoteRefusedOrder {
@@ -348,7 +368,8 @@ struct ExamQuery {
   PatientKey patient;
   bool everybodys = false;  ///< all open exams with the number of `ref.key`, in its legal entity
   /// The exams of `ref.key.legal_entity` whose patient had other numbers (has_former_numbers()),
-  /// and whose payload contains these bytes.
+  /// and whose payload contains these bytes. From level 11 on, a birth_date_part() finds those
+  /// with that date and no patient number; with `everybodys`, also those with one.
   std::string sealed_has = {};
   bool operator==(const ExamQuery&) const = default;
 };

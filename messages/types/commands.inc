@@ -272,3 +272,15 @@ COMMAND(AcceptInvitation, accept_invitation, nothing, (board),
 COMMAND(RecordDose, record_dose, own_exam, (technologist, gateway, regulator),
         "records the radiation dose, without completing the images",
         "dose enregistrée")
+COMMAND(NotifySender, notify_sender, exam, (node),
+        "queues the answer to a feed's cancellation or refused order",
+        "")
+COMMAND(NoteLinks, note_links, nothing, (node),
+        "records the state of a centre's HL7 feeds",
+        "")
+COMMAND(AmendClosed, amend_closed, nothing, (node),
+        "reopens a closed exam to follow a merge or move of its patient",
+        "")
+COMMAND(AckReport, ack_report, own_exam, (requester, technologist, gateway),
+        "records that a hospital without recipients has opened a version of the report",
+        "compte rendu ouvert")

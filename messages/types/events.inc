@@ -110,3 +110,4 @@ EVENT(107, refusals_changed, RefusalsChanged, "liste des messages refusés modif
 EVENT(108, resend_needed, ResendNeeded, "MESSAGES À FAIRE RENVOYER :")
 EVENT(109, resend_confirmed, ResendConfirmed, "renvoi des messages confirmé :")
 EVENT(110, report_held, ReportHeld, "texte conservé, NON ENVOYÉ :")
+EVENT(111, report_opened, ReportOpened, "compte rendu ouvert par l'hôpital :")

@@ -81,7 +81,8 @@ std::vector<std::string> prior_uids(const Exam& exam) {
   std::vector<std::string> uids = exam.request.priors;
   for (const Prior& prior : exam.imaging.priors) {
     const bool is_new = std::ranges::find(uids, prior.uid) == uids.end();
-    if (is_new && uids.size() < limits::priors_count) uids.push_back(prior.uid);
+    if (is_new && prior.doubt.empty() && uids.size() < limits::priors_count)
+      uids.push_back(prior.uid);
   }
   return uids;
 }

@@ -11,6 +11,7 @@
 #include <vector>
 
 #include "messages/types/assessment.hpp"
+#include "messages/types/delivery.hpp"
 #include "messages/types/exam_message.hpp"
 #include "messages/types/ids.hpp"
 #include "messages/types/study.hpp"
@@ -77,7 +78,7 @@ enum class ExamFlag : std::uint32_t {
   reused_number = 64,              ///< the hospital used this order number again
   amended = 128,                   ///< changed after the protocol: shown to the regulator
   late_report = 256,               ///< a report waits for its arbitration
-  undelivered = 512,               ///< a delivery failed for good: support
+  undelivered = 512,               ///< the hospital refuses its result: support
   asked_stat = 1024,               ///< the hospital asked STAT: rings at the regulator's as P0 does
   urgency_mapped = 2048,           ///< the urgency asked was no code of HL7 table 0485
   phoned = 4096,                   ///< began on the phone, before any order (T31)
@@ -172,21 +173,6 @@ struct Report {
   bool operator==(const Report&) const = default;
 };
 
-/// Delivery::version of the preliminary report, from level 10 on.
-inline constexpr ReportVersion preliminary_version{0xffff};
-enum class DeliveryState : std::uint8_t { pending, acked, failed };
-/// One line of the delivery ledger: a report version owed to a recipient. Version 0 is the notice
-/// that the exam was refused or cancelled.
-struct Delivery {
-  ReportVersion version;
-  std::uint8_t recipient = 0;  ///< position in the establishment's recipients
-  SiteId owner;                ///< the door that sends it (design D14)
-  DeliveryState state = DeliveryState::pending;
-  FedTime since;  ///< when this owner was named
-  std::string detail;
-  bool operator==(const Delivery&) const = default;
-};
-
 /// One line of an exam's history. `event` is an EventKind (event.hpp).
 struct TimelineItem {
   LogIndex index;
@@ -203,7 +189,7 @@ enum class TaskKind : std::uint8_t {
 #include "messages/types/tasks.inc"
 #undef TASK
 };
-inline constexpr int task_kind_count = 30;
+inline constexpr int task_kind_count = 32;
 /// Open until somebody of its owner's role (owner_of()), or what it waited for, closes it; past
 /// `due` it rings at the duty head's, once.
 struct Task {
@@ -244,6 +230,14 @@ inline Verdict verdict_of(const Finding& finding) {
   if (finding.verdict != Verdict::none) return finding.verdict;
   return finding.code.empty() ? Verdict::negative : Verdict::positive;
 }
+
+/// A result that may be another patient's or another exam's (A4).
+struct PossibleFinding {
+  Finding finding;
+  Bits128 source;  ///< the key under which it still waits for its exam
+  bool is_same_patient = false;
+  bool operator==(const PossibleFinding&) const = default;
+};
 
 /// Why an exam is read once more, as a child of its own (domain §5.2). Numbers are stable.
 enum class Purpose : std::uint8_t {
@@ -382,6 +376,11 @@ struct Exam {
   /// Texts that were stored instead of sent, each with the kind that its author wanted.
   /// Unless `settled`, one waits for its review and to be sent again (R13, T48).
   std::vector<Report> held_texts = {};
+  std::vector<FormerChart> former_charts = {};  ///< at most former_charts_max
+  /// From this version on, a CDA's id depends on its signing time; 0: none.
+  ReportVersion dated_from = {};
+  FedTime open_by = {};  ///< when an unopened report must be phoned (T53); 0: none waits
+  std::vector<PossibleFinding> possible_findings = {};  ///< at most limits::findings_count
   bool operator==(const Exam&) const = default;
 };
 
@@ -392,6 +391,10 @@ constexpr ExamState stage_of(const Exam& exam) {
 }
 /// True before its report, its refusal or its cancellation.
 constexpr bool is_open(const Exam& exam) { return stage_of(exam) < ExamState::validated; }
+/// True once its acquisition has started.
+constexpr bool has_begun(const Exam& exam) {
+  return stage_of(exam) > ExamState::protocolled || exam.first_image_at;
+}
 
 /// The priors that the order names, then those found in the PACS; at most limits::priors_count.
 std::vector<std::string> prior_uids(const Exam& exam);

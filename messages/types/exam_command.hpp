@@ -38,6 +38,12 @@ struct AckProtocol {
   std::uint16_t version = 0;
   bool operator==(const AckProtocol&) const = default;
 };
+/// The hospital has opened that version of the report (T53).
+struct AckReport {
+  ExamRef exam;
+  ReportVersion version;
+  bool operator==(const AckReport&) const = default;
+};
 /// The technologist or reader who has the exam has seen a change that came after the protocol.
 /// It repeats the values that were shown, so it cannot acknowledge a later change.
 struct AckChange {
@@ -97,7 +103,8 @@ struct HandOver {
 struct AddFinding {
   ExamRef exam;
   std::string engine, version;
-  std::string finding;  ///< coded; empty: it found nothing
+  std::string finding;      ///< coded; empty: it found nothing
+  std::string record = {};  ///< of a closed exam, as in Reopen
   bool operator==(const AddFinding&) const = default;
 };
 /// Done, with a word on how.

@@ -51,11 +51,12 @@ struct SettleStudy {
 struct NoteFinding {
   EstablishmentId establishment;
   std::string accession, study;  ///< at least one of them
-  std::string sealed;            ///< its patient; at most limits::identity_bytes
+  std::string sealed;            ///< patient and order numbers; at most limits::identity_bytes
   std::string engine, version;
   std::string finding;  ///< the code of what the engine looked for; required if positive or doubt
   Verdict verdict = Verdict::none;
-  std::string value = {};  ///< the engine's own words, shown with Verdict::unknown
+  std::string value = {};   ///< the engine's own words, shown with Verdict::unknown
+  std::string record = {};  ///< of a closed exam, as in Reopen
   bool operator==(const NoteFinding&) const = default;
 };
 

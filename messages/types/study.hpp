@@ -42,12 +42,17 @@ struct Study {
   bool operator==(const Study&) const = default;
 };
 
+/// From level 11 on, a gateway appends this line to a study's payload if no series names a
+/// hospital. Numbers repeat between hospitals, so only a regulator links such a study.
+inline constexpr std::string_view unknown_hospital_line = "hospital=unknown\n";
+
 /// An earlier study of the same patient at the same hospital.
 struct Prior {
   std::string uid;
-  std::string patient_number;  ///< under which the PACS has it
+  std::string patient_number;  ///< it is dropped when the order loses this number
   Modality modality{};
   std::string date, description;  ///< as in Study
+  std::string doubt = {};         ///< its payload, while it is only possibly this patient's
   bool operator==(const Prior&) const = default;
 };
 

@@ -3,6 +3,7 @@
 #pragma once
 
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <variant>
@@ -11,6 +12,7 @@
 #include "messages/types/command.hpp"
 #include "messages/types/event.hpp"
 #include "messages/types/ids.hpp"
+#include "messages/types/reader_state.hpp"
 #include "messages/types/time.hpp"
 
 namespace vigie {
@@ -78,6 +80,8 @@ struct Renew {
   SessionId session;
   Incarnation incarnation;
   std::uint64_t mark = 0;
+  /// A reader is out of contact unless another renewal comes within this time. 0: no limit.
+  Millis contact_timeout = {};
   bool operator==(const Renew&) const = default;
 };
 /// Which events a subscription carries. Numbers are stable.
@@ -116,15 +120,16 @@ enum class QueryKind : std::uint8_t {
   research,
   clock,
   fault,
+  reader,
 };
-inline constexpr QueryKind query_kind_last = QueryKind::fault;
+inline constexpr QueryKind query_kind_last = QueryKind::reader;
 using QueryKinds = Set<QueryKind, std::uint32_t>;
 constexpr std::string_view name_of(QueryKind kind) {
   constexpr std::string_view names[] = {
-      "none",       "status",  "exams",     "exam",       "why",     "readers",
-      "directory",  "roster",  "incidents", "aggregates", "kept",    "search",
-      "audit",      "patient", "accounts",  "record",     "studies", "federation",
-      "statistics", "local",   "workload",  "research",   "clock",   "fault"};
+      "none",     "status",    "exams",      "exam",       "why",        "readers", "directory",
+      "roster",   "incidents", "aggregates", "kept",       "search",     "audit",   "patient",
+      "accounts", "record",    "studies",    "federation", "statistics", "local",   "workload",
+      "research", "clock",     "fault",      "reader"};
   static_assert(std::size(names) == static_cast<std::size_t>(query_kind_last) + 1);
   return names[static_cast<std::size_t>(kind)];
 }
@@ -204,6 +209,7 @@ struct Cover {
   std::uint32_t subscription = 0;
   LogIndex from, to;
   std::vector<Event> events;
+  std::optional<ReaderState> reader = {};  ///< of Desk::reader, at `to`; not in a heartbeat
 };
 /// (from, to] is no longer retained; `view` is what the desk shows at `to`.
 struct Gap {
@@ -213,6 +219,7 @@ struct Gap {
   ReaderMode mode =
       ReaderMode::off;        ///< of the session's reader; off: he is at no desk, or none is
   bool missed_offer = false;  ///< as in Event
+  std::optional<ReaderState> reader = {};  ///< of Desk::reader, at `to`
 };
 struct QueryReply {
   std::uint64_t query = 0;
@@ -220,6 +227,7 @@ struct QueryReply {
   LogIndex as_of;
   bool last = true;  ///< long replies come in pieces, in order
   std::string json;
+  std::optional<ReaderState> reader = {};  ///< the reply to QueryKind::reader
   bool operator==(const QueryReply&) const = default;
 };
 /// Numbers are stable.

@@ -57,7 +57,7 @@ Alert duty_task_alert(TaskKind task, Urgency urgency, bool is_overdue) {
   if (is_pressing) return alarm_if_p0(urgency, Alert::chime);
   if (task == TaskKind::review_local && !is_overdue) return Alert::notice;  // many come at once
   if (is_overdue || owner_of(task) == Role::duty_head) return Alert::chime;
-  return task == TaskKind::undelivered ? Alert::notice : Alert::none;
+  return task == TaskKind::undelivered || task == TaskKind::ai_result ? Alert::notice : Alert::none;
 }
 
 Alert regulation_task_alert(TaskKind task, Urgency urgency, bool is_overdue) {
@@ -73,11 +73,14 @@ Alert regulation_task_alert(TaskKind task, Urgency urgency, bool is_overdue) {
     case TaskKind::phoned_before:
       return alarm_if_p0(urgency, Alert::ring);
     case TaskKind::critical_result:
+    case TaskKind::call_technologist:
     case TaskKind::call_reader:
     case TaskKind::call_hospital:
     case TaskKind::study_gone:
     case TaskKind::unread_message:
     case TaskKind::unapproved_scan:
+    case TaskKind::wrong_chart:
+    case TaskKind::ai_result:
       return Alert::chime;
     default:
       return is_overdue ? Alert::chime : Alert::notice;
@@ -93,7 +96,9 @@ Alert task_event_alert(const Event& event, Role role) {
     return Alert::none;
   }
   const Alert alert = task_alert(task, event.urgency, is_overdue, role);
-  return event.kind == EventKind::task_closed ? silenced(alert) : alert;
+  const bool is_authors = task == TaskKind::ai_result && !is_overdue &&
+                          (is_final(event.state) || event.state == ExamState::preliminary);
+  return event.kind == EventKind::task_closed || is_authors ? silenced(alert) : alert;
 }
 
 // Events.
@@ -175,6 +180,7 @@ Alert reader_event_alert(const Event& event) {
     case EventKind::delivery_failed:
     case EventKind::study_gone:
     case EventKind::study_unlinked:
+    case EventKind::task_opened:  // only ai_result
       return Alert::chime;
     case EventKind::images_added:  // an open viewer does not show them until it is reloaded
       return is_in_hand(event.state) ? Alert::chime : Alert::notice;
@@ -330,6 +336,7 @@ Alert task_alert(TaskKind task, Urgency urgency, bool is_overdue, Role role) {
 
 Alert task_alert(const replies::TaskRow& task, Urgency urgency, Role role) {
   if (task.task == TaskKind::none) return Alert::notice;
+  if (task.owner == Role::reader && audience_of(role) == Audience::regulation) return Alert::none;
   return task_alert(task.task, urgency, task.overdue, role);
 }
 

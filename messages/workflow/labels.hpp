@@ -49,8 +49,9 @@ enum class Group : std::uint8_t {
   action,  ///< this and the next two: see action_labels.cpp
   effect,
   field,
+  link,  ///< what is wrong with an HL7 link
 };
-inline constexpr int group_count = 27;
+inline constexpr int group_count = 28;
 std::string_view name_of(Group group);
 
 enum class Emphasis : std::uint8_t {

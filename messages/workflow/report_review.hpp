@@ -8,6 +8,7 @@
 
 #include "messages/replies/exam.hpp"
 #include "messages/support/bilingual.hpp"
+#include "messages/types/result.hpp"
 
 namespace vigie::presentation {
 

@@ -62,6 +62,13 @@ std::vector<replies::ReportChange> report_changes(const replies::ExamDetail& exa
   return changes;
 }
 
+std::string message_name(const replies::DeliveryRow& row, Language language) {
+  if (row.version)
+    return label(Group::delivery, "report", language) + ' ' + std::to_string(row.version.value);
+  const std::string_view older = row.preliminary ? "preliminary" : "ending";
+  return label(Group::delivery, row.kind ? name_of(*row.kind) : older, language);
+}
+
 std::string unsent_text_reason(Reason reason, Language language) {
   if (reason.why == Why::awaits_review) return text_of(reason, language);
   if (reason.why == Why::kept_preliminary)

@@ -59,13 +59,22 @@ Board::Board(settings::BoardSettings settings, Accounts people,
     : settings_(std::move(settings)),
       accounts_(std::move(people)),
       own_key_(own_key),
-      description_(page("/openapi.json")->body, telemetry::version()) {}
+      description_(page("/openapi.json")->body, telemetry::version()) {
+  if (!own_key_) settings_.other_boards.clear();
+}
 
 Board::~Board() = default;
 
 User* Board::user_of(const WebRequest& request) {
   const Login* login = login_service_->login(request);
   return login ? login_service_->user_of(*login) : nullptr;
+}
+
+/// A board that was frozen finds requests from pages that have moved meanwhile. A socket or a
+/// command would open a session, and so supersede the one at the page's new board.
+bool Board::has_page_left(const WebRequest& request) const {
+  return !settings_.other_boards.empty() && request.headers.contains("origin") &&
+         request.is_abandoned();
 }
 
 WebSettings Board::web_settings() {
@@ -80,6 +89,9 @@ WebSettings Board::web_settings() {
     const User* user = user_of(request);
     return user ? Sender{request.from, user->person, user->key_id} : Sender{request.from};
   };
+  web.headers_for = [this](const WebRequest& request) {
+    return cross_origin_headers(request, settings_);
+  };
   web.is_query = is_query;
   web.busy_answer = [this](const WebRequest& request) {
     if (User* user = user_of(request)) user->connection->report_slowed();
@@ -91,8 +103,9 @@ WebSettings Board::web_settings() {
   web.may_open = [this](const WebRequest& request) {
     const bool is_ours = request.path == std::string(api) + "events";
     // A locked screen goes on hearing: an exam may be offered, and one in hand is held.
-    return is_ours && is_same_origin(request, settings_) &&
-           (bearer_token(request) || login_service_->login(request));
+    return is_ours && is_allowed_origin(request, settings_) && !has_page_left(request) &&
+           (bearer_token(request) || login_service_->login(request) ||
+            login_service_->saved_login(request));
   };
   web.on_socket = [this](const WebRequest& request, const std::shared_ptr<WebSocket>& socket) {
     open_socket(request, socket);
@@ -110,7 +123,8 @@ void Board::begin(Web& web) {
       {"oidc/begin", std::bind_front(&ProviderLogin::begin, provider_login_.get())});
   open_routes_.push_back(
       {"oidc/finish", std::bind_front(&ProviderLogin::finish, provider_login_.get())});
-  screens_ = std::make_unique<Screens>(*login_service_, names_);
+  screens_ = std::make_unique<Screens>(web, *login_service_, names_);
+  health_ = std::make_unique<Health>(*login_service_);
   login_service_->on_change = [this] { screens_->review_logins(); };
   disk_ = std::make_unique<Worker>(web);
   services_.reset(new Services{settings_, web, *login_service_, names_, schema_, *disk_});
@@ -125,6 +139,8 @@ void Board::begin(Web& web) {
 // From a request to whoever answers it.
 
 void Board::admit(const WebRequest& request, const Reply& refuse, const ReadBody& read_body) {
+  const bool is_preflight = request.method == "OPTIONS" && is_other_board(request, settings_);
+  if (is_preflight) return refuse({200, "text/plain", "", {}});
   if (!is_api_call(request)) return read_body(page_body_bytes);
   login_service_->admit(request, refuse, [this, request, refuse, read_body] {
     if (const auto refused = access_refusal(request)) return refuse(*refused);
@@ -139,7 +155,7 @@ const OpenRoute* Board::open_route(const WebRequest& request) const {
 }
 
 std::optional<WebAnswer> Board::access_refusal(const WebRequest& request) {
-  if (request.method != "GET" && !is_same_origin(request, settings_)) {
+  if (request.method != "GET" && !is_allowed_origin(request, settings_)) {
     return refusal(
         request, 403, "foreign_origin",
         "the request comes from another origin; behind a proxy, check public_url in board.toml",
@@ -173,14 +189,22 @@ void Board::take(const WebRequest& request, const Reply& reply) {
 }
 
 void Board::open_socket(const WebRequest& request, const std::shared_ptr<WebSocket>& socket) {
-  const auto refuse = [socket](const WebAnswer& answer) {
+  const auto refuse = [socket,
+                       is_token = bearer_token(request).has_value()](const WebAnswer& answer) {
     Json message = Json::parse(answer.body);
     message["op"] = "logged_out";
-    socket->send(dumped(message));
+    if (answer.status != 503 || is_token) socket->send(dumped(message));
     socket->close();
   };
-  login_service_->admit(request, refuse,
-                        [this, request, socket] { screens_->open(request, socket); });
+  // While the login is being checked, the client can send its first heartbeat, or leave.
+  const auto heartbeat = std::make_shared<std::optional<std::string>>("");
+  socket->on_text = [heartbeat](std::string_view text) { *heartbeat = text; };
+  socket->on_close = [heartbeat] { heartbeat->reset(); };
+  login_service_->admit(request, refuse, [this, request, socket, heartbeat] {
+    if (!*heartbeat) return;
+    screens_->open(request, socket);
+    socket->on_text(std::string(**heartbeat));
+  });
 }
 
 void Board::handle_api_call(const WebRequest& request, const Reply& reply) {
@@ -194,7 +218,7 @@ void Board::handle_api_call(const WebRequest& request, const Reply& reply) {
   const std::string path = request.path.substr(api.size());
   const auto warnings = description_.check(request, path, body);
   if (!warnings) return reply(field_refusal(request, warnings.error()));
-  open->handle(request, body, with_warnings(reply, *warnings));
+  open->handle(request, body, login_service_->once_stored(with_warnings(reply, *warnings)));
 }
 
 /// A reply that was still on its way when the login locked or ended is withheld.
@@ -210,6 +234,14 @@ void Board::dispatch(const WebRequest& request, Json body, const Reply& reply) {
   WebAnswer why;
   User* user = login_service_->authenticate(request, why);
   if (!user) return reply(why);
+  const bool opens_session = path.starts_with("commands/") || path.starts_with("requests");
+  if (opens_session && has_page_left(request)) return reply(busy_answer(request));
+  const bool is_demonstration = path == "demonstration" && login_service_->has_login_links();
+  if (const Page* state = is_demonstration ? page("/demonstration.json") : nullptr) {
+    // ops/story/failure.py follows the log.
+    if (request.method == "POST") telemetry::log_info("failure_asked", {});
+    return reply({200, "application/json", std::string(state->body), {}});
+  }
   bool is_path = false;
   for (const Route& route : routes_.table) {
     auto name = match_path(route.path, path);
@@ -241,18 +273,16 @@ void Board::serve_page(const WebRequest& request, const Reply& reply) const {
   if (request.method != "GET") {
     return reply({405, "text/plain", "only GET and HEAD are allowed\n", {{"Allow", "GET, HEAD"}}});
   }
+  if (auto health = health_->answer(request, screens_->size())) return reply(std::move(*health));
   if (login_service_->enter(request, reply)) return;
   const Page* shown = page(request.path);
   if (!shown) return reply({404, "text/plain; charset=utf-8", "no such page\n", {}});
   WebAnswer answer{200, shown->type, {}, {}};
-  answer.headers = {
-      {"ETag", shown->tag},
-      {"Cache-Control", "no-cache"},
-      {"Content-Security-Policy",
-       "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self' data:; connect-src "
-       "'self'; font-src 'self'; base-uri 'none'; form-action 'none'; frame-ancestors 'none'"},
-      {"Referrer-Policy", "no-referrer"},
-      {"Vary", "Accept-Encoding"}};
+  answer.headers = {{"ETag", shown->tag},
+                    {"Cache-Control", "no-cache"},
+                    {"Content-Security-Policy", content_security_policy(settings_)},
+                    {"Referrer-Policy", "no-referrer"},
+                    {"Vary", "Accept-Encoding"}};
   if (request.header("if-none-match") == shown->tag) {
     answer.status = 304;
     return reply(std::move(answer));

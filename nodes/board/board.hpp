@@ -12,6 +12,7 @@
 
 #include "config/settings/board_file.hpp"
 #include "nodes/board/connection/directory_cache.hpp"
+#include "nodes/board/health.hpp"
 #include "nodes/board/http/web.hpp"
 #include "nodes/board/http/worker.hpp"
 #include "nodes/board/json/api_description.hpp"
@@ -41,6 +42,7 @@ class Board {
  private:
   /// Null: the request has no valid login.
   User* user_of(const WebRequest& request);
+  bool has_page_left(const WebRequest& request) const;
   void admit(const WebRequest& request, const Reply& refuse, const ReadBody& read_body);
   std::optional<WebAnswer> access_refusal(const WebRequest& request);
   const OpenRoute* open_route(const WebRequest& request) const;
@@ -67,6 +69,7 @@ class Board {
   Routes routes_;
   std::unique_ptr<Worker> disk_;  ///< ends before routes_, whose state its jobs use
   std::unique_ptr<Screens> screens_;
+  std::unique_ptr<Health> health_;
   Web* web_ = nullptr;
   Waiting sweeping_;
 };

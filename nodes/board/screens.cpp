@@ -11,7 +11,9 @@
 namespace vigie::board {
 namespace {
 
-constexpr Millis beats_max{12'000};  ///< a browser says every few seconds that it is there
+/// Of silence. The node adds a second, and a reader must be out of contact before a P0 offer
+/// expires (15 s), or it would count as missed.
+constexpr Millis beats_max{12'000};
 constexpr Millis beat_every{2'500};
 
 }  // namespace
@@ -30,6 +32,7 @@ void Screens::open(const WebRequest& request, const std::shared_ptr<WebSocket>& 
     web_socket->send(Json{{"op", "lost"}, {"code", "unauthorised"}}.dump());
     return web_socket->close();
   }
+  displace_other_clients(user->account, request.value("client"));
   const std::uint64_t number = next_++;
   Screen& screen = screens_[number];
   login_service_.look(*login);
@@ -37,6 +40,8 @@ void Screens::open(const WebRequest& request, const std::shared_ptr<WebSocket>& 
   web_socket->on_text = [this, number](std::string_view text) { hear(number, text); };
   web_socket->on_close = [this, number] { close(number); };
   if (screen.is_locked) web_socket->send(Json{{"op", "locked"}}.dump());
+  restart_timeout(number);
+  if (role == Role::reader) user->connection->set_post(request.value("post"));
   screen.listener = listen(screen, *user, LogIndex{number_in(request.value("from"), 0)});
 }
 
@@ -49,7 +54,24 @@ std::uint64_t Screens::listen(const Screen& screen, User& user, LogIndex from) {
     login_service_.look(*login);
     here->send(login->is_locked ? dumped(without_patient_data(what)) : dumped(what));
   };
-  return user.connection->listen({screen.role, tell}, from);
+  const bool wants_state = screen.role == Role::reader && request->value("state") == "true";
+  return user.connection->listen({screen.role, tell, wants_state}, from);
+}
+
+/// A user's sockets share one session, so the room cannot tell two programs apart.
+void Screens::displace_other_clients(const std::string& account, const std::string& client) {
+  if (client.empty()) return;
+  for (const std::uint64_t number : numbers()) {
+    const Screen& screen = screens_.at(number);
+    const std::string other = screen.account == account ? screen.request.value("client") : "";
+    if (other.empty() || other == client) continue;
+    screen.web->send(Json{{"op", "lost"}, {"code", "superseded"}}.dump());
+    close(number);
+  }
+}
+
+void Screens::restart_timeout(std::uint64_t number) {
+  screens_.at(number).timeout = loop_.after(beats_max, [this, number] { close(number); });
 }
 
 void Screens::close(std::uint64_t number) {
@@ -57,7 +79,7 @@ void Screens::close(std::uint64_t number) {
   if (!closed) return;
   const Screen& screen = closed.mapped();
   if (User* user = login_service_.user_named(screen.account)) {
-    user->connection->leave(screen.listener);
+    user->connection->leave(screen.listener, screen.heard + beats_max - client::boot_now());
   }
   screen.web->close();
 }
@@ -102,17 +124,19 @@ void Screens::hear(std::uint64_t number, std::string_view text) {
   Screen& screen = at->second;
   const BootTime now = client::boot_now();
   screen.heard = now;
+  restart_timeout(number);
   Login* login = login_service_.login(screen.request);
   User* user = login ? login_service_.user_of(*login) : nullptr;
   if (!user) return log_out(number);
   const auto active = beat.find("active"), mark = beat.find("mark");
-  if (active != beat.end() && *active == true && !login->is_locked) login->active = now;
   login_service_.look(*login);
+  if (active != beat.end() && *active == true && !login->is_locked) login->active = now;
   Json answer = {{"op", "beat"},
                  {"mark", mark != beat.end() && mark->is_number() ? *mark : Json()},
                  {"now", support::iso_utc(utc_now())},
                  {"locked", login->is_locked}};
   if (const auto left = user->connection->holds_for(screen.role)) answer["holds_ms"] = left->value;
+  login_service_.add_ticket(answer, *login);
   screen.web->send(answer.dump());
 }
 
@@ -121,9 +145,7 @@ void Screens::sweep() {
   review_logins();
   for (const std::uint64_t number : numbers()) {
     const Screen& screen = screens_.at(number);
-    if (now - screen.heard >= beats_max) {
-      close(number);
-    } else if (now - screen.heard >= beat_every) {
+    if (now - screen.heard >= beat_every) {
       screen.web->send(Json{{"op", "ask"}}.dump());  // pages in the background have slow clocks
     }
   }

@@ -17,14 +17,15 @@ namespace vigie::board {
 
 class Screens {
  public:
-  Screens(LoginService& login_service, const DirectoryCache& names)
-      : login_service_(login_service), names_(names) {}
+  Screens(Loop& loop, LoginService& login_service, const DirectoryCache& names)
+      : loop_(loop), login_service_(login_service), names_(names) {}
 
   void open(const WebRequest& request, const std::shared_ptr<WebSocket>& web_socket);
-  /// Once a second: who is silent is asked, and in the end let go.
+  /// Once a second: asks silent sockets for a heartbeat.
   void sweep();
   /// Closes the sockets of logins that have ended, and announces locks and unlocks.
   void review_logins();
+  std::size_t size() const { return screens_.size(); }
 
  private:
   struct Screen {
@@ -35,13 +36,17 @@ class Screens {
     BootTime heard;
     WebRequest request;      ///< it came with: whose cookie it was
     bool is_locked = false;  ///< as last announced
+    Waiting timeout = {};
   };
   std::uint64_t listen(const Screen& screen, User& user, LogIndex from);
+  void displace_other_clients(const std::string& account, const std::string& client);
+  void restart_timeout(std::uint64_t number);
   void log_out(std::uint64_t number);
   void close(std::uint64_t number);
   std::vector<std::uint64_t> numbers() const;
   void hear(std::uint64_t number, std::string_view text);
 
+  Loop& loop_;
   LoginService& login_service_;
   const DirectoryCache& names_;
   std::map<std::uint64_t, Screen> screens_;

@@ -164,7 +164,7 @@ void Client::leave(const Error& why) {
 bool Client::is_owed() const {
   if (connecting_ || !queries_.empty()) return true;
   return std::any_of(sessions_.begin(), sessions_.end(),
-                     [](const auto& s) { return s->unanswered_here() > 0; });
+                     [](const auto& s) { return s->awaits_node(); });
 }
 
 void Client::run_timers() {
@@ -347,6 +347,7 @@ Session& Client::open_here(SessionWish wish, SessionHandler handler) {
 
 void Client::forget(Session& gone) {
   local_->forget(gone);
+  gone.on_forgotten();
   by_subscription_.erase(gone.subscription());
   uploads_.erase(gone.id());
   std::erase_if(by_id_, [&](const auto& entry) { return entry.second == &gone; });

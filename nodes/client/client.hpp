@@ -2,8 +2,10 @@
 // on it, and going on elsewhere by itself when the centre is lost.
 //
 //   auto client = Client::make(options);
-//   Session& reader = (*client)->open({.role = Role::reader, .desk = Desk::reader}, {handlers});
+//   Session& session = (*client)->open({.role = Role::requester}, {handlers});
 //   while (running) (*client)->poll(100_ms);
+//
+// A reading client uses Reader (reader.hpp) instead.
 //
 // One thread: everything happens, and every callback is called, inside poll(). What is asked for
 // between two polls goes out in as few frames as possible.

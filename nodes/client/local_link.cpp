@@ -250,6 +250,16 @@ void LocalLink::send_query(RoomKind room, Query query, Reply done) {
 }
 
 void LocalLink::send_query(Query query, Reply done) {
+  // Neither of two rooms knows a reader's whole state, and an older node does not know the query.
+  for (const auto& [session, pair] : pairs_) {
+    if (query.kind != QueryKind::reader || !done) break;
+    if (session->state() == Session::State::lost) continue;
+    const auto state = pair->reader_state();
+    const PersonId person = query.person ? query.person : shared_.options_.person;
+    const bool is_own = !shared_.welcome().concentrator || session->wish().person == person;
+    if (state && is_own && (pair->is_merging() || shared_.node_level() < Level{11}))
+      return done({0, Errc::ok, shared_.seen(), true, "{}", state});
+  }
   Route route = room_ != 0 ? choice_.route(query) : Route::shared;
   if (query.kind == QueryKind::local && client_ && (room_ != 0 || choice_.is_reachable))
     route = Route::local;

@@ -30,8 +30,8 @@ void ReaderRooms::set_active(RoomKind room) {
 /// An offer in the other room does not count: it is stale, or about to be withdrawn.
 bool ReaderRooms::is_occupied_by(RoomKind room) const {
   const Side& there = side(room);
-  if (!there.assignment || there.is_finished) return false;
-  return there.assignment->kind == EventKind::read_accepted || room == active_;
+  if (!there.state || !there.state->card || there.is_finished) return false;
+  return !there.state->is_offered() || room == active_;
 }
 
 void ReaderRooms::choose() {
@@ -48,74 +48,71 @@ void ReaderRooms::choose_and_note_change() {
   has_view_change_ = has_view_change_ || (is_merging_ && shown_ != before);
 }
 
-void ReaderRooms::follow(Side& there, const Event& event) {
-  const bool is_same = there.assignment && there.assignment->exam == event.exam;
-  if (is_given(event.kind)) {
-    there.is_finished = there.is_finished && is_same && there.assignment->epoch == event.epoch;
-    Event given = event;
-    if (!given.card && is_same) given.card = there.assignment->card;
-    there.assignment = std::move(given);
-  } else if (is_taken_away(event.kind)) {
-    if (is_same || !event.exam) there.assignment.reset();
-  } else if (is_same && event.card) {
-    there.assignment->card = event.card;
-  }
-}
-
-bool ReaderRooms::take_event(RoomKind room, const Event& event) {
-  if (event.kind == EventKind::reader_changed || event.kind == EventKind::session_attached) {
-    const bool is_current = !is_merging_ || event.index > side(room).answered_at;
-    return is_current && take_mode(room, event.mode);
-  }
-  const auto before = shown_;
-  follow(side(room), event);
-  choose();
-  if (is_merging_ && shown_ && shown_ != before && shown_ != room) has_view_change_ = true;
-  return !is_merging_ || !is_given(event.kind) || shown_ == room;
-}
-
-/// @return Whether the mode is news for the reader, and not an effect of this class's commands.
-bool ReaderRooms::take_mode(RoomKind room, ReaderMode mode) {
+void ReaderRooms::take_state(RoomKind room, const ReaderState& state, bool is_view) {
   Side& there = side(room);
-  // `off` is the mode of a new session, such as the shared one after its lease has expired.
-  const bool is_off = mode == ReaderMode::off;
-  if (!is_merging_) {
-    if (!is_off) wanted_ = mode;
-    return true;
+  const bool is_same = state.card && there.state && there.state->exam() == state.exam() &&
+                       there.state->card->epoch == state.card->epoch;
+  if (!is_same) there.is_finished = there.is_stored = false;
+  const bool has_new_mode = !there.state || there.state->mode != state.mode;
+  const bool has_new_cause = !there.state || there.state->off_duty != state.off_duty;
+  if (has_new_cause && state.off_duty != OffDuty::none) off_duty_ = state.off_duty;
+  there.state = state;
+  const auto before = shown_;
+  choose();
+  const bool is_current = is_merging_ ? state.as_of > there.answered_at : has_new_mode;
+  if (is_view || is_current) take_mode(room, state.mode);
+  if (mode() != ReaderMode::away && state.off_duty == OffDuty::none) off_duty_ = OffDuty::none;
+  const bool shows_other_room = shown_ && shown_ != before && shown_ != room;
+  if (is_merging_ && (is_view || shows_other_room)) has_view_change_ = true;
+}
+
+std::optional<ReaderState> ReaderRooms::state() const {
+  const Side& there = side(is_merging_ && side(serving()).state ? serving() : RoomKind::shared);
+  std::optional<ReaderState> shown = there.state;
+  if (!shown) return shown;
+  if (there.is_stored || (is_merging_ && !shown_)) shown->card = nullptr;
+  if (is_merging_ || shown->off_duty == OffDuty::none) shown->off_duty = off_duty_;
+  if (!is_merging_) return shown;
+  shown->mode = mode();
+  shown->accept = accept_;
+
+  return shown;
+}
+
+bool ReaderRooms::shows(RoomKind room, const Event& event) const {
+  if (!is_merging_) return true;
+  if (event.kind != EventKind::reader_changed && event.kind != EventKind::session_attached) {
+    return !is_given(event.kind) || shown_ == room;
   }
-  if (there.unanswered > 0) return false;
+  // The effects of this class's own commands are no news.
+  const Side& there = side(room);
+  return room == serving() && there.unanswered == 0 && event.index > there.answered_at &&
+         event.mode == mode() && event.mode != ReaderMode::off;
+}
+
+void ReaderRooms::take_mode(RoomKind room, ReaderMode mode) {
+  Side& there = side(room);
+  // `off` is the mode of a new session, and of one that has been out of contact for long.
+  const bool is_off = mode == ReaderMode::off;
+  if (!is_merging_ && !is_off) wanted_ = mode;
+  if (!is_merging_ || there.unanswered > 0) return;
   const bool is_up_to_date = !wanted_ || there.applied == mode_for(room);
   if (room == serving() && is_up_to_date && !is_off) {
     wanted_ = mode;
     there.applied = mode_for(room);
-    return true;
+  } else if (there.applied && there.applied->mode != mode) {
+    there.applied.reset();
   }
-  if (there.applied && there.applied->mode != mode) there.applied.reset();
-  return false;
-}
-
-void ReaderRooms::take_view(RoomKind room, const std::vector<Event>& view, ReaderMode mode) {
-  Side& there = side(room);
-  there.has_view = true;
-  if (view.empty()) there.assignment.reset();
-  for (const Event& event : view) follow(there, event);
-  choose();
-  take_mode(room, mode);
-  has_view_change_ = is_merging_;
-}
-
-std::vector<Event> ReaderRooms::view() const {
-  if (!shown_) return {};
-  return {*side(*shown_).assignment};
 }
 
 bool ReaderRooms::take_view_change() {
-  if (!side(active_).has_view) return false;
+  if (!side(active_).state) return false;
   return std::exchange(has_view_change_, false);
 }
 
 void ReaderRooms::want(const SetReader& command) {
   wanted_ = command.mode;
+  off_duty_ = OffDuty::none;
   accept_ = command.accept;
 }
 
@@ -126,7 +123,7 @@ SetReader ReaderRooms::mode_for(RoomKind room) const {
 
 bool ReaderRooms::is_due(RoomKind room) const {
   const Side& there = side(room);
-  return is_merging_ && wanted_ && there.has_view && there.unanswered == 0 &&
+  return is_merging_ && wanted_ && there.state && there.unanswered == 0 &&
          there.applied != mode_for(room);
 }
 
@@ -150,9 +147,14 @@ void ReaderRooms::end_if_settled() {
 
 void ReaderRooms::set_finished(ExamId exam, bool is_finished) {
   Side& shared = side(RoomKind::shared);
-  if (!shared.assignment || shared.assignment->exam != exam) return;
+  if (!shared.state || shared.state->exam() != exam) return;
   shared.is_finished = is_finished;
   choose_and_note_change();
+}
+
+void ReaderRooms::set_stored(ExamId exam, bool is_stored) {
+  Side& shared = side(RoomKind::shared);
+  if (shared.state && shared.state->exam() == exam) shared.is_stored = is_stored;
 }
 
 bool ends_reading(const Command& command) {

@@ -36,6 +36,7 @@ Route RoomChoice::route(const Query& query) const {
     case QueryKind::incidents:  // with an argument it is about the node's feeds
       return is_local && query.argument.empty() ? Route::local : Route::shared;
     case QueryKind::fault:
+    case QueryKind::reader:
     case QueryKind::readers:
     case QueryKind::roster:
     case QueryKind::studies:

@@ -6,6 +6,7 @@
 #include "messages/codec/client_codec.hpp"
 #include "messages/types/assignment_events.hpp"
 #include "messages/types/holds.hpp"
+#include "nodes/client/older_nodes.hpp"
 
 namespace vigie::client {
 namespace {
@@ -14,6 +15,8 @@ constexpr Millis silence{2000};          // then an unanswered request is sent a
 constexpr Millis large_silence{60'000};  // a large one takes long to replicate on a slow link
 constexpr Millis renewal_retry{1000};    // and an unanswered renewal
 constexpr Millis renewal_max{10'000};
+/// Together they end before the shortest offer (15 s) expires, which would pause the reader.
+constexpr Millis contact_renewal{5000}, contact_timeout{8000};
 constexpr Millis subscribe_retry{200};
 constexpr std::size_t backlog_max = 100'000;
 constexpr Millis backlog_age_max{2000};
@@ -222,7 +225,7 @@ void Session::attached(const Answer& answer) {
     return attach();
   }
   if (answer.code != Errc::ok) return lose(answer);
-  attach_attempts_ = 0;
+  attach_attempts_ = unanswered_renewals_ = 0;
   if (answer.session && answer.session != id_) {
     const SessionId from = std::exchange(id_, answer.session);
     lane_.renamed(from, *this);
@@ -400,11 +403,18 @@ void Session::renew() {
   const BootTime now = lane_.now();
   renew_at_ = now + renewal_retry;
   due(renew_at_);
-  lane_.push(Renew{id_, incarnation_, static_cast<std::uint64_t>(now.value)});
+  ++unanswered_renewals_;
+  lane_.push(Renew{id_, incarnation_, static_cast<std::uint64_t>(now.value),
+                   wish_.reports_contact ? contact_timeout : 0_ms});
+}
+
+void Session::on_forgotten() {
+  if (wish_.reports_contact && state_ == State::live) lane_.push(Renew{id_, incarnation_, 0, 1_ms});
 }
 
 void Session::on_renewed(const RenewAck& ack) {
   if (state_ != State::live || ack.incarnation != incarnation_) return;
+  unanswered_renewals_ = 0;
   const BootTime mark{static_cast<std::int64_t>(ack.mark)};
   if (ack.code == Errc::ok) {
     lease_ = ack.lease;
@@ -415,7 +425,7 @@ void Session::on_renewed(const RenewAck& ack) {
       is_over_told_ = false;
       due(holds_until_);
     }
-    renew_at_ = mark + std::min(lease_ / 6, renewal_max);
+    renew_at_ = mark + std::min(lease_ / 6, wish_.reports_contact ? contact_renewal : renewal_max);
     due(renew_at_);
   }
   lane_.history().lease(lane_.now(), id_, incarnation_, ack.code, holds_until_);
@@ -429,60 +439,54 @@ void Session::on_renewed(const RenewAck& ack) {
 
 void Session::on_cover(const Cover& cover) {
   if (state_ == State::lost) return;
-  const auto verdict = cursor_.take(cover, events_);
-  tell(verdict, events_);
+  const bool is_next = cover.from == cursor_.index();
+  std::vector<Event> events;
+  const auto verdict = cursor_.take(cover, events);
+  auto reader = is_next ? cover.reader : std::nullopt;
+  if (!reader && !events.empty() && wish_.desk == Desk::reader) {
+    reader = state_after(reader_.value_or(ReaderState{}), id_, events);
+  }
+  tell(verdict, std::move(events), std::move(reader));
 }
 
 void Session::on_gap(const Gap& gap) {
   if (state_ == State::lost) return;
   const LogIndex before = cursor_.index();
-  const auto verdict = cursor_.take(gap, events_);
-  if (verdict == Cursor::Verdict::view) {
-    if (gap.to < before) lane_.begin_anew(gap.to);
-    lane_.history().gap(lane_.now(), id_, gap.from, gap.to);
-    exam_ = {};
-    epoch_ = {};
-    mode_ = gap.mode;
-    missed_offer_ = gap.missed_offer;
-  }
-  tell(verdict, events_);
+  std::vector<Event> view;
+  const auto verdict = cursor_.take(gap, view);
+  if (verdict != Cursor::Verdict::view) return tell(verdict, {}, {});
+  if (gap.to < before) lane_.begin_anew(gap.to);
+  lane_.history().gap(lane_.now(), id_, gap.from, gap.to);
+  exam_ = {};
+  auto reader = gap.reader;
+  if (!reader && wish_.desk == Desk::reader) reader = state_in(gap, id_, view);
+  tell(verdict, std::move(view), std::move(reader));
 }
 
-void Session::tell(Cursor::Verdict verdict, const std::vector<Event>& events) {
+void Session::tell(Cursor::Verdict verdict, std::vector<Event> events,
+                   std::optional<ReaderState> reader) {
   if (verdict == Cursor::Verdict::subscribe && state_ == State::live) return subscribe();
   if (verdict == Cursor::Verdict::behind) return on_complaint();
-  if (verdict == Cursor::Verdict::nothing) return;
-  const std::vector<Event> mine = events;  // a handler may bring us back here
-  for (const Event& event : mine) {
-    lane_.history().event(lane_.now(), id_, event);
-    follow(event);
-  }
+  if (reader) take_reader(*reader, events);
+  for (const Event& event : events) lane_.history().event(lane_.now(), id_, event);
   if (verdict == Cursor::Verdict::view) {
-    if (handler_.view) handler_.view(*this, mine);
-    return;
+    if (handler_.view) handler_.view(*this, events);
+  } else if (handler_.event) {
+    for (const Event& event : events) handler_.event(*this, event);
   }
-  for (const Event& event : mine) {
-    if (handler_.event) handler_.event(*this, event);
-  }
+  if (reader && handler_.reader) handler_.reader(*this, *reader);
 }
 
-void Session::follow(const Event& event) {
-  if (wish_.desk != Desk::reader || event.session != id_) return;
-  const bool tells_mode =
-      event.kind == EventKind::reader_changed || event.kind == EventKind::session_attached;
-  if (tells_mode) {
-    mode_ = event.mode;
-    missed_offer_ = event.missed_offer;
-  }
-  if (is_given(event.kind)) {
-    // What was promised while another exam was in hand is no promise for this one.
-    if (event.exam != exam_ && holds_until_) claim_anew();
-    exam_ = event.exam;
-    epoch_ = event.epoch;
-  } else if (is_taken_away(event.kind) && (!event.exam || event.exam == exam_)) {
-    exam_ = {};
-    epoch_ = {};
-  }
+/// A lease that was granted during one assignment does not cover another.
+void Session::take_reader(ReaderState reader, const std::vector<Event>& events) {
+  const Epoch epoch = reader.card ? reader.card->epoch : Epoch{};
+  const bool is_new = reader.card && (reader.exam() != exam_ || epoch != epoch_);
+  const bool had_other = std::ranges::any_of(
+      events, [&](const Event& event) { return is_given(event.kind) && event.exam != exam_; });
+  if ((is_new || had_other) && holds_until_) claim_anew();
+  exam_ = reader.exam();
+  epoch_ = epoch;
+  reader_ = std::move(reader);
 }
 
 /// Nothing is held until a renewal that is sent from now on has been answered.

@@ -54,7 +54,7 @@ class Lane {
 struct SessionWish {
   PersonId person{};  ///< 0: the key's own; another only with a concentrator's key
   Role role = Role::none;
-  SiteId site{};  ///< centre of the post; needed by readers
+  SiteId site{};  ///< centre of the post; with 0 the node finds a reader's
   std::string post{};
   AcceptMode accept = AcceptMode::manual;
   Desk desk = Desk::none;     ///< subscribed to as long as the session lives
@@ -63,6 +63,12 @@ struct SessionWish {
   /// The session exists only in a local room, as when a reader regulates there. It is lost with
   /// wrong_state when that room closes, or if there is none.
   bool is_local_only = false;
+  /// For a reader whose program polls all the time: 9 s of silence, or Client::forget(), take the
+  /// reader out of contact, and the client leaves a node that is silent.
+  bool reports_contact = false;
+  /// Declares the reader's last mode again if the room has forgotten it: below level 11, or after
+  /// an hour out of contact. Needs ClientOptions::uses_local_room.
+  bool restores_mode = false;
 };
 
 /// Called from Client::poll(). Any may be empty; all may call methods of Session and Client.
@@ -79,6 +85,9 @@ struct SessionHandler {
   std::function<void(Session&, const Command&)> kept;
   /// The session is over: superseded (another program goes on with it), unauthorised, site_full...
   std::function<void(Session&, const Answer&)> lost;
+  /// With Desk::reader: the whole state, after each connection and each change. It follows the
+  /// events of that change, and may repeat the previous one.
+  std::function<void(Session&, const ReaderState&)> reader = {};
 };
 
 /// Told once. `code` is the room's; never one of "try again" (50 to 69) but `kept`: the session is
@@ -100,6 +109,7 @@ class SessionRouter {
   virtual ReaderMode mode() const = 0;
   virtual bool has_missed_offer() const = 0;
   virtual std::size_t unanswered_locally() const = 0;
+  virtual std::optional<ReaderState> reader_state() const { return std::nullopt; }
 };
 
 class Session {
@@ -137,17 +147,30 @@ class Session {
   bool holds() const { return lane_.now() < holds_until(); }
   /// All events of the desk up to here were taken.
   LogIndex cursor() const { return cursor_.index(); }
+  /// Of both rooms, and without an exam whose signed report a centre has stored. Nothing until a
+  /// node has sent it. It is up to date already while the events of a change are handled.
+  std::optional<ReaderState> reader_state() const {
+    return router_ ? router_->reader_state() : reader_;
+  }
   /// What the reader was offered or holds, as the desk told; 0: nothing.
   ExamId exam() const { return serving().exam_; }
   const Epoch& epoch() const { return serving().epoch_; }
   /// Of a reader, as the desk told: away, since his offer ran out for example. off: not told yet.
-  ReaderMode mode() const { return router_ ? router_->mode() : mode_; }
+  ReaderMode mode() const { return router_ ? router_->mode() : mode_here(); }
   /// The reader is away because an offer expired, and has not set a mode since. From level 10 on.
-  bool has_missed_offer() const { return router_ ? router_->has_missed_offer() : missed_offer_; }
+  bool has_missed_offer() const {
+    return router_ ? router_->has_missed_offer() : has_missed_offer_here();
+  }
 
   // What the client tells.
   /// unanswered(), without the local room's.
   std::size_t unanswered_here() const { return unanswered_ + backlog_.size() + refused_.size(); }
+  /// Whether the node's silence is a sign of its failure.
+  bool awaits_node() const {
+    return unanswered_here() > 0 ||
+           (wish_.reports_contact && state_ == State::live && unanswered_renewals_ > 2);
+  }
+  void on_forgotten();
   void on_connected();
   void on_disconnected();
   void on_answer(const ClientAnswer& message);
@@ -182,6 +205,10 @@ class Session {
   };
 
   const Session& serving() const { return router_ ? router_->serving_session() : *this; }
+  ReaderMode mode_here() const { return reader_ ? reader_->mode : ReaderMode::off; }
+  bool has_missed_offer_here() const {
+    return reader_ && reader_->off_duty == OffDuty::missed_offer;
+  }
   void send_here(Command command, Done done);
   bool is_overloaded() const;
   void come_back_here();
@@ -209,8 +236,8 @@ class Session {
   void lose(const Answer& answer);
   void subscribe();
   void renew();
-  void tell(Cursor::Verdict verdict, const std::vector<Event>& events);
-  void follow(const Event& event);
+  void tell(Cursor::Verdict verdict, std::vector<Event> events, std::optional<ReaderState> reader);
+  void take_reader(ReaderState reader, const std::vector<Event>& events);
   void claim_anew();
   void watch_lease(BootTime now);
   void due(BootTime at);
@@ -237,11 +264,10 @@ class Session {
   BootTime holds_until_, holds_mark_;
   std::uint32_t subscription_ = 0;
   Cursor cursor_;
-  std::vector<Event> events_;  ///< scratch
-  ExamId exam_;
+  std::optional<ReaderState> reader_;
+  ExamId exam_;  ///< that the lease covers
   Epoch epoch_;
-  ReaderMode mode_ = ReaderMode::off;
-  bool missed_offer_ = false;
+  int unanswered_renewals_ = 0;
   bool is_over_told_ = false;
 };
 

@@ -32,7 +32,9 @@ SessionHandler SessionPair::handler_for(RoomKind room) {
     const auto& notify = self->handler_.lease_over;
     if (room == self->serving() && notify) notify(*self->shared_);
   };
-  if (room == RoomKind::shared) handler.kept = handler_.kept;
+  handler.reader = [self, room](Session&, const ReaderState&) { self->on_reader(room); };
+  if (room == RoomKind::shared)
+    handler.kept = [self](Session&, const Command& command) { self->on_kept(command); };
   return handler;
 }
 
@@ -63,14 +65,26 @@ const Session& SessionPair::serving_session() const {
   return session ? *session : *shared_;
 }
 
-ReaderMode SessionPair::mode() const { return is_merging() ? reader_->mode() : shared_->mode_; }
+ReaderMode SessionPair::mode() const {
+  return is_merging() ? reader_->mode() : shared_->mode_here();
+}
 
 bool SessionPair::has_missed_offer() const {
   return mode() == ReaderMode::away &&
-         (shared_->missed_offer_ || (local_ && local_->missed_offer_));
+         (shared_->has_missed_offer_here() || (local_ && local_->has_missed_offer_here()));
 }
 
 std::size_t SessionPair::unanswered_locally() const { return local_ ? local_->unanswered() : 0; }
+
+std::optional<ReaderState> SessionPair::reader_state() const {
+  auto state = reader_ ? reader_->state() : std::nullopt;
+  if (!state) return state;
+  state->session = shared_->id();
+  if (wish_.restores_mode && !has_left_ && state->mode == ReaderMode::off)
+    state->mode = reader_->mode();
+  if (state->mode != ReaderMode::away) state->off_duty = OffDuty::none;
+  return state;
+}
 
 // The local session's life.
 
@@ -143,12 +157,13 @@ void SessionPair::follow_switch() {
 void SessionPair::keep_reader_in_one_room() {
   // An attach can be given an exam at once, before any SetReader arrives.
   const bool is_elsewhere = is_merging() && serving() != RoomKind::shared;
-  shared_->wish_.accept = is_elsewhere ? AcceptMode::manual : wish_.accept;
+  shared_->wish_.accept = is_elsewhere ? AcceptMode::manual : accept_;
   for (const RoomKind room : {RoomKind::shared, RoomKind::local}) {
     const bool can_answer = is_live(room) && (room == RoomKind::local || choice_.has_service);
     if (can_answer && !has_left_ && reader_->is_due(room)) send_mode(room, {});
   }
   if (reader_->take_view_change()) show_merged_view();
+  show_state(false);
 }
 
 // Commands.
@@ -158,6 +173,9 @@ void SessionPair::send(Command command, Done done) {
   if (std::exchange(has_left_, false) && local_) come_back();
   if (const auto* mode = reader_ ? std::get_if<SetReader>(&command) : nullptr) {
     reader_->want(*mode);
+    // An expired session takes this from its next Attach.
+    accept_ = mode->mode == ReaderMode::free ? mode->accept : AcceptMode::manual;
+    if (!is_merging()) shared_->wish_.accept = accept_;
     if (is_merging()) return send_mode(choice_.has_service ? serving() : active(), std::move(done));
   }
   if (wish_.is_local_only) return send_to(RoomKind::local, std::move(command), std::move(done));
@@ -183,8 +201,13 @@ void SessionPair::send_shared(Command command, Done done) {
   const ExamId exam = exam_of(command);
   reader_->set_finished(exam, true);
   shared_->send_here(std::move(command), [this, exam, done = std::move(done)](const Answer& a) {
-    if (a.code != Errc::ok && a.code != Errc::kept) reader_->set_finished(exam, false);
+    const bool is_refused = a.code != Errc::ok && shared_->state_ != Session::State::lost;
+    if (is_refused) {
+      reader_->set_finished(exam, false);
+      reader_->set_stored(exam, false);
+    }
     if (done) done(a);
+    show_state(false);
   });
 }
 
@@ -214,6 +237,8 @@ void SessionPair::send_mode(RoomKind room, Done done) {
 
 void SessionPair::detach(Done done) {
   has_left_ = true;
+  shared_->wish_.accept = accept_ = wish_.accept;
+  if (reader_ && !is_merging()) reader_->want({ReaderMode::off, accept_});
   const bool is_local = local_ && active() == RoomKind::local;
   if (local_) local_->send(Detach{}, is_local ? done : Done{});
   if (!wish_.is_local_only) shared_->send_here(Detach{}, is_local ? Done{} : done);
@@ -246,7 +271,8 @@ void SessionPair::on_event(RoomKind room, Event event) {
   if (is_hidden(event)) return;
   rename(room, event);
   const bool is_own = reader_ && event.session == shared_->id();
-  if (is_own ? !reader_->take_event(room, event) : !is_shown(wish_.desk, false, room, active())) {
+  take_state(room, false);
+  if (is_own ? !reader_->shows(room, event) : !is_shown(wish_.desk, false, room, active())) {
     return;
   }
   if (is_merging() && on_merged) on_merged(false, {event});
@@ -255,7 +281,7 @@ void SessionPair::on_event(RoomKind room, Event event) {
 
 void SessionPair::on_view(RoomKind room, std::vector<Event> view) {
   for (Event& event : view) rename(room, event);
-  if (reader_ && session_in(room)) reader_->take_view(room, view, session_in(room)->mode_);
+  take_state(room, true);
   if (is_merging()) {
     if (reader_->take_view_change()) show_merged_view();
   } else if (room == active() && handler_.view) {
@@ -263,8 +289,38 @@ void SessionPair::on_view(RoomKind room, std::vector<Event> view) {
   }
 }
 
+void SessionPair::take_state(RoomKind room, bool is_view) {
+  const Session* session = session_in(room);
+  if (reader_ && session && session->reader_) reader_->take_state(room, *session->reader_, is_view);
+}
+
+void SessionPair::on_reader(RoomKind room) {
+  if (!reader_) return;
+  take_state(room, false);
+  const bool is_forgotten = !is_merging() && !has_left_ &&
+                            shared_->mode_here() == ReaderMode::off &&
+                            reader_->mode() != ReaderMode::off;
+  if (wish_.restores_mode && is_forgotten && !std::exchange(is_restoring_, true)) {
+    shared_->send_here(reader_->mode_for(RoomKind::shared),
+                       [this](const Answer&) { is_restoring_ = false; });
+  }
+  show_state(true);
+}
+
+void SessionPair::on_kept(const Command& command) {
+  if (reader_ && holds_any<Sign>(command)) reader_->set_stored(exam_of(command), true);
+  if (handler_.kept) handler_.kept(*shared_, command);
+  show_state(false);
+}
+
+void SessionPair::show_state(bool may_repeat) {
+  const auto state = handler_.reader && !is_abandoned_ ? reader_state() : std::nullopt;
+  if (!state) return;
+  if (std::exchange(shown_, state) != state || may_repeat) handler_.reader(*shared_, *state);
+}
+
 void SessionPair::show_merged_view() {
-  const std::vector<Event> view = reader_->view();
+  const std::vector<Event> view = merged_view();
   if (on_merged) on_merged(true, view);
   if (handler_.view) handler_.view(*shared_, view);
 }

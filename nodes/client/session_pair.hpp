@@ -43,7 +43,9 @@ class SessionPair : public SessionRouter, public std::enable_shared_from_this<Se
   RoomKind active() const;
   /// True while a reader's events come from both rooms.
   bool is_merging() const { return reader_ && reader_->is_merging(); }
-  std::vector<Event> merged_view() const { return reader_->view(); }
+  std::vector<Event> merged_view() const {
+    return as_events(reader_state().value_or(ReaderState{}));
+  }
   /// Also hears the merged events and views, while is_merging().
   std::function<void(bool is_view, const std::vector<Event>&)> on_merged;
 
@@ -55,6 +57,7 @@ class SessionPair : public SessionRouter, public std::enable_shared_from_this<Se
   ReaderMode mode() const override;
   bool has_missed_offer() const override;
   std::size_t unanswered_locally() const override;
+  std::optional<ReaderState> reader_state() const override;
 
  private:
   Session* session_in(RoomKind room) const { return room == RoomKind::local ? local_ : shared_; }
@@ -69,15 +72,22 @@ class SessionPair : public SessionRouter, public std::enable_shared_from_this<Se
   void on_event(RoomKind room, Event event);
   void on_view(RoomKind room, std::vector<Event> view);
   void on_lost(RoomKind room, const Answer& answer);
+  void on_reader(RoomKind room);
+  void on_kept(const Command& command);
+  void take_state(RoomKind room, bool is_view);
+  void show_state(bool may_repeat);
   void show_merged_view();
   void rename(RoomKind room, Event& event) const;
 
   const RoomChoice& choice_;
   SessionWish wish_;
+  AcceptMode accept_ = wish_.accept;  ///< for the next Attach
   SessionHandler handler_;
   Session* shared_ = nullptr;
   Session* local_ = nullptr;
   std::optional<ReaderRooms> reader_;  ///< for a session with Desk::reader
+  std::optional<ReaderState> shown_;   ///< as the handler last got it
+  bool is_restoring_ = false;          ///< SessionWish::restores_mode
   RoomKind followed_ = RoomKind::shared;
   bool has_left_ = false;    ///< its last command was Detach
   bool is_refused_ = false;  ///< by a local room that takes no new work

@@ -3,11 +3,19 @@
 #pragma once
 
 #include <functional>
+#include <string>
 #include <vector>
 
-#include "messages/types/exam.hpp"
+#include "actors/core/room/exam_lookup.hpp"
 
 namespace vigie::hospital {
+
+struct FormerPatients {
+  std::vector<PatientKey> keys;
+  EstablishmentId hospital;
+  /// INS, stay numbers and birth dates, of that hospital's exams.
+  std::vector<std::string> other_numbers;
+};
 
 class ArchiveReader {
  public:
@@ -15,6 +23,10 @@ class ArchiveReader {
   /// `done` is called once, on any thread. An exam that is erased or unreadable is left out.
   virtual void read_closed(std::vector<ExamId> exams,
                            std::function<void(std::vector<Exam>)> done) = 0;
+  /// Likewise, the closed exams of these patients that have a report.
+  virtual void find_closed(FormerPatients, std::function<void(room::ClosedExams)> done) {
+    done({});
+  }
 };
 
 }  // namespace vigie::hospital

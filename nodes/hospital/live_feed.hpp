@@ -3,6 +3,7 @@
 
 #include <chrono>
 #include <deque>
+#include <functional>
 #include <optional>
 #include <set>
 #include <string>
@@ -35,13 +36,15 @@ struct LiveFeed {
   /// Why `feed` is empty. busy: there is no directory yet; unknown_establishment: it has none of
   /// the feed's hospitals; bad_configuration: it does not list this centre in their `doors`.
   Errc why_inactive = Errc::busy;
-  delivery::LocalClock clock;                          ///< of its first hospital
-  std::chrono::steady_clock::time_point last_message;  ///< or the door's start
-  std::set<std::string> new_names;                     ///< of its hospital, told to support
-  bool late = false;                                   ///< beyond its silent_after
+  delivery::LocalClock clock;            ///< of its first hospital
+  BootTime last_message = steady_now();  ///< or the door's start
+  std::set<std::string> new_names;       ///< of its hospital, told to support
+  bool is_listening = true;
+  std::set<std::string> hospitals;  ///< the names of those that the directory has
   /// The last cancels that were taken, and what was answered: one that comes again is of the order
   /// that it ended, not of what was asked for since.
   std::deque<std::pair<std::string, hl7::Taken>> cancels;
+  std::function<void(const Exam&)> answer_directly;  ///< see OrderRun::Context
 
   /// Can it be told that an exam is refused, or not cancelled?
   bool can_tell() const {

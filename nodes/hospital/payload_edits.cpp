@@ -68,6 +68,7 @@ std::string identity_only(const std::string& sealed) {
     out.identity = opened.identity;
     out.identity.visit.clear();
     out.former = opened.former;
+    out.former_names = opened.former_names;
     opened = std::move(out);
   });
 }
@@ -137,6 +138,7 @@ std::string of_patient(const std::string& known, const std::string& newer) {
     change.pid = exam->pid;
     change.identity = exam->identity;
     change.former = exam->former;
+    if (!exam->former_names.empty()) change.former_names = exam->former_names;
     change.by_record = exam->by_record;
   });
 }

@@ -13,9 +13,7 @@ namespace vigie::door {
 using DeliveryDone = std::function<void(SendOutcome, std::string)>;
 
 /// Writes the line for a message that is about to be queued.
-/// @param what A string literal.
 /// @return `done`, preceded by the recording of the outcome. The hospital's words are not recorded.
-DeliveryDone record_delivery(AuditRecorder& audit, std::string_view what, const Exam& exam,
-                             const std::string& feed, ReportVersion version, DeliveryDone done);
+DeliveryDone record_delivery(AuditRecorder& audit, const DeliveryJob& job, DeliveryDone done);
 
 }  // namespace vigie::door

@@ -20,8 +20,7 @@ struct DoorTimes {
   Millis backoff_first_max = 10_s;  ///< in the first minute of trouble; to connect, always
   Millis backoff_max = 5_min;       ///< of a report that is not taken
   Millis trouble_first = 1_min;
-  int refusals_max = 10;    ///< answers AR, then the delivery has failed
-  int temporary_max = 300;  ///< the same, of temporary rejections: about a day
+  bool reports_first_refusal = false;  ///< for a test message, which is not retried
   std::size_t connections_per_feed = 8;
   std::size_t connections_reserve = 256;  ///< beyond those, for all feeds together
   std::size_t running_per_feed = 8;       ///< messages under way; the next ones wait

@@ -28,7 +28,7 @@ void add_feed_warnings(const settings::FeedSettings& feed, const std::string& si
   if (!has_hospital || hospital::is_door(feed, directory, site)) return;
   out.insert({FeedWarning::Kind::inactive, feed.name, feed.establishments.front(),
               "the directory does not list " + site +
-                  " in this hospital's `doors`, so this node resets the feed's connections"});
+                  " in this hospital's `doors`, so this node refuses the feed's connections"});
 }
 
 void log_feed_warning(const FeedWarning& warning, std::uint32_t directory_version) {

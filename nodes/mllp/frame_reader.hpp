@@ -23,6 +23,7 @@ class FrameReader {
   bool in_frame() const { return skipping_ || reader_.in_frame(); }
   /// Of one that is too long.
   bool is_skipping() const { return skipping_; }
+  const std::string& beginning() const { return beginning_; }
   std::size_t held_bytes() const { return reader_.held_bytes() + beginning_.size(); }
   /// Bytes seen outside frames so far.
   std::size_t skipped_bytes() const { return reader_.skipped_bytes(); }

@@ -22,24 +22,26 @@ namespace vigie::door {
 namespace {
 
 constexpr std::size_t answer_bytes_max = 1024 * 1024;
+constexpr Millis clearance_age_max = 10_s;  // if older, the process may have been frozen
+constexpr Millis progress_period = 5_s;
 
 delivery::DeliveryTimeouts patience_of(const DoorTimes& times) {
-  return {times.ack_max,       times.application_max,   times.slow_after,
-          times.backoff_min,   times.backoff_first_max, times.backoff_max,
-          times.trouble_first, times.refusals_max,      times.temporary_max};
+  return {times.ack_max,           times.application_max, times.slow_after,   times.backoff_min,
+          times.backoff_first_max, times.backoff_max,     times.trouble_first};
 }
 
 }  // namespace
 
 MllpClient::MllpClient(Loop& loop, NameResolver& names, const DoorTimes& times,
                        const hospital::LiveFeed& feed, std::shared_ptr<TlsContext> tls,
-                       Rejected rejected)
+                       Rejected rejected, hospital::LinkMonitor* links)
     : loop_(loop),
       names_(names),
-      address_max_(times.address_max),
+      times_(times),
       feed_(feed),
       tls_(std::move(tls)),
       rejected_(std::move(rejected)),
+      links_(links),
       queue_(patience_of(times)),
       reader_(answer_bytes_max) {}
 
@@ -64,12 +66,12 @@ void MllpClient::tell(const std::function<void(delivery::Steps&)>& what) {
 }
 
 void MllpClient::enqueue(const std::string& id, ExamId exam, std::string bytes, Done done,
-                         bool is_notice, Permission permission) {
+                         Permission permission) {
   Message& message = messages_[id];
   message.bytes = std::move(bytes);
   message.permission = std::move(permission);
   message.done.push_back(std::move(done));
-  tell([&](delivery::Steps& out) { queue_.add(id, exam, hospital::steady_now(), out, is_notice); });
+  tell([&](delivery::Steps& out) { queue_.add(id, exam, hospital::steady_now(), out); });
 }
 
 void MllpClient::withdraw(const std::string& id) {
@@ -84,14 +86,27 @@ void MllpClient::finish(const std::string& id, SendOutcome outcome, const std::s
 void MllpClient::carry_out(const delivery::Transmit& step) {
   const Permission& permission = messages_.at(step.id).permission;
   if (!permission) return write(step.id);
-  permission([this, id = step.id, attempt = attempt_](Errc code) {
+  const BootTime expiry = hospital::steady_now() + clearance_age_max;
+  permission([this, expiry, id = step.id, attempt = attempt_](Clearance clearance) {
     if (attempt != attempt_ || !has(id)) return;
-    if (code == Errc::ok) return write(id);
-    tell([&](delivery::Steps& out) {
-      queue_.not_sent(id, std::string(errc_name(code)), hospital::steady_now(), out);
-    });
-    if (code == Errc::stale && queue_.withdraw(id)) finish(id, SendOutcome::unwanted, {});
+    if (clearance == Clearance::send && hospital::steady_now() > expiry)
+      clearance = Clearance::wait;
+    if (clearance == Clearance::send) return write(id);
+    tell([&](delivery::Steps& out) { queue_.not_sent(id, hospital::steady_now(), out); });
+    if (clearance == Clearance::wait || !queue_.withdraw(id)) return;
+    finish(id, clearance == Clearance::outdated ? SendOutcome::outdated : SendOutcome::unwanted,
+           {});
   });
+}
+
+void MllpClient::note(LinkFault fault) {
+  if (fault != LinkFault::none && tls_fault_ != LinkFault::none) fault = tls_fault_;
+  if (links_) links_->note_outbound(feed_.settings.name, {fault, certificate_ends_});
+}
+
+void MllpClient::carry_out(const delivery::HangUp&) {
+  if (!open_) note(LinkFault::unreachable);
+  close();
 }
 
 void MllpClient::write(const std::string& id) {
@@ -102,6 +117,8 @@ void MllpClient::write(const std::string& id) {
 void MllpClient::carry_out(const delivery::Settle& step) {
   if (step.outcome == SendOutcome::withdrawn) return finish(step.id, step.outcome, {});
   const bool delivered = step.outcome == SendOutcome::delivered;
+  if (delivered) note(LinkFault::none);
+  if (step.outcome == SendOutcome::refused_after_commit) note(LinkFault::refusing);
   const auto level = delivered ? telemetry::log_info : telemetry::log_warning;
   level(delivered ? "hospital_acked" : "hospital_refused",
         {{"feed", feed_.settings.name}, {"message", step.id}, {"answer", step.answer}});
@@ -109,8 +126,13 @@ void MllpClient::carry_out(const delivery::Settle& step) {
 }
 
 void MllpClient::carry_out(const delivery::SetAside& step) {
+  note(step.rejection.empty() ? LinkFault::unanswered : LinkFault::refusing);
   telemetry::log_warning("hospital_did_not_take",
                          {{"feed", feed_.settings.name}, {"message", step.id}, {"why", step.why}});
+  if (!(step.is_fault || times_.reports_first_refusal) || !has(step.id)) return;
+  const std::string detail(hl7::truncate(step.rejection, limits::name_bytes));
+  for (const Done& done : messages_.at(step.id).done)
+    done(detail.empty() ? SendOutcome::unanswered : SendOutcome::refused, detail);
 }
 
 void MllpClient::carry_out(const delivery::Unreachable& step) {
@@ -119,7 +141,18 @@ void MllpClient::carry_out(const delivery::Unreachable& step) {
       {{"feed", feed_.settings.name}, {"why", step.why}, {"waiting", messages_.size()}});
 }
 
+/// Dropped packets cause no error, and two of the queue's timeouts would take a minute.
+void MllpClient::watch_progress() {
+  progress_timer_ = loop_.after(progress_period, [this] {
+    watch_progress();
+    if (!open_) return note(LinkFault::unreachable);
+    if (stream_->is_stalled()) lost("packets are dropped");
+  });
+}
+
 void MllpClient::connect() {
+  watch_progress();
+  tls_fault_ = LinkFault::none;
   ++attempt_;
   const std::string& host = feed_.settings.results->endpoint.host;
   if (SocketAddress::of(host, 0)) return connect_to({host});
@@ -148,7 +181,8 @@ void MllpClient::try_next_address() {
     return try_next_address();
   }
   watch_ = loop_.watch(connecting_fd_, EPOLLOUT, [this](std::uint32_t) { connected(); });
-  if (!untried_.empty()) address_timer_ = loop_.after(address_max_, [this] { try_next_address(); });
+  if (!untried_.empty())
+    address_timer_ = loop_.after(times_.address_max, [this] { try_next_address(); });
 }
 
 void MllpClient::connected() {
@@ -179,6 +213,7 @@ void MllpClient::ready() {
   loop_.change(watch_, stream_->wanted());
   if (open_ || !stream_->is_ready()) return;
   open_ = true;
+  certificate_ends_ = stream_->certificate_ends();
   tell([this](delivery::Steps& out) { queue_.opened(hospital::steady_now(), out); });
 }
 
@@ -194,7 +229,8 @@ void MllpClient::answered(const std::string& frame) {
 }
 
 void MllpClient::lost(std::string why) {
-  close();
+  if (stream_) tls_fault_ = stream_->fault();
+  carry_out(delivery::HangUp{});
   tell([&](delivery::Steps& out) { queue_.lost(std::move(why), hospital::steady_now(), out); });
 }
 
@@ -211,6 +247,8 @@ void MllpClient::close_socket() {
 void MllpClient::close() {
   ++attempt_;
   close_socket();
+  loop_.cancel(std::exchange(progress_timer_, 0));
+  if (open_) stream_->abandon();
   stream_.reset();
   open_ = false;
 }

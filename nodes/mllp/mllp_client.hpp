@@ -16,7 +16,7 @@
 #include "messages/hl7/syntax/mllp.hpp"
 #include "messages/types/ids.hpp"
 #include "messages/types/node/report_sender.hpp"
-#include "nodes/hospital/live_feed.hpp"
+#include "nodes/hospital/link_monitor.hpp"
 #include "nodes/mllp/door_times.hpp"
 #include "nodes/mllp/loop.hpp"
 #include "nodes/mllp/name_resolver.hpp"
@@ -26,18 +26,19 @@ namespace vigie::door {
 
 class MllpClient {
  public:
-  /// Called once with what the hospital said.
+  /// As in ReportSender::send().
   using Done = std::function<void(SendOutcome, std::string)>;
-  /// Asked before each transmission. Answers later, on the loop: Errc::ok to send the message,
-  /// Errc::stale to drop it as `unwanted`, anything else to try again.
-  using Permission = std::function<void(std::function<void(Errc)>)>;
+  enum class Clearance { send, wait, outdated, unwanted };
+  /// Asked before each transmission. Answers later, on the loop.
+  using Permission = std::function<void(std::function<void(Clearance)>)>;
   /// Gets the rejection of a message that was settled before.
   using Rejected = std::function<void(const hl7::AckReading&)>;
 
   /// @param feed Has a results address. Outlives the client, as `loop` and `names` do.
   /// @param tls None: in plain text.
   MllpClient(Loop& loop, NameResolver& names, const DoorTimes& times,
-             const hospital::LiveFeed& feed, std::shared_ptr<TlsContext> tls, Rejected rejected);
+             const hospital::LiveFeed& feed, std::shared_ptr<TlsContext> tls, Rejected rejected,
+             hospital::LinkMonitor* links = nullptr);
   ~MllpClient();
   MllpClient(const MllpClient&) = delete;
   MllpClient& operator=(const MllpClient&) = delete;
@@ -45,9 +46,8 @@ class MllpClient {
   /// From the next connection on.
   void renew(std::shared_ptr<TlsContext> tls) { tls_ = std::move(tls); }
   /// Takes a message to send. @param id Its MSH-10; one that waits already is sent once.
-  /// @param is_notice As in delivery::DeliveryQueue::add().
   void enqueue(const std::string& id, ExamId exam, std::string bytes, Done done,
-               bool is_notice = false, Permission permission = {});
+               Permission permission = {});
   /// Takes a waiting message back (outcome `withdrawn`); one whose answer is awaited stays.
   void withdraw(const std::string& id);
   bool has(const std::string& id) const { return messages_.contains(id); }
@@ -63,15 +63,17 @@ class MllpClient {
   /// Tells the core something, and does what it says.
   void tell(const std::function<void(delivery::Steps&)>& what);
   void carry_out(const delivery::Connect&) { connect(); }
-  void carry_out(const delivery::HangUp&) { close(); }
+  void carry_out(const delivery::HangUp&);
   void carry_out(const delivery::Transmit& step);
   void carry_out(const delivery::Settle& step);
   void carry_out(const delivery::SetAside& step);
   void carry_out(const delivery::Unreachable& step);
+  void note(LinkFault fault);
   void write(const std::string& id);
   void finish(const std::string& id, SendOutcome outcome, const std::string& detail);
 
   void connect();
+  void watch_progress();
   void connect_to(const NameResolver::Addresses& addresses);
   void try_next_address();
   void close_socket();
@@ -84,16 +86,19 @@ class MllpClient {
 
   Loop& loop_;
   NameResolver& names_;
-  Millis address_max_;
+  DoorTimes times_;
   const hospital::LiveFeed& feed_;
   std::shared_ptr<TlsContext> tls_;
   Rejected rejected_;
+  hospital::LinkMonitor* links_;
+  LinkFault tls_fault_ = LinkFault::none;  ///< of the last connection
+  UtcTime certificate_ends_;
   delivery::DeliveryQueue queue_;
   std::map<std::string, Message, std::less<>> messages_;
   TimerId timer_ = 0;  ///< the core's next_due()
   std::uint64_t attempt_ = 0;
   NameResolver::Addresses untried_;  ///< in this attempt, the next one last
-  TimerId address_timer_ = 0;
+  TimerId address_timer_ = 0, progress_timer_ = 0;
   int connecting_fd_ = -1;
   std::unique_ptr<Stream> stream_;
   bool open_ = false;  ///< the core knows of it

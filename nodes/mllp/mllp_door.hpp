@@ -18,13 +18,13 @@
 #include "config/settings/settings.hpp"
 #include "messages/types/audit.hpp"
 #include "messages/types/node/exam_lookup.hpp"
-#include "messages/types/node/hospital_trying.hpp"
 #include "messages/types/node/intake.hpp"
 #include "messages/types/node/local_room_port.hpp"
 #include "messages/types/node/report_sender.hpp"
 #include "messages/types/node/time_scale.hpp"
 #include "messages/types/result.hpp"
 #include "nodes/hospital/archive_reader.hpp"
+#include "nodes/hospital/link_monitor.hpp"
 #include "nodes/mllp/door_times.hpp"
 #include "nodes/mllp/name_resolver.hpp"
 #include "nodes/pdf/renderer.hpp"
@@ -79,8 +79,7 @@ class MllpDoor : public ReportSender {
   void look_after_certificates(UtcTime now, bool is_asked);
   /// What became of the last messages of feeds in trial, a line each. Any thread.
   std::string trials() const;
-  /// The hospitals whose messages could not be accepted lately. Any thread.
-  std::vector<HospitalTrying> hospitals_trying() const;
+  hospital::LinkMonitor& links();
   /// The hospitals whose feeds had a backlog at the last second_passed(). Any thread.
   std::vector<EstablishmentId> backlogged_hospitals() const;
   /// The port that `feed` listens on; 0: it does not. For settings with port 0. After start().

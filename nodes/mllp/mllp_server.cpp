@@ -2,12 +2,11 @@
 
 #include <sys/epoll.h>
 #include <sys/socket.h>
-#include <unistd.h>
 
 #include <algorithm>
-#include <cerrno>
 #include <utility>
 
+#include "nodes/hospital/intake/refused_orders.hpp"
 #include "ops/telemetry/exception_boundary.hpp"
 #include "ops/telemetry/log.hpp"
 
@@ -16,28 +15,36 @@ namespace {
 
 constexpr std::size_t turns_max = 32;                   // of one connection, side by side
 constexpr std::size_t bytes_per_round = 16 * 1024;      // read from one connection
-constexpr int accepts_per_round = 16;                   // of one listener
 constexpr std::size_t unsent_bytes_max = 1024 * 1024;   // then we read no further
 constexpr std::size_t skipped_bytes_max = 1024 * 1024;  // outside frames: it does not speak MLLP
-constexpr Millis accept_pause = 1_s;                    // when out of descriptors
-constexpr std::uint64_t told_max = 20;                  // lines a second about who was sent away
+constexpr Millis first_bytes_wait = 250_ms;             // for a refused address
+constexpr std::size_t first_bytes_max = 256;            // enough for MSH-4
+constexpr std::string_view frame_opening = "\x0BMSH", tls_opening = "\x16\x03";
+constexpr std::uint64_t told_max = 20;  // lines a second about who was sent away
 
 /// What is wrong with a frame whose end does not come.
 Errc fault_of(const FrameReader& reader) {
   return reader.is_skipping() ? Errc::too_large : Errc::malformed;
 }
 
+EstablishmentId hospital_in(std::string_view bytes, const std::vector<hospital::LiveFeed*>& feeds) {
+  if (bytes.starts_with(frame_opening)) bytes.remove_prefix(1);
+  EstablishmentId id;
+  (void)telemetry::completes("hl7_header", [&] {
+    id = hospital::likely_hospital(bytes, hl7::read_header(bytes, {}), feeds);
+  });
+  return id;
+}
+
 }  // namespace
 
 MllpServer::MllpServer(Loop& loop, const DoorTimes& times, hospital::FeedIntake& intake,
-                       std::vector<hospital::LiveFeed*> feeds, Certificates certificates,
-                       telemetry::DoorMetrics& metrics)
+                       hospital::LinkMonitor& links, telemetry::DoorMetrics& metrics)
     : loop_(loop),
       times_(times),
       intake_(intake),
       metrics_(metrics),
-      feeds_(std::move(feeds)),
-      certificates_(std::move(certificates)),
+      links_(links),
       shares_(times.connections_per_feed, times.connections_reserve),
       budgets_(
           loop, times, metrics, [this](ConnectionId id) { begin_turns(id); },
@@ -45,44 +52,6 @@ MllpServer::MllpServer(Loop& loop, const DoorTimes& times, hospital::FeedIntake&
 
 MllpServer::~MllpServer() {
   while (!connections_.empty()) close(connections_.begin()->first);
-  for (const auto& listener : listeners_) {
-    loop_.unwatch(listener->watch);
-    ::close(listener->fd);
-  }
-}
-
-Result<void> MllpServer::listen() {
-  std::map<settings::Endpoint, Listener*> bound;
-  for (hospital::LiveFeed* feed : feeds_) {
-    if (const auto shared = bound.find(feed->settings.listen); shared != bound.end()) {
-      if (shared->second->feeds.front()->settings.transport != feed->settings.transport) {
-        return Error{Errc::bad_configuration,
-                     "feed " + feed->settings.name +
-                         ": another feed has the same `listen` address but another `transport`"};
-      }
-      shared->second->feeds.push_back(feed);
-      continue;
-    }
-    const auto fd = listen_on(feed->settings.listen);
-    if (!fd) return fd.error();
-    auto listener = std::make_unique<Listener>();
-    listener->endpoint = feed->settings.listen;
-    listener->fd = *fd;
-    listener->feeds = {feed};
-    Listener* raw = bound[listener->endpoint] = listener.get();
-    listener->watch = loop_.watch(*fd, EPOLLIN, [this, raw](std::uint32_t) { accept_some(*raw); });
-    listeners_.push_back(std::move(listener));
-  }
-  return {};
-}
-
-std::uint16_t MllpServer::port_of(std::string_view feed) const {
-  for (const auto& listener : listeners_) {
-    for (const hospital::LiveFeed* one : listener->feeds) {
-      if (one->settings.name == feed) return door::port_of(listener->fd);
-    }
-  }
-  return 0;
 }
 
 std::vector<EstablishmentId> MllpServer::backlogged_hospitals() {
@@ -94,44 +63,43 @@ std::vector<EstablishmentId> MllpServer::backlogged_hospitals() {
   return hospitals;
 }
 
-void MllpServer::accept_some(Listener& listener) {
-  for (int count = 0; count < accepts_per_round; ++count) {
-    SocketAddress from;
-    const int fd = ::accept4(listener.fd, from.get(), &from.size, SOCK_CLOEXEC | SOCK_NONBLOCK);
-    if (fd >= 0) {
-      admit(listener, fd, from);
-    } else if (errno == EMFILE || errno == ENFILE) {
-      telemetry::log_error("mllp_accept_failed", {{"why", "too many open files"}});
-      loop_.change(listener.watch, 0);
-      loop_.after(accept_pause, [this, &listener] { loop_.change(listener.watch, EPOLLIN); });
-      return;
-    } else if (errno != EINTR && errno != ECONNABORTED) {
-      return;
-    }
-  }
+void MllpServer::note_fault(const Connection& connection, LinkFault fault, std::string_view bytes) {
+  const auto& feeds = connection.candidates;
+  links_.note_fault(*feeds.front(), fault, connection.peer(hospital_in(bytes, feeds)));
 }
 
-void MllpServer::admit(Listener& listener, int fd, const SocketAddress& source) {
+/// The first bytes tell a hospital at a new address from a health check or a port scan.
+void MllpServer::turn_away(const std::vector<hospital::LiveFeed*>& feeds, int fd,
+                           const SocketAddress& source) {
+  metrics_.rejected_mllp.of(errc_name(Errc::unauthorised)).add();
+  if (!may_tell()) return reset(fd);  // which also bounds the sockets that wait below
+  telemetry::log_warning("mllp_connection_refused",
+                         {{"listen", settings::text_of(feeds.front()->settings.listen)},
+                          {"code", Errc::unauthorised},
+                          {"from", source.host()}});
+  const auto stream = std::make_shared<Stream>(fd, End::server, nullptr);
+  loop_.after(first_bytes_wait, [this, feeds, stream] {
+    std::string bytes;
+    stream->read(bytes, first_bytes_max);
+    if (bytes.starts_with(certificates_.contains(feeds.front()) ? tls_opening : frame_opening))
+      links_.note_fault(*feeds.front(), LinkFault::address_refused, {hospital_in(bytes, feeds)});
+  });
+}
+
+void MllpServer::admit(const std::vector<hospital::LiveFeed*>& feeds, int fd,
+                       const SocketAddress& source) {
   std::vector<hospital::LiveFeed*> candidates;
-  std::copy_if(listener.feeds.begin(), listener.feeds.end(), std::back_inserter(candidates),
-               [&](const auto* feed) { return is_allowed(feed->settings.allow_from, source); });
-  if (candidates.empty()) {
-    metrics_.rejected_mllp.of(errc_name(Errc::unauthorised)).add();
-    if (may_tell()) {
-      telemetry::log_warning("mllp_connection_refused",
-                             {{"listen", settings::text_of(listener.endpoint)},
-                              {"code", Errc::unauthorised},
-                              {"from", source.host()}});
-    }
-    reset(fd);
-    return;
-  }
+  std::ranges::copy_if(feeds, std::back_inserter(candidates), [&](const auto* feed) {
+    return is_allowed(feed->settings.allow_from, source);
+  });
+  if (candidates.empty()) return turn_away(feeds, fd, source);
   prepare(fd);
   const ConnectionId id = next_id_++;
   auto connection = std::make_unique<Connection>();
   const auto tls = certificates_.find(candidates.front());
   const bool encrypted = tls != certificates_.end();
   connection->last_active = id;
+  connection->address = source.host();
   connection->sender = {candidates.front(), candidates.size()};
   shares_.add(connection->sender);
   connection->candidates = std::move(candidates);
@@ -189,7 +157,7 @@ void MllpServer::ready(ConnectionId id, std::uint32_t events) {
   } else if ((events & EPOLLIN) != 0 || !connection.stream->is_ready()) {
     const std::size_t before = connection.frames.size();
     if (!take_bytes(connection, bytes_per_round)) {
-      return close(id, connection.stream->is_ready() ? Errc::too_large : Errc::unauthorised);
+      return connection.stream->is_ready() ? close(id, Errc::too_large) : end_handshake(id);
     }
     guard_frame(id, connection, connection.frames.size() > before);
   }
@@ -197,12 +165,22 @@ void MllpServer::ready(ConnectionId id, std::uint32_t events) {
   relieve();
 }
 
+/// A health check or a port scan sends nothing, or neither TLS nor HL7, and is no link failure.
+void MllpServer::end_handshake(ConnectionId id) {
+  const Connection& connection = *find(id);
+  const std::string& bytes = connection.first_bytes;
+  if (bytes.starts_with(tls_opening[0]) || bytes.starts_with(frame_opening[0]) ||
+      bytes.starts_with("MSH|"))
+    note_fault(connection, connection.stream->fault(), bytes);
+  connection.stream->failure().empty() ? close(id) : close(id, Errc::unauthorised);
+}
+
 /// A sender may write a few orders and close without reading an answer. Those that could have run
 /// side by side must not be lost because their feed's budget made them wait. The rest is dropped.
 void MllpServer::break_off(ConnectionId id) {
   Connection& connection = *find(id);
-  if (!connection.stream->is_ready()) return close(id);
   if (!connection.ended) take_bytes(connection, Stream::bytes_per_call);
+  if (!connection.stream->is_ready() && connection.is_idle()) return end_handshake(id);
   if (connection.frames.size() > turns_max) connection.frames.resize(turns_max);
   connection.ended = connection.is_broken = true;
   loop_.unwatch(connection.watch);
@@ -261,11 +239,22 @@ void MllpServer::relieve() {
 
 /// @return false: what it sends is no MLLP, or no certificate was shown.
 bool MllpServer::take_bytes(Connection& connection, std::size_t bytes_max) {
+  if (!connection.stream->is_ready() && connection.first_bytes.empty()) {
+    char first[first_bytes_max];
+    const ssize_t count = ::recv(connection.stream->fd(), first, sizeof first, MSG_PEEK);
+    if (count > 0) connection.first_bytes.assign(first, first + count);
+  }
   std::string bytes;
   if (!connection.stream->read(bytes, bytes_max)) {
     if (!connection.stream->is_ready()) return false;
     connection.ended = true;
   }
+  // A message without its start byte, or a new one before the last has ended.
+  const bool in_frame = connection.reader.in_frame();
+  if (bytes.starts_with(in_frame ? frame_opening : "MSH|"))
+    note_fault(connection, LinkFault::bad_framing, bytes);
+  if (!in_frame && bytes.starts_with(tls_opening))
+    note_fault(connection, LinkFault::tls_failed, {});
   std::vector<hospital::Frame> frames;
   connection.reader.feed(bytes, frames);
   for (hospital::Frame& frame : frames) connection.add(std::move(frame));
@@ -319,6 +308,7 @@ void MllpServer::prepare_next(Connection& connection) {
   connection.next_framing = first.framing;
   connection.frames.pop_front();
   if (!connection.next->facts.hospital) return;
+  links_.note_sender(*connection.next->feed, connection.peer(connection.next->facts.hospital));
   shares_.remove(std::exchange(connection.sender, {connection.next->feed}));
   shares_.add(connection.sender);
 }
@@ -330,11 +320,25 @@ void MllpServer::begin(ConnectionId id, Connection& connection, hospital::Prepar
   turn.alone = prepared.alone;
   turn.framing = std::move(connection.next_framing);
   if (prepared.feed == nullptr) return replied(id, number, {});
+  const std::string* feed = &prepared.feed->settings.name;
+  const hospital::LinkEvent failure{LinkFault::not_accepted, connection.stream->certificate_ends(),
+                                    prepared.sender};
+  const TimerId overdue =
+      loop_.after(times_.answer_max, [=, this] { links_.note_inbound(*feed, failure); });
+  const auto note = [=, this](const hospital::Reply& reply) {
+    const bool is_counted = hospital::steady_now() - failure.at >= times_.answer_max;
+    if (!is_counted) loop_.cancel(overdue);
+    if (!is_counted && reply.reset) links_.note_inbound(*feed, failure);
+    if (reply.reset) return;
+    links_.note_inbound(*feed, {LinkFault::none, failure.certificate_ends,
+                                reply.is_stored ? failure.sender : std::nullopt});
+  };
   auto free_place = budgets_.take_place(prepared.feed, id);
   // May answer at once, and close: `connection` is not to be used after it.
   intake_.run(std::move(prepared),
-              [this, id, number, free_place = std::move(free_place)](hospital::Reply reply) {
+              [this, id, number, note, free_place = std::move(free_place)](hospital::Reply reply) {
                 free_place();
+                note(reply);
                 replied(id, number, std::move(reply));
               });
 }
@@ -424,6 +428,9 @@ bool MllpServer::may_tell() {
 void MllpServer::close(ConnectionId id) {
   const auto at = connections_.find(id);
   if (at == connections_.end()) return;
+  if (const FrameReader& reader = at->second->reader;
+      reader.in_frame() && reader.skipped_bytes() == 0 && at->second->is_idle())
+    note_fault(*at->second, LinkFault::bad_framing, reader.beginning());
   loop_.unwatch(at->second->watch);
   loop_.cancel(at->second->frame_deadline);
   if (const auto& next = at->second->next) budgets_.dequeue(next->feed, id);

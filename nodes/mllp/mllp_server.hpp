@@ -18,7 +18,7 @@
 #include "messages/hl7/syntax/batch.hpp"
 #include "messages/hl7/syntax/mllp.hpp"
 #include "nodes/hospital/intake/feed_intake.hpp"
-#include "nodes/hospital/live_feed.hpp"
+#include "nodes/hospital/link_monitor.hpp"
 #include "nodes/mllp/connection_shares.hpp"
 #include "nodes/mllp/door_times.hpp"
 #include "nodes/mllp/feed_budgets.hpp"
@@ -31,36 +31,23 @@ namespace vigie::door {
 
 class MllpServer {
  public:
-  /// Whose feeds are heard under TLS.
-  using Certificates = std::map<const hospital::LiveFeed*, std::shared_ptr<TlsContext>>;
-
-  /// All outlive the server. @param feeds Those that this centre may listen for.
+  /// All outlive the server.
   MllpServer(Loop& loop, const DoorTimes& times, hospital::FeedIntake& intake,
-             std::vector<hospital::LiveFeed*> feeds, Certificates certificates,
-             telemetry::DoorMetrics& metrics);
+             hospital::LinkMonitor& links, telemetry::DoorMetrics& metrics);
   ~MllpServer();
   MllpServer(const MllpServer&) = delete;
   MllpServer& operator=(const MllpServer&) = delete;
 
-  /// Binds every address; feeds with the same one share it.
-  /// @errors As listen_on().
-  Result<void> listen();
+  /// Takes ownership of a new connection. @param feeds Those of its listener.
+  void admit(const std::vector<hospital::LiveFeed*>& feeds, int fd, const SocketAddress& source);
   /// Who connects to `feed` from now on is shown another certificate.
   void renew(const hospital::LiveFeed& feed, std::shared_ptr<TlsContext> certificate) {
     certificates_[&feed] = std::move(certificate);
   }
-  /// 0: it does not listen.
-  std::uint16_t port_of(std::string_view feed) const;
   /// The senders of the messages that are next in a feed's backlog.
   std::vector<EstablishmentId> backlogged_hospitals();
 
  private:
-  struct Listener {
-    settings::Endpoint endpoint;
-    int fd = -1;
-    WatchId watch = 0;
-    std::vector<hospital::LiveFeed*> feeds;
-  };
   /// Where a message stands in its frame. The answers to a batch go back in one frame.
   struct Framing {
     std::shared_ptr<const hl7::Batch> batch;  ///< its headers; null: the message came alone
@@ -80,6 +67,8 @@ class MllpServer {
   struct Connection {
     std::vector<hospital::LiveFeed*> candidates;
     Sender sender;
+    std::string address;
+    std::string first_bytes;  ///< on a TLS listener, as they arrived
     std::unique_ptr<Stream> stream;
     FrameReader reader;
     WatchId watch = 0;
@@ -94,6 +83,9 @@ class MllpServer {
     bool is_broken = false;         ///< no answer can go, but its last orders are still started
     std::size_t counted_bytes = 0;  ///< its share of held_bytes_
     std::uint64_t last_active = 0;  ///< orders the connections by their last event
+    hospital::LinkPeer peer(EstablishmentId named) const {
+      return {named, address, stream->certificate_names()};
+    }
     bool is_idle() const { return turns.empty() && frames.empty() && !next; }
     std::size_t held_bytes() const;
     void add(hospital::Frame frame);
@@ -101,8 +93,10 @@ class MllpServer {
     std::string answer(const Turn& turn);
   };
 
-  void accept_some(Listener& listener);
-  void admit(Listener& listener, int fd, const SocketAddress& source);
+  void turn_away(const std::vector<hospital::LiveFeed*>& feeds, int fd,
+                 const SocketAddress& source);
+  void note_fault(const Connection& connection, LinkFault fault, std::string_view bytes);
+  void end_handshake(ConnectionId id);
   void close_one_of(const Sender& sender);
   void ready(ConnectionId id, std::uint32_t events);
   bool take_bytes(Connection& connection, std::size_t bytes_max);
@@ -124,9 +118,8 @@ class MllpServer {
   const DoorTimes& times_;
   hospital::FeedIntake& intake_;
   telemetry::DoorMetrics& metrics_;
-  std::vector<hospital::LiveFeed*> feeds_;
-  Certificates certificates_;
-  std::vector<std::unique_ptr<Listener>> listeners_;
+  hospital::LinkMonitor& links_;
+  std::map<const hospital::LiveFeed*, std::shared_ptr<TlsContext>> certificates_;
   std::map<ConnectionId, std::unique_ptr<Connection>> connections_;
   ConnectionShares shares_;
   FeedBudgets budgets_;

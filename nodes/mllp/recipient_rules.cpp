@@ -4,7 +4,7 @@
 #include <functional>
 #include <vector>
 
-#include "messages/types/node/report_timeline.hpp"
+#include "actors/core/delivery/jobs.hpp"
 
 namespace vigie::door {
 
@@ -20,32 +20,30 @@ hl7::Repertoire repertoire_max_of(const hl7::Feed& feed, const std::set<std::str
   return out;
 }
 
-bool is_ending_in_ledger(const Exam& exam, std::string_view feed, const Directory& directory) {
-  const Establishment* hospital = directory.establishment(exam.request.establishment);
-  return hospital && std::ranges::any_of(exam.deliveries, [&](const Delivery& delivery) {
-           return !delivery.version && delivery.recipient < hospital->recipients.size() &&
-                  hospital->recipients[delivery.recipient] == feed;
-         });
-}
-
-MllpClient::Permission while_pending(const DeliveryJob& job, ExamLookup& room,
+MllpClient::Permission while_current(const DeliveryJob& given, FeedAddendum addendum,
+                                     ExamLookup& room,
                                      const std::shared_ptr<hospital::Inbox>& inbox) {
   using Found = std::vector<std::vector<Exam>>;
-  const auto is_pending = [recipient = job.recipient, as_of = job.index](const Exam& exam) {
-    return std::ranges::any_of(exam.deliveries, [&](const Delivery& line) {
-      return line.version == preliminary_version && line.recipient == recipient &&
-             line.state == DeliveryState::pending && !is_replaced_since(exam, line, as_of);
-    });
+  using Clearance = MllpClient::Clearance;
+  const auto job = std::make_shared<const DeliveryJob>(given);
+  const auto clearance = [=](const Found& found) {
+    if (found.empty()) return Clearance::wait;
+    if (found.front().empty() || !delivery::is_current(*job, found.front().front()))
+      return Clearance::outdated;
+    const Exam& exam = found.front().front();
+    const Delivery* row = find_row(exam, job->version, job->recipient);
+    const bool is_contained =
+        addendum == FeedAddendum::whole && row && has_later_version(exam, *row);
+    return is_contained ? Clearance::unwanted : Clearance::send;
   };
-  return [=, &room, exam = job.exam](const std::function<void(Errc)>& done) {
-    const auto decide = [=](const Found& found) {
-      done(!found.empty() && std::ranges::any_of(found.front(), is_pending) ? Errc::ok
-                                                                            : Errc::stale);
+  return [=, &room](const std::function<void(Clearance)>& done) {
+    const auto look_up = [=, &room](Errc code) {
+      if (code != Errc::ok) return done(Clearance::wait);
+      room.find({{{job->exam, {}}, {}}}, hospital::posted<Found>(inbox, [=](const Found& found) {
+                  done(clearance(found));
+                }));
     };
-    room.catch_up(hospital::posted<Errc>(inbox, [=, &room](Errc code) {
-      if (code != Errc::ok) return done(code);
-      room.find({{{exam, {}}, {}}}, hospital::posted<Found>(inbox, decide));
-    }));
+    job->is_sole_sender ? look_up(Errc::ok) : room.catch_up(hospital::posted<Errc>(inbox, look_up));
   };
 }
 

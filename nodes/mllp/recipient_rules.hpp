@@ -21,12 +21,10 @@ namespace vigie::door {
 hl7::Repertoire repertoire_max_of(const hl7::Feed& feed, const std::set<std::string>& ascii_feeds,
                                   const Directory& directory);
 
-/// The delivery ledger owes `feed` the notice of the exam's end, so the listener sends none itself.
-bool is_ending_in_ledger(const Exam& exam, std::string_view feed, const Directory& directory);
-
-/// Lets a preliminary report go only while the up-to-date room has it pending. A node that was
-/// stopped or cut off would otherwise send it after another node's final report.
-MllpClient::Permission while_pending(const DeliveryJob& job, ExamLookup& room,
+/// Lets a message go only while the up-to-date room wants it sent. A node that was stopped or cut
+/// off would otherwise send it after another node's newer message.
+MllpClient::Permission while_current(const DeliveryJob& given, FeedAddendum addendum,
+                                     ExamLookup& room,
                                      const std::shared_ptr<hospital::Inbox>& inbox);
 
 }  // namespace vigie::door

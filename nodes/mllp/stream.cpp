@@ -1,11 +1,13 @@
 #include "nodes/mllp/stream.hpp"
 
+#include <linux/sockios.h>
 #include <netinet/in.h>
 #include <netinet/tcp.h>
 #include <openssl/err.h>
 #include <openssl/ssl.h>
 #include <openssl/x509v3.h>
 #include <sys/epoll.h>
+#include <sys/ioctl.h>
 #include <sys/socket.h>
 #include <unistd.h>
 
@@ -13,6 +15,7 @@
 #include <array>
 #include <cerrno>
 #include <cstring>
+#include <ctime>
 #include <utility>
 
 #include "config/settings/values.hpp"
@@ -67,6 +70,45 @@ std::string reason_of(const ssl_st* ssl) {
   return verified != X509_V_OK ? fault_of(verified) : complaint_of(ERR_peek_error());
 }
 
+LinkFault tls_fault(const ssl_st* ssl) {
+  const long verified = SSL_get_verify_result(ssl);
+  const int reason = ERR_GET_REASON(ERR_peek_error());
+  if (verified == X509_V_ERR_CERT_HAS_EXPIRED) return LinkFault::certificate_expired;
+  if (verified != X509_V_OK || reason == SSL_R_PEER_DID_NOT_RETURN_A_CERTIFICATE)
+    return LinkFault::certificate_refused;
+  const bool is_ours =
+      reason == SSL_R_TLSV1_ALERT_UNKNOWN_CA || (reason >= SSL_R_SSLV3_ALERT_BAD_CERTIFICATE &&
+                                                 reason <= SSL_R_SSLV3_ALERT_CERTIFICATE_UNKNOWN);
+  return is_ours ? LinkFault::own_certificate_refused : LinkFault::tls_failed;
+}
+
+std::vector<std::string> names_in(const X509* certificate) {
+  std::vector<std::string> names;
+  const auto add = [&](const ASN1_STRING* text) {
+    names.emplace_back(text->data, text->data + text->length);
+  };
+  const X509_NAME* subject = X509_get_subject_name(certificate);
+  for (int i = 0; i < X509_NAME_entry_count(subject); ++i)
+    add(X509_NAME_ENTRY_get_data(X509_NAME_get_entry(subject, i)));
+  auto* others = static_cast<GENERAL_NAMES*>(
+      X509_get_ext_d2i(certificate, NID_subject_alt_name, nullptr, nullptr));
+  for (int i = 0; i < sk_GENERAL_NAME_num(others); ++i) {
+    const GENERAL_NAME* other = sk_GENERAL_NAME_value(others, i);
+    if (other->type == GEN_DNS) add(other->d.dNSName);
+  }
+  GENERAL_NAMES_free(others);
+  return names;
+}
+
+/// OpenSSL does not keep a certificate that it refuses.
+int keep_refused_names(int verdict, X509_STORE_CTX* store) {
+  const void* ssl = X509_STORE_CTX_get_ex_data(store, SSL_get_ex_data_X509_STORE_CTX_idx());
+  auto* names =
+      static_cast<std::vector<std::string>*>(SSL_get_ex_data(static_cast<const SSL*>(ssl), 0));
+  if (verdict == 0 && names) *names = names_in(X509_STORE_CTX_get0_cert(store));
+  return verdict;
+}
+
 /// What close() does, whoever calls it: a reset (RST), or a clean end (FIN) after what was sent.
 void reset_on_close(int fd, bool on) {
   const linger how{on ? 1 : 0, 0};
@@ -94,7 +136,12 @@ Result<std::shared_ptr<TlsContext>> TlsContext::make(const settings::FeedSetting
   };
   SSL_CTX_set_min_proto_version(context, TLS1_2_VERSION);
   SSL_CTX_set_mode(context, SSL_MODE_ENABLE_PARTIAL_WRITE | SSL_MODE_ACCEPT_MOVING_WRITE_BUFFER);
-  SSL_CTX_set_verify(context, SSL_VERIFY_PEER | SSL_VERIFY_FAIL_IF_NO_PEER_CERT, nullptr);
+  // MLLP's framing shows a truncated message, so close_notify is not needed.
+  SSL_CTX_set_options(context, SSL_OP_IGNORE_UNEXPECTED_EOF);
+  // client_ca may be an intermediate CA, without its root.
+  X509_VERIFY_PARAM_set_flags(SSL_CTX_get0_param(context), X509_V_FLAG_PARTIAL_CHAIN);
+  SSL_CTX_set_verify(context, SSL_VERIFY_PEER | SSL_VERIFY_FAIL_IF_NO_PEER_CERT,
+                     keep_refused_names);
   const bool has_own = end == End::client && !feed.client_cert.empty();
   const auto& cert = has_own ? feed.client_cert : feed.server_cert;
   const auto& key = has_own ? feed.client_key : feed.server_key;
@@ -125,6 +172,7 @@ Stream::Stream(int fd, End end, const std::shared_ptr<TlsContext>& tls,
   if (!tls) return;
   ssl_ = SSL_new(tls->context());
   VIGIE_ASSERT(ssl_ != nullptr && SSL_set_fd(ssl_, fd) == 1);
+  SSL_set_ex_data(ssl_, 0, &refused_names_);
   if (end == End::server) {
     SSL_set_accept_state(ssl_);
   } else {
@@ -152,6 +200,29 @@ void Stream::all_is_answered() {
 }
 
 bool Stream::is_ready() const { return ssl_ == nullptr || SSL_is_init_finished(ssl_) == 1; }
+
+UtcTime Stream::certificate_ends() const {
+  const X509* peer = ssl_ != nullptr ? SSL_get0_peer_certificate(ssl_) : nullptr;
+  std::tm ends{};
+  if (peer == nullptr || ASN1_TIME_to_tm(X509_get0_notAfter(peer), &ends) != 1) return {};
+  return {::timegm(&ends) * 1000};
+}
+
+std::vector<std::string> Stream::certificate_names() const {
+  const X509* peer = ssl_ != nullptr ? SSL_get0_peer_certificate(ssl_) : nullptr;
+  return peer != nullptr ? names_in(peer) : refused_names_;
+}
+
+bool Stream::is_stalled() const {
+  tcp_info info{};
+  socklen_t size = sizeof info;
+  return ::getsockopt(fd_, IPPROTO_TCP, TCP_INFO, &info, &size) == 0 && info.tcpi_retransmits >= 5;
+}
+
+void Stream::abandon() {
+  int unacknowledged = 0;
+  if (::ioctl(fd_, SIOCOUTQ, &unacknowledged) == 0 && unacknowledged > 0) reset_on_close(fd_, true);
+}
 
 bool Stream::read(std::string& into, std::size_t bytes_max) {
   if (ssl_ != nullptr) return read_tls(into, bytes_max);
@@ -181,7 +252,10 @@ bool Stream::read_tls(std::string& into, std::size_t bytes_max) {
 bool Stream::again(int outcome) {
   const int error = SSL_get_error(ssl_, outcome);
   tls_wants_write_ = error == SSL_ERROR_WANT_WRITE;
-  if (error == SSL_ERROR_SSL) failure_ = reason_of(ssl_);
+  if (error == SSL_ERROR_SSL && failure_.empty()) {
+    failure_ = reason_of(ssl_);
+    fault_ = tls_fault(ssl_);
+  }
   return error == SSL_ERROR_WANT_READ || error == SSL_ERROR_WANT_WRITE;
 }
 

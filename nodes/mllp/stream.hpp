@@ -6,8 +6,10 @@
 #include <memory>
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "config/settings/feed_settings.hpp"
+#include "messages/types/link.hpp"
 #include "messages/types/result.hpp"
 
 struct ssl_ctx_st;
@@ -58,6 +60,15 @@ class Stream {
   /// Why TLS gave up, for a log: what is wrong with the other's certificate, or what the other said
   /// of ours ("certificate purpose", "expired", "unknown issuer"). Empty: it did not.
   const std::string& failure() const { return failure_; }
+  LinkFault fault() const { return fault_; }
+  /// Of the other side's certificate; 0: there is none.
+  UtcTime certificate_ends() const;
+  /// The subject's attributes and the DNS names of that certificate, even if it was refused.
+  std::vector<std::string> certificate_names() const;
+  /// The kernel has retransmitted for several seconds without an acknowledgement.
+  bool is_stalled() const;
+  /// Makes closing discard what the peer has not received, so that it cannot arrive late.
+  void abandon();
   /// Appends what has arrived to `into`, at most about `bytes_max`.
   /// @return false: the other side has closed, or the connection failed: close it.
   bool read(std::string& into, std::size_t bytes_max = bytes_per_call);
@@ -79,7 +90,9 @@ class Stream {
   bool closes_cleanly_;
   std::shared_ptr<TlsContext> tls_;
   ssl_st* ssl_ = nullptr;
+  std::vector<std::string> refused_names_;
   std::string failure_;
+  LinkFault fault_ = LinkFault::none;
   std::string out_;
   std::size_t sent_ = 0;
   bool tls_wants_write_ = false;

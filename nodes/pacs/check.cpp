@@ -40,7 +40,12 @@ void print_capabilities(const imaging::Capabilities& found) {
   print("Lists of study UIDs", found.has_uid_lists, "the gateway sends one search for each study");
   print("Lists of accession numbers", found.has_accession_lists,
         "the gateway sends one search for each exam");
-  print("Search by patient number", found.has_patient_search, "the gateway finds no priors");
+  print("Search by patient number", found.has_patient_search,
+        "the gateway finds no priors, and may miss a study without an accession number");
+  print("Complete lists", found.cap.rows() == 0,
+        fmt::format("its limit on results seems to cap lists at {} rows, so the gateway can miss "
+                    "priors and studies without a request",
+                    found.cap.rows()));
   print("Instance counts of studies", found.has_study_counts,
         "the gateway lists the series at each poll");
   print("Instance counts of series", found.has_series_counts,
@@ -59,7 +64,7 @@ std::string sender_text(const imaging::Policy& policy, const imaging::SurveyedSt
   return fmt::format(R"(Issuer "{}", institution "{}": {})", study.row.issuer,
                      study.row.institution,
                      study.hospital ? "hospital " + policy.hospitals[*study.hospital].name
-                                    : "NO HOSPITAL fits, so the gateway ignores such studies. "
+                                    : "NO HOSPITAL fits, so such studies are never linked. "
                                       "Check `issuers` and `institutions`");
 }
 

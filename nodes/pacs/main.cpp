@@ -52,17 +52,19 @@ int fail(const Error& error, int exit_code) {
   return exit_code;
 }
 
-/// YYYYMMDD in this machine's time zone.
-std::string local_day(int days_from_today) {
-  const std::time_t at = std::time(nullptr) + std::time_t{days_from_today} * 86'400;
+/// In this machine's time zone.
+std::string local_time(int hours_from_now, const char* format = "%Y%m%d") {
+  const std::time_t at = std::time(nullptr) + std::time_t{hours_from_now} * 3600;
   std::tm local{};
   ::localtime_r(&at, &local);
   std::array<char, 16> text{};
-  return {text.data(), std::strftime(text.data(), text.size(), "%Y%m%d", &local)};
+  return {text.data(), std::strftime(text.data(), text.size(), format, &local)};
 }
 
 /// It includes tomorrow, because a hospital's clock may be ahead.
-imaging::Days recent_days() { return {local_day(-1), local_day(1)}; }
+imaging::Days recent_days() {
+  return {local_time(-24), local_time(24), local_time(-3, "%Y%m%d%H%M")};
+}
 
 std::unique_ptr<imaging::Source> source_for(const settings::PacsAccess& access) {
   return access.dicom ? make_cfind_client(access) : std::make_unique<QidoClient>(access);
@@ -70,9 +72,9 @@ std::unique_ptr<imaging::Source> source_for(const settings::PacsAccess& access) 
 
 int check(const settings::GatewaySettings& settings, client::Client& room, const char* accession) {
   using enum imaging::SearchKind;
-  const auto [from, to] = recent_days();
+  const imaging::Days days = recent_days();
   const auto query = accession ? imaging::PageQuery{accessions, {accession}}
-                               : imaging::PageQuery{dates, {from, to}};
+                               : imaging::PageQuery{dates, {days.first, days.last}};
   CheckResult result = CheckResult::no_study;
   for (const auto& server : settings.servers) {
     result = std::max(result, check_pacs(server, *source_for(server.access), query, room));
@@ -160,7 +162,7 @@ int run(int argc, char** argv) {
   if (optind != argc - 1) return fail(bad_value("expected one settings file (see --help)"), 64);
   if (accession && !imaging::is_searchable(accession)) {
     return fail(bad_value("--accession: a PACS takes an empty number, * ? , and \\ as a wildcard "
-                          "or a list. The gateway finds such a study by UID or date"),
+                          "or a list. Check another study"),
                 64);
   }
   return start(argv[optind], is_check, accession);

@@ -53,11 +53,11 @@ std::string match_text(const replies::StudyMatch& match) {
   if (match.status == unrequested)
     return "no exam has its numbers or waits for its patient's images.";
   const char* why = match.status == doubt
-                        ? "the patient number or birth date differs, or the study has two patients"
+                        ? "the patient's identity differs, or the study has two patients"
                     : match.misfit == "other_date" ? "its date does not fit the order"
                     : match.misfit == "other_modality"
                         ? "its modality is not the one ordered"
-                        : "it may be that exam's, because it has the same patient";
+                        : "it may be that exam's, because it seems to have the same patient";
   return fmt::format("not linked to exam {}. The regulator decides: {}.", match.exam, why);
 }
 

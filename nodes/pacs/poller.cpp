@@ -44,7 +44,11 @@ ServerMetrics::ServerMetrics(telemetry::Metrics& m, const std::string& pacs)
                               {{"pacs", pacs}})),
       disabled_hospitals(m.gauge("vigie_pacs_disabled_hospitals",
                                  "Hospitals of pacs.toml that the directory does not enable.",
-                                 {{"pacs", pacs}})) {
+                                 {{"pacs", pacs}})),
+      result_cap(m.gauge("vigie_pacs_result_cap", "Rows at which the PACS cuts lists, or 0.",
+                         {{"pacs", pacs}})),
+      sweep_cut(m.gauge("vigie_pacs_sweep_cut", "1 if that hides studies without a request.",
+                        {{"pacs", pacs}})) {
   for (std::size_t i = 0; i < imaging::search_kind_count; ++i) {
     const auto kind = static_cast<imaging::SearchKind>(i);
     search_failing_seconds[kind] =
@@ -103,6 +107,14 @@ void Poller::run() {
     for (const auto& [kind, gauge] : metrics_.search_failing_seconds) {
       gauge->set(seconds_of(tracker->failing_for(kind, now)));
     }
+    const std::size_t cap = tracker->result_cap();
+    metrics_.result_cap.set(cap);
+    metrics_.sweep_cut.set(tracker->is_sweep_cut() ? 1 : 0);
+    if (std::exchange(result_cap_, cap) != cap && cap > 0 && log_limit_.pass("cap", now)) {
+      telemetry::log_warning(
+          "pacs_results_cut",
+          {{"pacs", settings_.name}, {"rows", cap}, {"why", "its limit on results is too low"}});
+    }
   }
   metrics_.failing_seconds.set(seconds_of(now - failing_since_.value_or(now)));
   metrics_.worklist_age_seconds.set(seconds_of(now - worklists_at_));
@@ -111,20 +123,27 @@ void Poller::run() {
 void Poller::take_reply(imaging::PageReply& reply, BootTime now) {
   const Sent sent = sent_.extract(reply.request).mapped();
   metrics_.request_seconds.observe(seconds_of(now - sent.at));
+  sent.tracker->charge(reply.repeats);
   const Result<void> taken = take_page(reply, sent, now);
   if (!taken && sent.request.is_probe && taken.error().code != Errc::busy) return;
-  (taken ? metrics_.requests_ok : metrics_.requests_failed).add();
+  // A PACS that refuses to list whole days still serves the waiting exams.
+  const bool is_sweep = sent.request.query.kind == imaging::SearchKind::dates;
+  const bool is_refused_sweep =
+      is_sweep && !taken &&
+      (taken.error().code == Errc::bad_value || taken.error().code == Errc::too_large);
+  if (!is_refused_sweep || !sent.request.query.is_sample)
+    (taken ? metrics_.requests_ok : metrics_.requests_failed).add();
   if (taken) {
     const bool is_news = !std::exchange(has_answered_, true) || failing_since_.has_value();
     failing_since_.reset();
     if (is_news && log_limit_.pass("answers", now)) {
       telemetry::log_info("pacs_answers", {{"pacs", settings_.name}});
     }
-    if (sent.request.query.kind == imaging::SearchKind::dates)
-      report_unknown_senders(*sent.tracker);
+    if (is_sweep) report_unknown_senders(*sent.tracker);
     return;
   }
   if (!failing_since_) failing_since_ = sent.at;
+  if (is_refused_sweep) failing_since_.reset();
   if (!log_limit_.pass(taken.error().what, now)) return;
   telemetry::log_warning("pacs_request_failed", {{"pacs", settings_.name},
                                                  {"search", search_name(sent.request.query.kind)},

@@ -32,7 +32,7 @@ struct ServerMetrics {
   telemetry::Gauge& worklist_age_seconds;
   telemetry::Gauge& open_exams;
   telemetry::Gauge& unknown_studies;
-  telemetry::Gauge& disabled_hospitals;
+  telemetry::Gauge &disabled_hospitals, &result_cap, &sweep_cut;
   std::map<imaging::SearchKind, telemetry::Gauge*> search_failing_seconds;
 };
 
@@ -70,6 +70,7 @@ class Poller {
   std::uint64_t next_request_ = 1;
   BootTime worklists_at_ = client::boot_now();
   std::optional<BootTime> failing_since_;
+  std::size_t result_cap_ = 0;
   bool has_answered_ = false;
   std::set<std::string> disabled_;
   std::map<imaging::Sender, std::uint32_t> unknown_senders_;

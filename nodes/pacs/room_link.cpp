@@ -13,9 +13,10 @@ namespace {
 
 using replies::StudyStatus;
 
-imaging::Record record_of(const replies::StudyCounts& row, bool is_finished) {
+imaging::Record record_of(const replies::StudyCounts& row, bool is_finished, bool is_linked) {
   // To the tracker, `none` would mean that the room has no record.
-  return {row.state == StudyState::none ? StudyState::growing : row.state, row.images, is_finished};
+  return {row.state == StudyState::none ? StudyState::growing : row.state, row.images, is_finished,
+          row.unknown_hospital, is_linked};
 }
 
 void add_exam(const replies::GatewayExam& row, imaging::Worklist& worklist) {
@@ -26,10 +27,12 @@ void add_exam(const replies::GatewayExam& row, imaging::Worklist& worklist) {
   exam.accessions = row.accessions;
   exam.studies = row.study_uids;
   exam.modality = row.modality;
+  exam.waits = row.waits;
   exam.priors = row.priors;
+  exam.patient_numbers = row.patient_numbers;
   for (const replies::StudyCounts& study : row.studies) {
     exam.linked.push_back(study.study);
-    worklist.records[study.study] = record_of(study, false);
+    worklist.records[study.study] = record_of(study, false, true);
   }
 }
 
@@ -42,25 +45,25 @@ std::optional<replies::GatewayList> parse_lists(const std::string& json) {
 
 Worklists worklists_in(const replies::GatewayList& reply, const Directory& directory,
                        PersonId gateway) {
-  Worklists lists{0, reply.as_of, {}, {}};
+  Worklists lists{0, reply.as_of, {}};
   const Person* person = directory.person(gateway);
   const EstablishmentId only = person ? person->establishment : EstablishmentId{};
   for (const Establishment& place : directory.establishments) {
     if (place.images_from_pacs && (!only || only == place.id)) {
       lists.hospitals[place.name].is_enabled = true;
+      lists.hospitals[place.name].takes_unknown_hospital = reply.level >= Level{11};
     }
   }
   for (const replies::GatewayStudy& row : reply.studies) {
     const auto at = lists.hospitals.find(row.establishment);
     if (at == lists.hospitals.end()) continue;
+    const bool is_closed = row.status == StudyStatus::closed;
     at->second.records[row.study] =
-        record_of(row, row.status == StudyStatus::closed || row.status == StudyStatus::dismissed);
+        record_of(row, is_closed || row.status == StudyStatus::dismissed, is_closed);
   }
   for (const replies::GatewayExam& row : reply.exams) {
     const auto at = lists.hospitals.find(row.establishment);
-    if (at == lists.hospitals.end()) continue;
-    add_exam(row, at->second);
-    if (row.waits) lists.awaiting_images.insert(row.id);
+    if (at != lists.hospitals.end()) add_exam(row, at->second);
   }
   return lists;
 }
@@ -71,8 +74,9 @@ void add_as_finished(const Worklists& shared, Worklists& local) {
   for (const auto& [name, worklist] : shared.hospitals) {
     const auto at = local.hospitals.find(name);
     if (at == local.hospitals.end()) continue;
-    for (const auto& [study, record] : worklist.records) {
-      at->second.records.try_emplace(study, imaging::Record{record.state, record.images, true});
+    for (auto [study, record] : worklist.records) {
+      record.is_finished = true;
+      at->second.records.try_emplace(study, record);
     }
   }
 }
@@ -84,7 +88,7 @@ void add_awaiting_images(const Worklists& shared, Worklists& local) {
     const auto at = local.hospitals.find(name);
     if (at == local.hospitals.end()) continue;
     for (const imaging::WantedExam& exam : worklist.exams) {
-      if (!shared.awaiting_images.contains(exam.id)) continue;
+      if (!exam.waits) continue;
       at->second.exams.push_back(exam);
       at->second.exams.back().linked.clear();
     }

@@ -6,7 +6,6 @@
 #include <map>
 #include <memory>
 #include <optional>
-#include <set>
 #include <string>
 
 #include "messages/types/directory.hpp"
@@ -22,7 +21,6 @@ struct Worklists {
   LogIndex as_of;
   /// By name: every hospital with `images_from_pacs` that this key may report for.
   std::map<std::string, imaging::Worklist> hospitals;
-  std::set<ExamId> awaiting_images;
 };
 
 class RoomLink {

@@ -17,7 +17,7 @@
 namespace vigie::search {
 
 /// Change it whenever keys, rows or terms change: every node then rebuilds its index.
-inline constexpr std::uint32_t index_format = 5;
+inline constexpr std::uint32_t index_format = 6;
 
 /// Which archive the index is of, and how far it has followed it.
 struct IndexMark {

@@ -7,7 +7,9 @@
 #include <string>
 #include <utility>
 
+#include "actors/core/room/reader_sessions.hpp"
 #include "actors/core/room/refused_orders.hpp"
+#include "actors/core/views/feeds_view.hpp"
 #include "actors/core/views/undelivered.hpp"
 #include "actors/host/queries/outstanding.hpp"
 
@@ -75,11 +77,11 @@ void set_sessions(const room::State& state, SiteId here, telemetry::RoomMetrics&
     const Exam* exam = s.exam ? state.exams().find(s.exam) : nullptr;
     if (exam) {
       ++(exam->state == ExamState::offered ? offered : reading);
-    } else if (s.mode == ReaderMode::free) {
+    } else if (room::listed_mode(s) == ReaderMode::free) {
       ++free;
-    } else if (s.mode == ReaderMode::away) {
+    } else if (room::listed_mode(s) == ReaderMode::away) {
       ++away;
-    } else if (s.mode == ReaderMode::rest) {
+    } else if (room::listed_mode(s) == ReaderMode::rest) {
       ++rest;
     } else {
       ++off;
@@ -139,6 +141,19 @@ void set_refused_orders(const room::State& state, telemetry::RoomMetrics& metric
   metrics.refused_orders.set(std::move(counts));
 }
 
+void set_links(const actors::Host& host, FedTime now, telemetry::RoomMetrics& metrics) {
+  views::View view{host.room().state(), host.directory(), now};
+  view.own_links = actors::own_links(host.node(), now);
+  telemetry::GaugeSet::Values rows;
+  for (const replies::LinkIncident& row : views::link_incidents(view)) {
+    rows[{{"establishment", row.establishment},
+          {"feed", row.feed},
+          {"phone", row.phone},
+          {"reason", row.cause}}] = 1;
+  }
+  metrics.link_incidents.set(std::move(rows));
+}
+
 void set_outstanding(const actors::Host& host, actors::Now now, telemetry::RoomMetrics& metrics) {
   telemetry::GaugeSet::Values ages;
   for (const replies::Outstanding& row : actors::outstanding(host.node(), now)) {
@@ -161,10 +176,12 @@ void set_deliveries(const actors::Host& host, const actors::Host* local, actors:
   view.kept = host.kept_reports();
   const auto pending = views::undelivered(view.state, views::undelivered_exams(view.state));
   Millis oldest = 0_ms;
-  for (const views::Undelivered& one : pending) oldest = std::max(oldest, now - one.since);
+  for (const views::Undelivered& one : pending) {
+    if (is_awaited(*one.delivery)) oldest = std::max(oldest, now - one.since);
+  }
   for (const FileReport& kept : view.kept) oldest = std::max(oldest, now - kept.written);
   room.kept_reports.set(view.kept.size());
-  room.undelivered.set(view.state.owed().size());
+  room.undelivered.set(views::pending_result_count(view.state));
   room.oldest_undelivered.set(static_cast<double>(oldest.value) / 1000);
 
   telemetry::GaugeSet::Values urgent;
@@ -251,6 +268,7 @@ void set_gauges(const actors::Host& host, const actors::Host* local, actors::Now
   set_room(host, host.fed_now(now), metrics.room);
   set_deliveries(host, local, now, metrics.room);
   set_refused_orders(host.room().state(), metrics.room);
+  set_links(host, host.fed_now(now), metrics.room);
   set_outstanding(host, now, metrics.room);
   set_local_room(host, local, now, metrics.local_room);
 }

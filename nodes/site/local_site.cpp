@@ -84,6 +84,9 @@ class LocalSite::Running final : public actors::Ports {
   std::vector<EstablishmentId> backlogged_hospitals() const override {
     return node_.ports.backlogged_hospitals();
   }
+  NoteLinks link_changes(const room::State& state, FedTime now, bool is_in_service) override {
+    return node_.ports.link_changes(state, now, is_in_service);
+  }
   bool has_query_thread() const override { return true; }
   /// No exam closes in a local room, so there is no archive to wait for.
   void run_query(actors::QueryJob job) override { queries_->post(std::move(job)); }

@@ -61,6 +61,7 @@ Result<void> check_listen_addresses(const settings::SiteSettings& settings) {
       {"client_listen", settings.client_listen},
       {"peer_listen", settings.peer_listen},
       {"http_listen", settings.http_listen}};
+  if (settings.ready_listen) listeners.emplace_back("ready_listen", *settings.ready_listen);
   for (const settings::FeedSettings& feed : settings.feeds) {
     if (!hospital::may_listen(feed, settings.site)) continue;
     listeners.emplace_back("feed " + feed.name, feed.listen);

@@ -58,6 +58,16 @@ ReadyAnswer order_readiness(const Readiness& node) {
   return answer;
 }
 
+ReadyAnswer feed_readiness(const Readiness& node, std::string_view feed_problem) {
+  const ReadyAnswer orders = order_readiness(node);
+  if (orders.status != 200) return orders;
+  auto body = nlohmann::ordered_json::parse(orders.body);
+  body["ready"] = feed_problem.empty();
+  body.erase("reason");
+  if (!feed_problem.empty()) body["reason"] = feed_problem;
+  return {feed_problem.empty() ? 200 : 503, body.dump() + '\n'};
+}
+
 std::string in_words(const Readiness& node) {
   if (node.local_room == LocalState::open) return "Working alone; see runbook-working-alone.md";
   if (node.local_room == LocalState::awaiting) {

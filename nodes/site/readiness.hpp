@@ -20,6 +20,8 @@ struct ReadyAnswer {
 ReadyAnswer readiness(const Readiness& node);
 /// The same body, with 200 also while the local room accepts orders.
 ReadyAnswer order_readiness(const Readiness& node);
+/// For one feed or hospital. @param feed_problem Empty if the feed is active here.
+ReadyAnswer feed_readiness(const Readiness& node, std::string_view feed_problem);
 /// readiness() as one line of text, for `systemctl status`.
 std::string in_words(const Readiness& node);
 

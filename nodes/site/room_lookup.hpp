@@ -32,7 +32,20 @@ class RoomLookup final : public ExamLookup, public hospital::ArchiveReader {
   }
   void read_closed(std::vector<ExamId> exams,
                    std::function<void(std::vector<Exam>)> done) override {
-    room_.post_one(actors::FindClosedExams{std::move(exams), std::move(done)});
+    auto reply = [done = std::move(done)](room::ClosedExams closed) {
+      std::vector<Exam> found;
+      for (auto& one : closed.found) found.push_back(std::move(one.exam));
+      done(std::move(found));
+    };
+    room_.post_one(actors::FindClosedExams{std::move(exams), {}, std::move(reply)});
+  }
+  void find_closed(hospital::FormerPatients patients,
+                   std::function<void(room::ClosedExams)> done) override {
+    room_.post_one(actors::FindClosedExams{{},
+                                           std::move(patients.keys),
+                                           std::move(done),
+                                           patients.hospital,
+                                           std::move(patients.other_numbers)});
   }
   Level level() const override { return level_; }
 

@@ -9,6 +9,7 @@
 #include <utility>
 
 #include "actors/core/room/blank.hpp"
+#include "actors/core/room/levels.hpp"
 #include "actors/host/actor/room_actor.hpp"
 #include "actors/host/disk.hpp"
 #include "actors/supervisor/supervised_actors.hpp"
@@ -110,7 +111,7 @@ struct Site::Parts {
   BlackBoxFile black_box;  ///< outlives the room
   std::unique_ptr<link::Link> link;
   PublicKey own_key{};
-  std::unique_ptr<exporter::HttpServer> http;
+  std::unique_ptr<exporter::HttpServer> http, ready_http;
   LinkCounts link_counts;
   GuardFigures guard_figures;        ///< on the room's thread
   std::uint64_t failed_replays = 0;  ///< as far as the metric has counted; on the room's thread
@@ -159,6 +160,7 @@ struct Site::Parts {
   Result<void> start_room();
   Result<void> start_link();
   Result<void> start_http();
+  exporter::Route readiness_route(std::string path, ReadyAnswer (*plain)(const Readiness&));
   /// Nothing: the room did not answer in time.
   std::optional<Readiness> ask_readiness();
 };
@@ -308,16 +310,23 @@ Result<void> Site::Parts::start_link() {
   return {};
 }
 
+exporter::Route Site::Parts::readiness_route(std::string path,
+                                             ReadyAnswer (*plain)(const Readiness&)) {
+  const auto answer = [this, plain](exporter::Route::Parameters query) {
+    const Readiness node = ask_readiness().value_or(Readiness{});
+    const ReadyAnswer ready =
+        query.contains("feed") || query.contains("hospital")
+            ? feed_readiness(node, hospitals.links().why_unready(query["feed"], query["hospital"]))
+            : plain(node);
+    return exporter::HttpAnswer{ready.status, ready.body};
+  };
+  return {std::move(path), {}, answer};
+}
+
 Result<void> Site::Parts::start_http() {
   const auto healthz = [] { return exporter::HttpAnswer{200, "{\"status\":\"alive\"}\n"}; };
-  const auto readyz = [this] {
-    const ReadyAnswer answer = readiness(ask_readiness().value_or(Readiness{}));
-    return exporter::HttpAnswer{answer.status, answer.body};
-  };
-  const auto readyz_orders = [this] {
-    const ReadyAnswer answer = order_readiness(ask_readiness().value_or(Readiness{}));
-    return exporter::HttpAnswer{answer.status, answer.body};
-  };
+  const exporter::Route readyz = readiness_route("/readyz", readiness);
+  const exporter::Route orders = readiness_route("/readyz/orders", order_readiness);
   const auto trial = [this] {
     return exporter::HttpAnswer{200, hospitals.trials(), "text/plain; charset=utf-8"};
   };
@@ -333,11 +342,16 @@ Result<void> Site::Parts::start_http() {
                                             settings.limits.http_threads,
                                             {exporter::metrics_route(registry, refresh),
                                              {"/healthz", healthz},
-                                             {"/readyz", readyz},
-                                             {"/readyz/orders", readyz_orders},
+                                             readyz,
+                                             orders,
                                              {"/trial", trial}});
   if (!server) return server.error();
   http = std::move(*server);
+  if (const auto& at = settings.ready_listen) {
+    auto second = exporter::HttpServer::start(at->host, at->port, 16, {readyz, orders});
+    if (!second) return second.error();
+    ready_http = std::move(*second);
+  }
   return {};
 }
 
@@ -398,10 +412,21 @@ bool Site::kill_actor(std::string_view name) {
   return false;
 }
 
+void Site::announce_stop() {
+  const auto recorded = std::make_shared<std::promise<void>>();
+  const auto reply = recorded->get_future();
+  parts_->lookup.find({}, [&p = *parts_, recorded](const auto&) {  // updates its level()
+    if (!room::levels::delivers_every_message(p.lookup.level())) return recorded->set_value();
+    p.room.propose(NoteLinks{{}, true}, [recorded](const Answer&) { recorded->set_value(); });
+  });
+  (void)is_answered(reply);
+}
+
 void Site::stop() {
   Parts& p = *parts_;
   if (p.stopped) return;
   p.stopped = true;
+  if (p.ready_http) p.ready_http->stop();
   if (p.http) p.http->stop();
   p.hospitals.stop();
   if (p.queries) p.queries->stop();

@@ -37,6 +37,8 @@ class Site {
   /// @return false: no supervised actor has that name.
   bool kill_actor(std::string_view name);
 
+  /// Tells the room that the coming stop is planned. Waits a second at most.
+  void announce_stop();
   /// Leaves in good order: answers who waits, writes what is pending, closes. Idempotent.
   void stop();
 

@@ -73,10 +73,13 @@ class SitePorts final : public actors::Ports {
   void keys_turned() override;
   bool intake_open() override { return reserve_.intake_open(); }
   std::vector<HospitalTrying> hospitals_trying() const override {
-    return door_ ? door_->hospitals_trying() : std::vector<HospitalTrying>{};
+    return door_ ? door_->links().hospitals_trying() : std::vector<HospitalTrying>{};
   }
   std::vector<EstablishmentId> backlogged_hospitals() const override {
     return door_ ? door_->backlogged_hospitals() : std::vector<EstablishmentId>{};
+  }
+  NoteLinks link_changes(const room::State& state, FedTime now, bool is_in_service) override {
+    return door_ ? door_->links().changes(state, now, is_in_service) : NoteLinks{};
   }
   void second_passed() override;
   [[noreturn]] void leave(int code) override { std::_Exit(code); }

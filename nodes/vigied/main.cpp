@@ -242,6 +242,7 @@ int main(int argc, char** argv) {
   vigie::telemetry::release_log_reserve();
   ::sd_notify(0, "STOPPING=1\nSTATUS=Stopping");
   vigie::telemetry::log_info("node_stopping", {{"signal", signal}});
+  (*site)->announce_stop();  // rule T54
   (*site)->stop();
   vigie::telemetry::log_info("node_stopped");
   return 0;

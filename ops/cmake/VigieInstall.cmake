@@ -1,5 +1,5 @@
-# cmake --install. The component `vigie` is for a centre's machine, and `vigie-dev` for writing clients. No test is
-# installed.
+# cmake --install. The component `vigie` is for a centre's machine, and `vigie-dev` and `python3-vigie` are for
+# writing clients. No test is installed.
 #
 # share/doc/vigie mirrors the source tree, so that links and the paths that programs print
 # ("config/samples/site.toml") are valid there. tests/e2e/installed_test.py checks this.
@@ -108,7 +108,7 @@ install(TARGETS vigie-client ARCHIVE COMPONENT vigie-dev)
 set(headers "")
 file(GLOB client CONFIGURE_DEPENDS RELATIVE "${CMAKE_SOURCE_DIR}" "${CMAKE_SOURCE_DIR}/nodes/client/*.hpp")
 # Only the library's own sources include these.
-list(FILTER client EXCLUDE REGEX "/(local_link|merged_lists|reader_rooms|room_choice|session_pair)\\.hpp$")
+list(FILTER client EXCLUDE REGEX "/(local_link|merged_lists|older_nodes|reader_link|reader_rooms|room_choice|session_pair|signed_texts)\\.hpp$")
 foreach(header IN LISTS client)
   _vigie_headers("${header}" headers)
 endforeach()
@@ -126,7 +126,13 @@ install(FILES "${found}/vigie.pc" DESTINATION "${CMAKE_INSTALL_LIBDIR}/pkgconfig
 install(FILES "${packaging}/VigieConfig.cmake" "${found}/VigieConfigVersion.cmake"
         DESTINATION "${CMAKE_INSTALL_LIBDIR}/cmake/Vigie" COMPONENT vigie-dev)
 install(DIRECTORY ops/packaging/example/ DESTINATION "${CMAKE_INSTALL_DATAROOTDIR}/doc/vigie-dev/examples"
-        COMPONENT vigie-dev)
+        COMPONENT vigie-dev PATTERN "*.py" EXCLUDE PATTERN __pycache__ EXCLUDE)
 # Here only so that it is looked at like the rest: ops/check package builds it as others do.
 vigie_program(vigie-example ops/packaging/example DEPS nodes/client)
 set_target_properties(vigie-example PROPERTIES EXCLUDE_FROM_ALL ON)
+vigie_program(vigie-example-reader ops/packaging/example/reader DEPS nodes/client)
+
+install(DIRECTORY nodes/client/python/vigie DESTINATION lib/python3/dist-packages COMPONENT python3-vigie
+        PATTERN __pycache__ EXCLUDE)
+install(PROGRAMS "${packaging}/example/reader.py" DESTINATION "${CMAKE_INSTALL_DATAROOTDIR}/doc/python3-vigie/examples"
+        COMPONENT python3-vigie)

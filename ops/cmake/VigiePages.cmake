@@ -7,7 +7,7 @@ function(vigie_pages target folder)
   set(folder "${CMAKE_SOURCE_DIR}/${folder}")
   file(GLOB_RECURSE sources CONFIGURE_DEPENDS "${folder}/*.html" "${folder}/*.css" "${folder}/*.ts" "${folder}/*.tsx"
        "${folder}/*.svg")
-  set(pages index.html app.js app.css vigie.svg inter.ttf)
+  set(pages index.html app.js app.css worker.js vigie.svg inter.ttf)
   list(TRANSFORM pages PREPEND "${CMAKE_BINARY_DIR}/pages/")
   add_custom_command(OUTPUT ${pages} DEPENDS ${sources} "${folder}/compile" VERBATIM COMMENT "Compiling the pages"
                      COMMAND "${folder}/compile" "${CMAKE_BINARY_DIR}/pages")

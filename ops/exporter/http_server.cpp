@@ -41,10 +41,10 @@ void configure(httplib::Server& http, int threads) {
   http.set_payload_max_length(request_bytes_max);
 }
 
-void add(httplib::Server& http, Route route) {
-  http.Get(route.path, [answer = std::move(route.answer)](const httplib::Request&,
-                                                          httplib::Response& response) {
-    HttpAnswer made = answer();
+void add(httplib::Server& http, const Route& route) {
+  http.Get(route.path, [route](const httplib::Request& request, httplib::Response& response) {
+    const Route::Parameters query(request.params.begin(), request.params.end());
+    HttpAnswer made = route.answer_query ? route.answer_query(query) : route.answer();
     response.status = made.status;
     response.set_content(std::move(made.body), made.content_type.c_str());
   });
@@ -65,7 +65,7 @@ Result<std::unique_ptr<HttpServer>> HttpServer::start(const std::string& host, s
                                                       int threads, std::vector<Route> routes) {
   auto server = std::make_unique<Server>();
   configure(server->http, threads);
-  for (Route& route : routes) add(server->http, std::move(route));
+  for (const Route& route : routes) add(server->http, route);
   errno = 0;
   if (port == 0) {
     server->port = server->http.bind_to_any_port(host.c_str());

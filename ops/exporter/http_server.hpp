@@ -6,6 +6,7 @@
 
 #include <cstdint>
 #include <functional>
+#include <map>
 #include <memory>
 #include <string>
 #include <vector>
@@ -25,8 +26,11 @@ struct HttpAnswer {
 /// One address and who answers it. `answer` is called on a thread of the pool, so several may run
 /// at a time; if it throws, 500 is answered.
 struct Route {
+  using Parameters = std::map<std::string, std::string>;
   std::string path;
   std::function<HttpAnswer()> answer;
+  /// If set, it answers instead, from the parameters of the query.
+  std::function<HttpAnswer(Parameters)> answer_query = {};
 };
 
 class HttpServer {

@@ -134,7 +134,7 @@ class Federation:
             table = rf'(?m)^\[\[(person|key)\]\]\n(.+\n)*?(name|person) = "{name}".*\n(.+\n)*'
             self.edit("directory.toml", (table, ""))
         for site in self.sites:
-            self.edit(os.path.join(site, "board.toml"), (r"(?m)^key_file = .*\n", ""))
+            self.edit(os.path.join(site, "board.toml"), (r"(?m)^(key_file|other_boards) = .*\n", ""))
 
     def person(self, number: int) -> str:
         """That person's client file."""

@@ -15,8 +15,9 @@ HEADLESS_SHELL = "/usr/lib/chromium/chromium-headless-shell"
 
 class Browser:
     def __init__(self, width: int = 1280, height: int = 900, trusted_key: str = "", full: bool = False,
-                 language: str = "fr"):
+                 language: str = "fr", home: str = ""):
         """@param trusted_key SHA-256, in base64, of the public key of a test server's certificate.
+        @param home A home folder, with certificate authorities in .pki/nssdb.
         @param full The whole browser, as with VIGIE_BROWSER=full. The default is Chromium's headless shell,
           which has the same engine and takes less than half the CPU time, but has no notifications."""
         from selenium import webdriver  # python3-selenium
@@ -35,7 +36,8 @@ class Browser:
             options.add_argument("--headless=new")
         options.binary_location = (shutil.which("chromium") or "") if full else HEADLESS_SHELL
         options.set_capability("goog:loggingPrefs", {"browser": "ALL"})
-        service = Service(shutil.which("chromedriver") or "chromedriver")
+        service = Service(shutil.which("chromedriver") or "chromedriver",
+                          env={**os.environ, "HOME": home} if home else None)
         self.driver: Any = webdriver.Chrome(service=service, options=options)
         self.driver.set_page_load_timeout(90)
         self.driver.set_script_timeout(60)

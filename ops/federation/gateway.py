@@ -1,4 +1,4 @@
-"""vigie-pacs for a running federation, set up by the steps of ops/docs/connect-a-pacs.md."""
+"""vigie-pacs for a running federation, set up without the installer (ops/docs/connect-a-pacs.md)."""
 import json
 import re
 import socket

@@ -272,6 +272,9 @@ struct RoomMetrics : MetricGroup {
   /// By establishment and phone.
   GaugeSet refused_orders{metrics_, "vigie_orders_refused",
                           "Refused HL7 messages that have not got through and are not dismissed"};
+  /// By establishment, feed, phone and reason.
+  GaugeSet link_incidents{metrics_, "vigie_hospital_link_incident",
+                          "1 while an HL7 link fails, or its hospital's certificate expires soon"};
   /// By centre, establishment, kind, phone and urgency.
   GaugeSet outstanding{
       metrics_, "vigie_outstanding_seconds",

@@ -103,6 +103,7 @@ Directory make_directory(const std::vector<std::string>& names,
   d.protocols.push_back(
       {"MR v1", "MR", Modality::mr, Region::unknown, Skill::general, 13, false, {}});
   d.rules.close_after = 1_s;
+  d.rules.undelivered_call = 24_h;  // no hospital opens its reports
   d.rules.need_to_know = true;
   return d;
 }

@@ -249,7 +249,7 @@ TEST_F(SearchIndexTest, AnIndexOfAnEarlierFormatIsReplaced) {
   {
     search::IndexStore store(*SearchDatabase::open(place.folder));
     search::IndexMark mark = **store.mark();
-    mark.format = 4;
+    mark.format = 5;
     store.database().put("tnzzqxjkvw", "posting");
     ASSERT_TRUE(store.commit(mark));
   }
@@ -259,6 +259,22 @@ TEST_F(SearchIndexTest, AnIndexOfAnEarlierFormatIsReplaced) {
   EXPECT_EQ(events, std::vector<std::string>{"search_index_rebuilding"});
   EXPECT_EQ(named("roux"), Ids{1});
   EXPECT_FALSE(has_file_with("qxjkvw"));
+}
+
+TEST_F(SearchIndexTest, FindsAnExamByTheInsOrStayOfItsNewestRecord) {
+  hl7::Sealed sealed;
+  sealed.pid = "PID|||2710305^^^INS^INS" + std::string(15, '|') + "ZQXJKVW^^^H";
+  sealed.identity.visit = "V1";
+  Exam exam = exam_of(1, "Roux");
+  exam.request.sealed = *hl7::seal(sealed);
+  archive(exam);
+  archive(exam_of(2, "Roux"));
+  settle();
+  for (const char* number : {"2710305", "ZQXJKVW", "V1"})
+    EXPECT_EQ(found({{search::Clause{{search::other_number_term(number)}}}}), Ids{1});
+  archive(exam_of(1, "Roux"));
+  settle();
+  EXPECT_EQ(found({{search::Clause{{search::other_number_term("V1")}}}}), Ids{});
 }
 
 TEST_F(SearchIndexTest, ContinuesFromTheFilesThatACrashLeaves) {

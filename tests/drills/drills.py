@@ -10,6 +10,7 @@ SCENES = (LOST, FIVE, WATCHED, DISKS, CANARY, DATA, DOORS, URGENT, REQUESTS, WAI
 NOT_HERE = {
     **dict.fromkeys(("VigiePacsNotWatched", "VigiePacsSilent", "VigiePacsGatewayFails",
                      "VigiePacsUnknownHospital"), "no PACS here: e2e/pacs_qido checks their metrics"),
+    "VigieBoardDown": "no board here: e2e/board_health raises it in a real Prometheus",
     "VigieSecondFactorLocked": "no board here: e2e/login checks its metric",
     "VigieReportPdfFails": "no PDF feed here: e2e/hl7_documents checks its metric",
     "VigieAuditLinesLost": "it needs a failing sync, or 16 MiB of waiting lines",

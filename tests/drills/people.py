@@ -87,6 +87,13 @@ def hospital_speaks(stage: Stage) -> None:
         raise Trouble("the hospital's order was not taken")
 
 
+def frames_do_not_end(stage: Stage) -> None:
+    """A hospital sends its messages without their end bytes."""
+    for _ in range(3):
+        with stage.net.connect("lyon", stage.port("lyon", "mesa-xyz-ris"), 10) as door:
+            door.sendall(b"\x0bMSH|\r")
+
+
 def key_is_not_let_in(stage: Stage) -> dict[str, str]:
     """A client keeps connecting with an unknown key."""
     stage.vigie("key", "new", stage.path("new.key"), config=None)
@@ -155,7 +162,8 @@ DOORS = Scene("doors", ("lyon",), ((
         At("lyon", "systemctl start vigie-backup")),
         {"site": "lyon"}, shorter={"26 * 3600": "60", "10m": "1m"}),
     Drill("VigieDutyLost", duty_head_is_gone, (Types("405", "vigie duty", "prendre"),), grows=420)), (
-    Drill("VigieOrderRefused", order_is_refused, (At(OFFICE, "vigie incidents"), hospital_speaks)),)),
+    Drill("VigieOrderRefused", order_is_refused, (At(OFFICE, "vigie incidents"), hospital_speaks)),), (
+    Drill("VigieLinkFails", frames_do_not_end, (At(OFFICE, "vigie incidents"), hospital_speaks), grows=10),)),
     hospitals_connect)
 
 

@@ -97,6 +97,7 @@ class Stage(Target):  # type: ignore[misc]
                 elif rule.get("for") == old:
                     rule["for"] = new
         prometheus = yaml.safe_load((ALERTS / "prometheus.yml").read_text("utf-8"))
+        del prometheus["scrape_configs"][1:]  # no board runs here
         prometheus["scrape_configs"][0]["static_configs"] = [
             {"targets": [f"{self.net.addresses[site]}:{self.port(site, 'http_listen')}"],
              "labels": {"site": site}} for site in self.sites]

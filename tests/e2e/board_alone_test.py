@@ -137,6 +137,7 @@ class WorkingAlone(demo.Case):
         self.assertIn("PARTIRA COMME PRÉLIMINAIRE", page.find("Examen de la salle", "dialog .callout").text)
         self.press("Signer et envoyer")
         self.sees("signé et gardé ici", "signed")
+        self.leave_and_return(reader, local)
         self.accept_and_write(local, "pendant la coupure")
         self.sees("ne sont pas listés ici", "priors")
 
@@ -192,6 +193,16 @@ class WorkingAlone(demo.Case):
         nodes.kill9(SITE)
         self.sees("LE CENTRE NE RÉPOND PLUS", "silent")
         self.assertNotIn("est gardé ici", page.find("LE CENTRE", ".banner").text)
+
+    def leave_and_return(self, reader, offered):
+        """A stored report does not keep its absent author in the local room."""
+        self.sees("Accepter")
+        address = self.page.driver.current_url
+        self.page.open("about:blank")
+        demo.wait_until("the offer to end", lambda: "card" not in reader.ask("reader"), TIMEOUT)
+        self.assertEqual(reader.ask("exams/" + offered)["state"], "READY")
+        self.assertEqual(reader.ask("reader")["mode"], "free")
+        self.page.open(address)
 
     def check_outdated_rows(self, held, waiting, unimaged, console):
         self.nodes.own.send_alone("UNIMAGED", with_side("UNIMAGED", "XO", "R"))

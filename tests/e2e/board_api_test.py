@@ -271,6 +271,42 @@ class GrowingRoom(Api):
         self.check_queries(60)
 
 
+class ReaderState(Api):
+    def test_the_state_from_an_offer_to_the_end_of_duty(self):
+        reader, login = Board(self.address), self.account("lecteur neuro Lyon")
+        self.ok(reader, "POST login", login)
+        self.assertEqual(self.ok(reader, "GET reader")["mode"], "off")
+        for request in ("GET reader", "DELETE reader"):
+            self.refused(403, "unauthorised", self.at(HOSPITAL), request)
+        exam = self.request(self.at(HOSPITAL))
+        self.protocol(exam)
+        self.do(self.at(TECHNOLOGIST), "acquisition_complete", exam=exam, images=12)
+        early = self.listen(reader, "reader", "&state=true&post=poste-1&client=a1")
+        self.assertEqual(self.first(early, "reader")["reader"]["mode"], "off")
+        self.do(reader, "set_reader", mode="free")
+        offer = early.hears("ReadOffered", TIMEOUT)
+        self.refused(409, "wrong_state", reader, "DELETE reader")  # a socket is open
+
+        late = self.listen(reader, "reader", "&state=true")
+        for state in (self.first(late, "reader")["reader"], self.ok(reader, "GET reader")):
+            self.assertEqual(state["card"], offer["card"])
+            self.assertGreater(state["at"], offer["at"])
+        self.do(reader, "accept_offer", exam=exam)
+        self.ok(reader, "POST lock")
+        locked = self.listen(reader, "reader", "&state=true")
+        self.assertEqual(self.first(locked, "reader")["reader"]["card"]["urgency"], "p1")
+        self.assertNotRegex(json.dumps(locked.heard), "ROUSSEL|brutale|TDM")
+
+        self.ok(reader, "POST logout")
+        self.ok(reader, "POST login", login)
+        demo.wait_until("the end of duty", lambda: self.ok(reader, "GET reader")["mode"] == "off", TIMEOUT)
+        self.do(reader, "set_reader", mode="free")
+        self.refused(409, "wrong_state", reader, "DELETE reader")  # the exam is still held
+        self.do(reader, "sign", exam=exam, text="Pas de saignement.")
+        self.ok(reader, "DELETE reader")
+        self.assertEqual(self.ok(reader, "GET reader")["mode"], "off")
+
+
 class BusyRoom(Api):
     """The duty head is on duty, and 60 requests wait."""
 
@@ -473,6 +509,15 @@ class Routes(BusyRoom):
         self.assertEqual(self.ok(browser, f"GET exams/{exam}", None, own)["state"], "REQUESTED")
         self.assertEqual(self.send(browser, "POST logout", None, own).headers["Clear-Site-Data"], '"cache"')
 
+    def test_a_ticket_resumes_a_login_and_seen_marks_follow_the_person(self):
+        hospital, other = self.at(HOSPITAL), Board(self.address)
+        self.ok(other, "POST resume", {"ticket": self.ok(hospital, "GET me")["ticket"]})
+        self.ok(hospital, "POST seen", {"marks": ["00000000000000AB"]})
+        for marks in (["ab"], ["g" * 16], [1], ["1" * 16] * 501):
+            self.refused(400, "bad_value", hospital, "POST seen", {"marks": marks})
+        self.assertEqual(self.ok(other, "GET seen")["marks"], ["00000000000000ab"])
+        self.assertEqual(self.ok(self.at(OTHER_HOSPITAL), "GET seen")["marks"], [])
+
     def test_two_tabs_cannot_overwrite_each_other_across_a_restart(self):
         draft = "drafts/request-1?kind=request"
         hospital = self.at(HOSPITAL)
@@ -542,6 +587,22 @@ class Routes(BusyRoom):
                              ("patient.birth_date", {"patient": {"birth_date": "2099-01-01"}})):
             refusal = self.refused(400, "bad_value", hospital, "POST requests", {**FORM, **wrong})
             self.assertEqual(refusal["field"], field)
+
+    def test_an_addition_keeps_the_patient_and_stops_an_accepted_exam(self):
+        hospital, regulator = self.at(HOSPITAL), self.at(REGULATOR)
+        exam = self.ok(regulator, "POST requests", {**FORM, "phoned": True, "order": "AWAITED1"})["exam"]
+        self.do(regulator, "claim", exam=exam)
+        self.do(regulator, "accept", exam=exam, relevance="yes", protocol="AVC-TDM v3", urgency="p0")
+        add = f"POST requests/{exam}?role=requester"
+        self.ok(hospital, add, {"allergy": "iode"})
+        flags = self.ok(hospital, "GET exams/" + exam)["flags"]
+        self.assertLessEqual({"phoned", "unacked_change"}, set(flags))
+        self.refused(409, "other_patient", hospital, add, {"patient": {"name": "PETIT", "given": "Marc"}})
+        self.refused(400, "bad_value", hospital, add, {"side": "gauche"})
+        self.ok(hospital, add, {"patient": {**FORM["patient"], "number": "4471"}, "side": "left"})
+        detail = self.ok(hospital, "GET exams/" + exam)
+        self.assertEqual((detail["sealed"]["patient"]["number"], detail["side"]), ("4471", "left"))
+        self.do(hospital, "cancel", exam=exam, reason="doublon")
 
     def acknowledge_change(self, person, exam, side):
         browser = self.at(person)
@@ -689,7 +750,9 @@ class Routes(BusyRoom):
             console.hears("attached", TIMEOUT)
             self.first(ears[role], "view")
         console, exams = consoles["regulator"], []
-        for form, best in (({"question": "Suspicion d'AVC"}, "AVC-TDM v3"),
+        stroke = {"question": "Suspicion d'AVC"}
+        allergic = {**stroke, "patient": {"name": "GARNIER"}, "allergy": "iode"}
+        for form, best in ((stroke, "AVC-TDM v3"), (allergic, "AVC-TDM v3"),
                            ({"modality": "DX", "region": "chest", "procedure": "Thorax"}, "THORAX-RX v1")):
             exam = self.request(hospital, **form)
             exams.append(exam)
@@ -697,6 +760,8 @@ class Routes(BusyRoom):
             console.type("prendre " + exam)
             advice = console.hears("claimed", TIMEOUT, exam=exam)["protocols"]
             self.assertEqual((advice["suggested"][0], best in advice["fitting"]), (best, True))
+            if form is allergic:
+                self.assertIn(best, advice["risks"])
             card = ears["regulator"].hears("RequestSubmitted", TIMEOUT, exam=exam)["card"]
             self.assertEqual(card["protocols"], advice)
             self.assertEqual(self.ok(regulator, f"GET exams/{exam}?role=regulator")["protocols"], advice)
@@ -753,7 +818,9 @@ class Routes(BusyRoom):
         self.assertEqual(self.ok(head, "GET local")["state"], "closed")
         self.refused(409, "wrong_state", head, "POST local/confirm", {})
         self.refused(409, "wrong_state", head, "POST local/return", {})
-        for route in ("exams", "status"):
+        self.assertEqual(self.ok(head, "GET stored-reports?exam=none")["exams"], [])
+        self.assertEqual(self.ok(head, "GET critical-results?of=stored")["results"], [])
+        for route in ("exams", "status", "critical-results"):
             self.ok(head, f"GET {route}?room=shared")
             self.refused(409, "wrong_state", head, f"GET {route}?room=local")
             self.refused(400, "bad_value", head, f"GET {route}?room=other")

@@ -103,11 +103,11 @@ class People(board_test.Web):
         reader.type("Compte rendu", " Pas de fracture.")
         reader.reads("liaison ok (", 30)
 
-        # The board dies. What is on the page stays, and the password opens it again.
+        # The board dies. What is on the page stays, and so does the login.
         self.nodes.running.pop("board-bordeaux").kill()
         reader.reads("LIAISON PERDUE", 10)
         self.doors["bordeaux"] = self.serve("bordeaux")
-        self.log_in(reader)
+        reader.reads("liaison ok (", 60)
         reader.type("Compte rendu", " À revoir")
         reader.reads("enregistré")
 

@@ -93,13 +93,15 @@ class Window(Browser):
             self.picture(os.path.join(folder, name + ".png"))
 
 
-class ReaderScreen(board_test.Web):
+class ReaderRig(board_test.Web):
+    viewer = VIEWER
+
     @classmethod
     def setUpClass(cls):
         cls.nodes = demo.Nodes("lyon")
         cls.addClassCleanup(cls.nodes.end)
         cls.nodes.edit("directory.toml", (r'(?m)^(offer_timeout\w*) = "\d+ s"', r'\1 = "120 s"'),
-                       (r'(?m)^recipients = \["ch-gap-ris"\]', f'\\g<0>\nviewer = "{VIEWER}"'),
+                       (r'(?m)^recipients = \["ch-gap-ris"\]', f'\\g<0>\nviewer = "{cls.viewer}"'),
                        (rf'(?m)^(id = {ENGINE}\n.*\nroles = \[)', r'\1"gateway", '))
         cls.nodes.start()
         cls.nodes.listen()
@@ -170,6 +172,8 @@ class ReaderScreen(board_test.Web):
         return json.dumps([one for one in self.api(person).ask("drafts?kind=all")["drafts"]
                            if one["exam"] == exam], ensure_ascii=False)
 
+
+class ReaderScreen(ReaderRig):
     def test_an_offer_is_never_silent(self):
         page = self.use_full_browser()
         page.driver.execute_cdp_cmd("Browser.grantPermissions", {"permissions": ["notifications"]})
@@ -384,7 +388,11 @@ class ReaderScreen(board_test.Web):
         demo.kill(self.nodes.running.pop("board-lyon"))
         page.write("report", "Texte secret")
         page.element("[data-draft=report][data-state=unsaved]")
+        page.wait("the browser's copy", lambda: "unsaved" in page.run("return JSON.stringify(localStorage)"))
+        # A board without a key of its own has forgotten the login.
+        self.nodes.edit("lyon/board.toml", (r"(?m)^key_file", "#key_file"))
         self.doors["lyon"] = self.serve("lyon")
+        self.nodes.edit("lyon/board.toml", (r"(?m)^#key_file", "key_file"))
         page.type("Nom", support["name"])
         page.type("Mot de passe", support["password"])
         self.assertNotRegex(page.driver.page_source, "CONFIDENTIEL|secret")

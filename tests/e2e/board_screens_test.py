@@ -929,7 +929,7 @@ class Screens(demo.Case):
 
 
 class Rejecting(socketserver.ThreadingTCPServer):
-    """A hospital's result listener that answers every message with `code`."""
+    """A hospital's result listener that answers each MSH-10 with the `code` of its first try."""
     allow_reuse_address = daemon_threads = True
     code = "AE"
 
@@ -941,11 +941,13 @@ class Rejecting(socketserver.ThreadingTCPServer):
                 for message in messages:
                     control = message.split(b"|")[9]
                     ack = b"\x0bMSH|^~\\&|H|H|VIGIE|VIGIE|||ACK^R01|A%s|P|2.5.1\rMSA|%s|%s\r\x1c\r"
-                    self.request.sendall(ack % (control, self.server.code.encode(), control))
+                    code = self.server.codes.setdefault(control, self.server.code)
+                    self.request.sendall(ack % (control, code.encode(), control))
 
     def __init__(self, address):
         host, port = address.removeprefix("mllp://").split(":")
         super().__init__((host, int(port)), self.Connection)
+        self.codes = {}
         threading.Thread(target=self.serve_forever, daemon=True).start()
 
     def end(self):

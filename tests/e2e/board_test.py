@@ -134,16 +134,27 @@ class Boards(Web):
         self.assertEqual(words[:4], ["vigie", "key", "confirm", "Dr D'ALMEIDA; echo x"])
         self.assertEqual(words[4:], [f'public = "{drawn["public"]}"'])
 
-    def test_nobody_sits_where_nobody_looks(self):
+    def test_a_reader_without_a_socket_is_out_of_contact(self):
         reader, ear = self.sit_down("marseille", "108")
         ear.close()
+        demo.wait_until("lost contact", lambda: not reader.ask("reader")["is_in_contact"], 20)
+        self.assertEqual(reader.ask("reader")["mode"], "free")
+        reader.ask("reader", method="DELETE")
         self.nodes.catch_up()
-        head = self.at("lyon", "401")
+        there = self.at("lyon", "401").ask("readers")["readers"]
+        self.assertNotIn("lecteur abdomen Marseille", [row["reader"] for row in there])
 
-        def is_gone():
-            there = head.ask("readers")["readers"]
-            return "lecteur abdomen Marseille" not in [row["reader"] for row in there]
-        demo.wait_until("the reader to be gone", is_gone, 20)
+    def test_a_logout_leaves_the_session_at_another_board_alone(self):
+        left, ear = self.sit_down("lyon", "106")
+        ear.close()
+        demo.wait_until("lost contact", lambda: not left.ask("reader")["is_in_contact"], 20)
+        reader, _ = self.sit_down("bordeaux", "106")
+        self.addCleanup(reader.do, "set_reader", mode="away")
+        self.nodes.catch_up()
+        left.ask("logout", {})
+        with self.assertRaises(Refused) as refused:
+            self.at("lyon", "106").ask("reader", method="DELETE")
+        self.assertEqual((refused.exception.status, reader.ask("reader")["mode"]), (409, "free"))
 
     def test_only_the_boards_own_pages_ask(self):
         host = self.address("lyon").removeprefix("http://")
@@ -257,9 +268,7 @@ class Boards(Web):
         board.send_signal(signal.SIGKILL)
         board.wait()
         self.doors["marseille"] = self.serve("marseille")
-        with self.assertRaises(Refused) as refused:
-            reader.ask("drafts/MRS-0018")
-        self.assertEqual(refused.exception.code, "log_in")
+        self.assertEqual(reader.ask("drafts/MRS-0018")["content"]["text"], text, "so does the login")
         again = self.at("marseille", "107")
         self.assertEqual(again.ask("drafts/MRS-0018")["content"]["text"], text)
         self.assertIsNone(self.at("marseille", "108").ask("drafts/MRS-0018")["content"])

@@ -279,8 +279,8 @@ class Walk(User):
         self.world.start_board()
         if self.random.random() < 0.3:
             self.reload()
-        self.tab.wait("the login form", lambda survey: survey["isLogin"] or survey["isLoginCovered"])
-        self.return_to_work()
+        self.tab.browser.wait("the connection", lambda: self.tab.browser.run(
+            "return !!document.querySelector('.service-state.ok')"), TIMEOUT)
 
     # --- the rest of the guard --------------------------------------------------------------------
 

@@ -2,6 +2,7 @@
 """vigie connect on three real nodes. Scripts stand in for ssh and systemctl."""
 import os
 import shlex
+import socket
 import subprocess
 import sys
 import unittest
@@ -10,8 +11,10 @@ from pathlib import Path
 sys.dont_write_bytecode = True
 sys.path.insert(0, os.path.dirname(os.path.abspath(__file__)))
 import demo  # noqa: E402
+from hl7_engines_test import result  # noqa: E402
 from installer import connect, connect_feed  # noqa: E402
 from installer.system import Failure  # noqa: E402
+from pacs_rig import hospital  # noqa: E402
 
 SSH = '#!/bin/sh\nCENTRE=$1 exec sh -c "$2 --port $((PORT + ${#1})) --site $FOLDER/$1/site.toml"\n'
 SYSTEMCTL = """#!/bin/sh
@@ -25,7 +28,9 @@ class Connect(demo.Case):
     def setUp(self):
         self.nodes = nodes = self.federation("lyon", "bordeaux", "marseille")
         nodes.edit("directory.toml",
-                   ('name = "commune scanner et IRM"', r'\g<0>\nestablishments = ["ch-gap"]'))
+                   ('name = "commune scanner et IRM"', r'\g<0>\nestablishments = ["ch-gap"]'),
+                   (r"\Z", '\n[[engine]]\nname = "triage"\nraises_per_hour = 9\n'
+                           'finding = [{ code = "haemorrhage", ceiling = "p1" }]\n'))
         nodes.start()
         nodes.listen()
         for name, text in (("ssh", SSH), ("systemctl", SYSTEMCTL)):
@@ -50,12 +55,14 @@ class Connect(demo.Case):
         """The centres share one address here, so each gets a port of its own."""
         nodes = self.nodes
         variables = {"PATH": f"{nodes.folder}:{demo.BIN}:{os.environ['PATH']}", "FOLDER": nodes.folder,
-                     "PORT": str(self.port)}
+                     "PORT": str(self.port - 2 * ("--engine" in more))}
+        usual = [] if "--engine" in more else [
+            "--centres", "marseille", "lyon", "--phone", "04 00",
+            "--results", nodes.toml("lyon", "site.toml")["feed"][0]["results"],
+            "--signed-by", 'l\'hôpital "Essai"', "la garde"]
         process = subprocess.Popen(
             [nodes.program("vigie"), "-C", nodes.path("client.toml"), "connect", name, "--vpn",
-             "--ssh", nodes.path("ssh") + " {centre}", "--centres", "marseille", "lyon", "--phone", "04 00",
-             "--results", nodes.toml("lyon", "site.toml")["feed"][0]["results"],
-             "--signed-by", 'l\'hôpital "Essai"', "la garde", *more],
+             "--ssh", nodes.path("ssh") + " {centre}", *usual, *more],
             stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True, env=os.environ | variables)
         demo.wait_until("vigie connect", lambda: self.restart_as_asked() or process.poll() is not None, 120)
         output = process.communicate()[0]
@@ -99,6 +106,25 @@ class Connect(demo.Case):
         self.connect(0, "--unset", "sections", "--legal-basis", "article 12")
         self.assertNotIn("sections", self.nodes.toml("lyon", "site.toml")["feed"][-2])
         self.assertIn("article 12", self.state()[0])
+
+    def test_an_engine_gets_every_centre_and_a_dropped_centre_closes_both_listeners(self):
+        nodes, before = self.nodes, self.nodes.toml("marseille", "site.toml")
+        engine = ("--engine", "triage", "--from", "127.0.0.1",
+                  "--set", 'finding=[{code="bleed", finding="haemorrhage", positive=["YES"]}]')
+        self.assertIn("needs the hospital", self.connect(78, *engine))
+        self.connect(0, "--protocols")
+        self.assertEqual(nodes.toml("lyon", "site.toml")["feed"][-2]["protocol_ack"], "client")
+        self.connect(0, *engine)
+        for site in ("marseille", "lyon"):
+            listener = (site, "127.0.0.1", nodes.port(site, "ch-essai-triage"))
+            self.assertTrue(hospital.send(result("A1", "YES"), [listener]).ack.accepted)
+
+        ports = [nodes.port("marseille", f"ch-essai-{feed}") for feed in ("ris", "triage")]
+        self.restarted.clear()
+        self.connect(0, "--protocols", "--centres", "lyon")
+        self.assertEqual((nodes.toml("marseille", "site.toml"), self.restarted), (before, ["marseille"]))
+        for port in ports:
+            self.assertRaises(ConnectionRefusedError, socket.create_connection, ("127.0.0.1", port))
 
 
 class OmittedOptions(unittest.TestCase):

@@ -55,7 +55,12 @@ class Engines(Guard):
         self.start()
         exam = self.ordered("A1")
         for other in (result("A1", "YES", patient="B7"), result("A1", "YES", birth="19990101")):
-            self.assertRegex(self.engine_sends(other), r"(?s)MSA\|AE\|.*autre patient")
+            self.assertIn("MSA|AA|", self.engine_sends(other))
+        row = self.nodes.ask("exam", exam)
+        self.assertEqual([one["caveat"] for one in row["possible_findings"]], ["patient"] * 2)
+        self.assertFalse(row.get("candidate_studies"))
+        self.assertIn("POSSIBLY ANOTHER PATIENT", self.nodes.vigie("exam", exam))
+        self.assertEqual([(one["task"], one["owner"]) for one in row["tasks"]], [("ai_result", "regulator")])
         self.assertEqual(self.findings(exam), ("p2", []))
 
         self.assertIn("MSA|AA|", self.engine_sends(result("A1", "FAILED")))
@@ -74,6 +79,24 @@ class Engines(Guard):
         self.assertIn("MSA|AE|", self.engine_sends(order("A5")), "an engine orders nothing")
         self.assertIn("engine_result_unrecognised", self.nodes.log("lyon"))
         self.assertNotRegex(self.nodes.log("lyon"), "ROUX|FAILED")
+
+    def test_a_late_result_reopens_the_exam_and_waits_for_its_author(self) -> None:
+        self.nodes.edit("directory.toml", (r"(?m)^close_after = .*", 'close_after = "1 s"'))
+        self.start()
+        exam = self.send(order("A1"))
+        author = self.reading(exam)
+        author.type("signer Normal.")
+        author.hears("signed", PATIENCE)
+        author.type("quitter")
+        author.hears("detached", PATIENCE)
+        self.reaches(exam, "closed", lambda row: row["state"] == "CLOSED")
+        self.assertIn(f"exam={exam} ", self.engine_sends(result("A1", "YES")))
+        author = self.desk(self.nodes, "read")
+        author.hears("task", PATIENCE, exam=exam, task="ai_result")
+        author.type(f"fait {exam} ia artefact")
+        self.reaches(exam, "closed again", lambda row: row["state"] == "CLOSED")
+        self.assertIn(f"exam={exam} ", self.engine_sends(result("A1", "YES")))
+        self.assertEqual(self.nodes.ask("exam", exam)["state"], "CLOSED")
 
     def test_an_engine_that_the_directory_lacks_is_refused_and_logged(self):
         self.start(engine="other")

@@ -185,8 +185,9 @@ class ThreeCentres(Filing):
         regulator = self.desk(self.nodes, "regulate")
         unanswered = order("R1").replace(b"NW-R1|P|2.5.1||||", b"|P|2.5.1|||NE|NE")
         unreadable = order("R2", "CA").replace(b"MSH", b"MHS")
-        for message in (unreadable, unreadable, b"PING", order("R3").replace(b"ORM^O01", b"ORU^R01")):
+        for message in (unreadable, unreadable, b"PING"):
             self.assertEqual(self.exchange(unanswered, message, site="marseille"), "AE")
+        self.assertEqual(self.exchange(order("R3").replace(b"ORM^O01", b"ORU^R01"), site="marseille"), "AA")
         self.refused("R1", "R2")
         row = regulator.hears("refused_message", PATIENCE, order="R2")
         self.assertRegex(row["reason"], "^Annulation refusée")

@@ -175,9 +175,9 @@ class Reports(Guard):
                      if "RESULTAT_CRITIQUE" in str(segment)]
             self.assertEqual(named, [f"RÉSULTAT CRITIQUE : {finding}"] if finding else [], line)
 
-    def test_a_locked_record_is_retried_and_support_resends_what_failed(self):
+    def test_a_rejected_report_is_retried_and_support_can_resend_it(self):
         self.nodes.start()
-        self.hospital.rejections["L1"] = [("AE", "206"), ("CR", "207"), ("AE", "101")]
+        self.hospital.rejections["L1"] = [("AE", "206"), ("CR", "101"), ("AA", "204|E")]
         exam = self.send(order("L1"))
         self.reading(exam).type("signer Normal")
         self.settles(exam, "failed")

@@ -10,6 +10,8 @@ import tempfile
 import unittest
 from pathlib import Path
 
+from selenium.webdriver import ActionChains
+
 sys.dont_write_bytecode = True
 sys.path.insert(0, os.path.dirname(os.path.abspath(__file__)))
 import demo  # noqa: E402
@@ -18,7 +20,7 @@ from federation.board import Board  # noqa: E402
 from federation.browser import Browser  # noqa: E402
 
 LINK = re.compile(r"\]\((?!\w+:)([^)\s#]+)")
-INSTALLED_PATH = re.compile(r"/usr/(share/(?!doc/vigie-dev)[\w./*-]*[\w*])")
+INSTALLED_PATH = re.compile(r"/usr/(share/(?!doc/(?:vigie-dev|python3-vigie))[\w./*-]*[\w*])")
 TREE_PATH = re.compile(r"(?<![\w/.-])((?:actors|config|messages|nodes|ops|storage|tests)/[\w./*-]*[\w*])")
 #: Commands of the source tree, which an operator's page may mention.
 DEVELOPER_COMMANDS = {"ops/check", "ops/package", "ops/run", "ops/verify"}
@@ -135,6 +137,58 @@ class Installed(unittest.TestCase):
         self.assertEqual(process.returncode, 0 if "is DELIVERED" in rest else 130)
         self.assert_nothing_is_left(scratch)
 
+    def sign_with_the_readme_example(self, folder):
+        """Runs the README's commands on its own listing, with `folder` in the place that ops/run uses."""
+        section = self.pages[self.doc / "README.md"].partition("## Write a reading client")[2]
+        code, commands = (re.search(rf"(?s)```{kind}\n(.*?)```", section)[1] for kind in ("python", "sh"))
+        home = Path(self.enterContext(tempfile.TemporaryDirectory(prefix="vigie-installed-")))
+        for part in (".local/state/vigie", "ops/packaging/example"):
+            (home / part).mkdir(parents=True)
+        (home / ".local/state/vigie/demo").symlink_to(folder)
+        (home / "nodes").symlink_to(Path(demo.OPS, "../nodes"))
+        (home / "ops/packaging/example/reader.py").write_text(code, "utf-8")
+        ran = subprocess.run(["timeout", "120", "bash", "-ec", commands], input="Signé par le README.\n",
+                             cwd=home, env={"HOME": str(home), "PYTHONDONTWRITEBYTECODE": "1"},
+                             capture_output=True, encoding="utf-8", check=False)
+        self.assertIn("Report: Signed.", ran.stdout, ran.stderr)
+        demo.wait_until("the report at its hospital", lambda: any(
+            b"par le README." in report.read_bytes() for report in folder.glob("reports/*.hl7")), 120)
+        self.assertEqual((folder / "reader.env").stat().st_mode & 0o777, 0o600)
+
+    def kill_a_centre_while_typing(self, browser, start, folder, hospital):
+        def pids():
+            return json.loads((folder / "demo.json").read_bytes())["pids"]
+
+        def take_the_readers_role():
+            browser.open(start)
+            browser.open(browser.wait("a link", lambda: browser.find("Radiologue", "a")).get_property("href"))
+
+        def has_text():
+            return browser.run("return document.querySelector('textarea')?.value.includes('Avant, après')")
+
+        before = pids()
+        take_the_readers_role()
+        browser.press("Recevoir un examen", 120)
+        browser.press("Accepter", 120)
+        browser.type("Compte rendu", "Avant,")
+        button = browser.wait("the button", lambda: browser.find("Tuer ce centre"))
+        ActionChains(browser.driver).double_click(button).perform()
+        demo.wait_until("the kill", lambda: "bordeaux" not in pids())
+        hospital.opener.open(hospital.address + "/api/v1/demonstration", b"{}").close()
+        ActionChains(browser.driver).send_keys(" après").perform()
+        browser.wait("the move", lambda: browser.find("", "[data-region=moved]"), 120)
+        self.assertTrue(has_text())
+        demo.wait_until("the return", lambda: pids().keys() == before.keys(), 120)
+        browser.reads("Tuer ce centre", 120)
+        if pictures := os.environ.get("VIGIE_PICTURES"):
+            browser.picture(os.path.join(pictures, "demonstration.png"))
+        after = pids()
+        self.assertEqual({name for name in before if before[name] != after[name]},
+                         {"bordeaux", "board-reader", "board-duty_head"})
+        take_the_readers_role()
+        browser.reads("Tuer ce centre", 120)
+        self.assertEqual(pids(), after)
+
     def test_the_staying_demo_offers_each_role_to_a_newcomer(self):
         process, scratch = self.start_demo("--stay")
         start = next(line.strip() for line in process.stdout if "http://" in line)
@@ -166,6 +220,8 @@ class Installed(unittest.TestCase):
             demo.wait_until("a protocol", lambda: hospital.ask("exams/" + exam)["protocol"], 120, every=0.5)
             detail = hospital.ask("exams/" + exam)
             self.assertEqual((detail["protocol"], detail["urgency"]), (protocol, "p0"))
+        self.sign_with_the_readme_example(folder)
+        self.kill_a_centre_while_typing(browser, start, folder, hospital)
         process.send_signal(signal.SIGINT)
         self.assertEqual(process.wait(), 0)
         self.assert_nothing_is_left(scratch)

@@ -7,6 +7,7 @@ import socket
 import subprocess
 import sys
 import tempfile
+import tomllib
 import unittest
 from pathlib import Path
 from unittest import mock
@@ -14,10 +15,10 @@ from unittest import mock
 sys.dont_write_bytecode = True
 sys.path.insert(0, os.path.dirname(os.path.abspath(__file__)))
 import demo  # noqa: E402
-from installer import channel, inventory, machine, monitoring  # noqa: E402
+from installer import channel, inventory, machine, monitoring, settings  # noqa: E402
 from installer.system import Failure, with_generated_part  # noqa: E402
 
-SAMPLE = re.sub(r"(?m)^(## |#)(?=\w+ = )", "",
+SAMPLE = re.sub(r"(?m)^(## |#)(?=\w+ = |\[\[)", "",
                 Path(demo.OPS, "../config/samples/inventory.toml").read_text("utf-8"))
 
 
@@ -39,6 +40,9 @@ class Inventory(unittest.TestCase):
                 ("10.8.0.3", "10.8.0.1", "centre[3].address"), (".0.3", ".0.3:7400", "without a port"),
                 ("posts = 4", "post = 4", "centre[1].post: unknown"), ("= 90", "= true", "a whole number"),
                 ('code = "MRS"', "", "centre[3].code is missing"), ('"garde-sud"', "garde", "line 9"),
+                ("https://lyon", "http://lyon", "centre[1].board_url"), ("org:7403", "org/a", "HOST:PORT"),
+                ("lyon.garde.example.org", "10.8.0.2", "an address for each board"),
+                ('["lyon",', '["nice",', "gateways"), ("[[pacs]]", "[pacs]", "1 to 64 tables"),
                 ("smtp =", "#", "needs alerts.smtp"), ("{centre}", "", "alerts.watchdog")):
             with self.subTest(wrong):
                 result = self.install(SAMPLE.replace(right, wrong))
@@ -63,6 +67,43 @@ class Inventory(unittest.TestCase):
             files = monitoring.files(sample, sample.centre[1])["prometheus-alertmanager"]
             self.file.write_text(files["/etc/prometheus/alertmanager.yml"], "utf-8")
             subprocess.run(["amtool", "check-config", self.file], stdout=subprocess.DEVNULL, check=True)
+
+    def test_each_board_lists_the_others_and_restarts_when_they_change(self):
+        self.file.write_text(SAMPLE.replace("org:7403", "ORG:443/"), "utf-8")
+        sample = inventory.load(self.file)
+        members = [settings.Member(centre, 1, "") for centre in sample.centre]
+        urls = {"lyon": "https://lyon.garde.example.org", "bordeaux": "https://10.8.0.2:7403"}
+        for first in range(3):
+            text = settings.toml(settings.board(sample, members[first:], members[2]))
+            self.assertEqual(tomllib.loads(text)["other_boards"], dict(list(urls.items())[first:]))
+            self.file.write_text(text, "utf-8")
+            self.assertEqual(len(machine.restart_settings(self.file)["other_boards"]), 2 - first)
+
+    def test_two_centres_with_posts_get_a_monitored_gateway_by_default(self):
+        monitoring.SAMPLES = Path(demo.OPS, "alerts")
+        witness_first = SAMPLE.replace("gateways =", "#").replace("posts = 4", "posts = 0")
+        for text, sites in ((SAMPLE, ["lyon", "marseille"]), (witness_first, ["bordeaux", "marseille"]),
+                            (SAMPLE.partition("\n[[pacs]]")[0], [])):
+            self.file.write_text(text, "utf-8")
+            sample = inventory.load(self.file)
+            targets = monitoring.prometheus(sample)["scrape_configs"][-1]["static_configs"]
+            self.assertEqual([one["labels"] for one in targets],
+                             [{"site": site, "job": "vigie-pacs"} for site in sites])
+            text = monitoring.files(sample, sample.centre[0])["prometheus"]["/etc/prometheus/prometheus.yml"]
+            self.file.write_text(text + "- job_name: vigie-pacs\n", "utf-8")
+            subprocess.run(["promtool", "check", "config", "--syntax-only", self.file],
+                           stdout=subprocess.DEVNULL, check=True)
+
+    def test_join_stops_only_a_gateway_that_it_started(self):
+        run, etc = mock.Mock(return_value="FAILED: no answer"), self.folder
+        with (mock.patch.multiple(machine, ETC=etc, GATEWAY=etc / "pacs.toml", GATEWAY_KEY=etc / "key",
+                                  run=run), mock.patch("shutil.chown")):
+            centre = machine.Machine("127.0.0.1")
+            for text in ("", "a = 1\n", "a = 1\n", "", ""):
+                centre.start_gateway(text)
+        self.assertEqual([call.args[1] for call in run.call_args_list if call.args[0] == "systemctl"],
+                         ["enable", "restart", "enable", "start", "disable"])
+        self.assertIn("no answer", centre.warnings[0])
 
     def test_join_does_not_restart_a_node_that_the_quorum_needs(self):
         metrics = {"in_service": [1], "site_in_service": [1, 1, 0], "raft_voters": [3]}

@@ -16,7 +16,7 @@ from pacs_rig import BIRTH_DATE, NAME
 
 FILTERS = {"StudyInstanceUID": "uid", "AccessionNumber": "accession", "PatientID": "patient"}
 #: Attributes of a lower level, which only some servers add to a row.
-EXTRAS = {"studies": {"00080080"}, "series": {"00080008", "00080016"}, "instances": set()}
+EXTRAS = {"studies": {"00080080"}, "series": {"00080008", "00080016", "00100021"}, "instances": set()}
 IMITATIONS = {
     # dcm4chee-arc 5, with its default attribute filters and coercion.
     "dcm4chee": {"204", "no_extras", "no_accession_lists", "generates_issuers"},
@@ -69,11 +69,16 @@ def row(**values):
 
 class MockQido:
     """`faults` may hold 204, repeats, short_pages, ignores_filters, ignores_offset, fails_series,
-    warns_of_more, and those of IMITATIONS. A row has only the attributes that `includefield` names."""
+    warns_of_more, refuses_dates, and those of IMITATIONS. A row has only the attributes that `includefield`
+    names."""
 
     def __init__(self, certificate=None, client_ca=None):
         self.studies, self.faults, self.authorization = [], set(), None
         self.requests, self.tokens = 0, 0
+        #: When each search arrived.
+        self.times = []
+        #: The most rows in one reply, and in all the pages of one search. No header announces either.
+        self.page_max, self.results_max = None, None
         #: The OAuth client's id, secret and scope, and whether the first two belong in the form.
         self.client, self.wants_form = None, False
         #: If set, every search is throttled, and its time recorded.
@@ -140,11 +145,13 @@ class MockQido:
             return 429
         is_list = any("," in asked.get(key, "") for key in FILTERS)
         if ("refuses_lists" in self.faults and is_list or not 1 <= int(asked["limit"]) <= 200
+                or "refuses_dates" in self.faults and level == "studies" and not FILTERS.keys() & asked
                 or "refuses_extras" in self.faults and fields & EXTRAS[level]):
             return 400
         return 500 if "fails_" + level in self.faults else None
 
     def reply(self, target, authorization):
+        self.times.append(time.monotonic())
         if authorization != self.authorization:
             return 401, b""
         path, _, query = target.partition("?")
@@ -164,7 +171,8 @@ class MockQido:
         if "repeats" in self.faults:
             rows = [one for one in rows for _ in range(2)]
         offset = 0 if "ignores_offset" in self.faults else int(asked["offset"])
-        rows = rows[offset:][:1 if "short_pages" in self.faults else int(asked["limit"])]
+        rows = rows[:self.results_max][offset:][:self.page_max]
+        rows = rows[:1 if "short_pages" in self.faults else int(asked["limit"])]
         return (204, b"") if not rows and "204" in self.faults else (200, json.dumps(rows).encode())
 
     def study_rows(self, asked):

@@ -116,6 +116,7 @@ class Provider(demo.Case):
             response = self.visit(browser, acr="eidas2", SubjectNameID=None)
             token = self.provider.codes[response["code"]][1]
             browser.ask("oidc/finish", response)
+            self.nodes.start_board(issuer=self.provider.issuer, ca_file=self.tls[1])  # the login survives
             endpoint, query = browser.ask("logout", {})["url"].split("?")
             self.assertEqual(endpoint, self.provider.issuer + "/logout")
             self.assertEqual(dict(urllib.parse.parse_qsl(query)),

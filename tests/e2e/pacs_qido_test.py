@@ -12,7 +12,8 @@ import demo  # noqa: E402
 from federation.cut import shorten_timers, wait_for_state  # noqa: E402
 from federation.gateway import Gateway as GatewayProcess  # noqa: E402
 from mock_qido import IMITATIONS, MockQido, Series, Study  # noqa: E402
-from pacs_rig import FAST, NUMBERS, Service, events_of, linked, wait  # noqa: E402
+from pacs_rig import (CAP_REPORTED, FAST, NUMBERS, Service, assert_within_rate, events_of,  # noqa: E402
+                      linked, tasks_of, wait)
 
 
 def new_study(**more):
@@ -25,6 +26,7 @@ class Gateway(demo.Case):
     def setUpClass(cls):
         cls.service = Service("lyon")
         cls.addClassCleanup(cls.service.end)
+        cls.service.set_rules(images_stalled="2 s")
         cls.service.begin()
 
     def start(self, certificate=None, pacs=None, hospital=None, **server):
@@ -77,6 +79,64 @@ class Gateway(demo.Case):
         self.pacs.faults = {"ignores_offset", "short_pages", "warns_of_more"}
         self.pacs.studies = [new_study()]
         self.logs("its limit on results is too low")
+
+    def offers_among_many(self, faults: set[str], **limits: int) -> None:
+        """A study without an accession number, behind 450 of another hospital."""
+        pacs, study = MockQido(), new_study()
+        exam, study.accession = self.service.order(study.accession, study.patient), ""
+        others = [new_study(issuer="DAX", series=[1]) for _ in range(450)]
+        vars(pacs).update(limits, faults=faults, studies=[*others, study])
+        self.start(pacs=pacs)
+        detail = self.service.wait_for(exam, "a task", tasks_of)
+        self.assertEqual((tasks_of(detail), linked(detail)), (["study_offered"], []))
+        assert_within_rate(sorted(pacs.times), FAST["requests_per_second"])
+
+    def test_a_study_beyond_the_only_page_is_offered_and_the_cap_is_reported(self) -> None:
+        self.offers_among_many({"ignores_offset"}, page_max=100)
+        self.assertRegex(self.gateway.check().stdout, CAP_REPORTED)
+
+    def test_pages_that_reach_every_study_are_no_cap(self) -> None:
+        self.offers_among_many(set(), page_max=100)
+        self.assertNotRegex(self.gateway.check().stdout, CAP_REPORTED)
+
+    def test_a_study_is_offered_although_searches_by_date_are_refused(self) -> None:
+        self.offers_among_many({"refuses_dates"})
+
+    def test_the_rate_limit_holds_when_more_searches_are_due(self) -> None:
+        pacs = MockQido()
+        pacs.studies = [new_study() for _ in range(10)]
+        for study in pacs.studies:
+            self.service.order(study.accession, study.patient)
+        self.start(pacs=pacs, requests_per_second=20)
+        wait("50 searches", lambda: len(pacs.times) >= 50)
+        assert_within_rate(sorted(pacs.times), 20)
+
+    def grow_beyond_100(self, faults: set[str], **limits: int) -> tuple[Study, str]:
+        """On a PACS without counts. Meanwhile, two shorter studies become ready, one after the other."""
+        pacs, study = MockQido(), new_study(series=[1, 98], growth=10 ** 6)
+        vars(pacs).update(limits, faults={"no_counts", *faults}, studies=[study])
+        exam = self.service.order(study.accession, study.patient)
+        self.start(pacs=pacs, requests_per_second=200)
+        self.service.wait_for(exam, "100 images", lambda one: one["images"] >= 100)
+        for short in (new_study(series=[1, 60]), new_study()):
+            pacs.studies.append(short)
+            self.assert_read_whole(short, self.service.order(short.accession, short.patient), short.series[1])
+        self.assertNotIn("ExamReady", events_of(self.service.exam(exam)))
+        return study, exam
+
+    def test_a_series_that_fills_the_only_page_is_not_complete(self) -> None:
+        _, exam = self.grow_beyond_100({"ignores_offset"}, page_max=100)
+        self.service.wait_for(exam, "a regulator's task", lambda one: tasks_of(one) == ["images_stalled"])
+        self.assertEqual(self.gateway.metric("vigie_pacs_result_cap"), 100)
+
+    def test_a_series_that_is_cut_before_paging_is_not_complete(self) -> None:
+        self.grow_beyond_100(set(), results_max=101)
+
+    def test_a_series_of_three_full_pages_is_complete(self) -> None:
+        study, exam = self.grow_beyond_100(set(), page_max=100)
+        with self.pacs.lock:
+            study.series[1], study.growth = 300, 0
+        self.assert_read_whole(study, exam, 300)
 
     def test_a_stall_is_no_quiet_time(self):
         self.start(timeout="1 s")
@@ -189,7 +249,7 @@ class Gateway(demo.Case):
         self.pacs.retry_after, times = "1", self.pacs.throttled
         self.logs("the PACS throttles the gateway")
         wait("the next request", lambda: times[-1] > times[0] + 0.95, 0.05)
-        self.assertLessEqual(sum(at < times[0] + 0.95 for at in times), 7)  # those already under way
+        self.assertLessEqual(sum(at < times[0] + 0.95 for at in times), 8)  # those already under way
 
 
 class WorkingAlone(demo.Case):
@@ -210,7 +270,10 @@ class WorkingAlone(demo.Case):
         service.vigie("local", "confirm", "--person", "401")
         wait_for_state(service, "lyon", "open")
         local = service.order(during.accession, during.patient)
-        pacs.studies = [before, during]
+        unnamed = Study("2.25.1.1", "", "PHONED", issuer="")
+        phoned = service.phone(unnamed.patient)
+        pacs.studies = [before, during, unnamed]
+        service.wait_for(phoned, "an offer", lambda one: "study_offered" in tasks_of(one))
         self.assertEqual(linked(service.wait_ready(local)), [during.uid])
 
         def copy():

@@ -15,6 +15,8 @@ ISSUERS = {"ch-gap": "GAP", "ch-pau": "PAU"}
 NAME, BIRTH_DATE = "LEBŒUF^Zoé", "19590403"
 #: Much shorter than in service, so that the tests take seconds.
 FAST = {"poll": "200 ms", "sweep": "500 ms", "requests_per_second": 100}
+#: What `--check` prints about a PACS that returns at most 100 results. Orthanc's QIDO-RS adds one.
+CAP_REPORTED = r"no: .*\b10[01]\b"
 NUMBERS = itertools.count(1)
 
 
@@ -65,6 +67,22 @@ class Service(demo.Nodes):
     def order(self, accession, patient, place="ch-gap", uid=""):
         return self.send(order_message(f"N{next(NUMBERS)}", accession, patient, place, uid=uid), place)
 
+    def merge(self, former: str, current: str, place: str = "ch-gap") -> None:
+        message = order_message(f"M{next(NUMBERS)}", "", current, place).replace(b"ORM^O01", b"ADT^A40")
+        self.send(b"\r".join((*message.split(b"\r")[:2], f"MRG|{former}^^^IPP^PI".encode())), place)
+
+    def phone(self, patient: str, place: str = "ch-gap") -> str:
+        """A request that the assistant takes by phone, and that has no accession number."""
+        family, given = NAME.split("^")
+        assistant = Desk(self, "regulate", "--person", str(demo.ASSISTANT))
+        try:
+            assistant.hears("attached", TIMEOUT)
+            assistant.type(f"appel {place} CT head p2 0465710000 ipp={patient} nom={family} prenom={given} "
+                           f"naissance={BIRTH_DATE[6:]}/{BIRTH_DATE[4:6]}/{BIRTH_DATE[:4]} confusion")
+            return assistant.hears("submit", TIMEOUT)["exam"]
+        finally:
+            assistant.end()
+
     def exam(self, exam):
         return self.ask("exam", exam, patience=TIMEOUT // 2)
 
@@ -96,6 +114,15 @@ class Service(demo.Nodes):
             return reader.seen("reading", exam=exam)
         wait(f"the reader to get {exam}", holds, 0.02)
         return reader
+
+
+def assert_within_rate(times: list[float], per_second: int) -> None:
+    """In no interval did the PACS get more than the rate allows, apart from the gateway's burst of four
+    requests and the eight that can be under way when the interval begins."""
+    excess = 0.0
+    for before, at in itertools.pairwise(times):
+        excess = max(0, excess + 1 - (at - before) * per_second)
+        assert excess < 4 + 8, f"{excess:.0f} requests too many after {at - times[0]:.1f} s"
 
 
 def events_of(detail):

@@ -10,8 +10,10 @@ import re
 import sys
 import tempfile
 import time
+from collections.abc import Iterable
 from dataclasses import replace
 from pathlib import Path
+from typing import Any
 
 sys.dont_write_bytecode = True
 sys.path.insert(0, os.path.dirname(os.path.abspath(__file__)))
@@ -37,6 +39,8 @@ def write_headers(folder, study, count, series=2, first=1, **tags):
     for number in range(first, first + count):
         data = phantom.instance(study, series, number, phantom.uid.CTImageStorage, "CT")
         data.update({keyword: value for keyword, value in tags.items() if value is not None})
+        for keyword in (keyword for keyword, value in tags.items() if value is None):
+            data.pop(keyword, None)
         phantom.save(data, folder)
     return folder
 
@@ -106,21 +110,50 @@ class Case:
         ack = hospital.send(message.encode(), [listener], TIMEOUT).ack
         assert ack.accepted, ack.error
 
+    def look_up(self, exam: str, keys: Iterable[str]) -> dict[str, Any]:
+        """Sets `facts`. @return The exam's details."""
+        detail = self.test.service.exam(exam)
+        facts = {**detail, "is_ready": "ExamReady" in events_of(detail), "tasks": tasks_of(detail),
+                 "linked": sorted(linked(detail)), "was_gone": "StudyGone" in events_of(detail),
+                 "offered": sorted(one["study"] for one in detail["candidate_studies"]),
+                 "possible_priors": [one["study"] for one in detail.get("possible_priors", [])]}
+        self.facts = {key: facts[key] for key in keys}
+        return detail
+
     def advance(self):
         if self.awaited is SETTLED:
             self.awaited = next(self.steps)
         while self.awaited not in (None, SETTLED):
             exam, expected = self.awaited
-            detail = self.test.service.exam(exam)
-            facts = {**detail, "is_ready": "ExamReady" in events_of(detail), "tasks": tasks_of(detail),
-                     "linked": sorted(linked(detail))}
-            self.facts = {key: facts[key] for key in expected}
+            detail = self.look_up(exam, expected)
             if self.facts != expected:
                 return
             try:
                 self.awaited = self.steps.send(detail)
             except StopIteration:
                 self.awaited = None
+
+
+def play(test: Any, cases: list[Case], seconds: float = TIMEOUT) -> None:
+    """Runs all the cases at once. If none ends for `seconds`, those that remain fail as subtests."""
+    deadline = time.monotonic() + seconds
+    while (running := [case for case in cases if case.awaited]) and time.monotonic() < deadline:
+        if test.unsent:
+            test.orthanc.store(*test.unsent)
+            test.unsent.clear()
+        if any(case.awaited is SETTLED for case in running):
+            test.settle()
+        else:
+            time.sleep(1)  # fewer lookups, which cost more than the searches
+        for case in running:
+            case.advance()
+            if not case.awaited:
+                deadline = time.monotonic() + seconds
+    for name in PROTOCOLS.values() if running else ():
+        print(f"\n{name}, exit code {test.service.running[name].poll()}:\n{test.service.log(name)[-2000:]}")
+    for case in running:
+        with test.subTest(case.name):
+            test.assertEqual(case.facts, case.awaited[1])
 
 
 class Acceptance(WithOrthanc):
@@ -152,20 +185,7 @@ class Acceptance(WithOrthanc):
         studies = {scenario: new_study() for scenario in SCENARIOS}
         cases = [Case(self, scenario, study, place)
                  for scenario, study in studies.items() for place in PROTOCOLS]
-        deadline = time.monotonic() + TIMEOUT
-        while (running := [case for case in cases if case.awaited]) and time.monotonic() < deadline:
-            if self.unsent:
-                self.orthanc.store(*self.unsent)
-                self.unsent.clear()
-            if any(case.awaited is SETTLED for case in running):
-                self.settle()
-            else:
-                time.sleep(1)  # fewer lookups, which cost more than the searches
-            for case in running:
-                case.advance()
-        for case in running:
-            with self.subTest(case.name):
-                self.assertEqual(case.facts, case.awaited[1])
+        play(self, cases)
         self.check_the_previews({scenario.__name__: study for scenario, study in studies.items()})
         self.check_the_logs()
 

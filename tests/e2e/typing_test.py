@@ -6,6 +6,7 @@ import json
 import os
 import pty
 import re
+import signal
 import subprocess
 import sys
 import termios
@@ -333,6 +334,62 @@ class Risks(demo.Case):
         program.hears("claimed", exam=exam)
         program.type("accepter abdo-tdm")
         program.hears("accepted", exam=exam)
+
+
+class OffDuty(demo.Case):
+    """The console rings if the reader goes off duty without having asked for it."""
+
+    RINGS = "\aVOUS ÊTES NOTÉ ABSENT"
+
+    def setUp(self) -> None:
+        self.nodes = self.federation("lyon", "bordeaux", "marseille")
+        self.nodes.set_rules(offer_timeout="2 s", offer_timeout_p0="2 s")
+        # Without `site`, the node finds the reader's centre.
+        self.nodes.edit(f"people/{PERSON}.toml", (r'(?m)\A([^\[]*)^site = .*\n', r"\1"))
+        self.nodes.start()
+        self.screen = Screen(self.nodes, "read")
+        self.addCleanup(self.screen.end)
+        self.wait_for("free")
+
+    def wait_for(self, state: str) -> None:
+        demo.wait_until(f"the reader to be {state}", lambda: any(
+            re.search(rf'vigie_readers\{{.*state="{state}".*\}} 1', self.nodes.http(site, "/metrics"))
+            for site in self.nodes.sites))
+
+    def set_away(self) -> None:
+        self.nodes.vigie("duty", "--say", "absent 105 injoignable")
+
+    def test_it_rings_for_a_missed_offer_and_the_duty_head_but_not_for_a_pause(self) -> None:
+        seen = 0
+        for command in ("pause", "absent", "libre"):
+            self.screen.type(command + "\r")
+            seen = self.screen.sees("vous êtes ", seen)
+        self.set_away()
+        seen = self.screen.sees(self.RINGS + " (injoignable)")
+        self.assertEqual(self.screen.shown.count("\a"), 1)
+        self.screen.type("libre\r")
+        self.nodes.vigie("submit", "-e", "ch-gap", "-o", "O1", "--region", "abdomen_pelvis")
+        self.nodes.vigie("regulate", "--auto", "--count", "1", "--think-seconds", "0")
+        self.nodes.vigie("acquire", "--auto", "--count", "1", "--acquire-seconds", "0")
+        self.screen.sees(self.RINGS + " (OFFRE MANQUÉE)", seen)
+        self.assertEqual(self.screen.shown.count(self.RINGS), 2)
+
+    def test_it_rings_after_a_gap(self) -> None:
+        self.screen.type("libre\r")
+        self.screen.sees("vous êtes ")
+        self.screen.process.send_signal(signal.SIGSTOP)
+        for site in self.nodes.sites:  # closes the connection, which would buffer the event
+            self.nodes.stop(site)
+        self.nodes.start()
+        self.set_away()
+        self.screen.process.send_signal(signal.SIGCONT)
+        self.screen.sees(self.RINGS)
+        self.wait_for("away")
+
+    def test_a_handover_console_is_not_available_for_offers(self) -> None:
+        self.screen.process.kill()
+        self.desk(self.nodes, "handover", "--person", "105")
+        self.wait_for("away")
 
 
 class Ending(demo.Case):

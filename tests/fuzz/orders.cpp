@@ -19,6 +19,7 @@
 #include <string>
 #include <vector>
 
+#include "actors/core/delivery/jobs.hpp"
 #include "actors/core/delivery/report_message.hpp"
 #include "messages/hl7/orders/form_order.hpp"
 #include "messages/hl7/orders/match.hpp"
@@ -148,8 +149,7 @@ class Script {
   void finish() {
     intake_.second_passed();
     drain();
-    for (const auto& [id, slot] : node_.pair.state().exams().slots())
-      build_notice(first_, {slot.record, hl7::ReportEvent::accepted});
+    for (const auto& [id, slot] : node_.pair.state().exams().slots()) build_notices(slot.record);
     node_.pair.restart_second();
   }
 
@@ -201,9 +201,11 @@ class Script {
     check(false, "the work for a message ends");
   }
 
-  void build_notice(const hospital::LiveFeed& feed, const hospital::Notice& notice) const {
-    (void)delivery::notice_message(notice.exam, "SI1-0001", notice.event, {}, {}, *feed.feed, {},
-                                   directory_.get());
+  void build_notices(const Exam& exam) const {
+    for (const ReportVersion version : {protocol_message, not_cancelled_message, ReportVersion{}}) {
+      const auto job = delivery::unrecorded_job(exam, version, "ris", *directory_);
+      if (job) (void)delivery::report_message(*job, *first_.feed, {}, {});
+    }
   }
 
   void send_form(std::vector<std::string> f) {
@@ -286,16 +288,10 @@ class Script {
   const std::shared_ptr<hospital::Inbox> inbox_ = std::make_shared<hospital::Inbox>(wake_fd_);
   hospital::LiveFeed first_, second_, engine_;
   hospital::TrialRoom trial_{entry_site};
-  hospital::SendAttempts attempts_{5_s};
   telemetry::DoorMetrics metrics_{telemetry::no_metrics(),
                                   {"fuzz", {}, {"ris", "other", "engine"}}};
   hospital::FeedIntake intake_{
-      {node_, node_, inbox_, &node_},
-      trial_,
-      attempts_,
-      directory_->federation,
-      metrics_,
-      [this](const auto& feed, const auto& notice) { build_notice(feed, notice); }};
+      {node_, node_, inbox_, &node_}, trial_, directory_->federation, metrics_};
 };
 
 Level level_of(std::string_view script) {

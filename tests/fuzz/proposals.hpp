@@ -169,7 +169,7 @@ class Proposals {
         return DeliveryResult{exam(),
                               {static_cast<std::uint16_t>(in_.number(1))},
                               static_cast<std::uint8_t>(in_.below(3)),
-                              static_cast<DeliveryOutcome>(in_.below(3)),
+                              static_cast<DeliveryOutcome>(in_.below(8)),
                               "AA"};
       case 4:
         return SiteContact{site(), {1}, in_.chance(70)};
@@ -335,6 +335,13 @@ class Proposals {
         return node_command();
     }
   }
+  std::string feed_name(EstablishmentId id) {
+    const Establishment* hospital = room_.directory().establishment(id);
+    return hospital && !hospital->recipients.empty() && in_.chance(80)
+               ? hospital->recipients.front()
+               : text();
+  }
+
   /// Mostly an unknown command. Taking some of its numbers leaves the corpus its meaning.
   Command numbered_command(std::uint16_t number) {
     if (number == Command(SkipExamNumbers{}).index()) return SkipExamNumbers{in_.number(1000)};
@@ -342,6 +349,15 @@ class Proposals {
     if (number == Command(ConfirmResend{}).index()) return ConfirmResend{{301}, {9004}};
     if (number == Command(AcceptInvitation{}).index()) return AcceptInvitation{{1}, {2}};
     if (number == Command(RecordDose{}).index()) return RecordDose{ref(), reason()};
+    if (number == Command(AckReport{}).index()) return AckReport{ref(), {in_.byte()}};
+    if (number == Command(NotifySender{}).index())
+      return NotifySender{exam(), feed_name(request().establishment)};
+    if (number == Command(NoteLinks{}).index()) {
+      const EstablishmentId hospital = request().establishment;
+      return NoteLinks{{LinkRecord{feed_name(hospital), {hospital}, in_.chance(80)}}};
+    }
+    if (number == Command(AmendClosed{}).index())
+      return AmendClosed{exam(), {request(), "M", true}, text(), room_.applied()};
     if (number == Command(MoveSite{}).index()) return MoveSite{text(), text()};
     if (number == Command(Forget{}).index()) {
       if (in_.chance(30)) return Forget{{in_.number(room_.applied().value)}, 1};

@@ -117,8 +117,10 @@ class WorkflowProposals : private Proposals {
   Proposal next_step(const Exam& subject) {
     for (const Delivery& line : subject.deliveries) {
       if (line.state != DeliveryState::pending) continue;
-      return from_node(line.owner, DeliveryResult{subject.id, line.version, line.recipient,
-                                                  DeliveryOutcome::acked, "AA"});
+      const auto outcome =
+          in_.chance(75) ? DeliveryOutcome::acked : static_cast<DeliveryOutcome>(in_.below(8));
+      return from_node(line.owner,
+                       DeliveryResult{subject.id, line.version, line.recipient, outcome, "AA"});
     }
     return from_permitted_sender(next_command(subject));
   }
@@ -229,11 +231,25 @@ class WorkflowProposals : private Proposals {
 
   Command recent_command() {
     using enum CommandNumber;
-    constexpr CommandNumber numbers[] = {
-        note_study,         note_study,           note_study,           settle_study,
-        note_finding,       post_message,         read_messages,        forget,
-        publish_roster,     set_objection,        note_refused_message, remember,
-        note_refused_order, clear_refused_orders, record_dose};
+    constexpr CommandNumber numbers[] = {note_study,
+                                         note_study,
+                                         note_study,
+                                         settle_study,
+                                         note_finding,
+                                         post_message,
+                                         read_messages,
+                                         forget,
+                                         publish_roster,
+                                         set_objection,
+                                         note_refused_message,
+                                         remember,
+                                         note_refused_order,
+                                         clear_refused_orders,
+                                         record_dose,
+                                         notify_sender,
+                                         note_links,
+                                         amend_closed,
+                                         ack_report};
     return numbered_command(static_cast<std::uint16_t>(numbers[in_.below(std::size(numbers))]));
   }
 

@@ -19,7 +19,8 @@ LEFT_OUT = {'capacity_command', 'capacity_text', 'demonstration', 'kpi_table', '
 NOT_PRINTED = {('verb_search', 'search_query'), ('verb_local', 'add_local'), ('hl7_file', 'explain'),
                ('patient_listing', 'patient_argument'), ('patient_listing', 'visit_patient_exams'),
                ('verb_export', 'export_argument'), ('verb_export', 'fetch_export_rows'),
-               ('verb_export', 'data_dictionary'), ('verb_table_export', 'add_table_export')}
+               ('verb_export', 'data_dictionary'), ('verb_table_export', 'add_table_export'),
+               ('request', 'request_of')}
 #: The sources in config/settings that read each sample.
 READERS = {'site.toml': ('site_reader', 'feed_reader'), 'client.toml': ('client_file', 'centres'),
            'board.toml': ('board_file', 'centres'), 'pacs.toml': ('pacs/pacs_file',)}

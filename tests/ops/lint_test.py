@@ -94,6 +94,7 @@ class Lint(unittest.TestCase):
         self.assert_refused("ops/new.py", UNUSED, "F401")
         self.assert_refused("tests/ops/new.py", UNUSED, "F401")
         self.assert_refused("ops/new.py", UNTYPED, "no-untyped-def")
+        self.assert_refused("ops/new.py", "import vigie\n\nvigie.Reader.missing\n", "attr-defined")
         self.assert_refused("ops/new.sh", UNQUOTED, "SC2086")
         self.assert_refused("tests/new/new.go", UNFORMATTED, "gofmt")
         self.assert_refused("tests/new/new.go", MISPRINTED, "wrong type")

@@ -5,6 +5,7 @@ import re
 import runpy
 import subprocess
 import tempfile
+import tomllib
 import unittest
 
 PACKAGING = pathlib.Path(__file__).resolve().parents[2] / 'ops/packaging'
@@ -56,6 +57,20 @@ class Units(unittest.TestCase):
             with self.subTest(unit.name):
                 code, said = analyse('security', '--offline=true', '--threshold=15', unit)
                 self.assertEqual(code, 0, said)
+
+
+class PythonPackage(unittest.TestCase):
+    root = PACKAGING.parents[1]
+
+    def test_it_has_the_version_of_the_project(self) -> None:
+        project = tomllib.loads((self.root / 'nodes/client/python/pyproject.toml').read_text('utf-8'))
+        versions = re.findall(r'project\(vigie VERSION (\S+)', (self.root / 'CMakeLists.txt').read_text())
+        self.assertEqual([project['project']['version']], versions)
+
+    def test_the_readme_shows_the_packaged_example(self) -> None:
+        shown, = re.findall(r'(?s)```python\n(.*?)```', (self.root / 'README.md').read_text('utf-8'))
+        after_docstring = (PACKAGING / 'example/reader.py').read_text('utf-8').split('"""\n', 1)[1]
+        self.assertEqual(shown, after_docstring)
 
 
 class InstallCheck(unittest.TestCase):

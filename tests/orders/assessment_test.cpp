@@ -214,7 +214,7 @@ TEST_F(Ordered, ADiagnosisCountsByItsCode) {
 
 TEST_F(Ordered, AResultBringsOnlyItsHazards) {
   const std::string panel = lea + orc("RE", "L7", "", "B^Biochimie^L") + "OBX|1|NM|^CRP||90|mg/L\r";
-  EXPECT_FALSE(is_taken(h->take(from("LAB", "2105", panel, "ORU^R01"))));
+  EXPECT_TRUE(is_taken(h->take(from("LAB", "2105", panel, "ORU^R01"))));
   EXPECT_TRUE(is_taken(h->take(from("LAB", "2106", panel + creatinine("70"), "ORU^R01"))));
   EXPECT_FALSE(has(exam().flags, ExamFlag::amended));
   h->take(from("LAB", "2107", panel + creatinine("310"), "ORU^R01"));

@@ -75,9 +75,8 @@ class Exceptions : public testing::Test {
   const std::shared_ptr<hospital::Inbox> inbox = std::make_shared<hospital::Inbox>(wake_fd);
   hospital::LiveFeed feed;
   hospital::TrialRoom trial{room::test::marseille};
-  hospital::SendAttempts attempts{5_s};
   telemetry::DoorMetrics metrics{telemetry::no_metrics(), {}};
-  hospital::FeedIntake intake{{h, h, inbox}, trial, attempts, "test", metrics, [](auto&, auto&) {}};
+  hospital::FeedIntake intake{{h, h, inbox}, trial, "test", metrics};
 };
 
 TEST_F(Exceptions, InTheParserRefuseTheOrderUntilItGetsThrough) {

@@ -5,6 +5,7 @@
 
 #include <algorithm>
 #include <functional>
+#include <map>
 #include <memory>
 #include <optional>
 #include <string>
@@ -12,6 +13,7 @@
 #include <vector>
 
 #include "actors/core/room/exam_lookup.hpp"
+#include "actors/core/room/patient_keys.hpp"
 #include "messages/hl7/orders/map.hpp"
 #include "messages/hl7/payload/sealed.hpp"
 #include "nodes/hospital/intake/order_completion.hpp"
@@ -46,6 +48,8 @@ class Hospital final : public Intake, public ExamLookup, public hospital::Archiv
     hospital::OrderRun::Context context{std::make_shared<Directory>(night.room.directory()), "test",
                                         true, unknown_status};
     context.merges = &merges;
+    context.feed = "timone-ris";  // the recipient in the directory
+    told.clear();
     std::optional<hospital::Verdict> verdict;
     std::make_shared<hospital::OrderRun>(hospital::OrderRun::Ports{*this, *this, inbox_, this},
                                          std::move(context), std::move(orders).value())
@@ -53,7 +57,6 @@ class Hospital final : public Intake, public ExamLookup, public hospital::Archiv
     while (!verdict) {
       for (const auto& work : inbox_->take()) work();
     }
-    told = std::move(verdict->notices);
     const auto* answer = std::get_if<hl7::Answer>(&verdict->answer);
     EXPECT_TRUE(answer) << "not now: " << errc_name(std::get<Errc>(verdict->answer)) << message;
     return answer ? *answer : hl7::Answer();
@@ -79,7 +82,10 @@ class Hospital final : public Intake, public ExamLookup, public hospital::Archiv
   }
 
   void propose(Command command, std::function<void(const Answer&)> done) override {
+    if (const Errc code = refusal_for ? refusal_for(command) : Errc::ok; code != Errc::ok)
+      return done(vigie::refuse(Error{code, {}}));
     if (const auto first = std::exchange(meanwhile, {})) first();
+    if (const auto* notice = std::get_if<NotifySender>(&command)) told.push_back(*notice);
     hospital::compare_with_twins(night.room.state(), nullptr, command);
     done(night.node(room::test::marseille, std::move(command)));
   }
@@ -99,6 +105,26 @@ class Hospital final : public Intake, public ExamLookup, public hospital::Archiv
       EXPECT_TRUE(room::from_canonical(bytes, found.emplace_back()));
     }
     done(std::move(found));
+  }
+  void find_closed(hospital::FormerPatients patients,
+                   std::function<void(room::ClosedExams)> done) override {
+    std::map<ExamId, room::ClosedExams::One> newest;
+    for (const auto& one : night.archive) newest[one.exam] = {{}, one.bytes, one.index};
+    room::ClosedExams closed;
+    for (auto& [id, one] : newest) {
+      if (!room::from_canonical(one.record, one.exam)) closed.is_complete = false;
+      PatientKey& key = one.exam.request.patient_key;
+      key = room::public_patient_key(night.room.state(), key);
+      const bool has_number = std::ranges::any_of(
+          patients.other_numbers, [&request = one.exam.request](const std::string& number) {
+            return request.sealed.find(number) != std::string::npos;
+          });
+      if (one.exam.state == ExamState::closed &&
+          (has_number || std::ranges::count(patients.keys, key) > 0) &&
+          !night.room.state().exams().find(id))
+        closed.found.push_back(one);
+    }
+    done(std::move(closed));
   }
   void catch_up(std::function<void(Errc)> done) override {
     ++barriers;
@@ -121,15 +147,16 @@ class Hospital final : public Intake, public ExamLookup, public hospital::Archiv
   hl7::Feed feed;
   std::string sent_at = "20260314210000";  ///< MSH-7 of what is sent next
   hospital::MergedPatients merges;
+  std::function<Errc(const Command&)> refusal_for;  ///< answers in the room's place, unless ok
   int barriers = 0;
   bool behind = false;              ///< the door's node has not applied anything yet, at one look
   std::function<void()> meanwhile;  ///< happens once, between a door's look and its command
-  std::vector<hospital::Notice> told;  ///< beside the last answer
+  std::vector<NotifySender> told;   ///< before the last answer
   settings::FeedUnknownStatus unknown_status = settings::FeedUnknownStatus::list;
 
  private:
-  std::shared_ptr<hospital::Inbox> inbox_ =
-      std::make_shared<hospital::Inbox>(::eventfd(0, EFD_NONBLOCK));
+  inline static const int wake_fd_ = ::eventfd(0, EFD_NONBLOCK);  ///< an Inbox does not close it
+  std::shared_ptr<hospital::Inbox> inbox_ = std::make_shared<hospital::Inbox>(wake_fd_);
   int sent_ = 0;
 };
 

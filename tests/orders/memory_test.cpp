@@ -225,7 +225,8 @@ TEST(Memory, AnOrderWithOnlyAnInsIsAlsoFoundByItsStay) {
       });
   for (const std::string visit : {"V12", "V1"}) {
     for (const auto& message :
-         {by_hl7("2200", "ADT^A60", lea + in_stay(visit) + iodine_shock),
+         {by_hl7("2200", "ADT^A60",
+                 "PID|1||1001^^^TIMONE^PI||AUBIN^Léa\r" + in_stay(visit) + iodine_shock),
           by_hl7("2200", "ADT^A08", noe + in_stay(visit)),
           by_hl7("2200", "ADT^A44", noe + "MRG|1001^^^TIMONE^PI||" + visit + "\r")}) {
       Hospital h;
@@ -247,8 +248,8 @@ TEST(Memory, AnExamGetsTheHazardsThatOnlyAnotherRoomKnowsOnce) {
       return hospital::missing_facts(in.night.room.state(), from.night.room.state(),
                                      room::test::timone, {other.exams()[0].request.sealed});
     };
-    ASSERT_EQ(missing(h, other).size(), 1u);
-    h.night.node(room::test::lyon, missing(h, other)[0]);
+    for (const Amend& change : missing(h, other)) h.night.node(room::test::lyon, change);
+    EXPECT_EQ(hazards_on(h, "TWIN"), "");
     EXPECT_EQ(hazards_on(h, "A"), "allergy renal");
     EXPECT_TRUE(missing(h, other).empty() && missing(other, h).empty());
   }
@@ -285,7 +286,7 @@ TEST(Memory, AMoveToANamesakeKeepsOnlyHazardsAndSaysWhatToCheck) {
   const Exam moved = exam_numbered(h, "A");
   EXPECT_FALSE(shows(moved, "creatinine", "71"));
   EXPECT_TRUE(shows(moved, "earlier", "71"));
-  for (const char* text : {"ancienne identité", "un retrait"})
+  for (const char* text : {"ancienne identité", "retiré du premier dossier"})
     EXPECT_TRUE(shows(moved, "identity", text));
   h.order(namesake + orc("NW", "B"));
   EXPECT_EQ(hazards_on(h, "B"), "allergy renal");
@@ -331,9 +332,161 @@ TEST(Memory, AnOrderWithoutANumberInheritsOnlyHazardsByNameAndBirthDate) {
   EXPECT_EQ(hazards_on(h, "B") + hazards_on(h, "C"), "");
 }
 
-TEST(Memory, OrdinaryAdmissionsWriteNothing) {
+TEST(Memory, HazardsCrossByNameInBothDirectionsAndInAnyOrder) {
+  const std::string by_name = lea_under(""), by_ins = lea_under(national_number);
+  for (const auto& pair : {std::pair{lea, by_name},
+                           {by_name, lea},
+                           {by_name, by_name},
+                           {lea, by_ins},
+                           {by_ins, lea}}) {
+    SCOPED_TRACE(pair.first + '\n' + pair.second);
+    in_any_order({by_hl7("2000", "ORM^O01",
+                         pair.first + orc("NW", "S") + iodine_shock + creatinine_of("71")),
+                  by_hl7("2000", "ORM^O01", pair.second + orc("NW", "A"))},
+                 [](Hospital& h) {
+                   EXPECT_EQ(hazards_on(h, "A"), "allergy");
+                   EXPECT_TRUE(shows(exam_numbered(h, "A"), "identity", "risques repris"));
+                   EXPECT_EQ(shown(exam_numbered(h, "A"), "creatinine"), "");
+                   EXPECT_EQ(shown(exam_numbered(h, "S"), "identity"), "");
+                 });
+  }
+}
+
+TEST(Memory, APossiblePatientGivesHazardsWithACaveatAndNoNormalValue) {
+  const std::string unknown = pid("U7", "X", "INCONNU");
+  for (const auto& pair : {std::pair{unknown, unknown},
+                           {lea, "PID|1||1001^^^TIMONE^PI||AUBIN^Léa||19800228|F\r"},
+                           {lea, lea_under("55^^^LABO^PI")},
+                           {pid("", "Léa", "AUBAIN"), lea},
+                           {pid("", "Mariane"), pid("1001", "Marianne")}}) {
+    SCOPED_TRACE(pair.first + '\n' + pair.second);
+    in_any_order({by_hl7("2000", "ORM^O01", pair.first + orc("NW", "A")),
+                  by_hl7("2010", "ADT^A60", pair.second + iodine_shock + creatinine_of("71"))},
+                 [](Hospital& h) {
+                   EXPECT_EQ(hazards_on(h, "A"), "allergy");
+                   EXPECT_TRUE(shows(h.exams()[0], "identity", "risques repris"));
+                   EXPECT_EQ(shown(h.exams()[0], "creatinine"), "");
+                 });
+  }
+}
+
+TEST(Memory, AHazardUnderAConflictingNameIsQuotedAndAsksTheRegulator) {
+  for (const bool is_hazard : {true, false}) {
+    in_any_order({by_hl7("2000", "ORM^O01", lea + orc("NW", "A")),
+                  by_hl7("2010", "ADT^A60",
+                         pid("1001", "Charlotte") + creatinine_of(is_hazard ? "412" : "71"))},
+                 [&](Hospital& h) {
+                   EXPECT_EQ(shown(h.exams()[0], "creatinine"), "");
+                   EXPECT_EQ(shows(h.exams()[0], {}, "au nom de AUBIN Charlotte"), is_hazard);
+                   EXPECT_EQ(h.exams()[0].tasks.empty(), !is_hazard);
+                 });
+  }
+}
+
+TEST(Memory, AnExamKnowsEveryNumberOfAChainOfMerges) {
+  in_any_order({by_hl7("2000", "ADT^A40", pid("901", "Léa") + "MRG|900^^^TIMONE^PI\r"),
+                by_hl7("2010", "ADT^A40", lea + "MRG|901^^^TIMONE^PI\r"),
+                by_hl7("2020", "ORM^O01", lea + orc("NW", "A"))},
+               [](Hospital& h) {
+                 EXPECT_EQ(hospital::patient_of(h.exams()[0].request).former_numbers.size(), 2u);
+                 EXPECT_TRUE(h.exams()[0].tasks.empty());
+               });
+}
+
+TEST(Memory, AFormerNameFindsTheExamUntilItMovesToAnotherPatient) {
   Hospital h;
-  h.send("ADT^A04", noe + iodine_shock);
+  const std::string before = pid("1001", "Marguerite");
+  h.order(before + in_stay("V1") + orc("NW", "A"));
+  h.send("ADT^A08", lea);
+  h.send("ADT^A60", before + iodine_shock);
+  EXPECT_EQ(hazards_on(h, "A"), "allergy");
+  EXPECT_EQ(shown(h.exams()[0], "identity"), "");
+  h.send("ADT^A45", noe + "MRG|1001^^^TIMONE^PI||||V1\r" + in_stay("V1"));
+  EXPECT_EQ(hl7::unsealed(h.exams()[0].request.sealed).former_names, "");
+}
+
+TEST(Memory, IdentifyingOneUnknownPatientDoesNotRenameAnotherUnderThatNumber) {
+  Hospital h;
+  for (const char* stay : {"V1", "V2"})
+    h.order(pid("0", "X", "INCONNU") + in_stay(stay) + orc("NW", stay));
+  h.send("ADT^A40", lea + "MRG|0^^^TIMONE^PI\r" + in_stay("V1"));
+  EXPECT_EQ(Hospital::patient_of(exam_numbered(h, "V1")), "Léa");
+  EXPECT_EQ(Hospital::patient_of(exam_numbered(h, "V2")), "X");
+  EXPECT_FALSE(has_task(exam_numbered(h, "V2"), TaskKind::identity));
+}
+
+TEST(Memory, ANameStopsAnExamButNeverLiftsOrLowersItsHazards) {
+  Hospital h;
+  h.at("2000").order(lea_under("") + orc("NW", "A") + creatinine_of("412"));
+  bring_to(h, ExamState::protocolled);
+  h.order(pid("", "Charlotte") + orc("NW", "twin"));
+  h.order(pid("7007", "Noé") + orc("NW", "other"));
+  h.at("2010").send("ADT^A60", lea + "IAM|1|DA|^Iode|SV||A\r" + creatinine_of("190"));
+  EXPECT_TRUE(has_task(exam_numbered(h, "A"), TaskKind::review_change));
+  h.at("2020").send("ADT^A60", lea + "IAM|1|DA|^Iode|SV||D\r" + creatinine_of("71"));
+  EXPECT_EQ(hazards_on(h, "A"), "allergy renal");
+  EXPECT_TRUE(shows(exam_numbered(h, "A"), "creatinine", "412"));
+  EXPECT_FALSE(shows(exam_numbered(h, "A"), "creatinine", "71"));
+  EXPECT_EQ(hazards_on(h, "twin") + hazards_on(h, "other"), "");
+}
+
+TEST(Memory, AnAdmissionLinksThePatientsTwoNumbers) {
+  const std::string local = "1001^^^TIMONE^PI";
+  for (const bool orders_by_ins : {false, true}) {
+    in_any_order(
+        {by_hl7("2000", "ADT^A04", lea_under(local + '~' + national_number)),
+         by_hl7("2010", "ORM^O01",
+                lea_under(orders_by_ins ? national_number : local) + orc("NW", "A")),
+         by_hl7("2020", "ADT^A60",
+                "PID|1||" + (orders_by_ins ? local : national_number) + "\rIAM|1|DA|^Iode|SV\r")},
+        [](Hospital& h) {
+          EXPECT_EQ(hazards_on(h, "A"), "allergy");
+          EXPECT_FALSE(shows(exam_numbered(h, "A"), "identity", "risques repris"));
+        });
+  }
+}
+
+TEST(Memory, AdmissionsDoNotEvictTheAliasesOfAPatientWithAHazard) {
+  Hospital h;
+  h.night.is_checked = false;
+  const std::string both = lea_under("1001^^^TIMONE^PI~" + national_number);
+  h.send("ADT^A28", both);
+  const Memo spare = *h.night.room.state().memos_of(MemoKind::alias).at(0);
+  h.send("ADT^A60", lea + iodine_shock);
+  h.send("ADT^A02", both);
+  for (std::uint64_t i = 0; i < 200; ++i) {
+    h.night.node(room::test::marseille, Remember{{spare.key.hospital, MemoKind::alias, {1, i}},
+                                                 {std::string(16'000, 'x')},
+                                                 spare.text});
+  }
+  ASSERT_LT(h.night.room.state().memos_of(MemoKind::alias).size(), 200u);
+  h.order(lea_under(national_number) + orc("NW", "A"));
+  EXPECT_EQ(hazards_on(h, "A"), "allergy");
+  EXPECT_EQ(shown(exam_numbered(h, "A"), "identity"), "");
+}
+
+TEST(Memory, TheHazardsOfAMovedExamKeepTheirCaveatAfterItHasClosed) {
+  Hospital h;
+  h.order(lea + in_stay("V3") + orc("NW", "A") + iodine_shock);
+  h.order(noe + orc("NW", "before"));
+  h.send("ADT^A45", noe + "MRG|1001^^^TIMONE^PI||||V3\r" + in_stay("V3"));
+  EXPECT_TRUE(shows(exam_numbered(h, "before"), "identity", "ancienne identité"));
+  for (const Exam& exam : h.exams()) {
+    ASSERT_EQ(h.night.regulator().say(Cancel{{exam.id, {}}, "sorti"}).code, Errc::ok);
+    h.night.node(room::test::marseille,
+                 DeliveryResult{exam.id, {}, 0, DeliveryOutcome::acked, "AA"});
+  }
+  h.night.wait(24_h);
+  ASSERT_TRUE(h.exams().empty());
+  h.order(noe + orc("NW", "after"));
+  EXPECT_EQ(hazards_on(h, "after"), "allergy");
+  EXPECT_TRUE(shows(exam_numbered(h, "after"), "identity", "ancienne identité"));
+}
+
+TEST(Memory, OrdinaryAdmissionsWriteNothingOnceTheNumbersAreLinked) {
+  Hospital h;
+  h.send("ADT^A28", lea_under("1001^^^TIMONE^PI~" + national_number));
+  h.send("ADT^A08", noe + iodine_shock);
   const LogIndex before = h.night.room.applied();
   const std::string denials = "AL1|1|DA|^Aucune allergie connue\rOBX|1|ST|G^Grossesse^L||Non\r";
   for (const char* type : {"ADT^A01", "ADT^A02", "ADT^A08", "ADT^A31", "ADT^A03"}) {
@@ -393,6 +546,17 @@ TEST(Memory, ALinkKeepsWhatWasSaidOnThePhone) {
   EXPECT_TRUE(shows(h.night.exam(phoned), "allergy", "iode"));
   EXPECT_TRUE(has_task(h.night.exam(phoned), TaskKind::review_change));
   EXPECT_EQ(hazards_on(h, "B"), "allergy renal");
+}
+
+TEST(Memory, AMistypedPhonedNumberDoesNotGiveTheExamToItsOwner) {
+  Hospital h;
+  Submit call = typed_order("P");
+  call.requests[0].flags = ExamFlag::phoned;
+  call.requests[0].key.authority = "phone";
+  const ExamId phoned = h.from_client(call).exam;
+  by_hl7("2010", "ADT^A08", pid("1001", "Charlotte"))(h);
+  EXPECT_NE(hl7::unsealed(h.night.exam(phoned).request.sealed).identity.given, "Charlotte");
+  EXPECT_TRUE(has_task(h.night.exam(phoned), TaskKind::identity));
 }
 
 TEST(Memory, ACancellationMeetsItsOrderInAnyOrder) {

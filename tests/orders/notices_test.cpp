@@ -37,6 +37,19 @@ TEST(Notices, ACancelThatComesTooLateLeavesTheQuestion) {
   EXPECT_EQ(shown(h.exams().at(0), "question"), "plaie\n");
 }
 
+TEST(Notices, TheAnswerToALateCancelIsInTheLedgerOnceBeforeItIsAcknowledged) {
+  for (const ExamState state : {ExamState::ready, ExamState::reading, ExamState::delivered}) {
+    Hospital h;
+    h.order(lea + limb("NW", "LT"));
+    bring_to(h, state);
+    for (int i = 0; i < 2; ++i) {
+      EXPECT_TRUE(is_taken(h.order(lea + limb("CA", "LT"))));
+      const Exam exam = h.exams().at(0);
+      EXPECT_EQ(std::ranges::count(exam.deliveries, not_cancelled_message, &Delivery::version), 1);
+    }
+  }
+}
+
 TEST(Notices, AReleaseOutdatesAnEarlierHoldButNoChange) {
   Hospital h;
   h.order(lea + limb("NW", "LT"));

@@ -2,7 +2,6 @@
 #include <set>
 
 #include "messages/hl7/orders/match.hpp"
-#include "messages/hl7/orders/same_patient.hpp"
 #include "tests/orders/hospital_line.hpp"
 
 namespace vigie::orders {
@@ -568,9 +567,9 @@ TEST(Patients, AProvisionalIdentityIsAName) {
   jean.status = "PROV";
   hl7::Identity marie = jean;
   marie.given = "Marie";
-  EXPECT_TRUE(hl7::are_two_people(jean, marie));
+  EXPECT_TRUE(compare_names(jean, marie) == identity::Names::conflicting);
   marie.status = "FICT";
-  EXPECT_FALSE(hl7::are_two_people(jean, marie));
+  EXPECT_FALSE(compare_names(jean, marie) == identity::Names::conflicting);
 }
 
 TEST(Patients, ATwinUnderTheSameNumberIsAnother) {

@@ -77,13 +77,15 @@ TEST(SamePatient, AHazardReachesAllOpenExamsOfThePatientAndNoOthers) {
   EXPECT_EQ(h.exams()[1].request.side, Side::right);
 }
 
-TEST(SamePatient, UnnamedPatientsUnderOneNumberShareNoHazard) {
+TEST(SamePatient, UnnamedPatientsWithoutAStayShareAHazardOnlyWithACaveat) {
   Hospital h;
   const std::string unnamed = pid("0", "X", "INCONNU");
   h.order(unnamed + orc("NW", "A1"));
   h.order(unnamed + "AL1|1||^iode\r" + orc("NW", "A2"));
   h.order(unnamed + orc("NW", "A3"));
-  for (const std::size_t i : {0u, 2u}) EXPECT_EQ(shown(h.exams().at(i), "allergy"), "");
+  for (const std::size_t i : {0u, 2u})
+    EXPECT_TRUE(shows(h.exams().at(i), "identity", "risques repris"));
+  EXPECT_EQ(shown(h.exams()[1], "identity"), "");
 }
 
 TEST(SamePatient, AReplacementShowsAllThatTheReplacedOrderSaid) {

@@ -99,7 +99,6 @@ class WorkingAlone : public testing::Test {
           for (const std::size_t i : message.positions) some.orders.push_back(all.orders.at(i));
           return some;
         },
-        [](hospital::LiveFeed&, const hospital::Notice&) {},
         [this](const hospital::StoredMessage& message) { lost.push_back(message.content); });
     router->load();
   }
@@ -247,6 +246,19 @@ TEST_F(WorkingAlone, ACancellationOfAnUnknownOrderDoesNotOvertakeTheMergeOfItsPa
   EXPECT_TRUE(router->expedite(request.key, {})) << "the cancellation is still stored";
   settle();
   EXPECT_EQ(shared.exams().at(0).state, ExamState::cancelled);
+}
+
+TEST_F(WorkingAlone, AMergeWithOnlyAnInsReachesBothRooms) {
+  const auto under = [](const std::string& ins) {
+    return "PID|1||" + ins + "^^^^INS||AUBIN^Léa\r";
+  };
+  shared.order(under("2801") + orc("NW", "A1"));
+  bring_to(shared, ExamState::ready);
+  send(under("2801") + orc("NW", "A2"));
+  send(under("2802") + "MRG|2801^^^^INS\r", "ADT^A40");
+  EXPECT_EQ(identity::patient_of({}, local.room.exams().at(0).request.sealed).ins, "2802");
+  start_return();
+  EXPECT_EQ(identity::patient_of({}, shared.exams().at(0).request.sealed).ins, "2802");
 }
 
 TEST_F(WorkingAlone, ARestoredMessageDoesNotUndoALaterChange) {

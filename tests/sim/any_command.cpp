@@ -78,6 +78,7 @@ class CommandGenerator {
       case N::hand_over: return HandOver{ref, coin(), why};
       case N::tell_result: return TellResult{id, "ward", "it bleeds"};
       case N::ack_critical: return AckCritical{ref};
+      case N::ack_report: return AckReport{ref, {pick<std::uint16_t>(1, 2)}};
       case N::close_task: return CloseTask{id, task(), why, revision()};
       case N::link_order: return LinkOrder{id, {order.key.legal_entity, "H", "L" + std::to_string(id.value)}};
       case N::add_finding: return AddFinding{ref, "gleamer", "2", "haemorrhage"};
@@ -186,6 +187,14 @@ Command any_command(Chance& chance, const room::Session& sender, const Exam& exa
 
 Command next_reading_step(Chance& chance, const room::Session& reader, const Exam& exam) {
   return CommandGenerator(chance, reader, exam).reading_step();
+}
+
+Amend change_of_patient(const Exam& exam, const PatientKey& patient, bool is_move) {
+  Amend change{exam.request, "ADT", true, 0, {Impact::quiet, {}, true}};
+  change.request.patient_key = patient;
+  change.request.flags = ExamFlag::none;
+  if (is_move) change.assessment.add(Impact::stop, Concern::patient);
+  return change;
 }
 
 void send_any_command(Town& town, Chance& chance, Caller& caller, EstablishmentId hospital) {

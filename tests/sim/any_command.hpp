@@ -12,4 +12,7 @@ Command any_command(Chance& chance, const room::Session& sender, const Exam& exa
 /// What takes this reader's exam, or the report that they signed, a step further.
 Command next_reading_step(Chance& chance, const room::Session& reader, const Exam& exam);
 
+/// As a listener proposes a merge or, to another person, a move.
+Amend change_of_patient(const Exam& exam, const PatientKey& patient, bool is_move);
+
 }  // namespace vigie::sim

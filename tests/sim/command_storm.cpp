@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <memory>
 
+#include "actors/core/delivery/jobs.hpp"
+#include "actors/core/room/canonical.hpp"
 #include "actors/core/room/invariants.hpp"
 #include "actors/core/room/local_room.hpp"
 #include "tests/sim/any_command.hpp"
@@ -19,6 +21,9 @@ class CommandStorm {
   SafetyRules::Counts run() {
     Directory directory = town_directory(3, 2_min);
     add_erratic_users(directory);
+    directory.rules.undelivered = 1_min;
+    if (chance_.percent(30)) directory.establishments.front().recipients.push_back("records");
+    const std::int64_t protocols_from = chance_.between(0, steps / 4);
     require(from_node(shared_, ApplyDirectory{directory}));
     require(from_node(shared_, SetLevel{level_max}));
     log_in(shared_);
@@ -26,6 +31,7 @@ class CommandStorm {
     for (std::int64_t n = 0; n < steps && !findings_.any(); ++n) {
       now_ = now_ + (chance_.permille(3) ? 150_s : Millis{chance_.between(1, 400)});
       if (n == cut_at) open_local_room();
+      if (n == protocols_from) take_protocols(shared_);
       if (local_ && chance_.percent(5)) chance_.percent(50) ? copy_exam() : return_exam();
       step(local_ && chance_.percent(60) ? *local_ : shared_);
     }
@@ -37,6 +43,7 @@ class CommandStorm {
  private:
   static constexpr std::int64_t steps = 1000;
   static constexpr SiteId centre{1};
+  static constexpr const char* ris = "hospital100-ris";
   static constexpr std::uint32_t readers = 6;
   static constexpr std::pair<std::uint32_t, Role> staff[] = {
       {person_regulator, Role::regulator},
@@ -50,6 +57,7 @@ class CommandStorm {
   struct Place {
     room::Room room;
     std::vector<ExamId> recent;  ///< the few exams that get the commands, with their children
+    std::vector<DeliveryResult> late_results;
   };
 
   void step(Place& place) {
@@ -59,6 +67,8 @@ class CommandStorm {
           Errc::ok)
         watch(shared_, closed.exam);
     }
+    if (refiled_through_ < archive_.size()) refile(archive_[refiled_through_++]);
+    if (chance_.percent(15)) return act_for_hospital(place);
     if (chance_.percent(25)) return read(place, some_reader());
     const Exam* exam = some_exam(place);
     if (!exam || chance_.percent(1)) return submit(place);
@@ -111,12 +121,8 @@ class CommandStorm {
   /// The exam's usual next step.
   void advance(Place& place, const Exam& exam) {
     const ExamId id = exam.id;
-    const auto pending =
-        std::ranges::find(exam.deliveries, DeliveryState::pending, &Delivery::state);
-    if (pending != exam.deliveries.end()) {
-      from_node(place, DeliveryResult{id, pending->version, pending->recipient,
-                                      DeliveryOutcome::acked, "AA"});
-    } else if (exam.state < ExamState::protocolled) {
+    if (is_final(exam.state) && transmit(place, exam)) return;
+    if (exam.state < ExamState::protocolled) {
       const char* protocol = exam.request.modality == Modality::mr ? "IRM v1" : "TDM v1";
       send(place, person_regulator, Claim{id});
       send(place, person_regulator, Accept{id, "R1", protocol, Urgency::p3});
@@ -127,6 +133,79 @@ class CommandStorm {
     } else if (const room::Session* reader = session(place, exam.reader.value)) {
       send(place, exam.reader.value, next_reading_step(chance_, *reader, exam));
     }
+  }
+
+  /// Few reported exams close in a round, so most of those change their patient.
+  void refile(room::ArchivedExam closed) {
+    const room::OrderRecord* order = shared_.room.state().orders().find(closed.exam);
+    Exam exam;
+    if (!order || order->unread || chance_.percent(30) || !room::from_canonical(closed.bytes, exam))
+      return;
+    from_node(shared_, AmendClosed{closed.exam, other_patient(exam), closed.bytes, closed.index});
+    watch(shared_, closed.exam);
+  }
+
+  /// An exam has three possible patients, so it often returns to one.
+  Amend other_patient(const Exam& exam) {
+    const PatientKey patient{1 + chance_.below(3), exam.request.patient_key.low};
+    return change_of_patient(exam, patient, chance_.percent(60));
+  }
+
+  void act_for_hospital(Place& place) {
+    if (!place.late_results.empty() && chance_.percent(10)) {
+      from_node(place, place.late_results.front());
+      place.late_results.erase(place.late_results.begin());
+    }
+    const Exam* exam = some_exam(place);
+    if (!exam || exam->parent) return;
+    const ExamId id = exam->id;
+    const std::uint64_t roll = chance_.below(100);
+    if (roll < 6) {
+      from_node(place, NotifySender{id, roll < 4 ? ris : "orders"});
+    } else if (roll < (exam->reports.empty() ? 8u : 18u)) {
+      from_node(place, other_patient(*exam));
+    } else if (roll < 60 &&
+               (exam->stops.unreviewed | exam->stops.unacked).contains(Concern::patient)) {
+      const std::uint32_t reader = exam->reader.value;
+      send(place, reader, AckChange{{id, {}}, {}, {}, {}, exam->stops.revision()});
+      send(place, person_regulator, CloseTask{id, TaskKind::review_change, "reason"});
+    } else {
+      transmit(place, *exam);
+    }
+  }
+
+  /// One try of a feed's next message. Its result may reach the room late.
+  /// @return false: none is pending.
+  bool transmit(Place& place, const Exam& exam) {
+    std::vector<std::uint8_t> feeds;
+    for (const Delivery& one : exam.deliveries) {
+      if (one.state == DeliveryState::pending) feeds.push_back(one.recipient);
+    }
+    if (feeds.empty()) return false;
+    const Delivery& row = *first_pending(exam, chance_.one_of(feeds));
+    DeliveryResult result{exam.id, row.version,         row.recipient, outcome_for(exam, row),
+                          "-",     place.room.applied()};
+    if (result.outcome == DeliveryOutcome::acked || result.outcome == DeliveryOutcome::unanswered)
+      rules_.ledger().arrived(*delivery::job_for(exam, row, place.room.directory()), 0, 0);
+    chance_.percent(10) ? place.late_results.push_back(result) : void(from_node(place, result));
+    if (result.outcome == DeliveryOutcome::acked && chance_.percent(2)) {
+      result.outcome = DeliveryOutcome::rejected;
+      place.late_results.push_back(result);
+    }
+    return true;
+  }
+
+  /// The second feed takes no preliminary reports, and gets the whole text with each addendum.
+  DeliveryOutcome outcome_for(const Exam& exam, const Delivery& row) {
+    using enum DeliveryOutcome;
+    if (row.recipient == 1 && (row.version == preliminary_version || has_later_version(exam, row)))
+      return unwanted;
+    static constexpr DeliveryOutcome faults[] = {
+        refused,    refused,    refused,    refused,
+        unanswered, unanswered, unanswered, refused_after_commit,
+        failed};
+    return chance_.percent(row.fault == DeliveryFault::none ? 80 : 50) ? acked
+                                                                       : chance_.one_of(faults);
   }
 
   void read(Place& place, std::uint32_t person) {
@@ -145,6 +224,11 @@ class CommandStorm {
     local_ = std::make_unique<Place>();
     require(from_node(*local_, room::local_founding(shared_.room.state(), centre, id)));
     log_in(*local_);
+    take_protocols(*local_);
+  }
+
+  void take_protocols(Place& place) {
+    require(from_node(place, NoteLinks{{LinkRecord{ris, {{person_hospital}}, true}}}));
   }
 
   void copy_exam() {
@@ -229,8 +313,13 @@ class CommandStorm {
     if (answer.code != Errc::ok)
       findings_.add("setup", std::string(errc_name(answer.code)) + " " + answer.text, answer.index);
   }
-  void check_room(const Place& place) {
+  void check_room(Place& place) {
     if (findings_.any()) return;
+    for (int n = 0; n < 3; ++n) from_node(place, Tick{});
+    const auto& due = place.room.state().due();
+    if (!due.empty() && due.begin()->first <= now_)
+      findings_.add("I28", "a deadline does not advance", place.room.applied(),
+                    due.begin()->second);
     rules_.check_all(place.room.state());
     for (const std::string& what : room::violations(place.room))
       findings_.add(what.substr(0, what.find(' ')), what + ", after a command storm");
@@ -244,6 +333,7 @@ class CommandStorm {
   Place shared_;
   std::unique_ptr<Place> local_;
   std::vector<room::ArchivedExam> archive_;
+  std::size_t refiled_through_ = 0;
   std::uint64_t orders_ = 0;
 };
 

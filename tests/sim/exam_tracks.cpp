@@ -47,6 +47,7 @@ bool is_for_reader(EventKind kind) {
     case EventKind::study_linked:
     case EventKind::study_unlinked:
     case EventKind::study_gone:
+    case EventKind::task_opened:
     case EventKind::prior_found:
     case EventKind::read_twice:
     case EventKind::reader_changed:

@@ -26,6 +26,7 @@ class FeedHospital final : public Target {
     if (kind == send) return value == attempt_ ? send_first() : void();
     if (town_.closing) return;
     if (kind == follow_up) return enqueue(std::move(later_.extract(value).mapped()));
+    if (!town_.calm) ask_for_protocols(entries_.front()->centre(), id_);
     if (queue_.size() < 4) order();
     town_.world.at(town_.world.now() + chance_.around(town_.calm ? 4 * pause_ : pause_), *this,
                    new_order);

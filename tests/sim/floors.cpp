@@ -62,10 +62,11 @@ bool is_one_of(std::size_t command) {
 /// Nobody in this world gives these: there is one version, the clocks are what the leaders say, and
 /// no federation is recovered; no roster is imported, no patient objects and no HL7 message is
 /// parsed. Those of a local room never enter the shared log, and are counted as a LocalCase.
+/// AmendClosed is part of the command storm.
 bool is_given(std::size_t command) {
-  return command != 0 &&
-         !is_one_of<ClockCorrection, SkipExamNumbers, PublishRoster, SetObjection,
-                    NoteRefusedMessage, FoundLocalRoom, ReadHere, MoveExams, RemoveExams>(command);
+  return command != 0 && !is_one_of<ClockCorrection, SkipExamNumbers, PublishRoster, SetObjection,
+                                    NoteRefusedMessage, FoundLocalRoom, ReadHere, MoveExams,
+                                    RemoveExams, AmendClosed>(command);
 }
 
 /// From here on in the variant they steer an exam under way or the guard (exam_command.hpp,
@@ -74,10 +75,11 @@ bool is_given(std::size_t command) {
 const std::size_t steering_from = Command(ReviseProtocol{}).index();
 constexpr std::uint64_t steered_min = 10;
 
-/// A node's own, which nobody is answered.
+/// A node's own, which nobody is answered. AckReport changes nothing at a hospital with a feed.
 bool is_answered(std::size_t command) {
-  return is_given(command) && !is_one_of<FileReport, ReaderContact, WitnessAudit, ImportExams,
-                                         Batch, Remember, NoteRefusedOrder>(command);
+  return is_given(command) &&
+         !is_one_of<FileReport, ReaderContact, WitnessAudit, ImportExams, Batch, Remember,
+                    NoteRefusedOrder, NotifySender, NoteLinks, AckReport>(command);
 }
 
 std::uint64_t at(const std::array<std::uint64_t, event_kinds>& events, EventKind kind) {
@@ -175,6 +177,10 @@ std::vector<std::string> Floors::missing() const {
   }
   if (safety_[static_cast<std::size_t>(SafetyCase::signature_reviewed)] == 0)
     all.push_back("reviewed signature in a federation");
+  for (auto i = static_cast<std::size_t>(SafetyCase::report_received);
+       i <= static_cast<std::size_t>(SafetyCase::chart_withdrawal_received); ++i) {
+    if (safety_[i] == 0) all.push_back(std::string(safety_case_names[i]) + " in a federation");
+  }
   if (guard_.handed_over == 0) all.push_back("duty handed over");
   if (guard_.followed == 0) all.push_back("duty taken by a deputy");
   if (guard_.raised == 0) all.push_back("exam raised by an engine");

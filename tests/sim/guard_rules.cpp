@@ -141,6 +141,9 @@ void GuardRules::look(SiteId site, const room::State& state) {
 void GuardRules::check_studies(SiteId site, const room::State& state, const Exam& exam) {
   const LogIndex index = state.scalars().index;
   for (const Study& study : exam.imaging.studies) {
+    if (study.uid.starts_with("6.") && !study.linked_by)
+      findings_.add("T33", "an uncertain study is linked without a regulator", index, exam.id,
+                    site);
     if (study.modality == Modality::unknown || exam.state > ExamState::ready) continue;
     if (!study.linked_by &&
         (study.date.starts_with("1999") || study.modality != exam.request.modality))
@@ -189,6 +192,11 @@ void GuardRules::check_end(SiteId site, const room::State& state) {
     if (exam.parent || !e) continue;
     for (const Report& report : exam.reports) {
       if (!is_version(report.kind)) continue;
+      // I28 checks each row that leaves the ledger for a later version or a chart's withdrawal.
+      const auto supersedes = [&](const Delivery& d) {
+        return d.issued && d.version > report.version && d.kind() == DeliveryKind::report;
+      };
+      if (std::ranges::any_of(exam.deliveries, supersedes) || !exam.former_charts.empty()) continue;
       const auto owed =
           std::count_if(exam.deliveries.begin(), exam.deliveries.end(),
                         [&](const Delivery& d) { return d.version == report.version; });

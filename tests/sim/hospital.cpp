@@ -3,6 +3,8 @@
 // cancelled.
 #include <map>
 
+#include "actors/core/room/links.hpp"
+#include "tests/sim/any_command.hpp"
 #include "tests/sim/town.hpp"
 
 namespace vigie::sim {
@@ -36,6 +38,8 @@ class Hospital final : public Person {
         if (!town_.closing && chance_.percent(8)) amend();
         if (!town_.closing && chance_.percent(4)) use_number_again();
         if (chance_.percent(40)) caller_.ask_again();
+        if (!town_.calm && number_ % 3 != 0) ask_for_protocols(town_.centre(home_), {number_});
+        if (!town_.calm && chance_.percent(30)) follow_up();
         // About an exam every six seconds with three hospitals: nine readers keep up.
         return town_.world.at(town_.world.now() + chance_.around(17 * second), *this, new_order);
       case feed_again:
@@ -208,6 +212,27 @@ class Hospital final : public Person {
     }
   }
 
+  /// Its feed cancels a recent exam too late, or merges or moves the patient of a report.
+  void follow_up() {
+    Centre& centre = town_.centre(home_);
+    if (!centre.host() || centre.is_paused() || centre.host()->room().level() < Level{11}) return;
+    const room::State& state = centre.host()->room().state();
+    const std::uint64_t number = orders_ - chance_.below(std::min<std::uint64_t>(orders_, 8));
+    const room::OrderRecord* order = state.order_of(room::order_hash(key(number)));
+    const Exam* exam = order ? state.exams().find(order->exam) : nullptr;
+    if (!exam || !has_begun(*exam)) return;
+    if (is_final(exam->state)) caller_.send(AckReport{{exam->id, {}}, {1}});
+    if (!is_final(exam->state) || open_.contains(number) || chance_.percent(40)) {
+      const std::string name = "hospital" + std::to_string(number_) + "-ris";
+      centre.propose(NotifySender{exam->id, name}, [](const Answer&) {});
+      return;
+    }
+    const PatientKey patient{number_, 2000 + 2 * number + chance_.below(2)};
+    const bool is_move = chance_.percent(70);
+    if (is_move) town_.moved.insert(exam->id);
+    centre.propose(change_of_patient(*exam, patient, is_move), [](const Answer&) {});
+  }
+
   /// For another patient: the exam stays whose it is.
   void use_number_again() {
     auto at = open_.rbegin();
@@ -230,6 +255,17 @@ class Hospital final : public Person {
 };
 
 }  // namespace
+
+void ask_for_protocols(Centre& centre, EstablishmentId hospital) {
+  const LinkRecord link{"hospital" + std::to_string(hospital.value) + "-ris", {hospital}, true};
+  const auto is_unaware = [&](const actors::Host* host) {
+    return host && !centre.is_paused() && host->room().level() >= Level{11} &&
+           room::links_of(host->room().state(), link.feed).empty();
+  };
+  if (is_unaware(centre.host())) centre.propose(NoteLinks{{link}}, [](const Answer&) {});
+  if (is_unaware(centre.local_host()))
+    centre.propose_locally(NoteLinks{{link}}, [](const Answer&) {});
+}
 
 std::unique_ptr<Person> make_hospital(Town& town, std::uint32_t number, SiteId home) {
   return std::make_unique<Hospital>(town, number, home);

@@ -9,9 +9,9 @@ constexpr EstablishmentId imaging_hospital{person_hospital};
 /// The scanner starts a study this often.
 constexpr Time study_period = 40 * second;
 
-std::string imaged_patient(std::uint64_t number) {
-  return "vigie-sealed 1\nid.birth_name=CANARY\nid.birth_date=19510423\nid.ipp=" +
-         std::to_string(number) + '\n';
+std::string imaged_patient(std::uint64_t number, const std::string& born = "19510423") {
+  return "vigie-sealed 1\nid.birth_name=CANARY\nid.birth_date=" + born +
+         "\nid.ipp=" + std::to_string(number) + '\n';
 }
 
 /// What the PACS holds follows from the time, so both gateways see the same. Of every six studies,
@@ -34,6 +34,8 @@ class PacsGateway final : public PeriodicCaller {
       if (answer.code == Errc::ok && answer.exam && chance_.percent(20))
         find_prior(study, answer.exam);
     });
+    if (room.level() >= Level{11} && chance_.percent(25)) add_uncertain_order(number, study);
+    if (room.level() >= Level{11} && chance_.percent(20)) add_late_result(newest);
     if (!chance_.percent(30)) return;
     caller_.send(NoteFinding{imaging_hospital,
                              accession_of(number),
@@ -74,7 +76,35 @@ class PacsGateway final : public PeriodicCaller {
     caller_.send(std::move(study));
   }
 
-  void order(std::uint64_t number, std::uint64_t patient) {
+  /// Its study names no hospital, has another birth date, or has only a former patient number.
+  /// GuardRules knows such a study by its UID.
+  void add_uncertain_order(std::uint64_t number, NoteStudy study) {
+    const std::uint64_t own = number + 200'000, former = number + 300'000, kind = number % 3;
+    study.study = "6." + std::to_string(number);
+    study.accession = kind == 2 ? "" : accession_of(own);
+    study.sealed = imaged_patient(kind == 2 ? former : own, kind == 1 ? "19600101" : "19510423");
+    study.patient = patient_of(kind == 2 ? former : own);
+    if (kind == 0) study.sealed += unknown_hospital_line;
+    if (chance_.percent(60)) order(own, own, "id.former=" + std::to_string(former) + "^^^H^PI\n");
+    caller_.send(study, [this, study](const Answer& answer) {
+      if (answer.code == Errc::ok && answer.exam) find_prior(study, answer.exam);
+    });
+  }
+
+  /// For an exam that may be signed by now, by either of its numbers, and not surely its patient's.
+  void add_late_result(std::uint64_t newest) {
+    const std::uint64_t number = newest - std::min(newest, chance_.below(12));
+    caller_.send(NoteFinding{imaging_hospital,
+                             number % 2 ? accession_of(number) : std::to_string(number),
+                             {},
+                             imaged_patient(number, number % 3 ? "19510423" : "19600101"),
+                             "triage",
+                             "2",
+                             "haemorrhage",
+                             static_cast<Verdict>(1 + chance_.below(4))});
+  }
+
+  void order(std::uint64_t number, std::uint64_t patient, const std::string& more = {}) {
     Request r;
     r.key = {LegalEntityId{imaging_hospital.value}, "PACS", std::to_string(number)};
     r.establishment = imaging_hospital;
@@ -82,7 +112,7 @@ class PacsGateway final : public PeriodicCaller {
     r.region = Region::head;
     r.age_class = AgeClass::adult;
     r.accessions = {accession_of(number)};
-    r.sealed = imaged_patient(patient);
+    r.sealed = imaged_patient(patient) + more;
     r.patient_key = patient_of(patient);
     caller_.send(Submit{{r}, accession_of(number)});
   }

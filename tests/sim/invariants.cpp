@@ -322,7 +322,14 @@ void Invariants::not_sent(SiteId door, ExamId exam) {
                 door);
 }
 
+void Invariants::arrived(const DeliveryJob& job, Time cleared_at) {
+  // A local room may be restored from a copy. The command storm follows local exams.
+  if (job.record.local.room) return safety_.ledger().stop_following(job.exam);
+  safety_.ledger().arrived(job, cleared_at, world_.now());
+}
+
 void Invariants::delivered(SiteId door, const DeliveryJob& job) {
+  if (delivery_kind(job.version) >= DeliveryKind::protocol) return;
   delivered_.emplace(job.exam, job.version, job.recipient);
   local_.delivered(job);
   const bool is_signed =
@@ -416,7 +423,9 @@ void Invariants::check_reports(SiteId site, const actors::Host& host,
     if (std::ranges::none_of(entries, [&](SiteId entry) { return state.is_reachable(entry); }))
       continue;
     // A late report is owed since somebody adopted it, not since it was written.
-    const FedTime written = exam->reports.empty() ? FedTime{} : exam->reports.back().at;
+    FedTime written = exam->reports.empty() ? FedTime{} : exam->reports.back().at;
+    const auto row = std::ranges::find(exam->deliveries, DeliveryState::pending, &Delivery::state);
+    if (row != exam->deliveries.end() && row->issued) written = row->issued_at;
     if (std::max(written, exam->signed_at) + 60_s < state.scalars().at) {
       findings_.add("I11", "a delivery has been pending for a minute", host.room().applied(), id,
                     door);

@@ -1,4 +1,4 @@
-// The invariants I1 to I26 of ops/docs/rules.md, each under its number, checked as the world
+// The invariants I1 to I29 of ops/docs/rules.md, each under its number, checked as the world
 // runs: what an event changed, never all there is. Where one is checked:
 //
 //   I1   equal logs                        applied(): every entry against the first node's
@@ -30,6 +30,9 @@
 //   I24  supervised texts are reviewed     SafetyRules
 //   I25  a withdrawn report is replaced    SafetyRules
 //   I26  urgency of a blocking reading     SafetyRules
+//   I27  order of messages to hospitals    LedgerRules
+//   I28  no message is forgotten           LedgerRules
+//   I29  withdrawals reach every chart     LedgerRules
 #pragma once
 
 #include <array>
@@ -65,6 +68,7 @@ class Invariants final : public Watch {
   void data_lost(SiteId site) override;
   void not_sent(SiteId door, ExamId exam) override;
   void delivered(SiteId door, const DeliveryJob& job) override;
+  void arrived(const DeliveryJob& job, Time cleared_at) override;
   void local_status(SiteId site, const LocalStatus& status) override {
     local_.status(site, status);
   }

@@ -24,6 +24,7 @@ class Listener {
   void receive(const OrderKey& key, const Command& command, Done done);
   /// Proposes the oldest stored command, unless the local room is open. Call once a second.
   void replay();
+  Centre& centre() { return centre_; }
   bool is_cut_off() const { return !centre_.host() || !centre_.host()->is_in_service(); }
 
  private:

@@ -205,6 +205,8 @@ void LocalRules::check_second_reading(const room::State& shared, const Exam& exa
     const auto fail = [&](const std::string& what) {
       findings_.add("I15", "an exam was read twice, " + what, shared.scalars().index, exam.id);
     };
+    // It may have opened before a change of patient.
+    order_of(exam).has_task |= room::has_task(exam, TaskKind::settle_late);
     if (!order_of(exam).has_task) fail("and the duty head got no task");
     for (const PersonId reader : {current->author, late.author}) {
       if (!notified_.contains({exam.id, reader}))

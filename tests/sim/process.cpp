@@ -80,6 +80,16 @@ Process::Process(const Birth& birth, Ground& ground, World& world, Network& netw
       local_side_({birth.site, ground, world, platter, profile, chance, watch, metrics(),
                    actors_.system(), room_, *this, receivers_, [this](int code) { exit(code); }}) {
   actors_.set_time(ground.clocks().boot);
+  receivers_.check_with([this](bool needs_barrier, std::function<void(const room::State*)> done) {
+    const auto look_up = [this, done](Errc code) {
+      if (code_ != 0) return;
+      ground_.later(world_.now(), [this, done, code] {
+        done(code == Errc::ok && host_ ? &host_->room().state() : nullptr);
+      });
+    };
+    needs_barrier ? room_.post_one(actors::CatchUp{actors::to_shared_room, look_up})
+                  : look_up(Errc::ok);
+  });
 }
 
 void Process::start_supervised() {

@@ -78,6 +78,7 @@ void Reader::log_in(SiteId place) {
   wish.role = Role::reader;
   wish.site = place;
   wish.desk = Desk::reader;
+  wish.reports_contact = number_ % 2 == 0;
   client::SessionHandler handler;
   handler.attached = [this, &s](client::Session&, const Answer& answer) { attached(s, answer); };
   handler.event = [this, &s](client::Session&, const Event& event) { see(s, event); };

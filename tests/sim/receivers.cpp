@@ -1,5 +1,7 @@
 #include "tests/sim/receivers.hpp"
 
+#include "actors/core/delivery/jobs.hpp"
+
 namespace vigie::sim {
 
 Reception Receivers::receive(const DeliveryJob& job) {
@@ -19,6 +21,10 @@ Reception Receivers::receive(const DeliveryJob& job) {
     r.after = 10 * second + chance_.around(60 * second);
   } else if (roll < 20) {
     r.after += chance_.around(10 * second);
+  } else if (roll < 29) {
+    r.outcome = roll < 25   ? SendOutcome::refused
+                : roll < 28 ? SendOutcome::unanswered
+                            : SendOutcome::refused_after_commit;
   }
   return r;
 }
@@ -29,18 +35,16 @@ void Receivers::send(std::shared_ptr<const DeliveryJob> job,
   expected_.erase(key);
   in_hand_[key] = ++last_;
   const Reception r = receive(*job);
-  waiting_.emplace(last_, Waiting{std::move(job), std::move(done), r.outcome, r.silent});
-  answer_at(world_.now() + r.after, last_);
+  waiting_.emplace(last_, Waiting{std::move(job), std::move(done)});
+  try_after(0, last_, r);
 }
 
 void Receivers::withdraw(ExamId exam, ReportVersion version, std::uint8_t recipient) {
   for (auto& [number, w] : waiting_) {
     const DeliveryJob& job = *w.job;
     if (job.exam != exam || job.version != version || job.recipient != recipient) continue;
-    if (!w.silent) return;  // its answer is being waited for
-    w.outcome = SendOutcome::withdrawn;
-    answer_at(world_.now(), number);
-    return;
+    w.is_withdrawn = true;
+    if (!w.is_sent) end_unsent(number, SendOutcome::withdrawn);
   }
 }
 
@@ -75,26 +79,76 @@ void Receivers::look(const room::State& state, BootTime now) {
 void Receivers::calm() {
   calm_ = true;
   silent_ = false;
-  for (auto& [number, w] : waiting_) answer_at(world_.now() + chance_.around(2 * second), number);
+  for (auto& [number, w] : waiting_) step_after(chance_.around(2 * second), number);
 }
 
-void Receivers::answer_at(Time when, std::uint64_t number) {
-  ground_.later(when, [this, number] { answer(number); });
+void Receivers::try_after(Time pause, std::uint64_t number, Reception reception) {
+  if (reception.silent) pause += std::exchange(reception.after, 0);
+  Waiting& w = waiting_.at(number);
+  w.reception = reception;
+  w.is_sent = false;
+  pause > 0 ? step_after(pause, number) : check_and_transmit(number);
+}
+
+void Receivers::step_after(Time pause, std::uint64_t number) {
+  ground_.later(world_.now() + pause, [this, number, timer = ++waiting_.at(number).timer] {
+    const auto at = waiting_.find(number);
+    if (at == waiting_.end() || at->second.timer != timer) return;
+    at->second.is_sent ? answer(number) : check_and_transmit(number);
+  });
+}
+
+void Receivers::check_and_transmit(std::uint64_t number) {
+  const Time began = world_.now();
+  if (script_) return transmit(number, began);
+  const Waiting& w = waiting_.at(number);
+  lookup_(!w.job->is_sole_sender, [this, number, began, timer = w.timer](const room::State* state) {
+    const auto at = waiting_.find(number);
+    if (at == waiting_.end() || at->second.timer != timer) return;
+    if (!state) return step_after(second, number);
+    const DeliveryJob& job = *at->second.job;
+    const Exam* exam = state->exams().find(job.exam);
+    exam&& delivery::is_current(job, *exam) ? transmit(number, began)
+                                            : end_unsent(number, SendOutcome::outdated);
+  });
+}
+
+void Receivers::transmit(std::uint64_t number, Time cleared_at) {
+  Waiting& w = waiting_.at(number);
+  w.is_sent = true;
+  const SendOutcome outcome = w.reception.outcome;
+  if (outcome == SendOutcome::delivered || outcome == SendOutcome::unanswered)
+    watch_.arrived(*w.job, cleared_at);
+  w.reception.silent ? answer(number) : step_after(w.reception.after, number);
+}
+
+void Receivers::end_unsent(std::uint64_t number, SendOutcome outcome) {
+  Waiting& w = waiting_.at(number);
+  w.is_sent = true;
+  w.reception.outcome = outcome;
+  step_after(0, number);
 }
 
 void Receivers::answer(std::uint64_t number) {
-  const auto at = waiting_.find(number);
-  if (at == waiting_.end()) return;
-  const Waiting w = std::move(at->second);
-  waiting_.erase(at);
-  if (w.outcome == SendOutcome::delivered) {
+  const Waiting w = waiting_.at(number);
+  const SendOutcome outcome = w.reception.outcome;
+  if (is_last(outcome)) {
+    waiting_.erase(number);
+  } else if (w.is_withdrawn) {
+    end_unsent(number, SendOutcome::withdrawn);
+  } else {
+    const Reception again = !calm_ && chance_.percent(70) ? w.reception : receive(*w.job);
+    try_after(second + chance_.around(4 * second), number, again);
+  }
+  if (outcome == SendOutcome::delivered) {
     room_ == Room::local ? watch_.delivered_locally(door_, *w.job)
                          : watch_.delivered(door_, *w.job);
   }
-  if (w.outcome == SendOutcome::unknown_feed || w.outcome == SendOutcome::withdrawn) {
+  if (outcome == SendOutcome::unknown_feed || outcome == SendOutcome::withdrawn ||
+      outcome == SendOutcome::outdated) {
     std::erase_if(in_hand_, [number](const auto& held) { return held.second == number; });
   }
-  w.done(w.outcome, w.outcome == SendOutcome::delivered ? "AA" : "AR");
+  w.done(outcome, outcome == SendOutcome::delivered ? "AA" : "AR");
 }
 
 }  // namespace vigie::sim

@@ -28,6 +28,8 @@ class Receivers final : public ReportSender {
  public:
   using Script = std::function<Reception(const DeliveryJob&)>;
   enum class Room { shared, local };
+  /// Calls back with the node's state, after a read barrier if one is wanted; null if that failed.
+  using Lookup = std::function<void(bool needs_barrier, std::function<void(const room::State*)>)>;
   Receivers(SiteId door, Room room, Chance& chance, Watch& watch, World& world, Ground& ground)
       : door_(door), room_(room), chance_(chance), watch_(watch), world_(world), ground_(ground) {}
 
@@ -50,14 +52,17 @@ class Receivers final : public ReportSender {
   void calm();
   /// Not chance but `script` says what hospitals do; empty: chance.
   void follow(Script script) { script_ = std::move(script); }
+  /// Without a script, each try first checks that its message is current, as nodes/mllp does.
+  void check_with(Lookup lookup) { lookup_ = std::move(lookup); }
 
  private:
   using Key = std::tuple<ExamId, ReportVersion, std::uint8_t>;
   struct Waiting {
     std::shared_ptr<const DeliveryJob> job;
     std::function<void(SendOutcome, std::string)> done;
-    SendOutcome outcome = SendOutcome::delivered;
-    bool silent = false;
+    Reception reception = {};  ///< of the current try
+    bool is_sent = false, is_withdrawn = false;
+    std::uint64_t timer = 0;  ///< only the latest one counts
   };
   SiteId door_;
   Room room_;
@@ -73,8 +78,14 @@ class Receivers final : public ReportSender {
   std::map<Key, std::uint64_t> in_hand_;
   bool calm_ = false, silent_ = false;
   Script script_;
+  Lookup lookup_;
 
-  void answer_at(Time when, std::uint64_t number);
+  void try_after(Time pause, std::uint64_t number, Reception reception);
+  /// The job's next step: transmit() or, once it is sent, answer().
+  void step_after(Time pause, std::uint64_t number);
+  void check_and_transmit(std::uint64_t number);
+  void transmit(std::uint64_t number, Time cleared_at);
+  void end_unsent(std::uint64_t number, SendOutcome outcome);
   void answer(std::uint64_t number);
 };
 

@@ -93,6 +93,7 @@ Answer SafetyRules::apply(room::Room& room, FedTime at, const Proposal& proposal
   }
   if (room.level() != before || room.applied().value % entries_per_full_check == 0)
     check_all(state);
+  ledger_.check({state, proposal.command, answer, effects}, std::move(parents));
   note_if_held(state, proposal.command);
   count_refusal(state, answer);
   return answer;

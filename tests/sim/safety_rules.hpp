@@ -18,18 +18,26 @@
 #include "actors/core/room/room.hpp"
 #include "actors/host/host.hpp"
 #include "tests/sim/findings.hpp"
+#include "tests/sim/ledger_rules.hpp"
 
 namespace vigie::sim {
 
 // clang-format off
+#define VIGIE_SIM_EACH_KIND(X, what)                                                           \
+  X(report_##what) X(ending_##what) X(preliminary_##what) X(protocol_##what)                   \
+  X(not_cancelled_##what) X(chart_withdrawal_##what)
 #define VIGIE_SIM_SAFETY_CASES(X)                                                              \
   X(signature_waits) X(revision_waits) X(signature_reviewed) X(revision_reviewed)              \
   X(other_text_after_review) X(request_changed) X(withdrawn_with_task_only)                    \
   X(withdrawn_with_reading_only) X(withdrawn_and_replaced) X(blocking_reading_raised)          \
-  X(lowering_refused) X(local_review) X(local_withdrawal) X(local_blocking_reading)
+  X(lowering_refused) X(local_review) X(local_withdrawal) X(local_blocking_reading)            \
+  VIGIE_SIM_EACH_KIND(X, received) VIGIE_SIM_EACH_KIND(X, failed_over)                         \
+  VIGIE_SIM_EACH_KIND(X, refused) VIGIE_SIM_EACH_KIND(X, overdue) X(message_superseded)        \
+  X(retries_ended_by_person) X(filed_after_merge) X(filed_after_move)                          \
+  X(withdrawn_from_former_chart) X(patient_changed_after_closing)
 // clang-format on
 
-/// The situations in which these rules can fail, for the floors.
+/// The situations in which these rules and LedgerRules can fail, for the floors.
 enum class SafetyCase {
 #define X(name) name,
   VIGIE_SIM_SAFETY_CASES(X)
@@ -60,6 +68,7 @@ class SafetyRules {
   /// The texts that a room has held, by the id under which they were sent.
   const std::map<ReportId, std::string>& held_texts() const { return held_texts_; }
   const Counts& counts() const { return counts_; }
+  LedgerRules& ledger() { return ledger_; }
 
  private:
   using Texts = std::set<std::string>;
@@ -97,6 +106,7 @@ class SafetyRules {
   std::set<std::pair<ReportId, std::string>> versions_;  ///< checked where they first appeared
   std::map<ReportId, std::string> held_texts_;
   Counts counts_{};
+  LedgerRules ledger_{findings_, counts_};
 };
 
 }  // namespace vigie::sim

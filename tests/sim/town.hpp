@@ -65,6 +65,8 @@ struct Town {
   std::map<EstablishmentId, std::vector<ExamId>> questions{};
   /// Exams of which a reader wants more images, or that have no order to be made under.
   std::map<EstablishmentId, std::vector<ExamId>> more_images{};
+  /// Reported exams that have moved to another patient, for the duty head to review.
+  std::set<ExamId> moved{};
   /// Orders that are told on the phone, before or after they are sent.
   struct Call {
     Request request;
@@ -90,6 +92,8 @@ class Person : public Target {
   virtual bool doze(Time, Time) { return false; }
 };
 
+/// The centre records that the hospital's feed takes protocols, unless the room knows it.
+void ask_for_protocols(Centre& centre, EstablishmentId hospital);
 std::unique_ptr<Person> make_hospital(Town& town, std::uint32_t number, SiteId home);
 std::unique_ptr<Person> make_regulator(Town& town, std::uint32_t number, SiteId home);
 /// A requester or a technologist of a house; an assistant, a duty head, a regulator who organises,

@@ -49,6 +49,8 @@ class Watch {
   /// A report that the node owed when it started was not sent to its hospital.
   virtual void not_sent(SiteId, ExamId) {}
   virtual void delivered(SiteId door, const DeliveryJob& job) = 0;
+  /// From either room, before its acknowledgement. See LedgerRules::arrived().
+  virtual void arrived(const DeliveryJob&, Time /*cleared_at*/) {}
 };
 
 }  // namespace vigie::sim

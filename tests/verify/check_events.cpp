@@ -18,13 +18,14 @@ std::vector<std::string_view> makers_of(EventKind kind) {
     case EventKind::report_validated:
       return {"sign", "settle_late", "file_report"};
     case EventKind::report_late:
-      return {"sign", "file_report", "reopen", "link_order"};
+      return {"sign", "file_report", "reopen", "link_order", "amend_closed"};
     case EventKind::protocol_assigned:
       return {"accept", "submit"};
     case EventKind::delivery_acked:
       return {"delivery_result"};
     case EventKind::exam_delivered:  // at once where it is owed to nobody, or to its parent
-      return {"delivery_result", "sign", "settle_late", "revise_report", "file_report"};
+      return {"delivery_result", "sign",       "settle_late", "revise_report",
+              "file_report",     "close_task", "amend_closed"};
     case EventKind::report_revised:
       return {"revise_report", "file_report"};
     case EventKind::protocol_revised:

@@ -364,7 +364,8 @@ void Journals::remember(LogIndex index, const Command& command) {
     std::visit([&](const auto& report) { remember(index, Command{report}); }, filed->report);
     texts_.back().was_stored = true;
   } else if (const auto* result = std::get_if<DeliveryResult>(&command)) {
-    if (result->outcome == DeliveryOutcome::acked && result->version != preliminary_version) {
+    if (result->outcome == DeliveryOutcome::acked &&
+        delivery_kind(result->version) < DeliveryKind::preliminary) {
       acked_.push_back({index, result->exam, result->version});
     }
   } else if (const auto* settle = std::get_if<SettleLate>(&command)) {

@@ -4,61 +4,14 @@
 #include <cstdint>
 #include <limits>
 #include <set>
-#include <span>
 #include <string>
 #include <string_view>
 #include <utility>
 
 #include "messages/hl7/syntax/ack.hpp"
-#include "messages/hl7/terms/codes.hpp"
 
 namespace vigie::delivery {
 namespace {
-
-/// Whether a message that a hospital has rejected is worth retrying.
-enum class Rejection : std::uint8_t {
-  permanent,    ///< the message is at fault: the same bytes can never be taken
-  unexplained,  ///< AE, CE or CR without a known cause
-  deferred,     ///< AR without a known cause
-  temporary,    ///< the hospital's system is at fault: a locked record, an internal error
-};
-
-/// "Application record locked" and "Application internal error".
-constexpr std::string_view temporary_errors[] = {"206", "207"};
-/// Of syntax, unsupported messages, and unknown or duplicate keys.
-constexpr std::string_view permanent_errors[] = {"100", "101", "102", "103", "104", "200",
-                                                 "201", "202", "203", "204", "205"};
-
-/// Beginnings of words, as hl7::capitals() writes them.
-constexpr std::string_view temporary_words[] = {
-    "LOCK",      "DEADLOCK",   "VERROU",      "BLOQUE",     "BUSY",          "OCCUPE",
-    "IN USE",    "EN COURS",   "TIMEOUT",     "TIME OUT",   "TIMED OUT",     "TEMPORA",
-    "RETRY",     "TRY AGAIN",  "LATER",       "REESSAY",    "PLUS TARD",     "ULTERIEUREMENT",
-    "UNAVAILAB", "INDISPONIB", "MAINTENANCE", "INTERNAL E", "ERREUR INTERNE"};
-constexpr std::string_view permanent_words[] = {"INCONNU",   "UNKNOWN",    "INTROUVABLE",
-                                                "NOT FOUND", "INVALID",    "DUPLICATE",
-                                                "DOUBLON",   "UNSUPPORTED"};
-
-bool has_word_of(std::span<const std::string_view> beginnings, const std::string& words) {
-  return std::ranges::any_of(beginnings, [&](std::string_view beginning) {
-    return words.find(' ' + std::string(beginning)) != std::string::npos;
-  });
-}
-
-/// By the error code (HL7 table 0357), else by the words of the hospital's text.
-Rejection rejection_in(const hl7::AckReading& ack) {
-  // The hospital has taken this MSH-10, and could acknowledge a retry as a duplicate.
-  if (ack.has_positive_code()) return Rejection::permanent;
-  const std::string words = ' ' + hl7::capitals(ack.text);
-  const auto is_its_error = [&](std::string_view error) { return error == ack.error; };
-  if (std::ranges::any_of(temporary_errors, is_its_error) || has_word_of(temporary_words, words)) {
-    return Rejection::temporary;
-  }
-  if (ack.meaning == hl7::AckClass::retry_later) return Rejection::deferred;
-  const bool is_at_fault =
-      std::ranges::any_of(permanent_errors, is_its_error) || has_word_of(permanent_words, words);
-  return is_at_fault ? Rejection::permanent : Rejection::unexplained;
-}
 
 constexpr const char* silence = "no answer in time";
 
@@ -72,18 +25,9 @@ std::string detail_of(const hl7::AckReading& ack) {
   return ack.code + (ack.text.empty() ? "" : " " + ack.text);
 }
 
-int tries_max(Rejection rejection, const DeliveryTimeouts& patience) {
-  switch (rejection) {
-    case Rejection::permanent:
-      break;
-    case Rejection::unexplained:
-      return std::min(unexplained_max, patience.refusals_max);
-    case Rejection::deferred:
-      return patience.refusals_max;
-    case Rejection::temporary:
-      return patience.temporary_max;
-  }
-  return 1;
+/// "Try again": AR, or a locked record or an internal error (HL7 table 0357).
+bool asks_for_retry(const hl7::AckReading& ack) {
+  return ack.meaning == hl7::AckClass::retry_later || ack.error == "206" || ack.error == "207";
 }
 
 }  // namespace
@@ -103,7 +47,7 @@ DeliveryQueue::Place DeliveryQueue::find(std::string_view id) {
                       [&](const Report& r) { return r.id == id; });
 }
 
-void DeliveryQueue::add(std::string id, ExamId exam, BootTime now, Steps& out, bool is_notice) {
+void DeliveryQueue::add(std::string id, ExamId exam, BootTime now, Steps& out) {
   if (const Place known = find(id); known != reports_.end()) {
     known->is_withdrawn = false;
   } else {
@@ -111,7 +55,6 @@ void DeliveryQueue::add(std::string id, ExamId exam, BootTime now, Steps& out, b
     report.id = std::move(id);
     report.exam = exam;
     report.due = now;
-    report.is_notice = is_notice;
   }
   go_on(now, out);
 }
@@ -158,10 +101,12 @@ void DeliveryQueue::drop_withdrawn(Steps& out) {
   });
 }
 
-void DeliveryQueue::not_sent(std::string_view id, const std::string& why, BootTime now,
-                             Steps& out) {
+void DeliveryQueue::not_sent(std::string_view id, BootTime now, Steps& out) {
   const Place report = find(id);
-  if (report != reports_.end() && report->stage == Stage::sent) set_aside(*report, why, now, out);
+  if (report != reports_.end() && report->stage == Stage::sent) {
+    report->stage = Stage::waiting;
+    report->due = now + patience_.backoff_min;
+  }
   go_on(now, out);
 }
 
@@ -243,7 +188,7 @@ void DeliveryQueue::take_answer(Place report, const hl7::AckReading& ack, BootTi
       return;
     case hl7::AckClass::failed:
     case hl7::AckClass::retry_later:
-      if (is_late && rejection_in(ack) != Rejection::permanent) return;
+      if (is_late && !ack.has_positive_code()) return;
       take_rejection(report, ack, now, out);
       break;
     case hl7::AckClass::mismatch:
@@ -254,15 +199,12 @@ void DeliveryQueue::take_answer(Place report, const hl7::AckReading& ack, BootTi
 
 void DeliveryQueue::take_rejection(Place report, const hl7::AckReading& ack, BootTime now,
                                    Steps& out) {
-  const Rejection rejection = rejection_in(ack);
-  // An engine that has committed the message may commit a retry too, and drop it as a duplicate.
-  const bool is_lasting = report->stage == Stage::committed && rejection == Rejection::unexplained;
-  if (is_lasting || ++report->refusals >= tries_max(rejection, patience_)) {
+  // A hospital that has accepted this MSH-10 could acknowledge a retry as a duplicate.
+  if (ack.has_positive_code())
     return settle(report, SendOutcome::failed, answer_of(ack), detail_of(ack), out);
-  }
+  if (report->stage == Stage::committed && !asks_for_retry(ack))
+    return settle(report, SendOutcome::refused_after_commit, answer_of(ack), detail_of(ack), out);
   report->rejection = detail_of(ack);
-  // Some systems call every fault temporary: a correction must not wait behind it for a day.
-  if (report->is_notice || report->refusals >= patience_.refusals_max) report->gives_way = true;
   set_aside(*report, answer_of(ack), now, out);
 }
 
@@ -338,9 +280,9 @@ void DeliveryQueue::settle(Place report, SendOutcome outcome, std::string answer
 
 void DeliveryQueue::set_aside(Report& report, const std::string& why, BootTime now, Steps& out) {
   report.stage = Stage::waiting;
-  report.gives_way = report.gives_way || why == silence;
   report.due = report.trouble.again_at(now, patience_, patience_.backoff_max);
-  out.emplace_back(SetAside{report.id, why});
+  report.gives_way |= why == silence || report.trouble.times >= tries_before_fault;
+  out.emplace_back(SetAside{report.id, why, report.gives_way, report.rejection});
 }
 
 /// @param why Of what has no answer yet.

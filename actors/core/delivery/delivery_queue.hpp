@@ -7,8 +7,8 @@
 // Normally one report at a time waits for its acknowledgement. If that is slow, further reports
 // follow on the same connection, and each acknowledgement is matched by its message id. If the
 // hospital does not echo the id, each report gets its own connection. A rejected report is retried
-// later and blocks only later reports of the same exam, because a hospital that received a
-// correction first would keep the older text.
+// without limit, and delays no other exam. From level 11 on the room passes on one message of an
+// exam at a time; otherwise a later one waits here until the earlier has failed repeatedly.
 #pragma once
 
 #include <cstddef>
@@ -35,13 +35,10 @@ struct DeliveryTimeouts {
   Millis backoff_first_max;  ///< in the first while of trouble; to connect, always
   Millis backoff_max;        ///< later, of a report that is not taken
   Millis trouble_first;      ///< how long that while is
-  int refusals_max = 1;      ///< answers AR, then the delivery has failed
-  int temporary_max = 1;     ///< the same, of rejections that are known to be temporary
 };
 
-/// Tries of a message that is rejected without a known cause. They take 15 seconds, so that the
-/// failure is raised before the room hands the delivery to another centre.
-inline constexpr int unexplained_max = 5;
+/// Failed tries before the sender reports a fault, so that a briefly locked record opens no task.
+inline constexpr int tries_before_fault = 3;
 
 /// Reports on their way at once, unanswered or committed.
 inline constexpr std::ptrdiff_t on_its_way_max = 32;
@@ -63,6 +60,8 @@ struct Settle {
 struct SetAside {
   std::string id;
   std::string why;
+  bool is_fault = false;       ///< it has timed out, or has had tries_before_fault
+  std::string rejection = {};  ///< the last one, as Settle::detail; empty: there was none
 };
 /// To be told, once until it is reached again.
 struct Unreachable {
@@ -76,8 +75,7 @@ class DeliveryQueue {
   explicit DeliveryQueue(const DeliveryTimeouts& patience) : patience_(patience) {}
 
   /// @param id MSH-10. One that is there already is sent once.
-  /// @param is_notice Once rejected, it gives way to the next message of its exam.
-  void add(std::string id, ExamId exam, BootTime now, Steps& out, bool is_notice = false);
+  void add(std::string id, ExamId exam, BootTime now, Steps& out);
   /// @return false: it is unknown, or on its way. It is then not tried again.
   bool withdraw(std::string_view id);
 
@@ -86,7 +84,7 @@ class DeliveryQueue {
   /// @param ack Read without an expected id.
   void answered(const hl7::AckReading& ack, BootTime now, Steps& out);
   /// A Transmit was not carried out: the report is tried again later.
-  void not_sent(std::string_view id, const std::string& why, BootTime now, Steps& out);
+  void not_sent(std::string_view id, BootTime now, Steps& out);
   /// The connection is gone, or could not be made.
   void lost(std::string why, BootTime now, Steps& out);
   /// To be called at next_due().
@@ -108,8 +106,6 @@ class DeliveryQueue {
     BootTime due;  ///< when it may be sent, or must have been answered
     Stage stage = Stage::waiting;
     BootTime sent_at;
-    int refusals = 0;
-    bool is_notice = false;
     bool is_withdrawn = false;  ///< while it was on its way
     bool gives_way = false;     ///< the next of its exam does not wait for it
     std::string rejection;      ///< the hospital's last one; empty: there was none

@@ -3,6 +3,7 @@
 #include <set>
 #include <utility>
 
+#include "actors/core/delivery/jobs.hpp"
 #include "actors/core/delivery/report_versions.hpp"
 
 namespace vigie::delivery {
@@ -21,6 +22,31 @@ bool is_not_now(Errc code) {
 bool ends_deliveries(EventKind kind) {
   return kind == EventKind::exam_delivered || kind == EventKind::exam_closed ||
          kind == EventKind::exam_moved || kind == EventKind::exam_removed;
+}
+
+/// DeliveryOutcome::none: the room need not, or at its level cannot, record it.
+DeliveryOutcome to_record(SendOutcome outcome, const DeliveryJob& job, bool is_withdrawn) {
+  using enum DeliveryOutcome;
+  const auto if_news = [&](DeliveryFault fault, DeliveryOutcome news) {
+    return job.is_ordered_by_room && row_of(job).fault < fault ? news : none;
+  };
+  switch (outcome) {
+    case SendOutcome::delivered:
+      return acked;  // whichever centre owns the row by now
+    case SendOutcome::unwanted:
+      return unwanted;
+    case SendOutcome::unanswered:
+      return if_news(DeliveryFault::unanswered, unanswered);
+    case SendOutcome::refused:
+      return if_news(DeliveryFault::refused, refused);
+    case SendOutcome::refused_after_commit:
+      if (job.is_ordered_by_room) return refused_after_commit;
+      [[fallthrough]];
+    case SendOutcome::failed:
+      return is_withdrawn ? none : failed;
+    default:
+      return none;
+  }
 }
 
 }  // namespace
@@ -49,12 +75,13 @@ void Ledger::applied(const AppliedBatch& batch, Effects& out) {
 }
 
 Ledger::Issue Ledger::issue_of(const DeliveryJob& job) {
+  if (const Delivery row = row_of(job); row.issued) return {row.issued_at, row.issued};
   const Report* report = job.version == preliminary_version ? report_to_send(job) : nullptr;
   return {resend_asked_at(job.record), report ? report->index : LogIndex{}};
 }
 
 /// A resend starts afresh and in version order, whatever is acknowledged or backing off. Any later
-/// message of the exam replaces its preliminary report.
+/// message of the exam replaces its preliminary report and, if the room orders them, every other.
 void Ledger::forget_replaced(const DeliveryJob& job, Effects& out) {
   const DeliveryKey key = key_of(job);
   const auto is_replaced = [now = issue_of(job)](const Issue& issue) {
@@ -62,12 +89,18 @@ void Ledger::forget_replaced(const DeliveryJob& job, Effects& out) {
   };
   const auto done = acknowledged_.find(key);
   if (done != acknowledged_.end() && is_replaced(done->second.issue)) acknowledged_.erase(done);
-  for (const DeliveryKey one : {DeliveryKey{job.exam, preliminary_version, job.recipient}, key}) {
-    const auto known = entries_.find(one);
-    if (known == entries_.end()) continue;
-    if (one == key && !is_replaced(issue_of(*known->second.job))) continue;
-    take_away(one, known->second, out);
-    entries_.erase(known);
+  for (auto at = entries_.lower_bound({job.exam, {}, 0});
+       at != entries_.end() && at->first.exam == job.exam;) {
+    auto& [one, entry] = *at;
+    const bool is_earlier = one.recipient == key.recipient &&
+                            (job.is_ordered_by_room || one.version == preliminary_version);
+    const bool is_of_lower_level = job.is_ordered_by_room && !entry.job->is_ordered_by_room;
+    if (one == key ? is_of_lower_level || is_replaced(issue_of(*entry.job)) : is_earlier) {
+      take_away(one, entry, out);
+      at = entries_.erase(at);
+    } else {
+      ++at;
+    }
   }
 }
 
@@ -115,17 +148,16 @@ void Ledger::sent(DeliveryKey key, SendOutcome outcome, std::string detail, Effe
   if (at == entries_.end() || at->second.proposing) return;
   Entry& entry = at->second;
   if (job != nullptr && job != entry.job.get()) return;
-  const bool delivered = outcome == SendOutcome::delivered;
-  const bool failed = outcome == SendOutcome::failed && !entry.withdrawn;
-  if (delivered || failed ||
-      outcome == SendOutcome::unwanted) {  // delivered is a fact, whoever owns it by now
+  const DeliveryResult result{key.exam,          key.version,
+                              key.recipient,     to_record(outcome, *entry.job, entry.withdrawn),
+                              std::move(detail), entry.job->index};
+  const bool is_recorded = result.outcome != DeliveryOutcome::none;
+  if (!is_last(outcome)) {
+    if (is_recorded) out.emplace_back(Propose{key, result, false, false});
+  } else if (is_recorded) {
     entry.proposing = true;
-    const auto what = delivered ? DeliveryOutcome::acked
-                      : failed  ? DeliveryOutcome::failed
-                                : DeliveryOutcome::unwanted;
-    entry.result = {key.exam, key.version,       key.recipient,
-                    what,     std::move(detail), entry.job->index};
-    if (delivered) remember(key, entry);
+    entry.result = result;
+    if (outcome == SendOutcome::delivered) remember(key, entry);
     out.emplace_back(Propose{key, entry.result, false});
   } else if (outcome == SendOutcome::withdrawn && !entry.withdrawn) {
     out.emplace_back(Send{key, entry.job});  // it came back to us meanwhile

@@ -56,7 +56,8 @@ struct Withdraw {
 struct Propose {
   DeliveryKey key;
   DeliveryResult result;
-  bool later = false;  ///< an earlier try was answered "not now": wait a little first
+  bool later = false;        ///< an earlier try was answered "not now": wait a little first
+  bool needs_answer = true;  ///< false: the sender goes on, and reports again
 };
 using Effect = std::variant<Send, Withdraw, Propose>;
 using Effects = std::vector<Effect>;
@@ -71,7 +72,7 @@ class Ledger {
   /// What the batch makes owed here, what it takes away. A fresh batch is the whole truth; what is
   /// in hand and still owed goes on undisturbed.
   void applied(const AppliedBatch& batch, Effects& out);
-  /// The sender is done with `key`.
+  /// The sender has an outcome for `key`.
   /// @param job That of the Send. The outcome of one that a resend has replaced is ignored.
   void sent(DeliveryKey key, SendOutcome outcome, std::string detail, Effects& out,
             const DeliveryJob* job = nullptr);
@@ -89,7 +90,7 @@ class Ledger {
     bool proposing = false;
     DeliveryResult result;  ///< once proposing
   };
-  /// Rises when a key gets a new message: the last resend, and the preliminary report's index.
+  /// Rises when a key gets a new message.
   using Issue = std::pair<FedTime, LogIndex>;
   struct Acknowledged {
     DeliveryResult result;

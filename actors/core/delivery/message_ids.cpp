@@ -7,6 +7,7 @@
 #include <cstdint>
 #include <vector>
 
+#include "actors/core/delivery/jobs.hpp"
 #include "actors/core/delivery/ledger.hpp"
 #include "actors/core/delivery/report_versions.hpp"
 #include "messages/support/text.hpp"
@@ -29,11 +30,14 @@ std::string in_base32(std::uint64_t value, std::size_t digits) {
 std::string job_id(const DeliveryJob& job, FedTime resent) {
   const Exam& exam = job.record;
   const bool is_preliminary = job.version == preliminary_version;
-  const Report* report = report_to_send(job);
-  const FedTime written = report ? report->at : exam.state_since;
+  const Delivery row = row_of(job);
+  const Report* report = row.is_notice() ? nullptr : report_to_send(job);
+  const FedTime written = report ? report->at : row.is_notice() ? row.issued_at : exam.state_since;
   std::string what = "received@" + std::to_string(exam.received_at.value);
   if (job.has_dated_id) what += " written@" + std::to_string(written.value);
-  if (resent) what += " resent@" + std::to_string(resent.value);
+  if (row.is_notice()) what += " entry " + std::to_string(row.issued.value);
+  if (resent && !row.is_notice()) what += " resent@" + std::to_string(resent.value);
+  if (row.id_count > 0) what += " id " + std::to_string(row.id_count);
   if (report && is_provisional(exam)) what += " preliminary";
   if (report && is_preliminary) what += " entry " + std::to_string(report->index.value);
   std::string hash = message_id(job.exam_number, job.version, job.feed, what);
@@ -47,7 +51,7 @@ std::vector<FedTime> possible_resends(const Exam& exam, const Delivery& delivery
   std::vector<FedTime> times{FedTime{}};
   for (const Note& note : exam.notes) {
     if (note.event != static_cast<std::uint8_t>(EventKind::resend_asked)) continue;
-    if (note.at <= delivery.since) times.clear();
+    if (note.at <= (delivery.issued ? delivery.issued_at : delivery.since)) times.clear();
     times.push_back(note.at);
   }
   return times;
@@ -86,9 +90,10 @@ const Delivery* delivery_sent_as(std::string_view id, const Exam& exam,
   job.exam_number = exam_number(directory, exam.id);
   job.has_dated_id = job.has_exam_in_id = true;
   for (const Delivery& delivery : exam.deliveries) {
-    if (!hospital || delivery.recipient >= hospital->recipients.size()) continue;
+    if (!hospital) break;
+    job.recipient = delivery.recipient;
     job.version = delivery.version;
-    job.feed = hospital->recipients[delivery.recipient];
+    job.feed = feed_of(delivery, *hospital);
     for (const FedTime resent : possible_resends(exam, delivery)) {
       if (job_id(job, resent) == id) return &delivery;
     }

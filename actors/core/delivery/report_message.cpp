@@ -1,10 +1,11 @@
 #include "actors/core/delivery/report_message.hpp"
 
 #include <algorithm>
-#include <array>
+#include <optional>
 #include <utility>
 #include <vector>
 
+#include "actors/core/delivery/jobs.hpp"
 #include "actors/core/delivery/ledger.hpp"
 #include "actors/core/delivery/report_versions.hpp"
 #include "messages/hl7/payload/sealed.hpp"
@@ -12,6 +13,8 @@
 #include "messages/hl7/reports/report.hpp"
 #include "messages/hl7/syntax/message.hpp"
 #include "messages/hl7/terms/codes.hpp"
+#include "messages/types/node/document_notes.hpp"
+#include "messages/types/node/ledger_rows.hpp"
 
 namespace vigie::delivery {
 namespace {
@@ -100,15 +103,12 @@ hl7::Clinician clinician(std::string_view name, std::string_view rpps) {
           std::string(name.substr(0, begin - 1))};
 }
 
-hl7::Clinician clinician(const Directory* directory, PersonId id) {
-  const Person* person = directory ? directory->person(id) : nullptr;
-  return person ? clinician(person->name, person->rpps) : hl7::Clinician{};
-}
-
 /// In words, with its code: "TDM crâne sans injection (CRANE v2)".
-std::string protocol_text(const Directory* directory, const std::string& code) {
-  const Protocol* known = directory ? directory->protocol(code) : nullptr;
-  return known && !known->name.empty() ? known->name + " (" + code + ")" : code;
+std::string protocol_text(const DeliveryJob& job) {
+  const Exam& exam = job.record;
+  return (job.protocol_name.empty() ? exam.protocol
+                                    : job.protocol_name + " (" + exam.protocol + ")") +
+         (exam.instructions.empty() ? "" : "\nConsignes : " + exam.instructions);
 }
 
 /// The exam's payload, with the room's order number if no written order has given it one.
@@ -153,80 +153,103 @@ void set_ending_reason(const Exam& exam, hl7::ReportContent& content) {
   }
 }
 
-void fill_notice(const Exam& exam, const Directory* directory, hl7::ReportContent& content) {
-  content.reader = clinician(directory, exam.regulator);
-  switch (content.event) {
-    case hl7::ReportEvent::refused:
-      set_ending_reason(exam, content);
-      break;
-    case hl7::ReportEvent::cannot_cancel:
-      content.reason = is_final(exam.state) ? "Examen déjà interprété"
-                                            : "Acquisition commencée : l'examen sera interprété";
-      break;
-    case hl7::ReportEvent::cancelled:
-      content.reason = exam.reason;
-      break;
-    case hl7::ReportEvent::accepted:
-      content.protocol = protocol_text(directory, exam.protocol);
-      if (!exam.instructions.empty()) content.protocol += "\nConsignes : " + exam.instructions;
-      break;
-    case hl7::ReportEvent::preliminary:
-      for (const Report& r : exam.reports) {
-        if (r.kind != ReportKind::preliminary) continue;
-        content.text = text_of(r);
-        content.critical = r.critical;
-        content.reader = clinician(directory, r.author);
-      }
-      break;
-    case hl7::ReportEvent::validated:
-    case hl7::ReportEvent::corrected:
-    case hl7::ReportEvent::addendum:
-    case hl7::ReportEvent::withdrawn:
-      break;
+struct IssuedDocument {
+  const Report* report;
+  std::string stamp;  ///< see hl7::ReportDocument
+};
+/// The CDA documents of one set, by version number. A document never changes, so a report that is
+/// sent again with another patient or number has a new one.
+struct DocumentSet {
+  std::string series;
+  std::vector<IssuedDocument> issued = {};
+
+  auto newest_of(const Report* report) {
+    return std::ranges::find(issued.rbegin(), issued.rend(), report, &IssuedDocument::report);
   }
-}
+  /// @return The reports in force at `until`: the newest whole text and its addenda.
+  std::vector<const Report*> add_signed(const Exam& exam, std::optional<FedTime> until) {
+    std::vector<const Report*> in_force;
+    for (const Report& report : exam.reports) {
+      if (!is_version(report.kind) || (until && report.at > *until)) continue;
+      const bool is_dated = exam.dated_from && report.version >= exam.dated_from;
+      if (newest_of(&report) == issued.rend())
+        issued.push_back({&report, is_dated ? " signed@" + std::to_string(report.at.value) : ""});
+      if (report.kind != ReportKind::addendum) in_force.clear();
+      if (report.kind != ReportKind::withdrawal) in_force.push_back(&report);
+    }
+    return in_force;
+  }
+  void resend(const Exam& exam, const Note& note) {
+    const std::string stamp = " resent@" + std::to_string(note.at.value);
+    if (note.text == moved_document_note) {
+      series += stamp;
+      return issued.clear();
+    }
+    for (const Report* report : add_signed(exam, note.at)) {
+      if (note.text == reissued_document_note) {
+        newest_of(report)->stamp += stamp;
+      } else {
+        issued.push_back({report, note.text == replaced_document_note ? stamp : ""});
+      }
+    }
+  }
+};
 
-std::string_view name_of(hl7::ReportEvent event) {
-  constexpr std::array<std::string_view, 9> names = {"accepted",      "refused",     "cancelled",
-                                                     "cannot_cancel", "preliminary", "validated",
-                                                     "corrected",     "addendum",    "withdrawn"};
-  return names[static_cast<std::size_t>(event)];
-}
-
-/// The document that goes with a report version: which it is, and which it takes the place of.
-hl7::ReportDocument document_of(const DeliveryJob& job, const Report& report) {
+/// A former chart has the documents of the time when the exam left it.
+DocumentSet documents_of(const DeliveryJob& job) {
   const Exam& exam = job.record;
-  hl7::ReportDocument out;
-  out.series = document_series(job);
-  out.version = document_version(exam, report);
-  const auto earlier = before(exam, report);
-  const bool follows_withdrawal = !earlier.empty() &&
-                                  earlier.back()->kind == ReportKind::withdrawal &&
-                                  document_version(exam, *earlier.back()) == out.version - 1;
-  if (!follows_withdrawal) out.replaces = out.version - 1;
-  out.hospital = exam.request.establishment;
-  out.modality = exam.request.modality;
-  out.accessions = exam.request.accessions;
-  out.region = exam.request.region;
-  out.dose = exam.dose;
-  out.hospital_name = job.hospital.name;
-  out.hospital_finess = job.hospital.number;
-  return out;
+  const std::size_t chart = row_of(job).chart;
+  const bool is_former = chart > 0 && chart <= exam.former_charts.size();
+  DocumentSet set{document_series(job)};
+  for (const Note& note : exam.notes) {
+    if (is_former && note.at >= exam.former_charts[chart - 1].until) continue;
+    if (note.event == static_cast<std::uint8_t>(EventKind::order_updated)) set.resend(exam, note);
+  }
+  set.add_signed(exam, {});
+  return set;
 }
 
-/// Version 0: CR if the hospital asked for the cancellation, else OC.
-Result<Outgoing> ending_message(const DeliveryJob& job, const TimeScale& dates,
-                                const hl7::Feed& feed, const LocalClock& clock) {
+/// The version number of the document that the job's chart holds before that of `report`; 0: none.
+/// A withdrawal also deletes a document of which only the acknowledgement may be missing.
+int held_document(const DeliveryJob& job, DocumentSet& set, const Report& report) {
+  const Delivery own = row_of(job);
+  const bool withdraws = own.issued && report.kind == ReportKind::withdrawal;
+  int unconfirmed = 0;
+  for (auto at = set.newest_of(&report) + 1; at != set.issued.rend(); ++at) {
+    const Delivery* row = find_row(job.record, at->report->version, job.recipient);
+    const bool is_missing =
+        !row || row->state == DeliveryState::failed ||
+        (!withdraws && row->chart != own.chart && is_in_wrong_chart(job.record, *row));
+    const bool is_text = at->report->kind != ReportKind::withdrawal;
+    const int number = is_text ? static_cast<int>(set.issued.rend() - at) : unconfirmed;
+    if (!own.issued || !is_missing || at != set.newest_of(at->report)) return number;
+    if (withdraws && unconfirmed == 0) unconfirmed = number;
+  }
+  return unconfirmed;
+}
+
+/// A message without a report: OK, UC, or for an ending CR if the hospital asked for it, else OC.
+Result<Outgoing> order_message(const DeliveryJob& job, const hl7::Feed& feed,
+                               const LocalClock& clock) {
   const Exam& exam = job.record;
-  const bool was_asked = exam.state == ExamState::cancelled && exam.cancel_asked_at;
   hl7::ReportContent content;
-  content.event = was_asked ? hl7::ReportEvent::cancelled : hl7::ReportEvent::refused;
   content.message_id = message_id(job);
   content.exam_number = job.exam_number;
-  content.sent_at = clock.at(dates.utc(exam.state_since));
-  content.exam_time = exam_time(exam, dates, clock);
+  content.sent_at = clock.at(job.dates.utc(job.version ? row_of(job).issued_at : exam.state_since));
+  content.exam_time = exam_time(exam, job.dates, clock);
   content.reader = clinician(job.author, job.author_rpps);
-  set_ending_reason(exam, content);
+  if (job.version == protocol_message) {
+    content.event = hl7::ReportEvent::accepted;
+    content.protocol = protocol_text(job);
+  } else if (job.version == not_cancelled_message) {
+    content.event = hl7::ReportEvent::cannot_cancel;
+    content.reason = is_final(exam.state) ? "Examen déjà interprété"
+                                          : "Acquisition commencée : l'examen sera interprété";
+  } else {
+    const bool was_asked = exam.state == ExamState::cancelled && exam.cancel_asked_at;
+    content.event = was_asked ? hl7::ReportEvent::cancelled : hl7::ReportEvent::refused;
+    set_ending_reason(exam, content);
+  }
   return build(exam, std::move(content), feed);
 }
 
@@ -245,16 +268,36 @@ std::string document_series(const DeliveryJob& job) {
                     kind + ", received@" + std::to_string(job.record.received_at.value));
 }
 
+hl7::ReportDocument document_of(const DeliveryJob& job, const Report& report) {
+  const Exam& exam = job.record;
+  DocumentSet set = documents_of(job);
+  hl7::ReportDocument out;
+  out.series = set.series;
+  out.version = static_cast<int>(set.issued.rend() - set.newest_of(&report));
+  out.stamp = set.newest_of(&report)->stamp;
+  out.replaces = held_document(job, set, report);
+  if (out.replaces > 0) out.replaced_stamp = set.issued.begin()[out.replaces - 1].stamp;
+  out.hospital = exam.request.establishment;
+  out.modality = exam.request.modality;
+  out.accessions = exam.request.accessions;
+  out.region = exam.request.region;
+  out.dose = exam.dose;
+  out.hospital_name = job.hospital.name;
+  out.hospital_finess = job.hospital.number;
+  return out;
+}
+
 bool needs_pdf(const DeliveryJob& job, const hl7::Feed& feed) {
-  return feed.cda_pdf && version_of(job.record, job.version) != nullptr &&
+  return feed.cda_pdf && job.version != preliminary_version && report_to_send(job) != nullptr &&
          hl7::can_have_document(hl7::unsealed(job.record.request.sealed));
 }
 
 Result<Outgoing> report_message(const DeliveryJob& job, const hl7::Feed& feed,
                                 const LocalClock& clock, std::string pdf) {
   const TimeScale& dates = job.dates;
-  if (!job.version && is_ended_unread(job.record.state)) {
-    return ending_message(job, dates, feed, clock);
+  if (job.version == protocol_message || job.version == not_cancelled_message ||
+      (!job.version && is_ended_unread(job.record.state))) {
+    return order_message(job, feed, clock);
   }
   const Report* report = report_to_send(job);
   if (report == nullptr) {
@@ -276,33 +319,6 @@ Result<Outgoing> report_message(const DeliveryJob& job, const hl7::Feed& feed,
     if (is_provisional(job.record)) make_provisional(job.record, *report, content);
   }
   return build(job.record, std::move(content), feed, history_of(job.record, *report, feed));
-}
-
-Result<Outgoing> notice_message(const Exam& exam, std::string_view exam_number,
-                                hl7::ReportEvent event, UtcTime at, const TimeScale& dates,
-                                const hl7::Feed& feed, const LocalClock& clock,
-                                const Directory* directory) {
-  hl7::ReportContent content;
-  content.event = event;
-  std::int64_t became = exam.state_since.value;  // the same after the clock is corrected
-  hl7::ReportHistory history;
-  for (const Report& report : exam.reports) {  // a second preliminary report is another message
-    const bool is_it =
-        event == hl7::ReportEvent::preliminary && report.kind == ReportKind::preliminary;
-    if (!is_it) continue;
-    became = std::max(became, report.at.value);
-    history = history_of(exam, report, feed);
-  }
-  std::string what = std::string(name_of(event)) + "@" + std::to_string(became);
-  if (event == hl7::ReportEvent::accepted && exam.protocol_version > 1) {
-    what += " protocol " + std::to_string(exam.protocol_version);  // a revision keeps the state
-  }
-  content.message_id = message_id(exam_number, {}, feed.name, what);
-  content.exam_number = exam_number;
-  content.sent_at = clock.at(at);
-  content.exam_time = exam_time(exam, dates, clock);
-  fill_notice(exam, directory, content);
-  return build(exam, std::move(content), feed, history);
 }
 
 }  // namespace vigie::delivery

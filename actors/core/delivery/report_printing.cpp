@@ -128,13 +128,14 @@ std::string modality_words(Modality modality) {
 class Printer {
  public:
   Printer(const DeliveryJob& job, const Report& report, const hl7::Sealed& sealed,
-          const Directory& directory, const LocalClock& clock)
+          const Directory& directory, const LocalClock& clock, std::string document_id)
       : job_(job),
         exam_(job.record),
         report_(report),
         sealed_(sealed),
         directory_(directory),
-        clock_(clock) {}
+        clock_(clock),
+        document_id_(std::move(document_id)) {}
 
   PrintedReport print(const PrintedStatus& status) && {
     add(Printed::metadata, hl7::timestamp(signed_at(report_)), "Compte rendu " + job_.exam_number);
@@ -348,11 +349,7 @@ class Printer {
   }
 
   void details() {
-    const std::string id =
-        job_.feed.empty() || !report_.version
-            ? ""
-            : hl7::document_id(document_series(job_), document_version(exam_, report_));
-    auto all = hl7::exam_details(sealed_, exam_.request.modality, exam_.dose, id);
+    auto all = hl7::exam_details(sealed_, exam_.request.modality, exam_.dose, document_id_);
     if (!exam_.request.studies.empty()) {
       all.push_back({"Étude DICOM", join_filled(exam_.request.studies, "\n")});
     }
@@ -368,22 +365,28 @@ class Printer {
   const hl7::Sealed& sealed_;
   const Directory& directory_;
   const LocalClock& clock_;
+  std::string document_id_;
   PrintedReport out_;
 };
 
 }  // namespace
 
 Result<PrintedReport> printed_report(const DeliveryJob& job, const Directory& directory,
-                                     const LocalClock& clock, PrintedAs copy) {
+                                     const LocalClock& clock, PrintedAs copy,
+                                     std::string document_id) {
   const Exam& exam = job.record;
-  const Report* report = report_to_print(exam, job.version);
+  const Report* report = delivery_kind(job.version) == DeliveryKind::chart_withdrawal
+                             ? report_to_send(job)
+                             : report_to_print(exam, job.version);
   if (report == nullptr) {
     return Error{Errc::not_found, "no report version " + std::to_string(job.version.value)};
   }
   const auto sealed = exam.request.sealed.empty() ? Result<hl7::Sealed>(hl7::Sealed{})
                                                   : hl7::unseal(exam.request.sealed);
   if (!sealed) return sealed.error();
-  return Printer(job, *report, *sealed, directory, clock)
+  if (document_id.empty() && !job.feed.empty() && report->version)
+    document_id = hl7::document_id(document_of(job, *report));
+  return Printer(job, *report, *sealed, directory, clock, std::move(document_id))
       .print(copy == PrintedAs::current_copy ? status_now(exam, *report)
                                              : status_as_signed(exam, *report));
 }

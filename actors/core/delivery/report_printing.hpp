@@ -17,8 +17,10 @@ enum class PrintedAs {
 
 /// @param job Version 0 is the preliminary report. Without a feed, the viewer link has no document
 ///   id. `author` names the signer if the directory does not.
+/// @param document_id Empty: it is derived from the job.
 /// @errors Errc::not_found: the exam has no such version. Errc::malformed: its payload is damaged.
 Result<PrintedReport> printed_report(const DeliveryJob& job, const Directory& directory,
-                                     const LocalClock& clock, PrintedAs copy);
+                                     const LocalClock& clock, PrintedAs copy,
+                                     std::string document_id = {});
 
 }  // namespace vigie::delivery

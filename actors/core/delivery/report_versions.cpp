@@ -8,7 +8,6 @@
 #include "messages/hl7/payload/sealed.hpp"
 #include "messages/hl7/reports/read_back.hpp"
 #include "messages/hl7/text/charset.hpp"
-#include "messages/types/event.hpp"
 #include "messages/types/exam_number.hpp"
 #include "messages/types/node/identities.hpp"
 
@@ -33,6 +32,9 @@ Report as_next_version(const Exam& exam, const FileReport& stored) {
         report.critical = written.critical;
       },
       stored.report);
+  if (revised && report.kind == ReportKind::correction && !revised->drops_critical &&
+      report.critical.empty())
+    report.critical = critical_before(exam, report);
   return report;
 }
 
@@ -60,6 +62,8 @@ const Report* version_of(const Exam& exam, ReportVersion version) {
 }
 
 const Report* report_to_send(const DeliveryJob& job) {
+  if (delivery_kind(job.version) == DeliveryKind::chart_withdrawal)
+    return version_of(job.record, newest_version(job.record));
   return job.version == preliminary_version ? preliminary_of(job.record)
                                             : version_of(job.record, job.version);
 }
@@ -71,23 +75,6 @@ const Report* report_to_print(const Exam& exam, ReportVersion version) {
     if (report.kind == ReportKind::preliminary) newest = &report;
   }
   return newest;
-}
-
-int document_version(const Exam& exam, const Report& report) {
-  int version = report.version.value;
-  for (const Note& note : exam.notes) {
-    if (note.event != static_cast<std::uint8_t>(EventKind::order_updated)) continue;
-    // The room resent the newest whole text and its addenda.
-    int first = 0, last = 0;
-    for (const Report& r : exam.reports) {
-      if (!is_version(r.kind) || r.at > note.at) continue;
-      last = r.version.value;
-      if (r.kind != ReportKind::addendum)
-        first = r.kind == ReportKind::withdrawal ? last + 1 : last;
-    }
-    if (report.version.value >= first) version += last - first + 1;
-  }
-  return version;
 }
 
 std::vector<const Report*> before(const Exam& exam, const Report& report) {

@@ -25,10 +25,6 @@ const Report* report_to_send(const DeliveryJob& job);
 /// Version 0 is the newest preliminary report.
 const Report* report_to_print(const Exam& exam, ReportVersion version);
 
-/// The version of `report`'s CDA document. A filed document never changes, so one that is sent
-/// again with another patient or number is the next version, and later reports count on from it.
-int document_version(const Exam& exam, const Report& report);
-
 /// The versions before `report`, the oldest first.
 std::vector<const Report*> before(const Exam& exam, const Report& report);
 
@@ -61,6 +57,7 @@ inline constexpr std::string_view provisional_explanation =
 
 /// One job for each of the hospital's recipients and each of `stored` that is about `exam`, in that
 /// order. The reports are on this node's disk, and not in the shared room (rule 0).
+/// @param stored From views::admitted_reports().
 /// @param exam As the shared copy has it.
 std::vector<std::shared_ptr<const DeliveryJob>> stored_report_jobs(
     Exam exam, const std::vector<FileReport>& stored, const Directory& directory,

@@ -1,6 +1,7 @@
 #include "actors/core/kpi/activity.hpp"
 
 #include <algorithm>
+#include "actors/core/room/reader_sessions.hpp"
 
 namespace vigie::kpi {
 namespace {
@@ -16,7 +17,9 @@ Activity activity_of(const room::State& state) {
     if (!session.live || session.role != Role::reader) continue;
     const Exam* exam = session.exam ? state.exams().find(session.exam) : nullptr;
     ReaderCounts& readers = activity.readers[session.site];
-    ++(exam ? readers.busy : session.mode == ReaderMode::free ? readers.free : readers.paused);
+    ++(exam                                             ? readers.busy
+       : room::listed_mode(session) == ReaderMode::free ? readers.free
+                                                        : readers.paused);
     if (!exam || !is_in_hand(exam->state) || exam->parent) continue;
     CurrentReads& reads = activity.reads[{exam->origin_site, session.site}];
     ++reads.count;

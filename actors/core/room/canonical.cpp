@@ -270,14 +270,48 @@ void fields(F&& f, HeldTail<T> tail) {
   for (auto& text : tail.exam.held_texts) f(text.revision);
 }
 
+template <Is<Exam> T>
+struct LedgerTail {
+  T& exam;
+
+  bool is_empty() const {
+    return exam.former_charts.empty() && !exam.dated_from && !exam.open_by &&
+           std::ranges::none_of(exam.deliveries, [](const auto& row) {
+             return row.issued || row.fault != DeliveryFault::none;
+           });
+  }
+};
+template <class F, class T>
+void fields(F&& f, LedgerTail<T> tail) {
+  f(tail.exam.former_charts, tail.exam.dated_from, tail.exam.open_by);
+  for (auto& x : tail.exam.deliveries)
+    f(x.issued, x.issued_at, x.chart, x.fault, x.is_escalated, x.id_count, x.feed);
+}
+
+template <Is<Exam> T>
+struct PriorsTail {
+  T& exam;
+
+  bool is_empty() const {
+    return std::ranges::all_of(exam.imaging.priors, [](const Prior& p) { return p.doubt.empty(); });
+  }
+};
+template <class F, class T>
+void fields(F&& f, PriorsTail<T> tail) {
+  for (auto& prior : tail.exam.imaging.priors) f(prior.doubt);
+}
+
 template <class F, Is<Exam> T>
 void fields_and_tails(F& f, T& x) {
   fields(f, x);
   Level9Tail<T> level_9{x};
   RevisionsTail<T> revisions{x};
   HeldTail<T> held{x};
+  LedgerTail<T> ledger{x};
+  PriorsTail<T> priors{x};
   // Append a new member here.
-  f.tails(level_9, x.local, x.stops, revisions, x.unlinked_studies, held);
+  f.tails(level_9, x.local, x.stops, revisions, x.unlinked_studies, held, ledger,
+          x.possible_findings, priors);
 }
 
 }  // namespace

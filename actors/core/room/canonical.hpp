@@ -21,6 +21,7 @@
 #include "messages/types/command.hpp"
 #include "messages/types/directory.hpp"
 #include "messages/types/exam.hpp"
+#include "messages/types/link.hpp"
 #include "messages/types/node/time_scale.hpp"
 
 namespace vigie::room {
@@ -56,6 +57,10 @@ void fields(F&& f, T& x) {
 template <class F, Is<Delivery> T>
 void fields(F&& f, T& x) {
   f(x.version, x.recipient, x.owner, x.state, x.since, x.detail);
+}
+template <class F, Is<FormerChart> T>
+void fields(F&& f, T& x) {
+  f(x.patient, x.sealed, x.until, x.has_report, x.is_other_person);
 }
 template <class F, Is<TimelineItem> T>
 void fields(F&& f, T& x) {
@@ -97,6 +102,10 @@ void fields(F&& f, T& x) {
 template <class F, Is<Finding> T>
 void fields(F&& f, T& x) {
   f(x.engine, x.version, x.code, x.raised, x.at);
+}
+template <class F, Is<PossibleFinding> T>
+void fields(F&& f, T& x) {
+  f(x.finding, x.finding.verdict, x.finding.subject, x.finding.value, x.source, x.is_same_patient);
 }
 template <class F, Is<Study> T>
 void fields(F&& f, T& x) {
@@ -367,6 +376,7 @@ class Writer {
 /// The highest number of each enumeration in a record: what lies beyond is not read, since it would
 /// find its way into indexes. Sets of bits and codes are any number.
 constexpr MemoKind last_of(MemoKind) { return MemoKind::unlinked_studies; }
+constexpr LinkFault last_of(LinkFault) { return LinkFault::silent; }
 constexpr PartyKind last_of(PartyKind) { return PartyKind::centre; }
 constexpr Modality last_of(Modality) { return Modality::other; }
 constexpr Region last_of(Region) { return Region::whole_body; }
@@ -383,6 +393,7 @@ constexpr Verdict last_of(Verdict) { return Verdict::unknown; }
 constexpr StudyState last_of(StudyState) { return StudyState::gone; }
 constexpr Filter last_of(Filter) { return Filter::shift_end; }
 constexpr Purpose last_of(Purpose) { return Purpose::replacement; }
+constexpr DeliveryFault last_of(DeliveryFault) { return DeliveryFault::refused; }
 constexpr DeliveryState last_of(DeliveryState) { return DeliveryState::failed; }
 constexpr Regulation last_of(Regulation) { return Regulation::none; }
 constexpr PostKind last_of(PostKind) { return PostKind::home; }

@@ -40,6 +40,7 @@ Refusal check(const Attempt& ctx, const AcceptOffer& command);
 Refusal check(const Attempt& ctx, const AckChange& command);
 Refusal check(const Attempt& ctx, const AckCritical& command);
 Refusal check(const Attempt& ctx, const AckProtocol& command);
+Refusal check(const Attempt& ctx, const AckReport& command);
 Refusal check(const Attempt& ctx, const AcquisitionComplete& command);
 Refusal check(const Attempt& ctx, const AcquisitionStarted& command);
 Refusal check(const Attempt& ctx, const AnswerCancel& command);

@@ -48,7 +48,7 @@ Event& record_leaving(Context& ctx, Exam& exam, EventKind kind, ExamState after,
 
 Event& set_mode(Context& ctx, Session& session, ReaderMode mode, std::string text) {
   session.mode = mode;
-  session.missed_offer = false;
+  session.missed_offer = session.is_set_away = false;
   Event& event = announce(ctx, EventKind::reader_changed, std::move(text));
   event.session = session.id;
   event.mode = session.mode;

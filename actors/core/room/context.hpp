@@ -35,6 +35,7 @@ struct Effects {
   std::vector<ArchivedExam> archive;
   std::vector<ShorterLease> shorter_leases;
   bool directory_changed = false;
+  std::vector<SessionId> readers = {};  ///< whose reader_state() may have changed; with repeats
 };
 
 struct Context {
@@ -148,10 +149,6 @@ SessionId responsible_reader(const State& state, const Exam& exam);
 /// In a reader's hands, or set aside by him.
 inline bool is_being_read(const Exam& exam) {
   return is_in_hand(exam.state) || exam.state == ExamState::suspended;
-}
-
-inline bool has_begun(const Exam& exam) {
-  return stage_of(exam) > ExamState::protocolled || exam.first_image_at;
 }
 
 /// Moves `exam` on: state, since when, reminders.
@@ -315,9 +312,9 @@ void mark_entry_for_erasure(const Context& ctx);
 void owe_deliveries(Context& ctx, Exam& exam, ReportVersion version);
 /// Queues the notice that `exam` was refused or cancelled for each recipient of its hospital.
 void owe_ending_notice(Context& ctx, Exam& exam);
-/// Makes `version` pending for one recipient, behind what that recipient still has to receive.
-void owe_delivery(Context& ctx, Exam& exam, const Establishment& hospital, std::uint8_t recipient,
-                  ReportVersion version);
+/// Makes a message pending, behind what its recipient still has to receive.
+/// @param wanted Gives its version, recipient, chart and feed. Not an element of the exam's ledger.
+void owe_delivery(Context& ctx, Exam& exam, const Establishment& hospital, const Delivery& wanted);
 /// Names the next reachable door for what `exam` owes since `before` or earlier; with `owner`, only
 /// for what is its to deliver.
 void rename_owners(Context& ctx, Exam& exam, FedTime before, SiteId owner = {});

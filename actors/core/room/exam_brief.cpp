@@ -4,6 +4,8 @@
 
 #include "actors/core/room/state.hpp"
 #include "messages/types/assignment_events.hpp"
+#include "messages/types/node/ledger_rows.hpp"
+#include "messages/types/node/sealed_marks.hpp"
 
 namespace vigie::room {
 namespace {
@@ -28,11 +30,15 @@ ExamState shown_state(const Exam& exam) {
 
 ExamBrief brief_of(const Exam& exam) {
   const auto is_unacknowledged = [](const Delivery& d) { return d.state != DeliveryState::acked; };
+  const auto is_pending_result = [](const Delivery& d) {
+    return d.state == DeliveryState::pending && is_awaited(d);
+  };
   return {.id = exam.id,
           .received_at = exam.received_at,
           .deadline = exam.deadline,
           .hospital = exam.request.establishment,
           .order_hash = order_number_hash(exam.request.key.number),
+          .birth_hash = order_number_hash(birth_date_part(exam.request.sealed)),
           .state = shown_state(exam),
           .urgency = exam.urgency,
           .modality = exam.request.modality,
@@ -45,7 +51,9 @@ ExamBrief brief_of(const Exam& exam) {
           .has_had_reader = has_had_reader(exam),
           .has_reminder = exam.reminders > 0,
           .is_undelivered = std::ranges::any_of(exam.deliveries, is_unacknowledged),
+          .has_pending_result = std::ranges::any_of(exam.deliveries, is_pending_result),
           .has_delivery = !exam.deliveries.empty(),
+          .has_patient_key = static_cast<bool>(exam.request.patient_key),
           .has_parent = exam.parent != ExamId{},
           .has_message = !exam.messages.empty(),
           .has_unacked_change = has(exam.flags, ExamFlag::unacked_change),

@@ -18,6 +18,7 @@ struct ExamBrief {
   FedTime deadline;
   EstablishmentId hospital;
   std::uint32_t order_hash = 0;       ///< order_number_hash(): other numbers may have the same
+  std::uint32_t birth_hash = 0;       ///< likewise, of birth_date_part()
   ExamState state = ExamState::none;  ///< shown_state()
   Urgency urgency = Urgency::p2;
   Modality modality = Modality::unknown;
@@ -30,7 +31,9 @@ struct ExamBrief {
   bool has_had_reader : 1 = false;  ///< it was offered, reserved or reported on at some time
   bool has_reminder : 1 = false;    ///< in its present state
   bool is_undelivered : 1 = false;  ///< a delivery is pending or has failed
+  bool has_pending_result : 1 = false;
   bool has_delivery : 1 = false;
+  bool has_patient_key : 1 = false;
   bool has_parent : 1 = false;
   bool has_message : 1 = false;
   bool has_unacked_change : 1 = false;

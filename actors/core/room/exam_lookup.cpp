@@ -1,9 +1,11 @@
 #include "actors/core/room/exam_lookup.hpp"
 
 #include <algorithm>
+#include <set>
 
 #include "actors/core/room/context.hpp"
 #include "actors/core/room/patient_keys.hpp"
+#include "messages/types/node/sealed_marks.hpp"
 
 namespace vigie::room {
 namespace {
@@ -38,14 +40,35 @@ std::vector<Exam> everybodys(const State& state, const OrderKey& key) {
   return found;
 }
 
+/// Searches the exams with former numbers, or with `everybodys` all: that decodes each one.
 std::vector<Exam> renumbered(const State& state, const ExamQuery& query) {
   std::vector<Exam> found;
-  for (const ExamId id : state.renumbered()) {
+  std::set<ExamId> all;
+  if (query.everybodys && levels::compares_identities(state.scalars().level))
+    state.briefs().each([&](const ExamBrief& brief) {
+      const Establishment* hospital = state.directory().establishment(brief.hospital);
+      if (hospital && hospital->legal_entity == query.ref.key.legal_entity) all.insert(brief.id);
+    });
+  for (const ExamId id : all.empty() ? state.renumbered() : all) {
     const Exam& exam = *state.exams().find(id);
     const bool matches = exam.request.key.legal_entity == query.ref.key.legal_entity &&
                          exam.request.sealed.find(query.sealed_has) != std::string::npos;
     if (matches) found.push_back(told(state, exam));
   }
+  return found;
+}
+
+std::vector<Exam> born_on(const State& state, const ExamQuery& query) {
+  constexpr std::size_t found_max = 256;
+  std::vector<Exam> found;
+  const std::uint32_t hash = order_number_hash(query.sealed_has);
+  state.briefs().each([&](const ExamBrief& brief) {
+    if (brief.birth_hash != hash || (brief.has_patient_key && !query.everybodys)) return;
+    if (found.size() == found_max) return;
+    const Exam& exam = *state.exams().find(brief.id);
+    if (exam.request.key.legal_entity == query.ref.key.legal_entity)
+      found.push_back(told(state, exam));
+  });
   return found;
 }
 
@@ -55,7 +78,10 @@ std::vector<std::vector<Exam>> look_up(const State& state, const std::vector<Exa
   std::vector<std::vector<Exam>> found;
   for (const ExamQuery& query : queries) {
     std::vector<Exam>& list = found.emplace_back();
-    if (!query.sealed_has.empty()) {
+    if (query.sealed_has.starts_with(birth_date_mark) &&
+        levels::finds_by_birth_date(state.scalars().level)) {
+      list = born_on(state, query);
+    } else if (!query.sealed_has.empty()) {
       list = renumbered(state, query);
     } else if (query.everybodys) {
       list = everybodys(state, query.ref.key);

@@ -1,12 +1,24 @@
 // Answers the MLLP listener's exam lookups (ExamLookup) from the room's state.
 #pragma once
 
+#include <string>
 #include <vector>
 
 #include "actors/core/room/state.hpp"
 #include "messages/types/node/exam_lookup.hpp"
 
 namespace vigie::room {
+
+/// What a node has found in its archive, without erased exams.
+struct ClosedExams {
+  struct One {
+    Exam exam;  ///< with the public form of its patient key
+    std::string record;
+    LogIndex archived_at;
+  };
+  std::vector<One> found = {};
+  bool is_complete = true;  ///< false: a record or the search index could not be read
+};
 
 /// The exams that each query means, as ExamLookup says it. The rule of Batch repeats these lookups,
 /// so a change to what they find needs a new level.

@@ -2,26 +2,45 @@
 #pragma once
 
 #include "actors/core/room/context.hpp"
+#include "messages/types/node/document_notes.hpp"
 
 namespace vigie::room {
 
 // delivery.cpp
 /// Makes the newest preliminary report pending. The exam's next message replaces it.
 void owe_preliminary(Context& ctx, Exam& exam);
-/// A centre has had its time to send it: passes it on, and opens the tasks once it is overdue.
-void preliminary_waits(Context& ctx, Exam& exam);
+/// A centre has had its time to send a notice or preliminary report: names the next centre, and
+/// opens the tasks once that report is overdue.
+void message_waits(Context& ctx, Exam& exam);
 /// On reaching level 10: gives each pending delivery a detail, which keeps its MSH-10 in the older
 /// form. The hospital may have that message already, and must recognise a retry.
 void keep_message_ids(Context& ctx);
+/// Flags the exam, and opens the tasks of a result that does not arrive.
+void report_undelivered(Context& ctx, Exam& exam, const std::string& detail);
+
+// delivery_results.cpp
+/// Lets no message that the hospital does not accept delay one that replaces it.
+void drop_superseded(Context& ctx, Exam& exam);
+/// A person has closed a task: ends the retries of the refused messages that it was about.
+void stop_refused(Context& ctx, Exam& exam, TaskKind closed);
 
 // resend.cpp
 /// The hospital has acknowledged the signed report, with the birth date that a CDA document needs.
 bool is_document_filed(const Exam& exam);
 /// The patient or a number became known or was corrected: the report, if any, is sent again.
 /// @param was_filed is_document_filed() before that change.
-void resend_for_filing(Context& ctx, Exam& exam, bool was_filed);
+void resend_for_filing(Context& ctx, Exam& exam, bool was_filed,
+                       const char* reason = "patient ou numéros de la demande mis à jour");
+/// Sends the current report, withdrawal or ending again, because an outdated message followed it.
+void repeat_result(Context& ctx, Exam& exam);
 /// A task has closed: carries out a resend that waited for a decision about the patient.
 void resume_resend(Context& ctx, Exam& exam);
+
+// reopen.cpp
+/// Brings the command's exam back into the room, however long ago it closed.
+Result<void> reopen_for_patient(Context& ctx, const AmendClosed& command);
+/// How long a delivered exam stays in the room.
+Millis closing_delay(const Exam& exam, const Rules& rules);
 
 // written_orders.cpp
 /// How long after its delivery a phoned exam gets the task order_awaited.

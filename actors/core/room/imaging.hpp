@@ -6,10 +6,11 @@
 #include <vector>
 
 #include "actors/core/room/context.hpp"
+#include "messages/identity/identity.hpp"
 
 namespace vigie::room {
 
-// study_patient.cpp: the only code of the room that reads an identity out of a patient payload.
+// study_patient.cpp: whose a study is.
 
 /// Empty: the payload names none.
 std::string_view patient_number_in(std::string_view sealed);
@@ -17,9 +18,21 @@ std::string_view patient_number_in(std::string_view sealed);
 bool lists_patient_number(std::string_view sealed, std::string_view number);
 /// True if both payloads have a whole birth date, and it is the same.
 bool is_same_birth_date(std::string_view one, std::string_view other);
-/// True if the study's patient number is one of the exam's, and the birth dates do not differ. A
-/// number that is not the exam's main one counts only with the same birth date. Names never decide.
+/// The rule below level 11: the study's patient number is one of the exam's, and the birth dates do
+/// not differ. A number that is not the exam's main one counts only with the same birth date.
 bool is_patient_of(std::string_view exam_sealed, std::string_view study_sealed);
+/// Of two payloads of one hospital, by the rule of the room's level.
+/// @param shares_order They have the same accession number, order number or UID.
+identity::Match match_of(const State& state, std::string_view exam_sealed, std::string_view sealed,
+                         bool shares_order = false);
+/// A prior without a hospital is at most possibly the patient's.
+identity::Match match_of_prior(const State& state, const Exam& exam, std::string_view sealed);
+/// False once the order has moved to another patient. A corrected birth date is not such a move.
+bool keeps_patient_of(const State& state, const Exam& exam, const Study& linked);
+/// See unknown_hospital_line.
+bool lacks_hospital(const State& state, std::string_view sealed);
+/// Of two versions of an order. Their patient keys differ after a merge too, or may be missing.
+bool are_two_patients(const State& state, const Request& one, const Request& other);
 
 // study_fit.cpp
 
@@ -116,8 +129,18 @@ void add_prior(std::vector<Prior>& priors, Prior prior);
 
 // findings.cpp
 
-/// Adds a waiting AI result to the exams that it matches, if there are any now.
-void place_result(Context& ctx, Unmatched result);
+/// True if the result has one of the exam's accession, placer or filler numbers, or study UIDs.
+bool names_exam(const Study& result, const Exam& exam);
+/// Matches the AI results that wait against an exam that has changed.
+void match_results(Context& ctx, const Exam& exam);
+/// Updates the hospital's incident for results without an exam.
+void list_stray_results(Context& ctx, EstablishmentId hospital);
+/// After a report was added: opens ai_result if its author may not have seen a result.
+void review_results(Context& ctx, Exam& exam);
+/// Before the reports of a local exam are joined: adds its results.
+void join_results(Context& ctx, Exam& exam, const Exam& local);
+/// As owner_of(), but ai_result passes to the reader with the first report.
+Role task_owner(const Exam& exam, TaskKind kind);
 /// Before a study is linked to a further exam: gives that exam the results that have arrived.
 void share_results(Context& ctx, const Exam& exam, const std::string& uid);
 

@@ -43,8 +43,7 @@ void check_studies(Check& check, const Exam& e) {
                    e.messages.size() <= limits::messages_count,
                "I19 an exam's studies, priors and messages are bounded", e);
   for (const Study& study : imaging.studies) {
-    const bool is_theirs = study.second.empty() &&
-                           lists_patient_number(e.request.sealed, patient_number_in(study.sealed));
+    const bool is_theirs = study.second.empty() && keeps_patient_of(state, e, study);
     check.expect(study.linked_by || is_theirs, "I23 only a regulator links a study in doubt", e);
     check.expect(std::ranges::count(imaging.rejected, study.uid) == 0,
                  "I23 a rejected study is not linked", e);
@@ -157,7 +156,7 @@ std::vector<std::string> violations(const Room& room) {
                               std::to_string(id.value));
       }
     }
-    if (s.missed_offer && s.mode != ReaderMode::away) {
+    if ((s.missed_offer || s.is_set_away) && s.mode != ReaderMode::away) {
       check.found.push_back("T13 only a paused reader has a missed offer, session=" +
                             std::to_string(id.value));
     }

@@ -241,7 +241,7 @@ constexpr bool opens_stalled_task(Level level) { return level >= Level{10}; }
 /// A login that takes over a session does not supersede itself when its Attach is repeated.
 constexpr bool repeats_take_over(Level level) { return level >= Level{10}; }
 
-// Level 11 also knows `record_dose` (unknown_before()).
+// Level 11 also knows the commands from `record_dose` on (unknown_before()).
 
 /// The room refuses what only the screens withheld before (T47), and a hospital's system that
 /// reports such a scan opens a task.
@@ -256,5 +256,19 @@ constexpr bool marks_every_encoding(Level level) { return level >= Level{11}; }
 constexpr bool follows_parent(Level level) { return level >= Level{11}; }
 /// A withdrawn report has a new reading or the task new_report until it is replaced (T27).
 constexpr bool insists_on_replacement(Level level) { return level >= Level{11}; }
+/// A reader's mode and its cause outlast the lease, and an absent reader does not block a post
+/// (T50).
+constexpr bool keeps_reader_mode(Level level) { return level >= Level{11}; }
+
+/// Every message to a hospital is a row of the ledger. A feed gets an exam's rows one at a time,
+/// and a refused one stays pending (T51). A withdrawal reaches every chart that has the report
+/// (T52).
+constexpr bool delivers_every_message(Level level) { return level >= Level{11}; }
+/// A report that no feed receives must be opened by its hospital, or phoned (T53).
+constexpr bool awaits_opening(Level level) { return level >= Level{11}; }
+/// A lookup can find exams by their patient's birth date.
+constexpr bool finds_by_birth_date(Level level) { return level >= Level{11}; }
+/// identity::compare() decides whose a study, a prior or an AI result is.
+constexpr bool compares_identities(Level level) { return level >= Level{11}; }
 
 }  // namespace vigie::room::levels

@@ -14,6 +14,11 @@ bool is_stranded(const State& state, const Exam& exam);
 /// person has closed stays closed in between.
 void update_phone_task(Context& ctx, const Exam& exam);
 
+/// `site` is stopped on purpose: its loss strands no exam for the time that a restart takes.
+void plan_stop(Context& ctx, SiteId site);
+/// Forgets the planned stops whose time is over, and that of `back`.
+void end_planned_stops(Context& ctx, SiteId back = {});
+
 /// After each entry: keeps Scalars::contacts up to date.
 void follow_contacts(Context& ctx);
 /// `site` rejoins or is removed. Unless it was in service all along, each of its hospitals gets a

@@ -49,6 +49,7 @@ struct Session {
   Bits128 answers_hash;     ///< chain over every answer remembered: stands for them in digests
   std::vector<Remembered> answers;  ///< ring of limits::answers_remembered, by request number
   bool missed_offer = false;        ///< the reader is away because an offer expired; level 10
+  bool is_set_away = false;         ///< by the duty head or the site lead; level 11
 };
 template <class F, Is<Session> T>
 void scalar_fields(F&& f, T& x) {
@@ -60,7 +61,7 @@ template <class F, Is<Session> T>
 void fields(F&& f, T& x) {
   scalar_fields(f, x);
   f(x.answers);
-  f.tails(x.missed_offer);
+  f.tails(x.missed_offer, x.is_set_away);
 }
 /// What a session adds to the digest: its answers count through their chained hash.
 struct SessionInDigest {
@@ -69,7 +70,7 @@ struct SessionInDigest {
 template <class F, Is<SessionInDigest> T>
 void fields(F&& f, T& x) {
   scalar_fields(f, x.session);
-  f.tails(x.session.missed_offer);
+  f.tails(x.session.missed_offer, x.session.is_set_away);
 }
 inline SessionInDigest record_in_digest(const Session& x) { return {x}; }
 
@@ -211,6 +212,23 @@ void fields(F&& f, T& x) {
   f(x.patient);
 }
 
+struct StoredLink {
+  SiteId site;
+  LinkRecord record;
+};
+template <class F, Is<LinkDirection> T>
+void fields(F&& f, T& x) {
+  f(x.message_at, x.certificate_ends, x.fault, x.failing_since, x.is_down);
+}
+template <class F, Is<StoredLink> T>
+void fields(F&& f, T& x) {
+  f(x.site, x.record.feed, x.record.hospitals, x.record.takes_protocols, x.record.inbound,
+    x.record.outbound);
+}
+inline Bits128 link_key(std::string_view feed, SiteId site) {
+  return {hash_of(feed).low, site.value};
+}
+
 /// Empty until a local room is founded, or an exam of one is imported.
 struct LocalScalars {
   std::uint64_t room = 0;  ///< 0: this is the shared room
@@ -223,6 +241,17 @@ struct LocalScalars {
 template <class F, Is<LocalScalars> T>
 void fields(F&& f, T& x) {
   f(x.room, x.site, x.sequences, x.removed);
+}
+
+/// Until then, the loss of this centre opens no task.
+struct PlannedStop {
+  SiteId site;
+  FedTime until;
+  bool operator==(const PlannedStop&) const = default;
+};
+template <class F, Is<PlannedStop> T>
+void fields(F&& f, T& x) {
+  f(x.site, x.until);
 }
 
 /// Bounds the time in which a centre may have accepted work that the shared room does not have.
@@ -273,9 +302,10 @@ struct Scalars {
   UtcTime roster_seen;               ///< until when the roster's turns were followed (O21)
   LocalScalars local;
   FedTime cut_ended_at;  ///< when a centre last came back, or handed an exam over; level 10
-  std::vector<ClockStep> clock_steps;   ///< in the order of the corrections; level 10
-  std::vector<CentreContact> contacts;  ///< level 10
-  std::vector<ResendTask> resends;      ///< at most one for a hospital and a centre; level 10
+  std::vector<ClockStep> clock_steps;      ///< in the order of the corrections; level 10
+  std::vector<CentreContact> contacts;     ///< level 10
+  std::vector<ResendTask> resends;         ///< at most one for a hospital and a centre; level 10
+  std::vector<PlannedStop> planned_stops;  ///< the oldest first; level 11
 };
 template <class F, Is<ClockStep> T>
 void fields(F&& f, T& x) {
@@ -290,7 +320,7 @@ void fields(F&& f, T& x) {
   f(x.index, x.at, x.utc_offset, x.level, x.doors, x.unreachable, x.archive_hash, x.archived,
     x.submitted, x.reopened, x.members, x.duty, x.site_work, x.guard_counts, x.engine_counts,
     x.overflowing, x.roster_seen);
-  f.tails(x.local, x.cut_ended_at, x.clock_steps, x.contacts, x.resends);
+  f.tails(x.local, x.cut_ended_at, x.clock_steps, x.contacts, x.resends, x.planned_stops);
 }
 
 /// Digest's and index's name of an order key.

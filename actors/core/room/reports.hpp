@@ -31,6 +31,8 @@ void hold_text(Exam& exam, Report text);
 
 // rules/reports.cpp
 Report make_report(const Context& ctx, ReportId id, const Epoch& epoch, const std::string& text);
+/// That of the newest whole text, or of an addendum to it; empty: none.
+std::string critical_mark(const Exam& exam);
 /// That person has signed a version of the exam's report.
 bool is_author(const Exam& exam, PersonId person);
 
@@ -40,6 +42,11 @@ ReportVersion next_version(const Exam& exam);
 bool is_withdrawn(const Exam& exam);
 inline bool awaits_replacement(const Attempt& ctx, const Exam& exam) {
   return levels::insists_on_replacement(ctx.level()) && is_withdrawn(exam);
+}
+/// The owner of this task gives the hospital the result (T53).
+constexpr bool is_result_call(TaskKind kind) {
+  return kind == TaskKind::call_hospital || kind == TaskKind::critical_result ||
+         kind == TaskKind::phone_preliminary;
 }
 /// T16: `report` is the exam's first version. Frees the reader who had it, and gives them the next.
 void validate(Context& ctx, Exam& exam, Report report);

@@ -74,6 +74,21 @@ Answer obey(Context&, const UnknownCommand& command) {
   return refuse(Errc::unknown_command, Why::command_number, {std::to_string(command.number)});
 }
 
+/// From the edited records and not from events, so that no rule can forget to notify a reader.
+void note_edited_readers(const State& state, Effects& out) {
+  for (const SessionId id : state.sessions().edited()) {
+    const Session* session = state.sessions().find(id);
+    if (session && session->role == Role::reader) out.readers.push_back(id);
+  }
+  for (const ExamId id : state.exams().edited()) {
+    const Exam* exam = state.exams().find(id);
+    const Exam* parent = exam && exam->parent ? state.exams().find(exam->parent) : nullptr;
+    for (const Exam* one : {exam, parent}) {
+      if (one && one->reader_session && is_open(*one)) out.readers.push_back(one->reader_session);
+    }
+  }
+}
+
 void remember(Session& session, std::uint64_t content_hash, const Answer& answer, Level level) {
   session.last_request = answer.request;
   Remembered kept{answer.request, content_hash, answer};
@@ -339,6 +354,7 @@ Answer Room::apply(LogIndex index, FedTime at, const Proposal& proposal, Effects
   fire_deadlines(ctx, watch_roster(ctx));
   fire_unmatched(ctx);
   expire_memos(ctx);
+  end_planned_stops(ctx);
   review_stale_exams(ctx, before);
   // What the last entry left of it, followed when its time has come.
   if (scalars.duty.lost_since) follow_duty(ctx);
@@ -354,9 +370,11 @@ Answer Room::apply(LogIndex index, FedTime at, const Proposal& proposal, Effects
   if (!answer.index) answer.index = index;
   count_archived(out, archived_before);
   state_.prune_orders(scalars.at);
+  note_edited_readers(state_, out);
   state_.settle();
   if (watch_overflow(ctx)) {
     give_waiting(ctx);
+    note_edited_readers(state_, out);
     state_.settle();
   }
   return answer;
@@ -384,7 +402,9 @@ FedTime Room::next_due() const {
   const auto earlier = [](FedTime a, FedTime b) { return !a || (b && b < a) ? b : a; };
   const auto& unmatched = state_.unmatched_due();
   const FedTime study = unmatched.empty() ? FedTime{} : unmatched.begin()->first;
-  return earlier(earlier(exam, duty_due(state_)), earlier(roster_due(state_), study));
+  const auto& stops = state_.scalars().planned_stops;
+  const FedTime other = earlier(study, stops.empty() ? FedTime{} : stops.front().until);
+  return earlier(earlier(exam, duty_due(state_)), earlier(roster_due(state_), other));
 }
 
 }  // namespace vigie::room

@@ -15,6 +15,7 @@
 // two counts at the end of the PrivacyBlock, and their records after the unmatched ones.
 //
 // Format 11 is written while the room holds memos. It adds their count and records in the same way.
+// Format 12 does so for link records.
 #include <algorithm>
 #include <array>
 #include <utility>
@@ -27,8 +28,8 @@ namespace {
 
 constexpr std::uint32_t magic = 0x45494756;  // "VGIE"
 constexpr std::uint32_t format = 7, privacy_format = 8, unmatched_format = 9, imports_format = 10,
-                        memos_format = 11;
-constexpr int table_count = 9;
+                        memos_format = 11, links_format = 12;
+constexpr int table_count = 10;
 static_assert(table_count == State::Tables::count,
               "a new table needs a format that has its count, and a section in the loader");
 /// The sections of a SnapshotLoader after the head, the scalars and the directory.
@@ -51,7 +52,8 @@ struct PrivacyBlock {
   std::uint64_t accounts = 0;
   std::uint64_t unmatched = 0;                ///< written from format 9 on
   std::uint64_t imports = 0, objections = 0;  ///< written from format 10 on
-  std::uint64_t memos = 0;                    ///< written in format 11
+  std::uint64_t memos = 0;                    ///< written from format 11 on
+  std::uint64_t links = 0;                    ///< written in format 12
   bool operator==(const PrivacyBlock&) const = default;
 };
 template <class F, Is<PrivacyBlock> T>
@@ -60,10 +62,11 @@ void fields(F&& f, T& x) {
 }
 
 bool has_known_format(const Head& head) {
-  return head.format_number >= format && head.format_number <= memos_format;
+  return head.format_number >= format && head.format_number <= links_format;
 }
 
 std::uint32_t format_for(const PrivacyBlock& privacy) {
+  if (privacy.links > 0) return links_format;
   if (privacy.memos > 0) return memos_format;
   if (privacy.imports > 0 || privacy.objections > 0) return imports_format;
   if (privacy.unmatched > 0) return unmatched_format;
@@ -76,6 +79,7 @@ std::string privacy_bytes(const PrivacyBlock& privacy) {
   if (format_for(privacy) >= unmatched_format) writer.put(privacy.unmatched);
   if (format_for(privacy) >= imports_format) writer(privacy.imports, privacy.objections);
   if (format_for(privacy) >= memos_format) writer.put(privacy.memos);
+  if (format_for(privacy) >= links_format) writer.put(privacy.links);
   return std::string(writer.bytes());
 }
 
@@ -85,6 +89,7 @@ bool read_privacy(std::string_view block, std::uint32_t format_number, PrivacyBl
   if (format_number >= unmatched_format) reader.get(privacy.unmatched);
   if (format_number >= imports_format) reader(privacy.imports, privacy.objections);
   if (format_number >= memos_format) reader.get(privacy.memos);
+  if (format_number >= links_format) reader.get(privacy.links);
   return reader.ok() && reader.at_end() && format_for(privacy) == format_number;
 }
 
@@ -131,7 +136,7 @@ void Room::begin_snapshot() {
   const PrivacyBlock privacy{state_.forgotten(),       state_.patient_secret(),
                              state_.accounts().size(), state_.unmatched().size(),
                              state_.imports().size(),  state_.objections().size(),
-                             state_.memos().size()};
+                             state_.memos().size(),    state_.links().size()};
   head.format_number = format_for(privacy);
   Writer writer(photograph_->head);
   writer.put(canonical_bytes(head));
@@ -216,6 +221,7 @@ Result<void> SnapshotLoader::take_privacy(std::string_view block) {
   counts_[6] = privacy.imports;
   counts_[7] = privacy.objections;
   counts_[8] = privacy.memos;
+  counts_[9] = privacy.links;
   return {};
 }
 
@@ -325,6 +331,13 @@ Result<void> SnapshotLoader::take_block(std::string_view block, const Bits128& h
       if (!from_canonical(block, memo) || state.memos().contains(memo.key)) return corrupt("memo");
       state.load_memo(std::move(memo), block, hash);
       --counts_[8];
+      break;
+    }
+    case 12: {
+      StoredLink link;
+      if (!from_canonical(block, link)) return corrupt("link record");
+      state.put_link(std::move(link));
+      --counts_[9];
       break;
     }
     case seal_section:

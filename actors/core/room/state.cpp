@@ -6,6 +6,7 @@
 #include "actors/core/room/savepoint.hpp"
 #include "messages/types/exam_number.hpp"
 #include "messages/types/limits.hpp"
+#include "messages/types/node/ledger_rows.hpp"
 #include "messages/types/node/report_timeline.hpp"
 #include "messages/types/node/sealed_marks.hpp"
 
@@ -31,6 +32,7 @@ Millis oldest(const State::ByAge& by_age, Urgency urgency, FedTime now) {
 }
 
 FedTime owed_since(const Exam& exam, const Delivery& delivery) {
+  if (delivery.is_notice()) return delivery.issued_at;
   const Report* preliminary =
       delivery.version == preliminary_version ? preliminary_of(exam) : nullptr;
   if (preliminary) return preliminary->at;
@@ -46,7 +48,7 @@ Millis oldest_owed(const State& state, SiteId owner, FedTime now) {
     if (owner && site != owner) continue;
     const Exam& exam = *state.exams().find(id);
     for (const Delivery& d : exam.deliveries) {
-      const bool is_owed = d.state == DeliveryState::pending && d.owner == site;
+      const bool is_owed = d.state == DeliveryState::pending && d.owner == site && is_awaited(d);
       if (is_owed) oldest = std::max(oldest, now - owed_since(exam, d));
     }
   }

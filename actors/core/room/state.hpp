@@ -52,8 +52,9 @@ class State {
     Table<ExamId, ImportRecord> imports;
     Table<PatientKey, Objection> objections;
     Table<MemoKey, Memo> memos{decoded_memos_max};
+    Table<Bits128, StoredLink> links;
 
-    static constexpr int count = 9;
+    static constexpr int count = 10;
     /// Digests and snapshots go through this, and the binding does not compile if it lacks a table.
     template <Is<Tables> T, class Visit>
     static void each(T& tables, Visit visit) {
@@ -61,8 +62,8 @@ class State {
         static_assert(sizeof...(all) == count);
         (visit(all), ...);
       };
-      auto& [a, b, c, d, e, f, g, h, i] = tables;
-      visit_all(a, b, c, d, e, f, g, h, i);
+      auto& [a, b, c, d, e, f, g, h, i, j] = tables;
+      visit_all(a, b, c, d, e, f, g, h, i, j);
     }
   };
 
@@ -91,6 +92,8 @@ class State {
   const MemoIndex& memo_index() const { return memo_index_; }
   std::vector<const Memo*> memos_of(EstablishmentId hospital, MemoKind kind) const;
   std::vector<const Memo*> memos_of(MemoKind kind) const;
+  /// By link_key(). Empty below level 11.
+  const Table<Bits128, StoredLink>& links() const { return tables_.links; }
   /// The id of this local room; 0: this is the shared room.
   std::uint64_t local_room() const { return scalars_.local.room; }
   /// The exam that an id means here: for a local exam that was joined to a shared one, that exam.
@@ -143,6 +146,8 @@ class State {
   void erase_memo(MemoKey key);
   /// Of a snapshot. @param hash Of its `bytes` there.
   void load_memo(Memo memo, std::string_view bytes, const Bits128& hash);
+  /// Inserts or replaces the record, or erases it if it has no hospitals.
+  void put_link(StoredLink link);
   /// Cost: linear in its lists.
   void set_forgotten(Forgotten forgotten);
   void set_patient_secret(const Bits128& secret) { patient_secret_ = secret; }

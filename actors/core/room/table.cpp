@@ -334,5 +334,6 @@ template class Table<Bits128, Unmatched>;
 template class Table<ExamId, ImportRecord>;
 template class Table<PatientKey, Objection>;
 template class Table<MemoKey, Memo>;
+template class Table<Bits128, StoredLink>;
 
 }  // namespace vigie::room

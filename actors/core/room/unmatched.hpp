@@ -30,7 +30,7 @@ struct Unmatched {
   Bits128 key;  ///< study_key(), or the hash of a result or of a shared offer
   EstablishmentId hospital;
   UnmatchedStatus status = UnmatchedStatus::unrequested;
-  Study study = {};      ///< of a result: its UID, accession number and patient
+  Study study = {};      ///< of a result: its numbers and patient; `changed` from level 11 on
   Finding finding = {};  ///< of a result
   ExamId exam = {};
   FedTime since = {};  ///< when it got this status
@@ -61,8 +61,14 @@ inline constexpr Millis unrequested_alert_after = 2_min;
 inline constexpr Millis unmatched_study_retention = 72_h;
 inline constexpr Millis unmatched_result_retention = 24_h;
 
+/// True for a result that needs a person, and that no exam shows.
+constexpr bool is_stray_result(const Unmatched& record) {
+  return record.status == UnmatchedStatus::result && record.study.changed && !record.exam &&
+         record.finding.verdict != Verdict::negative;
+}
 constexpr bool awaits_alert(const Unmatched& record) {
-  return record.status == UnmatchedStatus::unrequested && !record.is_alerted;
+  return (record.status == UnmatchedStatus::unrequested || is_stray_result(record)) &&
+         !record.is_alerted;
 }
 /// True while it is a regulator's task on `exam`.
 constexpr bool is_candidate(const Unmatched& record) {

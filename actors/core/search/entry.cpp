@@ -8,6 +8,7 @@
 #include "actors/core/search/words.hpp"
 #include "messages/hl7/orders/order.hpp"
 #include "messages/hl7/payload/sealed.hpp"
+#include "messages/hl7/syntax/message.hpp"
 #include "messages/support/text.hpp"
 #include "messages/types/event.hpp"
 
@@ -26,7 +27,7 @@ Term number_term(char field, std::string_view number) {
   return term_of(field, support::upper_case(support::trim(number, " ")));
 }
 
-Patient patient_of(const hl7::Sealed& sealed) {
+Patient indexed_patient(const hl7::Sealed& sealed) {
   const hl7::Identity& who = sealed.identity;
   Patient patient{
       who.birth_name, who.usual_name, who.given, who.birth_date.substr(0, 8), who.sex, {}};
@@ -35,6 +36,8 @@ Patient patient_of(const hl7::Sealed& sealed) {
     if (std::ranges::find(patient.numbers, other.number) != patient.numbers.end()) continue;
     patient.numbers.push_back(std::move(other.number));
   }
+  const std::string account(hl7::piece(hl7::piece(sealed.pid, '|', 19), '^', 1));  // PID-18
+  patient.other_numbers = {hl7::ins_number(sealed), who.visit, account};
   return patient;
 }
 
@@ -113,7 +116,7 @@ Exam summary_of(const Exam& exam) {
 }
 
 Entry entry_of(Exam summary, LogIndex archived_at) {
-  Patient patient = patient_of(hl7::unsealed(std::exchange(summary.request.sealed, {})));
+  Patient patient = indexed_patient(hl7::unsealed(std::exchange(summary.request.sealed, {})));
   return {std::move(summary), std::move(patient), archived_at};
 }
 
@@ -143,6 +146,8 @@ std::vector<Term> terms_in_fields(const Entry& entry, std::string_view fields) {
   }
   if (wants('p'))
     std::ranges::transform(patient.numbers, std::back_inserter(terms), patient_number_term);
+  if (wants('u'))
+    std::ranges::transform(patient.other_numbers, std::back_inserter(terms), other_number_term);
   if (wants('a'))
     std::ranges::transform(exam.request.accessions, std::back_inserter(terms), accession_term);
   if (wants('i') || wants('r') || wants('w')) add_people(terms, exam);
@@ -159,6 +164,7 @@ std::vector<Term> name_terms(std::string_view name) {
 }
 
 Term patient_number_term(std::string_view number) { return number_term('p', number); }
+Term other_number_term(std::string_view number) { return number_term('u', number); }
 Term birth_date_term(std::string_view yyyymmdd) { return term_of('b', yyyymmdd); }
 Term accession_term(std::string_view number) { return number_term('a', number); }
 Term order_term(std::string_view number) { return number_term('o', number); }

@@ -22,6 +22,7 @@ struct Patient {
   std::string birth_date;  ///< YYYYMMDD, or as much of it as the hospital sent
   std::string sex;
   std::vector<std::string> numbers;  ///< the current patient number first, then the former ones
+  std::vector<std::string> other_numbers = {};  ///< INS, visit and account
   bool operator==(const Patient&) const = default;
 };
 
@@ -43,7 +44,7 @@ Entry entry_of(Exam summary, LogIndex archived_at);
 /// One letter that names the field, then the normalised value. It contains no zero byte.
 using Term = std::string;
 /// The letters of all fields. Erasure looks for terms in these only.
-inline constexpr std::string_view term_fields = "abehiknoprwx";
+inline constexpr std::string_view term_fields = "abehiknopruwx";
 inline constexpr std::size_t term_bytes_max = 200;  ///< of the value; a longer one is cut
 /// Sorted, without duplicates.
 std::vector<Term> terms_of(const Entry& entry);
@@ -53,6 +54,7 @@ std::vector<Term> terms_in_fields(const Entry& entry, std::string_view fields);
 /// One for each word of `name`, without case and accents.
 std::vector<Term> name_terms(std::string_view name);
 Term patient_number_term(std::string_view number);
+Term other_number_term(std::string_view number);
 Term birth_date_term(std::string_view yyyymmdd);
 Term accession_term(std::string_view number);
 Term order_term(std::string_view number);

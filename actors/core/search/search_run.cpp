@@ -302,6 +302,19 @@ replies::SearchRow search_row(const views::View& view, const Entry& entry, Discl
   return row;
 }
 
+/// A hospital may have given the number to another patient.
+identity::Match match_of_row(const identity::Patient& patient, const Patient& found) {
+  using enum identity::Match;
+  if ((patient.who.ipp.empty() && patient.former_numbers.empty()) || found.numbers.empty())
+    return same;
+  identity::Identity who{found.birth_name, found.usual_name, found.given, {}, {}, {}, {}, {}, {}};
+  who.birth_date = found.birth_date;
+  who.sex = found.sex;
+  who.ipp = found.numbers.front();
+  const auto match = identity::compare(patient, identity::patient_from(who, {}, {}, {}));
+  return std::ranges::count(found.numbers, patient.who.ipp) ? std::max(match, possibly) : match;
+}
+
 bool sees_patients(const Viewer& viewer) {
   return viewer.has_caseload ||
          std::max(viewer.of_hospital, viewer.of_others) == Disclosure::clinical;
@@ -335,7 +348,10 @@ Result<SearchRun> SearchRun::start(const views::View& view, SearchRequest reques
                  "this key sees no patient data; search by accession, order, hospital, reader or "
                  "date"};
   }
-  auto selection = selection_of(request, view, reach_of(view, viewer, reason));
+  // A reader must learn of a prior under a former number, although opening it takes a reason.
+  SearchRequest criteria = request;
+  if (viewer.has_caseload) criteria.priors_of.clear();
+  auto selection = selection_of(criteria, view, reach_of(view, viewer, reason));
   if (!selection) return selection.error();
   SearchRun run;
   run.request_ = std::move(request);
@@ -361,7 +377,17 @@ Result<void> SearchRun::add_priors_clause(const views::View& view, const Viewer&
   if (disclosure == Disclosure::reason_required) return Error{Errc::reason_required, {}};
   if (disclosure == Disclosure::tracking) return Error{Errc::unauthorised, {}};
   // No exam has the term of an empty key, so a patient without a number has no priors.
-  selection_.clauses.push_back({{patient_key_term(exam->request.patient_key)}});
+  const Term key = patient_key_term(exam->request.patient_key);
+  patient_ = identity::patient_of({}, exam->request.sealed);
+  Clause numbered{{key}};
+  for (const auto& one : patient_.former_numbers)
+    numbered.terms.push_back(patient_number_term(one.number));
+  // All of a hospital's unidentified patients may have had the same number.
+  Clause born{{key, birth_date_term(patient_.who.birth_date.substr(0, 8))}};
+  for (const auto& one : patient_.former_names)
+    born.terms.push_back(birth_date_term(one.birth_date.substr(0, 8)));
+  selection_.clauses.insert(selection_.clauses.end(), {numbered, born});
+  selection_.clauses.push_back({{key, hospital_term(exam->request.establishment)}});
   priors_ = view.state.exams_of(exam->request.patient_key);
   std::erase(*priors_, exam->id);
   return {};
@@ -456,6 +482,7 @@ void SearchRun::read_page(Index& index) {
 /// A row without its patient is listed only if it was not found by its patient.
 bool SearchRun::is_listed(const Entry& entry, Disclosure disclosure) const {
   if (disclosure == Disclosure::clinical) return true;
+  if (priors_ && disclosure == Disclosure::reason_required) return true;
   return disclosure != Disclosure::hidden && !request_.names_patient() &&
          has_terms(selection_.clauses, {entry.exam, {}, {}});
 }
@@ -469,8 +496,10 @@ SearchReply SearchRun::reply(const views::View& view, const Viewer& viewer) cons
         entry.archived_at &&
         view.state.forgotten().covers(entry.archived_at, exam.id, exam.request.establishment);
     const Disclosure disclosure = room::disclosure_of(viewer, exam, view.state, reason_);
-    if (is_erased || !is_listed(entry, disclosure)) continue;
+    const identity::Match match = match_of_row(patient_, entry.patient);
+    if (is_erased || match == identity::Match::other || !is_listed(entry, disclosure)) continue;
     results.exams.push_back(search_row(view, entry, disclosure));
+    if (match == identity::Match::possibly) results.exams.back().uncertain = true;
     if (disclosure != Disclosure::clinical) continue;
     reply.shown.push_back(audited(exam));
     const Patient& who = entry.patient;

@@ -15,6 +15,7 @@
 #include "actors/core/search/index.hpp"
 #include "actors/core/search/request.hpp"
 #include "actors/core/views/view.hpp"
+#include "messages/identity/identity.hpp"
 #include "messages/replies/search.hpp"
 
 namespace vigie::search {
@@ -59,6 +60,7 @@ class SearchRun {
   SearchRequest request_;
   Selection selection_;
   std::string reason_;
+  identity::Patient patient_;                  ///< with `priors_of`
   std::optional<std::vector<ExamId>> priors_;  ///< with `priors_of`: those in the room, ascending
   std::vector<ExamId>
       in_room_;  ///< ascending; the index may have an outdated row of a reopened one

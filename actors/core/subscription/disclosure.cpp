@@ -100,4 +100,10 @@ void disclose(const Viewer& viewer, bool are_addressed, std::vector<Event>& even
   }
 }
 
+void disclose(const Viewer& viewer, ReaderState& reader, std::vector<Showing>& showings) {
+  std::vector<Event> events = as_events(reader);
+  disclose(viewer, true, events, showings);
+  reader.card = events.empty() ? nullptr : events.front().card;
+}
+
 }  // namespace vigie::subscription

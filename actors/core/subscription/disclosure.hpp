@@ -7,6 +7,7 @@
 
 #include "messages/types/access.hpp"
 #include "messages/types/event.hpp"
+#include "messages/types/reader_state.hpp"
 
 namespace vigie::subscription {
 
@@ -23,5 +24,7 @@ struct Showing {
 /// @param are_addressed The room has addressed all of them to the viewer's own reader session.
 void disclose(const Viewer& viewer, bool are_addressed, std::vector<Event>& events,
               std::vector<Showing>& showings);
+/// The same for the state of the viewer's own session.
+void disclose(const Viewer& viewer, ReaderState& reader, std::vector<Showing>& showings);
 
 }  // namespace vigie::subscription

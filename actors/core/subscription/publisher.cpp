@@ -25,6 +25,9 @@ std::size_t weight_of(const AppliedBatch& batch) {
   for (const Event& event : batch.events) {
     bytes += event.text.size() + (event.card ? weight_of(*event.card) : 0);
   }
+  for (const ReaderState& reader : batch.readers) {
+    bytes += sizeof reader + (reader.card ? weight_of(*reader.card) : 0);
+  }
   return bytes;
 }
 
@@ -81,6 +84,13 @@ void Publisher::apply(const AppliedBatchPtr& batch, ClientMessages& out) {
   const std::optional<SentBatch> sent = update_view(batch);
   Covers covers;
   if (sent && !subscribers_.empty()) collect(*sent, covers);
+  for (const ReaderState& reader : batch->readers) {
+    if (!view_->set_reader(reader)) continue;
+    for (auto at = by_topic_.lower_bound({reader.session.value, Address{}});
+         at != by_topic_.end() && at->first == reader.session.value; ++at) {
+      covers.try_emplace(at->second);
+    }
+  }
   if (batch->erases) {
     history_.reset(index_);  // it may hold the cards of the erased exams
   } else if (sent) {
@@ -133,6 +143,7 @@ void Publisher::reset(const AppliedBatch& fresh, ClientMessages& out) {
   for (const Event& event : fresh.view) {
     if (view_->carries(event)) view_->update(event);
   }
+  for (const ReaderState& reader : fresh.readers) view_->set_reader(reader);
   for (const PackedCard& card : fresh.packed_cards) view_->replace_card(card);
   for (auto& [address, subscriber] : subscribers_) send_gap(subscriber, out);
 }
@@ -187,14 +198,19 @@ void Publisher::unsubscribe(Address address) {
 void Publisher::heartbeat(ClientMessages& out) {
   for (auto& [address, subscriber] : subscribers_) {
     const bool is_due = subscriber.cursor != index_ || view_->needs_heartbeat(subscriber);
-    if (is_due) send_cover(subscriber, {}, out);
+    if (!is_due) continue;
+    const LogIndex from = std::exchange(subscriber.cursor, index_);
+    out.emplace_back(address.connection, Cover{address.number, from, index_, {}});
   }
 }
 
 void Publisher::send_cover(Subscriber& subscriber, std::vector<Event> events, ClientMessages& out) {
   disclose(subscriber.viewer, view_->is_addressed(), events, showings_);
   const auto [connection, number] = subscriber.address;
-  out.emplace_back(connection, Cover{number, subscriber.cursor, index_, std::move(events)});
+  auto reader = view_->reader_of(subscriber, index_, at_);
+  if (reader) disclose(subscriber.viewer, *reader, showings_);
+  out.emplace_back(connection,
+                   Cover{number, subscriber.cursor, index_, std::move(events), std::move(reader)});
   subscriber.cursor = index_;
 }
 
@@ -202,6 +218,7 @@ void Publisher::send_gap(Subscriber& subscriber, ClientMessages& out) {
   Gap gap{subscriber.address.number, subscriber.cursor, index_, {}};
   view_->show(subscriber, at_, gap);
   disclose(subscriber.viewer, view_->is_addressed(), gap.view, showings_);
+  if (gap.reader) disclose(subscriber.viewer, *gap.reader, showings_);
   out.emplace_back(subscriber.address.connection, std::move(gap));
   subscriber.cursor = index_;
 }

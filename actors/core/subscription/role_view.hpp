@@ -53,6 +53,13 @@ class RoleView {
   virtual Replacement update(const Event& event) = 0;
   /// A view that keeps this exam's card can keep the packed one instead.
   virtual void replace_card(const PackedCard&) {}
+  /// @return Whether the subscribers of its session must be sent the new state.
+  virtual bool set_reader(const ReaderState&) { return false; }
+  /// What is sent with the subscriber's events, as of `index` and its timestamp `at`.
+  virtual std::optional<ReaderState> reader_of(const Subscriber&, LogIndex /*index*/,
+                                               FedTime /*at*/) const {
+    return std::nullopt;
+  }
   virtual void clear() = 0;
   /// Fills in the view of `gap`, as of the index `gap.to` and its timestamp `at`.
   virtual void show(const Subscriber& subscriber, FedTime at, Gap& gap) const = 0;

@@ -6,6 +6,8 @@
 #include "actors/core/room/levels.hpp"
 #include "messages/replies/untrusted_json.hpp"
 #include "messages/support/text.hpp"
+#include "messages/types/access.hpp"
+#include "messages/types/node/mark_slot.hpp"
 #include "messages/types/node/phrase_piece.hpp"
 
 namespace vigie::views {
@@ -39,6 +41,16 @@ std::vector<replies::AccountKey> people_keys(const View& view) {
   return rows;
 }
 
+std::vector<std::string> board_keys(const View& view) {
+  std::vector<std::string> keys;
+  for (const Key& key : view.directory.keys) {
+    const Person* person = view.directory.person(key.person);
+    if (!person || !key.is_good(view.state.utc(view.now))) continue;
+    if (roles_through(key, *person).contains(Role::board)) keys.push_back(support::to_hex(key.key));
+  }
+  return keys;
+}
+
 replies::AccountRecord account_record(const room::StoredAccount& stored) {
   return {support::to_hex(stored.key), stored.revision, support::to_hex(stored.blob)};
 }
@@ -63,10 +75,12 @@ Result<replies::AccountChanges> with_phrases(replies::AccountChanges reply, cons
   return reply;
 }
 
-void add_changed_accounts(replies::AccountChanges& reply, const View& view, LogIndex after) {
+void add_changed_accounts(replies::AccountChanges& reply, const View& view, LogIndex after,
+                          bool with_marks) {
   std::vector<const room::StoredAccount*> changed;
   for (const auto& [key, slot] : view.state.accounts().slots()) {
-    if (slot.record.revision > after && !PhrasePiece::from(key)) changed.push_back(&slot.record);
+    if (slot.record.revision <= after || PhrasePiece::from(key)) continue;
+    if (with_marks || !MarkSlot::from(key)) changed.push_back(&slot.record);
   }
   std::ranges::sort(changed, {}, &room::StoredAccount::revision);
   reply.more = changed.size() > accounts_per_reply;
@@ -89,6 +103,7 @@ Result<replies::AccountChanges> accounts(const View& view, const std::string& ar
   }
   replies::AccountChanges reply;
   reply.stores_phrases = room::levels::stores_phrases(view.state.scalars().level);
+  reply.stores_marks = view.state.scalars().level >= marks_level;
   const std::string known = asked.value("keys_digest", "");
   if (asked.contains("phrases")) return with_phrases(reply, view, asked["phrases"], known);
   const bool is_current =
@@ -98,7 +113,9 @@ Result<replies::AccountChanges> accounts(const View& view, const std::string& ar
   reply.second_factor = view.directory.rules.second_factor;
   reply.keys_digest = digest;
   if (digest != known) reply.keys = people_keys(view);
-  add_changed_accounts(reply, view, {asked.value("after", std::uint64_t{0})});
+  if (asked.contains("marks")) reply.board_keys = board_keys(view);
+  add_changed_accounts(reply, view, {asked.value("after", std::uint64_t{0})},
+                       asked.contains("marks"));
   return reply;
 }
 

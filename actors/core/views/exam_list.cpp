@@ -22,6 +22,7 @@ bool has_news_for(const View& v, const Exam& e, PersonId author) {
   });
   const bool is_author = std::ranges::count(e.reports, author, &Report::author) > 0;
   if (is_author && room::has_task(e, TaskKind::images_after_report)) return true;
+  if (is_author && room::has_task(e, TaskKind::ai_result)) return true;
   if (is_author && room::has_task(e, TaskKind::unsent_revision)) return true;
   if (is_author && room::has_task(e, TaskKind::phone_preliminary)) return true;
   if ((is_author || e.last_reader == author) && has(e.flags, ExamFlag::read_twice)) return true;

@@ -3,11 +3,17 @@
 #include <algorithm>
 #include <utility>
 
+#include "actors/core/delivery/report_message.hpp"
 #include "actors/core/room/children.hpp"
+#include "actors/core/room/imaging.hpp"
 #include "actors/core/room/local_room.hpp"
 #include "actors/core/views/exam_actions.hpp"
 #include "actors/core/views/studies_view.hpp"
+#include "messages/hl7/payload/sealed.hpp"
+#include "messages/hl7/reports/cda.hpp"
 #include "messages/types/exam_number.hpp"
+#include "messages/types/node/identities.hpp"
+#include "messages/types/node/ledger_rows.hpp"
 #include "messages/types/node/report_timeline.hpp"
 #include "messages/types/utf8.hpp"
 
@@ -66,7 +72,7 @@ std::vector<replies::TaskRow> tasks_of(const View& v, const Exam& e) {
   std::vector<replies::TaskRow> tasks;
   for (const Task& t : e.tasks) {
     tasks.push_back({.task = t.kind,
-                     .owner = owner_of(t.kind),
+                     .owner = room::task_owner(e, t.kind),
                      .due_at = v.utc(t.due),
                      .overdue = t.is_overdue});
   }
@@ -147,6 +153,21 @@ replies::ReportRow report_row(const View& v, const Exam& e, const Report& r) {
   return row;
 }
 
+/// A board prints it in the PDF, and cannot derive it from the other keys.
+void add_document_ids(const View& v, const Exam& e, std::vector<replies::ReportRow>& rows) {
+  if (!e.dated_from && e.former_charts.empty()) return;
+  DeliveryJob job;
+  job.record = e;
+  job.exam_number = exam_number(v.directory, e.id);
+  for (std::size_t i = 0; i < rows.size(); ++i) {
+    const Report& report = job.record.reports[i];
+    job.version = report.version;
+    job.feed = identity_of(v.directory, e.request.establishment, report.revision).feed;
+    if (is_version(report.kind) && !job.feed.empty())
+      rows[i].document_id = hl7::document_id(delivery::document_of(job, report));
+  }
+}
+
 /// Its kind is `late`, which released clients know as a text that the hospital does not have.
 replies::ReportRow held_row(const View& v, const Exam& e, Report text) {
   const ReportKind wanted = std::exchange(text.kind, ReportKind::late);
@@ -154,6 +175,31 @@ replies::ReportRow held_row(const View& v, const Exam& e, Report text) {
   row.held = true;
   row.held_as = wanted;
   return row;
+}
+
+std::string number_or_ins(const std::string& sealed) {
+  const std::string_view number = room::patient_number_in(sealed);
+  return number.empty() ? hl7::ins_number(hl7::unsealed(sealed)) : std::string(number);
+}
+
+/// Empty where the ledger does not record it: below level 11, and for a notice that may have gone
+/// out before the patient changed.
+std::string addressed_patient(const Exam& e, const Delivery& d) {
+  if (d.chart > 0 && d.chart <= e.former_charts.size())
+    return number_or_ins(e.former_charts[d.chart - 1u].sealed);
+  // A plain merge leaves no item in the timeline.
+  const bool is_merged = !room::patient_number_in(e.request.sealed).empty() &&
+                         !hl7::unsealed(e.request.sealed).former.empty();
+  const bool is_amended =
+      is_merged || std::ranges::any_of(e.timeline, [&](const TimelineItem& item) {
+        const auto kind = static_cast<EventKind>(item.event);
+        return item.index > d.issued &&
+               (kind == EventKind::request_amended || kind == EventKind::procedure_changed ||
+                kind == EventKind::warning_received);
+      });
+  const bool is_current = !d.is_notice() || !is_amended || d.state == DeliveryState::pending ||
+                          (d.version == protocol_message && e.former_charts.empty());
+  return d.issued && is_current ? number_or_ins(e.request.sealed) : "";
 }
 
 /// Without need_to_know, clients expect withheld keys to be absent, except `order_authority`.
@@ -236,16 +282,18 @@ replies::ExamRow exam_row(const View& v, const Exam& e) {
 
 replies::DeliveryRow delivery_row(const View& v, const Exam& e, const Delivery& d) {
   using enum replies::DeliveryStatus;
-  static constexpr replies::DeliveryStatus outcomes[] = {pending, acked, failed};
   const Establishment* where = v.directory.establishment(e.request.establishment);
-  const bool is_known = where && d.recipient < where->recipients.size();
-  return {.recipient = is_known ? where->recipients[d.recipient] : std::string{},
-          .version = d.version == preliminary_version ? ReportVersion{} : d.version,
+  const bool is_pending = d.state == DeliveryState::pending;
+  const auto state = d.is_refused() ? failed : is_pending ? pending : acked;
+  return {.recipient = where ? feed_of(d, *where) : d.feed,
+          .version = d.kind() == DeliveryKind::report ? d.version : ReportVersion{},
           .owner = v.site(d.owner),
-          .state = outcomes[static_cast<std::size_t>(d.state) % 3],
+          .state = state,
           .since = v.utc(d.since),
-          .detail = d.state == DeliveryState::pending ? "" : d.detail,
-          .preliminary = d.version == preliminary_version};
+          .detail = state == pending ? "" : d.detail,
+          .preliminary = d.version == preliminary_version,
+          .kind = static_cast<replies::MessageKind>(static_cast<int>(d.kind()) + 1),
+          .retrying = is_pending && d.is_refused()};
 }
 
 replies::ExamDetail exam_detail(const View& v, const Exam& e) {
@@ -272,6 +320,7 @@ replies::ExamDetail exam_detail(const View& v, const Exam& e) {
   row.protocol_version = e.protocol_version;
   row.protocol_acked = e.protocol_acked;
   row.critical = e.critical;
+  row.unopened = static_cast<bool>(e.open_by);
   row.establishment_id = e.request.establishment;
   row.reserved_for = v.person(e.reserved_for);
   for (const ExamId child : e.children) row.children.push_back(exam_number(v.directory, child));
@@ -289,16 +338,22 @@ replies::ExamDetail exam_detail(const View& v, const Exam& e) {
                          .text = n.text});
   }
   for (const Finding& f : e.findings) row.findings.push_back(finding_row(v, f));
+  for (const PossibleFinding& f : e.possible_findings) {
+    row.possible_findings.push_back(finding_row(v, f.finding));
+    row.possible_findings.back().caveat = f.is_same_patient ? "exam" : "patient";
+  }
   row.received_stamp = e.received_at;
   row.first_image_at = v.utc(e.first_image_at);
   row.signed_at = v.utc(e.signed_at);
   if (row.state == e.state) row.delivered_at = v.utc(e.delivered_at);
   for (const Report& r : e.reports) row.reports.push_back(report_row(v, e, r));
+  add_document_ids(v, e, row.reports);
   for (const Report& text : e.held_texts) {
     const auto is_newer = [&](const replies::ReportRow& r) { return r.index > text.index; };
     row.reports.insert(std::ranges::find_if(row.reports, is_newer), held_row(v, e, text));
   }
-  for (const Delivery& d : e.deliveries) row.deliveries.push_back(delivery_row(v, e, d));
+  for (const Delivery& d : e.deliveries)
+    row.deliveries.emplace_back(delivery_row(v, e, d)).patient_id = addressed_patient(e, d);
   for (const TimelineItem& t : shown_timeline(e)) {
     row.timeline.push_back({.index = t.index,
                             .at = v.utc(t.at),

@@ -2,9 +2,11 @@
 
 #include <algorithm>
 #include <map>
+#include <set>
 #include <vector>
 
 #include "messages/types/limits.hpp"
+#include "messages/types/node/ledger_rows.hpp"
 
 namespace vigie::views {
 namespace {
@@ -24,7 +26,7 @@ void count_delivery(FeedTraffic& feed, const Exam& exam, const Delivery& deliver
   if (delivery.state == DeliveryState::acked) {
     ++feed.acked;
     feed.last_delivered = std::max(feed.last_delivered, exam.delivered_at);
-  } else if (delivery.state == DeliveryState::failed) {
+  } else if (delivery.is_refused()) {
     ++feed.failed;
   } else {
     const FedTime since = room::owed_since(exam, delivery);
@@ -40,6 +42,7 @@ std::map<EstablishmentId, HospitalTraffic> hospital_traffic(const View& v) {
     if (!brief.has_delivery) return;
     const Exam& exam = *v.state.exams().find(brief.id);
     for (const Delivery& delivery : exam.deliveries) {
+      if (!is_awaited(delivery) || delivery.recipient == unlisted_recipient) continue;
       if (delivery.recipient >= hospital.feeds.size())
         hospital.feeds.resize(delivery.recipient + 1u);
       count_delivery(hospital.feeds[delivery.recipient], exam, delivery);
@@ -78,7 +81,72 @@ replies::FeedRow feed_row(const View& v, const Establishment& hospital, const st
           .last_order_at = v.utc(last_order)};
 }
 
+constexpr Millis certificate_warning = 24_h * 14;
+
+/// @param links Every centre's record of one feed.
+void add_link_incidents(const View& v, const std::map<SiteId, const LinkRecord*>& links,
+                        LinkDirection LinkRecord::*way, std::vector<replies::LinkIncident>& rows) {
+  const auto newest = std::ranges::max_element(
+      links, {}, [&](const auto& one) { return (one.second->*way).message_at; });
+  const LinkDirection& last = newest->second->*way;
+  // A hospital's own record, "FEED/HOSPITAL", comes after its shared feed's and replaces that row.
+  const std::string feed = newest->second->feed.substr(0, newest->second->feed.find('/'));
+  const bool is_inbound = way == &LinkRecord::inbound;
+  std::set<EstablishmentId> listed;
+  const auto add = [&](SiteId site, std::string_view cause, FedTime since) {
+    // A rejected message has its own task, and holds up no other.
+    const bool is_urgent = since && cause != name_of(LinkFault::refusing);
+    for (const EstablishmentId id : links.at(site)->hospitals) {
+      const Establishment* hospital = v.directory.establishment(id);
+      if (!hospital || !listed.insert(id).second) continue;
+      std::erase_if(rows, [&](const auto& row) {
+        return row.establishment == hospital->name && row.feed == feed && row.inbound == is_inbound;
+      });
+      rows.push_back({hospital->name, feed, hospital->phone, v.site(site), is_inbound,
+                      std::string(cause), v.utc(since), v.utc(last.message_at),
+                      last.certificate_ends, is_urgent});
+    }
+  };
+  std::set<std::pair<FedTime, SiteId>> down;  // oldest first, so that a row keeps its `since`
+  for (const auto& [site, link] : links) {
+    // A centre that is gone cannot withdraw what it has recorded.
+    const LinkDirection& one = link->*way;
+    if (one.is_down && v.state.is_reachable(site)) down.emplace(one.failing_since, site);
+  }
+  const auto fault_at = [&](SiteId site) { return (links.at(site)->*way).fault; };
+  LinkFault latest = LinkFault::silent;  // any other cause explains a silence
+  for (const auto& [since, site] : down) {
+    if (fault_at(site) != LinkFault::silent) latest = fault_at(site);
+  }
+  for (const auto& [since, site] : down) {
+    if (fault_at(site) == latest) add(site, name_of(latest), since);
+  }
+  const bool ends_soon =
+      last.certificate_ends && last.certificate_ends < v.utc(v.now) + certificate_warning;
+  if (ends_soon && listed.empty()) add(newest->first, "certificate_ending", {});
+}
+
 }  // namespace
+
+std::vector<replies::LinkIncident> link_incidents(const View& v) {
+  std::map<std::string_view, std::map<SiteId, const LinkRecord*>> feeds;
+  const auto take = [&](const room::StoredLink& link) {
+    const Site* site = v.directory.site(link.site);
+    if (site && site->membership != Membership::removed)
+      feeds[link.record.feed][link.site] = &link.record;
+  };
+  for (const auto& [key, slot] : v.state.links().slots()) take(*v.state.links().find(key));
+  std::ranges::for_each(v.own_links, take);
+  std::vector<replies::LinkIncident> rows;
+  for (const auto& [name, links] : feeds) {
+    for (const auto way : {&LinkRecord::inbound, &LinkRecord::outbound})
+      add_link_incidents(v, links, way, rows);
+  }
+  std::ranges::stable_sort(rows, std::greater{},
+                           [](const auto& row) { return std::pair(row.urgent, row.since); });
+  rows.resize(std::min(rows.size(), limits::hand_over_count));
+  return rows;
+}
 
 std::vector<replies::FeedRow> feed_rows(const View& v) {
   auto traffic = hospital_traffic(v);

@@ -17,4 +17,7 @@ inline constexpr std::string_view feeds_argument = "feeds";
 /// limits::hand_over_count. The counts cover the exams that are still in the waiting room.
 std::vector<replies::FeedRow> feed_rows(const View& v);
 
+/// One row for each hospital, feed, direction and cause; at most limits::hand_over_count.
+std::vector<replies::LinkIncident> link_incidents(const View& v);
+
 }  // namespace vigie::views

@@ -27,7 +27,7 @@ std::string phone_of(const View& v, const Exam& exam) {
 
 replies::DeliveryProblem delivery_problem(const View& v, const Delivery& delivery) {
   using replies::DeliveryProblem;
-  if (delivery.state == DeliveryState::failed) return DeliveryProblem::failed;
+  if (delivery.is_refused()) return DeliveryProblem::failed;
   return is_in_service(v, delivery.owner) ? DeliveryProblem::no_acknowledgement
                                           : DeliveryProblem::centre_out_of_service;
 }
@@ -37,7 +37,7 @@ bool is_incident(const View& v, const Undelivered& one) {
   const Millis allowed = one.is_urgent()
                              ? std::min(urgent_report_wait_max, v.directory.rules.undelivered)
                              : v.directory.rules.undelivered;
-  return one.delivery->state == DeliveryState::failed || one.since + allowed < v.now ||
+  return one.delivery->is_refused() || one.since + allowed < v.now ||
          room::has_task(*one.exam, TaskKind::undelivered);
 }
 
@@ -143,7 +143,7 @@ void add_support_tasks(replies::Incidents& reply, const View& v, const Exam& e) 
   using enum TaskKind;
   constexpr auto of_clinicians = Set<TaskKind, std::uint32_t>::of(
       phone_hospital, settle_late, phone_preliminary, local_conflict, refused_message,
-      order_awaited, phoned_before, review_change, ack_change);
+      order_awaited, phoned_before, review_change, ack_change, wrong_chart, ai_result);
   for (const Task& t : e.tasks) {
     const bool is_listed = owner_of(t.kind) == Role::support || of_clinicians.contains(t.kind);
     if (!is_listed || !has_room(reply, reply.tasks.size())) continue;
@@ -185,6 +185,7 @@ replies::Incidents incidents_of(const std::string& hospital, const replies::Inci
   reply.images = own(all.images);
   reply.tasks = own(all.tasks);
   reply.refused = own(all.refused);
+  reply.links = own(all.links);
   if (all.moved) reply.moved = own(*all.moved);
   return reply;
 }
@@ -208,6 +209,7 @@ replies::Incidents collect_incidents(const View& v, EstablishmentId own) {
   for (const Undelivered& one : undelivered(v.state, unacknowledged))
     add_undelivered(reply, v, one);
   for (const Memo* memo : v.state.memos_of(MemoKind::refused_order)) add_refused(reply, v, *memo);
+  reply.links = link_incidents(v);
   reply.parked = parked_rows(v);
   reply.kept = kept_rows(v);
   reply.centres = centre_rows(v);

@@ -6,6 +6,7 @@
 #include "actors/core/room/late_reports.hpp"
 #include "actors/core/room/visibility.hpp"
 #include "actors/core/views/exam_view.hpp"
+#include "actors/core/views/stored_exams.hpp"
 #include "actors/core/views/why_view.hpp"
 #include "messages/types/exam_number.hpp"
 
@@ -16,6 +17,7 @@ namespace {
 replies::KeptReports kept_by(const View& v, PersonId author, const Viewer& viewer) {
   replies::KeptReports reply;
   reply.as_of = v.as_of();
+  const std::vector<FileReport> admitted = admitted_reports(v.state, v.kept);
   for (const FileReport& report : v.kept) {
     if (report.author != author) continue;
     replies::KeptReport& row = reply.kept.emplace_back();
@@ -23,6 +25,7 @@ replies::KeptReports kept_by(const View& v, PersonId author, const Viewer& viewe
     row.report = report_of(report);
     const bool is_preliminary = std::holds_alternative<Preliminary>(report.report);
     row.kind = is_preliminary ? replies::KeptKind::preliminary : replies::KeptKind::signed_;
+    row.withheld = std::ranges::count(admitted, report) == 0;
     row.written_at = v.utc(report.written);
     const Exam* exam = v.state.exams().find(exam_of(report));
     if (!exam) continue;

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "actors/core/room/reader_sessions.hpp"
 #include "messages/types/exam_number.hpp"
 
 namespace vigie::views {
@@ -93,7 +94,7 @@ replies::ReaderList readers(const View& v, PersonId person, EstablishmentId hosp
     const Exam* exam = s.exam ? v.state.exams().find(s.exam) : nullptr;
     const bool is_seen = exam && (!hospital || exam->request.establishment == hospital);
     const std::string_view state =
-        exam ? name_of(exam->state) : modes[static_cast<std::size_t>(s.mode) & 3];
+        exam ? name_of(exam->state) : modes[static_cast<std::size_t>(room::listed_mode(s)) & 3];
     reply.readers.push_back({.reader = v.person(s.person),
                              .role = s.role,
                              .site = v.site(s.site),

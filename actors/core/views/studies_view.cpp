@@ -50,7 +50,8 @@ replies::StudyCounts study_counts(const Study& study) {
   return {.study = study.uid,
           .accession = study.accession,
           .images = study.images,
-          .state = study.state};
+          .state = study.state,
+          .unknown_hospital = study.sealed.ends_with(unknown_hospital_line)};
 }
 
 replies::StudyRow study_row(const View& v, const Study& study) {
@@ -73,6 +74,14 @@ replies::StudyStatus status_of(const Unmatched& record) {
   return all[static_cast<std::size_t>(record.status)];
 }
 
+std::string_view offer_caveat(const View& v, const Exam& exam, const Study& study) {
+  if (room::lacks_hospital(v.state, study.sealed)) return "unknown_hospital";
+  const auto match = room::match_of(v.state, exam.request.sealed, study.sealed,
+                                    room::has_number(exam, study.accession, study.uid));
+  return match == identity::Match::possibly ? "possible_patient"
+                                            : room::misfit_of(v.state, exam, study);
+}
+
 replies::UnmatchedStudy unmatched_row(const View& v, const Unmatched& record) {
   replies::UnmatchedStudy row;
   static_cast<replies::StudyRow&>(row) = study_row(v, record.study);
@@ -87,7 +96,7 @@ replies::UnmatchedStudy unmatched_row(const View& v, const Unmatched& record) {
   if (record.status == UnmatchedStatus::result) row.result = finding_row(v, record.finding);
   if (record.status != UnmatchedStatus::offered) return row;
   const Exam* exam = v.state.exams().find(record.exam);
-  const std::string_view misfit = exam ? room::misfit_of(v.state, *exam, record.study) : "";
+  const std::string_view misfit = exam ? offer_caveat(v, *exam, record.study) : "";
   if (!misfit.empty()) row.misfit = misfit;
   const auto owners = room::exams_linked_to(v.state, record.hospital, record.study.uid);
   if (!owners.empty()) row.shared_with = exam_name(v, owners.front());
@@ -98,9 +107,27 @@ AuditedExam audited_record(const Unmatched& record) {
   return {record.exam, record.hospital, record.study.accession, record.study.sealed};
 }
 
+/// The former ones too, since the PACS may not have followed a merge.
+std::vector<std::string> numbers_to_search(const Exam& exam) {
+  constexpr std::size_t numbers_max = 8;
+  if (!is_open(exam)) return {};
+  const identity::Patient patient = identity::patient_of({}, exam.request.sealed);
+  std::vector<std::string> numbers{patient.who.ipp};
+  for (const auto& one : patient.former_numbers) {
+    if (numbers.size() < numbers_max && !std::ranges::count(numbers, one.number))
+      numbers.push_back(one.number);
+  }
+  std::erase(numbers, "");
+  return numbers;
+}
+
 replies::GatewayExam followed_exam(const View& v, const Exam& exam) {
   std::vector<replies::StudyCounts> studies;
   for (const Study& study : exam.imaging.studies) studies.push_back(study_counts(study));
+  std::vector<std::string> priors = prior_uids(exam);
+  for (const Prior& prior : exam.imaging.priors) {
+    if (!prior.doubt.empty()) priors.push_back(prior.uid);
+  }
   return {.exam = exam_name(v, exam.id),
           .id = exam.id,
           .establishment = v.establishment(exam.request.establishment),
@@ -113,7 +140,8 @@ replies::GatewayExam followed_exam(const View& v, const Exam& exam) {
           .accessions = exam.request.accessions,
           .study_uids = exam.request.studies,
           .studies = std::move(studies),
-          .priors = prior_uids(exam)};
+          .priors = std::move(priors),
+          .patient_numbers = numbers_to_search(exam)};
 }
 
 bool is_listed_for(const Viewer& viewer, const StudiesRequest& request, EstablishmentId hospital) {
@@ -121,15 +149,15 @@ bool is_listed_for(const Viewer& viewer, const StudiesRequest& request, Establis
          (!request.hospital || request.hospital == hospital);
 }
 
-/// Numbers and counts, without any patient.
 replies::GatewayList gateway_list(const View& v, const StudiesRequest& request,
-                                  const Viewer& viewer) {
+                                  const Viewer& viewer, std::vector<AuditedExam>& shown) {
   replies::GatewayList list{v.as_of(), v.state.scalars().level, {}, {}};
   for (const ExamId id : v.state.pacs_exams()) {
     const Exam& exam = *v.state.exams().find(id);
-    if (is_listed_for(viewer, request, exam.request.establishment)) {
-      list.exams.push_back(followed_exam(v, exam));
-    }
+    if (!is_listed_for(viewer, request, exam.request.establishment)) continue;
+    auto& numbers = list.exams.emplace_back(followed_exam(v, exam)).patient_numbers;
+    if (viewer.hospital && viewer.hospital != exam.request.establishment) numbers.clear();
+    if (!numbers.empty()) shown.push_back(audited(exam));
   }
   for (const auto& [key, slot] : v.state.unmatched().slots()) {
     const Unmatched& record = slot.record;
@@ -174,7 +202,7 @@ replies::StudyMatch study_match(const View& v, Unmatched record, std::vector<Aud
   match.status = status_of(record);
   match.exam = exam_name(v, placement.exam);
   if (const Exam* exam = v.state.exams().find(placement.exam)) {
-    match.misfit = room::misfit_of(v.state, *exam, record.study);
+    match.misfit = offer_caveat(v, *exam, record.study);
     shown.push_back(audited(*exam));
   }
   return match;
@@ -240,7 +268,9 @@ std::vector<replies::UnmatchedStudy> unmatched_of_patient(const View& v, Establi
     Unmatched record = *v.state.unmatched().find(key);
     Study& study = record.study;
     for (std::string* sealed : {&study.sealed, &study.second}) {
-      if (!number.empty() && room::patient_number_in(*sealed) != number) sealed->clear();
+      if (!number.empty() && room::patient_number_in(*sealed) != number &&
+          identity::patient_of(hospital, *sealed).ins != number)
+        sealed->clear();
     }
     if (!number.empty() && study.sealed.empty() && study.second.empty()) continue;
     rows.push_back(unmatched_row(v, record));
@@ -255,13 +285,15 @@ void add_imaging(const View& v, const Exam& exam, replies::ExamDetail& detail) {
   }
   for (const Bits128& key : v.state.unmatched_of(exam.request.establishment)) {
     const Unmatched& record = *v.state.unmatched().find(key);
-    if (record.exam == exam.id) detail.candidate_studies.push_back(unmatched_row(v, record));
+    if (record.exam == exam.id && is_candidate(record))
+      detail.candidate_studies.push_back(unmatched_row(v, record));
   }
   for (const Prior& prior : exam.imaging.priors) {
-    detail.prior_studies.push_back({.study = prior.uid,
-                                    .modality = prior.modality,
-                                    .date = prior.date,
-                                    .description = prior.description});
+    auto& list = prior.doubt.empty() ? detail.prior_studies : detail.possible_priors;
+    list.push_back({.study = prior.uid,
+                    .modality = prior.modality,
+                    .date = prior.date,
+                    .description = prior.description});
   }
   detail.acquisition_reported_at = v.utc(exam.imaging.reported_at);
 }
@@ -272,7 +304,7 @@ Result<Json> studies(const View& v, const std::string& argument, const Viewer& v
   if (!request) return request.error();
   if (!request->is_for_gateway) return to_json(regulator_list(v, *request, viewer, shown));
   if (!viewer.roles.contains(Role::gateway)) return Error{Errc::unauthorised, {}};
-  if (!request->preview) return to_json(gateway_list(v, *request, viewer));
+  if (!request->preview) return to_json(gateway_list(v, *request, viewer, shown));
   if (!is_listed_for(viewer, *request, request->hospital)) return Error{Errc::unauthorised, {}};
   return to_json(study_match(v, previewed_record(v, request->hospital, *request->preview), shown));
 }

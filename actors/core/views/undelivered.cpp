@@ -25,12 +25,22 @@ std::set<ExamId> undelivered_exams(const room::State& state) {
   return exams;
 }
 
+std::uint32_t pending_result_count(const room::State& state, SiteId owner) {
+  std::uint32_t count = 0;
+  state.briefs().each([&](const room::ExamBrief& exam) {
+    if (exam.has_pending_result && (!owner || state.owed().contains({owner, exam.id}))) ++count;
+  });
+  return count;
+}
+
 std::vector<Undelivered> undelivered(const room::State& state, const std::set<ExamId>& exams) {
   std::vector<Undelivered> all;
   for (const ExamId id : exams) {
     const Exam& exam = *state.exams().find(id);
     for (const Delivery& delivery : exam.deliveries) {
-      if (delivery.state == DeliveryState::acked) continue;
+      const bool is_closed = delivery.state == DeliveryState::failed && !is_awaited(delivery) &&
+                             !room::has_task(exam, TaskKind::undelivered);
+      if (delivery.state == DeliveryState::acked || is_closed) continue;
       all.push_back({&exam, &delivery, room::owed_since(exam, delivery)});
     }
   }

@@ -7,16 +7,17 @@
 #include <vector>
 
 #include "actors/core/views/view.hpp"
+#include "messages/types/node/ledger_rows.hpp"
 
 namespace vigie::views {
 
-/// A report, or the notice of a refusal or cancellation, that one recipient has not acknowledged.
+/// A message that one recipient has not acknowledged.
 struct Undelivered {
   const Exam* exam = nullptr;
   const Delivery* delivery = nullptr;  ///< pending, or failed for good
-  FedTime since;                       ///< when it was signed
+  FedTime since;                       ///< when it was signed or issued
 
-  bool is_report() const { return static_cast<bool>(delivery->version); }
+  bool is_report() const { return delivery->has_report(); }
   /// The report of a P0 or P1 exam.
   bool is_urgent() const { return is_report() && exam->urgency <= Urgency::p1; }
 };
@@ -24,6 +25,9 @@ struct Undelivered {
 /// The exams with a pending delivery or a failed report. It uses the room's indexes, so a scrape
 /// costs nothing while every report is delivered.
 std::set<ExamId> undelivered_exams(const room::State& state);
+
+/// The exams for which `owner`, or any centre, has a result to send. A protocol is no result.
+std::uint32_t pending_result_count(const room::State& state, SiteId owner = {});
 
 /// The unacknowledged deliveries of `exams`: urgent reports first, then by urgency and age. The
 /// pointers are valid until the next entry is applied.

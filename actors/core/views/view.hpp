@@ -23,6 +23,7 @@ struct View {
   std::vector<SiteId> silent = {};    ///< centres that it does not hear
   std::vector<FileReport> kept = {};  ///< what its readers wrote while nobody led
   UtcTime key_time = {};              ///< for the dates of the client's key, if that is not `now`
+  std::vector<room::StoredLink> own_links = {};  ///< newer than the room's
 
   LogIndex as_of() const { return state.scalars().index; }
   UtcTime utc(FedTime at) const { return at ? state.utc(at) : UtcTime{}; }

@@ -1,5 +1,6 @@
 #include "actors/host/actor/room_actor.hpp"
 
+#include <algorithm>
 #include <caf/actor_system.hpp>
 #include <caf/allowed_unsafe_message_type.hpp>
 #include <caf/atom.hpp>
@@ -10,12 +11,15 @@
 #include <caf/typed_event_based_actor.hpp>
 #include <ctime>
 #include <exception>
+#include <utility>
 
 #include "actors/core/room/blank.hpp"
 #include "actors/core/room/canonical.hpp"
 #include "actors/core/room/exam_lookup.hpp"
 #include "actors/core/room/local_room.hpp"
 #include "actors/core/room/patient_keys.hpp"
+#include "actors/core/search/index.hpp"
+#include "actors/core/views/stored_exams.hpp"
 #include "actors/loop/loop.hpp"
 #include "ops/telemetry/log.hpp"
 
@@ -60,32 +64,53 @@ void pump(RoomActor* self) {
   arm(self, now);
 }
 
-using ClosedRecords = std::vector<storage::ArchiveRecord>;
+constexpr std::size_t closed_exams_max = 256;
 
-ClosedRecords read_closed_records(const storage::Journal& archive,
-                                  const std::vector<ExamId>& exams) {
-  ClosedRecords records;
-  for (const ExamId exam : exams) {
-    const auto record = archive.archived(exam);
-    if (!record) telemetry::log_error("archive_read_failed", {{"code", record.error().code}});
-    if (record && *record) records.push_back(**record);
+room::ClosedExams read_closed_records(QuerySources& sources, const FindClosedExams& wanted,
+                                      const search::Clause& patients) {
+  room::ClosedExams closed;
+  std::vector<ExamId> exams = wanted.exams;
+  search::Clause others;
+  for (const std::string& number : wanted.other_numbers) {
+    for (const auto term : {search::other_number_term, search::birth_date_term,
+                            search::accession_term, search::order_term})
+      others.terms.push_back(term(number));
   }
-  return records;
+  for (const auto& selection :
+       {search::Selection{{patients}},
+        search::Selection{.clauses = {others}, .hospital = wanted.hospital}}) {
+    if (selection.clauses.front().terms.empty()) continue;
+    const auto scanned = sources.index.scan(selection, [&](const search::Row& row) {
+      if (!is_ended_unread(row.state) && !std::ranges::count(exams, row.exam))
+        exams.push_back(row.exam);
+      return exams.size() < closed_exams_max;
+    });
+    closed.is_complete &=
+        scanned && exams.size() < closed_exams_max && sources.index.progress().is_complete();
+  }
+  for (const ExamId exam : exams) {
+    const auto record = sources.archive.archived(exam);
+    if (!record) telemetry::log_error("archive_read_failed", {{"code", record.error().code}});
+    if (record && *record) closed.found.push_back({{}, (*record)->bytes, (*record)->index});
+    closed.is_complete = closed.is_complete && record && *record;
+  }
+  return closed;
 }
 
 /// An erasure holds from its log entry on, before the record is overwritten.
-std::vector<Exam> unerased_exams(const room::State& state, const ClosedRecords& records) {
-  std::vector<Exam> exams;
-  for (const storage::ArchiveRecord& record : records) {
-    const bool is_erased =
-        room::is_blank(record.bytes) ||
-        room::is_covered(state.forgotten(), record.index, record.exam, record.bytes);
-    Exam exam;
-    if (is_erased || !room::from_canonical(record.bytes, exam)) continue;
-    exam.request.patient_key = room::public_patient_key(state, exam.request.patient_key);
-    exams.push_back(std::move(exam));
+room::ClosedExams unerased_exams(const room::State& state, room::ClosedExams closed) {
+  for (auto& one : std::exchange(closed.found, {})) {
+    Exam& exam = one.exam;
+    if (room::is_blank(one.record)) continue;
+    if (!room::from_canonical(one.record, exam)) {
+      closed.is_complete = false;
+    } else if (!state.exams().find(exam.id) &&
+               !room::is_covered(state.forgotten(), one.archived_at, exam.id, one.record)) {
+      exam.request.patient_key = room::public_patient_key(state, exam.request.patient_key);
+      closed.found.push_back(std::move(one));
+    }
   }
-  return exams;
+  return closed;
 }
 
 struct InputHandler {
@@ -143,8 +168,13 @@ struct InputHandler {
     x.done(host ? room::recall(host->room().state(), x.keys, fallback) : std::vector<Memo>{});
   }
   void operator()(FindClosedExams& x) const {
-    shared.run_query([&host = shared, x](QuerySources& sources) {
-      return [&host, done = x.done, records = read_closed_records(sources.archive, x.exams)](Now) {
+    search::Clause patients;
+    for (const PatientKey& key : x.patients) {
+      patients.terms.push_back(
+          search::patient_key_term(room::stored_patient_key(shared.room().state(), key)));
+    }
+    shared.run_query([&host = shared, x, patients](QuerySources& sources) {
+      return [&host, done = x.done, records = read_closed_records(sources, x, patients)](Now) {
         done(unerased_exams(host.room().state(), records));
       };
     });
@@ -156,7 +186,9 @@ struct InputHandler {
     const Host* local = rooms.local();
     x.done(local ? room::outdated_copies(local->room().state()) : std::vector<Exam>{});
   }
-  void operator()(GetStoredReports& x) const { x.done(shared.kept_reports()); }
+  void operator()(GetStoredReports& x) const {
+    x.done(views::admitted_reports(shared.room().state(), shared.kept_reports()));
+  }
   void operator()(GetFreshBatch& x) const {
     if (const Host* host = host_of(x.room)) x.done(host->fresh_batch());
   }

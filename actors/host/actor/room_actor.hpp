@@ -11,6 +11,7 @@
 #include <variant>
 #include <vector>
 
+#include "actors/core/room/exam_lookup.hpp"
 #include "actors/host/alone/rooms.hpp"
 
 namespace vigie::actors {
@@ -82,9 +83,12 @@ struct FindMemos {
   std::vector<MemoKey> keys;
   std::function<void(std::vector<Memo>)> done;
 };
-struct FindClosedExams {  ///< in the archive, except erased ones
+struct FindClosedExams {  ///< in the archive
   std::vector<ExamId> exams;
-  std::function<void(std::vector<Exam>)> done;
+  std::vector<PatientKey> patients;  ///< also the reported exams of these
+  std::function<void(room::ClosedExams)> done;
+  EstablishmentId hospital = {};
+  std::vector<std::string> other_numbers = {};  ///< and those of `hospital` with one of these
 };
 struct FindKey {  ///< in the directory; null if it is unknown
   PublicKey key;
@@ -93,7 +97,7 @@ struct FindKey {  ///< in the directory; null if it is unknown
 struct GetOutdatedCopies {  ///< in the local room
   std::function<void(std::vector<Exam>)> done;
 };
-struct GetStoredReports {  ///< on this node's disk, not yet in the shared room
+struct GetStoredReports {  ///< on this node's disk, and fit to be sent as preliminary
   std::function<void(std::vector<FileReport>)> done;
 };
 struct GetFreshBatch {  ///< for a restarted actor; dropped if the room has closed

@@ -127,6 +127,8 @@ class Ports {
   virtual std::vector<HospitalTrying> hospitals_trying() const { return {}; }
   /// Hospitals whose messages that listener has been slowing for several seconds.
   virtual std::vector<EstablishmentId> backlogged_hospitals() const { return {}; }
+  /// The link records that this room lacks. The flag says whether its Host is in service.
+  virtual NoteLinks link_changes(const room::State&, FedTime, bool) { return {}; }
   /// Once a second.
   virtual void second_passed() = 0;
   /// Ends the process at once: no destructor may touch anything any more. @param code sysexits.h.

@@ -130,15 +130,38 @@ void ClientPresence::say_goodbye() {
   }
 }
 
-void ClientPresence::heard(Now now, SessionId id, Incarnation incarnation, Connection connection) {
+void ClientPresence::heard(Now now, const Renew& renewal, Connection connection) {
+  const SessionId id = renewal.session;
   const room::Session* session = room_.state().sessions().find(id);
   if (session || sessions_.size() < limits::sessions_count) sessions_[id] = connection;
-  const bool was_lost = session && session->live && !session->door;
-  if (was_lost && session->incarnation == incarnation) propose_contact(now, *session, true);
+  if (!session || !session->live || session->incarnation != renewal.incarnation) return;
+  if (!session->door) propose_contact(now, *session, true);
+  expected_.erase(id);
+  if (session->role != Role::reader || renewal.contact_timeout <= 0_ms) return;
+  const BootTime due = now.boot + std::min(renewal.contact_timeout, 1_h);
+  expected_[id] = {renewal.incarnation, due};
+  first_expected_ = std::min(first_expected_.value_or(due), due);
+}
+
+void ClientPresence::lose_silent(Now now) {
+  if (!first_expected_ || now.boot < *first_expected_) return;
+  first_expected_.reset();
+  for (auto at = expected_.begin(); at != expected_.end();) {
+    const auto [id, silent] = *at++;
+    if (now.boot < silent.due) {
+      first_expected_ = std::min(first_expected_.value_or(silent.due), silent.due);
+      continue;
+    }
+    expected_.erase(id);
+    sessions_.erase(id);
+    // The grace period lets a renewal arrive that waited while this node was stalled.
+    lost_.emplace(id, Lost{silent.incarnation, {}});
+  }
 }
 
 void ClientPresence::attached(SessionId session, Incarnation incarnation, Connection connection,
                               bool is_gone) {
+  expected_.erase(session);
   if (is_gone) {
     lost_[session] = {incarnation, {}};
   } else {
@@ -162,6 +185,7 @@ void ClientPresence::lose(Connection connection) {
 }
 
 void ClientPresence::tell_of_lost(Now now) {
+  lose_silent(now);
   for (auto at = lost_.begin(); at != lost_.end();) {
     const SessionId id = at->first;
     auto& [incarnation, due] = at->second;
@@ -180,7 +204,7 @@ void ClientPresence::tell_of_lost(Now now) {
 }
 
 std::optional<BootTime> ClientPresence::next_deadline(Now now) const {
-  std::optional<BootTime> next;
+  std::optional<BootTime> next = first_expected_;
   for (const auto& [session, lost] : lost_) {
     const BootTime due = std::max(lost.due, now.boot);
     next = next ? std::min(*next, due) : due;

@@ -35,8 +35,8 @@ class ClientPresence : Part {
   /// The person of each connection and of each session here, with the roles that its key allows.
   std::vector<std::pair<const Person*, Set<Role>>> connected_people() const;
 
-  /// `session` renews its lease through `connection`.
-  void heard(Now now, SessionId session, Incarnation incarnation, Connection connection);
+  /// A session renews its lease through `connection`.
+  void heard(Now now, const Renew& renewal, Connection connection);
   /// It was opened by what came over that connection, which may be gone since.
   void attached(SessionId session, Incarnation incarnation, Connection connection, bool is_gone);
   /// 0: none is known.
@@ -48,6 +48,7 @@ class ClientPresence : Part {
   std::optional<BootTime> next_deadline(Now now) const;
 
  private:
+  void lose_silent(Now now);
   CentreNews news() const;
   Welcome welcome_for(const Key& key, NodeMode mode) const;
   void propose_contact(Now now, const room::Session& session, bool reachable);
@@ -64,8 +65,10 @@ class ClientPresence : Part {
   std::vector<CentreKeys> centres_;  ///< as clients were told
   std::map<SessionId, Connection> sessions_;
   std::map<SessionId, Lost> lost_;
-  bool is_cut_off_ = false;  ///< as its clients were told
-  UtcTime shown_since_;      ///< while it is cut off, what this node shows is as of then
+  std::map<SessionId, Lost> expected_;      ///< lost if no renewal comes by `due`
+  std::optional<BootTime> first_expected_;  ///< none of those is due earlier
+  bool is_cut_off_ = false;                 ///< as its clients were told
+  UtcTime shown_since_;  ///< while it is cut off, what this node shows is as of then
 };
 
 }  // namespace vigie::actors

@@ -1,37 +1,20 @@
 #include "actors/host/clients/event_batches.hpp"
 
 #include <algorithm>
+#include <set>
 
+#include "actors/core/delivery/jobs.hpp"
 #include "actors/core/room/levels.hpp"
-#include "messages/types/exam_number.hpp"
-#include "messages/types/node/identities.hpp"
-#include "messages/types/node/report_timeline.hpp"
+#include "actors/core/room/reader_sessions.hpp"
 
 namespace vigie::actors {
 namespace {
-
-/// The person who refused or cancelled the exam; 0 if a rule or the hospital's system did.
-PersonId ended_by(const Exam& exam) {
-  for (const TimelineItem& item : exam.timeline) {
-    const auto kind = static_cast<EventKind>(item.event);
-    if (kind == EventKind::exam_refused || kind == EventKind::exam_cancelled) return item.by;
-  }
-  return {};
-}
-
-/// Clients read the times of a card and of an event as UTC.
-std::shared_ptr<const ExamCard> card_in_utc(const ExamCard& original, const TimeScale& dates) {
-  const auto convert = [&](auto&... times) { ((times.value = dates.utc(times).value), ...); };
-  auto card = std::make_shared<ExamCard>(original);
-  convert(card->received_at, card->ready_at, card->deadline, card->offered_until);
-  return card;
-}
 
 void convert_to_utc(std::vector<Event>& events, const TimeScale& dates) {
   if (dates.steps.empty() && dates.offset == 0_ms) return;
   for (Event& event : events) {
     event.at.value = dates.utc(event.at).value;
-    if (event.card) event.card = card_in_utc(*event.card, dates);
+    if (event.card) event.card = room::card_in_utc(event.card, dates);
   }
 }
 
@@ -46,7 +29,7 @@ std::vector<PackedCard> packed_cards_of(const std::vector<Event>& events,
       Exam exam;
       const bool is_whole = room::from_canonical(block.bytes(), exam);
       VIGIE_ASSERT(is_whole);
-      return card_in_utc(*room::card_of(exam), dates);
+      return room::card_in_utc(room::card_of(exam), dates);
     };
     cards.push_back({event.exam, std::move(unpack)});
   }
@@ -55,51 +38,27 @@ std::vector<PackedCard> packed_cards_of(const std::vector<Event>& events,
 
 }  // namespace
 
-std::shared_ptr<const DeliveryJob> EventBatches::job_for(const Exam& exam,
-                                                         const Delivery& delivery) const {
-  if (settings_.local_room && !shell_.local_room.may_deliver) return nullptr;
-  const Establishment* e = directory().establishment(exam.request.establishment);
-  if (!e || delivery.recipient >= e->recipients.size()) return nullptr;
-  auto job = std::make_shared<DeliveryJob>();
-  job->exam = exam.id;
-  job->exam_number = exam_number(directory(), exam.id);
-  job->record = exam;
-  job->record.reason = reason_of(exam, directory());
-  job->version = delivery.version;
-  job->recipient = delivery.recipient;
-  job->feed = e->recipients[delivery.recipient];
-  const auto version = std::find_if(exam.reports.begin(), exam.reports.end(), [&](const Report& r) {
-    return is_version(r.kind) && r.version == delivery.version;
-  });
-  const Report* report = delivery.version == preliminary_version ? preliminary_of(exam)
-                         : version == exam.reports.end()         ? nullptr
-                                                                 : &*version;
-  const PersonId by = report ? report->author : delivery.version ? exam.reader : ended_by(exam);
-  set_identities(*job, directory(), by, report ? report->revision : directory().revision());
-  job->dates = room_.state().dates();
-  job->index = room_.applied();
-  job->has_dated_id = room::levels::dates_message_ids(room_.level());
-  const bool keeps_older_id = !delivery.detail.empty();  // see room::keep_message_ids()
-  job->has_exam_in_id = room::levels::hears_late_rejections(room_.level()) && !keeps_older_id;
-  return job;
-}
-
-/// Adds a job for each delivery of the event's exam that this node still has to send, oldest first.
-/// The ledger ignores the jobs that it already has.
-void EventBatches::add_owed(const Event& event,
-                            std::vector<std::shared_ptr<const DeliveryJob>>& owed) const {
-  const Exam* exam = room_.state().exams().find(event.exam);
-  if (!exam) return;
-  for (const Delivery& d : exam->deliveries) {
-    const bool ours = d.state == DeliveryState::pending && d.owner == settings_.self;
-    if (!ours) continue;
-    auto job = job_for(*exam, d);
+/// Adds a job for each row of the exam that this node may send now, oldest first. The ledger
+/// ignores the jobs that it already has.
+void EventBatches::add_owed(ExamId id, AppliedBatch& batch) const {
+  const Exam* exam = room_.state().exams().find(id);
+  if (!exam || (settings_.local_room && !shell_.local_room.may_deliver)) return;
+  const bool is_ordered = room::levels::delivers_every_message(room_.level());
+  for (const Delivery& row : exam->deliveries) {
+    if (row.state != DeliveryState::pending || row.owner != settings_.self) continue;
+    if (is_ordered && &row != first_pending(*exam, row.recipient)) continue;
+    auto job = delivery::job_for(*exam, row, directory());
     if (!job) continue;
-    const bool is_there = std::any_of(owed.begin(), owed.end(), [&](const auto& other) {
-      return other->exam == job->exam && other->version == job->version &&
-             other->recipient == job->recipient;
-    });
-    if (!is_there) owed.push_back(std::move(job));
+    job->dates = batch.dates;
+    job->index = batch.to;
+    job->has_dated_id = room::levels::dates_message_ids(room_.level());
+    const bool keeps_older_id =
+        !row.detail.empty() && !row.is_refused();  // room::keep_message_ids()
+    job->has_exam_in_id = room::levels::hears_late_rejections(room_.level()) && !keeps_older_id;
+    job->is_ordered_by_room = is_ordered;
+    job->is_sole_sender = shell_.has_served && batch.to >= shell_.held.index &&
+                          directory().establishment(exam->request.establishment)->doors.size() == 1;
+    batch.owed.push_back(std::make_shared<DeliveryJob>(std::move(*job)));
   }
 }
 
@@ -117,11 +76,17 @@ void EventBatches::publish(LogIndex from, room::Effects& effects) {
   auto batch = begun(from);
   batch->live = batch->to > shell_.held.index;
   batch->erases = room_.state().forgotten().changed > from;
+  std::set<ExamId> owed;
   for (const Event& event : effects.events) {
     if (halting_.is_halted()) break;  // no answer of a hospital's could be noted
-    if (event.kind == EventKind::delivery_owed && event.site == settings_.self) {
-      add_owed(event, batch->owed);
+    if (event.kind == EventKind::delivery_owed && event.site == settings_.self &&
+        owed.insert(event.exam).second) {
+      add_owed(event.exam, *batch);
     }
+  }
+  for (const SessionId id : std::set(effects.readers.begin(), effects.readers.end())) {
+    const room::Session* session = room_.state().sessions().find(id);
+    if (session) batch->readers.push_back(room::reader_state(room_.state(), *session));
   }
   batch->events = std::move(effects.events);
   convert_to_utc(batch->events, batch->dates);
@@ -132,7 +97,7 @@ void EventBatches::publish(LogIndex from, room::Effects& effects) {
 /// For the desks: what each of them shows of it is theirs to say.
 std::vector<Event> EventBatches::view() const {
   std::vector<Event> view;
-  view.reserve(room_.state().exams().size() + 2 * room_.state().sessions().size());
+  view.reserve(room_.state().exams().size() + room_.state().sessions().size());
   const auto show = [&](const Exam& exam, EventKind kind, bool with_card = true) {
     Event event;
     event.kind = kind;
@@ -169,18 +134,6 @@ std::vector<Event> EventBatches::view() const {
     if (is_told_of && exam.state == ExamState::held) show(exam, EventKind::exam_held);
     if (is_open(exam)) show(exam, EventKind::request_submitted, is_regulated);
   });
-  for (const auto& [id, slot] : room_.state().sessions().slots()) {
-    const room::Session& session = slot.record;
-    if (!session.live || session.role != Role::reader) continue;
-    Event& event = view.emplace_back();
-    event.kind = EventKind::reader_changed;
-    event.index = room_.applied();
-    event.at = room_.now();
-    event.session = id;
-    event.by = session.person;
-    event.mode = session.mode;
-    event.missed_offer = session.missed_offer;
-  }
   return view;
 }
 
@@ -188,17 +141,17 @@ AppliedBatchPtr EventBatches::fresh() const {
   auto batch = begun(room_.applied());
   batch->fresh = true;
   batch->view = view();
+  for (const auto& [id, slot] : room_.state().sessions().slots()) {
+    if (slot.record.role == Role::reader)
+      batch->readers.push_back(room::reader_state(room_.state(), slot.record));
+  }
   convert_to_utc(batch->view, batch->dates);
   batch->packed_cards = packed_cards_of(batch->view, room_.state());
   if (halting_.is_halted()) return batch;  // no answer of a hospital's could be noted
   const auto& owed = room_.state().owed();
   for (auto at = owed.lower_bound({settings_.self, ExamId{}});
        at != owed.end() && at->first == settings_.self; ++at) {
-    const Exam* exam = room_.state().exams().find(at->second);
-    for (const Delivery& d : exam->deliveries) {
-      if (d.state != DeliveryState::pending || d.owner != settings_.self) continue;
-      if (auto job = job_for(*exam, d)) batch->owed.push_back(std::move(job));
-    }
+    add_owed(at->second, *batch);
   }
   return batch;
 }

@@ -20,8 +20,7 @@ class EventBatches : Part {
 
  private:
   std::shared_ptr<AppliedBatch> begun(LogIndex from) const;
-  std::shared_ptr<const DeliveryJob> job_for(const Exam& exam, const Delivery& delivery) const;
-  void add_owed(const Event& event, std::vector<std::shared_ptr<const DeliveryJob>>& owed) const;
+  void add_owed(ExamId id, AppliedBatch& batch) const;
   std::vector<Event> view() const;
 
   const Halting& halting_;

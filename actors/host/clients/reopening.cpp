@@ -13,8 +13,16 @@ namespace {
 std::string* record_field(Command& command) {
   if (auto* reopen = std::get_if<Reopen>(&command)) return &reopen->record;
   if (auto* link = std::get_if<LinkOrder>(&command)) return &link->record;
+  if (auto* finding = std::get_if<AddFinding>(&command)) return &finding->record;
   auto* resend = std::get_if<ResendReport>(&command);
   return resend ? &resend->record : nullptr;
+}
+
+ExamId exam_to_reopen(const room::State& state, const Command& command) {
+  const auto* finding = std::get_if<AddFinding>(&command);
+  if (!finding || finding->exam.id) return exam_of(command);
+  const room::OrderRecord* order = state.order_of(room::order_hash(finding->exam.key));
+  return order ? order->exam : ExamId{};
 }
 
 }  // namespace
@@ -24,7 +32,10 @@ bool Reopening::brings_record(Proposal& proposal, Pending& pending) {
   if (!record) return false;
   const bool is_link = std::holds_alternative<LinkOrder>(proposal.command);
   if (is_link && !room::levels::awaits_written_order(room_.level())) return false;
-  const ExamId exam = exam_of(proposal.command);
+  if (auto* finding = std::get_if<AddFinding>(&proposal.command)) {
+    if (!room::levels::compares_identities(room_.level()) || finding->finding.empty()) return false;
+  }
+  const ExamId exam = exam_to_reopen(room_.state(), proposal.command);
   const room::OrderRecord* order = room_.state().orders().find(exam);
   const room::Session* session = room_.state().sessions().find(proposal.session);
   const bool is_own = static_cast<bool>(pending.done);
@@ -41,8 +52,14 @@ bool Reopening::brings_record(Proposal& proposal, Pending& pending) {
 }
 
 void Reopening::read(Now now, const codec::ArchiveChunk& chunk) {
-  const auto waits = [&](const auto& one) { return exam_of(one.first.command) == chunk.wish.exam; };
-  const auto at = std::find_if(waiting_.begin(), waiting_.end(), waits);
+  const auto waits = [&](const auto& one) {
+    return exam_to_reopen(room_.state(), one.first.command) == chunk.wish.exam;
+  };
+  auto at = std::find_if(waiting_.begin(), waiting_.end(), waits);
+  if (at == waiting_.end()) {  // its order number has gone to another exam meanwhile
+    at =
+        std::ranges::find_if(waiting_, [](const auto& one) { return !exam_of(one.first.command); });
+  }
   if (at == waiting_.end()) return;
   auto [proposal, pending] = std::move(*at);
   waiting_.erase(at);
@@ -50,7 +67,7 @@ void Reopening::read(Now now, const codec::ArchiveChunk& chunk) {
     const bool is_it = piece.index == chunk.wish.index && piece.exam == chunk.wish.exam;
     const bool fits = piece.bytes.size() == piece.size && piece.size <= limits::reopened_bytes;
     // A record that is not yet blanked must not return to the log after its erasure.
-    if (!is_it || !fits) continue;
+    if (!is_it || !fits || piece.exam != exam_to_reopen(room_.state(), proposal.command)) continue;
     if (room::is_covered(room_.state().forgotten(), piece.index, piece.exam, piece.bytes)) continue;
     *record_field(proposal.command) = piece.bytes;
   }

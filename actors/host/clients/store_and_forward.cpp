@@ -68,6 +68,16 @@ std::vector<FileReport> StoreAndForward::reports() const {
   return written;
 }
 
+bool StoreAndForward::can_forward() const {
+  return replica_.leader() && may_keep() && !shell_.clock.is_guess();
+}
+
+bool StoreAndForward::is_forwarding_signature_of(PersonId reader) const {
+  return can_forward() && std::ranges::any_of(kept_.all(), [&](const FileReport& stored) {
+           return stored.author == reader && std::holds_alternative<Sign>(stored.report);
+         });
+}
+
 /// Who comes back over another connection may not have heard it. Over the same one it is said once:
 /// who asks again hears why nothing is decided, and looks for a centre where it is.
 bool StoreAndForward::is_told(const Pending& pending) const {
@@ -175,7 +185,7 @@ void StoreAndForward::forget_if_there(const Command& command, const Answer& answ
 }
 
 void StoreAndForward::file(Now now) {
-  if (!replica_.leader() || !may_keep() || shell_.clock.is_guess()) return;
+  if (!can_forward()) return;
   for (const FileReport& report : kept_.in_order_of_filing()) {
     const ReportId id = report_of(report);
     if (!filing_.insert(id).second) continue;

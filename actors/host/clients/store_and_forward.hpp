@@ -57,6 +57,8 @@ class StoreAndForward : Part {
   bool may_keep() const { return room_.level() >= Level{3}; }
   /// What a loss of power cannot take any more, and is not in the room yet.
   std::vector<FileReport> reports() const;
+  /// Whether a final report of this reader is stored here, and can go to a leader now.
+  bool is_forwarding_signature_of(PersonId reader) const;
 
   /// Once a second. @param is_idle Nothing is decided here, and will not be in a moment.
   void keep(Now now, bool is_idle);
@@ -68,6 +70,7 @@ class StoreAndForward : Part {
   void forget_if_there(const Command& command, const Answer& answer);
 
  private:
+  bool can_forward() const;
   bool is_told(const Pending& pending) const;
   std::optional<FileReport> report_in(Now now, const Pending& pending) const;
   void write();

@@ -1,28 +1,19 @@
 #include "actors/host/cluster/leases.hpp"
 
+#include "actors/core/room/reader_sessions.hpp"
+
 namespace vigie::actors {
-namespace {
 
-/// L_g of who holds an exam of this urgency.
-Millis lease_for(Urgency urgency) {
-  if (urgency == Urgency::p3) return replica::lease_longest;
-  return urgency == Urgency::p2 ? 180_s : 60_s;
-}
-
-}  // namespace
+static_assert(room::lease_for(Urgency::p3) == replica::lease_longest);
 
 Leases::Leases(Shell& shell, Proposals& proposals) : Part(shell), proposals_(proposals) {}
 
-Millis Leases::lease_of(SessionId id) const {
-  const room::Session* session = room_.state().sessions().find(id);
-  const Exam* exam = session && session->exam ? room_.state().exams().find(session->exam) : nullptr;
-  return exam && is_in_hand(exam->state) ? lease_for(exam->urgency) : 60_s;
-}
+Millis Leases::lease_of(SessionId id) const { return room::lease_of(room_.state(), id); }
 
 void Leases::applied(Now now, const room::Effects& effects) {
   for (const room::ShorterLease& s : effects.shorter_leases) {
-    if (lease_for(s.before) > lease_of(s.session)) {
-      table_.shortened(s.session, lease_for(s.before), now.boot);
+    if (room::lease_for(s.before) > lease_of(s.session)) {
+      table_.shortened(s.session, room::lease_for(s.before), now.boot);
     }
   }
   for (const Event& event : effects.events) {

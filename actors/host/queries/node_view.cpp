@@ -4,6 +4,7 @@
 #include <string>
 
 #include "actors/core/views/hospitals_view.hpp"
+#include "actors/core/views/undelivered.hpp"
 #include "actors/core/views/view.hpp"
 #include "actors/host/queries/outstanding.hpp"
 #include "actors/host/queries/query_call.hpp"
@@ -185,10 +186,7 @@ codec::SiteStatus NodeView::own_status() const {
     ++status.sessions;
     if (s.role == Role::reader) ++status.readers;
   }
-  const auto& owed = shell.room.state().owed();
-  for (auto at = owed.lower_bound({self, ExamId{}}); at != owed.end() && at->first == self; ++at) {
-    ++status.undelivered;
-  }
+  status.undelivered = views::pending_result_count(shell.room.state(), self);
   return status;
 }
 
@@ -237,6 +235,15 @@ QueryOutcome answer_status(const QueryCall& call) {
       views::hospitals_trying(call.view, call.node->shell.ports.hospitals_trying(), call.key);
   status.outstanding = outstanding(*call.node, call.now, call.viewer);
   return call.reply(status);
+}
+
+std::vector<room::StoredLink> own_links(const NodeView& node, FedTime now) {
+  const SiteId self = node.shell.settings.self;
+  const bool is_in_service = node.service.problem(self) == ServiceProblem::none;
+  NoteLinks note = node.shell.ports.link_changes(node.shell.room.state(), now, is_in_service);
+  std::vector<room::StoredLink> links;
+  for (LinkRecord& record : note.links) links.push_back({self, std::move(record)});
+  return links;
 }
 
 }  // namespace vigie::actors

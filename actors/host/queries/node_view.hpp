@@ -49,6 +49,9 @@ struct NodeView {
 
 /// What the replies to `local`, `status` and `federation` have in common.
 replies::LocalRoom local_room_status(const NodeView& node);
+/// For View::own_links.
+std::vector<room::StoredLink> own_links(const NodeView& node, FedTime now);
+
 /// Without `hospitals_trying` and `outstanding`, which depend on the viewer. `now.boot` 0 leaves
 /// out what needs the clock.
 replies::Status node_status(const NodeView& node, Now now);

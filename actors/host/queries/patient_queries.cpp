@@ -7,17 +7,21 @@
 #include <utility>
 
 #include "actors/core/room/blank.hpp"
+#include "actors/core/room/imaging.hpp"
 #include "actors/core/room/visibility.hpp"
 #include "actors/core/search/entry.hpp"
 #include "actors/core/search/research/objection.hpp"
+#include "actors/core/search/words.hpp"
 #include "actors/core/views/exam_view.hpp"
 #include "actors/core/views/studies_view.hpp"
 #include "actors/host/queries/listed_patients.hpp"
 #include "actors/host/queries/node_view.hpp"
 #include "actors/host/queries/patient_scan.hpp"
 #include "actors/host/queries/query_call.hpp"
+#include "messages/identity/identity.hpp"
 #include "messages/replies/patient.hpp"
 #include "messages/types/exam_number.hpp"
+#include "messages/types/node/sealed_marks.hpp"
 
 namespace vigie::actors {
 namespace {
@@ -29,6 +33,12 @@ constexpr std::size_t listed_memos_max = 64;
 replies::PatientIdentity listed_identity(const Exam& exam) {
   const search::Patient who = search::entry_of(search::summary_of(exam), {}).patient;
   return {who.birth_name, who.usual_name, who.given, who.birth_date, who.sex, who.numbers};
+}
+
+replies::PatientIdentity listed_identity(const std::string& payload) {
+  Exam holder;
+  holder.request.sealed = payload;
+  return listed_identity(holder);
 }
 
 /// The rows of one page, and the exams that they disclose.
@@ -89,11 +99,33 @@ class PatientListing {
   /// A patient without a hospital number is found by the INS, which is then alone in PID-3.
   void add_memo(const Memo& memo, const std::string& payload) {
     const std::string& number = request_.number;
-    Exam holder;
-    holder.request.sealed = payload;
-    const replies::PatientIdentity who = listed_identity(holder);
+    const replies::PatientIdentity who = listed_identity(payload);
     const bool has_ins = payload.find("\npid=PID|||" + number + '^') != std::string::npos;
     if (!number.empty() && !has_ins && std::ranges::count(who.numbers, number) == 0) return;
+    append_memo(memo, payload, who);
+  }
+
+  /// The hazards of an order without a number are stored under its patient's name.
+  void add_memos_by_name(const Exam& exam) {
+    if (request_.number.empty() && request_.exams.empty()) return;
+    const identity::Patient patient = identity::patient_of({}, exam.request.sealed);
+    for (const Memo* memo : view_.state.memos_of(request_.hospital, MemoKind::patient)) {
+      for (const std::string& payload : memo->payloads) {
+        if (!room::patient_number_in(payload).empty() || has_former_numbers(payload)) continue;
+        const bool is_listed = std::ranges::count(reply_.memos, to_hex(memo->key.subject),
+                                                  &replies::PatientMemo::subject) > 0;
+        if (is_listed || reply_.memos.size() == listed_memos_max) continue;
+        const identity::Patient named = identity::patient_of({}, payload);
+        // A similar name may be a twin's, whose data is neither exported nor erased.
+        if (identity::compare(patient, named) != identity::Match::other &&
+            compare_names(patient, named) == identity::Names::equal)
+          append_memo(*memo, payload, listed_identity(payload));
+      }
+    }
+  }
+
+  void append_memo(const Memo& memo, const std::string& payload,
+                   const replies::PatientIdentity& who) {
     shown_.push_back({memo.exam, memo.key.hospital});
     reply_.memos.push_back({static_cast<std::uint32_t>(memo.key.kind), to_hex(memo.key.subject),
                             view_.utc(memo.at), who, request_.is_export ? payload : ""});
@@ -105,12 +137,15 @@ class PatientListing {
     replies::PatientExam row;
     if (request_.is_export) {
       replies::Json detail = replies::to_json(views::exam_detail(view_, exam));
-      detail.erase("candidate_studies");  // they may be other patients'
+      for (const char* key : {"candidate_studies", "possible_findings", "possible_priors"})
+        detail.erase(key);  // they may be other patients'
+      for (replies::Json& delivery : detail["deliveries"]) delivery.erase("patient_id");
       row = replies::read<replies::PatientExam>(detail);
     } else {
       static_cast<replies::ExamRow&>(row) = views::exam_row(view_, exam);
     }
     row.patient = listed_identity(exam);
+    add_memos_by_name(exam);
     append(std::move(row), status);
   }
 

@@ -44,11 +44,20 @@ bool take_request_key(const std::string& key, const RequestJson& value, PatientR
   return true;
 }
 
-Result<bool> record_matches(const PatientRequest& request, const storage::ArchiveRecord& record) {
+Result<bool> record_matches(const storage::Journal& archive, const PatientRequest& request,
+                            const storage::ArchiveRecord& record) {
   if (room::is_blank(record.bytes)) {
     const auto trace = room::trace_of(record.bytes);
     if (trace) return request.matches_erased(record.exam, trace->hospital);
   } else if (Exam exam; room::from_canonical(record.bytes, exam)) {
+    if (!exam.parent) return request.matches(exam);
+    // A closed opinion does not follow a merge or a move, so its parent says whose it is.
+    const auto latest = archive.archived(exam.parent);
+    if (!latest) return latest.error();
+    Exam parent;
+    if (*latest && !room::is_blank((*latest)->bytes) &&
+        room::from_canonical((*latest)->bytes, parent))
+      exam.request.sealed = parent.request.sealed;
     return request.matches(exam);
   }
   return Error{Errc::corrupt, "the archive record of exam " + std::to_string(record.exam.value) +
@@ -58,7 +67,7 @@ Result<bool> record_matches(const PatientRequest& request, const storage::Archiv
 /// Only its latest record says whose a reopened exam is: the hospital may have corrected that.
 Result<bool> is_selected(const storage::Journal& archive, const PatientRequest& request,
                          const storage::ArchiveRecord& record) {
-  const auto is_match = record_matches(request, record);
+  const auto is_match = record_matches(archive, request, record);
   if (!is_match || !*is_match) return is_match;
   const auto latest = archive.archived(record.exam);
   if (!latest) return latest.error();

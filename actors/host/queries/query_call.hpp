@@ -27,6 +27,7 @@ struct QueryAnswer {
   Errc code = Errc::ok;
   std::string text = {};  ///< the JSON reply, or the details of a refusal
   LogIndex as_of = {};    ///< the state that it shows; 0: the present one
+  std::optional<ReaderState> reader = {};
 };
 
 struct QueryWork;
@@ -92,6 +93,6 @@ QueryHandler answer_exams, answer_exam, answer_readers, answer_roster, answer_in
 QueryHandler answer_aggregates, answer_kept, answer_accounts, answer_studies;
 QueryHandler answer_status, answer_federation, answer_directory, answer_clock;
 QueryHandler answer_search, answer_statistics, answer_workload, answer_research, answer_patient;
-QueryHandler answer_audit, answer_record, answer_fault;
+QueryHandler answer_audit, answer_record, answer_fault, answer_reader;
 
 }  // namespace vigie::actors

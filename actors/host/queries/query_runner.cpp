@@ -74,6 +74,7 @@ constexpr QueryRule query_rules[] = {
      StatedReason::recorded, "research_export"},
     {QueryKind::clock, answer_clock, Audit::exams, ErrorText::plain},
     {QueryKind::fault, answer_fault, Audit::exams, ErrorText::plain},
+    {QueryKind::reader, answer_reader},
 };
 
 constexpr bool has_rule_for_each_kind() {
@@ -362,7 +363,7 @@ void QueryRunner::send(const AskedQuery& asked, const QueryAnswer& reply) {
     std::string piece = reply.code == Errc::ok ? text.substr(at, piece_bytes) : text;
     at += piece.size();
     outbox_.tell(asked.connection, QueryReply{asked.query.query, reply.code, as_of,
-                                              at == text.size(), std::move(piece)});
+                                              at == text.size(), std::move(piece), reply.reader});
   } while (at < text.size());
 }
 

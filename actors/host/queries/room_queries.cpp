@@ -2,12 +2,14 @@
 #include <memory>
 #include <utility>
 
+#include "actors/core/room/reader_sessions.hpp"
 #include "actors/core/views/accounts_view.hpp"
 #include "actors/core/views/area_statistics.hpp"
 #include "actors/core/views/exam_list.hpp"
 #include "actors/core/views/incidents.hpp"
 #include "actors/core/views/queries.hpp"
 #include "actors/core/views/roster_view.hpp"
+#include "actors/core/views/stored_exams.hpp"
 #include "actors/core/views/studies_view.hpp"
 #include "actors/host/queries/directory_query.hpp"
 #include "actors/host/queries/node_view.hpp"
@@ -81,6 +83,16 @@ QueryOutcome answer_exam(const QueryCall& call) {
       exam, {.exams = concerned.exams, .detail = concerned.is_withheld ? withheld_detail : ""});
 }
 
+QueryOutcome answer_reader(const QueryCall& call) {
+  const room::Session* session = call.view.state.session_of(call.viewer.person, Role::reader);
+  const ReaderState state = session ? room::reader_state(call.view.state, *session) : ReaderState{};
+  std::vector<AuditedExam> shown;
+  if (state.card) shown.push_back(audited(*state.card));
+  QueryAnswer answer = call.reply(std::string("{}"), {.exams = shown});
+  answer.reader = state;
+  return answer;
+}
+
 QueryOutcome answer_readers(const QueryCall& call) {
   const auto person = views::number_in(call.query.argument, 0);
   if (!person) return call.refuse({Errc::bad_value, {}});
@@ -95,8 +107,9 @@ QueryOutcome answer_roster(const QueryCall& call) {
 
 QueryOutcome answer_incidents(const QueryCall& call) {
   std::vector<AuditedExam> shown;
-  auto incidents =
-      views::incidents(view_with_node_facts(call), call.viewer, call.query.argument, shown);
+  views::View view = view_with_node_facts(call);
+  if (call.node) view.own_links = own_links(*call.node, view.now);
+  auto incidents = views::incidents(view, call.viewer, call.query.argument, shown);
   if (incidents && call.node && !call.viewer.only_hospital()) add_slowed_senders(call, *incidents);
   return call.reply(incidents, {.exams = shown});
 }
@@ -106,7 +119,14 @@ QueryOutcome answer_aggregates(const QueryCall& call) {
 }
 
 QueryOutcome answer_kept(const QueryCall& call) {
-  return call.reply(views::kept(view_with_node_facts(call), call.query.argument, call.viewer));
+  const views::View view = view_with_node_facts(call);
+  const std::string& argument = call.query.argument;
+  constexpr std::string_view prefix = "reports:";
+  if (!argument.starts_with(prefix)) return call.reply(views::kept(view, argument, call.viewer));
+  std::vector<AuditedExam> shown;
+  const auto stored = views::stored_exams(view, argument.substr(prefix.size()), call.query.reason,
+                                          call.viewer, shown);
+  return call.reply(stored, {.exams = shown});
 }
 
 QueryOutcome answer_accounts(const QueryCall& call) {

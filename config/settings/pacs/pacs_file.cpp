@@ -90,6 +90,12 @@ void read_web_access(TableReader& reader, PacsAccess& access) {
   reader.parsed("token_url", access.token_url, urls, parse_web_url);
   reader.text("client_id", access.client_id, 1, 256);
   if (reader.text("scope", access.scope, 1, 1024)) require_together(reader, "token_url", "scope");
+  if (Endpoint proxy; reader.connect("proxy", proxy)) {
+    access.proxy = text_of(proxy);
+    if (!is_loopback(proxy) &&
+        (access.url.starts_with("http:") || access.token_url.starts_with("http:")))
+      reader.problem("proxy", reader.shown("proxy"), "only with https:// in url and token_url");
+  }
   read_secret_file(reader, access.secret_file);
   require_together(reader, "user", "password_file");
   require_together(reader, "token_url", "client_id");
@@ -108,7 +114,7 @@ void read_dicom_peer(TableReader& reader, DicomPeer& peer) {
   if (!peer.has_tls) refuse_keys(reader, {"ca_file", "certificate_file"}, "only with tls = true");
   refuse_keys(reader,
               {"url", "user", "password_file", "token_file", "token_url", "client_id",
-               "client_secret_file", "scope"},
+               "client_secret_file", "scope", "proxy"},
               "only for DICOMweb, and not with `address`");
 }
 

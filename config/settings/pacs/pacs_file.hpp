@@ -32,6 +32,7 @@ struct PacsAccess {
   /// secret.
   std::string token_url = {}, client_id = {}, scope = {};
   std::optional<DicomPeer> dicom = {};
+  std::string proxy = {};  ///< "HOST:PORT" of an HTTP proxy; empty: direct connections
 };
 
 struct PacsSettings {

@@ -54,13 +54,15 @@ Checked<EstablishmentId> hospital_of_result(const Group& group) {
       ErrorCode::unknown_key, {"MSH", 1, 6}, "Le message nomme plusieurs établissements"};
 }
 
-/// The patient's numbers, names and birth date, without the address and the rest of the PID.
+/// The patient's numbers, names and birth date, and the order's numbers; not the rest of the PID.
 Checked<std::string> patient_of_result(const Group& group) {
   Sealed patient;
   patient.identity = identity_of(group);
-  if (patient.identity.ipp.empty()) {
+  if (patient.identity.ipp.empty() && group.text(group.pid, 3).empty()) {
     return Refusal{ErrorCode::required_field, {"PID", 1, 3}, "Identifiant patient (IPP) absent"};
   }
+  patient.obr2 = escape(first_of({group.at(group.obr, 2), group.at(group.orc, 2)}).value, {});
+  patient.obr3 = escape(first_of({group.at(group.obr, 3), group.at(group.orc, 3)}).value, {});
   patient.pid = "PID|1";
   for (const int field : {2, 3, 4}) {
     patient.pid += "|" + standard(group.pid->field(field), group.message->separators());
@@ -80,9 +82,10 @@ Checked<NoteFinding> subject_of_result(const Group& group) {
   NoteFinding out;
   out.establishment = *hospital;
   out.sealed = *patient;
-  out.accession = accessions.empty()
-                      ? first_of({group.at(group.obr, 2), group.at(group.obr, 3)}).value
-                      : accessions.front().value;
+  out.accession = accessions.empty() ? first_of({group.at(group.obr, 2), group.at(group.obr, 3),
+                                                 group.at(group.orc, 2), group.at(group.orc, 3)})
+                                           .value
+                                     : accessions.front().value;
   if (!studies.empty()) out.study = studies.front().value;
   const Place place{"OBR", group.obr->occurrence, 2};
   if (out.accession.empty() && out.study.empty()) {
@@ -172,7 +175,8 @@ class ResultList {
   void add(const NoteFinding& result) {
     const auto is_same = [&](const NoteFinding& known) {
       return known.accession == result.accession && known.study == result.study &&
-             known.finding == result.finding && known.verdict == result.verdict;
+             known.sealed == result.sealed && known.finding == result.finding &&
+             known.verdict == result.verdict;
     };
     if (results_.size() <= engine_results_max && std::ranges::none_of(results_, is_same)) {
       results_.push_back(result);

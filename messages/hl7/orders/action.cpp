@@ -139,7 +139,10 @@ bool is_identity_event(std::string_view trigger) {
 }
 
 bool is_result_type(std::string_view type) {
-  return type == "ORU" || type == "OUL" || type == "MDM";
+  constexpr std::string_view types[] = {"ORU", "OUL", "OPU", "MDM", "SIU", "BAR", "DFT", "MFN",
+                                        "PMU", "OML", "OMP", "OMB", "OMD", "OMN", "OMS", "RDE",
+                                        "RDS", "RGV", "RAS", "VXU", "PPR", "BPS", "BTS", "SSU"};
+  return std::ranges::count(types, type) > 0;
 }
 
 bool is_move_event(std::string_view trigger) {

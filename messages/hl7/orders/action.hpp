@@ -32,7 +32,8 @@ Checked<Kind> kind_of(const Message& message);
 /// Who a patient is has changed: A08 and A31, and the merges and new numbers of all versions (A18,
 /// A30, A34, A36, A39, A40, A43, A46, A47).
 bool is_identity_event(std::string_view trigger);
-/// A result or a document, by MSH-9.1. Only the hazards that it states are taken.
+/// By MSH-9.1: a result, a document, or other routine traffic that orders no imaging. Only the
+/// hazards that it states are taken.
 bool is_result_type(std::string_view type);
 
 /// An account or a visit goes to the patient of the PID (A35, A41, A42, A44, A45, A49, A50).

@@ -13,7 +13,6 @@
 #include "messages/hl7/orders/laterality.hpp"
 #include "messages/hl7/orders/match.hpp"
 #include "messages/hl7/orders/order.hpp"
-#include "messages/hl7/orders/same_patient.hpp"
 #include "messages/hl7/payload/context_merge.hpp"
 #include "messages/hl7/syntax/message.hpp"
 #include "messages/hl7/terms/codes.hpp"

@@ -48,5 +48,8 @@ void keep_known_wording(const Sealed& base, Sealed& said);
 void merge_clinical(const Sealed& base, const Sealed& said, const Protocol* protocol, Sealed& out);
 /// merge() for an exam that may have a protocol, against which a first statement is compared.
 Sealed merge(const Sealed& base, Sealed newer, Lateness late, const Protocol* protocol);
+struct Order;
+/// Gives `after` the numbers of a merge, even if that has too few names to replace an identity.
+void take_numbers(const Order& merge, const Sealed& before, Sealed& after);
 
 }  // namespace vigie::hl7

@@ -17,7 +17,6 @@
 #include "messages/hl7/orders/laterality.hpp"
 #include "messages/hl7/orders/order.hpp"
 #include "messages/hl7/orders/order_join.hpp"
-#include "messages/hl7/orders/same_patient.hpp"
 #include "messages/hl7/payload/context_merge.hpp"
 #include "messages/hl7/payload/message_time.hpp"
 #include "messages/hl7/payload/sealed.hpp"
@@ -70,12 +69,33 @@ std::vector<ContextItem> hazards_of_result(const Group& group) {
   return out;
 }
 
+/// MRG names another patient than PID: by their numbers if both have one, else by the INS.
+bool names_prior_patient(const Group& group, const Sealed& prior, const Sealed& now) {
+  if (!prior.identity.ipp.empty() && !now.identity.ipp.empty())
+    return prior.identity.ipp != now.identity.ipp;
+  if (!ins_number(prior).empty()) return ins_number(prior) != ins_number(now);
+  return !prior.identity.ipp.empty() ||
+         group.pid->field(3).find(group.text(group.mrg, 1)) == std::string_view::npos;
+}
+
+/// MRG-4, MRG-1 and MRG-2 are the former PID-2, PID-3 and PID-4.
+Sealed prior_patient(const Group& group) {
+  Sealed prior;
+  if (group.mrg == nullptr) return prior;
+  prior.pid = "PID|";
+  for (const int field : {4, 1, 2})
+    prior.pid += '|' + standard(group.mrg->field(field), group.message->separators());
+  prior.identity.ipp = patient_number(group, group.mrg, 1).value;
+  return prior;
+}
+
 /// Sets action, numbers and moved stay of `order`, whose patient number and time are set, and the
 /// context and times of `sealed`, whose PID is set.
 void read_patient_event(const Group& group, std::string_view trigger, Sealed& sealed,
                         Order& order) {
-  const std::string prior = patient_number(group, group.mrg, 1).value;
-  if (is_move_event(trigger) && !prior.empty() && prior != order.patient_number) {
+  const Sealed prior = prior_patient(group);
+  const bool is_another = names_prior_patient(group, prior, sealed);
+  if (is_move_event(trigger) && is_another) {
     order.moved = MovedStay{prior_numbers(group, 3, group.text(group.pid, 18)),
                             prior_numbers(group, 5, group.text(group.pv1, 19)),
                             trigger == "A42" || trigger == "A45" || trigger == "A50"};
@@ -84,13 +104,13 @@ void read_patient_event(const Group& group, std::string_view trigger, Sealed& se
   order.action = states_identity ? Action::amend_identity : Action::update_context;
   order.numbers = patient_numbers(sealed);
   if (states_identity && group.mrg != nullptr) {
-    order.prior_patient_number = prior;
-    for (const int field : {1, 4, 2}) {
-      const auto before =
-          patient_numbers(standard(group.mrg->field(field), group.message->separators()));
-      order.numbers.insert(order.numbers.end(), before.begin(), before.end());
-      if (!before.empty()) break;
-    }
+    const std::string& number = order.prior_patient_number = prior.identity.ipp;
+    const bool differs = number != order.patient_number || ins_number(prior) != ins_number(sealed);
+    if (is_another || (differs && !ins_number(prior).empty())) order.prior = prior;
+    order.changes_only_ins = number.empty() ? is_another && (trigger == "A46" || trigger == "A47")
+                                            : number == order.patient_number;
+    const auto before = identity::patient_numbers(identity::number_field(prior.pid));
+    order.numbers.insert(order.numbers.end(), before.begin(), before.end());
   }
   sealed.context = context_of_record(group);
   add_end_of_stay(group, trigger, sealed.context);
@@ -365,7 +385,7 @@ Checked<Order> map_patient(const Group& group, const Kind& kind, Day today) {
   Sealed sealed;
   seal_patient(group, sealed);
   fill_patient(group, today, sealed.identity, out);
-  if (out.patient_number.empty() && (group.mrg != nullptr || ins_number(sealed).empty())) {
+  if (out.patient_number.empty() && ins_number(sealed).empty()) {
     return refuse(ErrorCode::required_field, {"PID", group.pid->occurrence, 3},
                   "Identifiant patient (IPP) absent");
   }
@@ -384,7 +404,7 @@ Checked<Order> map_patient(const Group& group, const Kind& kind, Day today) {
   return out;
 }
 
-Checked<Order> nothing_of(const Message& message, const Feed& feed) {
+Checked<std::vector<Order>> nothing_of(const Message& message, const Feed& feed) {
   Order out;
   out.action = Action::nothing;
   out.message_id = message.text(&message.msh(), 10, 0);
@@ -393,32 +413,38 @@ Checked<Order> nothing_of(const Message& message, const Feed& feed) {
   if (auto refusal = put_seal(std::move(sealed), out)) {
     return *std::move(refusal);
   }
-  return out;
+  return std::vector<Order>{std::move(out)};
 }
 
-/// An ADT event that is not about identity is never refused: hospitals send all of theirs, and
-/// most concern no exam.
+/// Of the ADT events that are not about identity, only a move between patients can be refused:
+/// hospitals send all of theirs, and most concern no exam.
 Checked<std::vector<Order>> map_other_event(const Message& message, const Feed& feed,
                                             const Kind& kind, Day today) {
   std::vector<Order> out;
   for (const Group& group : patient_groups(message, feed)) {
-    if (auto order = map_patient(group, kind, today)) out.push_back(*std::move(order));
+    if (auto order = map_patient(group, kind, today)) {
+      out.push_back(*std::move(order));
+    } else if (is_move_event(kind.trigger) &&
+               group.pid->field(3).find(group.text(group.mrg, 1)) == std::string_view::npos &&
+               establishment_of(group)) {
+      return order.refusal();
+    }
   }
   if (!out.empty()) {
     return out;
   }
-  auto nothing = nothing_of(message, feed);
-  if (!nothing) {
-    return nothing.refusal();
-  }
-  return std::vector<Order>{*std::move(nothing)};
+  return nothing_of(message, feed);
 }
 
-/// @param unsupported The answer if it is no result, or says nothing about a hazard.
+/// A message without hazards is accepted: a sender that retries it would hold back the next one.
+/// @param unsupported The answer for an unknown type, which may be meant as an order.
 Checked<std::vector<Order>> map_result(const Message& message, const Feed& feed, Day today,
                                        Refusal unsupported) {
   const Kind kind{message.text(&message.msh(), 9, 1), {}};
   if (!is_result_type(kind.type)) return unsupported;
+  if (!message.find("PID") && (message.find("OBX") || message.find("AL1"))) {
+    return refuse(ErrorCode::segment_sequence, {"MSH", 1}, "Segment PID absent");
+  }
   std::vector<Order> out;
   for (const Group& group : patient_groups(message, feed)) {
     if (hazards_of_result(group).empty()) continue;
@@ -426,7 +452,7 @@ Checked<std::vector<Order>> map_result(const Message& message, const Feed& feed,
     if (!order) return order.refusal();
     out.push_back(*std::move(order));
   }
-  if (out.empty()) return unsupported;
+  if (out.empty()) return nothing_of(message, feed);
   return out;
 }
 

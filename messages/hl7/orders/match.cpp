@@ -17,7 +17,7 @@
 #include "messages/clinical/procedure.hpp"
 #include "messages/hl7/orders/changes.hpp"
 #include "messages/hl7/orders/provenance.hpp"
-#include "messages/hl7/orders/same_patient.hpp"
+#include "messages/hl7/payload/context_merge.hpp"
 #include "messages/hl7/syntax/message.hpp"
 #include "messages/hl7/terms/codes.hpp"
 
@@ -54,7 +54,7 @@ struct Wanted {
       : order(said),
         clocks(reference),
         sealed(unsealed(said.request.sealed)),
-        patient(patient_in(said.request, sealed)),
+        patient(patient_of(sealed, said.request.key.number)),
         asked(asked_in(said.request, sealed)),
         own(key_of_patient(said)),
         is_anybody(names_nobody(said)) {}
@@ -62,7 +62,7 @@ struct Wanted {
   const Order& order;
   const TimeReference& clocks;
   Sealed sealed;
-  Patient patient;
+  identity::Patient patient;
   Asked asked;
   OrderKey own;  ///< where another patient has the number, too
   bool is_anybody;
@@ -124,10 +124,16 @@ struct Known {
   Known(const Exam& about, const Wanted& wanted)
       : exam(&about),
         sealed(unsealed(about.request.sealed)),
-        patient(patient_in(about.request, sealed)),
+        patient(patient_of(sealed, wanted.patient.order)),
         filler(compare_fillers(sealed, wanted)),
         accession(compare(about.request.accessions, wanted.order.request.accessions)),
         study(compare(about.request.studies, wanted.order.request.studies)) {
+    // A client may send the patient's key without the number.
+    if (const PatientKey& own = about.request.patient_key; own && patient.who.ipp.empty())
+      patient.who.ipp = own == wanted.order.request.patient_key ? wanted.patient.who.ipp : "?";
+    if (const std::string& ins = wanted.patient.ins;
+        !ins.empty() && sealed.former.find(ins) != ins.npos)
+      patient.ins = ins;  // it has been replaced since
     // Below level 9, what is said of it after its protocol stands in the sealed text alone.
     const std::string& first = about.request.procedure;
     const std::string& last = sealed.procedure.empty() ? first : sealed.procedure;
@@ -154,7 +160,7 @@ struct Known {
 
   const Exam* exam;
   Sealed sealed;
-  Patient patient;
+  identity::Patient patient;
   Numbers filler, accession, study;
   Asked asked;
   Fit fit = Fit::none;
@@ -207,7 +213,7 @@ OrderKey known_number(const Wanted& wanted, const std::vector<Known>& all) {
     const Request& request = known.exam->request;
     const bool is_there = request.establishment == order.request.establishment;
     if (request.key.number != own.number || !is_there) continue;
-    if (!is_same_patient(known.patient, wanted.patient)) continue;
+    if (!may_change_order(known.patient, wanted.patient)) continue;
     if (has_number_of(request.key, own)) return own;
     if (!known.has_placer() || !may_be_of_one_giver(known.sealed, wanted.sealed)) continue;
     if (found && *found != order_of_part(request.key)) return own;  // which of them, nobody says
@@ -370,14 +376,12 @@ Exams meant(const Exams& all, const Wanted& wanted) {
 
 /// Under a number that was merged since, it has the patient's key or came by the same message.
 bool is_theirs(const Known& known, const Wanted& wanted) {
-  const Order& order = wanted.order;
-  const Identity& who = wanted.patient.who;
-  const bool is_repeated = !order.message_id.empty() && has_name(who) &&
-                           known.exam->message_id == order.message_id &&
-                           is_same_name(who, known.sealed.identity);
-  if (are_two_people(who, known.sealed.identity)) return false;
-  return is_same_patient(known.patient, wanted.patient) ||
-         is_under(known.exam->request.key, wanted.own) || is_repeated;
+  if (may_change_order(known.patient, wanted.patient)) return true;
+  const Identity &before = known.patient.who, &now = wanted.patient.who;
+  if (is_under(known.exam->request.key, wanted.own))
+    return compare_names(before, now) != identity::Names::conflicting;
+  const std::string& message = wanted.order.message_id;
+  return !message.empty() && known.exam->message_id == message && is_name_unchanged(before, now);
 }
 
 /// Whose the exams are that the order's numbers may mean.
@@ -394,7 +398,7 @@ Sides divide(const std::vector<Known>& all, const Wanted& wanted) {
     const bool is_same =
         !wanted.is_anybody
             ? is_theirs(known, wanted)
-            : out.theirs.empty() || is_same_patient(out.theirs.front()->patient, known.patient);
+            : out.theirs.empty() || may_change_order(out.theirs.front()->patient, known.patient);
     if (is_same || has_number(*known.exam)) (is_same ? out.theirs : out.others).push_back(&known);
   }
   // Of what has left the room only the key is known: it is whose exam goes on under that.
@@ -423,6 +427,16 @@ const Known& newest(const Exams& found, const Wanted& wanted) {
 
 bool is_over(ExamState state) {
   return state == ExamState::refused || state == ExamState::cancelled || state == ExamState::closed;
+}
+
+// A possible match is enough where assess() shows the difference as a corrected identity.
+bool may_change_order(const identity::Patient& known, const identity::Patient& said) {
+  const identity::Match verdict = identity::compare(known, said);
+  if (verdict != identity::Match::possibly) return verdict == identity::Match::same;
+  if (compare_numbers(known, said) != identity::Numbers::none)
+    return compare_names(known, said) != identity::Names::conflicting;
+  if (!known.who.ipp.empty() && !said.who.ipp.empty()) return false;
+  return !has_name(known.who) || !has_name(said.who) || is_name_unchanged(known.who, said.who);
 }
 
 bool names_nobody(const Order& order) {
@@ -463,16 +477,13 @@ Match match(const Order& order, const std::vector<Exam>& exams, const TimeRefere
   return out;
 }
 
-bool is_hazard_caveat(const ContextItem& item) {
-  return item.code == identity_note && item.text.find("risques repris") != std::string::npos;
-}
-
 std::string joined(const std::string& known, const std::string& newer) {
   const auto change = unseal(newer);
   auto all = unseal(merged(known, newer));
   if (!change || !all) return newer;
   const auto base = unsealed(known);
   all->former = former_numbers({&base, &*change}, all->pid);
+  add_former_name(all->former_names, change->identity, all->identity);
   const auto is_cancelled = [](const ContextItem& item) {
     return item.code == identity_note && item.text.starts_with(cancel_note);
   };

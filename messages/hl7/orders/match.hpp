@@ -18,8 +18,6 @@ namespace vigie::hl7 {
 inline constexpr std::string_view identity_note = "identity";
 /// How its text begins where the one wants it cancelled: is it the other's, too?
 inline constexpr std::string_view cancel_note = "annulation demandée pour ";
-/// Says that the exam's hazards may be another person's. It outlasts other identity notes.
-bool is_hazard_caveat(const ContextItem& item);
 
 struct Match {
   const Exam* exam = nullptr;      ///< the patient's own; nullptr: there is none, or none is meant
@@ -40,6 +38,8 @@ bool names_nobody(const Order& order);
 
 /// Refused, cancelled or closed.
 bool is_over(ExamState state);
+/// A message may change the order whose number it has, unless it describes another person.
+bool may_change_order(const identity::Patient& known, const identity::Patient& said);
 
 /// merged() of two exams that turned out to be one patient's, without the note that tells them
 /// apart.

@@ -52,58 +52,10 @@ bool differ(const std::string& one, const std::string& other) {
 
 }  // namespace
 
-NumberKind kind_of_number(std::string_view type, std::string_view authority, std::string_view oid) {
-  const auto is_in = [&](std::initializer_list<std::string_view> types) {
-    return std::any_of(types.begin(), types.end(), [&](auto one) { return same_text(one, type); });
-  };
-  if (oid.starts_with(ins_root) || authority.starts_with("ASIP-SANTE-INS")) {
-    return NumberKind::national;
-  }
-  if (type.empty() || type == "PI" || type == "MR") return NumberKind::usual;
-  if (is_in({"PI", "MR", "IPP", "NIP", "MRN", "PT"})) return NumberKind::local_name;
-  if (is_in({"AN", "VN", "NDA", "IEP"})) return NumberKind::stay;
-  const bool is_national = type.starts_with("INS") || type.starts_with("NN") ||
-                           is_in({"NIR", "NIA", "NH", "NHS", "NI", "SS", "SSN", "NSS", "HC", "JHN",
-                                  "MA", "MC", "CZ", "PPN", "DL", "TAX"});
-  return is_national ? NumberKind::national : NumberKind::unusual;
-}
-
-std::string_view number_field(std::string_view pid) {
-  for (const int field : {3, 2, 4}) {
-    const std::string_view value = piece(pid, '|', field + 1);
-    if (!patient_numbers(value).empty()) return value;
-  }
-  return piece(pid, '|', 4);
-}
-
-std::vector<PatientNumber> patient_numbers(std::string_view field) {
-  constexpr std::size_t numbers_max = 64;
-  std::vector<PatientNumber> out;
-  NumberKind best = NumberKind::stay;
-  for (const std::string_view id : split(field, '~', numbers_max)) {
-    const std::string_view number = piece(id, '^', 1), authority = piece(id, '^', 4);
-    const std::string_view name = piece(authority, '&', 1), oid = piece(authority, '&', 2);
-    const NumberKind kind =
-        std::min(kind_of_number(piece(id, '^', 5), name, oid), NumberKind::local_name);
-    if (number.empty() || number == "\"\"" || kind < best) continue;
-    if (std::exchange(best, kind) < kind) out.clear();
-    out.push_back({std::string(number), std::string(name), std::string(oid)});
-  }
-  return out;
-}
-
 std::vector<PatientNumber> patient_numbers(const Sealed& sealed) {
-  auto all = patient_numbers(number_field(sealed.pid));
-  // Beside PID-3, PID-2 counts in other systems' numbers: equal digits alone prove nothing.
-  for (PatientNumber& one : patient_numbers(piece(sealed.pid, '|', 3))) {
-    const auto is_same = [&](const PatientNumber& other) { return other.number == one.number; };
-    if (std::any_of(all.begin(), all.end(), is_same)) continue;
-    if (one.authority.empty() && one.oid.empty()) one.authority = "PID-2";
-    all.push_back(std::move(one));
-  }
-  const auto former = patient_numbers(sealed.former);
-  all.insert(all.end(), former.begin(), former.end());
-  return all;
+  auto all = identity::patient_from({}, sealed.pid, sealed.former, {});
+  all.numbers.insert(all.numbers.end(), all.former_numbers.begin(), all.former_numbers.end());
+  return std::move(all.numbers);
 }
 
 bool is_on_hold(const Sealed& sealed) {

@@ -42,23 +42,9 @@ struct Day {
   int year = 0, month = 0, day = 0;
 };
 
-/// Of the national numbers (INS); what follows says of which kind.
-inline constexpr std::string_view ins_root = "1.2.250.1.213.1.4.";
-
-/// By which a hospital, or a region, knows a patient.
-struct PatientNumber {
-  std::string number;
-  std::string authority, oid;  ///< who gave it, by name and as an OID; each may be left out
-};
-/// What a CX is by its type (CX-5) and authority (CX-4), the surest patient number last.
-enum class NumberKind : std::uint8_t { national, stay, unusual, local_name, usual };
-NumberKind kind_of_number(std::string_view type, std::string_view authority, std::string_view oid);
-/// The field of a raw PID that holds the patient's number: PID-3, else PID-2, else PID-4.
-std::string_view number_field(std::string_view pid);
-/// Those of PID-3 or MRG-1, raw under the usual separators: of type PI, MR, IPP and the like, or of
-/// none; where there is no such number, those of any other type. Never a national one.
-std::vector<PatientNumber> patient_numbers(std::string_view field);
-/// Of a sealed PID.
+using identity::ins_root, identity::kind_of_number, identity::number_field, identity::NumberKind,
+    identity::patient_numbers, identity::PatientNumber;
+/// The current ones, then the former ones.
 std::vector<PatientNumber> patient_numbers(const Sealed& sealed);
 
 inline constexpr int infant_below_years = 2;
@@ -108,6 +94,8 @@ struct Order {
   std::optional<MovedStay> moved;
   std::string sender = {};   ///< MSH-3.1; empty for a client's order
   bool is_complete = false;  ///< a new order whose images are already made (NW with ORC-5 CM)
+  Sealed prior = {};  ///< MRG as a patient with numbers and no name; no PID: it names nobody else
+  bool changes_only_ins = false;  ///< an A47 that replaces or deletes an INS: patient numbers stay
 };
 /// It comes from an ADT message.
 inline bool is_about_patient(Action action) {

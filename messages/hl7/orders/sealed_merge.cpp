@@ -12,13 +12,13 @@
 #include "messages/hl7/orders/imaging_facts.hpp"
 #include "messages/hl7/orders/match.hpp"
 #include "messages/hl7/orders/order.hpp"
-#include "messages/hl7/orders/same_patient.hpp"
 #include "messages/hl7/orders/unapplied.hpp"
 #include "messages/hl7/payload/context_merge.hpp"
 #include "messages/hl7/payload/sealed.hpp"
 #include "messages/hl7/payload/sealed_fields.hpp"
 #include "messages/hl7/syntax/message.hpp"
 #include "messages/hl7/terms/codes.hpp"
+#include "messages/support/text.hpp"
 
 namespace vigie::hl7 {
 namespace {
@@ -61,7 +61,8 @@ bool keeps_patient(const Sealed& newer, const Sealed& base) {
                         leaves_out(&Identity::status);
   if (newer.by_record) {
     return is_short && is_name_unchanged(said, known) &&
-           (said.ipp == known.ipp || said.ipp.empty());
+           (said.ipp == known.ipp || said.ipp.empty()) &&
+           (!known.ipp.empty() || ins_number(newer) == ins_number(base));
   }
   const bool is_abridged =
       is_name_unchanged(said, known) &&
@@ -146,6 +147,13 @@ void merge_patient(const Sealed& base, const Sealed& newer, Sealed& out) {
     out.identity = newer.identity;
     out.by_record = newer.by_record;
   }
+  // An entry that only indexes the INS does not replace the former numbers.
+  if (!base.former.empty() && newer.former == ins_index_entry(ins_number(base)) && !newer.by_record)
+    out.former = base.former;
+  out.former_names = base.former_names;
+  for (const Identity& former : identity::patient_from({}, {}, {}, newer.former_names).former_names)
+    add_former_name(out.former_names, former, out.identity);
+  add_former_name(out.former_names, base.identity, out.identity);
   if (keeps_stay) {
     out.identity.visit = base.identity.visit;
     out.pid = with_field_of(base.pid, account_number, out.pid);
@@ -193,10 +201,7 @@ void doubt_former_facts(Sealed& moved) {
       moved.context.push_back(item);
     }
   }
-  if (!hazards.empty()) {
-    moved.context.push_back(
-        {std::string(identity_note), "risques repris de l'ancienne identité : à vérifier"});
-  }
+  if (!hazards.empty()) moved.context.push_back(moved_caveat());
 }
 
 }  // namespace
@@ -281,6 +286,26 @@ std::string corrected(const std::string& base, const std::string& record, Latene
   return merged(base, seal_or(*std::move(change), record), late);
 }
 
+void take_numbers(const Order& merge, const Sealed& before, Sealed& after) {
+  const auto without_ins = [](std::string_view field) {
+    std::vector<std::string> kept;
+    for (const std::string_view id : split(field, '~', 64)) {
+      if (identity::ins_in({}, id).empty()) kept.emplace_back(id);
+    }
+    return support::join_filled(kept, "~");
+  };
+  const Sealed said = unsealed(merge.request.sealed);
+  const bool keeps_number = merge.changes_only_ins && merge.patient_number.empty();
+  const std::string kept = keeps_number ? without_ins(number_field(before.pid)) : "";
+  const std::string numbers =
+      support::join_filled({kept, std::string(piece(said.pid, '|', 4))}, "~");
+  after.pid = with_field_of("PID|||" + numbers, 3, after.pid);
+  after.identity.ipp = (keeps_number ? before : said).identity.ipp;
+  after.identity.ins = said.identity.ins;
+  after.former = former_numbers({&after}, after.pid);
+  if (merge.changes_only_ins && ins_number(said).empty()) after.former = without_ins(after.former);
+}
+
 std::string reassigned(const std::string& base, const std::string& record, Lateness late) {
   auto known = unseal(base);
   const auto change = unseal(record);
@@ -292,6 +317,7 @@ std::string reassigned(const std::string& base, const std::string& record, Laten
   known->pid = names_account ? change->pid : with_field_of(known->pid, account_number, change->pid);
   if (change->identity.visit.empty()) known->identity.visit = before.visit;
   known->former.clear();
+  known->former_names.clear();
   known->by_record = true;
   std::erase_if(known->context, [](const ContextItem& item) { return item.code == identity_note; });
   if (has_real_name(before)) doubt_former_facts(*known);

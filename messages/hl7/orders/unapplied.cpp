@@ -11,7 +11,6 @@
 #include "messages/hl7/orders/clinical_facts.hpp"
 #include "messages/hl7/orders/laterality.hpp"
 #include "messages/hl7/orders/provenance.hpp"
-#include "messages/hl7/orders/same_patient.hpp"
 #include "messages/hl7/payload/context_merge.hpp"
 #include "messages/hl7/terms/free_text.hpp"
 #include "messages/hl7/terms/side_words.hpp"

@@ -86,6 +86,7 @@ bool was_observed_before(const ContextItem& a, const ContextItem& b) {
 
 /// Applies `newer` to a known item of its code. @return false when the known item is superseded.
 bool survives(ContextItem& old, const ContextItem& newer) {
+  if (is_hazard_caveat(old) || is_hazard_caveat(newer)) return true;
   if (old == newer && has_no_value(old) && !is_emptied(old)) {
     return true;  // a stored "Pacemaker : " is not withdrawn by its own repetition
   }

@@ -14,6 +14,14 @@ inline bool is_taken_back(const ContextItem& item) {
   return item.text.find(withdrawn_mark) != std::string::npos;
 }
 
+/// Says that the exam's hazards may be another person's. It outlasts other identity notes.
+inline bool is_hazard_caveat(const ContextItem& item) {
+  return item.code == "identity" && item.text.find("risques repris") != std::string::npos;
+}
+inline ContextItem moved_caveat() {
+  return {"identity", "risques repris de l'ancienne identité : à vérifier"};
+}
+
 /// Enclose a comment (NTE) in the text of the item that it follows, before that item's time.
 inline constexpr std::string_view note_start = ", note « ", note_end = " »";
 

@@ -336,20 +336,6 @@ bool read_line(std::string_view line, Sealed& out) {
   return true;
 }
 
-std::vector<std::string> other_given_names(const Sealed& sealed) {
-  constexpr std::size_t names_max = 4;
-  std::vector<std::string> out;
-  if (sealed.identity.given.empty()) return out;
-  for (const std::string_view name : split(piece(sealed.pid, '|', 6), '~', names_max)) {
-    for (const int component : {2, 3}) {
-      const std::string_view given = piece(name, '^', component);
-      const bool is_plain_name = given.size() > 2 && given.find('\\') == std::string_view::npos;
-      if (is_plain_name && given != sealed.identity.given) out.emplace_back(given);
-    }
-  }
-  return out;
-}
-
 }  // namespace
 
 Result<std::string> seal(Sealed sealed) {
@@ -410,7 +396,7 @@ Result<Sealed> unseal(std::string_view bytes) {
     }
     bytes.remove_prefix(std::min(end + 1, bytes.size()));
   }
-  out.identity.other_given = other_given_names(out);
+  out.identity.other_given = identity::other_given_names(out.pid, out.identity.given);
   return out;
 }
 
@@ -429,8 +415,15 @@ bool is_emptied(const ContextItem& item) {
   return item.text.empty() || (is_labelled && item.text.ends_with(after_label));
 }
 
-bool has_name(const Identity& who) {
-  return !who.birth_name.empty() || !who.usual_name.empty() || !who.given.empty();
+identity::Patient patient_of(const Sealed& sealed, std::string_view order) {
+  auto out =
+      identity::patient_from(sealed.identity, sealed.pid, sealed.former, sealed.former_names);
+  out.order = order;
+  return out;
+}
+
+std::string ins_number(const Sealed& sealed) {
+  return std::string(identity::ins_in(sealed.pid, sealed.former));
 }
 
 }  // namespace vigie::hl7

@@ -1,7 +1,7 @@
 // The opaque field of an exam: identity, what an answer must echo, clinical context (design D11).
 //
 // Only doors and entitled clients open it. A compact text of `key=value` lines, at most
-// limits::sealed_bytes; equal contents give equal bytes. The room never looks inside.
+// limits::sealed_bytes; equal contents give equal bytes. The room reads only the identity.
 #pragma once
 
 #include <cstdint>
@@ -10,6 +10,7 @@
 #include <string_view>
 #include <vector>
 
+#include "messages/identity/identity.hpp"
 #include "messages/types/assessment.hpp"
 #include "messages/types/exam.hpp"
 #include "messages/types/result.hpp"
@@ -39,22 +40,7 @@ struct Attachment {
   bool operator==(const Attachment&) const = default;
 };
 
-/// Identity, readable; for screens of those entitled. Escapes resolved.
-struct Identity {
-  std::string birth_name, usual_name, given;  ///< PID-5 by XPN-7: L, D
-  std::string birth_date;                     ///< PID-7 as sent
-  std::string sex;                            ///< PID-8
-  std::string ipp, ins;                       ///< `ins` only when qualified (PID-32 VALI)
-  std::string status;                         ///< PID-32, as sent
-  std::string visit;                          ///< PV1-19, else PID-18
-  bool validated = false;
-  /// The other given names in PID-5, such as the one in daily use. unseal() reads them from the
-  /// PID.
-  std::vector<std::string> other_given = {};
-  bool operator==(const Identity&) const = default;
-};
-/// Of whatever kind; else it is known by number at most.
-bool has_name(const Identity& who);
+using identity::has_name, identity::has_real_name, identity::Identity, identity::is_unnamed;
 
 /// A person of XCN: the requester, a reader.
 struct Clinician {
@@ -155,6 +141,7 @@ struct Sealed {
   ImagingFacts imaging;        ///< each is left out if the clinical context leaves no room for it
   Provenance provenance = {};  ///< likewise
   std::vector<Unapplied> unapplied = {};  ///< part of the content, and never cut
+  std::string former_names = {};          ///< see identity::add_former_name()
   bool operator==(const Sealed&) const = default;
 };
 
@@ -169,6 +156,13 @@ std::string seal_or(Sealed sealed, const std::string& fallback);
 Result<Sealed> unseal(std::string_view bytes);
 /// Likewise; of what cannot be opened, nothing.
 Sealed unsealed(std::string_view bytes);
+/// For identity::compare(), within one hospital.
+identity::Patient patient_of(const Sealed& sealed, std::string_view order = {});
+/// Unlike Identity::ins, it need not be qualified. Empty: none.
+std::string ins_number(const Sealed& sealed);
+inline std::string ins_index_entry(const std::string& ins) {
+  return std::string(identity::ins_index_mark) + ins;
+}
 
 /// In which respect a message is older than its sender's earlier messages.
 struct Lateness {

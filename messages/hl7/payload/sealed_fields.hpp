@@ -23,6 +23,7 @@ inline constexpr TextField header_fields[] = {{"msh3", &Sealed::sending_applicat
 inline constexpr TextField text_fields[] = {
     {"pid", &Sealed::pid},
     {"id.former", &Sealed::former},
+    {"id.former_names", &Sealed::former_names},
     {"pv1", &Sealed::pv1},
     {"orc2", &Sealed::orc2},
     {"orc3", &Sealed::orc3},

@@ -182,7 +182,7 @@ class CdaWriter {
     if (document_.replaces != 0 && content_.event != ReportEvent::withdrawn) {
       root.add("relatedDocument", {{"typeCode", "RPLC"}})
           .add("parentDocument")
-          .add("id", {{"root", document_id(document_.series, document_.replaces)}});
+          .add("id", {{"root", id_of(document_.replaces)}});
     }
     encounter(root.add("componentOf").add("encompassingEncounter"));
     body(root.add("component").add("nonXMLBody"), text);
@@ -195,6 +195,11 @@ class CdaWriter {
   /// A withdrawn report takes back the document that it was.
   int version() const {
     return content_.event == ReportEvent::withdrawn ? document_.replaces : document_.version;
+  }
+  std::string id_of(int number) const {
+    return number == document_.version
+               ? document_id(document_)
+               : document_id(document_.series + document_.replaced_stamp, number);
   }
   const std::string& procedure() const {
     return feed_.cda_pdf && sealed_.procedure.empty() ? content_.procedure : sealed_.procedure;
@@ -212,7 +217,7 @@ class CdaWriter {
          {"2.16.840.1.113883.2.8.2.1", "1.2.250.1.213.1.1.1.1", "1.3.6.1.4.1.19376.1.2.20"}) {
       root.add("templateId", {{"root", oid}});
     }
-    root.add("id", {{"root", document_id(document_.series, version())}});
+    root.add("id", {{"root", id_of(version())}});
     CdaElement code = root.add("code", {{"code", "18748-4"},
                                         {"displayName", "CR d'imagerie médicale"},
                                         {"codeSystem", loinc_oid},
@@ -396,8 +401,8 @@ class CdaWriter {
   std::string details() const {
     if (!feed_.cda_pdf || content_.event == ReportEvent::withdrawn) return {};
     std::string out = "\n";
-    for (const ExamDetail& detail : exam_details(sealed_, document_.modality, document_.dose,
-                                                 document_id(document_.series, version()))) {
+    for (const ExamDetail& detail :
+         exam_details(sealed_, document_.modality, document_.dose, id_of(version()))) {
       out += "\n" + detail.label + " : " + detail.text;
     }
     return out;

@@ -24,6 +24,9 @@ bool can_have_document(const Sealed& sealed);
 
 /// The OID of one version of a document. @param series ReportDocument::series.
 std::string document_id(std::string_view series, int version);
+inline std::string document_id(const ReportDocument& document) {
+  return document_id(document.series + document.stamp, document.version);
+}
 
 /// UTF-8. Equal inputs give equal bytes.
 /// @param text The whole current text.

@@ -5,7 +5,6 @@
 #include <string>
 #include <string_view>
 
-#include "messages/hl7/orders/same_patient.hpp"
 #include "messages/hl7/payload/sealed.hpp"
 #include "messages/hl7/syntax/message.hpp"
 
@@ -19,7 +18,7 @@ std::string filing_number(std::string_view field, std::string_view fallback) {
 }
 
 std::array<std::string, 5> filing_values(const Request& request, const Sealed& sealed) {
-  return {filing_number(sealed.identity.ipp, sealed.identity.ins),
+  return {filing_number(sealed.identity.ipp, ins_number(sealed)),
           filing_number(sealed.orc2, sealed.obr2), filing_number(sealed.orc3, sealed.obr3),
           filing_number(sealed.obr18, request.accessions.empty() ? "" : request.accessions.front()),
           sealed.identity.birth_date.substr(0, 8)};

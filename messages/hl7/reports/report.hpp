@@ -50,6 +50,9 @@ struct ReportDocument {
   std::string pdf = {};      ///< empty: rendering failed, and the body is the text
   /// As they were at the signature. Without a name, the feed gives both.
   std::string hospital_name = {}, hospital_finess = {};
+  /// Part of the ids of `version` and `replaces`, because a restore lets a number be used again.
+  /// Empty for a document from below level 11.
+  std::string stamp = {}, replaced_stamp = {};
 };
 
 struct ReportContent {

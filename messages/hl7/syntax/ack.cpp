@@ -117,7 +117,7 @@ class AckWriter {
         text += (text.empty() ? "exam=" : ",") + exam;
       }
       text += (text.empty() ? "ack=" : " ack=") + std::string(name_of(taken->stored));
-    } else if (rank_of(version_) < 50) {
+    } else {
       text = std::get<Refusal>(answer).text;
     }
     return join({"MSA", code, header_.control_id, escape(text, header_.separators)});

@@ -19,6 +19,7 @@ void add_to_outline(Outline& out, std::string_view line, const Separators& separ
   const std::string_view name = piece(line, separators.field, 1);
   if (name == "PID" && out.patient.empty()) out.patient = value(3);
   if (name == "AL1" || name == "IAM") out.has_allergy = true;
+  if (name == "MRG") out.has_merge = true;
   if (name != "ORC" && name != "OBR") return;
   if (name == "ORC" && out.orders.size() == limits::orders_per_message) return;
   if (name == "ORC" || out.orders.empty()) out.orders.emplace_back();

@@ -19,6 +19,7 @@ struct Outline {
   std::vector<Order> orders;  ///< at most limits::orders_per_message
   std::string patient;        ///< PID-3.1
   bool has_allergy = false;   ///< an AL1 or IAM segment
+  bool has_merge = false;     ///< an MRG segment
 };
 
 Outline outline_of(std::string_view frame, const Separators& separators);

@@ -14,10 +14,11 @@
 #include "messages/types/event.hpp"
 #include "messages/types/ids.hpp"
 #include "messages/types/node/time_scale.hpp"
+#include "messages/types/reader_state.hpp"
 
 namespace vigie {
 
-/// A report owed by this node's centre, with all that is needed to build its message (design D14).
+/// A message that this centre must send, with all that is needed to build it (rule D14).
 struct DeliveryJob {
   ExamId exam;
   std::string exam_number;
@@ -27,11 +28,15 @@ struct DeliveryJob {
   std::string feed;    ///< the recipient: a feed's name
   std::string author;  ///< name of the signer, and his RPPS number
   std::string author_rpps;
-  LogIndex index;
+  LogIndex index;             ///< 0: it is in no ledger
   bool has_dated_id = false;  ///< levels::dates_message_ids()
   bool has_exam_in_id = false;
   TimeScale dates = {};
   PartyIdentity hospital = {};  ///< as it was when the report was signed
+  std::string protocol_name = {};
+  bool is_ordered_by_room = false;  ///< levels::delivers_every_message()
+  /// No other centre, and no earlier run of this node, can have sent a later message.
+  bool is_sole_sender = false;
 };
 
 /// An exam's card in a form that shares the room's memory. It may be unpacked on any thread.
@@ -55,6 +60,8 @@ struct AppliedBatch {
   /// As of `to`, for the cards in `events` or `view` whose exams are in a long queue for
   /// regulation.
   std::vector<PackedCard> packed_cards;
+  /// As of `to`: the readers whose state may have changed, or all of them in a fresh batch.
+  std::vector<ReaderState> readers;
   /// Counts for gauges, as of `to`.
   ExamCounts counts{};
   /// False for what this node had in its log before it started: it may have been acted upon.

@@ -11,18 +11,23 @@
 namespace vigie {
 
 enum class SendOutcome : std::uint8_t {
-  delivered,     ///< the hospital acknowledged it
-  failed,        ///< it refused it for good, or it cannot be built: no retry helps
-  unknown_feed,  ///< no such feed here, or it has no results address: another door's turn
-  withdrawn,     ///< taken back before it was sent
-  unwanted,      ///< the feed takes no preliminary reports
+  delivered,             ///< the hospital acknowledged it
+  failed,                ///< it was acknowledged with an error, or cannot be built: no retry helps
+  unknown_feed,          ///< no such feed here, or it has no results address: another door's turn
+  withdrawn,             ///< taken back before it was sent
+  unwanted,              ///< the feed takes no preliminary reports, or the next version contains it
+  outdated,              ///< the room no longer wants this centre to send it
+  refused_after_commit,  ///< it can be tried again only under a new MSH-10
+  unanswered,            ///< the sender goes on trying
+  refused,               ///< likewise
 };
+constexpr bool is_last(SendOutcome outcome) { return outcome < SendOutcome::unanswered; }
 
 class ReportSender {
  public:
   virtual ~ReportSender() = default;
   /// Sends the job's report to its feed until the hospital has answered: the same bytes at every
-  /// try, for as long as it takes. `done` is called once, on the sender's thread, with the outcome
+  /// try, for as long as it takes. `done` is called on the sender's thread with each outcome
   /// and what the hospital said (at most limits::name_bytes); never after the sender has stopped.
   /// Any thread.
   virtual void send(std::shared_ptr<const DeliveryJob> job,
@@ -30,8 +35,8 @@ class ReportSender {
   /// Takes a job back, unless its answer is being waited for: then its outcome comes as usual.
   /// Any thread.
   virtual void withdraw(ExamId exam, ReportVersion version, std::uint8_t recipient) = 0;
-  /// Tells the hospital of `event` (a protocol, a preliminary report) where its feed wants that and
-  /// this is its home door. Best effort: not owed, not in the ledger. Any thread.
+  /// An exam was copied to the local room or, below level 11, has a protocol or preliminary report
+  /// that the ledger does not deliver. Any thread.
   virtual void notify(ExamId exam, EventKind event) = 0;
 };
 

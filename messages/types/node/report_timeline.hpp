@@ -23,6 +23,7 @@ inline const Report* preliminary_of(const Exam& exam) {
 
 /// A message that was built for `line` from the exam as of `index` is outdated.
 inline bool is_replaced_since(const Exam& exam, const Delivery& line, LogIndex index) {
+  if (line.issued) return line.issued > index;
   return std::ranges::any_of(exam.timeline, [&](const TimelineItem& item) {
     const bool is_newer_text =
         line.version == preliminary_version && is_event(item, EventKind::report_preliminary);

@@ -40,7 +40,7 @@ components:
       type: apiKey
       in: cookie
       name: vigie-7403
-      description: For people. `POST login` sets it. Its name ends in the port on which the board listens.
+      description: For people. `POST login` sets it. Its name ends in the port on which the board listens. The header `X-Vigie-Login` can carry its value.
   parameters:
     as:
       name: as
@@ -90,7 +90,7 @@ components:
     NotLoggedIn:
       description: >-
         `log_in`: there is no valid login, and `why` may say what ended it (`key_revoked`, `credentials_changed`,
-        `expired`). `second_factor`: the login is pending. `bad_token`: the token is unknown, expired or revoked.
+        `expired`, `logout`). `second_factor`: the login is pending. `bad_token`: the token is unknown, expired or revoked.
         `other_person`: the login is not that of the person named in the request.
     Forbidden:
       description: >-

@@ -6,20 +6,38 @@ paths:
       summary: A WebSocket that opens a session in one of your roles, and carries its events
       description: >-
         Each message from the board is an `EventMessage`. Send a `Heartbeat` every few seconds: after 12 seconds without
-        one the board closes the socket. Without a socket your offers go to others after a few seconds, and the exam that
-        you hold when its lease ends. A request that is no WebSocket upgrade gets 404. One key can have 64
+        one the board closes the socket. A reader is then out of contact, as they are 5 seconds after closing their last
+        socket: they get no offers, keep their mode for an hour, and lose a held exam when its lease ends.
+        A request that is no WebSocket upgrade gets 404. One key can have 64
         sockets, and after 64 at once can open two a second; beyond that the reply is 503 `busy`.
       parameters:
         - {name: role, required: true, description: One of your roles., schema: {$ref: Role}}
         - name: from
           description: The cursor to resume after. Without it the events begin with a `view`.
           schema: {$ref: LogIndex}
+        - {name: state, description: A reader also gets `ReaderUpdate` messages., schema: {type: boolean}, example: true}
+        - {name: post, description: "A reader's post, for a token. It applies to a new session.", schema: {type: string}, example: lyon-1}
+        - {name: client, description: "Names this run of your program. Your sockets with another name get `lost`.", schema: {type: string}, example: a1}
       x-client-messages: {$ref: Heartbeat}
       responses:
         101:
           description: The socket is open.
           content: {application/json: {schema: {$ref: EventMessage}}}
       x-errors: [404]
+  /reader:
+    get:
+      operationId: getReaderState
+      summary: Your whole state as a reader
+      description: It opens no session. With nodes up to 0.2.0 it needs an open socket, or the reply is `unknown_command`.
+      x-reply: {$ref: ReaderState}
+    delete:
+      operationId: goOffDuty
+      summary: Takes you off duty as a reader, and frees your post
+      description: >-
+        Close your socket first. The reply is 409 while you have an accepted exam, one set aside, an unanswered command
+        or another connection as a reader.
+      x-reply: {$ref: CommandReply}
+      x-errors: [409]
 components:
   schemas:
     Heartbeat:
@@ -31,6 +49,7 @@ components:
     EventMessage:
       oneOf:
         - $ref: EventBatch
+        - $ref: ReaderUpdate
         - $ref: HeartbeatReply
         - $ref: SessionOpened
         - $ref: CentreConnection
@@ -51,13 +70,23 @@ components:
         mode: {$ref: ReaderMode}
         missed_offer: {type: boolean, description: "With `mode`: the reader is away because an offer expired."}
         locked: {type: boolean, description: "The login is locked: events keep their alerts, but no patient data or text."}
+    ReaderUpdate:
+      description: >-
+        Sent as soon as the state is known, at each change, and after `unlocked`. It can repeat, and can come before or
+        after the events and the command's reply that belong to the same change.
+      x-optional: [locked]
+      properties:
+        op: {type: string, enum: [reader]}
+        reader: {$ref: ReaderState}
+        locked: {type: boolean, description: "The login is locked: the card has no patient data."}
     HeartbeatReply:
-      x-optional: [holds_ms]
+      x-optional: [holds_ms, ticket]
       properties:
         op: {type: string, enum: [beat]}
         mark: {type: number, nullable: true, description: Null if the heartbeat had none.}
         now: {$ref: Timestamp}
         locked: {type: boolean}
+        ticket: {$ref: Ticket}
         holds_ms: {type: integer, description: The exam that you hold goes to no other person before `mark + holds_ms`.}
     SessionOpened:
       x-optional: []
@@ -119,6 +148,11 @@ x-additions:
     properties:
       said: {type: string, description: The kind's French label.}
       alert: {$ref: Alert}
+  ReaderState:
+    description: A reader's whole state, which replaces the previous one. Empty keys are left out.
+    required: [as_of, mode, accept, is_in_contact]
+    properties:
+      at: {$ref: Timestamp, description: "When the board sent it. An offer has `card.offered_until` minus `at` left."}
   ExamCard:
     required: [exam, state, urgency, flags, images]
     properties:

@@ -18,7 +18,21 @@ paths:
           description: Success.
           headers:
             Set-Cookie: {description: Send its name and value back as `Cookie`., schema: {type: string}}
-          content: {application/json: {schema: {$ref: Done}}}
+          content: {application/json: {schema: {allOf: [{$ref: Done}, {properties: {login: {$ref: LoginSecret}}}]}}}
+  /resume:
+    post:
+      operationId: resumeLogin
+      summary: Continues a login from any board, without a password or second factor
+      description: >-
+        It also sets the cookie, except for another board's page. Repeat it with a newer ticket to pass on activity or an unlock
+        at another board. 401 `log_in` has the cause in `why`; `bad_ticket` concerns only this board. 503: the board cannot tell
+        yet, or the federation is below level 11.
+      security: []
+      x-body:
+        x-optional: []
+        properties:
+          ticket: {$ref: Ticket}
+      x-reply: {$ref: Resumed}
   /second-factor:
     post:
       operationId: passSecondFactor
@@ -118,7 +132,7 @@ paths:
   /logout:
     post:
       operationId: logOut
-      summary: Ends this login, and clears the browser's cache
+      summary: Ends this login at every board, and clears the browser's cache
       security: [cookie: []]
       x-reply:
         allOf:
@@ -127,6 +141,22 @@ paths:
               url: {type: string, description: Where the browser ends its session at the identity provider.}
 components:
   schemas:
+    Ticket:
+      type: string
+      description: For `POST resume`. Keep the newest, and protect it like the cookie. Absent for a token, or without `key_file`.
+    LoginSecret:
+      type: string
+      description: >-
+        Replaces the cookie for a page of one of `other_boards`. Send it as `X-Vigie-Login`, or offer the WebSocket subprotocols
+        `vigie` and `login.SECRET`.
+    Resumed:
+      allOf:
+        - $ref: Done
+        - x-optional: []
+          properties:
+            login: {$ref: LoginSecret}
+            locked: {type: boolean}
+            site: {type: string, description: The board's centre.}
     OneTimeCode:
       x-optional: []
       properties:
@@ -169,6 +199,7 @@ components:
 x-additions:
   Refusal:
     properties:
+      login: {$ref: LoginSecret}
       public: {type: string, description: "With `unconfirmed`: the public key."}
       command: {type: string, description: "With `unconfirmed`: the command that confirms the key."}
       methods:

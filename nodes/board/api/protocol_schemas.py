@@ -153,4 +153,5 @@ class Protocol:
     def fragment(self) -> Json:
         self.reference(self.ids["Event"])
         self.reference(self.ids["OrderKey"])
+        self.reference(self.ids["ReaderState"])
         return {"paths": self.command_paths(), "components": {"schemas": self.schemas}}

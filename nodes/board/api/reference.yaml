@@ -11,6 +11,16 @@ paths:
       operationId: getMe
       summary: The logged-in user and their roles
       x-reply: {$ref: Me}
+  /seen:
+    get:
+      operationId: getSeen
+      summary: What you have marked as seen in the last 7 days, at any board
+      x-reply: {$ref: SeenMarks}
+    post:
+      operationId: markSeen
+      summary: Adds up to 500 marks; beyond about 3,000, the oldest are dropped
+      x-body: {$ref: SeenMarks}
+      x-reply: {$ref: Done}
   /directory:
     get:
       operationId: getDirectory
@@ -35,13 +45,20 @@ paths:
       x-reply: {$ref: KeyExpiry}
 components:
   schemas:
+    SeenMarks:
+      x-optional: []
+      properties:
+        marks:
+          type: array
+          description: Hashes of your choice, each of 16 hexadecimal digits.
+          items: {type: string, example: 5f1c09a7e2b4d863}
     KeyExpiry:
       x-optional: []
       properties:
         until: {$ref: Timestamp}
         warning: {type: string, description: For the user. Empty until the last 14 days.}
     Me:
-      x-optional: [draft_key]
+      x-optional: [draft_key, ticket, boards]
       properties:
         name: {type: string}
         person: {type: string, description: The id in the directory.}
@@ -54,6 +71,13 @@ components:
           type: string
           description: Derived from your key. The pages encrypt with it what they hold while the board is unreachable.
         now: {$ref: Timestamp}
+        ticket: {$ref: Ticket}
+        boards:
+          type: array
+          description: The other boards, at which the ticket resumes this login.
+          items:
+            x-optional: []
+            properties: {site: {type: string}, url: {type: string}}
         has_account: {type: boolean, description: False for a token or a demonstration link.}
         second_factor:
           x-optional: []

@@ -14,6 +14,38 @@ paths:
       x-body: {$ref: ExamForm}
       x-reply: {$ref: CommandReply}
       x-errors: [409]
+  /requests/{name}:
+    post:
+      operationId: addToRequest
+      x-body-bytes: 262144
+      summary: Adds to an open request, whether it came by form, phone or HL7
+      description: >-
+        Send only what is new. A question, history, allergy, implant or precaution is added to the earlier ones; any other
+        value replaces the old one, which stays visible. Only the hospital's system can change the `patient` and
+        `requester` of an HL7 order. `establishment`, `order`, `id`, `phoned` and `instead_of_ultrasound` have no effect.
+      parameters: [{$ref: exam}, {$ref: role}]
+      x-body: {$ref: ExamAddition}
+      x-reply: {$ref: CommandReply}
+      x-errors: [409]
+  /stored-reports:
+    get:
+      operationId: listStoredReports
+      summary: The reports that this centre has stored during a cut, and that you may read
+      description: An unreviewed addendum or correction, or a text for an earlier revision of the request, is left out.
+      parameters:
+        - {name: exam, in: query, description: Only this exam. A reason counts only with it., schema: {type: string}}
+        - {$ref: reason}
+      x-reply: {$ref: StoredExams}
+  /critical-results:
+    get:
+      operationId: listCriticalResults
+      summary: The numbers of the exams with an unacknowledged critical result
+      description: A locked login may ask, so that its screen can ring.
+      parameters:
+        - {name: of, in: query, description: Those in stored reports instead., schema: {type: string, enum: [stored]}}
+        - {name: room, in: query, description: As in `GET /exams`., schema: {type: string, enum: [shared, local]}}
+      x-reply: {$ref: CriticalResults}
+      x-errors: [409]
   /birth-date:
     post:
       operationId: readBirthDate
@@ -26,6 +58,16 @@ paths:
       x-reply: {$ref: BirthDate}
 components:
   schemas:
+    CriticalResults:
+      required: [results]
+      properties:
+        results:
+          type: array
+          items:
+            required: [exam]
+            properties:
+              exam: {$ref: ExamNumber}
+              report: {type: string, description: The id of a stored report.}
     BirthDate:
       required: [birth_date]
       properties:
@@ -33,7 +75,7 @@ components:
         years: {type: integer, description: The patient's age. Absent for words.}
     ExamForm:
       required: [modality]
-      properties:
+      properties: &form
         establishment: {type: string, description: The hospital's name in the directory. Its own staff may omit it.}
         order: {type: string, description: "The hospital's order number, if there is one."}
         id: {type: string, description: "Without `order`: any text of yours, which makes a repeated request harmless."}
@@ -66,3 +108,5 @@ components:
         phone: {type: string, description: The number to call back.}
         phoned: {type: boolean, description: The request came by phone.}
         instead_of_ultrasound: {type: boolean}
+    ExamAddition:
+      properties: *form

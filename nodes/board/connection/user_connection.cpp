@@ -4,7 +4,9 @@
 #include <utility>
 
 #include "messages/replies/fault.hpp"
+#include "messages/types/holds.hpp"
 #include "nodes/board/exams/annotations.hpp"
+#include "nodes/board/json/timestamps.hpp"
 
 namespace vigie::board {
 namespace {
@@ -31,19 +33,20 @@ std::vector<Event> most_urgent(std::vector<Event> view) {
   return view;
 }
 
+bool holds_exam(const ReaderState& state) { return state.card && !state.is_offered(); }
+
 constexpr const char* mode_names[] = {"off", "free", "away", "rest"};
 constexpr Millis session_grace{5'000};  ///< a page that is loaded again takes less
-constexpr Millis pump_time_max{5};      ///< then other users have their turn
+constexpr Millis reader_grace{4'000};   ///< the node adds a second
+constexpr Millis mode_lasts = 1_h;      ///< out of contact, as in the room
+/// Any later, the attempt could take over a session that the reader has opened elsewhere.
+constexpr Millis leaving_timeout{5'000};
+constexpr Millis pump_time_max{5};  ///< then other users have their turn
 
 }  // namespace
 
-UserConnection::UserConnection(Loop& loop, const SchemaJson& words, client::ClientOptions options,
-                               std::function<SiteId()> site, std::string post)
-    : loop_(loop),
-      schema_(words),
-      options_(std::move(options)),
-      site_(std::move(site)),
-      post_(std::move(post)) {}
+UserConnection::UserConnection(Loop& loop, const SchemaJson& schema, client::ClientOptions options)
+    : loop_(loop), schema_(schema), options_(std::move(options)) {}
 
 void UserConnection::open() {
   if (client_) return;
@@ -56,7 +59,7 @@ void UserConnection::open() {
     const bool is_silent = !news.up && cut_off_since_ &&
                            (is_silent_ || (news.site == cut_off_site_ && news.is_silent()));
     if (std::exchange(is_silent_, is_silent) != is_silent) broadcast(service_message());
-    if (news.up) finish_connect(client_->welcome().person);
+    if (news.up) finish_connect(person_ = client_->welcome().person);
     if (news.reason.reason.why != Why::key_revoked) return;
     if (on_key_refused) on_key_refused();
     finish_connect(news.reason);
@@ -113,6 +116,7 @@ void UserConnection::pump() {
     (void)client_->poll(0_ms);  // its only fault is a history that cannot be written: there is none
     has_more = client_->has_more();
   } while (has_more && client::boot_now() < end);
+  close_absent_sessions();
   const client::Wires wires = client_->wires();
   if (wires.number != wires_ || wires.frames < 0) {
     wires_ = wires.number;
@@ -164,6 +168,8 @@ void UserConnection::send(Role role, Command command, client::Done done,
                           std::function<void()> kept) {
   open();
   const ReportId report = is_report(command) ? report_in(command) : ReportId{};
+  // A program may work without a socket, but a late signature does not ask for more work.
+  if (!holds_any<Sign, ReviseReport>(command)) desks_[role].is_absent = false;
   client::Session& mine = session(role);
   if (report && kept) desks_[role].kept[report] = std::move(kept);
   mine.send(std::move(command), [this, role, report, done = std::move(done)](const Answer& answer) {
@@ -179,16 +185,38 @@ std::pair<ExamId, Epoch> UserConnection::in_hand(Role role) const {
   return {at->second.session->exam(), at->second.session->epoch()};
 }
 
-client::Session& UserConnection::session(Role role) {
+client::Session* UserConnection::find_session(Role role) const {
+  const auto at = desks_.find(role);
+  client::Session* found = at == desks_.end() ? nullptr : at->second.session;
+  return found && found->state() != client::Session::State::lost ? found : nullptr;
+}
+
+void UserConnection::forget(client::Session*& session) {
+  if (!session) return;
+  client_->forget(*std::exchange(session, nullptr));
+  soon();  // sends the report of lost contact
+}
+
+client::Session& UserConnection::session(Role role, bool resumes) {
+  if (role == Role::reader) duty_ = Duty::on;
+  if (client::Session* found = find_session(role)) return *found;
   Desk& desk = desks_[role];
-  if (desk.session && desk.session->state() != client::Session::State::lost) return *desk.session;
-  if (desk.session) client_->forget(*desk.session);
+  forget(desk.session);
   client::SessionWish wish;
   wish.role = role;
   wish.post = post_;
   wish.is_local_only = is_local_role && is_local_role(role);
   if (role == Role::reader) {
-    wish.site = site_();
+    forget(leaving_);
+    if (!is_up() || has_older_node()) {
+      wish.site = centre_of_reader(schema_.known_directory(), person_, post_, utc_now());
+    }
+    if (client::boot_now() < automatic_.until) {
+      wish.accept = AcceptMode::automatic;
+      if (resumes) wish.id = automatic_.session;
+      if (resumes) wish.incarnation = automatic_.incarnation;
+    }
+    wish.reports_contact = true;
     wish.desk = vigie::Desk::reader;  // it follows by itself what is in hand, for the lease
   }
   desk.session = &client_->open(wish, handler(role));
@@ -207,7 +235,13 @@ client::SessionHandler UserConnection::handler(Role role) {
       if (watch.listener.role == role) follow(watch, session);
     }
   };
-  handler.lost = [this, role](client::Session&, const Answer& answer) {
+  handler.lost = [this, role](client::Session& lost, const Answer& answer) {
+    const bool cannot_resume = lost.wish().id && lost.incarnation() == lost.wish().incarnation;
+    if (cannot_resume) return void(session(role));
+    if (role == Role::reader) {
+      automatic_ = {};
+      duty_ = Duty::off;
+    }
     for (auto& [number, watch] : listeners_) {  // the node would refuse each renewal of these
       if (watch.listener.role == role && watch.subscription != 0) {
         client_->unsubscribe(std::exchange(watch.subscription, 0));
@@ -223,7 +257,29 @@ client::SessionHandler UserConnection::handler(Role role) {
     const auto at = desks_[role].kept.find(report_in(command));
     if (at != desks_[role].kept.end() && at->second) std::exchange(at->second, {})();
   };
+  if (role != Role::reader) return handler;
+  handler.lease = [this](client::Session& reader) { note_accept_mode(reader); };
+  handler.reader = [this](client::Session& reader, const ReaderState& state) {
+    note_accept_mode(reader);
+    if (std::exchange(state_at_, state.at) != state.at) state_received_ = client::boot_now();
+    for (const auto& [number, watch] : std::map(listeners_)) send_state(watch.listener, state);
+  };
   return handler;
+}
+
+void UserConnection::note_accept_mode(const client::Session& reader) {
+  const auto state = reader.reader_state();
+  if (!state || &reader != find_session(Role::reader)) return;
+  automatic_ = {};
+  if (state->mode != ReaderMode::free || state->accept != AcceptMode::automatic) return;
+  automatic_ = {reader.id(), reader.incarnation(), client::boot_now() + mode_lasts};
+}
+
+/// `at` moves on to the present, because clients count an offer's remaining time from it.
+void UserConnection::send_state(const Listener& listener, ReaderState state) const {
+  if (!listener.wants_state) return;
+  if (state.at) state.at = state.at + (client::boot_now() - state_received_);
+  listener.hear({{"op", "reader"}, {"reader", reader_json(schema_, state)}});
 }
 
 /// Events of a desk are its session's, which may have another number since.
@@ -258,42 +314,121 @@ std::uint64_t UserConnection::listen(Listener listener, LogIndex from) {
   const Role role = listener.role;
   Watch& watch = listeners_[number] = {std::move(listener), 0, {}, from};
   watch.listener.hear(service_message());
-  const client::Session& mine = session(role);
+  desks_[role].is_absent = false;
+  client::Session& mine = session(role, true);
+  mine.come_back();  // after leave_local_room()
   if (mine.state() == client::Session::State::live) {
     watch.listener.hear({{"op", "attached"}, {"site", client_->site_of()}});
     follow(watch, mine);
   }
+  if (const auto state = mine.reader_state()) send_state(watch.listener, *state);
   soon();
   return number;
 }
 
-void UserConnection::leave(std::uint64_t number) {
+void UserConnection::leave(std::uint64_t number, Millis grace_max) {
   const auto at = listeners_.find(number);
   if (at == listeners_.end()) return;
   const Role role = at->second.listener.role;
   if (client_ && at->second.subscription != 0) client_->unsubscribe(at->second.subscription);
   listeners_.erase(at);
   if (!client_) return;
-  closing_[role] = loop_.after(session_grace, [this, role] { close_session(role); });
+  const bool reports_contact = role == Role::reader && !has_older_node();
+  const Millis grace = reports_contact ? std::clamp(grace_max, 0_ms, reader_grace) : session_grace;
+  desks_[role].grace = loop_.after(grace, [this, role] {
+    desks_[role].is_absent = !has_listener(role);
+    soon();
+    desks_[role].grace = {};
+  });
   soon();
 }
 
-/// Nobody looks at it: a reader is offered nothing more, and what is in hand goes with its lease.
-void UserConnection::close_session(Role role) {
-  const bool is_shown = std::any_of(listeners_.begin(), listeners_.end(), [&](const auto& entry) {
-    return entry.second.listener.role == role;
-  });
-  const auto at = desks_.find(role);
-  client::Session* mine = at == desks_.end() ? nullptr : at->second.session;
-  if (is_shown || !mine || !client_) return;
-  if (mine->unanswered() > 0) {
-    closing_[role] = loop_.after(session_grace, [this, role] { close_session(role); });
-    return;
+bool UserConnection::has_listener(Role role) const {
+  return std::ranges::any_of(listeners_,
+                             [&](const auto& entry) { return entry.second.listener.role == role; });
+}
+
+bool UserConnection::is_attended() const {
+  return !listeners_.empty() || (find_session(Role::reader) && desks_.at(Role::reader).grace);
+}
+
+/// A held exam stays with its user until the lease ends.
+void UserConnection::close_absent_sessions() {
+  client::Session* reader = find_session(Role::reader);
+  if (duty_ == Duty::ending && !has_listener(Role::reader) &&
+      (!reader || reader->unanswered() == 0)) {
+    duty_ = Duty::off;
+    end_duty(true, [](const Answer&) {});
   }
-  if (role == Role::reader && !mine->exam()) mine->send(Detach{});
-  at->second.session = nullptr;
-  pump();  // the word goes out before its session is forgotten
-  if (client_) client_->forget(*mine);
+  for (auto& [role, desk] : desks_) {
+    if (!desk.is_absent || !desk.session) continue;
+    const bool is_reader = desk.session == reader;
+    // An Attach that is under way puts the reader in contact, which only its session can undo.
+    // One that waits for the end of an outage would supersede their session at another board.
+    const bool is_attaching = is_reader && reader->state() == client::Session::State::attaching &&
+                              is_up() && !cut_off_since_;
+    if (desk.session->unanswered() > 0 || is_attaching) {
+      if (is_reader) leave_local_room(*reader);
+      continue;
+    }
+    if (is_reader && has_older_node() && !reader->exam()) reader->send(Detach{});
+    forget(desk.session);
+  }
+}
+
+/// A command for the shared room can wait for the whole outage, while the local room makes offers.
+/// The SDK declares the mode there again on return.
+void UserConnection::leave_local_room(client::Session& reader) {
+  const bool is_idle_there = client_->works_alone() &&
+                             reader.state() == client::Session::State::live &&
+                             reader.unanswered() == reader.unanswered_here();
+  const auto state = is_idle_there ? reader.reader_state() : std::nullopt;
+  if (!state || state->mode != ReaderMode::free || holds_exam(*state) || state->set_aside) return;
+  reader.send_to(client::RoomKind::local, Detach{}, [this, &reader](const Answer&) {
+    if (has_listener(Role::reader)) reader.come_back();
+  });
+  soon();
+}
+
+void UserConnection::log_out() {
+  automatic_ = {};
+  if (duty_ != Duty::on) return;
+  duty_ = Duty::ending;
+  open();
+  soon();
+}
+
+void UserConnection::end_duty(bool is_logout, const client::Done& done) {
+  const client::Session* reader = find_session(Role::reader);
+  if (reader && reader->reader_state()) return end_duty(*reader->reader_state(), is_logout, done);
+  ask(QueryKind::reader, {}, [this, is_logout, done](const QueryReply& reply) {
+    if (reply.reader) return end_duty(*reply.reader, is_logout, done);
+    // On an older node, the end of the session has taken the reader off duty.
+    done(reply.code == Errc::unknown_command ? Answer{} : refuse(Error{reply.code, {}}));
+  });
+}
+
+void UserConnection::end_duty(const ReaderState& state, bool is_logout, const client::Done& done) {
+  const client::Session* reader = find_session(Role::reader);
+  const bool is_in_use =
+      reader ? has_listener(Role::reader) || reader->unanswered() > 0 : state.is_in_contact;
+  if (is_in_use || (!is_logout && (holds_exam(state) || state.set_aside))) {
+    return done(refuse(Error{Errc::wrong_state, {}}));
+  }
+  automatic_ = {};
+  if (!reader && state.mode == ReaderMode::off) return done({});
+  leaving_ = &session(Role::reader);
+  desks_[Role::reader].session = nullptr;
+  duty_ = Duty::off;
+  const auto finish = [this] { forget(leaving_); };
+  leaving_timer_ = loop_.after(leaving_timeout, finish);
+  const Command command =
+      holds_exam(state) ? Command{SetReader{ReaderMode::off, AcceptMode::manual}} : Detach{};
+  leaving_->send(command, [this, finish, done](const Answer& answer) {
+    leaving_timer_ = loop_.after(0_ms, finish);
+    done(answer);
+  });
+  soon();
 }
 
 void UserConnection::set_post(const std::string& post) {
@@ -310,12 +445,11 @@ std::optional<Millis> UserConnection::holds_for(Role role) const {
 
 bool UserConnection::rest() {
   if (!client_) return true;
-  if (!queries_.is_empty() || !waiting_.empty()) return false;
+  if (!queries_.is_empty() || !waiting_.empty() || leaving_ || duty_ == Duty::ending) return false;
   for (const auto& [role, desk] : desks_) {
     if (desk.session && desk.session->unanswered() > 0) return false;
   }
   frames_ = news_ = local_frames_ = local_news_ = timer_ = pumping_ = connect_timer_ = {};
-  closing_.clear();
   desks_.clear();
   client_.reset();
   cut_off_since_.reset();

@@ -2,7 +2,7 @@
 // the user's browsers and programs share it.
 //
 // rest() closes the connection once nothing is pending, so that the node sees the user leave and
-// their leases expire.
+// their leases expire. A reader whose last listener leaves is out of contact, and keeps their mode.
 #pragma once
 
 #include <functional>
@@ -22,13 +22,12 @@ namespace vigie::board {
 struct Listener {
   Role role = Role::none;
   std::function<void(const Json&)> hear;
+  bool wants_state = false;  ///< of a reader
 };
 
 class UserConnection {
  public:
-  /// @param site Whose readers sit here, once that is known. @param post Where this one does.
-  UserConnection(Loop& loop, const SchemaJson& words, client::ClientOptions options,
-                 std::function<SiteId()> site, std::string post);
+  UserConnection(Loop& loop, const SchemaJson& schema, client::ClientOptions options);
   UserConnection(const UserConnection&) = delete;
   UserConnection& operator=(const UserConnection&) = delete;
 
@@ -37,6 +36,8 @@ class UserConnection {
   /// From the next session on; at once where nobody looks at the one before.
   void set_post(const std::string& post);
   bool is_up() const { return client_ && client_->is_connected(); }
+  /// Also a cut-off one, while the client tries the others.
+  bool has_node() const { return is_up() || (cut_off_since_ && !is_silent_); }
   /// Whether the centre works alone, or is returning from that.
   bool has_local_room() const;
   client::Client* client() { return client_.get(); }
@@ -55,13 +56,25 @@ class UserConnection {
   /// In that role, whose session is opened if there is none.
   /// @param kept The report is on a centre's disk; the answer comes later.
   void send(Role role, Command command, client::Done done, std::function<void()> kept = {});
+  /// While is_up(). Only a client with a session leaves a node that has no leader.
+  void open_session(Role role) {
+    session(role);
+    soon();
+  }
   /// What is in hand or offered there, as it was told; 0: nothing.
   std::pair<ExamId, Epoch> in_hand(Role role) const;
 
   /// @param from Cursor to go on from; 0: begins with a view. @return A number for leave().
   std::uint64_t listen(Listener listener, LogIndex from);
-  void leave(std::uint64_t number);
-  bool has_listeners() const { return !listeners_.empty(); }
+  /// @param grace_max Limits how long a reader stays in contact, for a page that is reloading.
+  void leave(std::uint64_t number, Millis grace_max = 1_h);
+  /// Whether there is a listener, or a reader's page may be reloading.
+  bool is_attended() const;
+  /// Ends the reader's session. `done` gets wrong_state while they have unfinished work, a
+  /// listener or a connection elsewhere. It is not called if the room is slow to answer.
+  void go_off_duty(const client::Done& done) { end_duty(false, done); }
+  /// The last login has ended: a reader goes off duty, and keeps a held exam until its lease ends.
+  void log_out();
   /// How long what this role holds is nobody else's; nothing: it holds nothing that counts.
   std::optional<Millis> holds_for(Role role) const;
 
@@ -77,6 +90,15 @@ class UserConnection {
   struct Desk {
     client::Session* session = nullptr;
     std::map<ReportId, std::function<void()>> kept;
+    Waiting grace;           ///< runs from when a listener leaves
+    bool is_absent = false;  ///< the grace has ended without a listener
+  };
+  /// The session of a reader who is free and accepts automatically. The room keeps the mode of an
+  /// expired session, but takes the way of accepting from the next Attach.
+  struct AutomaticReader {
+    SessionId session;
+    Incarnation incarnation;
+    BootTime until;
   };
   struct Watch {
     Listener listener;
@@ -88,8 +110,21 @@ class UserConnection {
   void open();
   void pump();
   void soon();
-  client::Session& session(Role role);
-  void close_session(Role role);
+  /// Null: none, or lost.
+  client::Session* find_session(Role role) const;
+  /// @param resumes Attaches as the previous client, so that an automatic reader who was set away
+  /// in the meantime stays away.
+  client::Session& session(Role role, bool resumes = false);
+  bool has_listener(Role role) const;
+  /// Nodes up to 0.2.0 neither find a reader's centre nor take a report of lost contact.
+  bool has_older_node() const { return is_up() && client_->welcome().node_level < Level{11}; }
+  void close_absent_sessions();
+  void leave_local_room(client::Session& reader);
+  void end_duty(bool is_logout, const client::Done& done);
+  void end_duty(const ReaderState& state, bool is_logout, const client::Done& done);
+  void forget(client::Session*& session);
+  void note_accept_mode(const client::Session& reader);
+  void send_state(const Listener& listener, ReaderState state) const;
   void finish_connect(const Result<PersonId>& who);
   client::SessionHandler handler(Role role);
   void follow(Watch& watch, const client::Session& session);
@@ -101,8 +136,8 @@ class UserConnection {
   Loop& loop_;
   const SchemaJson& schema_;
   client::ClientOptions options_;
-  std::function<SiteId()> site_;
   std::string post_;
+  PersonId person_;  ///< from the last Welcome
   std::unique_ptr<client::Client> client_;
   /// Set by a centre's notice, and kept while the client tries the other centres.
   std::optional<UtcTime> cut_off_since_;
@@ -114,7 +149,14 @@ class UserConnection {
   std::vector<std::function<void(Result<PersonId>)>> waiting_;  ///< for a connection
   PendingQueries queries_{loop_};
   BootTime slowed_report_due_;
-  std::map<Role, Waiting> closing_;  ///< desks that nobody shows any more
+  AutomaticReader automatic_;
+  /// Of a reader's session that this connection opened. `ending`: logged out, with commands
+  /// pending.
+  enum class Duty : std::uint8_t { off, on, ending } duty_ = Duty::off;
+  client::Session* leaving_ = nullptr;  ///< a reader's session that is going off duty
+  Waiting leaving_timer_;
+  FedTime state_at_;  ///< of the reader's last state
+  BootTime state_received_;
   Waiting connect_timer_, frames_, news_, local_frames_, local_news_, timer_, pumping_;
   std::uint64_t wires_ = 0;  ///< of which connection frames_ and news_ are
 };

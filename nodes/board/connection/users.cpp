@@ -30,11 +30,7 @@ std::unique_ptr<UserConnection> Users::make_connection(const link::KeyPair& keys
         {centre.site, "tcp://" + settings::text_of(centre.address), centre.key});
   }
   if (options.endpoints.empty() && !only_centre.empty()) return nullptr;
-  const auto site = [this] {
-    const Site* own = names_.directory()->site_named(settings_.site);
-    return own ? own->id : SiteId{};
-  };
-  return std::make_unique<UserConnection>(loop_, schema_, std::move(options), site, "");
+  return std::make_unique<UserConnection>(loop_, schema_, std::move(options));
 }
 
 User& Users::open(const std::string& account, const std::string& name, const link::KeyPair& keys) {
@@ -93,7 +89,7 @@ void Users::sweep(const std::function<bool(const User&)>& has_login) {
   for (auto at = users_.begin(); at != users_.end();) {
     User& user = at->second;
     const bool is_logged_in = has_login(user);
-    if (user.connection->has_listeners() || now - user.used < rest_after) {
+    if (user.connection->is_attended() || now - user.used < rest_after) {
       user.is_resting = false;
     } else if (!user.is_resting || !is_logged_in) {
       user.is_resting = user.connection->rest();

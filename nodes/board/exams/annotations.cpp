@@ -55,7 +55,21 @@ void add_labels(replies::ExamDetail& exam) {
   for (replies::NoteRow& note : exam.notes) add_label(note);
 }
 
+void annotate_card(Json& json, const ExamCard& card) {
+  json.erase("unacked");
+  for (const Concern one : list_of(card.unacked)) json["unacked"].push_back(name_of(one));
+  json["name"] = presentation::exam_name(card);
+  json["order"] = replies::to_json(presentation::order_view(card));
+  json["cautions"] = replies::to_json(presentation::cautions_of(card.sealed, card.age_class));
+}
+
 }  // namespace
+
+Json reader_json(const SchemaJson& schema, const ReaderState& state) {
+  Json json = schema.reader(state);
+  if (state.card) annotate_card(json["card"], *state.card);
+  return json;
+}
 
 void EventAnnotator::annotate(Json& rows, const std::vector<Event>& events, bool is_view,
                               const Directory& directory) {
@@ -67,12 +81,7 @@ void EventAnnotator::annotate(Json& rows, const std::vector<Event>& events, bool
     if (alert != Alert::none) rows[i]["alert"] = name_of(alert);
     if (!event.card) continue;
     Json& card = rows[i]["card"];
-    card.erase("unacked");
-    for (const Concern one : list_of(event.card->unacked)) card["unacked"].push_back(name_of(one));
-    card["name"] = presentation::exam_name(*event.card);
-    card["order"] = replies::to_json(presentation::order_view(*event.card));
-    card["cautions"] =
-        replies::to_json(presentation::cautions_of(event.card->sealed, event.card->age_class));
+    annotate_card(card, *event.card);
     // A held request comes back with the card that it was last sent with.
     const bool is_regulated =
         event.state <= ExamState::needs_info || event.state == ExamState::held;

@@ -28,6 +28,9 @@ class EventAnnotator {
   presentation::EventAlerts alerts_;
 };
 
+/// With its card as in an event.
+Json reader_json(const SchemaJson& schema, const ReaderState& state);
+
 /// For one request. Sets the members of an exam that are marked @board, except `now`.
 struct ExamAnnotator {
   const Directory& directory;

@@ -1,8 +1,10 @@
 #include "nodes/board/exams/form.hpp"
 
+#include <algorithm>
 #include <string_view>
 #include <utility>
 
+#include "messages/hl7/orders/context_items.hpp"
 #include "messages/hl7/orders/form_order.hpp"
 #include "messages/hl7/terms/codes.hpp"
 #include "messages/workflow/birth_date.hpp"
@@ -107,6 +109,19 @@ void set_origin(const Json& form, const Establishment& hospital, Request& reques
   if (is_phoned) request.flags = request.flags | ExamFlag::phoned;
 }
 
+/// A merge replaces a question or history that the new version does not repeat.
+void repeat_texts(const hl7::Sealed& known, hl7::Sealed& added) {
+  hl7::ContextItems repeated;
+  for (const hl7::ContextItem& item : known.context) {
+    const bool is_added_to =
+        std::ranges::count(added.context, item.code, &hl7::ContextItem::code) > 0;
+    if (is_added_to && hl7::has_code_in(item, {"question", "history"}) &&
+        !hl7::holds_item(added.context, item))
+      repeated.push_back(item);
+  }
+  added.context.insert(added.context.begin(), repeated.begin(), repeated.end());
+}
+
 }  // namespace
 
 std::string order_number_in(const Json& form) {
@@ -135,6 +150,33 @@ Result<Submit> request_in(const Json& form, const Directory& directory, UtcTime 
   }
   hospital::complete(*order, directory.federation);
   return Submit{{std::move(request)}, order->message_id};
+}
+
+Result<Submit> addition_in(Json form, const replies::ExamDetail& exam, const Directory& directory,
+                           UtcTime now, Language language) {
+  const hl7::Sealed known = hl7::unsealed(exam.sealed);
+  for (const char* key : {"patient", "requester"}) {
+    if (known.sending_application == "VIGIE" || text_of(form, key).empty()) continue;
+    return field_error(key, in_language(language, "correct it in the hospital's system",
+                                        "à corriger dans le logiciel de l'hôpital"));
+  }
+  const bool keeps_modality = text_of(form, "modality").empty();
+  if (keeps_modality) form["modality"] = "CT";                   // a new request needs one
+  if (text_of(form, "urgency").empty()) form["urgency"] = "p3";  // it can only rise
+  form["establishment"] = exam.establishment;
+  auto submit = request_in(form, directory, now, language);
+  if (!submit) return submit;
+  Request& request = submit->requests.front();
+  request.key.authority = exam.order_authority;
+  request.key.number = exam.placer_order;
+  request.flags = exam.has(ExamFlag::announced) ? ExamFlag::announced : ExamFlag::none;
+  if (keeps_modality) request.modality = Modality::unknown;
+  hl7::Sealed added = hl7::unsealed(request.sealed);
+  added.pv1 = added.orc2 = added.obr2 = "";  // the report must echo the hospital's
+  if (text_of(form, "patient").empty()) added.pid.clear();
+  repeat_texts(known, added);
+  request.sealed = hl7::seal_or(std::move(added), request.sealed);
+  return submit;
 }
 
 }  // namespace vigie::board

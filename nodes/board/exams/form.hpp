@@ -4,6 +4,7 @@
 
 #include <string>
 
+#include "messages/replies/exam.hpp"
 #include "messages/types/command.hpp"
 #include "messages/types/directory.hpp"
 #include "nodes/board/json/schema_json.hpp"
@@ -20,5 +21,10 @@ std::string order_number_in(const Json& form);
 /// @errors unknown_establishment; bad_value: see field_error().
 Result<Submit> request_in(const Json& form, const Directory& directory, UtcTime now,
                           Language language = Language::english);
+
+/// A version of the exam's order that states only what `form` adds or corrects.
+/// @errors As request_in(); bad_value also for the patient or prescriber of an HL7 order.
+Result<Submit> addition_in(Json form, const replies::ExamDetail& exam, const Directory& directory,
+                           UtcTime now, Language language = Language::english);
 
 }  // namespace vigie::board

@@ -6,8 +6,8 @@
 
 namespace vigie::board {
 
-/// Reduces the `events` of a WebSocket message to an allow-list of members, so that a new member
-/// is withheld by default, and sets `locked`. A message without events stays as it is.
+/// Reduces the `events` or `reader` of a WebSocket message to an allow-list of members, so that a
+/// new member is withheld by default, and sets `locked`. Any other message stays as it is.
 Json without_patient_data(Json message);
 
 }  // namespace vigie::board

@@ -66,4 +66,34 @@ bool is_same_origin(const WebRequest& request, const settings::BoardSettings& se
   return origin == (is_https(settings) ? "https://" : "http://") + request.header("host");
 }
 
+bool is_other_board(const WebRequest& request, const settings::BoardSettings& settings) {
+  return !is_same_origin(request, settings) &&
+         std::ranges::count(settings.other_boards, request.header("origin"),
+                            &settings::OtherBoard::url) > 0;
+}
+
+Headers cross_origin_headers(const WebRequest& request, const settings::BoardSettings& settings) {
+  const bool is_shared = request.path.starts_with("/api/") || request.path == "/readyz";
+  if (!is_shared || !is_other_board(request, settings)) return {};
+  Headers headers = {
+      {"Access-Control-Allow-Origin", request.header("origin")},
+      {"Access-Control-Expose-Headers", "Content-Disposition, Retry-After, X-Vigie-Ignored"}};
+  if (request.method != "OPTIONS") return headers;
+  return {headers.front(),
+          {"Access-Control-Allow-Methods", "GET, POST, PUT, DELETE"},
+          {"Access-Control-Allow-Headers",
+           "Accept-Language, Content-Type, X-Vigie-Login, X-Vigie-Person, X-Vigie-Reason"},
+          {"Access-Control-Max-Age", "7200"}};
+}
+
+std::string content_security_policy(const settings::BoardSettings& settings) {
+  std::string others;
+  for (const auto& [site, url] : settings.other_boards) others += ' ' + url + " ws" + url.substr(4);
+  return "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self' data:; "
+         "connect-src 'self'" +
+         others +
+         "; worker-src 'self'; font-src 'self'; base-uri 'none'; form-action 'none'; "
+         "frame-ancestors 'none'";
+}
+
 }  // namespace vigie::board

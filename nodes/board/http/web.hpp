@@ -53,13 +53,15 @@ struct WebRequest {
 
 std::string percent_decoded(std::string_view text);
 
+using Headers = std::vector<std::pair<std::string, std::string>>;
+
 /// The server adds `Cache-Control: no-store` unless `headers` has that header, because browsers
 /// write cacheable replies to disk, where patient data would outlive the login.
 struct WebAnswer {
   int status = 200;
   std::string type = "application/json";
   std::string body;
-  std::vector<std::pair<std::string, std::string>> headers;
+  Headers headers;
 };
 /// To be called once, on the loop's thread, whenever the answer is there.
 using Reply = std::function<void(WebAnswer)>;
@@ -82,6 +84,8 @@ struct WebSettings {
   std::string certificate, private_key;  ///< PEM files; empty: plain HTTP
   std::vector<settings::Network> trusted_proxies;
   bool is_https = false;  ///< for browsers, directly or through a proxy: replies carry HSTS
+  /// Added to any reply to that request, including the server's own refusals.
+  std::function<Headers(const WebRequest&)> headers_for;
   /// Whose budget a request or socket uses.
   std::function<Sender(const WebRequest&)> sender_of;
   std::function<bool(const WebRequest&)> is_query;

@@ -103,9 +103,13 @@ class Channel : public WebSocket, public std::enable_shared_from_this<Channel> {
     beast::get_lowest_layer(stream_).expires_never();  // the socket has clocks of its own
     ws::stream_base::timeout patience{ms(web_patience), ms(Millis{30'000}), true};
     stream_.set_option(patience);
+    // A browser that offers subprotocols closes the socket unless the server selects one.
+    const bool selects =
+        http::token_list((*message)[http::field::sec_websocket_protocol]).exists("vigie");
     stream_.set_option(ws::stream_base::decorator(
-        [is_https = server_.settings.is_https](ws::response_type& reply) {
+        [is_https = server_.settings.is_https, selects](ws::response_type& reply) {
           add_security_headers(reply, is_https);
+          if (selects) reply.set(http::field::sec_websocket_protocol, "vigie");
         }));
     stream_.read_message_max(web_message_bytes);
     stream_.async_accept(
@@ -204,6 +208,7 @@ class Exchange : public std::enable_shared_from_this<Exchange> {
   void read() {
     beast::get_lowest_layer(stream_).expires_after(
         ms(buffer_.size() > 0 ? web_patience : web_idle));
+    headers_.clear();
     parser_.emplace();
     parser_->header_limit(web_header_bytes);
     parser_->body_limit(web_body_bytes);
@@ -240,6 +245,7 @@ class Exchange : public std::enable_shared_from_this<Exchange> {
       const auto here = me.lock();
       return !here || here->has_client_left();
     };
+    headers_ = settings.headers_for(request_);
     const bool is_socket =
         parser_->is_done() && ws::is_upgrade(parser_->get()) && settings.may_open(request_);
     const Work work = is_socket                     ? Work::socket
@@ -310,6 +316,7 @@ class Exchange : public std::enable_shared_from_this<Exchange> {
     out->keep_alive(is_kept_);
     out->set(http::field::content_type, answer.type);
     for (const auto& [name, value] : answer.headers) out->insert(name, value);
+    for (const auto& [name, value] : headers_) out->insert(name, value);
     add_security_headers(*out, server_.settings.is_https);
     out->content_length(answer.body.size());
     if (!is_head_) out->body() = std::move(answer.body);
@@ -373,6 +380,7 @@ class Exchange : public std::enable_shared_from_this<Exchange> {
   asio::steady_timer delay_;
   std::string from_;
   WebRequest request_;
+  Headers headers_;
   /// Also limits the trailer of a chunked body: Beast throws on a field of 64 KiB.
   beast::flat_buffer buffer_{2 * web_header_bytes};
   std::optional<http::request_parser<http::string_body>> parser_;

@@ -143,6 +143,7 @@ struct SchemaJson::Codec {
     SchemaParts parts;
     parts.add(capnp::Schema::from<s::Command>());
     parts.add(capnp::Schema::from<s::Event>());
+    parts.add(capnp::Schema::from<s::ReaderState>());
     for (const auto& [id, kind] : parts.enums) {
       enums.push_back(std::make_unique<EnumWords>(kind));
       json.addTypeHandler(kind, *enums.back());
@@ -309,6 +310,16 @@ Json SchemaJson::events(const std::vector<Event>& events) const {
     out.back()["said"] =
         presentation::label(presentation::Group::event, name_of(events[out.size() - 1].kind));
   }
+  return out;
+}
+
+Json SchemaJson::reader(const ReaderState& state) const {
+  const auto words = words_in(codec::encode_node({Cover{1, {}, {}, {}, state}}));
+  capnp::FlatArrayMessageReader message(words);
+  const auto cover = message.getRoot<s::NodeFrame>().getMessages()[0].getBody().getCover();
+  const kj::String text = codec_->json.encode(cover.getReader());
+  Json out = renamed(Json::parse(text.begin(), text.end()), with_underscores);
+  tidy(out);
   return out;
 }
 

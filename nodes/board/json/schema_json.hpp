@@ -15,6 +15,7 @@
 #include "messages/types/command.hpp"
 #include "messages/types/directory.hpp"
 #include "messages/types/event.hpp"
+#include "messages/types/reader_state.hpp"
 
 namespace vigie::board {
 
@@ -40,6 +41,7 @@ class SchemaJson {
   Result<Command> command(std::string_view name, const Json& fields) const;
   /// In order. What is sealed is an object: `sealed_json()`.
   Json events(const std::vector<Event>& events) const;
+  Json reader(const ReaderState& state) const;
   /// Without its keys and calendars.
   Json directory(const Directory& directory) const;
 

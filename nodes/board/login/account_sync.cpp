@@ -4,6 +4,7 @@
 #include <utility>
 #include <vector>
 
+#include "messages/support/text.hpp"
 #include "nodes/board/json/timestamps.hpp"
 #include "ops/telemetry/log.hpp"
 
@@ -36,8 +37,16 @@ constexpr SyncState sync_no_node{
 
 }  // namespace
 
-AccountSync::AccountSync(Accounts& accounts, Loop& loop, Worker& disk, UserConnection* connection)
-    : accounts_(accounts), loop_(loop), disk_(disk), connection_(connection) {
+AccountSync::AccountSync(Accounts& accounts, Loop& loop, Worker& disk, UserConnection* connection,
+                         const std::filesystem::path& marks_folder)
+    : accounts_(accounts),
+      loop_(loop),
+      disk_(disk),
+      connection_(connection),
+      mark_files_(marks_folder, disk) {
+  for (const auto& [name, blob] : mark_files_.records()) {
+    if (PublicKey slot{}; support::from_hex(name, slot)) marks().merge(slot, {}, blob, utc_now());
+  }
   if (!connection_) return;
   connection_->on_key_refused = [this] { is_refused_ = true; };
   connection_->connect(first_connection_timeout, [this](const Result<PersonId>&) { query(); });
@@ -50,8 +59,11 @@ const SyncState& AccountSync::state() const {
 }
 
 void AccountSync::sweep() {
+  // Users' connections move to the majority if they can, and their marks must come from there too.
+  if (is_up() && !is_refused_ && !has_leader()) connection_->open_session(Role::board);
   query();
   if (accounts_.has_writes()) write_files(0);
+  save_marks();
   log_state();
 }
 
@@ -104,6 +116,7 @@ void AccountSync::take_reply(const QueryReply& reply) {
     const Result<bool> has_more = replica_.take_reply(reply.json, utc_now());
     if (!has_more) telemetry::log_error("accounts_unreadable", {{"what", has_more.error().what}});
     if (has_more && *has_more) return query();
+    if (has_more) queries_read_ = queries_;
     on_change();
     if (accounts_.has_writes() && !has_disk_failed_) write_files(0);
     send_next();
@@ -125,8 +138,7 @@ void AccountSync::save(const KnownAccount& known, std::function<void(const Saved
   replica_.reconcile(key, utc_now());
   const std::uint64_t number = next_number_++;
   if (then) saving_[number] = {key, std::move(then), std::nullopt, nullptr};
-  if (saving_.contains(number) && is_up() && !is_refused_ &&
-      connection_->client()->news().has_leader) {
+  if (saving_.contains(number) && has_leader()) {
     saving_[number].timer = loop_.after(replication_timeout, [this, number] {
       saving_.at(number).timer.reset();
       settle();
@@ -136,8 +148,23 @@ void AccountSync::save(const KnownAccount& known, std::function<void(const Saved
   send_next();
 }
 
+void AccountSync::save_marks() {
+  for (const auto& [slot, blob] : marks().take_writes())
+    mark_files_.put(support::to_hex(slot), blob);
+  mark_files_.flush();
+  send_next();
+}
+
+bool AccountSync::is_saving_marks() {
+  return mark_files_.is_writing() || (has_leader() && next_marks(MarkKind::login));
+}
+
+std::optional<StoreAccount> AccountSync::next_marks(MarkKind kind) {
+  return stores_marks() ? marks().next_command(kind, utc_now()) : std::nullopt;
+}
+
 bool AccountSync::accept(const AcceptInvitation& command, const std::function<void(Errc)>& then) {
-  if (!is_up() || is_refused_ || !connection_->client()->news().has_leader) return false;
+  if (!has_leader()) return false;
   connection_->send(Role::board, command, [this, then](const Answer& answer) {
     loop_.post([then, code = answer.code] { then(code); });
   });
@@ -163,7 +190,9 @@ void AccountSync::send_next() {
   if (is_sending_ || is_refused_ || !is_up()) return;
   std::set<PublicKey> urgent;
   for (const auto& [number, saving] : saving_) urgent.insert(saving.key);
-  const auto command = replica_.next_command(urgent, utc_now());
+  auto command = next_marks(MarkKind::login);
+  if (!command) command = replica_.next_command(urgent, utc_now());
+  if (!command) command = next_marks(MarkKind::seen);
   if (!command) return;
   is_sending_ = true;
   connection_->send(Role::board, *command, [this, command](const Answer& answer) {

@@ -22,7 +22,8 @@ WebAnswer token_refusal(const WebRequest& request, const Error& error) {
 
 void LoginService::admit(const WebRequest& request, const Reply& refuse,
                          std::function<void()> then) {
-  if (!bearer_token(request) || login(request)) return then();
+  if (!bearer_token(request)) return restore(request, refuse, then);
+  if (login(request)) return then();
   // All malformed tokens of an address count as one, so that they cannot flood the audit trail.
   const std::string token =
       link::keys_of_api_token(*bearer_token(request)) ? token_in(request) : request.from;
@@ -68,8 +69,10 @@ void LoginService::check_token(const WebRequest& request,
 std::string LoginService::make_login_link(const std::string& name, const link::KeyPair& keys,
                                           const std::string& post) {
   const std::string path = "/enter/" + draw_token(12);
-  login_links_[path] = name;
-  User& user = users_.open(name, name, keys);
+  User& user = users_.open(link::to_z85(keys.public_key) + name, name, keys);
+  Login& login = login_links_[path] = {user.account, {}, {}};
+  login.kind = LoginKind::link;
+  login.post = post;
   user.has_login_link = true;
   user.connection->set_post(post);
   return path;
@@ -78,16 +81,17 @@ std::string LoginService::make_login_link(const std::string& name, const link::K
 bool LoginService::enter(const WebRequest& request, const Reply& reply) {
   const auto entry = login_links_.find(request.path);
   if (entry == login_links_.end()) return false;
-  users_.connect(*users_.find(entry->second), link_timeout,
-                 [this, request, reply](Result<User*> user) {
-                   if (!user) return reply(refusal(request, user.error()));
-                   Login login{(*user)->account, {}, {}};
-                   login.kind = LoginKind::link;
-                   Login* added = nullptr;
-                   const auto cookie = begin(request, std::move(login), added);
-                   complete(*added, request, "link");
-                   reply({303, "text/plain", "", {{"Location", "/"}, cookie}});
-                 });
+  const auto connected = [this, request, reply, entry](Result<User*> user) {
+    if (!user) return reply(refusal(request, user.error()));
+    Login& login = begin(request, entry->second);
+    complete(login, request, "link");
+    WebAnswer answer{303, "text/plain", "", {{"Location", "/"}}};
+    send_secret(answer, request, login.secret);
+    once_stored(reply)(answer);
+  };
+  restore(request, reply, [this, entry, connected] {
+    users_.connect(*user_of(entry->second), link_timeout, connected);
+  });
   return true;
 }
 

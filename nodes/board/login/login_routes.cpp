@@ -103,12 +103,11 @@ class KeyTrial : public std::enable_shared_from_this<KeyTrial> {
     Login wanted{user.account, {}, {}};
     wanted.post = call_->text("post");
     wanted.credentials = account.editions;
-    Login* login = nullptr;
-    const auto cookie = service_.begin(call_->request, std::move(wanted), login);
+    Login* login = &service_.begin(call_->request, std::move(wanted));
     auto call = std::make_shared<LoginRequest>(*call_);
-    call->reply = [reply = call_->reply, cookie](WebAnswer answer) {
-      answer.headers.push_back(cookie);
-      reply(std::move(answer));
+    call->reply = [first = call_, secret = login->secret](WebAnswer answer) {
+      first->service.send_secret(answer, first->request, secret);
+      first->reply(std::move(answer));
     };
     if (!account.needs_second_factor() && !service_.requires_second_factor()) {
       service_.complete(*login, call->request, "password");
@@ -118,7 +117,7 @@ class KeyTrial : public std::enable_shared_from_this<KeyTrial> {
     if (!account.has_second_factor() || call->text("code").empty()) {
       return call->reply(service_.second_factor_refusal(call->request, *login));
     }
-    call->request.headers["cookie"] = cookie.second.substr(0, cookie.second.find(';'));
+    call->request.headers["x-vigie-login"] = login->secret;
     check_login_code(call, *login);
   }
 
@@ -158,6 +157,10 @@ void log_in_route(const LoginCall& call) {
   });
 }
 
+void resume_route(const LoginCall& call) {
+  call->service.resume(call->request, call->text("ticket"), call->reply);
+}
+
 void lock_route(const LoginCall& call) {
   const Login* login = call->service.login(call->request);
   if (login && login->kind == LoginKind::password) {
@@ -180,7 +183,9 @@ void log_out_route(const LoginCall& call) {
   const Login* login = call->service.any_login(call->request);
   const std::string url = login ? login->provider_logout_url : "";
   WebAnswer answer = url.empty() ? ok_answer() : good({{"code", "ok"}, {"url", url}});
-  answer.headers = {call->service.log_out(call->request), {"Clear-Site-Data", "\"cache\""}};
+  call->service.log_out(call->request);
+  call->service.send_secret(answer, call->request, {});
+  answer.headers.emplace_back("Clear-Site-Data", "\"cache\"");
   call->reply(std::move(answer));
 }
 
@@ -194,6 +199,7 @@ std::vector<OpenRoute> login_routes(LoginService& service) {
   };
   return {{"login", route(log_in_route)},
           {"second-factor", route(second_factor_route)},
+          {"resume", route(resume_route)},
           {"enrol", route(enrol_route)},
           {"reset", route(reset_route)},
           {"password", route(password_route)},
@@ -206,7 +212,7 @@ std::vector<OpenRoute> login_routes(LoginService& service) {
 }
 
 bool ignores_login(std::string_view path) {
-  return path == "login" || path == "enrol" || path == "reset";
+  return path == "login" || path == "enrol" || path == "reset" || path == "resume";
 }
 
 std::string LoginRequest::text(const char* key) const { return string_member(body, key); }

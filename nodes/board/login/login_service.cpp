@@ -1,19 +1,15 @@
 #include "nodes/board/login/login_service.hpp"
 
 #include <algorithm>
+#include <set>
 #include <utility>
 
 #include "messages/hl7/terms/codes.hpp"
+#include "messages/support/text.hpp"
 #include "nodes/board/http/proxy.hpp"
+#include "nodes/board/json/timestamps.hpp"
 
 namespace vigie::board {
-namespace {
-
-// Keys of Logins. The prefixes keep a cookie from naming a token's login.
-std::string cookie_key(std::string_view cookie) { return "cookie " + std::string(cookie); }
-std::string bearer_key(std::string_view token) { return "bearer " + hash_name(token); }
-
-}  // namespace
 
 std::optional<std::string> bearer_token(const WebRequest& request) {
   constexpr std::string_view scheme = "Bearer";
@@ -38,32 +34,56 @@ LoginService::LoginService(const settings::BoardSettings& settings, Accounts& ac
       own_connection_(own_key ? users_.make_connection(*own_key) : nullptr),
       hashing_(loop),
       disk_(loop),
-      sync_(accounts, loop, disk_, own_connection_.get()),
+      sync_(accounts, loop, disk_, own_connection_.get(), settings.data / "marks"),
       audit_(settings, disk_, own_connection_.get()),
       checks_(loop, client::boot_now),
-      logins_(settings.lock_after, settings.login_lasts) {
+      logins_(settings.lock_after, settings.login_lasts),
+      tickets_(own_key),
+      saved_(settings.data / "logins", disk_) {
   users_.on_key_refused = [this](User& user) { take_key_refusal(user); };
-  sync_.on_change = [this] { end_outdated_logins(); };
+  sync_.on_change = [this] {
+    tickets_->trust(sync_.board_keys());
+    end_outdated_logins();
+  };
 }
 
 // Cookies. Another port is another board: browsers send it both cookies.
 
-std::pair<std::string, std::string> LoginService::cookie(const std::string& token) const {
+void LoginService::send_secret(WebAnswer& answer, const WebRequest& request,
+                               const std::string& secret) const {
+  const bool is_own_page = is_same_origin(request, settings_);
+  if (!secret.empty() && !answer.body.empty() &&
+      (!is_own_page || request.headers.contains("x-vigie-login"))) {
+    Json body = Json::parse(answer.body);
+    body["login"] = secret;
+    answer.body = dumped(body);
+  }
+  if (!is_own_page) return;
   // Without Max-Age, the browser drops the cookie when it closes.
-  return {"Set-Cookie", "vigie-" + std::to_string(settings_.listen.port) + '=' + token +
-                            "; Path=/; HttpOnly; SameSite=Strict" +
-                            (token.empty() ? "; Max-Age=0" : "") +
-                            (is_https(settings_) ? "; Secure" : "")};
+  answer.headers.emplace_back("Set-Cookie", "vigie-" + std::to_string(settings_.listen.port) + '=' +
+                                                secret + "; Path=/; HttpOnly; SameSite=Strict" +
+                                                (secret.empty() ? "; Max-Age=0" : "") +
+                                                (is_https(settings_) ? "; Secure" : ""));
 }
 
 std::string LoginService::token_in(const WebRequest& request) const {
-  if (const auto token = bearer_token(request)) return bearer_key(*token);
+  const auto token = bearer_token(request);
+  return token ? "bearer " + hash_name(*token) : cookie_key(secret_in(request));
+}
+
+std::string LoginService::secret_in(const WebRequest& request) const {
+  if (tickets_ && !is_allowed_origin(request, settings_)) return {};
+  if (std::string secret = request.header("x-vigie-login"); !secret.empty()) return secret;
+  for (const std::string& offer : support::split(request.header("sec-websocket-protocol"), ",; ")) {
+    if (offer.starts_with("login.")) return offer.substr(offer.find('.') + 1);
+  }
+  if (is_other_board(request, settings_)) return {};
   const std::string all = request.header("cookie");
   const std::string name = "vigie-" + std::to_string(settings_.listen.port) + '=';
   for (std::size_t at = 0; at < all.size();) {
     const std::size_t end = std::min(all.find(';', at), all.size());
     if (all.compare(at, name.size(), name) == 0) {
-      return cookie_key(all.substr(at + name.size(), end - at - name.size()));
+      return all.substr(at + name.size(), end - at - name.size());
     }
     at = all.find_first_not_of("; ", end);
   }
@@ -115,9 +135,9 @@ const KnownAccount* LoginService::account_of(const Login& login) {
   return user ? accounts_.find(user->keys.public_key) : nullptr;
 }
 
-WebAnswer LoginService::log_in_refusal(const WebRequest& request) const {
+WebAnswer LoginService::log_in_refusal(const WebRequest& request, const std::string& cause) {
   Json more = Json::object();
-  if (const std::string cause = cause_of_end(request); !cause.empty()) more["why"] = cause;
+  if (!cause.empty()) more["why"] = cause;
   return refusal(request, 401, "log_in", "log in first: POST /api/v1/login",
                  "connectez-vous d'abord", more);
 }
@@ -126,13 +146,15 @@ User* LoginService::authenticate(const WebRequest& request, WebAnswer& why) {
   Login* mine = any_login(request);
   User* user = mine ? user_of(*mine) : nullptr;
   if (!user || mine->is_pending) {
-    why = user ? second_factor_refusal(request, *mine) : log_in_refusal(request);
+    why = user ? second_factor_refusal(request, *mine)
+               : log_in_refusal(request, cause_of_end(request));
     return nullptr;
   }
   look(*mine);
-  // A wall screen outlasts the idle lock. This reply has no patient data (federation_status.cpp).
-  const bool is_wall = request.method == "GET" && request.path == "/api/v1/federation";
-  if (mine->is_locked && !is_wall) {
+  // A wall screen and a hospital's alarm outlast the lock. These replies have no patient data.
+  const bool ignores_lock = request.method == "GET" && (request.path == "/api/v1/federation" ||
+                                                        request.path == "/api/v1/critical-results");
+  if (mine->is_locked && !ignores_lock) {
     why = refusal(request, 423, "locked", "locked: POST /api/v1/unlock", "écran verrouillé");
     return nullptr;
   }
@@ -155,30 +177,40 @@ void LoginService::notify() {
   loop_.post([this] { on_change(); });
 }
 
-std::pair<std::string, std::string> LoginService::begin(const WebRequest& request, Login login,
-                                                        Login*& added) {
-  login.id = login.browser = draw_token(16);
+Login& LoginService::begin(const WebRequest& request, Login login) {
+  login.secret = draw_token();
+  login.begun_at = utc_now();
+  login.id = draw_token(16);
+  login.browser = draw_token(16);
   login.address = request.from;
   login.is_pending = true;
   const Login* previous = any_login(request);
   if (previous && previous->person == login.person) {
     login.browser = previous->browser;
+    login.unlocked_at = previous->unlocked_at;
     login.provider_logout_url = previous->provider_logout_url;
   } else if (previous) {  // the previous person's open sockets must not go on receiving
-    end([browser = previous->browser](const Login& one) { return one.browser == browser; },
-        "other_person");
+    end_browser(*previous, "other_person");
+  } else if (const auto saved = saved_login(request);
+             saved && saved->keys != user_of(login)->keys) {
+    add_mark(*saved, logout_mark(saved->login));
   }
-  const std::string token = draw_token();
-  added = &logins_.add(cookie_key(token), std::move(login), client::boot_now());
-  return cookie(token);
+  return logins_.add(cookie_key(login.secret), login, client::boot_now());
+}
+
+void LoginService::unlock(Login& login) {
+  login.is_locked = false;
+  login.active = client::boot_now();
+  login.saved_active.reset();
+  if (!tickets_ || login.is_pending) return;
+  // Later than the lock, even if that came from a board whose clock is ahead.
+  login.unlocked_at = std::max({utc_now(), login.unlocked_at, locked_at(login) + 1_ms});
 }
 
 void LoginService::complete(Login& login, const WebRequest& request, std::string_view method) {
   login.is_pending = false;
   logins_.for_each([&](Login& one) {
-    if (one.browser != login.browser) return;
-    one.is_locked = false;
-    one.active = client::boot_now();
+    if (one.browser == login.browser) unlock(one);
   });
   if (User* user = user_of(login)) user->connection->set_post(login.post);
   record(login, request.from, "login", "ok", method);
@@ -195,50 +227,78 @@ void LoginService::set_locked(const Login& login, bool is_locked, const std::str
                               std::string_view cause) {
   logins_.for_each([&](Login& one) {
     if (one.browser != login.browser || one.kind != LoginKind::password) return;
-    one.is_locked = is_locked;
-    one.active = client::boot_now();
+    if (!is_locked) return unlock(one);
+    one.is_locked = true;
+    one.saved_active.reset();
+    if (one.has_ticket()) add_mark(ticket_of(one), lock_mark(one));
   });
   record(login, address, is_locked ? "lock" : "unlock", "ok", cause);
   notify();
 }
 
-void LoginService::end(const Logins::Choice& choice, const std::string& cause) {
-  const std::vector<Login> ended = logins_.end(choice, cause);
-  for (const Login& login : ended) record(login, login.address, "logout", "ok", cause);
+void LoginService::finish_logouts(const std::vector<Login>& ended, std::string_view cause) {
+  std::set<std::string> recorded;
+  for (const Login& login : ended) {
+    saved_.put(hash_name(login.secret), {});
+    if (recorded.insert(login.id).second) record(login, login.address, "logout", "ok", cause);
+    User* user = user_of(login);
+    if (user && !logins_.has(login.person)) user->connection->log_out();
+  }
   if (!ended.empty()) notify();
 }
 
-std::pair<std::string, std::string> LoginService::log_out(const WebRequest& request) {
-  if (Login* mine = any_login(request)) {
-    mine->address = request.from;
-    end([browser = mine->browser](const Login& one) { return one.browser == browser; }, "logout");
-  }
-  return cookie({});
+void LoginService::end(const Logins::Choice& choice, const std::string& cause) {
+  finish_logouts(logins_.end(choice, cause), cause);
+}
+
+void LoginService::end_browser(const Login& login, const std::string& cause) {
+  if (login.unlocked_at) add_mark(ticket_of(login), logout_mark(login));
+  end([browser = login.browser](const Login& one) { return one.browser == browser; }, cause);
+}
+
+void LoginService::log_out(const WebRequest& request) {
+  Login* mine = any_login(request);
+  if (!mine) return;
+  mine->address = request.from;
+  end_browser(*mine, "logout");
 }
 
 void LoginService::change_credentials(const Login& login, const KnownAccount& known,
                                       std::function<void(const AccountSync::Saved&)> then) {
   logins_.for_each([&](Login& one) {
     const bool is_spared = &one == &login || (one.browser == login.browser && !one.is_pending);
-    if (is_spared) one.credentials = known.account.editions;
+    if (!is_spared) return;
+    one.credentials = known.account.editions;
+    one.saved_active.reset();
   });
   sync_.save(known, std::move(then));
   end_outdated_logins();
 }
 
+std::string LoginService::cause_against(const Login& login, const PublicKey& user) {
+  if (const KnownAccount* known =
+          login.kind == LoginKind::password ? accounts_.find(user) : nullptr) {
+    if (known->state == KeyState::revoked) return "key_revoked";
+    // During a network cut, a ticket can be newer than this board's copy of the account.
+    const auto& [password, totp] = known->account.editions;
+    if (password > login.credentials.password || totp > login.credentials.totp)
+      return "credentials_changed";
+  }
+  return login.unlocked_at && is_logged_out(login, user, sync_.marks()) ? "logout" : "";
+}
+
 void LoginService::end_outdated_logins() {
-  end(
-      [this](const Login& login) {
-        const KnownAccount* known = account_of(login);
-        return known && known->state == KeyState::revoked;
-      },
-      "key_revoked");
-  end(
-      [this](const Login& login) {
-        const KnownAccount* known = account_of(login);
-        return known && known->account.editions != login.credentials;
-      },
-      "credentials_changed");
+  std::map<std::string, std::set<const Login*>> outdated;  // by cause
+  logins_.for_each([&](Login& login) {
+    const std::string cause = cause_against(login, user_of(login)->keys.public_key);
+    if (!cause.empty()) outdated[cause].insert(&login);
+    if (login.is_locked || !login.has_ticket() || login.kind != LoginKind::password) return;
+    login.is_locked = locked_at(login) >= login.unlocked_at;
+    if (login.is_locked) notify();
+  });
+  for (const auto& group : outdated) {
+    end([&](const Login& login) { return group.second.contains(&login); }, group.first);
+  }
 }
 
 void LoginService::take_key_refusal(User& user) {
@@ -258,11 +318,11 @@ UserConnection* LoginService::any_connection() {
 }
 
 void LoginService::sweep() {
-  for (const Login& login : logins_.sweep(client::boot_now())) {
-    record(login, login.address, "logout", "ok", "expired");
-  }
+  finish_logouts(logins_.sweep(client::boot_now()), "expired");
   logins_.for_each([this](Login& login) { look(login); });
   users_.sweep([this](const User& user) { return logins_.has(user.account); });
+  expire_records();
+  save_logins();
   checks_.sweep();
   sync_.sweep();
   audit_.sweep();

@@ -12,11 +12,13 @@
 
 #include "config/settings/board_file.hpp"
 #include "nodes/board/connection/users.hpp"
+#include "nodes/board/http/timeouts.hpp"
 #include "nodes/board/json/refusal.hpp"
 #include "nodes/board/login/account_sync.hpp"
 #include "nodes/board/login/login_audit.hpp"
 #include "nodes/board/store/logins.hpp"
 #include "nodes/board/store/secret_checks.hpp"
+#include "nodes/board/store/tickets.hpp"
 #include "nodes/board/store/token_checks.hpp"
 
 namespace vigie::board {
@@ -57,8 +59,10 @@ class LoginService {
   /// One of those, or a role that a local room lends the user.
   bool may_act_as(const User& user, Role role) const;
 
-  /// Adds `login` as pending, in place of the request's cookie. @return The new cookie's header.
-  std::pair<std::string, std::string> begin(const WebRequest& request, Login login, Login*& added);
+  /// Adds `login` as pending, in place of the request's login.
+  Login& begin(const WebRequest& request, Login login);
+  /// As a cookie or, for another board's page, as `login` in the body. Empty: clears the cookie.
+  void send_secret(WebAnswer& answer, const WebRequest& request, const std::string& secret) const;
   /// Gives a pending login access. @param method For the audit trail.
   void complete(Login& login, const WebRequest& request, std::string_view method);
   /// Locks it when nobody has touched the screen for long.
@@ -66,13 +70,14 @@ class LoginService {
   /// For every login of that browser. @param cause For the audit trail.
   void set_locked(const Login& login, bool is_locked, const std::string& address,
                   std::string_view cause);
-  /// @return The header that clears the cookie.
-  std::pair<std::string, std::string> log_out(const WebRequest& request);
+  void log_out(const WebRequest& request);
   /// Stores new secrets of the login's account, and ends its logins in all other browsers.
   void change_credentials(const Login& login, const KnownAccount& known,
                           std::function<void(const AccountSync::Saved&)> then);
   /// One that is up, by preference the board's own; null: none.
   UserConnection* any_connection();
+  /// Null: the board has no key.
+  UserConnection* own_connection() { return own_connection_.get(); }
   /// Once a second.
   void sweep();
   /// A login has ended, locked or unlocked. Called from the event loop.
@@ -89,14 +94,27 @@ class LoginService {
   void fail_provider(const std::string& id, const WebRequest& request, std::string_view why);
 
   // Logins without a password (key_logins.cpp).
-  /// Logs a token in at its first use, then calls `then`; or calls `refuse`. A request without a
-  /// token passes at once.
+  /// Logs a token in at its first use, or restores a login from before a restart. Then it calls
+  /// `then`, or `refuse`. Any other request passes at once.
   void admit(const WebRequest& request, const Reply& refuse, std::function<void()> then);
   /// Demonstrations only: whoever opens the returned path is that person, without a password.
   std::string make_login_link(const std::string& name, const link::KeyPair& keys,
                               const std::string& post);
+  bool has_login_links() const { return !login_links_.empty(); }
   /// @return false: no such path.
   bool enter(const WebRequest& request, const Reply& reply);
+
+  // Logins from another board, or from before a restart (resumed_logins.cpp).
+  /// Sets `ticket`, if the login has one.
+  void add_ticket(Json& reply, const Login& login);
+  void resume(const WebRequest& request, const std::string& ticket, const Reply& reply);
+  /// The request's login as it is on disk. admit() decides whether it still holds.
+  std::optional<Ticket> saved_login(const WebRequest& request) const;
+  /// Delays a reply until logins and their marks are on disk and replicated, for two seconds at
+  /// most.
+  Reply once_stored(Reply reply);
+  std::size_t login_count() const { return logins_.size(); }
+  std::uint64_t resume_count() const { return resume_count_; }
 
   // For the routes.
   void record(const Login& login, const std::string& address, std::string_view event,
@@ -113,14 +131,41 @@ class LoginService {
   Worker& hashing() { return hashing_; }
 
  private:
+  /// Gets a valid ticket, or the cause of the login's end, or neither if the board cannot tell.
+  using OnVerdict = std::function<void(const Ticket*, const std::string& cause)>;
+
+  /// A key of Logins. The prefix keeps a cookie from naming a token's login.
+  static std::string cookie_key(const std::string& secret) { return "cookie " + secret; }
+  std::string secret_in(const WebRequest& request) const;
   std::string token_in(const WebRequest& request) const;
-  std::pair<std::string, std::string> cookie(const std::string& token) const;
-  WebAnswer log_in_refusal(const WebRequest& request) const;
+  static WebAnswer log_in_refusal(const WebRequest& request, const std::string& cause);
+  void unlock(Login& login);
+  /// Why the login must end; empty: it holds.
+  std::string cause_against(const Login& login, const PublicKey& user);
+  /// Ends all logins of that browser, at every board.
+  void end_browser(const Login& login, const std::string& cause);
   void end(const Logins::Choice& choice, const std::string& cause);
   void end_outdated_logins();
+  void finish_logouts(const std::vector<Login>& ended, std::string_view cause);
   void take_key_refusal(User& user);
   void notify();
   void check_token(const WebRequest& request, const std::function<void(const Result<void>&)>& done);
+
+  Ticket ticket_of(const Login& login);
+  UtcTime locked_at(const Login& login);
+  void add_mark(const Ticket& ticket, Mark mark);
+  void save_logins();
+  void expire_records();
+  std::string cause_against(const Ticket& ticket);
+  User& open_user(const Ticket& ticket);
+  /// Reads the marks and board keys afresh, opens the ticket, and has a node accept the user's key.
+  void check_ticket(const std::function<std::optional<Ticket>()>& open, const OnVerdict& then);
+  Login& adopt(const Ticket& ticket, const std::string& secret, const WebRequest& request,
+               std::string_view method);
+  WebAnswer finish_resume(const WebRequest& request, const Ticket& ticket);
+  void restore(const WebRequest& request, const Reply& refuse, const std::function<void()>& then);
+  /// `then` also runs after the timeout.
+  void wait_for(std::function<bool()> is_done, Millis timeout, std::function<void()> then);
 
   const settings::BoardSettings& settings_;
   Accounts& accounts_;
@@ -134,7 +179,12 @@ class LoginService {
   SecretChecks checks_;
   TokenChecks token_checks_;
   Logins logins_;
-  std::map<std::string, std::string> login_links_;  ///< account by path
+  std::optional<Tickets> tickets_;  ///< nothing: the board has no key
+  RecordFolder saved_;              ///< by the hash of the login's secret
+  Timeouts timeouts_{loop_};
+  BootTime expiry_due_, refusal_record_due_;
+  std::uint64_t resume_count_ = 0;
+  std::map<std::string, Login> login_links_;  ///< by path
   bool has_provider_ = false;
 };
 

@@ -2,6 +2,7 @@
 #include <string>
 #include <utility>
 
+#include "nodes/board/http/proxy.hpp"
 #include "nodes/board/json/timestamps.hpp"
 #include "nodes/board/login/login_routes.hpp"
 #include "nodes/board/oidc/qr_code.hpp"
@@ -208,7 +209,8 @@ WebAnswer LoginService::second_factor_refusal(const WebRequest& request, const L
   Json more = {{"methods", Json::array()}, {"setup", !account.has_second_factor()}};
   more["recovery"] = !account.recovery.unused.empty();
   if (!account.totp.empty()) more["methods"].push_back("totp");
-  if (has_provider_ && person && !person->rpps.empty()) {
+  // The provider redirects to this board's own page, which needs the cookie.
+  if (has_provider_ && person && !person->rpps.empty() && !is_other_board(request, settings_)) {
     more["methods"].push_back("oidc");
     more["provider"] = settings_.oidc->name;
   }

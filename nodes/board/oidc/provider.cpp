@@ -4,23 +4,49 @@
 
 #include <algorithm>
 #include <array>
+#include <chrono>
 #include <utility>
+#include <vector>
 
 #include "nodes/board/json/request_parameters.hpp"
 #include "nodes/board/json/timestamps.hpp"
-#include "nodes/board/oidc/https_client.hpp"
 #include "nodes/board/oidc/id_token.hpp"
 #include "nodes/board/store/vault.hpp"
+#include "nodes/http_client/http_client.hpp"
 #include "storage/files/files.hpp"
 
 namespace vigie::board {
 namespace {
 
 using settings::OidcSettings;
+using Form = std::vector<std::pair<std::string, std::string>>;
 
 constexpr std::size_t code_bytes_max = 4096;
 
 Error provider_fault(const std::string& what) { return {Errc::unreachable, what}; }
+
+/// The timeout covers all requests together, from the client's creation.
+struct HttpsClient {
+  const OidcSettings& oidc;
+  std::chrono::steady_clock::time_point begun = std::chrono::steady_clock::now();
+
+  Result<http::Reply> send(const http::Request& request) const {
+    const Millis spent{(std::chrono::steady_clock::now() - begun) / std::chrono::milliseconds(1)};
+    if (spent >= oidc.timeout) return provider_fault(request.url + ": timed out");
+    http::Client client({"vigie-board", "https", "client_cert", oidc.client_cert, oidc.client_key,
+                         oidc.ca_file, oidc.proxy, oidc.timeout - spent, 256 * 1024});
+    http::Reply reply = client.fetch(request);
+    if (reply.body) return reply;
+    return provider_fault(request.url + ": " + reply.body.error().what + "; " + reply.detail);
+  }
+};
+
+std::string form_text(const Form& form) {
+  std::string text;
+  for (const auto& [name, value] : form)
+    text += (text.empty() ? "" : "&") + name + '=' + http::percent_encoded(value);
+  return text;
+}
 
 std::string with_query(const std::string& endpoint, const Form& query) {
   return endpoint + (endpoint.find('?') == std::string::npos ? '?' : '&') + form_text(query);
@@ -30,7 +56,7 @@ Result<Json> fetch_document(const HttpsClient& client, const std::string& url) {
   const auto reply = client.send({url});
   if (!reply) return reply.error();
   if (reply->status != 200) return provider_fault(url + ": HTTP " + std::to_string(reply->status));
-  Json document = json_in(reply->body);
+  Json document = json_in(*reply->body);
   if (!document.is_object()) return provider_fault(url + ": the reply is not a JSON object");
   return document;
 }
@@ -128,36 +154,38 @@ Result<Json> redeem_code(const OidcSettings& settings, const HttpsClient& client
                {"code", code},
                {"redirect_uri", settings.redirect_uri},
                {"code_verifier", attempt.verifier}};
-  std::string basic_auth;
+  http::Request post{attempt.token_endpoint};
   if (attempt.uses_basic_auth) {
-    basic_auth = url_encoded(settings.client_id) + ':' + url_encoded(*secret);
+    post.user = http::percent_encoded(settings.client_id);
+    post.secret = http::percent_encoded(*secret);
   } else {
     form.emplace_back("client_id", settings.client_id);
     if (!secret->empty()) form.emplace_back("client_secret", *secret);
   }
-  const auto reply = client.send({attempt.token_endpoint, form, basic_auth});
+  post.form = form_text(form);
+  const auto reply = client.send(post);
   if (!reply) return reply.error();
-  Json body = json_in(reply->body);
+  Json body = json_in(*reply->body);
   if (reply->status == 200) return body;
   // Any other error, such as invalid_client, is not the user's fault.
   const std::string error = string_member(body, "error").substr(0, 64);
   return Error{error == "invalid_grant" ? Errc::unauthorised : Errc::unreachable,
                attempt.token_endpoint + ": HTTP " + std::to_string(reply->status) + ' ' +
-                   url_encoded(error)};
+                   http::percent_encoded(error)};
 }
 
 /// The reply is JSON or a signed JWT, and must be about the ID token's subject.
-Result<Json> fetch_user_info(const HttpsClient& client, const HttpsRequest& request,
+Result<Json> fetch_user_info(const HttpsClient& client, const http::Request& request,
                              const Json& keys, const std::string& subject) {
   const auto is_visible = [](char c) { return c > ' ' && c < 0x7f; };  // it goes into a header
-  if (!std::ranges::all_of(request.bearer_token, is_visible))
+  if (!std::ranges::all_of(request.secret, is_visible))
     return provider_fault("access_token: malformed");
   const auto reply = client.send(request);
   if (!reply) return reply.error();
   if (reply->status != 200)
     return provider_fault(request.url + ": HTTP " + std::to_string(reply->status));
-  Result<Json> claims = json_in(reply->body);
-  if (!claims->is_object()) claims = verified_claims(reply->body, keys);
+  Result<Json> claims = json_in(*reply->body);
+  if (!claims->is_object()) claims = verified_claims(*reply->body, keys);
   if (!claims) return Error{Errc::unauthorised, "userinfo: " + claims.error().what};
   if (string_member(*claims, "sub") == subject) return claims;
   return Error{Errc::unauthorised, "userinfo: another subject"};
@@ -174,8 +202,7 @@ Result<Json> identity_claims(const OidcSettings& settings, const HttpsClient& cl
   if (!valid) return valid.error();
   if (claims->contains(settings.rpps_claim) || attempt.userinfo_endpoint.empty()) return claims;
   const auto info = fetch_user_info(
-      client,
-      {.url = attempt.userinfo_endpoint, .bearer_token = string_member(tokens, "access_token")},
+      client, {.url = attempt.userinfo_endpoint, .secret = string_member(tokens, "access_token")},
       *keys, string_member(*claims, "sub"));
   if (!info) return info.error();
   claims->update(*info);
@@ -218,14 +245,14 @@ OidcProvider::OidcProvider(OidcSettings settings, Loop& loop)
 
 void OidcProvider::begin(std::function<void(Result<OidcAttempt>)> done) {
   worker_.ask<Result<OidcAttempt>>(
-      [this, client = HttpsClient(settings_)] { return begin_attempt(settings_, client); },
+      [this, client = HttpsClient{settings_}] { return begin_attempt(settings_, client); },
       std::move(done));
 }
 
 void OidcProvider::finish(OidcAttempt attempt, OidcResponse response, std::string rpps,
                           std::function<void(Result<std::string>)> done) {
   worker_.ask<Result<std::string>>(
-      [this, client = HttpsClient(settings_), attempt = std::move(attempt),
+      [this, client = HttpsClient{settings_}, attempt = std::move(attempt),
        response = std::move(response), rpps = std::move(rpps)] {
         return finish_attempt(settings_, client, attempt, response, rpps);
       },

@@ -1,8 +1,11 @@
-// The routes that change the waiting room: commands and the request form.
+// The routes that change the waiting room: commands, the request form and going off duty. Also
+// the reports that a cut keeps from the room.
 #include <utility>
 #include <variant>
 
 #include "messages/hl7/reports/read_back.hpp"
+#include "messages/replies/stored.hpp"
+#include "messages/workflow/report_view.hpp"
 #include "nodes/board/exams/form.hpp"
 #include "nodes/board/json/request_parameters.hpp"
 #include "nodes/board/json/timestamps.hpp"
@@ -111,11 +114,122 @@ void request_exam(const Call& call) {
   });
 }
 
+void add_to_request(const Call& call, int retries);
+
+/// Plans against `found` alone and sends only an Amend, so it can neither create an exam nor reach
+/// another one. If the order has changed since, the addition starts again.
+hospital::ClientPorts addition_ports(const Call& call, Role role, const QueryReply& found,
+                                     ExamId exam, int retries) {
+  const auto send = [=](Command command, const std::function<void(const Answer&)>& then) {
+    auto* amend = std::get_if<Amend>(&command);
+    if (!amend) {
+      Answer unchanged;
+      unchanged.exam = exam;
+      unchanged.duplicate = true;
+      return then(unchanged);
+    }
+    // Otherwise the room takes it for the written order that a phoned request waits for.
+    amend->identity = !call.body.contains("patient");
+    const auto again =
+        call.if_logged_in([retries](const Call& next) { add_to_request(next, retries - 1); });
+    reply_when_answered(call, [&](const client::Done& done, const std::function<void()>&) {
+      call.user.connection->send(role, std::move(command), [=](const Answer& answer) {
+        if (answer.code == Errc::stale && retries > 0) return again();
+        done(answer);
+      });
+    });
+  };
+  return {[found](QueryKind, const std::string&, const auto& then) { then(found); }, send};
+}
+
+void add_to_exam(int retries, const Call& call, const QueryReply& found) {
+  const auto role = role_for(call, "amend");
+  if (!role) return call.refuse(role.error());
+  if (found.code != Errc::ok) return call.refuse({found.code, found.json});
+  const auto exam = replies::parse<replies::ExamDetail>(found.json);
+  if (!exam || exam->withheld) return call.refuse({Errc::unauthorised, {}});
+  if (is_final(exam->state) || is_ended_unread(exam->state) || !exam->parent.empty()) {
+    return call.refuse(409, "wrong_state",
+                       "this request is no longer open: phone the on-call service",
+                       "cette demande n'est plus en cours : téléphonez à la garde");
+  }
+  const auto submit =
+      addition_in(call.body, *exam, call.directory(), utc_now(), language_of(call.request));
+  if (!submit) return call.reply(field_refusal(call.request, submit.error()));
+  const auto reply = [call](const std::vector<Answer>& answers) {
+    reply_when_answered(call,
+                        [&](const client::Done& done, const auto&) { done(answers.front()); });
+  };
+  hospital::send_orders(addition_ports(call, *role, found, exam->id, retries), *submit,
+                        call.board.names.directory(), utc_now(), reply);
+}
+
+void add_to_request(const Call& call, int retries) {
+  call.ask_raw(call.query_for(QueryKind::exam, call.rest), std::bind_front(add_to_exam, retries));
+}
+
+void list_stored_reports(const Call& call) {
+  const Query query = call.query_for(QueryKind::kept, "reports:" + call.request.value("exam"));
+  call.ask(query, [](const Call& resumed, Json& reply) {
+    auto stored = replies::read<replies::StoredExams>(reply);
+    for (replies::StoredExam& exam : stored.exams) {
+      for (replies::ReportRow& report : exam.reports)
+        report.parts = presentation::report_parts(report.text);
+    }
+    resumed.answer_text(replies::json_text(stored));
+  });
+}
+
+/// A locked login may ask, so the reply must hold no patient data.
+void list_critical_results(const Call& call) {
+  const bool is_stored = call.request.value("of") == "stored";
+  const Query query = is_stored ? call.query_for(QueryKind::kept, "reports:")
+                                : call.query_for(QueryKind::exams, "tasks");
+  call.ask(query, [](const Call& resumed, Json& reply) {
+    Json results = Json::array();
+    for (const auto& exam : replies::read<replies::StoredExams>(reply).exams) {
+      for (const replies::ReportRow& report : exam.reports) {
+        if (!report.critical.empty())
+          results.push_back({{"exam", exam.exam}, {"report", std::to_string(report.report.value)}});
+      }
+    }
+    for (const auto& row : replies::read<replies::ExamList>(reply).exams) {
+      if (row.has(ExamFlag::critical)) results.push_back({{"exam", row.exam}});
+    }
+    resumed.answer({{"results", std::move(results)}});
+  });
+}
+
+/// A refusal is retried once: the request can overtake the closing of the caller's socket, or the
+/// state that follows their last signature.
+void go_off_duty(const Call& call, bool is_retry) {
+  if (!call.roles().contains(Role::reader)) {
+    return call.refuse(error_of(Errc::unauthorised, Why::role_not_held));
+  }
+  reply_when_answered(call, [&](const client::Done& done, const std::function<void()>&) {
+    call.user.connection->go_off_duty([call, is_retry, done](const Answer& answer) {
+      if (answer.code != Errc::wrong_state) return done(answer);
+      if (is_retry) {
+        return call.refuse(
+            409, "wrong_state",
+            "you stay on duty: you have an unfinished exam or another connection",
+            "vous restez en service : vous avez un examen en cours ou une autre connexion");
+      }
+      call.board.timeouts.start(
+          1500_ms, call.if_logged_in([](const Call& again) { go_off_duty(again, true); }));
+    });
+  });
+}
+
 }  // namespace
 
 void add_command_routes(Routes& routes, Services&) {
   routes.add("POST", "commands/{name}", run_command);
   routes.add("POST", "requests", request_exam);
+  routes.add("POST", "requests/{name}", [](const Call& call) { add_to_request(call, 8); });
+  routes.add("GET", "stored-reports", list_stored_reports);
+  routes.add("GET", "critical-results", list_critical_results);
+  routes.add("DELETE", "reader", [](const Call& call) { go_off_duty(call, false); });
 }
 
 }  // namespace vigie::board

@@ -1,4 +1,7 @@
 // The user, the directory, the labels, and the node's queries that the board only passes on.
+#include <fmt/core.h>
+
+#include <algorithm>
 #include <memory>
 
 #include "actors/core/views/feeds_view.hpp"
@@ -9,6 +12,7 @@
 #include "messages/workflow/key_expiry.hpp"
 #include "messages/workflow/labels.hpp"
 #include "messages/workflow/service.hpp"
+#include "nodes/board/exams/annotations.hpp"
 #include "nodes/board/http/gzip.hpp"
 #include "nodes/board/json/directory_json.hpp"
 #include "nodes/board/json/patient_json.hpp"
@@ -31,6 +35,13 @@ void add_login_state(Json& me, const Call& call) {
   me["recovery"] = {{"codes_left", known ? known->account.recovery.unused.size() : 0},
                     {"was_used", login && login->used_recovery_code}};
   me["accounts"] = {{"state", state.name}, {"text", is_french ? state.french : state.english}};
+  if (!login || !login->has_ticket()) return;
+  call.board.logins.add_ticket(me, *login);
+  me["lock_after_ms"] = login->lock_after.value;
+  me["boards"] = Json::array();
+  for (const auto& [site, url] : call.board.settings.other_boards) {
+    me["boards"].push_back({{"site", site}, {"url", url}});
+  }
 }
 
 /// Asks the node, because the key may have been extended since the connection's welcome.
@@ -92,6 +103,31 @@ void get_directory(DirectoryJson& texts, const Call& call) {
   call.reply(json_answer(call.request, text.plain, text.gzip));
 }
 
+void get_seen(const Call& call) {
+  Json marks = Json::array();
+  for (const Mark mark : call.board.logins.sync().marks().seen(call.user.keys.public_key)) {
+    marks.push_back(fmt::format("{:016x}", mark));
+  }
+  call.answer({{"marks", marks}});
+}
+
+void add_seen(const Call& call) {
+  const auto texts = call.body.at("marks").get<std::vector<std::string>>();
+  const auto is_mark = [](const std::string& text) { return parse_mark(text).has_value(); };
+  if (texts.size() > 500 || !std::ranges::all_of(texts, is_mark)) {
+    return call.refuse(bad_value("marks: at most 500, each of 16 hexadecimal digits"));
+  }
+  AccountSync& sync = call.board.logins.sync();
+  const PublicKey& user = call.user.keys.public_key;
+  for (const std::string& text : texts) {
+    const Mark mark = *parse_mark(text);
+    if (!sync.marks().find(user, MarkKind::seen, mark))
+      sync.marks().add(user, MarkKind::seen, mark, utc_now());
+  }
+  sync.save_marks();
+  call.board.logins.once_stored(call.reply)(ok_answer());
+}
+
 void get_labels(const Call& call) {
   static const std::string plain = dumped(presentation::labels_json());
   static std::string gzip;
@@ -125,6 +161,15 @@ void get_studies(const Call& call) {
   });
 }
 
+void get_reader(const Call& call) {
+  call.ask_raw({0, QueryKind::reader, {}, {}}, [](const Call& resumed, const QueryReply& reply) {
+    if (!reply.reader) return resumed.refuse({reply.code, reply.json});
+    ReaderState state = *reply.reader;
+    state.at = std::max(state.at, FedTime{utc_now().value});
+    resumed.answer(reader_json(resumed.board.schema, state));
+  });
+}
+
 }  // namespace
 
 void add_query_routes(Routes& routes, Services& board) {
@@ -139,6 +184,9 @@ void add_query_routes(Routes& routes, Services& board) {
   });
   routes.add("GET", "key-expiry", get_key_expiry);
   routes.add("GET", "labels", get_labels);
+  routes.add("GET", "reader", get_reader);
+  routes.add("GET", "seen", get_seen);
+  routes.add("POST", "seen", add_seen);
   routes.add("GET", "status", get_status);
   routes.add("GET", "why/{name}", [](const Call& call) { call.relay(QueryKind::why, call.rest); });
   const auto add_relay = [&](std::string_view path, QueryKind kind) {

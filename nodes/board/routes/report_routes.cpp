@@ -144,8 +144,10 @@ void render_with_directory(PdfService& service, const Call& call, const replies:
                            std::optional<ReportVersion> version) {
   auto job = report_source(exam, call.directory(), version);
   if (!job) return call.refuse(job.error());
+  const auto row = std::ranges::find(exam.reports, job->version, &replies::ReportRow::version);
   auto report = delivery::printed_report(*job, call.directory(), service.clocks.of(*job),
-                                         delivery::PrintedAs::current_copy);
+                                         delivery::PrintedAs::current_copy,
+                                         row == exam.reports.end() ? "" : row->document_id);
   if (!report && report.error().code == Errc::not_found) {
     return call.refuse(404, "not_found", "The exam has no such report.",
                        "Cet examen n'a pas ce compte rendu.");

@@ -79,7 +79,7 @@ void reply_when_answered(const Call& call, const Sending& start) {
 }
 
 bool is_query(const WebRequest& request) {
-  return request.method == "GET" || request.path == "/api/v1/search";
+  return request.method == "GET" || request.method == "OPTIONS" || request.path == "/api/v1/search";
 }
 
 std::string Call::user_name() const {

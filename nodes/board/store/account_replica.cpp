@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "messages/support/text.hpp"
+#include "messages/types/node/mark_slot.hpp"
 #include "nodes/board/json/request_parameters.hpp"
 
 namespace vigie::board {
@@ -26,6 +27,7 @@ std::optional<Account> account_in_blob(const PublicKey& key, const std::string& 
 }  // namespace
 
 void AccountReplica::restart() {
+  marks_.restart();
   copies_.clear();
   unsent_.clear();
   cursor_ = {};
@@ -39,6 +41,7 @@ std::string AccountReplica::query() const {
   argument["after"] = cursor_.value;
   argument["directory"] = directory_version_;
   argument["keys_digest"] = keys_digest_;
+  argument["marks"] = true;
   return argument.dump();
 }
 
@@ -48,12 +51,21 @@ Result<bool> AccountReplica::take_reply(const std::string& text, UtcTime now) {
   if (!reply || !reply->second_factor) return Error{Errc::malformed, "the node's reply"};
   requires_second_factor_ = *reply->second_factor;
   stores_phrases_ = reply->stores_phrases;
+  stores_marks_ = reply->stores_marks;
+  board_keys_.clear();
+  if (stores_marks_ && reply->board_keys) {
+    for (const std::string& key : *reply->board_keys) board_keys_.push_back(key_from_hex(key));
+  }
   if (reply->keys) take_keys(*reply->keys, now);
   directory_version_ = reply->directory;
   keys_digest_ = reply->keys_digest;
   for (const replies::AccountRecord& row : reply->accounts) {
     const PublicKey key = key_from_hex(row.public_);
     cursor_ = row.revision;
+    if (MarkSlot::from(key)) {
+      marks_.merge(key, cursor_, support::from_hex(row.blob).value_or(""), now);
+      continue;
+    }
     Copy& copy = copies_[key];
     if (cursor_ < copy.revision) continue;
     copy = {cursor_, account_in_blob(key, support::from_hex(row.blob).value_or(""))};
@@ -137,6 +149,7 @@ std::optional<StoreAccount> AccountReplica::next_command(const std::set<PublicKe
 
 void AccountReplica::take_answer(const StoreAccount& command, Errc code, LogIndex index,
                                  UtcTime now) {
+  if (MarkSlot::from(command.key)) return marks_.take_answer(command, code, index, now);
   const auto copy = copies_.find(command.key);
   const LogIndex known = copy == copies_.end() ? LogIndex{} : copy->second.revision;
   if (code == Errc::ok) {

@@ -14,6 +14,7 @@
 #include "messages/replies/accounts.hpp"
 #include "messages/types/command.hpp"
 #include "nodes/board/store/accounts.hpp"
+#include "nodes/board/store/marks.hpp"
 
 namespace vigie::board {
 
@@ -32,6 +33,10 @@ class AccountReplica {
   /// The directory's rule, as last read.
   bool requires_second_factor() const { return requires_second_factor_; }
   bool stores_phrases() const { return is_synced_ && stores_phrases_; }
+  bool stores_marks() const { return is_synced_ && stores_marks_; }
+  Marks& marks() { return marks_; }
+  /// The valid keys of boards, as last read. None below level 11, where a logout cannot reach them.
+  const std::vector<PublicKey>& board_keys() const { return board_keys_; }
 
   /// Call after a local change of that account.
   void reconcile(const PublicKey& key, UtcTime now);
@@ -62,13 +67,16 @@ class AccountReplica {
   bool must_send(const PublicKey& key, UtcTime now) const;
 
   Accounts& accounts_;
+  Marks marks_;
+  std::vector<PublicKey> board_keys_;
   std::map<PublicKey, Copy> copies_;
   std::map<PublicKey, DirectoryKey> keys_;
   std::map<PublicKey, Unsent> unsent_;
   LogIndex cursor_;
   std::uint32_t directory_version_ = 0;
   std::string keys_digest_;
-  bool is_synced_ = false, requires_second_factor_ = false, stores_phrases_ = false;
+  bool is_synced_ = false, requires_second_factor_ = false, stores_phrases_ = false,
+       stores_marks_ = false;
 };
 
 }  // namespace vigie::board

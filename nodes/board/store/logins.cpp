@@ -7,13 +7,35 @@ namespace vigie::board {
 
 Login& Logins::add(const std::string& token, Login login, BootTime now) {
   login.begun = login.active = now;
+  login.lock_after = lock_after_;
+  login.lasts = lasts_;
   ended_.erase(token);
   return all_[token] = std::move(login);
 }
 
+Login& Logins::merge(const std::string& token, Login copy, UtcTime locked_at, BootTime now) {
+  ended_.erase(token);
+  Login& merged = all_.try_emplace(token, copy).first->second;
+  std::vector<Login*> group;
+  for (auto& [key, one] : all_) {
+    if (one.browser != copy.browser || one.person != copy.person || one.is_pending) continue;
+    group.push_back(&one);
+    copy.active = std::max(copy.active, one.active);
+    copy.unlocked_at = std::max(copy.unlocked_at, one.unlocked_at);
+  }
+  for (Login* one : group) {
+    if (one->unlocked_at != copy.unlocked_at) one->saved_active.reset();
+    one->active = copy.active;
+    one->unlocked_at = copy.unlocked_at;
+    one->is_locked = one->kind == LoginKind::password &&
+                     (locked_at >= one->unlocked_at || now - one->active >= one->lock_after);
+  }
+  return merged;
+}
+
 bool Logins::has_expired(const Login& login, BootTime now) const {
   if (login.kind == LoginKind::token) return now - login.active >= lasts_;
-  return now - login.begun >= (login.is_pending ? pending_lasts : lasts_);
+  return now - login.begun >= (login.is_pending ? pending_lasts : login.lasts);
 }
 
 Login* Logins::find(const std::string& token, BootTime now) {
@@ -28,9 +50,16 @@ Login* Logins::with_id(const std::string& id, BootTime now) {
   return nullptr;
 }
 
-bool Logins::look(Login& login, BootTime now) const {
+bool Logins::look(Login& login, BootTime now) {
   if (login.kind != LoginKind::password || login.is_pending) return false;
-  if (login.is_locked || now - login.active < lock_after_) return false;
+  if (login.is_locked || now - login.active < login.lock_after) return false;
+  // A browser may send its cookie with some requests, and the secret of a resume with others.
+  const auto is_copy = [&](const Login& one) { return login.has_ticket() && one.id == login.id; };
+  for_each([&](const Login& one) {
+    if (is_copy(one)) login.active = std::max(login.active, one.active);
+  });
+  if (now - login.active < login.lock_after) return false;
+  for_each([&](Login& one) { one.is_locked = one.is_locked || is_copy(one); });
   login.is_locked = true;
   return true;
 }
@@ -51,7 +80,7 @@ std::vector<Login> Logins::end(const Choice& choice, const std::string& cause) {
       ++at;
       continue;
     }
-    ended_[at->first] = {cause, at->second.begun};
+    note_end(at->first, cause, at->second.begun);
     ended.push_back(std::move(at->second));
     at = all_.erase(at);
   }

@@ -4,6 +4,7 @@
 #include <cstdint>
 #include <functional>
 #include <map>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -21,7 +22,9 @@ struct Login {
   bool is_locked = false;   ///< nothing of a patient is shown until the password is typed again
   bool is_pending = false;  ///< the second factor is missing, so the login gives no access yet
   LoginKind kind = LoginKind::password;
-  std::string id = {};  ///< names the login without being its cookie
+  /// Names the login and its resumed copies. Their secrets derive from it, so it is never stored in
+  /// clear, unlike `browser`.
+  std::string id = {};
   /// Shared by the logins of one person that replaced each other's cookie. An older one still
   /// serves the sockets of other tabs, so they lock, unlock and log out together.
   std::string browser = {};
@@ -30,6 +33,15 @@ struct Login {
   std::string new_totp = {};             ///< a secret that awaits its first code
   std::string provider_logout_url = {};  ///< ends the session at the identity provider
   bool used_recovery_code = false;
+  Millis lock_after = {}, lasts = {};  ///< of the board where it began, so that all boards agree
+  std::string secret = {};             ///< the cookie's value
+  UtcTime begun_at = {};
+  /// When the password was last entered: a lock's mark counts unless it is earlier. 0: no login of
+  /// this browser has a ticket.
+  UtcTime unlocked_at = {};
+  std::optional<BootTime> saved_active = {};  ///< as on disk; nothing: the file must be written
+
+  bool has_ticket() const { return unlocked_at && !is_pending; }
 };
 
 class Logins {
@@ -40,16 +52,24 @@ class Logins {
   Logins(Millis lock_after, Millis lasts) : lock_after_(lock_after), lasts_(lasts) {}
 
   Login& add(const std::string& token, Login login, BootTime now);
+  /// Adds a resumed login unless `token` names it already. Its browser's logins then share their
+  /// latest activity and unlock, which decide whether they are locked.
+  /// @param locked_at The lock's mark.
+  Login& merge(const std::string& token, Login copy, UtcTime locked_at, BootTime now);
   /// Null: nobody, or no longer.
   Login* find(const std::string& token, BootTime now);
   Login* with_id(const std::string& id, BootTime now);
   /// Locks who has not touched their screen for long. @return Does it lock now?
-  bool look(Login& login, BootTime now) const;
+  bool look(Login& login, BootTime now);
+  std::size_t size() const { return all_.size(); }
   bool has(const std::string& person) const;
   void for_each(const std::function<void(Login&)>& visit);
 
   /// @return The logins that have ended.
   std::vector<Login> end(const Choice& choice, const std::string& cause);
+  void note_end(const std::string& token, const std::string& cause, BootTime begun) {
+    ended_[token] = {cause, begun};
+  }
   /// The cause that end() was given for this token; empty: unknown.
   std::string cause_of_end(const std::string& token) const;
   /// Ends and returns those whose time is over.

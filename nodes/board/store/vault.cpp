@@ -57,13 +57,6 @@ std::optional<SymmetricKey> key_of(std::string_view password, const SealedKey& s
   return key;
 }
 
-SymmetricKey derived_key(const link::SecretKey& secret, std::string_view what) {
-  SymmetricKey key{};
-  crypto_generichash(key.data(), key.size(), raw(what), what.size(), secret.data(), secret.size());
-  return key;
-}
-
-SymmetricKey text_key(const link::SecretKey& secret) { return derived_key(secret, "vigie draft"); }
 SymmetricKey totp_key(const link::SecretKey& secret) { return derived_key(secret, "vigie totp"); }
 
 std::string seal_with(const SymmetricKey& key, std::string_view text) {
@@ -133,12 +126,19 @@ std::optional<std::string> open_totp(const link::SecretKey& key, std::string_vie
   return open_with(totp_key(key), sealed);
 }
 
-std::string seal_text(const link::SecretKey& key, std::string_view text) {
-  return seal_with(text_key(key), text);
+link::SecretKey derived_key(const link::SecretKey& secret, std::string_view what) {
+  link::SecretKey key{};
+  crypto_generichash(key.data(), key.size(), raw(what), what.size(), secret.data(), secret.size());
+  return key;
 }
 
-std::optional<std::string> open_text(const link::SecretKey& key, std::string_view sealed) {
-  return open_with(text_key(key), sealed);
+std::string seal_text(const link::SecretKey& key, std::string_view text, std::string_view purpose) {
+  return seal_with(derived_key(key, purpose), text);
+}
+
+std::optional<std::string> open_text(const link::SecretKey& key, std::string_view sealed,
+                                     std::string_view purpose) {
+  return open_with(derived_key(key, purpose), sealed);
 }
 
 std::string browser_key(const link::SecretKey& key) {

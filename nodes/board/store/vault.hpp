@@ -34,9 +34,14 @@ std::string seal_totp(const link::SecretKey& key, std::string_view secret);
 /// Nothing: it is not of that key, or damaged.
 std::optional<std::string> open_totp(const link::SecretKey& key, std::string_view sealed);
 
-std::string seal_text(const link::SecretKey& key, std::string_view text);
+/// BLAKE2b of `what`, keyed with `secret`.
+link::SecretKey derived_key(const link::SecretKey& secret, std::string_view what);
+/// @param purpose Each has its own derived key.
+std::string seal_text(const link::SecretKey& key, std::string_view text,
+                      std::string_view purpose = "vigie draft");
 /// Nothing: it is not of that key, or damaged.
-std::optional<std::string> open_text(const link::SecretKey& key, std::string_view sealed);
+std::optional<std::string> open_text(const link::SecretKey& key, std::string_view sealed,
+                                     std::string_view purpose = "vigie draft");
 
 /// 64 hexadecimal digits with which a page encrypts text that it could not save yet. It is derived
 /// from `key`, and opens nothing that the board stores.

@@ -93,7 +93,9 @@ class RoomChooser {
     const bool is_known_elsewhere =
         !has_local && !exams.empty() && !matches_.order(i).request.patient_key;
     // Most ADT messages concern no exam. They must not take the space of those that do.
-    return {.is_local = !is_known_elsewhere, .is_stored = !exams.empty() || !store_.is_half_full()};
+    const bool may_have_closed = !matches_.order(i).prior.pid.empty();
+    return {.is_local = !is_known_elsewhere,
+            .is_stored = !exams.empty() || may_have_closed || !store_.is_half_full()};
   }
 
   Rooms rooms_of_order(std::size_t i) {
@@ -204,6 +206,7 @@ std::vector<Subject> subjects_of(const hl7::Order& order, std::string_view feder
     if (!number.empty()) subjects.push_back(patient_key(federation, key.legal_entity, number).low);
   };
   add(order.prior_patient_number);
+  if (!order.prior.pid.empty() && order.prior_patient_number.empty()) subjects.push_back(0);
   for (const hl7::PatientNumber& one : order.numbers) add(one.number);
   return subjects;
 }

@@ -109,18 +109,17 @@ std::optional<Result<Received>> parsed(const MessageReplay::Parse& parse,
   return message;
 }
 
-Verdict nothing_stored() { return {hl7::Answer(hl7::Taken{{}, hl7::Stored::nothing}), {}}; }
+Verdict nothing_stored() { return {hl7::Answer(hl7::Taken{{}, hl7::Stored::nothing})}; }
 
 }  // namespace
 
 MessageReplay::MessageReplay(SiteId self, OrderRun::Ports shared, LocalRoomPort& local,
-                             MessageStore& store, Parse parse, Tell tell, ListLost list_lost)
+                             MessageStore& store, Parse parse, ListLost list_lost)
     : self_(self),
       shared_(std::move(shared)),
       local_(local),
       store_(store),
       parse_(std::move(parse)),
-      tell_(std::move(tell)),
       list_lost_(std::move(list_lost)) {}
 
 void MessageReplay::resume() {
@@ -177,7 +176,6 @@ void MessageReplay::run(const Received& message, const std::vector<ExamId>& exam
       under_way_ = 0;
       return;
     }
-    for (const Notice& notice : verdict.notices) tell_(*message.feed, notice);
     finish();
   });
 }
@@ -283,16 +281,14 @@ void CopyUpdater::apply_stored(const Exam& copy, std::uint64_t number) {
 
 MessageRouter::MessageRouter(SiteId self, const OrderRun::Ports& shared, LocalRoomPort& local,
                              std::filesystem::path folder, std::string federation,
-                             MessageReplay::Parse parse, MessageReplay::Tell tell,
-                             MessageReplay::ListLost list_lost)
+                             MessageReplay::Parse parse, MessageReplay::ListLost list_lost)
     : shared_(shared),
       local_room_(local),
       local_{local, local, shared.inbox},
       federation_(std::move(federation)),
       store_(std::move(folder), shared.inbox),
       copies_(shared, local, store_, federation_, parse),
-      replay_(self, shared, local, store_, std::move(parse), std::move(tell),
-              std::move(list_lost)) {}
+      replay_(self, shared, local, store_, std::move(parse), std::move(list_lost)) {}
 
 bool MessageRouter::is_needed() const {
   const LocalRoomPort::Phase phase = local_room_.phase();
@@ -302,7 +298,7 @@ bool MessageRouter::is_needed() const {
 
 void MessageRouter::run(Received message, std::string content, Done done) {
   if (local_room_.is_frozen() && local_room_.phase() == LocalRoomPort::Phase::closed)
-    return done({Errc::no_leader, {}});
+    return done({Errc::no_leader});
   const auto job =
       std::make_shared<Job>(Job{std::move(message), std::move(content), std::move(done)});
   if (job->message.orders.empty()) return run_engine_results(job);
@@ -318,7 +314,7 @@ void MessageRouter::route(const JobPtr& job) {
                          job->choice = choose_rooms(*rooms, is_open, store_);
                        };
                        if (!rooms || !telemetry::completes("hl7_routing", choose))
-                         return job->done({hl7::Answer(internal_error()), {}});
+                         return job->done({hl7::Answer(internal_error())});
                        if (!job->choice.is_for_shared_room) return take_over_next(job);
                        run_in(shared_, std::move(job->message), std::move(job->done));
                      });
@@ -330,7 +326,7 @@ void MessageRouter::run_engine_results(const JobPtr& job) {
   run_in(local_, job->message, [this, job](Verdict verdict) {
     const hl7::Refusal* refusal = refusal_in(verdict);
     if (refusal && refusal->code == hl7::ErrorCode::unknown_key) {
-      return job->done(std::move(verdict));  // an unlisted engine, or another patient's exam
+      return job->done(std::move(verdict));  // an unlisted engine, or a stranger's negative result
     }
     store_and_answer(job, taken_in(verdict) ? std::move(verdict) : nothing_stored());
   });
@@ -340,7 +336,7 @@ void MessageRouter::take_over_next(const JobPtr& job) {
   if (job->choice.to_take_over.empty()) return run_locally(job);
   const auto taken_over = [this, job](Errc code) {
     // After any failure the hospital sends the message again, and the rooms are chosen again.
-    if (code != Errc::ok) return job->done({is_not_now(code) ? code : Errc::busy, {}});
+    if (code != Errc::ok) return job->done({is_not_now(code) ? code : Errc::busy});
     job->choice.to_take_over.pop_back();
     take_over_next(job);
   };
@@ -371,7 +367,7 @@ void MessageRouter::run_locally(const JobPtr& job) {
     const bool may_have_left = refusal && refusal->code == hl7::ErrorCode::unknown_key &&
                                refusal->place.segment == "ORC" &&
                                local_room_.phase() != LocalRoomPort::Phase::open;
-    job->done(may_have_left ? Verdict{Errc::busy, {}} : std::move(verdict));
+    job->done(may_have_left ? Verdict{Errc::busy} : std::move(verdict));
   });
 }
 
@@ -393,7 +389,7 @@ void MessageRouter::store_and_answer(const JobPtr& job, Verdict verdict) {
                                                        &hl7::Order::action) > 0;
                if (cancels || local_room_.phase() != LocalRoomPort::Phase::open)
                  store_.expedite(job->choice.subjects);
-               job->done(code == Errc::ok ? verdict : Verdict{code, {}});
+               job->done(code == Errc::ok ? verdict : Verdict{code});
                resume_replay();
              });
 }

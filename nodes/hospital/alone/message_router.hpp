@@ -30,7 +30,6 @@ class MessageReplay {
  public:
   /// The stored orders of a message. @errors Errc::busy: not yet; any other: never.
   using Parse = std::function<Result<Received>(const StoredMessage&)>;
-  using Tell = std::function<void(LiveFeed&, const Notice&)>;
   /// Shows the regulators a message that was given up after an exception.
   using ListLost = std::function<void(const StoredMessage&)>;
 
@@ -38,7 +37,7 @@ class MessageReplay {
   static constexpr int tries_max = 30;
 
   MessageReplay(SiteId self, OrderRun::Ports shared, LocalRoomPort& local, MessageStore& store,
-                Parse parse, Tell tell, ListLost list_lost);
+                Parse parse, ListLost list_lost);
 
   /// Goes on unless a message is under way. Call once a second, which also paces the retries.
   void resume();
@@ -60,7 +59,6 @@ class MessageReplay {
   LocalRoomPort& local_;
   MessageStore& store_;
   Parse parse_;
-  Tell tell_;
   ListLost list_lost_;
   std::uint64_t under_way_ = 0;  ///< the message's number; 0: none
   int tries_ = 0;                ///< since a message was last finished
@@ -103,7 +101,7 @@ class MessageRouter final : public Router {
   /// @param local Outlives it. @param folder Of the stored messages.
   MessageRouter(SiteId self, const OrderRun::Ports& shared, LocalRoomPort& local,
                 std::filesystem::path folder, std::string federation, MessageReplay::Parse parse,
-                MessageReplay::Tell tell, MessageReplay::ListLost list_lost);
+                MessageReplay::ListLost list_lost);
 
   /// Reads the messages that an earlier process stored. Before the listener's thread starts.
   void load() { replay_.count_failures(store_.load()); }

@@ -91,13 +91,6 @@ class NamedHospital {
   std::map<std::optional<hl7::Charset>, std::string> names_;  ///< as read in each character set
 };
 
-SendAttempts::Outcome outcome_of(const Verdict& verdict) {
-  if (std::holds_alternative<Errc>(verdict.answer)) return SendAttempts::Outcome::failed;
-  const hl7::Taken* taken = taken_in(verdict);
-  return taken && taken->stored != hl7::Stored::nothing ? SendAttempts::Outcome::answered
-                                                        : SendAttempts::Outcome::irrelevant;
-}
-
 /// The value is clinical data and stays out of the log.
 void log_unrecognised(const LiveFeed& feed, const std::vector<NoteFinding>& results) {
   if (std::ranges::count(results, vigie::Verdict::unknown, &NoteFinding::verdict) == 0) return;
@@ -116,12 +109,11 @@ void log_not_taken(const Prepared& prepared, Errc code) {
       : code == Errc::unknown_establishment
           ? "the directory has none of the feed's `establishments`: add them, or correct the names"
           : "the connection was reset, and the hospital must send the message again";
-  const bool is_named = prepared.sender && !prepared.sender->establishment.empty();
-  telemetry::log_warning("message_not_taken",
-                         {{"feed", prepared.feed->settings.name},
-                          {"code", code},
-                          {"establishment", is_named ? prepared.sender->establishment : "-"},
-                          {"advice", advice}});
+  const bool is_named = prepared.sender && !prepared.sender->empty();
+  telemetry::log_warning("message_not_taken", {{"feed", prepared.feed->settings.name},
+                                               {"code", code},
+                                               {"establishment", is_named ? *prepared.sender : "-"},
+                                               {"advice", advice}});
 }
 
 /// As much as can be read of a frame whose reading threw. Any step may be the one that throws.
@@ -151,14 +143,12 @@ Prepared unreadable(const std::vector<LiveFeed*>& candidates, std::string_view f
 
 }  // namespace
 
-FeedIntake::FeedIntake(OrderRun::Ports ports, TrialRoom& trial, SendAttempts& attempts,
-                       std::string federation, telemetry::DoorMetrics& metrics, Tell tell)
+FeedIntake::FeedIntake(OrderRun::Ports ports, TrialRoom& trial, std::string federation,
+                       telemetry::DoorMetrics& metrics)
     : ports_(std::move(ports)),
       trial_(trial),
-      attempts_(attempts),
       federation_(std::move(federation)),
-      metrics_(metrics),
-      tell_(std::move(tell)) {}
+      metrics_(metrics) {}
 
 Prepared FeedIntake::choose_feed(const std::vector<LiveFeed*>& candidates,
                                  const Frame& frame) const {
@@ -182,17 +172,16 @@ Prepared FeedIntake::choose_feed(const std::vector<LiveFeed*>& candidates,
 }
 
 /// An inactive feed reads no message, so its hospital is known only if there is no other candidate.
-std::optional<SendAttempts::Sender> FeedIntake::sender_of(const Prepared& prepared,
-                                                          bool is_only_feed) const {
+std::optional<std::string> FeedIntake::sender_of(const Prepared& prepared,
+                                                 bool is_only_feed) const {
   const settings::FeedSettings& feed = prepared.feed->settings;
   if (feed.trial || feed.engine) return std::nullopt;
   if (const auto* orders = std::get_if<std::vector<hl7::Order>>(&prepared.content)) {
     const Establishment* hospital =
         directory_->establishment(orders->front().request.establishment);
-    if (hospital) return SendAttempts::Sender{hospital->name, feed.name};
+    if (hospital) return hospital->name;
   } else if (is_only_feed && std::holds_alternative<Errc>(prepared.content)) {
-    return SendAttempts::Sender{feed.establishments.size() == 1 ? feed.establishments.front() : "",
-                                feed.name};
+    return feed.establishments.size() == 1 ? feed.establishments.front() : "";
   }
   return std::nullopt;
 }
@@ -225,7 +214,7 @@ Prepared FeedIntake::prepare(const std::vector<LiveFeed*>& candidates, const Fra
   metrics_.feed_messages.of(chosen.feed->settings.name).add();
   if (router_) chosen.bytes = frame.content;
   chosen.arrived = std::chrono::steady_clock::now();
-  chosen.feed->last_message = chosen.arrived;
+  chosen.feed->last_message = steady_now();
   return chosen;
 }
 
@@ -272,13 +261,9 @@ void FeedIntake::run(Prepared given, std::function<void(Reply)> done) {
   if (std::holds_alternative<hl7::AckReading>(given.content))
     return take_acknowledgement(given, done);
   const auto prepared = std::make_shared<Prepared>(std::move(given));
-  const SendAttempts::Ticket ticket =
-      prepared->sender ? attempts_.begin(*prepared->sender, steady_now()) : 0;
-  decide(prepared, [this, prepared, ticket, done = std::move(done)](Verdict verdict) {
-    attempts_.end(ticket, outcome_of(verdict));
+  decide(prepared, [this, prepared, done = std::move(done)](Verdict verdict) {
     done(reply_to(*prepared, verdict));
     list_refusal(*prepared, verdict);
-    for (const Notice& notice : verdict.notices) tell_(*prepared->feed, notice);
   });
 }
 
@@ -317,7 +302,7 @@ void FeedIntake::list_refusal(const Prepared& prepared, const Verdict& verdict) 
 void FeedIntake::list_lost(LiveFeed& feed, const std::string& content) {
   hl7::Refusal refusal = internal_error();
   refusal.text += ". L'établissement l'ignore : son message a été acquitté pendant l'autonomie";
-  list_refusal(unreadable({&feed}, content), {hl7::Answer(std::move(refusal)), {}});
+  list_refusal(unreadable({&feed}, content), {hl7::Answer(std::move(refusal))});
 }
 
 void FeedIntake::second_passed() {
@@ -336,16 +321,16 @@ void FeedIntake::set_router(Router& router, LocalRoomPort& local_room) {
 
 void FeedIntake::decide(const std::shared_ptr<Prepared>& prepared,
                         std::function<void(Verdict)> done) {
-  if (const auto* code = std::get_if<Errc>(&prepared->content)) return done({*code, {}});
+  if (const auto* code = std::get_if<Errc>(&prepared->content)) return done({*code});
   if (const auto* refusal = std::get_if<hl7::Refusal>(&prepared->content)) {
-    return done({hl7::Answer(*refusal), {}});
+    return done({hl7::Answer(*refusal)});
   }
   Received message = received_in(*prepared);
   LiveFeed* feed = message.feed;
   log_unrecognised(*feed, message.results);
   const std::string cancel = name_of_cancel(message.control_id, message.orders);
   for (const auto& [name, answer] : feed->cancels) {
-    if (name == cancel) return done({hl7::Answer(answer), {}});
+    if (name == cancel) return done({hl7::Answer(answer)});
   }
   auto decided = [feed, cancel, done = std::move(done)](Verdict verdict) {
     const hl7::Taken* taken = taken_in(verdict);
@@ -366,6 +351,8 @@ Received FeedIntake::received_in(Prepared& prepared) {
                             feed->settings.unknown_status};
   context.time = {[feed](UtcTime utc) { return feed->clock.offset_minutes(utc); }, utc_now()};
   context.merges = trial ? nullptr : &merges_;
+  if (!trial) context.feed = feed->settings.name;
+  context.answer_directly = feed->answer_directly;
   Received message{feed, std::move(context), prepared.header.control_id, {}, {}};
   if (auto* results = std::get_if<std::vector<NoteFinding>>(&prepared.content)) {
     message.results = std::move(*results);
@@ -433,7 +420,9 @@ Reply FeedIntake::reply_to(const Prepared& prepared, const Verdict& verdict) {
     trial_.note(name, hl7::timestamp(prepared.feed->clock.at(utc_now())),
                 prepared.header.control_id, answer);
   }
-  return acknowledge(prepared.header, *prepared.feed, answer);
+  Reply reply = acknowledge(prepared.header, *prepared.feed, answer);
+  reply.is_stored = taken && taken->stored != hl7::Stored::nothing;
+  return reply;
 }
 
 /// If the message's own header cannot be echoed, its id alone must do.

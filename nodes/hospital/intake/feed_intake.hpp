@@ -19,7 +19,6 @@
 #include "nodes/hospital/intake/refused_orders.hpp"
 #include "nodes/hospital/live_feed.hpp"
 #include "nodes/hospital/plan/patient_match.hpp"
-#include "nodes/hospital/send_attempts.hpp"
 #include "ops/telemetry/node_metrics.hpp"
 
 namespace vigie::hospital {
@@ -36,7 +35,7 @@ class TrialRoom;
 struct Prepared {
   hl7::Header header;
   LiveFeed* feed = nullptr;
-  std::optional<SendAttempts::Sender> sender;  ///< empty: unknown, a trial, or an engine
+  std::optional<std::string> sender;  ///< its hospital; none: unknown, a trial, or an engine
   /// Errc: no feed can take it now.
   std::variant<std::vector<hl7::Order>, hl7::Refusal, Errc, std::vector<NoteFinding>,
                hl7::AckReading>
@@ -54,17 +53,14 @@ struct Prepared {
 struct Reply {
   std::vector<std::string> messages;
   bool reset = false;
+  bool is_stored = false;
 };
 
 class FeedIntake {
  public:
-  using Tell = std::function<void(LiveFeed&, const Notice&)>;
-
   /// @param trial Takes the orders of feeds in trial; outlives it.
-  /// @param attempts Outlives it.
-  /// @param tell Sends a hospital what stands beside the acknowledgement.
-  FeedIntake(OrderRun::Ports ports, TrialRoom& trial, SendAttempts& attempts,
-             std::string federation, telemetry::DoorMetrics& metrics, Tell tell);
+  FeedIntake(OrderRun::Ports ports, TrialRoom& trial, std::string federation,
+             telemetry::DoorMetrics& metrics);
 
   void set_directory(std::shared_ptr<const Directory> directory) {
     directory_ = std::move(directory);
@@ -95,7 +91,7 @@ class FeedIntake {
   Prepared read(const std::vector<LiveFeed*>& candidates, const Frame& frame) const;
   Prepared understand(LiveFeed& feed, const Frame& frame) const;
   Prepared choose_feed(const std::vector<LiveFeed*>& candidates, const Frame& frame) const;
-  std::optional<SendAttempts::Sender> sender_of(const Prepared& prepared, bool is_only_feed) const;
+  std::optional<std::string> sender_of(const Prepared& prepared, bool is_only_feed) const;
   void decide(const std::shared_ptr<Prepared>& prepared, std::function<void(Verdict)> done);
   Received received_in(Prepared& prepared);
   OrderRun::Ports ports_of(const LiveFeed& feed) const;
@@ -105,10 +101,8 @@ class FeedIntake {
 
   OrderRun::Ports ports_;
   TrialRoom& trial_;
-  SendAttempts& attempts_;
   std::string federation_;
   telemetry::DoorMetrics& metrics_;
-  Tell tell_;
   std::shared_ptr<const Directory> directory_;
   Router* router_ = nullptr;
   LocalRoomPort* local_room_ = nullptr;

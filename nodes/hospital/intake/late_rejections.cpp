@@ -39,7 +39,7 @@ void fail_delivery(const OrderRun::Ports& room, const LateRejection& rejection,
     const std::string detail(hl7::truncate(ack.code + ' ' + ack.text, limits::name_bytes));
     propose_rejection(room,
                       DeliveryResult{id, sent->version, sent->recipient, DeliveryOutcome::rejected,
-                                     detail, exam.timeline.back().index},
+                                     detail, std::max(exam.timeline.back().index, sent->issued)},
                       done);
   };
   room.lookup.find({{{id, {}}, {}}}, posted<Found>(room.inbox, on_found));

@@ -13,12 +13,12 @@
 #include "messages/support/text.hpp"
 #include "messages/types/batch.hpp"
 #include "nodes/hospital/feed_map.hpp"
-#include "nodes/hospital/memory/patient_facts.hpp"
 #include "nodes/hospital/memory/patient_memory.hpp"
 #include "nodes/hospital/memory/patient_records.hpp"
 #include "nodes/hospital/payload_edits.hpp"
 #include "nodes/hospital/plan/assess.hpp"
 #include "nodes/hospital/plan/exam_changes.hpp"
+#include "nodes/hospital/plan/patient_facts.hpp"
 
 namespace vigie::hospital {
 namespace {
@@ -214,7 +214,8 @@ std::vector<Amend> changes_from_records(const OrderLookups& lookups, const Surro
     const PatientRecords records(memos, exam->request.establishment);
     hl7::Sealed news;
     news.context =
-        facts_for(payload, alarming_facts(current_facts(records.history_of(payload)), payload));
+        facts_for(payload, alarming_facts(current_facts(records.history_of(payload)), payload),
+                  records.possible_hazards(payload));
     if (!news.context.empty())
       changes.add_hazards(untimed, *exam, hl7::seal_or(std::move(news), {}));
   }

@@ -8,9 +8,11 @@
 #include "messages/types/assert.hpp"
 #include "messages/types/batch.hpp"
 #include "messages/types/exam_number.hpp"
+#include "messages/types/node/ledger_rows.hpp"
 #include "nodes/hospital/feed_map.hpp"
-#include "nodes/hospital/memory/patient_facts.hpp"
 #include "nodes/hospital/memory/patient_memory.hpp"
+#include "nodes/hospital/plan/closed_exams.hpp"
+#include "nodes/hospital/plan/patient_facts.hpp"
 #include "nodes/hospital/refusals.hpp"
 #include "ops/telemetry/exception_boundary.hpp"
 
@@ -78,6 +80,17 @@ bool is_harmless_refusal(const Step& step, Errc code) {
   return may_be_refused(step) || (code == Errc::wrong_state && reports_progress(step));
 }
 
+bool is_refused_by_rule(const Exam& exam) {
+  return exam.state == ExamState::refused && exam.request.modality == Modality::us;
+}
+
+bool has_ending_for(const Exam& exam, const std::string& feed, const Directory& directory) {
+  const Establishment* hospital = directory.establishment(exam.request.establishment);
+  return hospital && std::ranges::any_of(exam.deliveries, [&](const Delivery& row) {
+           return row.kind() == DeliveryKind::ending && feed_of(row, *hospital) == feed;
+         });
+}
+
 }  // namespace
 
 void OrderOutcome::begin(std::vector<ExamId> unchanged) {
@@ -94,11 +107,7 @@ bool OrderOutcome::add(const Step& step, const Answer& answer) {
   const bool is_harmless = is_harmless_refusal(step, answer.code);
   if (answer.code != Errc::ok && !is_too_late && !is_harmless) return false;
   const bool is_new = !is_harmless && !answer.duplicate;
-  if (is_too_late) {
-    not_cancelled_.push_back(answer.exam);
-  } else if (is_cancel && is_new) {
-    cancelled_.push_back(answer.exam);
-  }
+  if (is_too_late || (is_cancel && is_new)) cancelled_.push_back(answer.exam);
   const hl7::Action action = step.order->action;
   const bool states_order = action == hl7::Action::submit || action == hl7::Action::amend;
   // The text of an accepted order is the recourse for a refused modality.
@@ -118,26 +127,20 @@ void OrderOutcome::add_exams(const Answer& answer) {
   }
 }
 
-bool OrderOutcome::needs_records() const {
-  return may_be_refused_ || !cancelled_.empty() || !not_cancelled_.empty();
-}
+bool OrderOutcome::needs_records() const { return may_be_refused_ || !cancelled_.empty(); }
 
 Verdict OrderOutcome::verdict(const std::vector<Exam>& records, const Directory& directory) const {
-  std::vector<Notice> notices;
-  for (const Exam& exam : records) {
-    if (exam.state == ExamState::refused && exam.request.modality == Modality::us) {
-      if (!can_notify_) return {hl7::Answer(ultrasound_refusal(exam.reason)), {}};
-      notices.push_back({exam, hl7::ReportEvent::refused});
-    } else if (std::ranges::count(not_cancelled_, exam.id)) {
-      notices.push_back({exam, hl7::ReportEvent::cannot_cancel});
-    } else if (std::ranges::count(cancelled_, exam.id) && can_notify_) {
-      notices.push_back({exam, hl7::ReportEvent::cancelled});
-    }
-  }
+  const auto refused = std::ranges::find_if(records, is_refused_by_rule);
+  if (refused != records.end() && !can_notify_)
+    return {hl7::Answer(ultrasound_refusal(refused->reason))};
   hl7::Taken taken;
   for (const ExamId id : exams_) taken.exams.push_back(exam_number(directory, id));
   taken.stored = stored_;
-  return {hl7::Answer(std::move(taken)), std::move(notices)};
+  return {hl7::Answer(std::move(taken))};
+}
+
+bool OrderOutcome::needs_notice(const Exam& exam) const {
+  return can_notify_ && (is_refused_by_rule(exam) || std::ranges::count(cancelled_, exam.id) > 0);
 }
 
 OrderRun::OrderRun(Ports ports, Context context, std::vector<hl7::Order> orders)
@@ -165,7 +168,7 @@ void OrderRun::start(std::function<void(Verdict)> done) {
 }
 
 void OrderRun::advance(const std::function<void()>& work) {
-  if (!telemetry::completes("hl7_planning", work)) refuse(internal_error());
+  if (!telemetry::completes("hl7_planning", work)) finish({hl7::Answer(internal_error())});
   if (state_ == State::done) std::exchange(done_, nullptr)(std::move(*verdict_));
 }
 
@@ -188,11 +191,14 @@ void OrderRun::look_up() {
 
 bool OrderRun::keeps_memos() const { return room::levels::keeps_memos(ports_.lookup.level()); }
 
+Surroundings OrderRun::surroundings(bool is_sure) const {
+  const bool is_news = new_orders_ == NewOrders::differ;
+  return {*context_.directory,     context_.federation, ports_.lookup.level(), is_sure,  is_news,
+          context_.unknown_status, context_.time,       OrderSource::feed,     archived_};
+}
+
 std::variant<Plan, hl7::Refusal> OrderRun::plan_for(bool is_sure) const {
-  return plan_with_memory(*lookups_,
-                          {*context_.directory, context_.federation, ports_.lookup.level(), is_sure,
-                           new_orders_ == NewOrders::differ, context_.unknown_status, context_.time,
-                           OrderSource::feed, archived_});
+  return plan_with_memory(*lookups_, surroundings(is_sure));
 }
 
 void OrderRun::on_found(const Found& found) {
@@ -204,6 +210,17 @@ void OrderRun::on_found(const Found& found) {
 void OrderRun::on_recalled(const std::vector<Memo>& found) {
   std::vector<Memo> memos = found;
   if (context_.merges) context_.merges->recall(lookups_->keys(), memos);
+  for (hl7::Order& order : orders_) {
+    if (order.prior.pid.empty()) continue;
+    if (!room::levels::compares_identities(ports_.lookup.level())) {
+      if (order.request.patient_key) continue;
+      return refuse(
+          {hl7::ErrorCode::required_field, {"PID", 1, 3}, "Identifiant patient (IPP) absent"});
+    }
+    if (!complete_prior(MemoSet(memos), order)) continue;
+    lookups_.emplace(orders_, context_.federation, OrderSource::feed);
+    return look_up();
+  }
   lookups_->take_memos(std::move(memos)) ? look_up() : read_archive();
 }
 
@@ -256,7 +273,7 @@ void OrderRun::catch_up() {
 }
 
 void OrderRun::on_caught_up(const Errc& code) {
-  if (code != Errc::ok) return finish({code, {}});
+  if (code != Errc::ok) return finish({code});
   replica_ = Replica::caught_up;
   look_up();
 }
@@ -279,7 +296,7 @@ void OrderRun::propose_batch(bool checks_exams) {
 void OrderRun::on_batch_answer(const Answer& answer) {
   if (answer.steps.empty()) {  // no command was tried
     const bool is_outdated = answer.code == Errc::stale;
-    if (!is_outdated && is_not_now(answer.code)) return finish({answer.code, {}});
+    if (!is_outdated && is_not_now(answer.code)) return finish({answer.code});
     if (!is_outdated || ++outdated_batches_ == outdated_batches_max)
       entries_ = Entries::one_per_command;
     return look_up();
@@ -299,6 +316,8 @@ void OrderRun::on_batch_answer(const Answer& answer) {
 }
 
 void OrderRun::on_answer(const Answer& answer) {
+  const bool is_change = answer.code == Errc::ok && answer.exam && !answer.duplicate;
+  if (is_change && entries_ == Entries::one_per_command) changed_singly_.insert(answer.exam);
   if (take_answer(answer)) propose_next();
 }
 
@@ -307,7 +326,7 @@ bool OrderRun::take_answer(const Answer& answer) {
   if (is_plan_outdated(step, answer.code)) {
     look_up();
   } else if (is_not_now(answer.code)) {
-    finish({answer.code, {}});
+    finish({answer.code});
   } else if (!outcome_.add(step, answer)) {
     refuse(refusal_of(answer.code));
   } else {
@@ -348,7 +367,80 @@ void OrderRun::on_read_back(const Found& found) {
   const bool is_taken = std::holds_alternative<hl7::Taken>(std::get<hl7::Answer>(verdict.answer));
   if (is_taken && context_.merges && !keeps_memos())
     context_.merges->remember(orders_, lookups_->memos());
-  finish(std::move(verdict));
+  verdict_ = std::move(verdict);
+  const bool is_recorded =
+      !context_.feed.empty() && room::levels::delivers_every_message(ports_.lookup.level());
+  for (const Exam& exam : records) {
+    if (!outcome_.needs_notice(exam) || has_ending_for(exam, context_.feed, *context_.directory))
+      continue;
+    if (is_recorded) follow_ups_.emplace_back(NotifySender{exam.id, context_.feed});
+    if (!is_recorded && context_.answer_directly) context_.answer_directly(exam);
+  }
+  FormerPatients patients{{}, orders_.front().request.establishment, {}};
+  for (const hl7::Order& order : orders_) add_former_patients(order, context_.federation, patients);
+  if ((patients.keys.empty() && patients.other_numbers.empty()) || !ports_.archive ||
+      !room::levels::delivers_every_message(ports_.lookup.level()))
+    return follow_up();
+  // The archive is read last, so an exam that closes meanwhile is found in one place or the other.
+  ports_.archive->find_closed(std::move(patients),
+                              await(State::reading_back, &OrderRun::on_closed_found));
+}
+
+void OrderRun::on_closed_found(const room::ClosedExams& closed) {
+  if (!closed.is_complete) list_unfiled({});
+  for (const auto& one : closed.found) {
+    std::optional<AmendClosed> change;
+    for (const hl7::Order& order : orders_) {
+      if (!change) change = plan_refiling(order, one, surroundings(true));
+    }
+    if (!change) continue;
+    if (one.record.size() > limits::reopened_bytes) change->record.clear();  // the room refuses it
+    follow_ups_.emplace_back(*std::move(change));
+  }
+  follow_up();
+}
+
+/// While an index is rebuilt, a hospital's merges share one entry, and displace no refused order.
+void OrderRun::list_unfiled(ExamId exam) {
+  NoteRefusedOrder entry;
+  entry.hospital = orders_.front().request.establishment;
+  entry.feed = context_.feed;
+  entry.reason =
+      "Changement de patient non appliqué " +
+      (exam ? "à l'examen clos " + exam_number(*context_.directory, exam) +
+                  " : faire reclasser son compte rendu"
+            : "aux examens clos (archive indisponible) : faire renvoyer les dernières fusions");
+  entry.subject = room::hash_of(entry.reason).low;
+  entry.content = room::hash_of(orders_.front().message_id).low;
+  follow_ups_.emplace_back(std::move(entry));
+}
+
+/// Before the acknowledgement: if this node fails first, the hospital sends its message again.
+void OrderRun::follow_up() {
+  if (follow_ups_.empty()) return finish(*verdict_);
+  ports_.intake.propose(follow_ups_.front(), await(State::following_up, &OrderRun::on_followed_up));
+}
+
+void OrderRun::on_followed_up(const Answer& answer) {
+  if (is_not_now(answer.code)) return finish({answer.code});
+  const auto* change = std::get_if<AmendClosed>(&follow_ups_.front());
+  auto* taken = std::get_if<hl7::Taken>(&std::get<hl7::Answer>(verdict_->answer));
+  if (change && taken && answer.code == Errc::ok) {
+    taken->exams.push_back(exam_number(*context_.directory, change->exam));
+    taken->stored = hl7::Stored::replicated;
+  } else if (change && answer.code != Errc::erased) {
+    list_unfiled(change->exam);
+  }
+  follow_ups_.pop_front();
+  follow_up();
+}
+
+void OrderRun::refuse(hl7::Refusal refusal) {
+  if (!changed_singly_.empty()) refusal.text += " (message appliqué en partie)";
+  for (const ExamId exam : changed_singly_)
+    follow_ups_.emplace_back(NoteRefusedMessage{exam, "Message HL7 refusé : " + refusal.text});
+  verdict_ = Verdict{hl7::Answer(std::move(refusal))};
+  follow_up();
 }
 
 void OrderRun::finish(Verdict verdict) {

@@ -5,7 +5,8 @@
 //   looking_up   exams and memos      proposing; catching_up before an order is called unknown
 //   catching_up  a read barrier       looking_up
 //   proposing    the room's answer    reading_back; looking_up if the plan was outdated
-//   reading_back the changed exams    done
+//   reading_back the changed exams    following_up; first the closed exams, for a merge or move
+//   following_up the room's answer    done
 //
 // Every state can also end in done, with a refusal, an error or an exception. A plan that has
 // several commands, or relies on an exam being absent or on memos, is a Batch: the room repeats the
@@ -13,19 +14,20 @@
 //
 // Below level 9, and when a batch is too large, outdated too often or in conflict with itself,
 // the commands are proposed one by one, new requests first. If a later one is refused, the answer
-// is AE and the earlier ones stay: sending the message again repeats nothing.
+// is AE, and the earlier ones stay and get a task: sending the message again repeats nothing.
 #pragma once
 
 #include <cstddef>
+#include <deque>
 #include <functional>
 #include <memory>
 #include <optional>
+#include <set>
 #include <string>
 #include <variant>
 #include <vector>
 
 #include "messages/hl7/orders/order.hpp"
-#include "messages/hl7/reports/report.hpp"
 #include "messages/hl7/syntax/ack.hpp"
 #include "messages/types/directory.hpp"
 #include "messages/types/node/exam_lookup.hpp"
@@ -38,21 +40,13 @@
 
 namespace vigie::hospital {
 
-/// A message that the hospital gets in addition to the acknowledgement.
-struct Notice {
-  Exam exam;
-  hl7::ReportEvent event;
-};
-
 /// An Errc means that the message cannot be accepted now: the connection is reset without an
 /// answer.
 struct Verdict {
   std::variant<hl7::Answer, Errc> answer;
-  std::vector<Notice> notices;
 };
 
-/// Adds up the room's answers to the commands of one HL7 message, and builds the acknowledgement
-/// and the notices that the hospital gets.
+/// Adds up the room's answers to the commands of one HL7 message, and builds the acknowledgement.
 class OrderOutcome {
  public:
   /// @param can_notify The feed takes notices of refusals and cancellations as messages.
@@ -70,6 +64,8 @@ class OrderOutcome {
   /// The message orders an ultrasound, which the room refuses by rule.
   void expect_refusal() { may_be_refused_ = true; }
   Verdict verdict(const std::vector<Exam>& records, const Directory& directory) const;
+  /// The sender gets a message about this exam as well as the acknowledgement.
+  bool needs_notice(const Exam& exam) const;
 
  private:
   void add_exams(const Answer& answer);
@@ -77,7 +73,8 @@ class OrderOutcome {
   bool can_notify_;
   bool may_be_refused_ = false;
   hl7::Stored stored_ = hl7::Stored::nothing;
-  std::vector<ExamId> exams_, cancelled_, not_cancelled_;
+  std::vector<ExamId> exams_;
+  std::vector<ExamId> cancelled_;  ///< or too late for that
 };
 
 class OrderRun : public std::enable_shared_from_this<OrderRun> {
@@ -95,6 +92,9 @@ class OrderRun : public std::enable_shared_from_this<OrderRun> {
     settings::FeedUnknownStatus unknown_status = settings::FeedUnknownStatus::list;
     hl7::TimeReference time = {};
     MergedPatients* merges = nullptr;  ///< outlives the run; may be null
+    std::string feed = {};             ///< the sender, for NotifySender; empty if it is in trial
+    /// Takes the place of NotifySender in trial and below level 11.
+    std::function<void(const Exam&)> answer_directly = {};
   };
 
   /// @param orders Not empty.
@@ -104,7 +104,7 @@ class OrderRun : public std::enable_shared_from_this<OrderRun> {
   void start(std::function<void(Verdict)> done);
 
  private:
-  enum class State { idle, looking_up, catching_up, proposing, reading_back, done };
+  enum class State { idle, looking_up, catching_up, proposing, reading_back, following_up, done };
   /// What an empty lookup proves.
   enum class Replica { may_lag, caught_up };
   /// A new order is first sent unmerged; see Surroundings::is_news.
@@ -119,6 +119,7 @@ class OrderRun : public std::enable_shared_from_this<OrderRun> {
   void propose_batch(bool checks_exams);
   void propose_next();
   void read_back();
+  void follow_up();
   void finish(Verdict verdict);
 
   // The results of those operations.
@@ -129,6 +130,8 @@ class OrderRun : public std::enable_shared_from_this<OrderRun> {
   void on_batch_answer(const Answer& answer);
   void on_answer(const Answer& answer);
   void on_read_back(const Found& found);
+  void on_closed_found(const room::ClosedExams& closed);
+  void on_followed_up(const Answer& answer);
 
   /// Enters `state`. @return a callback for any thread, which runs `handler` on the listener's.
   template <class Value>
@@ -138,17 +141,22 @@ class OrderRun : public std::enable_shared_from_this<OrderRun> {
   void begin();
   void make_plan();
   bool keeps_memos() const;
+  Surroundings surroundings(bool is_sure) const;
   std::variant<Plan, hl7::Refusal> plan_for(bool is_sure) const;
   /// The answer to the step under way. @return false: the run has entered another state.
   bool take_answer(const Answer& answer);
   bool is_plan_outdated(const Step& step, Errc code);
-  void refuse(hl7::Refusal refusal) { finish({hl7::Answer(std::move(refusal)), {}}); }
+  void refuse(hl7::Refusal refusal);
+  /// Lists the merge or move among the refused messages. @param exam 0: its exams are unknown.
+  void list_unfiled(ExamId exam);
 
   Ports ports_;
   Context context_;
   std::vector<hl7::Order> orders_;
   std::optional<OrderLookups> lookups_;  ///< from begin() on
   std::vector<Exam> archived_;
+  std::deque<Command> follow_ups_;
+  std::set<ExamId> changed_singly_;  ///< by commands that should have been one batch
   std::function<void(Verdict)> done_;
   std::optional<Verdict> verdict_;
 

@@ -98,11 +98,14 @@ void RefusedOrders::refused(const MessageFacts& message, const hl7::Refusal& ref
   const bool is_result =
       hl7::is_result_type(message.type) && refusal.place.text().starts_with("PID");
   auto orders = is_result ? std::vector<hl7::Outline::Order>(1) : orders_at_stake(message);
+  const bool is_merge = message.outline.has_merge && message.type == "ADT" && message.hospital;
   // After an exception, nothing is known about how much the message matters.
-  const bool is_other = orders.empty() && is_internal_error(refusal);
-  if (is_other) orders.emplace_back();
+  const bool is_other = (orders.empty() && is_internal_error(refusal)) || is_merge;
+  if (is_other) orders.resize(1);
   for (const hl7::Outline::Order& order : orders) {
-    const std::string_view heading = is_other    ? "Message refusé"
+    const std::string_view heading = is_merge && !is_internal_error(refusal)
+                                         ? "Changement de patient refusé"
+                                     : is_other  ? "Message refusé"
                                      : is_result ? "Résultat refusé"
                                                  : refusal_heading(order.control);
     if (is_routine(refusal, heading, orders.size())) continue;

@@ -4,7 +4,7 @@
 #include <type_traits>
 #include <utility>
 
-#include "messages/hl7/orders/same_patient.hpp"
+#include "messages/hl7/orders/match.hpp"
 #include "nodes/hospital/memory/patient_records.hpp"
 
 namespace vigie::hospital {
@@ -13,7 +13,8 @@ namespace {
 EarlyCancellation effect_of(const hl7::Sealed& cancellation, const hl7::Order& order,
                             const hl7::TimeReference& time) {
   const hl7::Sealed ordered = hl7::unsealed(order.request.sealed);
-  if (!hl7::is_same_patient(hl7::patient_in({}, cancellation), hl7::patient_in({}, ordered))) {
+  const std::string& number = order.request.key.number;
+  if (!hl7::may_change_order(patient_of(cancellation, number), patient_of(ordered, number))) {
     return EarlyCancellation::none;
   }
   const bool is_same_sender = cancellation.sending_application == ordered.sending_application &&

@@ -5,13 +5,12 @@
 #include <utility>
 
 #include "actors/core/room/canonical.hpp"
-#include "messages/hl7/orders/same_patient.hpp"
 #include "messages/types/limits.hpp"
 
 namespace vigie::hospital {
 
 MemoKey memo_key(EstablishmentId hospital, MemoKind kind, std::string_view number) {
-  return {hospital, kind, room::hash_of(hl7::without_leading_zeros(number))};
+  return {hospital, kind, room::hash_of(identity::without_leading_zeros(number))};
 }
 
 MemoSet::MemoSet(const std::vector<Memo>& found) {

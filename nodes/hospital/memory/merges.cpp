@@ -1,14 +1,12 @@
 #include "nodes/hospital/memory/merges.hpp"
 
-#include <fmt/core.h>
-
 #include <algorithm>
 #include <string>
 #include <utility>
 
-#include "messages/hl7/orders/same_patient.hpp"
 #include "messages/hl7/syntax/message.hpp"
 #include "nodes/hospital/feed_map.hpp"
+#include "nodes/hospital/memory/patient_records.hpp"
 #include "nodes/hospital/payload_edits.hpp"
 
 namespace vigie::hospital {
@@ -24,50 +22,72 @@ MemoKey last_merge(const MemoSet& memos, MemoKey key) {
   for (int count = 0; count < merges_max; ++count) {
     const auto merged = memos.payloads(key);
     if (merged.empty()) break;
-    const MemoKey next = memo_key(key.hospital, key.kind, merged.front().identity.ipp);
+    const MemoKey next = memo_key(key.hospital, key.kind, chart_number(patient_of(merged.front())));
     if (next == key || memos.payloads(next).empty()) break;
     key = next;
   }
   return key;
 }
 
-/// MRG-1, with its authority.
-std::string prior_number_field(const hl7::Order& merge) {
-  const std::string& prior = merge.prior_patient_number;
-  const auto at = std::ranges::find(merge.numbers, prior, &hl7::PatientNumber::number);
-  const auto one = at == merge.numbers.end() ? hl7::PatientNumber{prior, {}, {}} : *at;
-  return fmt::format("{}^^^{}&{}^PI", one.number, one.authority, one.oid);
-}
-
 }  // namespace
 
+bool complete_prior(const MemoSet& memos, hl7::Order& message) {
+  const identity::Patient prior = patient_of(message.prior);
+  if (prior.who.ipp.empty() == prior.ins.empty() || message.changes_only_ins) return false;
+  auto aliases = memos.payloads(memo_key(message.request.establishment, MemoKind::alias,
+                                         identifiers_of(message.prior).front()));
+  std::erase_if(aliases, [&](const hl7::Sealed& alias) {
+    const identity::Patient one = patient_of(alias);
+    return one.who.ipp.empty() || one.ins.empty() || one.who.ipp == message.patient_number ||
+           compare_numbers(one, prior) < identity::Numbers::ins;
+  });
+  if (aliases.size() != 1) return false;
+  message.prior.former = hl7::ins_index_entry(hl7::ins_number(aliases[0]));
+  if (!prior.who.ipp.empty()) return true;
+  message.prior.pid = aliases[0].pid;
+  message.prior_patient_number = message.prior.identity.ipp = aliases[0].identity.ipp;
+  for (const auto& one : hl7::patient_numbers(message.prior)) message.numbers.push_back(one);
+  return true;
+}
+
 void remember_merge(MemoSet& memos, const hl7::Order& message) {
-  const std::string &prior = message.prior_patient_number, &next = message.patient_number;
-  if (message.action != hl7::Action::amend_identity || message.moved || next.empty()) return;
+  if (message.action != hl7::Action::amend_identity || message.moved) return;
+  const identity::Patient now = patient_of(message.request);
+  const std::string& next = chart_number(now);
+  std::vector<std::string> priors = {message.prior_patient_number};
+  // An INS that was deleted may be another person's.
+  if (!message.changes_only_ins || !now.ins.empty())
+    priors.push_back(hl7::ins_number(message.prior));
+  std::erase_if(priors,
+                [&](const auto& one) { return one.empty() || one == next || one == now.ins; });
   const MemoKey own = merge_key(message, next), last = last_merge(memos, own);
   const std::string age_class(1,
                               static_cast<char>('0' + static_cast<int>(message.request.age_class)));
   hl7::Sealed patient = hl7::unsealed(identity_only(message.request.sealed));
-  if (prior.empty() || prior == next) {
+  if (priors.empty()) {
     const auto known = memos.payloads(own);
     const bool is_corrected =
-        !known.empty() && known[0].identity.ipp == next && known[0].identity != patient.identity &&
-        hl7::has_name(patient.identity) && !numbers_conflict(known[0], patient);
+        !known.empty() && chart_number(patient_of(known[0])) == next &&
+        known[0].identity != patient.identity && hl7::has_name(patient.identity) &&
+        compare_numbers(patient_of(known[0]), patient_of(patient)) >= identity::Numbers::ins;
     if (is_corrected) memos.put(own, {patient}, age_class);
     return;
   }
   // A merge of the surviving number stands, unless this message undoes it.
-  if (last == own || last == merge_key(message, prior)) memos.put(own, {patient}, age_class);
-  patient.former = prior_number_field(message);
+  if (last == own || last == merge_key(message, priors[0])) memos.put(own, {patient}, age_class);
+  patient.former = identity::number_field(message.prior.pid);
   patient.identity.visit = message.visit;
-  memos.put(merge_key(message, prior), {patient}, age_class);
+  for (const std::string& prior : priors)
+    memos.put(merge_key(message, prior), {patient}, age_class);
 }
 
 std::optional<Successor> successor_of(const MemoSet& memos, const hl7::Order& order,
                                       std::string_view federation) {
-  const MemoKey key = merge_key(order, order.patient_number);
+  const MemoKey key = merge_key(order, chart_number(patient_of(order.request)));
   const auto merged = memos.payloads(key);
-  if (merged.empty() || !is_among(order, hl7::patient_numbers(merged[0].former))) return {};
+  if (merged.empty() || merged[0].former.empty()) return {};
+  if (!order.patient_number.empty() && !is_among(order, hl7::patient_numbers(merged[0].former)))
+    return {};
   const MemoKey last = last_merge(memos, key);
   hl7::Sealed now = memos.payloads(last).front();
   now.former.clear();

@@ -13,6 +13,9 @@
 
 namespace vigie::hospital {
 
+/// If MRG has only a patient number or only an INS, adds the other from its alias.
+/// @return true: `message` has changed, which happens at most once.
+bool complete_prior(const MemoSet& memos, hl7::Order& message);
 /// Ignores a message that neither merges patients nor corrects the identity of a merged one.
 void remember_merge(MemoSet& memos, const hl7::Order& message);
 std::optional<Successor> successor_of(const MemoSet& memos, const hl7::Order& order,

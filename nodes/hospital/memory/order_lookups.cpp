@@ -5,8 +5,8 @@
 #include <utility>
 
 #include "actors/core/room/exam_lookup.hpp"
-#include "messages/hl7/orders/same_patient.hpp"
 #include "messages/types/limits.hpp"
+#include "messages/types/node/sealed_marks.hpp"
 #include "nodes/hospital/feed_map.hpp"
 #include "nodes/hospital/memory/early_cancellation.hpp"
 #include "nodes/hospital/memory/merges.hpp"
@@ -24,11 +24,14 @@ OrderLookups::OrderLookups(const std::vector<hl7::Order>& orders, std::string fe
   }
   for (const hl7::Order& order : orders) {
     if (order.action == hl7::Action::nothing) continue;
-    add_patient(order.request.establishment, hl7::unsealed(order.request.sealed));
+    const hl7::Sealed said = hl7::unsealed(order.request.sealed);
+    const bool brings_hazard = has_hazard(facts_in(said), said);
+    seeks_numbered_ = seeks_numbered_ || brings_hazard || order.patient_number.empty();
+    seeks_numbered_ |= !order.prior.pid.empty() && order.prior_patient_number.empty();
+    may_bring_hazard_ = may_bring_hazard_ || hl7::is_about_patient(order.action) || brings_hazard;
+    add_patient(order.request.establishment, said);
     if (hl7::is_about_patient(order.action)) {
-      hl7::Sealed before;
-      before.identity.ipp = order.prior_patient_number;
-      add_patient(order.request.establishment, before);
+      add_patient(order.request.establishment, order.prior);
     } else {
       for (const MemoKey& key : cancellation_keys(order)) add_key(key);
     }
@@ -53,16 +56,24 @@ void OrderLookups::add_patient(EstablishmentId hospital, const hl7::Sealed& pati
     add_key(memo_key(hospital, MemoKind::patient, identifier));
     add_key(memo_key(hospital, MemoKind::alias, identifier));
   }
-  if (const auto key = namesakes_key(hospital, patient.identity)) add_key(*key);
   const LegalEntityId entity = order->request.key.legal_entity;
+  for (const MemoKey& key : name_keys(hospital, patient)) {
+    add_key(key);
+    add_key({hospital, MemoKind::patient, key.subject});
+    const std::string born =
+        std::string(birth_date_mark) + patient.identity.birth_date.substr(0, 8);
+    if (may_bring_hazard_) add_query({{{}, {entity, {}, {}}}, {}, seeks_numbered_, born});
+  }
   if (const std::string ins = hl7::ins_number(patient); !ins.empty()) {
     add_query({{{}, {entity, {}, {}}}, {}, false, ins});  // exams without a patient number
+    add_key(memo_key(hospital, MemoKind::merge, ins));
   }
   const std::string& number = patient.identity.ipp;
   if (number.empty()) return;
   add_key(memo_key(hospital, MemoKind::merge, number));
+  add_key(retired_key(hospital, number));
   for (const std::string_view form :
-       {std::string_view(number), hl7::without_leading_zeros(number)}) {
+       {std::string_view(number), identity::without_leading_zeros(number)}) {
     if (const PatientKey key = patient_key(federation_, entity, form)) add_query({{}, key});
   }
 }
@@ -77,12 +88,16 @@ void OrderLookups::take_exams(std::vector<std::vector<Exam>> found) {
 bool OrderLookups::take_memos(std::vector<Memo> found) {
   memos_ = std::move(found);
   const std::size_t recalled = keys_.size();
-  const bool needs_namesakes = std::ranges::any_of(
-      orders_, [](const hl7::Order& one) { return one.patient_number.empty(); });
   for (const Memo& memo : memos_) {
     for (const std::string& payload : memo.payloads) {
       const hl7::Sealed patient = hl7::unsealed(payload);
-      if (needs_namesakes || memo.key != namesakes_key(memo.key.hospital, patient.identity))
+      const auto may_be_theirs = [&](const hl7::Order& order) {
+        return match_prior(order, patient) != identity::Match::other ||
+               compare_numbers(patient_of(order.request), patient_of(patient)) !=
+                   identity::Numbers::different;
+      };
+      if (std::ranges::any_of(orders_, may_be_theirs) ||
+          std::ranges::count(name_keys(memo.key.hospital, patient), memo.key) == 0)
         add_patient(memo.key.hospital, patient);
     }
   }
@@ -92,8 +107,14 @@ bool OrderLookups::take_memos(std::vector<Memo> found) {
 std::vector<const Exam*> OrderLookups::exams() const {
   std::vector<const Exam*> all;
   std::set<ExamId> seen;
-  for (const std::vector<Exam>& list : found_) {
-    for (const Exam& exam : list) {
+  const auto has_wanted_name = [&](const Request& request) {
+    const auto keys = name_keys(request.establishment, hl7::unsealed(request.sealed));
+    return std::ranges::find_first_of(keys, keys_) != keys.end();
+  };
+  for (std::size_t i = 0; i < found_.size(); ++i) {
+    for (const Exam& exam : found_[i]) {
+      if (queries_[i].sealed_has.starts_with(birth_date_mark) && !has_wanted_name(exam.request))
+        continue;
       if (seen.insert(exam.id).second) all.push_back(&exam);
     }
   }
@@ -111,10 +132,12 @@ std::vector<Looked> OrderLookups::by_order() const {
       if (!one.successor) one.successor = successor;
       one.successor->visit = successor->visit;
     }
-    if (!hl7::is_about_patient(order.action) || order.request.patient_key) continue;
-    for (const Exam* exam : exams()) {  // an alias has led from the INS to these
+    if (!hl7::is_about_patient(order.action)) continue;
+    for (const Exam* exam : exams()) {  // an alias or a name has led to these
       const bool is_new = std::ranges::count(one.exams, exam->id, &Exam::id) == 0;
-      if (is_new && shares_ins(exam->request, order.request)) one.exams.push_back(*exam);
+      const bool is_prior = match_prior(order, *exam) != identity::Match::other;
+      if (is_new && (is_prior || (!order.request.patient_key && is_found_by_ins(*exam, order))))
+        one.exams.push_back(*exam);
     }
   }
   return looked;

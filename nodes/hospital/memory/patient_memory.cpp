@@ -6,7 +6,6 @@
 #include <vector>
 
 #include "actors/core/room/levels.hpp"
-#include "messages/hl7/orders/same_patient.hpp"
 #include "messages/hl7/payload/context_merge.hpp"
 #include "nodes/hospital/memory/early_cancellation.hpp"
 #include "nodes/hospital/memory/merges.hpp"
@@ -36,13 +35,6 @@ hl7::Sealed without_stay(hl7::Sealed patient) {
   return patient;
 }
 
-bool have_one_patient(const ParsedRequest& one, const ParsedRequest& other) {
-  if (one.request.establishment != other.request.establishment) return false;
-  return is_one_person(one.payload, other.payload) ||
-         (hl7::is_under(one.request.key, other.request.key) &&
-          is_surely_same_patient(one.request, other.request));
-}
-
 /// The memos and the requests, either before the plan or after it.
 struct Knowledge {
   MemoSet memos;
@@ -50,13 +42,23 @@ struct Knowledge {
 
   PatientRecords records_at(const Request& request) { return {memos, request.establishment}; }
 
+  Facts possibly_about(const ParsedRequest& subject) {
+    return records_at(subject.request).possible_hazards(subject.payload);
+  }
+
   Facts about(const ParsedRequest& subject) {
     const Facts recorded = records_at(subject.request).history_of(subject.payload);
     Facts known;
     for (const ParsedRequest& one : requests) {
       // Reading a fact costs far more than comparing it, and most are in the record.
       Facts more = facts_beyond(facts_beyond(one.facts, recorded), known);
-      if (more.empty() || one.is_in_doubt || !have_one_patient(one, subject)) continue;
+      if (more.empty() || one.is_in_doubt ||
+          compare_patients(one.request, subject.request) != identity::Match::same)
+        continue;
+      // A request without a name may have inherited from another person under that number.
+      if (!has_name(one.payload.identity) && has_name(subject.payload.identity) &&
+          !possibly_about(subject).empty())
+        continue;
       if (one.payload.by_record) more = alarming_facts(more, one.payload);  // it may have moved
       add_facts(known, std::move(more), unordered_arrival, one.payload);
     }
@@ -182,13 +184,19 @@ class MemoryStage {
   }
 
   void learn_from_record(const Looked& looked) {
-    const hl7::Order& message = *looked.order;
+    const hl7::Order message = forwarded_merge(*looked.order, looked.successor);
     Request request = message.request;
-    if (looked.successor && message.prior_patient_number.empty())
-      follow_merge(*looked.successor, request);
-    remember_merge(after_.memos, message);
+    if (looked.successor && message.prior.pid.empty()) follow_merge(*looked.successor, request);
+    remember_merge(after_.memos, *looked.order);
     after_.records_at(request).follow(message, around_.time);
-    learn({request, {}}, facts_in(hl7::unsealed(message.request.sealed)), message);
+    const ParsedRequest subject(request, {});
+    learn(subject, facts_in(hl7::unsealed(message.request.sealed)), message);
+    if (room::levels::compares_identities(around_.level) &&
+        message.action == hl7::Action::amend_identity && hl7::ins_number(subject.payload).empty())
+      after_.records_at(request).remember_names(subject.payload, message.time);
+    if (room::levels::finds_by_birth_date(around_.level) &&
+        !hl7::ins_number(subject.payload).empty())
+      after_.records_at(request).add_aliases(without_stay(subject.payload), message.time, true);
   }
 
   /// An exam that is over, or is being cancelled, takes no facts. They still hold for its patient.
@@ -206,16 +214,20 @@ class MemoryStage {
         *planned.request,
         planned.request->flags | (planned.exam ? planned.exam->flags : ExamFlag::none));
     const ParsedRequest* old = planned.exam ? &after_.requests[position_of(planned.exam)] : nullptr;
-    if (!old ||
+    const bool is_renamed = old && old->payload.identity != now.payload.identity;
+    has_learnt_ = has_learnt_ || is_renamed;
+    if (!old || is_renamed)
+      after_.records_at(now.request).index_other_names(now.payload, order.time);
+    if (!old || (is_renamed && identifiers_of(now.payload).empty()) ||
         identifiers_of(without_stay(old->payload)) != identifiers_of(without_stay(now.payload)) ||
         hl7::has_real_name(old->payload.identity) != hl7::has_real_name(now.payload.identity)) {
       has_learnt_ = has_learnt_ || old != nullptr;
       after_.records_at(now.request).add_aliases(without_stay(now.payload), order.time);
       // An exam that goes to another person may have inherited the first one's normal values.
-      const bool is_moved =
-          old && ((order.moved && hl7::has_real_name(old->payload.identity)) ||
-                  hl7::are_two_people(old->payload.identity, now.payload.identity));
-      learn(now, is_moved ? alarming_facts(now.facts, now.payload) : now.facts, order);
+      const bool is_moved = old && ((order.moved && hl7::has_real_name(old->payload.identity)) ||
+                                    compare_names(old->payload.identity, now.payload.identity) ==
+                                        identity::Names::conflicting);
+      learn(now, is_moved ? moved_facts(now.facts, now.payload) : now.facts, order);
     } else if (!hl7::is_about_patient(order.action)) {
       Facts news = facts_beyond(facts_in(now.payload), old->facts);
       for (const hl7::ContextItem& item : hl7::unsealed(order.request.sealed).context) {
@@ -235,23 +247,20 @@ class MemoryStage {
     return planned.exam && planned.submit && !planned.submit->seen.empty() && !planned.is_merged;
   }
 
-  Facts inherited_by(const ParsedRequest& own) {
-    Facts facts = facts_for(own.payload, after_.about(own));
-    const Facts by_name = facts_beyond(
-        facts_for(own.payload, after_.records_at(own.request).hazards_of_namesakes(own.payload)),
-        facts);
-    if (by_name.empty()) return facts;
-    facts.insert(facts.end(), by_name.begin(), by_name.end());
-    facts.push_back(
-        {std::string(hl7::identity_note),
-         "sans IPP : risques repris d'un patient de mêmes nom, prénom et date de naissance"});
-    return facts;
+  /// The room finds an exam's studies and AI results by the numbers in its payload.
+  std::string other_numbers(const ParsedRequest& one) {
+    if (one.is_in_doubt || !room::levels::compares_identities(around_.level))
+      return one.payload.former;
+    return after_.records_at(one.request).other_numbers(one.payload);
   }
 
   void complete_request(const PlannedRequest& planned) {
     ParsedRequest own(*planned.request, {});
     std::string sealed = planned.request->sealed;
-    if (const Facts inherited = inherited_by(own); !inherited.empty()) {
+    const Facts inherited = facts_beyond(
+        facts_for(own.payload, after_.about(own), after_.possibly_about(own)), own.payload.context);
+    const std::string former = std::exchange(own.payload.former, other_numbers(own));
+    if (!inherited.empty() || former != own.payload.former) {
       own.payload.context.insert(own.payload.context.begin(), inherited.begin(), inherited.end());
       hl7::sort_by_importance(own.payload.context);
       sealed = hl7::seal_or(own.payload, sealed);
@@ -289,11 +298,18 @@ class MemoryStage {
       return std::holds_alternative<Cancel>(step.command) && exam_of(step.command) == exams_[k]->id;
     };
     if (hl7::is_over(exams_[k]->state) || std::ranges::any_of(plan.steps, cancels_it)) return;
+    const auto beyond = [](Facts facts, Facts known) {
+      std::erase_if(known, hl7::is_hazard_caveat);  // it may also apply to a new hazard
+      return facts_beyond(std::move(facts), known);
+    };
+    const ParsedRequest& old = before_.requests[k];
+    Facts sure = beyond(after_.about(now), before_.about(old));
+    if (now.is_in_doubt) sure = alarming_facts(sure, now.payload);
     hl7::Sealed news;
-    news.context =
-        facts_for(now.payload, facts_beyond(after_.about(now), before_.about(before_.requests[k])));
-    if (now.is_in_doubt) news.context = alarming_facts(news.context, now.payload);
-    if (news.context.empty()) return;
+    news.context = facts_for(now.payload, sure,
+                             beyond(after_.possibly_about(now), before_.possibly_about(old)));
+    news.former = other_numbers(now);
+    if (news.context.empty() && news.former == now.payload.former) return;
     Exam exam = *exams_[k];
     exam.request = now.request;
     changes_.add_hazards(untimed_, exam, hl7::seal_or(std::move(news), {}));

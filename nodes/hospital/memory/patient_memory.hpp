@@ -6,7 +6,7 @@
 //   3. The patient's open exams get what has become known through this message.
 //
 // What is known is the patient's record, laid over the facts of their exams in the room. Exams can
-// be older than level 10, and a patient without a number has no record.
+// be older than level 10, and a patient without a number has only a record by name.
 #pragma once
 
 #include <variant>

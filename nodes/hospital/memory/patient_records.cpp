@@ -4,12 +4,13 @@
 
 #include <algorithm>
 #include <cstddef>
+#include <iterator>
 #include <set>
 #include <tuple>
 #include <utility>
 
+#include "messages/hl7/orders/changes.hpp"
 #include "messages/hl7/orders/provenance.hpp"
-#include "messages/hl7/orders/same_patient.hpp"
 #include "messages/hl7/syntax/message.hpp"
 #include "messages/hl7/terms/codes.hpp"
 #include "nodes/hospital/plan/patient_match.hpp"
@@ -19,55 +20,12 @@ namespace {
 
 using Records = std::vector<hl7::Sealed>;
 
-/// Without those that the patient had before a merge.
-std::vector<hl7::PatientNumber> own_numbers(const hl7::Sealed& patient) {
-  auto numbers = hl7::patient_numbers(hl7::number_field(patient.pid));
-  const std::string& ipp = patient.identity.ipp;
-  if (numbers.empty() && !ipp.empty()) numbers.push_back({ipp, {}, {}});
-  return numbers;
+identity::Match compare_records(const hl7::Sealed& one, const hl7::Sealed& other) {
+  return identity::compare(patient_of(one), patient_of(other));
 }
 
-/// One authority has given them two numbers, and neither lists the other's. Newborn twins may have
-/// one name, and both list their mother's number.
-bool are_numbered_apart(const hl7::Sealed& one, const hl7::Sealed& other) {
-  const auto ones = own_numbers(one), others = own_numbers(other);
-  const auto a = std::ranges::find(ones, one.identity.ipp, &hl7::PatientNumber::number);
-  const auto b = std::ranges::find(others, other.identity.ipp, &hl7::PatientNumber::number);
-  return a != ones.end() && b != others.end() && a->authority == b->authority && a->oid == b->oid &&
-         hl7::without_leading_zeros(a->number) != hl7::without_leading_zeros(b->number) &&
-         !hl7::may_share_number({*a}, others) && !hl7::may_share_number({*b}, ones);
-}
-
-/// A further number may be a relative's, so it only counts together with a name. So does a number
-/// whose leading zeros were dropped.
-bool have_one_number(const hl7::Sealed& one, const hl7::Sealed& other) {
-  const bool are_named = hl7::has_name(one.identity) && hl7::has_name(other.identity);
-  if (!are_named && one.identity.ipp != other.identity.ipp) return false;
-  if (are_numbered_apart(one, other)) return false;
-  const auto numbers_of = [&](const hl7::Sealed& patient) {
-    auto numbers = own_numbers(patient);
-    if (!hl7::is_same_name(one.identity, other.identity)) return numbers;
-    for (auto& id : numbers) id.number = std::string(hl7::without_leading_zeros(id.number));
-    return numbers;
-  };
-  return hl7::may_share_number(numbers_of(one), numbers_of(other));
-}
-
-/// Links a message that has only the hospital's number to one that has only the INS.
-bool share_named_stay(const hl7::Identity& one, const hl7::Identity& other) {
-  return one.ipp.empty() != other.ipp.empty() && !one.visit.empty() && one.visit == other.visit &&
-         hl7::has_real_name(one) && hl7::has_real_name(other) && hl7::is_same_name(one, other);
-}
-
-/// Of two identities under one number.
-bool describe_one_person(const hl7::Identity& one, const hl7::Identity& other) {
-  if (hl7::are_two_people(one, other)) return false;
-  if (!hl7::is_unnamed(one) && !hl7::is_unnamed(other)) {
-    return !hl7::has_name(one) || !hl7::has_name(other) || identities_agree(one, other);
-  }
-  const bool are_unnamed = hl7::is_unnamed(one) && hl7::is_unnamed(other);
-  return !one.visit.empty() && one.visit == other.visit && !is_other_sex(one, other) &&
-         (!are_unnamed || hl7::is_name_unchanged(one, other));
+bool is_other_stay(const hl7::Identity& one, const hl7::Identity& other) {
+  return !one.visit.empty() && !other.visit.empty() && one.visit != other.visit;
 }
 
 /// The record takes the identity that tells most; one that an ADT message has corrected stays.
@@ -79,7 +37,12 @@ void improve_identity(hl7::Sealed& record, const hl7::Sealed& patient) {
   const hl7::Sealed said = identity_record(patient);
   // The record keeps an INS that only one of the two has.
   if (record.former.empty()) record.former = said.former;
-  if (rank(said) <= rank(record)) return;
+  // A record that was found under a former name takes the corrected one.
+  const bool is_corrected = said.former_names.size() > record.former_names.size();
+  if (is_corrected) record.former_names = said.former_names;
+  if (rank(said) <= rank(record) && (!is_corrected || said.identity.ipp != record.identity.ipp))
+    return;
+  add_former_name(record.former_names, record.identity, said.identity);
   const std::string visit = record.identity.visit;
   record.pid = said.pid;
   record.identity = said.identity;
@@ -127,15 +90,17 @@ void note_arrival(const hl7::Order& message, const Facts& said, Arrival arrival,
 /// Of the records under its former number, those that an ADT message gives to `patient`.
 Records records_meant_by(const hl7::Order& message, const hl7::Sealed& patient, Records records) {
   const hl7::Identity& now = patient.identity;
-  const bool is_merge = !message.prior_patient_number.empty();
+  const bool is_merge = !message.prior.pid.empty();
+  identity::Patient said = patient_of(patient);
+  said.former_numbers = message.numbers;
   std::erase_if(records, [&](const hl7::Sealed& record) {
-    if (message.patient_number.empty()) return false;
-    return !hl7::may_share_number(own_numbers(record), message.numbers) ||
-           numbers_conflict(record, patient);
+    if (match_prior(message, record) == identity::Match::same) return false;
+    return (is_merge || !message.patient_number.empty()) &&
+           compare_numbers(patient_of(record), said) != identity::Numbers::own;
   });
   Records meant = records;
   std::erase_if(meant, [&](const hl7::Sealed& record) {
-    if (!message.moved) return !describe_one_person(record.identity, now);
+    if (!message.moved) return identity::compare(patient_of(record), said) != identity::Match::same;
     const std::string& visit = record.identity.visit;
     return visit.empty() || (std::ranges::count(message.moved->visits, visit) == 0 &&
                              std::ranges::count(message.moved->accounts, visit) == 0);
@@ -154,7 +119,7 @@ std::vector<std::string> identifiers_of(const hl7::Sealed& patient) {
   constexpr std::size_t numbers_max = 4;
   std::vector<std::string> all;
   if (!patient.identity.ipp.empty()) all.push_back(patient.identity.ipp);
-  for (const hl7::PatientNumber& one : own_numbers(patient)) {
+  for (const hl7::PatientNumber& one : hl7::patient_numbers(hl7::number_field(patient.pid))) {
     if (all.size() < numbers_max && std::ranges::count(all, one.number) == 0)
       all.push_back(one.number);
   }
@@ -166,12 +131,20 @@ std::vector<std::string> identifiers_of(const hl7::Sealed& patient) {
   return all;
 }
 
-std::optional<MemoKey> namesakes_key(EstablishmentId hospital, const hl7::Identity& who) {
-  if (who.given.empty() || who.birth_date.size() < 8 || !hl7::has_real_name(who))
-    return std::nullopt;
-  const std::string given = hl7::capitals(who.given);
-  return memo_key(hospital, MemoKind::alias,
-                  "name\n" + who.birth_date.substr(0, 8) + given.substr(0, given.find(' ')));
+std::vector<MemoKey> name_keys(EstablishmentId hospital, const hl7::Sealed& patient,
+                               MemoKind kind) {
+  std::vector<hl7::Identity> names = patient_of(patient).former_names;
+  names.push_back(patient.identity);
+  std::vector<MemoKey> keys;
+  for (const hl7::Identity& who : names) {
+    if (who.birth_date.size() < 8 || !hl7::has_real_name(who)) continue;
+    for (const auto& name : {who.given, who.birth_name.empty() ? who.usual_name : who.birth_name}) {
+      const std::string word(hl7::piece(hl7::capitals(name), ' ', 1));
+      if (name.empty()) continue;
+      keys.push_back(memo_key(hospital, kind, "name\n" + who.birth_date.substr(0, 8) + word));
+    }
+  }
+  return keys;
 }
 
 hl7::Sealed identity_record(const hl7::Sealed& patient) {
@@ -182,24 +155,10 @@ hl7::Sealed identity_record(const hl7::Sealed& patient) {
   hl7::Sealed record;
   record.pid = fmt::format("PID|||{}||{}", numbers, hl7::piece(patient.pid, '|', 6));
   record.identity = patient.identity;
+  record.former_names = patient.former_names;
   const std::string ins = hl7::ins_number(patient);
   if (!ins.empty()) record.former = hl7::ins_index_entry(ins);
   return record;
-}
-
-bool is_one_person(const hl7::Sealed& one, const hl7::Sealed& other) {
-  const std::string ins = hl7::ins_number(one), other_ins = hl7::ins_number(other);
-  if (!ins.empty() && !other_ins.empty()) {
-    if (ins == other_ins) return !hl7::are_two_people(one.identity, other.identity);
-    if (!hl7::is_same_name(one.identity, other.identity)) return false;
-  }
-  // Two systems of a hospital may name the authority of one number differently.
-  const hl7::Identity &a = one.identity, &b = other.identity;
-  const bool is_same_in_full = !a.ipp.empty() && a.ipp == b.ipp && hl7::has_real_name(a) &&
-                               hl7::has_real_name(b) && !a.birth_date.empty() &&
-                               !b.birth_date.empty() && hl7::is_same_name(a, b);
-  if (is_same_in_full || share_named_stay(a, b)) return true;
-  return have_one_number(one, other) && !numbers_conflict(one, other) && describe_one_person(a, b);
 }
 
 MemoKey PatientRecords::key_of(const std::string& identifier, MemoKind kind) const {
@@ -211,7 +170,7 @@ Records PatientRecords::identities_of(const hl7::Sealed& patient) const {
   Records all = {identity_record(patient)};
   for (const std::string& identifier : identifiers_of(patient)) {
     for (hl7::Sealed& alias : memos_.payloads(key_of(identifier, MemoKind::alias))) {
-      if (is_one_person(alias, patient)) all.push_back(std::move(alias));
+      if (compare_records(alias, patient) == identity::Match::same) all.push_back(std::move(alias));
     }
   }
   return all;
@@ -220,18 +179,23 @@ Records PatientRecords::identities_of(const hl7::Sealed& patient) const {
 std::vector<PatientRecords::Stored> PatientRecords::records_of(const hl7::Sealed& patient) const {
   std::vector<Stored> found;
   std::set<MemoKey> visited;
-  for (const hl7::Sealed& identity : identities_of(patient)) {
+  for (hl7::Sealed& identity : identities_of(patient)) {
+    if (identity.identity.visit.empty()) identity.identity.visit = patient.identity.visit;
     for (const std::string& identifier : identifiers_of(identity)) {
       const MemoKey key = key_of(identifier);
-      if (!visited.insert(key).second) continue;
+      const bool is_again = !visited.insert(key).second;
+      if (is_again && !hl7::has_real_name(identity.identity)) continue;
       for (hl7::Sealed& record : memos_.payloads(key)) {
-        if (is_one_person(record, identity)) found.push_back({key, std::move(record)});
+        if (is_again && std::ranges::count(found, record, &Stored::record) > 0) continue;
+        if (compare_records(record, identity) == identity::Match::same)
+          found.push_back({key, std::move(record)});
       }
     }
   }
   for (const Stored& one : found) {  // a bare number that two people have names neither
     const auto is_another = [&](const Stored& other) {
-      return hl7::are_two_people(one.record.identity, other.record.identity);
+      return compare_names(one.record.identity, other.record.identity) ==
+             identity::Names::conflicting;
     };
     if (!hl7::has_name(patient.identity) && std::ranges::any_of(found, is_another)) return {};
   }
@@ -244,16 +208,127 @@ Facts PatientRecords::history_of(const hl7::Sealed& patient) const {
   return history;
 }
 
-Facts PatientRecords::hazards_of_namesakes(const hl7::Sealed& patient) const {
-  const hl7::Identity& who = patient.identity;
-  const auto key = identifiers_of(patient).empty() ? namesakes_key(hospital_, who) : std::nullopt;
-  Facts all;
-  for (const hl7::Sealed& alias : key ? memos_.payloads(*key) : Records()) {
-    if (!hl7::is_same_name(alias.identity, who) || is_other_sex(alias.identity, who)) continue;
-    add_facts(all, alarming_facts(current_facts(history_of(alias)), alias), unordered_arrival,
-              alias);
+std::string PatientRecords::other_numbers(const hl7::Sealed& patient) const {
+  constexpr std::size_t numbers_max = 8;
+  Records all =
+      patient.identity.ipp.empty() ? identities_of(patient) : Records{identity_record(patient)};
+  hl7::Sealed found;
+  found.former = patient.former;
+  for (std::size_t i = 0; i < std::min(all.size(), numbers_max); ++i) {
+    const hl7::Sealed one = all[i];
+    for (hl7::Sealed& retired : memos_.payloads(retired_key(hospital_, one.identity.ipp))) {
+      const auto numbers = compare_numbers(patient_of(retired), patient_of(one));
+      retired.former.clear();
+      if (numbers == identity::Numbers::own) all.push_back(std::move(retired));
+    }
+    if (one.identity.ipp != patient.identity.ipp &&
+        std::ranges::count(hl7::patient_numbers(found), one.identity.ipp,
+                           &hl7::PatientNumber::number) == 0)
+      found.former = hl7::former_numbers({&found, &one}, patient.pid);
   }
-  return current_facts(all);
+  return found.former;
+}
+
+/// The survivor gets the merged record's number, and its INS unless it has another.
+void PatientRecords::retire(const hl7::Order& merge, hl7::Sealed& survivor) {
+  const MemoKey key = retired_key(hospital_, merge.patient_number);
+  Records retired = memos_.payloads(key);
+  retired.emplace_back(merge.prior).former = hl7::number_field(survivor.pid);
+  memos_.put(key, retired);
+  for (const hl7::Sealed& alias : identities_of(merge.prior)) {
+    if (survivor.former.empty()) survivor.former = alias.former;
+    if (alias.former.empty() || alias.former != survivor.former) continue;
+    const MemoKey by_ins = key_of("INS\n" + hl7::ins_number(alias), MemoKind::alias);
+    remove({by_ins, alias});
+    add_aliases(survivor, merge.time);
+  }
+}
+
+/// Those under the patient's number that may be the same person before or after a correction.
+Records PatientRecords::variants_of(const hl7::Sealed& patient, MemoKind kind) const {
+  Records all = memos_.payloads(key_of(patient.identity.ipp, kind));
+  std::erase_if(all, [&](const hl7::Sealed& one) {
+    const auto names = compare_names(one.identity, patient.identity);
+    return names == identity::Names::conflicting || names == identity::Names::equal ||
+           compare_records(one, patient) == identity::Match::other;
+  });
+  return all;
+}
+
+void PatientRecords::remember_names(hl7::Sealed patient, const hl7::MessageTime& time) {
+  if (patient.identity.ipp.empty() || !hl7::has_real_name(patient.identity)) return;
+  for (const hl7::Sealed& old : variants_of(patient, MemoKind::alias)) patient.former = old.former;
+  const MemoKey key = key_of(patient.identity.ipp, MemoKind::alias);
+  if (memos_.payloads(key).size() == variants_of(patient, MemoKind::alias).size())
+    add_alias(key, patient, time, true);
+}
+
+void PatientRecords::index_other_names(const hl7::Sealed& patient, const hl7::MessageTime& time) {
+  Records all = variants_of(patient, MemoKind::alias);
+  if (!patient.former_names.empty() && !identifiers_of(patient).empty()) all.push_back(patient);
+  for (const hl7::Sealed& one : all) {
+    for (const MemoKey& key : name_keys(hospital_, one)) add_alias(key, one, time);
+  }
+}
+
+Facts PatientRecords::possible_hazards(const hl7::Sealed& patient) const {
+  hl7::Sealed known = identity_record(patient);
+  for (const hl7::Sealed& alias : identities_of(patient)) improve_identity(known, alias);
+  std::vector<MemoKey> keys = name_keys(hospital_, known);
+  for (const std::string& identifier : identifiers_of(known)) keys.push_back(key_of(identifier));
+  const std::vector<Stored> own = records_of(patient);
+  const Records variants = variants_of(known, MemoKind::alias);
+  for (const hl7::Sealed& one : variants) {
+    std::ranges::copy(name_keys(hospital_, one), std::back_inserter(keys));
+    for (const std::string& identifier : identifiers_of(one)) keys.push_back(key_of(identifier));
+  }
+  known.former = other_numbers(known);
+  for (const auto& one : hl7::patient_numbers(known.former)) keys.push_back(key_of(one.number));
+  Facts all;
+  for (const MemoKey& key : keys) {
+    for (const MemoKind kind : {MemoKind::alias, MemoKind::patient}) {
+      for (const hl7::Sealed& other : memos_.payloads({hospital_, kind, key.subject})) {
+        identity::Match match = compare_records(other, known);
+        for (const hl7::Sealed& one : variants) {
+          if (match == identity::Match::other && other.identity.ipp.empty())
+            match = std::min(compare_records(other, one), identity::Match::possibly);
+        }
+        // One that is the same only through an alias may be missing from the patient's records.
+        if (match == identity::Match::other || std::ranges::count(own, other, &Stored::record) > 0)
+          continue;
+        // Of the unidentified patients under one number, a merge is about the one in its stay.
+        const Records merge = memos_.payloads(key_of(other.identity.ipp, MemoKind::merge));
+        if (hl7::is_unnamed(other.identity) && other.identity.ipp != known.identity.ipp &&
+            !merge.empty() && is_other_stay(merge[0].identity, other.identity))
+          continue;
+        Facts theirs = kind == MemoKind::alias ? history_of(other) : other.context;
+        if (!identifiers_of(other).empty()) theirs = current_facts(theirs);
+        for (const hl7::Sealed& one : variants_of(other, MemoKind::patient)) {
+          if (known.identity.ipp.empty())
+            std::ranges::copy(facts_beyond(current_facts(one.context), theirs),
+                              std::back_inserter(theirs));
+        }
+        const Facts sure = history_of(patient);
+        theirs = facts_beyond(theirs, match == identity::Match::same ? sure : current_facts(sure));
+        std::ranges::copy(facts_beyond(possible_facts(theirs, other, patient_of(known)), all),
+                          std::back_inserter(all));
+      }
+    }
+  }
+  return all;
+}
+
+/// Such a record may describe several people, so nothing in it is replaced or withdrawn.
+void PatientRecords::learn_by_name(const hl7::Sealed& patient, const Facts& facts) {
+  if (!has_hazard(facts, patient)) return;
+  for (const MemoKey& key : name_keys(hospital_, patient, MemoKind::patient)) {
+    Records records = memos_.payloads(key);
+    const auto known = std::ranges::find(records, patient.identity, &hl7::Sealed::identity);
+    Facts& all =
+        (known == records.end() ? records.emplace_back(identity_record(patient)) : *known).context;
+    std::ranges::copy(facts_beyond(alarming_facts(facts, patient), all), std::back_inserter(all));
+    memos_.put(key, records);
+  }
 }
 
 void PatientRecords::remove(const Stored& stored) {
@@ -266,9 +341,11 @@ void PatientRecords::store(hl7::Sealed record) {
   const std::vector<std::string> identifiers = identifiers_of(record);
   if (identifiers.empty()) return;
   add_aliases(record, record.facts_time);
-  const auto by_name = namesakes_key(hospital_, record.identity);
-  if (by_name && !alarming_facts(record.context, record).empty())
-    add_alias(*by_name, record, record.facts_time);
+  if (has_hazard(record.context, record)) {
+    index_other_names(record, record.facts_time);
+    for (const MemoKey& key : name_keys(hospital_, record))
+      add_alias(key, record, record.facts_time);
+  }
   const MemoKey key = key_of(identifiers.front());
   Records records = memos_.payloads(key);
   std::erase_if(records, [&](const hl7::Sealed& old) {
@@ -280,29 +357,34 @@ void PatientRecords::store(hl7::Sealed record) {
 }
 
 void PatientRecords::add_alias(const MemoKey& key, const hl7::Sealed& patient,
-                               const hl7::MessageTime& time) {
+                               const hl7::MessageTime& time, bool is_spare) {
   hl7::Sealed alias = identity_record(patient);
   alias.facts_time.sent = time.sent.substr(0, 8);  // renews the memo at most once a day
   Records aliases = memos_.payloads(key);
+  const std::string mark = aliases.empty() ? "spare" : memos_.text(key);
   std::erase_if(aliases, [&](const hl7::Sealed& old) {
     return old.identity.ipp == alias.identity.ipp &&
            (!old.identity.ipp.empty() || hl7::ins_number(old) == hl7::ins_number(alias));
   });
   aliases.push_back(std::move(alias));
-  memos_.put(key, aliases);
+  memos_.put(key, aliases, is_spare ? mark : "");
 }
 
-void PatientRecords::add_aliases(const hl7::Sealed& patient, const hl7::MessageTime& time) {
+void PatientRecords::add_aliases(const hl7::Sealed& patient, const hl7::MessageTime& time,
+                                 bool is_spare) {
   const std::vector<std::string> identifiers = identifiers_of(patient);
   const bool is_padded =
       patient.identity.ipp.starts_with('0') && hl7::has_real_name(patient.identity);
-  for (std::size_t i = is_padded ? 0 : 1; i < identifiers.size(); ++i) {
-    add_alias(key_of(identifiers[i], MemoKind::alias), patient, time);
+  const bool has_both = !patient.identity.ipp.empty() && !hl7::ins_number(patient).empty();
+  for (std::size_t i = is_padded || has_both ? 0 : 1; i < identifiers.size(); ++i) {
+    add_alias(key_of(identifiers[i], MemoKind::alias), patient, time, is_spare);
   }
 }
 
 void PatientRecords::learn(const hl7::Sealed& patient, const Facts& facts,
                            const hl7::Order& message, const hl7::TimeReference& time) {
+  if (identifiers_of(patient).empty())
+    return learn_by_name(patient, with_time(facts, message.time));
   const std::vector<Stored> found = records_of(patient);
   hl7::Sealed record = found.empty() ? identity_record(patient) : found.front().record;
   for (const hl7::Sealed& identity : identities_of(patient)) improve_identity(record, identity);
@@ -314,8 +396,10 @@ void PatientRecords::learn(const hl7::Sealed& patient, const Facts& facts,
   const bool has_facts = has_news || facts_beyond(said, before).size() < said.size();
   const bool has_moved =
       found.size() > 1 ||
-      (!found.empty() && (record.identity.ipp != found.front().record.identity.ipp ||
-                          hl7::ins_number(record) != hl7::ins_number(found.front().record)));
+      (!found.empty() &&
+       (record.identity.ipp != found.front().record.identity.ipp ||
+        hl7::has_real_name(record.identity) != hl7::has_real_name(found.front().record.identity) ||
+        hl7::ins_number(record) != hl7::ins_number(found.front().record)));
   if (!has_facts && !has_moved) return;
   if (has_facts) note_arrival(message, said, arrival, record);
   // The facts of several stays do not move with one of them.
@@ -326,25 +410,52 @@ void PatientRecords::learn(const hl7::Sealed& patient, const Facts& facts,
 }
 
 void PatientRecords::follow(const hl7::Order& message, const hl7::TimeReference& time) {
-  const hl7::Sealed patient = identity_record(hl7::unsealed(message.request.sealed));
+  hl7::Sealed patient = identity_record(hl7::unsealed(message.request.sealed));
   const std::vector<std::string> identifiers = identifiers_of(patient);
   if (message.action != hl7::Action::amend_identity || identifiers.empty()) return;
   const std::string& prior = message.prior_patient_number;
-  const bool renumbers = !prior.empty() && prior != message.patient_number;
-  const MemoKey key = key_of(renumbers ? prior : identifiers.front());
-  for (hl7::Sealed record : records_meant_by(message, patient, memos_.payloads(key))) {
+  const bool renumbers = !message.prior.pid.empty();
+  if (!prior.empty() && !message.changes_only_ins && !message.moved &&
+      !message.patient_number.empty())
+    retire(message, patient);
+  // A record that only its name links to MRG stays, and its hazards are copied with a caveat.
+  for (const MemoKey& key : name_keys(hospital_, patient)) {
+    for (const hl7::Sealed& alias : memos_.payloads(key)) {
+      if (match_prior(message, alias) == identity::Match::possibly)
+        learn(patient, moved_facts(current_facts(history_of(alias)), alias), message, time);
+    }
+  }
+  std::set<std::string> subjects;
+  if (!renumbers || message.changes_only_ins) subjects = {identifiers.front()};
+  for (const hl7::Sealed& one : identities_of(message.prior))
+    std::ranges::copy(identifiers_of(one), std::inserter(subjects, subjects.end()));
+  std::vector<Stored> meant;
+  for (const std::string& subject : subjects) {
+    for (auto& record : records_meant_by(message, patient, memos_.payloads(key_of(subject))))
+      meant.push_back({key_of(subject), std::move(record)});
+    if (!message.changes_only_ins) continue;
+    const MemoKey key = key_of(subject, MemoKind::alias);
+    for (const hl7::Sealed& alias : memos_.payloads(key)) {
+      if (match_prior(message, alias) == identity::Match::same) remove({key, alias});
+    }
+  }
+  for (const auto& [key, before] : meant) {
+    hl7::Sealed record = before;
     const bool renames = hl7::has_real_name(patient.identity) &&
-                         !hl7::is_name_unchanged(record.identity, patient.identity) &&
+                         !identity::is_name_unchanged(record.identity, patient.identity) &&
                          !hl7::is_older(message.time, record.record_time, time);
     if (!renumbers && !renames) continue;
     remove({key, record});
     // Its normal values may be the first patient's, and must not replace the second one's.
     if (message.moved && hl7::has_real_name(record.identity))
-      record.context = alarming_facts(record.context, record);
+      record.context = moved_facts(record.context, record);
+    add_former_name(record.former_names, record.identity, patient.identity);
+    if (message.moved) record.former_names.clear();
     const std::string visit = std::exchange(record.identity, patient.identity).visit;
     record.identity.visit = visit;
     record.pid = patient.pid;
     record.former = patient.former;
+    if (message.changes_only_ins) take_numbers(message, before, record);
     record.record_time = message.time;
     store(std::move(record));
   }

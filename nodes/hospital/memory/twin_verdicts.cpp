@@ -10,7 +10,6 @@
 #include "actors/core/room/twins.hpp"
 #include "messages/clinical/procedure.hpp"
 #include "messages/hl7/orders/clinical_facts.hpp"
-#include "messages/hl7/orders/same_patient.hpp"
 #include "messages/types/limits.hpp"
 
 namespace vigie::hospital {
@@ -24,14 +23,17 @@ Likeness likeness_by_payload(const room::TwinCandidate& candidate, const Request
   const bool shares_birth = !one.birth_date.empty() && !other.birth_date.empty() &&
                             (other.birth_date.starts_with(one.birth_date) ||
                              one.birth_date.starts_with(other.birth_date));
-  if (!shares_birth && hl7::are_two_people(one, other)) return Likeness::none;
+  const identity::Names names =
+      compare_names(patient_of(known), identity::patient_of({}, order.sealed));
+  if (!shares_birth && names == identity::Names::conflicting) return Likeness::none;
   const clinical::Procedure done = hl7::typed_procedure(known),
                             asked = hl7::facts_of(order).procedure;
   if (clinical::are_different(done.modality, asked.modality) ||
       clinical::is_outside(done, asked.region) || clinical::is_outside(asked, done.region))
     return Likeness::none;
   // So is a patient number or a side.
-  if (!hl7::has_real_name(one) || !hl7::is_same_name(one, other)) return candidate.likeness;
+  if (names != identity::Names::equal && (!has_real_name(one) || !is_name_unchanged(one, other)))
+    return candidate.likeness;
   return shares_birth ? Likeness::same : Likeness::similar;
 }
 

@@ -10,8 +10,9 @@
 #include "messages/hl7/orders/clinical_facts.hpp"
 #include "messages/hl7/orders/laterality.hpp"
 #include "messages/hl7/orders/match.hpp"
-#include "messages/hl7/orders/same_patient.hpp"
 #include "messages/hl7/reports/filing.hpp"
+#include "nodes/hospital/plan/patient_facts.hpp"
+#include "nodes/hospital/plan/patient_match.hpp"
 
 namespace vigie::hospital {
 namespace {
@@ -24,14 +25,15 @@ std::optional<Difference> patient_difference(const hl7::Sealed& before, const hl
     return hl7::has_real_name(now) ? std::optional(Difference::corrected_identity) : std::nullopt;
   }
   // A merge keeps the former number. A stay that moves to a namesake does not.
+  const identity::Numbers numbers = compare_numbers(patient_of(before), patient_of(after));
   const bool is_moved =
-      after.by_record && after.former.empty() && !known.ipp.empty() && !now.ipp.empty() &&
-      known.ipp != now.ipp &&
-      !hl7::may_share_number(hl7::patient_numbers(before), hl7::patient_numbers(after));
-  if (is_moved || hl7::are_two_people(known, now)) return Difference::other_patient;
-  const bool is_other_sex =
-      (known.sex == "M" && now.sex == "F") || (known.sex == "F" && now.sex == "M");
-  if (is_other_sex || !hl7::is_name_unchanged(known, now)) return Difference::corrected_identity;
+      after.by_record && !chart_number(patient_of(before)).empty() &&
+      (after.former.empty() || after.former == hl7::ins_index_entry(hl7::ins_number(after))) &&
+      numbers < identity::Numbers::ins && numbers != identity::Numbers::weak;
+  if (is_moved || compare_names(known, now) == identity::Names::conflicting)
+    return Difference::other_patient;
+  if (is_other_sex(known, now) || !is_name_unchanged(known, now))
+    return Difference::corrected_identity;
   return std::nullopt;
 }
 
@@ -62,6 +64,10 @@ bool is_more_urgent(const Exam& exam, const Request& newer) {
 
 void add_unapplied(const hl7::Sealed& before, const hl7::Sealed& after, Assessment& out) {
   const Assessment set_aside = clinical::assess(Difference::set_aside);
+  for (const hl7::ContextItem& item : after.context) {
+    if (is_under_other_name(item) && !hl7::holds_item(before.context, item))
+      out.add({set_aside.impact, set_aside.concerns | Concerns::of(Concern::hazard)});
+  }
   for (const hl7::Unapplied& one : after.unapplied) {
     if (std::ranges::count(before.unapplied, one.text, &hl7::Unapplied::text) > 0) continue;
     out.add({set_aside.impact, set_aside.concerns | Concerns::of(one.concern)});

@@ -8,9 +8,11 @@
 #include "actors/core/room/levels.hpp"
 #include "messages/clinical/difference.hpp"
 #include "messages/hl7/orders/clinical_facts.hpp"
-#include "messages/hl7/orders/same_patient.hpp"
 #include "messages/types/exam_number.hpp"
+#include "nodes/hospital/feed_map.hpp"
 #include "nodes/hospital/payload_edits.hpp"
+#include "nodes/hospital/plan/patient_match.hpp"
+#include "nodes/hospital/plan/patient_updates.hpp"
 #include "nodes/hospital/plan/unapplied_orders.hpp"
 
 namespace vigie::hospital {
@@ -54,8 +56,8 @@ ClosedComparison compare_with_match(const hl7::Order& order, const hl7::Match& f
   if (!found.candidates.empty() && may_mean_candidates(order))
     return compare_with_record(order, *found.candidates.front(), changes);
   if (!found.another) return {};
-  // The archive does not follow merges, so the patient may have another number by now.
-  if (hl7::is_same_name(hl7::unsealed(found.another->request.sealed).identity,
+  // Below level 11 the archive does not follow merges, so the patient may have another number.
+  if (is_name_unchanged(hl7::unsealed(found.another->request.sealed).identity,
                         hl7::unsealed(order.request.sealed).identity)) {
     return compare_with_record(order, *found.another, changes);
   }
@@ -112,6 +114,59 @@ bool plan_closed_exam(const OrderMatches& orders, std::size_t i, const OrderRequ
     changes.leave(exam->id);
   }
   return true;
+}
+
+void add_former_patients(const hl7::Order& order, std::string_view federation,
+                         FormerPatients& out) {
+  if (order.prior.pid.empty()) return;
+  auto numbers = order.numbers;
+  numbers.push_back({order.prior_patient_number, {}, {}});
+  for (const hl7::PatientNumber& one : numbers) {
+    if (!one.number.empty() && one.number != order.patient_number && !order.changes_only_ins)
+      out.keys.push_back(patient_key(federation, order.request.key.legal_entity, one.number));
+  }
+  const identity::Patient said = patient_of(order.request);
+  auto& others = out.other_numbers;
+  others.insert(others.end(), {hl7::ins_number(order.prior), said.ins});
+  if (order.moved || order.prior_patient_number.empty())
+    std::ranges::copy(stays_named_in(order), std::back_inserter(others));
+  if (has_real_name(said.who) && said.who.birth_date > "1902")  // else it is a placeholder
+    others.push_back(said.who.birth_date.substr(0, 8));
+  std::erase(others, "");
+}
+
+std::optional<AmendClosed> plan_refiling(hl7::Order order, const room::ClosedExams::One& closed,
+                                         const Surroundings& around) {
+  Exam exam = closed.exam;
+  exam.state = ExamState::delivered;
+  const PatientKey& patient = exam.request.patient_key;
+  ExamChanges changes(around, order.message_id);
+  FormerPatients former;
+  add_former_patients(order, around.federation, former);
+  const identity::Patient known = patient_of(exam.request);
+  const identity::Match match = match_prior(order, exam);
+  const bool is_meant = match != identity::Match::other ||
+                        (patient ? std::ranges::count(former.keys, patient) > 0
+                                 : !order.changes_only_ins && (is_found_by_ins(exam, order) ||
+                                                               is_known_by_stay(exam, order)));
+  if (order.prior.pid.empty() || !is_meant || exam.parent || changes.is_repeated(exam, order))
+    return {};
+  hl7::Sealed said = hl7::unsealed(order.request.sealed);
+  said.context.clear();  // today's allergies and age do not bear on an old exam
+  order.request.sealed = hl7::seal_or(said, order.request.sealed);
+  if (!order.moved && exam.request.age_class != AgeClass::unknown)
+    order.request.age_class = exam.request.age_class;
+  const auto request = patient_update(order, exam, {}, around);
+  if (!request) return {};
+  // A move that names no stay of this exam must not put the patient's whole history in doubt.
+  const bool is_recent = around.time.now.value < (exam.received_at + 24_h * 30).value;
+  const bool is_in_doubt = (is_recent || (!order.moved && match == identity::Match::possibly)) &&
+                           has(request->flags, ExamFlag::other_patient);
+  if (request->patient_key == patient && patient_of(*request).ins == known.ins && !is_in_doubt)
+    return {};
+  changes.amend(order, exam, changes.recorded(exam, order, said, *request), true, false);
+  return AmendClosed{exam.id, std::get<Amend>(changes.take().steps.front().command), closed.record,
+                     closed.archived_at};
 }
 
 }  // namespace vigie::hospital

@@ -10,7 +10,6 @@
 #include "messages/hl7/orders/changes.hpp"
 #include "messages/hl7/orders/match.hpp"
 #include "messages/hl7/orders/provenance.hpp"
-#include "messages/hl7/orders/same_patient.hpp"
 #include "messages/hl7/orders/unapplied.hpp"
 #include "messages/hl7/payload/sealed.hpp"
 #include "messages/hl7/syntax/message.hpp"
@@ -286,7 +285,7 @@ hl7::Order record_for(const Exam& exam, hl7::Order record) {
 const Exam* exam_without_side(const hl7::Order& cancel, const std::vector<Exam>& exams) {
   const Request& said = cancel.request;
   if (said.side != Side::left && said.side != Side::right) return nullptr;
-  const hl7::Patient patient = hl7::patient_in(said, hl7::unsealed(said.sealed));
+  const auto patient = hl7::patient_of(hl7::unsealed(said.sealed), said.key.number);
   for (const Exam& exam : exams) {
     const hl7::Sealed known = hl7::unsealed(exam.request.sealed);
     const auto is_filler = [&](const std::string& field) {
@@ -296,7 +295,7 @@ const Exam* exam_without_side(const hl7::Order& cancel, const std::vector<Exam>&
                             is_filler(known.obr3);
     if (has_number && exam.request.establishment == said.establishment &&
         hl7::holds_item(known.context, remaining_side_item(said.side)) &&
-        hl7::is_same_patient(hl7::patient_in(exam.request, known), patient)) {
+        hl7::may_change_order(hl7::patient_of(known, patient.order), patient)) {
       return &exam;
     }
   }

@@ -5,7 +5,6 @@
 
 #include "actors/core/room/context.hpp"
 #include "messages/hl7/orders/provenance.hpp"
-#include "messages/hl7/orders/same_patient.hpp"
 #include "messages/hl7/payload/sealed.hpp"
 #include "nodes/hospital/feed_map.hpp"
 #include "nodes/hospital/payload_edits.hpp"
@@ -28,8 +27,13 @@ std::vector<ExamQuery> queries_for(const hl7::Order& order, std::string_view fed
   ExamQuery by_ins = renumbered;
   by_ins.sealed_has = hl7::ins_number(hl7::unsealed(order.request.sealed));
   if (hl7::is_about_patient(order.action)) {
-    if (!order.request.patient_key) return {by_ins};
-    std::vector<ExamQuery> theirs = {{{}, order.request.patient_key}, renumbered};
+    if (!order.request.patient_key && order.prior.pid.empty()) return {by_ins};
+    std::vector<ExamQuery> theirs;
+    if (order.request.patient_key) theirs = {{{}, order.request.patient_key}, renumbered};
+    const bool lacks_prior_number =
+        !order.prior.pid.empty() && order.prior_patient_number.empty() && !order.changes_only_ins;
+    if (const std::string ins = hl7::ins_number(order.prior); !ins.empty())
+      theirs.push_back({renumbered.ref, {}, lacks_prior_number || !order.request.patient_key, ins});
     if (!by_ins.sealed_has.empty()) theirs.push_back(by_ins);
     const auto add = [&](const std::string& number) {
       const PatientKey key = patient_key(federation, order.request.key.legal_entity, number);
@@ -39,7 +43,8 @@ std::vector<ExamQuery> queries_for(const hl7::Order& order, std::string_view fed
       if (key && is_new) theirs.push_back({{}, key});
     };
     for (const std::string& stay : stays_named_in(order)) {  // finds orders that have only an INS
-      theirs.emplace_back(renumbered).sealed_has = stay;
+      theirs.push_back(
+          {renumbered.ref, {}, lacks_prior_number, lacks_prior_number ? '|' + stay : stay});
     }
     add(order.prior_patient_number);
     for (const hl7::PatientNumber& one : order.numbers) add(one.number);
@@ -85,8 +90,9 @@ std::vector<Looked> OrderQueries::by_order(const std::vector<std::vector<Exam>>&
       if (is_text_search && had_number_of(exam, *one.order)) {
         add_exam_once(one.renumbered, exam);
         if (!hl7::is_about_patient(one.order->action)) add_exam_once(one.exams, exam);
-      } else if (!is_text_search || shares_ins(exam.request, one.order->request) ||
-                 is_known_by_stay(exam, *one.order)) {
+      } else if (!is_text_search || is_found_by_ins(exam, *one.order) ||
+                 is_known_by_stay(exam, *one.order) ||
+                 match_prior(*one.order, exam) != identity::Match::other) {
         add_exam_once(one.exams, exam);
       }
     }

@@ -16,7 +16,6 @@
 
 #include "actors/core/room/levels.hpp"
 #include "messages/hl7/orders/provenance.hpp"
-#include "messages/hl7/orders/same_patient.hpp"
 #include "messages/hl7/payload/sealed.hpp"
 #include "messages/types/limits.hpp"
 #include "messages/types/node/sealed_marks.hpp"
@@ -178,8 +177,7 @@ Refused Planner::submit_for_client(std::size_t i) {
   Request request = order.request;
   if (const Exam* exam = orders_.exam(i)) {
     const Request& known = exam->request;
-    if (hl7::are_two_people(hl7::unsealed(known.sealed).identity,
-                            hl7::unsealed(request.sealed).identity)) {
+    if (compare_names(patient_of(known), patient_of(request)) == identity::Names::conflicting) {
       hl7::Refusal refusal = refusal_of(Errc::other_patient);
       refusal.received = request.key.number;
       return refusal;
@@ -250,7 +248,7 @@ Refused Planner::update_patient(std::size_t i) {
         continue;
       }
       exam.request = changes_.request_in(exam);
-      const hl7::Order record = record_for(exam, order);
+      const hl7::Order record = record_for(exam, forwarded_merge(order, looked.successor));
       auto request = is_current ? patient_update(record, exam, looked.exams, around_)
                                 : context_update(record, exam, around_);
       if (request && (is_identity || changes_.has_news(exam, *request))) {

@@ -96,10 +96,6 @@ inline bool is_unregulated(const Exam& exam) {
          state == ExamState::needs_info;
 }
 
-inline bool has_begun(const Exam& exam) {
-  return stage_of(exam) > ExamState::protocolled || exam.first_image_at;
-}
-
 /// Plain films are made before anybody is asked.
 inline bool is_early(const Exam& exam) {
   const Modality modality = exam.request.modality;

@@ -10,7 +10,6 @@
 #include "messages/hl7/orders/changes.hpp"
 #include "messages/hl7/orders/laterality.hpp"
 #include "messages/hl7/orders/match.hpp"
-#include "messages/hl7/orders/same_patient.hpp"
 #include "messages/hl7/payload/context_merge.hpp"
 #include "messages/hl7/payload/sealed.hpp"
 #include "messages/types/exam_number.hpp"
@@ -99,13 +98,9 @@ const Exam* OrderRequests::exam_with_name(std::size_t i) const {
   const Request& request = orders_.order(i).request;
   const hl7::Sealed said = hl7::unsealed(request.sealed);
   if (!hl7::is_unnamed(said.identity)) return nullptr;
-  const hl7::Patient patient = hl7::patient_in(request, said);
   for (const Exam& exam : orders_.looked(i).exams) {
-    const hl7::Sealed known = hl7::unsealed(exam.request.sealed);
-    if (hl7::has_real_name(known.identity) && !numbers_conflict(known, said) &&
-        hl7::is_same_patient(hl7::patient_in(exam.request, known), patient)) {
-      return &exam;
-    }
+    const bool is_named = hl7::has_real_name(hl7::unsealed(exam.request.sealed).identity);
+    if (is_named && compare_patients(exam.request, request) == identity::Match::same) return &exam;
   }
   return nullptr;
 }
@@ -128,7 +123,8 @@ Request OrderRequests::request_of(std::size_t i, ExamFlag mark) const {
     request.sealed = of_patient(named->request.sealed, request.sealed);
   }
   const PatientKey known = found.exam ? found.exam->request.patient_key : PatientKey{};
-  if (found.exam && known && known != order.request.patient_key) {
+  const bool is_merged_into_ins = orders_.looked(i).successor && !orders_.looked(i).successor->key;
+  if (found.exam && (known || is_merged_into_ins) && known != order.request.patient_key) {
     request.patient_key = known;
     // A message that lists the exam's patient number beside its own has the newer identity.
     const bool is_older = key_in_record(order, *found.exam, orders_.around().federation) != known;
@@ -231,7 +227,8 @@ std::string with_known_hazards(std::string sealed, const Looked& looked, const E
   for (const Looked& other : message) {
     if (other.order == looked.order) continue;
     const std::string hazards = patient_hazards(other.order->request.sealed);
-    if (!hazards.empty() && is_surely_same_patient(looked.order->request, other.order->request)) {
+    if (!hazards.empty() &&
+        compare_patients(looked.order->request, other.order->request) == identity::Match::same) {
       sealed = with_safety_of(hazards, sealed);
     }
   }
@@ -257,7 +254,8 @@ std::vector<const Exam*> other_open_exams(const Looked& looked, const Exam* own)
   for (const Exam& exam : looked.exams) {
     const bool is_apart = hl7::is_over(exam.state) || exam.parent || (own && exam.id == own->id) ||
                           has(exam.flags, ExamFlag::other_patient);
-    if (!is_apart && is_surely_same_patient(is_own_patient ? own->request : said, exam.request)) {
+    if (!is_apart && compare_patients(is_own_patient ? own->request : said, exam.request) ==
+                         identity::Match::same) {
       out.push_back(&exam);
     }
   }

@@ -8,12 +8,12 @@
 #include "actors/core/room/levels.hpp"
 #include "messages/hl7/orders/changes.hpp"
 #include "messages/hl7/orders/match.hpp"
-#include "messages/hl7/orders/same_patient.hpp"
 #include "messages/hl7/orders/unapplied.hpp"
 #include "messages/hl7/syntax/message.hpp"
 #include "messages/types/exam_number.hpp"
 #include "nodes/hospital/feed_map.hpp"
 #include "nodes/hospital/payload_edits.hpp"
+#include "nodes/hospital/plan/patient_facts.hpp"
 #include "nodes/hospital/plan/patient_match.hpp"
 
 namespace vigie::hospital {
@@ -54,6 +54,33 @@ const Exam* first_of(const Exam& exam, const std::vector<Exam>& theirs) {
   return has(exam.flags, ExamFlag::other_patient) && at != theirs.end() ? &*at : nullptr;
 }
 
+/// The patients of an exam and of an ADT message that found it, with what the lookup has shown.
+std::pair<identity::Patient, identity::Patient> patients_of(const Exam& exam,
+                                                            const hl7::Order& order) {
+  identity::Patient known = patient_of(exam.request), said = patient_of(order.request);
+  if (exam.request.patient_key && known.who.ipp.empty()) known.who.ipp = said.who.ipp;
+  if (is_known_by_stay(exam, order)) said.who.visit = known.who.visit;
+  // A message that identifies a patient may list their temporary number beside the new one.
+  const bool identifies = !hl7::has_real_name(known.who) && hl7::has_real_name(said.who);
+  said.former_numbers = hl7::patient_numbers(order.prior);
+  for (const hl7::PatientNumber& id : said.numbers) {
+    const auto issued =
+        std::ranges::count(known.numbers, id.authority, &hl7::PatientNumber::authority);
+    if (identifies && issued > 0) said.former_numbers.push_back(id);
+  }
+  if (known.hospital == said.hospital) return {known, said};
+  // Two hospitals of one legal entity share the numbers whose issuer they name.
+  for (identity::Patient* one : {&known, &said}) {
+    for (auto* list : {&one->numbers, &one->former_numbers}) {
+      for (hl7::PatientNumber& id : *list) {
+        if (id.authority.empty()) id.authority = std::to_string(one->hospital.value);
+      }
+    }
+    one->hospital = {};
+  }
+  return {known, said};
+}
+
 class PatientUpdate {
  public:
   PatientUpdate(const hl7::Order& order, const Exam& exam, const Surroundings& around)
@@ -63,17 +90,31 @@ class PatientUpdate {
         known_(hl7::unsealed(exam.request.sealed)),
         record_(hl7::unsealed(order.request.sealed)),
         late_(lateness_of(order, exam.request, around.time)),
-        request_(restated(exam, exam.request)) {}
+        request_(restated(exam, exam.request)) {
+    auto [known, said] = patients_of(exam, order);
+    prior_ = match_prior(order, exam);
+    leaves_ = order.request.patient_key
+                  ? key_in_record(order, exam, around.federation) != exam.request.patient_key
+                  : known.ins != said.ins;
+    if (prior_ == identity::Match::same && !known.ins.empty()) said.ins = known.ins;
+    match_ = identity::compare(known, said);
+    numbers_ = compare_numbers(known, said);
+    names_conflict_ = compare_names(known, said) == identity::Names::conflicting;
+  }
 
   std::optional<Request> run(const std::vector<Exam>& theirs) {
-    const RecordMatch match = match_record(order_, exam_);
-    if (match == RecordMatch::other) return std::nullopt;
-    if (match == RecordMatch::doubtful) return doubt("ce numéro de patient est celui de ");
-    if (match == RecordMatch::context_only) return add_context(false);
+    const bool states_identity = order_.action == hl7::Action::amend_identity && !order_.moved;
+    const Moves moves = order_.moved ? moves_with(*order_.moved, known_) : Moves::perhaps;
+    if (prior_ == identity::Match::possibly && moves != Moves::yes)
+      return moves == Moves::no ? std::nullopt
+                                : std::optional(doubt("ce dossier est peut-être devenu celui de "));
+    if (prior_ == identity::Match::other && !may_replace_identity()) {
+      const bool asks =
+          match_ == identity::Match::possibly && order_.action == hl7::Action::amend_identity;
+      return asks ? doubt() : add_context(false);
+    }
     const bool is_older = late_.record;
-    if (order_.moved &&
-        key_in_record(order_, exam_, around_.federation) != exam_.request.patient_key) {
-      const Moves moves = moves_with(*order_.moved, known_);
+    if (order_.moved && leaves_) {
       if (moves == Moves::no) return std::nullopt;
       return moves == Moves::yes && !is_older ? move()
                                               : doubt("un séjour de ce patient est celui de ");
@@ -81,26 +122,45 @@ class PatientUpdate {
     if (is_older && !is_new_merge()) return add_context(true);
     const bool names_unknown =
         !hl7::has_real_name(known_.identity) && hl7::has_real_name(record_.identity);
-    const bool states_identity = order_.action == hl7::Action::amend_identity && !order_.moved;
+    if (match_ == identity::Match::other) {  // an unidentified patient's number, in another stay
+      const auto is_meant = [&](const Exam& one) {
+        return PatientUpdate(order_, one, around_).match_ == identity::Match::same;
+      };
+      const bool matters = names_unknown || has_hazard(record_.context, record_);
+      return matters && std::ranges::none_of(theirs, is_meant) ? std::optional(doubt())
+                                                               : std::nullopt;
+    }
+    // A number that was given by phone may be mistyped.
+    if (states_identity && names_conflict_ && exam_.request.key.authority == "phone" &&
+        !known_.by_record)
+      return doubt();
     return states_identity || names_unknown ? correct(theirs) : add_context(false);
   }
 
   /// @param is_outdated The identity that it gives has been corrected since.
   std::optional<Request> add_context(bool is_outdated) {
     if (!hl7::unseal(exam_.request.sealed)) return std::nullopt;  // not ours to overwrite
-    if (!is_outdated && hl7::are_two_people(known_.identity, record_.identity)) {
-      return doubt("ce numéro de patient est celui de ");
+    if (match_ == identity::Match::other) return std::nullopt;
+    if (!is_outdated && names_conflict_) {
+      const bool is_normal = !facts_in(record_).empty() && !has_hazard(facts_in(record_), record_);
+      return is_normal ? std::nullopt : std::optional(doubt());
     }
     hl7::Sealed said;
     said.context = record_.context;
+    if (match_ == identity::Match::possibly && !is_outdated) {
+      std::erase_if(said.context, [](const auto& item) { return hl7::is_safety(item.code); });
+      for (auto& fact :
+           facts_for(known_, {}, possible_facts(facts_in(record_), record_, patient_of(known_))))
+        said.context.push_back(std::move(fact));
+    }
     said.attachments = record_.attachments;
     said.facts_time = record_.facts_time;
     said.cut = record_.cut;
     const std::string name = hl7::other_identity(known_.identity, record_.identity);
-    if (is_outdated && hl7::are_two_people(known_.identity, record_.identity)) {
+    if (is_outdated && renames_wholly()) {
       hl7::note_unapplied(said, Concerns::of(Concern::patient),
                           hl7::outdated_item("Patient", name));
-    } else if (is_outdated && hl7::is_name_unchanged(known_.identity, record_.identity)) {
+    } else if (is_outdated && identity::is_name_unchanged(known_.identity, record_.identity)) {
       hl7::keep_earlier(said, "Patient", name);
     } else if (!name.empty()) {
       said.context.push_back(
@@ -111,13 +171,31 @@ class PatientUpdate {
   }
 
  private:
+  /// The hospital corrects an identity under its number, however much the names differ.
+  bool may_replace_identity() const {
+    using identity::Numbers;
+    if (numbers_ == Numbers::stay) return order_.moved.has_value();
+    if (numbers_ != Numbers::ins)
+      return numbers_ == Numbers::own || match_ == identity::Match::same;
+    const bool drops_number = order_.patient_number.empty() && !known_.identity.ipp.empty();
+    return !names_conflict_ && !drops_number && !order_.moved;
+  }
+
+  bool renames_wholly() const {
+    return compare_names(known_.identity, record_.identity) == identity::Names::conflicting;
+  }
+
   /// A merge holds whenever it arrives, unless a later one has undone it.
   bool is_new_merge() const {
     const auto former = hl7::patient_numbers(known_.former);
     const bool is_undone = std::any_of(former.begin(), former.end(), [&](const auto& one) {
       return one.number == order_.patient_number;
     });
-    return known_.identity.ipp == order_.prior_patient_number && !known_.identity.ipp.empty() &&
+    if (order_.prior_patient_number.empty() || order_.patient_number.empty() ||
+        known_.identity.ipp.empty())
+      return prior_ == identity::Match::same &&
+             known_.former.find(chart_number(patient_of(record_))) == std::string::npos;
+    return known_.identity.ipp == order_.prior_patient_number &&
            order_.patient_number != order_.prior_patient_number && !is_undone;
   }
 
@@ -128,6 +206,7 @@ class PatientUpdate {
 
   Request for_record() {
     request_.patient_key = key_in_record(order_, exam_, around_.federation);
+    if (!request_.patient_key) request_.sealed = indexed_by_ins(request_.sealed);
     if (order_.request.age_class != AgeClass::unknown)
       request_.age_class = order_.request.age_class;
     return request_;
@@ -135,6 +214,12 @@ class PatientUpdate {
 
   Request correct(const std::vector<Exam>& theirs) {
     request_.sealed = hl7::corrected(exam_.request.sealed, order_.request.sealed, late_);
+    if (prior_ == identity::Match::same) {
+      hl7::Sealed after = hl7::unsealed(request_.sealed);
+      take_numbers(order_, known_, after);
+      after.by_record = true;
+      request_.sealed = hl7::seal_or(std::move(after), request_.sealed);
+    }
     if (const Exam* first = first_of(exam_, theirs)) {
       const std::string one = exam_number(around_.directory, first->id);
       const std::string word =
@@ -143,7 +228,7 @@ class PatientUpdate {
                                                 "même patient que " + one + ", dit l'hôpital ; " +
                                                     word + " en fait un seul examen"});
     }
-    if (hl7::are_two_people(known_.identity, record_.identity)) flag_sent_report();
+    if (renames_wholly()) flag_sent_report();
     return for_record();
   }
 
@@ -155,29 +240,34 @@ class PatientUpdate {
 
   /// The exam is now another person's, and its report is in the first one's record.
   void flag_sent_report() {
-    if (!is_final(exam_.state) && exam_.state != ExamState::preliminary) return;
-    request_.sealed = noted(
-        request_.sealed,
-        {std::string(hl7::identity_note),
-         "le compte rendu est parti sous l'identité de " + patient_in(exam_.request.sealed) +
-             " (numéro " + known_.identity.ipp + ") ; selon l'hôpital, cet examen est celui de " +
-             patient_in(order_.request.sealed) +
-             " : appeler l'hôpital pour faire corriger les deux dossiers, car un retrait du compte "
-             "rendu n'atteint pas le premier"});
+    if (exam_.reports.empty()) return;
+    const bool is_withdrawn = room::levels::delivers_every_message(around_.level) && leaves_ &&
+                              std::ranges::any_of(exam_.deliveries, &Delivery::has_report);
+    const char* remedy =
+        is_withdrawn
+            ? " : une fois la modification vérifiée, il sera retiré du premier dossier"
+            : " : appeler l'hôpital pour faire corriger les deux dossiers, car un retrait du "
+              "compte rendu n'atteint pas le premier";
+    request_.sealed = noted(request_.sealed, {std::string(hl7::identity_note),
+                                              "le compte rendu est parti sous l'identité de " +
+                                                  patient_in(exam_.request.sealed) + " (numéro " +
+                                                  chart_number(patient_of(known_)) +
+                                                  ") ; selon l'hôpital, cet examen est celui de " +
+                                                  patient_in(order_.request.sealed) + remedy});
     if (room::levels::doubts_identity_on_change(around_.level)) {
       request_.flags = request_.flags | ExamFlag::other_patient;
     }
   }
 
   /// The message's clinical context may be another person's, so it is shown under their name.
-  Request doubt(std::string_view why) {
+  Request doubt(std::string_view why = "ce numéro de patient est celui de ") {
     const std::string name = patient_in(order_.request.sealed);
     const std::string whole = hl7::other_identity({}, record_.identity);
     hl7::Sealed said;
-    said.context.push_back({std::string(hl7::identity_note),
-                            "selon l'hôpital, " + std::string(why) +
-                                (whole.empty() ? name : whole) + " (numéro " +
-                                order_.patient_number + ") : vérifier de qui est cet examen"});
+    said.context.push_back(
+        {std::string(hl7::identity_note),
+         "selon l'hôpital, " + std::string(why) + (whole.empty() ? name : whole) + " (numéro " +
+             chart_number(patient_of(record_)) + ") : vérifier de qui est cet examen"});
     for (const hl7::ContextItem& item : record_.context) {
       if (hl7::is_emptied(item)) continue;
       const std::string label(hl7::label_of_code(item.code));
@@ -198,6 +288,10 @@ class PatientUpdate {
   hl7::Sealed known_, record_;
   hl7::Lateness late_;
   Request request_;
+  identity::Match match_, prior_;  ///< with the patients of PID and of MRG
+  bool leaves_;                    ///< PID names another chart than the exam is in
+  identity::Numbers numbers_;
+  bool names_conflict_;
 };
 
 }  // namespace
@@ -218,7 +312,9 @@ PatientKey key_in_record(const hl7::Order& order, const Exam& exam, std::string_
     return patient_key(federation, order.request.key.legal_entity, one.number) ==
            exam.request.patient_key;
   });
-  return stays ? exam.request.patient_key : order.request.patient_key;
+  return stays || (order.changes_only_ins && !order.request.patient_key)
+             ? exam.request.patient_key
+             : order.request.patient_key;
 }
 
 }  // namespace vigie::hospital

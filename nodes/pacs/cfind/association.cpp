@@ -1,6 +1,7 @@
 #include "nodes/pacs/cfind/association.hpp"
 
 #include <dcmtk/dcmdata/dcdatset.h>
+#include <dcmtk/dcmdata/dcdeftag.h>
 #include <dcmtk/dcmdata/dcuid.h>
 #include <dcmtk/dcmnet/dcmtrans.h>
 #include <dcmtk/dcmnet/dimse.h>
@@ -95,9 +96,9 @@ struct Responses {
 
   Result<imaging::Page> finish(Uint16 status) {
     page.is_last = true;
-    if (is_full() && !query.is_sample)
-      return Error{Errc::too_large, "the search has 50,000 results or more"};
-    if (is_full() || status == STATUS_Success) return std::move(page);
+    const bool is_cut = page.size > 0 && status_error(status).code == Errc::too_large;
+    page.has_more = is_full() ? !query.is_sample : is_cut;
+    if (is_full() || is_cut || status == STATUS_Success) return std::move(page);
     // HL7 allows longer accession numbers than DICOM. A PACS that refuses one has no such study.
     const bool is_too_long = query.kind == imaging::SearchKind::accessions &&
                              query.values.size() == 1 && query.values[0].size() > 16;
@@ -158,6 +159,8 @@ Result<imaging::Page> Association::exchange(const imaging::PageQuery& query,
   if (!write_identifier(query, identifier)) {
     return Error{Errc::bad_configuration, "DCMTK's data dictionary is missing: reinstall libdcmtk"};
   }
+  const bool has_issuer = asks_issuer_ && query.kind == imaging::SearchKind::series;
+  if (has_issuer) identifier.insertEmptyElement(DCM_IssuerOfPatientID);
   T_DIMSE_C_FindRQ request{};
   request.MessageID = association_->nextMsgID++;
   OFStandard::strlcpy(request.AffectedSOPClassUID, study_root, sizeof request.AffectedSOPClassUID);
@@ -170,6 +173,14 @@ Result<imaging::Page> Association::exchange(const imaging::PageQuery& query,
       DIMSE_findUser(association_, find_context, &request, &identifier, count, Responses::take,
                      &responses, DIMSE_BLOCKING, 0, &last, &detail);
   delete detail;
+  if (condition.good() && has_issuer && status_error(last.DimseStatus).code == Errc::bad_value) {
+    asks_issuer_ = false;
+    ++progress.repeats;
+    auto page = exchange(query, progress);
+    asks_issuer_ = !page || has_taken_issuer_;
+    return page;
+  }
+  has_taken_issuer_ |= condition.good() && has_issuer;
   if (condition.good()) return responses.finish(last.DimseStatus);
   drop();
   return Error{Errc::unreachable,

@@ -16,6 +16,7 @@ namespace vigie::pacs {
 /// What the thread of a search shares with the thread that watches its timeout.
 struct FindProgress {
   std::atomic<std::size_t> rows = 0;
+  int repeats = 0;  ///< read once the search has ended
   std::atomic<bool> is_sent = false, is_abandoned = false;
 };
 
@@ -25,7 +26,7 @@ class Association {
   explicit Association(settings::PacsAccess access);
   ~Association();
 
-  /// Connects if necessary. @errors As in imaging::PageReply. A partial result is an error.
+  /// Connects if necessary. @errors As in imaging::PageReply.
   Result<imaging::Page> find(const imaging::PageQuery& query, FindProgress& progress);
   void release();
 
@@ -43,6 +44,8 @@ class Association {
   T_ASC_Network* network_ = nullptr;
   T_ASC_Association* association_ = nullptr;
   std::atomic<bool> is_open_ = false;
+  /// A strict PACS refuses to return each series' issuer.
+  bool asks_issuer_ = true, has_taken_issuer_ = false;
 };
 
 }  // namespace vigie::pacs

@@ -111,7 +111,7 @@ class CfindClient : public imaging::Source {
     const bool has_time = worker.ended_at + 100ms < job->queued_at + timeout_ / 2;
     if (is_surplus || (is_unsent && has_time && ++job->attempts < 3))
       return queue_.push_front(std::move(*job));
-    replies_.push_back({job->request, std::move(page)});
+    replies_.push_back({job->request, std::move(page), {}, worker.progress->repeats});
   }
 
   /// C-FIND has no pages, so a long reply gets the time that its pages would get.

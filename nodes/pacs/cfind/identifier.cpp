@@ -49,6 +49,7 @@ bool write_identifier(const imaging::PageQuery& query, DcmDataset& identifier) {
   for (const imaging::Tag tag : imaging::attributes_of(query.kind)) {
     identifier.insertEmptyElement(key_of(tag));
   }
+  if (!query.dates.empty()) put_text(identifier, DCM_StudyDate, query.dates);
   if (query.kind == instances) {
     return put_text(identifier, DCM_QueryRetrieveLevel, "IMAGE") &&
            put_text(identifier, DCM_StudyInstanceUID, query.values.front()) &&

@@ -21,6 +21,18 @@ std::string member_text(const replies::Json& object, const char* key) {
 
 }  // namespace
 
+http::Options http_options(const settings::PacsAccess& access) {
+  return {"vigie-pacs",
+          "http,https",
+          "certificate_file",
+          access.certificate_file,
+          access.certificate_key_file,
+          access.ca_file,
+          access.proxy,
+          access.timeout,
+          32 * 1024 * 1024};
+}
+
 Result<std::string> OauthToken::get() {
   if (!is_requesting_ && Clock::now() >= renew_at_) request();
   if (token_.empty() && failure_ && !is_requesting_) return *failure_;
@@ -40,9 +52,9 @@ void OauthToken::request() {
   is_requesting_ = true;
   const auto secret = settings::read_pacs_secret(access_.secret_file);
   if (!secret) return http_.fail(0, secret.error());
-  HttpRequest post{access_.token_url, percent_encoded(access_.client_id), percent_encoded(*secret),
-                   "grant_type=client_credentials"};
-  if (!access_.scope.empty()) post.form += "&scope=" + percent_encoded(access_.scope);
+  http::Request post{access_.token_url, http::percent_encoded(access_.client_id),
+                     http::percent_encoded(*secret), "grant_type=client_credentials"};
+  if (!access_.scope.empty()) post.form += "&scope=" + http::percent_encoded(access_.scope);
   if (uses_form_)
     post.form += "&client_id=" + post.user + "&client_secret=" + std::exchange(post.secret, {});
   http_.send(0, post);
@@ -50,7 +62,7 @@ void OauthToken::request() {
 
 void OauthToken::poll() {
   if (!is_requesting_) return;
-  for (const HttpReply& reply : http_.take_replies()) {
+  for (const http::Reply& reply : http_.take_replies()) {
     if (reply.status == 400 || reply.status == 401) {
       uses_form_ = !uses_form_;
       if (!std::exchange(has_tried_both_, true)) return request();
@@ -65,7 +77,7 @@ void OauthToken::poll() {
   }
 }
 
-Result<void> OauthToken::take(const HttpReply& reply) {
+Result<void> OauthToken::take(const http::Reply& reply) {
   if (!reply.body) return reply.body.error();
   const replies::Json json = replies::parse_untrusted(*reply.body);
   if (reply.status != 200) {

@@ -7,13 +7,17 @@
 #include <string>
 
 #include "config/settings/pacs/pacs_file.hpp"
-#include "nodes/pacs/qido/http_client.hpp"
+#include "nodes/http_client/http_client.hpp"
 
 namespace vigie::pacs {
 
+/// For both searches and tokens.
+http::Options http_options(const settings::PacsAccess& access);
+
 class OauthToken {
  public:
-  explicit OauthToken(const settings::PacsAccess& access) : access_(access), http_(access) {}
+  explicit OauthToken(const settings::PacsAccess& access)
+      : access_(access), http_(http_options(access)) {}
 
   /// Empty while it is being fetched. @errors Errc::unauthorised: the last attempt failed, and why.
   Result<std::string> get();
@@ -25,10 +29,10 @@ class OauthToken {
  private:
   using Clock = std::chrono::steady_clock;
   void request();
-  Result<void> take(const HttpReply& reply);
+  Result<void> take(const http::Reply& reply);
 
   settings::PacsAccess access_;
-  HttpClient http_;
+  http::Client http_;
   std::string token_;
   std::optional<Error> failure_;
   Clock::time_point renew_at_, may_discard_at_;

@@ -12,7 +12,7 @@ namespace {
 
 using imaging::SearchKind;
 
-Result<imaging::Page> page_in(const HttpReply& reply, SearchKind kind) {
+Result<imaging::Page> page_in(const http::Reply& reply, SearchKind kind) {
   if (!reply.body) return reply.body.error();
   const long status = reply.status;
   if (status == 200 || status == 204 || status == 206) {
@@ -43,7 +43,7 @@ Result<imaging::Page> page_in(const HttpReply& reply, SearchKind kind) {
 
 std::string qido_target(const imaging::PageQuery& query, bool asks_extras) {
   std::vector<std::string> values, fields;
-  for (const std::string& value : query.values) values.push_back(percent_encoded(value));
+  for (const std::string& value : query.values) values.push_back(http::percent_encoded(value));
   const auto ask_for = [&](const std::vector<imaging::Tag>& tags) {
     for (const imaging::Tag tag : tags) fields.push_back(fmt::format("{:08X}", tag));
   };
@@ -55,8 +55,9 @@ std::string qido_target(const imaging::PageQuery& query, bool asks_extras) {
     return fmt::format("studies/{}/{}?{}", support::join(values, "/series/"),
                        search_name(query.kind), page);
   }
-  return fmt::format("studies?{}={}&{}", search_name(query.kind),
-                     support::join(values, query.kind == SearchKind::dates ? "-" : ","), page);
+  return fmt::format("studies?{}={}{}&{}", search_name(query.kind),
+                     support::join(values, query.kind == SearchKind::dates ? "-" : ","),
+                     query.dates.empty() ? "" : "&StudyDate=" + query.dates, page);
 }
 
 void QidoClient::send(std::uint64_t request, const imaging::PageQuery& query) {
@@ -80,12 +81,12 @@ void QidoClient::start_pending() {
     }
     if (uses_oauth) pending.token = *secret;
     http_.send(request, {access_.url + '/' + qido_target(pending.query, pending.asks_extras),
-                         access_.user, *secret});
+                         access_.user, *secret, "", "application/dicom+json"});
   }
 }
 
 /// A refused request is tried once with a new token, and once without the extra attributes.
-bool QidoClient::should_repeat(Pending& pending, const HttpReply& reply) {
+bool QidoClient::should_repeat(Pending& pending, const http::Reply& reply) {
   if (reply.status == 401 && !pending.token.empty()) {
     return !std::exchange(pending.was_unauthorised, true) && token_.discard(pending.token);
   }
@@ -96,11 +97,13 @@ bool QidoClient::should_repeat(Pending& pending, const HttpReply& reply) {
 std::vector<imaging::PageReply> QidoClient::take_replies() {
   std::vector<imaging::PageReply> replies;
   token_.poll();
-  for (const HttpReply& reply : http_.take_replies()) {
+  for (const http::Reply& reply : http_.take_replies()) {
     Pending& pending = pending_.at(reply.request);
     pending.is_sent = false;
+    const int repeats = pending.repeats++;
     if (should_repeat(pending, reply)) continue;
-    replies.push_back({reply.request, page_in(reply, pending.query.kind), reply.retry_after});
+    replies.push_back(
+        {reply.request, page_in(reply, pending.query.kind), reply.retry_after, repeats});
     pending_.erase(reply.request);
   }
   start_pending();

@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "config/settings/pacs/pacs_file.hpp"
-#include "nodes/pacs/qido/http_client.hpp"
+#include "nodes/http_client/http_client.hpp"
 #include "nodes/pacs/qido/oauth_token.hpp"
 #include "nodes/pacs/tracker/source.hpp"
 
@@ -20,7 +20,7 @@ std::string qido_target(const imaging::PageQuery& query, bool asks_extras);
 class QidoClient : public imaging::Source {
  public:
   explicit QidoClient(const settings::PacsAccess& access)
-      : access_(access), http_(access), token_(access) {}
+      : access_(access), http_(http_options(access)), token_(access) {}
 
   void send(std::uint64_t request, const imaging::PageQuery& query) override;
   std::vector<imaging::PageReply> take_replies() override;
@@ -30,13 +30,14 @@ class QidoClient : public imaging::Source {
     imaging::PageQuery query;
     bool asks_extras = true, is_sent = false, was_unauthorised = false;
     std::string token = {};
+    int repeats = 0;
   };
 
   void start_pending();
-  bool should_repeat(Pending& pending, const HttpReply& reply);
+  bool should_repeat(Pending& pending, const http::Reply& reply);
 
   settings::PacsAccess access_;
-  HttpClient http_;
+  http::Client http_;
   OauthToken token_;
   std::map<std::uint64_t, Pending> pending_;
   std::map<imaging::SearchKind, bool> refuses_extras_;

@@ -6,6 +6,7 @@
 #include <map>
 #include <optional>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "messages/types/ids.hpp"
@@ -27,12 +28,17 @@ struct WantedExam {
   std::vector<std::string> linked;
   std::vector<std::string> priors;
   Modality modality{};
+  std::vector<std::string> patient_numbers = {};  ///< current and former
+  bool waits = true;                              ///< for its images
 };
 
 struct Record {
   StudyState state = StudyState::none;  ///< none: the room has no record
   std::uint32_t images = 0;
   bool is_finished = false;  ///< its exam is closed, or a regulator has dismissed it
+  bool lacks_hospital = false;
+  bool is_linked = false;  ///< also to a closed exam
+  bool is_present() const { return state == StudyState::growing || state == StudyState::quiet; }
 };
 
 struct Worklist {
@@ -40,18 +46,27 @@ struct Worklist {
   bool is_enabled = false;
   std::vector<WantedExam> exams;
   std::map<std::string, Record> records;  ///< by study UID
+  bool takes_unknown_hospital = true;     ///< from level 11 on
 };
 
-/// The position in Policy::hospitals; nothing if no hospital fits, or more than one.
-std::optional<std::size_t> hospital_of(const Policy& policy, const StudyRow& row);
+/// The positions in Policy::hospitals that a study's row or its series name. A PACS may fill the
+/// row from any instance, such as a dose report without an issuer, or an AI engine's capture.
+std::vector<std::size_t> hospitals_of(const Policy& policy, const StudyRow& row,
+                                      const std::vector<SeriesRow>& series = {});
 
-/// The row has no InstitutionName, and its hospital depends on one.
-bool lacks_institution(const Policy& policy, const StudyRow& row);
+/// The largest series states an issuer that the hospital does not list, so its patient number is
+/// another authority's. The row counts if no series has an issuer.
+bool has_other_issuer(const HospitalPolicy& hospital, const StudyRow& row,
+                      const std::vector<SeriesRow>& series);
 
-/// The InstitutionName of a study's series, for its row. One that fits a hospital is preferred,
-/// because an AI engine's series has its own. Names of two hospitals are joined, and then fit none.
-std::string institution_in(const Policy& policy, StudyRow row,
-                           const std::vector<SeriesRow>& series);
+/// IssuerOfPatientID and InstitutionName. Different values are joined by " and ".
+using Sender = std::pair<std::string, std::string>;
+Sender sender_of(const StudyRow& row, const std::vector<SeriesRow>& series);
+
+/// As in Study::date.
+std::string timestamp_of(const StudyRow& row);
+/// False if the room would not offer this study to an exam of that modality.
+bool may_have_modality(const StudyRow& row, Modality ordered);
 
 /// The sender fills in the command's `establishment` and `patient` from the directory.
 struct StudyNote {
@@ -60,18 +75,13 @@ struct StudyNote {
   NoteStudy command;
 };
 
-/// The rows of one UID that count for `hospital`: none unless one is that hospital's. Its own come
-/// first, in an order that is the same at every gateway.
+/// The rows of one UID, the hospital's own first, in an order that is the same at every gateway.
 std::vector<StudyRow> rows_for(const Policy& policy, std::size_t hospital, const std::string& uid,
                                const std::vector<StudyRow>& found);
 
 /// Without state and count. @param rows From rows_for(), not empty.
-StudyNote describe_study(std::size_t hospital, const std::vector<StudyRow>& rows);
-
-/// The newest limits::priors_count studies in `found` that have the hospital, patient number and
-/// birth date of `current` and are older, except those that the exam has already.
-std::vector<StudyNote> priors_of(const Policy& policy, std::size_t hospital, const WantedExam& exam,
-                                 const StudyRow& current, std::vector<StudyRow> found);
+StudyNote describe_study(std::size_t hospital, const std::vector<StudyRow>& rows,
+                         bool lacks_hospital = false);
 
 /// The room has judged that this prior does not suit its exam, which is no fault.
 bool is_declined_prior(const NoteStudy& command, Errc answer);

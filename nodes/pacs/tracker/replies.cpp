@@ -14,11 +14,8 @@ std::vector<Tracker::Lookup*> Tracker::lookups_of(const Running& running) {
   if (running.is_probe || !lookups.empty()) return lookups;
   const PageQuery& query = running.search.query();
   if (query.kind == SearchKind::dates) return {&sweep_};
-  if (query.kind == SearchKind::patient) add(priors_, running.exam);
-  for (const std::string& value : query.values) {
-    if (query.kind == SearchKind::accessions) add(accessions_, value);
-    if (query.kind == SearchKind::series) add(institutions_, value);
-  }
+  for (const std::string& value : query.values)
+    add(query.kind == SearchKind::patient ? patients_ : accessions_, value);
   return lookups;
 }
 
@@ -28,9 +25,7 @@ Result<void> Tracker::on_page(std::uint64_t number, Page page, BootTime now) {
   running.throttled_at.reset();
   answered_at_ = now;
   // A reply without paging costs as much as its pages would.
-  if (page.is_last)
-    paid_until_ =
-        paid_until_ + spacing() * static_cast<std::int64_t>(page.size / PageQuery{}.limit);
+  if (page.is_last) charge(static_cast<std::int64_t>(page.size / PageQuery{}.limit));
   const Result<bool> is_complete = running.search.take(std::move(page));
   if (!is_complete) {
     on_failure(number, is_complete.error().code, now);
@@ -56,6 +51,11 @@ void Tracker::on_failure(std::uint64_t number, Errc code, BootTime now) {
                         before.kind == query.kind ? before.count + 1 : 1};
     lookup->is_running = false;
     lookup->is_alone |= code == Errc::bad_value || answered_at_ > before.last;
+  }
+  if (query.kind == SearchKind::dates) is_sweep_whole_ = false;
+  if (query.kind == SearchKind::patient) take_patient(running.search, true);
+  if (running.studies.empty()) {
+    for (const StudyRow& row : running.search.found().studies) discover(row, false);
   }
   if (is_list && code == Errc::bad_value) return;  // that says nothing about its studies
   for (const StudyKey& key : running.studies) fail_count(key, query.is_sample, now);
@@ -85,8 +85,7 @@ Millis Tracker::failing_for(SearchKind kind, BootTime now) const {
   for (const auto& [key, one] : studies_)
     add(one, one.demand.is_open && one.watch.rows().size() < 2);
   for (const auto& [number, one] : accessions_) add(one, one.is_awaited);
-  for (const auto& [exam, one] : priors_) add(one, true);
-  for (const auto& [uid, one] : institutions_) add(one, one.is_urgent && now < one.used_at + 1_min);
+  for (const auto& [number, one] : patients_) add(one, one.is_awaited && !is_sweep_whole_);
   for (const auto& [number, one] : running_) {
     if (one.search.query().kind == kind)
       longest = std::max(longest, now - one.throttled_at.value_or(now));
@@ -108,8 +107,6 @@ void Tracker::complete(const Running& running, BootTime now) {
     lists(search.query().kind).works = search.is_exact();
   } else if (search.query().kind < SearchKind::series) {
     take_studies(running, now);
-  } else if (running.studies.empty()) {
-    take_institution(search);
   } else {
     take_contents(running.studies.front(), search, now);
   }
@@ -117,53 +114,56 @@ void Tracker::complete(const Running& running, BootTime now) {
 
 void Tracker::take_studies(const Running& running, BootTime now) {
   const PageQuery& query = running.search.query();
-  std::vector<StudyRow> rows = running.search.found().studies;
+  const std::vector<StudyRow>& rows = running.search.found().studies;
   for (const StudyRow& row : rows) {
     lists(SearchKind::studies).known = row.uid;
     if (is_searchable(row.accession)) lists(SearchKind::accessions).known = row.accession;
+    if (running.studies.empty()) discover(row, query.kind != SearchKind::patient);
   }
-  const auto undecided = add_institutions(rows, running.queue != Queue::background, now);
+  if (query.kind == SearchKind::dates) return take_sweep(running.search);
+  const bool is_cut = cap_.take(running.search), is_list = query.values.size() > 1;
+  for (Lookup* lookup : lookups_of(running)) lookup->is_alone |= is_cut;
+  if (query.kind == SearchKind::patient)
+    take_patient(running.search, is_cut || (rows.size() > 1 && cap_.is_longest(running.search)));
   for (const StudyKey& key : running.studies) {
-    if (undecided.contains(key.second)) continue;
-    observe(key, rows_for(policy_, key.first, key.second, rows), query.values.size() > 1, now);
+    auto own = rows_for(policy_, key.first, key.second, rows);
+    if (!is_cut || (!is_list && !own.empty())) observe(key, std::move(own), is_list, now);
   }
-  if (query.kind == SearchKind::patient) note_priors(running.exam, rows, now);
-  if (query.kind == SearchKind::accessions || query.kind == SearchKind::dates) discover(rows);
-  if (query.kind != SearchKind::dates) return;
-  std::erase_if(institutions_, [&](const auto& entry) {
-    return !entry.second.is_running && entry.second.used_at + 1_h < now;
-  });
+}
+
+void Tracker::take_patient(const Search& search, bool may_be_cut) {
+  const auto at = patients_.find(search.query().values.front());
+  if (at == patients_.end()) return;
+  Number& patient = at->second;
+  patient.rows[patient.period] = search.found().studies;
+  while (++patient.period < patient.rows.size() && !may_be_cut)
+    patient.rows[patient.period].clear();
+  patient.period %= patient.rows.size();
+}
+
+/// A recent study that two sweeps lack proves a cap. One sweep may have raced with its arrival.
+void Tracker::take_sweep(const Search& search) {
+  std::set<std::string> swept;
+  for (const StudyRow& row : search.found().studies) swept.insert(row.uid);
+  bool lacks_row = false;
+  for (auto& [key, study] : studies_) {
+    const bool is_expected =
+        study.demand.is_open && study.watch.has_count() && search.matches(study.row);
+    study.sweeps_missed = is_expected && !swept.contains(key.second) ? study.sweeps_missed + 1 : 0;
+    lacks_row |= study.sweeps_missed > 1 && !study.watch.is_missing();
+  }
+  const bool is_cut = cap_.take(search, lacks_row);
+  is_sweep_cut_ = is_cut && !search.query().is_sample;
+  is_sweep_whole_ = !is_cut && search.found().is_last;
   unknown_senders_.clear();
-  for (const StudyRow& row : rows) {
-    if (!hospital_of(policy_, row)) ++unknown_senders_[{row.issuer, row.institution}];
+  for (const auto& [key, study] : studies_) {
+    if (worklists_[key.first].records.contains(key.second)) swept.erase(key.second);
   }
-}
-
-/// Removes the rows whose institution must be searched for first. @return Their UIDs.
-std::set<std::string> Tracker::add_institutions(std::vector<StudyRow>& rows, bool is_urgent,
-                                                BootTime now) {
-  std::set<std::string> undecided;
-  for (StudyRow& row : rows) {
-    if (!lacks_institution(policy_, row)) continue;
-    InstitutionSearch& search = institutions_[row.uid];
-    const bool has_changed = std::exchange(search.row, row) != row;
-    const bool is_old = search.asked_at < now - (is_urgent ? policy_.poll : policy_.sweep) * 5;
-    search.used_at = now;
-    search.is_urgent |= is_urgent;
-    row.institution = search.name.value_or("");
-    // A later series may have the name that the first one lacked.
-    search.is_due |= !hospital_of(policy_, row) && (has_changed || is_old || search.failures);
-    if (!search.name) undecided.insert(row.uid);
+  for (const auto& [key, study] : studies_) {
+    if (study.series && hospitals_of(policy_, study.row, *study.series).size() != 1 &&
+        swept.erase(key.second))
+      ++unknown_senders_[sender_of(study.row, *study.series)];
   }
-  std::erase_if(rows, [&](const StudyRow& row) { return undecided.contains(row.uid); });
-  return undecided;
-}
-
-void Tracker::take_institution(const Search& search) {
-  InstitutionSearch& found = institutions_.at(search.query().values.front());
-  StudyRow row = found.row;
-  found.name = row.institution = institution_in(policy_, row, search.found().series);
-  discover({row});
 }
 
 /// @param rows From rows_for(), after a search by UID.
@@ -175,17 +175,22 @@ void Tracker::observe(const StudyKey& key, std::vector<StudyRow> rows, bool is_l
   }
   if (rows.empty()) {
     study.watch.on_missing();
-    if (!study.watch.is_missing()) study.contents = {};
+    if (!study.watch.is_missing()) {
+      study.contents = {};
+      study.series.reset();
+    }
   } else {
     // A note has one accession number. Of two patients' rows it must be the one that an exam has.
     const auto ordered = std::ranges::find_if(rows, [&](const StudyRow& row) {
-      return hospital_of(policy_, row) == key.first &&
+      return hospitals_of(policy_, row) == hospitals_of(policy_, rows.front()) &&
              by_accession_.contains({key.first, row.accession});
     });
     if (ordered != rows.end()) std::iter_swap(rows.begin(), ordered);
-    study.accession = rows.front().accession;
-    study.date = rows.front().date;
+    study.row = rows.front();
+    const bool stays_ignored =
+        study.is_ignored && !study.failures && total_of(rows) && rows == study.watch.rows();
     study.watch.on_found(std::move(rows), *study.asked_at, policy_.poll);
+    if (stays_ignored) study.watch.on_failure();  // it needs no count
   }
   if (!study.watch.needs_count() ||
       (study.failures && study.failures->kind == SearchKind::studies)) {
@@ -196,11 +201,19 @@ void Tracker::observe(const StudyKey& key, std::vector<StudyRow> rows, bool is_l
 
 void Tracker::take_contents(const StudyKey& key, const Search& search, BootTime now) {
   Followed& study = studies_.at(key);
+  const bool is_cut = cap_.take(search);
   if (search.query().kind == SearchKind::series) {
-    study.contents.on_series(search.found().series, policy_.hospitals[key.first].counts_captures,
-                             is_relisting_due(key, study, now));
+    study.series = search.found().series;
+    discover(study.row, false);
+    study.is_ignored = !is_reportable(key, study);
+    if (study.is_ignored) {
+      study.failures.reset();
+      return study.watch.on_failure();
+    }
+    study.contents.on_series(*study.series, policy_.hospitals[key.first].counts_captures,
+                             is_relisting_due(key, study, now), is_cut);
   } else {
-    study.contents.on_instances(search.query().values.back(), search.found().instances);
+    study.contents.on_instances(search.query().values.back(), search.found().instances, is_cut);
   }
   end_count_if_listed(study, now);
   report(key, now);
@@ -213,6 +226,8 @@ void Tracker::end_count_if_listed(Followed& study, BootTime now) {
   study.failures.reset();
   study.images_by_rows = contents.images_by_rows();
   if (contents.is_current()) study.listed_at = now;
+  // Growth would go unseen, so the study never becomes quiet, and the room asks a regulator.
+  if (contents.is_cut() && !total_of(study.watch.rows())) study.watch.on_failure();
   study.watch.on_counted(contents.count(total_of(study.watch.rows()).value_or(0)),
                          contents.is_current(), *study.asked_at, now, policy_.poll);
 }

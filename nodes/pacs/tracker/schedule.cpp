@@ -13,8 +13,8 @@
 namespace vigie::imaging {
 namespace {
 
-constexpr std::size_t values_per_search = 25;         // 25 UIDs keep the URL under 2 KiB
-constexpr std::size_t searches_max[] = {3, 1, 1, 2};  // running at once, by Queue
+constexpr std::size_t values_per_search = 25;            // 25 UIDs keep the URL under 2 KiB
+constexpr std::size_t searches_max[] = {3, 1, 1, 1, 2};  // running at once, by Queue
 constexpr std::int64_t burst_requests = 3;
 
 /// The value that has been due for longest, with the next ones if it is among the `listed`.
@@ -46,7 +46,9 @@ std::optional<PageRequest> Tracker::next_request(BootTime now) {
   paid_until_ = std::max(paid_until_, now) + spacing();
   Running& running = running_.at(number);
   running.is_sent = true;
-  return PageRequest{number, running.search.query(), running.is_probe};
+  PageRequest request{number, running.search.query(), running.is_probe};
+  for (std::string& value : request.query.values) value = search_pattern(value);
+  return request;
 }
 
 /// A search that waits for its next page; 0: none.
@@ -59,9 +61,11 @@ std::uint64_t Tracker::next_page(bool is_background) const {
 
 std::uint64_t Tracker::next_search(BootTime now) {
   using enum Queue;
-  constexpr Queue turns[] = {arriving, open, accessions, arriving, open, background};
-  for (const Queue queue :
-       {turns[turn_ % std::size(turns)], arriving, open, accessions, background}) {
+  constexpr Queue turns[] = {arriving, open, accessions, arriving,
+                             patients, open, arriving,   background};
+  const Queue numbers = turn_ % 2 == 0 ? accessions : patients;
+  for (const Queue queue : {turns[turn_ % std::size(turns)], arriving, open, numbers, accessions,
+                            patients, background}) {
     if (const std::uint64_t number = search_in(queue, now)) {
       ++turn_;
       return number;
@@ -75,15 +79,15 @@ std::uint64_t Tracker::search_in(Queue queue, BootTime now) {
   const auto count =
       std::ranges::count(running_, queue, [](const auto& entry) { return entry.second.queue; });
   if (static_cast<std::size_t>(count) >= searches_max[static_cast<std::size_t>(queue)]) return 0;
-  const std::uint64_t number = queue == Queue::accessions   ? search_accessions(now)
+  const std::uint64_t number = queue <= Queue::open         ? search_studies(queue, now)
                                : queue == Queue::background ? search_background(now)
-                                                            : search_studies(queue, now);
+                                                            : search_numbers(queue, now);
   if (number != 0) running_.at(number).queue = queue;
   return number;
 }
 
 Tracker::Queue Tracker::queue_of(const StudyKey& key, const Followed& study) const {
-  if (!study.demand.is_open) return Queue::background;
+  if (!study.demand.is_open || (study.is_ignored && study.asked_at)) return Queue::background;
   const StudyWatch& watch = study.watch;
   const bool is_new =
       !study.asked_at && (watch.has_count() || study.record.state != StudyState::quiet);
@@ -110,28 +114,30 @@ bool Tracker::is_relisting_due(const StudyKey& key, const Followed& study, BootT
 /// Nothing: only a sweep that finds it changed makes it due.
 std::optional<BootTime> Tracker::due_at(const StudyKey& key, const Followed& study,
                                         BootTime now) const {
-  // After a start, the many studies of closed exams come last.
-  if (!study.asked_at)
-    return study.record.is_finished && !study.demand.is_wanted ? now : BootTime{};
+  // After a start, the many studies of closed exams and of unknown senders come last.
+  if (!study.asked_at) {
+    const bool can_wait = study.record.is_finished || study.is_unnamed;
+    return can_wait && !study.demand.is_wanted && !study.is_prior ? now : BootTime{};
+  }
+  if (study.is_ignored)
+    return study.demand.is_open || study.failures ? std::optional(*study.asked_at + policy_.sweep)
+                                                  : std::nullopt;
   const Millis left = time_to_quiet(key, study);
-  const bool has_record = study.record.state != StudyState::none && !study.record.is_finished;
-  const bool is_recorded_present = has_record && study.record.state != StudyState::gone;
   const bool is_present = !study.watch.rows().empty();
   const bool is_moving =
-      !study.record.is_finished && (is_present ? left > 0_ms : is_recorded_present);
+      !study.record.is_finished && (is_present ? left > 0_ms : study.record.is_present());
   if (study.demand.is_open) {
     return *study.asked_at + (is_moving ? std::min(policy_.poll / 2, left) : policy_.poll);
   }
   if (is_moving) return *study.asked_at + policy_.poll;
   const bool needs_retry =
       *study.asked_at < study.refused_until || (study.failures && study.watch.rows().size() < 2);
-  if (study.record.is_finished && !study.demand.is_wanted && !needs_retry) return std::nullopt;
+  const bool is_left_to_sweep = is_sweep_whole_ && !study.demand.is_wanted && !needs_retry;
+  if (study.record.is_finished && is_left_to_sweep) return std::nullopt;
   return *study.asked_at + policy_.sweep;
 }
 
 std::uint64_t Tracker::search_studies(Queue queue, BootTime now) {
-  if (const auto number = queue == Queue::arriving ? search_institution(true, now) : 0)
-    return number;
   std::vector<std::pair<BootTime, StudyKey>> listed, alone;
   for (const auto& [key, study] : studies_) {
     if (study.is_running || queue_of(key, study) != queue) continue;
@@ -140,7 +146,7 @@ std::uint64_t Tracker::search_studies(Queue queue, BootTime now) {
     const auto due = due_at(key, study, now);
     if (!due || *due > now + policy_.poll / 2) continue;
     // Until a study allows the probe, lists are used only for studies that were never seen.
-    const bool was_present = !study.date.empty() || !study.watch.rows().empty() ||
+    const bool was_present = !study.row.date.empty() || !study.watch.rows().empty() ||
                              study.record.state != StudyState::none;
     const bool is_alone = study.is_alone || (study.watch.is_missing() && was_present) ||
                           !lists(SearchKind::studies).works.value_or(!was_present);
@@ -150,21 +156,39 @@ std::uint64_t Tracker::search_studies(Queue queue, BootTime now) {
   return keys.empty() ? 0 : start_for(std::move(keys), now);
 }
 
-std::uint64_t Tracker::search_accessions(BootTime now) {
+/// A hospital often sends priors after the current study, so the background repeats a patient's
+/// search until the report, for at most two patients in each polling interval.
+std::uint64_t Tracker::search_numbers(Queue queue, BootTime now) {
   // When there are too many for the rate limit, a hurried exam is asked for four times as often.
   constexpr std::int64_t hurried_weight = 4;
-  const bool has_lists =
-      policy_.has_accession_lists.value_or(lists(SearchKind::accessions).works == true);
+  const bool by_patient = queue != Queue::accessions;
+  const bool has_lists = !by_patient && policy_.has_accession_lists.value_or(
+                                            lists(SearchKind::accessions).works == true);
+  const std::int64_t patients = by_patient ? std::ssize(patients_) : 0;
   std::vector<std::pair<BootTime, std::string>> listed, alone;
-  for (const auto& [number, accession] : accessions_) {
-    if (accession.is_running) continue;
-    const Millis late = accession.asked_at ? now - *accession.asked_at - policy_.poll : 1_h;
-    const bool is_weighted = accession.is_hurried && late > 0_ms;
-    const BootTime due = now - late * (is_weighted ? hurried_weight : 1);
-    (has_lists && !accession.is_alone ? listed : alone).emplace_back(due, number);
+  for (const auto& [value, number] : by_patient ? patients_ : accessions_) {
+    if (number.is_running || (!number.is_open && is_sweep_whole_)) continue;
+    if (by_patient && number.is_awaited != (queue == Queue::patients)) continue;
+    const Millis interval = !number.is_open                          ? policy_.sweep
+                            : number.is_hurried || number.period > 0 ? policy_.poll
+                            : queue == Queue::background
+                                ? policy_.poll * std::max<std::int64_t>(5, patients / 2)
+                                : std::max(policy_.poll, spacing() * patients * 2);
+    const Millis late = number.asked_at  ? now - *number.asked_at - interval
+                        : number.is_open ? 1_h
+                                         : 0_ms;
+    const BootTime due = now - late * (number.is_hurried && late > 0_ms ? hurried_weight : 1);
+    (has_lists && !number.is_alone && is_searchable(value) ? listed : alone)
+        .emplace_back(due, value);
   }
-  auto numbers = next_values(std::move(listed), alone, now);
-  return numbers.empty() ? 0 : start({SearchKind::accessions, std::move(numbers)}, now);
+  PageQuery query{by_patient ? SearchKind::patient : SearchKind::accessions,
+                  next_values(std::move(listed), alone, now)};
+  if (query.values.empty()) return 0;
+  if (const std::size_t period = by_patient ? patients_.at(query.values[0]).period : 0) {
+    const std::string last_year = std::to_string(std::stoi(days_.first) / 10'000 - 1) + "0101";
+    query.dates = (period == 1 ? last_year : days_.first) + '-' + days_.last;
+  }
+  return start(std::move(query), now);
 }
 
 std::uint64_t Tracker::probe_lists(SearchKind kind, BootTime now) {
@@ -182,54 +206,26 @@ std::uint64_t Tracker::search_background(BootTime now) {
   for (const SearchKind kind : {SearchKind::studies, SearchKind::accessions}) {
     if (const std::uint64_t number = probe_lists(kind, now)) return number;
   }
-  const Millis interval =
-      sweep_.failures ? std::min(policy_.sweep, policy_.poll * 5) : policy_.sweep;
-  if (!sweep_.is_running && (!sweep_.asked_at || *sweep_.asked_at + interval <= now)) {
-    return start({SearchKind::dates, {days_.first, days_.last}}, now);
-  }
-  for (int tries = 0; tries < 3; ++tries) {
-    const std::uint64_t turn = background_turn_++ % 3;
-    const std::uint64_t number = turn == 0   ? search_priors(now)
-                                 : turn == 1 ? search_institution(false, now)
-                                             : search_studies(Queue::background, now);
+  // If no study without a request is wanted, one page shows that the PACS answers, and its cap.
+  PageQuery sweep{SearchKind::dates, {days_.first, days_.last}};
+  sweep.is_sample = std::ranges::none_of(policy_.hospitals, &HospitalPolicy::reports_unrequested);
+  const Millis interval = sweep_.failures && !sweep.is_sample
+                              ? std::min(policy_.sweep, policy_.poll * 5)
+                              : policy_.sweep;
+  if (!sweep_.is_running && (!sweep_.asked_at || *sweep_.asked_at + interval <= now))
+    return start(std::move(sweep), now);
+  for (int tries = 0; tries < 2; ++tries) {
+    const std::uint64_t number = background_turn_++ % 2 == 0
+                                     ? search_numbers(Queue::background, now)
+                                     : search_studies(Queue::background, now);
     if (number != 0) return number;
   }
   return 0;
 }
 
-/// A hospital often sends priors after the current study, so the search repeats until the report.
-/// All exams together repeat at most two in each polling interval.
-std::uint64_t Tracker::search_priors(BootTime now) {
-  const Millis interval = policy_.poll * std::max<std::int64_t>(5, std::ssize(priors_) / 2);
-  std::vector<std::pair<BootTime, std::pair<ExamId, std::string>>> due;
-  for (std::size_t hospital = 0; hospital < worklists_.size(); ++hospital) {
-    for (const WantedExam& exam : worklists_[hospital].exams) {
-      const StudyRow* row = exam.is_open ? linked_row(hospital, exam) : nullptr;
-      if (!row || !is_searchable(row->patient_number)) continue;
-      PriorSearch& search = priors_.at(exam.id);
-      if (search.is_running) continue;
-      if (search.study != row->uid) search = {{}, row->uid, {}};
-      due.push_back({search.asked_at ? *search.asked_at + interval : BootTime{},
-                     {exam.id, row->patient_number}});
-    }
-  }
-  const auto next = next_values({}, due, now);
-  return next.empty() ? 0 : start({SearchKind::patient, {next[0].second}}, now, {}, next[0].first);
-}
-
-std::uint64_t Tracker::search_institution(bool is_urgent, BootTime now) {
-  for (auto& [uid, search] : institutions_) {
-    if (!search.is_due || search.is_running || search.is_urgent != is_urgent) continue;
-    search.is_due = false;
-    return start({SearchKind::series, {uid}}, now);
-  }
-  return 0;
-}
-
-std::uint64_t Tracker::start(PageQuery query, BootTime now, std::vector<StudyKey> studies,
-                             ExamId exam) {
+std::uint64_t Tracker::start(PageQuery query, BootTime now, std::vector<StudyKey> studies) {
   const bool continues_count = query.kind == SearchKind::instances;
-  Running running{Search(std::move(query)), std::move(studies), exam};
+  Running running{Search(std::move(query)), std::move(studies)};
   for (Lookup* lookup : lookups_of(running)) {
     lookup->is_running = true;
     if (continues_count) continue;

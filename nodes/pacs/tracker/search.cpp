@@ -45,18 +45,40 @@ Result<bool> Search::take(Page page) {
   const std::size_t rows =
       query_.kind == SearchKind::instances ? found_.instances.size() : seen_.size();
   if (query_.is_sample && rows >= query_.limit) return true;
-  if (page.is_last || page.size == 0) return true;
+  if (page.size > 0) found_.has_more = page.has_more && (page.is_last || page.size < query_.limit);
+  if (page.size == 0) pages_without_news_ = 0;
+  found_.is_last = page.is_last || page.size == 0 || pages_without_news_ == pages_without_news_max;
+  if (found_.is_last) return true;
   if (pages_without_news_ > 0 && page.size == query_.limit && !query_.is_sample) {
     query_.limit *= 8;  // without `offset`, only a larger page reaches the further rows
     pages_without_news_ = 0;
   }
-  if (pages_without_news_ == pages_without_news_max) {
-    if (!page.has_more || query_.is_sample) return true;
-    return Error{Errc::too_large, "the PACS ignores `offset`, and its limit on results is too low"};
-  }
   if (++pages_ < pages_max) return false;
   return Error{Errc::too_large, "a search has more than " + std::to_string(pages_max) +
                                     " pages: the PACS may ignore its filter"};
+}
+
+bool ResultCap::take(const Search& search, bool lacks_row) {
+  const std::size_t rows = search.seen_.size();
+  const bool of_instances = search.query_.kind == SearchKind::instances;
+  std::size_t& longest = longest_[of_instances ? 1 : 0];
+  longest = std::max(longest, rows);
+  if (rows > rows_ && of_instances == is_for_instances_) rows_ = 0;
+  if (rows == 0 || !search.found_.is_last) return false;
+  // Orthanc returns one row more than its limit. A series often has a round number of images.
+  constexpr std::size_t usual[] = {100, 200, 250, 256, 500, 512, 1000, 1024, 2000, 5000};
+  const bool is_usual = std::ranges::count(usual, rows - rows % 2) > 0;
+  const bool ignores_offset = search.pages_without_news_ > 0;
+  const bool is_round = ignores_offset ? is_usual || rows % 25 == 0
+                        : of_instances ? rows == 101
+                                       : is_usual;
+  const bool is_suspect = rows == rows_ ? !is_announced_ : is_round;
+  const bool is_proven = search.found_.has_more || (lacks_row && (is_round || rows == longest));
+  if (!is_proven && (!is_suspect || rows < longest)) return false;
+  rows_ = longest = rows;
+  is_for_instances_ = of_instances;
+  is_announced_ = search.found_.has_more;
+  return true;
 }
 
 /// The known value stands in the middle, because a PACS may read only one end of a list.

@@ -11,7 +11,8 @@
 namespace vigie::imaging {
 namespace {
 
-constexpr Tag image_type_tag = 0x00080008, sop_class_tag = 0x00080016, institution_tag = 0x00080080;
+constexpr Tag image_type_tag = 0x00080008, sop_class_tag = 0x00080016, institution_tag = 0x00080080,
+              issuer_tag = 0x00100021;
 
 /// Reads one row's attributes as short lines of text, without DICOM's padding.
 struct RowReader {
@@ -48,14 +49,17 @@ struct RowReader {
   }
 };
 
+/// If the sender gave no issuer, dcm4chee makes one from hashes of the name and the birth date.
+std::string issuer_in(const RowReader& row) {
+  const std::string issuer = row.text(issuer_tag);
+  return issuer.starts_with("DCM4CHEE.") && std::ranges::count(issuer, '.') == 2 ? "" : issuer;
+}
+
 StudyRow study_row(const RowReader& row) {
-  // If the sender gave no issuer, dcm4chee makes one from hashes of the name and the birth date.
-  const std::string issuer = row.text(0x00100021);
-  const bool is_generated = issuer.starts_with("DCM4CHEE.") && std::ranges::count(issuer, '.') == 2;
   return {.uid = row.text(0x0020000D),
           .accession = row.text(0x00080050),
           .patient_number = row.text(0x00100020),
-          .issuer = is_generated ? "" : issuer,
+          .issuer = issuer_in(row),
           .institution = row.text(institution_tag),
           .patient_name = row.text(0x00100010),
           .birth_date = row.text(0x00100030),
@@ -73,6 +77,7 @@ SeriesRow series_row(const RowReader& row) {
           .modality = row.text(0x00080060),
           .sop_class = row.text(sop_class_tag),
           .description = row.text(0x0008103E),
+          .issuer = issuer_in(row),
           .institution = row.text(institution_tag),
           .image_type = row.texts(image_type_tag),
           .instances = row.count(0x00201209)};
@@ -118,7 +123,7 @@ std::vector<Tag> attributes_of(SearchKind kind) {
 
 std::vector<Tag> extra_attributes_of(SearchKind kind) {
   if (kind == SearchKind::instances) return {};
-  if (kind == SearchKind::series) return {image_type_tag, sop_class_tag};
+  if (kind == SearchKind::series) return {image_type_tag, sop_class_tag, issuer_tag};
   return {institution_tag};
 }
 
@@ -131,6 +136,11 @@ bool is_uid(std::string_view text) {
 bool is_searchable(std::string_view value) {
   return value.find_first_not_of(' ') != std::string_view::npos &&
          value.find_first_of("*?,\\") == std::string_view::npos;
+}
+
+std::string search_pattern(std::string value) {
+  for (const char special : {'*', ',', '\\'}) std::ranges::replace(value, special, '?');
+  return value.find_first_not_of("? ") == std::string::npos ? "" : value;
 }
 
 }  // namespace vigie::imaging

@@ -33,13 +33,14 @@ struct PageQuery {
   /// A protocol without paging ignores these two, returns every row and sets Page::is_last.
   std::size_t offset = 0, limit = 200;
   bool is_sample = false;  ///< `limit` rows are enough, so an adapter may cancel the rest
+  std::string dates = {};  ///< YYYYMMDD-YYYYMMDD, to narrow a search by patient
 };
 
 /// Group and element, such as 0x0020000D.
 using Tag = std::uint32_t;
 /// What an adapter must ask for: attributes of the search's own level, and the UIDs above it.
 std::vector<Tag> attributes_of(SearchKind kind);
-/// Attributes of a lower level. They save searches, but a PACS may refuse a request for them.
+/// Attributes of another level. A PACS may refuse a request for them.
 std::vector<Tag> extra_attributes_of(SearchKind kind);
 
 // In a row, an attribute that the PACS did not return is empty.
@@ -59,7 +60,7 @@ struct StudyRow {
 /// `sop_class` and `image_type` are those of any one of its instances.
 struct SeriesRow {
   std::string study, uid;
-  std::string modality, sop_class, description, institution;
+  std::string modality, sop_class, description, issuer, institution;
   std::vector<std::string> image_type;
   std::optional<std::uint32_t> instances;
 };
@@ -90,13 +91,14 @@ struct PageReply {
   /// Errc::busy: it asks the gateway to send nothing for `retry_after`.
   Result<Page> page;
   Millis retry_after = {};
+  int repeats = 0;  ///< further requests that the adapter sent for it
 };
 
 /// One PACS. One thread calls it, and no call waits for the network.
 class Source {
  public:
   virtual ~Source() = default;
-  /// Each request gets exactly one reply, if only a timeout. A Tracker has at most 7 outstanding.
+  /// Each request gets exactly one reply, if only a timeout. A Tracker has at most 8 outstanding.
   virtual void send(std::uint64_t request, const PageQuery& query) = 0;
   virtual std::vector<PageReply> take_replies() = 0;
 };
@@ -106,5 +108,7 @@ bool is_uid(std::string_view text);
 
 /// False for a value that a search would take as a wildcard, a list or "match all".
 bool is_searchable(std::string_view value);
+/// With `?` for each wildcard or separator. Empty if the value has nothing else.
+std::string search_pattern(std::string value);
 
 }  // namespace vigie::imaging

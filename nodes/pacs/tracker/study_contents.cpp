@@ -84,7 +84,8 @@ void StudyContents::judge(Series& series, const std::vector<InstanceRow>& rows) 
 }
 
 void StudyContents::on_series(const std::vector<SeriesRow>& rows, bool counts_captures,
-                              bool relists) {
+                              bool relists, bool is_cut) {
+  lacks_series_ = is_cut;
   counts_captures_ = counts_captures;
   is_current_ = true;
   auto known = std::exchange(series_, {});
@@ -115,10 +116,12 @@ std::optional<PageQuery> StudyContents::next_query(const std::string& study) con
   return std::nullopt;
 }
 
-void StudyContents::on_instances(const std::string& uid, const std::vector<InstanceRow>& rows) {
+void StudyContents::on_instances(const std::string& uid, const std::vector<InstanceRow>& rows,
+                                 bool is_cut) {
   Series& series = series_.at(uid);
   const auto stated = series.row.instances;
   series.is_pending = false;
+  series.is_cut = is_cut && !stated;
   series.listed = stated.value_or(static_cast<std::uint32_t>(rows.size()));
   series.typical = rows.empty() ? instance_in(series.row) : typical_of(rows);
   const bool is_whole = !stated || (*stated <= sample_rows && *stated <= rows.size());
@@ -144,7 +147,12 @@ ImageCount StudyContents::count(std::uint32_t total) const {
   }
   if (!is_readable) sum.images = 0;
   if (total > accounted) sum.instances += total - accounted;
+  if (total > accounted && is_readable && is_cut()) sum.images += total - accounted;
   return sum;
+}
+
+bool StudyContents::is_cut() const {
+  return lacks_series_ || std::ranges::any_of(series_, [](auto& one) { return one.second.is_cut; });
 }
 
 std::uint32_t StudyContents::images_by_rows() const {

@@ -33,15 +33,17 @@ class StudyContents {
     ImageCount count = {};
     std::optional<std::uint32_t> listed = {};  ///< its number of instances when they were listed
     InstanceRow typical = {};
-    bool is_pending = false;
+    bool is_pending = false, is_cut = false;
   };
 
   /// @param counts_captures Secondary captures are images: the hospital sends nothing else.
   /// @param relists Series without a count are listed again.
-  void on_series(const std::vector<SeriesRow>& rows, bool counts_captures, bool relists);
+  void on_series(const std::vector<SeriesRow>& rows, bool counts_captures, bool relists,
+                 bool is_cut = false);
   /// The search for instances that the count still needs.
   std::optional<PageQuery> next_query(const std::string& study) const;
-  void on_instances(const std::string& series, const std::vector<InstanceRow>& rows);
+  void on_instances(const std::string& series, const std::vector<InstanceRow>& rows,
+                    bool is_cut = false);
   /// Judges by its row each series that awaits its listing, if it has a count.
   void skip_listings();
 
@@ -53,6 +55,8 @@ class StudyContents {
   std::uint32_t images_by_rows() const;
   /// False if the count relies on an earlier listing of a series without a count.
   bool is_current() const { return is_current_; }
+  /// The count relies on a list that the PACS has cut short.
+  bool is_cut() const;
   /// What listing those series again costs, in rows.
   std::int64_t relisting_rows() const;
   /// `ordered` if it has such images, or else that of its largest series.
@@ -62,7 +66,7 @@ class StudyContents {
   void judge(Series& series, const std::vector<InstanceRow>& rows) const;
 
   std::map<std::string, Series> series_;
-  bool counts_captures_ = false, is_current_ = true;
+  bool counts_captures_ = false, is_current_ = true, lacks_series_ = false;
 };
 
 }  // namespace vigie::imaging

@@ -11,7 +11,7 @@
 
 #include "messages/types/node/pacs_policy.hpp"
 #include "messages/types/study.hpp"
-#include "nodes/pacs/tracker/source.hpp"
+#include "nodes/pacs/tracker/search.hpp"
 
 namespace vigie::imaging {
 
@@ -19,12 +19,13 @@ namespace vigie::imaging {
 struct Capabilities {
   bool has_uid_lists = false;        ///< one search for each study
   bool has_accession_lists = false;  ///< one search for each exam
-  bool has_patient_search = false;   ///< it finds no priors
+  bool has_patient_search = false;   ///< no priors, and only the sweep finds other studies
   bool has_study_counts = false;     ///< it lists the series at each poll
   bool has_series_counts = false;    ///< it lists every instance, at a limited rate
   bool has_instance_search = false;  ///< it judges a series by its row, which must have a count
   bool has_image_types = false;      ///< it recognises localizers by description and size
   bool has_descriptions = false;     ///< it takes a longer monitoring series for images
+  ResultCap cap;
 };
 
 struct SurveyedSeries {
@@ -33,7 +34,7 @@ struct SurveyedSeries {
 };
 
 struct SurveyedStudy {
-  StudyRow row;                         ///< with its series' institution if it has none
+  StudyRow row;                         ///< with its series' issuers and institutions
   std::optional<std::size_t> hospital;  ///< position in Policy::hospitals
   std::vector<SurveyedSeries> series;
   std::uint32_t images = 0;

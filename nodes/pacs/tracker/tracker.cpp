@@ -1,6 +1,9 @@
 #include "nodes/pacs/tracker/tracker.hpp"
 
 #include <algorithm>
+#include <functional>
+
+#include "messages/types/limits.hpp"
 
 namespace vigie::imaging {
 namespace {
@@ -32,24 +35,41 @@ void Tracker::set_worklists(std::vector<Worklist> worklists, LogIndex as_of, Day
 void Tracker::index_demands() {
   by_uid_.clear();
   by_accession_.clear();
-  auto accessions = std::exchange(accessions_, {});
+  by_patient_.clear();
+  auto accessions = std::exchange(accessions_, {}), patients = std::exchange(patients_, {});
   auto priors = std::exchange(priors_, {});
-  for (auto& entry : accessions) entry.second.is_hurried = entry.second.is_awaited = false;
   for (std::size_t hospital = 0; hospital < worklists_.size(); ++hospital) {
-    for (const WantedExam& exam : worklists_[hospital].exams) {
+    for (WantedExam& exam : worklists_[hospital].exams) {
       Demand demand{true, exam.is_open, exam.is_open && exam.is_hurried, exam.modality};
       if (exam.is_open && exam.linked.empty()) demand.unlinked = {exam.id};
+      demand.has_accession = !exam.accessions.empty();
+      const auto seek = [&](auto& numbers, auto& before, const std::string& value, bool waits) {
+        if (search_pattern(value).empty()) return;
+        const auto [at, is_new] = numbers.try_emplace(value, std::move(before[value]));
+        Number& number = at->second;
+        if (is_new) number.is_open = number.is_awaited = number.is_hurried = false;
+        number.is_open |= exam.is_open;
+        number.is_awaited |= waits;
+        number.is_hurried |= waits && (exam.is_hurried || exam.accessions.empty());
+      };
       for (const std::string& uid : exam.studies) {
         if (is_uid(uid)) by_uid_[{hospital, uid}].add(demand);
       }
       for (const std::string& number : exam.accessions) {
         if (!number.empty()) by_accession_[{hospital, number}].add(demand);
-        if (!exam.is_open || !is_searchable(number)) continue;
-        Accession& accession = accessions_.try_emplace(number, accessions[number]).first->second;
-        accession.is_awaited |= exam.linked.empty();
-        accession.is_hurried |= exam.is_hurried && exam.linked.empty();
+        seek(accessions_, accessions, number, !demand.unlinked.empty());
       }
-      if (exam.is_open && !exam.linked.empty()) priors_.emplace(exam.id, priors[exam.id]);
+      if (!exam.is_open) continue;
+      for (const std::string& number : exam.patient_numbers) {
+        if (exam.waits) by_patient_.emplace(StudyKey{hospital, number}, demand);
+        seek(patients_, patients, number, exam.waits);
+      }
+      for (const std::string& uid : exam.linked) {  // an older node sends no patient number
+        if (!studies_.contains({hospital, uid})) continue;
+        exam.patient_numbers.push_back(studies_.at({hospital, uid}).row.patient_number);
+        seek(patients_, patients, exam.patient_numbers.back(), false);
+      }
+      if (!exam.linked.empty()) priors_.emplace(exam.id, std::move(priors[exam.id]));
     }
   }
 }
@@ -58,47 +78,95 @@ void Tracker::refresh_studies(LogIndex as_of) {
   for (const auto& entry : by_uid_) studies_.try_emplace(entry.first);
   for (std::size_t hospital = 0; hospital < worklists_.size(); ++hospital) {
     for (const auto& [uid, record] : worklists_[hospital].records) {
-      if (!record.is_finished && is_uid(uid)) studies_.try_emplace({hospital, uid});
+      if ((!record.is_finished || !is_sweep_whole_) && is_uid(uid))
+        studies_.try_emplace({hospital, uid});
     }
   }
   for (auto& [key, study] : studies_) {
-    const Demand before = std::exchange(study.demand, demand_for(key, study.accession));
+    const Demand before = std::exchange(study.demand, demand_for(key, study.row));
+    study.is_ignored = study.is_ignored && !is_reportable(key, study);
+    study.is_prior = false;
     // A note lets the room link a study that has an exam to a further order.
     if (!std::ranges::includes(before.unlinked, study.demand.unlinked))
       study.noted_identity.clear();
     if (as_of < study.record_as_of) continue;  // older than the answer to this gateway's own note
     const auto& records = worklists_[key.first].records;
     const auto found = records.find(key.second);
+    // The room keeps no study without a hospital that fits no exam, so it is rarely sent again.
+    const bool is_dropped = found == records.end() && study.record.lacks_hospital;
+    if (is_dropped && answered_at_ < study.noted_at + policy_.sweep * 5) continue;
     const Record record = found == records.end() ? Record{} : found->second;
     // A finished record has no identity any more, and a new order may need it.
     if (record.is_finished && !study.record.is_finished) study.noted_identity.clear();
     study.record = record;
   }
+  for (std::size_t hospital = 0; hospital < worklists_.size(); ++hospital) {
+    for (const WantedExam& exam : worklists_[hospital].exams) note_priors(hospital, exam);
+  }
   std::erase_if(studies_, [&](const auto& entry) {
     const Followed& study = entry.second;
-    const bool has_record = study.record.state != StudyState::none && !study.record.is_finished;
-    const bool is_recent = worklists_[entry.first.first].is_enabled && study.date >= days_.first;
+    const bool has_record =
+        study.record.state != StudyState::none && (!study.record.is_finished || !is_sweep_whole_);
+    const bool is_recent =
+        worklists_[entry.first.first].is_enabled && study.row.date >= days_.first;
     return !study.is_running && !study.is_noting && !study.demand.is_wanted && !has_record &&
-           !is_recent;
+           !is_recent && !study.is_prior;
   });
 }
 
-Tracker::Demand Tracker::demand_for(const StudyKey& key, const std::string& accession) const {
+Tracker::Demand Tracker::demand_for(const StudyKey& key, const StudyRow& row) const {
   Demand demand;
   if (const auto at = by_uid_.find(key); at != by_uid_.end()) demand.add(at->second);
-  if (const auto at = by_accession_.find({key.first, accession}); at != by_accession_.end()) {
+  if (const auto at = by_accession_.find({key.first, row.accession}); at != by_accession_.end()) {
     demand.add(at->second);
+  }
+  const auto& records = worklists_[key.first].records;
+  const bool has_exam = records.contains(key.second) && records.at(key.second).is_linked;
+  const bool is_recent = row.date.empty() || (days_.first <= row.date && row.date <= days_.last);
+  if (demand.is_wanted || has_exam || !is_recent) return demand;
+  // On a new study, another accession number may be a typing error. An older one is a prior.
+  const bool is_prior =
+      !row.accession.empty() && row.date + (row.time.empty() ? "2359" : row.time) < days_.hours_ago;
+  for (auto [at, end] = by_patient_.equal_range({key.first, row.patient_number}); at != end; ++at) {
+    if (is_prior && at->second.has_accession) continue;
+    if (may_have_modality(row, at->second.modality)) demand.add(at->second);
   }
   return demand;
 }
 
-bool Tracker::is_reportable(std::size_t hospital, const StudyRow& row) const {
+/// The room's record keeps the decision, so neither a later series nor a restart changes it.
+Tracker::Origin Tracker::origin_of(const StudyKey& key, const Followed& study) const {
+  const Record& record = study.record;
+  if (record.is_present() && !record.lacks_hospital) return Origin::own;
+  const auto& rows = study.watch.rows();  // two patients' series cannot be told apart
+  if (rows.size() > 1 && hospitals_of(policy_, rows[0]) == std::vector{key.first})
+    return Origin::own;
+  const auto series = study.series.value_or(std::vector<SeriesRow>{});
+  const auto named = hospitals_of(policy_, study.row, series);
+  if (named == std::vector{key.first}) return Origin::own;
+  const bool may_be_own = named.empty()
+                              ? !has_other_issuer(policy_.hospitals[key.first], study.row, series)
+                              : std::ranges::count(named, key.first) > 0;
+  return may_be_own || (record.is_linked && record.is_present()) ? Origin::unknown
+                                                                 : Origin::foreign;
+}
+
+bool Tracker::is_reportable(std::size_t hospital, const StudyRow& row, bool is_own) const {
   if (!worklists_[hospital].is_enabled) return false;
   if (worklists_[hospital].records.contains(row.uid)) return true;
-  if (demand_for({hospital, row.uid}, row.accession).is_wanted) return true;
+  if (demand_for({hospital, row.uid}, row).is_wanted) return true;
   const HospitalPolicy& policy = policy_.hospitals[hospital];
-  return policy.reports_unrequested && row.date >= days_.first && row.date <= days_.last &&
+  return is_own && policy.reports_unrequested && row.date >= days_.first &&
+         row.date <= days_.last &&
          row.date + (row.time.empty() ? "2359" : row.time) >= policy.unrequested_from;
+}
+
+bool Tracker::is_reportable(const StudyKey& key, const Followed& study) const {
+  const Origin origin = origin_of(key, study);
+  if (origin == Origin::foreign) return study.record.is_present();
+  return std::ranges::any_of(study.watch.rows(), [&](const StudyRow& row) {
+    return is_reportable(key.first, row, origin == Origin::own);
+  });
 }
 
 Millis Tracker::quiet_time(const StudyKey& key, const Followed& study) const {
@@ -124,20 +192,31 @@ std::uint32_t Tracker::images_of(const Followed& study) {
   return is_older_count && !would_complete_wrongly ? recorded : study.watch.images();
 }
 
-void Tracker::discover(const std::vector<StudyRow>& rows) {
-  for (const StudyRow& row : rows) {
-    const auto hospital = hospital_of(policy_, row);
-    if (!hospital || !is_reportable(*hospital, row)) continue;
-    const StudyKey key{*hospital, row.uid};
-    const auto [at, is_new] = studies_.try_emplace(key);
-    Followed& study = at->second;
-    const auto& records = worklists_[*hospital].records;
+/// Each hospital that wants the study follows it. If none does and its row names none, any one
+/// hospital lists its series. @param checks_again A row without a count may hide new images.
+void Tracker::discover(const StudyRow& row, bool checks_again) {
+  auto named = hospitals_of(policy_, row);
+  bool is_followed = false;
+  for (std::size_t hospital = 0; hospital < worklists_.size(); ++hospital) {
+    const auto at = studies_.find({hospital, row.uid});
+    if (at == studies_.end()) continue;
+    is_followed = true;
+    if (at->second.series) named = hospitals_of(policy_, row, *at->second.series);
+  }
+  for (std::size_t hospital = 0; hospital < worklists_.size(); ++hospital) {
+    const StudyKey key{hospital, row.uid};
+    const bool is_new = !studies_.contains(key);
+    const bool may_be_own = named.size() == 1 ? named[0] == hospital : !is_followed;
+    if (is_new && !is_reportable(hospital, row, may_be_own)) continue;
+    is_followed = true;
+    Followed& study = studies_[key];
+    const auto& records = worklists_[hospital].records;
     if (is_new && records.contains(row.uid)) study.record = records.at(row.uid);
-    study.accession = row.accession;
-    study.date = row.date;
-    study.demand = demand_for(key, row.accession);
-    const bool is_unchanged =
-        (row.instances || study.demand.is_open) && std::ranges::count(study.watch.rows(), row) > 0;
+    if (study.watch.rows().size() < 2) study.row = row;
+    study.is_unnamed = named.empty();
+    study.demand = demand_for(key, study.row);
+    const bool is_unchanged = (row.instances || study.demand.is_open || !checks_again) &&
+                              std::ranges::count(study.watch.rows(), row) > 0;
     if (!is_unchanged && !study.is_running && !study.watch.needs_count()) study.asked_at.reset();
   }
 }
@@ -156,10 +235,11 @@ std::optional<StudyNote> Tracker::news_of(const StudyKey& key, const Followed& s
   const Record& record = study.record;
   const std::vector<StudyRow>& rows = study.watch.rows();
   const StudyState state = study.watch.state(quiet_time(key, study));
-  if (state == StudyState::gone) {
-    const bool is_recorded =
-        record.state == StudyState::growing || record.state == StudyState::quiet;
-    if (!is_recorded || record.is_finished) return std::nullopt;
+  const Origin origin = origin_of(key, study);
+  if (origin == Origin::foreign && !study.series && state != StudyState::gone) return std::nullopt;
+  // `gone` also withdraws an offer when a later series names another hospital.
+  if (state == StudyState::gone || origin == Origin::foreign) {
+    if (!record.is_present() || record.is_finished) return std::nullopt;
     return StudyNote{
         key.first, {}, {.establishment = {}, .study = key.second, .state = StudyState::gone}};
   }
@@ -168,9 +248,12 @@ std::optional<StudyNote> Tracker::news_of(const StudyKey& key, const Followed& s
   const bool is_counted = state != StudyState::none;
   const bool cannot_wait = rows.size() > 1 || (study.failures && record.state == StudyState::none);
   if (!is_counted && (!cannot_wait || study.watch.is_missing())) return std::nullopt;
-  const auto may_report = [&](const StudyRow& row) { return is_reportable(key.first, row); };
-  if (std::ranges::none_of(rows, may_report)) return std::nullopt;
-  StudyNote note = describe_study(key.first, rows);
+  if (!is_reportable(key, study)) return std::nullopt;
+  // A dose report often lacks the hospital that the images will name.
+  const bool is_early = is_counted && study.watch.images() == 0 && !record.is_present();
+  if (origin == Origin::unknown && (is_early || !worklists_[key.first].takes_unknown_hospital))
+    return std::nullopt;
+  StudyNote note = describe_study(key.first, rows, origin == Origin::unknown);
   NoteStudy& command = note.command;
   command.state = is_counted ? state : StudyState::growing;
   command.images = is_counted ? images_of(study) : record.images;
@@ -195,12 +278,9 @@ bool Tracker::is_news(const NoteStudy& command, const Followed& study) {
 void Tracker::on_answer(const StudyNote& note, Errc code, LogIndex index, BootTime now) {
   const NoteStudy& command = note.command;
   if (command.state == StudyState::prior) {
-    const auto search = priors_.find(command.exam);
-    if (code == Errc::ok || search == priors_.end()) return;
-    search->second.noted.erase(command.study);
     // The order's identity may be corrected later, so even a declined prior is offered again.
-    if (is_declined_prior(command, code))
-      search->second.refused_until[command.study] = now + policy_.sweep * 5;
+    const Millis pause = (is_declined_prior(command, code) ? policy_.sweep : policy_.poll) * 5;
+    if (code != Errc::ok) priors_[command.exam][command.study] = now + pause;
     return;
   }
   Followed& study = studies_.at({note.hospital, command.study});
@@ -217,33 +297,53 @@ void Tracker::on_answer(const StudyNote& note, Errc code, LogIndex index, BootTi
   study.noted.state = command.state;
   if (command.images == study.watch.images()) study.noted.images = command.images;
   study.record.images = command.images;
+  study.record.lacks_hospital = command.sealed.ends_with(unknown_hospital_line);
+  study.noted_at = now;
   study.record_as_of = index;
   study.noted_identity = identity_in(command);
 }
 
-/// The row of the exam's first linked study that has one patient.
-const StudyRow* Tracker::linked_row(std::size_t hospital, const WantedExam& exam) const {
+/// Sends the newest studies that precede the exam's own. The room decides whose they are.
+void Tracker::note_priors(std::size_t hospital, const WantedExam& exam) {
+  std::string current;
   for (const std::string& uid : exam.linked) {
     const auto at = studies_.find({hospital, uid});
-    if (at != studies_.end() && at->second.watch.rows().size() == 1) {
-      return &at->second.watch.rows().front();
+    if (at != studies_.end()) current = std::max(current, timestamp_of(at->second.row));
+  }
+  std::map<std::string, const StudyRow*, std::greater<>> older;
+  for (const std::string& number : exam.patient_numbers) {
+    if (!exam.is_open || current.empty() || !patients_.contains(number)) continue;
+    for (const auto& rows : patients_.at(number).rows) {
+      for (const StudyRow& row : rows) {
+        const std::string at = timestamp_of(row);
+        const bool is_own = std::ranges::count(exam.studies, row.uid) ||
+                            std::ranges::count(exam.accessions, row.accession);
+        if (!is_own && !at.empty() && at < current) older[at + ' ' + row.uid] = &row;
+      }
     }
   }
-  return nullptr;
-}
-
-void Tracker::note_priors(ExamId id, const std::vector<StudyRow>& rows, BootTime now) {
-  const auto search = priors_.find(id);
-  if (search == priors_.end()) return;
-  for (std::size_t hospital = 0; hospital < worklists_.size(); ++hospital) {
-    const auto& exams = worklists_[hospital].exams;
-    const auto exam = std::ranges::find(exams, id, &WantedExam::id);
-    const StudyRow* row = exam == exams.end() ? nullptr : linked_row(hospital, *exam);
-    if (!row || row->uid != search->second.study) continue;
-    for (StudyNote& note : priors_of(policy_, hospital, *exam, *row, rows)) {
-      if (now < search->second.refused_until[note.command.study]) continue;
-      if (search->second.noted.insert(note.command.study).second) notes_.push_back(std::move(note));
+  std::size_t kept = 0, refused = 0;
+  for (const auto& [order, row] : older) {
+    if (std::max(kept, refused) == limits::priors_count) return;
+    const auto named = hospitals_of(policy_, *row);
+    std::optional origin = named == std::vector{hospital} ? Origin::own : Origin::foreign;
+    if (named.size() != 1) {
+      Followed& study = studies_[{hospital, row->uid}];
+      study.is_prior = true;
+      origin = study.series ? std::optional(origin_of({hospital, row->uid}, study)) : std::nullopt;
     }
+    const bool is_unknown = origin == Origin::unknown;
+    if (origin == Origin::foreign || (is_unknown && !worklists_[hospital].takes_unknown_hospital))
+      continue;
+    auto& retry_at = priors_[exam.id].try_emplace(row->uid, BootTime{}).first->second;
+    ++(retry_at > answered_at_ ? refused : kept);
+    if (!origin || !retry_at || retry_at > answered_at_ ||
+        std::ranges::count(exam.priors, row->uid))
+      continue;
+    retry_at.reset();
+    NoteStudy& command = notes_.emplace_back(describe_study(hospital, {*row}, is_unknown)).command;
+    command.state = StudyState::prior;
+    command.exam = exam.id;
   }
 }
 

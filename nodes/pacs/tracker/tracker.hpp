@@ -1,8 +1,8 @@
 // The core of vigie-pacs for one PACS: worklists and search replies go in, searches and NoteStudy
 // commands come out. It stores nothing, so after a restart it compares room and PACS again.
 //
-// Searches by accession number and by date only discover UIDs. What is reported always comes from
-// a search by UID, which is the only one that shows every patient a study is filed under.
+// Searches by patient, accession number and date only discover UIDs and priors. A study is reported
+// from a search by UID, which is the only one that shows every patient it is filed under.
 // tracker.cpp compares the studies with the room, schedule.cpp chooses the next search, and
 // replies.cpp takes its result.
 #pragma once
@@ -34,10 +34,8 @@ struct PageRequest {
 /// YYYYMMDD. Studies of these days are reported even if no exam asks for them.
 struct Days {
   std::string first, last;
+  std::string hours_ago = {};  ///< YYYYMMDDHHMM
 };
-
-/// IssuerOfPatientID and InstitutionName.
-using Sender = std::pair<std::string, std::string>;
 
 class Tracker {
  public:
@@ -53,6 +51,8 @@ class Tracker {
   Result<void> on_page(std::uint64_t number, Page page, BootTime now);
   /// After Errc::busy the same request comes again, so the caller must pause first.
   void on_failure(std::uint64_t number, Errc code, BootTime now);
+  /// Counts requests against the rate limit, besides those of next_request().
+  void charge(std::int64_t requests) { paid_until_ = paid_until_ + spacing() * requests; }
   /// The longest time for which one needed search of this kind has kept failing, even if others
   /// succeed. Studies that no open exam wants are left out.
   Millis failing_for(SearchKind kind, BootTime now) const;
@@ -63,18 +63,23 @@ class Tracker {
 
   /// How many studies of the last sweep fit no hospital, by sender.
   const std::map<Sender, std::uint32_t>& unknown_senders() const { return unknown_senders_; }
+  std::size_t result_cap() const { return cap_.rows(); }
+  /// Studies without a request are being missed.
+  bool is_sweep_cut() const { return is_sweep_cut_; }
 
  private:
-  using StudyKey =
-      std::pair<std::size_t, std::string>;  // a hospital, and a UID or accession number
+  using StudyKey = std::pair<std::size_t, std::string>;  // a hospital, and a UID or number
 
   /// arriving: an open exam's study that is new or not quiet yet. open: the other studies of open
-  /// exams. background: priors, the sweep by date and all other studies.
-  enum class Queue : std::uint8_t { arriving, open, accessions, background };
+  /// exams. patients: of waiting exams. background: priors, the sweep and all other studies.
+  enum class Queue : std::uint8_t { arriving, open, accessions, patients, background };
+  /// Of a study, seen from one hospital. unknown: it names no hospital, or this and another one.
+  enum class Origin : std::uint8_t { own, unknown, foreign };
   struct Demand {
     bool is_wanted = false, is_open = false, is_hurried = false;
     Modality modality{};
     std::set<ExamId> unlinked = {};  ///< the open exams among them that have no study yet
+    bool has_accession = false;
     void add(const Demand& other);
   };
   struct Failures {
@@ -96,29 +101,26 @@ class Tracker {
     bool was_missed_in_list = false;
     BootTime listed_at;                ///< of the last current count
     std::uint32_t images_by_rows = 0;  ///< of the last count
-    std::string accession, date;       ///< of the newest row, from any search
+    StudyRow row;                      ///< the newest, from any search
+    std::optional<std::vector<SeriesRow>> series;
+    bool is_ignored = false;  ///< its series were listed, and it is not to be reported
+    bool is_prior = false;    ///< it is followed only to learn its hospital
+    bool is_unnamed = false;  ///< by what was known when a search last discovered it
+    int sweeps_missed = 0;
     Demand demand;
     Record record;
     LogIndex record_as_of;
     std::string noted_identity;  ///< as this process last reported it
     Record noted;                ///< likewise
     bool is_noting = false;
-    BootTime refused_until;
+    BootTime noted_at, refused_until;
   };
-  struct Accession : Lookup {
-    bool is_hurried = false, is_awaited = false;
-  };
-  struct PriorSearch : Lookup {
-    std::string study;            ///< the linked study whose patient is searched for
-    std::set<std::string> noted;  ///< under way, or accepted
-    std::map<std::string, BootTime> refused_until = {};
-  };
-  /// InstitutionName belongs to a series, so most servers leave it out of a study's row.
-  struct InstitutionSearch : Lookup {
-    StudyRow row;
-    std::optional<std::string> name;
-    BootTime used_at;
-    bool is_due = true, is_urgent = false;
+  /// An accession number or a patient number.
+  struct Number : Lookup {
+    bool is_open = false, is_hurried = false, is_awaited = false;
+    /// A patient's list that may be cut is asked for again: 1, from last year on; 2, recent days.
+    std::size_t period = 0;
+    std::array<std::vector<StudyRow>, 3> rows;  ///< by period
   };
   /// Whether the PACS takes lists of UIDs, or of accession numbers.
   struct ListSupport {
@@ -129,7 +131,6 @@ class Tracker {
   struct Running {
     Search search;
     std::vector<StudyKey> studies = {};
-    ExamId exam = {};  ///< whose priors are sought
     Queue queue = Queue::arriving;
     bool is_sent = false, is_probe = false;
     std::optional<BootTime> throttled_at = {};
@@ -138,25 +139,26 @@ class Tracker {
   // tracker.cpp
   void index_demands();
   void refresh_studies(LogIndex as_of);
-  Demand demand_for(const StudyKey& key, const std::string& accession) const;
-  bool is_reportable(std::size_t hospital, const StudyRow& row) const;
+  Demand demand_for(const StudyKey& key, const StudyRow& row) const;
+  Origin origin_of(const StudyKey& key, const Followed& study) const;
+  bool is_reportable(std::size_t hospital, const StudyRow& row, bool is_own) const;
+  bool is_reportable(const StudyKey& key, const Followed& study) const;
   Millis quiet_time(const StudyKey& key, const Followed& study) const;
   Millis time_to_quiet(const StudyKey& key, const Followed& study) const;
   static std::uint32_t images_of(const Followed& study);
-  void discover(const std::vector<StudyRow>& rows);
+  void discover(const StudyRow& row, bool checks_again);
   std::optional<StudyNote> news_of(const StudyKey& key, const Followed& study) const;
   static bool is_news(const NoteStudy& command, const Followed& study);
   void report(const StudyKey& key, BootTime now);
-  const StudyRow* linked_row(std::size_t hospital, const WantedExam& exam) const;
-  void note_priors(ExamId id, const std::vector<StudyRow>& rows, BootTime now);
+  void note_priors(std::size_t hospital, const WantedExam& exam);
 
   // replies.cpp
   std::vector<Lookup*> lookups_of(const Running& running);
   void fail_count(const StudyKey& key, bool is_optional, BootTime now);
   void complete(const Running& running, BootTime now);
   void take_studies(const Running& running, BootTime now);
-  std::set<std::string> add_institutions(std::vector<StudyRow>& rows, bool is_urgent, BootTime now);
-  void take_institution(const Search& search);
+  void take_sweep(const Search& search);
+  void take_patient(const Search& search, bool may_be_cut);
   void observe(const StudyKey& key, std::vector<StudyRow> rows, bool is_list, BootTime now);
   void take_contents(const StudyKey& key, const Search& search, BootTime now);
   void end_count_if_listed(Followed& study, BootTime now);
@@ -171,13 +173,10 @@ class Tracker {
   std::uint64_t next_page(bool is_background) const;
   std::uint64_t next_search(BootTime now);
   std::uint64_t search_studies(Queue queue, BootTime now);
-  std::uint64_t search_accessions(BootTime now);
+  std::uint64_t search_numbers(Queue queue, BootTime now);
   std::uint64_t search_background(BootTime now);
-  std::uint64_t search_priors(BootTime now);
-  std::uint64_t search_institution(bool is_urgent, BootTime now);
   std::uint64_t probe_lists(SearchKind kind, BootTime now);
-  std::uint64_t start(PageQuery query, BootTime now, std::vector<StudyKey> studies = {},
-                      ExamId exam = {});
+  std::uint64_t start(PageQuery query, BootTime now, std::vector<StudyKey> studies = {});
   std::uint64_t start_for(std::vector<StudyKey> studies, BootTime now);
 
   Policy policy_;
@@ -186,10 +185,13 @@ class Tracker {
   LogIndex seen_;
   std::map<StudyKey, Demand> by_uid_, by_accession_;
   std::map<StudyKey, Followed> studies_;
-  std::map<std::string, Accession> accessions_;
-  std::map<ExamId, PriorSearch> priors_;
+  std::multimap<StudyKey, Demand> by_patient_;
+  std::map<std::string, Number> accessions_, patients_;
+  /// The priors that were sent, by UID, and when to send a refused one again.
+  std::map<ExamId, std::map<std::string, std::optional<BootTime>>> priors_;
   Lookup sweep_;
-  std::map<std::string, InstitutionSearch> institutions_;  ///< by study UID
+  bool is_sweep_cut_ = false, is_sweep_whole_ = true;
+  ResultCap cap_;
   std::array<ListSupport, 2> lists_;
   BootTime answered_at_;
   std::map<Sender, std::uint32_t> unknown_senders_;

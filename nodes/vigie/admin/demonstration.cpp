@@ -254,6 +254,12 @@ Result<void> Demonstration::write_boards() {
     board.data = "board";
     board.key_file = board_key_file;
     board.centres = client(own.id).centres;
+    for (std::size_t j = 0; j < directory_.sites.size(); ++j) {
+      // Each board is on loopback, so a browser reaches only those of its own machine.
+      if (j == i || door(j, 3).host != door(i, 3).host) continue;
+      board.other_boards.push_back(
+          {directory_.sites[j].name, "http://127.0.0.1:" + std::to_string(door(j, 3).port)});
+    }
     const fs::path file = wish_.folder / own.name / "board.toml";
     if (const auto done = write_file(file, settings::write_board(board)); !done) return done;
   }

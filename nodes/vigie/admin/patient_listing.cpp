@@ -6,7 +6,7 @@
 
 #include "messages/hl7/orders/changes.hpp"
 #include "messages/hl7/orders/match.hpp"
-#include "messages/hl7/orders/same_patient.hpp"
+#include "messages/hl7/payload/sealed.hpp"
 #include "messages/support/timestamps.hpp"
 #include "messages/types/exam_number.hpp"
 #include "messages/types/limits.hpp"
@@ -73,7 +73,8 @@ hl7::Identity identity_in_row(const std::optional<replies::PatientIdentity>& pat
 void keep_memos_of(const replies::PatientExam& exam, std::vector<replies::PatientMemo>& memos) {
   std::erase_if(memos, [&](const replies::PatientMemo& memo) {
     const hl7::Identity chosen = identity_in_row(exam.patient), who = identity_in_row(memo.patient);
-    return hl7::is_unnamed(chosen) || hl7::is_unnamed(who) || hl7::are_two_people(chosen, who);
+    return hl7::is_unnamed(chosen) || hl7::is_unnamed(who) ||
+           compare_names(chosen, who) == identity::Names::conflicting;
   });
 }
 
@@ -146,8 +147,9 @@ bool are_several_people(const std::vector<replies::PatientExam>& exams,
   const auto is_another = [&](const auto& row) {
     const hl7::Identity who = identity_in_row(row.patient);
     if (std::ranges::find(seen, who) == seen.end()) seen.push_back(who);
-    return std::ranges::any_of(seen,
-                               [&](const auto& one) { return hl7::are_two_people(one, who); });
+    return std::ranges::any_of(seen, [&](const auto& one) {
+      return compare_names(one, who) == identity::Names::conflicting;
+    });
   };
   return std::ranges::any_of(exams, is_another) || std::ranges::any_of(memos, is_another);
 }

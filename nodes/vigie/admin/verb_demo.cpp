@@ -412,7 +412,7 @@ void add_demo(CLI::App& app, Globals& globals, int& code) {
       "show one exam from HL7 order to report, on three temporary nodes\nIt takes a few seconds, "
       "uses only 127.0.0.1 and $TMPDIR, and leaves nothing behind. It does not touch an installed "
       "centre.");
-  auto* flags = run_with_flags(*verb, globals, code, run_demo_verb);
+  auto* flags = set_handler(*verb, globals, code, run_demo_verb);
   verb->add_option("--base-port", flags->base_port,
                    "the first of 400 ports to use (default: a free range)");
   verb->add_flag("--stay", flags->stays,

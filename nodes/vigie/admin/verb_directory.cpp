@@ -274,7 +274,7 @@ void add_directory(CLI::App& app, Globals& globals, int& code) {
       "retire",
       "end the access of a person who leaves (administrator)\nRevokes their keys, tokens and "
       "accounts permanently, and releases their exams and shifts.");
-  auto* person = run_with_flags(*r, globals, code, retire);
+  auto* person = set_handler(*r, globals, code, retire);
   add_required(*r, "PERSON", *person, "id, RPPS number or full name");
 }
 

@@ -153,12 +153,13 @@ std::optional<HospitalAnswer> deliver(const hospital::LiveFeed& live,
                                       delivery::Outgoing message, Millis patience) {
   std::optional<HospitalAnswer> answer;
   door::DoorTimes times;
-  times.refusals_max = times.temporary_max = 1;  // "later" is an answer, too
+  times.reports_first_refusal = true;
   door::Loop loop;
   door::NameResolver names(loop.inbox());
   door::MllpClient client(loop, names, times, live, std::move(certificates), [](const auto&) {});
   client.enqueue(message.id, {}, std::move(message.bytes),
                  [&](SendOutcome outcome, std::string text) {
+                   if (outcome == SendOutcome::unanswered) return;
                    answer = HospitalAnswer{outcome, std::move(text)};
                    loop.stop();
                  });
@@ -223,7 +224,7 @@ void add_feed(CLI::App& app, Globals& globals, int& code) {
       "results address with the node's settings, so run this on the node's machine as the node's "
       "user. Exit 0: accepted, "
       "65: refused, 69: no answer, 78: the directory does not name the feed as a recipient.");
-  auto* wish = run_with_flags(*test, globals, code, test_feed);
+  auto* wish = set_handler(*test, globals, code, test_feed);
   add_required(*test, "NAME", wish->feed, "the feed's name");
   test->add_option("--site", wish->site_file,
                    "the node's site.toml (default: those beside the client file)");

@@ -58,7 +58,7 @@ void add_finding(CLI::App& app, Globals& globals, int& code) {
       "finding",
       "submit an AI engine's finding for an exam\nIt may raise the exam's urgency up to the "
       "finding's ceiling, never lower it, and is stored beside the report (exit 65: refused).");
-  auto* flags = run_with_flags(*verb, globals, code, finding);
+  auto* flags = set_handler(*verb, globals, code, finding);
   add_required(*verb, "exam", flags->exam, "number of the exam");
   add_required(*verb, "engine", flags->engine, "the engine's name in the directory");
   add_required(*verb, "version", flags->version, "the engine's version");

@@ -135,7 +135,7 @@ void add_init(CLI::App& app, Globals& globals, int& code) {
       "steps. Nine centres, one of them overseas:\nvigie init DIR --site "
       "lyon,bordeaux,marseille,rennes,dijon,clermont,saint-etienne --learner brest --overseas "
       "reunion");
-  auto* flags = run_with_flags(*verb, globals, code, init);
+  auto* flags = set_handler(*verb, globals, code, init);
   add_required(*verb, "DIR", flags->folder, "folder to create");
   verb->add_option("--site", flags->sites,
                    "a centre, as NAME or NAME=HOST:PORT; repeat it or separate with commas. The "

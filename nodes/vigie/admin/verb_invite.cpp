@@ -64,7 +64,7 @@ void add_invite(CLI::App& app, Globals& globals, int& code) {
       "print a link with which a person creates their account (administrator)\nThe link works "
       "once, for 72 hours, and replaces the person's earlier links. With --rpps and --centre, a "
       "new radiologist is added to the directory first.");
-  auto* flags = run_with_flags(*verb, globals, code, invite);
+  auto* flags = set_handler(*verb, globals, code, invite);
   add_required(*verb, "PERSON", flags->invitee.person, "a whole name, or an id");
   verb->add_option("--rpps", flags->invitee.rpps, "a new radiologist's RPPS number");
   verb->add_option("--centre", flags->invitee.centre, "their home centre");

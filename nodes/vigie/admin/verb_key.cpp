@@ -166,7 +166,12 @@ Result<Answer> send_rotation(const Globals& globals, const Place& place, client:
                              Role role, const RotateKey& change) {
   if (const auto known = require_level(client, Level{7}, "key rotation needs"); !known)
     return known.error();
-  const SiteId site = client.welcome().site;  // a reader's session needs one
+  SiteId site;
+  if (role == Role::reader && client.welcome().node_level < Level{11}) {  // it cannot find a centre
+    const auto directory = fetch_directory(globals, client, false);
+    if (!directory) return directory.error();
+    site = centre_of_reader(*directory, client.welcome().person, place.client.post, utc_now());
+  }
   return accepted(send_once(globals, client, {place.client.person, role, site}, change));
 }
 
@@ -298,7 +303,7 @@ void add_rotate(CLI::App& key, Globals& globals, int& code) {
       "`vigie key new`. It inherits the old key's expiry date. A person's old key expires after "
       "--days. A centre's old key does not: revoke it once the node runs with the new key.\n"
       "vigie key rotate 'public = \"...\"' --of lyon");
-  auto* flags = run_with_flags(*verb, globals, code, rotate);
+  auto* flags = set_handler(*verb, globals, code, rotate);
   add_required(*verb, "PUBLIC", flags->next,
                "the 40-character key, its whole `public = ...` line, or a file that contains it");
   verb->add_option("--of", flags->of,
@@ -316,7 +321,7 @@ void add_confirm(CLI::App& key, Globals& globals, int& code) {
       "interprets some of its characters:\n"
       "vigie key confirm 104 'public = \"...\"' --until 2027-06-30\n"
       "For a key that is already confirmed, this changes its dates.");
-  auto* flags = run_with_flags(*verb, globals, code, confirm);
+  auto* flags = set_handler(*verb, globals, code, confirm);
   add_required(*verb, "PERSON", flags->person, "name or id in the directory");
   add_required(*verb, "PUBLIC", flags->key,
                "the 40-character key, its whole `public = ...` line, or a file that contains it");

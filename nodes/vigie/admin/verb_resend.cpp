@@ -12,7 +12,7 @@ struct ResendFlags {
   std::string exam, person;
   std::vector<std::string> reason;
   std::uint16_t version = 0;
-  bool takes_session = false;
+  bool takes_session = false, stops = false;
 };
 
 /// The person named, else the one of a personal client file, else the first with the support role.
@@ -37,8 +37,10 @@ Result<Answer> send_resend(const Globals& globals, const ResendFlags& flags, con
     if (!is_free) return is_free.error();
   }
   const std::string reason = support::join_filled(flags.reason, " ");
-  return send_once(globals, **client, {place.client.person, role},
-                   ResendReport{exam, {flags.version}, reason.empty() ? "vigie resend" : reason});
+  return send_once(
+      globals, **client, {place.client.person, role},
+      flags.stops ? Command(CloseTask{exam, TaskKind::undelivered, reason})
+                  : ResendReport{exam, {flags.version}, reason.empty() ? "vigie resend" : reason});
 }
 
 int resend_report(const Globals& globals, const ResendFlags& flags) {
@@ -49,11 +51,14 @@ int resend_report(const Globals& globals, const ResendFlags& flags) {
   const auto answer = send_resend(globals, flags, *place, *exam);
   if (!answer) return complain(answer.error());
   const std::string number = place->exam(*exam);
-  const std::string outcome =
-      answer->code == Errc::ok
-          ? " is queued for delivery again; `vigie exam " + number + "` shows the result"
-          : " was not sent again: " + std::string(errc_info(answer->code).text) +
-                (answer->text.empty() ? "" : " (" + answer->text + ')');
+  const std::string done =
+      flags.stops ? ": the task `undelivered` is closed, which ends the retries of refused messages"
+                  : " is queued for delivery again";
+  const std::string failed = flags.stops ? ": the task was not closed: " : " was not sent again: ";
+  const std::string outcome = answer->code == Errc::ok
+                                  ? done + "; `vigie exam " + number + "` shows the result"
+                                  : failed + std::string(errc_info(answer->code).text) +
+                                        (answer->text.empty() ? "" : " (" + answer->text + ')');
   tell(globals,
        {{"exam", number},
         {"code", errc_name(answer->code)},
@@ -72,10 +77,15 @@ void add_resend(CLI::App& app, Globals& globals, int& code) {
       "sends the deliveries that failed, or else the newest version. Later versions follow the one "
       "that is sent. A closed exam is reopened for this. For a refused or cancelled exam it sends "
       "the notice again.");
-  auto* flags = run_with_flags(*verb, globals, code, resend_report);
+  auto* flags = set_handler(*verb, globals, code, resend_report);
   add_required(*verb, "EXAM", flags->exam, "the exam's number, such as MRS-7K2Q");
-  verb->add_option("REASON", flags->reason, "stored with the exam; at most 128 bytes");
+  auto* reason =
+      verb->add_option("REASON", flags->reason, "stored with the exam; at most 128 bytes");
   verb->add_option("--version", flags->version, "send this version of the report and later ones");
+  verb->add_flag("--stop", flags->stops,
+                 "instead, close the task `undelivered` and stop retrying refused messages")
+      ->needs(reason)
+      ->excludes("--version");
   verb->add_option("--person", flags->person,
                    "act as this person, by id or name (default: the owner of the -C file, else the "
                    "first support person)");

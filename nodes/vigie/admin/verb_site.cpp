@@ -204,7 +204,7 @@ void add_site(CLI::App& app, Globals& globals, int& code) {
       "move",
       "change the address at which the other nodes reach a centre\nThe centre keeps its data and "
       "its vote. See ops/docs/runbook-new-centre.md");
-  auto* moved = run_with_flags(*move, globals, code, move_centre);
+  auto* moved = set_handler(*move, globals, code, move_centre);
   add_required(*move, "NAME=HOST:PORT", moved->name, "its name and its new address");
   const auto [remove, x] =
       make(SiteChange::remove, "remove", "remove a centre; its id is never reused");

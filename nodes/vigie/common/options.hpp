@@ -9,8 +9,8 @@ namespace vigie::cli {
 
 /// Makes `verb` call `run` and store its exit code. @return The flags, which `verb` owns.
 template <class Flags>
-Flags* run_with_flags(CLI::App& verb, const Globals& globals, int& code,
-                      int (*run)(const Globals&, const Flags&)) {
+Flags* set_handler(CLI::App& verb, const Globals& globals, int& code,
+                   int (*run)(const Globals&, const Flags&)) {
   const auto flags = std::make_shared<Flags>();
   verb.callback([&globals, &code, run, flags] { code = run(globals, *flags); });
   return flags.get();

@@ -1,5 +1,6 @@
 #include "nodes/vigie/common/request.hpp"
 
+#include "messages/hl7/orders/clinical_facts.hpp"
 #include "messages/hl7/orders/form_order.hpp"
 #include "messages/hl7/orders/identity.hpp"
 #include "messages/hl7/payload/sealed.hpp"
@@ -78,6 +79,10 @@ Result<Request> request_of(const RequestFlags& flags, const Establishment& estab
   sealed.procedure = r.procedure;
   sealed.callback_phone = r.callback_phone;
   if (const auto named = name_patient(flags, r, sealed); !named) return named.error();
+  if (flags.phoned) {  // a call has only this text, and hazards are read from the context
+    sealed.context = {{"question", flags.procedure}};
+    if (hl7::hazards_of(sealed).empty()) sealed.context.clear();
+  }
   auto bytes = hl7::seal(std::move(sealed));
   if (!bytes) return bytes.error();
   r.sealed = std::move(*bytes);

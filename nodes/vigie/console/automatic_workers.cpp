@@ -45,15 +45,6 @@ class Reading final : public Robot {
   using Robot::Robot;
 
  private:
-  struct Hand {
-    ExamId exam;
-    Epoch epoch;
-    ReportId report;
-    BootTime sign_at{};  ///< 0: it is only offered
-    bool is_signing = false;
-    std::uint32_t revision = 0;
-  };
-
   Result<void> begin() override {
     auto mine = handler();
     mine.attached = [this, told = mine.attached](client::Session& session, const Answer& answer) {
@@ -61,10 +52,7 @@ class Reading final : public Robot {
       session.send(SetReader{mode_, accept_mode()});
     };
     mine.event = [this](client::Session&, const Event& event) { happened(event); };
-    mine.view = [this](client::Session&, const std::vector<Event>& view) {
-      if (view.empty() && hand_ && !hand_->is_signing) hand_.reset();
-      for (const Event& event : view) happened(event);
-    };
+    mine.reader = [this](client::Session&, const ReaderState& state) { take(state); };
     return open_reader(std::move(mine));
   }
 
@@ -73,84 +61,60 @@ class Reading final : public Robot {
     if (event.kind == EventKind::reader_changed && !event.text.empty()) {
       return emit("away", {{"text", event.text}}, "noté absent (" + event.text + ')');
     }
-    if (!event.exam) return;
-    const auto written = written_.find(event.exam);
-    const bool is_old = written != written_.end() && written->second == event.epoch;
-    if (is_old && is_given(event.kind)) return;  // of a centre that is behind
-    const bool is_in_hand = hand_ && hand_->exam == event.exam;
-    if (is_given(event.kind)) return given(event);
-    if (is_in_hand && event.card) hand_->revision = event.card->revision;
-    if (event.kind == EventKind::report_validated) {
-      if (is_in_hand && !hand_->is_signing) hand_.reset();
-    } else if (is_taken_away(event.kind)) {
-      if (is_in_hand) taken_away(event);
-    } else {
+    if (!event.exam || is_given(event.kind) || event.kind == EventKind::report_validated) return;
+    if (!is_taken_away(event.kind)) {
       emit_event(event.exam, event.kind, event.text,
                  said(event) + ' ' + place_.exam(event.exam) + ' ' + noted(event));
+    } else if (card_ && card_->exam == event.exam) {
+      tell_taken(event);
+      signs_late_ = leaves_late_report(event.kind);
     }
   }
 
-  void given(const Event& event) {
-    const bool is_new = !hand_ || hand_->exam != event.exam || hand_->epoch != event.epoch;
-    if (is_new) hand_ = Hand{event.exam, event.epoch, ReportId{client::draw_id()}};
-    if (event.card) hand_->revision = event.card->revision;
-    if (event.kind == EventKind::read_accepted) return started();
-    const Event offer = with_phone(place_, event);
-    if (is_new)
-      emit("offered", offer_json(place_, offer),
-           offer_line(place_, offer, presentation::Alert::none, "examen proposé"));
-    if (hand_->sign_at) return;
-    const AcceptOffer accept{event.exam, event.epoch};
+  void take(const ReaderState& state) {
+    if (!state.card || state.card->epoch == finished_) return;
+    const auto before = std::exchange(card_, state.card);
+    const bool is_same = before && before->exam == card_->exam && before->epoch == card_->epoch;
+    if (is_same && (before->state == ExamState::offered) == state.is_offered()) return;
+    signs_late_ = false;
+    sign_at_ = state.is_offered() ? BootTime{} : when_done();
+    if (!state.is_offered()) return tell_reading(card_->exam);
+    const Event offer = assignment_in(place_, state);
+    emit("offered", offer_json(place_, offer),
+         offer_line(place_, offer, presentation::Alert::none, "examen proposé"));
+    const AcceptOffer accept{offer.exam, offer.epoch};
     session_->send(accept, [this, accept](const Answer& answer) {
-      const bool is_his = hand_ && hand_->epoch == accept.epoch;
       if (answer.code != Errc::ok) refused(accept, answer);
-      if (is_his) answer.code == Errc::ok ? started() : hand_.reset();
     });
   }
 
-  void started() {
-    if (hand_->sign_at) return;
-    hand_->sign_at = when_done();
-    tell_reading(hand_->exam);
-  }
-
-  void taken_away(const Event& event) {
-    tell_taken(event);
-    if (!hand_->sign_at || !leaves_late_report(event.kind)) hand_.reset();
-  }
-
   void work(BootTime now) override {
-    if (!hand_ || !hand_->sign_at || hand_->is_signing || now < hand_->sign_at) return;
-    hand_->is_signing = true;
+    if (!sign_at_ || now < sign_at_) return;
+    if (!signs_late_ && !session_->reader_state().value_or(ReaderState{}).card) return;
+    sign_at_ = {};
     if (is_last_one()) {  // nothing new in his hand
       mode_ = ReaderMode::away;
       session_->send(SetReader{mode_, accept_mode()});
     }
-    const Sign sign{hand_->exam,
-                    hand_->epoch,
-                    hand_->report,
-                    "Indication : " + place_.exam(hand_->exam) +
+    const Sign sign{card_->exam,
+                    card_->epoch,
+                    ReportId{client::draw_id()},
+                    "Indication : " + place_.exam(card_->exam) +
                         ".\nRésultat : examen lu à distance pour la démonstration.\nConclusion : "
                         "pas d'anomalie aiguë décelée. Relu par " +
                         place_.name + ".",
                     {},
-                    hand_->revision};
+                    card_->revision};
     session_->send(sign, [this, sign](const Answer& answer) { is_signed(sign, answer); });
   }
 
   void is_signed(const Sign& sign, const Answer& answer) {
-    const bool is_in = is_recorded(answer);
-    const bool is_his = hand_ && hand_->epoch == sign.epoch;
-    const bool is_over = ends_reading(answer);
-    if (is_in || answer.code == Errc::kept) written_[sign.exam] = sign.epoch;
-    if (is_his && is_over) hand_.reset();
-    if (is_his && !is_over) {  // it is still his: the room may have this text beside the exam
-      hand_->is_signing = false;
-      hand_->report = ReportId{client::draw_id()};
-      hand_->sign_at = client_->now() + (answer.reason.why == Why::request_changed ? 1_s : 60_s);
+    if (ends_reading(answer)) {
+      finished_ = sign.epoch;
+    } else if (card_->epoch == sign.epoch) {
+      sign_at_ = client_->now() + (answer.reason.why == Why::request_changed ? 1_s : 60_s);
     }
-    if (!is_in) return refused(sign, answer);
-    tell_signed(sign, answer);
+    is_recorded(answer) ? tell_signed(sign, answer) : refused(sign, answer);
   }
 
   void end() override {
@@ -158,9 +122,11 @@ class Reading final : public Robot {
     emit("detached", {}, "session fermée");
   }
 
-  std::optional<Hand> hand_;
+  std::shared_ptr<const ExamCard> card_;  ///< of the latest assignment, which may have ended
+  std::optional<Epoch> finished_;         ///< signed; the answer can precede the state
+  BootTime sign_at_;                      ///< 0: nothing to sign
+  bool signs_late_ = false;
   ReaderMode mode_ = ReaderMode::free;
-  std::map<ExamId, Epoch> written_;
 };
 
 class Regulating final : public Robot {

@@ -177,6 +177,7 @@ void Console::show(const replies::ExamDetail& exam) {
   const std::string told = told_of(exam.id);
   emit("seen", replies::to_json(exam),
        exam_text(exam, Language::french) + (told.empty() ? "" : '\n' + told));
+  on_shown(exam);
 }
 
 bool Console::take_message_event(const Event& event, Role role) {

@@ -41,6 +41,8 @@ class Console : public Worker {
   virtual std::string left_behind() const { return {}; }
   /// What this desk was shown of an exam that it has before it, for `voir`; empty: nothing.
   virtual std::string told_of(ExamId) const { return {}; }
+  /// `voir` has printed the exam.
+  virtual void on_shown(const replies::ExamDetail&) {}
   /// Adds what the console knows of the exam to an addendum or a correction.
   virtual void complete_revision(ReviseReport&) {}
   /// Whom to call about an exam that this desk has before it; empty: it is not known.

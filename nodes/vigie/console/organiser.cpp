@@ -60,6 +60,8 @@ class Organiser : public Console {
       }
       warn_of_missing_role();
       session_ = &client_->open(wish(plan_.role, Desk::none), handler());
+      // The session may resume as available, and this console shows no offers.
+      if (plan_.role == Role::reader) session_->send(SetReader{ReaderMode::away});
     }
     if (is_short()) return {};
     client_->subscribe(Desk::all, {}, [this](bool gap, LogIndex, const std::vector<Event>& events) {

@@ -114,8 +114,6 @@ void ReaderConsole::accept_offer(const TypedLine& line) {
   const AcceptOffer command{hand_->exam, hand_->epoch};
   send(*session_, command, [this, command](const Answer& answer) {
     if (answer.code != Errc::ok) refused(command, answer);
-    if (!hand_ || hand_->epoch != command.epoch) return;
-    answer.code == Errc::ok ? started() : hand_.reset();
   });
 }
 
@@ -136,7 +134,7 @@ void ReaderConsole::begin_report(const TypedLine& line, ReportKind kind, bool is
 }
 
 void ReaderConsole::defer_or_refuse(const TypedLine& line) {
-  if (!has_view_ && !line.rest.empty()) {  // piped input can arrive before the reader's exam
+  if (!shown_.session && !line.rest.empty()) {  // piped input can arrive before the reader's exam
     if (!early_until_) early_until_ = client_->now() + 10_s;
     if (client_->now() < early_until_) return early_.push_back(line);
   }
@@ -154,13 +152,7 @@ ReaderConsole::Hand ReaderConsole::still(const Hand& begun) const {
 
 ReaderConsole::Hand ReaderConsole::held_now(const std::string& number) const {
   const auto exam = typed_exam_number(*place_.directory, number);
-  return {exam ? *exam : ExamId{},
-          news_.held(number),
-          nullptr,
-          true,
-          false,
-          ReportId{client::draw_id()},
-          true};
+  return {exam ? *exam : ExamId{}, news_.held(number)};
 }
 
 std::string ReaderConsole::critical_of(const std::string& number, const std::string& begun,
@@ -248,15 +240,15 @@ void ReaderConsole::decline(const TypedLine& line) {
 
 void ReaderConsole::leave(const Command& command) {
   send_and_report(*session_, command, [this, epoch = hand_->epoch](bool done) {
-    if (done && hand_ && hand_->epoch == epoch) hand_.reset();
+    if (done) finish(epoch);
   });
 }
 
 void ReaderConsole::set_mode(ReaderMode mode) {
   static constexpr const char* codes[] = {"off", "free", "away", "rest"};
   static constexpr const char* names[] = {"fermé", "libre", "absent", "en pause"};  // for --json
-  mode_ = mode;
-  send(*session_, SetReader{mode_, accept_mode()}, [this, mode](const Answer& answer) {
+  announced_mode_ = mode;
+  send(*session_, SetReader{mode, accept_mode()}, [this, mode](const Answer& answer) {
     if (answer.code != Errc::ok) return refused(SetReader{mode, accept_mode()}, answer);
     const std::string off = answer.text.empty() ? "" : " ; hors du tableau de garde : aucune offre";
     news_.know_roster(!off.empty());

@@ -14,16 +14,17 @@ namespace vigie::cli {
 std::string ReaderConsole::left_behind() const {
   const bool is_his = hand_ && hand_->accepted && !hand_->signing && !hand_->lost;
   if (is_his) return place_.exam(hand_->exam) + " est en main, non signé";
-  return aside_ ? place_.exam(aside_) + " est mis de côté, non signé" : std::string();
+  return shown_.set_aside ? place_.exam(shown_.set_aside) + " est mis de côté, non signé"
+                          : std::string();
 }
 
 std::string ReaderConsole::told_of(ExamId exam) const {
-  const bool is_in_hand = hand_ && hand_->exam == exam && hand_->card;
+  const bool is_in_hand = hand_ && hand_->exam == exam;
   return is_in_hand ? offer_text(place_, *hand_->card) : std::string();
 }
 
 std::string ReaderConsole::phone_of(ExamId exam) const {
-  const bool is_in_hand = hand_ && hand_->exam == exam && hand_->card;
+  const bool is_in_hand = hand_ && hand_->exam == exam;
   return is_in_hand ? hand_->card->callback_phone : std::string();
 }
 
@@ -34,18 +35,18 @@ Result<void> ReaderConsole::begin() {
   mine.attached = [this, told](client::Session& session, const Answer& answer) {
     told(session, answer);
     const bool is_first = !std::exchange(was_attached_, true);
-    if (is_first) session.send(SetReader{mode_, accept_mode()});
-    if (!is_first && mode_ == ReaderMode::away) emit_away({});
+    if (is_first) session.send(SetReader{announced_mode_, accept_mode()});
+    if (!is_first && announced_mode_ == ReaderMode::away) emit_away({}, Alert::none);
     if (!answer.exam) news_.look_at_left();
+    news_.look_at_tasks();
   };
   mine.event = [this](client::Session&, const Event& event) {
     happened(with_phone(place_, event));
   };
-  mine.view = [this](client::Session& session, const std::vector<Event>& view) {
-    has_view_ = true;
-    if (was_attached_) is_noted(session.mode(), {});
-    if (view.empty() && hand_ && !hand_->signing) hand_.reset();
-    for (const Event& event : view) happened(with_phone(place_, event));
+  mine.reader = [this](client::Session&, const ReaderState& state) {
+    if (shown_.session) show_mode(state);  // the first state can predate this login's SetReader
+    show_exam(state);
+    shown_ = state;
   };
   if (const auto opened = open_reader(std::move(mine)); !opened) return opened;
   look_around_at_ = client_->now() + 2_s;  // by then a centre that can has logged them in
@@ -54,48 +55,36 @@ Result<void> ReaderConsole::begin() {
 }
 
 void ReaderConsole::happened(const Event& event) {
-  const bool mine = event.session == session_->id();
-  const bool tells_mode =
-      event.kind == EventKind::reader_changed || event.kind == EventKind::session_attached;
-  if (mine && tells_mode) return is_noted(event.mode, event.text);
-  if (mine && (event.kind == EventKind::message_posted || event.kind == EventKind::messages_read)) {
+  if (event.session != session_->id()) return;
+  if (event.kind == EventKind::reader_changed) away_reason_ = event.text;
+  if (event.kind == EventKind::message_posted || event.kind == EventKind::messages_read) {
     fetch_order(place_.exam(event.exam), [] {});
   }
-  if (!mine || !event.exam || take_message_event(event, Role::reader)) return;
-  const auto written = written_.find(event.exam);
-  const bool is_old = (written != written_.end() && written->second == event.epoch) ||
-                      is_kept(place_.exam(event.exam));
-  if (is_old && is_given(event.kind)) return;
+  if (!event.exam || is_given(event.kind) || take_message_event(event, Role::reader)) return;
   if (event.kind != EventKind::set_aside_asked) note_order(event);
-  switch (event.kind) {
-    case EventKind::read_offered:
-      return offered(event);
-    case EventKind::read_accepted:
-      return reading(event);
-    case EventKind::report_validated:  // by another's late report, or by his own, which is told
-      if (hand_ && hand_->exam == event.exam && !hand_->signing) hand_.reset();
-      return;
-    default:
-      return is_taken_away(event.kind) ? taken_away(event) : heard(event);
-  }
+  is_taken_away(event.kind) ? taken_away(event) : heard(event);
 }
 
-void ReaderConsole::is_noted(ReaderMode mode, const std::string& text) {
-  // A session that began anew: he sits there still.
-  if (mode == ReaderMode::off) return void(session_->send(SetReader{mode_, accept_mode()}));
-  const ReaderMode before = std::exchange(mode_, mode);
-  if (mode == before && text.empty()) return;
-  if (mode != ReaderMode::free) return emit_away(text);
+void ReaderConsole::show_mode(const ReaderState& state) {
+  const std::string text = std::exchange(away_reason_, {});
+  const bool is_same = state.mode == shown_.mode && state.off_duty == shown_.off_duty;
+  if (state.mode == ReaderMode::off || (is_same && text.empty())) return;
+  const bool is_imposed = state.off_duty != OffDuty::none || !text.empty();
+  if (std::exchange(announced_mode_, state.mode) == state.mode && !is_imposed) return;
+  // Below level 11 the state can lack the cause.
+  const bool rings = is_imposed || client_->welcome().level < Level{11};
+  if (state.mode != ReaderMode::free) return emit_away(text, rings ? Alert::ring : Alert::none);
   emit("mode", {{"mode", "libre"}, {"text", text}}, "vous êtes de nouveau libre");
 }
 
-void ReaderConsole::emit_away(const std::string& text) {
+void ReaderConsole::emit_away(const std::string& text, Alert alert) {
   const bool is_missed = session_->has_missed_offer();
   const std::string why = is_missed      ? " (OFFRE MANQUÉE)"
                           : text.empty() ? ""
                                          : " (" + noted(text) + ')';
   emit("away", {{"text", text}, {"missed_offer", is_missed}},
-       "VOUS ÊTES NOTÉ ABSENT" + why + ", rien ne vous est proposé ; libre : vous êtes de retour");
+       bell_for(alert) + "VOUS ÊTES NOTÉ ABSENT" + why +
+           ", rien ne vous est proposé ; libre : vous êtes de retour");
 }
 
 void ReaderConsole::lease_is_over() {
@@ -109,17 +98,12 @@ void ReaderConsole::lease_is_over() {
 
 void ReaderConsole::taken_away(const Event& event) {
   if (event.exam == wanted_) wanted_ = {};
-  if (event.exam == aside_ && event.kind != EventKind::read_suspended) {
-    aside_ = {};
-    return tell_taken(event, ", que vous aviez mis de côté,");
-  }
+  const bool is_news = event.kind != EventKind::report_validated;
+  if (is_news && event.exam == shown_.set_aside) tell_taken(event, ", que vous aviez mis de côté,");
   if (!hand_ || hand_->exam != event.exam) return;
-  if (event.kind == EventKind::read_suspended) aside_ = event.exam;
-  tell_taken(event, "", what_now(event));
-  // What was lost while he read it is signed all the same; what he set aside comes back.
-  if (!hand_->accepted || !leaves_late_report(event.kind)) return hand_.reset();
-  news_.hold(place_.exam(event.exam), hand_->epoch);
-  hand_->lost = true;
+  if (is_news) tell_taken(event, "", what_now(event));
+  hand_->lost = hand_->accepted && leaves_late_report(event.kind);
+  if (hand_->lost) news_.hold(place_.exam(event.exam), hand_->epoch);
 }
 
 std::string ReaderConsole::what_now(const Event& event) const {
@@ -148,7 +132,6 @@ void ReaderConsole::heard(const Event& event) {
     return fetch_exam(event.exam, [this](const auto& exam) { tell_beside(exam); });
   }
   const bool is_new = hand_ && hand_->exam == event.exam && event.card;
-  if (is_new) hand_->card = event.card;
   if (event.kind == EventKind::prior_found || event.kind == EventKind::order_updated) return;
   const bool are_more_images = is_new && event.kind == EventKind::images_added;
 
@@ -158,6 +141,7 @@ void ReaderConsole::heard(const Event& event) {
                  (are_more_images ? " images en tout, rechargez la visionneuse"
                   : is_new        ? " : " + offer_text(place_, *event.card)
                                   : ""));
+  if (event.kind == EventKind::task_opened) news_.look_at_tasks();
   if (event.kind == EventKind::procedure_changed && event.card) tell_order(place_.exam(event.exam));
 }
 
@@ -195,20 +179,27 @@ void ReaderConsole::asked_aside(const Event& event) {
            " ; aparte : le vôtre attend, et celui-là vous est proposé s'il n'est pas déjà pris");
 }
 
-void ReaderConsole::take(const Event& event) {
-  if (event.exam == wanted_) wanted_ = {};
-  if (event.exam == aside_) aside_ = {};
-  if (hand_ && hand_->exam == event.exam && hand_->epoch == event.epoch) return;
-  hand_ = Hand{event.exam, event.epoch, event.card, false, false, ReportId{client::draw_id()}};
-}
-
-void ReaderConsole::offered(const Event& event) {
-  const bool again = hand_ && hand_->exam == event.exam && hand_->epoch == event.epoch;
-  take(event);
-  if (!again)
-    emit("offered", offer_json(place_, event),
-         offer_line(place_, event, alerts_.take(event), "examen proposé"));
-  if (!again) tell_question();
+void ReaderConsole::show_exam(const ReaderState& state) {
+  if (!state.card || state.card->epoch == finished_) {
+    if (hand_ && !hand_->signing && !hand_->lost) hand_.reset();
+    return;
+  }
+  const Event given = assignment_in(place_, state);
+  const std::string number = place_.exam(given.exam);
+  const bool is_new = !hand_ || hand_->exam != given.exam || hand_->epoch != given.epoch;
+  if (is_new && is_kept(number)) return hand_.reset();  // signed before this console started
+  const bool has_missed_change = !is_new && given.card->revision > orders_[number].order.revision;
+  if (is_new || *hand_->card != *given.card) note_order(given);
+  if (is_new) hand_ = Hand{given.exam, given.epoch};
+  hand_->card = given.card;
+  if (given.exam == wanted_) wanted_ = {};
+  if (!state.is_offered() && !std::exchange(hand_->accepted, true)) started();
+  if (has_missed_change) tell_order(number);
+  if (!is_new) return;
+  const auto line = [&](auto what) { return offer_line(place_, given, alerts_.take(given), what); };
+  state.is_offered() ? emit("offered", offer_json(place_, given), line("examen proposé"))
+                     : emit_usage(line(given.exam == shown_.set_aside ? "repris" : "à lire"));
+  tell_question();
 }
 
 void ReaderConsole::tell_question() {
@@ -231,24 +222,11 @@ void ReaderConsole::tell_question() {
   fetch_exam(hand_->exam, tell);
 }
 
-void ReaderConsole::reading(const Event& event) {
-  const bool is_shown = hand_ && hand_->exam == event.exam;  // as an offer
-  take(event);
-  if (hand_->accepted) return;
-  started();
-  const std::string number = place_.exam(event.exam);
-  if (news_.awaits(number)) news_.look_at_readings(number);  // told to nobody while it was aside
-  if (is_shown || !event.card) return;
-  emit_usage(offer_line(place_, event, alerts_.take(event),
-                        event.text == "resumed" ? "repris" : "à lire"));
-  tell_question();
-}
-
 void ReaderConsole::started() {
-  if (hand_->accepted) return;
-  hand_->accepted = true;
   tell_reading(hand_->exam);
-  if (hand_->card && hand_->card->purpose != Purpose::supervision) return;
+  const std::string number = place_.exam(hand_->exam);
+  if (news_.awaits(number)) news_.look_at_readings(number);  // no event came while it was set aside
+  if (hand_->card->purpose != Purpose::supervision) return;
   // The review covers the texts that are stored now, which may be more than at the offer.
   fetch_exam(hand_->exam, [this](const auto& exam) {
     for (const replies::ReportRow& one : exam.under_review) {
@@ -261,6 +239,7 @@ void ReaderConsole::started() {
 }
 
 void ReaderConsole::work(BootTime now) {
+  if (!hand_ || !shown_.card) show_exam(shown_);  // a refused report brings no new state
   look_around(now);
   type_early(now);
   remind_of_aside(now);
@@ -277,20 +256,16 @@ void ReaderConsole::look_around(BootTime now) {
 }
 
 void ReaderConsole::remind_of_aside(BootTime now) {
-  if (!aside_ || hand_) return void(remind_at_ = now + 3_s);
+  if (!shown_.set_aside || hand_) return void(remind_at_ = now + 3_s);
   if (now < remind_at_) return;
   remind_at_ = now + 30_s;
-  fetch_exam(aside_, [this](const auto& exam) {
-    const std::string& number = exam.exam;
-    const bool is_his = exam.state == ExamState::suspended && exam.reader == place_.name;
-    if (!is_his) return void(aside_ = {});
-    emit_usage(number + " est toujours mis de côté, et aucun P0 ne vous est proposé : reprendre " +
-               number);
-  });
+  const std::string number = place_.exam(shown_.set_aside);
+  emit_usage(number + " est toujours mis de côté, et aucun P0 ne vous est proposé : reprendre " +
+             number);
 }
 
 void ReaderConsole::type_early(BootTime now) {
-  const bool is_known = has_view_ || !news_.only_held().empty() || now >= early_until_;
+  const bool is_known = shown_.session || !news_.only_held().empty() || now >= early_until_;
   if (early_.empty() || !is_known) return;
   for (const TypedLine& line : std::exchange(early_, {})) run_command(line);
 }
@@ -299,19 +274,20 @@ void ReaderConsole::sign(const Hand& signed_now, const std::string& text,
                          const std::string& critical, const std::function<void(bool)>& told) {
   if (hand_ && hand_->epoch == signed_now.epoch) hand_->signing = true;
   const auto seen = orders_[place_.exam(signed_now.exam)].revision;
-  const Sign command{signed_now.exam, signed_now.epoch, signed_now.report, text, critical, seen};
+  const ReportId report{client::draw_id()};
+  const Sign command{signed_now.exam, signed_now.epoch, report, text, critical, seen};
   send(*session_, command, [this, command, told](const Answer& answer) {
     const bool is_in = is_recorded(answer);
-    const bool is_safe = is_in || answer.code == Errc::kept;
-    if (is_safe) written_[command.exam] = command.epoch;
-    if (hand_ && hand_->epoch == command.epoch) {
-      hand_->signing = false;
-      hand_->report = ReportId{client::draw_id()};  // the room may have kept the refused text
-      if (ends_reading(answer)) hand_.reset();
-    }
+    if (hand_ && hand_->epoch == command.epoch) hand_->signing = false;
+    if (ends_reading(answer)) finish(command.epoch);
     is_in ? on_signed(command, answer) : refused(command, answer);
-    if (told) told(is_safe);
+    if (told) told(is_in || answer.code == Errc::kept);
   });
+}
+
+void ReaderConsole::finish(const Epoch& epoch) {
+  finished_ = epoch;
+  if (hand_ && hand_->epoch == epoch) hand_.reset();
 }
 
 void ReaderConsole::on_signed(const Sign& command, const Answer& answer) {

@@ -48,14 +48,13 @@ class ReaderConsole : public Console {
                [this](const auto& exam) { show_messages(exam, Role::reader); }}) {}
 
  private:
-  /// The exam in hand.
+  /// The exam that commands act on. It outlasts the assignment while `signing` or `lost`.
   struct Hand {
     ExamId exam;
     Epoch epoch;
-    std::shared_ptr<const ExamCard> card;
+    std::shared_ptr<const ExamCard> card = {};
     bool accepted = false;
     bool signing = false;
-    ReportId report;
     bool lost = false;  ///< another may read it now; what he signs is kept as late
   };
 
@@ -76,11 +75,12 @@ class ReaderConsole : public Console {
   bool is_waiting_to_type() const override { return !early_.empty(); }
   Result<void> begin() override;
   CommandTable commands() override;
+  /// Prints an event. The state that results from it arrives afterwards.
   void happened(const Event& event);
-  /// What the room has him down for: by himself, by somebody else, by an offer that he did not
-  /// take.
-  void is_noted(ReaderMode mode, const std::string& text);
-  void emit_away(const std::string& text);
+  /// Prints a mode that the reader did not type, and rings if it takes them off duty.
+  void show_mode(const ReaderState& state);
+  void show_exam(const ReaderState& state);
+  void emit_away(const std::string& text, Alert alert);
   void lease_is_over();
   /// Whoever has it now: it is kept, and counts unless another reads it.
   void write_late(const std::string& number, const std::string& begun,
@@ -99,11 +99,8 @@ class ReaderConsole : public Console {
   void tell_beside(const replies::ExamDetail& exam);
   /// The duty head has a P0 for him, who reads.
   void asked_aside(const Event& event);
-  void take(const Event& event);
-  void offered(const Event& event);
   /// What is asked of a second reader, and about which exam; what was asked of the hospital.
   void tell_question();
-  void reading(const Event& event);
   void started();
   void work(BootTime now) override;
   /// Whoever reads is not interrupted: this is for between two exams.
@@ -112,6 +109,7 @@ class ReaderConsole : public Console {
   /// @param told Hears whether the text is safe: in the room, or kept by a centre.
   void sign(const Hand& signed_now, const std::string& text, const std::string& critical = {},
             const std::function<void(bool)>& told = {});
+  void finish(const Epoch& epoch);
   void on_signed(const Sign& command, const Answer& answer);
   /// Sends a command of the action table. @param is_critical Of an addendum or a correction.
   void send_action(Result<Command> command, bool is_critical = false);
@@ -187,15 +185,15 @@ class ReaderConsole : public Console {
   BootTime ask_stored_at_;
   std::set<std::string> reported_changes_;  ///< exam and change
   std::optional<Hand> hand_;
-  ReaderMode mode_ = ReaderMode::free;
+  ReaderState shown_;              ///< has no session until the first state arrives
+  std::optional<Epoch> finished_;  ///< signed or given up; the answer can precede the state
+  ReaderMode announced_mode_ = ReaderMode::free;  ///< last typed or printed
+  std::string away_reason_;                       ///< for the next show_mode()
   Sign last_signed_;
-  bool has_view_ = false;            ///< it is known what is in hand
-  bool was_attached_ = false;        ///< since then others may have noted him away, and it holds
-  std::map<ExamId, Epoch> written_;  ///< signed: what a centre that is behind shows of it is old
-  std::vector<TypedLine> early_;     ///< lines from a pipe, before it is known what is in hand
+  bool was_attached_ = false;
+  std::vector<TypedLine> early_;  ///< lines from a pipe, before it is known what is in hand
   BootTime early_until_;
   ExamId wanted_;  ///< a P0 for which he was asked to set his exam aside
-  ExamId aside_;   ///< set aside for a P0: it is his still
   BootTime remind_at_;
   std::map<std::string, Watched> orders_;
   std::set<std::string> told_opinions_;

@@ -107,10 +107,11 @@ void ReaderConsole::note_order(const Event& event) {
   if (!event.card) return;
   constexpr std::size_t remembered_max = 64;
   const std::string number = place_.exam(event.exam);
-  if (orders_.size() >= remembered_max && !hand_ && !aside_) orders_.clear();
+  if (orders_.size() >= remembered_max && !hand_ && !shown_.set_aside) orders_.clear();
   Watched& watched = orders_[number];
+  if (event.kind == EventKind::procedure_changed || event.card->revision > watched.order.revision)
+    watched.seen.reset();
   watched.order = order_in(*event.card);
-  if (event.kind == EventKind::procedure_changed) watched.seen.reset();
 }
 
 void ReaderConsole::fetch_order(const std::string& number, const std::function<void()>& then) {
@@ -279,7 +280,7 @@ void ReaderConsole::send_from_pipe(const Errand& errand, const std::string& text
          number + " : REFUSÉ, " + refusal);
     return told(false);
   }
-  if (hand_ && hand_->card && place_.exam(hand_->exam) == number) {
+  if (hand_ && place_.exam(hand_->exam) == number) {
     warn_program(number, text);
   } else {
     fetch_order(number, [this, number, text] { warn_program(number, text); });
@@ -308,7 +309,7 @@ void ReaderConsole::write(Errand errand, const std::string& begun) {
   };
   errand.acknowledge = [this, number] { acknowledge_change(number); };
   errand.prepare = [this, number, word, revises](const auto& prepared) {
-    if (hand_ && hand_->card && place_.exam(hand_->exam) == number) return;
+    if (hand_ && place_.exam(hand_->exam) == number) return;
     fetch_order(number, [this, number, word, revises, prepared] {
       Watched& watched = orders_[number];
       if (revises || !watched.revision) watched.revision = watched.order.revision;

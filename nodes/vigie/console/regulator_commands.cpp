@@ -47,6 +47,15 @@ std::string risks_text(const Protocol& protocol, const std::vector<replies::Risk
                      has_contrast ? "injection prévue ou possible" : "à vérifier", lines);
 }
 
+std::string unread_text(const replies::ExamDetail& exam) {
+  std::string lines;
+  for (const replies::MessageRow& message : exam.messages) {
+    if (message.unread && addressee_of(message.role) != Role::regulator)
+      lines += fmt::format("\n  {} : {}", message.from, on_one_line(message.text));
+  }
+  return lines.empty() ? "" : "\a!! message non lu" + lines + "\nRIEN N'EST FAIT";
+}
+
 }  // namespace
 
 CommandTable RegulatorConsole::commands() {
@@ -289,7 +298,8 @@ void RegulatorConsole::take_claimed(const ExamCard& card, bool is_changed) {
   is_claimed_changed_ = is_changed;
   shown_.clear();
   Json row = request_json(place_, card);
-  const auto protocols = presentation::protocol_advice(*place_.directory, card, {});
+  const auto protocols =
+      presentation::protocol_advice(*place_.directory, card, presentation::risks_of(card));
   row["protocols"] = replies::to_json(protocols);
   const std::string advice =
       protocols.suggested.empty() ? "" : " ; protocole suggéré : " + protocols.suggested.front();
@@ -332,7 +342,7 @@ void RegulatorConsole::confirm_revision(const ReviseProtocol& revision, const Pr
 
 void RegulatorConsole::begin_accept(const TypedLine& line) {
   if (!check_claim(line, "le protocole")) return;
-  if (!is_interactive() || claimed_->answers.empty()) return accept_typed(line.rest, {});
+  if (!is_interactive()) return accept_typed(line.rest, {});
   const ExamId exam = claimed_->exam;
   query_exam_or_empty(place_.exam(exam), [this, exam, line](const auto& details) {
     if (claimed_ && claimed_->exam == exam) return accept_typed(line.rest, details);
@@ -361,7 +371,8 @@ void RegulatorConsole::accept_typed(std::string code, const replies::ExamDetail&
   const std::vector<std::string> warnings = {
       is_claimed_changed_ ? "la demande a changé pendant que vous la lisiez : " + text_of(*claimed_)
                           : "",
-      doubt_about(*protocol, *claimed_), risks_text(*protocol, request_risks(*claimed_, details))};
+      doubt_about(*protocol, *claimed_), risks_text(*protocol, request_risks(*claimed_, details)),
+      unread_text(details)};
   if (is_interactive() && !is_confirmed(claimed_->exam, *protocol, warnings)) return;
   // A program confirms nothing, so the room stops its protocol after a change.
   if (is_interactive()) accept.revision = claimed_->revision;

@@ -1,4 +1,4 @@
-// The regulator's console: the HL7 messages that a listener has refused.
+// The regulator's console: the HL7 messages that a listener has refused, and failing links.
 #include <fmt/core.h>
 
 #include <algorithm>
@@ -8,6 +8,7 @@
 
 #include "messages/replies/incidents.hpp"
 #include "messages/support/text.hpp"
+#include "messages/workflow/labels.hpp"
 #include "nodes/vigie/console/regulator_console.hpp"
 
 namespace vigie::cli {
@@ -19,6 +20,13 @@ std::string refused_text(const replies::RefusedMessage& row) {
                      row.order.empty() ? "" : ", n° " + row.order, on_one_line(row.reason),
                      row.phone.empty() ? "" : " au " + row.phone,
                      support::join_filled({"rejets-vus", row.establishment}, " "));
+}
+
+std::string failing_link_text(const replies::LinkIncident& row) {
+  return fmt::format("LIAISON HL7 {} {} ({}) : {} ; appeler l'hôpital{}",
+                     row.inbound ? "depuis" : "vers", row.establishment, row.feed,
+                     presentation::label(presentation::Group::link, row.cause),
+                     row.phone.empty() ? "" : " au " + row.phone);
 }
 
 }  // namespace
@@ -34,6 +42,11 @@ void RegulatorConsole::list_refused(bool is_asked) {
       if (is_asked || !before.contains(key)) {
         emit("refused_message", replies::to_json(row), (is_asked ? "" : "\a") + text);
       }
+    }
+    for (const replies::LinkIncident& row : reply.links) {
+      const std::string text = *refused_shown_.insert(failing_link_text(row)).first;
+      if (is_asked || !before.contains(text))
+        emit("link_incident", replies::to_json(row), (row.urgent && !is_asked ? "\a" : "") + text);
     }
     if (is_asked && reply.refused.empty()) emit("empty", {}, "aucun message refusé");
   };

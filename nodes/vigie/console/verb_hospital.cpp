@@ -3,6 +3,7 @@
 #include <fmt/core.h>
 
 #include <CLI/CLI.hpp>
+#include <algorithm>
 #include <set>
 #include <utility>
 
@@ -52,6 +53,12 @@ class Hospital : public Console {
          [this] { list(); }},
         {"messages", messages_help, [this] { list_messages(Role::requester, true); }}};
     return concatenated({own, plain_actions(Role::requester)});
+  }
+
+  void on_shown(const replies::ExamDetail& exam) override {
+    if (!exam.unopened || exam.reports.empty()) return;
+    const auto newest = std::ranges::max_element(exam.reports, {}, &replies::ReportRow::version);
+    session_->send(AckReport{{exam.id, {}}, newest->version});
   }
 
   /// Told if it is of an exam of this hospital.

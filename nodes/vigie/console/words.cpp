@@ -148,8 +148,8 @@ Command close_task(Rest& rest) {
   c.exam = rest.exam();
   read_value(rest, c.task);
   const std::string decided = task_decided_by(name_of(c.task), rest.named(c.exam));
-  // Closing urgency_asked is itself a decision: the exam keeps its urgency.
-  if (!decided.empty() && c.task != TaskKind::urgency_asked) {
+  // Closing these two is itself a decision: the exam keeps its urgency, or its patient.
+  if (!decided.empty() && c.task != TaskKind::urgency_asked && c.task != TaskKind::identity) {
     rest.redirect("rien n'est fait, c'est à décider : " + decided);
   }
   c.reason = rest.reason();

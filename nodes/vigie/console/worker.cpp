@@ -36,6 +36,12 @@ bool brings_to_acquisition(const Event& event) {
          (event.state == ExamState::protocolled || event.state == ExamState::acquiring);
 }
 
+Event assignment_in(const Place& place, const ReaderState& state) {
+  Event event = with_phone(place, as_events(state).front());
+  event.index = LogIndex{event.epoch.index};
+  return event;
+}
+
 bool leaves_late_report(EventKind kind) {
   return kind == EventKind::lease_expired || kind == EventKind::read_taken_over ||
          kind == EventKind::read_released;
@@ -223,9 +229,10 @@ AcceptMode Worker::accept_mode() const {
 Result<void> Worker::open_reader(client::SessionHandler session_handler) {
   auto wished = wish(Role::reader, Desk::reader);
   wished.accept = accept_mode();
-  if (!wished.site) {
+  wished.reports_contact = wished.restores_mode = true;
+  if (!wished.site && (!place_.client.site.empty() || client_->welcome().node_level < Level{11})) {
     return Error{Errc::bad_configuration,
-                 place_.file.string() + ": a reader's client file must set `site`"};
+                 place_.file.string() + ": set `site` to the name of the reader's centre"};
   }
   session_ = &client_->open(wished, std::move(session_handler));
   return {};

@@ -31,6 +31,8 @@ Json json_in(const QueryReply& reply);
 
 /// Whether the event's exam can be new on a technologist's list. If so, the event has a card.
 bool brings_to_acquisition(const Event& event);
+/// The exam of `state`, which must have one, for offer_json() and offer_line().
+Event assignment_in(const Place& place, const ReaderState& state);
 /// Whether a reader who loses an exam in this way can still sign it, as a late report.
 bool leaves_late_report(EventKind kind);
 /// Whether the exam is no longer the reader's after this answer to a signature.

@@ -150,7 +150,7 @@ void add_backup(CLI::App& app, Globals& globals, int& code) {
       "backup",
       "write a signed, encrypted backup of a node's data\nThe node may be running. Its data is "
       "verified first. See ops/docs/runbook-backup.md.");
-  auto* flags = run_with_flags(*verb, globals, code, back_up);
+  auto* flags = set_handler(*verb, globals, code, back_up);
   add_required(*verb, "DIR", flags->dir, data_dir_help);
   add_required(*verb, "FILE", flags->file,
                "file to create (exit 73 if it exists), or a directory in which to create a file "

@@ -205,7 +205,7 @@ void add_recover(CLI::App& app, Globals& globals, int& code) {
       "machine, with the node stopped. It prints what may be lost, and changes nothing until you "
       "name the lost centres. Their data is refused from then on. New exam numbers continue past "
       "any that the lost centres may have issued. See ops/docs/runbook-backup.md.");
-  auto* flags = run_with_flags(*verb, globals, code, recover);
+  auto* flags = set_handler(*verb, globals, code, recover);
   add_required(*verb, "DIR", flags->dir,
                "the survivor's data directory, or one from `vigie restore`");
   verb->add_option("--lost", flags->lost, "name of a lost centre, instead of the prompt; repeat it")

@@ -238,7 +238,7 @@ void add_replay(CLI::App& journal_verb, Globals& globals, int& code) {
       "rebuild the state from snapshot and log, and compare digests\nAlso checks the state's "
       "invariants. Exit code 1: a digest differs, and its index is printed. 65: the data is "
       "damaged.");
-  auto* wish = run_with_flags(*verb, globals, code, replay);
+  auto* wish = set_handler(*verb, globals, code, replay);
   add_required(*verb, "DIR", wish->dir, data_dir_help);
   verb->add_option("--to", wish->to, "last index to apply");
   verb->add_option("--exam", wish->exam, "print the events of this exam, given by number or id");

@@ -211,7 +211,7 @@ void add_restore(CLI::App& app, Globals& globals, int& code) {
       "anything is written. The signer must be a centre that the file of --for or -C lists. An "
       "unsigned backup gives a warning. Inspect the result with `vigie journal`, or continue with "
       "`vigie recover`. See ops/docs/runbook-backup.md.");
-  auto* flags = run_with_flags(*verb, globals, code, restore);
+  auto* flags = set_handler(*verb, globals, code, restore);
   add_required(*verb, "FILE", flags->file, "file written by `vigie backup`");
   add_required(*verb, "DIR", flags->dir, "data directory to create; must be absent or empty");
   add_required(*verb, "--key", flags->key, "secret key file that the backup is encrypted to");

@@ -50,13 +50,16 @@ Result<std::vector<Json>> local_exams_in(const std::filesystem::path& folder) {
     const Establishment* hospital = state.directory().establishment(brief.hospital);
     Json texts = Json::array();
     for (const Report& report : exam.reports) texts.push_back(report.text);
+    Json held = Json::array();
+    for (const Report& report : exam.held_texts) held.push_back(report.text);
     rows.push_back({{"exam", exam_number(state.directory(), exam.id)},
                     {"kind", "local_exam"},
                     {"urgency", name_of(exam.urgency)},
                     {"state", name_of(brief.state)},
                     {"establishment", hospital ? hospital->name : ""},
                     {"placer_order", exam.request.key.number},
-                    {"reports", texts}});
+                    {"reports", texts},
+                    {"held_texts", held}});
   });
   return rows;
 }
@@ -73,6 +76,8 @@ bool print_local_exams(const Globals& globals, const std::filesystem::path& data
     for (const char* key : {"exam", "urgency", "state", "establishment", "placer_order"})
       text += ' ' + row.value(key, "");
     for (const Json& report : row.at("reports")) text += '\n' + report.get<std::string>() + '\n';
+    for (const Json& held : row.at("held_texts"))
+      text += "\nheld, not sent:\n" + held.get<std::string>() + '\n';
     tell(globals, row, text);
   }
   return !exams->empty();
@@ -102,7 +107,7 @@ int print_kept(const Globals& globals, const std::string& dir) {
 void add_kept(CLI::App& journal_verb, Globals& globals, int& code) {
   auto* verb = journal_verb.add_subcommand(
       "kept", "print the signed reports and local exams that this node has not yet forwarded");
-  auto* dir = run_with_flags(*verb, globals, code, print_kept);
+  auto* dir = set_handler(*verb, globals, code, print_kept);
   add_required(*verb, "DIR", *dir, data_dir_help);
 }
 

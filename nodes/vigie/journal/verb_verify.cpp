@@ -206,7 +206,7 @@ void add_verify(CLI::App& journal_verb, Globals& globals, int& code) {
       "check a data directory for damage\nChecks the log, snapshot, node records, archive, the "
       "state's invariants and the storage engine's checksums separately. Exit code 65: damaged; "
       "each damaged record is listed. 75: the running node changed the data too fast; try again.");
-  auto* dir = run_with_flags(*verb, globals, code, verify);
+  auto* dir = set_handler(*verb, globals, code, verify);
   add_required(*verb, "DIR", *dir, data_dir_help);
 }
 

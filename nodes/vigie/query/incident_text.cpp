@@ -3,6 +3,8 @@
 #include <fmt/core.h>
 
 #include "messages/support/text.hpp"
+#include "messages/workflow/labels.hpp"
+#include "messages/workflow/report_view.hpp"
 #include "nodes/vigie/common/cli.hpp"
 #include "nodes/vigie/common/hours.hpp"
 #include "nodes/vigie/query/status_problems.hpp"
@@ -33,8 +35,9 @@ std::string phone_advice(const auto& row) {
 /// An older node sends no `reason`, so the state decides first.
 std::string delivery_reason(const replies::DeliveryIncident& row) {
   if (row.state == replies::DeliveryStatus::failed) {
-    return fmt::format("delivery to {} failed{} and is not retried", row.recipient,
-                       row.detail.empty() ? "" : " (" + on_one_line(row.detail) + ')');
+    return fmt::format("delivery to {} failed{} and is {} retried", row.recipient,
+                       row.detail.empty() ? "" : " (" + on_one_line(row.detail) + ')',
+                       row.retrying ? "still" : "not");
   }
   if (row.reason == replies::DeliveryProblem::centre_out_of_service) {
     return row.owner + ", which has to send it, is out of service";
@@ -43,9 +46,7 @@ std::string delivery_reason(const replies::DeliveryIncident& row) {
 }
 
 std::string delivery_line(const replies::DeliveryIncident& row) {
-  const std::string what = row.version       ? fmt::format("report version {}", row.version.value)
-                           : row.preliminary ? "preliminary report"
-                                             : "notice of refusal or cancellation";
+  const std::string what = presentation::message_name(row, Language::english);
   return fmt::format("undelivered {}: {}, waiting since {}; {}{}", exam_label(row), what,
                      seconds_text(row.since), delivery_reason(row), phone_advice(row));
 }
@@ -87,6 +88,15 @@ std::string refused_line(const replies::RefusedMessage& row) {
                      row.phone.empty() ? "" : "; phone " + row.phone);
 }
 
+std::string link_line(const replies::LinkIncident& row) {
+  return fmt::format("HL7 link {} {} ({} at {}): {} {}{}", row.inbound ? "from" : "to",
+                     row.establishment, row.feed, row.site,
+                     presentation::label(presentation::Group::link, row.cause, Language::english),
+                     row.since ? "since " + seconds_text(row.since)
+                               : "(expires " + clock_text(row.certificate_ends_at) + ")",
+                     row.phone.empty() ? "" : "; phone " + row.phone);
+}
+
 std::string slowed_line(const replies::SlowedKey& row) {
   return fmt::format(
       "key {} ({}) is slowed at {}: its program asks for more than its budget; see "
@@ -123,6 +133,7 @@ std::vector<std::string> incident_lines(const replies::Incidents& incidents) {
   }
   for (const auto& row : incidents.centres) rest.push_back(centre_line(row));
   std::erase(rest, "");
+  for (const auto& row : incidents.links) rest.push_back(link_line(row));
   for (const auto& row : incidents.refused) rest.push_back(refused_line(row));
   for (const auto& row : incidents.late) rest.push_back(late_line(row));
   for (const auto& row : incidents.deliveries) group_of(row).push_back(delivery_line(row));

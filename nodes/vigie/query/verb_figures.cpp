@@ -61,7 +61,7 @@ void add_figures(CLI::App& app, Globals& globals, int& code) {
       "figures",
       "count an area's exams by urgency, for its health agency\nCovers the exams in the waiting "
       "room. Counts from 1 to 4 are shown as \"<5\". An agency sees only its own area.");
-  auto* options = run_with_flags(*verb, globals, code, figures);
+  auto* options = set_handler(*verb, globals, code, figures);
   verb->add_option("AREA", options->area, "name or id of the area (default: all areas)");
   add_person_option(*verb, options->who);
 }

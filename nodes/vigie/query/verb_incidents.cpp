@@ -1,4 +1,5 @@
 // vigie incidents: what support has to look after; nothing clinical.
+#include <algorithm>
 #include <iostream>
 #include <memory>
 #include <optional>
@@ -74,7 +75,11 @@ Result<replies::Incidents> gather_incidents(const Globals& globals, const Status
     add_local_incidents(globals, centre, *all);
     if (&centre == &shared) return;
     const auto own = ask_room(globals, *centre.client, client::RoomKind::shared);
-    if (own) add_stored_reports(*all, own->kept, centre.status.served_by);
+    if (!own) return;
+    add_stored_reports(*all, own->kept, centre.status.served_by);
+    const auto is_own = [&](const auto& row) { return row.site == centre.status.served_by; };
+    std::erase_if(all->links, is_own);
+    std::ranges::copy_if(own->links, std::back_inserter(all->links), is_own);
   };
   add(source);
   for (const CentreSource& other : source.others) add(other);
@@ -108,10 +113,11 @@ void add_incidents(CLI::App& app, Globals& globals, int& code) {
   auto* verb = app.add_subcommand(
       "incidents",
       "list current incidents, undelivered urgent reports first\nOne line each for undelivered "
-      "reports, changes of side, waiting local exams, refused orders, centres that are out of "
+      "reports, changes of side, waiting local exams, refused orders, failing HL7 links, centres "
+      "that are out of "
       "service, overdue exams, missing images, open tasks and "
       "slowed senders. It shows no clinical data.");
-  auto* options = run_with_flags(*verb, globals, code, incidents);
+  auto* options = set_handler(*verb, globals, code, incidents);
   add_person_option(*verb, options->who);
   verb->add_option("--centre", options->centre,
                    "ask only this centre (default: all that are needed)");

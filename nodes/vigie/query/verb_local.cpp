@@ -125,7 +125,7 @@ void add_local(CLI::App& app, Globals& globals, int& code) {
       "local",
       "show whether a centre works alone, open its local room, or end it\nA centre that is cut off "
       "opens a local waiting room, by itself or after `vigie local confirm`.");
-  auto* options = run_with_flags(*verb, globals, code, run_local);
+  auto* options = set_handler(*verb, globals, code, run_local);
   verb->add_option("action", options->action,
                    "`confirm`: open the local room now, at any time during a cut. `return`: once "
                    "in service, close it without waiting for a steady link")

@@ -210,7 +210,7 @@ void add_look(CLI::App& app, Globals& globals, int& code) {
       "show which centres are in service, the duty head and any problems\nA centre is in service "
       "while its own requests are committed. The answer comes from the first centre of the client "
       "file that is in service.");
-  auto* options = run_with_flags(*state, globals, code, status);
+  auto* options = set_handler(*state, globals, code, status);
   state->add_flag(
       "--check", options->check,
       "exit 0 if healthy, 75 if a problem is listed (for example a centre out of "

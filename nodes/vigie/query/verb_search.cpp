@@ -76,7 +76,7 @@ std::vector<std::string> search_row(const replies::SearchRow& row) {
   const auto patient = row.patient.value_or(replies::SearchPatient{});
   std::string born = patient.birth_date;
   if (born.size() == 8) born = born.substr(0, 4) + '-' + born.substr(4, 2) + '-' + born.substr(6);
-  return {row.exam,
+  return {row.exam + (row.uncertain ? " (check the identity)" : ""),
           clock_text(row.received_at),
           row.patient ? patient_name(patient) : "(withheld)",
           on_one_line(born),
@@ -149,7 +149,7 @@ void add_search(CLI::App& app, Globals& globals, int& code) {
       "find open and closed exams, newest first\nAn exam must meet all criteria. `vigie exam` "
       "shows one of the results. Exits with 75 if results may be missing, because the centre is "
       "building its index.");
-  auto* options = run_with_flags(*verb, globals, code, search_exams);
+  auto* options = set_handler(*verb, globals, code, search_exams);
   const auto add_text = [&](const char* flag, const char* key, const char* help) {
     verb->add_option(flag, options->texts[key], help);
   };

@@ -73,9 +73,13 @@ Epoch DeferredNotices::held(const std::string& exam) const {
   return at == held_.end() ? Epoch{} : at->second;
 }
 
+void DeferredNotices::look_at_tasks() {
+  ask<replies::ExamList>("tasks", [this](const auto& reply) { tell_tasks(reply, false); });
+}
+
 void DeferredNotices::look() {
   for (const std::string& exam : std::set(awaited_)) look_at_readings(exam);
-  ask<replies::ExamList>("tasks", [this](const auto& reply) { tell_tasks(reply, false); });
+  look_at_tasks();
   ask<replies::ExamList>("mine", [this](const auto& reply) {
     for (const auto& row : reply.exams) look_at_readings(row.exam);
     look_at_beside(reply.exams);

@@ -37,6 +37,7 @@ class DeferredNotices {
   void look_at_readings(const std::string& exam);
   /// Everything. To be called while nothing is in hand.
   void look();
+  void look_at_tasks();  ///< prints each once
   /// What is theirs to do, told before or not.
   void list_tasks();
   /// What they had in hand and lost without a word of theirs, and nobody has signed since.

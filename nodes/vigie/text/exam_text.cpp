@@ -11,6 +11,7 @@
 #include "messages/workflow/exam_name.hpp"
 #include "messages/workflow/order_view.hpp"
 #include "messages/workflow/report_view.hpp"
+#include "nodes/vigie/common/cli.hpp"
 #include "nodes/vigie/common/hours.hpp"
 #include "nodes/vigie/text/hospital_text.hpp"
 #include "nodes/vigie/text/message_text.hpp"
@@ -158,9 +159,13 @@ class Page {
            << named(Group::event, n.extras.name("event", n.event)) << say(": ", " : ") << n.text
            << '\n';
     }
-    for (const auto& f : exam_.findings) {
+    auto findings = exam_.findings;
+    findings.insert(findings.end(), exam_.possible_findings.begin(), exam_.possible_findings.end());
+    for (const auto& f : findings) {
       out_ << seconds_text(f.at) << ' ' << f.engine << ' ' << f.version << say(": ", " : ")
            << finding_text(f, language())
+           << (f.caveat.empty() ? ""
+                                : ", " + presentation::label(Group::verdict, f.caveat, language()))
            << (f.raised ? say(", urgency raised", ", urgence relevée") : "") << '\n';
     }
     for (const auto& child : exam_.children) {
@@ -246,16 +251,15 @@ class Page {
       write_quoted(r.text);
     }
     for (const auto& d : exam_.deliveries) {
-      const bool is_notice = d.version.value == 0;
       const bool is_preliminary =
-          d.preliminary ||
-          (!is_notice && exam_.has(ExamFlag::goes_preliminary) && !exam_.has(ExamFlag::moved));
+          d.version && exam_.has(ExamFlag::goes_preliminary) && !exam_.has(ExamFlag::moved);
       out_ << (is_preliminary ? say("preliminary report", "compte rendu préliminaire")
-               : is_notice ? say("refusal or cancellation notice", "avis de refus ou d'annulation")
-                           : say("report version ", "compte rendu, version ") +
-                                 std::to_string(d.version.value))
+                              : presentation::message_name(d, language()))
            << say(" to ", ", à ") << d.recipient << say(": ", " : ")
-           << named(Group::delivery, d.extras.name("state", d.state)) << ' ' << d.detail << '\n';
+           << named(Group::delivery, d.extras.name("state", d.state)) << ' ' << d.detail;
+      if (d.retrying) out_ << ", " << named(Group::delivery, "retrying");
+      if (!d.patient_id.empty()) out_ << " (patient " << on_one_line(d.patient_id) << ')';
+      out_ << '\n';
     }
   }
 

@@ -48,6 +48,8 @@ constexpr TypedWord typed_words[] = {
     {"images_stalled", "incomplet"},
     {"unapproved_scan", "hors-protocole"},
     {"unsent_revision", "non-envoye"},
+    {"wrong_chart", "dossier"},
+    {"ai_result", "ia"},
     // Regions and skills: `chest` is both.
     {"head", "tete"},
     {"neck", "cou"},
@@ -102,7 +104,11 @@ std::string task_word(std::string_view name) {
 
 std::string task_decided_by(std::string_view name, const std::string& exam) {
   if (name == "hand_over") return "garder " + exam + " MOTIF ou donner " + exam + " A_QUI";
-  if (name == "identity") return "meme-patient " + exam + " L_AUTRE ou autre-patient " + exam;
+  if (name == "identity")
+    return fmt::format(
+        "voir {0}, puis fait {0} identite MOTIF (deux examens sous un numéro : meme-patient {0} "
+        "L_AUTRE ou autre-patient {0})",
+        exam);
   if (name == "phoned_before") {
     return fmt::format("voir {0}, puis meme-patient {0} L_AUTRE ou fait {0} deja-lu MOTIF", exam);
   }
@@ -132,9 +138,11 @@ std::string task_typed(std::string_view name, const std::string& exam) {
         "non-envoye MOTIF",
         exam);
   }
+  if (name == "undelivered")
+    return "fait " + exam + " remise COMMENTAIRE : un envoi refusé ne sera plus retenté";
   const bool needs_look = name == "settle_late" || name == "review_local" ||
                           name == "local_conflict" || name == "refused_message" ||
-                          name == "unapproved_scan";
+                          name == "unapproved_scan" || name == "wrong_chart" || name == "ai_result";
   return fmt::format("{}fait {} {} COMMENTAIRE", needs_look ? "voir " + exam + ", puis " : "", exam,
                      task_word(name));
 }
@@ -144,7 +152,7 @@ std::string task_text(const replies::TaskRow& task, const std::string& exam,
   using enum TaskKind;
   static const std::set calls = {call_hospital,  call_technologist, critical_result,
                                  phone_hospital, phone_preliminary, refused_message,
-                                 order_awaited,  unapproved_scan};
+                                 order_awaited,  unapproved_scan,   wrong_chart};
   const std::string name = task.extras.name("task", task.task);
   return fmt::format("{}{} ({}{}{})", in_french(Group::task, name),
                      calls.contains(task.task) && !phone.empty() ? " au " + phone : "",
@@ -246,7 +254,11 @@ std::string typed_next(const Event& event, Role hearer, const std::string& exam)
   }
   TaskKind task = TaskKind::none;
   if (event.kind != EventKind::task_opened || !task_kind_of(event.text, task)) return {};
-  return may_close(hearer, owner_of(task)) ? task_typed(event.text, exam) : std::string();
+  const bool is_authors = task == TaskKind::ai_result &&
+                          (is_final(event.state) || event.state == ExamState::preliminary);
+  return may_close(hearer, is_authors ? Role::reader : owner_of(task))
+             ? task_typed(event.text, exam)
+             : std::string();
 }
 
 std::string warnings_text(ExamFlag flags) {

@@ -19,13 +19,14 @@ std::string kept_text(const replies::KeptReport& row, const std::string& call, b
   std::string text = row.exam + " : ";
   text += is_signed ? "signé" : "compte rendu préliminaire";
   text += ", gardé ici, pas encore transmis";
-  const bool goes_preliminary = works_alone && is_signed;
-  text += goes_preliminary ? " ; l'hôpital le reçoit comme PRÉLIMINAIRE s'il est joignable"
-          : revises        ? " ; l'hôpital a encore L'ANCIEN compte rendu"
+  const bool is_signed_alone = works_alone && is_signed;
+  text += is_signed_alone && !row.withheld
+              ? " ; l'hôpital le reçoit comme PRÉLIMINAIRE s'il est joignable"
+          : revises                 ? " ; l'hôpital a encore L'ANCIEN compte rendu"
           : row.follows_preliminary ? " ; l'hôpital n'a que votre préliminaire"
                                     : " ; l'hôpital n'a rien reçu";
   const bool is_urgent =
-      goes_preliminary || revises || row.urgency == Urgency::p0 || row.urgency == Urgency::p1;
+      is_signed_alone || revises || row.urgency == Urgency::p0 || row.urgency == Urgency::p1;
   if (!is_urgent && call.empty()) return text;
   text += is_urgent ? must_call : call;
   if (!phone.empty()) text += " au " + phone;
@@ -70,8 +71,10 @@ std::string filed_text(const replies::KeptReport& row, const replies::ExamDetail
     if (report.report != row.report) continue;
     if (report.held) return number + " : texte NON ENVOYÉ, à renvoyer (voir " + number + ')';
     if (report.kind != ReportKind::late) {
-      if (exam.deliveries.empty()) return there;
-      const bool is_there = std::ranges::all_of(exam.deliveries, [](const auto& delivery) {
+      auto texts = exam.deliveries;
+      std::erase_if(texts, [](const auto& one) { return !one.version && !one.preliminary; });
+      if (texts.empty()) return there;
+      const bool is_there = std::ranges::all_of(texts, [](const auto& delivery) {
         return delivery.state == replies::DeliveryStatus::acked;
       });
       return number +

@@ -99,6 +99,11 @@ std::vector<std::string> study_lines(const replies::ExamDetail& exam, Language l
     }
     lines.push_back(on_one_line(line));
   }
+  for (const auto& prior : exam.possible_priors) {
+    lines.push_back(on_one_line(in_language(language, "possible prior ", "antériorité possible ") +
+                                prior.study + ", " + study_title(prior, language) + ", " +
+                                presentation::label(Group::study, "possible_patient", language)));
+  }
   return lines;
 }
 

@@ -197,5 +197,29 @@ TEST(Fresh, WithoutALeaderNobodyCanSayWhatIsFresh) {
   EXPECT_EQ(c.heard<QueryReply>(screen)[0].second.code, Errc::no_leader);
 }
 
+TEST(ClientPresence, ASilentReaderLosesTheOfferAndIsAvailableOnReturn) {
+  Cluster c;
+  settle(c);
+  Client anne(c, p_anne, Role::reader, SiteId{});
+  ASSERT_TRUE(anne.attach(lyon));
+  anne.ask(SetReader{});
+  c.local(lyon, one("A"));
+  const auto state_after = [&](Millis silence) {
+    c.say(lyon, anne.connection, p_anne, Renew{anne.session, anne.incarnation, 1, 8_s});
+    c.run(silence);
+    c.say(lyon, screen, p_anne, Query{1, QueryKind::reader, {}, {}});
+    c.run(100_ms);
+    return c.heard<QueryReply>(screen).back().second.reader.value();
+  };
+  const ReaderState first = state_after(5_s);
+  EXPECT_TRUE(first.is_offered());
+  EXPECT_EQ(first.site, bordeaux) << "from the directory, not from the entry node";
+  EXPECT_EQ(state_after(7_s), first);
+  const ReaderState silent = state_after(10_s);
+  EXPECT_FALSE(silent.is_in_contact || silent.card);
+  EXPECT_EQ(silent.mode, ReaderMode::free);
+  EXPECT_TRUE(state_after(1_s).is_offered());
+}
+
 }  // namespace
 }  // namespace vigie::actors::test

@@ -144,6 +144,23 @@ TEST_F(KeepingAlone, IsSaidAgainToWhoComesBackOverAnotherConnection) {
   EXPECT_EQ(c_.host(alone_).kept_reports().size(), 1u);
 }
 
+TEST_F(KeepingAlone, ARestartedClientGetsItsStateOnlyAfterTheSignatureIsForwarded) {
+  ASSERT_EQ(answer_to(anne_.send(text_)), Errc::kept);
+  c_.heal(alone_);
+  c_.require([&] { return c_.host(alone_).replica().leader() == c_.leader(); });
+  ASSERT_TRUE(anne_.attach(alone_));
+  const auto subscribes = [&] {
+    c_.say(alone_, anne_.connection, p_anne, Subscribe{1, Desk::reader, anne_.session, {}});
+    c_.run(10_ms);
+    return !c_.at(alone_).subscribed.empty();
+  };
+  ASSERT_EQ(c_.host(alone_).kept_reports().size(), 1u) << "the login has overtaken the report";
+  ASSERT_FALSE(subscribes());
+  EXPECT_EQ(c_.heard<Complaint>(anne_.connection).at(0).second.code, Errc::busy);
+  c_.require([&] { return c_.host(alone_).kept_reports().empty(); });
+  EXPECT_TRUE(subscribes());
+}
+
 TEST_F(KeepingAlone, WhatElseWaitsIsAnsweredAtOnce) {
   c_.run(6_s);  // an election would be over
   const BootTime asked = c_.now().boot;

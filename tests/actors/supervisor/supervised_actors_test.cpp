@@ -37,6 +37,16 @@ std::vector<Event> events_of(std::uint64_t index) {
   return {offer, request};
 }
 
+ReaderState reader_at(LogIndex index) {
+  ExamCard card;
+  card.exam = {index.value};
+  card.state = ExamState::offered;
+  ReaderState reader;
+  reader.session = session;
+  reader.card = std::make_shared<const ExamCard>(card);
+  return reader;
+}
+
 std::set<ExamId> exams_at(Desk desk, LogIndex index) {
   if (desk == Desk::reader) return {{index.value}};
   std::set<ExamId> exams;
@@ -108,6 +118,7 @@ class Rig final : Intake, ReportSender {
     batch->from = index;
     batch->to = index = next(index);
     batch->events = events_of(index.value);
+    batch->readers = {reader_at(index)};
     if (owed) {
       auto job = std::make_shared<DeliveryJob>();
       job->exam = owed;
@@ -137,6 +148,7 @@ class Rig final : Intake, ReportSender {
     auto batch = std::make_shared<AppliedBatch>();
     batch->fresh = true;
     batch->from = batch->to = index;
+    batch->readers = {reader_at(index)};
     for (std::uint64_t i = 1; i <= index.value; ++i) {
       for (const Event& event : events_of(i)) batch->view.push_back(event);
     }

@@ -59,6 +59,20 @@ TEST_F(BoardFile, ThePublicUrlBecomesAnOriginAndNeedsItsProxy) {
             std::string::npos);
 }
 
+TEST_F(BoardFile, OtherBoardsAreOrigins) {
+  const std::string head =
+      board_base + "[other_boards]\nnice = \"http://127.0.0.1:7413/\"\nmetz = ";
+  const auto board = load_board(folder.write("board.toml", head + "'https://Metz.example:443/'"));
+  ASSERT_TRUE(board) << board.error().what;
+  EXPECT_EQ(board->other_boards, (std::vector<OtherBoard>{{"nice", "http://127.0.0.1:7413"},
+                                                          {"metz", "https://metz.example"}}));
+  EXPECT_EQ(load_board(folder.write("board.toml", write_board(*board))).value(), *board);
+  for (const char* url :
+       {"'http://metz.example:80'", "'https://a.example/b'", "'https://*'", "'http://'"}) {
+    EXPECT_NE(said(head + url).find("metz: got"), std::string::npos) << url;
+  }
+}
+
 TEST_F(BoardFile, PlainHttpIsForLoopbackAlone) {
   const std::string open = replaced(board_base, "127.0.0.1:7403", "10.8.0.2:7403");
   EXPECT_EQ(said(open),

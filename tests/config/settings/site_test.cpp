@@ -167,7 +167,7 @@ TEST_F(SiteFile, AnUnknownKeyIsRefusedWithItsLineAndWhatIsAllowed) {
       said_of("lisen = 1\n"),
       "site.toml:7: lisen: got an unknown key; allowed: audit, client_listen, data_dir, directory, "
       "federation, feed, guard_file, http_listen, id, key_file, limits, log_format, log_level, "
-      "mode, peer, peer_listen, priority, profile, role, site, timing");
+      "mode, peer, peer_listen, priority, profile, ready_listen, role, site, timing");
   EXPECT_EQ(said_of("[timing]\nbeat = 1\n"),
             "site.toml:8: timing.beat: got an unknown key; allowed: election_max, election_min, "
             "heartbeat, return_after, site_unreachable_after, work_alone_after");

@@ -64,13 +64,15 @@ class Person:
 
 class Guard:
     """@param cleanup Ends the processes and sockets."""
+    receiver = Records
 
     def __init__(self, cleanup: contextlib.ExitStack, centres: int):
         self.cleanup = cleanup
         self.nodes = demo.Nodes(*("lyon", "bordeaux", "marseille")[:centres])
         cleanup.callback(self.nodes.end)
         self.configure()
-        self.records = Records(int(self.nodes.toml("lyon", "site.toml")["feed"][0]["results"].split(":")[2]))
+        results = self.nodes.toml("lyon", "site.toml")["feed"][0]["results"]
+        self.records = self.receiver(int(results.split(":")[2]))
         cleanup.callback(self.records.close)
         self.nodes.start()
         self.nodes.catch_up()

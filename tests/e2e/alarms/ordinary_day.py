@@ -146,7 +146,12 @@ class OrdinaryExam:
         self.fault_if([item for item in red if item[0] not in true], "red item")
         self.fault_if(true - {kind for kind, _ in red}, "known hazard not red")
         self.fault_if("unacked_change" in screen["flags"] and [order["stop"]], "blocked")
-        self.fault_if(order.get("changes") or {"amended"} & set(screen["flags"]), "change badge")
+        # A RIS message that overtakes both admission and order creates the exam without the allergy.
+        first = (self.messages["admitted"] + self.messages["ordered"])[0]
+        is_allergy_news = "allergy" in true and first.what.startswith("RIS") and b"AL1|" not in first.payload
+        changes = [change for change in order.get("changes", [])
+                   if not (is_allergy_news and change.startswith("Allergie : non précisé → "))]
+        self.fault_if(changes or {"amended"} & set(screen["flags"]), "change badge")
         self.fault_if(order.get("warnings") or screen.get("outdated_report"), "warning")
         self.fault_if({screen["side"].replace("none", "")} - {self.story.side}, "wrong side")
         self.fault_if("sorbiers" in str(order).lower(), "home address")

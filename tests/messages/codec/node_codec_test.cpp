@@ -194,5 +194,33 @@ TEST(NodeFrames, NeverPassTheLimitWithManyEventsInOneMessage) {
   }
 }
 
+TEST(NodeFrame, AReadersStateTravelsWholeInTheLastPart) {
+  const ReaderState state{{1},
+                          {2},
+                          {3},
+                          {4},
+                          {5},
+                          ReaderMode::away,
+                          AcceptMode::automatic,
+                          OffDuty::set_away,
+                          true,
+                          heavy_events(1, limits::sealed_bytes)[0].card,
+                          true,
+                          {6},
+                          60_s};
+  EXPECT_EQ(there_and_back(QueryReply{1, Errc::ok, {}, true, "{}", state}).reader, state);
+  for (std::size_t events = 0; events < 9; ++events) {
+    std::optional<ReaderState> received;
+    for (const std::string& frame : encode_node_frames(
+             {Cover{1, {1}, {2}, heavy_events(events, limits::sealed_bytes), state}})) {
+      const auto messages = decode_node(frame);
+      ASSERT_TRUE(messages);
+      for (const NodeMessage& part : *messages)
+        EXPECT_FALSE(std::exchange(received, std::get<Cover>(part).reader));
+    }
+    EXPECT_EQ(received, state);
+  }
+}
+
 }  // namespace
 }  // namespace vigie::codec

@@ -288,6 +288,14 @@ inline std::vector<Command> commands() {
       ConfirmResend{{301}, {9004}},
       AcceptInvitation{{1, 2}, {3, 4}},
       RecordDose{{{77}, {}}, "PDL 850 mGy.cm"},
+      NotifySender{exam, "gap-ris"},
+      NoteLinks{{{"gap-ris",
+                  {EstablishmentId{3}},
+                  true,
+                  {{1}, {2}, LinkFault::silent, {3}, true},
+                  {{4}, {5}, LinkFault::refusing, {6}, true}}}},
+      AmendClosed{exam, {request(), "MSG-3"}, "record", {9}},
+      AckReport{exam_ref(), {2}},
   };
 }
 

@@ -55,7 +55,7 @@ TEST(Ack, SaysHowDurableAndWhichExams) {
 
 TEST(Ack, ARefusalNamesPlaceCodeAndFrenchText) {
   const std::string ack = only_ack(plain_order(), refused);
-  EXPECT_NE(ack.find("MSA|AE|M0001\r"), std::string::npos);
+  EXPECT_NE(ack.find("MSA|AE|M0001|Numéro \\F\\ absent\r"), std::string::npos);
   EXPECT_NE(ack.find("ERR||ORC^2^2|101^Required field missing^HL70357|E||||Numéro \\F\\ absent\r"),
             std::string::npos)
       << ack;
@@ -80,7 +80,7 @@ TEST(Ack, TypeAndVersionFollowTheSender) {
 
 TEST(Ack, WithoutMessageIdTheAnswerHasAnEmptyOne) {
   const std::string ack = only_ack(with(plain_order(), "MSH", 10, ""), refused);
-  EXPECT_NE(ack.find("MSA|AE\r"), std::string::npos) << ack;
+  EXPECT_NE(ack.find("MSA|AE||Num"), std::string::npos) << ack;
   EXPECT_EQ(build_ack(read_header("noise", {}), gap_feed(), refused, "V", "").size(), 1u);
 }
 

@@ -184,8 +184,22 @@ TEST(Action, TestMessagesAreRefusedInProductionOnly) {
   EXPECT_EQ(order_of(with(plain_order(), "MSH", 11, "")).action, Action::submit);
 }
 
+TEST(Action, AMessageThatIsNotNeededIsTakenAndBringsOnlyItsHazards) {
+  const std::string sodium = "OBX|1|NM|2951-2^Sodium^LN||139|mmol/L";
+  const std::string creatinine = "OBX|1|NM|14682-9^Créatinine^LN||310|umol/L";
+  for (const std::string type :
+       {"ORU^R01", "OUL^R22", "MDM^T02", "SIU^S12", "DFT^P03", "OML^O21", "RDE^O11"}) {
+    const std::string header = msh + "|" + type + "|M2|P|2.5";
+    EXPECT_EQ(order_of({header, pid, sodium}).action, Action::nothing) << type;
+    EXPECT_EQ(order_of({header, pid, creatinine}).action, Action::update_context) << type;
+    EXPECT_EQ(refusal_of({header, creatinine}).code, ErrorCode::segment_sequence) << type;
+  }
+  EXPECT_EQ(order_of({msh + "|MFN^M02|M2|P|2.5", "MFI|PRA"}).action, Action::nothing);
+}
+
 TEST(Action, OtherMessagesEventsAndVersionsAreRefused) {
-  expect_refused(with(plain_order(), "MSH", 9, "ORU^R01"), 200, "MSH^1^9");
+  expect_refused(with(plain_order(), "MSH", 9, "ZRM^O01"), 200, "MSH^1^9");
+  expect_refused({msh + "|QRY^A19|M2|P|2.5", pid}, 200, "MSH^1^9");
   expect_refused(with(plain_order(), "MSH", 9, "ORM^O02"), 201, "MSH^1^9");
   expect_refused(with(plain_order(), "MSH", 9, ""), 101, "MSH^1^9");
   expect_refused(with(plain_order(), "MSH", 12, "3.0"), 203, "MSH^1^12");

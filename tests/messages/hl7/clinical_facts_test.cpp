@@ -150,7 +150,7 @@ TEST(ClinicalFacts, AReportOrAUrineResultBringsNoHazard) {
                      "OBX|3|ST|P^Produit de contraste^L||Iomeron 350",
                      "OBX|4|NM|U^Créatinine (urines)^L||8|mmol/L",
                      "OBX|5|NM|R^Rapport protéines/créatinine^L||40|mg/mmol"};
-  EXPECT_FALSE(mapped(report));
+  EXPECT_EQ(order_of(report).action, Action::nothing);
 }
 
 TEST(ClinicalFacts, ADisputedSideNamesNoField) {

@@ -71,6 +71,11 @@ TEST(Alerts, ThePhoneTaskAndTheLateReportTaskSound) {
   EXPECT_EQ(opened("settle_late", Urgency::p2, Role::regulator), Alert::none);
 }
 
+TEST(Alerts, AProtocolOrWithdrawalThatDoesNotArriveSoundsForTheRegulator) {
+  for (const TaskKind task : {TaskKind::call_technologist, TaskKind::wrong_chart})
+    EXPECT_EQ(task_alert(task, Urgency::p2, false, Role::regulator), Alert::chime);
+}
+
 TEST(Alerts, AMessageSoundsOnlyForItsAddressee) {
   for (const Role to : addressees()) {
     const Event posted = event_about_exam(EventKind::message_posted, std::string(name_of(to)));

@@ -78,6 +78,17 @@ struct ReplicatedAccounts : ::testing::Test {
   OneBoard lyon{Accounts::open(folder).value()}, bordeaux{Accounts::open(folder).value()};
 };
 
+TEST_F(ReplicatedAccounts, OtherBoardsAreTrustedOnlyIfTheRoomStoresMarks) {
+  OneBoard board{Accounts::open(folder / "marks").value()};
+  Json reply = view(board.replica.query());
+  reply["board_keys"] = Json::array({std::string(64, '1')});
+  for (const bool stores_marks : {false, true, false}) {
+    reply["stores_marks"] = stores_marks;
+    ASSERT_TRUE(board.replica.take_reply(reply.dump(), now));
+    EXPECT_EQ(board.replica.board_keys().empty(), !stores_marks);
+  }
+}
+
 TEST_F(ReplicatedAccounts, AnotherBoardFollowsEnrolmentConfirmationAndRevocation) {
   const PublicKey key = enrol(lyon);
   EXPECT_FALSE(lyon.replica.next_command({}, now)) << "not before the room's copy is known";

@@ -3,6 +3,7 @@
 
 #include "messages/types/exam_number.hpp"
 #include "nodes/client/merged_lists.hpp"
+#include "nodes/client/older_nodes.hpp"
 #include "nodes/client/reader_rooms.hpp"
 #include "nodes/client/room_choice.hpp"
 
@@ -81,7 +82,10 @@ TEST(MergedLists, ExamInBothRoomsIsListedOnce) {
 
 class TwoRooms : public ::testing::Test {
  protected:
-  TwoRooms() { rooms_.take_view(in_shared, {}, ReaderMode::free); }
+  TwoRooms() {
+    shared_.mode = ReaderMode::free;
+    rooms_.take_state(in_shared, shared_, true);
+  }
 
   bool take(RoomKind room, EventKind kind, ExamId exam, ReaderMode mode = ReaderMode::off) {
     Event event;
@@ -89,12 +93,15 @@ class TwoRooms : public ::testing::Test {
     event.exam = exam;
     event.mode = mode;
     event.index = index_ = next(index_);
-    return rooms_.take_event(room, event);
+    ReaderState& state = room == in_shared ? shared_ : local_;
+    state = state_after(state, {}, {event});
+    rooms_.take_state(room, state, false);
+    return rooms_.shows(room, event);
   }
   void cut() {
     rooms_.open_local();
     rooms_.set_active(in_local);
-    rooms_.take_view(in_local, {}, ReaderMode::off);
+    rooms_.take_state(in_local, local_, true);
   }
   /// Sends the mode that is due, which the room applies. @return It; off: none was due.
   ReaderMode sync(RoomKind room) {
@@ -106,10 +113,11 @@ class TwoRooms : public ::testing::Test {
     EXPECT_EQ(is_echo_shown, !rooms_.is_merging());
     return command.mode;
   }
-  ExamId shown() const { return rooms_.view().empty() ? ExamId{} : rooms_.view().front().exam; }
+  ExamId shown() const { return rooms_.state()->exam(); }
 
   ReaderRooms rooms_{AcceptMode::manual};
   LogIndex index_;
+  ReaderState shared_, local_;
 };
 
 TEST_F(TwoRooms, WithoutALocalRoomEveryEventPassesAndNothingIsSent) {
@@ -184,6 +192,15 @@ TEST_F(TwoRooms, ModeThatTheLocalRoomSetSurvivesTheReturnAndAnExpiredSession) {
   rooms_.close_local();
   EXPECT_EQ(sync(in_shared), ReaderMode::away);
   EXPECT_FALSE(rooms_.is_merging());
+}
+
+TEST_F(TwoRooms, AnExamWithAStoredReportIsHiddenUnlessTheRoomRefusesIt) {
+  take(in_shared, EventKind::read_accepted, shared_exam);
+  rooms_.set_stored(shared_exam, true);
+  rooms_.take_state(in_shared, shared_, true);
+  EXPECT_FALSE(shown());
+  rooms_.set_stored(shared_exam, false);
+  EXPECT_EQ(shown(), shared_exam);
 }
 
 }  // namespace

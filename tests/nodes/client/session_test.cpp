@@ -640,5 +640,35 @@ TEST_F(SessionRules, SubscribesAgainWhenACoverWasLost) {
   EXPECT_EQ(session.cursor(), LogIndex{90});
 }
 
+TEST_F(SessionRules, TheNodesStateCountsAndNotItsEventsOrAnOldBatch) {
+  std::vector<ReaderMode> modes;
+  handler_.reader = [&](Session&, const ReaderState& state) { modes.push_back(state.mode); };
+  Session& session = live();
+  Event offer;
+  offer.kind = EventKind::read_offered;
+  offer.session = session.id();
+  offer.exam = {5};
+  ReaderState away;
+  away.mode = ReaderMode::away;
+  session.on_cover({0, {}, {11}, {}, ReaderState{}});
+  session.on_cover({0, {11}, {12}, {offer}, away});
+  session.on_cover({0, {}, {11}, {}, ReaderState{}});
+  EXPECT_EQ(modes, (std::vector{ReaderMode::off, ReaderMode::away}));
+  EXPECT_FALSE(session.exam());
+  session.on_cover({0, {12}, {13}, {offer}});  // of an older node
+  EXPECT_TRUE(session.reader_state()->is_offered());
+  EXPECT_EQ(session.mode(), ReaderMode::away);
+}
+
+TEST_F(SessionRules, AnIdleReaderNoticesASilentNode) {
+  wish_.reports_contact = true;
+  Session& session = live();
+  pass(1_s);
+  EXPECT_FALSE(session.awaits_node());
+  pass(1_s);
+  EXPECT_TRUE(session.awaits_node());
+  EXPECT_LT(all<Renew>().back().contact_timeout + 1_s, Rules{}.offer_timeout_p0);
+}
+
 }  // namespace
 }  // namespace vigie::client

@@ -3,7 +3,6 @@
 #include <sys/eventfd.h>
 #include <sys/resource.h>
 
-#include "nodes/hospital/send_attempts.hpp"
 #include "nodes/mllp/feed_warnings.hpp"
 #include "tests/nodes/mllp/door_fixture.hpp"
 
@@ -141,13 +140,14 @@ TEST(HospitalsTrying, AFeedAtAnotherCentreThanTheHospitalsIsResetForThatReason) 
   Bench bench({alpes()}, {}, false);
   auto elsewhere = std::make_shared<Directory>(*directory());
   elsewhere->establishments[0].doors = {SiteId{2}};
-  bench.door.directory_changed(elsewhere);
   Socket ris = bench.connect();
+  ASSERT_TRUE(bench.metrics.gauge_is("vigie_connections mllp", 1));
+  bench.door.directory_changed(elsewhere);
   ris.message(order("M1", "A1"));
   EXPECT_TRUE(ris.is_reset());
   EXPECT_TRUE(bench.metrics.reaches("vigie_messages_rejected_total mllp bad_configuration", 1));
-  ASSERT_EQ(bench.door.hospitals_trying().size(), 1u);
-  EXPECT_EQ(bench.door.hospitals_trying()[0].establishment, "ch-alpes");
+  ASSERT_EQ(bench.door.links().hospitals_trying().size(), 1u);
+  EXPECT_EQ(bench.door.links().hospitals_trying()[0].establishment, "ch-alpes");
 }
 
 TEST(HospitalsTrying, ACutOffNodeListsThemUntilItAcceptsAMessage) {
@@ -162,28 +162,26 @@ TEST(HospitalsTrying, ACutOffNodeListsThemUntilItAcceptsAMessage) {
   EXPECT_EQ(send(from_pau), "");
   EXPECT_EQ(send(from_pau), "");
   EXPECT_EQ(send(msh("M2", "CHPAU", "ADT^A08^ADT_A01") + pid), "AA") << "it concerns no exam";
-  const auto trying = bench.door.hospitals_trying();
+  const auto trying = bench.door.links().hospitals_trying();
   ASSERT_EQ(trying.size(), 1u);
   EXPECT_EQ(trying[0].establishment, "ch-pau");
   EXPECT_EQ(trying[0].feed, "ch-pau-ris");
   EXPECT_EQ(trying[0].attempts, 2u);
   bench.intake.rule = [](const Command&) { return accepted(); };
   EXPECT_EQ(send(from_pau), "AA");
-  EXPECT_TRUE(bench.door.hospitals_trying().empty());
+  EXPECT_TRUE(bench.door.links().hospitals_trying().empty());
 }
 
 TEST(HospitalsTrying, AMessageCountsOnceFromItsResetAndIsForgottenLater) {
-  using hospital::SendAttempts;
-  SendAttempts attempts(5_s);
-  const BootTime start{1000};
-  const auto first = attempts.begin({"ch-gap", "ris"}, start);
-  EXPECT_TRUE(attempts.list(start + 4_s).empty());
-  attempts.begin({"ch-gap", "ris"}, start + 6_s);
-  const std::vector<HospitalTrying> both = {{"ch-gap", "ris", 2, 11_s, 5_s}};
-  EXPECT_EQ(attempts.list(start + 11_s), both);
-  attempts.end(first, SendAttempts::Outcome::failed);
-  EXPECT_EQ(attempts.list(start + 11_s), both);
-  EXPECT_TRUE(attempts.list(start + 7_s + SendAttempts::listed_max).empty());
+  DoorTimes times;
+  times.answer_max = 50_ms;
+  Bench bench({alpes()}, times);
+  Socket ris = bench.connect();
+  ris.message(order("M1", "A1"));
+  EXPECT_TRUE(ris.is_reset());
+  ASSERT_EQ(bench.door.links().hospitals_trying().size(), 1u);
+  EXPECT_EQ(bench.door.links().hospitals_trying()[0].attempts, 1u);
+  EXPECT_TRUE(bench.door.links().hospitals_trying(hospital::steady_now() + 11_min).empty());
 }
 
 }  // namespace

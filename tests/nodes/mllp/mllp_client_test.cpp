@@ -27,6 +27,12 @@ class Outcomes {
     }
     return seen_[i];
   }
+  bool reaches(SendOutcome wanted) {
+    std::unique_lock lock(mutex_);
+    return changed_.wait_for(lock, patience, [&] {
+      return std::ranges::any_of(seen_, [&](const auto& one) { return one.first == wanted; });
+    });
+  }
   std::size_t count() {
     const std::lock_guard lock(mutex_);
     return seen_.size();
@@ -151,11 +157,12 @@ TEST(MllpClient, AHospitalThatHangsUpGetsTheSameBytesAgain) {
   Socket last = hospital.accept();
   EXPECT_EQ(last.next().value_or(""), report);
   last.message(ack_to(report));
-  EXPECT_EQ(outcomes.at(0).first, SendOutcome::delivered);
+  EXPECT_EQ(outcomes.at(0).first, SendOutcome::unanswered);
+  EXPECT_TRUE(outcomes.reaches(SendOutcome::delivered));
 }
 
-TEST(MllpClient, ARefusalForGoodIsAFailureWithItsText) {
-  for (const char* code : {"AE", "CE", "CR"}) {
+TEST(MllpClient, ARefusalIsReportedWithItsTextAndTheSameBytesComeUntilAccepted) {
+  for (const std::string code : {"AE", "AR", "CE", "CR"}) {
     Hospital hospital;
     Outcomes outcomes;
     Bench bench({sending_to(hospital)}, quick());
@@ -164,29 +171,35 @@ TEST(MllpClient, ARefusalForGoodIsAFailureWithItsText) {
     const std::string report = results.next().value_or("");
     std::string ack = ack_to(report, code);
     ack.insert(ack.size() - 1, "|patient inconnu");
-    results.message(ack);
-    EXPECT_EQ(outcomes.at(0),
-              (std::pair{SendOutcome::failed, std::string(code) + " patient inconnu"}));
+    for (int refusals = 1; refusals <= 12; ++refusals) {
+      results.message(ack);
+      ASSERT_EQ(results.next().value_or(""), report);
+      EXPECT_EQ(outcomes.count() > 0, refusals >= 3);
+    }
+    EXPECT_EQ(outcomes.at(0), (std::pair{SendOutcome::refused, code + " patient inconnu"}));
+    results.message(ack_to(report));
+    EXPECT_TRUE(outcomes.reaches(SendOutcome::delivered));
   }
 }
 
-TEST(MllpClient, TryLaterIsTriedTenTimesThenFails) {
+TEST(MllpClient, ARetryIsNotSentOnceAnotherCentreOwnsTheRow) {
   Hospital hospital;
   Outcomes outcomes;
   Bench bench({sending_to(hospital)}, quick());
-  bench.door.send(job(), outcomes.note());
+  auto recorded = std::make_shared<DeliveryJob>(*job());
+  recorded->index = LogIndex{9};
+  recorded->record.deliveries = {{.version = recorded->version, .owner = marseille}};
+  Exam exam = recorded->record;
+  bench.lookup.rule = [exam](const ExamQuery&) { return std::vector{exam}; };
+  bench.door.send(recorded, outcomes.note());
   Socket results = hospital.accept();
-  std::string report;
-  for (int i = 0; i < 10; ++i) {
-    const std::string seen = results.next().value_or("");
-    if (i > 0) {
-      EXPECT_EQ(seen, report);
-    }
-    report = seen;
-    EXPECT_EQ(outcomes.count(), 0u);
-    results.message(ack_to(report, "AR"));
-  }
-  EXPECT_EQ(outcomes.at(0).first, SendOutcome::failed);
+  const std::string report = results.next().value_or("");
+  exam.deliveries[0].owner = SiteId{2};
+  bench.lookup.rule = [exam](const ExamQuery&) { return std::vector{exam}; };
+  results.message(ack_to(report, "AR"));
+  EXPECT_EQ(outcomes.at(0).first, SendOutcome::outdated);
+  bench.door.send(job(2), outcomes.note());
+  EXPECT_EQ(field(results.next().value_or(""), "ORC", 2), "A2^RIS");
 }
 
 TEST(MllpClient, ACommitAcceptIsWaitedOn) {
@@ -212,7 +225,7 @@ TEST(MllpClient, ACommitAcceptAloneIsADeliveryAfterAWhile) {
   EXPECT_EQ(outcomes.at(0), (std::pair{SendOutcome::delivered, std::string("CA")}));
 }
 
-TEST(MllpClient, AnErrorAfterACommitAcceptIsAFailure) {
+TEST(MllpClient, AnErrorAfterACommitAcceptNeedsANewId) {
   Hospital hospital;
   Outcomes outcomes;
   Bench bench({sending_to(hospital)}, quick());
@@ -221,7 +234,7 @@ TEST(MllpClient, AnErrorAfterACommitAcceptIsAFailure) {
   const std::string report = results.next().value_or("");
   results.message(ack_to(report, "CA"));
   results.message(ack_to(report, "AE") + "ERR|||101\r");
-  EXPECT_EQ(outcomes.at(0), (std::pair{SendOutcome::failed, std::string("AE")}));
+  EXPECT_EQ(outcomes.at(0), (std::pair{SendOutcome::refused_after_commit, std::string("AE")}));
 }
 
 TEST(MllpClient, AHospitalWhoseAnswersNameNothingGetsOneConnectionAReport) {
@@ -234,14 +247,14 @@ TEST(MllpClient, AHospitalWhoseAnswersNameNothingGetsOneConnectionAReport) {
   const std::string first = shared.next().value_or("");
   shared.message(ack_to(first, "AA", "?"));
   EXPECT_TRUE(shared.is_closed());
-  for (const char* code : {"AA", "AE"}) {
+  for (const char* code : {"AA", "AE", "AE", "AE"}) {
     Socket own = hospital.accept();
     EXPECT_EQ(own.next().value_or("") == first, code == std::string("AA"));
     own.message(ack_to(first, code, "?") + "ERR|||101|W\r");
     EXPECT_TRUE(own.is_closed());
   }
   EXPECT_EQ(outcomes.at(0).first, SendOutcome::delivered);
-  EXPECT_EQ(outcomes.at(1).first, SendOutcome::failed);
+  EXPECT_EQ(outcomes.at(1).first, SendOutcome::refused);
 }
 
 TEST(MllpClient, AReportThatIsNeverAnsweredDoesNotKeepTheNext) {
@@ -250,12 +263,13 @@ TEST(MllpClient, AReportThatIsNeverAnsweredDoesNotKeepTheNext) {
   Bench bench({sending_to(hospital)}, quick());
   bench.door.send(job(1), outcomes.note());
   bench.door.send(job(2), outcomes.note());
-  while (outcomes.count() == 0) {  // it hangs up on the first, however often it comes
+  while (!HasFailure()) {  // it hangs up on the first, however often it comes
     Socket results = hospital.accept();
     const std::string report = results.next().value_or("");
     if (field(report, "ORC", 2) != "A2^RIS") continue;
     results.message(ack_to(report));
-    EXPECT_EQ(outcomes.at(0).first, SendOutcome::delivered);
+    EXPECT_TRUE(outcomes.reaches(SendOutcome::delivered));
+    break;
   }
 }
 

@@ -3,7 +3,7 @@
 
 #include "messages/hl7/payload/sealed.hpp"
 #include "nodes/hospital/feed_map.hpp"
-#include "nodes/hospital/silence.hpp"
+#include "nodes/hospital/link_monitor.hpp"
 #include "tests/nodes/mllp/door_fixture.hpp"
 
 namespace vigie::door {

@@ -107,6 +107,18 @@ TEST(Fallback, ASeriesIsJudgedByItsRowIfItsInstancesCannotBeListed) {
   EXPECT_EQ(world.tracker.failing_for(SearchKind::instances, world.now), 0_ms);
 }
 
+TEST(Fallback, AFailingPatientSearchIsMeasuredOnlyIfTheSweepCannotReplaceIt) {
+  for (const bool has_sweep : {true, false}) {
+    World world;
+    world.order("").patient_numbers = {"P1"};
+    world.failure = [&](const PageQuery& query) {
+      return has_sweep && query.kind == SearchKind::dates ? Errc::ok : Errc::bad_value;
+    };
+    world.run(10_s);
+    EXPECT_EQ(world.tracker.failing_for(SearchKind::patient, world.now) == 0_ms, has_sweep);
+  }
+}
+
 TEST(Fallback, ThrottlingDoesNotRestartTheQuietTime) {
   World world = with_exams(1);
   int requests = 0;
@@ -132,9 +144,12 @@ TEST(Fallback, TheInstitutionComesFromTheSeries) {
   for (const char* uid : {"1.2", "2.2"}) store(uid, "CORONAL", "Pau");
   world.run(65_s);
   std::string noted;
-  for (const StudyNote& note : world.notes) noted += note.command.study + ' ';
+  for (const StudyNote& note : world.notes) {
+    if (note.command.study != "1.2") noted += note.command.study + ' ';
+  }
   EXPECT_EQ(noted, "1.1 2.1 1.1 ");
-  EXPECT_EQ(world.tracker.unknown_senders().at({"GAP", "Gap and Pau"}), 1u);
+  EXPECT_TRUE(world.record("1.2").lacks_hospital) << "it names two hospitals";
+  EXPECT_TRUE(world.lists[1].records.empty());
 }
 
 TEST(Fallback, WithoutCountsAnImageBetweenTwoListingsDelaysQuiet) {
@@ -171,6 +186,85 @@ TEST(Load, ThreeThousandImagesAmongAHundredOpenExams) {
     EXPECT_LE(world.targets.size(), (is_capable ? 63u : 80u) * 15 + 4);
     EXPECT_LE(world.instance_rows, is_capable ? 300u : 80u * 350);
   }
+}
+
+TEST(Cap, ACutSeriesIsQuietOnlyIfThePacsCountsIt) {
+  for (const bool is_announced : {true, false}) {
+    for (const int counts : {0, 1, 2}) {
+      World world = with_exams(1);
+      world.cap = 100;
+      world.announces_cap = is_announced;
+      world.ignores_offset = true;
+      world.has_study_counts = counts == 1;
+      world.has_series_counts = counts == 2;
+      world.store("9.0", "AXIAL", 300);
+      world.run(50_s);
+      EXPECT_EQ(is_quiet(world, "9.0"), counts > 0);
+      EXPECT_EQ(world.record("9.0").images, counts > 0 ? 300u : 100u);
+    }
+  }
+}
+
+TEST(Cap, ExactlyAHundredImagesAreNoCap) {
+  World world = with_exams(1);
+  world.has_study_counts = world.has_series_counts = false;
+  world.store("9.0", "AXIAL", 100);
+  world.run(35_s);
+  EXPECT_TRUE(is_quiet(world, "9.0"));
+  EXPECT_EQ(world.tracker.result_cap(), 0u);
+}
+
+TEST(Cap, AStudyThatTheSweepLacksProvesItAndIsNotGone) {
+  World world = with_exams(9, true);
+  world.cap = 7;
+  world.run(130_s);
+  EXPECT_EQ(world.tracker.result_cap(), 7u);
+  EXPECT_TRUE(world.tracker.is_sweep_cut());
+  for (const StudyNote& note : world.notes) EXPECT_NE(note.command.state, StudyState::gone);
+  const auto found = survey(two_hospitals(), {SearchKind::accessions, {"A8"}},
+                            [&](const PageQuery& query) { return world.page_for(query); });
+  EXPECT_EQ(found->capabilities->cap.rows(), 7u);
+  world.cap = SIZE_MAX;
+  world.run(1_min);
+  EXPECT_EQ(world.tracker.result_cap(), 0u);
+}
+
+TEST(Cap, LateImagesOfAClosedExamNeedNoSweep) {
+  World world = with_exams(3);
+  world.lists[0].exams.clear();
+  world.cap = 2;
+  world.announces_cap = true;
+  world.lists[0].records["9.2"] = {StudyState::quiet, 24, true};
+  world.run(10_s);
+  world.store("9.2", "CORONAL", 10);
+  world.run(1_min);
+  EXPECT_EQ(world.record("9.2").images, 34u);
+}
+
+TEST(Load, AnotherHospitalsStudiesWithEqualNumbersDelayNoTransfer) {
+  Policy policy = two_hospitals();
+  policy.sweep = 1_s;
+  World world = with_exams(30);
+  world.tracker = Tracker(policy);
+  for (StudyRow& row : world.rows) row.issuer = row.uid == "9.9" ? "GAP" : "DAX";
+  world.run(50_s);
+  EXPECT_TRUE(is_quiet(world, "9.9"));
+}
+
+TEST(Load, AHundredWaitingPatientsDelayNoTransfer) {
+  World world = with_exams(1);
+  world.takes_lists = false;
+  for (int n = 1; n <= 100; ++n)
+    world.order("B" + std::to_string(n)).patient_numbers = {"Q" + std::to_string(n)};
+  world.run(10_s);
+  world.store("9.0", "AXIAL", 48);
+  world.rows.push_back(study("1.1", "", "Q1"));
+  world.store("1.1", "AXIAL", 24);
+  world.run(20_s);
+  EXPECT_EQ(world.record("1.1").images, 24u);
+  world.run(13_s);
+  EXPECT_TRUE(is_quiet(world, "9.0"));
+  EXPECT_LE(world.targets.size(), 43u * 15 + 4);
 }
 
 TEST(Survey, ShowsAnUnknownSenderAfterManyKnownOnes) {

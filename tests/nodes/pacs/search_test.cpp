@@ -41,7 +41,7 @@ TEST(Search, EndsWhenTheOffsetIsIgnoredAndFailsWhenPagesNeverEnd) {
   EXPECT_EQ(endless.take(page_of({"0"})).error().code, Errc::too_large);
 }
 
-TEST(Search, FindsEveryRowOrFailsWhenTheOffsetIsIgnored) {
+TEST(Search, FindsEveryRowOrIsCutWhenTheOffsetIsIgnored) {
   for (const std::size_t cap : {100, 200, 1000, 100'000}) {
     for (const std::size_t total : {1, 199, 200, 201, 1600, 1601}) {
       Search search({SearchKind::accessions, {"A 1&x"}});
@@ -53,7 +53,7 @@ TEST(Search, FindsEveryRowOrFailsWhenTheOffsetIsIgnored) {
         page.has_more = uids.size() < total;
         is_complete = search.take(page);
       }
-      EXPECT_EQ(static_cast<bool>(is_complete), total <= cap) << total << " of " << cap;
+      EXPECT_EQ(search.found().has_more, total > cap) << total << " of " << cap;
       EXPECT_EQ(search.found().studies.size(), std::min(total, cap));
     }
   }

@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "messages/hl7/payload/sealed.hpp"
+#include "messages/types/exam.hpp"
 #include "tests/nodes/pacs/world.hpp"
 
 namespace vigie::imaging {
@@ -122,9 +123,10 @@ TEST(Tracker, RowsThatWereNotAskedForAreIgnored) {
   EXPECT_TRUE(world.notes.empty());
 }
 
-TEST(Tracker, PatternsAreNeverSearchedFor) {
+TEST(Tracker, WildcardsAloneAreNeverSearchedFor) {
   World world;
-  for (const char* accession : {"", " ", "A*", "A?", "A1,A2", "A1\\A2"}) world.order(accession);
+  for (const char* accession : {"", " ", "*", "??", ",", "\\"})
+    world.order(accession).patient_numbers = {accession};
   world.lists[0].exams[0].studies = {"../../system", "1.2,1.3"};
   world.run(10_s);
   ASSERT_EQ(world.targets.size(), 1u);
@@ -137,10 +139,97 @@ TEST(Tracker, EachStudyIsReportedForItsOwnHospitalOrCountedAsUnknown) {
   world.rows = {study("1.1", "A1"), study("1.2", "A1")};
   world.rows[0].issuer = "PAU";
   world.rows[1].issuer = "DAX";
+  world.store("1.2", "AXIAL", 24);
   world.run(5_s);
   ASSERT_EQ(world.notes.size(), 1u);
   EXPECT_EQ(world.notes[0].hospital, 1u);
+  world.run(1_min);
   EXPECT_EQ(world.tracker.unknown_senders().at({"DAX", ""}), 1u);
+}
+
+TEST(Tracker, FindsAWaitingPatientsStudyWithoutASweepAndBeyondACap) {
+  for (const char* number : {"P1", "P*,1"}) {
+    Policy policy = two_hospitals();
+    policy.hospitals[0].reports_unrequested = false;
+    World world(policy);
+    world.cap = 30;
+    world.failure = [](const PageQuery& query) {
+      return query.kind == SearchKind::dates ? Errc::bad_value : Errc::ok;
+    };
+    world.order("").patient_numbers = {"NEW", number};
+    world.lists[0].exams[0].modality = Modality::ct;
+    for (int n = 0; n < 40; ++n)
+      world.rows.push_back(study("2." + std::to_string(n), "B", number, "20260101"));
+    world.rows.push_back(study("1.1", "", number));
+    world.rows.push_back(study("1.2", "", "P,*1"));
+    world.rows.push_back(study("1.3", "", number));
+    world.rows.back().modalities = {"US", "SR"};
+    world.store("1.1", "AXIAL", 24);
+    world.run(8_s);
+    EXPECT_EQ(world.record("1.1").images, 24u);
+    EXPECT_EQ(world.lists[0].records.size(), 1u);
+  }
+}
+
+TEST(Tracker, AStudyWithAnotherAccessionNumberIsWantedOnlyWhileItIsNew) {
+  Policy policy = two_hospitals();
+  policy.hospitals[0].reports_unrequested = false;
+  World world(policy);
+  world.order("A1").patient_numbers = {"P1"};
+  world.rows = {study("1.1", "a1"), study("1.2", "B7")};
+  world.rows[1].time = "090000";
+  world.run(5_s);
+  ASSERT_EQ(world.notes.size(), 1u);
+  EXPECT_EQ(world.notes[0].command.study, "1.1");
+}
+
+TEST(Tracker, TheSeriesDecideTheHospitalOnceAlsoAcrossARestart) {
+  World world = with_images(0_s);
+  world.rows[0].issuer = "";
+  world.series["1.1"]["AXIAL"].issuer = "GAP";
+  world.run(35_s);
+  world.store("1.1", "SR", 1);
+  world.rows[0].issuer = world.series["1.1"]["SR"].issuer = "PAU";
+  world.run(10_s);
+  world.restart();
+  world.run(10_s);
+  for (const StudyNote& note : world.notes) {
+    EXPECT_EQ(note.hospital, 0u);
+    EXPECT_EQ(note.command.images, 24u);
+    EXPECT_FALSE(note.command.sealed.ends_with(unknown_hospital_line));
+  }
+  EXPECT_EQ(world.record("1.1").state, StudyState::quiet);
+}
+
+TEST(Tracker, AStudyWithoutAHospitalIsMarkedUntilASeriesNamesOne) {
+  for (const std::string issuer : {"GAP", "PAU"}) {
+    World world = with_images(0_s);
+    world.rows[0].issuer = "";
+    world.lists[0].takes_unknown_hospital = false;
+    world.run(5_s);
+    EXPECT_TRUE(world.notes.empty()) << "an older room would link it";
+    world.lists[0].takes_unknown_hospital = true;
+    world.run(5_s);
+    world.restart();
+    world.run(5_s);
+    EXPECT_TRUE(world.record("1.1").lacks_hospital);
+    world.store("1.1", "SR", 1);
+    world.series["1.1"]["SR"].issuer = issuer;
+    world.run(5_s);
+    EXPECT_FALSE(world.record("1.1").lacks_hospital);
+    EXPECT_EQ(world.record("1.1").is_present(), issuer == "GAP");
+    EXPECT_EQ(world.lists[1].records.contains("1.1"), issuer == "PAU");
+  }
+}
+
+TEST(Tracker, APriorWithoutAHospitalIsMarked) {
+  World world = with_images(2_s);
+  world.lists[0].exams[0].linked = {"1.1"};
+  world.rows.push_back(study("2.1", "B", "P1", "20200101"));
+  world.rows.back().issuer = "";
+  world.run(5_s);
+  EXPECT_EQ(world.notes.back().command.state, StudyState::prior);
+  EXPECT_TRUE(world.notes.back().command.sealed.ends_with(unknown_hospital_line));
 }
 
 TEST(Tracker, UnrequestedStudiesAreReportedOnlyFromTheStatedTime) {
@@ -162,7 +251,7 @@ TEST(Tracker, PriorsAreTheNewestSixteenOfTheSamePatientAndHospital) {
         study("2." + std::to_string(year), "B", "P1", std::to_string(year) + "0101"));
   }
   world.rows[20].issuer = "PAU";
-  world.rows[19].birth_date = "19590404";
+  world.rows[19].patient_number = "P2";
   world.lists[0].exams[0].linked = {"1.1"};
   world.notes.clear();
   world.run(15_s);

@@ -59,15 +59,22 @@ class World {
   void run(Millis duration) {
     for (const BootTime end = now + duration; now < end; now = now + 50_ms) step();
   }
+  void restart() {
+    tracker = Tracker(two_hospitals());
+    open_.clear();
+  }
   Record record(const std::string& uid) const {
     return lists[0].records.contains(uid) ? lists[0].records.at(uid) : Record{};
   }
 
-  Page page_for(const PageQuery& query) {
+  Page page_for(PageQuery query) {
     Page page;
+    if (ignores_offset) query.offset = 0;
     if (query.kind >= SearchKind::series) add_contents(query, page);
     if (query.kind < SearchKind::series && query.offset == 0) add_studies(query, page);
     page.size = page.studies.size() + page.series.size() + page.instances.size();
+    page.is_last = announces_cap;
+    page.has_more &= announces_cap;
     instance_rows += page.instances.size();
     return page;
   }
@@ -80,7 +87,9 @@ class World {
   std::vector<std::string> targets;
   bool is_down = false, is_stalled = false, ignores_filters = false, takes_lists = true;
   bool has_study_counts = true, has_series_counts = true;
-  std::size_t uids_max = 25;  ///< further values of a list are ignored
+  std::size_t uids_max = 25;   ///< further values of a list are ignored
+  std::size_t cap = SIZE_MAX;  ///< of each list, before `offset` applies
+  bool ignores_offset = false, announces_cap = false;
   std::size_t instance_rows = 0;
   std::uint32_t frames = 1;
   std::function<Errc(const PageQuery&)> failure = [](const PageQuery&) { return Errc::ok; };
@@ -89,7 +98,8 @@ class World {
 
  private:
   void step() {
-    if (now.value % 1000 == 0) tracker.set_worklists(lists, index_, {"20261225", "20261227"});
+    if (now.value % 1000 == 0)
+      tracker.set_worklists(lists, index_, {"20261225", "20261227", "202612261800"});
     if (!is_stalled) {
       for (const PageRequest& request : std::exchange(open_, {})) {
         if (const Errc code = is_down ? Errc::unreachable : failure(request.query);
@@ -119,7 +129,7 @@ class World {
       record = {c.state == StudyState::gone ? c.state
                 : is_quiet                  ? StudyState::quiet
                                             : StudyState::growing,
-                c.images};
+                c.images, false, c.sealed.ends_with(unknown_hospital_line)};
     }
     tracker.on_answer(note, Errc::ok, index_, now);
   }
@@ -133,8 +143,11 @@ class World {
                                  : query.kind == SearchKind::patient ? row.patient_number
                                                                      : row.accession;
       if (!ignores_filters && query.kind != SearchKind::dates &&
-          std::ranges::count(query.values, value) == 0)
+          std::ranges::count(query.values, search_pattern(value)) == 0)
         continue;
+      if (row.date < query.dates.substr(0, 8)) continue;
+      page.has_more = page.studies.size() == cap;
+      if (page.has_more) return;
       std::uint32_t total = 0;
       for (const auto& entry : series[row.uid]) total += *entry.second.instances;
       page.studies.push_back(row);
@@ -150,6 +163,8 @@ class World {
       }
       if (row.uid != query.values.back()) continue;
       for (auto i = query.offset; i < *row.instances && i < query.offset + query.limit; ++i) {
+        page.has_more = i >= cap;
+        if (page.has_more) return;
         page.instances.push_back(
             {.uid = std::to_string(i), .image_type = {kind}, .frames = frames});
       }

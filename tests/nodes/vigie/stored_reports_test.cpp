@@ -34,6 +34,8 @@ TEST(StoredReports, AreToldOnceAndThenThatTheyHaveGoneOn) {
   EXPECT_TRUE(gone[0].is_forwarded);
   auto exam = sample_exam("GAP-7K2Q", ExamState::delivered);
   exam.deliveries.emplace_back().state = replies::DeliveryStatus::acked;
+  exam.deliveries.back().version = {1};
+  exam.deliveries.emplace_back().kind = replies::MessageKind::protocol;  // not acknowledged
   const auto now = [&](ReportKind kind) {
     exam.reports = {sample_report(kind)};
     return filed_text(gone[0].report, exam);

@@ -49,6 +49,9 @@ class Narrator final : public sim::Watch {
   void data_lost(SiteId site) override { invariants_.data_lost(site); }
   void not_sent(SiteId site, ExamId exam) override { invariants_.not_sent(site, exam); }
   void delivered(SiteId door, const DeliveryJob& job) override;
+  void arrived(const DeliveryJob& job, sim::Time cleared_at) override {
+    invariants_.arrived(job, cleared_at);
+  }
   void local_status(SiteId site, const LocalStatus& status) override;
   void acted_locally(SiteId site, const actors::Host& host) override {
     invariants_.acted_locally(site, host);

@@ -36,6 +36,7 @@ Directory make_federation(const std::vector<Centre>& centres, const Rules& rules
   d.version = 1;
   d.federation = "night";
   d.rules = rules;
+  d.rules.undelivered_call = rules.close_after;  // no hospital opens its reports
   d.groups.push_back({all_centres, "all", {}, {}});
   for (const Centre& centre : centres) add_centre(d, centre);
   for (std::uint32_t i = 0; i < hospitals_count; ++i) {

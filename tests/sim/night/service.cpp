@@ -72,6 +72,7 @@ Directory service_directory(Directory directory, const ServiceOptions& options) 
     site.posts = 100;
     site.enrolled.clear();
   }
+  directory.rules.undelivered_call = directory.rules.close_after;  // nobody opens the reports (T53)
   for (Establishment& hospital : directory.establishments) {
     hospital.recipients.clear();
     hospital.images_from_pacs = hospital.protocol_ack = false;

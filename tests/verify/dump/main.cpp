@@ -218,7 +218,7 @@ class Dumper {
                          {"text", r.text}});
     }
     for (const Delivery& d : e.deliveries) {
-      if (d.state == DeliveryState::acked) acked.push_back(d.version.value);
+      if (d.state == DeliveryState::acked && !d.is_notice()) acked.push_back(d.version.value);
     }
     const OrderKey& key = e.request.key;
     json said{{"exam", e.id.value},

@@ -61,6 +61,7 @@ std::vector<Role> roles_for(const Command& command) {
     return {R::regulator, R::reader, R::duty_head};
   }
   if (name == "revise_report") return {R::reader, R::duty_head};
+  if (name == "ack_report") return {R::requester, R::technologist, R::gateway};
   if (name == "ack_critical") {
     return {R::requester, R::technologist, R::gateway, R::assistant, R::regulator};
   }

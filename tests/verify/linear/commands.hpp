@@ -95,6 +95,10 @@ struct Commands {
   void operator()(const NoteRefusedMessage&) { out.predicted = false; }
   void operator()(const SetObjection&) { out.predicted = false; }
   void operator()(const Remember&) { out.predicted = false; }
+  void operator()(const NotifySender&) { out.predicted = false; }
+  void operator()(const NoteLinks&) { out.predicted = false; }
+  void operator()(const AckReport&) { out.predicted = false; }
+  void operator()(const AmendClosed& c) { stop_following(c.exam); }
   void operator()(const NoteRefusedOrder&) { out.predicted = false; }
   void operator()(const ClearRefusedOrders&) { out.predicted = false; }
   void operator()(const UnknownCommand&) { must(false, {Errc::unknown_command}); }

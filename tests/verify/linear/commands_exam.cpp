@@ -148,7 +148,8 @@ void Commands::operator()(const ImagesProgress& c) {
   Exam* exam = named(c.exam);
   if (!exam) return;
   may(!exam->is(S::acquiring), {E::wrong_state, E::unknown_exam});
-  may((exam->may & ended) != 0, {E::unknown_key_order});  // named by its order
+  may(is_checked_person() && exam->stopped_maybe, {E::wrong_state});  // T47
+  may((exam->may & ended) != 0, {E::unknown_key_order});              // named by its order
   if (!done()) return;
   if (!exam->first_image) exam->first_image = m.at_;
   if (!exam->imaged) exam->imaged = m.at_;
@@ -409,7 +410,9 @@ void Commands::reject(Exam& exam, const DeliveryResult& c) {
 void Commands::operator()(const DeliveryResult& c) {
   out.predicted = false;
   Exam* exam = named(c.exam);
-  if (!exam || (exam->may & signed_off) == 0 || c.version == preliminary_version) return;
+  if (!exam || (exam->may & signed_off) == 0 ||
+      delivery_kind(c.version) >= DeliveryKind::preliminary)
+    return;
   if (c.as_of && c.as_of < exam->resent) return;
   if (c.outcome == DeliveryOutcome::rejected && m.level_ >= Level{10}) return reject(*exam, c);
   if (c.outcome != DeliveryOutcome::acked || exam->rejected.contains({c.version, c.recipient}))

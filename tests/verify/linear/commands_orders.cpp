@@ -287,6 +287,9 @@ void Commands::operator()(const Amend& c) {
   const bool is_read = (exam->may & over) != 0;  // then what the hospital wants is kept, no more
   const bool known = exam->urgency_known && seen && seen->code == E::ok && !is_read;
   const Urgency before = exam->urgency;
+  // T52: its delivery then also waits for withdrawals, which the model does not follow.
+  const bool is_move = c.identity && c.assessment.concerns.contains(Concern::patient);
+  if (is_move && m.level_ >= Level{11}) m.blur(id_, *exam);
   amend(id_, *exam, c.request);
   exam->patient_changed |=
       c.assessment.impact == Impact::stop && c.assessment.concerns.contains(Concern::patient);

@@ -24,12 +24,16 @@ void let_regulate(Person& reader, UtcTime now) {
 }
 
 /// Nobody else can come, so this centre's readers may regulate, and read under every agreement.
-void adapt_to_centre(Directory& directory, SiteId centre, UtcTime now) {
+void adapt_to_centre(Directory& directory, SiteId centre, UtcTime now, Level level) {
   for (Person& person : directory.people) {
     if (person.roles.contains(Role::reader)) let_regulate(person, now);
   }
   for (ProviderGroup& group : directory.groups) {
-    if (std::ranges::count(group.sites, centre) == 0) group.sites.push_back(centre);
+    for (const Site& site : directory.sites) {
+      // A visiting reader keeps their own centre (T50).
+      if (site.id != centre && !levels::keeps_reader_mode(level)) continue;
+      if (std::ranges::count(group.sites, site.id) == 0) group.sites.push_back(site.id);
+    }
   }
   std::erase_if(directory.roster, [&](const Shift& shift) { return shift.site != centre; });
   directory.swaps.clear();
@@ -83,7 +87,7 @@ Answer on_found_local_room(Context& ctx, const FoundLocalRoom& command) {
   if (!directory.site(ctx.proposal.door)) return refuse(Errc::bad_value, Why::centre_unknown);
   if (is_new) become_local(ctx, command);
   if (ctx.level() < levels::of_injections) inherit_injections(ctx.directory(), directory);
-  adapt_to_centre(directory, ctx.state.scalars().local.site, ctx.utc());
+  adapt_to_centre(directory, ctx.state.scalars().local.site, ctx.utc(), ctx.level());
   take_directory(ctx, std::move(directory));
   return {};
 }

@@ -12,6 +12,7 @@
 #include "actors/core/room/imaging.hpp"
 #include "actors/core/room/late_reports.hpp"
 #include "actors/core/room/local_rules.hpp"
+#include "actors/core/room/notices.hpp"
 #include "actors/core/room/twins.hpp"
 
 namespace vigie::room {
@@ -33,8 +34,8 @@ bool is_new_order(const Context& ctx, const OrderRecord& known, const OrderRecor
 
 /// One number, two patients. A report can be kept as late if a change of identity explains that.
 /// A waiting order gets its own exam in any case, so that no patient is lost.
-bool is_other_patients(const Exam& shared, const Exam& local) {
-  if (!is_another(shared.request.patient_key, local.request.patient_key)) return false;
+bool is_other_patients(const State& state, const Exam& shared, const Exam& local) {
+  if (!are_two_patients(state, shared.request, local.request)) return false;
   return !is_final(local.state) || (!was_amended(shared) && !was_amended(local));
 }
 
@@ -49,7 +50,7 @@ ExamId same_exam(const Context& ctx, const Arrival& arrival, const OrderRecord& 
   if (original && (known || ctx.state.orders().find(original))) return original;
   if (!known || !order.exam || is_new_order(ctx, *known, order, local)) return {};
   const Exam* shared = ctx.state.exams().find(known->exam);
-  return shared && is_other_patients(*shared, local) ? ExamId{} : known->exam;
+  return shared && is_other_patients(ctx.state, *shared, local) ? ExamId{} : known->exam;
 }
 
 bool was_erased(const State& state, ExamId exam, EstablishmentId hospital) {
@@ -82,15 +83,21 @@ void owe_unsettled(Context& ctx, Exam& exam, const Arrival& arrival) {
   const Establishment* hospital = ctx.directory().establishment(exam.request.establishment);
   exam.deliveries.clear();
   for (const Delivery& line : arrival.exam.deliveries) {
-    if (arrival.is_settled(line)) {
+    // A report follows whatever is sent again, so that the newest version arrives last.
+    const bool must_follow = line.issued && line.has_report() &&
+                             first_pending(exam, line.recipient) &&
+                             (!chart_of(exam, line) || chart_of(exam, line)->has_report);
+    if (arrival.is_settled(line) && !must_follow) {
       exam.deliveries.push_back(line);
+      if (line.issued) exam.deliveries.back().issued = ctx.index;
       continue;
     }
-    if (is_final(exam.state)) enter(ctx, exam, ExamState::validated);
-    exam.delivered_at = {};
-    if (hospital && line.recipient < hospital->recipients.size()) {
-      owe_delivery(ctx, exam, *hospital, line.recipient, line.version);
-    } else {
+    if (is_awaited(line) && is_final(exam.state)) enter(ctx, exam, ExamState::validated);
+    if (is_awaited(line)) exam.delivered_at = {};
+    if (line.issued && is_ended_unread(exam.state)) exam.reminders = 0;
+    if (hospital && (line.recipient < hospital->recipients.size() || !line.feed.empty())) {
+      owe_delivery(ctx, exam, *hospital, line);
+    } else if (is_awaited(line)) {
       set_flag(exam, ExamFlag::undelivered, true);
     }
   }
@@ -249,7 +256,8 @@ bool Arrival::has_brought(ReportId report) const {
 }
 
 bool Arrival::is_settled(const Delivery& delivery) const {
-  if (delivery.version == preliminary_version) return delivery.state == DeliveryState::acked;
+  if (delivery.kind() != DeliveryKind::report || delivery.chart)
+    return delivery.state == DeliveryState::acked;
   return delivery.state == DeliveryState::acked && delivery.version <= exam.local.final_through;
 }
 

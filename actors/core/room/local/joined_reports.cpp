@@ -6,6 +6,7 @@
 #include "actors/core/room/filing.hpp"
 #include "actors/core/room/late_reports.hpp"
 #include "actors/core/room/local_rules.hpp"
+#include "actors/core/room/notices.hpp"
 #include "actors/core/room/order_changes.hpp"
 #include "actors/core/room/reports.hpp"
 
@@ -124,11 +125,12 @@ void keep_beside(Context& ctx, Exam& exam, const Exam& local, Report report) {
 }
 
 /// The hospital has acknowledged the critical result in the local room.
-void join_critical_ack(Context& ctx, Exam& exam, const Exam& local) {
+void join_report_acks(Context& ctx, Exam& exam, const Exam& local) {
   const bool is_acked = !local.critical.empty() && !has(local.flags, ExamFlag::critical);
   const ReportVersion newest = previous(next_version(exam));
-  if (!is_acked || local.critical != exam.critical) return;
   if (!newest || report_at(exam, newest) != report_at(local, newest)) return;
+  if (!local.open_by) exam.open_by = {};
+  if (!is_acked || local.critical != exam.critical) return;
   set_flag(exam, ExamFlag::critical, false);
   close_task(ctx, exam, TaskKind::critical_result);
 }
@@ -168,12 +170,20 @@ void join_reports(Context& ctx, Exam& exam, const Arrival& arrival) {
     text.index = ctx.index;
     hold_text(exam, std::move(text));
   }
-  join_critical_ack(ctx, exam, local);
+  join_report_acks(ctx, exam, local);
   join_change_ack(ctx, exam, arrival);
 }
 
 void join_deliveries(Context& ctx, Exam& exam, const Arrival& arrival) {
+  join_charts(ctx, exam, arrival.exam);
+  const Establishment* hospital = ctx.directory().establishment(exam.request.establishment);
   for (const Delivery& line : arrival.exam.deliveries) {
+    const bool is_answer = line.version == not_cancelled_message || !line.feed.empty();
+    if (is_answer && hospital && !arrival.is_settled(line))
+      (void)obey(ctx, NotifySender{exam.id, feed_of(line, *hospital)});
+  }
+  for (const Delivery& line : arrival.exam.deliveries) {
+    if (line.is_notice() || line.chart || !line.feed.empty()) continue;
     if (line.version == preliminary_version) {
       if (!arrival.is_settled(line) && is_open(exam)) return owe_preliminary(ctx, exam);
       continue;
@@ -181,6 +191,12 @@ void join_deliveries(Context& ctx, Exam& exam, const Arrival& arrival) {
     const bool is_same_text =
         report_at(exam, line.version) == report_at(arrival.exam, line.version);
     if (!arrival.is_settled(line) || !is_same_text) continue;
+    // It must still follow an earlier message, or reach another chart.
+    const Delivery* first = first_pending(exam, line.recipient);
+    if (first && first->issued &&
+        (first->version != line.version ||
+         is_another(exam.request.patient_key, arrival.exam.request.patient_key)))
+      continue;
     (void)obey(ctx, DeliveryResult{exam.id, line.version, line.recipient, DeliveryOutcome::acked,
                                    line.detail});
   }

@@ -7,6 +7,7 @@
 
 #include "actors/core/room/imaging.hpp"
 #include "actors/core/room/local_rules.hpp"
+#include "actors/core/room/notices.hpp"
 #include "actors/core/room/order_changes.hpp"
 #include "actors/core/room/reports.hpp"
 
@@ -39,8 +40,7 @@ void join_order(Context& ctx, Exam& exam, const Arrival& arrival) {
   const Bits128 agreed = arrival.before ? arrival.before->order : local.local.shared_order;
   const bool is_changed_there = agreed ? theirs != agreed : was_amended(local);
   const bool is_changed_here = agreed ? ours != agreed : was_amended(exam);
-  const bool has_same_patient =
-      agreed || !is_another(exam.request.patient_key, local.request.patient_key);
+  const bool has_same_patient = agreed || !are_two_patients(ctx.state, exam.request, local.request);
   const Assessment there = local_assessment(ctx, arrival);
   // A quiet change gives way to one that matters.
   const bool is_quiet_here = there.impact == Impact::stop && !was_amended(exam) &&
@@ -80,6 +80,7 @@ void join_history(Context& ctx, Exam& exam, const Arrival& arrival) {
     if (is_known || exam.messages.size() >= limits::messages_count) continue;
     exam.messages.push_back(message);
   }
+  join_results(ctx, exam, local);
   add_missing(exam.findings, local.findings, limits::findings_count);
   add_missing(exam.answers, local.answers, limits::answers_count);
 }
@@ -91,8 +92,15 @@ void join_protocol(Context& ctx, Exam& exam, const Arrival& arrival) {
   if (stage_of(exam) >= ExamState::protocolled) {
     const bool is_given = arrival.has_new(EventKind::protocol_assigned) ||
                           arrival.has_new(EventKind::protocol_revised);
-    if (is_given && local.protocol != exam.protocol) {
+    const bool has_other_instructions =
+        levels::delivers_every_message(ctx.level()) && local.instructions != exam.instructions;
+    if (is_given && (local.protocol != exam.protocol || has_other_instructions)) {
       open_conflict(ctx, exam, "autre protocole donné en autonomie : " + local.protocol);
+      // The hospital has been sent both, and cannot know which one holds.
+      const bool was_sent =
+          std::ranges::count(local.deliveries, protocol_message, &Delivery::version) > 0;
+      if (was_sent && !has_begun(exam) && !has_begun(local))
+        open_task(ctx, exam, TaskKind::call_technologist, ctx.rules().task);
     }
     return;
   }
@@ -116,6 +124,7 @@ void join_protocol(Context& ctx, Exam& exam, const Arrival& arrival) {
   } else {
     enter(ctx, exam, ExamState::protocolled);
   }
+  if (!has_begun(local)) owe_protocol(ctx, exam);
   // The local regulator did not know what only the shared room was told.
   const bool has_same_order = order_version(exam.request) == order_version(local.request);
   mark_shown(exam);
@@ -273,7 +282,7 @@ void join_ending(Context& ctx, Exam& exam, const Arrival& arrival) {
   } else if (is_asked && local.cancel_asked_at) {
     (void)obey(ctx, Cancel{{exam.id, {}}, is_cancelled ? local.reason : "hospital"});
   }
-  const bool hospital_was_told = is_ended_unread(local.state) && !local.deliveries.empty();
+  const bool hospital_was_told = is_ended_unread(local.state) && has_result_row(local);
   if (hospital_was_told && !is_ended_unread(exam.state)) {
     open_conflict(ctx, exam, "examen annulé ou refusé en autonomie, mais poursuivi ici");
   }
@@ -319,7 +328,8 @@ bool is_other_exam(const Context& ctx, const Exam& exam, const Exam& local) {
   const bool names_procedures = !one.procedure.empty() && !other.procedure.empty() && !is_recoded;
   const bool names_modalities =
       one.modality != Modality::unknown && other.modality != Modality::unknown;
-  return is_another(one.patient_key, other.patient_key) || one.side != other.side ||
+  return is_another(one.patient_key, other.patient_key) ||
+         are_two_patients(ctx.state, one, other) || one.side != other.side ||
          (names_procedures && one.procedure != other.procedure) ||
          (names_modalities && one.modality != other.modality);
 }
@@ -332,7 +342,7 @@ void join_exam(Context& ctx, Exam& exam, const Arrival& arrival) {
   if (local.id != exam.id) add_missing(exam.local.numbers, {local.id}, limits::local_numbers_count);
   // Only the order's number says that they are one exam, and it may be of two patients.
   const bool is_in_doubt = !local.local.shared && local.id != exam.id &&
-                           is_another(exam.request.patient_key, local.request.patient_key);
+                           are_two_patients(ctx.state, exam.request, local.request);
   if (!is_in_doubt) join_progress(ctx, exam, arrival);
   join_reports(ctx, exam, arrival);
   warn_of_wrong_study(ctx, exam, arrival);

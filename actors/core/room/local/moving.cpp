@@ -19,6 +19,15 @@ bool is_being_delivered(const State& state, const Exam& exam) {
   });
 }
 
+/// A hospital that is slow to acknowledge must not keep a P0 from the other centres' readers. The
+/// shared room sends the pending reports again.
+bool cannot_await_delivery(const State& state, const Exam& exam) {
+  return levels::follows_parent(state.scalars().level) &&
+         std::ranges::any_of(family_of(state, exam), [](const Exam* one) {
+           return one->urgency == Urgency::p0 && stage_of(*one) == ExamState::ready;
+         });
+}
+
 /// The shared room must learn that an order has ended before it gets the order that replaces it.
 bool follows_ended_order(const State& state, const Exam& exam) {
   if (exam.generation == 1) return false;
@@ -87,7 +96,9 @@ ReturnStep return_step(const State& local, const Exam& exam) {
   if (exam.parent || follows_ended_order(local, exam)) return ReturnStep::stay;
   ReturnStep step = ReturnStep::import;
   for (const Exam* one : family_of(local, exam)) {
-    if (reader_can_finish(local, *one) || is_being_delivered(local, *one)) return ReturnStep::stay;
+    const bool awaits_delivery =
+        is_being_delivered(local, *one) && !cannot_await_delivery(local, exam);
+    if (reader_can_finish(local, *one) || awaits_delivery) return ReturnStep::stay;
     if (!is_moved(*one)) step = ReturnStep::move;
   }
   return step;
@@ -106,6 +117,12 @@ void take_back(Context& ctx, Exam& exam) {
   if (!is_moved(exam)) return;
   if (!exam.parent) set_flag(exam, ExamFlag::goes_preliminary, true);
   end_move(ctx, exam);
+  const Establishment* hospital = ctx.directory().establishment(exam.request.establishment);
+  for (const Delivery& row : std::vector(exam.deliveries)) {
+    if (hospital && row.version == protocol_message && row.detail == moved_detail &&
+        !has_begun(exam))
+      owe_delivery(ctx, exam, *hospital, row);
+  }
 }
 
 Answer on_move_exams(Context& ctx, const MoveExams& command) {

@@ -59,11 +59,12 @@ Exam& insert_copy(Context& ctx, Exam exam, const OrderRecord& order) {
   std::erase_if(exam.tasks, [&](const Task& task) {
     const bool is_review =
         task.kind == TaskKind::review_change && levels::assesses_changes(ctx.level());
-    return task.kind != TaskKind::identity && !is_review;
+    return task.kind != TaskKind::identity && task.kind != TaskKind::ai_result && !is_review;
   });
   exam.stops.all = {};
   set_flag(exam, ExamFlag::late_report | ExamFlag::critical | ExamFlag::cancel_asked, false);
   set_flag(exam, ExamFlag::reader_regulated | ExamFlag::read_twice, false);
+  if (levels::delivers_every_message(ctx.level())) set_flag(exam, ExamFlag::undelivered, false);
   set_flag(exam, ExamFlag::goes_preliminary, true);
   mark_if_local(ctx, exam);
   enter(ctx, exam, state_of_copy(ctx, exam));
@@ -130,7 +131,7 @@ Answer on_read_here(Context& ctx, const ReadHere& command) {
   const Exam* same = find_exam(ctx.state, {{}, shared.request.key});
   if (same && (!is_ended_unread(same->state) || ctx.role == Role::node)) {
     const bool is_other = same->local.shared != shared.id &&
-                          is_another(same->request.patient_key, shared.request.patient_key);
+                          are_two_patients(ctx.state, same->request, shared.request);
     if (is_other) return refuse(Errc::other_patient, Why::order, {shared.request.key.number});
     return take_local(ctx, *same, command.reason);
   }

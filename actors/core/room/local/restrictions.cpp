@@ -54,6 +54,7 @@ bool is_refused_in_local_room(const Context& ctx) {
     case CommandNumber::set_objection:
     case CommandNumber::skip_exam_numbers:
     case CommandNumber::import_exams:
+    case CommandNumber::amend_closed:
       return true;
     default:
       return false;

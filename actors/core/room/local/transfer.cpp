@@ -105,6 +105,7 @@ std::string record_for_local(const State& shared, ExamId id) {
   exam.reports.clear();
   exam.held_texts.clear();
   exam.deliveries.clear();
+  exam.former_charts.clear();
   exam.timeline.clear();
   exam.decisions.clear();
   return transfer_bytes(transfer);

@@ -7,6 +7,7 @@
 
 #include "actors/core/room/context.hpp"
 #include "actors/core/room/levels.hpp"
+#include "messages/types/node/mark_slot.hpp"
 #include "messages/types/node/phrase_piece.hpp"
 
 namespace vigie::room {
@@ -16,16 +17,21 @@ std::optional<PhrasePiece> phrase_piece(const Context& ctx, const PublicKey& key
   return levels::stores_phrases(ctx.level()) ? PhrasePiece::from(key) : std::nullopt;
 }
 
-/// Whether the piece belongs to a person's key that is not revoked.
-bool has_owner(const Directory& directory, const PhrasePiece& piece) {
+bool is_mark_slot(const Context& ctx, const PublicKey& key) {
+  return ctx.level() >= marks_level && MarkSlot::from(key);
+}
+
+/// Whether the piece or slot belongs to a person's key that is not revoked.
+bool has_owner(const Directory& directory, const PublicKey& record) {
+  const PhrasePiece::Owner wanted = PhrasePiece::owner_of(record);
   const auto owner = [&](std::uint32_t at) {
     return PhrasePiece::owner_of(directory.keys[at].key);
   };
   const auto& sorted = directory.index.keys_by_bytes;
-  return std::any_of(
-      std::ranges::lower_bound(sorted, piece.owner, {}, owner),
-      std::ranges::upper_bound(sorted, piece.owner, {}, owner),
-      [&](std::uint32_t at) { return directory.keys[at].person && !directory.keys[at].revoked; });
+  return std::any_of(std::ranges::lower_bound(sorted, wanted, {}, owner),
+                     std::ranges::upper_bound(sorted, wanted, {}, owner), [&](std::uint32_t at) {
+                       return directory.keys[at].person && !directory.keys[at].revoked;
+                     });
 }
 
 std::size_t count_pieces(const State& state, const PhrasePiece::Owner& owner) {
@@ -37,7 +43,7 @@ std::size_t count_pieces(const State& state, const PhrasePiece::Owner& owner) {
 }
 
 Answer store_phrase_piece(Context& ctx, const PhrasePiece& piece, const StoreAccount& command) {
-  if (!has_owner(ctx.directory(), piece)) return refuse(Errc::wrong_state, Why::account_key);
+  if (!has_owner(ctx.directory(), command.key)) return refuse(Errc::wrong_state, Why::account_key);
   const auto& table = ctx.state.accounts();
   const std::size_t number = piece.number();
   const StoredAccount* known = table.find(command.key);
@@ -69,8 +75,8 @@ void prune_accounts(Context& ctx, const PublicKey& newest) {
   std::vector<PublicKey> removed;
   std::vector<std::pair<UtcTime, PublicKey>> candidates;
   for (const auto& [bytes, slot] : ctx.state.accounts().slots()) {
-    if (const auto piece = phrase_piece(ctx, bytes)) {
-      if (!has_owner(directory, *piece)) removed.push_back(bytes);
+    if (phrase_piece(ctx, bytes) || is_mark_slot(ctx, bytes)) {
+      if (!has_owner(directory, bytes)) removed.push_back(bytes);
       continue;
     }
     while (position != sorted.end() && directory.keys[*position].key < bytes) ++position;
@@ -99,7 +105,9 @@ Answer on_store_account(Context& ctx, const StoreAccount& command) {
   if (command.key == PublicKey{} || (key && key->node)) {
     return refuse(Errc::bad_value, Why::account_key);
   }
-  if (key && key->revoked) return refuse(Errc::wrong_state, Why::account_key);
+  const bool is_slot = is_mark_slot(ctx, command.key);
+  if (is_slot ? !has_owner(ctx.directory(), command.key) : key && key->revoked)
+    return refuse(Errc::wrong_state, Why::account_key);
   if (command.blob.empty() || command.blob.size() > limits::account_bytes) {
     return refuse(Errc::bad_value, Why::field_bad, {"blob"});
   }
@@ -114,6 +122,7 @@ Answer on_store_account(Context& ctx, const StoreAccount& command) {
     return {};
   }
   ctx.state.insert_account({command.key, ctx.index, ctx.utc(), command.blob});
+  if (is_slot) return {};
   // A board that copies its existing accounts adds thousands with confirmed keys.
   const std::size_t most = ctx.directory().keys.size() + limits::account_candidates_count;
   if (!key || ctx.state.accounts().size() > most) prune_accounts(ctx, command.key);

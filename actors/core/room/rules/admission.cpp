@@ -4,6 +4,7 @@
 
 #include "actors/core/room/children.hpp"
 #include "actors/core/room/filing.hpp"
+#include "actors/core/room/imaging.hpp"
 #include "actors/core/room/late_reports.hpp"
 #include "actors/core/room/local_rules.hpp"
 #include "actors/core/room/order_changes.hpp"
@@ -23,6 +24,7 @@ void keep_preliminary(Context& ctx, Exam& exam, Report report) {
   if (levels::marks_any_report_critical(ctx.level()))
     raise_critical(ctx, exam, exam.reports.back());
   owe_preliminary(ctx, exam);
+  review_results(ctx, exam);
 }
 
 Answer not_sent(const Exam& exam, Errc code, Reason reason) {
@@ -88,10 +90,12 @@ void send_report(Context& ctx, Exam& exam, Report report) {
     report = std::move(*slot);
     exam.reports.erase(slot);
     validate(ctx, exam, std::move(report));
+    review_results(ctx, exam);
     return clear_late_flag(exam);
   }
-  if (!is_final(exam.state)) return validate(ctx, exam, std::move(report));
-  add_version(ctx, exam, std::move(report));
+  if (is_final(exam.state)) return add_version(ctx, exam, std::move(report));
+  validate(ctx, exam, std::move(report));
+  review_results(ctx, exam);
 }
 
 }  // namespace
@@ -137,9 +141,10 @@ Answer admit_report(Context& ctx, Exam& exam, Report report, std::uint32_t revis
                                    : levels::marks_every_encoding(ctx.level());
   const bool is_garbled = checks_encoding && !is_utf8(report.text);
   if (is_garbled) set_flag(exam, ExamFlag::bad_charset, true);
-  // The author of a forwarded text gets no reply, so it goes out with a warning instead (T26).
-  const Admission admission = admission_of(ctx, exam, report, ctx.written ? 0 : revision);
+  const Admission admission = admission_of(ctx, exam, report, revision);
   if (admission == Admission::outdated) {
+    // The author of a forwarded text may never get the reply. As a late report it reaches a person.
+    if (ctx.written && is_open(exam)) return keep_signature_as_late(ctx, exam, std::move(report));
     report.settled = true;
     record_held(ctx, exam, std::move(report));
     return not_sent(exam, Errc::stale, *changes_since(exam, revision));

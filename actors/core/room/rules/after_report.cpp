@@ -2,6 +2,7 @@
 #include <algorithm>
 
 #include "actors/core/room/context.hpp"
+#include "actors/core/room/reports.hpp"
 
 namespace vigie::room {
 namespace {
@@ -26,8 +27,23 @@ Answer on_tell_result(Context& ctx, const TellResult& command) {
   Exam& exam = ctx.state.edit_exam(ctx.exam->id);
   note(ctx, exam, EventKind::result_told, command.to + ": " + command.text);
   record(ctx, exam, EventKind::result_told, command.to);
+  exam.open_by = {};
   close_task(ctx, exam, TaskKind::call_hospital);
   close_task(ctx, exam, TaskKind::phone_preliminary);
+  return done(exam);
+}
+
+Refusal check(const Attempt& ctx, const AckReport& command) {
+  const bool is_news = ctx.exam->open_by && next(command.version) == next_version(*ctx.exam);
+  return is_news ? Refusal{} : done_again(*ctx.exam);
+}
+
+Answer on_ack_report(Context& ctx, const AckReport&) {
+  Exam& exam = ctx.state.edit_exam(ctx.exam->id);
+  exam.open_by = {};
+  add_to_timeline(exam, {ctx.index, ctx.at, ctx.by, ctx.door,
+                         static_cast<std::uint8_t>(EventKind::report_opened)});
+  close_task(ctx, exam, TaskKind::call_hospital);
   return done(exam);
 }
 
@@ -42,6 +58,7 @@ Refusal check(const Attempt& ctx, const AckCritical&) {
 Answer on_ack_critical(Context& ctx, const AckCritical&) {
   Exam& exam = ctx.state.edit_exam(ctx.exam->id);
   set_flag(exam, ExamFlag::critical, false);
+  if (exam.open_by && !exam.reports.back().critical.empty()) exam.open_by = {};
   Event& event = record(ctx, exam, EventKind::critical_acked);
   if (levels::notifies_author(ctx.level())) event.session = responsible_reader(ctx.state, exam);
   close_task(ctx, exam, TaskKind::critical_result);

@@ -7,6 +7,7 @@
 #include "actors/core/room/filing.hpp"
 #include "actors/core/room/imaging.hpp"
 #include "actors/core/room/local_rules.hpp"
+#include "actors/core/room/notices.hpp"
 #include "actors/core/room/reports.hpp"
 
 namespace vigie::room {
@@ -81,7 +82,12 @@ bool waits_for_version(const Exam& exam) {
 FedTime undelivered_due(const Exam& exam, const Rules& rules) {
   if (waits_for_version(exam)) return exam.state_since + rules.close_after;
   if (exam.reminders == 0) return exam.state_since + rules.undelivered;
-  const bool call = exam.reminders == 1 && exam.urgency <= Urgency::p1;
+  const auto is_missing = [](const Delivery& d) {
+    return d.has_report() && d.state != DeliveryState::acked;
+  };
+  const bool lacks_result =
+      exam.former_charts.empty() || std::ranges::any_of(exam.deliveries, is_missing);
+  const bool call = lacks_result && exam.reminders == 1 && exam.urgency <= Urgency::p1;
   return call ? exam.state_since + rules.undelivered_call : FedTime{};
 }
 
@@ -93,8 +99,19 @@ FedTime delivery_due(const Exam& exam, const Rules& rules) {
   return first ? first + rules.delivery_owner_timeout : FedTime{};
 }
 
-FedTime preliminary_due(const Exam& exam, const Rules& rules) {
-  return is_open(exam) ? delivery_due(exam, rules) : FedTime{};
+/// In the other states, the deadline of the result covers all rows.
+FedTime next_owner_due(const Exam& exam, const Rules& rules) {
+  const bool has_no_result_pending = is_open(exam) || (is_final(exam.state) && is_delivered(exam));
+  return has_no_result_pending ? delivery_due(exam, rules) : FedTime{};
+}
+
+FedTime opening_due(const Exam& exam) {
+  if (!exam.open_by || exam.state != ExamState::delivered) return {};
+  const bool is_covered = std::ranges::any_of(exam.tasks, is_result_call, &Task::kind) ||
+                          std::ranges::any_of(exam.deliveries, [&](const Delivery& d) {
+                            return next(d.version) == next_version(exam);
+                          });
+  return is_covered ? FedTime{} : exam.open_by;
 }
 
 FedTime cancel_due(const Exam& exam, const Rules& rules) {
@@ -167,7 +184,8 @@ void report_does_not_arrive(Context& ctx, Exam& exam) {
   const FedTime due = undelivered_due(exam, ctx.rules());
   if (due && due <= ctx.at) {
     const bool first = exam.reminders++ == 0;
-    const TaskKind kind = first ? TaskKind::undelivered : TaskKind::call_hospital;
+    const bool is_refiled = closing_delay(exam, ctx.rules()) < ctx.rules().close_after;
+    const TaskKind kind = first || is_refiled ? TaskKind::undelivered : TaskKind::call_hospital;
     open_task(ctx, exam, kind, ctx.rules().task);
   }
   rename_owners(ctx, exam, ctx.at - ctx.rules().delivery_owner_timeout);
@@ -277,9 +295,9 @@ Deadline deadline_of(const Exam& exam, const Directory& directory) {
       }
       const bool open = has(exam.flags, ExamFlag::late_report | ExamFlag::critical);
       if (open || !exam.tasks.empty() || stays_in_room(exam)) break;
-      if (message_due(exam)) break;
+      if (message_due(exam) || opening_due(exam) || notices_due(exam, rules)) break;
       const FedTime last_message = exam.messages.empty() ? FedTime{} : exam.messages.back().at;
-      return {std::max(exam.delivered_at, last_message) + rules.close_after, close};
+      return {std::max(exam.delivered_at, last_message) + closing_delay(exam, rules), close};
     }
     case ExamState::refused:
     case ExamState::cancelled:
@@ -303,8 +321,11 @@ void fire(Context& ctx, ExamId id) {
   const FedTime answer = cancel_due(exam, ctx.rules());
   if (answer && answer <= ctx.at) refuse_cancel(ctx, exam, "unanswered");
   if (claim_due(exam) && claim_due(exam) <= ctx.at) expire_claim(ctx, exam);
-  const FedTime preliminary = preliminary_due(exam, ctx.rules());
-  if (preliminary && preliminary <= ctx.at) preliminary_waits(ctx, exam);
+  if (opening_due(exam) && exam.open_by <= ctx.at)
+    open_task(ctx, exam, TaskKind::call_hospital, ctx.rules().task);
+  escalate_notices(ctx, exam);
+  const FedTime next_owner = next_owner_due(exam, ctx.rules());
+  if (next_owner && next_owner <= ctx.at) message_waits(ctx, exam);
   const Deadline due = deadline_of(exam, ctx.directory());
   if (due.at && due.at <= ctx.at) due.fire(ctx, exam);
 }
@@ -313,10 +334,11 @@ void fire(Context& ctx, ExamId id) {
 
 FedTime next_due(const Exam& exam, const Directory& directory) {
   if (is_moved(exam)) return {};  // a change would need another import
-  const FedTime guard = is_open(exam) ? exam.guard_until : FedTime{};
-  const FedTime own = earlier(guard, earlier(task_due(exam), cancel_due(exam, directory.rules)));
-  const FedTime other =
-      earlier(earlier(message_due(exam), claim_due(exam)), preliminary_due(exam, directory.rules));
+  const FedTime stage = is_open(exam) ? exam.guard_until : opening_due(exam);
+  const FedTime own = earlier(stage, earlier(task_due(exam), cancel_due(exam, directory.rules)));
+  const FedTime ledger =
+      earlier(next_owner_due(exam, directory.rules), notices_due(exam, directory.rules));
+  const FedTime other = earlier(earlier(message_due(exam), claim_due(exam)), ledger);
   return earlier(earlier(own, other), deadline_of(exam, directory).at);
 }
 

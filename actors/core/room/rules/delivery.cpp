@@ -2,12 +2,13 @@
 // D14).
 #include <algorithm>
 #include <string>
-#include <string_view>
 
 #include "actors/core/room/context.hpp"
 #include "actors/core/room/filing.hpp"
 #include "actors/core/room/imaging.hpp"
 #include "actors/core/room/local_rules.hpp"
+#include "actors/core/room/notices.hpp"
+#include "actors/core/room/reports.hpp"
 #include "actors/core/room/twins.hpp"
 
 namespace vigie::room {
@@ -40,40 +41,24 @@ void drop_preliminary(Exam& exam) {
     set_flag(exam, ExamFlag::undelivered, false);
 }
 
+}  // namespace
+
 /// A reader issues a preliminary report because the result cannot wait, whatever the urgency.
 void report_undelivered(Context& ctx, Exam& exam, const std::string& detail) {
   set_flag(exam, ExamFlag::undelivered, true);
   Event& event = record(ctx, exam, EventKind::delivery_failed, detail);
   if (is_open(exam)) event.session = responsible_reader(ctx.state, exam);
   open_task(ctx, exam, TaskKind::undelivered, ctx.rules().task);
+  if (closing_delay(exam, ctx.rules()) < ctx.rules().close_after) return;  // an old result
   if (is_open(exam) || (exam.urgency <= Urgency::p1 && !is_ended_unread(exam.state))) {
     open_task(ctx, exam, TaskKind::call_hospital, ctx.rules().task);
   }
 }
 
-/// Ends the detail of a rejection that no acknowledgement of the same message may undo.
-constexpr std::string_view late_rejection_mark = " (rejet différé)";
-
-bool is_moot(const Context& ctx, const Exam& exam, const Delivery& line,
-             const DeliveryResult& result) {
-  using enum DeliveryOutcome;
-  const bool is_acked = line.state == DeliveryState::acked;
-  if (!levels::hears_late_rejections(ctx.level())) {
-    return is_acked || (result.outcome != acked && result.outcome != failed);
-  }
-  if (result.outcome == none || line.detail.ends_with(late_rejection_mark)) return true;
-  if (result.as_of && is_replaced_since(exam, line, result.as_of)) return true;
-  if (result.outcome == unwanted) {
-    return line.version != preliminary_version || line.state != DeliveryState::pending;
-  }
-  return is_acked && result.outcome != rejected;
-}
-
-}  // namespace
-
 bool is_delivered(const Exam& exam) {
-  return std::all_of(exam.deliveries.begin(), exam.deliveries.end(),
-                     [](const auto& d) { return d.state == DeliveryState::acked; });
+  return std::all_of(exam.deliveries.begin(), exam.deliveries.end(), [](const auto& d) {
+    return d.state == DeliveryState::acked || !is_awaited(d);
+  });
 }
 
 void delivered_if_complete(Context& ctx, Exam& exam) {
@@ -81,7 +66,11 @@ void delivered_if_complete(Context& ctx, Exam& exam) {
   if (!is_delivered(exam) || (exam.state != ExamState::validated && !is_notice && !is_open(exam)))
     return;
   set_flag(exam, ExamFlag::undelivered, false);
-  close_task(ctx, exam, TaskKind::undelivered);
+  const auto is_missing = [](const Delivery& d) {
+    return d.is_escalated && d.state != DeliveryState::acked;
+  };
+  if (std::ranges::none_of(exam.deliveries, is_missing))
+    close_task(ctx, exam, TaskKind::undelivered);
   if (is_notice) return;
   close_task(ctx, exam, TaskKind::call_hospital);
   if (is_open(exam)) return;
@@ -90,42 +79,61 @@ void delivered_if_complete(Context& ctx, Exam& exam) {
   exam.delivered_at = ctx.at;
   enter(ctx, exam, ExamState::delivered);
   record(ctx, exam, EventKind::exam_delivered);
+  if (closing_delay(exam, ctx.rules()) < ctx.rules().close_after)
+    return;  // it has had its reminder
   // In this state, a reminder is one that is still to be given.
   if (levels::awaits_written_order(ctx.level()) && lacks_filing_numbers(exam)) exam.reminders = 1;
 }
 
-void owe_delivery(Context& ctx, Exam& exam, const Establishment& hospital, std::uint8_t recipient,
-                  ReportVersion version) {
-  std::erase_if(exam.deliveries, [&](const Delivery& d) {
-    return d.version == version && d.recipient == recipient;
-  });
-  Delivery delivery;
-  delivery.version = version;
-  delivery.recipient = recipient;
+void owe_delivery(Context& ctx, Exam& exam, const Establishment& hospital, const Delivery& wanted) {
+  const bool is_ordered = levels::delivers_every_message(ctx.level());
+  const auto is_replaced = [&](const Delivery& d) {
+    return d.version == wanted.version && d.recipient == wanted.recipient;
+  };
+  if (!is_ordered) std::erase_if(exam.deliveries, is_replaced);
+  Delivery row{.version = wanted.version,
+               .recipient = wanted.recipient,
+               .chart = wanted.chart,
+               .feed = wanted.feed};
+  if (is_ordered) row.issued = ctx.index, row.issued_at = ctx.at;
   if (is_moved(exam)) {  // the shared room sends it
-    delivery.state = DeliveryState::failed;
-    delivery.detail = moved_detail;
-    return exam.deliveries.push_back(std::move(delivery));
+    row.state = DeliveryState::failed;
+    row.detail = moved_detail;
+  } else {
+    // The centre that may be sending the previous message sends this one too, so it cannot
+    // overtake.
+    const Delivery* before =
+        levels::sends_in_order(ctx.level()) ? last_pending(exam, row.recipient) : nullptr;
+    row.owner = before              ? before->owner
+                : !row.feed.empty() ? ctx.proposal.door
+                                    : next_door(ctx.state, hospital.doors, SiteId{});
+    row.since = before ? before->since : ctx.at;
+    const std::string feed = feed_of(row, hospital);
+    Event& event = row.is_notice() ? mention(ctx, exam, EventKind::delivery_owed, feed)
+                                   : record(ctx, exam, EventKind::delivery_owed, feed);
+    event.site = row.owner;
   }
-  const Delivery* before =
-      levels::sends_in_order(ctx.level()) ? last_pending(exam, recipient) : nullptr;
-  // From door to door they go together.
-  delivery.owner = before ? before->owner : next_door(ctx.state, hospital.doors, SiteId{});
-  delivery.since = before ? before->since : ctx.at;
-  record(ctx, exam, EventKind::delivery_owed, hospital.recipients[recipient]).site = delivery.owner;
-  exam.deliveries.push_back(std::move(delivery));
+  std::erase_if(exam.deliveries, is_replaced);
+  exam.deliveries.push_back(std::move(row));
+  if (is_ordered) drop_superseded(ctx, exam);
 }
 
 void owe_deliveries(Context& ctx, Exam& exam, ReportVersion version) {
+  if (levels::delivers_every_message(ctx.level()) && !exam.dated_from &&
+      delivery_kind(version) == DeliveryKind::report)
+    exam.dated_from = version;
   const Establishment* e = ctx.directory().establishment(exam.request.establishment);
   if (!e) {  // it left the directory: nobody may think that its report arrived
     drop_preliminary(exam);
     set_flag(exam, ExamFlag::undelivered, true);
     return;
   }
-  for (std::size_t i = 0; i < e->recipients.size(); ++i) {
-    owe_delivery(ctx, exam, *e, static_cast<std::uint8_t>(i), version);
+  // A chart that never had the report gets no withdrawal.
+  if (!is_withdrawn(exam) || !is_only_in_former_charts(exam)) {
+    for (std::size_t i = 0; i < e->recipients.size(); ++i)
+      owe_delivery(ctx, exam, *e, {version, static_cast<std::uint8_t>(i)});
   }
+  if (is_withdrawn(exam)) owe_chart_withdrawals(ctx, exam, *e, Charts::all);
   if (version == preliminary_version) return;
   drop_preliminary(exam);  // only now: its centre also sends what follows it
   remember_for_twins(ctx, exam);
@@ -134,13 +142,18 @@ void owe_deliveries(Context& ctx, Exam& exam, ReportVersion version) {
 
 void owe_preliminary(Context& ctx, Exam& exam) {
   if (!levels::delivers_preliminary(ctx.level()) || exam.parent || !preliminary_of(exam)) return;
-  drop_preliminary(exam);
+  // From level 11 on, the centre that is sending the previous one keeps the row.
+  levels::delivers_every_message(ctx.level()) ? set_flag(exam, ExamFlag::undelivered, false)
+                                              : drop_preliminary(exam);
   owe_deliveries(ctx, exam, preliminary_version);
 }
 
-void preliminary_waits(Context& ctx, Exam& exam) {
+void message_waits(Context& ctx, Exam& exam) {
+  const auto row = std::ranges::find_if(exam.deliveries, [](const Delivery& d) {
+    return !d.is_notice() && d.state == DeliveryState::pending;
+  });
   const bool is_overdue =
-      owed_since(exam, exam.deliveries.front()) + ctx.rules().undelivered <= ctx.at;
+      row != exam.deliveries.end() && owed_since(exam, *row) + ctx.rules().undelivered <= ctx.at;
   if (is_overdue && !has(exam.flags, ExamFlag::undelivered)) report_undelivered(ctx, exam, {});
   rename_owners(ctx, exam, ctx.at - ctx.rules().delivery_owner_timeout);
 }
@@ -155,11 +168,18 @@ void keep_message_ids(Context& ctx) {
 
 void owe_ending_notice(Context& ctx, Exam& exam) {
   drop_preliminary(exam);
+  for (Delivery& row : exam.deliveries) row.is_escalated = false;  // the ending drops their tasks
+  const auto is_outdated = [](const Delivery& d) {
+    return !is_awaited(d) && d.state != DeliveryState::acked;
+  };
   // Only its hospital ends an order of which the shared room has the original.
-  if (exam.local.shared && exam.state == ExamState::cancelled && !exam.cancel_asked_at) return;
+  const bool is_copy =
+      exam.local.shared && exam.state == ExamState::cancelled && !exam.cancel_asked_at;
   const bool is_joined = exam.reason == joined_reason && !exam.cancel_asked_at;
   const bool was_ordered = !exam.parent && !has(exam.flags, ExamFlag::announced) && !is_joined;
-  if (was_ordered && levels::delivers_ending_notice(ctx.level())) owe_deliveries(ctx, exam, {});
+  if (was_ordered && !is_copy && levels::delivers_ending_notice(ctx.level()))
+    owe_deliveries(ctx, exam, {});
+  std::erase_if(exam.deliveries, is_outdated);  // only now: their centre also sends the ending
 }
 
 void rename_owners(Context& ctx, Exam& exam, FedTime before, SiteId owner) {
@@ -170,39 +190,8 @@ void rename_owners(Context& ctx, Exam& exam, FedTime before, SiteId owner) {
     d.since = ctx.at;
     if (!e) continue;  // it left the directory
     d.owner = next_door(ctx.state, e->doors, d.owner);
-    Event& event = mention(ctx, exam, EventKind::delivery_owed,
-                           d.recipient < e->recipients.size() ? e->recipients[d.recipient] : "");
-    event.site = d.owner;
+    mention(ctx, exam, EventKind::delivery_owed, feed_of(d, *e)).site = d.owner;
   }
-}
-
-Answer on_delivery_result(Context& ctx, const DeliveryResult& command) {
-  const Exam* found = ctx.exam;
-  const auto same = [&](const Delivery& d) {
-    return d.version == command.version && d.recipient == command.recipient;
-  };
-  const auto known = std::find_if(found->deliveries.begin(), found->deliveries.end(), same);
-  if (known == found->deliveries.end()) return refuse(Errc::bad_value, Why::no_delivery);
-  if (is_moot(ctx, *found, *known, command)) return done_again(*found);
-  Exam& exam = ctx.state.edit_exam(found->id);
-  const auto delivery = std::find_if(exam.deliveries.begin(), exam.deliveries.end(), same);
-  delivery->detail = command.detail.substr(0, limits::name_bytes);
-  if (command.outcome == DeliveryOutcome::unwanted) {
-    exam.deliveries.erase(delivery);
-  } else if (command.outcome == DeliveryOutcome::acked) {
-    delivery->state = DeliveryState::acked;
-    record(ctx, exam, EventKind::delivery_acked, delivery->detail);
-  } else {
-    delivery->state = DeliveryState::failed;
-    if (command.outcome == DeliveryOutcome::rejected) {
-      delivery->detail += late_rejection_mark;
-      exam.delivered_at = {};
-      if (exam.state == ExamState::delivered) enter(ctx, exam, ExamState::validated);
-    }
-    report_undelivered(ctx, exam, command.detail.substr(0, limits::name_bytes));
-  }
-  delivered_if_complete(ctx, exam);
-  return done(exam);
 }
 
 void close_exam(Context& ctx, ExamId id) {

@@ -43,7 +43,7 @@ bool is_there(const State& state, const Exam* exam, const FileReport& command) {
          (exam && std::any_of(exam->reports.begin(), exam->reports.end(), is));
 }
 
-/// The reader's own request has arrived too, and its reply said that it was not sent.
+/// The text was written for an earlier revision of the request, and is stored without being sent.
 bool was_held(const Exam* exam, const FileReport& command, const Report& text) {
   const auto revision = std::visit([](const auto& c) { return c.revision; }, command.report);
   return exam && std::ranges::any_of(exam->held_texts, [&](const Report& held) {
@@ -105,8 +105,11 @@ Answer on_file_report(Context& ctx, const FileReport& command) {
   }
   // That reply may be lost, so an addendum or correction becomes its author's task.
   if (std::holds_alternative<ReviseReport>(command.report) &&
-      was_held(ctx.state.exams().find(id), command, late))
-    std::ranges::find(ctx.state.edit_exam(id).held_texts, late.id, &Report::id)->settled = false;
+      was_held(ctx.state.exams().find(id), command, late)) {
+    Report& held = *std::ranges::find(ctx.state.edit_exam(id).held_texts, late.id, &Report::id);
+    if (held.settled) held.index = ctx.index;  // a review that began meanwhile did not show it
+    held.settled = false;
+  }
   ctx.to_give.insert(ctx.to_give.end(), theirs.to_give.begin(), theirs.to_give.end());
   answer.text = answer.code == Errc::ok ? "" : std::string(errc_name(answer.code));
   answer.code = Errc::ok;

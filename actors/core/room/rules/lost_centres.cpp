@@ -10,6 +10,7 @@ namespace {
 constexpr Millis phone_call_max = 2_min;
 /// After this long in service a centre has handed over its local room.
 constexpr Millis return_max = 1_h;
+constexpr Millis planned_stop_max = 2_min;
 
 bool lists_site(const std::vector<SiteId>& sites, SiteId site) {
   return std::ranges::find(sites, site) != sites.end();
@@ -36,7 +37,8 @@ void open_resend(Context& ctx, ResendTask task) {
 }  // namespace
 
 bool is_stranded(const State& state, const Exam& exam) {
-  const std::vector<SiteId>& lost = state.scalars().unreachable;
+  std::vector<SiteId> lost = state.scalars().unreachable;
+  for (const PlannedStop& stop : state.scalars().planned_stops) std::erase(lost, stop.site);
   if (lost.empty() || !is_urgent_without_images(exam.state, exam.urgency)) return false;
   if (lists_site(lost, exam.origin_site)) return true;
   const Establishment* hospital = state.directory().establishment(exam.request.establishment);
@@ -58,6 +60,20 @@ void update_phone_task(Context& ctx, const Exam& found) {
   } else {
     close_task(ctx, exam, TaskKind::phone_hospital);
   }
+}
+
+void plan_stop(Context& ctx, SiteId site) {
+  if (!ctx.state.is_reachable(site)) return;
+  end_planned_stops(ctx, site);
+  ctx.state.edit_scalars().planned_stops.push_back({site, ctx.at + planned_stop_max});
+}
+
+void end_planned_stops(Context& ctx, SiteId back) {
+  const auto is_over = [&](const PlannedStop& stop) {
+    return stop.site == back || stop.until <= ctx.at;
+  };
+  if (std::erase_if(ctx.state.edit_scalars().planned_stops, is_over) > 0)
+    ctx.concerns_all_exams = true;
 }
 
 /// A cut is dated by the centre's last entry, because without a quorum nobody records its start.

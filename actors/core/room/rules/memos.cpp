@@ -6,13 +6,27 @@
 #include "actors/core/room/context.hpp"
 
 namespace vigie::room {
+namespace {
+
+/// An alias with a text comes from a mere admission, and must not displace one that leads to a
+/// hazard.
+MemoKey memo_to_evict(const Context& ctx, const MemoKey& oldest) {
+  if (oldest.kind != MemoKind::alias || !levels::finds_by_birth_date(ctx.level())) return oldest;
+  for (const MemoKey& key : ctx.state.memo_index().keys(oldest.hospital, oldest.kind)) {
+    if (!ctx.state.memos().find(key)->text.empty()) return key;
+  }
+  return oldest;
+}
+
+}  // namespace
 
 void put_memo(Context& ctx, Memo memo) {
   const MemoKey key = memo.key;
   memo.revision = ctx.index;
   memo.at = ctx.at;
   ctx.state.put_memo(std::move(memo));
-  while (const auto oldest = ctx.state.memo_index().excess(key)) ctx.state.erase_memo(*oldest);
+  while (const auto oldest = ctx.state.memo_index().excess(key))
+    ctx.state.erase_memo(memo_to_evict(ctx, *oldest));
 }
 
 void expire_memos(Context& ctx) {

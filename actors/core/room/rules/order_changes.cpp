@@ -191,7 +191,8 @@ void update_children(Context& ctx, const Exam& parent, const Assessment& assessm
     child.request.callback_phone = newer.callback_phone;
     child.request.studies = newer.studies;
     if (newer.patient_key != child.request.patient_key) child.imaging.priors.clear();
-    if (newer.patient_key) ctx.state.set_patient(child.id, newer.patient_key);
+    if (newer.patient_key || levels::compares_identities(ctx.level()))
+      ctx.state.set_patient(child.id, newer.patient_key);
     change_and_stop(ctx, child, newer, true, assessment);
     announce_change(ctx, child, assessment.impact);
   }

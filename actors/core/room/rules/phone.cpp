@@ -4,6 +4,8 @@
 
 #include "actors/core/room/context.hpp"
 #include "actors/core/room/filing.hpp"
+#include "actors/core/room/imaging.hpp"
+#include "actors/core/room/notices.hpp"
 #include "actors/core/room/order_changes.hpp"
 
 namespace vigie::room {
@@ -26,6 +28,7 @@ void take_request(Context& ctx, Exam& exam, const Request& order, bool was_phone
   if (stays && is_said) note(ctx, exam, EventKind::order_linked, r.procedure);
   add_all(r.accessions, order.accessions, limits::accessions_count);
   add_all(r.studies, order.studies, limits::studies_count);
+  const std::string former_sealed = r.sealed;
   if (!order.sealed.empty()) r.sealed = order.sealed;
   const bool applies_newest = levels::applies_newest_order(ctx.level());
   if (applies_newest && stage_of(exam) >= ExamState::protocolled) {
@@ -43,7 +46,7 @@ void take_request(Context& ctx, Exam& exam, const Request& order, bool was_phone
   if (!order.callback_phone.empty() && !has_caller) r.callback_phone = order.callback_phone;
   if (r.region == Region::unknown) r.region = order.region;
   if (r.age_class == AgeClass::unknown) r.age_class = order.age_class;
-  if (order.patient_key) ctx.state.set_patient(exam.id, order.patient_key);
+  change_chart(ctx, exam, order.patient_key, assessment, former_sealed);
 }
 
 /// And how much it hurries, what it is compared with, what its images are.
@@ -81,6 +84,7 @@ void take_order_key(Context& ctx, Exam& exam, const OrderKey& key) {
   ctx.state.erase_order(exam.id);
   ctx.state.insert_order(order);
   exam.request.key = key;
+  if (is_open(exam)) owe_protocol(ctx, exam);
   // The shared room may know this order. What was signed has gone out already.
   if (exam.local.room && is_open(exam)) set_flag(exam, ExamFlag::goes_preliminary, true);
 }
@@ -119,6 +123,8 @@ Answer join(Context& ctx, const Exam& found, const LinkOrder& command) {
                                 !has(own->flags, ExamFlag::phoned);
   const Request order = own->request;
   const bool is_wanted = !has(own->flags, ExamFlag::announced);
+  const bool changes_chart = levels::delivers_every_message(ctx.level()) && order.patient_key &&
+                             order.patient_key != exam.request.patient_key;
   const Assessment assessment = checked_assessment(ctx, exam, order, command.assessment);
   take_request(ctx, exam, order, has(exam.flags, ExamFlag::phoned), assessment);
   take_urgency(ctx, exam, *own);
@@ -129,7 +135,7 @@ Answer join(Context& ctx, const Exam& found, const LinkOrder& command) {
     take_order_key(ctx, exam, order.key);
     written_order_arrived(ctx, exam);
   }
-  if (is_written_order || command.assessment.changes_filing)
+  if (is_written_order || changes_chart || command.assessment.changes_filing)
     resend_for_filing(ctx, exam, was_filed);
   return announce_link(ctx, exam, order.key.number, assessment);
 }
@@ -171,7 +177,8 @@ Refusal check(const Attempt& ctx, const LinkOrder& command) {
     return refuse(Errc::wrong_state, Why::order_is_exam);
   }
   const bool is_others = own && levels::links_one_patient(ctx.level()) &&
-                         is_another(own->request.patient_key, found->request.patient_key);
+                         is_another(own->request.patient_key, found->request.patient_key) &&
+                         are_two_patients(ctx.state, own->request, found->request);
   if (is_others) return refuse(Errc::other_patient, Why::order, {key.number});
   return {};
 }

@@ -3,6 +3,7 @@
 
 #include "actors/core/room/confinement.hpp"
 #include "actors/core/room/context.hpp"
+#include "actors/core/room/notices.hpp"
 #include "actors/core/room/order_changes.hpp"
 
 namespace vigie::room {
@@ -222,6 +223,7 @@ Answer on_accept(Context& ctx, const Accept& command) {
   if (levels::keeps_added_texts(ctx.level())) exam.instructions = command.instructions;
   set_protocol(ctx, exam, *protocol);
   record(ctx, exam, EventKind::protocol_assigned, protocol->code).card = card_of(exam);
+  owe_protocol(ctx, exam);
   close_task(ctx, exam, TaskKind::urgency_asked);
   if (command.revision != 0) mark_shown(exam);
   stop_if_unreviewed(ctx, exam);
@@ -275,6 +277,7 @@ Answer on_revise_protocol(Context& ctx, const ReviseProtocol& command) {
   if (levels::keeps_added_texts(ctx.level())) exam.instructions = command.instructions;
   set_protocol(ctx, exam, *protocol);
   record(ctx, exam, EventKind::protocol_revised, protocol->code).card = card_of(exam);
+  owe_protocol(ctx, exam);
   return done(exam);
 }
 

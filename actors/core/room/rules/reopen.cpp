@@ -6,10 +6,13 @@
 
 #include "actors/core/room/blank.hpp"
 #include "actors/core/room/context.hpp"
+#include "actors/core/room/filing.hpp"
 #include "actors/core/room/local_rules.hpp"
 
 namespace vigie::room {
 namespace {
+
+constexpr char patient_change_reason[] = "l'hôpital a changé le numéro du patient";
 
 /// What was signed of it after it had left the room.
 void take_parked_in(Context& ctx, Exam& exam) {
@@ -40,6 +43,24 @@ bool is_erased(const Context& ctx, ExamId id, const std::string& record) {
   const OrderRecord* order = ctx.state.orders().find(id);
   return forgotten.changed && order && order->closed_at &&
          is_covered(forgotten, order->archived_at, id, record);
+}
+
+/// The room has dropped this record's hash, so it trusts the node, as it does for an import. The
+/// record is the newest: a later one would have left an order record.
+void restore_order(Context& ctx, const AmendClosed& command) {
+  Exam exam;
+  if (is_blank(command.record) || !from_canonical(command.record, exam) ||
+      exam.id != command.exam || exam.state != ExamState::closed || exam.parent)
+    return;
+  OrderRecord order;
+  order.key = order_hash(exam.request.key);
+  if (ctx.state.order_of(order.key)) order.key = hash_canonical(order.key, exam.id);
+  order.exam = exam.id;
+  order.generation = exam.generation;
+  order.closed_at = ctx.at;
+  order.index = order.archived_at = command.archived_at;
+  order.record = hash_of(command.record);
+  ctx.state.insert_order(order);
 }
 
 }  // namespace
@@ -76,6 +97,27 @@ Exam& reopen_exam(Context& ctx, Exam exam, const std::string& reason) {
   if (levels::takes_parked_in(ctx.level())) take_parked_in(ctx, back);
   take_unlinked_in(ctx, back);
   return back;
+}
+
+Result<void> reopen_for_patient(Context& ctx, const AmendClosed& command) {
+  if (ctx.state.exams().find(command.exam)) return error_of(Errc::stale, Why::none);
+  if (!ctx.state.orders().find(command.exam)) restore_order(ctx, command);
+  auto exam = read_archived(ctx, command.exam, command.record);
+  if (!exam) return exam.error();
+  reopen_exam(ctx, std::move(*exam), patient_change_reason);
+  return {};
+}
+
+/// An old exam that stayed would be stopped by each hazard of its patient's present stay.
+Millis closing_delay(const Exam& exam, const Rules& rules) {
+  bool is_refiled = false;
+  for (const Note& one : exam.notes) {
+    if (one.event == static_cast<std::uint8_t>(EventKind::exam_reopened))
+      is_refiled =
+          !one.by && one.text == patient_change_reason &&
+          std::ranges::none_of(exam.reports, [&](const Report& r) { return r.at > one.at; });
+  }
+  return is_refiled ? std::min(rules.close_after, 10_s) : rules.close_after;
 }
 
 Refusal check(const Attempt& ctx, const Reopen& command) {

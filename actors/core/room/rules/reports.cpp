@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "actors/core/room/late_reports.hpp"
+#include "actors/core/room/order_changes.hpp"
 #include "actors/core/room/reports.hpp"
 
 namespace vigie::room {
@@ -16,14 +17,16 @@ const Report* find_report(const Exam& exam, ReportId id) {
   return at == exam.reports.end() ? nullptr : &*at;
 }
 
-/// That of the newest whole text, or of an addendum to it; empty: none.
-std::string critical_mark(const Exam& exam) {
-  std::string mark;
-  for (const Report& report : exam.reports) {
-    const bool leaves_mark = report.kind == ReportKind::addendum && report.critical.empty();
-    if (is_version(report.kind) && !leaves_mark) mark = report.critical;
+/// The request has changed since the text's author was given the exam, and they did not confirm it.
+bool may_be_outdated(const Exam& exam, const Report& text) {
+  bool is_unseen = false;
+  for (const TimelineItem& item : exam.timeline) {
+    const auto kind = static_cast<EventKind>(item.event);
+    const bool is_shown = kind == EventKind::read_accepted || kind == EventKind::change_acked;
+    if (is_shown && item.by == text.author && item.at <= text.at) is_unseen = false;
+    if (kind == EventKind::procedure_changed) is_unseen = true;
   }
-  return mark;
+  return is_unseen;
 }
 
 Refusal check_text(const Attempt& ctx, const std::string& text) {
@@ -46,6 +49,15 @@ Report make_report(const Context& ctx, ReportId id, const Epoch& epoch, const st
   report.text = text;
   report.revision = std::min(ctx.written_revision, ctx.directory().revision());
   return report;
+}
+
+std::string critical_mark(const Exam& exam) {
+  std::string mark;
+  for (const Report& report : exam.reports) {
+    const bool leaves_mark = report.kind == ReportKind::addendum && report.critical.empty();
+    if (is_version(report.kind) && !leaves_mark) mark = report.critical;
+  }
+  return mark;
 }
 
 bool is_author(const Exam& exam, PersonId person) {
@@ -86,7 +98,10 @@ Refusal check(const Attempt& ctx, const Sign& command) {
   // It was forwarded before a reading that must come first, and its author has yet to sign.
   const bool is_early =
       !known->settled && known->epoch == command.epoch && holds(ctx, *exam, command.epoch);
-  if (is_early && levels::keeps_reports(ctx.level())) {
+  const auto changes = changes_since(*exam, command.revision);
+  if (is_early && changes && levels::holds_outdated_text(ctx.level())) {
+    explain(again, changes->why, changes->about);
+  } else if (is_early && levels::keeps_reports(ctx.level())) {
     again.code = Errc::wrong_state;
     explain(again, Why::filed_late);
   }
@@ -161,6 +176,8 @@ Refusal check(const Attempt& ctx, const SettleLate& command) {
   if (late->settled) return done_again(*found);
   if (found->reader != ctx.by && ctx.role != Role::duty_head) return refuse(Errc::not_holder);
   if (command.adopt && is_final(found->state)) return refuse(Errc::already_final);
+  if (command.adopt && levels::holds_outdated_text(ctx.level()) && may_be_outdated(*found, *late))
+    return refuse(Errc::stale, Why::changed_again);
   return command.adopt && !is_in_hand(found->state) ? wrong_state(*found) : Refusal{};
 }
 

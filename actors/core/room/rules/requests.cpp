@@ -6,7 +6,9 @@
 #include "actors/core/room/filing.hpp"
 #include "actors/core/room/imaging.hpp"
 #include "actors/core/room/local_rules.hpp"
+#include "actors/core/room/notices.hpp"
 #include "actors/core/room/order_changes.hpp"
+#include "actors/core/room/patient_keys.hpp"
 #include "actors/core/room/twins.hpp"
 #include "messages/types/node/sealed_marks.hpp"
 
@@ -103,6 +105,7 @@ void admit(Context& ctx, Exam& exam, const std::vector<TwinCandidate>& twins) {
   set_protocol(ctx, exam, *protocol);
   Event& event = record(ctx, exam, EventKind::protocol_assigned, protocol->code);
   if (levels::shows_standing_protocol(ctx.level())) event.card = card_of(exam);
+  owe_protocol(ctx, exam);
   // Once the scan is done, a hazard that the order itself states can no longer change it.
   if (exam.first_image_at && exam.stops.unreviewed == Concerns::of(Concern::hazard))
     mark_shown(exam);
@@ -258,8 +261,9 @@ void amend_request(Context& ctx, Exam& exam, const Request& r, const Assessment&
   }
   if (!r.callback_phone.empty()) exam.request.callback_phone = r.callback_phone;
   if (levels::takes_whole_changes(ctx.level())) take_corrections(exam.request, r, has_looked);
+  const std::string former_sealed = exam.request.sealed;
   if (!r.sealed.empty()) exam.request.sealed = r.sealed;  // identity reaches the reader at once
-  if (r.patient_key) ctx.state.set_patient(exam.id, r.patient_key);
+  change_chart(ctx, exam, r.patient_key, assessment, former_sealed);
   // Nothing is acquired yet, so the order is refused as if it had named an ultrasound at first.
   const bool is_ultrasound_now = applies_newest && r.modality == Modality::us &&
                                  stage_of(exam) == ExamState::protocolled && !exam.first_image_at;
@@ -409,6 +413,33 @@ bool changes_patient(const Context& ctx, const std::vector<Request>& requests, c
          std::any_of(requests.begin(), requests.end(), differs);
 }
 
+/// A reopened exam may have lost its order number to a later one. Its payload still identifies it.
+const Exam* amended_exam(const Context& ctx, const Amend& command) {
+  const Exam* found = find_exam(ctx.state, {{}, command.request.key});
+  const auto is_seen = [&](const Exam* exam) {
+    return exam && exam->request.key == command.request.key && !exam->parent &&
+           hash_of(exam->request.sealed).low == command.seen;
+  };
+  if (!command.seen || !levels::delivers_every_message(ctx.level()) || is_seen(found)) return found;
+  const std::uint32_t hash = order_number_hash(command.request.key.number);
+  ctx.state.briefs().each([&](const ExamBrief& brief) {
+    const Exam* exam = brief.order_hash == hash ? ctx.state.exams().find(brief.id) : nullptr;
+    if (is_seen(exam) && is_final(exam->state)) found = exam;
+  });
+  return found;
+}
+
+void apply_amend(Context& ctx, Exam& exam, const Amend& command) {
+  const bool doubts_identity = has(command.request.flags, ExamFlag::other_patient) &&
+                               levels::doubts_identity_on_change(ctx.level());
+  if (doubts_identity) set_flag(exam, ExamFlag::other_patient, true);
+  amend_request(ctx, exam, command.request, command.assessment, command.seen != 0,
+                command.seen != 0 && !command.identity);
+  if (doubts_identity && !is_ended_unread(exam.state)) {
+    open_task(ctx, exam, TaskKind::identity, ctx.rules().task);
+  }
+}
+
 Answer refuse_begun(const Exam& exam) {
   Answer no = refuse(in_state(Errc::acquisition_begun, exam));
   if (is_open(exam) && !exam.parent) no.reason = {Why::cancel_asked};
@@ -481,7 +512,7 @@ Answer on_submit(Context& ctx, const Submit& command) {
 }
 
 Answer on_amend(Context& ctx, const Amend& command) {
-  const Exam* found = find_exam(ctx.state, {{}, command.request.key});
+  const Exam* found = amended_exam(ctx, command);
   if (!found) return refuse(Errc::unknown_key_order, Why::order, {command.request.key.number});
   if (const Errc code = check(ctx, command.request); code != Errc::ok) return refuse(code);
   if (found->state == ExamState::cancelled || found->state == ExamState::refused) {
@@ -499,18 +530,22 @@ Answer on_amend(Context& ctx, const Amend& command) {
     exam.request.sealed = command.request.sealed;
     return done_again(exam);
   }
-  const bool doubts_identity = has(command.request.flags, ExamFlag::other_patient) &&
-                               levels::doubts_identity_on_change(ctx.level());
-  if (doubts_identity) set_flag(exam, ExamFlag::other_patient, true);
-  amend_request(ctx, exam, command.request, command.assessment, command.seen != 0,
-                command.seen != 0 && !command.identity);
-  if (doubts_identity && !is_ended_unread(exam.state)) {
-    open_task(ctx, exam, TaskKind::identity, ctx.rules().task);
-  }
+  apply_amend(ctx, exam, command);
   if (!command.identity) want(ctx, exam, command.request);
   Answer answer = done(exam);
   answer.text = recourse_of(ctx, exam.id);
   return answer;
+}
+
+Answer on_amend_closed(Context& ctx, const AmendClosed& command) {
+  Amend change = command.change;
+  if (const Errc code = check(ctx, change.request); code != Errc::ok) return refuse(code);
+  if (const auto back = reopen_for_patient(ctx, command); !back) return refuse(back.error());
+  Exam& exam = ctx.state.edit_exam(command.exam);
+  change.request.patient_key = stored_patient_key(ctx.state, change.request.patient_key);
+  apply_amend(ctx, exam, change);
+  delivered_if_complete(ctx, exam);
+  return done(exam);
 }
 
 bool needs_consent_to_cancel(Role role, const Exam& exam) {

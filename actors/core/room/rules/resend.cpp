@@ -7,6 +7,8 @@
 #include "actors/core/room/context.hpp"
 #include "actors/core/room/filing.hpp"
 #include "actors/core/room/local_rules.hpp"
+#include "actors/core/room/notices.hpp"
+#include "actors/core/room/reports.hpp"
 #include "actors/core/room/twins.hpp"
 
 namespace vigie::room {
@@ -15,7 +17,7 @@ namespace {
 /// The versions that the hospital should have, oldest first. An ending notice is version 0.
 std::vector<ReportVersion> deliverable_versions(const Exam& exam) {
   std::vector<ReportVersion> versions;
-  if (is_ended_unread(exam.state) && !exam.deliveries.empty()) versions.emplace_back();
+  if (is_ended_unread(exam.state) && has_result_row(exam)) versions.emplace_back();
   for (const Report& report : exam.reports) {
     if (is_version(report.kind) && !exam.parent) versions.push_back(report.version);
   }
@@ -29,7 +31,7 @@ std::optional<ReportVersion> first_to_resend(const Exam& exam, std::uint8_t reci
   std::optional<ReportVersion> first;
   bool has_failure = false;
   for (const Delivery& delivery : exam.deliveries) {
-    if (delivery.state != DeliveryState::failed) continue;
+    if (!delivery.is_refused() || delivery.is_notice()) continue;
     has_failure = true;
     if (delivery.recipient == recipient && (!first || delivery.version < *first)) {
       first = delivery.version;
@@ -45,11 +47,12 @@ void resend(Context& ctx, Exam& exam, const Establishment& hospital, ReportVersi
     const auto recipient = static_cast<std::uint8_t>(i);
     const auto first = first_to_resend(before, recipient, asked, versions.back());
     if (!first) continue;
+    // From level 11 on, owe_delivery() replaces them, and keeps the centre that is sending them.
     std::erase_if(exam.deliveries, [&](const Delivery& delivery) {
-      return delivery.recipient == recipient && delivery.version >= *first;
+      return delivery.recipient == recipient && delivery.version >= *first && !delivery.issued;
     });
     for (const ReportVersion version : versions) {
-      if (version >= *first) owe_delivery(ctx, exam, hospital, recipient, version);
+      if (version >= *first) owe_delivery(ctx, exam, hospital, {version, recipient});
     }
   }
 }
@@ -61,9 +64,7 @@ void note_resend(Context& ctx, Exam& exam, const std::string& reason) {
     const bool is_resend = earlier.event == static_cast<std::uint8_t>(EventKind::resend_asked);
     if (is_resend && levels::resends_for_filing(ctx.level())) at = std::max(at, earlier.at + 1_ms);
   }
-  exam.delivered_at = {};
-  if (!is_open(exam))
-    enter(ctx, exam, is_ended_unread(exam.state) ? exam.state : ExamState::validated);
+  restart_delivery(ctx, exam);
   note(ctx, exam, EventKind::resend_asked, reason);
   exam.notes.back().at = at;
   record(ctx, exam, EventKind::resend_asked);
@@ -80,7 +81,8 @@ ReportVersion first_to_file(const Exam& exam) {
     }
   }
   for (const Delivery& delivery : exam.deliveries) {
-    if (delivery.state != DeliveryState::acked) first = std::min(first, delivery.version);
+    if (delivery.state != DeliveryState::acked && !is_in_wrong_chart(exam, delivery))
+      first = std::min(first, delivery.version);
   }
   return first;
 }
@@ -106,6 +108,12 @@ void postpone_resend(Context& ctx, Exam& exam) {
 
 }  // namespace
 
+void restart_delivery(Context& ctx, Exam& exam) {
+  exam.delivered_at = {};
+  if (!is_open(exam))
+    enter(ctx, exam, is_ended_unread(exam.state) ? exam.state : ExamState::validated);
+}
+
 void resume_resend(Context& ctx, Exam& exam) {
   if (!is_patient_in_doubt(exam) && std::erase_if(exam.notes, is_postponement) > 0) {
     resend_for_filing(ctx, exam, is_document_filed(exam));
@@ -113,26 +121,38 @@ void resume_resend(Context& ctx, Exam& exam) {
 }
 
 bool is_document_filed(const Exam& exam) {
-  const auto is_filed = [first = first_to_file(exam)](const Delivery& one) {
-    return one.state == DeliveryState::acked && one.version >= first;
+  const auto is_filed = [&exam, first = first_to_file(exam)](const Delivery& one) {
+    return one.state == DeliveryState::acked && !one.is_notice() && one.version >= first &&
+           !is_in_wrong_chart(exam, one);
   };
   return is_final(exam.state) && std::ranges::any_of(exam.deliveries, is_filed) &&
          !has(exam.flags, ExamFlag::goes_preliminary) && exam.request.patient_key &&
          exam.request.age_class != AgeClass::unknown;
 }
 
-void resend_for_filing(Context& ctx, Exam& exam, bool was_filed) {
-  if (!levels::resends_for_filing(ctx.level()) || exam.deliveries.empty()) return;
+void resend_for_filing(Context& ctx, Exam& exam, bool was_filed, const char* reason) {
+  if (!levels::resends_for_filing(ctx.level()) || (!has_result_row(exam) && !has_wrong_chart(exam)))
+    return;
   remember_for_twins(ctx, exam);
   if (!lacks_filing_numbers(exam)) close_task(ctx, exam, TaskKind::order_awaited);
   const Establishment* hospital = ctx.directory().establishment(exam.request.establishment);
   const ReportVersion first = first_to_file(exam);
-  if (!hospital || hospital->recipients.empty() || (!first && !is_open(exam))) return;
+  if (!hospital || hospital->recipients.empty()) return;
+  if (!first && !is_open(exam)) {
+    if (has_wrong_chart(exam)) owe_chart_withdrawals(ctx, exam, *hospital, Charts::all);
+    return;
+  }
   if (is_patient_in_doubt(exam)) return postpone_resend(ctx, exam);
-  if (has_event(exam, EventKind::resend_asked, previous(ctx.index))) return;
-  // delivery::document_version() counts these notes.
-  if (was_filed) note(ctx, exam, EventKind::order_updated, "le document déjà remis est remplacé");
-  note_resend(ctx, exam, "patient ou numéros de la demande mis à jour");
+  const bool is_resent = has_event(exam, EventKind::resend_asked, previous(ctx.index));
+  if (is_resent && !has_wrong_chart(exam) && !is_only_in_former_charts(exam)) return;
+  if (!levels::delivers_every_message(ctx.level())) {
+    if (was_filed) note(ctx, exam, EventKind::order_updated, undated_document_note);
+  } else if (!is_open(exam)) {
+    const char* unfiled = has_wrong_chart(exam) ? moved_document_note : reissued_document_note;
+    note(ctx, exam, EventKind::order_updated, was_filed ? replaced_document_note : unfiled);
+  }
+  owe_chart_withdrawals(ctx, exam, *hospital, Charts::of_other_persons);
+  note_resend(ctx, exam, reason);
   is_open(exam) ? owe_preliminary(ctx, exam) : resend(ctx, exam, *hospital, first);
 }
 
@@ -162,8 +182,25 @@ Answer on_resend_report(Context& ctx, const ResendReport& command) {
   }
   Exam& exam = ctx.state.edit_exam(command.exam);
   note_resend(ctx, exam, command.reason);
-  resend(ctx, exam, *ctx.directory().establishment(exam.request.establishment), command.version);
+  const Establishment& hospital = *ctx.directory().establishment(exam.request.establishment);
+  for (const Delivery& row : std::vector(exam.deliveries)) {
+    if ((row.kind() == DeliveryKind::chart_withdrawal || !row.feed.empty()) && row.is_refused())
+      owe_delivery(ctx, exam, hospital, row);
+  }
+  if (is_withdrawn(exam) && is_only_in_former_charts(exam)) {
+    for (FormerChart& chart : exam.former_charts) chart.has_report = true;
+    owe_chart_withdrawals(ctx, exam, hospital, Charts::all);
+  } else {
+    resend(ctx, exam, hospital, command.version);
+  }
   return done(exam);
+}
+
+void repeat_result(Context& ctx, Exam& exam) {
+  const char* reason = "un message périmé a pu arriver après celui-ci";
+  if (is_open(exam) || first_to_file(exam) || has_wrong_chart(exam))
+    return resend_for_filing(ctx, exam, is_document_filed(exam), reason);
+  if (!why_not_resent(ctx.state, exam, {})) (void)on_resend_report(ctx, {exam.id, {}, reason});
 }
 
 }  // namespace vigie::room

@@ -4,6 +4,7 @@
 
 #include "actors/core/room/context.hpp"
 #include "actors/core/room/local_rules.hpp"
+#include "actors/core/room/reader_sessions.hpp"
 
 namespace vigie::room {
 namespace {
@@ -126,6 +127,42 @@ bool is_repeated(const Context& ctx, const Attach& command, const Session& known
   return levels::repeats_take_over(ctx.level()) && known.answers_hash == login_mark(ctx, command);
 }
 
+void revive(const Context& ctx, const Attach& command, Session& session) {
+  const bool is_automatic = command.accept == AcceptMode::automatic;
+  const bool asks_for_work = is_automatic && session.id != command.session;  // a new login
+  // Such a client may not answer offers. It finds itself off duty, and declares its mode again.
+  const bool drops_automatic =
+      session.accept == AcceptMode::automatic && !is_automatic && session.mode == ReaderMode::free;
+  session.live = true;
+  session.accept = command.accept;
+  session.idle_since = ctx.at;
+  if (keeps_mode(session, ctx.at) && !asks_for_work && !drops_automatic) return;
+  session.mode = is_automatic ? ReaderMode::free : ReaderMode::off;
+  session.missed_offer = session.is_set_away = false;
+  session.shift_start = ctx.at;
+  session.units = 0;
+}
+
+/// A reader who is out of contact and has no exam loses their post to a colleague who needs it.
+void vacate_post(Context& ctx, SiteId site, const std::string& post, SessionId own) {
+  const Site* centre = ctx.directory().site(site);
+  if (!centre || (centre->enrolled.empty() && has_free_post(ctx, site, own))) return;
+  if (!centre->enrolled.empty() && std::ranges::count(centre->enrolled, post, &Post::name) == 0)
+    return;
+  std::vector<SessionId> absent;
+  for (const auto& [id, slot] : ctx.state.sessions().slots()) {
+    const Session& s = slot.record;
+    if (!s.live || s.role != Role::reader || s.site != site || id == own) continue;
+    if (s.door || s.exam || s.suspended) continue;
+    absent.insert(s.post == post ? absent.begin() : absent.end(), id);
+  }
+  if (absent.empty()) return;
+  const bool is_same_post = ctx.state.sessions().find(absent[0])->post == post;
+  if (is_same_post || !has_free_post(ctx, site, own)) {
+    end_session(ctx, absent[0], EventKind::lease_expired);
+  }
+}
+
 Answer take_over(Context& ctx, const Attach& command, SessionId id) {
   Session& session = ctx.state.edit_session(id);
   session.incarnation = next(session.incarnation);
@@ -139,13 +176,7 @@ Answer take_over(Context& ctx, const Attach& command, SessionId id) {
   if (levels::repeats_take_over(ctx.level())) session.answers_hash = login_mark(ctx, command);
   if (command.site) session.site = command.site;
   if (!command.post.empty()) session.post = command.post;
-  if (!session.live) {
-    session.live = true;
-    session.accept = command.accept;
-    session.mode = command.accept == AcceptMode::automatic ? ReaderMode::free : ReaderMode::off;
-    session.idle_since = session.shift_start = ctx.at;
-    session.units = 0;
-  }
+  if (!session.live) revive(ctx, command, session);
   return attached(session, false);
 }
 
@@ -166,8 +197,11 @@ void end_session(Context& ctx, SessionId id, EventKind why) {
   release_claims(ctx, id);
   Session& session = ctx.state.edit_session(id);
   session.live = false;
-  session.mode = ReaderMode::off;
-  session.missed_offer = false;
+  const bool may_return = why == EventKind::lease_expired && session.role == Role::reader;
+  if (!may_return || !levels::keeps_reader_mode(ctx.level())) {
+    session.mode = ReaderMode::off;
+    session.missed_offer = session.is_set_away = false;
+  }
   session.ended_at = ctx.at;
   const ExamId in_hand = session.exam, set_aside = session.suspended;
   ctx.state.reindex(session);
@@ -199,10 +233,12 @@ Answer on_attach(Context& ctx, const Attach& command) {
   if (command.role == Role::reader) {
     const SiteId site = command.site ? command.site : (known ? known->site : SiteId{});
     const SessionId own = known ? known->id : SessionId{};
-    if (!has_free_post(ctx, site, own)) return refuse(Errc::site_full);
     const bool stays =
         command.post.empty() && known && (!command.site || command.site == known->site);
-    const Answer post = take_post(ctx, site, stays ? known->post : command.post, own);
+    const std::string name = stays ? known->post : command.post;
+    if (levels::keeps_reader_mode(ctx.level())) vacate_post(ctx, site, name, own);
+    if (!has_free_post(ctx, site, own)) return refuse(Errc::site_full);
+    const Answer post = take_post(ctx, site, name, own);
     if (post.code != Errc::ok) return post;
   }
   Answer answer = known ? take_over(ctx, command, known->id) : open_session(ctx, command, *person);

@@ -8,6 +8,7 @@
 
 #include "actors/core/room/imaging.hpp"
 #include "actors/core/room/local_rules.hpp"
+#include "messages/types/node/sealed_marks.hpp"
 
 namespace vigie::room {
 namespace {
@@ -20,11 +21,23 @@ bool lacks_study(const Exam& exam) {
   return is_open(exam) && !is_moved(exam) && std::ranges::all_of(exam.imaging.studies, is_gone);
 }
 
-/// The patient's other exams at the same hospital.
+/// The patient's other exams at the same hospital. A phoned one may have only names to go by.
 std::vector<const Exam*> siblings_of(const State& state, const Exam& exam) {
   std::vector<const Exam*> siblings;
-  if (!exam.request.patient_key) return siblings;
-  for (const ExamId id : state.exams_of(exam.request.patient_key)) {
+  const Request& own = exam.request;
+  std::vector<ExamId> ids =
+      own.patient_key ? state.exams_of(own.patient_key) : std::vector<ExamId>();
+  if (levels::compares_identities(state.scalars().level)) {
+    const bool has_only_names = !own.patient_key && is_entered_by_hand(exam);
+    for (const ExamId id : has_only_names ? state.pacs_exams() : state.entered_by_hand()) {
+      const Request& r = state.exams().find(id)->request;
+      if (r.establishment != own.establishment || (own.patient_key && r.patient_key) ||
+          birth_date_part(r.sealed) != birth_date_part(own.sealed))
+        continue;
+      if (match_of(state, own.sealed, r.sealed) != identity::Match::other) ids.push_back(id);
+    }
+  }
+  for (const ExamId id : ids) {
     const Exam* other = state.exams().find(id);
     const bool is_here = other->request.establishment == exam.request.establishment;
     if (id != exam.id && is_here && !is_moved(*other)) siblings.push_back(other);

@@ -2,6 +2,7 @@
 #include <algorithm>
 
 #include "actors/core/room/context.hpp"
+#include "actors/core/room/lost_centres.hpp"
 #include "actors/core/room/twins.hpp"
 
 namespace vigie::room {
@@ -15,6 +16,7 @@ bool may_steer(const Context& ctx, SiteId site) {
 void site_is_back(Context& ctx, SiteId site) {
   if (std::erase(ctx.state.edit_scalars().unreachable, site) == 0) return;
   note_end_of_cut(ctx);
+  end_planned_stops(ctx, site);
   ctx.concerns_all_exams = true;
   Event& event = announce(ctx, EventKind::site_reachable);
   event.site = site;
@@ -97,6 +99,7 @@ Answer on_set_away(Context& ctx, const SetAway& command) {
   Session& session = ctx.state.edit_session(found->id);
   session.accept = AcceptMode::manual;
   set_mode(ctx, session, ReaderMode::away, command.reason);
+  session.is_set_away = levels::keeps_reader_mode(ctx.level());
   ctx.state.reindex(session);
   withdraw_offer(ctx, session.id, "away");
   return_set_aside(ctx, session.id);

@@ -70,11 +70,12 @@ bool is_outdated(const NoteStudy& c, const Study& known, const Study& newer) {
 }
 
 /// A regulator's link yields only to a second patient of whom they did not know.
-bool puts_link_in_doubt(const Exam& exam, const Study& known, const Study& newer) {
+bool puts_link_in_doubt(const State& state, const Exam& exam, const Study& known,
+                        const Study& newer) {
   if (known.second.empty() && !newer.second.empty()) return true;
-  const bool is_same_identity =
-      newer.sealed == known.sealed || is_patient_of(known.sealed, newer.sealed);
-  return !known.linked_by && !is_same_identity && !is_patient_of(exam.request.sealed, newer.sealed);
+  return !known.linked_by && newer.sealed != known.sealed &&
+         match_of(state, known.sealed, newer.sealed, true) != identity::Match::same &&
+         match_of(state, exam.request.sealed, newer.sealed, true) != identity::Match::same;
 }
 
 /// A gateway names only one modality of a study that has several. An exam keeps the one that fitted
@@ -101,7 +102,7 @@ bool stops_fitting(const Context& ctx, const Exam& exam, const Study& known, con
 void update_link(Context& ctx, Exam& exam, Unmatched& record) {
   const Study known = *linked_study(exam, record.study.uid);
   const Study newer = copy_for(ctx, exam, record.study);
-  const bool is_in_doubt = puts_link_in_doubt(exam, known, newer);
+  const bool is_in_doubt = puts_link_in_doubt(ctx.state, exam, known, newer);
   if (!is_in_doubt && !stops_fitting(ctx, exam, known, newer)) return store_study(ctx, exam, newer);
   (void)take_study_off(ctx, exam, known.uid, is_in_doubt ? "identity" : "misfit");
   record.status = is_in_doubt ? UnmatchedStatus::doubt : UnmatchedStatus::offered;
@@ -133,8 +134,9 @@ bool has_space_for(const State& state, const Unmatched& record) {
   if (state.unmatched_of(record.hospital).size() >= 4 * limits::unmatched_count) return false;
   if (!state.exams_numbered(record.hospital, study.accession, study.uid).empty()) return true;
   if (study.patient && !state.exams_of(study.patient).empty()) return true;
-  return state.unmatched().size() < limits::unmatched_total_count &&
-         count_unmatched(state, record.hospital, record.status) < limits::unmatched_count;
+  return (state.unmatched().size() < limits::unmatched_total_count &&
+          count_unmatched(state, record.hospital, record.status) < limits::unmatched_count) ||
+         placement_of(state, record).exam;
 }
 
 Answer note_unlinked(Context& ctx, const NoteStudy& c) {
@@ -152,6 +154,9 @@ Answer note_unlinked(Context& ctx, const NoteStudy& c) {
     if (is_dropped) drop_unmatched(ctx, key);
     return answer_for({}, !is_dropped);
   }
+  const bool may_be_foreign = !known && lacks_hospital(ctx.state, c.sealed);
+  if (may_be_foreign && (c.images == 0 || !placement_of(ctx.state, record).exam))
+    return answer_for({}, true);
   const bool is_reopened = is_closed && c.images > before.images;
   if (is_reopened) record = {key, c.establishment, UnmatchedStatus::unrequested, record.study};
   const bool is_same = is_closed ? !is_reopened : record.study == before;
@@ -171,21 +176,22 @@ void set_priors(Context& ctx, Exam& exam, std::vector<Prior> priors) {
   if (event.session) event.card = card_of(exam);
 }
 
-/// A prior is never in doubt: unless its patient is clearly the exam's, it is refused.
+/// A possible prior opens no task: the reader sees its caveat, and decides.
 Answer note_prior(Context& ctx, const NoteStudy& c) {
   const Exam* found = ctx.state.exams().find(c.exam);
   if (!found || found->request.establishment != c.establishment) return refuse(Errc::unknown_exam);
   if (found->parent || is_ended_unread(found->state)) return wrong_state(*found);
   const std::string& sealed = found->request.sealed;
-  const bool is_theirs =
-      c.second.empty() && is_patient_of(sealed, c.sealed) && is_same_birth_date(sealed, c.sealed);
-  if (!is_theirs) return refuse(Errc::other_patient);
+  const identity::Match match = match_of_prior(ctx.state, *found, c.sealed);
+  if (!c.second.empty() || match == identity::Match::other) return refuse(Errc::other_patient);
   const std::vector<std::string>& rejected = found->imaging.rejected;
   const bool is_rejected = std::ranges::find(rejected, c.study) != rejected.end();
   if (is_rejected || has_number(*found, c.accession, c.study)) return done_again(*found);
   std::vector<Prior> priors = found->imaging.priors;
+  const bool is_listed = lists_patient_number(sealed, patient_number_in(c.sealed));
   add_prior(priors,
-            {c.study, std::string(patient_number_in(c.sealed)), c.modality, c.date, c.description});
+            {c.study, std::string(patient_number_in(is_listed ? c.sealed : sealed)), c.modality,
+             c.date, c.description, match == identity::Match::same ? "" : c.sealed});
   if (priors == found->imaging.priors) return done_again(*found);
   Exam& exam = ctx.state.edit_exam(c.exam);
   set_priors(ctx, exam, std::move(priors));
@@ -219,8 +225,9 @@ const Study* linkable_study(const Attempt& ctx, const Exam& exam, const std::str
   for (const ExamId id : exams_linked_to(ctx.state, order.establishment, uid)) {
     const Exam& owner = *ctx.state.exams().find(id);
     const Study* study = linked_study(owner, uid);
-    const bool is_theirs = !is_another(order.patient_key, owner.request.patient_key) ||
-                           is_patient_of(order.sealed, owner.request.sealed);
+    const bool is_theirs =
+        !is_another(order.patient_key, owner.request.patient_key) ||
+        match_of(ctx.state, order.sealed, owner.request.sealed) != identity::Match::other;
     if (is_theirs && study->state != StudyState::gone) return study;
   }
   return nullptr;
@@ -304,6 +311,7 @@ void add_prior(std::vector<Prior>& priors, Prior prior) {
   std::erase_if(priors, [&](const Prior& known) { return known.uid == prior.uid; });
   priors.push_back(std::move(prior));
   std::ranges::sort(priors, [](const Prior& a, const Prior& b) {
+    if (a.doubt.empty() != b.doubt.empty()) return a.doubt.empty();
     return std::tie(a.date, a.uid) > std::tie(b.date, b.uid);
   });
   if (priors.size() > limits::priors_count) priors.pop_back();

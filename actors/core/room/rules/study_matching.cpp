@@ -1,14 +1,15 @@
 // Which exam a study belongs to, within its hospital (T33):
 //
 //   the exam's accession number or UID, and its patient    linked
-//   the same, with another date or modality                offered: task study_offered
-//   such a number, and another patient or two patients     doubt: task study_identity
-//   no such number, but it fits its patient's waiting exam offered: task study_offered
+//   the same, with another date or modality or no hospital offered: task study_offered
+//   such a number, but not surely its patient alone        doubt: task study_identity
+//   no such number, but possibly a waiting exam's patient  offered: task study_offered
 //   none of these                                          unrequested: an alert after two minutes
 #include <algorithm>
 #include <utility>
 
 #include "actors/core/room/imaging.hpp"
+#include "messages/types/node/sealed_marks.hpp"
 
 namespace vigie::room {
 namespace {
@@ -40,25 +41,62 @@ std::vector<const Exam*> numbered_exams(const State& state, const Unmatched& rec
   std::vector<const Exam*> exams;
   for (const ExamId id : ids) {
     const Exam* exam = state.exams().find(id);
-    if (exam && may_get(*exam, record)) exams.push_back(exam);
+    if (!exam || !may_get(*exam, record)) continue;
+    const bool is_elsewhere =
+        lacks_hospital(state, record.study.sealed) && id != record.exam &&
+        match_of(state, exam->request.sealed, record.study.sealed, true) == identity::Match::other;
+    if (!is_elsewhere) exams.push_back(exam);
   }
   std::stable_partition(exams.begin(), exams.end(),
                         [](const Exam* exam) { return is_open(*exam); });
   return exams;
 }
 
-/// An offer stays when a person completes the exam's images meanwhile.
+/// Any match needs a common number or birth date. This test spares most pairs the parsing.
+bool may_match(std::string_view exam_sealed, std::string_view sealed) {
+  const auto has_text = [&](std::string_view text) {
+    return !text.empty() && exam_sealed.find(text) != std::string_view::npos;
+  };
+  const std::string_view born = birth_date_part(sealed);
+  return has_text(identity::without_leading_zeros(patient_number_in(sealed))) ||
+         has_text(born.substr(std::min(born.size(), birth_date_mark.size())));
+}
+
+/// For a study without the exam's number. An offer stays when a person completes the images.
+identity::Match match_for_offer(const State& state, const Exam& exam, const Unmatched& record) {
+  using enum identity::Match;
+  const Study& study = record.study;
+  const bool is_offered = record.status == Status::offered && record.exam == exam.id;
+  const bool waits = stage_of(exam) < ExamState::ready && !has(exam.flags, ExamFlag::announced);
+  if (!is_offered && !waits) return other;
+  identity::Match match =
+      study.patient && study.patient == exam.request.patient_key ? possibly : other;
+  if (levels::compares_identities(state.scalars().level) &&
+      may_match(exam.request.sealed, study.sealed))
+    match = std::max(match, match_of(state, exam.request.sealed, study.sealed));
+  if (match == other || !may_get(exam, record)) return other;
+  return is_offered || misfit_of(state, exam, study).empty() ? match : other;
+}
+
+/// The best match; among equals, the exam that has the offer, else the first.
 ExamId exam_to_offer(const State& state, const Unmatched& record) {
-  if (!record.study.patient) return {};
-  ExamId first;
-  for (const ExamId id : state.exams_of(record.study.patient)) {
-    const Exam& exam = *state.exams().find(id);
-    if (!may_get(exam, record)) continue;
-    if (record.status == Status::offered && record.exam == id) return id;
-    const bool waits = stage_of(exam) < ExamState::ready && !has(exam.flags, ExamFlag::announced);
-    if (waits && !first && misfit_of(state, exam, record.study).empty()) first = id;
+  std::vector<ExamId> ids;
+  if (record.study.patient) ids = state.exams_of(record.study.patient);
+  if (levels::compares_identities(state.scalars().level)) {
+    state.briefs().each([&](const ExamBrief& brief) {
+      const bool may_wait = brief.is_open && brief.state != ExamState::ready;
+      if (brief.hospital == record.hospital && (may_wait || brief.id == record.exam))
+        ids.push_back(brief.id);
+    });
   }
-  return first;
+  ExamId chosen;
+  std::pair best{identity::Match::other, true};
+  for (const ExamId id : ids) {
+    const std::pair rank{match_for_offer(state, *state.exams().find(id), record),
+                         record.status == Status::offered && record.exam == id};
+    if (rank > best) best = rank, chosen = id;
+  }
+  return chosen;
 }
 
 /// @param same_patient The first of `numbered` whose patient is the study's; 0: none.
@@ -122,15 +160,22 @@ void release_studies(Context& ctx, Exam& exam) {
   }
 }
 
-/// The hospital can move an order to another patient. A corrected birth date is not such a move.
-/// The modality can change too, or become known.
+/// The hospital can move an order to another patient. The modality can change too.
 void check_links(Context& ctx, ExamId id) {
   const Exam& exam = *ctx.state.exams().find(id);
-  const auto is_foreign = [&](std::string_view number) {
-    return !lists_patient_number(exam.request.sealed, number);
-  };
+  for (Prior& prior : ctx.state.edit_exam(id).imaging.priors) {
+    if (prior.doubt.empty() ||
+        match_of_prior(ctx.state, exam, prior.doubt) != identity::Match::same)
+      continue;
+    const bool is_listed =
+        lists_patient_number(exam.request.sealed, patient_number_in(prior.doubt));
+    prior.patient_number = patient_number_in(is_listed ? prior.doubt : exam.request.sealed);
+    prior.doubt.clear();
+  }
   const auto is_foreign_prior = [&](const Prior& prior) {
-    return is_foreign(prior.patient_number);
+    return prior.doubt.empty()
+               ? !lists_patient_number(exam.request.sealed, prior.patient_number)
+               : match_of_prior(ctx.state, exam, prior.doubt) == identity::Match::other;
   };
   std::erase_if(ctx.state.edit_exam(id).imaging.priors, is_foreign_prior);
   for (const std::string& uid : exam.imaging.rejected) {  // the order may name it again
@@ -138,7 +183,7 @@ void check_links(Context& ctx, ExamId id) {
   }
   std::vector<std::pair<std::string, Status>> wrong;
   for (const Study& study : exam.imaging.studies) {
-    if (!study.linked_by && is_foreign(patient_number_in(study.sealed))) {
+    if (!study.linked_by && !keeps_patient_of(ctx.state, exam, study)) {
       wrong.emplace_back(study.uid, Status::doubt);
     } else if (must_fit(ctx, exam, study) &&
                !is_fitting_modality(exam.request.modality, study.modality)) {
@@ -155,21 +200,19 @@ void check_links(Context& ctx, ExamId id) {
   }
 }
 
-/// Studies first: a result may name its exam only through one of them.
 void match_waiting(Context& ctx, const Exam& exam) {
   const std::vector<Bits128> keys = ctx.state.unmatched_of(exam.request.establishment);
-  for (const bool of_results : {false, true}) {
-    for (const Bits128& key : keys) {
-      const Unmatched* record = ctx.state.unmatched().find(key);
-      if (!record || (record->status == Status::result) != of_results) continue;
-      const Study& study = record->study;
-      const bool is_concerned = record->exam == exam.id ||
-                                has_number(exam, study.accession, study.uid) ||
-                                (study.patient && study.patient == exam.request.patient_key);
-      if (!is_concerned || is_shared(*record)) continue;
-      ctx.state.reindex(exam);
-      of_results ? place_result(ctx, *record) : void(place_study(ctx, *record));
-    }
+  for (const Bits128& key : keys) {
+    const Unmatched* record = ctx.state.unmatched().find(key);
+    if (!record || record->status == Status::result) continue;
+    const Study& study = record->study;
+    const bool is_concerned = record->exam == exam.id ||
+                              has_number(exam, study.accession, study.uid) ||
+                              (study.patient && study.patient == exam.request.patient_key) ||
+                              match_for_offer(ctx.state, exam, *record) != identity::Match::other;
+    if (!is_concerned || is_shared(*record)) continue;
+    ctx.state.reindex(exam);
+    (void)place_study(ctx, *record);
   }
 }
 
@@ -194,8 +237,11 @@ Placement placement_of(const State& state, const Unmatched& record) {
   const std::vector<const Exam*> numbered = numbered_exams(state, record);
   ExamId same_patient;
   for (const Exam* exam : numbered) {
-    if (!study.second.empty() || !is_patient_of(exam->request.sealed, study.sealed)) continue;
+    const identity::Match match = match_of(state, exam->request.sealed, study.sealed,
+                                           has_number(*exam, study.accession, study.uid));
+    if (!study.second.empty() || match != identity::Match::same) continue;
     if (!same_patient) same_patient = exam->id;
+    if (lacks_hospital(state, study.sealed)) continue;
     const bool has_its_exam = !linked.empty() || record.status == Status::closed;
     const bool is_full = exam->imaging.studies.size() >= limits::studies_count;
     if (record.dismissed_by || is_full || (has_its_exam && !is_open(*exam))) continue;
@@ -221,6 +267,8 @@ ExamId place_study(Context& ctx, Unmatched record) {
   if (status != record.status || !record.since) record.since = ctx.at;
   record.status = status;
   record.exam = exam;
+  if (status == Status::unrequested && lacks_hospital(ctx.state, record.study.sealed))
+    record.is_alerted = true;
   if (status != Status::closed) store_unmatched(ctx, std::move(record));
   return {};
 }
@@ -296,6 +344,7 @@ void match_changed_exams(Context& ctx) {
     }
     link_shared_studies(ctx, *exam);
     if (ctx.state.unmatched().size() > 0) match_waiting(ctx, *exam);
+    match_results(ctx, *exam);  // last: a result may name its exam only through a study
   }
   offer_shared_studies(ctx);
 }
@@ -326,8 +375,9 @@ void fire_unmatched(Context& ctx) {
       continue;
     }
     record.is_alerted = true;
-    announce_studies(ctx, EventKind::images_unrequested, record.hospital);
-    ctx.state.put_unmatched(std::move(record));
+    ctx.state.put_unmatched(record);
+    is_stray_result(record) ? list_stray_results(ctx, record.hospital)
+                            : announce_studies(ctx, EventKind::images_unrequested, record.hospital);
   }
 }
 

@@ -64,4 +64,42 @@ bool is_patient_of(std::string_view exam_sealed, std::string_view study_sealed) 
          (ordered.starts_with(imaged) || imaged.starts_with(ordered));
 }
 
+identity::Match match_of(const State& state, std::string_view exam_sealed, std::string_view sealed,
+                         bool shares_order) {
+  if (!levels::compares_identities(state.scalars().level))
+    return is_patient_of(exam_sealed, sealed) ? identity::Match::same : identity::Match::other;
+  const std::string_view order = shares_order ? "shared" : "";
+  return identity::compare(identity::patient_of({}, exam_sealed, order),
+                           identity::patient_of({}, sealed, order));
+}
+
+identity::Match match_of_prior(const State& state, const Exam& exam, std::string_view sealed) {
+  using enum identity::Match;
+  const identity::Match match = match_of(state, exam.request.sealed, sealed);
+  if (lacks_hospital(state, sealed)) return match == same ? possibly : other;
+  if (levels::compares_identities(state.scalars().level)) return match;
+  return is_same_birth_date(exam.request.sealed, sealed) ? match : other;
+}
+
+bool keeps_patient_of(const State& state, const Exam& exam, const Study& linked) {
+  return lists_patient_number(exam.request.sealed, patient_number_in(linked.sealed)) ||
+         match_of(state, exam.request.sealed, linked.sealed, true) == identity::Match::same;
+}
+
+bool lacks_hospital(const State& state, std::string_view sealed) {
+  return levels::compares_identities(state.scalars().level) &&
+         sealed.ends_with(unknown_hospital_line);
+}
+
+bool are_two_patients(const State& state, const Request& one, const Request& other) {
+  const bool has_other_key = is_another(one.patient_key, other.patient_key);
+  if (!levels::compares_identities(state.scalars().level)) return has_other_key;
+  const auto a = identity::patient_of({}, one.sealed, "shared"),
+             b = identity::patient_of({}, other.sealed, "shared");
+  const identity::Match match = identity::compare(a, b);
+  if (has_other_key) return match != identity::Match::same || a.who.ipp == b.who.ipp;
+  return match == identity::Match::other && identity::has_real_name(a.who) &&
+         identity::has_real_name(b.who);
+}
+
 }  // namespace vigie::room

@@ -9,6 +9,7 @@
 #include "actors/core/room/late_reports.hpp"
 #include "actors/core/room/local_rules.hpp"
 #include "actors/core/room/lost_centres.hpp"
+#include "actors/core/room/notices.hpp"
 #include "actors/core/room/order_changes.hpp"
 #include "actors/core/room/reports.hpp"
 
@@ -76,7 +77,9 @@ void close_task(Context& ctx, Exam& exam, TaskKind kind) {
   const auto at = find_task(exam.tasks, kind);
   if (at == exam.tasks.end()) return;
   exam.tasks.erase(at);
-  if (kind == TaskKind::review_change) exam.stops.unreviewed = {};
+  const Concerns reviewed =
+      kind == TaskKind::review_change ? std::exchange(exam.stops.unreviewed, {}) : Concerns{};
+  if (reviewed.contains(Concern::patient) && is_open(exam)) owe_protocol(ctx, exam);
   record(ctx, exam, EventKind::task_closed, std::string(name_of(kind)));
   if (kind == TaskKind::review_change || kind == TaskKind::ack_change) resume_resend(ctx, exam);
 }
@@ -123,6 +126,8 @@ void update_derived_tasks(Context& ctx) {
   const auto update = [&ctx](ExamId id) {
     const Exam* exam = ctx.state.exams().find(id);
     if (!exam) return;
+    if (has_wrong_chart(*exam) && !is_moved(*exam))
+      resend_for_filing(ctx, ctx.state.edit_exam(id), is_document_filed(*exam));
     const auto stale = find_task(exam->tasks, TaskKind::stale_exam);
     if (stale != exam->tasks.end() && exam->state_since >= stale->since) {
       close_task(ctx, ctx.state.edit_exam(id), TaskKind::stale_exam);
@@ -142,7 +147,10 @@ Refusal check(const Attempt& ctx, const CloseTask& command) {
       levels::closes_every_task(ctx.level()) || command.task <= TaskKind::new_report;
   const auto task = find_task(ctx.exam->tasks, is_known ? command.task : TaskKind::none);
   if (task == ctx.exam->tasks.end()) return refuse(Errc::wrong_state, Why::no_task);
-  if (!may_close(ctx.role, owner_of(task->kind))) return refuse(Errc::unauthorised);
+  if (!may_close(ctx.role, task_owner(*ctx.exam, task->kind))) return refuse(Errc::unauthorised);
+  const bool is_stranger = ctx.role == Role::reader && ctx.exam->reader != ctx.by &&
+                           std::ranges::count(ctx.exam->reports, ctx.by, &Report::author) == 0;
+  if (task->kind == TaskKind::ai_result && is_stranger) return refuse(Errc::unauthorised);
   const bool is_change =
       task->kind == TaskKind::review_change || task->kind == TaskKind::ack_change;
   if (is_change && has_changed_since(ctx, *ctx.exam, command.revision))
@@ -157,7 +165,9 @@ Answer on_close_task(Context& ctx, const CloseTask& command) {
     reject_candidates(ctx, exam, command.task);
   }
   close_task(ctx, exam, command.task);
+  stop_refused(ctx, exam, command.task);
   // Who was told by phone knows it.
+  if (is_result_call(command.task)) exam.open_by = {};
   if (command.task == TaskKind::call_technologist) exam.protocol_acked = exam.protocol_version;
   if (command.task == TaskKind::images_stalled && exam.state == ExamState::acquiring)
     exam.reminders = stall_deferred;

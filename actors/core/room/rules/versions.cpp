@@ -50,6 +50,19 @@ void drop_held_copies(Exam& exam, const Report& sent) {
   std::erase_if(exam.held_texts, is_copy);
 }
 
+/// T53. The hospital may be acting on a text that is corrected or withdrawn, so those cannot wait.
+void await_opening(Context& ctx, Exam& exam) {
+  const Rules& rules = ctx.rules();
+  const Establishment* hospital = ctx.directory().establishment(exam.request.establishment);
+  if (!levels::awaits_opening(ctx.level()) || !hospital || !hospital->recipients.empty()) return;
+  if (rules.close_after <= rules.undelivered_call) return;  // as in replays: no time to open it
+  const bool is_urgent =
+      exam.urgency <= Urgency::p1 || exam.reports.back().kind > ReportKind::addendum;
+  const int factor = is_urgent ? 1 : exam.urgency == Urgency::p2 ? 6 : 48;
+  const FedTime due = ctx.at + std::min(rules.undelivered_call * factor, rules.close_after);
+  exam.open_by = exam.open_by ? std::min(exam.open_by, due) : due;
+}
+
 }  // namespace
 
 ReportVersion next_version(const Exam& exam) {
@@ -137,6 +150,7 @@ void validate(Context& ctx, Exam& exam, Report report) {
   } else {
     owe_deliveries(ctx, exam, version);
     ask_to_phone(ctx, exam);
+    await_opening(ctx, exam);
   }
   ctx.state.reindex(exam);
   update_child_urgencies(ctx, exam, exam.urgency);
@@ -163,6 +177,7 @@ void add_version(Context& ctx, Exam& exam, Report report) {
   }
   owe_deliveries(ctx, exam, version);
   ask_to_phone(ctx, exam);
+  await_opening(ctx, exam);
   if (!levels::replaces_withdrawn_report(ctx.level())) return;
   if (kind == ReportKind::withdrawal) return (void)require_reading(ctx, exam, Purpose::replacement);
   cancel_child(ctx, exam, Purpose::replacement);

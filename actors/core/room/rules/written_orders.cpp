@@ -4,6 +4,7 @@
 
 #include "actors/core/room/filing.hpp"
 #include "actors/core/room/memos.hpp"
+#include "actors/core/room/notices.hpp"
 #include "actors/core/room/order_changes.hpp"
 #include "actors/core/room/twins.hpp"
 
@@ -12,7 +13,7 @@ namespace vigie::room {
 bool has_order_number(const Exam& exam) { return exam.request.key.authority != "phone"; }
 
 bool awaits_order(const Exam& exam) {
-  return has(exam.flags, ExamFlag::phoned) && is_final(exam.state) && !exam.deliveries.empty();
+  return has(exam.flags, ExamFlag::phoned) && is_final(exam.state) && has_result_row(exam);
 }
 
 bool lacks_filing_numbers(const Exam& exam) {

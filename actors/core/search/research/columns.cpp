@@ -6,6 +6,7 @@
 #include "actors/core/kpi/outcome.hpp"
 #include "messages/calendar/civil.hpp"
 #include "messages/support/text.hpp"
+#include "messages/types/node/ledger_rows.hpp"
 
 namespace vigie::search {
 namespace research_table {
@@ -168,7 +169,7 @@ constexpr ResearchColumn columns[] = {
      "From the signature until every recipient had acknowledged the report. Empty without a "
      "recipient.",
      [](Source row) {
-       const bool was_sent = !row.exam.deliveries.empty();
+       const bool was_sent = has_result_row(row.exam);
        return seconds_between(row.exam.signed_at, was_sent ? row.outcome.delivered_at : FedTime{});
      }},
     {"target_s", Type::seconds, "The target for the turnaround, from the agreement or the rules.",

@@ -3,6 +3,7 @@
 import {addTexts} from '../common/labels';
 
 addTexts({
+  locked_silent: ['Cet écran ne sonnera qu’une fois déverrouillé.', 'This screen cannot ring until unlocked.'],
   login: ['Connexion', 'Log in'],
   name: ['Nom', 'Name'],
   password: ['Mot de passe', 'Password'],

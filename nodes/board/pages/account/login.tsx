@@ -11,6 +11,7 @@ import {switchLanguage, tr} from '../common/labels';
 import {call} from '../common/link';
 import type {Json} from '../common/types';
 import {Button, Field, Trouble, useAction} from '../design/controls';
+import {OtherBoardLinks} from '../shell/moved';
 import {Form, loginCall, useNewPassword, usePassword} from './forms';
 import {SecondFactor, type Pending} from './second_factor';
 
@@ -139,6 +140,7 @@ export function LogIn({onIn, pending, problem}: {onIn: () => void; pending?: Pen
           : [linkTo('login', 'back')]}
         <Button kind="quiet" label={tr('language')} onClick={otherLanguage} />
       </div>
+      <OtherBoardLinks />
     </main>
   );
 }

@@ -89,7 +89,7 @@ function SavedForm(props: FormDialogProps) {
   return <OpenForm {...props} draft={draft} />;
 }
 
-/** Only typed fields go into the draft: a choice that was saved may no longer be offered. */
+/** Choices are saved with the typed fields. One that is no longer offered must be made again. */
 function useValues({fields = [], isTextDraft}: Form, draft?: FormDraft) {
   // A default that changes later, such as the time, must not change under the user's eyes.
   const [local, setLocal] = useState<Values>(() =>
@@ -97,11 +97,20 @@ function useValues({fields = [], isTextDraft}: Form, draft?: FormDraft) {
   );
   const textKey = fields.find((one) => !one.options)?.key ?? '';
   const valuesOf = (saved: Values | string = {}) => draftValues(saved, textKey);
-  const all = {...local, ...valuesOf(draft?.value)};
+  const [chosen, setChosen] = useState<Values>({});
+  const wanted = {...draft?.source.content?.choices, ...chosen};
+  const choices = {...wanted};
+  for (const {key, options} of fields)
+    if (key in choices && !options?.some(([one]) => one === choices[key])) choices[key] = '';
+  const all = {...local, ...choices, ...valuesOf(draft?.value)};
   const values = Object.fromEntries(fields.map(({key, value}) => [key, all[key] ?? value ?? '']));
   const set = ({key, options}: FormField, value: string) => {
-    if (!draft || options) setLocal((before) => ({...before, [key]: value}));
+    if (!draft) return setLocal((before) => ({...before, [key]: value}));
+    const next = options ? {...wanted, [key]: value} : wanted;
+    if (options) setChosen((before) => ({...before, [key]: value}));
     else draft.set((before) => (isTextDraft ? value : {...valuesOf(before), [key]: value}));
+    const {content} = draft.source;
+    if (content && Object.keys(next).length > 0) draft.source.replace({...content, choices: next});
   };
   return [values, set] as const;
 }

@@ -12,6 +12,7 @@ import {moment} from '../common/time';
 import {Button} from '../design/controls';
 import {Badge, Panel, type Tone} from '../design/layout';
 import {numeric, type Column} from '../design/table';
+import {messageName} from '../exam/brief';
 import {Urgency} from '../exam/context';
 import {ExamLink} from '../worklist/columns';
 import {Filters, Pending, Rows, useStep, type TabProps} from './parts';
@@ -25,6 +26,9 @@ const tones: Record<FeedRow['state'], Tone> = {
   delivered: 'good',
   idle: 'neutral',
 };
+
+const canResend = ({state, kind}: DeliveryIncident) =>
+  state === 'failed' && kind !== 'protocol' && kind !== 'not_cancelled';
 
 interface ResendProps {
   /** Empty: the user types an exam's number. */
@@ -81,7 +85,7 @@ function deliveryColumns(resend: (exams: string[]) => void): Column<DeliveryInci
       cell: (row) => (
         <>
           <ExamLink exam={row.exam} />
-          <small>{row.version ? tr('report_version', row.version) : tr('admin_ending_notice')}</small>
+          <small>{messageName(row)}</small>
         </>
       ),
     },
@@ -106,13 +110,14 @@ function deliveryColumns(resend: (exams: string[]) => void): Column<DeliveryInci
       ),
     },
     {title: tr('admin_since'), from: 'tablet', cell: (row) => moment(row.since)},
-    numeric(tr('admin_actions'), (row) =>
-      row.state === 'failed' ? (
-        <Button label={tr('admin_do_resend')} isSmall onClick={() => resend([row.exam])} />
-      ) : (
-        <span className="soft">{tr('admin_retried')}</span>
-      ),
-    ),
+    numeric(tr('admin_actions'), (row) => (
+      <>
+        {canResend(row) && (
+          <Button label={tr('admin_do_resend')} isSmall onClick={() => resend([row.exam])} />
+        )}
+        {(row.state !== 'failed' || row.retrying) && <small>{tr('admin_retried')}</small>}
+      </>
+    )),
   ];
 }
 
@@ -153,7 +158,7 @@ export function FeedsTab({me, link, address}: TabProps) {
   const {q = '', state = ''} = address.query;
   const isListed = (hospital: string, feed: string) => matches(q, [placeName(hospital), hospital, feed]);
   const deliveries = list.deliveries.filter((row) => isListed(row.establishment, row.recipient));
-  const failed = [...new Set(deliveries.filter((row) => row.state === 'failed').map((row) => row.exam))];
+  const failed = [...new Set(deliveries.filter(canResend).map((row) => row.exam))];
   const feeds = (list.feeds ?? [])
     .filter((row) => isListed(row.establishment, row.feed))
     .filter((row) => !state || ['bad', 'warn'].includes(tones[row.state]));
@@ -191,7 +196,7 @@ export function FeedsTab({me, link, address}: TabProps) {
             caption={tr('admin_list_of', tr('admin_undelivered'))}
             columns={deliveryColumns(resend)}
             rows={deliveries}
-            keyOf={(row) => `${row.exam} ${row.recipient} ${row.version}`}
+            keyOf={(row) => `${row.exam} ${row.recipient} ${row.version} ${row.kind}`}
           />
         )}
       </Panel>

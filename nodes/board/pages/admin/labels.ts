@@ -188,7 +188,6 @@ addTexts({
   admin_all_delivered: ['Aucun envoi en échec ou en retard.', 'No delivery has failed or is late.'],
   admin_problem: ['Problème', 'Problem'],
   admin_since: ['Depuis', 'Since'],
-  admin_ending_notice: ['avis de refus ou d’annulation', 'notice of refusal or cancellation'],
   admin_delivery_failed: ['refusé par l’hôpital', 'refused by the hospital'],
   admin_delivery_no_acknowledgement: ['pas d’accusé de réception', 'no acknowledgement'],
   admin_delivery_centre_out_of_service: ['centre hors service', 'centre out of service'],

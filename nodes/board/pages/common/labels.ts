@@ -9,10 +9,14 @@ import type {Catalogue} from './types';
 /** French, English */
 type Word = [string, string];
 
-const words: {[key: string]: Word} = {
+export const words: {[key: string]: Word} = {
   // The connection.
   link_ok: ['liaison ok', 'connected'],
   link_lost: ['LIAISON PERDUE : ce qui s’affiche a {0}', 'CONNECTION LOST: the display is {0} old'],
+  link_seeking: [
+    'Recherche d’un autre tableau : vous pouvez continuer à écrire.',
+    'Looking for another board: you can keep typing.',
+  ],
   link_down: ['HORS SERVICE', 'OUT OF SERVICE'],
   link_pending: ['connexion…', 'connecting…'],
   centre_lost: [

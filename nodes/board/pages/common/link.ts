@@ -3,23 +3,26 @@
 // The page's heartbeat keeps its session alive. An assigned exam is reserved until `heldUntil`,
 // counted on a monotonic clock from when the heartbeat was sent.
 
-import {language, withStateLabels} from './labels';
+import {
+  boardChanged,
+  canMove,
+  currentBoard,
+  openSocket,
+  pause,
+  Refused,
+  renewTicket,
+  request,
+  trustBoard,
+} from './boards';
 import {onWindow, Signal} from './signal';
 import type {Json, LinkState, Message} from './types';
 
 const beatEvery = 2000;
 const silence = 4500; // after this long without a reply, the connection counts as lost
+const connectTimeout = 10_000;
+const repeatMs = 15_000; // enough for a move to another board
 
-/** What a board or a centre refused, in words for people. */
-export class Refused extends Error {
-  constructor(
-    readonly code: string,
-    text: string,
-    readonly body: Json = {},
-  ) {
-    super(text);
-  }
-}
+export {Refused};
 
 /**
  * Called when the login has ended (`log_in`, with the cause if the board gives one), and when it is
@@ -49,6 +52,14 @@ export function withReason(path: string, reason?: string) {
   return reason ? `${path}#${encodeURIComponent(reason)}` : path;
 }
 
+/** A report has an id, so the room takes it once. A draft's revision holds at one board only. */
+function isRepeatable(path: string, body?: object, method?: string) {
+  if (path.startsWith('drafts')) return false;
+  if (!body) return !method || method === 'GET';
+  if (/^commands\/(sign|preliminary|revise_report)\b/.test(path)) return 'report' in body;
+  return /^(search|seen|unlock|logout|exams\/[^/]+\/read-back)\b/.test(path);
+}
+
 /**
  * Asks the board. Rejects with `Refused`; `unreachable` when it does not answer.
  * @param path behind /api/v1/
@@ -62,31 +73,21 @@ export async function call<T = Json>(
   person: string = login.person,
 ): Promise<T> {
   const sentIn = login;
-  const [target, reason] = path.split('#');
-  const headers = {
-    'Accept-Language': language(),
-    'Content-Type': 'application/json',
-    ...(reason && {'X-Vigie-Reason': reason}),
-  };
-  let answer: Response;
-  let json: Json;
-  try {
-    answer = await fetch('/api/v1/' + target, {
-      method: method || (body ? 'POST' : 'GET'),
-      headers: person ? Object.assign({'X-Vigie-Person': person}, headers) : headers,
-      cache: 'no-store',
-      body: body && JSON.stringify(body),
-    });
-    if (answer.headers.get('Content-Type') === 'application/pdf') return (await answer.blob()) as T;
-    json = await answer.json();
-  } catch (error) {
-    throw new Refused('unreachable', '');
+  const end = performance.now() + repeatMs;
+  for (;;) {
+    try {
+      return await request<T>(currentBoard(), path, {body, method, person});
+    } catch (error) {
+      const {code: given, body: refusal} = error as Refused;
+      // Without a person the request is part of a login, and its caller handles the refusal.
+      const code = ['other_person', 'second_factor'].includes(given) ? 'log_in' : given;
+      if (person && sentIn === login && (code === 'log_in' || code === 'locked'))
+        changeAccess(code, refusal.why);
+      const mayRepeat = code === 'unreachable' && canMove() && isRepeatable(path, body, method);
+      if (!mayRepeat || performance.now() > end) throw error;
+      await pause(700);
+    }
   }
-  // Without a person the request is part of a login, and its caller handles the refusal.
-  const code = ['other_person', 'second_factor'].includes(json.code) ? 'log_in' : json.code;
-  if (person && sentIn === login && (code === 'log_in' || code === 'locked')) changeAccess(code, json.why);
-  if (!answer.ok) throw new Refused(json.code, withStateLabels(json.text ?? ''), json);
-  return json as T;
 }
 
 /** @param name of the command, as in /api/v1/openapi.json */
@@ -130,6 +131,12 @@ export class Link {
   private readonly stopWatchingUser = onWindow(['keydown', 'pointerdown', 'pointermove'], () => {
     this.touched = true;
   });
+  private readonly stopFollowing = boardChanged.subscribe(() => {
+    this.socket?.close();
+    this.socket = null;
+    this.set({up: false, isAttached: false, centreUp: true, local: null});
+    if (canMove() && !this.state.lost) this.open();
+  });
 
   constructor(readonly role: string) {
     this.hasEvents = !['agency', 'auditor'].includes(role);
@@ -158,20 +165,19 @@ export class Link {
 
   open() {
     if (this.isOver) return;
-    const scheme = location.protocol === 'https:' ? 'wss' : 'ws';
-    const query = `role=${this.role}&as=${login.person}`;
-    const socket = new WebSocket(`${scheme}://${location.host}/api/v1/events?${query}`);
+    const socket = openSocket(`events?role=${this.role}&as=${login.person}&state=true`);
     this.socket = socket;
     socket.onopen = () => this.beat();
     socket.onmessage = (event) => this.hear(JSON.parse(event.data));
     socket.onclose = () => this.closed(socket);
+    setTimeout(() => socket.readyState === WebSocket.CONNECTING && socket.close(), connectTimeout);
   }
 
   closed(socket: WebSocket) {
     if (this.socket !== socket || this.isOver) return;
     this.socket = null;
     this.set({up: false, isAttached: false});
-    // A restarted board has no logins. `me` then fails, which opens the login page.
+    // A refused socket gives no reason. `me` resumes the login, or else opens the login page.
     call('me').catch(() => {});
     // A session that was taken over elsewhere stays there, until the user takes it back.
     setTimeout(() => {
@@ -181,9 +187,9 @@ export class Link {
 
   beat() {
     const now = performance.now();
-    if (this.state.up && now - this.state.heard > silence) {
-      this.set({up: false});
-      if (this.socket) this.socket.close(); // it may take long to find out by itself
+    if (this.socket && this.state.up && now - this.state.heard > silence) {
+      this.socket.close();
+      this.closed(this.socket); // the browser would wait for the board's reply to the close
     }
     if (!this.socket || this.socket.readyState !== WebSocket.OPEN) return;
     this.socket.send(JSON.stringify({op: 'beat', mark: now, active: this.touched}));
@@ -197,6 +203,9 @@ export class Link {
       this.ahead = Date.parse(message.now) - Date.now();
       const held = message.holds_ms === undefined ? 0 : (message.mark ?? 0) + message.holds_ms;
       this.set({up: true, heard, heldUntil: held});
+      renewTicket(message.ticket);
+      const {majority, isAttached, isSilent} = this.state;
+      if (majority ? isAttached : !isSilent && !currentBoard().url) trustBoard();
       if (message.locked) changeAccess('locked');
       return;
     }
@@ -232,6 +241,7 @@ export class Link {
     this.isOver = true;
     clearInterval(this.timer);
     this.stopWatchingUser();
+    this.stopFollowing();
     if (this.socket) this.socket.close();
   }
 }

@@ -1,5 +1,6 @@
 // The status line of a draft.
 
+import {canMove} from '../common/boards';
 import {tr} from '../common/labels';
 import {Button} from '../design/controls';
 import {joined} from '../worklist/text';
@@ -19,7 +20,7 @@ export function DraftStatus<T>({draft, describe}: DraftStatusProps<T>) {
   let [state, text] = source.content ? ['saved', tr('saved', at)] : ['empty', ''];
   if (source.content && !source.isSaved()) {
     [state, text] = source.error
-      ? ['unsaved', tr('unsaved', source.error.message || tr('unreachable'))]
+      ? ['unsaved', tr('unsaved', source.error.message || tr(canMove() ? 'link_seeking' : 'unreachable'))]
       : ['saving', tr('saving')];
   }
   return (

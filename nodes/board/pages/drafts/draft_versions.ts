@@ -25,6 +25,12 @@ export interface Details {
   basis?: number;
   /** the revision of the request when the text was begun */
   seen?: number;
+  /** the author's choice in the read-back */
+  critical?: {isOn?: boolean; code?: string};
+  /** the options that were chosen in a dialog */
+  choices?: Record<string, string>;
+  /** the board and revision from which it last moved */
+  carried?: string;
 }
 
 export type Content = Version & Details;
@@ -51,6 +57,11 @@ function supersedes(kept: Version, old: Version) {
   if (old.branch && old.branch === kept.branch) return isEarlier(old, kept);
   if (kept.text !== undefined && old.text !== undefined) return kept.text.includes(old.text);
   return JSON.stringify(valueOf(kept)) === JSON.stringify(valueOf(old));
+}
+
+/** Whether `old` has no version that `kept` lacks. */
+export function covers(kept: Content | null, old: Content | null) {
+  return versionsOf(old).every((version) => versionsOf(kept).some((one) => supersedes(one, version)));
 }
 
 /** `mine`, with whatever `theirs` adds to it under `others`. */

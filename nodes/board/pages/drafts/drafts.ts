@@ -2,14 +2,30 @@
 // they look it up by that key at each render. A draft is saved on the board against the revision
 // that it was based on, and keeps trying after its component is gone. This module serves one person
 // only: shell/app.tsx reloads the page for the next.
+//
+// Where there are other boards, the page holds all of the person's drafts, and takes them along when it moves.
 
 import {useEffect, useMemo} from 'react';
 
+import {boardChanged, canMove, currentBoard, homeBoard, otherBoards, pause} from '../common/boards';
 import {call, personalKey, randomId, type Refused} from '../common/link';
+import {isMarked, loadMarks, mark} from '../common/marks';
 import {Signal, useSignal} from '../common/signal';
 import type {Me} from '../common/types';
 import {
+  boardKey,
+  branchKey,
+  copyKey,
+  draftPath,
+  endKey,
+  hasEnded,
+  sweep,
+  type Listed,
+  type Stored,
+} from './copies';
+import {
   combine,
+  covers,
   isEarlier,
   valueOf,
   versionsOf,
@@ -21,6 +37,7 @@ import {
 // A copy in the browser of each draft that the board has not confirmed yet, so that text survives a
 // reload while the board is down. It is encrypted with a key that the board gives only to its
 // author, and removed as soon as the board has the text. Needs HTTPS or localhost.
+// A page that can move also keeps its saved drafts, in sessionStorage, for a reload before the move.
 
 const page = randomId();
 const lockWaitMs = 300;
@@ -30,11 +47,12 @@ let isOpen = false;
 const newest: Map<string, object> = new Map();
 
 const prefix = () => personalKey('vigie.unsaved') + '.';
+const savedPrefix = 'vigie.saved.';
 const toHex = (bytes: Uint8Array) => Array.from(bytes, (byte) => byte.toString(16).padStart(2, '0')).join('');
 const fromHex = (hex: string) => Uint8Array.from(hex.match(/../g) || [], (pair) => parseInt(pair, 16));
 
 /** @returns whether the browser has stored it */
-async function stash(slot: string, entry: object): Promise<boolean> {
+async function stash(slot: string, entry: object, storage = localStorage): Promise<boolean> {
   if (!key) return false;
   newest.set(slot, entry);
   const iv = crypto.getRandomValues(new Uint8Array(12));
@@ -42,31 +60,55 @@ async function stash(slot: string, entry: object): Promise<boolean> {
   const sealed = new Uint8Array(await crypto.subtle.encrypt({name: 'AES-GCM', iv}, key, plain));
   if (newest.get(slot) !== entry) return false;
   try {
-    localStorage.setItem(`${prefix()}${page}.${slot}`, toHex(iv) + toHex(sealed));
+    storage.setItem(slot, toHex(iv) + toHex(sealed));
     return true;
   } catch (error) {
     return false; // the storage is full
   }
 }
 
-function unstash(slot: string) {
-  if (newest.delete(slot)) localStorage.removeItem(`${prefix()}${page}.${slot}`);
+function unstash(slot: string, storage = localStorage) {
+  if (newest.delete(slot)) storage.removeItem(slot);
 }
 
-/** @param item its name in localStorage */
-async function recover<T>(item: string, secret: CryptoKey, restore: (entry: T) => Promise<void>) {
-  const bytes = fromHex(localStorage.getItem(item) || '');
+async function decrypt(sealed: string | null, secret: CryptoKey): Promise<Stashed> {
+  const bytes = fromHex(sealed || '');
   const plain = await crypto.subtle.decrypt(
     {name: 'AES-GCM', iv: bytes.slice(0, 12)},
     secret,
     bytes.slice(12),
   );
-  await restore(JSON.parse(new TextDecoder().decode(plain)));
+  return JSON.parse(new TextDecoder().decode(plain));
+}
+
+/** @param item its name in localStorage */
+async function recoverUnsaved(item: string, secret: CryptoKey) {
+  const {exam, purpose, revision, content} = await decrypt(localStorage.getItem(item), secret);
+  const draft = draftOf(exam, purpose);
+  const isNewer = !draft.content || (draft.isSaved() && draft.revision === revision);
+  if (isNewer) draft.revision = revision;
+  const known = isNewer ? null : draft.content;
+  await draft.replace(known && !covers(content, known) ? combine(known, content) : content);
   localStorage.removeItem(item);
 }
 
-/** Enables the stash, and hands over what closed pages of the same person have left in it. */
-async function openStash<T>(hexKey: string | undefined, restore: (entry: T) => Promise<void>) {
+const savedItems = () => Object.keys(sessionStorage).filter((name) => name.startsWith(savedPrefix));
+
+export function forgetSavedDrafts() {
+  savedItems().forEach((item) => sessionStorage.removeItem(item));
+}
+
+async function recoverSaved(item: string, secret: CryptoKey) {
+  const {exam, purpose, site, ...found} = await decrypt(sessionStorage.getItem(item), secret);
+  const draft = draftOf(exam, purpose);
+  newest.set(item, found);
+  if (site === draft.site) return;
+  draft.site = site;
+  draft.adopt(found);
+}
+
+/** Enables the stash, and takes up what closed pages of the same person have left in it. */
+async function openStash(hexKey: string | undefined) {
   if (isOpen || !hexKey || !crypto.subtle || !navigator.locks) return;
   isOpen = true;
   const secret = await crypto.subtle.importKey('raw', fromHex(hexKey), 'AES-GCM', false, [
@@ -75,21 +117,25 @@ async function openStash<T>(hexKey: string | undefined, restore: (entry: T) => P
   ]);
   key = secret;
   navigator.locks.request('vigie.page.' + page, () => new Promise(() => {}));
+  await Promise.allSettled(savedItems().map((item) => recoverSaved(item, secret)));
   for (const item of Object.keys(localStorage).filter((name) => name.startsWith(prefix()))) {
     const owner = item.slice(prefix().length).split('.')[0];
     if (owner === page) continue;
     // The lock is granted once the owning page is closed; an open page saves its own text. An entry
     // that cannot be decrypted is under another key of this person, and stays.
     const recovered = navigator.locks
-      .request('vigie.page.' + owner, () => recover(item, secret, restore))
+      .request('vigie.page.' + owner, () => recoverUnsaved(item, secret))
       .catch(() => {});
-    await Promise.race([recovered, new Promise((resolve) => setTimeout(resolve, lockWaitMs))]);
+    await Promise.race([recovered, pause(lockWaitMs)]);
   }
 }
 
 const saveDelayMs = 300;
 const retryDelayMs = 2000;
+const listEveryMs = 15_000;
 const noExam = 'new';
+/** A tab that has saved a draft tells the others, or they would carry an old version. */
+const tabs = new BroadcastChannel('vigie.drafts');
 
 const drafts: Map<string, Draft> = new Map();
 /** Emitted when the board's list of drafts has changed. */
@@ -109,19 +155,12 @@ export function whileSigning<T>(exam: string, signature: Promise<T>) {
   return signature;
 }
 
-/** A draft as the board has it. */
-interface Stored {
-  revision: number;
-  content: Content | null;
-  kept_at?: string | null;
-}
-
-/** What the browser keeps of a draft that is not saved yet. */
-type Stashed = {exam: string; purpose: string; revision: number; content: Content};
+/** What the browser keeps of a draft. */
+type Stashed = {exam: string; purpose: string; site: string; revision: number; content: Content};
 
 export class Draft {
   readonly path: string;
-  readonly slot = String(drafts.size);
+  readonly slot = `${prefix()}${page}.${drafts.size}`;
   readonly changed = new Signal();
   content: Content | null = null;
   /** What the board has; the draft is saved when this is the same object as `content`. */
@@ -130,6 +169,14 @@ export class Draft {
   stashed: Content | null = null;
   /** The last content that was sent or thrown away. */
   cleared: Content = {};
+  /** The board to which `stored` and `revision` refer. */
+  site = currentBoard().site;
+  /** Sent without a reply, so the board may have one of them. */
+  unconfirmed: (Content | null)[] = [];
+  /** The last content that came from another page. */
+  adopted: Content | null = null;
+  /** Until a moved draft is saved: what the old board has, its unedited copy here, and the marks to set. */
+  move: {base: Content | null; copy: Content | null; keys: string[]} | null = null;
   error: Refused | null = null;
   revision = 0;
   branch = randomId();
@@ -143,7 +190,7 @@ export class Draft {
     readonly exam: string,
     readonly purpose: string,
   ) {
-    this.path = `drafts/${encodeURIComponent(exam || noExam)}?kind=${purpose}`;
+    this.path = draftPath(exam || noExam, purpose);
   }
 
   isSaved() {
@@ -156,17 +203,63 @@ export class Draft {
     this.timer = 0;
     this.queue = this.queue.then(async () => {
       try {
+        await arrive();
+        if (this.site !== currentBoard().site) this.carry();
         await (this.isSaved() ? this.load() : this.save());
         this.error = null;
         this.isLoaded = true;
+        if (canMove()) this.recordSaved();
       } catch (error) {
         this.error = error as Refused;
       }
       if (this.isSaved()) unstash(this.slot);
-      if (!this.isSaved() || !this.isLoaded) this.syncIn(this.error ? retryDelayMs : saveDelayMs);
+      if (!this.isSaved() || !this.isLoaded || this.move)
+        this.syncIn(this.error ? retryDelayMs : saveDelayMs);
       this.changed.emit();
     });
     return this.queue;
+  }
+
+  /** Makes it an unsaved draft of the current board. */
+  carry() {
+    const {site, revision, stored, move} = this;
+    const isEdited = !this.isSaved() && this.content !== move?.copy;
+    const left = [stored, ...this.unconfirmed.splice(0)].filter(Boolean);
+    const keys = [...(move?.keys ?? []), ...left.map((content) => copyKey(site, {content, revision}))];
+    const isWanted = isEdited || !hasEnded(this.content);
+    const content =
+      this.content && isWanted ? {...this.content, carried: `${site} ${revision || randomId()}`} : null;
+    this.move = {base: move?.base ?? stored, copy: isEdited ? null : content, keys};
+    this.site = currentBoard().site;
+    this.stored = null;
+    this.revision = 0;
+    this.replace(content);
+  }
+
+  /** Takes over what an earlier page has left at another board. */
+  collect(site: string, found: Stored) {
+    const carried = `${site} ${found.revision}`;
+    const theirs = {...found.content, carried};
+    const left = copyKey(site, found);
+    this.move ??= {base: null, copy: theirs, keys: []};
+    if (!this.move.keys.includes(left) && !hasEnded(theirs)) {
+      const mine = this.content;
+      const isNewer = !mine || (covers(theirs, mine) && !covers(mine, theirs));
+      this.adopted = theirs;
+      // Saved again even if it gains nothing: a page at the other board may have marked this copy.
+      this.replace(isNewer ? theirs : {...combine(mine, theirs), carried});
+    }
+    this.move.keys.push(left);
+    this.sync();
+  }
+
+  recordSaved() {
+    const {exam, purpose, site, revision, stored: content} = this;
+    if (content) stash(savedPrefix + this.path, {exam, purpose, site, revision, content}, sessionStorage);
+    else unstash(savedPrefix + this.path, sessionStorage);
+    if (!this.move || !this.isSaved()) return;
+    mark(this.move.keys.filter((one) => one !== copyKey(site, {content, revision})));
+    this.move = null;
   }
 
   syncIn(ms: number) {
@@ -176,6 +269,7 @@ export class Draft {
   async load() {
     const found = await call<Stored>(this.path);
     if (!this.isSaved() || found.revision === this.revision) return;
+    if (!found.content) collected.clear(); // a page at another board may have taken it
     if (this.content) {
       this.adopt(found);
     } else {
@@ -190,11 +284,13 @@ export class Draft {
     this.content = this.stored = mine ? combine({...mine, others: []}, found.content) : found.content;
     this.revision = found.revision;
     this.savedAt = found.kept_at || '';
+    this.adopted = found.content;
     if (!mine) this.branch = randomId();
   }
 
   async save() {
     const {content} = this;
+    if (this.unconfirmed.length < 4) this.unconfirmed.push(content);
     try {
       const answer = await call(
         `${this.path}&revision=${this.revision}`,
@@ -204,7 +300,11 @@ export class Draft {
       this.stored = content;
       this.revision = answer.revision;
       this.savedAt = answer.kept_at || '';
+      this.unconfirmed = [];
       draftsStored.emit();
+      if (!canMove()) return;
+      tabs.postMessage([this.exam, this.purpose]);
+      if (!content && this.adopted?.report) mark([endKey(this.adopted)]);
     } catch (error) {
       const {code, body} = error as Refused;
       if (code !== 'stale' || !body.draft) throw error;
@@ -214,7 +314,12 @@ export class Draft {
 
   /** @param found what another tab, or a request whose reply was lost, has stored */
   reconcile(found: Stored) {
-    const isNews = versionsOf(found.content).some((one) => !isEarlier(one, this.cleared));
+    // Another tab may have carried the same draft, and edited it.
+    const isOvertaken =
+      found.content?.carried === this.content?.carried || covers(found.content, this.content);
+    if (this.content && this.content === this.move?.copy && isOvertaken) return this.adopt(found);
+    const known = [this.cleared, this.move?.base ?? {}];
+    const isNews = versionsOf(found.content).some((one) => !known.some((own) => isEarlier(one, own)));
     if (!this.content && (isNews || !found.content)) return this.adopt(found);
     this.revision = found.revision;
     this.stored = found.content;
@@ -225,9 +330,9 @@ export class Draft {
     this.content = content;
     this.syncIn(saveDelayMs);
     this.changed.emit();
-    const {exam, purpose, revision} = this;
+    const {exam, purpose, site, revision} = this;
     if (!content) return unstash(this.slot);
-    if (await stash(this.slot, {exam, purpose, revision, content})) this.stashed = content;
+    if (await stash(this.slot, {exam, purpose, site, revision, content})) this.stashed = content;
   }
 
   /**
@@ -245,6 +350,8 @@ export class Draft {
 
   /** Deletes this tab's version. Other tabs' versions stay: they were not sent. */
   clear() {
+    const mayBeCopied = this.content?.branch === this.branch && isMarked(boardKey(this.site));
+    if (mayBeCopied) mark([branchKey(this.branch)]);
     this.cleared = this.content || this.cleared;
     const {others, epoch, about} = this.content || {};
     this.branch = randomId();
@@ -279,16 +386,66 @@ function draftOf(exam: string, purpose: string) {
 export async function discardDraft(exam: string, purpose: string, revision: number) {
   const draft = draftOf(exam, purpose);
   await call(`${draft.path}&revision=${revision}`, undefined, 'DELETE').finally(() => draftsStored.emit());
+  if (canMove() && draft.stored?.report) mark([endKey(draft.stored)]);
   await draft.sync();
 }
 
-/** Takes up what an earlier page of this person could not save. */
-export function restoreDrafts(me: Me) {
-  return openStash<Stashed>(me.draft_key, async ({exam, purpose, revision, content}) => {
-    const draft = draftOf(exam, purpose);
-    if (!draft.content) draft.revision = revision;
-    await draft.replace(draft.content ? combine(draft.content, content) : content);
+const listedDraft = ({exam, kind}: Listed) => draftOf(exam === noExam ? '' : exam, kind);
+let arrival: Promise<unknown> | null = null;
+
+/** Before the page uses a board's drafts, it deletes the obsolete ones. */
+function arrive() {
+  if (!canMove()) return null;
+  arrival ??= loadMarks()
+    .then(() => sweep(currentBoard().site))
+    .then(
+      () => draftsStored.emit(),
+      (error) => {
+        arrival = null;
+        throw error;
+      },
+    );
+  return arrival;
+}
+
+/** The other boards whose drafts the page has collected. */
+const collected = new Set<string>();
+
+/** Brings the page's drafts up to date, including those that no screen shows. */
+async function refresh() {
+  if (!canMove() || !isOpen) return;
+  await arrive();
+  const {drafts: all} = await call<{drafts: Listed[]}>('drafts?kind=all');
+  const revisions = new Map(all.map((one) => [listedDraft(one), one.revision]));
+  const isOutdated = (one: Draft) =>
+    one.site !== currentBoard().site || one.revision !== (revisions.get(one) ?? 0);
+  await Promise.all([mark([]), ...[...drafts.values()].filter(isOutdated).map((draft) => draft.sync())]);
+  await loadMarks();
+  for (const draft of drafts.values()) if (draft.isSaved() && hasEnded(draft.content)) draft.replace(null);
+  const used = otherBoards().filter(({site}) => isMarked(boardKey(site)) && !collected.has(site));
+  const collecting = used.map(async (board) => {
+    for (const found of await sweep(board.site, board)) listedDraft(found).collect(board.site, found);
+    collected.add(board.site);
   });
+  await Promise.all(collecting);
+}
+
+const tryRefresh = () => refresh().catch(() => {});
+setInterval(tryRefresh, listEveryMs);
+tabs.onmessage = ({data: [exam, purpose]}) => isOpen && canMove() && draftOf(exam, purpose).sync();
+boardChanged.subscribe(() => {
+  arrival = null;
+  collected.clear();
+  if (!canMove()) return;
+  mark([homeBoard(), currentBoard()].map(({site}) => boardKey(site)));
+  drafts.forEach((draft) => draft.sync());
+  tryRefresh();
+});
+
+/** Takes up what earlier pages of this person have left. */
+export async function restoreDrafts(me: Me) {
+  await openStash(me.draft_key);
+  tryRefresh();
 }
 
 const unsaved = () => [...drafts.values()].filter((draft) => !draft.isSaved());

@@ -4,14 +4,14 @@ import {useState, type ReactNode} from 'react';
 
 import type {ActionName, ShiftRow, TaskKind} from '../common/api_types';
 import {addTexts, placeName, tr} from '../common/labels';
-import {isOneOf} from '../common/states';
 import {durationText, moment} from '../common/time';
 import type {Row, Task} from '../common/types';
 import {Button} from '../design/controls';
 import {Icon} from '../design/icons';
 import {Badge, Panel} from '../design/layout';
-import {TaskReason} from '../exam/brief';
+import {messageName, TaskReason} from '../exam/brief';
 import {Side} from '../exam/facts';
+import {examName} from '../exam/wording';
 import {UrgencyCode} from '../worklist/columns';
 import {joined} from '../worklist/text';
 import {closingOf, openTaskClosing, ResendAll, StepButton} from './exam_actions';
@@ -57,7 +57,7 @@ addTexts({
     'Avis de refus ou d’annulation non remis',
     'Notice of refusal or cancellation not delivered',
   ],
-  duty_two_patients: ['Ce sont deux patients', 'Two different patients'],
+  duty_identity_ok: ['Identité vérifiée', 'Identity checked'],
   duty_owner: ['pour : {0}', 'for: {0}'],
   duty_task_late: ['EN RETARD', 'OVERDUE'],
   duty_draining: ['en cours de fermeture : ne reçoit plus d’examens', 'closing: it receives no new exams'],
@@ -73,6 +73,11 @@ addTexts({
 });
 
 const examsShown = 2;
+const undeliveredTitles: Partial<Record<Row['state'], string>> = {
+  VALIDATED: 'duty_kind_deliveries',
+  REFUSED: 'duty_notice_undelivered',
+  CANCELLED: 'duty_notice_undelivered',
+};
 /** The steps that resolve a decision, the usual one first. An exam without a protocol cannot be assigned yet. */
 const examRemedies: Partial<Record<ExamDecision['kind'], ActionName[]>> = {
   unregulated: ['bypass'],
@@ -208,14 +213,13 @@ function timeText({now, directory}: DutyView, {kind, row, since}: ExamDecision) 
 function ExamCard({view, decision}: ViewProps & {decision: ExamDecision}) {
   const {kind, row, group, place} = decision;
   const task = decision.kind === 'task' ? decision.task : null;
-  const isNotice = task?.task === 'undelivered' && isOneOf(row.state, ['REFUSED', 'CANCELLED']);
   const when = task ? tr('duty_owner', tr('role_' + task.owner)) : timeText(view, decision);
   return (
     <Card
       urgency={kind === 'p0' ? undefined : row.urgency}
       title={
         <>
-          {tr(isNotice ? 'duty_notice_undelivered' : group)}{' '}
+          {tr((task?.task === 'undelivered' && undeliveredTitles[row.state]) || group)}{' '}
           {task?.overdue && <Badge tone="warn">{tr('duty_task_late')}</Badge>}
         </>
       }
@@ -224,7 +228,7 @@ function ExamCard({view, decision}: ViewProps & {decision: ExamDecision}) {
           <Side exam={row} />
           <span>
             {joined(
-              row.name,
+              examName(row),
               placeName(row.establishment),
               (kind === 'overdue' || row.state !== 'READY') && tr('state_' + row.state),
               when,
@@ -280,7 +284,7 @@ function TaskRemedies({view, row, task}: ViewProps & {row: Row; task: Task}) {
       <StepButtons view={view} row={row} names={names} />
       {mayClose && (
         <Button
-          label={task.task === 'identity' ? tr('duty_two_patients') : closingOf(task.task)[0]}
+          label={task.task === 'identity' ? tr('duty_identity_ok') : closingOf(task.task)[0]}
           kind={names || task.task === 'unsent_revision' ? 'plain' : 'main'}
           isSmall
           onClick={() => openTaskClosing(view, row, task)}
@@ -291,12 +295,16 @@ function TaskRemedies({view, row, task}: ViewProps & {row: Row; task: Task}) {
 }
 
 function IncidentCard({view, group, incident}: ViewProps & {group: string; incident: Incident}) {
-  const {site, establishment, exams, since, delivery, serviceProblem, isDraining} = incident;
+  const {site, establishment, exams, since, deliveries = [], serviceProblem, isDraining} = incident;
+  const notices = deliveries.filter((one) => !one.version && !one.preliminary);
+  const isNoticeOnly = notices.length > 0 && notices.length === deliveries.length;
+  const resendable = deliveries.filter(({kind}) => kind !== 'protocol' && kind !== 'not_cancelled');
   const facts = joined(
     placeName(site),
     placeName(establishment),
     incident.author,
-    delivery && tr('delivery_' + delivery),
+    ...new Set(notices.map(messageName)),
+    deliveries.length > 0 && tr('delivery_' + deliveries[0].state),
     since && tr('lasting', durationText(view.now - Date.parse(since))),
     serviceProblem && tr('service_' + serviceProblem),
     isDraining && tr('duty_draining'),
@@ -304,7 +312,7 @@ function IncidentCard({view, group, incident}: ViewProps & {group: string; incid
   return (
     <Card
       urgency={incident.urgency}
-      title={tr(incident.isNoticeOnly ? 'duty_notice_undelivered' : isDraining ? 'centre' : group)}
+      title={tr(isNoticeOnly ? 'task_undelivered' : isDraining ? 'centre' : group)}
       facts={
         <>
           <span>{facts}</span>
@@ -313,7 +321,7 @@ function IncidentCard({view, group, incident}: ViewProps & {group: string; incid
       }
       actions={
         <>
-          {delivery && <ResendAll view={view} exams={exams} />}
+          <ResendAll view={view} exams={[...new Set(resendable.map((one) => one.exam))]} />
           {exams.slice(0, examsShown).map((exam) => (
             <ViewExam key={exam} exam={exam} />
           ))}

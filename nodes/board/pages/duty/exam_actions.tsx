@@ -24,6 +24,11 @@ addTexts({
     'La tâche disparaît pour tous. Dites comment elle a été faite.',
     'The task is closed for all users. Describe how it was done.',
   ],
+  duty_close_undelivered: ['Clore sans remise', 'Close as undelivered'],
+  duty_how_undelivered: [
+    'Un envoi que l’hôpital refuse NE SERA PLUS RETENTÉ. Dites comment l’hôpital a été informé.',
+    'A message that the hospital refuses WILL NOT BE RETRIED. Describe how the hospital was informed.',
+  ],
   duty_restart: ['Relancer la nouvelle lecture', 'Restart the new reading'],
   duty_how_restart: [
     'Ce patient n’a aucun compte rendu valable. Ses images seront proposées à un autre radiologue.',
@@ -80,7 +85,7 @@ function openStep(view: DutyView, row: Row, action: Action) {
 
 /** Resends all that one hospital has not received. */
 export function ResendAll({view, exams}: ViewProps & {exams: string[]}) {
-  if (!view.heads && view.role !== 'support') return null;
+  if (exams.length === 0 || (!view.heads && view.role !== 'support')) return null;
   const label = trCount('duty_resend_all', exams.length);
   const ask = () =>
     openAsk(view, (now) => ({
@@ -99,6 +104,7 @@ export function ResendAll({view, exams}: ViewProps & {exams: string[]}) {
 /** The button's label and its explanation, where closing a task does not mean that it is done. */
 const closings: Record<string, string[]> = {
   new_report: ['duty_restart', 'duty_how_restart'],
+  undelivered: ['duty_close_undelivered', 'duty_how_undelivered'],
   unsent_revision: ['unsent_drop', 'unsent_drop_how'],
 };
 export const closingOf = (task: string) =>

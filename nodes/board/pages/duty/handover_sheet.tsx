@@ -9,6 +9,7 @@ import {Button, Dialog} from '../design/controls';
 import {Urgency} from '../exam/context';
 import {Side} from '../exam/facts';
 import {countOf, CutNote} from '../exam/lists';
+import {examName} from '../exam/wording';
 import {ExamLink} from './parts';
 import {hasTask, waitingSince} from './situation';
 import {openAsk, type DutyView, type ViewProps} from './view';
@@ -90,7 +91,7 @@ function SheetLine({row, now}: {row: Row; now: number}) {
       <ExamLink exam={row.exam} />
       <span>{placeName(row.establishment)}</span>
       <span>
-        {row.name} <Side exam={row} />
+        {examName(row)} <Side exam={row} />
       </span>
       {hasTask(row, 'new_report') ? (
         <span className="bad">{tr('task_new_report')}</span>

@@ -37,9 +37,7 @@ export interface Incident {
   isDraining?: boolean;
   establishment?: string;
   author?: string;
-  delivery?: DeliveryIncident['state'];
-  /** Only notices of a refusal or a cancellation are undelivered, and no report. */
-  isNoticeOnly?: boolean;
+  deliveries?: DeliveryIncident[];
 }
 
 type Subject =
@@ -74,6 +72,7 @@ const pressingTasks = [
   'urgency_asked',
   'review_change',
   'ack_change',
+  'ai_result',
   'phone_hospital',
   'settle_late',
   'local_conflict',
@@ -149,7 +148,8 @@ function ofTasks({role, incidents, tasks}: Situation): Ranked[] {
 function byHospital(deliveries: DeliveryIncident[]): Incident[] {
   const least = <T extends string>(a: T | undefined, b: T | undefined) => (a && (!b || a < b) ? a : b);
   const all = new Map<string, Incident>();
-  for (const {establishment, exam, urgency, since, state, version, preliminary} of deliveries) {
+  for (const row of deliveries) {
+    const {establishment, exam, urgency, since} = row;
     const known = all.get(establishment);
     all.set(establishment, {
       key: establishment,
@@ -157,8 +157,7 @@ function byHospital(deliveries: DeliveryIncident[]): Incident[] {
       exams: [...new Set([...(known?.exams ?? []), exam])],
       urgency: least(known?.urgency, urgency),
       since: least(known?.since, since),
-      delivery: known?.delivery ?? state,
-      isNoticeOnly: (known?.isNoticeOnly ?? true) && version === 0 && !preliminary,
+      deliveries: [...(known?.deliveries ?? []), row],
     });
   }
   return [...all.values()];

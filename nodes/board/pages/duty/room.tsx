@@ -12,6 +12,7 @@ import {numeric, Table, type Column} from '../design/table';
 import {Urgency} from '../exam/context';
 import {Side} from '../exam/facts';
 import {countOf} from '../exam/lists';
+import {examName} from '../exam/wording';
 import {stateText, stateTone} from '../search/cells';
 import {searchHref} from '../search/filters';
 import {UrgencyCode} from '../worklist/columns';
@@ -100,7 +101,7 @@ function columnsOf({now, directory}: DutyView): Column<Row>[] {
       title: tr('search_column_procedure'),
       cell: (row) => (
         <>
-          {row.name} <Side exam={row} />{' '}
+          {examName(row)} <Side exam={row} />{' '}
           {isUndecided(row) && row.flags.includes('urgency_lowered') && (
             <Badge tone="bad">{tr('flag_urgency_lowered')}</Badge>
           )}

@@ -8,11 +8,12 @@ import {patientAge, patientName} from '../common/patient';
 import {useDirectory, useExam} from '../common/queries';
 import {moment} from '../common/time';
 import type {Card, Exam, Note, Report, Row} from '../common/types';
-import {criticalText, protocolText, Side} from './facts';
+import {criticalText, Findings, protocolText, Side} from './facts';
 import {ExamNotes} from './history';
 import {Studies} from './images';
 import {ChangedValues} from './order';
 import {ReportText} from './report_text';
+import {examName} from './wording';
 
 addTexts({
   images_declined: ['Un radiologue n’a pas pu les lire.', 'A radiologist could not read them.'],
@@ -97,7 +98,7 @@ export function ExamLine({exam}: {exam: Row | Exam | Card}) {
   return (
     <p>
       <b>{patientName(sealed)}</b>{' '}
-      {[patientAge(sealed), exam.name, placeName(exam.establishment)].filter(Boolean).join(' · ')}{' '}
+      {[patientAge(sealed), examName(exam), placeName(exam.establishment)].filter(Boolean).join(' · ')}{' '}
       <Side exam={exam} />
     </p>
   );
@@ -135,6 +136,30 @@ export function UnapprovedScan({exam}: {exam: Exam | null}) {
   return <p className="bad">{tr('brief_scan', causes.join(' ; '))}</p>;
 }
 
+/** An older node sends no `kind`. */
+export function messageName({kind, version, preliminary}: Exam['deliveries'][0]) {
+  const name = version
+    ? `${tr('delivery_report')} ${version}`
+    : tr('delivery_' + (kind ?? (preliminary ? 'preliminary' : 'ending')));
+  return name.charAt(0).toUpperCase() + name.slice(1);
+}
+
+export function Deliveries({rows}: {rows: Exam['deliveries']}) {
+  return (
+    <div>
+      {rows.map((row, index) => (
+        <p key={index} className={row.state === 'failed' ? 'bad' : 'soft'}>
+          {tr('delivery_to', messageName(row), placeName(row.recipient))}
+          {` : ${tr('delivery_' + row.state)} ${moment(row.since)}`}
+          {row.state !== 'acked' && row.detail && ` (${row.detail})`}
+          {row.retrying && ` · ${tr('delivery_retrying')}`}
+          {row.patient_id && ` · ${tr('delivery_patient', row.patient_id)}`}
+        </p>
+      ))}
+    </div>
+  );
+}
+
 /** Why a task was opened: the hospital's reason, what it changed, or why a report was withdrawn. */
 const reasons: Record<string, ComponentType<{exam: Exam}>> = {
   urgency_asked: ({exam}) => {
@@ -147,6 +172,8 @@ const reasons: Record<string, ComponentType<{exam: Exam}>> = {
   unsent_revision: ({exam}) => (
     <ReportTexts reports={exam.reports.filter((one) => one.held && !one.settled)} />
   ),
+  wrong_chart: ({exam}) => <Deliveries rows={exam.deliveries.filter((one) => one.state !== 'acked')} />,
+  ai_result: Findings,
   ack_change: ChangedValues,
   phoned_before: () => null,
   review_local: ExamNotes,

@@ -10,8 +10,6 @@ import {Dialog, Trouble} from '../design/controls';
 import {Icon} from '../design/icons';
 import {ExamView, useExamAccess} from './view';
 
-export {OpenImages} from './images';
-
 const statedReasonBytes = 200;
 
 interface AskReasonProps {

@@ -17,6 +17,7 @@ import {Urgency} from './context';
 import {describeFinding} from './findings';
 import {Changes, OrderItems, OrderSummary, OtherInformation} from './order';
 import {compactTimeText} from './viewer';
+import {examName, type Named} from './wording';
 
 /** The code of a critical result that its reader did not name. */
 export const criticalCode = 'CRITIQUE';
@@ -34,8 +35,8 @@ function sideText({side}: {side?: string}) {
 }
 
 /** "Scanner du genou · côté GAUCHE". */
-export function examText(exam: {name?: string; side?: string}) {
-  return joined(exam.name, sideText(exam));
+export function examText(exam: Named & {side?: string}) {
+  return joined(examName(exam), sideText(exam));
 }
 
 /** The protocol's name, or its code if the directory has none. */
@@ -80,7 +81,7 @@ export function ExamHead({exam, children}: {exam: Card | Exam; children?: ReactN
       <Urgency value={exam.urgency} />
       <b className="number">{exam.exam}</b>
       {exam.parent && <b className="purpose">{tr('purpose_' + exam.purpose)}</b>}
-      <span>{exam.name}</span>
+      <span>{examName(exam)}</span>
       <Side exam={exam} />
       {exam.withheld && <span className="warn">{tr('exam_side_withheld')}</span>}
       {exam.establishment && <span className="soft">{placeName(exam.establishment)}</span>}
@@ -152,16 +153,16 @@ function Requester({exam}: {exam: Known}) {
   );
 }
 
-function Findings({findings = []}: {findings?: Finding[]}) {
-  if (findings.length === 0) return null;
+export function Findings({exam}: {exam: {findings?: Finding[]; possible_findings?: Finding[]}}) {
+  const findings = [...(exam.findings ?? []), ...(exam.possible_findings ?? [])];
   return (
-    <Line label={tr('findings')}>
-      {findings.map(describeFinding).map(({text, tone, detail}, index) => (
+    <>
+      {findings.map(describeFinding).map(({text, tone, caveat, detail}, index) => (
         <div key={index} className="finding" data-region="finding">
-          <Badge tone={tone}>{text}</Badge> <small>{detail}</small>
+          <Badge tone={tone}>{text}</Badge> <b className="warn">{caveat}</b> <small>{detail}</small>
         </div>
       ))}
-    </Line>
+    </>
   );
 }
 
@@ -211,7 +212,11 @@ export function ExamFacts({exam, details, hasBanner, children}: ExamFactsProps) 
         <NoteLines notes={notes} event="UrgencySet" label={tr('exam_urgency_reason')} />
         <NoteLines notes={notes} event="ResultTold" label={tr('exam_phoned')} />
         <OrderItems order={order} answers={answers} />
-        <Findings findings={known.findings} />
+        {!!(known.findings?.length || known.possible_findings?.length) && (
+          <Line label={tr('findings')}>
+            <Findings exam={known} />
+          </Line>
+        )}
         {rowsOf(known, directory).map(([word, text]) => (
           <Line key={word} label={tr(word)}>
             {text}

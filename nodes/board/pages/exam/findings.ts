@@ -11,6 +11,11 @@ addTexts({
   ai_negative_for: ['Négatif (recherche : {0})', 'Negative (looked for: {0})'],
   ai_unknown: ['Résultat non interprétable : voir les images', 'Result not understood: see the images'],
   ai_value: ['réponse du logiciel : « {0} »', 'the engine answered “{0}”'],
+  ai_check: ['Noter ma conclusion', 'Record my conclusion'],
+  ai_check_how: [
+    'Revoyez les images. Si le compte rendu change, rectifiez-le et appelez l’hôpital.',
+    'Review the images. If the report changes, correct it and phone the hospital.',
+  ],
   ai_raised: ['a relevé l’urgence', 'raised the urgency'],
   finding_haemorrhage: ['hémorragie', 'haemorrhage'],
   finding_pulmonary_embolism: ['embolie pulmonaire', 'pulmonary embolism'],
@@ -43,5 +48,6 @@ export function describeFinding(result: Finding) {
     tone === 'warn' && result.value && tr('ai_value', result.value),
     result.raised && tr('ai_raised'),
   ];
-  return {text, tone, detail: detail.filter(Boolean).join(' · ')};
+  const caveat = result.caveat ? tr('verdict_' + result.caveat) : '';
+  return {text, tone, ...(caveat && {caveat}), detail: detail.filter(Boolean).join(' · ')};
 }

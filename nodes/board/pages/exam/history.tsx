@@ -1,14 +1,17 @@
 // What happened to an exam since its request: changes to acknowledge, opinions and notes.
 
+import {useState} from 'react';
+
 import {actionOf, commandFields, offers} from '../actions/actions';
+import {AskText, reasonBytes} from '../actions/form_dialog';
 import {eventLabel, hasText, tr} from '../common/labels';
 import {command, type Link} from '../common/link';
 import {isOneOf} from '../common/states';
 import {moment} from '../common/time';
 import type {Card, Exam, Note, Opinion as Reading, Row} from '../common/types';
 import {Button, Trouble, useAction} from '../design/controls';
-import {examText} from './facts';
-import {paragraphs} from './order';
+import {examText, Findings} from './facts';
+import {orderLines} from './order';
 
 /** Whether the logged-in person has a changed order to acknowledge. */
 export function owesAck(exam: Exam | null) {
@@ -69,13 +72,44 @@ export function AckChange({exam, link, onDone}: AckChangeProps) {
       role={isUnacked ? 'alert' : undefined}
       data-region={isUnacked ? 'ack-change' : 'changes'}>
       {tr(isUnacked ? 'change_new' : 'changes_title')}
-      <div className="order-stop">{paragraphs(exam.order?.stop)}</div>
+      <div className="order-stop">{orderLines(exam.order?.stop)}</div>
       {isUnacked && <p>{tr('change_now', examText(exam))}</p>}
       {details && <Review exam={details} />}
       {action && (
         <Button label={tr('change_ack')} kind="main" disabled={state.isBusy} onClick={acknowledge} />
       )}
       {state.text && <Trouble text={state.text} />}
+    </div>
+  );
+}
+
+/** An AI result that the author of the report has not seen. */
+export function LateResult({exam, link, onDone}: AckChangeProps & {exam: Exam | null}) {
+  const [isAsking, setAsking] = useState(false);
+  if (!exam?.tasks.some(({task, owner}) => task === 'ai_result' && owner === 'reader')) return null;
+  return (
+    <div className="callout alert" role="alert" data-region="late-result">
+      {tr('task_ai_result')}
+      <Findings exam={exam} />
+      <p>{tr('ai_check_how')}</p>
+      {offers(exam, 'close_task') && <Button label={tr('ai_check')} onClick={() => setAsking(true)} />}
+      {isAsking && (
+        <AskText
+          title={tr('task_ai_result')}
+          label={tr('reason')}
+          exam={exam.exam}
+          purpose="close_ai_result"
+          maxBytes={reasonBytes}
+          confirm={tr('ai_check')}
+          onConfirm={(reason) =>
+            command('close_task', link.role, {exam: exam.exam, task: 'ai_result', reason})
+          }
+          onClose={() => {
+            setAsking(false);
+            onDone?.();
+          }}
+        />
+      )}
     </div>
   );
 }

@@ -1,16 +1,16 @@
 // An exam's images: the link to the viewer, its studies, and the patient's priors in the PACS.
 
-import {useRef} from 'react';
+import {useRef, type MouseEvent} from 'react';
 
 import {useKeys} from '../common/keys';
 import {addTexts, modalityText, tr, trCount} from '../common/labels';
 import {useDirectory} from '../common/queries';
 import type {Exam} from '../common/types';
-import {LinkButton} from '../design/controls';
 import {Icon} from '../design/icons';
 import {Badge, type Tone} from '../design/layout';
 import {joined} from '../worklist/text';
 import {compactTimeText, viewerUrl} from './viewer';
+import {noteViewed, openViewer} from './viewer_windows';
 
 addTexts({
   images_count: ['{0} images', '{0} images'],
@@ -31,13 +31,34 @@ function useHospital(exam: Exam | null) {
 }
 
 /** Empty if the hospital has no viewer, or the exam has nothing by which to find it yet. */
-function useViewerUrl(exam: Exam | null) {
+export function useViewerUrl(exam: Exam | null) {
   const template = useHospital(exam)?.viewer;
   return exam?.studies && template ? viewerUrl(template, exam) : '';
 }
 
+/** If pop-ups are blocked, or the user asks for another tab, it acts as an ordinary link. */
+function viewerLinkProps(exam: string, href: string, isPrior: boolean, onOpen?: () => void) {
+  const note = () => noteViewed(exam);
+  const onClick = (event: MouseEvent) => {
+    if (openViewer(exam, href, isPrior)) event.preventDefault();
+    else note();
+    onOpen?.();
+  };
+  return {
+    href,
+    target: '_blank',
+    rel: 'noreferrer',
+    onClick,
+    onAuxClick: note,
+    onContextMenu: note,
+    onDragStart: note,
+  };
+}
+
 interface OpenImagesProps {
   exam: Exam | null;
+  /** The exam with which this one is compared. */
+  priorOf?: string;
   /** Its keyboard shortcut. */
   hint?: string;
   label?: string;
@@ -45,19 +66,23 @@ interface OpenImagesProps {
   onOpen?: () => void;
 }
 
-export function OpenImages({exam, hint, label = tr('open_images'), isSmall, onOpen}: OpenImagesProps) {
+export function OpenImages({
+  exam,
+  priorOf,
+  hint,
+  label = tr('open_images'),
+  isSmall,
+  onOpen,
+}: OpenImagesProps) {
   const url = useViewerUrl(exam);
   const link = useRef<HTMLAnchorElement>(null);
   useKeys(hint && url ? [{key: hint.toLowerCase(), label, run: () => link.current?.click()}] : []);
-  if (!url) return null;
+  if (!url || !exam) return null;
   return (
     <a
       className={isSmall ? 'button small' : 'button viewer-link'}
       ref={link}
-      href={url}
-      target="_blank"
-      rel="noreferrer"
-      onClick={onOpen}>
+      {...viewerLinkProps(priorOf ?? exam.exam, url, !!priorOf, onOpen)}>
       <Icon name="image" />
       {label}
       {hint && <kbd aria-hidden>{hint}</kbd>}
@@ -111,13 +136,18 @@ export function Studies({exam, isStalled}: {exam: Exam; isStalled?: boolean}) {
 
 export function PacsPriors({exam}: {exam: Exam}) {
   const template = useHospital(exam)?.viewer ?? '';
-  const found = exam.prior_studies ?? [];
+  const possible = exam.possible_priors ?? [];
+  const found = [...(exam.prior_studies ?? []), ...possible];
   const others = (exam.priors ?? []).filter((uid) => !found.some((one) => one.study === uid));
   if (found.length + others.length === 0) return null;
   const viewerLink = (studies: string[]) => {
     const url = viewerUrl(template, {studies});
     return (
-      url && <LinkButton className="small" href={url} target="_blank" rel="noreferrer" label={tr('view')} />
+      url && (
+        <a className="button small" {...viewerLinkProps(exam.exam, url, true)}>
+          {tr('view')}
+        </a>
+      )
     );
   };
   return (
@@ -129,6 +159,7 @@ export function PacsPriors({exam}: {exam: Exam}) {
             <span>
               <b className="number">{compactTimeText(prior.date)}</b>
               <small>{studyTitle(prior)}</small>
+              {possible.includes(prior) && <span className="warn">{tr('study_possible_patient')}</span>}
             </span>
             {viewerLink([prior.study])}
           </li>

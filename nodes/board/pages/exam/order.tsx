@@ -4,15 +4,27 @@ import type {Hazard, OrderView} from '../common/api_types';
 import {tr} from '../common/labels';
 import {Icon} from '../design/icons';
 import {Line} from '../design/layout';
+import {orderText} from './wording';
 
 type OrderProps = {order?: OrderView};
 
-export const paragraphs = (texts: string[] = []) => texts.map((text, index) => <p key={index}>{text}</p>);
+const paragraphs = (texts: string[] = []) => texts.map((text, index) => <p key={index}>{text}</p>);
+export const orderLines = (texts: string[] = []) => paragraphs(texts.map(orderText));
 
 /** "Pacemaker : Oui". */
 export function hazardText({code, label, text}: Hazard) {
-  const subject = label || tr('context_' + code);
-  return tr('order_line', subject.charAt(0).toUpperCase() + subject.slice(1), text);
+  const subject = orderText(label) || tr('context_' + code);
+  return tr('order_line', subject.charAt(0).toUpperCase() + subject.slice(1), orderText(text));
+}
+
+/** Consecutive hazards with one time show it once, after the last. */
+function HazardTime({hazards, index}: {hazards: Hazard[]; index: number}) {
+  const {dated} = hazards[index];
+  if (!dated || hazards[index + 1]?.dated === dated) return null;
+  let count = 1;
+  while (hazards[index - count]?.dated === dated) count++;
+  if (count === 1) return <small>{orderText(dated)}</small>;
+  return <small className="shared-time">{tr('order_same_time', count, orderText(dated))}</small>;
 }
 
 function Hazards({hazards, missing}: {hazards: Hazard[]; missing: string[]}) {
@@ -22,8 +34,8 @@ function Hazards({hazards, missing}: {hazards: Hazard[]; missing: string[]}) {
       {hazards.map((hazard, index) => (
         <li key={index} data-status={hazard.status}>
           {hazard.status === 'present' && <Icon name="alert" />}
-          <span>{hazardText(hazard)}</span> {hazard.dated && <small>{hazard.dated}</small>}
-          {paragraphs(hazard.notes)}
+          <span>{hazardText(hazard)}</span> {paragraphs(hazard.notes)}
+          <HazardTime hazards={hazards} index={index} />
         </li>
       ))}
       {missing.map((code) => (
@@ -52,21 +64,31 @@ export function OrderSummary({order, isContrast}: OrderProps & {isContrast?: boo
       <Hazards hazards={order.hazards} missing={missing} />
       {order.warnings.length > 0 && (
         <div className="callout" data-region="order-warnings">
-          {paragraphs(order.warnings.map(({code, text}) => tr('order_line', tr('context_' + code), text)))}
+          {paragraphs(
+            order.warnings.map(({code, text}) => tr('order_line', tr('context_' + code), orderText(text))),
+          )}
         </div>
       )}
     </>
   );
 }
 
+const freeTexts = ['answer', 'history', 'note', 'diagnosis', 'instruction'];
+
 /** Rows of a description list. */
 export function OrderItems({order, answers = []}: OrderProps & {answers?: string[]}) {
   const items = [...(order?.items ?? []), ...answers.map((text) => ({code: 'answer', text}))];
+  // If the hazards above have only one time, it is not repeated.
+  const [time, second] = new Set(order?.hazards.map((one) => one.dated).filter(Boolean));
+  const worded = (text: string) =>
+    time && !second && text.endsWith(', ' + time)
+      ? tr('order_then', orderText(text.slice(0, -time.length - 2)))
+      : orderText(text);
   return (
     <>
       {items.map(({code, text}, index) => (
         <Line key={index} label={tr('context_' + code)}>
-          {text}
+          {freeTexts.includes(code) ? text : worded(text)}
         </Line>
       ))}
     </>
@@ -79,7 +101,7 @@ export function Changes({order}: OrderProps) {
   return (
     <div className="order-changes" data-region="changes">
       <b>{tr('changes_title')}</b>
-      {paragraphs(order.changes)}
+      {orderLines(order.changes)}
     </div>
   );
 }
@@ -89,7 +111,7 @@ export function OtherInformation({order}: OrderProps) {
   return (
     <details className="order-other" data-region="other-information">
       <summary>{tr('order_other', order.other.length)}</summary>
-      {paragraphs(order.other)}
+      {orderLines(order.other)}
     </details>
   );
 }
@@ -99,7 +121,7 @@ export function ChangedValues({exam: {order}}: {exam: OrderProps}) {
   if (!order?.stop.length) return <Changes order={order} />;
   return (
     <div className="order-stop" data-region="changes">
-      {paragraphs(order.stop)}
+      {orderLines(order.stop)}
     </div>
   );
 }

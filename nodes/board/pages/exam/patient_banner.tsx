@@ -9,6 +9,7 @@ import {Icon} from '../design/icons';
 import {Urgency} from './context';
 import {Side} from './facts';
 import {hazardText} from './order';
+import {examName} from './wording';
 
 addTexts({
   banner_number: ['IPP {0}', 'Patient no. {0}'],
@@ -57,7 +58,7 @@ export function PatientBanner({exam, children}: {exam: Card | Exam; children?: R
           <Urgency value={exam.urgency} />
           <b className="number">{exam.exam}</b>
           {exam.parent && <b className="purpose">{tr('purpose_' + exam.purpose)}</b>}
-          <span>{exam.name}</span>
+          <span>{examName(exam)}</span>
           {withheld && <span className="warn">{tr('exam_side_withheld')}</span>}
           <span className="soft">{placeName(exam.establishment)}</span>
         </div>

@@ -3,6 +3,7 @@
 import type {MouseEvent} from 'react';
 
 import {download} from '../common/address';
+import {currentBoard} from '../common/boards';
 import {addTexts, tr} from '../common/labels';
 import {call, withReason} from '../common/link';
 import {useAction} from '../design/controls';
@@ -29,8 +30,10 @@ async function fetchPdf(path: string, name: string, isPrinted: boolean) {
 }
 
 /** Opens the PDF in a new tab, from which the browser prints it. */
-export function printReport(exam: string, version?: number) {
-  window.open('/api/v1/' + reportPdfPath(exam, version), '_blank', 'noopener');
+export async function printReport(exam: string, version?: number) {
+  const path = reportPdfPath(exam, version);
+  if (currentBoard().url) return fetchPdf(path, exam + '.pdf', true);
+  window.open('/api/v1/' + path, '_blank', 'noopener');
 }
 
 interface ReportPdfButtonsProps {
@@ -40,14 +43,16 @@ interface ReportPdfButtonsProps {
   reason?: string;
   /** Icons only, for a table row. */
   isCompact?: boolean;
+  onOpen?: () => void;
 }
 
-export function ReportPdfButtons({exam, version, reason, isCompact}: ReportPdfButtonsProps) {
+export function ReportPdfButtons({exam, version, reason, isCompact, onOpen}: ReportPdfButtonsProps) {
   const path = reportPdfPath(exam, version);
   const [state, run] = useAction();
   const link = (key: string) => ({
     href: '/api/v1/' + path,
     onClick: (event: MouseEvent) => {
+      onOpen?.();
       if (!reason) return;
       event.preventDefault();
       const name = `compte-rendu-${exam}-${version ? 'v' + version : 'preliminaire'}.pdf`;

@@ -11,7 +11,7 @@ import {useExam} from '../common/queries';
 import type {Card, Exam} from '../common/types';
 import {Button, Check, Dialog, excessBytes, Field, Trouble, useAction} from '../design/controls';
 import {Line} from '../design/layout';
-import type {DraftHandle} from '../drafts/drafts';
+import type {Draft, DraftHandle} from '../drafts/drafts';
 import {preliminaryWarning} from '../local/mode';
 import {PreliminaryWarning} from '../local/reports';
 import {unreadFor} from '../messages/conversation';
@@ -19,6 +19,7 @@ import {criticalCode, Flags, NoteLines} from './facts';
 import {AckChange, ackedRevisions, owesAck} from './history';
 import {Changes} from './order';
 import {PatientBanner} from './patient_banner';
+import {useOtherViewed} from './viewer_windows';
 
 addTexts({
   back_title: ['Relecture avant signature', 'Read back before signing'],
@@ -164,6 +165,8 @@ interface ReadBackProps {
   text: string;
   /** of the request, when the text was begun */
   revision?: number;
+  /** keeps the critical mark beside the text */
+  draft?: Draft;
   /** from which the text may have been begun */
   templates?: string[];
   /** another tab wrote something else */
@@ -177,7 +180,7 @@ interface ReadBackProps {
 }
 
 export function ReadBack(props: ReadBackProps) {
-  const {link, text} = props;
+  const {link, text, draft} = props;
   const [details, again] = useExam(link, props.exam.exam);
   const exam = details || props.exam;
   const unread = unreadFor('reader', details?.messages ?? []).pop()?.message;
@@ -187,8 +190,14 @@ export function ReadBack(props: ReadBackProps) {
   const isSupervised = details?.opinions?.some((one) => one.purpose === 'supervision');
   const stored = details?.reports.filter((one) => (one.held || isSupervised) && one.text === text).pop();
   const mark = stored?.critical ?? decoded?.critical ?? '';
-  const [isCritical = !!mark, setIsCritical] = useState<boolean>();
-  const [code = mark, setCode] = useState<string>();
+  const [choice, setChoice] = useState(draft?.content?.critical ?? {});
+  const {isOn: isCritical = !!mark, code = mark} = choice;
+  const choose = (change: typeof choice) => {
+    const critical = {...choice, ...change};
+    setChoice(critical);
+    if (draft?.content) draft.replace({...draft.content, critical});
+  };
+  const viewed = useOtherViewed(exam.exam).all;
   const [confirmed, setConfirmed] = useState<string[]>([]);
   useEffect(() => setConfirmed([]), [basis, exam.procedure]);
   const [state, run] = useAction();
@@ -205,6 +214,7 @@ export function ReadBack(props: ReadBackProps) {
     ...(decoded?.warnings ?? []).filter((one) => one !== 'critical_lost' || !isCritical),
     ...(props.hasImageChange ? ['images_changed'] : []),
     ...((isUnseen || (isChanged && details)) && !owesAck(details) ? ['changed'] : []),
+    ...(viewed && !props.isSigned ? ['other_viewer'] : []),
     ...(props.hasOtherVersion ? ['other_version'] : []),
   ];
   const isReady =
@@ -215,6 +225,7 @@ export function ReadBack(props: ReadBackProps) {
   const toggle = (warning: string) =>
     setConfirmed((all) => (all.includes(warning) ? all.filter((one) => one !== warning) : [...all, warning]));
   const labelOf = (warning: string) => {
+    if (warning === 'other_viewer') return `${tr('viewer_other', viewed)} ${tr('viewer_checked')}`;
     const question = decoded?.questions?.[warning];
     if (!question) return tr('confirm_' + warning);
     return tr('back_confirm', question.charAt(0).toUpperCase() + question.slice(1));
@@ -234,10 +245,15 @@ export function ReadBack(props: ReadBackProps) {
   const checks = (
     <div className="checks">
       {!props.isSigned && (
-        <Check label={tr('is_critical')} isOn={isCritical} onChange={() => setIsCritical(!isCritical)} />
+        <Check label={tr('is_critical')} isOn={isCritical} onChange={() => choose({isOn: !isCritical})} />
       )}
       {isCritical && (
-        <Field label={tr('critical_code')} value={code} onChange={setCode} maxBytes={criticalBytes} />
+        <Field
+          label={tr('critical_code')}
+          value={code}
+          onChange={(typed: string) => choose({code: typed})}
+          maxBytes={criticalBytes}
+        />
       )}
       {warnings.map((one) => (
         <Check
@@ -298,6 +314,7 @@ export type Snapshot = {
   text: string;
   report: string;
   revision?: number;
+  draft?: Draft;
   hasOtherVersion: boolean;
   forget: () => void;
 };
@@ -312,7 +329,15 @@ export function snapshotOf({source}: DraftHandle<string>, kind: string, text: st
   const forget = () => {
     if (source.content?.report === report) source.clear();
   };
-  return {kind, text, report: report || '', revision: seen, hasOtherVersion: !!others?.length, forget};
+  return {
+    kind,
+    text,
+    report: report || '',
+    revision: seen,
+    draft: source,
+    hasOtherVersion: !!others?.length,
+    forget,
+  };
 }
 
 /** Deletes a draft that the exam already has as a version: the reply to its signature was lost. */

@@ -3,12 +3,12 @@
 import {useState, type ReactNode} from 'react';
 
 import {actionOf, answered, offers} from '../actions/actions';
-import {placeName, tr} from '../common/labels';
+import {tr} from '../common/labels';
 import {command} from '../common/link';
 import {moment} from '../common/time';
 import type {Exam, Report} from '../common/types';
 import {Button, Trouble, useAction} from '../design/controls';
-import {MissedChange, reportLabel} from './brief';
+import {Deliveries, MissedChange, reportLabel} from './brief';
 import {criticalText} from './facts';
 import {ReportPdfButtons} from './pdf';
 import {ReadBack} from './read_back';
@@ -127,20 +127,6 @@ export function Texts({exam, link, onDone, isReadOnly, reason}: TextsProps) {
   );
 }
 
-function Delivery({delivery}: {delivery: Exam['deliveries'][0]}) {
-  const {version, state, since, detail} = delivery;
-  const to = placeName(delivery.recipient);
-  const what = version
-    ? tr('delivery_version', version, to)
-    : tr(delivery.preliminary ? 'delivery_preliminary' : 'delivery_notice', to);
-  return (
-    <p className={state === 'failed' ? 'bad' : 'soft'}>
-      {`${what} : ${tr('delivery_' + state)} ${moment(since)}`}
-      {state !== 'acked' && detail && ` (${detail})`}
-    </p>
-  );
-}
-
 /**
  * The texts of an exam, where they went, and what may still be done with them.
  * @param props revision: the kind to open at once
@@ -160,7 +146,7 @@ export function Reports({
   return (
     <div className="part" data-region="reports">
       <div className="report-header row">
-        <h2>{tr('reports')}</h2>
+        <h2>{tr(exam.reports.length > 0 ? 'reports' : 'delivery')}</h2>
         <div className="row">
           {revisionKinds(exam).map((one) => (
             <Button
@@ -176,11 +162,7 @@ export function Reports({
       </div>
       {kind && kind !== 'withdrawal' && <Revision key={kind} kind={kind} {...dialog} />}
       <Texts exam={exam} link={link} onDone={onDone} isReadOnly={isReadOnly} reason={reason} />
-      <div>
-        {exam.deliveries.map((delivery, index) => (
-          <Delivery key={index} delivery={delivery} />
-        ))}
-      </div>
+      <Deliveries rows={exam.deliveries} />
       {mayAskToReopen && <p className="soft">{tr('revise_closed')}</p>}
       {kind === 'withdrawal' && <Withdrawal {...dialog} />}
     </div>

@@ -13,11 +13,12 @@ import {Badge} from '../design/layout';
 import {CutNotes} from '../local/reports';
 import {ExamFacts, Flags, highlightedNotes} from './facts';
 import {FileTabs} from './file_tabs';
-import {AckChange, ExamNotes, Opinions, Question, reasonText} from './history';
+import {AckChange, ExamNotes, LateResult, Opinions, Question, reasonText} from './history';
 import {OpenImages} from './images';
 import {PatientBanner} from './patient_banner';
 import {Reports} from './reports';
 import {Deadline} from './timeline';
+import {useViewerClosing} from './viewer_windows';
 
 const refusalTexts: Record<string, string> = {erased: 'exam_erased', unknown_exam: 'exam_unknown'};
 
@@ -84,6 +85,7 @@ interface ExamViewProps {
 
 export function ExamView({exam, access, link, children, actions, ...mode}: ExamViewProps) {
   const {again, reason} = access;
+  useViewerClosing(exam.exam);
   const shown = mode.isReadOnly ? {...exam, actions: []} : exam;
   return (
     <div className="exam-view">
@@ -93,12 +95,13 @@ export function ExamView({exam, access, link, children, actions, ...mode}: ExamV
         {children}
       </PatientBanner>
       {(mode.isReadOnly || exam.archived) && exam.received_at && <ReadOnlyNotice exam={exam} />}
-      <CutNotes exam={exam} link={link} />
+      <CutNotes exam={exam} link={link} reason={reason} />
       <Standing exam={exam} />
       {actions}
       <div className="exam-columns">
         <div className="exam-main">
           <Question exam={exam} />
+          <LateResult exam={shown} link={link} onDone={again} />
           <AckChange exam={shown} link={link} onDone={again} />
           <Reports exam={shown} link={link} reason={reason} onDone={again} {...mode} />
           <Opinions exam={exam} />

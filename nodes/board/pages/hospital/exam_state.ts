@@ -5,6 +5,7 @@ import {tr} from '../common/labels';
 import {patientName} from '../common/patient';
 import {isOneOf} from '../common/states';
 import type {Exam, Report, Row} from '../common/types';
+import {examName} from '../exam/wording';
 
 /** A list row, with the exam's details once they are loaded. */
 export type HospitalExam = Row &
@@ -47,7 +48,7 @@ export function nameOf(exam: HospitalExam) {
 
 /** The exam's name, after the purpose of a further reading. */
 export function procedureName(exam: HospitalExam) {
-  const text = exam.name ?? '';
+  const text = examName(exam);
   if (!exam.parent) return text;
   return `${tr(exam.purpose === 'replacement' ? 'hospital_replacement' : 'purpose_second_opinion')} · ${text}`;
 }

@@ -1,14 +1,14 @@
 // The request form's data: validation, and conversion to and from the API's format.
 
 import type {BirthDate} from '../common/api_types';
-import {tr} from '../common/labels';
+import {tr, words} from '../common/labels';
 import {procedureText} from '../common/patient';
 import {isFinished} from '../exam/lists';
 import {clinicalFields, clinicalFieldsOf} from '../exam/request_fields';
 import {frenchDate} from '../worklist/text';
 import {hasDetails, type HospitalExam} from './exam_state';
 
-/** Its `id` makes a form that is sent twice one request. It has an `exam` if it adds to a request. */
+/** It has an `id` once it is begun, and an `exam` if it adds to a request. */
 export type Form = Record<string, string>;
 
 export const kinds = [
@@ -27,14 +27,19 @@ export const kinds = [
   'US_abdomen_pelvis',
 ];
 
-/** The request of an exam, to add to it. @param id Under which it was sent. */
-export function formOf(exam: HospitalExam, id: string): Form {
+/** An order is stored in French, like the report that repeats it. Screens translate these wordings. */
+const wordings = (kind: string): string[] => words['hospital_ask_' + kind] ?? [''];
+
+/** What is typed into these is added to what the request has. */
+export const addedFields = ['question', 'history', 'allergy', 'implant'];
+
+/** The request of an exam, to add to it. */
+export function formOf(exam: HospitalExam): Form {
   const {patient = {}, requester, callback_phone} = exam.sealed ?? {};
   const procedure = procedureText(exam.procedure);
-  const named = kinds.find((one) => tr('hospital_ask_' + one) === procedure);
+  const named = kinds.find((one) => wordings(one).includes(procedure));
   return {
     ...(hasDetails(exam) ? clinicalFieldsOf(exam) : {}),
-    id,
     exam: exam.exam,
     urgency: exam.asked_urgency || exam.urgency,
     name: patient.birth_name || patient.usual_name || '',
@@ -70,13 +75,13 @@ export function missing(form: Form, isBirthRefused = false): string[] {
     .map((one) => tr('hospital_missing_' + one));
 }
 
-/** The body of `POST requests`. */
+/** The body of `POST requests`. With the same `id` and the same patient, it updates the same request. */
 export function requestOf(form: Form, birth: BirthDate, id: string) {
   const [modality, ...region] = form.kind.split('_');
   const isStroke = form.kind === 'CT_stroke';
   return {
     ...clinicalFields(form),
-    id,
+    id: [id, form.name, form.given, form.birth, form.number].join('|'),
     patient: {
       name: form.name.trim(),
       given: form.given,
@@ -86,13 +91,26 @@ export function requestOf(form: Form, birth: BirthDate, id: string) {
     },
     modality,
     region: isStroke ? 'head' : region.join('_'),
-    procedure: form.procedure || tr('hospital_ask_' + form.kind),
+    procedure: form.procedure || wordings(form.kind)[0],
     urgency: form.urgency,
     instead_of_ultrasound: !!form.instead && wantsUltrasound(form, birth),
     pregnancy: mayBePregnant(form, birth) ? form.pregnancy || '' : '',
     requester: (form.requester || '').trim(),
     phone: form.phone.trim(),
   };
+}
+
+/** The body of `POST requests/EXAM`: only what was typed, so that it reverts no change by a colleague. */
+export function additionOf(form: Form, birth: BirthDate, typed: Form) {
+  const groups = [
+    ['patient', 'name', 'given', 'birth', 'sex', 'number'],
+    ['kind', 'procedure', 'modality', 'region'],
+    ['creatinine', 'creatinine_unit'],
+  ];
+  const keys = Object.keys(typed).flatMap((key) => groups.find((one) => one.includes(key)) ?? key);
+  if (keys.includes('kind')) keys.push('side');
+  const entries = Object.entries(requestOf(form, birth, ''));
+  return Object.fromEntries(entries.filter(([key, value]) => key !== 'id' && keys.includes(key) && value));
 }
 
 /** An open exam of the same patient, which the new request may duplicate. */

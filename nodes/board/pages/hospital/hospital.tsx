@@ -9,7 +9,7 @@ import {useEffect, useState} from 'react';
 import {href} from '../common/address';
 import {useKeys} from '../common/keys';
 import {placeName, tr} from '../common/labels';
-import type {Link} from '../common/link';
+import {command, type Link} from '../common/link';
 import {useTicks} from '../common/queries';
 import type {ScreenProps} from '../common/screen';
 import {clock, durationText, moment} from '../common/time';
@@ -28,6 +28,7 @@ import {folded, joined} from '../worklist/text';
 import {ExamRecord, useOpenedExam} from './actions';
 import {AlarmBar, useRinging, type Alarm} from './alarm';
 import {ExamTable, OnCallPhone, useOnCallPhone} from './columns';
+import {CutCard, useCutResults} from './cut_results';
 import {
   isSigned,
   isWithdrawn,
@@ -39,13 +40,12 @@ import {
   vitalRequestState,
   type HospitalExam,
 } from './exam_state';
-import {formOf, type Form} from './form';
 import {NeedCards, SecondQuestion} from './need_cards';
 import {needsOf, reportKey, type IsSeen, type Need} from './needs';
 import {RequestForm, useRequestDraft} from './request';
-import {sentRequestId} from './sent_requests';
+import {useSeen} from './seen';
 import {Technologist} from './technologist';
-import {useExams, useSeen} from './use_exams';
+import {useExams, useSelectedExam} from './use_exams';
 
 interface TableProps {
   exams: HospitalExam[];
@@ -103,6 +103,12 @@ function InProgress(props: TableProps & {link: Link; list: ExamList; phone: stri
   );
 }
 
+/** If this fails, the regulator phones the result. */
+function ackReport({exam, unopened, reports = []}: HospitalExam) {
+  const version = Math.max(0, ...reports.map((one) => one.version));
+  if (unopened) command('ack_report', 'requester', {exam, version}).catch(() => undefined);
+}
+
 function ReportStatus({exam, isNew}: {exam: HospitalExam; isNew: boolean}) {
   const report = lastReport(exam);
   const versions = reportsOf(exam).length;
@@ -121,7 +127,7 @@ function ReportStatus({exam, isNew}: {exam: HospitalExam; isNew: boolean}) {
         <MissedChange report={report} />
         <SecondQuestion exam={exam} />
       </div>
-      {report && !isGone && <ReportPdfButtons exam={exam.exam} isCompact />}
+      {report && !isGone && <ReportPdfButtons exam={exam.exam} isCompact onOpen={() => ackReport(exam)} />}
     </div>
   );
 }
@@ -201,11 +207,13 @@ function alarmsOf({kind, key, exam, isNoted}: Need, openedAt: number): Alarm[] {
   return [{key, title, patient: nameOf(exam), isVital: exam.alert === 'alarm', isOnce}];
 }
 
-/** A request from another system or computer is completed there, or by a message. */
+function cutAlarmOf({kind, key, exam}: Need): Alarm {
+  const isVital = kind === 'critical' || kind === 'withdrawn';
+  return {key, title: tr('hospital_need_' + kind), patient: nameOf(exam), isVital, isOnce: kind === 'report'};
+}
+
 function canAddTo(exam: HospitalExam) {
-  return (
-    !isFinished(exam) && !exam.isBeforeCut && !exam.parent && !!exam.sealed && !!sentRequestId(exam.exam)
-  );
+  return !isFinished(exam) && !exam.isBeforeCut && !exam.parent && !!exam.sealed;
 }
 
 function focusFirstNeed() {
@@ -218,15 +226,28 @@ function Requester({me, link}: ScreenProps) {
   const [isSeen, markSeen] = useSeen();
   const [opened, open] = useOpenedExam(link, exams, list);
   const [confirmation, confirm] = useConfirmation();
-  // `known` is the request that the form adds to.
-  const [form, setForm] = useState<{known?: Form} | null>(null);
+  const [isRequesting, setIsRequesting] = useState(false);
+  const [addedTo, setAddedTo] = useSelectedExam(exams);
+  const hasForm = isRequesting || !!addedTo;
   const draft = useRequestDraft();
   const phone = useOnCallPhone(me.site);
   const [pageOpenedAt] = useState(link.now());
   const needs = needsOf(exams, isSeen, me.name);
   const newReports = needs.filter((need) => need.kind === 'report');
-  const alarms = useRinging(needs.flatMap((need) => alarmsOf(need, pageOpenedAt)));
-  const openForm = () => setForm((before) => before ?? {});
+  const cutResults = useCutResults(link, exams, needs, isSeen);
+  const alarms = useRinging([
+    ...cutResults.filter((one) => !one.isNoted).map(cutAlarmOf),
+    ...needs.flatMap((need) => alarmsOf(need, pageOpenedAt)),
+  ]);
+  const markRead = (key: string) => {
+    markSeen(key);
+    needs.filter((one) => [one.key, reportKey(one.exam)].includes(key)).forEach((one) => ackReport(one.exam));
+  };
+  const openForm = () => setIsRequesting(true);
+  const closeForm = () => {
+    setIsRequesting(false);
+    setAddedTo(null);
+  };
   useKeys([
     {key: 'n', label: tr('hospital_new'), run: openForm},
     {key: 'a', label: tr('hospital_go'), run: focusFirstNeed},
@@ -238,46 +259,56 @@ function Requester({me, link}: ScreenProps) {
   }, [draft.isLoaded]);
   useEffect(() => {
     // The report that is on screen when the details arrive counts as read; a later one does not.
-    if (opened) markSeen(reportKey(opened));
+    if (!opened) return;
+    markSeen(reportKey(opened));
+    ackReport(opened);
   }, [opened?.timeline && opened.exam]);
 
+  const [draftExam, setDraftExam] = useState('');
   const addTo = (exam: HospitalExam) => {
+    setDraftExam(exam.local_exam || exam.exam);
     open(null);
-    setForm({known: formOf(exam, sentRequestId(exam.exam))});
+    setAddedTo(exam);
   };
   const onSent = (text: string) => {
     confirm(text);
-    setForm(null);
+    closeForm();
   };
   return (
     <>
       <AlarmBar {...alarms} />
       <div className="toolbar">
         <h2>{placeName(me.establishment)}</h2>
-        {!form && <Button label={tr('hospital_new')} hint="n" kind="main" icon="plus" onClick={openForm} />}
-        {!form && draft.value.id && (
+        {!hasForm && (
+          <Button label={tr('hospital_new')} hint="n" kind="main" icon="plus" onClick={openForm} />
+        )}
+        {!hasForm && draft.value.id && (
           <span className="warn">{tr('hospital_draft', draft.value.name || tr('unknown'))}</span>
         )}
         <Notices count={1} />
         <OnCallPhone phone={phone} />
       </div>
-      {form && (
+      {hasForm && (
         <RequestForm
-          key={form.known?.exam ?? ''}
+          key={addedTo && draftExam}
+          draftExam={addedTo ? draftExam : undefined}
           hospital={me.establishment}
           exams={exams}
-          known={form.known}
+          addedTo={addedTo}
           onSent={onSent}
-          onClose={() => setForm(null)}
+          onClose={closeForm}
         />
       )}
       <NeedCards
         link={link}
         needs={needs.filter((need) => need.kind !== 'report')}
         phone={phone}
-        onSeen={markSeen}
-        onOpen={open}
-      />
+        onSeen={markRead}
+        onOpen={open}>
+        {cutResults.map((result) => (
+          <CutCard key={result.key} link={link} result={result} onSeen={markSeen} />
+        ))}
+      </NeedCards>
       <CutNote lists={[list]} />
       {list.isLoaded ? (
         <div className="stack hospital-list">

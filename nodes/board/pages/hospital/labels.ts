@@ -36,6 +36,8 @@ addTexts({
     'L’accusé de réception ne pourra être enregistré qu’après la coupure. Agissez sans l’attendre.',
     'The acknowledgement can be recorded only after the cut. Do not wait for that to act.',
   ],
+  hospital_cut_here: ['Signé dans ce centre pendant la coupure', 'Signed at this centre during the cut'],
+  hospital_cut_from: ['Reçu par {0}, de l’autre côté de la coupure', 'Received through {0}, across the cut'],
   hospital_draft: ['Brouillon non envoyé : {0}', 'Draft not sent: {0}'],
   hospital_go: ['Aller à ce qui vous attend', 'Go to the next action'],
 
@@ -101,6 +103,7 @@ addTexts({
   // The request form.
   hospital_new: ['Demander un examen', 'Request an exam'],
   hospital_complete: ['Compléter la demande {0}', 'Add to request {0}'],
+  hospital_already: ['Déjà indiqué : {0}', 'Already stated: {0}'],
   hospital_name: ['Nom de naissance', 'Birth name'],
   hospital_given: ['Prénom', 'Given name'],
   hospital_birth: ['Né(e) le', 'Date of birth'],

@@ -228,14 +228,16 @@ function useKeptWhileTyping(needs: Need[]) {
 
 interface NeedCardsProps extends Omit<NeedProps, 'need'> {
   needs: Need[];
+  children?: ReactNode;
   onOpen: (exam: HospitalExam) => void;
 }
 
-export function NeedCards({needs, ...props}: NeedCardsProps) {
+export function NeedCards({needs, children, ...props}: NeedCardsProps) {
   return (
     <div className="attention-list hospital-needs">
+      {children}
       {useKeptWhileTyping(needs).map((need) => (
-        <NeedCard key={need.key} need={need} {...props} />
+        <NeedCard key={need.exam.exam + need.key} need={need} {...props} />
       ))}
     </div>
   );

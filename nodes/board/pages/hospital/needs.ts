@@ -1,7 +1,16 @@
 // The items that need action at the hospital: critical results, withdrawals, questions, refusals,
 // cancellations and new reports.
 
-import {isSigned, isWithdrawn, lastReport, since, supersededReport, type HospitalExam} from './exam_state';
+import type {Exam, Report} from '../common/types';
+import {
+  isSigned,
+  isWithdrawn,
+  lastReport,
+  reportsOf,
+  since,
+  supersededReport,
+  type HospitalExam,
+} from './exam_state';
 
 /** The most pressing first. */
 const kinds = [
@@ -24,7 +33,7 @@ export interface Need {
   /** Under which it is remembered as seen. */
   key: string;
   exam: HospitalExam;
-  /** A withdrawal has been noted, or a question answered by a colleague. */
+  /** A withdrawal or a result from a cut has been noted, or a question answered by a colleague. */
   isNoted?: boolean;
   /** The new reading that follows a withdrawal. */
   replacement?: HospitalExam;
@@ -40,6 +49,31 @@ export function reportKey(exam: HospitalExam) {
   return report ? `${exam.exam} report ${report.report}${suffix}` : '';
 }
 
+/** Names a text in any room: an exam's number changes when it leaves a local room. */
+export function textKey(exam: HospitalExam, report?: Report) {
+  return `${exam.placer_order} text ${report?.report} ${report?.text?.length} ${!!report?.critical}`;
+}
+
+const changeCount = (exam?: HospitalExam) =>
+  exam?.timeline?.filter((one) => one.event === 'ProcedureChanged').length ?? 0;
+
+/** What `found` has that the hospital's own list lacks because of a cut; null if nothing. */
+export function cutNeed(found: Exam, exams: HospitalExam[], isSeen: IsSeen): (Need & {exam: Exam}) | null {
+  const known = new Set(exams.flatMap((exam) => exam.reports?.map((one) => textKey(exam, one)) ?? []));
+  const texts = reportsOf(found).filter((one) => !known.has(textKey(found, one)));
+  const [newest] = texts;
+  if (!newest || newest !== lastReport(found)) return null;
+  const key = textKey(found, newest);
+  const isCritical = found.flags.includes('critical') || texts.some((one) => one.critical);
+  const plain = newest.kind === 'correction' ? 'replaced' : 'report';
+  const kind = isWithdrawn(found) ? 'withdrawn' : isCritical ? 'critical' : plain;
+  // The order may have changed on this side of the cut.
+  const own = exams.find((one) => one.exam === (found.shared_exam || found.exam));
+  const isOutdated = changeCount(own) > changeCount(found);
+  const reports = found.reports.map((one) => (isOutdated ? {...one, misses_change: true} : one));
+  return {kind, key, isNoted: isSeen(key), exam: {...found, reports}};
+}
+
 function need(exam: HospitalExam, kind: NeedKind, about: string | number = ''): Need {
   return {kind, key: `${exam.exam} ${kind} ${about}`, exam};
 }
@@ -51,8 +85,7 @@ export function questionNeed(exam: HospitalExam) {
 /** The newest text ignores a change of the order. Each further change is news again. */
 function outdatedNeed(exam: HospitalExam) {
   const report = lastReport(exam);
-  const changes = exam.timeline?.filter((one) => one.event === 'ProcedureChanged').length;
-  return exam.outdated_report ? need(exam, 'outdated', `${report?.report} ${changes}`) : null;
+  return exam.outdated_report ? need(exam, 'outdated', `${report?.report} ${changeCount(exam)}`) : null;
 }
 
 /** An end or a report that the user may dismiss. A user who cancels an exam needs no notice of it. */
@@ -75,7 +108,8 @@ export function needsOf(exams: HospitalExam[], isSeen: IsSeen, user: string): Ne
       const replacement = exams.find((one) => one.parent === exam.exam && one.purpose === 'replacement');
       return {...withdrawn, isNoted: isSeen(withdrawn.key), replacement};
     }
-    if (exam.flags.includes('critical')) return need(exam, 'critical', report);
+    const key = textKey(exam, lastReport(exam));
+    if (exam.flags.includes('critical')) return {kind: 'critical', key, exam, isNoted: isSeen(key)};
     const superseded = supersededReport(exam);
     const replacement = superseded && need(exam, 'superseded', superseded.report);
     if (replacement && !isSeen(replacement.key)) return replacement;

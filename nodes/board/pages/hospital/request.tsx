@@ -1,10 +1,11 @@
-// The form that requests an exam. Sending it again updates the same request.
+// The form that requests an exam, or adds to a request.
 
 import {useEffect, useRef, useState, type ComponentProps, type ReactNode} from 'react';
 
 import type {BirthDate, CommandReply, Rules} from '../common/api_types';
-import {tr} from '../common/labels';
+import {tr, words} from '../common/labels';
 import {call, randomId} from '../common/link';
+import {isMarked, mark} from '../common/marks';
 import {useDirectory} from '../common/queries';
 import {onWindow} from '../common/signal';
 import {urgencies} from '../common/states';
@@ -18,7 +19,10 @@ import {sideOptions, unitOf, unitOptions} from '../exam/request_fields';
 import {WithPhones} from '../worklist/columns';
 import {nameOf, procedureName, type HospitalExam} from './exam_state';
 import {
+  addedFields,
+  additionOf,
   duplicateOf,
+  formOf,
   isChild,
   kinds,
   mayBePregnant,
@@ -27,17 +31,22 @@ import {
   wantsUltrasound,
   type Form,
 } from './form';
-import {idToSend, rememberSent} from './sent_requests';
 
 interface PartProps {
   form: Form;
+  /** The request that the form adds to. */
+  known?: Form;
   birth: BirthDate;
   set: (key: string) => (value: string) => void;
 }
 
-function field({form, set}: PartProps, key: string, more?: Partial<ComponentProps<typeof Field>>) {
+function field({form, known, set}: PartProps, key: string, more?: Partial<ComponentProps<typeof Field>>) {
   const label = tr('hospital_' + key);
-  return <Field label={label} value={form[key] || ''} onChange={set(key)} {...more} />;
+  const hint =
+    addedFields.includes(key) && known?.[key]
+      ? tr('hospital_already', known[key].replace(/\n/g, ' ; '))
+      : undefined;
+  return <Field label={label} hint={hint} value={form[key] || ''} onChange={set(key)} {...more} />;
 }
 
 interface ChoiceProps extends PartProps {
@@ -74,7 +83,7 @@ function Patient(props: PartProps & {exams: HospitalExam[]; birthHint: string}) 
     <>
       <h3>{tr('patient')}</h3>
       <div className="fields">
-        {field(props, 'name', {isFirst: true, isWanted: true})}
+        {field(props, 'name', {isFirst: !props.known, isWanted: true})}
         {field(props, 'given')}
       </div>
       <div className="fields">
@@ -110,17 +119,18 @@ function Recourse({hospital, birth}: {hospital: string; birth: BirthDate}) {
 }
 
 function What(props: PartProps & {hospital: string}) {
-  const {form, birth, set, hospital} = props;
+  const {form, known, birth, set, hospital} = props;
+  const sides = sideOptions().filter(([side]) => side || !known?.side); // an addition erases nothing
   const options = choices(kinds, 'hospital_ask_');
   const toggle = () => set('instead')(form.instead ? '' : 'yes');
   return (
     <>
       <Choice {...props} name="kind" label={tr('hospital_what')} className="grid" options={options} />
       {form.kind?.startsWith('US') && <Recourse hospital={hospital} birth={birth} />}
-      {wantsUltrasound(form, birth) && (
+      {!known && wantsUltrasound(form, birth) && (
         <Check label={tr('hospital_ultrasound_first')} isOn={!!form.instead} onChange={toggle} />
       )}
-      <Choice {...props} name="side" label={tr('context_side')} options={sideOptions()} />
+      <Choice {...props} name="side" label={tr('context_side')} options={sides} />
       {field(props, 'procedure')}
     </>
   );
@@ -149,15 +159,19 @@ function HowSoon(props: PartProps) {
 
 function Safety(props: PartProps) {
   const {pregnancy} = props.form;
-  const answers = ['no', 'maybe', 'yes'].map((one) => tr('hospital_pregnancy_' + one));
+  const keys = ['no', 'maybe', 'yes'].map((one) => 'hospital_pregnancy_' + one);
+  const answers = new Map(keys.map((key) => [words[key][0], tr(key)]));
   // A request that is added to may hold another text, which stays a choice.
-  const texts = [...new Set(['', ...answers, pregnancy ?? ''])];
-  const options = texts.map((one): [string, string] => [one, one || tr('hospital_not_said')]);
+  const texts = [...new Set([props.known?.pregnancy ?? '', ...answers.keys(), pregnancy ?? ''])];
+  const options = texts.map((one): [string, string] => [
+    one,
+    answers.get(one) || one || tr('hospital_not_said'),
+  ]);
   return (
     <>
       <h3>{tr('hospital_safety')}</h3>
       <div className="fields">
-        {field(props, 'allergy')}
+        {field(props, 'allergy', {isFirst: !!props.known})}
         {field(props, 'implant', {label: tr('request_implant')})}
         {field(props, 'creatinine')}
         {field(props, 'creatinine_unit', {
@@ -178,8 +192,8 @@ function Contact(props: PartProps) {
     <>
       <h3>{tr('hospital_you')}</h3>
       <div className="fields">
-        {field(props, 'phone', {type: 'tel', isWanted: true, autoComplete: 'tel'})}
-        {field(props, 'requester', {autoComplete: 'name'})}
+        {field(props, 'phone', {type: 'tel', isWanted: !props.known, autoComplete: 'tel'})}
+        {!props.known && field(props, 'requester', {autoComplete: 'name'})}
       </div>
     </>
   );
@@ -200,14 +214,15 @@ export function useRequestDraft() {
 }
 
 /** The form's values: what was typed, over those of the request that is completed or the defaults. */
-function useForm(known: Form | undefined) {
-  const draft = useDraft(known?.exam ?? '', 'request', {} as Form);
+function useForm(known: Form | undefined, exam = '') {
+  const draft = useDraft(exam, 'request', {} as Form);
   const lastPhone = useDraft('', 'callback_phone', '');
-  const form: Form = {urgency: 'p2', phone: lastPhone.value, ...known, ...draft.value};
+  const blanks = Object.fromEntries(addedFields.map((key) => [key, '']));
+  const form: Form = {urgency: 'p2', phone: lastPhone.value, ...known, ...blanks, ...draft.value};
   const set = (key: string) => (value: string) =>
-    draft.set((before) => ({id: known?.id ?? randomId(), ...before, [key]: value}));
+    draft.set((before) => ({id: randomId(), ...before, [key]: value}));
   const finish = () => {
-    if (form.phone !== lastPhone.value) lastPhone.set(form.phone);
+    if (!known && form.phone !== lastPhone.value) lastPhone.set(form.phone);
     draft.clear();
   };
   return {draft, form, set, finish};
@@ -216,14 +231,18 @@ function useForm(known: Form | undefined) {
 interface RequestFormProps {
   hospital: string;
   exams: HospitalExam[];
-  /** The request to add to, as it was sent. */
-  known?: Form;
+  addedTo: HospitalExam | null;
+  /** Its number when the form opened, which names the draft: a cut can change the exam's. */
+  draftExam?: string;
   onSent: (confirmation: string) => void;
   onClose: () => void;
 }
 
-export function RequestForm({hospital, exams, known, onSent, onClose}: RequestFormProps) {
-  const {draft, form, set, finish} = useForm(known);
+export function RequestForm({hospital, exams, addedTo, draftExam, onSent, onClose}: RequestFormProps) {
+  const known = addedTo ? formOf(addedTo) : undefined;
+  // The hospital's own system names the patient and the procedure of its orders.
+  const isIdentified = !!addedTo && !['board', 'phone'].includes(addedTo.order_authority ?? '');
+  const {draft, form, set, finish} = useForm(known, draftExam);
   const {birth, hint, isRefused} = useBirthDate(form.birth);
   const [state, run] = useAction();
   const [isTried, setIsTried] = useState(false);
@@ -233,11 +252,14 @@ export function RequestForm({hospital, exams, known, onSent, onClose}: RequestFo
   useEffect(() => void scrollTo(0, 0), []);
   const send = async () => {
     // The reading on the screen may lag behind the last keystroke.
-    const read = await readBirthDate(form.birth);
+    const read = known && !draft.value.birth ? birth : await readBirthDate(form.birth);
     if (!read) throw new Error(tr('hospital_missing', tr('hospital_missing_birth')));
-    const request = requestOf(form, read, idToSend(form));
-    const answer = await call<CommandReply>('requests', request);
-    rememberSent(answer.exam ?? '', request.id);
+    // Another tab may have sent this form, and two unnamed patients look alike.
+    const id = isMarked('sent  ' + form.id) ? (draft.source.content?.report ?? randomId()) : form.id;
+    const answer = await (known
+      ? call<CommandReply>('requests/' + known.exam, additionOf(form, read, draft.value))
+      : call<CommandReply>('requests', requestOf(form, read, id)));
+    if (!known) mark(['sent ' + form.id]);
     finish();
     const more = /^[a-z_]*$/.test(answer.text || '') ? '' : answer.text; // a code is for programs
     onSent(
@@ -252,14 +274,16 @@ export function RequestForm({hospital, exams, known, onSent, onClose}: RequestFo
     setIsResumed(false);
     draft.clear();
   };
-  const lacks = missing(form, isRefused);
+  // An order may lack what a new request needs, which must not hold up an allergy.
+  const excused = known ? missing({...known, question: ''}, true) : [];
+  const lacks = missing(form, isRefused).filter((one) => !excused.includes(one));
   const submit = submitting(() => {
     setIsTried(true);
     if (lacks.length > 0) box.current?.querySelector<HTMLElement>(':is(input, textarea):invalid')?.focus();
     else run(send);
   });
   const title = form.exam ? tr('hospital_complete', form.exam) : tr('hospital_new');
-  const part = {form, birth, set};
+  const part = {form, known, birth, set};
   return (
     <form
       className="panel hospital-form"
@@ -276,12 +300,16 @@ export function RequestForm({hospital, exams, known, onSent, onClose}: RequestFo
       )}
       <div className="sides">
         <div>
-          <Patient exams={exams} birthHint={hint} {...part} />
-          {field(part, 'question', {isLong: true, rows: 4, isWanted: true})}
+          <fieldset className="hospital-ordered" disabled={isIdentified}>
+            <Patient exams={exams} birthHint={hint} {...part} />
+          </fieldset>
+          {field(part, 'question', {isLong: true, rows: 4, isWanted: !known})}
           <Contact {...part} />
         </div>
         <div>
-          <What hospital={hospital} {...part} />
+          <fieldset className="hospital-ordered" disabled={isIdentified}>
+            <What hospital={hospital} {...part} />
+          </fieldset>
         </div>
         <div>
           {!known && <HowSoon {...part} />}

@@ -45,7 +45,8 @@ import {CompletionForm, ReceivedImages} from './completion';
 import {hasDetails, isHandedOver, nameOf, since, type HospitalExam} from './exam_state';
 import {NeedCards} from './need_cards';
 import {questionNeed, type IsSeen} from './needs';
-import {useExams, useSeen, useSelectedExam} from './use_exams';
+import {useSeen} from './seen';
+import {useExams, useSelectedExam} from './use_exams';
 
 interface ListProps {
   exams: HospitalExam[];

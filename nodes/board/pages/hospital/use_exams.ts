@@ -1,11 +1,10 @@
-// Loads a hospital's exams with their details, and remembers which items the user has seen on this
-// computer.
+// Loads a hospital's exams with their details.
 
 import {useEffect, useMemo, useRef, useState} from 'react';
 
 import {actionsOf} from '../actions/actions';
 import type {ExamState} from '../common/api_types';
-import {personalKey, type Link} from '../common/link';
+import type {Link} from '../common/link';
 import {useLinkState, useMessages, usePolling} from '../common/queries';
 import type {Exam, Row} from '../common/types';
 import {DetailLoader} from '../exam/detail_loader';
@@ -13,7 +12,6 @@ import {countOf, isFinished, useExamList, type ExamList} from '../exam/lists';
 import {isFromSharedCopy, worksAlone} from '../local/mode';
 import {withSharedRows} from '../local/shared_rows';
 import type {HospitalExam} from './exam_state';
-import type {IsSeen} from './needs';
 
 const statesToAct: ExamState[] = ['NEEDS_INFO', 'PROTOCOLLED', 'ACQUIRING', 'VALIDATED', 'DELIVERED'];
 
@@ -21,7 +19,7 @@ const statesToAct: ExamState[] = ['NEEDS_INFO', 'PROTOCOLLED', 'ACQUIRING', 'VAL
  * Opinions between readers are not the hospital's business. A second reading is; so is a
  * replacement, until its text has become the next version of the withdrawn report.
  */
-function concernsHospital(row: Row) {
+export function concernsHospital(row: Row) {
   return (
     !row.parent || row.purpose === 'second_opinion' || (row.purpose === 'replacement' && !isFinished(row))
   );
@@ -109,27 +107,4 @@ export function useSelectedExam(
     if (listed) select((before) => (before?.exam === number ? listed : before));
   }, [listed]);
   return [listed ?? selected, select];
-}
-
-const seenKey = 'vigie.hospital_seen';
-const seenMax = 1000;
-
-/** Earlier releases kept one list for the computer, under the bare key. */
-function readSeen(): string[] {
-  try {
-    return JSON.parse(localStorage.getItem(personalKey(seenKey)) || localStorage.getItem(seenKey) || '[]');
-  } catch {
-    return [];
-  }
-}
-
-/** What this person has read or dismissed on this computer. The keys hold numbers, never a name. */
-export function useSeen(): [IsSeen, (...keys: string[]) => void] {
-  const [seen, setSeen] = useState(() => new Set(readSeen()));
-  const markSeen = (...keys: string[]) => {
-    const all = [...new Set([...readSeen(), ...keys.filter(Boolean)])].slice(-seenMax);
-    localStorage.setItem(personalKey(seenKey), JSON.stringify(all));
-    setSeen(new Set(all));
-  };
-  return [(key) => seen.has(key), markSeen];
 }

@@ -23,7 +23,7 @@ interface ExamProps {
 }
 
 /** Draws nothing if the exam cannot be taken, or not by this role. */
-export function ReadHereButton({link, exam, onTaken}: ExamProps & {onTaken?: () => void}) {
+export function ReadHereButton({link, exam, onTaken}: ExamProps & {onTaken?: (copy: string) => void}) {
   const [isAsking, setIsAsking] = useState(false);
   if (!offers(exam, 'read_here')) return null;
   const label = tr(exam.ready_at ? 'local_read_here' : 'local_continue_here');
@@ -35,7 +35,7 @@ export function ReadHereButton({link, exam, onTaken}: ExamProps & {onTaken?: () 
       exam: copy,
       tone: 'good',
     });
-    onTaken?.();
+    onTaken?.(copy);
   };
   const about = [patientName(exam.sealed), examText(exam), placeName(exam.establishment), exam.placer_order];
   return (

@@ -15,6 +15,15 @@ addTexts({
     'Cet écran montre la salle d’attente locale.',
     'This screen shows the local waiting room.',
   ],
+  report_stored_final: ['PRÉLIMINAIRE (signé pendant la coupure)', 'PRELIMINARY (signed during the cut)'],
+  report_stored_preliminary: ['PRÉLIMINAIRE', 'PRELIMINARY'],
+  report_stored_addendum: ['Addendum PROVISOIRE', 'PROVISIONAL addendum'],
+  report_stored_correction: ['Rectificatif PROVISOIRE', 'PROVISIONAL correction'],
+  report_stored_withdrawal: ['RETRAIT du compte rendu', 'Report WITHDRAWN'],
+  local_stored_how: [
+    'Seul le centre coupé a ce texte. Le compte rendu définitif suivra, et pourra en différer.',
+    'Only the cut-off centre has this text. The final report will follow, and may differ.',
+  ],
   local_open_hospital: [
     'Vos nouvelles demandes sont lues par ce centre. Celles d’avant la coupure ne sont plus mises à jour.',
     'This centre reads your new requests. Those from before the cut are no longer updated.',
@@ -139,6 +148,7 @@ addTexts({
     '{0} : signé et gardé ici, envoyé comme PRÉLIMINAIRE si l’hôpital est joignable.',
     '{0}: signed and stored here, and sent as PRELIMINARY if the hospital can be reached.',
   ],
+  local_withheld: ['{0} : gardé ici, NON ENVOYÉ.', '{0}: stored here, and NOT SENT.'],
   local_phone: ['Téléphonez le résultat au {0}.', 'Phone the result to {0}.'],
   local_phone_unknown: ['Téléphonez le résultat à l’hôpital.', 'Phone the result to the hospital.'],
   local_read_twice: [

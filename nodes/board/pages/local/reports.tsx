@@ -1,10 +1,12 @@
 // What an exam's view and a report's editor say because of a cut.
 
+import type {KeptReports, StoredExams} from '../common/api_types';
 import {tr} from '../common/labels';
-import type {Link} from '../common/link';
-import {useDirectory, useLinkState} from '../common/queries';
+import {call, withReason, type Link} from '../common/link';
+import {useDirectory, useLinkState, usePolling, useReply} from '../common/queries';
 import {moment} from '../common/time';
-import type {Card, Exam, Json} from '../common/types';
+import type {Card, Exam, Json, Report} from '../common/types';
+import {ReportTexts} from '../exam/brief';
 import {warnUnsent} from '../exam/unsent_notices';
 import {WithPhones} from '../worklist/columns';
 import {isFromSharedCopy, phonePrompt, preliminaryWarning, worksAlone} from './mode';
@@ -39,16 +41,45 @@ export function usePhonePrompt(exam: Card | Exam, link: Link) {
   return (answer: Json) => {
     const isKept = answer.code === 'kept' && worksAlone(link.state);
     if (!isKept && answer.why !== 'sent_preliminary') return false;
-    const text = tr(isKept ? 'local_preliminary_kept' : 'local_preliminary_sent', exam.exam);
     const hasEnded = (now: Exam) =>
       (!isKept || (!link.state.local && now.state === 'DELIVERED')) &&
       !now.tasks.some(({task}) => task === 'phone_preliminary');
-    warnUnsent({exam: exam.exam, text: `${text} ${phonePrompt(phone)}`, tone: 'bad', hasEnded});
+    const warn = (key: string) =>
+      warnUnsent({
+        exam: exam.exam,
+        text: `${tr(key, exam.exam)} ${phonePrompt(phone)}`,
+        tone: 'bad',
+        hasEnded,
+      });
+    const isSent = ({kept}: KeptReports) => !kept.filter((one) => one.exam === exam.exam).pop()?.withheld;
+    if (isKept) {
+      call<KeptReports>('kept')
+        .then(isSent, () => false)
+        .then((sent) => warn(sent ? 'local_preliminary_kept' : 'local_withheld'));
+    } else {
+      warn('local_preliminary_sent');
+    }
     return true;
   };
 }
 
-export function CutNotes({exam, link}: {exam: Exam; link: Link}) {
+export const asStored = (report: Report): Report => ({...report, standing: 'stored_' + report.kind});
+
+type CutNotesProps = {exam: Exam; link: Link; reason?: string};
+
+function StoredReports({exam, link, reason}: CutNotesProps) {
+  const [stored, again] = useReply<StoredExams>(link, withReason('stored-reports?exam=' + exam.exam, reason));
+  usePolling(again);
+  if (!stored?.exams.length) return null;
+  return (
+    <div className="part" data-region="stored-reports">
+      <p className="warn">{tr('local_stored_how')}</p>
+      <ReportTexts reports={stored.exams[0].reports.map(asStored).reverse()} />
+    </div>
+  );
+}
+
+export function CutNotes({exam, link, reason}: CutNotesProps) {
   const state = useLinkState(link);
   const isRenamed = !!exam.local_exam && exam.local_exam !== exam.exam;
   return (
@@ -57,6 +88,7 @@ export function CutNotes({exam, link}: {exam: Exam; link: Link}) {
         <p className="callout">{tr('local_shared_exam', moment(state.local?.shared_as_of ?? 0))}</p>
       )}
       <StoredMessages exam={exam} />
+      {!state.majority && <StoredReports exam={exam} link={link} reason={reason} />}
       {exam.flags.includes('read_twice') && (
         <p className="callout" data-region="read-twice">
           <b>{tr('local_read_twice')}</b>

@@ -18,6 +18,7 @@ import {DetailLoader} from '../exam/detail_loader';
 import {AskReason, ExamDialog} from '../exam/dialog';
 import {Side} from '../exam/facts';
 import {CutNote, isFinished, useExamList} from '../exam/lists';
+import {examName} from '../exam/wording';
 import {ExamLink, PatientCell} from '../worklist/columns';
 import {ReadHereButton} from './before_cut';
 import {worksAlone} from './mode';
@@ -95,7 +96,7 @@ function columns(actions: RowActions): Column<SharedExam>[] {
       title: tr('worklist_exam'),
       cell: (row) => (
         <>
-          {row.name} <Side exam={row} />
+          {examName(row)} <Side exam={row} />
           <small className="number">{[row.exam, row.placer_order].filter(Boolean).join(' · ')}</small>
         </>
       ),

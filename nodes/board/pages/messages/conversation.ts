@@ -26,3 +26,8 @@ export function defaultAddressee(role: string, messages: ExamMessage[], hasReade
 export function unreadFor(role: string, messages: ExamMessage[]) {
   return messages.filter((one) => one.unread && one.to === addresseeOf(role));
 }
+
+/** An unread message may affect the protocol, even if it is addressed to another role. */
+export function unreadFromOthers(role: string, messages: ExamMessage[] = []) {
+  return messages.filter((one) => one.unread && addresseeOf(one.role) !== addresseeOf(role));
+}

@@ -4,7 +4,7 @@
 import './labels';
 import './messages.css';
 
-import {useEffect, useRef, useState} from 'react';
+import {useEffect, useRef} from 'react';
 
 import {offers} from '../actions/actions';
 import type {ExamMessage} from '../common/api_types';
@@ -30,7 +30,7 @@ interface MessagesProps {
   onSent?: () => void;
 }
 
-function MessageItem({message, role}: {message: ExamMessage; role: string}) {
+export function MessageItem({message, role}: {message: ExamMessage; role: string}) {
   const sender = addresseeOf(message.role);
   const isNew = unreadFor(role, [message]).length > 0;
   const mark = message.read[message.read.length - 1];
@@ -53,19 +53,19 @@ function MessageItem({message, role}: {message: ExamMessage; role: string}) {
 
 function Composer({link, exam, onSent}: MessagesProps & {onSent: () => void}) {
   const draft = useDraft(exam.exam, 'message', '', {about: patientName(exam.sealed)});
-  const [chosen, setChosen] = useState('');
+  const chosen = useDraft(exam.exam, 'message_to', '');
   const [state, run] = useAction();
-  const to = chosen || defaultAddressee(link.role, exam.messages ?? [], !!exam.reader);
+  const to = chosen.value || defaultAddressee(link.role, exam.messages ?? [], !!exam.reader);
   const text = draft.value.trim();
   const type = (typed: string) => {
-    setChosen(to); // a message that arrives meanwhile must not change the addressee
+    if (!chosen.value) chosen.set(to); // a message that arrives meanwhile must not change the addressee
     draft.set(typed);
   };
   const send = async () => {
     const message = draft.source.content?.report ?? randomId();
     await command('post_message', link.role, {exam: exam.exam, message, to, text});
     draft.clear();
-    setChosen('');
+    chosen.clear();
     onSent();
   };
   const options = addresseesFor(link.role).map((one): [string, string] => [one, tr('party_' + one)]);
@@ -83,7 +83,7 @@ function Composer({link, exam, onSent}: MessagesProps & {onSent: () => void}) {
         hint={tr('thread_how')}
       />
       <div className="composer-send row inline-fields">
-        <Field label={tr('thread_to')} value={to} onChange={setChosen} options={options} />
+        <Field label={tr('thread_to')} value={to} onChange={chosen.set} options={options} />
         <Button
           label={tr('thread_send')}
           icon="message"

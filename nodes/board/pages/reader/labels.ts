@@ -16,8 +16,15 @@ addTexts({
   reader_mode_free_how: ['Le prochain examen sonnera ici.', 'The next exam will ring here.'],
   reader_mode_away: ['En pause', 'Paused'],
   reader_mode_away_how: ['Rien ne vous est proposé.', 'You get no offers.'],
-  reader_mode_missed: ['VOUS AVEZ MANQUÉ UN EXAMEN PROPOSÉ', 'YOU MISSED AN OFFER'],
-  reader_mode_missed_how: [
+  reader_mode_no_contact: ['Liaison interrompue', 'Out of contact'],
+  reader_mode_no_contact_how: [
+    'Aucun examen ne peut sonner ici pour le moment.',
+    'No exam can ring here for now.',
+  ],
+  reader_mode_set_away: ['UN RESPONSABLE VOUS A MIS EN PAUSE', 'THE DUTY HEAD OR SITE LEAD HAS PAUSED YOU'],
+  reader_mode_dropped: ['VOUS N’ÊTES PLUS DISPONIBLE', 'YOU ARE NO LONGER AVAILABLE'],
+  reader_mode_missed_offer: ['VOUS AVEZ MANQUÉ UN EXAMEN PROPOSÉ', 'YOU MISSED AN OFFER'],
+  reader_off_duty_how: [
     'Plus rien ne vous est proposé tant que vous n’avez pas répondu.',
     'You get no more offers until you respond.',
   ],

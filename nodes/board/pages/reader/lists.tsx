@@ -3,7 +3,7 @@
 import {useEffect, useState} from 'react';
 
 import {ActionButton, openAction} from '../actions/action_dialog';
-import type {Status} from '../common/api_types';
+import type {ReaderMode, ReaderState, Status} from '../common/api_types';
 import {useKeys} from '../common/keys';
 import {hasText, placeName, tr} from '../common/labels';
 import {command, type Link} from '../common/link';
@@ -22,7 +22,9 @@ import {examText} from '../exam/facts';
 import {worksAlone} from '../local/mode';
 import {SharedWaitingNote} from '../local/shared_waiting';
 import {UnreadBadge} from '../messages/thread';
+import {isLive} from '../shell/outage';
 import type {Opened} from './reading';
+import {chooseMode} from './state';
 import {readerAction, useReaderHost} from './steps';
 
 export type Show = (exam: string, purpose?: string) => void;
@@ -75,12 +77,22 @@ export function Waiting({link, isCompact}: {link: Link; isCompact?: boolean}) {
   );
 }
 
-/** @param props aside: an exam that is set aside */
-export function Availability({mode, aside, onResume}: {mode: string; aside: string; onResume: () => void}) {
+interface AvailabilityProps {
+  link: Link;
+  reader: ReaderState | null;
+  offDuty: string;
+  onResume: (exam: string) => void;
+}
+
+export function Availability({link, reader, offDuty, onResume}: AvailabilityProps) {
+  useLinkState(link);
   const [state, run] = useAction();
-  const set = (wanted: string) => run(() => command('set_reader', 'reader', {mode: wanted}));
+  const mode = offDuty || reader?.mode;
+  const shown = mode === 'free' && !(isLive(link) && reader?.is_in_contact) ? 'no_contact' : mode;
+  const aside = reader?.set_aside ?? '';
+  const set = (wanted: ReaderMode) => run(() => chooseMode(wanted));
   const resume = () => {
-    onResume();
+    onResume(aside);
     run(() => command('resume', 'reader', {exam: aside}));
   };
   useKeys([
@@ -89,16 +101,15 @@ export function Availability({mode, aside, onResume}: {mode: string; aside: stri
   ]);
   return (
     <section
-      className={
-        'panel availability tone-' + (mode === 'free' ? 'good' : mode === 'missed' ? 'bad' : 'neutral')
-      }>
+      className={'panel availability tone-' + (shown === 'free' ? 'good' : offDuty ? 'bad' : 'neutral')}>
       <div role="status">
-        <h2>{tr(mode ? 'reader_mode_' + mode : 'loading')}</h2>
-        {mode && <p className="soft">{tr(`reader_mode_${mode}_how`)}</p>}
+        <h2>{tr(shown ? 'reader_mode_' + shown : 'loading')}</h2>
+        {shown && <p className="soft">{tr(offDuty ? 'reader_off_duty_how' : `reader_mode_${shown}_how`)}</p>}
       </div>
       <div className="actions">
         {aside && <Button label={tr('resume', aside)} kind="main" onClick={resume} />}
-        {mode !== 'free' && (
+        {/* Not while loading: the mode's text would move the buttons during a click. */}
+        {mode && mode !== 'free' && (
           <button
             type="button"
             className="button main big"
@@ -110,7 +121,7 @@ export function Availability({mode, aside, onResume}: {mode: string; aside: stri
         )}
       </div>
       <div className="actions">
-        {mode !== 'away' && (
+        {mode && mode !== 'away' && (
           <Button
             label={tr('pause')}
             hint="p"
@@ -118,7 +129,7 @@ export function Availability({mode, aside, onResume}: {mode: string; aside: stri
             onClick={() => set('away')}
           />
         )}
-        {mode !== 'rest' && <Button label={tr('sleep')} kind="quiet" onClick={() => set('rest')} />}
+        {mode && mode !== 'rest' && <Button label={tr('sleep')} kind="quiet" onClick={() => set('rest')} />}
       </div>
       {aside && <p className="soft">{tr('pause_aside')}</p>}
       <Trouble text={state.text} />
@@ -141,7 +152,7 @@ function ExamButton({row, onShow}: {row: Row; onShow: Show}) {
       )}
       {row.flags.includes('read_twice') && <span className="warn">{' ' + tr('flag_read_twice')}</span>}
       {row.tasks
-        .filter(({task}) => ['phone_preliminary', 'images_after_report', 'unsent_revision'].includes(task))
+        .filter(({task, owner}) => owner === 'reader' && task !== 'ack_change')
         .map(({task}) => (
           <span key={task} className="warn">
             {' ' + tr('task_' + task)}
@@ -172,6 +183,7 @@ export function News({link, openExam, onShow}: {link: Link; openExam?: string; o
         (row) =>
           row.flags.includes('unacked_change') ||
           row.flags.includes('read_twice') ||
+          hasTask(row, 'ai_result') ||
           hasTask(row, 'unsent_revision') ||
           hasTask(row, 'images_after_report'),
       )}>

@@ -11,7 +11,7 @@ import {Button, Dialog, Trouble, useAction} from '../design/controls';
 import {ExamFacts, ExamHead, Flags} from '../exam/facts';
 import {AckChange, Question} from '../exam/history';
 import {PatientBanner} from '../exam/patient_banner';
-import type {Assignment} from './events';
+import {chooseMode, type Assignment} from './state';
 
 interface OfferProps {
   link: Link;
@@ -27,7 +27,7 @@ export function Offer({link, offer, isCompact, onAccept}: OfferProps) {
   const [isDeclining, setIsDeclining] = useState(false);
   const [details] = useExam(link, offer.exam);
   const exam = details || offer.card;
-  const urgency = exam ? exam.urgency : 'p2';
+  const {urgency} = exam;
   useAlarm(`${tr('offered')} ${urgency.toUpperCase()}`, urgency, offer.exam);
   const base = {exam: offer.exam, epoch: offer.epoch};
   const accept = () => {
@@ -36,7 +36,7 @@ export function Offer({link, offer, isCompact, onAccept}: OfferProps) {
   };
   const decline = (reason: string) => run(() => command('decline_offer', 'reader', {...base, reason}));
   // The waiting room withdraws the offer of a reader who pauses.
-  const pause = () => run(() => command('set_reader', 'reader', {mode: 'away'}));
+  const pause = () => run(() => chooseMode('away'));
   useKeys([
     {key: 'a', label: tr('accept'), run: accept, isUnasked: true},
     {key: 'd', label: tr('decline'), run: () => setIsDeclining(true), isUnasked: true},
@@ -54,8 +54,8 @@ export function Offer({link, offer, isCompact, onAccept}: OfferProps) {
       <div role="alert">
         <h2>{tr('offered')}</h2>
       </div>
-      {exam && isCompact && <ExamHead exam={exam} />}
-      {exam && !isCompact && (
+      {isCompact && <ExamHead exam={exam} />}
+      {!isCompact && (
         <>
           <PatientBanner exam={exam} />
           <div className="standing row">

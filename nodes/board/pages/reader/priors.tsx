@@ -47,7 +47,9 @@ addTexts({
 const sizes = {first: 10, all: 200};
 const dayOf = (row: SearchRow) => dateText(row.received_at);
 
-function PriorReport({row, link}: {row: SearchRow; link: Link}) {
+type PriorProps = {row: SearchRow; link: Link; priorOf: string};
+
+function PriorReport({row, link, priorOf}: PriorProps) {
   const [exam, , refused] = useExam(link, row.exam);
   const [isWhole, setIsWhole] = useState(false);
   const reports = exam ? reportsInForce(exam).reverse() : [];
@@ -60,7 +62,7 @@ function PriorReport({row, link}: {row: SearchRow; link: Link}) {
       )}
       <ReportTexts reports={reports} />
       <div className="actions">
-        <OpenImages exam={exam} label={tr('prior_images', dayOf(row))} isSmall />
+        <OpenImages exam={exam} priorOf={priorOf} label={tr('prior_images', dayOf(row))} isSmall />
         <Button label={tr('prior_open')} isSmall onClick={() => setIsWhole(true)} />
       </div>
       {isWhole && <ExamDialog number={row.exam} link={link} isReadOnly onClose={() => setIsWhole(false)} />}
@@ -69,8 +71,8 @@ function PriorReport({row, link}: {row: SearchRow; link: Link}) {
 }
 
 /** A report is fetched, and its access recorded, only when it is unfolded. */
-function Prior({row, link, isFirst}: {row: SearchRow; link: Link; isFirst: boolean}) {
-  const [isOpen, setIsOpen] = useState(isFirst);
+function Prior({row, link, priorOf, isFirst}: PriorProps & {isFirst: boolean}) {
+  const [isOpen, setIsOpen] = useState(isFirst && !row.uncertain && !row.withheld);
   return (
     <details
       className="prior"
@@ -81,8 +83,9 @@ function Prior({row, link, isFirst}: {row: SearchRow; link: Link; isFirst: boole
         <b className="number">{`${dayOf(row)} ${clock(row.received_at)}`}</b>{' '}
         <span className="soft">{agoText(row.received_at, link.now())}</span>
         <span className="prior-name">{examText(row)}</span>
+        {row.uncertain && <span className="prior-name warn">{tr('study_possible_patient')}</span>}
       </summary>
-      {isOpen && <PriorReport row={row} link={link} />}
+      {isOpen && <PriorReport priorOf={priorOf} row={row} link={link} />}
     </details>
   );
 }
@@ -111,7 +114,7 @@ export function usePriorsTab(exam: Exam, link: Link): FileTab {
       {results && !results.complete && <p className="warn">{tr('prior_incomplete')}</p>}
       {hasNone && <p className="soft">{tr(patient ? 'prior_none' : 'prior_no_number')}</p>}
       {rows.map((row, index) => (
-        <Prior key={row.exam} row={row} link={link} isFirst={index === 0} />
+        <Prior key={row.exam} row={row} link={link} priorOf={exam.exam} isFirst={index === 0} />
       ))}
       {results?.next && size === sizes.first && (
         <Button label={tr('prior_more')} kind="quiet" onClick={() => setSize(sizes.all)} />
@@ -120,6 +123,6 @@ export function usePriorsTab(exam: Exam, link: Link): FileTab {
       <PacsPriors exam={exam} />
     </div>
   );
-  const count = rows.length + (exam.priors?.length ?? 0);
+  const count = rows.length + (exam.priors?.length ?? 0) + (exam.possible_priors?.length ?? 0);
   return {name: 'priors', count, isEmpty: hasNone && !!patient && count === 0, content};
 }

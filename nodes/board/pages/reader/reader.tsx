@@ -8,28 +8,22 @@ import {useEffect, useLayoutEffect, useRef, useState} from 'react';
 
 import {useAlarm} from '../common/alarms';
 import {tr} from '../common/labels';
-import type {Link} from '../common/link';
 import {useMessages} from '../common/queries';
 import type {ScreenProps} from '../common/screen';
 import {onWindow} from '../common/signal';
-import type {Event} from '../common/types';
+import type {Epoch, Event} from '../common/types';
 import {useIsVisible} from '../common/visibility';
 import {Button, Dialog} from '../design/controls';
 import {announce, Notices, withdraw} from '../design/notices';
+import {useViewerClosing} from '../exam/viewer_windows';
 import {useConfirmation} from '../worklist/confirmation';
-import {
-  announcementOf,
-  assignmentAfter,
-  assignmentKey,
-  endedByReader,
-  soundOf,
-  type Assignment,
-} from './events';
+import {announcementOf, endedByReader, soundOf} from './events';
 import {History} from './history';
 import {Availability, DraftList, News, OwnExam, Waiting} from './lists';
 import {AsideRequest, Offer} from './offer';
 import {PhrasesDialog, usePhrases} from './phrases';
 import {Reading, type Opened} from './reading';
+import {useReaderState} from './state';
 
 const confirmationMs = 60_000;
 
@@ -45,43 +39,9 @@ function useAlarmUntilTouched(): (title: string, sound: string) => void {
   return (title, sound) => setAlarm((before) => (before.title && sound === 'once' ? before : {title, sound}));
 }
 
-/**
- * What the room says of this reader.
- * @param onEvent not called for a view
- */
-function useRoom(link: Link, onEvent: (event: Event, before: Assignment | null) => void) {
-  const [assignment, setAssignment] = useState<Assignment | null>(null);
-  const [mode, setMode] = useState(''); // empty until the view has arrived
-  const [aside, setAside] = useState('');
-  const latest = useRef(assignment); // two messages may come before the next render
-  // A centre that is behind, or cut off, still shows as assigned what was signed here.
-  const signed = useRef<Set<string>>(new Set()).current;
-  useMessages(link, (message) => {
-    if (message.op !== 'view' && message.op !== 'events') return;
-    if (message.mode) setMode(message.missed_offer ? 'missed' : message.mode);
-    if (message.op === 'view') latest.current = null;
-    for (const event of message.events) {
-      if (event.kind.startsWith('Read') && event.kind !== 'ReadTwice' && signed.has(assignmentKey(event)))
-        continue;
-      if (message.op === 'events') onEvent(event, latest.current);
-      latest.current = assignmentAfter(latest.current, event);
-      const hasMoved = event.state !== 'SUSPENDED';
-      setAside((before) =>
-        event.kind === 'ReadSuspended' ? event.exam || '' : event.exam === before && hasMoved ? '' : before,
-      );
-    }
-    setAssignment(latest.current);
-  });
-  const markSigned = (opened: Opened) => {
-    signed.add(assignmentKey(opened));
-    if (latest.current && assignmentKey(latest.current) === assignmentKey(opened))
-      setAssignment((latest.current = null));
-  };
-  return {assignment, mode, aside, markSigned};
-}
-
 export function Reader({me, link}: ScreenProps) {
   const phrases = usePhrases(link);
+  useViewerClosing();
   const [outcome, confirm] = useConfirmation(confirmationMs);
   const confirmation = (
     <p className="last-action" role="status">
@@ -102,21 +62,26 @@ export function Reader({me, link}: ScreenProps) {
     setWanted((before) => (before === exam ? '' : before));
   };
 
-  const {assignment, mode, aside, markSigned} = useRoom(link, (event, before) => {
+  const {reader, assignment, offDuty, hide} = useReaderState(link, ({exam, urgency}) => {
+    if (exam !== wanted) raise(`${tr('reader_assigned')} ${urgency.toUpperCase()}`, urgency);
+  });
+  const finish = ({exam, epoch}: {exam?: string; epoch?: Epoch}) => {
+    hide(exam, epoch);
+    close(exam);
+  };
+  const onEvent = (event: Event) => {
     const {exam = ''} = event;
     const isOwnRevision = event.kind === 'ReportRevised' && event.by === me.name;
-    const notice = !isOwnRevision && announcementOf(before, event);
+    const notice = !isOwnRevision && announcementOf(event, assignment?.exam ?? '', openExam.current);
     if (notice) announce({...notice, onOpen: () => exam !== openExam.current && show(exam)});
     else if (/^Read(Offered|Accepted)/.test(event.kind)) withdraw('announcement ' + exam);
     const sound = soundOf(event, openExam.current);
     if (sound) raise(tr(event.kind === 'UrgencySet' ? 'event_UrgencySet' : 'reader_news_alarm'), sound);
-    if (endedByReader.has(event.kind) && event.kind !== 'ReadDeclined') close(event.exam);
+    if (endedByReader.has(event.kind)) finish(event);
     if (event.kind === 'SetAsideAsked') setUrgent(event.exam ?? '');
-    const isImposed = event.kind === 'ReadAccepted' && event.exam !== wanted && before?.exam !== event.exam;
-    if (isImposed) raise(`${tr('reader_assigned')} ${event.urgency.toUpperCase()}`, event.urgency);
-  });
-  const hasMissed = mode === 'missed' && !assignment;
-  useAlarm(hasMissed ? tr('reader_mode_missed') : '', 'p1');
+  };
+  useMessages(link, (message) => message.op === 'events' && message.events.forEach(onEvent));
+  useAlarm(offDuty && tr('reader_mode_' + offDuty), 'p1');
   const held = assignment?.isAccepted ? assignment : null;
   const offer = assignment && !assignment.isAccepted ? assignment : null;
   useLayoutEffect(() => {
@@ -134,9 +99,10 @@ export function Reader({me, link}: ScreenProps) {
     setWanted(draft.exam);
     setOpened(draft);
   };
+  const availability = <Availability link={link} reader={reader} offDuty={offDuty} onResume={setWanted} />;
   const offered = offer && (
     <Offer
-      key={offer.exam}
+      key={'offer ' + offer.exam}
       link={link}
       offer={offer}
       isCompact={!!opened}
@@ -163,15 +129,12 @@ export function Reader({me, link}: ScreenProps) {
           phrases={phrases}
           isAssigned={isAssigned}
           isAsked={wanted === opened.exam}
-          isPausing={mode !== 'free'}
+          isPausing={reader?.mode !== 'free'}
           confirm={confirm}
           onBack={() => close(opened.exam)}
           onHistory={() => setDialog('history')}
-          onSigned={() => {
-            markSigned(opened);
-            close(opened.exam);
-          }}>
-          {hasMissed && <Availability mode={mode} aside={aside} onResume={() => setWanted(aside)} />}
+          onSigned={() => finish(opened)}>
+          {offDuty && availability}
           <News link={link} openExam={opened.exam} onShow={show} />
           <Notices count={2} />
           {confirmation}
@@ -183,7 +146,7 @@ export function Reader({me, link}: ScreenProps) {
         <div className="reader-home">
           <div>
             {offered}
-            {!assignment && <Availability mode={mode} aside={aside} onResume={() => setWanted(aside)} />}
+            {(!assignment || offDuty) && availability}
             {confirmation}
             <Waiting link={link} />
             <Button
@@ -208,7 +171,13 @@ export function Reader({me, link}: ScreenProps) {
         </Dialog>
       )}
       {shown.exam && (
-        <OwnExam key={shown.exam} link={link} shown={shown} confirm={confirm} onClose={() => show('')} />
+        <OwnExam
+          key={'own ' + shown.exam}
+          link={link}
+          shown={shown}
+          confirm={confirm}
+          onClose={() => show('')}
+        />
       )}
     </div>
   );

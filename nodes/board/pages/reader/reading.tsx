@@ -13,12 +13,13 @@ import {Button} from '../design/controls';
 import {ReportTexts} from '../exam/brief';
 import {ExamFacts, Flags, highlightedNotes, NoteLines} from '../exam/facts';
 import {FileTabs} from '../exam/file_tabs';
-import {AckChange, ExamNotes, Opinions, owesAck, Question} from '../exam/history';
-import {OpenImages} from '../exam/images';
+import {AckChange, ExamNotes, LateResult, Opinions, owesAck, Question} from '../exam/history';
+import {OpenImages, useViewerUrl} from '../exam/images';
 import {PatientBanner} from '../exam/patient_banner';
 import {Texts} from '../exam/reports';
 import {Deadline} from '../exam/timeline';
 import {imageChange, type ImageChange} from '../exam/viewer';
+import {useFollowingViewer, useOtherViewed} from '../exam/viewer_windows';
 import {PreliminaryWarning} from '../local/reports';
 import type {PhraseStore} from './phrases';
 import {usePriorsTab} from './priors';
@@ -52,6 +53,7 @@ export function Reading(props: ReadingProps) {
   const {link, opened, isAssigned, confirm} = props;
   const [details, again] = useExam(link, opened.exam);
   usePolling(again);
+  useFollowingViewer(opened.exam, useViewerUrl(details));
   const [seenIndex, setSeenIndex] = useState(0);
   const change = details && imageChange(details.timeline, seenIndex);
   const markSeen = () => change && setSeenIndex(change.index);
@@ -76,6 +78,7 @@ export function Reading(props: ReadingProps) {
       <div className="workplace-columns">
         <section className="panel request" aria-label={title} tabIndex={0}>
           <h2>{title}</h2>
+          <EscapedViewer exam={opened.exam} />
           <Reservation link={link} details={details} isAssigned={isAssigned} />
           {known && !exam.parent && <PreliminaryWarning exam={exam} link={link} />}
           {exam.flags.includes('undelivered') && (
@@ -84,6 +87,7 @@ export function Reading(props: ReadingProps) {
             </p>
           )}
           {change && <ImagesChanged exam={details} change={change} onSeen={markSeen} />}
+          <LateResult exam={details} link={link} onDone={again} />
           <AckChange exam={known} link={link} onDone={again} />
           {details && isAssigned && <CancelRequest host={host} exam={details} />}
           <Question exam={details} />
@@ -165,6 +169,17 @@ function Reservation({link, details, isAssigned}: {link: Link; details: Exam | n
     <p className="callout" role="alert">
       {tr('reader_not_assigned', details ? tr('state_' + details.state) : '…')}
     </p>
+  );
+}
+
+function EscapedViewer({exam}: {exam: string}) {
+  const {escaped, dismiss} = useOtherViewed(exam);
+  if (!escaped) return null;
+  return (
+    <div className="callout alert" role="alert" data-region="other-viewer">
+      <p className="bad">{tr('viewer_other', escaped)}</p>
+      <Button label={tr('viewer_closed')} isSmall onClick={dismiss} />
+    </div>
   );
 }
 

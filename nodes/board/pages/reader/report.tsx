@@ -202,6 +202,7 @@ export function Editor(props: EditorProps) {
           kind={isLate && asked.kind === 'final' ? 'late' : asked.kind}
           text={asked.text}
           revision={asked.revision}
+          draft={asked.draft}
           templates={templatesIn(asked.text, [
             ...(normal ? [normalText(normal)] : []),
             ...props.phrases.all.templates.map((one) => one.text),

@@ -8,6 +8,7 @@ import {command, type Link} from '../common/link';
 import type {Epoch, Exam} from '../common/types';
 import {Button, Trouble, useAction} from '../design/controls';
 import {useDialogStack} from '../design/dialog_stack';
+import {chooseMode} from './state';
 
 /** A reader types one text at most. These are the other fields. */
 function answersFor(name: ActionName): Values {
@@ -72,7 +73,7 @@ interface StepsProps {
 
 export function Steps({host, exam, isAssigned, isPausing}: StepsProps) {
   const [state, run] = useAction();
-  const togglePause = () => run(() => command('set_reader', 'reader', {mode: isPausing ? 'free' : 'away'}));
+  const togglePause = () => run(() => chooseMode(isPausing ? 'free' : 'away'));
   const names: ActionName[] = isAssigned ? readingSteps : ['tell_result'];
   const actions = names.flatMap((name) => readerAction(exam, name) ?? []);
   return (

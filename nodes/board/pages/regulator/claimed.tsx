@@ -12,23 +12,27 @@ import {
   RiskSummary,
   type Risks,
 } from '../actions/protocols';
-import type {Exchange, Protocol} from '../common/api_types';
+import type {ExamMessage, Exchange, Protocol} from '../common/api_types';
 import type {Shortcut} from '../common/keys';
 import {tr} from '../common/labels';
-import {command, type Link} from '../common/link';
-import {useDirectory, useExam} from '../common/queries';
+import {call, command, type Link} from '../common/link';
+import {useDirectory, useExam, useLinkState} from '../common/queries';
 import {moment} from '../common/time';
-import type {Card} from '../common/types';
+import type {Card, Exam} from '../common/types';
 import {Button, Dialog, excessBytes, Field, Trouble, useAction} from '../design/controls';
 import {DraftStatus} from '../drafts/draft_status';
-import {useDraft} from '../drafts/drafts';
 import {ExamLine, UnapprovedScan} from '../exam/brief';
 import {ExamFacts, Flags} from '../exam/facts';
 import {AckChange} from '../exam/history';
 import {ChangedValues} from '../exam/order';
 import {PatientBanner} from '../exam/patient_banner';
-import {MessagesPart} from '../messages/thread';
+import {ReadHereButton} from '../local/before_cut';
+import {isFromSharedCopy} from '../local/mode';
+import {unreadFromOthers} from '../messages/conversation';
+import {MessageItem, MessagesPart} from '../messages/thread';
+import {joined} from '../worklist/text';
 import {ProtocolChoice, protocolKeys, UrgencyChoice} from './choices';
+import {useDecision} from './decision';
 import {urgencyKeys, useScreenKeys} from './keys';
 import {RecentExams} from './recent_exams';
 import {isVital, withCurrentFlags, type Item} from './requests';
@@ -97,12 +101,6 @@ function Exchanges({exchanges}: {exchanges: Exchange[]}) {
   );
 }
 
-/** Everything that a protocol is chosen by, for comparison. A quiet update changes none of it. */
-function essentials({revision, modality, region, side, order}: Card) {
-  const hazards = order?.hazards.filter((one) => one.status !== 'absent').map((one) => [one.text, one.notes]);
-  return JSON.stringify([revision, modality, region, side, hazards, order?.changes, order?.warnings]);
-}
-
 interface ClaimedProps {
   link: Link;
   item: Item;
@@ -114,6 +112,7 @@ interface ClaimedProps {
   onConfirmed: (text: string) => void;
   onOpenRecord: () => void;
   onLeave: () => void;
+  onClaim: (exam: string) => void;
 }
 
 export function Claimed(props: ClaimedProps) {
@@ -122,15 +121,19 @@ export function Claimed(props: ClaimedProps) {
   const [details, reload] = useExam(link, exam);
   const directory = useDirectory();
   const [state, run] = useAction();
-  const [code, setCode] = useState('');
-  const [wanted, setWanted] = useState(props.promised);
-  const instructions = useDraft(exam, 'instructions', '');
+  const {draft, choose, hasUnseen, isChanged, isPartial} = useDecision(item, details, props.promised);
+  const {protocol: code, urgency: wanted, instructions = ''} = draft.value;
+  const setCode = (protocol: string) => choose({protocol});
+  const setWanted = (urgency: string) => choose({urgency});
+  const [latest, setLatest] = useState<ExamMessage[]>([]);
+  const messages = details?.messages ?? [];
+  const unread = unreadFromOthers(link.role, latest.length > messages.length ? latest : messages);
+  const isBeforeCut = isFromSharedCopy(useLinkState(link), item.card);
   const [dialog, setDialog] = useState<'' | 'question' | 'refuse' | 'hold' | 'doubt'>('');
   // The user's own decision ends the claim too, and must not show as a loss.
   const [isDeciding, setIsDeciding] = useState(false);
   const panel = useInitialFocus();
   const card = withCurrentFlags(item.card);
-  const [firstSeen] = useState(essentials(card));
   useClaimRenewal(link, lost ? '' : exam);
 
   const isPhysician = link.role === 'regulator';
@@ -141,18 +144,18 @@ export function Claimed(props: ClaimedProps) {
     ? (details.exchanges ?? [])
     : (card.answers ?? []).map((answer) => ({at: '', question: '', answer}));
   const risks = protocol && risksOf(protocol, [card, details]);
-  const isChanged = essentials(card) !== firstSeen;
   // Without their questions, the answers cannot be checked for risks.
   const isUnchecked = !details && exchanges.length > 0;
-  const canAccept = !state.isBusy && !excessBytes(instructions.value.trim(), instructionsBytes);
+  const canAccept = !state.isBusy && !excessBytes(instructions.trim(), instructionsBytes);
 
   const decide = async (name: string, fields: object, confirmation: string) => {
     setIsDeciding(true);
     await command(name, link.role, {exam, ...fields}).finally(() => setIsDeciding(false));
+    if (draft.source.content && ['accept', 'refuse'].includes(name)) draft.clear();
     props.onConfirmed(confirmation);
     onLeave();
   };
-  const accept = () => {
+  const accept = async () => {
     if (!protocol) return;
     const fields = {
       revision: card.revision,
@@ -161,18 +164,30 @@ export function Claimed(props: ClaimedProps) {
       urgency,
       modality: card.modality ? undefined : protocol.modality,
       region: card.region ? undefined : protocol.region,
-      instructions: instructions.value.trim() || undefined,
+      instructions: instructions.trim() || undefined,
     };
-    const confirmation = tr('reg_accepted', exam, protocol.name, urgency.toUpperCase());
-    run(async () => {
-      await decide('accept', fields, confirmation);
-      if (instructions.value) instructions.clear();
-    });
+    await decide('accept', fields, tr('reg_accepted', exam, protocol.name, urgency.toUpperCase()));
+  };
+  const [isUnsure, setIsUnsure] = useState(false);
+  const onScreen = useRef('');
+  onScreen.current = JSON.stringify([protocol?.code, urgency, instructions, dialog, isChanged]);
+  /** The screen can be a second behind the messages, and can change while they are checked. */
+  const checkAndAccept = async () => {
+    const pressedOn = onScreen.current;
+    const [now, isUnseen] = await Promise.all([call<Exam>('exams/' + exam).catch(() => null), hasUnseen()]);
+    setLatest(now?.messages ?? []);
+    setIsUnsure(!now || isUnseen);
+    const isClear = now && !isUnseen && unreadFromOthers(link.role, now.messages).length === 0;
+    return isClear && onScreen.current === pressedOn ? accept() : setDialog((open) => open || 'doubt');
   };
   const tryAccept = () => {
     if (!protocol || !canAccept) return;
-    if (!isDoubtful(protocol, card) && !risks?.items.length && !isChanged && !isUnchecked) return accept();
-    setCode(protocol.code);
+    const hasWarning = isDoubtful(protocol, card) || !!risks?.items.length || unread.length > 0;
+    if (!hasWarning && !isChanged && !isPartial && !isUnchecked) {
+      run(checkAndAccept);
+      return;
+    }
+    if (draft.isLoaded) setCode(protocol.code);
     setDialog('doubt');
   };
   const release = () => !state.isBusy && run(() => decide('release_claim', {}, tr('reg_released', exam)));
@@ -204,9 +219,11 @@ export function Claimed(props: ClaimedProps) {
         <Button label={tr('reg_record')} hint="i" kind="quiet" icon="document" onClick={onOpenRecord} />
       </PatientBanner>
       {lost && !isDeciding && (
-        <p className="callout reg-lost row" role="alert">
-          <b>{lost}</b> <Button label={tr('reg_put_away')} kind="main" onClick={onLeave} />
-        </p>
+        <div className="callout reg-lost row" role="alert">
+          <b>{isBeforeCut ? tr('reg_before_cut', exam) : lost}</b>
+          {isBeforeCut && details && <ReadHereButton link={link} exam={details} onTaken={props.onClaim} />}
+          <Button label={tr('reg_put_away')} kind={isBeforeCut ? 'quiet' : 'main'} onClick={onLeave} />
+        </div>
       )}
       <div className="reg-halves">
         <div>
@@ -236,14 +253,18 @@ export function Claimed(props: ClaimedProps) {
             <UrgencyChoice urgency={urgency} isFixed={protocol?.vital} onChoose={setWanted} />
             <Field
               label={`${tr('field_instructions')} (O)`}
-              value={instructions.value}
-              onChange={instructions.set}
+              value={instructions}
+              onChange={(text) => choose({instructions: text})}
               isLong
               rows={2}
               maxBytes={instructionsBytes}
               purpose="instructions"
             />
-            <DraftStatus draft={instructions} />
+            <DraftStatus
+              draft={draft}
+              describe={(one) => joined(one.protocol, one.urgency?.toUpperCase(), one.instructions)}
+            />
+            {isChanged && draft.source.content && <p className="warn">{tr('reg_changed_since')}</p>}
           </div>
         ) : (
           <p className="callout calm">{tr('reg_physician')}</p>
@@ -298,14 +319,17 @@ export function Claimed(props: ClaimedProps) {
       )}
       {dialog === 'doubt' && protocol && risks && (
         <DoubtDialog
+          isUnsure={isUnsure || !draft.isLoaded || !!draft.source.content?.others?.length}
           protocol={protocol}
           card={card}
           risks={risks}
           isChanged={isChanged}
+          urgency={urgency}
+          unread={unread}
           onClose={close}
           onConfirm={() => {
             close();
-            accept();
+            run(accept);
           }}
         />
       )}
@@ -384,26 +408,50 @@ function useFocusOnBack() {
 }
 
 interface DoubtDialogProps {
+  isUnsure: boolean;
   protocol: Protocol;
   card: Card;
   risks: Risks;
   isChanged: boolean;
+  urgency: string;
+  unread: ExamMessage[];
   onClose: () => void;
   onConfirm: () => void;
 }
 
-/** Asks before a protocol that does not fit the request, or carries a risk. */
-function DoubtDialog({protocol, card, risks, isChanged, onClose, onConfirm}: DoubtDialogProps) {
+/** Asks before a protocol that does not fit the request, carries a risk, or may ignore a message. */
+function DoubtDialog({
+  protocol,
+  card,
+  risks,
+  isChanged,
+  urgency,
+  unread,
+  onClose,
+  onConfirm,
+  isUnsure,
+}: DoubtDialogProps) {
   useFocusOnBack();
   return (
     <Dialog
-      title={tr('reg_doubt_title', protocol.name)}
+      title={tr('reg_doubt_title', `${protocol.name}, ${urgency.toUpperCase()}`)}
       exam={card.exam}
       onClose={onClose}
       actions={<Button label={tr('reg_anyway')} kind="danger" onClick={onConfirm} />}>
       <ExamLine exam={card} />
       {isChanged && <p className="warn">{tr('reg_changed_meanwhile')}</p>}
       {isChanged && <ChangedValues exam={card} />}
+      {isUnsure && <p className="warn">{tr('reg_unsure')}</p>}
+      {unread.length > 0 && (
+        <div className="thread" data-region="unread">
+          <b className="warn">{tr('reg_unread')}</b>
+          <ol tabIndex={0} aria-label={tr('reg_unread')}>
+            {unread.map((one) => (
+              <MessageItem key={one.message} message={one} role="regulator" />
+            ))}
+          </ol>
+        </div>
+      )}
       <RiskList risks={risks} />
       {isDoubtful(protocol, card) && <Mismatch protocol={protocol} request={card} />}
     </Dialog>

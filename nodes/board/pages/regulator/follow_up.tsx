@@ -13,6 +13,7 @@ import {Badge, Panel} from '../design/layout';
 import {useNotices} from '../design/notices';
 import {TaskReason} from '../exam/brief';
 import {countOf, CutNote, useExamList, type ExamList} from '../exam/lists';
+import {examName} from '../exam/wording';
 import {UnreadBadge} from '../messages/thread';
 import {
   column,
@@ -76,7 +77,7 @@ function Entries({screen, name, entries, count, note, firstCount = 6}: EntriesPr
   const columns = [
     column<Entry>('urgency', ({exam}) => <UrgencyCode value={exam.urgency} />),
     column<Entry>('patient', ({exam}) => <Patient screen={screen} exam={exam} />),
-    column<Entry>('exam', ({exam}) => <ExamCell exam={exam} text={exam.name} />),
+    column<Entry>('exam', ({exam}) => <ExamCell exam={exam} text={examName(exam)} />),
     column<Entry>('place', ({exam}) => (
       <PlaceCell
         name={exam.establishment}
@@ -108,7 +109,7 @@ function taskEntry(props: TodoProps): Entry {
   const lateMs = screen.link.now() - Date.parse(task.due_at);
   const isIdentity = task.task === 'identity';
   const closing = isIdentity
-    ? {label: tr('reg_two_patients'), text: tr('reg_two_how')}
+    ? {label: tr('reg_identity_ok'), text: tr('reg_identity_how')}
     : {label: tr('reg_done')};
   return {
     key,

@@ -24,6 +24,19 @@ addTexts({
   reg_by_other: ['déjà pris', 'already taken'],
   reg_answered: ['RÉPONSE REÇUE', 'ANSWERED'],
   reg_lost: ['{0} n’est plus à réguler par vous : {1}', '{0} is no longer yours to regulate: {1}'],
+  reg_unsure: [
+    'Une autre décision enregistrée ou un message peut manquer à l’écran : vérifiez vos choix.',
+    'Another saved decision or a message may be missing from this screen: check your choices.',
+  ],
+  reg_gone: ['la demande a quitté cette file', 'the request has left this queue'],
+  reg_before_cut: [
+    '{0} date d’avant la coupure. Poursuivez ici pour la réguler : vos choix sont conservés.',
+    '{0} is from before the cut. Continue here to regulate it: your choices are kept.',
+  ],
+  reg_changed_since: [
+    'La demande a changé depuis le début de cette décision : vérifiez vos choix.',
+    'The request has changed since this decision was begun: check your choices.',
+  ],
   reg_notice: ['{0} : {1}', '{0}: {1}'],
 
   // The claimed request.
@@ -126,10 +139,10 @@ addTexts({
     'This hospital’s messages are not arriving. Give it the protocol, and ask it to call when the images are available.',
   ],
   reg_for_physician: ['Le médecin régulateur décide.', 'The physician decides.'],
-  reg_two_patients: ['Deux patients', 'Two patients'],
-  reg_two_how: [
-    'Les deux examens restent séparés. Dites comment vous l’avez vérifié.',
-    'The two exams stay separate. Describe how you checked.',
+  reg_identity_ok: ['Identité vérifiée', 'Identity checked'],
+  reg_identity_how: [
+    'L’examen reste celui du patient affiché. Dites comment vous l’avez vérifié.',
+    'The exam stays with the patient shown. Describe how you checked.',
   ],
   reg_cancels: ['L’hôpital demande à annuler', 'Cancellation requested by the hospital'],
   reg_ultrasound: ['Échographies refusées par le système', 'Ultrasound requests refused automatically'],
@@ -169,9 +182,14 @@ addTexts({
   ],
   reg_study_offered: ['Rattachement proposé', 'Link offered'],
   reg_study_offered_how: [
-    'Ce patient a un examen qui attend des images. Vérifiez qu’il s’agit bien de celles-ci.',
-    'This patient has an exam that is waiting for images. Check that these are the right ones.',
+    'Un examen attend des images. Vérifiez qu’il s’agit bien de celles-ci.',
+    'An exam is waiting for images. Check that these are the right ones.',
   ],
+  reg_hl7_down: ['Liaison HL7 en panne : appeler l’hôpital', 'HL7 link down: phone the hospital'],
+  reg_hl7_watch: ['Liaison HL7 à surveiller', 'HL7 link needs attention'],
+  reg_hl7_inbound: ['ses messages n’arrivent plus ({0})', 'its messages do not arrive ({0})'],
+  reg_hl7_outbound: ['nos envois attendent ({0})', 'our messages are waiting ({0})'],
+  reg_hl7_expiry: ['expiration : {0}', 'expiry: {0}'],
   reg_hl7_refused: ['Message HL7 refusé : appeler l’hôpital', 'HL7 message refused: phone the hospital'],
   reg_hl7_unknown: ['Hôpital inconnu, flux {0}', 'Unknown hospital, feed {0}'],
   reg_hl7_dismiss: ['Hôpital prévenu', 'Hospital informed'],
@@ -246,7 +264,6 @@ addTexts({
   reg_join_which: ['C’est le même examen que :', 'It is the same exam as:'],
   reg_joined: ['{0} rattaché', '{0} merged'],
   reg_join_both: ['Un seul examen', 'Merge into one exam'],
-  reg_ct_of: ['TDM {0}', 'CT {0}'],
   reg_join_differs: ['Identité différente', 'Different identity'],
   reg_join_this: ['C’est le même : {0}', 'Same exam: {0}'],
   reg_join_none: ['Aucun autre examen de cet hôpital n’est ouvert.', 'This hospital has no other open exam.'],
@@ -287,7 +304,6 @@ addTexts({
   reg_missing_hospital: ['Il manque l’hôpital.', 'The hospital is missing.'],
   reg_missing_side: ['Il manque le côté.', 'The side is missing.'],
   reg_missing_exam: ['Il manque l’examen.', 'The exam is missing.'],
-  reg_nobody: ['INCONNU', 'UNKNOWN'],
   reg_entered: ['{0} enregistré', '{0} saved'],
   reg_not_read: ['ÉCHOGRAPHIE : REFUSÉE. À dire au demandeur :', 'ULTRASOUND: REFUSED. Tell the requester:'],
 

@@ -10,6 +10,7 @@ import {durationText} from '../common/time';
 import {Badge, Empty, Panel} from '../design/layout';
 import {Side} from '../exam/facts';
 import {countOf, type ExamList} from '../exam/lists';
+import {examName} from '../exam/wording';
 import {PendingList} from '../shell/outage';
 import {UrgencyCode} from '../worklist/columns';
 import {classes, joined} from '../worklist/text';
@@ -60,7 +61,7 @@ function Request({item, now, isMine, isCurrent, isRinging, hasUnread, onOpen}: R
         {(isLate ? '! ' : '') + durationText(now - receivedAt(item))}
       </span>
       <span className="reg-cut ellipsis reg-wide">
-        <Side exam={card} /> {joined(card.name, card.order?.question[0])}
+        <Side exam={card} /> {joined(examName(card), card.order?.question[0])}
       </span>
       <small className="reg-cut ellipsis">{placeName(card.establishment)}</small>
       <small className="number">{item.exam}</small>

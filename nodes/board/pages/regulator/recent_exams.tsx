@@ -26,6 +26,7 @@ export function RecentExams({card, link}: {card: Card; link: Link}) {
         <p key={row.exam}>
           {joined(examText(row), agoText(row.received_at, link.now()), tr('state_' + row.state))}{' '}
           <ExamLink exam={row.exam} />
+          {row.uncertain && <span className="warn"> {tr('study_possible_patient')}</span>}
         </p>
       ))}
     </div>

@@ -1,12 +1,12 @@
-// The hospitals whose HL7 messages were refused. Each takes one phone call, and has one card.
+// The hospitals whose HL7 messages were refused, or whose link fails. Each takes one phone call.
 
 import {useState} from 'react';
 
 import {useAlarm} from '../common/alarms';
-import type {Incidents, RefusedMessage} from '../common/api_types';
+import type {Incidents, LinkIncident, RefusedMessage} from '../common/api_types';
 import {placeName, tr} from '../common/labels';
 import {command, type Link} from '../common/link';
-import {useReply} from '../common/queries';
+import {usePolling, useReply} from '../common/queries';
 import {moment} from '../common/time';
 import {Button, Trouble, useAction} from '../design/controls';
 import {PhoneLink} from '../worklist/columns';
@@ -14,20 +14,20 @@ import {joined} from '../worklist/text';
 
 const isRefusalEvent = ({kind}: {kind: string}) => kind === 'OrderRefused' || kind === 'RefusalsChanged';
 const keyOf = (one: RefusedMessage) => joined(one.feed, one.control, one.order || one.since);
+const linkKey = (one: LinkIncident) => joined(one.establishment, one.feed, one.cause, one.since);
 
 /** Rings until the messages are dealt with or muted. */
 export function useRefusals(link: Link) {
-  const [incidents] = useReply<Incidents>(link, 'incidents', isRefusalEvent);
+  const [incidents, reload] = useReply<Incidents>(link, 'incidents', isRefusalEvent);
+  usePolling(reload, 15_000); // a centre without a quorum sends no events
   const [muted, setMuted] = useState<string[]>([]);
   const messages = incidents?.refused ?? [];
-  const ringing = messages.map(keyOf).find((key) => !muted.includes(key));
-  useAlarm(ringing ? tr('reg_hl7_refused') : '', 'p2', ringing);
-  return {
-    messages,
-    through: incidents?.as_of,
-    isRinging: !!ringing,
-    mute: () => setMuted(messages.map(keyOf)),
-  };
+  const links = incidents?.links ?? [];
+  const failing = links.filter((one) => one.urgent).map(linkKey);
+  const keys = [...messages.map(keyOf), ...failing];
+  const ringing = keys.find((key) => !muted.includes(key));
+  useAlarm(ringing ? tr(failing.includes(ringing) ? 'reg_hl7_down' : 'reg_hl7_refused') : '', 'p2', ringing);
+  return {messages, links, through: incidents?.as_of, isRinging: !!ringing, mute: () => setMuted(keys)};
 }
 
 interface RefusalsProps {
@@ -59,6 +59,32 @@ function HospitalRefusals({link, messages, through}: RefusalsProps) {
       <div className="actions">
         <Button label={tr('reg_hl7_dismiss')} disabled={state.isBusy} onClick={dismiss} />
         {state.text && <Trouble text={state.text} />}
+      </div>
+    </section>
+  );
+}
+
+export function FailingLinks({links}: {links: LinkIncident[]}) {
+  if (links.length === 0) return null;
+  const isUrgent = links.some((one) => one.urgent);
+  return (
+    <section className={isUrgent ? 'panel attention tone-warn' : 'panel'} data-region="failing-links">
+      <div role={isUrgent ? 'alert' : 'status'}>
+        <h2>{tr(isUrgent ? 'reg_hl7_down' : 'reg_hl7_watch')}</h2>
+      </div>
+      <div className="reg-refusals">
+        {links.map((one, i) => (
+          <div key={i}>
+            <b>{placeName(one.establishment)}</b> <PhoneLink phone={one.phone} />{' '}
+            {joined(
+              tr('link_' + one.cause),
+              one.since
+                ? tr(one.inbound ? 'reg_hl7_inbound' : 'reg_hl7_outbound', moment(one.since))
+                : tr('reg_hl7_expiry', moment(one.certificate_ends_at)),
+              one.feed,
+            )}
+          </div>
+        ))}
       </div>
     </section>
   );

@@ -33,7 +33,7 @@ export class RegulationState {
   apply(events: Event[], isView: boolean) {
     if (isView) this.keepOnly(new Set(events.map((event) => event.exam)));
     for (const event of events) this.applyEvent(event);
-    if (isView) this.followChosen(tr('reg_by_other'));
+    if (isView) this.followChosen(tr('reg_gone'));
     if (!this.isLoaded && !this.chosen) {
       // After a reload, the user continues with the request that they had claimed.
       const own = inState(this.requests, 'IN_REGULATION').find((one) => one.by === this.user);
@@ -42,8 +42,22 @@ export class RegulationState {
     this.isLoaded = true;
   }
 
+  /** A view has each request's last event, which may not be its claim. */
+  unnamedClaims() {
+    return inState(this.requests, 'IN_REGULATION').filter((one) => !one.by);
+  }
+
+  /** @param item Of unnamedClaims(). It is ignored if an event has replaced it. */
+  nameHolder(item: Item, holder: string) {
+    if (this.requests.get(item.exam) !== item) return;
+    item.by = holder;
+    if (!this.chosen && holder === this.user) this.choose(item.exam);
+    if (item.exam === this.chosen) this.followChosen(tr('reg_by', holder));
+  }
+
   private keepOnly(exams: Set<string | undefined>) {
-    for (const exam of this.requests.keys()) {
+    for (const [exam, item] of this.requests) {
+      if (item.state === 'IN_REGULATION') item.by = ''; // it may have changed hands
       if (exams.has(exam)) continue;
       this.requests.delete(exam);
       this.ringing.delete(exam);

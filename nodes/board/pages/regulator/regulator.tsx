@@ -11,11 +11,11 @@ import {useAddressedExam} from '../common/address';
 import {useAlarm} from '../common/alarms';
 import {buttonOf, type Shortcut} from '../common/keys';
 import {tr} from '../common/labels';
-import {command, randomId, type Link} from '../common/link';
-import {useMessages} from '../common/queries';
+import {call as ask, command, randomId, type Link} from '../common/link';
+import {useMessages, usePolling} from '../common/queries';
 import type {ScreenProps} from '../common/screen';
 import {chime} from '../common/sound';
-import type {Event, Me} from '../common/types';
+import type {Event, Exam, Me} from '../common/types';
 import {Button, Trouble, useAction} from '../design/controls';
 import {useDialogStack} from '../design/dialog_stack';
 import {Icon} from '../design/icons';
@@ -32,7 +32,7 @@ import {noticesOf} from './notices';
 import {PhoneDialog, useCalls} from './phone';
 import {callTitle, type CallForm} from './phone_form';
 import {focusQueue, Queue} from './queue';
-import {Refusals, useRefusals} from './refusals';
+import {FailingLinks, Refusals, useRefusals} from './refusals';
 import {RegulationState} from './regulation_state';
 import {inState, isVital, type Item} from './requests';
 import {OtherStudies, PendingStudies, StudiesReminder, useStudies} from './studies';
@@ -56,9 +56,27 @@ function useRegulation(me: Me, link: Link) {
   const [, render] = useReducer((count: number) => count + 1, 0);
   // Stronger alerts ring from the lists of requests and tasks, and the shell announces messages.
   const chimes = ({alert, kind}: Event) => alert === 'chime' && kind !== 'MessagePosted';
+  const nameHolders = () =>
+    state.unnamedClaims().forEach(async (item) => {
+      const exam = await ask<Exam>('exams/' + item.exam).catch(() => null);
+      state.nameHolder(
+        item,
+        exam?.timeline.filter((one) => one.event === 'RegulationClaimed').pop()?.by ?? '',
+      );
+      render();
+    });
+  usePolling(nameHolders);
+  /** A claim ends with its session, which a slow move to another board can outlast. */
+  const resume = (held = '') => {
+    nameHolders();
+    if (state.requests.get(held)?.state === 'REQUESTED')
+      command('claim', link.role, {exam: held}).catch(() => {});
+  };
   useMessages(link, (message) => {
     if (message.op !== 'view' && message.op !== 'events') return;
+    const held = state.lost ? '' : state.current?.exam;
     state.apply(message.events, message.op === 'view');
+    if (message.op === 'view') resume(held);
     if (message.op === 'events' && message.events.some(chimes)) chime();
     render();
   });
@@ -192,6 +210,7 @@ export function Regulator({me, link}: ScreenProps) {
         {todos.pressing.map((todo) => (
           <PressingTask key={todo.key} screen={screen} todo={todo} onDone={tasks.reload} />
         ))}
+        <FailingLinks links={refusals.links} />
         <Refusals link={link} messages={refusals.messages} through={refusals.through} />
       </div>
       {claiming.text && <Trouble text={claiming.text} />}
@@ -215,6 +234,7 @@ export function Regulator({me, link}: ScreenProps) {
               screenKeys={screenKeys}
               onConfirmed={confirm}
               onOpenRecord={() => openRecord(current.exam)}
+              onClaim={claim}
               onLeave={() => leave(current.exam)}
             />
           ) : (

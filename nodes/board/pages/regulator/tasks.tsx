@@ -11,6 +11,7 @@ import {Button, Trouble, useAction} from '../design/controls';
 import {ExamBrief, TaskReason} from '../exam/brief';
 import {isFinished} from '../exam/lists';
 import {Side} from '../exam/facts';
+import {examName} from '../exam/wording';
 import {PhoneLink, UrgencyCode} from '../worklist/columns';
 import {joined} from '../worklist/text';
 import {ExamActions} from './actions';
@@ -175,7 +176,7 @@ export function PressingTask(props: TodoProps) {
         </div>
         <UrgencyCode value={row.urgency} />
         <Side exam={row} />
-        <span>{joined(row.name, tr('state_' + row.state), placeName(row.establishment))}</span>
+        <span>{joined(examName(row), tr('state_' + row.state), placeName(row.establishment))}</span>
         <PhoneLink phone={phoneOf(row.establishment)} />
       </header>
       <TaskReason link={screen.link} row={row} task={task.task} />

@@ -20,6 +20,7 @@ import {Badge, Empty, PageHeader} from '../design/layout';
 import {Table, type Column} from '../design/table';
 import {AskReason} from '../exam/dialog';
 import {Side} from '../exam/facts';
+import {examName} from '../exam/wording';
 import {worksAlone} from '../local/mode';
 import {StoredMessages} from '../local/stored_changes';
 import {ExamLink} from '../worklist/columns';
@@ -296,7 +297,7 @@ const birth: Cell = ({patient}) => (
 
 const procedure: Cell = (row) => (
   <>
-    <span>{row.name}</span>
+    <span>{examName(row)}</span>
     <small>
       <Side exam={row} /> {row.purpose && tr('purpose_' + row.purpose)}
     </small>

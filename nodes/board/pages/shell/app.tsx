@@ -14,14 +14,16 @@ import {Invited, Locked, LogIn} from '../account/login';
 import {returnFromProvider, type Pending} from '../account/second_factor';
 import {useAddress} from '../common/address';
 import {setScreenTitle, useAlarm} from '../common/alarms';
+import {boardChanged, forgetLogin, lockedHere, watchBoards} from '../common/boards';
 import {language, tr} from '../common/labels';
-import {onAccessChanged} from '../common/link';
+import {call, onAccessChanged} from '../common/link';
 import {useSoundState} from '../common/sound';
 import type {Me} from '../common/types';
 import {DetachedContext} from '../common/visibility';
 import {followTheme} from '../design/theme';
 import {Wall} from '../federation/wall';
 import {StartPage} from '../start/start';
+import {OtherBoardLinks} from './moved';
 import {identify, logOut, pagePerson, root, startAfresh} from './session';
 import {Workspace} from './workspace';
 
@@ -65,6 +67,7 @@ function Board() {
   const [problem, setProblem] = useState(''); // for the login page
   const deny = (code: string, why?: string, pending?: Pending) => {
     if (code === 'log_in') setMe(null);
+    if (code === 'log_in') forgetLogin();
     if (why === 'key_revoked') setProblem(tr('login_revoked'));
     setAccess({code, pending});
   };
@@ -84,8 +87,14 @@ function Board() {
   useEffect(() => {
     onAccessChanged((code, why) => (code === 'unlocked' ? look() : deny(code, why)));
     returnFromProvider().then(setProblem).then(look);
+    return lockedHere.subscribe(() => {
+      deny('locked');
+      call('me').catch(() => {}); // delivers the lock
+    });
   }, []);
   const {code} = access;
+  // Another tab may bring a login that has moved.
+  useEffect(() => (code === 'log_in' ? boardChanged.subscribe(look) : undefined), [code]);
   const hasFailed = !['', 'loading', 'log_in', 'locked'].includes(code);
   useEffect(() => {
     if (!hasFailed) return undefined;
@@ -110,10 +119,12 @@ function Board() {
         {me && createPortal(<Workspace me={me} onAccountChanged={look} />, workspace)}
       </DetachedContext.Provider>
       {code === 'log_in' && <LogIn onIn={look} pending={access.pending} problem={problem} />}
+      {code === 'locked' && !me && <p className="banner">{tr('locked_silent')}</p>}
       {code === 'locked' && <Locked name={me ? me.name : ''} onOpen={look} onLeave={logOut} />}
       {(hasFailed || code === 'loading') && (
         <p className="empty">{tr(hasFailed ? 'unreachable' : 'loading')}</p>
       )}
+      {hasFailed && <OtherBoardLinks />}
       {me && <SoundPrompt me={me} />}
     </>
   );
@@ -123,4 +134,5 @@ function Board() {
 addEventListener('pageshow', (event) => event.persisted && startAfresh());
 document.documentElement.lang = language();
 followTheme();
+watchBoards();
 root.render(<Board />);

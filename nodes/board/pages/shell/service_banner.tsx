@@ -3,6 +3,7 @@
 import {useEffect, useState, type ReactNode} from 'react';
 
 import {useAlarm} from '../common/alarms';
+import {canMove} from '../common/boards';
 import {placeName, tr} from '../common/labels';
 import {call, type Link} from '../common/link';
 import {useDirectory, useLinkState} from '../common/queries';
@@ -103,7 +104,6 @@ export function ServiceBanner({link, site}: {link: Link; site: string}) {
       {parts}
     </div>
   );
-  if (!state.up && silentMs >= openingMs) return banner(tr('link_lost', durationText(silentMs)), advice);
   if (state.lost) {
     return banner(
       tr('desk_lost', state.lost),
@@ -111,6 +111,8 @@ export function ServiceBanner({link, site}: {link: Link; site: string}) {
       <Button label={tr('take_back')} onClick={() => location.reload()} />,
     );
   }
+  if (!state.up && silentMs >= openingMs)
+    return banner(tr('link_lost', durationText(silentMs)), canMove() && '. ' + tr('link_seeking'), advice);
   if (state.isSilent)
     return banner(tr('local_silent'), ' ', link.role === 'reader' && tr('local_silent_reports'), advice);
   const isAwaiting = local?.state === 'awaiting';

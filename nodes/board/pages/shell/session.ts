@@ -2,18 +2,41 @@
 
 import {createRoot} from 'react-dom/client';
 
+import {
+  canMove,
+  forgetLogin,
+  homeBoard,
+  lockHere,
+  pause,
+  rememberLogin,
+  tellOtherBoards,
+} from '../common/boards';
 import {loadCatalogue} from '../common/labels';
 import {actAs, call} from '../common/link';
 import {loadDirectory} from '../common/queries';
 import type {Me} from '../common/types';
-import {flushDrafts, restoreDrafts} from '../drafts/drafts';
+import {flushDrafts, forgetSavedDrafts, restoreDrafts} from '../drafts/drafts';
 
 export const root = createRoot(document.getElementById('board') as Element);
 
+export async function lock(me: Me) {
+  if (me.ticket && me.has_account) lockHere();
+  else await call('lock', {});
+  tellOtherBoards('lock');
+  await call('me');
+}
+
+/** The user may walk away, so the screen locks if the board keeps them waiting. */
 export async function logOut() {
-  await flushDrafts();
+  const patienceMs = 2000;
+  setTimeout(lockHere, patienceMs);
+  await Promise.race([flushDrafts(), ...(canMove() ? [pause(patienceMs)] : [])]);
+  const told = tellOtherBoards('logout');
   const {url = '/'} = await call<{url?: string}>('logout', {});
+  forgetLogin();
+  forgetSavedDrafts();
   root.unmount();
+  await told;
   location.replace(url);
 }
 
@@ -30,13 +53,16 @@ export let pagePerson = '';
 export async function identify(): Promise<Me | null> {
   const me = await call<Me>('me', undefined, 'GET', '');
   if (pagePerson && pagePerson !== me.person) {
+    forgetLogin();
     startAfresh();
     return null;
   }
   pagePerson = me.person;
   actAs(me.person);
+  rememberLogin(me);
+  if (canMove()) navigator.serviceWorker?.register('/worker.js').catch(() => {});
   loadCatalogue(await call('labels'));
   await Promise.all([restoreDrafts(me), loadDirectory().catch(() => null)]);
   flushDrafts();
-  return me;
+  return {...me, site: homeBoard().site};
 }

@@ -5,30 +5,34 @@ import {useState} from 'react';
 import {AccountBanners, AccountDialog} from '../account/account';
 import {href} from '../common/address';
 import {notificationPermission} from '../common/alarms';
+import {boardChanged, currentBoard} from '../common/boards';
 import {keySettings, knownKeys} from '../common/keys';
 import {addTexts, language, placeName, reloadInOtherLanguage, tr} from '../common/labels';
-import {call, type Link} from '../common/link';
+import type {Link} from '../common/link';
 import {useTicks} from '../common/queries';
+import {useSignal} from '../common/signal';
 import {clock} from '../common/time';
 import type {Me} from '../common/types';
 import {Button, Dialog, LinkButton, Trouble, useAction} from '../design/controls';
 import {Icon, type IconName} from '../design/icons';
 import {NoticeButton} from '../design/notices';
 import {applyTheme, useTheme} from '../design/theme';
+import {FailCentre} from '../start/fail_centre';
 import {joined} from '../worklist/text';
+import {MovedBanner} from './moved';
 import {screens, sections} from './sections';
 import {ServiceBanner, ServiceIndicator} from './service_banner';
-import {logOut} from './session';
+import {lock, logOut} from './session';
 
 addTexts({menu_my_shifts: ['Mes gardes (agenda .ics)', 'My shifts (.ics calendar)']});
 
 interface MenuProps {
-  isReader: boolean;
+  me: Me;
   onClose: () => void;
   onAccount: (() => void) | null;
 }
 
-function Menu({isReader, onClose, onAccount}: MenuProps) {
+function Menu({me, onClose, onAccount}: MenuProps) {
   const [all] = useState(() => knownKeys().slice());
   const [isSingle, setIsSingle] = useState(keySettings.areSingle());
   const change = () => {
@@ -36,18 +40,17 @@ function Menu({isReader, onClose, onAccount}: MenuProps) {
     setIsSingle(!isSingle);
   };
   const [state, run] = useAction();
-  const lock = () => {
-    call('lock', {})
-      .then(() => call('me'))
-      .then(onClose, onClose);
+  const onLock = () => {
+    onClose();
+    lock(me).catch(() => {});
   };
   const shifts = `/api/v1/exports/my-shifts.ics?language=${language()}`;
   return (
     <Dialog title={tr('menu')} onClose={onClose} region="menu">
       <div className="menu">
-        <Button label={tr('lock')} onClick={lock} />
+        <Button label={tr('lock')} onClick={onLock} />
         {onAccount && <Button label={tr('account')} onClick={onAccount} />}
-        {isReader && <LinkButton label={tr('menu_my_shifts')} href={shifts} download />}
+        {me.roles.includes('reader') && <LinkButton label={tr('menu_my_shifts')} href={shifts} download />}
         <Button label={tr('language')} onClick={reloadInOtherLanguage} />
         <Button label={tr('log_out')} onClick={() => run(logOut)} />
       </div>
@@ -161,6 +164,7 @@ function NotificationSwitch() {
 
 export function TopBar({me, link, roles, home, current, onAccountChanged}: TopBarProps) {
   useTicks();
+  useSignal(boardChanged);
   const [dialog, setDialog] = useState('');
   const onClose = () => setDialog('');
   const onAccount = () => setDialog('account');
@@ -175,24 +179,21 @@ export function TopBar({me, link, roles, home, current, onAccountChanged}: TopBa
         <div className="end">
           {link?.hasEvents && <NotificationSwitch />}
           <div className="identity">
-            <span className="who ellipsis">{joined(me.name, placeName(me.establishment || me.site))}</span>
+            <span className="who ellipsis">{joined(me.name, placeName(me.establishment))}</span>
             {link && <ServiceIndicator link={link} />}
           </div>
+          <FailCentre />
           <time>{clock(link ? link.now() : Date.now())}</time>
           <NoticeButton home={home} />
           <ThemeSwitch />
           <Button label={tr('menu')} icon="menu" kind="quiet" onClick={() => setDialog('menu')} />
         </div>
       </header>
-      {link && <ServiceBanner link={link} site={me.site} />}
+      {/* The key keeps a move from being announced as the end of working alone. */}
+      {link && <ServiceBanner key={currentBoard().url} link={link} site={currentBoard().site} />}
+      <MovedBanner />
       <AccountBanners me={me} onOpen={onAccount} />
-      {dialog === 'menu' && (
-        <Menu
-          isReader={me.roles.includes('reader')}
-          onClose={onClose}
-          onAccount={me.has_account ? onAccount : null}
-        />
-      )}
+      {dialog === 'menu' && <Menu me={me} onClose={onClose} onAccount={me.has_account ? onAccount : null} />}
       {dialog === 'account' && <AccountDialog me={me} onChanged={onAccountChanged} onClose={onClose} />}
     </>
   );

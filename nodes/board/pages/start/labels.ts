@@ -13,8 +13,8 @@ addTexts({
   ],
   start_reader: ['Radiologue', 'Radiologist'],
   start_reader_try: [
-    'Cliquez sur « Recevoir un examen », acceptez-le, regardez ses antériorités et signez un compte rendu.',
-    'Press “Receive an exam”, accept it, look at the patient’s earlier exams and sign a report.',
+    'Cliquez sur « Recevoir un examen », acceptez-le, et cliquez sur « Tuer ce centre » en écrivant le compte rendu.',
+    'Press “Receive an exam”, accept it, and press “Kill this centre” while you write the report.',
   ],
   start_requester: ['Urgentiste', 'Emergency doctor'],
   start_requester_try: [
@@ -41,11 +41,12 @@ addTexts({
     'Parcourez les personnes, les hôpitaux et leurs flux. Ce rôle ne voit aucun patient.',
     'Browse people, hospitals and their feeds. This role sees no patient.',
   ],
-  start_replay: ['Pour voir un centre tomber en panne :', 'To watch a centre fail:'],
-  start_replay_enter: [
-    'Pour voir un centre tomber en panne, appuyez sur Entrée dans le terminal.',
-    'To watch a centre fail, press Enter in the terminal.',
+  start_fail: ['Tuer ce centre', 'Kill this centre'],
+  start_fail_how: [
+    'Démonstration : kill -9 du nœud et du tableau de cet écran. Continuez à écrire ; ils reviennent dans 30 secondes.',
+    'Demonstration: kill -9 of this screen’s node and board. Keep typing; they return in 30 seconds.',
   ],
+  start_failing: ['Panne à {0}', 'Failure in {0}'],
   start_images: [
     'Commencez par le radiologue : son premier examen a des images, et ses collègues attendent qu’il le prenne.',
     'Start as the radiologist: your first exam has images, and the other readers wait until you take it.',

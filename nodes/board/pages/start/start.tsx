@@ -15,10 +15,8 @@ import {Empty} from '../design/layout';
 import {FederationView} from '../federation/federation';
 
 interface Demonstration {
-  /** By role; empty while the scripted evening plays. */
+  /** By role; empty while the scripted evening plays. A restarted board has new ones. */
   links: Record<string, string>;
-  /** The command that makes a centre fail; empty: Enter in the terminal. */
-  replay: string;
   has_images: boolean;
 }
 
@@ -27,9 +25,9 @@ const ROLES = ['reader', 'requester', 'regulator', 'technologist', 'duty_head', 
 /** @returns undefined: loading. null: this board is no demonstration. */
 function useDemonstration(secret: string) {
   const [found, setFound] = useState<Demonstration | null>();
-  const isSettled = found === null || !!found?.links.reader;
+  const isMissing = found === null;
   useEffect(() => {
-    if (isSettled) return undefined;
+    if (isMissing) return undefined;
     const load = () =>
       fetch(`/start-${encodeURIComponent(secret)}.json`)
         .then((reply) => (reply.ok ? reply.json() : null))
@@ -37,7 +35,7 @@ function useDemonstration(secret: string) {
     load();
     const timer = setInterval(load, 1000);
     return () => clearInterval(timer);
-  }, [secret, isSettled]);
+  }, [secret, isMissing]);
   return found;
 }
 
@@ -60,19 +58,6 @@ function Roles({links}: Pick<Demonstration, 'links'>) {
   );
 }
 
-function Hints({replay, has_images: hasImages}: Demonstration) {
-  return (
-    <>
-      <p>
-        {tr(replay ? 'start_replay' : 'start_replay_enter')} <code>{replay}</code>
-      </p>
-      <p>
-        {tr(hasImages ? 'start_images' : 'start_no_images')} {!hasImages && <code>ops/run --images</code>}
-      </p>
-    </>
-  );
-}
-
 export function StartPage({secret}: {secret: string}) {
   const demonstration = useDemonstration(secret);
   useEffect(() => setScreenTitle(`${tr('start_title')} · Vigie`));
@@ -84,7 +69,8 @@ export function StartPage({secret}: {secret: string}) {
       </Empty>
     );
   }
-  const isOpen = !!demonstration.links.reader;
+  const {links, has_images: hasImages} = demonstration;
+  const isOpen = Object.keys(links).length > 0;
   return (
     <main className="start">
       <div>
@@ -98,9 +84,14 @@ export function StartPage({secret}: {secret: string}) {
         </header>
         <p className="start-summary">{tr('start_summary')}</p>
         <h2 aria-live="polite">{tr(isOpen ? 'start_choose' : 'start_wait')}</h2>
-        <Roles links={demonstration.links} />
+        <Roles links={links} />
         <footer>
-          {isOpen && <Hints {...demonstration} />}
+          {isOpen && (
+            <p>
+              {tr(hasImages ? 'start_images' : 'start_no_images')}{' '}
+              {!hasImages && <code>ops/run --images</code>}
+            </p>
+          )}
           <p>{tr('start_fictitious')}</p>
         </footer>
       </div>

@@ -191,7 +191,7 @@ void add_capacity(CLI::App& app, Globals& globals, int& code) {
       "estimate the readers needed, from the federation's history\nReplays the measured arrivals "
       "and reading times through the routing rules. Shows the readers needed in each hour and the "
       "understaffed nights of the roster. Exits with 75 if there is too little history.");
-  auto* flags = run_with_flags(*command, globals, code, run_capacity);
+  auto* flags = set_handler(*command, globals, code, run_capacity);
   command->add_option("--weeks", flags->question.weeks, "how many weeks of history (default: 4)")
       ->check(CLI::Range(1, capacity::history_weeks_max));
   command->add_option("--zone", flags->question.zone,

@@ -363,7 +363,7 @@ void add_export(CLI::App& app, Globals& globals, int& code) {
       "export pseudonymised exams for a study\nFor the auditor. One row for each finished exam, "
       "without the patients who object. Each row is recorded in the audit trail. See "
       "ops/docs/data-exports.md.");
-  auto* flags = run_with_flags(*verb, globals, code, run_export);
+  auto* flags = set_handler(*verb, globals, code, run_export);
   auto* key = verb->add_option("--pseudonymise,--pseudonymize", flags->key_file,
                                "export with the study's key in this file")
                   ->type_name("KEY");

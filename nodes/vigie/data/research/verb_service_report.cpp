@@ -75,7 +75,7 @@ void add_service_report(CLI::App& app, Globals& globals, int& code) {
       "print a hospital's monthly service report\nVolume, turnaround against targets, critical "
       "results and incidents, for the hospital's local month. Exit code 75: the centre's search "
       "index is incomplete. See ops/docs/data-exports.md.");
-  auto* flags = run_with_flags(*verb, globals, code, run_service_report);
+  auto* flags = set_handler(*verb, globals, code, run_service_report);
   add_required(*verb, "HOSPITAL", flags->hospital, "the hospital's name, code or FINESS number");
   verb->add_option("--month", flags->month,
                    "such as 2027-01 or 01/2027 (default: the last month that has ended)");

@@ -10,12 +10,12 @@
 namespace vigie::delivery {
 namespace {
 
-constexpr DeliveryTimeouts patience{30_s, 5_s, 2_s, 1_s, 10_s, 5_min, 1_min, 10, 40};
+constexpr DeliveryTimeouts patience{30_s, 5_s, 2_s, 1_s, 10_s, 5_min, 1_min};
 
 class CourierTest : public ::testing::Test {
  protected:
-  void add(const std::string& id, std::uint64_t exam, bool is_notice = false) {
-    act([&](Steps& out) { queue_.add(id, ExamId{exam}, now_, out, is_notice); });
+  void add(const std::string& id, std::uint64_t exam) {
+    act([&](Steps& out) { queue_.add(id, ExamId{exam}, now_, out); });
   }
   void opened() {
     act([&](Steps& out) { queue_.opened(now_, out); });
@@ -45,6 +45,7 @@ class CourierTest : public ::testing::Test {
     input(steps);
     done_.clear();
     for (const Step& step : steps) {
+      if (const auto* aside = std::get_if<SetAside>(&step)) aside_ = *aside;
       done_ +=
           (done_.empty() ? "" : ", ") + std::visit([](const auto& s) { return text(s); }, step);
     }
@@ -54,6 +55,8 @@ class CourierTest : public ::testing::Test {
   static std::string text(const Transmit& s) { return "send " + s.id; }
   static std::string text(const Settle& s) {
     if (s.outcome == SendOutcome::withdrawn) return s.id + " withdrawn";
+    if (s.outcome == SendOutcome::refused_after_commit)
+      return s.id + " needs a new id: " + s.detail;
     const bool delivered = s.outcome == SendOutcome::delivered;
     return s.id + (delivered ? " delivered: " : " failed: ") + s.detail + " [" + s.answer + "]";
   }
@@ -65,6 +68,7 @@ class CourierTest : public ::testing::Test {
  protected:
   DeliveryQueue queue_{patience};
   BootTime now_{1'000};
+  SetAside aside_;  ///< the last one
 };
 
 TEST_F(CourierTest, AMessageThatIsWithdrawnOnItsWayIsNotRetried) {
@@ -76,12 +80,13 @@ TEST_F(CourierTest, AMessageThatIsWithdrawnOnItsWayIsNotRetried) {
   EXPECT_FALSE(queue_.next_due());
 }
 
-TEST_F(CourierTest, AnUnexplainedRejectionAfterTheCommitAnswerIsNotRetried) {
+TEST_F(CourierTest, AnUnexplainedRejectionAfterTheCommitAnswerNeedsANewId) {
   add("R1", 1);
   opened();
   answered("CA", "R1");
   answered("AE", "R1", "");
-  EXPECT_EQ(done(), "R1 failed: AE dit [AE]");
+  EXPECT_EQ(done(), "R1 needs a new id: AE dit");
+  EXPECT_FALSE(queue_.next_due());
 }
 
 TEST_F(CourierTest, ACommitAnswerThenSilenceIsADelivery) {
@@ -98,7 +103,7 @@ TEST_F(CourierTest, ACommitAnswerThenSilenceIsADelivery) {
   EXPECT_EQ(done(), "R1 delivered: CA [CA]");
 }
 
-TEST_F(CourierTest, AnErrorAfterTheCommitAnswerIsAFailure) {
+TEST_F(CourierTest, AnErrorAfterTheCommitAnswerConcernsOnlyItsMessage) {
   add("R1", 1);
   add("R2", 2);
   opened();
@@ -106,7 +111,7 @@ TEST_F(CourierTest, AnErrorAfterTheCommitAnswerIsAFailure) {
   EXPECT_EQ(done(), "send R2");
   pass(4_s);
   answered("AE", "R1");
-  EXPECT_EQ(done(), "R1 failed: AE dit [AE 102]");
+  EXPECT_EQ(done(), "R1 needs a new id: AE dit");
   answered("AA", "R2");
   EXPECT_EQ(done(), "R2 delivered: AA dit [AA 102]");
 }
@@ -134,7 +139,7 @@ TEST_F(CourierTest, ARefusalUnderAnotherNameIsOfWhatWasCommittedToo) {
   opened();
   EXPECT_EQ(done(), "send R1");
   answered("AE", "ITS-OWN");
-  EXPECT_EQ(done(), "R1 failed: AE dit [AE 102], hang up");
+  EXPECT_EQ(done(), "R1 later: AE 102, hang up");
 }
 
 TEST_F(CourierTest, AConnectionThatEndsAfterTheCommitAnswerIsSilence) {
@@ -160,7 +165,7 @@ TEST_F(CourierTest, WhereAnswersNameNothingEachReportHasItsOwnConnection) {
     opened();
     EXPECT_EQ(done(), "send R2");
     answered("AE", name);
-    EXPECT_EQ(done(), "R2 failed: AE dit [AE 102], hang up");
+    EXPECT_EQ(done(), "R2 later: AE 102, hang up");
   }
 }
 
@@ -180,7 +185,7 @@ TEST_F(CourierTest, WhateverAHospitalDoesNotTakeTheNextReportGoesOn) {
   opened();
   for (const std::uint64_t exam : {2, 3, 4, 5}) add("R" + std::to_string(exam), exam);
   answered("AE", "R1");
-  EXPECT_EQ(done(), "R1 failed: AE dit [AE 102], send R2");
+  EXPECT_EQ(done(), "R1 later: AE 102, send R2");
   answered("AR", "R2");
   EXPECT_EQ(done(), "R2 later: AR 102, send R3");
   pass(30_s);
@@ -192,7 +197,7 @@ TEST_F(CourierTest, WhateverAHospitalDoesNotTakeTheNextReportGoesOn) {
   opened();
   EXPECT_EQ(done(), "send R5");
   answered("AA", "R5");
-  EXPECT_EQ(done(), "R5 delivered: AA dit [AA 102], send R2");
+  EXPECT_EQ(done(), "R5 delivered: AA dit [AA 102], send R1");
 }
 
 TEST_F(CourierTest, WhereNothingIsAnsweredEachReportArrivesAllTheSame) {
@@ -249,7 +254,9 @@ TEST_F(CourierTest, AnAnswerThatComesAfterAllCounts) {
   pass(28_s);
   EXPECT_EQ(done(), "R1 later: no answer in time");
   answered("AE", "R1");
-  EXPECT_EQ(done(), "R1 failed: AE dit [AE 102]");
+  EXPECT_EQ(done(), "") << "its retry is already due";
+  answered("AA", "R1");
+  EXPECT_EQ(done(), "R1 delivered: AA dit [AA 102]");
 }
 
 TEST_F(CourierTest, ANewReportDoesNotWaitForOneThatIsTriedAgain) {
@@ -307,37 +314,34 @@ TEST_F(CourierTest, OnlyWhatIsNotOnItsWayIsTakenBack) {
   EXPECT_EQ(done(), "R1 delivered: AA dit [AA 102]");
 }
 
-TEST_F(CourierTest, OnlyAPermanentRejectionFailsAtOnce) {
-  const auto tries = [this](const char* code, const char* error, const char* said) {
-    queue_ = DeliveryQueue(patience);
-    add("R1", 1);
-    opened();
-    for (int count = 1; count < 100; ++count) {
-      answered(code, "R1", error, said);
-      if (!queue_.next_due()) return count;
-      EXPECT_GE(*queue_.next_due() - now_, std::min(1_s * count, 10_s)) << "it backs off";
-      pass(*queue_.next_due() - now_);
-      EXPECT_EQ(done(), "send R1");
+TEST_F(CourierTest, EveryRejectionIsRetriedUntilTheMessageIsAcknowledged) {
+  for (const std::string code : {"AE", "AR", "CE", "CR"}) {
+    for (const char* error : {"", "101", "207"}) {
+      queue_ = DeliveryQueue(patience);
+      add("R1", 1);
+      opened();
+      for (int count = 1; count < 320; ++count) {  // more than a day
+        answered(code, "R1", error, "Patient inconnu");
+        ASSERT_TRUE(queue_.next_due()) << code << error;
+        ASSERT_EQ(aside_.is_fault, count >= tries_before_fault);
+        const Millis wait = *queue_.next_due() - now_;
+        ASSERT_GE(wait, std::min(1_s * count, 10_s)) << "it backs off";
+        ASSERT_LE(wait, patience.backoff_max);
+        pass(wait);
+        ASSERT_EQ(done(), "send R1");
+      }
+      EXPECT_EQ(aside_.rejection, code + " Patient inconnu");
+      answered("AA", "R1");
+      EXPECT_EQ(done(), "R1 delivered: AA dit [AA 102]");
     }
-    return 0;
-  };
-  for (const char* code : {"AE", "AR", "CE", "CR"}) {
-    EXPECT_EQ(tries(code, "206", ""), 40) << code;
-    EXPECT_EQ(tries(code, "207", ""), 40) << code;
-    EXPECT_EQ(tries(code, "", "Dossier verrouillé"), 40) << code;
   }
-  EXPECT_EQ(tries("AR", "", ""), 10);
-  EXPECT_EQ(tries("CR", "", ""), unexplained_max);
-  EXPECT_EQ(tries("AE", "9001", "erreur"), unexplained_max);
-  EXPECT_EQ(tries("AE", "101", ""), 1);
-  EXPECT_EQ(tries("CE", "", "Patient inconnu"), 1);
 }
 
 TEST_F(CourierTest, ACorrectionReplacesAReportThatStaysRejected) {
   add("R1", 1);
   opened();
   add("R2", 1);
-  for (int i = 1; i < patience.refusals_max; ++i) {
+  for (int i = 1; i < tries_before_fault; ++i) {
     answered("AE", "R1", "207");
     pass(*queue_.next_due() - now_);
     EXPECT_EQ(done(), "send R1");
@@ -346,12 +350,47 @@ TEST_F(CourierTest, ACorrectionReplacesAReportThatStaysRejected) {
   EXPECT_EQ(done(), "R1 later: AE 207, R1 failed: AE dit [superseded], send R2");
 }
 
-TEST_F(CourierTest, ARejectedNoticeDoesNotDelayTheReport) {
-  add("P1", 1, true);
+TEST_F(CourierTest, ALockedRecordAfterTheCommitAnswerIsRetriedUnderTheSameId) {
+  add("R1", 1);
   opened();
-  answered("AE", "P1", "206");
-  add("F1", 1);
-  EXPECT_EQ(done(), "P1 failed: AE dit [superseded], send F1");
+  answered("CA", "R1");
+  answered("AE", "R1", "206");
+  pass(1_s);
+  EXPECT_EQ(done(), "send R1");
+}
+
+TEST_F(CourierTest, AnAcknowledgementWithAnErrorIsNotRetried) {
+  add("R1", 1);
+  opened();
+  answered("AA", "R1", "204|E");
+  EXPECT_TRUE(done().starts_with("R1 failed: AA")) << done();
+  EXPECT_FALSE(queue_.next_due());
+}
+
+TEST_F(CourierTest, ATimeoutIsAFaultAtOnceAndALostConnectionIsNot) {
+  add("R1", 1);
+  opened();
+  lost();
+  EXPECT_FALSE(aside_.is_fault);
+  pass(1_s);
+  opened();
+  pass(30_s);
+  EXPECT_TRUE(aside_.is_fault);
+  EXPECT_EQ(aside_.rejection, "");
+}
+
+TEST_F(CourierTest, AFailedReadBarrierIsNoFaultOfTheHospitalAndAddsNoBackoff) {
+  add("R1", 1);
+  opened();
+  for (int i = 0; i < 10; ++i) {
+    Steps steps;
+    queue_.not_sent("R1", now_, steps);
+    EXPECT_TRUE(steps.empty());
+    pass(patience.backoff_min);
+    EXPECT_EQ(done(), "send R1");
+  }
+  answered("AE", "R1");
+  EXPECT_FALSE(aside_.is_fault);
 }
 
 }  // namespace

@@ -9,7 +9,8 @@ namespace vigie::delivery {
 namespace {
 
 constexpr SiteId here{3}, there{2};
-constexpr DeliveryKey first{{1}, {1}, 0}, second{{2}, {1}, 0};
+constexpr DeliveryKey first{{1}, {1}, 0}, second{{2}, {1}, 0},
+    protocol_key{{1}, protocol_message, 0};
 
 std::shared_ptr<const DeliveryJob> job_of(DeliveryKey key, std::string feed = "ch-alpes-ris") {
   auto job = std::make_shared<DeliveryJob>();
@@ -32,6 +33,9 @@ class LedgerTest : public ::testing::Test {
     for (const DeliveryKey& key : owed) {
       auto job = std::make_shared<DeliveryJob>(*job_of(key));
       job->record.notes = notes_;
+      job->is_ordered_by_room = issued_ != LogIndex{};
+      job->record.deliveries = {
+          {.version = key.version, .recipient = key.recipient, .issued = issued_, .fault = fault_}};
       applied.owed.push_back(std::move(job));
     }
     effects_.clear();
@@ -70,6 +74,8 @@ class LedgerTest : public ::testing::Test {
   Ledger ledger_{here};
   Effects effects_;
   std::vector<Note> notes_;  ///< of every exam
+  LogIndex issued_;          ///< of every row; 0: the room is below level 11
+  DeliveryFault fault_ = DeliveryFault::none;
   std::uint64_t index_ = 10;
 };
 
@@ -255,6 +261,75 @@ TEST_F(LedgerTest, AResendPutsAWaitingLaterVersionBehindTheEarlierOne) {
   ledger_.sent(corrected, SendOutcome::withdrawn, {}, effects_, replaced.get());
   EXPECT_TRUE(effects_.empty());
   EXPECT_EQ(ledger_.outstanding(), 2u);
+}
+
+TEST_F(LedgerTest, ARefusalIsReportedWhileTheSenderGoesOn) {
+  issued_ = LogIndex{5};
+  batch({first});
+  for (int i = 0; i < 2; ++i) {  // the first proposal may be lost
+    sent(first, SendOutcome::refused);
+    ASSERT_TRUE(only<Propose>());
+    EXPECT_EQ(only<Propose>()->result.outcome, DeliveryOutcome::refused);
+    EXPECT_FALSE(only<Propose>()->needs_answer);
+  }
+  sent(first, SendOutcome::delivered);
+  ASSERT_TRUE(only<Propose>());
+  EXPECT_EQ(only<Propose>()->result.outcome, DeliveryOutcome::acked);
+}
+
+TEST_F(LedgerTest, OnlyAFaultWorseThanTheRecordedOneIsReported) {
+  issued_ = LogIndex{5};
+  fault_ = DeliveryFault::unanswered;
+  batch({first});
+  sent(first, SendOutcome::unanswered);
+  EXPECT_TRUE(effects_.empty());
+  sent(first, SendOutcome::refused);
+  EXPECT_TRUE(only<Propose>());
+}
+
+TEST_F(LedgerTest, ARoomBelowLevelElevenGetsNoOutcomeThatItDoesNotKnow) {
+  for (const SendOutcome outcome :
+       {SendOutcome::unanswered, SendOutcome::refused, SendOutcome::refused_after_commit}) {
+    batch({first});
+    sent(first, outcome);
+    EXPECT_TRUE(effects_.empty() ||
+                std::get<Propose>(effects_.back()).result.outcome == DeliveryOutcome::failed);
+  }
+  EXPECT_TRUE(only<Propose>());
+}
+
+TEST_F(LedgerTest, ARevisedProtocolIsSentWhetherOrNotTheFormerWasAcknowledged) {
+  issued_ = LogIndex{5};
+  batch({protocol_key});
+  sent(protocol_key, SendOutcome::delivered);
+  issued_ = LogIndex{6};
+  batch({protocol_key});
+  ASSERT_TRUE(only<Send>());
+  const auto former = only<Send>()->job;
+  issued_ = LogIndex{7};
+  batch({protocol_key});
+  ASSERT_EQ(effects_.size(), 2u);
+  EXPECT_EQ(std::get<Withdraw>(effects_[0]).key, protocol_key);
+  EXPECT_EQ(std::get<Send>(effects_[1]).key, protocol_key);
+  effects_.clear();
+  ledger_.sent(protocol_key, SendOutcome::delivered, "AA", effects_, former.get());
+  EXPECT_TRUE(effects_.empty()) << "that acknowledgement is not the revision's";
+}
+
+TEST_F(LedgerTest, TheNextRowReplacesTheJobOfItsOwnExamAndFeedOnly) {
+  issued_ = LogIndex{5};
+  batch({protocol_key, second, DeliveryKey{{1}, protocol_message, 1}});
+  batch({first});
+  ASSERT_EQ(effects_.size(), 2u);
+  EXPECT_EQ(std::get<Withdraw>(effects_[0]).key, protocol_key);
+  EXPECT_EQ(ledger_.outstanding(), 3u);
+}
+
+TEST_F(LedgerTest, AnOutdatedJobIsDroppedWithoutAProposal) {
+  batch({first});
+  sent(first, SendOutcome::outdated);
+  EXPECT_TRUE(effects_.empty());
+  EXPECT_EQ(ledger_.outstanding(), 0u);
 }
 
 }  // namespace

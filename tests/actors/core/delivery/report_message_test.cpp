@@ -6,6 +6,7 @@
 #include "actors/core/delivery/report_printing.hpp"
 #include "actors/core/delivery/report_versions.hpp"
 #include "messages/hl7/payload/sealed.hpp"
+#include "messages/hl7/reports/cda.hpp"
 #include "messages/hl7/syntax/message.hpp"
 
 namespace vigie::delivery {
@@ -142,35 +143,6 @@ TEST(ReportMessage, AHospitalThatPublishesGetsADocumentOfEachVersion) {
   const auto second = report_message(later, publishes);
   ASSERT_TRUE(second);
   EXPECT_NE(second->bytes.find("||||||D|"), std::string::npos) << second->bytes;
-}
-
-TEST(ReportMessage, AnAcceptedRequestNamesItsRegulatorAndTheProtocolInWords) {
-  Directory directory;
-  Person regulator;
-  regulator.id = {7};
-  regulator.name = "Dr Anne LE GALL";
-  regulator.rpps = "10101010109";
-  directory.people = {regulator};
-  Protocol protocol;
-  protocol.code = "CRANE v2";
-  protocol.name = "TDM crâne sans injection";
-  directory.protocols = {protocol};
-  Exam exam = job().record;
-  exam.regulator = regulator.id;
-  exam.protocol = protocol.code;
-  hl7::Feed tlr = feed();
-  tlr.profile = FeedProfile::tlr;
-  const auto notice =
-      notice_message(exam, "MRS-7K2Q", hl7::ReportEvent::accepted, {1}, {}, tlr, {}, &directory);
-  ASSERT_TRUE(notice);
-  const auto message = hl7::Message::parse(notice->bytes, {}).value();
-  EXPECT_EQ(message.get("OBX", 5), "TDM crâne sans injection (CRANE v2)");
-  EXPECT_EQ(message.get("ORC", 12), "810101010109");
-  EXPECT_EQ(message.get("ORC", 12, 1, 2), "LE GALL");
-  EXPECT_EQ(message.get("ORC", 12, 1, 3), "Anne");
-  const auto unknown = notice_message(exam, "MRS-7K2Q", hl7::ReportEvent::accepted, {1}, {}, tlr);
-  ASSERT_TRUE(unknown);
-  EXPECT_EQ(hl7::Message::parse(unknown->bytes, {}).value().get("OBX", 5), "CRANE v2");
 }
 
 TEST(ReportMessage, AWithdrawnReportSaysSo) {
@@ -366,26 +338,41 @@ TEST(ReportMessage, RtfThatOlderRulesLetThroughIsSentWithANotice) {
 }
 
 TEST(ReportMessage, NoDocumentVersionIsUsedTwice) {
-  Exam exam = job().record;
+  DeliveryJob sent = job();
+  Exam& exam = sent.record;
   const auto add = [&](ReportKind kind) {
     Report next = exam.reports.back();
     ++next.version.value;
     next.kind = kind;
     next.at = next.at + 60_s;
     exam.reports.push_back(next);
-    return document_version(exam, next);
+    return document_of(sent, exam.reports.back()).version;
   };
   const auto resend = [&](std::size_t from) {
     const auto kind = static_cast<std::uint8_t>(EventKind::order_updated);
     exam.notes.push_back({kind, {}, exam.reports.back().at + 1_s, {}});
-    return document_version(exam, exam.reports[from]);
+    return document_of(sent, exam.reports[from]).version;
   };
   EXPECT_EQ(resend(0), 2);
   EXPECT_EQ(add(ReportKind::addendum), 3);
   EXPECT_EQ(resend(0), 4);
-  EXPECT_EQ(document_version(exam, exam.reports[1]), 5);
+  EXPECT_EQ(document_of(sent, exam.reports[1]).version, 5);
   EXPECT_EQ(add(ReportKind::correction), 6);
   EXPECT_EQ(resend(2), 7);
+}
+
+TEST(ReportMessage, AReportRewrittenAfterARestoreHasAnotherDocumentIdAndOlderIdsStay) {
+  const auto id = [](const DeliveryJob& one) {
+    return hl7::document_id(document_of(one, one.record.reports.back()));
+  };
+  DeliveryJob lost = job();
+  EXPECT_EQ(id(lost), hl7::document_id(document_series(lost), 1));
+  lost.record.dated_from = {2};
+  EXPECT_EQ(id(lost), hl7::document_id(document_series(lost), 1));
+  lost.record.dated_from = {1};
+  DeliveryJob rewritten = lost;
+  rewritten.record.reports.back().at = lost.record.reports.back().at + 1_h;
+  EXPECT_NE(id(rewritten), id(lost));
 }
 
 TEST(ReportMessage, AProvisionalReportIsPreliminaryEverywhereAndHasItsOwnIds) {

@@ -1,5 +1,6 @@
 // I22: board accounts.
 #include "actors/core/room/invitations.hpp"
+#include "messages/types/node/mark_slot.hpp"
 #include "messages/types/node/phrase_piece.hpp"
 #include "tests/actors/core/room/large_directory.hpp"
 #include "tests/actors/core/room/privacy_night.hpp"
@@ -110,6 +111,24 @@ TEST_F(Accounts, PiecesOfPhrasesComeInOrderAndLastAsLongAsTheirKey) {
   EXPECT_EQ(send(0, "a").code, Errc::ok);
   confirm(1, true), store(3);
   EXPECT_FALSE(is_stored());
+}
+
+TEST_F(Accounts, ASlotOfMarksIsReplacedInOrderAndLastsAsLongAsItsKey) {
+  const PublicKey slot = MarkSlot{PhrasePiece::owner_of(added_key(1)), 31}.key();
+  const auto send = [&](Night& to, LogIndex revision = {}) {
+    return to.actor(p_board, Role::board, lyon).say(StoreAccount{slot, revision, "marks"});
+  };
+  EXPECT_EQ(send(night).code, Errc::wrong_state);
+  confirm(1);
+  const LogIndex first = send(night).index;
+  EXPECT_EQ(send(night).code, Errc::stale);
+  night.pass(24_h * (limits::account_candidate_days + 1));
+  store(2);
+  EXPECT_EQ(send(night, first).code, Errc::ok);
+  confirm(1, true), store(3);
+  EXPECT_FALSE(night.room.state().accounts().contains(slot));
+  Night old{with_privacy(), Level{10}};
+  EXPECT_EQ(send(old).code, Errc::ok) << "an ordinary candidate";
 }
 
 TEST_F(Accounts, AtLevel9APieceIsAnOrdinaryCandidate) {

@@ -119,6 +119,17 @@ TEST_F(Admitted, ANewTextUnderAHeldIdIsForwarded) {
   EXPECT_EQ(versions(), 1);
 }
 
+TEST_F(Admitted, AForwardedTextIsNotCoveredByAReviewThatDidNotShowIt) {
+  sign_reviewed();
+  change(Side::right);
+  const ReviseReport outdated{exam, {++id}, ReportKind::addendum, "unseen", "", false, 1};
+  EXPECT_EQ(bruno.say(outdated).reason.why, Why::request_changed);
+  revise(bruno, ReportKind::addendum, "shown");
+  review();
+  night.node(lyon, FileReport{p_bruno, night.at, outdated});
+  EXPECT_EQ(revise(bruno, ReportKind::addendum, "unseen").reason.why, Why::awaits_review);
+}
+
 TEST_F(Admitted, CancelledReviewsNeverExemptAText) {
   start(bruno);
   for (std::size_t i = 0; i < limits::children_max + 2; ++i) {
@@ -191,13 +202,40 @@ TEST_F(Admitted, ATextForTheOtherSideIsStoredAndNotSent) {
   EXPECT_EQ(revise(anne, ReportKind::withdrawal, "wrong side", 2).code, Errc::ok);
 }
 
-TEST_F(Admitted, ATextWithoutARevisionOrAForwardedOneGoesOutWithATask) {
+TEST_F(Admitted, ATextWithoutARevisionGoesOutWithATask) {
   start(anne);
   change(Side::right);
-  night.node(lyon, FileReport{p_anne, night.at, Sign{exam, {}, {++id}, "left knee", "", 1}});
+  sign(anne, "left knee");
   EXPECT_EQ(revise(anne, ReportKind::addendum, "caf\xe9").reason.why, Why::not_utf8);
   EXPECT_EQ(versions(), 2);
   EXPECT_TRUE(is_due(TaskKind::ack_change));
+}
+
+TEST_F(Admitted, AnOutdatedForwardedTextIsNotSentAndReachesAPerson) {
+  start(anne);
+  change(Side::right);
+  for (const std::string critical : {"", "EP"}) {
+    const Sign text{exam, night.exam(exam).epoch, {++id}, "left knee", critical, 1};
+    night.node(lyon, FileReport{p_anne, night.at, text});
+    EXPECT_EQ(anne.say(text).reason.why, Why::request_changed);
+    EXPECT_TRUE(has(night.exam(exam).flags, ExamFlag::late_report));
+    EXPECT_EQ(night.head().settle(exam, id, true).reason.why, Why::changed_again);
+  }
+  EXPECT_EQ(versions(), 0);
+  EXPECT_EQ(sign(anne, "right knee", 2).code, Errc::ok);
+  const ReviseReport addendum{exam, {++id}, ReportKind::addendum, "left", "", false, 1};
+  night.node(lyon, FileReport{p_anne, night.at, addendum});
+  EXPECT_EQ(versions(), 1);
+  EXPECT_TRUE(is_due(TaskKind::unsent_revision));
+}
+
+TEST_F(Admitted, AnOutdatedTextThatIsForwardedAfterTheLeaseIsALateReport) {
+  start(anne);
+  night.node(lyon, ExpireSession{anne.session, anne.incarnation});
+  change(Side::right);
+  night.node(lyon, FileReport{p_anne, night.at, Sign{exam, {}, {++id}, "left knee", "", 1}});
+  EXPECT_EQ(night.state(exam), ExamState::ready);
+  EXPECT_EQ(night.exam(exam).reports.at(0).kind, ReportKind::late);
 }
 
 }  // namespace

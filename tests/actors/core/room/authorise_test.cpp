@@ -88,6 +88,9 @@ std::vector<Row> table() {
       {"SetObjection", SetObjection{}, "u"},
       {"Batch", Batch{}, "N"},
       {"Remember", Remember{}, "N"},
+      {"NotifySender", NotifySender{}, "N"},
+      {"NoteLinks", NoteLinks{}, "N"},
+      {"AmendClosed", AmendClosed{}, "N"},
       {"NoteRefusedOrder", NoteRefusedOrder{}, "N"},
       {"ClearRefusedOrders", ClearRefusedOrders{}, "rahN"},
   };

@@ -314,6 +314,18 @@ const std::map<std::string, Make>& commands() {
        [](Scene& s) {
          return FileReport{p_anne, s.night.at, Sign{s.exam, s.epoch(), {82}, "normal", {}}};
        }},
+      {"notify_sender",
+       [](Scene& s) {
+         return NotifySender{s.exam, "ris"};
+       }},
+      {"amend_closed",
+       [](Scene& s) {
+         return AmendClosed{s.exam, {s.night.request("A1"), "M2"}};
+       }},
+      {"ack_report",
+       [](Scene& s) {
+         return AckReport{{s.exam, {}}, {1}};
+       }},
       {"delivery_result",
        [](Scene& s) {
          return DeliveryResult{s.exam, {1}, 0, DeliveryOutcome::acked, "AA"};
@@ -528,6 +540,7 @@ TEST(Cells, EveryStateAndEveryCommandAboutAnExamIsWalked) {
                                        "found_local_room",
                                        "remember",
                                        "note_refused_order",
+                                       "note_links",
                                        "clear_refused_orders"};
   // Walked in local_room_test.cpp, import_test.cpp and batch_test.cpp.
   const std::set<std::string> of_many = {"move_exams", "import_exams", "remove_exams", "batch"};

@@ -70,11 +70,13 @@ TEST(Families, AnExamThatWaitsForItsReviewLeavesTheLocalRoom) {
   const ExamId review = further_reading(mia, exam, Purpose::supervision);
   local.node(marseille, MoveExams{{exam}});
   EXPECT_EQ(mia.sign(exam, 1).reason.why, Why::kept_preliminary);
-  local.pass(local.room.directory().rules.delivery_owner_timeout);
+  EXPECT_EQ(local.exam(exam).deliveries.at(0).state, DeliveryState::pending);
   local.node(marseille, MoveExams{{exam}});
   EXPECT_TRUE(has(local.exam(review).flags, ExamFlag::moved));
   EXPECT_FALSE(mia.in_hand());
   EXPECT_EQ(local.exam(exam).reports.size(), 1u);
+  EXPECT_EQ(rooms.shared.exam(rooms.hand_over(exam)).deliveries.at(0).state,
+            DeliveryState::pending);
 }
 
 TEST(Families, AMovedChildIsTakenBackOnlyWithItsParent) {

@@ -81,6 +81,8 @@ TEST_F(LocalRoom, ItsReadersReadUnderEveryAgreementWhateverTheRoster) {
   ASSERT_EQ(shared.node(lyon, ApplyDirectory{d}).code, Errc::ok);
   const ExamId exam = order_and_read(open().request("A1"), 1);
   EXPECT_EQ(local().state(exam), ExamState::delivered);
+  EXPECT_EQ(std::ranges::count(local().room.directory().groups[0].sites, bordeaux), 1)
+      << "a visitor from Bordeaux reads too";
 }
 
 TEST_F(LocalRoom, AReportIsFinalOnlyIfNoOtherCentreCanReadTheExam) {

@@ -48,6 +48,25 @@ TEST(LostCentre, ExamsThatComeToWaitDuringTheOutageGetItToo) {
       << "its images would be reported at the hospital's home centre";
 }
 
+TEST(LostCentre, APlannedStopDelaysTheTaskByTwoMinutes) {
+  Night night;
+  const ExamId exam = night.protocolled("A1", Urgency::p0);
+  night.node(marseille, NoteLinks{{}, true});
+  set_contact(night, marseille, false);
+  night.wait(119_s);
+  EXPECT_FALSE(has_phone_task(night, exam));
+  night.wait(1_s);
+  EXPECT_TRUE(has_phone_task(night, exam));
+}
+
+TEST(LostCentre, ACrashSoonAfterAPlannedStopOpensTheTaskAtOnce) {
+  Night night;
+  const ExamId exam = night.protocolled("A1", Urgency::p0);
+  night.node(marseille, NoteLinks{{}, true});
+  for (const bool is_reachable : {false, true, false}) set_contact(night, marseille, is_reachable);
+  EXPECT_TRUE(has_phone_task(night, exam));
+}
+
 TEST(LostCentre, TheTaskComesOnceInEachOutage) {
   Night night;
   const ExamId exam = night.protocolled("A1", Urgency::p0);

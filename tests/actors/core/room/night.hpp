@@ -13,6 +13,7 @@
 #include <vector>
 
 #include "actors/core/room/invariants.hpp"
+#include "actors/core/room/reader_sessions.hpp"
 #include "actors/core/room/room.hpp"
 
 namespace vigie::room::test {
@@ -258,10 +259,23 @@ class Night {
   /// One entry, at the story's time.
   Answer apply(const Proposal& proposal) {
     out = {};
+    std::vector<ReaderState> readers;
+    for (const auto& [id, slot] : room.state().sessions().slots()) {
+      if (!is_checked) break;
+      if (slot.record.live && slot.record.role == Role::reader)
+        readers.push_back(reader_state(room.state(), slot.record));
+    }
     const Answer answer = room.apply(vigie::next(room.applied()), at, proposal, out);
     for (const Event& e : out.events) events.push_back(e);
     for (const ArchivedExam& a : out.archive) archive.push_back(a);
     if (!is_checked) return answer;
+    for (const ReaderState& before : readers) {
+      if (std::ranges::count(out.readers, before.session) > 0 || said(EventKind::clock_corrected))
+        continue;
+      EXPECT_TRUE(before ==
+                  reader_state(room.state(), *room.state().sessions().find(before.session)))
+          << name_of(proposal.command) << " changed a reader's state, which is not sent";
+    }
     const auto broken = violations(room);
     EXPECT_TRUE(broken.empty()) << broken.front();
     return answer;

@@ -98,6 +98,7 @@ TEST(Signing, AfterTheLeaseIsLostWithdrawsAPendingOfferToSomebodyElse) {
   Actor& mia = night.read(p_mia);
   mia.free();
   const ExamId waiting = night.protocolled("A2");
+  anne.away();
   night.node(lyon, ExpireSession{anne.session, anne.incarnation});
   ASSERT_EQ(mia.in_hand(), exam);
   night.complete(waiting);

@@ -100,6 +100,7 @@ TEST(Requests, KeysOfReadExamsAreKnownForNinetyDaysAndForgottenAfter) {
   anne.sign(exam, 1);
   anne.away();
   EXPECT_EQ(night.state(exam), ExamState::delivered);
+  night.regulator().say(TellResult{exam, "ward", "normal"});
   night.wait(13_h);
   ASSERT_FALSE(night.has_exam(exam));
   const auto closed_at = night.at;

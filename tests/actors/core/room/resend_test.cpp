@@ -87,6 +87,7 @@ TEST(Resend, ReachesARecipientThatWasAddedAfterTheExamClosed) {
   directory.establishments[2].recipients.clear();
   Night night(directory);
   const ExamId exam = signed_by_anne(night);
+  night.requester().say(AckReport{{exam, {}}, {1}});
   night.wait(13_h);
   const ResendReport resend{exam, {}, "never sent", night.archive.at(0).bytes};
   EXPECT_EQ(support_of(night).say(resend).reason.why, Why::no_recipient);

@@ -25,6 +25,9 @@ struct NotStored {
 struct NotStoredAlone : NotStored {
   using NotStored::of;
   static Members of(const Finding& x) { return {&x.subject, &x.value}; }
+  static Members of(const Delivery& x) {
+    return {&x.issued_at, &x.chart, &x.is_escalated, &x.id_count, &x.feed};
+  }
   static Members of(const LocalScalars& x) { return {&x.site, &x.removed}; }
 };
 
@@ -76,6 +79,7 @@ TEST(StoredMembers, EachMemberOfTheDirectoryAndTheSingleValuesIsStored) {
 TEST(StoredMembers, ARecordWithATailStoresTheDependentMembersToo) {
   Exam exam;
   exam.local.room = 7;
+  exam.former_charts.emplace_back();
   expect_stored<NotStored>(exam, "Exam");
   Scalars scalars;
   scalars.local.room = 7;
@@ -95,7 +99,8 @@ struct NotJoined {
             // Rules join these, only for certain values or together with other members.
             &x.state, &x.held_from, &x.flags, &x.urgency, &x.reader, &x.excluded, &x.critical,
             &x.cancel_asked_at, &x.children, &x.tasks, &x.deliveries, &x.delivered_at, &x.local,
-            &x.stops, &x.unlinked_studies, &x.held_texts};
+            &x.stops, &x.unlinked_studies, &x.held_texts, &x.former_charts, &x.dated_from,
+            &x.open_by};
   }
   static Members of(const Request& x) {
     return {// A change of an order never changes these.

@@ -154,7 +154,7 @@ TEST(Studies, EveryNumberOfThePatientCountsButNotThatOfAVisit) {
   };
   EXPECT_TRUE(links("R7"));
   EXPECT_TRUE(links("OLD"));
-  EXPECT_FALSE(links("R7", "")) << "a second number needs the birth date";
+  EXPECT_FALSE(links("R7", "19510424"));
   EXPECT_FALSE(links("V9"));
   EXPECT_FALSE(links("DURAND"));
 }
@@ -399,8 +399,10 @@ TEST(AiResults, OneOfAnotherPatientRaisesNothingAndExpires) {
   ImagingNight night;
   night.node(lyon, night.result("N1", "P2"));
   const ExamId exam = night.ordered(night.order_of("N1", "P1"));
-  EXPECT_EQ(night.node(lyon, night.result("N1", "P3")).code, Errc::other_patient);
+  EXPECT_EQ(night.node(lyon, night.result("N1", "P3")).exam, ExamId{});
   EXPECT_TRUE(night.exam(exam).findings.empty());
+  EXPECT_EQ(night.exam(exam).possible_findings.size(), 2u);
+  EXPECT_EQ(night.exam(exam).urgency, Urgency::p2);
   night.wait(24_h);
   EXPECT_EQ(night.room.state().unmatched().size(), 0u);
 }

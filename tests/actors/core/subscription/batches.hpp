@@ -35,16 +35,32 @@ inline Event event_at(std::uint64_t index, EventKind kind, SessionId session, st
   return event;
 }
 
-inline AppliedBatchPtr batch(std::uint64_t from, std::uint64_t to, std::vector<Event> events) {
+/// Anna's state with this offer; 0: none.
+inline ReaderState anna_with(std::uint64_t offer) {
+  ReaderState state;
+  state.session = annas;
+  ExamCard card;
+  card.exam = {offer};
+  card.state = ExamState::offered;
+  card.side = Side::left;
+  if (offer != 0) state.card = std::make_shared<const ExamCard>(card);
+  return state;
+}
+
+inline AppliedBatchPtr batch(std::uint64_t from, std::uint64_t to, std::vector<Event> events,
+                             std::vector<ReaderState> readers = {}) {
   auto made = std::make_shared<AppliedBatch>();
+  made->readers = std::move(readers);
   made->from = {from};
   made->to = {to};
   made->events = std::move(events);
   return made;
 }
 
-inline AppliedBatchPtr fresh(std::uint64_t index, std::vector<Event> view) {
+inline AppliedBatchPtr fresh(std::uint64_t index, std::vector<Event> view,
+                             std::vector<ReaderState> readers = {}) {
   auto made = std::make_shared<AppliedBatch>();
+  made->readers = std::move(readers);
   made->fresh = true;
   made->from = made->to = {index};
   made->view = std::move(view);

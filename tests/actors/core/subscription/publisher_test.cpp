@@ -8,7 +8,7 @@ namespace {
 TEST(Publisher, ANewSubscriberGetsTheView) {
   Publisher publisher(std::make_unique<actors::ReaderView>());
   Output output;
-  publisher.apply(batch(0, 1, {event_at(1, EventKind::read_offered, annas, 5)}), output.messages);
+  publisher.apply(batch(0, 1, {}, {anna_with(5)}), output.messages);
   publisher.subscribe({{anna, 1}, annas, seeing(), {}}, output.messages);
   ASSERT_EQ(output.messages.size(), 1u);
   EXPECT_EQ(output.gap(0).to, LogIndex{1});
@@ -154,8 +154,8 @@ TEST(Publisher, RestoredSubscribersGetAGapThatAClientTakesAsComplete) {
   for (const std::uint64_t cursor : {0u, 3u, 5u}) {
     Publisher publisher(std::make_unique<actors::ReaderView>());
     Output output;
-    publisher.restore({{{anna, 1}, annas, seeing(), {cursor}}},
-                      *fresh(5, {event_at(5, EventKind::read_offered, annas, 6)}), output.messages);
+    publisher.restore({{{anna, 1}, annas, seeing(), {cursor}}}, *fresh(5, {}, {anna_with(6)}),
+                      output.messages);
     ASSERT_EQ(output.messages.size(), 1u);
     EXPECT_GT(output.gap(0).from, LogIndex{0}) << "it counts as a gap, not as a first view";
     EXPECT_LT(output.gap(0).from, output.gap(0).to) << "not the first part of a longer view";

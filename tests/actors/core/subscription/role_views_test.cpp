@@ -72,15 +72,31 @@ TEST(ReaderView, SendsOnlyTheEventsOfTheReadersSession) {
   EXPECT_EQ(output.cover(0).events[0].exam, ExamId{5});
 }
 
-TEST(ReaderView, DropsASignedExam) {
+TEST(ReaderView, SendsTheStateAtEachChangeAndWhenASubscriptionResumes) {
   Publisher publisher(std::make_unique<actors::ReaderView>());
   Output output;
-  publisher.apply(batch(0, 2,
-                        {event_at(1, EventKind::read_offered, annas, 5),
-                         event_at(2, EventKind::report_validated, annas, 5)}),
-                  output.messages);
   publisher.subscribe({{anna, 1}, annas, seeing(), {}}, output.messages);
-  EXPECT_TRUE(output.gap(0).view.empty());
+  publisher.subscribe({{ben, 1}, bens, seeing(), {}}, output.messages);
+  output.messages.clear();
+  publisher.apply(batch(0, 1, {}, {anna_with(5)}), output.messages);
+  publisher.apply(batch(1, 2, {}, {anna_with(5)}), output.messages);
+  publisher.subscribe({{anna, 1}, annas, seeing(), {2}}, output.messages);
+  publisher.apply(batch(2, 3, {}, {anna_with(0)}), output.messages);
+  ASSERT_EQ(output.messages.size(), 3u);
+  EXPECT_EQ(output.cover(0).reader, anna_with(5));
+  EXPECT_EQ(output.cover(1).reader, anna_with(5));
+  EXPECT_EQ(output.cover(2).reader, anna_with(0));
+  EXPECT_EQ(publisher.take_showings().size(), 2u) << "each card is audited";
+}
+
+TEST(ReaderView, WithholdsTheRequestFromAPersonWhoMayNoLongerRead) {
+  Publisher publisher(std::make_unique<actors::ReaderView>());
+  Output output;
+  publisher.apply(batch(0, 1, {}, {anna_with(5)}), output.messages);
+  publisher.subscribe({{anna, 1}, annas, Viewer{}, {}}, output.messages);
+  publisher.subscribe({{anna, 1}, annas, Viewer{}, {1}}, output.messages);
+  EXPECT_EQ(output.gap(0).reader->card->side, Side::none);
+  EXPECT_EQ(output.cover(1).reader->card->side, Side::none);
 }
 
 // A screen that goes on showing what another reads by now is a second holder.
@@ -91,9 +107,9 @@ TEST(ReaderView, SendsEveryEventThatTakesAnExamAway) {
     Publisher publisher(std::make_unique<actors::ReaderView>());
     Output output;
     publisher.subscribe({{anna, 1}, annas, seeing(), {}}, output.messages);
-    publisher.apply(batch(0, 1, {event_at(1, EventKind::read_offered, annas, 5)}), output.messages);
+    publisher.apply(batch(0, 1, {}, {anna_with(5)}), output.messages);
     output.messages.clear();
-    publisher.apply(batch(1, 2, {event_at(2, kind, annas, 5)}), output.messages);
+    publisher.apply(batch(1, 2, {event_at(2, kind, annas, 5)}, {anna_with(0)}), output.messages);
     ASSERT_EQ(output.messages.size(), 1u) << name_of(kind);
     EXPECT_EQ(output.cover(0).events.size(), 1u) << name_of(kind);
     publisher.subscribe({{anna, 2}, annas, seeing(), {}}, output.messages);
@@ -104,9 +120,9 @@ TEST(ReaderView, SendsEveryEventThatTakesAnExamAway) {
 TEST(ReaderView, ShowsTheReadersMode) {
   Publisher publisher(std::make_unique<actors::ReaderView>());
   Output output;
-  Event away = event_at(1, EventKind::reader_changed, annas, 0);
+  ReaderState away = anna_with(0);
   away.mode = ReaderMode::away;
-  publisher.apply(batch(0, 1, {away}), output.messages);
+  publisher.apply(batch(0, 1, {}, {away}), output.messages);
   publisher.subscribe({{anna, 1}, annas, seeing(), {}}, output.messages);
   EXPECT_EQ(output.gap(0).mode, ReaderMode::away);
   EXPECT_TRUE(output.gap(0).view.empty()) << "nothing is in hand";
@@ -117,7 +133,7 @@ TEST(ReaderView, AnOpenOfferGetsHeartbeatsEvenWhenIdle) {
   Output output;
   publisher.subscribe({{anna, 1}, annas, seeing(), {}}, output.messages);
   publisher.subscribe({{ben, 1}, bens, seeing(), {}}, output.messages);
-  publisher.apply(batch(0, 1, {event_at(1, EventKind::read_offered, annas, 5)}), output.messages);
+  publisher.apply(batch(0, 1, {}, {anna_with(5)}), output.messages);
   publisher.heartbeat(output.messages);
   output.messages.clear();
   publisher.heartbeat(output.messages);

@@ -7,6 +7,7 @@
 
 #include "actors/core/room/visibility.hpp"
 #include "actors/core/views/queries.hpp"
+#include "actors/core/views/stored_exams.hpp"
 #include "messages/types/exam_number.hpp"
 #include "tests/actors/core/room/night.hpp"
 #include "tests/actors/core/views/look.hpp"
@@ -68,7 +69,7 @@ struct Asker {
     Query query{1, kind, argument, {}};
     query.reason = reason;
     concerned = {};
-    const View view{night.room.state(), night.room.directory(), night.at};
+    const View view{night.room.state(), night.room.directory(), night.at, {}, stored};
     return look(view, query, bytes_of(person), concerned);
   }
   Errc code(const std::string& exam, const std::string& reason = {}) {
@@ -79,6 +80,7 @@ struct Asker {
   const Night& night;
   PersonId person;
   LastAccess concerned = {};
+  std::vector<FileReport> stored = {};
 };
 
 /// What a role sees with a hospital (of it, of another), and without one.
@@ -348,6 +350,75 @@ TEST(Tracking, OfAHospitalsAnswerKeepsTheCodeOrTheNodesOwnWords) {
   EXPECT_EQ(delivery_code("no answer in time"), "no answer in time");
   EXPECT_EQ(delivery_code("too_large"), "too_large");
   EXPECT_EQ(delivery_code("DURAND inconnu"), "");
+}
+
+/// Bruno is supervised.
+struct StoredTexts : ::testing::Test {
+  static Directory directory() {
+    Directory d = directory_with(true);
+    std::ranges::find(d.people, p_bruno, &Person::id)->privileges[0].status =
+        PrivilegeStatus::supervised;
+    return d;
+  }
+  void store(PersonId author, const auto& text) {
+    asker.stored.push_back({author, night.at, text});
+  }
+  std::string shown_to(PersonId viewer, const std::string& name = {},
+                       const std::string& reason = {}) {
+    asker.person = viewer;
+    const Json reply = *asker.ask(QueryKind::kept, "reports:" + name, reason);
+    std::string all;
+    for (const Json& exam : reply["exams"]) {
+      for (const Json& one : exam["reports"])
+        all += one.value("text", "") + one.value("critical", "");
+    }
+    return all;
+  }
+
+  Night night{directory()};
+  Asker asker{night, {}};
+};
+
+TEST_F(StoredTexts, AreDisclosedAndAuditedLikeTheExamsReports) {
+  const ExamId exam = night.being_read("A1", night.read(p_anne));
+  store(p_anne, Preliminary{exam, {}, {1}, "P"});
+  store(p_anne, Sign{exam, {}, {2}, "S", "!"});
+  store(p_anne, ReviseReport{exam, {3}, ReportKind::addendum, "A"});
+  store(p_anne, ReviseReport{exam, {4}, ReportKind::correction, "C"});
+  EXPECT_EQ(shown_to(p_requester), "PS!AC!");
+  EXPECT_EQ(asker.concerned.exams, std::vector{exam});
+  for (const PersonId other : {p_requester_edouard, p_support, p_lea}) {
+    EXPECT_EQ(shown_to(other, "", "stroke") + shown_to(other, "A1"), "");
+  }
+  EXPECT_EQ(shown_to(p_lea, "A1", "stroke"), "PS!AC!");
+}
+
+TEST_F(StoredTexts, AreLeftOutIfTheRoomWouldNotSendThem) {
+  const ExamId changed = night.being_read("A1", night.read(p_anne));
+  store(p_anne, Sign{changed, {}, {1}, "outdated", "", night.exam(changed).stops.revision()});
+  store(p_lea, Sign{changed, {}, {2}, "late"});
+  Request order = night.exam(changed).request;
+  order.side = Side::right;
+  const Amend amend{order, "2", false, 0, {Impact::stop, Concerns::of(Concern::side)}};
+  ASSERT_EQ(night.node(marseille, amend).code, Errc::ok);
+  Actor& bruno = night.read(p_bruno);
+  const ExamId supervised = night.being_read("A2", bruno, Urgency::p3);
+  store(p_bruno, Sign{supervised, {}, {3}, "supervised"});
+  ASSERT_EQ(shown_to(p_requester), "supervised");
+  EXPECT_TRUE(admitted_reports(night.room.state(), asker.stored) ==
+              std::vector{asker.stored.back()});
+  const Json reply = *asker.ask(QueryKind::kept, "reports:");
+  EXPECT_EQ(reply["exams"][0]["reports"][0]["kind"], "preliminary");
+
+  bruno.say(Sign{supervised, {}, {4}, "text"});
+  Actor& lea = night.read(p_lea);
+  lea.next();
+  lea.say(Sign{lea.in_hand(), {}, {5}, "agreed"});
+  ASSERT_EQ(bruno.say(Sign{supervised, {}, {6}, "text"}).code, Errc::ok);
+  store(p_bruno, ReviseReport{supervised, {7}, ReportKind::addendum, "unreviewed"});
+  store(p_lea, Sign{night.exam(supervised).children.at(0), {}, {8}, "an opinion"});
+  EXPECT_TRUE(admitted_reports(night.room.state(), asker.stored).empty());
+  EXPECT_EQ(shown_to(p_requester), "");
 }
 
 }  // namespace

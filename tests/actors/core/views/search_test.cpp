@@ -75,8 +75,10 @@ class Search : public ::testing::Test {
   }
 
   ExamId order(const std::string& number, const std::string& name, std::uint64_t patient,
-               EstablishmentId hospital = timone) {
+               EstablishmentId hospital = timone, const std::string& former = {}) {
     hl7::Sealed sealed;
+    sealed.former = former;
+    if (!former.empty()) sealed.former_names = "INCONNU^^X^19590402";
     sealed.identity.birth_name = name;
     sealed.identity.given = "Zoé";
     sealed.identity.birth_date = "1959040" + std::to_string(patient);
@@ -379,6 +381,21 @@ TEST_F(Search, AReaderFindsOwnExamsAndPriorsAndOthersWithAReason) {
   const SearchReply all = run->reply(view(), viewer(p_anne));
   EXPECT_EQ(all.results.exams.at(1).withheld, replies::Withheld::reason_required);
   EXPECT_EQ(all.shown.size(), 2u) << "only the rows with a patient are recorded";
+}
+
+TEST_F(Search, APriorUnderAFormerNumberIsListedWithItsCaveatAndOpensOnlyWithAReason) {
+  close(order("1", "Roux", 1));
+  close(order("2", "Roux", 2));
+  close(order("4", "Blanc", 4, timone, "Ip2^^^H^PI"));  // had the same temporary number
+  const ExamId exam = give_to(p_anne, order("3", "Roux", 1, timone, "Ip2^^^H^PI"));
+  const std::string number = exam_number(night.room.directory(), exam);
+  const auto run = matched(p_anne, {{"priors_of", number}});
+  const auto rows = run->reply(view(), viewer(p_anne)).results.exams;
+  ASSERT_EQ(rows.size(), 2u);
+  EXPECT_EQ(rows[0].withheld, replies::Withheld::reason_required);
+  EXPECT_TRUE(rows[0].uncertain) << "it has another birth date";
+  EXPECT_FALSE(rows[1].uncertain);
+  EXPECT_EQ(found(p_anne, {{"priors_of", number}, {"name", "roux"}}), Texts{"1"});
 }
 
 TEST_F(Search, ARowIsDroppedIfItIsErasedOrAccessEndsBeforeTheReply) {

@@ -75,12 +75,42 @@ TEST_F(StudiesView, TheListFollowsTheAccessTableAndIsAudited) {
   EXPECT_EQ(list(p_regulator, R"({"hospital":"timone"})").error().code, Errc::bad_value);
 }
 
-TEST_F(StudiesView, AGatewayGetsNumbersAndNoPatient) {
+TEST_F(StudiesView, AGatewayGetsOnlyNumbersAndThatIsAudited) {
   const Json followed = *list(p_pacs, R"({"gateway":true})");
   EXPECT_EQ(followed["exams"][0]["study_uids"], Json::array({"1.1"}));
   EXPECT_EQ(followed["studies"].size(), 3u);
+  EXPECT_EQ(followed["exams"][0]["patient_numbers"], Json::array({"P1"}));
+  EXPECT_EQ(shown.size(), 1u);
+  EXPECT_EQ(followed.dump().find("19510423"), std::string::npos);
   EXPECT_EQ(followed.dump().find("DURAND"), std::string::npos);
   EXPECT_EQ(list(p_admin, R"({"gateway":true})").error().code, Errc::unauthorised);
+}
+
+TEST_F(StudiesView, AGatewayGetsFormerNumbersButNoneOfAnotherHospital) {
+  Request merged = night.order_of("N5", "P5");
+  merged.sealed += "id.former=T5^^^H^PI\n";
+  night.ordered(merged);
+  const std::string argument = R"({"gateway":true})";
+  EXPECT_EQ((*list(p_pacs, argument))["exams"][1]["patient_numbers"], Json::array({"P5", "T5"}));
+  Viewer elsewhere = viewer(p_pacs);
+  elsewhere.hospital = edouard;
+  EXPECT_EQ(studies(view(), argument, elsewhere, shown)->dump().find("P5"), std::string::npos);
+}
+
+TEST_F(StudiesView, UncertainStudiesAndPriorsHaveTheirCaveat) {
+  const ExamId id = night.awaiting("N5", "P5");
+  NoteStudy study = night.study("1.5", "N5", "P5"),
+            prior = night.study("0.5", "", "P5", StudyState::prior);
+  prior.sealed = study.sealed += unknown_hospital_line;
+  prior.exam = id;
+  night.report(study);
+  night.report(prior);
+  const Json reply = *exam_reply(view(), night.exam(id), QueryKind::exam, viewer(p_regulator),
+                                 Disclosure::clinical);
+  EXPECT_EQ(reply["candidate_studies"][0]["misfit"], "unknown_hospital");
+  EXPECT_EQ(reply["possible_priors"][0]["study"], "0.5");
+  EXPECT_TRUE(reply["priors"].empty());
+  EXPECT_TRUE(reply["prior_studies"].empty());
 }
 
 TEST_F(StudiesView, OnlyAGatewayPreviewsAMatchAndThatIsAudited) {

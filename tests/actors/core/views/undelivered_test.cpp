@@ -3,6 +3,7 @@
 
 #include <gtest/gtest.h>
 
+#include "actors/core/views/exam_view.hpp"
 #include "actors/core/views/incidents.hpp"
 #include "tests/actors/core/room/night.hpp"
 
@@ -70,6 +71,61 @@ TEST_F(UndeliveredReports, ARejectedOneKeepsWaitingAmongDeliveredOnes) {
   EXPECT_EQ(undelivered_exams(night.room.state()), std::set<ExamId>{rejected});
   EXPECT_EQ(waits(view()).size(), 1u);
   EXPECT_EQ(to_json(incidents(view()))["deliveries"][0]["reason"], "failed");
+}
+
+TEST_F(UndeliveredReports, ARefusedOneIsShownAsFailedWhileItIsRetried) {
+  const ExamId exam = signed_exam("A1", Urgency::p2);
+  night.node(room::test::marseille, DeliveryResult{exam, {1}, 0, DeliveryOutcome::refused, "AE"});
+  const auto row = [&] { return exam_detail(view(), night.exam(exam)).deliveries.at(0); };
+  EXPECT_EQ(row().state, replies::DeliveryStatus::failed);
+  EXPECT_EQ(row().detail, "AE");
+  EXPECT_TRUE(row().retrying);
+  EXPECT_EQ(pending_result_count(night.room.state()), 1u);
+  night.acknowledge(exam);
+  EXPECT_EQ(row().state, replies::DeliveryStatus::acked);
+  EXPECT_FALSE(row().retrying);
+}
+
+TEST_F(UndeliveredReports, ANoticeIsListedButNeitherCountedNorPagedAsAReport) {
+  const ExamId exam = night.being_read("A1", night.read(room::test::p_anne), Urgency::p0);
+  ASSERT_EQ(night.node(room::test::marseille, NotifySender{exam, "other"}).code, Errc::ok);
+  night.pass(6_min);
+  EXPECT_TRUE(waits(view()).empty());
+  EXPECT_EQ(pending_result_count(night.room.state()), 0u);
+  EXPECT_EQ(room::oldest_owed(night.room.state(), {}, night.at), 0_ms);
+  EXPECT_EQ(incidents(view()).deliveries.at(0).recipient, "other");
+}
+
+TEST_F(UndeliveredReports, EachRowHasItsKindAndOnlyForCliniciansItsPatient) {
+  Exam exam = night.exam(signed_exam("A1", Urgency::p2));
+  exam.request.sealed = "\nid.ipp=NEW\n";
+  exam.former_charts.emplace_back().sealed = "\nid.ipp=OLD\n";
+  for (const ReportVersion version : {ReportVersion{}, preliminary_version, protocol_message,
+                                      not_cancelled_message, chart_withdrawal_message(1)})
+    exam.deliveries.emplace_back().version = version;
+  exam.deliveries.back().chart = 1;
+  replies::ExamDetail shown = exam_detail(view(), exam);
+  std::string rows;
+  for (const replies::DeliveryRow& row : shown.deliveries)
+    rows +=
+        std::string(name_of(*row.kind)) + std::to_string(row.version.value) + row.patient_id + ' ';
+  EXPECT_EQ(rows, "report1NEW ending0 preliminary0 protocol0 not_cancelled0 chart_withdrawal0OLD ");
+  replies::withhold(shown, replies::WithheldKeys::emptied);
+  EXPECT_EQ(to_json(shown).dump().find("OLD"), std::string::npos);
+}
+
+// An older release reads these outcomes as `none`, and does not know the command.
+TEST_F(UndeliveredReports, Level10IgnoresTheNewerOutcomesAndNotices) {
+  room::test::Night older{with_phone(), Level{10}};
+  room::test::Actor& anne = older.read(room::test::p_anne);
+  const ExamId exam = older.being_read("A1", anne, Urgency::p2);
+  ASSERT_EQ(anne.sign(exam, 1).code, Errc::ok);
+  const Exam before = older.exam(exam);
+  for (const auto outcome : {DeliveryOutcome::none, DeliveryOutcome::unanswered,
+                             DeliveryOutcome::refused, DeliveryOutcome::refused_after_commit})
+    EXPECT_TRUE(older.acknowledge(exam, outcome).duplicate);
+  EXPECT_NE(older.node(room::test::marseille, NotifySender{exam, "other"}).code, Errc::ok);
+  EXPECT_TRUE(older.exam(exam) == before);
 }
 
 TEST_F(UndeliveredReports, OneThatIsStoredAtACutOffCentreCountsToo) {

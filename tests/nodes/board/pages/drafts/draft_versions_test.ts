@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import test from 'node:test';
 
-import {combine} from 'pages/drafts/draft_versions';
+import {combine, covers} from 'pages/drafts/draft_versions';
 
 test('another tab’s text is kept unless this one contains it or was edited from it', () => {
   const mine = {text: 'Début. Suite.', branch: 'a', edit: 5};
@@ -9,4 +9,13 @@ test('another tab’s text is kept unless this one contains it or was edited fro
   assert.deepEqual(kept({text: 'Début. Fracture.', branch: 'b'}), ['Début. Fracture.']);
   assert.deepEqual(kept({text: 'Début.', branch: 'b'}), []);
   assert.deepEqual(kept({text: 'Effacé', branch: 'a', edit: 4}), []);
+});
+
+test('a draft covers another only if it has all of its versions', () => {
+  const old = {text: 'Effacé', branch: 'a', edit: 4};
+  const edited = {text: 'Début.', branch: 'a', edit: 5};
+  assert.ok(covers(edited, old));
+  assert.ok(!covers(old, edited));
+  assert.ok(!covers(null, old));
+  assert.ok(!covers(edited, {...old, others: [{text: 'Fracture.', branch: 'b'}]}));
 });

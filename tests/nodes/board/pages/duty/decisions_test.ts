@@ -43,8 +43,8 @@ test('undelivered reports are one incident for a hospital, but single tasks for 
   ] as DeliveryIncident[];
   const [only, ...others] = decisionsOf(night(rows, {incidents: {deliveries}}));
   assert.ok(only.kind === 'deliveries' && others.length === 0);
-  const {exams, urgency, since, isNoticeOnly} = only.incident;
-  assert.deepEqual([exams, urgency, since, isNoticeOnly], [['A', 'B'], 'p1', ago(9), false]);
+  const {exams, urgency, since, deliveries: listed} = only.incident;
+  assert.deepEqual([exams, urgency, since, listed], [['A', 'B'], 'p1', ago(9), deliveries]);
   const support = night(rows, {incidents: {deliveries}, role: 'support', heads: false});
   assert.deepEqual(idsOf(support), ['undeliveredA', 'undeliveredB']);
 });

@@ -2,9 +2,9 @@ import assert from 'node:assert/strict';
 import test from 'node:test';
 
 import {vitalRequestState} from 'pages/hospital/exam_state';
-import {duplicateOf, missing, requestOf} from 'pages/hospital/form';
+import {additionOf, duplicateOf, missing, requestOf} from 'pages/hospital/form';
 import 'pages/hospital/labels';
-import {needsOf} from 'pages/hospital/needs';
+import {cutNeed, needsOf} from 'pages/hospital/needs';
 
 const exam = (number, state, more = {}) => ({
   exam: number,
@@ -104,4 +104,35 @@ test('a text from a cut is news again when it becomes final, and needs action wh
   assert.deepEqual(kindsAfter({report: '8', kind: 'final'}, {report: '7', kind: 'late', replaced: true}), [
     'superseded',
   ]);
+});
+
+const filled = {id: '1', name: 'MARTIN', kind: 'CT_limb', side: 'left', phone: '04', allergy: 'iode'};
+
+test('a form keeps its request only for the same patient', () => {
+  const idOf = (changes, id = '1') => requestOf({...filled, ...changes}, {}, id).id;
+  assert.equal(idOf({allergy: 'latex'}), idOf({}));
+  assert.notEqual(idOf({name: 'MARTINE'}), idOf({}));
+  assert.notEqual(idOf({}, '2'), idOf({}));
+});
+
+test('an addition has only what was typed', () => {
+  assert.deepEqual(additionOf(filled, {}, {id: '1', allergy: 'iode'}), {allergy: 'iode'});
+  assert.equal(additionOf(filled, {}, {kind: 'CT_limb'}).side, 'left');
+});
+
+test('a result that was read during a cut does not ring under its new number', () => {
+  const critical = {placer_order: 'O', flags: ['critical']};
+  const [local, shared] = [signed('U1', 'final', critical), signed('A', 'final', critical)];
+  const {kind, key} = cutNeed(local, [], () => false);
+  assert.equal(kind, 'critical');
+  assert.equal(
+    cutNeed(local, [shared], () => false),
+    null,
+  );
+  assert.ok(needsOf([shared], (one) => one === key, 'me')[0].isNoted);
+});
+
+test('a result from across a cut warns of a change that its centre has missed', () => {
+  const own = exam('A', 'READING', {timeline: [{event: 'ProcedureChanged'}]});
+  assert.ok(cutNeed(signed('A', 'final'), [own], () => false).exam.reports[0].misses_change);
 });

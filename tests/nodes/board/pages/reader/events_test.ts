@@ -4,15 +4,9 @@ import assert from 'node:assert/strict';
 import test from 'node:test';
 
 import type {Event} from 'pages/common/types';
-import {announcementOf, assignmentAfter, soundOf} from 'pages/reader/events';
+import {announcementOf, soundOf} from 'pages/reader/events';
 
 const event = (kind: string, exam: string, alert = 'notice') => ({kind, exam, alert, at: ''}) as Event;
-const held = assignmentAfter(null, event('ReadAccepted', 'A'));
-
-test('only an event of the held exam ends the assignment', () => {
-  assert.equal(assignmentAfter(held, event('ReadTakenOver', 'B')), held);
-  assert.equal(assignmentAfter(held, event('ReadTakenOver', 'A')), null);
-});
 
 test('news of another exam makes no sound while an exam is open', () => {
   const changed = event('ReadTwice', 'B', 'chime');
@@ -25,16 +19,20 @@ test('news of another exam makes no sound while an exam is open', () => {
 
 test('what the workplace shows is not announced again', () => {
   for (const kind of ['ImagesAdded', 'StudyGone', 'ProcedureChanged', 'RequestAmended', 'ReadTakenOver']) {
-    assert.equal(announcementOf(held, event(kind, 'A')), null);
+    assert.equal(announcementOf(event(kind, 'A'), 'A', 'A'), null);
   }
-  const offer = assignmentAfter(null, event('ReadOffered', 'A'));
-  assert.notEqual(announcementOf(offer, event('OfferWithdrawn', 'A')), null);
+});
+
+test('a lost offer is announced whether its event comes before or after the state', () => {
+  for (const assigned of ['A', 'B', '']) {
+    assert.notEqual(announcementOf(event('OfferWithdrawn', 'A'), assigned, ''), null);
+  }
 });
 
 test('what puts a signed report in doubt is a warning, unless a list has the exam', () => {
   for (const kind of ['StudyGone', 'StudyUnlinked', 'ReportLate', 'ChildRead']) {
-    assert.equal(announcementOf(held, event(kind, 'B'))?.tone, 'warn');
+    assert.equal(announcementOf(event(kind, 'B'), 'A', 'A')?.tone, 'warn');
   }
-  assert.equal(announcementOf(held, event('ReadTwice', 'B')), null);
-  assert.equal(announcementOf(held, {...event('ReadTwice', 'B'), state: 'CLOSED'})?.tone, 'warn');
+  assert.equal(announcementOf(event('ReadTwice', 'B'), 'A', 'A'), null);
+  assert.equal(announcementOf({...event('ReadTwice', 'B'), state: 'CLOSED'}, 'A', 'A')?.tone, 'warn');
 });

@@ -118,3 +118,13 @@ test('a task on a study rings, but is listed with the studies', () => {
     'A',
   ]);
 });
+
+test('an amended request reopens for its holder, and is lost if a colleague took it during a gap', () => {
+  const amended = {...submitted('A'), kind: 'RequestAmended', state: 'IN_REGULATION', by: 'hospital'};
+  const state = opened(amended);
+  state.nameHolder(state.unnamedClaims()[0], 'me');
+  state.apply([amended], true);
+  assert.deepEqual([state.current.exam, state.lost], ['A', '']);
+  state.nameHolder(state.unnamedClaims()[0], 'colleague');
+  assert.match(state.lost, /colleague/);
+});

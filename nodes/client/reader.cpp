@@ -1,0 +1,238 @@
+#include "nodes/client/reader.hpp"
+
+#include <sstream>
+
+#include "messages/types/holds.hpp"
+#include "nodes/client/reader_link.hpp"
+
+namespace vigie::client {
+namespace {
+
+/// Kind `done`: the room shows no change that the caller has yet to acknowledge.
+Outcome change_in(const ReaderState& state, const AssignmentRecord& record) {
+  if (state.exam() != record.seen->exam) return {};
+  const ExamCard& now = *state.card;
+  const bool is_marked = has(now.flags, ExamFlag::unacked_change) && !record.is_acknowledged;
+  if (is_same_request(now, *record.seen) && !is_marked) return {};
+  std::string names;
+  for (const Concern one : list_of(now.unacked))
+    names.append(names.empty() ? ": " : ", ").append(name_of(one));
+  return {Outcome::changed, "the request has changed" + names, Errc::stale, state.card};
+}
+
+std::string loss_text(const AssignmentRecord& record) {
+  const std::string cause(record.lost_by == EventKind::none ? "" : name_of(record.lost_by));
+  return "the exam is no longer yours" + (cause.empty() ? "" : " (" + cause + ")");
+}
+
+Outcome outcome_of(const Answer& answer, const AssignmentRecord& record) {
+  const Errc code = answer.code;
+  const Why why = answer.reason.why;
+  if (code == Errc::ok && why == Why::none) return {};
+  const std::string text = text_of(Error{code, answer.text, answer.reason}, Language::english);
+  if (code == Errc::ok) return {Outcome::done, text};
+  if (code == Errc::kept) return {Outcome::stored, text + "; phone the hospital", code};
+  if (code == Errc::wrong_state && (why == Why::kept_preliminary || why == Why::filed_late))
+    return {Outcome::awaits_review, text, code};
+  const bool is_lost = code == Errc::stale || code == Errc::not_holder || code == Errc::moved ||
+                       code == Errc::already_final || code == Errc::unknown_exam ||
+                       code == Errc::erased;
+  if (!is_lost) return {Outcome::refused, text, code};
+  return {Outcome::taken_away, loss_text(record) + ": " + text, code};
+}
+
+/// Sends one step of a reading, with the assignment's exam and epoch.
+template <class Step>
+Outcome send_step(ReaderLink& link, ReaderLink::Lock& held, AssignmentRecord& record, Step step) {
+  step.exam = record.seen->exam;
+  const auto is_shown = [&] { return link.state().exam() == step.exam; };
+  step.epoch = is_shown() && record.is_open ? link.state().card->epoch : record.epoch;
+  const AssignmentRecord sent = record;  // another thread may acknowledge a change meanwhile
+  record.is_sending = true;
+  const Answer answer = link.send(held, step);
+  record.is_sending = false;
+  Outcome outcome = outcome_of(answer, record);
+  if (answer.reason.why == Why::request_changed) {  // the state may follow the answer
+    const auto is_known = [&] { return change_in(link.state(), sent).kind == Outcome::changed; };
+    (void)link.wait(held, no_timeout, [&] { return is_known() || !is_shown(); });
+    if (is_known()) return change_in(link.state(), sent);
+    record.is_open = false;  // if the reader still has it, next_offer() returns it again
+    return outcome;
+  }
+  if (outcome.kind == Outcome::awaits_review && !answer.duplicate)
+    record.review_asked = answer.index;
+  const bool is_last = !holds_any<AcceptOffer, Preliminary>(Command{step});
+  if (outcome.kind == Outcome::taken_away || (is_last && outcome.kind == Outcome::done)) {
+    record.is_open = false;
+    if (!is_shown() || link.state().card->epoch == step.epoch) link.finish(step.exam, step.epoch);
+  }
+  if (link.end() || (is_last && outcome.kind == Outcome::stored)) record.is_open = false;
+  return outcome;
+}
+
+template <class Report>
+Outcome send_text(ReaderLink& link, AssignmentRecord& record, std::string text,
+                  std::string critical) {
+  if (text.find_first_not_of(" \t\r\n") == std::string::npos)
+    return {Outcome::refused, "the report is empty", Errc::bad_value};
+  auto held = link.lock();
+  const Report report{record.seen->exam, record.epoch,        ReportId{draw_id()},
+                      std::move(text),   std::move(critical), record.seen->revision};
+  Outcome change = change_in(link.state(), record);
+  if (change.kind != Outcome::changed) return send_step(link, held, record, report);
+  link.texts().on_refused(report);
+  return change;
+}
+
+}  // namespace
+
+ExamCard Assignment::request() const {
+  const auto held = link_->lock();
+  return *record_->seen;
+}
+
+bool Assignment::is_offer() const {
+  const auto held = link_->lock();
+  return !record_->is_accepted;
+}
+
+bool Assignment::is_open() const {
+  const auto held = link_->lock();
+  return record_->is_open;
+}
+
+std::string Assignment::unsent_text() const {
+  const auto held = link_->lock();
+  return link_->texts().unsent(record_->seen->exam);
+}
+
+Outcome Assignment::check() const {
+  const auto held = link_->lock();
+  if (const auto& end = link_->end()) return {Outcome::taken_away, end->what, end->code};
+  const ReaderState& state = link_->state();
+  const ExamId exam = record_->seen->exam;
+  if (state.exam() == exam || state.set_aside == exam || record_->is_sending)
+    return change_in(state, *record_);
+  return {Outcome::taken_away, loss_text(*record_), Errc::stale};
+}
+
+Outcome Assignment::accept() {
+  auto held = link_->lock();
+  if (record_->is_accepted) return {};
+  Outcome outcome = send_step(*link_, held, *record_, AcceptOffer{});
+  record_->is_open = record_->is_accepted = outcome.kind == Outcome::done;
+  return outcome;
+}
+
+Outcome Assignment::decline(DeclineReason reason) {
+  auto held = link_->lock();
+  return send_step(*link_, held, *record_, DeclineOffer{{}, {}, reason});
+}
+
+Outcome Assignment::release(std::string reason) {
+  auto held = link_->lock();
+  return send_step(*link_, held, *record_, Release{{}, {}, std::move(reason)});
+}
+
+/// It does not wait, so that a text can be signed and stored while the centre has no quorum.
+void Assignment::acknowledge(const Outcome& change) {
+  const auto held = link_->lock();
+  if (!change.request || change.request->exam != record_->seen->exam) return;
+  const ExamCard& card = *(record_->seen = change.request);
+  record_->is_acknowledged = true;
+  link_->post(AckChange{{card.exam, {}}, card.modality, card.side, card.procedure, card.revision});
+}
+
+Outcome Assignment::sign(std::string text, std::string critical) {
+  return send_text<Sign>(*link_, *record_, std::move(text), std::move(critical));
+}
+
+Outcome Assignment::send_preliminary(std::string text, std::string critical) {
+  return send_text<Preliminary>(*link_, *record_, std::move(text), std::move(critical));
+}
+
+bool Assignment::wait_for_review(Millis timeout) {
+  auto held = link_->lock();
+  const ReaderState& state = link_->state();
+  const auto waited = link_->wait(held, timeout, [&] {
+    return state.exam() != record_->seen->exam ||
+           (!state.awaits_review && state.as_of >= record_->review_asked);
+  });
+  return waited || link_->end();
+}
+
+Result<Reader> Reader::open(const std::filesystem::path& client_file) {
+  const auto file = settings::load_client(client_file);
+  auto client = file ? options_from(*file) : file.error();
+  if (!client) return client.error();
+  return open(ReaderOptions{std::move(*client), file->post});
+}
+
+Result<Reader> Reader::open(ReaderOptions options) {
+  const PersonId person = options.client.person;
+  auto texts = SignedTexts::open(options.state_folder, options.client.keys.public_key, person);
+  const auto unanswered = texts ? texts->unanswered() : texts.error();
+  auto client = unanswered ? Client::make(std::move(options.client)) : unanswered.error();
+  if (!client) return client.error();
+  auto link = std::make_shared<ReaderLink>(std::move(*client), person, options.post, *texts);
+  auto held = link->lock();
+  if (const auto in = link->wait_for_login(held, options.open_timeout); !in) return in.error();
+  for (const Command& report : *unanswered) link->send(held, report);
+  if (const auto set = link->set_mode(held, options.mode); !set) return set.error();
+  held.unlock();
+  return Reader(link);
+}
+
+Result<Assignment> Reader::next_offer(Millis timeout) {
+  auto held = link_->lock();
+  const auto record = link_->next_offer(held, timeout);
+  if (!record) return record.error();
+  return Assignment(link_, *record);
+}
+
+Result<Event> Reader::next_event(Millis timeout) {
+  auto held = link_->lock();
+  return link_->next_event(held, timeout);
+}
+
+ReaderState Reader::state() const {
+  const auto held = link_->lock();
+  return link_->state();
+}
+
+Millis Reader::lease_left() const {
+  const auto held = link_->lock();
+  return link_->lease_left();
+}
+
+Result<void> Reader::set_mode(ReaderMode mode) {
+  auto held = link_->lock();
+  return link_->set_mode(held, mode);
+}
+
+Answer Reader::send(const Command& command) {
+  auto held = link_->lock();
+  return link_->send(held, command);
+}
+
+void Reader::close() {
+  if (link_) link_->close();
+}
+
+std::vector<std::string> payload_values(const ExamCard& request, std::string_view key) {
+  const std::string prefix = std::string(key) + '=';
+  std::vector<std::string> values;
+  std::istringstream lines(request.sealed);
+  for (std::string line; std::getline(lines, line);) {
+    if (!line.starts_with(prefix)) continue;
+    std::string& value = values.emplace_back();
+    for (std::size_t i = prefix.size(); i < line.size(); ++i) {
+      const bool is_escape = line[i] == '\\' && i + 1 < line.size();
+      if (is_escape) ++i;
+      value += is_escape && line[i] == 'n' ? '\n' : line[i];
+    }
+  }
+  return values;
+}
+
+}  // namespace vigie::client

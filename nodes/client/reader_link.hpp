@@ -1,0 +1,87 @@
+// The thread behind a Reader. It polls the Client, so that leases and failover go on while the
+// caller's code blocks. One mutex guards the Client and all that is below.
+#pragma once
+
+#include <condition_variable>
+#include <deque>
+#include <mutex>
+#include <thread>
+
+#include "nodes/client/reader.hpp"
+#include "nodes/client/signed_texts.hpp"
+
+namespace vigie::client {
+
+/// What the caller knows of an assignment, as opposed to what the room knows.
+struct AssignmentRecord {
+  std::shared_ptr<const ExamCard> seen;
+  Epoch epoch;
+  bool is_accepted = false;
+  bool is_acknowledged = false;  ///< the changes in `seen`
+  bool is_sending = false;
+  bool is_open = true;
+  LogIndex review_asked = {};
+  EventKind lost_by = EventKind::none;
+};
+
+class ReaderLink {
+ public:
+  using Lock = std::unique_lock<std::mutex>;
+
+  ReaderLink(std::unique_ptr<Client> client, PersonId person, const std::string& post,
+             SignedTexts texts);
+  ReaderLink(const ReaderLink&) = delete;
+  ReaderLink& operator=(const ReaderLink&) = delete;
+  ~ReaderLink();
+  void close();
+
+  /// The methods below need it.
+  Lock lock() { return Lock(mutex_); }
+  /// @errors timeout, or why the link has ended.
+  Result<void> wait(Lock& lock, Millis timeout, const std::function<bool()>& is_ready);
+  /// Until the first state has arrived.
+  Result<void> wait_for_login(Lock& lock, Millis timeout);
+  /// Does not wait for the answer.
+  void post(Command command, Done done = {});
+  /// Also returns, with Errc::kept, once a centre has stored a report.
+  Answer send(Lock& lock, const Command& command);
+  Result<void> set_mode(Lock& lock, ReaderMode mode);
+  Result<std::shared_ptr<AssignmentRecord>> next_offer(Lock& lock, Millis timeout);
+  Result<Event> next_event(Lock& lock, Millis timeout);
+  /// The room has ended this assignment, although the state may not say so yet.
+  void finish(ExamId exam, const Epoch& epoch) { finished_ = {exam, epoch}; }
+
+  const ReaderState& state() const { return state_; }
+  const std::optional<Error>& end() const { return end_; }
+  const SignedTexts& texts() const { return texts_; }
+  Millis lease_left() const;
+
+ private:
+  void run();
+  void take_event(const Event& event);
+  bool has_exam() const;
+  void follow_current();
+  void pause_if_unattended();
+
+  std::mutex mutex_;
+  std::condition_variable changed_;
+  std::unique_ptr<Client> client_;  ///< null once the link has ended
+  Session* session_ = nullptr;
+  SignedTexts texts_;
+  ReaderState state_;
+  std::optional<Error> end_;
+  std::deque<Event> events_;
+  std::map<ReportId, Done> on_stored_;
+  int reports_unanswered_ = 0;
+  std::shared_ptr<AssignmentRecord> current_;  ///< the last that the caller was given
+  std::pair<ExamId, Epoch> finished_;
+  BootTime unattended_since_;
+  bool is_paused_ = false;  ///< by pause_if_unattended()
+  int wake_up_;             ///< an eventfd
+  std::thread thread_;
+};
+
+/// Below level 10 the revision alone does not tell.
+bool is_same_request(const ExamCard& one, const ExamCard& other);
+
+}  // namespace vigie::client

@@ -1,0 +1,1 @@
+"""Parts of hl7_failover_test.py."""

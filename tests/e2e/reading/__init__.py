@@ -1,0 +1,1 @@
+"""The scenarios of reader_library_test.py, and their rig."""
