@@ -14,6 +14,21 @@ tests:
       - expr: 'count by (site) (ALERTS{alertname="VigieNodeDown",alertstate="firing"})'
         eval_time: 4m
         exp_samples: [{labels: '{site="lyon"}', value: 1}]
+  - name: a dead or unready board pages, but not one that restarts or whose node is down too
+    interval: 1m
+    input_series:
+      - {series: 'up{job="vigie-board",site="dead"}', values: '1 0x5'}
+      - {series: 'vigie_board_ready{site="unready"}', values: '1 0x5'}
+      - {series: 'up{job="vigie-board",site="restarted"}', values: '1 1 0 0 1 1'}
+      - {series: 'up{job="vigie-board",site="lost"}', values: '1 0x5'}
+      - {series: 'vigie_in_service{site="dead"}', values: '1x6'}
+      - {series: 'vigie_in_service{site="unready"}', values: '1x6'}
+      - {series: 'vigie_in_service{site="restarted"}', values: '1x6'}
+    promql_expr_test:
+      - {expr: 'count by (site) (ALERTS{alertname="VigieBoardDown",alertstate="firing"})', eval_time: 2m, exp_samples: []}
+      - expr: 'count by (site) (ALERTS{alertname="VigieBoardDown",alertstate="firing"})'
+        eval_time: 3m
+        exp_samples: [{labels: '{site="dead"}', value: 1}, {labels: '{site="unready"}', value: 1}]
   - name: a centre is confirmed, works alone and cannot finish its return
     interval: 1m
     input_series:
@@ -135,11 +150,12 @@ tests:
     input_series:
       - {series: 'vigie_pacs_requests_total{pacs="a",site="lyon",result="failed"}', values: '0+1x50'}
       - {series: 'vigie_pacs_requests_total{pacs="a",site="pau",result="failed"}', values: '0 3x50'}
+      - {series: 'vigie_pacs_sweep_cut{pacs="a",site="dax"}', values: '1x50'}
     promql_expr_test:
       - {expr: 'count by (site) (ALERTS{alertname="VigiePacsGatewayFails",alertstate="firing"})', eval_time: 10m, exp_samples: []}
       - expr: 'count by (site) (ALERTS{alertname="VigiePacsGatewayFails",alertstate="firing"})'
         eval_time: 20m
-        exp_samples: [{labels: '{site="lyon"}', value: 1}]
+        exp_samples: [{labels: '{site="lyon"}', value: 1}, {labels: '{site="dax"}', value: 1}]
   - name: VigiePacsUnknownHospital
     interval: 30s
     input_series:
@@ -537,6 +553,17 @@ tests:
       - expr: 'count by (phone) (ALERTS{alertname="VigieOrderRefused",alertstate="firing"})'
         eval_time: 7m
         exp_samples: [{labels: '{phone="04 92"}', value: 1}]
+  - name: VigieLinkFails
+    interval: 30s
+    input_series:
+      - {series: 'vigie_in_service{site="lyon"}', values: '1x20'}
+      - {series: 'vigie_hospital_link_incident{site="lyon",establishment="ch-gap",reason="certificate_expired"}', values: '1x20'}
+      - {series: 'vigie_hospital_link_incident{site="lyon",establishment="ch-dax",reason="silent"}', values: '1x20'}
+    promql_expr_test:
+      - {expr: 'count by (establishment) (ALERTS{alertname="VigieLinkFails",alertstate="firing"})', eval_time: 1m, exp_samples: []}
+      - expr: 'count by (establishment) (ALERTS{alertname="VigieLinkFails",alertstate="firing"})'
+        eval_time: 4m
+        exp_samples: [{labels: '{establishment="ch-gap"}', value: 1}]
   - name: VigieKeysRefused
     interval: 30s
     input_series:
@@ -1011,14 +1038,14 @@ tests:
             exp_annotations:
               summary: "Phone chu: 04 00. A report may name the wrong side (VigieSideUnacknowledged)."
               runbook: ops/docs/runbook-alerts.md#vigiephonehospital
-  - name: one failing kind of search pages, unless it is for priors
+  - name: one failing kind of search pages, unless it is the sweep
     interval: 1m
     input_series:
       - {series: 'up{job="vigie",site="lyon"}', values: '1x20'}
       - {series: 'vigie_in_service{site="lyon"}', values: '1x20'}
       - {series: 'vigie_pacs_failing_seconds{pacs="a"}', values: '0x2'}
-      - {series: 'vigie_pacs_search_failing_seconds{pacs="a",search="series"}', values: '90x2'}
-      - {series: 'vigie_pacs_search_failing_seconds{pacs="b",search="PatientID"}', values: '90x2'}
+      - {series: 'vigie_pacs_search_failing_seconds{pacs="a",search="PatientID"}', values: '90x2'}
+      - {series: 'vigie_pacs_search_failing_seconds{pacs="b",search="StudyDate"}', values: '90x2'}
     promql_expr_test:
       - expr: 'count by (alertname) (count_over_time(ALERTS{severity="page",alertstate="firing"}[1h]))'
         eval_time: 1m

@@ -32,6 +32,20 @@ scrape_configs:
         labels: {site: bordeaux}
       - targets: ["10.8.0.3:7402"]
         labels: {site: marseille}
+  # The boards, at the addresses that users open. The rules depend on this job name too.
+  - job_name: vigie-board
+    honor_labels: true
+    scheme: https
+    # A new board has a self-signed certificate, and a scrape sends no secret. Without this line, a certificate that this
+    # machine does not trust also raises the alert.
+    tls_config: {insecure_skip_verify: true}
+    static_configs:
+      - targets: ["10.8.0.1:7403"]
+        labels: {site: lyon}
+      - targets: ["10.8.0.2:7403"]
+        labels: {site: bordeaux}
+      - targets: ["10.8.0.3:7403"]
+        labels: {site: marseille}
   # The PACS gateways, if you run any: http_listen and site from each pacs.toml. The rules depend on this job name too.
   # - job_name: vigie-pacs
   #   honor_labels: true

@@ -139,6 +139,15 @@ groups:
           summary: >-
             {{ $labels.centre }} may have lost orders that it had acknowledged. Its hospitals must be asked to resend them.
           runbook: ops/docs/runbook-alerts.md#vigieresendneeded
+      # A centre whose node is out of service has its own alert.
+      - alert: VigieBoardDown
+        expr: max by (site) (up{job="vigie-board"} == 0 or vigie_board_ready == 0) and on (site) vigie:node_current
+        for: 2m
+        labels: {severity: detail, team: oncall, detail: Its web board is down or reaches no node}
+        annotations:
+          summary: >-
+            The board at {{ $labels.site }} is down or reaches no node. Its users must log in at another centre's board.
+          runbook: ops/docs/runbook-alerts.md#vigieboarddown
       - alert: VigieNodeRestarts
         expr: changes(process_start_time_seconds{job="vigie"}[15m]) >= 3
         labels: {severity: detail, team: oncall, detail: It keeps restarting}
@@ -303,9 +312,9 @@ groups:
             regulator marks their images complete.
           runbook: ops/docs/runbook-alerts.md#vigiepacsnotwatched
       - alert: VigiePacsSilent
-        # Priors are sought by PatientID, and delay no exam. The second metric covers the previous release.
+        # No exam depends on the sweep by date.
         expr: >-
-          min by (pacs) (max without (search) (vigie_pacs_search_failing_seconds{search!="PatientID"})
+          min by (pacs) (max without (search) (vigie_pacs_search_failing_seconds{search!="StudyDate"}) > 60
           or vigie_pacs_failing_seconds) > 60
         labels: {severity: detail, team: both, detail: Its searches fail}
         annotations:
@@ -380,7 +389,7 @@ groups:
       # After a repair, the next synthetic exam is up to five minutes away.
       - alert: VigieCentreFailing
         expr: >-
-          group by (site) (vigie:cause{cause=~"Vigie(CutOff|ReturnStuck)"}
+          group by (site) (vigie:cause{cause=~"Vigie(CutOff|ReturnStuck|BoardDown)"}
           or (vigie:cause{cause=~"Vigie(AwaitsConfirmation|WorksAlone|NotReplicated)"}
           unless on (site) vigie:cause{cause=~"Vigie(Quarantined|Halted)"})
           or (vigie:cause{cause="VigieCanaryFails"} unless on (site)
@@ -645,6 +654,19 @@ groups:
             {{ $labels.site }} keeps refusing connections or messages ({{ $labels.reason }}). A user or hospital cannot
             work, or is not authorised.
           runbook: ops/docs/runbook-alerts.md#vigiekeysrefused
+      - alert: VigieLinkFails
+        # The regulators see it at once. Silence and undelivered reports have their own alerts.
+        expr: >-
+          group by (establishment, feed, phone, reason)
+          (vigie_hospital_link_incident{reason=~".*certificate.*|tls_failed|address_refused|bad_framing"}
+          and on (site) vigie:node_current)
+        for: 2m
+        labels: {severity: ticket, team: oncall}
+        annotations:
+          summary: >-
+            The HL7 link with {{ $labels.establishment }} reports {{ $labels.reason }}. Phone the
+            hospital{{ with $labels.phone }}: {{ . }}{{ end }}.
+          runbook: ops/docs/runbook-alerts.md#vigielinkfails
       - alert: VigieCertificateEnds
         expr: vigie_certificate_expiry_timestamp_seconds > 0 and vigie_certificate_expiry_timestamp_seconds - time() < 14 * 86400
         labels: {severity: ticket, team: oncall}
@@ -763,7 +785,8 @@ groups:
         expr: >-
           max by (site) (up{job="vigie-pacs"} == 0 or vigie_pacs_worklist_age_seconds > 30
           or increase(vigie_pacs_requests_total{result="failed"}[5m]) > 0
-          or increase(vigie_pacs_notes_total{result="refused"}[5m]) > 0)
+          or increase(vigie_pacs_notes_total{result="refused"}[5m]) > 0
+          or min_over_time(vigie_pacs_sweep_cut[2h]) > 0)
         for: 15m
         labels: {severity: ticket, team: oncall}
         annotations:

@@ -4,6 +4,7 @@ Feeds are in each centre's site.toml, so the command runs itself there over ssh,
 checks the feed before anything is changed.
 """
 import argparse
+import contextlib
 import os
 import re
 import shlex
@@ -16,10 +17,11 @@ from datetime import date
 from pathlib import Path
 from typing import Any
 
-from .connect_feed import FIRST_PORT, connect_here, feed_tables, host_of, output_of
+from .connect_feed import FIRST_PORT, connect_here, feed_tables, host_of, output_of, remove_here
 from .settings import toml
 from .system import Failure, Parser, Table, say
 
+FIRST_ENGINE_PORT = 7661
 ID_EPOCH = 1_767_225_600  # ids grow with the time, as in messages/types/node/new_id.hpp
 
 
@@ -39,7 +41,9 @@ def parser() -> argparse.ArgumentParser:
     add("--finess", help="its FINESS number")
     add("--display-name", help="its full name, for screens and reports")
     add("--zone", help="its time zone (default: that of the only calendar, or Europe/Paris if there is none)")
-    add("--results", required=True, metavar="URL", help="where reports go: mllp[s]://HOST:PORT")
+    kind = made.add_mutually_exclusive_group(required=True)
+    kind.add_argument("--results", metavar="URL", help="where reports go: mllp[s]://HOST:PORT")
+    kind.add_argument("--engine", help="add this AI engine's feed, HOSPITAL-ENGINE, to a connected hospital")
     add("--from", dest="senders", nargs="+", metavar="NETWORK",
         help="where orders come from (default: the address in --results)")
     protection = made.add_mutually_exclusive_group(required=True)
@@ -49,6 +53,8 @@ def parser() -> argparse.ArgumentParser:
     add("--port", type=int, help="for orders (default: the next free one, from 6661)")
     add("--first-port", type=int, default=FIRST_PORT, help=argparse.SUPPRESS)
     add("--set", action="append", default=[], metavar="KEY=VALUE", help="another [[feed]] setting")
+    add("--protocols", action="append_const", dest="set", const="protocol_ack=client",
+        help="also send it each protocol, which its system must acknowledge")
     add("--unset", action="extend", nargs="+", default=[], metavar="KEY",
         help="return these [[feed]] settings to their defaults")
     add("--ssh", default="ssh root@{host}", metavar="COMMAND",
@@ -56,6 +62,7 @@ def parser() -> argparse.ArgumentParser:
              "`none` prints the command instead")
     add("--dry-run", action="store_true", help="check and print the changes, but make none")
     add("--here", action="store_true", help="only add and test the feed at this centre")
+    add("--remove", action="store_true", help="with --here: close the listener instead")
     add("--site", type=Path, default=Path("/etc/vigie/site.toml"), help="with --here (default: %(default)s)")
     return made
 
@@ -143,9 +150,18 @@ def add_agreement(directory: Table, hospital: Table, options: argparse.Namespace
         | ({"legal_basis": options.legal_basis} if options.legal_basis else {}))
 
 
-def change_directory(options: argparse.Namespace, *flags: str) -> tuple[list[str], str]:
-    """Returns the hospital's centres, and the changes."""
+def change_directory(options: argparse.Namespace, *flags: str) -> tuple[list[str], list[str], str]:
+    """Returns the hospital's centres, the others that may still have its feed, and the changes."""
     directory = tomllib.loads(output_of("vigie", "-C", options.config, "directory", "show"))
+    known = find(directory, "establishment", "name", options.name)
+    if options.engine:
+        if not known or not find(directory, "engine", "name", options.engine) or options.centres:
+            raise Failure("--engine needs the hospital and the [[engine]] in the directory, and no --centres")
+        options.first_port = FIRST_ENGINE_PORT + directory["establishment"].index(known)
+        return known["doors"], [], ""
+    # Not only those that this run drops: an earlier run may have failed after it changed the directory.
+    others = [site["name"] for site in directory["site"]
+              if known and options.centres and site["name"] not in options.centres]
     hospital = add_hospital(directory, options)
     # So that it normally has the same port at each of its centres.
     options.first_port = FIRST_PORT + directory["establishment"].index(hospital)
@@ -154,11 +170,12 @@ def change_directory(options: argparse.Namespace, *flags: str) -> tuple[list[str
         print(toml(directory), file=file, flush=True)
         changes = output_of("vigie", "-C", options.config, "directory", "apply", file.name, *flags)
     others_warnings = rf'(?m)^warning: (?!.*"{options.name}").*\n'
-    return hospital["doors"], re.sub(others_warnings, "", changes)
+    return hospital["doors"], others, re.sub(others_warnings, "", changes)
 
 
 def centre_command(options: argparse.Namespace, *flags: str) -> str:
-    words = ["vigie", "connect", options.name, "--here", "--results", options.results]
+    words = ["vigie", "connect", options.name, "--here"]
+    words += ["--engine", options.engine] if options.engine else ["--results", options.results]
     words += ["--tls", options.tls] if options.tls else ["--vpn"]
     words += ["--from", *options.senders] if options.senders else []
     words += ["--unset", *options.unset] if options.unset else []
@@ -178,25 +195,39 @@ def run_at(centre: str, options: argparse.Namespace, *flags: str) -> int:
     return code
 
 
+def close_listeners(centres: list[str], options: argparse.Namespace) -> None:
+    """A centre is often dropped because it is down, so a failure is only a warning."""
+    for centre in centres:
+        with contextlib.suppress(Failure):
+            if options.ssh != "none" and run_at(centre, options, "--remove") == 0:
+                continue
+        say(f"If {centre} had this feed, run there as root: {centre_command(options, '--remove')}")
+
+
 def connect(options: argparse.Namespace) -> int:
+    if options.remove:
+        raise Failure("--remove needs --here; to drop a centre, omit it from --centres", os.EX_USAGE)
     if not options.config:
         raise Failure("give the administrator's client file with -C, or set VIGIE_CONFIG")
     feed_tables(options, "127.0.0.1", 0)  # refuses wrong options before any centre is asked
-    centres, changes = change_directory(options, "--dry-run")
+    centres, others, changes = change_directory(options, "--dry-run")
     if len(centres) == 1:
         say(f"warning: with one centre, {options.name} is not served while {centres[0]} is down")
     for centre in centres if options.ssh != "none" else []:
         if code := run_at(centre, options, "--dry-run"):
             raise Failure(f"{centre} cannot take the feed, and nothing was changed", code)
-    print(changes if options.dry_run else change_directory(options)[1], end="", flush=True)
+    print(changes if options.dry_run else change_directory(options)[2], end="", flush=True)
     if options.dry_run:
         return 0
     if options.ssh == "none":
         print(f"Run this as root at {', then at '.join(centres)}:\n  {centre_command(options)}")
+        close_listeners(others, options)
         return 0
     if code := max(run_at(centre, options) for centre in centres):
         raise Failure(f"{options.name} is not ready: correct the above, then run this command again", code)
-    print(f"{options.name} is connected. Give its IT department the addresses for orders, in that order.")
+    close_listeners(others, options)
+    print(f"{options.engine or options.name} is connected. Give its IT department those addresses, in that "
+          "order.\nA sender that takes only one address needs config/samples/haproxy.cfg.")
     return 0
 
 
@@ -209,7 +240,8 @@ def main(argv: list[str]) -> int:
         return os.EX_USAGE if end.code else 0
     os.environ["PATH"] = f"{Path(sys.argv[0]).resolve().parent}:{os.environ.get('PATH', '/bin')}:/sbin"
     try:
-        return connect_here(options) if options.here else connect(options)
+        here = remove_here if options.remove else connect_here
+        return here(options) if options.here else connect(options)
     except KeyboardInterrupt:
         say("\nInterrupted. To continue, run the command again.")
         return 130

@@ -53,12 +53,18 @@ def setting(text: str) -> Table:
     return tomllib.loads(text) if re.match(r'true$|false$|["[{]', value) else {key: value}
 
 
-def feed_tables(options: argparse.Namespace, host: str, port: int) -> tuple[Table, Table]:
-    """The hospital's feed, and the one for the test order."""
+def feed_name(options: argparse.Namespace) -> str:
+    return re.sub("[^a-z0-9]", "-", f"{options.name}-{options.engine or 'ris'}".lower())[:32]
+
+
+def feed_tables(options: argparse.Namespace, host: str, port: int) -> list[Table]:
+    """The hospital's feed and the one for the test order, or only an engine's feed."""
     name = options.name
     if not re.fullmatch("[a-z0-9][a-z0-9-]{0,26}", name):
         raise Failure(f'"{name}": expected 1 to 27 characters of a-z, 0-9 and -; see --display-name', 64)
-    if not re.fullmatch(r"mllps?://\S+:\d+", options.results):
+    if options.engine and not options.senders:
+        raise Failure("give the engine's addresses with --from", os.EX_USAGE)
+    if not options.engine and not re.fullmatch(r"mllps?://\S+:\d+", options.results):
         raise Failure("--results: expected mllp://HOST:PORT or mllps://HOST:PORT")
     try:
         senders = [ipaddress.ip_network(one) for one in options.senders or [host_of(options.results)]]
@@ -66,34 +72,37 @@ def feed_tables(options: argparse.Namespace, host: str, port: int) -> tuple[Tabl
         raise Failure(f"{error}: give the hospital's addresses with --from") from None
     if any(one.prefixlen == 0 for one in senders):
         raise Failure("--from: this network is too wide; give only the hospital's addresses")
-    feed = {"name": f"{name}-ris", "establishments": [name], "listen": f"{host}:{port}",
-            "transport": "tls" if options.tls else "vpn", "allow_from": list(map(str, senders)),
-            "results": options.results}
+    feed = {"name": feed_name(options), "establishments": [name], "listen": f"{host}:{port}",
+            "transport": "tls" if options.tls else "vpn", "allow_from": list(map(str, senders))}
+    feed |= {"engine": options.engine} if options.engine else {"results": options.results}
     if options.tls:
         feed |= {key: os.path.join(options.tls, file) for key, file in TLS_FILES.items()}
     for text in options.set:
         feed |= setting(text)
-    return feed, {"name": f"{name}-test", "establishments": [name], "trial": True,
-                  "listen": f"{TEST_HOST}:{port}"}
+    trial = {"name": f"{name}-test", "establishments": [name], "trial": True, "listen": f"{TEST_HOST}:{port}"}
+    return [feed] if options.engine else [feed, trial]
 
 
 def choose_port(options: argparse.Namespace, feeds: list[Table]) -> int:
     """A feed keeps its port."""
     ports = {feed["name"]: port_of(feed["listen"]) for feed in feeds}
     free = next(port for port in itertools.count(options.first_port) if port not in ports.values())
-    return int(options.port or ports.get(f"{options.name}-test", free))
+    name = feed_name(options) if options.engine else f"{options.name}-test"
+    return int(options.port or ports.get(name, free))
 
 
-def with_feeds(text: str, name: str, feeds: tuple[Table, Table]) -> str:
+def with_feeds(text: str, name: str, feeds: list[Table]) -> str:
+    """Replaces the block `name`, which is HOSPITAL or HOSPITAL/ENGINE. Without feeds, removes it."""
     begin, end = f"\n# Begin {name}: `vigie connect` replaces these lines.\n", f"# End {name}\n"
     before, is_known, rest = text.partition(begin)
     _, has_end, after = rest.partition(end)
     if is_known and not has_end:
-        raise Failure(f'site.toml has lost the line "{end.strip()}": put it back after the feed {name}-test')
+        raise Failure(f'site.toml has lost the line "{end.strip()}": put it back after its last feed')
     for other in tomllib.loads(f"{before}\n{after}").get("feed", []):
         if other["name"] in (feed["name"] for feed in feeds):
             raise Failure(f"the feed {other['name']} was written by hand: edit it in site.toml")
-    return before + begin + "".join(f"[[feed]]\n{toml(feed)}" for feed in feeds) + end + after
+    tables = "".join(f"[[feed]]\n{toml(feed)}" for feed in feeds)
+    return before + (begin + tables + end if feeds else "\n") + after
 
 
 def omitted_settings(options: argparse.Namespace, old: Table, new: Table) -> Table:
@@ -223,11 +232,25 @@ def test_order(feed: Table) -> str:
     return "" if answer.startswith("MSA|AA|") else f"the test order was not accepted: {answer}"
 
 
+def remove_here(options: argparse.Namespace) -> int:
+    """Closes the listeners of a hospital and of its engines, or of the one engine that is named."""
+    node = Node(options.site)
+    text, engine = node.text, re.escape(f"/{options.engine}") if options.engine else "(?:/.+)?"
+    for name in re.findall(rf"(?m)^# Begin ({re.escape(options.name)}{engine}): `", text):
+        text = with_feeds(text, name, [])
+        say(f"{node.name}: closing the listener of {name}")
+    if not options.dry_run and (text != node.text or node.previous.exists()):
+        node.check(text)
+        node.restart_with(text)
+    return 0
+
+
 def connect_here(options: argparse.Namespace) -> int:
     node = Node(options.site)
     host = node.settings.get("client_listen", "127.0.0.1:").rpartition(":")[0]
-    feed, test_feed = feeds = feed_tables(options, host, choose_port(options, node.settings.get("feed", [])))
-    text = with_feeds(node.text, options.name, feeds)
+    feeds = feed_tables(options, host, choose_port(options, node.settings.get("feed", [])))
+    block = f"{options.name}/{options.engine}" if options.engine else options.name
+    feed, text = feeds[0], with_feeds(node.text, block, feeds)
     for old in node.settings.get("feed", []):
         if old["name"] == feed["name"]:
             refuse_omissions(options, old, feed)
@@ -241,9 +264,12 @@ def connect_here(options: argparse.Namespace) -> int:
         return 0
     if must_restart:
         node.restart_with(text)
-    wait_for(lambda: test_order(test_feed), 3)
-    say(f"{node.name}: takes orders at {feed['listen']} from {', '.join(feed['allow_from'])}; "
-        "test order accepted")
+    where = f"at {feed['listen']} from {', '.join(feed['allow_from'])}"
+    if options.engine:
+        say(f"{node.name}: {feed['name']} takes {'only trial ' if feed.get('trial') else ''}results {where}")
+        return 0
+    wait_for(lambda: test_order(feeds[1]), 3)
+    say(f"{node.name}: takes orders {where}; test order accepted")
     if feed.get("trial"):
         say(f"{node.name}: warning: in trial mode, the hospital's orders reach no radiologist")
     try:

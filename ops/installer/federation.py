@@ -12,7 +12,8 @@ from .system import Failure, Table, run, wait_until
 #: Like a node's key, the other keys of a machine last until they are revoked.
 MACHINE_KEYS_UNTIL = "2099-01-01"
 #: For each of these keys: the prefix of its owner's name in the directory, and that owner's roles.
-ACCOUNTS = {"board": ("board", "board"), "oncall": ("astreinte", "observer, support")}
+ACCOUNTS = {"board": ("board", "board"), "oncall": ("astreinte", "observer, support"),
+            "gateway": ("vigie-pacs", "gateway")}
 CATCH_UP_SECONDS = 600
 
 
@@ -73,7 +74,7 @@ class Federation:
                     run(*self.command, "directory", "apply", file.name)
 
     def authorise(self, centre: Centre, keys: Table) -> None:
-        """Confirms the board's and the on-call key, and revokes those of the centre's previous machine."""
+        """Confirms the machine's keys, and revokes those of a previous machine or a removed gateway."""
         known = self.directory()["key"]
         for kind, (prefix, roles) in ACCOUNTS.items():
             person = f"{prefix}-{centre.name}"
@@ -82,6 +83,8 @@ class Federation:
             for key in known:
                 if key.get("person") == person and not key.get("revoked"):
                     run(*self.command, "key", "revoke", str(key["id"]))
+            if not keys[kind]:
+                continue
             # Unlike `directory apply`, an import cannot undo another administrator's concurrent change.
             with tempfile.TemporaryDirectory() as folder:
                 table = Path(folder, "people.csv")

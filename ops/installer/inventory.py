@@ -7,8 +7,9 @@ import tomllib
 import typing
 from pathlib import Path
 
-from .system import Failure
+from .system import Failure, Table
 
+BOARD_PORT = 7403
 URL = r"https?://([^\s/@]+@)?([\w.-]+|\[[0-9a-fA-F:]+\])(:\d{1,5})?([/?]\S*)?"
 MAIL = r"[^\s@:/]+@[\w.-]+"
 
@@ -22,6 +23,7 @@ class Centre:
     address: str
     posts: int = 4
     role: str = "voter"
+    board_url: str = ""
 
     def endpoint(self, port: int) -> str:
         return f"[{self.address}]:{port}" if ":" in self.address else f"{self.address}:{port}"
@@ -47,6 +49,12 @@ class Inventory:
     alerts: Alerts = dataclasses.field(default_factory=Alerts)
     profile: str = "wan"
     keep_closed: int = 0
+    pacs: list[Table] = dataclasses.field(default_factory=list)
+    gateways: list[str] = dataclasses.field(default_factory=list)
+
+    def gateway_centres(self) -> list[Centre]:
+        names = self.gateways or [centre.name for centre in self.centre if centre.posts][:2]
+        return [centre for centre in self.centre if self.pacs and centre.name in names]
 
 
 def read_value(kind: typing.Any, value: object, place: str) -> object:
@@ -55,8 +63,11 @@ def read_value(kind: typing.Any, value: object, place: str) -> object:
     if typing.get_origin(kind) is list and isinstance(value, list) and 1 <= len(value) <= 64:
         return [read_value(typing.get_args(kind)[0], item, f"{place}[{number}]")
                 for number, item in enumerate(value, 1)]
+    if kind == Table and isinstance(value, dict):
+        return value
     if type(value) is not kind or not str(value).isprintable():
-        expected = {str: "one line of text in quotes", int: "a whole number"}.get(kind, "1 to 64 tables")
+        expected = {str: "one line of text in quotes", int: "a whole number",
+                    list[str]: "a list of 1 to 64 names"}.get(kind, "1 to 64 tables")
         raise Failure(f"{place}: got {value!r}; allowed: {expected}")
     return value
 
@@ -88,6 +99,19 @@ def normalise_addresses(centres: list[Centre]) -> None:
             raise Failure(f"{got} again; allowed: a machine for each centre")
 
 
+def normalise_board_urls(centres: list[Centre]) -> None:
+    """Spells each as a browser spells an origin."""
+    for index, centre in enumerate(centres):
+        got = f'centre[{index + 1}].board_url: got "{centre.board_url}"'
+        url = centre.board_url.lower().removesuffix("/") or f"https://{centre.endpoint(BOARD_PORT)}"
+        parts = re.fullmatch(r"https://(?:[a-z0-9.-]+|\[[0-9a-f:]+\])(?::([1-9][0-9]*))?", url)
+        if not parts or int(parts[1] or 0) > 65535:
+            raise Failure(f"{got}; allowed: https://HOST or https://HOST:PORT")
+        centre.board_url = url.removesuffix(":443")
+        if any(other.board_url == centre.board_url for other in centres[:index]):
+            raise Failure(f"{got} again; allowed: an address for each board")
+
+
 def check_alerts(alerts: Alerts) -> None:
     destination = (f"{URL}|{MAIL}", "a webhook's URL or a mail address")
     forms = {"watchdog": (r"(?=.*\{centre\})" + URL, "a URL with {centre} in its path"),
@@ -111,5 +135,8 @@ def load(path: Path) -> Inventory:
     except tomllib.TOMLDecodeError as error:
         raise Failure(f"invalid TOML: {error}") from error
     normalise_addresses(inventory.centre)
+    normalise_board_urls(inventory.centre)
     check_alerts(inventory.alerts)
+    if unknown := set(inventory.gateways) - {centre.name for centre in inventory.centre}:
+        raise Failure(f'gateways: got "{min(unknown)}"; allowed: names of centres')
     return inventory

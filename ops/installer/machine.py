@@ -1,18 +1,23 @@
 """`vigie join`: a centre's side. It answers three requests: identify, start the node, and finish."""
+import contextlib
 import hashlib
 import http.client
 import os
+import re
+import ssl
 import tomllib
 from pathlib import Path
 
 from . import channel
 from .connect_feed import Node, wait_for
-from .settings import BOARD_KEY, CERTIFICATE, CERTIFICATE_KEY, NODE_DATA, NODE_KEY, ONCALL_KEY, toml
+from .settings import (BOARD_KEY, CERTIFICATE, CERTIFICATE_KEY, GATEWAY_KEY, NODE_DATA, NODE_KEY, ONCALL_KEY,
+                       toml)
 from .system import (Failure, Table, attempt, checksum, public_key, read, run, say, wait_until,
                      with_generated_part, write)
 
 ETC = Path("/etc/vigie")
 SITE, BOARD, CLIENT, FOUNDING = (ETC / f"{name}.toml" for name in ("site", "board", "client", "founding"))
+GATEWAY = ETC / "pacs.toml"
 AS_VIGIE = ("runuser", "-u", "vigie", "--")
 #: Each is a Debian package and its unit, with the port of its web interface.
 MONITORING = {"prometheus": 9090, "prometheus-alertmanager": 9093}
@@ -42,12 +47,18 @@ def install_monitoring_packages() -> None:
             "--no-upgrade", *MONITORING)
 
 
-def wait_for_http(unit: str, endpoint: str, path: str, seconds: int) -> None:
+def wait_for_http(unit: str, endpoint: str, path: str, seconds: int, has_tls: bool = False) -> None:
+    """For a service of this machine, whose certificate may be self-signed or for another name."""
+    context = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
+    context.check_hostname, context.verify_mode = False, ssl.CERT_NONE
+
     def is_ready() -> bool:
         try:
-            connection = http.client.HTTPConnection(endpoint, timeout=5)
-            connection.request("GET", path)
-            return connection.getresponse().status == 200
+            connection = (http.client.HTTPSConnection(endpoint, timeout=5, context=context) if has_tls
+                          else http.client.HTTPConnection(endpoint, timeout=5))
+            with contextlib.closing(connection):
+                connection.request("GET", path)
+                return connection.getresponse().status == 200
         except (OSError, http.client.HTTPException):
             return False
 
@@ -64,9 +75,9 @@ def start(unit: str, settings: object) -> None:
 
 
 def restart_settings(path: Path) -> Table:
-    """The generated settings that need a restart. Running programs learn of new centres by themselves."""
+    """The generated settings that need a restart. Running programs learn of new nodes by themselves."""
     return {key: value for key, value in read_toml(path).items()
-            if key in ("profile", "listen", "client_listen", "peer_listen", "http_listen")}
+            if key in ("profile", "other_boards") or key.endswith("listen")}
 
 
 class Machine:
@@ -89,7 +100,8 @@ class Machine:
         install_monitoring_packages()
         board_key = ETC / read_toml(BOARD).get("key_file", BOARD_KEY)
         return {"node": public_key(node_key, *AS_VIGIE), "board": public_key(board_key, *AS_VIGIE),
-                "oncall": public_key(ONCALL_KEY)}
+                "oncall": public_key(ONCALL_KEY),
+                "gateway": public_key(GATEWAY_KEY, *AS_VIGIE) if request.get("has_gateway") else ""}
 
     def update(self, files: dict[Path, str], group: str = "vigie") -> bool:
         """Writes all of one service's files, or none if one of them is hand-written."""
@@ -121,8 +133,10 @@ class Machine:
         if self.update({BOARD: plan["board"]}):
             if not CERTIFICATE.exists():
                 key = ("-key" if read(CERTIFICATE_KEY) else "-keyout", CERTIFICATE_KEY)
+                host = re.match(r"https://([\w.-]*[a-z][\w.-]*)", plan.get("board_url", ""))
+                names = f"IP:{self.address}" + (f",DNS:{host[1]}" if host else "")
                 run(*AS_VIGIE, *channel.NEW_CERTIFICATE, "-days", "825", "-subj", f"/CN={GENERATED_SUBJECT}",
-                    "-addext", f"subjectAltName=IP:{self.address}", "-addext", "basicConstraints=CA:FALSE",
+                    "-addext", f"subjectAltName={names}", "-addext", "basicConstraints=CA:FALSE",
                     *key, "-out", CERTIFICATE)
             run("chown", "--no-dereference", "vigie:", CERTIFICATE, CERTIFICATE_KEY)
             run(*AS_VIGIE, "chmod", "600", CERTIFICATE_KEY)
@@ -133,6 +147,23 @@ class Machine:
                                      f"Replace {CERTIFICATE} and board.key. Its {facts.splitlines()[-1]}")
         run(*AS_VIGIE, "vigie-board", "--check", BOARD)
         start("vigie-board", restart_settings(BOARD))
+        board = read_toml(BOARD)
+        if board.get("other_boards", {}) != tomllib.loads(plan["board"]).get("other_boards", {}):
+            self.warnings.append(f"screens may not fail over: copy other_boards from {BOARD}.new")
+        wait_for_http("vigie-board", board["listen"], "/readyz", 120, "certificate" in board)
+
+    def start_gateway(self, text: str) -> None:
+        """Without settings, removes the gateway that an earlier run started."""
+        marker = ETC / "started" / "vigie-pacs"
+        if text and self.update({GATEWAY: text}):
+            lines = run(*AS_VIGIE, "vigie-pacs", "--check", GATEWAY).splitlines()
+            self.warnings += [f"vigie-pacs --check: {line.strip()}" for line in lines
+                              if re.search("FAILED|NO HOSPITAL", line)]
+            start("vigie-pacs", text)
+        elif not text and marker.exists():
+            run("systemctl", "disable", "--now", "vigie-pacs")
+            GATEWAY_KEY.unlink(missing_ok=True)  # it is revoked
+            marker.unlink()
 
     def start_monitoring(self, plan: Table) -> None:
         for unit, port in MONITORING.items():
@@ -157,6 +188,7 @@ class Machine:
         run("systemctl", "enable", "--now", "vigie-backup.timer")
         if not NODE_DATA.with_suffix(".backup").exists():
             run("systemctl", "start", "vigie-backup")
+        self.start_gateway(plan.get("gateway", ""))  # last, because a new machine may lack its secrets
 
     def report(self) -> str:
         doctor = attempt("vigie", "-C", CLIENT, "doctor")

@@ -5,7 +5,7 @@ from pathlib import Path
 import yaml  # type: ignore[import]
 
 from .inventory import MAIL, Centre, Inventory
-from .settings import HTTP_PORT
+from .settings import GATEWAY_PORT, HTTP_PORT
 from .system import Table, checksum
 
 SAMPLES = Path(__file__).parents[1] / "monitoring"
@@ -18,6 +18,13 @@ def prometheus(inventory: Inventory) -> Table:
     config["scrape_configs"][0]["static_configs"] = [
         {"targets": [centre.endpoint(HTTP_PORT)], "labels": {"site": centre.name}}
         for centre in inventory.centre]
+    config["scrape_configs"][1]["static_configs"] = [
+        {"targets": [centre.board_url.removeprefix("https://")], "labels": {"site": centre.name}}
+        for centre in inventory.centre]
+    # The operator may have appended a job named vigie-pacs, and Prometheus refuses two of one name.
+    config["scrape_configs"].append({"job_name": "vigie-gateways", "honor_labels": True, "static_configs": [
+        {"targets": [centre.endpoint(GATEWAY_PORT)], "labels": {"site": centre.name, "job": "vigie-pacs"}}
+        for centre in inventory.gateway_centres()]})
     return config
 
 

@@ -6,15 +6,16 @@ from datetime import date
 from pathlib import Path
 from typing import NamedTuple
 
-from .inventory import Centre, Inventory
+from .inventory import BOARD_PORT, Centre, Inventory
 from .system import Failure, Table, attempt, public_key
 
-CLIENT_PORT, PEER_PORT, HTTP_PORT, BOARD_PORT = 7400, 7401, 7402, 7403
+CLIENT_PORT, PEER_PORT, HTTP_PORT, GATEWAY_PORT, READY_PORT = 7400, 7401, 7402, 7404, 7406
 NODE_KEY = Path("/var/lib/vigie/node.key")
 NODE_DATA = Path("/var/lib/vigie/data")
 BOARD_KEY = Path("/var/lib/vigie-board/board-node.key")
 CERTIFICATE = Path("/var/lib/vigie-board/board.pem")
 CERTIFICATE_KEY = Path("/var/lib/vigie-board/board.key")
+GATEWAY_KEY = Path("/var/lib/vigie-pacs/pacs.key")
 ONCALL_KEY = Path("/etc/vigie/oncall.key")
 
 #: A request cannot be regulated without a protocol. The medical director adds the real ones.
@@ -66,14 +67,14 @@ def site(inventory: Inventory, members: list[Member], own: Member) -> Table:
         "federation": inventory.federation, "site": own.centre.name, "id": own.id, "role": own.centre.role,
         "profile": inventory.profile, "key_file": str(NODE_KEY), "data_dir": str(NODE_DATA),
         "client_listen": own.centre.endpoint(CLIENT_PORT), "peer_listen": own.centre.endpoint(PEER_PORT),
-        "http_listen": own.centre.endpoint(HTTP_PORT),
+        "http_listen": own.centre.endpoint(HTTP_PORT), "ready_listen": own.centre.endpoint(READY_PORT),
         "peer": [{"site": centre.name, "id": number, "role": centre.role,
                   "address": centre.endpoint(PEER_PORT), "key": key}
                  for centre, number, key in members if number != own.id]}
 
 
 def client(inventory: Inventory, members: list[Member], own: Member, **more: object) -> Table:
-    """What client.toml and board.toml have in common. The own centre is tried first."""
+    """What client.toml, board.toml and pacs.toml have in common. The own centre is tried first."""
     return {"federation": inventory.federation, "site": own.centre.name, **more,
             "centre": [{"site": centre.name, "address": centre.endpoint(CLIENT_PORT), "key": key}
                        for centre, _, key in sorted(members, key=lambda member: member != own)]}
@@ -81,7 +82,15 @@ def client(inventory: Inventory, members: list[Member], own: Member, **more: obj
 
 def board(inventory: Inventory, members: list[Member], own: Member) -> Table:
     return client(inventory, members, own, listen=own.centre.endpoint(BOARD_PORT), certificate=CERTIFICATE,
-                  private_key=CERTIFICATE_KEY, data="/var/lib/vigie-board/data", key_file=BOARD_KEY)
+                  private_key=CERTIFICATE_KEY, data="/var/lib/vigie-board/data", key_file=BOARD_KEY,
+                  other_boards={one.centre.name: one.centre.board_url for one in members if one != own})
+
+
+def gateway(inventory: Inventory, members: list[Member], own: Member) -> Table:
+    if own.centre not in inventory.gateway_centres():
+        return {}
+    return client(inventory, members, own, key_file=GATEWAY_KEY,
+                  http_listen=own.centre.endpoint(GATEWAY_PORT), pacs=inventory.pacs)
 
 
 def check_file(path: Path, table: Table, *program: str) -> None:

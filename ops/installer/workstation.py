@@ -77,8 +77,9 @@ class Installation:
         view = (self.inventory, members, next(member for member in members if member.centre == centre))
         return {"site": toml(settings.site(*view)), "board": toml(settings.board(*view)),
                 "client": toml(settings.client(*view, key_file=settings.ONCALL_KEY, role="observer")),
+                "gateway": toml(settings.gateway(*view)),
                 "monitoring": monitoring.files(self.inventory, centre),
-                "backup": read(self.folder / "backup.pub")}
+                "backup": read(self.folder / "backup.pub"), "board_url": centre.board_url}
 
     def write_client_file(self, path: Path, key_file: Path = Path("admin.key")) -> None:
         members = self.members()
@@ -108,6 +109,7 @@ class Installation:
                 known = self.sites.get(centre.name, {}).get("keys", [])
                 channel.send(federation=self.inventory.federation, site=centre.name,
                              version=run("vigie", "--version").strip(),
+                             has_gateway=centre in self.inventory.gateway_centres(),
                              known_keys=known if self.sites else [self.recorded(centre, "node")])
                 say(f"{centre.name} has joined.")
             yield from joined
@@ -117,7 +119,7 @@ class Installation:
         if site and keys["node"] not in site["keys"] and centre.name not in self.reinstall:
             raise Failure(f"{centre.name} has a new key. If its machine was replaced, add --reinstall "
                           f"{centre.name} (ops/docs/runbook-rejoin.md)")
-        self.record(centre, node=keys["node"], board=keys["board"], oncall=keys["oncall"], plan="")
+        self.record(centre, node=keys["node"], plan="", **{kind: keys.get(kind, "") for kind in ACCOUNTS})
 
     def found(self, joined: list[tuple[Centre, Channel]]) -> None:
         key_file = self.folder / "admin.key"
@@ -156,13 +158,15 @@ class Installation:
             self.federation.wait_for_service(centre)
             self.federation.promote(centre)
             self.federation.authorise(centre, self.records[centre.name])
-        for _, channel in joined:
+        # Founders start together, or the first Prometheus would page for the last board. Later a board may
+        # restart, so they take turns.
+        for _, channel in [] if self.sites else joined:
             channel.send()
         for centre, channel in joined:
-            findings = [row for row in channel.receive()["report"].splitlines() if not row.startswith("ok")]
+            reply = channel.call() if self.sites else channel.receive()
+            findings = [row for row in reply["report"].splitlines() if not row.startswith("ok")]
             self.record(centre, plan=checksum(self.plan(centre)))
-            board = f"https://{centre.endpoint(settings.BOARD_PORT)}"
-            say("\n  ".join([f"{centre.name} is installed. Its board is {board}", *findings]))
+            say("\n  ".join([f"{centre.name} is installed. Its board is {centre.board_url}", *findings]))
 
     def apply(self) -> None:
         centres = self.inventory.centre
@@ -187,6 +191,8 @@ class Installation:
                             ("watchdog", "a failure of the monitoring goes unnoticed")):
             if not getattr(self.inventory.alerts, key):
                 yield f"the inventory has no alerts.{key}, so {effect}"
+        if self.inventory.pacs and len(self.inventory.gateway_centres()) < min(2, len(self.members())):
+            yield "with fewer than two `gateways`, exams wait for their images while one machine is down"
         if (self.folder / "backup.key").exists():
             yield f"move {self.folder / 'backup.key'} to a safe: no backup can be read without it"
 

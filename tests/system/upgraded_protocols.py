@@ -1,0 +1,42 @@
+"""For `ops/check upgrade`: a hospital gets its protocols before and after the level rises."""
+import contextlib
+import socket
+
+import demo
+from hl7_results_test import FEED, PATIENCE, Hospital, order
+from hospitals import mllp
+from story.hl7_text import Ack
+
+
+def check(nodes: demo.Nodes, new: str) -> None:
+    """@param nodes Three centres of the older release, not yet started. @raise demo.Trouble"""
+    def upgrade(site: str) -> None:
+        nodes.stop(site)
+        nodes.start(site)
+
+    def has_protocol(text: str) -> None:
+        demo.wait_until(f"the protocol ({text})", lambda: text in str(hospital.about("U1")[-1]), PATIENCE)
+
+    hospital = Hospital()
+    results = f'results = "mllp://127.0.0.1:{hospital.socket.getsockname()[1]}"'
+    for site in nodes.sites:
+        nodes.edit(f"{site}/site.toml", (r"(?m)^results = .*", results),
+                   ('protocol_ack = "none"', 'protocol_ack = "client"'))
+    with contextlib.ExitStack() as cleanup:
+        cleanup.callback(hospital.socket.close)
+        cleanup.callback(nodes.end)
+        nodes.start()
+        nodes.bin = new
+        upgrade("marseille")  # the hospital's home centre
+        with socket.create_connection(("127.0.0.1", nodes.port("marseille", FEED)), PATIENCE) as line:
+            (exam,) = Ack(mllp.exchange(line, order("U1"))).exams()
+        nodes.vigie("regulate", "--auto", "--count", "1", "--think-seconds", "0")
+        has_protocol("ORC|OK")
+        upgrade("lyon")
+        upgrade("bordeaux")
+        demo.wait_until("the protocol's row", lambda: nodes.ask("exam", exam)["deliveries"], PATIENCE)
+        demo.kill(nodes.running.pop("marseille"))
+        regulator = demo.Desk(nodes, "regulate")
+        cleanup.callback(regulator.end)
+        regulator.type(f"reviser {exam} COLIQUE-TDM v1 : sans injection")
+        has_protocol("COLIQUE")
