@@ -118,6 +118,7 @@ def say_how(teller: Teller, federation: Demonstration, page: StartPage) -> None:
                    is_detail=site != SITES[0])
     teller.raw(f"  Stop it:     {command_for(federation, '--stop')}")
     if page.link:
+        teller.raw(f"  {page.client_hint()}")
         teller.raw(f"  From another machine, first run: {page.tunnel(os.uname().nodename)}")
         teller.raw(f"\nOpen the start page, and take a role:\n  {page.link}")
 
@@ -141,7 +142,7 @@ def main() -> int:
     from clients import stop_all
     for number in (signal.SIGINT, signal.SIGTERM, signal.SIGHUP):
         signal.signal(number, signal.default_int_handler)
-    page = StartPage(federation, command_for(federation, "--replay"))
+    page = StartPage(federation)
     story = Story(options, teller, federation, page)
     result, code = {"ok": False}, 1
     try:

@@ -4,6 +4,7 @@ Its folder is all there is to know: DIR/<site>/{site.toml,data,vigied.log}, DIR/
 DIR/reports, and DIR/demo.json, which says what runs.
 """
 import contextlib
+import fcntl
 import json
 import os
 import shutil
@@ -11,7 +12,7 @@ import signal
 import socket
 import sys
 import time
-from collections.abc import Callable, Iterable, Sequence
+from collections.abc import Callable, Iterable, Iterator, Sequence
 from pathlib import Path
 from typing import Any
 
@@ -89,7 +90,14 @@ class Demonstration(Federation):
         self.pids = {name: pid for name, pid in state["pids"].items() if is_ours(pid, self.folder)}
         self.listener, self.bin = state["listener"], self.bin or state["bin"]
         self.guest_exam = state.get("guest_exam", "")
+        self.running = {name: child for name, child in self.running.items() if child.poll() is None}
         return bool(self.pids)
+
+    def publish(self, name: str, content: object) -> None:
+        """Writes a JSON file that the boards serve."""
+        new = Path(self.path("pages", "." + name))  # a board serves no hidden file
+        new.write_text(json.dumps(content), "utf-8")
+        new.replace(new.with_name(name))
 
     # --- running ----------------------------------------------------------------------------------
 
@@ -117,6 +125,24 @@ class Demonstration(Federation):
                 return False
         wait_until("the hospitals' listener", answers, TIMEOUT, self.log_file("hospital"))
 
+    @contextlib.contextmanager
+    def failure_of(self, site: str) -> Iterator[None]:
+        """For a scene that kills a centre. Several processes play them, and two at once would end the quorum.
+        @raise Trouble"""
+        with open(self.path("failure.lock"), "w", encoding="utf-8") as lock:
+            try:
+                fcntl.flock(lock, fcntl.LOCK_EX | fcntl.LOCK_NB)
+            except BlockingIOError:
+                raise Trouble("a centre is already failing: try again when it is back") from None
+            self.load()
+            if missing := [name for name in SITES if not self.is_alive(name)]:
+                raise Trouble(f"not running in {self.folder}: {', '.join(missing)}; run ops/run first")
+            self.publish("demonstration.json", {"failing": site})
+            try:
+                yield
+            finally:
+                self.publish("demonstration.json", {"failing": ""})
+
     def kill9(self, site: str) -> None:
         if site in self.running:
             kill(self.running.pop(site))
@@ -137,6 +163,7 @@ class Demonstration(Federation):
         stubborn = [n for n in names if self.is_alive(n)]
         for name in stubborn:
             self.signal(name, signal.SIGKILL)
+        wait_until("the killed processes to end", lambda: not any(map(self.is_alive, stubborn)), TIMEOUT)
         for name in names:
             if name in self.running:
                 self.running.pop(name).wait()
@@ -146,9 +173,10 @@ class Demonstration(Federation):
         return stubborn
 
     def signal(self, name: str, number: int) -> None:
+        """To its process group, so that a command that it is running ends too."""
         with contextlib.suppress(ProcessLookupError):
             if is_ours(self.pids[name], self.folder):
-                os.kill(self.pids[name], number)
+                os.killpg(self.pids[name], number)
 
     def is_alive(self, name: str) -> bool:
         if name in self.running:

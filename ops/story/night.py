@@ -22,8 +22,8 @@ sys.path[:0] = [HERE, os.path.dirname(HERE)]
 import generator  # noqa: E402
 import past_weeks  # noqa: E402
 import replay  # noqa: E402
-from boards import GUESTS, StartPage  # noqa: E402
-from colleagues import Colleagues, Row  # noqa: E402
+from boards import EXAMPLE_READER, GUESTS, StartPage, write_reader_env  # noqa: E402
+from colleagues import REGULATOR, Colleagues, Row  # noqa: E402
 from demonstration import SUSPENDED, Demonstration  # noqa: E402
 from federation import Trouble  # noqa: E402
 from federation.board import Refused  # noqa: E402
@@ -48,11 +48,11 @@ ENDED = "no longer open"
 STOCKED = "every role has something to do"
 
 
-def roster(federation: Demonstration) -> str:
+def roster(federation: Demonstration, readers: tuple[int, ...]) -> str:
     """A week of nights, for the staffing page. During a shift only the readers on it get offers, so the
     first nights have all who take part. The last ones are thinly staffed."""
     people = {one["id"]: one for one in federation.toml("directory.toml")["person"]}
-    team = [people[one] for one in (GUESTS["reader"], *READERS, replay.READER)]
+    team = [people[one] for one in readers]
     first = (datetime.now(past_weeks.ZONE) - timedelta(hours=8)).date()
     return "".join(f'\n[[shift]]\nperson = "{reader["name"]}"\nsite = "{reader["site"]}"\n'
                    f"from = {first + timedelta(day)}T18:00:00\n"
@@ -60,10 +60,10 @@ def roster(federation: Demonstration) -> str:
                    for day, count in enumerate((6, 6, 6, 4, 3, 2, 3)) for reader in team[:count])
 
 
-def prepare_directory(federation: Demonstration) -> None:
-    """Publishes the roster. Offers and claims expire as in a real guard from now on."""
+def prepare_directory(federation: Demonstration, *readers: int) -> None:
+    """Adds `readers` to the roster. Offers and claims expire as in a real guard from now on."""
     path = federation.path("night.toml")
-    Path(path).write_text(federation.vigie("directory", "show") + roster(federation), "utf-8")
+    Path(path).write_text(federation.vigie("directory", "show") + roster(federation, readers), "utf-8")
     federation.edit(path, *((rf'(?m)^{rule} = "[^"]*"', f'{rule} = "{usual}"')
                             for rule, (_, usual) in SUSPENDED.items()))
     federation.vigie("directory", "apply", path)
@@ -78,14 +78,19 @@ def duty_head(federation: Demonstration) -> int:
 
 def begin(federation: Demonstration, page: StartPage) -> None:
     """Starts the boards and the night, and offers the roles once there is work for all."""
-    prepare_directory(federation)
+    prepare_directory(federation, GUESTS["reader"], *READERS, replay.READER)
+    write_reader_env(federation)
     head = duty_head(federation)
-    links = page.start_roles(head)
+    guests = {**GUESTS, "duty_head": head}
+    page.open()
+    page.start_roles(guests)
     log = federation.log_file("night")
     federation.run("night", [sys.executable, os.path.abspath(__file__), federation.folder, federation.bin])
     federation.wait("the night's first exams", lambda: STOCKED in Path(log).read_text("utf-8", "replace"),
                     log)
-    page.offer(links)
+    federation.run("failure", [sys.executable, os.path.join(HERE, "failure.py"), federation.folder,
+                               federation.bin, page.secret, str(head)])
+    page.offer(guests)
     attempt(lambda: Colleagues(federation).ask(head, "capacity"))  # starts the study, which takes a while
 
 
@@ -108,7 +113,7 @@ class Night:
         self.rows: list[Row] = []
         self.since: dict[tuple[str, str], float] = {}  # by exam and state
         self.kept: dict[str, str] = {}  # by the role that the exam is kept for
-        self.is_stocked = False
+        self.is_stocked = self.has_example_reader = False
 
     def play_round(self) -> None:
         rows = {row["exam"]: row for row in self.federation.ask("exams", "open")["exams"]}
@@ -125,11 +130,20 @@ class Night:
         for reader in () if waits_for_guest else READERS:  # they would take the exam with images
             attempt(partial(self.read, reader))
         for reader in STANDING_BY:
-            self.colleagues.ask(reader, "me")
+            attempt(partial(self.colleagues.ask, reader, "me"))
+        attempt(self.roster_example_reader)
         has_decision = waits_for_guest or any("cancel_asked" in row["flags"] for row in self.rows)
         if has_decision and len(self.having("READY")) >= READINGS_IN_STOCK and not self.is_stocked:
             self.is_stocked = True
             print(STOCKED, flush=True)
+
+    def roster_example_reader(self) -> None:
+        """Waits for their first login, or the duty head would be asked to take them off the roster."""
+        if self.has_example_reader:
+            return
+        if self.colleagues.ask(REGULATOR, f"readers?of={EXAMPLE_READER}")["readers"]:
+            prepare_directory(self.federation, EXAMPLE_READER)
+            self.has_example_reader = True
 
     def having(self, *states: str) -> list[Row]:
         return [row for row in self.rows if row["state"] in states]

@@ -91,7 +91,7 @@ def save_animation(frames: list[Any], path: Path) -> None:
 
 def make(federation: Demonstration, folder: Path) -> None:
     stay.start(federation)
-    page = StartPage(federation, "ops/run --replay")
+    page = StartPage(federation)
     night.begin(federation, page)
     os.environ["TZ"] = "Europe/Paris"  # the browser's clock agrees with the hospitals'
     with Browser(1366, 768, full=True, language="en") as browser:

@@ -5,7 +5,7 @@ from collections.abc import Callable
 
 import generator
 from colleagues import Colleagues, Row
-from demonstration import SITES, TIMEOUT, Demonstration
+from demonstration import TIMEOUT, Demonstration
 from federation import Trouble, wait_until
 from hospitals import traffic
 from hospitals.catalogue import STROKE
@@ -47,9 +47,14 @@ def assign(colleagues: Colleagues, exam: str) -> Row:
 
 def play(federation: Demonstration, tell: Tell) -> None:
     """@raise Trouble, Refused, OSError"""
-    missing = [name for name in (*SITES, "night", "board-start") if not federation.is_alive(name)]
+    missing = [name for name in ("night", "board-start") if not federation.is_alive(name)]
     if missing:
         raise Trouble(f"not running in {federation.folder}: {', '.join(missing)}; run ops/run first")
+    with federation.failure_of(VICTIM):
+        read_during_failure(federation, tell)
+
+
+def read_during_failure(federation: Demonstration, tell: Tell) -> None:
     colleagues = Colleagues(federation)
     exam, story = order_a_stroke(colleagues)
     colleagues.acquire(exam, HOSPITAL.name, STROKE.modality)

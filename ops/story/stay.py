@@ -38,8 +38,9 @@ def start(federation: Demonstration, base_port: int = 0) -> None:
 def serve(federation: Demonstration, base_port: int) -> None:
     print("Starting three centres, with three weeks of fictitious exams ...", flush=True)
     start(federation, base_port)
-    page = StartPage(federation, "")
+    page = StartPage(federation)
     night.begin(federation, page)
+    print(page.client_hint())
     print(f"From another machine, first run: {page.tunnel(os.uname().nodename)}\n"
           "Enter makes a centre fail and return. Ctrl-C stops everything and deletes its data.\n"
           f"\nOpen the start page:\n  {page.link}", flush=True)
@@ -66,6 +67,7 @@ def main() -> int:
         finally:
             for number in STOP_SIGNALS:
                 signal.signal(number, signal.SIG_IGN)
+            federation.load()  # failure.py may have restarted a centre
             federation.stop(seconds=0)
     return 0
 
