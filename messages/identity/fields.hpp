@@ -31,5 +31,10 @@ inline bool differ(std::string_view one, std::string_view other) {
 }
 
 bool shares_given(const Identity& one, const Identity& other);
+/// Their given names are similar, but not two spellings of one name.
+bool may_be_twins(const Identity& one, const Identity& other);
+std::size_t edit_distance(std::string_view one, std::string_view other);
+/// One patient number has no issuer, so it may have been typed, and is close to the other.
+bool may_be_mistyped(const Patient& one, const Patient& other);
 
 }  // namespace vigie::identity

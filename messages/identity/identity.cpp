@@ -36,7 +36,13 @@ bool is_another_unidentified(const Identity& one, const Identity& other) {
 
 Match compare(const Patient& one, const Patient& other) {
   const Numbers numbers = compare_numbers(one, other);
-  if (one.hospital != other.hospital || numbers == Numbers::different) return Match::other;
+  if (one.hospital != other.hospital) return Match::other;
+  const bool has_births = one.who.birth_date.size() >= 8 && other.who.birth_date.size() >= 8;
+  if (numbers == Numbers::different) {
+    const bool is_slip =
+        has_births && may_be_mistyped(one, other) && compare_names(one, other) == Names::equal;
+    return is_slip ? Match::possibly : Match::other;
+  }
   const Names names = compare_names(one, other);
   const bool has_order = !one.order.empty() && one.order == other.order;
   const auto same_if = [](bool is_sure) { return is_sure ? Match::same : Match::possibly; };
@@ -45,11 +51,11 @@ Match compare(const Patient& one, const Patient& other) {
     return Match::other;
   if (numbers == Numbers::none) {
     if (has_order) return same_if(names == Names::equal);
-    const bool is_namesake = names >= Names::similar && one.who.birth_date.size() >= 8 &&
-                             other.who.birth_date.size() >= 8;
-    return is_namesake ? Match::possibly : Match::other;
+    return names >= Names::similar && has_births ? Match::possibly : Match::other;
   }
   if (differ(one.ins, other.ins)) return same_if(names == Names::equal);
+  if (names == Names::similar && !has_order && may_be_twins(one.who, other.who))
+    return Match::possibly;
   if (numbers >= Numbers::ins)
     return same_if(names >= (has_order ? Names::unconfirmed : Names::absent));
   // Newborn twins have similar given names, and their mother's number and stay.

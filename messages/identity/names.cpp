@@ -56,19 +56,6 @@ bool is_alike(std::string_view a, std::string_view b) {
   return std::ranges::equal(a, b, is_same_letter);
 }
 
-std::size_t edit_distance(std::string_view one, std::string_view other) {
-  std::vector<std::size_t> row(other.size() + 1);
-  std::iota(row.begin(), row.end(), std::size_t{0});
-  for (const char letter : one) {
-    std::size_t diagonal = std::exchange(row[0], row[0] + 1);
-    for (std::size_t i = 1; i < row.size(); ++i) {
-      const std::size_t changed = diagonal + (is_same_letter(other[i - 1], letter) ? 0 : 1);
-      diagonal = std::exchange(row[i], std::min({changed, row[i] + 1, row[i - 1] + 1}));
-    }
-  }
-  return row.back();
-}
-
 /// Equal for spellings that a phone call does not tell apart: "SARAH" and "SARA", "ERIC" and
 /// "ERIK".
 std::string sound_of(std::string_view letters) {
@@ -126,19 +113,29 @@ bool may_be_given(const std::string& one, const std::string& other) {
   return !are_ranked_apart(a, b) && (is_part_of(a, b) || is_part_of(b, a));
 }
 
-/// The given name is misspelt, cut off by a length limit, or swapped with the family name.
-bool has_near_given(const Identity& one, const Identity& other) {
+std::string family_letters(const Identity& who) {
+  return letters_of(who.birth_name.empty() ? who.usual_name : who.birth_name);
+}
+
+bool are_swapped(const Identity& one, const Identity& other) {
+  return family_letters(one) == letters_of(other.given) &&
+         family_letters(other) == letters_of(one.given);
+}
+
+/// By a limit on the length of the whole name.
+bool is_given_truncated(const Identity& one, const Identity& other) {
   constexpr std::size_t truncated_min = 14;
-  const auto family = [](const Identity& who) {
-    return letters_of(who.birth_name.empty() ? who.usual_name : who.birth_name);
-  };
   const std::string a = letters_of(one.given), b = letters_of(other.given);
-  if (family(one) == b && family(other) == a) return true;
-  const bool is_truncated =
-      (a.starts_with(b) || b.starts_with(a)) &&
-      std::min((family(one) + a).size(), (family(other) + b).size()) >= truncated_min;
-  return (is_truncated || is_near(a, b)) && shares_family(one, other) &&
-         !are_ranked_apart(folded(one.given), folded(other.given));
+  return (a.starts_with(b) || b.starts_with(a)) &&
+         std::min((family_letters(one) + a).size(), (family_letters(other) + b).size()) >=
+             truncated_min;
+}
+
+bool has_near_given(const Identity& one, const Identity& other) {
+  if (are_swapped(one, other)) return true;
+  return (is_given_truncated(one, other) ||
+          is_near(letters_of(one.given), letters_of(other.given))) &&
+         shares_family(one, other) && !are_ranked_apart(folded(one.given), folded(other.given));
 }
 
 /// As far as both are precise.
@@ -163,6 +160,25 @@ Names compare_with_placeholder(const Identity& one, const Identity& other) {
 }
 
 }  // namespace
+
+std::size_t edit_distance(std::string_view one, std::string_view other) {
+  std::vector<std::size_t> row(other.size() + 1);
+  std::iota(row.begin(), row.end(), std::size_t{0});
+  for (const char letter : one) {
+    std::size_t diagonal = std::exchange(row[0], row[0] + 1);
+    for (std::size_t i = 1; i < row.size(); ++i) {
+      const std::size_t changed = diagonal + (is_same_letter(other[i - 1], letter) ? 0 : 1);
+      diagonal = std::exchange(row[i], std::min({changed, row[i] + 1, row[i - 1] + 1}));
+    }
+  }
+  return row.back();
+}
+
+bool may_be_twins(const Identity& one, const Identity& other) {
+  const auto sound = [](const Identity& who) { return sound_of(letters_of(who.given) + 'E'); };
+  return !shares_given(one, other) && !are_swapped(one, other) && !is_given_truncated(one, other) &&
+         sound(one) != sound(other);
+}
 
 Names compare_names(const Identity& one, const Identity& other) {
   if (is_unnamed(one) || is_unnamed(other)) return compare_with_placeholder(one, other);

@@ -64,6 +64,18 @@ Numbers compare_numbers(const Patient& one, const Patient& other) {
   return !one.who.visit.empty() && one.who.visit == other.who.visit ? Numbers::stay : Numbers::none;
 }
 
+// A study has no PID and never an issuer, but takes its number from the scanner's worklist.
+bool may_be_mistyped(const Patient& one, const Patient& other) {
+  constexpr std::size_t wrong_max = 2, bytes_max = 64;
+  const PatientNumber a = own_number(one), b = own_number(other);
+  const auto is_bare = [](const Patient& patient, const PatientNumber& id) {
+    return !patient.numbers.empty() && id.authority.empty() && id.oid.empty();
+  };
+  return (is_bare(one, a) || is_bare(other, b)) && !differ(one.ins, other.ins) &&
+         edit_distance(without_leading_zeros(a.number).substr(0, bytes_max),
+                       without_leading_zeros(b.number).substr(0, bytes_max)) <= wrong_max;
+}
+
 NumberKind kind_of_number(std::string_view type, std::string_view authority, std::string_view oid) {
   const auto is_in = [&](std::initializer_list<std::string_view> types) {
     return std::ranges::count(types, support::upper_case(type)) > 0;

@@ -292,6 +292,17 @@ TEST(Memory, AMoveToANamesakeKeepsOnlyHazardsAndSaysWhatToCheck) {
   EXPECT_EQ(hazards_on(h, "B"), "allergy renal");
 }
 
+TEST(Memory, AMistypedNumberDoesNotHideAHazardInEitherOrder) {
+  for (const bool is_late : {false, true}) {
+    Hospital h;
+    if (!is_late) h.send("ADT^A04", lea + iodine_shock);
+    h.order(lea_under("1010") + orc("NW", "A"));
+    if (is_late) h.send("ADT^A04", lea + iodine_shock);
+    EXPECT_EQ(hazards_on(h, "A"), "allergy") << is_late;
+    EXPECT_EQ(hl7::unsealed(exam_numbered(h, "A").request.sealed).identity.ipp, "1010");
+  }
+}
+
 TEST(Memory, PatientsWithOnlyAnInsKeepTheirOwnNameAlias) {
   Hospital h;
   h.send("ADT^A04", lea_under(national_number) + iodine_shock);

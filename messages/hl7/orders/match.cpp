@@ -433,7 +433,9 @@ bool is_over(ExamState state) {
 bool may_change_order(const identity::Patient& known, const identity::Patient& said) {
   const identity::Match verdict = identity::compare(known, said);
   if (verdict != identity::Match::possibly) return verdict == identity::Match::same;
-  if (compare_numbers(known, said) != identity::Numbers::none)
+  const identity::Numbers numbers = compare_numbers(known, said);
+  if (numbers == identity::Numbers::different) return false;
+  if (numbers != identity::Numbers::none)
     return compare_names(known, said) != identity::Names::conflicting;
   if (!known.who.ipp.empty() && !said.who.ipp.empty()) return false;
   return !has_name(known.who) || !has_name(said.who) || is_name_unchanged(known.who, said.who);

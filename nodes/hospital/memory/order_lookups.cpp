@@ -92,9 +92,11 @@ bool OrderLookups::take_memos(std::vector<Memo> found) {
     for (const std::string& payload : memo.payloads) {
       const hl7::Sealed patient = hl7::unsealed(payload);
       const auto may_be_theirs = [&](const hl7::Order& order) {
+        const identity::Patient said = identity::patient_of({}, order.request.sealed),
+                                known = patient_of(patient);
         return match_prior(order, patient) != identity::Match::other ||
-               compare_numbers(patient_of(order.request), patient_of(patient)) !=
-                   identity::Numbers::different;
+               compare_numbers(said, known) != identity::Numbers::different ||
+               identity::compare(said, known) != identity::Match::other;
       };
       if (std::ranges::any_of(orders_, may_be_theirs) ||
           std::ranges::count(name_keys(memo.key.hospital, patient), memo.key) == 0)

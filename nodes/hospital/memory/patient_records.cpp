@@ -109,7 +109,8 @@ Records records_meant_by(const hl7::Order& message, const hl7::Sealed& patient, 
   const hl7::Identity& known = records.front().identity;
   const bool is_other = hl7::is_unnamed(known)
                             ? is_other_sex(known, now) || is_other_stay(known, now)
-                            : !is_merge && is_other_stay(known, now);
+                            : !is_merge && is_other_stay(known, now) &&
+                                  compare_names(known, now) != identity::Names::similar;
   return is_other || !(is_merge || hl7::has_real_name(now)) ? Records() : records;
 }
 
@@ -194,8 +195,10 @@ std::vector<PatientRecords::Stored> PatientRecords::records_of(const hl7::Sealed
   }
   for (const Stored& one : found) {  // a bare number that two people have names neither
     const auto is_another = [&](const Stored& other) {
-      return compare_names(one.record.identity, other.record.identity) ==
-             identity::Names::conflicting;
+      const auto names = compare_names(one.record.identity, other.record.identity);
+      return names == identity::Names::conflicting ||
+             (names == identity::Names::similar &&
+              compare_records(one.record, other.record) != identity::Match::same);
     };
     if (!hl7::has_name(patient.identity) && std::ranges::any_of(found, is_another)) return {};
   }

@@ -234,6 +234,10 @@ Facts possible_facts(const Facts& facts, const hl7::Sealed& source,
               fmt::format("{}{}{} : {}", hl7::label_of_code(fact.code), under_name_mark, name,
                           fact.text)};
     }
+  } else if (!hazards.empty() && numbers == identity::Numbers::different) {
+    hazards.push_back({"identity",
+                       "IPP à vérifier : risques repris d'un patient de mêmes nom, prénom et date "
+                       "de naissance, sous un IPP voisin"});
   } else if (!hazards.empty()) {
     const bool is_by_name = numbers == identity::Numbers::none;
     hazards.push_back(

@@ -36,23 +36,15 @@ TEST(Identity, FollowsTheTableOfTheManual) {
       "INCONNU/X//", "LEBŒUF/Hélène/19590430/F", "LEBŒUF/Odile/19590403/F"};
   const struct {
     const char *numbers, *visit, *order, *verdicts;
-  } rows[] = {{"71", "", "", "SSSSPPP"},
-              {"71", "", "A", "SSSSSPP"},
-              {"71", "V1", "", "SSSSSPP"},
-              {"71", "V2", "", "SSSSOPP"},
-              {"60", "", "", "SSSSPPP"},
-              {"259^^^^INS", "", "", "SSSSPPP"},
-              {"", "V1", "", "SPSSSPP"},
-              {"9", "", "", "SPSPPPO"},
-              {"0071", "", "", "SPSPPPO"},
-              {"71^^^SUD", "", "", "SPSPPPO"},
-              {"71^^^^VN", "", "", "SPSPPPO"},
-              {"", "", "A", "SPPPPPO"},
-              {"", "", "", "PPOOOOO"},
-              {"71~258^^^^INS", "", "", "SPPPPPP"},
-              {"72^^^LABO", "", "", "PPOOOOO"},
-              {"72", "V1", "A", "OOOOOOO"},
-              {"72^^^NORD~9^^^NORD", "", "", "OOOOOOO"},
+  } rows[] = {{"71", "", "", "SPSSPPP"},        {"71", "", "A", "SSSSSPP"},
+              {"71", "V1", "", "SPSSSPP"},      {"71", "V2", "", "SPSSOPP"},
+              {"60", "", "", "SPSSPPP"},        {"259^^^^INS", "", "", "SPSSPPP"},
+              {"", "V1", "", "SPSSSPP"},        {"9", "", "", "SPSPPPO"},
+              {"0071", "", "", "SPSPPPO"},      {"71^^^SUD", "", "", "SPSPPPO"},
+              {"71^^^^VN", "", "", "SPSPPPO"},  {"", "", "A", "SPPPPPO"},
+              {"", "", "", "PPOOOOO"},          {"71~258^^^^INS", "", "", "SPPPPPP"},
+              {"72^^^LABO", "", "", "PPOOOOO"}, {"72", "V1", "A", "POOOOOO"},
+              {"8342", "V1", "A", "OOOOOOO"},   {"72^^^NORD~9^^^NORD", "", "", "OOOOOOO"},
               {"258^^^^INS", "", "", "OOOOOOO"}};
   const Patient known =
       recorded("71^^^NORD^PI~9^^^NORD^PI~259^^^^INS", helene + "/V1", "id.former=60\n");
@@ -92,6 +84,7 @@ TEST(Identity, APhonedNameMayBeSpeltByEarOrLackTheGivenName) {
 
 TEST(Identity, TwinsAndTheirMotherAreNotTheSameUnderOneNumber) {
   for (const auto& pair : {std::pair{"Bébé A/20260313", "Bébé B/20260313"},
+                           {"Amira/20260313/F", "Amina/20260313/F"},
                            {"Jumeau1/20260313", "Jumeau2/20260313"},
                            {"Louis/20260313/M", "Louise/20260313/F"},
                            {"Julie/19950101", "Julie/20260313"}}) {

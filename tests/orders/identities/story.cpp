@@ -185,6 +185,7 @@ class Author {
       other = {patient_.number, "", "ZIEGLER", "Camille", "19910817", other.sex, other.stay};
     } else {
       story_.title += ", and a namesake";
+      other.number = "58642";  // the next number would be taken for a typing error
     }
     return other;
   }
