@@ -223,6 +223,8 @@ struct Finding {
   Verdict verdict = Verdict::none;
   std::string subject = {};  ///< the code of what the engine looked for
   std::string value = {};    ///< the engine's own words
+  // The study that it is about, from level 11 on. Either may be empty.
+  std::string study = {}, accession = {};
   bool operator==(const Finding&) const = default;
 };
 /// Never Verdict::none.

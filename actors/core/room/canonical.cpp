@@ -301,6 +301,20 @@ void fields(F&& f, PriorsTail<T> tail) {
   for (auto& prior : tail.exam.imaging.priors) f(prior.doubt);
 }
 
+template <Is<Exam> T>
+struct FindingsTail {
+  T& exam;
+
+  bool is_empty() const {
+    return std::ranges::all_of(
+        exam.findings, [](const Finding& x) { return x.study.empty() && x.accession.empty(); });
+  }
+};
+template <class F, class T>
+void fields(F&& f, FindingsTail<T> tail) {
+  for (auto& finding : tail.exam.findings) f(finding.study, finding.accession);
+}
+
 template <class F, Is<Exam> T>
 void fields_and_tails(F& f, T& x) {
   fields(f, x);
@@ -309,9 +323,10 @@ void fields_and_tails(F& f, T& x) {
   HeldTail<T> held{x};
   LedgerTail<T> ledger{x};
   PriorsTail<T> priors{x};
+  FindingsTail<T> findings{x};
   // Append a new member here.
   f.tails(level_9, x.local, x.stops, revisions, x.unlinked_studies, held, ledger,
-          x.possible_findings, priors);
+          x.possible_findings, priors, findings);
 }
 
 }  // namespace

@@ -105,7 +105,8 @@ void fields(F&& f, T& x) {
 }
 template <class F, Is<PossibleFinding> T>
 void fields(F&& f, T& x) {
-  f(x.finding, x.finding.verdict, x.finding.subject, x.finding.value, x.source, x.is_same_patient);
+  f(x.finding, x.finding.verdict, x.finding.subject, x.finding.value, x.finding.study,
+    x.finding.accession, x.source, x.is_same_patient);
 }
 template <class F, Is<Study> T>
 void fields(F&& f, T& x) {

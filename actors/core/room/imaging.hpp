@@ -16,11 +16,6 @@ namespace vigie::room {
 std::string_view patient_number_in(std::string_view sealed);
 /// True if `number` is the patient's own number in `sealed`, another one of PID-3, or a former one.
 bool lists_patient_number(std::string_view sealed, std::string_view number);
-/// True if both payloads have a whole birth date, and it is the same.
-bool is_same_birth_date(std::string_view one, std::string_view other);
-/// The rule below level 11: the study's patient number is one of the exam's, and the birth dates do
-/// not differ. A number that is not the exam's main one counts only with the same birth date.
-bool is_patient_of(std::string_view exam_sealed, std::string_view study_sealed);
 /// Of two payloads of one hospital, by the rule of the room's level.
 /// @param shares_order They have the same accession number, order number or UID.
 identity::Match match_of(const State& state, std::string_view exam_sealed, std::string_view sealed,

@@ -20,9 +20,24 @@ bool is_alarming(const Finding& finding) { return verdict_of(finding) != Verdict
 bool is_sent_report(const Report& report) { return report.kind != ReportKind::late; }
 bool has_sent_report(const Exam& exam) { return std::ranges::any_of(exam.reports, is_sent_report); }
 
+bool are_of_two_studies(const Finding& a, const Finding& b) {
+  if (!a.study.empty() && !b.study.empty()) return a.study != b.study;
+  return !a.accession.empty() && !b.accession.empty() && a.accession != b.accession;
+}
+
+/// A result's `accession` may be any number of the order, and only a real one names a study.
+Finding finding_for(const Context& ctx, const Exam& exam, const Unmatched& result) {
+  Finding finding = result.finding;
+  if (!levels::compares_identities(ctx.level())) return finding;
+  finding.study = result.study.uid;
+  if (has_number(exam, result.study.accession, {})) finding.accession = result.study.accession;
+  return finding;
+}
+
 bool has_finding(const Exam& exam, const Finding& finding) {
   return std::ranges::any_of(exam.findings, [&](const Finding& f) {
     return f.engine == finding.engine && f.version == finding.version && f.code == finding.code &&
+           !are_of_two_studies(f, finding) &&
            (finding.verdict == Verdict::none ||
             (f.subject == finding.subject && f.verdict == finding.verdict &&
              (f.verdict != Verdict::unknown || f.value == finding.value)));
@@ -33,7 +48,8 @@ bool has_finding(const Exam& exam, const Finding& finding) {
 bool is_news_for(const Exam& exam, const Finding& finding) {
   return is_alarming(finding) && !has_finding(exam, finding) &&
          std::ranges::none_of(exam.findings, [&](const Finding& f) {
-           return f.code == finding.code && verdict_of(f) == Verdict::positive;
+           return f.code == finding.code && verdict_of(f) == Verdict::positive &&
+                  !are_of_two_studies(f, finding);
          });
 }
 
@@ -282,7 +298,7 @@ Answer place_result(Context& ctx, Unmatched result, bool is_waiting = false) {
     show_as_possible(ctx, exam, result, fit == best && fit == ResultFit::possible);
     if (!result.exam && shows_result(exam, result.key)) result.exam = id;
     if (fit == best && fit > ResultFit::possible)
-      first = first.value_or(add_result(ctx, exam, result.finding));
+      first = first.value_or(add_result(ctx, exam, finding_for(ctx, exam, result)));
   }
   if (!first && shown_on && !result.exam) {
     result.since = ctx.at;
@@ -299,11 +315,14 @@ Answer place_result(Context& ctx, Unmatched result, bool is_waiting = false) {
 /// The results of a cancelled or refused exam may be those of an order that replaces it.
 void release_results(Context& ctx, const Exam& exam) {
   const Request& order = exam.request;
+  const std::string& number =
+      order.accessions.empty() ? order.key.number : order.accessions.front();
+  const bool has_one_study = order.studies.size() == 1 && order.accessions.size() <= 1;
   for (const Finding& f : exam.findings) {
     if (f.verdict == Verdict::none || !is_alarming(f)) continue;
     const NoteFinding again{order.establishment,
-                            order.accessions.empty() ? order.key.number : order.accessions.front(),
-                            order.studies.empty() ? "" : order.studies.front(),
+                            f.accession.empty() ? number : f.accession,
+                            f.study.empty() && has_one_study ? order.studies.front() : f.study,
                             identity_part(order.sealed),
                             f.engine,
                             f.version,
@@ -408,12 +427,15 @@ Role task_owner(const Exam& exam, TaskKind kind) {
   return kind == TaskKind::ai_result && has_sent_report(exam) ? Role::reader : owner_of(kind);
 }
 
-/// A stored result does not name its study. With several, "nothing found" may be about another one.
+/// A stored result need not name its study. With several, "nothing found" may be about another one.
 void share_results(Context& ctx, const Exam& exam, const std::string& uid) {
   if (!levels::shares_studies(ctx.level())) return;
   for (const ExamId id : exams_linked_to(ctx.state, exam.request.establishment, uid)) {
     const Exam& owner = *ctx.state.exams().find(id);
-    if (is_another(owner.request.patient_key, exam.request.patient_key) &&
+    const bool may_be_one =
+        levels::compares_identities(ctx.level()) &&
+        match_of(ctx.state, owner.request.sealed, exam.request.sealed) != identity::Match::other;
+    if (is_another(owner.request.patient_key, exam.request.patient_key) && !may_be_one &&
         are_two_patients(ctx.state, owner.request, exam.request))
       continue;
     for (const Finding& finding : owner.findings) {
@@ -442,7 +464,7 @@ Answer on_note_finding(Context& ctx, const NoteFinding& command) {
   const auto closed = closed_exam_in(ctx, command.record);
   const bool is_own = closed && closed->request.establishment == result.hospital;
   const ResultFit fit = is_own ? result_fit(ctx.state, *closed, result) : ResultFit::none;
-  if (fit > ResultFit::possible && !is_news_for(*closed, result.finding)) {
+  if (fit > ResultFit::possible && !is_news_for(*closed, finding_for(ctx, *closed, result))) {
     for (const ExamId id : result_candidates(ctx, result))
       show_as_possible(ctx, *ctx.state.exams().find(id), result, false);
     drop_result(ctx, result);

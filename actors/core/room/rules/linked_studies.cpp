@@ -156,7 +156,7 @@ Study take_study_off(Context& ctx, Exam& exam, std::string uid, const char* why)
   if (exam.local.room && levels::joins_unlinked_studies(ctx.level()) &&
       exam.unlinked_studies.size() < limits::rejected_studies_count)
     exam.unlinked_studies.push_back(uid);
-  // An AI result does not name its study, so any of them may be about this one.
+  // An AI result need not name its study, so any of them may be about this one.
   while (levels::compares_identities(ctx.level()) && !exam.findings.empty() &&
          exam.possible_findings.size() < limits::findings_count) {
     exam.possible_findings.push_back(

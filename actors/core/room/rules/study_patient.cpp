@@ -38,6 +38,21 @@ std::string_view birth_date_in(std::string_view sealed) {
   return payload_value(sealed, "\nid.birth_date=").substr(0, 8);
 }
 
+bool is_same_birth_date(std::string_view one, std::string_view other) {
+  return birth_date_in(one).size() == 8 && birth_date_in(one) == birth_date_in(other);
+}
+
+/// The rule below level 11: the study's patient number is one of the exam's, and the birth dates do
+/// not differ. A number that is not the exam's main one counts only with the same birth date.
+bool is_patient_of(std::string_view exam_sealed, std::string_view study_sealed) {
+  const std::string_view number = patient_number_in(study_sealed);
+  if (!lists_patient_number(exam_sealed, number)) return false;
+  if (is_same_birth_date(exam_sealed, study_sealed)) return true;
+  const std::string_view ordered = birth_date_in(exam_sealed), imaged = birth_date_in(study_sealed);
+  return number == patient_number_in(exam_sealed) &&
+         (ordered.starts_with(imaged) || imaged.starts_with(ordered));
+}
+
 }  // namespace
 
 std::string_view patient_number_in(std::string_view sealed) {
@@ -49,19 +64,6 @@ bool lists_patient_number(std::string_view sealed, std::string_view number) {
          (patient_number_in(sealed) == number ||
           field_lists(piece_at(payload_value(sealed, "\npid="), '|', 3), number) ||
           field_lists(payload_value(sealed, "\nid.former="), number));
-}
-
-bool is_same_birth_date(std::string_view one, std::string_view other) {
-  return birth_date_in(one).size() == 8 && birth_date_in(one) == birth_date_in(other);
-}
-
-bool is_patient_of(std::string_view exam_sealed, std::string_view study_sealed) {
-  const std::string_view number = patient_number_in(study_sealed);
-  if (!lists_patient_number(exam_sealed, number)) return false;
-  if (is_same_birth_date(exam_sealed, study_sealed)) return true;
-  const std::string_view ordered = birth_date_in(exam_sealed), imaged = birth_date_in(study_sealed);
-  return number == patient_number_in(exam_sealed) &&
-         (ordered.starts_with(imaged) || imaged.starts_with(ordered));
 }
 
 identity::Match match_of(const State& state, std::string_view exam_sealed, std::string_view sealed,

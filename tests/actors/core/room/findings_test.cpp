@@ -68,6 +68,21 @@ TEST_F(ResultTasks, AResultGetsItsCaveatWhenAStudyIsUnlinked) {
   EXPECT_EQ(night.exam(exam).possible_findings.size(), 1u);
 }
 
+TEST_F(ResultTasks, TheSameFindingIsNewsOnlyOnASecondStudy) {
+  NoteFinding result = night.result("N1", "P1");
+  result.study = "1.1";
+  night.node(lyon, result);
+  read();
+  anne.sign(exam, 7);
+  night.node(lyon, result);
+  send("O-N1");
+  EXPECT_FALSE(is_asked());
+  result.study = "1.2";
+  night.node(lyon, result);
+  EXPECT_TRUE(is_asked());
+  EXPECT_EQ(night.exam(exam).findings.size(), 2u);
+}
+
 TEST_F(ResultTasks, AMergeSettlesAConflictingPatient) {
   send("N1", "P2");
   EXPECT_TRUE(is_asked());

@@ -21,10 +21,15 @@ struct NotStored {
   static Members of(const Directory& x) { return {&x.index}; }
 };
 
+/// A waiting result has them in Unmatched::study.
+struct NotStoredWaiting {
+  static Members of(const Finding& x) { return {&x.study, &x.accession}; }
+};
+
 /// These do not start a tail, because they are only ever set together with a member that does.
 struct NotStoredAlone : NotStored {
   using NotStored::of;
-  static Members of(const Finding& x) { return {&x.subject, &x.value}; }
+  static Members of(const Finding& x) { return {&x.subject, &x.value, &x.study, &x.accession}; }
   static Members of(const Delivery& x) {
     return {&x.issued_at, &x.chart, &x.is_escalated, &x.id_count, &x.feed};
   }
@@ -84,7 +89,7 @@ TEST(StoredMembers, ARecordWithATailStoresTheDependentMembersToo) {
   Scalars scalars;
   scalars.local.room = 7;
   expect_stored<NotStored>(scalars, "Scalars");
-  expect_stored<NotStored>(Unmatched{}, "Unmatched");
+  expect_stored<NotStoredWaiting>(Unmatched{}, "Unmatched");
 }
 
 struct NotJoined {
