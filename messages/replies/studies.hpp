@@ -122,6 +122,7 @@ struct GatewayExam {
   std::vector<StudyCounts> studies;  ///< The linked ones.
   std::vector<std::string> priors;
   std::vector<std::string> patient_numbers;  ///< Of an open exam: current, then former ones.
+  bool images_overdue = false;               ///< It has no study after `no_images`. @sparse
 };
 
 struct GatewayStudy : StudyCounts {

@@ -28,6 +28,7 @@ void add_exam(const replies::GatewayExam& row, imaging::Worklist& worklist) {
   exam.studies = row.study_uids;
   exam.modality = row.modality;
   exam.waits = row.waits;
+  exam.is_overdue = row.images_overdue;
   exam.priors = row.priors;
   exam.patient_numbers = row.patient_numbers;
   for (const replies::StudyCounts& study : row.studies) {

@@ -141,7 +141,10 @@ replies::GatewayExam followed_exam(const View& v, const Exam& exam) {
           .study_uids = exam.request.studies,
           .studies = std::move(studies),
           .priors = std::move(priors),
-          .patient_numbers = numbers_to_search(exam)};
+          .patient_numbers = numbers_to_search(exam),
+          .images_overdue = stage_of(exam) >= ExamState::protocolled &&
+                            stage_of(exam) < ExamState::ready && exam.reminders > 0 &&
+                            exam.imaging.studies.empty()};
 }
 
 bool is_listed_for(const Viewer& viewer, const StudiesRequest& request, EstablishmentId hospital) {

@@ -30,6 +30,7 @@ struct WantedExam {
   Modality modality{};
   std::vector<std::string> patient_numbers = {};  ///< current and former
   bool waits = true;                              ///< for its images
+  bool is_overdue = false;                        ///< it still has none
 };
 
 struct Record {

@@ -65,13 +65,11 @@ bool ResultCap::take(const Search& search, bool lacks_row) {
   longest = std::max(longest, rows);
   if (rows > rows_ && of_instances == is_for_instances_) rows_ = 0;
   if (rows == 0 || !search.found_.is_last) return false;
-  // Orthanc returns one row more than its limit. A series often has a round number of images.
+  // Orthanc returns one row more than its limit.
   constexpr std::size_t usual[] = {100, 200, 250, 256, 500, 512, 1000, 1024, 2000, 5000};
   const bool is_usual = std::ranges::count(usual, rows - rows % 2) > 0;
   const bool ignores_offset = search.pages_without_news_ > 0;
-  const bool is_round = ignores_offset ? is_usual || rows % 25 == 0
-                        : of_instances ? rows == 101
-                                       : is_usual;
+  const bool is_round = is_usual || (ignores_offset && rows % 25 == 0);
   const bool is_suspect = rows == rows_ ? !is_announced_ : is_round;
   const bool is_proven = search.found_.has_more || (lacks_row && (is_round || rows == longest));
   if (!is_proven && (!is_suspect || rows < longest)) return false;

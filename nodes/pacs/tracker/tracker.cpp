@@ -42,7 +42,7 @@ void Tracker::index_demands() {
     for (WantedExam& exam : worklists_[hospital].exams) {
       Demand demand{true, exam.is_open, exam.is_open && exam.is_hurried, exam.modality};
       if (exam.is_open && exam.linked.empty()) demand.unlinked = {exam.id};
-      demand.has_accession = !exam.accessions.empty();
+      demand.skips_older = !exam.accessions.empty() && !exam.is_overdue;
       const auto seek = [&](auto& numbers, auto& before, const std::string& value, bool waits) {
         if (search_pattern(value).empty()) return;
         const auto [at, is_new] = numbers.try_emplace(value, std::move(before[value]));
@@ -124,11 +124,12 @@ Tracker::Demand Tracker::demand_for(const StudyKey& key, const StudyRow& row) co
   const bool has_exam = records.contains(key.second) && records.at(key.second).is_linked;
   const bool is_recent = row.date.empty() || (days_.first <= row.date && row.date <= days_.last);
   if (demand.is_wanted || has_exam || !is_recent) return demand;
-  // On a new study, another accession number may be a typing error. An older one is a prior.
+  // On a new study, another accession number may be a typing error. An older one is probably a
+  // prior.
   const bool is_prior =
       !row.accession.empty() && row.date + (row.time.empty() ? "2359" : row.time) < days_.hours_ago;
   for (auto [at, end] = by_patient_.equal_range({key.first, row.patient_number}); at != end; ++at) {
-    if (is_prior && at->second.has_accession) continue;
+    if (is_prior && at->second.skips_older) continue;
     if (may_have_modality(row, at->second.modality)) demand.add(at->second);
   }
   return demand;

@@ -79,7 +79,7 @@ class Tracker {
     bool is_wanted = false, is_open = false, is_hurried = false;
     Modality modality{};
     std::set<ExamId> unlinked = {};  ///< the open exams among them that have no study yet
-    bool has_accession = false;
+    bool skips_older = false;        ///< studies with another accession number
     void add(const Demand& other);
   };
   struct Failures {

@@ -205,11 +205,14 @@ TEST(Cap, ACutSeriesIsQuietOnlyIfThePacsCountsIt) {
   }
 }
 
-TEST(Cap, ExactlyAHundredImagesAreNoCap) {
+TEST(Cap, AHundredUncountedImagesAreCompleteOnlyAfterALongerList) {
   World world = with_exams(1);
   world.has_study_counts = world.has_series_counts = false;
   world.store("9.0", "AXIAL", 100);
-  world.run(35_s);
+  world.run(50_s);
+  EXPECT_FALSE(is_quiet(world, "9.0"));
+  world.store("9.0", "CORONAL", 130);
+  world.run(70_s);
   EXPECT_TRUE(is_quiet(world, "9.0"));
   EXPECT_EQ(world.tracker.result_cap(), 0u);
 }

@@ -171,7 +171,7 @@ TEST(Tracker, FindsAWaitingPatientsStudyWithoutASweepAndBeyondACap) {
   }
 }
 
-TEST(Tracker, AStudyWithAnotherAccessionNumberIsWantedOnlyWhileItIsNew) {
+TEST(Tracker, AStudyWithAnotherAccessionNumberIsWantedIfItIsNewOrTheImagesAreOverdue) {
   Policy policy = two_hospitals();
   policy.hospitals[0].reports_unrequested = false;
   World world(policy);
@@ -181,6 +181,9 @@ TEST(Tracker, AStudyWithAnotherAccessionNumberIsWantedOnlyWhileItIsNew) {
   world.run(5_s);
   ASSERT_EQ(world.notes.size(), 1u);
   EXPECT_EQ(world.notes[0].command.study, "1.1");
+  world.lists[0].exams[0].is_overdue = true;
+  world.run(30_s);
+  EXPECT_TRUE(world.lists[0].records.contains("1.2"));
 }
 
 TEST(Tracker, TheSeriesDecideTheHospitalOnceAlsoAcrossARestart) {
