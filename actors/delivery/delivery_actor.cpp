@@ -71,7 +71,7 @@ class DeliveryActor final : public DeliveryHandle::base {
           ledger_.answered(answered.key, answered.code, effects);
           carry_out(effects);
         },
-        [this](const ProposeAgain& again) { propose(again.proposal); },
+        [this](const ProposeAgain& again) { carry_out(again.proposal); },
     };
   }
 
@@ -101,17 +101,18 @@ class DeliveryActor final : public DeliveryHandle::base {
     sender_.withdraw(effect.key.exam, effect.key.version, effect.key.recipient);
   }
 
-  void carry_out(const delivery::Propose& effect) {
-    if (!effect.needs_answer) return intake_.propose(effect.result, [](const Answer&) {});
-    if (!effect.later) return propose(effect);
-    delayed_anon_send(DeliveryHandle(this), before_next_try, ProposeAgain{effect});
-  }
-
-  void propose(const delivery::Propose& effect) {
-    intake_.propose(effect.result,
-                    [self = DeliveryHandle(this), key = effect.key](const Answer& answer) {
-                      caf::anon_send(self, ResultAnswered{key, answer.code});
-                    });
+  void carry_out(delivery::Propose effect) {
+    const DeliveryHandle self(this);
+    if (std::exchange(effect.later, false)) {
+      delayed_anon_send(self, before_next_try, ProposeAgain{effect});
+      return;
+    }
+    intake_.propose(effect.result, [self, effect](const Answer& answer) {
+      if (effect.needs_answer) return caf::anon_send(self, ResultAnswered{effect.key, answer.code});
+      // The sender reports an abandoned message only once, and the ledger has forgotten it.
+      if (effect.result.outcome == DeliveryOutcome::none && delivery::is_not_now(answer.code))
+        caf::anon_send(self, ProposeAgain{{effect.key, effect.result, true, false}});
+    });
   }
 
   void notify(const AppliedBatch& batch) {

@@ -32,7 +32,7 @@ enum class AcceptMode : std::uint8_t { manual, automatic };
 enum class ReaderMode : std::uint8_t { off, free, away, rest };
 enum class DeclineReason : std::uint8_t { none, images, skill, conflict, other };
 enum class DeliveryOutcome : std::uint8_t {
-  none,
+  none,  ///< its sender gave it up without an answer, so it may have arrived late
   acked,
   failed,
   rejected,  ///< after an acknowledgement; level 10

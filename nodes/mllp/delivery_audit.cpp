@@ -30,7 +30,7 @@ DeliveryDone record_delivery(AuditRecorder& audit, const DeliveryJob& job, Deliv
                                                               std::string answer) {
     const bool is_refused = outcome == SendOutcome::failed || outcome == SendOutcome::refused ||
                             outcome == SendOutcome::refused_after_commit;
-    if (outcome != SendOutcome::unanswered)
+    if (outcome != SendOutcome::unanswered && outcome != SendOutcome::abandoned)
       record(outcome == SendOutcome::delivered ? "ok" : is_refused ? "refused" : "withdrawn");
     done(outcome, std::move(answer));
   };

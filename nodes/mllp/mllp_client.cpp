@@ -80,7 +80,11 @@ void MllpClient::withdraw(const std::string& id) {
 
 void MllpClient::finish(const std::string& id, SendOutcome outcome, const std::string& detail) {
   const auto message = messages_.extract(id);
-  for (const Done& done : message.mapped().done) done(outcome, detail);
+  const bool is_given_up = outcome == SendOutcome::withdrawn || outcome == SendOutcome::outdated;
+  for (const Done& done : message.mapped().done) {
+    if (is_given_up && message.mapped().is_unanswered) done(SendOutcome::abandoned, {});
+    done(outcome, detail);
+  }
 }
 
 void MllpClient::carry_out(const delivery::Transmit& step) {
@@ -110,6 +114,7 @@ void MllpClient::carry_out(const delivery::HangUp&) {
 }
 
 void MllpClient::write(const std::string& id) {
+  messages_.at(id).is_unanswered = true;
   if (!stream_->write(hl7::frame(messages_.at(id).bytes))) return lost(why_lost());
   loop_.change(watch_, stream_->wanted());
 }
@@ -225,6 +230,7 @@ void MllpClient::answered(const std::string& frame) {
   if (ack.is_rejection() && !has(ack.control_id) && delivery::exam_in_message_id(ack.control_id)) {
     return rejected_(ack);
   }
+  if (ack.is_rejection() && has(ack.control_id)) messages_.at(ack.control_id).is_unanswered = false;
   tell([&](delivery::Steps& out) { queue_.answered(ack, hospital::steady_now(), out); });
 }
 

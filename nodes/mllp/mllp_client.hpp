@@ -58,6 +58,7 @@ class MllpClient {
     std::string bytes;
     std::vector<Done> done;
     Permission permission;
+    bool is_unanswered = false;  ///< it has been written to a connection
   };
 
   /// Tells the core something, and does what it says.

@@ -85,7 +85,7 @@ class Outages(ThreeCentres):
             exam.play(step)
         demo.wait_until(f"{site} to be missed", lambda: self.guard.is_lost(site), TIMEOUT)
         urgent.play("revise")
-        eventually(lambda: all(exam.protocol_delay() < math.inf for exam in exams))
+        eventually(lambda: all(exam.is_held or exam.protocol_delay() < math.inf for exam in exams))
         self.nodes.spawn(site)
         for exam, step in [*steps[2 * third:], (urgent, "read")]:
             exam.play(step)
@@ -152,6 +152,19 @@ class Messages(ThreeCentres):
         self.nodes.running["marseille"].send_signal(signal.SIGCONT)
         self.assert_nothing_more_from("marseille")
         self.assertEqual({number: self.charts.tries[number] for number in before}, before)
+
+    def test_a_revision_is_repeated_if_the_protocol_before_it_may_have_arrived_late(self) -> None:
+        exam = self.exam_at("marseille").play("order")
+        self.charts.answer = lambda message: LOST if message.mark == "Repere 1" else "AA"
+        self.tried(exam.play("protocol"), "protocol")
+        self.nodes.running["marseille"].send_signal(signal.SIGSTOP)
+        exam.play("revise")
+        self.assert_charts_are_current()
+        order = exam.story.order
+        self.charts.accepted[order].append(self.charts.tries[order][0])  # filed late, and never acknowledged
+        self.assertTrue(exam.difference())
+        self.nodes.running["marseille"].send_signal(signal.SIGCONT)
+        demo.wait_until("the repeated revision", lambda: not exam.difference(), 3 * TIMEOUT)
 
     def test_a_report_leaves_the_former_chart_when_its_order_had_only_an_ins(self) -> None:
         national = next(one for one in HOSPITALS if one.style.is_national)

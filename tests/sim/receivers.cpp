@@ -117,8 +117,8 @@ void Receivers::transmit(std::uint64_t number, Time cleared_at) {
   Waiting& w = waiting_.at(number);
   w.is_sent = true;
   const SendOutcome outcome = w.reception.outcome;
-  if (outcome == SendOutcome::delivered || outcome == SendOutcome::unanswered)
-    watch_.arrived(*w.job, cleared_at);
+  w.is_unanswered = outcome == SendOutcome::unanswered;
+  if (outcome == SendOutcome::delivered || w.is_unanswered) watch_.arrived(*w.job, cleared_at);
   w.reception.silent ? answer(number) : step_after(w.reception.after, number);
 }
 
@@ -148,6 +148,7 @@ void Receivers::answer(std::uint64_t number) {
       outcome == SendOutcome::outdated) {
     std::erase_if(in_hand_, [number](const auto& held) { return held.second == number; });
   }
+  if (w.is_unanswered && is_last(outcome)) w.done(SendOutcome::abandoned, {});
   w.done(outcome, outcome == SendOutcome::delivered ? "AA" : "AR");
 }
 

@@ -61,7 +61,7 @@ class Receivers final : public ReportSender {
     std::shared_ptr<const DeliveryJob> job;
     std::function<void(SendOutcome, std::string)> done;
     Reception reception = {};  ///< of the current try
-    bool is_sent = false, is_withdrawn = false;
+    bool is_sent = false, is_withdrawn = false, is_unanswered = false;
     std::uint64_t timer = 0;  ///< only the latest one counts
   };
   SiteId door_;

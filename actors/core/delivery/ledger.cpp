@@ -11,13 +11,6 @@ namespace {
 
 DeliveryKey key_of(const DeliveryJob& job) { return {job.exam, job.version, job.recipient}; }
 
-/// Nothing is known of the proposal, or it could not be taken: it may be made again.
-bool is_not_now(Errc code) {
-  return code == Errc::no_leader || code == Errc::busy || code == Errc::timeout ||
-         code == Errc::stopping || code == Errc::unreachable || code == Errc::unknown_key ||
-         code == Errc::unauthorised;
-}
-
 /// Once a local exam is moved, only the shared room sends its reports.
 bool ends_deliveries(EventKind kind) {
   return kind == EventKind::exam_delivered || kind == EventKind::exam_closed ||
@@ -50,6 +43,12 @@ DeliveryOutcome to_record(SendOutcome outcome, const DeliveryJob& job, bool is_w
 }
 
 }  // namespace
+
+bool is_not_now(Errc code) {
+  return code == Errc::no_leader || code == Errc::busy || code == Errc::timeout ||
+         code == Errc::stopping || code == Errc::unreachable || code == Errc::unknown_key ||
+         code == Errc::unauthorised;
+}
 
 void Ledger::applied(const AppliedBatch& batch, Effects& out) {
   if (batch.fresh) {
@@ -153,7 +152,8 @@ void Ledger::sent(DeliveryKey key, SendOutcome outcome, std::string detail, Effe
                               std::move(detail), entry.job->index};
   const bool is_recorded = result.outcome != DeliveryOutcome::none;
   if (!is_last(outcome)) {
-    if (is_recorded) out.emplace_back(Propose{key, result, false, false});
+    const bool may_be_late = outcome == SendOutcome::abandoned && entry.job->is_ordered_by_room;
+    if (is_recorded || may_be_late) out.emplace_back(Propose{key, result, false, false});
   } else if (is_recorded) {
     entry.proposing = true;
     entry.result = result;

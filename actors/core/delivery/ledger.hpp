@@ -111,4 +111,7 @@ class Ledger {
   std::deque<DeliveryKey> acknowledged_order_;
 };
 
+/// The proposal was not accepted, or its outcome is unknown, so it may be made again.
+bool is_not_now(Errc code);
+
 }  // namespace vigie::delivery

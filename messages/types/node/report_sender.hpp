@@ -20,6 +20,7 @@ enum class SendOutcome : std::uint8_t {
   refused_after_commit,  ///< it can be tried again only under a new MSH-10
   unanswered,            ///< the sender goes on trying
   refused,               ///< likewise
+  abandoned,             ///< precedes `withdrawn` or `outdated` if a try may have arrived
 };
 constexpr bool is_last(SendOutcome outcome) { return outcome < SendOutcome::unanswered; }
 

@@ -65,6 +65,7 @@ class Exam:
         self.protocols: dict[str, float] = {}  # by mark: when the regulator sent the command
         self.needed_tasks: set[str] = set()
         self.is_merged = False
+        self.is_held = False  # after a move, a protocol that has not arrived waits for the review
         self.minutes = itertools.count(25)
         self.played: list[str] = []
 
@@ -191,11 +192,15 @@ class Exam:
 
     def move(self) -> None:
         self.change_patient("A44", replace(self.other, hazards=()))
+        self.is_held = "report" not in self.chart
         self.needed_tasks |= {"review_change", "ack_change", "identity"}
 
     def review(self) -> None:
         guard = self.guard
         row = self.screen(guard.regulator, lambda row: "review_change" in str(row["tasks"]))
+        if self.is_held and self.protocol_delay() == math.inf:
+            self.protocols = dict.fromkeys(self.protocols, time.monotonic())
+        self.is_held = False
         guard.regulator.do("close_task", exam=self.exam, task="review_change", reason="identité vérifiée")
         holder = guard.reader if "report" in self.chart else guard.technologists[self.story.hospital.name]
         holder.do("ack_change", **{key: row[key] for key in ("exam", "modality", "side", "procedure")})

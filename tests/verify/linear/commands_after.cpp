@@ -175,6 +175,7 @@ void Commands::take_child(const Exam& parent, ExamId id, const AskRead& c) {
 
 void Commands::revised(ExamId id, Exam& exam, const ReviseReport& c) {
   ++exam.finals;
+  exam.last_final = m.index_;
   exam.critical_maybe |= !c.critical.empty();
   exam.reports[c.report] = true;
   exam.authors[c.report] = who();

@@ -298,6 +298,7 @@ void Commands::finish(ExamId id, Exam& exam, ReportId report) {
     s->second.hand.erase(id);
   }
   ++exam.finals;
+  exam.last_final = m.index_;
   exam.reports[report] = true;
   exam.signers.insert(exam.authors[report]);
   exam.critical |= exam.criticals.contains(report);
@@ -410,9 +411,13 @@ void Commands::reject(Exam& exam, const DeliveryResult& c) {
 void Commands::operator()(const DeliveryResult& c) {
   out.predicted = false;
   Exam* exam = named(c.exam);
-  if (!exam || (exam->may & signed_off) == 0 ||
-      delivery_kind(c.version) >= DeliveryKind::preliminary)
-    return;
+  if (!exam || (exam->may & signed_off) == 0) return;
+  // An outdated report may have arrived after its successor, which is then sent again.
+  const bool is_outdated = c.as_of && (c.as_of < exam->last_final || exam->patient_changed);
+  if (m.level_ >= Level{11} && is_outdated && c.outcome <= DeliveryOutcome::acked &&
+      Delivery{c.version}.has_report())
+    resend(c.exam, *exam, false);
+  if (delivery_kind(c.version) >= DeliveryKind::preliminary) return;
   if (c.as_of && c.as_of < exam->resent) return;
   if (c.outcome == DeliveryOutcome::rejected && m.level_ >= Level{10}) return reject(*exam, c);
   if (c.outcome != DeliveryOutcome::acked || exam->rejected.contains({c.version, c.recipient}))

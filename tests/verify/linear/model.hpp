@@ -136,6 +136,7 @@ class Model {
     bool resent_maybe = false;     ///< some of `acked` may be pending again
     bool patient_changed = false;  ///< a resend may wait until that change has been answered
     std::uint16_t finals = 0;
+    LogIndex last_final;
     States from = 0;  ///< where it goes on from when it is on hold no longer
     ExamId parent;    ///< of a reading once more
     std::set<ExamId> children;

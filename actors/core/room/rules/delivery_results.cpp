@@ -104,7 +104,7 @@ void repeat_report_after(Context& ctx, Exam& exam, const Delivery& withdrawal) {
 /// MLLP has no fencing: the message of a centre that was frozen or cut off can arrive after the one
 /// that another centre sent in its place. No row has `issued` below level 11.
 bool is_overtaken(const Context& ctx, const DeliveryResult& late) {
-  return late.outcome == DeliveryOutcome::acked && late.as_of && !is_moved(*ctx.exam) &&
+  return late.outcome <= DeliveryOutcome::acked && late.as_of && !is_moved(*ctx.exam) &&
          std::ranges::any_of(ctx.exam->deliveries, [&](const Delivery& row) {
            return row.recipient == late.recipient && row.issued > late.as_of &&
                   row.owner != ctx.proposal.door;
