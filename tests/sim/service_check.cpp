@@ -8,6 +8,7 @@ namespace {
 
 constexpr Time never = INT64_MAX;
 constexpr Time first_probe_after = 3 * second, probe_every = 20 * second;
+constexpr Time degraded_probe_every = 5 * second;
 
 // The bound covers detecting the fault, finding a relay, a few elections and the first commits.
 constexpr Time bound_base = 20 * second;
@@ -114,7 +115,10 @@ void ServiceCheck::on_event(std::uint32_t, std::uint64_t) {
 
 /// A Tick changes nothing in the room, and is accepted at every level and on a full disk.
 void ServiceCheck::probe(SiteId site) {
-  sites_[site.value].probe_at = never;
+  // On a degraded line some commands commit and others time out. The two probes that fit into a
+  // bound one after the other cannot show that none commits.
+  const bool is_degraded = !expected_.in_service[site.value];
+  sites_[site.value].probe_at = is_degraded ? cluster_.world.now() + degraded_probe_every : never;
   cluster_.centre(site).propose(Tick{}, [this, site, period = period_since_](const Answer& answer) {
     if (period == period_since_) answered(site, answer);
   });

@@ -233,7 +233,9 @@ void Proposals::answer(std::uint64_t correlation, const Answer& answer) {
 }
 
 void Proposals::committed(std::uint64_t correlation, const Answer& answer) {
-  waiting_since_ = {};
+  // A commit after the timeout has not served its sender, so it does not keep the centre in
+  // service.
+  if (pending_.contains(correlation)) waiting_since_ = {};
   this->answer(correlation, answer);
 }
 

@@ -79,6 +79,23 @@ TEST_F(InService, ACentreWhoseProposalsAloneAreLostIsNot) {
   EXPECT_TRUE(all_come_back()) << "although no client tries again";
 }
 
+TEST_F(InService, ACentreWhoseProposalsCommitOnlyAfterTheirTimeoutIsNot) {
+  std::multimap<BootTime, std::string> held;
+  c_.on_delivery = [&](SiteId from, SiteId to, codec::PeerFrame& frame) {
+    if (from != follower_ || to != leader_) return;
+    for (const std::string& proposal : frame.proposals)
+      held.emplace(c_.now().boot + 12_s, proposal);
+    frame.proposals.clear();
+    frame.proposal_checksums.clear();
+    for (; !held.empty() && held.begin()->first <= c_.now().boot; held.erase(held.begin()))
+      frame.proposals.push_back(held.begin()->second);
+  };
+  c_.local(follower_, one("late"));
+  EXPECT_TRUE(becomes_out(follower_, 18_s));
+  c_.on_delivery = {};
+  EXPECT_TRUE(all_come_back());
+}
+
 TEST_F(InService, NobodyIsWhileAMajorityOfTheDisksHangs) {
   for (const SiteId site : three_sites) c_.at(site).disk_held = site != follower_;
   c_.local(leader_, one("stuck"));
