@@ -1,7 +1,5 @@
 #include "actors/host/clients/reopening.hpp"
 
-#include <algorithm>
-
 #include "actors/core/room/blank.hpp"
 #include "actors/core/room/levels.hpp"
 #include "messages/types/limits.hpp"
@@ -47,21 +45,14 @@ bool Reopening::brings_record(Proposal& proposal, Pending& pending) {
   const codec::ArchiveWish wish{order->archived_at, order->archived_at, exam, 0};
   job.then = ReadArchive{{}, wish};
   ports_.write(std::move(job));
-  waiting_.emplace_back(std::move(proposal), std::move(pending));
+  waiting_.emplace(exam, std::pair(std::move(proposal), std::move(pending)));
   return true;
 }
 
 void Reopening::read(Now now, const codec::ArchiveChunk& chunk) {
-  const auto waits = [&](const auto& one) {
-    return exam_to_reopen(room_.state(), one.first.command) == chunk.wish.exam;
-  };
-  auto at = std::find_if(waiting_.begin(), waiting_.end(), waits);
-  if (at == waiting_.end()) {  // its order number has gone to another exam meanwhile
-    at =
-        std::ranges::find_if(waiting_, [](const auto& one) { return !exam_of(one.first.command); });
-  }
-  if (at == waiting_.end()) return;
-  auto [proposal, pending] = std::move(*at);
+  const auto [at, end] = waiting_.equal_range(chunk.wish.exam);
+  if (at == end) return;
+  auto [proposal, pending] = std::move(at->second);
   waiting_.erase(at);
   for (const codec::ArchivePiece& piece : chunk.pieces) {
     const bool is_it = piece.index == chunk.wish.index && piece.exam == chunk.wish.exam;

@@ -2,8 +2,8 @@
 // whose client asks adds the record to the command, from its own disk.
 #pragma once
 
+#include <map>
 #include <utility>
-#include <vector>
 
 #include "actors/host/base/proposals.hpp"
 #include "actors/host/base/shell.hpp"
@@ -25,7 +25,7 @@ class Reopening : Part {
  private:
   Archives& archives_;
   Proposals& proposals_;
-  std::vector<std::pair<Proposal, Pending>> waiting_;
+  std::multimap<ExamId, std::pair<Proposal, Pending>> waiting_;
 };
 
 }  // namespace vigie::actors
