@@ -190,6 +190,10 @@ addTexts({
   reg_hl7_inbound: ['ses messages n’arrivent plus ({0})', 'its messages do not arrive ({0})'],
   reg_hl7_outbound: ['nos envois attendent ({0})', 'our messages are waiting ({0})'],
   reg_hl7_expiry: ['expiration : {0}', 'expiry: {0}'],
+  reg_stray_result: [
+    'Résultat d’IA sans examen : appeler l’hôpital',
+    'AI result without an exam: phone the hospital',
+  ],
   reg_hl7_refused: ['Message HL7 refusé : appeler l’hôpital', 'HL7 message refused: phone the hospital'],
   reg_hl7_unknown: ['Hôpital inconnu, flux {0}', 'Unknown hospital, feed {0}'],
   reg_hl7_dismiss: ['Hôpital prévenu', 'Hospital informed'],

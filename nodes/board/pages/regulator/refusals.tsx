@@ -15,6 +15,9 @@ import {joined} from '../worklist/text';
 const isRefusalEvent = ({kind}: {kind: string}) => kind === 'OrderRefused' || kind === 'RefusalsChanged';
 const keyOf = (one: RefusedMessage) => joined(one.feed, one.control, one.order || one.since);
 const linkKey = (one: LinkIncident) => joined(one.establishment, one.feed, one.cause, one.since);
+/** The room lists an AI result that has no exam under the feed `IA`. */
+const titleOf = (messages: RefusedMessage[]) =>
+  tr(messages.every((one) => one.feed === 'IA' && !one.control) ? 'reg_stray_result' : 'reg_hl7_refused');
 
 /** Rings until the messages are dealt with or muted. */
 export function useRefusals(link: Link) {
@@ -26,7 +29,8 @@ export function useRefusals(link: Link) {
   const failing = links.filter((one) => one.urgent).map(linkKey);
   const keys = [...messages.map(keyOf), ...failing];
   const ringing = keys.find((key) => !muted.includes(key));
-  useAlarm(ringing ? tr(failing.includes(ringing) ? 'reg_hl7_down' : 'reg_hl7_refused') : '', 'p2', ringing);
+  const title = failing.includes(ringing ?? '') ? tr('reg_hl7_down') : titleOf(messages);
+  useAlarm(ringing ? title : '', 'p2', ringing);
   return {messages, links, through: incidents?.as_of, isRinging: !!ringing, mute: () => setMuted(keys)};
 }
 
@@ -46,7 +50,7 @@ function HospitalRefusals({link, messages, through}: RefusalsProps) {
     <section className="panel attention tone-warn" data-region="refused-messages">
       <header className="row">
         <div role="alert">
-          <h2>{tr('reg_hl7_refused')}</h2>
+          <h2>{titleOf(messages)}</h2>
         </div>
         <span>{establishment ? placeName(establishment) : tr('reg_hl7_unknown', feed)}</span>
         <PhoneLink phone={phone} />
