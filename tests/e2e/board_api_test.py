@@ -327,7 +327,8 @@ class Routes(BusyRoom):
         keys = set(self.ok(hospital, "GET exams?size=1")["exams"][0]) - {"allows"}
         self.assertLessEqual({"side", "region", "procedure", "deadline_at"}, keys)
         for key, sign in itertools.product(sorted(keys), ("", "-")):
-            values = [row[key] for row in self.ok(hospital, f"GET exams?sort={sign}{key}&size=45")["exams"]]
+            rows = self.ok(hospital, f"GET exams?sort={sign}{key}&size=45")["exams"]
+            values = [row.get(key) for row in rows]  # some keys are left out when empty
             plain = [value for value in values if isinstance(value, (str, int))]
             self.assertEqual(plain, sorted(plain, reverse=bool(sign)), sign + key)
             self.assertEqual(len(values), 45)
@@ -590,7 +591,9 @@ class Routes(BusyRoom):
 
     def test_an_addition_keeps_the_patient_and_stops_an_accepted_exam(self):
         hospital, regulator = self.at(HOSPITAL), self.at(REGULATOR)
-        exam = self.ok(regulator, "POST requests", {**FORM, "phoned": True, "order": "AWAITED1"})["exam"]
+        patient = {"name": "VASSEUR", "given": "Odile", "birth_date": "1948-05-17"}  # with no known allergy
+        form = {**FORM, "patient": patient, "phoned": True, "order": "AWAITED1"}
+        exam = self.ok(regulator, "POST requests", form)["exam"]
         self.do(regulator, "claim", exam=exam)
         self.do(regulator, "accept", exam=exam, relevance="yes", protocol="AVC-TDM v3", urgency="p0")
         add = f"POST requests/{exam}?role=requester"
@@ -599,7 +602,7 @@ class Routes(BusyRoom):
         self.assertLessEqual({"phoned", "unacked_change"}, set(flags))
         self.refused(409, "other_patient", hospital, add, {"patient": {"name": "PETIT", "given": "Marc"}})
         self.refused(400, "bad_value", hospital, add, {"side": "gauche"})
-        self.ok(hospital, add, {"patient": {**FORM["patient"], "number": "4471"}, "side": "left"})
+        self.ok(hospital, add, {"patient": {**patient, "number": "4471"}, "side": "left"})
         detail = self.ok(hospital, "GET exams/" + exam)
         self.assertEqual((detail["sealed"]["patient"]["number"], detail["side"]), ("4471", "left"))
         self.do(hospital, "cancel", exam=exam, reason="doublon")

@@ -160,6 +160,7 @@ class Overview(demo.Case):
         self.assertEqual(self.browser.complaints(), [])
 
     def check_service_report_page(self):
+        demo.avoid_month_end(30)
         month = datetime.datetime.now(zoneinfo.ZoneInfo("Europe/Paris")).strftime("%Y-%m")
         self.open(HOSPITAL, "#statistics")
         self.browser.reads("Rapport mensuel", TIMEOUT)

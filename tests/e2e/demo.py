@@ -8,7 +8,9 @@ import subprocess
 import sys
 import tempfile
 import unittest
+from datetime import datetime, timedelta
 from pathlib import Path
+from zoneinfo import ZoneInfo
 
 OPS = os.path.join(os.path.dirname(os.path.abspath(__file__)), "..", "..", "ops")
 sys.path.insert(0, OPS)
@@ -120,6 +122,14 @@ def build():
         built = subprocess.run([os.path.join(OPS, "check.d", "built"), "release", "programs"],
                                stdout=subprocess.PIPE, text=True, check=False)
         BIN = os.path.abspath(built.stdout.strip()) + "/bin" if built.returncode == 0 else sys.exit(70)
+
+
+def avoid_month_end(seconds):
+    """Waits for the hospitals' next month if it begins within that time."""
+    def is_clear():
+        now = datetime.now(ZoneInfo("Europe/Paris"))
+        return now.month == (now + timedelta(seconds=seconds)).month
+    wait_until("the new month", is_clear, seconds + 10)
 
 
 class Loader(unittest.TestLoader):

@@ -79,6 +79,7 @@ class Export(guard.Guard):
         return exam
 
     def test_marked_exams(self):
+        demo.avoid_month_end(120)
         self.nodes.start()
         exams = [self.signed()] + [self.cancelled(places) for places in field_groups()]
         first, second = self.new_key("first"), self.new_key("second")

@@ -213,6 +213,8 @@ class Links(board_test.Web):
             if "503" in status:
                 self.assertRaises(ConnectionRefusedError, self.connect, "avignon")
         self.assertTrue(self.is_accepted("avignon"))
+        self.nodes.vigie("regulate", "--auto", "--count", "1", "--think-seconds", "0")  # leaves none waiting
+        self.nodes.catch_up()
 
 
 if __name__ == "__main__":
