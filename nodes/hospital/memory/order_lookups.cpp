@@ -13,6 +13,16 @@
 #include "nodes/hospital/memory/patient_records.hpp"
 
 namespace vigie::hospital {
+namespace {
+
+bool is_numbered_apart(const hl7::Order& order, std::string_view payload) {
+  const auto said = identity::patient_of({}, order.request.sealed),
+             known = identity::patient_of({}, payload);
+  return compare_numbers(said, known) == identity::Numbers::different &&
+         identity::compare(said, known) == identity::Match::other;
+}
+
+}  // namespace
 
 OrderLookups::OrderLookups(const std::vector<hl7::Order>& orders, std::string federation,
                            OrderSource source)
@@ -92,11 +102,8 @@ bool OrderLookups::take_memos(std::vector<Memo> found) {
     for (const std::string& payload : memo.payloads) {
       const hl7::Sealed patient = hl7::unsealed(payload);
       const auto may_be_theirs = [&](const hl7::Order& order) {
-        const identity::Patient said = identity::patient_of({}, order.request.sealed),
-                                known = patient_of(patient);
         return match_prior(order, patient) != identity::Match::other ||
-               compare_numbers(said, known) != identity::Numbers::different ||
-               identity::compare(said, known) != identity::Match::other;
+               !is_numbered_apart(order, payload);
       };
       if (std::ranges::any_of(orders_, may_be_theirs) ||
           std::ranges::count(name_keys(memo.key.hospital, patient), memo.key) == 0)
@@ -110,6 +117,11 @@ std::vector<const Exam*> OrderLookups::exams() const {
   std::vector<const Exam*> all;
   std::set<ExamId> seen;
   const auto has_wanted_name = [&](const Request& request) {
+    // Hundreds of patients can share a family name and a default birth date.
+    const auto excludes_it = [&](const hl7::Order& order) {
+      return order.prior.pid.empty() && is_numbered_apart(order, request.sealed);
+    };
+    if (std::ranges::all_of(orders_, excludes_it)) return false;
     const auto keys = name_keys(request.establishment, hl7::unsealed(request.sealed));
     return std::ranges::find_first_of(keys, keys_) != keys.end();
   };
