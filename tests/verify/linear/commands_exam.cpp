@@ -403,6 +403,10 @@ void Commands::reject(Exam& exam, const DeliveryResult& c) {
   const Establishment* e = m.directory_.establishment(exam.request.establishment);
   if (!e || c.recipient >= e->recipients.size() || c.version.value > exam.finals) return;
   if (c.as_of && exam.resent_maybe) return set(c.exam, exam, exam.may | bit(S::validated));
+  // A version that the hospital never accepted may have been superseded, and then has no row.
+  if (m.level_ >= Level{11} && c.version.value < exam.finals &&
+      !exam.acked.contains({c.version, c.recipient}))
+    return resend(c.exam, exam, false);
   exam.acked.erase({c.version, c.recipient});
   exam.rejected.emplace(c.version, c.recipient);
   set(c.exam, exam, (exam.may & ~signed_off) | bit(S::validated));
