@@ -64,9 +64,11 @@ TEST_F(BlackBoxOnDisk, ANodeThatEndedThriceAtAnEntryShowsThatItIsHalted) {
     }
   }
   start();
+  // The node halts while it starts, and elects itself only after a write to its disk.
+  const BootTime end = client::boot_now() + 20_s;
+  while (metric("vigie_raft_has_leader{site=\"lyon\"}") == 0) ASSERT_TRUE(client::boot_now() < end);
   EXPECT_EQ(metric("vigie_apply_halted{site=\"lyon\"}"), 1);
   EXPECT_EQ(metric("vigie_site_mode{site=\"lyon\",mode=\"halted\"}"), 1);
-  EXPECT_EQ(metric("vigie_raft_has_leader{site=\"lyon\"}"), 1);
 }
 
 TEST(BuildNumber, IsThisProgramsAndChangesWithTheVersion) {
