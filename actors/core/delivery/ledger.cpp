@@ -144,16 +144,23 @@ void Ledger::forget_exam(ExamId exam, Effects& out) {
 void Ledger::sent(DeliveryKey key, SendOutcome outcome, std::string detail, Effects& out,
                   const DeliveryJob* job) {
   const auto at = entries_.find(key);
-  if (at == entries_.end() || at->second.proposing) return;
+  const bool is_replaced = at == entries_.end() || (job != nullptr && job != at->second.job.get());
+  // The job that replaced it may have gone to another centre, and arrived first.
+  const bool may_be_late =
+      outcome == SendOutcome::abandoned || (is_replaced && outcome == SendOutcome::delivered);
+  if (may_be_late && job != nullptr && job->is_ordered_by_room) {
+    const DeliveryResult late{key.exam, key.version, key.recipient, DeliveryOutcome::none,
+                              {},       job->index};
+    out.emplace_back(Propose{key, late, false, false});
+  }
+  if (is_replaced || at->second.proposing) return;
   Entry& entry = at->second;
-  if (job != nullptr && job != entry.job.get()) return;
   const DeliveryResult result{key.exam,          key.version,
                               key.recipient,     to_record(outcome, *entry.job, entry.withdrawn),
                               std::move(detail), entry.job->index};
   const bool is_recorded = result.outcome != DeliveryOutcome::none;
   if (!is_last(outcome)) {
-    const bool may_be_late = outcome == SendOutcome::abandoned && entry.job->is_ordered_by_room;
-    if (is_recorded || may_be_late) out.emplace_back(Propose{key, result, false, false});
+    if (is_recorded) out.emplace_back(Propose{key, result, false, false});
   } else if (is_recorded) {
     entry.proposing = true;
     entry.result = result;

@@ -311,9 +311,12 @@ TEST_F(LedgerTest, ARevisedProtocolIsSentWhetherOrNotTheFormerWasAcknowledged) {
   ASSERT_EQ(effects_.size(), 2u);
   EXPECT_EQ(std::get<Withdraw>(effects_[0]).key, protocol_key);
   EXPECT_EQ(std::get<Send>(effects_[1]).key, protocol_key);
-  effects_.clear();
-  ledger_.sent(protocol_key, SendOutcome::delivered, "AA", effects_, former.get());
-  EXPECT_TRUE(effects_.empty()) << "that acknowledgement is not the revision's";
+  for (const SendOutcome late : {SendOutcome::delivered, SendOutcome::abandoned}) {
+    effects_.clear();
+    ledger_.sent(protocol_key, late, "AA", effects_, former.get());
+    ASSERT_TRUE(only<Propose>()) << "another centre may have sent the revision first";
+    EXPECT_EQ(only<Propose>()->result.outcome, DeliveryOutcome::none) << "it is not the revision's";
+  }
 }
 
 TEST_F(LedgerTest, TheNextRowReplacesTheJobOfItsOwnExamAndFeedOnly) {
