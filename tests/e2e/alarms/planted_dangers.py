@@ -142,6 +142,9 @@ class PlantedExam:
         guard = self.guard
         if self.state == "READY":
             guard.reader.do("set_reader", mode="free")
+        if state == "OFFERED":  # a change can replace the offer, and the new one may still be on its way
+            offered = int(guard.reader.screen(self.exam)["epoch"]["index"])
+            eventually(lambda: int(guard.reader.wait_for("ReadOffered", self.exam)["index"]) >= offered)
         if state in ("READY", "OFFERED"):
             guard.accept_offer(self.exam)
         elif state == "SUSPENDED":
