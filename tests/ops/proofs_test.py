@@ -70,6 +70,11 @@ class Proofs(unittest.TestCase):
     def test_bad_input(self):
         self.assertGreater(len(self.check("bad-input.md")), 50)
 
+    def test_replication(self) -> None:
+        names = set(NAME.findall(read(os.path.join(ROOT, "ops", "docs", "replication.md"))))
+        self.assertGreater(len(names), 25)
+        self.assertEqual(names - set(self.tests), set())
+
     def test_requirements(self):
         proofs = self.check("requirements.md", ids(N=11, R=14, F=16, A=2, O=22, Q=13))
         for row, name in proofs:
