@@ -180,7 +180,7 @@ void Replica::snapshot_installed(BootTime now, LogIndex index, std::vector<Membe
   now_ = now;
   VIGIE_ASSERT(installing_ && installing_->is_finished && installing_->meta.index == index);
   installing_.reset();
-  if (!members.empty()) members_.restore(index, std::move(members));
+  members_.restore(index, members.empty() ? config_.members : std::move(members));
   adopt_members();
   arm_election();
 }

@@ -280,6 +280,21 @@ TEST(Members, ASnapshotHoldsOnlyCommittedMembersAndGivesThemToWhoInstallsIt) {
   EXPECT_EQ(f[5].members(), f[leader].members());
 }
 
+TEST(Members, ASnapshotUndoesAFirstChangeThatWasNeverCommitted) {
+  Federation f(3);
+  f.isolate(1);
+  ASSERT_TRUE(f.change(1, What::remove, 3));
+  f.deliver();
+  f.depose_and_elect(2);
+  ASSERT_TRUE(f.propose(2, "x"));
+  f.deliver();
+  f.site(2).compact(f.now(), 0);
+  f.heal();
+  f.run(2_s);
+  ASSERT_EQ(f[1].snapshot().index, LogIndex{3});
+  EXPECT_EQ(f.voters_seen_by(1), 3u);
+}
+
 TEST(Members, AChangeIsNotLostWhenItsEntryIsCompacted) {
   Federation f(3, 1);
   f.enlist(4);

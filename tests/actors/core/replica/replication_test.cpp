@@ -147,6 +147,21 @@ TEST(Replication, WhereTwoAreAMajorityAFollowerFindsByItselfWhatIsCommitted) {
   EXPECT_EQ(found_by(c, 3), LogIndex{2});
 }
 
+TEST(Replication, AFollowerDoesNotCountEntriesOfEarlierTerms) {
+  Config config;
+  config.self = SiteId{2};
+  config.members = {{SiteId{1}}, {SiteId{2}}, {SiteId{3}}};
+  Replica follower(config, Start{}, 1, BootTime{0});
+  const auto commit_after = [&](Term before, const LogEntry& entry) {
+    const Append append{previous(entry.index), before, {}, {entry}, LogIndex{2}};
+    follower.step(BootTime{1}, SiteId{1}, {SiteId{2}, Term{3}, append});
+    follower.persisted(BootTime{1}, follower.take_output().write_no);
+    return follower.commit();
+  };
+  EXPECT_EQ(commit_after(Term{}, {LogIndex{1}, Term{1}, EntryKind::noop, {}}), LogIndex{});
+  EXPECT_EQ(commit_after(Term{1}, {LogIndex{2}, Term{3}, EntryKind::noop, {}}), LogIndex{2});
+}
+
 TEST(Replication, AFollowerDoesNotCountWhatEitherDiskHasNotYet) {
   for (const int slow : {1, 2}) {
     Cluster c(3);
