@@ -140,6 +140,8 @@ void DiskWork::work_apart(DiskJob& job) {
   write_closed();  // it may be read, or a snapshot may count on it
   storage::WriteBatch entries;
   entries.entries = std::exchange(job.batch.entries, {});
+  // Stored first, the commit index would make a restart apply the tail that this job replaces.
+  if (!entries.entries.empty()) entries.values = std::exchange(job.batch.values, {});
   if (!is_empty(job.batch)) write(job.batch);
   std::visit([&](auto& what) { carry_out(what, done); }, job.then);
   if (!is_empty(entries)) write(entries);

@@ -70,6 +70,21 @@ TEST_F(DiskWorkEnds, BeforeItStoresAnEntryThatChangedInMemory) {
   EXPECT_EQ(journal_->last_index(), LogIndex{1});
 }
 
+TEST_F(DiskWorkEnds, WithoutTheCommitIndexOfEntriesThatItDidNotStore) {
+  LogEntry entry{{2}, {2}, EntryKind::command, Payload("left")};
+  entry.checksum = replica::checksum_of(entry);
+  entry.payload = Payload("lift");  // ends the process between the chunk and the entry
+  ReceiveSnapshot received;
+  received.chunks.push_back({meta_, 0, Payload("state")});
+  DiskJob job = disk_job(std::move(received));
+  job.batch.entries = {entry};
+  job.batch.values.emplace_back("commit", "2");
+  ASSERT_EQ(code_of(std::move(job)), 75);
+  const auto commit = journal_->value("commit");
+  ASSERT_TRUE(commit);
+  EXPECT_FALSE(*commit);
+}
+
 TEST_F(DiskWorkEnds, WithUnusableDataWhenWhatItReadsIsDamaged) {
   EXPECT_EQ(code_of(reading()), 0);
   ASSERT_TRUE(disk_.rot_snapshot(0, 2));
