@@ -246,6 +246,8 @@ constexpr bool repeats_take_over(Level level) { return level >= Level{10}; }
 /// The room refuses what only the screens withheld before (T47), and a hospital's system that
 /// reports such a scan opens a task.
 constexpr bool refuses_unsafe(Level level) { return level >= Level{11}; }
+/// Nodes store their own faults, and those of boards and gateways, as memos.
+constexpr bool keeps_health_reports(Level level) { return level >= Level{11}; }
 /// A review covers the text that its reader was shown, and every version needs one (R13).
 constexpr bool reviews_each_text(Level level) { return level >= Level{11}; }
 /// A text that was written for an earlier revision of the request is stored and not sent (T48).
@@ -270,5 +272,13 @@ constexpr bool awaits_opening(Level level) { return level >= Level{11}; }
 constexpr bool finds_by_birth_date(Level level) { return level >= Level{11}; }
 /// identity::compare() decides whose a study, a prior or an AI result is.
 constexpr bool compares_identities(Level level) { return level >= Level{11}; }
+/// An administrator can revoke any other, also the only one whose key does not expire (D20).
+constexpr bool revokes_any_administrator(Level level) { return level >= Level{11}; }
+/// Every hospital keeps a centre, and removing a centre that is in contact opens no task (D21).
+constexpr bool keeps_hospitals_served(Level level) { return level >= Level{11}; }
+/// New clinical text is acknowledged before an injected or MR exam starts, whatever it says (T56).
+constexpr bool acknowledges_new_text(Level level) { return level >= Level{11}; }
+/// A protocol is given with a checklist, and the directory lists its procedure codes.
+constexpr bool keeps_protocol_details(Level level) { return level >= Level{11}; }
 
 }  // namespace vigie::room::levels

@@ -224,7 +224,7 @@ Result<void> keep_history(const Directory& live, Directory& wanted) {
   return wanted.normalise();
 }
 
-Result<void> retire_person(Directory& directory, PersonId id, UtcTime now) {
+Result<void> retire_person(Directory& directory, PersonId id, UtcTime now, KeyId sender) {
   const auto person = std::ranges::find(directory.people, id, &Person::id);
   if (person == directory.people.end()) return Error{Errc::unknown_person, {}};
   if (person->is_retired()) return {};
@@ -233,6 +233,7 @@ Result<void> retire_person(Directory& directory, PersonId id, UtcTime now) {
   for (Key& key : directory.keys) key.revoked |= key.person == id;
   std::erase_if(directory.roster, [&](const Shift& shift) { return shift.person == id; });
   ++directory.version;
+  if (had_lasting_key) keep_administrator(directory, sender, now);
   if (has_administrator(directory, had_lasting_key ? now : UtcTime{})) return {};
   return error_of(Errc::bad_value, Why::last_administrator);
 }

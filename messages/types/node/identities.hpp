@@ -34,7 +34,8 @@ Result<void> keep_history(const Directory& live, Directory& wanted);
 
 /// Removes the person's roles and shifts and revokes their keys. The version rises unless they had
 /// already left. @errors unknown_person. bad_value: it is the last administrator.
-Result<void> retire_person(Directory& directory, PersonId id, UtcTime now);
+/// @param sender See keep_administrator().
+Result<void> retire_person(Directory& directory, PersonId id, UtcTime now, KeyId sender = {});
 
 /// What files and spreadsheets list.
 Directory without_retired(Directory directory);

@@ -70,7 +70,12 @@ Result<KeyId> revoke_key(Key& key) {
 
 }  // namespace
 
-Result<KeyId> change_key(Directory& directory, const ChangeKey& change, UtcTime now) {
+void keep_administrator(Directory& directory, KeyId sender, UtcTime now) {
+  const auto key = std::ranges::find(directory.keys, sender, &Key::id);
+  if (key != directory.keys.end() && !has_administrator(directory, now)) key->until = {};
+}
+
+Result<KeyId> change_key(Directory& directory, const ChangeKey& change, UtcTime now, KeyId sender) {
   if (!change.revoke && !directory.person(change.person)) {
     return Error{Errc::unknown_person,
                  "person " + std::to_string(change.person.value) + " is not in the directory"};
@@ -84,6 +89,7 @@ Result<KeyId> change_key(Directory& directory, const ChangeKey& change, UtcTime 
                   : change.revoke ? revoke_key(*known)
                                   : set_key_dates(*known, change);
   if (!id || (!is_new && *known == before)) return id;
+  if (change.revoke && had_administrator) keep_administrator(directory, sender, now);
   ++directory.version;
   if (const auto fine = directory.normalise(); !fine) return fine.error();
   if (had_administrator && !has_administrator(directory, now)) {

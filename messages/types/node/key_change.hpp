@@ -9,9 +9,15 @@ namespace vigie {
 
 /// Gives a person a key under the next free id, changes the dates of a key that they have, or
 /// revokes one. If anything changes, the directory is normalised and its version grows by one.
+/// @param sender For a revocation: see keep_administrator().
 /// @return The key's id.
 /// @errors not_found, unknown_person, limit_reached, bad_value: discard `directory`.
-Result<KeyId> change_key(Directory& directory, const ChangeKey& change, UtcTime now);
+Result<KeyId> change_key(Directory& directory, const ChangeKey& change, UtcTime now,
+                         KeyId sender = {});
+
+/// If a revocation has left only administrators' keys that expire, the key that sent it loses its
+/// expiry date (D20). Pass no `sender` below level 11.
+void keep_administrator(Directory& directory, KeyId sender, UtcTime now);
 
 /// Adds the next key beside the old one. A person's old key expires as `change` says; a node's
 /// stays valid until it is revoked. A node therefore always has one or two keys.

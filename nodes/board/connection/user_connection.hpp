@@ -80,6 +80,10 @@ class UserConnection {
 
   /// Nobody is here. @return false: something is not answered yet.
   bool rest();
+  /// The `sender` for change_key().
+  KeyId revoking_key() const {
+    return is_up() && client_->welcome().level >= Level{11} ? client_->welcome().key : KeyId{};
+  }
 
   /// Called when a centre reports that the key is revoked. Must not destroy this object.
   std::function<void()> on_key_refused;

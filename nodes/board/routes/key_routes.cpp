@@ -198,7 +198,7 @@ void send_key_changes(UserConnection& connection, std::vector<Command> changes,
 void change_keys(const Call& call, Directory trial, const std::vector<ChangeKey>& changes) {
   const UtcTime now = utc_now();
   for (const ChangeKey& change : changes) {
-    const auto changed = change_key(trial, change, now);
+    const auto changed = change_key(trial, change, now, call.user.connection->revoking_key());
     if (changed) continue;
     if (has_administrator(trial, now)) return call.refuse(changed.error());
     return call.reply(refusal(call.request, 400, "bad_value",

@@ -39,9 +39,10 @@ Result<KeyOutcome> send_key_change(const Globals& globals, const Live& live,
 
 Result<KeyOutcome> apply_key_change(const Globals& globals, Live& live, const ChangeKey& change) {
   const Level level = live.client->welcome().level;
+  const KeyId sender = level >= Level{11} ? live.client->welcome().key : KeyId{};
   for (int left = key_change_attempts; true; --left) {
     KeyOutcome outcome{live.directory, {}, {}};
-    const auto id = change_key(outcome.directory, change, utc_now());
+    const auto id = change_key(outcome.directory, change, utc_now(), sender);
     if (!id) return id.error();
     outcome.key = *id;
     if (outcome.directory.version == live.directory.version) return outcome;

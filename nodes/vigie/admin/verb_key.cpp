@@ -358,7 +358,8 @@ void add_key(CLI::App& app, Globals& globals, int& code) {
   auto* out = key->add_subcommand(
       "revoke",
       "revoke a key permanently (administrator)\nThe key stays listed and cannot be confirmed "
-      "again. Its owner must generate a new one.");
+      "again. Its owner must generate a new one. If no administrator would have a permanent "
+      "key, yours becomes permanent.");
   auto which = std::make_shared<std::string>();
   add_required(*out, "KEY", *which,
                "the key's id, or the public key as for `confirm`; may be a centre's key");

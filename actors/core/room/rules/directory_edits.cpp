@@ -10,6 +10,13 @@
 #include "messages/types/node/site_change.hpp"
 
 namespace vigie::room {
+namespace {
+
+KeyId revoking_key(const Context& ctx) {
+  return levels::revokes_any_administrator(ctx.level()) ? ctx.proposal.key : KeyId{};
+}
+
+}  // namespace
 
 Answer on_change_key(Context& ctx, const ChangeKey& command) {
   const Person* owner = command.revoke ? nullptr : ctx.directory().person(command.person);
@@ -17,7 +24,8 @@ Answer on_change_key(Context& ctx, const ChangeKey& command) {
     return refuse(Errc::unknown_person);
   }
   Directory directory = ctx.directory();
-  if (const auto key = change_key(directory, command, ctx.utc()); !key) return refuse(key.error());
+  const auto key = change_key(directory, command, ctx.utc(), revoking_key(ctx));
+  if (!key) return refuse(key.error());
   if (directory.version != ctx.directory().version) take_directory(ctx, std::move(directory));
   return {};
 }
@@ -31,7 +39,7 @@ Answer on_move_site(Context& ctx, const MoveSite& command) {
 
 Answer on_retire_person(Context& ctx, const RetirePerson& command) {
   Directory directory = ctx.directory();
-  const auto retired = retire_person(directory, command.person, ctx.utc());
+  const auto retired = retire_person(directory, command.person, ctx.utc(), revoking_key(ctx));
   if (!retired) return refuse(retired.error());
   drop_undone_swaps(directory);
   if (directory.version != ctx.directory().version) take_directory(ctx, std::move(directory));

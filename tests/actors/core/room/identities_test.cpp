@@ -69,6 +69,30 @@ TEST(Identities, LeavingEndsKeysSessionsAndShiftsAndReleasesExams) {
   }
 }
 
+TEST(Identities, AnAdministratorWhoseKeyExpiresCanRevokeTheFounderFromLevel11) {
+  Directory founding = three_centres();
+  std::ranges::find(founding.people, p_support, &Person::id)->roles.add(Role::administrator);
+  const auto second = std::ranges::find(founding.keys, key_of(p_support), &Key::id);
+  second->until = UtcTime{} + 24_h * 365 * 100;
+  ChangeKey revocation;
+  revocation.key = std::ranges::find(founding.keys, key_of(p_admin), &Key::id)->key = {6};
+  revocation.revoke = true;
+  for (const Command& command : {Command{revocation}, Command{RetirePerson{p_admin}}}) {
+    for (const Level level : {Level{10}, Level{11}}) {
+      Night night(founding, level);
+      Actor& other = night.actor(p_support, Role::administrator, lyon);
+      const auto expiry = [&] { return night.room.directory().key(second->id)->until; };
+      EXPECT_EQ(administer(night, command).code, Errc::bad_value) << "not by the founder";
+      ASSERT_EQ(other.say(RetirePerson{p_mia}).code, Errc::ok);
+      EXPECT_EQ(expiry(), second->until);
+      const bool is_allowed = level == Level{11};
+      EXPECT_EQ(other.say(command).code, is_allowed ? Errc::ok : Errc::bad_value);
+      EXPECT_EQ(night.room.directory().key(key_of(p_admin))->revoked, is_allowed);
+      EXPECT_EQ(expiry(), is_allowed ? UtcTime{} : second->until);
+    }
+  }
+}
+
 TEST(Identities, AnIdNeverBecomesAnotherPersonsOrHospitals) {
   Night night;
   EXPECT_EQ(list_mia_as(night, "zoe", "7").reason.why, Why::id_reused);
