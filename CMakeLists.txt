@@ -61,6 +61,7 @@ set(VIGIE_SUPPORT vigie_messages_support)
 vigie_module(messages/replies DEPS messages/types PUBLIC_EXTERNAL nlohmann_json::nlohmann_json)
 include(VigieReplies)
 vigie_module(messages/clinical DEPS messages/types EXTERNAL PkgConfig::utf8proc)
+include(VigieLexicon)
 vigie_module(messages/identity DEPS messages/types)
 vigie_module(messages/hl7 FOLDERS text syntax terms payload orders engines reports
              DEPS messages/types messages/clinical messages/identity PRIVATE_DEPS messages/calendar
@@ -144,7 +145,7 @@ vigie_module(nodes/client DEPS messages/types config/settings nodes/link PRIVATE
 vigie_module(nodes/invitation DEPS messages/types PRIVATE_DEPS actors/core/room config/settings nodes/link)
 
 vigie_module(nodes/site DEPS config/settings
-             PRIVATE_DEPS messages/codec messages/hl7 actors/core/room actors/core/kpi
+             PRIVATE_DEPS messages/codec messages/hl7 messages/workflow actors/core/room actors/core/kpi
                           actors/loop actors/host actors/supervisor nodes/hospital nodes/audit storage/files
                           storage/rocks nodes/search nodes/link nodes/mllp ops/telemetry ops/exporter config/zones)
 vigie_program(vigied nodes/vigied DEPS nodes/site ops/telemetry EXTERNAL CLI11::CLI11 PkgConfig::systemd)

@@ -4,6 +4,7 @@
 #include <array>
 
 #include "actors/core/room/room.hpp"
+#include "actors/host/base/ports.hpp"
 #include "ops/telemetry/node_metrics.hpp"
 
 namespace vigie::actors {
@@ -11,7 +12,8 @@ namespace vigie::actors {
 class EventCounts {
  public:
   explicit EventCounts(telemetry::RoomMetrics& metrics);
-  void count(const std::vector<Event>& events);
+  void count(const std::vector<Event>& events, const Directory& directory,
+             const HostSettings& settings);
 
  private:
   telemetry::RoomMetrics& metrics_;

@@ -281,6 +281,7 @@ void Host::housekeep(Now now) {
   erasure_.work(now);
   scrubbing_.work(now, !archives_.is_complete() || snapshots_.is_busy());
   shell_.ports.second_passed();
+  health_.work(now, is_in_service());
   note_links(now);
   peers_.tell_status(now, node_.own_status());
 }

@@ -60,6 +60,7 @@ class Host {
   void on_client_gone(Connection connection) { serving_.on_client_gone(connection); }
   /// The link has slowed this key.
   void on_key_slowed(Now now, const PublicKey& key) { shell_.note_slowed(now, key); }
+  void on_peer_refused(Now now, const PublicKey& key) { health_.note_refused_peer(now, key); }
   void on_local(Now now, Command command, std::function<void(const Answer&)> done) {
     serving_.on_local(now, std::move(command), std::move(done));
   }
@@ -176,11 +177,12 @@ class Host {
   EventBatches batches_;
   Canary canary_;
   Uploads uploads_;
-  const NodeView node_{shell_,      measures_, halting_,           peers_,
-                       proposals_,  service_,  presence_,          leadership_transfer_,
-                       orders_,     archives_, store_and_forward_, erasure_,
-                       timekeeping_};
-  ClientFaults faults_{shell_, local()};
+  HealthReports health_{shell_, local()};
+  const NodeView node_{shell_,       measures_, halting_,           peers_,
+                       proposals_,   service_,  presence_,          leadership_transfer_,
+                       orders_,      archives_, store_and_forward_, erasure_,
+                       timekeeping_, health_};
+  ClientFaults faults_{shell_, health_, local()};
   QueryRunner queries_{shell_, node_, archives_, faults_};
   Serving serving_{shell_,         node_,  proposals_, leases_,  leadership_, presence_,
                    subscriptions_, reads_, reopening_, uploads_, queries_,    faults_};

@@ -239,7 +239,7 @@ Result<void> Serving::complete_order(Now now, Proposal& proposal) {
   } else if (auto* link = std::get_if<LinkOrder>(&proposal.command)) {
     link->sealed.clear();
     link->assessment = {};
-  } else if (!holds_any<ProvideInfo>(proposal.command)) {
+  } else if (!holds_any<ProvideInfo, PostMessage>(proposal.command)) {
     return {};
   }
   if (!settings_.complete_order) return {};

@@ -434,6 +434,12 @@ class DirectoryReader {
     if (bool injects = false; r.boolean("injection", injects)) {
       protocol.injection = injects ? Injection::yes : Injection::no;
     }
+    const auto is_code = [](std::string_view code) {
+      return !code.empty() && code.size() <= 32 &&
+             code.find_first_not_of("ABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789-") == code.npos;
+    };
+    r.list("procedure_codes", protocol.procedure_codes, 0, limits::procedure_codes_count,
+           "a CCAM or LOINC code, such as ECQH010", text_if(is_code));
     once_.add(r, "code", protocol.code);
   }
 

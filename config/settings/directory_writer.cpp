@@ -202,6 +202,7 @@ void write_protocols(TomlWriter& out, const Directory& d) {
     if (protocol.injection != Injection::unknown) {
       out.boolean("injection", protocol.injection == Injection::yes);
     }
+    out.list_if("procedure_codes", protocol.procedure_codes);
   }
 }
 

@@ -17,7 +17,7 @@ constexpr std::size_t finding_rules_max = 256, engine_texts_max = 64;
 
 bool is_short(std::string_view text) { return !text.empty() && text.size() <= limits::name_bytes; }
 
-void read_engine_texts(TableReader& reader, const char* key, std::vector<std::string>& out) {
+void read_codes(TableReader& reader, const char* key, std::vector<std::string>& out) {
   reader.list(key, out, 0, engine_texts_max, "a text of 1 to 128 bytes", text_if(is_short));
 }
 
@@ -30,7 +30,7 @@ void read_finding_rule(TableReader& reader, const std::vector<std::string>& igno
   for (const auto& [key, values] :
        {std::pair{"positive", &rule.positive}, std::pair{"doubt", &rule.doubt},
         std::pair{"negative", &rule.negative}}) {
-    read_engine_texts(reader, key, *values);
+    read_codes(reader, key, *values);
     for (const std::string& value : *values) {
       if (seen.insert({code, rule.finding, support::lower_case(value)}).second) continue;
       reader.problem(key, in_quotes(value) + " again", "each value once for a code and finding");
@@ -133,6 +133,7 @@ void read_dialect(TableReader& reader, FeedSettings& feed) {
       {{"swf", FeedProfile::swf}, {"tlr", FeedProfile::tlr}, {"custom", FeedProfile::custom}});
   reader.choice("key", feed.key, {{"placer", FeedKey::placer}, {"accession", FeedKey::accession}});
   reader.boolean("accession_in_obr3", feed.accession_in_obr3);
+  read_codes(reader, "administrative_codes", feed.administrative_codes);
   reader.text("authority", feed.authority, 0, limits::name_bytes);
   one_of(reader, "charset", feed.charset, charsets);
   one_of(reader, "version", feed.version, versions);
@@ -205,7 +206,7 @@ void read_feed_engine(TableReader& reader, FeedSettings& feed) {
   FeedEngine engine;
   reader.text("engine", engine.name, 1, limits::name_bytes);
   reader.text("engine_version", engine.version, 1, limits::name_bytes);
-  read_engine_texts(reader, "ignored_codes", engine.ignored_codes);
+  read_codes(reader, "ignored_codes", engine.ignored_codes);
   std::set<std::vector<std::string>> seen;
   reader.tables("finding", finding_rules_max, [&](TableReader& table) {
     read_finding_rule(table, engine.ignored_codes, engine.findings.emplace_back(), seen);

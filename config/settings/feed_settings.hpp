@@ -71,9 +71,10 @@ struct FeedSettings {
   std::vector<std::string> doors;  ///< sites, home first; empty: as the directory says
   FeedProfile profile = FeedProfile::swf;
   FeedKey key = FeedKey::placer;
-  bool accession_in_obr3 = false;  ///< OBR-3.1 is the accession number
-  std::string authority;           ///< of placer numbers that name none; empty: the feed's name
-  std::string charset;             ///< where MSH-18 is empty; empty: as it decodes
+  bool accession_in_obr3 = false;                      ///< OBR-3.1 is the accession number
+  std::vector<std::string> administrative_codes = {};  ///< NTE-4, OBX-3.1 or a segment's name
+  std::string authority;  ///< of placer numbers that name none; empty: the feed's name
+  std::string charset;    ///< where MSH-18 is empty; empty: as it decodes
   std::optional<ResultsAddress> results;  ///< none: reports are not sent
   std::string version = "2.5.1";          ///< MSH-12 of what is sent
   FeedText text = FeedText::ft;

@@ -93,6 +93,7 @@ bool follows_protocol(const Procedure& known, const Procedure& said, const Proto
 
 void compare_procedures(const Procedure& known, const Procedure& said, const Protocol* protocol,
                         std::vector<Change>& out) {
+  const auto first = std::ssize(out);
   // The other fields may be left over from an earlier message, so the acts are also compared alone.
   const Procedure known_act = completed({known.code, known.wording}),
                   said_act = completed({said.code, said.wording});
@@ -118,24 +119,19 @@ void compare_procedures(const Procedure& known, const Procedure& said, const Pro
   const bool is_comparable =
       !said_act.parts.empty() &&
       (!known.parts.empty() || (protocol && protocol->region != Region::unknown));
-  if (!is_same_act && !is_comparable) out.push_back({Difference::unknown_procedure});
+  const bool is_listed = protocol && std::ranges::count(protocol->procedure_codes, said.code) > 0;
+  const bool is_recoded = protocol && has_other_national_code(known, said) &&
+                          assess({out.begin() + first, out.end()}).impact != Impact::stop;
+  if (!is_listed && (is_recoded || (!is_same_act && !is_comparable)))
+    out.push_back({Difference::unknown_procedure});
 }
 
-/// A system may join the texts of several fields, or cut one short.
+/// Of the texts that only inform. hl7::new_texts() decides what must be acknowledged.
 bool has_new_text(const Facts& before, const std::vector<std::string>& texts) {
-  std::vector<std::string> known;
-  for (const auto* list : {&before.questions, &before.information}) {
-    std::ranges::transform(*list, std::back_inserter(known), normalised);
-  }
-  std::ranges::sort(known, [](const auto& a, const auto& b) { return a.size() > b.size(); });
-  return std::ranges::any_of(texts, [&](const std::string& text) {
-    std::string rest = normalised(text);
-    for (const std::string& one : known) {
-      if (one.starts_with(rest)) return false;
-      if (const auto at = rest.find(one); at != rest.npos) rest.replace(at, one.size(), " ");
-    }
-    return rest != " ";
-  });
+  KnownTexts known;
+  for (const std::string& text : before.questions) known.add(text);
+  for (const std::string& text : before.information) known.add(text);
+  return std::ranges::any_of(texts, [&](const std::string& text) { return known.is_new(text); });
 }
 
 }  // namespace
@@ -149,6 +145,39 @@ Assessment assess(const std::vector<Change>& changes) {
   Assessment out{Impact::quiet};
   for (const Change& change : changes) out.add(assess(change.difference));
   return out;
+}
+
+std::string comparable_text(std::string_view text) {
+  std::string out = " ";
+  for (const Token& token : tokens_of(text)) {
+    const std::string_view source = text.substr(token.begin, token.end - token.begin);
+    const bool is_foreign = token.text == "!" && source.size() > 1 && source != "•";
+    if (token.is_word() || token.is_number() || token.text.find_first_of("<>+?") == 0) {
+      out.append(token.text) += ' ';
+    } else if (is_foreign || token.text == "@") {
+      out.append(source) += ' ';
+    }
+  }
+  return out;
+}
+
+void KnownTexts::add(std::string_view text) {
+  const std::string words = comparable_text(text);
+  by_size_.emplace(words.size(), words);
+}
+
+bool KnownTexts::is_new(std::string_view text) const {
+  constexpr std::size_t cut_bytes_min = 24;  // "Valve" is no cut copy of "Valve retirée"
+  std::string rest = comparable_text(text);
+  for (const auto& [size, one] : by_size_) {
+    if (rest.size() >= std::min(size, cut_bytes_min) && one.starts_with(rest)) return false;
+    if (const auto at = rest.find(one); at != rest.npos) rest.replace(at, size, " ");
+  }
+  return rest != " ";
+}
+
+bool has_other_national_code(const Procedure& known, const Procedure& said) {
+  return !known.system.empty() && known.system == said.system && known.code != said.code;
 }
 
 KnownHazards::KnownHazards(const std::vector<Hazard>& hazards) {

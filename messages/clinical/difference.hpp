@@ -3,6 +3,7 @@
 #pragma once
 
 #include <cstdint>
+#include <functional>
 #include <map>
 #include <optional>
 #include <set>
@@ -76,6 +77,22 @@ class KnownHazards {
 /// What `hazard` adds to those that are `known`: a kind, an allergen or a device, a higher grade,
 /// or a renal result that is worse by a quarter. Nothing if it only rewords them.
 std::optional<Difference> added_by(const Hazard& hazard, const KnownHazards& known);
+
+/// Without case, accents, spacing and punctuation, but with dates, "+", "?" and other alphabets.
+std::string comparable_text(std::string_view text);
+
+/// A system may join the texts of several fields, or cut one short.
+class KnownTexts {
+ public:
+  void add(std::string_view text);
+  bool is_new(std::string_view text) const;
+
+ private:
+  std::multimap<std::size_t, std::string, std::greater<>> by_size_;
+};
+
+/// Two codes of the CCAM, or two of LOINC.
+bool has_other_national_code(const Procedure& known, const Procedure& said);
 
 struct Change {
   Difference difference;

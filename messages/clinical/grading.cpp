@@ -44,7 +44,8 @@ void add_named(Terms terms, Hazard& hazard) {
       continue;
     raise_to(hazard, Grade::unanswered);
     if (term.stance == Stance::unanswered) continue;
-    raise_to(hazard, term.stance == Stance::affirmed ? Grade::present : Grade::possible);
+    const bool is_certain = term.stance == Stance::affirmed && !term.is(Sense::hint);
+    raise_to(hazard, is_certain ? Grade::present : Grade::possible);
     if (term.name == own_word) {
       add_word(hazard, term.word);
     } else if (!term.name.empty()) {
@@ -68,8 +69,8 @@ void add_unknown_words(Terms terms, Hazard& hazard) {
                        (hazard.kind == HazardKind::implant && hazard.subjects.empty());
   bool is_added = false;
   for (const Term& term : terms) {
-    const bool is_foreign = term.is(Sense::subject, Sense::topic) && term.kind != hazard.kind &&
-                            term.stance != Stance::denied;
+    const bool is_foreign = term.is(Sense::subject, Sense::topic, Sense::hint) &&
+                            term.kind != hazard.kind && term.stance != Stance::denied;
     const bool is_unknown = (term.is(Sense::other) && term.word.size() > 1) || is_foreign ||
                             (term.is(Sense::number) && term.word.size() >= code_digits_min &&
                              hazard.renal_percent == 0);
@@ -83,6 +84,7 @@ bool add_result(std::string_view measure, Terms terms, Patient patient, Hazard& 
   if (!result) return false;
   raise_to(hazard, result->grade);
   hazard.renal_percent = std::max(hazard.renal_percent, result->renal_percent);
+  hazard.rules.insert(result->rules.begin(), result->rules.end());
   return true;
 }
 

@@ -258,6 +258,12 @@ std::string_view name_of(Presence presence) {
   return names[static_cast<std::size_t>(presence)];
 }
 
+std::string_view name_of(Grade grade) {
+  constexpr std::string_view names[] = {"absent",   "unanswered", "unclear",
+                                        "possible", "present",    "severe"};
+  return names[static_cast<std::size_t>(grade)];
+}
+
 std::optional<HazardKind> kind_named(std::string_view label) {
   std::optional<HazardKind> out;
   for (const Term& term : analysed(label)) {

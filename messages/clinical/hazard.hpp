@@ -30,6 +30,8 @@ enum class Grade : std::uint8_t {
   severe,  ///< present: anaphylaxis, an implant that rules out MRI, dialysis
 };
 
+std::string_view name_of(Grade grade);
+
 struct Hazard {
   HazardKind kind = HazardKind::precaution;
   Grade grade = Grade::possible;
@@ -38,9 +40,10 @@ struct Hazard {
   std::string time;  ///< "le 14/03/2026 à 21:05", "transmis le 14/03/2026", or empty
   /// What is not denied, by a name that synonyms share ("iodine"), or as a word in capitals.
   std::set<std::string> subjects;
-  int renal_percent = 0;    ///< of the worst measurement: 100 is the limit, more is worse; 0: none
-  bool is_mention = false;  ///< found in a text on another subject, such as the question
-  std::size_t item = 0;     ///< index of its source in the payload's context
+  int renal_percent = 0;     ///< of the worst measurement: 100 is the limit, more is worse; 0: none
+  bool is_mention = false;   ///< found in a text on another subject, such as the question
+  std::size_t item = 0;      ///< index of its source in the payload's context
+  std::set<int> rules = {};  ///< the lexicon's lines whose thresholds or context decided the grade
 
   Presence presence() const {
     if (grade == Grade::absent) return Presence::absent;
@@ -48,10 +51,10 @@ struct Hazard {
   }
 };
 
-/// What the limit of creatinine depends on.
+/// What the limit of creatinine and the mention of a pregnancy depend on.
 struct Patient {
-  int age_years = -1;  ///< -1: unknown, taken as an adult
-  bool is_female = false;
+  int age_years = -1;                       ///< -1: unknown, taken as an adult
+  bool is_female = false, is_male = false;  ///< neither: unknown
 };
 
 /// The hazard that a label or a short text is about, whatever it says of it.
@@ -61,7 +64,9 @@ std::optional<HazardKind> kind_named(std::string_view label);
 Hazard read_hazard(HazardKind kind, std::string_view text, std::vector<std::string> notes = {},
                    Patient patient = {});
 
-/// The hazards that a free text affirms or suspects. Each has its part of the text.
+/// Every mention of a hazard in a free text, even a harmless one. Each has its part of the text.
+std::vector<Hazard> all_mentions(std::string_view text, Patient patient);
+/// Those that are affirmed or suspected, and the measures whose value cannot be read.
 std::vector<Hazard> hazards_mentioned(std::string_view text, Patient patient = {});
 
 /// One hazard for each kind that the question asks about, and those that the answer mentions.

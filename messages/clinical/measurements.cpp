@@ -9,96 +9,94 @@
 namespace vigie::clinical {
 namespace {
 
-/// Values are in thousandths of their unit.
-constexpr std::int64_t whole = 1000;
-constexpr int limit_percent = 100, severe_percent = 200;
-
 struct Quantity {
-  std::int64_t value = 0;
-  std::string_view unit;
+  std::int64_t value = 0;  ///< in thousandths
+  const LexiconRow* unit = nullptr;
   Sense comparator = Sense::other;
+  bool may_be_thousands = false;  ///< "1.500"
 };
 
 Quantity quantity_at(Terms terms, std::size_t at) {
-  constexpr std::int64_t value_max = 1'000'000 * whole;
   const std::string& number = terms[at].word;
-  const std::size_t point = std::min(number.find('.'), number.size());
-  const std::string fraction = (number + "0000").substr(point + 1, 3);
-  Quantity out;
-  for (const char digit : number.substr(0, point) + fraction) {
-    out.value = std::min(out.value * 10 + (digit - '0'), value_max);
-  }
-  if (at + 1 < terms.size() && terms[at + 1].is(Sense::unit)) out.unit = terms[at + 1].name;
-  if (at > 0) out.comparator = terms[at - 1].sense;
-  return out;
+  const Term& next = term_at(terms, at + 1);
+  return {thousandths_of(number), next.is(Sense::unit) ? next.row : nullptr,
+          term_at(terms, at - 1).sense,
+          number.size() > 4 && number[number.size() - 4] == '.' && number[0] != '0'};
 }
 
-/// In µmol/L.
-std::int64_t creatinine_limit(Patient patient) {
-  constexpr std::pair<int, int> below_age[] = {{2, 45}, {6, 55}, {12, 70}, {16, 90}};
-  for (const auto& [years, limit] : below_age) {
-    if (patient.age_years >= 0 && patient.age_years < years) return limit;
-  }
-  return patient.is_female ? 110 : 120;
+const LexiconRow& limit_row(ListName name) { return *lexicon().row_of(name); }
+
+const LexiconRow& creatinine_limit(Patient patient) {
+  const LexiconRow& by_age = *lexicon().row_of("limit of creatinine", patient.age_years);
+  return by_age.under_years == 0 && patient.is_female ? limit_row("limit of creatinine in women")
+                                                      : by_age;
 }
 
 /// Grades the ratio of two values. A bound decides only if all that it allows is on one side.
 Measured graded_ratio(std::int64_t value, std::int64_t limit, bool may_be_worse,
                       bool may_be_better) {
   const auto percent = static_cast<int>(std::min<std::int64_t>(value * 100 / limit, 10'000));
-  const auto exceeds = [&](int threshold) {
+  const auto exceeds = [&](std::int64_t threshold) {
     return value * 100 + (may_be_worse ? 1 : 0) > limit * threshold;
   };
-  if (!exceeds(limit_percent)) return {may_be_worse ? Grade::possible : Grade::absent, percent};
+  if (!exceeds(100)) return {may_be_worse ? Grade::possible : Grade::absent, percent};
   if (may_be_better) return {Grade::unclear};
-  return {exceeds(severe_percent) ? Grade::severe : Grade::present, percent};
+  const LexiconRow& severity = limit_row("limit of severity");
+  if (exceeds(severity.value / whole)) return {Grade::severe, percent, {severity.line}};
+  return {Grade::present, percent};
+}
+
+/// In µmol/L. Without a unit, the first in which the value is usual is tried, and proves nothing.
+std::int64_t micromoles_of(const Quantity& said, std::int64_t limit) {
+  if (said.unit == nullptr && said.value >= limit / 3) return said.value;
+  const char* likely = said.value >= 5 * whole ? "mg/L" : "mg/dL";
+  const LexiconRow* unit = said.unit != nullptr ? said.unit : terms_of(likely).front().row;
+  return unit == nullptr ? 0 : said.value * unit->value / whole;
 }
 
 Measured graded_creatinine(const Quantity& said, Patient patient) {
-  constexpr std::pair<std::string_view, std::int64_t> micromoles_in[] = {
-      {"umol/L", whole}, {"mmol/L", 1000 * whole}, {"mg/L", 8'840}, {"mg/dL", 88'400}};
-  // Outside these bounds the unit is probably wrong.
-  constexpr std::int64_t plausible_min = 12 * whole, plausible_max = 4000 * whole;
-  const std::int64_t limit = creatinine_limit(patient) * whole;
-  // Without a unit, the first in which the value is usual is tried, and proves nothing.
-  const std::string_view likely = said.value >= limit / 3   ? "umol/L"
-                                  : said.value >= 5 * whole ? "mg/L"
-                                                            : "mg/dL";
-  for (const auto& [unit, factor] : micromoles_in) {
-    const std::int64_t value = said.value * factor / whole;
-    if (unit != (said.unit.empty() ? likely : said.unit) || value < plausible_min ||
-        value > plausible_max)
-      continue;
-    Measured out = graded_ratio(value, limit, said.comparator == Sense::above,
-                                said.comparator == Sense::below);
-    if (said.unit.empty() && said.value <= limit)
-      out.grade = std::clamp(out.grade, Grade::unclear, Grade::possible);
-    return out;
-  }
-  return {Grade::possible};
+  const LexiconRow &limit = creatinine_limit(patient), &low = limit_row("limit of low creatinine"),
+                   &high = limit_row("limit of high creatinine");
+  const std::int64_t value = micromoles_of(said, limit.value);
+  if (value < low.value || value > high.value) return {Grade::possible, 0, {low.line, high.line}};
+  Measured out = graded_ratio(value, limit.value, said.comparator == Sense::above,
+                              said.comparator == Sense::below);
+  if (said.unit == nullptr && said.value <= limit.value)
+    out.grade = std::clamp(out.grade, Grade::unclear, Grade::possible);
+  out.rules.insert(limit.line);
+  return out;
 }
 
 Measured graded_filtration(const Quantity& said) {
-  constexpr std::int64_t limit = 60 * whole, plausible_max = 250 * whole;
-  if (said.value > plausible_max) return {Grade::possible};
-  return graded_ratio(limit, std::max(said.value, whole), said.comparator == Sense::below,
-                      said.comparator == Sense::above);
+  const LexiconRow &limit = limit_row("limit of filtration"),
+                   &high = limit_row("limit of high filtration");
+  if (said.value > high.value) return {Grade::possible, 0, {high.line}};
+  Measured out = graded_ratio(limit.value, std::max(said.value, whole),
+                              said.comparator == Sense::below, said.comparator == Sense::above);
+  out.rules.insert(limit.line);
+  return out;
 }
 
-Grade graded_hcg(const Quantity& said) {
-  constexpr std::int64_t negative_max = 5 * whole, positive_min = 25 * whole;
-  if (said.value <= negative_max && said.comparator != Sense::above) return Grade::absent;
-  if (said.comparator == Sense::below) return Grade::unclear;
-  return said.value >= positive_min ? Grade::present : Grade::possible;
+Measured graded_hcg(const Quantity& said) {
+  const LexiconRow &negative = limit_row("limit of negative hCG"),
+                   &positive = limit_row("limit of positive hCG");
+  const bool is_readable = !said.may_be_thousands && (!said.unit || said.unit->name == "hcg");
+  Grade grade = said.value >= positive.value ? Grade::present : Grade::possible;
+  if (said.comparator == Sense::below) grade = Grade::unclear;
+  if (said.value <= negative.value && said.comparator != Sense::above && is_readable)
+    grade = Grade::absent;
+  return {grade, 0, {negative.line, positive.line}};
 }
 
 std::optional<Measured> graded_number(std::string_view measure, const Quantity& said,
                                       Patient patient) {
-  if (measure == "hcg") return Measured{graded_hcg(said)};
-  const bool is_year = said.unit.empty() && said.value >= 2000 * whole && said.value < 2100 * whole;
+  if (lexicon().rows().empty()) return Measured{Grade::possible};
+  if (measure == "hcg") return graded_hcg(said);
+  const bool is_year = !said.unit && said.value >= 2000 * whole && said.value < 2100 * whole;
   if (is_year) return std::nullopt;
-  const bool is_filtration = said.unit.empty() ? measure == "filtration" : said.unit == "mL/min";
-  return is_filtration ? graded_filtration(said) : graded_creatinine(said, patient);
+  if (said.unit != nullptr) measure = said.unit->name;
+  if (measure == "filtration") return graded_filtration(said);
+  return measure == "creatinine" ? graded_creatinine(said, patient) : Measured{Grade::possible};
 }
 
 /// A result in words, or the laboratory's flag after a number.
@@ -137,8 +135,10 @@ std::optional<Measured> worst_result(HazardKind kind, std::string_view measure, 
                          : graded_word(measure, term, has_number);
     has_number = has_number || term.is(Sense::number);
     if (!one) continue;
-    const Measured known = worst.value_or(Measured{});
-    worst = {std::max(known.grade, one->grade), std::max(known.renal_percent, one->renal_percent)};
+    if (!worst) worst.emplace();
+    worst->grade = std::max(worst->grade, one->grade);
+    worst->renal_percent = std::max(worst->renal_percent, one->renal_percent);
+    worst->rules.insert(one->rules.begin(), one->rules.end());
   }
   return worst;
 }

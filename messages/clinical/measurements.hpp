@@ -2,6 +2,7 @@
 #pragma once
 
 #include <optional>
+#include <set>
 #include <string_view>
 
 #include "messages/clinical/hazard.hpp"
@@ -12,6 +13,7 @@ namespace vigie::clinical {
 struct Measured {
   Grade grade = Grade::absent;
   int renal_percent = 0;
+  std::set<int> rules = {};  ///< see Hazard
 };
 
 /// The worst result among `terms`, as a number or in words; nothing if they hold none.

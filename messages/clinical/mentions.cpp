@@ -5,7 +5,8 @@
 
 #include "messages/clinical/grading.hpp"
 #include "messages/clinical/hazard.hpp"
-#include "messages/clinical/words.hpp"
+#include "messages/clinical/measurements.hpp"
+#include "messages/clinical/mention_context.hpp"
 
 namespace vigie::clinical {
 namespace {
@@ -18,6 +19,30 @@ bool announces_value(const Term& term, const Term& number) {
          (is_time && number.word.size() == 3);  // not "ce matin 3 vomissements"
 }
 
+/// A unit of this kind of hazard comes before the next subject. A list of tests names a new subject
+/// after each comma or "et".
+bool is_value_ahead(Terms terms, std::size_t at, HazardKind kind) {
+  constexpr std::size_t ahead_max = 10;
+  bool may_be_new = last_before(terms, at).is(Sense::also, Sense::either);
+  for (std::size_t i = at; i <= at + ahead_max; ++i) {
+    const Term& one = term_at(terms, i);
+    if (one.is(Sense::unit) && one.kind == kind && !one.name.empty()) return true;
+    if (one.is(Sense::stop) ||
+        (one.is(Sense::other) && (may_be_new || is_listed("other test", one.word))))
+      break;
+    may_be_new |= one.is(Sense::also, Sense::either, Sense::number) || one.word == ",";
+  }
+  return false;
+}
+
+/// "Créatinine normale avec altération de l'état général".
+bool qualifies_another(Terms terms, std::size_t at) {
+  return terms[at].is(Sense::high, Sense::low, Sense::abnormal) &&
+         last_before(terms, at).is(Sense::also, Sense::pause, Sense::without, Sense::except) &&
+         term_at(terms, at + 1).is_word("DE", "D", "DU", "DES", "OF") &&
+         next_after(terms, at).is(Sense::other);
+}
+
 /// Decides, term by term, how far a text is still about the hazard that `head` names.
 class MentionScope {
  public:
@@ -28,22 +53,19 @@ class MentionScope {
         expects_value_(head.is(Sense::measure)) {}
 
   bool includes(Terms terms, std::size_t at) const {
-    constexpr std::size_t ahead_max = 6;
     const Term& term = terms[at];
-    const Terms ahead = terms.subspan(at + 1, std::min(ahead_max, terms.size() - at - 1));
-    const bool is_value_ahead =
-        kind_ == HazardKind::renal && std::ranges::any_of(ahead, [](const Term& one) {
-          return one.name == "umol/L" || one.name == "mL/min";
-        });
     // An unknown word counts in "allergie au Zyrtec" and "pas d'allergie sauf Zyrtec".
-    if (term.is(Sense::other)) return expects_allergen_ || (expects_value_ && is_value_ahead);
+    if (term.is(Sense::other))
+      return expects_allergen_ || (expects_value_ && is_value_ahead(terms, at, kind_));
     if (term.is(Sense::number))
-      return expects_value_ || is_value_ahead || announces_value(terms[at - 1], term);
+      return expects_value_ || is_value_ahead(terms, at, kind_) ||
+             announces_value(terms[at - 1], term);
     // "Pas d'allergie, urticaire", "hCG, 25 ans".
     if ((is_denied_ && term.is(Sense::pause, Sense::detail)) ||
         (expects_value_ && term.word == ",")) {
-      return !ahead.empty() && ahead[0].is(Sense::except);
+      return term_at(terms, at + 1).is(Sense::except);
     }
+    if (qualifies_another(terms, at)) return false;
     // "Allergie au latex, scanner avec contraste" names no second allergen.
     if (term.is(Sense::also) && terms[at - 1].is(Sense::detail)) return false;
     if (term.is(Sense::detail) && terms[at - 1].word == ",") return false;
@@ -79,14 +101,85 @@ std::size_t mention_end(Terms terms, std::size_t at) {
   return end;
 }
 
-Hazard read_mention(HazardKind kind, Terms terms, Patient patient) {
+/// A reaction counts before its cause: "éruption sous amoxicilline".
+bool opens_mention(Terms terms, std::size_t at) {
+  const Term& term = terms[at];
+  if (term.is(Sense::hazard, Sense::measure, Sense::hint) || term.is_ambiguous()) return true;
+  if (!term.is_about(HazardKind::allergy) || term.is(Sense::subject) || term.is_severe)
+    return false;
+  if (term.is(Sense::denial)) return true;
+  while (term_at(terms, ++at).is(Sense::filler, Sense::detail)) {
+  }
+  return term_at(terms, at).is_about(term.kind) && !terms[at].name.empty() &&
+         terms[at].name != own_word;
+}
+
+/// An ambiguous word needs a second one: "isolement air", "PM : oui".
+bool is_explicit(Terms terms) {
+  const bool is_ambiguous = std::ranges::any_of(terms, &Term::is_ambiguous);
+  return std::ranges::any_of(terms, [&](const Term& one) {
+    if (one.is(Sense::hazard)) return !one.is_ambiguous();
+    const bool confirms = (one.is(Sense::yes) && !one.begins_with("POS")) ||
+                          (one.is(Sense::subject) && !one.name.empty());
+    return one.is(Sense::measure, Sense::denial) || (is_ambiguous && confirms);
+  });
+}
+
+/// A measure is named, and neither has a result that can be read nor is said to be awaited.
+bool has_unread_measure(Terms terms, std::size_t first, std::size_t end, Patient patient) {
+  for (std::size_t at = end; at-- > first;) {
+    const Term& term = terms[at];
+    if (!term.is(Sense::measure)) continue;
+    if (term.is_ambiguous() || term.stance != Stance::affirmed) return false;
+    for (std::size_t i = at + 1;
+         term_at(terms, i - 1).is(Sense::measure, Sense::filler, Sense::colon); ++i) {
+      if (is_listed("pending", term_at(terms, i).word) && !next_after(terms, i).is(Sense::other))
+        return false;
+    }
+    return !worst_result(term.kind, {}, terms.subspan(at, end - at), patient);
+  }
+  return false;
+}
+
+/// The end of an abnormal value later in the sentence, which no other test claims: "créatinine
+/// normale, a grimpé depuis à 300 µmol/L". `end` if there is none.
+std::size_t later_value_end(Terms terms, std::size_t end, Patient patient) {
+  constexpr std::size_t reach_max = 20;
+  bool is_later = false;
+  for (std::size_t at = end; at < end + reach_max; ++at) {
+    const Term& term = term_at(terms, at);
+    if (term.is(Sense::stop, Sense::measure, Sense::normal) || is_listed("other test", term.word))
+      break;
+    is_later |= term.word == "PUIS";
+    if (is_later && term.is(Sense::abnormal, Sense::high) &&
+        !next_after(terms, at).is(Sense::other))
+      return at + 1;
+    if (!term.is(Sense::number) || !term_at(terms, at + 1).is(Sense::unit)) continue;
+    const auto result =
+        worst_result(HazardKind::renal, "creatinine", terms.subspan(at, 2), patient);
+    if (result && result->grade >= Grade::present) return at + 2;
+  }
+  return end;
+}
+
+Hazard read_mention(HazardKind kind, Terms all, std::size_t first, std::size_t end,
+                    Patient patient) {
+  const Terms terms = all.subspan(first, end - first);
   Hazard out;
   out.kind = kind;
   out.grade = Grade::absent;
   out.is_mention = true;
   add_result({}, terms, patient, out);
+  // "Créat 71" is the usual way to write a normal result, unless an unknown unit follows.
+  const Term& next = term_at(all, end);
+  if (out.grade == Grade::unclear && out.renal_percent > 0 &&
+      (!next.is(Sense::other) || is_listed("other test", next.word)))
+    out.grade = Grade::absent;
+  if (has_unread_measure(all, first, end, patient)) raise_to(out, Grade::unclear);
   add_named(terms, out);
-  if (has_sense(terms, Sense::other)) raise_to(out, Grade::possible);
+  if (has_sense(terms, Sense::other))
+    raise_to(out, kind == HazardKind::allergy ? Grade::possible : Grade::unclear);
+  if (!is_explicit(terms)) out.grade = std::min(out.grade, Grade::possible);
   add_severity(terms, out);
   add_unknown_words(terms, out);
   return out;
@@ -104,76 +197,35 @@ std::string clauses_of(std::string_view text, Terms terms, std::size_t first, st
   return std::string(text.substr(terms[first].begin, terms[end - 1].end - terms[first].begin));
 }
 
-/// "Mère dialysée", "avec sa fille enceinte". Not "jeune fille enceinte" or "selon sa mère
-/// allergique": where the patient may be meant, the hazard counts.
-bool describes_relative(Terms terms, std::size_t at) {
-  static const Term edge{Sense::stop};
-  const auto before = [&](std::size_t n) -> const Term& { return n <= at ? terms[at - n] : edge; };
-  const HazardKind kind = terms[at].kind;
-  while (before(1).is_word("PORTEUR", "PORTEUSE", "D", "DE", "UN", "UNE")) --at;
-  if (!terms[at].begins_with("ENCEINTE", "DIALYSE", "HEMODIALYSE", "ALLERGIQUE", "INSUFFISANT",
-                             "PORTEU"))
-    return false;
-  const bool is_child = before(1).is_word("FILLE", "FILS");
-  // In "avec son mari enceinte", the gender shows that the patient is meant.
-  const bool is_feminine =
-      terms[at].is_word("ENCEINTE", "DIALYSEE", "HEMODIALYSEE", "INSUFFISANTE", "PORTEUSE");
-  const bool is_woman =
-      before(1).is_word("FILLE", "MERE", "SOEUR", "EPOUSE", "CONJOINTE", "COMPAGNE");
-  if (!is_woman && !before(1).is_word("FILS", "PERE", "FRERE", "MARI", "EPOUX", "CONJOINT"))
-    return false;
-  if (kind != HazardKind::allergy && is_feminine != is_woman) return false;
-  const bool has_possessive = before(2).is_word("SA", "SON");
-  if (before(has_possessive ? 3 : 2).is(Sense::stop, Sense::pause, Sense::colon))
-    return !is_child &&
-           (has_possessive || kind != HazardKind::pregnancy || !before(1).is_word("MERE"));
-  return has_possessive && kind != HazardKind::allergy &&
-         (before(3).is_word("AVEC") || before(4).begins_with("ACCOMPAGN"));
-}
-
-/// "Grossesse extra-utérine en 2015", "GEU (2015)", "grossesse il y a 3 ans".
-bool is_past_pregnancy(std::string_view text, const Term& term) {
-  struct Row {
-    std::string_view phrases;
-  };
-  static constexpr Row dates[] = {
-      {"EN_199* EN_200* EN_201* EN_202* IN_199* IN_200* IN_201* IN_202* (_199*_) (_200*_) (_201*_) "
-       "(_202*_) IL_Y_A_#_ANS #_YEARS_AGO"}};
-  static const PhraseIndex index(dates);
-  constexpr std::size_t date_bytes_max = 24;
-  return term.is_word("GROSSESSE", "GEU", "PREGNANCY") && term.is(Sense::hazard) &&
-         index.find(tokens_of(text.substr(term.end, date_bytes_max))).length > 0;
-}
-
 }  // namespace
 
-std::vector<Hazard> hazards_mentioned(std::string_view text, Patient patient) {
+std::vector<Hazard> all_mentions(std::string_view text, Patient patient) {
   const std::vector<Term> terms = analysed(text);
   std::vector<Hazard> out;
   for (std::size_t at = 0, end = 0; at < terms.size(); at = std::max(at + 1, end)) {
+    if (!opens_mention(terms, at)) continue;
     const HazardKind kind = terms[at].kind;
-    if (!terms[at].is(Sense::hazard, Sense::measure) &&
-        !(terms[at].is(Sense::denial) && kind == HazardKind::allergy))
-      continue;
-    if (is_past_pregnancy(text, terms[at])) continue;
     std::size_t first = at;  // "severe iodine allergy"
     while (first > end && (terms[first - 1].is_about(kind) ||
                            terms[first - 1].is(Sense::severe, Sense::colon, Sense::filler)))
       --first;
-    end = mention_end(terms, at);
-    if (describes_relative(terms, at)) {
-      // What follows "mère allergique à l'iode" may be about the patient again.
-      const auto continues = [](const Term& one) {
-        return one.is(Sense::filler, Sense::subject) || one.name == "term";
-      };
-      for (end = at + 1; end < terms.size() && continues(terms[end]);) ++end;
-      continue;
-    }
-    Hazard hazard = read_mention(kind, Terms(terms).subspan(first, end - first), patient);
-    if (hazard.grade < Grade::possible) continue;
-    hazard.text = clauses_of(text, terms, first, end);
-    out.push_back(std::move(hazard));
+    const Ceiling ceiling = ceiling_of(text, terms, at, patient);
+    end = ceiling.grade == Grade::absent ? ceiling.end : mention_end(terms, at);
+    Hazard& hazard = out.emplace_back(read_mention(kind, terms, first, end, patient));
+    const bool may_go_on = kind == HazardKind::renal && terms[at].is(Sense::measure);
+    const std::size_t quoted_end = may_go_on ? later_value_end(terms, end, patient) : end;
+    if (quoted_end > end) raise_to(hazard, Grade::possible);
+    hazard.text = clauses_of(text, terms, first, quoted_end);
+    if (hazard.grade <= ceiling.grade) continue;
+    hazard.grade = ceiling.grade;
+    hazard.rules.insert(ceiling.row->line);
   }
+  return out;
+}
+
+std::vector<Hazard> hazards_mentioned(std::string_view text, Patient patient) {
+  std::vector<Hazard> out = all_mentions(text, patient);
+  std::erase_if(out, [](const Hazard& one) { return one.grade < Grade::unclear; });
   return out;
 }
 

@@ -9,30 +9,10 @@ namespace {
 /// How many terms away a qualifier may stand.
 constexpr std::size_t reach_max = 16;
 
-/// A full stop beyond either end, also for 0 - 1.
-const Term& term_at(Terms terms, std::size_t at) {
-  static const Term edge{Sense::stop};
-  return at < terms.size() ? terms[at] : edge;
-}
-
-const Term& next_after(Terms terms, std::size_t at) {
-  while (term_at(terms, ++at).is(Sense::filler)) {
-  }
-  return term_at(terms, at);
-}
-
-const Term& last_before(Terms terms, std::size_t at) {
-  while (term_at(terms, --at).is(Sense::filler)) {
-  }
-  return term_at(terms, at);
-}
-
 /// "Sans antécédent" is complete unless "de", "ou" or "allergique" continues it.
 bool completes_negation(Terms terms, std::size_t at) {
-  if (!terms[at].begins_with("ANTECEDENT", "ATCD", "SIGNE", "HISTORY") &&
-      !terms[at].is_word("MEDICAMENT", "MEDICAMENTS"))
-    return false;
-  while (term_at(terms, ++at).begins_with("CONNU", "NOTABLE", "PARTICULIER", "RECENT")) {
+  if (!is_listed("end of negation", terms[at].word)) return false;
+  while (is_listed("history adjective", term_at(terms, ++at).word)) {
   }
   const Term& next = term_at(terms, at);
   return !next.is(Sense::either) && !next.is_word("DE", "D", "OF") &&
@@ -52,8 +32,8 @@ Stance stance_across(Terms terms, std::size_t negation, std::size_t at) {
       return Stance::affirmed;
     // "Pas d'iode pour allergie", but "no contrast allergy".
     has_object |=
-        completes_negation(terms, i) ||
-        (!is_english && one.is(Sense::subject, Sense::measure) && terms[at].is(Sense::hazard));
+        completes_negation(terms, i) || (!is_english && one.is(Sense::subject, Sense::measure) &&
+                                         terms[at].is(Sense::hazard, Sense::hint));
     if (!one.is(Sense::either)) continue;
     // "Pas d'amélioration de la douleur et de l'insuffisance rénale".
     if (one.word == "ET" && item_words > 0) stance = Stance::doubted;
@@ -79,11 +59,11 @@ Stance negated_by(Terms terms, std::size_t at, std::size_t later) {
 Stance stance_from_left(Terms terms, std::size_t at) {
   const Term& term = terms[at];
   Stance stance = Stance::affirmed;
-  bool is_listed = false, has_hazard = term.is(Sense::hazard);
+  bool is_in_list = false, has_hazard = term.is(Sense::hazard, Sense::hint);
   for (std::size_t i = at - 1; at - i <= reach_max; --i) {
     const Term& one = term_at(terms, i);
     // "Non" qualifies one word: "douleur non calmée ou allergie".
-    if (one.word == "NON" && is_listed) break;
+    if (one.word == "NON" && is_in_list) break;
     if (one.is(Sense::no, Sense::without)) return negated_by(terms, i, at);
     // "Pas d'autre allergie" suggests one, and names none.
     if (one.begins_with("AUTRE", "OTHER") && last_before(terms, i).is(Sense::no, Sense::without) &&
@@ -92,11 +72,11 @@ Stance stance_from_left(Terms terms, std::size_t at) {
     if (one.word == "/" && term.is(Sense::subject) && term_at(terms, i - 1).is(Sense::subject))
       continue;
     if (one.is(Sense::doubt)) stance = Stance::doubted;
-    is_listed = is_listed || one.is(Sense::either);
+    is_in_list = is_in_list || one.is(Sense::either);
     const bool is_same_phrase =
         (term.is(Sense::severe) ? one.has_kind() : one.is_about(term.kind)) &&
-        !(has_hazard && one.is(Sense::hazard));
-    const bool is_list_item = is_listed && (one.has_kind() || one.is(Sense::other, Sense::detail));
+        !(has_hazard && one.is(Sense::hazard, Sense::hint));
+    const bool is_list_item = is_in_list && (one.has_kind() || one.is(Sense::other, Sense::detail));
     if (!is_same_phrase && !is_list_item && !one.is(Sense::filler, Sense::doubt, Sense::either))
       break;
     has_hazard = has_hazard || one.is(Sense::hazard);
@@ -139,7 +119,7 @@ bool denies_earlier(Terms terms, std::size_t at, const Term& term, bool is_asked
 Stance stance_from_right(Terms terms, std::size_t at) {
   const Term& term = terms[at];
   Stance stance = Stance::affirmed;
-  bool is_asked = false, is_listed = false;
+  bool is_asked = false, is_in_list = false;
   for (std::size_t i = at + 1; i - at <= reach_max; ++i) {
     const Term& one = term_at(terms, i);
     if (denies_earlier(terms, i, term, is_asked)) return Stance::denied;
@@ -151,10 +131,10 @@ Stance stance_from_right(Terms terms, std::size_t at) {
     const Sense doubted = one.is(Sense::doubt) ? next_after(terms, i).sense : Sense::stop;
     if (doubted == Sense::other || (doubted == Sense::subject && term.is(Sense::subject))) break;
     if (one.is(Sense::doubt, Sense::ask, Sense::ended)) stance = Stance::doubted;
-    is_listed = is_listed || one.is(Sense::either);
+    is_in_list = is_in_list || one.is(Sense::either);
     is_asked = is_asked || one.is(Sense::colon, Sense::ask);
     const bool is_same_phrase = one.is_about(term.kind) && one.is(Sense::subject, Sense::topic);
-    const bool is_in_question = !is_asked && (is_same_phrase || (is_listed && one.has_kind()));
+    const bool is_in_question = !is_asked && (is_same_phrase || (is_in_list && one.has_kind()));
     if (!is_in_question &&
         !one.is(Sense::filler, Sense::doubt, Sense::ask, Sense::colon, Sense::either))
       break;

@@ -22,6 +22,7 @@ struct Procedure {
   Side side = Side::none;
   Injection injection = Injection::unknown;
   std::vector<BodyParts> parts = {};  ///< finer than the region; each of them is examined
+  std::string system = {};            ///< "CCAM" or "LOINC" if the code is a national one
 };
 
 /// Fills what `stated` leaves unknown, except the side, from its wording and then its CCAM code.

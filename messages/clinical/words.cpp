@@ -10,17 +10,16 @@
 namespace vigie::clinical {
 namespace {
 
-constexpr std::size_t start_letters = 3;
-
 bool is_digit(char c) { return c >= '0' && c <= '9'; }
 bool is_letter(char c) { return c >= 'A' && c <= 'Z'; }
 
 /// One character in ASCII; empty for an accent.
 std::string ascii_of(utf8proc_int32_t character) {
   static constexpr std::pair<std::u32string_view, std::string_view> spellings[] = {
-      {U"µμ", "U"},     {U"βΒß", "B"}, {U"œŒ", "OE"},  {U"≥", ">"},
-      {U"≤", "<"},      {U"±", "+/-"}, {U"–—‑−", "-"}, {U"Øø∅", " AUCUN "},
-      {U"’‘«»“”", " "}, {U"☐□", "[]"}, {U"☒☑", "[X]"}, {U"→", " PUIS "}};
+      {U"µμ", "U"},   {U"βΒß", "B"},   {U"œŒ", "OE"},    {U"≥", ">"},
+      {U"≤", "<"},    {U"±", "+/-"},   {U"‐‒–—‑−", "-"}, {U"Øø∅", " AUCUN "},
+      {U"’‘ʼ´", "'"}, {U"«»“”", "\""}, {U"\u1680", " "}, {U"\x85\u2028\u2029", "\n"},
+      {U"☐□", "[]"},  {U"☒☑", "[X]"},  {U"→", " PUIS "}};
   for (const auto& [characters, ascii] : spellings) {
     if (characters.find(static_cast<char32_t>(character)) != characters.npos) {
       return std::string(ascii);
@@ -39,7 +38,7 @@ std::string ascii_of(utf8proc_int32_t character) {
   return out;
 }
 
-/// A text in ASCII capitals, with the offset in the source of each byte and of the end.
+/// A text in ASCII, with the offset in the source of each byte and of the end.
 struct Folded {
   std::string text;
   std::vector<std::size_t> offsets;
@@ -62,7 +61,6 @@ Folded folded(std::string_view text) {
     at += bytes > 1 ? static_cast<std::size_t>(bytes) : 1;
   }
   out.offsets.push_back(text.size());
-  out.text = support::upper_case(out.text);
   return out;
 }
 
@@ -99,7 +97,7 @@ Token token_at(const std::string& text, std::size_t at) {
     while (is_digit(text[end])) ++end;
     if ((text[end] == ',' || text[end] == '.') && is_digit(text[end + 1])) ++end;
     while (is_digit(text[end])) ++end;
-  } else if (first == '\n' || first == '\r') {
+  } else if (first >= '\n' && first <= '\r') {
     return {";", at, end};
   } else if (first <= ' ' || std::string_view("'\"_{}").find(first) != std::string_view::npos ||
              (first == '-' && at > 0 && is_letter(text[at - 1]) && is_letter(text[end]))) {
@@ -111,33 +109,34 @@ Token token_at(const std::string& text, std::size_t at) {
   return out;
 }
 
-bool fits_pattern(const std::string& pattern, const Token& token) {
-  if (pattern == "#") return token.is_number();
-  if (pattern.back() != '*') return pattern == token.text;
-  return token.text.compare(0, pattern.size() - 1, pattern, 0, pattern.size() - 1) == 0;
-}
-
-std::string start_of(const std::string& text) {
-  return is_digit(text[0]) ? "#" : text.substr(0, start_letters);
-}
-
 }  // namespace
 
 std::vector<Token> tokens_of(std::string_view text) {
   const Folded plain = folded(text);
+  const std::string upper = support::upper_case(plain.text);
+  const auto adjacent = [&](std::size_t at) {
+    return at < upper.size() && upper[at] != '\t' ? upper[at] : ' ';
+  };
   std::vector<Token> out;
-  for (std::size_t at = 0; at < plain.text.size();) {
-    Token token = token_at(plain.text, at);
+  for (std::size_t at = 0; at < upper.size();) {
+    Token token = token_at(upper, at);
     at = token.end;
     if (token.text.empty()) continue;
-    out.push_back({std::move(token.text), plain.offsets[token.begin], plain.offsets[token.end]});
+    // "Ø 12 mm" is a diameter, and denies nothing.
+    if (token.is_number() && !out.empty() && out.back().text == "AUCUN" &&
+        out.back().begin == out.back().end)
+      out.back().text = "!";
+    const bool is_upper =
+        std::none_of(&plain.text[token.begin], &plain.text[at], support::is_lower);
+    out.push_back({std::move(token.text), plain.offsets[token.begin], plain.offsets[at],
+                   adjacent(token.begin - 1), adjacent(at), is_upper});
   }
   return out;
 }
 
 std::string normalised(std::string_view text) {
   std::string out = " ";
-  for (const char c : folded(text).text) {
+  for (const char c : support::upper_case(folded(text).text)) {
     const bool is_kept = is_letter(c) || is_digit(c) || c == '<' || c == '>';
     const bool continues =
         is_letter(c) ? is_letter(out.back()) : is_digit(c) && is_digit(out.back());
@@ -147,25 +146,13 @@ std::string normalised(std::string_view text) {
   return out.back() == ' ' ? out : out + ' ';
 }
 
-void PhraseIndex::add(std::string_view phrases, std::size_t row) {
-  for (const std::string& phrase : support::split(phrases, " ")) {
-    std::vector<std::string> patterns = support::split(phrase, "_");
-    std::vector<Phrase>& alike = by_start_[start_of(patterns.front())];
-    alike.push_back({std::move(patterns), row});
+std::int64_t thousandths_of(const std::string& number) {
+  const std::size_t point = std::min(number.find('.'), number.size());
+  std::int64_t value = 0;
+  for (const char digit : number.substr(0, point) + (number + "0000").substr(point + 1, 3)) {
+    value = std::min(value * 10 + (digit - '0'), 1'000'000 * whole);
   }
-}
-
-PhraseIndex::Match PhraseIndex::find(std::span<const Token> tokens) const {
-  Match best;
-  const auto alike = tokens.empty() ? by_start_.end() : by_start_.find(start_of(tokens[0].text));
-  if (alike == by_start_.end()) return best;
-  for (const auto& [patterns, row] : alike->second) {
-    if (patterns.size() > best.length && patterns.size() <= tokens.size() &&
-        std::equal(patterns.begin(), patterns.end(), tokens.begin(), fits_pattern)) {
-      best = {row, patterns.size()};
-    }
-  }
-  return best;
+  return value;
 }
 
 }  // namespace vigie::clinical

@@ -1,9 +1,9 @@
-// Splits clinical text into tokens and finds phrases among them, whatever the case, accents and
-// spacing.
+// Splits orders and reports into tokens, whatever their case, accents and spacing. Every Unicode
+// space separates words. Invisible characters are ignored, as they are by a person who reads.
 #pragma once
 
 #include <cstddef>
-#include <map>
+#include <cstdint>
 #include <span>
 #include <string>
 #include <string_view>
@@ -16,38 +16,21 @@ namespace vigie::clinical {
 struct Token {
   std::string text;
   std::size_t begin = 0, end = 0;  ///< in the source, in bytes
+  char before = ' ', after = ' ';  ///< the adjacent characters in ASCII; a space at either end
+  bool is_upper = false;           ///< written without small letters
   bool is_number() const { return text[0] >= '0' && text[0] <= '9'; }
   bool is_word() const { return text[0] >= 'A' && text[0] <= 'Z'; }
 };
+using Tokens = std::span<const Token>;
 std::vector<Token> tokens_of(std::string_view text);
 
 /// The words, numbers and comparators, each between spaces. Equal for texts that differ only in
 /// case, accents, spacing or punctuation.
 std::string normalised(std::string_view text);
 
-/// An index of a table whose rows have `phrases`, separated by spaces. In a phrase, `_` separates
-/// tokens, `#` is any number, and `*` after three letters or more is any ending.
-class PhraseIndex {
- public:
-  template <class Row, std::size_t count>
-  explicit PhraseIndex(const Row (&rows)[count]) {
-    for (std::size_t row = 0; row < count; ++row) add(rows[row].phrases, row);
-  }
-
-  struct Match {
-    std::size_t row = 0, length = 0;  ///< length 0: none
-  };
-  /// The longest phrase with which `tokens` begin; of equal ones, that of the first row.
-  Match find(std::span<const Token> tokens) const;
-
- private:
-  struct Phrase {
-    std::vector<std::string> patterns;
-    std::size_t row;
-  };
-  void add(std::string_view phrases, std::size_t row);
-
-  std::map<std::string, std::vector<Phrase>> by_start_;
-};
+/// Numbers are counted in thousandths.
+inline constexpr std::int64_t whole = 1000;
+/// The value of a number's token, at most a million.
+std::int64_t thousandths_of(const std::string& number);
 
 }  // namespace vigie::clinical

@@ -36,7 +36,14 @@ RECORD(Detach, schema::Detach, )
 RECORD(Assessment, schema::Assessment,
   ENUM(impact, Impact)
   VALUE(concerns, Concerns)
-  VALUE(changes_filing, ChangesFiling))
+  VALUE(changes_filing, ChangesFiling)
+  VALUE(has_new_text, HasNewText))
+
+RECORD(Checklist, schema::Checklist,
+  ENUM(allergy, Allergy)
+  ENUM(renal, Renal)
+  ENUM(implant, Implant)
+  ENUM(pregnancy, Pregnancy))
 
 RECORD(Twin, schema::Twin,
   VALUE(position, Position)
@@ -84,7 +91,8 @@ RECORD(Accept, schema::Accept,
   ENUM(modality, Modality)
   ENUM(region, Region)
   OMIT_EMPTY(TEXT(instructions, Instructions, limits::message_bytes))
-  VALUE(revision, Revision))
+  VALUE(revision, Revision)
+  OMIT_IF(x.checklist == Checklist{}, STRUCT(checklist, Checklist)))
 
 RECORD(Refuse, schema::Refuse,
   VALUE(exam, Exam)
@@ -217,7 +225,9 @@ RECORD(ApplyDirectory, schema::Directory,
                                x.is_from_older_client = !wire.getSetsPrivacy())
   OMIT_IF(!x.patient_secret, STRUCT(patient_secret, PatientSecret))
   CUSTOM(omits_injection, wire.setSetsInjection(!x.omits_injection),
-                          x.omits_injection = !wire.getSetsInjection()))
+                          x.omits_injection = !wire.getSetsInjection())
+  CUSTOM(omits_procedure_codes, wire.setSetsProcedureCodes(!x.omits_procedure_codes),
+                                x.omits_procedure_codes = !wire.getSetsProcedureCodes()))
 
 RECORD(ChangeSite, schema::ChangeSite,
   PREFIX("changeSite.")
@@ -229,7 +239,8 @@ RECORD(ReviseProtocol, schema::ReviseProtocol,
   NAME(protocol, Protocol)
   NAME(reason, Reason)
   OMIT_EMPTY(TEXT(instructions, Instructions, limits::message_bytes))
-  VALUE(revision, Revision))
+  VALUE(revision, Revision)
+  OMIT_IF(x.checklist == Checklist{}, STRUCT(checklist, Checklist)))
 
 RECORD(AckReport, schema::AckReport,
   STRUCT(exam, Exam)

@@ -196,7 +196,8 @@ RECORD(Protocol, schema::Protocol,
   VALUE(vital, Vital)
   VALUE(quiet, Quiet)
   VALUE(collegial, Collegial)
-  ENUM(injection, Injection))
+  ENUM(injection, Injection)
+  OMIT_EMPTY(NAMES(procedure_codes, ProcedureCodes, limits::procedure_codes_count)))
 
 RECORD(Ceiling, schema::Ceiling,
   PREFIX("ceiling.")

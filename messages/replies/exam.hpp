@@ -147,6 +147,20 @@ struct TimelineRow {
   Extras extras = {};
 };
 
+struct CheckRow {
+  std::string item;    ///< @values allergy renal implant pregnancy
+  std::string answer;  ///< Whether the patient has this hazard. @values no yes unknown
+  Extras extras = {};
+};
+
+/// An item of the regulator's checklist, prefilled.
+struct CheckAdvice {
+  std::string item;
+  std::string answer;
+  std::vector<std::string> texts;      ///< What the hospital has said about it.
+  std::vector<std::string> protocols;  ///< Those that ask it.
+};
+
 struct ProtocolAdvice {
   std::vector<std::string> suggested;  ///< Up to seven codes, best first.
   /// All codes that match the request's modality and region. Any other needs confirmation.
@@ -225,7 +239,14 @@ struct ExamDetail : ExamRow {
   /// Added by `vigie exam` and the board: the payload, arranged for display.
   std::optional<OrderView> order;
   using ExamRow::stored_changes;
-  EstablishmentId establishment_id;  ///< @tracked @optional
+  /// With the flag `unacked_change`: the clinical text that `ack_change` acknowledges. @sparse
+  std::vector<std::string> new_texts;
+  std::vector<std::string> new_texts_english;  ///< The same with English labels. @sparse
+  /// The regulator's answers with the protocol; absent below level 11.
+  std::optional<std::vector<CheckRow>> checklist;
+  bool checklist_outdated = false;                 ///< The hospital has said more since. @sparse
+  std::optional<std::vector<CheckAdvice>> checks;  ///< With `role=regulator`. @board @optional
+  EstablishmentId establishment_id;                ///< @tracked @optional
 };
 
 }  // namespace vigie::replies

@@ -75,6 +75,8 @@ struct ExamRow {
   /// Why it has the flag `unacked_change`, such as `side` or `hazard`. @sparse
   /// @schema {"type": "array", "items": {"type": "string"}}
   std::vector<Concern> unacked;
+  /// The flag `unacked_change` is set only for `new_texts`, which need no alarm. @sparse @tracked
+  bool only_new_text = false;
   /// Why it has the task `review_change`. @sparse
   /// @schema {"type": "array", "items": {"type": "string"}}
   std::vector<Concern> unreviewed;

@@ -1,8 +1,11 @@
 // The argument of QueryKind::fault. The reply is an empty object.
 #pragma once
 
+#include <optional>
 #include <string>
+#include <vector>
 
+#include "messages/replies/problems.hpp"
 #include "messages/replies/reply.hpp"
 #include "messages/types/ids.hpp"
 
@@ -12,6 +15,8 @@ struct FaultReport {
   bool slowed = false;            ///< A board is slowing the key that sends this. @sparse
   EstablishmentId hospital = {};  ///< An internal error kept its order from being sent. @sparse
   std::string order = {};         ///< That order's number. @sparse
+  /// From a board or gateway, each second: it replaces the previous list. Level 11.
+  std::optional<std::vector<HealthFinding>> health = {};
 };
 
 }  // namespace vigie::replies

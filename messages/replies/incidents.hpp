@@ -9,6 +9,7 @@
 
 #include "messages/replies/exam.hpp"
 #include "messages/replies/local.hpp"
+#include "messages/replies/problems.hpp"
 #include "messages/replies/reply.hpp"
 #include "messages/types/exam.hpp"
 
@@ -194,12 +195,14 @@ struct Incidents {
   std::vector<SlowedKey> slowed;
   /// Likewise, hospitals whose HL7 feeds had a backlog for over 5 seconds. @sparse
   std::vector<SlowedHospital> slowed_hospitals;
+  std::vector<HealthFinding> findings;  ///< Of disks, certificates, boards and gateways. @sparse
   /// Only in a local room. Unsigned exams whose transfer to the shared room has not ended.
   std::optional<std::vector<MovedIncident>> moved;
   std::optional<std::vector<FeedRow>> feeds;  ///< Only with the argument `feeds`. @no_api
   std::optional<UtcTime> now;                 ///< @board
   /// Added by `vigie`, from `status`. @no_api
   std::optional<std::vector<Outstanding>> outstanding;
+  std::optional<std::vector<Problem>> problems;  ///< Likewise. @no_api
   std::optional<std::string> served_by;  ///< Added by `vigie`: the centre that answered. @no_api
   std::optional<bool> in_service;        ///< Added by `vigie`: that centre is in service. @no_api
   Extras extras = {};

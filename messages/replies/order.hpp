@@ -3,6 +3,7 @@
 #pragma once
 
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -32,7 +33,7 @@ struct OrderItem {
   Extras extras = {};
 };
 
-struct OrderView {
+struct OrderWording {
   std::vector<std::string> question;
   /// What is new, while a change awaits its acknowledgement or review.
   std::vector<std::string> stop;
@@ -42,6 +43,11 @@ struct OrderView {
   std::vector<std::string> changes;  ///< Those not in `stop`, oldest first.
   std::vector<std::string> other;    ///< Fields without a place of their own.
   Extras extras = {};
+};
+
+struct OrderView : OrderWording {
+  /// The same, with Vigie's own words in English. @board @optional
+  std::optional<OrderWording> english;
 };
 
 struct ReportPart {

@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "messages/replies/local.hpp"
+#include "messages/replies/problems.hpp"
 #include "messages/replies/reply.hpp"
 #include "messages/types/directory.hpp"
 #include "messages/types/exam.hpp"
@@ -165,7 +166,8 @@ struct Status {
   /// Most dangerous first, for those who may ask for `incidents`. A local room contributes its 16
   /// most urgent waiting exams and changes of side. @optional
   std::vector<Outstanding> outstanding;
-  std::optional<UtcTime> now;  ///< @board
+  std::optional<std::vector<Problem>> problems;  ///< Added by `vigie`. @no_api
+  std::optional<UtcTime> now;                    ///< @board
   Extras extras;
 };
 

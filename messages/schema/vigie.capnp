@@ -671,6 +671,8 @@ struct Assessment {
   # 256 urgency, 512 question, 1024 status, 2048 contact, 4096 other, 8192 the message was set aside.
   changesFiling @2 :Bool;
   # The patient, or a number by which the hospital files the report, became known or changed.
+  hasNewText @3 :Bool;
+  # From level 11 on: the order has clinical text that it did not have, whatever it says.
 }
 
 enum Likeness {
@@ -759,8 +761,25 @@ struct Accept {
   instructions @6 :Text;
   # From level 9 on: free text for the technologist; at most `details`.
   revision @7 :UInt32;
-  # From level 10 on: the exam's `revision` as the user saw it. If the exam has another, the reply is
-  # `stale`. 0: not stated.
+  # From level 10 on: the exam's `revision` as the user saw it. If the order has changed since, the
+  # reply is `stale`. 0: not stated.
+  checklist @8 :Checklist;
+}
+
+enum CheckAnswer {
+  # `yes`: the patient has the hazard.
+  unasked @0;
+  no @1;
+  yes @2;
+  unknown @3;
+}
+
+struct Checklist {
+  # From level 11 on: what the regulator knows when giving a protocol. No answer is required.
+  allergy @0 :CheckAnswer;
+  renal @1 :CheckAnswer;
+  implant @2 :CheckAnswer;
+  pregnancy @3 :CheckAnswer;
 }
 
 struct Refuse {
@@ -884,6 +903,8 @@ struct ReviseProtocol {
   # As in Accept. They replace those of the previous version.
   revision @4 :UInt32;
   # As in Accept.
+  checklist @5 :Checklist;
+  # Replaces the previous one, but an item that is not asked again keeps a `yes`.
 }
 
 struct AckReport {
@@ -1620,6 +1641,7 @@ enum MemoKind {
   refusedOrder @6;
   closedExam @7;
   unlinkedStudies @8;
+  health @9;
 }
 
 struct MemoKey {
@@ -2097,6 +2119,7 @@ enum EventKind {
   resendConfirmed @109;
   reportHeld @110;
   reportOpened @111;
+  textReceived @112;
 }
 
 struct Event {
@@ -2196,6 +2219,8 @@ struct Directory {
   # In applyDirectory. False: each protocol keeps its current `injection`.
   former @19 :List(PartyIdentity);
   # From level 10 on: replaced and removed identities, the oldest first. Ignored in applyDirectory.
+  setsProcedureCodes @20 :Bool;
+  # In applyDirectory. False: each protocol keeps its current `procedureCodes`.
 }
 
 enum PartyKind {
@@ -2569,6 +2594,8 @@ struct Protocol {
   # A second reader is invited when the reading starts.
   injection @9 :Injection;
   # From level 10 on.
+  procedureCodes @10 :List(Text);
+  # From level 11 on: the CCAM or LOINC codes that it covers; at most 64.
 }
 
 struct Rules {

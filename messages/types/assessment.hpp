@@ -3,6 +3,7 @@
 #pragma once
 
 #include <cstdint>
+#include <string>
 #include <string_view>
 #include <vector>
 
@@ -44,11 +45,13 @@ struct Assessment {
   Concerns concerns = {};  ///< of the differences that have this impact
   /// The patient, or a number by which the hospital files the report, became known or changed.
   bool changes_filing = false;
+  bool has_new_text = false;  ///< clinical text that the order did not have, whatever it says
 
   /// Keeps the higher impact, with its concerns.
   constexpr void add(const Assessment& other) {
     changes_filing = changes_filing || other.changes_filing;
-    if (other.impact > impact) *this = {other.impact, {}, changes_filing};
+    has_new_text = has_new_text || other.has_new_text;
+    if (other.impact > impact) *this = {other.impact, {}, changes_filing, has_new_text};
     if (other.impact == impact) concerns = concerns | other.concerns;
   }
   constexpr void add(Impact more, Concern concern) { add({more, Concerns::of(concern)}); }
@@ -74,6 +77,16 @@ struct Stops {
   /// Shown with the exam, and repeated by a command that relies on what was shown. Never 0.
   std::uint32_t revision() const { return count + 1; }
   bool operator==(const Stops&) const = default;
+};
+
+/// The hospital's text since a regulator claimed the exam, or since the last acknowledgement (T56).
+/// Empty once the exam has its images or has ended.
+struct LateText {
+  bool is_in_order = false;
+  std::string former_sealed = {};          ///< with `is_in_order`: the payload without that text
+  std::vector<std::uint64_t> hashes = {};  ///< of answers and messages
+  bool is_only_change = false;             ///< ExamFlag::unacked_change has no other cause
+  bool operator==(const LateText&) const = default;
 };
 
 std::string_view name_of(Impact impact);

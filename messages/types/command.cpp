@@ -64,6 +64,11 @@ Result<void> check_level(const Command& command, Level level) {
   }
   const auto* accept = std::get_if<Accept>(&command);
   const auto* revise = std::get_if<ReviseProtocol>(&command);
+  const Checklist answers = accept ? accept->checklist : revise ? revise->checklist : Checklist{};
+  if (level < Level{11} && answers != Checklist{}) {
+    return error_of(Errc::level_too_low, Why::needs_level_11,
+                    {"checklist", std::to_string(level.value)});
+  }
   const auto* complete = std::get_if<AcquisitionComplete>(&command);
   const bool has_dose = complete && !complete->dose.empty();
   const bool has_instructions =

@@ -127,6 +127,7 @@ struct Accept {
   Region region = Region::unknown;
   std::string instructions = {};  ///< free text for the technologist; level 9
   std::uint32_t revision = 0;     ///< Stops::revision() as it was shown; 0: not stated
+  Checklist checklist = {};
   bool operator==(const Accept&) const = default;
 };
 struct Refuse {
@@ -302,6 +303,7 @@ struct ApplyDirectory {
   Bits128 patient_secret = {};
   /// The sender is older than level 10, so the protocols keep their Protocol::injection.
   bool omits_injection = false;
+  bool omits_procedure_codes = false;  ///< likewise for level 11
   bool operator==(const ApplyDirectory&) const = default;
 };
 /// Numbers are stable.
@@ -475,7 +477,7 @@ inline bool is_report(const Command& command) {
 }
 
 /// For the entry node: apply() ignores a field of level 9 below that level, as older nodes do.
-/// @errors level_too_low, with the remedy: `command` has instructions, a dose or a paragraph.
+/// @errors level_too_low, with the remedy: `command` has a field of a higher level.
 Result<void> check_level(const Command& command, Level level);
 
 /// The exam that `command` is about; 0: none.

@@ -229,7 +229,8 @@ struct Protocol {
   bool vital = false;  ///< pathway rule: its exams are P0
   Millis quiet;        ///< no image for so long is complete, where nobody says so; 0: by modality
   bool collegial = false;  ///< a colleague reads it too, when somebody begins (domain F8)
-  Injection injection = Injection::unknown;  ///< level 10
+  Injection injection = Injection::unknown;       ///< level 10
+  std::vector<std::string> procedure_codes = {};  ///< national codes that it covers; level 11
   bool operator==(const Protocol&) const = default;
 };
 
@@ -400,6 +401,9 @@ inline bool needs_level_9(const Directory& directory) {
 bool needs_level_10(const Directory& directory);
 /// Gives each protocol of `wanted` the injection that its code has in `live`, if any.
 void inherit_injections(const Directory& live, Directory& wanted);
+/// The same two for Protocol::procedure_codes.
+bool needs_level_11(const Directory& directory);
+void inherit_procedure_codes(const Directory& live, Directory& wanted);
 /// @errors level_too_low, with the remedy: `directory` needs a higher level than `level`.
 Result<void> check_level(const Directory& directory, Level level);
 /// Resets the fields that a node below level 9 does not decode.

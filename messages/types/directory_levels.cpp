@@ -46,11 +46,25 @@ void inherit_injections(const Directory& live, Directory& wanted) {
   }
 }
 
+bool needs_level_11(const Directory& directory) {
+  return std::ranges::any_of(directory.protocols,
+                             [](const auto& one) { return !one.procedure_codes.empty(); });
+}
+
+void inherit_procedure_codes(const Directory& live, Directory& wanted) {
+  for (Protocol& protocol : wanted.protocols) {
+    const Protocol* known = live.protocol(protocol.code);
+    protocol.procedure_codes = known ? known->procedure_codes : std::vector<std::string>{};
+  }
+}
+
 Result<void> check_level(const Directory& directory, Level level) {
   const std::string current = std::to_string(level.value);
   const std::string feature = level < Level{9} ? level_9_feature(directory) : std::string();
   if (!feature.empty())
     return error_of(Errc::level_too_low, Why::needs_level_9, {feature, current});
+  if (level < Level{11} && needs_level_11(directory))
+    return error_of(Errc::level_too_low, Why::needs_level_11, {"procedure_codes", current});
   if (level >= Level{10} || !needs_level_10(directory)) return {};
   return error_of(Errc::level_too_low, Why::needs_level_10, {"injection", current});
 }

@@ -11,6 +11,7 @@
 #include <vector>
 
 #include "messages/types/assessment.hpp"
+#include "messages/types/checklist.hpp"
 #include "messages/types/delivery.hpp"
 #include "messages/types/exam_message.hpp"
 #include "messages/types/ids.hpp"
@@ -383,6 +384,8 @@ struct Exam {
   ReportVersion dated_from = {};
   FedTime open_by = {};  ///< when an unopened report must be phoned (T53); 0: none waits
   std::vector<PossibleFinding> possible_findings = {};  ///< at most limits::findings_count
+  LateText late_text = {};
+  Checklist checklist = {};
   bool operator==(const Exam&) const = default;
 };
 

@@ -30,6 +30,7 @@ struct ReviseProtocol {
   std::string reason;
   std::string instructions = {};  ///< replace those of the previous version; level 9
   std::uint32_t revision = 0;     ///< Stops::revision() as it was shown; 0: not stated
+  Checklist checklist = {};
   bool operator==(const ReviseProtocol&) const = default;
 };
 /// The technologist has seen the protocol in that version (F4).

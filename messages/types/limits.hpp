@@ -34,6 +34,7 @@ inline constexpr std::size_t message_bytes = 1024;  ///< a message on an exam, o
 inline constexpr std::size_t paragraph_bytes = 1024;
 inline constexpr std::size_t dose_bytes = 256;
 inline constexpr std::size_t identity_bytes = 2048;  ///< the patient of a study or an AI result
+inline constexpr std::size_t procedure_codes_count = 64;  ///< of one protocol
 inline constexpr std::size_t orders_per_message = 16;
 inline constexpr std::size_t batch_steps_count = 128;
 inline constexpr std::size_t batch_lookups_count = 512;

@@ -21,8 +21,9 @@ enum class MemoKind : std::uint8_t {
   cancellation,  ///< it arrived before its order
   phoned_exam,   ///< it closed without a written order
   refused_order,
-  closed_exam,      ///< it closed during or after a cut
-  unlinked_studies  ///< of a closed exam, until it is reopened
+  closed_exam,       ///< it closed during or after a cut
+  unlinked_studies,  ///< of a closed exam, until it is reopened
+  health             ///< what a node, board or gateway last reported about itself; level 11
 };
 
 struct MemoKey {

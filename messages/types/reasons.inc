@@ -233,6 +233,9 @@ REASON(156, follows_parent, "the original exam waits for this reading: lower its
        "l'examen d'origine attend cette lecture : abaissez plutôt son urgence")
 REASON(157, reading_continues, "the exam has no valid report, so its new reading continues",
        "l'examen n'a pas de compte rendu valable : sa nouvelle lecture continue")
+REASON(158, needs_level_11,
+       "%1 needs level 11, and the level is %2: upgrade every node, then check `vigie level`",
+       "%1 demande le niveau 11, et le niveau est %2 : mettez tous les nœuds à jour")
 // Why a client left a node.
 REASON(90, no_answer, "no answer; is the node up, and this key in the directory?",
        "pas de réponse ; le nœud tourne-t-il, cette clé est-elle dans l'annuaire ?")

@@ -11,10 +11,10 @@ namespace vigie::presentation {
 namespace {
 
 constexpr std::array<std::string_view, group_count> group_names = {
-    "state",   "progress", "urgency", "modality", "region",  "side",     "age",
-    "flag",    "context",  "task",    "purpose",  "report",  "delivery", "role",
-    "skill",   "filter",   "mode",    "shift",    "service", "code",     "study",
-    "verdict", "concern",  "event",   "action",   "effect",  "field",    "link"};
+    "state",   "progress", "urgency", "modality", "region",   "side",    "age",     "flag",
+    "context", "task",     "purpose", "report",   "delivery", "role",    "skill",   "filter",
+    "mode",    "shift",    "service", "code",     "study",    "verdict", "concern", "event",
+    "action",  "effect",   "field",   "link",     "check"};
 
 /// Events whose name is not already plain English.
 constexpr std::pair<EventKind, std::string_view> english_events[] = {
@@ -75,6 +75,7 @@ constexpr std::pair<EventKind, std::string_view> english_events[] = {
     {EventKind::resend_needed, "messages must be resent"},
     {EventKind::resend_confirmed, "resending confirmed"},
     {EventKind::report_opened, "report opened by the hospital"},
+    {EventKind::text_received, "new information from the hospital"},
     {EventKind::report_held, "text stored, NOT SENT"},
     {EventKind::resend_asked, "resend requested"}};
 

@@ -49,9 +49,10 @@ enum class Group : std::uint8_t {
   action,  ///< this and the next two: see action_labels.cpp
   effect,
   field,
-  link,  ///< what is wrong with an HL7 link
+  link,   ///< what is wrong with an HL7 link
+  check,  ///< the regulator's checklist, and late text
 };
-inline constexpr int group_count = 28;
+inline constexpr int group_count = 29;
 std::string_view name_of(Group group);
 
 enum class Emphasis : std::uint8_t {

@@ -7,14 +7,22 @@
 #include "messages/replies/exam.hpp"
 #include "messages/replies/order.hpp"
 #include "messages/types/event.hpp"
+#include "messages/types/reason.hpp"
 
 namespace vigie::presentation {
 
-replies::OrderView order_view(const replies::ExamDetail& exam);
+replies::OrderView order_view(const replies::ExamDetail& exam,
+                              Language language = Language::french);
 /// A card has no tasks or notes, so its `stop` ends with the acknowledgement.
-replies::OrderView order_view(const ExamCard& card);
+replies::OrderView order_view(const ExamCard& card, Language language = Language::french);
+/// For a page, which can change its language.
+replies::OrderView bilingual_order(const auto& exam) {
+  replies::OrderView view = order_view(exam);
+  view.english = order_view(exam, Language::english);
+  return view;
+}
 
 /// "Pacemaker : Oui (retiré en 2024), le 14/03/2026 à 21:05".
-std::string hazard_line(const replies::HazardRow& hazard);
+std::string hazard_line(const replies::HazardRow& hazard, Language language = Language::french);
 
 }  // namespace vigie::presentation

@@ -67,8 +67,8 @@ struct RequestWords {
 RequestWords words_of_request(const ExamCard& request) {
   std::string context, indication = request.procedure;
   for (const hl7::ContextItem& item : hl7::unsealed(request.sealed).context) {
-    context += ' ' + item.text;
-    if (item.code == "question") indication += ' ' + item.text;
+    context += ' ' + stored_text(item);
+    if (item.code == "question") indication += ' ' + stored_text(item);
   }
   RequestWords words{asked_procedure(request), stems_of(request.procedure, stem_letters),
                      stems_of(context, stem_letters), stems_of(indication, vital_stem_letters)};

@@ -4,12 +4,27 @@
 
 #include "messages/hl7/reports/read_back.hpp"
 #include "messages/hl7/reports/report.hpp"
-#include "messages/hl7/reports/report_statements.hpp"
+#include "messages/hl7/reports/report_checks.hpp"
 #include "messages/hl7/terms/free_text.hpp"
 #include "messages/hl7/terms/side_words.hpp"
+#include "messages/hl7/text/spelling.hpp"
 #include "messages/support/text.hpp"
 
 namespace vigie::presentation {
+namespace {
+
+/// The end of a question about sides; empty if the findings and the conclusion agree.
+support::Bilingual conflicting_passages(std::string_view report) {
+  constexpr std::size_t bytes_max = 300;
+  const auto conflict = hl7::side_conflict_in(report);
+  if (!conflict) return {};
+  return support::bilingual(": “{}” in the findings, “{}” in the conclusion",
+                            " : « {} » dans les résultats, « {} » dans la conclusion",
+                            hl7::shortened(conflict->finding, bytes_max),
+                            hl7::shortened(conflict->conclusion, bytes_max));
+}
+
+}  // namespace
 
 ReportFile report_file(const replies::ExamDetail& exam) {
   ReportFile file{exam.side, exam.sealed};
@@ -34,27 +49,32 @@ Result<ReportReview> review_report(const ReportFile& file, std::string_view type
   const auto read = hl7::read_back(file.sealed, file.side, typed);
   if (!read) return read.error();
   ReportReview out{read->text, read->unfilled_fields};
-  const auto ask = [&out](std::string_view code, const auto&... text) {
-    out.questions.push_back({code, support::bilingual(text...)});
+  const auto ask = [&out](std::string_view code, const auto&... parts) {
+    out.questions.push_back({code, support::bilingual(parts...)});
   };
   constexpr std::size_t quoted_bytes = 120;
   if (file.is_cancel_asked) {
     ask("cancel_asked", "the hospital ASKS TO CANCEL this exam",
         "l'hôpital DEMANDE L'ANNULATION de cet examen");
   }
+  const std::string text = hl7::spelled(typed, hl7::Repertoire::unicode);
+  const support::Bilingual passages = conflicting_passages(text);
   if (read->names_only_opposite_side) {
     ask("opposite_side",
-        "the request is for the {0} SIDE, and the findings or the conclusion name only the other",
+        "the request is for the {0} SIDE, and the findings or the conclusion name only the "
+        "other{2}",
         "l'examen est demandé CÔTÉ {1}, et les résultats ou la conclusion ne citent que l'autre "
-        "côté",
+        "côté{3}",
         support::upper_case(name_of(file.side)),
-        support::upper_case(hl7::side_in_french(file.side)));
-  } else if (hl7::has_conflicting_sides(read->text)) {
-    ask("sides_differ", "the conclusion and the findings name DIFFERENT SIDES",
-        "la conclusion et les résultats ne citent PAS LE MÊME CÔTÉ");
+        support::upper_case(hl7::side_in_french(file.side)), passages.english, passages.french);
+  } else if (!passages.english.empty()) {
+    ask("sides_differ", "the conclusion and the findings name DIFFERENT SIDES{0}",
+        "la conclusion et les résultats ne citent PAS LE MÊME CÔTÉ{1}", passages.english,
+        passages.french);
   }
   if (is_correction) templates.push_back(file.report);
-  const std::string finding = hl7::finding_under_normal_conclusion(typed, templates);
+  for (std::string& start : templates) start = hl7::spelled(start, hl7::Repertoire::unicode);
+  const std::string finding = hl7::finding_under_normal_conclusion(text, templates);
   if (!finding.empty()) {
     ask("normal_conclusion", "the CONCLUSION IS NORMAL, but the findings say “{}”",
         "la CONCLUSION EST NORMALE, alors que les résultats décrivent « {} »",

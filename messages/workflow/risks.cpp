@@ -12,15 +12,17 @@ namespace {
 using clinical::Grade;
 using clinical::HazardKind;
 
+std::string statement_of(const clinical::Hazard& one) {
+  return support::join_filled({one.text, support::join(one.notes, ", "), one.time}, ", ");
+}
+
 std::vector<replies::Risk> risks_from(Grade least, const hl7::Sealed& payload, AgeClass age_class) {
   std::vector<clinical::Hazard> hazards = hl7::hazards_of(payload, age_class);
   std::ranges::stable_sort(hazards, {}, &clinical::Hazard::kind);
   std::vector<replies::Risk> risks;
   for (const clinical::Hazard& one : hazards) {
     if (one.grade < least) continue;
-    risks.push_back(
-        {std::string(hl7::code_of(one.kind)),
-         support::join_filled({one.text, support::join(one.notes, ", "), one.time}, ", ")});
+    risks.push_back({std::string(hl7::code_of(one.kind)), statement_of(one)});
   }
   return risks;
 }
@@ -41,6 +43,36 @@ std::vector<replies::Exchange> questions_of(const replies::ExamDetail& exam) {
     if (note.event == EventKind::info_requested) questions.push_back({note.at, note.text, {}});
   }
   return questions;
+}
+
+/// Without a birth date, a child may be an adolescent.
+bool may_be_pregnant(const hl7::Sealed& payload, AgeClass age_class) {
+  const int years = hl7::clinical_patient(payload, AgeClass::unknown).age_years;
+  return payload.identity.sex != "M" && age_class != AgeClass::infant &&
+         (years < 0 || (years >= 10 && years < 60));
+}
+
+bool asks_about(const Protocol& protocol, HazardKind kind) {
+  return kind == HazardKind::implant ? protocol.modality == Modality::mr
+                                     : clinical::bears_on(kind, protocol);
+}
+
+replies::CheckAdvice prefilled(HazardKind kind, const std::vector<clinical::Hazard>& hazards,
+                               const replies::ExamDetail& exam) {
+  replies::CheckAdvice check{std::string(name_of(kind)), "unknown", {}, {}};
+  Grade worst = Grade::absent;
+  for (const clinical::Hazard& one : hazards) {
+    if (one.kind != kind) continue;
+    check.texts.push_back(statement_of(one));
+    worst = std::max(worst, one.grade);
+  }
+  if (worst >= Grade::present) check.answer = "yes";
+  if (worst == Grade::absent && !check.texts.empty()) check.answer = "no";
+  for (const replies::CheckRow& given : *exam.checklist) {
+    if (given.item == check.item && (given.answer == "yes" || !exam.checklist_outdated))
+      check.answer = given.answer;
+  }
+  return check;
 }
 
 }  // namespace
@@ -109,6 +141,32 @@ std::vector<replies::Risk> risks_for(const Protocol& protocol, std::vector<repli
     });
   }
   return risks;
+}
+
+std::vector<replies::CheckAdvice> checks_for(const Directory& directory,
+                                             const replies::ExamDetail& exam) {
+  if (!exam.checklist) return {};
+  const hl7::Sealed payload = hl7::unsealed(exam.sealed);
+  const clinical::Patient patient = hl7::clinical_patient(payload, exam.age_class);
+  std::vector<clinical::Hazard> hazards = hl7::hazards_of(payload, exam.age_class);
+  for (const replies::Exchange& one : exchanges_of(exam)) {
+    if (one.answer.empty()) continue;
+    for (const auto& hazard : clinical::hazards_answered(one.question, one.answer, patient))
+      hazards.emplace_back(hazard).text = support::join_filled({one.question, one.answer}, " ");
+  }
+  std::vector<replies::CheckAdvice> checks;
+  for (const auto kind :
+       {HazardKind::allergy, HazardKind::renal, HazardKind::implant, HazardKind::pregnancy}) {
+    replies::CheckAdvice check = prefilled(kind, hazards, exam);
+    if (kind == HazardKind::pregnancy && check.answer != "yes" &&
+        !may_be_pregnant(payload, exam.age_class))
+      continue;
+    for (const Protocol& one : directory.protocols) {
+      if (asks_about(one, kind)) check.protocols.push_back(one.code);
+    }
+    checks.push_back(std::move(check));
+  }
+  return checks;
 }
 
 }  // namespace vigie::presentation

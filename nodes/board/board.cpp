@@ -297,6 +297,7 @@ void Board::sweep() {
   sweeping_ = web_->after(1_s, [this] { sweep(); });
   screens_->sweep();
   login_service_->sweep();
+  health_->report();
   for (const auto& work : routes_.every_second) work();
   UserConnection* connection = login_service_->any_connection();
   const bool is_old = client::boot_now() - names_.fetched() >= directory_lasts;

@@ -38,6 +38,7 @@ class Board {
   /// Before web.run(). `web` stays the caller's, and ends after this.
   void begin(Web& web);
   LoginService& login_service() { return *login_service_; }
+  Health& health() { return *health_; }
 
  private:
   /// Null: the request has no valid login.

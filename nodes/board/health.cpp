@@ -3,6 +3,9 @@
 #include <string_view>
 #include <utility>
 
+#include "messages/replies/fault.hpp"
+#include "nodes/board/json/timestamps.hpp"
+
 namespace vigie::board {
 namespace {
 
@@ -36,6 +39,20 @@ std::optional<WebAnswer> Health::answer(const WebRequest& request, std::size_t s
   return WebAnswer{state.is_ready ? 200 : 503, "application/json", body.dump(), {}};
 }
 
+/// The session's lease shows that the board runs. Health reports came with the marks, at level 11.
+void Health::report() {
+  UserConnection* own = logins_.own_connection();
+  if (!own || !own->is_up() || logins_.sync().is_refused() || !logins_.sync().stores_marks())
+    return;
+  own->open_session(Role::board);
+  if (std::exchange(is_reporting_, true)) return;
+  std::vector<replies::HealthFinding> findings;
+  if (const Millis left = certificate_end_ - utc_now(); certificate_end_ && left < 24_h * 14)
+    findings.push_back({left > 0_ms ? "board_certificate_ending" : "board_certificate_expired"});
+  own->ask(QueryKind::fault, replies::json_text(replies::FaultReport{.health = findings}),
+           [this](const QueryReply&) { is_reporting_ = false; });
+}
+
 /// Cached for a second: anyone can ask, and listing the open files holds up the board's thread.
 const std::string& Health::metrics_text(std::size_t sockets) {
   if (client::boot_now() < text_expires_) return text_;
@@ -47,6 +64,8 @@ const std::string& Health::metrics_text(std::size_t sockets) {
       .set(std::string_view(logins_.sync().state().name) == "replicated");
   metrics_.gauge("vigie_board_sockets", "Open WebSockets of screens and programs").set(sockets);
   metrics_.gauge("vigie_board_logins", "Current logins").set(logins_.login_count());
+  metrics_.gauge("vigie_board_certificate_expiry_timestamp_seconds", "Unix time; 0 without TLS")
+      .set(certificate_end_.value / 1000);
   const std::size_t resumes = logins_.resume_count();
   metrics_.counter("vigie_board_resumes_total", "Logins continued without a password")
       .add(resumes - std::exchange(resumes_, resumes));

@@ -94,9 +94,10 @@ sigset_t hang_up() {
 class Upkeep {
  public:
   /// @param certificate, key Empty: plain HTTP. @param state Of both, before `web` read them.
-  Upkeep(vigie::board::Web& web, std::filesystem::path certificate, std::filesystem::path key,
-         std::string state)
+  Upkeep(vigie::board::Web& web, vigie::board::Health& health, std::filesystem::path certificate,
+         std::filesystem::path key, std::string state)
       : web_(web),
+        health_(health),
         certificate_(std::move(certificate)),
         key_(std::move(key)),
         state_(std::move(state)) {
@@ -137,6 +138,7 @@ class Upkeep {
       state_ = state;
       renew();
     }
+    if (in_use_) health_.set_certificate_end(in_use_->ends);
     const auto now = vigie::board::utc_now();
     if (warned_ <= now && now - warned_ < warned_every) return;
     warned_ = now;
@@ -161,6 +163,7 @@ class Upkeep {
 
   static constexpr vigie::Millis look_every{10'000}, warned_every{24 * 3'600'000};
   vigie::board::Web& web_;
+  vigie::board::Health& health_;
   std::filesystem::path certificate_, key_;
   std::string state_;                                   ///< of both files, when they were read
   std::optional<vigie::settings::Certificate> in_use_;  ///< whatever its file has become since
@@ -259,7 +262,7 @@ int main(int argc, char** argv) {
   std::fflush(stdout);
   vigie::telemetry::log_info("board_started",
                              {{"address", address}, {"version", vigie::telemetry::version()}});
-  const Upkeep upkeep(*web, certificate, key, state);
+  const Upkeep upkeep(*web, board.health(), certificate, key, state);
   web->run();
   vigie::telemetry::release_log_reserve();
   ::sd_notify(0, "STOPPING=1\nSTATUS=Stopping");

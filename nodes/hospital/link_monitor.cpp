@@ -200,7 +200,8 @@ void LinkMonitor::judge_silence(const Link& link, const Recorded& recorded,
   const LinkDirection& stored = recorded.own.inbound;
   const bool was_silent = stored.is_down && stored.fault == LinkFault::silent;
   if (!was_silent && recorded.boot - serving_since_ < link_down_after) return;
-  FedTime heard = recorded.fed(std::max(link.inbound.message_at, link.active_since));
+  const BootTime begun = was_silent ? BootTime{} : link.active_since;  // a restart is no message
+  FedTime heard = recorded.fed(std::max(link.inbound.message_at, begun));
   for (const room::StoredLink* other : recorded.all)
     heard = std::max(heard, other->record.inbound.message_at);
   if (recorded.now - heard <= link.silence_max) return;

@@ -52,7 +52,7 @@ std::string noted(const std::string& sealed, const hl7::ContextItem& note) {
 std::string without_nulls(const std::string& sealed) {
   return edited(sealed, [](hl7::Sealed& opened) {
     std::erase_if(opened.context, [](const hl7::ContextItem& item) {
-      return hl7::is_emptied(item) || item.text == hl7::released_text;
+      return hl7::is_emptied(item) || item.remark == hl7::Remark::released;
     });
   });
 }
@@ -97,7 +97,7 @@ std::string with_safety_of(const std::string& known, const std::string& newer) {
 
 hl7::ContextItem remaining_side_item(Side cancelled) {
   const std::string side(hl7::side_in_french(cancelled == Side::left ? Side::right : Side::left));
-  return {"side", "côté " + side + " seul : l'hôpital a annulé l'autre"};
+  return hl7::remark_item(hl7::Remark::side_remaining, side);
 }
 
 std::string one_side_left(const std::string& cancel, Side cancelled) {
@@ -121,11 +121,10 @@ std::string without_sender(const std::string& sealed) {
   });
 }
 
-std::string set_aside(const std::string& sealed, Concern concern, const std::string& text) {
+std::string set_aside(const std::string& sealed, Concern concern, const hl7::ContextItem& remark) {
   constexpr std::size_t text_bytes_max = 500;
   return edited(sealed, [&](hl7::Sealed& opened) {
-    hl7::note_unapplied(opened, Concerns::of(concern),
-                        {std::string(hl7::unapplied_code), hl7::shortened(text, text_bytes_max)});
+    hl7::note_unapplied(opened, Concerns::of(concern), hl7::shortened_item(remark, text_bytes_max));
     hl7::bound_history(opened.context);
     hl7::sort_by_importance(opened.context);
   });
@@ -159,10 +158,8 @@ hl7::Sealed with_version(const Request& known) {
   hl7::Sealed sealed = hl7::unsealed(known.sealed);
   hl7::OrderVersion& version = sealed.version;
   if (version.side_origin == hl7::SideOrigin::none && known.side != Side::none) {
-    const bool is_assumed =
-        std::any_of(sealed.context.begin(), sealed.context.end(), [](const auto& item) {
-          return item.code == "side" && item.text.ends_with(hl7::assumed_mark);
-        });
+    const bool is_assumed = std::ranges::count(sealed.context, hl7::Remark::side_by_code,
+                                               &hl7::ContextItem::remark) > 0;
     version.side = known.side;
     version.side_origin = is_assumed ? hl7::SideOrigin::table : hl7::SideOrigin::field;
   }
@@ -189,9 +186,9 @@ Request with_merged(const Request& known, Request said, const hl7::Sealed& after
   if (late.order && !known.callback_phone.empty()) said.callback_phone = known.callback_phone;
   if (late.order && known.age_class != AgeClass::unknown) said.age_class = known.age_class;
   auto bytes = seal_revision(before, after);
-  said.sealed = bytes ? std::move(bytes).value()
-                      : set_aside(known.sealed, Concern::other,
-                                  "modification trop longue : appeler l'hôpital");
+  said.sealed =
+      bytes ? std::move(bytes).value()
+            : set_aside(known.sealed, Concern::other, hl7::remark_item(hl7::Remark::long_change));
   return said;
 }
 

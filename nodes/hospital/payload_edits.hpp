@@ -32,7 +32,7 @@ hl7::ContextItem remaining_side_item(Side cancelled);
 /// A change that leaves of an exam of both sides the one that is not `cancelled`.
 std::string one_side_left(const std::string& cancel, Side cancelled);
 /// `sealed` with a note, once, on a message that was not applied. Its assessment is then a stop.
-std::string set_aside(const std::string& sealed, Concern concern, const std::string& text);
+std::string set_aside(const std::string& sealed, Concern concern, const hl7::ContextItem& remark);
 /// "AUBIN Léa, 19400101", or that nobody knows.
 std::string patient_in(const std::string& sealed);
 

@@ -260,7 +260,7 @@ void LinkThread::loop() {
     if (stop) return handler_.on_stopping();
     if (std::exchange(zap_ready_, false)) {
       for (int fd = -1; sockets_->accepts.next(&fd);) clients_.on_accepted(fd);
-      sockets_->peer_zap.answer(stats_.refused);
+      sockets_->peer_zap.answer(stats_.refused_peers);
       sockets_->client_zap.answer(stats_.refused);
     }
     if (std::exchange(monitors_ready_, false)) told_ |= sockets_->peers.watch();

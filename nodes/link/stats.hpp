@@ -49,7 +49,7 @@ struct Stats {
     Counter unknown_key;
     Counter revoked_key;
     Counter malformed;
-  } refused;
+  } refused, refused_peers;
 
   struct Dropped {         ///< was to go out, did not
     Counter client_gone;   ///< connection closed: Handler::on_client_gone

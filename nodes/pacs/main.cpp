@@ -83,6 +83,14 @@ int check(const settings::GatewaySettings& settings, client::Client& room, const
   return result == CheckResult::failed ? 69 : 66;
 }
 
+void report_health(RoomLink& room, const std::list<Poller>& pollers) {
+  std::vector<replies::HealthFinding> findings;
+  for (const Poller& poller : pollers) {
+    if (const auto health = poller.health()) findings.push_back(*health);
+  }
+  if (findings.size() == pollers.size()) room.report({.health = findings});
+}
+
 Result<void> poll_until_stopped(RoomLink& room, std::list<Poller>& pollers) {
   BootTime watchdog_due;
   while (!is_stopping) {
@@ -95,6 +103,7 @@ Result<void> poll_until_stopped(RoomLink& room, std::list<Poller>& pollers) {
     for (Poller& poller : pollers) poller.run();
     if (client::boot_now() < watchdog_due) continue;
     ::sd_notify(0, "WATCHDOG=1");
+    report_health(room, pollers);
     watchdog_due = client::boot_now() + 1_s;
   }
   return {};

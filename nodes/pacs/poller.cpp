@@ -120,6 +120,22 @@ void Poller::run() {
   metrics_.worklist_age_seconds.set(seconds_of(now - worklists_at_));
 }
 
+std::optional<replies::HealthFinding> Poller::health() const {
+  const auto finding = [&](const char* kind) {
+    return replies::HealthFinding{kind, settings_.name};
+  };
+  double failing_s = metrics_.failing_seconds.last();
+  for (const auto& [kind, gauge] : metrics_.search_failing_seconds) {
+    // No exam depends on the sweep by date.
+    if (kind != imaging::SearchKind::dates) failing_s = std::max(failing_s, gauge->last());
+  }
+  if (client::boot_now() - worklists_at_ > 30_s) return finding("pacs_not_watched");
+  if (failing_s > 60) return finding("pacs_silent");
+  if (!has_answered_ && (failing_since_ || has_requests())) return std::nullopt;
+  const bool fits = disabled_.empty() && unknown_senders_.empty();
+  return finding(fits ? "pacs_watched" : "pacs_unknown_hospital");
+}
+
 void Poller::take_reply(imaging::PageReply& reply, BootTime now) {
   const Sent sent = sent_.extract(reply.request).mapped();
   metrics_.request_seconds.observe(seconds_of(now - sent.at));

@@ -46,6 +46,8 @@ class Poller {
   /// Does what is due, without waiting.
   void run();
   bool has_requests() const { return !sent_.empty(); }
+  /// Nothing while the first requests have neither succeeded nor failed for long.
+  std::optional<replies::HealthFinding> health() const;
 
  private:
   using SharedTracker = std::shared_ptr<imaging::Tracker>;

@@ -194,6 +194,7 @@ bool RoomLink::take_directory_part(const std::string& json) {
 bool RoomLink::take_studies(const std::string& json) {
   const auto reply = parse_lists(json);
   if (!reply) return false;
+  level_ = reply->level;
   if (reply->level < Level{9}) {
     log_problem("worklist_refused", refusal_text(Errc::level_too_low));
     return true;
@@ -228,6 +229,12 @@ void RoomLink::send(std::uint64_t room, const std::string& hospital, const imagi
       hospital::patient_key(directory_->federation, place->legal_entity, note.patient_number);
   const auto kind = room == 0 ? client::RoomKind::shared : client::RoomKind::local;
   session_->send_to(kind, std::move(command), std::move(done));
+}
+
+void RoomLink::report(const replies::FaultReport& health) {
+  if (level_ < Level{11} || std::exchange(is_reporting_, true)) return;
+  client_->query(QueryKind::fault, replies::json_text(health),
+                 [this](const QueryReply&) { is_reporting_ = false; });
 }
 
 void RoomLink::log_problem(std::string_view event, const std::string& why) {

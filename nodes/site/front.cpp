@@ -125,7 +125,7 @@ void Front::on_refused(const link::Refusal& refusal) {
                                            {"why", fault.empty() ? "no_node" : fault},
                                            {"more", more}});
   };
-  add(actors::FindKey{refusal.key, log});
+  add(actors::FindKey{refusal.key, log, refusal.is_peer});
 }
 
 void Front::on_peer_refuses(SiteId site) {

@@ -8,10 +8,9 @@
 #include <utility>
 
 #include "actors/core/room/reader_sessions.hpp"
-#include "actors/core/room/refused_orders.hpp"
-#include "actors/core/views/feeds_view.hpp"
 #include "actors/core/views/undelivered.hpp"
 #include "actors/host/queries/outstanding.hpp"
+#include "messages/workflow/problems.hpp"
 
 namespace vigie::site {
 namespace {
@@ -129,23 +128,14 @@ void add_urgent_waits(const views::View& view, const std::vector<views::Undelive
   }
 }
 
-void set_refused_orders(const room::State& state, telemetry::RoomMetrics& metrics) {
-  telemetry::GaugeSet::Values counts;
-  for (const Memo* memo : state.memos_of(MemoKind::refused_order)) {
-    const auto entry = room::listed_refusal(*memo);
-    if (!entry) continue;
-    const Establishment* hospital = state.directory().establishment(entry->hospital);
-    ++counts[{{"establishment", hospital ? hospital->name : entry->feed},
-              {"phone", hospital ? hospital->phone : ""}}];
+void set_hospitals(const replies::Incidents& incidents, telemetry::RoomMetrics& metrics) {
+  telemetry::GaugeSet::Values counts, rows;
+  for (const replies::RefusedMessage& row : incidents.refused) {
+    ++counts[{{"establishment", row.establishment.empty() ? row.feed : row.establishment},
+              {"phone", row.phone}}];
   }
   metrics.refused_orders.set(std::move(counts));
-}
-
-void set_links(const actors::Host& host, FedTime now, telemetry::RoomMetrics& metrics) {
-  views::View view{host.room().state(), host.directory(), now};
-  view.own_links = actors::own_links(host.node(), now);
-  telemetry::GaugeSet::Values rows;
-  for (const replies::LinkIncident& row : views::link_incidents(view)) {
+  for (const replies::LinkIncident& row : incidents.links) {
     rows[{{"establishment", row.establishment},
           {"feed", row.feed},
           {"phone", row.phone},
@@ -154,19 +144,51 @@ void set_links(const actors::Host& host, FedTime now, telemetry::RoomMetrics& me
   metrics.link_incidents.set(std::move(rows));
 }
 
-void set_outstanding(const actors::Host& host, actors::Now now, telemetry::RoomMetrics& metrics) {
+void set_outstanding(const presentation::ProblemFacts& facts, telemetry::RoomMetrics& metrics) {
   telemetry::GaugeSet::Values ages;
-  for (const replies::Outstanding& row : actors::outstanding(host.node(), now)) {
+  for (const replies::Outstanding& row : facts.status.outstanding) {
     const bool is_shared = row.site.empty() || row.kind == replies::OutstandingKind::resend;
-    if (is_shared && !host.is_in_service()) continue;  // it may have been settled since
+    if (is_shared && !facts.status.in_service) continue;  // it may have been settled since
     double& age = ages[{{"centre", row.site},
                         {"establishment", row.establishment},
                         {"kind", std::string(name_of(row.kind))},
                         {"phone", row.phone},
                         {"urgency", std::string(row.urgency ? name_of(*row.urgency) : "")}}];
-    age = std::max(age, static_cast<double>((host.utc(now) - row.since).value) / 1000);
+    age = std::max(age, static_cast<double>((facts.now - row.since).value) / 1000);
   }
   metrics.outstanding.set(std::move(ages));
+}
+
+/// A node that is out of service cannot judge the other centres.
+void set_problems(const presentation::ProblemFacts& facts, telemetry::ServiceMetrics& metrics) {
+  const replies::Status& status = facts.status;
+  telemetry::GaugeSet::Values ages;
+  for (const replies::Problem& row : presentation::problems(facts)) {
+    if (!status.in_service && !row.centre.empty() && row.centre != status.served_by) continue;
+    const bool names_person = row.kind.starts_with("key_");  // metrics need no login
+    double& age = ages[{{"centre", row.centre},
+                        {"feed", row.feed},
+                        {"kind", row.kind},
+                        {"phone", row.phone},
+                        {"reason", row.reason},
+                        {"role", std::string(name_of(row.role))},
+                        {"scope", row.scope},
+                        {"severity", std::string(name_of(row.severity))},
+                        {"subject", names_person ? "" : row.subject},
+                        {"urgency", std::string(row.urgency ? name_of(*row.urgency) : "")}}];
+    if (row.since) age = std::max(age, static_cast<double>((facts.now - row.since).value) / 1000);
+  }
+  metrics.listed.set(std::move(ages));
+}
+
+/// Only a centre's own node knows all of its problems, such as a report that is stored there.
+void set_known_scopes(bool is_settled, const replies::Status& status,
+                      telemetry::ServiceMetrics& metrics) {
+  telemetry::GaugeSet::Values known;
+  for (const replies::CentreStatus& row : status.sites)
+    known[{{"scope", row.site}}] = is_settled && row.site == status.served_by;
+  known[{{"scope", "federation"}}] = is_settled && status.in_service;
+  metrics.known.set(std::move(known));
 }
 
 void set_deliveries(const actors::Host& host, const actors::Host* local, actors::Now at,
@@ -267,9 +289,14 @@ void set_gauges(const actors::Host& host, const actors::Host* local, actors::Now
   metrics.raft.retention_suspended.set(clock.retention_suspended ? 1 : 0);
   set_room(host, host.fed_now(now), metrics.room);
   set_deliveries(host, local, now, metrics.room);
-  set_refused_orders(host.room().state(), metrics.room);
-  set_links(host, host.fed_now(now), metrics.room);
-  set_outstanding(host, now, metrics.room);
+  presentation::ProblemFacts facts{actors::node_status(host.node(), now),
+                                   actors::node_incidents(host.node(), now), host.utc(now)};
+  facts.status.outstanding = actors::outstanding(host.node(), now);
+  if (local) facts.local_deliveries = actors::node_incidents(local->node(), now).deliveries;
+  set_hospitals(*facts.incidents, metrics.room);
+  set_outstanding(facts, metrics.room);
+  set_problems(facts, metrics.service);
+  set_known_scopes(host.node().health.is_settled(), facts.status, metrics.service);
   set_local_room(host, local, now, metrics.local_room);
 }
 

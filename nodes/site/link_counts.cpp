@@ -23,6 +23,9 @@ void LinkCounts::update(const link::Stats& now, telemetry::DoorMetrics& metrics)
   add(metrics.refused_keys.of("unknown_key"), now.refused.unknown_key, told_.refused.unknown_key);
   add(metrics.refused_keys.of("revoked_key"), now.refused.revoked_key, told_.refused.revoked_key);
   add(metrics.refused_keys.of("malformed"), now.refused.malformed, told_.refused.malformed);
+  using Refused = link::Stats::Refused;
+  for (const auto reason : {&Refused::unknown_key, &Refused::revoked_key, &Refused::malformed})
+    add(metrics.refused_peers, now.refused_peers.*reason, told_.refused_peers.*reason);
   metrics.connections.of("peer").set(now.peers_up.value() - now.peers_lost.value());
   told_ = now;
 }

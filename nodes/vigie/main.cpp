@@ -27,6 +27,7 @@ int main(int argc, char** argv) {
   add_search(app, globals, code);
   add_doctor(app, globals, code);
   add_clock(app, globals, code);
+  add_lexicon(app, globals, code);
   add_submit(app, globals, code);
   add_hospital(app, globals, code);
   add_regulate(app, globals, code);

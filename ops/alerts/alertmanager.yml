@@ -16,7 +16,7 @@ global:
 
 route:
   receiver: oncall-mail
-  group_by: [alertname, site, establishment, urgency, role, pacs, cause, feed, centre, team]
+  group_by: [alertname, site, establishment, urgency, role, pacs, cause, feed, centre, team, integration]
   group_wait: 30s
   group_interval: 5m
   repeat_interval: 24h
@@ -28,6 +28,9 @@ route:
       repeat_interval: 50s  # a full minute would skip every other call
     - matchers: [severity="detail"]
       receiver: nobody
+    # This page goes to every destination. The broken one keeps failing, so the page lasts until that one accepts it.
+    - {matchers: [cause="VigiePagingFails"], receiver: oncall-mail, group_wait: 10s, group_interval: 1m, continue: true}
+    - {matchers: [cause="VigiePagingFails"], receiver: clinical-mail, group_wait: 10s, group_interval: 1m, continue: true}
     - matchers: [severity="page", team=~"clinical|both"]
       receiver: duty-head-phone
       group_wait: 10s
@@ -43,12 +46,15 @@ route:
       receiver: clinical-mail
 
 inhibit_rules:
+  # A dead Prometheus's alerts expire, and would be sent as resolved. vigie-watch-prometheus.service raises this cause.
+  - source_matchers: [cause="VigiePrometheusDown"]
+    target_matchers: [alertname=~"Vigie.*", cause!="VigiePrometheusDown"]
   # When the service has stopped, the engineer's other alerts are its consequences. Clinical alerts are never inhibited.
   - source_matchers: [alertname="VigieNoLeader"]
-    target_matchers: [team="oncall"]
+    target_matchers: [team="oncall", cause!="VigiePrometheusDown"]
   # One call is enough for a centre that is down.
   - source_matchers: [alertname="VigieNodeDown"]
-    target_matchers: [team="oncall", alertname!="VigieNodeDown"]
+    target_matchers: [team="oncall", alertname!="VigieNodeDown", cause!="VigiePrometheusDown"]
     equal: [site]
 
 receivers:
@@ -59,9 +65,9 @@ receivers:
     email_configs: &oncall
       - to: oncall@guard.example
         headers: {Subject: 'Vigie: {{ .GroupLabels.alertname }} {{ .GroupLabels.site }} {{ .Status }}'}
-        # If you publish the manual on a web server, put its address in place of the directory.
         text: |
           {{ range .Alerts }}{{ .Status }}: {{ .Annotations.summary }}
+          {{ .Annotations.link }}
           /usr/share/doc/vigie/{{ .Annotations.runbook }}
           {{ end }}
         html: ""

@@ -1,5 +1,5 @@
 # promtool test rules cases.yml: each alert once silent and once firing, then whole outages.
-# Cases with vigie_raft_has_leader and without vigie_in_service describe nodes of an older release.
+# The cases of the alerts that read vigie_problem are in tests/ops/alert_scenarios.py.
 rule_files: [rules.yml]
 evaluation_interval: 1m
 group_eval_order: [vigie-service, vigie-recorded, vigie-centres, vigie-disks, vigie-doors, vigie-guard, vigie-pacs, vigie-watchdog]
@@ -19,92 +19,25 @@ tests:
     input_series:
       - {series: 'up{job="vigie-board",site="dead"}', values: '1 0x5'}
       - {series: 'vigie_board_ready{site="unready"}', values: '1 0x5'}
-      - {series: 'up{job="vigie-board",site="restarted"}', values: '1 1 0 0 1 1'}
+      - {series: 'up{job="vigie-board",site="restarted"}', values: '1 1 0 1 1 1'}
       - {series: 'up{job="vigie-board",site="lost"}', values: '1 0x5'}
       - {series: 'vigie_in_service{site="dead"}', values: '1x6'}
       - {series: 'vigie_in_service{site="unready"}', values: '1x6'}
       - {series: 'vigie_in_service{site="restarted"}', values: '1x6'}
     promql_expr_test:
-      - {expr: 'count by (site) (ALERTS{alertname="VigieBoardDown",alertstate="firing"})', eval_time: 2m, exp_samples: []}
+      - {expr: 'count by (site) (ALERTS{alertname="VigieBoardDown",alertstate="firing"})', eval_time: 1m, exp_samples: []}
       - expr: 'count by (site) (ALERTS{alertname="VigieBoardDown",alertstate="firing"})'
-        eval_time: 3m
+        eval_time: 2m
         exp_samples: [{labels: '{site="dead"}', value: 1}, {labels: '{site="unready"}', value: 1}]
-  - name: a centre is confirmed, works alone and cannot finish its return
+  - name: VigieStoredMessageRefused
     interval: 1m
     input_series:
-      - {series: 'vigie_local_room_state{site="reunion",state="awaiting"}', values: '0 1 0x22'}
-      - {series: 'vigie_local_room_state{site="reunion",state="open"}', values: '0 0 1 1 0x20'}
-      - {series: 'vigie_local_room_state{site="reunion",state="returning"}', values: '0x3 1x20'}
-      - {series: 'vigie_local_room_exams{site="reunion"}', values: '1x23'}
-      - {series: 'vigie_local_room_state{site="empty",state="returning"}', values: '1x23'}
-    promql_expr_test:
-      - expr: 'count by (site) (ALERTS{alertname="VigieAwaitsConfirmation",alertstate="firing"})'
-        eval_time: 1m
-        exp_samples: [{labels: '{site="reunion"}', value: 1}]
-      - {expr: 'count by (site) (ALERTS{alertname="VigieWorksAlone",alertstate="firing"})', eval_time: 1m, exp_samples: []}
-      - {expr: 'count by (site) (ALERTS{alertname="VigieAwaitsConfirmation",alertstate="firing"})', eval_time: 2m, exp_samples: []}
-      - expr: 'count by (site) (ALERTS{alertname="VigieWorksAlone",alertstate="firing"})'
-        eval_time: 2m
-        exp_samples: [{labels: '{site="reunion"}', value: 1}]
-      - {expr: 'count by (site) (ALERTS{alertname="VigieReturnStuck",alertstate="firing"})', eval_time: 18m, exp_samples: []}
-      - expr: 'count by (site) (ALERTS{alertname="VigieReturnStuck",alertstate="firing"})'
-        eval_time: 20m
-        exp_samples: [{labels: '{site="reunion"}', value: 1}]
-  - name: stored messages count as a stuck return only after the cut
-    interval: 1m
-    input_series:
-      - {series: 'vigie_local_room_state{site="reunion",state="closed"}', values: '0x20'}
-      - {series: 'vigie_local_room_stored_messages{site="reunion"}', values: '3x20'}
-      - {series: 'vigie_local_room_state{site="lyon",state="closed"}', values: '1x20'}
-      - {series: 'vigie_local_room_stored_messages{site="lyon"}', values: '2x20'}
-    promql_expr_test:
-      - expr: 'count by (site) (ALERTS{alertname="VigieReturnStuck",alertstate="firing"})'
-        eval_time: 16m
-        exp_samples: [{labels: '{site="lyon"}', value: 1}]
-  - name: what is outstanding at one centre, as another reports it
-    interval: 1m
-    input_series:
-      - {series: 'vigie_outstanding_seconds{site="lyon",kind="side_after_report",establishment="chu"}', values: '_ 0+60x5'}
-      - {series: 'vigie_outstanding_seconds{site="lyon",kind="side_changed",establishment="ch-gap"}', values: '0+60x5'}
-      - {series: 'vigie_outstanding_seconds{site="lyon",kind="resend",centre="reunion"}', values: '_ 60x5'}
-      - {series: 'vigie_outstanding_seconds{site="lyon",kind="local_wait",centre="reunion",urgency="p0"}', values: '180+60x5'}
-    promql_expr_test:
-      - {expr: 'count by (establishment) (ALERTS{alertname="VigieSideUnacknowledged",alertstate="firing"})', eval_time: 2m, exp_samples: []}
-      - expr: 'count by (establishment) (ALERTS{alertname="VigieSideUnacknowledged",alertstate="firing"})'
-        eval_time: 4m
-        exp_samples: [{labels: '{establishment="chu"}', value: 1}]
-      - {expr: 'count by (centre) (ALERTS{alertname="VigieResendNeeded",alertstate="firing"})', eval_time: 0m, exp_samples: []}
-      - expr: 'count by (centre) (ALERTS{alertname="VigieResendNeeded",alertstate="firing"})'
-        eval_time: 2m
-        exp_samples: [{labels: '{centre="reunion"}', value: 1}]
-      - {expr: 'count by (site) (ALERTS{alertname="VigieExamWaits",alertstate="firing"})', eval_time: 1m, exp_samples: []}
-      - expr: 'count by (site) (ALERTS{alertname="VigieExamWaits",alertstate="firing"})'
-        eval_time: 4m
-        exp_samples: [{labels: '{site="reunion"}', value: 1}]
-  - name: faults of a local room
-    interval: 1m
-    input_series:
-      - {series: 'vigie_local_room_unusable{site="reunion"}', values: '0 0 1x3'}
       - {series: 'vigie_local_room_failed_replays_total{site="reunion"}', values: '0 0 1x3'}
-      - {series: 'vigie_local_room_oldest_wait_seconds{site="reunion",urgency="p0"}', values: '180+60x5'}
-      - {series: 'vigie_urgent_report_undelivered_seconds{site="reunion",establishment="chu",phone="",stage="local",urgency="p0"}', values: '0+60x5'}
-      - {series: 'vigie_in_service{site="lyon"}', values: '1x5'}
     promql_expr_test:
-      - {expr: 'count by (site) (ALERTS{alertname="VigieLocalRoomUnusable",alertstate="firing"})', eval_time: 1m, exp_samples: []}
-      - expr: 'count by (site) (ALERTS{alertname="VigieLocalRoomUnusable",alertstate="firing"})'
-        eval_time: 2m
-        exp_samples: [{labels: '{site="reunion"}', value: 1}]
       - {expr: 'count by (site) (ALERTS{alertname="VigieStoredMessageRefused",alertstate="firing"})', eval_time: 1m, exp_samples: []}
       - expr: 'count by (site) (ALERTS{alertname="VigieStoredMessageRefused",alertstate="firing"})'
         eval_time: 3m
         exp_samples: [{labels: '{site="reunion"}', value: 1}]
-      - {expr: 'count by (site) (ALERTS{alertname="VigieExamWaits",alertstate="firing"})', eval_time: 2m, exp_samples: []}
-      - expr: 'count by (site) (ALERTS{alertname="VigieExamWaits",alertstate="firing"})'
-        eval_time: 3m
-        exp_samples: [{labels: '{site="reunion"}', value: 1}]
-      - expr: 'count by (establishment) (ALERTS{alertname="VigieUrgentReportUndelivered",alertstate="firing"})'
-        eval_time: 2m
-        exp_samples: [{labels: '{establishment="chu"}', value: 1}]
   - name: VigieNotWatched
     interval: 30s
     input_series:
@@ -118,6 +51,7 @@ tests:
   - name: VigiePacsNotWatched
     interval: 30s
     input_series:
+      - {series: 'vigie_in_service{site="lyon"}', values: '1x30'}
       - {series: 'vigie_pacs_worklist_age_seconds{pacs="a",site="lyon"}', values: '0+30x30'}
       - {series: 'vigie_pacs_worklist_age_seconds{pacs="a",site="pau"}', values: '1x10 stale'}
     promql_expr_test:
@@ -129,6 +63,7 @@ tests:
   - name: VigiePacsNotWatched
     interval: 30s
     input_series:
+      - {series: 'vigie_in_service{site="lyon"}', values: '1x30'}
       - {series: 'up{job="vigie-pacs",site="lyon"}', values: '0x10'}
     promql_expr_test:
       - {expr: 'count by (team) (ALERTS{alertname="VigiePacsNotWatched",alertstate="firing"})', eval_time: 0m, exp_samples: []}
@@ -178,36 +113,6 @@ tests:
       - expr: 'count by (team) (ALERTS{alertname="VigieNoLeader",alertstate="firing"})'
         eval_time: 6m
         exp_samples: [{labels: '{team="both"}', value: 1}]
-  # During an upgrade, that one centre may run the older release.
-  - name: VigieNoLeader
-    interval: 30s
-    input_series:
-      - {series: 'up{job="vigie",site="lyon"}', values: '1x30'}
-      - {series: 'vigie_in_service{site="lyon"}', values: '0x30'}
-      - {series: 'vigie_raft_has_leader{site="bordeaux"}', values: '1x8 0x20'}
-    promql_expr_test:
-      - {expr: 'count by (team) (ALERTS{alertname="VigieNoLeader",alertstate="firing"})', eval_time: 4m, exp_samples: []}
-      - expr: 'count by (team) (ALERTS{alertname="VigieNoLeader",alertstate="firing"})'
-        eval_time: 6m
-        exp_samples: [{labels: '{team="both"}', value: 1}]
-  - name: a cut-off centre does not claim that the others have stopped
-    interval: 30s
-    input_series:
-      - {series: 'up{job="vigie",site="lyon"}', values: '1x4'}
-      - {series: 'up{job="vigie",site="bordeaux"}', values: '0x4'}
-      - {series: 'up{job="vigie",site="marseille"}', values: '0x4'}
-      - {series: 'vigie_in_service{site="lyon"}', values: '0x4'}
-    promql_expr_test: []
-    alert_rule_test:
-      - alertname: VigieNoLeader
-        eval_time: 2m
-        exp_alerts:
-          - exp_labels: {severity: page, team: both}
-            exp_annotations:
-              summary: >-
-                No service at lyon. Hospitals must phone, unless their centre works alone. No answer from bordeaux,
-                marseille: phone to ask whether the service continues there.
-              runbook: ops/docs/runbook-alerts.md#vigienoleader
   # No node answers at all.
   - name: VigieNoLeader
     interval: 30s
@@ -219,7 +124,6 @@ tests:
       - expr: 'count by (team) (ALERTS{alertname="VigieNoLeader",alertstate="firing"})'
         eval_time: 4m
         exp_samples: [{labels: '{team="both"}', value: 1}]
-  # Lyon knows a leader, but nothing that it proposes commits.
   - name: VigieErasurePending
     interval: 5m
     input_series:
@@ -228,15 +132,6 @@ tests:
       - {expr: 'count by (site) (ALERTS{alertname="VigieErasurePending",alertstate="firing"})', eval_time: 60m, exp_samples: []}
       - expr: 'count by (site) (ALERTS{alertname="VigieErasurePending",alertstate="firing"})'
         eval_time: 70m
-        exp_samples: [{labels: '{site="lyon"}', value: 1}]
-  - name: VigieAuditFailing
-    interval: 30s
-    input_series:
-      - {series: 'vigie_audit_failing{site="lyon"}', values: '0x4 1x10'}
-    promql_expr_test:
-      - {expr: 'count by (site) (ALERTS{alertname="VigieAuditFailing",alertstate="firing"})', eval_time: 3m, exp_samples: []}
-      - expr: 'count by (site) (ALERTS{alertname="VigieAuditFailing",alertstate="firing"})'
-        eval_time: 4m
         exp_samples: [{labels: '{site="lyon"}', value: 1}]
   - name: VigieReportPdfFails
     interval: 30s
@@ -275,94 +170,6 @@ tests:
       - expr: 'count by (site) (ALERTS{alertname="VigieAuditSyslogFailing",alertstate="firing"})'
         eval_time: 20m
         exp_samples: [{labels: '{site="lyon"}', value: 1}]
-  - name: VigieCutOff
-    interval: 30s
-    input_series:
-      - {series: 'vigie_in_service{site="lyon"}', values: '1x4 0x20'}
-      - {series: 'vigie_raft_has_leader{site="lyon"}', values: '1x30'}
-      - {series: 'vigie_in_service{site="bordeaux"}', values: '1x30'}
-    promql_expr_test:
-      - {expr: 'count by (site) (ALERTS{alertname="VigieCutOff",alertstate="firing"})', eval_time: 3m, exp_samples: []}
-      - expr: 'count by (site) (ALERTS{alertname="VigieCutOff",alertstate="firing"})'
-        eval_time: 4m
-        exp_samples: [{labels: '{site="lyon"}', value: 1}]
-  # Lyon runs the older release and does not notice, but Bordeaux does.
-  - name: VigieCutOff
-    interval: 30s
-    input_series:
-      - {series: 'vigie_raft_has_leader{site="lyon"}', values: '1x30'}
-      - {series: 'vigie_in_service{site="bordeaux"}', values: '1x30'}
-      - {series: 'vigie_site_in_service{site="bordeaux",centre="lyon"}', values: '1x4 0x20'}
-      - {series: 'vigie_site_in_service{site="bordeaux",centre="pau"}', values: '1x30'}
-      - {series: 'vigie_in_service{site="pau"}', values: '1x30'}
-    promql_expr_test:
-      - {expr: 'count by (site) (ALERTS{alertname="VigieCutOff",alertstate="firing"})', eval_time: 3m, exp_samples: []}
-      - expr: 'count by (site) (ALERTS{alertname="VigieCutOff",alertstate="firing"})'
-        eval_time: 4m
-        exp_samples: [{labels: '{site="lyon"}', value: 1}]
-  - name: VigieLinkRelayed
-    interval: 30s
-    input_series:
-      - {series: 'vigie_in_service{site="lyon"}', values: '1x30'}
-      - {series: 'vigie_peer_relayed{site="lyon",peer="pau",via="nice"}', values: '_x4 1x20'}
-    promql_expr_test:
-      - {expr: 'count by (severity, via) (ALERTS{alertname="VigieLinkRelayed",alertstate="firing"})', eval_time: 3m, exp_samples: []}
-      - expr: 'count by (severity, via) (ALERTS{alertname="VigieLinkRelayed",alertstate="firing"})'
-        eval_time: 5m
-        exp_samples: [{labels: '{severity="ticket",via="nice"}', value: 1}]
-      - {expr: 'count by (alertname, site) (ALERTS{alertstate="firing",severity="page",alertname!="VigieNotWatched"})', eval_time: 5m, exp_samples: []}
-  # Signed at 0 s. Pau is cut off and does not know that the report for ch-dax was delivered.
-  - name: VigieUrgentReportUndelivered
-    interval: 15s
-    input_series:
-      - {series: 'vigie_in_service{site="lyon"}', values: '1x30'}
-      - {series: 'vigie_urgent_report_undelivered_seconds{site="lyon",establishment="ch-gap",phone="04 92",stage="sending",urgency="p0"}', values: '_x3 45+15x8 stale'}
-      - {series: 'vigie_in_service{site="pau"}', values: '0x30'}
-      - {series: 'vigie_urgent_report_undelivered_seconds{site="pau",establishment="ch-dax",phone="04 92",stage="sending",urgency="p0"}', values: '100+15x30'}
-    promql_expr_test:
-      - {expr: 'count by (establishment) (ALERTS{alertname="VigieUrgentReportUndelivered",alertstate="firing"})', eval_time: 0m, exp_samples: []}
-      - expr: 'count by (establishment, team) (ALERTS{alertname="VigieUrgentReportUndelivered",alertstate="firing"})'
-        eval_time: 1m
-        exp_samples: [{labels: '{establishment="ch-gap",team="both"}', value: 1}]
-      - {expr: 'count by (establishment) (ALERTS{alertname="VigieUrgentReportUndelivered",alertstate="firing"})', eval_time: 3m, exp_samples: []}
-    alert_rule_test:
-      - alertname: VigieUrgentReportUndelivered
-        eval_time: 1m
-        exp_alerts:
-          - exp_labels: {establishment: ch-gap, phone: 04 92, urgency: p0, severity: page, team: both}
-            exp_annotations:
-              summary: "ch-gap has not received a p0 report that was signed 1m 0s ago. Phone the result now: 04 92."
-              runbook: ops/docs/runbook-alerts.md#vigieurgentreportundelivered
-  # A report signed at a cut-off centre.
-  - name: VigieUrgentReportUndelivered
-    interval: 15s
-    input_series:
-      - {series: 'vigie_in_service{site="lyon"}', values: '1x30'}
-      - {series: 'vigie_in_service{site="pau"}', values: '0x30'}
-      - {series: 'vigie_urgent_report_undelivered_seconds{site="pau",establishment="ch-gap",phone="04 92",stage="stored",urgency="p0"}', values: '_x3 45+15x20'}
-    promql_expr_test:
-      - expr: 'count by (establishment) (ALERTS{alertname="VigieUrgentReportUndelivered",alertstate="firing"})'
-        eval_time: 1m
-        exp_samples: [{labels: '{establishment="ch-gap"}', value: 1}]
-  - name: VigieArchiveDamaged
-    interval: 30s
-    input_series:
-      - {series: 'vigie_archive_file_damaged{site="lyon"}', values: '0x4 1x10'}
-    promql_expr_test:
-      - {expr: 'count by (site, severity) (ALERTS{alertname="VigieArchiveDamaged",alertstate="firing"})', eval_time: 2m, exp_samples: []}
-      - expr: 'count by (site, severity) (ALERTS{alertname="VigieArchiveDamaged",alertstate="firing"})'
-        eval_time: 3m
-        exp_samples: [{labels: '{site="lyon",severity="detail"}', value: 1}]
-  - name: VigieCutOff
-    interval: 30s
-    input_series:
-      - {series: 'vigie_raft_has_leader{site="lyon"}', values: '1x4 0x20'}
-      - {series: 'vigie_raft_has_leader{site="bordeaux"}', values: '1x30'}
-    promql_expr_test:
-      - {expr: 'count by (site) (ALERTS{alertname="VigieCutOff",alertstate="firing"})', eval_time: 3m, exp_samples: []}
-      - expr: 'count by (site) (ALERTS{alertname="VigieCutOff",alertstate="firing"})'
-        eval_time: 4m
-        exp_samples: [{labels: '{site="lyon"}', value: 1}]
   # Of five centres one is down, then another is cut off.
   - name: VigieMajorityAtRisk
     interval: 30s
@@ -391,24 +198,6 @@ tests:
       - {expr: 'count by (site) (ALERTS{alertname="VigieNodeRestarts",alertstate="firing"})', eval_time: 7m, exp_samples: []}
       - expr: 'count by (site) (ALERTS{alertname="VigieNodeRestarts",alertstate="firing"})'
         eval_time: 8m
-        exp_samples: [{labels: '{site="lyon"}', value: 1}]
-  - name: VigieQuarantined
-    interval: 30s
-    input_series:
-      - {series: 'vigie_raft_peer_quarantined{site="lyon",peer="bordeaux",reason="forgot"}', values: '0x4 1x10'}
-    promql_expr_test:
-      - {expr: 'count by (site) (ALERTS{alertname="VigieQuarantined",alertstate="firing"})', eval_time: 2m, exp_samples: []}
-      - expr: 'count by (site) (ALERTS{alertname="VigieQuarantined",alertstate="firing"})'
-        eval_time: 4m
-        exp_samples: [{labels: '{site="bordeaux"}', value: 1}]
-  - name: VigieHalted
-    interval: 30s
-    input_series:
-      - {series: 'vigie_apply_halted{site="lyon"}', values: '0x4 1x10'}
-    promql_expr_test:
-      - {expr: 'count by (site) (ALERTS{alertname="VigieHalted",alertstate="firing"})', eval_time: 2m, exp_samples: []}
-      - expr: 'count by (site) (ALERTS{alertname="VigieHalted",alertstate="firing"})'
-        eval_time: 3m
         exp_samples: [{labels: '{site="lyon"}', value: 1}]
   - name: VigieRoomsDiffer
     interval: 30s
@@ -461,55 +250,15 @@ tests:
       - expr: 'count by (severity) (ALERTS{alertname="VigieVersionsDiffer",alertstate="firing"})'
         eval_time: 25h
         exp_samples: [{labels: '{severity="ticket"}', value: 1}]
-  - name: VigieCertificateEnds
-    interval: 1m
-    input_series:
-      # Feed a has no certificate; that of feed b expires in 14 days and five minutes.
-      - {series: 'vigie_certificate_expiry_timestamp_seconds{site="lyon",feed="a",certificate="server_cert"}', values: '0x72'}
-      - {series: 'vigie_certificate_expiry_timestamp_seconds{site="lyon",feed="b",certificate="server_cert"}', values: '1209900x72'}
-    promql_expr_test:
-      - {expr: 'count by (feed) (ALERTS{alertname="VigieCertificateEnds",alertstate="firing"})', eval_time: 4m, exp_samples: []}
-      - expr: 'count by (feed) (ALERTS{alertname="VigieCertificateEnds",alertstate="firing"})'
-        eval_time: 6m
-        exp_samples: [{labels: '{feed="b"}', value: 1}]
-  - name: VigieIntakeStopped
-    interval: 30s
-    input_series:
-      - {series: 'vigie_storage_intake_stopped{site="lyon"}', values: '0x4 1x10'}
-    promql_expr_test:
-      - {expr: 'count by (site) (ALERTS{alertname="VigieIntakeStopped",alertstate="firing"})', eval_time: 2m, exp_samples: []}
-      - expr: 'count by (site) (ALERTS{alertname="VigieIntakeStopped",alertstate="firing"})'
-        eval_time: 3m
-        exp_samples: [{labels: '{site="lyon"}', value: 1}]
-  - name: VigieDiskFilling
-    interval: 30s
-    input_series:
-      - {series: 'vigie_storage_free_bytes{site="lyon"}', values: '20x20 14x40'}
-      - {series: 'vigie_storage_size_bytes{site="lyon"}', values: '100x60'}
-    promql_expr_test:
-      - {expr: 'count by (site) (ALERTS{alertname="VigieDiskFilling",alertstate="firing"})', eval_time: 10m, exp_samples: []}
-      - expr: 'count by (site) (ALERTS{alertname="VigieDiskFilling",alertstate="firing"})'
-        eval_time: 22m
-        exp_samples: [{labels: '{site="lyon"}', value: 1}]
   # It fills within the day.
   - name: VigieDiskFilling
     interval: 5m
     input_series:
       - {series: 'vigie_storage_free_bytes{site="lyon"}', values: '900-5x60'}
-      - {series: 'vigie_storage_size_bytes{site="lyon"}', values: '1000x300'}
     promql_expr_test:
       - {expr: 'count by (site) (ALERTS{alertname="VigieDiskFilling",alertstate="firing"})', eval_time: 3h, exp_samples: []}
       - expr: 'count by (site) (ALERTS{alertname="VigieDiskFilling",alertstate="firing"})'
         eval_time: 3h15m
-        exp_samples: [{labels: '{site="lyon"}', value: 1}]
-  - name: VigieDiskSlow
-    interval: 30s
-    input_series:
-      - {series: 'vigie_storage_slow{site="lyon"}', values: '0x4 1x40'}
-    promql_expr_test:
-      - {expr: 'count by (site) (ALERTS{alertname="VigieDiskSlow",alertstate="firing"})', eval_time: 12m, exp_samples: []}
-      - expr: 'count by (site) (ALERTS{alertname="VigieDiskSlow",alertstate="firing"})'
-        eval_time: 13m
         exp_samples: [{labels: '{site="lyon"}', value: 1}]
   - name: VigieDiskDamaged
     interval: 30s
@@ -520,50 +269,6 @@ tests:
       - expr: 'count by (site) (ALERTS{alertname="VigieDiskDamaged",alertstate="firing"})'
         eval_time: 3m
         exp_samples: [{labels: '{site="lyon"}', value: 1}]
-  - name: VigieReportUndelivered
-    interval: 30s
-    input_series:
-      - {series: 'vigie_reports_oldest_undelivered_seconds{site="lyon"}', values: '0+30x60'}
-    promql_expr_test:
-      - {expr: 'count by (severity) (ALERTS{alertname="VigieReportUndelivered",alertstate="firing"})', eval_time: 10m, exp_samples: []}
-      - expr: 'count by (severity) (ALERTS{alertname="VigieReportUndelivered",alertstate="firing"})'
-        eval_time: 12m
-        exp_samples: [{labels: '{severity="detail"}', value: 1}]
-  # It speaks to Bordeaux at first.
-  - name: VigieFeedSilent
-    interval: 30s
-    input_series:
-      - {series: 'vigie_feed_silent_alert{site="lyon",feed="ch-gap-ris"}', values: '0x4 1x40'}
-      - {series: 'vigie_feed_silent_seconds{site="lyon",feed="ch-gap-ris"}', values: '700x50'}
-      - {series: 'vigie_feed_silent_seconds{site="bordeaux",feed="ch-gap-ris"}', values: '10x10 9000x40'}
-    promql_expr_test:
-      - {expr: 'count by (feed) (ALERTS{alertname="VigieFeedSilent",alertstate="firing"})', eval_time: 5m, exp_samples: []}
-      - expr: 'count by (feed) (ALERTS{alertname="VigieFeedSilent",alertstate="firing"})'
-        eval_time: 8m
-        exp_samples: [{labels: '{feed="ch-gap-ris"}', value: 1}]
-  # Pau is cut off and does not know that the order of ch-dax got through.
-  - name: VigieOrderRefused
-    interval: 30s
-    input_series:
-      - {series: 'vigie_in_service{site="lyon"}', values: '1x20'}
-      - {series: 'vigie_orders_refused{site="lyon",establishment="ch-gap",phone="04 92"}', values: '1x20'}
-      - {series: 'vigie_orders_refused{site="pau",establishment="ch-dax",phone="05 58"}', values: '1x20'}
-    promql_expr_test:
-      - {expr: 'count by (phone) (ALERTS{alertname="VigieOrderRefused",alertstate="firing"})', eval_time: 4m, exp_samples: []}
-      - expr: 'count by (phone) (ALERTS{alertname="VigieOrderRefused",alertstate="firing"})'
-        eval_time: 7m
-        exp_samples: [{labels: '{phone="04 92"}', value: 1}]
-  - name: VigieLinkFails
-    interval: 30s
-    input_series:
-      - {series: 'vigie_in_service{site="lyon"}', values: '1x20'}
-      - {series: 'vigie_hospital_link_incident{site="lyon",establishment="ch-gap",reason="certificate_expired"}', values: '1x20'}
-      - {series: 'vigie_hospital_link_incident{site="lyon",establishment="ch-dax",reason="silent"}', values: '1x20'}
-    promql_expr_test:
-      - {expr: 'count by (establishment) (ALERTS{alertname="VigieLinkFails",alertstate="firing"})', eval_time: 1m, exp_samples: []}
-      - expr: 'count by (establishment) (ALERTS{alertname="VigieLinkFails",alertstate="firing"})'
-        eval_time: 4m
-        exp_samples: [{labels: '{establishment="ch-gap"}', value: 1}]
   - name: VigieKeysRefused
     interval: 30s
     input_series:
@@ -585,79 +290,23 @@ tests:
   - name: VigieExamWaits
     interval: 30s
     input_series:
-      - {series: 'vigie_raft_has_leader{site="lyon"}', values: '1x400'}
-      - {series: 'vigie_exam_oldest_wait_seconds{site="lyon",urgency="p0"}', values: '0+30x40'}
-    promql_expr_test:
-      - {expr: 'count by (severity,urgency) (ALERTS{alertname="VigieExamWaits",alertstate="firing"})', eval_time: 5m, exp_samples: []}
-      - expr: 'count by (severity,urgency) (ALERTS{alertname="VigieExamWaits",alertstate="firing"})'
-        eval_time: 6m
-        exp_samples: [{labels: '{severity="detail",urgency="p0"}', value: 1}]
-  - name: VigieExamWaits
-    interval: 30s
-    input_series:
-      - {series: 'vigie_raft_has_leader{site="lyon"}', values: '1x400'}
+      - {series: 'vigie_in_service{site="lyon"}', values: '1x400'}
       - {series: 'vigie_exam_oldest_wait_seconds{site="lyon",urgency="p2"}', values: '0+30x140'}
     promql_expr_test:
       - {expr: 'count by (severity,urgency) (ALERTS{alertname="VigieExamWaits",alertstate="firing"})', eval_time: 45m, exp_samples: []}
       - expr: 'count by (severity,urgency) (ALERTS{alertname="VigieExamWaits",alertstate="firing"})'
         eval_time: 46m
         exp_samples: [{labels: '{severity="ticket",urgency="p2"}', value: 1}]
-  # A cut-off centre's view is outdated, and does not count while another is in service.
-  - name: VigieExamWaits
-    interval: 30s
-    input_series:
-      - {series: 'vigie_in_service{site="lyon"}', values: '0x20 1x20'}
-      - {series: 'vigie_raft_applied_index{site="lyon"}', values: '90x40'}
-      - {series: 'vigie_in_service{site="bordeaux"}', values: '1x40'}
-      - {series: 'vigie_exam_oldest_wait_seconds{site="bordeaux",urgency="p1"}', values: '0x40'}
-      - {series: 'vigie_exam_oldest_wait_seconds{site="lyon",urgency="p1"}', values: '3000x40'}
-    promql_expr_test:
-      - {expr: 'count by (severity,urgency) (ALERTS{alertname="VigieExamWaits",alertstate="firing"})', eval_time: 9m, exp_samples: []}
-      - expr: 'count by (severity,urgency) (ALERTS{alertname="VigieExamWaits",alertstate="firing"})'
-        eval_time: 12m
-        exp_samples: [{labels: '{severity="detail",urgency="p1"}', value: 1}]
   - name: VigieRequestWaits
     interval: 30s
     input_series:
-      - {series: 'vigie_raft_has_leader{site="lyon"}', values: '1x400'}
-      - {series: 'vigie_exam_oldest_request_seconds{site="lyon",urgency="p1"}', values: '0+30x40'}
-    promql_expr_test:
-      - {expr: 'count by (severity,urgency) (ALERTS{alertname="VigieRequestWaits",alertstate="firing"})', eval_time: 10m, exp_samples: []}
-      - expr: 'count by (severity,urgency) (ALERTS{alertname="VigieRequestWaits",alertstate="firing"})'
-        eval_time: 11m
-        exp_samples: [{labels: '{severity="detail",urgency="p1"}', value: 1}]
-  - name: VigieRequestWaits
-    interval: 30s
-    input_series:
-      - {series: 'vigie_raft_has_leader{site="lyon"}', values: '1x400'}
+      - {series: 'vigie_in_service{site="lyon"}', values: '1x400'}
       - {series: 'vigie_exam_oldest_request_seconds{site="lyon",urgency="p3"}', values: '0+30x140'}
     promql_expr_test:
       - {expr: 'count by (severity,urgency) (ALERTS{alertname="VigieRequestWaits",alertstate="firing"})', eval_time: 60m, exp_samples: []}
       - expr: 'count by (severity,urgency) (ALERTS{alertname="VigieRequestWaits",alertstate="firing"})'
         eval_time: 61m
         exp_samples: [{labels: '{severity="ticket",urgency="p3"}', value: 1}]
-  - name: VigieNobodyReads
-    interval: 30s
-    input_series:
-      - {series: 'vigie_raft_has_leader{site="lyon"}', values: '1x400'}
-      - {series: 'vigie_exam_oldest_wait_seconds{site="lyon",urgency="p3"}', values: '0+30x40'}
-      - {series: 'vigie_readers{site="lyon",state="reading"}', values: '1x10 0x30'}
-      - {series: 'vigie_readers{site="lyon",state="free"}', values: '0x40'}
-    promql_expr_test:
-      - {expr: 'count by (severity) (ALERTS{alertname="VigieNobodyReads",alertstate="firing"})', eval_time: 5m, exp_samples: []}
-      - expr: 'count by (severity) (ALERTS{alertname="VigieNobodyReads",alertstate="firing"})'
-        eval_time: 7m
-        exp_samples: [{labels: '{severity="detail"}', value: 1}]
-  - name: VigieDutyLost
-    interval: 30s
-    input_series:
-      - {series: 'vigie_raft_has_leader{site="lyon"}', values: '1x400'}
-      - {series: 'vigie_duty_lost_seconds{site="lyon"}', values: '0+30x40'}
-    promql_expr_test:
-      - {expr: 'count by (severity) (ALERTS{alertname="VigieDutyLost",alertstate="firing"})', eval_time: 7m, exp_samples: []}
-      - expr: 'count by (severity) (ALERTS{alertname="VigieDutyLost",alertstate="firing"})'
-        eval_time: 8m
-        exp_samples: [{labels: '{severity="detail"}', value: 1}]
   # A node that restarts counts its log again; that is no news.
   - name: VigieLateReport
     interval: 30s
@@ -693,7 +342,7 @@ tests:
   - name: VigieHospitalWaits
     interval: 1m
     input_series:
-      - {series: 'vigie_raft_has_leader{site="lyon"}', values: '1x200'}
+      - {series: 'vigie_in_service{site="lyon"}', values: '1x200'}
       - {series: 'vigie_establishments_slow{site="lyon",urgency="p2"}', values: '0x10 1x200'}
     promql_expr_test:
       - {expr: 'count by (urgency) (ALERTS{alertname="VigieHospitalWaits",alertstate="firing"})', eval_time: 1h, exp_samples: []}
@@ -720,54 +369,6 @@ tests:
       - {expr: 'count by (severity) (ALERTS{alertname="VigieReaderInterrupted",alertstate="firing"})', eval_time: 5m, exp_samples: []}
       - expr: 'count by (severity) (ALERTS{alertname="VigieReaderInterrupted",alertstate="firing"})'
         eval_time: 9m
-        exp_samples: [{labels: '{severity="ticket"}', value: 1}]
-  - name: VigieCalendarsEnd
-    interval: 5m
-    input_series:
-      - {series: 'vigie_raft_has_leader{site="lyon"}', values: '1x200'}
-      - {series: 'vigie_calendar_horizon_seconds{site="lyon"}', values: '6000000x12 5000000x20'}
-    promql_expr_test:
-      - {expr: 'count by (severity) (ALERTS{alertname="VigieCalendarsEnd",alertstate="firing"})', eval_time: 1h50m, exp_samples: []}
-      - expr: 'count by (severity) (ALERTS{alertname="VigieCalendarsEnd",alertstate="firing"})'
-        eval_time: 2h10m
-        exp_samples: [{labels: '{severity="ticket"}', value: 1}]
-
-  # Bordeaux is wrong: it sees both others wrong, they see only it.
-  - name: VigieClockWrong
-    interval: 30s
-    input_series:
-      - {series: 'vigie_clock_offset_seconds{site="lyon",peer="bordeaux"}', values: '0x6 -2x20'}
-      - {series: 'vigie_clock_offset_seconds{site="marseille",peer="bordeaux"}', values: '0x6 -2x20'}
-      - {series: 'vigie_clock_offset_seconds{site="bordeaux",peer="lyon"}', values: '0x6 2x20'}
-      - {series: 'vigie_clock_offset_seconds{site="bordeaux",peer="marseille"}', values: '0x6 2x20'}
-      - {series: 'vigie_clock_offset_seconds{site="lyon",peer="marseille"}', values: '0x26'}
-      - {series: 'vigie_clock_offset_seconds{site="marseille",peer="lyon"}', values: '0x26'}
-    promql_expr_test:
-      - {expr: 'count by (site) (ALERTS{alertname="VigieClockWrong",alertstate="firing"})', eval_time: 5m, exp_samples: []}
-      - expr: 'count by (site) (ALERTS{alertname="VigieClockWrong",alertstate="firing"})'
-        eval_time: 7m
-        exp_samples: [{labels: '{site="bordeaux"}', value: 1}]
-  - name: VigieTimeWrong
-    interval: 1m
-    input_series:
-      - {series: 'vigie_federation_time_ahead_seconds{site="lyon"}', values: '50x5 -7200x4 0x10'}
-      - {series: 'vigie_federation_time_unconfirmed{site="lyon"}', values: '0x14 1x6'}
-    promql_expr_test:
-      - {expr: 'count by (severity) (ALERTS{alertname="VigieTimeWrong",alertstate="firing"})', eval_time: 7m, exp_samples: []}
-      - expr: 'count by (severity) (ALERTS{alertname="VigieTimeWrong",alertstate="firing"})'
-        eval_time: 9m
-        exp_samples: [{labels: '{severity="page"}', value: 1}]
-      - expr: 'count by (severity) (ALERTS{alertname="VigieTimeWrong",alertstate="firing"})'
-        eval_time: 19m
-        exp_samples: [{labels: '{severity="page"}', value: 1}]
-  - name: VigieRetentionSuspended
-    interval: 1m
-    input_series:
-      - {series: 'vigie_retention_suspended{site="lyon"}', values: '1x70'}
-    promql_expr_test:
-      - {expr: 'count by (severity) (ALERTS{alertname="VigieRetentionSuspended",alertstate="firing"})', eval_time: 50m, exp_samples: []}
-      - expr: 'count by (severity) (ALERTS{alertname="VigieRetentionSuspended",alertstate="firing"})'
-        eval_time: 65m
         exp_samples: [{labels: '{severity="ticket"}', value: 1}]
   # Lyon's third and fourth do not come; bordeaux has been there for a moment only.
   - name: VigieCanaryFails
@@ -812,19 +413,6 @@ tests:
       - expr: 'count by (site) (ALERTS{alertname="VigieSecondFactorLocked",alertstate="firing"})'
         eval_time: 6m
         exp_samples: [{labels: '{site="lyon"}', value: 1}]
-  # A reader's key ends after 14 days and an hour; no requester's ever does.
-  - name: VigieKeyEnds
-    interval: 1m
-    input_series:
-      - {series: 'vigie_raft_has_leader{site="lyon"}', values: '1x90'}
-      - {series: 'vigie_key_expiry_timestamp_seconds{site="lyon",role="reader"}', values: '1213200x90'}
-      - {series: 'vigie_key_expiry_timestamp_seconds{site="lyon",role="requester"}', values: '0x90'}
-    promql_expr_test:
-      - {expr: 'count by (role) (ALERTS{alertname="VigieKeyEnds",alertstate="firing"})', eval_time: 55m, exp_samples: []}
-      - expr: 'count by (role) (ALERTS{alertname="VigieKeyEnds",alertstate="firing"})'
-        eval_time: 1h5m
-        exp_samples: [{labels: '{role="reader"}', value: 1}]
-
   # While all is well, nothing else fires.
   - name: VigieWatchdog
     interval: 1m
@@ -844,9 +432,9 @@ tests:
       - {series: 'up{job="vigie",site="lyon"}', values: '1x8 0x60'}
       - {series: 'up{job="vigie",site="bordeaux"}', values: '1x60'}
       - {series: 'up{job="vigie",site="marseille"}', values: '1x60'}
-      - {series: 'vigie_raft_has_leader{site="lyon"}', values: '1x8 stale'}
-      - {series: 'vigie_raft_has_leader{site="bordeaux"}', values: '1x60'}
-      - {series: 'vigie_raft_has_leader{site="marseille"}', values: '1x60'}
+      - {series: 'vigie_in_service{site="lyon"}', values: '1x8 stale'}
+      - {series: 'vigie_in_service{site="bordeaux"}', values: '1x60'}
+      - {series: 'vigie_in_service{site="marseille"}', values: '1x60'}
       - {series: 'vigie_raft_voters{site="bordeaux"}', values: '3x60'}
       - {series: 'vigie_raft_role{site="lyon",role="follower"}', values: '1x8 stale'}
       - {series: 'vigie_raft_role{site="bordeaux",role="leader"}', values: '1x60'}
@@ -856,131 +444,6 @@ tests:
         eval_time: 12m
         exp_samples: [{labels: '{alertname="VigieNodeDown",site="lyon"}', value: 1}]
 
-  # They elect each other. VigieNoLeader inhibits the other two (alertmanager.yml).
-  - name: two wiped centres
-    interval: 30s
-    input_series:
-      - {series: 'up{job="vigie",site="lyon"}', values: '1x30'}
-      - {series: 'up{job="vigie",site="bordeaux"}', values: '1x30'}
-      - {series: 'up{job="vigie",site="marseille"}', values: '1x30'}
-      - {series: 'vigie_in_service{site="lyon"}', values: '1x4 0x26'}
-      - {series: 'vigie_in_service{site="bordeaux"}', values: '1x4 0x26'}
-      - {series: 'vigie_in_service{site="marseille"}', values: '1x4 0x26'}
-      - {series: 'vigie_raft_has_leader{site="lyon"}', values: '1x4 0x26'}
-      - {series: 'vigie_raft_has_leader{site="bordeaux"}', values: '1x30'}
-      - {series: 'vigie_raft_has_leader{site="marseille"}', values: '1x30'}
-      - {series: 'vigie_raft_peer_quarantined{site="lyon",peer="bordeaux",reason="duplicate"}', values: '0x4 1x26'}
-      - {series: 'vigie_raft_peer_quarantined{site="lyon",peer="marseille",reason="duplicate"}', values: '0x4 1x26'}
-    promql_expr_test:
-      - expr: 'count by (alertname, site) (ALERTS{alertstate="firing",severity="page"})'
-        eval_time: 5m
-        exp_samples:
-          - {labels: '{alertname="VigieNoLeader"}', value: 1}
-          - {labels: '{alertname="VigieNodeDamaged",site="bordeaux"}', value: 1}
-          - {labels: '{alertname="VigieNodeDamaged",site="marseille"}', value: 1}
-  # The quorum is lost at 5m, the last node at 10m, and an empty one answers from 12m. All is well again at 30m.
-  - name: clinical alerts outlast the quorum
-    interval: 1m
-    input_series:
-      - {series: 'up{job="vigie",site="lyon"}', values: '1x9 0x19 1x10'}
-      - {series: 'vigie_in_service{site="lyon"}', values: '1x4 0x4 stale _x19 1x10'}
-      - {series: 'vigie_raft_applied_index{site="lyon"}', values: '90x9 stale _x19 95x10'}
-      - {series: 'vigie_exam_oldest_wait_seconds{site="lyon",urgency="p0"}', values: '600+60x9 stale _x19 0x10'}
-      - {series: 'vigie_exam_oldest_request_seconds{site="lyon",urgency="p0"}', values: '600+60x9 stale _x19 0x10'}
-      - {series: 'vigie_duty_lost_seconds{site="lyon"}', values: '600+60x9 stale _x19 0x10'}
-      - {series: 'vigie_readers{site="lyon",state="free"}', values: '0x9 stale _x19 1x10'}
-      - {series: 'vigie_urgent_report_undelivered_seconds{site="lyon",establishment="ch-gap",phone="04 92",stage="sending",urgency="p0"}', values: '600+60x9 stale'}
-      - {series: 'vigie_in_service{site="pau"}', values: '_x12 0x28'}
-      - {series: 'vigie_raft_applied_index{site="pau"}', values: '_x12 1x28'}
-      - {series: 'vigie_exam_oldest_wait_seconds{site="pau",urgency="p0"}', values: '_x12 0x28'}
-      - {series: 'vigie_exam_oldest_request_seconds{site="pau",urgency="p0"}', values: '_x12 0x28'}
-      - {series: 'vigie_duty_lost_seconds{site="pau"}', values: '_x12 0x28'}
-    promql_expr_test:
-      - expr: 'count by (alertname) (ALERTS{alertstate="firing",team=~"clinical|both",alertname!="VigieStaffNeeded"})'
-        eval_time: 4m
-        exp_samples:
-          - {labels: '{alertname="VigieExamWaits"}', value: 1}
-          - {labels: '{alertname="VigieRequestWaits"}', value: 1}
-          - {labels: '{alertname="VigieNobodyReads"}', value: 1}
-          - {labels: '{alertname="VigieDutyLost"}', value: 1}
-          - {labels: '{alertname="VigieUrgentReportUndelivered"}', value: 1}
-      - expr: 'count by (alertname) (ALERTS{alertstate="firing",team=~"clinical|both",alertname!="VigieStaffNeeded"})'
-        eval_time: 8m
-        exp_samples:
-          - {labels: '{alertname="VigieExamWaits"}', value: 1}
-          - {labels: '{alertname="VigieRequestWaits"}', value: 1}
-          - {labels: '{alertname="VigieNobodyReads"}', value: 1}
-          - {labels: '{alertname="VigieDutyLost"}', value: 1}
-          - {labels: '{alertname="VigieUrgentReportUndelivered"}', value: 1}
-          - {labels: '{alertname="VigieNoLeader"}', value: 1}
-      - expr: 'count by (alertname) (ALERTS{alertstate="firing",team=~"clinical|both",alertname!="VigieStaffNeeded"})'
-        eval_time: 11m
-        exp_samples:
-          - {labels: '{alertname="VigieExamWaits"}', value: 1}
-          - {labels: '{alertname="VigieRequestWaits"}', value: 1}
-          - {labels: '{alertname="VigieNobodyReads"}', value: 1}
-          - {labels: '{alertname="VigieDutyLost"}', value: 1}
-          - {labels: '{alertname="VigieUrgentReportUndelivered"}', value: 1}
-          - {labels: '{alertname="VigieNoLeader"}', value: 1}
-      - expr: 'count by (alertname) (ALERTS{alertstate="firing",team=~"clinical|both",alertname!="VigieStaffNeeded"})'
-        eval_time: 29m
-        exp_samples:
-          - {labels: '{alertname="VigieExamWaits"}', value: 1}
-          - {labels: '{alertname="VigieRequestWaits"}', value: 1}
-          - {labels: '{alertname="VigieNobodyReads"}', value: 1}
-          - {labels: '{alertname="VigieDutyLost"}', value: 1}
-          - {labels: '{alertname="VigieUrgentReportUndelivered"}', value: 1}
-          - {labels: '{alertname="VigieNoLeader"}', value: 1}
-      - {expr: 'count by (alertname) (ALERTS{alertstate="firing",team=~"clinical|both",alertname!="VigieStaffNeeded"})', eval_time: 31m, exp_samples: []}
-  # Pau was cut off long before, and its view does not count.
-  - name: a wait that passes its limit without a quorum
-    interval: 30s
-    input_series:
-      - {series: 'vigie_in_service{site="lyon"}', values: '0x30'}
-      - {series: 'vigie_raft_applied_index{site="lyon"}', values: '90x30'}
-      - {series: 'vigie_exam_oldest_wait_seconds{site="lyon",urgency="p0"}', values: '0+30x30'}
-      - {series: 'vigie_in_service{site="pau"}', values: '0x30'}
-      - {series: 'vigie_raft_applied_index{site="pau"}', values: '20x30'}
-      - {series: 'vigie_exam_oldest_wait_seconds{site="pau",urgency="p0"}', values: '9000x30'}
-    promql_expr_test:
-      - {expr: 'count by (urgency) (ALERTS{alertname="VigieExamWaits",alertstate="firing"})', eval_time: 5m, exp_samples: []}
-      - expr: 'count by (urgency) (ALERTS{alertname="VigieExamWaits",alertstate="firing"})'
-        eval_time: 6m
-        exp_samples: [{labels: '{urgency="p0"}', value: 1}]
-  - name: a long cut is one page for the engineer and one for the duty head
-    interval: 1m
-    input_series:
-      - {series: 'up{job="vigie",site="lyon"}', values: '1x20'}
-      - {series: 'vigie_in_service{site="lyon"}', values: '1x20'}
-      - {series: 'vigie_in_service{site="pau"}', values: '0x20'}
-      - {series: 'vigie_intake_unreplicated{site="pau"}', values: '1x20'}
-      - {series: 'vigie_canary_total{site="pau",result="ok"}', values: '5x20'}
-      - {series: 'vigie_local_room_state{site="pau",state="awaiting"}', values: '0 1 0x18'}
-      - {series: 'vigie_local_room_state{site="pau",state="open"}', values: '0 0 1x18'}
-    promql_expr_test:
-      - expr: 'count by (alertname) (count_over_time(ALERTS{severity="page",alertstate="firing"}[1h]))'
-        eval_time: 20m
-        exp_samples: [{labels: '{alertname="VigieCentreFailing"}', value: 1}, {labels: '{alertname="VigieCentreAlone"}', value: 1}]
-    alert_rule_test:
-      - alertname: VigieCentreAlone
-        eval_time: 1m
-        exp_alerts:
-          - exp_labels: {severity: page, team: clinical, site: pau}
-            exp_annotations:
-              summary: "Phone the centre pau, and check that a reader is logged in there. Confirm on its board that it works alone (VigieAwaitsConfirmation). It is cut off from the other centres (VigieCutOff)."
-              runbook: ops/docs/runbook-alerts.md#vigiecentrealone
-  - name: a full disk is one page, also just after its repair
-    interval: 1m
-    input_series:
-      - {series: 'up{job="vigie",site="lyon"}', values: '1x20'}
-      - {series: 'vigie_in_service{site="lyon"}', values: '1x20'}
-      - {series: 'vigie_storage_intake_stopped{site="lyon"}', values: '1x14 0x5'}
-      - {series: 'vigie_audit_failing{site="lyon"}', values: '1x14 0x5'}
-      - {series: 'vigie_canary_total{site="lyon",result="ok"}', values: '5x18 6 6'}
-    promql_expr_test:
-      - expr: 'count by (alertname) (count_over_time(ALERTS{severity="page",alertstate="firing"}[1h]))'
-        eval_time: 20m
-        exp_samples: [{labels: '{alertname="VigieDiskUnwritable"}', value: 1}]
   - name: a disagreement is one page
     interval: 1m
     input_series:
@@ -999,45 +462,8 @@ tests:
           - exp_labels: {severity: page, team: oncall, cause: VigieRoomsDiffer, detail: One centre may show wrong exam data}
             exp_annotations:
               summary: "Find the damaged node. One centre may show wrong exam data (VigieRoomsDiffer)."
+              link: ""
               runbook: ops/docs/runbook-alerts.md#vigienodedamaged
-  - name: an undelivered urgent report is one page
-    interval: 1m
-    input_series:
-      - {series: 'up{job="vigie",site="lyon"}', values: '1x20'}
-      - {series: 'vigie_in_service{site="lyon"}', values: '1x20'}
-      - {series: 'vigie_urgent_report_undelivered_seconds{site="lyon",establishment="chu"}', values: '0+60x20'}
-      - {series: 'vigie_reports_oldest_undelivered_seconds{site="lyon"}', values: '0+60x20'}
-    promql_expr_test:
-      - expr: 'count by (alertname) (count_over_time(ALERTS{severity="page",alertstate="firing"}[1h]))'
-        eval_time: 20m
-        exp_samples: [{labels: '{alertname="VigieUrgentReportUndelivered"}', value: 1}]
-  - name: an urgent report does not hide an older one
-    interval: 1m
-    input_series:
-      - {series: 'vigie_urgent_report_undelivered_seconds{site="lyon",establishment="chu"}', values: '700+60x5'}
-      - {series: 'vigie_reports_oldest_undelivered_seconds{site="lyon"}', values: '5000+60x5'}
-    promql_expr_test:
-      - expr: 'count by (alertname) (ALERTS{severity="page",cause="VigieReportUndelivered"})'
-        eval_time: 5m
-        exp_samples: [{labels: '{alertname="VigieHospitalLink"}', value: 1}]
-  - name: a page about a side has the phone number
-    interval: 1m
-    input_series:
-      - {series: 'up{job="vigie",site="lyon"}', values: '1x20'}
-      - {series: 'vigie_in_service{site="lyon"}', values: '1x20'}
-      - {series: 'vigie_outstanding_seconds{kind="side_stored",establishment="chu",phone="04 00"}', values: '0+60x5'}
-    promql_expr_test:
-      - expr: 'count by (alertname) (count_over_time(ALERTS{severity="page",alertstate="firing"}[1h]))'
-        eval_time: 2m
-        exp_samples: [{labels: '{alertname="VigiePhoneHospital"}', value: 1}]
-    alert_rule_test:
-      - alertname: VigiePhoneHospital
-        eval_time: 2m
-        exp_alerts:
-          - exp_labels: {severity: page, team: clinical, establishment: chu, phone: 04 00, cause: VigieSideUnacknowledged, detail: A report may name the wrong side}
-            exp_annotations:
-              summary: "Phone chu: 04 00. A report may name the wrong side (VigieSideUnacknowledged)."
-              runbook: ops/docs/runbook-alerts.md#vigiephonehospital
   - name: one failing kind of search pages, unless it is the sweep
     interval: 1m
     input_series:
@@ -1057,4 +483,5 @@ tests:
           - exp_labels: {severity: page, team: both, pacs: a}
             exp_annotations:
               summary: "Exams may be waiting for images in the PACS a. A technologist or regulator can mark them complete. Its searches fail (VigiePacsSilent)."
+              link: ""
               runbook: ops/docs/runbook-alerts.md#vigieimagesmissing

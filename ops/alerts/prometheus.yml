@@ -32,7 +32,7 @@ scrape_configs:
         labels: {site: bordeaux}
       - targets: ["10.8.0.3:7402"]
         labels: {site: marseille}
-  # The boards, at the addresses that users open. The rules depend on this job name too.
+  # The boards, at the addresses that users open: pages link to them. The rules depend on this job name too.
   - job_name: vigie-board
     honor_labels: true
     scheme: https
@@ -46,6 +46,10 @@ scrape_configs:
         labels: {site: bordeaux}
       - targets: ["10.8.0.3:7403"]
         labels: {site: marseille}
+  # This centre's Alertmanager, for its failed notifications.
+  - job_name: vigie-alertmanager
+    static_configs:
+      - targets: ["127.0.0.1:9093"]
   # The PACS gateways, if you run any: http_listen and site from each pacs.toml. The rules depend on this job name too.
   # - job_name: vigie-pacs
   #   honor_labels: true

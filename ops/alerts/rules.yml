@@ -4,31 +4,28 @@
 #           or ticket (mail, for the next working day).
 # team:     oncall (the engineer), clinical (the duty head) or both.
 # runbook:  the section that says what to do, relative to /usr/share/doc/vigie.
+# link:     a page's view for a phone, on a working board of another centre.
 #
+# The nodes decide what is a problem (vigie_problem). These rules add grace periods, dead processes and trends.
 # Every node exports the whole waiting room, so figures about the room are taken once, from nodes that are in service.
 # A node that restarts replays its log and counts it again; min() over the nodes hides that jump.
 groups:
   # The rules of a group are evaluated in order, so a record, a cause and its page take one evaluation together.
   - name: vigie-service
     rules:
-      # What each node says of itself: 1 while its own proposals commit. The other terms cover releases that lack
-      # vigie_in_service, during an upgrade.
-      - record: vigie:in_service
-        expr: >-
-          max by (site) (vigie_in_service)
-          or 0 * max by (site) (vigie_apply_halted == 1 or vigie_site_mode{mode="quarantined"} == 1)
-          or max by (site) (vigie_raft_has_leader)
+      # vigie-watch-prometheus.service pages when this is no longer recorded.
+      - {record: "vigie:evaluated", expr: vector(1)}
+      - {record: "vigie:in_service", expr: max by (site) (vigie_in_service)}
       - record: vigie:node_current
         expr: vigie:in_service == 1
-      # The same for every centre, including what the nodes in service say of it.
+      # By now, everything else that was cut off with it has been scraped again.
+      - record: vigie:node_steady
+        expr: vigie:node_current and vigie:node_current offset 45s
+      # Including what the nodes in service say of the centre.
       - record: vigie:site_in_service
         expr: >-
           min by (site) (vigie:in_service
           or label_replace(min by (centre) (vigie_site_in_service and on (site) vigie:node_current), "site", "$1", "centre", "(.+)"))
-      - record: vigie:quarantined
-        expr: >-
-          max by (site) (label_replace(max by (peer) (vigie_raft_peer_quarantined) == 1, "site", "$1", "peer", "(.+)")
-          or vigie_site_mode{mode="quarantined"} == 1)
       # Voters that answer and are in service.
       - record: vigie:voters_up
         expr: sum(vigie_raft_role{role!="learner"} and on (site) vigie:site_in_service == 1)
@@ -47,147 +44,128 @@ groups:
           max by (urgency) (vigie_exam_oldest_request_seconds and on (site) vigie:node_current)
           or max by (urgency) ((vigie_exam_oldest_request_seconds and on (site) vigie:node_freshest)
           or vigie:exam_oldest_request_seconds:max)
-      - record: vigie:duty_lost_seconds:max
-        expr: >-
-          max(vigie_duty_lost_seconds and on (site) vigie:node_current)
-          or max((vigie_duty_lost_seconds and on (site) vigie:node_freshest) or vigie:duty_lost_seconds:max)
-      - record: vigie:readers:max
-        expr: max(sum by (site) (vigie_readers and on (site) vigie:node_current)) or vigie:readers:max
       - record: vigie:establishments_slow:max
         expr: max by (urgency) (vigie_establishments_slow and on (site) vigie:node_current) or vigie:establishments_slow:max
-      # From any node that hears the centre. The second term covers the previous release.
-      - record: vigie:local_wait_seconds:max
+
+      # Each node's own rows and those of nodes in service; without service, also the urgent ones of the freshest node.
+      # A row stays until a node that knows its scope no longer lists it, or its centre is removed.
+      - record: vigie:listed
         expr: >-
-          max by (site, urgency) (label_replace(max by (centre, urgency) (vigie_outstanding_seconds{kind="local_wait"}),
-          "site", "$1", "centre", "(.+)") or vigie_local_room_oldest_wait_seconds)
-      # A stored or local report is known only at the centre where it was signed, which is out of service.
-      - record: vigie:urgent_report_undelivered_seconds:max
+          max without (site, instance, job) ((vigie_problem and on (site, scope) vigie_problems_known == 1)
+          or (vigie_problem and on (site) vigie_problems_known{scope="federation"} == 1)
+          or (vigie_problem{kind=~".*_waits|urgent_undelivered|nobody_reads|duty_lost|halted|quarantined|time_.*"}
+          and on (site) vigie:node_freshest unless on () vigie:node_current))
+          or (vigie:listed unless on (scope) (vigie_problems_known == 1
+          or (vigie:listed unless on (scope) vigie_problems_known and on () vigie_problems_known{scope="federation"} == 1)))
+      # The same under the alerts' label names. Each alert keeps the one that fits its subject.
+      - record: vigie:problem
         expr: >-
-          max by (establishment, phone, urgency) (
-          vigie_urgent_report_undelivered_seconds{stage=~"stored|local"}
-          or (vigie_urgent_report_undelivered_seconds and on (site) vigie:node_current)
-          or (((vigie_urgent_report_undelivered_seconds and on (site) vigie:node_freshest)
-          or vigie:urgent_report_undelivered_seconds:max) unless on () vigie:node_current))
+          label_join(label_join(label_join(vigie:listed, "site", "", "centre"), "establishment", "", "subject"), "pacs", "", "subject")
 
       # --- Causes ---
       # A centre that is down, quarantined or halted has its own alert.
       - alert: VigieCutOff
         expr: >-
-          (vigie:site_in_service == 0 and on () vigie:node_current)
-          unless on (site) (up{job="vigie"} == 0 or vigie:quarantined or vigie_apply_halted == 1)
+          max by (site) (vigie:problem{kind=~"cut_off|node_down|no_service"}) and on (site) up{job="vigie"} == 1
+          and on () vigie:node_current unless on (site) vigie:problem{kind=~"quarantined|halted"}
         for: 1m
         labels: {severity: detail, team: oncall, detail: It is cut off from the other centres}
         annotations:
-          summary: >-
-            {{ $labels.site }} is out of service: its requests are not being committed. Until it works alone, reports signed
-            there do not reach the hospitals, and its hospitals must use another centre or phone.
+          summary: "{{ $labels.site }} is out of service: its requests are not being committed."
           runbook: ops/docs/runbook-alerts.md#vigiecutoff
       # The next five alerts come from the centre's own node. During a cut, only its own Prometheus may see them.
       - alert: VigieAwaitsConfirmation
-        expr: max by (site) (vigie_local_room_state{state="awaiting"}) == 1
+        expr: max by (site) (vigie:problem{kind="awaits_confirmation"})
         labels: {severity: detail, team: both, detail: Confirm on its board that it works alone}
         annotations:
-          summary: >-
-            {{ $labels.site }} is cut off, and does not answer its hospitals. Confirm on its board that it works alone.
+          summary: "{{ $labels.site }} is cut off, and does not answer its hospitals."
           runbook: ops/docs/runbook-alerts.md#vigieawaitsconfirmation
       - alert: VigieWorksAlone
-        expr: max by (site) (vigie_local_room_state{state="open"}) == 1
+        expr: max by (site) (vigie:problem{kind="works_alone"})
         labels: {severity: detail, team: both, detail: It works alone and needs a reader there}
         annotations:
-          summary: >-
-            {{ $labels.site }} is working alone. It reads for its own hospitals, and those exams are on its disk only.
+          summary: "{{ $labels.site }} is working alone."
           runbook: ops/docs/runbook-alerts.md#vigieworksalone
       - alert: VigieReturnStuck
-        expr: >-
-          max by (site) ((vigie_local_room_exams > 0 and on (site) vigie_local_room_state{state="returning"} == 1)
-          or (vigie_local_room_stored_messages > 0 and on (site) vigie_local_room_state{state=~"closed|returning"} == 1))
+        expr: max by (site) (vigie:problem{kind="returning"})
         for: 15m
         labels: {severity: detail, team: oncall, detail: It has not handed over its local exams}
         annotations:
-          summary: >-
-            {{ $labels.site }} is back in service, but has not handed over all its local exams and messages in 15 minutes.
+          summary: "{{ $labels.site }} is back in service, but has not handed over all its local exams and messages in 15 minutes."
           runbook: ops/docs/runbook-alerts.md#vigiereturnstuck
       - alert: VigieLocalRoomUnusable
-        expr: max by (site) (vigie_local_room_unusable) == 1
+        expr: max by (site) (vigie:problem{kind="local_room_unusable"})
         labels: {severity: detail, team: both, detail: The exams of its local room are not being read}
         annotations:
-          summary: >-
-            {{ $labels.site }} cannot open the journal of its local room. It cannot work alone, and any exams in that journal
-            are not being read.
+          summary: "{{ $labels.site }} cannot open the journal of its local room."
           runbook: ops/docs/runbook-alerts.md#vigielocalroomunusable
       - alert: VigieStoredMessageRefused
         expr: max by (site) (increase(vigie_local_room_failed_replays_total[15m])) > 0
         labels: {severity: detail, team: both, detail: An acknowledged HL7 message has had no effect}
         annotations:
-          summary: >-
-            An HL7 message that {{ $labels.site }} acknowledged while working alone has had no effect. The hospital believes
-            that it did: phone it.
+          summary: "An HL7 message that {{ $labels.site }} acknowledged while working alone has had no effect."
           runbook: ops/docs/runbook-alerts.md#vigiestoredmessagerefused
       - alert: VigieSideUnacknowledged
-        # Any other change of side is shown to the technologist or reader before the report.
-        expr: max by (establishment, phone) (vigie_outstanding_seconds{kind=~"side_after_report|side_stored"})
+        expr: max by (establishment, phone) (vigie:problem{kind="side_unacknowledged"})
         for: 2m
         labels: {severity: detail, team: clinical, detail: A report may name the wrong side}
         annotations:
-          summary: >-
-            {{ $labels.establishment }} has changed an exam's side, and its report may have the old one. Phone {{ $labels.phone }}.
+          summary: "{{ $labels.establishment }} has changed an exam's side, and its report may have the old one."
           runbook: ops/docs/runbook-alerts.md#vigiesideunacknowledged
       - alert: VigieResendNeeded
-        expr: max by (centre) (vigie_outstanding_seconds{kind="resend"})
+        expr: max by (centre) (vigie:problem{kind="resend_needed"})
         labels: {severity: detail, team: clinical, detail: Acknowledged orders may be lost and must be resent}
         annotations:
-          summary: >-
-            {{ $labels.centre }} may have lost orders that it had acknowledged. Its hospitals must be asked to resend them.
+          summary: "{{ $labels.centre }} may have lost orders that it had acknowledged."
           runbook: ops/docs/runbook-alerts.md#vigieresendneeded
       # A centre whose node is out of service has its own alert.
       - alert: VigieBoardDown
-        expr: max by (site) (up{job="vigie-board"} == 0 or vigie_board_ready == 0) and on (site) vigie:node_current
-        for: 2m
+        expr: >-
+          max by (site) (up{job="vigie-board"} == 0 or vigie_board_ready == 0 or vigie:problem{kind="board_down"})
+          and on (site) vigie:node_current
+        for: 1m
         labels: {severity: detail, team: oncall, detail: Its web board is down or reaches no node}
         annotations:
-          summary: >-
-            The board at {{ $labels.site }} is down or reaches no node. Its users must log in at another centre's board.
+          summary: "The board at {{ $labels.site }} is down or reaches no node."
           runbook: ops/docs/runbook-alerts.md#vigieboarddown
+      - alert: VigieBoardCertificateExpired
+        # A board without a key of its own cannot report to the nodes.
+        expr: max by (site) (vigie:problem{kind="board_certificate_expired"} or 0 < vigie_board_certificate_expiry_timestamp_seconds < time())
+        labels: {severity: detail, team: oncall, detail: Its board's certificate has expired}
+        annotations:
+          summary: Browsers refuse the board at {{ $labels.site }}, because its certificate has expired.
+          runbook: ops/docs/runbook-alerts.md#vigieboardcertificateexpired
       - alert: VigieNodeRestarts
         expr: changes(process_start_time_seconds{job="vigie"}[15m]) >= 3
         labels: {severity: detail, team: oncall, detail: It keeps restarting}
         annotations:
-          summary: >-
-            The node at {{ $labels.site }} restarted {{ $value }} times in 15 minutes. Its hospitals and users lose
-            their connections each time.
+          summary: "The node at {{ $labels.site }} restarted {{ $value }} times in 15 minutes."
           runbook: ops/docs/runbook-alerts.md#vigienoderestarts
       - alert: VigieQuarantined
-        expr: vigie:quarantined
+        expr: max by (site) (vigie:problem{kind=~"quarantined|local_room_frozen"})
         for: 1m  # if the service has stopped, VigieNoLeader comes first and inhibits this
         labels: {severity: detail, team: oncall, detail: It has lost data or was cloned}
         annotations:
-          summary: >-
-            {{ $labels.site }} has lost data or was cloned, and is out of service until it rejoins. With three voters,
-            one more failure stops the service.
+          summary: "{{ $labels.site }} has lost data or was cloned, and is out of service until it rejoins."
           runbook: ops/docs/runbook-alerts.md#vigiequarantined
       - alert: VigieHalted
-        expr: vigie_apply_halted == 1
+        expr: max by (site) (vigie:problem{kind="halted"})
         labels: {severity: detail, team: oncall, detail: A log entry crashes it}
         annotations:
-          summary: >-
-            {{ $labels.site }} has halted at a log entry that crashed it three times, and is out of service.
+          summary: "{{ $labels.site }} has halted at a log entry that crashed it three times, and is out of service."
           runbook: ops/docs/runbook-alerts.md#vigiehalted
       - alert: VigieRoomsDiffer
         expr: increase(vigie_state_digest_mismatches_total[15m]) > 0
         labels: {severity: detail, team: oncall, detail: One centre may show wrong exam data}
         annotations:
-          summary: >-
-            {{ $labels.site }} and another centre computed different waiting rooms. One of them may be showing wrong
-            exam data.
+          summary: "{{ $labels.site }} and another centre computed different waiting rooms."
           runbook: ops/docs/runbook-alerts.md#vigieroomsdiffer
       - alert: VigieNotReplicated
         expr: vigie_intake_unreplicated > 0
         for: 2m
         labels: {severity: detail, team: oncall, detail: Its requests are not being committed}
         annotations:
-          summary: >-
-            {{ $labels.site }} has had uncommitted requests for two minutes. Its hospitals and users are waiting for
-            replies.
+          summary: "{{ $labels.site }} has had uncommitted requests for two minutes."
           runbook: ops/docs/runbook-alerts.md#vigienotreplicated
       # Each centre submits a synthetic exam every five minutes. Two in a row have failed or are missing.
       - alert: VigieCanaryFails
@@ -196,71 +174,50 @@ groups:
           and on (site) vigie_canary_total{result="ok"} offset 11m
         labels: {severity: detail, team: oncall, detail: Its synthetic exams fail}
         annotations:
-          summary: >-
-            Synthetic exams at {{ $labels.site }} have failed for ten minutes. Real requests are probably failing too;
-            its hospitals must use another centre or phone.
+          summary: "Synthetic exams at {{ $labels.site }} have failed for ten minutes."
           runbook: ops/docs/runbook-alerts.md#vigiecanaryfails
       - alert: VigieIntakeStopped
-        expr: vigie_storage_intake_stopped == 1
+        expr: max by (site) (vigie:problem{kind="disk_full"})
         labels: {severity: detail, team: oncall, detail: It is full and new requests are refused}
         annotations:
-          summary: >-
-            The disk at {{ $labels.site }} is full. The centre refuses new requests until space is freed.
+          summary: "The disk at {{ $labels.site }} is full."
           runbook: ops/docs/runbook-alerts.md#vigieintakestopped
       - alert: VigieArchiveDamaged
-        expr: vigie_archive_file_damaged == 1
+        expr: max by (site) (vigie:problem{kind="archive_damaged"})
         labels: {severity: detail, team: oncall, detail: Its archive is damaged}
         annotations:
-          summary: >-
-            An archive file at {{ $labels.site }} is damaged. The node can fail at its next compaction or restart, and
-            must rejoin now.
+          summary: "An archive file at {{ $labels.site }} is damaged."
           runbook: ops/docs/runbook-alerts.md#vigiearchivedamaged
       - alert: VigieAuditFailing
-        expr: vigie_audit_failing == 1
+        expr: max by (site) (vigie:problem{kind="audit_failing"})
         for: 1m
         labels: {severity: detail, team: oncall, detail: Do not restart the node while its audit trail is only in memory}
         annotations:
-          summary: >-
-            {{ $labels.site }} cannot write its audit trail. Care goes on, but the records are only in memory: do not
-            restart the node.
+          summary: "{{ $labels.site }} cannot write its audit trail."
           runbook: ops/docs/runbook-alerts.md#vigieauditfailing
       - alert: VigieReportUndelivered
-        expr: max(vigie_reports_oldest_undelivered_seconds) > 600
-        for: 1m
+        expr: max by (establishment, phone) (vigie:problem{kind="report_undelivered"}) > 600
         labels: {severity: detail, team: oncall, detail: A signed report has waited ten minutes}
         annotations:
-          summary: >-
-            A hospital has waited {{ humanizeDuration $value }} for a signed report. A patient's treatment may depend on
-            it.
+          summary: "{{ $labels.establishment }} has waited {{ humanizeDuration $value }} for a signed report."
           runbook: ops/docs/runbook-alerts.md#vigiereportundelivered
       - alert: VigieFeedSilent
-        # Not while the hospital is sending to another centre.
-        expr: >-
-          vigie_feed_silent_alert == 1
-          unless on (feed) (vigie_feed_silent_seconds < 1800 unless on (site, feed) vigie_feed_silent_alert == 1)
+        expr: max by (establishment, phone, feed) (vigie:problem{kind="feed_silent"})
         for: 2m
         labels: {severity: detail, team: oncall, detail: Its orders may not be arriving}
         annotations:
-          summary: >-
-            {{ $labels.feed }} has sent nothing to {{ $labels.site }} for longer than expected. Its orders may not be
-            arriving.
+          summary: "{{ $labels.feed }} has sent nothing for longer than expected."
           runbook: ops/docs/runbook-alerts.md#vigiefeedsilent
       - alert: VigieOrderRefused
         # The regulators see it at once.
-        expr: max by (establishment, phone) (vigie_orders_refused and on (site) vigie:node_current) > 0
+        expr: max by (establishment, phone) (vigie:problem{kind="order_refused"})
         for: 5m
         labels: {severity: detail, team: both, detail: An order or a change was refused}
         annotations:
-          summary: >-
-            An HL7 message from {{ $labels.establishment }} was refused, and no regulator has dealt with it. Phone the
-            hospital{{ with $labels.phone }}: {{ . }}{{ end }}.
+          summary: "An HL7 message from {{ $labels.establishment }} was refused, and no regulator has dealt with it."
           runbook: ops/docs/runbook-alerts.md#vigieorderrefused
       - alert: VigieExamWaits
-        expr: >-
-          vigie:exam_oldest_wait_seconds:max{urgency="p0"} > 300
-          or vigie:exam_oldest_wait_seconds:max{urgency="p1"} > 900
-          or vigie:local_wait_seconds:max{urgency="p0"} > 300
-          or vigie:local_wait_seconds:max{urgency="p1"} > 600
+        expr: max by (site, urgency) (vigie:problem{kind="exam_waits"})
         labels: {severity: detail, team: clinical, detail: An urgent exam is waiting too long for a reader}
         annotations:
           summary: >-
@@ -268,79 +225,90 @@ groups:
             reader{{ with $labels.site }} in the local room of {{ . }}{{ end }}.
           runbook: ops/docs/runbook-alerts.md#vigieexamwaits
       - alert: VigieRequestWaits
-        expr: >-
-          vigie:exam_oldest_request_seconds:max{urgency="p0"} > 300
-          or vigie:exam_oldest_request_seconds:max{urgency="p1"} > 600
+        expr: max by (urgency) (vigie:problem{kind="request_waits"})
         labels: {severity: detail, team: clinical, detail: An urgent request is waiting too long for a regulator}
         annotations:
-          summary: >-
-            No regulator has claimed an urgent request ({{ $labels.urgency }}) for {{ humanizeDuration $value }}. The
-            patient is not being imaged.
+          summary: "No regulator has claimed an urgent request ({{ $labels.urgency }}) for {{ humanizeDuration $value }}."
           runbook: ops/docs/runbook-alerts.md#vigierequestwaits
       - alert: VigieNobodyReads
-        expr: >-
-          max(vigie:exam_oldest_wait_seconds:max) > 60
-          and on () vigie:readers:max == 0
+        expr: max(vigie:problem{kind="nobody_reads"})
         for: 1m
         labels: {severity: detail, team: clinical, detail: Exams are waiting and no reader is logged in}
         annotations:
-          summary: >-
-            Exams are waiting, and no reader is logged in at any centre.
+          summary: "Exams are waiting, and no reader is logged in at any centre."
           runbook: ops/docs/runbook-alerts.md#vigienobodyreads
       - alert: VigieDutyLost
-        # After five minutes a deputy has taken over, if there is one.
-        expr: vigie:duty_lost_seconds:max > 420
+        expr: max(vigie:problem{kind="duty_lost"})
         labels: {severity: detail, team: clinical, detail: The duty head is unreachable and has no deputy}
         annotations:
-          summary: >-
-            The duty head has been unreachable for {{ humanizeDuration $value }}, and no deputy has taken over. Exams
-            are still read, but the duty head's decisions are waiting.
+          summary: "The duty head has been unreachable for {{ humanizeDuration $value }}, and no deputy has taken over."
           runbook: ops/docs/runbook-alerts.md#vigiedutylost
       # Two gateways may watch one PACS. A page needs all of them to fail; one that fails alone is a ticket.
+      # Gateways of the previous release do not report to the nodes, so their own metrics count too.
       - record: vigie:pacs_watched
         expr: count by (pacs) (vigie_pacs_worklist_age_seconds < 30)
       - alert: VigiePacsNotWatched
         expr: >-
-          (max by (pacs) (max_over_time(vigie_pacs_worklist_age_seconds[1d])) unless on (pacs) vigie:pacs_watched)
+          (max by (pacs) (vigie:problem{kind="pacs_not_watched"})
+          or (max by (pacs) (max_over_time(vigie_pacs_worklist_age_seconds[1d])) unless on (pacs) vigie:pacs_watched)
           or (count(up{job="vigie-pacs"}) unless on () count(up{job="vigie-pacs"} == 1) unless on ()
-          max_over_time(vigie_pacs_worklist_age_seconds[1d]))
+          max_over_time(vigie_pacs_worklist_age_seconds[1d]))) and on () vigie:node_current
         for: 1m
         labels: {severity: detail, team: both, detail: No gateway is watching it}
         annotations:
-          summary: >-
-            No gateway reports the images in the PACS {{ $labels.pacs }}. Exams become ready only when a technologist or
-            regulator marks their images complete.
+          summary: "No gateway reports the images in the PACS {{ $labels.pacs }}."
           runbook: ops/docs/runbook-alerts.md#vigiepacsnotwatched
       - alert: VigiePacsSilent
         # No exam depends on the sweep by date.
         expr: >-
           min by (pacs) (max without (search) (vigie_pacs_search_failing_seconds{search!="StudyDate"}) > 60
-          or vigie_pacs_failing_seconds) > 60
+          or vigie_pacs_failing_seconds) > 60 or max by (pacs) (vigie:problem{kind="pacs_silent"})
         labels: {severity: detail, team: both, detail: Its searches fail}
         annotations:
-          summary: >-
-            Searches in the PACS {{ $labels.pacs }} have failed for {{ humanizeDuration $value }}. Exams do not become
-            ready, and readers may be unable to open images.
+          summary: "Searches in the PACS {{ $labels.pacs }} have failed for over a minute."
           runbook: ops/docs/runbook-alerts.md#vigiepacssilent
       - alert: VigiePacsUnknownHospital
-        expr: max by (pacs) (vigie_pacs_unknown_studies + vigie_pacs_disabled_hospitals) > 0
+        expr: max by (pacs) (vigie:problem{kind="pacs_unknown_hospital"} or vigie_pacs_unknown_studies + vigie_pacs_disabled_hospitals > 0)
         for: 2m
         labels: {severity: detail, team: oncall, detail: Some studies fit no enabled hospital}
         annotations:
-          summary: >-
-            The PACS {{ $labels.pacs }} has studies, or a hospital, that the gateway cannot report. An exam may be waiting
-            for those images.
+          summary: "The PACS {{ $labels.pacs }} has studies, or a hospital, that the gateway cannot report."
           runbook: ops/docs/runbook-alerts.md#vigiepacsunknownhospital
+      # The window spans the retries of a ticket, and those of a failing watchdog service.
+      - alert: VigiePagingFails
+        expr: max by (integration) (increase(alertmanager_notifications_failed_total[6m])) > 0
+        labels: {severity: detail, team: both, detail: Pages may not be arriving}
+        annotations:
+          summary: Alertmanager cannot send to a destination of the kind {{ $labels.integration }}.
+          runbook: ops/docs/runbook-alerts.md#vigiepagingfails
+      # Only evidence of a repair ends a cause. It stays while its grace period runs again, as after a restart of
+      # Prometheus, and while the gateways or the node that could show the repair are away.
       - record: vigie:cause
         expr: >-
           group without (alertname, alertstate, severity, instance, job)
-          (label_replace(ALERTS{alertstate="firing",severity="detail"}, "cause", "$1", "alertname", "(.+)"))
+          (label_join(ALERTS{alertstate="firing",severity="detail"}, "cause", "", "alertname"))
+          or (vigie:cause and on (detail, site, establishment, pacs) ALERTS{alertstate="pending"})
+          or (vigie:cause{pacs!=""} and on (pacs) ALERTS{alertname="VigiePacsNotWatched"})
+          or (vigie:cause{cause=~"Vigie(CutOff|Board.*|NodeRestarts|RoomsDiffer|NotReplicated|CanaryFails|Stored.*)"}
+          and on (site) up{job="vigie"} unless on (site) vigie:node_steady)
+          or (vigie:cause{cause=~"VigiePacs.*"} unless on () vigie:node_steady)
+      # The boards for a page's link, best first: healthy, ready, answering, or only out of this centre's reach. The last
+      # is the only board that answers but has no service, which is that of a cut-off centre.
+      - record: vigie:board_rank
+        expr: >-
+          (up{job="vigie-board"} * 0 and on (site) (vigie:problem{kind="board_down"} or vigie:cause{cause=~"VigieBoard.*"}))
+          or (5 * (vigie_board_ready == 1) and on (site) vigie:node_current unless on (site) vigie:cause)
+          or (4 * (vigie_board_ready == 1) and on () vigie:node_current)
+          or (3 * (up{job="vigie-board"} == 1) and on () sum(up{job="vigie-board"}) > 1)
+          or 2 - up{job="vigie-board"}
 
       # --- Pages ---
       # Also when the nodes have a leader but commit nothing, and when no node answers. The Prometheus of a cut-off
       # centre cannot tell whether the others are in service, so the text names the centres that it reaches.
       - alert: VigieNoLeader
-        expr: count(up{job="vigie"}) unless on () vigie:node_current
+        expr: >-
+          count(up{job="vigie"}) unless on () (vigie:node_steady
+          or (vigie:node_current unless on () ALERTS{alertname="VigieNoLeader",alertstate="firing"}))
         for: 30s
         labels: {severity: page, team: both}
         annotations:
@@ -350,16 +318,25 @@ groups:
             alone.{{ with query "up{job='vigie'} == 0" | sortByLabel "site" }} No answer
             from{{ range $i, $node := . }}{{ if $i }},{{ end }} {{ $node.Labels.site }}{{ end }}: phone to ask whether
             the service continues there.{{ end }}
+          link: &link >-
+            {{ $site := or $labels.site $labels.centre -}}
+            {{ with printf "sort_desc(vigie:board_rank{site!=%q} or -vigie:board_rank)" $site | query -}}
+            https://{{ first . | label "instance" }}/#federation?alert=
+            {{- if $labels.cause }}{{ $labels.cause }}{{ else if $labels.instance }}VigieNodeDown{{ else if or $site $labels.pacs }}
+            {{- range $i, $one := printf "vigie:cause{site=%q,pacs=%q}" $site $labels.pacs | query | sortByLabel "cause" }}
+            {{- if $i }},{{ end }}{{ $one.Labels.cause }}{{ end }}{{ end -}}
+            &subject={{ or $labels.establishment $site $labels.pacs $labels.integration | urlquery }}{{ end }}
           runbook: ops/docs/runbook-alerts.md#vigienoleader
       # From signature to call: 45 s, plus at most 15 s each for scrape and evaluation, 10 s of group_wait, and 3 s for
       # each Alertmanager that is ahead in the cluster. The 45 s allow one attempt from a second centre.
       - alert: VigieUrgentReportUndelivered
-        expr: vigie:urgent_report_undelivered_seconds:max > 45
+        expr: max by (establishment, phone, urgency) (vigie:problem{kind="urgent_undelivered"}) > 45
         labels: {severity: page, team: both}
         annotations:
           summary: >-
             {{ $labels.establishment }} has not received a {{ $labels.urgency }} report that was signed
             {{ humanizeDuration $value }} ago. Phone the result now{{ with $labels.phone }}: {{ . }}{{ end }}.
+          link: *link
           runbook: ops/docs/runbook-alerts.md#vigieurgentreportundelivered
       - alert: VigieNodeDown
         expr: up{job="vigie"} == 0
@@ -369,27 +346,35 @@ groups:
           summary: >-
             The node at {{ $labels.site }} does not answer: it may be stopped or cut off. Its hospitals and users must use
             another centre, unless it works alone. With three voters, one more failure stops the service.
+          link: *link
           runbook: ops/docs/runbook-alerts.md#vigienodedown
       - alert: VigieNotWatched
-        expr: absent(up{job="vigie"})  # after a restart of Prometheus, five minutes after the last scrape
-        for: 1m
-        labels: {severity: page, team: oncall}
+        # A new Prometheus gets a minute for its first scrape.
+        expr: >-
+          vigie:cause{cause="VigiePagingFails"} or (absent(up{job="vigie"}) and on () vigie:evaluated offset 1m)
+        labels: {severity: page, team: '{{ or $labels.team "oncall" }}'}
         annotations:
           summary: >-
-            This Prometheus is not monitoring any node, so it cannot raise any other alert.
+            {{ with $labels.integration }}Notifications by {{ . }} fail, so pages may not be arriving. Watch the linked list,
+            and have the engineer run `vigie test-page`.{{ else -}}
+            This Prometheus is not monitoring any node, so it cannot raise any other alert.{{ end }}
+          link: *link
           runbook: ops/docs/runbook-alerts.md#vigienotwatched
       - alert: VigieTimeWrong
-        expr: max(abs(vigie_federation_time_ahead_seconds)) > 60 or max(vigie_federation_time_unconfirmed) > 0
-        for: 2m
+        # A restart of Prometheus would interrupt a `for` of this length.
+        expr: max(vigie:problem{kind=~"time_wrong|time_unconfirmed"}) and on () vigie:problem{kind=~"time_.*"} offset 2m
         labels: {severity: page, team: oncall}
         annotations:
           summary: >-
             Most centres' clocks do not show the federation's time. Reports may be dated wrongly, and valid keys refused.
+          link: *link
           runbook: ops/docs/runbook-alerts.md#vigietimewrong
-      # After a repair, the next synthetic exam is up to five minutes away.
+      # After a repair, the next synthetic exam is up to five minutes away. Another page prevents this one, but does not end it.
       - alert: VigieCentreFailing
         expr: >-
-          group by (site) (vigie:cause{cause=~"Vigie(CutOff|ReturnStuck|BoardDown)"}
+          group by (site) (vigie:cause{cause=~"Vigie(CutOff|ReturnStuck|BoardDown|BoardCertificateExpired)"}
+          or (vigie:cause{cause=~"Vigie(AwaitsConfirmation|WorksAlone|NotReplicated|CanaryFails)"}
+          and on (site) ALERTS{alertname="VigieCentreFailing"})
           or (vigie:cause{cause=~"Vigie(AwaitsConfirmation|WorksAlone|NotReplicated)"}
           unless on (site) vigie:cause{cause=~"Vigie(Quarantined|Halted)"})
           or (vigie:cause{cause="VigieCanaryFails"} unless on (site)
@@ -399,6 +384,7 @@ groups:
           summary: >-
             Restore the service at {{ $labels.site }}.{{ range printf "vigie:cause{site=%q}" $labels.site | query | sortByLabel "cause" }}
             {{ .Labels.detail }} ({{ .Labels.cause }}).{{ end }}
+          link: *link
           runbook: ops/docs/runbook-alerts.md#vigiecentrefailing
       # Every node of a disagreement reports it.
       - alert: VigieNodeDamaged
@@ -411,6 +397,7 @@ groups:
             {{ if $labels.cause }}Find the damaged node. {{ $labels.detail }} ({{ $labels.cause }}).{{ else -}}
             Repair the node at {{ $labels.site }}.{{ range printf "vigie:cause{site=%q}" $labels.site | query | sortByLabel "cause" }}
             {{ .Labels.detail }} ({{ .Labels.cause }}).{{ end }}{{ end }}
+          link: *link
           runbook: ops/docs/runbook-alerts.md#vigienodedamaged
       - alert: VigieDiskUnwritable
         expr: >-
@@ -421,19 +408,22 @@ groups:
             Repair the disk at {{ $labels.site }}, and check VigieAuditFailing before any
             restart.{{ range printf "vigie:cause{site=%q}" $labels.site | query | sortByLabel "cause" }}
             {{ .Labels.detail }} ({{ .Labels.cause }}).{{ end }}
+          link: *link
           runbook: ops/docs/runbook-alerts.md#vigiediskunwritable
-      # If the oldest report is an urgent one, it has already paged.
+      # An urgent report for the same hospital has already paged.
       - alert: VigieHospitalLink
         expr: >-
           group by (cause, detail, feed, establishment) (vigie:cause{cause=~"Vigie(FeedSilent|OrderRefused)"})
           or vigie:cause{cause="VigieStoredMessageRefused"}
-          or (vigie:cause{cause="VigieReportUndelivered"} unless on ()
-          max(vigie:urgent_report_undelivered_seconds:max) >= max(vigie_reports_oldest_undelivered_seconds) - 60)
+          or (vigie:cause{cause="VigieReportUndelivered"} unless on (establishment) (ALERTS{alertname="VigieUrgentReportUndelivered"}
+          unless on (establishment) ALERTS{cause="VigieReportUndelivered"}))
         labels: {severity: page, team: oncall}
         annotations:
           summary: >-
-            Check the HL7 link with {{ or $labels.feed $labels.establishment "a hospital" }}.
+            Check the HL7 link with {{ or $labels.establishment $labels.feed (print "the hospitals of " $labels.site) }}
+            {{- with printf "vigie:cause{establishment=%q,phone!=''}" $labels.establishment | query }}: {{ first . | label "phone" }}{{ end }}.
             {{ $labels.detail }} ({{ $labels.cause }}).
+          link: *link
           runbook: ops/docs/runbook-alerts.md#vigiehospitallink
       - alert: VigieImagesMissing
         expr: >-
@@ -444,6 +434,7 @@ groups:
             Exams may be waiting for images in the PACS {{ $labels.pacs }}. A technologist or regulator can mark them
             complete.{{ range printf "vigie:cause{cause=~'VigiePacs.*',pacs=%q}" $labels.pacs | query | sortByLabel "cause" }}
             {{ .Labels.detail }} ({{ .Labels.cause }}).{{ end }}
+          link: *link
           runbook: ops/docs/runbook-alerts.md#vigieimagesmissing
       # The duty head's pages. In the last two, each cause may concern another patient, so each one calls.
       - alert: VigieCentreAlone
@@ -455,6 +446,7 @@ groups:
             Phone the centre {{ $labels.site }}, and check that a reader is logged in
             there.{{ range printf "vigie:cause{site=%q}" $labels.site | query | sortByLabel "cause" }}
             {{ .Labels.detail }} ({{ .Labels.cause }}).{{ end }}
+          link: *link
           runbook: ops/docs/runbook-alerts.md#vigiecentrealone
       - alert: VigiePhoneHospital
         expr: >-
@@ -464,6 +456,7 @@ groups:
           summary: >-
             Phone {{ with or $labels.centre $labels.site }}the hospitals of {{ . }}{{ else }}{{ $labels.establishment }}{{ end }}
             {{- with $labels.phone }}: {{ . }}{{ end }}. {{ $labels.detail }} ({{ $labels.cause }}).
+          link: *link
           runbook: ops/docs/runbook-alerts.md#vigiephonehospital
       - alert: VigieStaffNeeded
         expr: >-
@@ -473,10 +466,26 @@ groups:
           summary: >-
             Call in staff{{ with $labels.urgency }} for a {{ . }}{{ end }}{{ with $labels.site }} at {{ . }}{{ end }}.
             {{ $labels.detail }} ({{ $labels.cause }}).
+          link: *link
           runbook: ops/docs/runbook-alerts.md#vigiestaffneeded
 
   - name: vigie-recorded
     rules:
+      # No rule reads the next five, but operators' dashboards may.
+      - record: vigie:quarantined
+        expr: group by (site) (vigie:problem{kind="quarantined"})
+      - record: vigie:urgent_report_undelivered_seconds:max
+        expr: max by (establishment, phone, urgency) (vigie:problem{kind="urgent_undelivered"})
+      - record: vigie:duty_lost_seconds:max
+        expr: >-
+          max(vigie_duty_lost_seconds and on (site) vigie:node_current)
+          or max((vigie_duty_lost_seconds and on (site) vigie:node_freshest) or vigie:duty_lost_seconds:max)
+      - record: vigie:readers:max
+        expr: max(sum by (site) (vigie_readers and on (site) vigie:node_current)) or vigie:readers:max
+      - record: vigie:local_wait_seconds:max
+        expr: >-
+          max by (site, urgency) (label_replace(max by (centre, urgency) (vigie_outstanding_seconds{kind="local_wait"}),
+          "site", "$1", "centre", "(.+)") or vigie_local_room_oldest_wait_seconds)
       - record: vigie:storage_sync_seconds:p99
         expr: histogram_quantile(0.99, sum by (site, le) (rate(vigie_storage_sync_duration_seconds_bucket[5m])))
       - record: vigie:raft_commit_seconds:p99
@@ -499,13 +508,12 @@ groups:
   - name: vigie-centres
     rules:
       - alert: VigieLinkRelayed
-        expr: max by (site, peer, via) (vigie_peer_relayed and on (site) vigie:node_current)
+        expr: max by (site, peer, via) (vigie_peer_relayed and on (site) vigie:node_current) and on () vigie:problem{kind="link_relayed"}
         for: 2m
         labels: {severity: ticket, team: oncall}
         annotations:
           summary: >-
-            {{ $labels.site }} reaches {{ $labels.peer }} only through {{ $labels.via }}. It is in service, but the direct link
-            is broken.
+            {{ $labels.site }} reaches {{ $labels.peer }} only through {{ $labels.via }}, because the direct link is broken.
           runbook: ops/docs/runbook-alerts.md#vigielinkrelayed
       - alert: VigieMajorityAtRisk
         # For federations that tolerate two failures. Each missing centre has already paged.
@@ -535,18 +543,16 @@ groups:
             Commits take over a second (the leader is {{ $labels.site }}). Readers and regulators wait that long at each
             step.
           runbook: ops/docs/runbook-alerts.md#vigiecommitslow
-      # A centre with a wrong clock measures an offset for every peer, so all its peers must agree.
       - alert: VigieClockWrong
-        expr: label_replace(min by (peer) (abs(vigie_clock_offset_seconds)) > 0.5, "site", "$1", "peer", "(.+)")
+        expr: max by (site) (vigie:problem{kind=~"clock_wrong|clocks_differ"})
         for: 2m
         labels: {severity: ticket, team: oncall}
         annotations:
           summary: >-
-            The clock at {{ $labels.site }} is off by {{ humanizeDuration $value }}. Its log and its checks of
-            certificates are affected.
+            The clock at {{ or $labels.site "one centre" }} is wrong. Its log and its checks of certificates are affected.
           runbook: ops/docs/runbook-alerts.md#vigieclockwrong
       - alert: VigieRetentionSuspended
-        expr: max(vigie_retention_suspended) > 0
+        expr: max(vigie:problem{kind="retention_suspended"})
         for: 1h
         labels: {severity: ticket, team: oncall}
         annotations:
@@ -575,8 +581,8 @@ groups:
       - alert: VigieDiskFilling
         # The prediction needs at least three hours of history.
         expr: >-
-          vigie_storage_free_bytes / vigie_storage_size_bytes < 0.15
-          or predict_linear(vigie_storage_free_bytes[6h], 86400) < 0 and vigie_storage_free_bytes offset 3h
+          max by (site) (vigie:problem{kind=~"disk_filling|disk_full"})
+          or on (site) predict_linear(vigie_storage_free_bytes[6h], 86400) < 0 and vigie_storage_free_bytes offset 3h
         for: 10m
         labels: {severity: ticket, team: oncall}
         annotations:
@@ -584,7 +590,7 @@ groups:
             The disk at {{ $labels.site }} is filling up. Once it is full, the centre refuses new requests.
           runbook: ops/docs/runbook-alerts.md#vigiediskfilling
       - alert: VigieDiskSlow
-        expr: vigie:storage_sync_seconds:p99 > 0.5 or on (site) vigie_storage_slow == 1
+        expr: vigie:storage_sync_seconds:p99 > 0.5 or max by (site) (vigie:problem{kind="disk_slow"})
         for: 10m
         labels: {severity: ticket, team: oncall}
         annotations:
@@ -654,12 +660,18 @@ groups:
             {{ $labels.site }} keeps refusing connections or messages ({{ $labels.reason }}). A user or hospital cannot
             work, or is not authorised.
           runbook: ops/docs/runbook-alerts.md#vigiekeysrefused
+      - alert: VigieRemovedCentreRuns
+        expr: max by (centre) (label_join(vigie:problem{kind="peer_refused"}, "centre", "", "subject"))
+        for: 5m
+        labels: {severity: ticket, team: oncall}
+        annotations:
+          summary: "A node that is not a member keeps connecting (centre: {{ $labels.centre }})."
+          runbook: ops/docs/runbook-alerts.md#vigieremovedcentreruns
       - alert: VigieLinkFails
         # The regulators see it at once. Silence and undelivered reports have their own alerts.
         expr: >-
-          group by (establishment, feed, phone, reason)
-          (vigie_hospital_link_incident{reason=~".*certificate.*|tls_failed|address_refused|bad_framing"}
-          and on (site) vigie:node_current)
+          max by (establishment, feed, phone, reason) (vigie:problem{kind=~"link_fails|hospital_certificate_ending",
+          reason=~".*certificate.*|tls_failed|address_refused|bad_framing"})
         for: 2m
         labels: {severity: ticket, team: oncall}
         annotations:
@@ -668,22 +680,25 @@ groups:
             hospital{{ with $labels.phone }}: {{ . }}{{ end }}.
           runbook: ops/docs/runbook-alerts.md#vigielinkfails
       - alert: VigieCertificateEnds
-        expr: vigie_certificate_expiry_timestamp_seconds > 0 and vigie_certificate_expiry_timestamp_seconds - time() < 14 * 86400
+        expr: >-
+          (vigie_certificate_expiry_timestamp_seconds == on (site, feed) group_left
+          min by (site, feed) (vigie_certificate_expiry_timestamp_seconds > 0)
+          and on (site, feed) label_join(vigie:problem{kind="certificate_ending"}, "feed", "", "subject"))
+          or max by (site) (vigie:problem{kind="board_certificate_ending"})
         labels: {severity: ticket, team: oncall}
         annotations:
           summary: >-
-            The {{ $labels.certificate }} of feed {{ $labels.feed }} at {{ $labels.site }} expires within two weeks.
-            After that the feed carries no orders or reports.
+            The {{ or $labels.certificate "certificate" }} of {{ with $labels.feed }}feed {{ . }}{{ else }}the board{{ end }}
+            at {{ $labels.site }} expires within two weeks.
           runbook: ops/docs/runbook-alerts.md#vigiecertificateends
       - alert: VigieKeyEnds
-        # 0: no key of that role expires.
         expr: >-
-          min by (role) ((vigie_key_expiry_timestamp_seconds > 0) - time() and on (site) vigie:node_current) < 14 * 86400
+          min by (role) (vigie_key_expiry_timestamp_seconds > 0) == scalar(min(vigie_key_expiry_timestamp_seconds > 0))
+          and on () vigie:problem{kind="key_ends"}
         labels: {severity: ticket, team: oncall}
         annotations:
           summary: >-
-            The last key of a person with the role {{ $labels.role }} expires in {{ humanizeDuration $value }}. After
-            that they cannot work until an administrator confirms a key.
+            The last key of a person with the role {{ $labels.role }} expires within two weeks. `vigie status` names them.
           runbook: ops/docs/runbook-alerts.md#vigiekeyends
       - alert: VigieSecondFactorLocked
         expr: increase(vigie_second_factor_locks_total[1h]) > 0
@@ -770,20 +785,19 @@ groups:
             A reader was notified about another exam while reading. This is a bug.
           runbook: ops/docs/runbook-alerts.md#vigiereaderinterrupted
       - alert: VigieCalendarsEnd
-        expr: min(vigie_calendar_horizon_seconds and on (site) vigie:node_current) < 60 * 86400
+        expr: max(vigie:problem{kind="calendars_end"})
         for: 1h
         labels: {severity: ticket, team: oncall}
         annotations:
           summary: >-
-            The guard calendars end in {{ humanizeDuration $value }}. After that Vigie cannot tell which requests fall
-            within guard hours.
+            The guard calendars end within 60 days. After that Vigie cannot tell which requests fall within guard hours.
           runbook: ops/docs/runbook-alerts.md#vigiecalendarsend
 
   - name: vigie-pacs
     rules:
       - alert: VigiePacsGatewayFails
         expr: >-
-          max by (site) (up{job="vigie-pacs"} == 0 or vigie_pacs_worklist_age_seconds > 30
+          max by (site) (up{job="vigie-pacs"} == 0 or vigie:problem{kind="gateway_down"} or vigie_pacs_worklist_age_seconds > 30
           or increase(vigie_pacs_requests_total{result="failed"}[5m]) > 0
           or increase(vigie_pacs_notes_total{result="refused"}[5m]) > 0
           or min_over_time(vigie_pacs_sweep_cut[2h]) > 0)
@@ -796,11 +810,11 @@ groups:
 
   - name: vigie-watchdog
     rules:
-      # Always firing. An outside service must raise an alarm when it stops arriving.
+      # An outside service must raise an alarm when it stops arriving.
       - alert: VigieWatchdog
-        expr: vector(1)
+        expr: vector(1) unless on () increase(alertmanager_notifications_failed_total[2m]) > 0
         labels: {severity: none}
         annotations:
           summary: >-
-            This alert always fires. If it stops arriving, this centre cannot send alerts.
+            This alert fires while notifications succeed. If it stops arriving, this centre cannot send alerts.
           runbook: ops/docs/runbook-alerts.md#vigiewatchdog

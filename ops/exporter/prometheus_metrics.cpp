@@ -25,6 +25,7 @@ struct PromCounter final : telemetry::Counter {
 struct PromGauge final : telemetry::Gauge {
   explicit PromGauge(prometheus::Gauge& gauge) : target(gauge) {}
   void set(double value) override { target.Set(value); }
+  double last() const override { return target.Value(); }
   prometheus::Gauge& target;
 };
 struct PromHistogram final : telemetry::Histogram {

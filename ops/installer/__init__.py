@@ -1,5 +1,5 @@
-"""`vigie install` and `vigie join`: from an inventory to running centres (ops/docs/install.md).
+"""`vigie install`: makes the running centres match an inventory (ops/docs/install.md).
 
-`workstation` reads the `inventory`, and sends each `machine` its `settings` and `monitoring` over a
-`channel`. Every step first looks at what exists, so an interrupted run is resumed by running it again.
+The `workstation` reads the `inventory`, and asks the `federation` and each `machine` what runs. The `planner`
+turns the difference into `steps`. No progress is recorded, so any administrator can resume any run.
 """

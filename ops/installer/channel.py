@@ -5,6 +5,7 @@ the TLS server, with a certificate that lasts one run. As in kubeadm, a token ha
 certificate's fingerprint, and a secret that the centre reveals only to the certificate's owner. A stolen
 token therefore gives no control over a centre, and is useless away from the centre's address.
 """
+import contextlib
 import hashlib
 import hmac
 import json
@@ -16,14 +17,15 @@ import ssl
 import tempfile
 import time
 from pathlib import Path
+from typing import IO, Any
 
-from .system import Failure, Table, run, say
+from .system import Failure, Table, run, say, version
 
 PORT = 7405
 HANDSHAKE_SECONDS = 10
 #: A running `vigie install` connects within seconds, so a centre that waits this long has an expired token.
 LISTEN_SECONDS = 120
-MESSAGE_BYTES_MAX = 1 << 20
+MESSAGE_BYTES_MAX = 16 << 20
 NEW_CERTIFICATE = ("openssl", "req", "-x509", "-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:P-256",
                    "-nodes")
 
@@ -32,20 +34,21 @@ def fingerprint(certificate: bytes) -> str:
     return hashlib.sha256(certificate).hexdigest()[:32]
 
 
+def release() -> str:
+    """Both sides must have the same. The `vigie join` of 0.2.0 ignores what follows a plus sign."""
+    return version().replace("+", ", commit ")
+
+
 class Channel:
     """Carries one JSON object per line."""
 
-    def __init__(self, stream: ssl.SSLSocket, peer: str) -> None:
-        self.stream, self.peer, self.lines = stream, peer, stream.makefile("rb")
-        # Either side may wait long for the other. Keepalives detect a lost machine.
-        stream.settimeout(None)
-        stream.setsockopt(socket.SOL_SOCKET, socket.SO_KEEPALIVE, 1)
-        for option in (socket.TCP_KEEPIDLE, socket.TCP_KEEPINTVL):
-            stream.setsockopt(socket.IPPROTO_TCP, option, 10)
+    def __init__(self, lines: IO[bytes], stream: IO[bytes], peer: str) -> None:
+        self.lines, self.stream, self.peer = lines, stream, peer
 
     def send(self, **message: object) -> None:
         try:
-            self.stream.sendall(json.dumps(message).encode() + b"\n")
+            self.stream.write(json.dumps(message).encode() + b"\n")
+            self.stream.flush()
         except OSError as error:
             raise self.lost() from error
 
@@ -58,17 +61,28 @@ class Channel:
             raise Failure(f"{self.peer}: {message['error']}", message["code"])
         return message
 
-    def call(self, **message: object) -> Table:
-        self.send(**message)
-        return self.receive()
+    def call(self, method: str, *arguments: object) -> Any:
+        self.send(call=method, arguments=arguments)
+        return self.receive()["result"]
 
     def __del__(self) -> None:
-        self.lines.close()
-        self.stream.close()
+        with contextlib.suppress(OSError):
+            self.lines.close()
+            self.stream.close()
 
     def lost(self) -> Failure:
         return Failure(f"{self.peer} has stopped or is unreachable. See its output, then run `vigie install` "
                        "again on the workstation", os.EX_TEMPFAIL)
+
+
+def over_tls(stream: ssl.SSLSocket, peer: str) -> Channel:
+    """Either side may wait long for the other. Keepalives detect a lost machine."""
+    stream.settimeout(None)
+    stream.setsockopt(socket.SOL_SOCKET, socket.SO_KEEPALIVE, 1)
+    for option in (socket.TCP_KEEPIDLE, socket.TCP_KEEPINTVL):
+        stream.setsockopt(socket.IPPROTO_TCP, option, 10)
+    with stream:  # it stays open until both files are closed
+        return Channel(stream.makefile("rb"), stream.makefile("wb"), peer)
 
 
 class Tokens:
@@ -97,7 +111,7 @@ class Tokens:
             secret = stream.recv(64)
         except OSError:
             return None
-        channel = Channel(stream, centre)
+        channel = over_tls(stream, centre)
         if centre in self.secrets and hmac.compare_digest(secret, self.secrets[centre].encode()):
             del self.secrets[centre]
             return channel
@@ -138,6 +152,6 @@ def accept(listener: socket.socket, token: str, seconds: float = LISTEN_SECONDS)
             raise Failure(f"the token is not from the `vigie install` that runs at {origin[0]}: use the line "
                           "that it printed last", os.EX_NOPERM)
         stream.sendall(secret.encode())
-        return Channel(stream, "the workstation")
+        return over_tls(stream, "the workstation")
     raise Failure(f"the workstation did not connect. Either a firewall blocks port {PORT}, or the token was "
                   "used or has expired: run `vigie install` again", os.EX_TEMPFAIL)

@@ -4,7 +4,7 @@ import os
 import sys
 from pathlib import Path
 
-from . import connect, machine, workstation
+from . import access, connect, machine, test_page, workstation
 from .system import Failure, Parser, run, say
 
 
@@ -15,18 +15,27 @@ def make_parser() -> argparse.ArgumentParser:
     subcommands = parser.add_subparsers(dest="subcommand", required=True)
     install = subcommands.add_parser(
         "install", help="on the administrator's workstation", epilog="See ops/docs/install.md.",
-        description="Creates or extends a federation. Prints a `vigie join` command for each centre that is "
-                    "not up to date, and waits for them. Keys and client.toml go beside the inventory.")
-    install.add_argument("inventory", metavar="INVENTORY.toml", type=Path,
-                         help="see config/samples/inventory.toml")
-    install.add_argument("--reinstall", metavar="CENTRE", action="append", default=[],
-                         help="install this centre again; it may have a new machine or address")
-    install.add_argument("--wait", metavar="SECONDS", type=int, default=3600,
-                         help="how long the tokens are valid (default: 3600)")
+        description="Compares the inventory with what runs, prints a plan, applies it one centre at a time, "
+                    "and checks the result. Keys and client.toml go beside the inventory.")
+    add = install.add_argument
+    add("inventory", metavar="INVENTORY.toml", type=Path, help="see config/samples/inventory.toml")
+    add("--dry-run", action="store_true", help="only print the plan")
+    add("--yes", action="store_true", help="do not ask before a step that can lose data")
+    add("--package", metavar="FILE", type=Path, help="install or upgrade to this workstation's package")
+    add("--rotate-key", metavar="CENTRE", action="append", default=[], help="give its node a new key")
+    add("--reinstall", metavar="CENTRE", action="append", default=[],
+        help="install this centre without asking, even if it is empty or was installed by hand")
+    add("--restore", metavar="BACKUP", type=Path, help="after the loss of all centres; needs backup.key")
+    add("--signer", metavar="KEY", action="append", default=[], help="a former key that signed the backup")
+    add("--ssh", metavar="COMMAND", default=access.SSH,
+        help="runs a command as root at {host} or {centre} (default: %(default)s). If it fails or is `none`, "
+             "a `vigie join` command is printed")
+    add("--wait", metavar="SECONDS", type=int, default=3600, help="for `vigie join` (default: 3600)")
+    subcommands.add_parser("test-page", help="as root on a centre", epilog="See ops/docs/paging.md.",
+                           description="Sends a test page to each destination, and prints the results.")
     join = subcommands.add_parser(
         "join", help="as root on a centre", epilog="See ops/docs/install.md.",
-        description="Generates this centre's keys, receives its settings, starts its services and runs "
-                    "`vigie doctor`. `vigie install` prints the arguments.")
+        description="Lets `vigie install`, which prints the arguments, configure this machine without SSH.")
     join.add_argument("address", metavar="ADDRESS")
     join.add_argument("token", metavar="TOKEN")
     return parser
@@ -40,10 +49,12 @@ def main() -> int:
     os.environ["PATH"] = f"{Path(sys.argv[0]).resolve().parent}:/usr/sbin:/usr/bin:/sbin:/bin"
     try:
         arguments = make_parser().parse_args()
+        if arguments.subcommand == "test-page":
+            return test_page.main()
         if arguments.subcommand == "join":
             machine.join(arguments.address, arguments.token)
         else:
-            workstation.install(arguments.inventory, arguments.reinstall, arguments.wait)
+            workstation.install(arguments)
     except SystemExit as usage:
         return os.EX_USAGE if usage.code else os.EX_OK
     except (Failure, OSError) as error:

@@ -17,6 +17,8 @@ from datetime import date
 from pathlib import Path
 from typing import Any
 
+from . import saved_settings
+from .access import Ssh
 from .connect_feed import FIRST_PORT, connect_here, feed_tables, host_of, output_of, remove_here
 from .settings import toml
 from .system import Failure, Parser, Table, say
@@ -187,11 +189,12 @@ def run_at(centre: str, options: argparse.Namespace, *flags: str) -> int:
     known = find(tomllib.loads(Path(options.config).read_text("utf-8")), "centre", "site", centre)
     if not known:
         raise Failure(f"{options.config} does not have the address of {centre}")
-    ssh = [word.replace("{host}", host_of(known["address"])).replace("{centre}", centre)
-           for word in shlex.split(options.ssh)]
-    code = subprocess.run([*ssh, centre_command(options, *flags)], check=False).returncode
+    ssh, folder = Ssh(options.ssh, centre, host_of(known["address"])), Path(options.config).parent
+    code = subprocess.run([*ssh.words, centre_command(options, *flags)], check=False).returncode
     if code == 255:
-        raise Failure(f"`{shlex.join(ssh)}` failed: see --ssh, or give `--ssh none` to work without it")
+        raise Failure(f"`{shlex.join(ssh.words)}` failed: see --ssh, or give `--ssh none` to work without it")
+    if "--dry-run" not in flags and saved_settings.load(folder, centre) and (channel := ssh.open()):
+        saved_settings.store(folder, centre, channel.call("saved_settings"))
     return code
 
 

@@ -187,14 +187,18 @@ class Node:
             os.fsync(out)
         return file
 
-    def check(self, text: str) -> None:
-        draft = self.write(self.file.with_suffix(".new"), text)
+    def check_file(self, file: Path) -> None:
         try:
-            self.run("vigied", "--check", str(draft))
+            self.run("vigied", "--check", str(file))
         except Failure as failure:
             # Such errors stop no node. They are expected until the directory names the feed.
             if not all(re.match("vigied: (error|warning): ", line) for line in str(failure).splitlines()):
                 raise
+
+    def check(self, text: str) -> None:
+        draft = self.write(self.file.with_suffix(".new"), text)
+        try:
+            self.check_file(draft)
         finally:
             draft.unlink()
         wait_for(self.restart_risk, 3)

@@ -3,11 +3,12 @@ import json
 import os
 import tempfile
 import tomllib
+from collections.abc import Callable
 from pathlib import Path
 
 from .inventory import Centre
 from .settings import CLIENT_PORT, PEER_PORT, toml
-from .system import Failure, Table, run, wait_until
+from .system import Failure, Table, read_toml, run, wait_until, write
 
 #: Like a node's key, the other keys of a machine last until they are revoked.
 MACHINE_KEYS_UNTIL = "2099-01-01"
@@ -19,16 +20,34 @@ CATCH_UP_SECONDS = 600
 
 class Federation:
     def __init__(self, client_file: Path) -> None:
-        self.command = ("vigie", "-C", str(client_file))
+        self.client_file = client_file
+
+    def run(self, *words: str | Path) -> str:
+        return run("vigie", "-C", self.client_file, *words)
+
+    def find_service(self) -> bool:
+        """Rotates the client file's centres until one in service answers. Others may be out of date."""
+        client = read_toml(self.client_file)
+        for _ in range(len(centres := client["centre"])):
+            try:
+                if json.loads(self.run("--json", "status"))["in_service"]:
+                    return True
+            except Failure as failure:
+                if failure.code not in (os.EX_UNAVAILABLE, os.EX_TEMPFAIL):
+                    raise
+            centres.append(centres.pop(0))
+            write(self.client_file, toml(client))
+        return False
 
     def directory(self) -> Table:
-        return tomllib.loads(run(*self.command, "directory", "show"))
+        return tomllib.loads(self.run("directory", "show"))
 
     def sites(self) -> dict[str, Table]:
         """The directory's entry of each member, with its row of `vigie status` and its valid keys."""
-        directory = self.directory()
-        rows = {row["site"]: row for row in json.loads(run(*self.command, "--json", "status"))["sites"]
-                if row["wanted"] != "removed"}
+        directory, status = self.directory(), json.loads(self.run("--json", "status"))
+        rows = {row["site"]: row for row in status["sites"]
+                if (row["wanted"], row["member"]) != ("removed", "none")}
+        rows.get(status["served_by"], {})["local_room"] = status.get("local_room")
         sites = {site["name"]: rows[site["name"]] | site | {"keys": [site["node_key"]]}
                  for site in directory["site"] if site["name"] in rows}
         for key in directory["key"]:
@@ -36,32 +55,44 @@ class Federation:
                 sites[key["node"]]["keys"].append(key["key"])
         return sites
 
-    def admit(self, centre: Centre, key: str, has_moved: bool) -> None:
-        site, address = self.sites().get(centre.name), centre.endpoint(PEER_PORT)
-        if not site:
-            earlier = [f"--id={old['id']}" for old in self.directory()["site"] if old["name"] == centre.name]
-            run(*self.command, "site", "add", f"{centre.name}={address}", f"--key={key}",
-                f"--code={centre.code}", f"--posts={centre.posts}", *earlier, "--wait=60")
-        elif key not in site["keys"]:
-            run(*self.command, "site", "rejoin", centre.name, f"--key={key}", f"--address={address}",
-                "--wait=60")
-        elif has_moved:
-            run(*self.command, "site", "move", f"{centre.name}={address}")
-
-    def wait_for_service(self, centre: Centre) -> None:
-        def is_in_service() -> bool:
+    def wait(self, condition: Callable[[dict[str, Table]], bool], seconds: int, otherwise: str) -> None:
+        def holds() -> bool:
             try:
-                return bool(self.sites().get(centre.name, {}).get("in_service"))
+                return condition(self.sites())
             except Failure:  # there is no leader or no directory yet
                 return False
 
-        if not wait_until(is_in_service, 120):
-            raise Failure(f"{centre.name} is not in service. Check that ports {CLIENT_PORT} and {PEER_PORT} "
-                          "are open, read `journalctl -u vigied` there, and run this again", os.EX_TEMPFAIL)
+        if not wait_until(holds, seconds):
+            raise Failure(f"{otherwise}. See `vigie status`, and run this again", os.EX_TEMPFAIL)
 
-    def promote(self, centre: Centre) -> None:
-        if centre.role == "voter" and self.sites()[centre.name]["member"] != "voter":
-            run(*self.command, "site", "promote", centre.name, f"--wait={CATCH_UP_SECONDS}")
+    def wait_for_service(self, *names: str) -> None:
+        for name in names:
+            self.wait(lambda sites: bool(sites.get(name, {}).get("in_service")), 120,
+                      f"{name} is not in service. Check that ports {CLIENT_PORT} and {PEER_PORT} are open")
+
+    def add(self, centre: Centre, key: str) -> None:
+        directory = self.directory()
+        if centre.name not in self.sites():
+            earlier = [f"--id={old['id']}" for old in directory["site"] if old["name"] == centre.name]
+            self.run("site", "add", f"{centre.name}={centre.endpoint(PEER_PORT)}", f"--key={key}",
+                     f"--code={centre.code}", f"--posts={centre.posts}", *earlier, "--wait=60")
+        if not any(person["name"] == f"board-{centre.name}" for person in directory["person"]):
+            self.add_to_common_group(centre)
+
+    def promote(self, name: str) -> None:
+        if self.sites()[name]["wanted"] != "voter":
+            self.run("site", "promote", name)
+        self.wait(lambda sites: bool(sites[name]["member"] == "voter"), CATCH_UP_SECONDS,
+                  f"{name} is not a voter yet")
+
+    def remove(self, name: str) -> None:
+        if self.sites().get(name, {}).get("wanted", "removed") != "removed":
+            self.run("site", "remove", name)
+        self.wait(lambda sites: name not in sites, 60, f"the removal of {name} is still pending")
+
+    def register_key(self, name: str, key: str) -> None:
+        if key not in self.sites()[name]["keys"]:
+            self.run("key", "rotate", toml({"public": key}).strip(), "--of", name)
 
     def add_to_common_group(self, centre: Centre) -> None:
         """`vigie connect` makes its agreements with the group "tous"."""
@@ -71,7 +102,7 @@ class Federation:
                 group["sites"].append(centre.name)
                 with tempfile.NamedTemporaryFile("w", encoding="utf-8") as file:
                     print(toml(directory), file=file, flush=True)
-                    run(*self.command, "directory", "apply", file.name)
+                    self.run("directory", "apply", file.name)
 
     def authorise(self, centre: Centre, keys: Table) -> None:
         """Confirms the machine's keys, and revokes those of a previous machine or a removed gateway."""
@@ -82,13 +113,13 @@ class Federation:
                 continue
             for key in known:
                 if key.get("person") == person and not key.get("revoked"):
-                    run(*self.command, "key", "revoke", str(key["id"]))
+                    self.run("key", "revoke", str(key["id"]))
             if not keys[kind]:
                 continue
             # Unlike `directory apply`, an import cannot undo another administrator's concurrent change.
             with tempfile.TemporaryDirectory() as folder:
                 table = Path(folder, "people.csv")
                 table.write_text(f"Name;Roles;Centre\n{person};{roles};{centre.name}\n", "utf-8")
-                run(*self.command, "directory", "import", "--yes", table)
-            run(*self.command, "key", "confirm", person, toml({"public": keys[kind]}).strip(),
-                "--until", MACHINE_KEYS_UNTIL)
+                self.run("directory", "import", "--yes", table)
+            self.run("key", "confirm", person, toml({"public": keys[kind]}).strip(),
+                     "--until", MACHINE_KEYS_UNTIL)

@@ -7,11 +7,10 @@ import tomllib
 import typing
 from pathlib import Path
 
+from .destinations import Alerts, read_alerts
 from .system import Failure, Table
 
 BOARD_PORT = 7403
-URL = r"https?://([^\s/@]+@)?([\w.-]+|\[[0-9a-fA-F:]+\])(:\d{1,5})?([/?]\S*)?"
-MAIL = r"[^\s@:/]+@[\w.-]+"
 
 Record = typing.TypeVar("Record")
 
@@ -27,18 +26,6 @@ class Centre:
 
     def endpoint(self, port: int) -> str:
         return f"[{self.address}]:{port}" if ":" in self.address else f"{self.address}:{port}"
-
-
-@dataclasses.dataclass
-class Alerts:
-    oncall: str = ""
-    duty_head: str = ""
-    tickets: str = ""
-    clinical_tickets: str = ""
-    watchdog: str = ""
-    smtp: str = ""
-    smtp_from: str = ""
-    smtp_user: str = ""
 
 
 @dataclasses.dataclass
@@ -112,31 +99,19 @@ def normalise_board_urls(centres: list[Centre]) -> None:
             raise Failure(f"{got} again; allowed: an address for each board")
 
 
-def check_alerts(alerts: Alerts) -> None:
-    destination = (f"{URL}|{MAIL}", "a webhook's URL or a mail address")
-    forms = {"watchdog": (r"(?=.*\{centre\})" + URL, "a URL with {centre} in its path"),
-             "smtp": (r"[\w.-]+:\d{1,5}", "HOST:PORT"), "smtp_from": (MAIL, "a mail address"),
-             "smtp_user": (r"\S+", "a user name")}
-    for key, value in dataclasses.asdict(alerts).items():
-        pattern, expected = forms.get(key, destination)
-        if value and not re.fullmatch(pattern, value):
-            raise Failure(f'alerts.{key}: got "{value}"; allowed: {expected}')
-        if re.fullmatch(MAIL, value) and not (alerts.smtp and alerts.smtp_from):
-            raise Failure(f"alerts.{key}: a mail address needs alerts.smtp and alerts.smtp_from")
-
-
 def load(path: Path) -> Inventory:
     try:
-        inventory = read_record(Inventory, tomllib.loads(path.read_text("utf-8-sig")), "")
+        table = tomllib.loads(path.read_text("utf-8-sig"))
     except OSError as error:
         raise Failure(error.strerror, os.EX_NOINPUT) from error
     except UnicodeDecodeError as error:
         raise Failure("it is not UTF-8 text: save it with that encoding") from error
     except tomllib.TOMLDecodeError as error:
         raise Failure(f"invalid TOML: {error}") from error
+    alerts = read_alerts(table.pop("alerts", {}), path.parent)
+    inventory = dataclasses.replace(read_record(Inventory, table, ""), alerts=alerts)
     normalise_addresses(inventory.centre)
     normalise_board_urls(inventory.centre)
-    check_alerts(inventory.alerts)
     if unknown := set(inventory.gateways) - {centre.name for centre in inventory.centre}:
         raise Failure(f'gateways: got "{min(unknown)}"; allowed: names of centres')
     return inventory

@@ -7,6 +7,7 @@ import re
 import shutil
 import subprocess
 import time
+import tomllib
 from collections.abc import Callable
 from pathlib import Path
 from typing import Any
@@ -51,6 +52,10 @@ def run(*words: str | Path) -> str:
     return result.stdout
 
 
+def version() -> str:
+    return run("vigie", "--version").strip()
+
+
 def wait_until(condition: Callable[[], bool], seconds: float) -> bool:
     deadline = time.monotonic() + seconds
     while not condition():
@@ -76,6 +81,13 @@ def checksum(value: object) -> str:
 
 def read(path: Path) -> str:
     return path.read_text("utf-8") if path.exists() else ""
+
+
+def read_toml(path: Path) -> Table:
+    try:
+        return tomllib.loads(read(path))
+    except ValueError as error:
+        raise Failure(f"{path}: {error}") from error
 
 
 def write(path: Path, text: str, only_for_group: str = "") -> None:

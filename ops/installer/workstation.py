@@ -1,219 +1,201 @@
-"""`vigie install`: the administrator's side.
-
-The federation's directory is the authority on ids and keys. installed.json only records what each machine was
-sent. A member that it does not list was installed by hand, and is left alone.
-"""
-import fcntl
-import json
+"""`vigie install`, on the administrator's side: survey, plan, confirm, apply, check."""
+import argparse
+import contextlib
 import os
+import sys
 import tempfile
-import time
 from collections.abc import Iterator
 from pathlib import Path
 
-from . import monitoring, settings
-from .channel import PORT, Channel, Tokens
-from .federation import ACCOUNTS, Federation
-from .inventory import Centre, Inventory, load
-from .settings import Member, toml
-from .system import Failure, Table, checksum, public_key, read, run, say, with_generated_part, write
-
-RUNBOOK = "ops/docs/runbook-new-centre.md"
+from . import access, saved_settings, settings
+from .federation import ACCOUNTS
+from .inventory import Inventory, load
+from .planner import ACTIONS, Facts, Goal, Plan, Survey
+from .steps import Steps
+from .system import Failure, public_key, read_toml, run, say, version, write
 
 
-class Installation:
-    def __init__(self, inventory: Inventory, folder: Path, reinstall: list[str], seconds: int) -> None:
-        self.inventory, self.folder, self.reinstall, self.seconds = inventory, folder, reinstall, seconds
-        self.client_file, self.record_file = folder / "client.toml", folder / "installed.json"
-        self.federation = Federation(self.client_file)
-        #: Empty until the federation is founded. client.toml is written only then.
-        self.sites = self.federation.sites() if self.client_file.exists() else {}
-        try:
-            self.records: dict[str, Table] = json.loads(read(self.record_file) or "{}")
-        except ValueError as error:
-            raise Failure(f"{self.record_file} is damaged: delete it, and --reinstall each centre") from error
+class Installation(Steps):
+    def log_in(self, addresses: dict[str, str], package: Path | None = None) -> None:
+        for name, address in addresses.items():
+            if self.options.ssh != "none" and address not in self.channels:
+                if channel := access.Ssh(self.options.ssh, name, address).open(package):
+                    self.channels[address] = channel
 
-    def record(self, centre: Centre, **facts: str) -> None:
-        self.records.setdefault(centre.name, {}).update(facts)
-        write(self.record_file, json.dumps(self.records, indent=2) + "\n")
+    def offer_joins(self, addresses: dict[str, str]) -> None:
+        if missing := {name: address for name, address in addresses.items() if address not in self.channels}:
+            for name, channel in access.joins(missing, self.options.wait).items():
+                self.channels[missing[name]] = channel
 
-    def recorded(self, centre: Centre, fact: str) -> str:
-        return str(self.records.get(centre.name, {}).get(fact, ""))
+    def facts(self, addresses: dict[str, str]) -> Iterator[tuple[str, Facts]]:
+        for name, address in addresses.items():
+            if channel := self.channels.get(address):
+                if not self.options.dry_run:
+                    channel.call("take_over")
+                yield name, Facts(**channel.call("facts", self.inventory.federation, name))
 
-    def has_moved(self, centre: Centre) -> bool:
-        return self.recorded(centre, "address") not in ("", centre.address)
+    def connect(self) -> None:
+        """Nobody can run `vigie join` for a centre that is down, so it is awaited only with --reinstall."""
+        addresses = {name: centre.address for name, centre in self.centres.items()}
+        self.log_in(addresses, None if self.options.dry_run else self.options.package)
+        if len(self.channels) < len(addresses):
+            self.survey_centres()
+            self.offer_joins({name: address for name, address in addresses.items()
+                              if name in self.options.reinstall or self.options.restore
+                              or self.survey.sites.get(name, {}).get("in_service", True)})
 
-    def conflicts(self) -> Iterator[str]:
-        """Where the inventory contradicts the running federation."""
-        directory = self.federation.directory()
-        if directory["federation"] != self.inventory.federation:
-            yield f"{self.client_file} belongs to the federation {directory['federation']}"
-        if (days := directory.get("rules", {}).get("keep_closed", 0)) != self.inventory.keep_closed:
-            say(f"warning: keep_closed stays {days}; only `vigie directory apply` changes it")
-        for name in sorted(self.sites.keys() - {centre.name for centre in self.inventory.centre}):
-            yield f"the centre {name} is missing: list it, or first remove it ({RUNBOOK})"
-        for centre in self.inventory.centre:
-            if not (site := self.sites.get(centre.name)):
-                continue
-            if site["code"] != centre.code:
-                yield f"the code of {centre.name} is {site['code']}"
-            if site["member"] == "voter" and centre.role != "voter":
-                yield f"{centre.name} is a voter, and an inventory cannot take its vote away ({RUNBOOK})"
-            if self.has_moved(centre) and centre.name not in self.reinstall:
-                yield f"{centre.name} has a new address: if it has moved, add --reinstall {centre.name}"
-            if site["posts"] != centre.posts:
-                say(f"warning: {centre.name} keeps {site['posts']} posts; change them in the directory")
+    def survey_centres(self) -> None:
+        machines = dict(self.facts({name: centre.address for name, centre in self.centres.items()}))
+        self.survey = Survey(machines=machines, was_founded=self.client_file.exists())
+        self.trust({name: facts.key for name, facts in machines.items()
+                    if facts.has_data and facts.key and not facts.is_by_hand})
+        is_founding = not self.survey.was_founded and any(facts.founding for facts in machines.values())
+        if not is_founding and self.federation.find_service():
+            hospitals = self.federation.directory().get("establishment", [])
+            self.survey.hospitals = {one["name"]: one["doors"] for one in hospitals}
+            self.survey.sites = self.federation.sites()
 
-    def members(self) -> list[Member]:
-        if not self.sites:
-            return [Member(centre, number, self.recorded(centre, "node"))
-                    for number, centre in enumerate(self.inventory.centre, 1)]
-        return [Member(centre, site["id"], site["node_key"]) for centre in self.inventory.centre
-                if (site := self.sites.get(centre.name))]
+    def survey_former_machines(self) -> None:
+        """The other centres' settings still list them, because these are updated last."""
+        used = {centre.address for centre in self.inventory.centre}
+        self.former = {name: address for facts in self.survey.machines.values() if not facts.is_by_hand
+                       for name, address in facts.peers.items() if address not in used}
+        for name, address in self.former.items():
+            with contextlib.suppress(Failure):  # the address may belong to another machine by now
+                self.log_in({name: address})
+                is_replaced = name in self.survey.machines and self.survey.machines[name].has_data
+                if self.survey.sites.get(name, {}).get("in_service") and not is_replaced:
+                    self.offer_joins({name: address})
+                self.survey.former |= {name: one for _, one in self.facts({name: address}) if one.has_data}
 
-    def plan(self, centre: Centre) -> Table:
-        """All that the centre's machine needs. It contains no secret key."""
-        members = self.members()
-        view = (self.inventory, members, next(member for member in members if member.centre == centre))
-        return {"site": toml(settings.site(*view)), "board": toml(settings.board(*view)),
-                "client": toml(settings.client(*view, key_file=settings.ONCALL_KEY, role="observer")),
-                "gateway": toml(settings.gateway(*view)),
-                "monitoring": monitoring.files(self.inventory, centre),
-                "backup": read(self.folder / "backup.pub"), "board_url": centre.board_url}
+    def find_backup_key(self) -> str:
+        if key := read_toml(self.folder / "backup.pub").get("public"):
+            return str(key)
+        if (self.folder / "backup.key").exists():
+            return public_key(self.folder / "backup.key")
+        return max((facts.backup_key for facts in self.survey.machines.values()), default="")
 
-    def write_client_file(self, path: Path, key_file: Path = Path("admin.key")) -> None:
-        members = self.members()
-        table = settings.client(self.inventory, members, members[0], key_file=key_file, role="administrator")
-        if text := with_generated_part(read(path), toml(table)):
-            write(path, text)
-        else:
-            write(Path(f"{path}.new"), toml(table))
-            say(f"warning: hand-written settings were kept: compare {path} with {path}.new")
+    def plan(self) -> Plan:
+        self.survey_centres()
+        self.backup_key, options = self.find_backup_key(), self.options
+        if self.survey.sites:
+            self.survey_former_machines()
+            members = self.members()
+            for name, facts in self.survey.machines.items():
+                if name in self.survey.sites:
+                    facts.outdated = self.at(name).call("outdated", self.wanted(name, members))
+        return Plan(Goal(self.inventory.centre, version(), self.backup_key, bool(options.package),
+                         bool(options.restore), options.reinstall, options.rotate_key), self.survey)
 
-    def joins(self, centres: list[Centre]) -> Iterator[tuple[Centre, Channel]]:
-        """Prints the centres' commands, and yields each centre once it has joined."""
-        tokens, waiting, deadline = Tokens(), list(centres), time.monotonic() + self.seconds
-        say("Leave this running, and run each command as root on its centre:\n")
-        for centre in centres:
-            say(f"  vigie join {centre.address} {tokens.issue(centre.name)}  # {centre.name}")
-        say("")
-        while waiting:
-            if time.monotonic() > deadline:
-                raise Failure(f"the tokens have expired without {', '.join(one.name for one in waiting)}. "
-                              f"Check the addresses and port {PORT}, and run this again", os.EX_TEMPFAIL)
-            time.sleep(0.5)
-            # All connect before any is served, which can take longer than a centre listens.
-            joined = [(one, channel) for one in waiting if (channel := tokens.connect(one.name, one.address))]
-            for centre, channel in joined:
-                waiting.remove(centre)
-                known = self.sites.get(centre.name, {}).get("keys", [])
-                channel.send(federation=self.inventory.federation, site=centre.name,
-                             version=run("vigie", "--version").strip(),
-                             has_gateway=centre in self.inventory.gateway_centres(),
-                             known_keys=known if self.sites else [self.recorded(centre, "node")])
-                say(f"{centre.name} has joined.")
-            yield from joined
+    def confirm(self, plan: Plan) -> None:
+        if plan.refusals:
+            raise Failure("\n".join([*plan.refusals, "The plan is refused."]))
+        if self.options.restore and plan.sites:
+            say("The federation is in service: no backup is restored from here on.")
+        lines = [f"  {number}. {name}: {ACTIONS[action]}"
+                 for number, (action, name) in enumerate(plan.steps, 1)]
+        say("\n".join(["Plan:", *lines, *plan.risks]) if lines else "Nothing to change.")
+        if plan.risks and not (self.options.yes or self.options.dry_run):
+            say("To continue, type yes:")
+            if sys.stdin.readline().strip() != "yes":
+                raise Failure("the plan was not confirmed. Without a terminal, use --yes", os.EX_NOPERM)
 
-    def receive_keys(self, centre: Centre, channel: Channel) -> None:
-        keys, site = channel.receive(), self.sites.get(centre.name)
-        if site and keys["node"] not in site["keys"] and centre.name not in self.reinstall:
-            raise Failure(f"{centre.name} has a new key. If its machine was replaced, add --reinstall "
-                          f"{centre.name} (ops/docs/runbook-rejoin.md)")
-        self.record(centre, node=keys["node"], plan="", **{kind: keys.get(kind, "") for kind in ACCOUNTS})
+    def save_settings(self, addresses: dict[str, str]) -> None:
+        for name, address in addresses.items():
+            saved_settings.store(self.folder, name, self.channels[address].call("saved_settings"))
 
-    def found(self, joined: list[tuple[Centre, Channel]]) -> None:
-        key_file = self.folder / "admin.key"
-        directory = toml(settings.founding_directory(self.inventory, self.members(), public_key(key_file)))
-        founders = checksum([directory, [centre.role for centre in self.inventory.centre]])
-        if any(record.get("founders", founders) != founders for record in self.records.values()):
-            raise Failure("nodes were already started with other centres or keys. Finish with the earlier "
-                          "inventory, or see ops/docs/install.md#start-again")
-        for centre, channel in joined:
-            self.record(centre, founders=founders, address=centre.address)
-            channel.call(**self.plan(centre), founding=directory)
-        say(f"Waiting for the nodes to reach each other on port {settings.PEER_PORT}.")
-        with tempfile.TemporaryDirectory() as folder:
-            self.write_client_file(Path(folder, "client.toml"), key_file)
-            Federation(Path(folder, "client.toml")).wait_for_service(joined[0][0])
+    def apply(self, plan: Plan) -> None:
+        if not self.backup_key:
+            self.backup_key = public_key(self.folder / "backup.key")
+            write(self.folder / "backup.pub", settings.toml({"public": self.backup_key}))
+        self.save_settings({name: self.former[name] for name in self.survey.former})
+        for number, (action, name) in enumerate(plan.steps, 1):
+            say(f"[{number}/{len(plan.steps)}] {action} {name}")
+            getattr(self, action)(name)
 
-    def extend(self, joined: list[tuple[Centre, Channel]]) -> None:
-        for centre, _ in joined:
-            if centre.name not in self.sites:
-                self.record(centre, group="pending")
-            self.federation.admit(centre, self.recorded(centre, "node"), self.has_moved(centre))
-            if self.recorded(centre, "group"):
-                self.federation.add_to_common_group(centre)
-            self.record(centre, address=centre.address, group="")
-        self.sites = self.federation.sites()
-        for centre, channel in joined:  # one at a time, because a node may restart
-            say(f"Waiting for {centre.name} to be in service.")
-            channel.call(**self.plan(centre), founding="")
-
-    def set_up(self, joined: list[tuple[Centre, Channel]]) -> None:
-        for centre, channel in joined:
-            self.receive_keys(centre, channel)
-        (self.extend if self.sites else self.found)(joined)
-        self.write_client_file(self.client_file)
-        for centre, _ in joined:
-            self.federation.wait_for_service(centre)
-            self.federation.promote(centre)
-            self.federation.authorise(centre, self.records[centre.name])
-        # Founders start together, or the first Prometheus would page for the last board. Later a board may
-        # restart, so they take turns.
-        for _, channel in [] if self.sites else joined:
-            channel.send()
-        for centre, channel in joined:
-            reply = channel.call() if self.sites else channel.receive()
-            findings = [row for row in reply["report"].splitlines() if not row.startswith("ok")]
-            self.record(centre, plan=checksum(self.plan(centre)))
-            say("\n  ".join([f"{centre.name} is installed. Its board is {centre.board_url}", *findings]))
-
-    def apply(self) -> None:
-        centres = self.inventory.centre
-        if not (self.folder / "backup.pub").exists():
-            write(self.folder / "backup.pub", toml({"public": public_key(self.folder / "backup.key")}))
-        if new := [one for one in centres if one.name not in self.sites or one.name in self.reinstall
-                   or (one.name in self.records and not self.recorded(one, "plan"))]:
-            self.set_up(list(self.joins(new)))
-        else:
-            self.write_client_file(self.client_file)
-        if outdated := [one for one in centres
-                        if self.recorded(one, "plan") not in ("", checksum(self.plan(one)))]:
-            say("These centres keep working, but their settings or monitoring are out of date.")
-            for joined in self.joins(outdated):
-                self.set_up([joined])
-        say(f"{self.inventory.federation} is installed." if new or outdated else "Nothing to change.")
+    def check(self, names: list[str]) -> None:
+        """The first backups follow the test page, so an installation without any is still untested."""
+        say("Checking the service and the monitoring.")
+        self.federation.wait_for_service(*self.survey.machines)
+        for name in names:
+            self.at(name).call("check", self.wanted(name), list(self.survey.machines))
+        for name in self.silenced:
+            self.silence(name, "1m")  # until the alerts have seen it
+        is_new = not any(facts.has_backup for facts in self.survey.machines.values())
+        if names and (is_new or self.must_test_pages):
+            report, is_accepted = self.at(names[0]).call("test_page")
+            print(report, end="")
+            if not is_accepted:
+                raise Failure("a test page failed: correct [alerts] and run this again, or repair the "
+                              "destination and run `vigie test-page` on a centre", os.EX_UNAVAILABLE)
+        for name in names:
+            say("\n  ".join([f"{name} is installed. Its board is {self.centres[name].board_url}",
+                             *self.at(name).call("finish")]))
 
     def warnings(self) -> Iterator[str]:
-        for name in sorted(self.sites.keys() - self.records.keys()):
-            yield f"{name} was installed by hand: keep its lists of centres up to date yourself"
+        directory = self.federation.directory()
+        if (days := directory.get("rules", {}).get("keep_closed", 0)) != self.inventory.keep_closed:
+            yield f"keep_closed stays {days}; only `vigie directory apply` changes it"
+        for name, facts in self.facts({name: centre.address for name, centre in self.centres.items()}):
+            if (site := self.survey.sites.get(name)) and site["posts"] != self.centres[name].posts:
+                yield f"{name} keeps {site['posts']} posts; change them in the directory"
+            if facts.is_by_hand:
+                yield f"{name} was installed by hand, and is left alone unless you --reinstall it"
+            for one in directory.get("establishment", []):
+                if one.get("recipients") and name in one["doors"] and one["name"] not in facts.hospitals:
+                    yield f"{name} has no feed for {one['name']}: run `vigie connect`"
+        for name in self.former.keys() - self.survey.former.keys():
+            yield f"make sure that no former machine of {name} runs at {self.former[name]}"
         for key, effect in (("oncall", "nobody is paged"), ("tickets", "lesser alerts reach nobody"),
                             ("watchdog", "a failure of the monitoring goes unnoticed")):
             if not getattr(self.inventory.alerts, key):
                 yield f"the inventory has no alerts.{key}, so {effect}"
-        if self.inventory.pacs and len(self.inventory.gateway_centres()) < min(2, len(self.members())):
+        if self.inventory.pacs and len(self.inventory.gateway_centres()) < min(2, len(self.centres)):
             yield "with fewer than two `gateways`, exams wait for their images while one machine is down"
         if (self.folder / "backup.key").exists():
             yield f"move {self.folder / 'backup.key'} to a safe: no backup can be read without it"
 
+    def install(self) -> None:
+        self.connect()
+        self.confirm(plan := self.plan())
+        if self.options.dry_run:
+            return
+        self.apply(plan)
+        if not plan.sites:
+            self.confirm(plan := self.plan())
+            self.apply(plan)
+        self.write_client_file()
+        self.save_settings({name: self.centres[name].address for name in self.survey.machines})
+        (self.folder / "installed.json").unlink(missing_ok=True)  # left by 0.2.0
+        self.check(list(plan.machines))
+        for warning in self.warnings():
+            say(f"warning: {warning}")
+        if missed := ", ".join(name for name in self.centres if name not in self.survey.machines):
+            raise Failure(f"{missed} could not be reached: run this again later", os.EX_TEMPFAIL)
+        say(f"{self.inventory.federation} is installed, at {self.federation.run('level').strip()}.")
 
-def install(path: Path, reinstall: list[str], seconds: int) -> None:
-    folder = path.absolute().parent
+
+def check_options(inventory: Inventory, options: argparse.Namespace) -> None:
+    if inventory.administrator.lower().startswith(tuple(f"{name}-" for name, _ in ACCOUNTS.values())):
+        raise Failure("administrator: this name is reserved for a machine's account")
+    if unknown := {*options.reinstall, *options.rotate_key} - {centre.name for centre in inventory.centre}:
+        raise Failure(f"it has no centre {min(unknown)}", os.EX_USAGE)
+    own = read_toml(options.inventory.with_name("client.toml")).get("federation")
+    if own not in (None, inventory.federation):
+        raise Failure(f"the client.toml beside it belongs to the federation {own}")
+    for path in (options.restore, options.inventory.with_name("backup.key")) if options.restore else ():
+        if not path.is_file() or not path.stat().st_size:
+            raise Failure(f"--restore needs {path}, which is missing or empty", os.EX_NOINPUT)
+    if options.package and run("dpkg-deb", "-W", options.package) != run("dpkg-query", "-W", "vigie"):
+        raise Failure(f"first install {options.package} on this workstation", os.EX_USAGE)
+
+
+def install(options: argparse.Namespace) -> None:
     try:
-        inventory = load(path)
+        inventory = load(options.inventory)
         settings.check(inventory)
-        if inventory.administrator.lower().startswith(tuple(f"{name}-" for name, _ in ACCOUNTS.values())):
-            raise Failure("administrator: this name is reserved for a machine's account")
-        if unknown := set(reinstall) - {centre.name for centre in inventory.centre}:
-            raise Failure(f"it has no centre {min(unknown)} to reinstall", os.EX_USAGE)
-        fcntl.flock(os.open(folder, os.O_RDONLY), fcntl.LOCK_EX | fcntl.LOCK_NB)
-        installation = Installation(inventory, folder, reinstall, seconds)
-        if installation.sites and (conflicts := list(installation.conflicts())):
-            raise Failure("\n".join(conflicts))
-    except BlockingIOError as error:
-        raise Failure(f"another `vigie install` is running in {folder}", os.EX_TEMPFAIL) from error
+        check_options(inventory, options)
     except Failure as failure:
-        raise Failure(f"{path}: {failure}\nNothing was changed.", failure.code) from failure
-    installation.apply()
-    for warning in installation.warnings():
-        say(f"warning: {warning}")
+        raise Failure(f"{options.inventory}: {failure}\nNothing was changed.", failure.code) from failure
+    with tempfile.TemporaryDirectory() as scratch:
+        Installation(inventory, options, Path(scratch)).install()

@@ -27,6 +27,8 @@ class Gauge {
   virtual ~Gauge() = default;
   virtual void set(double value) = 0;
   void set(std::integral auto value) { set(static_cast<double>(value)); }
+  /// 0 where metrics are discarded.
+  virtual double last() const { return 0; }
 };
 
 /// Counts observations in buckets. Any thread.

@@ -79,6 +79,11 @@ struct ServiceMetrics : MetricGroup {
   /// By centre and reason.
   GaugeSet problems{metrics_, "vigie_service_problem",
                     "1 for each centre that is out of service, by reason"};
+  /// By centre, kind, phone, reason, role, scope, severity, subject and urgency.
+  GaugeSet listed{metrics_, "vigie_problem", "Age of each problem in seconds; 0 if it is unknown"};
+  /// By scope.
+  GaugeSet known{metrics_, "vigie_problems_known",
+                 "1 if a problem of this scope that this node does not list is repaired"};
   /// By peer and via.
   GaugeSet relayed{metrics_, "vigie_peer_relayed",
                    "1 for each peer that is reached only through a relay"};
@@ -211,6 +216,10 @@ struct RoomMetrics : MetricGroup {
   /// The digest's low 48 bits (design D1), which a double holds exactly: compare sites only where
   /// state_digest_index is equal. No label carries it, as each value would be a new series.
   void set_digest(LogIndex index, const Bits128& digest);
+  Labelled<Counter> text_acknowledgements =
+      counters("vigie_feed_text_acknowledgements_total",
+               "Acknowledgements asked for new text alone, by the hospital's first feed here",
+               "feed", labels_.feeds);
   Gauge& digest = gauge("vigie_state_digest_low48", "Low 48 bits of the state's digest");
   Gauge& digest_index = gauge("vigie_state_digest_index", "Log index of state_digest_low48");
   Gauge& apply_halted = gauge("vigie_apply_halted", "1 while this node is halted at a log entry");
@@ -357,9 +366,11 @@ struct DoorMetrics : MetricGroup {
   /// "peer" counts those that this node made.
   Labelled<Gauge> connections =
       gauges("vigie_connections", "Open connections", "role", {"peer", "mllp"});
-  Labelled<Counter> refused_keys = counters(
-      "vigie_handshakes_refused_total", "Connections of clients and peers whose key was refused",
-      "reason", {"unknown_key", "revoked_key", "malformed"});
+  Labelled<Counter> refused_keys =
+      counters("vigie_handshakes_refused_total", "Connections of clients whose key was refused",
+               "reason", {"unknown_key", "revoked_key", "malformed"});
+  Counter& refused_peers =
+      counter("vigie_peer_handshakes_refused_total", "Connections of peers whose key was refused");
   /// On the room's thread only.
   Labelled<Counter> slowed_clients = counters(
       "vigie_client_slowed_total", "Seconds in which a key exceeded its budget", "key", {});

@@ -14,6 +14,7 @@
 #include "config/settings/directory_file.hpp"
 #include "messages/clinical/hazard.hpp"
 #include "messages/hl7/payload/context_merge.hpp"
+#include "messages/hl7/payload/item_layout.hpp"
 #include "messages/hl7/reports/report_changes.hpp"
 #include "messages/hl7/syntax/batch.hpp"
 #include "messages/replies/untrusted_json.hpp"
@@ -134,6 +135,7 @@ TEST(Overwrites, PredictsTheMergeWithoutMakingIt) {
       items.push_back({code, text + ", le 14/03/2026"});
     }
   }
+  for (auto& item : items) item = hl7::released_item(item.code, item.text);
   for (const auto& old : items) {
     for (const auto& item : items) {
       std::vector merged{old};

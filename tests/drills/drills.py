@@ -10,7 +10,8 @@ SCENES = (LOST, FIVE, WATCHED, DISKS, CANARY, DATA, DOORS, URGENT, REQUESTS, WAI
 NOT_HERE = {
     **dict.fromkeys(("VigiePacsNotWatched", "VigiePacsSilent", "VigiePacsGatewayFails",
                      "VigiePacsUnknownHospital"), "no PACS here: e2e/pacs_qido checks their metrics"),
-    "VigieBoardDown": "no board here: e2e/board_health raises it in a real Prometheus",
+    **dict.fromkeys(("VigieBoardDown", "VigieBoardCertificateExpired", "VigiePagingFails",
+                     "VigieRemovedCentreRuns"), "ops/check paging raises it"),
     "VigieSecondFactorLocked": "no board here: e2e/login checks its metric",
     "VigieReportPdfFails": "no PDF feed here: e2e/hl7_documents checks its metric",
     "VigieAuditLinesLost": "it needs a failing sync, or 16 MiB of waiting lines",

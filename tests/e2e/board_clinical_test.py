@@ -31,8 +31,8 @@ from typing_test import Screen  # noqa: E402
 
 TIMEOUT = 90
 HOSPITAL, OTHER_HOSPITAL, REGULATOR, COLLEAGUE, HEAD = 501, 502, 201, 202, 401
-LYON_READER, READER = 101, 107
-PEOPLE = (HOSPITAL, OTHER_HOSPITAL, REGULATOR, COLLEAGUE, HEAD, LYON_READER, READER)
+LYON_READER, READER, TECHNOLOGIST = 101, 107, 301
+PEOPLE = (HOSPITAL, OTHER_HOSPITAL, REGULATOR, COLLEAGUE, HEAD, LYON_READER, READER, TECHNOLOGIST)
 LYON, MARSEILLE = "lyon", "marseille"
 PLAIN_CT = "TDM abdomen et pelvis sans injection"
 ORDER = "\r".join((
@@ -169,6 +169,59 @@ class Workstations(Rig):
         self.assertEqual(refusal(hospital, {"patient": {"name": "AUTRE"}}), "bad_value")
         hospital.do("cancel", exam=exam, reason="patient parti")
         self.assertEqual(refusal(hospital, {"allergy": "non"}), "wrong_state")
+
+    def test_the_technologist_sees_the_checklist_and_acknowledges_late_text_at_the_start(self) -> None:
+        exam, hospital = self.request("TARDIF"), self.api(HOSPITAL)
+        self.at(REGULATOR, host="regulator.localhost")
+        self.press("Prendre la plus urgente")
+        self.sees("non", "[data-item=allergy] [aria-pressed=true]")
+        self.sees("inconnu", "[data-item=renal] [aria-pressed=true]", "checklist")
+        self.page.run("document.querySelectorAll('[data-item=renal] button')[1].click()")
+        self.sees("oui", "[data-item=renal] [aria-pressed=true]")
+        self.press("Accepter")
+        self.at(TECHNOLOGIST)
+        self.sees("allergie : non · insuffisance rénale : OUI")
+        hospital.ask("requests/" + exam, {"question": "Avait fini au déchocage la dernière fois"})
+        self.sees("déchocage", "[data-region=new-text]", "late-text")
+        self.assertEqual(self.text("[data-region=ack-change]"), "")
+        self.press("Commencer")
+        self.sees("déchocage", "dialog", "start-dialog")
+        self.assertNotIn("Douleur", self.text("dialog"))
+        hospital.do("post_message", exam=exam, message="7", to="reader", text="Arrive en brancard")
+        self.sees("brancard", "[data-region=new-text]")
+        self.press("J’ai lu, commencer")
+        self.sees("brancard", "dialog")
+        self.assertTrue(hospital.ask("exams/" + exam)["only_new_text"])
+        self.press("J’ai lu, commencer")
+        self.lacks("dialog")
+        after = hospital.ask("exams/" + exam)
+        self.assertEqual((after["state"], after["tasks"]), ("ACQUIRING", []))
+        counted = 'vigie_feed_text_acknowledgements_total{feed="ch-gap-ris"'
+        self.assertEqual(self.nodes.metric(LYON, counted), 1)
+        hospital.do("post_message", exam=exam, message="8", to="reader", text="Allergie à l'iode")
+        self.sees("iode", "[data-region=ack-change]", "late-hazard")
+        self.assertEqual([one["task"] for one in hospital.ask("exams/" + exam)["tasks"]], ["review_change"])
+
+    def test_the_consoles_record_the_checklist_and_show_late_text(self) -> None:
+        exam = self.request("CONSOLE")
+
+        def console(verb: str, person: int) -> Screen:
+            (file,) = glob.glob(self.nodes.path("people", f"{person}-*.toml"))
+            screen = Screen(self.nodes, verb, person=pathlib.Path(file).stem)
+            self.addCleanup(screen.end)
+            screen.sees(exam)
+            return screen
+        regulator = console("regulate", REGULATOR)
+        regulator.type(f"prendre {exam}\r")
+        regulator.sees("reins=inconnu")
+        regulator.type("accepter ABDO-TDM v3 reins=non\r")
+        technologist = console("acquire", TECHNOLOGIST)
+        technologist.sees("allergie non, insuffisance rénale non")
+        self.api(HOSPITAL).do("post_message", exam=exam, message="7", to="reader", text="Arrive en brancard")
+        technologist.sees("+ Arrive en brancard")
+        technologist.type(f"vu {exam}\r")
+        demo.wait_until("the acknowledgement",
+                        lambda: "only_new_text" not in self.api(HOSPITAL).ask("exams/" + exam), TIMEOUT)
 
     def test_a_dialog_keeps_its_choices_with_its_text(self) -> None:
         exam, regulator = self.request("DIALOGUE", region="head"), self.api(REGULATOR)

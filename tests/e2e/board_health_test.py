@@ -82,10 +82,10 @@ class Health(demo.Case):
         nodes.start()
         monitoring.SAMPLES = Path(demo.OPS, "alerts")
         centre = inventory.Centre("lyon", "LYS", "127.0.0.1", board_url="https://" + self.address)
-        jobs = monitoring.prometheus(inventory.Inventory("test", "A", [centre]))["scrape_configs"]
+        jobs = monitoring.prometheus(inventory.Inventory("test", "A", [centre]))["scrape_configs"][:2]
         jobs[0]["static_configs"][0]["targets"] = [nodes.toml("lyon", "site.toml")["http_listen"]]
-        rules = (monitoring.SAMPLES / "rules.yml").read_text("utf-8")
-        Path(nodes.path("rules.yml")).write_text(rules.replace("for: 2m", "for: 2s"), "utf-8")
+        rules = (monitoring.SAMPLES / "rules.yml").read_text("utf-8").replace("offset 45s", "offset 2s")
+        Path(nodes.path("rules.yml")).write_text(rules.replace("for: 1m", "for: 2s"), "utf-8")
         Path(nodes.path("prometheus.yml")).write_text(yaml.safe_dump({
             "global": {"scrape_interval": "2s", "evaluation_interval": "2s"}, "rule_files": ["rules.yml"],
             "scrape_configs": jobs}), "utf-8")

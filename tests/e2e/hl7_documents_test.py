@@ -146,7 +146,7 @@ class Documents(Guard):
 
         scripts = "β ≥ 5 µg → ☢ 中文 <b>&amp;"
         self.reader.type(f"completer-critique {self.exam} EP {scripts} مرحبا {'Z' * 700} "
-                         + "Une ligne très longue. " * 260)
+                         + "Une ligne de 34 mm, longue. ".replace(" ", "\u00a0") * 260)
         _, pdf = self.received(3)
         pages = self.pages()
         self.assertGreater(len(pages), 1)
@@ -158,6 +158,8 @@ class Documents(Guard):
         self.assertIn(scripts.replace(" ", ""), text.replace(" ", ""))
         self.assertLessEqual(set("مرحبا"), set(text))
         self.assertEqual((text.count("longue."), len("".join(re.findall("ZZ+", text)))), (260, 700))
+        lines = run("pdftotext", "-raw", "-", "-", data=pdf).decode()
+        self.assertEqual([len(re.findall(part, lines)) for part in ("ligne", "34.?mm")], [260, 260])
         for font in run("pdffonts", "-", data=pdf).decode().splitlines()[2:]:
             self.assertEqual(font.split()[-5], "yes", font)
         self.assertIn("REMPLACÉ · VERSION 1", self.pages("version=1")[0])

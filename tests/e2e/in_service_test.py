@@ -69,10 +69,10 @@ class InService(demo.Case):
             self.assertIn(f"problem: {blocked}: out of service",
                           nodes.vigie("status", "--check", config=config, code=75))
             self.assertIn(f"{blocked}: out of service", nodes.vigie("doctor", config=config, code=75))
-            first, *others = nodes.vigie("incidents", config=config).splitlines()
-            self.assertEqual(first, f"centre {blocked}: out of service")
-            self.assertEqual([line.split(":")[0] for line in others],
-                             [f"NO SERVICE at {site}"] * (site == blocked))
+            lines = nodes.vigie("incidents", config=config).splitlines()
+            self.assertEqual([line.split(":")[0] for line in lines if not line.startswith("warning: ")],
+                             [blocked] + [f"NO SERVICE at {site}"] * (site == blocked))
+            self.assertIn("out of service", lines[0])
             self.assertIn(f'vigie_site_in_service{{site="{site}",centre="{blocked}"}} 0',
                           nodes.http(site, "/metrics"))
         self.assertIn("NO SERVICE", nodes.vigie("status", "--check", "--centre", blocked, code=69))

@@ -1,11 +1,14 @@
 #!/usr/bin/python3
 """`vigie install` without machines: inventories, tokens and generated files."""
+import base64
 import concurrent.futures
+import io
 import os
 import re
 import socket
 import subprocess
 import sys
+import tarfile
 import tempfile
 import tomllib
 import unittest
@@ -15,7 +18,7 @@ from unittest import mock
 sys.dont_write_bytecode = True
 sys.path.insert(0, os.path.dirname(os.path.abspath(__file__)))
 import demo  # noqa: E402
-from installer import channel, inventory, machine, monitoring, settings  # noqa: E402
+from installer import channel, inventory, machine, monitoring, saved_settings, settings  # noqa: E402
 from installer.system import Failure, with_generated_part  # noqa: E402
 
 SAMPLE = re.sub(r"(?m)^(## |#)(?=\w+ = |\[\[)", "",
@@ -30,7 +33,7 @@ class Inventory(unittest.TestCase):
     def install(self, text, encoding="utf-8"):
         """The tokens expire before the first attempt to connect."""
         self.file.write_text(text, encoding)
-        return subprocess.run([Path(demo.BIN, "vigie"), "install", self.file, "--wait", "0"],
+        return subprocess.run([Path(demo.BIN, "vigie"), "install", self.file, "--ssh=none", "--wait=0"],
                               capture_output=True, text=True, check=False)
 
     def test_a_wrong_inventory_is_refused_before_anything_is_written(self):
@@ -53,22 +56,10 @@ class Inventory(unittest.TestCase):
     def test_a_file_from_windows_gives_each_centre_its_own_expiring_token(self):
         text = SAMPLE.replace("\n", "\r\n").replace("Claire", r'Éloïse \"Lise\"')
         result = self.install(text.replace("10.8.0.3", "2001:db8::3"), "utf-8-sig")
-        self.assertIn("expired without lyon, bordeaux, marseille", result.stderr)
+        self.assertIn("expired without lyon, bordeaux, marseille", result.stdout)
         self.assertEqual(len(set(re.findall(r"vigie join \S+ (\S+)", result.stdout))), 3)
 
-    def test_every_alert_has_a_destination_that_alertmanager_accepts(self):
-        monitoring.SAMPLES = Path(demo.OPS, "alerts")
-        self.file.write_text(SAMPLE, "utf-8")
-        sample = inventory.load(self.file)
-        for receiver in monitoring.alertmanager(sample, sample.centre[1])["receivers"]:
-            destinations = receiver.get("email_configs") or receiver["webhook_configs"]
-            self.assertEqual(bool(destinations), receiver["name"] != "nobody", receiver)
-        for sample.alerts in (sample.alerts, inventory.Alerts()):
-            files = monitoring.files(sample, sample.centre[1])["prometheus-alertmanager"]
-            self.file.write_text(files["/etc/prometheus/alertmanager.yml"], "utf-8")
-            subprocess.run(["amtool", "check-config", self.file], stdout=subprocess.DEVNULL, check=True)
-
-    def test_each_board_lists_the_others_and_restarts_when_they_change(self):
+    def test_each_board_lists_the_others(self):
         self.file.write_text(SAMPLE.replace("org:7403", "ORG:443/"), "utf-8")
         sample = inventory.load(self.file)
         members = [settings.Member(centre, 1, "") for centre in sample.centre]
@@ -76,8 +67,6 @@ class Inventory(unittest.TestCase):
         for first in range(3):
             text = settings.toml(settings.board(sample, members[first:], members[2]))
             self.assertEqual(tomllib.loads(text)["other_boards"], dict(list(urls.items())[first:]))
-            self.file.write_text(text, "utf-8")
-            self.assertEqual(len(machine.restart_settings(self.file)["other_boards"]), 2 - first)
 
     def test_two_centres_with_posts_get_a_monitored_gateway_by_default(self):
         monitoring.SAMPLES = Path(demo.OPS, "alerts")
@@ -94,25 +83,54 @@ class Inventory(unittest.TestCase):
             subprocess.run(["promtool", "check", "config", "--syntax-only", self.file],
                            stdout=subprocess.DEVNULL, check=True)
 
-    def test_join_stops_only_a_gateway_that_it_started(self):
-        run, etc = mock.Mock(return_value="FAILED: no answer"), self.folder
-        with (mock.patch.multiple(machine, ETC=etc, GATEWAY=etc / "pacs.toml", GATEWAY_KEY=etc / "key",
-                                  run=run), mock.patch("shutil.chown")):
-            centre = machine.Machine("127.0.0.1")
-            for text in ("", "a = 1\n", "a = 1\n", "", ""):
-                centre.start_gateway(text)
-        self.assertEqual([call.args[1] for call in run.call_args_list if call.args[0] == "systemctl"],
-                         ["enable", "restart", "enable", "start", "disable"])
-        self.assertIn("no answer", centre.warnings[0])
+    def test_only_a_generated_gateway_is_stopped(self):
+        file, key = self.folder / "pacs.toml", self.folder / "key"
+        for text, stops in (("a = 1\n", False), (with_generated_part("", "a = 1\n"), True)):
+            file.write_text(text, "utf-8")
+            key.touch()
+            with (mock.patch.multiple(machine, GATEWAY=file, GATEWAY_KEY=key, run=mock.Mock()),
+                  mock.patch.object(machine.services, "stop") as stop):
+                machine.Machine().start_gateway("")
+            self.assertEqual((stop.called, key.exists()), (stops, not stops))
 
-    def test_join_does_not_restart_a_node_that_the_quorum_needs(self):
+    def test_a_run_stops_once_a_later_one_has_taken_over(self):
+        centre, request = mock.Mock(), {"call": "retire", "arguments": []}
+        with mock.patch.object(machine, "LOCK", self.folder / "lock"):
+            machine.answer(centre, {"call": "take_over"})
+            machine.answer(centre, request)
+            with mock.patch("os.getpid", return_value=0):
+                machine.answer(centre, {"call": "take_over"})
+            self.assertRaisesRegex(Failure, "taken over", machine.answer, centre, request)
+        centre.retire.assert_called_once()
+
+    def test_saved_settings_have_the_feeds_secrets_but_no_machine_key(self):
+        site = 'key_file = "node.key"\n[[feed]]\nserver_key = "gap/tls.key"\nclient_ca = "../other"\n'
+        saved = {"etc/vigie/site.toml": site, "etc/vigie/gap/tls.key": "a",
+                 "etc/prometheus/smtp-password": "b"}
+        old, new, whole = self.folder / "old", self.folder / "new", io.BytesIO()
+        for name in (*saved, "etc/vigie/node.key", "etc/vigie/started/vigied", "etc/other"):
+            (old / name).parent.mkdir(parents=True, exist_ok=True)
+            (old / name).write_text(saved.get(name, "c"), "utf-8")
+        with tarfile.open(fileobj=io.BytesIO(base64.b64decode(saved_settings.pack(old)))) as archive:
+            self.assertCountEqual(archive.getnames(), saved)
+        with tarfile.open(fileobj=whole, mode="w:gz") as archive:
+            archive.add(old / "etc", "etc")
+        with mock.patch("shutil.chown"):
+            saved_settings.unpack(base64.b64encode(whole.getvalue()), new)
+        self.assertEqual({str(path.relative_to(new)): path.read_text("utf-8")
+                          for path in new.rglob("*") if path.is_file()}, saved)
+        self.assertRaisesRegex(Failure, "damaged", saved_settings.contents, "AAAA")
+
+    def test_a_machine_does_not_restart_a_node_that_the_quorum_needs(self):
         metrics = {"in_service": [1], "site_in_service": [1, 1, 0], "raft_voters": [3]}
         etc = Path(self.enterContext(tempfile.TemporaryDirectory()))
         (etc / "site.toml").write_text('site = "lyon"', "utf-8")
-        with (mock.patch.multiple(machine, ETC=etc, SITE=etc / "site.toml", start=self.fail),
+        with (mock.patch.multiple(machine, SITE=etc / "site.toml", start=self.fail,
+                                  is_current=lambda *_: False),
+              mock.patch("installer.connect_feed.wait_until", return_value=False),
               mock.patch.object(machine.Node, "samples", side_effect=metrics.get),
               self.assertRaisesRegex(Failure, "could stop the service")):
-            machine.Machine.start_node(mock.Mock(), {"founding": "", "site": ""})
+            machine.Machine.start_node(mock.Mock(), "")
 
     def test_the_operators_settings_are_never_replaced(self):
         first = with_generated_part("", "id = 1\n") + "[[feed]]\n"

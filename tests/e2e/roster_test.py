@@ -219,10 +219,11 @@ class Roster(demo.Case):
     def test_7_support_sees_incidents_and_steers_nothing(self):
         support = ("incidents", "--person", "402")
         self.nodes.vigie("lead", "--say", "centre bordeaux 1 degrade inondation")
-        demo.wait_until("it to be an incident", lambda: "centre bordeaux: in degraded mode, posts "
-                        "closed: 1" in self.nodes.vigie(*support))
+        demo.wait_until("an incident", lambda: "bordeaux: posts closed: 1" in self.nodes.vigie(*support))
+        self.assertIn("bordeaux: in degraded mode", self.nodes.vigie(*support))
         self.nodes.vigie("lead", "--say", "centre bordeaux 0 normal séché")
-        demo.wait_until("none", lambda: self.nodes.vigie(*support) == "no incident\n")
+        demo.wait_until("none", lambda: all(line.startswith(("no incident", "warning: "))
+                                            for line in self.nodes.vigie(*support).splitlines()))
         exam = self.submit("G8")
         self.nodes.vigie("duty", "--person", "402", "--say", f"epingler {exam} motif", code=77)
         self.assertNotIn("pinned", self.exam(exam)["flags"])

@@ -85,7 +85,7 @@ class EntryNode final : public Intake, public ExamLookup, public hospital::Archi
   void from_client(Proposal proposal) {
     if (!codec::decode_proposal(codec::encode_proposal(proposal))) return;
     if (!check_level(proposal.command, level())) return;
-    if (holds_any<Submit, Amend, LinkOrder, ProvideInfo>(proposal.command)) {
+    if (holds_any<Submit, Amend, LinkOrder, ProvideInfo, PostMessage>(proposal.command)) {
       hospital::complete_order(pair.state(), nullptr, pair.state().utc(), proposal);
       hospital::compare_with_twins(pair.state(), nullptr, proposal.command);
       if (!proposal.follow_up.steps.empty()) proposal.node_key = {proposal.door.value};

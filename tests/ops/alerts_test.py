@@ -15,6 +15,7 @@ from typing import Any
 import yaml  # type: ignore[import]
 
 sys.dont_write_bytecode = True
+from alert_scenarios import KINDS, scenario_cases  # noqa: E402
 from pages_test import ROOT, anchors  # noqa: E402
 sys.path[:0] = [str(ROOT / folder) for folder in ('tests/drills', 'tests/chaos', 'ops')]
 from alertmanagers import PEER_TIMEOUT, alertmanager_command, alertmanager_config, read_calls  # noqa: E402
@@ -30,7 +31,8 @@ SUFFIX = re.compile(r'_(?:bucket|sum|count)$')
 #: Causes that fire while their team has no page, and merged pages without a cause. No case may have any.
 UNPAGED = ' or '.join([*(
     f'(ALERTS{{alertstate="firing",severity="detail",team=~"{team}|both"}} unless on () '
-    f'ALERTS{{alertstate="firing",severity="page",alertname!="VigieNotWatched",team=~"{team}|both"}})'
+    f'(ALERTS{{alertstate="firing",severity="page",team=~"{team}|both"}} '
+    'unless ALERTS{alertname="VigieNotWatched",cause=""}))'
     for team in ('oncall', 'clinical')),
     '(ALERTS{severity="page",cause!=""} unless on (cause) vigie:cause)'])
 
@@ -79,6 +81,7 @@ class Alerts(unittest.TestCase):
     def test_the_cases_pass(self) -> None:
         """Cases that last for hours have samples five minutes apart, and are evaluated as rarely."""
         cases = load('cases.yml') | {'rule_files': [str(ALERTS / 'rules.yml')]}
+        cases['tests'] += scenario_cases()
         for case in cases['tests']:
             for moment in {asked['eval_time'] for asked in case['promql_expr_test']}:
                 case['promql_expr_test'].append({'expr': UNPAGED, 'eval_time': moment, 'exp_samples': []})
@@ -87,14 +90,14 @@ class Alerts(unittest.TestCase):
             with tempfile.NamedTemporaryFile('w', suffix='.yml') as file:
                 yaml.safe_dump(cases | {'evaluation_interval': every, 'tests': tests}, file)
                 file.flush()
-                run('promtool', 'test', 'rules', file.name)
+                run('env', 'GOGC=800', 'promtool', 'test', 'rules', file.name)
 
     def test_an_urgent_report_pages_within_two_minutes_with_nine_centres(self) -> None:
         group, = [group for group in load('rules.yml')['groups']
                   if any(rule.get('alert') == 'VigieUrgentReportUndelivered' for rule in group['rules'])]
         names = [rule.get('alert') for rule in group['rules']]
         *earlier, alert = group['rules'][:names.index('VigieUrgentReportUndelivered') + 1]
-        record, _, limit = alert['expr'].partition(' > ')
+        (record, limit), = re.findall(r'(vigie:\w+).* > (\d+)', alert['expr'])
         self.assertIn(record, [rule.get('record') for rule in earlier], 'it would wait for another group')
         route = load('alertmanager.yml')['route']
         self.assertIn('establishment', route['group_by'], 'a second hospital would wait for group_interval')
@@ -107,6 +110,8 @@ class Alerts(unittest.TestCase):
 
     def test_the_engineer_has_ten_pages_and_each_cause_raises_one_in_the_same_evaluation(self) -> None:
         pages = [alert for alert in self.alerts if alert['labels']['severity'] == 'page']
+        self.assertLessEqual(len(pages), 14)
+        self.assertEqual(len({page['annotations']['link'] for page in pages}), 1)
         self.assertLessEqual(sum(page['labels'].get('team') != 'clinical' for page in pages), 10)
         self.assertEqual([page for page in pages if page['alert'] in self.merged and 'for' in page], [])
         order = [rule.get('alert') or rule['record'] for rule in load('rules.yml')['groups'][0]['rules']]
@@ -116,25 +121,34 @@ class Alerts(unittest.TestCase):
 
     def test_each_fires_in_one_case_and_is_silent_in_another(self) -> None:
         seen = {True: set(), False: set()}  # type: dict[bool, set[str]]
-        for case in load('cases.yml')['tests']:
+        for case in load('cases.yml')['tests'] + scenario_cases():
             for asked in case['promql_expr_test']:
                 named = re.search(r'alertname="(\w+)"', asked['expr'])
                 if named:
                     seen[bool(asked['exp_samples'])].add(named[1])
-        names = {alert['alert'] for alert in self.alerts} - {'VigieWatchdog'} - self.merged
+        names = {alert['alert'] for alert in self.alerts} - self.merged
         self.assertGreater(len(names), 20)
-        self.assertEqual(seen, {True: names, False: names})
+        self.assertEqual((seen[True] - self.merged, seen[False] - self.merged), (names, names))
+
+    def test_every_kind_that_the_nodes_list_as_a_page_has_a_rule(self) -> None:
+        table = (ROOT / 'messages/workflow/problem_kinds.inc').read_text(encoding='utf-8')
+        listed = dict(re.findall(r'(?m)^PROBLEM\((\w+), (\w+)', table.partition('PROBLEM(unrecognised')[0]))
+        self.assertEqual({kind for kind in listed if listed[kind] == 'page'}, set(KINDS))
+        for pattern in '|'.join(re.findall(r'problem\{kind=~?"(.+?)"', str(self.rules))).split('|'):
+            self.assertTrue(any(re.fullmatch(pattern, kind) for kind in listed), pattern)
 
     def test_each_looks_at_what_nodes_export(self) -> None:
         exported = {name for file in ('ops/telemetry/node_metrics.hpp', 'ops/telemetry/node_metrics.cpp',
                                       'ops/exporter/prometheus_metrics.cpp', 'nodes/pacs/poller.cpp',
                                       'nodes/board/health.cpp')
                     for name in EXPORTED.findall((ROOT / file).read_text(encoding='utf-8'))}
-        looked = [rule['expr'] for rule in self.rules] + self.shown
+        looked = [f"{rule['expr']} {rule.get('annotations')}" for rule in self.rules] + self.shown
         named = {SUFFIX.sub('', name) for text in looked for name in NAMED.findall(text)}
         self.assertGreater(len(named), 25)
         self.assertEqual(named - exported, set())
         recorded = {rule['record'] for rule in self.rules if 'record' in rule}
+        looked += ['vigie:quarantined', 'vigie:local_wait_seconds:max',  # released, for operators' dashboards
+                   'vigie:urgent_report_undelivered_seconds:max']
         self.assertEqual({name for text in looked for name in re.findall(r'\bvigie:[\w:]+', text)}, recorded)
 
     def test_each_says_whom_it_wakes_and_where_to_read_on(self) -> None:
@@ -145,7 +159,8 @@ class Alerts(unittest.TestCase):
                 self.assertTrue(alert['annotations']['summary'])
                 if alert['alert'] != 'VigieWatchdog':
                     self.assertIn(alert['labels']['severity'], ('page', 'detail', 'ticket'))
-                    self.assertIn(alert['labels'].get('team', 'both'), ('oncall', 'clinical', 'both'))
+                    self.assertIn(alert['labels'].get('team', 'both'),
+                                  ('oncall', 'clinical', 'both', '{{ or $labels.team "oncall" }}'))
 
     def test_each_is_drilled_as_its_page_says(self) -> None:
         drilled = [drill for scene in SCENES for drill in scene.drills()]
@@ -166,6 +181,8 @@ class Alerts(unittest.TestCase):
         self.assertEqual(goes_to('severity=page', 'team=clinical'), 'duty-head-phone')
         self.assertEqual(goes_to('severity=page', 'team=both'), 'duty-head-phone,oncall-phone')
         self.assertEqual(goes_to('severity=page', 'team=oncall'), 'oncall-phone')
+        self.assertEqual(goes_to('severity=page', 'team=both', 'cause=VigiePagingFails'),
+                         'oncall-mail,clinical-mail,duty-head-phone,oncall-phone')
         self.assertEqual(goes_to('severity=detail', 'team=clinical'), 'nobody')
         self.assertEqual(goes_to('severity=ticket', 'team=clinical'), 'clinical-mail')
         self.assertEqual(goes_to('severity=ticket', 'team=oncall'), 'oncall-mail')

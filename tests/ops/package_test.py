@@ -4,6 +4,7 @@ import pathlib
 import re
 import runpy
 import subprocess
+import sys
 import tempfile
 import tomllib
 import unittest
@@ -75,13 +76,17 @@ class PythonPackage(unittest.TestCase):
 
 class InstallCheck(unittest.TestCase):
     """ops/check install needs root and minutes. That it still matches the manual is checked here."""
-    script = PACKAGING.parents[1] / 'tests/system/install'
+    jobs = PACKAGING.parents[1] / 'tests/system/installation'
     #: ops/check drills follows the alerts' sections; the demonstration needs the source tree.
     elsewhere = {'runbook-alerts.md', 'runbook-demo.md'}
 
     def test_it_follows_every_chapter_that_has_commands(self) -> None:
-        check = runpy.run_path(str(self.script))
-        followed = set(re.findall(r'\("([\w-]+\.md)",\s+"([^"]+)"', self.script.read_text(encoding='utf-8')))
+        sys.path.insert(0, str(self.jobs.parent))
+        self.addCleanup(sys.path.remove, str(self.jobs.parent))
+        sys.dont_write_bytecode = True
+        check = runpy.run_module('installation.manual')
+        source = ''.join(path.read_text('utf-8') for path in self.jobs.glob('*.py'))
+        followed = set(re.findall(r'\("([\w-]+\.md)",\s+"([^"]+)"', source))
         for page, heading in followed:
             self.assertTrue(check['blocks_of'](page, heading))
         manuals = (check['PAGES'] / name for name in ('install.md', 'audit.md', 'login.md'))

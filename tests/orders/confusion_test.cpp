@@ -180,7 +180,7 @@ class Confusion {
   static Tags tags_of(const Exam& exam) {
     Tags tags;
     for (const auto& item : hl7::unsealed(exam.request.sealed).context) {
-      if (item.code == "observation") tags.insert(item.text.substr(0, item.text.find(" : ")));
+      if (item.code == "observation") tags.insert(item.label);
     }
     return tags;
   }

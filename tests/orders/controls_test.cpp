@@ -50,10 +50,10 @@ TEST(Controls, AHoldPausesTheExamUntilItsHospitalGoesOn) {
       bring_to(h, ExamState::protocolled);
       EXPECT_EQ(stored(h.order(lea + orc(hold, "A1"))), hl7::Stored::replicated);
       EXPECT_EQ(h.exams().at(0).state, ExamState::held) << hold;
-      EXPECT_EQ(context_of(h.exams()[0], "hold"), hl7::held_text);
+      EXPECT_EQ(context_of(h.exams()[0], "hold"), "demande mise en attente par l'hôpital");
       EXPECT_EQ(stored(h.order(lea + orc(release, "A1"))), hl7::Stored::replicated);
       EXPECT_EQ(h.exams().at(0).state, state) << hold << release;
-      EXPECT_EQ(context_of(h.exams()[0], "hold"), hl7::released_text);
+      EXPECT_EQ(context_of(h.exams()[0], "hold"), "mise en attente levée par l'hôpital");
     }
   }
 }
@@ -64,7 +64,7 @@ TEST(Controls, AHospitalNeitherStopsAReadingNorEndsARegulatorsHold) {
   bring_to(read, ExamState::reading);
   EXPECT_TRUE(is_taken(read.order(lea + "ORC|HD|A1\r")));
   EXPECT_EQ(read.exams()[0].state, ExamState::reading);
-  EXPECT_EQ(context_of(read.exams()[0], "hold"), hl7::held_text);
+  EXPECT_EQ(context_of(read.exams()[0], "hold"), "demande mise en attente par l'hôpital");
   Hospital h;
   h.order(lea + orc("NW", "A1"));
   ASSERT_EQ(h.night.regulator().say(Hold{h.exams()[0].id, "avis attendu"}).code, Errc::ok);
@@ -77,7 +77,7 @@ TEST(Controls, BelowLevel9AHoldIsOnlyShown) {
   h.order(lea + orc("NW", "A1"));
   EXPECT_TRUE(is_taken(h.order(lea + orc("HD", "A1"))));
   EXPECT_EQ(h.exams()[0].state, ExamState::requested);
-  EXPECT_EQ(context_of(h.exams()[0], "hold"), hl7::held_text);
+  EXPECT_EQ(context_of(h.exams()[0], "hold"), "demande mise en attente par l'hôpital");
 }
 
 }  // namespace

@@ -190,7 +190,7 @@ inline hl7::Stored stored(const hl7::Answer& answer) {
 inline std::string context_of(const Exam& exam, std::string_view code) {
   const auto sealed = hl7::unseal(exam.request.sealed);
   for (const auto& item : sealed ? sealed->context : std::vector<hl7::ContextItem>{}) {
-    if (item.code == code) return item.text;
+    if (item.code == code) return stored_text(item);
   }
   return {};
 }
@@ -199,7 +199,7 @@ inline std::string context_of(const Exam& exam, std::string_view code) {
 inline std::string shown(const Exam& exam, std::string_view code = {}) {
   std::string all;
   for (const auto& item : hl7::unsealed(exam.request.sealed).context) {
-    if (code.empty() || item.code == code) all += item.text + "\n";
+    if (code.empty() || item.code == code) all += stored_text(item) + "\n";
   }
   return all;
 }

@@ -125,7 +125,7 @@ std::string on_screen(const Request& request) {
         sealed.requester.family, sealed.requester.given, request.callback_phone}) {
     out += '\n' + text;
   }
-  for (const hl7::ContextItem& item : sealed.context) out += '\n' + item.text;
+  for (const hl7::ContextItem& item : sealed.context) out += '\n' + stored_text(item);
   return out;
 }
 

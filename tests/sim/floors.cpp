@@ -51,7 +51,7 @@ constexpr Transition transitions[] = {
     {"local", EventKind::read_twice},       {"session", EventKind::session_attached},
     {"session", EventKind::session_ended},  {"session", EventKind::reader_changed},
     {"site", EventKind::site_unreachable},  {"site", EventKind::site_reachable},
-    {"site", EventKind::directory_applied},
+    {"T56", EventKind::text_received},      {"site", EventKind::directory_applied},
 };
 
 template <class... Commands>

@@ -36,6 +36,14 @@ template <class F, Is<Stops> T>
 void fields(F&& f, T& x) {
   f(x.count, x.all.bits, x.unacked.bits, x.unreviewed.bits);
 }
+template <class F, Is<LateText> T>
+void fields(F&& f, T& x) {
+  f(x.is_in_order, x.former_sealed, x.hashes, x.is_only_change);
+}
+template <class F, Is<Checklist> T>
+void fields(F&& f, T& x) {
+  f(x.allergy, x.renal, x.implant, x.pregnancy);
+}
 template <class F, Is<PartyIdentity> T>
 void fields(F&& f, T& x) {
   f(x.kind, x.id, x.name, x.number, x.display_name, x.phone, x.address, x.zone, x.feed);
@@ -227,6 +235,17 @@ bool take_injections(const std::vector<Injection>& tail, Directory& directory) {
   return injections_of(directory) == tail;
 }
 
+template <Is<Directory> T>
+struct CodesTail {
+  T& directory;
+
+  bool is_empty() const { return !needs_level_11(directory); }
+};
+template <class F, class T>
+void fields(F&& f, CodesTail<T> tail) {
+  for (auto& protocol : tail.directory.protocols) f(protocol.procedure_codes);
+}
+
 /// The members that level 9 added to an exam and to its findings. Their list is closed.
 template <Is<Exam> T>
 struct Level9Tail {
@@ -326,7 +345,7 @@ void fields_and_tails(F& f, T& x) {
   FindingsTail<T> findings{x};
   // Append a new member here.
   f.tails(level_9, x.local, x.stops, revisions, x.unlinked_studies, held, ledger,
-          x.possible_findings, priors, findings);
+          x.possible_findings, priors, findings, x.late_text, x.checklist);
 }
 
 }  // namespace
@@ -367,7 +386,7 @@ void Reader::get(Exam& x) {
 void Writer::put(const Directory& x) {
   fields(*this, x);
   tails(tail_of(x), privacy_tail_of(x), places_tail_of(x), guard_tail_of(x), injections_of(x),
-        x.former);
+        x.former, CodesTail<const Directory>{x});
 }
 
 void Reader::get(Directory& x) {
@@ -377,7 +396,8 @@ void Reader::get(Directory& x) {
   PlacesTail places;
   GuardTail guard;
   std::vector<Injection> injections;
-  tails(level_6, privacy, places, guard, injections, x.former);
+  CodesTail<Directory> codes{x};
+  tails(level_6, privacy, places, guard, injections, x.former, codes);
   ok_ = ok_ && take_tail(level_6, x) && take_privacy_tail(privacy, x) &&
         take_places_tail(places, x) && take_guard_tail(guard, x) && take_injections(injections, x);
 }

@@ -376,13 +376,14 @@ class Writer {
 
 /// The highest number of each enumeration in a record: what lies beyond is not read, since it would
 /// find its way into indexes. Sets of bits and codes are any number.
-constexpr MemoKind last_of(MemoKind) { return MemoKind::unlinked_studies; }
+constexpr MemoKind last_of(MemoKind) { return MemoKind::health; }
 constexpr LinkFault last_of(LinkFault) { return LinkFault::silent; }
 constexpr PartyKind last_of(PartyKind) { return PartyKind::centre; }
 constexpr Modality last_of(Modality) { return Modality::other; }
 constexpr Region last_of(Region) { return Region::whole_body; }
 constexpr Side last_of(Side) { return Side::both; }
 constexpr Injection last_of(Injection) { return Injection::yes; }
+constexpr CheckAnswer last_of(CheckAnswer) { return CheckAnswer::unknown; }
 constexpr AgeClass last_of(AgeClass) { return AgeClass::infant; }
 constexpr Urgency last_of(Urgency) { return Urgency::p3; }
 constexpr Skill last_of(Skill) { return Skill::paediatric; }

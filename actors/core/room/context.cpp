@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "actors/core/room/late_text.hpp"
 #include "actors/core/room/patient_keys.hpp"
 
 namespace vigie::room {
@@ -102,6 +103,7 @@ SessionId responsible_reader(const State& state, const Exam& exam) {
 void enter(Context& ctx, Exam& exam, ExamState state) {
   exam.state = state;
   if (state != ExamState::held) exam.held_from = ExamState::none;
+  if (state != ExamState::held && state >= ExamState::ready) drop_late_text(exam);
   exam.state_since = ctx.at;
   exam.reminders = 0;
 }

@@ -24,5 +24,7 @@ void follow_contacts(Context& ctx);
 /// `site` rejoins or is removed. Unless it was in service all along, each of its hospitals gets a
 /// task, which only a person closes.
 void ask_for_resends(Context& ctx, SiteId site, SiteChange change);
+/// The same for each hospital that `wanted` takes off a lost centre, whose removal would miss it.
+void ask_moved_hospitals_to_resend(Context& ctx, const Directory& wanted);
 
 }  // namespace vigie::room

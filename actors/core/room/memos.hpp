@@ -30,7 +30,7 @@ inline constexpr std::size_t memo_bytes_max = 128 * 1024 * 1024;
 /// How long a memo stays after it was last written, unless Rules::keep_closed is shorter.
 constexpr Millis retention_of(MemoKind kind) {
   if (kind == MemoKind::cancellation || kind == MemoKind::refused_order) return 24_h;
-  return 24_h * 7;
+  return 24_h * (kind == MemoKind::health ? 3650 : 7);
 }
 
 /// Orders the memos by age, and counts their bytes.

@@ -30,10 +30,12 @@ void ask_review_if_needed(Context& ctx, Exam& exam);
 void mark_shown(Exam& exam);
 void clear_unacked(Exam& exam);
 /// True if the exam has had a stop since it was shown with `revision`. False for 0.
+/// Late text raises the revision too, but is no stop.
 bool has_changed_since(const Attempt& ctx, const Exam& exam, std::uint32_t revision);
 /// The changes since `revision` that bear on a report, as Why::request_changed; nothing for 0.
 std::optional<Reason> changes_since(const Exam& exam, std::uint32_t revision);
 /// The timeline item of a stop. Only procedure_changed marks a report (misses_change()).
 EventKind timeline_kind_of(Concerns concerns);
+bool is_stop(const TimelineItem& item);
 
 }  // namespace vigie::room

@@ -138,13 +138,17 @@ Answer on_apply_directory(Context& ctx, const ApplyDirectory& command) {
     return refuse(Errc::bad_value, Why::directory_version, {std::to_string(expected)});
   }
   Directory wanted = command.directory;
-  // No older release can write a first directory that needs level 9 or 10.
+  // No older release can write a first directory that needs level 9 or higher.
   const bool founds_with_privacy = expected == 1 && needs_level_9(wanted);
   const bool founds_with_injections = expected == 1 && needs_level_10(wanted);
   Level level = founds_with_privacy ? levels::of_privacy : ctx.level();
   if (founds_with_injections) level = levels::of_injections;
+  const bool founds_with_codes = expected == 1 && needs_level_11(wanted);
+  if (founds_with_codes) level = Level{11};
   if (level < levels::of_injections || command.omits_injection)
     inherit_injections(ctx.directory(), wanted);
+  if (!levels::keeps_protocol_details(level) || command.omits_procedure_codes)
+    inherit_procedure_codes(ctx.directory(), wanted);
   if (!levels::keeps_dates_and_viewers(level)) drop_dates_and_viewers(wanted);
   if (!levels::knows_privacy_rules(level)) drop_level_9_fields(wanted);
   if (command.is_from_older_client) inherit_level_9_fields(ctx.directory(), wanted);
@@ -156,6 +160,10 @@ Answer on_apply_directory(Context& ctx, const ApplyDirectory& command) {
   if (const auto horizon = directory->horizon(); horizon && *horizon <= ctx.utc()) {
     return refuse(Errc::bad_value, Why::calendar_short);
   }
+  if (levels::keeps_hospitals_served(level)) {
+    if (const auto served = unlist_removed_centres(ctx.directory(), *directory); !served)
+      return refuse(served.error());
+  }
   directory->former.clear();
   if (levels::keeps_identities(level)) {
     if (const auto kept = keep_history(ctx.directory(), *directory); !kept)
@@ -163,8 +171,10 @@ Answer on_apply_directory(Context& ctx, const ApplyDirectory& command) {
   }
   directory->swaps = ctx.directory().swaps;
   drop_undone_swaps(*directory);
-  if (founds_with_privacy || founds_with_injections) on_set_level(ctx, {level});
+  if (founds_with_privacy || founds_with_injections || founds_with_codes)
+    on_set_level(ctx, {level});
   if (founds_with_privacy) ctx.state.set_patient_secret(command.patient_secret);
+  if (levels::keeps_hospitals_served(level)) ask_moved_hospitals_to_resend(ctx, *directory);
   take_directory(ctx, std::move(*directory));
   return {};
 }
@@ -182,10 +192,18 @@ Answer on_change_site(Context& ctx, const ChangeSite& command) {
     if (const auto kept = keep_history(ctx.directory(), directory); !kept)
       return refuse(kept.error());
   }
+  const bool unlists =
+      command.what == SiteChange::remove && levels::keeps_hospitals_served(ctx.level());
+  if (unlists) {
+    if (const auto served = unlist_removed_centres(ctx.directory(), directory); !served)
+      return refuse(served.error());
+    // Only the directory before the change still says which hospitals used the centre.
+    ask_for_resends(ctx, directory.site_named(command.site.name)->id, command.what);
+  }
   take_directory(ctx, std::move(directory));
   for (const Site& site : ctx.directory().sites) {
     if (site.name != command.site.name) continue;
-    ask_for_resends(ctx, site.id, command.what);
+    if (!unlists) ask_for_resends(ctx, site.id, command.what);
     if (command.what == SiteChange::remove) leave_door(ctx, site.id);
   }
   Answer answer;

@@ -6,9 +6,12 @@
 #include "actors/core/delivery/report_message.hpp"
 #include "actors/core/room/children.hpp"
 #include "actors/core/room/imaging.hpp"
+#include "actors/core/room/late_text.hpp"
 #include "actors/core/room/local_room.hpp"
+#include "actors/core/room/order_changes.hpp"
 #include "actors/core/views/exam_actions.hpp"
 #include "actors/core/views/studies_view.hpp"
+#include "messages/hl7/orders/clinical_facts.hpp"
 #include "messages/hl7/payload/sealed.hpp"
 #include "messages/hl7/reports/cda.hpp"
 #include "messages/types/exam_number.hpp"
@@ -233,6 +236,33 @@ std::vector<TimelineItem> shown_timeline(const Exam& e) {
   return items;
 }
 
+std::vector<std::string> new_texts_of(const Exam& e, Language language) {
+  std::vector<std::string> texts;
+  if (e.late_text.is_in_order)
+    texts = hl7::new_texts(hl7::unsealed(e.late_text.former_sealed),
+                           hl7::unsealed(e.request.sealed), language);
+  for (const std::string& text : room::late_typed_texts(e)) texts.push_back(text);
+  return texts;
+}
+
+void add_checklist(const View& v, const Exam& e, replies::ExamDetail& row) {
+  using enum EventKind;
+  auto& rows = row.checklist.emplace();
+  for (const auto& [name, item] : check_items) {
+    if (const auto answer = static_cast<std::size_t>(e.checklist.*item))
+      rows.push_back({std::string(name), std::string(check_answer_names[answer])});
+  }
+  if (rows.empty()) return;
+  const Exam* parent = v.state.exams().find(e.parent);
+  row.checklist_outdated = e.stops.count > 0;  // a local copy has no earlier timeline
+  for (const TimelineItem& item : (parent ? *parent : e).timeline) {
+    if (is_event(item, protocol_assigned) || is_event(item, protocol_revised))
+      row.checklist_outdated = false;
+    row.checklist_outdated |=
+        room::is_stop(item) || is_event(item, text_received) || is_event(item, request_amended);
+  }
+}
+
 }  // namespace
 
 replies::ExamRow exam_row(const View& v, const Exam& e) {
@@ -269,6 +299,7 @@ replies::ExamRow exam_row(const View& v, const Exam& e) {
   row.outdated_report = has_outdated_report(e);
   row.revision = e.stops.revision();
   row.unacked = list_of(e.stops.unacked);
+  row.only_new_text = e.late_text.is_only_change;
   if (room::has_task(e, TaskKind::review_change)) row.unreviewed = list_of(e.stops.unreviewed);
   if (room::is_claimed_locally(e) && is_open(e)) {
     row.flags.emplace_back("claimed_locally");
@@ -304,6 +335,11 @@ replies::ExamDetail exam_detail(const View& v, const Exam& e) {
   row.answers = e.answers;
   row.protocol = e.protocol;
   row.instructions = e.instructions;
+  if (has(e.flags, ExamFlag::unacked_change)) {
+    row.new_texts = new_texts_of(e, Language::french);
+    row.new_texts_english = new_texts_of(e, Language::english);
+  }
+  if (room::levels::keeps_protocol_details(v.state.scalars().level)) add_checklist(v, e, row);
   row.dose = e.dose;
   row.messages = messages_of(v, e);
   row.agreement = e.agreement;

@@ -34,9 +34,8 @@ replies::DeliveryProblem delivery_problem(const View& v, const Delivery& deliver
 
 /// Without a leader no task is opened, so the age counts as well as the task.
 bool is_incident(const View& v, const Undelivered& one) {
-  const Millis allowed = one.is_urgent()
-                             ? std::min(urgent_report_wait_max, v.directory.rules.undelivered)
-                             : v.directory.rules.undelivered;
+  const Millis allowed =
+      std::min(one.is_urgent() ? urgent_report_wait_max : 10_min, v.directory.rules.undelivered);
   return one.delivery->is_refused() || one.since + allowed < v.now ||
          room::has_task(*one.exam, TaskKind::undelivered);
 }
@@ -116,9 +115,13 @@ replies::ExamIncident exam_incident(const View& v, const Exam& e) {
   return {exam_number(v.directory, e.id), v.establishment(e.request.establishment), e.urgency};
 }
 
-void add_undelivered(replies::Incidents& reply, const View& v, const Undelivered& one) {
-  if (!is_incident(v, one) || !has_room(reply, reply.deliveries.size())) return;
+/// A hospital's first report is listed beyond the limit, because its page depends on that row.
+void add_undelivered(replies::Incidents& reply, const View& v, const Undelivered& one,
+                     std::set<EstablishmentId>& listed) {
+  if (!is_incident(v, one)) return;
   const Exam& e = *one.exam;
+  const bool is_first = one.is_report() && listed.insert(e.request.establishment).second;
+  if (!is_first && !has_room(reply, reply.deliveries.size())) return;
   reply.deliveries.push_back({exam_incident(v, e), delivery_row(v, e, *one.delivery),
                               delivery_problem(v, *one.delivery), phone_of(v, e)});
   reply.deliveries.back().since = v.utc(one.since);
@@ -191,23 +194,31 @@ replies::Incidents incidents_of(const std::string& hospital, const replies::Inci
 }
 
 /// @param own If set, other hospitals' late exams do not count towards the limit.
-replies::Incidents collect_incidents(const View& v, EstablishmentId own) {
-  replies::Incidents reply;
-  reply.as_of = v.as_of();
+void add_waiting_exams(replies::Incidents& reply, const View& v, EstablishmentId own) {
   const auto is_late = room::late_filter(v.state, v.directory, v.now);
   const room::Listing late = room::list_exams(v.state, [&](const room::ExamBrief& exam) {
     return (!own || exam.hospital == own) && is_late(exam);
   });
-  reply.complete = late.exams.size() == late.matching;
+  reply.complete &= late.exams.size() == late.matching;
   for (const ExamId id : late.exams) add_late_exam(reply, v, *v.state.exams().find(id));
-  std::set<ExamId> unacknowledged;
   v.state.briefs().each([&](const room::ExamBrief& exam) {
-    if (exam.is_undelivered) unacknowledged.insert(exam.id);
     if (is_acquisition_overdue(exam)) add_missing_images(reply, v, *v.state.exams().find(exam.id));
     if (exam.has_task) add_support_tasks(reply, v, *v.state.exams().find(exam.id));
   });
+}
+
+}  // namespace
+
+replies::Incidents incidents(const View& v) {
+  replies::Incidents reply;
+  reply.as_of = v.as_of();
+  std::set<ExamId> unacknowledged;
+  v.state.briefs().each([&](const room::ExamBrief& exam) {
+    if (exam.is_undelivered) unacknowledged.insert(exam.id);
+  });
+  std::set<EstablishmentId> listed;
   for (const Undelivered& one : undelivered(v.state, unacknowledged))
-    add_undelivered(reply, v, one);
+    add_undelivered(reply, v, one, listed);
   for (const Memo* memo : v.state.memos_of(MemoKind::refused_order)) add_refused(reply, v, *memo);
   reply.links = link_incidents(v);
   reply.parked = parked_rows(v);
@@ -217,15 +228,12 @@ replies::Incidents collect_incidents(const View& v, EstablishmentId own) {
   return reply;
 }
 
-}  // namespace
-
-replies::Incidents incidents(const View& v) { return collect_incidents(v, {}); }
-
 Result<replies::Incidents> incidents(const View& v, const Viewer& viewer,
                                      const std::string& argument, std::vector<AuditedExam>& shown) {
   const EstablishmentId own = viewer.only_hospital();
   if (own && !viewer.roles.contains(Role::assistant)) return Error{Errc::unauthorised, {}};
-  replies::Incidents reply = collect_incidents(v, own);
+  replies::Incidents reply = incidents(v);
+  add_waiting_exams(reply, v, own);
   if (own) reply = incidents_of(v.establishment(own), reply);
   for (replies::DeliveryIncident& row : reply.deliveries) {
     const std::string code(delivery_code(row.detail));

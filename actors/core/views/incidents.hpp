@@ -11,6 +11,7 @@
 
 namespace vigie::views {
 
+/// For metrics: without `late`, `images` and `tasks`, which are costly.
 /// With the hospitals' whole answers to reports, which may name patients.
 replies::Incidents incidents(const View& v);
 

@@ -180,6 +180,7 @@ struct InputHandler {
     });
   }
   void operator()(FindKey& x) const {
+    if (x.is_refused_peer) shared.on_peer_refused(now, x.key);
     x.done(shared.directory().key_with(x.key), shared.keys_at());
   }
   void operator()(GetOutdatedCopies& x) const {

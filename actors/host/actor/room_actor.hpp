@@ -93,6 +93,7 @@ struct FindClosedExams {  ///< in the archive
 struct FindKey {  ///< in the directory; null if it is unknown
   PublicKey key;
   std::function<void(const Key*, UtcTime keys_at)> done;
+  bool is_refused_peer = false;
 };
 struct GetOutdatedCopies {  ///< in the local room
   std::function<void(std::vector<Exam>)> done;

@@ -86,6 +86,7 @@ struct Shell {
   UtcTime majority_time;  ///< like `keys_at`, unless most clocks contradict that; see Timekeeping
   replica::LogPosition held;  ///< end of the log at our start
   bool has_served = false;    ///< it has been in service since its start
+  bool has_scrubbed = false;  ///< it has checked all stored data since its start
   bool leads = false;         ///< and the room has caught up
   replica::SyncWatch syncs;   ///< fed with each write that is posted and confirmed
   LocalRoomView local_room;   ///< the centre's, in both Hosts

@@ -25,6 +25,8 @@ Result<void> ClientFaults::report(Now now, const Viewer& sender,
   const Key* key = directory().key(sender.key);
   const Person* person = directory().person(sender.person);
   if (!key || !person) return Error{Errc::unauthorised, {}};
+  if (fault.health)
+    return health_.report(now, key->id, roles_through(*key, *person), *fault.health);
   if (fault.slowed) shell_.slowed.add(now.boot, *key);
   if (!fault.hospital) return {};
   const bool is_foreign = person->establishment && person->establishment != fault.hospital;

@@ -9,7 +9,7 @@
 #include <string_view>
 #include <utility>
 
-#include "actors/host/base/shell.hpp"
+#include "actors/host/cluster/health_reports.hpp"
 #include "messages/replies/fault.hpp"
 
 namespace vigie::actors {
@@ -23,7 +23,8 @@ class ClientFaults : Part {
   /// orders.
   static constexpr std::size_t listed_per_hour_max = 8;
 
-  ClientFaults(Shell& shell, Local propose) : Part(shell), propose_(std::move(propose)) {}
+  ClientFaults(Shell& shell, HealthReports& health, Local propose)
+      : Part(shell), health_(health), propose_(std::move(propose)) {}
 
   /// @errors unknown_establishment; unauthorised: the sender may not order for that hospital.
   Result<void> report(Now now, const Viewer& sender, const replies::FaultReport& fault);
@@ -33,6 +34,7 @@ class ClientFaults : Part {
  private:
   std::uint64_t subject_of(Now now, EstablishmentId hospital, std::string_view number);
 
+  HealthReports& health_;
   Local propose_;
   std::map<EstablishmentId, std::map<std::uint64_t, BootTime>> recent_subjects_;
 };

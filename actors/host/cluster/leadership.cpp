@@ -107,8 +107,11 @@ void Leadership::found(Now now) {
   }
   const bool is_large = codec::encode_directory(founding).size() > limits::directory_frame_bytes;
   std::string feature = is_large ? "a directory above 256 KiB" : level_9_feature(founding);
-  const Level needed = needs_level_10(founding) ? Level{10} : Level{9};
+  const Level needed = needs_level_11(founding)   ? Level{11}
+                       : needs_level_10(founding) ? Level{10}
+                                                  : Level{9};
   if (needed > Level{9}) feature = "a protocol's injection";
+  if (needed > Level{10}) feature = "procedure_codes";
   if (!feature.empty() && peers_.common_level(now) < needed) {
     found_at_ = now.boot + 10_s;
     telemetry::log_error("directory_refused",

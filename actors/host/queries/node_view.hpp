@@ -9,6 +9,7 @@
 #include "actors/host/base/shell.hpp"
 #include "actors/host/clients/client_presence.hpp"
 #include "actors/host/clients/store_and_forward.hpp"
+#include "actors/host/cluster/health_reports.hpp"
 #include "actors/host/cluster/leadership_transfer.hpp"
 #include "actors/host/cluster/membership.hpp"
 #include "actors/host/cluster/peers.hpp"
@@ -16,6 +17,7 @@
 #include "actors/host/cluster/timekeeping.hpp"
 #include "actors/host/storage/archives.hpp"
 #include "actors/host/storage/erasure.hpp"
+#include "messages/replies/incidents.hpp"
 #include "messages/replies/status.hpp"
 
 namespace vigie::views {
@@ -38,6 +40,7 @@ struct NodeView {
   const StoreAndForward& store_and_forward;
   const Erasure& erasure;
   const Timekeeping& timekeeping;
+  const HealthReports& health;
 
   views::View room_view(Now now) const;
   codec::SiteStatus own_status() const;
@@ -55,5 +58,7 @@ std::vector<room::StoredLink> own_links(const NodeView& node, FedTime now);
 /// Without `hospitals_trying` and `outstanding`, which depend on the viewer. `now.boot` 0 leaves
 /// out what needs the clock.
 replies::Status node_status(const NodeView& node, Now now);
+/// For no viewer, so a delivery's `detail` may name a patient.
+replies::Incidents node_incidents(const NodeView& node, Now now);
 
 }  // namespace vigie::actors

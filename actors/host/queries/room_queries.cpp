@@ -1,4 +1,5 @@
 // The queries that actors/core/views answers from the room's state.
+#include <algorithm>
 #include <memory>
 #include <utility>
 
@@ -6,6 +7,7 @@
 #include "actors/core/views/accounts_view.hpp"
 #include "actors/core/views/area_statistics.hpp"
 #include "actors/core/views/exam_list.hpp"
+#include "actors/core/views/health.hpp"
 #include "actors/core/views/incidents.hpp"
 #include "actors/core/views/queries.hpp"
 #include "actors/core/views/roster_view.hpp"
@@ -21,36 +23,57 @@ namespace {
 /// A shorter list takes a few milliseconds at most, and should not wait behind a search.
 constexpr std::size_t rows_on_room_thread_max = 100;
 
-views::View view_with_node_facts(const QueryCall& call) {
-  views::View view = call.view;
-  if (!call.node) return view;
-  view.kept = call.node->store_and_forward.reports();
+views::View with_node_facts(views::View view, const NodeView* node) {
+  if (!node) return view;
+  view.kept = node->store_and_forward.reports();
+  view.own_links = own_links(*node, view.now);
   for (const Site& site : view.directory.sites) {
-    if (!call.node->is_member(site.id)) continue;
-    if (call.node->service.problem(site.id) != ServiceProblem::none) view.silent.push_back(site.id);
+    const bool is_out =
+        node->is_member(site.id) && node->service.problem(site.id) != ServiceProblem::none;
+    if (is_out || site.membership == Membership::removed) view.silent.push_back(site.id);
   }
   return view;
 }
 
-void add_slowed_senders(const QueryCall& call, replies::Incidents& incidents) {
-  const Shell& shell = call.node->shell;
+void add_slowed_senders(const NodeView& node, Now now, replies::Incidents& incidents) {
+  const Shell& shell = node.shell;
+  const views::View view = node.room_view(now);
   const auto add = [&](SiteId site, const auto& keys, const auto& hospitals) {
     const std::string centre = shell.centre_name(site);
     for (const KeyId id : keys) {
-      const Key* key = call.view.directory.key(id);
-      if (key) incidents.slowed.push_back({centre, id, call.view.person(key->person)});
+      const Key* key = view.directory.key(id);
+      if (key) incidents.slowed.push_back({centre, id, view.person(key->person)});
     }
     for (const EstablishmentId id : hospitals)
-      incidents.slowed_hospitals.push_back({centre, call.view.establishment(id)});
+      incidents.slowed_hospitals.push_back({centre, view.establishment(id)});
   };
   add(shell.settings.self, shell.slowed.keys(), shell.slowed.hospitals());
-  for (const auto& [site, peer] : call.node->peers.all()) {
-    if (peer.status && call.now.boot - peer.status_at <= SlowedSenders::listed_for)
+  for (const auto& [site, peer] : node.peers.all()) {
+    if (peer.status && now.boot - peer.status_at <= SlowedSenders::listed_for)
       add(site, peer.status->slowed_keys, peer.status->slowed_hospitals);
   }
 }
 
+/// The room lacks this node's latest findings, and all of them below level 11.
+void add_findings(const NodeView& node, const views::View& view, replies::Incidents& incidents) {
+  incidents.findings = views::health_findings(view, node.shell.settings.self);
+  for (const replies::HealthFinding& own : node.health.own_findings()) {
+    const auto is_same = [&](const replies::HealthFinding& row) {
+      return row.kind == own.kind && row.subject == own.subject && row.centre == own.centre;
+    };
+    if (std::ranges::none_of(incidents.findings, is_same)) incidents.findings.push_back(own);
+  }
+}
+
 }  // namespace
+
+replies::Incidents node_incidents(const NodeView& node, Now now) {
+  const views::View view = with_node_facts(node.room_view(now), &node);
+  replies::Incidents incidents = views::incidents(view);
+  add_slowed_senders(node, now, incidents);
+  add_findings(node, view, incidents);
+  return incidents;
+}
 
 /// A long list is formatted on the query thread, because a duty screen asks for it every second and
 /// the room's thread also dispatches the exams.
@@ -107,10 +130,12 @@ QueryOutcome answer_roster(const QueryCall& call) {
 
 QueryOutcome answer_incidents(const QueryCall& call) {
   std::vector<AuditedExam> shown;
-  views::View view = view_with_node_facts(call);
-  if (call.node) view.own_links = own_links(*call.node, view.now);
+  const views::View view = with_node_facts(call.view, call.node);
   auto incidents = views::incidents(view, call.viewer, call.query.argument, shown);
-  if (incidents && call.node && !call.viewer.only_hospital()) add_slowed_senders(call, *incidents);
+  if (incidents && call.node && !call.viewer.only_hospital()) {
+    add_slowed_senders(*call.node, call.now, *incidents);
+    add_findings(*call.node, view, *incidents);
+  }
   return call.reply(incidents, {.exams = shown});
 }
 
@@ -119,7 +144,8 @@ QueryOutcome answer_aggregates(const QueryCall& call) {
 }
 
 QueryOutcome answer_kept(const QueryCall& call) {
-  const views::View view = view_with_node_facts(call);
+  views::View view = call.view;
+  if (call.node) view.kept = call.node->store_and_forward.reports();
   const std::string& argument = call.query.argument;
   constexpr std::string_view prefix = "reports:";
   if (!argument.starts_with(prefix)) return call.reply(views::kept(view, argument, call.viewer));

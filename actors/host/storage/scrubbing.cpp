@@ -48,6 +48,7 @@ void Scrubbing::scrubbed(Now now, Scrubbed slice) {
   if (place_.part == storage::ScrubPlace::Part::over) {
     telemetry::log_info("scrubbed", {{"records", place_.records}});
     metrics_.storage.scrubs.add();
+    shell_.has_scrubbed = true;
     count_damaged();
     place_ = {};
     next_at_ = now.boot + settings_.scrub_pause;

@@ -171,17 +171,15 @@ void add_result_status(const Group& group, Action action, std::vector<ContextIte
   if (action == Action::submit || action == Action::cancel) return;
   const std::string status = status_of(group.text(group.obr, 25));
   if (status == "X" || status == "CA" || status == "DC") {
-    context.push_back({std::string(status_code), std::string(not_done_text)});
+    context.push_back(remark_item(Remark::not_done));
   } else if (status == "F" || status == "C" || status == "P") {
-    context.push_back({std::string(status_code), std::string(reported_text)});
+    context.push_back(remark_item(Remark::reported));
   }
 }
 
 void add_end_of_stay(const Group& group, std::string_view trigger,
                      std::vector<ContextItem>& context) {
-  const auto add = [&](std::string_view text) {
-    context.push_back({std::string(stay_code), std::string(text)});
-  };
+  const auto add = [&](Remark remark) { context.push_back(remark_item(remark)); };
   // ZFM-2 is the French discharge mode; PV1-36 is from HL7 table 0112.
   const std::string mode = group.message->get("ZFM", 2), disposition = group.text(group.pv1, 36);
   // Some systems fill an unused date with zeros or nines.
@@ -189,16 +187,15 @@ void add_end_of_stay(const Group& group, std::string_view trigger,
   const bool is_dead = indicator == "Y" || indicator == "O" ||
                        (indicator != "N" && group.text(group.pid, 29).starts_with("20"));
   if (is_dead || (trigger == "A03" && (mode == "9" || disposition == "20"))) {
-    add(death_text);
+    add(Remark::died);
   } else if (trigger == "A03") {
     const bool is_transfer =
         mode == "7" || disposition == "02" || !group.text(group.pv1, 37).empty();
-    add(is_transfer ? "patient transféré dans un autre établissement"
-                    : "patient sorti de l'hôpital");
+    add(is_transfer ? Remark::transferred : Remark::discharged);
   } else if (trigger == "A21") {
-    add("patient absent de l'hôpital (permission ou transfert provisoire)");
+    add(Remark::on_leave);
   } else if (trigger == "A13" || trigger == "A22" || trigger == "A52") {
-    add({});  // the patient is back, or never left
+    context.push_back({std::string(stay_code)});  // the patient is back, or never left
   }
 }
 

@@ -52,9 +52,6 @@ Control control_of(const Group& group, Action action);
 
 /// Codes of the context items that say what became of the exam, and of the patient's stay.
 inline constexpr std::string_view status_code = "status", stay_code = "stay";
-inline constexpr std::string_view not_done_text = "examen non réalisé, selon l'hôpital",
-                                  reported_text = "examen déjà interprété, selon l'hôpital",
-                                  death_text = "patient décédé, selon l'hôpital";
 /// Adds what OBR-25 says of an exam that was ordered before.
 void add_result_status(const Group& group, Action action, std::vector<ContextItem>& context);
 /// Adds that the patient has left or died. An ordinary movement adds nothing.

@@ -23,15 +23,10 @@
 namespace vigie::hl7 {
 namespace {
 
-constexpr std::string_view former_side_mark = " (REMPLACÉ, le côté a changé depuis)";
-
 /// Marks what still states the side `before`, which the message `said` has changed.
 void mark_former_side(Side before, const ContextItems& said, ContextItems& context) {
   for (ContextItem& item : context) {
-    if (restates_side(item, before) && !holds_item(said, item) &&
-        !item.text.ends_with(former_side_mark)) {
-      item.text += former_side_mark;
-    }
+    if (restates_side(item, before) && !holds_item(said, item)) item.set(ItemStatus::former_side);
   }
 }
 
@@ -56,30 +51,33 @@ bool takes_side(const Sealed& base, const Sealed& said, Concerns differences) {
 /// Another name for the same act must not lose what the next change is compared with.
 bool is_less_precise(std::string_view known, std::string_view said) {
   const clinical::Procedure old = typed_procedure(known), now = typed_procedure(said);
+  if (clinical::has_other_national_code(old, now)) return false;
   const auto is_kept = [&](clinical::BodyParts part) {
     return std::ranges::any_of(now.parts,
                                [&](clinical::BodyParts one) { return (one & ~part) == 0; });
   };
-  return (old.side != Side::none && now.side == Side::none) ||
+  return (!old.system.empty() && now.system != old.system) ||
+         (old.side != Side::none && now.side == Side::none) ||
          (old.injection != Injection::unknown && now.injection == Injection::unknown) ||
          !std::ranges::all_of(old.parts, is_kept);
 }
 
 /// The values of the items that have the code and label of `like`, and are not among `except`.
-std::string values_like(const ContextItem& like, const ContextItems& items,
+ContextItem values_like(const ContextItem& like, const ContextItems& items,
                         const ContextItems& except) {
-  std::string out;
+  const bool is_labelled = needs_label(like.code);
+  ContextItems values;
   for (const ContextItem& item : items) {
-    if (item.code == like.code && labelled(item).label == labelled(like).label &&
-        !holds_item(except, item)) {
-      out.append(out.empty() ? "" : " ; ").append(labelled(item).value);
-    }
+    if (item.code == like.code && (!is_labelled || item.label == like.label) &&
+        !holds_item(except, item))
+      values.push_back(is_labelled ? without_label(item) : item);
   }
-  return out;
+  return remark_on(Remark::list, std::move(values));
 }
 
-std::string_view without_earlier_mark(std::string_view text) {
-  return text.ends_with(earlier_mark) ? text.substr(0, text.size() - earlier_mark.size()) : text;
+ContextItem as_current(ContextItem item) {
+  item.clear(ItemStatus::earlier);
+  return item;
 }
 
 /// Free text that a later message adds to rather than replaces, unless it sends a null.
@@ -98,20 +96,19 @@ class Continuations {
  public:
   explicit Continuations(const ContextItems& items) {
     for (const ContextItem& item : items) {
-      texts_.emplace(item.code, item.text);
-      if (const auto hazard = hazard_of(item)) hazards_.emplace(item.code, hazard->text);
+      texts_.emplace(item.code, stored_text(item));
+      if (is_safety(item.code)) hazards_.emplace(item.code, stored_text(statement_of(item)));
     }
   }
 
   /// One of the items is `old`, `old` with more text, or the same measurement with another time.
   bool has_one_of(const ContextItem& old, bool may_grow) const {
-    if (texts_.contains({old.code, old.text})) return true;
-    const std::string start(without_earlier_mark(old.text));
+    if (texts_.contains({old.code, stored_text(old)})) return true;
+    const std::string start = stored_text(as_current(old));
     const auto next = may_grow ? texts_.lower_bound({old.code, start}) : texts_.end();
     if (next != texts_.end() && next->first == old.code && next->second.starts_with(start))
       return true;
-    const auto hazard = hazard_of(old);
-    return hazard && hazard->notes.empty() && hazards_.contains({old.code, hazard->text});
+    return old.notes.empty() && hazards_.contains({old.code, stored_text(statement_of(old))});
   }
 
  private:
@@ -127,22 +124,22 @@ std::set<std::string> keep_replaced(const ContextItems& known, const ContextItem
   const Continuations continuations(merged);
   const std::set<std::string> notable = notable_codes(out);
   ContextItems nulls = said;
-  std::erase_if(nulls, [](const ContextItem& item) { return !item.text.empty(); });
+  std::erase_if(nulls, [](const ContextItem& item) { return has_value(item); });
   std::set<std::string> listed;
-  std::set<std::string_view> labels;
+  std::set<std::string> labels;
   for (const ContextItem& old : known) {
     const bool is_merged = has_code_in(old, {"allergy", "implant", "precaution", "side"});
     if (is_merged || (is_remark(old) && old.code != "performed")) continue;
     if (continuations.has_one_of(old, out.cut || is_kept(old, nulls))) continue;
-    const auto [label, value] = labelled(old);
+    const ContextItem earlier = labelled(earlier_code, old);
     if (is_kept(old, nulls)) {
-      out.context.push_back(
-          {old.code, std::string(without_earlier_mark(old.text)).append(earlier_mark)});
+      out.context.emplace_back(old).set(ItemStatus::earlier);
     } else if (!is_worth_listing(old, out, notable)) {
-      keep_earlier(out, label, value);
-    } else if (labels.insert(label).second) {
-      const std::string now = values_like(old, merged, known);
-      record_change(out, label, values_like(old, known, merged), now.empty() ? "retiré" : now);
+      keep_earlier(out, earlier);
+    } else if (labels.insert(earlier.label).second) {
+      const ContextItem now = values_like(old, merged, known);
+      record_change(out, change_item(earlier.label, values_like(old, known, merged),
+                                     now.quoted.empty() ? as_item("retiré") : now));
       listed.insert(old.code);
     }
   }
@@ -153,14 +150,20 @@ void list_new_hazards(const Sealed& base, const std::set<std::string>& listed, S
   const auto is_known = [&](const ContextItem& item) { return holds_item(base.context, item); };
   if (std::ranges::all_of(out.context, is_known)) return;
   const clinical::KnownHazards known(hazards_of(base));
+  ContextItems changes;
   for (const clinical::Hazard& hazard : hazards_of(out)) {
     const std::string code(hl7::code_of(hazard.kind));
     const auto added = clinical::added_by(hazard, known);
     if (!added || clinical::assess(*added).impact != Impact::stop) continue;
-    if (listed.contains(code) || hazard.text.starts_with(side_warning)) continue;
+    if (listed.contains(code) || is_side_hazard(hazard)) continue;
     constexpr std::size_t text_bytes_max = 200;  // its own item has the rest
-    record_change(out, label_of_code(code), {}, shortened(hazard.text, text_bytes_max));
+    const ContextItem value = statement_of(item_of(hazard, out));
+    changes.push_back(
+        change_item(label_of_code(code), {},
+                    shortened_item(value.remark == Remark::pregnant ? as_item(hazard.text) : value,
+                                   text_bytes_max)));
   }
+  for (ContextItem& change : changes) record_change(out, std::move(change));
 }
 
 void list_procedure(const Sealed& base, const Sealed& said, Concerns differences, Sealed& out) {
@@ -175,15 +178,20 @@ void list_procedure(const Sealed& base, const Sealed& said, Concerns differences
     record_change(out, "Examen", before, after);
   } else if (differences.contains(Concern::region)) {
     const ContextItem region{"region", {}};
-    record_change(out, "Région", values_like(region, base.context, {}),
-                  values_like(region, said.context, {}));
+    record_change(out, change_item("Région", values_like(region, base.context, {}),
+                                   values_like(region, said.context, {})));
   } else if (!has_same_words) {
     keep_earlier(out, "Examen", before);
   }
 }
 
 void merge_version(const Sealed& base, const Sealed& said, bool has_side, Sealed& out) {
-  const OrderVersion &known = base.version, &now = said.version;
+  const OrderVersion& known = base.version;
+  OrderVersion now = said.version;
+  if (now.modality == Modality::unknown && out.procedure != base.procedure) {
+    const Modality worded = typed_procedure(out.procedure).modality;
+    if (worded != typed_procedure(base.procedure).modality) now.modality = worded;
+  }
   if (now.modality != Modality::unknown) out.version.modality = now.modality;
   if (clinical::are_different(known.modality, now.modality)) {
     record_change(out, "Modalité", modality_in_french(known.modality),
@@ -280,7 +288,8 @@ bool asks_more(const ContextItems& known, const ContextItems& said) {
   const auto questions = [](const ContextItems& items) {
     clinical::Facts facts;
     for (const ContextItem& item : items) {
-      if (item.code == "question" && !is_emptied(item)) facts.questions.push_back(item.text);
+      if (item.code == "question" && !is_emptied(item))
+        facts.questions.push_back(stored_text(item));
     }
     return facts;
   };
@@ -298,7 +307,7 @@ std::set<std::string> notable_codes(const Sealed& payload) {
 bool is_worth_listing(const ContextItem& item, const Sealed& current,
                       const std::set<std::string>& notable) {
   if (item.code == observation_code)
-    return !is_imaging_dose(item.text) && !is_side_name(labelled(item).label);
+    return !is_imaging_dose(item.label + item.text) && !is_side_name(item.label);
   if (!is_safety(item.code)) {
     return has_code_in(
         item, {"question", "note", "history", "diagnosis", "instruction", "wanted", hold_code});
@@ -312,21 +321,21 @@ void keep_known_wording(const Sealed& base, Sealed& said) {
   }
   // Signs count: "hCG +" is not "hCG -".
   const auto key_of = [](const ContextItem& item) {
+    const std::string text = stored_text(as_current(item));
     std::string key = item.code;
-    for (const clinical::Token& token : clinical::tokens_of(without_earlier_mark(item.text))) {
+    for (const clinical::Token& token : clinical::tokens_of(text)) {
       const bool is_plain = token.is_word() || token.is_number();
-      key += ' ' + (is_plain ? token.text : item.text.substr(token.begin, token.end - token.begin));
+      key += ' ' + (is_plain ? token.text : text.substr(token.begin, token.end - token.begin));
     }
     return key;
   };
-  std::map<std::string, std::string_view> known;
+  std::map<std::string, const ContextItem*> known;
   for (ContextItem& item : said.context) {
     if (is_emptied(item) || holds_item(base.context, item)) continue;
     if (known.empty()) {
-      for (const ContextItem& old : base.context)
-        known.emplace(key_of(old), without_earlier_mark(old.text));
+      for (const ContextItem& old : base.context) known.emplace(key_of(old), &old);
     }
-    if (const auto at = known.find(key_of(item)); at != known.end()) item.text = at->second;
+    if (const auto at = known.find(key_of(item)); at != known.end()) item = as_current(*at->second);
   }
 }
 
@@ -337,13 +346,13 @@ void merge_clinical(const Sealed& base, const Sealed& said, const Protocol* prot
   // A side that is not taken is not shown; a warning from a message without a side of its own is.
   std::erase_if(items, [&](const ContextItem& item) {
     return (!has_side && is_about_side(item) && said.version.side_origin != SideOrigin::none) ||
-           (item.text == released_text && !is_on_hold(base));
+           (item.remark == Remark::released && !is_on_hold(base));
   });
   if (!is_reworded(base.procedure, said.procedure)) {
     out.procedure = base.procedure;
   } else if (differences.empty() && is_less_precise(base.procedure, said.procedure)) {
     out.procedure = base.procedure;
-    items.push_back({"other", std::string(other_wording_label) + procedure_words(said.procedure)});
+    items.push_back({"other", procedure_words(said.procedure), std::string(other_wording_label)});
   } else if (said.obr4.empty()) {
     out.obr4.clear();
   }

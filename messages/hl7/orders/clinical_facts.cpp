@@ -6,6 +6,7 @@
 #include <initializer_list>
 #include <utility>
 
+#include "messages/clinical/lexicon.hpp"
 #include "messages/clinical/words.hpp"
 #include "messages/hl7/orders/context_items.hpp"
 #include "messages/hl7/orders/coverage.hpp"
@@ -14,6 +15,7 @@
 #include "messages/hl7/orders/laterality.hpp"
 #include "messages/hl7/payload/context_merge.hpp"
 #include "messages/hl7/payload/message_time.hpp"
+#include "messages/hl7/terms/codes.hpp"
 #include "messages/hl7/terms/field_values.hpp"
 #include "messages/hl7/terms/free_text.hpp"
 #include "messages/hl7/terms/side_words.hpp"
@@ -25,105 +27,25 @@ namespace {
 using clinical::Hazard;
 using clinical::HazardKind;
 
-/// "OBR-30", "NK1[2]-5", "OBR-4.2", "PV1-15 B6".
-bool is_field_number(std::string_view text) {
-  const bool has_segment =
-      is_one_of(text.substr(0, 3), "AL1 DB1 DG1 GT1 IN1 IN2 IN3 NK1 PD1 PR1 PV1 PV2 TQ1 TQ2") ||
-      text.starts_with('Z') || text.find_first_not_of("ABCDEFGHIJKLMNOPQRSTUVWXYZ") == 3;
-  return has_segment && text.size() > 4 && (text[3] == '-' || text[3] == '[') &&
-         (text.find_first_not_of("0123456789[]-.", 3) == text.npos || text == "PV1-15 B6");
-}
-
-/// Removes the field number that ends a label or the text. @return that number, if any.
-std::string take_field_number(std::string& text) {
-  const std::size_t colon = text.find(") : ");
-  const std::size_t close = colon != text.npos       ? colon
-                            : text.ends_with(" B6)") ? text.size() - 1
-                                                     : 0;
-  const std::size_t open = close == 0 ? text.npos : text.rfind(" (", close);
-  if (open == text.npos) return {};
-  std::string place = text.substr(open + 2, close - open - 2);
-  if (!is_field_number(place)) return {};
-  text.erase(open, close + 1 - open);
-  return place;
-}
-
-/// "gauche selon OBR-46, droit selon le libellé OBR-4.2" without its field numbers.
-std::string side_warning_in_words(std::string text) {
-  constexpr std::pair<std::string_view, std::string_view> sources[] = {
-      {" selon OBR", " selon la demande"},
-      {" selon OBX", " selon le questionnaire"},
-      {" le libellé OB", " le libellé"},
-      {" » (OB", " »"}};
-  for (const auto& [start, words] : sources) {
-    for (std::size_t at = 0; (at = text.find(start, at)) != text.npos; at += words.size()) {
-      text.replace(at, text.find_first_of(", ", at + start.size()) - at, words);
-    }
-  }
-  return text;
-}
-
-/// Only the sender knows what a field of a Z segment means, so only a time is reworded.
-std::string private_field_in_words(const std::string& text) {
-  const std::size_t start = text.find(after_label) + after_label.size();
-  const std::string value = text.substr(start);
-  const bool is_time = value.starts_with("20") && !valid_timestamp(value).empty();
-  const std::string time = is_time ? time_in_french(value) : "";
-  return time.empty() ? text : text.substr(0, start) + time;
-}
-
-/// The hospital's own words: without the label of a field, and the mark of an earlier message.
-std::string own_words(const ContextItem& item) {
-  std::string text = item.text;
-  if (text.ends_with(earlier_mark)) text.resize(text.size() - earlier_mark.size());
-  const bool is_labelled = !take_field_number(text).empty();
-  const std::size_t colon = text.find(after_label);
-  return is_labelled && colon != text.npos ? text.substr(colon + after_label.size()) : text;
-}
-
-std::string take_time(std::string& text) {
-  for (const std::string_view start : {", le ", ", transmis le "}) {
-    const std::size_t at = text.rfind(start);
-    if (at == text.npos || text.find_first_not_of("0123456789/: à", at + start.size()) != text.npos)
-      continue;
-    std::string time = text.substr(at + 2);
-    text.resize(at);
-    return time;
-  }
-  return {};
-}
-
-std::vector<std::string> take_notes(std::string& text) {
-  std::vector<std::string> notes;
-  for (std::size_t at = 0;
-       text.ends_with(note_end) && (at = text.rfind(note_start)) != text.npos;) {
-    text.resize(text.size() - note_end.size());
-    notes.push_back(text.substr(std::min(at + note_start.size(), text.size())));
-    text.resize(at);
-  }
-  std::ranges::reverse(notes);
-  return notes;
-}
+constexpr const char *mentioned_side = "side", *disputed_side = "disputed side";  // subjects
 
 HazardKind kind_of_item(const ContextItem& item) {
+  if (!is_safety(item.code)) return HazardKind::precaution;
   for (const auto kind :
        {HazardKind::allergy, HazardKind::implant, HazardKind::pregnancy, HazardKind::renal}) {
     if (item.code == code_of(kind)) return kind;
   }
-  return clinical::kind_named(item.text).value_or(HazardKind::precaution);
+  return clinical::kind_named(sentence_of(item)).value_or(HazardKind::precaution);
 }
 
 /// Not Vigie's own remarks, the record of earlier versions, or the name of a person or a ward.
 bool may_mention_hazard(const ContextItem& item) {
-  std::string text = item.text;
-  const std::string place = take_field_number(text);
+  const std::string& place = item.field;
   if (is_one_of(place.substr(0, 3), "PID NK1") ||
       is_one_of(place, "PV1-3 PV1-6 PV1-7 PV1-10 ORC-12 OBR-16"))
     return false;
-  return !is_taken_back(item) && !is_emptied(item) &&
-         (is_safety(item.code) ||
-          is_one_of(item.code,
-                    "other question observation note history diagnosis instruction urgency"));
+  return !is_taken_back(unquoted(item)) && !is_emptied(item) &&
+         (is_safety(item.code) || needs_label(item.code) || is_free_text(item.code));
 }
 
 void add_mentions(const Sealed& payload, std::size_t index, clinical::Patient patient,
@@ -146,11 +68,23 @@ void add_mentions(const Sealed& payload, std::size_t index, clinical::Patient pa
 /// Of the other information, only the patient's condition is clinical.
 bool is_clinical_information(const ContextItem& item) {
   if (is_emptied(item)) return false;
-  if (item.code == observation_code) return !is_imaging_dose(item.text);
+  if (item.code == observation_code) return !is_imaging_dose(item.label + item.text);
   if (item.code != "other")
     return is_one_of(item.code, "note history diagnosis instruction wanted document");
-  std::string text = item.text;
-  return is_one_of(take_field_number(text), "PID-32 PV1-15 PV2-42");
+  return is_one_of(item.field, "PID-32 PV1-15 PV2-42");
+}
+
+/// Sets the system of a national code, and drops what systems append to one of the CCAM.
+void read_national_code(std::string_view scheme, clinical::Procedure& out) {
+  const std::string name = capitals(scheme), code = capitals(out.code).substr(0, 7);
+  if (is_one_of(scheme, "LN 2.16.840.1.113883.6.1") || name.find("LOINC") != name.npos) {
+    if (!code.empty()) out.system = "LOINC";
+  } else if (code.size() == 7 && code.find_first_of("0123456789") == 4 &&
+             (name.find("CCAM") != name.npos || (name.empty() && code[2] == 'Q') ||
+              is_one_of(scheme, "1.2.250.1.213.2.5 1.2.250.1.215.300.1"))) {
+    out.system = "CCAM";
+    out.code = code;
+  }
 }
 
 clinical::Procedure stated_procedure(std::string_view stored) {
@@ -161,14 +95,16 @@ clinical::Procedure stated_procedure(std::string_view stored) {
       code.find_first_of("abcdefghijklmnopqrstuvwxyz ") != code.npos) {
     wording = support::join_filled({code, wording}, " ");
   }
-  return {code, wording.empty() ? code : wording};
+  clinical::Procedure out{code, wording.empty() ? code : wording};
+  read_national_code(piece(stored, '^', 3), out);
+  return out;
 }
 
-/// @param words Normalised. @return where the first of the phrases begins.
-std::size_t find_phrase(const std::string& words, std::initializer_list<const char*> phrases) {
-  std::size_t first = words.npos;
-  for (const char* phrase : phrases) first = std::min(first, words.find(std::string(" ") + phrase));
-  return first;
+/// "en 2019", "il y a 3 ans".
+bool names_past_time(const std::string& text) {
+  const std::string words = clinical::normalised(text);
+  const auto says = [&](auto... parts) { return ((words.find(parts) != words.npos) || ...); };
+  return says(" EN 19", " EN 20") || (says(" IL Y A ") && says(" AN ", " ANS ", " MOIS "));
 }
 
 /// The other side counts in a correction, or where the question gives it to the examined limb. A
@@ -176,21 +112,20 @@ std::size_t find_phrase(const std::string& words, std::initializer_list<const ch
 /// @param ordered The payload's procedure, which the first call that needs it fills in.
 bool asks_other_side(const ContextItem& item, const Sealed& payload, bool is_corrected,
                      std::optional<clinical::Procedure>& ordered) {
-  const std::string text = own_words(item), words = clinical::normalised(text);
-  const auto says = [&](auto... phrases) { return find_phrase(words, {phrases...}) != words.npos; };
+  const std::string text = own_words(item);
+  const std::vector<clinical::Token> tokens = clinical::tokens_of(text);
+  const std::size_t end = clinical::find_phrase("correction instead", tokens);
   const Side side = sides_in_report(
-      words.substr(0, find_phrase(words, {"ET NON ", "ET PAS ", "AU LIEU ", "INSTEAD OF "})));
-  if (side == Side::none || side == payload.version.side || says("PAS D ERREUR")) return false;
-  if (says("ERREUR DE COTE", "ERREUR COTE", "ERREUR SUR LE COTE", "ERREUR DE LATERAL",
-           "MAUVAIS COTE", "COTE ERRONE", "INVERSION DE COTE", "CHANGEMENT DE COTE", "WRONG SIDE"))
+      clinical::normalised(end < tokens.size() ? text.substr(0, tokens[end].begin) : text));
+  if (side == Side::none || side == payload.version.side ||
+      clinical::has_phrase("correction denied", tokens))
+    return false;
+  if (clinical::has_phrase("correction explicit", tokens))
     return side != Side::both || !is_corrected;
   const bool is_request =
-      item.code == "question" || says("ERREUR", "RECTIFI", "CORRECTION", "S AGIT", "EN FAIT",
-                                      "C EST L", "ET NON ", "AU LIEU ");
+      item.code == "question" || clinical::has_phrase("correction hint", tokens);
   if (!is_request || is_corrected || side == Side::both ||
-      says("ANTECEDENT", "ATCD", "ANCIEN", "OPERE", "PROTHESE", "EN 19", "EN 20", "COMPAR",
-           "CONTROLAT", "PERFUS", "INDEMNE", "NORMAL", "HISTORY", "PREVIOUS", "OLD ") ||
-      (says("IL Y A ") && says("AN ", "ANS ", "MOIS ")))
+      clinical::has_phrase("correction past", tokens) || names_past_time(text))
     return false;
   if (!ordered) ordered = typed_procedure(payload);
   return std::ranges::any_of(support::split(text, ".,;\n"), [&](const std::string& clause) {
@@ -202,28 +137,44 @@ bool asks_other_side(const ContextItem& item, const Sealed& payload, bool is_cor
 
 }  // namespace
 
-std::optional<Hazard> contrary_side_in(const Sealed& payload) {
+std::string own_words(ContextItem item) {
+  item.clear(ItemStatus::earlier);
+  if (item.is(ItemStatus::named_by_field)) item.label.clear();
+  return sentence_of(item);
+}
+
+bool is_side_hazard(const Hazard& hazard) {
+  return hazard.subjects.contains(mentioned_side) || hazard.subjects.contains(disputed_side);
+}
+
+ContextItem item_of(const Hazard& hazard, const Sealed& payload) {
   constexpr std::size_t quoted_bytes = 160;
+  const ContextItem& source = payload.context[hazard.item];
+  if (!hazard.is_mention) return source;
+  if (!is_side_hazard(hazard))
+    return with_typed_label({std::string(code_of(hazard.kind)), hazard.text});
+  return remark_item(Remark::side_in_text, side_in_french(payload.version.side),
+                     hl7::shortened(own_words(source), quoted_bytes));
+}
+
+std::optional<Hazard> contrary_side_in(const Sealed& payload) {
   const Side ordered = payload.version.side;
   if (ordered != Side::left && ordered != Side::right) return std::nullopt;
-  const bool is_corrected = std::ranges::any_of(payload.context, [](const ContextItem& item) {
-    return item.code == "changed" && item.text.starts_with("Côté");
-  });
+  const bool is_corrected =
+      std::ranges::count(payload.context, Concern::side, changed_attribute) > 0;
   std::optional<clinical::Procedure> procedure;
   for (std::size_t i = 0; i < payload.context.size(); ++i) {
     const ContextItem& item = payload.context[i];
-    if (!may_mention_hazard(item) || item.text.find(side_warning) != std::string::npos ||
-        item.text.ends_with(earlier_mark) ||
-        !asks_other_side(item, payload, is_corrected, procedure))
+    if (!may_mention_hazard(item) || is_side_warning(unquoted(item)) ||
+        item.is(ItemStatus::earlier) || !asks_other_side(item, payload, is_corrected, procedure))
       continue;
     Hazard out;
     out.kind = HazardKind::precaution;
     out.grade = clinical::Grade::present;
-    out.subjects = {"side"};
+    out.subjects = {mentioned_side};
     out.is_mention = true;
     out.item = i;
-    out.text = std::string(side_warning) + "demandé " + std::string(side_in_french(ordered)) +
-               ", mais « " + hl7::shortened(own_words(item), quoted_bytes) + " »";
+    out.text = sentence_of(item_of(out, payload));
     return out;
   }
   return std::nullopt;
@@ -242,17 +193,21 @@ clinical::Patient clinical_patient(const Sealed& payload, AgeClass age_class) {
   int years = age_years(payload.identity.birth_date, {date / 10000, date / 100 % 100, date % 100});
   if (years < 0 && age_class == AgeClass::child) years = child_years;
   if (years < 0 && age_class == AgeClass::infant) years = 0;
-  return {years, payload.identity.sex == "F"};
+  return {years, payload.identity.sex == "F", payload.identity.sex == "M"};
 }
 
 std::optional<Hazard> hazard_of(const ContextItem& item, clinical::Patient patient) {
-  if (!is_safety(item.code) || is_emptied(item)) return std::nullopt;
-  std::string text = readable_text(item);
-  std::string time = take_time(text);
-  std::vector<std::string> notes = take_notes(text);
-  Hazard out = clinical::read_hazard(kind_of_item(item), text, std::move(notes), patient);
-  out.time = std::move(time);
-  if (text.starts_with(side_warning)) out.grade = clinical::Grade::present;
+  const bool is_critical = item.flag == ResultFlag::critical;
+  if ((!is_safety(item.code) && !is_critical) || is_emptied(item)) return std::nullopt;
+  const std::string text = sentence_of(statement_of(item));
+  Hazard out = clinical::read_hazard(
+      kind_of_item(item), is_side_warning(item) ? stored_text(item) : text, item.notes, patient);
+  out.text = text;
+  out.time = time_in_words(item);
+  if (is_side_warning(item)) out.subjects.insert(disputed_side);
+  if (!is_safety(item.code)) out.subjects = {clinical::normalised(item.label)};
+  if (is_critical || is_side_warning(item))
+    out.grade = std::max(out.grade, clinical::Grade::present);
   if (is_taken_back(item)) {
     out.grade = clinical::Grade::unanswered;
     out.renal_percent = 0;
@@ -300,7 +255,9 @@ clinical::Facts facts_of(const Sealed& payload, AgeClass age_class) {
   out.procedure = typed_procedure(payload);
   for (const ContextItem& item : payload.context) {
     if (item.code == "question") out.questions.push_back(own_words(item));
-    if (is_clinical_information(item)) take_time(out.information.emplace_back(own_words(item)));
+    if (!is_clinical_information(item)) continue;
+    out.information.push_back(own_words(item.code == "wanted" ? item : statement_of(item)));
+    out.information.insert(out.information.end(), item.notes.begin(), item.notes.end());
   }
   for (const Hazard& hazard : out.hazards) {
     out.information.insert(out.information.end(), hazard.notes.begin(), hazard.notes.end());
@@ -319,14 +276,15 @@ clinical::Facts facts_of(const Request& request) {
   return facts_of(payload, request.age_class);
 }
 
-std::string readable_text(const ContextItem& item) {
-  if (item.text.find(side_warning) != std::string::npos) return side_warning_in_words(item.text);
-  std::string text = item.text;
-  const std::string place = take_field_number(text);
-  if (place.empty() || !is_one_of(item.code, "other changed outdated")) return text;
-  const bool is_address = is_one_of(place, "PV1-11 PV1-43") && text.find("^^") != text.npos;
-  if (is_address || is_one_of(place.substr(0, 3), "ZFD ZFV")) return {};
-  if (item.code == "other" && place.starts_with('Z')) text = private_field_in_words(text);
+std::string readable_text(const ContextItem& item, Language language) {
+  const std::string text = sentence_of(item, language);
+  if (!item.is(ItemStatus::named_by_field) || item.code != "other") return text;
+  const bool is_address = is_one_of(item.field, "PV1-11 PV1-43") && text.find("^^") != text.npos;
+  if (is_address || is_one_of(item.field.substr(0, 3), "ZFD ZFV")) return {};
+  // Only the sender knows what a field of a Z segment means, so only a time is reworded.
+  const std::string time = item_time(valid_timestamp(item.text));
+  if (item.field.starts_with('Z') && time.starts_with("20"))
+    return sentence_of({.code = item.code, .label = item.label, .time = time}, language);
   // A lone caret between digits is text: "TA 18^10".
   std::string out;
   for (std::size_t i = 0; i < text.size(); ++i) {

@@ -43,7 +43,7 @@ std::vector<FieldOutcome> build_context(Coverage& coverage) {
   add_wanted_time(coverage);
   record_order_fields(coverage);
   if (exceeds_limits(coverage)) {
-    coverage.add("cut", "demande incomplète : demander la suite à l'hôpital", "-");
+    coverage.add(remark_item(Remark::cut), "-");
   }
   return add_other_fields(coverage);
 }
@@ -58,7 +58,7 @@ std::vector<FoundContext> found_context(const Group& group) {
   std::set<std::pair<std::string, std::string>> seen;
   for (FoundContext& found : coverage.items()) {
     const bool is_unique = is_safety(found.item.code) || found.item.code == "urgency";
-    if (!is_unique || seen.emplace(found.item.code, found.item.text).second) {
+    if (!is_unique || seen.emplace(found.item.code, stored_text(found.item)).second) {
       out.push_back(std::move(found));
     }
   }

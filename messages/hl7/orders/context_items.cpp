@@ -9,6 +9,7 @@
 #include "messages/hl7/orders/clinical_facts.hpp"
 #include "messages/hl7/orders/laterality.hpp"
 #include "messages/hl7/orders/order.hpp"
+#include "messages/hl7/terms/field_values.hpp"
 #include "messages/hl7/terms/free_text.hpp"
 #include "messages/hl7/terms/side_words.hpp"
 
@@ -26,10 +27,9 @@ void flag_cut(ContextItems& context) {
 /// The lowest is dropped first.
 int history_rank(const ContextItem& item) {
   if (!is_history(item)) return 3;
-  const std::string_view label = std::string_view(item.text).substr(0, item.text.find(after_label));
-  const bool is_major =
-      label == "Côté" || label == "Examen" || label == "Modalité" || label == "Patient";
-  if (item.code == unapplied_code || (item.code == changed_code && is_major)) return 2;
+  constexpr auto major =
+      Concerns::of(Concern::side, Concern::procedure, Concern::modality, Concern::patient);
+  if (item.code == unapplied_code || major.contains(changed_attribute(item))) return 2;
   return item.code == earlier_code ? 0 : 1;
 }
 
@@ -52,44 +52,65 @@ bool is_remark(const ContextItem& item) {
                             "viewer", hold_code, status_code, stay_code});
 }
 
-bool is_about_side(const ContextItem& item) {
-  return item.code == "side" || (item.code == "precaution" && item.text.starts_with(side_warning));
-}
+bool is_about_side(const ContextItem& item) { return item.code == "side" || is_side_warning(item); }
 
 bool is_about_procedure(const ContextItem& item) {
   return has_code_in(item, {"region", "procedure"}) || is_about_side(item);
 }
 
 bool restates_side(const ContextItem& item, Side side) {
-  const auto [label, value] = labelled(item);
-  if (item.code == observation_code) return is_side_name(label);
+  if (item.code == observation_code) return is_side_name(item.label);
   const bool is_side_field =
-      item.code == "other" && (label.ends_with("(OBR-15)") || label.ends_with("(OBR-45)") ||
-                               label.ends_with("(OBR-46)") || label.ends_with("(OBR-47)"));
+      item.code == "other" && is_one_of(item.field, "OBR-15 OBR-45 OBR-46 OBR-47");
   return (is_side_field || item.code == "region") && side != Side::none &&
-         side_in_wording(value) == side;
+         side_in_wording(item.text) == side;
 }
 
-bool is_dispute(const ContextItem& item) {
-  return is_about_side(item) && item.text.ends_with(dispute_mark);
-}
+bool is_dispute(const ContextItem& item) { return item.remark == Remark::side_dispute; }
 
 bool is_side_disputed(const Sealed& sealed) {
-  return std::ranges::any_of(sealed.context,
-                             [](const ContextItem& item) {
-                               return item.code == "precaution" &&
-                                      item.text.starts_with(side_warning);
-                             }) ||
-         contrary_side_in(sealed);
+  return std::ranges::any_of(sealed.context, is_side_warning) || contrary_side_in(sealed);
 }
 
-Labelled labelled(const ContextItem& item) {
-  const std::string_view text = item.text;
-  const std::size_t end = text.find(after_label);
-  if (end == std::string_view::npos || !has_code_in(item, {"other", observation_code})) {
-    return {label_of_code(item.code), text};
+Concern changed_attribute(const ContextItem& item) {
+  for (const auto& [concern, label] : attribute_labels) {
+    if (item.code == changed_code && item.label == label) return concern;
   }
-  return {text.substr(0, end), text.substr(end + after_label.size())};
+  return Concern::other;
+}
+
+ContextItem labelled(std::string_view code, std::string_view label, ContextItem value) {
+  ContextItem out = is_emptied(value) ? ContextItem{} : remark_item(Remark::quote, value);
+  out.code = code;
+  out.label = label;
+  return out;
+}
+
+ContextItem labelled(std::string_view code, const ContextItem& item) {
+  if (!needs_label(item.code) || item.label.empty())
+    return labelled(code, label_of_code(item.code), item);
+  ContextItem out = labelled(code, item.label, without_label(item));
+  out.field = item.field;
+  if (item.is(ItemStatus::named_by_field)) out.set(ItemStatus::named_by_field);
+  if (item.is(ItemStatus::under_other_name)) out.set(ItemStatus::under_other_name);
+  return out;
+}
+
+const ContextItem& unquoted(const ContextItem& item) {
+  const bool is_quote = item.remark == Remark::quote || item.remark == Remark::outdated;
+  return is_quote && !item.quoted.empty() ? unquoted(item.quoted[0]) : item;
+}
+
+ContextItem under_name(std::string_view code, const std::string& name, const ContextItem& fact) {
+  ContextItem out = labelled(code, label_of_code(fact.code), fact);
+  out.label.append(under_name_mark).append(name);
+  out.set(ItemStatus::under_other_name);
+  return out;
+}
+
+ContextItem shortened_item(ContextItem item, std::size_t bytes_max) {
+  const std::string text = stored_text(item);
+  return text.size() > bytes_max ? ContextItem{item.code, shortened(text, bytes_max)} : item;
 }
 
 std::string_view label_of_code(std::string_view code) {
@@ -124,29 +145,49 @@ std::string_view modality_in_french(Modality modality) {
   return modality == Modality::ct ? "TDM" : modality == Modality::mr ? "IRM" : name_of(modality);
 }
 
-void record_change(Sealed& sealed, std::string_view label, std::string_view before,
-                   std::string_view after) {
-  const auto value = [&](std::string_view text) {
-    if (text.size() > history_value_bytes_max) flag_cut(sealed.context);
-    return text.empty() ? std::string("non précisé") : shortened(text, history_value_bytes_max);
-  };
-  const std::string text =
-      std::string(label).append(after_label) + value(before) + " → " + value(after);
-  sealed.context.push_back({std::string(changed_code), text});
+ContextItem change_item(std::string_view label, ContextItem before, ContextItem after) {
+  ContextItem out = remark_item(Remark::change, before, after);
+  out.label = label;
+  for (ContextItem& value : out.quoted) {
+    if (stored_text(value).empty()) value = as_item("non précisé");
+  }
+  return out;
+}
+
+void record_change(Sealed& sealed, ContextItem change) {
+  for (ContextItem& value : change.quoted) {
+    if (stored_text(value).size() > history_value_bytes_max) flag_cut(sealed.context);
+    value = shortened_item(std::move(value), history_value_bytes_max);
+  }
+  sealed.context.push_back(std::move(change));
   bound_history(sealed.context);
 }
 
+void record_change(Sealed& sealed, std::string_view label, std::string_view before,
+                   std::string_view after) {
+  record_change(sealed, change_item(label, as_item(before), as_item(after)));
+}
+
+void keep_earlier(Sealed& sealed, ContextItem labelled) {
+  if (stored_text(without_label(labelled)).size() <= 2) return;
+  labelled.code = earlier_code;
+  labelled.set(ItemStatus::earlier);
+  if (!holds_item(sealed.context, labelled)) sealed.context.push_back(std::move(labelled));
+}
+
 void keep_earlier(Sealed& sealed, std::string_view label, std::string_view value) {
-  const ContextItem item{std::string(earlier_code),
-                         std::string(label).append(after_label).append(value).append(earlier_mark)};
-  if (value.size() > 2 && !holds_item(sealed.context, item)) sealed.context.push_back(item);
+  keep_earlier(sealed, {{}, std::string(value), std::string(label)});
+}
+
+ContextItem outdated_item(const ContextItem& item) {
+  ContextItem out = labelled(outdated_code, item);
+  out.remark = Remark::outdated;
+  out.quoted.resize(1);
+  return out;
 }
 
 ContextItem outdated_item(std::string_view label, std::string_view value) {
-  return {std::string(outdated_code), std::string(label)
-                                          .append(after_label)
-                                          .append(value)
-                                          .append(" (message antérieur, non appliqué)")};
+  return outdated_item({"other", std::string(value), std::string(label)});
 }
 
 void add_unapplied(Sealed& sealed, const Unapplied& unapplied) {
@@ -157,12 +198,12 @@ void add_unapplied(Sealed& sealed, const Unapplied& unapplied) {
 
 void bound_history(ContextItems& context) {
   std::size_t bytes = 0;
-  for (const ContextItem& item : context) bytes += is_history(item) ? item.text.size() : 0;
+  for (const ContextItem& item : context) bytes += is_history(item) ? stored_text(item).size() : 0;
   if (bytes <= history_bytes_max) return;
   for (int rank = 0; bytes > history_bytes_max; ++rank) {
     std::erase_if(context, [&](const ContextItem& item) {
       if (bytes <= history_bytes_max || history_rank(item) != rank) return false;
-      bytes -= item.text.size();
+      bytes -= stored_text(item).size();
       return true;
     });
   }

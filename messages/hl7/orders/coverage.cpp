@@ -148,7 +148,7 @@ struct FieldAt {
 
 /// Observations, allergies and diagnoses are told apart by what they are about, since their rank
 /// changes from one message to the next.
-std::string label_of_field(const Message& message, const FieldAt& at) {
+ContextItem item_of_field(const Message& message, const FieldAt& at) {
   constexpr std::size_t subject_bytes_max = 60;
   const std::string_view name = at.segment->name;
   const std::string_view own = field_label(name, at.field);
@@ -157,10 +157,11 @@ std::string label_of_field(const Message& message, const FieldAt& at) {
                                   ? coded_value(message, at.segment->field(3)).meaning()
                                   : std::string{};
   if (subject.empty()) {
-    return label_prefix(label, place_name(name, at.field, at.occurrence));
+    return field_item(left_over_code, label, place_name(name, at.field, at.occurrence));
   }
-  return label_prefix(label + " « " + as_label(hl7::shortened(subject, subject_bytes_max)) + " »",
-                      place_name(name, at.field));
+  return field_item(left_over_code,
+                    label + " « " + as_label(hl7::shortened(subject, subject_bytes_max)) + " »",
+                    place_name(name, at.field));
 }
 
 /// Values with a blank between components, and a semicolon between repetitions.
@@ -205,20 +206,19 @@ FieldOutcome add_field(Coverage& coverage, const FieldAt& at, std::vector<FieldV
   const std::string place = place_name(at.segment->name, at.field);
   if (!left.empty()) {
     const bool is_whole = left.size() == values.size() && is_shown_verbatim(at, left.front());
-    const std::string label = label_of_field(message, at);
-    coverage.add(
-        left_over_code,
-        label + (is_whole ? whole_text(message, at.segment, at.field) : text_of_values(at, left)),
-        place);
-    return {at.segment, at.field, Outcome::other,
-            label.substr(0, label.size() - after_label.size())};
+    ContextItem item = item_of_field(message, at);
+    item.text = is_whole ? whole_text(message, at.segment, at.field) : text_of_values(at, left);
+    if (is_declared_administrative(coverage.group(), at.segment))
+      item.set(ItemStatus::administrative);
+    coverage.add(item, place);
+    return {at.segment, at.field, Outcome::other, item.label + " (" + item.field + ')'};
   }
   // A patient who walks now is no longer on the stretcher of an earlier message.
   const bool replaces_other = is_plain_value && out.outcome == Outcome::administrative &&
                               is_one_of(at.segment->name, "PID PD1 PV1 ORC OBR") &&
                               !field_label(at.segment->name, at.field).empty();
   if (replaces_other) {
-    coverage.add(left_over_code, label_of_field(message, at), place);
+    coverage.add(item_of_field(message, at), place);
   }
   return out;
 }
@@ -246,8 +246,13 @@ Coverage::Coverage(const Group& group) : group_(group) {
 }
 
 void Coverage::add(std::string_view code, std::string text, std::string source) {
-  added_.emplace(code, text);
-  items_.push_back({{std::string(code), std::move(text)}, std::move(source)});
+  add({std::string(code), std::move(text)}, std::move(source));
+}
+
+void Coverage::add(ContextItem item, std::string source) {
+  if (item.field.empty()) item.field = source.starts_with("OBX(") ? "OBX-5" : source;
+  added_.emplace(item.code, stored_text(item));
+  items_.push_back({with_typed_label(std::move(item)), std::move(source)});
 }
 
 void Coverage::show(std::string_view code, std::string text, const Segment* segment,
@@ -287,8 +292,18 @@ std::string_view Coverage::target_of(const Segment* segment, int field,
   return {};
 }
 
-std::string label_prefix(std::string_view label, std::string_view place) {
-  return std::string(label).append(" (").append(place).append(")").append(after_label);
+ContextItem field_item(std::string_view code, std::string_view label, std::string field,
+                       std::string text) {
+  ContextItem item{std::string(code), std::move(text), std::string(label), std::move(field)};
+  item.set(ItemStatus::named_by_field);
+  return item;
+}
+
+bool is_declared_administrative(const Group& group, const Segment* segment) {
+  const int field = segment->name == "NTE" ? 4 : segment->name == "OBX" ? 3 : 0;
+  return std::ranges::any_of(group.feed->administrative_codes, [&](const std::string& code) {
+    return field == 0 ? code == segment->name : same_text(code, group.text(segment, field));
+  });
 }
 
 void append_detail(std::string& text, std::string_view detail) {
@@ -301,13 +316,22 @@ void append_detail(std::string& text, std::string_view detail) {
   }
 }
 
-void append_details(Coverage& coverage, std::string_view code, const Segment* segment, int field,
-                    std::string& text) {
+void append_detail(ContextItem& item, std::string_view detail) {
+  constexpr std::size_t details_max = 16;  // the last one takes all that follow
+  if (item.text.empty()) return append_detail(item.text, detail);
+  if (item.details.size() >= details_max) return append_detail(item.details.back().text, detail);
+  std::string text = stored_text(without_label(item));
+  const std::size_t size = text.size();
+  append_detail(text, detail);
+  if (text.size() > size) item.details.push_back(as_item(detail));
+}
+
+void append_details(Coverage& coverage, const Segment* segment, int field, ContextItem& item) {
   for (const FieldValue& value : field_values(coverage.message(), segment, field)) {
     if (coverage.target_of(segment, field, value).empty() &&
         administrative_row(coverage.message(), segment->name, field, value) == nullptr) {
-      append_detail(text, code_in_french(segment->name, field, value.text));
-      coverage.record(code, value.text, segment, field);
+      append_detail(item, code_in_french(segment->name, field, value.text));
+      coverage.record(item.code, value.text, segment, field);
     }
   }
 }
@@ -334,8 +358,7 @@ std::vector<FieldOutcome> add_other_fields(Coverage& coverage) {
       if (!values.empty()) {
         out.push_back(add_field(coverage, at, std::move(values)));
       } else if (is_null(segment, at.field)) {
-        coverage.add(left_over_code, label_of_field(coverage.message(), at),
-                     place_name(segment->name, at.field));
+        coverage.add(item_of_field(coverage.message(), at), place_name(segment->name, at.field));
       }
     }
   }

@@ -35,6 +35,7 @@ class Coverage {
 
   /// Adds an item, also an emptied one.
   void add(std::string_view code, std::string text, std::string source);
+  void add(ContextItem item, std::string source);
   /// Adds an item made of `fields`, and records it for them. Does nothing for an empty text.
   void show(std::string_view code, std::string text, const Segment* segment,
             std::initializer_list<int> fields);
@@ -71,22 +72,20 @@ void record_order_fields(Coverage& coverage);  // identity, procedure, side...
 /// each populated field.
 std::vector<FieldOutcome> add_other_fields(Coverage& coverage);
 
-/// Labels the notes, diagnoses and history of an ADT message.
-inline constexpr std::string_view record_label = "Dossier patient";
-
-/// "Motif (ORC-16) : ", by which a later message replaces this field alone.
-std::string label_prefix(std::string_view label, std::string_view place);
-/// "le 14/03/2026 à 21:05"; empty for what is no HL7 time.
-std::string time_in_french(std::string_view time);
-/// Appends the comments (NTE) that follow `segment` to the text of its item.
-void append_notes(Coverage& coverage, std::string_view code, const Segment* segment,
-                  std::string& text);
-/// A measurement with its unit. A creatinine without one is marked as such.
-std::string with_unit(std::string_view code, const std::string& value, const std::string& unit);
+/// An item that a later message replaces by this field alone.
+ContextItem field_item(std::string_view code, std::string_view label, std::string field,
+                       std::string text = {});
+/// Gives its item the comments (NTE) that follow `segment`.
+void append_notes(Coverage& coverage, const Segment* segment, ContextItem& item);
+/// A creatinine without a unit is marked as such.
+void append_unit(ContextItem& item, const std::string& unit);
+/// The feed's `administrative_codes` have its NTE-4, its OBX-3 or, for another segment, its name.
+bool is_declared_administrative(const Group& group, const Segment* segment);
 /// Appends `detail` after a comma, unless it is empty or `text` has it already.
 void append_detail(std::string& text, std::string_view detail);
+/// Likewise. The first one becomes the item's text.
+void append_detail(ContextItem& item, std::string_view detail);
 /// Appends the values of a field that are not administrative, with codes in French.
-void append_details(Coverage& coverage, std::string_view code, const Segment* segment, int field,
-                    std::string& text);
+void append_details(Coverage& coverage, const Segment* segment, int field, ContextItem& item);
 
 }  // namespace vigie::hl7

@@ -66,7 +66,7 @@ void describe_exam(const Group& group, Table& table) {
   table.add("filler.number", filler_number(group));
   table.add("accession", accessions_of(group));
   table.add("study", studies_of(group));
-  const FoundModality modality = modality_of_order(group);
+  const FoundModality modality = modality_of_exam(group);
   table.add("modality", meaning(name_of(modality.modality), modality.found));
   table.add("procedure", procedure_of(group));
   const FoundRegion region = region_of_order(group);
@@ -103,7 +103,7 @@ void describe_patient(const Group& group, Day today, Table& table) {
 /// The field that said what the reader is shown; `left` is what of the message is not shown yet.
 std::string source_of(const ContextItem& shown, std::vector<FoundContext>& left) {
   const auto at = std::find_if(left.begin(), left.end(), [&](const FoundContext& found) {
-    return found.item.code == shown.code && found.item.text.starts_with(shown.text);
+    return found.item.code == shown.code && stored_text(found.item).starts_with(stored_text(shown));
   });
   if (at == left.end()) {
     return shown.code == "document" ? "OBX(ED)" : "-";
@@ -125,7 +125,7 @@ void describe_context(const Group& group, Table& table) {
   const auto bytes = seal(std::move(sealed));
   const auto opened = bytes ? unseal(*bytes) : Result<Sealed>(Sealed{});
   for (const ContextItem& item : opened->context) {
-    table.add("context." + item.code, item.text, source_of(item, left));
+    table.add("context." + item.code, stored_text(item), source_of(item, left));
   }
   for (const Attachment& item : attachments) {
     table.add("attachment", item.type + " " + std::to_string(item.size_bytes) + " " + item.sha256,

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "messages/hl7/orders/clinical_facts.hpp"
 #include "messages/hl7/orders/laterality.hpp"
 #include "messages/hl7/terms/free_text.hpp"
 #include "messages/hl7/text/charset.hpp"
@@ -280,6 +281,14 @@ FoundModality modality_of_order(const Group& group) {
     return {rule->modality, {std::string(name_of(rule->modality)), "feed"}};
   }
   return {};
+}
+
+FoundModality modality_of_exam(const Group& group) {
+  FoundModality stated = modality_of_order(group);
+  if (stated.modality != Modality::unknown) return stated;
+  const Found procedure = procedure_of(group);
+  const Modality worded = typed_procedure(procedure.value).modality;
+  return worded == Modality::unknown ? stated : FoundModality{worded, procedure};
 }
 
 FoundRegion region_of_order(const Group& group) {

@@ -58,6 +58,8 @@ struct FoundModality {
 };
 /// IPC-5.1 > OBX MODALITE_IMAGERIE > OBR-24 > procedure table; the first that says one.
 FoundModality modality_of_order(const Group& group);
+/// That, or else what the procedure's wording or code says.
+FoundModality modality_of_exam(const Group& group);
 
 struct FoundRegion {
   Region region = Region::unknown;

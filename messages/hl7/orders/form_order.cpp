@@ -58,18 +58,16 @@ void set_echo_fields(const OrderForm& form, Sealed& payload) {
 }
 
 std::vector<ContextItem> clinical_items(const OrderForm& form) {
-  std::string creatinine = entered_text(form.creatinine);
-  if (!creatinine.empty()) {
-    creatinine = with_unit("creatinine", creatinine, entered_text(form.creatinine_unit));
-  }
+  ContextItem creatinine{"creatinine", entered_text(form.creatinine)};
+  if (has_value(creatinine)) append_unit(creatinine, entered_text(form.creatinine_unit));
   return {{"allergy", entered_text(form.allergy)}, {"question", entered_text(form.question)},
-          {"history", entered_text(form.history)}, {"creatinine", creatinine},
+          {"history", entered_text(form.history)}, creatinine,
           {"weight", entered_text(form.weight)},   {"pregnancy", entered_text(form.pregnancy)}};
 }
 
 /// Shows a text that its own field cannot hold.
 ContextItem other_item(std::string_view segment, int field, const std::string& text) {
-  return {"other", label_prefix(field_label(segment, field), place_name(segment, field)) + text};
+  return field_item("other", field_label(segment, field), place_name(segment, field), text);
 }
 
 void set_phone(const std::string& phone, Sealed& payload) {
@@ -102,6 +100,7 @@ Sealed payload_of(const OrderForm& form) {
   payload.context.insert(payload.context.begin(), {{"implant", entered_text(form.implant)},
                                                    {"precaution", entered_text(form.precaution)}});
   std::erase_if(payload.context, is_emptied);
+  for (ContextItem& item : payload.context) item = with_typed_label(std::move(item));
   return payload;
 }
 

@@ -197,11 +197,11 @@ void add_private_sides(const Group& group, SideClaims& claims) {
 }
 
 /// Names a wording that may mean another side than `side`; empty: there is none.
-std::string unclear_wording(const std::vector<Found>& wordings, Side side) {
+ContextItems unclear_wording(const std::vector<Found>& wordings, Side side) {
   constexpr std::size_t quoted_bytes_max = 120;
   for (const auto& [text, source] : wordings) {
     if (united(side, worded_side(text).doubted) != side) {
-      return "libellé ambigu « " + hl7::shortened(text, quoted_bytes_max) + " » (" + source + ")";
+      return {remark_item(Remark::unclear_wording, hl7::shortened(text, quoted_bytes_max), source)};
     }
   }
   return {};
@@ -227,16 +227,14 @@ SideClaims side_claims(const Group& group) {
   return claims;
 }
 
-std::string claims_in_french(const SideClaims& claims) {
-  std::string out;
-  for (const SideClaim& claim : claims) {
-    const std::string place = claim.origin == SideOrigin::table ? "le code de l'examen"
-                              : claim.origin == SideOrigin::wording
-                                  ? "le libellé " + claim.found.source
-                                  : claim.found.source;
-    out.append(out.empty() ? "" : ", ")
-        .append(side_in_french(claim.side))
-        .append(" selon " + place);
+ContextItems quoted_claims(const SideClaims& claims) {
+  ContextItems out;
+  for (const auto& [side, origin, found] : claims) {
+    const Remark place = origin == SideOrigin::table       ? Remark::claim_of_code
+                         : origin == SideOrigin::wording   ? Remark::claim_of_wording
+                         : found.source.starts_with("OBX") ? Remark::claim_of_answer
+                                                           : Remark::claim_of_field;
+    out.push_back(remark_item(place, side_in_french(side), found.source));
   }
   return out;
 }
@@ -247,7 +245,7 @@ Laterality weigh_claims(const SideClaims& claims, const std::vector<Found>& word
   if (!claims.empty()) out = {claims.front().side, claims.front().origin, claims.front().found, {}};
   for (const SideClaim& claim : claims) {
     if (claim.side == claims.front().side) continue;
-    out.contradiction = claims_in_french(claims);
+    out.contradiction = quoted_claims(claims);
     if (claim.origin == out.origin) out.side = Side::none;
   }
   if (out.contradiction.empty()) out.contradiction = unclear_wording(wordings, out.side);
@@ -289,14 +287,16 @@ void show_side(const Laterality& laterality, std::vector<ContextItem>& context) 
       !(is_by_rows && std::any_of(context.begin(), context.end(), is_side))) {
     std::string text(words[static_cast<std::size_t>(laterality.side)]);
     std::erase_if(context, [&](const ContextItem& item) {
-      return is_side(item) && item.text.starts_with(text);
+      return is_side(item) && stored_text(item).starts_with(text);
     });
-    if (laterality.origin == SideOrigin::table) text += assumed_mark;
-    if (laterality.origin == SideOrigin::wording) text += " (selon le libellé de l'examen)";
-    context.push_back({"side", std::move(text)});
+    context.push_back(
+        laterality.origin == SideOrigin::table     ? remark_item(Remark::side_by_code, text)
+        : laterality.origin == SideOrigin::wording ? remark_item(Remark::side_by_wording, text)
+                                                   : ContextItem{"side", text});
   }
   if (!laterality.contradiction.empty()) {
-    context.push_back({"precaution", std::string(side_warning) + laterality.contradiction});
+    context.push_back(
+        remark_item(Remark::side_conflict, remark_on(Remark::series, laterality.contradiction)));
   }
   sort_by_importance(context);
 }

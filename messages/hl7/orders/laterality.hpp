@@ -10,14 +10,11 @@
 
 namespace vigie::hl7 {
 
-/// Begins a `precaution` item that shows a contradiction about the side.
-inline constexpr std::string_view side_warning = "Côté à vérifier : ";
-
 struct Laterality {
   Side side = Side::none;
   SideOrigin origin = SideOrigin::none;
-  Found found;                ///< what said it; the source is "feed" for the procedure table
-  std::string contradiction;  ///< the places that disagree, or an unclear wording; else empty
+  Found found;                 ///< what said it; the source is "feed" for the procedure table
+  ContextItems contradiction;  ///< the places that disagree, or an unclear wording; else empty
 };
 
 /// `name` is the code or the text of an observation that states the side of the examination.

@@ -50,18 +50,20 @@ std::vector<ContextItem> context_of_record(const Group& group) {
     for (const std::string_view code :
          {"question", "urgency", "instruction", "region", "side", "procedure"}) {
       if (item.code != code) continue;
-      item = {"other", std::string(label_of_code(code)) + " (dossier du patient)" +
-                           std::string(after_label) + item.text};
+      item = labelled("other", std::string(label_of_code(code)) + " (dossier du patient)", item);
     }
   }
   sort_by_importance(out);
   return out;
 }
 
-/// A laboratory also names allergens and isolates, so other kinds count only if present.
+/// A laboratory also names allergens and isolates, so other kinds count only if present or flagged.
 std::vector<ContextItem> hazards_of_result(const Group& group) {
   std::vector<ContextItem> out = context_of(group);
-  std::erase_if(out, [](const ContextItem& item) {
+  // A hospital's router may send Vigie's own critical report back.
+  const bool is_own_report = !group.observations("RESULTAT_CRITIQUE").empty();
+  std::erase_if(out, [&](const ContextItem& item) {
+    if (item.code == observation_code) return is_own_report || item.flag < ResultFlag::abnormal;
     if (item.code == "creatinine" || item.code == "pregnancy") return false;
     const auto hazard = hazard_of(item, {});
     return !hazard || hazard->grade < clinical::Grade::present;
@@ -234,10 +236,9 @@ void fill_patient(const Group& group, Day today, const Identity& identity, Order
 
 void fill_exam(const Group& group, Order& out) {
   Request& request = out.request;
-  const FoundModality modality = modality_of_order(group);
   const FoundRegion region = region_of_order(group);
   const AskedUrgency urgency = urgency_of_code(priority_of(group).value, group.text(group.pv1, 2));
-  request.modality = modality.modality;
+  request.modality = modality_of_exam(group).modality;
   request.region = region.region;
   request.side = region.side;
   request.asked = urgency.urgency;
@@ -249,8 +250,8 @@ void fill_exam(const Group& group, Order& out) {
   out.says_phone = phone.source != "feed" || empties_phone(group);
   if (urgency.rings_as_p0) request.flags = request.flags | ExamFlag::asked_stat;
   if (urgency.mapped) request.flags = request.flags | ExamFlag::urgency_mapped;
-  out.ultrasound = modality.modality == Modality::us;
-  if (modality.modality == Modality::unknown) {
+  out.ultrasound = request.modality == Modality::us;
+  if (request.modality == Modality::unknown) {
     request.flags = request.flags | ExamFlag::modality_unknown;
   }
   std::string source;
@@ -322,12 +323,12 @@ void seal_rest(const Group& group, const Order& order, Control control, Sealed& 
   out.context = context_of(group);
   const Laterality laterality = laterality_of(group);
   if (control.is_held || control.goes_on) {
-    out.context.push_back(
-        {std::string(hold_code), std::string(control.is_held ? held_text : released_text)});
+    out.context.push_back(remark_item(control.is_held ? Remark::held : Remark::released));
   }
   add_result_status(group, order.action, out.context);
   show_side(laterality, out.context);
-  out.version = {laterality.side, laterality.origin, order.request.modality, order.request.region};
+  out.version = {laterality.side, laterality.origin, modality_of_order(group).modality,
+                 order.request.region};
   if (order.states_order) out.order_time = order.time;
   // A release outdates an earlier hold that arrives late, but no version of the order.
   if (order.action == Action::release) out.facts_time = order.time;
@@ -391,6 +392,7 @@ Checked<Order> map_patient(const Group& group, const Kind& kind, Day today) {
   }
   if (is_result_type(kind.type)) {
     out.action = Action::update_context;
+    out.is_result = true;
     out.numbers = patient_numbers(sealed);
     sealed.context = hazards_of_result(group);
     sealed.facts_time = out.time;

@@ -114,9 +114,10 @@ bool has_former_wording(const Sealed& known, const Order& order) {
   const std::string words = procedure_words(order.request.procedure);
   if (capitals(words) == capitals(procedure_words(known.procedure)))
     return !is_last_sender(order, known);
-  return holds_item(known.context,
-                    {std::string(earlier_code), "Examen : " + words + std::string(earlier_mark)}) ||
-         holds_item(known.context, {"other", std::string(other_wording_label) + words});
+  ContextItem earlier{std::string(earlier_code), words, "Examen"};
+  earlier.set(ItemStatus::earlier);
+  return holds_item(known.context, earlier) ||
+         holds_item(known.context, {"other", words, std::string(other_wording_label)});
 }
 
 /// What an exam of the room says of itself, and how the order fits it.
@@ -249,7 +250,7 @@ bool has_new_question(const Known& known, const Wanted& wanted) {
   Sealed said = wanted.sealed;
   drop_echoes(wanted.order, known.sealed, said);
   std::erase_if(said.context, [&](const ContextItem& item) {
-    return !is_new(wanted.order) && item.text.find("(ORC-16)") != std::string::npos;
+    return !is_new(wanted.order) && item.field == "ORC-16";
   });
   return asks_more(known.sealed.context, said.context);
 }
@@ -317,10 +318,10 @@ bool is_news(const Order& order) {
 /// A hold or release that carries the procedure as it was ordered before a change.
 bool names_former_procedure(const Known& known, const Order& order) {
   if (order.action != Action::hold && order.action != Action::release) return false;
-  const std::string change = "Examen : " + procedure_words(order.request.procedure) + " → ";
-  const auto& context = known.sealed.context;
-  return std::any_of(context.begin(), context.end(), [&](const ContextItem& item) {
-    return item.code == changed_code && item.text.starts_with(change);
+  const std::string words = procedure_words(order.request.procedure);
+  return std::ranges::any_of(known.sealed.context, [&](const ContextItem& item) {
+    return changed_attribute(item) == Concern::procedure && !item.quoted.empty() &&
+           item.quoted[0].text == words;
   });
 }
 
@@ -487,14 +488,14 @@ std::string joined(const std::string& known, const std::string& newer) {
   all->former = former_numbers({&base, &*change}, all->pid);
   add_former_name(all->former_names, change->identity, all->identity);
   const auto is_cancelled = [](const ContextItem& item) {
-    return item.code == identity_note && item.text.starts_with(cancel_note);
+    return item.remark == Remark::cancel_for_other;
   };
   const bool ends = std::any_of(base.context.begin(), base.context.end(), is_cancelled) ||
                     std::any_of(change->context.begin(), change->context.end(), is_cancelled);
   std::erase_if(all->context, [](const ContextItem& item) {
     return item.code == identity_note && !is_hazard_caveat(item);
   });
-  if (ends) all->context.insert(all->context.begin(), {"cancelled", "annulé par l'hôpital"});
+  if (ends) all->context.insert(all->context.begin(), remark_item(Remark::cancelled));
   return seal_or(*std::move(all), newer);
 }
 

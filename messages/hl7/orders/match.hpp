@@ -16,8 +16,6 @@ namespace vigie::hl7 {
 
 /// Code of the context item that names two patients of one order number.
 inline constexpr std::string_view identity_note = "identity";
-/// How its text begins where the one wants it cancelled: is it the other's, too?
-inline constexpr std::string_view cancel_note = "annulation demandée pour ";
 
 struct Match {
   const Exam* exam = nullptr;      ///< the patient's own; nullptr: there is none, or none is meant

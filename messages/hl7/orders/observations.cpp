@@ -78,7 +78,6 @@ std::string observed_unit(const Group& group, const Segment* obx) {
   return has_both ? unit.code + " (" + unit.text + ")" : unit.meaning();
 }
 
-/// 88 is normal in µmol/L and renal failure in mg/L, so a missing unit is said.
 bool lacks_unit(std::string_view value) {
   const std::string words = capitals(truncate(value, 256));
   const auto has = [&](std::string_view unit) { return words.find(unit) != std::string::npos; };
@@ -86,38 +85,57 @@ bool lacks_unit(std::string_view value) {
          !has("ML") && !has("UNITE NON");
 }
 
-/// Value and unit, then what qualifies them: abnormal flags, range, status, notes and time.
-std::string observed_text(Coverage& coverage, std::string_view code, const Segment* obx) {
-  const Group& group = coverage.group();
-  std::string text = observed_value(group, obx, code);
-  if (text.empty()) {
-    return text;
+/// The most alarming of OBX-8. A flag that is not known is abnormal.
+ResultFlag result_flag(const Group& group, const Segment* obx, std::string_view value) {
+  const bool is_number = value.find_first_not_of("0123456789.,<>=+-/: ") == value.npos;
+  ResultFlag out = ResultFlag::none;
+  for (const FieldValue& flag : field_values(*group.message, obx, 8)) {
+    if (is_one_of(flag.text, "HH LL AA")) return ResultFlag::critical;
+    if (flag.component != 1) continue;
+    if (!same_text(flag.text, "N")) out = ResultFlag::abnormal;
+    if (is_number) out = std::max(out, ResultFlag::normal);
   }
+  return out;
+}
+
+/// What qualifies a value: abnormal flags, range, status, notes and time.
+void qualify(Coverage& coverage, const Segment* obx, ContextItem& item) {
+  const Group& group = coverage.group();
+  if (is_withdrawn_observation(*group.message, obx)) {
+    item.set(ItemStatus::withdrawn);
+    coverage.record(item.code, "W D", obx, 11);
+  }
+  if (is_declared_administrative(group, obx)) item.set(ItemStatus::administrative);
+  append_details(coverage, obx, 8, item);
+  if (const std::string range = whole_text(*group.message, obx, 7); !range.empty())
+    item.details.push_back(remark_item(Remark::range, range));
+  append_details(coverage, obx, 11, item);
+  // A weight or a height is replaced quietly, which a note must not be.
+  if (item.code != "weight" && item.code != "height") append_notes(coverage, obx, item);
+  item.time = item_time(group.text(obx, 14));
+  if (!item.time.empty()) coverage.record(item.code, group.text(obx, 14), obx, 14);
+}
+
+/// Without its label.
+ContextItem observed_item(Coverage& coverage, std::string_view code, const Segment* obx) {
+  constexpr std::size_t identifier_bytes_max = 24;
+  const Group& group = coverage.group();
+  ContextItem item{std::string(code), observed_value(group, obx, code)};
+  item.flag = result_flag(group, obx, item.text);
+  if (item.text.empty() && item.flag != ResultFlag::critical) return item;
+  if (item.text.empty()) item.text = "non précisé";
+  if (group.text(obx, 3).size() <= identifier_bytes_max) item.identifier = group.text(obx, 3);
   if ((is_safety(code) && code != "creatinine") ||
       is_one_of(group.text(obx, 5, 3), "HL70136 HL70532 SCT")) {
-    coverage.record(code, text, obx, 5);
-    text = code_in_french("OBX", 5, text);
+    coverage.record(code, item.text, obx, 5);
+    item.text = code_in_french("OBX", 5, item.text);
   }
   const std::string unit = observed_unit(group, obx);
   // The name may hold the unit: "Créatinine (mg/L)".
   if (!unit.empty() || group.text(obx, 3, 2).find("L)") == std::string::npos)
-    text = with_unit(code, text, unit);
-  if (is_withdrawn_observation(*group.message, obx)) {
-    text += withdrawn_mark;
-    coverage.record(code, "W D", obx, 11);
-  }
-  append_details(coverage, code, obx, 8, text);
-  if (const std::string range = whole_text(*group.message, obx, 7); !range.empty()) {
-    text += ", norme " + range;
-  }
-  append_details(coverage, code, obx, 11, text);
-  // A weight or a height is replaced quietly, which a note must not be.
-  if (code != "weight" && code != "height") append_notes(coverage, code, obx, text);
-  if (const std::string time = time_in_french(group.text(obx, 14)); !time.empty()) {
-    text += ", " + time;
-    coverage.record(code, group.text(obx, 14), obx, 14);
-  }
-  return text;
+    append_unit(item, unit);
+  qualify(coverage, obx, item);
+  return item;
 }
 
 /// The context code of an observation, and the label that its value needs there, if any.
@@ -153,14 +171,18 @@ void record_name(Coverage& coverage, std::string_view target, const Segment* obx
 
 void add_observation(Coverage& coverage, const Segment* obx, bool is_of_another_order) {
   auto [code, label] = code_and_label(coverage.group(), obx);
-  if (is_of_another_order && !is_safety(code)) {
+  if (is_of_another_order && !is_safety(code) &&
+      result_flag(coverage.group(), obx, {}) != ResultFlag::critical) {
     return;
   }
-  const std::string start =
-      coverage.is_record() && code == "history"
-          ? label_prefix(record_label, "OBX-5") + label + (label.empty() ? "" : ", ")
-          : label + std::string(label.empty() ? "" : after_label);
-  const std::string text = observed_text(coverage, code, obx);
+  ContextItem item = observed_item(coverage, code, obx);
+  const std::string text = stored_text(item);
+  item.label = label;
+  if (coverage.is_record() && code == "history") {
+    if (!label.empty()) item.text.insert(0, label + ", ");
+    item.label = record_label;
+    item.set(ItemStatus::named_by_field);
+  }
   const bool is_emptied_here = is_null(obx, 5) || is_withdrawn_observation(coverage.message(), obx);
   if (text.empty() && !is_emptied_here) {
     return;  // a name without a value may still say something, and becomes `other`
@@ -172,7 +194,7 @@ void add_observation(Coverage& coverage, const Segment* obx, bool is_of_another_
     coverage.record(code, text, obx, field);
   }
   coverage.record(code, "W D", obx, 11);
-  coverage.add(code, start + text, "OBX(" + coverage.group().text(obx, 3) + ")-5");
+  coverage.add(std::move(item), "OBX(" + coverage.group().text(obx, 3) + ")-5");
 }
 
 /// seal() names each document among the context. Content that is not encoded is text to be read.
@@ -229,7 +251,9 @@ void add_side_of_order(Coverage& coverage) {
   const std::string& source = found.side_found.source;
   if (found.side != Side::none) {
     const std::string text(words[static_cast<std::size_t>(found.side)]);
-    coverage.add("side", text + std::string(source == "feed" ? assumed_mark : ""), source);
+    coverage.add(
+        source == "feed" ? remark_item(Remark::side_by_code, text) : ContextItem{"side", text},
+        source);
   }
 }
 
@@ -273,9 +297,10 @@ void add_regions(Coverage& coverage) {
 
 }  // namespace
 
-std::string with_unit(std::string_view code, const std::string& value, const std::string& unit) {
-  if (!unit.empty()) return value + ' ' + unit;
-  return code == "creatinine" && lacks_unit(value) ? value + " (unité non précisée)" : value;
+void append_unit(ContextItem& item, const std::string& unit) {
+  if (!unit.empty()) item.text += ' ' + unit;
+  if (unit.empty() && item.code == "creatinine" && lacks_unit(item.text))
+    item.set(ItemStatus::lacks_unit);
 }
 
 void add_observations(Coverage& coverage) {

@@ -59,9 +59,7 @@ std::vector<PatientNumber> patient_numbers(const Sealed& sealed) {
 }
 
 bool is_on_hold(const Sealed& sealed) {
-  return std::any_of(sealed.context.begin(), sealed.context.end(), [](const ContextItem& item) {
-    return item.code == hold_code && item.text == held_text;
-  });
+  return std::ranges::count(sealed.context, Remark::held, &ContextItem::remark) > 0;
 }
 
 Asked asked_in(std::string_view procedure, const Sealed& sealed) {

@@ -70,9 +70,10 @@ struct Order {
   /// What the message calls its hospital, where the feed does not know the name but speaks for one
   /// hospital alone; else empty. Support should hear of it.
   std::string new_name;
-  bool can_be_request = false;         ///< it has PID and OBR: a change can be a request of its own
-  std::string message_id;              ///< MSH-10
-  std::string patient_number;          ///< IPP, input of the patient key; empty: unknown
+  bool is_result = false;       ///< of a laboratory, say: it concerns the patient, and no order
+  bool can_be_request = false;  ///< it has PID and OBR: a change can be a request of its own
+  std::string message_id;       ///< MSH-10
+  std::string patient_number;   ///< IPP, input of the patient key; empty: unknown
   std::string prior_patient_number;    ///< MRG-1, of a merge; empty: none
   std::vector<PatientNumber> numbers;  ///< all of PID-3 and MRG-1, of amend_identity
   std::string ins;                     ///< only when qualified
@@ -104,8 +105,6 @@ inline bool is_about_patient(Action action) {
 
 /// Code of the context item that says whether the hospital has put its order on hold.
 inline constexpr std::string_view hold_code = "hold";
-inline constexpr std::string_view held_text = "demande mise en attente par l'hôpital",
-                                  released_text = "mise en attente levée par l'hôpital";
 bool is_on_hold(const Sealed& sealed);
 
 /// What is to be examined, for comparing: in capitals.

@@ -5,6 +5,7 @@
 #include <string>
 #include <utility>
 
+#include "messages/hl7/orders/context_items.hpp"
 #include "messages/hl7/orders/imaging_facts.hpp"
 #include "messages/hl7/payload/context_merge.hpp"
 #include "messages/hl7/terms/free_text.hpp"
@@ -74,7 +75,7 @@ void join(Order& order, const Order& next) {
 
 void name_replaced(Order& replacement, const std::string& number) {
   Sealed sealed = unsealed(replacement.request.sealed);
-  sealed.context.push_back({"other", "Remplace la demande" + std::string(after_label) + number});
+  sealed.context.push_back({"other", number, std::string(replacement_label)});
   replacement.request.sealed = seal_or(std::move(sealed), replacement.request.sealed);
 }
 

@@ -35,11 +35,12 @@ std::vector<StatedValue> procedure_values(const Sealed& sealed) {
   add("modality", procedure.modality);
   add("injection", procedure.injection);
   add("parts", parts);
+  if (!procedure.system.empty()) add(procedure.system, digest_of(procedure.code));
   return out;
 }
 
 StatedValue item_value(const ContextItem& item) {
-  return {digest_of(item.code), digest_of(clinical::normalised(item.text))};
+  return {digest_of(item.code), digest_of(clinical::normalised(stored_text(item)))};
 }
 StatedValue phone_value(const Sealed& sealed) {
   return {digest_of("phone"), digest_of(phone_digits(sealed.callback_phone))};

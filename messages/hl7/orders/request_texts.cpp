@@ -22,7 +22,7 @@ namespace {
 // a message gets them, wherever they stand.
 
 /// Field 4 of AL1 and IAM: HL7 table 0128 in French; any other value as the hospital wrote it.
-void append_severity(Coverage& coverage, const Segment* segment, std::string& text) {
+void append_severity(Coverage& coverage, const Segment* segment, ContextItem& item) {
   struct Severity {
     std::string_view code, french, synonyms;
   };
@@ -32,37 +32,41 @@ void append_severity(Coverage& coverage, const Segment* segment, std::string& te
                                      {"U", "", "U unknown inconnue"}};
   for (const auto& [code, french, synonyms] : severities) {
     if (code == coverage.group().text(segment, 4)) {
-      append_detail(text, french);
+      append_detail(item, french);
       coverage.record("allergy", synonyms, segment, 4);
     }
   }
-  append_details(coverage, "allergy", segment, 4, text);
+  append_details(coverage, segment, 4, item);
 }
 
 /// AL1 and IAM agree in their first five fields.
 void add_allergy(Coverage& coverage, const Segment* segment) {
   const Message& message = coverage.message();
   const bool is_iam = segment->name == "IAM";
-  std::string text;
+  ContextItem item{"allergy"};
   for (const std::string& allergen : clinical_meanings(message, segment, 3, WordCode::always)) {
-    append_detail(text, allergen);
+    append_detail(item.text, allergen);
   }
   if (is_iam && (message.text(segment, 6) == "D" || message.text(segment, 17) == "E")) {
-    text.append(text.empty() ? "allergène non précisé" : "").append(withdrawn_mark);
+    if (item.text.empty()) item.text = "allergène non précisé";
+    item.set(ItemStatus::withdrawn);
     coverage.record("allergy", "D", segment, 6);
   }
-  coverage.record("allergy", text, segment, 3);
-  append_details(coverage, "allergy", segment, 3, text);
-  append_severity(coverage, segment, text);
+  coverage.record("allergy", item.text, segment, 3);
+  append_details(coverage, segment, 3, item);
+  append_severity(coverage, segment, item);
   for (const std::string& reaction : clinical_meanings(message, segment, 5)) {
-    append_detail(text, reaction);
+    append_detail(item, reaction);
   }
-  append_details(coverage, "allergy", segment, 2, text);
+  append_details(coverage, segment, 2, item);
   for (const int field : {8, 9, 10, 17}) {
-    append_details(coverage, "allergy", is_iam ? segment : nullptr, field, text);
+    append_details(coverage, is_iam ? segment : nullptr, field, item);
   }
-  if (!text.empty()) append_notes(coverage, "allergy", segment, text);
-  coverage.show("allergy", std::move(text), segment, {3, 5});
+  if (has_value(item)) {
+    append_notes(coverage, segment, item);
+    for (const int field : {3, 5}) coverage.record("allergy", stored_text(item), segment, field);
+    coverage.add(std::move(item), place_name(segment->name, 3));
+  }
   if (is_null(segment, 3)) {
     coverage.add("allergy", {}, place_name(segment->name, 3));
   }
@@ -81,22 +85,23 @@ void add_dangers(Coverage& coverage, const Segment* obr) {
 void add_pregnancy_status(Coverage& coverage, const Segment* pv1) {
   for (const FieldValue& status : field_values(coverage.message(), pv1, 15)) {
     if (status.component == 1 && status.text == "B6") {
-      coverage.show("pregnancy", "enceinte (PV1-15 B6)", pv1, {15});
+      coverage.record("pregnancy", "enceinte B6", pv1, 15);
+      coverage.add(remark_item(Remark::pregnant), "PV1-15");
     }
   }
 }
 
 void add_precaution_codes(Coverage& coverage, const Segment* pv2) {
-  std::string text;
-  append_details(coverage, "precaution", pv2, 41, text);
-  coverage.show("precaution", std::move(text), pv2, {41});
+  ContextItem item{"precaution"};
+  append_details(coverage, pv2, 41, item);
+  if (has_value(item)) coverage.add(std::move(item), "PV2-41");
 }
 
 /// A further PID in an order: what follows it may be about either patient.
 void add_second_patient(Coverage& coverage, const Segment* pid) {
   const Segment* first = coverage.group().pid;
   if (first != nullptr && (first->field(3) != pid->field(3) || first->field(5) != pid->field(5))) {
-    coverage.add("precaution", "le message nomme un second patient, vérifier l'identité", "PID");
+    coverage.add(remark_item(Remark::second_patient), "PID");
   }
 }
 
@@ -108,10 +113,9 @@ void add_second_patient(Coverage& coverage, const Segment* pid) {
 void add_labelled(Coverage& coverage, std::string_view code, const Segment* segment, int field,
                   const std::string& text) {
   const std::string place = place_name(segment->name, field);
-  const std::string label = label_prefix(field_label(segment->name, field), place);
   coverage.record(code, text, segment, field);
   if (!text.empty() && !coverage.has_item(code, text)) {
-    coverage.add(code, label + text, place);
+    coverage.add(field_item(code, field_label(place), place, text), place);
   }
 }
 
@@ -156,14 +160,14 @@ void add_instructions(Coverage& coverage, const Segment* tq1) {
 }
 
 /// Adds the text of field 3. What a patient's record says does not replace what the order said.
-void add_third_field(Coverage& coverage, std::string_view code, const Segment* segment,
-                     const std::string& text) {
-  const std::string place = place_name(segment->name, 3);
-  const std::string label =
-      coverage.is_record() ? label_prefix(record_label, place) : std::string{};
-  if (!text.empty() || is_null(segment, 3)) {
-    coverage.add(code, label + text, place);
+void add_third_field(Coverage& coverage, const Segment* segment, ContextItem item) {
+  if (coverage.is_record()) {
+    item.label = record_label;
+    item.set(ItemStatus::named_by_field);
   }
+  if (is_declared_administrative(coverage.group(), segment)) item.set(ItemStatus::administrative);
+  if (has_value(item) || is_null(segment, 3))
+    coverage.add(std::move(item), place_name(segment->name, 3));
 }
 
 /// The hazard that an ICD-10 code stands for, by its first three or four characters.
@@ -199,17 +203,18 @@ void add_diagnosis(Coverage& coverage, const Segment* dg1) {
   append_detail(text, whole_text(coverage.message(), dg1, 4));
   const auto hazard = hazard_of_diagnosis(coded_value(coverage.message(), dg1->field(3)));
   const auto is_same_kind = [&](const auto& one) {
-    return one.kind == clinical::kind_named(hazard);
+    return one.kind == clinical::kind_named(hazard) && one.grade >= clinical::Grade::possible;
   };
   if (!hazard.empty() && std::ranges::none_of(clinical::hazards_mentioned(text), is_same_kind))
     append_detail(text, std::string(hazard));
   coverage.record("diagnosis", text, dg1, 3);
   coverage.record("diagnosis", text, dg1, 4);
+  ContextItem item{"diagnosis", text};
   if (!text.empty() && coverage.group().text(dg1, 21) == "D") {
-    text += withdrawn_mark;
+    item.set(ItemStatus::withdrawn);
     coverage.record("diagnosis", "D", dg1, 21);
   }
-  add_third_field(coverage, "diagnosis", dg1, text);
+  add_third_field(coverage, dg1, std::move(item));
 }
 
 /// The field is the rest of a note that has an unescaped field separator in it.
@@ -226,8 +231,9 @@ bool continues_note(const Message& message, const Segment* nte, int field) {
 }
 
 /// NTE-3 with the fields that continue it.
-std::string note_text(const Message& message, const Segment* nte) {
-  int last = static_cast<int>(nte->fields.size()) - 1;
+std::string note_text(const Group& group, const Segment* nte) {
+  const Message& message = *group.message;
+  int last = is_declared_administrative(group, nte) ? 3 : static_cast<int>(nte->fields.size()) - 1;
   while (last > 3 && !continues_note(message, nte, last)) {
     --last;
   }
@@ -248,7 +254,8 @@ void record_note(Coverage& coverage, std::string_view code, const Segment* nte,
 /// must not go when that observation is replaced.
 bool is_about_another_hazard(std::string_view code, const std::string& note) {
   return std::ranges::any_of(clinical::hazards_mentioned(note), [&](const clinical::Hazard& one) {
-    return code_of(one.kind) != code && one.kind != clinical::HazardKind::precaution;
+    return code_of(one.kind) != code && one.kind != clinical::HazardKind::precaution &&
+           one.grade >= clinical::Grade::possible;
   });
 }
 
@@ -326,17 +333,18 @@ void add_request_texts(Coverage& coverage) {
   add_timing_texts(coverage, group.obr, 27);
 }
 
-void append_notes(Coverage& coverage, std::string_view code, const Segment* segment,
-                  std::string& text) {
+void append_notes(Coverage& coverage, const Segment* segment, ContextItem& item) {
+  const std::string& code = item.code;
   constexpr std::size_t note_bytes_max = 400;  // a long safety item is cut before a short one
   const Segment* last = &coverage.message().segments().back();
   while (segment != last && (++segment)->name == "NTE") {
-    const std::string note = note_text(coverage.message(), segment);
-    if (note.empty() || note.size() > note_bytes_max) continue;
+    const std::string note = note_text(coverage.group(), segment);
+    if (note.empty() || note.size() > note_bytes_max ||
+        is_declared_administrative(coverage.group(), segment))
+      continue;
     const bool is_apart = is_about_another_hazard(code, note);
     if (!is_apart) record_note(coverage, code, segment, note);
-    if (!is_apart || code == observation_code)
-      text.append(note_start).append(note).append(note_end);
+    if (!is_apart || code == observation_code) item.notes.push_back(note);
   }
 }
 
@@ -345,9 +353,9 @@ void add_loose_notes(Coverage& coverage) {
     if (nte->name != "NTE") continue;
     const std::vector<FieldValue> values = field_values(coverage.message(), nte, 3);
     if (!values.empty() && !coverage.target_of(nte, 3, values.front()).empty()) continue;
-    const std::string text = note_text(coverage.message(), nte);
+    const std::string text = note_text(coverage.group(), nte);
     record_note(coverage, "note", nte, text);
-    add_third_field(coverage, "note", nte, text);
+    add_third_field(coverage, nte, {"note", text});
   }
 }
 

@@ -183,8 +183,7 @@ void record_identity(const Identity& before, Sealed& out) {
 void show_other_name(const Identity& kept, Sealed& newer) {
   const std::string other =
       newer.pid.empty() ? std::string() : other_identity(kept, newer.identity);
-  if (!other.empty())
-    newer.context.push_back({"other", "Identité selon un autre message : " + other});
+  if (!other.empty()) newer.context.push_back({"other", other, "Identité selon un autre message"});
 }
 
 /// The facts may be the former patient's: none may reassure, and hazards stay with a caveat.
@@ -201,7 +200,7 @@ void doubt_former_facts(Sealed& moved) {
       moved.context.push_back(item);
     }
   }
-  if (!hazards.empty()) moved.context.push_back(moved_caveat());
+  if (!hazards.empty()) moved.context.push_back(remark_item(Remark::hazards_moved));
 }
 
 }  // namespace

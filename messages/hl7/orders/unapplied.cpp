@@ -35,7 +35,7 @@ std::string take_procedure(Concerns concerns, Sealed& said) {
     return is_about_procedure(item) || restates_side(item, said.version.side);
   };
   for (const ContextItem& item : said.context) {
-    if (goes(item)) words.emplace_back(labelled(item).value);
+    if (goes(item)) words.emplace_back(stored_text(without_label(item)));
   }
   std::erase_if(said.context, goes);
   if (concerns.contains(Concern::modality))
@@ -87,11 +87,9 @@ void set_outdated_item_aside(const Sealed& base, BaseSummary& summary, const Con
   const bool stops = std::ranges::any_of(hazards_of(alone), [&](const clinical::Hazard& hazard) {
     return would_stop(hazard, summary.hazards);
   });
-  const auto [label, value] = labelled(item);
   if (!stops && !is_worth_listing(item, base, summary.notable_codes))
-    return keep_earlier(said, label, value);
-  note_unapplied(said, stops ? Concerns::of(Concern::hazard) : Concerns{},
-                 outdated_item(label, value));
+    return keep_earlier(said, labelled(earlier_code, item));
+  note_unapplied(said, stops ? Concerns::of(Concern::hazard) : Concerns{}, outdated_item(item));
   if (!stops || !is_safety(item.code)) return;
   // A clock is no proof that the hazard is over, so both values are shown.
   const bool is_first = summary.repeated_codes.insert(item.code).second;
@@ -115,8 +113,7 @@ void set_question_aside(const Sealed& base, Sealed& said) {
   for (ContextItem& item : said.context) {
     if (item.code != "question" || !overwrites(base.context, item)) continue;
     const bool is_news = !is_emptied(item) && !holds_item(base.context, item);
-    item = is_news ? ContextItem{"other", "Question selon un avis de l'hôpital : " + item.text}
-                   : ContextItem{};
+    item = is_news ? labelled("other", "Question selon un avis de l'hôpital", item) : ContextItem{};
   }
   std::erase(said.context, ContextItem{});
 }
@@ -125,9 +122,8 @@ void dispute_side(Digest sender, Side ordered, Side said, Sealed& out) {
   const auto words = [](Side side) {
     return std::string(side == Side::none ? "sans côté" : side_in_french(side));
   };
-  const std::string text = std::string(side_warning) + "demandé " + words(ordered) + ", mais " +
-                           words(said) + std::string(dispute_mark);
-  note_unapplied(out, Concerns::of(Concern::side), {"precaution", text}, sender);
+  note_unapplied(out, Concerns::of(Concern::side),
+                 remark_item(Remark::side_dispute, words(ordered), words(said)), sender);
 }
 
 }  // namespace
@@ -135,7 +131,7 @@ void dispute_side(Digest sender, Side ordered, Side said, Sealed& out) {
 void note_unapplied(Sealed& sealed, Concerns concerns, const ContextItem& item, Digest sender) {
   if (!holds_item(sealed.context, item)) sealed.context.push_back(item);
   for (const Concern concern : list_of(concerns))
-    add_unapplied(sealed, {concern, digest_of(item.text), sender});
+    add_unapplied(sealed, {concern, digest_of(stored_text(item)), sender});
 }
 
 void set_outdated_aside(const Sealed& base, Lateness late, const Protocol* protocol, Sealed& said) {
@@ -148,9 +144,9 @@ void set_outdated_aside(const Sealed& base, Lateness late, const Protocol* proto
     const bool is_late = (late.order || is_fact) && !is_about_side(item) && !is_history(item) &&
                          (!is_remark(item) || item.code == hold_code) &&
                          !is_later_observation(item, base.context);
-    const bool is_known =
-        holds_item(base.context, item) ||
-        holds_item(base.context, {item.code, item.text + std::string(earlier_mark)});
+    ContextItem earlier = item;
+    earlier.set(ItemStatus::earlier);
+    const bool is_known = holds_item(base.context, item) || holds_item(base.context, earlier);
     if (!is_late || (!is_known && !overwrites(base.context, item))) {
       said.context.push_back(std::move(item));
     } else if (!is_known && !is_emptied(item)) {
@@ -176,15 +172,14 @@ void set_contradiction_aside(const Order& order, const Sealed& base, const Proto
   Concerns others = concerns.without(of_side);
   if (protocol && !is_echo) others = others.without(explained_by(*protocol, said));
   const Side side = said.version.side;
-  const std::string words = take_procedure(concerns, said),
-                    text = std::string(other_wording_label) + words;
+  const std::string words = take_procedure(concerns, said), label(other_wording_label);
   if (concerns.contains(Concern::side))
     dispute_side(sender_of(order), base.version.side, side, said);
-  if (!others.empty()) note_unapplied(said, others, {std::string(unapplied_code), text});
+  if (!others.empty()) note_unapplied(said, others, {std::string(unapplied_code), words, label});
   if (order.action == Action::acquisition_complete) {
     said.context.push_back({"performed", words});
   } else if (others.empty()) {
-    said.context.push_back({"other", text});
+    said.context.push_back({"other", words, label});
   }
 }
 
@@ -203,8 +198,8 @@ void note_earlier_notice(const Sealed& notice, Sealed& merged) {
   }
   if (const Concerns others = concerns.without(Concerns::of(Concern::side)); !others.empty()) {
     note_unapplied(merged, others,
-                   {std::string(unapplied_code),
-                    std::string(other_wording_label) + procedure_words(notice.procedure)});
+                   {std::string(unapplied_code), procedure_words(notice.procedure),
+                    std::string(other_wording_label)});
   }
   sort_by_importance(merged.context);
 }
@@ -231,9 +226,8 @@ void note_cut_hazards(Sealed& sealed) {
   std::size_t count = 0;
   for (const clinical::Hazard& hazard : hazards_of(sealed)) {
     if (!would_stop(hazard, kept) || ++count > notes_max) continue;
-    const std::string text =
-        "demande trop longue, texte coupé : " + shortened(hazard.text, limits::name_bytes);
-    note_unapplied(sealed, Concerns::of(Concern::hazard), {std::string(unapplied_code), text});
+    note_unapplied(sealed, Concerns::of(Concern::hazard),
+                   remark_item(Remark::cut_hazard, shortened(hazard.text, limits::name_bytes)));
   }
   sort_by_importance(sealed.context);
 }

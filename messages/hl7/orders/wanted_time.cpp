@@ -37,14 +37,6 @@ bool is_deferred(std::string_view wanted, std::string_view sent) {
 
 }  // namespace
 
-std::string time_in_french(std::string_view time) {
-  const std::size_t digits = leading_digits(time).size();
-  if (digits < date_digits || time.find_first_not_of("0123456789+-.") != time.npos) return {};
-  const auto two = [time](std::size_t at) { return std::string(time.substr(at, 2)); };
-  const std::string day = "le " + two(6) + '/' + two(4) + '/' + two(0) + two(2);
-  return digits < 12 ? day : day + " à " + two(8) + ':' + two(10);
-}
-
 void add_wanted_time(Coverage& coverage) {
   const Group& group = coverage.group();
   const std::string control = group.text(group.orc, 1);
@@ -61,10 +53,13 @@ void add_wanted_time(Coverage& coverage) {
       {at(tq1, 7), at(group.orc, 7, 4), at(group.obr, 27, 4), at(group.obr, 36), at(group.obr, 6)},
       [](const Found& a, const Found& b) { return a.value < b.value; });
   const Found end = first_of({at(tq1, 8), at(group.orc, 7, 5), at(group.obr, 27, 5)});
+  const auto wanted = [](const Found& time) {
+    return ContextItem{.code = std::string(wanted_code), .time = item_time(time.value)};
+  };
   if (start && sent && is_deferred(start.value, sent.value)) {
-    coverage.add(wanted_code, time_in_french(start.value), start.source);
+    coverage.add(wanted(start), start.source);
   } else if (end && !start) {
-    coverage.add(wanted_code, "avant " + time_in_french(end.value), end.source);
+    coverage.add(remark_item(Remark::deadline, wanted(end)), end.source);
   } else if (start && sent && control.starts_with('X')) {
     coverage.add(wanted_code, {}, start.source);  // brought forward
   }

@@ -8,25 +8,10 @@
 
 namespace vigie::hl7 {
 
-/// Follows the subject of an item that the hospital has taken back (OBX-11 W or D, IAM-6 D).
-inline constexpr std::string_view withdrawn_mark = " (ERRONÉ ou SUPPRIMÉ selon l'hôpital)";
-inline bool is_taken_back(const ContextItem& item) {
-  return item.text.find(withdrawn_mark) != std::string::npos;
-}
-
 /// Says that the exam's hazards may be another person's. It outlasts other identity notes.
 inline bool is_hazard_caveat(const ContextItem& item) {
-  return item.code == "identity" && item.text.find("risques repris") != std::string::npos;
+  return item.remark >= Remark::hazards_moved && item.remark <= Remark::hazards_by_number;
 }
-inline ContextItem moved_caveat() {
-  return {"identity", "risques repris de l'ancienne identité : à vérifier"};
-}
-
-/// Enclose a comment (NTE) in the text of the item that it follows, before that item's time.
-inline constexpr std::string_view note_start = ", note « ", note_end = " »";
-
-/// allergy, implant, precaution, pregnancy and creatinine: shown first, cut last.
-bool is_safety(std::string_view code);
 
 /// By this order sort_by_importance() sorts.
 bool is_more_important(const ContextItem& a, const ContextItem& b);
@@ -42,10 +27,10 @@ bool overwrites(const std::vector<ContextItem>& known, const ContextItem& item);
 
 /// Lays `said` over `known`, and sorts the result by importance.
 ///
-/// An item replaces the known items that have its code and its label ("LABEL : value"); an emptied
+/// An item replaces the known items that have its code and its label; an emptied
 /// item only removes them. Allergies, implants, precautions, reasons (ORC-16), notes of the
 /// patient's record and changes are never removed: they accumulate, and one that the hospital takes
-/// back stays, with `withdrawn_mark`.
+/// back stays, as withdrawn.
 void merge_items(std::vector<ContextItem>& known, const std::vector<ContextItem>& said);
 
 }  // namespace vigie::hl7

@@ -5,6 +5,7 @@
 #include <optional>
 #include <utility>
 
+#include "messages/hl7/payload/item_layout.hpp"
 #include "messages/hl7/payload/sealed_fields.hpp"
 #include "messages/hl7/syntax/message.hpp"
 #include "messages/hl7/text/charset.hpp"
@@ -17,8 +18,7 @@ constexpr std::string_view first_line = "vigie-sealed 1\n";
 constexpr std::size_t attachments_max = 16;
 constexpr std::size_t label_bytes = 80;
 constexpr std::size_t cut_bytes_min = 64;  ///< a shorter start of a text says nothing
-constexpr std::pair<std::string_view, std::string_view> cut_notice = {
-    "cut", "texte de la demande trop long, coupé : demander la suite à l'hôpital"};
+constexpr std::string_view layouts_key = "sent.items";
 
 constexpr std::size_t time_bytes = 24;  ///< YYYYMMDDHHMMSS.SSSS+ZZZZ
 constexpr std::size_t charset_bytes = 16;
@@ -150,11 +150,13 @@ std::string fixed_part(const Sealed& sealed) {
 
 /// Adds context while it fits, leaving `reserved` bytes. The start of each named item is served
 /// first, so that one long text does not push out all that follows it.
+/// @param layouts Receives that of each line.
 /// @return true when something was cut.
-bool put_context(std::string& out, const std::vector<ContextItem>& items, std::size_t reserved) {
+bool put_context(std::string& out, const ContextItems& items, std::size_t reserved,
+                 std::vector<std::string>& layouts) {
   constexpr std::size_t start_bytes = 512;
   std::vector<std::string> lines;
-  for (const ContextItem& item : items) lines.push_back(on_one_line(item.text));
+  for (const ContextItem& item : items) lines.push_back(on_one_line(stored_text(item)));
   std::vector<std::optional<std::string_view>> kept(items.size());
   std::size_t left = limits::sealed_bytes - std::min(limits::sealed_bytes, out.size() + reserved);
   for (const std::size_t bytes_max : {start_bytes, limits::sealed_bytes}) {
@@ -170,10 +172,25 @@ bool put_context(std::string& out, const std::vector<ContextItem>& items, std::s
   }
   bool cut = false;
   for (std::size_t i = 0; i < items.size(); ++i) {
-    if (kept[i]) out.append("ctx.").append(items[i].code).append("=").append(*kept[i]) += '\n';
-    cut = cut || !kept[i] || kept[i]->size() < lines[i].size();
+    const bool is_whole = kept[i] && kept[i]->size() == lines[i].size();
+    cut = cut || !is_whole;
+    if (!kept[i]) continue;
+    out.append("ctx.").append(items[i].code).append("=").append(*kept[i]) += '\n';
+    const std::string line = from_one_line(*kept[i]);
+    layouts.push_back(is_whole ? layout_of(items[i], line)
+                               : layout_of(released_item(items[i].code, line), line));
   }
   return cut;
+}
+
+/// As many as fit: no text is cut for them, and the most important items come first.
+void put_layouts(std::string& out, const std::vector<std::string>& layouts) {
+  std::string all;
+  std::size_t bytes = out.size() + layouts_key.size() + 2;
+  for (const std::string& layout : layouts) {
+    if ((bytes += on_one_line(layout).size()) <= limits::sealed_bytes) all += layout;
+  }
+  put(out, layouts_key, all);
 }
 
 /// All or nothing, because its lines refer to each other.
@@ -263,16 +280,10 @@ bool renew_notices(Sealed& sealed) {
   const auto is = [](std::string_view code) {
     return [code](const ContextItem& item) { return item.code == code; };
   };
-  const bool was_cut = std::erase_if(sealed.context, is(cut_notice.first)) > 0;
+  const bool was_cut = std::erase_if(sealed.context, is("cut")) > 0;
   std::erase_if(sealed.context, is("document"));
   std::vector<ContextItem> documents;
-  for (const Attachment& a : sealed.attachments) {
-    std::string type(truncate(a.type, label_bytes));
-    std::replace(type.begin(), type.end(), '^', '/');
-    documents.push_back({"document", std::string(truncate(a.label, label_bytes)) + " (" + type +
-                                         ", " + std::to_string(a.size_bytes) +
-                                         " octets), joint à la demande : le demander à l'hôpital"});
-  }
+  for (const Attachment& a : sealed.attachments) documents.push_back(document_item(a));
   sealed.context.insert(sealed.context.begin(), documents.begin(), documents.end());
   return was_cut;
 }
@@ -306,7 +317,7 @@ bool read_field(const Fields& fields, std::string_view key, const std::string& v
 }
 
 /// One `key=value`. Unknown keys are skipped: a later version may add some.
-bool read_line(std::string_view line, Sealed& out) {
+bool read_line(std::string_view line, Sealed& out, std::string& layouts) {
   const std::size_t at = line.find('=');
   if (at == std::string_view::npos) {
     return false;
@@ -315,6 +326,8 @@ bool read_line(std::string_view line, Sealed& out) {
   const std::string value = from_one_line(line.substr(at + 1));
   if (key.substr(0, 4) == "ctx.") {
     out.context.push_back({std::string(key.substr(4)), value});
+  } else if (key == layouts_key) {
+    layouts = value;
   } else if (key.starts_with("sent.")) {
     read_trailer(key, value, out);
   } else if (key == "att") {
@@ -338,6 +351,13 @@ bool read_line(std::string_view line, Sealed& out) {
 
 }  // namespace
 
+ContextItem document_item(const Attachment& attachment) {
+  std::string type(truncate(attachment.type, label_bytes));
+  std::replace(type.begin(), type.end(), '^', '/');
+  return remark_item(Remark::document, truncate(attachment.label, label_bytes), type,
+                     std::to_string(attachment.size_bytes));
+}
+
 Result<std::string> seal(Sealed sealed) {
   if (sealed.attachments.size() > attachments_max) {
     sealed.attachments.resize(attachments_max);
@@ -356,12 +376,14 @@ Result<std::string> seal(Sealed sealed) {
                  "patient payload too large: its identity and echoed fields take " +
                      std::to_string(out.size()) + " bytes"};
   }
-  const std::string notice =
-      "ctx." + std::string(cut_notice.first) + "=" + std::string(cut_notice.second) + "\n";
+  static const std::string notice = "ctx.cut=" + stored_text(remark_item(Remark::cut)) + "\n";
+  std::vector<std::string> layouts;
   const std::size_t begin = out.size();
-  const bool cut_text = put_context(out, sealed.context, reserved + notice.size()) || was_cut;
+  const bool cut_text =
+      put_context(out, sealed.context, reserved + notice.size(), layouts) || was_cut;
   if (cut_text && out.size() + reserved + notice.size() <= limits::sealed_bytes) {
     out.insert(begin, notice);
+    layouts.insert(layouts.begin(), layout_of(remark_item(Remark::cut), notice));
   }
   bool cut = cut_text || sealed.cut;
   for (std::size_t i = 0; i < notes.size(); ++i) {
@@ -380,6 +402,7 @@ Result<std::string> seal(Sealed sealed) {
     out += "cut=1\n";
   }
   put_trailer(out, sealed);
+  put_layouts(out, layouts);
   return out;
 }
 
@@ -389,13 +412,16 @@ Result<Sealed> unseal(std::string_view bytes) {
   }
   bytes.remove_prefix(first_line.size());
   Sealed out;
+  std::string layouts;
   while (!bytes.empty()) {
     const std::size_t end = std::min(bytes.find('\n'), bytes.size());
-    if (!read_line(bytes.substr(0, end), out)) {
+    if (!read_line(bytes.substr(0, end), out, layouts)) {
       return Error{Errc::malformed, "patient payload: a line is not key=value"};
     }
     bytes.remove_prefix(std::min(end + 1, bytes.size()));
   }
+  std::string_view unread = layouts;
+  for (ContextItem& item : out.context) item = read_item(item.code, item.text, unread);
   out.identity.other_given = identity::other_given_names(out.pid, out.identity.given);
   return out;
 }
@@ -408,11 +434,6 @@ std::string seal_or(Sealed sealed, const std::string& fallback) {
 Sealed unsealed(std::string_view bytes) {
   auto opened = unseal(bytes);
   return opened ? std::move(opened).value() : Sealed{};
-}
-
-bool is_emptied(const ContextItem& item) {
-  const bool is_labelled = item.code == observation_code || item.code == "other";
-  return item.text.empty() || (is_labelled && item.text.ends_with(after_label));
 }
 
 identity::Patient patient_of(const Sealed& sealed, std::string_view order) {

@@ -10,25 +10,13 @@
 #include <string_view>
 #include <vector>
 
+#include "messages/hl7/payload/context_item.hpp"
 #include "messages/identity/identity.hpp"
 #include "messages/types/assessment.hpp"
 #include "messages/types/exam.hpp"
 #include "messages/types/result.hpp"
 
 namespace vigie::hl7 {
-
-/// A piece of clinical context. `code` is stable (question, history, weight...), `text` readable.
-struct ContextItem {
-  std::string code;
-  std::string text;
-  bool operator==(const ContextItem&) const = default;
-};
-/// Of several observations each is about what stands before `after_label`.
-inline constexpr std::string_view observation_code = "observation", after_label = " : ";
-/// It says nothing but that what was said of it before holds no longer (HL7's null).
-bool is_emptied(const ContextItem& item);
-/// Ends a side that nobody wrote: it is that of the procedure's code, and goes with it.
-inline constexpr std::string_view assumed_mark = " (selon le code de l'examen)";
 
 /// A document that came with the request. `content` is empty when it did not fit.
 struct Attachment {
@@ -39,6 +27,9 @@ struct Attachment {
   std::string content;           ///< as sent (Base64)
   bool operator==(const Attachment&) const = default;
 };
+
+/// Names it among the context.
+ContextItem document_item(const Attachment& attachment);
 
 using identity::has_name, identity::has_real_name, identity::Identity, identity::is_unnamed;
 

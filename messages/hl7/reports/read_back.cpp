@@ -1,8 +1,8 @@
 #include "messages/hl7/reports/read_back.hpp"
 
 #include "messages/hl7/payload/sealed.hpp"
+#include "messages/hl7/reports/report_checks.hpp"
 #include "messages/hl7/reports/report_sections.hpp"
-#include "messages/hl7/reports/report_statements.hpp"
 #include "messages/hl7/text/spelling.hpp"
 
 namespace vigie::hl7 {

@@ -4,8 +4,9 @@
 #include <cstddef>
 #include <optional>
 #include <string>
+#include <utility>
 
-#include "messages/hl7/terms/codes.hpp"
+#include "messages/clinical/lexicon.hpp"
 #include "messages/support/text.hpp"
 
 namespace vigie::hl7 {
@@ -24,26 +25,11 @@ constexpr SectionKind technique = {"55111-9", "Technique"};
 constexpr SectionKind results = {"59776-5", "Résultats"};
 constexpr SectionKind conclusion = {"19005-8", "Conclusion"};
 
-struct HeadingWord {
-  std::string_view words;
-  const SectionKind* kind;
-};
-constexpr HeadingWord heading_words[] = {{"INDICATION", &indication},
-                                         {"INDICATIONS", &indication},
-                                         {"MOTIF", &indication},
-                                         {"CONTEXTE", &indication},
-                                         {"CONTEXTE CLINIQUE", &indication},
-                                         {"RENSEIGNEMENTS CLINIQUES", &indication},
-                                         {"TECHNIQUE", &technique},
-                                         {"PROTOCOLE", &technique},
-                                         {"RESULTAT", &results},
-                                         {"RESULTATS", &results},
-                                         {"DESCRIPTION", &results},
-                                         {"CONCLUSION", &conclusion},
-                                         {"CONCLUSIONS", &conclusion},
-                                         {"EN CONCLUSION", &conclusion},
-                                         {"SYNTHESE", &conclusion},
-                                         {"AU TOTAL", &conclusion}};
+constexpr std::pair<clinical::ListName, const SectionKind*> heading_lists[] = {
+    {clinical::ListName("report indication heading"), &indication},
+    {clinical::ListName("report technique heading"), &technique},
+    {clinical::ListName("report findings heading"), &results},
+    {clinical::ListName("report conclusion heading"), &conclusion}};
 
 struct Heading {
   std::size_t begin, end;  ///< with its colon
@@ -52,6 +38,23 @@ struct Heading {
       false;  ///< "Conclusion (gauche) :" says more than OBX-3, and stays in the text
   std::size_t text_begin() const { return is_qualified ? begin : end; }
 };
+
+std::vector<clinical::Token> heading_words(std::string_view text) {
+  std::vector<clinical::Token> words = clinical::tokens_of(text);
+  std::erase_if(words, [](const clinical::Token& one) {
+    return one.begin == one.end || (!one.is_word() && !one.is_number() && one.text != "@");
+  });
+  return words;
+}
+
+/// Pasted text can lose the line break after a heading in capitals: "CONCLUSIONPas de fracture".
+/// @return What precedes the first capitalised word.
+std::string_view leading_capitals(std::string_view line) {
+  const std::size_t small = line.find_first_of("abcdefghijklmnopqrstuvwxyz");
+  const std::size_t initial = line.find_last_of("ABCDEFGHIJKLMNOPQRSTUVWXYZ", small);
+  if (small == line.npos || initial == line.npos || line[initial + 1] == ' ') return {};
+  return line.substr(0, initial);
+}
 
 /// @param is_line `begin` is where a line begins, not only a sentence.
 /// @param current The section that `begin` is in; nullptr: none.
@@ -65,20 +68,29 @@ std::optional<Heading> heading_at(std::string_view text, std::size_t begin, bool
   }
   const std::string_view written = text.substr(begin, std::min(end - begin, heading_bytes_max));
   const bool is_whole = written.size() == end - begin;
-  const std::string words = capitals(written);
+  const std::string_view run_in = is_line ? leading_capitals(written) : "";
+  const auto words = heading_words(written), run_in_words = clinical::tokens_of(run_in);
   const std::size_t sign = std::min({written.find('('), written.find(" - "), written.find(" – ")});
-  const std::string before_sign = capitals(written.substr(0, sign));
-  for (const auto& [known, kind] : heading_words) {
-    if (is_whole && known == words) {
+  const std::size_t before_sign = heading_words(written.substr(0, sign)).size();
+  for (const auto& [list, kind] : heading_lists) {
+    const std::size_t length = clinical::phrase_length(list, words);
+    if (is_whole && length > 0 && length == words.size()) {
       return Heading{begin, has_colon ? end + 1 : end, kind};
     }
     // "Technique limitée : ..." and "Résultat normal : ..." also begin sentences of the findings.
     const bool is_awaited = kind == &conclusion || (kind == &results && current == &technique);
-    const bool goes_on = has_colon && is_whole && written.find_first_of(".;?!") == written.npos &&
-                         words.starts_with(std::string(known) + ' ');
+    const bool goes_on = has_colon && is_whole && written.find_first_of(".;?!") == written.npos;
     const bool is_in_order = kind == &conclusion || (current != &results && current != &conclusion);
-    if (is_in_order && (known == before_sign || (is_awaited && goes_on))) {
+    if (!is_in_order) continue;
+    if (length > 0 && (length == before_sign || (is_awaited && goes_on))) {
       return Heading{begin, is_awaited && goes_on ? end + 1 : begin, kind, true};
+    }
+    if (!run_in_words.empty() &&
+        clinical::phrase_length(list, run_in_words) == run_in_words.size()) {
+      return Heading{begin, begin + run_in.size(), kind};
+    }
+    if (length > 0 && is_line && kind == &conclusion && words[0].is_upper) {
+      return Heading{begin, begin, kind, true};
     }
   }
   return std::nullopt;
@@ -108,9 +120,7 @@ std::vector<Heading> headings_in(std::string_view text) {
       at = heading->text_begin();
     }
     const std::size_t end = text.find_first_of(".;?!\n", at);
-    if (end == std::string_view::npos) {
-      break;
-    }
+    if (end == std::string_view::npos) break;
     at = std::min(text.find_first_not_of(section_blanks, end + 1), text.size());
     is_line = text.substr(end, at - end).find('\n') != std::string_view::npos;
   }
@@ -171,6 +181,28 @@ std::vector<ReportSection> sections_of(std::string_view text) {
   return out;
 }
 
+ReportBody body_of(std::string_view text) {
+  ReportBody out;
+  std::string opening, unheaded;
+  for (const ReportSection& section : sections_of(text)) {
+    const std::string lines = section.text + '\n';
+    if (section.code == whole_report.code) opening = lines;
+    if (section.code == results.code) out.findings += lines;
+    if (section.code == conclusion.code) {
+      const bool has_heading = lines.starts_with("CONCLUSION ");  // a qualified one
+      out.conclusion += lines.substr(has_heading ? lines.find(' ') : 0);
+    }
+    if (!out.conclusion.empty()) continue;
+    if (section.code == technique.code) unheaded = lines.substr(lines.find_first_of(".\n"));
+    if (section.code == indication.code) {
+      const std::size_t gap = lines.find("\n\n");
+      unheaded = lines.substr(gap == lines.npos ? lines.find('\n', lines.rfind('?') + 1) : gap);
+    }
+  }
+  if (out.findings.empty()) out.findings = opening + unheaded;
+  return out;
+}
+
 std::vector<TypedSection> typed_sections_of(std::string_view text) {
   std::vector<TypedSection> out;
   std::string_view addendum;
@@ -192,13 +224,13 @@ bool is_conclusion_empty(std::string_view text) {
   for (std::size_t i = 0; i < headings.size(); ++i) {
     if (headings[i].kind != &conclusion) continue;
     const std::size_t end = i + 1 < headings.size() ? headings[i + 1].begin : text.size();
-    if (capitals(text.substr(headings[i].end, end - headings[i].end)).empty()) return true;
+    if (heading_words(text.substr(headings[i].end, end - headings[i].end)).empty()) return true;
   }
   // The last of several examinations, and English reports, have headings that do not cut.
-  const std::string words = ' ' + capitals(text);
+  const std::string words = clinical::normalised(text);
   const bool ends_in_colon = support::trim(text, section_blanks).ends_with(':');
   return words == " " ||
-         (ends_in_colon && (words.ends_with(" CONCLUSION") || words.ends_with(" IMPRESSION")));
+         (ends_in_colon && (words.ends_with(" CONCLUSION ") || words.ends_with(" IMPRESSION ")));
 }
 
 }  // namespace vigie::hl7

@@ -15,6 +15,13 @@ namespace vigie::hl7 {
 /// What stands before the first heading is the report's own; a text without any is all results.
 std::vector<ReportSection> sections_of(std::string_view text);
 
+/// Without indication and technique, which repeat the order. Findings that have no heading follow
+/// the technique's first sentence, or the indication's first paragraph.
+struct ReportBody {
+  std::string findings, conclusion;
+};
+ReportBody body_of(std::string_view text);
+
 /// A section under its heading as the reader typed it, without the colon.
 struct TypedSection {
   std::string heading;  ///< empty: there is none, or it is qualified and starts the text

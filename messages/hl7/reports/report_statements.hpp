@@ -1,28 +1,36 @@
-// Compares a report's findings with its conclusion, for the read-back.
-//
-// It works on word lists, in French and some English. It can miss a slip, and what it finds is only
-// a question to the author.
+// Reads a section of a report as statements, for report_checks.hpp. Internal.
 #pragma once
 
-#include <string>
+#include <cstddef>
+#include <cstdint>
 #include <string_view>
 #include <vector>
 
-#include "messages/types/exam.hpp"
+#include "messages/clinical/words.hpp"
 
-namespace vigie::hl7 {
+namespace vigie::hl7::statements {
 
-/// A finding, as written, under a conclusion that states none or denies it; else empty.
-/// @param starts Texts from which the report may have been begun: templates, or the version that it
-/// corrects. Under the unchanged conclusion of one of them any new finding counts, whatever its
-/// words. Otherwise only a known acute lesion does.
-std::string finding_under_normal_conclusion(std::string_view report,
-                                            const std::vector<std::string>& starts);
+using Words = std::vector<clinical::Token>;
 
-/// The conclusion puts on one side what the findings put on the other.
-bool has_conflicting_sides(std::string_view report);
+/// Bounds the comparison of each statement with each other.
+inline constexpr std::size_t statements_max = 400;
 
-/// The report, its conclusion or its abnormal findings name only the side that was not ordered.
-bool names_only_opposite_side(std::string_view report, Side ordered);
+enum class Meaning : std::uint8_t { normal, unrecognised, excused, sign, lesion };
 
-}  // namespace vigie::hl7
+/// One clause. Its views and offsets refer to the section.
+struct Statement {
+  std::string_view text = {};
+  std::string_view label = {};  ///< what stands before the colon of its line
+  bool is_label = false;
+  Words words = {};  ///< words and numbers; never empty
+  Words affirmed = {};
+  char ending = ' ';    ///< ',', ':', '.' for any end of a sentence, or ' ' before a conjunction
+  int line_breaks = 0;  ///< after it
+  Meaning meaning = Meaning::normal;
+};
+std::vector<Statement> statements_of(std::string_view section);
+
+/// The word is a listed lesion or sign.
+bool is_finding(const clinical::Token& word);
+
+}  // namespace vigie::hl7::statements

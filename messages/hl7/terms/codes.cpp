@@ -6,6 +6,7 @@
 #include <string>
 #include <utility>
 
+#include "messages/clinical/lexicon.hpp"
 #include "messages/hl7/syntax/message.hpp"
 #include "messages/hl7/text/charset.hpp"
 #include "messages/support/text.hpp"
@@ -35,40 +36,19 @@ constexpr ModalityCode modality_codes[] = {
     {"RG", Modality::other},  {"RTIMAGE", Modality::other}, {"SM", Modality::other},
     {"TG", Modality::other},  {"XC", Modality::other},      {"HD", Modality::other}};
 
-/// What people write instead, French and English; `*` stands for any end. Not "radiologie": that is
-/// a department.
-constexpr ModalityCode modality_words[] = {
-    {"ECHO*", Modality::us},       {"ECH", Modality::us},         {"ETT", Modality::us},
-    {"ETO", Modality::us},         {"ULTRASO*", Modality::us},    {"DOPPLER*", Modality::us},
-    {"SONO*", Modality::us},       {"SCAN", Modality::ct},        {"SCANNER*", Modality::ct},
-    {"SCA", Modality::ct},         {"SCANO*", Modality::ct},      {"REMNO*", Modality::mr},
-    {"TDM*", Modality::ct},        {"TOMODENSIT*", Modality::ct}, {"ANGIOSCAN*", Modality::ct},
-    {"COROSCAN*", Modality::ct},   {"UROSCAN*", Modality::ct},    {"ARTHROSCAN*", Modality::ct},
-    {"IRM*", Modality::mr},        {"MRI*", Modality::mr},        {"RMN*", Modality::mr},
-    {"ANGIOIRM*", Modality::mr},   {"BILIIRM*", Modality::mr},    {"XR", Modality::cr},
-    {"XRAY*", Modality::cr},       {"RAY", Modality::cr},         {"RADIO", Modality::cr},
-    {"RADIOS", Modality::cr},      {"RADIOGRA*", Modality::cr},   {"DR", Modality::dx},
-    {"MAMMO*", Modality::mg},      {"SCINTI*", Modality::nm},     {"TEP", Modality::pt},
-    {"TEPSCAN", Modality::pt},     {"PETSCAN", Modality::pt},     {"PET", Modality::pt},
-    {"ARTERIOGRA*", Modality::xa}, {"ANGIOGRA*", Modality::xa}};
-
 bool fits(std::string_view pattern, std::string_view word) {
   return pattern.ends_with('*') ? word.starts_with(pattern.substr(0, pattern.size() - 1))
                                 : word == pattern;
 }
 
-Modality modality_of_word(std::string_view word) {
-  for (const auto& [code, modality] : modality_codes) {
-    if (code == word) {
-      return modality;
-    }
-  }
-  for (const auto& [pattern, modality] : modality_words) {
-    if (fits(pattern, word)) {
-      return modality;
-    }
-  }
-  return Modality::unknown;
+/// Of the code or phrase with which `tokens` begin.
+Modality leading_modality(clinical::Tokens tokens) {
+  if (tokens.empty()) return Modality::unknown;
+  const auto* code = std::ranges::find(modality_codes, tokens[0].text, &ModalityCode::code);
+  if (code != std::end(modality_codes)) return code->modality;
+  clinical::PhraseMatch match = clinical::lexicon().match("modality", tokens);
+  if (!match) match = clinical::lexicon().match("modality field", tokens);
+  return match ? match.row->modality : Modality::unknown;
 }
 
 struct UrgencyWord {
@@ -281,33 +261,26 @@ std::string capitals(std::string_view text) {
 }
 
 Modality modality_of_code(std::string_view code) {
-  const std::string words = capitals(code);
-  std::string joined = words;  // "U.S."
+  std::string joined = capitals(code);  // "U.S."
+  std::vector<clinical::Token> words;
+  for (std::string& word : support::split(joined, " ")) words.push_back({std::move(word)});
   std::erase(joined, ' ');
-  if (const Modality modality = modality_of_word(joined); modality != Modality::unknown) {
-    return modality;
-  }
-  for (const std::string_view word : split(words, ' ', words_max)) {
-    const Modality modality = modality_of_word(word);
-    if (modality != Modality::unknown) {
-      return modality;
-    }
-  }
-  return Modality::unknown;
+  Modality modality = Modality::unknown;
+  for (std::size_t i = 0; modality == Modality::unknown && i < std::min(words.size(), words_max);
+       ++i)
+    modality = leading_modality(clinical::Tokens(words).subspan(i));
+  if (modality != Modality::unknown || joined.empty()) return modality;
+  return leading_modality(std::vector<clinical::Token>{{joined}});
 }
 
 bool is_modality_name(std::string_view text, Modality modality) {
   const std::string word = capitals(text);
-  const bool is_code = std::any_of(std::begin(modality_codes), std::end(modality_codes),
-                                   [&](const ModalityCode& known) { return known.code == word; });
+  const std::vector<clinical::Token> tokens = clinical::tokens_of(word);
+  const bool is_code = std::ranges::count(modality_codes, word, &ModalityCode::code) > 0;
   const bool is_name =
-      is_any_of(word, {"SCAN", "SCANNER", "TDM", "TOMODENSITOMETRIE", "COMPUTED TOMOGRAPHY", "IRM",
-                       "MRI", "MAGNETIC RESONANCE", "ECHO", "ECHOGRAPHIE", "ULTRASOUND", "RADIO",
-                       "RADIOGRAPHIE", "XR", "MAMMOGRAPHIE", "SCINTIGRAPHIE", "TEP"});
-  const Modality named = word == "COMPUTED TOMOGRAPHY"  ? Modality::ct
-                         : word == "MAGNETIC RESONANCE" ? Modality::mr
-                                                        : modality_of_word(word);
-  return (is_code || is_name) && named == modality && (modality != Modality::other || word == "OT");
+      !tokens.empty() && clinical::phrase_length("modality name", tokens) == tokens.size();
+  return (is_code || is_name) && leading_modality(tokens) == modality &&
+         (modality != Modality::other || word == "OT");
 }
 
 Region region_of_code(std::string_view concept_id) {

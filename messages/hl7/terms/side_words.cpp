@@ -1,6 +1,7 @@
 #include "messages/hl7/terms/side_words.hpp"
 
 #include <algorithm>
+#include <array>
 #include <cstddef>
 #include <cstdint>
 #include <string>
@@ -8,23 +9,18 @@
 #include <utility>
 #include <vector>
 
+#include "messages/clinical/lexicon.hpp"
 #include "messages/hl7/terms/codes.hpp"
 #include "messages/hl7/terms/field_values.hpp"
 #include "messages/hl7/text/charset.hpp"
-#include "messages/hl7/text/spelling.hpp"
 #include "messages/support/text.hpp"
 
 namespace vigie::hl7 {
 namespace {
 
-// Words and letters that look like a side of the body and mean something else. Shared by the
-// wording of orders and the text of reports.
-
-/// A run of letters and digits, with the characters that touch it.
-struct TextWord {
-  std::string upper;
-  bool is_upper = false;  ///< as it was written
-  char before = ' ', after = ' ';
+/// A run of letters and digits: "L4" is one word.
+struct TextWord : clinical::Token {
+  bool is_in_idiom = false;  ///< "muscle grand droit"
 };
 
 class TextWords {
@@ -52,20 +48,13 @@ bool lists_word(std::string_view list, std::string_view word) {
 
 /// `word`, in capitals, is a part of the body that has a left and a right.
 bool is_paired_part(std::string_view word) {
-  constexpr std::string_view parts =
-      " COTE EPAULE CLAVICULE OMOPLATE SCAPULA BRAS HUMERUS COUDE POIGNET SCAPHOIDE MAIN DOIGT"
-      " POUCE INDEX HANCHE CUISSE FEMUR GENOU ROTULE JAMBE TIBIA MOLLET CHEVILLE PIED TALON"
-      " CALCANEUM CALCANEUS ORTEIL HALLUX MEMBRE INFERIEUR SUPERIEUR INF SUP MI MS ROCHER OREILLE"
-      " ORBITE OEIL YEUX SEIN REIN POUMON COSTAL CAROTIDE TESTICULE OVAIRE ATM"
-      " SIDE SHOULDER CLAVICLE ARM FOREARM ELBOW WRIST HAND FINGER THUMB HIP THIGH KNEE LEG CALF"
-      " ANKLE FOOT FEET HEEL TOE LIMB EXTREMITY EAR ORBIT EYE BREAST KIDNEY LUNG RIB ";
   const bool is_plural = word.ends_with('S') || word.ends_with('X');
-  return lists_word(parts, word) ||
-         (is_plural && lists_word(parts, word.substr(0, word.size() - 1)));
+  return clinical::is_listed("paired part", word) ||
+         (is_plural && clinical::is_listed("paired part", word.substr(0, word.size() - 1)));
 }
 
 bool is_numeral(const TextWord& word) {
-  return !word.upper.empty() && support::all_digits(word.upper);
+  return word.is_number() && word.text.find_first_not_of("0123456789.") == std::string::npos;
 }
 
 /// Only a blank or a hyphen stands between the two.
@@ -75,100 +64,68 @@ bool is_phrase(const TextWord& first, const TextWord& second) {
 
 /// "Droit" also means straight and names muscles; "left" is also a verb.
 Idiom idiom_of_word(const TextWords& words, std::size_t i) {
-  const std::string& word = words[i].upper;
-  const auto follows = [&](std::string_view list) {
-    return is_phrase(words[i - 1], words[i]) && lists_word(list, words[i - 1].upper);
-  };
-  const auto precedes = [&](std::string_view list) {
-    return is_phrase(words[i], words[i + 1]) && lists_word(list, words[i + 1].upper);
-  };
-  bool is_idiom = false, is_possible = false;
-  if (word == "DROIT" || word == "DROITS") {
-    is_idiom = follows(" GRAND GRANDS PETIT MUSCLE MUSCLES ANGLE TOUT DOS AYANT ") ||
-               (follows(" AU ") && precedes(" DE DU DES D ")) ||
-               (precedes(" FEMORAL ") && !is_paired_part(words[i - 1].upper));
-  } else if (word == "DROITE") {
-    is_idiom = follows(" LIGNE ");
-  } else if (word == "RIGHT") {
-    is_idiom = follows(" ALL ") || precedes(" AWAY NOW ANGLE HANDED ");
-    is_possible = precedes(" AFTER BEFORE ");
-  } else if (word == "LEFT") {
-    is_idiom = follows(" WAS WERE BEEN HAS HAD ") ||
-               precedes(" UNTREATED UNATTENDED ALONE BEHIND HANDED AMA AGAINST ") ||
-               (precedes(" IN ") && lists_word(" PLACE SITU ", words[i + 2].upper));
-  } else if (word == "RT") {  // radiotherapy, reverse transcription
-    is_idiom = follows(" POST PRE APRES AVANT ") || precedes(" PCR PLANNING ");
-  } else if (word == "DT") {  // diabetes
-    is_possible = precedes(" 1 2 ") && !lists_word(" INC INCIDENCES ", words[i + 2].upper);
-  } else if (word == "HCG") {
-    is_idiom = lists_word(" B BETA ", words[i - 1].upper);
-  } else if (word == "MID") {
-    is_idiom = words[i].after == '-' || precedes(" SHAFT THIRD LINE ");
-  }
-  if (!is_possible) return is_idiom ? Idiom::yes : Idiom::no;
-  return is_paired_part(words[i - 1].upper) ? Idiom::maybe : Idiom::yes;
+  const std::string& word = words[i].text;
+  const std::string next = is_phrase(words[i], words[i + 1]) ? words[i + 1].text : "";
+  const bool follows_part = is_paired_part(words[i - 1].text);
+  if (words[i].is_in_idiom || (word == "MID" && words[i].after == '-') ||
+      (word.starts_with("DROIT") && next == "FEMORAL" && !follows_part))
+    return Idiom::yes;
+  const bool may_be_diabetes = word == "DT" && lists_word(" 1 2 ", next) &&
+                               !clinical::is_listed("after a count", words[i + 2].text);
+  if (!may_be_diabetes && !(word == "RIGHT" && lists_word(" AFTER BEFORE ", next)))
+    return Idiom::no;
+  return follows_part ? Idiom::maybe : Idiom::yes;
 }
 
 /// An elision, an initial, a unit, an abbreviation, a vertebra, or part of a name.
 Idiom idiom_of_letter(const TextWords& words, std::size_t i) {
   const TextWord &previous = words[i - 1], &letter = words[i], &next = words[i + 1];
-  const std::string pair = letter.upper + next.upper;
+  const std::string pair = letter.text + next.text;
   const bool is_abbreviation =
-      next.upper.size() == 1 &&
+      next.text.size() == 1 &&
       (pair == "RO" || (letter.after == '/' && lists_word(" DT DC DO RT RV LS GL ", pair)));
-  const bool is_unit =
-      (is_numeral(previous) && is_phrase(previous, letter) && letter.upper != "R" &&
-       (letter.upper != "D" || lists_word(" 2 3 4 ", previous.upper))) ||
-      (letter.before == '/' && letter.upper == "L" && previous.upper != "R" &&
-       !is_paired_part(previous.upper));
-  const bool is_name =
-      lists_word(" DR PR VITAMINE VITAMIN VIT TYPE GRADE STADE STAGE HEPATITE GROUPE IG ANTI ",
-                 previous.upper) ||
-      next.upper.starts_with("DIMER") || lists_word(" SPINE TUBE DOPA THYROXINE CSF ", next.upper);
+  const bool is_unit = (is_numeral(previous) && is_phrase(previous, letter) && letter.text != "R" &&
+                        (letter.text != "D" || lists_word(" 2 3 4 ", previous.text))) ||
+                       (letter.before == '/' && letter.text == "L" && previous.text != "R" &&
+                        !is_paired_part(previous.text));
+  const bool is_name = clinical::is_listed("before a letter", previous.text) ||
+                       clinical::is_listed("after a letter", next.text);
   if (letter.after == '\'' || is_abbreviation || is_unit || is_name) return Idiom::yes;
   const bool counts_views =
-      next.after == '/' ||
-      lists_word(" INC INCID INCIDENCE INCIDENCES CLICHES VUES V VW VWS VIEW VIEWS OR ",
-                 words[i + 2].upper);
+      next.after == '/' || clinical::is_listed("after a count", words[i + 2].text);
   const bool is_numbered =
-      is_numeral(next) && is_phrase(letter, next) && letter.upper != "R" && !counts_views;
+      is_numeral(next) && is_phrase(letter, next) && letter.text != "R" && !counts_views;
   const bool is_joined =
-      letter.after == '/' && next.upper.size() == 1 && !lists_word(" DG GD LR RL ", pair);
+      letter.after == '/' && next.text.size() == 1 && !lists_word(" DG GD LR RL ", pair);
   if (!is_numbered && !is_joined) return Idiom::no;
-  const bool is_parity = pair.starts_with('G') && words[i + 2].upper == "P";  // G 2 P 1
-  return is_paired_part(previous.upper) && !is_parity ? Idiom::maybe : Idiom::yes;
+  const bool is_parity = pair.starts_with('G') && words[i + 2].text == "P";  // G 2 P 1
+  return is_paired_part(previous.text) && !is_parity ? Idiom::maybe : Idiom::yes;
 }
 
 TextWords::TextWords(std::string_view text) {
-  if (text.empty()) return;
-  const std::string ascii = spelled(text, Repertoire::ascii);
-  const auto is_part = [](char c) {
-    return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9');
-  };
-  for (auto at = ascii.begin(); (at = std::find_if(at, ascii.end(), is_part)) != ascii.end();) {
-    const auto end = std::find_if_not(at, ascii.end(), is_part);
-    const std::string written(at, end), upper = capitals(written);
-    words_.push_back({upper, upper == written, at == ascii.begin() ? ' ' : *(at - 1),
-                      end == ascii.end() ? ' ' : *end});
-    at = end;
+  const std::vector<clinical::Token> tokens = clinical::tokens_of(text);
+  for (std::size_t i = 0, idiom_end = 0; i < tokens.size(); ++i) {
+    const clinical::Token& token = tokens[i];
+    idiom_end =
+        std::max(idiom_end, i + clinical::phrase_length("no side", std::span(tokens).subspan(i)));
+    if (!token.is_word() && !token.is_number() && token.text != "@") continue;
+    if (words_.empty() || !support::is_alphanumeric(token.before)) {
+      words_.push_back({token, i < idiom_end});
+    } else {
+      words_.back().text += token.text;
+      words_.back().after = token.after;
+    }
   }
 }
 
 /// Whether word `i`, which can name a side, means something else here.
 Idiom idiom_at(const TextWords& words, std::size_t i) {
-  return words[i].upper.size() == 1 ? idiom_of_letter(words, i) : idiom_of_word(words, i);
+  return words[i].text.size() == 1 ? idiom_of_letter(words, i) : idiom_of_word(words, i);
 }
 
-Side side_of_full_word(std::string_view word) {
-  if (lists_word(" GAUCHE GAUCHES GCHE GCH GHE LEFT ", word)) return Side::left;
-  if (lists_word(" DROIT DROITE DROITS DROITES DTE DRT DRTE RIGHT ", word)) return Side::right;
-  const bool is_both = word.starts_with("BILAT") || lists_word(" ODG DDC ", word);
-  return is_both ? Side::both : Side::none;
-}
-
-Side side_of_short_word(std::string_view word) {
-  if (lists_word(" G L LT ", word)) return Side::left;
-  return lists_word(" D DT R RT ", word) ? Side::right : Side::none;
+Side listed_side(clinical::ListName list, std::string_view word) {
+  const clinical::LexiconRow* row = clinical::row_of_word(list, word);
+  return row == nullptr ? Side::none : row->side;
 }
 
 class Wording {
@@ -207,7 +164,7 @@ class Wording {
   static constexpr std::size_t bytes_max = 2048;
 
   /// Empty beyond either end.
-  std::string_view at(std::size_t i) const { return words_[i].upper; }
+  std::string_view at(std::size_t i) const { return words_[i].text; }
 
   /// "droit et gauche", "droite et à gauche", "D+G", "D G"; not "gauche D".
   bool is_coordinated(std::size_t first, std::size_t second) const {
@@ -227,8 +184,8 @@ class Wording {
 
   WordedSide side_at(std::size_t i, bool follows_side) const {
     if (counts_two(i)) return {Side::both, Side::none};
-    const Side by_word = side_of_full_word(at(i));
-    const Side side = by_word == Side::none ? side_of_short_word(at(i)) : by_word;
+    const Side by_word = listed_side("side", at(i));
+    const Side side = by_word == Side::none ? listed_side("short side", at(i)) : by_word;
     if (side == Side::none) return {};
     const Idiom idiom = idiom_at(words_, i);
     if (idiom == Idiom::yes || is_no_side(i)) return {};
@@ -245,13 +202,14 @@ class Wording {
   }
 
   bool is_no_side(std::size_t i) const {
-    const bool is_position = at(i - 2) == "DECUBITUS" || at(i - 1) == "DECUBITUS" ||
-                             at(i + 1) == "DECUBITUS" || at(i + 2) == "DECUBITUS";
-    const bool is_view_or_heart =
-        lists_word(" PROFIL LATERAL OBLIQUE ANGLE VENTRICULE OREILLETTE COEUR CAVITES ",
-                   at(i - 1)) ||
-        at(i - 2) == "OBLIQUE" ||
-        lists_word(" LATERAL OBLIQUE HEART VENTRICLE VENTRICULAR ATRIUM ATRIAL ", at(i + 1));
+    const auto names_position = [&](std::size_t n) {
+      return clinical::is_listed("position", at(n));
+    };
+    const bool is_position =
+        std::ranges::any_of(std::array{i - 2, i - 1, i + 1, i + 2}, names_position);
+    const bool is_view_or_heart = clinical::is_listed("before a side", at(i - 1)) ||
+                                  at(i - 2) == "OBLIQUE" ||
+                                  clinical::is_listed("after a side", at(i + 1));
     // CCAM leaves the choice open: "unilatérale ou bilatérale".
     const bool is_open = at(i - 1) == "OU" && at(i - 2).starts_with("UNI");
     return is_open || is_position || (is_view_or_heart && !names_part_);
@@ -284,42 +242,26 @@ class Wording {
   bool names_part_ = false;
 };
 
-struct SideTerms {
-  Side side;
-  std::string_view words;     ///< in any case
-  std::string_view acronyms;  ///< in capitals only: lobes, quadrants, limbs
-  std::string_view letters;
-};
-constexpr SideTerms side_terms[] = {
-    {Side::left, " GAUCHE GAUCHES GCHE GCHES GCH GHE LEFT LT ",
-     " LSG LIG FIG HCG MSG MIG ACMG ACIG LUL LLL LUQ LLQ ", " G L "},
-    {Side::right, " DROIT DROITE DROITS DROITES DT DTE DTS DTES DRT DRTE RIGHT RT ",
-     " LSD LID FID HCD MSD MID ACMD ACID RUL RML RLL RUQ RLQ ", " D R "},
-    {Side::both,
-     " BILATERAL BILATERALE BILATERAUX BILATERALES BILATERALEMENT BILAT BILATERALLY BOTH ", "", ""},
-};
-
 /// Not part of a compound ("R-CHOP"), unless of a pair of sides ("D/G").
 bool stands_alone(const TextWords& words, std::size_t i) {
   const TextWord& letter = words[i];
   const bool is_pair =
-      lists_word(" D G R L ", words[i - 1].upper) || lists_word(" D G R L ", words[i + 1].upper);
+      lists_word(" D G R L ", words[i - 1].text) || lists_word(" D G R L ", words[i + 1].text);
   return is_pair || (letter.after != '-' && letter.after != '/' && letter.before != '/');
 }
 
 Side side_of_report_word(const TextWords& words, std::size_t i) {
   const TextWord& word = words[i];
-  if (words[i - 1].upper == "DEUX" && word.upper == "COTES") return Side::both;
-  for (const SideTerms& terms : side_terms) {
-    const bool is_letter = lists_word(terms.letters, word.upper) && stands_alone(words, i);
-    if (lists_word(terms.words, word.upper) ||
-        (word.is_upper && (is_letter || lists_word(terms.acronyms, word.upper)))) {
-      // In a report, "genou D 3 cm" is likelier than a vertebra after a limb.
-      const Idiom idiom = idiom_at(words, i);
-      return idiom == Idiom::no || (idiom == Idiom::maybe && is_letter) ? terms.side : Side::none;
-    }
-  }
-  return Side::none;
+  if (words[i - 1].text == "DEUX" && word.text == "COTES")  // not "de deux côtes"
+    return lists_word(" DES LES AUX ", words[i - 2].text) ? Side::both : Side::none;
+  const bool is_letter = word.text.size() == 1;
+  if (is_letter && !(word.is_upper && stands_alone(words, i))) return Side::none;
+  Side side = united(listed_side("side", word.text), listed_side("short side", word.text));
+  if (word.is_upper) side = united(side, listed_side("side acronym", word.text));
+  if (side == Side::none) return word.text == "BOTH" ? Side::both : side;
+  // In a report, "genou D 3 cm" is likelier than a vertebra after a limb.
+  const Idiom idiom = idiom_at(words, i);
+  return idiom == Idiom::no || (idiom == Idiom::maybe && is_letter) ? side : Side::none;
 }
 
 }  // namespace
@@ -333,11 +275,19 @@ std::string_view side_in_french(Side side) {
   return words[static_cast<std::size_t>(side)];
 }
 
-Side sides_in_report(std::string_view text) {
+std::vector<SideWord> side_words_in(std::string_view text) {
   const TextWords words(text);
+  std::vector<SideWord> out;
+  for (std::size_t i = 0; i < words.size(); ++i) {
+    const Side side = side_of_report_word(words, i);
+    if (side != Side::none) out.push_back({side, words[i].begin, words[i].end});
+  }
+  return out;
+}
+
+Side sides_in_report(std::string_view text) {
   Side named = Side::none;
-  for (std::size_t i = 0; i < words.size(); ++i)
-    named = united(named, side_of_report_word(words, i));
+  for (const SideWord& word : side_words_in(text)) named = united(named, word.side);
   return named;
 }
 

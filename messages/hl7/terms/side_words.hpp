@@ -1,7 +1,9 @@
 // The side that a French or English text names: the wording of an order, or a report.
 #pragma once
 
+#include <cstddef>
 #include <string_view>
+#include <vector>
 
 #include "messages/types/exam.hpp"
 
@@ -35,5 +37,12 @@ std::string_view side_in_french(Side side);
 /// Side::both: it names each, or says "bilatéral". "Muscle grand droit", "vitamine D" and "10 G/L"
 /// name no side.
 Side sides_in_report(std::string_view text);
+
+struct SideWord {
+  Side side = Side::none;
+  std::size_t begin = 0, end = 0;  ///< in the text, in bytes
+};
+/// Each word that sides_in_report() counts.
+std::vector<SideWord> side_words_in(std::string_view text);
 
 }  // namespace vigie::hl7

@@ -155,6 +155,33 @@ Result<Directory> replace_directory(const Directory& now, Directory wanted) {
   return wanted;
 }
 
+Result<void> unlist_removed_centres(const Directory& before, Directory& directory) {
+  const auto removed_in = [](const Directory& one) {
+    return [&one](SiteId id) { return one.site(id)->membership == Membership::removed; };
+  };
+  constexpr std::size_t names_bytes_max = 600;
+  std::string names;
+  std::size_t unnamed = 0;
+  for (Establishment& hospital : directory.establishments) {
+    const Establishment* known = before.establishment(hospital.id);
+    if (known && std::ranges::all_of(known->doors, removed_in(before)) &&
+        std::ranges::all_of(hospital.doors, removed_in(directory)))
+      continue;
+    std::erase_if(hospital.doors, removed_in(directory));
+    if (!hospital.doors.empty()) continue;
+    if (names.size() > names_bytes_max) {
+      ++unnamed;
+    } else {
+      names += (names.empty() ? "" : ", ") + hospital.name;
+    }
+  }
+  if (names.empty()) return {};
+  if (unnamed > 0) names += " and " + std::to_string(unnamed) + " more";
+  return bad_value(
+      "no centre would serve " + names +
+      ": first give each another centre (`vigie connect --centres`, or `doors` in the directory)");
+}
+
 Result<void> move_site(Directory& directory, const MoveSite& move) {
   Site* site = find(directory, move.site);
   if (!site || site->membership == Membership::removed) {

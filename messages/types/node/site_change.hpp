@@ -18,6 +18,11 @@ std::size_t wanted_voters(const Directory& directory);
 /// @errors Errc::bad_value, Errc::limit_reached, Errc::not_found: in words; nothing is changed.
 Result<std::string> change_site(Directory& directory, const ChangeSite& change);
 
+/// Takes the removed centres off every hospital's list (D21). A hospital that had no other centre
+/// `before` either stays as it is, so that it blocks no unrelated change.
+/// @errors Errc::bad_value: names the hospitals that would have no centre; discard `directory`.
+Result<void> unlist_removed_centres(const Directory& before, Directory& directory);
+
 /// Sets the address of a site. If it differs from the current one, the version grows by one.
 /// @errors Errc::not_found, Errc::bad_value: nothing is changed.
 Result<void> move_site(Directory& directory, const MoveSite& move);

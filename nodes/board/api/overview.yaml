@@ -8,6 +8,16 @@ paths:
         As one node sees them. The reply has only counts, times and the names of centres, so a locked login may
         read it too. Its cost does not depend on how many exams wait; the pages ask once a second.
       x-reply: {$ref: FederationState}
+  /problems:
+    get:
+      operationId: getProblems
+      summary: What is wrong, whom to call and the next step
+      description: The list of `vigie status`, in the request's language, for those who may ask for `incidents`.
+      parameters:
+        - name: alert
+          description: Names of alerts, separated by commas.
+          schema: {type: string, maxLength: 1000}
+      x-reply: {$ref: ProblemList}
   /statistics:
     get:
       operationId: getStatistics

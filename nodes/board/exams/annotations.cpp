@@ -59,7 +59,7 @@ void annotate_card(Json& json, const ExamCard& card) {
   json.erase("unacked");
   for (const Concern one : list_of(card.unacked)) json["unacked"].push_back(name_of(one));
   json["name"] = presentation::exam_name(card);
-  json["order"] = replies::to_json(presentation::order_view(card));
+  json["order"] = replies::to_json(presentation::bilingual_order(card));
   json["cautions"] = replies::to_json(presentation::cautions_of(card.sealed, card.age_class));
 }
 
@@ -101,11 +101,12 @@ void ExamAnnotator::annotate(replies::ExamDetail& exam) const {
   add_labels(exam);
   exam.open_question = presentation::open_question(exam);
   exam.exchanges = presentation::exchanges_of(exam);
-  if (!exam.withheld) exam.order = presentation::order_view(exam);
+  if (!exam.withheld) exam.order = presentation::bilingual_order(exam);
   exam.cautions = presentation::cautions_of(exam.sealed, exam.age_class);
   const Protocol* protocol = directory.protocol(exam.protocol);
   exam.may_use_contrast = protocol && presentation::may_use_contrast(*protocol);
   if (role != Role::regulator) return;
+  exam.checks = presentation::checks_for(directory, exam);
   exam.protocols = presentation::protocol_advice(directory, presentation::request_of_exam(exam),
                                                  presentation::risks_of(exam));
 }

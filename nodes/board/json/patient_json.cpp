@@ -47,7 +47,7 @@ Json sealed_json(std::string_view sealed) {
   Json context = Json::array();
   for (const hl7::ContextItem& item : opened.context) {
     if (!hl7::is_emptied(item))
-      context.push_back({{"code", item.code}, {"text", clean(item.text)}});
+      context.push_back({{"code", item.code}, {"text", clean(stored_text(item))}});
   }
   if (!context.empty()) out["context"] = std::move(context);
   Json documents = Json::array();

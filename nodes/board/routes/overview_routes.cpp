@@ -1,6 +1,8 @@
-// GET federation and GET statistics. The nodes count, and decide whose exams a user may count.
+// GET federation, problems and statistics. The nodes decide whose exams a user may count.
 #include "config/zones/zones.hpp"
 #include "messages/calendar/civil.hpp"
+#include "messages/support/text.hpp"
+#include "messages/workflow/problems.hpp"
 #include "nodes/board/json/timestamps.hpp"
 #include "nodes/board/routes/route.hpp"
 #include "nodes/office/service_report/report.hpp"
@@ -12,6 +14,45 @@ void get_federation(const Call& call) {
   call.ask({0, QueryKind::federation, {}, {}}, [](const Call& resumed, Json& reply) {
     reply["home"] = resumed.board.settings.site;
     resumed.answer(reply);
+  });
+}
+
+void answer_problems(const Call& call, const presentation::ProblemFacts& facts) {
+  const Language language = language_of(call.request);
+  replies::ProblemList list{facts.now, problems(facts, language), {}, facts.status.duty.head};
+  for (replies::Problem& row : list.problems) {
+    for (const Site& site : call.directory().sites) {
+      if (site.name == row.subject && site.name == row.centre) row.phone = site.phone;
+    }
+  }
+  const std::string alerts = call.request.value("alert");
+  for (const auto& alert : support::split(alerts, ",")) {
+    if (const auto kind = presentation::prometheus_only_kind(alert))
+      list.alerts.push_back(describe_problem(*kind, {}, {}, {}, language));
+  }
+  call.answer(to_json(list));
+}
+
+/// Asks the shared room, and then the local room if it has exams.
+void add_incidents(const Call& call, const presentation::ProblemFacts& known,
+                   client::RoomKind room) {
+  const auto take = [known, room](const Call& resumed, const QueryReply& reply) {
+    if (reply.code == Errc::unauthorised) return resumed.refuse({reply.code, {}});
+    presentation::ProblemFacts facts = known;
+    const auto got = replies::parse<replies::Incidents>(reply.code == Errc::ok ? reply.json : "");
+    const bool is_shared = room == client::RoomKind::shared;
+    if (is_shared) facts.incidents = got;
+    if (!is_shared && got) facts.local_deliveries = got->deliveries;
+    if (!is_shared || facts.status.local_room.exams == 0) return answer_problems(resumed, facts);
+    add_incidents(resumed, facts, client::RoomKind::local);
+  };
+  call.user.connection->ask({0, QueryKind::incidents, {}, {}}, call.if_logged_in(take), room);
+}
+
+void get_problems(const Call& call) {
+  call.ask({0, QueryKind::status, {}, {}}, [](const Call& resumed, Json& status) {
+    add_incidents(resumed, {replies::read<replies::Status>(status), std::nullopt, utc_now()},
+                  client::RoomKind::shared);
   });
 }
 
@@ -77,6 +118,7 @@ void get_service_report(const Call& call) {
 
 void add_overview_routes(Routes& routes, Services&) {
   routes.add("GET", "federation", get_federation);
+  routes.add("GET", "problems", get_problems);
   routes.add("GET", "statistics", get_statistics);
   routes.add("GET", "service-report", get_service_report);
   routes.add("GET", "service-report.xlsx", get_service_report);

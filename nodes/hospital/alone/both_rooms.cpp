@@ -38,7 +38,7 @@ std::optional<StoredChange::Kind> change_of(const hl7::Order& order, const Exam&
   using Kind = StoredChange::Kind;
   if (order.action == hl7::Action::cancel) return Kind::cancel;
   const Assessment assessment = assess_merge(order, exam, around);
-  if (assessment.impact == Impact::quiet) return std::nullopt;
+  if (assessment.impact == Impact::quiet && !assessment.has_new_text) return std::nullopt;
   if (hl7::is_about_patient(order.action)) return Kind::patient;
   return assessment.concerns.contains(Concern::side) ? Kind::side : Kind::order;
 }

@@ -156,33 +156,34 @@ Batch complete_link(const room::State& state, const room::State* shared, UtcTime
   return guarded_by(state, queries, std::move(follow_up));
 }
 
-Facts answered_facts(const Exam& exam, const std::string& answer) {
+std::string last_question(const Exam& exam) {
   std::string question;
   for (const auto& note : exam.notes) {
     if (static_cast<EventKind>(note.event) == EventKind::info_requested) question = note.text;
   }
+  return question;
+}
+
+Facts answered_facts(const Exam& exam, const std::string& question, const std::string& answer) {
   const auto patient =
       hl7::clinical_patient(hl7::unsealed(exam.request.sealed), exam.request.age_class);
   Facts facts;
   for (const clinical::Hazard& hazard : clinical::hazards_answered(question, answer, patient)) {
     if (hazard.grade < clinical::Grade::possible && hazard.renal_percent == 0) continue;
     const std::string label = hazard.is_mention ? "" : std::string(support::trim(question, " ?"));
-    facts.push_back({std::string(hl7::code_of(hazard.kind)),
-                     support::join_filled({label, hazard.text}, hl7::after_label)});
+    facts.push_back(
+        hl7::with_typed_label({std::string(hl7::code_of(hazard.kind)), hazard.text, label}));
   }
   return facts;
 }
 
-/// A hazard in the answer to a regulator's question becomes a change of the order.
-Batch complete_answer(const room::State& state, const room::State* shared, UtcTime now,
-                      const ProvideInfo& answer) {
-  const std::vector<ExamQuery> queries = {{answer.exam, {}}};
-  const std::vector<Exam> found = room::look_up(state, queries).front();
+/// A hazard that the hospital types outside its order becomes a change of the order.
+Batch complete_text(const room::State& state, const room::State* shared, UtcTime now,
+                    const Exam& exam, const std::string& question, const std::string& text) {
   hl7::Sealed said;
-  if (!found.empty() && hl7::unseal(found[0].request.sealed))
-    said.context = answered_facts(found[0], answer.text);
-  if (said.context.empty()) return guarded_by(state, queries, {});
-  Request request = restated(found[0], found[0].request);
+  if (hl7::unseal(exam.request.sealed)) said.context = answered_facts(exam, question, text);
+  if (said.context.empty()) return {};
+  Request request = restated(exam, exam.request);
   const std::uint64_t seen = room::hash_of(request.sealed).low;
   request.sealed =
       hl7::seal_or(hl7::merge(hl7::unsealed(request.sealed), std::move(said)), request.sealed);
@@ -190,6 +191,29 @@ Batch complete_answer(const room::State& state, const room::State* shared, UtcTi
   Batch follow_up = complete_requests(state, shared, now, change);
   follow_up.steps.insert(follow_up.steps.begin(), batch_step(change).value());
   return follow_up;
+}
+
+Batch complete_answer(const room::State& state, const room::State* shared, UtcTime now,
+                      const ProvideInfo& answer) {
+  const std::vector<ExamQuery> queries = {{answer.exam, {}}};
+  const std::vector<Exam> found = room::look_up(state, queries).front();
+  const Batch follow_up = found.empty() ? Batch{}
+                                        : complete_text(state, shared, now, found[0],
+                                                        last_question(found[0]), answer.text);
+  return follow_up.steps.empty() ? guarded_by(state, queries, {}) : follow_up;
+}
+
+Batch complete_message(const room::State& state, const room::State* shared, UtcTime now,
+                       const Proposal& proposal) {
+  const auto& message = std::get<PostMessage>(proposal.command);
+  const auto sender = state.sessions().find(proposal.session);
+  if (!room::levels::acknowledges_new_text(state.scalars().level) || !sender ||
+      (sender->role != Role::requester && sender->role != Role::technologist))
+    return {};
+  const std::vector<Exam> found = room::look_up(state, {{{message.exam, {}}, {}}}).front();
+  if (found.empty() || stage_of(found[0]) >= ExamState::ready) return {};
+  if (sender->role == Role::technologist && support::trim(message.text).ends_with('?')) return {};
+  return complete_text(state, shared, now, found[0], {}, message.text);
 }
 
 /// A memo that both rooms have gets the payloads of both.
@@ -230,6 +254,8 @@ void complete_order(const room::State& state, const room::State* shared, UtcTime
                     Proposal& proposal) {
   if (auto* link = std::get_if<LinkOrder>(&proposal.command)) {
     proposal.follow_up = complete_link(state, shared, now, *link);
+  } else if (std::holds_alternative<PostMessage>(proposal.command)) {
+    proposal.follow_up = complete_message(state, shared, now, proposal);
   } else if (room::levels::keeps_memos(state.scalars().level)) {
     const auto* answer = std::get_if<ProvideInfo>(&proposal.command);
     proposal.follow_up = answer ? complete_answer(state, shared, now, *answer)

@@ -288,7 +288,8 @@ class MemoryStage {
     if (effect == EarlyCancellation::certain) {
       changes_.add(*planned.order, Cancel{{{}, planned.request->key}, text}, true);
     } else if (effect == EarlyCancellation::doubtful) {
-      sealed = set_aside(sealed, Concern::cancellation, text + " : confirmer avec l'hôpital");
+      sealed =
+          set_aside(sealed, Concern::cancellation, hl7::remark_item(hl7::Remark::early_cancel));
     }
   }
 

@@ -44,8 +44,7 @@ std::optional<Difference> remark_difference(const hl7::ContextItem& item, const 
                                                      : Difference::corrected_identity;
   }
   if (item.code == "cancelled") return Difference::cancellation;
-  if (item.code == hl7::status_code && item.text == hl7::not_done_text)
-    return Difference::contrary_status;
+  if (item.remark == hl7::Remark::not_done) return Difference::contrary_status;
   if (hl7::has_code_in(item, {hl7::status_code, hl7::stay_code, hl7::hold_code, "begun"}))
     return Difference::other_status;
   if (hl7::has_code_in(item, {hl7::changed_code, hl7::outdated_code, "cut"}))
@@ -78,7 +77,7 @@ void add_clinical(const Request& before, const Request& after, const Protocol* p
                   Assessment& out) {
   const clinical::Facts known = hl7::facts_of(before), now = hl7::facts_of(after);
   for (const auto& [difference, hazard] : clinical::compare(known, now, protocol)) {
-    const bool is_side_warning = hazard && hazard->text.starts_with(hl7::side_warning);
+    const bool is_side_warning = hazard && hl7::is_side_hazard(*hazard);
     Assessment one = clinical::assess(difference);
     if (is_side_warning) one.concerns = Concerns::of(Concern::side);
     out.add(one);
@@ -111,7 +110,10 @@ Assessment assess(const Exam& exam, const Request& newer, const Directory& direc
   if (is_more_urgent(exam, newer)) add(Difference::raised_urgency);
   if (hl7::is_other_phone(known.callback_phone, newer.callback_phone))
     add(Difference::other_contact);
-  if (whole.sealed != known.sealed && !hl7::unseal(whole.sealed)) add(Difference::new_information);
+  if (hl7::has_new_critical_result(before, after)) add(Difference::new_hazard);
+  const bool is_unreadable = whole.sealed != known.sealed && !hl7::unseal(whole.sealed);
+  if (is_unreadable) add(Difference::new_information);
+  out.has_new_text = is_unreadable || !hl7::new_texts(before, after).empty();
   return out;
 }
 

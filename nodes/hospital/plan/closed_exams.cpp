@@ -20,7 +20,7 @@ namespace {
 
 struct ClosedComparison {
   Assessment assessment = {Impact::inform};
-  std::string text = {};         ///< of a stop
+  hl7::ContextItem reason = {};  ///< of a stop
   const Exam* record = nullptr;  ///< null: it is unavailable
 };
 
@@ -29,7 +29,7 @@ ClosedComparison compare_without_record(const Request& said) {
                                           &clinical::Hazard::presence);
   if (said.side == Side::none && hazards == 0) return {};
   return {clinical::assess(clinical::Difference::unknown_procedure),
-          "archive indisponible, comparer ce message au compte rendu"};
+          hl7::remark_item(hl7::Remark::no_archive)};
 }
 
 ClosedComparison compare_with_record(const hl7::Order& order, const Exam& record,
@@ -39,12 +39,14 @@ ClosedComparison compare_with_record(const hl7::Order& order, const Exam& record
   if (is_ended(record)) {
     const bool is_done = order.action == hl7::Action::acquisition_complete;
     if (!was_not_to_be_done(record) || (!is_done && !order.states_order)) return {};
-    return {clinical::assess(clinical::Difference::contrary_status),
-            std::string("annulé ou refusé, puis ") + (is_done ? "réalisé" : "modifié"), &record};
+    return {
+        clinical::assess(clinical::Difference::contrary_status),
+        hl7::remark_item(is_done ? hl7::Remark::ended_then_done : hl7::Remark::ended_then_changed),
+        &record};
   }
   const Request merged = changes.merged(record, order, order.request);
-  return {changes.assessment_of(record, merged), listed_differences(record.request, merged),
-          &record};
+  return {changes.assessment_of(record, merged),
+          hl7::remark_on(hl7::Remark::list, listed_differences(record.request, merged)), &record};
 }
 
 ClosedComparison compare_with_match(const hl7::Order& order, const hl7::Match& found,
@@ -62,7 +64,7 @@ ClosedComparison compare_with_match(const hl7::Order& order, const hl7::Match& f
     return compare_with_record(order, *found.another, changes);
   }
   return {clinical::assess(clinical::Difference::other_patient),
-          "il a ce numéro de demande, mais un autre patient", found.another};
+          hl7::remark_item(hl7::Remark::has_other_patient), found.another};
 }
 
 /// As they were before they closed: hl7::match() knows a closed exam only by its key.
@@ -82,10 +84,10 @@ Submit contradiction_entry(const OrderMatches& orders, std::size_t i, Request re
     request.sealed = of_patient(closed.request.sealed, request.sealed);
     request.patient_key = closed.request.patient_key;
   }
-  const std::string text =
-      "examen clos " + exam_number(orders.around().directory, closed.id) + " : " + found.text;
+  const auto remark = hl7::remark_item(
+      hl7::Remark::closed_exam, exam_number(orders.around().directory, closed.id), found.reason);
   for (const Concern concern : list_of(found.assessment.concerns))
-    request.sealed = set_aside(request.sealed, concern, text);
+    request.sealed = set_aside(request.sealed, concern, remark);
   request.flags = request.flags | ExamFlag::announced;
   request.images_complete = order.action == hl7::Action::acquisition_complete;
   return {{std::move(request)}, order.message_id, {orders.exam(i)->id}};

@@ -45,13 +45,10 @@ bool changes_attributes(const Request& known, const Request& newer) {
 /// A RIS also says "reported" of Vigie's own report. An acquisition ends an earlier "not done".
 void update_status(const Exam& exam, const hl7::Order& order, const hl7::Sealed& known,
                    hl7::Sealed& said) {
-  const auto status = [](std::string_view text) {
-    return hl7::ContextItem{std::string(hl7::status_code), std::string(text)};
-  };
-  if (!exam.reports.empty()) std::erase(said.context, status(hl7::reported_text));
+  if (!exam.reports.empty()) std::erase(said.context, hl7::remark_item(hl7::Remark::reported));
   if (order.action == hl7::Action::acquisition_complete &&
-      hl7::holds_item(known.context, status(hl7::not_done_text))) {
-    said.context.push_back(status({}));
+      hl7::holds_item(known.context, hl7::remark_item(hl7::Remark::not_done))) {
+    said.context.push_back({std::string(hl7::status_code)});
   }
 }
 
@@ -192,11 +189,11 @@ void ExamChanges::restore_leading_zeros(const hl7::Order& order, const Exam& exa
 }
 
 void ExamChanges::set_aside(const hl7::Order& order, const Exam& exam, Concerns concerns,
-                            const std::string& text) {
+                            const hl7::ContextItem& remark) {
   if (hl7::is_over(exam.state) || has(exam.flags, ExamFlag::announced)) return;
   Request request = restated(exam, request_in(exam));
   for (const Concern concern : list_of(concerns)) {
-    request.sealed = hospital::set_aside(request.sealed, concern, text);
+    request.sealed = hospital::set_aside(request.sealed, concern, remark);
   }
   if (has_news(exam, request)) amend(order, exam, std::move(request), false, true);
 }
@@ -215,9 +212,11 @@ void ExamChanges::report_refused(const hl7::Order& order, const Exam& exam) {
   }
   if (assessment.impact != Impact::stop) return;
   if (assessment.concerns.contains(Concern::urgency)) lines.emplace_back("urgence relevée");
-  lines.push_back(listed_differences(exam.request, request));
+  hl7::ContextItems all = listed_differences(exam.request, request);
+  std::erase(lines, "");
+  for (std::size_t i = lines.size(); i-- > 0;) all.insert(all.begin(), hl7::as_item(lines[i]));
   set_aside(order, exam, assessment.concerns,
-            "message refusé : " + support::join_filled(lines, " ; "));
+            hl7::remark_item(hl7::Remark::refused, hl7::remark_on(hl7::Remark::list, all)));
 }
 
 void ExamChanges::move_time(const hl7::Order& order, const Exam& exam, const std::string& sealed) {
@@ -237,24 +236,24 @@ void ExamChanges::follow_hold(const hl7::Order& order, const Exam& exam, bool is
   const bool was_held = hl7::is_on_hold(hl7::unsealed(request_in(exam).sealed));
   if (is_held == was_held || !room::levels::lets_hospital_hold(around_.level)) return;
   if (is_held && exam.state != ExamState::held && !has_begun(exam)) {
-    const std::string reason =
-        std::string(hl7::held_text) + (order.reason.empty() ? "" : " : " + order.reason);
+    const std::string reason = stored_text(hl7::remark_item(hl7::Remark::held)) +
+                               (order.reason.empty() ? "" : " : " + order.reason);
     add(order, Hold{exam.id, std::string(hl7::truncate(reason, limits::name_bytes))}, true);
   } else if (!is_held && exam.state == ExamState::held && resumed_.insert(exam.id).second) {
     add(order, Resume{exam.id}, true);
   }
 }
 
-std::string listed_differences(const Request& known, const Request& merged) {
+hl7::ContextItems listed_differences(const Request& known, const Request& merged) {
   const hl7::Sealed before = hl7::unsealed(known.sealed), after = hl7::unsealed(merged.sealed);
-  std::vector<std::string> lines;
+  hl7::ContextItems items;
   for (const hl7::ContextItem& item : after.context) {
     const bool is_difference =
         hl7::is_dispute(item) || hl7::has_code_in(item, {hl7::changed_code, hl7::outdated_code,
                                                          hl7::unapplied_code, hl7::status_code});
-    if (is_difference && !hl7::holds_item(before.context, item)) lines.push_back(item.text);
+    if (is_difference && !hl7::holds_item(before.context, item)) items.push_back(item);
   }
-  return support::join_filled(lines, " ; ");
+  return items;
 }
 
 Assessment assess_merge(const hl7::Order& order, const Exam& exam, const Surroundings& around) {
@@ -274,10 +273,16 @@ hl7::Order record_for(const Exam& exam, hl7::Order record) {
   const bool is_other_stay = !own.empty() && !named.empty() && own != named;
   const bool is_settled = !is_open(exam) && !has(exam.flags, ExamFlag::critical);
   for (hl7::ContextItem& item : said.context) {
-    if (item.code != hl7::stay_code || item.text == hl7::death_text) continue;
+    if (item.code != hl7::stay_code || item.remark == hl7::Remark::died) continue;
     if (is_other_stay || is_settled)
-      item = {"other", (is_other_stay ? "Autre séjour : " : "Séjour : ") + item.text};
+      item = hl7::labelled("other", is_other_stay ? "Autre séjour" : "Séjour", item);
   }
+  // A laboratory goes on reporting for the whole stay.
+  std::erase_if(said.context, [&](const hl7::ContextItem& item) {
+    const bool is_in_time =
+        item.flag == hl7::ResultFlag::critical ? is_open(exam) : stage_of(exam) < ExamState::ready;
+    return record.is_result && !hl7::is_safety(item.code) && !is_in_time;
+  });
   record.request.sealed = hl7::seal_or(std::move(said), record.request.sealed);
   return record;
 }

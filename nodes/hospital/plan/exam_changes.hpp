@@ -54,7 +54,7 @@ class ExamChanges {
   void restore_leading_zeros(const hl7::Order& order, const Exam& exam);
   /// Sends a message that is not applied to a person, once.
   void set_aside(const hl7::Order& order, const Exam& exam, Concerns concerns,
-                 const std::string& text);
+                 const hl7::ContextItem& remark);
   /// Likewise for a refused message, if it would have stopped someone.
   void report_refused(const hl7::Order& order, const Exam& exam);
   /// Stores only the times in `sealed`: a message without news still outdates earlier ones.
@@ -76,13 +76,13 @@ class ExamChanges {
 /// lowered it.
 void keep_phone_and_urgency(Request& request, const hl7::Order& order, const Exam& exam);
 
-/// The differences that `merged` lists and `known` does not, in words.
-std::string listed_differences(const Request& known, const Request& merged);
+/// The differences that `merged` lists and `known` does not.
+hl7::ContextItems listed_differences(const Request& known, const Request& merged);
 
 /// How much `order` would matter if it were merged into the exam now.
 Assessment assess_merge(const hl7::Order& order, const Exam& exam, const Surroundings& around);
 
-/// An ADT message without its echoes, and without a departure that does not concern the exam.
+/// An ADT or result message without its echoes, and without what does not concern the exam.
 hl7::Order record_for(const Exam& exam, hl7::Order record);
 
 /// The bilateral exam that has already lost the side that `cancel` names; nullptr: none.

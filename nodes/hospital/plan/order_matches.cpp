@@ -148,7 +148,8 @@ bool OrderMatches::is_known_message(std::size_t i) const {
 
 bool OrderMatches::differs(std::size_t i) const {
   const Request merged = revised(exam(i)->request, order(i).request, {});
-  return assess(*exam(i), merged, around_.directory).impact > Impact::quiet;
+  const Assessment change = assess(*exam(i), merged, around_.directory);
+  return change.impact > Impact::quiet || change.has_new_text;
 }
 
 bool OrderMatches::is_overtaken(std::size_t i, const Exam& known) const {

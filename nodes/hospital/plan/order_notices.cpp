@@ -26,9 +26,8 @@ bool names_a_part(const Request& said, const Request& known) {
 bool awaits_regulator(const hl7::Match& found) {
   if (!found.exam || !has(found.exam->flags, ExamFlag::announced) || !found.another) return false;
   return std::ranges::any_of(
-      hl7::unsealed(found.exam->request.sealed).context, [](const hl7::ContextItem& item) {
-        return item.code == hl7::identity_note && item.text.starts_with(hl7::cancel_note);
-      });
+      hl7::unsealed(found.exam->request.sealed).context,
+      [](const hl7::ContextItem& item) { return item.remark == hl7::Remark::cancel_for_other; });
 }
 
 /// The replaced order never arrived here. Its replacement is wanted all the same.
@@ -138,7 +137,7 @@ void OrderNotices::add_cancels(std::size_t i) {
     merge_notice(i, is_identity_open ? noted(said, requests_.two_patients_note(i)) : said);
     if (is_final(exam->state)) {
       changes_.set_aside(order, *exam, Concerns::of(Concern::cancellation),
-                         "annulation reçue après le compte rendu");
+                         hl7::remark_item(hl7::Remark::late_cancel));
     }
   } else if (is_active && order.time) {
     hl7::Sealed time;
@@ -211,8 +210,7 @@ void OrderNotices::acquisition_started(std::size_t i) {
   const hl7::Order& order = orders_.order(i);
   const Exam* exam = orders_.exam(i);
   if (exam && is_unregulated(*exam)) {
-    return merge_notice(
-        i, noted(order.request.sealed, {"begun", "examen commencé avant la régulation"}));
+    return merge_notice(i, noted(order.request.sealed, hl7::remark_item(hl7::Remark::begun_early)));
   }
   if (exam) merge_notice(i, order.request.sealed);
   changes_.add(order, AcquisitionStarted{exam_ref(i)});
@@ -225,9 +223,9 @@ void OrderNotices::acquisition_complete(std::size_t i) {
   const hl7::Order& order = orders_.order(i);
   const Request& said = order.request;
   if (const Exam* exam = orders_.exam(i)) {
-    const std::string sealed =
-        is_early(*exam) ? noted(said.sealed, {"begun", "examen réalisé avant la régulation"})
-                        : said.sealed;
+    const std::string sealed = is_early(*exam)
+                                   ? noted(said.sealed, hl7::remark_item(hl7::Remark::done_early))
+                                   : said.sealed;
     merge_notice(i, sealed);
   }
   changes_.add(order, AcquisitionComplete{exam_ref(i), said.accessions, said.studies, 0, false});

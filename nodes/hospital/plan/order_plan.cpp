@@ -249,6 +249,7 @@ Refused Planner::update_patient(std::size_t i) {
       }
       exam.request = changes_.request_in(exam);
       const hl7::Order record = record_for(exam, forwarded_merge(order, looked.successor));
+      if (record.is_result && hl7::unsealed(record.request.sealed).context.empty()) continue;
       auto request = is_current ? patient_update(record, exam, looked.exams, around_)
                                 : context_update(record, exam, around_);
       if (request && (is_identity || changes_.has_news(exam, *request))) {

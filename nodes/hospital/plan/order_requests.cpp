@@ -24,7 +24,7 @@ namespace {
 bool is_hazard(const hl7::ContextItem& item) {
   const bool has_code =
       item.code == "allergy" || item.code == "implant" || item.code == "precaution";
-  return has_code && !hl7::is_emptied(item) && !item.text.starts_with(hl7::side_warning);
+  return has_code && !hl7::is_emptied(item) && !is_side_warning(item);
 }
 
 /// Not about the procedure, nor a remark on what became of the order.
@@ -33,18 +33,16 @@ bool outlives_order(const hl7::ContextItem& item) {
                                       "performed", "cancelled", "cut",       "document", "viewer",
                                       "changed",   "outdated",  "hold"};
   return std::find(std::begin(own), std::end(own), item.code) == std::end(own) &&
-         !item.text.starts_with("Remplace la demande");
+         item.label != hl7::replacement_label;
 }
 
 hl7::ContextItem with_origin(const hl7::ContextItem& item, std::string_view origin) {
-  const std::size_t end = item.text.find(hl7::after_label);
-  const bool has_label =
-      end != std::string::npos && (item.code == "other" || item.code == hl7::observation_code);
-  std::string label(has_label ? std::string_view(item.text).substr(0, end)
-                              : hl7::label_of_code(item.code));
-  if (!label.ends_with(origin)) label.append(" ").append(origin);
-  return {"other", label.append(hl7::after_label) +
-                       item.text.substr(has_label ? end + hl7::after_label.size() : 0)};
+  if (item.label.ends_with(origin)) return item;
+  hl7::ContextItem out = hl7::labelled("other", item);
+  if (out.is(hl7::ItemStatus::named_by_field)) out.label += " (" + out.field + ')';
+  out.clear(hl7::ItemStatus::named_by_field);
+  out.label.append(" ").append(origin);
+  return out;
 }
 
 /// `newer` with all that the order before it said of the patient: safety items as they are, the
@@ -139,11 +137,11 @@ Request OrderRequests::request_of(std::size_t i, ExamFlag mark) const {
 hl7::ContextItem OrderRequests::two_patients_note(std::size_t i) const {
   const hl7::Order& order = orders_.order(i);
   const Exam& another = *orders_.match(i).another;
-  const std::string what(order.action == hl7::Action::cancel ? hl7::cancel_note : "ici ");
-  return {std::string(hl7::identity_note),
-          what + patient_in(order.request.sealed) + " ; " +
-              exam_number(orders_.around().directory, another.id) +
-              " a le même numéro : " + patient_in(another.request.sealed)};
+  return hl7::remark_item(order.action == hl7::Action::cancel ? hl7::Remark::cancel_for_other
+                                                              : hl7::Remark::shared_number,
+                          patient_in(order.request.sealed),
+                          exam_number(orders_.around().directory, another.id),
+                          patient_in(another.request.sealed));
 }
 
 Request OrderRequests::new_request(std::size_t i, ExamFlag mark) const {

@@ -1,7 +1,5 @@
 #include "nodes/hospital/plan/patient_facts.hpp"
 
-#include <fmt/core.h>
-
 #include <algorithm>
 #include <cstddef>
 #include <iterator>
@@ -21,21 +19,16 @@ namespace {
 
 using Fact = hl7::ContextItem;
 
-constexpr std::string_view sent_mark = ", transmis le ";
 /// Replaced values stay, so that a system that repeats one does not make it current again.
 constexpr std::ptrdiff_t values_per_label_max = 4;
 
-std::pair<std::string_view, std::string_view> as_sent(const Fact& fact) {
-  return {fact.code, std::string_view(fact.text).substr(0, fact.text.rfind(sent_mark))};
+std::pair<std::string, std::string> as_sent(Fact fact) {
+  if (fact.is(hl7::ItemStatus::dated_by_message)) fact.time.clear();
+  return {fact.code, stored_text(fact)};
 }
 
 bool is_same_measurement(const Fact& one, const Fact& other) {
-  const auto label = [](std::string_view text) {
-    text = text.substr(0, text.find(hl7::note_start));
-    const std::size_t end = text.find(hl7::after_label);
-    return text.substr(0, end == std::string_view::npos ? 0 : end);
-  };
-  return is_measurement(one) && one.code == other.code && label(one.text) == label(other.text);
+  return is_measurement(one) && one.code == other.code && one.label == other.label;
 }
 
 struct FactReading {
@@ -49,14 +42,9 @@ FactReading reading_of(const Fact& fact, const hl7::Sealed& patient) {
   if (hl7::is_hazard_caveat(fact)) return {.is_worth_keeping = true};
   const auto hazard = hl7::hazard_of(fact, hl7::clinical_patient(patient));
   if (!hazard || is_withdrawal(fact)) return {};
-  std::string digits = hazard->time;
-  std::erase_if(digits, [](char c) { return c < '0' || c > '9'; });
-  if (digits.size() >= 8) {
-    digits = digits.substr(4, 4) + digits.substr(2, 2) + digits.substr(0, 2) + digits.substr(8);
-  }
   return {hazard->grade >= clinical::Grade::possible,
           hazard->grade >= clinical::Grade::unclear || hazard->renal_percent > 0,
-          hazard->time.starts_with("le "), digits};
+          !fact.time.empty() && !fact.is(hl7::ItemStatus::dated_by_message), fact.time};
 }
 
 /// A value without a time of observation may be an old one that its sender has copied.
@@ -111,7 +99,7 @@ Facts lacked_by(const hl7::Sealed& payload, Facts facts) {
   facts = facts_beyond(std::move(facts), own);
   std::erase_if(facts, [&](const Fact& fact) {
     if (is_under_other_name(fact))
-      return facts_beyond({{"other", fact.text}}, payload.context).empty();
+      return facts_beyond({{"other", stored_text(fact)}}, payload.context).empty();
     if (alters_facts(own, fact)) return false;
     Facts merged = own;
     hl7::merge_items(merged, {fact});
@@ -127,46 +115,37 @@ bool is_measurement(const Fact& fact) {
   return fact.code == "creatinine" || fact.code == "pregnancy";
 }
 
-bool is_withdrawal(const Fact& fact) {
-  return fact.text.empty() || fact.text.ends_with(hl7::after_label) ||
-         fact.text.find(hl7::withdrawn_mark) != std::string::npos;
-}
+bool is_withdrawal(const Fact& fact) { return !has_value(fact) || is_taken_back(fact); }
 
 Facts facts_in(const hl7::Sealed& payload) {
   Facts facts;
   for (const Fact& item : payload.context) {
-    if (hl7::is_hazard_caveat(item) ||
-        (hl7::is_safety(item.code) && !item.text.starts_with(hl7::side_warning)))
+    if (hl7::is_hazard_caveat(item) || (hl7::is_safety(item.code) && !is_side_warning(item)))
       facts.push_back(item);
   }
   for (const clinical::Hazard& hazard : hl7::hazards_of(payload)) {
     if (!hazard.is_mention || hazard.presence() != clinical::Presence::present) continue;
-    if (hazard.text.starts_with(hl7::side_warning)) continue;
-    if (payload.context[hazard.item].text.find(under_name_mark) != std::string::npos) continue;
+    if (hl7::is_side_hazard(hazard)) continue;
+    if (payload.context[hazard.item].is(hl7::ItemStatus::under_other_name)) continue;
     Fact fact{std::string(hl7::code_of(hazard.kind)), hazard.text};
-    if (is_measurement(fact)) fact.text.insert(0, "Mention : ");  // it replaces no measured value
-    facts.push_back(std::move(fact));
+    if (is_measurement(fact)) fact.label = "Mention";  // it replaces no measured value
+    facts.push_back(with_typed_label(std::move(fact)));
   }
   return facts;
 }
 
 Facts with_time(Facts facts, const hl7::MessageTime& time) {
-  const std::string& written = time.sent.empty() ? time.event : time.sent;
-  const std::string at = written.substr(0, written.find_first_not_of("0123456789"));
-  if (at.size() < 8) return facts;
-  std::string mark =
-      fmt::format("{}{}/{}/{}", sent_mark, at.substr(6, 2), at.substr(4, 2), at.substr(0, 4));
-  if (at.size() >= 12) mark += fmt::format(" à {}:{}", at.substr(8, 2), at.substr(10, 2));
   for (Fact& fact : facts) {
-    const bool is_value = is_measurement(fact) && !is_withdrawal(fact);
-    if (is_value && reading_of(fact, {}).time.empty()) fact.text += mark;
+    if (!is_measurement(fact) || is_withdrawal(fact) || !fact.time.empty()) continue;
+    fact.time = hl7::item_time(time.sent.empty() ? time.event : time.sent);
+    fact.set(hl7::ItemStatus::dated_by_message);
   }
   return facts;
 }
 
 Facts facts_beyond(Facts facts, const Facts& known) {
   if (facts.empty()) return facts;
-  std::set<std::pair<std::string_view, std::string_view>> sent;
+  std::set<std::pair<std::string, std::string>> sent;
   for (const Fact& old : known) sent.insert(as_sent(old));
   std::erase_if(facts, [&](const Fact& fact) { return sent.contains(as_sent(fact)); });
   return facts;
@@ -216,7 +195,7 @@ bool has_hazard(const Facts& facts, const hl7::Sealed& patient) {
 
 Facts moved_facts(const Facts& facts, const hl7::Sealed& patient) {
   Facts hazards = alarming_facts(facts, patient);
-  if (!hazards.empty()) hl7::merge_items(hazards, {hl7::moved_caveat()});
+  if (!hazards.empty()) hl7::merge_items(hazards, {hl7::remark_item(hl7::Remark::hazards_moved)});
   return hazards;
 }
 
@@ -229,28 +208,18 @@ Facts possible_facts(const Facts& facts, const hl7::Sealed& source,
     const std::string name =
         is_bare ? "l'IPP " + source.identity.ipp : hl7::name_and_birth(source.identity);
     std::erase_if(hazards, hl7::is_hazard_caveat);
-    for (Fact& fact : hazards) {
-      fact = {std::string(hl7::unapplied_code),
-              fmt::format("{}{}{} : {}", hl7::label_of_code(fact.code), under_name_mark, name,
-                          fact.text)};
-    }
-  } else if (!hazards.empty() && numbers == identity::Numbers::different) {
-    hazards.push_back({"identity",
-                       "IPP à vérifier : risques repris d'un patient de mêmes nom, prénom et date "
-                       "de naissance, sous un IPP voisin"});
+    for (Fact& fact : hazards) fact = hl7::under_name(hl7::unapplied_code, name, fact);
   } else if (!hazards.empty()) {
-    const bool is_by_name = numbers == identity::Numbers::none;
-    hazards.push_back(
-        {"identity", is_by_name
-                         ? "rapprochement sans IPP : risques repris d'un patient de mêmes nom, "
-                           "prénom et date de naissance"
-                         : "identité à vérifier : risques repris d'un patient de même numéro"});
+    hazards.push_back(hl7::remark_item(
+        numbers == identity::Numbers::different ? hl7::Remark::hazards_by_near_number
+        : numbers == identity::Numbers::none    ? hl7::Remark::hazards_by_name
+                                                : hl7::Remark::hazards_by_number));
   }
   return hazards;
 }
 
 bool is_under_other_name(const Fact& item) {
-  return item.code == hl7::unapplied_code && item.text.find(under_name_mark) != std::string::npos;
+  return item.code == hl7::unapplied_code && item.is(hl7::ItemStatus::under_other_name);
 }
 
 Facts facts_for(const hl7::Sealed& payload, Facts facts, Facts possible) {

@@ -157,15 +157,15 @@ bool follow_merge(const Successor& successor, Request& request) {
   if (!said.ipp.empty()) merged.former_numbers = {{said.ipp, {}, {}}};
   const bool is_theirs =
       hl7::may_change_order(merged, ordered) && (successor.has_order || !is_other_sex(said, now));
-  const std::string note = "demandé sous le numéro " + from + ", que l'hôpital a fusionné avec " +
-                           to + " (" + patient_in(successor.record) + ")" +
-                           (is_theirs ? "" : " : est-ce le même patient ?");
+  const auto note =
+      hl7::remark_item(is_theirs ? hl7::Remark::merged_number : hl7::Remark::doubtful_merge, from,
+                       to, patient_in(successor.record));
   if (is_theirs) {
     request.sealed = hl7::corrected(request.sealed, successor.record);
     request.patient_key = successor.key;
     if (successor.age_class != AgeClass::unknown) request.age_class = successor.age_class;
   }
-  request.sealed = noted(request.sealed, {std::string(hl7::identity_note), note});
+  request.sealed = noted(request.sealed, note);
   request.flags = request.flags | ExamFlag::identity_provisional;
   return is_theirs;
 }

@@ -17,8 +17,6 @@ inline identity::Patient patient_of(const Request& request, std::string_view ord
 }
 /// identity::compare(), with their order number if they share it.
 identity::Match compare_patients(const Request& one, const Request& other);
-/// In the label of an item from a doubtful message, which may be about somebody else.
-inline constexpr std::string_view under_name_mark = " au nom de ";
 
 /// Whether it is of the patient that MRG names.
 identity::Match match_prior(const hl7::Order& order, const hl7::Sealed& payload);

@@ -106,8 +106,7 @@ class PatientUpdate {
     const bool states_identity = order_.action == hl7::Action::amend_identity && !order_.moved;
     const Moves moves = order_.moved ? moves_with(*order_.moved, known_) : Moves::perhaps;
     if (prior_ == identity::Match::possibly && moves != Moves::yes)
-      return moves == Moves::no ? std::nullopt
-                                : std::optional(doubt("ce dossier est peut-être devenu celui de "));
+      return moves == Moves::no ? std::nullopt : std::optional(doubt(hl7::Remark::by_chart));
     if (prior_ == identity::Match::other && !may_replace_identity()) {
       const bool asks =
           match_ == identity::Match::possibly && order_.action == hl7::Action::amend_identity;
@@ -116,8 +115,7 @@ class PatientUpdate {
     const bool is_older = late_.record;
     if (order_.moved && leaves_) {
       if (moves == Moves::no) return std::nullopt;
-      return moves == Moves::yes && !is_older ? move()
-                                              : doubt("un séjour de ce patient est celui de ");
+      return moves == Moves::yes && !is_older ? move() : doubt(hl7::Remark::by_stay);
     }
     if (is_older && !is_new_merge()) return add_context(true);
     const bool names_unknown =
@@ -142,7 +140,9 @@ class PatientUpdate {
     if (!hl7::unseal(exam_.request.sealed)) return std::nullopt;  // not ours to overwrite
     if (match_ == identity::Match::other) return std::nullopt;
     if (!is_outdated && names_conflict_) {
-      const bool is_normal = !facts_in(record_).empty() && !has_hazard(facts_in(record_), record_);
+      const bool is_normal = (order_.is_result || !facts_in(record_).empty()) &&
+                             !has_hazard(facts_in(record_), record_) &&
+                             !has_hazard(record_.context, record_);
       return is_normal ? std::nullopt : std::optional(doubt());
     }
     hl7::Sealed said;
@@ -165,7 +165,7 @@ class PatientUpdate {
     } else if (!name.empty()) {
       said.context.push_back(
           is_outdated ? hl7::outdated_item("Patient", name)
-                      : hl7::ContextItem{"other", "Identité selon le dernier mouvement : " + name});
+                      : hl7::ContextItem{"other", name, "Identité selon le dernier mouvement"});
     }
     return with(std::move(said));
   }
@@ -224,9 +224,8 @@ class PatientUpdate {
       const std::string one = exam_number(around_.directory, first->id);
       const std::string word =
           "meme-patient " + exam_number(around_.directory, exam_.id) + ' ' + one;
-      request_.sealed = noted(request_.sealed, {std::string(hl7::identity_note),
-                                                "même patient que " + one + ", dit l'hôpital ; " +
-                                                    word + " en fait un seul examen"});
+      request_.sealed =
+          noted(request_.sealed, hl7::remark_item(hl7::Remark::same_patient, one, word));
     }
     if (renames_wholly()) flag_sent_report();
     return for_record();
@@ -243,36 +242,27 @@ class PatientUpdate {
     if (exam_.reports.empty()) return;
     const bool is_withdrawn = room::levels::delivers_every_message(around_.level) && leaves_ &&
                               std::ranges::any_of(exam_.deliveries, &Delivery::has_report);
-    const char* remedy =
-        is_withdrawn
-            ? " : une fois la modification vérifiée, il sera retiré du premier dossier"
-            : " : appeler l'hôpital pour faire corriger les deux dossiers, car un retrait du "
-              "compte rendu n'atteint pas le premier";
-    request_.sealed = noted(request_.sealed, {std::string(hl7::identity_note),
-                                              "le compte rendu est parti sous l'identité de " +
-                                                  patient_in(exam_.request.sealed) + " (numéro " +
-                                                  chart_number(patient_of(known_)) +
-                                                  ") ; selon l'hôpital, cet examen est celui de " +
-                                                  patient_in(order_.request.sealed) + remedy});
+    const auto remedy =
+        hl7::remark_item(is_withdrawn ? hl7::Remark::will_withdraw : hl7::Remark::cannot_withdraw);
+    request_.sealed = noted(
+        request_.sealed, hl7::remark_item(hl7::Remark::misfiled, patient_in(exam_.request.sealed),
+                                          chart_number(patient_of(known_)),
+                                          patient_in(order_.request.sealed), remedy));
     if (room::levels::doubts_identity_on_change(around_.level)) {
       request_.flags = request_.flags | ExamFlag::other_patient;
     }
   }
 
   /// The message's clinical context may be another person's, so it is shown under their name.
-  Request doubt(std::string_view why = "ce numéro de patient est celui de ") {
+  Request doubt(hl7::Remark why = hl7::Remark::by_number) {
     const std::string name = patient_in(order_.request.sealed);
     const std::string whole = hl7::other_identity({}, record_.identity);
     hl7::Sealed said;
-    said.context.push_back(
-        {std::string(hl7::identity_note),
-         "selon l'hôpital, " + std::string(why) + (whole.empty() ? name : whole) + " (numéro " +
-             chart_number(patient_of(record_)) + ") : vérifier de qui est cet examen"});
+    said.context.push_back(hl7::remark_item(hl7::Remark::doubtful_patient, hl7::remark_item(why),
+                                            whole.empty() ? name : whole,
+                                            chart_number(patient_of(record_))));
     for (const hl7::ContextItem& item : record_.context) {
-      if (hl7::is_emptied(item)) continue;
-      const std::string label(hl7::label_of_code(item.code));
-      said.context.push_back(
-          {"other", label + std::string(under_name_mark) + name + " : " + item.text});
+      if (!hl7::is_emptied(item)) said.context.push_back(hl7::under_name("other", name, item));
     }
     const bool is_news = std::find(known_.context.begin(), known_.context.end(),
                                    said.context.front()) == known_.context.end();

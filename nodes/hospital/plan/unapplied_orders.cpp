@@ -50,7 +50,7 @@ void warn_bypassed_exams(const OrderMatches& orders, std::size_t i, ExamChanges&
   if (found.another && found.candidates.empty() &&
       found.another->request.establishment == said.establishment) {
     changes.set_aside(order, *found.another, Concerns::of(Concern::patient),
-                      "un message de l'hôpital donne ce numéro de demande à un autre patient");
+                      hl7::remark_item(hl7::Remark::number_of_other));
   }
   if (!may_mean_candidates(order)) return;
   for (const Exam* exam : found.candidates) {
@@ -59,7 +59,7 @@ void warn_bypassed_exams(const OrderMatches& orders, std::size_t i, ExamChanges&
         order, *exam,
         hl7::procedure_differences(with_version(exam->request), hl7::unsealed(said.sealed),
                                    nullptr),
-        "autre examen sous ce numéro de demande : " + hl7::procedure_words(said.procedure));
+        hl7::remark_item(hl7::Remark::other_exam, hl7::procedure_words(said.procedure)));
   }
 }
 
@@ -70,15 +70,15 @@ bool was_not_to_be_done(const Exam& exam) {
 }
 
 void warn_of_ended_exam(const hl7::Order& order, const Exam& ended, Request& request) {
-  const auto warn = [&](Concern concern, const std::string& text) {
-    request.sealed = set_aside(request.sealed, concern, text);
+  const auto warn = [&](Concern concern, hl7::Remark remark) {
+    request.sealed = set_aside(request.sealed, concern, hl7::remark_item(remark));
   };
   if (order.action == hl7::Action::submit || has(ended.flags, ExamFlag::announced)) return;
   if (order.action == hl7::Action::acquisition_complete) {
-    warn(Concern::status, "examen réalisé alors que sa demande était annulée ou refusée");
+    warn(Concern::status, hl7::Remark::done_anyway);
   } else if (is_cancelled_by_hospital(ended) &&
              !hl7::is_last_sender(order, hl7::unsealed(ended.request.sealed))) {
-    warn(Concern::cancellation, "demande annulée, puis modifiée par un autre système de l'hôpital");
+    warn(Concern::cancellation, hl7::Remark::revived);
   }
 }
 

@@ -46,6 +46,16 @@ Layout layout_of(void* context, const std::string& text, TextStyle style) {
   return layout;
 }
 
+/// Pasted text can join all its words with no-break spaces, and Pango would then cut inside a word.
+/// Only those that typography needs are kept: "34 mm", "< 5", "foie :". The pages do the same.
+std::string breakable(const std::string& text) {
+  static GRegex* const between_words =
+      g_regex_new("(?<![0-9«<>≤≥])[\u00A0\u2007\u202F](?![:;!?»])", {}, {}, nullptr);
+  const std::shared_ptr<char> out(
+      g_regex_replace_literal(between_words, text.c_str(), -1, 0, " ", {}, nullptr), g_free);
+  return out ? out.get() : text;
+}
+
 /// Removes the marks from `text`, and returns where they were.
 std::vector<std::size_t> take_highlights(std::string& text) {
   std::vector<std::size_t> marks;
@@ -142,7 +152,7 @@ std::string Typesetter::printable(const std::string& text) {
 // starts again at the last line of the previous one, which may have been incomplete.
 std::vector<TextLine> Typesetter::lines(const std::string& text, TextStyle style, double width) {
   constexpr std::size_t piece_bytes = 640;
-  std::string all = printable(text);
+  std::string all = printable(breakable(text));
   const std::vector<std::size_t> marks = take_highlights(all);
   std::vector<TextLine> out;
   for (std::size_t begin = 0;;) {

@@ -163,8 +163,8 @@ std::string memos_text(const std::vector<replies::PatientMemo>& memos, Language 
     const hl7::Sealed payload = hl7::unsealed(memo.sealed);
     if (!payload.pid.empty()) text += "  " + on_one_line(payload.pid) + '\n';
     for (const hl7::ContextItem& item : payload.context) {
-      text +=
-          "  " + std::string(hl7::label_of_code(item.code)) + " : " + on_one_line(item.text) + '\n';
+      text += "  " + std::string(hl7::label_of_code(item.code)) + " : " +
+              on_one_line(stored_text(item)) + '\n';
     }
   }
   return printable(text);

@@ -168,6 +168,7 @@ void add_init(CLI::App& app, Globals& globals, int& code);
 void add_key(CLI::App& app, Globals& globals, int& code);
 void add_look(CLI::App& app, Globals& globals, int& code);
 void add_clock(CLI::App& app, Globals& globals, int& code);
+void add_lexicon(CLI::App& app, Globals& globals, int& code);
 void add_doctor(CLI::App& app, Globals& globals, int& code);
 void add_submit(CLI::App& app, Globals& globals, int& code);
 void add_hospital(CLI::App& app, Globals& globals, int& code);

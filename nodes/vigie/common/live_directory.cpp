@@ -32,6 +32,7 @@ std::size_t request_bytes(const Directory& directory) {
 }
 
 Level level_needed(const Directory& directory) {
+  if (needs_level_11(directory)) return Level{11};
   if (needs_level_10(directory)) return Level{10};
   if (needs_level_9(directory)) return Level{9};
   return request_bytes(directory) > limits::directory_frame_bytes ? large_directory_level

@@ -124,8 +124,9 @@ void add_data_subcommands(CLI::App& app, char** argv) {
       run_companion(program, argv);
     });
   };
-  forward(app, "install", "create or extend a federation from an inventory", "vigie-install");
+  forward(app, "install", "install or maintain a federation from an inventory", "vigie-install");
   forward(app, "join", "install this machine as a centre of an inventory", "vigie-install");
+  forward(app, "test-page", "send a test page to each destination of alerts", "vigie-install");
   forward(app, "connect", "add a hospital and its HL7 feed, and test both directions",
           "vigie-install");
   forward(app, "capacity", "estimate the readers needed, from the federation's history");

@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "messages/types/assignment_events.hpp"
+#include "nodes/vigie/text/checklist_text.hpp"
 #include "nodes/vigie/text/offer.hpp"
 #include "nodes/vigie/text/sayings.hpp"
 
@@ -213,6 +214,7 @@ void ReaderConsole::tell_question() {
                        in_french(Group::purpose, purpose), row.parent, question));
     }
     tell_questions(row);
+    if (is_interactive() && !checklist_text(row).empty()) emit_usage(checklist_text(row));
     tell_opinions(row);
     tell_beside(row);
     show_messages(row, Role::reader);

@@ -14,6 +14,7 @@
 #include "nodes/vigie/common/exam_list.hpp"
 #include "nodes/vigie/console/regulator_console.hpp"
 #include "nodes/vigie/console/words.hpp"
+#include "nodes/vigie/text/checklist_text.hpp"
 #include "nodes/vigie/text/message_text.hpp"
 #include "nodes/vigie/text/offer.hpp"
 #include "nodes/vigie/text/protocol_choice.hpp"
@@ -184,7 +185,7 @@ bool RegulatorConsole::wants_its_end(ExamId exam) const {
   if (at == announced_.end()) return false;
   const auto context = context_of(*at->second);
   return std::any_of(context.begin(), context.end(), [](const hl7::ContextItem& item) {
-    return item.code == hl7::identity_note && item.text.starts_with(hl7::cancel_note);
+    return item.remark == hl7::Remark::cancel_for_other;
   });
 }
 
@@ -304,7 +305,13 @@ void RegulatorConsole::take_claimed(const ExamCard& card, bool is_changed) {
   const std::string advice =
       protocols.suggested.empty() ? "" : " ; protocole suggéré : " + protocols.suggested.front();
   emit("claimed", row, "prise : " + place_.exam(card.exam) + advice);
-  fetch_exam(card.exam, [this](const auto& exam) { tell_questions(exam); });
+  fetch_exam(card.exam, [this](const auto& exam) {
+    tell_questions(exam);
+    const std::string checks = checks_text(presentation::checks_for(*place_.directory, exam));
+    if (is_interactive() && role_ == Role::regulator && !checks.empty())
+      emit_usage("risques notés avec le protocole ; pour corriger : accepter PROTOCOLE reins=oui" +
+                 checks);
+  });
 }
 
 std::vector<std::shared_ptr<const ExamCard>> RegulatorConsole::cards_named(
@@ -335,7 +342,9 @@ void RegulatorConsole::confirm_revision(const ReviseProtocol& revision, const Pr
   const auto check = [this, revision, protocol](const replies::ExamDetail& exam) {
     const std::string doubt = doubt_about(protocol, presentation::request_of_exam(exam));
     const std::string risks = risks_text(protocol, presentation::risks_of(exam));
-    if (is_confirmed(revision.exam, protocol, {doubt, risks})) send_and_report(*session_, revision);
+    ReviseProtocol filled = revision;
+    prefill(filled.checklist, presentation::checks_for(*place_.directory, exam), protocol.code);
+    if (is_confirmed(revision.exam, protocol, {doubt, risks})) send_and_report(*session_, filled);
   };
   query<replies::ExamDetail>(place_.exam(revision.exam), check);
 }
@@ -354,7 +363,10 @@ void RegulatorConsole::accept_typed(std::string code, const replies::ExamDetail&
   Accept accept;
   accept.exam = claimed_->exam;
   accept.relevance = "pertinent";
+  accept.checklist = take_checklist(code);
   accept.instructions = take_instructions(code);
+  if (code.find('=') != code.npos && !protocol_named(*place_.directory, code))
+    return emit_usage("allergie=, reins=, implant= et grossesse= prennent oui, non ou inconnu");
   accept.urgency = claimed_->urgency;
   const auto blank = code.rfind(' ');
   const bool is_named = protocol_named(*place_.directory, code) != nullptr;
@@ -377,6 +389,7 @@ void RegulatorConsole::accept_typed(std::string code, const replies::ExamDetail&
   // A program confirms nothing, so the room stops its protocol after a change.
   if (is_interactive()) accept.revision = claimed_->revision;
   accept.protocol = protocol->code;
+  prefill(accept.checklist, presentation::checks_for(*place_.directory, details), protocol->code);
   if (protocol->vital) accept.urgency = Urgency::p0;  // whatever was typed
   if (claimed_->modality == Modality::unknown) accept.modality = protocol->modality;
   const std::string vital = protocol->vital ? " (protocole vital, toujours p0)" : "";

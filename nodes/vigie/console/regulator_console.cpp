@@ -101,7 +101,12 @@ void RegulatorConsole::ring(const Event& event, Alert alert) {
   emit("rings", told.row, told.text);
   emit_number_to_call(event, role_);
   if (event.kind == EventKind::request_amended && event.card) {
-    emit("amended", request_json(place_, *event.card), "  " + text_of(*event.card));
+    ExamCard card = *event.card;
+    if (card.unacked == Concerns::of(Concern::other)) {  // late text, which is no regulator's work
+      card.flags = ExamFlag{static_cast<std::uint32_t>(card.flags) &
+                            ~static_cast<std::uint32_t>(ExamFlag::unacked_change)};
+    }
+    emit("amended", request_json(place_, *event.card), "  " + text_of(card));
   }
   if (presentation::asks_vital(event)) {
     fetch_exam(event.exam, [this](const auto& exam) {

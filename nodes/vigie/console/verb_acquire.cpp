@@ -12,6 +12,7 @@
 #include "messages/workflow/order_view.hpp"
 #include "nodes/vigie/console/desk.hpp"
 #include "nodes/vigie/console/words.hpp"
+#include "nodes/vigie/text/checklist_text.hpp"
 #include "nodes/vigie/text/hospital_text.hpp"
 #include "nodes/vigie/text/message_text.hpp"
 #include "nodes/vigie/text/offer.hpp"
@@ -78,7 +79,8 @@ class Technologists : public Console {
       const bool was_to_do = waiting_.erase(event.exam) > 0;
       if (was_to_do) is_given ? given(event.exam) : called_off(event);
     }
-    if (event.kind == EventKind::change_acked) changes_.erase(event.exam);
+    const bool is_settled = event.card && !has(event.card->flags, ExamFlag::unacked_change);
+    if (is_settled || event.kind == EventKind::change_acked) changes_.erase(event.exam);
     if (event.exam) tell_urgency(event);
     // The event follows ProcedureChanged, and also brings a new allergy or identity.
     const bool is_amended =
@@ -141,6 +143,7 @@ class Technologists : public Console {
       } else if (event.kind == EventKind::protocol_revised) {
         code = what = fmt::format("{}, version {}", row.protocol, row.protocol_version);
         what += instructions_text(row.instructions);
+        if (!checklist_text(row).empty()) next = "\n  " + checklist_text(row);
       }
       emit("asked", {{"exam", number}, {"event", name_of(event.kind)}, {"text", code}},
            bell_of(row) + said(event) + ' ' + number + ' ' + what + next);
@@ -160,6 +163,8 @@ class Technologists : public Console {
         at->second = name_of(row.urgency);
       }
       const auto context = context_of(row);
+      const bool rings = is_news && (heading.empty() || !row.only_new_text);
+      const std::string checklist = checklist_text(row);
       emit(heading.empty() ? "to_acquire" : "amended",
            {{"exam", place_.exam(exam)},
             {"protocol", row.protocol},
@@ -167,8 +172,9 @@ class Technologists : public Console {
             {"procedure", row.procedure},
             {"side", name_of(row.side)},
             {"context", context_json(context)}},
-           (is_news ? bell_of(row) : "") + heading + to_acquire_text(row) +
-               side_text(name_of(row.side)) + clinical_text(presentation::order_view(row)));
+           (rings ? bell_of(row) : "") + heading + to_acquire_text(row) +
+               side_text(name_of(row.side)) + clinical_text(presentation::order_view(row)) +
+               (checklist.empty() ? "" : "\n  " + checklist));
       note_change(exam, row);
     });
   }
@@ -176,17 +182,21 @@ class Technologists : public Console {
   /// Remembers the values that were just shown, so that `vu` acknowledges exactly those.
   void note_change(ExamId exam, const replies::ExamDetail& row) {
     if (!row.has(ExamFlag::unacked_change)) return void(changes_.erase(exam));
-    changes_[exam] = {{exam, {}}, row.modality, row.side, row.procedure, row.revision};
+    changes_[exam] = row;
     ask_for_acknowledgement(exam);
   }
 
   void ask_for_acknowledgement(ExamId exam) const {
-    const std::string number = place_.exam(exam);
-    emit("unacked_change", {{"exam", number}},
-         number +
-             " A ÉTÉ MODIFIÉ APRÈS LE PROTOCOLE : vérifiez l'examen, le côté et les risques, puis "
-             "vu " +
-             number);
+    const replies::ExamDetail& row = changes_.at(exam);
+    std::string text =
+        row.only_new_text
+            ? " : " + in_french(Group::check, "new_text") + ", à lire"
+            : " A ÉTÉ MODIFIÉ APRÈS LE PROTOCOLE : vérifiez l'examen, le côté et les risques";
+    text += ", puis vu " + row.exam;
+    for (const std::string& line : row.new_texts) text += "\n  + " + on_one_line(line);
+    if (row.only_new_text && row.new_texts.empty())
+      text += "\n  " + in_french(Group::check, "no_text");
+    emit("unacked_change", {{"exam", row.exam}}, row.exam + text);
   }
 
   void list() {
@@ -266,7 +276,9 @@ class Technologists : public Console {
     const std::uint32_t version = typed->counts[0];  // 0: the latest
     if (version > UINT16_MAX) return emit_usage("vu : pas une version");
     if (const auto change = changes_.find(exam); change != changes_.end()) {
-      send_and_report(*session_, change->second);
+      const replies::ExamDetail& row = change->second;
+      send_and_report(*session_,
+                      AckChange{{exam, {}}, row.modality, row.side, row.procedure, row.revision});
     }
     const auto send = [this, exam](std::uint16_t seen) {
       send_and_report(*session_, AckProtocol{{exam, {}}, seen});
@@ -289,7 +301,7 @@ class Technologists : public Console {
   }
 
   std::map<ExamId, std::string> waiting_;  ///< and its urgency as they were told; empty: not yet
-  std::map<ExamId, AckChange> changes_;    ///< shown and not yet acknowledged
+  std::map<ExamId, replies::ExamDetail> changes_;  ///< shown and not yet acknowledged
   DayService day_service_;
 };
 

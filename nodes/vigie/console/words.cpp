@@ -13,6 +13,7 @@
 #include "nodes/vigie/common/request.hpp"
 #include "nodes/vigie/common/text_input.hpp"
 #include "nodes/vigie/console/rest.hpp"
+#include "nodes/vigie/text/checklist_text.hpp"
 #include "nodes/vigie/text/message_text.hpp"
 #include "nodes/vigie/text/sayings.hpp"
 
@@ -110,6 +111,7 @@ Command revise_protocol(Rest& rest) {
   ReviseProtocol c;
   c.exam = rest.exam();
   std::string text = rest.reason();  // CODE : MOTIF, since codes have blanks
+  c.checklist = take_checklist(text);
   c.instructions = take_instructions(text);
   const auto colon = text.find(" : ");
   c.protocol = rest.protocol(text.substr(0, colon));

@@ -3,7 +3,6 @@
 #include <fmt/core.h>
 
 #include "messages/support/text.hpp"
-#include "messages/workflow/labels.hpp"
 #include "messages/workflow/report_view.hpp"
 #include "nodes/vigie/common/cli.hpp"
 #include "nodes/vigie/common/hours.hpp"
@@ -88,52 +87,26 @@ std::string refused_line(const replies::RefusedMessage& row) {
                      row.phone.empty() ? "" : "; phone " + row.phone);
 }
 
-std::string link_line(const replies::LinkIncident& row) {
-  return fmt::format("HL7 link {} {} ({} at {}): {} {}{}", row.inbound ? "from" : "to",
-                     row.establishment, row.feed, row.site,
-                     presentation::label(presentation::Group::link, row.cause, Language::english),
-                     row.since ? "since " + seconds_text(row.since)
-                               : "(expires " + clock_text(row.certificate_ends_at) + ")",
-                     row.phone.empty() ? "" : "; phone " + row.phone);
-}
-
-std::string slowed_line(const replies::SlowedKey& row) {
-  return fmt::format(
-      "key {} ({}) is slowed at {}: its program asks for more than its budget; see "
-      "client-budgets.md",
-      row.key.value, row.person, row.site);
-}
-
-std::string slowed_line(const replies::SlowedHospital& row) {
-  return fmt::format(
-      "hospital {} is slowed at {}: its HL7 feed has a backlog, and its new orders may wait behind "
-      "it; see client-budgets.md",
-      row.establishment, row.site);
-}
-
-/// Empty if nothing is wrong.
-std::string centre_line(const replies::CentreIncident& row) {
-  std::vector<std::string> faults;
-  if (!row.reachable) faults.emplace_back("out of service");
-  if (row.draining) faults.emplace_back("draining");
-  if (row.degraded) faults.emplace_back("in degraded mode");
-  if (row.closed_posts > 0) faults.push_back(fmt::format("posts closed: {}", row.closed_posts));
-  return faults.empty() ? "" : fmt::format("centre {}: {}", row.site, support::join(faults, ", "));
+/// The command has more detailed lines for these.
+bool has_own_lines(const replies::Problem& row) {
+  using enum presentation::ProblemKind;
+  const auto kind = presentation::problem_kind(row.kind);
+  return kind == urgent_undelivered || kind == report_undelivered || kind == order_refused ||
+         kind == no_service;
 }
 
 }  // namespace
 
-std::vector<std::string> incident_lines(const replies::Incidents& incidents) {
+std::vector<std::string> incident_lines(const replies::Incidents& incidents,
+                                        replies::Status status) {
   std::vector<std::string> p0, p1, rest;
   const auto group_of = [&](const auto& report) -> std::vector<std::string>& {
     return !is_urgent_report(report) ? rest : report.urgency == Urgency::p0 ? p0 : p1;
   };
-  if (incidents.outstanding) {
-    for (const auto& row : *incidents.outstanding) rest.push_back(explain(row).what);
-  }
-  for (const auto& row : incidents.centres) rest.push_back(centre_line(row));
-  std::erase(rest, "");
-  for (const auto& row : incidents.links) rest.push_back(link_line(row));
+  if (status.problems) std::erase_if(*status.problems, has_own_lines);
+  const ProblemLines listed = problem_lines(status);
+  for (const StatusProblem& one : listed.to_do) rest.push_back(one.what);
+  for (const StatusProblem& one : listed.troubles) rest.push_back(one.what);
   for (const auto& row : incidents.refused) rest.push_back(refused_line(row));
   for (const auto& row : incidents.late) rest.push_back(late_line(row));
   for (const auto& row : incidents.deliveries) group_of(row).push_back(delivery_line(row));
@@ -141,8 +114,7 @@ std::vector<std::string> incident_lines(const replies::Incidents& incidents) {
   for (const auto& row : incidents.parked) rest.push_back(parked_line(row));
   for (const auto& row : incidents.images) rest.push_back(images_line(row));
   for (const auto& row : incidents.tasks) rest.push_back(task_line(row));
-  for (const auto& row : incidents.slowed) rest.push_back(slowed_line(row));
-  for (const auto& row : incidents.slowed_hospitals) rest.push_back(slowed_line(row));
+  for (const StatusProblem& one : listed.warnings) rest.push_back("warning: " + one.what);
   p0.insert(p0.end(), p1.begin(), p1.end());
   p0.insert(p0.end(), rest.begin(), rest.end());
   return p0;

@@ -5,10 +5,12 @@
 #include <vector>
 
 #include "messages/replies/incidents.hpp"
+#include "messages/replies/status.hpp"
 
 namespace vigie::cli {
 
-/// One line for each incident. Undelivered P0 and P1 reports come first, then the centres.
-std::vector<std::string> incident_lines(const replies::Incidents& incidents);
+/// One line for each incident. Undelivered P0 and P1 reports come first, then the problems.
+std::vector<std::string> incident_lines(const replies::Incidents& incidents,
+                                        replies::Status status);
 
 }  // namespace vigie::cli

@@ -6,6 +6,7 @@
 #include <tuple>
 #include <utility>
 
+#include "nodes/vigie/common/hours.hpp"
 #include "nodes/vigie/query/status_problems.hpp"
 
 namespace vigie::cli {
@@ -79,7 +80,96 @@ void merge_status(replies::Status& status, const replies::Status& other, bool is
   });
 }
 
+Result<replies::Incidents> ask_room(const Globals& globals, client::Client& client,
+                                    client::RoomKind room) {
+  const auto reply = std::make_shared<std::optional<QueryReply>>();
+  client.send_query_to(room, {0, QueryKind::incidents, {}, {}},
+                       [reply](const QueryReply& got) { *reply = got; });
+  const auto waited =
+      client.poll_until([&] { return reply->has_value(); }, 1_s * globals.patience_s);
+  const Errc code = waited && *reply ? (*reply)->code : Errc::timeout;
+  if (code != Errc::ok) return Error{code, std::string(errc_info(code).text)};
+  return replies::read<replies::Incidents>(Json::parse((*reply)->json, nullptr, false));
+}
+
+void add_stored_reports(replies::Incidents& all, std::vector<replies::StoredIncident> rows,
+                        const std::string& site) {
+  for (replies::StoredIncident& row : rows) {
+    row.site = site;
+    all.kept.push_back(std::move(row));
+  }
+}
+
+void add_local_incidents(const Globals& globals, const CentreSource& centre,
+                         replies::Incidents& all) {
+  const replies::LocalRoom& room = centre.status.local_room;
+  if (room.exams == 0 || room.state == LocalState::closed) return;
+  client::Client& client = *centre.client;
+  (void)client.poll_until([&] { return client.local().room != 0; }, 1_s * other_centres_timeout_s);
+  const auto local = ask_room(globals, client, client::RoomKind::local);
+  if (!local) {
+    std::cerr << "vigie: the local room of " << printable(centre.status.served_by)
+              << " did not answer; its tasks are missing\n";
+    return;
+  }
+  const auto append = [](auto& to, const auto& rows) {
+    to.insert(to.end(), rows.begin(), rows.end());
+  };
+  append(all.late, local->late);
+  append(all.parked, local->parked);
+  append(all.deliveries, local->deliveries);
+  append(all.images, local->images);
+  append(all.tasks, local->tasks);
+  append(all.refused, local->refused);
+  if (local->moved) append(all.moved ? *all.moved : all.moved.emplace(), *local->moved);
+  all.complete = all.complete && local->complete;
+}
+
+/// The shared room's incidents, with what each centre has only on its own disk.
+Result<replies::Incidents> gather_incidents(const Globals& globals, const StatusSource& source) {
+  const CentreSource& shared = source.freshest();
+  auto all = ask_room(globals, *shared.client, client::RoomKind::shared);
+  if (!all) return all;
+  add_stored_reports(*all, std::exchange(all->kept, {}), shared.status.served_by);
+  all->served_by = source.status.served_by;
+  all->in_service = is_in_service(source.status);
+  all->outstanding = source.status.outstanding;
+  const auto add = [&](const CentreSource& centre) {
+    add_local_incidents(globals, centre, *all);
+    if (&centre == &shared) return;
+    const auto own = ask_room(globals, *centre.client, client::RoomKind::shared);
+    if (!own) return;
+    add_stored_reports(*all, own->kept, centre.status.served_by);
+    const auto is_own = [&](const auto& row) { return row.site == centre.status.served_by; };
+    std::erase_if(all->links, is_own);
+    std::ranges::copy_if(own->links, std::back_inserter(all->links), is_own);
+    const auto is_its = [&](const auto& row) { return row.centre == centre.status.served_by; };
+    std::erase_if(all->findings, is_its);
+    std::ranges::copy_if(own->findings, std::back_inserter(all->findings), is_its);
+  };
+  add(source);
+  for (const CentreSource& other : source.others) add(other);
+  return all;
+}
+
 }  // namespace
+
+Result<replies::Incidents> add_problems(const Globals& globals, StatusSource& source) {
+  auto incidents = gather_incidents(globals, source);
+  presentation::ProblemFacts facts{source.status, std::nullopt, utc_now()};
+  // A hospital's or an auditor's key may judge only the centres.
+  if (incidents || incidents.error().code == Errc::unauthorised)
+    facts.incidents = incidents ? *incidents : replies::Incidents{};
+  const replies::Status& shared = source.freshest().status;
+  facts.status.duty = shared.duty;
+  source.status.problems = problems(facts);
+  for (replies::Problem& row : *source.status.problems) {
+    if (row.kind == "no_service" && is_in_service(shared))
+      row.runbook = "ops/docs/runbook-alerts.md#vigiecutoff";
+  }
+  if (incidents) incidents->problems = source.status.problems;
+  return incidents;
+}
 
 Result<void> keep_only(Place& place, const std::string& centre) {
   std::string known;

@@ -7,6 +7,7 @@
 #include <string>
 #include <vector>
 
+#include "messages/replies/incidents.hpp"
 #include "messages/replies/status.hpp"
 #include "nodes/vigie/common/cli.hpp"
 
@@ -40,6 +41,9 @@ inline constexpr int other_centres_timeout_s = 2;
 /// @errors bad_value: `centre` is not in the client file. Otherwise as connect() and ask().
 Result<StatusSource> ask_status(const Globals& globals, Place place, const std::string& centre,
                                 int others_timeout_s = other_centres_timeout_s);
+
+/// Asks the same centres for their incidents, and sets `status.problems` even if that fails.
+Result<replies::Incidents> add_problems(const Globals& globals, StatusSource& source);
 
 /// Leaves only `centre` in the client file. @errors bad_value: it is not there.
 Result<void> keep_only(Place& place, const std::string& centre);

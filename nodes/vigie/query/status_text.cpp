@@ -154,9 +154,10 @@ std::string status_text(const replies::Status& status, bool is_wide,
   if (!shared.sites.empty())
     lines.push_back(waiting_line(shared.sites.front()) + local_waits(status));
   lines.push_back(duty_line(shared.duty));
-  for (const auto& row : status.outstanding) lines.push_back("to do: " + explain(row).what);
-  for (const StatusProblem& one : troubles(status)) lines.push_back("problem: " + one.what);
-  for (const StatusProblem& one : warnings(status)) lines.push_back("warning: " + one.what);
+  const ProblemLines listed = problem_lines(status);
+  for (const StatusProblem& one : listed.to_do) lines.push_back("to do: " + one.what);
+  for (const StatusProblem& one : listed.troubles) lines.push_back("problem: " + one.what);
+  for (const StatusProblem& one : listed.warnings) lines.push_back("warning: " + one.what);
 
   std::string text = centre_table(status, shared, is_wide) + '\n';
   for (const std::string& line : lines) text += is_wide ? line + '\n' : wrapped_line(line);

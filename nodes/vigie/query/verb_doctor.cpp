@@ -235,6 +235,18 @@ void look_at_recipients_nearby(Findings& out, const Globals& globals) {
   }
 }
 
+/// From the files, because a stopped node or board reports nothing.
+void look_at_certificates(Findings& out, const settings::SiteSettings& site, const fs::path& file) {
+  auto ending = settings::expiries(site.feeds, utc_now());
+  const auto board = settings::load_board(file.parent_path() / "board.toml");
+  if (const auto own = board ? settings::certificate_in(board->certificate) : std::nullopt)
+    ending.push_back({expiry_warning(*own, utc_now()), own->ends <= utc_now()});
+  for (const auto& [text, has_ended] : ending) {
+    auto& group = has_ended ? out.troubles : out.warnings;
+    if (!text.empty()) group.push_back({text, "ops/docs/runbook-alerts.md#vigiecertificateends"});
+  }
+}
+
 /// What only this machine knows. @return Its settings, if they can be read.
 std::optional<settings::SiteSettings> look_at_machine(Findings& out, const fs::path& file) {
   const auto site = settings::load_site(file);
@@ -250,11 +262,7 @@ std::optional<settings::SiteSettings> look_at_machine(Findings& out, const fs::p
   look_at_disk(out, *site);
   look_at_encryption(out, *site);
   look_at_local_room(out, *site);
-  const auto ending = settings::expiries(site->feeds, utc_now());
-  for (const settings::Expiry& e : ending) {
-    out.troubles.push_back({e.words, "ops/docs/runbook-alerts.md#vigiecertificateends"});
-  }
-  if (ending.empty()) out.fine.emplace_back("certificates: none expires within 30 days");
+  look_at_certificates(out, *site, file);
   look_at_recipients(out, *site);
   look_at_clock(out);
   look_at_backup(out, *site);
@@ -297,7 +305,7 @@ int look_at_federation(Findings& out, const Globals& globals,
   std::stable_partition(centres.begin(), centres.end(), [&](const settings::Centre& centre) {
     return site && centre.site == site->site;
   });
-  const auto source = ask_status(globals, *place, {});
+  auto source = ask_status(globals, *place, {});
   if (!source) {
     out.troubles.push_back({"cannot ask the centres: " + source.error().what,
                             "ops/docs/runbook-alerts.md#vigienodedown"});
@@ -312,10 +320,11 @@ int look_at_federation(Findings& out, const Globals& globals,
     out.fine.push_back(fmt::format("centres: {0} of {0} in service, according to {1}",
                                    status.sites.size(), status.served_by));
   }
-  for (const auto& row : status.outstanding) out.troubles.push_back(explain(row));
-  const auto seen = troubles(status, is_in_service(shared.status));
-  out.troubles.insert(out.troubles.end(), seen.begin(), seen.end());
-  for (StatusProblem& warning : warnings(status)) out.warnings.push_back(std::move(warning));
+  (void)add_problems(globals, *source);  // a failure is in the list
+  const ProblemLines listed = problem_lines(status);
+  out.troubles.insert(out.troubles.end(), listed.to_do.begin(), listed.to_do.end());
+  out.troubles.insert(out.troubles.end(), listed.troubles.begin(), listed.troubles.end());
+  out.warnings.insert(out.warnings.end(), listed.warnings.begin(), listed.warnings.end());
   auto directory = fetch_directory(globals, *shared.client, false);
   if (directory) {
     out.directory = std::move(*directory);

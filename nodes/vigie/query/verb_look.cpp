@@ -49,13 +49,15 @@ int status(const Globals& globals, const StatusOptions& options) {
     if (got.error().code == Errc::bad_value) return Exit::usage;
     return check ? unavailable : code;
   }
+  (void)add_problems(globals, *got);  // a failure is in the list
   const CentreSource& shared = got->freshest();
   std::cout << (globals.json ? to_json(got->status).dump(2) + '\n'
                              : status_text(got->status, options.wide, &shared.status));
   if (!check) return Exit::ok;
   if (!is_in_service(shared.status)) return unavailable;
-  const bool has_to_do = options.check_exams && !got->status.outstanding.empty();
-  const int code = has_to_do || health_code(got->status) != Exit::ok ? try_again : Exit::ok;
+  const ProblemLines listed = problem_lines(got->status);
+  const bool has_to_do = options.check_exams && !listed.to_do.empty();
+  const int code = has_to_do || !listed.troubles.empty() ? try_again : Exit::ok;
   return options.check_exams ? std::max(code, check_exams(globals, *shared.client)) : code;
 }
 
@@ -211,10 +213,9 @@ void add_look(CLI::App& app, Globals& globals, int& code) {
       "while its own requests are committed. The answer comes from the first centre of the client "
       "file that is in service.");
   auto* options = set_handler(*state, globals, code, status);
-  state->add_flag(
-      "--check", options->check,
-      "exit 0 if healthy, 75 if a problem is listed (for example a centre out of "
-      "service or returning, a full disk or an undelivered report), 69 without service");
+  state->add_flag("--check", options->check,
+                  "exit 0 if healthy, 75 if a problem is listed (for example a centre out of "
+                  "service, a full disk, a stopped board or a stuck report), 69 without service");
   state->add_flag("--check-exams", options->check_exams,
                   "like --check; also list overdue exams and requests, and exit 75 if there is one "
                   "or a line `to do`");

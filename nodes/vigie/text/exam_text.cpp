@@ -13,6 +13,7 @@
 #include "messages/workflow/report_view.hpp"
 #include "nodes/vigie/common/cli.hpp"
 #include "nodes/vigie/common/hours.hpp"
+#include "nodes/vigie/text/checklist_text.hpp"
 #include "nodes/vigie/text/hospital_text.hpp"
 #include "nodes/vigie/text/message_text.hpp"
 #include "nodes/vigie/text/offer.hpp"
@@ -119,6 +120,7 @@ class Page {
     for (const auto& [english, french, text] : more) {
       if (!text.empty()) out_ << label(english, french) << text << '\n';
     }
+    if (const auto text = checklist_text(exam_, language()); !text.empty()) out_ << text << '\n';
     const std::string& code = exam_.critical;
     if (!code.empty()) out_ << critical("critical result: ", code) << '\n';
     for (const std::string& line : study_lines(exam_, language())) out_ << line << '\n';

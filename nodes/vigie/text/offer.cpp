@@ -14,7 +14,7 @@ namespace {
 
 std::vector<hl7::ContextItem> items_in(std::string_view sealed) {
   std::vector<hl7::ContextItem> context = hl7::unsealed(sealed).context;
-  std::erase_if(context, [](const hl7::ContextItem& item) { return item.text.empty(); });
+  std::erase_if(context, [](const hl7::ContextItem& item) { return stored_text(item).empty(); });
   return context;
 }
 
@@ -43,7 +43,7 @@ std::vector<hl7::ContextItem> context_of(const replies::ExamDetail& exam) {
 Json context_json(const std::vector<hl7::ContextItem>& context) {
   Json rows = Json::array();
   for (const hl7::ContextItem& item : context) {
-    rows.push_back({{"code", item.code}, {"text", item.text}});
+    rows.push_back({{"code", item.code}, {"text", stored_text(item)}});
   }
   return rows;
 }

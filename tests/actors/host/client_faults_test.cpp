@@ -57,6 +57,20 @@ class FaultReports : public testing::Test {
   Connection connection = 1000;
 };
 
+TEST_F(FaultReports, OnlyABoardOrAGatewayReportsItsHealth) {
+  const std::vector<replies::HealthFinding> findings{{"pacs_silent", "south"}};
+  EXPECT_EQ(report(p_regulator, {.health = findings}), Errc::unauthorised);
+  EXPECT_TRUE(incidents().findings.empty());
+}
+
+TEST_F(FaultReports, ANodesFindingReachesTheOtherCentresAndEnds) {
+  c.host(lyon).on_peer_refused(c.now(), PublicKey{0xFE, 0xFE, 0xFE});
+  const auto findings = incidents(15_s).findings;
+  ASSERT_EQ(findings.size(), 1u);
+  EXPECT_EQ(findings[0].kind + ' ' + findings[0].centre, "peer_refused lyon");
+  EXPECT_TRUE(incidents(2_min).findings.empty());
+}
+
 TEST_F(FaultReports, AFailedFormReachesTheRegulatorsWhateverItsNumber) {
   for (const std::string& number :
        {std::string("A1"), std::string("A\n2"), std::string(999, '3')}) {

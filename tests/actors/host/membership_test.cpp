@@ -25,7 +25,17 @@ struct Federation {
     ChangeSite change{what, new_site(site)};
     const vigie::Site* known = c.host(c.leader()).directory().site(site);
     if (known) change.site.name = known->name;
+    if (what == SiteChange::remove) serve_hospitals_everywhere();
     return admin.ask(change);
+  }
+  void serve_hospitals_everywhere() {
+    Directory directory = c.host(admin.door).directory();
+    ++directory.version;
+    for (Establishment& hospital : directory.establishments) {
+      hospital.doors.clear();
+      for (const vigie::Site& site : directory.sites) hospital.doors.push_back(site.id);
+    }
+    EXPECT_EQ(admin.ask(ApplyDirectory{directory}).code, Errc::ok);
   }
   /// What the leader's members say of `site`.
   std::string member(SiteId site) {

@@ -53,12 +53,22 @@ class QueryRunnerTest : public PartRig, public ::testing::Test, search::Index {
   Archives archives{shell, peers};
   const Host host{settings_of(lyon), {}, room::Room{}, 1, now, *this, metrics};
   const NodeView& idle = host.node();
-  const NodeView node{
-      shell,           idle.measures, idle.halting,           peers,
-      idle.proposals,  idle.service,  idle.presence,          idle.leadership_transfer,
-      idle.membership, archives,      idle.store_and_forward, idle.erasure,
-      idle.timekeeping};
-  ClientFaults faults{shell, {}};
+  const NodeView node{shell,
+                      idle.measures,
+                      idle.halting,
+                      peers,
+                      idle.proposals,
+                      idle.service,
+                      idle.presence,
+                      idle.leadership_transfer,
+                      idle.membership,
+                      archives,
+                      idle.store_and_forward,
+                      idle.erasure,
+                      idle.timekeeping,
+                      idle.health};
+  HealthReports health{shell, {}};
+  ClientFaults faults{shell, health, {}};
   QueryRunner runner{shell, node, archives, faults};
 
  private:

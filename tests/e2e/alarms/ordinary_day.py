@@ -27,6 +27,7 @@ class OrdinaryExam:
         self.all_exams: set[str] = set()
         self.faults: list[Fault] = []
         self.needed_tasks: set[str] = set()
+        self.acknowledgements = 0
 
     def fault_if(self, found: object, kind: str) -> None:
         if found:
@@ -160,6 +161,9 @@ class OrdinaryExam:
         screen = self.guard.regulator.screen(self.exam)
         self.look(screen)
         events = [event for exam in self.all_exams for event in self.guard.observer.events(exam)]
+        self.acknowledgements = sum(event["kind"] == "TextReceived" and event.get("text") == "first"
+                                    for event in events)
+        self.fault_if(len(self.all_exams) == 1 and self.acknowledgements, "acknowledgement of a repeat")
         # An order that the RIS's copy has overtaken does add information to the waiting request.
         first = next(one for one in self.messages["ordered"] if not one.what.startswith("GAM"))
         excused = () if first.orders else ("REQUESTED", "HELD")
@@ -192,4 +196,6 @@ def play(guard: Guard, stories: list[Story], seed: int) -> list[Fault]:
                and not guard.observer.board.ask("exams?of=VALIDATED")["exams"])
     for exam in exams:
         exam.look_back()
+    rate = 100 * sum(exam.acknowledgements for exam in exams) / max(1, len(exams))
+    print(f"seed {seed}: {rate:.1f} acknowledgements of new text per 100 ordinary exams")
     return [fault for exam in exams for fault in exam.faults]

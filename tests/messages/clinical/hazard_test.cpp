@@ -169,7 +169,7 @@ constexpr Wordings in_free_text[] = {
     {renal, present,
      "sepsis avec IRA|altération de la fonction rénale|créat 90 → 200|"
      "créat de base 90, ce jour 200"},
-    {renal, severe, "pas de dialyse depuis 5 jours"},
+    {renal, severe, "pas de dialyse depuis 5 jours|polykystose familiale dialysée"},
     {renal, absent, "le patient ira en réa|père dialysé|mère dialysée"},
     {pregnancy, present, "vient avec son mari enceinte de 20 SA"},
     {implant, present, "accompagné de son épouse porteur d'un pacemaker"},
@@ -177,7 +177,30 @@ constexpr Wordings in_free_text[] = {
     {allergy, present, "pas d'autre allergie que l'iode|allergie au latex, pas d'autre allergie"},
     {implant, present, "pas de contrôle du pacemaker"},
     {isolation, absent, "isolement social|contact avec un chien"},
-    {isolation, present, "Toux, isolement air"}};
+    {isolation, present, "Toux, isolement air|Isolement : oui"},
+    // Prose, misspellings and units.
+    {renal, severe,
+     "sa créatininémie s'élevait à 52 mg/l|cretinine 300|créatinémie de 6 mg/dl|"
+     "urée et créatinine respectivement de 1,8 g/l et 62 mg/l|absence de diurèse, d'où la dialyse|"
+     "ne répond pas était dialysé|clairance selon Schwartz à 22 ml/min"},
+    {renal, possible,
+     "créatinine 65 mg|créatinine normale, a grimpé depuis à 300 µmol/l|"
+     "créat inconnue à domicile, 400 µmol/l ici|sa sœur est dialysée|"
+     "fonction rénale normale puis vite dégradée"},
+    {renal, unclear,
+     "créatinine à quatre cents|créatinine 65 mgr|DFG 45/60|DFG > 30|"
+     "créatinine en cours d'aggravation|créat 70 µmol/L, DFG catastrophique"},
+    {renal, absent,
+     "créatinine à 80 µmol/l (60-130 µmol/l)|créatinine 8 mg/l et CRP 150 mg/l|"
+     "créatinine normale avec altération de l'état général|créat en attente|pas de créat"},
+    {pregnancy, present,
+     "grosesse en cours|encainte de 3 mois|grossesse de 20 SA, ATCD de fausse couche|"
+     "enceinte, a accouché par césarienne en 2020"},
+    {pregnancy, possible,
+     "bHCG 2.500 UI/L|a accouché à 39 SA|sa fille est enceinte|grossesse (2026)"},
+    {pregnancy, absent, "défense HCG|grosses jambes|enceinte acoustique tombée sur le pied"},
+    {allergy, present, "hypersensibilité à l'iode|allregie au latex"},
+    {isolation, possible, "isolement de l'artère|molluscum contagieux"}};
 
 std::string with_each(std::string text, std::string_view from, std::string_view to) {
   for (std::size_t at = 0; (at = text.find(from, at)) != text.npos; at += to.size())
@@ -283,6 +306,26 @@ TEST(Hazards, TheLimitOfCreatinineDependsOnAgeAndSex) {
   EXPECT_EQ(read_hazard(renal, "30 µmol/L", {}, {4}).grade, absent);
   EXPECT_EQ(read_hazard(renal, "115 µmol/L", {}, {50, true}).grade, present);
   EXPECT_EQ(read_hazard(renal, "115 µmol/L", {}, {50, false}).grade, absent);
+}
+
+TEST(Hazards, AgeAndSexLimitAPregnancyOnlyInFreeText) {
+  const Patient baby{0, false, true}, man{30, false, true};
+  for (const char* text : {"grossesse bien suivie", "terme de 37 SA", "hCG à 900"}) {
+    EXPECT_TRUE(hazards_mentioned(text, baby).empty()) << text;
+    EXPECT_EQ(hazards_mentioned(text, man).at(0).grade, possible) << text;
+    EXPECT_EQ(hazards_mentioned(text, {12, true}).at(0).grade, present) << text;
+    EXPECT_EQ(hazards_mentioned(text, {}).at(0).grade, present) << text;
+  }
+  EXPECT_EQ(read_hazard(pregnancy, "oui", {}, baby).grade, present);
+}
+
+TEST(Hazards, NoUnknownWordsBeforeAnAbnormalValueHideIt) {
+  for (const std::string measure : {"créatinine", "DFG", "bêta-hCG"}) {
+    for (const char* gap : {" quorbal", ", quorbal", " et quorbal"}) {
+      for (std::string text = measure; text.size() < 300; text += gap)
+        EXPECT_FALSE(hazards_mentioned(text + " 500").empty()) << text;
+    }
+  }
 }
 
 TEST(Hazards, ANoteNeverMakesAHazardLessAlarming) {

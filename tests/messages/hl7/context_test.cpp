@@ -7,6 +7,7 @@
 
 #include "messages/hl7/orders/describe.hpp"
 #include "messages/hl7/payload/context_merge.hpp"
+#include "messages/hl7/payload/item_layout.hpp"
 #include "messages/hl7/terms/administrative.hpp"
 #include "tests/messages/hl7/samples.hpp"
 
@@ -36,7 +37,7 @@ Items items_of_record(Texts segments) {
 Texts texts(const Items& items, std::string_view code) {
   Texts out;
   for (const ContextItem& item : items) {
-    if (item.code == code) out.push_back(item.text);
+    if (item.code == code) out.push_back(stored_text(item));
   }
   return out;
 }
@@ -236,7 +237,7 @@ TEST(Context, ALaterMessageNeverErasesAnAllergy) {
   EXPECT_EQ(allergies("IAM|1||^Latex|||D"), Texts{"Latex" + withdrawn + ", sévère, choc"});
   EXPECT_EQ(allergies("IAM|1||^Kiwi|||D"), (Texts{"Latex, sévère, choc", "Kiwi" + withdrawn}));
   EXPECT_EQ(allergies("AL1|1||\"\""), Texts{"Latex, sévère, choc" + withdrawn});
-  EXPECT_EQ(texts(after({{"allergy", "Latex" + withdrawn}}, known), "allergy"),
+  EXPECT_EQ(texts(after({released_item("allergy", "Latex" + withdrawn)}, known), "allergy"),
             Texts{"Latex, sévère, choc"});
 }
 

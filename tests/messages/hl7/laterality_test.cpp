@@ -12,7 +12,7 @@ namespace {
 
 std::string side_warning_of(const Order& order) {
   for (const ContextItem& item : unsealed(order.request.sealed).context) {
-    if (item.text.starts_with(side_warning)) return item.text;
+    if (is_side_warning(item)) return stored_text(item);
   }
   return {};
 }

@@ -20,7 +20,7 @@ Sealed sealed_of(const std::vector<std::string>& segments, const Feed& feed = ga
 std::string context_of(const Sealed& sealed, std::string_view code) {
   for (const ContextItem& item : sealed.context) {
     if (item.code == code) {
-      return item.text;
+      return stored_text(item);
     }
   }
   return {};
@@ -317,7 +317,7 @@ TEST(Map, ThePartOfTheBodyAndItsSideAreToldInWords) {
                                                     row("2.2", "24028007^côté droit")}));
   std::string sides;
   for (const ContextItem& item : two.context) {
-    sides += item.code == "side" ? item.text + ", " : "";
+    sides += item.code == "side" ? stored_text(item) + ", " : "";
   }
   EXPECT_EQ(sides, "genou : côté gauche, hanche : côté droit, ");
   const auto by_table = with(plain_order(), "OBR", 4, "RXPOI^x^L");
@@ -679,8 +679,8 @@ TEST(Map, TheReaderIsToldOfEachDocumentThatCame) {
       sealed_of(plus(plain_order(), {"OBX|1|ED|REQ^Demande^L||RIS^application^pdf^Base64^aGVsbG8=",
                                      "OBX|2|ED|CR^Compte rendu^L||^TEXT^XML^Base64^aGVsbG8="}));
   EXPECT_EQ(sealed.context[0].code, "document");
-  EXPECT_EQ(sealed.context[0].text.substr(0, 35), "Demande (application/pdf, 5 octets)");
-  EXPECT_EQ(sealed.context[1].text.substr(0, 31), "Compte rendu (TEXT/XML, 5 octet");
+  EXPECT_EQ(stored_text(sealed.context[0]).substr(0, 35), "Demande (application/pdf, 5 octets)");
+  EXPECT_EQ(stored_text(sealed.context[1]).substr(0, 31), "Compte rendu (TEXT/XML, 5 octet");
 }
 
 TEST(Map, TheReaderIsToldThatATextWasCut) {

@@ -51,6 +51,15 @@ TEST(ReportSections, AQualifiedHeadingCutsAndKeepsItsWords) {
   EXPECT_TRUE(is_conclusion_empty("Normal.\nCONCLUSION (gauche) :"));
 }
 
+TEST(ReportSections, AHeadingInCapitalsNeedsNoLineBreak) {
+  EXPECT_EQ(cut("TECHNIQUEHélice.\nRÉSULTATS\u00A0Os intacts.\nCONCLUSIONScanner normal."),
+            "55111-9=Hélice.|59776-5=Os intacts.|19005-8=Scanner normal.");
+  EXPECT_EQ(cut("Os.\nCONCLUSION AVC récent."), "18748-4=Os.|19005-8=CONCLUSION AVC récent.");
+  for (const std::string line : {"INDICATION opératoire.", "Protocole Stroke.", "MOTIFS divers."}) {
+    EXPECT_EQ(cut(line), "59776-5=" + line);
+  }
+}
+
 TEST(ReportSections, AHeadingWithoutTextIsNoSection) {
   EXPECT_EQ(cut("Conclusion :"), "");
   EXPECT_EQ(cut("Résultats : RAS\nCONCLUSION"), "59776-5=RAS");

@@ -45,7 +45,7 @@ TEST(Report, ADisputedSideIsReplacedByAWarning) {
   Sealed sealed = unsealed(order_of(plain_order()).request.sealed);
   sealed.obr4 = sealed.procedure = "G1^TDM genou gauche^L";
   sealed.version = {Side::left, SideOrigin::field};
-  sealed.context.push_back({"precaution", std::string(side_warning) + "gauche ou droit"});
+  sealed.context.push_back(remark_item(Remark::side_conflict, "gauche ou droit"));
   const std::string sent =
       *build_report(*seal(sealed), content_of(ReportEvent::validated), gap_feed());
   EXPECT_EQ(sent.find("auche"), std::string::npos) << sent;

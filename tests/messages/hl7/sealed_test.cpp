@@ -47,7 +47,7 @@ TEST(Sealed, TheTrailerIsKeptAndIsNoPartOfTheContent) {
   const std::string bytes = *seal(sent);
   EXPECT_LE(bytes.size(), limits::sealed_bytes);
   EXPECT_EQ(*unseal(bytes), sent);
-  EXPECT_EQ(without_trailer(bytes), *seal(plain));
+  EXPECT_EQ(without_trailer(bytes), without_trailer(*seal(plain)));
   EXPECT_EQ(unseal("vigie-sealed 1\nsent.exam=9|x|300\n")->version, OrderVersion{});
 }
 
@@ -68,7 +68,7 @@ TEST(Sealed, LongContextIsCutAtASignAndMarked) {
   EXPECT_EQ(opened->context[0].code, "cut");
   EXPECT_EQ(opened->context[1].code, "document");
   EXPECT_EQ(opened->context[2].text, "courte");
-  EXPECT_EQ(sealed.context[1].text.substr(0, opened->context[3].text.size()),
+  EXPECT_EQ(stored_text(sealed.context[1]).substr(0, opened->context[3].text.size()),
             opened->context[3].text);
   EXPECT_EQ(opened->context.at(4).text, "bref") << "a long text pushes out no short one";
   EXPECT_EQ(*seal(*opened), *bytes);               // told once, however often it is sealed
@@ -160,20 +160,21 @@ TEST(Sealed, EveryDocumentIsToldAfterAMerge) {
   done.attachments = {{"CDA", "TEXT^XML", 7, "cd", ""}};
   const Sealed merged = *unseal(*seal(merge(some(), *unseal(*seal(done)))));
   EXPECT_EQ(merged.context[0], (ContextItem{"document", document}));
-  EXPECT_EQ(merged.context[1].text.substr(0, 23), "CDA (TEXT/XML, 7 octets");
+  EXPECT_EQ(stored_text(merged.context[1]).substr(0, 23), "CDA (TEXT/XML, 7 octets");
   EXPECT_EQ(merged.context.size(), 4u);
 }
 
 TEST(Sealed, AChangeReplacesWhatItSpeaksOfAndTakesAwayWhatItEmpties) {
   Sealed before = some();
   before.context = {{"question", "AVC ?"},
-                    {"observation", "Créatinine : 80"},
-                    {"observation", "Glasgow : 15"},
+                    {"observation", "80", "Créatinine"},
+                    {"observation", "15", "Glasgow"},
                     {"note", "à jeun"}};
   Sealed change;
-  change.context = {{"observation", "Glasgow : 9"}, {"observation", "Créatinine : "}, {"note", ""}};
+  change.context = {
+      {"observation", "9", "Glasgow"}, {"observation", "", "Créatinine"}, {"note", ""}};
   const std::vector<ContextItem> after = {{"question", "AVC ?"},
-                                          {"observation", "Glasgow : 9"},
+                                          {"observation", "9", "Glasgow"},
                                           {"changed", "Créatinine : 80 → retiré"},
                                           {"changed", "Glasgow : 15 → 9"},
                                           {"changed", "Note : à jeun → retiré"}};
@@ -213,8 +214,8 @@ TEST(Sealed, ExaminationDoneAddsItsContext) {
   const Sealed merged = merge(some(), done);
   ASSERT_EQ(merged.context.size(), 5u);
   EXPECT_EQ(merged.context[0].code, "question");
-  EXPECT_EQ(merged.context[4].text, "Poids : 68 kg (message précédent)");
-  EXPECT_EQ(merged.context[3].text, "70 kg");
+  EXPECT_EQ(stored_text(merged.context[4]), "Poids : 68 kg (message précédent)");
+  EXPECT_EQ(stored_text(merged.context[3]), "70 kg");
   EXPECT_EQ(merged.identity, some().identity);
 }
 

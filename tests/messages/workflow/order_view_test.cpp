@@ -7,6 +7,7 @@
 #include <utility>
 #include <vector>
 
+#include "messages/hl7/payload/item_layout.hpp"
 #include "messages/hl7/payload/sealed.hpp"
 #include "messages/workflow/exam_name.hpp"
 #include "messages/workflow/labels.hpp"
@@ -20,7 +21,8 @@ using ViewLines = std::vector<std::string>;
 replies::ExamDetail exam_with_items(std::vector<hl7::ContextItem> context,
                                     std::vector<Concern> unacked = {}) {
   hl7::Sealed payload;
-  payload.context = std::move(context);
+  for (const auto& item : context)
+    payload.context.push_back(hl7::released_item(item.code, item.text));
   replies::ExamDetail exam;
   exam.sealed = hl7::seal(payload).value();
   if (!unacked.empty()) exam.flags = {"unacked_change"};
@@ -100,6 +102,23 @@ TEST(OrderView, AnEarlierChangeNeverHidesThePendingOne) {
   EXPECT_EQ(order_view(exam).stop, (ViewLines{"Sexe : M → F", "Patient : ESSAI → EXEMPLE"}));
   exam.unacked = {Concern::hazard};
   EXPECT_EQ(order_view(exam).stop, (ViewLines{"allergie : latex", "allergie : iode"}));
+}
+
+TEST(OrderView, VigiesOwnWordsFollowTheLanguageAndFreeTextDoesNot) {
+  const auto view =
+      bilingual_order(exam_with_items({{"pregnancy", "Non, le 14/03/2026 à 09:45"},
+                                       {"changed", "Côté : non précisé → gauche"},
+                                       {"stay", "patient sorti de l'hôpital"},
+                                       {"question", "Non, le 14/03/2026"},
+                                       {"other", "Mode de transport (OBR-30) : brancard"}},
+                                      {Concern::side}));
+  EXPECT_EQ(view.stop, ViewLines{"Côté : non précisé → gauche"});
+  EXPECT_EQ(view.english->stop, ViewLines{"Side: not stated → left"});
+  EXPECT_EQ(hazard_line(view.english->hazards.at(0), Language::english),
+            "pregnancy: No, on 14/03/2026 at 09:45");
+  EXPECT_EQ(view.english->warnings.at(0).text, "patient discharged");
+  EXPECT_EQ(view.english->other, ViewLines{"Transport mode: stretcher"});
+  EXPECT_EQ(view.english->question, view.question);
 }
 
 TEST(ExamName, AddsToTheHospitalsWordingOnlyWhatItLacks) {

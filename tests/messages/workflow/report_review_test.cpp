@@ -11,11 +11,17 @@
 namespace vigie::presentation {
 namespace {
 
-std::string report_with(std::string findings, const std::string& conclusion) {
-  for (std::size_t at = 0; (at = findings.find(" / ", at)) != std::string::npos;) {
-    findings.replace(at, 3, "\n");
+std::string with_each(std::string text, const std::string& from, const std::string& to) {
+  for (std::size_t at = 0; (at = text.find(from, at)) != std::string::npos; at += to.size()) {
+    text.replace(at, from.size(), to);
   }
-  return "INDICATION :\nFracture ?\n\nRÉSULTATS :\n" + findings + "\n\nCONCLUSION :\n" + conclusion;
+  return text;
+}
+
+std::string report_with(const std::string& findings, const std::string& conclusion) {
+  return with_each(
+      "INDICATION :\nFracture ?\n\nRÉSULTATS :\n" + findings + "\n\nCONCLUSION :\n" + conclusion,
+      " / ", "\n");
 }
 
 std::string question_codes(const Result<ReportReview>& review) {
@@ -31,13 +37,49 @@ TEST(ReportReview, AsksNothingOfCorrectReportsAndOneQuestionOfEachSlip) {
     if (line.starts_with('#')) continue;
     const std::vector<std::string> cells = support::split(line, "|");
     const std::string report = report_with(cells.at(2), cells.at(3));
-    for (const std::string& text : {report, support::upper_case(report)}) {
+    for (const std::string& text :
+         {report, support::upper_case(report), with_each(report, " ", "\u00A0"),
+          with_each(report, " ", "\u202F"), with_each(report, ". ", "."),
+          with_each(report, "\n", "\r\n"), with_each(report, "RÉSULTATS :\n", ""),
+          with_each(report, "RÉSULTATS :", "TECHNIQUE : hélice."),
+          with_each(report, "CONCLUSION :\n", "CONCLUSION ")}) {
       EXPECT_EQ(question_codes(review_report({side_of(cells[1]), {}}, text, false)), cells[0])
-          << line;
+          << text;
     }
     correct += cells[0] == "-" ? 1 : 0;
   }
   EXPECT_GE(correct, 50);
+}
+
+TEST(ReportReview, AQuestionAboutSidesQuotesBothPassages) {
+  const std::string report = report_with("Foie normal. Kyste du rein droit. Atélectasie gauche.",
+                                         "Pas d'ascite. Kyste du rein gauche.");
+  for (const Side ordered : {Side::none, Side::right}) {
+    const support::Bilingual text =
+        review_report({ordered, {}}, report, false)->questions.at(0).text;
+    EXPECT_TRUE(text.english.ends_with(
+        "“Kyste du rein droit” in the findings, “Kyste du rein gauche” in the conclusion"))
+        << text.english;
+    EXPECT_NE(text.french.find("« Kyste du rein droit » dans les résultats"), std::string::npos);
+  }
+}
+
+TEST(ReportReview, ALongPassageIsQuotedAroundItsSide) {
+  const std::string padding = with_each(std::string(80, '.'), ".", "mot ");
+  const std::string report = report_with(padding + "kyste droit " + padding, "Kyste gauche.");
+  const std::string text = review_report({}, report, false)->questions.at(0).text.french;
+  EXPECT_NE(text.find("mot kyste droit mot"), std::string::npos);
+  EXPECT_LT(text.size(), padding.size());
+}
+
+TEST(ReportReview, TheSideCheckWorksOnUnknownWords) {
+  const auto asked = [](const std::string& conclusion) {
+    const std::string findings = "Blorme du tavique droit, quenose du zirpe gauche.";
+    return question_codes(review_report({}, report_with(findings, conclusion), false));
+  };
+  EXPECT_EQ(asked("Quenose gauche et blorme droit."), "-");
+  EXPECT_EQ(asked("Quenose gauche et blorme gauche."), "sides_differ");
+  EXPECT_EQ(asked("Quenose droite et blorme gauche."), "sides_differ");
 }
 
 TEST(ReportReview, UnderATemplatesConclusionAnyNewFindingCounts) {

@@ -113,5 +113,35 @@ TEST_F(Risks, AnAnswerBelongsToTheQuestionBeforeIt) {
   EXPECT_EQ(exchanges[1].answer, "");
 }
 
+TEST_F(Risks, TheChecklistSaysNoOnlyWhereTheHospitalDid) {
+  const auto answers = [&](const char* protocol) {
+    std::string all;
+    for (const auto& check : checks_for(night.room.directory(), details())) {
+      if (std::ranges::count(check.protocols, protocol) > 0)
+        all += check.item + '=' + check.answer + ' ';
+    }
+    return all;
+  };
+  order({{"allergy", "aucune"}});
+  EXPECT_EQ(answers("TDM v1"), "allergy=no renal=unknown pregnancy=unknown ");
+  ask("Grossesse ?", "oui");
+  EXPECT_EQ(answers("RX v1"), "pregnancy=yes ");
+}
+
+TEST_F(Risks, TheChecklistAsksAboutPregnancyWhereAgeAndSexAllow) {
+  order();
+  const auto asks = [&](const char* sex, const char* birth_date) {
+    hl7::Sealed payload;
+    payload.identity.sex = sex;
+    payload.identity.birth_date = birth_date;
+    payload.order_time.sent = "20260301120000";
+    replies::ExamDetail shown = details();
+    shown.sealed = *hl7::seal(payload);
+    return checks_for(night.room.directory(), shown).back().item == "pregnancy";
+  };
+  EXPECT_TRUE(asks("F", "20120101") && asks("U", "19900101") && asks("F", ""));
+  EXPECT_FALSE(asks("M", "19900101") || asks("F", "19400101") || asks("F", "20220101"));
+}
+
 }  // namespace
 }  // namespace vigie::presentation

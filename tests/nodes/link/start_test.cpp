@@ -18,7 +18,8 @@ TEST(Start, TurnsStrangersAwayAndDeliversNothingOfThem) {
   EXPECT_EQ(recorder.link, link.get());
   EXPECT_TRUE(recorder.clients.empty());
   // One at each door, counted once the self-test has seen it.
-  EXPECT_TRUE(eventually([&] { return link->stats().refused.unknown_key.value() >= 2; }));
+  EXPECT_TRUE(eventually([&] { return link->stats().refused.unknown_key.value() >= 1; }));
+  EXPECT_TRUE(eventually([&] { return link->stats().refused_peers.unknown_key.value() >= 1; }));
   EXPECT_EQ(link->stats().rejected.no_key.value(), 0u);
 }
 

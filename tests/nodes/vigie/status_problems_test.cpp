@@ -28,6 +28,13 @@ Status healthy(const std::vector<std::string>& centres = {"lyon", "nice", "pau"}
   return status;
 }
 
+Status judged(Status status) {
+  status.problems = presentation::problems({status, replies::Incidents{}, {}});
+  return status;
+}
+auto troubles(const Status& status) { return problem_lines(judged(status)).troubles; }
+auto warnings(const Status& status) { return problem_lines(judged(status)).warnings; }
+
 std::string listed(const std::vector<StatusProblem>& problems) {
   std::string all;
   for (const StatusProblem& one : problems) all += one.what + " -> " + one.page;
@@ -39,13 +46,13 @@ std::string problem_with(const char* key, const Json& value) {
   Json json = to_json(healthy());
   json["sites"][1][key] = value;
   const auto changed = replies::read<Status>(json);
-  EXPECT_EQ(health_code(changed), 75);
+  EXPECT_FALSE(troubles(changed).empty());
   return listed(troubles(changed));
 }
 
 TEST(StatusProblems, AHealthyFederationHasNone) {
   EXPECT_EQ(listed(troubles(healthy())) + listed(warnings(healthy())), "");
-  EXPECT_EQ(health_code(healthy()), 0);
+  EXPECT_TRUE(troubles(healthy()).empty());
 }
 
 TEST(StatusProblems, EachNamesTheCentreAndItsPage) {
@@ -57,15 +64,13 @@ TEST(StatusProblems, EachNamesTheCentreAndItsPage) {
             "nice: out of service: of_a_newer_release -> ops/docs/runbook-alerts.md#vigiecutoff");
   EXPECT_EQ(problem_with("intake_stopped", true),
             "nice: disk full: it refuses new requests -> ops/docs/runbook-disk-full.md");
-  EXPECT_EQ(problem_with("undelivered", 2),
-            "nice: undelivered reports: 2 -> ops/docs/runbook-alerts.md#vigiereportundelivered");
 }
 
 TEST(StatusProblems, ALeaderIsNotEnoughForService) {
   Status wiped = healthy();
   wiped.in_service = false;
   wiped.sites[0].service_problem = ServiceProblem::not_founded;
-  EXPECT_EQ(health_code(wiped), 69);
+  EXPECT_FALSE(is_in_service(wiped));
   EXPECT_EQ(troubles(wiped).front().page, "ops/docs/runbook-alerts.md#vigienoleader");
   EXPECT_EQ(status_text(wiped, false).find(" yes "), std::string::npos);
 }
@@ -87,13 +92,13 @@ TEST(StatusProblems, ALocalRoomIsAProblemUntilItIsHandedOver) {
 TEST(StatusProblems, AnotherCentreThatIsReturningFailsTheCheck) {
   Status status = healthy();
   status.sites[1].local_room.emplace();
-  EXPECT_EQ(health_code(status), 0);
+  EXPECT_TRUE(troubles(status).empty());
   status.sites[1].local_room->state = LocalState::returning;
   status.sites[1].local_room->steady_in_ms = 41'500_ms;
-  EXPECT_EQ(health_code(status), 0) << "an empty room needs nobody";
+  EXPECT_TRUE(troubles(status).empty()) << "an empty room needs nobody";
   EXPECT_NE(listed(warnings(status)).find("closes after 42 s"), std::string::npos);
   status.sites[1].local_room->exams = 1;
-  EXPECT_EQ(health_code(status), 75);
+  EXPECT_FALSE(troubles(status).empty());
   EXPECT_TRUE(listed(troubles(status)).starts_with("nice: back in the shared room"));
 }
 
@@ -101,13 +106,13 @@ TEST(StatusProblems, AnOlderCentresLocalRoomIsEmptyAndNoProblem) {
   Status status = healthy();
   status.sites[1].local_room = replies::parse<replies::LocalRoom>("{}");
   EXPECT_EQ(to_json(status)["sites"][1]["local_room"], Json::object());
-  EXPECT_EQ(health_code(status), 0);
+  EXPECT_TRUE(troubles(status).empty());
 }
 
 TEST(StatusProblems, ARelayedCentreIsOnlyAWarning) {
   Status status = healthy();
   status.sites[1].via = "pau";
-  EXPECT_EQ(health_code(status), 0);
+  EXPECT_TRUE(troubles(status).empty());
   EXPECT_NE(listed(warnings(status)).find("nice: relayed through pau"), std::string::npos);
 }
 
@@ -118,12 +123,12 @@ TEST(StatusProblems, TheReplyOfAnOlderReleaseIsJudgedByLeaderAndModes) {
     for (const char* key : {"in_service", "service_problem", "via"}) row.erase(key);
   }
   auto old = replies::read<Status>(json);
-  EXPECT_EQ(health_code(old), 0);
+  EXPECT_TRUE(troubles(old).empty());
   EXPECT_NE(listed(warnings(old)).find("older release"), std::string::npos);
   old.sites[1].mode = replies::CentreMode::unreachable;
-  EXPECT_EQ(health_code(old), 75);
+  EXPECT_FALSE(troubles(old).empty());
   old.has_leader = false;
-  EXPECT_EQ(health_code(old), 69);
+  EXPECT_FALSE(is_in_service(old));
 }
 
 TEST(StatusProblems, TheSameClockIsBlamedWhicheverCentreAnswers) {
@@ -166,7 +171,7 @@ TEST(StatusText, NineCentresInTroubleFitTheScreen) {
       row.version = "0.1.0+abcdef0";
     }
     status.sites[0].version = "0.1.0+1234567";
-    const std::string text = status_text(status, false);
+    const std::string text = status_text(judged(status), false);
     std::istringstream lines(text);
     for (std::string line; std::getline(lines, line);) EXPECT_LE(line.size(), 100u) << line;
     EXPECT_EQ(text.find("READERS") != std::string::npos, name_length <= 16) << text;
@@ -176,6 +181,8 @@ TEST(StatusText, NineCentresInTroubleFitTheScreen) {
 }
 
 TEST(IncidentText, UrgentReportsComeFirstWithTheReasonAndThePhoneNumber) {
+  Status status = healthy();
+  status.sites[2].service_problem = ServiceProblem::unreachable;
   const auto lines = incident_lines(*replies::parse<replies::Incidents>(R"({
       "late": [{"exam": "L", "urgency": "p0", "state": "READY"}],
       "centres": [{"site": "pau", "reachable": false}],
@@ -184,14 +191,15 @@ TEST(IncidentText, UrgentReportsComeFirstWithTheReasonAndThePhoneNumber) {
         {"exam": "N", "urgency": "p0", "version": 0, "state": "pending"},
         {"exam": "B", "urgency": "p1", "version": 1, "state": "failed", "recipient": "gap-ris",
          "establishment": "gap", "detail": "AR unknown order", "phone": "04 92"}],
-      "kept": [{"exam": "K", "urgency": "p0", "site": "pau"}]})"));
+      "kept": [{"exam": "K", "urgency": "p0", "site": "pau"}]})"),
+                                    judged(status));
   ASSERT_EQ(lines.size(), 6u);
   EXPECT_TRUE(lines[0].starts_with("undelivered K p0")) << lines[0];
   EXPECT_TRUE(lines[0].ends_with("`vigie exam K` shows the number")) << lines[0];
   EXPECT_TRUE(lines[1].starts_with("undelivered B p1 gap")) << lines[1];
   EXPECT_TRUE(lines[1].ends_with(
       "gap-ris failed (AR unknown order) and is not retried; PHONE THE RESULT: 04 92"));
-  EXPECT_EQ(lines[2], "centre pau: out of service");
+  EXPECT_EQ(lines[2], "pau: out of service: unreachable");
 }
 
 }  // namespace

@@ -46,7 +46,7 @@ class Playback {
       text += "  exam " + std::to_string(order) + ' ' + std::string(name_of(exam->state));
       for (const Task& task : exam->tasks) text += " task=" + std::string(name_of(task.kind));
       for (const auto& item : hl7::unsealed(exam->request.sealed).context)
-        text += " [" + item.code + ": " + item.text + ']';
+        text += " [" + item.code + ": " + stored_text(item) + ']';
       text += '\n';
     }
     return text;

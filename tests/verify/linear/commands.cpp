@@ -427,11 +427,17 @@ void Commands::operator()(const ApplyDirectory& c) {
   const bool is_first = m.directory_.version == 0 && brought.version == 1;
   Level level = is_first && needs_level_9(brought) ? Level{9} : m.level_;
   if (is_first && needs_level_10(brought)) level = Level{10};
+  if (is_first && needs_level_11(brought)) level = Level{11};
   if (level < Level{6}) drop_dates_and_viewers(brought);
   if (level < Level{9}) drop_level_9_fields(brought);
   if (c.is_from_older_client) inherit_level_9_fields(m.directory_, brought);
   must(static_cast<bool>(brought.normalise()), {E::bad_value});
   if (level >= Level{10}) may(!keep_history(m.directory_, brought), {E::bad_value});
+  if (auto served = replace_directory(m.directory_, brought);
+      level >= Level{11} && served && served->normalise()) {
+    may(!unlist_removed_centres(m.directory_, *served), {E::bad_value});
+    brought.establishments = served->establishments;
+  }
   const auto horizon = brought.horizon();
   const auto now = m.utc(m.at_);
   must(!horizon || !now || *horizon > *now, {E::bad_value}, "wrong_answer", "of a calendar's past");
@@ -492,6 +498,8 @@ void Commands::operator()(const ChangeSite& c) {
   out.predicted = false;
   Directory changed = m.directory_;
   if (!done() || !change_site(changed, c)) return;
+  if (c.what == SiteChange::remove && m.level_ >= Level{11})
+    (void)unlist_removed_centres(m.directory_, changed);
   m.take_directory(std::move(changed));
   for (const Site& site : m.directory_.sites) {  // nobody is shown an offer at its door any more
     if (c.what == SiteChange::remove && site.name == c.site.name) leave(site.id);
@@ -501,7 +509,8 @@ void Commands::operator()(const ChangeSite& c) {
 void Commands::operator()(const ChangeKey& c) {
   out.predicted = false;
   Directory changed = m.directory_;
-  if (!done() || !change_key(changed, c, m.utc(m.at_).value_or(UtcTime{}))) return;
+  const KeyId sender = m.level_ >= Level{11} ? p.key : KeyId{};
+  if (!done() || !change_key(changed, c, m.utc(m.at_).value_or(UtcTime{}), sender)) return;
   if (changed.version != m.directory_.version) m.take_directory(std::move(changed));
 }
 
@@ -522,7 +531,9 @@ void Commands::operator()(const AcceptInvitation& c) {
 void Commands::operator()(const RetirePerson& c) {
   out.predicted = false;
   Directory changed = m.directory_;
-  if (!done() || !retire_person(changed, c.person, {})) return;
+  const KeyId sender = m.level_ >= Level{11} ? p.key : KeyId{};
+  if (!done() || !retire_person(changed, c.person, m.utc(m.at_).value_or(UtcTime{}), sender))
+    return;
   if (changed.version != m.directory_.version) m.take_directory(std::move(changed));
 }
 

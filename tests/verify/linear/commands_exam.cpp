@@ -70,6 +70,7 @@ void Commands::operator()(const ProvideInfo& c) {
   state(*exam, static_cast<States>(bit(S::needs_info) | late), {E::wrong_state});
   may(may_be_late && !exam->is(S::needs_info), {E::wrong_state});
   if (!done()) return;
+  exam->stopped_maybe |= m.level_ >= Level{11};                 // T56
   if (may_be_late && (exam->from & bit(S::needs_info)) != 0) {  // answered while it is on hold
     exam->from = static_cast<States>((exam->from & ~bit(S::needs_info)) | bit(S::requested));
   }
@@ -135,6 +136,8 @@ void Commands::operator()(const AcquisitionStarted& c) {
   if (m.level_ >= Level{10} && (role() == Role::technologist || role() == Role::assistant)) {
     must(!exam->stopped || !exam->is(S::protocolled), {E::wrong_state}, "wrong_answer",
          "a hazard is not acknowledged");
+    must(!exam->has_late_text || !exam->is(S::protocolled), {E::wrong_state}, "wrong_answer",
+         "new text is not acknowledged");
     may(exam->stopped_maybe, {E::wrong_state});
   }
   may((exam->may & ~bits(S::protocolled)) != 0 && !early, {E::wrong_state});

@@ -20,6 +20,7 @@ Model::Exam* Commands::thread_of(ExamId id) {
 void Commands::operator()(const PostMessage& c) {
   Exam* exam = thread_of(c.exam);
   if (!exam) return;
+  exam->stopped_maybe |= m.level_ >= Level{11} && role() == Role::requester;  // T56
   const bool has_addressee = c.to == Role::requester || c.to == Role::technologist ||
                              c.to == Role::regulator || c.to == Role::reader ||
                              c.to == Role::duty_head;

@@ -297,6 +297,11 @@ void Commands::operator()(const Amend& c) {
   // An assessed change may leave an urgency that a regulator lowered.
   const bool may_stay = c.assessment.impact != Impact::unassessed && exam->urgency != before;
   exam->urgency_known = known && !exam->blurred && !may_stay;
+  const auto& protocol = exam->protocol;
+  const bool injects =
+      protocol && protocol->modality == Modality::ct && protocol->injection != Injection::no;
+  exam->has_late_text |= m.level_ >= Level{11} && c.assessment.has_new_text && injects &&
+                         exam->is(S::protocolled) && !exam->blurred && (seen || !c.seen);
   const bool is_hazard =
       c.assessment.impact == Impact::stop && c.assessment.concerns.contains(Concern::hazard);
   if (!is_hazard || m.level_ < Level{10} || (c.seen && !seen)) return;

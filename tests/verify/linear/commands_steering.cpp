@@ -70,6 +70,7 @@ void Commands::operator()(const ReviseProtocol& c) {
   state(*exam, bit(S::protocolled), {E::wrong_state});
   const Protocol* protocol = m.directory_.protocol(c.protocol);
   must(protocol, {E::unknown_protocol});
+  exam->has_late_text = false;  // the next protocol may not inject
   shown(*exam, c.revision);
   if (!done() || !protocol) return;
   exam->protocol = *protocol;
@@ -136,7 +137,7 @@ void Commands::operator()(const AckChange& c) {
   of_his_house(*exam);
   shown(*exam, c.revision);
   may(true, {E::stale, E::not_holder});
-  if (seen ? seen->code == E::ok : out.must.empty()) exam->stopped = false;
+  if (seen ? seen->code == E::ok : out.must.empty()) exam->stopped = exam->has_late_text = false;
   may((exam->may & ended) != 0, {E::unknown_exam});
   if (exam->patient_changed) resend(id_, *exam, false);
 }

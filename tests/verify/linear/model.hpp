@@ -126,6 +126,7 @@ class Model {
     bool phoned_maybe = false;   ///< linked to an order that had not arrived
     std::uint32_t hazards = 0;   ///< that have surely stopped it (T44)
     bool stopped = false;        ///< surely unacknowledged
+    bool has_late_text = false;  ///< surely unacknowledged under its protocol (T56)
     bool stopped_maybe = false;  ///< at any time
     GroupId group, overflow;
     FedTime claimed_until, offered_at, received, first_image, ready, delivered, quiet_since;

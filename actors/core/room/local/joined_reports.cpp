@@ -5,6 +5,7 @@
 
 #include "actors/core/room/filing.hpp"
 #include "actors/core/room/late_reports.hpp"
+#include "actors/core/room/late_text.hpp"
 #include "actors/core/room/local_rules.hpp"
 #include "actors/core/room/notices.hpp"
 #include "actors/core/room/order_changes.hpp"
@@ -90,6 +91,7 @@ void adopt_final(Context& ctx, Exam& exam, const Exam& local, Report report) {
   if (exam.decisions.empty()) exam.decisions = local.decisions;
   exam.reserved_for = {};
   exam.reserved_until = {};
+  drop_late_text(exam);
   if (has(local.flags, ExamFlag::unacked_change)) {
     set_flag(exam, ExamFlag::unacked_change, true);
     exam.stops.unacked = exam.stops.unacked | local.stops.unacked;

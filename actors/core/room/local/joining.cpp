@@ -6,6 +6,7 @@
 #include <algorithm>
 
 #include "actors/core/room/imaging.hpp"
+#include "actors/core/room/late_text.hpp"
 #include "actors/core/room/local_rules.hpp"
 #include "actors/core/room/notices.hpp"
 #include "actors/core/room/order_changes.hpp"
@@ -28,7 +29,7 @@ Assessment local_assessment(const Context& ctx, const Arrival& arrival) {
                         !arrival.has_new(EventKind::order_linked) &&
                         !arrival.has_new(EventKind::procedure_changed) &&
                         !arrival.has_new(EventKind::warning_received);
-  if (is_quiet) return {Impact::quiet};
+  if (is_quiet) return {arrival.exam.late_text.is_in_order ? Impact::inform : Impact::quiet};
   const Concerns concerns = arrival.exam.stops.all;
   return concerns.empty() ? Assessment{} : Assessment{Impact::stop, concerns};
 }
@@ -62,8 +63,8 @@ void join_history(Context& ctx, Exam& exam, const Arrival& arrival) {
   for (TimelineItem item : local.timeline) {
     if (arrival.before && item.index <= arrival.before->revision) continue;
     // The shared exam has its own record of each change. See join_known_changes().
-    if (is_event(item, EventKind::procedure_changed) ||
-        is_event(item, EventKind::warning_received) || is_event(item, EventKind::change_acked))
+    if (is_stop(item) || is_event(item, EventKind::text_received) ||
+        is_event(item, EventKind::change_acked))
       continue;
     item.index = ctx.index;
     add_to_timeline(exam, item);
@@ -92,6 +93,10 @@ void join_protocol(Context& ctx, Exam& exam, const Arrival& arrival) {
   if (stage_of(exam) >= ExamState::protocolled) {
     const bool is_given = arrival.has_new(EventKind::protocol_assigned) ||
                           arrival.has_new(EventKind::protocol_revised);
+    for (const auto& [name, item] : check_items) {
+      if (is_given && local.checklist.*item == CheckAnswer::yes)
+        exam.checklist.*item = CheckAnswer::yes;
+    }
     const bool has_other_instructions =
         levels::delivers_every_message(ctx.level()) && local.instructions != exam.instructions;
     if (is_given && (local.protocol != exam.protocol || has_other_instructions)) {
@@ -114,6 +119,7 @@ void join_protocol(Context& ctx, Exam& exam, const Arrival& arrival) {
   exam.protocol_version = local.protocol_version;
   exam.protocol_acked = local.protocol_acked;
   exam.instructions = local.instructions;
+  exam.checklist = local.checklist;
   exam.reason = local.reason;
   exam.skill = local.skill;
   exam.regulator = local.regulator;
@@ -128,7 +134,8 @@ void join_protocol(Context& ctx, Exam& exam, const Arrival& arrival) {
   // The local regulator did not know what only the shared room was told.
   const bool has_same_order = order_version(exam.request) == order_version(local.request);
   mark_shown(exam);
-  stop_exam(ctx, exam, local.stops.unacked | (has_same_order ? Concerns{} : exam.stops.all));
+  const Concerns unacked = local.late_text.is_only_change ? Concerns{} : local.stops.unacked;
+  stop_exam(ctx, exam, unacked | (has_same_order ? Concerns{} : exam.stops.all));
 }
 
 bool has_rejected(const Exam& exam, const std::string& uid) {
@@ -336,6 +343,7 @@ bool is_other_exam(const Context& ctx, const Exam& exam, const Exam& local) {
 
 void join_exam(Context& ctx, Exam& exam, const Arrival& arrival) {
   const Exam& local = arrival.exam;
+  const Exam shared = exam;
   set_flag(exam, ExamFlag::local, true);
   settle_claim(ctx, exam);
   join_order(ctx, exam, arrival);
@@ -351,6 +359,7 @@ void join_exam(Context& ctx, Exam& exam, const Arrival& arrival) {
   const bool waits_for_images =
       exam.state == ExamState::protocolled || exam.state == ExamState::acquiring;
   if (waits_for_images && exam.request.images_complete) make_ready(ctx, exam);
+  if (!is_in_doubt) join_late_text(ctx, exam, shared, local);
   join_deliveries(ctx, exam, arrival);
   join_tasks(ctx, exam, arrival);
   record(ctx, exam, EventKind::exam_imported).card = card_of(exam);

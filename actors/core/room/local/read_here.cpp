@@ -73,7 +73,7 @@ Exam& insert_copy(Context& ctx, Exam exam, const OrderRecord& order) {
   }
   register_arrived_order(ctx, exam, order);
   // The copy has no history, but its report must warn of a change that nobody acknowledges.
-  if (has(exam.flags, ExamFlag::unacked_change))
+  if (has(exam.flags, ExamFlag::unacked_change) && !exam.late_text.is_only_change)
     add_item(ctx, exam, timeline_kind_of(exam.stops.unacked));
   return insert_arrived(ctx, std::move(exam));
 }

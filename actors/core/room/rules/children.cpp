@@ -54,6 +54,7 @@ Exam child_of(const Context& ctx, const Exam& parent, const AskRead& command) {
   set_flag(child, ExamFlag::bypassed, has(parent.flags, ExamFlag::bypassed));
   child.images = parent.images;
   child.instructions = parent.instructions;
+  child.checklist = parent.checklist;
   child.imaging.priors = parent.imaging.priors;
   child.received_at = child.images_at = child.first_image_at = ctx.at;
   // Not by who read it already; of a split he may take a part. For a signed exam's next version,
@@ -78,7 +79,8 @@ Exam& add_child(Context& ctx, const AskRead& command) {
   if (command.reader) reserve(ctx, kept, command.reader);
   record(ctx, kept, EventKind::read_asked, std::string(name_of(command.purpose)));
   make_ready(ctx, kept);
-  if (is_open(parent)) stop_exam(ctx, kept, parent.stops.unacked);
+  if (is_open(parent) && !parent.late_text.is_only_change)
+    stop_exam(ctx, kept, parent.stops.unacked);
   return kept;
 }
 

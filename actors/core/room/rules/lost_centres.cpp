@@ -11,6 +11,8 @@ constexpr Millis phone_call_max = 2_min;
 /// After this long in service a centre has handed over its local room.
 constexpr Millis return_max = 1_h;
 constexpr Millis planned_stop_max = 2_min;
+/// This soon after its return or the last import, a centre may still be handing over exams.
+constexpr Millis hand_over_max = 2_min;
 
 bool lists_site(const std::vector<SiteId>& sites, SiteId site) {
   return std::ranges::find(sites, site) != sites.end();
@@ -32,6 +34,23 @@ void open_resend(Context& ctx, ResendTask task) {
   }
   tasks.push_back(task);
   announce_resend(ctx, EventKind::resend_needed, task.hospital);
+}
+
+/// A node that has announced its stop, or has not joined yet, acknowledges no order.
+bool is_known_stopped(const Context& ctx, const CentreContact& contact) {
+  if (!levels::keeps_hospitals_served(ctx.level()) || contact.cut_at) return false;
+  const Site* site = ctx.directory().site(contact.site);
+  return std::ranges::count(ctx.state.scalars().planned_stops, contact.site, &PlannedStop::site) >
+             0 ||
+         (site && site->membership == Membership::learner && !contact.back_at);
+}
+
+bool may_hold_orders(const Context& ctx, const CentreContact& contact) {
+  if (!levels::keeps_hospitals_served(ctx.level())) return true;
+  if (lists_site(ctx.state.scalars().unreachable, contact.site))
+    return !is_known_stopped(ctx, contact);
+  const FedTime ended = ctx.state.scalars().cut_ended_at;
+  return contact.cut_at && ended >= contact.cut_at && ctx.at - ended < hand_over_max;
 }
 
 }  // namespace
@@ -88,6 +107,7 @@ void follow_contacts(Context& ctx) {
   }
   for (CentreContact& contact : contacts) {
     if (!ctx.state.is_reachable(contact.site)) {
+      if (is_known_stopped(ctx, contact)) continue;
       if (!contact.cut_at) contact.cut_at = contact.heard_at;
       contact.back_at = {};
     } else if (contact.site == ctx.proposal.door) {
@@ -106,13 +126,26 @@ void ask_for_resends(Context& ctx, SiteId site, SiteChange change) {
   const bool is_recovery = ctx.role == Role::node;
   const bool may_have_lost = change == SiteChange::rejoin
                                  ? is_recovery || contact->cut_at
-                                 : change == SiteChange::remove && !ctx.state.is_reachable(site);
+                                 : change == SiteChange::remove && may_hold_orders(ctx, *contact);
   if (!may_have_lost) return;
   const FedTime from = contact->cut_at ? contact->cut_at : contact->heard_at;
   *contact = {site, ctx.at, {}, {}};
   for (const Establishment& hospital : ctx.directory().establishments) {
     if (!lists_site(hospital.doors, site)) continue;
     open_resend(ctx, {hospital.id, site, from, is_recovery ? FedTime{} : ctx.at, ctx.index});
+  }
+}
+
+void ask_moved_hospitals_to_resend(Context& ctx, const Directory& wanted) {
+  for (const CentreContact& contact : ctx.state.scalars().contacts) {
+    if (!contact.cut_at || !lists_site(ctx.state.scalars().unreachable, contact.site)) continue;
+    if (wanted.site(contact.site)->membership == Membership::removed) continue;
+    for (const Establishment& hospital : ctx.directory().establishments) {
+      const Establishment* next = wanted.establishment(hospital.id);
+      if (next && lists_site(hospital.doors, contact.site) &&
+          !lists_site(next->doors, contact.site))
+        open_resend(ctx, {hospital.id, contact.site, contact.cut_at, ctx.at, ctx.index});
+    }
   }
 }
 

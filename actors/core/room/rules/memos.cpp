@@ -40,7 +40,8 @@ void expire_memos(Context& ctx) {
 Answer on_remember(Context& ctx, const Remember& command) {
   if (!levels::keeps_memos(ctx.level())) return refuse(Errc::level_too_low);
   const MemoKind kind = command.key.kind;
-  if (kind == MemoKind::none || kind > last_of(kind)) return refuse(Errc::bad_value);
+  const bool is_early = kind == MemoKind::health && !levels::keeps_health_reports(ctx.level());
+  if (kind == MemoKind::none || kind > last_of(kind) || is_early) return refuse(Errc::bad_value);
   if (command.payloads.empty() && command.text.empty()) {
     ctx.state.erase_memo(command.key);
   } else {

@@ -3,6 +3,7 @@
 #include <optional>
 
 #include "actors/core/room/context.hpp"
+#include "actors/core/room/late_text.hpp"
 #include "messages/types/utf8.hpp"
 
 namespace vigie::room {
@@ -103,6 +104,10 @@ Answer on_post_message(Context& ctx, const PostMessage& command) {
       ctx.role == Role::reader && command.to == Role::reader && exam.reader == ctx.by;
   if (is_note) exam.messages.back().read.push_back({ctx.by, ctx.at});
   notify_addressee(ctx, exam, command.to);
+  const auto& all = exam.messages;
+  const bool is_repeat =
+      all.size() > 1 && all.end()[-2].role == ctx.role && all.end()[-2].text == command.text;
+  if (ctx.role == Role::requester && !is_repeat) add_typed_text(ctx, exam, command.text);
   return done(exam);
 }
 

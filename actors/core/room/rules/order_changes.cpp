@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "actors/core/room/children.hpp"
+#include "actors/core/room/late_text.hpp"
 #include "actors/core/room/reports.hpp"
 #include "messages/types/node/report_timeline.hpp"
 
@@ -85,6 +86,7 @@ bool needs_acknowledgement(const Exam& exam, Concerns concerns) {
 }
 
 void require_acknowledgement(Context& ctx, Exam& exam, Concerns concerns, std::string names) {
+  if (exam.late_text.is_only_change) clear_unacked(exam);
   set_flag(exam, ExamFlag::unacked_change, true);
   if (levels::assesses_changes(ctx.level())) exam.stops.unacked = exam.stops.unacked | concerns;
   Event& event = mention(ctx, exam, EventKind::procedure_changed, std::move(names));
@@ -218,11 +220,15 @@ void mark_shown(Exam& exam) {
 void clear_unacked(Exam& exam) {
   set_flag(exam, ExamFlag::unacked_change, false);
   exam.stops.unacked = {};
+  exam.late_text.is_only_change = false;
 }
 
 bool has_changed_since(const Attempt& ctx, const Exam& exam, std::uint32_t revision) {
-  return levels::assesses_changes(ctx.level()) && revision != 0 &&
-         revision != exam.stops.revision();
+  if (!levels::assesses_changes(ctx.level()) || revision == 0) return false;
+  std::int64_t oldest = exam.stops.revision();
+  for (auto item = exam.timeline.rbegin(); item != exam.timeline.rend() && !is_stop(*item); ++item)
+    oldest -= is_event(*item, EventKind::text_received);
+  return revision < oldest || revision > exam.stops.revision();
 }
 
 std::optional<Reason> changes_since(const Exam& exam, std::uint32_t revision) {
@@ -231,9 +237,8 @@ std::optional<Reason> changes_since(const Exam& exam, std::uint32_t revision) {
   std::int64_t unseen = std::int64_t{exam.stops.revision()} - revision;
   std::optional<FedTime> since;
   for (auto item = exam.timeline.rbegin(); item != exam.timeline.rend() && unseen > 0; ++item) {
-    const bool bears = is_event(*item, EventKind::procedure_changed);
-    if (bears) since = item->at;
-    if (bears || is_event(*item, EventKind::warning_received)) --unseen;
+    if (is_event(*item, EventKind::procedure_changed)) since = item->at;
+    if (is_stop(*item) || is_event(*item, EventKind::text_received)) --unseen;
   }
   if (unseen == 0 && !since) return std::nullopt;
   std::string names, details;
@@ -259,6 +264,11 @@ EventKind timeline_kind_of(Concerns concerns) {
   return bears ? EventKind::procedure_changed : EventKind::warning_received;
 }
 
+bool is_stop(const TimelineItem& item) {
+  return is_event(item, EventKind::procedure_changed) ||
+         is_event(item, EventKind::warning_received);
+}
+
 Refusal check(const Attempt& ctx, const AckChange& command) {
   const Exam* found = ctx.exam;
   const Request& current = found->request;
@@ -266,7 +276,7 @@ Refusal check(const Attempt& ctx, const AckChange& command) {
   const bool has_other_values = command.modality != current.modality ||
                                 command.side != current.side ||
                                 command.procedure != current.procedure;
-  if (has_revision ? has_changed_since(ctx, *found, command.revision) : has_other_values) {
+  if (has_revision ? command.revision != found->stops.revision() : has_other_values) {
     return refuse(Errc::stale, Why::changed_again);
   }
   if (!has(found->flags, ExamFlag::unacked_change)) return done_again(*found);
@@ -277,6 +287,7 @@ Refusal check(const Attempt& ctx, const AckChange& command) {
 Answer on_ack_change(Context& ctx, const AckChange&) {
   Exam& exam = ctx.state.edit_exam(ctx.exam->id);
   clear_unacked(exam);
+  drop_late_text(exam);
   Event& event = record(ctx, exam, EventKind::change_acked);
   event.card = card_of(exam);
   event.session = responsible_reader(ctx.state, exam);

@@ -5,6 +5,7 @@
 #include "actors/core/room/context.hpp"
 #include "actors/core/room/filing.hpp"
 #include "actors/core/room/imaging.hpp"
+#include "actors/core/room/late_text.hpp"
 #include "actors/core/room/notices.hpp"
 #include "actors/core/room/order_changes.hpp"
 
@@ -47,6 +48,7 @@ void take_request(Context& ctx, Exam& exam, const Request& order, bool was_phone
   if (r.region == Region::unknown) r.region = order.region;
   if (r.age_class == AgeClass::unknown) r.age_class = order.age_class;
   change_chart(ctx, exam, order.patient_key, assessment, former_sealed);
+  add_order_text(ctx, exam, former_sealed, assessment);
 }
 
 /// And how much it hurries, what it is compared with, what its images are.

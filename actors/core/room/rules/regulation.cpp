@@ -3,6 +3,7 @@
 
 #include "actors/core/room/confinement.hpp"
 #include "actors/core/room/context.hpp"
+#include "actors/core/room/late_text.hpp"
 #include "actors/core/room/notices.hpp"
 #include "actors/core/room/order_changes.hpp"
 
@@ -59,6 +60,15 @@ bool are_too_long(const Attempt& ctx, const std::string& instructions) {
   return instructions.size() > limits::message_bytes && levels::keeps_added_texts(ctx.level());
 }
 
+/// A hazard stays on record when the next protocol does not ask about it.
+void record_checklist(const Context& ctx, Exam& exam, const Checklist& given) {
+  if (!levels::keeps_protocol_details(ctx.level())) return;
+  for (const auto& [name, item] : check_items) {
+    if (given.*item != CheckAnswer::unasked || exam.checklist.*item != CheckAnswer::yes)
+      exam.checklist.*item = given.*item;
+  }
+}
+
 }  // namespace
 
 void release_claim(Context& ctx, Exam& exam, const char* why) {
@@ -90,6 +100,7 @@ Answer on_claim(Context& ctx, const Claim&) {
   exam.claimed_until = ctx.at + ctx.rules().claim_lease;
   if (exam.state == ExamState::in_regulation) return done(exam);  // a renewal
   mark_shown(exam);
+  drop_late_text(exam);
   exam.regulator = ctx.by;
   exam.regulator_session = ctx.proposal.session;
   enter(ctx, exam, ExamState::in_regulation);
@@ -177,6 +188,7 @@ Answer on_provide_info(Context& ctx, const ProvideInfo& command) {
   Event& event = record(ctx, exam, EventKind::info_provided);
   event.card = card_of(exam);
   if (levels::takes_late_answers(ctx.level())) event.session = in_hand_of(exam);
+  add_typed_text(ctx, exam, command.text);
   return done(exam);
 }
 
@@ -222,11 +234,13 @@ Answer on_accept(Context& ctx, const Accept& command) {
   exam.claimed_until = {};
   if (levels::keeps_added_texts(ctx.level())) exam.instructions = command.instructions;
   set_protocol(ctx, exam, *protocol);
+  record_checklist(ctx, exam, command.checklist);
   record(ctx, exam, EventKind::protocol_assigned, protocol->code).card = card_of(exam);
   owe_protocol(ctx, exam);
   close_task(ctx, exam, TaskKind::urgency_asked);
   if (command.revision != 0) mark_shown(exam);
   stop_if_unreviewed(ctx, exam);
+  update_text_ack(ctx, exam);
   images_came_before(ctx, exam);
   return done(exam);
 }
@@ -276,8 +290,11 @@ Answer on_revise_protocol(Context& ctx, const ReviseProtocol& command) {
   note(ctx, exam, EventKind::protocol_revised, command.reason);
   if (levels::keeps_added_texts(ctx.level())) exam.instructions = command.instructions;
   set_protocol(ctx, exam, *protocol);
+  record_checklist(ctx, exam, command.checklist);
+  update_text_ack(ctx, exam);
   record(ctx, exam, EventKind::protocol_revised, protocol->code).card = card_of(exam);
   owe_protocol(ctx, exam);
+  announce_unacked(ctx, exam);
   return done(exam);
 }
 

@@ -5,6 +5,7 @@
 #include "actors/core/room/context.hpp"
 #include "actors/core/room/filing.hpp"
 #include "actors/core/room/imaging.hpp"
+#include "actors/core/room/late_text.hpp"
 #include "actors/core/room/local_rules.hpp"
 #include "actors/core/room/notices.hpp"
 #include "actors/core/room/order_changes.hpp"
@@ -368,7 +369,9 @@ Answer submit_one(Context& ctx, const Submit& command, std::size_t i) {
   }
   if (known.what == Known::What::changed) {
     Exam& exam = ctx.state.edit_exam(known.order->exam);
+    const std::string former_sealed = exam.request.sealed;
     amend_request(ctx, exam, r, assessment);
+    add_order_text(ctx, exam, former_sealed, assessment);
     want(ctx, exam, r);
     OrderRecord& order = ctx.state.edit_order(exam.id);
     order.message_hash = message_hash(command.message_id);
@@ -433,8 +436,10 @@ void apply_amend(Context& ctx, Exam& exam, const Amend& command) {
   const bool doubts_identity = has(command.request.flags, ExamFlag::other_patient) &&
                                levels::doubts_identity_on_change(ctx.level());
   if (doubts_identity) set_flag(exam, ExamFlag::other_patient, true);
+  const std::string former_sealed = exam.request.sealed;
   amend_request(ctx, exam, command.request, command.assessment, command.seen != 0,
                 command.seen != 0 && !command.identity);
+  add_order_text(ctx, exam, former_sealed, command.assessment);
   if (doubts_identity && !is_ended_unread(exam.state)) {
     open_task(ctx, exam, TaskKind::identity, ctx.rules().task);
   }

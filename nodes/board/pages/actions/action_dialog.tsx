@@ -11,7 +11,9 @@ import {useDirectory, useExam} from '../common/queries';
 import type {Directory, Exam, Row} from '../common/types';
 import {Button, Check, Trouble, useAction} from '../design/controls';
 import {ExamLine, PhonedResults} from '../exam/brief';
+import {Checklist, checklistOf, checksFor, type Corrections} from '../exam/checklist';
 import {patientLine} from '../exam/facts';
+import {NewTexts} from '../exam/history';
 import {ChangedValues} from '../exam/order';
 import {
   actionLabel,
@@ -129,7 +131,24 @@ function ActionDialog(props: ActionProps) {
   const {host, exam, action} = props;
   const directory = useDirectory();
   const [details] = useExam(host.link, exam.exam);
-  const review = useRiskReview(details, directory);
+  const reviewRisks = useRiskReview(details, directory);
+  const [corrections, setCorrections] = useState<Corrections>({});
+  const checks = (values: Values) => checksFor(details, values.protocol, corrections);
+  const review = (values: Values) => {
+    const {content, isPassed} = reviewRisks(values);
+    const checklist = (
+      <Checklist checks={checks(values)} onCorrect={(one) => setCorrections({...corrections, ...one})} />
+    );
+    return {
+      content: (
+        <>
+          {checklist}
+          {content}
+        </>
+      ),
+      isPassed,
+    };
+  };
   const newest = details ?? exam;
   const label = actionLabel(host.screen, action.name);
   const effect = effectKey(props);
@@ -142,7 +161,8 @@ function ActionDialog(props: ActionProps) {
     ...inputOf(field, {...props, exam: newest}, directory),
   }));
   const confirm = async (values: Values) => {
-    const done = await perform(props, values);
+    const fixed = {...action.fixed, checklist: checklistOf(checks(values))};
+    const done = await perform({...props, action: {...action, fixed}}, values);
     host.open(null);
     host.onDone(done, values);
   };
@@ -162,6 +182,7 @@ function ActionDialog(props: ActionProps) {
       {/* An acknowledgement shows the values that it sends. */}
       <ExamLine exam={action.name === 'ack_change' ? exam : newest} />
       {details && <ChangedValues exam={details} />}
+      {details && <NewTexts exam={details} />}
       {details && action.name === 'take_over' && <PhonedResults exam={details} />}
       {action.name === 'provide_info' && <p className="callout calm">{newest.open_question}</p>}
     </FormDialog>

@@ -14,6 +14,7 @@ import type {Card, Directory, Exam, Note, Sealed} from '../common/types';
 import {Badge, Line} from '../design/layout';
 import {joined} from '../worklist/text';
 import {Urgency} from './context';
+import {RecordedChecklist} from './checklist';
 import {describeFinding} from './findings';
 import {Changes, OrderItems, OrderSummary, OtherInformation} from './order';
 import {compactTimeText} from './viewer';
@@ -222,6 +223,7 @@ export function ExamFacts({exam, details, hasBanner, children}: ExamFactsProps) 
             {text}
           </Line>
         ))}
+        <RecordedChecklist exam={known} />
         <Requester exam={known} />
         {hasBanner && patient}
       </dl>

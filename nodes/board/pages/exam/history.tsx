@@ -4,7 +4,7 @@ import {useState} from 'react';
 
 import {actionOf, commandFields, offers} from '../actions/actions';
 import {AskText, reasonBytes} from '../actions/form_dialog';
-import {eventLabel, hasText, tr} from '../common/labels';
+import {eventLabel, hasText, language, tr} from '../common/labels';
 import {command, type Link} from '../common/link';
 import {isOneOf} from '../common/states';
 import {moment} from '../common/time';
@@ -12,6 +12,7 @@ import type {Card, Exam, Note, Opinion as Reading, Row} from '../common/types';
 import {Button, Trouble, useAction} from '../design/controls';
 import {examText, Findings} from './facts';
 import {orderLines} from './order';
+import {worded} from './wording';
 
 /** Whether the logged-in person has a changed order to acknowledge. */
 export function owesAck(exam: Exam | null) {
@@ -39,6 +40,20 @@ function Review({exam}: {exam: Exam}) {
   return <p data-region="review">{tr(isPending ? 'change_unreviewed' : 'change_reviewed')}</p>;
 }
 
+/** What an acknowledgement covers beyond the order's `stop`. */
+export function NewTexts({exam}: {exam: Partial<Exam>}) {
+  const all = (language() === 'en' ? exam.new_texts_english : exam.new_texts) ?? [];
+  const stop = worded(exam.order)?.stop.join().toLowerCase();
+  const texts = all.filter((text) => exam.only_new_text || !stop?.includes(text.toLowerCase()));
+  if (texts.length === 0 && !exam.only_new_text) return null;
+  return (
+    <div className={exam.only_new_text ? 'callout calm' : ''} data-region="new-text">
+      <b>{tr('check_new_text')}</b>
+      <pre>{texts.join('\n') || tr('check_no_text')}</pre>
+    </div>
+  );
+}
+
 /** By exam: the newest revision of its request that the user has acknowledged on this page. */
 export const ackedRevisions = new Map<string, number>();
 
@@ -54,11 +69,14 @@ interface AckChangeProps {
  */
 export function AckChange({exam, link, onDone}: AckChangeProps) {
   const [state, run] = useAction();
-  const isUnacked = !!exam?.flags.includes('unacked_change');
   if (!exam) return null;
   const details = 'tasks' in exam ? exam : null;
+  const isUnacked = exam.flags.includes('unacked_change') && !details?.only_new_text;
+  if (details?.only_new_text && !exam.order?.stop.length) return <NewTexts exam={details} />;
   if (!isUnacked && !exam.order?.stop.length) {
-    const wasStopped = details?.timeline.some((one) => one.event === 'ChangeAcked');
+    const wasStopped = details?.timeline.some((one) =>
+      ['ProcedureChanged', 'WarningReceived'].includes(one.event),
+    );
     return details && wasStopped ? <Review exam={details} /> : null;
   }
   const action = actionOf(details, 'ack_change');
@@ -72,7 +90,8 @@ export function AckChange({exam, link, onDone}: AckChangeProps) {
       role={isUnacked ? 'alert' : undefined}
       data-region={isUnacked ? 'ack-change' : 'changes'}>
       {tr(isUnacked ? 'change_new' : 'changes_title')}
-      <div className="order-stop">{orderLines(exam.order?.stop)}</div>
+      <div className="order-stop">{orderLines(worded(exam.order)?.stop)}</div>
+      {details && <NewTexts exam={details} />}
       {isUnacked && <p>{tr('change_now', examText(exam))}</p>}
       {details && <Review exam={details} />}
       {action && (

@@ -4,17 +4,16 @@ import type {Hazard, OrderView} from '../common/api_types';
 import {tr} from '../common/labels';
 import {Icon} from '../design/icons';
 import {Line} from '../design/layout';
-import {orderText} from './wording';
+import {worded} from './wording';
 
 type OrderProps = {order?: OrderView};
 
-const paragraphs = (texts: string[] = []) => texts.map((text, index) => <p key={index}>{text}</p>);
-export const orderLines = (texts: string[] = []) => paragraphs(texts.map(orderText));
+export const orderLines = (texts: string[] = []) => texts.map((text, index) => <p key={index}>{text}</p>);
 
 /** "Pacemaker : Oui". */
 export function hazardText({code, label, text}: Hazard) {
-  const subject = orderText(label) || tr('context_' + code);
-  return tr('order_line', subject.charAt(0).toUpperCase() + subject.slice(1), orderText(text));
+  const subject = label || tr('context_' + code);
+  return tr('order_line', subject.charAt(0).toUpperCase() + subject.slice(1), text);
 }
 
 /** Consecutive hazards with one time show it once, after the last. */
@@ -23,8 +22,8 @@ function HazardTime({hazards, index}: {hazards: Hazard[]; index: number}) {
   if (!dated || hazards[index + 1]?.dated === dated) return null;
   let count = 1;
   while (hazards[index - count]?.dated === dated) count++;
-  if (count === 1) return <small>{orderText(dated)}</small>;
-  return <small className="shared-time">{tr('order_same_time', count, orderText(dated))}</small>;
+  if (count === 1) return <small>{dated}</small>;
+  return <small className="shared-time">{tr('order_same_time', count, dated)}</small>;
 }
 
 function Hazards({hazards, missing}: {hazards: Hazard[]; missing: string[]}) {
@@ -34,7 +33,7 @@ function Hazards({hazards, missing}: {hazards: Hazard[]; missing: string[]}) {
       {hazards.map((hazard, index) => (
         <li key={index} data-status={hazard.status}>
           {hazard.status === 'present' && <Icon name="alert" />}
-          <span>{hazardText(hazard)}</span> {paragraphs(hazard.notes)}
+          <span>{hazardText(hazard)}</span> {orderLines(hazard.notes)}
           <HazardTime hazards={hazards} index={index} />
         </li>
       ))}
@@ -51,7 +50,8 @@ function Hazards({hazards, missing}: {hazards: Hazard[]; missing: string[]}) {
  * The question, the hazards and the warnings.
  * @param props isContrast: also says what the hospital has not stated
  */
-export function OrderSummary({order, isContrast}: OrderProps & {isContrast?: boolean}) {
+export function OrderSummary({order: sent, isContrast}: OrderProps & {isContrast?: boolean}) {
+  const order = worded(sent);
   if (!order) return null;
   const missing = (isContrast ? ['allergy', 'creatinine'] : []).filter(
     (code) => !order.hazards.some((one) => one.code === code),
@@ -59,14 +59,12 @@ export function OrderSummary({order, isContrast}: OrderProps & {isContrast?: boo
   return (
     <>
       <div className="clinical-question" data-region="clinical-question">
-        {paragraphs(order.question)}
+        {orderLines(order.question)}
       </div>
       <Hazards hazards={order.hazards} missing={missing} />
       {order.warnings.length > 0 && (
         <div className="callout" data-region="order-warnings">
-          {paragraphs(
-            order.warnings.map(({code, text}) => tr('order_line', tr('context_' + code), orderText(text))),
-          )}
+          {orderLines(order.warnings.map(({code, text}) => tr('order_line', tr('context_' + code), text)))}
         </div>
       )}
     </>
@@ -76,19 +74,18 @@ export function OrderSummary({order, isContrast}: OrderProps & {isContrast?: boo
 const freeTexts = ['answer', 'history', 'note', 'diagnosis', 'instruction'];
 
 /** Rows of a description list. */
-export function OrderItems({order, answers = []}: OrderProps & {answers?: string[]}) {
+export function OrderItems({order: sent, answers = []}: OrderProps & {answers?: string[]}) {
+  const order = worded(sent);
   const items = [...(order?.items ?? []), ...answers.map((text) => ({code: 'answer', text}))];
   // If the hazards above have only one time, it is not repeated.
   const [time, second] = new Set(order?.hazards.map((one) => one.dated).filter(Boolean));
-  const worded = (text: string) =>
-    time && !second && text.endsWith(', ' + time)
-      ? tr('order_then', orderText(text.slice(0, -time.length - 2)))
-      : orderText(text);
+  const withTimeOnce = (text: string) =>
+    time && !second && text.endsWith(', ' + time) ? tr('order_then', text.slice(0, -time.length - 2)) : text;
   return (
     <>
       {items.map(({code, text}, index) => (
         <Line key={index} label={tr('context_' + code)}>
-          {freeTexts.includes(code) ? text : worded(text)}
+          {freeTexts.includes(code) ? text : withTimeOnce(text)}
         </Line>
       ))}
     </>
@@ -101,7 +98,7 @@ export function Changes({order}: OrderProps) {
   return (
     <div className="order-changes" data-region="changes">
       <b>{tr('changes_title')}</b>
-      {orderLines(order.changes)}
+      {orderLines(worded(order)?.changes)}
     </div>
   );
 }
@@ -111,7 +108,7 @@ export function OtherInformation({order}: OrderProps) {
   return (
     <details className="order-other" data-region="other-information">
       <summary>{tr('order_other', order.other.length)}</summary>
-      {orderLines(order.other)}
+      {orderLines(worded(order)?.other)}
     </details>
   );
 }
@@ -121,7 +118,7 @@ export function ChangedValues({exam: {order}}: {exam: OrderProps}) {
   if (!order?.stop.length) return <Changes order={order} />;
   return (
     <div className="order-stop" data-region="changes">
-      {orderLines(order.stop)}
+      {orderLines(worded(order)?.stop)}
     </div>
   );
 }

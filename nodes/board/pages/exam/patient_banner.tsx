@@ -9,7 +9,7 @@ import {Icon} from '../design/icons';
 import {Urgency} from './context';
 import {Side} from './facts';
 import {hazardText} from './order';
-import {examName} from './wording';
+import {examName, worded} from './wording';
 
 addTexts({
   banner_number: ['IPP {0}', 'Patient no. {0}'],
@@ -20,7 +20,7 @@ addTexts({
 });
 
 function Allergies({exam}: {exam: Card | Exam}) {
-  const stated = exam.order?.hazards.filter((one) => one.kind === 'allergy') ?? [];
+  const stated = worded(exam.order)?.hazards.filter((one) => one.kind === 'allergy') ?? [];
   const present = stated.filter((one) => one.status === 'present');
   if (present.length === 0) {
     const answer = stated.every((one) => one.status === 'absent') ? 'none' : 'unclear';

@@ -19,6 +19,7 @@ import {criticalCode, Flags, NoteLines} from './facts';
 import {AckChange, ackedRevisions, owesAck} from './history';
 import {Changes} from './order';
 import {PatientBanner} from './patient_banner';
+import {breakable} from './report_text';
 import {useOtherViewed} from './viewer_windows';
 
 addTexts({
@@ -147,8 +148,8 @@ function TextToSign({text}: {text: string}) {
   const ending = /(?:^|\n)( *conclusions?\b(?![^]{500})(?:.*\n){0,7}.*)$/i.exec(text)?.[1] ?? '';
   return (
     <pre className="report">
-      {text.slice(0, text.length - ending.length)}
-      {ending && <span className="conclusion">{ending}</span>}
+      {breakable(text.slice(0, text.length - ending.length))}
+      {ending && <span className="conclusion">{breakable(ending)}</span>}
     </pre>
   );
 }
@@ -228,7 +229,7 @@ export function ReadBack(props: ReadBackProps) {
     if (warning === 'other_viewer') return `${tr('viewer_other', viewed)} ${tr('viewer_checked')}`;
     const question = decoded?.questions?.[warning];
     if (!question) return tr('confirm_' + warning);
-    return tr('back_confirm', question.charAt(0).toUpperCase() + question.slice(1));
+    return tr('back_confirm', question.charAt(0).toUpperCase() + breakable(question.slice(1)));
   };
   const send = () => {
     if (!isReady || state.isBusy) return;

@@ -13,6 +13,10 @@ addTexts({
   corrected_added: ['Ajouté', 'Added'],
 });
 
+/** Lets pasted text wrap between words, as in the PDF. "34 mm" keeps its no-break space. */
+export const breakable = (text: string) =>
+  text.replace(/([^0-9«<>≤≥])[\u00a0\u2007\u202f](?![:;!?»])/g, '$1 ');
+
 function Wording({label, runs, Mark}: {label: string; runs: TextRun[]; Mark: 'del' | 'ins'}) {
   if (runs.length === 0) return null;
   return (
@@ -43,7 +47,7 @@ function Corrected({report: {changes = []}}: {report: Report}) {
 const partOf = ({heading, text, leads}: ReportPart, index: number) => (
   <div key={index} className={leads ? 'report-part leads' : 'report-part'}>
     {heading && <small>{heading}</small>}
-    <pre>{text}</pre>
+    <pre>{breakable(text)}</pre>
   </div>
 );
 

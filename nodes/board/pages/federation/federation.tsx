@@ -9,11 +9,13 @@ import type {FederationFlow, FederationState, FederationStep, FederationWaiting}
 import {hasText, tr, trCount} from '../common/labels';
 import {call, type Refused} from '../common/link';
 import {useTicks} from '../common/queries';
+import type {SectionProps} from '../common/screen';
 import {clock, durationText} from '../common/time';
 import {LinkButton} from '../design/controls';
 import {PageHeader, Panel} from '../design/layout';
 import {numeric, Table} from '../design/table';
 import {Diagram} from './diagram';
+import {Problems} from './problems';
 import {centreName, centreStatus, readerCount, warningOf, type Feed} from './status';
 
 /** A request that has had no reply for so long no longer holds back the next. */
@@ -186,7 +188,8 @@ function summaryOf(state: FederationState) {
   return `${trCount('federation_summary', working, state.centres.length)} · ${trCount('federation_readers', readers)}`;
 }
 
-export function FederationView({isWall, actions}: {isWall: boolean; actions: ReactNode}) {
+export function FederationView(props: {isWall: boolean; actions: ReactNode; problems?: ReactNode}) {
+  const {isWall, actions, problems} = props;
   const feed = useFeed();
   const {state} = feed;
   const warning = warningOf(feed);
@@ -210,6 +213,7 @@ export function FederationView({isWall, actions}: {isWall: boolean; actions: Rea
           {isWall && feed.refusal?.code === 'log_in' && <a href="#federation">{tr('federation_log_in')}</a>}
         </p>
       )}
+      {problems}
       {!state && !warning && <p className="empty">{tr('loading')}</p>}
       {state && (
         <>
@@ -232,11 +236,14 @@ export function FederationView({isWall, actions}: {isWall: boolean; actions: Rea
   );
 }
 
+const onCallRoles = ['duty_head', 'site_lead', 'support', 'observer', 'administrator'];
+
 /** The wall screen opens in a tab of its own, so that this tab's session and alarms go on. */
-export function Federation() {
+export function Federation(props: SectionProps) {
+  const isOnCall = !props.me.establishment && props.me.roles.some((role) => onCallRoles.includes(role));
   const url = href('federation', '', {wall: '1'});
   const wall = (
     <LinkButton label={tr('federation_wall')} icon="screen" href={url} target="_blank" rel="noopener" />
   );
-  return <FederationView isWall={false} actions={wall} />;
+  return <FederationView isWall={false} actions={wall} problems={isOnCall && <Problems {...props} />} />;
 }

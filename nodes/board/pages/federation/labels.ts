@@ -45,6 +45,28 @@ addTexts({
     'This screen’s centre, {0}, is out of service. The figures are current, and come from {1}.',
   ],
 
+  // The list of problems.
+  problems_title: ['Problèmes en cours', 'Current problems'],
+  problems_none: ['Aucun problème.', 'No problem.'],
+  problems_none_paged: [
+    'Les centres ne voient aucun problème. Si l’alerte continue, suivez sa procédure.',
+    'The centres see no problem. If the page continues, follow its runbook.',
+  ],
+  problems_outdated: [
+    'Aucune réponse : état inconnu. Appelez l’ingénieur d’astreinte et le chef de garde.',
+    'No reply: the state is unknown. Call the engineer on call and the duty head.',
+  ],
+  problems_page: ['Immédiat', 'Now'],
+  problems_ticket: ['Prochain jour ouvré', 'Next working day'],
+  problems_warning: ['À savoir', 'Warning'],
+  problems_since: ['depuis {0}', 'since {0}'],
+  problems_from_page: ['selon l’alerte reçue {0}', 'according to your page {0}'],
+  problems_call_engineer: ['À appeler : ingénieur d’astreinte', 'Call: engineer on call'],
+  problems_call_duty_head: ['À appeler : chef de garde{0}', 'Call: duty head{0}'],
+  problems_call_both: ['À appeler : ingénieur et chef de garde{0}', 'Call: engineer and duty head{0}'],
+  problems_call_site_lead: ['À appeler : chef de site', 'Call: site lead'],
+  problems_runbook: ['Procédure : {0}', 'Runbook: {0}'],
+
   // A centre.
   federation_state_in_service: ['En service', 'In service'],
   federation_state_degraded: ['Mode dégradé', 'Degraded'],

@@ -62,10 +62,14 @@ export function alarmOf(exam: HospitalExam, key: string, title: string): Alarm {
   return {key, title, patient: nameOf(exam), isVital: exam.alert === 'alarm'};
 }
 
+/** New text alone is read at the start, without an alarm. */
+export const hasChanged = (exam: HospitalExam) =>
+  exam.flags.includes('unacked_change') && !exam.only_new_text;
+
 /** An exam to perform rings when it arrives, and again when its protocol, urgency or request changes. */
 export function alarmsToPerform(exam: HospitalExam): Alarm[] {
   const ring = (about: unknown[], title: string) => [alarmOf(exam, [exam.exam, ...about].join(' '), title)];
-  if (exam.flags.includes('unacked_change'))
+  if (hasChanged(exam))
     return ring(
       ['changed', exam.revision, exam.modality, exam.side, exam.procedure],
       tr('making_changed_request'),

@@ -14,6 +14,7 @@ import {Button, Trouble, useAction} from '../design/controls';
 import {Icon} from '../design/icons';
 import {Badge, EmptyPanel, Panel} from '../design/layout';
 import {Notices} from '../design/notices';
+import {RecordedChecklist} from '../exam/checklist';
 import {protocolText} from '../exam/facts';
 import {AckChange, owesAck, reasonText} from '../exam/history';
 import {CutNote} from '../exam/lists';
@@ -29,6 +30,7 @@ import {
   alarmOf,
   alarmsToPerform,
   canRecordDose,
+  hasChanged,
   imagesWanted,
   isPerformed,
   isProtocolNew,
@@ -46,6 +48,7 @@ import {hasDetails, isHandedOver, nameOf, since, type HospitalExam} from './exam
 import {NeedCards} from './need_cards';
 import {questionNeed, type IsSeen} from './needs';
 import {useSeen} from './seen';
+import {StartDialog} from './start_dialog';
 import {useExams, useSelectedExam} from './use_exams';
 
 interface ListProps {
@@ -74,7 +77,7 @@ function Upcoming({exams, onOpen}: ListProps) {
     <>
       <small>{tr('making_protocol_of', protocolText(exam.protocol, directory))}</small>
       <div className="hospital-badges">
-        {exam.flags.includes('unacked_change') && <Badge tone="bad">{tr('making_changed_request')}</Badge>}
+        {hasChanged(exam) && <Badge tone="bad">{tr('making_changed_request')}</Badge>}
         {imagesWanted(exam) && <Badge tone="warn">{tr('making_more')}</Badge>}
         {exam.state === 'ACQUIRING' && <Badge tone="info">{tr('state_ACQUIRING')}</Badge>}
         <BeforeCutBadge exam={exam} />
@@ -283,12 +286,15 @@ function CurrentExam({link, exam, isSeen, onSeen, onOpen, onConfirmed, onNext}: 
   const protocol = useDirectory()?.protocols.find((one) => one.code === exam.protocol);
   const isNew = isProtocolNew(exam, isSeen);
   const isStarted = exam.state === 'ACQUIRING';
-  const mayStart = offers(exam, 'acquisition_started');
+  const hasText = !!exam.only_new_text;
+  const mayStart = hasText || offers(exam, 'acquisition_started');
   const isOver = !isToPerform(exam);
-  const isChanged = exam.flags.includes('unacked_change');
+  const isChanged = hasChanged(exam);
+  const [isReading, setReading] = useState(false);
   // Without the details, no warning is on screen yet.
   const isBlocked = isOver || isChanged || !!exam.isBeforeCut || !hasDetails(exam);
   const isDisabled = isBlocked || state.isBusy;
+  useEffect(() => setReading(false), [isBlocked]); // the dialog must not cover a stop
 
   const send = (name: ActionName) => {
     const action = actionOf(exam, name);
@@ -299,7 +305,11 @@ function CurrentExam({link, exam, isSeen, onSeen, onOpen, onConfirmed, onNext}: 
     send('ack_protocol');
   };
   const seen = {key: 'v', label: tr('making_seen'), run: acknowledge};
-  const start = {key: 'd', label: tr('making_begin'), run: () => send('acquisition_started')};
+  const start = {
+    key: 'd',
+    label: tr(isStarted ? 'start_open' : 'making_begin'),
+    run: () => (hasText ? setReading(true) : send('acquisition_started')),
+  };
   const focusCount = () => document.querySelector<HTMLElement>('[data-purpose=images]')?.focus();
   const finish = (confirmation: string) => {
     onConfirmed(confirmation);
@@ -336,6 +346,7 @@ function CurrentExam({link, exam, isSeen, onSeen, onOpen, onConfirmed, onNext}: 
           <OrderSummary order={exam.order} isContrast={exam.may_use_contrast} />
           <Changes order={exam.order} />
           <dl>
+            <RecordedChecklist exam={exam} />
             <OrderItems order={exam.order} answers={exam.answers} />
           </dl>
           <OtherInformation order={exam.order} />
@@ -351,7 +362,7 @@ function CurrentExam({link, exam, isSeen, onSeen, onOpen, onConfirmed, onNext}: 
                 <Icon name="check" /> {tr('making_begun', clock(since(exam)))}
               </span>
             )}
-            {!isStarted && !isOver && (
+            {(!isStarted || hasText) && !isOver && (
               <Button
                 {...buttonOf(start)}
                 kind={isNew ? 'plain' : 'main'}
@@ -362,9 +373,10 @@ function CurrentExam({link, exam, isSeen, onSeen, onOpen, onConfirmed, onNext}: 
           {state.text && <Trouble text={state.text} />}
           <ReceivedImages exam={exam} />
           {/* The form stays when the exam ends, so that no field disappears under the user's keys. */}
-          <CompletionForm link={link} exam={exam} isBlocked={isBlocked} onDone={finish} />
+          <CompletionForm link={link} exam={exam} isBlocked={isBlocked || hasText} onDone={finish} />
         </div>
       </div>
+      {isReading && <StartDialog link={link} exam={exam} onClose={() => setReading(false)} />}
     </section>
   );
 }

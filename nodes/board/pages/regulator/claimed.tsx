@@ -22,6 +22,7 @@ import type {Card, Exam} from '../common/types';
 import {Button, Dialog, excessBytes, Field, Trouble, useAction} from '../design/controls';
 import {DraftStatus} from '../drafts/draft_status';
 import {ExamLine, UnapprovedScan} from '../exam/brief';
+import {Checklist, checklistOf, checksFor} from '../exam/checklist';
 import {ExamFacts, Flags} from '../exam/facts';
 import {AckChange} from '../exam/history';
 import {ChangedValues} from '../exam/order';
@@ -122,7 +123,7 @@ export function Claimed(props: ClaimedProps) {
   const directory = useDirectory();
   const [state, run] = useAction();
   const {draft, choose, hasUnseen, isChanged, isPartial} = useDecision(item, details, props.promised);
-  const {protocol: code, urgency: wanted, instructions = ''} = draft.value;
+  const {protocol: code, urgency: wanted, instructions = '', corrections} = draft.value;
   const setCode = (protocol: string) => choose({protocol});
   const setWanted = (urgency: string) => choose({urgency});
   const [latest, setLatest] = useState<ExamMessage[]>([]);
@@ -144,6 +145,7 @@ export function Claimed(props: ClaimedProps) {
     ? (details.exchanges ?? [])
     : (card.answers ?? []).map((answer) => ({at: '', question: '', answer}));
   const risks = protocol && risksOf(protocol, [card, details]);
+  const checks = checksFor(details, protocol?.code, corrections);
   // Without their questions, the answers cannot be checked for risks.
   const isUnchecked = !details && exchanges.length > 0;
   const canAccept = !state.isBusy && !excessBytes(instructions.trim(), instructionsBytes);
@@ -165,12 +167,13 @@ export function Claimed(props: ClaimedProps) {
       modality: card.modality ? undefined : protocol.modality,
       region: card.region ? undefined : protocol.region,
       instructions: instructions.trim() || undefined,
+      checklist: checklistOf(checks),
     };
     await decide('accept', fields, tr('reg_accepted', exam, protocol.name, urgency.toUpperCase()));
   };
   const [isUnsure, setIsUnsure] = useState(false);
   const onScreen = useRef('');
-  onScreen.current = JSON.stringify([protocol?.code, urgency, instructions, dialog, isChanged]);
+  onScreen.current = JSON.stringify([protocol?.code, urgency, instructions, corrections, dialog, isChanged]);
   /** The screen can be a second behind the messages, and can change while they are checked. */
   const checkAndAccept = async () => {
     const pressedOn = onScreen.current;
@@ -250,6 +253,7 @@ export function Claimed(props: ClaimedProps) {
               code={protocol?.code ?? ''}
               onChoose={setCode}
             />
+            <Checklist checks={checks} onCorrect={(one) => choose({corrections: {...corrections, ...one}})} />
             <UrgencyChoice urgency={urgency} isFixed={protocol?.vital} onChoose={setWanted} />
             <Field
               label={`${tr('field_instructions')} (O)`}

@@ -4,12 +4,14 @@ import {useEffect, useState} from 'react';
 
 import type {Exam} from '../common/types';
 import {useDraft, type DraftHandle} from '../drafts/drafts';
+import type {Corrections} from '../exam/checklist';
 import type {Item} from './requests';
 
 interface Decision {
   protocol?: string;
   urgency?: string;
   instructions?: string;
+  corrections?: Corrections;
   /** The essentials of the request when the decision was begun. */
   basis?: string;
 }

@@ -492,6 +492,22 @@ TEST(Levels, FromTenOnAMissedOfferIsKnownUntilTheReaderSetsAMode) {
   }
 }
 
+TEST(Levels, ProcedureCodesNeedElevenAndSurviveAnOlderClientsDirectory) {
+  Directory stated = three_centres();
+  stated.protocols.front().procedure_codes = {"ECQH010"};
+  const auto has_them_after = [](Night& night, Directory directory, bool is_older) {
+    directory.version = night.room.directory().version + 1;
+    EXPECT_EQ(night.node(lyon, ApplyDirectory{directory, false, {}, false, is_older}).code,
+              Errc::ok);
+    return needs_level_11(night.room.directory());
+  };
+  Night older(three_centres(), Level{10}), night(stated);
+  EXPECT_FALSE(check_level(stated, Level{10}));
+  EXPECT_FALSE(has_them_after(older, stated, false));
+  EXPECT_TRUE(has_them_after(night, three_centres(), true));
+  EXPECT_FALSE(has_them_after(night, three_centres(), false));
+}
+
 TEST(Levels, InjectionsNeedTenAndSurviveAnOlderClientsDirectory) {
   Directory stated = three_centres();
   stated.protocols.front().injection = Injection::yes;

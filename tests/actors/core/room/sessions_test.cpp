@@ -416,9 +416,80 @@ TEST(SiteUnreachable, AReaderOfTheLostCentreIsOfferedExamsThroughAnother) {
   EXPECT_EQ(anne.attach(lyon, {2}).exam, exam);
 }
 
+Directory with_second_centres() {
+  Directory directory = three_centres();
+  directory.establishments[3].doors.push_back(lyon);
+  return directory;
+}
+
+Answer remove_marseille(Night& night) {
+  ChangeSite change;
+  change.what = SiteChange::remove;
+  change.site.name = "marseille";
+  return night.actor(p_admin, Role::administrator, lyon).say(change);
+}
+
+TEST(CentreRemoval, IsRefusedWhileAHospitalHasNoOtherCentre) {
+  Night night, released(three_centres(), Level{10});
+  const Answer answer = remove_marseille(night);
+  EXPECT_EQ(answer.code, Errc::bad_value);
+  EXPECT_TRUE(answer.text.starts_with("no centre would serve polyclinique:")) << answer.text;
+  EXPECT_TRUE(night.room.state().is_reachable(marseille));
+  EXPECT_EQ(remove_marseille(released).code, Errc::ok);
+}
+
+TEST(CentreRemoval, AlsoAsksAHospitalThatWasFirstMovedOffTheLostCentre) {
+  for (const bool is_lost : {false, true}) {
+    Night night;
+    ASSERT_EQ(night.node(lyon, SiteContact{marseille, {1}, !is_lost}).code, Errc::ok);
+    Directory moved = night.room.directory();
+    ++moved.version;
+    moved.establishments[3].doors = {lyon};
+    Actor& admin = night.actor(p_admin, Role::administrator, lyon);
+    ASSERT_EQ(admin.say(ApplyDirectory{moved}).code, Errc::ok);
+    ASSERT_EQ(remove_marseille(night).code, Errc::ok);
+    EXPECT_EQ(night.room.state().scalars().resends.size(), is_lost ? 3u : 0u);
+  }
+}
+
+TEST(CentreRemoval, AsksForResendsOnlyIfTheCentreWasLost) {
+  for (const bool is_lost : {false, true}) {
+    Night night(with_second_centres());
+    ASSERT_EQ(night.node(lyon, SiteContact{marseille, {1}, !is_lost}).code, Errc::ok);
+    ASSERT_EQ(remove_marseille(night).code, Errc::ok);
+    EXPECT_EQ(night.room.state().scalars().resends.size(), is_lost ? 3u : 0u);
+    EXPECT_EQ(night.room.directory().establishment(timone)->doors, (std::vector{lyon, bordeaux}));
+  }
+}
+
+TEST(CentreRemoval, AsksForResendsJustAfterACutButNotAfterAPlannedRestart) {
+  for (const bool is_planned : {false, true}) {
+    Night night(with_second_centres());
+    NoteLinks links;
+    links.is_stopping = is_planned;
+    night.node(marseille, links);
+    night.node(lyon, SiteContact{marseille, {1}, false});
+    night.node(lyon, SiteContact{marseille, {1}, true});
+    ASSERT_EQ(remove_marseille(night).code, Errc::ok);
+    EXPECT_EQ(night.room.state().scalars().resends.empty(), is_planned);
+  }
+}
+
+TEST(CentreRemoval, AnOldDirectoryFileCannotLeaveAHospitalWithoutACentre) {
+  Night night(with_second_centres());
+  ASSERT_EQ(remove_marseille(night).code, Errc::ok);
+  const auto apply = [&](Directory file) {
+    file.version = night.room.directory().version + 1;
+    return night.actor(p_admin, Role::administrator, lyon).say(ApplyDirectory{file}).code;
+  };
+  EXPECT_EQ(apply(three_centres()), Errc::bad_value);
+  EXPECT_EQ(apply(with_second_centres()), Errc::ok);
+  EXPECT_EQ(night.room.directory().establishment(polyclinique)->doors, std::vector{lyon});
+}
+
 // domain N6
 TEST(SiteUnreachable, ACentreThatIsRemovedIsLeftAsALostOne) {
-  Night night;
+  Night night(with_second_centres());
   Actor& anne = night.read(p_anne);
   const ExamId signed_one = night.being_read("A1", anne);
   anne.sign(signed_one, 1);
@@ -446,7 +517,7 @@ TEST(SiteUnreachable, ACentreThatIsRemovedIsLeftAsALostOne) {
 }
 
 TEST(SiteUnreachable, ACentreThatIsRemovedStillDoesALeadersDuties) {
-  Night night;
+  Night night(with_second_centres());
   Actor& bruno = night.read(p_bruno);
   bruno.free();
   const ExamId offered = night.ready("A1");

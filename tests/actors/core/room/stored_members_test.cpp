@@ -105,7 +105,7 @@ struct NotJoined {
             &x.state, &x.held_from, &x.flags, &x.urgency, &x.reader, &x.excluded, &x.critical,
             &x.cancel_asked_at, &x.children, &x.tasks, &x.deliveries, &x.delivered_at, &x.local,
             &x.stops, &x.unlinked_studies, &x.held_texts, &x.former_charts, &x.dated_from,
-            &x.open_by};
+            &x.open_by, &x.late_text};
   }
   static Members of(const Request& x) {
     return {// A change of an order never changes these.

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import test from 'node:test';
 
 import {loadCatalogue, switchLanguage} from 'pages/common/labels';
-import {examName, orderText} from 'pages/exam/wording';
+import {examName, worded} from 'pages/exam/wording';
 import 'pages/hospital/labels';
 
 function inEnglish(check: () => void) {
@@ -36,13 +36,12 @@ test('only the words that Vigie gave an exam follow the screen', () => {
   });
 });
 
-test('an order’s labels, answers and times follow the screen, and free text does not', () => {
-  assert.equal(orderText('Côté : Non'), 'Côté : Non');
+test('an order follows the screen, if its board sends it in English', () => {
+  const french = {question: [], stop: ['Côté'], hazards: [], warnings: [], items: [], changes: [], other: []};
+  const order = {...french, english: {...french, stop: ['Side']}};
+  assert.deepEqual(worded(order)?.stop, ['Côté']);
   inEnglish(() => {
-    assert.equal(orderText('Côté : non précisé → GAUCHE'), 'Side: not stated → LEFT');
-    assert.equal(orderText('Non, le 30/12/2026 à 09:45'), 'No, on 30/12/2026 at 09:45');
-    assert.equal(orderText('avant le 30/12/2026'), 'before 30/12/2026');
-    for (const text of ['', 'Iode : choc', 'Non calmée, côté gauche', 'opérée le 30/12/2026'])
-      assert.equal(orderText(text), text);
+    assert.deepEqual(worded(order)?.stop, ['Side']);
+    assert.deepEqual(worded(french)?.stop, ['Côté']);
   });
 });

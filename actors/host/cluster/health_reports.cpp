@@ -1,0 +1,83 @@
+#include "actors/host/cluster/health_reports.hpp"
+
+#include <algorithm>
+
+#include "actors/core/room/levels.hpp"
+#include "actors/core/views/health.hpp"
+
+namespace vigie::actors {
+
+/// The threads that find these faults publish them as gauges.
+HealthReports::Findings HealthReports::own_findings() const {
+  const std::string& here = settings_.site_name;
+  Findings found;
+  const auto add_if = [&](bool is_faulty, const char* kind, const std::string& subject) {
+    if (is_faulty) found.push_back({kind, subject, here});
+  };
+  const telemetry::StorageMetrics& disk = metrics_.storage;
+  add_if(metrics_.audit.failing.last() > 0, "audit_failing", here);
+  // A restart repairs no file. A new data directory does.
+  const Memo* stored = room_.state().memos().find(views::health_key(settings_.self));
+  const bool was_damaged = stored && stored->text.find("archive_damaged ") != std::string::npos;
+  const bool is_unchecked = !shell_.has_scrubbed && settings_.boot.value > 1;
+  add_if(disk.archive_file_damaged.last() > 0 || (was_damaged && is_unchecked), "archive_damaged",
+         here);
+  add_if(disk.free_bytes.last() < 0.15 * disk.size_bytes.last(), "disk_filling", here);
+  add_if(shell_.local_room.unavailable == local_journal_unusable, "local_room_unusable", here);
+  for (const auto& peer : refused_peers_) found.push_back({"peer_refused", peer.first, here});
+  const telemetry::DoorMetrics& feeds = metrics_.door;
+  const double soon = static_cast<double>((shell_.keys_at + 24_h * 14).value) / 1000;
+  for (std::size_t i = 0; i < feeds.client_ca_ends.size(); ++i) {
+    const auto ends = [&](const auto& row) {
+      return row.at(i).last() > 0 && row.at(i).last() < soon;
+    };
+    add_if(
+        ends(feeds.client_ca_ends) || ends(feeds.server_cert_ends) || ends(feeds.client_cert_ends),
+        "certificate_ending", feeds.client_ca_ends.value(i));
+  }
+  return found;
+}
+
+void HealthReports::work(Now now, bool is_in_service) {
+  is_in_service_ = is_in_service;
+  ++seconds_run_;
+  std::erase_if(refused_peers_, [&](const auto& peer) { return now.boot - peer.second > 2_min; });
+  if (is_settled()) store(now, views::health_key(settings_.self), own_findings());
+}
+
+void HealthReports::note_refused_peer(Now now, const PublicKey& bytes) {
+  const Key* key = directory().key_with(bytes);
+  std::string centre = "unknown";
+  for (const Site& site : directory().sites) {
+    if (site.node_key == bytes || (key && key->node == site.id)) centre = site.name;
+  }
+  refused_peers_[centre] = now.boot;
+}
+
+Result<void> HealthReports::report(Now now, KeyId key, Set<Role> roles, Findings findings) {
+  const Role role = roles.contains(Role::board) ? Role::board : Role::gateway;
+  if (!roles.contains(role)) return Error{Errc::unauthorised, {}};
+  const std::string prefix = role == Role::board ? "board_" : "pacs_";
+  const auto is_control = [](unsigned char byte) { return byte < ' ' || byte == 0x7F; };
+  for (const replies::HealthFinding& one : findings) {
+    if (!one.kind.starts_with(prefix) || std::ranges::any_of(one.kind + one.subject, is_control))
+      return bad_value("health: each kind must begin with " + prefix +
+                       ", and each text be one line");
+  }
+  findings.insert(findings.begin(), replies::HealthFinding{std::string(name_of(role))});
+  store(now, views::health_key(key), findings);
+  return {};
+}
+
+/// A proposal that is lost or held back is made again at a later report.
+void HealthReports::store(Now now, const MemoKey& key, const Findings& findings) {
+  const bool is_shared = !settings_.local_room && is_in_service_;
+  if (!is_shared || !room::levels::keeps_health_reports(room_.level())) return;
+  const Memo* stored = room_.state().memos().find(key);
+  const std::string text = views::health_text(findings);
+  if (text == (stored ? stored->text : "") || now.boot < next_proposal_[key]) return;
+  next_proposal_[key] = now.boot + 2_s;
+  propose_(now, Remember{key, {}, text}, [](const Answer&) {});
+}
+
+}  // namespace vigie::actors

@@ -1,0 +1,128 @@
+// Finds the clinical text that a change brings. An item's kind, field and flag decide, so text in
+// unknown words counts like any other.
+#include <algorithm>
+#include <set>
+
+#include "messages/hl7/orders/clinical_facts.hpp"
+#include "messages/hl7/orders/context_items.hpp"
+#include "messages/hl7/orders/imaging_facts.hpp"
+#include "messages/hl7/terms/field_values.hpp"
+#include "messages/support/text.hpp"
+
+namespace vigie::hl7 {
+namespace {
+
+/// "68 kg".
+bool is_bare_quantity(const std::string& text) {
+  const auto words = support::split(text.substr(0, text.find(" (")), " ");
+  return words.size() == 1 || (words.size() == 2 && words[1].size() <= 3);
+}
+
+/// Of the fields without a place of their own, all but those about people, places and scheduling.
+bool is_clinical_field(const ContextItem& item) {
+  if (is_one_of(item.field,
+                "PD1-6 PV1-15 PV2-4 PV2-12 PV2-39 PV2-42 OBR-12 OBR-13 OBR-31 OBR-39 OBR-43 "
+                "PV2-40 OBR-38 OBR-45 OBR-46 OBR-47 OBR-48"))
+    return true;
+  const bool is_reference =
+      item.text.find(' ') == item.text.npos && std::ranges::any_of(item.text, support::is_digit);
+  return !item.field.empty() && !(item.field.starts_with('Z') && is_reference) &&
+         !is_one_of(item.field.substr(0, 3), "MSH EVN PID PD1 NK1 CTD PV1 PV2 ORC OBR TQ1 TQ2 IPC");
+}
+
+/// Laboratories often leave OBX-8 empty for a creatinine within its limit.
+bool is_normal_result(const ContextItem& item, clinical::Patient patient) {
+  constexpr std::size_t dose_bytes_max = 40;
+  if (item.flag != ResultFlag::none) return item.flag == ResultFlag::normal;
+  if (item.text.find_first_of("0123456789<>") != 0) return false;
+  if (item.code == "creatinine") return hazard_of(item, patient)->grade == clinical::Grade::absent;
+  if (item.code == observation_code)
+    return item.text.size() <= dose_bytes_max && is_imaging_dose(item.label + item.text);
+  return has_code_in(item, {"weight", "height"}) && is_bare_quantity(item.text);
+}
+
+bool is_clinical_text(const ContextItem& item, clinical::Patient patient) {
+  if (item.is(ItemStatus::administrative) || is_side_warning(item) ||
+      is_normal_result(item, patient))
+    return false;
+  if (item.code == "other") return is_clinical_field(item);
+  return item.code == "cut" || !(is_remark(item) || is_history(item) || is_about_procedure(item) ||
+                                 has_code_in(item, {"", "wanted", "product", "device"}));
+}
+
+/// A system may move free text to another field, but an answer only repeats itself under its label.
+class KnownItems {
+ public:
+  explicit KnownItems(const ContextItems& items) {
+    for (const ContextItem& item : items) {
+      if (item.code == earlier_code || is_taken_back(item)) continue;
+      const ContextItem& said = unquoted(item);
+      answers_.insert(answer_key(item));
+      if (is_free_text(said.code)) texts_.add(own_words(statement_of(said)));
+      for (const std::string& note : said.notes) texts_.add(note);
+    }
+  }
+
+  bool lacks_statement(const ContextItem& item) const {
+    const ContextItem& said = unquoted(item);
+    return is_free_text(said.code) ? texts_.is_new(own_words(statement_of(said)))
+                                   : !answers_.contains(answer_key(item));
+  }
+  bool lacks_note(const ContextItem& item) const {
+    return std::ranges::any_of(item.notes, [&](const auto& note) { return texts_.is_new(note); });
+  }
+
+ private:
+  static std::string answer_key(const ContextItem& item) {
+    // The code of a labelled item depends on the lexicon of the release that stored it.
+    return (item.label.empty() ? item.code : "") +
+           clinical::comparable_text(sentence_of(statement_of(item)));
+  }
+
+  clinical::KnownTexts texts_;
+  std::set<std::string> answers_;
+};
+
+/// It is neither known nor the record of something that no longer holds.
+bool is_added(const ContextItem& item, const Sealed& before) {
+  return has_value(item) && item.code != earlier_code && !is_taken_back(unquoted(item)) &&
+         !item.is(ItemStatus::former_side) && !holds_item(before.context, item);
+}
+
+}  // namespace
+
+std::vector<std::string> new_texts(const Sealed& before, const Sealed& after, Language language) {
+  std::vector<std::string> lines;
+  std::optional<KnownItems> known;
+  const clinical::Patient patient = clinical_patient(after);
+  for (const ContextItem& item : after.context) {
+    if (!is_added(item, before)) continue;
+    if (!known) known.emplace(before.context);
+    const ContextItem& said = unquoted(item);
+    const bool is_unlabelled = item.code == "other" && item.label.empty();  // from a client
+    if (((is_unlabelled || is_clinical_text(said, patient)) && known->lacks_statement(item)) ||
+        known->lacks_note(said))
+      lines.push_back(sentence_of(is_history(item) ? item : labelled({}, item), language));
+  }
+  for (const Attachment& one : after.attachments) {
+    if (std::ranges::count(before.attachments, one.sha256, &Attachment::sha256) == 0)
+      lines.push_back(sentence_of(document_item(one), language));
+  }
+  return lines;
+}
+
+bool has_new_critical_result(const Sealed& before, const Sealed& after) {
+  return std::ranges::any_of(after.context, [&](const ContextItem& item) {
+    const ContextItem& said = unquoted(item);
+    const auto is_same = [&](const ContextItem& old) {
+      const ContextItem& known = unquoted(old);
+      return known.flag == said.flag && known.text == said.text && !is_taken_back(known) &&
+             (old.label == item.label ||
+              (!said.identifier.empty() && known.identifier == said.identifier));
+    };
+    return said.flag == ResultFlag::critical && is_added(item, before) &&
+           std::ranges::none_of(before.context, is_same);
+  });
+}
+
+}  // namespace vigie::hl7

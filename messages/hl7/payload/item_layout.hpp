@@ -1,0 +1,23 @@
+// How a context item is stored. Its line in the payload is its stored_text(), which released
+// programs read. Its layout, in the trailer, says where each member stands in that line.
+#pragma once
+
+#include <string>
+#include <string_view>
+
+#include "messages/hl7/payload/context_item.hpp"
+
+namespace vigie::hl7 {
+
+/// Each member is a letter and a number, and ";" ends an item. For a text the number is its length,
+/// followed by "@OFFSET" in `line` or by ":" and the text: "t3@12l9@0f5:OBX-5;".
+std::string layout_of(const ContextItem& item, std::string_view line);
+
+/// Consumes the first of `layouts`. Unless it gives `line` exactly, returns released_item().
+ContextItem read_item(const std::string& code, const std::string& line, std::string_view& layouts);
+
+/// The only parser of sentences, for a line without a layout: a released program wrote it, or the
+/// payload is full. The result's stored_text() is always `line`.
+ContextItem released_item(const std::string& code, const std::string& line);
+
+}  // namespace vigie::hl7

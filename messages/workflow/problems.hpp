@@ -1,0 +1,51 @@
+// The one list of problems. `status`, `doctor`, `incidents`, the metric vigie_problem and the board
+// all compute it here from a node's replies, so they agree, also about a node of an older release.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "messages/replies/incidents.hpp"
+#include "messages/replies/status.hpp"
+#include "messages/types/reason.hpp"
+
+namespace vigie::presentation {
+
+enum class ProblemKind : std::uint8_t {
+#define PROBLEM(kind, ...) kind,
+#include "messages/workflow/problem_kinds.inc"
+#undef PROBLEM
+};
+/// `unrecognised` for a kind of a newer release.
+ProblemKind problem_kind(std::string_view name);
+
+struct ProblemFacts {
+  replies::Status status;
+  std::optional<replies::Incidents> incidents;  ///< nothing: the query has failed
+  UtcTime now;
+  std::vector<replies::DeliveryIncident> local_deliveries = {};  ///< of `served_by`'s local room
+};
+
+/// Most severe first. Never empty if the node is out of service or `incidents` is missing.
+std::vector<replies::Problem> problems(const ProblemFacts& facts,
+                                       Language language = Language::english);
+
+/// Fills in the kind's row of the table.
+replies::Problem describe_problem(ProblemKind kind, const std::string& subject,
+                                  const std::string& centre, const std::string& detail,
+                                  Language language);
+/// The kind for an alert's name, if only Prometheus can detect it.
+std::optional<ProblemKind> prometheus_only_kind(std::string_view alert);
+
+/// Of the centre that answered. For an older release, its leader and modes stand in.
+bool is_in_service(const replies::Status& status);
+bool is_in_service(const replies::CentreStatus& centre);
+/// The centre awaits a confirmation, or has a local room or stored messages.
+bool has_local_work(const replies::LocalRoom& local);
+/// "700 ms", "35 s", "12 min", "5 h", "400 days": rounded down, and at least 2 of its unit.
+std::string duration_text(Millis span);
+
+}  // namespace vigie::presentation

@@ -1,0 +1,1 @@
+"""The machines and jobs of ops/check install."""

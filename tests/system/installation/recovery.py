@@ -1,0 +1,144 @@
+"""The loss of one centre, of the majority, and of all."""
+import json
+import shutil
+
+from .machines import Refused, run, wait_until
+from .maintenance import INSTALL, check_nothing_is_left
+from .manual import FOUNDERS, Block, blocks_of
+from .orders import Orders, is_accepted
+from .trial import DESK, Federation, Pager
+
+TYPED_MAX = 5
+RESTORE = f"{INSTALL} --restore *.vigie-backup"
+
+
+def for_centre(name: str, block: Block) -> Block:
+    """The backup runbook's example is Bordeaux."""
+    return block._replace(text=block.text.replace("bordeaux", name))
+
+
+def lose_majority(federation: Federation) -> None:
+    verify, recover, start, empty, promote = blocks_of("runbook-backup.md",
+                                                       "Recover from the loss of the majority")
+    for name in FOUNDERS[1:]:
+        federation.machines[name].type("systemctl stop vigied")
+    for block in (verify, recover, start):
+        federation.do(block, "lyon")
+    for name in FOUNDERS[1:]:
+        federation.do(empty, name)
+        federation.do(for_centre(name, promote), DESK)
+    federation.go_home()
+    federation.wait_until_healthy()
+    federation.tell("lyon was recovered alone, and the others are back")
+
+
+def lose_one(federation: Federation) -> None:
+    federation.follow("runbook-rejoin.md", "Rejoin on the same machine", "lyon", DESK)
+    federation.tell("lyon has rejoined with an empty data directory")
+    federation.machines["lyon"].lose()
+    federation.typed = []
+    federation.add(federation.package, "lyon")
+    federation.follow("runbook-rejoin.md", "Rejoin on a new machine", DESK)
+    federation.tell(f"replace a lost machine: {len(federation.typed)} commands")
+    wait_until("the feed on the new machine", lambda: is_accepted("10.8.0.1", "N1"), 60)
+    federation.copy_client_files()
+    federation.wait_until_healthy()
+
+
+def recover(federation: Federation) -> None:
+    orders = Orders(federation)
+    with orders.flowing():
+        lose_one(federation)
+    orders.check_none_is_missing()
+    lose_majority(federation)
+    orders.check_none_is_missing()
+
+
+def listeners(federation: Federation) -> list[set[str]]:
+    tables = [run("nsenter", "-t", federation.machines[name].pid, "-n", "ss", "-Hlntu") for name in FOUNDERS]
+    return [{" ".join(row.split()[::4]) for row in table.splitlines()} for table in tables]
+
+
+def back_up(federation: Federation) -> int:
+    """Returns the index of the backup, which is then on the workstation."""
+    desk, centre = federation.machines[DESK], federation.machines["bordeaux"]
+    federation.follow("runbook-backup.md", "Set up nightly backups", "bordeaux")
+    shutil.copy(centre.disk / "var/backups/vigie/today.vigie-backup", desk.disk / "root")
+    federation.follow("runbook-backup.md", "Test a backup", DESK)
+    output = desk.type("vigie -C client.toml --json restore *.vigie-backup /tmp/again --key backup.key")
+    return int(json.loads(output)["index"])
+
+
+def resend(orders: Orders, index: int) -> int:
+    """Only the orders after the backup may be lost, and their exam numbers must not be reused."""
+    lost = orders.missing()
+    if missing := [order for order in lost if orders.acknowledged[order] <= index]:
+        raise Refused(f"{len(missing)} orders are missing that the backup had: {missing[:20]}")
+    for order in reversed(lost):
+        reply = orders.desk.type(f"vigie -C hospital.toml --json submit -e ch-gap -o {order}")
+        if (exam := json.loads(reply)["exam"]) in orders.exams:
+            raise Refused(f"order {order} got the exam number {exam}, which was issued before")
+    orders.check_none_is_missing()
+    return len(lost)
+
+
+def restore(federation: Federation) -> None:
+    orders = Orders(federation)
+    with orders.flowing():
+        index = back_up(federation)
+    installed = listeners(federation)
+    for name in FOUNDERS:
+        federation.machines[name].lose()
+    federation.boot(*FOUNDERS)
+    federation.typed = []
+    federation.follow("runbook-backup.md", "Restore after the loss of all centres", DESK)
+    if (typed := len(federation.typed)) > TYPED_MAX:
+        raise Refused(f"the restore takes more than {TYPED_MAX} commands: {federation.typed}")
+    if (restored := listeners(federation)) != installed:
+        raise Refused(f"the open ports were {installed}, and are {restored}")
+    key = (federation.machines[DESK].disk / "root/backup.pub").read_text("utf-8").split('"')[1]
+    search = f"grep -rlF -D skip -e '{key}' /run /tmp /root /var/lib/vigie || true"
+    if left := "".join(federation.on_founders(search)):
+        raise Refused(f"the restore left the backup key behind:\n{left}")
+    federation.take_test_pages()
+    federation.copy_client_files()
+    lost = resend(orders, index)
+    check_nothing_is_left(federation)
+    federation.wait_until_healthy()
+    federation.wait_for_monitoring(3)
+    federation.machines["marseille"].type("systemctl stop vigied")
+    wait_until("a page for marseille", lambda: any(b"VigieNodeDown" in page for page in Pager.pages()), 240)
+    federation.tell(f"restore: {typed} commands, the same open ports, and a stopped node pages; of "
+                    f"{len(orders.acknowledged)} orders, only the {lost} after the backup had to be resent")
+
+
+def restore_in_stages(federation: Federation) -> None:
+    """One machine serves before the others exist. These then join without SSH."""
+    back_up(federation)
+    for name in FOUNDERS:
+        federation.machines[name].lose()
+    federation.add(federation.package, "marseille")
+    federation.install(f"{RESTORE} --wait 0", failure="lyon, bordeaux could not be reached")
+    wait_until("the restored feed", lambda: is_accepted("10.8.0.3", "N1"), 60)
+    federation.add(federation.package, "lyon", "bordeaux")
+    federation.install(f"{RESTORE} --ssh none")
+    check_nothing_is_left(federation)
+    federation.machines[DESK].type("vigie -C client.toml --json exams N1 | grep placer_order")
+    federation.tell("marseille was restored alone, and the others joined later")
+
+
+def restore_an_only_centre(federation: Federation) -> None:
+    """Its recovery cannot replace its key."""
+    desk = federation.machines[DESK]
+    for name in FOUNDERS:
+        federation.machines[name].lose()
+    desk.type("rm -r client.toml settings")
+    federation.edit_inventory(r'(?s)\[\[centre]]\nname = "bordeaux".*', "")
+    federation.add(federation.package, "lyon")
+    federation.install(f"{INSTALL} --ssh none")
+    desk.type("scp 10.8.0.1:/var/backups/vigie/* .")
+    federation.machines["lyon"].lose()
+    federation.add(federation.package, "lyon")
+    federation.install(RESTORE)
+    check_nothing_is_left(federation)
+    federation.tell("an only centre was installed without SSH, and restored")

@@ -1,0 +1,123 @@
+"""The manual's other commands: privacy, gateways, diagnosis, people's keys and encryption."""
+import os
+import pathlib
+import re
+
+from .machines import Refused, run, wait_until
+from .manual import blocks_of
+from .trial import DESK, PATIENTS_ORDER, Federation
+
+
+def add_and_remove_gateways(federation: Federation) -> None:
+    """Their PACS does not answer, which is only a warning."""
+    def running() -> list[bool]:
+        states = federation.on_founders("systemctl is-active vigie-pacs || true")
+        return [state.strip() == "active" for state in states]
+
+    desk = federation.machines[DESK]
+    pacs = '[[pacs]]\nname = "essai"\nurl = "http://127.0.0.1:8042"\nhospital = [{ name = "ch-gap" }]'
+    desk.type(f"cp inventory.toml with-pacs.toml; echo '{pacs}' >>with-pacs.toml")
+    federation.install("vigie install with-pacs.toml")
+    if running() != [True, True, False] or "FAILED" not in federation.output:
+        raise Refused(f"expected two gateways and a warning:\n{federation.output}")
+    query = """promtool query instant http://127.0.0.1:9090 'up{job="vigie-pacs"} == 1'"""
+    wait_until("each Prometheus to see two gateways",
+               lambda: all(text.count("site=") == 2 for text in federation.on_founders(query)), 120)
+    federation.machines["lyon"].type("journalctl -u vigie-pacs | grep centre_connected")
+    federation.install("vigie install inventory.toml")
+    if any(running()):
+        raise Refused(f"a removed gateway still runs:\n{federation.output}")
+    federation.tell("two centres ran a monitored PACS gateway while the inventory had a PACS")
+
+
+def protect_patient_data(federation: Federation) -> None:
+    federation.follow("runbook-upgrade.md", "Turn on need-to-know access", DESK)
+    federation.follow("runbook-upgrade.md", "Set a retention period", DESK)
+    federation.follow("runbook-upgrade.md", "Require a second factor", DESK)
+    said = federation.machines["lyon"].type("bash -lc 'vigie doctor' || (($? == 75))")
+    if "runbook-upgrade.md#" in said or "ok       privacy" not in said:
+        raise Refused(f"lyon: a protection of patient data is off:\n{said}")
+    federation.tell("need-to-know, retention, the second factor and the board's key are on")
+
+
+def act_as_auditor(federation: Federation) -> None:
+    desk = federation.machines[DESK]
+    (desk.disk / "root/patient.hl7").write_text(PATIENTS_ORDER, encoding="utf-8")
+    desk.type("vigie -C hospital.toml submit -e ch-gap --hl7 patient.hl7")
+    federation.follow("runbook-erasure.md", "Set a retention period", DESK)
+    federation.follow("runbook-erasure.md", "Find and export a patient's exams", DESK)
+    federation.follow("runbook-erasure.md", "Erase a patient's exams", DESK)
+    federation.follow("runbook-erasure.md", "If a centre does not finish", "lyon")
+    federation.follow("audit.md", "Ask who saw what", DESK)
+    federation.follow("audit.md", "Verify", DESK)
+    federation.follow("login.md", "Tokens for programs", DESK)
+    federation.tell("the commands of the erasure, audit and login pages work")
+
+
+def encrypt_data_device(federation: Federation) -> None:
+    """On a spare machine. The manual's disk becomes a loop device over a file of this check."""
+    (block,) = blocks_of("install.md", "Encrypt the data device")
+    if not os.path.exists("/sys/module/dm_crypt"):
+        return federation.tell("SKIPPED: the encrypted data device, because this kernel has no dm-crypt")
+    federation.add(federation.package, "strasbourg")
+    machine, name = federation.machines["strasbourg"], federation.work.name
+    with (federation.work / "disk").open("wb") as disk:
+        disk.truncate(64 << 20)
+    loop = run("losetup", "--find", "--show", disk.name).strip()
+    try:
+        text = block.text.replace("/dev/sdb", loop).replace("vigie-data", name)
+        if others := set(re.findall(r"/dev/[\w/.-]+", text)) - {loop, f"/dev/mapper/{name}"}:
+            raise Refused(f"install.md names devices that this check does not own: {others}")
+        for node in (loop, "/dev/mapper/control"):
+            inside_machine = pathlib.Path(f"/proc/{machine.pid}/root{node}")
+            inside_machine.parent.mkdir(exist_ok=True)
+            os.mknod(inside_machine, os.stat(node).st_mode, os.stat(node).st_rdev)
+        text = re.sub(r"cryptsetup (luksFormat|open)", r"\g<0> --batch-mode --key-file passphrase", text)
+        machine.type(f"export DM_DISABLE_UDEV=1\necho check >passphrase\n{text}")
+        said = machine.type("vigie init /var/lib/vigie/try --site lyon; mkdir /var/lib/vigie/try/lyon/data\n"
+                            "vigie --patience 1 doctor /var/lib/vigie/try/lyon/site.toml || true")
+    finally:
+        machine.type(f"DM_DISABLE_UDEV=1 cryptsetup close --deferred {name} || true")
+        run("losetup", "--detach", loop)  # both take effect when the machine is gone
+    if "ok       encryption" not in said:
+        raise Refused(f"vigie doctor does not see the encrypted device:\n{said}")
+    federation.tell("the data device is encrypted, and vigie doctor sees it")
+
+
+def start_without_address(federation: Federation) -> None:
+    machine = federation.machines["marseille"]
+    machine.type("systemctl stop vigied")
+    machine.set_address("delete")
+    cursor = machine.type("journalctl -q -n 1 --show-cursor").split("cursor: ")[1].strip()
+    machine.type("systemctl start --no-block vigied")
+    log = f"journalctl -o cat -u vigied --after-cursor '{cursor}'"
+    wait_until("the node to miss its address", lambda: machine.address in machine.type(log), 60)
+    machine.set_address("add")
+    federation.wait_until_healthy()
+    federation.tell("marseille started before its address existed, and is in service")
+
+
+def diagnose(federation: Federation) -> None:
+    """On a healthy node. ops/check drills causes the faults themselves."""
+    federation.follow("runbook-damage.md", "Damaged or slow disk", "bordeaux", DESK)
+    federation.follow("runbook-disk-full.md", "Disk full", "bordeaux", DESK)
+    federation.follow("runbook-apply-halted.md", "A centre is halted", "bordeaux", DESK)
+    federation.wait_until_healthy()
+    federation.follow_at("runbook-duty.md", "The duty head is unreachable", DESK)
+    federation.follow_at("runbook-duty.md", "Change the roster", DESK)
+    federation.tell("the commands of the disk, halt and duty runbooks work")
+
+
+def change_personal_keys(federation: Federation) -> None:
+    federation.follow_at("runbook-keys.md", "Authorise a key", DESK)
+    federation.follow_at("runbook-keys.md", "Revoke a key", DESK)
+    federation.follow_at("runbook-keys.md", "Rotate a person's key", DESK)
+    federation.follow_at("runbook-keys.md", "A user or node cannot connect", "lyon")
+    federation.tell("people's keys were authorised, revoked and rotated")
+
+
+def follow_runbooks(federation: Federation) -> None:
+    for part in (add_and_remove_gateways, protect_patient_data, act_as_auditor, start_without_address,
+                 diagnose, change_personal_keys, encrypt_data_device):
+        part(federation)
+    federation.follow_at("install.md", "Wait for the clock at boot", "lyon")
