@@ -25,8 +25,8 @@ constexpr ProblemText start{
     "Phone the centre. If its node has stopped, read `journalctl -u vigied` and start it.",
     "Appelez le centre. Si son nœud est arrêté, lisez `journalctl -u vigied` et démarrez-le."};
 constexpr ProblemText network{
-    "Have the link between the centres repaired. A restart does not help.",
-    "Faites réparer la liaison entre les centres. Un redémarrage ne sert à rien."};
+    "If the other nodes run, have the link to them repaired.",
+    "Si les autres nœuds fonctionnent, faites réparer la liaison avec eux."};
 constexpr ProblemText rejoin{
     "Rejoin the node, but only while the other centres are in service.",
     "Réintégrez le nœud, mais seulement si les autres centres sont en service."};

@@ -169,6 +169,15 @@ class Gateway(demo.Case):
                         "-out", files[0], "-keyout", files[1]], check=True, capture_output=True)
         return files
 
+    def test_a_study_of_no_known_hospital_is_a_listed_problem_until_it_is_gone(self) -> None:
+        def is_listed() -> bool:
+            return "PACS pacs: some studies fit no enabled hospital" in self.service.vigie("incidents")
+        self.start()
+        self.pacs.studies = [new_study(issuer="NOWHERE")]
+        wait("the problem", is_listed, 0.3)
+        self.pacs.studies = []
+        wait("its end", lambda: not is_listed(), 0.3)
+
     def test_an_untrusted_certificate_gets_no_request(self):
         self.start(self.certificate())
         self.logs("the certificate is not trusted")

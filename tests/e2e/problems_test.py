@@ -57,7 +57,8 @@ class Problems(demo.Case):
                 said = nodes.vigie(*words.split(), config=nodes.only(site), code=code)
                 self.assertIn(EXPIRED, said)
                 self.assertNotIn("within 14 days", said)
-        self.exports("lyon", 'vigie_problems_known.*scope="bordeaux"} 1')
+        self.exports("bordeaux", 'vigie_problems_known.*scope="bordeaux"} 1')
+        self.exports("lyon", 'vigie_problems_known.*scope="federation"} 1')
 
         kill(*(nodes.running.pop(name) for name in ("bordeaux", "board-bordeaux", "marseille")))
         for scope in ("federation", "bordeaux"):
@@ -67,6 +68,7 @@ class Problems(demo.Case):
             for text in ("NO SERVICE at lyon", EXPIRED, "marseille: out of service", "Call: engineer",
                          "Start the stopped nodes", "keeps restarting", "<b>pau"):
                 phone.reads(text, TIMEOUT)
+            self.assertIsNone(phone.find("Support", "a"), "a role's screen would open a session")
             self.assertLessEqual(phone.run("return document.documentElement.scrollWidth"), 390)
 
 

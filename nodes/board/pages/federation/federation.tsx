@@ -239,11 +239,22 @@ export function FederationView(props: {isWall: boolean; actions: ReactNode; prob
 const onCallRoles = ['duty_head', 'site_lead', 'support', 'observer', 'administrator'];
 
 /** The wall screen opens in a tab of its own, so that this tab's session and alarms go on. */
-export function Federation(props: SectionProps) {
-  const isOnCall = !props.me.establishment && props.me.roles.some((role) => onCallRoles.includes(role));
+export function Federation({me}: SectionProps) {
+  const isOnCall = !me.establishment && me.roles.some((role) => onCallRoles.includes(role));
   const url = href('federation', '', {wall: '1'});
   const wall = (
     <LinkButton label={tr('federation_wall')} icon="screen" href={url} target="_blank" rel="noopener" />
   );
-  return <FederationView isWall={false} actions={wall} problems={isOnCall && <Problems {...props} />} />;
+  return <FederationView isWall={false} actions={wall} problems={isOnCall && <Problems />} />;
+}
+
+/** For a page's link. It opens no session, which would supersede the one at the user's workstation. */
+export function PagedView() {
+  const leave = <a href="#">{tr('problems_leave')}</a>;
+  return (
+    <main>
+      <h1 className="visually-hidden">Vigie</h1>
+      <FederationView isWall={false} actions={leave} problems={<Problems />} />
+    </main>
+  );
 }

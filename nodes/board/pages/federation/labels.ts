@@ -56,6 +56,7 @@ addTexts({
     'Aucune réponse : état inconnu. Appelez l’ingénieur d’astreinte et le chef de garde.',
     'No reply: the state is unknown. Call the engineer on call and the duty head.',
   ],
+  problems_leave: ['Ouvrir mon écran ici', 'Open my screen here'],
   problems_page: ['Immédiat', 'Now'],
   problems_ticket: ['Prochain jour ouvré', 'Next working day'],
   problems_warning: ['À savoir', 'Warning'],

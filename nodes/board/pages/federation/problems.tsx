@@ -1,11 +1,12 @@
 // The list of problems. A page links to it as `#federation?alert=NAMES&subject=NAME`.
 
-import {useMemo} from 'react';
+import {useEffect, useState} from 'react';
 
+import {useAddress} from '../common/address';
 import type {ListedProblem, ProblemList} from '../common/api_types';
 import {tr} from '../common/labels';
-import {usePolling, useReply, useTicks} from '../common/queries';
-import type {SectionProps} from '../common/screen';
+import {call} from '../common/link';
+import {usePolling, useTicks} from '../common/queries';
 import {moment} from '../common/time';
 import {Badge, Panel} from '../design/layout';
 import {Phone} from '../duty/parts';
@@ -34,13 +35,20 @@ function Card({row, dutyHead, note}: {row: ListedProblem; dutyHead: string; note
   );
 }
 
-export function Problems({link, address}: SectionProps) {
-  const {alert = '', subject = ''} = address.query;
-  const [list, again] = useReply<ProblemList>(link, 'problems?' + new URLSearchParams({alert}), () => false);
-  usePolling(again);
+export function Problems() {
+  const {alert = '', subject = ''} = useAddress().query;
+  const [{list, askedAt}, setLast] = useState({list: null as ProblemList | null, askedAt: Date.now()});
+  const ask = () => {
+    const at = Date.now();
+    call<ProblemList>('problems?' + new URLSearchParams({alert})).then(
+      (reply) => setLast({list: reply, askedAt: at}),
+      () => {}, // the list becomes outdated
+    );
+  };
+  useEffect(ask, [alert]);
+  usePolling(ask);
   useTicks();
-  const receivedAt = useMemo(() => performance.now(), [list]);
-  const isOutdated = performance.now() - receivedAt > OUTDATED_MS;
+  const isOutdated = Date.now() - askedAt > OUTDATED_MS;
   const isPaged = (row: ListedProblem) => Number(!!subject && row.subject === subject);
   const rows = [...(list?.problems ?? [])].sort((a, b) => isPaged(b) - isPaged(a));
   const card = (row: ListedProblem, i: number, note: string) => (

@@ -21,6 +21,7 @@ import {useSoundState} from '../common/sound';
 import type {Me} from '../common/types';
 import {DetachedContext} from '../common/visibility';
 import {followTheme} from '../design/theme';
+import {PagedView} from '../federation/federation';
 import {Wall} from '../federation/wall';
 import {StartPage} from '../start/start';
 import {OtherBoardLinks} from './moved';
@@ -112,11 +113,13 @@ function Board() {
   if (section === 'start' && !code) return <StartPage secret={item} />;
   // The wall display has no patient data, so it stays visible while the login is locked.
   if (section === 'federation' && query.wall && ['', 'locked'].includes(code)) return <Wall />;
+  const isPaged = section === 'federation' && 'alert' in query;
+  if (isPaged && !code) return <PagedView />;
   return (
     <>
       {me && !code && <div ref={attachWorkspace} />}
       <DetachedContext.Provider value={!!code}>
-        {me && createPortal(<Workspace me={me} onAccountChanged={look} />, workspace)}
+        {me && !isPaged && createPortal(<Workspace me={me} onAccountChanged={look} />, workspace)}
       </DetachedContext.Provider>
       {code === 'log_in' && <LogIn onIn={look} pending={access.pending} problem={problem} />}
       {code === 'locked' && !me && <p className="banner">{tr('locked_silent')}</p>}
