@@ -245,7 +245,8 @@ std::vector<ActionDefinition> action_rows() {
                 choice("urgency", urgencies),
                 line("relevance"), instructions},
      .steps = {{"accepter PROTOCOLE [p0..p3] [consignes : TEXTE]",
-                "la demande prise, avec ce protocole"}}},
+                "la demande prise, avec ce protocole ; pour corriger un risque, ajouter "
+                "allergie=, reins=, implant= ou grossesse= oui, non, inconnu"}}},
     {.name = A::refuse, .command = C::refuse,
      .fixed = {{"called_back", true}}, .fields = {reason}, .is_dangerous = true,
      .steps = {{"refuser MOTIF", "la demande prise, après avoir rappelé l'hôpital"}}},

@@ -132,6 +132,7 @@ constexpr Label label_rows[] = {
     {Group::check, "pregnancy", "grossesse", "pregnancy"},
     {Group::check, "no", "non", "no"},
     {Group::check, "yes", "OUI", "YES"},
+    {Group::check, "disputed", "non, MAIS LA DEMANDE DIT OUI", "no, BUT THE REQUEST SAYS YES"},
     {Group::check, "unknown", "inconnu", "unknown"},
     {Group::check, "outdated", "avant les dernières informations de l'hôpital",
      "before the hospital's latest information"},

@@ -251,6 +251,8 @@ Result<void> Site::Parts::start_room() {
       1, settings.limits.snapshot_every / settings::SiteLimits{}.snapshot_every);
   host.trailing_bytes = settings.limits.log_tail_bytes;
   black_box.open(settings.data_dir / "applying");
+  registry.counter("vigie_crashes_total", "Runs on this data directory without a clean stop")
+      .add(black_box.crashes());
   host.black_box = &black_box.box();
   host.build = build_number(version);
   host.site_unreachable = settings.timing.site_unreachable_after;

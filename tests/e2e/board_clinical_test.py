@@ -196,8 +196,9 @@ class Workstations(Rig):
         self.lacks("dialog")
         after = hospital.ask("exams/" + exam)
         self.assertEqual((after["state"], after["tasks"]), ("ACQUIRING", []))
-        counted = 'vigie_feed_text_acknowledgements_total{feed="ch-gap-ris"'
-        self.assertEqual(self.nodes.metric(LYON, counted), 1)
+        counted = re.findall(r'text_acknowledgements_total.*feed="(.*?)".* 1\n',
+                             self.nodes.http(LYON, "/metrics"))
+        self.assertEqual(counted, ["ch-gap-ris"])
         hospital.do("post_message", exam=exam, message="8", to="reader", text="Allergie à l'iode")
         self.sees("iode", "[data-region=ack-change]", "late-hazard")
         self.assertEqual([one["task"] for one in hospital.ask("exams/" + exam)["tasks"]], ["review_change"])

@@ -4,6 +4,7 @@
 
 #include "messages/support/text.hpp"
 #include "messages/workflow/labels.hpp"
+#include "messages/workflow/order_view.hpp"
 #include "nodes/vigie/text/sayings.hpp"
 
 namespace vigie::cli {
@@ -31,9 +32,18 @@ std::string checklist_text(const replies::ExamDetail& exam, Language language) {
     return presentation::label(Group::check, name, language);
   };
   std::vector<std::string> answers;
-  for (const auto& one : *exam.checklist)
-    answers.push_back(word(one.item) + ' ' + word(one.answer));
-  return word("title") + (exam.checklist_outdated ? ", " + word("outdated") : "") +
+  const auto hazards = presentation::order_view(exam).hazards;
+  bool warns = false;
+  for (const auto& one : *exam.checklist) {
+    const bool is_disputed =
+        one.answer == "no" && std::ranges::any_of(hazards, [&](const auto& hazard) {
+          return hazard.kind == one.item && hazard.status == replies::HazardStatus::present;
+        });
+    warns |= is_disputed || one.answer == "yes";
+    answers.push_back(word(one.item) + ' ' + word(is_disputed ? "disputed" : one.answer));
+  }
+  return (warns ? "!! " : "") + word("title") +
+         (exam.checklist_outdated ? ", " + word("outdated") : "") +
          (language == Language::french ? " : " : ": ") + support::join(answers, ", ");
 }
 

@@ -137,7 +137,11 @@ function ActionDialog(props: ActionProps) {
   const review = (values: Values) => {
     const {content, isPassed} = reviewRisks(values);
     const checklist = (
-      <Checklist checks={checks(values)} onCorrect={(one) => setCorrections({...corrections, ...one})} />
+      <Checklist
+        exam={details}
+        checks={checks(values)}
+        onCorrect={(one) => setCorrections({...corrections, ...one})}
+      />
     );
     return {
       content: (

@@ -253,8 +253,12 @@ export function Claimed(props: ClaimedProps) {
               code={protocol?.code ?? ''}
               onChoose={setCode}
             />
-            <Checklist checks={checks} onCorrect={(one) => choose({corrections: {...corrections, ...one}})} />
             <UrgencyChoice urgency={urgency} isFixed={protocol?.vital} onChoose={setWanted} />
+            <Checklist
+              exam={details}
+              checks={checks}
+              onCorrect={(one) => choose({corrections: {...corrections, ...one}})}
+            />
             <Field
               label={`${tr('field_instructions')} (O)`}
               value={instructions}
