@@ -111,9 +111,14 @@ std::vector<Token> ccam_phrases(std::string_view written) {
 }
 
 void complete_technique(Procedure& procedure, Tokens tokens) {
+  // An ultrasound is refused, so "écho non contributive, scanner" must not count as one.
+  constexpr Modality yielding[] = {Modality::unknown, Modality::us, Modality::cr};
+  Modality named = Modality::unknown;
   for (const PhraseMatch& match : lexicon().matches("modality", tokens)) {
-    if (procedure.modality == Modality::unknown) procedure.modality = match.row->modality;
+    const Modality later = match.row->modality;
+    if (std::ranges::find(yielding, later) > std::ranges::find(yielding, named)) named = later;
   }
+  if (procedure.modality == Modality::unknown) procedure.modality = named;
   if (procedure.injection == Injection::unknown) procedure.injection = injection_among(tokens);
 }
 

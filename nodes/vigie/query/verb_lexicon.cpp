@@ -93,8 +93,9 @@ void print_reading(const Json& reading) {
                            hazard.value("text", "")));
     add_rows(hazard["rules"]);
   }
+  const bool is_label = reading["hazards"].empty() || !reading.value("modality", "").empty();
   for (const char* key : {"modality", "region", "side", "injection"}) {
-    if (const std::string value = reading[key]; !value.empty())
+    if (const std::string value = reading[key]; is_label && !value.empty())
       print_line(fmt::format("as a procedure's label, {}: {}", key, value));
   }
   if (table.size() > 1) print_table(table);

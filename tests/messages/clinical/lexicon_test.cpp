@@ -47,4 +47,11 @@ TEST(Lexicon, WithoutRowsNothingIsRecognisedAndNoFieldIsSafe) {
   EXPECT_EQ(read_hazard(HazardKind::allergy, "non").grade, Grade::absent);
 }
 
+TEST(Lexicon, ALabelThatNamesAnotherModalityIsNoUltrasound) {
+  for (const char* label : {"Écho douteuse, scanner", "TDM après écho", "Radio normale : TDM"})
+    EXPECT_EQ(completed({{}, label}).modality, Modality::ct) << label;
+  EXPECT_EQ(completed({{}, "Écho et radio"}).modality, Modality::cr);
+  EXPECT_EQ(completed({{}, "Ultrasound scan"}).modality, Modality::us);
+}
+
 }  // namespace vigie::clinical::lexicon_test
