@@ -15,7 +15,6 @@ namespace vigie::site {
 namespace {
 
 constexpr std::size_t page_bytes = 4096;
-static_assert(sizeof(actors::BlackBox) <= page_bytes);
 
 /// Whole and allocated: a store to a page that has no place on the disk would end the process.
 bool is_whole(int fd) {
@@ -30,7 +29,9 @@ bool is_whole(int fd) {
 }  // namespace
 
 BlackBoxFile::~BlackBoxFile() {
-  if (page_) ::munmap(page_, page_bytes);
+  if (!page_) return;
+  --page_->unclosed;
+  ::munmap(page_, page_bytes);
 }
 
 void BlackBoxFile::open(const std::filesystem::path& file) {
@@ -43,7 +44,9 @@ void BlackBoxFile::open(const std::filesystem::path& file) {
     telemetry::log_warning("black_box_missing",
                            {{"file", file.string()}, {"what", std::strerror(errno)}});
   } else {
-    page_ = static_cast<actors::BlackBox*>(page);
+    static_assert(sizeof(Page) <= page_bytes);
+    page_ = static_cast<Page*>(page);
+    ++page_->unclosed;
   }
   if (fd >= 0) ::close(fd);
 }

@@ -3,6 +3,7 @@
 // To delete it while the node is stopped means: try again.
 #pragma once
 
+#include <cstdint>
 #include <filesystem>
 
 #include "actors/host/base/black_box.hpp"
@@ -20,10 +21,17 @@ class BlackBoxFile {
   /// restarts and says so in the log: no reason to stay away.
   void open(const std::filesystem::path& file);
   /// What the process before left; written by this one's.
-  actors::BlackBox& box() { return page_ ? *page_ : spare_; }
+  actors::BlackBox& box() { return page_ ? page_->box : spare_; }
+  /// How many processes have ended without closing this file.
+  std::uint64_t crashes() const { return page_ ? page_->unclosed - 1 : 0; }
 
  private:
-  actors::BlackBox* page_ = nullptr;
+  struct Page {
+    actors::BlackBox box;
+    std::uint64_t unclosed;  ///< includes this process
+  };
+
+  Page* page_ = nullptr;
   actors::BlackBox spare_;
 };
 

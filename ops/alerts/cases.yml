@@ -193,7 +193,7 @@ tests:
   - name: VigieNodeRestarts
     interval: 30s
     input_series:
-      - {series: 'process_start_time_seconds{job="vigie",site="lyon"}', values: '100x4 200x4 300x4 400x10'}
+      - {series: 'vigie_crashes_total{site="lyon"}', values: '1x4 2x4 3x4 4x10'}
     promql_expr_test:
       - {expr: 'count by (site) (ALERTS{alertname="VigieNodeRestarts",alertstate="firing"})', eval_time: 7m, exp_samples: []}
       - expr: 'count by (site) (ALERTS{alertname="VigieNodeRestarts",alertstate="firing"})'

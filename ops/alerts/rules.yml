@@ -136,10 +136,10 @@ groups:
           summary: Browsers refuse the board at {{ $labels.site }}, because its certificate has expired.
           runbook: ops/docs/runbook-alerts.md#vigieboardcertificateexpired
       - alert: VigieNodeRestarts
-        expr: changes(process_start_time_seconds{job="vigie"}[15m]) >= 3
+        expr: changes(vigie_crashes_total[15m]) >= 3
         labels: {severity: detail, team: oncall, detail: It keeps restarting}
         annotations:
-          summary: "The node at {{ $labels.site }} restarted {{ $value }} times in 15 minutes."
+          summary: "The node at {{ $labels.site }} crashed {{ $value }} times in 15 minutes."
           runbook: ops/docs/runbook-alerts.md#vigienoderestarts
       - alert: VigieQuarantined
         expr: max by (site) (vigie:problem{kind=~"quarantined|local_room_frozen"})

@@ -140,7 +140,7 @@ class Alerts(unittest.TestCase):
     def test_each_looks_at_what_nodes_export(self) -> None:
         exported = {name for file in ('ops/telemetry/node_metrics.hpp', 'ops/telemetry/node_metrics.cpp',
                                       'ops/exporter/prometheus_metrics.cpp', 'nodes/pacs/poller.cpp',
-                                      'nodes/board/health.cpp')
+                                      'nodes/board/health.cpp', 'nodes/site/site.cpp')
                     for name in EXPORTED.findall((ROOT / file).read_text(encoding='utf-8'))}
         looked = [f"{rule['expr']} {rule.get('annotations')}" for rule in self.rules] + self.shown
         named = {SUFFIX.sub('', name) for text in looked for name in NAMED.findall(text)}

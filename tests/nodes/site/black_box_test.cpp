@@ -36,6 +36,15 @@ TEST_F(BlackBoxOnDisk, OutlivesAKilledProcessWithoutASync) {
   EXPECT_EQ(actors::count_end(box.box(), 7, {}), LogIndex{42});
 }
 
+TEST_F(BlackBoxOnDisk, CountsCrashesButNotCleanStops) {
+  for (int i = 0; i < 2; ++i) die_applying();
+  for (int i = 0; i < 3; ++i) {
+    BlackBoxFile box;
+    box.open(file());
+    EXPECT_EQ(box.crashes(), 2u);
+  }
+}
+
 TEST_F(BlackBoxOnDisk, ThatIsTornOrCutShortCountsFromTheBeginning) {
   for (int i = 0; i < 3; ++i) die_applying();
   std::filesystem::resize_file(file(), 100);
