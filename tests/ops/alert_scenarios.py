@@ -1,6 +1,8 @@
 """promtool cases for the alerts that read the nodes' problem list. alerts_test.py runs them beside cases.yml.
 Each is what Pau's Prometheus scrapes from three centres, once a minute."""
+import json
 from collections.abc import Iterator
+from pathlib import Path
 from typing import Any
 
 SITES = ('lyon', 'nice', 'pau')
@@ -197,6 +199,14 @@ def failed_notifications() -> Scenario:
     return one
 
 
+def dashboard() -> Scenario:
+    file = Path(__file__).resolve().parents[2] / 'ops/alerts/dashboards/federation.json'
+    problems, healthy, *_ = (panel['targets'][0]['expr'] for panel in json.loads(file.read_bytes())['panels'])
+    return (Scenario('the dashboard lists a full disk and its page, and the centre is red', 1)
+            .lists('disk_full', range(1, 2)).counts(0, problems, 0).counts(1, problems, 2)
+            .counts(0, f'{healthy} == 1', 3).counts(1, f'{healthy} == 0 and on (site) up{{site="nice"}}', 1))
+
+
 def scenario_cases() -> list[dict[str, Any]]:
-    return [one.case
-            for one in (*each_kind(), *witnesses(), *merged_pages(), *links(), failed_notifications())]
+    return [one.case for one in (*each_kind(), *witnesses(), *merged_pages(), *links(), dashboard(),
+                                 failed_notifications())]
