@@ -20,7 +20,7 @@ def make_parser() -> argparse.ArgumentParser:
     add = install.add_argument
     add("inventory", metavar="INVENTORY.toml", type=Path, help="see config/samples/inventory.toml")
     add("--dry-run", action="store_true", help="only print the plan")
-    add("--yes", action="store_true", help="do not ask before a step that can lose data")
+    add("--yes", action="store_true", help="do not ask before a step that can lose data, except a removal")
     add("--package", metavar="FILE", type=Path, help="install or upgrade to this workstation's package")
     add("--rotate-key", metavar="CENTRE", action="append", default=[], help="give its node a new key")
     add("--reinstall", metavar="CENTRE", action="append", default=[],

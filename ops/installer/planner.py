@@ -104,8 +104,8 @@ class Plan:
         used = [name for name, facts in self.survey.machines.items()
                 if facts.has_data and (self.survey.was_founded or not facts.founding)]
         if used:
-            self.refusals.append(f"there is data at {', '.join(used)}, but no centre is in service: "
-                                 "see ops/docs/runbook-backup.md")
+            self.refusals.append(f"there is data at {', '.join(used)}, but no centre is in service, "
+                                 "or your key is refused: see ops/docs/runbook-backup.md")
         elif self.goal.restores:
             voters = [one.name for one in self.goal.centres
                       if one.role == "voter" and one.name in self.machines]

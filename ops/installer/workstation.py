@@ -95,10 +95,12 @@ class Installation(Steps):
         lines = [f"  {number}. {name}: {ACTIONS[action]}"
                  for number, (action, name) in enumerate(plan.steps, 1)]
         say("\n".join(["Plan:", *lines, *plan.risks]) if lines else "Nothing to change.")
-        if plan.risks and not (self.options.yes or self.options.dry_run):
-            say("To continue, type yes:")
-            if sys.stdin.readline().strip() != "yes":
-                raise Failure("the plan was not confirmed. Without a terminal, use --yes", os.EX_NOPERM)
+        # An old copy of the inventory lacks the newer centres, so --yes never confirms a removal.
+        if not self.options.dry_run and (plan.leaving or (plan.risks and not self.options.yes)):
+            expected = ["remove", *plan.leaving] if plan.leaving else ["yes"]
+            say(f"To continue, type {' '.join(expected)}:")
+            if sys.stdin.readline().split() != expected:
+                raise Failure("the plan was not confirmed", os.EX_NOPERM)
 
     def save_settings(self, addresses: dict[str, str]) -> None:
         for name, address in addresses.items():

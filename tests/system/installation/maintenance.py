@@ -73,7 +73,7 @@ def add_and_remove(federation: Federation) -> None:
         federation.follow("runbook-new-centre.md", "Add a centre", DESK)
     with planned_job(federation, "remove a centre"):
         federation.edit_inventory(r'(?s)\[\[centre]]\nname = "strasbourg".*', "")
-        federation.install(INSTALL, answer="no", failure="not confirmed")
+        federation.install(f"{INSTALL} --yes", answer="yes", failure="not confirmed")
         federation.follow("runbook-new-centre.md", "Remove a centre", DESK)
     check_is_stopped(federation, "strasbourg")
     if federation.on_founders(nodes) != before:
@@ -115,7 +115,7 @@ def take_over(federation: Federation) -> None:
     orders.check_none_is_missing()
     check_is_stopped(federation, "bordeaux")
     desk.type("vigie -C other/client.toml key revoke 1")
-    federation.install(INSTALL, failure="revoked")
+    federation.install(INSTALL, failure="your key is refused")
     desk.type("scp 10.8.0.1:$(ssh 10.8.0.1 ls /var/backups/vigie/* | tail -n 1) newest\n"
               "vigie -C other/client.toml restore newest restored --key other/backup.key")
     federation.tell("a second administrator finished an interrupted run, and replaced the founder's keys")

@@ -132,7 +132,7 @@ class Federation:
         for file, key in zip(files, re.findall(r'^public = "(.{40})"$', said, re.M)):
             self.keys[file] = key
 
-    def install(self, text: str, interrupt_at: str = "", answer: str = "yes", failure: str = "") -> None:
+    def install(self, text: str, interrupt_at: str = "", answer: str = "", failure: str = "") -> None:
         """Runs `vigie install` on the workstation, and each join command that it prints on its centre."""
         desk, joins, self.output = self.machines[DESK], [], ""
         command = desk.launch(text.replace("vigie install", "echo $$ >/run/install.pid; exec vigie install"))
@@ -143,8 +143,8 @@ class Federation:
             if line.startswith("  vigie join ") and "--wait 0" not in text:
                 self.typed.append(line)
                 joins.append(self.machines[line.split()[-1]].launch(line))
-            elif line.startswith("To continue, type yes"):
-                print(answer, file=command.stdin, flush=True)
+            elif asked := re.match("To continue, type (.*):", line):
+                print(answer or asked[1], file=command.stdin, flush=True)
             elif interrupt_at and interrupt_at in line:
                 desk.type("kill -KILL $(cat /run/install.pid)")
         outputs = [process.communicate(timeout=300)[0] for process in joins]
