@@ -145,7 +145,7 @@ std::vector<replies::Risk> risks_for(const Protocol& protocol, std::vector<repli
 
 std::vector<replies::CheckAdvice> checks_for(const Directory& directory,
                                              const replies::ExamDetail& exam) {
-  if (!exam.checklist) return {};
+  if (!exam.checklist || exam.withheld) return {};
   const hl7::Sealed payload = hl7::unsealed(exam.sealed);
   const clinical::Patient patient = hl7::clinical_patient(payload, exam.age_class);
   std::vector<clinical::Hazard> hazards = hl7::hazards_of(payload, exam.age_class);

@@ -419,7 +419,9 @@ replies::ExamDetail exam_detail(const View& v, const Exam& e, const Viewer& view
     exam.under_review.clear();
   }
   if (disclosure != Disclosure::clinical) {
+    const bool keeps_key = exam.checklist && v.directory.rules.need_to_know;
     withhold_from(viewer, v.directory, exam);
+    if (keeps_key) exam.checklist.emplace();
     for (replies::DeliveryRow& delivery : exam.deliveries) {
       delivery.detail = std::string(delivery_code(delivery.detail));
     }
