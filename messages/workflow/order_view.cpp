@@ -126,6 +126,8 @@ void add_noted_change(std::string_view note, std::string_view procedure, Arrange
   const std::size_t colon = note.find(": "), arrow = note.find(" -> ");
   if (arrow == note.npos || colon >= arrow) return;
   const auto before = note.substr(colon + 2, arrow - colon - 2), after = note.substr(arrow + 4);
+  // Only the code differs, which the payload's own record shows.
+  if (hl7::procedure_words(before) == hl7::procedure_words(after)) return;
   for (const auto& row : hl7::attribute_labels) {
     if (note.substr(0, colon) != name_of(row.first)) continue;
     const auto change = [&](Language language) {

@@ -188,7 +188,7 @@ TEST_F(Ordered, OnlyThePatientsPresentConditionStops) {
   const auto stops = [&](const std::string& question) {
     start(ExamState::protocolled, lea + limb("NW", "L", "Genou", "Chute"));
     h->take(from("DPI", "2110", lea + limb("XO", "L", "Genou", question)));
-    return exam().stops.count > 0;
+    return has_task(exam(), TaskKind::review_change);
   };
   for (const char* quiet :
        {"Genou douloureux, hémiplégie droite", "Ancienne fracture du genou droit",
@@ -208,12 +208,12 @@ TEST_F(Ordered, ADiagnosisCountsByItsCode) {
                                  "Y57.5", "Z88.0", "Z29.0", "Z95.1", ""}) {
     start(ExamState::protocolled);
     h->take(from("GAM", "2110", lea + "DG1|1||" + code + "^Suivi^CIM-10\r", "ADT^A08"));
-    EXPECT_EQ(exam().stops.count == 0, code == "Z95.1" || code.empty()) << code;
+    EXPECT_EQ(!has_task(exam(), TaskKind::review_change), code == "Z95.1" || code.empty()) << code;
   }
 }
 
-TEST_F(Ordered, AResultBringsOnlyItsHazards) {
-  const std::string panel = lea + orc("RE", "L7", "", "B^Biochimie^L") + "OBX|1|NM|^CRP||90|mg/L\r";
+TEST_F(Ordered, AResultBringsItsHazardsAndNoOtherNormalValue) {
+  const std::string panel = lea + "OBR|1|L7||B^Biochimie^L\rOBX|1|NM|^CRP||3|mg/L|<5\r";
   EXPECT_TRUE(is_taken(h->take(from("LAB", "2105", panel, "ORU^R01"))));
   EXPECT_TRUE(is_taken(h->take(from("LAB", "2106", panel + creatinine("70"), "ORU^R01"))));
   EXPECT_FALSE(has(exam().flags, ExamFlag::amended));

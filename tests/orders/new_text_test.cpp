@@ -108,9 +108,34 @@ TEST_F(NewText, ALaboratorysAbnormalResultIsReadBeforeTheExamAndLeavesAReportedO
   send(lea + result("12", "H"), "ORU^R01");
   EXPECT_TRUE(is_unacked());
   EXPECT_FALSE(has_task(exam(), TaskKind::review_change));
+  EXPECT_FALSE(send(lea + result("8,5", ""), "ORU^R01").has_new_text);
+  EXPECT_TRUE(send(lea + result("9,5", ""), "ORU^R01").has_new_text) << "outside its range";
   h.emplace().order(order("NW"));
   bring_to(*h, ExamState::delivered);
   EXPECT_EQ(send(lea + result("90", "HH"), "ORU^R01").impact, Impact::quiet);
+}
+
+TEST_F(NewText, AResultMessagesTextIsReadOnceUnlessItIsAnImagingReport) {
+  for (const char* text : {"NTE|1||Seuil abaissé chez la femme enceinte\r",
+                           "OBX|1|TX|X^Avis^L||zorvose\r", "OBX|1|NM|X^Taux^L||480\r"}) {
+    start();
+    send(lea + "OBR|1|||S1^Scanner du thorax^L\r" + text, "ORU^R01");
+    EXPECT_FALSE(is_unacked()) << text;
+    send(lea + text, "ORU^R01");
+    EXPECT_TRUE(exam().late_text.is_only_change) << text;
+    EXPECT_FALSE(send(lea + text, "ORU^R01").has_new_text) << text;
+  }
+}
+
+TEST_F(NewText, TextThatDoesNotFitIsAcknowledgedOnce) {
+  const std::string filler = "NTE|1||" + std::string(limits::sealed_bytes, 'x');
+  start(order("NW") + filler + "\r");
+  EXPECT_FALSE(send(order("XO") + filler + "\r").has_new_text);
+  for (const std::string& more : {filler + " zorvose\r", std::string("ZCL|zorvite aiguë\r")}) {
+    EXPECT_TRUE(send(order("XO") + more).has_new_text) << more.size();
+    EXPECT_FALSE(send(order("XO") + more).has_new_text) << more.size();
+    EXPECT_TRUE(exam().late_text.is_only_change);
+  }
 }
 
 TEST_F(NewText, AnotherNationalCodeStopsUnlessTheProtocolListsIt) {
@@ -135,6 +160,10 @@ TEST_F(NewText, TheLabelGivesTheModalityButNeverOverrulesTheField) {
   const auto worded = [](const std::string& control, const std::string& words) {
     return lea + "ORC|" + control + "|A1\rOBR|1|A1||H1^" + words + "^L\r";
   };
+  for (const char* words : {"Abdomen (écho non contributive)", "Échographie ou scanner"}) {
+    h.emplace().order(worded("NW", words));
+    EXPECT_EQ(exam().state, ExamState::requested) << words;
+  }
   h.emplace().order(worded("NW", "Scanner du crâne"));
   EXPECT_EQ(exam().request.modality, Modality::ct);
   send(worded("XO", "IRM du crâne"));

@@ -45,7 +45,7 @@ TEST(Versions, AMessageThatChangesNothingAsksForNoAcknowledgement) {
                                             limb("XO", "G", "CHEVILLE"),
                                             limb("SC^SC", "L"),
                                             "ORC|XO|A1\r",
-                                            "ORC|XO|A1\rOBR|1|A1||RX\rNTE|1||brancard\r",
+                                            "ORC|XO|A1\rOBR|1|A1||RX\r",
                                             limb("SC^CM", "")};
   for (const std::string& repeat : repeats) {
     Hospital h;

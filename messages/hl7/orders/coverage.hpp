@@ -72,6 +72,10 @@ void record_order_fields(Coverage& coverage);  // identity, procedure, side...
 /// each populated field.
 std::vector<FieldOutcome> add_other_fields(Coverage& coverage);
 
+/// The source of a result message's text, which is read but not searched for hazards: laboratories
+/// explain their scales ("chez la femme enceinte").
+inline constexpr std::string_view result_field = "ORU";
+
 /// An item that a later message replaces by this field alone.
 ContextItem field_item(std::string_view code, std::string_view label, std::string field,
                        std::string text = {});

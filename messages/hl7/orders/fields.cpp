@@ -287,8 +287,14 @@ FoundModality modality_of_exam(const Group& group) {
   FoundModality stated = modality_of_order(group);
   if (stated.modality != Modality::unknown) return stated;
   const Found procedure = procedure_of(group);
-  const Modality worded = typed_procedure(procedure.value).modality;
-  return worded == Modality::unknown ? stated : FoundModality{worded, procedure};
+  const clinical::Procedure act = typed_procedure(procedure.value);
+  // An ultrasound is refused, so a label must begin with it: not "Abdomen (écho non contributive)".
+  const bool is_sure =
+      act.modality != Modality::us ||
+      clinical::completed({act.code, std::string(piece(act.wording, ' ', 1))}).modality ==
+          Modality::us;
+  return act.modality != Modality::unknown && is_sure ? FoundModality{act.modality, procedure}
+                                                      : stated;
 }
 
 FoundRegion region_of_order(const Group& group) {

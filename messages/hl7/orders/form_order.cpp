@@ -10,6 +10,7 @@
 #include "messages/hl7/orders/coverage.hpp"
 #include "messages/hl7/orders/identity.hpp"
 #include "messages/hl7/orders/laterality.hpp"
+#include "messages/hl7/orders/unapplied.hpp"
 #include "messages/hl7/terms/field_labels.hpp"
 #include "messages/hl7/terms/free_text.hpp"
 #include "messages/support/text.hpp"
@@ -101,6 +102,7 @@ Sealed payload_of(const OrderForm& form) {
                                                    {"precaution", entered_text(form.precaution)}});
   std::erase_if(payload.context, is_emptied);
   for (ContextItem& item : payload.context) item = with_typed_label(std::move(item));
+  note_cut_text(payload, payload);
   return payload;
 }
 

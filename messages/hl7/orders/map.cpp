@@ -11,16 +11,19 @@
 #include "messages/hl7/orders/changes.hpp"
 #include "messages/hl7/orders/clinical_facts.hpp"
 #include "messages/hl7/orders/context.hpp"
+#include "messages/hl7/orders/coverage.hpp"
 #include "messages/hl7/orders/fields.hpp"
 #include "messages/hl7/orders/identity.hpp"
 #include "messages/hl7/orders/imaging_facts.hpp"
 #include "messages/hl7/orders/laterality.hpp"
 #include "messages/hl7/orders/order.hpp"
 #include "messages/hl7/orders/order_join.hpp"
+#include "messages/hl7/orders/unapplied.hpp"
 #include "messages/hl7/payload/context_merge.hpp"
 #include "messages/hl7/payload/message_time.hpp"
 #include "messages/hl7/payload/sealed.hpp"
 #include "messages/hl7/syntax/group.hpp"
+#include "messages/hl7/terms/field_values.hpp"
 #include "messages/hl7/terms/free_text.hpp"
 #include "messages/hl7/text/charset.hpp"
 #include "messages/types/limits.hpp"
@@ -57,17 +60,46 @@ std::vector<ContextItem> context_of_record(const Group& group) {
   return out;
 }
 
-/// A laboratory also names allergens and isolates, so other kinds count only if present or flagged.
-std::vector<ContextItem> hazards_of_result(const Group& group) {
-  std::vector<ContextItem> out = context_of(group);
-  // A hospital's router may send Vigie's own critical report back.
-  const bool is_own_report = !group.observations("RESULTAT_CRITIQUE").empty();
-  std::erase_if(out, [&](const ContextItem& item) {
-    if (item.code == observation_code) return is_own_report || item.flag < ResultFlag::abnormal;
-    if (item.code == "creatinine" || item.code == "pregnancy") return false;
-    const auto hazard = hazard_of(item, {});
-    return !hazard || hazard->grade < clinical::Grade::present;
+/// A hospital's router sends these to every system, Vigie's own included.
+bool is_imaging_report(const Group& group) {
+  return std::ranges::any_of(group.own, [&](const Segment* one) {
+    if (one->name == "OBX")
+      return is_one_of(group.text(one, 3), "18748-4 59776-5 19005-8 18782-3 RESULTAT_CRITIQUE");
+    if (one->name != "OBR") return false;
+    const clinical::Procedure act =
+        clinical::completed({group.text(one, 4), group.text(one, 4, 2)});
+    return is_one_of(group.text(one, 24), "RAD IMG CT MR NMR CR DX RX US RUS XA MG NM NMS") ||
+           (act.modality != Modality::unknown && !act.parts.empty());
   });
+}
+
+/// A laboratory also names allergens and isolates, so other kinds count only if present.
+bool is_hazard_of_result(const ContextItem& item) {
+  if (item.code == "creatinine" || item.code == "pregnancy") return true;
+  const auto hazard = hazard_of(item, {});
+  return hazard && hazard->grade >= clinical::Grade::present;
+}
+
+/// Its hazards and, of a laboratory's message, whatever else is not a normal value.
+ContextItems context_of_result(const Group& group) {
+  const bool is_report = is_imaging_report(group);
+  const bool has_text =
+      !is_report && is_one_of(group.text(&group.message->msh(), 9), "ORU OUL OPU");
+  ContextItems out;
+  for (ContextItem& item : context_of(group)) {
+    if (is_hazard_of_result(item) && (is_safety(item.code) || !is_report)) {
+      out.push_back(std::move(item));
+      continue;
+    }
+    const bool is_quiet = item.is(ItemStatus::administrative) ||
+                          (item.flag == ResultFlag::normal && item.notes.empty());
+    if (!has_text || is_quiet || !has_value(item) || !is_one_of(item.field, "OBX-3 OBX-5 NTE-3"))
+      continue;
+    if (is_safety(item.code) && item.label.empty()) item.label = label_of_code(item.code);
+    if (is_safety(item.code)) item.code = observation_code;
+    item.field = result_field;
+    out.push_back(std::move(item));
+  }
   return out;
 }
 
@@ -305,6 +337,7 @@ std::optional<Refusal> require_segments(const Group& group, Action action) {
 
 /// `sealed` into the order. @return a refusal when the identity is longer than can be kept.
 std::optional<Refusal> put_seal(Sealed sealed, Order& out) {
+  note_cut_text(sealed, sealed);
   auto bytes = seal(std::move(sealed));
   if (!bytes) {
     return refuse(ErrorCode::data_type, {"PID", 1}, "Identité trop longue");
@@ -394,7 +427,7 @@ Checked<Order> map_patient(const Group& group, const Kind& kind, Day today) {
     out.action = Action::update_context;
     out.is_result = true;
     out.numbers = patient_numbers(sealed);
-    sealed.context = hazards_of_result(group);
+    sealed.context = context_of_result(group);
     sealed.facts_time = out.time;
   } else {
     read_patient_event(group, kind.trigger, sealed, out);
@@ -449,10 +482,11 @@ Checked<std::vector<Order>> map_result(const Message& message, const Feed& feed,
   }
   std::vector<Order> out;
   for (const Group& group : patient_groups(message, feed)) {
-    if (hazards_of_result(group).empty()) continue;
+    const ContextItems context = context_of_result(group);
+    if (context.empty()) continue;
     auto order = map_patient(group, kind, today);
-    if (!order) return order.refusal();
-    out.push_back(*std::move(order));
+    if (!order && std::ranges::any_of(context, is_hazard_of_result)) return order.refusal();
+    if (order) out.push_back(*std::move(order));
   }
   if (out.empty()) return nothing_of(message, feed);
   return out;

@@ -6,6 +6,7 @@
 #include "messages/hl7/orders/clinical_facts.hpp"
 #include "messages/hl7/orders/context_items.hpp"
 #include "messages/hl7/orders/imaging_facts.hpp"
+#include "messages/hl7/orders/unapplied.hpp"
 #include "messages/hl7/terms/field_values.hpp"
 #include "messages/support/text.hpp"
 
@@ -46,8 +47,8 @@ bool is_clinical_text(const ContextItem& item, clinical::Patient patient) {
       is_normal_result(item, patient))
     return false;
   if (item.code == "other") return is_clinical_field(item);
-  return item.code == "cut" || !(is_remark(item) || is_history(item) || is_about_procedure(item) ||
-                                 has_code_in(item, {"", "wanted", "product", "device"}));
+  return !(is_remark(item) || is_history(item) || is_about_procedure(item) ||
+           has_code_in(item, {"", "wanted", "product", "device"}));
 }
 
 /// A system may move free text to another field, but an answer only repeats itself under its label.
@@ -83,6 +84,15 @@ class KnownItems {
   std::set<std::string> answers_;
 };
 
+/// In a full payload, any other change moves the end of a long text.
+bool is_cut_shorter(const ContextItem& item, const Sealed& before) {
+  constexpr std::size_t kept_bytes_min = 60;
+  const std::string text = stored_text(item);
+  return text.size() >= kept_bytes_min && std::ranges::any_of(before.context, [&](const auto& old) {
+           return may_start_alike(old, item) && stored_text(old).starts_with(text);
+         });
+}
+
 /// It is neither known nor the record of something that no longer holds.
 bool is_added(const ContextItem& item, const Sealed& before) {
   return has_value(item) && item.code != earlier_code && !is_taken_back(unquoted(item)) &&
@@ -96,18 +106,26 @@ std::vector<std::string> new_texts(const Sealed& before, const Sealed& after, La
   std::optional<KnownItems> known;
   const clinical::Patient patient = clinical_patient(after);
   for (const ContextItem& item : after.context) {
-    if (!is_added(item, before)) continue;
+    if (!is_added(item, before) || (after.cut && is_cut_shorter(item, before))) continue;
     if (!known) known.emplace(before.context);
     const ContextItem& said = unquoted(item);
     const bool is_unlabelled = item.code == "other" && item.label.empty();  // from a client
     if (((is_unlabelled || is_clinical_text(said, patient)) && known->lacks_statement(item)) ||
         known->lacks_note(said))
-      lines.push_back(sentence_of(is_history(item) ? item : labelled({}, item), language));
+      lines.push_back(sentence_of(
+          is_history(item) || (!item.label.empty() && item.code != "allergy") ? item
+                                                                              : labelled({}, item),
+          language));
   }
   for (const Attachment& one : after.attachments) {
     if (std::ranges::count(before.attachments, one.sha256, &Attachment::sha256) == 0)
       lines.push_back(sentence_of(document_item(one), language));
   }
+  const auto is_new_cut = [&](const Unapplied& one) {
+    return is_cut_text(one) && std::ranges::count(before.unapplied, one) == 0;
+  };
+  if (std::ranges::any_of(after.unapplied, is_new_cut))
+    lines.push_back(sentence_of(remark_item(Remark::cut), language));
   return lines;
 }
 

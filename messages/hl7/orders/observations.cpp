@@ -2,6 +2,7 @@
 // of a finished examination.
 #include <algorithm>
 #include <map>
+#include <sstream>
 #include <string>
 #include <utility>
 
@@ -85,7 +86,21 @@ bool lacks_unit(std::string_view value) {
          !has("ML") && !has("UNITE NON");
 }
 
-/// The most alarming of OBX-8. A flag that is not known is abnormal.
+/// Of a number and its range: "480 45-90", "1,4 <1", "28 >60".
+ResultFlag flag_by_range(std::string text) {
+  std::ranges::replace(text, ',', '.');
+  std::istringstream in(text);
+  double value = 0, low = 0, high = 0;
+  char sign = 0;
+  const auto flag = [](bool is_out) { return is_out ? ResultFlag::abnormal : ResultFlag::normal; };
+  if (!(in >> value >> sign)) return ResultFlag::none;
+  if ((sign == '<' || sign == '>') && in >> low)
+    return flag(sign == '<' ? value > low : value < low);
+  const bool has_range = in.unget() >> low >> sign >> high && sign == '-';
+  return has_range ? flag(value < low || value > high) : ResultFlag::none;
+}
+
+/// The most alarming of OBX-8, else by OBX-7. A flag that is not known is abnormal.
 ResultFlag result_flag(const Group& group, const Segment* obx, std::string_view value) {
   const bool is_number = value.find_first_not_of("0123456789.,<>=+-/: ") == value.npos;
   ResultFlag out = ResultFlag::none;
@@ -95,6 +110,8 @@ ResultFlag result_flag(const Group& group, const Segment* obx, std::string_view 
     if (!same_text(flag.text, "N")) out = ResultFlag::abnormal;
     if (is_number) out = std::max(out, ResultFlag::normal);
   }
+  if (out == ResultFlag::none && is_number && !obx->field(7).empty())
+    return flag_by_range(std::string(value) + ' ' + group.text(obx, 7));
   return out;
 }
 

@@ -235,6 +235,7 @@ Sealed merge(const Sealed& base, Sealed newer, Lateness late, const Protocol* pr
   }
   out.cut = base.cut || newer.cut;
   if (out.context != base.context) note_cut_hazards(out);
+  note_cut_text(newer, out);
   return out;
 }
 

@@ -215,6 +215,17 @@ void settle_side(const Order& order, const Sealed& said, Sealed& merged) {
     std::erase_if(merged.context, is_dispute);
 }
 
+void note_cut_text(const Sealed& said, Sealed& sealed) {
+  std::size_t bytes = 0;
+  for (const ContextItem& item : sealed.context) bytes += stored_text(item).size();
+  if ((bytes < limits::sealed_bytes / 8 && !sealed.cut) ||
+      std::ranges::any_of(said.unapplied, is_cut_text))
+    return;
+  const Sealed kept = unsealed(seal_or(sealed, {}));
+  if (!kept.cut || new_texts(kept, said).empty()) return;
+  add_unapplied(sealed, {Concern::question, digest_of(support::join(new_texts({}, said), "\n"))});
+}
+
 void note_cut_hazards(Sealed& sealed) {
   constexpr std::size_t notes_max = 4;
   // The notes take room themselves, so the trial leaves it free.

@@ -307,7 +307,7 @@ constexpr std::pair<std::string_view, std::string_view> words_of_items[] = {
     {"sévère", "severe"}, {"modérée", "moderate"}, {"légère", "mild"}, {"TDM", "CT"},
     {"IRM", "MRI"}, {"Côté", "Side"}, {"Région", "Region"}, {"Urgence", "Urgency"},
     {"Consigne", "Instruction"}, {"Antécédents", "History"}, {"Grossesse", "Pregnancy"},
-    {"Créatinine", "Creatinine"}, {"DFG", "eGFR"}, {"Clairance", "Clearance"}, {"Poids", "Weight"},
+    {"Créatinine", "Creatinine"}, {"DFG", "GFR"}, {"Clairance", "Clearance"}, {"Poids", "Weight"},
     {"Taille", "Height"}, {"Produit", "Product"}, {"Appareil", "Device"},
     {"Souhaité pour", "Wanted for"}, {"Mise en attente", "Hold"}, {"Téléphone", "Phone"},
     {"Demandeur", "Requester"}, {"Autre séjour", "Another stay"},

@@ -10,6 +10,7 @@
 #include "messages/hl7/orders/clinical_facts.hpp"
 #include "messages/hl7/orders/laterality.hpp"
 #include "messages/hl7/orders/match.hpp"
+#include "messages/hl7/orders/unapplied.hpp"
 #include "messages/hl7/reports/filing.hpp"
 #include "nodes/hospital/plan/patient_facts.hpp"
 #include "nodes/hospital/plan/patient_match.hpp"
@@ -68,7 +69,9 @@ void add_unapplied(const hl7::Sealed& before, const hl7::Sealed& after, Assessme
       out.add({set_aside.impact, set_aside.concerns | Concerns::of(Concern::hazard)});
   }
   for (const hl7::Unapplied& one : after.unapplied) {
-    if (std::ranges::count(before.unapplied, one.text, &hl7::Unapplied::text) > 0) continue;
+    if (is_cut_text(one) ||
+        std::ranges::count(before.unapplied, one.text, &hl7::Unapplied::text) > 0)
+      continue;
     out.add({set_aside.impact, set_aside.concerns | Concerns::of(one.concern)});
   }
 }

@@ -185,7 +185,7 @@ TEST(Action, TestMessagesAreRefusedInProductionOnly) {
 }
 
 TEST(Action, AMessageThatIsNotNeededIsTakenAndBringsOnlyItsHazards) {
-  const std::string sodium = "OBX|1|NM|2951-2^Sodium^LN||139|mmol/L";
+  const std::string sodium = "OBX|1|NM|2951-2^Sodium^LN||139|mmol/L|135-145";
   const std::string creatinine = "OBX|1|NM|14682-9^Créatinine^LN||310|umol/L";
   for (const std::string type :
        {"ORU^R01", "OUL^R22", "MDM^T02", "SIU^S12", "DFT^P03", "OML^O21", "RDE^O11"}) {
