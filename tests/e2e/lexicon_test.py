@@ -15,7 +15,8 @@ SENTENCE = "Pas d'allergie, créatinine à 13 mg/L"
 
 class Lexicon(unittest.TestCase):
     def read(self, *arguments: str | bytes, code: int = 0) -> str:
-        done = subprocess.run([f"{demo.BIN}/vigie", "lexicon", *arguments], capture_output=True, text=True, check=False)
+        command = [f"{demo.BIN}/vigie", "lexicon", *arguments]
+        done = subprocess.run(command, capture_output=True, text=True, check=False)
         self.assertEqual(done.returncode, code, done.stderr)
         return done.stdout + done.stderr
 
