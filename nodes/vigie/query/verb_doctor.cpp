@@ -137,8 +137,6 @@ std::optional<StatusProblem> board_key_warning(const std::filesystem::path& boar
 
 constexpr const char* installed_site = "/etc/vigie/site.toml";
 constexpr const char* installed_manual = "/usr/share/doc/vigie";
-/// Of the data folder's disk; below, new requests are refused soon.
-constexpr std::uintmax_t free_percent_min = 15;
 
 /// What was looked at: what is well, and what is not.
 struct Findings {
@@ -168,8 +166,7 @@ void look_at_disk(Findings& out, const settings::SiteSettings& site) {
   const std::uintmax_t percent = space.capacity == 0 ? 0 : space.available * 100 / space.capacity;
   const std::string words =
       std::to_string(percent) + " % free for " + fs::absolute(site.data_dir).string();
-  out.judge(percent >= free_percent_min, "disk: writable, " + words,
-            {"the disk is almost full: " + words, "ops/docs/runbook-disk-full.md"});
+  out.fine.push_back("disk: writable, " + words);  // the list of problems judges the space
 }
 
 void look_at_encryption(Findings& out, const settings::SiteSettings& site) {
