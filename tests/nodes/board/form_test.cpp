@@ -147,7 +147,8 @@ TEST(RequestForm, SentTwiceIsOneRequest) {
   EXPECT_NE(request_in(other, directory(), now)->requests[0].key, first->requests[0].key);
 }
 
-// The payload is that of release 04089d81. Other bytes would make a retry a new order.
+// Up to its trailer ("sent."), the payload is that of release 04089d81. Other bytes there would
+// make a retry a new order.
 TEST(RequestForm, KeepsItsBytesAcrossReleases) {
   const Json filled = Json::parse(R"({
     "establishment": "ch-gap", "order": " A|1", "modality": "CT", "side": "left",
@@ -193,6 +194,7 @@ ctx.weight=80
 ctx.other=Autre numéro de rappel (ORC-14) : Fax 04 92
 ctx.other=Examen demandé (OBR-4) : Genou droit ^ face
 sent.exam=1|3|0|0
+sent.items=t5@0;t3@0;t4@0;t2@0S2;t3@0;R15QR3QR17Qt6@22;Qt6@35;;QR19Qt5@43;Qt7@67;;;;t13@0;t20@0;t3@0;t2@0;t9@35l23@0f6@25S1;t18@26l15@0f5@17S1;
 )");
 }
 

@@ -80,6 +80,9 @@ TEST(Identities, AnAdministratorWhoseKeyExpiresCanRevokeTheFounderFromLevel11) {
   for (const Command& command : {Command{revocation}, Command{RetirePerson{p_admin}}}) {
     for (const Level level : {Level{10}, Level{11}}) {
       Night night(founding, level);
+      // A founding directory keeps no dates.
+      ASSERT_EQ(edit_directory_file(night, [&](Directory& d) { d.keys = founding.keys; }).code,
+                Errc::ok);
       Actor& other = night.actor(p_support, Role::administrator, lyon);
       const auto expiry = [&] { return night.room.directory().key(second->id)->until; };
       EXPECT_EQ(administer(night, command).code, Errc::bad_value) << "not by the founder";
