@@ -24,6 +24,7 @@ install(CODE [[
 ]] COMPONENT vigie)
 
 # The manual, with every page that it links to.
+install(FILES messages/clinical/lexicon.txt DESTINATION "${doc}/messages/clinical" COMPONENT vigie)
 install(DIRECTORY ops/docs DESTINATION "${doc}/ops" COMPONENT vigie)
 file(GLOB_RECURSE pages RELATIVE "${CMAKE_SOURCE_DIR}" actors/README.md messages/README.md nodes/README.md
      tests/README.md)
