@@ -3,7 +3,6 @@
 #include <fmt/core.h>
 
 #include <algorithm>
-#include <cstdlib>
 #include <set>
 #include <tuple>
 #include <utility>
@@ -28,7 +27,8 @@ ServiceProblem service_problem(const replies::CentreStatus& row) {
 }
 
 std::string clock_offset_text(Millis ahead) {
-  return duration_text({std::abs(ahead.value)}) + (ahead > 0_ms ? " ahead of" : " behind");
+  return duration_text({std::max(ahead.value, -ahead.value)}) +
+         (ahead > 0_ms ? " ahead of" : " behind");
 }
 
 bool waits_too_long(Urgency urgency, Millis wait, Millis p1_max) {
@@ -138,7 +138,7 @@ struct ProblemSearch {
     std::ranges::sort(clocks);
     const Millis median = clocks[clocks.size() / 2].first;
     const auto agrees = [&](const auto& one) {
-      return std::abs((one.first - median).value) <= clock_offset_max.value;
+      return std::max(one.first - median, median - one.first) <= clock_offset_max;
     };
     if (2 * std::ranges::count_if(clocks, agrees) <= std::ssize(clocks)) {
       return add_at(clocks_differ, {},

@@ -1,8 +1,9 @@
 // OBX segments: measurements, history, the region, and what the French teleradiology profile says
 // of a finished examination.
 #include <algorithm>
+#include <cstdint>
 #include <map>
-#include <sstream>
+#include <optional>
 #include <string>
 #include <utility>
 
@@ -86,18 +87,40 @@ bool lacks_unit(std::string_view value) {
          !has("ML") && !has("UNITE NON");
 }
 
-/// Of a number and its range: "480 45-90", "1,4 <1", "28 >60".
-ResultFlag flag_by_range(std::string text) {
-  std::ranges::replace(text, ',', '.');
-  std::istringstream in(text);
-  double value = 0, low = 0, high = 0;
-  char sign = 0;
+bool take_sign(std::string_view& text, char sign) {
+  while (text.starts_with(' ')) text.remove_prefix(1);
+  if (!text.starts_with(sign)) return false;
+  text.remove_prefix(1);
+  return true;
+}
+
+/// Consumes a decimal number of at most nine digits on each side of its point.
+std::optional<std::int64_t> take_billionths(std::string_view& text) {
+  constexpr std::size_t digits_max = 9;
+  const bool is_negative = !take_sign(text, '+') && take_sign(text, '-');
+  const auto take_digits = [&] {
+    std::string digits(text.substr(0, text.find_first_not_of("0123456789")));
+    text.remove_prefix(digits.size());
+    return digits;
+  };
+  const std::string whole = take_digits();
+  std::string fraction = take_sign(text, '.') || take_sign(text, ',') ? take_digits() : "";
+  if (whole.empty() || std::max(whole.size(), fraction.size()) > digits_max) return std::nullopt;
+  fraction.resize(digits_max, '0');
+  std::int64_t value = 0;
+  for (const char digit : whole + fraction) value = value * 10 + (digit - '0');
+  return is_negative ? -value : value;
+}
+
+/// @param range "45-90", "<1" or ">60".
+ResultFlag flag_by_range(std::string_view number, std::string_view range) {
   const auto flag = [](bool is_out) { return is_out ? ResultFlag::abnormal : ResultFlag::normal; };
-  if (!(in >> value >> sign)) return ResultFlag::none;
-  if ((sign == '<' || sign == '>') && in >> low)
-    return flag(sign == '<' ? value > low : value < low);
-  const bool has_range = in.unget() >> low >> sign >> high && sign == '-';
-  return has_range ? flag(value < low || value > high) : ResultFlag::none;
+  const bool is_maximum = take_sign(range, '<'), is_minimum = take_sign(range, '>');
+  const auto value = take_billionths(number), limit = take_billionths(range);
+  if (!value || !limit || !number.empty()) return ResultFlag::none;
+  if (is_maximum || is_minimum) return flag(is_maximum ? *value > *limit : *value < *limit);
+  const auto high = take_sign(range, '-') ? take_billionths(range) : std::nullopt;
+  return high ? flag(*value < *limit || *value > *high) : ResultFlag::none;
 }
 
 /// The most alarming of OBX-8, else by OBX-7. A flag that is not known is abnormal.
@@ -111,7 +134,7 @@ ResultFlag result_flag(const Group& group, const Segment* obx, std::string_view 
     if (is_number) out = std::max(out, ResultFlag::normal);
   }
   if (out == ResultFlag::none && is_number && !obx->field(7).empty())
-    return flag_by_range(std::string(value) + ' ' + group.text(obx, 7));
+    return flag_by_range(value, group.text(obx, 7));
   return out;
 }
 
