@@ -32,7 +32,7 @@ void note_earlier_notice(const Sealed& notice, Sealed& merged);
 void settle_side(const Order& order, const Sealed& said, Sealed& merged);
 
 /// If clinical text of `said` will not fit into `sealed`, notes a digest of that text, by which a
-/// repeat is told from new text.
+/// repeat is distinguished from new text.
 void note_cut_text(const Sealed& said, Sealed& sealed);
 /// Such a note, which asks for an acknowledgement and not for a review.
 inline bool is_cut_text(const Unapplied& one) { return one.concern == Concern::question; }

@@ -81,7 +81,7 @@ bool is_free_text(std::string_view code);
 /// `observation` and `other` say nothing without their label.
 bool needs_label(std::string_view code);
 bool has_value(const ContextItem& item);
-/// It says nothing but that what was said of it before holds no longer (HL7's null).
+/// True if the item only deletes its earlier value (HL7's null).
 bool is_emptied(const ContextItem& item);
 inline bool is_taken_back(const ContextItem& item) {
   return item.is(ItemStatus::withdrawn) || item.is(ItemStatus::erased);

@@ -125,7 +125,7 @@ class Federation:
         if "vigie install" in block.text:
             return self.install(block.text)
         text = unattended(self.with_keys(block.text), name)
-        own_file = "export VIGIE_CONFIG=/root/client.toml\n" if name == DESK else ""
+        own_file = "export VIGIE_CONFIG=~root/client.toml\n" if name == DESK else ""
         said = self.output = machine.type(f"{own_file}cd {machine.directory}\n{text}")
         machine.directory = [machine.directory, *re.findall(r"(?m)^cd (/\S*)$", text)][-1]
         files = [os.path.basename(file) for file in re.findall(r"\bvigie key (?:new|show) (\S+)", text)]
@@ -193,7 +193,7 @@ class Federation:
         with contextlib.suppress(Refused):
             wait_until("the alerts to end", lambda: Pager.pages() or not any(self.query(query)), 240)
         if found := Pager.pages() or "".join(self.query(query)):
-            raise Refused(f"somebody is paged: {found}")
+            raise Refused(f"unexpected page: {found}")
 
     def take_test_pages(self) -> None:
         tests = [call for call in Pager.calls if b"VigieTestPage" in call[1]]
