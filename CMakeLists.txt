@@ -50,7 +50,7 @@ find_library(CSV_LIBRARY csv REQUIRED)
 pkg_check_modules(ical REQUIRED IMPORTED_TARGET libical)
 
 # Messages: value types, the wire format, calendars and HL7. None of them does I/O.
-vigie_module(messages/types FOLDERS node)
+vigie_module(messages/types FOLDERS base protocol node)
 include(VigieSchema)
 vigie_module(messages/codec DEPS messages/types PRIVATE_DEPS messages/schema
              EXTERNAL CapnProto::capnp PkgConfig::xxhash)
@@ -69,7 +69,9 @@ vigie_module(messages/hl7 FOLDERS text syntax terms payload orders engines repor
 
 # Cores: deterministic logic without clocks, threads or I/O.
 vigie_module(actors/core/routing DEPS messages/types PUBLIC_EXTERNAL absl::btree absl::inlined_vector)
-vigie_module(actors/core/room FOLDERS rules local DEPS messages/types messages/identity actors/core/routing
+vigie_module(actors/core/room FOLDERS rules/orders rules/imaging rules/dispatch rules/reporting rules/delivery
+                                      rules/federation local rules state
+             DEPS messages/types messages/identity actors/core/routing
              EXTERNAL PkgConfig::xxhash PkgConfig::sodium)
 vigie_module(actors/core/kpi DEPS messages/types actors/core/room)
 vigie_module(messages/workflow DEPS messages/replies PRIVATE_DEPS messages/calendar messages/hl7

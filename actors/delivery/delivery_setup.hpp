@@ -1,7 +1,7 @@
 // What the delivery actor is started with.
 #pragma once
 
-#include "messages/types/ids.hpp"
+#include "messages/types/base/ids.hpp"
 #include "messages/types/node/intake.hpp"
 #include "messages/types/node/report_sender.hpp"
 

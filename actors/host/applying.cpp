@@ -8,11 +8,11 @@
 
 #include "actors/host/host.hpp"
 #include "messages/codec/proposal_codec.hpp"
-#include "messages/types/batch.hpp"
-#include "messages/types/command.hpp"
+#include "messages/types/base/holds.hpp"
 #include "messages/types/directory.hpp"
-#include "messages/types/holds.hpp"
 #include "messages/types/node/failpoint.hpp"
+#include "messages/types/protocol/batch.hpp"
+#include "messages/types/protocol/command.hpp"
 #include "ops/telemetry/log.hpp"
 
 namespace vigie::actors {

@@ -4,14 +4,14 @@
 #include <utility>
 #include <variant>
 
-#include "actors/core/room/confinement.hpp"
-#include "actors/core/room/context.hpp"
-#include "actors/core/room/levels.hpp"
 #include "actors/core/room/reader_sessions.hpp"
+#include "actors/core/room/rules/confinement.hpp"
+#include "actors/core/room/rules/context.hpp"
+#include "actors/core/room/rules/levels.hpp"
 #include "actors/core/room/visibility.hpp"
 #include "actors/host/clients/auditing.hpp"
-#include "messages/types/batch.hpp"
-#include "messages/types/holds.hpp"
+#include "messages/types/base/holds.hpp"
+#include "messages/types/protocol/batch.hpp"
 #include "ops/telemetry/exception_boundary.hpp"
 
 namespace vigie::actors {

@@ -7,7 +7,7 @@
 #include <exception>
 #include <utility>
 
-#include "messages/types/assert.hpp"
+#include "messages/types/base/assert.hpp"
 
 namespace vigie::actors {
 namespace {

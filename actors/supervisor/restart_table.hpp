@@ -15,7 +15,7 @@
 #include <deque>
 #include <string_view>
 
-#include "messages/types/time.hpp"
+#include "messages/types/base/time.hpp"
 
 namespace vigie::actors {
 

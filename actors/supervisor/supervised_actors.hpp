@@ -13,9 +13,9 @@
 
 #include "actors/delivery/delivery_setup.hpp"
 #include "actors/supervisor/restart_table.hpp"
-#include "messages/types/access.hpp"
 #include "messages/types/node/applied.hpp"
-#include "messages/types/wire.hpp"
+#include "messages/types/protocol/access.hpp"
+#include "messages/types/protocol/wire.hpp"
 
 namespace vigie::actors {
 

@@ -9,8 +9,8 @@
 
 #include "config/settings/client_file.hpp"
 #include "config/settings/values.hpp"
-#include "messages/types/result.hpp"
-#include "messages/types/time.hpp"
+#include "messages/types/base/result.hpp"
+#include "messages/types/base/time.hpp"
 
 namespace vigie::settings {
 

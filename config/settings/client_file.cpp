@@ -2,7 +2,7 @@
 
 #include "config/settings/centres.hpp"
 #include "config/settings/directory_tables.hpp"
-#include "messages/types/limits.hpp"
+#include "messages/types/base/limits.hpp"
 
 namespace vigie::settings {
 namespace {

@@ -6,9 +6,9 @@
 #include <vector>
 
 #include "config/settings/values.hpp"
+#include "messages/types/base/ids.hpp"
+#include "messages/types/base/result.hpp"
 #include "messages/types/directory.hpp"
-#include "messages/types/ids.hpp"
-#include "messages/types/result.hpp"
 
 namespace vigie::settings {
 

@@ -8,9 +8,9 @@
 
 #include "config/settings/problems.hpp"
 #include "config/settings/roster_check.hpp"
+#include "messages/types/base/result.hpp"
 #include "messages/types/directory.hpp"
 #include "messages/types/node/key_change.hpp"
-#include "messages/types/result.hpp"
 
 namespace vigie::settings {
 

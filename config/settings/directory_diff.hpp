@@ -6,8 +6,8 @@
 #include <string>
 #include <vector>
 
+#include "messages/types/base/result.hpp"
 #include "messages/types/directory.hpp"
-#include "messages/types/result.hpp"
 
 namespace vigie::settings {
 

@@ -7,8 +7,8 @@
 #include <filesystem>
 #include <string>
 
+#include "messages/types/base/result.hpp"
 #include "messages/types/directory.hpp"
-#include "messages/types/result.hpp"
 
 namespace vigie::settings {
 

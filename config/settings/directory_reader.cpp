@@ -13,7 +13,7 @@
 #include "messages/calendar/local_time.hpp"
 #include "messages/codec/directory_codec.hpp"
 #include "messages/support/text.hpp"
-#include "messages/types/limits.hpp"
+#include "messages/types/base/limits.hpp"
 #include "messages/types/person_label.hpp"
 
 namespace vigie::settings {

@@ -8,8 +8,8 @@
 #include <vector>
 
 #include "config/settings/problems.hpp"
+#include "messages/types/base/result.hpp"
 #include "messages/types/directory.hpp"
-#include "messages/types/result.hpp"
 
 namespace vigie::settings {
 

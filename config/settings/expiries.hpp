@@ -5,7 +5,7 @@
 #include <vector>
 
 #include "config/settings/feed_settings.hpp"
-#include "messages/types/time.hpp"
+#include "messages/types/base/time.hpp"
 
 namespace vigie::settings {
 

@@ -8,7 +8,7 @@
 
 #include "config/settings/directory_tables.hpp"
 #include "messages/support/text.hpp"
-#include "messages/types/limits.hpp"
+#include "messages/types/base/limits.hpp"
 
 namespace vigie::settings {
 namespace {

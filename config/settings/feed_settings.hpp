@@ -9,10 +9,10 @@
 #include <vector>
 
 #include "config/settings/values.hpp"
+#include "messages/types/base/time.hpp"
 #include "messages/types/exam.hpp"
 #include "messages/types/node/feed_engine.hpp"
 #include "messages/types/node/feed_style.hpp"
-#include "messages/types/time.hpp"
 
 namespace vigie::settings {
 

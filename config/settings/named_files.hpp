@@ -8,7 +8,7 @@
 #include <string>
 #include <vector>
 
-#include "messages/types/time.hpp"
+#include "messages/types/base/time.hpp"
 
 namespace vigie::settings {
 

@@ -13,9 +13,9 @@
 
 #include "config/settings/feed_settings.hpp"
 #include "config/settings/values.hpp"
-#include "messages/types/ids.hpp"
-#include "messages/types/result.hpp"
-#include "messages/types/time.hpp"
+#include "messages/types/base/ids.hpp"
+#include "messages/types/base/result.hpp"
+#include "messages/types/base/time.hpp"
 
 namespace vigie::settings {
 

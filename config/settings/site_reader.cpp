@@ -5,7 +5,7 @@
 #include "config/settings/feed_reader.hpp"
 #include "config/settings/settings.hpp"
 #include "config/settings/table_reader.hpp"
-#include "messages/types/limits.hpp"
+#include "messages/types/base/limits.hpp"
 
 namespace vigie::settings {
 namespace {

@@ -22,7 +22,7 @@
 #include "config/settings/named_files.hpp"
 #include "config/settings/problems.hpp"
 #include "config/settings/values.hpp"
-#include "messages/types/time.hpp"
+#include "messages/types/base/time.hpp"
 
 namespace vigie::settings {
 

@@ -9,8 +9,8 @@
 #include <string>
 #include <string_view>
 
-#include "messages/types/ids.hpp"
-#include "messages/types/time.hpp"
+#include "messages/types/base/ids.hpp"
+#include "messages/types/base/time.hpp"
 
 namespace vigie::settings {
 

@@ -7,8 +7,8 @@
 #include <vector>
 
 #include "messages/calendar/expand.hpp"
+#include "messages/types/base/result.hpp"
 #include "messages/types/directory.hpp"
-#include "messages/types/result.hpp"
 
 namespace vigie::zones {
 

@@ -1,6 +1,6 @@
 #include "messages/calendar/expand.hpp"
 
-#include "messages/types/assert.hpp"
+#include "messages/types/base/assert.hpp"
 
 namespace vigie::calendar {
 namespace {

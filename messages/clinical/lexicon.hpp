@@ -14,7 +14,7 @@
 
 #include "messages/clinical/meanings.hpp"
 #include "messages/clinical/words.hpp"
-#include "messages/types/result.hpp"
+#include "messages/types/base/result.hpp"
 
 namespace vigie::clinical {
 

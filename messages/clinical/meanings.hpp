@@ -10,7 +10,7 @@
 
 #include "messages/clinical/hazard.hpp"
 #include "messages/clinical/procedure.hpp"
-#include "messages/types/result.hpp"
+#include "messages/types/base/result.hpp"
 
 namespace vigie::clinical {
 

@@ -6,8 +6,8 @@
 #include <string_view>
 #include <vector>
 
-#include "messages/types/result.hpp"
-#include "messages/types/wire.hpp"
+#include "messages/types/base/result.hpp"
+#include "messages/types/protocol/wire.hpp"
 
 namespace vigie::codec {
 

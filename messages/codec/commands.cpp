@@ -8,7 +8,7 @@
 
 #include "messages/codec/mapping.hpp"
 #include "messages/codec/record.hpp"
-#include "messages/types/batch.hpp"
+#include "messages/types/protocol/batch.hpp"
 
 namespace vigie::codec {
 
@@ -608,7 +608,7 @@ static void write_command(auto wire, const Command& x) {
     } else {                                              \
       return write(wire.init##Type(), std::get<Type>(x)); \
     }
-#include "messages/types/commands.inc"
+#include "messages/types/protocol/commands.inc"
 #undef COMMAND
   }
 }
@@ -626,7 +626,7 @@ static void read_command(auto wire, Command& x) {
     } else {                                            \
       return read(wire.get##Type(), x.emplace<Type>()); \
     }
-#include "messages/types/commands.inc"
+#include "messages/types/protocol/commands.inc"
 #undef COMMAND
   }
   x = UnknownCommand{number};

@@ -5,8 +5,8 @@
 #include <string>
 #include <string_view>
 
+#include "messages/types/base/result.hpp"
 #include "messages/types/directory.hpp"
-#include "messages/types/result.hpp"
 
 namespace vigie::codec {
 

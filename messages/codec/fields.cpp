@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "messages/types/utf8.hpp"
+#include "messages/types/base/utf8.hpp"
 
 namespace vigie::codec {
 

@@ -13,10 +13,10 @@
 #include <vector>
 
 #include "messages/codec/frame_view.hpp"
-#include "messages/types/ids.hpp"
-#include "messages/types/limits.hpp"
+#include "messages/types/base/ids.hpp"
+#include "messages/types/base/limits.hpp"
+#include "messages/types/base/result.hpp"
 #include "messages/types/node/entry.hpp"
-#include "messages/types/result.hpp"
 
 namespace vigie::codec {
 

@@ -10,8 +10,8 @@
 #include <string>
 #include <string_view>
 
-#include "messages/types/limits.hpp"
-#include "messages/types/result.hpp"
+#include "messages/types/base/limits.hpp"
+#include "messages/types/base/result.hpp"
 
 namespace vigie::codec {
 

@@ -4,11 +4,11 @@
 
 #include "messages/codec/record.hpp"
 #include "messages/schema/vigie.capnp.h"
-#include "messages/types/command.hpp"
 #include "messages/types/directory.hpp"
-#include "messages/types/event.hpp"
 #include "messages/types/exam.hpp"
-#include "messages/types/wire.hpp"
+#include "messages/types/protocol/command.hpp"
+#include "messages/types/protocol/event.hpp"
+#include "messages/types/protocol/wire.hpp"
 
 namespace vigie::codec {
 

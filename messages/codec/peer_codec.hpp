@@ -8,10 +8,10 @@
 #include <string_view>
 #include <vector>
 
+#include "messages/types/base/result.hpp"
 #include "messages/types/node/raft.hpp"
 #include "messages/types/node/transport.hpp"
-#include "messages/types/result.hpp"
-#include "messages/types/wire.hpp"
+#include "messages/types/protocol/wire.hpp"
 
 namespace vigie::codec {
 

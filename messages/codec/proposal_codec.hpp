@@ -6,9 +6,9 @@
 #include <string>
 #include <string_view>
 
-#include "messages/types/command.hpp"
-#include "messages/types/result.hpp"
-#include "messages/types/time.hpp"
+#include "messages/types/base/result.hpp"
+#include "messages/types/base/time.hpp"
+#include "messages/types/protocol/command.hpp"
 
 namespace vigie::codec {
 

@@ -5,7 +5,7 @@
 #include <cstdint>
 #include <variant>
 
-#include "messages/types/wire.hpp"
+#include "messages/types/protocol/wire.hpp"
 
 namespace vigie::codec {
 

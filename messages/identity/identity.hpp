@@ -8,7 +8,7 @@
 #include <string_view>
 #include <vector>
 
-#include "messages/types/ids.hpp"
+#include "messages/types/base/ids.hpp"
 
 namespace vigie::identity {
 

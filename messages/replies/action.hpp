@@ -10,7 +10,7 @@
 #include <vector>
 
 #include "messages/replies/reply.hpp"
-#include "messages/types/time.hpp"
+#include "messages/types/base/time.hpp"
 
 namespace vigie::replies {
 

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "messages/replies/reply.hpp"
-#include "messages/types/time.hpp"
+#include "messages/types/base/time.hpp"
 
 namespace vigie::replies {
 

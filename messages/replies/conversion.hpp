@@ -11,10 +11,10 @@
 #include <utility>
 
 #include "messages/replies/reply.hpp"
+#include "messages/types/base/ids.hpp"
+#include "messages/types/base/time.hpp"
 #include "messages/types/exam.hpp"
-#include "messages/types/ids.hpp"
-#include "messages/types/time.hpp"
-#include "messages/types/wire.hpp"
+#include "messages/types/protocol/wire.hpp"
 
 namespace vigie::replies {
 

@@ -7,7 +7,7 @@
 #include <string>
 
 #include "messages/replies/reply.hpp"
-#include "messages/types/ids.hpp"
+#include "messages/types/base/ids.hpp"
 
 namespace vigie::replies {
 

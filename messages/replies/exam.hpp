@@ -13,8 +13,8 @@
 #include "messages/replies/order.hpp"
 #include "messages/replies/reply.hpp"
 #include "messages/replies/studies.hpp"
-#include "messages/types/event.hpp"
 #include "messages/types/exam.hpp"
+#include "messages/types/protocol/event.hpp"
 
 namespace vigie::replies {
 

@@ -7,7 +7,7 @@
 
 #include "messages/replies/problems.hpp"
 #include "messages/replies/reply.hpp"
-#include "messages/types/ids.hpp"
+#include "messages/types/base/ids.hpp"
 
 namespace vigie::replies {
 

@@ -10,7 +10,7 @@
 
 #include "messages/replies/reply.hpp"
 #include "messages/types/exam.hpp"
-#include "messages/types/wire.hpp"
+#include "messages/types/protocol/wire.hpp"
 
 namespace vigie::replies {
 

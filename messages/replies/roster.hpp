@@ -9,8 +9,8 @@
 #include <vector>
 
 #include "messages/replies/reply.hpp"
+#include "messages/types/base/time.hpp"
 #include "messages/types/person.hpp"
-#include "messages/types/time.hpp"
 
 namespace vigie::replies {
 

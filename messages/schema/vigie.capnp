@@ -1307,7 +1307,7 @@ struct LinkRecord {
 }
 
 struct LinkDirection {
-  # See messages/types/link.hpp.
+  # See messages/types/protocol/link.hpp.
   messageAt @0 :Int64;
   certificateEnds @1 :Int64;
   fault @2 :UInt8;

@@ -6,7 +6,7 @@
 #include <string>
 #include <string_view>
 
-#include "messages/types/time.hpp"
+#include "messages/types/base/time.hpp"
 
 namespace vigie::support {
 

@@ -7,8 +7,8 @@
 #include <string_view>
 #include <vector>
 
-#include "messages/types/ids.hpp"
-#include "messages/types/set.hpp"
+#include "messages/types/base/ids.hpp"
+#include "messages/types/base/set.hpp"
 
 namespace vigie {
 

@@ -8,8 +8,8 @@
 #include <string_view>
 #include <vector>
 
-#include "messages/types/ids.hpp"
-#include "messages/types/time.hpp"
+#include "messages/types/base/ids.hpp"
+#include "messages/types/base/time.hpp"
 
 namespace vigie {
 

@@ -6,8 +6,8 @@
 #include <cstdint>
 #include <string>
 
-#include "messages/types/ids.hpp"
-#include "messages/types/time.hpp"
+#include "messages/types/base/ids.hpp"
+#include "messages/types/base/time.hpp"
 
 namespace vigie {
 

@@ -6,7 +6,7 @@
 #include <iterator>
 #include <utility>
 
-#include "messages/types/limits.hpp"
+#include "messages/types/base/limits.hpp"
 
 namespace vigie {
 namespace {

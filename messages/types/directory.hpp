@@ -10,15 +10,15 @@
 #include <vector>
 
 #include "messages/types/area.hpp"
+#include "messages/types/base/ids.hpp"
+#include "messages/types/base/reason.hpp"
+#include "messages/types/base/result.hpp"
+#include "messages/types/base/set.hpp"
+#include "messages/types/base/time.hpp"
 #include "messages/types/calendar.hpp"
 #include "messages/types/exam.hpp"
-#include "messages/types/ids.hpp"
 #include "messages/types/person.hpp"
-#include "messages/types/reason.hpp"
-#include "messages/types/result.hpp"
 #include "messages/types/roster.hpp"
-#include "messages/types/set.hpp"
-#include "messages/types/time.hpp"
 
 namespace vigie {
 

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <array>
 
-#include "messages/types/limits.hpp"
+#include "messages/types/base/limits.hpp"
 
 namespace vigie {
 namespace {

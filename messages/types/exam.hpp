@@ -11,12 +11,12 @@
 #include <vector>
 
 #include "messages/types/assessment.hpp"
+#include "messages/types/base/ids.hpp"
+#include "messages/types/base/time.hpp"
 #include "messages/types/checklist.hpp"
 #include "messages/types/delivery.hpp"
 #include "messages/types/exam_message.hpp"
-#include "messages/types/ids.hpp"
 #include "messages/types/study.hpp"
-#include "messages/types/time.hpp"
 
 namespace vigie {
 

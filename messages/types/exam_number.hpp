@@ -7,8 +7,8 @@
 #include <string>
 #include <string_view>
 
+#include "messages/types/base/ids.hpp"
 #include "messages/types/directory.hpp"
-#include "messages/types/ids.hpp"
 
 namespace vigie {
 

@@ -2,8 +2,8 @@
 #include <algorithm>
 #include <bit>
 
+#include "messages/types/base/limits.hpp"
 #include "messages/types/directory.hpp"
-#include "messages/types/limits.hpp"
 
 namespace vigie {
 namespace {

@@ -7,10 +7,10 @@
 #include <vector>
 
 #include "messages/types/area.hpp"
+#include "messages/types/base/ids.hpp"
+#include "messages/types/base/set.hpp"
+#include "messages/types/base/time.hpp"
 #include "messages/types/exam.hpp"
-#include "messages/types/ids.hpp"
-#include "messages/types/set.hpp"
-#include "messages/types/time.hpp"
 
 namespace vigie {
 

@@ -4,8 +4,8 @@
 #include <algorithm>
 #include <tuple>
 
+#include "messages/types/base/limits.hpp"
 #include "messages/types/directory.hpp"
-#include "messages/types/limits.hpp"
 
 namespace vigie {
 namespace {

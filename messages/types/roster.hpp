@@ -4,9 +4,9 @@
 #include <compare>
 #include <vector>
 
-#include "messages/types/ids.hpp"
-#include "messages/types/result.hpp"
-#include "messages/types/time.hpp"
+#include "messages/types/base/ids.hpp"
+#include "messages/types/base/result.hpp"
+#include "messages/types/base/time.hpp"
 
 namespace vigie {
 

@@ -1,5 +1,5 @@
 // The form and the console commands of each action. The room's checks decide when it is offered.
-#include "messages/types/limits.hpp"
+#include "messages/types/base/limits.hpp"
 #include "messages/types/person_label.hpp"
 #include "messages/workflow/actions.hpp"
 

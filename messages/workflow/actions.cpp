@@ -4,7 +4,7 @@
 #include <optional>
 #include <utility>
 
-#include "messages/types/limits.hpp"
+#include "messages/types/base/limits.hpp"
 
 namespace vigie::presentation {
 namespace {

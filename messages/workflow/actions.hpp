@@ -10,7 +10,7 @@
 
 #include "messages/replies/action.hpp"
 #include "messages/replies/exam.hpp"
-#include "messages/types/command.hpp"
+#include "messages/types/protocol/command.hpp"
 #include "messages/workflow/labels.hpp"
 
 namespace vigie::presentation {

@@ -8,8 +8,8 @@
 #include <utility>
 
 #include "messages/replies/exam.hpp"
-#include "messages/types/event.hpp"
 #include "messages/types/person.hpp"
+#include "messages/types/protocol/event.hpp"
 #include "messages/workflow/labels.hpp"
 
 namespace vigie::presentation {

@@ -6,9 +6,9 @@
 #include <string_view>
 #include <vector>
 
-#include "messages/types/reason.hpp"
-#include "messages/types/result.hpp"
-#include "messages/types/time.hpp"
+#include "messages/types/base/reason.hpp"
+#include "messages/types/base/result.hpp"
+#include "messages/types/base/time.hpp"
 
 namespace vigie::presentation {
 

@@ -3,8 +3,8 @@
 
 #include <string>
 
-#include "messages/types/reason.hpp"
-#include "messages/types/time.hpp"
+#include "messages/types/base/reason.hpp"
+#include "messages/types/base/time.hpp"
 
 namespace vigie::presentation {
 

@@ -5,7 +5,7 @@
 #include <nlohmann/json.hpp>
 
 #include "messages/replies/exam.hpp"
-#include "messages/types/event.hpp"
+#include "messages/types/protocol/event.hpp"
 
 namespace vigie::presentation {
 namespace {

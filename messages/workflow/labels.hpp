@@ -8,7 +8,7 @@
 #include <string>
 #include <string_view>
 
-#include "messages/types/reason.hpp"
+#include "messages/types/base/reason.hpp"
 
 namespace vigie::replies {
 struct ExamDetail;
@@ -67,7 +67,7 @@ struct Label {
   Emphasis emphasis = Emphasis::none;
 };
 
-/// The catalogue, without the events (whose French is in messages/types/events.inc).
+/// The catalogue, without the events (whose French is in messages/types/protocol/events.inc).
 std::span<const Label> catalogue();
 /// The part of the catalogue that words the actions.
 std::span<const Label> action_labels();

@@ -6,8 +6,8 @@
 
 #include "messages/replies/exam.hpp"
 #include "messages/replies/order.hpp"
-#include "messages/types/event.hpp"
-#include "messages/types/reason.hpp"
+#include "messages/types/base/reason.hpp"
+#include "messages/types/protocol/event.hpp"
 
 namespace vigie::presentation {
 

@@ -10,7 +10,7 @@
 
 #include "messages/replies/incidents.hpp"
 #include "messages/replies/status.hpp"
-#include "messages/types/reason.hpp"
+#include "messages/types/base/reason.hpp"
 
 namespace vigie::presentation {
 

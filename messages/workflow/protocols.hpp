@@ -7,7 +7,7 @@
 
 #include "messages/replies/exam.hpp"
 #include "messages/types/directory.hpp"
-#include "messages/types/event.hpp"
+#include "messages/types/protocol/event.hpp"
 
 namespace vigie::presentation {
 

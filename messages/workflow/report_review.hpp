@@ -8,7 +8,7 @@
 
 #include "messages/replies/exam.hpp"
 #include "messages/support/bilingual.hpp"
-#include "messages/types/result.hpp"
+#include "messages/types/base/result.hpp"
 
 namespace vigie::presentation {
 

@@ -6,7 +6,7 @@
 
 #include "messages/replies/exam.hpp"
 #include "messages/replies/order.hpp"
-#include "messages/types/reason.hpp"
+#include "messages/types/base/reason.hpp"
 
 namespace vigie::presentation {
 

@@ -8,7 +8,7 @@
 
 #include "messages/calendar/civil.hpp"
 #include "messages/support/text.hpp"
-#include "messages/types/utf8.hpp"
+#include "messages/types/base/utf8.hpp"
 
 namespace vigie::audit {
 namespace {

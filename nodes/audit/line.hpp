@@ -14,7 +14,7 @@
 #include <string_view>
 #include <vector>
 
-#include "messages/types/audit.hpp"
+#include "messages/types/protocol/audit.hpp"
 
 namespace vigie::audit {
 

@@ -3,7 +3,7 @@
 
 #include <string>
 
-#include "messages/types/audit.hpp"
+#include "messages/types/protocol/audit.hpp"
 
 namespace vigie::audit {
 

@@ -19,7 +19,7 @@
 #include <utility>
 #include <vector>
 
-#include "messages/types/audit.hpp"
+#include "messages/types/protocol/audit.hpp"
 #include "nodes/audit/files.hpp"
 #include "nodes/audit/pages.hpp"
 #include "nodes/audit/syslog_copy.hpp"

@@ -4,7 +4,7 @@
 
 #include <string_view>
 
-#include "messages/types/wire.hpp"
+#include "messages/types/protocol/wire.hpp"
 
 namespace vigie::client {
 

@@ -25,7 +25,7 @@
 #include <vector>
 
 #include "config/settings/client_file.hpp"
-#include "messages/types/wire.hpp"
+#include "messages/types/protocol/wire.hpp"
 #include "nodes/client/connection.hpp"
 #include "nodes/client/session.hpp"
 #include "nodes/client/upload.hpp"

@@ -8,7 +8,7 @@
 #include <zmq.hpp>
 
 #include "config/settings/values.hpp"
-#include "messages/types/limits.hpp"
+#include "messages/types/base/limits.hpp"
 
 namespace vigie::client {
 namespace {

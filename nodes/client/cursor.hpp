@@ -6,7 +6,7 @@
 #include <tuple>
 #include <vector>
 
-#include "messages/types/wire.hpp"
+#include "messages/types/protocol/wire.hpp"
 
 namespace vigie::client {
 

@@ -5,7 +5,7 @@
 #include <algorithm>
 #include <optional>
 
-#include "messages/types/limits.hpp"
+#include "messages/types/base/limits.hpp"
 
 namespace vigie::client {
 namespace {

@@ -7,7 +7,7 @@
 #include <string_view>
 #include <utility>
 
-#include "messages/types/result.hpp"
+#include "messages/types/base/result.hpp"
 
 namespace vigie::client {
 

@@ -7,10 +7,10 @@
 #include <string>
 #include <string_view>
 
-#include "messages/types/command.hpp"
-#include "messages/types/event.hpp"
-#include "messages/types/result.hpp"
-#include "messages/types/wire.hpp"
+#include "messages/types/base/result.hpp"
+#include "messages/types/protocol/command.hpp"
+#include "messages/types/protocol/event.hpp"
+#include "messages/types/protocol/wire.hpp"
 
 namespace vigie::client {
 

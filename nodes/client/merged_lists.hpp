@@ -3,7 +3,7 @@
 
 #include <string_view>
 
-#include "messages/types/wire.hpp"
+#include "messages/types/protocol/wire.hpp"
 
 namespace vigie::client {
 

@@ -4,7 +4,7 @@
 
 #include <vector>
 
-#include "messages/types/wire.hpp"
+#include "messages/types/protocol/wire.hpp"
 
 namespace vigie::client {
 

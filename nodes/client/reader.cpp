@@ -2,7 +2,7 @@
 
 #include <sstream>
 
-#include "messages/types/holds.hpp"
+#include "messages/types/base/holds.hpp"
 #include "nodes/client/reader_link.hpp"
 
 namespace vigie::client {

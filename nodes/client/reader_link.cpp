@@ -7,7 +7,7 @@
 #include <algorithm>
 #include <chrono>
 
-#include "messages/types/assignment_events.hpp"
+#include "messages/types/protocol/assignment_events.hpp"
 
 namespace vigie::client {
 namespace {

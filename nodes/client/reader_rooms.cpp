@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <utility>
 
-#include "messages/types/assignment_events.hpp"
-#include "messages/types/holds.hpp"
+#include "messages/types/base/holds.hpp"
+#include "messages/types/protocol/assignment_events.hpp"
 
 namespace vigie::client {
 

@@ -1,7 +1,7 @@
 #include "nodes/client/room_choice.hpp"
 
+#include "messages/types/base/holds.hpp"
 #include "messages/types/exam_number.hpp"
-#include "messages/types/holds.hpp"
 #include "nodes/client/merged_lists.hpp"
 
 namespace vigie::client {

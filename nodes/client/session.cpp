@@ -4,8 +4,8 @@
 #include <utility>
 
 #include "messages/codec/client_codec.hpp"
-#include "messages/types/assignment_events.hpp"
-#include "messages/types/holds.hpp"
+#include "messages/types/base/holds.hpp"
+#include "messages/types/protocol/assignment_events.hpp"
 #include "nodes/client/older_nodes.hpp"
 
 namespace vigie::client {

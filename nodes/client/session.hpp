@@ -22,8 +22,8 @@
 #include <string>
 #include <vector>
 
-#include "messages/types/limits.hpp"
-#include "messages/types/wire.hpp"
+#include "messages/types/base/limits.hpp"
+#include "messages/types/protocol/wire.hpp"
 #include "nodes/client/cursor.hpp"
 #include "nodes/client/history.hpp"
 

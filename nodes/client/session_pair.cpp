@@ -2,7 +2,7 @@
 
 #include <utility>
 
-#include "messages/types/holds.hpp"
+#include "messages/types/base/holds.hpp"
 
 namespace vigie::client {
 namespace {

@@ -5,8 +5,8 @@
 #include <utility>
 #include <vector>
 
-#include "messages/types/event.hpp"
-#include "messages/types/wire.hpp"
+#include "messages/types/protocol/event.hpp"
+#include "messages/types/protocol/wire.hpp"
 
 namespace vigie::client {
 

@@ -8,7 +8,7 @@
 #include <string>
 #include <vector>
 
-#include "messages/types/command.hpp"
+#include "messages/types/protocol/command.hpp"
 
 namespace vigie::client {
 

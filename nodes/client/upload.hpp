@@ -6,8 +6,8 @@
 #include <optional>
 #include <string>
 
-#include "messages/types/limits.hpp"
-#include "messages/types/wire.hpp"
+#include "messages/types/base/limits.hpp"
+#include "messages/types/protocol/wire.hpp"
 
 namespace vigie::client {
 

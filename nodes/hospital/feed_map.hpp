@@ -7,8 +7,8 @@
 #include "config/settings/settings.hpp"
 #include "messages/hl7/orders/order.hpp"
 #include "messages/hl7/syntax/feed.hpp"
+#include "messages/types/base/time.hpp"
 #include "messages/types/directory.hpp"
-#include "messages/types/time.hpp"
 
 namespace vigie::hospital {
 

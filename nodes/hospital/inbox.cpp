@@ -4,7 +4,7 @@
 
 #include <utility>
 
-#include "messages/types/assert.hpp"
+#include "messages/types/base/assert.hpp"
 
 namespace vigie::hospital {
 

@@ -4,7 +4,7 @@
 #include <array>
 #include <utility>
 
-#include "actors/core/room/levels.hpp"
+#include "actors/core/room/rules/levels.hpp"
 #include "messages/hl7/orders/fields.hpp"
 #include "messages/support/text.hpp"
 #include "nodes/hospital/feed_map.hpp"

@@ -1,4 +1,5 @@
-// Turns what happens on this node's HL7 connections into link records (messages/types/link.hpp).
+// Turns what happens on this node's HL7 connections into link records
+// (messages/types/protocol/link.hpp).
 //
 // A first failure is recorded, but is no incident. A centre that sees it and has had a later
 // message records that message, which ends the failures. So a hospital that fails over raises no
@@ -14,7 +15,7 @@
 #include <string>
 #include <vector>
 
-#include "actors/core/room/links.hpp"
+#include "actors/core/room/rules/links.hpp"
 #include "messages/types/node/hospital_trying.hpp"
 #include "nodes/hospital/live_feed.hpp"
 #include "ops/telemetry/node_metrics.hpp"

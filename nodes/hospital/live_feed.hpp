@@ -13,8 +13,8 @@
 #include "config/settings/feed_settings.hpp"
 #include "messages/hl7/syntax/ack.hpp"
 #include "messages/hl7/syntax/feed.hpp"
-#include "messages/types/result.hpp"
-#include "messages/types/time.hpp"
+#include "messages/types/base/result.hpp"
+#include "messages/types/base/time.hpp"
 
 namespace vigie::hospital {
 

@@ -4,7 +4,7 @@
 #include <string>
 
 #include "messages/hl7/syntax/refusal.hpp"
-#include "messages/types/result.hpp"
+#include "messages/types/base/result.hpp"
 
 namespace vigie::hospital {
 

@@ -7,7 +7,7 @@
 #include <map>
 #include <utility>
 
-#include "messages/types/assert.hpp"
+#include "messages/types/base/assert.hpp"
 
 namespace vigie::http {
 namespace {

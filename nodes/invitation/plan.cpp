@@ -5,12 +5,12 @@
 #include <optional>
 #include <utility>
 
-#include "actors/core/room/invitations.hpp"
+#include "actors/core/room/rules/invitations.hpp"
 #include "config/settings/values.hpp"
 #include "messages/support/text.hpp"
-#include "messages/types/limits.hpp"
+#include "messages/types/base/limits.hpp"
+#include "messages/types/base/utf8.hpp"
 #include "messages/types/node/new_id.hpp"
-#include "messages/types/utf8.hpp"
 #include "nodes/link/curve.hpp"
 
 namespace vigie::invitation {

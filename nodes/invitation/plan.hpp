@@ -4,9 +4,9 @@
 #include <string>
 #include <vector>
 
-#include "messages/types/command.hpp"
+#include "messages/types/base/result.hpp"
 #include "messages/types/directory.hpp"
-#include "messages/types/result.hpp"
+#include "messages/types/protocol/command.hpp"
 
 namespace vigie::invitation {
 

@@ -4,7 +4,7 @@
 
 #include <vector>
 
-#include "messages/types/ids.hpp"
+#include "messages/types/base/ids.hpp"
 
 namespace vigie::link {
 

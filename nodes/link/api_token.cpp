@@ -5,7 +5,7 @@
 #include <array>
 
 #include "messages/support/text.hpp"
-#include "messages/types/assert.hpp"
+#include "messages/types/base/assert.hpp"
 
 namespace vigie::link {
 namespace {

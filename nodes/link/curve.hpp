@@ -10,8 +10,8 @@
 #include <string>
 #include <string_view>
 
-#include "messages/types/ids.hpp"
-#include "messages/types/result.hpp"
+#include "messages/types/base/ids.hpp"
+#include "messages/types/base/result.hpp"
 
 namespace vigie::link {
 

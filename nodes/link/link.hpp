@@ -19,10 +19,10 @@
 #include <string_view>
 #include <vector>
 
-#include "messages/types/ids.hpp"
-#include "messages/types/limits.hpp"
-#include "messages/types/result.hpp"
-#include "messages/types/time.hpp"
+#include "messages/types/base/ids.hpp"
+#include "messages/types/base/limits.hpp"
+#include "messages/types/base/result.hpp"
+#include "messages/types/base/time.hpp"
 #include "nodes/link/allow_list.hpp"
 #include "nodes/link/curve.hpp"
 #include "nodes/link/stats.hpp"

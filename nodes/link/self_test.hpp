@@ -10,8 +10,8 @@
 #include <string>
 #include <vector>
 
-#include "messages/types/result.hpp"
-#include "messages/types/time.hpp"
+#include "messages/types/base/result.hpp"
+#include "messages/types/base/time.hpp"
 #include "nodes/link/curve.hpp"
 
 namespace vigie::link {

@@ -8,7 +8,7 @@
 #include <string>
 #include <zmq.hpp>
 
-#include "messages/types/result.hpp"
+#include "messages/types/base/result.hpp"
 #include "nodes/link/link.hpp"
 
 namespace vigie::link {

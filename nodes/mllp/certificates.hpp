@@ -12,8 +12,8 @@
 
 #include "config/settings/feed_settings.hpp"
 #include "config/settings/named_files.hpp"
-#include "messages/types/result.hpp"
-#include "messages/types/time.hpp"
+#include "messages/types/base/result.hpp"
+#include "messages/types/base/time.hpp"
 #include "nodes/mllp/stream.hpp"
 #include "ops/telemetry/node_metrics.hpp"
 

@@ -5,8 +5,8 @@
 #include <functional>
 #include <string>
 
-#include "messages/types/audit.hpp"
 #include "messages/types/node/report_sender.hpp"
+#include "messages/types/protocol/audit.hpp"
 
 namespace vigie::door {
 

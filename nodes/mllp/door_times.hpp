@@ -3,8 +3,8 @@
 
 #include <cstddef>
 
-#include "messages/types/limits.hpp"
-#include "messages/types/time.hpp"
+#include "messages/types/base/limits.hpp"
+#include "messages/types/base/time.hpp"
 
 namespace vigie::door {
 

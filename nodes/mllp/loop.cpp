@@ -9,7 +9,7 @@
 #include <cerrno>
 #include <utility>
 
-#include "messages/types/assert.hpp"
+#include "messages/types/base/assert.hpp"
 
 namespace vigie::door {
 

@@ -9,7 +9,7 @@
 #include <memory>
 #include <vector>
 
-#include "messages/types/time.hpp"
+#include "messages/types/base/time.hpp"
 #include "nodes/hospital/inbox.hpp"
 
 namespace vigie::door {

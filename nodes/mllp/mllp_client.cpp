@@ -12,7 +12,7 @@
 #include "actors/core/delivery/message_ids.hpp"
 #include "messages/hl7/syntax/ack.hpp"
 #include "messages/hl7/text/charset.hpp"
-#include "messages/types/limits.hpp"
+#include "messages/types/base/limits.hpp"
 #include "nodes/hospital/live_feed.hpp"
 #include "nodes/mllp/socket_address.hpp"
 #include "ops/telemetry/exception_boundary.hpp"

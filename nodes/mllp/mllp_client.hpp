@@ -14,7 +14,7 @@
 
 #include "actors/core/delivery/delivery_queue.hpp"
 #include "messages/hl7/syntax/mllp.hpp"
-#include "messages/types/ids.hpp"
+#include "messages/types/base/ids.hpp"
 #include "messages/types/node/report_sender.hpp"
 #include "nodes/hospital/link_monitor.hpp"
 #include "nodes/mllp/door_times.hpp"

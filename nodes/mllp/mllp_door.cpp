@@ -15,7 +15,7 @@
 
 #include "actors/core/delivery/jobs.hpp"
 #include "actors/core/delivery/message_ids.hpp"
-#include "actors/core/room/levels.hpp"
+#include "actors/core/room/rules/levels.hpp"
 #include "nodes/hospital/alone/message_router.hpp"
 #include "nodes/hospital/feed_map.hpp"
 #include "nodes/hospital/intake/trial_room.hpp"

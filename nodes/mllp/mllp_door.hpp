@@ -16,13 +16,13 @@
 #include <vector>
 
 #include "config/settings/settings.hpp"
-#include "messages/types/audit.hpp"
+#include "messages/types/base/result.hpp"
 #include "messages/types/node/exam_lookup.hpp"
 #include "messages/types/node/intake.hpp"
 #include "messages/types/node/local_room_port.hpp"
 #include "messages/types/node/report_sender.hpp"
 #include "messages/types/node/time_scale.hpp"
-#include "messages/types/result.hpp"
+#include "messages/types/protocol/audit.hpp"
 #include "nodes/hospital/archive_reader.hpp"
 #include "nodes/hospital/link_monitor.hpp"
 #include "nodes/mllp/door_times.hpp"

@@ -9,8 +9,8 @@
 #include <vector>
 
 #include "config/settings/feed_settings.hpp"
-#include "messages/types/link.hpp"
-#include "messages/types/result.hpp"
+#include "messages/types/base/result.hpp"
+#include "messages/types/protocol/link.hpp"
 
 struct ssl_ctx_st;
 struct ssl_st;

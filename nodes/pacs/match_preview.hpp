@@ -4,7 +4,7 @@
 
 #include <string>
 
-#include "messages/types/result.hpp"
+#include "messages/types/base/result.hpp"
 #include "nodes/client/client.hpp"
 #include "nodes/pacs/tracker/notes.hpp"
 

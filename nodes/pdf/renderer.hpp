@@ -9,8 +9,8 @@
 #include <string>
 
 #include "actors/core/delivery/printed_report.hpp"
-#include "messages/types/result.hpp"
-#include "messages/types/time.hpp"
+#include "messages/types/base/result.hpp"
+#include "messages/types/base/time.hpp"
 
 namespace vigie::pdf {
 

@@ -24,7 +24,7 @@
 #include <vector>
 
 #include "actors/core/kpi/outcome.hpp"
-#include "actors/core/room/canonical.hpp"
+#include "actors/core/room/state/canonical.hpp"
 
 namespace vigie::search {
 

@@ -11,7 +11,7 @@
 #include <vector>
 
 #include "actors/core/search/index.hpp"
-#include "messages/types/result.hpp"
+#include "messages/types/base/result.hpp"
 #include "storage/search/search_database.hpp"
 
 namespace vigie::search {

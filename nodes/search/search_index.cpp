@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <utility>
 
-#include "actors/core/room/blank.hpp"
-#include "actors/core/room/canonical.hpp"
+#include "actors/core/room/state/blank.hpp"
+#include "actors/core/room/state/canonical.hpp"
 
 namespace vigie::search {
 namespace {

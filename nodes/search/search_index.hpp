@@ -8,7 +8,7 @@
 #include <memory>
 #include <optional>
 
-#include "actors/core/room/forgotten.hpp"
+#include "actors/core/room/state/forgotten.hpp"
 #include "actors/core/search/index.hpp"
 #include "nodes/search/index_store.hpp"
 #include "storage/journal/journal.hpp"

@@ -6,7 +6,7 @@
 #include <cstddef>
 #include <deque>
 
-#include "messages/types/ids.hpp"
+#include "messages/types/base/ids.hpp"
 #include "ops/telemetry/metrics.hpp"
 
 namespace vigie::site {

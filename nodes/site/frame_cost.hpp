@@ -10,7 +10,7 @@
 #include <vector>
 
 #include "actors/host/queries/query_runner.hpp"
-#include "messages/types/wire.hpp"
+#include "messages/types/protocol/wire.hpp"
 
 namespace vigie::site {
 

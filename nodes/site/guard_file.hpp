@@ -14,8 +14,8 @@
 #include <string_view>
 #include <thread>
 
-#include "messages/types/ids.hpp"
-#include "messages/types/result.hpp"
+#include "messages/types/base/ids.hpp"
+#include "messages/types/base/result.hpp"
 
 namespace vigie::site {
 

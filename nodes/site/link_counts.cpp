@@ -2,7 +2,7 @@
 
 #include <string>
 
-#include "messages/types/result.hpp"
+#include "messages/types/base/result.hpp"
 
 namespace vigie::site {
 

@@ -3,8 +3,8 @@
 #include <random>
 #include <utility>
 
-#include "actors/core/room/levels.hpp"
-#include "actors/core/room/local_room.hpp"
+#include "actors/core/room/rules/levels.hpp"
+#include "actors/core/room/rules/local_room.hpp"
 #include "actors/host/alone/local_ports.hpp"
 #include "nodes/site/black_box_file.hpp"
 #include "nodes/site/recovery.hpp"

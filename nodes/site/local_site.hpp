@@ -8,7 +8,7 @@
 #include <memory>
 #include <thread>
 
-#include "actors/core/room/levels.hpp"
+#include "actors/core/room/rules/levels.hpp"
 #include "actors/host/actor/room_actor.hpp"
 #include "actors/host/alone/local_ports.hpp"
 #include "messages/types/node/local_room_port.hpp"

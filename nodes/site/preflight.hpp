@@ -5,8 +5,8 @@
 #include <cstdint>
 
 #include "config/settings/settings.hpp"
+#include "messages/types/base/result.hpp"
 #include "messages/types/directory.hpp"
-#include "messages/types/result.hpp"
 
 namespace vigie::site {
 

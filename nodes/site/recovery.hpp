@@ -6,7 +6,7 @@
 #include "actors/core/replica/config.hpp"
 #include "actors/core/room/room.hpp"
 #include "actors/host/alone/local_ports.hpp"
-#include "messages/types/result.hpp"
+#include "messages/types/base/result.hpp"
 #include "storage/journal/journal.hpp"
 
 namespace vigie::site {

@@ -8,8 +8,8 @@
 #include <random>
 #include <utility>
 
-#include "actors/core/room/blank.hpp"
-#include "actors/core/room/levels.hpp"
+#include "actors/core/room/rules/levels.hpp"
+#include "actors/core/room/state/blank.hpp"
 #include "actors/host/actor/room_actor.hpp"
 #include "actors/host/disk.hpp"
 #include "actors/supervisor/supervised_actors.hpp"

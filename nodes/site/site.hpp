@@ -10,7 +10,7 @@
 #include <string_view>
 
 #include "config/settings/settings.hpp"
-#include "messages/types/result.hpp"
+#include "messages/types/base/result.hpp"
 
 namespace vigie::site {
 

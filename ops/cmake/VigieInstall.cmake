@@ -117,6 +117,16 @@ foreach(header IN LISTS headers)
   get_filename_component(folder "${header}" DIRECTORY)
   install(FILES "${header}" DESTINATION "${CMAKE_INSTALL_INCLUDEDIR}/vigie/${folder}" COMPONENT vigie-dev)
 endforeach()
+# Released programs include these headers from messages/types itself.
+foreach(header base/assert base/ids base/limits base/reason base/result base/set base/time protocol/command
+               protocol/commands.inc protocol/event protocol/events.inc protocol/exam_command protocol/guard_command
+               protocol/imaging_command protocol/local_command protocol/memo protocol/privacy_command protocol/wire)
+  string(REGEX REPLACE "^[^.]+$" "\\0.hpp" header "${header}")
+  get_filename_component(name "${header}" NAME)
+  set(forwarding "${CMAKE_BINARY_DIR}/generated/forwarding/${name}")
+  file(CONFIGURE OUTPUT "${forwarding}" CONTENT "#include \"messages/types/${header}\"\n")
+  install(FILES "${forwarding}" DESTINATION "${CMAKE_INSTALL_INCLUDEDIR}/vigie/messages/types" COMPONENT vigie-dev)
+endforeach()
 set(found "${CMAKE_BINARY_DIR}/generated/found")
 file(RELATIVE_PATH up "/${CMAKE_INSTALL_LIBDIR}/pkgconfig" /)
 string(REGEX REPLACE "/$" "" up "${up}")

@@ -35,6 +35,6 @@ function(vigie_api_description folder output)
   set(folder "${CMAKE_SOURCE_DIR}/${folder}")
   file(GLOB sources CONFIGURE_DEPENDS "${folder}/*.yaml" "${folder}/*.py")
   add_custom_command(OUTPUT "${output}" VERBATIM COMMENT "Building the API description"
-                     DEPENDS ${sources} ${VIGIE_REPLY_INPUTS} messages/schema/vigie.capnp messages/types/commands.inc
+                     DEPENDS ${sources} ${VIGIE_REPLY_INPUTS} messages/schema/vigie.capnp messages/types/protocol/commands.inc
                      COMMAND "${folder}/generate.py" --openapi "${output}")
 endfunction()

@@ -29,9 +29,9 @@
 #include <variant>
 #include <vector>
 
+#include "messages/types/base/result.hpp"
 #include "messages/types/directory.hpp"
-#include "messages/types/result.hpp"
-#include "messages/types/wire.hpp"
+#include "messages/types/protocol/wire.hpp"
 
 // The functions below are never called. They instantiate the largest templates, so that units
 // find the instances ready.

@@ -11,7 +11,7 @@
 #include <string>
 #include <vector>
 
-#include "messages/types/result.hpp"
+#include "messages/types/base/result.hpp"
 
 namespace vigie::exporter {
 

@@ -13,7 +13,7 @@
 #include <utility>
 #include <vector>
 
-#include "messages/types/assert.hpp"
+#include "messages/types/base/assert.hpp"
 
 namespace vigie::telemetry {
 

@@ -17,9 +17,9 @@
 #include <string>
 #include <string_view>
 
-#include "messages/types/ids.hpp"
-#include "messages/types/result.hpp"
-#include "messages/types/time.hpp"
+#include "messages/types/base/ids.hpp"
+#include "messages/types/base/result.hpp"
+#include "messages/types/base/time.hpp"
 
 namespace vigie::telemetry {
 

@@ -7,7 +7,7 @@
 #include <unordered_set>
 #include <utility>
 
-#include "messages/types/time.hpp"
+#include "messages/types/base/time.hpp"
 
 namespace vigie::telemetry {
 

@@ -11,11 +11,11 @@
 #include <string>
 #include <vector>
 
+#include "messages/types/base/ids.hpp"
 #include "messages/types/directory.hpp"
-#include "messages/types/event.hpp"
 #include "messages/types/exam.hpp"
-#include "messages/types/ids.hpp"
-#include "messages/types/wire.hpp"
+#include "messages/types/protocol/event.hpp"
+#include "messages/types/protocol/wire.hpp"
 #include "ops/telemetry/labelled.hpp"
 #include "ops/telemetry/metrics.hpp"
 #include "ops/telemetry/version.hpp"

@@ -7,7 +7,7 @@
 #include <string>
 #include <string_view>
 
-#include "messages/types/ids.hpp"
+#include "messages/types/base/ids.hpp"
 
 namespace vigie::storage {
 

@@ -21,10 +21,10 @@
 #include <string_view>
 #include <vector>
 
-#include "messages/types/ids.hpp"
+#include "messages/types/base/ids.hpp"
+#include "messages/types/base/result.hpp"
+#include "messages/types/base/time.hpp"
 #include "messages/types/node/entry.hpp"
-#include "messages/types/result.hpp"
-#include "messages/types/time.hpp"
 
 namespace vigie::storage {
 

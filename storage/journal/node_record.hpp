@@ -8,9 +8,9 @@
 #include <string_view>
 #include <utility>
 
-#include "messages/types/ids.hpp"
+#include "messages/types/base/ids.hpp"
+#include "messages/types/base/result.hpp"
 #include "messages/types/node/entry.hpp"
-#include "messages/types/result.hpp"
 #include "storage/journal/journal.hpp"
 
 namespace vigie::storage {

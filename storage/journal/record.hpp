@@ -8,9 +8,9 @@
 #include <string>
 #include <string_view>
 
-#include "messages/types/ids.hpp"
+#include "messages/types/base/ids.hpp"
+#include "messages/types/base/result.hpp"
 #include "messages/types/node/entry.hpp"
-#include "messages/types/result.hpp"
 
 namespace vigie::storage {
 

@@ -9,7 +9,7 @@
 #include <string_view>
 #include <vector>
 
-#include "messages/types/result.hpp"
+#include "messages/types/base/result.hpp"
 #include "storage/journal/journal.hpp"
 
 namespace vigie::storage {

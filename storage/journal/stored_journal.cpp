@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "messages/types/assert.hpp"
+#include "messages/types/base/assert.hpp"
 #include "messages/types/node/failpoint.hpp"
 
 namespace vigie::storage {

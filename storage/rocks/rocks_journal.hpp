@@ -9,7 +9,7 @@
 #include <memory>
 #include <string>
 
-#include "messages/types/result.hpp"
+#include "messages/types/base/result.hpp"
 #include "storage/journal/journal.hpp"
 
 namespace rocksdb {

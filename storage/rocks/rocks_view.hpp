@@ -11,7 +11,7 @@
 #include <utility>
 #include <vector>
 
-#include "messages/types/result.hpp"
+#include "messages/types/base/result.hpp"
 
 namespace vigie::storage {
 

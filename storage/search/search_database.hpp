@@ -13,7 +13,7 @@
 #include <unordered_map>
 #include <utility>
 
-#include "messages/types/result.hpp"
+#include "messages/types/base/result.hpp"
 
 namespace rocksdb {
 class DB;

@@ -13,8 +13,8 @@
 
 #include "config/settings/client_file.hpp"
 #include "config/settings/settings.hpp"
+#include "messages/types/base/result.hpp"
 #include "messages/types/directory.hpp"
-#include "messages/types/result.hpp"
 #include "nodes/link/curve.hpp"
 
 namespace vigie::bench {

@@ -4,7 +4,7 @@
 
 #include <filesystem>
 
-#include "messages/types/result.hpp"
+#include "messages/types/base/result.hpp"
 #include "tests/bench/load.hpp"
 
 namespace vigie::bench {

@@ -4,7 +4,7 @@
 
 #include <nlohmann/json.hpp>
 
-#include "messages/types/result.hpp"
+#include "messages/types/base/result.hpp"
 #include "tests/bench/federation.hpp"
 
 namespace vigie::bench {

@@ -7,7 +7,7 @@
 #include <random>
 #include <thread>
 
-#include "actors/core/room/canonical.hpp"
+#include "actors/core/room/state/canonical.hpp"
 #include "actors/core/search/closed_exam.hpp"
 #include "actors/core/search/search_run.hpp"
 #include "messages/hl7/payload/sealed.hpp"

@@ -5,7 +5,7 @@
 #include <filesystem>
 #include <nlohmann/json.hpp>
 
-#include "messages/types/result.hpp"
+#include "messages/types/base/result.hpp"
 
 namespace vigie::bench {
 

@@ -6,8 +6,8 @@
 #include <iterator>
 #include <random>
 
-#include "actors/core/room/blank.hpp"
-#include "actors/core/room/canonical.hpp"
+#include "actors/core/room/state/blank.hpp"
+#include "actors/core/room/state/canonical.hpp"
 #include "messages/hl7/payload/sealed.hpp"
 #include "tests/contract/journal_fixture.hpp"
 

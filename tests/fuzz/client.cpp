@@ -4,7 +4,7 @@
 #include "messages/codec/client_codec.hpp"
 #include "messages/codec/directory_codec.hpp"
 #include "messages/codec/proposal_codec.hpp"
-#include "messages/types/limits.hpp"
+#include "messages/types/base/limits.hpp"
 #include "tests/fuzz/input.hpp"
 
 namespace vigie::fuzz {

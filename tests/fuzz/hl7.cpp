@@ -7,7 +7,7 @@
 #include "messages/hl7/syntax/ack.hpp"
 #include "messages/hl7/syntax/mllp.hpp"
 #include "messages/hl7/text/charset.hpp"
-#include "messages/types/limits.hpp"
+#include "messages/types/base/limits.hpp"
 #include "tests/fuzz/input.hpp"
 
 namespace vigie::fuzz {

@@ -9,7 +9,7 @@
 #include <string>
 #include <string_view>
 
-#include "messages/types/assert.hpp"
+#include "messages/types/base/assert.hpp"
 
 /// What libFuzzer, or replay.cpp, calls with each input.
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size);

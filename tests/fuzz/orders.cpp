@@ -23,7 +23,7 @@
 #include "actors/core/delivery/report_message.hpp"
 #include "messages/hl7/orders/form_order.hpp"
 #include "messages/hl7/orders/match.hpp"
-#include "messages/types/holds.hpp"
+#include "messages/types/base/holds.hpp"
 #include "nodes/hospital/feed_map.hpp"
 #include "nodes/hospital/intake/feed_intake.hpp"
 #include "nodes/hospital/intake/order_completion.hpp"

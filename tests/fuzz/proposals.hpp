@@ -10,7 +10,7 @@
 #include "actors/core/room/exam_lookup.hpp"
 #include "actors/core/room/room.hpp"
 #include "messages/codec/proposal_codec.hpp"
-#include "messages/types/batch.hpp"
+#include "messages/types/protocol/batch.hpp"
 #include "tests/fuzz/input.hpp"
 #include "tests/fuzz/world.hpp"
 

@@ -3,7 +3,7 @@
 // seldom gets that far.
 #include <optional>
 
-#include "actors/core/room/local_room.hpp"
+#include "actors/core/room/rules/local_room.hpp"
 #include "tests/fuzz/room_pair.hpp"
 #include "tests/fuzz/workflow_proposals.hpp"
 

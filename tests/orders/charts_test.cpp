@@ -1,5 +1,5 @@
 // Merges and moves of exams that have a report, in the room or closed.
-#include "actors/core/room/notices.hpp"
+#include "actors/core/room/rules/notices.hpp"
 #include "tests/orders/hospital_line.hpp"
 
 namespace vigie::orders {

@@ -13,7 +13,7 @@
 #include <vector>
 
 #include "actors/core/room/exam_lookup.hpp"
-#include "actors/core/room/patient_keys.hpp"
+#include "actors/core/room/state/patient_keys.hpp"
 #include "messages/hl7/orders/map.hpp"
 #include "messages/hl7/payload/sealed.hpp"
 #include "nodes/hospital/intake/order_completion.hpp"

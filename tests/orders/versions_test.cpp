@@ -2,7 +2,7 @@
 #include <algorithm>
 #include <array>
 
-#include "messages/types/limits.hpp"
+#include "messages/types/base/limits.hpp"
 #include "tests/orders/hospital_line.hpp"
 
 namespace vigie::orders {

@@ -9,7 +9,7 @@
 #include <caf/scheduler/test_coordinator.hpp>
 #include <optional>
 
-#include "messages/types/time.hpp"
+#include "messages/types/base/time.hpp"
 #include "tests/sim/chance.hpp"
 
 namespace vigie::sim {

@@ -2,7 +2,7 @@
 
 #include <cstring>
 
-#include "actors/core/room/invitations.hpp"
+#include "actors/core/room/rules/invitations.hpp"
 #include "messages/types/node/site_change.hpp"
 
 namespace vigie::sim {

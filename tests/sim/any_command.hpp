@@ -2,7 +2,7 @@
 // and epochs are current or stale, and their texts and report ids new or repeated.
 #pragma once
 
-#include "actors/core/room/state.hpp"
+#include "actors/core/room/state/state.hpp"
 #include "tests/sim/chance.hpp"
 
 namespace vigie::sim {

@@ -7,7 +7,7 @@
 #include <map>
 #include <set>
 
-#include "messages/types/event.hpp"
+#include "messages/types/protocol/event.hpp"
 #include "tests/sim/chance.hpp"
 
 namespace vigie::sim {

@@ -4,9 +4,9 @@
 #include <memory>
 
 #include "actors/core/delivery/jobs.hpp"
-#include "actors/core/room/canonical.hpp"
 #include "actors/core/room/invariants.hpp"
-#include "actors/core/room/local_room.hpp"
+#include "actors/core/room/rules/local_room.hpp"
+#include "actors/core/room/state/canonical.hpp"
 #include "tests/sim/any_command.hpp"
 #include "tests/sim/town.hpp"
 

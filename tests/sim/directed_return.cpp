@@ -5,7 +5,7 @@
 #include <utility>
 #include <vector>
 
-#include "actors/core/room/context.hpp"
+#include "actors/core/room/rules/context.hpp"
 #include "tests/sim/directed.hpp"
 #include "tests/sim/directed_rig.hpp"
 #include "tests/sim/listener.hpp"

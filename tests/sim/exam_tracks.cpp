@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "messages/types/assignment_events.hpp"
+#include "messages/types/protocol/assignment_events.hpp"
 
 namespace vigie::sim {
 namespace {

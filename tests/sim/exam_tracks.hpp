@@ -7,8 +7,8 @@
 #include <utility>
 #include <vector>
 
-#include "messages/types/command.hpp"
-#include "messages/types/event.hpp"
+#include "messages/types/protocol/command.hpp"
+#include "messages/types/protocol/event.hpp"
 #include "tests/sim/board.hpp"
 #include "tests/sim/findings.hpp"
 #include "tests/sim/records.hpp"

@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-#include "messages/types/ids.hpp"
+#include "messages/types/base/ids.hpp"
 #include "tests/sim/world.hpp"
 
 namespace vigie::sim {

@@ -2,8 +2,8 @@
 
 #include <algorithm>
 
+#include "messages/types/base/limits.hpp"
 #include "messages/types/exam_number.hpp"
-#include "messages/types/limits.hpp"
 
 namespace vigie::sim {
 namespace {

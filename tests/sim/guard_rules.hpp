@@ -15,8 +15,8 @@
 #include <set>
 #include <string>
 
-#include "actors/core/room/state.hpp"
-#include "messages/types/event.hpp"
+#include "actors/core/room/state/state.hpp"
+#include "messages/types/protocol/event.hpp"
 #include "tests/sim/board.hpp"
 #include "tests/sim/findings.hpp"
 

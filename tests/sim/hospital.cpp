@@ -3,7 +3,7 @@
 // cancelled.
 #include <map>
 
-#include "actors/core/room/links.hpp"
+#include "actors/core/room/rules/links.hpp"
 #include "tests/sim/any_command.hpp"
 #include "tests/sim/town.hpp"
 

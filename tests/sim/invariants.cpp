@@ -6,7 +6,7 @@
 
 #include "actors/core/room/invariants.hpp"
 #include "messages/codec/proposal_codec.hpp"
-#include "messages/types/limits.hpp"
+#include "messages/types/base/limits.hpp"
 
 namespace vigie::sim {
 namespace {

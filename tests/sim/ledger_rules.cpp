@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <utility>
 
-#include "actors/core/room/links.hpp"
-#include "actors/core/room/local_rules.hpp"
+#include "actors/core/room/rules/links.hpp"
+#include "actors/core/room/rules/local_rules.hpp"
 #include "messages/types/node/ledger_rows.hpp"
 #include "tests/sim/safety_rules.hpp"
 

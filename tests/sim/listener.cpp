@@ -3,7 +3,7 @@
 #include <algorithm>
 
 #include "actors/core/room/exam_lookup.hpp"
-#include "messages/types/batch.hpp"
+#include "messages/types/protocol/batch.hpp"
 
 namespace vigie::sim {
 namespace {

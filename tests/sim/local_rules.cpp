@@ -3,9 +3,9 @@
 #include <algorithm>
 
 #include "actors/core/room/invariants.hpp"
-#include "actors/core/room/local_room.hpp"
-#include "messages/types/assignment_events.hpp"
+#include "actors/core/room/rules/local_room.hpp"
 #include "messages/types/exam_number.hpp"
+#include "messages/types/protocol/assignment_events.hpp"
 
 namespace vigie::sim {
 namespace {

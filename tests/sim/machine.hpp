@@ -4,7 +4,7 @@
 
 #include <string>
 
-#include "messages/types/time.hpp"
+#include "messages/types/base/time.hpp"
 #include "tests/sim/chance.hpp"
 #include "tests/sim/world.hpp"
 

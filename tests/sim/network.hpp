@@ -20,8 +20,8 @@
 #include <string>
 #include <vector>
 
-#include "messages/types/ids.hpp"
-#include "messages/types/wire.hpp"
+#include "messages/types/base/ids.hpp"
+#include "messages/types/protocol/wire.hpp"
 #include "tests/sim/chance.hpp"
 #include "tests/sim/profile.hpp"
 #include "tests/sim/thin_line.hpp"

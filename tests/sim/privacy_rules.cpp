@@ -2,7 +2,7 @@
 
 #include <iterator>
 
-#include "actors/core/room/blank.hpp"
+#include "actors/core/room/state/blank.hpp"
 #include "actors/host/base/retention_jobs.hpp"
 
 namespace vigie::sim {

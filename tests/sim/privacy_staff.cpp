@@ -2,7 +2,7 @@
 // that compete to update the same accounts.
 #include "tests/sim/periodic_caller.hpp"
 
-#include "actors/core/room/invitations.hpp"
+#include "actors/core/room/rules/invitations.hpp"
 
 namespace vigie::sim {
 namespace {

@@ -8,7 +8,7 @@
 #include <string_view>
 #include <vector>
 
-#include "messages/types/time.hpp"
+#include "messages/types/base/time.hpp"
 #include "tests/sim/world.hpp"
 
 namespace vigie::sim {

@@ -1,7 +1,7 @@
 // A reader: takes what is offered, or declines, or is away; reads, signs, gives back; closes the
 // laptop in the middle and signs late; walks to another centre; logs in a second time elsewhere and
 // leaves the first screen standing; presses what an old page still shows; settles late reports.
-#include "messages/types/assignment_events.hpp"
+#include "messages/types/protocol/assignment_events.hpp"
 #include "tests/sim/screen.hpp"
 #include "tests/sim/town.hpp"
 

@@ -7,7 +7,7 @@
 #include <memory>
 #include <tuple>
 
-#include "actors/core/room/state.hpp"
+#include "actors/core/room/state/state.hpp"
 #include "messages/types/node/applied.hpp"
 #include "messages/types/node/report_sender.hpp"
 #include "tests/sim/chance.hpp"

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "actors/core/room/local_room.hpp"
+#include "actors/core/room/rules/local_room.hpp"
 #include "nodes/client/session.hpp"
 #include "nodes/client/sight.hpp"
 

@@ -10,7 +10,7 @@
 #include <unordered_map>
 #include <vector>
 
-#include "messages/types/wire.hpp"
+#include "messages/types/protocol/wire.hpp"
 #include "tests/sim/findings.hpp"
 #include "tests/verify/linear/history.hpp"
 

@@ -3,7 +3,7 @@
 #include <algorithm>
 
 #include "messages/codec/proposal_codec.hpp"
-#include "messages/types/assignment_events.hpp"
+#include "messages/types/protocol/assignment_events.hpp"
 
 namespace vigie::sim {
 namespace {

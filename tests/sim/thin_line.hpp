@@ -9,7 +9,7 @@
 #include <cstdint>
 #include <deque>
 
-#include "messages/types/ids.hpp"
+#include "messages/types/base/ids.hpp"
 #include "tests/sim/world.hpp"
 
 namespace vigie::sim {

@@ -10,7 +10,7 @@
 #include "messages/codec/peer_codec.hpp"
 #include "messages/types/node/applied.hpp"
 #include "messages/types/node/report_sender.hpp"
-#include "messages/types/wire.hpp"
+#include "messages/types/protocol/wire.hpp"
 #include "nodes/client/session.hpp"
 #include "tests/sim/network.hpp"
 

@@ -5,9 +5,9 @@
 #include <set>
 #include <tuple>
 
-#include "messages/types/batch.hpp"
+#include "messages/types/base/holds.hpp"
 #include "messages/types/exam_number.hpp"
-#include "messages/types/holds.hpp"
+#include "messages/types/protocol/batch.hpp"
 #include "tests/verify/checks.hpp"
 #include "tests/verify/content.hpp"
 #include "tests/verify/linear/history.hpp"

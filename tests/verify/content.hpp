@@ -6,7 +6,7 @@
 #include <string>
 #include <string_view>
 
-#include "messages/types/command.hpp"
+#include "messages/types/protocol/command.hpp"
 
 namespace vigie::verify {
 

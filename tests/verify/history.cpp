@@ -9,8 +9,8 @@
 #include <stdexcept>
 #include <utility>
 
-#include "messages/types/limits.hpp"
-#include "messages/types/wire.hpp"
+#include "messages/types/base/limits.hpp"
+#include "messages/types/protocol/wire.hpp"
 #include "tests/verify/content.hpp"
 
 namespace vigie::verify {

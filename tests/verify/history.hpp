@@ -11,8 +11,8 @@
 #include <utility>
 #include <vector>
 
-#include "messages/types/command.hpp"
-#include "messages/types/event.hpp"
+#include "messages/types/protocol/command.hpp"
+#include "messages/types/protocol/event.hpp"
 #include "tests/verify/verdict.hpp"
 
 namespace vigie::verify {

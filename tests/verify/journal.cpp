@@ -6,9 +6,9 @@
 #include <tuple>
 
 #include "messages/codec/proposal_codec.hpp"
-#include "messages/types/batch.hpp"
 #include "messages/types/exam_number.hpp"
 #include "messages/types/node/site_change.hpp"
+#include "messages/types/protocol/batch.hpp"
 #include "tests/verify/content.hpp"
 #include "tests/verify/dump_reader.hpp"
 

@@ -11,8 +11,8 @@
 #include <utility>
 #include <vector>
 
-#include "messages/types/command.hpp"
 #include "messages/types/node/entry.hpp"
+#include "messages/types/protocol/command.hpp"
 #include "tests/verify/records.hpp"
 #include "tests/verify/verdict.hpp"
 

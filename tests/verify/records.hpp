@@ -9,9 +9,9 @@
 #include <unordered_map>
 #include <vector>
 
-#include "messages/types/event.hpp"
+#include "messages/types/base/result.hpp"
 #include "messages/types/exam.hpp"
-#include "messages/types/result.hpp"
+#include "messages/types/protocol/event.hpp"
 
 namespace vigie::verify {
 

@@ -16,7 +16,7 @@
 #include <optional>
 #include <utility>
 
-#include "messages/types/wire.hpp"
+#include "messages/types/protocol/wire.hpp"
 
 namespace vigie::budget {
 

@@ -21,9 +21,9 @@
 #include <vector>
 
 #include "messages/hl7/syntax/ack.hpp"
-#include "messages/types/ids.hpp"
+#include "messages/types/base/ids.hpp"
+#include "messages/types/base/time.hpp"
 #include "messages/types/node/report_sender.hpp"
-#include "messages/types/time.hpp"
 
 namespace vigie::delivery {
 

@@ -18,12 +18,12 @@
 #include <variant>
 #include <vector>
 
-#include "messages/types/command.hpp"
-#include "messages/types/event.hpp"
+#include "messages/types/base/result.hpp"
 #include "messages/types/exam.hpp"
 #include "messages/types/node/applied.hpp"
 #include "messages/types/node/report_sender.hpp"
-#include "messages/types/result.hpp"
+#include "messages/types/protocol/command.hpp"
+#include "messages/types/protocol/event.hpp"
 
 namespace vigie::delivery {
 

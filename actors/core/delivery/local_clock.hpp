@@ -7,7 +7,7 @@
 
 #include "messages/calendar/expand.hpp"
 #include "messages/hl7/reports/report.hpp"
-#include "messages/types/time.hpp"
+#include "messages/types/base/time.hpp"
 
 namespace vigie::delivery {
 

@@ -10,9 +10,9 @@
 #include "actors/core/delivery/message_ids.hpp"
 #include "messages/hl7/reports/report.hpp"
 #include "messages/hl7/syntax/feed.hpp"
+#include "messages/types/base/result.hpp"
 #include "messages/types/node/applied.hpp"
 #include "messages/types/node/time_scale.hpp"
-#include "messages/types/result.hpp"
 
 namespace vigie::delivery {
 

@@ -3,8 +3,8 @@
 
 #include "actors/core/delivery/local_clock.hpp"
 #include "actors/core/delivery/printed_report.hpp"
+#include "messages/types/base/result.hpp"
 #include "messages/types/node/applied.hpp"
-#include "messages/types/result.hpp"
 
 namespace vigie::delivery {
 

@@ -7,11 +7,11 @@
 #include <vector>
 
 #include "actors/core/delivery/local_clock.hpp"
-#include "messages/types/command.hpp"
 #include "messages/types/exam.hpp"
 #include "messages/types/node/applied.hpp"
 #include "messages/types/node/report_timeline.hpp"
 #include "messages/types/node/time_scale.hpp"
+#include "messages/types/protocol/command.hpp"
 
 namespace vigie::delivery {
 

@@ -7,7 +7,7 @@
 #include <map>
 
 #include "actors/core/kpi/figures.hpp"
-#include "actors/core/room/state.hpp"
+#include "actors/core/room/state/state.hpp"
 
 namespace vigie::kpi {
 

@@ -14,9 +14,9 @@
 #include <utility>
 #include <vector>
 
+#include "messages/types/base/ids.hpp"
+#include "messages/types/base/time.hpp"
 #include "messages/types/exam.hpp"
-#include "messages/types/ids.hpp"
-#include "messages/types/time.hpp"
 
 namespace vigie::kpi {
 

@@ -13,8 +13,8 @@
 
 #include "actors/core/kpi/activity.hpp"
 #include "actors/core/kpi/figures.hpp"
-#include "actors/core/room/state.hpp"
-#include "messages/types/event.hpp"
+#include "actors/core/room/state/state.hpp"
+#include "messages/types/protocol/event.hpp"
 
 namespace vigie::kpi {
 

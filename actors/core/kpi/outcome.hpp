@@ -8,10 +8,10 @@
 #include <optional>
 #include <string_view>
 
-#include "actors/core/room/canonical.hpp"
-#include "messages/types/event.hpp"
+#include "actors/core/room/state/canonical.hpp"
+#include "messages/types/base/set.hpp"
 #include "messages/types/exam.hpp"
-#include "messages/types/set.hpp"
+#include "messages/types/protocol/event.hpp"
 
 namespace vigie::kpi {
 

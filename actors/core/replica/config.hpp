@@ -6,11 +6,11 @@
 #include <cstdint>
 #include <vector>
 
-#include "messages/types/ids.hpp"
+#include "messages/types/base/ids.hpp"
+#include "messages/types/base/time.hpp"
 #include "messages/types/node/entry.hpp"
 #include "messages/types/node/member.hpp"
 #include "messages/types/node/raft.hpp"
-#include "messages/types/time.hpp"
 
 namespace vigie::replica {
 

@@ -4,7 +4,7 @@
 #include <tuple>
 
 #include "actors/core/replica/replica.hpp"
-#include "messages/types/assert.hpp"
+#include "messages/types/base/assert.hpp"
 
 namespace vigie::replica {
 

@@ -3,7 +3,7 @@
 
 #include "actors/core/replica/checksum.hpp"
 #include "actors/core/replica/replica.hpp"
-#include "messages/types/assert.hpp"
+#include "messages/types/base/assert.hpp"
 
 namespace vigie::replica {
 

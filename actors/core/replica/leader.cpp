@@ -5,7 +5,7 @@
 #include <optional>
 
 #include "actors/core/replica/replica.hpp"
-#include "messages/types/assert.hpp"
+#include "messages/types/base/assert.hpp"
 
 namespace vigie::replica {
 

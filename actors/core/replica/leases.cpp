@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "messages/types/assert.hpp"
+#include "messages/types/base/assert.hpp"
 
 namespace vigie::replica {
 

@@ -14,8 +14,8 @@
 #include <utility>
 #include <vector>
 
-#include "messages/types/ids.hpp"
-#include "messages/types/time.hpp"
+#include "messages/types/base/ids.hpp"
+#include "messages/types/base/time.hpp"
 
 namespace vigie::replica {
 

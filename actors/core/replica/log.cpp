@@ -4,7 +4,7 @@
 #include <utility>
 
 #include "actors/core/replica/checksum.hpp"
-#include "messages/types/assert.hpp"
+#include "messages/types/base/assert.hpp"
 
 namespace vigie::replica {
 

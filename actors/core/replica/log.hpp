@@ -9,7 +9,7 @@
 #include <optional>
 #include <vector>
 
-#include "messages/types/ids.hpp"
+#include "messages/types/base/ids.hpp"
 #include "messages/types/node/entry.hpp"
 
 namespace vigie::replica {

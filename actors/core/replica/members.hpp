@@ -9,9 +9,9 @@
 #include <vector>
 
 #include "actors/core/replica/config.hpp"
-#include "messages/types/ids.hpp"
+#include "messages/types/base/ids.hpp"
+#include "messages/types/base/result.hpp"
 #include "messages/types/node/entry.hpp"
-#include "messages/types/result.hpp"
 
 namespace vigie::replica {
 

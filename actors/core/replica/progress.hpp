@@ -7,9 +7,9 @@
 #include <optional>
 
 #include "actors/core/replica/config.hpp"
-#include "messages/types/ids.hpp"
+#include "messages/types/base/ids.hpp"
+#include "messages/types/base/time.hpp"
 #include "messages/types/node/raft.hpp"
-#include "messages/types/time.hpp"
 
 namespace vigie::replica {
 

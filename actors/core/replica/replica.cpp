@@ -7,8 +7,8 @@
 #include <limits>
 
 #include "actors/core/replica/checksum.hpp"
-#include "messages/types/assert.hpp"
-#include "messages/types/limits.hpp"
+#include "messages/types/base/assert.hpp"
+#include "messages/types/base/limits.hpp"
 
 namespace vigie::replica {
 

@@ -24,11 +24,11 @@
 #include "actors/core/replica/output.hpp"
 #include "actors/core/replica/progress.hpp"
 #include "actors/core/replica/writes.hpp"
-#include "messages/types/ids.hpp"
+#include "messages/types/base/ids.hpp"
+#include "messages/types/base/result.hpp"
+#include "messages/types/base/time.hpp"
 #include "messages/types/node/entry.hpp"
 #include "messages/types/node/raft.hpp"
-#include "messages/types/result.hpp"
-#include "messages/types/time.hpp"
 
 namespace vigie::replica {
 

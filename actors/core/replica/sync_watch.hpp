@@ -10,7 +10,7 @@
 #include <cstdint>
 #include <deque>
 
-#include "messages/types/time.hpp"
+#include "messages/types/base/time.hpp"
 
 namespace vigie::replica {
 

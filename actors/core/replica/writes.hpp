@@ -9,8 +9,8 @@
 #include <cstdint>
 #include <deque>
 
-#include "messages/types/assert.hpp"
-#include "messages/types/ids.hpp"
+#include "messages/types/base/assert.hpp"
+#include "messages/types/base/ids.hpp"
 
 namespace vigie::replica {
 

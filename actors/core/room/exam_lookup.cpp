@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <set>
 
-#include "actors/core/room/context.hpp"
-#include "actors/core/room/patient_keys.hpp"
+#include "actors/core/room/rules/context.hpp"
+#include "actors/core/room/state/patient_keys.hpp"
 #include "messages/types/node/sealed_marks.hpp"
 
 namespace vigie::room {

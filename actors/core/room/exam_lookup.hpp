@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "actors/core/room/state.hpp"
+#include "actors/core/room/state/state.hpp"
 #include "messages/types/node/exam_lookup.hpp"
 
 namespace vigie::room {

@@ -3,9 +3,9 @@
 #include <algorithm>
 #include <map>
 
-#include "actors/core/room/imaging.hpp"
-#include "actors/core/room/late_reports.hpp"
-#include "actors/core/room/lost_centres.hpp"
+#include "actors/core/room/rules/imaging.hpp"
+#include "actors/core/room/rules/late_reports.hpp"
+#include "actors/core/room/rules/lost_centres.hpp"
 
 namespace vigie::room {
 namespace {

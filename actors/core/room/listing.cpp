@@ -4,8 +4,8 @@
 #include <array>
 #include <tuple>
 
-#include "actors/core/room/levels.hpp"
-#include "messages/types/limits.hpp"
+#include "actors/core/room/rules/levels.hpp"
+#include "messages/types/base/limits.hpp"
 
 namespace vigie::room {
 

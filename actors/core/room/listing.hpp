@@ -7,7 +7,7 @@
 #include <functional>
 #include <vector>
 
-#include "actors/core/room/state.hpp"
+#include "actors/core/room/state/state.hpp"
 
 namespace vigie::room {
 

@@ -1,7 +1,7 @@
 #include "actors/core/room/reader_sessions.hpp"
 
-#include "actors/core/room/children.hpp"
-#include "actors/core/room/context.hpp"
+#include "actors/core/room/rules/children.hpp"
+#include "actors/core/room/rules/context.hpp"
 
 namespace vigie::room {
 

@@ -3,8 +3,8 @@
 
 #include <memory>
 
-#include "actors/core/room/state.hpp"
-#include "messages/types/reader_state.hpp"
+#include "actors/core/room/state/state.hpp"
+#include "messages/types/protocol/reader_state.hpp"
 
 namespace vigie::room {
 

@@ -4,16 +4,16 @@
 #include <optional>
 #include <utility>
 
-#include "actors/core/room/children.hpp"
-#include "actors/core/room/confinement.hpp"
 #include "actors/core/room/exam_lookup.hpp"
-#include "actors/core/room/filing.hpp"
-#include "actors/core/room/imaging.hpp"
-#include "actors/core/room/late_reports.hpp"
-#include "actors/core/room/local_rules.hpp"
-#include "actors/core/room/lost_centres.hpp"
-#include "actors/core/room/patient_keys.hpp"
-#include "messages/types/holds.hpp"
+#include "actors/core/room/rules/children.hpp"
+#include "actors/core/room/rules/confinement.hpp"
+#include "actors/core/room/rules/filing.hpp"
+#include "actors/core/room/rules/imaging.hpp"
+#include "actors/core/room/rules/late_reports.hpp"
+#include "actors/core/room/rules/local_rules.hpp"
+#include "actors/core/room/rules/lost_centres.hpp"
+#include "actors/core/room/state/patient_keys.hpp"
+#include "messages/types/base/holds.hpp"
 #include "messages/types/node/identities.hpp"
 #include "messages/types/node/key_change.hpp"
 #include "messages/types/node/site_change.hpp"
@@ -253,7 +253,7 @@ Answer on_witness_audit(Context& ctx, const WitnessAudit& command) {
   Answer obey(Context& ctx, const Type& command) {                 \
     return check_and_apply<Needs::needs>(ctx, command, on_##name); \
   }
-#include "messages/types/commands.inc"
+#include "messages/types/protocol/commands.inc"
 #undef COMMAND
 
 void take_directory(Context& ctx, Directory directory) {

@@ -12,11 +12,11 @@
 #include <string>
 #include <string_view>
 
-#include "actors/core/room/archive.hpp"
-#include "actors/core/room/context.hpp"
-#include "actors/core/room/state.hpp"
-#include "messages/types/command.hpp"
-#include "messages/types/event.hpp"
+#include "actors/core/room/rules/context.hpp"
+#include "actors/core/room/state/archive.hpp"
+#include "actors/core/room/state/state.hpp"
+#include "messages/types/protocol/command.hpp"
+#include "messages/types/protocol/event.hpp"
 
 namespace vigie::room {
 

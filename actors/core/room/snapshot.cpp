@@ -20,8 +20,8 @@
 #include <array>
 #include <utility>
 
-#include "actors/core/room/blank.hpp"
 #include "actors/core/room/room.hpp"
+#include "actors/core/room/state/blank.hpp"
 
 namespace vigie::room {
 namespace {

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <string>
 
-#include "messages/types/assignment_events.hpp"
+#include "messages/types/protocol/assignment_events.hpp"
 
 namespace vigie::room {
 namespace {

@@ -1,13 +1,13 @@
 // The single decision on how much of an exam, open or closed, a viewer is shown. The viewer comes
-// from the table in messages/types/access.inc. apply() does not use any of this;
-// rules/authorise.cpp decides which commands a key may send.
+// from the table in messages/types/protocol/access.inc. apply() does not use any of this;
+// rules/federation/authorise.cpp decides which commands a key may send.
 #pragma once
 
 #include <set>
 #include <string_view>
 
-#include "actors/core/room/state.hpp"
-#include "messages/types/access.hpp"
+#include "actors/core/room/state/state.hpp"
+#include "messages/types/protocol/access.hpp"
 
 namespace vigie::room {
 

@@ -1,6 +1,6 @@
 #include "actors/core/routing/queues.hpp"
 
-#include "messages/types/assert.hpp"
+#include "messages/types/base/assert.hpp"
 
 namespace vigie::routing {
 

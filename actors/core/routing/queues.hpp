@@ -14,10 +14,10 @@
 #include <optional>
 #include <vector>
 
+#include "messages/types/base/ids.hpp"
+#include "messages/types/base/time.hpp"
 #include "messages/types/directory.hpp"
 #include "messages/types/exam.hpp"
-#include "messages/types/ids.hpp"
-#include "messages/types/time.hpp"
 
 namespace vigie::routing {
 

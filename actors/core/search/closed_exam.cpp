@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <vector>
 
-#include "actors/core/room/blank.hpp"
-#include "actors/core/room/late_reports.hpp"
+#include "actors/core/room/rules/late_reports.hpp"
+#include "actors/core/room/state/blank.hpp"
 #include "messages/types/exam_number.hpp"
 
 namespace vigie::search {

@@ -4,9 +4,9 @@
 #include <functional>
 #include <string>
 
-#include "actors/core/room/state.hpp"
+#include "actors/core/room/state/state.hpp"
 #include "actors/core/search/index.hpp"
-#include "messages/types/access.hpp"
+#include "messages/types/protocol/access.hpp"
 
 namespace vigie::search {
 

@@ -10,7 +10,7 @@
 #include "messages/hl7/payload/sealed.hpp"
 #include "messages/hl7/syntax/message.hpp"
 #include "messages/support/text.hpp"
-#include "messages/types/event.hpp"
+#include "messages/types/protocol/event.hpp"
 
 namespace vigie::search {
 namespace {

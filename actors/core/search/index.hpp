@@ -11,7 +11,7 @@
 
 #include "actors/core/kpi/outcome.hpp"
 #include "actors/core/search/selection.hpp"
-#include "messages/types/result.hpp"
+#include "messages/types/base/result.hpp"
 
 namespace vigie::search {
 

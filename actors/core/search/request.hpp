@@ -8,7 +8,7 @@
 #include <string_view>
 
 #include "actors/core/search/ranking.hpp"
-#include "messages/types/result.hpp"
+#include "messages/types/base/result.hpp"
 
 namespace vigie::search {
 

@@ -7,7 +7,7 @@
 #include <string>
 #include <string_view>
 
-#include "actors/core/room/exam_brief.hpp"
+#include "actors/core/room/state/exam_brief.hpp"
 #include "actors/core/search/entry.hpp"
 
 namespace vigie::search {

@@ -7,8 +7,8 @@
 #include <vector>
 
 #include "actors/core/search/row.hpp"
+#include "messages/types/base/set.hpp"
 #include "messages/types/node/date_range.hpp"
-#include "messages/types/set.hpp"
 
 namespace vigie::search {
 

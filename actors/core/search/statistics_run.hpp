@@ -12,7 +12,7 @@
 #include "actors/core/search/index.hpp"
 #include "actors/core/views/view.hpp"
 #include "messages/replies/statistics.hpp"
-#include "messages/types/access.hpp"
+#include "messages/types/protocol/access.hpp"
 
 namespace vigie::search {
 

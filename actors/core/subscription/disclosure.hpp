@@ -1,13 +1,13 @@
-// Applies a subscriber's access (messages/types/access.inc) to events. Every Cover and every Gap
-// passes through here, whether it is live, replayed from the history or a fresh view.
+// Applies a subscriber's access (messages/types/protocol/access.inc) to events. Every Cover and
+// every Gap passes through here, whether it is live, replayed from the history or a fresh view.
 #pragma once
 
 #include <memory>
 #include <vector>
 
-#include "messages/types/access.hpp"
-#include "messages/types/event.hpp"
-#include "messages/types/reader_state.hpp"
+#include "messages/types/protocol/access.hpp"
+#include "messages/types/protocol/event.hpp"
+#include "messages/types/protocol/reader_state.hpp"
 
 namespace vigie::subscription {
 

@@ -2,8 +2,8 @@
 
 #include <algorithm>
 
-#include "messages/types/assert.hpp"
-#include "messages/types/limits.hpp"
+#include "messages/types/base/assert.hpp"
+#include "messages/types/base/limits.hpp"
 
 namespace vigie::subscription {
 namespace {

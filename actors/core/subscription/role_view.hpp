@@ -6,9 +6,9 @@
 #include <optional>
 #include <vector>
 
-#include "messages/types/access.hpp"
 #include "messages/types/node/applied.hpp"
-#include "messages/types/wire.hpp"
+#include "messages/types/protocol/access.hpp"
+#include "messages/types/protocol/wire.hpp"
 
 namespace vigie::subscription {
 

@@ -15,8 +15,8 @@
 
 #include "actors/core/transport/transfers.hpp"
 #include "actors/core/transport/window.hpp"
+#include "messages/types/base/time.hpp"
 #include "messages/types/node/transport.hpp"
-#include "messages/types/time.hpp"
 
 namespace vigie::transport {
 

@@ -7,7 +7,7 @@
 #include <cstdint>
 #include <optional>
 
-#include "messages/types/time.hpp"
+#include "messages/types/base/time.hpp"
 
 namespace vigie::transport {
 

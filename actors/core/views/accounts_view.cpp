@@ -3,12 +3,12 @@
 #include <algorithm>
 #include <vector>
 
-#include "actors/core/room/levels.hpp"
+#include "actors/core/room/rules/levels.hpp"
 #include "messages/replies/untrusted_json.hpp"
 #include "messages/support/text.hpp"
-#include "messages/types/access.hpp"
 #include "messages/types/node/mark_slot.hpp"
 #include "messages/types/node/phrase_piece.hpp"
+#include "messages/types/protocol/access.hpp"
 
 namespace vigie::views {
 namespace {

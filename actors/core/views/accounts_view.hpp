@@ -6,7 +6,7 @@
 
 #include "actors/core/views/view.hpp"
 #include "messages/replies/accounts.hpp"
-#include "messages/types/result.hpp"
+#include "messages/types/base/result.hpp"
 
 namespace vigie::views {
 

@@ -5,7 +5,7 @@
 
 #include "actors/core/views/view.hpp"
 #include "messages/replies/statistics.hpp"
-#include "messages/types/access.hpp"
+#include "messages/types/protocol/access.hpp"
 
 namespace vigie::views {
 

@@ -6,9 +6,9 @@
 #include <initializer_list>
 #include <utility>
 
-#include "actors/core/room/children.hpp"
-#include "actors/core/room/confinement.hpp"
-#include "actors/core/room/reports.hpp"
+#include "actors/core/room/rules/children.hpp"
+#include "actors/core/room/rules/confinement.hpp"
+#include "actors/core/room/rules/reports.hpp"
 
 namespace vigie::views {
 namespace {

@@ -1,12 +1,12 @@
-// The actions that a screen offers: those whose check in the room passes (room/checks.hpp). These
-// functions read the sessions, so they must run on the room's thread.
+// The actions that a screen offers: those whose check in the room passes (room/rules/checks.hpp).
+// These functions read the sessions, so they must run on the room's thread.
 #pragma once
 
 #include <optional>
 
 #include "actors/core/views/view.hpp"
 #include "messages/replies/exam.hpp"
-#include "messages/types/access.hpp"
+#include "messages/types/protocol/access.hpp"
 
 namespace vigie::views {
 

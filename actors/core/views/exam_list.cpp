@@ -4,13 +4,13 @@
 #include <functional>
 #include <utility>
 
-#include "actors/core/room/late_reports.hpp"
 #include "actors/core/room/listing.hpp"
+#include "actors/core/room/rules/late_reports.hpp"
 #include "actors/core/room/visibility.hpp"
 #include "actors/core/views/exam_actions.hpp"
 #include "actors/core/views/exam_view.hpp"
+#include "messages/types/base/limits.hpp"
 #include "messages/types/exam_number.hpp"
-#include "messages/types/limits.hpp"
 
 namespace vigie::views {
 namespace {

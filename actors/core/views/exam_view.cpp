@@ -4,21 +4,21 @@
 #include <utility>
 
 #include "actors/core/delivery/report_message.hpp"
-#include "actors/core/room/children.hpp"
-#include "actors/core/room/imaging.hpp"
-#include "actors/core/room/late_text.hpp"
-#include "actors/core/room/local_room.hpp"
-#include "actors/core/room/order_changes.hpp"
+#include "actors/core/room/rules/children.hpp"
+#include "actors/core/room/rules/imaging.hpp"
+#include "actors/core/room/rules/late_text.hpp"
+#include "actors/core/room/rules/local_room.hpp"
+#include "actors/core/room/rules/order_changes.hpp"
 #include "actors/core/views/exam_actions.hpp"
 #include "actors/core/views/studies_view.hpp"
 #include "messages/hl7/orders/clinical_facts.hpp"
 #include "messages/hl7/payload/sealed.hpp"
 #include "messages/hl7/reports/cda.hpp"
+#include "messages/types/base/utf8.hpp"
 #include "messages/types/exam_number.hpp"
 #include "messages/types/node/identities.hpp"
 #include "messages/types/node/ledger_rows.hpp"
 #include "messages/types/node/report_timeline.hpp"
-#include "messages/types/utf8.hpp"
 
 namespace vigie::views {
 namespace {

@@ -5,7 +5,7 @@
 #include <set>
 #include <vector>
 
-#include "messages/types/limits.hpp"
+#include "messages/types/base/limits.hpp"
 #include "messages/types/node/ledger_rows.hpp"
 
 namespace vigie::views {

@@ -6,7 +6,7 @@
 #include <set>
 
 #include "messages/support/text.hpp"
-#include "messages/types/limits.hpp"
+#include "messages/types/base/limits.hpp"
 
 namespace vigie::views {
 namespace {

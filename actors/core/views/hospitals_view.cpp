@@ -1,6 +1,6 @@
 #include "actors/core/views/hospitals_view.hpp"
 
-#include "messages/types/access.hpp"
+#include "messages/types/protocol/access.hpp"
 
 namespace vigie::views {
 

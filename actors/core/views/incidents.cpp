@@ -4,13 +4,13 @@
 #include <set>
 
 #include "actors/core/room/listing.hpp"
-#include "actors/core/room/refused_orders.hpp"
+#include "actors/core/room/rules/refused_orders.hpp"
 #include "actors/core/room/visibility.hpp"
 #include "actors/core/views/exam_view.hpp"
 #include "actors/core/views/feeds_view.hpp"
 #include "actors/core/views/undelivered.hpp"
+#include "messages/types/base/limits.hpp"
 #include "messages/types/exam_number.hpp"
-#include "messages/types/limits.hpp"
 
 namespace vigie::views {
 namespace {

@@ -6,8 +6,8 @@
 
 #include "actors/core/views/view.hpp"
 #include "messages/replies/incidents.hpp"
-#include "messages/types/access.hpp"
-#include "messages/types/audit.hpp"
+#include "messages/types/protocol/access.hpp"
+#include "messages/types/protocol/audit.hpp"
 
 namespace vigie::views {
 

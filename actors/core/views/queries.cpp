@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <charconv>
 
-#include "actors/core/room/late_reports.hpp"
+#include "actors/core/room/rules/late_reports.hpp"
 #include "actors/core/room/visibility.hpp"
 #include "actors/core/views/exam_view.hpp"
 #include "actors/core/views/stored_exams.hpp"

@@ -8,8 +8,8 @@
 
 #include "actors/core/views/view.hpp"
 #include "messages/replies/kept.hpp"
-#include "messages/types/access.hpp"
-#include "messages/types/wire.hpp"
+#include "messages/types/protocol/access.hpp"
+#include "messages/types/protocol/wire.hpp"
 
 namespace vigie::views {
 

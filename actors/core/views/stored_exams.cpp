@@ -4,8 +4,8 @@
 #include <map>
 #include <set>
 
-#include "actors/core/room/checks.hpp"
-#include "actors/core/room/reports.hpp"
+#include "actors/core/room/rules/checks.hpp"
+#include "actors/core/room/rules/reports.hpp"
 #include "actors/core/room/visibility.hpp"
 #include "actors/core/views/exam_view.hpp"
 #include "actors/core/views/queries.hpp"

@@ -3,12 +3,12 @@
 #include <algorithm>
 #include <optional>
 
-#include "actors/core/room/imaging.hpp"
-#include "actors/core/room/patient_keys.hpp"
+#include "actors/core/room/rules/imaging.hpp"
+#include "actors/core/room/state/patient_keys.hpp"
 #include "actors/core/views/exam_view.hpp"
 #include "messages/replies/untrusted_json.hpp"
+#include "messages/types/base/limits.hpp"
 #include "messages/types/exam_number.hpp"
-#include "messages/types/limits.hpp"
 
 namespace vigie::views {
 namespace {

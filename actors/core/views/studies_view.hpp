@@ -6,7 +6,7 @@
 
 #include "actors/core/views/view.hpp"
 #include "messages/replies/exam.hpp"
-#include "messages/types/access.hpp"
+#include "messages/types/protocol/access.hpp"
 
 namespace vigie::views {
 

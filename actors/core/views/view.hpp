@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "actors/core/room/state.hpp"
+#include "actors/core/room/state/state.hpp"
 #include "messages/types/directory.hpp"
 #include "messages/types/node/identities.hpp"
 #include "messages/types/person_label.hpp"

@@ -5,12 +5,12 @@
 #include <set>
 #include <utility>
 
-#include "actors/core/room/local_room.hpp"
+#include "actors/core/room/rules/local_room.hpp"
 #include "actors/core/routing/readers.hpp"
 #include "messages/support/text.hpp"
 #include "messages/support/timestamps.hpp"
-#include "messages/types/assignment_events.hpp"
 #include "messages/types/exam_number.hpp"
+#include "messages/types/protocol/assignment_events.hpp"
 
 namespace vigie::views {
 namespace {

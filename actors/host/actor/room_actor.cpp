@@ -13,11 +13,11 @@
 #include <exception>
 #include <utility>
 
-#include "actors/core/room/blank.hpp"
-#include "actors/core/room/canonical.hpp"
 #include "actors/core/room/exam_lookup.hpp"
-#include "actors/core/room/local_room.hpp"
-#include "actors/core/room/patient_keys.hpp"
+#include "actors/core/room/rules/local_room.hpp"
+#include "actors/core/room/state/blank.hpp"
+#include "actors/core/room/state/canonical.hpp"
+#include "actors/core/room/state/patient_keys.hpp"
 #include "actors/core/search/index.hpp"
 #include "actors/core/views/stored_exams.hpp"
 #include "actors/loop/loop.hpp"

@@ -4,8 +4,8 @@
 #include <utility>
 #include <vector>
 
-#include "actors/core/room/context.hpp"
-#include "actors/core/room/local_room.hpp"
+#include "actors/core/room/rules/context.hpp"
+#include "actors/core/room/rules/local_room.hpp"
 #include "actors/host/alone/local_return.hpp"
 #include "ops/telemetry/exception_boundary.hpp"
 

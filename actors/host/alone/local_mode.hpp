@@ -7,8 +7,8 @@
 //   returning  -> closed     the room is empty, and service is steady or a person has asked
 #pragma once
 
-#include "messages/types/time.hpp"
-#include "messages/types/wire.hpp"
+#include "messages/types/base/time.hpp"
+#include "messages/types/protocol/wire.hpp"
 
 namespace vigie::actors {
 

@@ -2,7 +2,7 @@
 
 #include <utility>
 
-#include "actors/core/room/local_room.hpp"
+#include "actors/core/room/rules/local_room.hpp"
 #include "messages/types/node/failpoint.hpp"
 #include "ops/telemetry/log.hpp"
 

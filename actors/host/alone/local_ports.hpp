@@ -10,8 +10,8 @@
 #include "actors/core/room/room.hpp"
 #include "actors/host/alone/local_mode.hpp"
 #include "actors/host/base/ports.hpp"
-#include "messages/types/audit.hpp"
 #include "messages/types/node/local_room_port.hpp"
+#include "messages/types/protocol/audit.hpp"
 
 namespace vigie::actors {
 

@@ -2,8 +2,8 @@
 
 #include <set>
 
-#include "actors/core/room/records.hpp"
-#include "messages/types/batch.hpp"
+#include "actors/core/room/state/records.hpp"
+#include "messages/types/protocol/batch.hpp"
 #include "storage/journal/bytes.hpp"
 
 namespace vigie::actors {

@@ -10,7 +10,7 @@
 #include <string_view>
 #include <vector>
 
-#include "messages/types/command.hpp"
+#include "messages/types/protocol/command.hpp"
 
 namespace vigie::actors {
 

@@ -4,9 +4,9 @@
 #include <optional>
 #include <string>
 
-#include "actors/core/room/levels.hpp"
-#include "actors/core/room/patient_keys.hpp"
-#include "actors/core/room/twins.hpp"
+#include "actors/core/room/rules/levels.hpp"
+#include "actors/core/room/rules/twins.hpp"
+#include "actors/core/room/state/patient_keys.hpp"
 #include "messages/types/exam_number.hpp"
 #include "messages/types/node/failpoint.hpp"
 #include "ops/telemetry/log.hpp"

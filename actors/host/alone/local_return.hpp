@@ -19,7 +19,7 @@
 #include <utility>
 #include <vector>
 
-#include "actors/core/room/local_room.hpp"
+#include "actors/core/room/rules/local_room.hpp"
 #include "actors/host/alone/local_ports.hpp"
 #include "actors/host/alone/local_record.hpp"
 #include "actors/host/host.hpp"

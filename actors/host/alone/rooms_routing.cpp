@@ -2,11 +2,11 @@
 #include <set>
 #include <utility>
 
-#include "actors/core/room/imaging.hpp"
-#include "actors/core/room/patient_keys.hpp"
+#include "actors/core/room/rules/imaging.hpp"
+#include "actors/core/room/state/patient_keys.hpp"
 #include "actors/host/alone/local_opening.hpp"
 #include "actors/host/alone/rooms.hpp"
-#include "messages/types/batch.hpp"
+#include "messages/types/protocol/batch.hpp"
 
 namespace vigie::actors {
 namespace {

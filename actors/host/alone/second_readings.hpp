@@ -8,7 +8,7 @@
 #include <utility>
 #include <vector>
 
-#include "actors/core/room/local_room.hpp"
+#include "actors/core/room/rules/local_room.hpp"
 #include "actors/host/host.hpp"
 
 namespace vigie::actors {

@@ -1,6 +1,6 @@
 #include "actors/host/base/archive_check.hpp"
 
-#include "actors/core/room/blank.hpp"
+#include "actors/core/room/state/blank.hpp"
 
 namespace vigie::actors {
 

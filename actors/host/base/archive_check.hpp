@@ -5,9 +5,9 @@
 #include <cstddef>
 #include <memory>
 
-#include "actors/core/room/archive.hpp"
-#include "messages/types/ids.hpp"
-#include "messages/types/result.hpp"
+#include "actors/core/room/state/archive.hpp"
+#include "messages/types/base/ids.hpp"
+#include "messages/types/base/result.hpp"
 #include "storage/journal/journal.hpp"
 
 namespace vigie::actors {

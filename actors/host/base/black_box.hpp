@@ -10,7 +10,7 @@
 
 #include <cstdint>
 
-#include "messages/types/ids.hpp"
+#include "messages/types/base/ids.hpp"
 
 namespace vigie::actors {
 

@@ -7,8 +7,8 @@
 #include <string>
 #include <string_view>
 
+#include "messages/types/base/time.hpp"
 #include "messages/types/node/time_scale.hpp"
-#include "messages/types/time.hpp"
 
 namespace vigie::actors {
 

@@ -1,6 +1,6 @@
 #include "actors/host/base/outbox.hpp"
 
-#include "messages/types/limits.hpp"
+#include "messages/types/base/limits.hpp"
 #include "messages/types/node/failpoint.hpp"
 
 namespace vigie::actors {

@@ -13,7 +13,7 @@
 #include "actors/host/base/peer_links.hpp"
 #include "actors/host/base/ports.hpp"
 #include "messages/codec/peer_codec.hpp"
-#include "messages/types/wire.hpp"
+#include "messages/types/protocol/wire.hpp"
 
 namespace vigie::actors {
 

@@ -12,15 +12,15 @@
 #include <vector>
 
 #include "actors/core/replica/replica.hpp"
-#include "actors/core/room/state.hpp"
+#include "actors/core/room/state/state.hpp"
 #include "actors/host/base/black_box.hpp"
 #include "actors/host/base/disk_job.hpp"
 #include "actors/host/base/query_job.hpp"
 #include "messages/codec/peer_codec.hpp"
-#include "messages/types/access.hpp"
 #include "messages/types/node/applied.hpp"
 #include "messages/types/node/hospital_trying.hpp"
-#include "messages/types/wire.hpp"
+#include "messages/types/protocol/access.hpp"
+#include "messages/types/protocol/wire.hpp"
 #include "storage/journal/journal.hpp"
 
 namespace vigie::room {

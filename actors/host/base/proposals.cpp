@@ -5,8 +5,8 @@
 #include "actors/core/replica/checksum.hpp"
 #include "actors/host/base/peer_links.hpp"
 #include "messages/codec/proposal_codec.hpp"
-#include "messages/types/holds.hpp"
-#include "messages/types/limits.hpp"
+#include "messages/types/base/holds.hpp"
+#include "messages/types/base/limits.hpp"
 #include "messages/types/node/failpoint.hpp"
 #include "ops/telemetry/log.hpp"
 

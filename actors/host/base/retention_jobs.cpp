@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "actors/core/room/blank.hpp"
+#include "actors/core/room/state/blank.hpp"
 
 namespace vigie::actors {
 namespace {

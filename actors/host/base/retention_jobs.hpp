@@ -6,10 +6,10 @@
 #include <memory>
 #include <optional>
 
-#include "actors/core/room/forgotten.hpp"
+#include "actors/core/room/state/forgotten.hpp"
+#include "messages/types/base/result.hpp"
+#include "messages/types/base/time.hpp"
 #include "messages/types/node/date_range.hpp"
-#include "messages/types/result.hpp"
-#include "messages/types/time.hpp"
 #include "storage/journal/journal.hpp"
 
 namespace vigie::actors {

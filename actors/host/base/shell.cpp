@@ -1,7 +1,7 @@
 #include "actors/host/base/shell.hpp"
 
 #include "messages/codec/proposal_codec.hpp"
-#include "messages/types/access.hpp"
+#include "messages/types/protocol/access.hpp"
 
 namespace vigie::actors {
 

@@ -15,8 +15,8 @@
 #include "actors/host/base/outbox.hpp"
 #include "actors/host/base/ports.hpp"
 #include "actors/host/base/slowed_senders.hpp"
-#include "messages/types/audit.hpp"
-#include "messages/types/wire.hpp"
+#include "messages/types/protocol/audit.hpp"
+#include "messages/types/protocol/wire.hpp"
 #include "ops/telemetry/node_metrics.hpp"
 
 namespace vigie::codec {

@@ -5,14 +5,14 @@
 #include <utility>
 #include <vector>
 
-#include "actors/core/room/context.hpp"
-#include "actors/core/room/levels.hpp"
-#include "actors/core/room/local_room.hpp"
+#include "actors/core/room/rules/context.hpp"
+#include "actors/core/room/rules/levels.hpp"
+#include "actors/core/room/rules/local_room.hpp"
 #include "actors/host/clients/rights_audit.hpp"
 #include "messages/support/text.hpp"
 #include "messages/support/timestamps.hpp"
-#include "messages/types/batch.hpp"
-#include "messages/types/holds.hpp"
+#include "messages/types/base/holds.hpp"
+#include "messages/types/protocol/batch.hpp"
 
 namespace vigie::actors {
 namespace {

@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <string>
 
-#include "actors/core/room/canonical.hpp"
-#include "actors/core/room/levels.hpp"
+#include "actors/core/room/rules/levels.hpp"
+#include "actors/core/room/state/canonical.hpp"
 
 namespace vigie::actors {
 namespace {

@@ -4,8 +4,8 @@
 #include <set>
 
 #include "actors/core/delivery/jobs.hpp"
-#include "actors/core/room/levels.hpp"
 #include "actors/core/room/reader_sessions.hpp"
+#include "actors/core/room/rules/levels.hpp"
 
 namespace vigie::actors {
 namespace {

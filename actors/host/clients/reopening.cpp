@@ -1,8 +1,8 @@
 #include "actors/host/clients/reopening.hpp"
 
-#include "actors/core/room/blank.hpp"
-#include "actors/core/room/levels.hpp"
-#include "messages/types/limits.hpp"
+#include "actors/core/room/rules/levels.hpp"
+#include "actors/core/room/state/blank.hpp"
+#include "messages/types/base/limits.hpp"
 
 namespace vigie::actors {
 namespace {

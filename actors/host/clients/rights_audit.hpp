@@ -1,8 +1,8 @@
 // What a change of the directory did to people's rights, as lines of the audit trail.
 #pragma once
 
-#include "messages/types/audit.hpp"
 #include "messages/types/directory.hpp"
+#include "messages/types/protocol/audit.hpp"
 
 namespace vigie::actors {
 

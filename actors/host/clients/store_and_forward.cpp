@@ -4,7 +4,7 @@
 
 #include "messages/codec/proposal_codec.hpp"
 #include "messages/codec/stored_reports_codec.hpp"
-#include "messages/types/holds.hpp"
+#include "messages/types/base/holds.hpp"
 #include "ops/telemetry/log.hpp"
 
 namespace vigie::actors {

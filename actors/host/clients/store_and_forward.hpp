@@ -14,7 +14,7 @@
 
 #include "actors/host/base/proposals.hpp"
 #include "actors/host/base/shell.hpp"
-#include "messages/types/command.hpp"
+#include "messages/types/protocol/command.hpp"
 
 namespace vigie::actors {
 

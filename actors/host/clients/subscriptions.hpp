@@ -8,7 +8,7 @@
 
 #include "actors/core/budget/fair_queue.hpp"
 #include "actors/host/base/shell.hpp"
-#include "messages/types/access.hpp"
+#include "messages/types/protocol/access.hpp"
 
 namespace vigie::actors {
 

@@ -3,7 +3,7 @@
 #include <algorithm>
 
 #include "messages/codec/client_codec.hpp"
-#include "messages/types/limits.hpp"
+#include "messages/types/base/limits.hpp"
 
 namespace vigie::actors {
 namespace {

@@ -8,7 +8,7 @@
 #include <string>
 #include <utility>
 
-#include "messages/types/wire.hpp"
+#include "messages/types/protocol/wire.hpp"
 
 namespace vigie::actors {
 

@@ -4,7 +4,7 @@
 #include <chrono>
 #include <utility>
 
-#include "actors/core/room/levels.hpp"
+#include "actors/core/room/rules/levels.hpp"
 #include "ops/telemetry/log.hpp"
 
 namespace vigie::actors {

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "actors/core/room/levels.hpp"
+#include "actors/core/room/rules/levels.hpp"
 #include "actors/core/views/health.hpp"
 
 namespace vigie::actors {

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "actors/core/room/levels.hpp"
+#include "actors/core/room/rules/levels.hpp"
 #include "messages/types/node/date_range.hpp"
 #include "ops/telemetry/log.hpp"
 

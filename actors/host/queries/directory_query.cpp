@@ -4,7 +4,7 @@
 
 #include <string_view>
 
-#include "actors/core/room/canonical.hpp"
+#include "actors/core/room/state/canonical.hpp"
 #include "actors/core/views/queries.hpp"
 #include "actors/host/queries/node_view.hpp"
 #include "actors/host/queries/query_call.hpp"

@@ -7,7 +7,7 @@
 #include <map>
 #include <variant>
 
-#include "messages/types/command.hpp"
+#include "messages/types/protocol/command.hpp"
 
 namespace vigie::actors {
 

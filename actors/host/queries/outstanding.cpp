@@ -6,8 +6,8 @@
 #include <utility>
 
 #include "actors/core/views/view.hpp"
+#include "messages/types/base/limits.hpp"
 #include "messages/types/exam_number.hpp"
-#include "messages/types/limits.hpp"
 
 namespace vigie::actors {
 namespace {

@@ -7,8 +7,8 @@
 
 #include "actors/host/queries/node_view.hpp"
 #include "messages/replies/local.hpp"
-#include "messages/types/access.hpp"
 #include "messages/types/node/local_room_port.hpp"
+#include "messages/types/protocol/access.hpp"
 
 namespace vigie::actors {
 

@@ -6,8 +6,8 @@
 #include <deque>
 #include <utility>
 
-#include "actors/core/room/blank.hpp"
-#include "actors/core/room/imaging.hpp"
+#include "actors/core/room/rules/imaging.hpp"
+#include "actors/core/room/state/blank.hpp"
 #include "actors/core/room/visibility.hpp"
 #include "actors/core/search/entry.hpp"
 #include "actors/core/search/research/objection.hpp"

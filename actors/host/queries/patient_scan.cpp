@@ -4,8 +4,8 @@
 #include <nlohmann/json.hpp>
 #include <utility>
 
-#include "actors/core/room/blank.hpp"
-#include "actors/core/room/canonical.hpp"
+#include "actors/core/room/state/blank.hpp"
+#include "actors/core/room/state/canonical.hpp"
 #include "actors/core/search/entry.hpp"
 #include "messages/replies/untrusted_json.hpp"
 

@@ -9,9 +9,9 @@
 #include "actors/core/views/view.hpp"
 #include "actors/host/base/query_job.hpp"
 #include "messages/replies/reply.hpp"
-#include "messages/types/access.hpp"
-#include "messages/types/audit.hpp"
-#include "messages/types/wire.hpp"
+#include "messages/types/protocol/access.hpp"
+#include "messages/types/protocol/audit.hpp"
+#include "messages/types/protocol/wire.hpp"
 
 namespace vigie::actors {
 

@@ -44,7 +44,7 @@ QueryOutcome refuse_unknown_query(const QueryCall& call) {
   return call.refuse({Errc::unknown_command, {}});
 }
 
-/// messages/types/access.inc says who may ask each kind.
+/// messages/types/protocol/access.inc says who may ask each kind.
 constexpr QueryRule query_rules[] = {
     {QueryKind::none, refuse_unknown_query},
     {QueryKind::status, answer_status},

@@ -4,8 +4,8 @@
 #include <tuple>
 #include <utility>
 
-#include "actors/core/room/blank.hpp"
-#include "messages/types/limits.hpp"
+#include "actors/core/room/state/blank.hpp"
+#include "messages/types/base/limits.hpp"
 
 namespace vigie::actors {
 

@@ -10,9 +10,9 @@
 #include <string>
 #include <vector>
 
-#include "actors/core/room/archive.hpp"
+#include "actors/core/room/state/archive.hpp"
 #include "messages/codec/peer_codec.hpp"
-#include "messages/types/result.hpp"
+#include "messages/types/base/result.hpp"
 #include "storage/journal/journal.hpp"
 
 namespace vigie::actors {

@@ -5,7 +5,7 @@
 #include <utility>
 
 #include "actors/core/replica/checksum.hpp"
-#include "actors/core/room/blank.hpp"
+#include "actors/core/room/state/blank.hpp"
 #include "actors/host/storage/archive_fetch.hpp"
 #include "messages/types/node/failpoint.hpp"
 #include "ops/telemetry/log.hpp"

@@ -1,4 +1,5 @@
-// Removes from this node's files what the room says is forgotten (actors/core/room/forgotten.hpp):
+// Removes from this node's files what the room says is forgotten
+// (actors/core/room/state/forgotten.hpp):
 //
 //   snapshot -> blank the archive's records -> purge the files -> search index -> note completion
 //

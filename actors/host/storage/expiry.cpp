@@ -2,7 +2,7 @@
 
 #include <utility>
 
-#include "actors/core/room/levels.hpp"
+#include "actors/core/room/rules/levels.hpp"
 #include "ops/telemetry/log.hpp"
 
 namespace vigie::actors {

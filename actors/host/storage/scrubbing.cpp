@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "actors/core/room/blank.hpp"
+#include "actors/core/room/state/blank.hpp"
 #include "ops/telemetry/log.hpp"
 
 namespace vigie::actors {

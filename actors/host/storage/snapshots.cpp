@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "messages/types/limits.hpp"
+#include "messages/types/base/limits.hpp"
 #include "messages/types/node/failpoint.hpp"
 #include "ops/telemetry/log.hpp"
 

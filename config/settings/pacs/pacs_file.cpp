@@ -9,7 +9,7 @@
 
 #include "config/settings/centres.hpp"
 #include "config/settings/table_reader.hpp"
-#include "messages/types/limits.hpp"
+#include "messages/types/base/limits.hpp"
 
 namespace vigie::settings {
 namespace {

@@ -9,8 +9,8 @@
 
 #include "config/settings/client_file.hpp"
 #include "config/settings/values.hpp"
+#include "messages/types/base/result.hpp"
 #include "messages/types/node/pacs_policy.hpp"
-#include "messages/types/result.hpp"
 
 namespace vigie::settings {
 

@@ -8,7 +8,7 @@
 
 #include "messages/hl7/syntax/feed.hpp"
 #include "messages/hl7/syntax/message.hpp"
-#include "messages/types/command.hpp"
+#include "messages/types/protocol/command.hpp"
 
 namespace vigie::hl7 {
 

@@ -11,7 +11,7 @@
 #include "messages/hl7/terms/free_text.hpp"
 #include "messages/hl7/text/base64.hpp"
 #include "messages/support/text.hpp"
-#include "messages/types/limits.hpp"
+#include "messages/types/base/limits.hpp"
 
 namespace vigie::hl7 {
 namespace {

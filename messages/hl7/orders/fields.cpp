@@ -6,7 +6,7 @@
 #include "messages/hl7/orders/laterality.hpp"
 #include "messages/hl7/terms/free_text.hpp"
 #include "messages/hl7/text/charset.hpp"
-#include "messages/types/limits.hpp"
+#include "messages/types/base/limits.hpp"
 
 namespace vigie::hl7 {
 namespace {

@@ -8,7 +8,7 @@
 #include <string>
 
 #include "messages/hl7/orders/order.hpp"
-#include "messages/types/result.hpp"
+#include "messages/types/base/result.hpp"
 
 namespace vigie::hl7 {
 

@@ -26,7 +26,7 @@
 #include "messages/hl7/terms/field_values.hpp"
 #include "messages/hl7/terms/free_text.hpp"
 #include "messages/hl7/text/charset.hpp"
-#include "messages/types/limits.hpp"
+#include "messages/types/base/limits.hpp"
 
 namespace vigie::hl7 {
 namespace {

@@ -10,7 +10,7 @@
 #include "messages/hl7/syntax/message.hpp"
 #include "messages/hl7/terms/codes.hpp"
 #include "messages/support/text.hpp"
-#include "messages/types/limits.hpp"
+#include "messages/types/base/limits.hpp"
 
 namespace vigie::hl7 {
 namespace {

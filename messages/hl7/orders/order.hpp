@@ -12,8 +12,8 @@
 #include <vector>
 
 #include "messages/hl7/payload/sealed.hpp"
+#include "messages/types/base/ids.hpp"
 #include "messages/types/exam.hpp"
-#include "messages/types/ids.hpp"
 
 namespace vigie::hl7 {
 

@@ -10,8 +10,8 @@
 #include "messages/hl7/payload/context_merge.hpp"
 #include "messages/hl7/terms/free_text.hpp"
 #include "messages/hl7/terms/side_words.hpp"
-#include "messages/types/assert.hpp"
-#include "messages/types/limits.hpp"
+#include "messages/types/base/assert.hpp"
+#include "messages/types/base/limits.hpp"
 
 namespace vigie::hl7 {
 namespace {

@@ -15,7 +15,7 @@
 #include "messages/hl7/terms/free_text.hpp"
 #include "messages/hl7/terms/side_words.hpp"
 #include "messages/support/text.hpp"
-#include "messages/types/limits.hpp"
+#include "messages/types/base/limits.hpp"
 
 namespace vigie::hl7 {
 namespace {

@@ -8,7 +8,7 @@
 #include <utility>
 #include <vector>
 
-#include "messages/types/reason.hpp"
+#include "messages/types/base/reason.hpp"
 
 namespace vigie::hl7 {
 

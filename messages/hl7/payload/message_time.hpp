@@ -7,7 +7,7 @@
 #include <string_view>
 
 #include "messages/hl7/payload/sealed.hpp"
-#include "messages/types/time.hpp"
+#include "messages/types/base/time.hpp"
 
 namespace vigie::hl7 {
 

@@ -9,7 +9,7 @@
 #include "messages/hl7/payload/sealed_fields.hpp"
 #include "messages/hl7/syntax/message.hpp"
 #include "messages/hl7/text/charset.hpp"
-#include "messages/types/limits.hpp"
+#include "messages/types/base/limits.hpp"
 
 namespace vigie::hl7 {
 namespace {

@@ -13,8 +13,8 @@
 #include "messages/hl7/payload/context_item.hpp"
 #include "messages/identity/identity.hpp"
 #include "messages/types/assessment.hpp"
+#include "messages/types/base/result.hpp"
 #include "messages/types/exam.hpp"
-#include "messages/types/result.hpp"
 
 namespace vigie::hl7 {
 

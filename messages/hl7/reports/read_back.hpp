@@ -8,8 +8,8 @@
 #include <string_view>
 #include <vector>
 
+#include "messages/types/base/result.hpp"
 #include "messages/types/exam.hpp"
-#include "messages/types/result.hpp"
 
 namespace vigie::hl7 {
 

@@ -13,7 +13,7 @@
 #include "messages/hl7/payload/message_time.hpp"
 #include "messages/hl7/payload/sealed.hpp"
 #include "messages/hl7/syntax/feed.hpp"
-#include "messages/types/result.hpp"
+#include "messages/types/base/result.hpp"
 
 namespace vigie::hl7 {
 

@@ -7,7 +7,7 @@
 #include "messages/hl7/syntax/message.hpp"
 #include "messages/hl7/syntax/mllp.hpp"
 #include "messages/support/text.hpp"
-#include "messages/types/limits.hpp"
+#include "messages/types/base/limits.hpp"
 
 namespace vigie::hl7 {
 namespace {

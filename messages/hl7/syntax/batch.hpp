@@ -7,7 +7,7 @@
 #include <string_view>
 #include <vector>
 
-#include "messages/types/result.hpp"
+#include "messages/types/base/result.hpp"
 
 namespace vigie::hl7 {
 

@@ -9,8 +9,8 @@
 
 #include "messages/hl7/text/charset.hpp"
 #include "messages/hl7/text/spelling.hpp"
+#include "messages/types/base/ids.hpp"
 #include "messages/types/exam.hpp"
-#include "messages/types/ids.hpp"
 #include "messages/types/node/feed_engine.hpp"
 #include "messages/types/node/feed_style.hpp"
 

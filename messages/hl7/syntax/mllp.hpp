@@ -8,8 +8,8 @@
 #include <string_view>
 #include <vector>
 
-#include "messages/types/limits.hpp"
-#include "messages/types/result.hpp"
+#include "messages/types/base/limits.hpp"
+#include "messages/types/base/result.hpp"
 
 namespace vigie::hl7 {
 

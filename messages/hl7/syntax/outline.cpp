@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <cstddef>
 
-#include "messages/types/limits.hpp"
+#include "messages/types/base/limits.hpp"
 
 namespace vigie::hl7 {
 namespace {

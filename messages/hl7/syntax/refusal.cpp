@@ -1,7 +1,7 @@
 #include "messages/hl7/syntax/refusal.hpp"
 
 #include "messages/hl7/text/charset.hpp"
-#include "messages/types/limits.hpp"
+#include "messages/types/base/limits.hpp"
 
 namespace vigie::hl7 {
 

@@ -10,7 +10,7 @@
 #include <utility>
 #include <variant>
 
-#include "messages/types/assert.hpp"
+#include "messages/types/base/assert.hpp"
 
 namespace vigie::hl7 {
 

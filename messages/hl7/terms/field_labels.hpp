@@ -4,7 +4,7 @@
 #include <string>
 #include <string_view>
 
-#include "messages/types/reason.hpp"
+#include "messages/types/base/reason.hpp"
 
 namespace vigie::hl7 {
 

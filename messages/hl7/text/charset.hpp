@@ -9,7 +9,7 @@
 #include <string>
 #include <string_view>
 
-#include "messages/types/utf8.hpp"
+#include "messages/types/base/utf8.hpp"
 
 namespace vigie::hl7 {
 

@@ -6,7 +6,7 @@
 #include <cstddef>
 #include <vector>
 
-#include "messages/types/assert.hpp"
+#include "messages/types/base/assert.hpp"
 
 namespace vigie::hl7::unicode {
 namespace {

@@ -6,7 +6,7 @@ from pathlib import Path
 
 FOLDER = Path(__file__).resolve().parents[1]
 INTEGERS = {"int", "std::size_t", *(f"std::{u}int{bits}_t" for u in ("", "u") for bits in (8, 16, 32, 64))}
-IDS = {name for header in (FOLDER.parent / "types").glob("*.hpp")
+IDS = {name for header in (FOLDER.parent / "types").rglob("*.hpp")
        for name in re.findall(r"^using (\w+) = Strong<", header.read_text("utf-8"), re.MULTILINE)}
 # The reader tries name_of() on every byte. See named_max in conversion.hpp before adding an enum.
 PROTOCOL_ENUMS = {"AgeClass", "Concern", "EventKind", "ExamState", "LocalState", "Membership", "Modality",

@@ -20,7 +20,7 @@ def protocol_names(enum: str) -> list[str]:
     if enum not in ("AgeClass", "ExamState", "LocalState", "Membership", "Purpose", "ReportKind", "Side",
                     "Urgency"):
         return []
-    code = "".join(header.read_text("utf-8") for header in (FOLDER.parent / "types").glob("*.hpp"))
+    code = "".join(header.read_text("utf-8") for header in (FOLDER.parent / "types").rglob("*.hpp"))
     (body,) = re.findall(rf"enum class {enum} : \S+ \{{([^}}]*)", re.sub("//.*", "", code))
     names = [name.rstrip("_") for name in re.findall(r"\w+", body) if name not in ("none", "unknown")]
     return [name.upper() for name in names] if enum == "ExamState" else names

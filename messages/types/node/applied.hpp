@@ -10,11 +10,11 @@
 #include <string>
 #include <vector>
 
+#include "messages/types/base/ids.hpp"
 #include "messages/types/directory.hpp"
-#include "messages/types/event.hpp"
-#include "messages/types/ids.hpp"
 #include "messages/types/node/time_scale.hpp"
-#include "messages/types/reader_state.hpp"
+#include "messages/types/protocol/event.hpp"
+#include "messages/types/protocol/reader_state.hpp"
 
 namespace vigie {
 

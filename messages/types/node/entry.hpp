@@ -6,8 +6,8 @@
 #include <string>
 #include <utility>
 
-#include "messages/types/ids.hpp"
-#include "messages/types/limits.hpp"
+#include "messages/types/base/ids.hpp"
+#include "messages/types/base/limits.hpp"
 
 namespace vigie {
 

@@ -5,7 +5,7 @@
 #include <cstdint>
 #include <string>
 
-#include "messages/types/time.hpp"
+#include "messages/types/base/time.hpp"
 
 namespace vigie {
 

@@ -8,7 +8,7 @@
 #include <utility>
 #include <vector>
 
-#include "messages/types/limits.hpp"
+#include "messages/types/base/limits.hpp"
 #include "messages/types/node/key_change.hpp"
 
 namespace vigie {

@@ -3,7 +3,7 @@
 
 #include <functional>
 
-#include "messages/types/command.hpp"
+#include "messages/types/protocol/command.hpp"
 
 namespace vigie {
 

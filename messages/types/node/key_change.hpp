@@ -1,9 +1,9 @@
 // How a directory changes when a key is confirmed, rotated or revoked.
 #pragma once
 
-#include "messages/types/command.hpp"
+#include "messages/types/base/result.hpp"
 #include "messages/types/directory.hpp"
-#include "messages/types/result.hpp"
+#include "messages/types/protocol/command.hpp"
 
 namespace vigie {
 

@@ -6,9 +6,9 @@
 #include <string_view>
 #include <vector>
 
-#include "messages/types/command.hpp"
 #include "messages/types/node/exam_lookup.hpp"
 #include "messages/types/node/intake.hpp"
+#include "messages/types/protocol/command.hpp"
 
 namespace vigie {
 

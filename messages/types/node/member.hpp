@@ -3,7 +3,7 @@
 
 #include <cstdint>
 
-#include "messages/types/ids.hpp"
+#include "messages/types/base/ids.hpp"
 
 namespace vigie {
 

@@ -7,8 +7,8 @@
 #include <variant>
 #include <vector>
 
-#include "messages/types/ids.hpp"
-#include "messages/types/limits.hpp"
+#include "messages/types/base/ids.hpp"
+#include "messages/types/base/limits.hpp"
 #include "messages/types/node/entry.hpp"
 
 namespace vigie::replica {

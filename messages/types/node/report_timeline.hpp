@@ -4,7 +4,7 @@
 #include <algorithm>
 #include <cstdint>
 
-#include "messages/types/event.hpp"
+#include "messages/types/protocol/event.hpp"
 
 namespace vigie {
 

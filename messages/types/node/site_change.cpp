@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "messages/types/limits.hpp"
+#include "messages/types/base/limits.hpp"
 
 namespace vigie {
 namespace {

@@ -5,7 +5,7 @@
 #include <algorithm>
 #include <vector>
 
-#include "messages/types/time.hpp"
+#include "messages/types/base/time.hpp"
 
 namespace vigie {
 

@@ -1,6 +1,6 @@
 """The protocol's commands and structs in OpenAPI, as nodes/board/json/schema_json.cpp converts them.
 
-The sources are messages/schema/vigie.capnp, read through the `capnp` tool, and messages/types/commands.inc.
+The sources are messages/schema/vigie.capnp, read through the `capnp` tool, and messages/types/protocol/commands.inc.
 """
 import ast
 import re
@@ -133,7 +133,7 @@ class Protocol:
         fields = {snake_case(field["name"]): field
                   for field in self.nodes[self.ids["Command"]]["struct"]["fields"]}
         paths = {}
-        table = (ROOT / "messages/types/commands.inc").read_text("utf-8")
+        table = (ROOT / "messages/types/protocol/commands.inc").read_text("utf-8")
         for name, finds, senders, does in COMMAND_ROW.findall(table):
             roles = [role for role in re.findall(r"\w+", senders) if role != "node"]
             if roles == ["everyone"]:

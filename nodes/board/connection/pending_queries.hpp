@@ -13,7 +13,7 @@
 #include <memory>
 #include <optional>
 
-#include "messages/types/wire.hpp"
+#include "messages/types/protocol/wire.hpp"
 #include "nodes/board/http/loop.hpp"
 
 namespace vigie::board {

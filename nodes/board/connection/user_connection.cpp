@@ -4,7 +4,7 @@
 #include <utility>
 
 #include "messages/replies/fault.hpp"
-#include "messages/types/holds.hpp"
+#include "messages/types/base/holds.hpp"
 #include "nodes/board/exams/annotations.hpp"
 #include "nodes/board/json/timestamps.hpp"
 

@@ -4,7 +4,7 @@
 #include <string>
 
 #include "messages/replies/exam_list.hpp"
-#include "messages/types/result.hpp"
+#include "messages/types/base/result.hpp"
 
 namespace vigie::board {
 

@@ -5,8 +5,8 @@
 #include <string>
 
 #include "messages/replies/exam.hpp"
-#include "messages/types/command.hpp"
 #include "messages/types/directory.hpp"
+#include "messages/types/protocol/command.hpp"
 #include "nodes/board/json/schema_json.hpp"
 
 namespace vigie::board {

@@ -5,7 +5,7 @@
 #include <functional>
 #include <memory>
 
-#include "messages/types/time.hpp"
+#include "messages/types/base/time.hpp"
 
 namespace vigie::board {
 

@@ -16,7 +16,7 @@
 #include <vector>
 
 #include "config/settings/values.hpp"
-#include "messages/types/result.hpp"
+#include "messages/types/base/result.hpp"
 #include "nodes/board/http/budgets.hpp"
 #include "nodes/board/http/loop.hpp"
 

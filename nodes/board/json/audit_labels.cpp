@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "messages/support/text.hpp"
-#include "messages/types/command.hpp"
+#include "messages/types/protocol/command.hpp"
 #include "messages/workflow/labels.hpp"
 
 namespace vigie::board {

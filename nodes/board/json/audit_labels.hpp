@@ -2,7 +2,7 @@
 #pragma once
 
 #include "messages/replies/audit.hpp"
-#include "messages/types/reason.hpp"
+#include "messages/types/base/reason.hpp"
 
 namespace vigie::board {
 

@@ -3,7 +3,7 @@
 
 #include <string>
 
-#include "messages/types/result.hpp"
+#include "messages/types/base/result.hpp"
 #include "nodes/board/http/web.hpp"
 #include "nodes/board/json/schema_json.hpp"
 

@@ -16,7 +16,7 @@
 #include "messages/support/timestamps.hpp"
 #include "messages/types/exam_number.hpp"
 #include "messages/types/person_label.hpp"
-#include "messages/types/wire.hpp"
+#include "messages/types/protocol/wire.hpp"
 #include "messages/workflow/labels.hpp"
 #include "nodes/board/json/patient_json.hpp"
 #include "nodes/board/json/schema_handlers.hpp"

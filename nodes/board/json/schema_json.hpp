@@ -12,10 +12,10 @@
 #include <string_view>
 #include <vector>
 
-#include "messages/types/command.hpp"
 #include "messages/types/directory.hpp"
-#include "messages/types/event.hpp"
-#include "messages/types/reader_state.hpp"
+#include "messages/types/protocol/command.hpp"
+#include "messages/types/protocol/event.hpp"
+#include "messages/types/protocol/reader_state.hpp"
 
 namespace vigie::board {
 

@@ -3,7 +3,7 @@
 
 #include <chrono>
 
-#include "messages/types/time.hpp"
+#include "messages/types/base/time.hpp"
 
 namespace vigie::board {
 

@@ -7,7 +7,7 @@
 #include <string_view>
 
 #include "config/settings/board_file.hpp"
-#include "messages/types/result.hpp"
+#include "messages/types/base/result.hpp"
 #include "nodes/board/json/schema_json.hpp"
 
 namespace vigie::board {

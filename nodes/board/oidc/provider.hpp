@@ -9,7 +9,7 @@
 #include <string>
 
 #include "config/settings/board_file.hpp"
-#include "messages/types/result.hpp"
+#include "messages/types/base/result.hpp"
 #include "nodes/board/http/worker.hpp"
 
 namespace vigie::board {

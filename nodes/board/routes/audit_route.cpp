@@ -13,7 +13,7 @@
 #include <utility>
 #include <vector>
 
-#include "actors/core/room/confinement.hpp"
+#include "actors/core/room/rules/confinement.hpp"
 #include "messages/support/text.hpp"
 #include "messages/support/timestamps.hpp"
 #include "messages/types/exam_number.hpp"

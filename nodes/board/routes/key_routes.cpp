@@ -9,9 +9,9 @@
 #include <vector>
 
 #include "messages/support/timestamps.hpp"
+#include "messages/types/base/limits.hpp"
 #include "messages/types/directory.hpp"
 #include "messages/types/invitation.hpp"
-#include "messages/types/limits.hpp"
 #include "messages/types/node/key_change.hpp"
 #include "messages/workflow/key_expiry.hpp"
 #include "nodes/board/exams/form.hpp"

@@ -8,7 +8,7 @@
 #include "messages/replies/directory.hpp"
 #include "messages/replies/incidents.hpp"
 #include "messages/support/timestamps.hpp"
-#include "messages/types/access.hpp"
+#include "messages/types/protocol/access.hpp"
 #include "messages/workflow/key_expiry.hpp"
 #include "messages/workflow/labels.hpp"
 #include "messages/workflow/service.hpp"

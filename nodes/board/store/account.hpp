@@ -12,7 +12,7 @@
 #include <string_view>
 #include <vector>
 
-#include "messages/types/time.hpp"
+#include "messages/types/base/time.hpp"
 #include "nodes/board/json/schema_json.hpp"
 #include "nodes/board/store/vault.hpp"
 

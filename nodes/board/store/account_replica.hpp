@@ -12,7 +12,7 @@
 #include <string>
 
 #include "messages/replies/accounts.hpp"
-#include "messages/types/command.hpp"
+#include "messages/types/protocol/command.hpp"
 #include "nodes/board/store/accounts.hpp"
 #include "nodes/board/store/marks.hpp"
 

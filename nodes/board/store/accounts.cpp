@@ -6,7 +6,7 @@
 #include <system_error>
 #include <utility>
 
-#include "messages/types/limits.hpp"
+#include "messages/types/base/limits.hpp"
 #include "ops/telemetry/log.hpp"
 #include "storage/files/files.hpp"
 

@@ -14,7 +14,7 @@
 #include <string_view>
 #include <vector>
 
-#include "messages/types/result.hpp"
+#include "messages/types/base/result.hpp"
 #include "nodes/board/store/account.hpp"
 
 namespace vigie::board {

@@ -6,7 +6,7 @@
 #include <system_error>
 
 #include "messages/replies/untrusted_json.hpp"
-#include "messages/types/utf8.hpp"
+#include "messages/types/base/utf8.hpp"
 #include "nodes/board/json/request_parameters.hpp"
 #include "nodes/board/store/vault.hpp"
 #include "storage/files/files.hpp"

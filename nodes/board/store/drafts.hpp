@@ -13,8 +13,8 @@
 #include <utility>
 #include <vector>
 
-#include "messages/types/result.hpp"
-#include "messages/types/time.hpp"
+#include "messages/types/base/result.hpp"
+#include "messages/types/base/time.hpp"
 #include "nodes/board/json/schema_json.hpp"
 #include "nodes/link/curve.hpp"
 

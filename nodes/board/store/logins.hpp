@@ -8,7 +8,7 @@
 #include <string>
 #include <vector>
 
-#include "messages/types/time.hpp"
+#include "messages/types/base/time.hpp"
 #include "nodes/board/store/account.hpp"
 
 namespace vigie::board {

@@ -14,9 +14,9 @@
 #include <string_view>
 #include <vector>
 
-#include "messages/types/command.hpp"
-#include "messages/types/limits.hpp"
-#include "messages/types/time.hpp"
+#include "messages/types/base/limits.hpp"
+#include "messages/types/base/time.hpp"
+#include "messages/types/protocol/command.hpp"
 
 namespace vigie::board {
 

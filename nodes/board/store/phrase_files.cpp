@@ -5,7 +5,7 @@
 #include <utility>
 
 #include "messages/support/text.hpp"
-#include "messages/types/limits.hpp"
+#include "messages/types/base/limits.hpp"
 #include "messages/types/node/phrase_piece.hpp"
 #include "nodes/board/store/phrase_merge.hpp"
 #include "nodes/board/store/phrases.hpp"

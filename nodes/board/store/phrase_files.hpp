@@ -13,7 +13,7 @@
 #include <vector>
 
 #include "messages/replies/accounts.hpp"
-#include "messages/types/command.hpp"
+#include "messages/types/protocol/command.hpp"
 #include "nodes/board/store/drafts.hpp"
 
 namespace vigie::board {

@@ -9,7 +9,7 @@
 #include <string>
 #include <tuple>
 
-#include "messages/types/utf8.hpp"
+#include "messages/types/base/utf8.hpp"
 #include "nodes/board/json/request_parameters.hpp"
 #include "nodes/board/store/phrases.hpp"
 #include "nodes/board/store/vault.hpp"

@@ -8,7 +8,7 @@
 
 #include <vector>
 
-#include "messages/types/time.hpp"
+#include "messages/types/base/time.hpp"
 #include "nodes/board/json/schema_json.hpp"
 
 namespace vigie::board {

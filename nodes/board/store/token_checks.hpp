@@ -8,8 +8,8 @@
 #include <string>
 #include <vector>
 
-#include "messages/types/result.hpp"
-#include "messages/types/time.hpp"
+#include "messages/types/base/result.hpp"
+#include "messages/types/base/time.hpp"
 
 namespace vigie::board {
 

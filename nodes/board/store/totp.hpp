@@ -7,7 +7,7 @@
 #include <string>
 #include <string_view>
 
-#include "messages/types/time.hpp"
+#include "messages/types/base/time.hpp"
 
 namespace vigie::board {
 

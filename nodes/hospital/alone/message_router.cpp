@@ -5,8 +5,8 @@
 #include <string>
 #include <utility>
 
-#include "messages/types/event.hpp"
 #include "messages/types/exam_number.hpp"
+#include "messages/types/protocol/event.hpp"
 #include "nodes/hospital/plan/exam_changes.hpp"
 #include "nodes/hospital/plan/order_plan.hpp"
 #include "nodes/hospital/refusals.hpp"

@@ -19,9 +19,9 @@
 #include <thread>
 #include <vector>
 
-#include "messages/types/ids.hpp"
+#include "messages/types/base/ids.hpp"
+#include "messages/types/base/result.hpp"
 #include "messages/types/node/local_room_port.hpp"
-#include "messages/types/result.hpp"
 #include "nodes/hospital/inbox.hpp"
 
 namespace vigie::hospital {

@@ -11,9 +11,9 @@
 #include <vector>
 
 #include "messages/replies/fault.hpp"
-#include "messages/types/command.hpp"
 #include "messages/types/directory.hpp"
-#include "messages/types/wire.hpp"
+#include "messages/types/protocol/command.hpp"
+#include "messages/types/protocol/wire.hpp"
 
 namespace vigie::hospital {
 

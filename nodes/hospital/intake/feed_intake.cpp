@@ -6,7 +6,7 @@
 #include <utility>
 
 #include "actors/core/delivery/report_message.hpp"
-#include "actors/core/room/canonical.hpp"
+#include "actors/core/room/state/canonical.hpp"
 #include "messages/hl7/engines/engine_result.hpp"
 #include "messages/hl7/orders/fields.hpp"
 #include "messages/hl7/orders/map.hpp"

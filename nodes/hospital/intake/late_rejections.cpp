@@ -4,11 +4,11 @@
 #include <vector>
 
 #include "actors/core/delivery/message_ids.hpp"
-#include "actors/core/room/canonical.hpp"
-#include "actors/core/room/levels.hpp"
+#include "actors/core/room/rules/levels.hpp"
+#include "actors/core/room/state/canonical.hpp"
 #include "messages/hl7/text/charset.hpp"
+#include "messages/types/base/limits.hpp"
 #include "messages/types/exam_number.hpp"
-#include "messages/types/limits.hpp"
 #include "nodes/hospital/refusals.hpp"
 #include "ops/telemetry/log.hpp"
 

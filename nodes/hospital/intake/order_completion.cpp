@@ -7,11 +7,11 @@
 #include <vector>
 
 #include "actors/core/room/exam_lookup.hpp"
-#include "actors/core/room/levels.hpp"
+#include "actors/core/room/rules/levels.hpp"
 #include "messages/calendar/civil.hpp"
 #include "messages/hl7/orders/clinical_facts.hpp"
 #include "messages/support/text.hpp"
-#include "messages/types/batch.hpp"
+#include "messages/types/protocol/batch.hpp"
 #include "nodes/hospital/feed_map.hpp"
 #include "nodes/hospital/memory/patient_memory.hpp"
 #include "nodes/hospital/memory/patient_records.hpp"

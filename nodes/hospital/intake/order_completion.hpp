@@ -6,8 +6,8 @@
 #include <string>
 #include <vector>
 
-#include "actors/core/room/state.hpp"
-#include "messages/types/command.hpp"
+#include "actors/core/room/state/state.hpp"
+#include "messages/types/protocol/command.hpp"
 
 namespace vigie::hospital {
 

@@ -4,11 +4,11 @@
 #include <utility>
 #include <variant>
 
-#include "actors/core/room/levels.hpp"
-#include "messages/types/assert.hpp"
-#include "messages/types/batch.hpp"
+#include "actors/core/room/rules/levels.hpp"
+#include "messages/types/base/assert.hpp"
 #include "messages/types/exam_number.hpp"
 #include "messages/types/node/ledger_rows.hpp"
+#include "messages/types/protocol/batch.hpp"
 #include "nodes/hospital/feed_map.hpp"
 #include "nodes/hospital/memory/patient_memory.hpp"
 #include "nodes/hospital/plan/closed_exams.hpp"

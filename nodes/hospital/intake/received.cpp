@@ -8,7 +8,7 @@
 #include <utility>
 #include <vector>
 
-#include "actors/core/room/imaging.hpp"
+#include "actors/core/room/rules/imaging.hpp"
 #include "messages/types/exam_number.hpp"
 #include "nodes/hospital/feed_map.hpp"
 #include "nodes/hospital/intake/order_run.hpp"

@@ -4,9 +4,9 @@
 #include <cstdint>
 #include <string_view>
 
-#include "actors/core/room/canonical.hpp"
-#include "actors/core/room/levels.hpp"
-#include "actors/core/room/refused_orders.hpp"
+#include "actors/core/room/rules/levels.hpp"
+#include "actors/core/room/rules/refused_orders.hpp"
+#include "actors/core/room/state/canonical.hpp"
 #include "messages/hl7/orders/action.hpp"
 #include "messages/hl7/orders/fields.hpp"
 #include "messages/hl7/orders/map.hpp"

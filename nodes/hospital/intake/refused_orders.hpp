@@ -12,7 +12,7 @@
 #include <vector>
 
 #include "messages/hl7/syntax/outline.hpp"
-#include "messages/types/command.hpp"
+#include "messages/types/protocol/command.hpp"
 #include "nodes/hospital/intake/order_run.hpp"
 #include "nodes/hospital/live_feed.hpp"
 

@@ -5,7 +5,7 @@
 
 #include "actors/core/room/exam_lookup.hpp"
 #include "messages/types/exam_number.hpp"
-#include "messages/types/wire.hpp"
+#include "messages/types/protocol/wire.hpp"
 #include "nodes/hospital/live_feed.hpp"
 #include "ops/telemetry/log.hpp"
 

@@ -4,8 +4,8 @@
 #include <span>
 #include <utility>
 
-#include "actors/core/room/canonical.hpp"
-#include "messages/types/limits.hpp"
+#include "actors/core/room/state/canonical.hpp"
+#include "messages/types/base/limits.hpp"
 
 namespace vigie::hospital {
 

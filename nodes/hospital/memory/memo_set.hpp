@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "messages/hl7/payload/sealed.hpp"
-#include "messages/types/memo.hpp"
+#include "messages/types/protocol/memo.hpp"
 
 namespace vigie::hospital {
 

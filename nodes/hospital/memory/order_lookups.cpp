@@ -5,7 +5,7 @@
 #include <utility>
 
 #include "actors/core/room/exam_lookup.hpp"
-#include "messages/types/limits.hpp"
+#include "messages/types/base/limits.hpp"
 #include "messages/types/node/sealed_marks.hpp"
 #include "nodes/hospital/feed_map.hpp"
 #include "nodes/hospital/memory/early_cancellation.hpp"

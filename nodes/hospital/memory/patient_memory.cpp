@@ -5,7 +5,7 @@
 #include <utility>
 #include <vector>
 
-#include "actors/core/room/levels.hpp"
+#include "actors/core/room/rules/levels.hpp"
 #include "messages/hl7/payload/context_merge.hpp"
 #include "nodes/hospital/memory/early_cancellation.hpp"
 #include "nodes/hospital/memory/merges.hpp"

@@ -5,12 +5,12 @@
 #include <variant>
 #include <vector>
 
-#include "actors/core/room/local_room.hpp"
-#include "actors/core/room/patient_keys.hpp"
-#include "actors/core/room/twins.hpp"
+#include "actors/core/room/rules/local_room.hpp"
+#include "actors/core/room/rules/twins.hpp"
+#include "actors/core/room/state/patient_keys.hpp"
 #include "messages/clinical/procedure.hpp"
 #include "messages/hl7/orders/clinical_facts.hpp"
-#include "messages/types/limits.hpp"
+#include "messages/types/base/limits.hpp"
 
 namespace vigie::hospital {
 namespace {

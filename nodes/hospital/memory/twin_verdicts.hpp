@@ -1,9 +1,9 @@
 // The room compares a new exam with its possible twins by numbers and traits
-// (actors/core/room/twins.hpp). Only the entry node can read their names and wordings.
+// (actors/core/room/rules/twins.hpp). Only the entry node can read their names and wordings.
 #pragma once
 
-#include "actors/core/room/state.hpp"
-#include "messages/types/command.hpp"
+#include "actors/core/room/state/state.hpp"
+#include "messages/types/protocol/command.hpp"
 
 namespace vigie::hospital {
 

@@ -5,7 +5,7 @@
 #include <utility>
 #include <vector>
 
-#include "actors/core/room/levels.hpp"
+#include "actors/core/room/rules/levels.hpp"
 #include "messages/clinical/difference.hpp"
 #include "messages/hl7/orders/clinical_facts.hpp"
 #include "messages/types/exam_number.hpp"

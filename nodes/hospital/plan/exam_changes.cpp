@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <utility>
 
-#include "actors/core/room/canonical.hpp"
-#include "actors/core/room/levels.hpp"
+#include "actors/core/room/rules/levels.hpp"
+#include "actors/core/room/state/canonical.hpp"
 #include "messages/clinical/difference.hpp"
 #include "messages/hl7/orders/action.hpp"
 #include "messages/hl7/orders/changes.hpp"
@@ -16,7 +16,7 @@
 #include "messages/hl7/terms/side_words.hpp"
 #include "messages/hl7/text/charset.hpp"
 #include "messages/support/text.hpp"
-#include "messages/types/limits.hpp"
+#include "messages/types/base/limits.hpp"
 #include "messages/types/node/sealed_marks.hpp"
 #include "nodes/hospital/payload_edits.hpp"
 #include "nodes/hospital/plan/assess.hpp"

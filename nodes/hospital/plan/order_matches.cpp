@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "actors/core/room/context.hpp"
+#include "actors/core/room/rules/context.hpp"
 #include "messages/hl7/orders/provenance.hpp"
 #include "messages/hl7/payload/sealed.hpp"
 #include "nodes/hospital/feed_map.hpp"

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "actors/core/room/levels.hpp"
+#include "actors/core/room/rules/levels.hpp"
 #include "messages/hl7/orders/context_items.hpp"
 #include "messages/hl7/orders/unapplied.hpp"
 #include "messages/hl7/payload/sealed.hpp"

@@ -14,10 +14,10 @@
 #include <variant>
 #include <vector>
 
-#include "actors/core/room/levels.hpp"
+#include "actors/core/room/rules/levels.hpp"
 #include "messages/hl7/orders/provenance.hpp"
 #include "messages/hl7/payload/sealed.hpp"
-#include "messages/types/limits.hpp"
+#include "messages/types/base/limits.hpp"
 #include "messages/types/node/sealed_marks.hpp"
 #include "nodes/hospital/payload_edits.hpp"
 #include "nodes/hospital/plan/assess.hpp"

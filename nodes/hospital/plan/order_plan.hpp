@@ -15,7 +15,7 @@
 #include <variant>
 #include <vector>
 
-#include "actors/core/room/context.hpp"
+#include "actors/core/room/rules/context.hpp"
 #include "config/settings/feed_settings.hpp"
 #include "messages/hl7/orders/order.hpp"
 #include "messages/hl7/payload/message_time.hpp"

@@ -5,7 +5,7 @@
 #include <string>
 #include <utility>
 
-#include "actors/core/room/levels.hpp"
+#include "actors/core/room/rules/levels.hpp"
 #include "messages/hl7/orders/changes.hpp"
 #include "messages/hl7/orders/match.hpp"
 #include "messages/hl7/orders/unapplied.hpp"

@@ -7,9 +7,9 @@
 #include <string_view>
 #include <vector>
 
+#include "messages/types/base/result.hpp"
+#include "messages/types/base/set.hpp"
 #include "messages/types/exam.hpp"
-#include "messages/types/result.hpp"
-#include "messages/types/set.hpp"
 
 namespace vigie::capacity {
 

@@ -7,9 +7,9 @@
 
 #include "messages/replies/office.hpp"
 #include "messages/replies/statistics.hpp"
+#include "messages/types/base/reason.hpp"
+#include "messages/types/base/result.hpp"
 #include "messages/types/directory.hpp"
-#include "messages/types/reason.hpp"
-#include "messages/types/result.hpp"
 #include "nodes/office/sheets/table.hpp"
 
 namespace vigie::service_report {

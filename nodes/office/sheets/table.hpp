@@ -10,8 +10,8 @@
 #include <variant>
 #include <vector>
 
-#include "messages/types/reason.hpp"
-#include "messages/types/result.hpp"
+#include "messages/types/base/reason.hpp"
+#include "messages/types/base/result.hpp"
 
 namespace vigie::sheets {
 

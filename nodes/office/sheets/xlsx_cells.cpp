@@ -11,7 +11,7 @@
 #include "messages/calendar/civil.hpp"
 #include "messages/support/text.hpp"
 #include "messages/support/timestamps.hpp"
-#include "messages/types/utf8.hpp"
+#include "messages/types/base/utf8.hpp"
 #include "nodes/office/sheets/formats.hpp"
 
 namespace vigie::sheets {

@@ -15,7 +15,7 @@
 #include <utility>
 
 #include "messages/support/text.hpp"
-#include "messages/types/utf8.hpp"
+#include "messages/types/base/utf8.hpp"
 #include "nodes/office/sheets/formats.hpp"
 #include "nodes/office/sheets/reader.hpp"
 #include "nodes/office/sheets/xlsx_cells.hpp"

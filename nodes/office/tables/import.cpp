@@ -7,7 +7,7 @@
 #include <utility>
 
 #include "messages/codec/directory_codec.hpp"
-#include "messages/types/limits.hpp"
+#include "messages/types/base/limits.hpp"
 #include "messages/types/node/identities.hpp"
 #include "messages/types/node/key_change.hpp"
 #include "messages/types/node/new_id.hpp"

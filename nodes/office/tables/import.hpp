@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "messages/replies/office.hpp"
-#include "messages/types/command.hpp"
+#include "messages/types/protocol/command.hpp"
 #include "nodes/office/tables/review/import_plan.hpp"
 
 namespace vigie::tables {

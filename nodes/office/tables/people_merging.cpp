@@ -6,7 +6,7 @@
 #include <utility>
 
 #include "config/settings/values.hpp"
-#include "messages/types/limits.hpp"
+#include "messages/types/base/limits.hpp"
 #include "messages/types/node/identities.hpp"
 #include "nodes/office/tables/cells/table_row.hpp"
 #include "nodes/office/tables/columns/name_index.hpp"

@@ -8,7 +8,7 @@
 #include <utility>
 #include <vector>
 
-#include "messages/types/limits.hpp"
+#include "messages/types/base/limits.hpp"
 #include "nodes/office/tables/columns/centre_clocks.hpp"
 #include "nodes/office/tables/columns/name_index.hpp"
 #include "nodes/office/tables/columns/shift_hours.hpp"

@@ -12,7 +12,7 @@
 #include <string>
 #include <utility>
 
-#include "messages/types/assert.hpp"
+#include "messages/types/base/assert.hpp"
 #include "nodes/pacs/cfind/identifier.hpp"
 
 namespace vigie::pacs {

@@ -9,7 +9,7 @@
 #include <mutex>
 
 #include "config/settings/pacs/pacs_file.hpp"
-#include "messages/types/result.hpp"
+#include "messages/types/base/result.hpp"
 
 namespace vigie::pacs {
 

@@ -3,7 +3,7 @@
 
 #include <string_view>
 
-#include "messages/types/result.hpp"
+#include "messages/types/base/result.hpp"
 #include "nodes/pacs/tracker/source.hpp"
 
 namespace vigie::pacs {

@@ -5,7 +5,7 @@
 #include <tuple>
 #include <utility>
 
-#include "actors/core/room/imaging.hpp"
+#include "actors/core/room/rules/imaging.hpp"
 #include "messages/hl7/payload/sealed.hpp"
 #include "messages/hl7/syntax/message.hpp"
 #include "messages/support/text.hpp"

@@ -9,9 +9,9 @@
 #include <utility>
 #include <vector>
 
-#include "messages/types/ids.hpp"
-#include "messages/types/imaging_command.hpp"
+#include "messages/types/base/ids.hpp"
 #include "messages/types/node/pacs_policy.hpp"
+#include "messages/types/protocol/imaging_command.hpp"
 #include "messages/types/study.hpp"
 #include "nodes/pacs/tracker/source.hpp"
 

@@ -5,8 +5,8 @@
 #include <utility>
 
 #include "messages/support/text.hpp"
-#include "messages/types/limits.hpp"
-#include "messages/types/utf8.hpp"
+#include "messages/types/base/limits.hpp"
+#include "messages/types/base/utf8.hpp"
 
 namespace vigie::imaging {
 namespace {

@@ -10,8 +10,8 @@
 #include <string_view>
 #include <vector>
 
-#include "messages/types/result.hpp"
-#include "messages/types/time.hpp"
+#include "messages/types/base/result.hpp"
+#include "messages/types/base/time.hpp"
 
 namespace vigie::imaging {
 

@@ -10,8 +10,8 @@
 #include <string>
 #include <vector>
 
+#include "messages/types/base/time.hpp"
 #include "messages/types/study.hpp"
-#include "messages/types/time.hpp"
 #include "nodes/pacs/tracker/study_contents.hpp"
 
 namespace vigie::imaging {

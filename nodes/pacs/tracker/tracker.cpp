@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <functional>
 
-#include "messages/types/limits.hpp"
+#include "messages/types/base/limits.hpp"
 
 namespace vigie::imaging {
 namespace {

@@ -17,8 +17,8 @@
 #include <utility>
 #include <vector>
 
+#include "messages/types/base/result.hpp"
 #include "messages/types/node/pacs_policy.hpp"
-#include "messages/types/result.hpp"
 #include "nodes/pacs/tracker/notes.hpp"
 #include "nodes/pacs/tracker/search.hpp"
 #include "nodes/pacs/tracker/study_watch.hpp"

@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "actors/core/delivery/printed_report.hpp"
-#include "messages/types/result.hpp"
+#include "messages/types/base/result.hpp"
 
 namespace vigie::pdf {
 

@@ -5,7 +5,7 @@
 
 #include <string>
 
-#include "messages/types/result.hpp"
+#include "messages/types/base/result.hpp"
 #include "nodes/pdf/program/pages.hpp"
 
 namespace vigie::pdf {

@@ -14,7 +14,7 @@
 #include "actors/core/replica/members.hpp"
 #include "actors/core/room/room.hpp"
 #include "messages/codec/proposal_codec.hpp"
-#include "messages/types/limits.hpp"
+#include "messages/types/base/limits.hpp"
 #include "nodes/vigie/admin/hl7_file.hpp"
 #include "storage/files/files.hpp"
 #include "storage/rocks/rocks_journal.hpp"

@@ -5,8 +5,8 @@
 
 #include <filesystem>
 
-#include "messages/types/ids.hpp"
-#include "messages/types/result.hpp"
+#include "messages/types/base/ids.hpp"
+#include "messages/types/base/result.hpp"
 #include "nodes/vigie/common/cli.hpp"
 
 namespace vigie::cli {

@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "config/settings/values.hpp"
-#include "messages/types/result.hpp"
+#include "messages/types/base/result.hpp"
 
 namespace vigie::cli {
 

@@ -2,7 +2,7 @@
 
 #include "config/settings/settings.hpp"
 #include "messages/codec/client_codec.hpp"
-#include "messages/types/limits.hpp"
+#include "messages/types/base/limits.hpp"
 #include "nodes/hospital/feed_map.hpp"
 #include "nodes/vigie/common/hours.hpp"
 #include "storage/files/files.hpp"

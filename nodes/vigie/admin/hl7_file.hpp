@@ -10,7 +10,7 @@
 #include "messages/hl7/orders/map.hpp"
 #include "messages/hl7/syntax/batch.hpp"
 #include "messages/hl7/syntax/feed.hpp"
-#include "messages/types/command.hpp"
+#include "messages/types/protocol/command.hpp"
 #include "nodes/vigie/common/cli.hpp"
 
 namespace vigie::cli {

@@ -8,9 +8,9 @@
 #include "messages/hl7/orders/match.hpp"
 #include "messages/hl7/payload/sealed.hpp"
 #include "messages/support/timestamps.hpp"
+#include "messages/types/base/limits.hpp"
+#include "messages/types/base/utf8.hpp"
 #include "messages/types/exam_number.hpp"
-#include "messages/types/limits.hpp"
-#include "messages/types/utf8.hpp"
 #include "nodes/vigie/common/text_input.hpp"
 
 namespace vigie::cli {

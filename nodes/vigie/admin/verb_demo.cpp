@@ -23,7 +23,7 @@
 #include "messages/replies/exam.hpp"
 #include "messages/replies/status.hpp"
 #include "messages/support/text.hpp"
-#include "messages/types/result.hpp"
+#include "messages/types/base/result.hpp"
 #include "nodes/mllp/stream.hpp"
 #include "nodes/vigie/admin/demo_history.hpp"
 #include "nodes/vigie/admin/demo_processes.hpp"

@@ -6,7 +6,7 @@
 #include <iostream>
 #include <nlohmann/json.hpp>
 
-#include "actors/core/room/levels.hpp"
+#include "actors/core/room/rules/levels.hpp"
 #include "config/settings/directory_check.hpp"
 #include "config/settings/directory_file.hpp"
 #include "config/zones/zones.hpp"

@@ -3,7 +3,7 @@
 #include <algorithm>
 
 #include "messages/replies/status.hpp"
-#include "messages/types/wire.hpp"
+#include "messages/types/protocol/wire.hpp"
 #include "nodes/vigie/common/live_directory.hpp"
 
 namespace vigie::cli {

@@ -15,9 +15,9 @@
 
 #include "config/settings/directory_file.hpp"
 #include "messages/replies/roster.hpp"
-#include "messages/types/access.hpp"
 #include "messages/types/exam_number.hpp"
 #include "messages/types/person_label.hpp"
+#include "messages/types/protocol/access.hpp"
 #include "nodes/link/curve.hpp"
 #include "nodes/vigie/common/hours.hpp"
 #include "nodes/vigie/common/live_directory.hpp"

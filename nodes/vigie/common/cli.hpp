@@ -12,8 +12,8 @@
 
 #include "config/settings/client_file.hpp"
 #include "messages/replies/reply.hpp"
+#include "messages/types/base/result.hpp"
 #include "messages/types/directory.hpp"
-#include "messages/types/result.hpp"
 #include "nodes/client/client.hpp"
 
 namespace CLI {

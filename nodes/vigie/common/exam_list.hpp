@@ -5,7 +5,7 @@
 #include <vector>
 
 #include "messages/replies/exam_list.hpp"
-#include "messages/types/reason.hpp"
+#include "messages/types/base/reason.hpp"
 #include "nodes/vigie/common/cli.hpp"
 
 namespace vigie::cli {

@@ -5,10 +5,10 @@
 
 #include <string>
 
+#include "messages/types/base/result.hpp"
+#include "messages/types/base/time.hpp"
 #include "messages/types/directory.hpp"
-#include "messages/types/result.hpp"
 #include "messages/types/roster.hpp"
-#include "messages/types/time.hpp"
 
 namespace vigie::cli {
 

@@ -6,7 +6,7 @@
 #include "config/settings/directory_check.hpp"
 #include "messages/codec/directory_codec.hpp"
 #include "messages/replies/directory.hpp"
-#include "messages/types/limits.hpp"
+#include "messages/types/base/limits.hpp"
 #include "nodes/client/directory_parts.hpp"
 #include "nodes/client/session.hpp"
 #include "nodes/vigie/common/hours.hpp"

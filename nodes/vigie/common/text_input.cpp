@@ -6,8 +6,8 @@
 
 #include "messages/hl7/text/charset.hpp"
 #include "messages/support/text.hpp"
+#include "messages/types/base/limits.hpp"
 #include "messages/types/exam_number.hpp"
-#include "messages/types/limits.hpp"
 
 namespace vigie::cli {
 namespace {

@@ -5,7 +5,7 @@
 #include <optional>
 #include <utility>
 
-#include "messages/types/assignment_events.hpp"
+#include "messages/types/protocol/assignment_events.hpp"
 #include "messages/workflow/protocols.hpp"
 #include "nodes/vigie/console/worker.hpp"
 #include "nodes/vigie/text/offer.hpp"

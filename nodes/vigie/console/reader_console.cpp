@@ -5,7 +5,7 @@
 #include <CLI/CLI.hpp>
 #include <utility>
 
-#include "messages/types/assignment_events.hpp"
+#include "messages/types/protocol/assignment_events.hpp"
 #include "nodes/vigie/text/checklist_text.hpp"
 #include "nodes/vigie/text/offer.hpp"
 #include "nodes/vigie/text/sayings.hpp"

@@ -7,8 +7,8 @@
 
 #include "messages/hl7/text/spelling.hpp"
 #include "messages/replies/exam.hpp"
-#include "messages/types/event.hpp"
 #include "messages/types/exam_number.hpp"
+#include "messages/types/protocol/event.hpp"
 #include "messages/workflow/exam_name.hpp"
 #include "messages/workflow/order_view.hpp"
 #include "nodes/vigie/console/reader_console.hpp"

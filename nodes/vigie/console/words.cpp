@@ -7,7 +7,7 @@
 
 #include "messages/hl7/terms/codes.hpp"
 #include "messages/support/text.hpp"
-#include "messages/types/assert.hpp"
+#include "messages/types/base/assert.hpp"
 #include "messages/workflow/actions.hpp"
 #include "nodes/client/client.hpp"
 #include "nodes/vigie/common/request.hpp"
@@ -81,7 +81,7 @@ Command read_fields(Rest& rest, const presentation::ActionDefinition& action,
   static const Command empty_commands[] = {
       UnknownCommand{},
 #define COMMAND(Type, ...) Type{},
-#include "messages/types/commands.inc"
+#include "messages/types/protocol/commands.inc"
 #undef COMMAND
   };
   Command command = empty_commands[static_cast<std::size_t>(action.command)];

@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "messages/replies/action.hpp"
-#include "messages/types/command.hpp"
+#include "messages/types/protocol/command.hpp"
 #include "nodes/vigie/common/cli.hpp"
 #include "nodes/vigie/console/command_table.hpp"
 

@@ -2,7 +2,7 @@
 
 #include <utility>
 
-#include "actors/core/room/archive.hpp"
+#include "actors/core/room/state/archive.hpp"
 #include "messages/codec/stored_reports_codec.hpp"
 #include "storage/journal/bytes.hpp"
 #include "storage/journal/node_record.hpp"

@@ -8,8 +8,8 @@
 #include <string>
 #include <string_view>
 
-#include "messages/types/result.hpp"
-#include "messages/types/time.hpp"
+#include "messages/types/base/result.hpp"
+#include "messages/types/base/time.hpp"
 #include "nodes/vigie/journal/backup_signature.hpp"
 #include "storage/journal/journal.hpp"
 

@@ -4,7 +4,7 @@
 #include <array>
 #include <initializer_list>
 
-#include "messages/types/assert.hpp"
+#include "messages/types/base/assert.hpp"
 
 namespace vigie::cli {
 namespace {

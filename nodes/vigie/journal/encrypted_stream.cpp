@@ -1,6 +1,6 @@
 #include "nodes/vigie/journal/encrypted_stream.hpp"
 
-#include "messages/types/assert.hpp"
+#include "messages/types/base/assert.hpp"
 
 namespace vigie::cli {
 namespace {

@@ -7,8 +7,8 @@
 #include <string>
 #include <vector>
 
-#include "actors/core/room/archive.hpp"
 #include "actors/core/room/room.hpp"
+#include "actors/core/room/state/archive.hpp"
 #include "nodes/vigie/common/cli.hpp"
 #include "storage/journal/journal.hpp"
 

@@ -3,10 +3,10 @@
 #include <algorithm>
 
 #include "actors/core/replica/members.hpp"
-#include "actors/core/room/levels.hpp"
+#include "actors/core/room/rules/levels.hpp"
 #include "messages/codec/proposal_codec.hpp"
-#include "messages/types/command.hpp"
 #include "messages/types/node/site_change.hpp"
+#include "messages/types/protocol/command.hpp"
 
 namespace vigie::cli {
 namespace {

@@ -9,7 +9,7 @@
 #include <vector>
 
 #include "actors/core/room/room.hpp"
-#include "messages/types/time.hpp"
+#include "messages/types/base/time.hpp"
 #include "storage/journal/journal.hpp"
 
 namespace vigie::cli {

@@ -5,7 +5,7 @@
 #include <algorithm>
 #include <nlohmann/json.hpp>
 
-#include "actors/core/room/blank.hpp"
+#include "actors/core/room/state/blank.hpp"
 #include "nodes/vigie/common/options.hpp"
 #include "nodes/vigie/journal/journal_folder.hpp"
 

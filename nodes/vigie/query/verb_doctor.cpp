@@ -20,7 +20,7 @@
 #include "config/settings/recipients.hpp"
 #include "config/settings/settings.hpp"
 #include "messages/types/directory.hpp"
-#include "messages/types/wire.hpp"
+#include "messages/types/protocol/wire.hpp"
 #include "nodes/link/curve.hpp"
 #include "nodes/vigie/common/cli.hpp"
 #include "nodes/vigie/common/hours.hpp"

@@ -7,7 +7,7 @@
 
 #include "messages/clinical/grading.hpp"
 #include "messages/hl7/terms/side_words.hpp"
-#include "messages/types/utf8.hpp"
+#include "messages/types/base/utf8.hpp"
 #include "nodes/vigie/common/options.hpp"
 
 namespace vigie::cli {

@@ -7,7 +7,7 @@
 #include "messages/replies/exam.hpp"
 #include "messages/replies/why.hpp"
 #include "messages/support/text.hpp"
-#include "messages/types/limits.hpp"
+#include "messages/types/base/limits.hpp"
 #include "messages/workflow/order_view.hpp"
 #include "nodes/vigie/common/exam_list.hpp"
 #include "nodes/vigie/common/hours.hpp"

@@ -7,7 +7,7 @@
 
 #include "messages/replies/search.hpp"
 #include "messages/support/text.hpp"
-#include "messages/types/limits.hpp"
+#include "messages/types/base/limits.hpp"
 #include "nodes/vigie/common/hours.hpp"
 #include "nodes/vigie/common/options.hpp"
 

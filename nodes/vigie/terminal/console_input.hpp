@@ -7,7 +7,7 @@
 #include <set>
 #include <string>
 
-#include "messages/types/result.hpp"
+#include "messages/types/base/result.hpp"
 #include "nodes/vigie/terminal/draft_file.hpp"
 #include "nodes/vigie/terminal/terminal.hpp"
 #include "nodes/vigie/terminal/text_entry.hpp"

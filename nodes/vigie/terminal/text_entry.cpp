@@ -4,7 +4,7 @@
 #include <sstream>
 
 #include "messages/support/text.hpp"
-#include "messages/types/limits.hpp"
+#include "messages/types/base/limits.hpp"
 #include "nodes/vigie/common/text_input.hpp"
 
 namespace vigie::cli {

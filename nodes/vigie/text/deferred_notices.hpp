@@ -9,8 +9,8 @@
 #include <string>
 #include <vector>
 
-#include "messages/types/ids.hpp"
-#include "messages/types/wire.hpp"
+#include "messages/types/base/ids.hpp"
+#include "messages/types/protocol/wire.hpp"
 #include "nodes/vigie/text/typed_query.hpp"
 
 namespace vigie::cli {

@@ -3,7 +3,7 @@
 
 #include "messages/replies/exam.hpp"
 #include "messages/replies/why.hpp"
-#include "messages/types/event.hpp"
+#include "messages/types/protocol/event.hpp"
 
 namespace vigie::cli {
 

@@ -7,7 +7,7 @@
 
 #include "messages/hl7/payload/sealed.hpp"
 #include "messages/replies/exam.hpp"
-#include "messages/types/event.hpp"
+#include "messages/types/protocol/event.hpp"
 #include "messages/workflow/alerts.hpp"
 #include "nodes/vigie/common/cli.hpp"
 

@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "messages/types/directory.hpp"
-#include "messages/types/event.hpp"
+#include "messages/types/protocol/event.hpp"
 
 namespace vigie::cli {
 

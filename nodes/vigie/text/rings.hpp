@@ -8,7 +8,7 @@
 
 #include "messages/replies/exam_list.hpp"
 #include "messages/replies/roster.hpp"
-#include "messages/types/event.hpp"
+#include "messages/types/protocol/event.hpp"
 #include "nodes/vigie/common/cli.hpp"
 #include "nodes/vigie/text/sayings.hpp"
 

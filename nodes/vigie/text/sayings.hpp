@@ -8,10 +8,10 @@
 
 #include "messages/replies/exam.hpp"
 #include "messages/replies/exam_list.hpp"
-#include "messages/types/command.hpp"
-#include "messages/types/event.hpp"
+#include "messages/types/base/result.hpp"
 #include "messages/types/person.hpp"
-#include "messages/types/result.hpp"
+#include "messages/types/protocol/command.hpp"
+#include "messages/types/protocol/event.hpp"
 #include "messages/workflow/alerts.hpp"
 #include "messages/workflow/labels.hpp"
 

@@ -9,7 +9,7 @@
 
 #include "messages/replies/exam.hpp"
 #include "messages/replies/kept.hpp"
-#include "messages/types/command.hpp"
+#include "messages/types/protocol/command.hpp"
 #include "nodes/vigie/terminal/text_entry.hpp"
 
 namespace vigie::cli {

@@ -11,7 +11,7 @@
 #include "messages/replies/local.hpp"
 #include "messages/replies/roster.hpp"
 #include "messages/replies/status.hpp"
-#include "messages/types/wire.hpp"
+#include "messages/types/protocol/wire.hpp"
 
 namespace vigie::cli {
 

@@ -1,7 +1,7 @@
 // Faults that a client reports, and exceptions while the node completes a client's order.
 #include <stdexcept>
 
-#include "actors/core/room/refused_orders.hpp"
+#include "actors/core/room/rules/refused_orders.hpp"
 #include "messages/replies/incidents.hpp"
 #include "tests/actors/host/stories.hpp"
 

@@ -2,7 +2,7 @@
 // does.
 #include <gtest/gtest.h>
 
-#include "actors/core/room/blank.hpp"
+#include "actors/core/room/state/blank.hpp"
 #include "storage/journal/node_record.hpp"
 #include "tests/actors/host/stories.hpp"
 

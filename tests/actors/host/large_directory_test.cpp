@@ -5,7 +5,7 @@
 
 #include "messages/codec/client_codec.hpp"
 #include "messages/codec/directory_codec.hpp"
-#include "messages/types/limits.hpp"
+#include "messages/types/base/limits.hpp"
 #include "tests/actors/host/cluster.hpp"
 
 namespace vigie::actors::test {

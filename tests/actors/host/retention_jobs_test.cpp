@@ -3,7 +3,7 @@
 
 #include <gtest/gtest.h>
 
-#include "actors/core/room/blank.hpp"
+#include "actors/core/room/state/blank.hpp"
 #include "actors/host/base/archive_check.hpp"
 #include "actors/host/queries/patient_scan.hpp"
 #include "actors/host/storage/archive_fetch.hpp"

@@ -2,7 +2,7 @@
 
 #include <gtest/gtest.h>
 
-#include "messages/types/limits.hpp"
+#include "messages/types/base/limits.hpp"
 #include "tests/actors/host/part_rig.hpp"
 
 namespace vigie::actors::test {

@@ -1,7 +1,7 @@
 #include "actors/host/clients/uploads.hpp"
 
 #include "messages/codec/client_codec.hpp"
-#include "messages/types/limits.hpp"
+#include "messages/types/base/limits.hpp"
 #include "tests/actors/core/room/night.hpp"
 
 namespace vigie::actors {

@@ -7,7 +7,7 @@
 #include "config/settings/directory_diff.hpp"
 #include "config/settings/directory_file.hpp"
 #include "config/settings/recipients.hpp"
-#include "messages/types/limits.hpp"
+#include "messages/types/base/limits.hpp"
 #include "tests/config/settings/folder.hpp"
 
 namespace vigie::settings {

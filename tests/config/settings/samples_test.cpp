@@ -12,7 +12,7 @@
 #include "config/settings/directory_file.hpp"
 #include "config/settings/recipients.hpp"
 #include "config/settings/settings.hpp"
-#include "messages/types/limits.hpp"
+#include "messages/types/base/limits.hpp"
 #include "tests/config/settings/folder.hpp"
 
 namespace vigie::settings {

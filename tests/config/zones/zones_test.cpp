@@ -7,7 +7,7 @@
 #include <map>
 #include <sstream>
 
-#include "messages/types/limits.hpp"
+#include "messages/types/base/limits.hpp"
 
 namespace vigie::zones {
 namespace {

@@ -8,7 +8,7 @@
 #include <cstring>
 
 #include "messages/schema/vigie.capnp.h"
-#include "messages/types/limits.hpp"
+#include "messages/types/base/limits.hpp"
 #include "tests/messages/codec/samples.hpp"
 
 namespace vigie::codec {

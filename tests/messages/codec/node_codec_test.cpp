@@ -1,7 +1,7 @@
 #include <gtest/gtest.h>
 
 #include "messages/codec/client_codec.hpp"
-#include "messages/types/limits.hpp"
+#include "messages/types/base/limits.hpp"
 #include "tests/actors/core/room/members.hpp"
 #include "tests/messages/codec/samples.hpp"
 

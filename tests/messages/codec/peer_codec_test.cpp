@@ -6,7 +6,7 @@
 
 #include "messages/codec/directory_codec.hpp"
 #include "messages/codec/proposal_codec.hpp"
-#include "messages/types/limits.hpp"
+#include "messages/types/base/limits.hpp"
 #include "tests/messages/codec/samples.hpp"
 
 namespace vigie::codec {

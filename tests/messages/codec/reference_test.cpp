@@ -6,8 +6,8 @@
 #include <fstream>
 #include <iterator>
 
-#include "messages/types/command.hpp"
-#include "messages/types/limits.hpp"
+#include "messages/types/base/limits.hpp"
+#include "messages/types/protocol/command.hpp"
 #include "tests/messages/codec/samples.hpp"
 
 namespace vigie {

@@ -9,8 +9,8 @@
 
 #include "messages/codec/peer_codec.hpp"
 #include "messages/codec/proposal_codec.hpp"
-#include "messages/types/command.hpp"
-#include "messages/types/wire.hpp"
+#include "messages/types/protocol/command.hpp"
+#include "messages/types/protocol/wire.hpp"
 
 namespace vigie::samples {
 

@@ -3,7 +3,7 @@
 
 #include <utility>
 
-#include "messages/types/limits.hpp"
+#include "messages/types/base/limits.hpp"
 #include "tests/messages/hl7/samples.hpp"
 
 namespace vigie::hl7 {

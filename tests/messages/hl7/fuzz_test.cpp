@@ -9,7 +9,7 @@
 #include "messages/hl7/reports/report.hpp"
 #include "messages/hl7/syntax/ack.hpp"
 #include "messages/hl7/syntax/mllp.hpp"
-#include "messages/types/limits.hpp"
+#include "messages/types/base/limits.hpp"
 #include "tests/messages/hl7/samples.hpp"
 
 namespace vigie::hl7 {

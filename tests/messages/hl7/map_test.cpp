@@ -5,7 +5,7 @@
 
 #include "messages/hl7/orders/identity.hpp"
 #include "messages/hl7/terms/codes.hpp"
-#include "messages/types/limits.hpp"
+#include "messages/types/base/limits.hpp"
 #include "tests/messages/hl7/samples.hpp"
 
 namespace vigie::hl7 {

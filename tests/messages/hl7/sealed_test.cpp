@@ -3,7 +3,7 @@
 #include <gtest/gtest.h>
 
 #include "messages/hl7/text/charset.hpp"
-#include "messages/types/limits.hpp"
+#include "messages/types/base/limits.hpp"
 #include "messages/types/node/sealed_marks.hpp"
 
 namespace vigie::hl7 {

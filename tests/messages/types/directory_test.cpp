@@ -4,7 +4,7 @@
 
 #include <functional>
 
-#include "messages/types/limits.hpp"
+#include "messages/types/base/limits.hpp"
 
 namespace vigie {
 namespace {

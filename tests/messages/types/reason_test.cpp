@@ -1,11 +1,11 @@
 // One catalogue of reasons: every language's words, filled with what they are about.
-#include "messages/types/reason.hpp"
+#include "messages/types/base/reason.hpp"
 
 #include <gtest/gtest.h>
 
 #include <set>
 
-#include "messages/types/result.hpp"
+#include "messages/types/base/result.hpp"
 
 namespace vigie {
 namespace {

@@ -1,11 +1,11 @@
-#include "messages/types/result.hpp"
+#include "messages/types/base/result.hpp"
 
 #include <gtest/gtest.h>
 
 #include <set>
 
-#include "messages/types/command.hpp"
-#include "messages/types/event.hpp"
+#include "messages/types/protocol/command.hpp"
+#include "messages/types/protocol/event.hpp"
 
 namespace vigie {
 namespace {

@@ -7,8 +7,8 @@
 
 #include "messages/replies/exam.hpp"
 #include "messages/replies/exam_list.hpp"
-#include "messages/types/event.hpp"
 #include "messages/types/person.hpp"
+#include "messages/types/protocol/event.hpp"
 #include "messages/workflow/report_view.hpp"
 
 namespace vigie::presentation {

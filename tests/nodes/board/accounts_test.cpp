@@ -7,7 +7,7 @@
 #include <iterator>
 
 #include "messages/support/text.hpp"
-#include "messages/types/limits.hpp"
+#include "messages/types/base/limits.hpp"
 #include "nodes/board/store/logins.hpp"
 #include "storage/files/files.hpp"
 

@@ -14,7 +14,7 @@
 
 #include "messages/codec/client_codec.hpp"
 #include "messages/codec/read_receipt.hpp"
-#include "messages/types/limits.hpp"
+#include "messages/types/base/limits.hpp"
 #include "nodes/link/link.hpp"
 #include "tests/actors/core/room/members.hpp"
 

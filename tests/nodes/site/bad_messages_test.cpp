@@ -1,5 +1,5 @@
 // What a client may send and must not: answered, counted by reason, and nobody else suffers.
-#include "messages/types/limits.hpp"
+#include "messages/types/base/limits.hpp"
 #include "tests/nodes/site/node.hpp"
 
 namespace vigie::site {

@@ -11,7 +11,7 @@
 #include <array>
 #include <functional>
 
-#include "messages/types/assert.hpp"
+#include "messages/types/base/assert.hpp"
 #include "ops/telemetry/log.hpp"
 
 namespace vigie::telemetry {

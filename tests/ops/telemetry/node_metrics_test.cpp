@@ -7,7 +7,7 @@
 #include <regex>
 #include <set>
 
-#include "messages/types/result.hpp"
+#include "messages/types/base/result.hpp"
 
 namespace vigie::telemetry {
 namespace {

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <cctype>
 
-#include "messages/types/assert.hpp"
+#include "messages/types/base/assert.hpp"
 
 namespace vigie::scenarios {
 namespace {

@@ -1,6 +1,6 @@
 #include "tests/scenarios/runner/screen.hpp"
 
-#include "messages/types/assignment_events.hpp"
+#include "messages/types/protocol/assignment_events.hpp"
 #include "tests/scenarios/runner/cast.hpp"
 #include "tests/scenarios/runner/stage.hpp"
 

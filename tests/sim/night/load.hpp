@@ -8,8 +8,8 @@
 #include <string_view>
 #include <vector>
 
+#include "messages/types/base/time.hpp"
 #include "messages/types/exam.hpp"
-#include "messages/types/time.hpp"
 
 namespace vigie::night {
 

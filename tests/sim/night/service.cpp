@@ -5,7 +5,7 @@
 #include <map>
 #include <utility>
 
-#include "actors/core/room/canonical.hpp"
+#include "actors/core/room/state/canonical.hpp"
 #include "nodes/office/capacity/replay/random.hpp"
 
 namespace vigie::night {

@@ -6,7 +6,7 @@
 #include <string_view>
 #include <vector>
 
-#include "messages/types/result.hpp"
+#include "messages/types/base/result.hpp"
 #include "tests/sim/night/load.hpp"
 
 namespace vigie::night {

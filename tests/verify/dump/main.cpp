@@ -8,9 +8,9 @@
 
 #include <nlohmann/json.hpp>
 
-#include "actors/core/room/blank.hpp"
-#include "actors/core/room/local_room.hpp"
 #include "actors/core/room/room.hpp"
+#include "actors/core/room/rules/local_room.hpp"
+#include "actors/core/room/state/blank.hpp"
 #include "messages/codec/proposal_codec.hpp"
 #include "messages/types/exam_number.hpp"
 #include "storage/rocks/rocks_journal.hpp"

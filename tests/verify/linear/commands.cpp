@@ -8,8 +8,8 @@
 #include <set>
 #include <utility>
 
+#include "messages/types/base/limits.hpp"
 #include "messages/types/invitation.hpp"
-#include "messages/types/limits.hpp"
 #include "messages/types/node/identities.hpp"
 #include "messages/types/node/key_change.hpp"
 #include "messages/types/node/site_change.hpp"

@@ -2,8 +2,8 @@
 // to, taken note of; what began on the phone; tasks (T19, T23 to T25, T27, T31).
 #include <algorithm>
 
+#include "messages/types/base/limits.hpp"
 #include "messages/types/exam_number.hpp"
-#include "messages/types/limits.hpp"
 #include "tests/verify/linear/commands.hpp"
 
 namespace vigie::linear {

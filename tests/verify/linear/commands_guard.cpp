@@ -2,7 +2,7 @@
 // unread, what engines say (domain R3, R4, O17, A1).
 #include <algorithm>
 
-#include "messages/types/limits.hpp"
+#include "messages/types/base/limits.hpp"
 #include "tests/verify/linear/commands.hpp"
 
 namespace vigie::linear {

@@ -2,7 +2,7 @@
 #include <algorithm>
 #include <string>
 
-#include "messages/types/limits.hpp"
+#include "messages/types/base/limits.hpp"
 #include "tests/verify/linear/commands.hpp"
 
 namespace vigie::linear {

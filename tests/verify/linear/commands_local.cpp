@@ -1,5 +1,5 @@
 // Imports from a local room, and the commands of one HL7 message in one entry.
-#include "messages/types/batch.hpp"
+#include "messages/types/protocol/batch.hpp"
 #include "tests/verify/linear/commands.hpp"
 
 namespace vigie::linear {

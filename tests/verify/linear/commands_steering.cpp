@@ -2,7 +2,7 @@
 // and the two steps of a cancellation (T8, T14, T21, T22, T28).
 #include <algorithm>
 
-#include "messages/types/limits.hpp"
+#include "messages/types/base/limits.hpp"
 #include "tests/verify/linear/commands.hpp"
 
 namespace vigie::linear {

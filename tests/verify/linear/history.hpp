@@ -13,10 +13,10 @@
 #include <string_view>
 #include <vector>
 
-#include "messages/types/command.hpp"
-#include "messages/types/event.hpp"
-#include "messages/types/ids.hpp"
-#include "messages/types/time.hpp"
+#include "messages/types/base/ids.hpp"
+#include "messages/types/base/time.hpp"
+#include "messages/types/protocol/command.hpp"
+#include "messages/types/protocol/event.hpp"
 
 namespace vigie::linear {
 

@@ -2,9 +2,9 @@
 
 #include <algorithm>
 
-#include "messages/types/batch.hpp"
+#include "messages/types/base/limits.hpp"
 #include "messages/types/exam_number.hpp"
-#include "messages/types/limits.hpp"
+#include "messages/types/protocol/batch.hpp"
 #include "tests/verify/linear/commands.hpp"
 
 namespace vigie::linear {

@@ -2,7 +2,7 @@
 // ways in which things may stand are kept, and what is observed narrows them.
 #include <algorithm>
 
-#include "messages/types/limits.hpp"
+#include "messages/types/base/limits.hpp"
 #include "tests/verify/linear/model.hpp"
 
 namespace vigie::linear {

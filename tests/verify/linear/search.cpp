@@ -8,8 +8,8 @@
 #include <set>
 #include <utility>
 
-#include "messages/types/batch.hpp"
 #include "messages/types/exam_number.hpp"
+#include "messages/types/protocol/batch.hpp"
 #include "tests/verify/linear/exam_spec.hpp"
 
 namespace vigie::linear {

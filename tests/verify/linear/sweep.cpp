@@ -2,7 +2,7 @@
 #include <algorithm>
 #include <unordered_map>
 
-#include "messages/types/batch.hpp"
+#include "messages/types/protocol/batch.hpp"
 #include "tests/verify/linear/model.hpp"
 
 namespace vigie::linear {

@@ -1,7 +1,7 @@
 // Evidence of a run in which a centre worked alone.
 #include <gtest/gtest.h>
 
-#include "messages/types/batch.hpp"
+#include "messages/types/protocol/batch.hpp"
 #include "tests/verify/test/night.hpp"
 
 namespace vigie::verify {

@@ -3,7 +3,7 @@
 // unless the node renews it, so a second cut or a lost node strands no exam.
 #include <algorithm>
 
-#include "actors/core/room/local_rules.hpp"
+#include "actors/core/room/rules/local_rules.hpp"
 
 namespace vigie::room {
 

@@ -2,9 +2,9 @@
 #include <algorithm>
 #include <utility>
 
-#include "actors/core/room/late_reports.hpp"
-#include "actors/core/room/local_rules.hpp"
-#include "actors/core/room/reports.hpp"
+#include "actors/core/room/rules/late_reports.hpp"
+#include "actors/core/room/rules/local_rules.hpp"
+#include "actors/core/room/rules/reports.hpp"
 
 namespace vigie::room {
 namespace {

@@ -2,7 +2,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "actors/core/room/local_rules.hpp"
+#include "actors/core/room/rules/local_rules.hpp"
 
 namespace vigie::room {
 namespace {

@@ -7,13 +7,13 @@
 #include <algorithm>
 #include <utility>
 
-#include "actors/core/room/children.hpp"
-#include "actors/core/room/filing.hpp"
-#include "actors/core/room/imaging.hpp"
-#include "actors/core/room/late_reports.hpp"
-#include "actors/core/room/local_rules.hpp"
-#include "actors/core/room/notices.hpp"
-#include "actors/core/room/twins.hpp"
+#include "actors/core/room/rules/children.hpp"
+#include "actors/core/room/rules/filing.hpp"
+#include "actors/core/room/rules/imaging.hpp"
+#include "actors/core/room/rules/late_reports.hpp"
+#include "actors/core/room/rules/local_rules.hpp"
+#include "actors/core/room/rules/notices.hpp"
+#include "actors/core/room/rules/twins.hpp"
 
 namespace vigie::room {
 namespace {

@@ -3,13 +3,13 @@
 #include <algorithm>
 #include <utility>
 
-#include "actors/core/room/filing.hpp"
-#include "actors/core/room/late_reports.hpp"
-#include "actors/core/room/late_text.hpp"
-#include "actors/core/room/local_rules.hpp"
-#include "actors/core/room/notices.hpp"
-#include "actors/core/room/order_changes.hpp"
-#include "actors/core/room/reports.hpp"
+#include "actors/core/room/rules/filing.hpp"
+#include "actors/core/room/rules/late_reports.hpp"
+#include "actors/core/room/rules/late_text.hpp"
+#include "actors/core/room/rules/local_rules.hpp"
+#include "actors/core/room/rules/notices.hpp"
+#include "actors/core/room/rules/order_changes.hpp"
+#include "actors/core/room/rules/reports.hpp"
 
 namespace vigie::room {
 namespace {

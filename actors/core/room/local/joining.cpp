@@ -5,12 +5,12 @@
 // one side applies. Changes on both sides are left to the duty head.
 #include <algorithm>
 
-#include "actors/core/room/imaging.hpp"
-#include "actors/core/room/late_text.hpp"
-#include "actors/core/room/local_rules.hpp"
-#include "actors/core/room/notices.hpp"
-#include "actors/core/room/order_changes.hpp"
-#include "actors/core/room/reports.hpp"
+#include "actors/core/room/rules/imaging.hpp"
+#include "actors/core/room/rules/late_text.hpp"
+#include "actors/core/room/rules/local_rules.hpp"
+#include "actors/core/room/rules/notices.hpp"
+#include "actors/core/room/rules/order_changes.hpp"
+#include "actors/core/room/rules/reports.hpp"
 
 namespace vigie::room {
 namespace {

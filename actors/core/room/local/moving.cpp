@@ -2,10 +2,10 @@
 // after it unless it has changed meanwhile (T39).
 #include <algorithm>
 
-#include "actors/core/room/children.hpp"
-#include "actors/core/room/imaging.hpp"
-#include "actors/core/room/local_rules.hpp"
-#include "actors/core/room/reports.hpp"
+#include "actors/core/room/rules/children.hpp"
+#include "actors/core/room/rules/imaging.hpp"
+#include "actors/core/room/rules/local_rules.hpp"
+#include "actors/core/room/rules/reports.hpp"
 
 namespace vigie::room {
 namespace {

@@ -2,7 +2,7 @@
 // records each one, under its author and its time.
 #include <algorithm>
 
-#include "actors/core/room/local_rules.hpp"
+#include "actors/core/room/rules/local_rules.hpp"
 
 namespace vigie::room {
 namespace {

@@ -2,9 +2,9 @@
 #include <algorithm>
 #include <utility>
 
-#include "actors/core/room/imaging.hpp"
-#include "actors/core/room/local_rules.hpp"
-#include "actors/core/room/order_changes.hpp"
+#include "actors/core/room/rules/imaging.hpp"
+#include "actors/core/room/rules/local_rules.hpp"
+#include "actors/core/room/rules/order_changes.hpp"
 
 namespace vigie::room {
 namespace {

@@ -3,7 +3,7 @@
 #include <cstdint>
 #include <string>
 
-#include "actors/core/room/local_rules.hpp"
+#include "actors/core/room/rules/local_rules.hpp"
 
 namespace vigie::room {
 namespace {

@@ -1,7 +1,7 @@
 // How a local room differs from the shared one while it works (T36, T37).
 #include <algorithm>
 
-#include "actors/core/room/local_rules.hpp"
+#include "actors/core/room/rules/local_rules.hpp"
 
 namespace vigie::room {
 namespace {

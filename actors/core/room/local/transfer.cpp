@@ -2,8 +2,8 @@
 // a format number, the revision, the order record and the exams' own canonical bytes.
 #include <algorithm>
 
-#include "actors/core/room/filing.hpp"
-#include "actors/core/room/local_rules.hpp"
+#include "actors/core/room/rules/filing.hpp"
+#include "actors/core/room/rules/local_rules.hpp"
 #include "messages/types/node/sealed_marks.hpp"
 
 namespace vigie::room {

@@ -5,8 +5,8 @@
 #include <utility>
 #include <vector>
 
-#include "actors/core/room/imaging.hpp"
-#include "actors/core/room/local_rules.hpp"
+#include "actors/core/room/rules/imaging.hpp"
+#include "actors/core/room/rules/local_rules.hpp"
 
 namespace vigie::room {
 namespace {

@@ -3,7 +3,7 @@
 
 #include <string_view>
 
-#include "messages/types/ids.hpp"
+#include "messages/types/base/ids.hpp"
 
 namespace vigie::search {
 

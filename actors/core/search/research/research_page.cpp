@@ -4,9 +4,9 @@
 #include <nlohmann/json.hpp>
 #include <utility>
 
-#include "actors/core/room/blank.hpp"
-#include "actors/core/room/canonical.hpp"
-#include "actors/core/room/patient_keys.hpp"
+#include "actors/core/room/state/blank.hpp"
+#include "actors/core/room/state/canonical.hpp"
+#include "actors/core/room/state/patient_keys.hpp"
 #include "actors/core/search/entry.hpp"
 #include "actors/core/search/research/objection.hpp"
 #include "messages/calendar/civil.hpp"

@@ -12,12 +12,12 @@
 #include <string_view>
 #include <vector>
 
-#include "actors/core/room/state.hpp"
+#include "actors/core/room/state/state.hpp"
 #include "actors/core/search/research/columns.hpp"
 #include "actors/core/search/research/study_key.hpp"
-#include "messages/types/audit.hpp"
 #include "messages/types/directory.hpp"
 #include "messages/types/node/time_scale.hpp"
+#include "messages/types/protocol/audit.hpp"
 
 namespace vigie::search {
 

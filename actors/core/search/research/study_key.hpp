@@ -6,7 +6,7 @@
 #include <string>
 #include <string_view>
 
-#include "messages/types/result.hpp"
+#include "messages/types/base/result.hpp"
 
 namespace vigie::search {
 

@@ -4,7 +4,7 @@
 #include <utility>
 
 #include "actors/core/views/area_statistics.hpp"
-#include "messages/types/event.hpp"
+#include "messages/types/protocol/event.hpp"
 
 namespace vigie::workload {
 namespace {

@@ -8,7 +8,7 @@
 #include <string_view>
 #include <vector>
 
-#include "actors/core/room/state.hpp"
+#include "actors/core/room/state/state.hpp"
 #include "actors/core/search/index.hpp"
 #include "actors/core/search/workload/collector.hpp"
 #include "messages/types/node/date_range.hpp"

@@ -13,9 +13,9 @@
 #include <utility>
 
 #include "actors/core/room/room.hpp"
+#include "messages/types/base/limits.hpp"
 #include "messages/types/directory.hpp"
-#include "messages/types/limits.hpp"
-#include "messages/types/wire.hpp"
+#include "messages/types/protocol/wire.hpp"
 
 namespace vigie::capacity {
 namespace {

@@ -5,7 +5,7 @@
 #include <map>
 
 #include "messages/support/text.hpp"
-#include "messages/types/set.hpp"
+#include "messages/types/base/set.hpp"
 #include "nodes/office/tables/cells/words.hpp"
 
 namespace vigie::tables {

@@ -4,7 +4,7 @@
 #include <iosfwd>
 
 #include "messages/replies/office.hpp"
-#include "messages/types/reason.hpp"
+#include "messages/types/base/reason.hpp"
 
 namespace vigie::cli {
 

@@ -2,7 +2,7 @@
 #include "actors/core/kpi/measures.hpp"
 
 #include "actors/core/kpi/outcome.hpp"
-#include "actors/core/room/local_room.hpp"
+#include "actors/core/room/rules/local_room.hpp"
 #include "tests/actors/core/room/random_night.hpp"
 
 namespace vigie::kpi {

@@ -1,5 +1,5 @@
 // I22: board accounts.
-#include "actors/core/room/invitations.hpp"
+#include "actors/core/room/rules/invitations.hpp"
 #include "messages/types/node/mark_slot.hpp"
 #include "messages/types/node/phrase_piece.hpp"
 #include "tests/actors/core/room/large_directory.hpp"

@@ -1,6 +1,6 @@
 // What becomes of a reader's text: reviews (R13), withdrawals (T27) and changed requests (T48).
-#include "actors/core/room/children.hpp"
-#include "actors/core/room/reports.hpp"
+#include "actors/core/room/rules/children.hpp"
+#include "actors/core/room/rules/reports.hpp"
 #include "tests/actors/core/room/night.hpp"
 
 namespace vigie::room::test {

@@ -1,5 +1,5 @@
 // Batch: several commands in one entry, applied all or none.
-#include "messages/types/batch.hpp"
+#include "messages/types/protocol/batch.hpp"
 
 #include "actors/core/room/exam_lookup.hpp"
 #include "tests/actors/core/room/night.hpp"

@@ -3,7 +3,7 @@
 
 #include <random>
 
-#include "actors/core/room/local_rules.hpp"
+#include "actors/core/room/rules/local_rules.hpp"
 #include "messages/types/node/date_range.hpp"
 #include "tests/actors/core/room/night.hpp"
 

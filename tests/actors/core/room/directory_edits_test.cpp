@@ -1,6 +1,6 @@
 // The level 9 commands that change one key or one address.
 #include "actors/core/room/load_room.hpp"
-#include "messages/types/limits.hpp"
+#include "messages/types/base/limits.hpp"
 #include "tests/actors/core/room/large_directory.hpp"
 
 namespace vigie::room::test {

@@ -1,7 +1,7 @@
 // Each report reaches the hospital in a form that it can file, or a person learns that it has not.
-#include "actors/core/room/filing.hpp"
+#include "actors/core/room/rules/filing.hpp"
 
-#include "actors/core/room/refused_orders.hpp"
+#include "actors/core/room/rules/refused_orders.hpp"
 #include "tests/actors/core/room/night.hpp"
 
 namespace vigie::room::test {

@@ -1,5 +1,5 @@
 // The finder against the plainest of models.
-#include "actors/core/room/finder.hpp"
+#include "actors/core/room/state/finder.hpp"
 
 #include <gtest/gtest.h>
 

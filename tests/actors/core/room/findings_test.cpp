@@ -1,5 +1,5 @@
 // AI results that need a person (domain A4).
-#include "actors/core/room/imaging.hpp"
+#include "actors/core/room/rules/imaging.hpp"
 #include "tests/actors/core/room/imaging_night.hpp"
 #include "tests/actors/core/room/two_rooms.hpp"
 

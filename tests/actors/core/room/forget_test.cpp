@@ -1,5 +1,5 @@
 // T32, I21: the room's part of erasure.
-#include "actors/core/room/blank.hpp"
+#include "actors/core/room/state/blank.hpp"
 #include "tests/actors/core/room/privacy_night.hpp"
 
 namespace vigie::room::test {

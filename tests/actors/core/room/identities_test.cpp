@@ -6,7 +6,7 @@
 
 #include "actors/core/delivery/report_message.hpp"
 #include "actors/core/delivery/report_printing.hpp"
-#include "messages/types/limits.hpp"
+#include "messages/types/base/limits.hpp"
 #include "tests/actors/core/room/two_rooms.hpp"
 
 namespace vigie::room::test {

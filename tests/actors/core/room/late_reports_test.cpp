@@ -1,5 +1,5 @@
 // The settle_late task, on every path by which a report can come late.
-#include "actors/core/room/late_reports.hpp"
+#include "actors/core/room/rules/late_reports.hpp"
 
 #include "tests/actors/core/room/night.hpp"
 

@@ -1,9 +1,9 @@
 // T56. The room has no lexicon, and these texts mean nothing.
-#include "actors/core/room/late_text.hpp"
+#include "actors/core/room/rules/late_text.hpp"
 
 #include <random>
 
-#include "actors/core/room/order_changes.hpp"
+#include "actors/core/room/rules/order_changes.hpp"
 #include "tests/actors/core/room/two_rooms.hpp"
 
 namespace vigie::room::test {

@@ -1,7 +1,7 @@
 // Every message to a hospital is a row of the ledger (T51), under the right patient (T52).
 #include <gtest/gtest.h>
 
-#include "actors/core/room/notices.hpp"
+#include "actors/core/room/rules/notices.hpp"
 #include "tests/actors/core/room/two_rooms.hpp"
 
 namespace vigie::room::test {

@@ -1,5 +1,5 @@
 // What each level of the room changes, beside what the level before does.
-#include "actors/core/room/levels.hpp"
+#include "actors/core/room/rules/levels.hpp"
 
 #include "tests/actors/core/room/night.hpp"
 

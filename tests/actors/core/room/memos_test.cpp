@@ -1,5 +1,5 @@
 // T46: memos are replicated state, bounded, and erased or expired.
-#include "actors/core/room/memos.hpp"
+#include "actors/core/room/state/memos.hpp"
 
 #include "tests/actors/core/room/privacy_night.hpp"
 

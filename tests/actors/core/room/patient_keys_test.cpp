@@ -1,5 +1,5 @@
 // D19: stored patient keys depend on the federation's secret, and patients stay who they are.
-#include "actors/core/room/patient_keys.hpp"
+#include "actors/core/room/state/patient_keys.hpp"
 
 #include <set>
 

@@ -7,7 +7,7 @@
 #include <set>
 #include <string>
 
-#include "actors/core/room/local_rules.hpp"
+#include "actors/core/room/rules/local_rules.hpp"
 #include "tests/actors/core/room/members.hpp"
 #include "tests/actors/core/room/two_rooms.hpp"
 

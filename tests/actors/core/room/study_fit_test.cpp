@@ -1,5 +1,5 @@
 // Level 10: a study must fit its order, orders share a study, and stalled images are a task.
-#include "actors/core/room/imaging.hpp"
+#include "actors/core/room/rules/imaging.hpp"
 #include "messages/support/timestamps.hpp"
 #include "tests/actors/core/room/imaging_night.hpp"
 

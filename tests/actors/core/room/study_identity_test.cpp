@@ -1,5 +1,5 @@
 // Whose a study or a prior is, from level 11 on.
-#include "actors/core/room/imaging.hpp"
+#include "actors/core/room/rules/imaging.hpp"
 #include "tests/actors/core/room/imaging_night.hpp"
 
 namespace vigie::room::test::study_identity_test {

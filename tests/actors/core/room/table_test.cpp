@@ -1,5 +1,5 @@
 // A table that keeps only the blocks of some records is the same table.
-#include "actors/core/room/table.hpp"
+#include "actors/core/room/state/table.hpp"
 
 #include <gtest/gtest.h>
 

@@ -3,7 +3,7 @@
 
 #include <memory>
 
-#include "actors/core/room/local_room.hpp"
+#include "actors/core/room/rules/local_room.hpp"
 #include "tests/actors/core/room/privacy_night.hpp"
 
 namespace vigie::room::test {

@@ -1,5 +1,5 @@
 // T53: a report that no feed receives is opened by its hospital, or phoned.
-#include "actors/core/room/context.hpp"
+#include "actors/core/room/rules/context.hpp"
 #include "tests/actors/core/room/night.hpp"
 
 namespace vigie::room::test {

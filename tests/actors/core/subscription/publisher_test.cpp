@@ -1,5 +1,5 @@
 // Cursors and history, which are the same for every role.
-#include "messages/types/limits.hpp"
+#include "messages/types/base/limits.hpp"
 #include "tests/actors/core/subscription/batches.hpp"
 
 namespace vigie::subscription {

@@ -1,5 +1,5 @@
 // What the reader, regulator and queue actors send, without the actors.
-#include "messages/types/assignment_events.hpp"
+#include "messages/types/protocol/assignment_events.hpp"
 #include "tests/actors/core/subscription/batches.hpp"
 
 namespace vigie::subscription {

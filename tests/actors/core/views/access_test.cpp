@@ -1,5 +1,5 @@
-// The table of messages/types/access.inc, cell by cell. The expectations are written here by hand,
-// so that a change to the table has to be made twice.
+// The table of messages/types/protocol/access.inc, cell by cell. The expectations are written here
+// by hand, so that a change to the table has to be made twice.
 #include <gtest/gtest.h>
 
 #include <map>

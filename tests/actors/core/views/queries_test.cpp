@@ -6,7 +6,7 @@
 #include <string>
 
 #include "actors/core/views/hospitals_view.hpp"
-#include "messages/types/limits.hpp"
+#include "messages/types/base/limits.hpp"
 #include "tests/actors/core/room/night.hpp"
 #include "tests/actors/core/views/look.hpp"
 

@@ -2,7 +2,7 @@
 #include "actors/core/views/exam_list.hpp"
 #include "actors/core/views/exam_view.hpp"
 #include "actors/core/views/why_view.hpp"
-#include "messages/types/limits.hpp"
+#include "messages/types/base/limits.hpp"
 #include "tests/actors/core/room/imaging_night.hpp"
 
 namespace vigie::views::replies_test {

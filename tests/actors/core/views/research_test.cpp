@@ -6,7 +6,7 @@
 #include <nlohmann/json.hpp>
 #include <set>
 
-#include "actors/core/room/blank.hpp"
+#include "actors/core/room/state/blank.hpp"
 #include "actors/core/search/research/objection.hpp"
 #include "actors/core/search/research/research_page.hpp"
 #include "messages/hl7/payload/sealed.hpp"

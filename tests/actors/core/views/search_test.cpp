@@ -1,7 +1,7 @@
 // actors/core/search, which shares this program with the views that it builds on.
 #include <gtest/gtest.h>
 
-#include "actors/core/room/blank.hpp"
+#include "actors/core/room/state/blank.hpp"
 #include "actors/core/search/closed_exam.hpp"
 #include "actors/core/search/search_run.hpp"
 #include "actors/core/search/words.hpp"

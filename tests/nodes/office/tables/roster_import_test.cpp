@@ -3,7 +3,7 @@
 #include <random>
 
 #include "config/settings/values.hpp"
-#include "messages/types/limits.hpp"
+#include "messages/types/base/limits.hpp"
 #include "nodes/office/tables/export.hpp"
 #include "nodes/office/tables/typed_values.hpp"
 #include "tests/nodes/office/tables/samples.hpp"

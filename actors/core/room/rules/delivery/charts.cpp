@@ -1,0 +1,143 @@
+// The identities under which a report went out, so that a withdrawal reaches each of them (T52).
+#include <algorithm>
+#include <set>
+#include <utility>
+
+#include "actors/core/room/rules/imaging.hpp"
+#include "actors/core/room/rules/notices.hpp"
+#include "actors/core/room/rules/reports.hpp"
+#include "messages/identity/identity.hpp"
+#include "messages/types/node/sealed_marks.hpp"
+
+namespace vigie::room {
+namespace {
+
+std::string chart_ins(std::string_view sealed) { return identity::patient_of({}, sealed).ins; }
+
+/// A chart is an address, so names do not count: the patient number, or else the INS.
+bool is_chart_of(const FormerChart& chart, const PatientKey& patient, std::string_view sealed) {
+  if (chart.patient && patient) return chart.patient == patient;
+  return !chart_ins(sealed).empty() && chart_ins(sealed) == chart_ins(chart.sealed);
+}
+bool is_chart_of(const FormerChart& chart, const Exam& exam) {
+  return is_chart_of(chart, exam.request.patient_key, exam.request.sealed);
+}
+
+/// @return Its Delivery::chart. 0: the list is full, and a person must see to this chart.
+std::uint8_t add_chart(Context& ctx, Exam& exam, FormerChart chart) {
+  auto& charts = exam.former_charts;
+  auto at = std::ranges::find_if(
+      charts, [&](const auto& known) { return is_chart_of(known, chart.patient, chart.sealed); });
+  if (at == charts.end() && charts.size() == former_charts_max) {
+    open_task(ctx, exam, TaskKind::wrong_chart, ctx.rules().task);
+    return 0;
+  }
+  if (at == charts.end()) at = charts.emplace(at);
+  *at = std::move(chart);
+  return static_cast<std::uint8_t>(at - charts.begin() + 1);
+}
+
+bool is_in_own_chart(const Delivery& row) { return row.has_report() && row.chart == 0; }
+
+/// A pending report counts too: only its acknowledgement may be missing.
+void leave_chart(Context& ctx, Exam& exam, const std::string& sealed) {
+  if (std::ranges::none_of(exam.deliveries, is_in_own_chart)) return;
+  const std::uint8_t chart = add_chart(ctx, exam,
+                                       {exam.request.patient_key, identity_part(sealed), ctx.at,
+                                        !is_withdrawn(exam) || !is_delivered(exam)});
+  for (Delivery& row : exam.deliveries) {
+    if (is_in_own_chart(row)) row.chart = chart;
+  }
+}
+
+/// It was chosen for another patient's history, and the review sends it again. Until then the
+/// hospital may carry out the protocol that a revision replaces.
+void hold_protocol(Context& ctx, Exam& exam) {
+  const auto held = std::erase_if(exam.deliveries, [](const Delivery& row) {
+    return row.version == protocol_message && row.state != DeliveryState::acked;
+  });
+  if (held == 0) return;
+  const Establishment* hospital = ctx.directory().establishment(exam.request.establishment);
+  for (const Delivery& next : exam.deliveries) {
+    if (hospital && &next == first_pending(exam, next.recipient))
+      mention(ctx, exam, EventKind::delivery_owed, feed_of(next, *hospital)).site = next.owner;
+  }
+  close_notice_tasks(ctx, exam, DeliveryKind::protocol);
+  if (exam.protocol_version > 1 && stage_of(exam) <= ExamState::acquiring)
+    open_task(ctx, exam, TaskKind::call_technologist, ctx.rules().task);
+}
+
+}  // namespace
+
+void change_chart(Context& ctx, Exam& exam, const PatientKey& patient, const Assessment& change,
+                  const std::string& former_sealed) {
+  if (!levels::delivers_every_message(ctx.level())) {
+    if (patient) ctx.state.set_patient(exam.id, patient);
+    return;
+  }
+  const Request& request = exam.request;
+  const bool is_move = change.impact == Impact::stop && change.concerns.contains(Concern::patient);
+  if (patient && patient == request.patient_key) return;
+  const identity::Patient now = identity::patient_of({}, request.sealed);
+  const std::string ins = chart_ins(former_sealed);
+  // An order that only leaves out the patient number stays in its chart; an ADT message removes it.
+  const bool is_by_adt = request.sealed.find("\nid.by_record=") != std::string::npos;
+  const bool goes_to_ins =
+      request.patient_key ? is_by_adt || (is_move && now.ins != ins) : now.ins != ins;
+  if (!patient && (now.ins.empty() || !now.who.ipp.empty() || !goes_to_ins)) return;
+  if (request.patient_key || (!ins.empty() && ins != now.ins))
+    leave_chart(ctx, exam, former_sealed);
+  ctx.state.set_patient(exam.id, patient);
+  for (FormerChart& chart : exam.former_charts)
+    chart.is_other_person = (chart.is_other_person || is_move) && !is_chart_of(chart, exam);
+  if (is_open(exam)) is_move ? hold_protocol(ctx, exam) : owe_protocol(ctx, exam);
+}
+
+bool has_wrong_chart(const Exam& exam) {
+  return std::ranges::any_of(exam.former_charts, [](const FormerChart& chart) {
+    return chart.has_report && chart.is_other_person;
+  });
+}
+
+bool is_only_in_former_charts(const Exam& exam) {
+  return !exam.former_charts.empty() && std::ranges::none_of(exam.deliveries, is_in_own_chart);
+}
+
+void owe_chart_withdrawals(Context& ctx, Exam& exam, const Establishment& hospital, Charts which) {
+  std::set<std::uint8_t> addressed;  // not every feed takes preliminary reports
+  for (const Delivery& old : exam.deliveries) {
+    if (old.has_report()) addressed.insert(old.recipient);
+  }
+  Delivery row;
+  for (FormerChart& chart : exam.former_charts) {
+    row.version = chart_withdrawal_message(++row.chart);
+    if (!chart.has_report || (which != Charts::all && !chart.is_other_person)) continue;
+    chart.has_report = false;
+    // The exam has returned to this chart, which gets the signed withdrawal.
+    if (is_chart_of(chart, exam) && !is_only_in_former_charts(exam)) continue;
+    restart_delivery(ctx, exam);
+    for (row.recipient = 0; row.recipient < hospital.recipients.size(); ++row.recipient) {
+      if (!is_open(exam) || has(exam.flags, ExamFlag::local) || addressed.contains(row.recipient))
+        owe_delivery(ctx, exam, hospital, row);
+    }
+    // Only now: the centre that may be sending them also sends the withdrawal.
+    std::erase_if(exam.deliveries, [&](const Delivery& old) {
+      return old.has_report() && old.chart == row.chart && old.state != DeliveryState::acked;
+    });
+  }
+}
+
+void join_charts(Context& ctx, Exam& exam, const Exam& local) {
+  const Establishment* hospital = ctx.directory().establishment(exam.request.establishment);
+  for (FormerChart chart : local.former_charts) {
+    chart.has_report |= !is_delivered(local);  // its withdrawal may not have arrived
+    if (!chart.has_report || is_chart_of(chart, exam)) continue;
+    for (const FormerChart& known : exam.former_charts)
+      chart.is_other_person |=
+          is_chart_of(known, chart.patient, chart.sealed) && known.is_other_person;
+    add_chart(ctx, exam, std::move(chart));
+    if (hospital && is_withdrawn(exam)) owe_chart_withdrawals(ctx, exam, *hospital, Charts::all);
+  }
+}
+
+}  // namespace vigie::room

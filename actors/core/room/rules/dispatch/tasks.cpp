@@ -1,0 +1,191 @@
+// Tasks and notes: what somebody has to do about an exam, and why somebody did what he did.
+#include <algorithm>
+#include <functional>
+
+#include "actors/core/room/rules/children.hpp"
+#include "actors/core/room/rules/context.hpp"
+#include "actors/core/room/rules/filing.hpp"
+#include "actors/core/room/rules/imaging.hpp"
+#include "actors/core/room/rules/late_reports.hpp"
+#include "actors/core/room/rules/local_rules.hpp"
+#include "actors/core/room/rules/lost_centres.hpp"
+#include "actors/core/room/rules/notices.hpp"
+#include "actors/core/room/rules/order_changes.hpp"
+#include "actors/core/room/rules/reports.hpp"
+
+namespace vigie::room {
+namespace {
+
+auto find_task(auto& tasks, TaskKind kind) {
+  return std::find_if(tasks.begin(), tasks.end(), [&](const Task& t) { return t.kind == kind; });
+}
+
+/// A report that cannot be sent may be archived once a person has recorded that the hospital knows
+/// its newest version, and nothing else is left to do.
+bool may_close_undelivered(const Exam& exam) {
+  if (exam.state != ExamState::validated || !exam.tasks.empty() || exam.reports.empty())
+    return false;
+  return !has(exam.flags, ExamFlag::late_report | ExamFlag::critical) &&
+         has_event(exam, EventKind::result_told, exam.reports.back().index);
+}
+
+Answer close_undelivered(Context& ctx, Exam& exam) {
+  for (Delivery& delivery : exam.deliveries) {
+    if (delivery.state == DeliveryState::pending) delivery.state = DeliveryState::failed;
+  }
+  set_flag(exam, ExamFlag::undelivered, true);
+  Answer answer = done(exam);
+  close_exam(ctx, exam.id);
+  return answer;
+}
+
+Answer close_new_report(Context& ctx, const Exam& exam) {
+  Answer answer = done(exam);
+  if (awaits_replacement(ctx, exam)) {
+    if (require_reading(ctx, exam, Purpose::replacement)) explain(answer, Why::reading_continues);
+  } else {
+    cancel_child(ctx, exam, Purpose::replacement);
+  }
+  return answer;
+}
+
+}  // namespace
+
+void note(Context& ctx, Exam& exam, EventKind kind, std::string text) {
+  auto& notes = exam.notes;
+  if (notes.size() == limits::notes_count) {
+    // Later deliveries depend on the notes of resend_for_filing(), so those go last.
+    notes.erase(std::ranges::min_element(notes, {}, [](const Note& one) {
+      const auto event = static_cast<EventKind>(one.event);
+      return event == EventKind::order_updated || event == EventKind::delivery_owed;
+    }));
+  }
+  notes.push_back({static_cast<std::uint8_t>(kind), ctx.by, ctx.at, std::move(text)});
+}
+
+bool has_task(const Exam& exam, TaskKind kind) {
+  return find_task(exam.tasks, kind) != exam.tasks.end();
+}
+
+void open_task(Context& ctx, Exam& exam, TaskKind kind, Millis within) {
+  if (has_task(exam, kind)) return;
+  exam.tasks.push_back({kind, false, ctx.at, ctx.at + within});
+  record(ctx, exam, EventKind::task_opened, std::string(name_of(kind))).card = card_of(exam);
+}
+
+void close_task(Context& ctx, Exam& exam, TaskKind kind) {
+  const auto at = find_task(exam.tasks, kind);
+  if (at == exam.tasks.end()) return;
+  exam.tasks.erase(at);
+  const Concerns reviewed =
+      kind == TaskKind::review_change ? std::exchange(exam.stops.unreviewed, {}) : Concerns{};
+  if (reviewed.contains(Concern::patient) && is_open(exam)) owe_protocol(ctx, exam);
+  record(ctx, exam, EventKind::task_closed, std::string(name_of(kind)));
+  if (kind == TaskKind::review_change || kind == TaskKind::ack_change) resume_resend(ctx, exam);
+}
+
+void drop_tasks(Exam& exam) { std::erase_if(exam.tasks, std::not_fn(outlasts_exam)); }
+
+FedTime task_due(const Exam& exam) {
+  FedTime first;
+  for (const Task& t : exam.tasks) {
+    if (!t.is_overdue && (!first || t.due < first)) first = t.due;
+  }
+  return first;
+}
+
+void ring_tasks(Context& ctx, Exam& exam) {
+  for (Task& t : exam.tasks) {
+    if (t.is_overdue || t.due > ctx.at) continue;
+    t.is_overdue = true;
+    record(ctx, exam, EventKind::task_overdue, std::string(name_of(t.kind))).card = card_of(exam);
+  }
+}
+
+void review_stale_exams(Context& ctx, FedTime before) {
+  // From 09:00 UTC, so that the tasks neither open nor become overdue at night.
+  const auto day_of = [&](FedTime at) { return (ctx.state.utc(at) - 9_h).value / (24_h).value; };
+  if (!levels::reviews_stale_exams(ctx.level()) || ctx.state.local_room()) return;
+  if (day_of(before) == day_of(ctx.at)) return;
+  const auto is_old = [&](FedTime at) {
+    return std::min(ctx.at - at, ctx.utc() - ctx.state.utc(at)) >= 24_h * 7;
+  };
+  std::vector<ExamId> stale;
+  ctx.state.briefs().each([&](const ExamBrief& brief) {
+    if (!is_old(brief.received_at) || stale.size() == limits::deadlines_per_entry) return;
+    const Exam& exam = *ctx.state.exams().find(brief.id);
+    const bool is_idle =
+        is_old(exam.state_since) && (exam.notes.empty() || is_old(exam.notes.back().at));
+    const bool is_unfinished = is_open(exam) || exam.state == ExamState::validated;
+    if (is_idle && is_unfinished && !has_task(exam, TaskKind::stale_exam)) stale.push_back(exam.id);
+  });
+  for (const ExamId id : stale) open_task(ctx, ctx.state.edit_exam(id), TaskKind::stale_exam, 24_h);
+}
+
+void update_derived_tasks(Context& ctx) {
+  const auto update = [&ctx](ExamId id) {
+    const Exam* exam = ctx.state.exams().find(id);
+    if (!exam) return;
+    if (has_wrong_chart(*exam) && !is_moved(*exam))
+      resend_for_filing(ctx, ctx.state.edit_exam(id), is_document_filed(*exam));
+    const auto stale = find_task(exam->tasks, TaskKind::stale_exam);
+    if (stale != exam->tasks.end() && exam->state_since >= stale->since) {
+      close_task(ctx, ctx.state.edit_exam(id), TaskKind::stale_exam);
+    }
+    if (levels::opens_stalled_task(ctx.level())) update_stalled_task(ctx, *exam);
+    if (levels::opens_phone_task(ctx.level())) update_phone_task(ctx, *exam);
+    if (levels::opens_late_report_task(ctx.level())) update_late_report_task(ctx, *exam);
+  };
+  // Neither list changes meanwhile: the first holds each exam once, and indexes change in settle().
+  for (const ExamId id : ctx.state.exams().edited()) update(id);
+  if (!ctx.concerns_all_exams) return;
+  for (const ExamId id : ctx.state.urgent_without_images()) update(id);
+}
+
+Refusal check(const Attempt& ctx, const CloseTask& command) {
+  const bool is_known =
+      levels::closes_every_task(ctx.level()) || command.task <= TaskKind::new_report;
+  const auto task = find_task(ctx.exam->tasks, is_known ? command.task : TaskKind::none);
+  if (task == ctx.exam->tasks.end()) return refuse(Errc::wrong_state, Why::no_task);
+  if (!may_close(ctx.role, task_owner(*ctx.exam, task->kind))) return refuse(Errc::unauthorised);
+  const bool is_stranger = ctx.role == Role::reader && ctx.exam->reader != ctx.by &&
+                           std::ranges::count(ctx.exam->reports, ctx.by, &Report::author) == 0;
+  if (task->kind == TaskKind::ai_result && is_stranger) return refuse(Errc::unauthorised);
+  const bool is_change =
+      task->kind == TaskKind::review_change || task->kind == TaskKind::ack_change;
+  if (is_change && has_changed_since(ctx, *ctx.exam, command.revision))
+    return refuse(Errc::stale, Why::changed_again);
+  return {};
+}
+
+Answer on_close_task(Context& ctx, const CloseTask& command) {
+  Exam& exam = ctx.state.edit_exam(ctx.exam->id);
+  note(ctx, exam, EventKind::task_closed, command.reason);
+  if (command.task == TaskKind::study_identity || command.task == TaskKind::study_offered) {
+    reject_candidates(ctx, exam, command.task);
+  }
+  close_task(ctx, exam, command.task);
+  stop_refused(ctx, exam, command.task);
+  // Who was told by phone knows it.
+  if (is_result_call(command.task)) exam.open_by = {};
+  if (command.task == TaskKind::call_technologist) exam.protocol_acked = exam.protocol_version;
+  if (command.task == TaskKind::images_stalled && exam.state == ExamState::acquiring)
+    exam.reminders = stall_deferred;
+  if (command.task == TaskKind::critical_result) set_flag(exam, ExamFlag::critical, false);
+  if (command.task == TaskKind::identity) set_flag(exam, ExamFlag::other_patient, false);
+  if (command.task == TaskKind::ack_change) clear_unacked(exam);
+  if (command.task == TaskKind::urgency_asked) set_flag(exam, ExamFlag::urgency_lowered, false);
+  if (command.task == TaskKind::settle_late) settle_disputed_reports(ctx, exam);
+  if (command.task == TaskKind::local_conflict) settle_conflict(exam);
+  if (command.task == TaskKind::unsent_revision) {
+    for (Report& held : exam.held_texts) held.settled = true;
+  }
+  if (command.task == TaskKind::new_report) return close_new_report(ctx, exam);
+  if (command.task == TaskKind::stale_exam && may_close_undelivered(exam) &&
+      !awaits_replacement(ctx, exam)) {
+    return close_undelivered(ctx, exam);
+  }
+  return done(exam);
+}
+
+}  // namespace vigie::room

@@ -1,0 +1,41 @@
+// What a change of an order asks of the staff. The rules are in rules/orders/order_changes.cpp.
+#pragma once
+
+#include <cstdint>
+
+#include "actors/core/room/rules/context.hpp"
+
+namespace vigie::room {
+
+/// The assessment on which the room acts: none below level 10, and a stop if a known side or
+/// modality is replaced, whatever the entry node says.
+Assessment checked_assessment(const Context& ctx, const Exam& exam, const Request& newer,
+                              Assessment stated);
+/// Applies the side, procedure, modality and region of `newer` to an exam that has its protocol.
+/// An unknown or empty value changes nothing, except for the side if `is_side_final`.
+void apply_late_change(Context& ctx, Exam& exam, const Request& newer, bool is_side_final,
+                       const Assessment& assessment);
+/// Sends the changed order to the screens.
+void announce_change(Context& ctx, Exam& exam, Impact impact);
+/// Gives the open child exams of `parent` its current order and patient.
+void update_children(Context& ctx, const Exam& parent, const Assessment& assessment);
+
+/// Asks for the review and the acknowledgement that `concerns` need in the exam's state, if any.
+void stop_exam(Context& ctx, Exam& exam, Concerns concerns);
+/// Call when the exam has just got its protocol: it is stopped for what no regulator has reviewed.
+void stop_if_unreviewed(Context& ctx, Exam& exam);
+/// Before the protocol: opens the review_change task if reading the order would not be enough.
+void ask_review_if_needed(Context& ctx, Exam& exam);
+/// A regulator is shown the current order. That does not answer an open review_change task.
+void mark_shown(Exam& exam);
+void clear_unacked(Exam& exam);
+/// True if the exam has had a stop since it was shown with `revision`. False for 0.
+/// Late text raises the revision too, but is no stop.
+bool has_changed_since(const Attempt& ctx, const Exam& exam, std::uint32_t revision);
+/// The changes since `revision` that bear on a report, as Why::request_changed; nothing for 0.
+std::optional<Reason> changes_since(const Exam& exam, std::uint32_t revision);
+/// The timeline item of a stop. Only procedure_changed marks a report (misses_change()).
+EventKind timeline_kind_of(Concerns concerns);
+bool is_stop(const TimelineItem& item);
+
+}  // namespace vigie::room

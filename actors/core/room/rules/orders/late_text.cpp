@@ -1,0 +1,141 @@
+#include "actors/core/room/rules/late_text.hpp"
+
+#include <algorithm>
+
+#include "actors/core/room/rules/local_rules.hpp"
+#include "actors/core/room/rules/order_changes.hpp"
+#include "messages/types/node/report_timeline.hpp"
+#include "messages/types/node/sealed_marks.hpp"
+
+namespace vigie::room {
+namespace {
+
+bool collects_text(const Context& ctx, const Exam& exam) {
+  return levels::acknowledges_new_text(ctx.level()) && stage_of(exam) < ExamState::ready &&
+         !exam.request.images_complete && !has(exam.flags, ExamFlag::announced);
+}
+
+/// Only the directory can rule out an injection: the protocol's name is not read.
+bool is_injected_or_mr(const Exam& exam, const Protocol* protocol) {
+  constexpr auto plain = Set<Modality>::of(Modality::cr, Modality::dx, Modality::mg);
+  if (!protocol || protocol->modality == Modality::mr || exam.request.modality == Modality::mr)
+    return true;
+  return protocol->injection == Injection::unknown ? !plain.contains(protocol->modality)
+                                                   : protocol->injection == Injection::yes;
+}
+
+std::vector<std::string> typed_texts(const Exam& exam) {
+  std::vector<std::string> texts = exam.answers;
+  for (const ExamMessage& message : exam.messages) {
+    if (message.role == Role::requester) texts.push_back(message.text);
+  }
+  return texts;
+}
+
+bool is_late_text(const Exam& exam, const std::string& text) {
+  return std::ranges::count(exam.late_text.hashes, hash_of(text).low) > 0;
+}
+
+bool has_payload(const Exam& exam, const std::string& sealed) {
+  return without_trailer(exam.request.sealed) == without_trailer(sealed);
+}
+
+void require_text_ack(Context& ctx, Exam& exam) {
+  const bool is_first = !has(exam.flags, ExamFlag::unacked_change);
+  const auto is_new_stop = [&](const auto& item) {
+    return item.index == ctx.index && is_stop(item);
+  };
+  if (!is_first && std::ranges::any_of(exam.timeline, is_new_stop)) return;
+  if (is_first) {
+    set_flag(exam, ExamFlag::unacked_change, true);
+    exam.stops.unacked = Concerns::of(Concern::other);
+    exam.late_text.is_only_change = true;
+  }
+  ++exam.stops.count;
+  record(ctx, exam, EventKind::text_received, is_first ? "first" : "").card = card_of(exam);
+}
+
+/// An exam in one of two rooms. What its staff have seen counts if the protocol is theirs.
+struct RoomCopy {
+  const Exam& exam;
+  bool counts;
+
+  bool has_seen(const std::string& text) const {
+    return counts && !is_late_text(exam, text) && std::ranges::count(typed_texts(exam), text) > 0;
+  }
+  bool has_seen_order(const Exam& of) const {
+    return counts && !exam.late_text.is_in_order && has_payload(exam, of.request.sealed);
+  }
+  bool adds_to_order() const {
+    return exam.late_text.is_in_order || (!counts && was_amended(exam));
+  }
+  const std::string& seen_payload() const {
+    return exam.late_text.is_in_order ? exam.late_text.former_sealed : exam.request.sealed;
+  }
+};
+
+}  // namespace
+
+void add_order_text(Context& ctx, Exam& exam, const std::string& former_sealed,
+                    const Assessment& assessment) {
+  const bool is_new = assessment.impact == Impact::unassessed ? !has_payload(exam, former_sealed)
+                                                              : assessment.has_new_text;
+  if (!is_new || !collects_text(ctx, exam)) return;
+  if (!exam.late_text.is_in_order) exam.late_text.former_sealed = former_sealed;
+  exam.late_text.is_in_order = true;
+  update_text_ack(ctx, exam, true);
+  if (assessment.impact == Impact::quiet) announce_unacked(ctx, exam);
+}
+
+void add_typed_text(Context& ctx, Exam& exam, const std::string& text) {
+  if (!collects_text(ctx, exam)) return;
+  exam.late_text.hashes.push_back(hash_of(text).low);
+  update_text_ack(ctx, exam, true);
+  announce_unacked(ctx, exam);
+}
+
+void update_text_ack(Context& ctx, Exam& exam, bool has_more) {
+  const LateText& late = exam.late_text;
+  const bool is_due = (late.is_in_order || !late.hashes.empty()) && collects_text(ctx, exam) &&
+                      stage_of(exam) >= ExamState::protocolled &&
+                      is_injected_or_mr(exam, ctx.directory().protocol(exam.protocol));
+  const bool is_flagged = has(exam.flags, ExamFlag::unacked_change);
+  if (!is_due && late.is_only_change) return clear_unacked(exam);
+  if (is_flagged ? has_more : is_due) require_text_ack(ctx, exam);
+}
+
+void announce_unacked(Context& ctx, const Exam& exam) {
+  if (collects_text(ctx, exam) && has(exam.flags, ExamFlag::unacked_change) &&
+      exam.late_text != LateText{})
+    mention(ctx, exam, EventKind::request_amended).card = card_of(exam);
+}
+
+void join_late_text(Context& ctx, Exam& exam, const Exam& shared, const Exam& local) {
+  if (!collects_text(ctx, exam)) return;
+  const RoomCopy there{local, !local.protocol.empty()};
+  const RoomCopy here{shared, !shared.protocol.empty() || !there.counts};
+  LateText& late = exam.late_text;
+  late.hashes.clear();
+  for (const std::string& text : typed_texts(exam)) {
+    if (!here.has_seen(text) && !there.has_seen(text)) late.hashes.push_back(hash_of(text).low);
+  }
+  late.is_in_order = (here.adds_to_order() && !there.has_seen_order(exam)) ||
+                     (there.adds_to_order() && !here.has_seen_order(local));
+  late.former_sealed = late.is_in_order ? (here.counts ? here : there).seen_payload() : "";
+  const bool has_more = (late.is_in_order && !has_payload(exam, shared.request.sealed)) ||
+                        (!late.hashes.empty() && typed_texts(exam) != typed_texts(shared));
+  update_text_ack(ctx, exam, has_more);
+}
+
+void drop_late_text(Exam& exam) {
+  if (exam.late_text.is_only_change) clear_unacked(exam);
+  exam.late_text = {};
+}
+
+std::vector<std::string> late_typed_texts(const Exam& exam) {
+  std::vector<std::string> texts = typed_texts(exam);
+  std::erase_if(texts, [&](const std::string& text) { return !is_late_text(exam, text); });
+  return texts;
+}
+
+}  // namespace vigie::room

@@ -1,0 +1,161 @@
+// Decides what becomes of a reader's text, whatever its kind and however it arrived.
+#include <algorithm>
+#include <utility>
+
+#include "actors/core/room/rules/children.hpp"
+#include "actors/core/room/rules/filing.hpp"
+#include "actors/core/room/rules/imaging.hpp"
+#include "actors/core/room/rules/late_reports.hpp"
+#include "actors/core/room/rules/local_rules.hpp"
+#include "actors/core/room/rules/order_changes.hpp"
+#include "actors/core/room/rules/reports.hpp"
+#include "messages/types/base/utf8.hpp"
+
+namespace vigie::room {
+namespace {
+
+/// T15: replaces the one before.
+void keep_preliminary(Context& ctx, Exam& exam, Report report) {
+  report.kind = ReportKind::preliminary;
+  std::erase_if(exam.reports, [](const Report& r) { return r.kind == ReportKind::preliminary; });
+  exam.reports.push_back(std::move(report));
+  enter(ctx, exam, ExamState::preliminary);
+  record(ctx, exam, EventKind::report_preliminary).session = ctx.proposal.session;
+  if (levels::marks_any_report_critical(ctx.level()))
+    raise_critical(ctx, exam, exam.reports.back());
+  owe_preliminary(ctx, exam);
+  review_results(ctx, exam);
+}
+
+Answer not_sent(const Exam& exam, Errc code, Reason reason) {
+  Answer answer = done(exam);
+  answer.code = code;
+  explain(answer, reason.why, std::move(reason.about));
+  return answer;
+}
+
+Answer keep_signature_as_late(Context& ctx, Exam& exam, Report report) {
+  report.kind = ReportKind::none;  // if it is parked, a kind would mean that it follows a cut
+  return keep_late(ctx, exam, std::move(report));
+}
+
+bool is_same_text(const Report& one, const Report& other) {
+  return one.author == other.author && one.text == other.text && one.critical == other.critical;
+}
+
+/// It alerts nobody, because its author has the reply.
+void record_held(Context& ctx, Exam& exam, Report text) {
+  add_to_timeline(exam, {ctx.index, ctx.at, ctx.by, ctx.door,
+                         static_cast<std::uint8_t>(EventKind::report_held)});
+  hold_text(exam, std::move(text));
+}
+
+// Neither of these stores the same text again, which would make it newer than its review.
+
+Answer hold_until_reviewed(Context& ctx, Exam& exam, Report report) {
+  for (const Exam* one : family_of(ctx.state, exam)) take_back(ctx, ctx.state.edit_exam(one->id));
+  const bool waits = std::ranges::any_of(exam.held_texts, [&](const Report& held) {
+    return !held.settled && held.kind == report.kind && is_same_text(held, report);
+  });
+  if (!waits) record_held(ctx, exam, std::move(report));
+  const bool has_review = require_reading(ctx, exam, Purpose::supervision);
+  return not_sent(exam, has_review ? Errc::wrong_state : Errc::limit_reached, {Why::awaits_review});
+}
+
+Answer keep_until_read(Context& ctx, Exam& exam, Report report) {
+  const bool has_reading = !is_in_hand(exam.state) || has_open_mandatory(ctx.state, exam) ||
+                           require_reading(ctx, exam, Purpose::supervision);
+  if (report.kind == ReportKind::late) return refuse(Errc::wrong_state, Why::reading_open);
+  const Report* before = preliminary_of(exam);
+  const bool fits = before || exam.reports.size() < limits::reports_per_exam;
+  // The author of a forwarded text may not sign it again, so no later text may replace it.
+  if (ctx.written || !is_in_hand(exam.state) || !fits)
+    return keep_signature_as_late(ctx, exam, std::move(report));
+  const bool waits = levels::reviews_each_text(ctx.level()) &&
+                     exam.state == ExamState::preliminary && before &&
+                     is_same_text(*before, report);
+  if (!waits) keep_preliminary(ctx, exam, std::move(report));
+  return not_sent(exam, has_reading ? Errc::wrong_state : Errc::limit_reached,
+                  {Why::kept_preliminary});
+}
+
+void send_report(Context& ctx, Exam& exam, Report report) {
+  std::erase_if(exam.held_texts, [&](const Report& r) {
+    return r.id == report.id && r.author == report.author && r.settled;
+  });
+  if (report.kind == ReportKind::preliminary) return keep_preliminary(ctx, exam, std::move(report));
+  if (report.kind == ReportKind::late) {
+    record(ctx, exam, EventKind::late_settled, "adopted");
+    const auto slot = late_report_slot(ctx, exam, report);
+    report = std::move(*slot);
+    exam.reports.erase(slot);
+    validate(ctx, exam, std::move(report));
+    review_results(ctx, exam);
+    return clear_late_flag(exam);
+  }
+  if (is_final(exam.state)) return add_version(ctx, exam, std::move(report));
+  validate(ctx, exam, std::move(report));
+  review_results(ctx, exam);
+}
+
+}  // namespace
+
+bool holds(const Attempt& ctx, const Exam& exam, const Epoch& epoch) {
+  const bool given = is_in_hand(exam.state) || exam.state == ExamState::offered ||
+                     exam.state == ExamState::suspended;
+  const bool is_unnamed = epoch == Epoch{} && levels::takes_report_of_holder(ctx.level());
+  const bool same_epoch = exam.epoch == epoch || is_unnamed;
+  return given && exam.reader_session == ctx.session && same_epoch;
+}
+
+void hold_text(Exam& exam, Report text) {
+  std::vector<Report>& held = exam.held_texts;
+  std::erase_if(held, [&](const Report& r) {
+    return r.id == text.id && r.author == text.author && (r.settled || !text.settled);
+  });
+  const auto oldest = std::ranges::find_if(held, &Report::settled);
+  if (held.size() >= held_texts_max && oldest != held.end()) held.erase(oldest);
+  held.push_back(std::move(text));
+}
+
+Admission admission_of(const Attempt& ctx, const Exam& exam, const Report& report,
+                       std::uint32_t revision) {
+  if (report.kind == ReportKind::withdrawal) return Admission::sent;
+  const bool is_waiting = exam.state == ExamState::ready || exam.state == ExamState::offered;
+  const bool has_exam =
+      holds(ctx, exam, report.epoch) || (is_waiting && exam.last_reader == ctx.by);
+  if (report.kind == ReportKind::final_ && !has_exam) return Admission::late;
+  if (levels::holds_outdated_text(ctx.level()) && changes_since(exam, revision))
+    return Admission::outdated;
+  if (report.kind == ReportKind::preliminary) return Admission::sent;
+  // A reader who adopts a text answers for it. The duty head does not.
+  const PersonId signer = ctx.role == Role::reader ? ctx.by : report.author;
+  const bool waits = (is_open(exam) && has_open_mandatory(ctx.state, exam)) ||
+                     needs_supervision(ctx.state, exam, signer, report);
+  return waits ? Admission::waits : Admission::sent;
+}
+
+Answer admit_report(Context& ctx, Exam& exam, Report report, std::uint32_t revision) {
+  const bool checks_encoding = report.kind == ReportKind::final_
+                                   ? levels::marks_encoding(ctx.level())
+                                   : levels::marks_every_encoding(ctx.level());
+  const bool is_garbled = checks_encoding && !is_utf8(report.text);
+  if (is_garbled) set_flag(exam, ExamFlag::bad_charset, true);
+  const Admission admission = admission_of(ctx, exam, report, revision);
+  if (admission == Admission::outdated) {
+    // The author of a forwarded text may never get the reply. As a late report it reaches a person.
+    if (ctx.written && is_open(exam)) return keep_signature_as_late(ctx, exam, std::move(report));
+    report.settled = true;
+    record_held(ctx, exam, std::move(report));
+    return not_sent(exam, Errc::stale, *changes_since(exam, revision));
+  }
+  if (admission == Admission::waits)
+    return (is_open(exam) ? keep_until_read : hold_until_reviewed)(ctx, exam, std::move(report));
+  if (admission == Admission::late) return keep_signature_as_late(ctx, exam, std::move(report));
+  send_report(ctx, exam, std::move(report));
+  Answer answer = done(exam);
+  if (is_garbled) explain(answer, Why::not_utf8);
+  return answer;
+}
+
+}  // namespace vigie::room

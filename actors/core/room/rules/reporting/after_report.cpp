@@ -1,0 +1,68 @@
+// Records a phoned result (T25), and the hospital's acknowledgement of a critical result.
+#include <algorithm>
+
+#include "actors/core/room/rules/context.hpp"
+#include "actors/core/room/rules/reports.hpp"
+
+namespace vigie::room {
+namespace {
+
+bool reads_or_read(const Exam& exam, PersonId person) {
+  if (exam.reader == person || exam.last_reader == person) return true;
+  return std::any_of(exam.reports.begin(), exam.reports.end(),
+                     [&](const Report& r) { return r.author == person; });
+}
+
+}  // namespace
+
+Refusal check(const Attempt& ctx, const TellResult& command) {
+  if (!is_reason(command.to)) return refuse(Errc::bad_value, Why::told_size);
+  if (command.text.size() > paragraph_bytes_max(ctx)) return refuse_paragraph(ctx, Why::told_size);
+  const bool may = ctx.role != Role::reader || reads_or_read(*ctx.exam, ctx.by);
+  if (!may) return refuse(Errc::not_holder);
+  return {};
+}
+
+Answer on_tell_result(Context& ctx, const TellResult& command) {
+  Exam& exam = ctx.state.edit_exam(ctx.exam->id);
+  note(ctx, exam, EventKind::result_told, command.to + ": " + command.text);
+  record(ctx, exam, EventKind::result_told, command.to);
+  exam.open_by = {};
+  close_task(ctx, exam, TaskKind::call_hospital);
+  close_task(ctx, exam, TaskKind::phone_preliminary);
+  return done(exam);
+}
+
+Refusal check(const Attempt& ctx, const AckReport& command) {
+  const bool is_news = ctx.exam->open_by && next(command.version) == next_version(*ctx.exam);
+  return is_news ? Refusal{} : done_again(*ctx.exam);
+}
+
+Answer on_ack_report(Context& ctx, const AckReport&) {
+  Exam& exam = ctx.state.edit_exam(ctx.exam->id);
+  exam.open_by = {};
+  add_to_timeline(exam, {ctx.index, ctx.at, ctx.by, ctx.door,
+                         static_cast<std::uint8_t>(EventKind::report_opened)});
+  close_task(ctx, exam, TaskKind::call_hospital);
+  return done(exam);
+}
+
+Refusal check(const Attempt& ctx, const AckCritical&) {
+  if (ctx.exam->critical.empty()) return refuse(Errc::wrong_state, Why::no_critical);
+  if (!has(ctx.exam->flags, ExamFlag::critical)) {
+    return done_again(*ctx.exam);
+  }
+  return {};
+}
+
+Answer on_ack_critical(Context& ctx, const AckCritical&) {
+  Exam& exam = ctx.state.edit_exam(ctx.exam->id);
+  set_flag(exam, ExamFlag::critical, false);
+  if (exam.open_by && !exam.reports.back().critical.empty()) exam.open_by = {};
+  Event& event = record(ctx, exam, EventKind::critical_acked);
+  if (levels::notifies_author(ctx.level())) event.session = responsible_reader(ctx.state, exam);
+  close_task(ctx, exam, TaskKind::critical_result);
+  return done(exam);
+}
+
+}  // namespace vigie::room

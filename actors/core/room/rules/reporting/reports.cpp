@@ -1,0 +1,195 @@
+// The commands that carry a report's text, or adopt a late one (T15, T16, T16b, T19, T27). Each
+// checks its sender, and leaves the text to admit_report().
+#include <algorithm>
+#include <utility>
+
+#include "actors/core/room/rules/late_reports.hpp"
+#include "actors/core/room/rules/order_changes.hpp"
+#include "actors/core/room/rules/reports.hpp"
+
+namespace vigie::room {
+namespace {
+
+const Report* find_report(const Exam& exam, ReportId id) {
+  const auto at = std::find_if(exam.reports.begin(), exam.reports.end(), [&](const Report& r) {
+    return r.id == id && r.kind != ReportKind::preliminary;
+  });
+  return at == exam.reports.end() ? nullptr : &*at;
+}
+
+/// The request has changed since the text's author was given the exam, and they did not confirm it.
+bool may_be_outdated(const Exam& exam, const Report& text) {
+  bool is_unseen = false;
+  for (const TimelineItem& item : exam.timeline) {
+    const auto kind = static_cast<EventKind>(item.event);
+    const bool is_shown = kind == EventKind::read_accepted || kind == EventKind::change_acked;
+    if (is_shown && item.by == text.author && item.at <= text.at) is_unseen = false;
+    if (kind == EventKind::procedure_changed) is_unseen = true;
+  }
+  return is_unseen;
+}
+
+Refusal check_text(const Attempt& ctx, const std::string& text) {
+  if (text.size() > limits::report_bytes) return refuse(Errc::too_large);
+  const bool is_rtf =
+      levels::refuses_rich_text(ctx.level()) && text.find("{\\rtf") != std::string::npos;
+  return is_rtf ? refuse(Errc::bad_value, Why::rich_text) : Refusal{};
+}
+
+}  // namespace
+
+Report make_report(const Context& ctx, ReportId id, const Epoch& epoch, const std::string& text) {
+  Report report;
+  report.id = id;
+  report.epoch = epoch;
+  report.author = ctx.by;
+  report.site = ctx.proposal.door;
+  report.index = ctx.index;
+  report.at = ctx.written ? std::min(ctx.written, ctx.at) : ctx.at;
+  report.text = text;
+  report.revision = std::min(ctx.written_revision, ctx.directory().revision());
+  return report;
+}
+
+std::string critical_mark(const Exam& exam) {
+  std::string mark;
+  for (const Report& report : exam.reports) {
+    const bool leaves_mark = report.kind == ReportKind::addendum && report.critical.empty();
+    if (is_version(report.kind) && !leaves_mark) mark = report.critical;
+  }
+  return mark;
+}
+
+bool is_author(const Exam& exam, PersonId person) {
+  return std::any_of(exam.reports.begin(), exam.reports.end(),
+                     [&](const Report& r) { return is_version(r.kind) && r.author == person; });
+}
+
+Refusal check(const Attempt& ctx, const Preliminary& command) {
+  const Exam& exam = *ctx.exam;
+  if (auto no = check_text(ctx, command.text)) return no;
+  if (!holds(ctx, exam, command.epoch) || !is_in_hand(exam.state)) {
+    Answer answer = refuse(Errc::stale);
+    answer.epoch = exam.epoch;
+    return answer;
+  }
+  return exam.reports.size() < limits::reports_per_exam ? Refusal{} : refuse(Errc::limit_reached);
+}
+
+Answer on_preliminary(Context& ctx, const Preliminary& command) {
+  Report report = make_report(ctx, command.report, command.epoch, command.text);
+  report.kind = ReportKind::preliminary;
+  if (levels::marks_any_report_critical(ctx.level())) report.critical = command.critical;
+  return admit_report(ctx, ctx.state.edit_exam(command.exam), std::move(report), command.revision);
+}
+
+Refusal check(const Attempt& ctx, const Sign& command) {
+  if (!command.report) return refuse(Errc::bad_value, Why::report_id);
+  if (auto no = check_text(ctx, command.text)) return no;
+  if (command.critical.size() > limits::name_bytes)
+    return refuse(Errc::bad_value, Why::critical_size);
+  const Exam* exam = ctx.state.exams().find(command.exam);
+  const Report* known = exam ? find_report(*exam, command.report) : nullptr;
+  if (!known) return {};
+  Answer again = done_again(*exam);
+  if (known->kind != ReportKind::late) return again;
+  again.code = Errc::stale;
+  if (!levels::compares_texts(ctx.level())) explain(again, Why::report_kept);
+  // It was forwarded before a reading that must come first, and its author has yet to sign.
+  const bool is_early =
+      !known->settled && known->epoch == command.epoch && holds(ctx, *exam, command.epoch);
+  const auto changes = changes_since(*exam, command.revision);
+  if (is_early && changes && levels::holds_outdated_text(ctx.level())) {
+    explain(again, changes->why, changes->about);
+  } else if (is_early && levels::keeps_reports(ctx.level())) {
+    again.code = Errc::wrong_state;
+    explain(again, Why::filed_late);
+  }
+  return again;
+}
+
+Answer on_sign(Context& ctx, const Sign& command) {
+  Report report = make_report(ctx, command.report, command.epoch, command.text);
+  report.critical = command.critical;
+  if (ctx.state.exams().find(command.exam)) {
+    report.kind = ReportKind::final_;
+    return admit_report(ctx, ctx.state.edit_exam(command.exam), std::move(report),
+                        command.revision);
+  }
+  if (drops_report_of_erased(ctx, command.exam)) return refuse(Errc::erased);
+  park_report(ctx, command.exam, std::move(report));
+  Answer answer = refuse(Errc::unknown_exam, Why::report_parked);
+  answer.exam = command.exam;
+  return answer;
+}
+
+Refusal check(const Attempt& ctx, const ReviseReport& command) {
+  const Exam& exam = *ctx.exam;
+  if (!command.report || command.kind < ReportKind::addendum || command.text.empty())
+    return refuse(Errc::bad_value, Why::report_parts);
+  if (auto no = check_text(ctx, command.text)) return no;
+  const auto known = std::ranges::find(exam.reports, command.report, &Report::id);
+  if (known != exam.reports.end()) {
+    Answer again = done_again(exam);
+    if (known->kind == ReportKind::late && levels::tells_late_revisions(ctx.level())) {
+      again.code = Errc::stale;
+      explain(again, Why::report_kept);
+    }
+    return again;
+  }
+  if (!is_final(exam.state) || exam.parent) return wrong_state(exam);
+  const bool is_head = ctx.role == Role::duty_head;
+  if (is_head && command.kind != ReportKind::withdrawal) return refuse(Errc::unauthorised);
+  if (!is_head && !is_author(exam, ctx.by)) return refuse(Errc::not_holder);
+  if (ctx.is_strict && is_withdrawn(exam) && command.kind != ReportKind::correction)
+    return refuse(Errc::wrong_state, Why::report_withdrawn);
+  const auto waiting = std::ranges::count_if(exam.held_texts, [&](const Report& held) {
+    return !held.settled && (held.text != command.text || held.kind != command.kind ||
+                             held.critical != command.critical);
+  });
+  if (std::cmp_greater_equal(waiting, held_texts_max) && command.kind != ReportKind::withdrawal)
+    return refuse(Errc::limit_reached);
+  return exam.reports.size() < limits::reports_per_exam ? Refusal{} : refuse(Errc::limit_reached);
+}
+
+Answer on_revise_report(Context& ctx, const ReviseReport& command) {
+  Exam& exam = ctx.state.edit_exam(command.exam);
+  Report report = make_report(ctx, command.report, exam.epoch, command.text);
+  report.kind = command.kind;
+  if (levels::marks_any_report_critical(ctx.level()) && command.kind != ReportKind::withdrawal) {
+    report.critical = command.critical;
+  }
+  const bool keeps_mark = command.kind == ReportKind::correction && !command.drops_critical &&
+                          levels::keeps_critical_mark(ctx.level());
+  if (keeps_mark && report.critical.empty()) report.critical = critical_mark(exam);
+  return admit_report(ctx, exam, std::move(report), command.revision);
+}
+
+Refusal check(const Attempt& ctx, const SettleLate& command) {
+  const Exam* found = ctx.exam;
+  const Report* late = find_report(*found, command.report);
+  const ParkedReport* parked = late ? nullptr : parked_report_of(ctx, command);
+  if (parked) late = &parked->report;
+  if (!late || (!parked && late->kind != ReportKind::late) || (parked && command.adopt)) {
+    return refuse(Errc::bad_value, Why::no_late_report);
+  }
+  if (late->settled) return done_again(*found);
+  if (found->reader != ctx.by && ctx.role != Role::duty_head) return refuse(Errc::not_holder);
+  if (command.adopt && is_final(found->state)) return refuse(Errc::already_final);
+  if (command.adopt && levels::holds_outdated_text(ctx.level()) && may_be_outdated(*found, *late))
+    return refuse(Errc::stale, Why::changed_again);
+  return command.adopt && !is_in_hand(found->state) ? wrong_state(*found) : Refusal{};
+}
+
+Answer on_settle_late(Context& ctx, const SettleLate& command) {
+  Exam& exam = ctx.state.edit_exam(command.exam);
+  const Report* late = find_report(exam, command.report);
+  if (command.adopt) return admit_report(ctx, exam, *late);
+  (late ? *late_report_slot(ctx, exam, *late) : ctx.state.edit_parked(command.report).report)
+      .settled = true;
+  record(ctx, exam, EventKind::late_settled, "kept mine");
+  clear_late_flag(exam);
+  return done(exam);
+}
+
+}  // namespace vigie::room

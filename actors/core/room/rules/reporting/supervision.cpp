@@ -1,0 +1,84 @@
+// R13: an autonomous reader reviews each text of a supervised reader before it becomes a version.
+// A review is a child exam. It covers the texts that were stored when its reader took it.
+#include <algorithm>
+
+#include "actors/core/room/rules/children.hpp"
+#include "messages/types/node/report_timeline.hpp"
+#include "messages/types/protocol/assignment_events.hpp"
+
+namespace vigie::room {
+namespace {
+
+bool is_supervised(const State& state, const Exam& exam, const Person& person) {
+  bool is_covered = false, is_limited = false;
+  for (const Privilege& one : person.privileges) {
+    const Request& r = exam.request;
+    const bool applies = one.holds(state.utc()) && one.covers(r.modality, r.region, r.age_class);
+    if (applies && one.status == PrivilegeStatus::autonomous) return false;
+    is_covered |= applies && one.status == PrivilegeStatus::supervised;
+    is_limited |= one.status != PrivilegeStatus::autonomous;
+  }
+  // A privilege that has ended, or an order that has changed, does not make a reader autonomous.
+  return levels::reviews_each_text(state.scalars().level) ? is_limited : is_covered;
+}
+
+bool has_reviewed(const Exam& review, const Exam& parent, const Report& report) {
+  TimelineItem taken;
+  for (const TimelineItem& item : review.timeline) {
+    if (is_given(static_cast<EventKind>(item.event))) taken = item;
+  }
+  // An import gives one index to all that it brings, so what a local reviewer saw is not known.
+  const auto is_import = [&](const TimelineItem& item) {
+    return is_event(item, EventKind::exam_imported) && item.index == taken.index;
+  };
+  if (std::ranges::any_of(review.timeline, is_import)) return false;
+  const auto is_before = [&](const Report& r) { return r.index <= taken.index; };
+  const auto is_same = [&](const Report& r) {
+    return r.text == report.text && (r.critical.empty() || !report.critical.empty());
+  };
+  const auto outdates = [&](const Report& r) {
+    return is_version(r.kind) && r.kind != ReportKind::addendum && !is_before(r);
+  };
+  if (std::ranges::any_of(parent.reports, outdates)) return false;
+  const auto own = std::ranges::find(review.reports, ReportKind::final_, &Report::kind);
+  const auto is_later_change = [&](const TimelineItem& item) {
+    return is_event(item, EventKind::procedure_changed) && item.index > own->index;
+  };
+  if (std::ranges::any_of(parent.timeline, is_later_change)) return false;
+  return (is_open(parent) && is_same(*own)) ||
+         std::ranges::any_of(texts_to_review(parent), [&](const Report* shown) {
+           return is_same(*shown) && is_before(*shown) &&
+
+                  (is_open(parent) || shown->kind == report.kind);
+         });
+}
+
+}  // namespace
+
+std::vector<const Report*> texts_to_review(const Exam& parent) {
+  std::vector<const Report*> texts;
+  for (const Report& r : is_open(parent) ? parent.reports : parent.held_texts) {
+    if (!r.settled) texts.push_back(&r);
+  }
+  return texts;
+}
+
+bool needs_supervision(const State& state, const Exam& exam, PersonId signer,
+                       const Report& report) {
+  const Person* person = state.directory().person(signer);
+  if (!person || !is_supervised(state, exam, *person)) return false;
+  const bool is_per_text = levels::reviews_each_text(state.scalars().level);
+  if (!is_per_text &&
+      (exam.parent || is_final(exam.state) || exam.children.size() >= limits::children_count))
+    return false;
+  // These two decide what the hospital receives, and cannot have a review of their own.
+  if (exam.parent)
+    return exam.purpose == Purpose::supervision || exam.purpose == Purpose::replacement;
+  return std::ranges::none_of(exam.children, [&](ExamId id) {
+    const Exam* child = state.exams().find(id);
+    return child && child->purpose == Purpose::supervision && is_final(child->state) &&
+           (!is_per_text || has_reviewed(*child, exam, report));
+  });
+}
+
+}  // namespace vigie::room

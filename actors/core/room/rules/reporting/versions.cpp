@@ -1,0 +1,186 @@
+// The effects of an admitted text: a report's first version, a later one, or a late report (T16,
+// T16b, T19, T27).
+#include <algorithm>
+
+#include "actors/core/room/rules/children.hpp"
+#include "actors/core/room/rules/local_rules.hpp"
+#include "actors/core/room/rules/reports.hpp"
+
+namespace vigie::room {
+namespace {
+
+/// Counts the exam as its author's work of this shift.
+void credit(Context& ctx, const Exam& exam, PersonId author) {
+  const Session* session = ctx.state.session_of(author, Role::reader);
+  if (!session) return;
+  const Protocol* protocol = ctx.directory().protocol(exam.protocol);
+  ctx.state.edit_session(session->id).units +=
+      protocol ? protocol->expected_minutes : mean_read_minutes;
+}
+
+/// A late report from a local room may be older than the reading that now becomes the exam's
+/// report.
+void notify_earlier_readers(Context& ctx, Exam& exam, PersonId author) {
+  if (ctx.state.local_room() || !has(exam.flags, ExamFlag::local)) return;
+  std::vector<PersonId> readers;
+  for (const Report& report : exam.reports) {
+    const bool is_open_late = report.kind == ReportKind::late && !report.settled;
+    if (is_open_late && report.author != author) readers.push_back(report.author);
+  }
+  if (readers.empty()) return;
+  readers.push_back(author);
+  for (const TimelineItem& item : exam.timeline) {
+    const bool is_notice = item.event == static_cast<std::uint8_t>(EventKind::read_twice);
+    if (is_notice && item.index == ctx.index) std::erase(readers, item.by);
+  }
+  notify_read_twice(ctx, exam, std::move(readers));
+}
+
+/// A correction also replaces those that its author tried before it, unless they are critical.
+void drop_held_copies(Exam& exam, const Report& sent) {
+  const auto is_copy = [&](const Report& held) {
+    return held.kind == sent.kind && held.text == sent.text &&
+           (held.critical.empty() || !sent.critical.empty());
+  };
+  for (Report& held : exam.held_texts) {
+    if (is_copy(held) || sent.kind != ReportKind::correction) break;
+    held.settled |= held.kind == sent.kind && held.author == sent.author &&
+                    (held.critical.empty() || !sent.critical.empty());
+  }
+  std::erase_if(exam.held_texts, is_copy);
+}
+
+/// T53. The hospital may be acting on a text that is corrected or withdrawn, so those cannot wait.
+void await_opening(Context& ctx, Exam& exam) {
+  const Rules& rules = ctx.rules();
+  const Establishment* hospital = ctx.directory().establishment(exam.request.establishment);
+  if (!levels::awaits_opening(ctx.level()) || !hospital || !hospital->recipients.empty()) return;
+  if (rules.close_after <= rules.undelivered_call) return;  // as in replays: no time to open it
+  const bool is_urgent =
+      exam.urgency <= Urgency::p1 || exam.reports.back().kind > ReportKind::addendum;
+  const int factor = is_urgent ? 1 : exam.urgency == Urgency::p2 ? 6 : 48;
+  const FedTime due = ctx.at + std::min(rules.undelivered_call * factor, rules.close_after);
+  exam.open_by = exam.open_by ? std::min(exam.open_by, due) : due;
+}
+
+}  // namespace
+
+ReportVersion next_version(const Exam& exam) {
+  ReportVersion last;
+  for (const Report& r : exam.reports) last = std::max(last, r.version);
+  return next(last);
+}
+
+bool is_withdrawn(const Exam& exam) {
+  const auto newest = std::find_if(exam.reports.rbegin(), exam.reports.rend(), [](const Report& r) {
+    return is_version(r.kind) && r.kind != ReportKind::addendum;
+  });
+  return newest != exam.reports.rend() && newest->kind == ReportKind::withdrawal;
+}
+
+void raise_critical(Context& ctx, Exam& exam, const Report& report) {
+  if (report.critical.empty()) return;
+  exam.critical = report.critical;
+  set_flag(exam, ExamFlag::critical, true);
+  open_task(ctx, exam, TaskKind::critical_result, ctx.rules().critical_ack);
+}
+
+Answer keep_late(Context& ctx, Exam& exam, Report report) {
+  const Errc code = is_final(exam.state) ? Errc::already_final : Errc::stale;
+  const PersonId author = report.author;
+  if (exam.reports.size() < limits::reports_per_exam) {
+    report.kind = ReportKind::late;
+    exam.reports.push_back(std::move(report));
+    exam.flags = exam.flags | ExamFlag::late_report;
+  } else {
+    ctx.state.insert_parked({report.id, exam.id, std::move(report)});
+  }
+  record(ctx, exam, EventKind::report_late).session = in_hand_of(exam);
+  check_second_reading(ctx, exam, author);
+  Answer answer = refuse(code, Why::report_kept);
+  answer.exam = exam.id;
+  answer.epoch = exam.epoch;
+  return answer;
+}
+
+void validate(Context& ctx, Exam& exam, Report report) {
+  report.kind = ReportKind::final_;
+  report.settled = false;
+  report.version = next_version(exam);
+  const ReportVersion version = report.version;
+  const PersonId author = report.author;
+  const SessionId was_in_hand_of = exam.reader_session;
+  const bool withdrawn = exam.state == ExamState::offered && exam.reader != author;
+  const bool is_anothers = exam.reader && exam.reader != author;  // or adopted by who had it
+  if (withdrawn) {
+    record_leaving(ctx, exam, EventKind::offer_withdrawn, ExamState::validated, "signed").session =
+        was_in_hand_of;
+  }
+  // If the duty head has adopted a late report, the current reader loses the exam and is notified.
+  const bool decided = is_being_read(exam) && was_in_hand_of != ctx.proposal.session;
+  if (decided) {
+    record_leaving(ctx, exam, EventKind::read_taken_over, ExamState::validated, "signed").session =
+        was_in_hand_of;
+  }
+  const bool was_given = exam.state == ExamState::offered || is_being_read(exam);
+  enter(ctx, exam, ExamState::validated);
+  if (was_given) take_from_reader(ctx, exam);
+  exam.reader = author;
+  credit(ctx, exam, author);
+  if (const Session* s = is_anothers ? ctx.state.session_of(author, Role::reader) : nullptr) {
+    exam.reading_site = s->site;
+  }
+  exam.offered_until = {};
+  exam.signed_at = ctx.at;
+  // The text of a replacement, and so its critical result, reaches the hospital as its parent's.
+  if (exam.purpose != Purpose::replacement) raise_critical(ctx, exam, report);
+  exam.reports.push_back(std::move(report));
+  record(ctx, exam, EventKind::report_validated, std::to_string(version.value)).session =
+      ctx.proposal.session;
+  notify_earlier_readers(ctx, exam, author);
+  close_task(ctx, exam, TaskKind::call_reader);
+  close_task(ctx, exam, TaskKind::hand_over);
+  close_task(ctx, exam, TaskKind::urgency_asked);
+  if (has(exam.flags, ExamFlag::unacked_change)) {
+    open_task(ctx, exam, TaskKind::ack_change, ctx.rules().task);
+  }
+  refuse_cancel(ctx, exam, "read");
+  if (exam.parent) {
+    child_was_read(ctx, exam);
+  } else {
+    owe_deliveries(ctx, exam, version);
+    ask_to_phone(ctx, exam);
+    await_opening(ctx, exam);
+  }
+  ctx.state.reindex(exam);
+  update_child_urgencies(ctx, exam, exam.urgency);
+  if (was_given) next_for(ctx, was_in_hand_of);
+}
+
+void add_version(Context& ctx, Exam& exam, Report report) {
+  take_back(ctx, exam);
+  const ReportKind kind = report.kind;
+  drop_held_copies(exam, report);
+  const ReportVersion version = report.version = next_version(exam);
+  const SessionId previous_author = responsible_reader(ctx.state, exam);
+  exam.reports.push_back(std::move(report));
+  enter(ctx, exam, ExamState::validated);  // restarts the delivery timeouts (T17)
+  exam.delivered_at = {};
+  Event& event = record(ctx, exam, EventKind::report_revised, std::string(name_of(kind)));
+  if (levels::notifies_author(ctx.level())) event.session = previous_author;
+  raise_critical(ctx, exam, exam.reports.back());
+  if (kind == ReportKind::withdrawal) {
+    open_task(ctx, exam, TaskKind::new_report, ctx.rules().task);
+  } else {
+    close_task(ctx, exam, TaskKind::new_report);
+    close_task(ctx, exam, TaskKind::images_after_report);
+  }
+  owe_deliveries(ctx, exam, version);
+  ask_to_phone(ctx, exam);
+  await_opening(ctx, exam);
+  if (!levels::replaces_withdrawn_report(ctx.level())) return;
+  if (kind == ReportKind::withdrawal) return (void)require_reading(ctx, exam, Purpose::replacement);
+  cancel_child(ctx, exam, Purpose::replacement);
+}
+
+}  // namespace vigie::room

@@ -1,0 +1,60 @@
+// How a text becomes a report. Every text that a reader sends, and every late one that is adopted,
+// goes through admit_report(). An import repeats what that function has decided in a local room.
+#pragma once
+
+#include <cstdint>
+#include <string>
+
+#include "actors/core/room/rules/context.hpp"
+
+namespace vigie::room {
+
+// rules/reporting/admission.cpp
+enum class Admission : std::uint8_t {
+  sent,      ///< it goes to the hospital as what it is
+  late,      ///< its author does not have the exam (T16b)
+  outdated,  ///< the request has changed since its author saw it (T48)
+  waits,     ///< another reading must come first (T16, R13)
+};
+/// @param report Has the kind that its sender wants; `late` for one that is adopted.
+/// @param revision Of the request, as its author saw it; 0: not stated.
+Admission admission_of(const Attempt& ctx, const Exam& exam, const Report& report,
+                       std::uint32_t revision = 0);
+/// Carries that decision out. The text is stored in every case.
+Answer admit_report(Context& ctx, Exam& exam, Report report, std::uint32_t revision = 0);
+/// The sender has the exam under that epoch.
+bool holds(const Attempt& ctx, const Exam& exam, const Epoch& epoch);
+/// With limits::reports_per_exam texts, these fit into an archive record.
+inline constexpr std::size_t held_texts_max = 12;
+/// Adds it to Exam::held_texts, in place of the one with its id or else of the oldest settled one.
+void hold_text(Exam& exam, Report text);
+
+// rules/reporting/reports.cpp
+Report make_report(const Context& ctx, ReportId id, const Epoch& epoch, const std::string& text);
+/// That of the newest whole text, or of an addendum to it; empty: none.
+std::string critical_mark(const Exam& exam);
+/// That person has signed a version of the exam's report.
+bool is_author(const Exam& exam, PersonId person);
+
+// rules/reporting/versions.cpp
+ReportVersion next_version(const Exam& exam);
+/// No whole text has followed the last withdrawal.
+bool is_withdrawn(const Exam& exam);
+inline bool awaits_replacement(const Attempt& ctx, const Exam& exam) {
+  return levels::insists_on_replacement(ctx.level()) && is_withdrawn(exam);
+}
+/// The owner of this task gives the hospital the result (T53).
+constexpr bool is_result_call(TaskKind kind) {
+  return kind == TaskKind::call_hospital || kind == TaskKind::critical_result ||
+         kind == TaskKind::phone_preliminary;
+}
+/// T16: `report` is the exam's first version. Frees the reader who had it, and gives them the next.
+void validate(Context& ctx, Exam& exam, Report report);
+/// Adds `report`, whose kind is set, as the next version of a signed exam and delivers it.
+void add_version(Context& ctx, Exam& exam, Report report);
+/// T16b: stores it beside the exam, for the exam's current reader.
+Answer keep_late(Context& ctx, Exam& exam, Report report);
+/// Requires the hospital's acknowledgement if `report` has a critical result.
+void raise_critical(Context& ctx, Exam& exam, const Report& report);
+
+}  // namespace vigie::room
