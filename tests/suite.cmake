@@ -15,7 +15,7 @@ vigie_test(actors/core/routing DEPS actors/core/routing)
 vigie_test(actors/core/room SLOW "RandomNights.*:Rules.EachOfThem*:Cells.*"
            DEPS actors/core/room actors/core/delivery)
 vigie_test(actors/core/kpi WORDS_OF actors/core/room DEPS actors/core/kpi actors/core/room)
-vigie_test(actors/core/views WORDS_OF actors/core/room DEPS actors/core/views actors/core/room
+vigie_test(actors/core/views WITH actors/core/search WORDS_OF actors/core/room DEPS actors/core/views actors/core/room
            actors/core/search actors/host messages/hl7)
 vigie_test(messages/identity DEPS messages/identity)
 vigie_test(messages/clinical DEPS messages/clinical)
@@ -27,22 +27,23 @@ vigie_test(actors/host SIM "*CrashMatrix*" TIMEOUT 300 WORDS_OF actors/core/room
            actors/regulator storage/memory nodes/site ops/telemetry EXTERNAL nlohmann_json::nlohmann_json)
 vigie_test(actors/loop DEPS actors/loop)
 vigie_test(actors/supervisor DEPS actors/supervisor nodes/client ops/telemetry)
-vigie_test(contract TIMEOUT 300 DEPS storage/memory storage/rocks nodes/search messages/hl7
+vigie_test(storage/faults LABEL sim TIMEOUT 300 DEPS storage/memory storage/rocks
            EXTERNAL RocksDB::rocksdb-shared)
-vigie_test(contract/faults LABEL sim TIMEOUT 300 DEPS storage/memory storage/rocks
+vigie_test(storage WITH nodes/search TIMEOUT 300 DEPS storage/memory storage/rocks nodes/search messages/hl7
            EXTERNAL RocksDB::rocksdb-shared)
-vigie_test(config/settings DEPS config/settings)
+vigie_test(config/settings DEPS config/settings/pacs)
 vigie_test(config/zones DEPS config/zones)
 vigie_test(ops/telemetry DEPS ops/telemetry)
 vigie_test(ops/exporter DEPS ops/exporter EXTERNAL PkgConfig::httplib)
 vigie_test(nodes/audit DEPS nodes/audit messages/hl7)
 vigie_test(nodes/link DEPS nodes/link EXTERNAL cppzmq libzmq)
-vigie_test(nodes/mllp DEPS nodes/mllp nodes/hospital actors/core/delivery EXTERNAL OpenSSL::SSL Threads::Threads)
+vigie_test(nodes/mllp WITH nodes/pdf DEPS nodes/mllp nodes/hospital actors/core/delivery
+           EXTERNAL OpenSSL::SSL Threads::Threads)
 # HL7 orders applied to a waiting room, without sockets.
-vigie_test(orders TIMEOUT 600 SLOW "Confusion.*:Markers.*" WORDS_OF actors/core/room actors/core/views
-           DEPS nodes/hospital messages/hl7 actors/core/room actors/core/views actors/host)
-vigie_test(orders/identities TIMEOUT 1800 WORDS_OF orders actors/core/room
+vigie_test(nodes/hospital/identities TIMEOUT 1800 WORDS_OF nodes/hospital actors/core/room
            DEPS nodes/hospital messages/hl7 actors/core/room)
+vigie_test(nodes/hospital TIMEOUT 600 SLOW "Confusion.*:Markers.*" WORDS_OF actors/core/room actors/core/views
+           DEPS nodes/hospital messages/hl7 actors/core/room actors/core/views actors/host)
 vigie_test(nodes/client WORDS_OF actors/core/room DEPS nodes/client nodes/link messages/codec)
 vigie_module(tests/ports)
 vigie_test(nodes/site DEPS nodes/site nodes/link nodes/client messages/codec config/settings
@@ -51,10 +52,11 @@ vigie_test(nodes/vigie RUNS vigie vigie-data WORDS_OF actors/core/room
            DEPS nodes/vigie/console nodes/vigie/query nodes/vigie/journal storage/memory)
 vigie_test(nodes/board WORDS_OF actors/core/room
            DEPS nodes/board/oidc nodes/board/exams nodes/board/http)
-vigie_test(nodes/office/tables DEPS nodes/office/tables config/settings EXTERNAL PkgConfig::spreadsheets)
+vigie_test(nodes/office/tables WITH nodes/office/sheets DEPS nodes/office/tables config/settings
+           EXTERNAL PkgConfig::spreadsheets)
 vigie_test(nodes/pacs DEPS nodes/pacs/qido messages/hl7)
 # How the processor time of each parser grows with its input.
-vigie_test(cost WORDS_OF orders actors/core/room nodes/office/tables
+vigie_test(cost WORDS_OF nodes/hospital actors/core/room nodes/office/sheets
            DEPS nodes/hospital messages/workflow nodes/office/sheets nodes/pacs/qido EXTERNAL PkgConfig::spreadsheets)
 vigie_program(vigie-bench tests/bench DEPS nodes/client config/settings nodes/link storage/rocks tests/ports
               nodes/search messages/hl7
@@ -81,7 +83,7 @@ vigie_module(tests/sim DEPS messages/types messages/codec actors/core/room actor
              EXTERNAL PkgConfig::xxhash PUBLIC_EXTERNAL caf_core)
 # The waiting room under the load of a night, without faults.
 vigie_module(tests/sim/night DEPS messages/types actors/core/room nodes/office/capacity)
-vigie_test(sim/night_test SLOW "Capacity*" TIMEOUT 180 DEPS tests/sim/night actors/core/search)
+vigie_test(sim/night_test WITH nodes/office/capacity SLOW "Capacity*" TIMEOUT 180 DEPS tests/sim/night actors/core/search)
 # GoogleTest runs these cases only on request. The one that is filtered out is a benchmark: ops/check capacity.
 _vigie_add_test(sim/capacity sim 1200 NEEDS sim_night_test_test COMMAND sim_night_test_test
                 --gtest_also_run_disabled_tests "--gtest_filter=*.DISABLED_*-*UnderThirtySeconds")
@@ -125,7 +127,7 @@ vigie_script_test(ops/story ops/story/story_test.py unit 60)
 vigie_script_test(messages/replies messages/replies/generator_test.py unit 60)
 vigie_script_test(ops/speed bench/speed_test.py unit 60)
 vigie_script_test(ops/alerts ops/alerts_test.py unit 180)
-vigie_script_test(ops/planner ops/planner_test.py unit 60)
+vigie_script_test(ops/installer ops/installer/planner_test.py unit 60)
 vigie_script_test(ops/paging ops/paging_test.py unit 180)
 foreach(name json_keys package pages proofs rules suite)
   vigie_script_test(ops/${name} ops/${name}_test.py unit 60)
@@ -156,7 +158,7 @@ list(FILTER test_programs INCLUDE REGEX "_test$")
 vigie_script_test(ops/tiers ops/tiers_test.py e2e 60 RUNS ${test_programs})
 
 # These wait for more than half of their time, so two of them share a processor.
-set_tests_properties(contract contract/faults e2e/alone e2e/audit e2e/backup e2e/board e2e/board_people e2e/desks
+set_tests_properties(storage storage/faults e2e/alone e2e/audit e2e/backup e2e/board e2e/board_people e2e/desks
                      e2e/balancer e2e/board_health e2e/directory e2e/erasure e2e/feed e2e/hl7_failover e2e/hl7_filing
                      e2e/hl7_links e2e/hl7_results e2e/in_service e2e/keys e2e/login e2e/notify e2e/pacs_failover
                      e2e/pacs e2e/pacs_qido e2e/privacy_defaults e2e/rejoin e2e/roster e2e/tls e2e/token e2e/typing

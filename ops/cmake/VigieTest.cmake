@@ -8,17 +8,30 @@ function(_vigie_add_test name label timeout)
   list(TRANSFORM A_NEEDS REPLACE ".+" "$<TARGET_FILE:\\0>")
   math(EXPR limit "2 * ${timeout}")  # `timeout` is for an idle machine, and other tests run beside this one
   add_test(NAME ${name} COMMAND ${A_COMMAND} WORKING_DIRECTORY "${CMAKE_SOURCE_DIR}")
-  set_tests_properties(${name} PROPERTIES LABELS ${label} TIMEOUT ${limit} COST ${timeout} PROCESSORS 2
+  set_tests_properties(${name} PROPERTIES LABELS "${label}" TIMEOUT ${limit} COST ${timeout} PROCESSORS 2
                        REQUIRED_FILES "${A_NEEDS}")
 endfunction()
 
+# The sources under these folders of tests/ that no earlier program has. They are sorted by file name, so that moving
+# one to a subfolder does not regroup the unity build.
+function(_vigie_test_sources out)
+  list(TRANSFORM ARGN REPLACE ".+" "${CMAKE_SOURCE_DIR}/tests/\\0/*.cpp" OUTPUT_VARIABLE patterns)
+  file(GLOB_RECURSE sources CONFIGURE_DEPENDS ${patterns})
+  get_property(taken GLOBAL PROPERTY VIGIE_TEST_SOURCES)
+  list(REMOVE_ITEM sources ${taken} "")
+  list(SORT sources COMPARE FILE_BASENAME)
+  set_property(GLOBAL APPEND PROPERTY VIGIE_TEST_SOURCES ${sources})
+  set(${out} "${sources}" PARENT_SCOPE)
+endfunction()
+
 # vigie_test(FOLDER [LABEL unit|sim] [SIM filter] [SLOW filter] [TIMEOUT s] [RUNS program...] [WORDS_OF FOLDER...]
-#            [DEPS ...] [EXTERNAL ...]): the sources in tests/FOLDER as one GoogleTest program, and the test FOLDER.
+#            [WITH FOLDER...] [DEPS ...] [EXTERNAL ...]): the sources under tests/FOLDER as one GoogleTest program, and
+# the test FOLDER. The folders in WITH share the program, which saves build time, and become labels of the test.
 # Cases that match SIM run as FOLDER/sim, with the label sim. Cases that match SLOW take seconds without optimisation,
 # and run as FOLDER/slow. WORDS_OF names other folders of tests whose headers it includes.
 function(vigie_test folder)
-  cmake_parse_arguments(T "" "LABEL;TIMEOUT;SIM;SLOW" "WORDS_OF;RUNS;DEPS;EXTERNAL" ${ARGN})
-  file(GLOB sources CONFIGURE_DEPENDS "${CMAKE_SOURCE_DIR}/tests/${folder}/*.cpp")
+  cmake_parse_arguments(T "" "LABEL;TIMEOUT;SIM;SLOW" "WITH;WORDS_OF;RUNS;DEPS;EXTERNAL" ${ARGN})
+  _vigie_test_sources(sources ${folder} ${T_WITH})
   if(NOT T_LABEL)
     set(T_LABEL unit)
   endif()
@@ -32,22 +45,23 @@ function(vigie_test folder)
   string(REPLACE "/" "_" name "${folder}_test")
   add_executable(${name} ${sources})
   set_property(GLOBAL APPEND PROPERTY VIGIE_COMPILED ${name})
-  foreach(included ${folder} ${T_WORDS_OF})
+  foreach(included ${folder} ${T_WITH} ${T_WORDS_OF})
     _vigie_stage("tests/${included}" stage)
     target_include_directories(${name} PRIVATE "${stage}")
   endforeach()
   target_link_libraries(${name} PRIVATE vigie_flags ${VIGIE_SUPPORT} ${deps} ${T_EXTERNAL} GTest::gtest_main)
   set_target_properties(${name} PROPERTIES RUNTIME_OUTPUT_DIRECTORY "${CMAKE_BINARY_DIR}/tests"
                         UNITY_BUILD_BATCH_SIZE 16)
+  set(labels ${T_LABEL} ${T_WITH})
   set(run ${T_TIMEOUT} NEEDS ${name} ${T_RUNS} COMMAND ${name})
   if(T_SIM)
     _vigie_add_test(${folder}/sim sim ${run} "--gtest_filter=${T_SIM}")
   endif()
   if(T_SLOW)
-    _vigie_add_test(${folder}/slow ${T_LABEL} ${run} "--gtest_filter=${T_SLOW}")
+    _vigie_add_test(${folder}/slow "${labels}" ${run} "--gtest_filter=${T_SLOW}")
   endif()
   string(JOIN ":" apart ${T_SIM} ${T_SLOW})
-  _vigie_add_test(${folder} ${T_LABEL} ${run} "--gtest_filter=-${apart}")
+  _vigie_add_test(${folder} "${labels}" ${run} "--gtest_filter=-${apart}")
 endfunction()
 
 # vigie_script_test(NAME SCRIPT LABEL TIMEOUT [RUNS program...]): a script in tests/. One that runs programs gets the

@@ -2,7 +2,7 @@
 //
 // Written by the disk thread of a node and by nobody else; storage/rocks keeps it on a disk,
 // storage/memory keeps it in memory and can be told to lose, tear, fill and rot. One suite
-// (tests/contract) runs over both. The journal does not know what payloads mean.
+// (tests/storage) runs over both. The journal does not know what payloads mean.
 //
 // Durability: a call that returns success has synced what it was given, unless it says otherwise. A
 // call that fails leaves the process only one safe thing to do: exit. Nothing is

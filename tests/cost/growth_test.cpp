@@ -21,8 +21,8 @@
 #include "messages/workflow/report_review.hpp"
 #include "nodes/office/sheets/reader.hpp"
 #include "nodes/pacs/qido/dicom_json.hpp"
-#include "tests/nodes/office/tables/workbooks.hpp"
-#include "tests/orders/hospital_line.hpp"
+#include "tests/nodes/hospital/hospital_line.hpp"
+#include "tests/nodes/office/sheets/workbooks.hpp"
 
 namespace vigie {
 namespace {

@@ -24,15 +24,15 @@ class Tiers(unittest.TestCase):
     def setUpClass(cls):
         tests = json.loads(subprocess.check_output(["ctest", "--test-dir", BUILD, "--show-only=json-v1"]))
         cls.commands = {test["name"]: test.get("command", []) for test in tests["tests"]}
-        cls.labels = {test["name"]: set(entry["value"]) for test in tests["tests"]
-                      for entry in test["properties"] if entry["name"] == "LABELS"}
+        cls.labels = {test["name"]: {label for label in entry["value"] if "/" not in label}  # not folders
+                      for test in tests["tests"] for entry in test["properties"] if entry["name"] == "LABELS"}
 
     def test_each_test_has_one_kind_and_ops_test_runs_every_kind(self):
         for name in self.commands:
             self.assertIn(self.labels.get(name, set()) - {"long"}, [{kind} for kind in KINDS], name)
         default = {name: labels for name, labels in self.labels.items() if "long" not in labels}
         self.assertEqual(set().union(*default.values()), KINDS)
-        self.assertLessEqual({"sim/test", "actors/host/sim", "contract/faults", "e2e/released", "e2e/chaos",
+        self.assertLessEqual({"sim/test", "actors/host/sim", "storage/faults", "e2e/released", "e2e/chaos",
                               "e2e/hl7_orders", "e2e/board_reader", "ops/readme"}, set(default))
 
     def test_each_test_file_is_run_or_compiled(self):

@@ -1,4 +1,4 @@
-// The examples of the lexicon are run by tests/messages/hl7/lexicon_examples_test.cpp.
+// The examples of the lexicon are run by tests/messages/hl7/orders/lexicon_examples_test.cpp.
 #include "messages/clinical/lexicon.hpp"
 
 #include <gtest/gtest.h>
