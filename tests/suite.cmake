@@ -20,7 +20,8 @@ vigie_test(actors/core/views WITH actors/core/search WORDS_OF actors/core/room D
 vigie_test(messages/identity DEPS messages/identity)
 vigie_test(messages/clinical DEPS messages/clinical)
 vigie_test(messages/hl7 SIM "Fuzz.FiftyThousand*" SLOW "Spelling.NoCharacter*" DEPS messages/hl7)
-vigie_test(actors/core/subscription DEPS actors/reader actors/regulator actors/queue)
+vigie_test(actors/core/subscription WITH actors/reader actors/regulator actors/queue
+           DEPS actors/reader actors/regulator actors/queue)
 vigie_test(actors/core/delivery DEPS actors/core/delivery)
 vigie_test(actors/host SIM "*CrashMatrix*" TIMEOUT 300 WORDS_OF actors/core/room messages/codec
            DEPS actors/host actors/core/room actors/core/replica messages/codec messages/hl7
@@ -83,7 +84,8 @@ vigie_module(tests/sim DEPS messages/types messages/codec actors/core/room actor
              EXTERNAL PkgConfig::xxhash PUBLIC_EXTERNAL caf_core)
 # The waiting room under the load of a night, without faults.
 vigie_module(tests/sim/night DEPS messages/types actors/core/room nodes/office/capacity)
-vigie_test(sim/night_test WITH nodes/office/capacity SLOW "Capacity*" TIMEOUT 180 DEPS tests/sim/night actors/core/search)
+vigie_test(sim/night_test WITH nodes/office/capacity SLOW "Capacity*" TIMEOUT 180
+           DEPS tests/sim/night actors/core/search)
 # GoogleTest runs these cases only on request. The one that is filtered out is a benchmark: ops/check capacity.
 _vigie_add_test(sim/capacity sim 1200 NEEDS sim_night_test_test COMMAND sim_night_test_test
                 --gtest_also_run_disabled_tests "--gtest_filter=*.DISABLED_*-*UnderThirtySeconds")
