@@ -13,6 +13,9 @@ import demo  # noqa: E402
 
 EXAMPLE = Path(__file__).resolve().parents[1] / "released/sdk/example-04089d81.tar.xz"
 RELEASED_VERSIONS = ("0.1", "0.1.0", "0.2", "0.2.0")
+RELEASED_TYPES = """area assert assessment calendar command directory event exam exam_command exam_message
+    guard_command ids imaging_command limits local_command memo person privacy_command reason result roster
+    set study time wire""".split()
 
 
 class ReleasedExample(demo.Case):
@@ -27,6 +30,8 @@ class ReleasedExample(demo.Case):
                      "--component", "vigie-dev")
         with tarfile.open(EXAMPLE) as archive:
             archive.extractall(work / "example")
+        with open(work / "example/main.cpp", "a", encoding="utf-8") as source:
+            source.writelines(f'#include "messages/types/{name}.hpp"\n' for name in RELEASED_TYPES)
         (work / "versions.cmake").write_text(
             "".join(f"find_package(Vigie {version} REQUIRED)\n" for version in RELEASED_VERSIONS))
         # An unoptimised library contains the precompiled header's code, some of which cannot be linked.
