@@ -24,7 +24,7 @@ void send_snapshot_chunk(const SnapshotChunkRead& read, Snapshots& snapshots, Pe
   if (!bytes) return;
   std::vector<replica::Message> one;
   one.push_back({wish.to, wish.term, replica::SnapshotChunk{wish.meta, wish.number, *bytes}});
-  peers.say(one);
+  peers.send_raft(one);
 }
 
 }  // namespace
@@ -83,11 +83,11 @@ void Host::on_disk_done(Now now, DiskDone done) {
     shell_.syncs.done(now.boot, done.write_no);
     shell_.replica.persisted(now.boot, done.write_no);
     while (!after_write_.empty() && after_write_.front().write_no <= done.write_no) {
-      peers_.say(after_write_.front().messages);
+      peers_.send_raft(after_write_.front().messages);
       after_write_.pop_front();
     }
   }
-  if (done.kept_no) store_and_forward_.written(done.kept_no);
+  if (done.stored_reports_write_no) store_and_forward_.written(done.stored_reports_write_no);
   const Overloaded handlers{
       [](std::monostate) {},
       [&](SnapshotInstalled& result) { install(now, result.meta); },
@@ -145,7 +145,7 @@ BootTime Host::next_deadline(Now now) const {
 bool Host::pump(Now now) {
   notice_stall(now);
   leadership_.work(now);
-  presence_.tell_of_lost(now);
+  presence_.report_lost_readers(now);
   peer_input_.report_links(now);
   reads_.ask_leader(now);
   if (links_level_ != room().level() && is_in_service()) note_links(now);
@@ -163,7 +163,7 @@ bool Host::pump(Now now) {
     orders_.order(now);
   }
   const bool more = snapshots_.step(now);
-  if (service_.update(now)) peers_.tell_status(now, node_.own_status());
+  if (service_.update(now)) peers_.send_status(now, node_.own_status());
   const bool is_time_outdated = shell_.clock.is_guess() || !is_within(utc(now) - shell_.keys_at);
   if (is_time_outdated && is_in_service()) follow_time(now);
   presence_.watch_service(now, service_.is_cut_off(), service_.served_at());
@@ -187,7 +187,7 @@ void Host::leave_if_damaged() {
 }
 
 void Host::carry_out(Now now, replica::Output& output) {
-  peers_.say(output.messages);
+  peers_.send_raft(output.messages);
   if (output.has_write()) {
     DiskJob job;
     job.write_no = output.write_no;
@@ -216,7 +216,7 @@ void Host::carry_out(Now now, replica::Output& output) {
   }
   for (const replica::SendSnapshotChunk& wish : output.send_chunks) snapshots_.read(wish);
   if (!output.committed.empty()) apply(now, output.committed);
-  for (const replica::ReadState& state : output.reads) reads_.tell_asker(now, state);
+  for (const replica::ReadState& state : output.reads) reads_.send_read_index(now, state);
 }
 
 Errc Host::why_idle() const {
@@ -274,7 +274,7 @@ void Host::housekeep(Now now) {
   if (shell_.leads) checkpoints_.propose(now);
   archives_.write_rest();
   peers_.follow(now);
-  leadership_.tell_of_founding(now);
+  leadership_.log_missing_founders(now);
   peers_.remember();
   archives_.check();
   if (!settings().local_room) expiry_.work(now);  // its exams close in the shared room
@@ -283,7 +283,7 @@ void Host::housekeep(Now now) {
   shell_.ports.second_passed();
   health_.work(now, is_in_service());
   note_links(now);
-  peers_.tell_status(now, node_.own_status());
+  peers_.send_status(now, node_.own_status());
 }
 
 void Host::note_links(Now now) {
@@ -315,7 +315,8 @@ void Host::stop() {
   stopping.code = Errc::stopping;
   proposals_.answer_all(stopping);
   reads_.end();
-  if (!settings().local_room) presence_.say_goodbye();  // else clients would try other centres
+  if (!settings().local_room)
+    presence_.announce_shutdown();  // else clients would try other centres
   archives_.write_rest();
   shell_.outbox.flush_clients(shell_.ports);
 }

@@ -122,7 +122,7 @@ class Host {
     shell_.list_local_exams = std::move(list);
   }
   /// Sent by the next pump().
-  void tell(Connection to, NodeMessage message) { shell_.outbox.tell(to, std::move(message)); }
+  void tell(Connection to, NodeMessage message) { shell_.outbox.to_client(to, std::move(message)); }
   bool is_greeted(Connection connection) const { return presence_.is_greeted(connection); }
   /// So that a restart without a leader applies as much as is applied now. Call it after pump().
   void store_commit_index();

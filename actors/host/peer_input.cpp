@@ -39,7 +39,7 @@ void PeerReceiver::resume_with(Now now, SiteId site) {
   report_link(now, site);
   replica_.peer_up(now.boot, site);
   if (site == replica_.leader()) proposals_.resend(now, true);
-  if (peers_.find(site)) peers_.tell_status(now, site, node_.own_status());
+  if (peers_.find(site)) peers_.send_status(now, site, node_.own_status());
 }
 
 void PeerReceiver::report_link(Now now, SiteId site) {
@@ -67,7 +67,7 @@ void PeerReceiver::receive(Now now, codec::PeerFrame& frame, bool is_direct) {
   if (received.has_restarted) resume_with(now, from);
   if (frame.relayed) return is_direct ? relay(now, frame) : reject(Errc::malformed);
   const auto take = [&](codec::PeerFrame& contents) {
-    code == Errc::ok ? hear(now, *peer, contents) : hear_log(now, from, contents);
+    code == Errc::ok ? on_peer_frame(now, *peer, contents) : on_log_frame(now, from, contents);
   };
   if (received.transfer) {
     auto whole = codec::decode_transfer(*received.transfer);
@@ -92,7 +92,7 @@ void PeerReceiver::relay(Now now, codec::PeerFrame& envelope) {
   receive(now, *frame, false);
 }
 
-void PeerReceiver::hear(Now now, PeerView& peer, codec::PeerFrame& frame) {
+void PeerReceiver::on_peer_frame(Now now, PeerView& peer, codec::PeerFrame& frame) {
   const SiteId from = frame.header.site;
   const bool has_status = frame.status.has_value();
   if (has_status) Peers::take_status(now, peer, std::move(*frame.status));
@@ -110,14 +110,14 @@ void PeerReceiver::hear(Now now, PeerView& peer, codec::PeerFrame& frame) {
   }
   for (const RenewAck& ack : frame.renewal_acks) {
     const Connection connection = node_.presence.connection_of(ack.session);
-    if (connection != 0) outbox_.tell(connection, ack);
+    if (connection != 0) outbox_.to_client(connection, ack);
   }
 }
 
 /// `from` has rejoined, and this node has not applied that yet. If it leads, only its log can bring
 /// that entry. So its log is accepted, and the archive records that its snapshot needs, which their
 /// hash verifies. Its votes and answers are not.
-void PeerReceiver::hear_log(Now now, SiteId from, codec::PeerFrame& frame) {
+void PeerReceiver::on_log_frame(Now now, SiteId from, codec::PeerFrame& frame) {
   if (settings_.is_quarantined()) return;
   if (frame.archive_chunk) take_archive(now, from, std::move(*frame.archive_chunk));
   for (replica::Message& m : frame.raft) {

@@ -26,8 +26,8 @@ class PeerReceiver : Part {
  private:
   void receive(Now now, codec::PeerFrame& frame, bool is_direct);
   void relay(Now now, codec::PeerFrame& envelope);
-  void hear(Now now, PeerView& peer, codec::PeerFrame& frame);
-  void hear_log(Now now, SiteId from, codec::PeerFrame& frame);
+  void on_peer_frame(Now now, PeerView& peer, codec::PeerFrame& frame);
+  void on_log_frame(Now now, SiteId from, codec::PeerFrame& frame);
   void step(Now now, SiteId from, replica::Message& message);
   void take_archive(Now now, SiteId from, codec::ArchiveChunk chunk);
   void reject(Errc code);

@@ -59,7 +59,8 @@ Serving::Serving(Shell& shell, const NodeView& node, Proposals& proposals, Lease
 void Serving::on_client(Now now, ClientInput& in) {
   // Version and federation come first: after a bad Hello only another Hello is looked at.
   if (!presence_.is_greeted(in.connection) && !holds_any<Hello>(in.message)) {
-    return outbox_.tell(in.connection, Complaint{Errc::wrong_version, "send a valid Hello first"});
+    return outbox_.to_client(in.connection,
+                             Complaint{Errc::wrong_version, "send a valid Hello first"});
   }
   if (settings_.is_quarantined() && refuse_quarantined(in)) return;
   if (node_.halting.is_halted() && node_.halting.refuses(in.connection, in.message)) return;
@@ -110,7 +111,7 @@ void Serving::handle(Now now, ClientInput& in, ClientRequest& request) {
   const auto refuse_early = [&](const Error& error) {
     ClientAnswer refused{request.session, request.incarnation, refuse(error)};
     refused.answer.request = request.request;
-    outbox_.tell(in.connection, std::move(refused));
+    outbox_.to_client(in.connection, std::move(refused));
   };
   if (!good) return refuse_early(good.error());
   const Key* key = *good;
@@ -275,9 +276,9 @@ void Serving::handle(Now now, ClientInput& in, Renew& r) {
   if (!own || is_old) {  // its person sits elsewhere now
     const Errc code = key && is_old ? Errc::superseded : Errc::unauthorised;
     const RenewAck refused{r.session, r.incarnation, r.mark, 0_ms, code};
-    return outbox_.tell(in.connection, refused);
+    return outbox_.to_client(in.connection, refused);
   }
-  presence_.heard(now, r, in.connection);
+  presence_.on_renewal(now, r, in.connection);
   leases_.renew(now, {r.session, r.incarnation, r.mark, settings_.self}, in.connection);
 }
 
@@ -290,7 +291,7 @@ void Serving::handle(Now now, ClientInput& in, Subscribe& wish) {
   const room::Session* session = room_.state().sessions().find(wish.session);
   const bool is_first_state = wish.desk == Desk::reader && !wish.from && session;
   if (is_first_state && node_.store_and_forward.is_forwarding_signature_of(session->person)) {
-    return outbox_.tell(in.connection, Complaint{Errc::busy, "subscribe"});
+    return outbox_.to_client(in.connection, Complaint{Errc::busy, "subscribe"});
   }
   subscriptions_.subscribe(now, in.connection, in.key, wish);
 }
@@ -308,7 +309,7 @@ void Serving::handle(Now now, ClientInput& in, Query& query) {
 void Serving::handle(Now now, ClientInput& in, UploadPart& part) {
   const auto key = shell_.good_key(in.key);
   auto taken = uploads_.take(now.boot, directory(), room_.level(), key ? *key : nullptr, part);
-  outbox_.tell(in.connection, taken.ack);
+  outbox_.to_client(in.connection, taken.ack);
   if (taken.request) handle(now, in, *taken.request);
 }
 
@@ -331,19 +332,19 @@ bool Serving::refuse_quarantined(const ClientInput& in) {
   if (holds_any<Hello>(in.message)) return false;
   if (const auto* query = std::get_if<Query>(&in.message)) {
     if (query->kind == QueryKind::status && !query->linearizable) return false;
-    outbox_.tell(in.connection,
-                 QueryReply{query->query, Errc::quarantined, room_.applied(), true, {}});
+    outbox_.to_client(in.connection,
+                      QueryReply{query->query, Errc::quarantined, room_.applied(), true, {}});
   } else if (const auto* request = std::get_if<ClientRequest>(&in.message)) {
     ClientAnswer refused{request->session, request->incarnation, {}};
     refused.answer.code = Errc::quarantined;
     refused.answer.request = request->request;
     refused.answer.text = settings_.quarantine;
-    outbox_.tell(in.connection, std::move(refused));
+    outbox_.to_client(in.connection, std::move(refused));
   } else if (const auto* renew = std::get_if<Renew>(&in.message)) {
-    outbox_.tell(in.connection, RenewAck{renew->session, renew->incarnation, renew->mark, 0_ms,
-                                         Errc::quarantined});
+    outbox_.to_client(in.connection, RenewAck{renew->session, renew->incarnation, renew->mark, 0_ms,
+                                              Errc::quarantined});
   } else {
-    outbox_.tell(in.connection, Complaint{Errc::quarantined, settings_.quarantine});
+    outbox_.to_client(in.connection, Complaint{Errc::quarantined, settings_.quarantine});
   }
   return true;
 }
@@ -361,7 +362,7 @@ void Serving::answered(Pending& pending, const Answer& answer) {
     subscriptions_.end_of(answer.session, pending.connection);
     presence_.attached(answer.session, answer.incarnation, pending.connection, pending.is_gone);
   }
-  outbox_.tell(pending.connection, std::move(out));
+  outbox_.to_client(pending.connection, std::move(out));
 }
 
 }  // namespace vigie::actors

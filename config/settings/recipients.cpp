@@ -61,8 +61,8 @@ ReportRoutes routes_of(const Directory& directory) {
   ReportRoutes out;
   for (const Establishment& hospital : directory.establishments) {
     out.push_back({hospital.name, {}, hospital.recipients});
-    for (const SiteId door : hospital.doors) {
-      if (const Site* site = directory.site(door)) out.back().doors.push_back(site->name);
+    for (const SiteId entry_node : hospital.doors) {
+      if (const Site* site = directory.site(entry_node)) out.back().doors.push_back(site->name);
     }
   }
   return out;

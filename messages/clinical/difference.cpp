@@ -53,13 +53,14 @@ void compare_hazards(const Facts& before, const Facts& after, std::vector<Change
 }
 
 std::optional<Difference> side_difference(const Facts& before, const Facts& after) {
-  const Side known = before.procedure.side, said = after.procedure.side;
-  if (said == Side::none && known != Side::none) return Difference::omitted_side;
+  const Side known = before.procedure.side, stated = after.procedure.side;
+  if (stated == Side::none && known != Side::none) return Difference::omitted_side;
   const auto is_one = [](Side side) { return side == Side::left || side == Side::right; };
   const bool is_question_reversed = is_one(before.question_side) && is_one(after.question_side) &&
                                     before.question_side != after.question_side &&
                                     after.question_side != known;
-  const bool is_expected = said == known || (known == Side::none && said == before.question_side);
+  const bool is_expected =
+      stated == known || (known == Side::none && stated == before.question_side);
   return is_expected && !is_question_reversed ? std::nullopt
                                               : std::optional(Difference::other_side);
 }
@@ -68,59 +69,60 @@ bool are_opposed(Injection one, Injection other) {
   return one != Injection::unknown && other != Injection::unknown && one != other;
 }
 
-std::optional<Difference> injection_difference(const Procedure& known, const Procedure& said,
+std::optional<Difference> injection_difference(const Procedure& known, const Procedure& stated,
                                                const Protocol* protocol) {
   // A system may change the code and leave the wording.
   const bool is_recoded =
-      known.wording == said.wording &&
-      are_opposed(completed({known.code, {}}).injection, completed({said.code, {}}).injection);
-  if (is_recoded || are_opposed(known.injection, said.injection))
+      known.wording == stated.wording &&
+      are_opposed(completed({known.code, {}}).injection, completed({stated.code, {}}).injection);
+  if (is_recoded || are_opposed(known.injection, stated.injection))
     return Difference::other_injection;
   const bool is_first_stated = known.injection == Injection::unknown && protocol != nullptr;
-  if (!is_first_stated || !are_opposed(injection_of(*protocol), said.injection))
+  if (!is_first_stated || !are_opposed(injection_of(*protocol), stated.injection))
     return std::nullopt;
-  return said.injection == Injection::yes ? Difference::other_injection
-                                          : Difference::omitted_injection;
+  return stated.injection == Injection::yes ? Difference::other_injection
+                                            : Difference::omitted_injection;
 }
 
 /// The hospital has only added the parts that the protocol names.
-bool follows_protocol(const Procedure& known, const Procedure& said, const Protocol* protocol) {
-  if (protocol == nullptr || said.parts.size() <= known.parts.size()) return false;
+bool follows_protocol(const Procedure& known, const Procedure& stated, const Protocol* protocol) {
+  if (protocol == nullptr || stated.parts.size() <= known.parts.size()) return false;
   Procedure planned = completed({{}, protocol->name});
   planned.parts.insert(planned.parts.end(), known.parts.begin(), known.parts.end());
-  return !have_different_parts(planned, said);
+  return !have_different_parts(planned, stated);
 }
 
-void compare_procedures(const Procedure& known, const Procedure& said, const Protocol* protocol,
+void compare_procedures(const Procedure& known, const Procedure& stated, const Protocol* protocol,
                         std::vector<Change>& out) {
   const auto first = std::ssize(out);
   // The other fields may be left over from an earlier message, so the acts are also compared alone.
   const Procedure known_act = completed({known.code, known.wording}),
-                  said_act = completed({said.code, said.wording});
+                  stated_act = completed({stated.code, stated.wording});
   const Modality expected =
       known.modality == Modality::unknown && protocol ? protocol->modality : known.modality;
   const bool is_other_act_modality =
-      known_act.modality != said_act.modality && are_different(expected, said_act.modality);
-  if (are_different(expected, said.modality) || is_other_act_modality)
+      known_act.modality != stated_act.modality && are_different(expected, stated_act.modality);
+  if (are_different(expected, stated.modality) || is_other_act_modality)
     out.push_back({Difference::other_modality});
-  const bool is_moved = known.region != said.region && is_outside(known, said.region) &&
-                        known.wording == said.wording;
+  const bool is_moved = known.region != stated.region && is_outside(known, stated.region) &&
+                        known.wording == stated.wording;
   const bool has_other_parts =
-      have_different_parts(known, said) || have_different_parts(known_act, said_act);
-  if (is_moved || (has_other_parts && !follows_protocol(known, said, protocol)) ||
-      (known.parts.empty() && protocol && is_outside(said, protocol->region))) {
+      have_different_parts(known, stated) || have_different_parts(known_act, stated_act);
+  if (is_moved || (has_other_parts && !follows_protocol(known, stated, protocol)) ||
+      (known.parts.empty() && protocol && is_outside(stated, protocol->region))) {
     out.push_back({Difference::other_region});
   }
-  if (const auto difference = injection_difference(known, said, protocol))
+  if (const auto difference = injection_difference(known, stated, protocol))
     out.push_back({*difference});
-  const bool is_same_act = known.wording.empty() || said.wording.empty() ||
-                           normalised(known.wording) == normalised(said.wording) ||
-                           (!known.code.empty() && normalised(known.code) == normalised(said.code));
+  const bool is_same_act =
+      known.wording.empty() || stated.wording.empty() ||
+      normalised(known.wording) == normalised(stated.wording) ||
+      (!known.code.empty() && normalised(known.code) == normalised(stated.code));
   const bool is_comparable =
-      !said_act.parts.empty() &&
+      !stated_act.parts.empty() &&
       (!known.parts.empty() || (protocol && protocol->region != Region::unknown));
-  const bool is_listed = protocol && std::ranges::count(protocol->procedure_codes, said.code) > 0;
-  const bool is_recoded = protocol && has_other_national_code(known, said) &&
+  const bool is_listed = protocol && std::ranges::count(protocol->procedure_codes, stated.code) > 0;
+  const bool is_recoded = protocol && has_other_national_code(known, stated) &&
                           assess({out.begin() + first, out.end()}).impact != Impact::stop;
   if (!is_listed && (is_recoded || (!is_same_act && !is_comparable)))
     out.push_back({Difference::unknown_procedure});
@@ -178,8 +180,8 @@ bool KnownTexts::is_new(std::string_view text) const {
   return rest != " ";
 }
 
-bool has_other_national_code(const Procedure& known, const Procedure& said) {
-  return !known.system.empty() && known.system == said.system && known.code != said.code;
+bool has_other_national_code(const Procedure& known, const Procedure& stated) {
+  return !known.system.empty() && known.system == stated.system && known.code != stated.code;
 }
 
 KnownHazards::KnownHazards(const std::vector<Hazard>& hazards) {

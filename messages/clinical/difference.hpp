@@ -92,7 +92,7 @@ class KnownTexts {
 };
 
 /// Two codes of the CCAM, or two of LOINC.
-bool has_other_national_code(const Procedure& known, const Procedure& said);
+bool has_other_national_code(const Procedure& known, const Procedure& stated);
 
 struct Change {
   Difference difference;

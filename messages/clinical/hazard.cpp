@@ -221,10 +221,10 @@ Hazard read_line(HazardKind kind, std::string_view text, Patient patient) {
                      analysed(text.substr(colon->end)), patient);
 }
 
-void add_reading(const Hazard& said, Hazard& hazard) {
-  raise_to(hazard, said.grade);
-  hazard.subjects.insert(said.subjects.begin(), said.subjects.end());
-  hazard.renal_percent = std::max(hazard.renal_percent, said.renal_percent);
+void add_reading(const Hazard& stated, Hazard& hazard) {
+  raise_to(hazard, stated.grade);
+  hazard.subjects.insert(stated.subjects.begin(), stated.subjects.end());
+  hazard.renal_percent = std::max(hazard.renal_percent, stated.renal_percent);
 }
 
 /// A note can only make a hazard more alarming. One that is not understood leaves a measured
@@ -237,9 +237,9 @@ void add_note(const std::string& note, Patient patient, Hazard& hazard) {
     if (is_scale) std::erase_if(terms, [](const Term& term) { return term.name.empty(); });
     add_named(terms, hazard);
     if (has_sense(terms, Sense::unit)) add_result("creatinine", terms, patient, hazard);
-  } else if (const Hazard said = read_statement(hazard.kind, {}, terms, patient);
-             said.grade > Grade::unanswered) {
-    add_reading(said, hazard);
+  } else if (const Hazard stated = read_statement(hazard.kind, {}, terms, patient);
+             stated.grade > Grade::unanswered) {
+    add_reading(stated, hazard);
     add_unknown_words(terms, hazard);
   }
   add_severity(terms, hazard);
@@ -291,19 +291,19 @@ Hazard read_hazard(HazardKind kind, std::string_view text, std::vector<std::stri
 
 std::vector<Hazard> hazards_answered(std::string_view question, std::string_view answer,
                                      Patient patient) {
-  const std::vector<Term> asked = analysed(question), said = analysed(answer);
+  const std::vector<Term> asked = analysed(question), stated = analysed(answer);
   std::set<HazardKind> kinds;
   for (const Term& term : asked) {
     if (is_naming(term) || term.name == "iodine" || term.name == "gadolinium")
       kinds.insert(term.kind);
   }
-  for (const Term& term : said) {
+  for (const Term& term : stated) {
     const bool is_hint = term.is(Sense::topic) || term.word.starts_with("IOD");
     if (is_hint && term.stance != Stance::denied) kinds.insert(term.kind);
   }
   std::vector<Hazard> out = hazards_mentioned(answer, patient);
   for (const HazardKind kind : kinds) {
-    out.push_back(read_answer(kind, asked, said, patient));
+    out.push_back(read_answer(kind, asked, stated, patient));
     out.back().text = answer;
   }
   return out;

@@ -47,56 +47,56 @@ Measured graded_ratio(std::int64_t value, std::int64_t limit, bool may_be_worse,
 }
 
 /// In µmol/L. Without a unit, the first in which the value is usual is tried, and proves nothing.
-std::int64_t micromoles_of(const Quantity& said, std::int64_t limit) {
-  if (said.unit == nullptr && said.value >= limit / 3) return said.value;
-  const char* likely = said.value >= 5 * whole ? "mg/L" : "mg/dL";
-  const LexiconRow* unit = said.unit != nullptr ? said.unit : terms_of(likely).front().row;
-  return unit == nullptr ? 0 : said.value * unit->value / whole;
+std::int64_t micromoles_of(const Quantity& stated, std::int64_t limit) {
+  if (stated.unit == nullptr && stated.value >= limit / 3) return stated.value;
+  const char* likely = stated.value >= 5 * whole ? "mg/L" : "mg/dL";
+  const LexiconRow* unit = stated.unit != nullptr ? stated.unit : terms_of(likely).front().row;
+  return unit == nullptr ? 0 : stated.value * unit->value / whole;
 }
 
-Measured graded_creatinine(const Quantity& said, Patient patient) {
+Measured graded_creatinine(const Quantity& stated, Patient patient) {
   const LexiconRow &limit = creatinine_limit(patient), &low = limit_row("limit of low creatinine"),
                    &high = limit_row("limit of high creatinine");
-  const std::int64_t value = micromoles_of(said, limit.value);
+  const std::int64_t value = micromoles_of(stated, limit.value);
   if (value < low.value || value > high.value) return {Grade::possible, 0, {low.line, high.line}};
-  Measured out = graded_ratio(value, limit.value, said.comparator == Sense::above,
-                              said.comparator == Sense::below);
-  if (said.unit == nullptr && said.value <= limit.value)
+  Measured out = graded_ratio(value, limit.value, stated.comparator == Sense::above,
+                              stated.comparator == Sense::below);
+  if (stated.unit == nullptr && stated.value <= limit.value)
     out.grade = std::clamp(out.grade, Grade::unclear, Grade::possible);
   out.rules.insert(limit.line);
   return out;
 }
 
-Measured graded_filtration(const Quantity& said) {
+Measured graded_filtration(const Quantity& stated) {
   const LexiconRow &limit = limit_row("limit of filtration"),
                    &high = limit_row("limit of high filtration");
-  if (said.value > high.value) return {Grade::possible, 0, {high.line}};
-  Measured out = graded_ratio(limit.value, std::max(said.value, whole),
-                              said.comparator == Sense::below, said.comparator == Sense::above);
+  if (stated.value > high.value) return {Grade::possible, 0, {high.line}};
+  Measured out = graded_ratio(limit.value, std::max(stated.value, whole),
+                              stated.comparator == Sense::below, stated.comparator == Sense::above);
   out.rules.insert(limit.line);
   return out;
 }
 
-Measured graded_hcg(const Quantity& said) {
+Measured graded_hcg(const Quantity& stated) {
   const LexiconRow &negative = limit_row("limit of negative hCG"),
                    &positive = limit_row("limit of positive hCG");
-  const bool is_readable = !said.may_be_thousands && (!said.unit || said.unit->name == "hcg");
-  Grade grade = said.value >= positive.value ? Grade::present : Grade::possible;
-  if (said.comparator == Sense::below) grade = Grade::unclear;
-  if (said.value <= negative.value && said.comparator != Sense::above && is_readable)
+  const bool is_readable = !stated.may_be_thousands && (!stated.unit || stated.unit->name == "hcg");
+  Grade grade = stated.value >= positive.value ? Grade::present : Grade::possible;
+  if (stated.comparator == Sense::below) grade = Grade::unclear;
+  if (stated.value <= negative.value && stated.comparator != Sense::above && is_readable)
     grade = Grade::absent;
   return {grade, 0, {negative.line, positive.line}};
 }
 
-std::optional<Measured> graded_number(std::string_view measure, const Quantity& said,
+std::optional<Measured> graded_number(std::string_view measure, const Quantity& stated,
                                       Patient patient) {
   if (lexicon().rows().empty()) return Measured{Grade::possible};
-  if (measure == "hcg") return graded_hcg(said);
-  const bool is_year = !said.unit && said.value >= 2000 * whole && said.value < 2100 * whole;
+  if (measure == "hcg") return graded_hcg(stated);
+  const bool is_year = !stated.unit && stated.value >= 2000 * whole && stated.value < 2100 * whole;
   if (is_year) return std::nullopt;
-  if (said.unit != nullptr) measure = said.unit->name;
-  if (measure == "filtration") return graded_filtration(said);
-  return measure == "creatinine" ? graded_creatinine(said, patient) : Measured{Grade::possible};
+  if (stated.unit != nullptr) measure = stated.unit->name;
+  if (measure == "filtration") return graded_filtration(stated);
+  return measure == "creatinine" ? graded_creatinine(stated, patient) : Measured{Grade::possible};
 }
 
 /// A result in words, or the laboratory's flag after a number.

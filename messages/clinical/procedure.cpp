@@ -80,15 +80,16 @@ Region region_of(BodyParts named) {
 Injection injection_among(std::span<const Token> tokens) {
   bool is_negated = false, is_denied = false, is_stated = false, is_implied = false;
   for (const PhraseMatch& match : lexicon().matches("contrast", tokens)) {
-    const Contrast said = match.row->contrast;
-    if (said == Contrast::optional) return Injection::unknown;
-    if (said == Contrast::without || said == Contrast::with) is_negated = said == Contrast::without;
-    is_denied |= said == Contrast::denied || (said == Contrast::agent && is_negated);
+    const Contrast listed = match.row->contrast;
+    if (listed == Contrast::optional) return Injection::unknown;
+    if (listed == Contrast::without || listed == Contrast::with)
+      is_negated = listed == Contrast::without;
+    is_denied |= listed == Contrast::denied || (listed == Contrast::agent && is_negated);
     // "Sans injection puis angioscanner", but not "angio-IRM sans injection".
     is_stated |=
-        said == Contrast::stated ||
-        (!is_negated && (said == Contrast::agent || (said == Contrast::implied && is_denied)));
-    is_implied |= said == Contrast::implied;
+        listed == Contrast::stated ||
+        (!is_negated && (listed == Contrast::agent || (listed == Contrast::implied && is_denied)));
+    is_implied |= listed == Contrast::implied;
   }
   // Catalogues cut their labels short: "TDM CRANE SANS".
   const std::string last = tokens.empty() ? "" : tokens.back().text;

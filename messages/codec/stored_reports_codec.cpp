@@ -6,15 +6,15 @@
 
 namespace vigie::codec {
 
-std::string encode_kept(const FileReport& report) {
+std::string encode_stored_report(const FileReport& report) {
   Proposal proposal;
   proposal.command = report;
   const std::string bytes = encode_proposal(proposal);
   return std::to_string(bytes.size()) + ':' + bytes;
 }
 
-KeptOnDisk decode_kept(std::string_view value) {
-  KeptOnDisk out;
+DecodedStoredReports decode_stored_reports(std::string_view value) {
+  DecodedStoredReports out;
   while (!value.empty()) {
     std::size_t size = 0;
     const auto read = std::from_chars(value.data(), value.data() + value.size(), size);

@@ -10,15 +10,15 @@
 namespace vigie::codec {
 
 /// Name of the journal's value that has them, one behind the other.
-inline constexpr const char* kept_value = "kept";
+inline constexpr const char* stored_reports_key = "kept";
 
 /// Its length in digits, a colon, a Proposal: as a netstring.
-std::string encode_kept(const FileReport& report);
+std::string encode_stored_report(const FileReport& report);
 
-struct KeptOnDisk {
+struct DecodedStoredReports {
   std::vector<FileReport> reports;
   std::string unreadable;  ///< what is none, as it stands there
 };
-KeptOnDisk decode_kept(std::string_view value);
+DecodedStoredReports decode_stored_reports(std::string_view value);
 
 }  // namespace vigie::codec

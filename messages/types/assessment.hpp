@@ -83,7 +83,7 @@ struct Stops {
 /// Empty once the exam has its images or has ended.
 struct LateText {
   bool is_in_order = false;
-  std::string former_sealed = {};          ///< with `is_in_order`: the payload without that text
+  std::string former_payload = {};         ///< with `is_in_order`: the payload without that text
   std::vector<std::uint64_t> hashes = {};  ///< of answers and messages
   bool is_only_change = false;             ///< ExamFlag::unacked_change has no other cause
   bool operator==(const LateText&) const = default;

@@ -297,8 +297,8 @@ Alert EventAlerts::take(const Event& event) {
   // Without an exam, `by` is the person whom the event is about.
   const bool is_own = event.exam && self_ && event.by == self_;
   const Alert alert = event_alert(event, role_);
-  const bool hears_cancels = audience == Audience::duty || audience == Audience::regulation;
-  if (hears_cancels && answers_cancel_request(event) && !is_own) {
+  const bool is_alerted_to_cancels = audience == Audience::duty || audience == Audience::regulation;
+  if (is_alerted_to_cancels && answers_cancel_request(event) && !is_own) {
     return std::max(alert, Alert::notice);
   }
   return is_own ? silenced(alert) : alert;

@@ -95,7 +95,7 @@ EventKind event_named(std::string_view name) {
 }
 
 /// "task opened" of "TaskOpened".
-std::string words_of_name(std::string_view name) {
+std::string label_from_name(std::string_view name) {
   std::string words;
   for (const char c : name) {
     const bool is_capital = c >= 'A' && c <= 'Z';
@@ -114,7 +114,7 @@ std::string event_label(EventKind kind, Language language) {
   for (const auto& [known, english] : english_events) {
     if (known == kind) return std::string(english);
   }
-  return words_of_name(name_of(kind));
+  return label_from_name(name_of(kind));
 }
 
 }  // namespace

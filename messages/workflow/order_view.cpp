@@ -52,7 +52,7 @@ replies::HazardRow hazard_row(const clinical::Hazard& hazard, const ContextItem&
           .label = std::string(is_label ? hl7::in_language(item.label, language) : ""),
           .text = sentence_of(statement_of(is_label ? without_label(item) : item), language),
           .notes = hazard.notes,
-          .dated = time_in_words(item, language)};
+          .dated = item_time_text(item, language)};
 }
 
 /// The exam's name or side already says it.
@@ -217,7 +217,7 @@ std::vector<std::string> take_change_lines(Arrangement& view) {
 
 /// Every concern gets a line, if only its name.
 /// @param lacks_record A hazard has stopped the exam without a record among the changes.
-void word_stop(Concerns concerns, Arrangement& view, bool lacks_record = false) {
+void describe_stop(Concerns concerns, Arrangement& view, bool lacks_record = false) {
   if (concerns == Concerns{}) {  // below level 10, the room does not say why
     view.stop = take_change_lines(view);
     return;
@@ -260,14 +260,14 @@ OrderView order_view(const replies::ExamDetail& exam, Language language) {
       std::ranges::count(view.changed, Concern::hazard, concern_of_change);
   if ((exam.has(ExamFlag::unacked_change) && !exam.only_new_text) ||
       exam.has(TaskKind::review_change))
-    word_stop(pending, view, lacks_record);
+    describe_stop(pending, view, lacks_record);
   view.changes = take_change_lines(view);
   return view;
 }
 
 OrderView order_view(const ExamCard& card, Language language) {
   Arrangement view = arranged_payload(card, language);
-  if (has(card.flags, ExamFlag::unacked_change)) word_stop(card.unacked, view);
+  if (has(card.flags, ExamFlag::unacked_change)) describe_stop(card.unacked, view);
   view.changes = take_change_lines(view);
   return view;
 }

@@ -177,14 +177,14 @@ void Files::mark_unsynced(const std::shared_ptr<const OpenFile>& file) {
 OpenFiles Files::take_unsynced() { return std::exchange(unsynced_, {}); }
 
 std::size_t expired_count(const std::vector<TrailFile>& files, UtcTime now, int keep_days) {
-  const std::string oldest_kept = timestamp(now - 24_h * keep_days).substr(0, day_bytes);
+  const std::string retention_start = timestamp(now - 24_h * keep_days).substr(0, day_bytes);
   std::set<std::string> days;
   std::size_t protected_from = files.size();
   while (protected_from > 0 && std::cmp_less(days.size(), keep_days)) {
     days.insert(files[--protected_from].day);
   }
   std::size_t count = protected_from;  // a file before an expired one is older, whatever its date
-  while (count > 0 && files[count - 1].day >= oldest_kept) --count;
+  while (count > 0 && files[count - 1].day >= retention_start) --count;
   return count;
 }
 

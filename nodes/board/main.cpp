@@ -109,7 +109,7 @@ class Upkeep {
       signalfd_siginfo which{};
       while (::read(signals_, &which, sizeof which) > 0) {
       }
-      look(true);
+      run_checks(true);
     });
     web_.post([this] {
       ::sd_notify(0, "READY=1\nSTATUS=Serving");
@@ -123,15 +123,16 @@ class Upkeep {
  private:
   void pass() {
     using vigie::Millis;
-    look(false);
+    run_checks(false);
     if (watchdog_us_ > 0) ::sd_notify(0, "WATCHDOG=1");
     // Four times in the watchdog's span, so that one late sign ends nobody.
     const Millis quarter{static_cast<std::int64_t>(watchdog_us_ / 4000)};
-    next_ = web_.after(watchdog_us_ > 0 ? std::min(look_every, quarter) : look_every,
-                       [this] { pass(); });
+    next_ = web_.after(
+        watchdog_us_ > 0 ? std::min(health_check_interval, quarter) : health_check_interval,
+        [this] { pass(); });
   }
 
-  void look(bool is_asked) {
+  void run_checks(bool is_asked) {
     if (certificate_.empty()) return;
     const std::string state = vigie::settings::state_of({certificate_, key_});
     if (is_asked || state != state_) {
@@ -161,7 +162,7 @@ class Upkeep {
     warned_ = {};
   }
 
-  static constexpr vigie::Millis look_every{10'000}, warned_every{24 * 3'600'000};
+  static constexpr vigie::Millis health_check_interval{10'000}, warned_every{24 * 3'600'000};
   vigie::board::Web& web_;
   vigie::board::Health& health_;
   std::filesystem::path certificate_, key_;

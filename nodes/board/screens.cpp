@@ -35,9 +35,9 @@ void Screens::open(const WebRequest& request, const std::shared_ptr<WebSocket>& 
   displace_other_clients(user->account, request.value("client"));
   const std::uint64_t number = next_++;
   Screen& screen = screens_[number];
-  login_service_.look(*login);
+  login_service_.lock_if_idle(*login);
   screen = {web_socket, user->account, role, 0, client::boot_now(), request, login->is_locked};
-  web_socket->on_text = [this, number](std::string_view text) { hear(number, text); };
+  web_socket->on_text = [this, number](std::string_view text) { on_message(number, text); };
   web_socket->on_close = [this, number] { close(number); };
   if (screen.is_locked) web_socket->send(Json{{"op", "locked"}}.dump());
   restart_timeout(number);
@@ -47,15 +47,15 @@ void Screens::open(const WebRequest& request, const std::shared_ptr<WebSocket>& 
 
 std::uint64_t Screens::listen(const Screen& screen, User& user, LogIndex from) {
   const auto request = std::make_shared<const WebRequest>(screen.request);
-  const auto tell = [this, request, there = std::weak_ptr(screen.web)](const Json& what) {
+  const auto notify = [this, request, there = std::weak_ptr(screen.web)](const Json& what) {
     const auto here = there.lock();
     Login* login = login_service_.login(*request);
     if (!here || !login) return;
-    login_service_.look(*login);
+    login_service_.lock_if_idle(*login);
     here->send(login->is_locked ? dumped(without_patient_data(what)) : dumped(what));
   };
   const bool wants_state = screen.role == Role::reader && request->value("state") == "true";
-  return user.connection->listen({screen.role, tell, wants_state}, from);
+  return user.connection->listen({screen.role, notify, wants_state}, from);
 }
 
 /// A user's sockets share one session, so the room cannot tell two programs apart.
@@ -79,7 +79,8 @@ void Screens::close(std::uint64_t number) {
   if (!closed) return;
   const Screen& screen = closed.mapped();
   if (User* user = login_service_.user_named(screen.account)) {
-    user->connection->leave(screen.listener, screen.heard + beats_max - client::boot_now());
+    user->connection->leave(screen.listener,
+                            screen.last_message_at + beats_max - client::boot_now());
   }
   screen.web->close();
 }
@@ -117,19 +118,19 @@ void Screens::review_logins() {
 }
 
 /// A browser's sign of life. It counts its lease from when it sent that.
-void Screens::hear(std::uint64_t number, std::string_view text) {
+void Screens::on_message(std::uint64_t number, std::string_view text) {
   const auto at = screens_.find(number);
   const Json beat = json_in(text);
   if (at == screens_.end() || !beat.is_object()) return;
   Screen& screen = at->second;
   const BootTime now = client::boot_now();
-  screen.heard = now;
+  screen.last_message_at = now;
   restart_timeout(number);
   Login* login = login_service_.login(screen.request);
   User* user = login ? login_service_.user_of(*login) : nullptr;
   if (!user) return log_out(number);
   const auto active = beat.find("active"), mark = beat.find("mark");
-  login_service_.look(*login);
+  login_service_.lock_if_idle(*login);
   if (active != beat.end() && *active == true && !login->is_locked) login->active = now;
   Json answer = {{"op", "beat"},
                  {"mark", mark != beat.end() && mark->is_number() ? *mark : Json()},
@@ -145,7 +146,7 @@ void Screens::sweep() {
   review_logins();
   for (const std::uint64_t number : numbers()) {
     const Screen& screen = screens_.at(number);
-    if (now - screen.heard >= beat_every) {
+    if (now - screen.last_message_at >= beat_every) {
       screen.web->send(Json{{"op", "ask"}}.dump());  // pages in the background have slow clocks
     }
   }

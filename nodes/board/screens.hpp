@@ -33,7 +33,7 @@ class Screens {
     std::string account;
     Role role = Role::none;
     std::uint64_t listener = 0;
-    BootTime heard;
+    BootTime last_message_at;
     WebRequest request;      ///< it came with: whose cookie it was
     bool is_locked = false;  ///< as last announced
     Waiting timeout = {};
@@ -44,7 +44,7 @@ class Screens {
   void log_out(std::uint64_t number);
   void close(std::uint64_t number);
   std::vector<std::uint64_t> numbers() const;
-  void hear(std::uint64_t number, std::string_view text);
+  void on_message(std::uint64_t number, std::string_view text);
 
   Loop& loop_;
   LoginService& login_service_;

@@ -21,9 +21,9 @@ Query archive_query(const Query& query) {
 }
 
 bool is_archive_reply_better(Errc first, Errc second) {
-  const bool says_nothing =
+  const bool ignorable_bytes =
       second == Errc::unknown_command || second == Errc::unknown_exam || second == Errc::bad_value;
-  return second == Errc::ok || (first == Errc::unknown_exam && !says_nothing);
+  return second == Errc::ok || (first == Errc::unknown_exam && !ignorable_bytes);
 }
 
 }  // namespace vigie::client

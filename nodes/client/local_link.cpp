@@ -39,9 +39,9 @@ void LocalLink::on_shared_news(const Endpoint& centre, const CentreNews& news) {
   const bool is_closed = news.local.state == LocalState::closed;
   if (client_ && centre.site == centre_.site) {
     // Two connections can deliver a centre's notices out of order, so only one of them counts.
-    if (!client_->is_connected() && !is_closed) heard_ = Heard{centre, news.local};
+    if (!client_->is_connected() && !is_closed) update_ = CentreUpdate{centre, news.local};
   } else if (!is_closed && (!client_ || (is_home(centre) && !choice_.has_room()))) {
-    heard_ = Heard{centre, news.local};
+    update_ = CentreUpdate{centre, news.local};
   }
 }
 
@@ -49,8 +49,8 @@ void LocalLink::on_shared_news(const Endpoint& centre, const CentreNews& news) {
 void LocalLink::on_shared_leaves(const Endpoint& centre) {
   const bool may_work_alone = shared_.welcome().level >= Level{9};
   if (shared_.options_.uses_local_room && may_work_alone && is_home(centre) && !client_ &&
-      !heard_) {
-    heard_ = Heard{centre, {}};
+      !update_) {
+    update_ = CentreUpdate{centre, {}};
   }
 }
 
@@ -83,8 +83,8 @@ bool LocalLink::is_needless() const {
 }
 
 Result<void> LocalLink::choose_centre() {
-  if (std::exchange(is_room_refused_, false) && !heard_) heard_ = Heard{centre_, {}};
-  if (heard_) return take(*std::exchange(heard_, std::nullopt));
+  if (std::exchange(is_room_refused_, false) && !update_) update_ = CentreUpdate{centre_, {}};
+  if (update_) return take(*std::exchange(update_, std::nullopt));
   if (const Endpoint* home = client_ ? nullptr : home_to_follow()) return take({*home, {}});
   // An unreachable centre must not keep the client out of the only room that it can use.
   const bool is_stranded = client_ && room_ == 0 && !choice_.is_reachable && !choice_.has_service;
@@ -95,7 +95,7 @@ Result<void> LocalLink::choose_centre() {
 }
 
 Result<void> LocalLink::step() {
-  if (!client_ && !heard_ && !is_busy_ && !home_to_follow()) return {};
+  if (!client_ && !update_ && !is_busy_ && !home_to_follow()) return {};
   if (auto chosen = choose_centre(); !chosen) return chosen;
   if (client_ && is_needless()) {
     choice_.status = {};
@@ -111,13 +111,13 @@ Result<void> LocalLink::step() {
   return {};
 }
 
-Result<void> LocalLink::take(const Heard& heard) {
-  const bool is_same_centre = client_ && heard.centre.site == centre_.site;
-  choice_.status = heard.status;
-  const std::uint64_t room = choice_.has_room() ? heard.status.room : 0;
+Result<void> LocalLink::take(const CentreUpdate& update) {
+  const bool is_same_centre = client_ && update.centre.site == centre_.site;
+  choice_.status = update.status;
+  const std::uint64_t room = choice_.has_room() ? update.status.room : 0;
   if (is_same_centre && room == room_) return {};
   disconnect();
-  centre_ = heard.centre;
+  centre_ = update.centre;
   choice_.is_home = is_home(centre_);
   choice_.is_reachable = true;
   return connect(room);
@@ -141,7 +141,7 @@ Result<void> LocalLink::connect(std::uint64_t room) {
   client_->on_news = [this](const CentreNews& news) {
     const bool is_well = news.has_leader && news.local.state == LocalState::closed;
     quiet_since_ = is_well ? std::optional(shared_.now()) : std::nullopt;
-    heard_ = Heard{centre_, news.local};
+    update_ = CentreUpdate{centre_, news.local};
   };
   return {};
 }
@@ -150,7 +150,8 @@ void LocalLink::on_connection(const ConnectionNews& news) {
   choice_.is_reachable = news.up;
   quiet_since_.reset();
   if (news.up && room_ == 0) quiet_since_ = shared_.now();
-  if (!news.up && room_ == 0 && !heard_) heard_ = Heard{centre_, {}};  // nothing can be confirmed
+  if (!news.up && room_ == 0 && !update_)
+    update_ = CentreUpdate{centre_, {}};  // nothing can be confirmed
   is_room_refused_ = !news.up && room_ != 0 && news.reason.code == Errc::wrong_state;
   if (news.up || room_ != 0) return;
   client_->centre_keys_ = shared_.centre_keys_;  // the centre may have rotated its key

@@ -47,7 +47,7 @@ class LocalLink {
 
  private:
   /// A centre to connect to, or the new state of the current one.
-  struct Heard {
+  struct CentreUpdate {
     Endpoint centre;
     LocalStatus status;
   };
@@ -72,7 +72,7 @@ class LocalLink {
   const Endpoint* home_to_follow() const;
   bool is_needless() const;
   Result<void> choose_centre();
-  Result<void> take(const Heard& heard);
+  Result<void> take(const CentreUpdate& update);
   Result<void> connect(std::uint64_t room);
   void disconnect();
   void on_connection(const ConnectionNews& news);
@@ -94,7 +94,7 @@ class LocalLink {
   std::unique_ptr<Client> client_;
   std::uint64_t room_ = 0;  ///< that client_ names in its Hello; 0: it only follows the state
   std::uint64_t closed_wires_ = 0;
-  std::optional<Heard> heard_;
+  std::optional<CentreUpdate> update_;
   bool is_room_refused_ = false;
   std::optional<BootTime> quiet_since_;  ///< connected, and the centre has reported no trouble
   bool is_busy_ = false;                 ///< step() has work, even without a connection

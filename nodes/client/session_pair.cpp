@@ -34,7 +34,7 @@ SessionHandler SessionPair::handler_for(RoomKind room) {
   };
   handler.reader = [self, room](Session&, const ReaderState&) { self->on_reader(room); };
   if (room == RoomKind::shared)
-    handler.kept = [self](Session&, const Command& command) { self->on_kept(command); };
+    handler.kept = [self](Session&, const Command& command) { self->on_stored_locally(command); };
   return handler;
 }
 
@@ -307,7 +307,7 @@ void SessionPair::on_reader(RoomKind room) {
   show_state(true);
 }
 
-void SessionPair::on_kept(const Command& command) {
+void SessionPair::on_stored_locally(const Command& command) {
   if (reader_ && holds_any<Sign>(command)) reader_->set_stored(exam_of(command), true);
   if (handler_.kept) handler_.kept(*shared_, command);
   show_state(false);

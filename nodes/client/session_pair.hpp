@@ -73,7 +73,7 @@ class SessionPair : public SessionRouter, public std::enable_shared_from_this<Se
   void on_view(RoomKind room, std::vector<Event> view);
   void on_lost(RoomKind room, const Answer& answer);
   void on_reader(RoomKind room);
-  void on_kept(const Command& command);
+  void on_stored_locally(const Command& command);
   void take_state(RoomKind room, bool is_view);
   void show_state(bool may_repeat);
   void show_merged_view();

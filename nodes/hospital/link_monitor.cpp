@@ -13,9 +13,9 @@
 namespace vigie::hospital {
 namespace {
 
-constexpr Millis link_down_after = 10_s;   // longer than an election or a failover
-constexpr Millis link_refresh = 10_min;    // of the time of the last message
-constexpr Millis transient_kept = 10_min;  // longer than any pause between retries
+constexpr Millis link_down_after = 10_s;        // longer than an election or a failover
+constexpr Millis link_refresh = 10_min;         // of the time of the last message
+constexpr Millis transient_retention = 10_min;  // longer than any pause between retries
 
 /// The other faults are configuration errors, and remain when the sender gives up.
 bool is_transient(LinkFault fault) { return fault >= LinkFault::not_accepted; }
@@ -129,7 +129,7 @@ void LinkMonitor::note_inbound(const std::string& feed, const LinkEvent& event) 
   const Failures before = link.inbound.failures;
   link.inbound.note(event);
   std::erase_if(link.trying,
-                [&](const auto& one) { return event.at - one.second.last > transient_kept; });
+                [&](const auto& one) { return event.at - one.second.last > transient_retention; });
   if (event.fault != LinkFault::none) {
     if (event.sender) link.trying[*event.sender].add(event.at);
   } else if (event.sender) {
@@ -185,7 +185,7 @@ LinkDirection LinkMonitor::judge(Direction& seen, LinkDirection LinkRecord::*way
     out.certificate_ends = seen.certificate_ends;
   }
   const bool lasts = seen.is_down(recorded.boot) && !is_transient(seen.fault);
-  if (recorded.boot - seen.failures.last > (lasts ? 12_h : transient_kept)) seen.failures = {};
+  if (recorded.boot - seen.failures.last > (lasts ? 12_h : transient_retention)) seen.failures = {};
   const FedTime since = recorded.fed(seen.failures.first);
   if (!since || since > out.failing_since + 1_s) out.failing_since = since;
   if (since) out.fault = seen.fault;
@@ -252,7 +252,7 @@ std::vector<HospitalTrying> LinkMonitor::hospitals_trying(BootTime now) const {
   std::vector<HospitalTrying> rows;
   for (const auto& [feed, link] : links_) {
     for (const auto& [sender, tries] : link.trying) {
-      if (now - tries.last <= transient_kept)
+      if (now - tries.last <= transient_retention)
         rows.push_back({sender, feed, tries.count, now - tries.first, now - tries.last});
     }
   }

@@ -29,7 +29,7 @@ std::string edited(const std::string& sealed, const Edit& edit) {
 
 /// A full payload drops the same texts each time they are sent. What remains keeps its order, so
 /// that a repetition is no change.
-Result<std::string> seal_revision(const hl7::Sealed& before, const hl7::Sealed& after) {
+Result<std::string> encode_revised_payload(const hl7::Sealed& before, const hl7::Sealed& after) {
   auto bytes = hl7::seal(after);
   if (!bytes || !before.cut) return bytes;
   hl7::Sealed stored = hl7::unsealed(*bytes);
@@ -169,27 +169,27 @@ hl7::Sealed with_version(const Request& known) {
   return sealed;
 }
 
-Request revised(const Request& known, Request said, hl7::Lateness late) {
-  const hl7::Sealed after = hl7::merge(with_version(known), hl7::unsealed(said.sealed), late);
-  return with_merged(known, std::move(said), after, late);
+Request revised(const Request& known, Request incoming, hl7::Lateness late) {
+  const hl7::Sealed after = hl7::merge(with_version(known), hl7::unsealed(incoming.sealed), late);
+  return with_merged(known, std::move(incoming), after, late);
 }
 
-Request with_merged(const Request& known, Request said, const hl7::Sealed& after,
+Request with_merged(const Request& known, Request incoming, const hl7::Sealed& after,
                     hl7::Lateness late) {
   const hl7::Sealed before = with_version(known);
   const hl7::OrderVersion &old = before.version, &now = after.version;
-  said.side = now.side;
-  said.modality = now.modality != old.modality ? now.modality : known.modality;
-  said.region = now.region != old.region ? now.region : known.region;
+  incoming.side = now.side;
+  incoming.modality = now.modality != old.modality ? now.modality : known.modality;
+  incoming.region = now.region != old.region ? now.region : known.region;
   const bool is_other = hl7::is_reworded(known.procedure, after.procedure);
-  said.procedure = is_other ? after.procedure : known.procedure;
-  if (late.order && !known.callback_phone.empty()) said.callback_phone = known.callback_phone;
-  if (late.order && known.age_class != AgeClass::unknown) said.age_class = known.age_class;
-  auto bytes = seal_revision(before, after);
-  said.sealed =
+  incoming.procedure = is_other ? after.procedure : known.procedure;
+  if (late.order && !known.callback_phone.empty()) incoming.callback_phone = known.callback_phone;
+  if (late.order && known.age_class != AgeClass::unknown) incoming.age_class = known.age_class;
+  auto bytes = encode_revised_payload(before, after);
+  incoming.sealed =
       bytes ? std::move(bytes).value()
             : set_aside(known.sealed, Concern::other, hl7::remark_item(hl7::Remark::long_change));
-  return said;
+  return incoming;
 }
 
 Request restated(const Exam& exam, Request known) {

@@ -45,10 +45,10 @@ hl7::Lateness lateness_of(const hl7::Order& order, const Request& known,
 
 /// `said` merged into `known`. Side, procedure, modality and region differ from `known` only where
 /// the hospital has changed them.
-Request revised(const Request& known, Request said, hl7::Lateness late);
+Request revised(const Request& known, Request incoming, hl7::Lateness late);
 /// The steps of revised() before and after the merge of the two payloads.
 hl7::Sealed with_version(const Request& known);
-Request with_merged(const Request& known, Request said, const hl7::Sealed& after,
+Request with_merged(const Request& known, Request incoming, const hl7::Sealed& after,
                     hl7::Lateness late);
 
 /// `known` as an amendment that changes nothing, for the caller to edit.

@@ -334,7 +334,7 @@ void LinkThread::fill_from_peers() {
     } else {
       bytes += body.size();
       ++batch_.count;
-      yield_policy_.heard(bytes);
+      yield_policy_.on_received(bytes);
     }
   }
 }
@@ -388,7 +388,7 @@ void LinkThread::read_clients() {
       stats_.rejected.malformed.add();
       continue;
     }
-    yield_policy_.heard(bytes += body.size());
+    yield_policy_.on_received(bytes += body.size());
     admit(from, body);
   }
 }

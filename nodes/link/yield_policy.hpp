@@ -20,7 +20,7 @@ class YieldPolicy {
     return false;
   }
   /// So much came at once.
-  void heard(std::size_t bytes) {
+  void on_received(std::size_t bytes) {
     constexpr std::size_t several_exams = 2048;
     if (bytes > several_exams) crowded_ = 64;
   }

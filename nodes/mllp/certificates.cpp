@@ -84,7 +84,7 @@ void Certificates::set_gauges(const Watched& watched, const std::string& feed) {
   }
 }
 
-void Certificates::look(UtcTime now, bool is_asked, const Renewed& renewed) {
+void Certificates::reload_changed(UtcTime now, bool is_asked, const Renewed& renewed) {
   for (auto& [use, one] : watched_) {
     if (!is_asked && settings::state_of(files_of(one.feed)) == one.state) continue;
     const Result<void> fresh = read(one);

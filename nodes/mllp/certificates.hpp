@@ -36,7 +36,7 @@ class Certificates {
   /// Reloads the feeds whose files have changed, or all feeds if `is_asked`. If one of a feed's
   /// files is unusable, the feed keeps all its previous ones and the log says why. Once a day it
   /// logs the certificates that expire soon.
-  void look(UtcTime now, bool is_asked, const Renewed& renewed);
+  void reload_changed(UtcTime now, bool is_asked, const Renewed& renewed);
 
  private:
   /// The five file names, and whether each direction is encrypted.

@@ -357,7 +357,7 @@ void MllpDoor::second_passed() {
 }
 
 void MllpDoor::look_after_certificates(UtcTime now, bool is_asked) {
-  implementation_->certificates.look(
+  implementation_->certificates.reload_changed(
       now, is_asked, [this](const std::string& feed, FeedCertificates fresh) {
         implementation_->loop.inbox()->post(
             [this, feed, fresh = std::move(fresh)] { implementation_->renew(feed, fresh); });

@@ -52,7 +52,7 @@ void set_raft(const actors::Host& host, actors::Now now, telemetry::RaftMetrics&
     if (!named) named = host.settings().founding.site(site);
     if (!named) continue;
     raft.learn_peer(named->name);
-    const double silent = static_cast<double>((now.boot - peer.last_heard).value) / 1000;
+    const double silent = static_cast<double>((now.boot - peer.last_contact).value) / 1000;
     raft.peer_last_contact.of(named->name).set(silent);
     raft.peer_up.of(named->name).set(silent < 2 ? 1 : 0);
     raft.clock_offset.of(named->name).set(static_cast<double>(peer.clock_ahead.value) / 1000);

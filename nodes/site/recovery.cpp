@@ -47,7 +47,7 @@ Result<RecoveredNode> recover(const storage::Journal& journal) {
   const auto clock = journal.value(actors::clock_value);
   if (!clock) return clock.error();
   node.clock_mark = clock->value_or("");
-  const auto kept = journal.value(codec::kept_value);
+  const auto kept = journal.value(codec::stored_reports_key);
   if (!kept) return kept.error();
   node.kept_mark = kept->value_or("");
   const auto recovered = journal.value(recovered_value);

@@ -16,7 +16,7 @@ struct RecoveredNode {
   room::Room room;
   std::string peers_mark;  ///< value peers_value of the journal; empty: none
   std::string clock_mark;  ///< actors::clock_value; empty: none
-  std::string kept_mark;   ///< codec::kept_value; empty: none
+  std::string kept_mark;   ///< codec::stored_reports_key; empty: none
   /// `vigie recover` was the last that had the folder before this start.
   bool begins_anew = false;
   std::string superseded_mark;    ///< actors::superseded_value; empty: none

@@ -78,22 +78,22 @@ OTHER_PROCEDURES = {catalogue.COLIC: catalogue.ABDOMEN, catalogue.ABDOMEN: catal
                     catalogue.HEAD: catalogue.SPINE, catalogue.SPINE: catalogue.SPINE_MR}
 
 
-def draw_danger(stories: Stories, at: datetime, what: str, carrier: str) -> Danger:
+def generate_danger(stories: Stories, at: datetime, what: str, carrier: str) -> Danger:
     """A new patient's order for a CT or MR of low urgency, and what turns out to be true."""
-    draw = stories.random
+    rng = stories.random
     # The national profile has no status messages, and its request does not state the injection.
-    hospital = draw.choice([one for one in HOSPITALS if not (
+    hospital = rng.choice([one for one in HOSPITALS if not (
         one.style.is_national and (carrier.startswith("RIS") or what == "procedure"))])
 
     def ordered(kinds: list[Kind]) -> Story:
         patient = replace(stories.patient(at, "F", range(19, 45)), hazards=())
-        kind = draw.choice([one for one in kinds if one.modality != "CR" and not one.is_vital])
+        kind = rng.choice([one for one in kinds if one.modality != "CR" and not one.is_vital])
         return replace(stories.story(hospital, at, kind, patient), urgency="p2")
 
     if what == "hazard":
-        wordings, kinds = CONTRAINDICATIONS[0] if carrier == "A60" else draw.choice(CONTRAINDICATIONS)
+        wordings, kinds = CONTRAINDICATIONS[0] if carrier == "A60" else rng.choice(CONTRAINDICATIONS)
         story = ordered(kinds)
-        return Danger(story, story, draw.choice([one for one in wordings
+        return Danger(story, story, rng.choice([one for one in wordings
                                                  if one.segment.startswith("IAM") == (carrier == "A60")]))
     if what == "side":
         story = ordered([kind for kind in KINDS if kind.has_side])
@@ -104,4 +104,4 @@ def draw_danger(stories: Stories, at: datetime, what: str, carrier: str) -> Dang
     story = ordered(list(KINDS))
     if what == "patient":
         return Danger(story, replace(story, patient=replace(stories.patient(at), hazards=())))
-    return Danger(story, replace(story, urgency=draw.choice(("p0", "p1"))) if what == "urgency" else story)
+    return Danger(story, replace(story, urgency=rng.choice(("p0", "p1"))) if what == "urgency" else story)

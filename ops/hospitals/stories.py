@@ -143,30 +143,30 @@ class Stories:
 
     def story(self, hospital: Hospital, at: datetime, kind: Kind | None = None,
               patient: Patient | None = None) -> Story:
-        draw = self.random
-        kind = kind or draw.choices(KINDS, [one.share for one in KINDS])[0]
+        rng = self.random
+        kind = kind or rng.choices(KINDS, [one.share for one in KINDS])[0]
         patient = patient or self._returning(hospital, at) or self.patient(at)
         self._last_visits[hospital.name][patient] = at
         age = at.year - patient.birth.year
-        case = draw.choice([one for one in kind.cases if age in one.ages] or kind.cases)
+        case = rng.choice([one for one in kind.cases if age in one.ages] or kind.cases)
         number = next(self._numbers)
-        side = draw.choice(("left", "right")) if kind.has_side else ""
-        return Story(hospital, at, patient, kind, case, side, case.urgency, draw.randrange(52, 84),
-                     draw.choice(DOCTORS), f"04000004{draw.randrange(100):02}", "7" + number, "4" + number,
-                     not case.is_critical and draw.random() < 0.55)
+        side = rng.choice(("left", "right")) if kind.has_side else ""
+        return Story(hospital, at, patient, kind, case, side, case.urgency, rng.randrange(52, 84),
+                     rng.choice(DOCTORS), f"04000004{rng.randrange(100):02}", "7" + number, "4" + number,
+                     not case.is_critical and rng.random() < 0.55)
 
     def patient(self, at: datetime, sex: str = "", ages: range = range(19, 94)) -> Patient:
-        draw = self.random
-        sex, age = sex or draw.choice("FM"), draw.choice(ages)
-        birth = date(at.year - age, draw.randint(1, 12), draw.randint(1, 28))
-        family, number = draw.choice(FAMILIES), next(self._numbers)
+        rng = self.random
+        sex, age = sex or rng.choice("FM"), rng.choice(ages)
+        birth = date(at.year - age, rng.randint(1, 12), rng.randint(1, 28))
+        family, number = rng.choice(FAMILIES), next(self._numbers)
         # No birthplace has a code that begins with 00, so this is no real person's INS.
-        ins = f"{1 + (sex == 'F')}{birth:%y%m}00{draw.randrange(10)}{number[-5:]}"
+        ins = f"{1 + (sex == 'F')}{birth:%y%m}00{rng.randrange(10)}{number[-5:]}"
         return Patient("0" + number, f"{ins}{97 - int(ins) % 97:02}", family,
-                       draw.choice(FAMILIES) if sex == "F" and draw.random() < 0.4 else family,
-                       draw.choice(GIVEN[sex, age >= 60]), birth, sex, draw.randrange(52, 98),
-                       f"{draw.randint(1, 90)} allée des Sorbiers",
-                       (draw.choice(LONG_KNOWN),) if draw.random() < 0.06 else ())
+                       rng.choice(FAMILIES) if sex == "F" and rng.random() < 0.4 else family,
+                       rng.choice(GIVEN[sex, age >= 60]), birth, sex, rng.randrange(52, 98),
+                       f"{rng.randint(1, 90)} allée des Sorbiers",
+                       (rng.choice(LONG_KNOWN),) if rng.random() < 0.06 else ())
 
     def _second_exam(self, first: Story) -> Story | None:
         if first.kind != HEAD or first.goes_home or self.random.random() >= 0.3:

@@ -86,7 +86,7 @@ def cancellation(story: Story, minute: int) -> Message:
 
 def course(story: Story) -> dict[str, list[Message]]:
     """The messages of each stage, as the systems emit them."""
-    draw, style = random.Random(story.order), story.hospital.style
+    rng, style = random.Random(story.order), story.hospital.style
     stages: dict[str, list[Message]] = {stage: [] for stage in STAGES}
     stages["admitted"].append(patient_message(story, "A04", ADMISSION_MINUTE))
     stages["ordered"].append(order(story))
@@ -96,12 +96,12 @@ def course(story: Story) -> dict[str, list[Message]]:
     stages["done"].append(done(story))
     moved = replace(story, patient=replace(story.patient, street="3 impasse des Sorbiers"))
     for share, stage, version, event, place in (
-            (0.15, "protocolled", moved, draw.choice(("A08", "A31", "Z99")), EMERGENCY),
+            (0.15, "protocolled", moved, rng.choice(("A08", "A31", "Z99")), EMERGENCY),
             (0.15, "started", story, "A02", IMAGING), (0.25, "reading", story, "A06", WARD),
             (float(story.goes_home), "signed", story, "A03", EMERGENCY)):
-        if draw.random() < share:
+        if rng.random() < share:
             stages[stage].append(patient_message(version, event, STAGES[stage], place))
-    if draw.random() < 0.15 and not style.is_national:
+    if rng.random() < 0.15 and not style.is_national:
         billing = replace(story.hospital, style=replace(style, ris_catalogue=2, ris_has_own_codes=False))
         stages["signed"].append(order_message(replace(story, hospital=billing), "RIS", 70, "XO", "CM"))
     return stages
@@ -112,16 +112,16 @@ def disturbed(story: Story) -> dict[str, list[Message]]:
 
     The order and "done" still arrive in their own stages, since the exam cannot go on without them.
     """
-    draw, names = random.Random(story.accession), list(STAGES)
+    rng, names = random.Random(story.accession), list(STAGES)
     stages: dict[str, list[Message]] = {stage: [] for stage in STAGES}
     for index, (stage, messages) in enumerate(course(story).items()):
         for message in messages:
             arrival = stage
-            if stage not in ("ordered", "done") and draw.random() < 0.12:
-                arrival = draw.choice(names[index - (stage == "protocolled"):index + 3])
+            if stage not in ("ordered", "done") and rng.random() < 0.12:
+                arrival = rng.choice(names[index - (stage == "protocolled"):index + 3])
             stages[arrival].append(message)
-            if draw.random() < 0.06:
-                stages[draw.choice(names[index:])].append(message)
+            if rng.random() < 0.06:
+                stages[rng.choice(names[index:])].append(message)
     for messages in stages.values():
-        draw.shuffle(messages)
+        rng.shuffle(messages)
     return stages

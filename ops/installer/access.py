@@ -8,7 +8,7 @@ from pathlib import Path
 
 from .channel import PORT, Channel, Tokens, release
 from .services import APT_INSTALL, NO_START
-from .system import Failure, read, say
+from .system import Failure, read, echo
 
 SSH = "ssh -oConnectTimeout=10 -oServerAliveInterval=15 root@{host}"
 #: Runs the workstation's copy of this package, because the machine may have an older release.
@@ -47,7 +47,7 @@ class Ssh:
             if process.wait() == os.EX_UNAVAILABLE:
                 if not package:
                     raise Failure(f"{self.centre} lacks the package vigie: install it, or see --package")
-                say(f"{self.centre}: installing the package, which starts nothing")
+                echo(f"{self.centre}: installing the package, which starts nothing")
                 self.install(package, is_upgrade=False)
                 return self.open()
         return None
@@ -65,10 +65,10 @@ class Ssh:
 def joins(addresses: dict[str, str], seconds: int) -> dict[str, Channel]:
     """Prints a command for each centre, and returns those that ran it in time."""
     tokens, deadline = Tokens(), time.monotonic() + seconds
-    say("Leave this running, and run each command as root on its centre:\n")
+    echo("Leave this running, and run each command as root on its centre:\n")
     for name, address in addresses.items():
-        say(f"  vigie join {address} {tokens.issue(name)}  # {name}")
-    say("")
+        echo(f"  vigie join {address} {tokens.issue(name)}  # {name}")
+    echo("")
     joined: dict[str, Channel] = {}
     while (waiting := [name for name in addresses if name not in joined]) and time.monotonic() < deadline:
         time.sleep(0.5)
@@ -76,7 +76,7 @@ def joins(addresses: dict[str, str], seconds: int) -> dict[str, Channel]:
             if channel := tokens.connect(name, addresses[name]):
                 channel.send(version=release())
                 joined[name] = channel
-                say(f"{name} has joined.")
+                echo(f"{name} has joined.")
     if waiting:
-        say(f"warning: the tokens have expired without {', '.join(waiting)}. Check port {PORT}")
+        echo(f"warning: the tokens have expired without {', '.join(waiting)}. Check port {PORT}")
     return joined

@@ -19,7 +19,7 @@ import time
 from pathlib import Path
 from typing import IO, Any
 
-from .system import Failure, Table, run, say, version
+from .system import Failure, Table, run, echo, version
 
 PORT = 7405
 HANDSHAKE_SECONDS = 10
@@ -137,7 +137,7 @@ def accept(listener: socket.socket, token: str, seconds: float = LISTEN_SECONDS)
     expected, secret = token.split(".")
     context = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
     context.check_hostname, context.verify_mode = False, ssl.CERT_NONE  # the fingerprint is checked instead
-    say("Waiting for the workstation.")
+    echo("Waiting for the workstation.")
     deadline = time.monotonic() + seconds
     while (left := deadline - time.monotonic()) > 0:
         try:

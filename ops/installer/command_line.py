@@ -5,7 +5,7 @@ import sys
 from pathlib import Path
 
 from . import access, connect, machine, test_page, workstation
-from .system import Failure, Parser, run, say
+from .system import Failure, Parser, run, echo
 
 
 def make_parser() -> argparse.ArgumentParser:
@@ -61,6 +61,6 @@ def main() -> int:
         print(f"vigie: {error}", file=sys.stderr)
         return error.code if isinstance(error, Failure) else os.EX_IOERR
     except KeyboardInterrupt:
-        say("\nInterrupted. To continue, run `vigie install` again on the workstation.")
+        echo("\nInterrupted. To continue, run `vigie install` again on the workstation.")
         return 130
     return os.EX_OK

@@ -21,7 +21,7 @@ from . import saved_settings
 from .access import Ssh
 from .connect_feed import FIRST_PORT, connect_here, feed_tables, host_of, output_of, remove_here
 from .settings import toml
-from .system import Failure, Parser, Table, say
+from .system import Failure, Parser, Table, echo
 
 FIRST_ENGINE_PORT = 7661
 ID_EPOCH = 1_767_225_600  # ids grow with the time, as in messages/types/node/new_id.hpp
@@ -204,7 +204,7 @@ def close_listeners(centres: list[str], options: argparse.Namespace) -> None:
         with contextlib.suppress(Failure):
             if options.ssh != "none" and run_at(centre, options, "--remove") == 0:
                 continue
-        say(f"If {centre} had this feed, run there as root: {centre_command(options, '--remove')}")
+        echo(f"If {centre} had this feed, run there as root: {centre_command(options, '--remove')}")
 
 
 def connect(options: argparse.Namespace) -> int:
@@ -215,7 +215,7 @@ def connect(options: argparse.Namespace) -> int:
     feed_tables(options, "127.0.0.1", 0)  # refuses wrong options before any centre is asked
     centres, others, changes = change_directory(options, "--dry-run")
     if len(centres) == 1:
-        say(f"warning: with one centre, {options.name} is not served while {centres[0]} is down")
+        echo(f"warning: with one centre, {options.name} is not served while {centres[0]} is down")
     for centre in centres if options.ssh != "none" else []:
         if code := run_at(centre, options, "--dry-run"):
             raise Failure(f"{centre} cannot take the feed, and nothing was changed", code)
@@ -246,7 +246,7 @@ def main(argv: list[str]) -> int:
         here = remove_here if options.remove else connect_here
         return here(options) if options.here else connect(options)
     except KeyboardInterrupt:
-        say("\nInterrupted. To continue, run the command again.")
+        echo("\nInterrupted. To continue, run the command again.")
         return 130
     except (Failure, OSError, tomllib.TOMLDecodeError) as error:
         print(f"vigie: {error}", file=sys.stderr)

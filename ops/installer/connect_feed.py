@@ -19,7 +19,7 @@ from collections.abc import Callable
 from pathlib import Path
 
 from .settings import toml, toml_value
-from .system import Failure, Table, attempt, run, say, wait_until
+from .system import Failure, Table, attempt, run, echo, wait_until
 
 TEST_HOST = "127.86.73.71"
 FIRST_PORT = 6661
@@ -242,7 +242,7 @@ def remove_here(options: argparse.Namespace) -> int:
     text, engine = node.text, re.escape(f"/{options.engine}") if options.engine else "(?:/.+)?"
     for name in re.findall(rf"(?m)^# Begin ({re.escape(options.name)}{engine}): `", text):
         text = with_feeds(text, name, [])
-        say(f"{node.name}: closing the listener of {name}")
+        echo(f"{node.name}: closing the listener of {name}")
     if not options.dry_run and (text != node.text or node.previous.exists()):
         node.check(text)
         node.restart_with(text)
@@ -270,12 +270,12 @@ def connect_here(options: argparse.Namespace) -> int:
         node.restart_with(text)
     where = f"at {feed['listen']} from {', '.join(feed['allow_from'])}"
     if options.engine:
-        say(f"{node.name}: {feed['name']} takes {'only trial ' if feed.get('trial') else ''}results {where}")
+        echo(f"{node.name}: {feed['name']} takes {'only trial ' if feed.get('trial') else ''}results {where}")
         return 0
     wait_for(lambda: test_order(feeds[1]), 3)
-    say(f"{node.name}: takes orders {where}; test order accepted")
+    echo(f"{node.name}: takes orders {where}; test order accepted")
     if feed.get("trial"):
-        say(f"{node.name}: warning: in trial mode, the hospital's orders reach no radiologist")
+        echo(f"{node.name}: warning: in trial mode, the hospital's orders reach no radiologist")
     try:
         print(f"{node.name}: test report to",
               node.run("vigie", "feed", "test", feed["name"], "--site", str(node.file)), end="")

@@ -8,7 +8,7 @@ from pathlib import Path
 
 from .inventory import Centre
 from .settings import CLIENT_PORT, PEER_PORT, toml
-from .system import Failure, Table, read_toml, run, say, wait_until, write
+from .system import Failure, Table, read_toml, run, echo, wait_until, write
 
 #: Like a node's key, the other keys of a machine last until they are revoked.
 MACHINE_KEYS_UNTIL = "2099-01-01"
@@ -35,7 +35,7 @@ class Federation:
             except Failure as failure:
                 if failure.code not in (os.EX_UNAVAILABLE, os.EX_TEMPFAIL):
                     raise
-                say(str(failure).partition("\n")[2])
+                echo(str(failure).partition("\n")[2])
             centres.append(centres.pop(0))
             write(self.client_file, toml(client))
         return False

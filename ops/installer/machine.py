@@ -20,7 +20,7 @@ from .saved_settings import GENERATED_SUBJECT
 from .services import MONITORING, changed, is_current, merged, start, wait_for_http
 from .settings import (BOARD_KEY, CERTIFICATE, CERTIFICATE_KEY, GATEWAY_KEY, NODE_DATA, NODE_KEY, ONCALL_KEY,
                        toml)
-from .system import (Failure, Table, attempt, public_key, read, read_toml, run, say, version,
+from .system import (Failure, Table, attempt, public_key, read, read_toml, run, echo, version,
                      with_generated_part, write)
 
 ETC = Path("/etc/vigie")
@@ -320,5 +320,5 @@ def join(address: str, token: str) -> None:
         workstation = channel.accept(listener, token)
     if (theirs := workstation.receive()["version"]) != channel.release():
         raise Failure(f"this machine has {version()}, but the workstation has {theirs}")
-    say("Connected. Leave this running: the workstation shows the progress and the result.")
+    echo("Connected. Leave this running: the workstation shows the progress and the result.")
     serve(workstation)

@@ -23,7 +23,7 @@ PROTOCOLS = (("TDM v1", "TDM sans injection", "CT", False), ("TDM-IV v1", "TDM a
              ("IRM v1", "IRM sans injection", "MR", False), ("IRM-IV v1", "IRM avec injection", "MR", True),
              ("RADIO-CR v1", "Radiographie", "CR", False), ("RADIO-DX v1", "Radiographie", "DX", False))
 #: Translates the programs' messages about their own files.
-INVENTORY_WORDS = {"site[": "centre[", "[[site]]": "[[centre]]", "person[1].name": "administrator",
+INVENTORY_TERMS = {"site[": "centre[", "[[site]]": "[[centre]]", "person[1].name": "administrator",
                    "rules.": "", ", this site and its peers": ""}
 
 
@@ -101,7 +101,7 @@ def check_file(path: Path, table: Table, *program: str) -> None:
         output = result.stdout + result.stderr
         text = "\n".join(re.findall(rf"(?m)^(?!warning).*{re.escape(str(path))}:\d+: (.*)$", output))
         text = re.sub(r"peer\[(\d+)\]", lambda peer: f"site[{int(peer[1]) + 1}]", text or output)
-        for theirs, ours in INVENTORY_WORDS.items():
+        for theirs, ours in INVENTORY_TERMS.items():
             text = text.replace(theirs, ours)
         raise Failure(re.sub(r"\n(person|key)\[.*| \(line \d+\)", "", text))
 

@@ -13,7 +13,7 @@ from .federation import ACCOUNTS, Federation
 from .inventory import Centre, Inventory
 from .planner import Survey
 from .settings import CLIENT_PORT, PEER_PORT, Member, toml
-from .system import Failure, Table, public_key, read, read_toml, say, with_generated_part, write
+from .system import Failure, Table, public_key, read, read_toml, echo, with_generated_part, write
 
 UPLOAD_BYTES = 1 << 20
 
@@ -73,7 +73,7 @@ class Steps:
             write(path, text)
         else:
             write(Path(f"{path}.new"), toml(table))
-            say(f"warning: hand-written settings were kept: compare {path} with {path}.new")
+            echo(f"warning: hand-written settings were kept: compare {path} with {path}.new")
 
     def prepare(self, name: str, saved: str = "") -> Table:
         has_gateway = self.centres[name] in self.inventory.gateway_centres()
@@ -83,7 +83,7 @@ class Steps:
 
     def silence(self, name: str, duration: str = "15m") -> None:
         """Copying the data can take longer than the alerts wait."""
-        say(f"The engineer's alerts for {name} are silenced for {duration}.")
+        echo(f"The engineer's alerts for {name} are silenced for {duration}.")
         self.silenced.add(name)
         for other in self.survey.machines:
             self.at(other).call("silence", name, duration)
@@ -117,7 +117,7 @@ class Steps:
         known = read_toml(self.client_file).get("centre", []) + site.get("peer", [])
         signers = [key, *self.options.signer, *(one["key"] for one in known)]
         secret = read(self.folder / "backup.key")
-        say(self.at(name).call("restore", self.wanted(name, members)["site"], secret, signers))
+        echo(self.at(name).call("restore", self.wanted(name, members)["site"], secret, signers))
         self.trust({name: key})
         self.federation.wait_for_service(name)
         self.federation.register_key(name, key)  # the recovery does this, except for an only centre
@@ -176,7 +176,7 @@ class Steps:
 
     def retire(self, name: str) -> None:
         if self.channels[self.former[name]].call("retire"):
-            say(f"WARNING: {self.former[name]} may have orders or reports that no other centre has. Now do "
+            echo(f"WARNING: {self.former[name]} may have orders or reports that no other centre has. Now do "
                 "step 3 of ops/docs/runbook-rejoin.md#rejoin-on-the-same-machine there")
 
     def monitor(self, name: str) -> None:

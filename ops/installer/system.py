@@ -34,7 +34,7 @@ class Failure(Exception):
         self.code = code
 
 
-def say(text: str) -> None:
+def echo(text: str) -> None:
     print(text, flush=True)
 
 

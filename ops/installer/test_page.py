@@ -18,7 +18,7 @@ import yaml  # type: ignore[import]
 
 from . import monitoring
 from .destinations import Destination, destinations_of
-from .system import Failure, Table, read, say, wait_until
+from .system import Failure, Table, read, echo, wait_until
 from .watch_prometheus import query, raise_page
 
 ROLES = {"oncall-phone": "oncall", "duty-head-phone": "duty_head", "oncall-mail": "tickets",
@@ -103,5 +103,5 @@ def main() -> int:
     report, is_accepted = send()
     if not report:
         raise Failure("nobody is paged: set alerts.oncall in the inventory, and run `vigie install`")
-    say(report.rstrip())
+    echo(report.rstrip())
     return os.EX_OK if is_accepted else os.EX_UNAVAILABLE

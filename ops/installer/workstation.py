@@ -12,7 +12,7 @@ from .federation import ACCOUNTS
 from .inventory import Inventory, load
 from .planner import ACTIONS, Facts, Goal, Plan, Survey
 from .steps import Steps
-from .system import Failure, public_key, read_toml, run, say, version, write
+from .system import Failure, public_key, read_toml, run, echo, version, write
 
 
 class Installation(Steps):
@@ -91,14 +91,14 @@ class Installation(Steps):
         if plan.refusals:
             raise Failure("\n".join([*plan.refusals, "The plan is refused."]))
         if self.options.restore and plan.sites:
-            say("The federation is in service: no backup is restored from here on.")
+            echo("The federation is in service: no backup is restored from here on.")
         lines = [f"  {number}. {name}: {ACTIONS[action]}"
                  for number, (action, name) in enumerate(plan.steps, 1)]
-        say("\n".join(["Plan:", *lines, *plan.risks]) if lines else "Nothing to change.")
+        echo("\n".join(["Plan:", *lines, *plan.risks]) if lines else "Nothing to change.")
         # An old copy of the inventory lacks the newer centres, so --yes never confirms a removal.
         if not self.options.dry_run and (plan.leaving or (plan.risks and not self.options.yes)):
             expected = ["remove", *plan.leaving] if plan.leaving else ["yes"]
-            say(f"To continue, type {' '.join(expected)}:")
+            echo(f"To continue, type {' '.join(expected)}:")
             if sys.stdin.readline().split() != expected:
                 raise Failure("the plan was not confirmed", os.EX_NOPERM)
 
@@ -112,12 +112,12 @@ class Installation(Steps):
             write(self.folder / "backup.pub", settings.toml({"public": self.backup_key}))
         self.save_settings({name: self.former[name] for name in self.survey.former})
         for number, (action, name) in enumerate(plan.steps, 1):
-            say(f"[{number}/{len(plan.steps)}] {action} {name}")
+            echo(f"[{number}/{len(plan.steps)}] {action} {name}")
             getattr(self, action)(name)
 
     def check(self, names: list[str]) -> None:
         """The first backups follow the test page, so an installation without any is still untested."""
-        say("Checking the service and the monitoring.")
+        echo("Checking the service and the monitoring.")
         self.federation.wait_for_service(*self.survey.machines)
         for name in names:
             self.at(name).call("check", self.wanted(name), list(self.survey.machines))
@@ -131,7 +131,7 @@ class Installation(Steps):
                 raise Failure("a test page failed: correct [alerts] and run this again, or repair the "
                               "destination and run `vigie test-page` on a centre", os.EX_UNAVAILABLE)
         for name in names:
-            say("\n  ".join([f"{name} is installed. Its board is {self.centres[name].board_url}",
+            echo("\n  ".join([f"{name} is installed. Its board is {self.centres[name].board_url}",
                              *self.at(name).call("finish")]))
 
     def warnings(self) -> Iterator[str]:
@@ -171,10 +171,10 @@ class Installation(Steps):
         (self.folder / "installed.json").unlink(missing_ok=True)  # left by 0.2.0
         self.check(list(plan.machines))
         for warning in self.warnings():
-            say(f"warning: {warning}")
+            echo(f"warning: {warning}")
         if missed := ", ".join(name for name in self.centres if name not in self.survey.machines):
             raise Failure(f"{missed} could not be reached: run this again later", os.EX_TEMPFAIL)
-        say(f"{self.inventory.federation} is installed, at {self.federation.run('level').strip()}.")
+        echo(f"{self.inventory.federation} is installed, at {self.federation.run('level').strip()}.")
 
 
 def check_options(inventory: Inventory, options: argparse.Namespace) -> None:

@@ -34,7 +34,7 @@ def restart(federation: Demonstration, *sites: str) -> None:
     federation.wait_ready(SITES)
 
 
-def play(federation: Demonstration, senders: Senders, tell: Callable[[str, str], None],
+def play(federation: Demonstration, senders: Senders, narrate: Callable[[str, str], None],
          reports: Callable[[], list[dict[str, Any]]]) -> None:
     """@param reports What the hospitals have received. @raise Trouble"""
     settings = Path(federation.settings(CENTRE))
@@ -53,43 +53,43 @@ def play(federation: Demonstration, senders: Senders, tell: Callable[[str, str],
     try:
         regulator.hears("attached")
         who = reader.hears("attached")["who"]
-        open_local_room(federation, tell, who)
-        exam = order_a_stroke(senders, regulator, tell)
+        open_local_room(federation, narrate, who)
+        exam = order_a_stroke(senders, regulator, narrate)
         reader.hears("reading", exam=exam)
         reader.sign("Occlusion de l'artère sylvienne gauche en M1. Conclusion : thrombectomie à discuter.")
         wait_for_report("P")
-        tell("hospital", f"receives the report of {who} as preliminary, because it also sends orders to "
+        narrate("hospital", f"receives the report of {who} as preliminary, because it also sends orders to "
                          "other centres; the reader is asked to phone")
         restart(federation, *OTHERS)
-        tell(CENTRE, f"Lyon and Bordeaux are back; after {TIMER_SECONDS} s of steady service it returns")
+        narrate(CENTRE, f"Lyon and Bordeaux are back; after {TIMER_SECONDS} s of steady service it returns")
         wait_for_state(federation, CENTRE, "closed")
         wait_for_report("F")
         wait_until(f"{exam} to be DELIVERED",
                    lambda: str(federation.ask("exam", exam)["state"]) == "DELIVERED", TIMEOUT,
                    federation.log_file(CENTRE), 0.3)
-        tell("room", f"{exam} is imported into the shared room, and the hospital receives the final report")
+        narrate("room", f"{exam} is imported into the shared room, and the hospital receives the final report")
     finally:
         stop_all([reader, regulator])
 
 
-def open_local_room(federation: Demonstration, tell: Callable[[str, str], None], reader: str) -> None:
+def open_local_room(federation: Demonstration, narrate: Callable[[str, str], None], reader: str) -> None:
     for site in OTHERS:
         federation.kill9(site)
-        tell(site, "KILLED")
+        narrate(site, "KILLED")
     wait_for_state(federation, CENTRE, "awaiting")
-    tell(CENTRE, f"has no quorum for {TIMER_SECONDS} s (60 s in a real guard), and asks for a confirmation")
+    narrate(CENTRE, f"has no quorum for {TIMER_SECONDS} s (60 s in a real guard), and asks for a confirmation")
     federation.vigie("local", "confirm", config=federation.person(READER))
     wait_for_state(federation, CENTRE, "open")
-    tell(CENTRE, f"{reader} confirms: the centre works alone, with an empty local waiting room")
+    narrate(CENTRE, f"{reader} confirms: the centre works alone, with an empty local waiting room")
 
 
-def order_a_stroke(senders: Senders, regulator: Client, tell: Callable[[str, str], None]) -> str:
+def order_a_stroke(senders: Senders, regulator: Client, narrate: Callable[[str, str], None]) -> str:
     ack = senders.send(message("NW", "", "a stroke"), CENTRE).ack
     if "ack=LOCAL" not in ack.text:
         raise Trouble(f"the stroke was answered {ack.code} {ack.text} {ack.error}")
     exam = str(ack.exams()[0])
-    tell(CENTRE, f"{generator.STAR} orders a stroke CT: {ack.text}")
+    narrate(CENTRE, f"{generator.STAR} orders a stroke CT: {ack.text}")
     accepted = regulator.hears("accepted", exam=exam)
-    tell(CENTRE, f"{accepted['who']} accepts it here: protocol {accepted['protocol']}")
+    narrate(CENTRE, f"{accepted['who']} accepts it here: protocol {accepted['protocol']}")
     senders.send(message("SC", "CM", "its images"), CENTRE)
     return exam

@@ -73,12 +73,12 @@ class Checker:
         verdict: dict[str, Any] = {}
         for word in ("--seal", "--json"):
             command = [os.path.join(OPS, "verify"), word, folder]
-            said = ""
+            printed = ""
             try:
                 done = subprocess.run(command, stdout=subprocess.PIPE, stderr=subprocess.PIPE,
                                       stdin=subprocess.DEVNULL, env=environment, timeout=900, check=False)
-                said = done.stderr.decode(errors="replace").strip()
+                printed = done.stderr.decode(errors="replace").strip()
                 verdict = json.loads(done.stdout) if word == "--json" else {}
             except (OSError, ValueError, subprocess.TimeoutExpired) as error:
-                return {"ok": False}, f"`{' '.join(command)}` gave no valid result: {error} {said}"
+                return {"ok": False}, f"`{' '.join(command)}` gave no valid result: {error} {printed}"
         return verdict, ""

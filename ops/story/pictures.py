@@ -33,7 +33,7 @@ CAPTION_HEIGHT = 48
 FRAME_MS = 500
 
 
-def photograph_reader(browser: Browser, federation: Demonstration, folder: Path) -> None:
+def screenshot_reader(browser: Browser, federation: Demonstration, folder: Path) -> None:
     browser.open(login_link(federation, GUESTS["reader"]))
     for button in ("Receive an exam", "Accept"):
         browser.press(button, TIMEOUT)
@@ -104,7 +104,7 @@ def make(federation: Demonstration, folder: Path) -> None:
         browser.open(page.link)
         browser.reads("3 of 3 centres", TIMEOUT)
         browser.picture(str(folder / "start.png"))
-        photograph_reader(browser, federation, folder)
+        screenshot_reader(browser, federation, folder)
 
 
 def main() -> int:

@@ -14,7 +14,7 @@ from hospitals.stories import HOSPITALS, Stories, Story
 READER, VICTIM = 104, "lyon"
 HOSPITAL = next(one for one in HOSPITALS if one.name == "hopital-marseille-nord")
 STEP_SECONDS, OUTAGE_SECONDS = 5, 15
-Tell = Callable[[str, str], None]
+Narrator = Callable[[str, str], None]
 
 
 def pause(colleagues: Colleagues, seconds: int) -> None:
@@ -45,33 +45,33 @@ def assign(colleagues: Colleagues, exam: str) -> Row:
     return wait_until(f"a reader for {exam}", assigned, TIMEOUT, every=0.5)
 
 
-def play(federation: Demonstration, tell: Tell) -> None:
+def play(federation: Demonstration, narrate: Narrator) -> None:
     """@raise Trouble, Refused, OSError"""
     missing = [name for name in ("night", "board-start") if not federation.is_alive(name)]
     if missing:
         raise Trouble(f"not running in {federation.folder}: {', '.join(missing)}; run ops/run first")
     with federation.failure_of(VICTIM):
-        read_during_failure(federation, tell)
+        read_during_failure(federation, narrate)
 
 
-def read_during_failure(federation: Demonstration, tell: Tell) -> None:
+def read_during_failure(federation: Demonstration, narrate: Narrator) -> None:
     colleagues = Colleagues(federation)
     exam, story = order_a_stroke(colleagues)
     colleagues.acquire(exam, HOSPITAL.name, STROKE.modality)
-    tell("marseille", f"has a stroke CT to read, {exam}")
+    narrate("marseille", f"has a stroke CT to read, {exam}")
     pause(colleagues, STEP_SECONDS)
     detail = assign(colleagues, exam)
-    tell(detail["reading_site"], f"has a free radiologist, who gets {exam}")
+    narrate(detail["reading_site"], f"has a free radiologist, who gets {exam}")
     pause(colleagues, STEP_SECONDS)
     try:
         federation.kill9(VICTIM)
-        tell(VICTIM, "is killed; the other two centres go on")
+        narrate(VICTIM, "is killed; the other two centres go on")
         pause(colleagues, OUTAGE_SECONDS - STEP_SECONDS)
         if detail["reader"] == colleagues.names[READER]:
             colleagues.sign(READER, exam, story)
-            tell("bordeaux", f"signs the report of {exam}")
+            narrate("bordeaux", f"signs the report of {exam}")
         pause(colleagues, STEP_SECONDS)
     finally:
         federation.spawn(VICTIM)
     federation.wait_ready([VICTIM])
-    tell(VICTIM, "has restarted from its disk and caught up")
+    narrate(VICTIM, "has restarted from its disk and caught up")

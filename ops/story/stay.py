@@ -21,7 +21,7 @@ from federation import Trouble  # noqa: E402
 STOP_SIGNALS = (signal.SIGINT, signal.SIGTERM, signal.SIGHUP)
 
 
-def tell(where: str, text: str) -> None:
+def narrate(where: str, text: str) -> None:
     print(f"{where:10} {text}", flush=True)
 
 
@@ -45,7 +45,7 @@ def serve(federation: Demonstration, base_port: int) -> None:
           "Enter makes a centre fail and return. Ctrl-C stops everything and deletes its data.\n"
           f"\nOpen the start page:\n  {page.link}", flush=True)
     for _ in sys.stdin:
-        night.attempt(lambda: replay.play(federation, tell))
+        night.attempt(lambda: replay.play(federation, narrate))
     signal.pause()
 
 

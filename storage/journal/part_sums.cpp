@@ -38,18 +38,18 @@ std::uint32_t carried(std::uint32_t sum, std::size_t length) {
 
 }  // namespace
 
-PartSums::PartSums(std::string_view bytes) : bytes_(bytes), marks_{0} {
+RangeChecksums::RangeChecksums(std::string_view bytes) : bytes_(bytes), marks_{0} {
   for (std::size_t at = 0; at + mark_stride <= bytes.size(); at += mark_stride) {
     marks_.push_back(crc32c(bytes.substr(at, mark_stride), marks_.back()));
   }
 }
 
-std::uint32_t PartSums::up_to(std::size_t end) const {
+std::uint32_t RangeChecksums::up_to(std::size_t end) const {
   const std::size_t beyond = end % mark_stride;
   return crc32c(bytes_.substr(end - beyond, beyond), marks_[end / mark_stride]);
 }
 
-std::uint32_t PartSums::of(std::size_t from, std::size_t length, std::uint32_t before) const {
+std::uint32_t RangeChecksums::of(std::size_t from, std::size_t length, std::uint32_t before) const {
   return up_to(from + length) ^ carried(up_to(from) ^ before, length);
 }
 

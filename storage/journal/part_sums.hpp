@@ -7,10 +7,10 @@
 
 namespace vigie::storage {
 
-class PartSums {
+class RangeChecksums {
  public:
   /// `bytes` must outlive it.
-  explicit PartSums(std::string_view bytes);
+  explicit RangeChecksums(std::string_view bytes);
 
   /// What crc32c(bytes.substr(from, length), before) is, in about a microsecond however long the
   /// part. @pre It ends within the bytes.

@@ -109,14 +109,14 @@ Result<void> RocksStore::scan(Column column, std::string_view name, From from,
     it->Seek(slice(name));
   }
   while (it->Valid() && visit(view(it->key()), view(it->value()))) it->Next();
-  return told(it->status());
+  return result_of(it->status());
 }
 
 Result<std::optional<std::string>> RocksStore::get(Column column, std::string_view name) const {
   std::string value;
   const auto status = db_->Get(rocksdb::ReadOptions{}, family(column), slice(name), &value);
   if (status.IsNotFound()) return std::optional<std::string>{};
-  if (!status.ok()) return told(status).error();
+  if (!status.ok()) return result_of(status).error();
   return std::optional{std::move(value)};
 }
 

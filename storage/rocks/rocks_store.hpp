@@ -54,7 +54,7 @@ class RocksStore final : public Store {
   Result<std::optional<std::string>> get(Column column, std::string_view name) const override;
   void reclaim(Column column, std::string_view end) override;
   Result<bool> purges(bool begins) override;
-  Result<void> verify() const override { return told(db_->VerifyChecksum()); }
+  Result<void> verify() const override { return result_of(db_->VerifyChecksum()); }
   Usage usage() const override;
 
   /// Where its files are to be found: in a view of the folder, where it only reads.
@@ -68,7 +68,7 @@ class RocksStore final : public Store {
   }
 
   /// Of what was read.
-  Result<void> told(const rocksdb::Status& status) const {
+  Result<void> result_of(const rocksdb::Status& status) const {
     return status.ok() ? Result<void>{} : Result<void>{named(to_error(status))};
   }
 

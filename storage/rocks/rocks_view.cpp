@@ -21,7 +21,7 @@ namespace {
 
 namespace fs = std::filesystem;
 
-constexpr int looks_max = 100;
+constexpr int listing_attempts_max = 100;
 constexpr std::chrono::milliseconds pause{20};
 
 /// What changes whenever the set of files does that make up the database.
@@ -144,13 +144,13 @@ void allow_many_files() {
 Result<std::unique_ptr<RocksView>> RocksView::take(const std::string& path) {
   allow_many_files();
   std::vector<File> files;
-  for (int looks = 0; files.empty(); ++looks) {
-    if (looks == looks_max) {
+  for (int attempts = 0; files.empty(); ++attempts) {
+    if (attempts == listing_attempts_max) {
       return Error{Errc::busy, path +
                                    ": the running node changed the files during every attempt to "
                                    "read them. This does not indicate damage; try again"};
     }
-    if (looks > 0) std::this_thread::sleep_for(pause);
+    if (attempts > 0) std::this_thread::sleep_for(pause);
     const auto before = names_in(path);
     if (!before) return before.error();
     const Edition edition = edition_of(path, *before);

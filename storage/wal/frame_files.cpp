@@ -63,7 +63,7 @@ std::optional<Frame> frame_at(std::uint32_t file, std::string_view bytes, std::u
 /// look like the heads of many long ones, so they are not read each by itself.
 bool is_followed(std::uint32_t file, std::string_view tail, std::uint64_t next,
                  std::uint64_t frames_max) {
-  std::optional<PartSums> sums;
+  std::optional<RangeChecksums> sums;
   const std::uint32_t of_file = sum(file, {});
   for (std::size_t at = 0; at < tail.size(); at += frame_step) {
     const auto frame = claimed_at(tail, at);

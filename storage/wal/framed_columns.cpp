@@ -10,7 +10,7 @@
 namespace vigie::storage {
 namespace {
 
-constexpr std::size_t frame_kept = 256 * 1024;  ///< of its memory, after a large one
+constexpr std::size_t retained_frame_bytes = 256 * 1024;  ///< of its memory, after a large one
 
 enum class Kind : std::uint8_t { put_value, erase_values, put_batch, erase_batches };
 
@@ -54,7 +54,7 @@ Result<void> FramedColumns::write(const std::vector<Change>& changes) {
   if (!written) return written.error();
   auto taken =
       take(std::string_view{frame_}.substr(FrameFiles::head_bytes, written->length), *written);
-  if (frame_.capacity() > frame_kept) std::string{}.swap(frame_);
+  if (frame_.capacity() > retained_frame_bytes) std::string{}.swap(frame_);
   return taken;
 }
 

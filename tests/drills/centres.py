@@ -128,7 +128,7 @@ def job_has_its_name(stage: Stage) -> None:
     stage.edit("prometheus/prometheus.yml", ("job_name: nodes", "job_name: vigie"))
 
 
-def few_events_are_kept(stage: Stage) -> None:
+def few_events_are_retained(stage: Stage) -> None:
     stage.edit(stage.settings("lyon"), (r"\Z", "\n[limits]\nsnapshot_every = 100\n"))
 
 
@@ -178,4 +178,4 @@ WATCHED = Scene("watched", ("lyon",), (
         ends="""promtool query instant http://127.0.0.1:9090 'up{job="vigie"}' | grep 'site="lyon"'"""),),
     (Silence("VigieWatchdog", nobody_watches, (
         At(OFFICE, "systemctl status prometheus prometheus-alertmanager"), At(OFFICE, RESTART))),)),
-    few_events_are_kept)
+    few_events_are_retained)

@@ -123,14 +123,14 @@ class Drill:
         say(f"{self.name}: {told(self.breaks)}")
         names = cause.happens(stage)
         broken = time.time()
-        rang = cause.call(self, stage, since)
-        called = str(rang) if isinstance(rang, Trouble) else f"called after {rang - broken:.0f} s"
+        alerted = cause.call(self, stage, since)
+        called = str(alerted) if isinstance(alerted, Trouble) else f"called after {alerted - broken:.0f} s"
         say(f"{self.name}: {called}")
         begun = time.time()
         for step in self.steps:
             self.take(stage, step, names, say)
-        if isinstance(rang, Trouble):
-            raise rang
+        if isinstance(alerted, Trouble):
+            raise alerted
         wait_until(f"the end of {self.name}", lambda: self.is_over(stage),
                    self.lasts + 4 * EVERY + SLACK, every=1)
         if self.ends:
@@ -145,11 +145,11 @@ class Drill:
         meant = {"MOTIF": "exercice", **names}
         if isinstance(step, At):
             config = f"VIGIE_CONFIG={stage.only(step.place)} " if step.asks_own_node else ""
-            code, said = stage.type(step.place, config + here(step.command))
+            code, output = stage.type(step.place, config + here(step.command))
             say(f"{self.name}: {step.place}$ {here(step.command)}   [{code}]")
             if code in (64, 66, 126, 127):  # not words that anything understands
-                raise Trouble(f"`{here(step.command)}` ended with {code}: {said.strip()}")
-            stage.keep(f"{self.name} {here(step.command)}", said)
+                raise Trouble(f"`{here(step.command)}` ended with {code}: {output.strip()}")
+            stage.keep(f"{self.name} {here(step.command)}", output)
         elif isinstance(step, Types):
             say(f"{self.name}: {step.verb}> {here(step.word)}")
             stage.desk(step.person, step.verb.split()[1]).type(here(step.word))

@@ -14,7 +14,7 @@ from stage import OFFICE, Stage
 # --- hospitals, keys, certificates ----------------------------------------------------------------
 
 
-def draw(stage: Stage, days: int) -> None:
+def generate_certificate(stage: Stage, days: int) -> None:
     """A certificate that signs itself, for hospital and node alike."""
     subprocess.run(["openssl", "req", "-x509", "-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:P-256",
                     "-noenc", "-days", str(days), "-subj", "/CN=essai",
@@ -38,7 +38,7 @@ server_key = "tls.key"
 
 def hospitals_connect(stage: Stage) -> None:
     """One over TLS; one that should be heard every minute."""
-    draw(stage, 10)
+    generate_certificate(stage, 10)
     stage.edit(stage.settings("lyon"), ('(name = "mesa-xyz-ris")', r'\1\nsilent_after = "always: 1 min"'))
     with open(stage.settings("lyon"), "a", encoding="utf-8") as file:
         file.write(TLS)
@@ -136,7 +136,7 @@ def certificate_ends_soon(_stage: Stage) -> None:
 
 def certificate_is_renewed(stage: Stage) -> None:
     """New files are put in the place of the old ones."""
-    draw(stage, 90)
+    generate_certificate(stage, 90)
 
 
 def duty_head_is_gone(stage: Stage) -> None:
@@ -145,7 +145,7 @@ def duty_head_is_gone(stage: Stage) -> None:
     stage.desks.pop(("401", "duty")).end()
 
 
-DOORS = Scene("doors", ("lyon",), ((
+LISTENERS = Scene("doors", ("lyon",), ((
     Drill("VigieReportUndelivered", hospital_takes_no_reports, (
         At(OFFICE, "vigie incidents"), At("lyon", "vigie feed test ch-gap-ris --site /etc/vigie/site.toml"),
         hospital_listens), grows=600, lasts=300),
@@ -268,7 +268,7 @@ def report_comes_late(stage: Stage) -> dict[str, str]:
     return {"N": found}
 
 
-FIGURES = Scene("figures", ("lyon",), (
+METRICS = Scene("figures", ("lyon",), (
     (Drill("VigieExamsLate", exam_is_read_late, (At(OFFICE, "vigie exams late"),),
            shorter={"[1h]": "[3m]"}, lasts=180),
      Drill("VigieGuardSlow", exam_is_read_late, (more_readers_come,), shorter={"> 960": "> 30", "1h": "1m"})),

@@ -108,7 +108,7 @@ class Gaps(board_test.Web):
         cookies = ("{name}={value}".format(**one) for one in page.driver.get_cookies())
         api.opener.addheaders = [("Cookie", "; ".join(cookies))]
         page.reads("Pas encore disponible")
-        self.expect_ringing(page, False)
+        self.expect_alarm(page, False)
         page.press("Recevoir un examen")
         page.reads(AVAILABLE)
         return page, network, api
@@ -144,8 +144,8 @@ class Gaps(board_test.Web):
     def await_lost_contact(self, api: Board) -> None:
         demo.wait_until("lost contact", lambda: not api.ask("reader")["is_in_contact"], 30, every=0.5)
 
-    def expect_ringing(self, page: Window, rings: bool) -> None:
-        page.wait(f"ringing to be {rings}", lambda: page.driver.title.startswith("(!)") == rings)
+    def expect_alarm(self, page: Window, is_on: bool) -> None:
+        page.wait(f"ringing to be {is_on}", lambda: page.driver.title.startswith("(!)") == is_on)
 
     def begin_report(self, page: Window) -> None:
         page.press("Accepter")
@@ -156,7 +156,7 @@ class Gaps(board_test.Web):
         page.press("Relire et signer")
         page.press("Signer et envoyer")
         page.reads(AVAILABLE)
-        self.expect_ringing(page, False)
+        self.expect_alarm(page, False)
         detail = self.detail(exam)
         self.assertEqual([(one["kind"], one["text"]) for one in detail["reports"]],
                          [("final", "Pas de lésion.")])
@@ -226,14 +226,14 @@ class Gaps(board_test.Web):
 
         def is_paused_quietly() -> None:
             page.reads("En pause")
-            self.expect_ringing(page, False)
+            self.expect_alarm(page, False)
             page.press("Recevoir un examen")
             page.reads(AVAILABLE)
 
-        def rings_until_answered(text: str, picture: str) -> None:
+        def alerts_until_answered(text: str, picture: str) -> None:
             page.reads(text)
             page.touch()
-            self.expect_ringing(page, True)
+            self.expect_alarm(page, True)
             page.snapshot(picture)
             page.press("Pause")
             is_paused_quietly()
@@ -241,12 +241,12 @@ class Gaps(board_test.Web):
         page.press("Pause")
         is_paused_quietly()
         self.head.do("set_away", reader="107", reason="injoignable")
-        rings_until_answered("VOUS A MIS EN PAUSE", "set-away")
+        alerts_until_answered("VOUS A MIS EN PAUSE", "set-away")
         api.do("set_reader", mode="off")
-        rings_until_answered("PLUS DISPONIBLE", "off")
+        alerts_until_answered("PLUS DISPONIBLE", "off")
         with network.gap("closed"):
             api.do("set_reader", mode="away")
-        rings_until_answered("PLUS DISPONIBLE", "paused-in-a-gap")
+        alerts_until_answered("PLUS DISPONIBLE", "paused-in-a-gap")
         api.do("set_reader", mode="away")  # as another tab does
         is_paused_quietly()
         self.log_out(page, api)

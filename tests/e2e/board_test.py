@@ -50,10 +50,10 @@ class Web(demo.Case):
     @classmethod
     def printed(cls, site):
         try:
-            said = cls.nodes.log("board-" + site)
+            output = cls.nodes.log("board-" + site)
         except FileNotFoundError:
             return []
-        return re.findall(r"(?m)^enter (\S+) (.*)$", said)
+        return re.findall(r"(?m)^enter (\S+) (.*)$", output)
 
     def address(self, site):
         return "http://" + self.nodes.toml(site, "board.toml")["listen"]
@@ -201,10 +201,10 @@ class Boards(Web):
                             "\r\n").encode())
             other = self.at("lyon", "405").listen("duty_head")
             self.addCleanup(other.close)
-            other_hears = self.at("lyon", "201")
+            other_stream = self.at("lyon", "201")
             exam = self.at("lyon", "501").ask("requests", {**FORM, "id": "idle"})["exam"]
             for i in range(50):
-                other_hears.do("set_urgency", exam=exam, urgency=f"p{i % 3}", reason="x" * 100)
+                other_stream.do("set_urgency", exam=exam, urgency=f"p{i % 3}", reason="x" * 100)
             other.hears("UrgencySet", exam=exam, urgency="p1")
         self.assertLess(self.resident_mb("lyon"), 160)
 

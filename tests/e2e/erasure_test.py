@@ -43,7 +43,7 @@ class Case(guard.Guard):
         exam = self.order(number, patient, name)
         reader = self.reading(exam)
         reader.type("signer " + FINDING)
-        reader.hears("signed", guard.PATIENCE, exam=exam)
+        reader.hears("signed", guard.TIMEOUT_SECONDS, exam=exam)
         return exam
 
     def all_close(self):
@@ -106,14 +106,14 @@ class Federation(Case):
         demo.wait_until("a leader", lambda: nodes.vigie("submit", "-e", "mesa-xyz", "-o", "L1", code=None))
         exams.append(self.cancelled("E5", "1002", ERASED))
         demo.wait_until("three closed exams", lambda: self.find("1002") == dict.fromkeys(exams, "closed"))
-        said = self.patient("forget", HOSPITAL, "1002", *REASON, "--wait", "0", typed="3\n", code=75)
-        self.assertIn("3 exams erased", said)
+        output = self.patient("forget", HOSPITAL, "1002", *REASON, "--wait", "0", typed="3\n", code=75)
+        self.assertIn("3 exams erased", output)
         demo.kill(*(nodes.running.pop(site) for site in ("lyon", "bordeaux", "brest")))
         nodes.start("lyon", "bordeaux", "brest")
 
         def pending():
-            said = nodes.vigie("patient", "status", "--json", code=None)
-            return said and [row["site"] for row in json.loads(said)["sites"] if not row["complete"]]
+            output = nodes.vigie("patient", "status", "--json", code=None)
+            return output and [row["site"] for row in json.loads(output)["sites"] if not row["complete"]]
         demo.wait_until("all but marseille", lambda: pending() == ["marseille"], 60)
         self.assertRegex(self.patient("status", code=75), "marseille: pending")
         self.assertTrue(self.holders("marseille", ERASED))
@@ -149,7 +149,7 @@ class Commands(Case):
             self.assertTrue(any("cannot be undone" in line for line in asking.stderr))
             demo.kill(nodes.running.pop("lyon"))
             nodes.start()
-            _, refusal = asking.communicate("1\n", guard.PATIENCE)
+            _, refusal = asking.communicate("1\n", guard.TIMEOUT_SECONDS)
         self.assertIn("1 exam erased", self.patient(*words, typed="1\n"))
         self.assertIn("Run this again", refusal)
 

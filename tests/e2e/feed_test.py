@@ -49,9 +49,9 @@ class Hospital:
     def take(self, connection, message):
         number = hl7_text.field(message, "ORC", 2).split("^")[0]
         self.came[number] = message
-        said = self.answer(number)
-        if said:
-            code, meant = said
+        output = self.answer(number)
+        if output:
+            code, meant = output
             meant = meant or hl7_text.control_id(message)
             connection.sendall(framed(f"MSH|^~\\&|RIS|CH|VIGIE|GARDE|||ACK|A1|P|2.5.1\rMSA|{code}|{meant}\r"))
 

@@ -55,12 +55,12 @@ class ThreeCentres(demo.Case):
 
 class Outages(ThreeCentres):
     def interleaved(self, count: int) -> list[tuple[Exam, str]]:
-        draw = self.stories.random
-        exams = [(self.exam(draw.choice(HOSPITALS)), ["order", *next(self.courses).split()])
+        rng = self.stories.random
+        exams = [(self.exam(rng.choice(HOSPITALS)), ["order", *next(self.courses).split()])
                  for _ in range(count)]
         steps = []
         while exams := [one for one in exams if one[1]]:
-            exam, course = draw.choice(exams[:OPEN_EXAMS])
+            exam, course = rng.choice(exams[:OPEN_EXAMS])
             steps.append((exam, course.pop(0)))
         return steps
 

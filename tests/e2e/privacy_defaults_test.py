@@ -73,8 +73,8 @@ class PrivacyDefaults(demo.Case):
         console = self.desk(nodes, "regulate", "--person", "201")
         console.hears("attached")
         self.assertEqual(resource.prlimit(console.process.pid, resource.RLIMIT_CORE), (0, 0))
-        said = nodes.ask("doctor", nodes.settings("lyon"), code=75)  # there is no backup yet
-        lines = said["fine"] + [row["what"] for row in said["warnings"]]
+        output = nodes.ask("doctor", nodes.settings("lyon"), code=75)  # there is no backup yet
+        lines = output["fine"] + [row["what"] for row in output["warnings"]]
         (line,) = (line for line in lines if "an encrypted device" in line)
         self.assertIn(os.path.realpath(nodes.path("lyon", "data")), line)
 

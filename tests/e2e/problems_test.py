@@ -54,9 +54,9 @@ class Problems(demo.Case):
         for site in SITES:
             self.exports(site, 'kind="board_certificate_expired".*scope="bordeaux"')
             for words, code in (("status --check", 75), ("doctor", 75), ("incidents", 0)):
-                said = nodes.vigie(*words.split(), config=nodes.only(site), code=code)
-                self.assertIn(EXPIRED, said)
-                self.assertNotIn("within 14 days", said)
+                output = nodes.vigie(*words.split(), config=nodes.only(site), code=code)
+                self.assertIn(EXPIRED, output)
+                self.assertNotIn("within 14 days", output)
         self.exports("bordeaux", 'vigie_problems_known.*scope="bordeaux"} 1')
         self.exports("lyon", 'vigie_problems_known.*scope="federation"} 1')
 

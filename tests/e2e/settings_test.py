@@ -71,9 +71,9 @@ class Settings(demo.Case):
         directory = pathlib.Path(nodes.path("directory.toml"))
         text = directory.read_text("utf-8")
         directory.write_text(text.replace('"observer", "administrator"', '"observer"'), "utf-8")
-        code, said = nodes.refused(nodes.settings("lyon"))
+        code, output = nodes.refused(nodes.settings("lyon"))
         self.assertEqual(code, 78)
-        self.assertIn("directory.toml: no administrator has a key in it", said)
+        self.assertIn("directory.toml: no administrator has a key in it", output)
         directory.write_text(text, "utf-8")
         nodes.start()
 

@@ -142,10 +142,10 @@ class FirstImport(WithBoard):
 
     def the_duty_console_knows_imported_people_and_uses_the_centres_time(self):
         with unittest.mock.patch.dict(os.environ, TZ="America/Cayenne"):
-            said = self.nodes.vigie(
+            output = self.nodes.vigie(
                 "duty", "--take", "--say", f"renfort {NAMESAKE} Lyon 02/04/2027 18h-8h un pic",
                 config=self.nodes.person(DUTY_HEAD))
-        self.assertIn(f"{NAMESAKE} lyon 2027-04-02 18:00-08:00 (Europe/Paris)", said)
+        self.assertIn(f"{NAMESAKE} lyon 2027-04-02 18:00-08:00 (Europe/Paris)", output)
         self.assertEqual(self.live()["shift"][-1]["from"], utc(2027, 4, 2, 16))
         self.assertIn("nobody is on shift now", self.nodes.vigie("roster"))
 

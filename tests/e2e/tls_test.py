@@ -49,7 +49,7 @@ verifyChain = yes
 """
 
 
-def draw(key, cert, days=1):
+def generate_certificate(key, cert, days=1):
     """A certificate for 127.0.0.1 that signs itself. @param days -1: it has ended."""
     subprocess.run(["openssl", "req", "-x509", "-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:P-256",
                     "-noenc", "-days", "1", "-subj", "/CN=essai", "-addext", "subjectAltName=IP:127.0.0.1",
@@ -65,9 +65,9 @@ def bytes_of(cert):
 
 def end_of(cert):
     """Seconds since 1970."""
-    said = subprocess.run(["openssl", "x509", "-in", cert, "-noout", "-enddate"], check=True,
+    output = subprocess.run(["openssl", "x509", "-in", cert, "-noout", "-enddate"], check=True,
                           capture_output=True, text=True).stdout
-    return ssl.cert_time_to_seconds(said.strip().partition("=")[2])
+    return ssl.cert_time_to_seconds(output.strip().partition("=")[2])
 
 
 class Reconnects(demo.Case):
@@ -76,7 +76,7 @@ class Reconnects(demo.Case):
         cls.nodes = demo.Nodes("lyon")
         cls.addClassCleanup(cls.nodes.end)
         cls.key, cls.cert = cls.nodes.path("tls.key"), cls.nodes.path("tls.pem")
-        draw(cls.key, cls.cert)
+        generate_certificate(cls.key, cls.cert)
         cls.port = demo.free_base(1)
         feed = FEED.format(port=cls.port, cert=cls.cert, key=cls.key)
         cls.nodes.write("lyon", cls.nodes.text("lyon") + feed)
@@ -92,21 +92,21 @@ class Reconnects(demo.Case):
                               stderr=subprocess.STDOUT) as client:
             client.stdin.write(framed(order(number)))
             client.stdin.flush()
-            said = b""
-            while b"MSA|" not in said and (piece := os.read(client.stdout.fileno(), 65536)):
-                said += piece
+            output = b""
+            while b"MSA|" not in output and (piece := os.read(client.stdout.fileno(), 65536)):
+                output += piece
             client.stdin.close()
-        return said.decode("utf-8", "replace")
+        return output.decode("utf-8", "replace")
 
     def test_openssl_reconnects(self):
         for version in VERSIONS:
             for i in range(TIMES // RECONNECTS):
                 number = f"{version[-1]}O{i}"
-                said = self.s_client(version, number)
-                self.assertIn(f"MSA|AA|M-{number}", said)
-                self.assertEqual(said.count("drop connection and then reconnect"), RECONNECTS, said)
+                output = self.s_client(version, number)
+                self.assertIn(f"MSA|AA|M-{number}", output)
+                self.assertEqual(output.count("drop connection and then reconnect"), RECONNECTS, output)
                 if version == "TLSv1.2":  # of 1.3 it is gone before the server has sent a ticket
-                    self.assertEqual(said.count("Reused, "), RECONNECTS, said)
+                    self.assertEqual(output.count("Reused, "), RECONNECTS, output)
 
     def tunnel(self, version):
         """@return the port of a stunnel to the door."""
@@ -139,8 +139,8 @@ class Renewal(demo.Case):
         self.nodes = self.federation("lyon")
         self.key, self.cert = self.nodes.path("own.key"), self.nodes.path("own.pem")
         self.known = self.nodes.path("hospital.key"), self.nodes.path("hospital.pem")
-        draw(*self.known)
-        draw(self.key, self.cert, days=200)
+        generate_certificate(*self.known)
+        generate_certificate(self.key, self.cert, days=200)
         self.port = demo.free_base(1)
 
     def connect(self, port=None):
@@ -169,7 +169,7 @@ class Renewal(demo.Case):
         with open(self.cert, "w", encoding="ascii") as file:
             file.write("-----BEGIN CERTIFICATE-----\nMIIB")
         yield self.cert, ": "
-        draw(other, self.cert)  # of another key
+        generate_certificate(other, self.cert)  # of another key
         yield self.key, "key values mismatch"
         shutil.copy(kept + "own.pem", self.cert)
         os.chmod(self.key, 0o644)
@@ -196,7 +196,7 @@ class Renewal(demo.Case):
         self.assertEqual(self.metric("client_cert"), 0)
         self.assertNotIn("own.pem", self.nodes.log("lyon"))
 
-        draw(self.key, self.cert, days=20)
+        generate_certificate(self.key, self.cert, days=20)
         self.nodes.running["lyon"].send_signal(signal.SIGHUP)
         second = bytes_of(self.cert)
         demo.wait_until("the new certificate", lambda: self.shown() == second, seconds=40)
@@ -214,14 +214,14 @@ class Renewal(demo.Case):
             self.assertEqual(self.shown(), second)
             self.assertEqual(self.metric("server_cert"), end_of(self.nodes.path("keptown.pem")))
 
-        draw(self.key, self.cert, days=-1)  # nobody says so: it is seen
+        generate_certificate(self.key, self.cert, days=-1)  # nobody says so: it is seen
         demo.wait_until("the new certificate", lambda: self.shown() == bytes_of(self.cert), seconds=40)
         demo.wait_until("an error", lambda: "error certificate_ended" in self.nodes.log("lyon"))
         self.sends(standing, "R3")
-        said = subprocess.run([self.nodes.program("vigied"), self.nodes.settings("lyon"), "--check"],
+        output = subprocess.run([self.nodes.program("vigied"), self.nodes.settings("lyon"), "--check"],
                               check=True, capture_output=True, text=True).stderr
-        self.assertRegex(said, r"error: .*own\.pem: its certificate /CN=essai ended on 20")
-        self.assertRegex(said, r"warning: .*hospital\.pem: its certificate /CN=essai ends on 20")
+        self.assertRegex(output, r"error: .*own\.pem: its certificate /CN=essai ended on 20")
+        self.assertRegex(output, r"warning: .*hospital\.pem: its certificate /CN=essai ends on 20")
 
     def complains(self, name, event, words):
         """Whoever is asked to renew says why not."""
@@ -239,7 +239,7 @@ class Renewal(demo.Case):
         for words in self.spoil():
             self.complains("board", "certificates_not_renewed", words)
             self.assertEqual(self.shown(), first)
-        draw(self.key, self.cert, days=20)
+        generate_certificate(self.key, self.cert, days=20)
         demo.wait_until("the new certificate", lambda: self.shown() == bytes_of(self.cert), seconds=40)
         demo.wait_until("a warning", lambda: re.search(
             r"warning certificate_ends_soon .*own\.pem: its certificate", self.nodes.log("board")))

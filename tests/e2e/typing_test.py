@@ -213,8 +213,8 @@ class Typing(demo.Case):
 
     def test_a_persons_file_is_that_person(self) -> None:
         own = self.nodes.path("people", PERSON + ".toml")
-        said = self.nodes.vigie("-C", own, "--json", "read", config=None)
-        who = {json.loads(line)["who"] for line in said.splitlines()}
+        output = self.nodes.vigie("-C", own, "--json", "read", config=None)
+        who = {json.loads(line)["who"] for line in output.splitlines()}
         self.assertEqual(who, {"lecteur abdomen Bordeaux"})
         self.nodes.vigie("-C", own, "read", "--person", "101", config=None, code=78)
         self.nodes.vigie("-C", own, "regulate", "--seconds", "50", config=None, code=77)  # no regulator
@@ -339,7 +339,7 @@ class Risks(demo.Case):
 class OffDuty(demo.Case):
     """The console rings if the reader goes off duty without having asked for it."""
 
-    RINGS = "\aVOUS ÊTES NOTÉ ABSENT"
+    ABSENCE_ALERT = "\aVOUS ÊTES NOTÉ ABSENT"
 
     def setUp(self) -> None:
         self.nodes = self.federation("lyon", "bordeaux", "marseille")
@@ -365,14 +365,14 @@ class OffDuty(demo.Case):
             self.screen.type(command + "\r")
             seen = self.screen.sees("vous êtes ", seen)
         self.set_away()
-        seen = self.screen.sees(self.RINGS + " (injoignable)")
+        seen = self.screen.sees(self.ABSENCE_ALERT + " (injoignable)")
         self.assertEqual(self.screen.shown.count("\a"), 1)
         self.screen.type("libre\r")
         self.nodes.vigie("submit", "-e", "ch-gap", "-o", "O1", "--region", "abdomen_pelvis")
         self.nodes.vigie("regulate", "--auto", "--count", "1", "--think-seconds", "0")
         self.nodes.vigie("acquire", "--auto", "--count", "1", "--acquire-seconds", "0")
-        self.screen.sees(self.RINGS + " (OFFRE MANQUÉE)", seen)
-        self.assertEqual(self.screen.shown.count(self.RINGS), 2)
+        self.screen.sees(self.ABSENCE_ALERT + " (OFFRE MANQUÉE)", seen)
+        self.assertEqual(self.screen.shown.count(self.ABSENCE_ALERT), 2)
 
     def test_it_rings_after_a_gap(self) -> None:
         self.screen.type("libre\r")
@@ -383,7 +383,7 @@ class OffDuty(demo.Case):
         self.nodes.start()
         self.set_away()
         self.screen.process.send_signal(signal.SIGCONT)
-        self.screen.sees(self.RINGS)
+        self.screen.sees(self.ABSENCE_ALERT)
         self.wait_for("away")
 
     def test_a_handover_console_is_not_available_for_offers(self) -> None:

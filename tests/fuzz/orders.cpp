@@ -232,14 +232,14 @@ class Script {
     order.request.establishment = form_hospital;
     order.request.modality = Modality::ct;
     order.states_order = true;
-    hospital::Looked looked{&order, {}};
-    if (const Exam* exam = open_exam(order.request.key.number)) looked.exams = {*exam};
-    const auto planned = hospital::plan({looked}, {.directory = *directory_,
-                                                   .federation = directory_->federation,
-                                                   .level = {},
-                                                   .is_news = true,
-                                                   .time = {{}, node_.pair.state().utc()},
-                                                   .source = hospital::OrderSource::client});
+    hospital::OrderCandidates candidates{&order, {}};
+    if (const Exam* exam = open_exam(order.request.key.number)) candidates.exams = {*exam};
+    const auto planned = hospital::plan({candidates}, {.directory = *directory_,
+                                                       .federation = directory_->federation,
+                                                       .level = {},
+                                                       .is_news = true,
+                                                       .time = {{}, node_.pair.state().utc()},
+                                                       .source = hospital::OrderSource::client});
     if (const auto* plan = std::get_if<hospital::Plan>(&planned)) {
       for (const hospital::Step& step : plan->steps) node_.from_role(Role::assistant, step.command);
     }

@@ -84,11 +84,11 @@ class Lint(unittest.TestCase):
 
     def assert_refused(self, path: str, text: str, why: str, *options: str) -> None:
         self.write(path, text)
-        code, said = self.lint("--since", "HEAD", *options)
+        code, output = self.lint("--since", "HEAD", *options)
         os.remove(os.path.join(self.tree, path))
-        self.assertEqual(code, 1, said)
-        self.assertIn(path, said)
-        self.assertIn(why, said)
+        self.assertEqual(code, 1, output)
+        self.assertIn(path, output)
+        self.assertIn(why, output)
 
     def test_each_kind_of_fault_is_refused_in_a_new_file(self) -> None:
         self.assert_refused("ops/new.py", UNUSED, "F401")
@@ -107,16 +107,16 @@ class Lint(unittest.TestCase):
         clashing = ("messages/calendar/new.cpp", "actors/core/routing/new.cpp")
         for path in clashing:
             self.write(path, "static int one() { return 1; }\n")
-        code, said = self.lint("--since", "HEAD")
-        self.assertEqual((code, "checked again alone" in said), (0, True), said)
+        code, output = self.lint("--since", "HEAD")
+        self.assertEqual((code, "checked again alone" in output), (0, True), output)
         self.assert_refused("messages/types/new.cpp", "double third(int n) { return 1.0 * (n / 3); }\n",
                             "bugprone-integer-division")
 
     def test_older_files_and_tests_without_types_are_left_alone(self) -> None:
         self.git("mv", "ops/old.py", "ops/moved.py")
         self.write("tests/ops/new.py", UNTYPED)
-        code, said = self.lint("--since", "HEAD")
-        self.assertEqual((code, said.splitlines()[1:]),
+        code, output = self.lint("--since", "HEAD")
+        self.assertEqual((code, output.splitlines()[1:]),
                          (0, ["lint: 0 C++, 1 Python, 0 shell files, 0 of pages"]))
         self.assertEqual(self.lint("ops/moved.py")[0], 1)
 
@@ -141,8 +141,8 @@ class Lint(unittest.TestCase):
         self.assertIn("0 C++, 1 Python", self.lint()[1])
 
     def test_a_commit_that_is_not_here_is_named(self) -> None:
-        code, said = self.lint("--since", "5" * 40)
-        self.assertEqual((code, "no commit 555" in said), (69, True))
+        code, output = self.lint("--since", "5" * 40)
+        self.assertEqual((code, "no commit 555" in output), (69, True))
 
 
 if __name__ == "__main__":

@@ -56,8 +56,8 @@ class Units(unittest.TestCase):
     def test_each_is_locked_up(self) -> None:
         for unit in self.units:
             with self.subTest(unit.name):
-                code, said = analyse('security', '--offline=true', '--threshold=15', unit)
-                self.assertEqual(code, 0, said)
+                code, output = analyse('security', '--offline=true', '--threshold=15', unit)
+                self.assertEqual(code, 0, output)
 
 
 class PythonPackage(unittest.TestCase):

@@ -198,9 +198,9 @@ void Invariants::applied(SiteId site, const actors::Host& host, const AppliedBat
     if (gone) closed_at_[exam] = world_.now();
     return gone;
   });
-  if (ahead && log_.size() > before.value) local_.look_at_shared(host.room().state(), fresh);
+  if (ahead && log_.size() > before.value) local_.observe_shared(host.room().state(), fresh);
   guard_.look(site, host.room().state());
-  privacy_.look(site, host.room().state());
+  privacy_.observe(site, host.room().state());
   safety_.follow_shared(host);
   check_room(site, host);
 }
@@ -236,7 +236,7 @@ void Invariants::check_room(SiteId site, const actors::Host& host) {
 // Leaders and promises.
 
 void Invariants::acted(SiteId site, const actors::Host& host) {
-  local_.look_at_node(site, host.node().service.mode() == NodeMode::quarantined);
+  local_.observe_node(site, host.node().service.mode() == NodeMode::quarantined);
   const replica::Replica& replica = host.replica();
   Node& node = nodes_[site.value];
   const bool leads = replica.is_leader();

@@ -73,7 +73,7 @@ class Invariants final : public Watch {
     local_.status(site, status);
   }
   void acted_locally(SiteId site, const actors::Host& host) override {
-    local_.look_at_local(site, host.room());
+    local_.observe_local(site, host.room());
     safety_.follow_local(site, host);
   }
   void delivered_locally(SiteId, const DeliveryJob& job) override { local_.delivered(job); }

@@ -96,7 +96,7 @@ void LedgerRules::check(const Entry& entry, std::set<ExamId> exams) {
     check_protocol_is_issued(entry, *exam);
     if (state.local_room() && hospital.is_imported) continue;
     follow_patient(entry, *exam, hospital);
-    check_last_word(entry, *exam, hospital);
+    check_last_message(entry, *exam, hospital);
   }
 }
 
@@ -270,7 +270,7 @@ void LedgerRules::follow_patient(const Entry& entry, const Exam& exam, Hospital&
 }
 
 /// Once nothing is pending or under review, each feed holds what the room has.
-void LedgerRules::check_last_word(const Entry& entry, const Exam& exam, Hospital& hospital) {
+void LedgerRules::check_last_message(const Entry& entry, const Exam& exam, Hospital& hospital) {
   const bool is_under_review =
       (exam.stops.unreviewed | exam.stops.unacked).contains(Concern::patient) &&
       !is_ended_unread(exam.state);

@@ -75,7 +75,7 @@ class LedgerRules {
                     const std::vector<Row>& before);
   void check_protocol_is_issued(const Entry& entry, const Exam& exam);
   void follow_patient(const Entry& entry, const Exam& exam, Hospital& hospital);
-  void check_last_word(const Entry& entry, const Exam& exam, Hospital& hospital);
+  void check_last_message(const Entry& entry, const Exam& exam, Hospital& hospital);
   void require(bool holds, const char* invariant, const char* what, const Exam& exam,
                LogIndex index);
   /// @param kind Added to `first`, where the cases follow the order of DeliveryKind.

@@ -63,12 +63,12 @@ LocalRules::Order& LocalRules::order_of(const Exam& exam) {
   return orders_[{hospitals_key(exam), exam.request.patient_key}];
 }
 
-void LocalRules::look_at_node(SiteId site, bool is_quarantined) {
+void LocalRules::observe_node(SiteId site, bool is_quarantined) {
   if (is_quarantined && centres_[site].state == LocalState::open)
     findings_.add("I15", "a quarantined node works alone", {}, {}, site);
 }
 
-void LocalRules::look_at_local(SiteId site, const room::Room& room) {
+void LocalRules::observe_local(SiteId site, const room::Room& room) {
   if (std::exchange(centres_[site].seen, room.applied()) == room.applied()) return;
   for (const std::string& what : room::violations(room)) {
     findings_.add(what.substr(0, what.find(' ')), what + ", in a local room", room.applied(), {},
@@ -96,7 +96,7 @@ void LocalRules::check_final(const Order& order) {
 
 // The shared room.
 
-void LocalRules::look_at_shared(const room::State& shared,
+void LocalRules::observe_shared(const room::State& shared,
                                 const std::vector<const Event*>& events) {
   std::set<ExamId> changed;
   for (const Event* event : events) {
@@ -107,7 +107,7 @@ void LocalRules::look_at_shared(const room::State& shared,
   for (const ExamId id : changed) {
     if (const Exam* exam = shared.exams().find(id)) check_second_reading(shared, *exam);
   }
-  look_at_parked(shared);
+  observe_parked(shared);
   std::erase_if(messages_, [&](const Message& message) { return has_arrived(shared, message); });
   std::erase_if(reports_under_way_,
                 [&](ReportId id) { return has_arrived(shared, id, reports_.at(id)); });
@@ -233,7 +233,7 @@ void LocalRules::check_claim(const room::State& shared, const Event& event) {
 }
 
 /// A local report on an exam that another reader signed, and that has closed since.
-void LocalRules::look_at_parked(const room::State& shared) {
+void LocalRules::observe_parked(const room::State& shared) {
   shared_at_ = shared.scalars().at;
   std::map<ExamId, FedTime> waiting;
   for (const auto& [id, slot] : shared.parked().slots()) {

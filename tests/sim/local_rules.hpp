@@ -58,10 +58,10 @@ class LocalRules {
   void status(SiteId site, const LocalStatus& status);
   void ended(SiteId site) { centres_[site].state = LocalState::closed; }
   void data_lost(SiteId site);
-  void look_at_node(SiteId site, bool is_quarantined);
-  void look_at_local(SiteId site, const room::Room& room);
+  void observe_node(SiteId site, bool is_quarantined);
+  void observe_local(SiteId site, const room::Room& room);
   /// @param events Those that no node has applied before; `shared` is the state after them.
-  void look_at_shared(const room::State& shared, const std::vector<const Event*>& events);
+  void observe_shared(const room::State& shared, const std::vector<const Event*>& events);
   void delivered(const DeliveryJob& job);
 
   // From the users.
@@ -120,7 +120,7 @@ class LocalRules {
   void check_import(const room::State& shared, const Exam& exam);
   void check_second_reading(const room::State& shared, const Exam& exam);
   void check_claim(const room::State& shared, const Event& event);
-  void look_at_parked(const room::State& shared);
+  void observe_parked(const room::State& shared);
   bool has_arrived(const room::State& shared, const Message& message);
   bool has_arrived(const room::State& shared, ReportId id, const LocalReport& report);
 

@@ -165,7 +165,8 @@ LocalUsers::LocalUsers(Town& town, const Directory& directory, Findings& finding
   for (const Establishment& hospital : directory.establishments) {
     if (hospital.id.value < feed_hospital) continue;
     std::vector<Listener*> entries;
-    for (const SiteId door : hospital.doors) entries.push_back(listeners_[door.value - 1u].get());
+    for (const SiteId entry_node : hospital.doors)
+      entries.push_back(listeners_[entry_node.value - 1u].get());
     const Time pause = entries.size() == 1 ? 8 * second : 16 * second;
     hospitals_.push_back(make_feed_hospital(town, hospital, std::move(entries), pause));
   }

@@ -22,7 +22,7 @@ const room::Forgotten& PrivacyRules::decided_by(LogIndex index) const {
   return std::prev(decided_.upper_bound(index))->second;
 }
 
-void PrivacyRules::look(SiteId site, const room::State& state) {
+void PrivacyRules::observe(SiteId site, const room::State& state) {
   const room::Forgotten& now = state.forgotten();
   const room::Forgotten& before = decided_.rbegin()->second;
   if (now.changed <= before.changed) return;

@@ -16,7 +16,7 @@ class PrivacyRules {
   PrivacyRules(const World& world, Findings& findings) : world_(world), findings_(findings) {}
 
   /// After each batch that a node applies.
-  void look(SiteId site, const room::State& state);
+  void observe(SiteId site, const room::State& state);
   /// A board was answered `ok` at `index`.
   void stored(const StoreAccount& command, LogIndex index);
   void check_end(SiteId site, const actors::Host& host, const storage::Journal& journal);

@@ -32,12 +32,12 @@ bool asks_for_retry(const hl7::AckReading& ack) {
 
 }  // namespace
 
-BootTime DeliveryQueue::Trouble::again_at(BootTime now, const DeliveryTimeouts& patience,
+BootTime DeliveryQueue::Trouble::again_at(BootTime now, const DeliveryTimeouts& timeouts,
                                           Millis later_max) {
   if (times == 0) since = now;
-  const bool early = now - since < patience.trouble_first;
-  const Millis ceiling = early ? patience.backoff_first_max : later_max;
-  const Millis wanted = patience.backoff_min * (std::int64_t{1} << std::min(times, doublings_max));
+  const bool early = now - since < timeouts.trouble_first;
+  const Millis ceiling = early ? timeouts.backoff_first_max : later_max;
+  const Millis wanted = timeouts.backoff_min * (std::int64_t{1} << std::min(times, doublings_max));
   ++times;
   return now + std::min(wanted, ceiling);
 }
@@ -89,7 +89,7 @@ BootTime DeliveryQueue::room_from() const {
   const auto there = std::count_if(reports_.begin(), reports_.end(), is_there);
   if (there >= (one_each_ ? 1 : on_its_way_max)) return never;
   if (std::none_of(reports_.begin(), reports_.end(), is_unanswered)) return {};
-  return std::max(heard_at_, sent_at_) + patience_.slow_after;
+  return std::max(last_answer_at_, sent_at_) + timeouts_.slow_after;
 }
 
 /// Another centre may have sent a newer version meanwhile, which a retry would overwrite.
@@ -105,7 +105,7 @@ void DeliveryQueue::not_sent(std::string_view id, BootTime now, Steps& out) {
   const Place report = find(id);
   if (report != reports_.end() && report->stage == Stage::sent) {
     report->stage = Stage::waiting;
-    report->due = now + patience_.backoff_min;
+    report->due = now + timeouts_.backoff_min;
   }
   go_on(now, out);
 }
@@ -121,14 +121,14 @@ void DeliveryQueue::go_on(BootTime now, Steps& out) {
   if (next == nullptr) return;
   if (line_ == Line::closed) {
     line_ = Line::opening;
-    opening_due_ = now + patience_.answer_max;
+    opening_due_ = now + timeouts_.answer_max;
     out.emplace_back(Connect{});
   } else if (room_from() <= now) {
     const std::string id = next->id;
     drop_before(id, out);
     Report& report = *find(id);
     report.stage = Stage::sent;
-    report.due = now + patience_.answer_max;
+    report.due = now + timeouts_.answer_max;
     report.sent_at = sent_at_ = now;
     out.emplace_back(Transmit{report.id});
   }
@@ -151,7 +151,7 @@ void DeliveryQueue::drop_before(const std::string& id, Steps& out) {
 
 void DeliveryQueue::opened(BootTime now, Steps& out) {
   line_ = Line::open;
-  heard_at_ = now;
+  last_answer_at_ = now;
   unreachable_ = {};
   go_on(now, out);
 }
@@ -163,7 +163,7 @@ void DeliveryQueue::answered(const hl7::AckReading& ack, BootTime now, Steps& ou
     if (on_its_way != reports_.end()) hang_up("the reply is not an HL7 acknowledgement", now, out);
   } else if (const Place named = one_each_ ? on_its_way : find(ack.control_id);
              named != reports_.end()) {
-    heard_at_ = now;
+    last_answer_at_ = now;
     take_answer(named, ack, now, out);
   } else if (std::erase(settled_, ack.control_id) == 0 && on_its_way != reports_.end()) {
     misnamed(now, out);
@@ -176,14 +176,14 @@ void DeliveryQueue::take_answer(Place report, const hl7::AckReading& ack, BootTi
   const bool is_late = report->stage == Stage::waiting;  // it was given up, and will go again
   for (Report& other : reports_) {  // whoever answers in order comes to those behind it only now
     const bool is_behind = other.stage == Stage::sent && other.sent_at > report->sent_at;
-    if (is_behind) other.due = now + patience_.answer_max;
+    if (is_behind) other.due = now + timeouts_.answer_max;
   }
   switch (ack.meaning) {
     case hl7::AckClass::delivered:
       settle(report, SendOutcome::delivered, answer_of(ack), detail_of(ack), out);
       break;
     case hl7::AckClass::waiting:
-      if (report->stage == Stage::sent) report->due = now + patience_.application_max;
+      if (report->stage == Stage::sent) report->due = now + timeouts_.application_max;
       if (!is_late) report->stage = Stage::committed;
       return;
     case hl7::AckClass::failed:
@@ -226,7 +226,7 @@ void DeliveryQueue::lost(std::string why, BootTime now, Steps& out) {
     line_ = Line::closed;
     if (unreachable_.times == 0) out.emplace_back(Unreachable{std::move(why)});
     // To knock costs a hospital nothing, and what waits goes as soon as it is back.
-    reachable_from_ = unreachable_.again_at(now, patience_, patience_.backoff_first_max);
+    reachable_from_ = unreachable_.again_at(now, timeouts_, timeouts_.backoff_first_max);
   }
   go_on(now, out);
 }
@@ -249,7 +249,7 @@ void DeliveryQueue::give_up_waiting(BootTime now, Steps& out) {
       settle(report, SendOutcome::delivered, "CA", "CA", out);
       if (one_each_) return hang_up({}, now, out);
       report = reports_.begin();
-    } else if (one_each_ || heard_at_ <= report->sent_at) {
+    } else if (one_each_ || last_answer_at_ <= report->sent_at) {
       return hang_up(silence, now, out);  // to this one, or to any
     } else {
       set_aside(*report, silence, now, out);
@@ -280,7 +280,7 @@ void DeliveryQueue::settle(Place report, SendOutcome outcome, std::string answer
 
 void DeliveryQueue::set_aside(Report& report, const std::string& why, BootTime now, Steps& out) {
   report.stage = Stage::waiting;
-  report.due = report.trouble.again_at(now, patience_, patience_.backoff_max);
+  report.due = report.trouble.again_at(now, timeouts_, timeouts_.backoff_max);
   report.gives_way |= why == silence || report.trouble.times >= tries_before_fault;
   out.emplace_back(SetAside{report.id, why, report.gives_way, report.rejection});
 }

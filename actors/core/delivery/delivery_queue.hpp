@@ -72,7 +72,7 @@ using Steps = std::vector<Step>;
 
 class DeliveryQueue {
  public:
-  explicit DeliveryQueue(const DeliveryTimeouts& patience) : patience_(patience) {}
+  explicit DeliveryQueue(const DeliveryTimeouts& timeouts) : timeouts_(timeouts) {}
 
   /// @param id MSH-10. One that is there already is sent once.
   void add(std::string id, ExamId exam, BootTime now, Steps& out);
@@ -96,7 +96,7 @@ class DeliveryQueue {
   struct Trouble {
     int times = 0;
     BootTime since;
-    BootTime again_at(BootTime now, const DeliveryTimeouts& patience, Millis later_max);
+    BootTime again_at(BootTime now, const DeliveryTimeouts& timeouts, Millis later_max);
   };
   /// Where a report is.
   enum class Stage : std::uint8_t { waiting, sent, committed };
@@ -130,11 +130,11 @@ class DeliveryQueue {
   void end_line(const std::string& why, BootTime now, Steps& out);
   Place find(std::string_view id);
 
-  DeliveryTimeouts patience_;
+  DeliveryTimeouts timeouts_;
   std::deque<Report> reports_;  ///< as they came
   Line line_ = Line::closed;
   BootTime opening_due_;
-  BootTime heard_at_;                ///< the last answer on this connection, or its beginning
+  BootTime last_answer_at_;          ///< the last answer on this connection, or its beginning
   BootTime sent_at_;                 ///< the last report on it
   std::deque<std::string> settled_;  ///< on this connection: each may be answered again
   bool one_each_ = false;  ///< its answers do not name their message: a connection for each report

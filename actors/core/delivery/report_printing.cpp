@@ -118,7 +118,7 @@ std::string with_short_gaps(std::string_view text) {
   return out;
 }
 
-std::string modality_words(Modality modality) {
+std::string modality_label(Modality modality) {
   return modality == Modality::other
              ? ""
              : presentation::label(presentation::Group::modality, name_of(modality));
@@ -132,7 +132,7 @@ class Printer {
       : job_(job),
         exam_(job.record),
         report_(report),
-        sealed_(sealed),
+        payload_(sealed),
         directory_(directory),
         clock_(clock),
         document_id_(std::move(document_id)) {}
@@ -141,7 +141,7 @@ class Printer {
     add(Printed::metadata, hl7::timestamp(signed_at(report_)), "Compte rendu " + job_.exam_number);
     add(Printed::status, status.label, status.watermark, status.tone);
     add(Printed::page_footer, {},
-        join_filled({"Examen " + job_.exam_number, prefixed("IPP ", sealed_.identity.ipp),
+        join_filled({"Examen " + job_.exam_number, prefixed("IPP ", payload_.identity.ipp),
                      status.label, "Confidentiel : secret médical"},
                     "  ·  "));
     letterhead();
@@ -193,7 +193,7 @@ class Printer {
   Side ordered_side() const {
     hl7::ReportContent order;
     order.side = exam_.request.side;
-    return hl7::side_to_report(sealed_, order);
+    return hl7::side_to_report(payload_, order);
   }
   std::string side_label() const {
     constexpr const char* labels[] = {"", "CÔTÉ GAUCHE", "CÔTÉ DROIT", "BILATÉRAL"};
@@ -203,8 +203,8 @@ class Printer {
 
   void title() {
     const Request& request = exam_.request;
-    std::string asked = sealed_.procedure.empty() ? request.procedure : sealed_.procedure;
-    if (hl7::is_side_disputed(sealed_)) asked = hl7::without_side(asked);
+    std::string asked = payload_.procedure.empty() ? request.procedure : payload_.procedure;
+    if (hl7::is_side_disputed(payload_)) asked = hl7::without_side(asked);
     const std::string procedure = presentation::exam_name(request.modality, request.region, asked);
     const bool is_opinion = exam_.parent && exam_.purpose != Purpose::replacement;
     add(Printed::title, is_opinion ? "AVIS RADIOLOGIQUE" : "COMPTE RENDU D’IMAGERIE MÉDICALE",
@@ -213,7 +213,7 @@ class Printer {
   }
 
   void patient() {
-    const hl7::Identity& who = sealed_.identity;
+    const hl7::Identity& who = payload_.identity;
     const bool has_two_names = !who.usual_name.empty() && !who.birth_name.empty() &&
                                !hl7::same_text(who.usual_name, who.birth_name);
     std::string name =
@@ -241,7 +241,7 @@ class Printer {
   void exam() {
     add(Printed::exam_field, {}, "Examen " + job_.exam_number);
     field(Printed::exam_field, "Réalisé le", french_time(exam_time(exam_, job_.dates, clock_)));
-    field(Printed::exam_field, "Modalité", modality_words(exam_.request.modality));
+    field(Printed::exam_field, "Modalité", modality_label(exam_.request.modality));
     field(Printed::exam_field, "N° d’accession", join_filled(exam_.request.accessions, ", "));
     if (exam_.parent) {
       add(Printed::exam_field, "Examen d’origine", exam_number(directory_, exam_.parent));
@@ -249,19 +249,19 @@ class Printer {
       field(Printed::exam_field, "N° de demande", exam_.request.key.number);
     }
     field(Printed::exam_field, "Demandé par",
-          join_filled({sealed_.requester.given, sealed_.requester.family}, " "));
+          join_filled({payload_.requester.given, payload_.requester.family}, " "));
   }
 
   void warnings() {
     const bool inherits = report_.kind == ReportKind::addendum && report_.critical.empty();
     const std::string critical = inherits ? critical_before(exam_, report_) : report_.critical;
     if (!critical.empty()) {
-      add(Printed::critical, hl7::critical_words(critical), {});
-      add(Printed::notice, hl7::critical_words(critical),
+      add(Printed::critical, hl7::critical_finding_text(critical), {});
+      add(Printed::notice, hl7::critical_finding_text(critical),
           "À communiquer sans délai au médecin qui prend en charge le patient.",
           PrintedTone::danger);
     }
-    if (hl7::is_side_disputed(sealed_)) {
+    if (hl7::is_side_disputed(payload_)) {
       add(Printed::notice, "CÔTÉ À VÉRIFIER", std::string(hl7::disputed_side_warning),
           PrintedTone::danger);
     }
@@ -349,7 +349,7 @@ class Printer {
   }
 
   void details() {
-    auto all = hl7::exam_details(sealed_, exam_.request.modality, exam_.dose, document_id_);
+    auto all = hl7::exam_details(payload_, exam_.request.modality, exam_.dose, document_id_);
     if (!exam_.request.studies.empty()) {
       all.push_back({"Étude DICOM", join_filled(exam_.request.studies, "\n")});
     }
@@ -362,7 +362,7 @@ class Printer {
   const DeliveryJob& job_;
   const Exam& exam_;
   const Report& report_;
-  const hl7::Sealed& sealed_;
+  const hl7::Sealed& payload_;
   const Directory& directory_;
   const LocalClock& clock_;
   std::string document_id_;

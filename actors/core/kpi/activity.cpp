@@ -35,13 +35,13 @@ void RecentReads::add(const Step& step) {
   const std::int64_t minute = minute_of(step.at);
   ++signed_by_minute_[minute][step.flow];
   signed_by_minute_.erase(signed_by_minute_.begin(),
-                          signed_by_minute_.upper_bound(minute - minutes_kept));
+                          signed_by_minute_.upper_bound(minute - retention_minutes));
 }
 
 std::map<Flow, std::uint32_t> RecentReads::signed_exams(FedTime now) const {
   std::map<Flow, std::uint32_t> sums;
   for (const auto& [minute, flows] : signed_by_minute_) {
-    if (minute <= minute_of(now) - minutes_kept) continue;
+    if (minute <= minute_of(now) - retention_minutes) continue;
     for (const auto& [flow, count] : flows) sums[flow] += count;
   }
   return sums;

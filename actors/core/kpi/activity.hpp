@@ -36,7 +36,7 @@ Activity activity_of(const room::State& state);
 /// Memory: one count for each minute and pair of centres.
 class RecentReads {
  public:
-  static constexpr std::int64_t minutes_kept = 60;
+  static constexpr std::int64_t retention_minutes = 60;
   static constexpr std::size_t latest_max = 12;
 
   struct Step {
@@ -49,7 +49,7 @@ class RecentReads {
 
   /// Steps must come in the order of their times.
   void add(const Step& step);
-  /// The exams signed in the current minute and the `minutes_kept - 1` before it.
+  /// The exams signed in the current minute and the `retention_minutes - 1` before it.
   std::map<Flow, std::uint32_t> signed_exams(FedTime now) const;
   /// Newest first, whatever their age.
   const std::deque<Step>& latest() const { return latest_; }

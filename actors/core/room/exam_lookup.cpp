@@ -20,7 +20,7 @@ Exam closed(const OrderRecord& order, const OrderKey& key) {
 }
 
 /// With the reason that people read, and the patient key that the caller can compute.
-Exam told(const State& state, const Exam& exam) {
+Exam reply_copy(const State& state, const Exam& exam) {
   Exam copy = exam;
   copy.reason = reason_of(exam, state.directory());
   copy.request.patient_key = public_patient_key(state, exam.request.patient_key);
@@ -35,7 +35,7 @@ std::vector<Exam> everybodys(const State& state, const OrderKey& key) {
     const Exam& exam = *state.exams().find(brief.id);
     const OrderKey& other = exam.request.key;
     const bool is_same = other.number == key.number && other.legal_entity == key.legal_entity;
-    if (is_same) found.push_back(told(state, exam));
+    if (is_same) found.push_back(reply_copy(state, exam));
   });
   return found;
 }
@@ -53,7 +53,7 @@ std::vector<Exam> renumbered(const State& state, const ExamQuery& query) {
     const Exam& exam = *state.exams().find(id);
     const bool matches = exam.request.key.legal_entity == query.ref.key.legal_entity &&
                          exam.request.sealed.find(query.sealed_has) != std::string::npos;
-    if (matches) found.push_back(told(state, exam));
+    if (matches) found.push_back(reply_copy(state, exam));
   }
   return found;
 }
@@ -67,7 +67,7 @@ std::vector<Exam> born_on(const State& state, const ExamQuery& query) {
     if (found.size() == found_max) return;
     const Exam& exam = *state.exams().find(brief.id);
     if (exam.request.key.legal_entity == query.ref.key.legal_entity)
-      found.push_back(told(state, exam));
+      found.push_back(reply_copy(state, exam));
   });
   return found;
 }
@@ -87,10 +87,10 @@ std::vector<std::vector<Exam>> look_up(const State& state, const std::vector<Exa
       list = everybodys(state, query.ref.key);
     } else if (query.patient) {
       for (ExamId id : state.exams_of(stored_patient_key(state, query.patient))) {
-        list.push_back(told(state, *state.exams().find(id)));
+        list.push_back(reply_copy(state, *state.exams().find(id)));
       }
     } else if (const Exam* exam = find_exam(state, query.ref)) {
-      list.push_back(told(state, *exam));
+      list.push_back(reply_copy(state, *exam));
     } else if (const OrderRecord* order = state.order_of(order_hash(query.ref.key))) {
       list.push_back(closed(*order, query.ref.key));
     }

@@ -111,7 +111,7 @@ Answer on_set_level(Context& ctx, const SetLevel& command) {
   const Level before = std::exchange(scalars.level, command.level);
   announce(ctx, EventKind::level_set, std::to_string(command.level.value));
   ctx.concerns_all_exams = true;
-  if (!levels::hears_late_rejections(before) && levels::hears_late_rejections(command.level)) {
+  if (!levels::accepts_late_rejections(before) && levels::accepts_late_rejections(command.level)) {
     keep_message_ids(ctx);
   }
   if (!levels::keeps_identities(before) && levels::keeps_identities(command.level)) {
@@ -293,7 +293,7 @@ Answer execute(Context& ctx) {
                   {std::string(name_of(ctx.proposal.command))});
   }
   const bool was_lost = session && !session->door && ctx.proposal.door;
-  if (was_lost) find_door(ctx, session->id);
+  if (was_lost) set_entry_node(ctx, session->id);
   auto converted = with_stored_patient_keys(ctx.state, ctx.proposal.command);
   if (!converted) converted = with_resolved_exam(ctx.state, ctx.proposal.command);
   Answer answer = std::visit([&ctx](const auto& command) { return obey(ctx, command); },

@@ -119,26 +119,26 @@ void add_counted_rows(replies::Statistics& reply, const views::View& view,
   }
 }
 
-replies::ServiceFigures service_figures(const kpi::ServiceCounts& counts, const Rules& rules,
-                                        std::uint32_t erased) {
-  replies::ServiceFigures figures;
-  figures.erased = erased;
+replies::ServiceFigures service_statistics(const kpi::ServiceCounts& counts, const Rules& rules,
+                                           std::uint32_t erased) {
+  replies::ServiceFigures totals;
+  totals.erased = erased;
   for (const auto& [modality, requests] : counts.requests) {
-    figures.modalities.push_back({modality, requests});
+    totals.modalities.push_back({modality, requests});
   }
-  figures.critical = {.exams = counts.critical,
-                      .target_seconds = rules.critical_ack.value / 1000,
-                      .acknowledged_in_time = counts.acknowledged_in_time,
-                      .acknowledged_late = counts.acknowledged_late,
-                      .closed = counts.closed,
-                      .pending = counts.pending};
-  figures.with_incident = counts.with_incident;
-  figures.delivery_target_seconds = rules.undelivered.value / 1000;
+  totals.critical = {.exams = counts.critical,
+                     .target_seconds = rules.critical_ack.value / 1000,
+                     .acknowledged_in_time = counts.acknowledged_in_time,
+                     .acknowledged_late = counts.acknowledged_late,
+                     .closed = counts.closed,
+                     .pending = counts.pending};
+  totals.with_incident = counts.with_incident;
+  totals.delivery_target_seconds = rules.undelivered.value / 1000;
   for (std::size_t i = 0; i < kpi::incident_count; ++i) {
-    figures.incidents.emplace_back(name_of(static_cast<kpi::Incident>(i)), counts.incidents[i]);
+    totals.incidents.emplace_back(name_of(static_cast<kpi::Incident>(i)), counts.incidents[i]);
   }
-  figures.incidents.emplace_back("delivery_delayed", counts.delivery_delayed);
-  return figures;
+  totals.incidents.emplace_back("delivery_delayed", counts.delivery_delayed);
+  return totals;
 }
 
 }  // namespace
@@ -262,13 +262,13 @@ replies::Statistics StatisticsRun::reply(const views::View& view) const {
   reply.to = request_.to;
   reply.scope = counted_scope(view.directory, scope_);
   reply.complete = is_complete_;
-  reply.masked_below = scope_.masks_small_counts ? views::figures_least : 0;
+  reply.masked_below = scope_.masks_small_counts ? views::unmasked_count_min : 0;
   reply.retention_days = view.directory.rules.keep_closed;
   add_counted_rows(reply, view, *result_, request_.period.first_day, {scope_.masks_small_counts});
   for (const Site& site : view.directory.sites) {
     reply.centres.push_back({site.name, display_name_of(site)});
   }
-  if (request_.wants_service) reply.service = service_figures(service_, rules_, erased_);
+  if (request_.wants_service) reply.service = service_statistics(service_, rules_, erased_);
   return reply;
 }
 

@@ -82,7 +82,7 @@ void Publisher::apply(const AppliedBatchPtr& batch, ClientMessages& out) {
   index_ = batch->to;
   at_ = batch->at;
   const std::optional<SentBatch> sent = update_view(batch);
-  Covers covers;
+  EventsByAddress covers;
   if (sent && !subscribers_.empty()) collect(*sent, covers);
   for (const ReaderState& reader : batch->readers) {
     if (!view_->set_reader(reader)) continue;
@@ -97,7 +97,7 @@ void Publisher::apply(const AppliedBatchPtr& batch, ClientMessages& out) {
     history_.add(*sent);
   }
   for (auto& [address, events] : covers) {
-    send_cover(subscribers_.at(address), std::move(events), out);
+    send_event_batch(subscribers_.at(address), std::move(events), out);
   }
 }
 
@@ -119,7 +119,7 @@ std::optional<SentBatch> Publisher::update_view(const AppliedBatchPtr& batch) {
   return sent;
 }
 
-void Publisher::collect(const SentBatch& batch, Covers& covers) const {
+void Publisher::collect(const SentBatch& batch, EventsByAddress& covers) const {
   for (const Event& event : batch.without_topic->events) {
     if (view_->carries(event)) collect(std::nullopt, event, covers);
   }
@@ -128,7 +128,8 @@ void Publisher::collect(const SentBatch& batch, Covers& covers) const {
   }
 }
 
-void Publisher::collect(std::optional<Topic> topic, const Event& event, Covers& covers) const {
+void Publisher::collect(std::optional<Topic> topic, const Event& event,
+                        EventsByAddress& covers) const {
   for (auto at = by_topic_.lower_bound({topic, Address{}});
        at != by_topic_.end() && at->first == topic; ++at) {
     covers[at->second].push_back(event);
@@ -169,7 +170,7 @@ void Publisher::subscribe(const Subscriber& subscriber, ClientMessages& out) {
   Subscriber& added = add(subscriber);
   const bool is_retained = history_.reaches_back_to(added.cursor);
   if (!added.cursor || !is_retained || added.cursor > index_) return send_gap(added, out);
-  send_cover(added, missed_by(added), out);
+  send_event_batch(added, missed_by(added), out);
 }
 
 std::vector<Event> Publisher::missed_by(const Subscriber& subscriber) const {
@@ -204,7 +205,8 @@ void Publisher::heartbeat(ClientMessages& out) {
   }
 }
 
-void Publisher::send_cover(Subscriber& subscriber, std::vector<Event> events, ClientMessages& out) {
+void Publisher::send_event_batch(Subscriber& subscriber, std::vector<Event> events,
+                                 ClientMessages& out) {
   disclose(subscriber.viewer, view_->is_addressed(), events, showings_);
   const auto [connection, number] = subscriber.address;
   auto reader = view_->reader_of(subscriber, index_, at_);

@@ -78,16 +78,16 @@ class Publisher {
   const EventHistory& history() const { return history_; }
 
  private:
-  using Covers = std::map<Address, std::vector<Event>>;
+  using EventsByAddress = std::map<Address, std::vector<Event>>;
 
   Subscriber& add(const Subscriber& subscriber);
   void reset(const AppliedBatch& fresh, ClientMessages& out);
   /// Updates the view. @return nullopt: this role is sent no event of the batch.
   std::optional<SentBatch> update_view(const AppliedBatchPtr& batch);
-  void collect(const SentBatch& batch, Covers& covers) const;
-  void collect(std::optional<Topic> topic, const Event& event, Covers& covers) const;
+  void collect(const SentBatch& batch, EventsByAddress& covers) const;
+  void collect(std::optional<Topic> topic, const Event& event, EventsByAddress& covers) const;
   std::vector<Event> missed_by(const Subscriber& subscriber) const;
-  void send_cover(Subscriber& subscriber, std::vector<Event> events, ClientMessages& out);
+  void send_event_batch(Subscriber& subscriber, std::vector<Event> events, ClientMessages& out);
   void send_gap(Subscriber& subscriber, ClientMessages& out);
 
   std::unique_ptr<RoleView> view_;

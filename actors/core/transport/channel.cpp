@@ -77,14 +77,14 @@ Flow Channel::flow(BootTime now, bool has_data) {
   // Light traffic is acknowledged by frames that the peer sends anyway.
   flow.wants_reply =
       has_data && (flow.wants_positions || 4 * window_.in_flight() > window_.bytes());
-  owes_reply_ = false;
+  is_reply_due_ = false;
   if (!stamp_at_) return flow;
   flow.run = short_run(peer_run_);
   flow.seen = seen_;
   flow.echo = stamp_;
   constexpr std::int64_t held_max = std::numeric_limits<std::uint16_t>::max();
   flow.held_ms = static_cast<std::uint16_t>(std::min((now - *stamp_at_).value, held_max));
-  if (!owes_positions_) return flow;
+  if (!are_positions_due_) return flow;
   for (const TransferReceiver& receiver : receivers_) flow.positions.push_back(receiver.position());
   return flow;
 }
@@ -111,7 +111,7 @@ bool Channel::on_run(std::uint64_t run) {
   peer_seen_ = seen_ = 0;
   receivers_ = {};
   stamp_at_.reset();
-  owes_reply_ = owes_positions_ = false;
+  is_reply_due_ = are_positions_due_ = false;
   return true;
 }
 
@@ -120,12 +120,12 @@ std::optional<BootTime> Channel::on_flow(BootTime now, const Flow& flow) {
     seen_ = flow.sent;
     stamp_ = flow.stamp;
     stamp_at_ = now;
-    owes_positions_ = flow.wants_positions;
+    are_positions_due_ = flow.wants_positions;
     for (TransferReceiver& receiver : receivers_) {
       if (!flow.wants_positions && receiver.has_partial()) receiver.drop_partial();
     }
   }
-  owes_reply_ |= flow.wants_reply;
+  is_reply_due_ |= flow.wants_reply;
   if (flow.run != run_) return std::nullopt;
   const Millis held{flow.held_ms};
   const Millis since_sent{static_cast<std::uint32_t>(stamp_of(now) - flow.echo)};

@@ -44,7 +44,7 @@ class Channel {
   /// For the frame that is sent now. @param has_data It carries a piece or a whole frame's data.
   Flow flow(BootTime now, bool has_data);
   /// The peer waits for a Flow.
-  bool owes_reply() const { return owes_reply_; }
+  bool is_reply_due() const { return is_reply_due_; }
   /// When next_piece() has something without further input.
   std::optional<BootTime> next_deadline(BootTime now) const;
 
@@ -99,8 +99,8 @@ class Channel {
   std::uint32_t stamp_ = 0;
   std::optional<BootTime> stamp_at_;
   BootTime received_at_;
-  bool owes_reply_ = false;
-  bool owes_positions_ = false;
+  bool is_reply_due_ = false;
+  bool are_positions_due_ = false;
 };
 
 }  // namespace vigie::transport

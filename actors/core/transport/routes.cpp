@@ -30,13 +30,14 @@ void Routes::acknowledged(BootTime now, SiteId site, BootTime at, Millis round_t
   from.round_trip = round_trip;
 }
 
-void Routes::reported(BootTime now, SiteId site, bool hears_us, std::vector<SiteId> reaches) {
+void Routes::reported(BootTime now, SiteId site, bool receives_from_us,
+                      std::vector<SiteId> reaches) {
   Peer& from = peer(now, site);
   from.reported_at = now;
   from.reaches = std::move(reaches);
   // An earlier report may still refer to frames from before the failure.
   const bool is_news = now - from.relayed_from > timeout_ + 1500_ms;
-  if (from.via && hears_us && is_news && !from.is_link_down) {
+  if (from.via && receives_from_us && is_news && !from.is_link_down) {
     from.via = {};
     from.trusted_from = now;
   }
@@ -86,9 +87,9 @@ SiteId Routes::via(SiteId site) const {
   return at == peers_.end() ? SiteId{} : at->second.via;
 }
 
-bool Routes::hears(BootTime now, SiteId site) const {
+bool Routes::is_receiving(BootTime now, SiteId site) const {
   const auto at = peers_.find(site);
-  return at != peers_.end() && is_recent(now, at->second.heard_at);
+  return at != peers_.end() && is_recent(now, at->second.received_at);
 }
 
 std::vector<SiteId> Routes::reached(BootTime now) const {

@@ -19,11 +19,11 @@ class Routes {
   /// The connection to `site` was established or lost.
   void link_changed(BootTime now, SiteId site, bool is_up);
   /// A frame of `site` came over the direct path.
-  void heard_directly(BootTime now, SiteId site) { peer(now, site).heard_at = now; }
+  void on_direct_frame(BootTime now, SiteId site) { peer(now, site).received_at = now; }
   /// `site` had received a frame of this node at time `at`.
   void acknowledged(BootTime now, SiteId site, BootTime at, Millis round_trip);
   /// What `site` reports once a second: its hears() of this node, and its reached().
-  void reported(BootTime now, SiteId site, bool hears_us, std::vector<SiteId> reaches);
+  void reported(BootTime now, SiteId site, bool receives_from_us, std::vector<SiteId> reaches);
   /// This node stood still: the silence so far is no evidence against any path.
   void excuse(BootTime now);
 
@@ -33,7 +33,7 @@ class Routes {
   /// The last decision.
   SiteId via(SiteId site) const;
   /// Frames of `site` arrive over the direct path.
-  bool hears(BootTime now, SiteId site) const;
+  bool is_receiving(BootTime now, SiteId site) const;
   /// The peers to which this node can relay.
   std::vector<SiteId> reached(BootTime now) const;
 
@@ -45,7 +45,7 @@ class Routes {
     BootTime trusted_from;  ///< the direct path gets a full timeout from then on
     BootTime confirmed_at;  ///< the direct path worked then
     BootTime relayed_from;
-    BootTime heard_at;
+    BootTime received_at;
     BootTime reported_at;
     Millis round_trip;
     std::vector<SiteId> reaches;

@@ -26,12 +26,12 @@ struct Counts {
 };
 
 replies::MaskedCount masked(std::uint32_t count) {
-  if (is_small_count(count)) return "<" + std::to_string(figures_least);
+  if (is_small_count(count)) return "<" + std::to_string(unmasked_count_min);
   return count;
 }
 
 replies::AreaCounts counts_row(const Counts& f) {
-  const bool enough = f.reported >= figures_least;
+  const bool enough = f.reported >= unmasked_count_min;
   return {.requests = masked(f.requests),
           .open = masked(f.open),
           .reported = masked(f.reported),

@@ -10,8 +10,10 @@
 namespace vigie::views {
 
 /// A smaller count is masked, because it could identify a patient.
-inline constexpr std::uint32_t figures_least = 5;
-constexpr bool is_small_count(std::uint32_t count) { return count > 0 && count < figures_least; }
+inline constexpr std::uint32_t unmasked_count_min = 5;
+constexpr bool is_small_count(std::uint32_t count) {
+  return count > 0 && count < unmasked_count_min;
+}
 
 /// @param name An area's name or id; empty: all areas. An agency always gets its own.
 /// @errors not_found.

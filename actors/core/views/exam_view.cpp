@@ -239,7 +239,7 @@ std::vector<TimelineItem> shown_timeline(const Exam& e) {
 std::vector<std::string> new_texts_of(const Exam& e, Language language) {
   std::vector<std::string> texts;
   if (e.late_text.is_in_order)
-    texts = hl7::new_texts(hl7::unsealed(e.late_text.former_sealed),
+    texts = hl7::new_texts(hl7::unsealed(e.late_text.former_payload),
                            hl7::unsealed(e.request.sealed), language);
   for (const std::string& text : room::late_typed_texts(e)) texts.push_back(text);
   return texts;

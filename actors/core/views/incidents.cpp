@@ -55,7 +55,7 @@ std::vector<replies::ParkedIncident> parked_rows(const View& v) {
 }
 
 /// Signed where nobody led, and on this node's disk until somebody does: their hospitals wait.
-std::vector<replies::StoredIncident> kept_rows(const View& v) {
+std::vector<replies::StoredIncident> unforwarded_rows(const View& v) {
   std::vector<replies::StoredIncident> rows;
   for (const FileReport& kept : v.kept) {
     const ExamId id = exam_of(kept);
@@ -222,7 +222,7 @@ replies::Incidents incidents(const View& v) {
   for (const Memo* memo : v.state.memos_of(MemoKind::refused_order)) add_refused(reply, v, *memo);
   reply.links = link_incidents(v);
   reply.parked = parked_rows(v);
-  reply.kept = kept_rows(v);
+  reply.kept = unforwarded_rows(v);
   reply.centres = centre_rows(v);
   if (v.state.local_room()) reply.moved = moved_rows(v);
   return reply;

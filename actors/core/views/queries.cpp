@@ -14,7 +14,7 @@ namespace vigie::views {
 namespace {
 
 /// What `author` has written and this node keeps, and whom to call meanwhile.
-replies::KeptReports kept_by(const View& v, PersonId author, const Viewer& viewer) {
+replies::KeptReports unforwarded_reports_of(const View& v, PersonId author, const Viewer& viewer) {
   replies::KeptReports reply;
   reply.as_of = v.as_of();
   const std::vector<FileReport> admitted = admitted_reports(v.state, v.kept);
@@ -103,12 +103,12 @@ Result<Json> one_exam(const View& v, const Query& query, const Viewer& viewer,
 Result<replies::KeptReports> kept(const View& v, const std::string& argument,
                                   const Viewer& viewer) {
   const auto author = number_in(argument, viewer.person.value);
-  if (author == viewer.person.value) return kept_by(v, viewer.person, viewer);
+  if (author == viewer.person.value) return unforwarded_reports_of(v, viewer.person, viewer);
   const Key* key = v.directory.key(viewer.key);
   if (!author || !key || !key->concentrator) return Error{Errc::unauthorised, {}};
   const auto named = vigie::viewer_of(v.directory, key->key, v.state.utc(v.now), PersonId{*author});
   if (!named) return named.error();
-  return kept_by(v, PersonId{*author}, *named);
+  return unforwarded_reports_of(v, PersonId{*author}, *named);
 }
 
 Result<Viewer> viewer_of(const View& v, const Query& query, const PublicKey& key) {

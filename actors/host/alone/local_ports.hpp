@@ -56,7 +56,7 @@ struct LocalJournal {
   BootCount boot;
   std::string record;      ///< local_record_value
   std::string clock_mark;  ///< clock_value
-  std::string kept_mark;   ///< codec::kept_value
+  std::string kept_mark;   ///< codec::stored_reports_key
   /// Of the local Host, with role actors and a delivery actor of its own. Valid until remove().
   /// Its send_peers() is never called. Results of its disk go to Rooms::local().
   Ports* ports = nullptr;

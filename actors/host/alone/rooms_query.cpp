@@ -38,8 +38,9 @@ ChangesByExam changes_since_cut(const NodeView& shared, const room::State* local
   ChangesByExam changes;
   for (const StoredChange& one : stored)
     changes[one.exam].insert(by_kind[static_cast<std::size_t>(one.kind)]);
-  for (const FileReport& kept : shared.store_and_forward.reports()) {
-    if (std::holds_alternative<Sign>(kept.report)) changes[exam_of(kept)].insert(signed_);
+  for (const FileReport& unforwarded : shared.store_and_forward.reports()) {
+    if (std::holds_alternative<Sign>(unforwarded.report))
+      changes[exam_of(unforwarded)].insert(signed_);
   }
   if (!local) return changes;
   for (const auto& [id, slot] : local->exams().slots()) {

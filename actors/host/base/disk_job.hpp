@@ -96,7 +96,7 @@ struct Scrubbed {
 
 struct DiskJob {
   std::uint64_t write_no = 0;  ///< confirmed by Host::on_disk_done; 0: nothing waits for it
-  std::uint64_t kept_no = 0;   ///< the same, of what is kept for readers
+  std::uint64_t stored_reports_write_no = 0;  ///< the same, of what is kept for readers
   storage::WriteBatch batch;
   std::variant<std::monostate, ReceiveSnapshot, WriteOwnChunk, FinishOwnSnapshot, CompactLog,
                ReadSnapshotChunk, DropStagedArchive, StageArchive, PromoteArchive, ReadArchive,
@@ -106,10 +106,12 @@ struct DiskJob {
 
 struct DiskDone {
   /// Nothing but the log's and the node's own.
-  bool is_write() const { return kept_no == 0 && std::holds_alternative<std::monostate>(then); }
+  bool is_write() const {
+    return stored_reports_write_no == 0 && std::holds_alternative<std::monostate>(then);
+  }
 
   std::uint64_t write_no = 0;
-  std::uint64_t kept_no = 0;
+  std::uint64_t stored_reports_write_no = 0;
   /// FinishOwnSnapshot: not yet, ask again.
   std::variant<std::monostate, SnapshotInstalled, OwnSnapshotFinished, FinishOwnSnapshot,
                SnapshotChunkRead, ArchivePromoted, ArchiveRead, ArchiveCheck, ArchiveRepair,

@@ -51,19 +51,19 @@ void Halting::leave(int code) {
 
 bool Halting::refuses(Connection connection, const ClientMessage& message) const {
   if (const auto* renew = std::get_if<Renew>(&message)) {
-    outbox_.tell(connection, RenewAck{renew->session, renew->incarnation, renew->mark, 0_ms,
-                                      Errc::apply_halted});
+    outbox_.to_client(connection, RenewAck{renew->session, renew->incarnation, renew->mark, 0_ms,
+                                           Errc::apply_halted});
     return true;
   }
   if (const auto* query = std::get_if<Query>(&message)) {
     if (!query->linearizable && query->seen <= room_.applied()) return false;
-    outbox_.tell(connection,
-                 QueryReply{query->query, Errc::apply_halted, room_.applied(), true, {}});
+    outbox_.to_client(connection,
+                      QueryReply{query->query, Errc::apply_halted, room_.applied(), true, {}});
     return true;
   }
   if (const auto* wish = std::get_if<Subscribe>(&message)) {
     if (wish->from <= room_.applied()) return false;
-    outbox_.tell(connection, Complaint{Errc::apply_halted, "subscribe"});
+    outbox_.to_client(connection, Complaint{Errc::apply_halted, "subscribe"});
     return true;
   }
   return false;

@@ -38,7 +38,7 @@ codec::PeerFrame& Outbox::to(SiteId site, std::size_t bytes) {
   return outgoing.frame;
 }
 
-void Outbox::tell(Connection connection, NodeMessage message) {
+void Outbox::to_client(Connection connection, NodeMessage message) {
   to_clients_.emplace_back(connection, std::move(message));
 }
 

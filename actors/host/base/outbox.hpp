@@ -25,7 +25,7 @@ class Outbox {
 
   /// The frame that goes to `site` next, with room for `bytes` more.
   codec::PeerFrame& to(SiteId site, std::size_t bytes);
-  void tell(Connection connection, NodeMessage message);
+  void to_client(Connection connection, NodeMessage message);
 
   void flush_peers(BootTime now, Ports& ports);
   void flush_clients(Ports& ports);

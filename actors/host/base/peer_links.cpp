@@ -183,7 +183,7 @@ void PeerLinks::send_due(BootTime now, SiteId site, Link& link, const codec::Pee
     emit(now, site, link, frame, true);
     frame.raft.clear();
   }
-  if (link.channel.owes_reply()) emit(now, site, link, frame, false);
+  if (link.channel.is_reply_due()) emit(now, site, link, frame, false);
 }
 
 PeerLinks::Frames PeerLinks::take(BootTime now, const codec::PeerHeader& header) {
@@ -194,7 +194,8 @@ PeerLinks::Frames PeerLinks::take(BootTime now, const codec::PeerHeader& header)
   }
   forwarded_.clear();
   for (auto& [site, link] : links_) {
-    const bool is_due = link.channel.has_unsent() || link.channel.owes_reply() || link.is_probe_due;
+    const bool is_due =
+        link.channel.has_unsent() || link.channel.is_reply_due() || link.is_probe_due;
     if (is_due && !link.is_legacy) send_due(now, site, link, header);
   }
   return std::exchange(ready_, {});
@@ -236,7 +237,7 @@ PeerLinks::Received PeerLinks::receive(BootTime now, const codec::PeerFrame& fra
     if (!link.is_down) link.acknowledged_at = now;  // it reports nothing better
     return received;
   }
-  if (is_direct) routes_.heard_directly(now, site);
+  if (is_direct) routes_.on_direct_frame(now, site);
   if (frame.status) routes_.reported(now, site, frame.status->hears_you, frame.status->reaches);
   if (!frame.flow) return received;
   if (const auto at = link.channel.on_flow(now, *frame.flow)) acknowledged(now, site, link, *at);

@@ -43,7 +43,7 @@ struct HostSettings {
   /// Why this node must not vote, acknowledge nor serve (design D16), in words; empty: it may.
   std::string quarantine;
   std::string clock_mark;  ///< value clock_value of the journal; empty: none
-  std::string kept_mark;   ///< value codec::kept_value of the journal; empty: none
+  std::string kept_mark;   ///< value codec::stored_reports_key of the journal; empty: none
   replica::Config raft;
   Directory founding;      ///< proposed when the federation has no directory yet
   Bits128 patient_secret;  ///< random; the federation's, if this node founds it at level 9

@@ -256,8 +256,8 @@ void Proposals::expire(Now now, Errc idle) {
     const bool is_clients = pending.connection != 0 && !pending.barrier;
     // Its own entry can put this node behind for a while.
     const bool is_replicating = is_large && pending.sent && replica_.leader();
-    const bool is_in_vain =
-        idle != Errc::ok && is_clients && !pending.is_report && !pending.kept_no && !is_replicating;
+    const bool is_in_vain = idle != Errc::ok && is_clients && !pending.is_report &&
+                            !pending.stored_reports_write_no && !is_replicating;
     if (!is_in_vain && (!is_late || pending.is_promised)) continue;
     late.push_back(correlation);
     if (!watcher_ || !pending.sent_to) continue;

@@ -34,9 +34,9 @@ struct Pending {
   bool is_promised = false;                 ///< and not before: a lease counts on it
   bool is_report = false;                   ///< is kept here when nobody applies it
   bool is_gone = false;                     ///< its connection is lost
-  Error unreadable;           ///< what could not be taken of it; it only uses its number
-  std::uint64_t kept_no = 0;  ///< it is, once that write of them is synced
-  ReportId report{};          ///< the one that is kept here
+  Error unreadable;  ///< what could not be taken of it; it only uses its number
+  std::uint64_t stored_reports_write_no = 0;  ///< it is, once that write of them is synced
+  ReportId report{};                          ///< the one that is kept here
   /// Answered as soon as all that came before is applied here.
   std::optional<std::variant<Query, Subscribe>> barrier;
   PublicKey key{};  ///< whose barrier it is

@@ -29,19 +29,19 @@ void ClientPresence::greet(Connection connection, const PublicKey& bytes, const 
                            NodeMode mode) {
   refused_.insert(connection);
   if (!hello.federation.empty() && hello.federation != settings_.federation) {
-    return outbox_.tell(connection, Complaint{Errc::wrong_federation, settings_.federation});
+    return outbox_.to_client(connection, Complaint{Errc::wrong_federation, settings_.federation});
   }
   if (hello.version_min > protocol_version || hello.version_max < protocol_version_min) {
-    return outbox_.tell(
+    return outbox_.to_client(
         connection, Complaint{Errc::wrong_version, "this node supports only protocol version 1"});
   }
   const auto key = shell_.good_key(bytes);
-  if (!key) return outbox_.tell(connection, Complaint{key.error().code, key.error().what});
+  if (!key) return outbox_.to_client(connection, Complaint{key.error().code, key.error().what});
   refused_.erase(connection);
   welcomed_[connection] = bytes;
-  outbox_.tell(connection, welcome_for(**key, mode));
+  outbox_.to_client(connection, welcome_for(**key, mode));
   const bool has_news = is_cut_off_ || shell_.local_room.status.state != LocalState::closed;
-  if (has_news) outbox_.tell(connection, news());
+  if (has_news) outbox_.to_client(connection, news());
 }
 
 Welcome ClientPresence::welcome_for(const Key& key, NodeMode mode) const {
@@ -76,14 +76,14 @@ void ClientPresence::turn_keys(NodeMode mode) {
     telemetry::log_warning("key_turned_away", {{"key", key ? key->id : KeyId{}},
                                                {"person", key ? key->person : PersonId{}},
                                                {"why", fault_of(key, shell_.keys_at)}});
-    outbox_.tell(connection, Complaint{good.error().code, good.error().what});
+    outbox_.to_client(connection, Complaint{good.error().code, good.error().what});
     refused_.insert(connection);
     at = welcomed_.erase(at);
   }
   auto centres = centre_keys(directory());
   if (std::exchange(centres_, std::move(centres)) == centres_) return;
   for (const auto& [connection, bytes] : welcomed_) {
-    outbox_.tell(connection, welcome_for(*directory().key_with(bytes), mode));
+    outbox_.to_client(connection, welcome_for(*directory().key_with(bytes), mode));
   }
 }
 
@@ -94,7 +94,7 @@ void ClientPresence::watch_service(Now now, bool is_cut_off, BootTime served_at)
 }
 
 void ClientPresence::send_news() {
-  for (const auto& [connection, key] : welcomed_) outbox_.tell(connection, news());
+  for (const auto& [connection, key] : welcomed_) outbox_.to_client(connection, news());
 }
 
 std::vector<std::pair<const Person*, Set<Role>>> ClientPresence::connected_people() const {
@@ -123,14 +123,14 @@ CentreNews ClientPresence::news() const {
 }
 
 /// Who has nothing under way would learn of it by silence only.
-void ClientPresence::say_goodbye() {
+void ClientPresence::announce_shutdown() {
   for (const auto& [connection, bytes] : welcomed_) {
     const Key* key = directory().key_with(bytes);
-    if (key) outbox_.tell(connection, welcome_for(*key, NodeMode::stopping));
+    if (key) outbox_.to_client(connection, welcome_for(*key, NodeMode::stopping));
   }
 }
 
-void ClientPresence::heard(Now now, const Renew& renewal, Connection connection) {
+void ClientPresence::on_renewal(Now now, const Renew& renewal, Connection connection) {
   const SessionId id = renewal.session;
   const room::Session* session = room_.state().sessions().find(id);
   if (session || sessions_.size() < limits::sessions_count) sessions_[id] = connection;
@@ -184,7 +184,7 @@ void ClientPresence::lose(Connection connection) {
   welcomed_.erase(connection);
 }
 
-void ClientPresence::tell_of_lost(Now now) {
+void ClientPresence::report_lost_readers(Now now) {
   lose_silent(now);
   for (auto at = lost_.begin(); at != lost_.end();) {
     const SessionId id = at->first;
@@ -217,8 +217,8 @@ void ClientPresence::propose_contact(Now now, const room::Session& session, bool
   local_(
       now, ReaderContact{session.id, session.incarnation, reachable},
       [this, id = session.id, incarnation = session.incarnation, reachable](const Answer& answer) {
-        const bool is_untold = answer.code == Errc::no_leader || answer.code == Errc::timeout;
-        if (is_untold && !reachable) lost_.emplace(id, Lost{incarnation, {}});
+        const bool is_unreported = answer.code == Errc::no_leader || answer.code == Errc::timeout;
+        if (is_unreported && !reachable) lost_.emplace(id, Lost{incarnation, {}});
       });
 }
 

@@ -21,7 +21,7 @@ class ClientPresence : Part {
   /// Answers it. After one that was not good only another Hello is looked at.
   void greet(Connection connection, const PublicKey& key, const Hello& hello, NodeMode mode);
   bool is_greeted(Connection connection) const { return !refused_.contains(connection); }
-  void say_goodbye();
+  void announce_shutdown();
   /// The directory or the time has changed: who came with a key that is over hears of it now, and
   /// the others which keys centres have.
   void turn_keys(NodeMode mode);
@@ -36,15 +36,15 @@ class ClientPresence : Part {
   std::vector<std::pair<const Person*, Set<Role>>> connected_people() const;
 
   /// A session renews its lease through `connection`.
-  void heard(Now now, const Renew& renewal, Connection connection);
+  void on_renewal(Now now, const Renew& renewal, Connection connection);
   /// It was opened by what came over that connection, which may be gone since.
   void attached(SessionId session, Incarnation incarnation, Connection connection, bool is_gone);
   /// 0: none is known.
   Connection connection_of(SessionId session) const;
   void lose(Connection connection);
   /// Readers who did not come back in time: the room is told.
-  void tell_of_lost(Now now);
-  /// Of tell_of_lost(), if there is something to do.
+  void report_lost_readers(Now now);
+  /// Of report_lost_readers(), if there is something to do.
   std::optional<BootTime> next_deadline(Now now) const;
 
  private:

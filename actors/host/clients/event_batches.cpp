@@ -40,7 +40,7 @@ std::vector<PackedCard> packed_cards_of(const std::vector<Event>& events,
 
 /// Adds a job for each row of the exam that this node may send now, oldest first. The ledger
 /// ignores the jobs that it already has.
-void EventBatches::add_owed(ExamId id, AppliedBatch& batch) const {
+void EventBatches::add_pending_deliveries(ExamId id, AppliedBatch& batch) const {
   const Exam* exam = room_.state().exams().find(id);
   if (!exam || (settings_.local_room && !shell_.local_room.may_deliver)) return;
   const bool is_ordered = room::levels::delivers_every_message(room_.level());
@@ -54,7 +54,7 @@ void EventBatches::add_owed(ExamId id, AppliedBatch& batch) const {
     job->has_dated_id = room::levels::dates_message_ids(room_.level());
     const bool keeps_older_id =
         !row.detail.empty() && !row.is_refused();  // room::keep_message_ids()
-    job->has_exam_in_id = room::levels::hears_late_rejections(room_.level()) && !keeps_older_id;
+    job->has_exam_in_id = room::levels::accepts_late_rejections(room_.level()) && !keeps_older_id;
     job->is_ordered_by_room = is_ordered;
     job->is_sole_sender = shell_.has_served && batch.to >= shell_.held.index &&
                           directory().establishment(exam->request.establishment)->doors.size() == 1;
@@ -81,7 +81,7 @@ void EventBatches::publish(LogIndex from, room::Effects& effects) {
     if (halting_.is_halted()) break;  // no answer of a hospital's could be noted
     if (event.kind == EventKind::delivery_owed && event.site == settings_.self &&
         owed.insert(event.exam).second) {
-      add_owed(event.exam, *batch);
+      add_pending_deliveries(event.exam, *batch);
     }
   }
   for (const SessionId id : std::set(effects.readers.begin(), effects.readers.end())) {
@@ -130,8 +130,8 @@ std::vector<Event> EventBatches::view() const {
     const bool is_regulated = exam.state == ExamState::requested ||
                               exam.state == ExamState::in_regulation ||
                               exam.state == ExamState::needs_info;
-    const bool is_told_of = has(exam.flags, ExamFlag::announced);
-    if (is_told_of && exam.state == ExamState::held) show(exam, EventKind::exam_held);
+    const bool was_announced = has(exam.flags, ExamFlag::announced);
+    if (was_announced && exam.state == ExamState::held) show(exam, EventKind::exam_held);
     if (is_open(exam)) show(exam, EventKind::request_submitted, is_regulated);
   });
   return view;
@@ -151,7 +151,7 @@ AppliedBatchPtr EventBatches::fresh() const {
   const auto& owed = room_.state().owed();
   for (auto at = owed.lower_bound({settings_.self, ExamId{}});
        at != owed.end() && at->first == settings_.self; ++at) {
-    add_owed(at->second, *batch);
+    add_pending_deliveries(at->second, *batch);
   }
   return batch;
 }

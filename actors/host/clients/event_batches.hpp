@@ -20,7 +20,7 @@ class EventBatches : Part {
 
  private:
   std::shared_ptr<AppliedBatch> begun(LogIndex from) const;
-  void add_owed(ExamId id, AppliedBatch& batch) const;
+  void add_pending_deliveries(ExamId id, AppliedBatch& batch) const;
   std::vector<Event> view() const;
 
   const Halting& halting_;

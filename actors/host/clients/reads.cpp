@@ -6,11 +6,11 @@ namespace vigie::actors {
 namespace {
 
 /// A frame to the leader may be lost.
-constexpr Millis answer_patience{1000};
+constexpr Millis read_index_timeout{1000};
 
 /// Nobody was ever acknowledged what is beyond `last`: such a cursor is of another federation's
 /// log.
-void begin_anew_beyond(LogIndex last, Subscribe& wish) {
+void reset_foreign_cursor(LogIndex last, Subscribe& wish) {
   if (wish.from > last) wish.from = {};
 }
 
@@ -49,9 +49,9 @@ void Reads::defer(Now now, Wish wish, LogIndex seen) {
 void Reads::refuse_as_busy(Now now, const Wish& wish) {
   shell_.note_slowed(now, wish.key);
   if (const auto* query = std::get_if<Query>(&wish.what)) {
-    return outbox_.tell(wish.connection, QueryReply{query->query, Errc::busy, {}, true, {}});
+    return outbox_.to_client(wish.connection, QueryReply{query->query, Errc::busy, {}, true, {}});
   }
-  outbox_.tell(wish.connection, Complaint{Errc::busy, "this node is catching up"});
+  outbox_.to_client(wish.connection, Complaint{Errc::busy, "this node is catching up"});
 }
 
 void Reads::applied(Now now) {
@@ -112,7 +112,7 @@ void Reads::ask_leader(Now now) {
   if (!leader || fresh_.empty()) return;
   for (auto& [number, read] : fresh_) {
     const bool is_asked = read.asked && read.asked_in == replica_.term();
-    if (is_asked && now.boot - read.asked < answer_patience) continue;
+    if (is_asked && now.boot - read.asked < read_index_timeout) continue;
     read.asked = now.boot;
     read.asked_in = replica_.term();
     if (leader == settings_.self) {
@@ -126,10 +126,10 @@ void Reads::ask_leader(Now now) {
 void Reads::ask_replica(Now now, SiteId asker, std::uint64_t number) {
   const std::uint64_t context = ++last_asked_here_;
   asked_here_[context] = {asker, number};
-  if (!replica_.read_index(now.boot, context)) tell_asker(now, {context, {}});
+  if (!replica_.read_index(now.boot, context)) send_read_index(now, {context, {}});
 }
 
-void Reads::tell_asker(Now now, const replica::ReadState& state) {
+void Reads::send_read_index(Now now, const replica::ReadState& state) {
   const auto asked = asked_here_.find(state.context);
   if (asked == asked_here_.end()) return;
   const auto [asker, number] = asked->second;
@@ -153,7 +153,7 @@ void Reads::serve(Now now, const replica::ReadState& state) {
     query->linearizable = false;
     query->seen = state.index;  // what is beyond it is of another federation's log
   } else {
-    begin_anew_beyond(state.index, std::get<Subscribe>(wish.what));
+    reset_foreign_cursor(state.index, std::get<Subscribe>(wish.what));
   }
   serve_(now, std::move(wish));
 }
@@ -175,15 +175,16 @@ void Reads::passed(const Pending& barrier, const Answer& answer) {
   Wish wish{barrier.connection, barrier.key, *barrier.barrier};
   if (auto* query = std::get_if<Query>(&wish.what)) {
     if (!has_passed) {
-      return outbox_.tell(wish.connection, QueryReply{query->query, answer.code, {}, true, {}});
+      return outbox_.to_client(wish.connection,
+                               QueryReply{query->query, answer.code, {}, true, {}});
     }
     query->linearizable = false;
     query->seen = {};
   } else {
     if (!has_passed) {
-      return outbox_.tell(wish.connection, Complaint{Errc::timeout, "subscribe"});
+      return outbox_.to_client(wish.connection, Complaint{Errc::timeout, "subscribe"});
     }
-    begin_anew_beyond(room_.applied(), std::get<Subscribe>(wish.what));
+    reset_foreign_cursor(room_.applied(), std::get<Subscribe>(wish.what));
   }
   deferred_.push_back({std::move(wish), {}, barrier.since});  // applied() follows at once
 }
@@ -197,8 +198,8 @@ void Reads::expire(Now now) {
     if (now.boot - d.since < settings_.pending_max) {
       deferred_.push_back(std::move(d));
     } else if (const Query* query = std::get_if<Query>(&d.wish.what)) {
-      outbox_.tell(d.wish.connection,
-                   QueryReply{query->query, Errc::timeout, room_.applied(), true, {}});
+      outbox_.to_client(d.wish.connection,
+                        QueryReply{query->query, Errc::timeout, room_.applied(), true, {}});
     } else {  // are we behind, or is there no such index?
       read_fresh(now, std::move(d.wish));
     }
@@ -208,9 +209,9 @@ void Reads::expire(Now now) {
     if (now.boot - read.since < settings_.pending_max) return false;
     const Errc code = replica_.leader() ? Errc::timeout : Errc::no_leader;
     if (const auto* query = std::get_if<Query>(&read.wish.what)) {
-      outbox_.tell(read.wish.connection, QueryReply{query->query, code, {}, true, {}});
+      outbox_.to_client(read.wish.connection, QueryReply{query->query, code, {}, true, {}});
     } else {
-      outbox_.tell(read.wish.connection, Complaint{Errc::timeout, "subscribe"});
+      outbox_.to_client(read.wish.connection, Complaint{Errc::timeout, "subscribe"});
     }
     return true;
   });
@@ -227,7 +228,8 @@ void Reads::end() {
   for (const auto& [number, read] : fresh_) {
     const auto* query = std::get_if<Query>(&read.wish.what);
     if (query) {
-      outbox_.tell(read.wish.connection, QueryReply{query->query, Errc::stopping, {}, true, {}});
+      outbox_.to_client(read.wish.connection,
+                        QueryReply{query->query, Errc::stopping, {}, true, {}});
     }
   }
   fresh_.clear();

@@ -49,7 +49,7 @@ class Reads : Part {
   void ask_leader(Now now);
   /// As leader, for `asker`.
   void ask_replica(Now now, SiteId asker, std::uint64_t number);
-  void tell_asker(Now now, const replica::ReadState& state);
+  void send_read_index(Now now, const replica::ReadState& state);
   /// The leader's answer.
   void serve(Now now, const replica::ReadState& state);
 

@@ -11,14 +11,14 @@ namespace vigie::actors {
 namespace {
 
 /// An entry takes less, where there is a majority.
-constexpr Millis patience{1000};
+constexpr Millis forward_timeout{1000};
 
 }  // namespace
 
 StoredReports::StoredReports(std::string_view value) {
-  codec::KeptOnDisk kept = codec::decode_kept(value);
-  for (FileReport& report : kept.reports) add(std::move(report));
-  unreadable_ = std::move(kept.unreadable);
+  codec::DecodedStoredReports unforwarded = codec::decode_stored_reports(value);
+  for (FileReport& report : unforwarded.reports) add(std::move(report));
+  unreadable_ = std::move(unforwarded.unreadable);
   if (!unreadable_.empty()) {
     telemetry::log_error("kept_report_unreadable", {{"bytes", unreadable_.size()}});
   }
@@ -26,7 +26,7 @@ StoredReports::StoredReports(std::string_view value) {
 
 std::string StoredReports::text() const {
   std::string all;
-  for (const FileReport& report : all_) all += codec::encode_kept(report);
+  for (const FileReport& report : all_) all += codec::encode_stored_report(report);
   return all + unreadable_;
 }
 
@@ -36,12 +36,12 @@ bool StoredReports::has(const FileReport& report) const {
 }
 
 bool StoredReports::keep(FileReport report) {
-  if (bytes_ + codec::encode_kept(report).size() > kept_bytes_max) return false;
+  if (bytes_ + codec::encode_stored_report(report).size() > stored_reports_bytes_max) return false;
   add(std::move(report));
   return true;
 }
 
-std::vector<FileReport> StoredReports::in_order_of_filing() const {
+std::vector<FileReport> StoredReports::in_forwarding_order() const {
   std::vector<FileReport> all = all_;
   const auto preliminary = std::stable_partition(
       all.begin(), all.end(),
@@ -51,19 +51,19 @@ std::vector<FileReport> StoredReports::in_order_of_filing() const {
 }
 
 void StoredReports::add(FileReport report) {
-  bytes_ += codec::encode_kept(report).size();
+  bytes_ += codec::encode_stored_report(report).size();
   all_.push_back(std::move(report));
 }
 
 void StoredReports::forget(const FileReport& report) {
   const auto at = std::find(all_.begin(), all_.end(), report);
   if (at == all_.end()) return;
-  bytes_ -= codec::encode_kept(*at).size();
+  bytes_ -= codec::encode_stored_report(*at).size();
   all_.erase(at);
 }
 
 std::vector<FileReport> StoreAndForward::reports() const {
-  std::vector<FileReport> written = kept_.all();
+  std::vector<FileReport> written = stored_.all();
   std::erase_if(written, [&](const FileReport& r) { return unwritten_.contains(report_of(r)); });
   return written;
 }
@@ -73,16 +73,16 @@ bool StoreAndForward::can_forward() const {
 }
 
 bool StoreAndForward::is_forwarding_signature_of(PersonId reader) const {
-  return can_forward() && std::ranges::any_of(kept_.all(), [&](const FileReport& stored) {
+  return can_forward() && std::ranges::any_of(stored_.all(), [&](const FileReport& stored) {
            return stored.author == reader && std::holds_alternative<Sign>(stored.report);
          });
 }
 
 /// Who comes back over another connection may not have heard it. Over the same one it is said once:
 /// who asks again hears why nothing is decided, and looks for a centre where it is.
-bool StoreAndForward::is_told(const Pending& pending) const {
-  const auto told = told_.find(pending.report);
-  return told != told_.end() && told->second == pending.connection;
+bool StoreAndForward::is_notified(const Pending& pending) const {
+  const auto told = notified_.find(pending.report);
+  return told != notified_.end() && told->second == pending.connection;
 }
 
 /// Nothing: it is no report, or not known to be a reader's.
@@ -91,57 +91,59 @@ std::optional<FileReport> StoreAndForward::report_in(Now now, const Pending& pen
   if (!proposal) return std::nullopt;
   const room::Session* session = room_.state().sessions().find(proposal->session);
   const Key* key = directory().key(proposal->key);
-  FileReport kept;
+  FileReport unforwarded;
   if (session && session->key == proposal->key) {
-    if (session->role == Role::reader) kept.author = session->person;
+    if (session->role == Role::reader) unforwarded.author = session->person;
   } else if (key && key->is_good(shell_.keys_at) &&
              !key->concentrator) {  // else it speaks for many
     const Person* person = directory().person(key->person);
-    if (person && person->roles.contains(Role::reader)) kept.author = person->id;
+    if (person && person->roles.contains(Role::reader)) unforwarded.author = person->id;
   }
-  kept.revision = directory().revision();
-  kept.written = shell_.clock.at(now);
+  unforwarded.revision = directory().revision();
+  unforwarded.written = shell_.clock.at(now);
   if (auto* sign = std::get_if<Sign>(&proposal->command)) {
-    kept.report = std::move(*sign);
+    unforwarded.report = std::move(*sign);
   } else if (auto* preliminary = std::get_if<Preliminary>(&proposal->command)) {
-    kept.report = std::move(*preliminary);
+    unforwarded.report = std::move(*preliminary);
   } else if (auto* revised = std::get_if<ReviseReport>(&proposal->command)) {
     // A duty head may withdraw a report, too: without their session nobody knows as whom they did.
     if (!session && revised->kind == ReportKind::withdrawal) return std::nullopt;
-    kept.report = std::move(*revised);
+    unforwarded.report = std::move(*revised);
   } else {
     return std::nullopt;
   }
-  return kept.author && report_of(kept) ? std::optional(std::move(kept)) : std::nullopt;
+  return unforwarded.author && report_of(unforwarded) ? std::optional(std::move(unforwarded))
+                                                      : std::nullopt;
 }
 
 void StoreAndForward::keep(Now now, bool is_idle) {
   if (!may_keep()) return;
-  const std::size_t before = kept_.all().size();
-  std::vector<Pending*> kept;
+  const std::size_t before = stored_.all().size();
+  std::vector<Pending*> unforwarded;
   for (auto& [correlation, pending] : proposals_.all()) {
-    const bool is_due = pending.is_report && (is_idle || now.boot - pending.since >= patience);
+    const bool is_due =
+        pending.is_report && (is_idle || now.boot - pending.since >= forward_timeout);
     if (!is_due) continue;
     pending.is_report = false;  // looked at once
     auto report = report_in(now, pending);
     if (!report) continue;
     pending.report = report_of(*report);
-    if (kept_.has(*report) && is_told(pending)) continue;  // another text may have its id
-    const bool is_new = !kept_.has(*report);
-    if (is_new && !kept_.keep(std::move(*report))) continue;
+    if (stored_.has(*report) && is_notified(pending)) continue;  // another text may have its id
+    const bool is_new = !stored_.has(*report);
+    if (is_new && !stored_.keep(std::move(*report))) continue;
     if (is_new) unwritten_.insert(pending.report);
     if (is_new && shell_.clock.is_guess()) guessed_[pending.report] = now.boot;
-    kept.push_back(&pending);
+    unforwarded.push_back(&pending);
   }
-  if (kept_.all().size() != before) write();
-  for (Pending* pending : kept) pending->kept_no = last_write_;
-  if (!kept.empty() && synced_ == last_write_) written(last_write_);
+  if (stored_.all().size() != before) write();
+  for (Pending* pending : unforwarded) pending->stored_reports_write_no = last_write_;
+  if (!unforwarded.empty() && synced_ == last_write_) written(last_write_);
 }
 
 void StoreAndForward::write() {
   DiskJob job;
-  job.kept_no = ++last_write_;
-  job.batch.values.emplace_back(codec::kept_value, kept_.text());
+  job.stored_reports_write_no = ++last_write_;
+  job.batch.values.emplace_back(codec::stored_reports_key, stored_.text());
   ports_.write(std::move(job));
 }
 
@@ -150,52 +152,52 @@ void StoreAndForward::written(std::uint64_t number) {
   if (number == last_write_) unwritten_.clear();
   std::vector<std::uint64_t> told;
   for (const auto& [correlation, pending] : proposals_.all()) {
-    if (!pending.kept_no || pending.kept_no > number) continue;
-    told_[pending.report] = pending.connection;
+    if (!pending.stored_reports_write_no || pending.stored_reports_write_no > number) continue;
+    notified_[pending.report] = pending.connection;
     told.push_back(correlation);
   }
-  Answer kept;
-  kept.code = Errc::kept;
-  for (const std::uint64_t correlation : told) proposals_.answer(correlation, kept);
+  Answer unforwarded;
+  unforwarded.code = Errc::kept;
+  for (const std::uint64_t correlation : told) proposals_.answer(correlation, unforwarded);
 }
 
 void StoreAndForward::forget(const FileReport& report) {
-  told_.erase(report_of(report));
+  notified_.erase(report_of(report));
   guessed_.erase(report_of(report));
-  kept_.forget(report);
+  stored_.forget(report);
   write();
 }
 
 void StoreAndForward::forget_if_there(const Command& command, const Answer& answer) {
-  if (kept_.all().empty()) return;
+  if (stored_.all().empty()) return;
   const bool is_late = holds_any<Sign>(command) &&
                        (answer.code == Errc::stale || answer.code == Errc::already_final);
   if (answer.code != Errc::ok && !is_late) return;
-  const auto is_it = [&](const FileReport& kept) {
+  const auto is_it = [&](const FileReport& unforwarded) {
     return std::visit(
         [&](const auto& report) {
           const auto* same = std::get_if<std::decay_t<decltype(report)>>(&command);
           return same && *same == report;
         },
-        kept.report);
+        unforwarded.report);
   };
-  const auto& all = kept_.all();
+  const auto& all = stored_.all();
   const auto at = std::find_if(all.begin(), all.end(), is_it);
   if (at != all.end()) forget(FileReport(*at));
 }
 
 void StoreAndForward::file(Now now) {
   if (!can_forward()) return;
-  for (const FileReport& report : kept_.in_order_of_filing()) {
+  for (const FileReport& report : stored_.in_forwarding_order()) {
     const ReportId id = report_of(report);
-    if (!filing_.insert(id).second) continue;
+    if (!forwarding_.insert(id).second) continue;
     FileReport dated = report;
     if (const auto stored = guessed_.find(id); stored != guessed_.end()) {
       const FedTime written = shell_.now(now) - (now.boot - stored->second);
       if (!is_within(written - report.written)) dated.written = written;
     }
     local_(now, std::move(dated), [this, id, report](const Answer& answer) {
-      filing_.erase(id);
+      forwarding_.erase(id);
       if (answer.code == Errc::ok) forget(report);  // else it is asked again within a second
     });
   }

@@ -19,7 +19,7 @@
 namespace vigie::actors {
 
 /// Together, as one value of the journal: it is written anew for each that comes or goes.
-inline constexpr std::size_t kept_bytes_max = 4 * 1024 * 1024;
+inline constexpr std::size_t stored_reports_bytes_max = 4 * 1024 * 1024;
 
 /// What this centre's readers wrote while nobody led, as the node's disk has it: one value of the
 /// journal, read at the start. In the order in which it was written. Values only; Host writes and
@@ -38,7 +38,7 @@ class StoredReports {
   const std::vector<FileReport>& all() const { return all_; }
   /// What is signed first, as it was written; of preliminary texts the last one first, so that none
   /// is taken for news after what replaced it.
-  std::vector<FileReport> in_order_of_filing() const;
+  std::vector<FileReport> in_forwarding_order() const;
 
  private:
   void add(FileReport report);
@@ -51,7 +51,10 @@ class StoredReports {
 class StoreAndForward : Part {
  public:
   StoreAndForward(Shell& shell, Proposals& proposals, Local local)
-      : Part(shell), proposals_(proposals), local_(std::move(local)), kept_(settings_.kept_mark) {}
+      : Part(shell),
+        proposals_(proposals),
+        local_(std::move(local)),
+        stored_(settings_.kept_mark) {}
 
   /// Before that level nobody can file what was kept.
   bool may_keep() const { return room_.level() >= Level{3}; }
@@ -71,19 +74,19 @@ class StoreAndForward : Part {
 
  private:
   bool can_forward() const;
-  bool is_told(const Pending& pending) const;
+  bool is_notified(const Pending& pending) const;
   std::optional<FileReport> report_in(Now now, const Pending& pending) const;
   void write();
   void forget(const FileReport& report);
 
   Proposals& proposals_;
   Local local_;
-  StoredReports kept_;
+  StoredReports stored_;
   std::uint64_t last_write_ = 1, synced_ = 1;  ///< writes of them: the last, the last that is done
   std::set<ReportId> unwritten_;               ///< of these, what is not on the disk yet
-  std::map<ReportId, Connection> told_;        ///< and over which connection that was said last
+  std::map<ReportId, Connection> notified_;    ///< and over which connection that was said last
   std::map<ReportId, BootTime> guessed_;       ///< when those were stored whose time is a guess
-  std::set<ReportId> filing_;                  ///< of these, what is on the way to the room
+  std::set<ReportId> forwarding_;              ///< of these, what is on the way to the room
 };
 
 }  // namespace vigie::actors

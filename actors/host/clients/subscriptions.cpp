@@ -22,7 +22,8 @@ bool gets_same_events(const Viewer& a, const Viewer& b) {
 
 void Subscriptions::subscribe(Now now, Connection connection, const PublicKey& key,
                               const Subscribe& wish) {
-  if (waiting_.is_full(key)) return outbox_.tell(connection, Complaint{Errc::busy, "subscribe"});
+  if (waiting_.is_full(key))
+    return outbox_.to_client(connection, Complaint{Errc::busy, "subscribe"});
   const bool is_new = wishes_.insert_or_assign({connection, wish.subscription}, wish).second;
   // Its own lane, so that a reader's subscription does not wait behind long views.
   const std::uint8_t lane = has_long_view(wish) ? 1 : 0;
@@ -54,7 +55,7 @@ std::int64_t Subscriptions::view_cost_us(const Follower& follower) const {
 
 bool Subscriptions::serve(Connection connection, const PublicKey& key, const Subscribe& wish) {
   const auto refuse = [&](Errc code) {
-    outbox_.tell(connection, Complaint{code, "subscribe"});
+    outbox_.to_client(connection, Complaint{code, "subscribe"});
     return false;
   };
   if (wish.desk == Desk::none) {
@@ -133,7 +134,7 @@ bool Subscriptions::end_if_access_changed(const Address& address, const Follower
     return false;
   }
   end(address);
-  outbox_.tell(address.first, Complaint{Errc::unauthorised, "subscribe"});
+  outbox_.to_client(address.first, Complaint{Errc::unauthorised, "subscribe"});
   return true;
 }
 

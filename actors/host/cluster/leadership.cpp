@@ -13,7 +13,7 @@ namespace {
 
 /// A deadline waits so long for somebody's entry, which fires it for nothing, before the leader
 /// proposes a Tick of its own.
-constexpr Millis tick_patience{10};
+constexpr Millis tick_delay{10};
 
 /// Calendars reach 400 days from when they were expanded: they are extended some four times a year,
 /// and there is most of a year to notice when they are not.
@@ -43,7 +43,7 @@ void Leadership::work(Now now) {
   found(now);
   leases_.work(now);
   const FedTime due = room_.next_due();
-  if (due && due + tick_patience <= shell_.clock.at(now) && !tick_proposed_) {
+  if (due && due + tick_delay <= shell_.clock.at(now) && !tick_proposed_) {
     tick_proposed_ = true;
     proposals_.propose_own(now, Tick{});
   }
@@ -78,7 +78,7 @@ void Leadership::restart_offers(Now now) { proposals_.propose_first(now, Tick{tr
 BootTime Leadership::next_tick(Now now) const {
   const FedTime due = room_.next_due();
   if (!due || tick_proposed_) return {};
-  return now.boot + std::max(due + tick_patience - shell_.clock.at(now), 0_ms);
+  return now.boot + std::max(due + tick_delay - shell_.clock.at(now), 0_ms);
 }
 
 void Leadership::housekeep(Now now) {
@@ -142,7 +142,7 @@ void Leadership::found_rest(Now now) {
   proposals_.propose_own(now, ApplyDirectory{std::move(whole)});
 }
 
-void Leadership::tell_of_founding(Now now) {
+void Leadership::log_missing_founders(Now now) {
   if (!shell_.leads || room_.directory().version > 0) return;
   const bool is_same = std::exchange(awaited_, orders_.missing_voters()) == awaited_;
   if (is_same && now.boot - awaited_at_ < 1_min) return;
@@ -188,8 +188,8 @@ void Leadership::raise_level(Now now) {
   for (const Member& m : replica_.members()) {
     if (m.site == settings_.self) continue;
     const PeerView* peer = peers_.find(m.site);
-    const bool is_known =
-        peer && peer->level_heard && now.boot - peer->level_heard < settings_.site_unreachable;
+    const bool is_known = peer && peer->level_received_at &&
+                          now.boot - peer->level_received_at < settings_.site_unreachable;
     common = is_known ? std::min(common, peer->level) : room_.level();
     if (common <= room_.level()) return;
   }

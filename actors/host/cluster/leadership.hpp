@@ -35,7 +35,7 @@ class Leadership : Part {
   /// Once every member, learners too, can apply more: who could not would have to leave.
   void raise_level(Now now);
   /// Logs the founding voters that are missing, when they change and once a minute.
-  void tell_of_founding(Now now);
+  void log_missing_founders(Now now);
   /// The calendars may not cover the corrected date.
   void clock_corrected(Now now);
   /// Calendars know a year and a little more.

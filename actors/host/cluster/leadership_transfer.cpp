@@ -20,7 +20,7 @@ bool LeadershipTransfer::is_listed(SiteId site) const {
 /// A member that is silent may not know this one, which came while it was away: it does not listen
 /// to it, and so never learns of it while it leads. Who stands in the site files is known to all.
 bool LeadershipTransfer::may_be_unknown(SiteId site) const {
-  return is_somebody_silent_ && !is_listed(site);
+  return is_any_peer_silent_ && !is_listed(site);
 }
 
 bool LeadershipTransfer::is_fit() const {
@@ -37,7 +37,7 @@ bool LeadershipTransfer::is_fit(SiteId site) const {
 
 void LeadershipTransfer::yield(Now now) {
   const auto& peers = peers_.all();
-  is_somebody_silent_ = std::any_of(peers.begin(), peers.end(), [&](const auto& peer) {
+  is_any_peer_silent_ = std::any_of(peers.begin(), peers.end(), [&](const auto& peer) {
     return peers_.is_silent(now, peer.second);
   });
   std::vector<SiteId> unfit;

@@ -32,7 +32,7 @@ class LeadershipTransfer : Part {
 
   const Peers& peers_;
   const Halting& halting_;
-  bool is_disk_slow_ = false, is_somebody_silent_ = false;
+  bool is_disk_slow_ = false, is_any_peer_silent_ = false;
   SiteId heir_;       ///< whom leadership was offered to last
   BootTime next_at_;  ///< not again before
   Millis pause_{};    ///< after the last one

@@ -82,7 +82,7 @@ void Leases::work(Now now) {
 
 void Leases::settle(const codec::Renewal& renewal, Connection connection, Millis grant, Errc code) {
   const RenewAck ack{renewal.session, renewal.incarnation, renewal.mark, grant, code};
-  if (connection != 0) return outbox_.tell(connection, ack);
+  if (connection != 0) return outbox_.to_client(connection, ack);
   if (renewal.site == settings_.self) return;
   outbox_.to(renewal.site, codec::peer_renewal_bytes).renewal_acks.push_back(ack);
 }

@@ -18,7 +18,7 @@ const char* name_of(What what) {
 }  // namespace
 
 /// What the directory wants of `site` next and the members are not.
-std::optional<replica::MemberChange> MembershipChanges::owed_to(const Site& site) const {
+std::optional<replica::MemberChange> MembershipChanges::pending_change_for(const Site& site) const {
   const Member* is = replica::find_member(replica_.members(), site.id);
   if (site.membership == Membership::removed) {
     return is ? std::optional(replica::MemberChange{What::remove, *is}) : std::nullopt;
@@ -37,26 +37,26 @@ std::optional<replica::MemberChange> MembershipChanges::owed_to(const Site& site
 }
 
 /// All of it, this node's own removal last: it sees to the others before it goes.
-std::vector<replica::MemberChange> MembershipChanges::owed() const {
-  std::vector<replica::MemberChange> owed;
+std::vector<replica::MemberChange> MembershipChanges::pending_changes() const {
+  std::vector<replica::MemberChange> pending_changes;
   for (const Site& site : room_.directory().sites) {
-    if (auto change = owed_to(site)) owed.push_back(*change);
+    if (auto change = pending_change_for(site)) pending_changes.push_back(*change);
   }
   const auto is_other = [&](const auto& change) { return change.member.site != settings_.self; };
-  std::stable_partition(owed.begin(), owed.end(), is_other);
-  return owed;
+  std::stable_partition(pending_changes.begin(), pending_changes.end(), is_other);
+  return pending_changes;
 }
 
 /// Does every voter have the log in which `change` begins? One that was away when a new site came
 /// to vote does not know it, and would not vote for it: it may be the only one that holds the
 /// newest entry.
-bool MembershipChanges::is_told_to_all(const replica::MemberChange& change) const {
+bool MembershipChanges::is_known_to_all(const replica::MemberChange& change) const {
   const bool is_new =
       change.what == What::promote && !leadership_transfer_.is_listed(change.member.site);
-  const auto is_told = [&](const Member& member) {
+  const auto knows_change = [&](const Member& member) {
     return !member.voter || member.site == settings_.self || replica_.is_caught_up(member.site);
   };
-  return !is_new || std::all_of(replica_.members().begin(), replica_.members().end(), is_told);
+  return !is_new || std::all_of(replica_.members().begin(), replica_.members().end(), knows_change);
 }
 
 /// Are enough of the voters that `change` leaves up and level with the log? It is in force from the
@@ -106,12 +106,12 @@ void MembershipChanges::order(Now now) {
   if (!shell_.leads || replica_.members_since() > replica_.commit()) return;
   if (settings_.local_room) return;  // its directory describes the shared room's members
   std::string waits;
-  for (const replica::MemberChange& change : owed()) {
-    if (leaves_enough(now, change) && is_told_to_all(change)) {
+  for (const replica::MemberChange& change : pending_changes()) {
+    if (leaves_enough(now, change) && is_known_to_all(change)) {
       make(now, change);
       break;
     }
-    waits += (waits.empty() ? "" : ", ") + in_words(change);
+    waits += (waits.empty() ? "" : ", ") + describe_change(change);
   }
   if (waits == waits_) return;
   waits_ = std::move(waits);
@@ -137,7 +137,7 @@ void MembershipChanges::make(Now now, const replica::MemberChange& change) {
 }
 
 /// For people: "remove lyon".
-std::string MembershipChanges::in_words(const replica::MemberChange& change) const {
+std::string MembershipChanges::describe_change(const replica::MemberChange& change) const {
   const Site* site = room_.directory().site(change.member.site);
   return std::string(name_of(change.what)) + " " + (site ? site->name : "?");
 }

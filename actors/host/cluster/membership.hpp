@@ -30,13 +30,13 @@ class MembershipChanges : Part {
   std::vector<SiteId> missing_voters() const;
 
  private:
-  std::optional<replica::MemberChange> owed_to(const Site& site) const;
-  std::vector<replica::MemberChange> owed() const;
-  bool is_told_to_all(const replica::MemberChange& change) const;
+  std::optional<replica::MemberChange> pending_change_for(const Site& site) const;
+  std::vector<replica::MemberChange> pending_changes() const;
+  bool is_known_to_all(const replica::MemberChange& change) const;
   bool leaves_enough(Now now, const replica::MemberChange& change) const;
   bool may_vote(SiteId site) const;
   void make(Now now, const replica::MemberChange& change);
-  std::string in_words(const replica::MemberChange& change) const;
+  std::string describe_change(const replica::MemberChange& change) const;
 
   const Peers& peers_;
   LeadershipTransfer& leadership_transfer_;

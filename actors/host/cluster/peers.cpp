@@ -65,7 +65,7 @@ std::string_view quarantine_of(const PeerView& peer) {
   // An unknown process is a duplicate only while the known one is running too.
   constexpr Millis both_running = 3_s;
   const bool is_known_running =
-      peer.level_heard && peer.foreign_heard - peer.level_heard < both_running;
+      peer.level_received_at && peer.foreign_seen_at - peer.level_received_at < both_running;
   if (peer.foreign && is_known_running) return "duplicate";
   if (peer.foreign || peer.forgot) return "forgot";
   return peer.mode == NodeMode::quarantined ? "itself" : "";
@@ -134,14 +134,14 @@ void Peers::follow(Now now) {
   for (SiteId site : wanted) {
     const auto [peer, is_new] = all_.try_emplace(site);
     if (!is_new) continue;
-    peer->second.last_heard = now.boot;
+    peer->second.last_contact = now.boot;
     if (const auto was = gone_.extract(site)) peer->second.memory = was.mapped();
     changed = true;
   }
   if (changed) ports_.members_changed();
 }
 
-void Peers::say(std::vector<replica::Message>& messages) {
+void Peers::send_raft(std::vector<replica::Message>& messages) {
   for (replica::Message& m : messages) {
     const PeerView* peer = find(m.to);
     // It would read again what it lost, and after its next start nobody could tell.
@@ -153,7 +153,7 @@ void Peers::say(std::vector<replica::Message>& messages) {
 }
 
 void Peers::excuse_all(Now now) {
-  for (auto& [site, peer] : all_) peer.last_heard = std::max(peer.last_heard, now.boot);
+  for (auto& [site, peer] : all_) peer.last_contact = std::max(peer.last_contact, now.boot);
 }
 
 /// Another process than the one that is remembered: a copy of a data folder, or a second node.
@@ -163,9 +163,9 @@ Errc Peers::two_speak(Now now, PeerView& peer, const codec::PeerHeader& header) 
     replica_.came_back(header.site, {});  // who acknowledged may be the one that is gone
     peer.logged_as = {};
   }
-  const bool do_both_run = !is_first && peer.level_heard > peer.foreign_heard;
+  const bool do_both_run = !is_first && peer.level_received_at > peer.foreign_seen_at;
   peer.is_copied = header.instance == peer.memory.instance;
-  peer.foreign_heard = now.boot;
+  peer.foreign_seen_at = now.boot;
   const std::string_view why = quarantine_of(peer);
   if ((why == "forgot" || do_both_run) && std::exchange(peer.logged_as, why) != why) {
     telemetry::log_error(why == "forgot" ? "peer_forgot" : "duplicate_site",
@@ -207,7 +207,7 @@ Errc Peers::refuse_for_good(PeerView& peer, const codec::PeerHeader& header) {
 /// has forgotten nothing, provided that the clone has promised nothing in its name.
 void Peers::reinstate(Now now, PeerView& peer, const codec::PeerHeader& header) {
   if (!peer.displaced || header.run != peer.displaced->run) return;
-  if (now.boot - peer.boot_heard <= frames_under_way) return;
+  if (now.boot - peer.boot_seen_at <= frames_under_way) return;
   peer.displaced->kept = peer.memory.kept;
   peer.memory = *std::exchange(peer.displaced, std::nullopt);
   peer.clone_run = std::exchange(peer.newest_run, 0);
@@ -223,9 +223,11 @@ void Peers::note_reception(PeerView& peer, const codec::PeerFrame& frame) {
     const auto* request = std::get_if<replica::VoteRequest>(&message.body);
     return request && request->pre;
   };
-  const bool hears = frame.status && (frame.status->hears_you || !frame.status->reaches.empty());
+  const bool is_receiving =
+      frame.status && (frame.status->hears_you || !frame.status->reaches.empty());
   const bool is_opaque = frame.header.transport == 0 || frame.relayed || frame.piece;
-  if (hears || is_opaque || !std::ranges::all_of(frame.raft, is_pre_vote)) peer.displaced.reset();
+  if (is_receiving || is_opaque || !std::ranges::all_of(frame.raft, is_pre_vote))
+    peer.displaced.reset();
 }
 
 /// Is this who was heard before, and has it kept what it said it would keep (design D16)?
@@ -233,18 +235,20 @@ Errc Peers::recognise(Now now, PeerView& peer, const codec::PeerHeader& header) 
   PeerMemory& known = peer.memory;
   begin_life(now, peer, generation_of(room_.state().scalars().members, header.site));
   if (header.generation > known.generation && header.mode != NodeMode::quarantined) {
-    return Errc::superseded;  // what this node knows of it: see hear_log()
+    return Errc::superseded;  // what this node knows of it: see on_log_frame()
   }
   reinstate(now, peer, header);
   // If the reinstated process falls silent, the supposed clone becomes the known one.
   const bool is_clone =
       peer.clone_run != 0 && header.run == peer.clone_run && header.run != known.run;
-  if (is_clone && now.boot - peer.level_heard < foreign_shown) return two_speak(now, peer, header);
+  if (is_clone && now.boot - peer.level_received_at < foreign_shown)
+    return two_speak(now, peer, header);
   if (known.former && header.instance == known.former) {
     const bool is_replaced = known.instance && known.instance != known.former;
     peer.forgot |= !is_replaced;
     // A copy from before a rejoin must learn that it is refused, so that it freezes its local room.
-    if (is_replaced && now.boot - peer.level_heard > frames_under_way) two_speak(now, peer, header);
+    if (is_replaced && now.boot - peer.level_received_at > frames_under_way)
+      two_speak(now, peer, header);
     return Errc::quarantined;
   }
   // Left over from the life before, or of one who is in this life and does not know it yet: that
@@ -259,8 +263,8 @@ Errc Peers::recognise(Now now, PeerView& peer, const codec::PeerHeader& header) 
   if (is_other) return two_speak(now, peer, header);
   const bool is_another = known.run != 0 && header.run != 0 && header.run != known.run;
   if (is_known && header.boot < known.boot) {  // left over from before its restart, or a copy
-    const bool is_late = is_another && now.boot - peer.boot_heard > frames_under_way;
-    return is_late && peer.boot_heard ? two_speak(now, peer, header) : Errc::stale;
+    const bool is_late = is_another && now.boot - peer.boot_seen_at > frames_under_way;
+    return is_late && peer.boot_seen_at ? two_speak(now, peer, header) : Errc::stale;
   }
   if (header.boot == known.boot && is_another) {
     return two_speak(now, peer, header);
@@ -269,7 +273,7 @@ Errc Peers::recognise(Now now, PeerView& peer, const codec::PeerHeader& header) 
   if (is_start && is_known) known.kept = std::max(known.kept, acknowledged(replica_, header.site));
   if (is_start && is_another && std::exchange(peer.newest_run, header.run) != header.run) {
     if (!peer.displaced) peer.displaced = known;
-    peer.boot_heard = now.boot;
+    peer.boot_seen_at = now.boot;
   }
   if (is_start) replica_.came_back(header.site, header.held.index);
   if (is_start && is_behind(header.held, known.kept)) return refuse_for_good(peer, header);
@@ -278,7 +282,7 @@ Errc Peers::recognise(Now now, PeerView& peer, const codec::PeerHeader& header) 
   if (is_start && header.mode != NodeMode::quarantined) {
     if (!is_known) peer.status.reset();
     known = {header.instance, header.boot, header.run, known.kept, known.generation, known.former};
-    peer.boot_heard = now.boot;
+    peer.boot_seen_at = now.boot;
     peer.forgot = false;
     memory_due_ = true;
   }
@@ -332,17 +336,17 @@ Errc Peers::admit(Now now, PeerView& peer, const codec::PeerHeader& header) {
   if (header.version != protocol_version) return Errc::wrong_version;
   if (header.level < room_.level()) return Errc::level_too_low;  // it could not apply our entries
   if (const Errc code = recognise(now, peer, header); code != Errc::ok) return code;
-  if (peer.foreign && now.boot - peer.foreign_heard >= foreign_shown) {
+  if (peer.foreign && now.boot - peer.foreign_seen_at >= foreign_shown) {
     peer.foreign = false;
     telemetry::log_info("duplicate_site_gone", {{"peer", header.site}});
   }
   peer.level = header.level;
-  peer.level_heard = now.boot;
+  peer.level_received_at = now.boot;
   peer.mode = header.mode;
   // Two runs of one folder cannot be told apart by what they hold: neither votes (F18).
   if (peer.foreign && peer.is_copied) return Errc::duplicate_site;
   // Whoever works at the door of a quarantined one is as cut off as if it were silent.
-  if (header.mode != NodeMode::quarantined) peer.last_heard = now.boot;
+  if (header.mode != NodeMode::quarantined) peer.last_contact = now.boot;
   return Errc::ok;
 }
 
@@ -352,16 +356,16 @@ void Peers::take_status(Now now, PeerView& peer, codec::SiteStatus status) {
   peer.status_at = now.boot;
 }
 
-void Peers::tell_status(Now now, const codec::SiteStatus& status) {
-  for (const auto& [site, peer] : all_) tell_status(now, site, status);
+void Peers::send_status(Now now, const codec::SiteStatus& status) {
+  for (const auto& [site, peer] : all_) send_status(now, site, status);
 }
 
-void Peers::tell_status(Now now, SiteId site, codec::SiteStatus status) {
+void Peers::send_status(Now now, SiteId site, codec::SiteStatus status) {
   const transport::Routes& routes = shell_.links.routes();
   status.utc = now.utc;
   if (!shell_.clock.is_guess()) status.counted = shell_.now(now);
   status.refuses_you = is_refused(all_.at(site));
-  status.hears_you = routes.hears(now.boot, site);
+  status.hears_you = routes.is_receiving(now.boot, site);
   if (!settings_.is_quarantined()) status.reaches = routes.reached(now.boot);
   outbox_.to(site, codec::peer_status_bytes).status = std::move(status);
 }
@@ -423,7 +427,7 @@ Level Peers::common_level(Now now) const {
   constexpr Millis away_after = 60_s;
   Level common = level_max;
   for (const auto& [site, peer] : all_) {
-    const bool is_away = peer.level_heard && now.boot - peer.level_heard >= away_after;
+    const bool is_away = peer.level_received_at && now.boot - peer.level_received_at >= away_after;
     if (!is_away) common = std::min(common, peer.level);
   }
   return common;

@@ -14,25 +14,25 @@
 namespace vigie::actors {
 
 struct PeerView {
-  BootTime last_heard;
+  BootTime last_contact;
   std::optional<codec::SiteStatus> status;
   BootTime status_at;
   Millis clock_ahead;  ///< its wall clock before ours, when it last told
   NodeMode mode = NodeMode::starting;
   Level level = level_max;
-  BootTime level_heard;    ///< 0: not since this process began, and its level is a guess
-  bool foreign = false;    ///< another process speaks for this site too: it is not listened to
-  bool is_copied = false;  ///< of the same data folder: neither process is listened to
-  BootTime foreign_heard;
+  BootTime level_received_at;  ///< 0: not since this process began, and its level is a guess
+  bool foreign = false;        ///< another process speaks for this site too: it is not listened to
+  bool is_copied = false;      ///< of the same data folder: neither process is listened to
+  BootTime foreign_seen_at;
   std::string_view logged_as;  ///< quarantine_of() when the foreign process was last logged
   /// It came back with less than it had kept: it is not listened to, until it is taken in anew.
   bool forgot = false;
   bool has_joined = false;  ///< it was heard to be in the life that is remembered of it
   PeerMemory memory;
-  BootTime boot_heard;  ///< when memory.boot was first heard
-  Bits128 before;       ///< who spoke for it when the life began that is remembered of it
-  BootTime life_began;  ///< here
-  InstanceId stranger;  ///< who speaks for it from another generation: the log has said so
+  BootTime boot_seen_at;  ///< when memory.boot was first heard
+  Bits128 before;         ///< who spoke for it when the life began that is remembered of it
+  BootTime life_began;    ///< here
+  InstanceId stranger;    ///< who speaks for it from another generation: the log has said so
   /// The memory before the latest start, until the new process shows that it receives frames.
   std::optional<PeerMemory> displaced;
   std::uint64_t newest_run = 0;  ///< of that start
@@ -75,17 +75,17 @@ class Peers : Part {
   /// After admit(), whatever it returned.
   static void note_reception(PeerView& peer, const codec::PeerFrame& frame);
   /// What the replica says, to whoever may hear it.
-  void say(std::vector<replica::Message>& messages);
+  void send_raft(std::vector<replica::Message>& messages);
   /// Nobody could be heard: nobody is late.
   void excuse_all(Now now);
   bool is_silent(Now now, const PeerView& peer) const {
-    return now.boot - peer.last_heard >= settings_.site_unreachable;
+    return now.boot - peer.last_contact >= settings_.site_unreachable;
   }
   /// Notes what a peer says of itself.
   static void take_status(Now now, PeerView& peer, codec::SiteStatus status);
   /// What this node says of itself to each, with what it thinks of them.
-  void tell_status(Now now, const codec::SiteStatus& status);
-  void tell_status(Now now, SiteId site, codec::SiteStatus status);
+  void send_status(Now now, const codec::SiteStatus& status);
+  void send_status(Now now, SiteId site, codec::SiteStatus status);
   /// The leader refuses this node, or more of the centres that are heard than listen to it: whoever
   /// works here is as cut off as if it had lost them.
   bool refuse_us(Now now) const;

@@ -77,7 +77,7 @@ void Service::take_status(Now now, SiteId site) {
 
 void Service::excuse(Now now) { led_at_ = trusted_from_ = now.boot; }
 
-bool Service::is_heard_by_leader(Now now) const {
+bool Service::reaches_leader(Now now) const {
   const BootTime heard = std::max(shell_.links.acknowledged_at(replica_.leader()), trusted_from_);
   return now.boot - heard <= settings_.site_unreachable * 2;
 }
@@ -98,7 +98,7 @@ ServiceProblem Service::examine(Now now) const {
   const bool is_leader_stuck = leader && leader->service_problem != 0 && !leader->services.empty();
   const bool commits = is_current && !is_leader_stuck &&
                        (!waiting || now.boot - waiting <= delay_max()) &&
-                       (replica_.is_leader() || is_heard_by_leader(now));
+                       (replica_.is_leader() || reaches_leader(now));
   return commits ? ServiceProblem::none : ServiceProblem::not_committing;
 }
 
@@ -145,9 +145,9 @@ void Service::note_cut_off(Now now) {
 
 ServiceProblem Service::examine_peer(Now now, SiteId site, const PeerView& peer) {
   if (actors::is_refused(peer)) return ServiceProblem::quarantined;
-  // Not last_heard, which a new leader resets.
+  // Not last_contact, which a new leader resets.
   const bool is_heard =
-      peer.level_heard && now.boot - peer.level_heard < settings_.site_unreachable;
+      peer.level_received_at && now.boot - peer.level_received_at < settings_.site_unreachable;
   if (!is_heard) return ServiceProblem::unreachable;
   if (!peer.status || now.boot - peer.status_at > settings_.site_unreachable * 2) {
     return ServiceProblem::unreachable;

@@ -62,7 +62,7 @@ class Service : Part {
   const codec::SiteStatus* leader_status() const;
   codec::SiteService finding(SiteId site) const;
   ServiceProblem examine(Now now) const;
-  bool is_heard_by_leader(Now now) const;
+  bool reaches_leader(Now now) const;
   ServiceProblem examine_peer(Now now, SiteId site, const PeerView& peer);
   ServiceProblem examine_legacy_peer(Now now, SiteId site, const codec::SiteStatus& status);
   bool examine_peers(Now now);

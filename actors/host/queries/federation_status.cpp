@@ -78,7 +78,7 @@ std::vector<replies::FederationStep> latest_readings(const views::View& view,
   using enum replies::ReadingStep;
   std::vector<replies::FederationStep> rows;
   for (const kpi::RecentReads::Step& step : recent.latest()) {
-    if (view.now - step.at > 1_min * kpi::RecentReads::minutes_kept) break;
+    if (view.now - step.at > 1_min * kpi::RecentReads::retention_minutes) break;
     rows.push_back({.at = view.utc(step.at),
                     .step = step.is_signed ? signed_ : started,
                     .origin = view.site(step.flow.origin),
@@ -101,7 +101,7 @@ QueryOutcome answer_federation(const QueryCall& call) {
   reply.served_by = node.shell.settings.site_name;
   reply.in_service = node.service.problem() == ServiceProblem::none;
   reply.local_room = local_room_status(node);
-  reply.recent_minutes = kpi::RecentReads::minutes_kept;
+  reply.recent_minutes = kpi::RecentReads::retention_minutes;
   for (const Site& site : view.directory.sites) {
     if (!node.is_member(site.id)) continue;
     reply.centres.push_back(federation_centre(call, site, activity.readers[site.id]));

@@ -61,7 +61,7 @@ replies::LocalRoom summarised_room(const codec::LocalSummary& summary) {
   return reply;
 }
 
-void add_room_figures(const View& view, SiteId site, CentreStatus& row) {
+void add_room_metrics(const View& view, SiteId site, CentreStatus& row) {
   const room::State& state = view.state;
   for (std::size_t at = 0; at < urgency_count; ++at) {
     const auto urgency = static_cast<Urgency>(at);
@@ -83,7 +83,7 @@ CentreStatus centre_status(const NodeView& node, const View& view, const Site& s
   const Member* member = replica::find_member(node.shell.replica.members(), site.id);
   const ServiceProblem problem = node.service.problem(site.id);
   CentreStatus row = reported_status(reported);
-  add_room_figures(view, site.id, row);
+  add_room_metrics(view, site.id, row);
   row.site = site.name;
   row.id = site.id;
   row.leader = view.site(node.shell.replica.leader());
@@ -109,7 +109,7 @@ CentreStatus own_centre_status(const NodeView& node, const View& view, const Sit
 CentreStatus peer_centre_status(const NodeView& node, const View& view, const Site& site, Now now) {
   const PeerView& peer = node.peers.all().at(site.id);
   CentreStatus row = centre_status(node, view, site, peer.status.value_or(codec::SiteStatus{}));
-  if (now.boot) row.last_contact_ms = now.boot - peer.last_heard;
+  if (now.boot) row.last_contact_ms = now.boot - peer.last_contact;
   if (row.last_contact_ms > node.shell.settings.site_unreachable) {
     row.mode = CentreMode::unreachable;
     row.raft = RaftRole::unknown;  // its last known role may be outdated

@@ -90,7 +90,7 @@ std::string error_json(std::string_view what);
 using QueryHandler = QueryOutcome(const QueryCall&);
 
 QueryHandler answer_exams, answer_exam, answer_readers, answer_roster, answer_incidents;
-QueryHandler answer_aggregates, answer_kept, answer_accounts, answer_studies;
+QueryHandler answer_aggregates, answer_unforwarded, answer_accounts, answer_studies;
 QueryHandler answer_status, answer_federation, answer_directory, answer_clock;
 QueryHandler answer_search, answer_statistics, answer_workload, answer_research, answer_patient;
 QueryHandler answer_audit, answer_record, answer_fault, answer_reader;

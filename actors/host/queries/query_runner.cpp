@@ -56,7 +56,7 @@ constexpr QueryRule query_rules[] = {
     {QueryKind::roster, answer_roster},
     {QueryKind::incidents, answer_incidents},
     {QueryKind::aggregates, answer_aggregates},
-    {QueryKind::kept, answer_kept},
+    {QueryKind::kept, answer_unforwarded},
     {QueryKind::search, answer_search, Audit::all, ErrorText::plain, StatedReason::omitted},
     {QueryKind::audit, answer_audit},
     {QueryKind::patient, answer_patient, Audit::all, ErrorText::json, StatedReason::recorded,
@@ -362,8 +362,9 @@ void QueryRunner::send(const AskedQuery& asked, const QueryAnswer& reply) {
   do {
     std::string piece = reply.code == Errc::ok ? text.substr(at, piece_bytes) : text;
     at += piece.size();
-    outbox_.tell(asked.connection, QueryReply{asked.query.query, reply.code, as_of,
-                                              at == text.size(), std::move(piece), reply.reader});
+    outbox_.to_client(asked.connection,
+                      QueryReply{asked.query.query, reply.code, as_of, at == text.size(),
+                                 std::move(piece), reply.reader});
   } while (at < text.size());
 }
 

@@ -143,7 +143,7 @@ QueryOutcome answer_aggregates(const QueryCall& call) {
   return call.reply(views::figures(call.view, call.viewer, call.query.argument));
 }
 
-QueryOutcome answer_kept(const QueryCall& call) {
+QueryOutcome answer_unforwarded(const QueryCall& call) {
   views::View view = call.view;
   if (call.node) view.kept = call.node->store_and_forward.reports();
   const std::string& argument = call.query.argument;

@@ -17,8 +17,8 @@ void keep_newest(Map& map) {
 }  // namespace
 
 void Checkpoints::keep(LogIndex index) {
-  kept_[index] = room_.digest();
-  keep_newest(kept_);
+  recent_digests_[index] = room_.digest();
+  keep_newest(recent_digests_);
 }
 
 void Checkpoints::applied(Now now, LogIndex index) {
@@ -29,8 +29,8 @@ void Checkpoints::applied(Now now, LogIndex index) {
 
 void Checkpoints::check(Now now, const LogEntry& entry, SiteId by, const Checkpoint& checkpoint) {
   if (checkpoint.index == room_.applied()) keep(checkpoint.index);
-  const auto kept = kept_.find(checkpoint.index);
-  if (kept == kept_.end()) return;  // not of a multiple, and others came between
+  const auto kept = recent_digests_.find(checkpoint.index);
+  if (kept == recent_digests_.end()) return;  // not of a multiple, and others came between
   const Bits128 ours = kept->second;
   if (ours != checkpoint.digest) {
     metrics_.room.digest_mismatches.add();

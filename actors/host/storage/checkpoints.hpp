@@ -33,7 +33,7 @@ class Checkpoints : Part {
 
   Halting& halting_;
   Proposals& proposals_;
-  std::map<LogIndex, Bits128> kept_;                        ///< our digests, lately
+  std::map<LogIndex, Bits128> recent_digests_;              ///< our digests, lately
   std::map<LogIndex, std::map<SiteId, Bits128>> opinions_;  ///< what nodes said in the log
   LogIndex spoken_at_;     ///< the last index where this node told that it differs
   LogIndex checkpointed_;  ///< room's index when the last Checkpoint was applied

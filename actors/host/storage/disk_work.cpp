@@ -90,7 +90,8 @@ void DiskWork::work(std::deque<DiskJob>& jobs) {
       hold(job.batch.archive);
       gather(batch, std::move(job.batch));
       done.write_no = std::max(done.write_no, job.write_no);
-      done.kept_no = std::max(done.kept_no, job.kept_no);
+      done.stored_reports_write_no =
+          std::max(done.stored_reports_write_no, job.stored_reports_write_no);
       continue;
     }
     flush(batch, std::exchange(done, {}), std::exchange(entries, 0));
@@ -126,7 +127,7 @@ void DiskWork::flush(const storage::WriteBatch& batch, DiskDone done, std::size_
         std::chrono::duration<double>(Steady::now() - begun).count());
     metrics_.storage.synced_entries.add(entries);
   }
-  if (done.write_no == 0 && done.kept_no == 0) return;
+  if (done.write_no == 0 && done.stored_reports_write_no == 0) return;
   failpoint(Failpoint::write_untold);
   done_(std::move(done));
   failpoint(Failpoint::write_told);

@@ -24,33 +24,34 @@ namespace vigie::hl7 {
 namespace {
 
 /// Marks what still states the side `before`, which the message `said` has changed.
-void mark_former_side(Side before, const ContextItems& said, ContextItems& context) {
+void mark_former_side(Side before, const ContextItems& incoming, ContextItems& context) {
   for (ContextItem& item : context) {
-    if (restates_side(item, before) && !holds_item(said, item)) item.set(ItemStatus::former_side);
+    if (restates_side(item, before) && !holds_item(incoming, item))
+      item.set(ItemStatus::former_side);
   }
 }
 
 /// A side from the wording does not overrule a field, unless the wording is new.
-bool states_side(const Sealed& base, const Sealed& said) {
-  const OrderVersion &known = base.version, &now = said.version;
+bool states_side(const Sealed& base, const Sealed& incoming) {
+  const OrderVersion &known = base.version, &now = incoming.version;
   return now.side_origin != SideOrigin::none &&
          (now.side_origin >= known.side_origin ||
-          (now.side != known.side && is_reworded(base.procedure, said.procedure)));
+          (now.side != known.side && is_reworded(base.procedure, incoming.procedure)));
 }
 
 /// A side that is not repeated stays, unless the hospital orders something else.
-bool takes_side(const Sealed& base, const Sealed& said, Concerns differences) {
-  if (said.version.side_origin != SideOrigin::none) return states_side(base, said);
+bool takes_side(const Sealed& base, const Sealed& incoming, Concerns differences) {
+  if (incoming.version.side_origin != SideOrigin::none) return states_side(base, incoming);
   const bool is_other_act =
       differences.contains(Concern::region) || differences.contains(Concern::procedure);
-  return is_other_act && is_reworded(base.procedure, said.procedure) &&
+  return is_other_act && is_reworded(base.procedure, incoming.procedure) &&
          (base.version.side_origin != SideOrigin::field ||
-          piece(base.procedure, '^', 1) != piece(said.procedure, '^', 1));
+          piece(base.procedure, '^', 1) != piece(incoming.procedure, '^', 1));
 }
 
 /// Another name for the same act must not lose what the next change is compared with.
-bool is_less_precise(std::string_view known, std::string_view said) {
-  const clinical::Procedure old = typed_procedure(known), now = typed_procedure(said);
+bool is_less_precise(std::string_view known, std::string_view incoming) {
+  const clinical::Procedure old = typed_procedure(known), now = typed_procedure(incoming);
   if (clinical::has_other_national_code(old, now)) return false;
   const auto is_kept = [&](clinical::BodyParts part) {
     return std::ranges::any_of(now.parts,
@@ -81,9 +82,9 @@ ContextItem as_current(ContextItem item) {
 }
 
 /// Free text that a later message adds to rather than replaces, unless it sends a null.
-bool is_kept(const ContextItem& old, const ContextItems& said) {
+bool is_kept(const ContextItem& old, const ContextItems& incoming) {
   return has_code_in(old, {"note", "history", "diagnosis", "instruction"}) &&
-         !holds_item(said, {old.code, {}});
+         !holds_item(incoming, {old.code, {}});
 }
 
 bool is_notable(const ContextItem& item, const Sealed& payload) {
@@ -117,13 +118,13 @@ class Continuations {
 
 /// Puts back, lists or keeps each item of `known` that merge_items() has taken out of `out`.
 /// @return The codes of those that it has listed.
-std::set<std::string> keep_replaced(const ContextItems& known, const ContextItems& said,
+std::set<std::string> keep_replaced(const ContextItems& known, const ContextItems& incoming,
                                     Sealed& out) {
   if (out.context == known) return {};
   const ContextItems merged = out.context;
   const Continuations continuations(merged);
   const std::set<std::string> notable = notable_codes(out);
-  ContextItems nulls = said;
+  ContextItems nulls = incoming;
   std::erase_if(nulls, [](const ContextItem& item) { return has_value(item); });
   std::set<std::string> listed;
   std::set<std::string> labels;
@@ -166,7 +167,7 @@ void list_new_hazards(const Sealed& base, const std::set<std::string>& listed, S
   for (ContextItem& change : changes) record_change(out, std::move(change));
 }
 
-void list_procedure(const Sealed& base, const Sealed& said, Concerns differences, Sealed& out) {
+void list_procedure(const Sealed& base, const Sealed& incoming, Concerns differences, Sealed& out) {
   const bool is_other = !differences.without(Concerns::of(Concern::side)).empty();
   std::string before = procedure_words(base.procedure), after = procedure_words(out.procedure);
   const bool has_same_words = capitals(before) == capitals(after);
@@ -179,15 +180,15 @@ void list_procedure(const Sealed& base, const Sealed& said, Concerns differences
   } else if (differences.contains(Concern::region)) {
     const ContextItem region{"region", {}};
     record_change(out, change_item("Région", values_like(region, base.context, {}),
-                                   values_like(region, said.context, {})));
+                                   values_like(region, incoming.context, {})));
   } else if (!has_same_words) {
     keep_earlier(out, "Examen", before);
   }
 }
 
-void merge_version(const Sealed& base, const Sealed& said, bool has_side, Sealed& out) {
+void merge_version(const Sealed& base, const Sealed& incoming, bool has_side, Sealed& out) {
   const OrderVersion& known = base.version;
-  OrderVersion now = said.version;
+  OrderVersion now = incoming.version;
   if (now.modality == Modality::unknown && out.procedure != base.procedure) {
     const Modality worded = typed_procedure(out.procedure).modality;
     if (worded != typed_procedure(base.procedure).modality) now.modality = worded;
@@ -204,13 +205,13 @@ void merge_version(const Sealed& base, const Sealed& said, bool has_side, Sealed
   if (known.side == now.side) return;
   std::erase_if(out.context, is_dispute);
   std::erase_if(out.unapplied, [](const Unapplied& one) { return one.concern == Concern::side; });
-  mark_former_side(known.side, said.context, out.context);
+  mark_former_side(known.side, incoming.context, out.context);
   if (known.side == Side::none && now.side == facts_of(base).question_side) return;
   record_change(out, "Côté", side_in_french(known.side), side_in_french(now.side));
 }
 
-void merge_context(const Sealed& base, const ContextItems& said, bool has_side, Sealed& out) {
-  ContextItems known = base.context, items = said;
+void merge_context(const Sealed& base, const ContextItems& incoming, bool has_side, Sealed& out) {
+  ContextItems known = base.context, items = incoming;
   std::erase_if(known, [&](const ContextItem& item) {
     return (has_side && is_about_side(item) && !is_dispute(item)) ||
            (item.code == "procedure" && out.procedure != base.procedure);
@@ -219,34 +220,34 @@ void merge_context(const Sealed& base, const ContextItems& said, bool has_side, 
   out.context = known;
   merge_items(out.context, items);
   list_new_hazards(base, keep_replaced(known, items, out), out);
-  for (const ContextItem& item : said) {
+  for (const ContextItem& item : incoming) {
     if (is_history(item) && !holds_item(out.context, item)) out.context.push_back(item);
   }
 }
 
 }  // namespace
 
-std::string other_identity(const Identity& kept, const Identity& said) {
+std::string other_identity(const Identity& kept, const Identity& incoming) {
   const auto is_family = [&](const std::string& name) {
     const std::string plain = capitals(name);
     return plain.empty() || plain == capitals(kept.birth_name) ||
            plain == capitals(kept.usual_name);
   };
   const auto is_known = [&](std::string Identity::*part) {
-    return capitals(kept.*part).starts_with(capitals(said.*part));
+    return capitals(kept.*part).starts_with(capitals(incoming.*part));
   };
-  const bool is_kept = is_family(said.birth_name) && is_family(said.usual_name) &&
-                       (is_known(&Identity::given) || is_other_given(said.given, kept)) &&
+  const bool is_kept = is_family(incoming.birth_name) && is_family(incoming.usual_name) &&
+                       (is_known(&Identity::given) || is_other_given(incoming.given, kept)) &&
                        is_known(&Identity::sex) && is_known(&Identity::status) &&
-                       kept.birth_date.starts_with(said.birth_date.substr(0, 8));
-  if (is_kept || is_unnamed(said)) return {};
-  std::string out = name_and_birth(said);
+                       kept.birth_date.starts_with(incoming.birth_date.substr(0, 8));
+  if (is_kept || is_unnamed(incoming)) return {};
+  std::string out = name_and_birth(incoming);
   const auto add = [&](std::string_view label, const std::string& value) {
     if (!value.empty()) out.append(out.empty() ? "" : ", ").append(label).append(value);
   };
-  add("nom d'usage ", said.birth_name.empty() ? std::string() : said.usual_name);
-  add("sexe ", said.sex);
-  add("statut ", said.status);
+  add("nom d'usage ", incoming.birth_name.empty() ? std::string() : incoming.usual_name);
+  add("sexe ", incoming.sex);
+  add("statut ", incoming.status);
   return out;
 }
 
@@ -260,8 +261,8 @@ std::string phone_digits(std::string_view phone) {
              : digits;
 }
 
-bool is_other_phone(std::string_view known, std::string_view said) {
-  return !known.empty() && !said.empty() && phone_digits(known) != phone_digits(said);
+bool is_other_phone(std::string_view known, std::string_view incoming) {
+  return !known.empty() && !incoming.empty() && phone_digits(known) != phone_digits(incoming);
 }
 
 std::string procedure_words(std::string_view procedure) {
@@ -269,22 +270,23 @@ std::string procedure_words(std::string_view procedure) {
   return std::string(words.empty() ? piece(procedure, '^', 1) : words);
 }
 
-bool is_reworded(std::string_view known, std::string_view said) {
-  const std::string_view code = piece(said, '^', 1), words = procedure_text(said);
+bool is_reworded(std::string_view known, std::string_view incoming) {
+  const std::string_view code = piece(incoming, '^', 1), words = procedure_text(incoming);
   return (!code.empty() && code != piece(known, '^', 1)) ||
          (!words.empty() && capitals(words) != capitals(procedure_text(known)));
 }
 
-Concerns procedure_differences(const Sealed& base, const Sealed& said, const Protocol* protocol) {
+Concerns procedure_differences(const Sealed& base, const Sealed& incoming,
+                               const Protocol* protocol) {
   clinical::Facts known, now;
   known.procedure = typed_procedure(base);
-  now.procedure = typed_procedure(said);
-  if (!states_side(base, said)) now.procedure.side = known.procedure.side;
+  now.procedure = typed_procedure(incoming);
+  if (!states_side(base, incoming)) now.procedure.side = known.procedure.side;
   const Assessment assessment = clinical::assess(clinical::compare(known, now, protocol));
   return assessment.impact == Impact::stop ? assessment.concerns : Concerns{};
 }
 
-bool asks_more(const ContextItems& known, const ContextItems& said) {
+bool asks_more(const ContextItems& known, const ContextItems& incoming) {
   const auto questions = [](const ContextItems& items) {
     clinical::Facts facts;
     for (const ContextItem& item : items) {
@@ -293,7 +295,7 @@ bool asks_more(const ContextItems& known, const ContextItems& said) {
     }
     return facts;
   };
-  return !clinical::compare(questions(known), questions(said)).empty();
+  return !clinical::compare(questions(known), questions(incoming)).empty();
 }
 
 std::set<std::string> notable_codes(const Sealed& payload) {
@@ -315,9 +317,11 @@ bool is_worth_listing(const ContextItem& item, const Sealed& current,
   return notable.contains(item.code) || is_notable(item, current);
 }
 
-void keep_known_wording(const Sealed& base, Sealed& said) {
-  if (!holds_item(said.context, {"question", {}}) && !asks_more(base.context, said.context)) {
-    std::erase_if(said.context, [](const ContextItem& item) { return item.code == "question"; });
+void keep_known_wording(const Sealed& base, Sealed& incoming) {
+  if (!holds_item(incoming.context, {"question", {}}) &&
+      !asks_more(base.context, incoming.context)) {
+    std::erase_if(incoming.context,
+                  [](const ContextItem& item) { return item.code == "question"; });
   }
   // Signs count: "hCG +" is not "hCG -".
   const auto key_of = [](const ContextItem& item) {
@@ -330,7 +334,7 @@ void keep_known_wording(const Sealed& base, Sealed& said) {
     return key;
   };
   std::map<std::string, const ContextItem*> known;
-  for (ContextItem& item : said.context) {
+  for (ContextItem& item : incoming.context) {
     if (is_emptied(item) || holds_item(base.context, item)) continue;
     if (known.empty()) {
       for (const ContextItem& old : base.context) known.emplace(key_of(old), &old);
@@ -339,29 +343,31 @@ void keep_known_wording(const Sealed& base, Sealed& said) {
   }
 }
 
-void merge_clinical(const Sealed& base, const Sealed& said, const Protocol* protocol, Sealed& out) {
-  const Concerns differences = procedure_differences(base, said, protocol);
-  const bool has_side = takes_side(base, said, differences);
-  ContextItems items = said.context;
+void merge_clinical(const Sealed& base, const Sealed& incoming, const Protocol* protocol,
+                    Sealed& out) {
+  const Concerns differences = procedure_differences(base, incoming, protocol);
+  const bool has_side = takes_side(base, incoming, differences);
+  ContextItems items = incoming.context;
   // A side that is not taken is not shown; a warning from a message without a side of its own is.
   std::erase_if(items, [&](const ContextItem& item) {
-    return (!has_side && is_about_side(item) && said.version.side_origin != SideOrigin::none) ||
+    return (!has_side && is_about_side(item) && incoming.version.side_origin != SideOrigin::none) ||
            (item.remark == Remark::released && !is_on_hold(base));
   });
-  if (!is_reworded(base.procedure, said.procedure)) {
+  if (!is_reworded(base.procedure, incoming.procedure)) {
     out.procedure = base.procedure;
-  } else if (differences.empty() && is_less_precise(base.procedure, said.procedure)) {
+  } else if (differences.empty() && is_less_precise(base.procedure, incoming.procedure)) {
     out.procedure = base.procedure;
-    items.push_back({"other", procedure_words(said.procedure), std::string(other_wording_label)});
-  } else if (said.obr4.empty()) {
+    items.push_back(
+        {"other", procedure_words(incoming.procedure), std::string(other_wording_label)});
+  } else if (incoming.obr4.empty()) {
     out.obr4.clear();
   }
   if (differences.contains(Concern::region) || differences.contains(Concern::procedure))
     out.imaging.regions.clear();
   merge_context(base, items, has_side, out);
-  list_procedure(base, said, differences, out);
-  merge_version(base, said, has_side, out);
-  for (const Unapplied& one : said.unapplied) add_unapplied(out, one);
+  list_procedure(base, incoming, differences, out);
+  merge_version(base, incoming, has_side, out);
+  for (const Unapplied& one : incoming.unapplied) add_unapplied(out, one);
   bound_history(out.context);
   sort_by_importance(out.context);
   if (std::ranges::is_permutation(out.context, base.context)) out.context = base.context;

@@ -203,7 +203,7 @@ std::optional<Hazard> hazard_of(const ContextItem& item, clinical::Patient patie
   Hazard out = clinical::read_hazard(
       kind_of_item(item), is_side_warning(item) ? stored_text(item) : text, item.notes, patient);
   out.text = text;
-  out.time = time_in_words(item);
+  out.time = item_time_text(item);
   if (is_side_warning(item)) out.subjects.insert(disputed_side);
   if (!is_safety(item.code)) out.subjects = {clinical::normalised(item.label)};
   if (is_critical || is_side_warning(item))

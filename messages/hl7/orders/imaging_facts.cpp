@@ -120,10 +120,11 @@ void join_imaging_facts(ImagingFacts& known, const ImagingFacts& further) {
   if (known.retention.empty()) known.retention = further.retention;
 }
 
-void merge_imaging_facts(ImagingFacts& known, const ImagingFacts& said, bool is_late) {
-  add_fact_lines(known.accession_issuers, said.accession_issuers);
+void merge_imaging_facts(ImagingFacts& known, const ImagingFacts& incoming, bool is_late) {
+  add_fact_lines(known.accession_issuers, incoming.accession_issuers);
   for (const auto fact : {&ImagingFacts::regions, &ImagingFacts::retention, &ImagingFacts::dose}) {
-    if (!(said.*fact).empty() && (!is_late || (known.*fact).empty())) known.*fact = said.*fact;
+    if (!(incoming.*fact).empty() && (!is_late || (known.*fact).empty()))
+      known.*fact = incoming.*fact;
   }
 }
 

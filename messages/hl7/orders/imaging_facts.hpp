@@ -14,7 +14,7 @@ ImagingFacts imaging_facts_of(const Group& group, Action action);
 void join_imaging_facts(ImagingFacts& known, const ImagingFacts& further);
 
 /// Applies a later message. @param is_late It is older than the stored order, and only fills gaps.
-void merge_imaging_facts(ImagingFacts& known, const ImagingFacts& said, bool is_late);
+void merge_imaging_facts(ImagingFacts& known, const ImagingFacts& incoming, bool is_late);
 
 /// By its unit: mGy, mGy.cm, cGy.cm2, Gy.m2, mSv. Plain grays are radiotherapy.
 bool is_imaging_dose(std::string_view text);

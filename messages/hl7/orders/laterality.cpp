@@ -90,8 +90,8 @@ class SideField {
     }
     if (!own_) {
       own_ = claims_.size();
-      const std::string& said = value.code.empty() ? value.text : value.code;
-      claims_.push_back({side, SideOrigin::field, {said, source_}});
+      const std::string& incoming = value.code.empty() ? value.text : value.code;
+      claims_.push_back({side, SideOrigin::field, {incoming, source_}});
     }
     claims_[*own_].side = united(claims_[*own_].side, side);
   }
@@ -112,15 +112,15 @@ class SideField {
 /// OBR-15: component 5 is the site modifier and 4 the body site; some systems use the first two.
 void add_specimen_sides(const Group& group, SideClaims& claims) {
   const Message& message = *group.message;
-  const Separators& signs = message.separators();
+  const Separators& delimiters = message.separators();
   for (const int component : {5, 4, 1, 2, 3}) {
     SideField field(claims, "OBR-15." + std::to_string(component));
     for (const std::string_view one : message.repetitions(group.obr, 15)) {
-      const std::string_view raw = piece(one, signs.component, component);
+      const std::string_view raw = piece(one, delimiters.component, component);
       if (component == 2 || component == 3) {
         field.add({{}, message.plain(raw), {}});
       } else {
-        field.add_raw(message, raw, signs.subcomponent, component == 4);
+        field.add_raw(message, raw, delimiters.subcomponent, component == 4);
       }
     }
   }

@@ -50,14 +50,14 @@ bool is_first(const OrderKey& key) { return key == order_of_part(key); }
 
 /// An order as exams are compared with it.
 struct Wanted {
-  Wanted(const Order& said, const TimeReference& reference)
-      : order(said),
+  Wanted(const Order& incoming, const TimeReference& reference)
+      : order(incoming),
         clocks(reference),
-        sealed(unsealed(said.request.sealed)),
-        patient(patient_of(sealed, said.request.key.number)),
-        asked(asked_in(said.request, sealed)),
-        own(key_of_patient(said)),
-        is_anybody(names_nobody(said)) {}
+        sealed(unsealed(incoming.request.sealed)),
+        patient(patient_of(sealed, incoming.request.key.number)),
+        asked(asked_in(incoming.request, sealed)),
+        own(key_of_patient(incoming)),
+        is_anybody(lacks_patient_identity(incoming)) {}
 
   const Order& order;
   const TimeReference& clocks;
@@ -68,10 +68,10 @@ struct Wanted {
   bool is_anybody;
 };
 
-Numbers compare(const std::vector<std::string>& known, const std::vector<std::string>& said) {
-  if (known.empty() || said.empty()) return Numbers::unknown;
-  const bool is_shared =
-      std::find_first_of(known.begin(), known.end(), said.begin(), said.end()) != known.end();
+Numbers compare(const std::vector<std::string>& known, const std::vector<std::string>& incoming) {
+  if (known.empty() || incoming.empty()) return Numbers::unknown;
+  const bool is_shared = std::find_first_of(known.begin(), known.end(), incoming.begin(),
+                                            incoming.end()) != known.end();
   return is_shared ? Numbers::same : Numbers::others;
 }
 
@@ -79,14 +79,14 @@ Numbers compare(const std::vector<std::string>& known, const std::vector<std::st
 /// themselves: that theirs differ says nothing.
 Numbers compare_fillers(const Sealed& known, const Wanted& wanted) {
   if (wanted.order.filler.number.empty()) return Numbers::unknown;
-  const Sealed& said = wanted.sealed;
-  const bool are_own = !number_of(known.obr3).empty() && !number_of(said.obr3).empty();
+  const Sealed& incoming = wanted.sealed;
+  const bool are_own = !number_of(known.obr3).empty() && !number_of(incoming.obr3).empty();
   const auto numbers = [&](const Sealed& of) {
     return are_own ? std::vector{of.obr3} : std::vector{of.orc3, of.obr3};
   };
   Numbers out = Numbers::unknown;
   for (const std::string& one : numbers(known)) {
-    for (const std::string& other : numbers(said)) {
+    for (const std::string& other : numbers(incoming)) {
       if (number_of(one).empty() || number_of(other).empty()) continue;
       if (number_of(one) == number_of(other)) return Numbers::same;
       const std::string_view giver = piece(one, '^', 2), others = piece(other, '^', 2);
@@ -96,10 +96,11 @@ Numbers compare_fillers(const Sealed& known, const Wanted& wanted) {
   return out;
 }
 
-Fit compare(const Asked& known, const Asked& said) {
-  const bool has_code = !known.code.empty() && known.code == said.code;
-  if (are_two(known, said)) return has_code ? Fit::reworded : Fit::none;
-  const bool is_whole = known && said && known.code == said.code && known.words == said.words;
+Fit compare(const Asked& known, const Asked& incoming) {
+  const bool has_code = !known.code.empty() && known.code == incoming.code;
+  if (are_two(known, incoming)) return has_code ? Fit::reworded : Fit::none;
+  const bool is_whole =
+      known && incoming && known.code == incoming.code && known.words == incoming.words;
   return is_whole ? Fit::whole : Fit::open;
 }
 
@@ -247,12 +248,12 @@ bool has_number(const Exam& exam) {
 
 /// The order asks something that the exam's did not. ORC-16 of a change says why it is changed.
 bool has_new_question(const Known& known, const Wanted& wanted) {
-  Sealed said = wanted.sealed;
-  drop_echoes(wanted.order, known.sealed, said);
-  std::erase_if(said.context, [&](const ContextItem& item) {
+  Sealed incoming = wanted.sealed;
+  drop_echoes(wanted.order, known.sealed, incoming);
+  std::erase_if(incoming.context, [&](const ContextItem& item) {
     return !is_new(wanted.order) && item.field == "ORC-16";
   });
-  return asks_more(known.sealed.context, said.context);
+  return asks_more(known.sealed.context, incoming.context);
 }
 
 /// A late or repeated copy of what the exam was before it was changed.
@@ -293,9 +294,9 @@ bool is_further(const Known& known, const Wanted& wanted) {
       known.accession == Numbers::others || (asks_another && known.study == Numbers::others);
   if (is_other) return !known.is_listed() || known.fit == Fit::listed;
   if (is_superseded(known, wanted) || (is_other_side && !is_new(order))) return false;
-  const bool asks_anew =
+  const bool asks_new_question =
       (is_new(order) || order.action == Action::amend) && has_new_question(known, wanted);
-  return (asks_another || asks_anew) && is_final(known.exam->state) && !known.is_listed();
+  return (asks_another || asks_new_question) && is_final(known.exam->state) && !known.is_listed();
 }
 
 using Exams = std::vector<const Known*>;
@@ -431,18 +432,19 @@ bool is_over(ExamState state) {
 }
 
 // A possible match is enough where assess() shows the difference as a corrected identity.
-bool may_change_order(const identity::Patient& known, const identity::Patient& said) {
-  const identity::Match verdict = identity::compare(known, said);
+bool may_change_order(const identity::Patient& known, const identity::Patient& incoming) {
+  const identity::Match verdict = identity::compare(known, incoming);
   if (verdict != identity::Match::possibly) return verdict == identity::Match::same;
-  const identity::Numbers numbers = compare_numbers(known, said);
+  const identity::Numbers numbers = compare_numbers(known, incoming);
   if (numbers == identity::Numbers::different) return false;
   if (numbers != identity::Numbers::none)
-    return compare_names(known, said) != identity::Names::conflicting;
-  if (!known.who.ipp.empty() && !said.who.ipp.empty()) return false;
-  return !has_name(known.who) || !has_name(said.who) || is_name_unchanged(known.who, said.who);
+    return compare_names(known, incoming) != identity::Names::conflicting;
+  if (!known.who.ipp.empty() && !incoming.who.ipp.empty()) return false;
+  return !has_name(known.who) || !has_name(incoming.who) ||
+         is_name_unchanged(known.who, incoming.who);
 }
 
-bool names_nobody(const Order& order) {
+bool lacks_patient_identity(const Order& order) {
   const Identity who = unsealed(order.request.sealed).identity;
   return !order.request.patient_key && who.ipp.empty() && !has_name(who);
 }

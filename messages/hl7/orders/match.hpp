@@ -32,12 +32,12 @@ struct Match {
 Match match(const Order& order, const std::vector<Exam>& exams, const TimeReference& time = {});
 
 /// Its message says nothing of a patient: only the number tells.
-bool names_nobody(const Order& order);
+bool lacks_patient_identity(const Order& order);
 
 /// Refused, cancelled or closed.
 bool is_over(ExamState state);
 /// A message may change the order whose number it has, unless it describes another person.
-bool may_change_order(const identity::Patient& known, const identity::Patient& said);
+bool may_change_order(const identity::Patient& known, const identity::Patient& incoming);
 
 /// merged() of two exams that turned out to be one patient's, without the note that tells them
 /// apart.

@@ -57,17 +57,17 @@ class KnownItems {
   explicit KnownItems(const ContextItems& items) {
     for (const ContextItem& item : items) {
       if (item.code == earlier_code || is_taken_back(item)) continue;
-      const ContextItem& said = unquoted(item);
+      const ContextItem& incoming = unquoted(item);
       answers_.insert(answer_key(item));
-      if (is_free_text(said.code)) texts_.add(own_words(statement_of(said)));
-      for (const std::string& note : said.notes) texts_.add(note);
+      if (is_free_text(incoming.code)) texts_.add(own_words(statement_of(incoming)));
+      for (const std::string& note : incoming.notes) texts_.add(note);
     }
   }
 
   bool lacks_statement(const ContextItem& item) const {
-    const ContextItem& said = unquoted(item);
-    return is_free_text(said.code) ? texts_.is_new(own_words(statement_of(said)))
-                                   : !answers_.contains(answer_key(item));
+    const ContextItem& incoming = unquoted(item);
+    return is_free_text(incoming.code) ? texts_.is_new(own_words(statement_of(incoming)))
+                                       : !answers_.contains(answer_key(item));
   }
   bool lacks_note(const ContextItem& item) const {
     return std::ranges::any_of(item.notes, [&](const auto& note) { return texts_.is_new(note); });
@@ -108,10 +108,10 @@ std::vector<std::string> new_texts(const Sealed& before, const Sealed& after, La
   for (const ContextItem& item : after.context) {
     if (!is_added(item, before) || (after.cut && is_cut_shorter(item, before))) continue;
     if (!known) known.emplace(before.context);
-    const ContextItem& said = unquoted(item);
+    const ContextItem& incoming = unquoted(item);
     const bool is_unlabelled = item.code == "other" && item.label.empty();  // from a client
-    if (((is_unlabelled || is_clinical_text(said, patient)) && known->lacks_statement(item)) ||
-        known->lacks_note(said))
+    if (((is_unlabelled || is_clinical_text(incoming, patient)) && known->lacks_statement(item)) ||
+        known->lacks_note(incoming))
       lines.push_back(sentence_of(
           is_history(item) || (!item.label.empty() && item.code != "allergy") ? item
                                                                               : labelled({}, item),
@@ -131,14 +131,14 @@ std::vector<std::string> new_texts(const Sealed& before, const Sealed& after, La
 
 bool has_new_critical_result(const Sealed& before, const Sealed& after) {
   return std::ranges::any_of(after.context, [&](const ContextItem& item) {
-    const ContextItem& said = unquoted(item);
+    const ContextItem& incoming = unquoted(item);
     const auto is_same = [&](const ContextItem& old) {
       const ContextItem& known = unquoted(old);
-      return known.flag == said.flag && known.text == said.text && !is_taken_back(known) &&
+      return known.flag == incoming.flag && known.text == incoming.text && !is_taken_back(known) &&
              (old.label == item.label ||
-              (!said.identifier.empty() && known.identifier == said.identifier));
+              (!incoming.identifier.empty() && known.identifier == incoming.identifier));
     };
-    return said.flag == ResultFlag::critical && is_added(item, before) &&
+    return incoming.flag == ResultFlag::critical && is_added(item, before) &&
            std::ranges::none_of(before.context, is_same);
   });
 }

@@ -82,9 +82,9 @@ bool is_overtaken_order(const Order& order, const Sealed& known) {
          known.order_time && !sender_times(order, known).order_time;
 }
 
-bool is_echo(const Provenance& all, std::uint32_t sender, StatedValue said) {
+bool is_echo(const Provenance& all, std::uint32_t sender, StatedValue incoming) {
   return std::ranges::any_of(all.former, [&](const Provenance::FormerValue& former) {
-    return StatedValue{former.topic, former.value} == said && (former.known_to & sender) == 0;
+    return StatedValue{former.topic, former.value} == incoming && (former.known_to & sender) == 0;
   });
 }
 
@@ -101,18 +101,19 @@ void keep_newest(List& list, std::size_t count_max) {
     list.erase(list.begin(), list.end() - static_cast<std::ptrdiff_t>(count_max));
 }
 
-void record_times(const Order& order, const Sealed& said, Lateness late, Provenance& all) {
+void record_times(const Order& order, const Sealed& incoming, Lateness late, Provenance& all) {
   const std::size_t index = sender_index(all, order);
   if (index >= senders_max) return;
   if (index == all.senders.size()) all.senders.push_back({sender_of(order)});
   Provenance::Sender& sender = all.senders[index];
-  if (said.order_time && !late.order) sender.order_time = said.order_time;
-  if (said.record_time && !late.record) sender.record_time = said.record_time;
-  if (said.facts_time && !late.facts) sender.facts_time = said.facts_time;
+  if (incoming.order_time && !late.order) sender.order_time = incoming.order_time;
+  if (incoming.record_time && !late.record) sender.record_time = incoming.record_time;
+  if (incoming.facts_time && !late.facts) sender.facts_time = incoming.facts_time;
 }
 
-void record_values(std::uint32_t sender, const Sealed& known, const Sealed& said, Sealed& merged) {
-  const std::vector<StatedValue> current = stated_values(merged), stated = stated_values(said);
+void record_values(std::uint32_t sender, const Sealed& known, const Sealed& incoming,
+                   Sealed& merged) {
+  const std::vector<StatedValue> current = stated_values(merged), stated = stated_values(incoming);
   const auto is_current = [&](StatedValue value) { return std::ranges::count(current, value) > 0; };
   auto& former = merged.provenance.former;
   std::erase_if(former, [&](const auto& one) { return is_current({one.topic, one.value}); });
@@ -178,12 +179,13 @@ bool is_merged_message(const Order& order, const Sealed& known) {
   return order.time && std::ranges::count(known.provenance.messages, message_digest(order)) > 0;
 }
 
-bool echoes_procedure(const Order& order, const Sealed& known, const Sealed& said) {
+bool echoes_procedure(const Order& order, const Sealed& known, const Sealed& incoming) {
   const Provenance& all = known.provenance;
   if (is_overtaken_order(order, known)) return true;
-  return !all.former.empty() && std::ranges::any_of(procedure_values(said), [&](StatedValue value) {
-    return is_echo(all, sender_bit(all, order), value);
-  });
+  return !all.former.empty() &&
+         std::ranges::any_of(procedure_values(incoming), [&](StatedValue value) {
+           return is_echo(all, sender_bit(all, order), value);
+         });
 }
 
 Side overruled_side(const Order& order, const Sealed& known) {
@@ -195,13 +197,13 @@ Side overruled_side(const Order& order, const Sealed& known) {
   return Side::none;
 }
 
-void drop_echoes(const Order& order, const Sealed& known, Sealed& said) {
+void drop_echoes(const Order& order, const Sealed& known, Sealed& incoming) {
   const Provenance& all = known.provenance;
   if (all.former.empty()) return;
   const std::uint32_t sender = sender_bit(all, order);
-  if (is_echo(all, sender, phone_value(said))) said.callback_phone = known.callback_phone;
+  if (is_echo(all, sender, phone_value(incoming))) incoming.callback_phone = known.callback_phone;
   const clinical::KnownHazards hazards(hazards_of(known));
-  std::erase_if(said.context, [&](const ContextItem& item) {
+  std::erase_if(incoming.context, [&](const ContextItem& item) {
     // An order keeps the creatinine with which it was written, even if its system knows a newer
     // one.
     if (!is_echo(all, item.code == "creatinine" ? 0 : sender, item_value(item))) return false;
@@ -210,11 +212,11 @@ void drop_echoes(const Order& order, const Sealed& known, Sealed& said) {
   });
 }
 
-void record_message(const Order& order, const Sealed& known, const Sealed& said, Lateness late,
+void record_message(const Order& order, const Sealed& known, const Sealed& incoming, Lateness late,
                     Sealed& merged) {
   Provenance& all = merged.provenance = provenance_of(known);
-  record_times(order, said, late, all);
-  record_values(sender_bit(all, order), known, said, merged);
+  record_times(order, incoming, late, all);
+  record_values(sender_bit(all, order), known, incoming, merged);
   // A sender that has told nothing is not worth a write.
   if (all.senders.size() > 1 && all.former.empty() &&
       all.senders.back() == Provenance::Sender{sender_of(order)}) {

@@ -29,15 +29,15 @@ bool is_merged_message(const Order& order, const Sealed& known);
 
 /// `said` has a side, modality, body part or injection that another system has corrected, or it is
 /// a new order that another system's change has overtaken.
-bool echoes_procedure(const Order& order, const Sealed& known, const Sealed& said);
+bool echoes_procedure(const Order& order, const Sealed& known, const Sealed& incoming);
 /// A side that was replaced without the order's sender having agreed since.
 Side overruled_side(const Order& order, const Sealed& known);
 /// Removes the echoes of a question, a phone number, a creatinine and a pregnancy status. The list
 /// of changes shows them already. One that brings a hazard back stays.
-void drop_echoes(const Order& order, const Sealed& known, Sealed& said);
+void drop_echoes(const Order& order, const Sealed& known, Sealed& incoming);
 
 /// Records in `merged` that `said`, of `order`, has been merged into `known`.
-void record_message(const Order& order, const Sealed& known, const Sealed& said, Lateness late,
+void record_message(const Order& order, const Sealed& known, const Sealed& incoming, Lateness late,
                     Sealed& merged);
 
 }  // namespace vigie::hl7

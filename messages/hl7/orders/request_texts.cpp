@@ -261,20 +261,20 @@ bool is_about_another_hazard(std::string_view code, const std::string& note) {
 
 // The priority that an order asks for, and the words about it that people must read.
 
-struct SaidPriority {
+struct StatedPriority {
   Found found;
   const Segment* segment;
   int field;
 };
 
 /// Code and text of each priority field. An unknown code stands for its text, if it has one.
-std::vector<SaidPriority> said_priorities(const Group& group) {
+std::vector<StatedPriority> stated_priorities(const Group& group) {
   struct PriorityField {
     std::string_view segment;
     int number, component;  ///< a component other than the first has its text as a subcomponent
   };
   constexpr PriorityField fields[] = {{"TQ1", 9, 1}, {"OBR", 27, 6}, {"ORC", 7, 6}, {"OBR", 5, 1}};
-  std::vector<SaidPriority> out;
+  std::vector<StatedPriority> out;
   for (const auto& [name, number, component] : fields) {
     for (const Segment* segment : group.all(name)) {
       for (const std::string_view one : group.message->repetitions(segment, number)) {
@@ -361,9 +361,9 @@ void add_loose_notes(Coverage& coverage) {
 
 Found priority_of(const Group& group) {
   Found out;
-  for (SaidPriority& said : said_priorities(group)) {
-    if (!out || is_more_urgent(said.found.value, out.value)) {
-      out = std::move(said.found);
+  for (StatedPriority& incoming : stated_priorities(group)) {
+    if (!out || is_more_urgent(incoming.found.value, out.value)) {
+      out = std::move(incoming.found);
     }
   }
   return out;
@@ -371,7 +371,7 @@ Found priority_of(const Group& group) {
 
 void add_priority_words(Coverage& coverage) {
   const std::string chosen = priority_of(coverage.group()).value;
-  for (auto& [found, segment, field] : said_priorities(coverage.group())) {
+  for (auto& [found, segment, field] : stated_priorities(coverage.group())) {
     if (!is_urgency_word(found.value)) {
       coverage.record("urgency", found.value, segment, field);
       coverage.add("urgency", std::move(found.value), std::move(found.source));

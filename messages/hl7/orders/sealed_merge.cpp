@@ -48,25 +48,25 @@ void take_fields(const Fields& fields, const Sealed& newer, Sealed& out) {
 /// `newer` leaves out what is known of the patient, as a PACS tells less than who ordered; or it is
 /// an order, and the hospital's record has said who they are.
 bool keeps_patient(const Sealed& newer, const Sealed& base) {
-  const Identity &said = newer.identity, &known = base.identity;
+  const Identity &incoming = newer.identity, &known = base.identity;
   const auto leaves_out = [&](std::string Identity::*part) {
-    return (said.*part).empty() && !(known.*part).empty();
+    return (incoming.*part).empty() && !(known.*part).empty();
   };
   if (!has_name(known)) return false;
-  if (!has_name(said) || (base.by_record && !newer.by_record)) return true;
-  if (is_unnamed(said) && !is_unnamed(known)) return true;
-  const bool is_identified = !said.ipp.empty() || !said.ins.empty();
+  if (!has_name(incoming) || (base.by_record && !newer.by_record)) return true;
+  if (is_unnamed(incoming) && !is_unnamed(known)) return true;
+  const bool is_identified = !incoming.ipp.empty() || !incoming.ins.empty();
   if (is_typed(base) && !is_typed(newer) && !newer.by_record && is_identified) return false;
   const bool is_short = leaves_out(&Identity::birth_date) || leaves_out(&Identity::sex) ||
                         leaves_out(&Identity::status);
   if (newer.by_record) {
-    return is_short && is_name_unchanged(said, known) &&
-           (said.ipp == known.ipp || said.ipp.empty()) &&
+    return is_short && is_name_unchanged(incoming, known) &&
+           (incoming.ipp == known.ipp || incoming.ipp.empty()) &&
            (!known.ipp.empty() || ins_number(newer) == ins_number(base));
   }
   const bool is_abridged =
-      is_name_unchanged(said, known) &&
-      (said.given.size() < known.given.size() || is_other_given(said.given, known) ||
+      is_name_unchanged(incoming, known) &&
+      (incoming.given.size() < known.given.size() || is_other_given(incoming.given, known) ||
        leaves_out(&Identity::ins) || leaves_out(&Identity::birth_name));
   return !is_unnamed(known) &&
          (is_short || is_abridged || leaves_out(&Identity::ipp) || leaves_out(&Identity::given));
@@ -97,9 +97,9 @@ std::string with_field_of(std::string_view from, std::size_t number, std::string
   return out;
 }
 
-bool is_same_requester(const Clinician& known, const Clinician& said) {
-  return capitals(known.family) == capitals(said.family) &&
-         capitals(known.given).starts_with(capitals(said.given));
+bool is_same_requester(const Clinician& known, const Clinician& incoming) {
+  return capitals(known.family) == capitals(incoming.family) &&
+         capitals(known.given).starts_with(capitals(incoming.given));
 }
 
 void keep_requester(const Clinician& requester, Sealed& sealed) {
@@ -294,16 +294,17 @@ void take_numbers(const Order& merge, const Sealed& before, Sealed& after) {
     }
     return support::join_filled(kept, "~");
   };
-  const Sealed said = unsealed(merge.request.sealed);
+  const Sealed incoming = unsealed(merge.request.sealed);
   const bool keeps_number = merge.changes_only_ins && merge.patient_number.empty();
   const std::string kept = keeps_number ? without_ins(number_field(before.pid)) : "";
   const std::string numbers =
-      support::join_filled({kept, std::string(piece(said.pid, '|', 4))}, "~");
+      support::join_filled({kept, std::string(piece(incoming.pid, '|', 4))}, "~");
   after.pid = with_field_of("PID|||" + numbers, 3, after.pid);
-  after.identity.ipp = (keeps_number ? before : said).identity.ipp;
-  after.identity.ins = said.identity.ins;
+  after.identity.ipp = (keeps_number ? before : incoming).identity.ipp;
+  after.identity.ins = incoming.identity.ins;
   after.former = former_numbers({&after}, after.pid);
-  if (merge.changes_only_ins && ins_number(said).empty()) after.former = without_ins(after.former);
+  if (merge.changes_only_ins && ins_number(incoming).empty())
+    after.former = without_ins(after.former);
 }
 
 std::string reassigned(const std::string& base, const std::string& record, Lateness late) {

@@ -27,49 +27,50 @@ bool would_stop(const clinical::Hazard& hazard, const clinical::KnownHazards& kn
 
 /// Removes the wording of the procedure, and with `concerns` all that describes it.
 /// @return What was removed, in words.
-std::string take_procedure(Concerns concerns, Sealed& said) {
-  std::vector<std::string> words = {procedure_words(std::exchange(said.procedure, {}))};
-  said.obr4.clear();
+std::string take_procedure(Concerns concerns, Sealed& incoming) {
+  std::vector<std::string> words = {procedure_words(std::exchange(incoming.procedure, {}))};
+  incoming.obr4.clear();
   const auto goes = [&](const ContextItem& item) {
     if (concerns.empty()) return item.code == "procedure";
-    return is_about_procedure(item) || restates_side(item, said.version.side);
+    return is_about_procedure(item) || restates_side(item, incoming.version.side);
   };
-  for (const ContextItem& item : said.context) {
+  for (const ContextItem& item : incoming.context) {
     if (goes(item)) words.emplace_back(stored_text(without_label(item)));
   }
-  std::erase_if(said.context, goes);
+  std::erase_if(incoming.context, goes);
   if (concerns.contains(Concern::modality))
-    words.emplace_back(modality_in_french(said.version.modality));
+    words.emplace_back(modality_in_french(incoming.version.modality));
   if (!concerns.empty()) {
-    said.version = {};
-    said.imaging.regions.clear();
+    incoming.version = {};
+    incoming.imaging.regions.clear();
   }
   return support::join_filled(words, ", ");
 }
 
-bool replaces_wording(const Sealed& base, const Sealed& said) {
-  return !base.procedure.empty() && is_reworded(base.procedure, said.procedure);
+bool replaces_wording(const Sealed& base, const Sealed& incoming) {
+  return !base.procedure.empty() && is_reworded(base.procedure, incoming.procedure);
 }
 
-void set_outdated_order_aside(const Sealed& base, const Protocol* protocol, Sealed& said) {
+void set_outdated_order_aside(const Sealed& base, const Protocol* protocol, Sealed& incoming) {
   constexpr auto of_side = Concerns::of(Concern::side);
-  Concerns concerns = procedure_differences(base, said, protocol);
+  Concerns concerns = procedure_differences(base, incoming, protocol);
   if (concerns == of_side && base.version.side_origin == SideOrigin::none) concerns = {};
   if (concerns.contains(Concern::side)) {
-    const Side side = said.version.side;
-    note_unapplied(said, of_side,
+    const Side side = incoming.version.side;
+    note_unapplied(incoming, of_side,
                    outdated_item("Côté", side == Side::none ? "retiré" : side_in_french(side)));
   }
   if (const Concerns others = concerns.without(of_side); !others.empty()) {
-    note_unapplied(said, others, outdated_item("Examen", take_procedure(concerns, said)));
-  } else if (!concerns.empty() || replaces_wording(base, said)) {
-    keep_earlier(said, "Examen", take_procedure(concerns, said));
+    note_unapplied(incoming, others, outdated_item("Examen", take_procedure(concerns, incoming)));
+  } else if (!concerns.empty() || replaces_wording(base, incoming)) {
+    keep_earlier(incoming, "Examen", take_procedure(concerns, incoming));
   }
-  if (is_other_phone(base.callback_phone, said.callback_phone))
-    keep_earlier(said, "Téléphone", said.callback_phone);
-  const std::string other =
-      has_real_name(base.identity) ? other_identity(base.identity, said.identity) : std::string();
-  if (!other.empty()) keep_earlier(said, "Patient", other);
+  if (is_other_phone(base.callback_phone, incoming.callback_phone))
+    keep_earlier(incoming, "Téléphone", incoming.callback_phone);
+  const std::string other = has_real_name(base.identity)
+                                ? other_identity(base.identity, incoming.identity)
+                                : std::string();
+  if (!other.empty()) keep_earlier(incoming, "Patient", other);
 }
 
 /// What is read from the known payload once, for all the items of a late message.
@@ -79,7 +80,7 @@ struct BaseSummary {
 };
 
 void set_outdated_item_aside(const Sealed& base, BaseSummary& summary, const ContextItem& item,
-                             Sealed& said) {
+                             Sealed& incoming) {
   Sealed alone;
   alone.identity = base.identity;
   alone.order_time = base.order_time;
@@ -88,42 +89,42 @@ void set_outdated_item_aside(const Sealed& base, BaseSummary& summary, const Con
     return would_stop(hazard, summary.hazards);
   });
   if (!stops && !is_worth_listing(item, base, summary.notable_codes))
-    return keep_earlier(said, labelled(earlier_code, item));
-  note_unapplied(said, stops ? Concerns::of(Concern::hazard) : Concerns{}, outdated_item(item));
+    return keep_earlier(incoming, labelled(earlier_code, item));
+  note_unapplied(incoming, stops ? Concerns::of(Concern::hazard) : Concerns{}, outdated_item(item));
   if (!stops || !is_safety(item.code)) return;
   // A clock is no proof that the hazard is over, so both values are shown.
   const bool is_first = summary.repeated_codes.insert(item.code).second;
   for (const ContextItem& old : base.context) {
-    if (is_first && old.code == item.code && !holds_item(said.context, old))
-      said.context.push_back(old);
+    if (is_first && old.code == item.code && !holds_item(incoming.context, old))
+      incoming.context.push_back(old);
   }
-  said.context.push_back(item);
+  incoming.context.push_back(item);
 }
 
 /// What was done may follow the regulator's protocol rather than the order.
-Concerns explained_by(const Protocol& protocol, const Sealed& said) {
-  const clinical::Procedure done = typed_procedure(said);
+Concerns explained_by(const Protocol& protocol, const Sealed& incoming) {
+  const clinical::Procedure done = typed_procedure(incoming);
   Concerns out;
   if (done.injection == clinical::injection_of(protocol)) out.add(Concern::injection);
   if (done.modality == protocol.modality) out.add(Concern::modality);
   return out;
 }
 
-void set_question_aside(const Sealed& base, Sealed& said) {
-  for (ContextItem& item : said.context) {
+void set_question_aside(const Sealed& base, Sealed& incoming) {
+  for (ContextItem& item : incoming.context) {
     if (item.code != "question" || !overwrites(base.context, item)) continue;
     const bool is_news = !is_emptied(item) && !holds_item(base.context, item);
     item = is_news ? labelled("other", "Question selon un avis de l'hôpital", item) : ContextItem{};
   }
-  std::erase(said.context, ContextItem{});
+  std::erase(incoming.context, ContextItem{});
 }
 
-void dispute_side(Digest sender, Side ordered, Side said, Sealed& out) {
+void dispute_side(Digest sender, Side ordered, Side incoming, Sealed& out) {
   const auto words = [](Side side) {
     return std::string(side == Side::none ? "sans côté" : side_in_french(side));
   };
   note_unapplied(out, Concerns::of(Concern::side),
-                 remark_item(Remark::side_dispute, words(ordered), words(said)), sender);
+                 remark_item(Remark::side_dispute, words(ordered), words(incoming)), sender);
 }
 
 }  // namespace
@@ -134,11 +135,12 @@ void note_unapplied(Sealed& sealed, Concerns concerns, const ContextItem& item, 
     add_unapplied(sealed, {concern, digest_of(stored_text(item)), sender});
 }
 
-void set_outdated_aside(const Sealed& base, Lateness late, const Protocol* protocol, Sealed& said) {
+void set_outdated_aside(const Sealed& base, Lateness late, const Protocol* protocol,
+                        Sealed& incoming) {
   if (!late.order && !late.facts) return;
-  if (late.order) set_outdated_order_aside(base, protocol, said);
+  if (late.order) set_outdated_order_aside(base, protocol, incoming);
   BaseSummary summary{clinical::KnownHazards(hazards_of(base)), notable_codes(base)};
-  for (ContextItem& item : std::exchange(said.context, {})) {
+  for (ContextItem& item : std::exchange(incoming.context, {})) {
     const bool is_fact =
         is_safety(item.code) || has_code_in(item, {"weight", "height", observation_code});
     const bool is_late = (late.order || is_fact) && !is_about_side(item) && !is_history(item) &&
@@ -148,43 +150,44 @@ void set_outdated_aside(const Sealed& base, Lateness late, const Protocol* proto
     earlier.set(ItemStatus::earlier);
     const bool is_known = holds_item(base.context, item) || holds_item(base.context, earlier);
     if (!is_late || (!is_known && !overwrites(base.context, item))) {
-      said.context.push_back(std::move(item));
+      incoming.context.push_back(std::move(item));
     } else if (!is_known && !is_emptied(item)) {
-      set_outdated_item_aside(base, summary, item, said);
+      set_outdated_item_aside(base, summary, item, incoming);
     }
   }
 }
 
 void set_contradiction_aside(const Order& order, const Sealed& base, const Protocol* protocol,
-                             Sealed& said) {
+                             Sealed& incoming) {
   constexpr auto of_side = Concerns::of(Concern::side);
-  const bool is_echo = echoes_procedure(order, base, said);
+  const bool is_echo = echoes_procedure(order, base, incoming);
   if (order.states_order && !is_echo) return;
   if (!order.states_order) {
-    keep_known_wording(base, said);
-    set_question_aside(base, said);
-    if (said.version.side == Side::none) said.version.side_origin = SideOrigin::none;
+    keep_known_wording(base, incoming);
+    set_question_aside(base, incoming);
+    if (incoming.version.side == Side::none) incoming.version.side_origin = SideOrigin::none;
   }
-  Concerns concerns = procedure_differences(base, said, protocol);
+  Concerns concerns = procedure_differences(base, incoming, protocol);
   if (base.version.side == Side::none && (!is_echo || order.action == Action::submit))
     concerns = concerns.without(of_side);
-  if (concerns.empty() && (order.states_order || !replaces_wording(base, said))) return;
+  if (concerns.empty() && (order.states_order || !replaces_wording(base, incoming))) return;
   Concerns others = concerns.without(of_side);
-  if (protocol && !is_echo) others = others.without(explained_by(*protocol, said));
-  const Side side = said.version.side;
-  const std::string words = take_procedure(concerns, said), label(other_wording_label);
+  if (protocol && !is_echo) others = others.without(explained_by(*protocol, incoming));
+  const Side side = incoming.version.side;
+  const std::string words = take_procedure(concerns, incoming), label(other_wording_label);
   if (concerns.contains(Concern::side))
-    dispute_side(sender_of(order), base.version.side, side, said);
-  if (!others.empty()) note_unapplied(said, others, {std::string(unapplied_code), words, label});
+    dispute_side(sender_of(order), base.version.side, side, incoming);
+  if (!others.empty())
+    note_unapplied(incoming, others, {std::string(unapplied_code), words, label});
   if (order.action == Action::acquisition_complete) {
-    said.context.push_back({"performed", words});
+    incoming.context.push_back({"performed", words});
   } else if (others.empty()) {
-    said.context.push_back({"other", words, label});
+    incoming.context.push_back({"other", words, label});
   }
 }
 
-void note_undone_side(const Order& order, const Sealed& said, Sealed& merged) {
-  if (order.action != Action::submit || said.version.side != merged.version.side) return;
+void note_undone_side(const Order& order, const Sealed& incoming, Sealed& merged) {
+  if (order.action != Action::submit || incoming.version.side != merged.version.side) return;
   if (const Side side = overruled_side(order, merged); side != Side::none) {
     dispute_side(sender_of(order), merged.version.side, side, merged);
   }
@@ -204,9 +207,9 @@ void note_earlier_notice(const Sealed& notice, Sealed& merged) {
   sort_by_importance(merged.context);
 }
 
-void settle_side(const Order& order, const Sealed& said, Sealed& merged) {
-  if (!order.states_order || said.version.side == Side::none ||
-      said.version.side != merged.version.side)
+void settle_side(const Order& order, const Sealed& incoming, Sealed& merged) {
+  if (!order.states_order || incoming.version.side == Side::none ||
+      incoming.version.side != merged.version.side)
     return;
   const Digest sender = sender_of(order);
   const auto settled =
@@ -215,15 +218,16 @@ void settle_side(const Order& order, const Sealed& said, Sealed& merged) {
     std::erase_if(merged.context, is_dispute);
 }
 
-void note_cut_text(const Sealed& said, Sealed& sealed) {
+void note_cut_text(const Sealed& incoming, Sealed& sealed) {
   std::size_t bytes = 0;
   for (const ContextItem& item : sealed.context) bytes += stored_text(item).size();
   if ((bytes < limits::sealed_bytes / 8 && !sealed.cut) ||
-      std::ranges::any_of(said.unapplied, is_cut_text))
+      std::ranges::any_of(incoming.unapplied, is_cut_text))
     return;
   const Sealed kept = unsealed(seal_or(sealed, {}));
-  if (!kept.cut || new_texts(kept, said).empty()) return;
-  add_unapplied(sealed, {Concern::question, digest_of(support::join(new_texts({}, said), "\n"))});
+  if (!kept.cut || new_texts(kept, incoming).empty()) return;
+  add_unapplied(sealed,
+                {Concern::question, digest_of(support::join(new_texts({}, incoming), "\n"))});
 }
 
 void note_cut_hazards(Sealed& sealed) {

@@ -7,7 +7,7 @@
 namespace vigie::hl7 {
 namespace {
 
-constexpr RemarkWords remark_table[] = {
+constexpr RemarkLabels remark_table[] = {
 #define REMARK(name, ...) {__VA_ARGS__},
 #include "messages/hl7/payload/remarks.inc"
 #undef REMARK
@@ -31,7 +31,7 @@ struct SentenceWriter {
   }
 
   void add_remark(const ContextItem& item) {
-    const RemarkWords& row = remark_table[static_cast<std::size_t>(item.remark)];
+    const RemarkLabels& row = remark_table[static_cast<std::size_t>(item.remark)];
     std::string_view words = is_stored ? row.stored : is_english() ? row.english : row.french;
     const bool is_list = item.remark == Remark::list || item.remark == Remark::series;
     for (const ContextItem& one : item.quoted) {
@@ -63,7 +63,7 @@ struct SentenceWriter {
       add(note_end, "”");
     }
     if (!item.time.empty())
-      out.append(out.size() > start ? ", " : "") += time_in_words(item, language);
+      out.append(out.size() > start ? ", " : "") += item_time_text(item, language);
     if (item.is(ItemStatus::erased)) add(withdrawn_mark, withdrawn);
     if (item.is(ItemStatus::former_side))
       add(former_side_mark, " (REPLACED, the side has changed)");
@@ -78,7 +78,7 @@ struct SentenceWriter {
 
 }  // namespace
 
-std::span<const RemarkWords> remark_words() { return remark_table; }
+std::span<const RemarkLabels> remark_labels() { return remark_table; }
 
 bool ContextItem::operator==(const ContextItem& other) const {
   return code == other.code && may_start_alike(*this, other) &&
@@ -153,7 +153,7 @@ std::string sentence_of(const ContextItem& item, Language language) {
   return SentenceWriter{language, false}.written(item);
 }
 
-std::string time_in_words(const ContextItem& item, Language language) {
+std::string item_time_text(const ContextItem& item, Language language) {
   if (item.time.size() < 8) return {};
   const bool is_french = language == Language::french;
   const auto two = [&](std::size_t at) { return item.time.substr(at, 2); };

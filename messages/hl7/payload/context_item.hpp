@@ -97,15 +97,15 @@ std::string stored_text(const ContextItem& item);
 /// For a screen. Only Vigie's own words and one-word answers follow the language.
 std::string sentence_of(const ContextItem& item, Language language = Language::french);
 /// "le 14/03/2026 à 21:05", "sent on 14/03/2026", or empty.
-std::string time_in_words(const ContextItem& item, Language language = Language::french);
+std::string item_time_text(const ContextItem& item, Language language = Language::french);
 /// An HL7 time as ContextItem::time; empty if it is none.
 std::string item_time(std::string_view timestamp);
 
 /// The words of stored sentences, for released_item().
-struct RemarkWords {
+struct RemarkLabels {
   std::string_view code, french, english, stored = french;
 };
-std::span<const RemarkWords> remark_words();
+std::span<const RemarkLabels> remark_labels();
 inline constexpr std::string_view withdrawn_mark = " (ERRONÉ ou SUPPRIMÉ selon l'hôpital)",
                                   unit_mark = " (unité non précisée)",
                                   former_side_mark = " (REMPLACÉ, le côté a changé depuis)",

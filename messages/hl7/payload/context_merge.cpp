@@ -175,17 +175,17 @@ bool overwrites(const std::vector<ContextItem>& known, const ContextItem& item) 
   return !has_value(item);
 }
 
-void merge_items(std::vector<ContextItem>& known, const std::vector<ContextItem>& said) {
+void merge_items(std::vector<ContextItem>& known, const std::vector<ContextItem>& incoming) {
   std::vector<NewerItem> newer_items;
-  for (const ContextItem& item : said) newer_items.emplace_back(item, known);
+  for (const ContextItem& item : incoming) newer_items.emplace_back(item, known);
   std::vector<ContextItem> out;
-  out.reserve(known.size() + said.size());
+  out.reserve(known.size() + incoming.size());
   for (ContextItem& old : known) {
     const auto leaves = [&](const NewerItem& newer) { return newer.leaves(old); };
     if (std::all_of(newer_items.begin(), newer_items.end(), leaves)) out.push_back(std::move(old));
   }
   const auto kept = static_cast<std::ptrdiff_t>(out.size());
-  for (const ContextItem& newer : said) {
+  for (const ContextItem& newer : incoming) {
     const bool is_known = std::any_of(out.begin(), out.begin() + kept,
                                       [&](const ContextItem& old) { return is_about(old, newer); });
     if (!is_known && has_value(newer)) {

@@ -31,6 +31,6 @@ bool overwrites(const std::vector<ContextItem>& known, const ContextItem& item);
 /// item only removes them. Allergies, implants, precautions, reasons (ORC-16), notes of the
 /// patient's record and changes are never removed: they accumulate, and one that the hospital takes
 /// back stays, as withdrawn.
-void merge_items(std::vector<ContextItem>& known, const std::vector<ContextItem>& said);
+void merge_items(std::vector<ContextItem>& known, const std::vector<ContextItem>& incoming);
 
 }  // namespace vigie::hl7

@@ -87,7 +87,7 @@ struct LayoutReader {
       }
       if (tag == 'c' && depth > 0) item.code = text;
       if (tag == 'n') item.notes.emplace_back(text);
-      if (tag == 'R' && number < remark_words().size()) item.remark = static_cast<Remark>(number);
+      if (tag == 'R' && number < remark_labels().size()) item.remark = static_cast<Remark>(number);
       if (tag == 'F') item.flag = static_cast<ResultFlag>(number);
       if (tag == 'S') item.statuses = number;
       if ((tag == 'D' || tag == 'Q') && depth < depth_max)

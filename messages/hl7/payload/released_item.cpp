@@ -27,7 +27,7 @@ void take_time(ContextItem& item) {
   dated.time = digits.substr(4, 4) + digits.substr(2, 2) + digits.substr(0, 2) + digits.substr(8);
   dated.text.resize(at);
   if (words.starts_with("transmis")) dated.set(ItemStatus::dated_by_message);
-  if (time_in_words(dated) == words) item = std::move(dated);
+  if (item_time_text(dated) == words) item = std::move(dated);
 }
 
 void take_notes(ContextItem& item) {
@@ -77,8 +77,8 @@ bool take_remark(Remark remark, std::string_view words, ContextItem& item) {
 }
 
 void take_remark(ContextItem& item) {
-  for (std::size_t i = 0; i < remark_words().size() && !item.code.empty(); ++i) {
-    const RemarkWords& row = remark_words()[i];
+  for (std::size_t i = 0; i < remark_labels().size() && !item.code.empty(); ++i) {
+    const RemarkLabels& row = remark_labels()[i];
     if (row.code == item.code && take_remark(static_cast<Remark>(i), row.stored, item)) return;
   }
 }

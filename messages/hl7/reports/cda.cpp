@@ -161,7 +161,7 @@ struct XmlBytes : pugi::xml_writer {
 class CdaWriter {
  public:
   CdaWriter(const Sealed& sealed, const ReportContent& content, const Feed& feed)
-      : sealed_(sealed),
+      : payload_(sealed),
         content_(content),
         document_(content.document),
         feed_(feed),
@@ -202,7 +202,7 @@ class CdaWriter {
                : document_id(document_.series + document_.replaced_stamp, number);
   }
   const std::string& procedure() const {
-    return feed_.cda_pdf && sealed_.procedure.empty() ? content_.procedure : sealed_.procedure;
+    return feed_.cda_pdf && payload_.procedure.empty() ? content_.procedure : payload_.procedure;
   }
 
   void header(CdaElement root) const {
@@ -233,7 +233,7 @@ class CdaWriter {
   }
 
   void patient(CdaElement role) const {
-    const Bearer who = bearer_of(sealed_);
+    const Bearer who = bearer_of(payload_);
     if (who.is_qualified()) role.add("id", {{"root", who.ins_oid}, {"extension", who.ins}});
     if (!who.ipp.empty()) role.add("id", {{"root", who.ipp_oid}, {"extension", who.ipp}});
     if (!who.is_qualified() && who.ipp.empty()) {  // unidentified: known by the examination
@@ -241,7 +241,7 @@ class CdaWriter {
     }
     CdaElement person = role.add("patient");
     names(person.add("name"), who);
-    const std::string_view sex = sealed_.identity.sex;
+    const std::string_view sex = payload_.identity.sex;
     person.add("administrativeGenderCode", {{"code", sex == "F" || sex == "M" ? sex : "UN"},
                                             {"displayName", sex == "F"   ? "Féminin"
                                                             : sex == "M" ? "Masculin"
@@ -306,12 +306,12 @@ class CdaWriter {
   /// Only in profile tlr does ORC-12 name the doctor who is responsible for the hospital's report.
   void participants(CdaElement root) const {
     const bool has_responsible = feed_.cda_pdf && feed_.profile == FeedProfile::tlr &&
-                                 !sealed_.orc12.empty() && !sealed_.requester.family.empty();
+                                 !payload_.orc12.empty() && !payload_.requester.family.empty();
     author(root.add("author"), content_.reader);
-    if (has_responsible) author(root.add("author"), sealed_.requester);
+    if (has_responsible) author(root.add("author"), payload_.requester);
     organisation(root.add("custodian").add("assignedCustodian"),
                  "representedCustodianOrganization");
-    signer(root.add("legalAuthenticator"), has_responsible ? sealed_.requester : content_.reader);
+    signer(root.add("legalAuthenticator"), has_responsible ? payload_.requester : content_.reader);
     if (has_responsible) signer(root.add("authenticator"), content_.reader);
   }
 
@@ -320,7 +320,7 @@ class CdaWriter {
     constexpr std::size_t issuers_max = 16;
     std::string_view found;
     for (const std::string_view line :
-         split(sealed_.imaging.accession_issuers, '\n', issuers_max)) {
+         split(payload_.imaging.accession_issuers, '\n', issuers_max)) {
       const auto parts = split(line, ' ', 2);
       if (is_oid(parts.front()) && (found.empty() || parts.back() == accession))
         found = parts.front();
@@ -331,7 +331,7 @@ class CdaWriter {
 
   /// The order by its own number, once for each accession number.
   void orders(CdaElement root) const {
-    const std::string& raw = sealed_.orc2.empty() ? sealed_.obr2 : sealed_.orc2;
+    const std::string& raw = payload_.orc2.empty() ? payload_.obr2 : payload_.orc2;
     const auto part = [&](int n) { return unescape(piece(raw, '^', n), Separators{}); };
     const std::string number = part(1), authority = part(3);
     const std::string issuer =
@@ -357,7 +357,7 @@ class CdaWriter {
     CdaElement period = event.add("effectiveTime");
     period.add("low", {{"value", timestamp(done_at_)}});
     if (feed_.cda_pdf) {
-      add_region_codes(code, sealed_.imaging.regions, document_.region);
+      add_region_codes(code, payload_.imaging.regions, document_.region);
       const LocalTime end = document_.images_at.utc > done_at_.utc ? document_.images_at : done_at_;
       period.add("high", {{"value", timestamp(end)}});
     }
@@ -384,7 +384,7 @@ class CdaWriter {
         {"O", "EXTERNE", "Acte et consultation externe (établissement)",
          "1.2.250.1.213.1.1.4.2.291"}};
     for (const Stay& stay : stays) {
-      if (piece(sealed_.pv1, '|', 3) != stay.patient_class) continue;
+      if (piece(payload_.pv1, '|', 3) != stay.patient_class) continue;
       encounter.add(
           "code",
           {{"code", stay.code}, {"displayName", stay.display}, {"codeSystem", stay.system}});
@@ -402,7 +402,7 @@ class CdaWriter {
     if (!feed_.cda_pdf || content_.event == ReportEvent::withdrawn) return {};
     std::string out = "\n";
     for (const ExamDetail& detail :
-         exam_details(sealed_, document_.modality, document_.dose, id_of(version()))) {
+         exam_details(payload_, document_.modality, document_.dose, id_of(version()))) {
       out += "\n" + detail.label + " : " + detail.text;
     }
     return out;
@@ -417,7 +417,7 @@ class CdaWriter {
         {{"mediaType", is_pdf ? "application/pdf" : "text/plain"}, {"representation", "B64"}});
   }
 
-  const Sealed& sealed_;
+  const Sealed& payload_;
   const ReportContent& content_;
   const ReportDocument& document_;
   const Feed& feed_;

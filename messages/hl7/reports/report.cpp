@@ -296,7 +296,7 @@ class ReportWriter {
     std::string out;
     if (!content_.critical.empty()) {
       out += signed_observation("ST", "RESULTAT_CRITIQUE^Résultat critique^L", "",
-                                plain(critical_words(content_.critical)));
+                                plain(critical_finding_text(content_.critical)));
     }
     if (content_.side != Side::none) {
       out += observation("ST", "20228-3^Latéralité^LN", "", side_words(content_.side),

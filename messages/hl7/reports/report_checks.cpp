@@ -187,11 +187,11 @@ const Mention* contradiction_of(const Mention& stated, const std::vector<Mention
     best = &found;
   }
   if (best == nullptr) return nullptr;
-  const auto sums_it_up = [&](const Mention& one) {
+  const auto summarises_it = [&](const Mention& one) {
     return is_opposite(one) &&
            (!is_comparable(best->claim, stated.claim) || shared(one.stems, best->stems) >= most);
   };
-  if (std::ranges::any_of(conclusion, sums_it_up)) return nullptr;
+  if (std::ranges::any_of(conclusion, summarises_it)) return nullptr;
   if (most > 0) return best;
   const bool is_reworded = stated.claim == Claim::finding && !stated.is_secondary &&
                            !has_sideless_source(stated, *best, findings);

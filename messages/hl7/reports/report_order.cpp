@@ -84,7 +84,7 @@ std::string side_field(Side side, char separator) {
 
 std::string_view side_words(Side side) { return reported(side).words; }
 
-std::string critical_words(std::string_view finding) {
+std::string critical_finding_text(std::string_view finding) {
   return "RÉSULTAT CRITIQUE" + (finding == "CRITIQUE" ? "" : " : " + std::string(finding));
 }
 

@@ -30,7 +30,7 @@ std::string side_field(Side side, char separator);
 std::string_view side_words(Side side);
 
 /// "RÉSULTAT CRITIQUE : HSA". Clients say CRITIQUE where the reader gave no code.
-std::string critical_words(std::string_view finding);
+std::string critical_finding_text(std::string_view finding);
 
 // What French rules require in a report besides the radiologist's text: dose, device, products, and
 // where and for how long the images can be seen.

@@ -42,7 +42,7 @@ std::size_t outside_frames(std::string_view bytes) {
   std::size_t count = 0;
   while (!bytes.empty()) {
     const std::size_t begin = std::min(bytes.find('\x0B'), bytes.size());
-    const bool says = bytes.substr(0, begin).find_first_not_of(says_nothing) != bytes.npos;
+    const bool says = bytes.substr(0, begin).find_first_not_of(ignorable_bytes) != bytes.npos;
     count += says ? begin : 0;
     bytes.remove_prefix(begin);
     const std::size_t end = bytes.find('\x1C');
@@ -91,7 +91,8 @@ Batch split_batch(std::string_view bytes) {
   while (!bytes.empty()) {
     const std::size_t end = std::min(bytes.find_first_of(batch_line_ends), bytes.size());
     const std::string_view whole = bytes.substr(0, end + 1);
-    const std::size_t begin = std::min(bytes.substr(0, end).find_first_not_of(says_nothing), end);
+    const std::size_t begin =
+        std::min(bytes.substr(0, end).find_first_not_of(ignorable_bytes), end);
     const std::string_view line = bytes.substr(begin, end - begin);
     bytes.remove_prefix(whole.size());
     if (line.size() > 3 && line.starts_with("MSH") && is_separator_sign(line[3])) {

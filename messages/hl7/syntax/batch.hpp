@@ -12,7 +12,7 @@
 namespace vigie::hl7 {
 
 /// Blanks, NUL, and the three bytes of a byte order mark.
-inline constexpr std::string_view says_nothing{" \t\r\n\0\xEF\xBB\xBF", 8};
+inline constexpr std::string_view ignorable_bytes{" \t\r\n\0\xEF\xBB\xBF", 8};
 
 /// Of one frame; a longer batch is refused as too large.
 inline constexpr std::size_t batch_messages_max = 1000;

@@ -7,7 +7,7 @@
 namespace vigie::hl7 {
 namespace {
 
-constexpr std::string_view base64_signs =
+constexpr std::string_view base64_alphabet =
     "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/";
 
 }  // namespace
@@ -26,18 +26,18 @@ std::optional<std::string> from_base64(std::string_view text) {
   out.reserve(text.size() / 4 * 3);
   std::uint32_t bits = 0;
   int count = 0;
-  std::size_t signs = 0;
+  std::size_t characters = 0;
   bool padded = false;
   for (const char c : text) {
     if (c == '\r' || c == '\n' || c == ' ') {
       continue;
     }
-    ++signs;
+    ++characters;
     if (c == '=') {
       padded = true;
       continue;
     }
-    const std::size_t value = base64_signs.find(c);
+    const std::size_t value = base64_alphabet.find(c);
     if (value == std::string_view::npos || padded) {
       return std::nullopt;
     }
@@ -48,7 +48,7 @@ std::optional<std::string> from_base64(std::string_view text) {
       out.push_back(static_cast<char>((bits >> count) & 0xFF));
     }
   }
-  return signs % 4 == 0 ? std::optional(std::move(out)) : std::nullopt;
+  return characters % 4 == 0 ? std::optional(std::move(out)) : std::nullopt;
 }
 
 }  // namespace vigie::hl7

@@ -169,25 +169,25 @@ void UserConnection::send(Role role, Command command, client::Done done,
   open();
   const ReportId report = is_report(command) ? report_in(command) : ReportId{};
   // A program may work without a socket, but a late signature does not ask for more work.
-  if (!holds_any<Sign, ReviseReport>(command)) desks_[role].is_absent = false;
+  if (!holds_any<Sign, ReviseReport>(command)) role_sessions_[role].is_absent = false;
   client::Session& mine = session(role);
-  if (report && kept) desks_[role].kept[report] = std::move(kept);
+  if (report && kept) role_sessions_[role].kept[report] = std::move(kept);
   mine.send(std::move(command), [this, role, report, done = std::move(done)](const Answer& answer) {
-    desks_[role].kept.erase(report);
+    role_sessions_[role].kept.erase(report);
     done(answer);
   });
   soon();
 }
 
 std::pair<ExamId, Epoch> UserConnection::in_hand(Role role) const {
-  const auto at = desks_.find(role);
-  if (at == desks_.end() || !at->second.session) return {};
+  const auto at = role_sessions_.find(role);
+  if (at == role_sessions_.end() || !at->second.session) return {};
   return {at->second.session->exam(), at->second.session->epoch()};
 }
 
 client::Session* UserConnection::find_session(Role role) const {
-  const auto at = desks_.find(role);
-  client::Session* found = at == desks_.end() ? nullptr : at->second.session;
+  const auto at = role_sessions_.find(role);
+  client::Session* found = at == role_sessions_.end() ? nullptr : at->second.session;
   return found && found->state() != client::Session::State::lost ? found : nullptr;
 }
 
@@ -200,8 +200,8 @@ void UserConnection::forget(client::Session*& session) {
 client::Session& UserConnection::session(Role role, bool resumes) {
   if (role == Role::reader) duty_ = Duty::on;
   if (client::Session* found = find_session(role)) return *found;
-  Desk& desk = desks_[role];
-  forget(desk.session);
+  RoleSession& role_session = role_sessions_[role];
+  forget(role_session.session);
   client::SessionWish wish;
   wish.role = role;
   wish.post = post_;
@@ -219,8 +219,8 @@ client::Session& UserConnection::session(Role role, bool resumes) {
     wish.reports_contact = true;
     wish.desk = vigie::Desk::reader;  // it follows by itself what is in hand, for the lease
   }
-  desk.session = &client_->open(wish, handler(role));
-  return *desk.session;
+  role_session.session = &client_->open(wish, handler(role));
+  return *role_session.session;
 }
 
 client::SessionHandler UserConnection::handler(Role role) {
@@ -230,7 +230,7 @@ client::SessionHandler UserConnection::handler(Role role) {
     if (!client_->works_alone() && std::exchange(cut_off_since_, std::nullopt)) {
       broadcast(service_message());
     }
-    tell(role, {{"op", "attached"}, {"site", client_->site_of()}});
+    notify(role, {{"op", "attached"}, {"site", client_->site_of()}});
     for (auto& [number, watch] : listeners_) {
       if (watch.listener.role == role) follow(watch, session);
     }
@@ -247,15 +247,15 @@ client::SessionHandler UserConnection::handler(Role role) {
         client_->unsubscribe(std::exchange(watch.subscription, 0));
       }
     }
-    tell(role, {{"op", "lost"},
-                {"code", errc_name(answer.code)},
-                {"text", vigie::text_of(Error{answer.code, answer.text, answer.reason},
-                                        Language::french)}});
+    notify(role, {{"op", "lost"},
+                  {"code", errc_name(answer.code)},
+                  {"text", vigie::text_of(Error{answer.code, answer.text, answer.reason},
+                                          Language::french)}});
   };
-  handler.lease_over = [this, role](client::Session&) { tell(role, {{"op", "lease_over"}}); };
+  handler.lease_over = [this, role](client::Session&) { notify(role, {{"op", "lease_over"}}); };
   handler.kept = [this, role](client::Session&, const Command& command) {
-    const auto at = desks_[role].kept.find(report_in(command));
-    if (at != desks_[role].kept.end() && at->second) std::exchange(at->second, {})();
+    const auto at = role_sessions_[role].kept.find(report_in(command));
+    if (at != role_sessions_[role].kept.end() && at->second) std::exchange(at->second, {})();
   };
   if (role != Role::reader) return handler;
   handler.lease = [this](client::Session& reader) { note_accept_mode(reader); };
@@ -279,7 +279,7 @@ void UserConnection::note_accept_mode(const client::Session& reader) {
 void UserConnection::send_state(const Listener& listener, ReaderState state) const {
   if (!listener.wants_state) return;
   if (state.at) state.at = state.at + (client::boot_now() - state_received_);
-  listener.hear({{"op", "reader"}, {"reader", reader_json(schema_, state)}});
+  listener.on_message({{"op", "reader"}, {"reader", reader_json(schema_, state)}});
 }
 
 /// Events of a desk are its session's, which may have another number since.
@@ -287,23 +287,23 @@ void UserConnection::follow(Watch& watch, const client::Session& session) {
   if (watch.subscription != 0 && watch.session == session.id()) return;
   if (watch.subscription != 0) client_->unsubscribe(watch.subscription);
   watch.session = session.id();
-  const auto hear = watch.listener.hear;
+  const auto on_message = watch.listener.on_message;
   const client::Session* mine = &session;
   const auto annotator =
       std::make_shared<EventAnnotator>(watch.listener.role, client_->welcome().person);
   watch.subscription = client_->subscribe(
       desk_of(watch.listener.role), watch.cursor,
-      [this, hear, mine, annotator, role = watch.listener.role](bool is_view, LogIndex cursor,
-                                                                const std::vector<Event>& all) {
+      [this, on_message, mine, annotator, role = watch.listener.role](
+          bool is_view, LogIndex cursor, const std::vector<Event>& all) {
         const std::vector<Event> events = is_view ? most_urgent(all) : all;
-        Json told = {{"op", is_view ? "view" : "events"}, {"cursor", cursor.value}};
-        const bool is_his = role == Role::reader && desks_[role].session == mine;
-        if (is_his) told["mode"] = mode_names[static_cast<std::size_t>(mine->mode())];
-        if (is_his) told["missed_offer"] = mine->has_missed_offer();
+        Json notification = {{"op", is_view ? "view" : "events"}, {"cursor", cursor.value}};
+        const bool is_his = role == Role::reader && role_sessions_[role].session == mine;
+        if (is_his) notification["mode"] = mode_names[static_cast<std::size_t>(mine->mode())];
+        if (is_his) notification["missed_offer"] = mine->has_missed_offer();
         Json rows = schema_.events(events);
         annotator->annotate(rows, events, is_view, schema_.known_directory());
-        told["events"] = std::move(rows);
-        hear(told);
+        notification["events"] = std::move(rows);
+        on_message(notification);
       },
       session.id());
 }
@@ -313,12 +313,12 @@ std::uint64_t UserConnection::listen(Listener listener, LogIndex from) {
   const std::uint64_t number = next_listener_++;
   const Role role = listener.role;
   Watch& watch = listeners_[number] = {std::move(listener), 0, {}, from};
-  watch.listener.hear(service_message());
-  desks_[role].is_absent = false;
+  watch.listener.on_message(service_message());
+  role_sessions_[role].is_absent = false;
   client::Session& mine = session(role, true);
   mine.come_back();  // after leave_local_room()
   if (mine.state() == client::Session::State::live) {
-    watch.listener.hear({{"op", "attached"}, {"site", client_->site_of()}});
+    watch.listener.on_message({{"op", "attached"}, {"site", client_->site_of()}});
     follow(watch, mine);
   }
   if (const auto state = mine.reader_state()) send_state(watch.listener, *state);
@@ -335,10 +335,10 @@ void UserConnection::leave(std::uint64_t number, Millis grace_max) {
   if (!client_) return;
   const bool reports_contact = role == Role::reader && !has_older_node();
   const Millis grace = reports_contact ? std::clamp(grace_max, 0_ms, reader_grace) : session_grace;
-  desks_[role].grace = loop_.after(grace, [this, role] {
-    desks_[role].is_absent = !has_listener(role);
+  role_sessions_[role].grace = loop_.after(grace, [this, role] {
+    role_sessions_[role].is_absent = !has_listener(role);
     soon();
-    desks_[role].grace = {};
+    role_sessions_[role].grace = {};
   });
   soon();
 }
@@ -349,7 +349,8 @@ bool UserConnection::has_listener(Role role) const {
 }
 
 bool UserConnection::is_attended() const {
-  return !listeners_.empty() || (find_session(Role::reader) && desks_.at(Role::reader).grace);
+  return !listeners_.empty() ||
+         (find_session(Role::reader) && role_sessions_.at(Role::reader).grace);
 }
 
 /// A held exam stays with its user until the lease ends.
@@ -360,19 +361,19 @@ void UserConnection::close_absent_sessions() {
     duty_ = Duty::off;
     end_duty(true, [](const Answer&) {});
   }
-  for (auto& [role, desk] : desks_) {
-    if (!desk.is_absent || !desk.session) continue;
-    const bool is_reader = desk.session == reader;
+  for (auto& [role, role_session] : role_sessions_) {
+    if (!role_session.is_absent || !role_session.session) continue;
+    const bool is_reader = role_session.session == reader;
     // An Attach that is under way puts the reader in contact, which only its session can undo.
     // One that waits for the end of an outage would supersede their session at another board.
     const bool is_attaching = is_reader && reader->state() == client::Session::State::attaching &&
                               is_up() && !cut_off_since_;
-    if (desk.session->unanswered() > 0 || is_attaching) {
+    if (role_session.session->unanswered() > 0 || is_attaching) {
       if (is_reader) leave_local_room(*reader);
       continue;
     }
     if (is_reader && has_older_node() && !reader->exam()) reader->send(Detach{});
-    forget(desk.session);
+    forget(role_session.session);
   }
 }
 
@@ -418,7 +419,7 @@ void UserConnection::end_duty(const ReaderState& state, bool is_logout, const cl
   automatic_ = {};
   if (!reader && state.mode == ReaderMode::off) return done({});
   leaving_ = &session(Role::reader);
-  desks_[Role::reader].session = nullptr;
+  role_sessions_[Role::reader].session = nullptr;
   duty_ = Duty::off;
   const auto finish = [this] { forget(leaving_); };
   leaving_timer_ = loop_.after(leaving_timeout, finish);
@@ -437,8 +438,8 @@ void UserConnection::set_post(const std::string& post) {
 }
 
 std::optional<Millis> UserConnection::holds_for(Role role) const {
-  const auto at = desks_.find(role);
-  if (at == desks_.end() || !at->second.session || !at->second.session->holds())
+  const auto at = role_sessions_.find(role);
+  if (at == role_sessions_.end() || !at->second.session || !at->second.session->holds())
     return std::nullopt;
   return at->second.session->holds_until() - client::boot_now();
 }
@@ -446,11 +447,11 @@ std::optional<Millis> UserConnection::holds_for(Role role) const {
 bool UserConnection::rest() {
   if (!client_) return true;
   if (!queries_.is_empty() || !waiting_.empty() || leaving_ || duty_ == Duty::ending) return false;
-  for (const auto& [role, desk] : desks_) {
-    if (desk.session && desk.session->unanswered() > 0) return false;
+  for (const auto& [role, role_session] : role_sessions_) {
+    if (role_session.session && role_session.session->unanswered() > 0) return false;
   }
   frames_ = news_ = local_frames_ = local_news_ = timer_ = pumping_ = connect_timer_ = {};
-  desks_.clear();
+  role_sessions_.clear();
   client_.reset();
   cut_off_since_.reset();
   is_silent_ = false;
@@ -459,16 +460,16 @@ bool UserConnection::rest() {
   return true;
 }
 
-void UserConnection::tell(Role role, const Json& what) {
+void UserConnection::notify(Role role, const Json& what) {
   const auto all = listeners_;
   for (const auto& [number, watch] : all) {
-    if (watch.listener.role == role) watch.listener.hear(what);
+    if (watch.listener.role == role) watch.listener.on_message(what);
   }
 }
 
 void UserConnection::broadcast(const Json& what) {
   const auto all = listeners_;
-  for (const auto& [number, watch] : all) watch.listener.hear(what);
+  for (const auto& [number, watch] : all) watch.listener.on_message(what);
 }
 
 }  // namespace vigie::board

@@ -21,7 +21,7 @@ namespace vigie::board {
 /// Hears of one desk, as JSON objects with `op` (nodes/board/api/events.yaml).
 struct Listener {
   Role role = Role::none;
-  std::function<void(const Json&)> hear;
+  std::function<void(const Json&)> on_message;
   bool wants_state = false;  ///< of a reader
 };
 
@@ -91,7 +91,7 @@ class UserConnection {
   std::function<bool(Role)> is_local_role;
 
  private:
-  struct Desk {
+  struct RoleSession {
     client::Session* session = nullptr;
     std::map<ReportId, std::function<void()>> kept;
     Waiting grace;           ///< runs from when a listener leaves
@@ -134,7 +134,7 @@ class UserConnection {
   void follow(Watch& watch, const client::Session& session);
   /// The `majority` message.
   Json service_message() const;
-  void tell(Role role, const Json& what);
+  void notify(Role role, const Json& what);
   void broadcast(const Json& what);
 
   Loop& loop_;
@@ -147,7 +147,7 @@ class UserConnection {
   std::optional<UtcTime> cut_off_since_;
   std::string cut_off_site_;
   bool is_silent_ = false;  ///< the cut-off centre has stopped answering, and no other answers
-  std::map<Role, Desk> desks_;
+  std::map<Role, RoleSession> role_sessions_;
   std::map<std::uint64_t, Watch> listeners_;
   std::uint64_t next_listener_ = 1;
   std::vector<std::function<void(Result<PersonId>)>> waiting_;  ///< for a connection

@@ -126,7 +126,7 @@ void repeat_texts(const hl7::Sealed& known, hl7::Sealed& added) {
 
 std::string order_number_in(const Json& form) {
   const std::string id = text_of(form, "id"), order = text_of(form, "order");
-  return !order.empty() ? order : hash_name(id.empty() ? draw_token() : id);
+  return !order.empty() ? order : hash_name(id.empty() ? generate_token() : id);
 }
 
 Error field_error(const std::string& field, const std::string& cause) {

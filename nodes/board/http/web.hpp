@@ -28,8 +28,8 @@ inline constexpr std::size_t web_message_bytes = 4096;      ///< from a WebSocke
 inline constexpr std::size_t web_connections = 2048;        ///< or half the limit on open files
 /// A socket is closed if more than this waits behind the message that is being written.
 inline constexpr std::size_t web_backlog_bytes = 4 * 1024 * 1024;
-inline constexpr Millis web_patience{15'000};  ///< for a whole request, and for an answer's way
-inline constexpr Millis web_idle{75'000};      ///< between two requests
+inline constexpr Millis request_timeout{15'000};  ///< for a whole request, and for an answer's way
+inline constexpr Millis web_idle{75'000};         ///< between two requests
 
 struct WebRequest {
   std::string method;  ///< "GET"

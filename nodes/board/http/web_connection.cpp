@@ -101,8 +101,8 @@ class Channel : public WebSocket, public std::enable_shared_from_this<Channel> {
 
   void accept(std::shared_ptr<Incoming> message, WebRequest request) {
     beast::get_lowest_layer(stream_).expires_never();  // the socket has clocks of its own
-    ws::stream_base::timeout patience{ms(web_patience), ms(Millis{30'000}), true};
-    stream_.set_option(patience);
+    ws::stream_base::timeout timeout{ms(request_timeout), ms(Millis{30'000}), true};
+    stream_.set_option(timeout);
     // A browser that offers subprotocols closes the socket unless the server selects one.
     const bool selects =
         http::token_list((*message)[http::field::sec_websocket_protocol]).exists("vigie");
@@ -131,7 +131,7 @@ class Channel : public WebSocket, public std::enable_shared_from_this<Channel> {
 
   void close() override {
     if (is_over_ || std::exchange(is_closing_, true)) return;
-    if (queue_.empty()) say_end();
+    if (queue_.empty()) shut_down_output();
   }
 
  private:
@@ -153,11 +153,11 @@ class Channel : public WebSocket, public std::enable_shared_from_this<Channel> {
                           me->waiting_ -= me->queue_.front().size();
                           me->queue_.pop_front();
                           if (!me->queue_.empty()) return me->write();
-                          if (me->is_closing_) me->say_end();
+                          if (me->is_closing_) me->shut_down_output();
                         });
   }
 
-  void say_end() {
+  void shut_down_output() {
     stream_.async_close(ws::close_code::normal, [me = shared_from_this()](Code) { me->end(); });
   }
 
@@ -166,9 +166,9 @@ class Channel : public WebSocket, public std::enable_shared_from_this<Channel> {
     if (std::exchange(is_over_, true)) return;
     beast::get_lowest_layer(stream_).close();
     asio::post(stream_.get_executor(), [me = shared_from_this()] {
-      const auto told = std::exchange(me->on_close, {});
+      const auto callback = std::exchange(me->on_close, {});
       me->on_text = {};
-      if (told) told();
+      if (callback) callback();
     });
   }
 
@@ -197,7 +197,7 @@ class Exchange : public std::enable_shared_from_this<Exchange> {
     if (!slot_) return;
     Secure* tls = stream_.secure();
     if (!tls) return read();
-    beast::get_lowest_layer(stream_).expires_after(ms(web_patience));
+    beast::get_lowest_layer(stream_).expires_after(ms(request_timeout));
     tls->async_handshake(asio::ssl::stream_base::server, [me = shared_from_this()](Code error) {
       if (!error) me->read();
     });
@@ -207,7 +207,7 @@ class Exchange : public std::enable_shared_from_this<Exchange> {
   /// An idle connection may wait; a request that has begun may not.
   void read() {
     beast::get_lowest_layer(stream_).expires_after(
-        ms(buffer_.size() > 0 ? web_patience : web_idle));
+        ms(buffer_.size() > 0 ? request_timeout : web_idle));
     headers_.clear();
     parser_.emplace();
     parser_->header_limit(web_header_bytes);
@@ -280,7 +280,7 @@ class Exchange : public std::enable_shared_from_this<Exchange> {
   }
 
   void read_body() {
-    beast::get_lowest_layer(stream_).expires_after(ms(web_patience));
+    beast::get_lowest_layer(stream_).expires_after(ms(request_timeout));
     if (view(parser_->get()[http::field::expect]) == "100-continue") return ask_on();
     http::async_read(stream_, buffer_, *parser_,
                      [me = shared_from_this()](Code error, std::size_t) {
@@ -305,7 +305,7 @@ class Exchange : public std::enable_shared_from_this<Exchange> {
   }
 
   Reply reply() {
-    is_kept_ = parser_->is_done() && parser_->keep_alive();
+    keeps_alive_ = parser_->is_done() && parser_->keep_alive();
     return [me = shared_from_this()](WebAnswer answer) { me->write(std::move(answer)); };
   }
 
@@ -313,21 +313,21 @@ class Exchange : public std::enable_shared_from_this<Exchange> {
     const auto out = std::make_shared<http::response<http::string_body>>();
     out->version(version_);
     out->result(static_cast<unsigned>(answer.status));
-    out->keep_alive(is_kept_);
+    out->keep_alive(keeps_alive_);
     out->set(http::field::content_type, answer.type);
     for (const auto& [name, value] : answer.headers) out->insert(name, value);
     for (const auto& [name, value] : headers_) out->insert(name, value);
     add_security_headers(*out, server_.settings.is_https);
     out->content_length(answer.body.size());
     if (!is_head_) out->body() = std::move(answer.body);
-    beast::get_lowest_layer(stream_).expires_after(ms(web_patience * 4));
+    beast::get_lowest_layer(stream_).expires_after(ms(request_timeout * 4));
     http::async_write(stream_, *out, [me = shared_from_this(), out](Code error, std::size_t) {
       me->ticket_.reset();
       me->slot_->set_idle(true);
       if (error) return;
-      if (me->is_kept_) return me->read();
+      if (me->keeps_alive_) return me->read();
       if (me->parser_->is_done()) return me->end();
-      beast::get_lowest_layer(me->stream_).expires_after(ms(web_patience));
+      beast::get_lowest_layer(me->stream_).expires_after(ms(request_timeout));
       me->stop_sending();
       me->discard(16 * web_body_bytes);  // more than any file that the command line takes
     });
@@ -345,7 +345,7 @@ class Exchange : public std::enable_shared_from_this<Exchange> {
 
   /// Of what cannot be read; whoever only went away is told nothing.
   void refuse(const Code& error) {
-    is_kept_ = false;
+    keeps_alive_ = false;
     is_head_ = false;
     if (error == http::error::header_limit) return complain(431, "the header is too long");
     if (error == http::error::body_limit) return complain(413, "the request is too long");
@@ -385,7 +385,7 @@ class Exchange : public std::enable_shared_from_this<Exchange> {
   beast::flat_buffer buffer_{2 * web_header_bytes};
   std::optional<http::request_parser<http::string_body>> parser_;
   unsigned version_ = 11;
-  bool is_kept_ = false, is_head_ = false;
+  bool keeps_alive_ = false, is_head_ = false;
 };
 
 }  // namespace

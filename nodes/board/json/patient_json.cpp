@@ -13,7 +13,7 @@ std::string clean(const std::string& text) {
   return Json::parse(dumped).get<std::string>();
 }
 
-Json sealed_json(std::string_view sealed) {
+Json payload_json(std::string_view sealed) {
   const hl7::Sealed opened = hl7::unsealed(sealed);
   const hl7::Identity& who = opened.identity;
   Json out = Json::object();
@@ -65,7 +65,7 @@ void open_payloads(Json& reply) {
   for (Json& child : reply) open_payloads(child);
   const auto sealed = reply.find("sealed");
   if (sealed != reply.end() && sealed->is_string())
-    *sealed = sealed_json(sealed->get_ref<const std::string&>());
+    *sealed = payload_json(sealed->get_ref<const std::string&>());
 }
 
 }  // namespace vigie::board

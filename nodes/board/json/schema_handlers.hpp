@@ -50,9 +50,10 @@ T number_in(const std::string& text, const char* what) {
 #pragma GCC diagnostic ignored "-Wnon-virtual-dtor"
 
 /// An enumerator's name as the other replies have it.
-class EnumWords final : public JsonCodec::Handler<capnp::DynamicEnum> {
+class EnumHandler final : public JsonCodec::Handler<capnp::DynamicEnum> {
  public:
-  explicit EnumWords(capnp::EnumSchema schema) : schema_(schema), words_(board::words_of(schema)) {}
+  explicit EnumHandler(capnp::EnumSchema schema)
+      : schema_(schema), words_(board::words_of(schema)) {}
 
   void encode(const JsonCodec&, capnp::DynamicEnum input, JsonText::Builder output) const override {
     output.setString(input.getRaw() < words_.size() ? words_[input.getRaw()].c_str() : "");
@@ -125,7 +126,7 @@ inline capnp::Data::Reader bytes(const std::string& text) {
 inline std::string text_of(capnp::Data::Reader data) {
   return {reinterpret_cast<const char*>(data.begin()), data.size()};
 }
-class Words final : public JsonCodec::Handler<capnp::Data> {
+class TextHandler final : public JsonCodec::Handler<capnp::Data> {
  public:
   void encode(const JsonCodec&, capnp::Data::Reader input, JsonText::Builder out) const override {
     out.setString(clean(text_of(input)).c_str());
@@ -136,7 +137,7 @@ class Words final : public JsonCodec::Handler<capnp::Data> {
   }
 };
 
-class WordsList final : public JsonCodec::Handler<capnp::List<capnp::Data>> {
+class TextListHandler final : public JsonCodec::Handler<capnp::List<capnp::Data>> {
  public:
   void encode(const JsonCodec&, capnp::List<capnp::Data>::Reader input,
               JsonText::Builder output) const override {
@@ -155,7 +156,7 @@ class WordsList final : public JsonCodec::Handler<capnp::List<capnp::Data>> {
 
 /// What is sealed goes out opened, as text that events() puts in its place. It does not come in:
 /// who asks for an exam says it in a form.
-class SealedWords final : public JsonCodec::Handler<capnp::Data> {
+class PayloadHandler final : public JsonCodec::Handler<capnp::Data> {
  public:
   void encode(const JsonCodec&, capnp::Data::Reader input, JsonText::Builder out) const override {
     out.setString(clean(text_of(input)).c_str());
@@ -180,9 +181,9 @@ class Bare final : public JsonCodec::Handler<capnp::Data> {
 };
 
 /// An exam's number; or {legal_entity, authority, number} of its hospital's order.
-class ExamWords final : public JsonCodec::Handler<s::ExamRef> {
+class ExamRefHandler final : public JsonCodec::Handler<s::ExamRef> {
  public:
-  explicit ExamWords(const Named<std::uint64_t>& exam) : exam_(exam) {}
+  explicit ExamRefHandler(const Named<std::uint64_t>& exam) : exam_(exam) {}
   void encode(const JsonCodec&, s::ExamRef::Reader input, JsonText::Builder out) const override {
     out.setString(exam_.to_(input.getId()).c_str());
   }

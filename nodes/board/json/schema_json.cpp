@@ -83,7 +83,7 @@ kj::Array<capnp::word> words_in(const std::string& frame) {
 
 /// A field that is left out is its first enumerator: of an urgency the vital one, of a reader's
 /// mode that they leave. Whoever means it says so.
-void need_said(capnp::StructSchema schema, const Json& fields) {
+void require_explicit_fields(capnp::StructSchema schema, const Json& fields) {
   for (const auto field : schema.getFields()) {
     const capnp::Type type = field.getType();
     const std::string name(view(field.getProto().getName()));
@@ -94,10 +94,11 @@ void need_said(capnp::StructSchema schema, const Json& fields) {
     if (at == fields.end()) continue;
     KJ_REQUIRE(!at->is_number() || std::abs(at->get<double>()) <= 9007199254740992.0,
                "a number this large must be sent as a string", name.c_str());
-    if (type.isStruct() && at->is_object()) need_said(type.asStruct(), *at);
+    if (type.isStruct() && at->is_object()) require_explicit_fields(type.asStruct(), *at);
     if (!type.isList() || !type.asList().getElementType().isStruct() || !at->is_array()) continue;
     for (const Json& item : *at) {
-      if (item.is_object()) need_said(type.asList().getElementType().asStruct(), item);
+      if (item.is_object())
+        require_explicit_fields(type.asList().getElementType().asStruct(), item);
     }
   }
 }
@@ -110,7 +111,7 @@ void tidy(Json& json) {
   if (!json.is_object()) return;
   for (auto at = json.begin(); at != json.end();) {
     if (at.key() == "sealed" && at->is_string()) {
-      *at = sealed_json(at->get_ref<const std::string&>());
+      *at = payload_json(at->get_ref<const std::string&>());
       ++at;
       continue;
     }
@@ -118,9 +119,9 @@ void tidy(Json& json) {
     if (at.key() == "flags")
       *at = replies::flag_names(static_cast<ExamFlag>(at->get<std::uint32_t>()));
     const bool is_number = at.key() == "session" || at.key() == "origin" || at.key() == "index";
-    const bool says_nothing = at->is_null() || *at == "" || (is_number && *at == "0") ||
-                              (at.key() == "epoch" && at->empty());
-    at = says_nothing ? json.erase(at) : std::next(at);
+    const bool ignorable_bytes = at->is_null() || *at == "" || (is_number && *at == "0") ||
+                                 (at.key() == "epoch" && at->empty());
+    at = ignorable_bytes ? json.erase(at) : std::next(at);
   }
 }
 
@@ -145,7 +146,7 @@ struct SchemaJson::Codec {
     parts.add(capnp::Schema::from<s::Event>());
     parts.add(capnp::Schema::from<s::ReaderState>());
     for (const auto& [id, kind] : parts.enums) {
-      enums.push_back(std::make_unique<EnumWords>(kind));
+      enums.push_back(std::make_unique<EnumHandler>(kind));
       json.addTypeHandler(kind, *enums.back());
     }
     json.addTypeHandler(exam_ref);
@@ -162,7 +163,7 @@ struct SchemaJson::Codec {
         if (is_list) return json.addFieldHandler(field, exams);
         return json.addFieldHandler(field, exam);
       case s::Meaning::MOMENT:
-        return json.addFieldHandler(field, moment);
+        return json.addFieldHandler(field, timestamp);
       case s::Meaning::WORDS:
         if (is_list) return json.addFieldHandler(field, texts);
         return json.addFieldHandler(field, text);
@@ -204,14 +205,14 @@ struct SchemaJson::Codec {
         return id->value;
       }};
   NamedList exams{exam};
-  ExamWords exam_ref{exam};
-  Named<std::int64_t> moment{[](std::int64_t at) { return support::iso_utc(UtcTime{at}); },
-                             [](const std::string& typed) -> std::int64_t {
-                               const auto at = support::parse_timestamp(typed);
-                               want(at.has_value(), "not a timestamp such as 2026-11-23T18:00:00Z",
-                                    typed);
-                               return at->value;
-                             }};
+  ExamRefHandler exam_ref{exam};
+  Named<std::int64_t> timestamp{[](std::int64_t at) { return support::iso_utc(UtcTime{at}); },
+                                [](const std::string& typed) -> std::int64_t {
+                                  const auto at = support::parse_timestamp(typed);
+                                  want(at.has_value(),
+                                       "not a timestamp such as 2026-11-23T18:00:00Z", typed);
+                                  return at->value;
+                                }};
   Named<std::uint32_t> person{
       [this](std::uint32_t id) {
         const Person* one = known->person(PersonId{id});
@@ -239,11 +240,11 @@ struct SchemaJson::Codec {
       [this](const std::string& name) {
         return number_of<std::uint32_t>(name, known->establishments, "unknown hospital");
       }};
-  Words text;
-  WordsList texts;
-  SealedWords sealed;
+  TextHandler text;
+  TextListHandler texts;
+  PayloadHandler sealed;
   Bare bare;
-  std::vector<std::unique_ptr<EnumWords>> enums;
+  std::vector<std::unique_ptr<EnumHandler>> enums;
   JsonCodec json;
 };
 
@@ -278,7 +279,7 @@ Result<Command> SchemaJson::command(std::string_view name, const Json& fields) c
     request.setIncarnation(1);
     request.setRequest(1);
     const Json body = renamed(fields, camel);
-    if (is_struct) need_said(wanted, body);
+    if (is_struct) require_explicit_fields(wanted, body);
     Json content = is_struct ? body : body.value("exam", Json());  // it is about nothing else
     const std::string text = Json{{member, std::move(content)}}.dump();
     codec_->json.decode(kj::arrayPtr(text.data(), text.size()), request.initCommand());

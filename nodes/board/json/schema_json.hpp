@@ -39,7 +39,7 @@ class SchemaJson {
   /// @param name As in messages/README.md: "accept_offer". @param fields An object.
   /// @errors unknown_command; bad_value, too_large: which field.
   Result<Command> command(std::string_view name, const Json& fields) const;
-  /// In order. What is sealed is an object: `sealed_json()`.
+  /// In order. What is sealed is an object: `payload_json()`.
   Json events(const std::vector<Event>& events) const;
   Json reader(const ReaderState& state) const;
   /// Without its keys and calendars.

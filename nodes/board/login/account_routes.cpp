@@ -38,23 +38,25 @@ void refuse_weak_password(const LoginCall& call) {
 }
 
 /// Nothing: the password is too weak. For the hashing thread.
-std::optional<SealedKey> seal_if_strong(const link::KeyPair& keys, const std::string& password,
-                                        const std::vector<std::string>& context,
-                                        const std::string& salt) {
+std::optional<EncryptedKey> encrypt_if_strong(const link::KeyPair& keys,
+                                              const std::string& password,
+                                              const std::vector<std::string>& context,
+                                              const std::string& salt) {
   if (password_bits(password, context) < password_bits_min) return std::nullopt;
-  return seal_key(keys, password, salt);
+  return encrypt_key(keys, password, salt);
 }
 
 /// What the hashing thread needs for an enrolment.
 struct EnrolmentJob {
   std::string password, salt;
   std::vector<std::string> context;
-  std::vector<SealedKey> existing;    ///< enrolling again with the password of one returns that one
+  std::vector<EncryptedKey>
+      existing;                       ///< enrolling again with the password of one returns that one
   std::optional<KnownAccount> owner;  ///< the confirmed account that keeps the name
 };
 struct EnrolmentOutcome {
   std::optional<PublicKey> existing;
-  std::optional<SealedKey> fresh;
+  std::optional<EncryptedKey> fresh;
 };
 
 EnrolmentJob enrolment_job(const LoginCall& call, bool is_reset) {
@@ -80,7 +82,8 @@ EnrolmentOutcome run_enrolment(const EnrolmentJob& job) {
     if (!opened.empty()) return {opened.front().public_key, std::nullopt};
   }
   if (job.owner) return {};
-  return {std::nullopt, seal_if_strong(link::make_key_pair(), job.password, job.context, job.salt)};
+  return {std::nullopt,
+          encrypt_if_strong(link::make_key_pair(), job.password, job.context, job.salt)};
 }
 
 void store_enrolment(const LoginCall& call, const char* event, const KnownAccount& known) {
@@ -174,7 +177,7 @@ void enrol(const LoginCall& call, bool is_reset) {
   });
 }
 
-void store_password(const LoginCall& call, const std::optional<SealedKey>& sealed) {
+void store_password(const LoginCall& call, const std::optional<EncryptedKey>& sealed) {
   const Login* login = call->account_login();
   if (!login) return;
   call->service.record(*login, call->request.from, "password", sealed ? "ok" : "weak_password");
@@ -223,11 +226,11 @@ void password_route(const LoginCall& call) {
     const std::vector<std::string> context = {user.name, person ? person->name : "",
                                               service.settings().federation,
                                               service.settings().site};
-    service.hashing().ask<std::optional<SealedKey>>(
+    service.hashing().ask<std::optional<EncryptedKey>>(
         [keys = user.keys, password, context] {
-          return seal_if_strong(keys, password, context, {});
+          return encrypt_if_strong(keys, password, context, {});
         },
-        [call](std::optional<SealedKey> sealed) { store_password(call, sealed); });
+        [call](std::optional<EncryptedKey> sealed) { store_password(call, sealed); });
   });
 }
 

@@ -57,7 +57,7 @@ void LoginService::check_token(const WebRequest& request,
     if ((*user)->only_role == Role::none || !client->welcome().key_until) return refuse(*user);
     Login login{account, {}, {}};
     login.kind = LoginKind::token;
-    login.id = login.browser = draw_token(16);
+    login.id = login.browser = generate_token(16);
     login.address = request.from;
     record(logins_.add(token_in(request), login, client::boot_now()), request.from, "login", "ok",
            "token");
@@ -68,7 +68,7 @@ void LoginService::check_token(const WebRequest& request,
 
 std::string LoginService::make_login_link(const std::string& name, const link::KeyPair& keys,
                                           const std::string& post) {
-  const std::string path = "/enter/" + draw_token(12);
+  const std::string path = "/enter/" + generate_token(12);
   User& user = users_.open(link::to_z85(keys.public_key) + name, name, keys);
   Login& login = login_links_[path] = {user.account, {}, {}};
   login.kind = LoginKind::link;

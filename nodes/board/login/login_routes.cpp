@@ -149,7 +149,7 @@ void log_in_route(const LoginCall& call) {
   }
   call->in_turn(call->password_subject(name), [call, name, password] {
     const std::vector<KnownAccount> named = call->service.accounts().named(name, utc_now());
-    std::vector<SealedKey> sealed;
+    std::vector<EncryptedKey> sealed;
     for (const KnownAccount& known : named) sealed.push_back(known.account.key);
     call->service.hashing().ask<std::vector<link::KeyPair>>(
         [sealed, password] { return open_keys(sealed, password); },

@@ -150,7 +150,7 @@ User* LoginService::authenticate(const WebRequest& request, WebAnswer& why) {
                : log_in_refusal(request, cause_of_end(request));
     return nullptr;
   }
-  look(*mine);
+  lock_if_idle(*mine);
   // A wall screen and a hospital's alarm outlast the lock. These replies have no patient data.
   const bool ignores_lock = request.method == "GET" && (request.path == "/api/v1/federation" ||
                                                         request.path == "/api/v1/critical-results");
@@ -178,10 +178,10 @@ void LoginService::notify() {
 }
 
 Login& LoginService::begin(const WebRequest& request, Login login) {
-  login.secret = draw_token();
+  login.secret = generate_token();
   login.begun_at = utc_now();
-  login.id = draw_token(16);
-  login.browser = draw_token(16);
+  login.id = generate_token(16);
+  login.browser = generate_token(16);
   login.address = request.from;
   login.is_pending = true;
   const Login* previous = any_login(request);
@@ -217,8 +217,8 @@ void LoginService::complete(Login& login, const WebRequest& request, std::string
   notify();
 }
 
-void LoginService::look(Login& login) {
-  if (!logins_.look(login, client::boot_now())) return;
+void LoginService::lock_if_idle(Login& login) {
+  if (!logins_.lock_if_idle(login, client::boot_now())) return;
   record(login, login.address, "lock", "ok", "idle");
   notify();
 }
@@ -319,7 +319,7 @@ UserConnection* LoginService::any_connection() {
 
 void LoginService::sweep() {
   finish_logouts(logins_.sweep(client::boot_now()), "expired");
-  logins_.for_each([this](Login& login) { look(login); });
+  logins_.for_each([this](Login& login) { lock_if_idle(login); });
   users_.sweep([this](const User& user) { return logins_.has(user.account); });
   expire_records();
   save_logins();

@@ -66,7 +66,7 @@ class LoginService {
   /// Gives a pending login access. @param method For the audit trail.
   void complete(Login& login, const WebRequest& request, std::string_view method);
   /// Locks it when nobody has touched the screen for long.
-  void look(Login& login);
+  void lock_if_idle(Login& login);
   /// For every login of that browser. @param cause For the audit trail.
   void set_locked(const Login& login, bool is_locked, const std::string& address,
                   std::string_view cause);

@@ -38,7 +38,7 @@ Ticket LoginService::ticket_of(const Login& login) {
 }
 
 void LoginService::add_ticket(Json& reply, const Login& login) {
-  if (login.has_ticket()) reply["ticket"] = tickets_->seal(ticket_of(login));
+  if (login.has_ticket()) reply["ticket"] = tickets_->encrypt(ticket_of(login));
 }
 
 UtcTime LoginService::locked_at(const Login& login) {
@@ -57,7 +57,7 @@ void LoginService::save_logins() {
         login.saved_active && login.active - *login.saved_active < login.lock_after / 10;
     if (is_saved || !login.has_ticket()) return;
     login.saved_active = login.active;
-    saved_.put(hash_name(login.secret), seal_saved_login(ticket_of(login), login.secret));
+    saved_.put(hash_name(login.secret), encrypt_saved_login(ticket_of(login), login.secret));
   });
   saved_.flush();
 }
@@ -113,9 +113,9 @@ void LoginService::check_ticket(const std::function<std::optional<Ticket>()>& op
     const auto ticket = open();
     if (!ticket) return then(nullptr, is_fresh() && sync_.stores_marks() ? "bad_ticket" : "");
     const std::string cause = cause_against(*ticket);
-    const bool can_tell = is_fresh() && (ticket->login.kind == LoginKind::link ||
-                                         accounts_.find(ticket->keys.public_key));
-    if (!cause.empty() || !can_tell) return then(nullptr, cause);
+    const bool can_decide = is_fresh() && (ticket->login.kind == LoginKind::link ||
+                                           accounts_.find(ticket->keys.public_key));
+    if (!cause.empty() || !can_decide) return then(nullptr, cause);
     users_.connect(open_user(*ticket), resume_timeout, [this, ticket, then](Result<User*> user) {
       const bool is_refused = !user && user.error().reason.why == Why::key_revoked;
       const std::string late_cause = is_refused ? "key_revoked" : cause_against(*ticket);

@@ -67,7 +67,7 @@ void count_wrong_code(const LoginCall& call, const Login& login, KnownAccount kn
 
 /// The waiting room orders this use of a code among those at other boards, if it can.
 void use_code(const LoginCall& call, KnownAccount known, bool is_recovery) {
-  const std::string claim = draw_token(8);
+  const std::string claim = generate_token(8);
   (is_recovery ? known.account.recovery.claim : known.account.used.claim) = claim;
   known.account.wrong_codes.clear();
   call->service.sync().save(known, [call, claim, is_recovery](const AccountSync::Saved&) {
@@ -138,9 +138,9 @@ void verify_new_totp(const LoginCall& call, const std::string& subject) {
   KnownAccount known = *service.account_of(*login);
   Account& account = known.account;
   account.totp =
-      seal_totp(service.user_of(*login)->keys.secret_key, std::exchange(login->new_totp, {}));
+      encrypt_totp(service.user_of(*login)->keys.secret_key, std::exchange(login->new_totp, {}));
   account.editions.totp = account.editions.totp.next(utc_now());
-  if (*step > account.used.step) account.used = {*step, draw_token(8)};
+  if (*step > account.used.step) account.used = {*step, generate_token(8)};
   service.record(*login, call->request.from, "second_factor", "ok", "totp");
   if (login->is_pending) service.complete(*login, call->request, "totp");
   account.wrong_codes.clear();

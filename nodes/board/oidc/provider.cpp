@@ -121,9 +121,9 @@ Result<OidcAttempt> begin_attempt(const OidcSettings& settings, const HttpsClien
     return provider_fault(url + ": " + name + " is not an https address");
   }
   OidcAttempt attempt;
-  attempt.state = draw_token();
-  attempt.nonce = draw_token();
-  attempt.verifier = draw_token();
+  attempt.state = generate_token();
+  attempt.nonce = generate_token();
+  attempt.verifier = generate_token();
   attempt.token_endpoint = endpoint("token_endpoint");
   attempt.jwks_uri = endpoint("jwks_uri");
   attempt.userinfo_endpoint = endpoint("userinfo_endpoint");

@@ -47,11 +47,12 @@ Result<DraftRequest> draft_request(const WebRequest& request, const std::string&
 }
 
 Json draft_json(const Draft& draft) {
-  return {{"exam", draft.key.subject},
-          {"kind", draft.key.kind},
-          {"revision", draft.revision},
-          {"content", draft.content},
-          {"kept_at", draft.kept_at.value != 0 ? Json(support::iso_utc(draft.kept_at)) : Json()}};
+  return {
+      {"exam", draft.key.subject},
+      {"kind", draft.key.kind},
+      {"revision", draft.revision},
+      {"content", draft.content},
+      {"kept_at", draft.stored_at.value != 0 ? Json(support::iso_utc(draft.stored_at)) : Json()}};
 }
 
 /// A conflict carries the stored draft, so that the page can show both texts.
@@ -96,7 +97,7 @@ void put_draft(const DraftStore& store, const Call& call) {
     return good(
         {{"code", "ok"},
          {"revision", stored->revision},
-         {"kept_at", support::iso_utc(stored->kept_at.value ? stored->kept_at : utc_now())}});
+         {"kept_at", support::iso_utc(stored->stored_at.value ? stored->stored_at : utc_now())}});
   };
   call.board.disk.ask<WebAnswer>(put, call.reply);
 }

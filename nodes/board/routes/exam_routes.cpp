@@ -104,11 +104,11 @@ void answer_birth_date(const Call& call) {
 Result<void> convert_timestamp(Json& criteria, const std::string& key) {
   const auto at = criteria.find(key);
   if (at == criteria.end()) return {};
-  const auto moment =
+  const auto timestamp =
       at->is_string() ? support::parse_timestamp(at->get<std::string>()) : std::nullopt;
-  if (!moment) return bad_value(key + ": must be a timestamp such as 2026-11-23T00:00+01:00");
-  if (*moment) {
-    *at = moment->value;
+  if (!timestamp) return bad_value(key + ": must be a timestamp such as 2026-11-23T00:00+01:00");
+  if (*timestamp) {
+    *at = timestamp->value;
   } else {
     criteria.erase(at);
   }

@@ -74,7 +74,8 @@ std::vector<std::string> renew_recovery_codes(Account& account, UtcTime now) {
   account.recovery = {account.recovery.edition.next(now)};
   std::vector<std::string> codes(recovery_codes_count);
   for (std::string& code : codes) {
-    code = draw_token(2) + '-' + draw_token(2) + '-' + draw_token(2) + '-' + draw_token(2);
+    code = generate_token(2) + '-' + generate_token(2) + '-' + generate_token(2) + '-' +
+           generate_token(2);
     account.recovery.unused.insert(recovery_code_hash(account, code));
   }
   return codes;
@@ -106,7 +107,7 @@ std::string canonical_name(std::string_view name) {
 }
 
 Json account_json(const Account& account) {
-  const SealedKey& key = account.key;
+  const EncryptedKey& key = account.key;
   Json json = Json::object();
   json["name"] = account.name;
   json["public"] = link::to_z85(key.public_key);

@@ -68,9 +68,9 @@ struct WrongCodes {
 
 struct Account {
   std::string name;  ///< as typed at enrolment
-  SealedKey key;
+  EncryptedKey key;
   UtcTime created = {};
-  std::string totp = {};  ///< the secret, encrypted with the key (seal_totp); empty: none
+  std::string totp = {};  ///< the secret, encrypted with the key (encrypt_totp); empty: none
   Credentials editions = {};
   UsedCode used = {};
   bool uses_provider = false;  ///< a login has passed OpenID Connect

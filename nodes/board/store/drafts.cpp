@@ -29,8 +29,9 @@ std::string encrypted_draft(const Draft& draft, const link::KeyPair& author) {
                        {"content", draft.content},
                        {"kind", draft.key.kind},
                        {"revision", draft.revision},
-                       {"kept_at_ms", draft.kept_at.value}};
-  return seal_text(author.secret_key, stored.dump(-1, ' ', false, Json::error_handler_t::replace));
+                       {"kept_at_ms", draft.stored_at.value}};
+  return encrypt_text(author.secret_key,
+                      stored.dump(-1, ' ', false, Json::error_handler_t::replace));
 }
 
 bool has_expired(const fs::path& path, UtcTime expiry_start, UtcTime now) {

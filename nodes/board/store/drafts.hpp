@@ -34,7 +34,7 @@ Result<void> check(const DraftKey& key);
 struct Draft {
   DraftKey key;
   std::uint64_t revision = 0;  ///< 0: there is no draft. Never reused, also after a deletion
-  UtcTime kept_at;             ///< 0: unknown
+  UtcTime stored_at;           ///< 0: unknown
   Json content;                ///< the page's own object
 };
 /// Decrypts a draft's file. Nothing: it is damaged, or another author's.

@@ -50,7 +50,7 @@ Login* Logins::with_id(const std::string& id, BootTime now) {
   return nullptr;
 }
 
-bool Logins::look(Login& login, BootTime now) {
+bool Logins::lock_if_idle(Login& login, BootTime now) {
   if (login.kind != LoginKind::password || login.is_pending) return false;
   if (login.is_locked || now - login.active < login.lock_after) return false;
   // A browser may send its cookie with some requests, and the secret of a resume with others.

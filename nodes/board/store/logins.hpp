@@ -60,7 +60,7 @@ class Logins {
   Login* find(const std::string& token, BootTime now);
   Login* with_id(const std::string& id, BootTime now);
   /// Locks who has not touched their screen for long. @return Does it lock now?
-  bool look(Login& login, BootTime now);
+  bool lock_if_idle(Login& login, BootTime now);
   std::size_t size() const { return all_.size(); }
   bool has(const std::string& person) const;
   void for_each(const std::function<void(Login&)>& visit);

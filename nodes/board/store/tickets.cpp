@@ -46,10 +46,10 @@ void for_each_claim(auto& ticket, const auto& visit) {
   visit("lasts", login.lasts.value);
 }
 
-std::string seal_claims(const Ticket& ticket, const link::SecretKey& key) {
+std::string encrypt_claims(const Ticket& ticket, const link::SecretKey& key) {
   Json json = Json::object();
   for_each_claim(ticket, [&](const char* name, const auto& value) { json[name] = value; });
-  return seal_text(key, json.dump(-1, ' ', false, Json::error_handler_t::replace), body_purpose);
+  return encrypt_text(key, json.dump(-1, ' ', false, Json::error_handler_t::replace), body_purpose);
 }
 
 std::optional<Ticket> open_claims(std::string_view body, const link::SecretKey& key) try {
@@ -75,8 +75,9 @@ bool is_logged_out(const Login& login, const PublicKey& user, const Marks& marks
          marks.lost_until(user, lock_mark(login)) >= login.begun_at;
 }
 
-std::string seal_saved_login(const Ticket& ticket, std::string_view secret) {
-  return std::to_string(ticket.until().value) + ' ' + seal_claims(ticket, saved_login_key(secret));
+std::string encrypt_saved_login(const Ticket& ticket, std::string_view secret) {
+  return std::to_string(ticket.until().value) + ' ' +
+         encrypt_claims(ticket, saved_login_key(secret));
 }
 
 std::optional<Ticket> open_saved_login(std::string_view saved, std::string_view secret) {
@@ -99,15 +100,15 @@ void Tickets::trust(std::vector<PublicKey> boards) {
   }
 }
 
-std::string Tickets::seal(const Ticket& ticket) const {
+std::string Tickets::encrypt(const Ticket& ticket) const {
   link::SecretKey key{};
   randombytes_buf(key.data(), key.size());
-  const std::string body = seal_claims(ticket, key);
+  const std::string body = encrypt_claims(ticket, key);
   const link::SecretKey hash = ticket_hash(body);
   const auto content = std::string(key.begin(), key.end()).append(hash.begin(), hash.end());
   std::string text = support::to_hex(own_.public_key) + '.' + support::to_hex(body);
   for (const auto& [board, shared] : shared_) {
-    text += '.' + support::to_hex(seal_text(shared, content, envelope_purpose));
+    text += '.' + support::to_hex(encrypt_text(shared, content, envelope_purpose));
   }
   return text;
 }

@@ -30,7 +30,7 @@ inline Mark lock_mark(const Login& login) { return *parse_mark(login.browser.sub
 bool is_logged_out(const Login& login, const PublicKey& user, const Marks& marks);
 
 /// For the board's disk. Only the login's secret, which the board does not store, decrypts it.
-std::string seal_saved_login(const Ticket& ticket, std::string_view secret);
+std::string encrypt_saved_login(const Ticket& ticket, std::string_view secret);
 std::optional<Ticket> open_saved_login(std::string_view saved, std::string_view secret);
 /// When the saved login expires; 0: it is damaged.
 UtcTime saved_login_until(std::string_view saved);
@@ -41,7 +41,7 @@ class Tickets {
 
   /// Replaces the boards, besides this one, for which it seals and whose tickets it opens.
   void trust(std::vector<PublicKey> boards);
-  std::string seal(const Ticket& ticket) const;
+  std::string encrypt(const Ticket& ticket) const;
   /// Nothing: it is damaged, not from a trusted board, or not for this one.
   std::optional<Ticket> open(std::string_view text) const;
   /// The secret of the resumed login. It is the same for each renewal of the ticket, so resuming

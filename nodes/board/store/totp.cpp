@@ -24,7 +24,7 @@ std::string uri_component(std::string_view text) {
 }  // namespace
 
 std::string make_totp_secret() {
-  return support::from_hex(draw_token(totp_secret_bytes)).value_or("");
+  return support::from_hex(generate_token(totp_secret_bytes)).value_or("");
 }
 
 std::string totp_secret_text(std::string_view secret) {

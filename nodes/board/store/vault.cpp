@@ -46,12 +46,12 @@ std::optional<std::string> open_box(std::string_view box, std::string_view nonce
   return out;
 }
 
-std::optional<SymmetricKey> key_of(std::string_view password, const SealedKey& sealed) {
+std::optional<SymmetricKey> key_of(std::string_view password, const EncryptedKey& ciphertext) {
   SymmetricKey key{};
-  if (sealed.salt.size() != crypto_pwhash_SALTBYTES) return std::nullopt;
+  if (ciphertext.salt.size() != crypto_pwhash_SALTBYTES) return std::nullopt;
   const bool is_made =
-      crypto_pwhash(key.data(), key.size(), password.data(), password.size(), raw(sealed.salt),
-                    sealed.operations, static_cast<std::size_t>(sealed.memory),
+      crypto_pwhash(key.data(), key.size(), password.data(), password.size(), raw(ciphertext.salt),
+                    ciphertext.operations, static_cast<std::size_t>(ciphertext.memory),
                     crypto_pwhash_ALG_ARGON2ID13) == 0;
   if (!is_made) return std::nullopt;
   return key;
@@ -59,32 +59,32 @@ std::optional<SymmetricKey> key_of(std::string_view password, const SealedKey& s
 
 SymmetricKey totp_key(const link::SecretKey& secret) { return derived_key(secret, "vigie totp"); }
 
-std::string seal_with(const SymmetricKey& key, std::string_view text) {
+std::string encrypt_with(const SymmetricKey& key, std::string_view text) {
   const std::string nonce = random(crypto_secretbox_NONCEBYTES);
   return nonce + close_box(text, nonce, key);
 }
 
-std::optional<std::string> open_with(const SymmetricKey& key, std::string_view sealed) {
-  if (sealed.size() < crypto_secretbox_NONCEBYTES) return std::nullopt;
-  return open_box(sealed.substr(crypto_secretbox_NONCEBYTES),
-                  sealed.substr(0, crypto_secretbox_NONCEBYTES), key);
+std::optional<std::string> open_with(const SymmetricKey& key, std::string_view ciphertext) {
+  if (ciphertext.size() < crypto_secretbox_NONCEBYTES) return std::nullopt;
+  return open_box(ciphertext.substr(crypto_secretbox_NONCEBYTES),
+                  ciphertext.substr(0, crypto_secretbox_NONCEBYTES), key);
 }
 
 /// The secret must belong to the public key: another board could have paired them wrongly.
-std::optional<link::KeyPair> open_pair(const SealedKey& sealed, const SymmetricKey& key) {
-  const auto secret = open_box(sealed.secret, sealed.nonce, key);
+std::optional<link::KeyPair> open_pair(const EncryptedKey& ciphertext, const SymmetricKey& key) {
+  const auto secret = open_box(ciphertext.secret, ciphertext.nonce, key);
   link::KeyPair keys;
   if (!secret || secret->size() != keys.secret_key.size()) return std::nullopt;
   std::copy(secret->begin(), secret->end(), keys.secret_key.begin());
   keys.public_key = link::public_key_of(keys.secret_key);
-  if (keys.public_key != sealed.public_key) return std::nullopt;
+  if (keys.public_key != ciphertext.public_key) return std::nullopt;
   return keys;
 }
 
 }  // namespace
 
-SealedKey seal_key(const link::KeyPair& keys, std::string_view password, std::string salt) {
-  SealedKey out;
+EncryptedKey encrypt_key(const link::KeyPair& keys, std::string_view password, std::string salt) {
+  EncryptedKey out;
   out.public_key = keys.public_key;
   out.salt =
       salt.size() == crypto_pwhash_SALTBYTES ? std::move(salt) : random(crypto_pwhash_SALTBYTES);
@@ -98,17 +98,17 @@ SealedKey seal_key(const link::KeyPair& keys, std::string_view password, std::st
   return out;
 }
 
-std::optional<link::KeyPair> open_key(const SealedKey& sealed, std::string_view password) {
-  const auto key = key_of(password, sealed);
-  return key ? open_pair(sealed, *key) : std::nullopt;
+std::optional<link::KeyPair> open_key(const EncryptedKey& ciphertext, std::string_view password) {
+  const auto key = key_of(password, ciphertext);
+  return key ? open_pair(ciphertext, *key) : std::nullopt;
 }
 
-std::vector<link::KeyPair> open_keys(const std::vector<SealedKey>& sealed,
+std::vector<link::KeyPair> open_keys(const std::vector<EncryptedKey>& ciphertext,
                                      std::string_view password) {
-  if (sealed.empty()) (void)seal_key({}, password);
+  if (ciphertext.empty()) (void)encrypt_key({}, password);
   std::map<std::tuple<std::string, std::uint64_t, std::uint64_t>, std::optional<SymmetricKey>> made;
   std::vector<link::KeyPair> opened;
-  for (const SealedKey& one : sealed) {
+  for (const EncryptedKey& one : ciphertext) {
     const std::tuple cost{one.salt, one.operations, one.memory};
     if (!made.contains(cost) && made.size() == salts_tried_max) continue;
     if (!made.contains(cost)) made[cost] = key_of(password, one);
@@ -118,12 +118,12 @@ std::vector<link::KeyPair> open_keys(const std::vector<SealedKey>& sealed,
   return opened;
 }
 
-std::string seal_totp(const link::SecretKey& key, std::string_view secret) {
-  return seal_with(totp_key(key), secret);
+std::string encrypt_totp(const link::SecretKey& key, std::string_view secret) {
+  return encrypt_with(totp_key(key), secret);
 }
 
-std::optional<std::string> open_totp(const link::SecretKey& key, std::string_view sealed) {
-  return open_with(totp_key(key), sealed);
+std::optional<std::string> open_totp(const link::SecretKey& key, std::string_view ciphertext) {
+  return open_with(totp_key(key), ciphertext);
 }
 
 link::SecretKey derived_key(const link::SecretKey& secret, std::string_view what) {
@@ -132,13 +132,14 @@ link::SecretKey derived_key(const link::SecretKey& secret, std::string_view what
   return key;
 }
 
-std::string seal_text(const link::SecretKey& key, std::string_view text, std::string_view purpose) {
-  return seal_with(derived_key(key, purpose), text);
+std::string encrypt_text(const link::SecretKey& key, std::string_view text,
+                         std::string_view purpose) {
+  return encrypt_with(derived_key(key, purpose), text);
 }
 
-std::optional<std::string> open_text(const link::SecretKey& key, std::string_view sealed,
+std::optional<std::string> open_text(const link::SecretKey& key, std::string_view ciphertext,
                                      std::string_view purpose) {
-  return open_with(derived_key(key, purpose), sealed);
+  return open_with(derived_key(key, purpose), ciphertext);
 }
 
 std::string browser_key(const link::SecretKey& key) {
@@ -146,7 +147,7 @@ std::string browser_key(const link::SecretKey& key) {
   return support::to_hex(derived);
 }
 
-std::string draw_token(std::size_t count) { return support::to_hex(random(count)); }
+std::string generate_token(std::size_t count) { return support::to_hex(random(count)); }
 
 std::string hash_name(std::string_view text) {
   std::string out(16, '\0');

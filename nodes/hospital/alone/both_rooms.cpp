@@ -262,18 +262,19 @@ void BothRooms::match(const Found& local, const Found& shared, Level level) {
       shared_.push_back(exam);
     }
   }
-  looked_ = queries_.by_order(both);
-  for (Looked& one : looked_) one.successor.reset();  // the run in the chosen room follows merges
+  order_candidates_ = queries_.by_order(both);
+  for (OrderCandidates& one : order_candidates_)
+    one.successor.reset();  // the run in the chosen room follows merges
   around_.emplace(Surroundings{*context_.directory, context_.federation, level, true, false,
                                context_.unknown_status, context_.time});
-  matches_.emplace(looked_, *around_);
+  matches_.emplace(order_candidates_, *around_);
 }
 
 std::vector<const Exam*> BothRooms::exams_of(std::size_t i) const {
   std::vector<const Exam*> exams;
   if (hl7::is_about_patient(orders_[i].action)) {
-    for (const Exam& exam : looked_[i].exams) exams.push_back(&exam);
-    for (const Exam& exam : looked_[i].renumbered) exams.push_back(&exam);
+    for (const Exam& exam : order_candidates_[i].exams) exams.push_back(&exam);
+    for (const Exam& exam : order_candidates_[i].renumbered) exams.push_back(&exam);
   } else if (const Exam* exam = matches_->exam(i)) {
     exams = matches_->match(i).parts;
     exams.insert(exams.begin(), exam);
@@ -292,10 +293,10 @@ const Exam* BothRooms::in_shared_copy(const Exam& exam) const {
 hl7::Order BothRooms::as_new_order(std::size_t i) const {
   hl7::Order order = received_[i];
   const auto is_shared = [this](const Exam& exam) { return !is_local(exam); };
-  if (std::ranges::none_of(looked_[i].exams, is_shared)) return order;
+  if (std::ranges::none_of(order_candidates_[i].exams, is_shared)) return order;
   order.request = OrderRequests(*matches_).new_request(i, {});
   order.request.sealed =
-      with_known_hazards(order.request.sealed, looked_[i], matches_->exam(i), {});
+      with_known_hazards(order.request.sealed, order_candidates_[i], matches_->exam(i), {});
   if (order.request.key == orders_[i].request.key) {
     order.request.key = received_[i].request.key;
   } else {

@@ -56,7 +56,7 @@ class BothRooms {
   std::vector<hl7::Order> received_, orders_;
   OrderQueries queries_;
   std::vector<Exam> local_, shared_;
-  std::vector<Looked> looked_;
+  std::vector<OrderCandidates> order_candidates_;
   std::optional<Surroundings> around_;
   std::optional<OrderMatches> matches_;
 };

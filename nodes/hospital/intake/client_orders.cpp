@@ -176,7 +176,7 @@ class ClientRun : public std::enable_shared_from_this<ClientRun> {
                                : Error{Errc::too_large, refusal->text}));
     }
     plan_ = std::get<Plan>(std::move(planned));
-    for (const Looked& one : pending_) {
+    for (const OrderCandidates& one : pending_) {
       if (!one.exams.empty() && std::ranges::count(plan_.unchanged, one.exams[0].id) > 0) {
         answers_[one.order] = duplicate_of(one.exams[0]);
       }
@@ -197,7 +197,7 @@ class ClientRun : public std::enable_shared_from_this<ClientRun> {
       return answer.code == Errc::unknown_key_order || answer.code == Errc::wrong_state;
     }
     // The room compares with the first version of an order, which this one may be changing back to.
-    const auto is_unseen = [](const Looked& one) { return one.exams.empty(); };
+    const auto is_unseen = [](const OrderCandidates& one) { return one.exams.empty(); };
     return answer.duplicate && round_ == 1 && std::ranges::any_of(pending_, is_unseen);
   }
 
@@ -206,7 +206,7 @@ class ClientRun : public std::enable_shared_from_this<ClientRun> {
     if (is_plan_outdated(sent, answer)) return begin_round();
     if (answer.code != Errc::ok) return finish(answer);
     std::size_t position = 0;
-    for (const Looked& one : pending_) {
+    for (const OrderCandidates& one : pending_) {
       if (!carries_order(sent, *one.order)) continue;
       Answer& own = answers_[one.order] = answer;
       if (position < answer.exams.size()) own.exam = answer.exams[position++];
@@ -217,7 +217,8 @@ class ClientRun : public std::enable_shared_from_this<ClientRun> {
   }
 
   void fail() {
-    for (const Looked& one : pending_) answers_[one.order] = failed(ports_, one.order->request);
+    for (const OrderCandidates& one : pending_)
+      answers_[one.order] = failed(ports_, one.order->request);
     finish({});
   }
 
@@ -236,7 +237,7 @@ class ClientRun : public std::enable_shared_from_this<ClientRun> {
   OrdersDone done_;
   std::map<const hl7::Order*, Answer> answers_;
   int round_ = 0;
-  std::vector<Looked> pending_;  ///< the orders that had no answer when this round began
+  std::vector<OrderCandidates> pending_;  ///< the orders that had no answer when this round began
   Plan plan_;
 };
 

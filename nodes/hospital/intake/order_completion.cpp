@@ -49,28 +49,30 @@ hl7::Order client_order(const Request& request, const Surroundings& around) {
   return order;
 }
 
-const Exam* changed_exam(const Looked& looked) {
-  return looked.exams.empty() || hl7::is_over(looked.exams[0].state) ? nullptr : &looked.exams[0];
+const Exam* changed_exam(const OrderCandidates& candidates) {
+  return candidates.exams.empty() || hl7::is_over(candidates.exams[0].state) ? nullptr
+                                                                             : &candidates.exams[0];
 }
 
 /// The key lets later messages about the patient find the exam.
-void identify_patient(const Looked& looked, const Surroundings& around, Request& request) {
-  const Exam* exam = changed_exam(looked);
+void identify_patient(const OrderCandidates& candidates, const Surroundings& around,
+                      Request& request) {
+  const Exam* exam = changed_exam(candidates);
   const PatientKey known = exam ? exam->request.patient_key : PatientKey{};
   if (!request.patient_key && !known) {
     request.patient_key =
-        patient_key(around.federation, request.key.legal_entity, looked.order->patient_number);
+        patient_key(around.federation, request.key.legal_entity, candidates.order->patient_number);
   }
-  if (!looked.successor || (exam && known != looked.successor->key)) return;
-  if (!follow_merge(*looked.successor, request))
+  if (!candidates.successor || (exam && known != candidates.successor->key)) return;
+  if (!follow_merge(*candidates.successor, request))
     request.flags = request.flags | ExamFlag::other_patient;
 }
 
-void assess_client_requests(const std::vector<Looked>& looked, const Directory& directory,
-                            Command& command) {
+void assess_client_requests(const std::vector<OrderCandidates>& candidates,
+                            const Directory& directory, Command& command) {
   std::vector<Assessment> all;
   for (const Request& request : requests_of(command)) {
-    const Exam* exam = changed_exam(looked[all.size()]);
+    const Exam* exam = changed_exam(candidates[all.size()]);
     if (!hl7::unseal(request.sealed)) {
       all.emplace_back();
     } else {
@@ -110,13 +112,13 @@ Batch complete_requests(const room::State& state, const room::State* shared, Utc
   do {
     lookups.take_exams(room::look_up(state, lookups.queries()));
   } while (lookups.take_memos(room::recall(state, lookups.keys(), shared)));
-  const std::vector<Looked> looked = lookups.by_order();
-  for (std::size_t i = 0; i < looked.size(); ++i)
-    identify_patient(looked[i], around, requests_of(command)[i]);
+  const std::vector<OrderCandidates> candidates = lookups.by_order();
+  for (std::size_t i = 0; i < candidates.size(); ++i)
+    identify_patient(candidates[i], around, requests_of(command)[i]);
   Plan plan{{{std::move(command), &orders.front()}}, {}};
-  apply_memory(OrderMatches(looked, around), lookups, plan);
+  apply_memory(OrderMatches(candidates, around), lookups, plan);
   command = std::move(plan.steps.front().command);
-  assess_client_requests(looked, directory, command);
+  assess_client_requests(candidates, directory, command);
   if (auto* submit = std::get_if<Submit>(&command)) {
     submit->as_sent.clear();
     for (const hl7::Order& order : orders) submit->as_sent.push_back(order.request);
@@ -180,13 +182,13 @@ Facts answered_facts(const Exam& exam, const std::string& question, const std::s
 /// A hazard that the hospital types outside its order becomes a change of the order.
 Batch complete_text(const room::State& state, const room::State* shared, UtcTime now,
                     const Exam& exam, const std::string& question, const std::string& text) {
-  hl7::Sealed said;
-  if (hl7::unseal(exam.request.sealed)) said.context = answered_facts(exam, question, text);
-  if (said.context.empty()) return {};
+  hl7::Sealed incoming;
+  if (hl7::unseal(exam.request.sealed)) incoming.context = answered_facts(exam, question, text);
+  if (incoming.context.empty()) return {};
   Request request = restated(exam, exam.request);
   const std::uint64_t seen = room::hash_of(request.sealed).low;
   request.sealed =
-      hl7::seal_or(hl7::merge(hl7::unsealed(request.sealed), std::move(said)), request.sealed);
+      hl7::seal_or(hl7::merge(hl7::unsealed(request.sealed), std::move(incoming)), request.sealed);
   Command change = Amend{std::move(request), {}, false, seen};
   Batch follow_up = complete_requests(state, shared, now, change);
   follow_up.steps.insert(follow_up.steps.begin(), batch_step(change).value());

@@ -52,8 +52,8 @@ Answer TrialRoom::apply(Command command) {
     if (key.node == self_ && !key.revoked) proposal.key = key.id;
   }
   proposal.command = std::move(command);
-  room::Effects nobody_hears;
-  return room_.apply(next(room_.applied()), FedTime{utc_now().value}, proposal, nobody_hears);
+  room::Effects ignored_effects;
+  return room_.apply(next(room_.applied()), FedTime{utc_now().value}, proposal, ignored_effects);
 }
 
 void TrialRoom::propose(Command command, std::function<void(const Answer&)> done) {
@@ -71,7 +71,7 @@ void TrialRoom::recall(std::vector<MemoKey> keys, std::function<void(std::vector
 }
 
 /// "ESS-0012 A1 CT p1 REQUESTED": its number, the order's, and what it is by now.
-std::string TrialRoom::told_of(const std::string& number) const {
+std::string TrialRoom::describe_exam(const std::string& number) const {
   const auto id = parse_exam_number(*directory_, number);
   const Exam* exam = id ? room_.state().exams().find(*id) : nullptr;
   if (exam == nullptr) return number;
@@ -89,7 +89,7 @@ void TrialRoom::note(std::string_view feed, std::string_view at, std::string_vie
     what = "refused: " + refusal->place.text() + " " + refusal->text;
   } else {
     for (const std::string& exam : std::get<hl7::Taken>(answer).exams) {
-      what += (what.empty() ? "" : ", ") + told_of(exam);
+      what += (what.empty() ? "" : ", ") + describe_exam(exam);
     }
     if (what.empty()) what = "taken";
   }

@@ -47,7 +47,7 @@ class TrialRoom : public Intake, public ExamLookup {
  private:
   void begin();
   Answer apply(Command command);
-  std::string told_of(const std::string& number) const;
+  std::string describe_exam(const std::string& number) const;
 
   SiteId self_;
   std::shared_ptr<const Directory> directory_ = std::make_shared<Directory>();

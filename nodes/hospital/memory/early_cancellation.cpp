@@ -21,8 +21,8 @@ EarlyCancellation effect_of(const hl7::Sealed& cancellation, const hl7::Order& o
                               cancellation.sending_facility == ordered.sending_facility;
   if (!is_same_sender) return EarlyCancellation::doubtful;
   if (hl7::is_older(cancellation.order_time, order.time, time)) return EarlyCancellation::none;
-  const auto fits = [](const auto& said, const auto& known) {
-    return said == std::remove_cvref_t<decltype(said)>{} || said == known;
+  const auto fits = [](const auto& incoming, const auto& known) {
+    return incoming == std::remove_cvref_t<decltype(incoming)>{} || incoming == known;
   };
   const bool is_same_order = fits(cancellation.orc2, ordered.orc2) &&
                              fits(cancellation.obr18, ordered.obr18) &&
@@ -46,14 +46,14 @@ std::vector<MemoKey> cancellation_keys(const hl7::Order& order) {
 }
 
 void remember_cancellation(MemoSet& memos, const hl7::Order& cancellation) {
-  const hl7::Sealed said = hl7::unsealed(cancellation.request.sealed);
-  hl7::Sealed record = identity_record(said);
+  const hl7::Sealed incoming = hl7::unsealed(cancellation.request.sealed);
+  hl7::Sealed record = identity_record(incoming);
   using hl7::Sealed;
   for (const auto part : {&Sealed::sending_application, &Sealed::sending_facility, &Sealed::orc2,
                           &Sealed::obr18, &Sealed::procedure}) {
-    record.*part = said.*part;
+    record.*part = incoming.*part;
   }
-  record.version = said.version;
+  record.version = incoming.version;
   record.order_time = cancellation.time;
   const MemoKey key = cancellation_keys(cancellation).front();
   std::vector<hl7::Sealed> all = memos.payloads(key);

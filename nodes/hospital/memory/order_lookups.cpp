@@ -16,10 +16,10 @@ namespace vigie::hospital {
 namespace {
 
 bool is_numbered_apart(const hl7::Order& order, std::string_view payload) {
-  const auto said = identity::patient_of({}, order.request.sealed),
+  const auto incoming = identity::patient_of({}, order.request.sealed),
              known = identity::patient_of({}, payload);
-  return compare_numbers(said, known) == identity::Numbers::different &&
-         identity::compare(said, known) == identity::Match::other;
+  return compare_numbers(incoming, known) == identity::Numbers::different &&
+         identity::compare(incoming, known) == identity::Match::other;
 }
 
 }  // namespace
@@ -34,12 +34,12 @@ OrderLookups::OrderLookups(const std::vector<hl7::Order>& orders, std::string fe
   }
   for (const hl7::Order& order : orders) {
     if (order.action == hl7::Action::nothing) continue;
-    const hl7::Sealed said = hl7::unsealed(order.request.sealed);
-    const bool brings_hazard = has_hazard(facts_in(said), said);
+    const hl7::Sealed incoming = hl7::unsealed(order.request.sealed);
+    const bool brings_hazard = has_hazard(facts_in(incoming), incoming);
     seeks_numbered_ = seeks_numbered_ || brings_hazard || order.patient_number.empty();
     seeks_numbered_ |= !order.prior.pid.empty() && order.prior_patient_number.empty();
     may_bring_hazard_ = may_bring_hazard_ || hl7::is_about_patient(order.action) || brings_hazard;
-    add_patient(order.request.establishment, said);
+    add_patient(order.request.establishment, incoming);
     if (hl7::is_about_patient(order.action)) {
       add_patient(order.request.establishment, order.prior);
     } else {
@@ -135,12 +135,13 @@ std::vector<const Exam*> OrderLookups::exams() const {
   return all;
 }
 
-std::vector<Looked> OrderLookups::by_order() const {
-  std::vector<Looked> looked = of_feed_ ? of_feed_->by_order(found_) : std::vector<Looked>();
-  for (std::size_t i = looked.size(); i < orders_.size(); ++i)
-    looked.push_back({&orders_[i], found_[i]});
+std::vector<OrderCandidates> OrderLookups::by_order() const {
+  std::vector<OrderCandidates> candidates =
+      of_feed_ ? of_feed_->by_order(found_) : std::vector<OrderCandidates>();
+  for (std::size_t i = candidates.size(); i < orders_.size(); ++i)
+    candidates.push_back({&orders_[i], found_[i]});
   const MemoSet memos(memos_);
-  for (Looked& one : looked) {
+  for (OrderCandidates& one : candidates) {
     const hl7::Order& order = *one.order;
     if (auto successor = successor_of(memos, order, federation_)) {
       if (!one.successor) one.successor = successor;
@@ -154,7 +155,7 @@ std::vector<Looked> OrderLookups::by_order() const {
         one.exams.push_back(*exam);
     }
   }
-  return looked;
+  return candidates;
 }
 
 Batch OrderLookups::guard(std::size_t queries_count) const {

@@ -23,7 +23,7 @@ class OrderLookups {
   /// @return true: there is more to look up.
   bool take_memos(std::vector<Memo> found);
 
-  std::vector<Looked> by_order() const;
+  std::vector<OrderCandidates> by_order() const;
   /// Each once.
   std::vector<const Exam*> exams() const;
   const std::vector<Memo>& memos() const { return memos_; }

@@ -81,7 +81,7 @@ struct PlannedRequest {
 void remember_unmatched_cancellations(const OrderMatches& orders, MemoSet& memos) {
   for (std::size_t i = 0; i < orders.size(); ++i) {
     const hl7::Order& order = orders.order(i);
-    const auto orders_it = [&](const Looked& other) {
+    const auto orders_it = [&](const OrderCandidates& other) {
       return other.order->action == hl7::Action::submit &&
              other.order->request.key.number == order.request.key.number;
     };
@@ -115,7 +115,7 @@ class MemoryStage {
     const std::vector<PlannedRequest> planned = requests_in(plan);
     for (std::size_t i = 0; i < orders_.size(); ++i) {
       if (hl7::is_about_patient(orders_.order(i).action)) {
-        learn_from_record(orders_.looked(i));
+        learn_from_record(orders_.candidates(i));
       } else if (orders_.exam(i)) {
         learn_from_unapplied(orders_.order(i), *orders_.exam(i));
       }
@@ -149,10 +149,10 @@ class MemoryStage {
 
   /// One Submit carries the requests of several orders.
   const hl7::Order* order_behind(const Request& request, const Step& step) const {
-    for (const Looked& one : orders_.all()) {
-      const Request& said = one.order->request;
-      if (one.order->states_order && said.key.number == request.key.number &&
-          said.procedure == request.procedure && said.side == request.side) {
+    for (const OrderCandidates& one : orders_.all()) {
+      const Request& incoming = one.order->request;
+      if (one.order->states_order && incoming.key.number == request.key.number &&
+          incoming.procedure == request.procedure && incoming.side == request.side) {
         return one.order;
       }
     }
@@ -183,11 +183,12 @@ class MemoryStage {
     after_.records_at(subject.request).learn(subject.payload, facts, order, around_.time);
   }
 
-  void learn_from_record(const Looked& looked) {
-    const hl7::Order message = forwarded_merge(*looked.order, looked.successor);
+  void learn_from_record(const OrderCandidates& candidates) {
+    const hl7::Order message = forwarded_merge(*candidates.order, candidates.successor);
     Request request = message.request;
-    if (looked.successor && message.prior.pid.empty()) follow_merge(*looked.successor, request);
-    remember_merge(after_.memos, *looked.order);
+    if (candidates.successor && message.prior.pid.empty())
+      follow_merge(*candidates.successor, request);
+    remember_merge(after_.memos, *candidates.order);
     after_.records_at(request).follow(message, around_.time);
     const ParsedRequest subject(request, {});
     learn(subject, facts_in(hl7::unsealed(message.request.sealed)), message);
@@ -202,8 +203,8 @@ class MemoryStage {
   /// An exam that is over, or is being cancelled, takes no facts. They still hold for its patient.
   void learn_from_unapplied(const hl7::Order& order, const Exam& exam) {
     if (!hl7::is_over(exam.state) && order.action != hl7::Action::cancel) return;
-    const ParsedRequest said(order.request, {}), known(exam.request, {});
-    learn(has_left(exam) ? said : known, facts_beyond(said.facts, known.facts), order);
+    const ParsedRequest incoming(order.request, {}), known(exam.request, {});
+    learn(has_left(exam) ? incoming : known, facts_beyond(incoming.facts, known.facts), order);
   }
 
   /// Only what the plan changes in an exam is news: a hospital repeats its order in every message.
@@ -334,10 +335,10 @@ void apply_memory(const OrderMatches& orders, const OrderLookups& lookups, Plan&
 
 std::variant<Plan, hl7::Refusal> plan_with_memory(const OrderLookups& lookups,
                                                   const Surroundings& around) {
-  const std::vector<Looked> looked = lookups.by_order();
-  auto planned = plan(looked, around);
+  const std::vector<OrderCandidates> candidates = lookups.by_order();
+  auto planned = plan(candidates, around);
   if (!room::levels::keeps_memos(around.level)) return planned;
-  const OrderMatches orders(looked, around);
+  const OrderMatches orders(candidates, around);
   const auto* refusal = std::get_if<hl7::Refusal>(&planned);
   if (!refusal) {
     apply_memory(orders, lookups, std::get<Plan>(planned));

@@ -34,18 +34,19 @@ void improve_identity(hl7::Sealed& record, const hl7::Sealed& patient) {
     return std::tuple(!one.identity.ipp.empty(), hl7::has_real_name(one.identity),
                       static_cast<bool>(one.record_time), one.pid.size());
   };
-  const hl7::Sealed said = identity_record(patient);
+  const hl7::Sealed incoming = identity_record(patient);
   // The record keeps an INS that only one of the two has.
-  if (record.former.empty()) record.former = said.former;
+  if (record.former.empty()) record.former = incoming.former;
   // A record that was found under a former name takes the corrected one.
-  const bool is_corrected = said.former_names.size() > record.former_names.size();
-  if (is_corrected) record.former_names = said.former_names;
-  if (rank(said) <= rank(record) && (!is_corrected || said.identity.ipp != record.identity.ipp))
+  const bool is_corrected = incoming.former_names.size() > record.former_names.size();
+  if (is_corrected) record.former_names = incoming.former_names;
+  if (rank(incoming) <= rank(record) &&
+      (!is_corrected || incoming.identity.ipp != record.identity.ipp))
     return;
-  add_former_name(record.former_names, record.identity, said.identity);
+  add_former_name(record.former_names, record.identity, incoming.identity);
   const std::string visit = record.identity.visit;
-  record.pid = said.pid;
-  record.identity = said.identity;
+  record.pid = incoming.pid;
+  record.identity = incoming.identity;
   if (!visit.empty()) record.identity.visit = visit;
 }
 
@@ -72,10 +73,10 @@ Arrival arrival_of(const hl7::Order& message, const hl7::Sealed& record,
           !withdrawn.empty() && withdrawn[0].name == sender && precedes(withdrawn[0].facts_time)};
 }
 
-void note_arrival(const hl7::Order& message, const Facts& said, Arrival arrival,
+void note_arrival(const hl7::Order& message, const Facts& incoming, Arrival arrival,
                   hl7::Sealed& record) {
   const hl7::Digest sender = hl7::sender_of(message);
-  for (const hl7::ContextItem& fact : said) {
+  for (const hl7::ContextItem& fact : incoming) {
     if (is_withdrawal(fact)) {
       record.provenance.senders = {{.name = sender, .facts_time = message.time}};
     } else if (!is_measurement(fact) && !arrival.precedes_statement) {
@@ -91,16 +92,17 @@ void note_arrival(const hl7::Order& message, const Facts& said, Arrival arrival,
 Records records_meant_by(const hl7::Order& message, const hl7::Sealed& patient, Records records) {
   const hl7::Identity& now = patient.identity;
   const bool is_merge = !message.prior.pid.empty();
-  identity::Patient said = patient_of(patient);
-  said.former_numbers = message.numbers;
+  identity::Patient incoming = patient_of(patient);
+  incoming.former_numbers = message.numbers;
   std::erase_if(records, [&](const hl7::Sealed& record) {
     if (match_prior(message, record) == identity::Match::same) return false;
     return (is_merge || !message.patient_number.empty()) &&
-           compare_numbers(patient_of(record), said) != identity::Numbers::own;
+           compare_numbers(patient_of(record), incoming) != identity::Numbers::own;
   });
   Records meant = records;
   std::erase_if(meant, [&](const hl7::Sealed& record) {
-    if (!message.moved) return identity::compare(patient_of(record), said) != identity::Match::same;
+    if (!message.moved)
+      return identity::compare(patient_of(record), incoming) != identity::Match::same;
     const std::string& visit = record.identity.visit;
     return visit.empty() || (std::ranges::count(message.moved->visits, visit) == 0 &&
                              std::ranges::count(message.moved->accounts, visit) == 0);
@@ -392,11 +394,11 @@ void PatientRecords::learn(const hl7::Sealed& patient, const Facts& facts,
   hl7::Sealed record = found.empty() ? identity_record(patient) : found.front().record;
   for (const hl7::Sealed& identity : identities_of(patient)) improve_identity(record, identity);
   const Facts before = record.context = history_of(patient);
-  const Facts said = with_time(facts, message.time);
+  const Facts incoming = with_time(facts, message.time);
   const Arrival arrival = arrival_of(message, record, time);
-  add_facts(record.context, said, arrival, record);
+  add_facts(record.context, incoming, arrival, record);
   const bool has_news = record.context != before;
-  const bool has_facts = has_news || facts_beyond(said, before).size() < said.size();
+  const bool has_facts = has_news || facts_beyond(incoming, before).size() < incoming.size();
   const bool has_moved =
       found.size() > 1 ||
       (!found.empty() &&
@@ -404,7 +406,7 @@ void PatientRecords::learn(const hl7::Sealed& patient, const Facts& facts,
         hl7::has_real_name(record.identity) != hl7::has_real_name(found.front().record.identity) ||
         hl7::ins_number(record) != hl7::ins_number(found.front().record)));
   if (!has_facts && !has_moved) return;
-  if (has_facts) note_arrival(message, said, arrival, record);
+  if (has_facts) note_arrival(message, incoming, arrival, record);
   // The facts of several stays do not move with one of them.
   if (has_news && is_other_stay(record.identity, patient.identity)) record.identity.visit.clear();
   add_aliases(patient, message.time);  // also for a later stay

@@ -24,10 +24,10 @@ struct ClosedComparison {
   const Exam* record = nullptr;  ///< null: it is unavailable
 };
 
-ClosedComparison compare_without_record(const Request& said) {
-  const auto hazards = std::ranges::count(hl7::facts_of(said).hazards, clinical::Presence::present,
-                                          &clinical::Hazard::presence);
-  if (said.side == Side::none && hazards == 0) return {};
+ClosedComparison compare_without_record(const Request& incoming) {
+  const auto hazards = std::ranges::count(hl7::facts_of(incoming).hazards,
+                                          clinical::Presence::present, &clinical::Hazard::presence);
+  if (incoming.side == Side::none && hazards == 0) return {};
   return {clinical::assess(clinical::Difference::unknown_procedure),
           hl7::remark_item(hl7::Remark::no_archive)};
 }
@@ -80,7 +80,7 @@ Submit contradiction_entry(const OrderMatches& orders, std::size_t i, Request re
                            const ClosedComparison& found) {
   const hl7::Order& order = orders.order(i);
   const Exam& closed = found.record ? *found.record : *orders.exam(i);
-  if (hl7::names_nobody(order)) {
+  if (hl7::lacks_patient_identity(order)) {
     request.sealed = of_patient(closed.request.sealed, request.sealed);
     request.patient_key = closed.request.patient_key;
   }
@@ -127,13 +127,13 @@ void add_former_patients(const hl7::Order& order, std::string_view federation,
     if (!one.number.empty() && one.number != order.patient_number && !order.changes_only_ins)
       out.keys.push_back(patient_key(federation, order.request.key.legal_entity, one.number));
   }
-  const identity::Patient said = patient_of(order.request);
+  const identity::Patient incoming = patient_of(order.request);
   auto& others = out.other_numbers;
-  others.insert(others.end(), {hl7::ins_number(order.prior), said.ins});
+  others.insert(others.end(), {hl7::ins_number(order.prior), incoming.ins});
   if (order.moved || order.prior_patient_number.empty())
     std::ranges::copy(stays_named_in(order), std::back_inserter(others));
-  if (has_real_name(said.who) && said.who.birth_date > "1902")  // else it is a placeholder
-    others.push_back(said.who.birth_date.substr(0, 8));
+  if (has_real_name(incoming.who) && incoming.who.birth_date > "1902")  // else it is a placeholder
+    others.push_back(incoming.who.birth_date.substr(0, 8));
   std::erase(others, "");
 }
 
@@ -153,9 +153,9 @@ std::optional<AmendClosed> plan_refiling(hl7::Order order, const room::ClosedExa
                                                                is_known_by_stay(exam, order)));
   if (order.prior.pid.empty() || !is_meant || exam.parent || changes.is_repeated(exam, order))
     return {};
-  hl7::Sealed said = hl7::unsealed(order.request.sealed);
-  said.context.clear();  // today's allergies and age do not bear on an old exam
-  order.request.sealed = hl7::seal_or(said, order.request.sealed);
+  hl7::Sealed incoming = hl7::unsealed(order.request.sealed);
+  incoming.context.clear();  // today's allergies and age do not bear on an old exam
+  order.request.sealed = hl7::seal_or(incoming, order.request.sealed);
   if (!order.moved && exam.request.age_class != AgeClass::unknown)
     order.request.age_class = exam.request.age_class;
   const auto request = patient_update(order, exam, {}, around);
@@ -166,7 +166,7 @@ std::optional<AmendClosed> plan_refiling(hl7::Order order, const room::ClosedExa
                            has(request->flags, ExamFlag::other_patient);
   if (request->patient_key == patient && patient_of(*request).ins == known.ins && !is_in_doubt)
     return {};
-  changes.amend(order, exam, changes.recorded(exam, order, said, *request), true, false);
+  changes.amend(order, exam, changes.recorded(exam, order, incoming, *request), true, false);
   return AmendClosed{exam.id, std::get<Amend>(changes.take().steps.front().command), closed.record,
                      closed.archived_at};
 }

@@ -28,12 +28,12 @@ namespace {
 
 /// `newer` changes something that the room holds beside the payload.
 bool changes_attributes(const Request& known, const Request& newer) {
-  const auto has_new = [](const auto& have, const auto& said) {
-    return std::ranges::any_of(said,
+  const auto has_new = [](const auto& have, const auto& incoming) {
+    return std::ranges::any_of(incoming,
                                [&](const auto& one) { return std::ranges::count(have, one) == 0; });
   };
-  const auto differs = [](auto have, auto said) {
-    return said != decltype(said){} && have != said;
+  const auto differs = [](auto have, auto incoming) {
+    return incoming != decltype(incoming){} && have != incoming;
   };
   return newer.asked < known.asked || newer.callback_phone != known.callback_phone ||
          has_new(known.accessions, newer.accessions) || has_new(known.studies, newer.studies) ||
@@ -44,11 +44,11 @@ bool changes_attributes(const Request& known, const Request& newer) {
 
 /// A RIS also says "reported" of Vigie's own report. An acquisition ends an earlier "not done".
 void update_status(const Exam& exam, const hl7::Order& order, const hl7::Sealed& known,
-                   hl7::Sealed& said) {
-  if (!exam.reports.empty()) std::erase(said.context, hl7::remark_item(hl7::Remark::reported));
+                   hl7::Sealed& incoming) {
+  if (!exam.reports.empty()) std::erase(incoming.context, hl7::remark_item(hl7::Remark::reported));
   if (order.action == hl7::Action::acquisition_complete &&
       hl7::holds_item(known.context, hl7::remark_item(hl7::Remark::not_done))) {
-    said.context.push_back({std::string(hl7::status_code)});
+    incoming.context.push_back({std::string(hl7::status_code)});
   }
 }
 
@@ -75,30 +75,31 @@ const Request& ExamChanges::request_in(const Exam& exam) const {
   return at == changed_.end() ? exam.request : at->second;
 }
 
-Request ExamChanges::merged(const Exam& exam, const hl7::Order& order, Request said) const {
+Request ExamChanges::merged(const Exam& exam, const hl7::Order& order, Request incoming) const {
   Request known = request_in(exam);
   if (is_repeated(exam, order)) return restated(exam, std::move(known));
   // Reports go to the system that orders the exam, not to the one that announced it.
   const bool orders_it =
-      has(exam.flags, ExamFlag::announced) && !has(said.flags, ExamFlag::announced);
+      has(exam.flags, ExamFlag::announced) && !has(incoming.flags, ExamFlag::announced);
   if (orders_it) known.sealed = without_sender(known.sealed);
   const Protocol* protocol = around_.directory.protocol(exam.protocol);
   const hl7::Sealed before = with_version(known);
   hl7::Lateness late = hl7::lateness_of(order, before, around_.time);
   late.facts = late.facts || (orders_it && order.action == hl7::Action::submit);
-  const hl7::Sealed stated = hl7::unsealed(said.sealed);
+  const hl7::Sealed stated = hl7::unsealed(incoming.sealed);
   hl7::Sealed taken = stated;
   if (around_.source == OrderSource::feed) {  // what a person types is never an echo
     if (!order.says_phone && !known.callback_phone.empty()) taken.callback_phone.clear();
     hl7::drop_echoes(order, before, taken);
-    if (taken.callback_phone != stated.callback_phone) said.callback_phone = known.callback_phone;
+    if (taken.callback_phone != stated.callback_phone)
+      incoming.callback_phone = known.callback_phone;
     if (!late.order) hl7::set_contradiction_aside(order, before, protocol, taken);
     update_status(exam, order, before, taken);
   }
   hl7::Sealed after = hl7::merge(before, std::move(taken), late, protocol);
   late.order ? hl7::note_undone_side(order, stated, after) : hl7::settle_side(order, stated, after);
   if (orders_it) hl7::note_earlier_notice(before, after);
-  return recorded(exam, order, stated, with_merged(known, std::move(said), after, late));
+  return recorded(exam, order, stated, with_merged(known, std::move(incoming), after, late));
 }
 
 bool ExamChanges::is_repeated(const Exam& exam, const hl7::Order& order) const {
@@ -109,12 +110,13 @@ bool ExamChanges::is_repeated(const Exam& exam, const hl7::Order& order) const {
          (is_first && hl7::is_superseded_version(order, known, around_.time));
 }
 
-Request ExamChanges::recorded(const Exam& exam, const hl7::Order& order, const hl7::Sealed& said,
-                              Request request) const {
+Request ExamChanges::recorded(const Exam& exam, const hl7::Order& order,
+                              const hl7::Sealed& incoming, Request request) const {
   auto after = hl7::unseal(request.sealed);
   if (!after) return request;
   const hl7::Sealed before = with_version(request_in(exam));
-  hl7::record_message(order, before, said, hl7::lateness_of(order, before, around_.time), *after);
+  hl7::record_message(order, before, incoming, hl7::lateness_of(order, before, around_.time),
+                      *after);
   request.sealed = hl7::seal_or(*std::move(after), request.sealed);
   return request;
 }
@@ -200,15 +202,16 @@ void ExamChanges::set_aside(const hl7::Order& order, const Exam& exam, Concerns 
 
 void ExamChanges::report_refused(const hl7::Order& order, const Exam& exam) {
   const bool is_cancel = order.action == hl7::Action::cancel;
-  const Request& said = order.request;
-  const Request request =
-      is_cancel ? with_payload(exam, order, context_only(said.sealed)) : merged(exam, order, said);
+  const Request& incoming = order.request;
+  const Request request = is_cancel ? with_payload(exam, order, context_only(incoming.sealed))
+                                    : merged(exam, order, incoming);
   Assessment assessment = assessment_of(exam, request);
   std::vector<std::string> lines;
   if (is_cancel) {
     assessment.add(clinical::assess(clinical::Difference::cancellation));
-    lines = {"annulation", hl7::procedure_words(said.procedure),
-             std::string(hl7::side_in_french(said.side)), support::join(said.accessions, " ")};
+    lines = {"annulation", hl7::procedure_words(incoming.procedure),
+             std::string(hl7::side_in_french(incoming.side)),
+             support::join(incoming.accessions, " ")};
   }
   if (assessment.impact != Impact::stop) return;
   if (assessment.concerns.contains(Concern::urgency)) lines.emplace_back("urgence relevée");
@@ -224,7 +227,7 @@ void ExamChanges::move_time(const hl7::Order& order, const Exam& exam, const std
   const hl7::Provenance before = hl7::provenance_of(known), after = hl7::provenance_of(now);
   const bool has_moved = before.senders != after.senders || before.former != after.former ||
                          known.imaging != now.imaging;
-  if (!has_moved || !room::levels::ignores_sealed_trailer(around_.level)) return;
+  if (!has_moved || !room::levels::ignores_payload_trailer(around_.level)) return;
   Request request = restated(exam, request_in(exam));
   request.sealed = sealed;
   amend(order, exam, std::move(request), true, true);
@@ -267,39 +270,39 @@ Assessment assess_merge(const hl7::Order& order, const Exam& exam, const Surroun
 
 hl7::Order record_for(const Exam& exam, hl7::Order record) {
   const hl7::Sealed known = hl7::unsealed(exam.request.sealed);
-  hl7::Sealed said = hl7::unsealed(record.request.sealed);
-  hl7::drop_echoes(record, known, said);
-  const std::string &own = known.identity.visit, &named = said.identity.visit;
+  hl7::Sealed incoming = hl7::unsealed(record.request.sealed);
+  hl7::drop_echoes(record, known, incoming);
+  const std::string &own = known.identity.visit, &named = incoming.identity.visit;
   const bool is_other_stay = !own.empty() && !named.empty() && own != named;
   const bool is_settled = !is_open(exam) && !has(exam.flags, ExamFlag::critical);
-  for (hl7::ContextItem& item : said.context) {
+  for (hl7::ContextItem& item : incoming.context) {
     if (item.code != hl7::stay_code || item.remark == hl7::Remark::died) continue;
     if (is_other_stay || is_settled)
       item = hl7::labelled("other", is_other_stay ? "Autre séjour" : "Séjour", item);
   }
   // A laboratory goes on reporting for the whole stay.
-  std::erase_if(said.context, [&](const hl7::ContextItem& item) {
+  std::erase_if(incoming.context, [&](const hl7::ContextItem& item) {
     const bool is_in_time =
         item.flag == hl7::ResultFlag::critical ? is_open(exam) : stage_of(exam) < ExamState::ready;
     return record.is_result && !hl7::is_safety(item.code) && !is_in_time;
   });
-  record.request.sealed = hl7::seal_or(std::move(said), record.request.sealed);
+  record.request.sealed = hl7::seal_or(std::move(incoming), record.request.sealed);
   return record;
 }
 
 const Exam* exam_without_side(const hl7::Order& cancel, const std::vector<Exam>& exams) {
-  const Request& said = cancel.request;
-  if (said.side != Side::left && said.side != Side::right) return nullptr;
-  const auto patient = hl7::patient_of(hl7::unsealed(said.sealed), said.key.number);
+  const Request& incoming = cancel.request;
+  if (incoming.side != Side::left && incoming.side != Side::right) return nullptr;
+  const auto patient = hl7::patient_of(hl7::unsealed(incoming.sealed), incoming.key.number);
   for (const Exam& exam : exams) {
     const hl7::Sealed known = hl7::unsealed(exam.request.sealed);
     const auto is_filler = [&](const std::string& field) {
       return cancel.keyed_by_filler && hl7::piece(field, '^', 1) == cancel.filler.number;
     };
-    const bool has_number = exam.request.key.number == said.key.number || is_filler(known.orc3) ||
-                            is_filler(known.obr3);
-    if (has_number && exam.request.establishment == said.establishment &&
-        hl7::holds_item(known.context, remaining_side_item(said.side)) &&
+    const bool has_number = exam.request.key.number == incoming.key.number ||
+                            is_filler(known.orc3) || is_filler(known.obr3);
+    if (has_number && exam.request.establishment == incoming.establishment &&
+        hl7::holds_item(known.context, remaining_side_item(incoming.side)) &&
         hl7::may_change_order(hl7::patient_of(known, patient.order), patient)) {
       return &exam;
     }

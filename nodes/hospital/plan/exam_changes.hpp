@@ -29,13 +29,13 @@ class ExamChanges {
   /// The exam's request after the commands planned so far.
   const Request& request_in(const Exam& exam) const;
   /// `said` merged into that request.
-  Request merged(const Exam& exam, const hl7::Order& order, Request said) const;
+  Request merged(const Exam& exam, const hl7::Order& order, Request incoming) const;
   /// Likewise for a payload alone.
   Request with_payload(const Exam& exam, const hl7::Order& order, const std::string& sealed) const;
   /// The exam has had this very message.
   bool is_repeated(const Exam& exam, const hl7::Order& order) const;
   /// `request` with the record that the exam has had `said`, of `order`. merged() includes this.
-  Request recorded(const Exam& exam, const hl7::Order& order, const hl7::Sealed& said,
+  Request recorded(const Exam& exam, const hl7::Order& order, const hl7::Sealed& incoming,
                    Request request) const;
   Assessment assessment_of(Exam exam, const Request& request) const;
   /// True if `request` adds to that request, or orders an exam that was only announced.

@@ -80,11 +80,12 @@ OrderQueries::OrderQueries(const std::vector<hl7::Order>& orders, std::string_vi
   }
 }
 
-std::vector<Looked> OrderQueries::by_order(const std::vector<std::vector<Exam>>& found) const {
-  std::vector<Looked> looked;
-  for (const hl7::Order& order : orders_) looked.push_back({&order, {}});
+std::vector<OrderCandidates> OrderQueries::by_order(
+    const std::vector<std::vector<Exam>>& found) const {
+  std::vector<OrderCandidates> candidates;
+  for (const hl7::Order& order : orders_) candidates.push_back({&order, {}});
   for (std::size_t i = 0; i < queries_.size(); ++i) {
-    Looked& one = looked[order_of_query_[i]];
+    OrderCandidates& one = candidates[order_of_query_[i]];
     const bool is_text_search = !queries_[i].sealed_has.empty();
     for (const Exam& exam : found[i]) {
       if (is_text_search && had_number_of(exam, *one.order)) {
@@ -97,15 +98,15 @@ std::vector<Looked> OrderQueries::by_order(const std::vector<std::vector<Exam>>&
       }
     }
   }
-  for (Looked& one : looked) {
+  for (OrderCandidates& one : candidates) {
     one.successor = successor_in(one.renumbered, *one.order);
   }
-  return looked;
+  return candidates;
 }
 
-OrderMatches::OrderMatches(const std::vector<Looked>& orders, const Surroundings& around)
+OrderMatches::OrderMatches(const std::vector<OrderCandidates>& orders, const Surroundings& around)
     : orders_(orders), around_(around) {
-  for (const Looked& one : orders_) {
+  for (const OrderCandidates& one : orders_) {
     hl7::Match& found = matches_.emplace_back();
     if (around_.source == OrderSource::feed) {
       found = hl7::match(*one.order, one.exams, around_.time);

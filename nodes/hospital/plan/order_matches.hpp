@@ -19,7 +19,7 @@ class OrderQueries {
 
   const std::vector<ExamQuery>& all() const { return queries_; }
   /// @param found One list for each of all().
-  std::vector<Looked> by_order(const std::vector<std::vector<Exam>>& found) const;
+  std::vector<OrderCandidates> by_order(const std::vector<std::vector<Exam>>& found) const;
 
  private:
   const std::vector<hl7::Order>& orders_;
@@ -30,12 +30,12 @@ class OrderQueries {
 /// Orders are named by their position in the message. Both arguments must outlive it.
 class OrderMatches {
  public:
-  OrderMatches(const std::vector<Looked>& orders, const Surroundings& around);
+  OrderMatches(const std::vector<OrderCandidates>& orders, const Surroundings& around);
 
   std::size_t size() const { return orders_.size(); }
-  const std::vector<Looked>& all() const { return orders_; }
+  const std::vector<OrderCandidates>& all() const { return orders_; }
   const Surroundings& around() const { return around_; }
-  const Looked& looked(std::size_t i) const { return orders_[i]; }
+  const OrderCandidates& candidates(std::size_t i) const { return orders_[i]; }
   const hl7::Order& order(std::size_t i) const { return *orders_[i].order; }
   const hl7::Match& match(std::size_t i) const { return matches_[i]; }
   /// nullptr: the order refers to no known exam.
@@ -59,7 +59,7 @@ class OrderMatches {
   bool differs(std::size_t i) const;
   bool has_better_claim(std::size_t other, std::size_t i) const;
 
-  const std::vector<Looked>& orders_;
+  const std::vector<OrderCandidates>& orders_;
   const Surroundings& around_;
   std::vector<hl7::Match> matches_;
   std::map<std::size_t, ExamId> siblings_;

@@ -15,9 +15,9 @@ namespace vigie::hospital {
 namespace {
 
 /// The message names only some of the exam's accession numbers: the others are still wanted.
-bool names_a_part(const Request& said, const Request& known) {
+bool names_a_part(const Request& incoming, const Request& known) {
   const auto count = std::ranges::count_if(known.accessions, [&](const std::string& accession) {
-    return std::ranges::find(said.accessions, accession) != said.accessions.end();
+    return std::ranges::find(incoming.accessions, accession) != incoming.accessions.end();
   });
   return count > 0 && static_cast<std::size_t>(count) < known.accessions.size();
 }
@@ -37,9 +37,9 @@ bool replaces_unknown_order(const OrderMatches& orders, std::size_t i) {
     return !hl7::is_over(exam.state) && hl7::has_number_of(exam.request.key, order.request.key);
   };
   return order.is_replaced && orders.around().is_sure &&
-         std::ranges::none_of(orders.looked(i).exams, has_number) &&
+         std::ranges::none_of(orders.candidates(i).exams, has_number) &&
          std::ranges::any_of(orders.all(),
-                             [](const Looked& one) { return one.order->is_replacement; });
+                             [](const OrderCandidates& one) { return one.order->is_replacement; });
 }
 
 bool is_closed_with_report(const Exam& exam, const Surroundings& around) {
@@ -81,7 +81,7 @@ Refused OrderNotices::cancel(std::size_t i) {
     final_refusal_->text = "Examen déjà interprété et clos";  // listed among the refused orders
     return {};
   }
-  const Exam* halved = exam_without_side(order, orders_.looked(i).exams);
+  const Exam* halved = exam_without_side(order, orders_.candidates(i).exams);
   if (halved && (!exam || exam == halved)) return leave(halved->id);
   if (!exam && !requests_.submitted(i)) {
     if (orders_.match(i).another) return announce(i);
@@ -104,11 +104,11 @@ bool OrderNotices::outlives_cancel(std::size_t i, const Exam& exam) {
   const hl7::Order& order = orders_.order(i);
   const Side side = order.request.side;
   if (orders_.is_overtaken(i, exam)) {
-    hl7::Sealed said = hl7::unsealed(context_only(order.request.sealed));
+    hl7::Sealed incoming = hl7::unsealed(context_only(order.request.sealed));
     hl7::note_unapplied(
-        said, Concerns::of(Concern::cancellation),
+        incoming, Concerns::of(Concern::cancellation),
         hl7::outdated_item("Annulation", order.reason.empty() ? "sans motif" : order.reason));
-    changes_.add_context(order, exam, hl7::seal_or(std::move(said), {}));
+    changes_.add_context(order, exam, hl7::seal_or(std::move(incoming), {}));
     return true;
   }
   const bool is_one_side = side == Side::left || side == Side::right;
@@ -133,8 +133,8 @@ void OrderNotices::add_cancels(std::size_t i) {
   const bool is_active = exam && !hl7::is_over(exam->state);
   const bool goes_on = is_active && has_begun(*exam);
   if (goes_on) {
-    const std::string& said = order.request.sealed;
-    merge_notice(i, is_identity_open ? noted(said, requests_.two_patients_note(i)) : said);
+    const std::string& incoming = order.request.sealed;
+    merge_notice(i, is_identity_open ? noted(incoming, requests_.two_patients_note(i)) : incoming);
     if (is_final(exam->state)) {
       changes_.set_aside(order, *exam, Concerns::of(Concern::cancellation),
                          hl7::remark_item(hl7::Remark::late_cancel));
@@ -157,7 +157,7 @@ void OrderNotices::add_cancels(std::size_t i) {
 
 /// A notice about an order that the room does not have.
 Refused OrderNotices::announce(std::size_t i) {
-  if (orders_.match(i).another && hl7::names_nobody(orders_.order(i))) {
+  if (orders_.match(i).another && hl7::lacks_patient_identity(orders_.order(i))) {
     return hl7::Refusal{hl7::ErrorCode::required_field,
                         {"PID", 1, 3},
                         "Plusieurs patients ont ce numéro de demande : dire lequel"};
@@ -221,14 +221,15 @@ void OrderNotices::acquisition_started(std::size_t i) {
 
 void OrderNotices::acquisition_complete(std::size_t i) {
   const hl7::Order& order = orders_.order(i);
-  const Request& said = order.request;
+  const Request& incoming = order.request;
   if (const Exam* exam = orders_.exam(i)) {
-    const std::string sealed = is_early(*exam)
-                                   ? noted(said.sealed, hl7::remark_item(hl7::Remark::done_early))
-                                   : said.sealed;
+    const std::string sealed =
+        is_early(*exam) ? noted(incoming.sealed, hl7::remark_item(hl7::Remark::done_early))
+                        : incoming.sealed;
     merge_notice(i, sealed);
   }
-  changes_.add(order, AcquisitionComplete{exam_ref(i), said.accessions, said.studies, 0, false});
+  changes_.add(order,
+               AcquisitionComplete{exam_ref(i), incoming.accessions, incoming.studies, 0, false});
   for (const Exam* part : orders_.match(i).parts) {
     changes_.add(order, AcquisitionComplete{{part->id, part->request.key, {}}, {}, {}, 0, false});
   }

@@ -35,7 +35,7 @@ namespace {
 
 bool is_newer_version(const hl7::Order& order, const Exam& exam, const Surroundings& around) {
   const hl7::Sealed known = hl7::unsealed(exam.request.sealed);
-  return room::levels::ignores_sealed_trailer(around.level) &&
+  return room::levels::ignores_payload_trailer(around.level) &&
          order.message_id != exam.message_id &&
          (!hl7::is_last_sender(order, known) ||
           hl7::is_older(known.order_time, order.time, around.time));
@@ -45,7 +45,7 @@ void assess_requests(const OrderMatches& orders, Submit& submit) {
   const Directory& directory = orders.around().directory;
   for (const Request& request : submit.requests) {
     const Exam* known = nullptr;
-    for (const Looked& one : orders.all()) {
+    for (const OrderCandidates& one : orders.all()) {
       for (const Exam& exam : one.exams) {
         if (!hl7::is_over(exam.state) && !exam.parent && exam.request.key == request.key)
           known = &exam;
@@ -230,31 +230,31 @@ Refused Planner::amend(std::size_t i) {
 }
 
 Refused Planner::update_patient(std::size_t i) {
-  const Looked& looked = orders_.looked(i);
-  const hl7::Order& order = *looked.order;
+  const OrderCandidates& candidates = orders_.candidates(i);
+  const hl7::Order& order = *candidates.order;
   const bool is_identity = order.action == hl7::Action::amend_identity;
-  if (is_identity && !order.request.patient_key && looked.exams.empty() &&
+  if (is_identity && !order.request.patient_key && candidates.exams.empty() &&
       !room::levels::keeps_memos(around_.level)) {  // its INS found nothing
     return hl7::Refusal{
         hl7::ErrorCode::required_field, {"PID", 1, 3}, "Identifiant patient (IPP) absent"};
   }
-  for (const auto* list : {&looked.exams, &looked.renumbered}) {
-    const bool is_current = list == &looked.exams;
+  for (const auto* list : {&candidates.exams, &candidates.renumbered}) {
+    const bool is_current = list == &candidates.exams;
     for (Exam exam : *list) {
       if (hl7::is_over(exam.state) || exam.parent) continue;
-      if (!is_current && std::ranges::count(looked.exams, exam.id, &Exam::id) > 0) continue;
+      if (!is_current && std::ranges::count(candidates.exams, exam.id, &Exam::id) > 0) continue;
       if (changes_.is_repeated(exam, order)) {
         changes_.leave(exam.id);
         continue;
       }
       exam.request = changes_.request_in(exam);
-      const hl7::Order record = record_for(exam, forwarded_merge(order, looked.successor));
+      const hl7::Order record = record_for(exam, forwarded_merge(order, candidates.successor));
       if (record.is_result && hl7::unsealed(record.request.sealed).context.empty()) continue;
-      auto request = is_current ? patient_update(record, exam, looked.exams, around_)
+      auto request = is_current ? patient_update(record, exam, candidates.exams, around_)
                                 : context_update(record, exam, around_);
       if (request && (is_identity || changes_.has_news(exam, *request))) {
-        const hl7::Sealed said = hl7::unsealed(order.request.sealed);
-        changes_.change(order, exam, changes_.recorded(exam, order, said, *std::move(request)),
+        const hl7::Sealed incoming = hl7::unsealed(order.request.sealed);
+        changes_.change(order, exam, changes_.recorded(exam, order, incoming, *std::move(request)),
                         true);
       }
     }
@@ -267,7 +267,7 @@ void Planner::share_hazards(std::size_t i) {
   const hl7::Order& order = orders_.order(i);
   const std::string hazards = patient_hazards(order.request.sealed);
   if (hazards.empty() || hl7::is_about_patient(order.action)) return;
-  for (const Exam* exam : other_open_exams(orders_.looked(i), orders_.exam(i))) {
+  for (const Exam* exam : other_open_exams(orders_.candidates(i), orders_.exam(i))) {
     const auto& submitted = requests_.submit().requests;
     if (std::ranges::count(submitted, exam->request.key, &Request::key) > 0) continue;
     changes_.add_hazards(order, *exam, hazards);
@@ -276,7 +276,7 @@ void Planner::share_hazards(std::size_t i) {
 
 }  // namespace
 
-std::variant<Plan, hl7::Refusal> plan(const std::vector<Looked>& orders,
+std::variant<Plan, hl7::Refusal> plan(const std::vector<OrderCandidates>& orders,
                                       const Surroundings& around) {
   const OrderMatches matches(orders, around);
   auto planned = Planner(matches).run();

@@ -28,7 +28,7 @@
 namespace vigie::hospital {
 
 /// An order and the exams that it may refer to.
-struct Looked {
+struct OrderCandidates {
   const hl7::Order* order = nullptr;
   std::vector<Exam> exams;
   std::vector<Exam> renumbered = {};  ///< whose patient had the order's number before a merge
@@ -67,7 +67,7 @@ struct Surroundings {
 
 /// Refuses the whole message if one of its orders can never be accepted. New requests come first,
 /// in one command.
-std::variant<Plan, hl7::Refusal> plan(const std::vector<Looked>& orders,
+std::variant<Plan, hl7::Refusal> plan(const std::vector<OrderCandidates>& orders,
                                       const Surroundings& around);
 
 // Predicates on how far an exam has progressed, used when an order is planned.

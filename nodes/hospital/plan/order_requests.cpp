@@ -75,7 +75,7 @@ OrderKey OrderRequests::key_for(std::size_t i) const {
   const hl7::Match& found = orders_.match(i);
   if (found.exam && !is_ended(*found.exam)) return found.exam->request.key;
   std::vector<const Request*> others;
-  for (const Exam& exam : orders_.looked(i).exams) {
+  for (const Exam& exam : orders_.candidates(i).exams) {
     if (!is_ended(exam)) others.push_back(&exam.request);
   }
   for (const Request& request : submit_.requests) others.push_back(&request);
@@ -94,9 +94,9 @@ OrderKey OrderRequests::key_for(std::size_t i) const {
 /// For an order with a placeholder name: another exam of that patient that has the real name.
 const Exam* OrderRequests::exam_with_name(std::size_t i) const {
   const Request& request = orders_.order(i).request;
-  const hl7::Sealed said = hl7::unsealed(request.sealed);
-  if (!hl7::is_unnamed(said.identity)) return nullptr;
-  for (const Exam& exam : orders_.looked(i).exams) {
+  const hl7::Sealed incoming = hl7::unsealed(request.sealed);
+  if (!hl7::is_unnamed(incoming.identity)) return nullptr;
+  for (const Exam& exam : orders_.candidates(i).exams) {
     const bool is_named = hl7::has_real_name(hl7::unsealed(exam.request.sealed).identity);
     if (is_named && compare_patients(exam.request, request) == identity::Match::same) return &exam;
   }
@@ -114,14 +114,15 @@ Request OrderRequests::request_of(std::size_t i, ExamFlag mark) const {
     request.flags = request.flags | ExamFlag::identity_provisional;
     if (may_mark) request.flags = request.flags | mark | ExamFlag::reused_number;
   }
-  if (!found.exam && orders_.looked(i).successor) {
-    const bool is_sure = follow_merge(*orders_.looked(i).successor, request);
+  if (!found.exam && orders_.candidates(i).successor) {
+    const bool is_sure = follow_merge(*orders_.candidates(i).successor, request);
     if (!is_sure && may_mark) request.flags = request.flags | ExamFlag::other_patient;
   } else if (const Exam* named = found.exam ? nullptr : exam_with_name(i)) {
     request.sealed = of_patient(named->request.sealed, request.sealed);
   }
   const PatientKey known = found.exam ? found.exam->request.patient_key : PatientKey{};
-  const bool is_merged_into_ins = orders_.looked(i).successor && !orders_.looked(i).successor->key;
+  const bool is_merged_into_ins =
+      orders_.candidates(i).successor && !orders_.candidates(i).successor->key;
   if (found.exam && (known || is_merged_into_ins) && known != order.request.patient_key) {
     request.patient_key = known;
     // A message that lists the exam's patient number beside its own has the newer identity.
@@ -148,7 +149,7 @@ Request OrderRequests::new_request(std::size_t i, ExamFlag mark) const {
   const hl7::Order& order = orders_.order(i);
   Request request = request_of(i, mark);
   request.sealed = without_nulls(request.sealed);
-  if (!room::levels::ignores_sealed_trailer(orders_.around().level)) {
+  if (!room::levels::ignores_payload_trailer(orders_.around().level)) {
     request.sealed = without_times(request.sealed);
   }
   for (std::size_t k = 0; k < orders_.size(); ++k) {
@@ -162,14 +163,14 @@ Request OrderRequests::new_request(std::size_t i, ExamFlag mark) const {
   if (room::levels::keeps_memos(orders_.around().level)) return request;  // see apply_memory()
   // The room recognises the order of a closed exam only by its unchanged content.
   if (const Exam* own = orders_.exam(i); !own || own->state != ExamState::closed) {
-    request.sealed = with_known_hazards(request.sealed, orders_.looked(i), own, orders_.all());
+    request.sealed = with_known_hazards(request.sealed, orders_.candidates(i), own, orders_.all());
   }
   return request;
 }
 
 /// For Submit::seen: the exam that the lookup found under `key`, unless it ended unread.
 ExamId OrderRequests::wanted_exam(std::size_t i, const OrderKey& key) const {
-  for (const Exam& exam : orders_.looked(i).exams) {
+  for (const Exam& exam : orders_.candidates(i).exams) {
     if (!is_ended(exam) && exam.request.key == key) return exam.id;
   }
   return {};
@@ -220,17 +221,17 @@ const Request* OrderRequests::submitted(std::size_t i) const {
   return &submit_.requests[static_cast<std::size_t>(meant - exams.data())];
 }
 
-std::string with_known_hazards(std::string sealed, const Looked& looked, const Exam* own,
-                               const std::vector<Looked>& message) {
-  for (const Looked& other : message) {
-    if (other.order == looked.order) continue;
+std::string with_known_hazards(std::string sealed, const OrderCandidates& candidates,
+                               const Exam* own, const std::vector<OrderCandidates>& message) {
+  for (const OrderCandidates& other : message) {
+    if (other.order == candidates.order) continue;
     const std::string hazards = patient_hazards(other.order->request.sealed);
-    if (!hazards.empty() &&
-        compare_patients(looked.order->request, other.order->request) == identity::Match::same) {
+    if (!hazards.empty() && compare_patients(candidates.order->request, other.order->request) ==
+                                identity::Match::same) {
       sealed = with_safety_of(hazards, sealed);
     }
   }
-  for (const Exam* exam : other_open_exams(looked, own)) {
+  for (const Exam* exam : other_open_exams(candidates, own)) {
     const std::string hazards = patient_hazards(exam->request.sealed);
     if (!hazards.empty()) sealed = with_safety_of(hazards, sealed);
   }
@@ -245,14 +246,14 @@ std::string patient_hazards(const std::string& sealed) {
   return hl7::seal_or(std::move(out), std::string());
 }
 
-std::vector<const Exam*> other_open_exams(const Looked& looked, const Exam* own) {
-  const Request& said = looked.order->request;
-  const bool is_own_patient = own && !hl7::has_name(hl7::unsealed(said.sealed).identity);
+std::vector<const Exam*> other_open_exams(const OrderCandidates& candidates, const Exam* own) {
+  const Request& incoming = candidates.order->request;
+  const bool is_own_patient = own && !hl7::has_name(hl7::unsealed(incoming.sealed).identity);
   std::vector<const Exam*> out;
-  for (const Exam& exam : looked.exams) {
+  for (const Exam& exam : candidates.exams) {
     const bool is_apart = hl7::is_over(exam.state) || exam.parent || (own && exam.id == own->id) ||
                           has(exam.flags, ExamFlag::other_patient);
-    if (!is_apart && compare_patients(is_own_patient ? own->request : said, exam.request) ==
+    if (!is_apart && compare_patients(is_own_patient ? own->request : incoming, exam.request) ==
                          identity::Match::same) {
       out.push_back(&exam);
     }

@@ -54,14 +54,14 @@ class OrderRequests {
 
 /// `sealed`, of a new request, with the hazards that the patient's open exams and the other orders
 /// of the message have.
-std::string with_known_hazards(std::string sealed, const Looked& looked, const Exam* own,
-                               const std::vector<Looked>& message);
+std::string with_known_hazards(std::string sealed, const OrderCandidates& candidates,
+                               const Exam* own, const std::vector<OrderCandidates>& message);
 
 /// A payload with only the allergies, implants and precautions of `sealed`; empty if it has none.
 std::string patient_hazards(const std::string& sealed);
 
 /// The other open exams of the order's patient at its hospital.
 /// @param own The exam that the order is about; may be null.
-std::vector<const Exam*> other_open_exams(const Looked& looked, const Exam* own);
+std::vector<const Exam*> other_open_exams(const OrderCandidates& candidates, const Exam* own);
 
 }  // namespace vigie::hospital

@@ -48,14 +48,15 @@ FactReading reading_of(const Fact& fact, const hl7::Sealed& patient) {
 }
 
 /// A value without a time of observation may be an old one that its sender has copied.
-bool replaces_value(const FactReading& said, const FactReading& known, Arrival arrival) {
-  const std::size_t digits = std::min(said.time.size(), known.time.size());
-  const int order = said.time.compare(0, digits, known.time, 0, digits);
-  if (said.is_observed && known.is_observed && order != 0) return order > 0;
-  if (said.is_alarming && !known.is_alarming && (said.is_observed || !arrival.is_same_sender)) {
+bool replaces_value(const FactReading& incoming, const FactReading& known, Arrival arrival) {
+  const std::size_t digits = std::min(incoming.time.size(), known.time.size());
+  const int order = incoming.time.compare(0, digits, known.time, 0, digits);
+  if (incoming.is_observed && known.is_observed && order != 0) return order > 0;
+  if (incoming.is_alarming && !known.is_alarming &&
+      (incoming.is_observed || !arrival.is_same_sender)) {
     return true;
   }
-  if (known.is_alarming && known.is_observed && !said.is_alarming && !said.is_observed)
+  if (known.is_alarming && known.is_observed && !incoming.is_alarming && !incoming.is_observed)
     return false;
   return order > 0 || (order == 0 && !(arrival.is_older && arrival.is_same_sender));
 }
@@ -65,14 +66,15 @@ void add_measurement(Facts& history, const Fact& fact, Arrival arrival,
                      const hl7::Sealed& patient) {
   const auto is_alike = [&](const Fact& old) { return is_same_measurement(old, fact); };
   const auto is_value = [&](const Fact& old) { return is_alike(old) && !is_withdrawal(old); };
-  const FactReading said = reading_of(fact, patient);
+  const FactReading incoming = reading_of(fact, patient);
   const auto last = std::find_if(history.rbegin(), history.rend(), is_value);
   if (last == history.rend()) {
-    if (said.is_worth_keeping) history.push_back(fact);
+    if (incoming.is_worth_keeping) history.push_back(fact);
   } else {
     const bool is_repeated = facts_beyond({fact}, history).empty();
-    const bool replaces = replaces_value(said, reading_of(*last, patient), arrival);
-    if (is_repeated && (as_sent(*last) == as_sent(fact) || !said.is_alarming || !replaces)) return;
+    const bool replaces = replaces_value(incoming, reading_of(*last, patient), arrival);
+    if (is_repeated && (as_sent(*last) == as_sent(fact) || !incoming.is_alarming || !replaces))
+      return;
     history.insert(replaces ? history.end() : last.base() - 1, fact);
   }
   if (std::ranges::count_if(history, is_alike) > values_per_label_max) {
@@ -151,11 +153,11 @@ Facts facts_beyond(Facts facts, const Facts& known) {
   return facts;
 }
 
-void add_facts(Facts& history, Facts said, Arrival arrival, const hl7::Sealed& patient) {
+void add_facts(Facts& history, Facts incoming, Arrival arrival, const hl7::Sealed& patient) {
   // Of one message's facts the alarming ones come last, and so prevail.
-  std::stable_partition(said.begin(), said.end(),
+  std::stable_partition(incoming.begin(), incoming.end(),
                         [&](const Fact& fact) { return !reading_of(fact, patient).is_alarming; });
-  for (const Fact& fact : said) {
+  for (const Fact& fact : incoming) {
     if (is_withdrawal(fact)) {
       const bool is_late = arrival.precedes_statement || (arrival.is_older && is_measurement(fact));
       if (!is_late || !alters_facts(history, fact)) hl7::merge_items(history, {fact});

@@ -33,7 +33,7 @@ struct Arrival {
 /// For joining two histories: a withdrawal in one proves nothing about the other.
 inline constexpr Arrival unordered_arrival{.precedes_statement = true};
 /// Adds to a patient's history. Where the times prove nothing, the more alarming fact prevails.
-void add_facts(Facts& history, Facts said, Arrival arrival, const hl7::Sealed& patient);
+void add_facts(Facts& history, Facts incoming, Arrival arrival, const hl7::Sealed& patient);
 /// The history without replaced measurements.
 Facts current_facts(const Facts& history);
 /// Without normal values, denials and withdrawals: for facts that must not reassure anyone.

@@ -49,35 +49,35 @@ identity::Match match_prior(const hl7::Order& order, const Exam& exam) {
 
 identity::Match match_prior(const hl7::Order& order, const hl7::Sealed& payload) {
   using identity::Match, identity::Numbers;
-  const identity::Patient known = patient_of(payload), said = patient_of(order.request);
+  const identity::Patient known = patient_of(payload), incoming = patient_of(order.request);
   if (order.prior.pid.empty() || chart_number(known).empty()) return Match::other;
   identity::Patient prior = patient_of(order.prior);
   const auto is_apart = [&](const std::string& number) {
     return !number.empty() && !known.who.ipp.empty() && number != known.who.ipp;
   };
   const Numbers numbers = compare_numbers(known, prior);
-  const Numbers with_new = compare_numbers(known, said);
+  const Numbers with_new = compare_numbers(known, incoming);
   if (is_apart(prior.who.ipp)) return Match::other;
   if (order.changes_only_ins) {  // the INS may have been another person's, who keeps it
     if (known.ins != prior.ins || known.ins.empty()) return Match::other;
     const bool conflicts =
-        with_new != Numbers::own && compare_names(known, said) == identity::Names::conflicting;
-    if (is_apart(said.who.ipp)) return conflicts ? Match::other : Match::possibly;
+        with_new != Numbers::own && compare_names(known, incoming) == identity::Names::conflicting;
+    if (is_apart(incoming.who.ipp)) return conflicts ? Match::other : Match::possibly;
     return conflicts ? Match::possibly : Match::same;
   }
   if (numbers >= Numbers::ins) return Match::same;
   // With no kind of number in common, the stay and the names remain. An INS outlasts a merge.
-  const bool keeps_ins = known.who.ipp.empty() && said.ins.empty() && !order.moved;
+  const bool keeps_ins = known.who.ipp.empty() && incoming.ins.empty() && !order.moved;
   if (numbers != Numbers::none || with_new >= Numbers::ins || keeps_ins) return Match::other;
   if (is_of_named_stay(payload, order)) return order.moved ? Match::same : Match::possibly;
-  prior = identity::patient_from(said.who, {}, {}, {});
+  prior = identity::patient_from(incoming.who, {}, {}, {});
   prior.who.ipp.clear();
   return std::min(identity::compare(known, prior), Match::possibly);
 }
 
 std::vector<std::string> stays_named_in(const hl7::Order& record) {
-  const hl7::Sealed said = hl7::unsealed(record.request.sealed);
-  std::vector<std::string> stays = {said.identity.visit, account_number_of(said)};
+  const hl7::Sealed incoming = hl7::unsealed(record.request.sealed);
+  std::vector<std::string> stays = {incoming.identity.visit, account_number_of(incoming)};
   if (record.moved) {
     stays = record.moved->visits;
     stays.insert(stays.end(), record.moved->accounts.begin(), record.moved->accounts.end());
@@ -96,8 +96,8 @@ bool is_known_by_stay(const Exam& exam, const hl7::Order& record) {
 }
 
 bool is_found_by_ins(const Exam& exam, const hl7::Order& order) {
-  const identity::Patient known = patient_of(exam.request), said = patient_of(order.request);
-  return known.hospital == said.hospital && !known.ins.empty() && known.ins == said.ins;
+  const identity::Patient known = patient_of(exam.request), incoming = patient_of(order.request);
+  return known.hospital == incoming.hospital && !known.ins.empty() && known.ins == incoming.ins;
 }
 
 std::string indexed_by_ins(const std::string& sealed) {
@@ -136,9 +136,9 @@ hl7::Order forwarded_merge(hl7::Order message, const std::optional<Successor>& s
     return message;
   const identity::Patient last = identity::patient_of({}, successor->record);
   if (last.who.ipp.empty() || last.who.ipp == prior) return message;  // it undoes that merge
-  hl7::Sealed said = hl7::unsealed(hl7::corrected(message.request.sealed, successor->record));
-  said.context = hl7::unsealed(message.request.sealed).context;
-  message.request.sealed = hl7::seal_or(std::move(said), message.request.sealed);
+  hl7::Sealed incoming = hl7::unsealed(hl7::corrected(message.request.sealed, successor->record));
+  incoming.context = hl7::unsealed(message.request.sealed).context;
+  message.request.sealed = hl7::seal_or(std::move(incoming), message.request.sealed);
   message.request.patient_key = successor->key;
   message.patient_number = last.who.ipp;
   return message;
@@ -149,14 +149,14 @@ bool follow_merge(const Successor& successor, Request& request) {
       patient_of(request, successor.has_order ? request.key.number : "");
   identity::Patient merged =
       identity::patient_of(ordered.hospital, successor.record, ordered.order);
-  const hl7::Identity &said = ordered.who, &now = merged.who;
+  const hl7::Identity &incoming = ordered.who, &now = merged.who;
   const std::string from = chart_number(ordered), to = chart_number(merged);
   if (from == to) return true;
-  if (said.ipp.empty()) merged.ins = ordered.ins;
+  if (incoming.ipp.empty()) merged.ins = ordered.ins;
   merged.who.visit = successor.visit;
-  if (!said.ipp.empty()) merged.former_numbers = {{said.ipp, {}, {}}};
-  const bool is_theirs =
-      hl7::may_change_order(merged, ordered) && (successor.has_order || !is_other_sex(said, now));
+  if (!incoming.ipp.empty()) merged.former_numbers = {{incoming.ipp, {}, {}}};
+  const bool is_theirs = hl7::may_change_order(merged, ordered) &&
+                         (successor.has_order || !is_other_sex(incoming, now));
   const auto note =
       hl7::remark_item(is_theirs ? hl7::Remark::merged_number : hl7::Remark::doubtful_merge, from,
                        to, patient_in(successor.record));

@@ -24,10 +24,11 @@ enum class Moves : std::uint8_t { yes, no, perhaps };
 /// Is the exam of the stay that moves?
 Moves moves_with(const hl7::MovedStay& stay, const hl7::Sealed& exam) {
   constexpr int account_piece = 19, visit_piece = 20;  // PID-18, PV1-19
-  const auto compare = [](const std::vector<std::string>& said, std::string_view field) {
+  const auto compare = [](const std::vector<std::string>& incoming, std::string_view field) {
     const std::string_view number = hl7::piece(field, '^', 1);
-    if (said.empty() || number.empty()) return Moves::perhaps;
-    return std::find(said.begin(), said.end(), number) != said.end() ? Moves::yes : Moves::no;
+    if (incoming.empty() || number.empty()) return Moves::perhaps;
+    return std::find(incoming.begin(), incoming.end(), number) != incoming.end() ? Moves::yes
+                                                                                 : Moves::no;
   };
   const Moves by_account = compare(stay.accounts, hl7::piece(exam.pid, '|', account_piece));
   const Moves by_visit = compare(stay.visits, hl7::piece(exam.pv1, '|', visit_piece));
@@ -57,20 +58,20 @@ const Exam* first_of(const Exam& exam, const std::vector<Exam>& theirs) {
 /// The patients of an exam and of an ADT message that found it, with what the lookup has shown.
 std::pair<identity::Patient, identity::Patient> patients_of(const Exam& exam,
                                                             const hl7::Order& order) {
-  identity::Patient known = patient_of(exam.request), said = patient_of(order.request);
-  if (exam.request.patient_key && known.who.ipp.empty()) known.who.ipp = said.who.ipp;
-  if (is_known_by_stay(exam, order)) said.who.visit = known.who.visit;
+  identity::Patient known = patient_of(exam.request), incoming = patient_of(order.request);
+  if (exam.request.patient_key && known.who.ipp.empty()) known.who.ipp = incoming.who.ipp;
+  if (is_known_by_stay(exam, order)) incoming.who.visit = known.who.visit;
   // A message that identifies a patient may list their temporary number beside the new one.
-  const bool identifies = !hl7::has_real_name(known.who) && hl7::has_real_name(said.who);
-  said.former_numbers = hl7::patient_numbers(order.prior);
-  for (const hl7::PatientNumber& id : said.numbers) {
+  const bool identifies = !hl7::has_real_name(known.who) && hl7::has_real_name(incoming.who);
+  incoming.former_numbers = hl7::patient_numbers(order.prior);
+  for (const hl7::PatientNumber& id : incoming.numbers) {
     const auto issued =
         std::ranges::count(known.numbers, id.authority, &hl7::PatientNumber::authority);
-    if (identifies && issued > 0) said.former_numbers.push_back(id);
+    if (identifies && issued > 0) incoming.former_numbers.push_back(id);
   }
-  if (known.hospital == said.hospital) return {known, said};
+  if (known.hospital == incoming.hospital) return {known, incoming};
   // Two hospitals of one legal entity share the numbers whose issuer they name.
-  for (identity::Patient* one : {&known, &said}) {
+  for (identity::Patient* one : {&known, &incoming}) {
     for (auto* list : {&one->numbers, &one->former_numbers}) {
       for (hl7::PatientNumber& id : *list) {
         if (id.authority.empty()) id.authority = std::to_string(one->hospital.value);
@@ -78,7 +79,7 @@ std::pair<identity::Patient, identity::Patient> patients_of(const Exam& exam,
     }
     one->hospital = {};
   }
-  return {known, said};
+  return {known, incoming};
 }
 
 class PatientUpdate {
@@ -91,15 +92,15 @@ class PatientUpdate {
         record_(hl7::unsealed(order.request.sealed)),
         late_(lateness_of(order, exam.request, around.time)),
         request_(restated(exam, exam.request)) {
-    auto [known, said] = patients_of(exam, order);
+    auto [known, incoming] = patients_of(exam, order);
     prior_ = match_prior(order, exam);
     leaves_ = order.request.patient_key
                   ? key_in_record(order, exam, around.federation) != exam.request.patient_key
-                  : known.ins != said.ins;
-    if (prior_ == identity::Match::same && !known.ins.empty()) said.ins = known.ins;
-    match_ = identity::compare(known, said);
-    numbers_ = compare_numbers(known, said);
-    names_conflict_ = compare_names(known, said) == identity::Names::conflicting;
+                  : known.ins != incoming.ins;
+    if (prior_ == identity::Match::same && !known.ins.empty()) incoming.ins = known.ins;
+    match_ = identity::compare(known, incoming);
+    numbers_ = compare_numbers(known, incoming);
+    names_conflict_ = compare_names(known, incoming) == identity::Names::conflicting;
   }
 
   std::optional<Request> run(const std::vector<Exam>& theirs) {
@@ -145,29 +146,29 @@ class PatientUpdate {
                              !has_hazard(record_.context, record_);
       return is_normal ? std::nullopt : std::optional(doubt());
     }
-    hl7::Sealed said;
-    said.context = record_.context;
+    hl7::Sealed incoming;
+    incoming.context = record_.context;
     if (match_ == identity::Match::possibly && !is_outdated) {
-      std::erase_if(said.context, [](const auto& item) { return hl7::is_safety(item.code); });
+      std::erase_if(incoming.context, [](const auto& item) { return hl7::is_safety(item.code); });
       for (auto& fact :
            facts_for(known_, {}, possible_facts(facts_in(record_), record_, patient_of(known_))))
-        said.context.push_back(std::move(fact));
+        incoming.context.push_back(std::move(fact));
     }
-    said.attachments = record_.attachments;
-    said.facts_time = record_.facts_time;
-    said.cut = record_.cut;
+    incoming.attachments = record_.attachments;
+    incoming.facts_time = record_.facts_time;
+    incoming.cut = record_.cut;
     const std::string name = hl7::other_identity(known_.identity, record_.identity);
     if (is_outdated && renames_wholly()) {
-      hl7::note_unapplied(said, Concerns::of(Concern::patient),
+      hl7::note_unapplied(incoming, Concerns::of(Concern::patient),
                           hl7::outdated_item("Patient", name));
     } else if (is_outdated && identity::is_name_unchanged(known_.identity, record_.identity)) {
-      hl7::keep_earlier(said, "Patient", name);
+      hl7::keep_earlier(incoming, "Patient", name);
     } else if (!name.empty()) {
-      said.context.push_back(
+      incoming.context.push_back(
           is_outdated ? hl7::outdated_item("Patient", name)
                       : hl7::ContextItem{"other", name, "Identité selon le dernier mouvement"});
     }
-    return with(std::move(said));
+    return with(std::move(incoming));
   }
 
  private:
@@ -199,8 +200,8 @@ class PatientUpdate {
            order_.patient_number != order_.prior_patient_number && !is_undone;
   }
 
-  Request with(hl7::Sealed said) {
-    request_.sealed = hl7::seal_or(hl7::merge(known_, std::move(said), late_), request_.sealed);
+  Request with(hl7::Sealed incoming) {
+    request_.sealed = hl7::seal_or(hl7::merge(known_, std::move(incoming), late_), request_.sealed);
     return request_;
   }
 
@@ -257,19 +258,19 @@ class PatientUpdate {
   Request doubt(hl7::Remark why = hl7::Remark::by_number) {
     const std::string name = patient_in(order_.request.sealed);
     const std::string whole = hl7::other_identity({}, record_.identity);
-    hl7::Sealed said;
-    said.context.push_back(hl7::remark_item(hl7::Remark::doubtful_patient, hl7::remark_item(why),
-                                            whole.empty() ? name : whole,
-                                            chart_number(patient_of(record_))));
+    hl7::Sealed incoming;
+    incoming.context.push_back(hl7::remark_item(hl7::Remark::doubtful_patient,
+                                                hl7::remark_item(why), whole.empty() ? name : whole,
+                                                chart_number(patient_of(record_))));
     for (const hl7::ContextItem& item : record_.context) {
-      if (!hl7::is_emptied(item)) said.context.push_back(hl7::under_name("other", name, item));
+      if (!hl7::is_emptied(item)) incoming.context.push_back(hl7::under_name("other", name, item));
     }
     const bool is_news = std::find(known_.context.begin(), known_.context.end(),
-                                   said.context.front()) == known_.context.end();
+                                   incoming.context.front()) == known_.context.end();
     if (is_news && room::levels::doubts_identity_on_change(around_.level)) {
       request_.flags = request_.flags | ExamFlag::other_patient;
     }
-    return with(std::move(said));
+    return with(std::move(incoming));
   }
 
   const hl7::Order& order_;

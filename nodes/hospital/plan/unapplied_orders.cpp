@@ -44,11 +44,11 @@ bool may_mean_candidates(const hl7::Order& order) {
 void warn_bypassed_exams(const OrderMatches& orders, std::size_t i, ExamChanges& changes) {
   const hl7::Order& order = orders.order(i);
   const hl7::Match& found = orders.match(i);
-  const Request& said = order.request;
+  const Request& incoming = order.request;
   if (found.exam || order.action == hl7::Action::submit || order.action == hl7::Action::cancel)
     return;
   if (found.another && found.candidates.empty() &&
-      found.another->request.establishment == said.establishment) {
+      found.another->request.establishment == incoming.establishment) {
     changes.set_aside(order, *found.another, Concerns::of(Concern::patient),
                       hl7::remark_item(hl7::Remark::number_of_other));
   }
@@ -57,9 +57,9 @@ void warn_bypassed_exams(const OrderMatches& orders, std::size_t i, ExamChanges&
     if (!is_open(*exam) || is_meant_by_another_order(orders, *exam)) continue;
     changes.set_aside(
         order, *exam,
-        hl7::procedure_differences(with_version(exam->request), hl7::unsealed(said.sealed),
+        hl7::procedure_differences(with_version(exam->request), hl7::unsealed(incoming.sealed),
                                    nullptr),
-        hl7::remark_item(hl7::Remark::other_exam, hl7::procedure_words(said.procedure)));
+        hl7::remark_item(hl7::Remark::other_exam, hl7::procedure_words(incoming.procedure)));
   }
 }
 

@@ -41,8 +41,8 @@ Staff staff_of_hour(const Directory& directory, const Model& model, const Presen
     person.privileges = {{reader.modalities}};
     person.skills = reader.skills;
     if (directory.establishment(reader.institution)) person.institution = reader.institution;
-    const Millis busy = reader.busy_for ? model.draw_remaining(reader.modality, reader.urgency,
-                                                               *reader.busy_for, random)
+    const Millis busy = reader.busy_for ? model.sample_remaining(reader.modality, reader.urgency,
+                                                                 *reader.busy_for, random)
                                         : 0_ms;
     staff.shifts.push_back({person.id, directory.site(reader.site) ? reader.site : SiteId{},
                             present.now + busy,

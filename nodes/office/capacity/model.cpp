@@ -149,7 +149,7 @@ bool Model::add_hospital_like(EstablishmentId hospital) {
   return true;
 }
 
-Arrival Model::draw_exam(const Source& source, Random& random) const {
+Arrival Model::sample_exam(const Source& source, Random& random) const {
   const Times& times = random.one_of(sample_of(source.modality, source.urgency).times);
   Arrival arrival{{}, times.transfer, times.reading, source.hospital, source.modality};
   arrival.urgency = source.urgency;
@@ -180,7 +180,7 @@ std::vector<Arrival> Model::draw(UtcTime from, UtcTime until, Random& random) co
     if (mean <= 0) continue;
     const double gap = 1 / random.lognormal(mean, std::sqrt((demand_.dispersion - 1) / mean));
     for (double part = random.exponential(gap); part < 1; part += random.exponential(gap)) {
-      Arrival arrival = draw_exam(random.one_of(sources_of(of_week)), random);
+      Arrival arrival = sample_exam(random.one_of(sources_of(of_week)), random);
       arrival.ready_at = hour + scaled(1_h, part);
       arrival.reading = scaled(arrival.reading, slowness);
       if (arrival.ready_at >= from && arrival.ready_at < until) arrivals.push_back(arrival);
@@ -190,15 +190,15 @@ std::vector<Arrival> Model::draw(UtcTime from, UtcTime until, Random& random) co
 }
 
 Arrival Model::complete(const MeasuredExam& exam, Random& random) const {
-  Arrival arrival = draw_exam({exam.hospital, exam.modality, exam.urgency}, random);
+  Arrival arrival = sample_exam({exam.hospital, exam.modality, exam.urgency}, random);
   arrival.ready_at = exam.ready_at;
   arrival.transfer = exam.transfer;
   return arrival;
 }
 
 // A reading that has outlasted nearly all measured ones is given the time of a whole new one.
-Millis Model::draw_remaining(Modality modality, Urgency urgency, Millis elapsed,
-                             Random& random) const {
+Millis Model::sample_remaining(Modality modality, Urgency urgency, Millis elapsed,
+                               Random& random) const {
   constexpr int attempts_max = 200;
   const std::vector<Times>& times = sample_of(modality, urgency).times;
   for (int attempt = 0; attempt < attempts_max; ++attempt) {

@@ -61,7 +61,7 @@ class Model {
   /// Gives a known exam a region, an age class and a reading time.
   Arrival complete(const MeasuredExam& exam, Random& random) const;
   /// How much longer a reading takes that has lasted `elapsed`.
-  Millis draw_remaining(Modality modality, Urgency urgency, Millis elapsed, Random& random) const;
+  Millis sample_remaining(Modality modality, Urgency urgency, Millis elapsed, Random& random) const;
 
  private:
   struct Times {
@@ -84,7 +84,7 @@ class Model {
   void describe_times();
   const Sample& sample_of(Modality modality, Urgency urgency) const;
   const std::vector<Source>& sources_of(std::size_t hour_of_week) const;
-  Arrival draw_exam(const Source& source, Random& random) const;
+  Arrival sample_exam(const Source& source, Random& random) const;
 
   LocalClock clock_;
   Evidence evidence_;

@@ -15,8 +15,9 @@ namespace {
 /// Skips apostrophes, so that marking a text and removing the marks are inverse operations.
 bool begins_formula(std::string_view text) {
   text.remove_prefix(std::min(text.find_first_not_of('\''), text.size()));
-  constexpr std::array<std::string_view, 8> signs = {"=", "+", "-", "@", "＝", "＋", "－", "＠"};
-  return std::ranges::any_of(signs, [&](std::string_view sign) { return text.starts_with(sign); });
+  constexpr std::array<std::string_view, 8> prefixes = {"=", "+", "-", "@", "＝", "＋", "－", "＠"};
+  return std::ranges::any_of(prefixes,
+                             [&](std::string_view sign) { return text.starts_with(sign); });
 }
 
 /// A spreadsheet of another locale splits the line at these, whatever the quotes say.

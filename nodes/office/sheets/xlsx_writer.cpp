@@ -18,7 +18,7 @@ namespace {
 constexpr double line_points = 16;
 
 /// What a cell's format may have.
-enum Look : unsigned {
+enum CellStyle : unsigned {
   as_text = 1,
   as_date = 2,
   with_tenths = 4,
@@ -35,24 +35,24 @@ class Formats {
  public:
   explicit Formats(lxw_workbook* book) : book_(book) {}
 
-  lxw_format* with(unsigned look) {
+  lxw_format* with(unsigned cell_style) {
     constexpr std::uint8_t short_local_date = 14;
-    lxw_format*& format = formats_[look];
-    if (format || look == 0) return format;
+    lxw_format*& format = formats_[cell_style];
+    if (format || cell_style == 0) return format;
     format = workbook_add_format(book_);
-    if (look & as_text) format_set_num_format(format, "@");
-    if (look & as_date) format_set_num_format_index(format, short_local_date);
-    if (look & with_tenths) format_set_num_format(format, "0.0");
-    if (look & in_bold) format_set_bold(format);
-    if (look & wrapped) format_set_text_wrap(format);
-    if (look & wrapped) format_set_align(format, LXW_ALIGN_VERTICAL_CENTER);
-    if (look & (at_right | as_date))
-      format_set_align(format, look & at_right ? LXW_ALIGN_RIGHT : LXW_ALIGN_LEFT);
-    if (look & ruled) format_set_bottom(format, LXW_BORDER_THIN);
-    if (look & ruled) format_set_bottom_color(format, 0xC8CCD0);
-    if (look & at_right) format_set_indent(format, 1);  // keeps neighbouring headings apart
-    if (look & shaded) format_set_bg_color(format, 0xE8ECF0);
-    if (look & enlarged) format_set_font_size(format, 13);
+    if (cell_style & as_text) format_set_num_format(format, "@");
+    if (cell_style & as_date) format_set_num_format_index(format, short_local_date);
+    if (cell_style & with_tenths) format_set_num_format(format, "0.0");
+    if (cell_style & in_bold) format_set_bold(format);
+    if (cell_style & wrapped) format_set_text_wrap(format);
+    if (cell_style & wrapped) format_set_align(format, LXW_ALIGN_VERTICAL_CENTER);
+    if (cell_style & (at_right | as_date))
+      format_set_align(format, cell_style & at_right ? LXW_ALIGN_RIGHT : LXW_ALIGN_LEFT);
+    if (cell_style & ruled) format_set_bottom(format, LXW_BORDER_THIN);
+    if (cell_style & ruled) format_set_bottom_color(format, 0xC8CCD0);
+    if (cell_style & at_right) format_set_indent(format, 1);  // keeps neighbouring headings apart
+    if (cell_style & shaded) format_set_bg_color(format, 0xE8ECF0);
+    if (cell_style & enlarged) format_set_font_size(format, 13);
     return format;
   }
 
@@ -164,12 +164,12 @@ class SheetWriter {
   /// @return The row's height, like write_cells().
   double write_paragraph(lxw_row_t row, bool is_title) {
     const Value& text = table_.rows[row].front();
-    const unsigned look = is_title ? wrapped | in_bold | enlarged : wrapped;
+    const unsigned cell_style = is_title ? wrapped | in_bold | enlarged : wrapped;
     if (columns_.size() > 1) {
       worksheet_merge_range(sheet_, row, 0, row, static_cast<lxw_col_t>(columns_.size() - 1), "",
-                            formats_.with(look));
+                            formats_.with(cell_style));
     }
-    write_value(row, 0, text, look);
+    write_value(row, 0, text, cell_style);
     const double height =
         is_title ? 1.4 * height_of(text, width_ * 4 / 5) : height_of(text, width_);
     worksheet_set_row(sheet_, row, height, nullptr);
@@ -179,29 +179,30 @@ class SheetWriter {
   double write_cells(lxw_row_t row) {
     double height = line_points;
     for (lxw_col_t column = 0; const Value& value : table_.rows[row]) {
-      unsigned look = is_header(row) ? as_header : 0U;
-      if (std::holds_alternative<std::string>(value)) look |= as_text;
-      if (column > 0 && (table_.is_document || (look && columns_[column].has_numbers)))
-        look |= at_right;
+      unsigned cell_style = is_header(row) ? as_header : 0U;
+      if (std::holds_alternative<std::string>(value)) cell_style |= as_text;
+      if (column > 0 && (table_.is_document || (cell_style && columns_[column].has_numbers)))
+        cell_style |= at_right;
       if (table_.is_document)
-        look |= std::holds_alternative<double>(value) ? ruled | with_tenths : ruled;
+        cell_style |= std::holds_alternative<double>(value) ? ruled | with_tenths : ruled;
       if (is_header(row)) height = std::max(height, height_of(value, columns_[column].width - 2));
-      write_value(row, column++, value, look);
+      write_value(row, column++, value, cell_style);
     }
     if (is_header(row) || table_.is_document) worksheet_set_row(sheet_, row, height, nullptr);
     return height;
   }
 
-  void write_value(lxw_row_t row, lxw_col_t column, const Value& value, unsigned look) {
+  void write_value(lxw_row_t row, lxw_col_t column, const Value& value, unsigned cell_style) {
     if (error_) return;
-    lxw_format* format = formats_.with(look);
+    lxw_format* format = formats_.with(cell_style);
     if (const auto* text = std::get_if<std::string>(&value)) {
       error_ = worksheet_write_string(sheet_, row, column, escaped(*text).c_str(), format);
     } else if (const auto* whole = std::get_if<std::int64_t>(&value)) {
       error_ = worksheet_write_number(sheet_, row, column, static_cast<double>(*whole), format);
     } else if (const auto* date = std::get_if<Date>(&value)) {
       lxw_datetime day{date->year, date->month, date->day, 0, 0, 0};
-      error_ = worksheet_write_datetime(sheet_, row, column, &day, formats_.with(look | as_date));
+      error_ =
+          worksheet_write_datetime(sheet_, row, column, &day, formats_.with(cell_style | as_date));
     } else if (const auto* real = std::get_if<double>(&value); real && std::isfinite(*real)) {
       error_ = worksheet_write_number(sheet_, row, column, *real, format);
     } else {

@@ -73,7 +73,7 @@ class ShiftMerger {
   }
 
  private:
-  using Cover = ReplacedPeriods::Cover;
+  using Coverage = ReplacedPeriods::Coverage;
 
   void list_all(const std::vector<ListedShift>& shifts) {
     std::map<Shift, Shift> published;
@@ -116,8 +116,8 @@ class ShiftMerger {
 
   void remove_unlisted(const ReplacedPeriods& periods) {
     for (const Shift& shift : d_.roster) {
-      const Cover cover = periods.cover_of(shift);
-      if (listed_.contains(shift) || cover < Cover::inferred) continue;
+      const Coverage coverage = periods.coverage_of(shift);
+      if (listed_.contains(shift) || coverage < Coverage::inferred) continue;
       if (pinned_.contains(shift)) {
         note(Change::Action::kept, shift,
              {"; stays on guard, as changed since publication",
@@ -125,13 +125,13 @@ class ShiftMerger {
       } else if (may_change(shift)) {
         roster_.erase(shift);
         removed_.insert(shift);
-        if (cover == Cover::certain) continue;
+        if (coverage == Coverage::certain) continue;
         findings_.warnings.push_back(
             {about(shift, {" is removed, because the file corrects its month and no longer has it; "
                            "to keep it, state a shorter period",
                            " est retirée, car le fichier corrige ce mois et ne la contient plus ; "
                            "pour la conserver, indiquez une période plus courte"})});
-      } else if (cover == Cover::certain) {
+      } else if (coverage == Coverage::certain) {
         findings_.problems.push_back(
             {about(shift, {" would be removed, but a site lead changes only their own centre",
                            " serait retirée, mais un chef de site ne modifie que son centre"})});
@@ -141,19 +141,19 @@ class ShiftMerger {
 
   /// The user may have meant to delete these by leaving them out.
   void warn_of_survivors(const ReplacedPeriods& periods) const {
-    std::map<Cover, std::vector<Shift>> staying;
+    std::map<Coverage, std::vector<Shift>> staying;
     for (const Shift& shift : d_.roster) {
       const bool matters =
           shift.until > options_.now && may_change(shift) && !pinned_.contains(shift);
-      if (matters && !listed_.contains(shift)) staying[periods.cover_of(shift)].push_back(shift);
+      if (matters && !listed_.contains(shift)) staying[periods.coverage_of(shift)].push_back(shift);
     }
     warn_of_staying(
-        staying[Cover::same_month],
+        staying[Coverage::same_month],
         {" stays, because it is outside the period; to remove it, state the period (--from, --to)",
          " est conservée, car elle est hors de la période ; pour la retirer, indiquez la période "
          "(--from, --to)"});
     if (covered_.size() < 2 || !options_.centres.empty()) return;  // not meant for all centres
-    warn_of_staying(staying[Cover::same_days],
+    warn_of_staying(staying[Coverage::same_days],
                     {" stays, because the file does not cover its centre; to remove it, replace "
                      "all centres (--all-centres)",
                      " est conservée, car le fichier ne couvre pas son centre ; pour la "
@@ -224,13 +224,13 @@ class ShiftMerger {
     for (const Shift& shift : listed_) nights.insert(night(shift));
     for (const Shift& shift : added_) --losses[shift.site].net_by_night[night(shift)];
     for (const Shift& shift : d_.roster) {
-      const Cover cover = periods.cover_of(shift);
+      const Coverage coverage = periods.coverage_of(shift);
       CentreLoss& loss = losses[shift.site];
-      if (cover >= Cover::inferred) ++loss.published;
+      if (coverage >= Coverage::inferred) ++loss.published;
       if (!removed_.contains(shift)) continue;
       ++loss.removed;
       ++loss.net_by_night[night(shift)];
-      if (cover == Cover::inferred &&
+      if (coverage == Coverage::inferred &&
           (night(shift) < *nights.begin() || night(shift) > *nights.rbegin()))
         ++loss.outside;
     }

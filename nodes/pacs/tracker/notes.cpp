@@ -17,7 +17,7 @@ bool has_digits(std::string_view text, std::size_t count) {
   return text.size() == count && support::all_digits(text);
 }
 
-std::string sealed_patient(const StudyRow& row) {
+std::string patient_payload(const StudyRow& row) {
   hl7::Sealed sealed;
   sealed.identity.birth_name = hl7::piece(row.patient_name, '^', 1);
   sealed.identity.given = hl7::piece(row.patient_name, '^', 2);
@@ -113,9 +113,9 @@ StudyNote describe_study(std::size_t hospital, const std::vector<StudyRow>& rows
   StudyNote note{hospital, row.patient_number, {}};
   note.command.study = row.uid;
   note.command.accession = row.accession;
-  note.command.sealed = sealed_patient(row);
+  note.command.sealed = patient_payload(row);
   if (lacks_hospital) note.command.sealed += unknown_hospital_line;
-  if (rows.size() > 1) note.command.second = sealed_patient(rows[1]);
+  if (rows.size() > 1) note.command.second = patient_payload(rows[1]);
   note.command.modality = main_modality(row);
   note.command.date = timestamp_of(row);
   note.command.description = row.description;

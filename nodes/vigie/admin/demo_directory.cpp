@@ -101,11 +101,11 @@ class DirectoryAdapter {
   }
 
   std::vector<SiteId> doors_from(SiteId home) const {
-    std::vector<SiteId> doors{home};
+    std::vector<SiteId> entry_nodes{home};
     for (const Site& site : d_.sites) {
-      if (site.id != home) doors.push_back(site.id);
+      if (site.id != home) entry_nodes.push_back(site.id);
     }
-    return doors;
+    return entry_nodes;
   }
 
   void add_hospital(const Site& site, SiteId model) {

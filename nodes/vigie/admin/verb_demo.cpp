@@ -399,7 +399,7 @@ struct DemoFlags {
   std::string history;
 };
 
-int run_demo_verb(const Globals& globals, const DemoFlags& flags) {
+int run_demo_command(const Globals& globals, const DemoFlags& flags) {
   if (!flags.history.empty()) return run_history_writer(globals, flags.history);
   return flags.stays ? run_staying_demo(flags.base_port) : run_demo(globals, flags.base_port);
 }
@@ -407,18 +407,19 @@ int run_demo_verb(const Globals& globals, const DemoFlags& flags) {
 }  // namespace
 
 void add_demo(CLI::App& app, Globals& globals, int& code) {
-  auto* verb = app.add_subcommand(
+  auto* subcommand = app.add_subcommand(
       "demo",
       "show one exam from HL7 order to report, on three temporary nodes\nIt takes a few seconds, "
       "uses only 127.0.0.1 and $TMPDIR, and leaves nothing behind. It does not touch an installed "
       "centre.");
-  auto* flags = set_handler(*verb, globals, code, run_demo_verb);
-  verb->add_option("--base-port", flags->base_port,
-                   "the first of 400 ports to use (default: a free range)");
-  verb->add_flag("--stay", flags->stays,
-                 "instead, stay up until Ctrl-C with fictitious patients, and print a link to try "
-                 "each role in a browser (needs python3)");
-  verb->add_option("--write-history", flags->history)->group("");  // only for ops/story
+  auto* flags = set_handler(*subcommand, globals, code, run_demo_command);
+  subcommand->add_option("--base-port", flags->base_port,
+                         "the first of 400 ports to use (default: a free range)");
+  subcommand->add_flag(
+      "--stay", flags->stays,
+      "instead, stay up until Ctrl-C with fictitious patients, and print a link to try "
+      "each role in a browser (needs python3)");
+  subcommand->add_option("--write-history", flags->history)->group("");  // only for ops/story
 }
 
 }  // namespace vigie::cli

@@ -150,7 +150,7 @@ struct HospitalAnswer {
 /// @return Nothing: it has said nothing in time.
 std::optional<HospitalAnswer> deliver(const hospital::LiveFeed& live,
                                       std::shared_ptr<door::TlsContext> certificates,
-                                      delivery::Outgoing message, Millis patience) {
+                                      delivery::Outgoing message, Millis timeout) {
   std::optional<HospitalAnswer> answer;
   door::DoorTimes times;
   times.reports_first_refusal = true;
@@ -163,7 +163,7 @@ std::optional<HospitalAnswer> deliver(const hospital::LiveFeed& live,
                    answer = HospitalAnswer{outcome, std::move(text)};
                    loop.stop();
                  });
-  loop.after(patience, [&] { loop.stop(); });
+  loop.after(timeout, [&] { loop.stop(); });
   loop.run();
   loop.inbox()->close();
   return answer;

@@ -59,23 +59,23 @@ int invite(const Globals& globals, const InviteFlags& flags) {
 }  // namespace
 
 void add_invite(CLI::App& app, Globals& globals, int& code) {
-  auto* verb = app.add_subcommand(
+  auto* subcommand = app.add_subcommand(
       "invite",
       "print a link with which a person creates their account (administrator)\nThe link works "
       "once, for 72 hours, and replaces the person's earlier links. With --rpps and --centre, a "
       "new radiologist is added to the directory first.");
-  auto* flags = set_handler(*verb, globals, code, invite);
-  add_required(*verb, "PERSON", flags->invitee.person, "a whole name, or an id");
-  verb->add_option("--rpps", flags->invitee.rpps, "a new radiologist's RPPS number");
-  verb->add_option("--centre", flags->invitee.centre, "their home centre");
-  verb->add_option("--modalities", flags->invitee.modalities,
-                   "what they may read (default: CT,MR,CR,DX)");
-  verb->add_option("--regulator-until", flags->invitee.regulator_until,
-                   "they also regulate, with a qualification that ends on this date");
-  verb->add_option("--roles", flags->invitee.roles,
-                   "a new person's other roles, such as duty_head,site_lead or auditor");
-  verb->add_option("--board", flags->board,
-                   "the board's address (default: port 7403 of the person's centre)");
+  auto* flags = set_handler(*subcommand, globals, code, invite);
+  add_required(*subcommand, "PERSON", flags->invitee.person, "a whole name, or an id");
+  subcommand->add_option("--rpps", flags->invitee.rpps, "a new radiologist's RPPS number");
+  subcommand->add_option("--centre", flags->invitee.centre, "their home centre");
+  subcommand->add_option("--modalities", flags->invitee.modalities,
+                         "what they may read (default: CT,MR,CR,DX)");
+  subcommand->add_option("--regulator-until", flags->invitee.regulator_until,
+                         "they also regulate, with a qualification that ends on this date");
+  subcommand->add_option("--roles", flags->invitee.roles,
+                         "a new person's other roles, such as duty_head,site_lead or auditor");
+  subcommand->add_option("--board", flags->board,
+                         "the board's address (default: port 7403 of the person's centre)");
 }
 
 }  // namespace vigie::cli

@@ -9,7 +9,7 @@
 namespace vigie::cli {
 namespace {
 
-int tell_level(const Globals& globals, std::uint16_t level) {
+int print_level(const Globals& globals, std::uint16_t level) {
   const bool is_newest = Level{level} == level_max;
   tell(globals, {{"level", level}, {"newest", level_max.value}},
        "level " + std::to_string(level) +
@@ -23,7 +23,7 @@ int tell_level(const Globals& globals, std::uint16_t level) {
 int raise(const Globals& globals, client::Client& client, const Place& place, std::uint16_t level) {
   const auto answer = accepted(send_as_administrator(globals, place, client, SetLevel{{level}}));
   if (!answer) return complain(answer.error());
-  return tell_level(globals, level);
+  return print_level(globals, level);
 }
 
 int show_or_raise(const Globals& globals, int level) {
@@ -35,20 +35,20 @@ int show_or_raise(const Globals& globals, int level) {
   if (!status) return complain(status.error());
   std::uint16_t now = 1;
   for (const replies::CentreStatus& site : status->sites) now = std::max(now, site.level.value);
-  return tell_level(globals, now);
+  return print_level(globals, now);
 }
 
 }  // namespace
 
 void add_level(CLI::App& app, Globals& globals, int& code) {
   auto level = std::make_shared<int>(0);
-  auto* verb = app.add_subcommand(
+  auto* subcommand = app.add_subcommand(
       "level",
       "show or raise the federation's feature level\nRaising it needs an administrator. "
       "A node whose release does not support the new level stops.");
-  verb->add_option("N", *level, "the new level; it can never be lowered")
+  subcommand->add_option("N", *level, "the new level; it can never be lowered")
       ->check(CLI::Range(1, 65535));
-  verb->callback([&globals, &code, level] { code = show_or_raise(globals, *level); });
+  subcommand->callback([&globals, &code, level] { code = show_or_raise(globals, *level); });
 }
 
 }  // namespace vigie::cli

@@ -226,7 +226,7 @@ int export_patient(const Globals& globals, const PatientFlags& flags) {
   if (written.empty() && others.unmatched.empty() && others.memos.empty())
     return complain({Errc::not_found, "no exam matches; no file was written"});
   if (are_several_people(identities, others.memos)) return complain(several_people("exported"));
-  if (const auto kept = file.commit(); !kept) return complain(kept.error());
+  if (const auto committed = file.commit(); !committed) return complain(committed.error());
   tell(globals, {{"file", flags.file}, {"exams", written.size()}, {"as_of", as_of->value}},
        flags.file + ": " + counted_exams(written.size()) +
            ". The file holds patient data and is not encrypted.");
@@ -449,26 +449,28 @@ int set_objection(const Globals& globals, const PatientFlags& flags) {
   return Exit::ok;
 }
 
-void add_objection_options(CLI::App& verb, PatientFlags& flags) {
-  add_required(verb, "HOSPITAL", flags.selection.hospital, "the hospital's name in the directory");
-  add_required(verb, "NUMBER", flags.selection.number,
+void add_objection_options(CLI::App& subcommand, PatientFlags& flags) {
+  add_required(subcommand, "HOSPITAL", flags.selection.hospital,
+               "the hospital's name in the directory");
+  add_required(subcommand, "NUMBER", flags.selection.number,
                "the patient's number (IPP) at that hospital");
-  add_required(verb, "--reason", flags.selection.reason,
+  add_required(subcommand, "--reason", flags.selection.reason,
                "the request's reference, such as DPO-2026-014, for the audit trail");
-  verb.add_flag("--withdraw", flags.withdraws, "the patient no longer objects");
+  subcommand.add_flag("--withdraw", flags.withdraws, "the patient no longer objects");
 }
 
-void add_patient_selection(CLI::App& verb, PatientSelection& selection) {
-  add_required(verb, "HOSPITAL", selection.hospital, "the hospital's name in the directory");
-  auto* number = verb.add_option("NUMBER", selection.number,
-                                 "the patient's number (IPP) at that hospital, current or former");
-  auto* exams = verb.add_option("--exam", selection.exams,
+void add_patient_selection(CLI::App& subcommand, PatientSelection& selection) {
+  add_required(subcommand, "HOSPITAL", selection.hospital, "the hospital's name in the directory");
+  auto* number = subcommand.add_option(
+      "NUMBER", selection.number, "the patient's number (IPP) at that hospital, current or former");
+  auto* exams = subcommand
+                    .add_option("--exam", selection.exams,
                                 "only this exam and its child exams; may be repeated")
                     ->allow_extra_args(false);
-  verb.add_flag("--all", selection.is_whole_hospital, "every exam of the hospital")
+  subcommand.add_flag("--all", selection.is_whole_hospital, "every exam of the hospital")
       ->excludes(number)
       ->excludes(exams);
-  add_required(verb, "--reason", selection.reason,
+  add_required(subcommand, "--reason", selection.reason,
                "the request's reference, such as DPO-2026-014, for the audit trail");
 }
 
@@ -483,9 +485,9 @@ void add_patient(CLI::App& app, Globals& globals, int& code) {
   patient->require_subcommand(1);
   auto flags = std::make_shared<PatientFlags>();
   const auto add = [&](const char* name, const char* help, auto run) {
-    auto* verb = patient->add_subcommand(name, help);
-    verb->callback([&globals, &code, flags, run] { code = run(globals, *flags); });
-    return verb;
+    auto* subcommand = patient->add_subcommand(name, help);
+    subcommand->callback([&globals, &code, flags, run] { code = run(globals, *flags); });
+    return subcommand;
   };
   add_patient_selection(*add("find", "list the open and closed exams", find_patient),
                         flags->selection);

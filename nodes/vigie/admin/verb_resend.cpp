@@ -71,26 +71,30 @@ int resend_report(const Globals& globals, const ResendFlags& flags) {
 }  // namespace
 
 void add_resend(CLI::App& app, Globals& globals, int& code) {
-  auto* verb = app.add_subcommand(
+  auto* subcommand = app.add_subcommand(
       "resend",
       "send a report to its hospital again\nFor support and the duty head. Without --version it "
       "sends the deliveries that failed, or else the newest version. Later versions follow the one "
       "that is sent. A closed exam is reopened for this. For a refused or cancelled exam it sends "
       "the notice again.");
-  auto* flags = set_handler(*verb, globals, code, resend_report);
-  add_required(*verb, "EXAM", flags->exam, "the exam's number, such as MRS-7K2Q");
+  auto* flags = set_handler(*subcommand, globals, code, resend_report);
+  add_required(*subcommand, "EXAM", flags->exam, "the exam's number, such as MRS-7K2Q");
   auto* reason =
-      verb->add_option("REASON", flags->reason, "stored with the exam; at most 128 bytes");
-  verb->add_option("--version", flags->version, "send this version of the report and later ones");
-  verb->add_flag("--stop", flags->stops,
+      subcommand->add_option("REASON", flags->reason, "stored with the exam; at most 128 bytes");
+  subcommand->add_option("--version", flags->version,
+                         "send this version of the report and later ones");
+  subcommand
+      ->add_flag("--stop", flags->stops,
                  "instead, close the task `undelivered` and stop retrying refused messages")
       ->needs(reason)
       ->excludes("--version");
-  verb->add_option("--person", flags->person,
-                   "act as this person, by id or name (default: the owner of the -C file, else the "
-                   "first support person)");
-  verb->add_flag("--take", flags->takes_session,
-                 "proceed even if this person has a console or screen open, which then closes");
+  subcommand->add_option(
+      "--person", flags->person,
+      "act as this person, by id or name (default: the owner of the -C file, else the "
+      "first support person)");
+  subcommand->add_flag(
+      "--take", flags->takes_session,
+      "proceed even if this person has a console or screen open, which then closes");
 }
 
 }  // namespace vigie::cli

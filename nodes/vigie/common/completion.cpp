@@ -107,12 +107,14 @@ std::string completion_script(const CLI::App& app, bool is_zsh) {
 
 void add_completion(CLI::App& app) {
   auto shell = std::make_shared<std::string>();
-  auto* verb = app.add_subcommand(
+  auto* subcommand = app.add_subcommand(
       "completion",
       "print a shell completion script\nThe package installs these scripts. Without it, run:\n"
       "source <(vigie completion bash)");
-  verb->add_option("SHELL", *shell, "the shell")->required()->check(CLI::IsMember({"bash", "zsh"}));
-  verb->callback([&app, shell] { std::cout << completion_script(app, *shell == "zsh"); });
+  subcommand->add_option("SHELL", *shell, "the shell")
+      ->required()
+      ->check(CLI::IsMember({"bash", "zsh"}));
+  subcommand->callback([&app, shell] { std::cout << completion_script(app, *shell == "zsh"); });
 }
 
 }  // namespace vigie::cli

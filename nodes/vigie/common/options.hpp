@@ -9,20 +9,21 @@ namespace vigie::cli {
 
 /// Makes `verb` call `run` and store its exit code. @return The flags, which `verb` owns.
 template <class Flags>
-Flags* set_handler(CLI::App& verb, const Globals& globals, int& code,
+Flags* set_handler(CLI::App& subcommand, const Globals& globals, int& code,
                    int (*run)(const Globals&, const Flags&)) {
   const auto flags = std::make_shared<Flags>();
-  verb.callback([&globals, &code, run, flags] { code = run(globals, *flags); });
+  subcommand.callback([&globals, &code, run, flags] { code = run(globals, *flags); });
   return flags.get();
 }
 
-void add_required(CLI::App& verb, const std::string& name, auto& value, const std::string& help) {
-  verb.add_option(name, value, help)->required();
+void add_required(CLI::App& subcommand, const std::string& name, auto& value,
+                  const std::string& help) {
+  subcommand.add_option(name, value, help)->required();
 }
 
-inline void add_person_option(CLI::App& verb, std::string& who) {
-  verb.add_option("--person", who,
-                  "act as this person: id or name (default: the client file's owner)");
+inline void add_person_option(CLI::App& subcommand, std::string& who) {
+  subcommand.add_option("--person", who,
+                        "act as this person: id or name (default: the client file's owner)");
 }
 
 }  // namespace vigie::cli

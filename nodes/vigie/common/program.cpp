@@ -14,7 +14,7 @@ namespace vigie::cli {
 namespace {
 
 constexpr std::size_t columns_max = 100;
-constexpr std::size_t verb_columns = 14;
+constexpr std::size_t subcommand_columns = 14;
 
 /// With line ends where a line would have more than `columns`.
 std::string folded(const std::string& text, std::size_t columns) {
@@ -43,13 +43,13 @@ std::string help_row(const std::string& name, const std::string& meaning, std::s
 /// The list of subcommands shows only the first line of each description. Long lines are wrapped.
 class HelpPage : public CLI::Formatter {
  public:
-  std::string make_description(const CLI::App* verb) const override {
-    return folded(verb->get_description(), columns_max) + '\n';
+  std::string make_description(const CLI::App* subcommand) const override {
+    return folded(subcommand->get_description(), columns_max) + '\n';
   }
 
-  std::string make_subcommand(const CLI::App* verb) const override {
-    const std::string all = verb->get_description();
-    return help_row(verb->get_name(), all.substr(0, all.find('\n')), verb_columns);
+  std::string make_subcommand(const CLI::App* subcommand) const override {
+    const std::string all = subcommand->get_description();
+    return help_row(subcommand->get_name(), all.substr(0, all.find('\n')), subcommand_columns);
   }
 
   std::string make_option(const CLI::Option* option, bool is_positional) const override {
@@ -57,8 +57,8 @@ class HelpPage : public CLI::Formatter {
                     make_option_desc(option), get_column_width());
   }
 
-  std::string make_footer(const CLI::App* verb) const override {
-    return folded(verb->get_footer(), columns_max) + '\n';
+  std::string make_footer(const CLI::App* subcommand) const override {
+    return folded(subcommand->get_footer(), columns_max) + '\n';
   }
 };
 
@@ -140,11 +140,12 @@ void add_data_subcommands(CLI::App& app, char** argv) {
   forward(roster, "export", "export shifts as a spreadsheet or a calendar");
 }
 
-void add_language_option(CLI::App& verb, Language& language, const std::string& help) {
+void add_language_option(CLI::App& subcommand, Language& language, const std::string& help) {
   const auto set = [&language](const std::string& code) {
     language = code == "fr" ? Language::french : Language::english;
   };
-  verb.add_option_function<std::string>(
+  subcommand
+      .add_option_function<std::string>(
           "--language", set, help + " (default: " + (language == Language::french ? "fr)" : "en)"))
       ->check(CLI::IsMember({"fr", "en"}));
 }

@@ -23,6 +23,6 @@ void add_data_subcommands(CLI::App& app, char** argv);
 void add_completion(CLI::App& app);
 
 /// The option --language, for "fr" or "en". Its default is the value that `language` has.
-void add_language_option(CLI::App& verb, Language& language, const std::string& help);
+void add_language_option(CLI::App& subcommand, Language& language, const std::string& help);
 
 }  // namespace vigie::cli

@@ -107,15 +107,15 @@ std::string slug(std::string_view name) {
   return out;
 }
 
-Critical critical_in(const std::string& typed, bool is_by_hand) {
+Critical critical_in(const std::string& typed, bool is_manual) {
   const auto blank = std::min(typed.find(' '), typed.size());
   const std::string first = typed.substr(0, blank);
-  if (is_by_hand) return {is_known_code(first) ? first : "CRITIQUE", typed};
+  if (is_manual) return {is_known_code(first) ? first : "CRITIQUE", typed};
   if (!is_code(first)) return {"CRITIQUE", typed};
   return {first, blank < typed.size() ? typed.substr(blank + 1) : std::string()};
 }
 
-std::pair<std::string, std::string> told_in(const std::string& typed) {
+std::pair<std::string, std::string> split_recipient(const std::string& typed) {
   static constexpr std::string_view links[] = {"a", "à", "au", "aux", "la", "le"};
   static constexpr std::string_view titles[] = {"Dr", "dr", "Pr", "pr", "M.", "Mme", "IDE"};
   const auto is_one_of = [](const auto& all, const std::string& word) {

@@ -33,10 +33,10 @@ struct Critical {
 /// @param is_by_hand All that somebody writes is their text, of which a first word that is a known
 /// code (HSA, I60.9) is the code too: "PAS de flux" means something else without its first word.
 /// Of programs a first word in capitals is the code, and no part of the text.
-Critical critical_in(const std::string& typed, bool is_by_hand);
+Critical critical_in(const std::string& typed, bool is_manual);
 
 /// Who was told a result, and what: "au Dr Blanc il opère" is {"Dr Blanc", "il opère"}.
-std::pair<std::string, std::string> told_in(const std::string& typed);
+std::pair<std::string, std::string> split_recipient(const std::string& typed);
 
 /// What is to be asked of a reader who typed `word` and `rest`, instead of doing it; empty:
 /// nothing. Radiologists say `rendre` of a result.

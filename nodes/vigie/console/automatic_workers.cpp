@@ -66,7 +66,7 @@ class Reading final : public Robot {
       emit_event(event.exam, event.kind, event.text,
                  said(event) + ' ' + place_.exam(event.exam) + ' ' + noted(event));
     } else if (card_ && card_->exam == event.exam) {
-      tell_taken(event);
+      print_taken(event);
       signs_late_ = leaves_late_report(event.kind);
     }
   }
@@ -78,7 +78,7 @@ class Reading final : public Robot {
     if (is_same && (before->state == ExamState::offered) == state.is_offered()) return;
     signs_late_ = false;
     sign_at_ = state.is_offered() ? BootTime{} : when_done();
-    if (!state.is_offered()) return tell_reading(card_->exam);
+    if (!state.is_offered()) return print_reading_started(card_->exam);
     const Event offer = assignment_in(place_, state);
     emit("offered", offer_json(place_, offer),
          offer_line(place_, offer, presentation::Alert::none, "examen proposé"));
@@ -114,7 +114,7 @@ class Reading final : public Robot {
     } else if (card_->epoch == sign.epoch) {
       sign_at_ = client_->now() + (answer.reason.why == Why::request_changed ? 1_s : 60_s);
     }
-    is_recorded(answer) ? tell_signed(sign, answer) : refused(sign, answer);
+    is_recorded(answer) ? print_signed(sign, answer) : refused(sign, answer);
   }
 
   void end() override {
@@ -194,7 +194,7 @@ class Regulating final : public Robot {
     if (card.modality == Modality::unknown) accept.modality = protocol->modality;
     if (card.region == Region::unknown) accept.region = protocol->region;
     session_->send(accept, [this, accept](const Answer& answer) {
-      answer.code == Errc::ok ? tell_accepted(accept, answer) : refused(accept, answer);
+      answer.code == Errc::ok ? print_accepted(accept, answer) : refused(accept, answer);
     });
   }
 
@@ -270,7 +270,7 @@ class Acquiring final : public Robot {
       if (answer.reason.why == Why::change_unacked) return acknowledge_change(session, exam);
       waiting_.erase(exam);
       if (answer.code != Errc::ok) return refused(command, answer);
-      tell_complete(exam, answer);
+      print_complete(exam, answer);
     });
   }
 

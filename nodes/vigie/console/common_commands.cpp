@@ -152,7 +152,7 @@ void Console::look_up(QueryKind kind, const TypedLine& line) {
 
 void Console::query_open_or_closed(Query query, OnReply<Json> then) {
   const bool is_why = query.kind == QueryKind::why;
-  const auto tell = [this, is_why, exam = query.argument, then](const QueryReply& reply) {
+  const auto print_one = [this, is_why, exam = query.argument, then](const QueryReply& reply) {
     const Json json = json_in(reply);
     if (json.is_object()) return emit_staleness(), then(json);
     const std::string how =
@@ -160,14 +160,14 @@ void Console::query_open_or_closed(Query query, OnReply<Json> then) {
     emit_usage(exam + " : " + std::string(errc_info(reply.code).french) +
                (reply.code == Errc::reason_required ? how : ""));
   };
-  send_query(query, [this, query, is_why, tell](const QueryReply& reply) {
-    if (reply.code != Errc::unknown_exam) return tell(reply);
+  send_query(query, [this, query, is_why, print_one](const QueryReply& reply) {
+    if (reply.code != Errc::unknown_exam) return print_one(reply);
     Query closed = query;
     closed.kind = QueryKind::search;
     closed.argument = Json{{is_why ? "why" : "exam", query.argument}}.dump(
         -1, ' ', false, Json::error_handler_t::replace);
-    send_query(std::move(closed), [reply, tell](const QueryReply& archived) {
-      tell(archived.code == Errc::unknown_command ? reply : archived);  // an older node
+    send_query(std::move(closed), [reply, print_one](const QueryReply& archived) {
+      print_one(archived.code == Errc::unknown_command ? reply : archived);  // an older node
     });
   });
 }

@@ -165,7 +165,7 @@ void Console::look_elsewhere(const std::string& site) {
 
 void Console::tell_filed(const replies::KeptReport& report, const replies::ExamDetail& exam,
                          Json row) {
-  emit("filed", std::move(row), filed_text(report, exam, client_->local().room != 0));
+  emit("filed", std::move(row), forwarded_text(report, exam, client_->local().room != 0));
   if (is_interactive()) look_at_text(exam, report.exam);
 }
 
@@ -185,7 +185,7 @@ void Console::look_at_text(const replies::ExamDetail& exam, const std::string& n
     return typing_->entry().taken(number, text);
   }
   if (!is_kept(number))
-    typing_->entry().tell_kept(number);  // else it is looked at once that is filed
+    typing_->entry().print_saved_draft(number);  // else it is looked at once that is filed
 }
 
 /// One for each desk of a person in a federation: another one may be of the same name.
@@ -198,7 +198,7 @@ std::string Console::texts_file() const {
 }
 
 void Console::open_input() {
-  ConsoleInput::Desk desk;
+  ConsoleInput::Callbacks desk;
   desk.name = place_.name;
   desk.word = [this](const std::string& line) { execute_line(TypedLine(line)); };
   desk.print = [this](const std::string& text) { emit("writing", {{"text", text}}, text); };
@@ -418,9 +418,9 @@ client::SessionHandler Console::handler() {
     const bool was_cut = !client_->works_alone() && service_.on_attached();
     const std::string exam = answer.exam ? place_.exam(answer.exam) : std::string();
     const std::string& site = client_->site_of(answer.exam);
-    tell_attached(session, answer,
-                  (was_cut ? "la liaison est revenue, " : "") + ("session ouverte par " + site) +
-                      (exam.empty() || is_kept(exam) ? "" : ", " + exam + " est devant vous"));
+    print_attached(session, answer,
+                   (was_cut ? "la liaison est revenue, " : "") + ("session ouverte par " + site) +
+                       (exam.empty() || is_kept(exam) ? "" : ", " + exam + " est devant vous"));
   };
   handler.kept = [this](client::Session&, const Command& command) {
     unsent_.remove_text(report_in(command));

@@ -28,14 +28,16 @@ CommandTable ReaderConsole::commands() {
   };
   const auto release = [this](const TypedLine& line) {
     if (!check_reading(line)) return;
-    leave(Release{hand_->exam, hand_->epoch, line.rest.empty() ? "rendu" : line.rest});
+    leave(Release{current_exam_->exam, current_exam_->epoch,
+                  line.rest.empty() ? "rendu" : line.rest});
   };
   const auto suspend = [this](const TypedLine& line) {
-    if (check_exam(line)) send_and_report(*session_, Suspend{hand_->exam, hand_->epoch});
+    if (check_exam(line))
+      send_and_report(*session_, Suspend{current_exam_->exam, current_exam_->epoch});
   };
   const auto want_images = [this](const TypedLine& line) {
     if (!check_reading(line, true)) return;
-    send_and_report(*session_, WantImages{hand_->exam, hand_->epoch, line.rest});
+    send_and_report(*session_, WantImages{current_exam_->exam, current_exam_->epoch, line.rest});
   };
   const CommandTable own = {
       step_command(ActionName::accept_offer, [this](auto& line) { accept_offer(line); }),
@@ -76,17 +78,17 @@ void ReaderConsole::send_action(Result<Command> command, bool is_critical) {
 }
 
 bool ReaderConsole::check_exam(const TypedLine& line, bool needs_argument) {
-  if (!hand_) {
+  if (!current_exam_) {
     emit("nothing", {}, line.word + " : aucun examen en main");
     return false;
   }
   std::string problem;
   if (needs_argument && line.rest.empty()) {
     problem = line.word + " : il manque ce qui suit (aide)";
-  } else if (hand_->signing) {
+  } else if (current_exam_->signing) {
     problem = line.word + " : la signature est en route";
   } else if (is_interactive()) {
-    problem = doubt_about(line.word, line.rest, place_.exam(hand_->exam));
+    problem = doubt_about(line.word, line.rest, place_.exam(current_exam_->exam));
   }
   if (!problem.empty()) emit_usage(problem);
   return problem.empty();
@@ -94,24 +96,25 @@ bool ReaderConsole::check_exam(const TypedLine& line, bool needs_argument) {
 
 bool ReaderConsole::check_reading(const TypedLine& line, bool needs_argument) {
   if (!check_exam(line, needs_argument)) return false;
-  if (!hand_->accepted) emit_usage(line.word + " : acceptez-le d'abord (accepter)");
-  return hand_->accepted;
+  if (!current_exam_->accepted) emit_usage(line.word + " : acceptez-le d'abord (accepter)");
+  return current_exam_->accepted;
 }
 
 void ReaderConsole::accept_offer(const TypedLine& line) {
-  if (hand_ && hand_->accepted && !hand_->signing) {
+  if (current_exam_ && current_exam_->accepted && !current_exam_->signing) {
     const bool means_wanted =
-        wanted_ && wanted_ != hand_->exam &&
+        wanted_ && wanted_ != current_exam_->exam &&
         (line.rest.empty() || as_exam_number(line.rest) == place_.exam(wanted_));
     if (means_wanted) return emit_usage("accepter : aparte d'abord, le vôtre attend alors");
-    if (line.rest.empty()) return emit_usage(place_.exam(hand_->exam) + " est déjà en lecture");
+    if (line.rest.empty())
+      return emit_usage(place_.exam(current_exam_->exam) + " est déjà en lecture");
   }
   if (!check_exam(line)) return;
   // A program that names another exam is stopped too.
-  const std::string doubt = doubt_about(line.word, line.rest, place_.exam(hand_->exam));
+  const std::string doubt = doubt_about(line.word, line.rest, place_.exam(current_exam_->exam));
   const bool names_exam = place_.directory && typed_exam_number(*place_.directory, line.rest);
   if (names_exam && !doubt.empty()) return emit_usage(doubt);
-  const AcceptOffer command{hand_->exam, hand_->epoch};
+  const AcceptOffer command{current_exam_->exam, current_exam_->epoch};
   send(*session_, command, [this, command](const Answer& answer) {
     if (answer.code != Errc::ok) refused(command, answer);
   });
@@ -121,14 +124,15 @@ void ReaderConsole::begin_report(const TypedLine& line, ReportKind kind, bool is
   // Without a session, the report is for the exam that the reader held before the cut.
   const bool is_live = session_->state() == client::Session::State::live;
   const std::string held = is_live ? std::string() : news_.only_held();
-  if (!hand_ && held.empty()) return defer_or_refuse(line);
-  if (hand_ && !check_reading(line)) return;
+  if (!current_exam_ && held.empty()) return defer_or_refuse(line);
+  if (current_exam_ && !check_reading(line)) return;
   if (kind == ReportKind::preliminary) {
-    return write_preliminary(hand_ ? *hand_ : held_now(held), line.rest, is_critical);
+    return write_preliminary(current_exam_ ? *current_exam_ : held_now(held), line.rest,
+                             is_critical);
   }
   const Critical typed =
       is_critical ? critical_in(line.rest, is_interactive()) : Critical{{}, line.rest};
-  if (!hand_) return write_late(held, typed.text, typed.code);
+  if (!current_exam_) return write_late(held, typed.text, typed.code);
   if (!is_critical && line.rest.empty() && !flags_.report.empty()) return sign_file();
   write_final(typed.text, typed.code);
 }
@@ -146,11 +150,13 @@ std::string ReaderConsole::critical_mark(const std::string& critical, const std:
   return critical.empty() ? std::string() : ", " + critical_said(critical) + end;
 }
 
-ReaderConsole::Hand ReaderConsole::still(const Hand& begun) const {
-  return hand_ && hand_->exam == begun.exam && hand_->accepted ? *hand_ : begun;
+ReaderConsole::CurrentExam ReaderConsole::still(const CurrentExam& begun) const {
+  return current_exam_ && current_exam_->exam == begun.exam && current_exam_->accepted
+             ? *current_exam_
+             : begun;
 }
 
-ReaderConsole::Hand ReaderConsole::held_now(const std::string& number) const {
+ReaderConsole::CurrentExam ReaderConsole::held_now(const std::string& number) const {
   const auto exam = typed_exam_number(*place_.directory, number);
   return {exam ? *exam : ExamId{}, news_.held(number)};
 }
@@ -170,27 +176,28 @@ void ReaderConsole::mark_critical(ReviseReport& revision, bool is_critical) cons
   revision.critical = critical_of(place_.exam(revision.exam), typed.text, typed.code);
 }
 
-void ReaderConsole::write_preliminary(const Hand& begun_in, const std::string& begun,
+void ReaderConsole::write_preliminary(const CurrentExam& begun_in, const std::string& begun,
                                       bool is_critical) {
   const std::string number = place_.exam(begun_in.exam);
   const Critical typed = is_critical ? critical_in(begun, is_interactive()) : Critical{{}, begun};
   const std::string critical = critical_of(number, typed.text, typed.code);
-  const auto send = [this, hand = begun_in, critical](const std::string& text, auto told) {
-    const Hand now = still(hand);
+  const auto send = [this, hand = begun_in, critical](const std::string& text, auto callback) {
+    const CurrentExam now = still(hand);
     const ReportId report{client::draw_id()};
     const auto seen = orders_[place_.exam(now.exam)].revision;
     send_and_report(*session_, Preliminary{now.exam, now.epoch, report, text, critical, seen},
-                    told);
+                    callback);
   };
   const std::string what = "compte rendu préliminaire" + critical_mark(critical) + " de " + number;
   write({number, what, send, critical, "preliminaire"}, typed.text);
 }
 
 void ReaderConsole::write_final(const std::string& begun, const std::string& code_typed) {
-  const std::string number = place_.exam(hand_->exam);
+  const std::string number = place_.exam(current_exam_->exam);
   const std::string critical = critical_of(number, begun, code_typed);
-  const auto send = [this, hand = *hand_, critical](const std::string& text, auto told) {
-    sign(still(hand), text, critical, told);
+  const auto send = [this, hand = *current_exam_, critical](const std::string& text,
+                                                            auto callback) {
+    sign(still(hand), text, critical, callback);
   };
   std::string mark = critical_mark(critical);
   if (news_.awaits(number)) mark += " SANS LA LECTURE QUE VOUS AVEZ DEMANDÉE";
@@ -199,7 +206,7 @@ void ReaderConsole::write_final(const std::string& begun, const std::string& cod
 
 void ReaderConsole::sign_file() {
   const auto text = text_in_file(flags_.report);
-  if (text && *text == last_signed_.text && last_signed_.exam != hand_->exam) {
+  if (text && *text == last_signed_.text && last_signed_.exam != current_exam_->exam) {
     return emit_usage(flags_.report + " est ce que vous avez signé pour " +
                       place_.exam(last_signed_.exam) + ". Le signer encore ? signer --report " +
                       flags_.report);
@@ -216,8 +223,8 @@ void ReaderConsole::write_late(const std::string& number, const std::string& beg
                       place_.exam(*exam) + " TEXTE le remplace");
   }
   const std::string critical = critical_of(place_.exam(*exam), begun, code_typed);
-  const auto send = [this, exam = *exam, critical](const std::string& text, auto told) {
-    sign(held_now(place_.exam(exam)), text, critical, told);
+  const auto send = [this, exam = *exam, critical](const std::string& text, auto callback) {
+    sign(held_now(place_.exam(exam)), text, critical, callback);
   };
   const std::string what = "compte rendu tardif" + critical_mark(critical) + " de ";
   const std::string word = "tardif " + place_.exam(*exam);
@@ -234,12 +241,12 @@ void ReaderConsole::decline(const TypedLine& line) {
   if (at == reasons.end()) {
     return emit_usage(line.text + " : images, competence, conflit ou autre");
   }
-  if (hand_->accepted) return emit_usage("decliner : vous le lisez ; renoncer MOTIF");
-  leave(DeclineOffer{hand_->exam, hand_->epoch, at->second});
+  if (current_exam_->accepted) return emit_usage("decliner : vous le lisez ; renoncer MOTIF");
+  leave(DeclineOffer{current_exam_->exam, current_exam_->epoch, at->second});
 }
 
 void ReaderConsole::leave(const Command& command) {
-  send_and_report(*session_, command, [this, epoch = hand_->epoch](bool done) {
+  send_and_report(*session_, command, [this, epoch = current_exam_->epoch](bool done) {
     if (done) finish(epoch);
   });
 }
@@ -251,12 +258,13 @@ void ReaderConsole::set_mode(ReaderMode mode) {
   send(*session_, SetReader{mode, accept_mode()}, [this, mode](const Answer& answer) {
     if (answer.code != Errc::ok) return refused(SetReader{mode, accept_mode()}, answer);
     const std::string off = answer.text.empty() ? "" : " ; hors du tableau de garde : aucune offre";
-    news_.know_roster(!off.empty());
+    news_.set_off_roster(!off.empty());
     const char* name = names[static_cast<std::size_t>(mode)];
-    const bool is_busy = mode == ReaderMode::free && hand_ && hand_->accepted && !hand_->lost;
-    const std::string then =
-        is_busy ? ", mais " + place_.exam(hand_->exam) + " est encore en main (signer ou renoncer)"
-                : std::string();
+    const bool is_busy = mode == ReaderMode::free && current_exam_ && current_exam_->accepted &&
+                         !current_exam_->lost;
+    const std::string then = is_busy ? ", mais " + place_.exam(current_exam_->exam) +
+                                           " est encore en main (signer ou renoncer)"
+                                     : std::string();
     emit("mode", {{"mode", name}, {"text", answer.text}},
          "vous êtes " + in_french(Group::mode, codes[static_cast<std::size_t>(mode)]) + then + off);
   });

@@ -13,20 +13,21 @@
 namespace vigie::cli {
 
 std::string ReaderConsole::left_behind() const {
-  const bool is_his = hand_ && hand_->accepted && !hand_->signing && !hand_->lost;
-  if (is_his) return place_.exam(hand_->exam) + " est en main, non signé";
+  const bool is_his =
+      current_exam_ && current_exam_->accepted && !current_exam_->signing && !current_exam_->lost;
+  if (is_his) return place_.exam(current_exam_->exam) + " est en main, non signé";
   return shown_.set_aside ? place_.exam(shown_.set_aside) + " est mis de côté, non signé"
                           : std::string();
 }
 
 std::string ReaderConsole::told_of(ExamId exam) const {
-  const bool is_in_hand = hand_ && hand_->exam == exam;
-  return is_in_hand ? offer_text(place_, *hand_->card) : std::string();
+  const bool is_current_exam = current_exam_ && current_exam_->exam == exam;
+  return is_current_exam ? offer_text(place_, *current_exam_->card) : std::string();
 }
 
 std::string ReaderConsole::phone_of(ExamId exam) const {
-  const bool is_in_hand = hand_ && hand_->exam == exam;
-  return is_in_hand ? hand_->card->callback_phone : std::string();
+  const bool is_current_exam = current_exam_ && current_exam_->exam == exam;
+  return is_current_exam ? current_exam_->card->callback_phone : std::string();
 }
 
 Result<void> ReaderConsole::begin() {
@@ -38,8 +39,8 @@ Result<void> ReaderConsole::begin() {
     const bool is_first = !std::exchange(was_attached_, true);
     if (is_first) session.send(SetReader{announced_mode_, accept_mode()});
     if (!is_first && announced_mode_ == ReaderMode::away) emit_away({}, Alert::none);
-    if (!answer.exam) news_.look_at_left();
-    news_.look_at_tasks();
+    if (!answer.exam) news_.query_lost_exams();
+    news_.query_tasks();
   };
   mine.event = [this](client::Session&, const Event& event) {
     happened(with_phone(place_, event));
@@ -50,7 +51,7 @@ Result<void> ReaderConsole::begin() {
     shown_ = state;
   };
   if (const auto opened = open_reader(std::move(mine)); !opened) return opened;
-  look_around_at_ = client_->now() + 2_s;  // by then a centre that can has logged them in
+  refresh_notices_at_ = client_->now() + 2_s;  // by then a centre that can has logged them in
   emit_commands();
   return {};
 }
@@ -63,7 +64,7 @@ void ReaderConsole::happened(const Event& event) {
   }
   if (!event.exam || is_given(event.kind) || take_message_event(event, Role::reader)) return;
   if (event.kind != EventKind::set_aside_asked) note_order(event);
-  is_taken_away(event.kind) ? taken_away(event) : heard(event);
+  is_taken_away(event.kind) ? taken_away(event) : handle_event(event);
 }
 
 void ReaderConsole::show_mode(const ReaderState& state) {
@@ -89,8 +90,8 @@ void ReaderConsole::emit_away(const std::string& text, Alert alert) {
 }
 
 void ReaderConsole::lease_is_over() {
-  if (!hand_ || !hand_->accepted || hand_->signing) return;
-  const std::string exam = place_.exam(hand_->exam);
+  if (!current_exam_ || !current_exam_->accepted || current_exam_->signing) return;
+  const std::string exam = place_.exam(current_exam_->exam);
   emit("lease_over", {{"exam", exam}},
        exam +
            " : votre réservation a expiré, un autre lecteur peut le recevoir ; vous pouvez encore "
@@ -100,11 +101,12 @@ void ReaderConsole::lease_is_over() {
 void ReaderConsole::taken_away(const Event& event) {
   if (event.exam == wanted_) wanted_ = {};
   const bool is_news = event.kind != EventKind::report_validated;
-  if (is_news && event.exam == shown_.set_aside) tell_taken(event, ", que vous aviez mis de côté,");
-  if (!hand_ || hand_->exam != event.exam) return;
-  if (is_news) tell_taken(event, "", what_now(event));
-  hand_->lost = hand_->accepted && leaves_late_report(event.kind);
-  if (hand_->lost) news_.hold(place_.exam(event.exam), hand_->epoch);
+  if (is_news && event.exam == shown_.set_aside)
+    print_taken(event, ", que vous aviez mis de côté,");
+  if (!current_exam_ || current_exam_->exam != event.exam) return;
+  if (is_news) print_taken(event, "", what_now(event));
+  current_exam_->lost = current_exam_->accepted && leaves_late_report(event.kind);
+  if (current_exam_->lost) news_.hold(place_.exam(event.exam), current_exam_->epoch);
 }
 
 std::string ReaderConsole::what_now(const Event& event) const {
@@ -117,22 +119,23 @@ std::string ReaderConsole::what_now(const Event& event) const {
   if (is_signed) return " ; le compte rendu d'un autre est signé";
   const bool taken =
       event.kind == EventKind::lease_expired || event.kind == EventKind::read_taken_over;
-  return taken && hand_->accepted ? " ; tardif " + exam + " TEXTE rend ce que vous en avez" : "";
+  return taken && current_exam_->accepted ? " ; tardif " + exam + " TEXTE rend ce que vous en avez"
+                                          : "";
 }
 
-void ReaderConsole::heard(const Event& event) {
+void ReaderConsole::handle_event(const Event& event) {
   if (event.kind == EventKind::set_aside_asked) return asked_aside(event);
   if (event.kind == EventKind::child_read) {
-    return news_.look_at_readings(place_.exam(event.exam));
+    return news_.query_readings(place_.exam(event.exam));
   }
   if (event.kind == EventKind::change_acked && event.by == place_.client.person) return;
   if (event.kind == EventKind::read_twice) {
-    return news_.look_at_second_reading(place_.exam(event.exam));
+    return news_.query_second_reading(place_.exam(event.exam));
   }
   if (event.kind == EventKind::report_late) {
-    return fetch_exam(event.exam, [this](const auto& exam) { tell_beside(exam); });
+    return fetch_exam(event.exam, [this](const auto& exam) { print_late_reports(exam); });
   }
-  const bool is_new = hand_ && hand_->exam == event.exam && event.card;
+  const bool is_new = current_exam_ && current_exam_->exam == event.exam && event.card;
   if (event.kind == EventKind::prior_found || event.kind == EventKind::order_updated) return;
   const bool are_more_images = is_new && event.kind == EventKind::images_added;
 
@@ -142,8 +145,9 @@ void ReaderConsole::heard(const Event& event) {
                  (are_more_images ? " images en tout, rechargez la visionneuse"
                   : is_new        ? " : " + offer_text(place_, *event.card)
                                   : ""));
-  if (event.kind == EventKind::task_opened) news_.look_at_tasks();
-  if (event.kind == EventKind::procedure_changed && event.card) tell_order(place_.exam(event.exam));
+  if (event.kind == EventKind::task_opened) news_.query_tasks();
+  if (event.kind == EventKind::procedure_changed && event.card)
+    print_order(place_.exam(event.exam));
 }
 
 std::string ReaderConsole::bell_of(EventKind kind) {
@@ -152,15 +156,15 @@ std::string ReaderConsole::bell_of(EventKind kind) {
   return bell_for(alerts_.take(event));
 }
 
-void ReaderConsole::tell_news(const std::string& op, const Json& row, const std::string& text) {
+void ReaderConsole::print_updates(const std::string& op, const Json& row, const std::string& text) {
   const bool is_opinion = op == "heard";
   emit(op, row, (is_opinion ? bell_of(EventKind::child_read) : "") + text);
   if (!is_opinion) return;
   query_quietly<replies::ExamDetail>(row.value("exam", ""),
-                                     [this](const auto& exam) { tell_opinions(exam); });
+                                     [this](const auto& exam) { print_opinions(exam); });
 }
 
-void ReaderConsole::tell_beside(const replies::ExamDetail& exam) {
+void ReaderConsole::print_late_reports(const replies::ExamDetail& exam) {
   for (const auto& report : exam.reports) {
     const std::string author = report.author, number = exam.exam;
     const bool waits = report.kind == ReportKind::late && !report.settled && !report.held;
@@ -182,29 +186,31 @@ void ReaderConsole::asked_aside(const Event& event) {
 
 void ReaderConsole::show_exam(const ReaderState& state) {
   if (!state.card || state.card->epoch == finished_) {
-    if (hand_ && !hand_->signing && !hand_->lost) hand_.reset();
+    if (current_exam_ && !current_exam_->signing && !current_exam_->lost) current_exam_.reset();
     return;
   }
   const Event given = assignment_in(place_, state);
   const std::string number = place_.exam(given.exam);
-  const bool is_new = !hand_ || hand_->exam != given.exam || hand_->epoch != given.epoch;
-  if (is_new && is_kept(number)) return hand_.reset();  // signed before this console started
+  const bool is_new =
+      !current_exam_ || current_exam_->exam != given.exam || current_exam_->epoch != given.epoch;
+  if (is_new && is_kept(number))
+    return current_exam_.reset();  // signed before this console started
   const bool has_missed_change = !is_new && given.card->revision > orders_[number].order.revision;
-  if (is_new || *hand_->card != *given.card) note_order(given);
-  if (is_new) hand_ = Hand{given.exam, given.epoch};
-  hand_->card = given.card;
+  if (is_new || *current_exam_->card != *given.card) note_order(given);
+  if (is_new) current_exam_ = CurrentExam{given.exam, given.epoch};
+  current_exam_->card = given.card;
   if (given.exam == wanted_) wanted_ = {};
-  if (!state.is_offered() && !std::exchange(hand_->accepted, true)) started();
-  if (has_missed_change) tell_order(number);
+  if (!state.is_offered() && !std::exchange(current_exam_->accepted, true)) started();
+  if (has_missed_change) print_order(number);
   if (!is_new) return;
   const auto line = [&](auto what) { return offer_line(place_, given, alerts_.take(given), what); };
   state.is_offered() ? emit("offered", offer_json(place_, given), line("examen proposé"))
                      : emit_usage(line(given.exam == shown_.set_aside ? "repris" : "à lire"));
-  tell_question();
+  print_question();
 }
 
-void ReaderConsole::tell_question() {
-  const auto tell = [this](const auto& row) {
+void ReaderConsole::print_question() {
+  const auto print_one = [this](const auto& row) {
     if (!row.parent.empty()) {
       const std::string_view purpose = name_of(row.purpose.value_or(Purpose::none));
       const std::string question = row.notes.empty() ? "" : row.notes.front().text;
@@ -215,22 +221,22 @@ void ReaderConsole::tell_question() {
     }
     tell_questions(row);
     if (is_interactive() && !checklist_text(row).empty()) emit_usage(checklist_text(row));
-    tell_opinions(row);
-    tell_beside(row);
+    print_opinions(row);
+    print_late_reports(row);
     show_messages(row, Role::reader);
     orders_[row.exam].file = presentation::report_file(row);
   };
-  tell_order(place_.exam(hand_->exam));
-  fetch_exam(hand_->exam, tell);
+  print_order(place_.exam(current_exam_->exam));
+  fetch_exam(current_exam_->exam, print_one);
 }
 
 void ReaderConsole::started() {
-  tell_reading(hand_->exam);
-  const std::string number = place_.exam(hand_->exam);
-  if (news_.awaits(number)) news_.look_at_readings(number);  // no event came while it was set aside
-  if (hand_->card->purpose != Purpose::supervision) return;
+  print_reading_started(current_exam_->exam);
+  const std::string number = place_.exam(current_exam_->exam);
+  if (news_.awaits(number)) news_.query_readings(number);  // no event came while it was set aside
+  if (current_exam_->card->purpose != Purpose::supervision) return;
   // The review covers the texts that are stored now, which may be more than at the offer.
-  fetch_exam(hand_->exam, [this](const auto& exam) {
+  fetch_exam(current_exam_->exam, [this](const auto& exam) {
     for (const replies::ReportRow& one : exam.under_review) {
       emit("under_review", json_with(one, "exam", exam.exam),
            fmt::format("{} : À RELIRE, {} de {}{} :\n{}", exam.exam,
@@ -241,24 +247,24 @@ void ReaderConsole::started() {
 }
 
 void ReaderConsole::work(BootTime now) {
-  if (!hand_ || !shown_.card) show_exam(shown_);  // a refused report brings no new state
-  look_around(now);
+  if (!current_exam_ || !shown_.card) show_exam(shown_);  // a refused report brings no new state
+  refresh_notices(now);
   type_early(now);
   remind_of_aside(now);
   report_stored_changes(now);
   if (regulation_) regulation_->work_within(now);
 }
 
-void ReaderConsole::look_around(BootTime now) {
-  if (hand_ || now < look_around_at_) return;
+void ReaderConsole::refresh_notices(BootTime now) {
+  if (current_exam_ || now < refresh_notices_at_) return;
   const bool is_in = session_->state() == client::Session::State::live;
-  look_around_at_ = now + (is_in ? 20_s : 5_s);
-  if (is_in && !is_cut_off()) return news_.look();
-  if (!is_in) news_.look_at_hand();
+  refresh_notices_at_ = now + (is_in ? 20_s : 5_s);
+  if (is_in && !is_cut_off()) return news_.refresh();
+  if (!is_in) news_.query_current_exam();
 }
 
 void ReaderConsole::remind_of_aside(BootTime now) {
-  if (!shown_.set_aside || hand_) return void(remind_at_ = now + 3_s);
+  if (!shown_.set_aside || current_exam_) return void(remind_at_ = now + 3_s);
   if (now < remind_at_) return;
   remind_at_ = now + 30_s;
   const std::string number = place_.exam(shown_.set_aside);
@@ -272,15 +278,15 @@ void ReaderConsole::type_early(BootTime now) {
   for (const TypedLine& line : std::exchange(early_, {})) run_command(line);
 }
 
-void ReaderConsole::sign(const Hand& signed_now, const std::string& text,
+void ReaderConsole::sign(const CurrentExam& signed_now, const std::string& text,
                          const std::string& critical, const std::function<void(bool)>& told) {
-  if (hand_ && hand_->epoch == signed_now.epoch) hand_->signing = true;
+  if (current_exam_ && current_exam_->epoch == signed_now.epoch) current_exam_->signing = true;
   const auto seen = orders_[place_.exam(signed_now.exam)].revision;
   const ReportId report{client::draw_id()};
   const Sign command{signed_now.exam, signed_now.epoch, report, text, critical, seen};
   send(*session_, command, [this, command, told](const Answer& answer) {
     const bool is_in = is_recorded(answer);
-    if (hand_ && hand_->epoch == command.epoch) hand_->signing = false;
+    if (current_exam_ && current_exam_->epoch == command.epoch) current_exam_->signing = false;
     if (ends_reading(answer)) finish(command.epoch);
     is_in ? on_signed(command, answer) : refused(command, answer);
     if (told) told(is_in || answer.code == Errc::kept);
@@ -289,16 +295,16 @@ void ReaderConsole::sign(const Hand& signed_now, const std::string& text,
 
 void ReaderConsole::finish(const Epoch& epoch) {
   finished_ = epoch;
-  if (hand_ && hand_->epoch == epoch) hand_.reset();
+  if (current_exam_ && current_exam_->epoch == epoch) current_exam_.reset();
 }
 
 void ReaderConsole::on_signed(const Sign& command, const Answer& answer) {
   const std::string exam = place_.exam(command.exam);
   news_.let_go(exam);
-  look_around_at_ = client_->now();
+  refresh_notices_at_ = client_->now();
   last_signed_ = command;
-  tell_signed(command, answer);
-  if (answer.reason.why == Why::sent_preliminary) tell_preliminary(exam);
+  print_signed(command, answer);
+  if (answer.reason.why == Why::sent_preliminary) print_preliminary(exam);
 }
 
 void ReaderConsole::end() {
@@ -308,7 +314,7 @@ void ReaderConsole::end() {
 }
 
 void add_read(CLI::App& app, Globals& globals, int& code) {
-  auto* verb = app.add_subcommand(
+  auto* subcommand = app.add_subcommand(
       "read",
       "Open a radiologist's console: accept offered exams and sign reports\nAt a terminal a report "
       "is typed, pasted or edited, then read back and confirmed. From a pipe, or with --json, "
@@ -316,14 +322,15 @@ void add_read(CLI::App& app, Globals& globals, int& code) {
       "with only `.`. Type `aide` for the commands.");
   auto flags = std::make_shared<ConsoleFlags>();
   flags->seconds = 5;
-  add_desk_flags(*verb, *flags);
-  verb->add_option("--read-seconds", flags->seconds, "With --auto: seconds per reading")
+  add_console_flags(*subcommand, *flags);
+  subcommand->add_option("--read-seconds", flags->seconds, "With --auto: seconds per reading")
       ->check(CLI::Range(0.0, 36000.0))
       ->capture_default_str();
-  verb->add_flag("--accept-at-once", flags->accept_at_once, "Accept every offer automatically");
-  verb->add_option("--report", flags->report,
-                   "UTF-8 file whose current content is signed by `signer` without a text");
-  verb->callback(
+  subcommand->add_flag("--accept-at-once", flags->accept_at_once,
+                       "Accept every offer automatically");
+  subcommand->add_option("--report", flags->report,
+                         "UTF-8 file whose current content is signed by `signer` without a text");
+  subcommand->callback(
       [&, flags] { code = run_all(globals, *flags, Role::reader, make_worker<ReaderConsole>); });
 }
 

@@ -41,7 +41,7 @@ class ReaderConsole : public Console {
                  ask_for_notices(kind, argument, then);
                },
                [this](const std::string& op, const Json& row, const std::string& text) {
-                 tell_news(op, row, text);
+                 print_updates(op, row, text);
                },
                place_.name, place_.client.person,
                [this](const std::string& exam) { return is_kept(exam); },
@@ -49,7 +49,7 @@ class ReaderConsole : public Console {
 
  private:
   /// The exam that commands act on. It outlasts the assignment while `signing` or `lost`.
-  struct Hand {
+  struct CurrentExam {
     ExamId exam;
     Epoch epoch;
     std::shared_ptr<const ExamCard> card = {};
@@ -86,7 +86,7 @@ class ReaderConsole : public Console {
   void write_late(const std::string& number, const std::string& begun,
                   const std::string& code_typed);
   /// As it was in hand when it was lost, or when its centre was cut off.
-  Hand held_now(const std::string& number) const;
+  CurrentExam held_now(const std::string& number) const;
   /// A text that was set aside stays the critical result that it was.
   std::string critical_of(const std::string& number, const std::string& begun,
                           const std::string& code_typed) const;
@@ -94,21 +94,21 @@ class ReaderConsole : public Console {
   /// What he can do about an exam that has left his hand.
   std::string what_now(const Event& event) const;
   /// Of his own exam, and of no other (F7).
-  void heard(const Event& event);
+  void handle_event(const Event& event);
   /// A colleague's text of the exam that waits beside it.
-  void tell_beside(const replies::ExamDetail& exam);
+  void print_late_reports(const replies::ExamDetail& exam);
   /// The duty head has a P0 for him, who reads.
   void asked_aside(const Event& event);
   /// What is asked of a second reader, and about which exam; what was asked of the hospital.
-  void tell_question();
+  void print_question();
   void started();
   void work(BootTime now) override;
   /// Whoever reads is not interrupted: this is for between two exams.
-  void look_around(BootTime now);
+  void refresh_notices(BootTime now);
   /// @param signed_now As it was in hand when its report was begun; it may be another's since.
   /// @param told Hears whether the text is safe: in the room, or kept by a centre.
-  void sign(const Hand& signed_now, const std::string& text, const std::string& critical = {},
-            const std::function<void(bool)>& told = {});
+  void sign(const CurrentExam& signed_now, const std::string& text,
+            const std::string& critical = {}, const std::function<void(bool)>& callback = {});
   void finish(const Epoch& epoch);
   void on_signed(const Sign& command, const Answer& answer);
   /// Sends a command of the action table. @param is_critical Of an addendum or a correction.
@@ -125,9 +125,9 @@ class ReaderConsole : public Console {
   /// A report was typed, and the console knows of no exam.
   void defer_or_refuse(const TypedLine& line);
   /// The exam whose report was begun, as it is in hand by then; or as it was, when it is another's.
-  Hand still(const Hand& begun) const;
+  CurrentExam still(const CurrentExam& begun) const;
   /// @param is_critical `begun` may start with the finding's code.
-  void write_preliminary(const Hand& begun_in, const std::string& begun, bool is_critical);
+  void write_preliminary(const CurrentExam& begun_in, const std::string& begun, bool is_critical);
   /// An addendum or correction is critical if its word says so, or if its draft was.
   void mark_critical(ReviseReport& revision, bool is_critical) const;
   void write_final(const std::string& begun, const std::string& critical);
@@ -142,25 +142,25 @@ class ReaderConsole : public Console {
   static std::string critical_mark(const std::string& critical, const std::string& end = ",");
   /// For news that is printed from a query's reply, after its event.
   std::string bell_of(EventKind kind);
-  void tell_news(const std::string& op, const Json& row, const std::string& text);
+  void print_updates(const std::string& op, const Json& row, const std::string& text);
 
   // In reader_review.cpp. Exams are named by their numbers.
   void note_order(const Event& event);
   void fetch_order(const std::string& number, const std::function<void()>& then);
   /// Prints the side, and a change that waits for `vu`.
-  void tell_order(const std::string& number);
-  void tell_change(const std::string& number);
+  void print_order(const std::string& number);
+  void print_order_change(const std::string& number);
   /// `vu [N]`. A change that this console has not printed yet is printed first.
   void type_seen(const std::string& rest);
   void acknowledge_change(const std::string& number);
   /// Each answered question of `exam`, once.
-  void tell_opinions(const replies::ExamDetail& exam);
+  void print_opinions(const replies::ExamDetail& exam);
   /// Adds the read-back at a terminal, and the warnings in a pipe.
   void write(Errand errand, const std::string& begun) override;
   /// @param word The console word that began the text.
   Review review(const std::string& number, const std::string& word, const std::string& text);
   void send_from_pipe(const Errand& errand, const std::string& text,
-                      const std::function<void(bool)>& told);
+                      const std::function<void(bool)>& callback);
   void complete_revision(ReviseReport& revision) override;
   void refused(const Command& command, const Answer& answer) override;
   void warn_program(const std::string& number, const std::string& text);
@@ -178,13 +178,13 @@ class ReaderConsole : public Console {
   void report_stored_changes(BootTime now);
   /// Warns that a signed text will go out as preliminary; empty if it will not.
   std::string preliminary_note(const KnownOrder& order) const;
-  void tell_preliminary(const std::string& number);
+  void print_preliminary(const std::string& number);
 
   std::unique_ptr<RegulatorConsole> regulation_;  ///< in a local room
   client::Session* steering_ = nullptr;           ///< as the duty head of a local room
   BootTime ask_stored_at_;
   std::set<std::string> reported_changes_;  ///< exam and change
-  std::optional<Hand> hand_;
+  std::optional<CurrentExam> current_exam_;
   ReaderState shown_;              ///< has no session until the first state arrives
   std::optional<Epoch> finished_;  ///< signed or given up; the answer can precede the state
   ReaderMode announced_mode_ = ReaderMode::free;  ///< last typed or printed
@@ -196,10 +196,10 @@ class ReaderConsole : public Console {
   ExamId wanted_;  ///< a P0 for which he was asked to set his exam aside
   BootTime remind_at_;
   std::map<std::string, Watched> orders_;
-  std::set<std::string> told_opinions_;
+  std::set<std::string> printed_opinions_;
   presentation::EventAlerts alerts_{Role::reader, place_.client.person};
   DeferredNotices news_;
-  BootTime look_around_at_;
+  BootTime refresh_notices_at_;
 };
 
 }  // namespace vigie::cli

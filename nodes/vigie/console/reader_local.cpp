@@ -25,7 +25,7 @@ CommandTable ReaderConsole::local_commands() {
 void ReaderConsole::at_local(const LocalStatus& status) {
   Console::at_local(status);
   if (!client_->works_alone()) return;
-  if (!hand_) news_.look_at_hand();
+  if (!current_exam_) news_.query_current_exam();
   emit_usage(
       "vous pouvez réguler (reguler aide) et piloter (piloter aide) la salle locale ; le chef de "
       "garde le reverra après le retour");
@@ -85,11 +85,12 @@ client::Session& ReaderConsole::steering_session() {
 
 /// The node stores a hospital's messages about a shared exam until the return, and sends no event.
 void ReaderConsole::report_stored_changes(BootTime now) {
-  const bool holds_shared_exam = hand_ && !is_local_exam(hand_->exam) && client_->works_alone();
+  const bool holds_shared_exam =
+      current_exam_ && !is_local_exam(current_exam_->exam) && client_->works_alone();
   if (!holds_shared_exam || now < ask_stored_at_) return;
   ask_stored_at_ = now + 5_s;
   query_quietly<replies::LocalRoom>(
-      "{}", [this, exam = place_.exam(hand_->exam)](const auto& reply) {
+      "{}", [this, exam = place_.exam(current_exam_->exam)](const auto& reply) {
         for (const std::string& change : stored_changes(reply, exam)) {
           if (change == "signed" || !reported_changes_.insert(exam + ' ' + change).second) continue;
           emit("stored_change", {{"exam", exam}, {"change", change}},
@@ -110,7 +111,7 @@ std::string ReaderConsole::preliminary_note(const KnownOrder& order) const {
          phone_prompt(order.phone);
 }
 
-void ReaderConsole::tell_preliminary(const std::string& number) {
+void ReaderConsole::print_preliminary(const std::string& number) {
   const std::string& phone = orders_[number].order.phone;
   emit("sent_preliminary", {{"exam", number}, {"callback_phone", phone}},
        bell_for(Alert::chime) + number + " : PARTI COMME PRÉLIMINAIRE, " + phone_prompt(phone) +

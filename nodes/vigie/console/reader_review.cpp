@@ -107,7 +107,7 @@ void ReaderConsole::note_order(const Event& event) {
   if (!event.card) return;
   constexpr std::size_t remembered_max = 64;
   const std::string number = place_.exam(event.exam);
-  if (orders_.size() >= remembered_max && !hand_ && !shown_.set_aside) orders_.clear();
+  if (orders_.size() >= remembered_max && !current_exam_ && !shown_.set_aside) orders_.clear();
   Watched& watched = orders_[number];
   if (event.kind == EventKind::procedure_changed || event.card->revision > watched.order.revision)
     watched.seen.reset();
@@ -129,22 +129,22 @@ void ReaderConsole::fetch_order(const std::string& number, const std::function<v
   });
 }
 
-void ReaderConsole::tell_order(const std::string& number) {
+void ReaderConsole::print_order(const std::string& number) {
   const KnownOrder& order = orders_[number].order;
   if (order.side != Side::none) {
     emit("side", {{"exam", number}, {"side", name_of(order.side)}},
          number + " : >>> " + side_banner(order.side) + " <<<");
   }
-  if (order.is_changed) tell_change(number);
+  if (order.is_changed) print_order_change(number);
   if (!order.goes_preliminary) return;
   emit("goes_preliminary", {{"exam", number}, {"callback_phone", order.phone}},
        number + " : " + preliminary_note(order));
 }
 
-void ReaderConsole::tell_change(const std::string& number) {
+void ReaderConsole::print_order_change(const std::string& number) {
   Watched& watched = orders_[number];
   watched.shown = watched.order;
-  const bool is_in_hand = hand_ && place_.exam(hand_->exam) == number;
+  const bool is_current_exam = current_exam_ && place_.exam(current_exam_->exam) == number;
   emit("changed",
        {{"exam", number},
         {"event", name_of(EventKind::procedure_changed)},
@@ -152,21 +152,21 @@ void ReaderConsole::tell_change(const std::string& number) {
         {"side", name_of(watched.order.side)},
         {"procedure", watched.order.procedure}},
        "\a!! " + number + " : " + change_text(watched.order) + "\n  vu" +
-           (is_in_hand ? "" : ' ' + number) + " : vous en avez pris connaissance");
+           (is_current_exam ? "" : ' ' + number) + " : vous en avez pris connaissance");
 }
 
 void ReaderConsole::type_seen(const std::string& rest) {
   const auto named = typed_exam_number(*place_.directory, rest);
-  if (!named && (!rest.empty() || !hand_)) return emit_usage("vu N : de quel examen ?");
-  const std::string number = place_.exam(named ? *named : hand_->exam);
-  if (hand_ && !hand_->accepted && place_.exam(hand_->exam) == number) {
+  if (!named && (!rest.empty() || !current_exam_)) return emit_usage("vu N : de quel examen ?");
+  const std::string number = place_.exam(named ? *named : current_exam_->exam);
+  if (current_exam_ && !current_exam_->accepted && place_.exam(current_exam_->exam) == number) {
     return emit_usage("vu : acceptez-le d'abord (accepter)");
   }
   if (orders_[number].shown) return acknowledge_change(number);
   fetch_order(number, [this, number] {
     if (!orders_[number].order.is_changed)
       return emit_usage(number + " : aucune modification à voir");
-    tell_change(number);
+    print_order_change(number);
     if (!is_interactive()) acknowledge_change(number);
   });
 }
@@ -186,14 +186,14 @@ void ReaderConsole::acknowledge_change(const std::string& number) {
   send_and_report(*session_, command, [this, number, shown](bool done) {
     if (done) return;
     fetch_order(number, [this, number, shown] {
-      if (!is_same_order(orders_[number].order, shown)) tell_change(number);
+      if (!is_same_order(orders_[number].order, shown)) print_order_change(number);
     });
   });
 }
 
-void ReaderConsole::tell_opinions(const replies::ExamDetail& exam) {
+void ReaderConsole::print_opinions(const replies::ExamDetail& exam) {
   for (const auto& opinion : exam.opinions) {
-    if (opinion.text.empty() || !told_opinions_.insert(opinion.exam).second) continue;
+    if (opinion.text.empty() || !printed_opinions_.insert(opinion.exam).second) continue;
     emit("opinion", json_with(opinion, "parent", exam.exam),
          fmt::format("{} : {}\n  question de {} : {}\n  réponse de {} : {}", exam.exam,
                      in_french(Group::purpose, name_of(opinion.purpose)), opinion.asked_by,
@@ -243,7 +243,7 @@ void ReaderConsole::refused(const Command& command, const Answer& answer) {
   Console::refused(command, answer);
   if (answer.reason.why != Why::request_changed) return;
   const std::string number = place_.exam(exam_of(command));
-  fetch_order(number, [this, number] { tell_change(number); });
+  fetch_order(number, [this, number] { print_order_change(number); });
 }
 
 void ReaderConsole::warn_program(const std::string& number, const std::string& text) {
@@ -268,7 +268,7 @@ void ReaderConsole::warn_program(const std::string& number, const std::string& t
 }
 
 void ReaderConsole::send_from_pipe(const Errand& errand, const std::string& text,
-                                   const std::function<void(bool)>& told) {
+                                   const std::function<void(bool)>& callback) {
   const std::string number = errand.exam, refusal = review_of({}, {}, text).refusal;
   if (!refusal.empty()) {
     exit_code_ = Exit::refused;
@@ -278,14 +278,14 @@ void ReaderConsole::send_from_pipe(const Errand& errand, const std::string& text
           {"text", refusal},
           {"why", name_of(Why::rich_text)}},
          number + " : REFUSÉ, " + refusal);
-    return told(false);
+    return callback(false);
   }
-  if (hand_ && place_.exam(hand_->exam) == number) {
+  if (current_exam_ && place_.exam(current_exam_->exam) == number) {
     warn_program(number, text);
   } else {
     fetch_order(number, [this, number, text] { warn_program(number, text); });
   }
-  errand.send(text, told);
+  errand.send(text, callback);
 }
 
 void ReaderConsole::write(Errand errand, const std::string& begun) {
@@ -293,8 +293,8 @@ void ReaderConsole::write(Errand errand, const std::string& begun) {
   const bool revises = word == "completer" || word == "rectifier";
   orders_[number].revision = orders_[number].order.revision;
   if (!is_interactive()) {
-    errand.send = [this, plain = errand](const std::string& text, const auto& told) {
-      send_from_pipe(plain, text, told);
+    errand.send = [this, plain = errand](const std::string& text, const auto& callback) {
+      send_from_pipe(plain, text, callback);
     };
     return Console::write(std::move(errand), begun);
   }
@@ -309,7 +309,7 @@ void ReaderConsole::write(Errand errand, const std::string& begun) {
   };
   errand.acknowledge = [this, number] { acknowledge_change(number); };
   errand.prepare = [this, number, word, revises](const auto& prepared) {
-    if (hand_ && place_.exam(hand_->exam) == number) return;
+    if (current_exam_ && place_.exam(current_exam_->exam) == number) return;
     fetch_order(number, [this, number, word, revises, prepared] {
       Watched& watched = orders_[number];
       if (revises || !watched.revision) watched.revision = watched.order.revision;

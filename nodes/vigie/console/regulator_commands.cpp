@@ -289,7 +289,7 @@ void RegulatorConsole::send_claim(ExamId exam) {
     claimed_.reset();
     awaited_card_ = current ? ExamId{} : exam;
     if (!current) return;
-    if (!card) tell_request(*current, {});
+    if (!card) print_request(*current, {});
     take_claimed(*current, card && card->revision != current->revision);
   });
 }
@@ -395,7 +395,7 @@ void RegulatorConsole::accept_typed(std::string code, const replies::ExamDetail&
   const std::string vital = protocol->vital ? " (protocole vital, toujours p0)" : "";
   send(*session_, accept, [this, accept, vital](const Answer& answer) {
     if (answer.code != Errc::ok) return refused(accept, answer);
-    tell_accepted(accept, answer, vital + instructions_text(accept.instructions));
+    print_accepted(accept, answer, vital + instructions_text(accept.instructions));
     be_done_with(accept.exam);
   });
 }

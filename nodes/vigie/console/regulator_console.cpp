@@ -56,10 +56,10 @@ void RegulatorConsole::happened(const Event& event) {
   const bool is_review = event.text == name_of(TaskKind::review_change);
   if (is_review || is_ended_unread(event.state)) reviews_.erase(event.exam);
   if (is_review && event.card) reviews_[event.exam] = event.card->revision;
-  if (!take_message_event(event, role_)) tell_pair(event, is_given);
+  if (!take_message_event(event, role_)) print_pair_notice(event, is_given);
   if (event.exam == awaited_card_ && event.card && event.state == ExamState::in_regulation) {
     awaited_card_ = {};
-    tell_request(*event.card, {});
+    print_request(*event.card, {});
     take_claimed(*event.card, false);
   }
   if (claimed_ && claimed_->exam == event.exam) {
@@ -69,27 +69,27 @@ void RegulatorConsole::happened(const Event& event) {
   at_work_.erase(event.exam);
   if (!event.card) return;
   waiting_[event.exam] = event.card;
-  if (!is_interactive()) return tell_request(*event.card, {});  // programs take each as it comes
+  if (!is_interactive()) return print_request(*event.card, {});  // programs take each as it comes
   if (!request_heading(event).empty()) news_.emplace(event.exam, event);
 }
 
-void RegulatorConsole::tell_request(const ExamCard& card, const std::string& heading) {
+void RegulatorConsole::print_request(const ExamCard& card, const std::string& heading) {
   emit("request", request_json(place_, card),
        bell_for(presentation::request_alert(card)) + (heading.empty() ? "demande :" : heading) +
            ' ' + text_of(card));
 }
 
-void RegulatorConsole::tell_news() {
+void RegulatorConsole::print_updates() {
   for (const auto& [exam, event] : std::exchange(news_, {})) {
     const auto at = waiting_.find(exam);
     if (at == waiting_.end() || !is_interactive()) continue;
-    tell_request(*at->second, request_heading(event));
+    print_request(*at->second, request_heading(event));
   }
 }
 
-void RegulatorConsole::tell_pair(const Event& event, bool is_given) {
+void RegulatorConsole::print_pair_notice(const Event& event, bool is_given) {
   const Alert alert = alerts_.take(event);
-  if (tell_gone(event, is_given) || alert == Alert::none) return;
+  if (print_if_removed(event, is_given) || alert == Alert::none) return;
   // A change to a waiting request prints the request itself again, in happened().
   const bool is_change = event.kind == EventKind::request_amended ||
                          (event.kind == EventKind::urgency_set && !presentation::asks_vital(event));
@@ -147,7 +147,7 @@ void RegulatorConsole::refresh_claimed(const Event& event) {
                  std::string(name_of(before)));
 }
 
-bool RegulatorConsole::tell_gone(const Event& event, bool is_given) {
+bool RegulatorConsole::print_if_removed(const Event& event, bool is_given) {
   const bool is_mine = claimed_ && claimed_->exam == event.exam;
   const bool is_released =
       is_mine && event.kind == EventKind::regulation_released && !event.text.empty();
@@ -163,11 +163,12 @@ bool RegulatorConsole::tell_gone(const Event& event, bool is_given) {
 }
 
 bool RegulatorConsole::is_announced(const Event& event) {
-  const bool is_told_of =
+  const bool was_announced =
       event.state == ExamState::held && event.card && has(event.card->flags, ExamFlag::announced);
-  if (event.state != ExamState::held || (event.card && !is_told_of)) announced_.erase(event.exam);
-  if (is_told_of) announced_[event.exam] = event.card;
-  return is_told_of;
+  if (event.state != ExamState::held || (event.card && !was_announced))
+    announced_.erase(event.exam);
+  if (was_announced) announced_[event.exam] = event.card;
+  return was_announced;
 }
 
 std::string RegulatorConsole::text_of(const ExamCard& card) const {
@@ -191,7 +192,7 @@ void RegulatorConsole::left_waiting(const Event& event) {
 }
 
 void RegulatorConsole::work(BootTime now) {
-  tell_news();
+  print_updates();
   if (!has_view_ && now < early_until_) return;
   for (const TypedLine& line : std::exchange(early_, {})) run_command(line);
 }
@@ -214,18 +215,18 @@ std::string RegulatorConsole::left_behind() const {
 }
 
 void add_regulate(CLI::App& app, Globals& globals, int& code) {
-  auto* verb = app.add_subcommand(
+  auto* subcommand = app.add_subcommand(
       "regulate",
       "Open a regulator's or assistant's console: review requests and assign protocols\nA "
       "regulator and an assistant with the same --post at one centre form a pair: either can "
       "continue a request that the other has claimed. Only the regulator can accept or refuse. "
       "Type `aide` for the commands.");
   auto flags = std::make_shared<ConsoleFlags>();
-  add_desk_flags(*verb, *flags);
-  verb->add_option("--think-seconds", flags->seconds, "With --auto: seconds per request")
+  add_console_flags(*subcommand, *flags);
+  subcommand->add_option("--think-seconds", flags->seconds, "With --auto: seconds per request")
       ->check(CLI::Range(0.0, 3600.0))
       ->capture_default_str();
-  verb->callback([&, flags] {
+  subcommand->callback([&, flags] {
     code = run_all(globals, *flags, Role::regulator, make_worker<RegulatorConsole>);
   });
 }

@@ -23,16 +23,16 @@ class RegulatorConsole : public Console {
   Result<void> begin() override;
   CommandTable commands() override;
   void happened(const Event& event);
-  void tell_request(const ExamCard& card, const std::string& heading);
+  void print_request(const ExamCard& card, const std::string& heading);
   /// Once all that came at once is in: a request whose protocol came with it waits for nobody.
-  void tell_news();
+  void print_updates();
   /// What somebody of the pair has to do or waits for, and what they need not do any more.
-  void tell_pair(const Event& event, bool is_given);
+  void print_pair_notice(const Event& event, bool is_given);
   void ring(const Event& event, Alert alert);
   /// Its hospital may ask for more meanwhile: what is accepted is as urgent as it is by then.
   void refresh_claimed(const Event& event);
   /// A request that others, or time, took off the list or out of these hands. @return is it one?
-  bool tell_gone(const Event& event, bool is_given);
+  bool print_if_removed(const Event& event, bool is_given);
   /// It rings nobody: some hospitals tell of every examination of the house.
   bool is_announced(const Event& event);
   void list_announced();

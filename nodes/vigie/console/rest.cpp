@@ -122,7 +122,7 @@ const Establishment* Rest::establishment() {
 }
 
 Shift Rest::shift() {
-  const Name typed = name_and_moment_in(*place_.directory, words_ahead());
+  const Name typed = name_and_time_in(*place_.directory, words_ahead());
   const std::string& when = typed.when;
   const PersonId person = take(typed);
   if (!person) return {};

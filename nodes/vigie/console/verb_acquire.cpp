@@ -135,7 +135,7 @@ class Technologists : public Console {
       const Establishment* from = hospital_named(place_, row.establishment);
       if (!from || !session_for(from->id)) return;
       const std::string number = place_.exam(event.exam);
-      std::string code = reason_told(event, row), what = code, next;
+      std::string code = event_reason(event, row), what = code, next;
       if (wants_images(event.kind)) {
         waiting_.try_emplace(event.exam);
         what = noted(event);
@@ -265,7 +265,7 @@ class Technologists : public Console {
                     "\a" + place_.exam(exam) + " : " + text_of(answer.reason, Language::french));
       }
       waiting_.erase(exam);
-      tell_complete(exam, answer);
+      print_complete(exam, answer);
     });
   }
 
@@ -314,7 +314,7 @@ void add_acquire(CLI::App& app, Globals& globals, int& code) {
       "protocols, and questions from regulators and readers. With --auto it acts for all "
       "hospitals. Type `aide` for the commands.");
   auto flags = std::make_shared<ConsoleFlags>();
-  add_desk_flags(*verb, *flags);
+  add_console_flags(*verb, *flags);
   verb->add_option("--acquire-seconds", flags->seconds,
                    "With --auto: seconds from the protocol to the last image")
       ->check(CLI::Range(0.0, 36000.0))

@@ -83,7 +83,7 @@ class Hospital : public Console {
             {"event", name_of(event.kind)},
             {"placer_order", row.placer_order},
             {"critical", row.critical},
-            {"reason", reason_told(event, row)},
+            {"reason", event_reason(event, row)},
             {"alert", name_of(strength)}},
            bell_for(strength) + hospital_text(event, row));
     };

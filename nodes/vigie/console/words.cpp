@@ -141,7 +141,7 @@ Command join_exams(Rest& rest) {
 Command tell_result(Rest& rest) {
   TellResult c;
   c.exam = rest.exam();
-  std::tie(c.to, c.text) = told_in(rest.line());
+  std::tie(c.to, c.text) = split_recipient(rest.line());
   return c;
 }
 

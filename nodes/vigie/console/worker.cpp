@@ -158,7 +158,7 @@ client::SessionHandler Worker::handler() {
   client::SessionHandler handler;
   handler.attached = [this](client::Session& session, const Answer& answer) {
     if (!client_->works_alone()) service_.on_attached();
-    tell_attached(session, answer, "session ouverte par " + client_->site_of());
+    print_attached(session, answer, "session ouverte par " + client_->site_of());
   };
   handler.lost = [this](client::Session&, const Answer& answer) {
     emit("lost", {{"code", errc_name(answer.code)}, {"text", answer.text}},
@@ -169,8 +169,8 @@ client::SessionHandler Worker::handler() {
   return handler;
 }
 
-void Worker::tell_attached(const client::Session& session, const Answer& answer,
-                           const std::string& text) const {
+void Worker::print_attached(const client::Session& session, const Answer& answer,
+                            const std::string& text) const {
   emit("attached",
        {{"session", fmt::format("{:016x}", session.id().value)},
         {"incarnation", session.incarnation().value},
@@ -180,7 +180,7 @@ void Worker::tell_attached(const client::Session& session, const Answer& answer,
        text);
 }
 
-void Worker::tell_signed(const Sign& sign, const Answer& answer) const {
+void Worker::print_signed(const Sign& sign, const Answer& answer) const {
   const std::string exam = place_.exam(sign.exam);
   emit("signed",
        {{"exam", exam},
@@ -192,20 +192,20 @@ void Worker::tell_signed(const Sign& sign, const Answer& answer) const {
   ++done_count;
 }
 
-void Worker::tell_reading(ExamId exam) const {
+void Worker::print_reading_started(ExamId exam) const {
   const std::string number = place_.exam(exam);
   emit("reading", {{"exam", number}, {"site", client_->site_of(exam)}}, "lecture de " + number);
 }
 
-void Worker::tell_taken(const Event& event, const std::string& which,
-                        const std::string& advice) const {
+void Worker::print_taken(const Event& event, const std::string& which,
+                         const std::string& advice) const {
   const std::string exam = place_.exam(event.exam), why = said(event);
   emit("taken_away", {{"exam", exam}, {"event", name_of(event.kind)}},
        exam + which + " n'est plus en main (" + why.substr(0, why.find(" :")) + ")" + advice);
 }
 
-void Worker::tell_accepted(const Accept& accept, const Answer& answer,
-                           const std::string& more) const {
+void Worker::print_accepted(const Accept& accept, const Answer& answer,
+                            const std::string& more) const {
   const std::string exam = place_.exam(accept.exam), urgency(name_of(accept.urgency));
   emit("accepted",
        {{"exam", exam},
@@ -216,7 +216,7 @@ void Worker::tell_accepted(const Accept& accept, const Answer& answer,
   ++done_count;
 }
 
-void Worker::tell_complete(ExamId exam, const Answer& answer) const {
+void Worker::print_complete(ExamId exam, const Answer& answer) const {
   emit("images_complete", {{"exam", place_.exam(exam)}, {"index", answer.index.value}},
        "images complètes : " + place_.exam(exam));
   ++done_count;
@@ -355,12 +355,12 @@ Result<std::vector<Place>> choose_people(const Globals& globals, const ConsoleFl
                                          Role role) {
   auto here = open_place_with_directory(globals);
   if (!here) return here.error();
-  const bool is_of_somebody = is_personal(*here);
+  const bool is_personal_file = is_personal(*here);
   std::vector<Place> chosen;
   for (const std::string& who : flags.people) {
     auto place = place_of(globals, who);
     if (!place) return place.error();
-    if (is_of_somebody && place->client.person != here->client.person) {
+    if (is_personal_file && place->client.person != here->client.person) {
       return Error{Errc::bad_configuration, here->file.string() + " belongs to " + here->name +
                                                 ", but --person names " + place->name +
                                                 "; give only one of them"};
@@ -368,7 +368,7 @@ Result<std::vector<Place>> choose_people(const Globals& globals, const ConsoleFl
     chosen.push_back(std::move(*place));
   }
   if (!chosen.empty()) return chosen;
-  if (is_of_somebody) {
+  if (is_personal_file) {
     const Person* person = here->directory ? here->directory->person(here->client.person) : nullptr;
     if (person && person->roles.contains(role)) here->client.role = role;
     return std::vector<Place>{std::move(*here)};
@@ -379,15 +379,16 @@ Result<std::vector<Place>> choose_people(const Globals& globals, const ConsoleFl
   return all;
 }
 
-void add_desk_flags(CLI::App& verb, ConsoleFlags& flags) {
-  verb.add_option(
+void add_console_flags(CLI::App& subcommand, ConsoleFlags& flags) {
+  subcommand.add_option(
       "--person", flags.people,
       "Id or name of the user; repeatable. Default: the owner of the -C file or, with "
       "DIR/client.toml, the first suitable person in DIR/people (all of them with --auto)");
-  verb.add_flag("--auto", flags.automatic, "Work automatically, for demonstrations and load tests");
-  verb.add_option("--count", flags.count, "With --auto: exit after this many exams");
-  verb.add_option("--seconds", flags.run_seconds, "Exit after this many seconds");
-  verb.add_option("--post", flags.post, "Name of the workstation");
+  subcommand.add_flag("--auto", flags.automatic,
+                      "Work automatically, for demonstrations and load tests");
+  subcommand.add_option("--count", flags.count, "With --auto: exit after this many exams");
+  subcommand.add_option("--seconds", flags.run_seconds, "Exit after this many seconds");
+  subcommand.add_option("--post", flags.post, "Name of the workstation");
 }
 
 }  // namespace vigie::cli

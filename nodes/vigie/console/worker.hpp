@@ -76,15 +76,15 @@ class Worker {
   virtual void refused(const Command& command, const Answer& answer);
   /// Says what becomes of the session; `lost` ends the work.
   virtual client::SessionHandler handler();
-  void tell_attached(const client::Session& session, const Answer& answer,
-                     const std::string& text) const;
-  void tell_signed(const Sign& sign, const Answer& answer) const;
-  void tell_reading(ExamId exam) const;
-  void tell_taken(const Event& event, const std::string& which = {},
-                  const std::string& advice = {}) const;
-  void tell_accepted(const Accept& accept, const Answer& answer,
-                     const std::string& more = {}) const;
-  void tell_complete(ExamId exam, const Answer& answer) const;
+  void print_attached(const client::Session& session, const Answer& answer,
+                      const std::string& text) const;
+  void print_signed(const Sign& sign, const Answer& answer) const;
+  void print_reading_started(ExamId exam) const;
+  void print_taken(const Event& event, const std::string& which = {},
+                   const std::string& advice = {}) const;
+  void print_accepted(const Accept& accept, const Answer& answer,
+                      const std::string& more = {}) const;
+  void print_complete(ExamId exam, const Answer& answer) const;
   AcceptMode accept_mode() const;
   Result<void> open_reader(client::SessionHandler session_handler);
   /// Those whom the client file speaks for, by hospital: a centre's concentrator carries the
@@ -151,6 +151,6 @@ Result<std::vector<Place>> choose_people(const Globals& globals, const ConsoleFl
                                          Role role);
 
 /// The flags that `read`, `regulate` and `acquire` have in common.
-void add_desk_flags(CLI::App& verb, ConsoleFlags& flags);
+void add_console_flags(CLI::App& subcommand, ConsoleFlags& flags);
 
 }  // namespace vigie::cli

@@ -27,7 +27,7 @@ constexpr char head_kind = 'h';
 constexpr char archive_kind = 'a';
 constexpr char snapshot_kind = 's';
 constexpr char log_kind = 'l';
-constexpr char kept_kind = 'k';
+constexpr char stored_reports_kind = 'k';
 constexpr char signature_kind = 'g';
 
 Result<void> put(const Bytes& out, char kind, std::string_view content) {
@@ -107,9 +107,9 @@ Result<BackupHead> put_journal(const storage::Journal& journal, UtcTime now, con
     if (auto done = put(out, snapshot_kind, *chunk); !done) return done.error();
   }
   if (auto done = put_log(journal, head, out); !done) return done.error();
-  const auto kept = journal.value(codec::kept_value);
-  if (!kept) return kept.error();
-  if (auto done = put(out, kept_kind, kept->value_or("")); !done) return done.error();
+  const auto stored = journal.value(codec::stored_reports_key);
+  if (!stored) return stored.error();
+  if (auto done = put(out, stored_reports_kind, stored->value_or("")); !done) return done.error();
   return head;
 }
 
@@ -167,9 +167,9 @@ Result<void> BackupReader::take_record(char kind, std::string_view content) {
     }
     case log_kind:
       return take_entries(content);
-    case kept_kind: {
+    case stored_reports_kind: {
       storage::WriteBatch batch;
-      batch.values = {{codec::kept_value, std::string{content}}};
+      batch.values = {{codec::stored_reports_key, std::string{content}}};
       return journal_ && !content.empty() ? journal_->write(batch) : Result<void>{};
     }
     case signature_kind:

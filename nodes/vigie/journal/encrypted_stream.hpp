@@ -38,7 +38,7 @@ class StreamEncryptor {
 /// Hands what a StreamEncryptor was given to `take`, in pieces, until that refuses.
 /// @errors Errc::unauthorised: sealed to another key. Errc::corrupt: no such stream, changed, or
 /// cut short; what was handed over before may only be used if this succeeds. As `take`.
-Result<void> open_sealed(std::istream& in, const link::KeyPair& keys,
-                         const std::function<Result<void>(std::string_view)>& take);
+Result<void> decrypt_stream(std::istream& in, const link::KeyPair& keys,
+                            const std::function<Result<void>(std::string_view)>& take);
 
 }  // namespace vigie::cli

@@ -51,11 +51,11 @@ Result<Replayed> replay_silently(const storage::Journal& journal);
 Result<void> verify_journal(const storage::Journal& journal);
 
 /// Adds `kept` below `journal`.
-void add_kept(CLI::App& journal_verb, Globals& globals, int& code);
+void add_kept(CLI::App& journal_command, Globals& globals, int& code);
 /// Adds `verify` below `journal`.
-void add_verify(CLI::App& journal_verb, Globals& globals, int& code);
+void add_verify(CLI::App& journal_command, Globals& globals, int& code);
 /// Adds `replay` below `journal`.
-void add_replay(CLI::App& journal_verb, Globals& globals, int& code);
+void add_replay(CLI::App& journal_command, Globals& globals, int& code);
 
 // What a centre that worked alone has not handed over yet. It is beside the data directory, so the
 // subcommands that copy or replace that directory must mention it.

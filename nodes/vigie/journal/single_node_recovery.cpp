@@ -45,8 +45,8 @@ SingleNodeRecovery::SingleNodeRecovery(const storage::Recovered& found, room::Ro
   if (self && self->membership != Membership::removed) self_ = self->id;
 }
 
-Result<storage::WriteBatch> SingleNodeRecovery::go_on(Generation newest_known, std::uint32_t drawn,
-                                                      UtcTime now,
+Result<storage::WriteBatch> SingleNodeRecovery::go_on(Generation newest_known,
+                                                      std::uint32_t random_bits, UtcTime now,
                                                       const std::optional<PublicKey>& key) {
   const std::string& name = found_.identity.site;
   if (!self_) return Error{Errc::not_found, "the journal's directory has no centre " + name};
@@ -54,12 +54,13 @@ Result<storage::WriteBatch> SingleNodeRecovery::go_on(Generation newest_known, s
   if (number > 0xff)
     return Error{Errc::limit_reached, "a federation can be recovered at most 255 times"};
   storage::WriteBatch batch;
-  batch.generation = Generation{number << 24 | (drawn & 0xffffffu)};
+  batch.generation = Generation{number << 24 | (random_bits & 0xffffffu)};
   batch.hard = HardState{term_, self_};
   // The node would raise the level by itself as soon as it is the only member.
-  static_assert(room::levels::hears_survivors(room::levels::of_skipped_numbers));
+  static_assert(room::levels::accepts_survivor_recovery(room::levels::of_skipped_numbers));
   if (room_.level() < room::levels::of_skipped_numbers) {
-    if (auto said = say(SetLevel{room::levels::of_skipped_numbers}); !said) return said.error();
+    if (auto appended = append_command(SetLevel{room::levels::of_skipped_numbers}); !appended)
+      return appended.error();
   }
   if (auto skipped = skip_exam_numbers(now); !skipped) return skipped.error();
   if (key) {
@@ -69,12 +70,12 @@ Result<storage::WriteBatch> SingleNodeRecovery::go_on(Generation newest_known, s
   self.name = name;
   const Membership is = room_.directory().site(self_)->membership;
   if (is == Membership::learner) {
-    if (auto said = order(SiteChange::promote, self); !said) return said.error();
+    if (auto appended = order(SiteChange::promote, self); !appended) return appended.error();
   }
   for (const std::string& other : other_centres(room_.directory(), name)) {
     Site lost;
     lost.name = other;
-    if (auto said = order(SiteChange::rejoin, lost); !said) return said.error();
+    if (auto appended = order(SiteChange::rejoin, lost); !appended) return appended.error();
   }
   const Member* was = replica::find_member(room_.state().scalars().members, self_);
   const Site& site = *room_.directory().site(self_);
@@ -96,7 +97,7 @@ Result<void> SingleNodeRecovery::skip_exam_numbers(UtcTime now) {
   if (through > skipped_sequence_max) {
     return bad_value("no exam numbers are left for today's date; check this machine's clock");
   }
-  return say(SkipExamNumbers{through});
+  return append_command(SkipExamNumbers{through});
 }
 
 /// A centre gets a new key by rejoining, which the last voter cannot do. If an earlier recovery
@@ -110,17 +111,17 @@ Result<void> SingleNodeRecovery::replace_own_key(const PublicKey& key) {
   if (is_voter && wanted_voters(room_.directory()) == 1 && !others.empty()) {
     Site other;
     other.name = others.front();
-    if (auto said = order(SiteChange::promote, other); !said) return said;
+    if (auto appended = order(SiteChange::promote, other); !appended) return appended;
   }
   return order(SiteChange::rejoin, self);
 }
 
 Result<void> SingleNodeRecovery::order(SiteChange what, Site site) {
-  return say(ChangeSite{what, std::move(site)});
+  return append_command(ChangeSite{what, std::move(site)});
 }
 
 /// As this centre's own node, to whose word the others' later join.
-Result<void> SingleNodeRecovery::say(Command command) {
+Result<void> SingleNodeRecovery::append_command(Command command) {
   Proposal proposal;
   for (const Key& key : room_.directory().keys) {
     if (key.node == self_ && !key.revoked) proposal.key = key.id;

@@ -28,7 +28,7 @@ class SingleNodeRecovery {
   /// @param key The centre's new public key; nothing: it has its old one.
   /// @return What is to be written at once.
   /// @errors Errc::bad_value, Errc::not_found: in words; it cannot be done with this folder.
-  Result<storage::WriteBatch> go_on(Generation newest_known, std::uint32_t drawn, UtcTime now,
+  Result<storage::WriteBatch> go_on(Generation newest_known, std::uint32_t random_bits, UtcTime now,
                                     const std::optional<PublicKey>& key);
   /// With the planned entries applied.
   const Directory& directory() const { return room_.directory(); }
@@ -37,7 +37,7 @@ class SingleNodeRecovery {
   Result<void> skip_exam_numbers(UtcTime now);
   Result<void> replace_own_key(const PublicKey& key);
   Result<void> order(SiteChange what, Site site);
-  Result<void> say(Command command);
+  Result<void> append_command(Command command);
 
   const storage::Recovered found_;
   room::Room room_;

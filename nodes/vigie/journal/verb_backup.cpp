@@ -85,7 +85,7 @@ Result<BackupHead> write_to(const fs::path& place, const PublicKey& to,
   auto head = write_backup(journal, now, encrypt, node_key);
   if (!head) return head;
   sealer.finish();
-  if (auto kept = file.commit(); !kept) return kept.error();
+  if (auto committed = file.commit(); !committed) return committed.error();
   return head;
 }
 
@@ -146,21 +146,22 @@ int back_up(const Globals& globals, const BackupFlags& flags) {
 }  // namespace
 
 void add_backup(CLI::App& app, Globals& globals, int& code) {
-  auto* verb = app.add_subcommand(
+  auto* subcommand = app.add_subcommand(
       "backup",
       "write a signed, encrypted backup of a node's data\nThe node may be running. Its data is "
       "verified first. See ops/docs/runbook-backup.md.");
-  auto* flags = set_handler(*verb, globals, code, back_up);
-  add_required(*verb, "DIR", flags->dir, data_dir_help);
-  add_required(*verb, "FILE", flags->file,
+  auto* flags = set_handler(*subcommand, globals, code, back_up);
+  add_required(*subcommand, "DIR", flags->dir, data_dir_help);
+  add_required(*subcommand, "FILE", flags->file,
                "file to create (exit 73 if it exists), or a directory in which to create a file "
                "named after the centre and the time");
-  add_required(*verb, "--to", flags->to,
+  add_required(*subcommand, "--to", flags->to,
                "public key to encrypt to: 40 characters, or a file that contains them");
-  verb->add_option("--sign-with", flags->sign_with,
-                   "the node's key file (default: key_file of the site.toml beside the data "
-                   "directory, or of /etc/vigie/site.toml)");
-  verb->add_option("--keep", flags->keep, "keep only this many of the centre's backups in FILE")
+  subcommand->add_option("--sign-with", flags->sign_with,
+                         "the node's key file (default: key_file of the site.toml beside the data "
+                         "directory, or of /etc/vigie/site.toml)");
+  subcommand
+      ->add_option("--keep", flags->keep, "keep only this many of the centre's backups in FILE")
       ->check(CLI::Range(1, 10000));
 }
 

@@ -31,7 +31,7 @@ std::string joined(const std::vector<std::string>& names) {
 }
 
 /// On standard error, like the question that follows it.
-void tell_what_may_be_lost(const storage::Journal& journal, const room::Room& room) {
+void print_possible_losses(const storage::Journal& journal, const room::Room& room) {
   const storage::Recovered& found = journal.recovered();
   const std::string& site = found.identity.site;
   std::map<std::string, std::string> open;
@@ -44,9 +44,9 @@ void tell_what_may_be_lost(const storage::Journal& journal, const room::Room& ro
     open[std::string(name_of(state))] += " " + exam_number(room.directory(), id);
     ++count;
   }
-  const auto kept = journal.value(codec::kept_value);
+  const auto stored = journal.value(codec::stored_reports_key);
   const std::size_t reports =
-      kept && *kept ? codec::decode_kept(**kept).reports.size() : std::size_t{0};
+      stored && *stored ? codec::decode_stored_reports(**stored).reports.size() : std::size_t{0};
   std::ostream& out = std::cerr;
   out << site << " of " << found.identity.federation << " has the log up to index "
       << found.last_index.value << ", " << moment_text(room.state().utc())
@@ -125,7 +125,7 @@ Result<RecoveryKeys> decide(const storage::Journal& journal, const RecoverFlags&
   const Directory& directory = replayed->room.directory();
   auto keys = check_recovery_keys(directory, site, *local);
   if (!keys) return keys;
-  tell_what_may_be_lost(journal, replayed->room);
+  print_possible_losses(journal, replayed->room);
   if (const std::string work = local_work_text(data); !work.empty()) {
     std::cerr << "Leave in place " << work << ". The node hands them over after the recovery.\n";
   }
@@ -199,22 +199,25 @@ int recover(const Globals& globals, const RecoverFlags& flags) {
 }  // namespace
 
 void add_recover(CLI::App& app, Globals& globals, int& code) {
-  auto* verb = app.add_subcommand(
+  auto* subcommand = app.add_subcommand(
       "recover",
       "continue with one centre after the majority is lost for good\nRun it on that centre's "
       "machine, with the node stopped. It prints what may be lost, and changes nothing until you "
       "name the lost centres. Their data is refused from then on. New exam numbers continue past "
       "any that the lost centres may have issued. See ops/docs/runbook-backup.md.");
-  auto* flags = set_handler(*verb, globals, code, recover);
-  add_required(*verb, "DIR", flags->dir,
+  auto* flags = set_handler(*subcommand, globals, code, recover);
+  add_required(*subcommand, "DIR", flags->dir,
                "the survivor's data directory, or one from `vigie restore`");
-  verb->add_option("--lost", flags->lost, "name of a lost centre, instead of the prompt; repeat it")
+  subcommand
+      ->add_option("--lost", flags->lost, "name of a lost centre, instead of the prompt; repeat it")
       ->allow_extra_args(false);
-  verb->add_option("--for", flags->settings,
-                   "the centre's site.toml, whose keys are checked (default: the one beside the "
-                   "data directory, or /etc/vigie/site.toml)");
-  verb->add_option("--node-key", flags->key,
-                   "the centre's new public key (default: the one in key_file of its site.toml)");
+  subcommand->add_option(
+      "--for", flags->settings,
+      "the centre's site.toml, whose keys are checked (default: the one beside the "
+      "data directory, or /etc/vigie/site.toml)");
+  subcommand->add_option(
+      "--node-key", flags->key,
+      "the centre's new public key (default: the one in key_file of its site.toml)");
 }
 
 }  // namespace vigie::cli

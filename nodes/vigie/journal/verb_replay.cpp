@@ -232,8 +232,8 @@ Result<Replayed> replay_silently(const storage::Journal& journal) {
   return std::move(replay).result();
 }
 
-void add_replay(CLI::App& journal_verb, Globals& globals, int& code) {
-  auto* verb = journal_verb.add_subcommand(
+void add_replay(CLI::App& journal_command, Globals& globals, int& code) {
+  auto* verb = journal_command.add_subcommand(
       "replay",
       "rebuild the state from snapshot and log, and compare digests\nAlso checks the state's "
       "invariants. Exit code 1: a digest differs, and its index is printed. 65: the data is "

@@ -51,7 +51,7 @@ class FreshFolder {
   std::string name_;
 };
 
-InstanceId draw_instance() {
+InstanceId generate_instance_id() {
   std::random_device random;
   const auto draw = [&] { return std::uint64_t{random()} << 32 | random(); };
   return {draw(), draw() | 1};
@@ -115,7 +115,7 @@ Result<CheckedBackup> read_backup(const RestorePlan& plan, BackupReader::Open op
   std::ifstream in(plan.file, std::ios::binary);
   if (!in) return Error{Errc::not_found, plan.file + ": cannot be opened"};
   BackupReader reader(std::move(open));
-  const auto opened = open_sealed(in, plan.keys, [&](std::string_view bytes) -> Result<void> {
+  const auto opened = decrypt_stream(in, plan.keys, [&](std::string_view bytes) -> Result<void> {
     if (is_stopped()) return Error{Errc::stopping, "interrupted: nothing was restored"};
     return reader.take(bytes);
   });
@@ -129,7 +129,7 @@ Result<CheckedBackup> read_backup(const RestorePlan& plan, BackupReader::Open op
 /// The identity of the new directory. Any centre can take it, since all have the same state.
 Result<storage::Identity> identity_for(const BackupHead& head, const RestorePlan& plan) {
   storage::Identity identity = head.of;
-  identity.instance = draw_instance();
+  identity.instance = generate_instance_id();
   if (!plan.site) return identity;
   if (plan.site->federation != identity.federation) {
     return Error{Errc::foreign_folder, "it is a backup of federation " + identity.federation +
@@ -205,26 +205,28 @@ int restore(const Globals& globals, const RestoreFlags& flags) {
 }  // namespace
 
 void add_restore(CLI::App& app, Globals& globals, int& code) {
-  auto* verb = app.add_subcommand(
+  auto* subcommand = app.add_subcommand(
       "restore",
       "create a data directory from a backup\nThe whole file and its signature are checked before "
       "anything is written. The signer must be a centre that the file of --for or -C lists. An "
       "unsigned backup gives a warning. Inspect the result with `vigie journal`, or continue with "
       "`vigie recover`. See ops/docs/runbook-backup.md.");
-  auto* flags = set_handler(*verb, globals, code, restore);
-  add_required(*verb, "FILE", flags->file, "file written by `vigie backup`");
-  add_required(*verb, "DIR", flags->dir, "data directory to create; must be absent or empty");
-  add_required(*verb, "--key", flags->key, "secret key file that the backup is encrypted to");
-  verb->add_option("--for", flags->settings,
-                   "site.toml of the centre to restore; the backup may be from any centre of its "
-                   "federation");
-  verb->add_option(
+  auto* flags = set_handler(*subcommand, globals, code, restore);
+  add_required(*subcommand, "FILE", flags->file, "file written by `vigie backup`");
+  add_required(*subcommand, "DIR", flags->dir, "data directory to create; must be absent or empty");
+  add_required(*subcommand, "--key", flags->key, "secret key file that the backup is encrypted to");
+  subcommand->add_option(
+      "--for", flags->settings,
+      "site.toml of the centre to restore; the backup may be from any centre of its "
+      "federation");
+  subcommand
+      ->add_option(
           "--signer", flags->signers,
           "accept only a backup signed by this public key, or the key in this file; may be "
           "repeated")
       ->allow_extra_args(false);
-  verb->add_flag("--require-signature", flags->requires_signature,
-                 "refuse a backup whose signer cannot be verified (exit 77)");
+  subcommand->add_flag("--require-signature", flags->requires_signature,
+                       "refuse a backup whose signer cannot be verified (exit 77)");
 }
 
 }  // namespace vigie::cli

@@ -83,32 +83,32 @@ bool print_local_exams(const Globals& globals, const std::filesystem::path& data
   return !exams->empty();
 }
 
-int print_kept(const Globals& globals, const std::string& dir) {
+int print_stored_reports(const Globals& globals, const std::string& dir) {
   const auto folder = journal_folder(dir);
   const bool has_local = print_local_exams(globals, folder ? *folder : std::filesystem::path(dir));
   const auto journal = open_journal_folder(dir);
   if (!journal) return complain(journal.error());
-  const auto value = (*journal)->value(codec::kept_value);
+  const auto value = (*journal)->value(codec::stored_reports_key);
   if (!value) return complain(value.error());
-  const codec::KeptOnDisk kept = codec::decode_kept(value->value_or(""));
-  for (const FileReport& stored : kept.reports) print_report(globals, stored);
-  if (!kept.unreadable.empty()) {
-    const std::string bytes = std::to_string(kept.unreadable.size());
+  const codec::DecodedStoredReports unforwarded = codec::decode_stored_reports(value->value_or(""));
+  for (const FileReport& stored : unforwarded.reports) print_report(globals, stored);
+  if (!unforwarded.unreadable.empty()) {
+    const std::string bytes = std::to_string(unforwarded.unreadable.size());
     return damaged(globals,
                    {Errc::corrupt, "stored reports: " + bytes + " bytes cannot be decoded"});
   }
-  if (kept.reports.empty() && !has_local && !globals.json)
+  if (unforwarded.reports.empty() && !has_local && !globals.json)
     tell(globals, {}, "no reports are stored only on this disk");
   return Exit::ok;
 }
 
 }  // namespace
 
-void add_kept(CLI::App& journal_verb, Globals& globals, int& code) {
-  auto* verb = journal_verb.add_subcommand(
+void add_kept(CLI::App& journal_command, Globals& globals, int& code) {
+  auto* subcommand = journal_command.add_subcommand(
       "kept", "print the signed reports and local exams that this node has not yet forwarded");
-  auto* dir = set_handler(*verb, globals, code, print_kept);
-  add_required(*verb, "DIR", *dir, data_dir_help);
+  auto* dir = set_handler(*subcommand, globals, code, print_stored_reports);
+  add_required(*subcommand, "DIR", *dir, data_dir_help);
 }
 
 std::string local_work_text(const std::filesystem::path& data_dir) {

@@ -200,8 +200,8 @@ Result<void> verify_journal(const storage::Journal& journal) {
   return {};
 }
 
-void add_verify(CLI::App& journal_verb, Globals& globals, int& code) {
-  auto* verb = journal_verb.add_subcommand(
+void add_verify(CLI::App& journal_command, Globals& globals, int& code) {
+  auto* verb = journal_command.add_subcommand(
       "verify",
       "check a data directory for damage\nChecks the log, snapshot, node records, archive, the "
       "state's invariants and the storage engine's checksums separately. Exit code 65: damaged; "

@@ -377,23 +377,26 @@ int verify_audit(const Globals& globals, const AuditOptions& options) {
   return code;
 }
 
-void add_audit_files(CLI::App& verb, AuditOptions& options) {
-  verb.add_option("--files", options.folders,
-                  "CENTRE=FOLDER: read a copy of that centre's files instead of asking its node");
+void add_audit_files(CLI::App& subcommand, AuditOptions& options) {
+  subcommand.add_option(
+      "--files", options.folders,
+      "CENTRE=FOLDER: read a copy of that centre's files instead of asking its node");
 }
 
 }  // namespace
 
 void add_audit(CLI::App& app, Globals& globals, int& code) {
-  auto* verb = app.add_subcommand("audit",
-                                  "list, export or verify the audit trail of all centres\nFor "
-                                  "auditors. Each query is recorded too.");
-  verb->require_subcommand(1);
+  auto* subcommand =
+      app.add_subcommand("audit",
+                         "list, export or verify the audit trail of all centres\nFor "
+                         "auditors. Each query is recorded too.");
+  subcommand->require_subcommand(1);
   auto options = std::make_shared<AuditOptions>();
 
-  auto* list = verb->add_subcommand("list",
-                                    "show who saw or changed which exam, oldest first\nExits with "
-                                    "75 if the records of a centre are missing.");
+  auto* list =
+      subcommand->add_subcommand("list",
+                                 "show who saw or changed which exam, oldest first\nExits with "
+                                 "75 if the records of a centre are missing.");
   auto* exam = list->add_option("--exam", options->exam, "only this exam, by its number");
   list->add_option("--order", options->order, "only the exams with this order number of a hospital")
       ->excludes(exam)
@@ -417,11 +420,11 @@ void add_audit(CLI::App& app, Globals& globals, int& code) {
   add_audit_files(*list, *options);
   list->callback([&, options] { code = list_audit(globals, *options); });
 
-  auto* verify =
-      verb->add_subcommand("verify",
-                           "check each centre's hash chain, and compare it with what the others "
-                           "witnessed\nExits with 65 "
-                           "if a trail is not intact, and with 75 if a centre is missing.");
+  auto* verify = subcommand->add_subcommand(
+      "verify",
+      "check each centre's hash chain, and compare it with what the others "
+      "witnessed\nExits with 65 "
+      "if a trail is not intact, and with 75 if a centre is missing.");
   verify->add_option("--from", options->from, "skip the files before this day: 2026-11-23");
   add_audit_files(*verify, *options);
   verify->callback([&, options] { code = verify_audit(globals, *options); });

@@ -51,18 +51,20 @@ int run_clock(const Globals& globals, bool corrects, const std::string& typed_si
 }  // namespace
 
 void add_clock(CLI::App& app, Globals& globals, int& code) {
-  auto* verb = app.add_subcommand(
+  auto* subcommand = app.add_subcommand(
       "clock",
       "compare the federation's time with the centres' clocks, or correct it\nFor an "
       "administrator, "
       "even if the wrong time has expired their key. No lease or deadline gains or loses time.");
   auto action = std::make_shared<std::string>();
   auto since = std::make_shared<std::string>();
-  verb->add_option("action", *action, "`correct`: take the time that most centres' clocks show")
+  subcommand
+      ->add_option("action", *action, "`correct`: take the time that most centres' clocks show")
       ->check(CLI::IsMember({"correct"}));
-  verb->add_option("--since", *since,
-                   "the first wrong date, as it is shown now (default: only dates in the future)");
-  verb->callback([&, action, since] { code = run_clock(globals, !action->empty(), *since); });
+  subcommand->add_option(
+      "--since", *since,
+      "the first wrong date, as it is shown now (default: only dates in the future)");
+  subcommand->callback([&, action, since] { code = run_clock(globals, !action->empty(), *since); });
 }
 
 }  // namespace vigie::cli

@@ -150,7 +150,7 @@ struct Findings {
   }
 };
 
-void look_at_disk(Findings& out, const settings::SiteSettings& site) {
+void check_disk(Findings& out, const settings::SiteSettings& site) {
   std::error_code error;
   const fs::space_info space = fs::space(site.data_dir, error);
   if (error) {
@@ -169,17 +169,17 @@ void look_at_disk(Findings& out, const settings::SiteSettings& site) {
   out.fine.push_back("disk: writable, " + words);  // the list of problems judges the space
 }
 
-void look_at_encryption(Findings& out, const settings::SiteSettings& site) {
+void check_encryption(Findings& out, const settings::SiteSettings& site) {
   std::error_code error;
   const fs::path folder = fs::canonical(site.data_dir, error);
-  if (error) return;  // look_at_disk() has reported it
+  if (error) return;  // check_disk() has reported it
   if (const auto warning = encryption_warning(folder, encryption_of(folder))) {
     return out.warnings.push_back(*warning);
   }
   out.fine.push_back("encryption: " + folder.string() + " is on an encrypted device");
 }
 
-void look_at_clock(Findings& out) {
+void check_clock(Findings& out) {
   timex clock{};
   const bool is_kept = ::adjtimex(&clock) != TIME_ERROR && (clock.status & STA_UNSYNC) == 0;
   out.judge(is_kept, "clock: synchronised with a time server",
@@ -188,7 +188,7 @@ void look_at_clock(Findings& out) {
 }
 
 /// As `vigie backup` leaves it beside the data folder.
-void look_at_backup(Findings& out, const settings::SiteSettings& site) {
+void check_backup(Findings& out, const settings::SiteSettings& site) {
   constexpr std::int64_t hours_max = 26;
   std::int64_t made = 0;
   std::ifstream(site.data_dir.string() + ".backup") >> made;
@@ -199,7 +199,7 @@ void look_at_backup(Findings& out, const settings::SiteSettings& site) {
 }
 
 /// By the folder, because the node may be down, or another centre may answer for the federation.
-void look_at_local_room(Findings& out, const settings::SiteSettings& site) {
+void check_local_room(Findings& out, const settings::SiteSettings& site) {
   const fs::path folder = settings::local_room_dir(site.data_dir);
   if (std::error_code error; !fs::exists(folder, error)) return;
   out.warnings.push_back({folder.string() +
@@ -208,7 +208,7 @@ void look_at_local_room(Findings& out, const settings::SiteSettings& site) {
                           "ops/docs/runbook-working-alone.md"});
 }
 
-void look_at_recipients(Findings& out, const settings::SiteSettings& site) {
+void check_recipients(Findings& out, const settings::SiteSettings& site) {
   const auto routes = settings::load_routes(site);
   if (!routes) return;
   const auto faults = settings::recipient_faults(site.feeds, site.site, *routes);
@@ -220,7 +220,7 @@ void look_at_recipients(Findings& out, const settings::SiteSettings& site) {
 }
 
 /// In a folder of `vigie init`, the centres' settings are beside the client file.
-void look_at_recipients_nearby(Findings& out, const Globals& globals) {
+void check_recipients_nearby(Findings& out, const Globals& globals) {
   const auto place = open_place(globals);
   if (!place) return;
   for (const settings::Centre& centre : place->client.centres) {
@@ -228,12 +228,12 @@ void look_at_recipients_nearby(Findings& out, const Globals& globals) {
     const auto site = settings::load_site(file);
     if (!site) continue;
     out.site_files.push_back(file);
-    look_at_recipients(out, *site);
+    check_recipients(out, *site);
   }
 }
 
 /// From the files, because a stopped node or board reports nothing.
-void look_at_certificates(Findings& out, const settings::SiteSettings& site, const fs::path& file) {
+void check_certificates(Findings& out, const settings::SiteSettings& site, const fs::path& file) {
   auto ending = settings::expiries(site.feeds, utc_now());
   const auto board = settings::load_board(file.parent_path() / "board.toml");
   if (const auto own = board ? settings::certificate_in(board->certificate) : std::nullopt)
@@ -245,7 +245,7 @@ void look_at_certificates(Findings& out, const settings::SiteSettings& site, con
 }
 
 /// What only this machine knows. @return Its settings, if they can be read.
-std::optional<settings::SiteSettings> look_at_machine(Findings& out, const fs::path& file) {
+std::optional<settings::SiteSettings> check_machine(Findings& out, const fs::path& file) {
   const auto site = settings::load_site(file);
   if (!site) {
     out.troubles.push_back({site.error().what, "ops/docs/install.md"});
@@ -256,18 +256,18 @@ std::optional<settings::SiteSettings> look_at_machine(Findings& out, const fs::p
   const std::string fault = settings::file_fault(site->key_file, settings::FileKind::secret);
   out.judge(fault.empty(), "key file: " + site->key_file.string() + " is readable and private",
             {site->key_file.string() + ": " + fault, "ops/docs/install.md"});
-  look_at_disk(out, *site);
-  look_at_encryption(out, *site);
-  look_at_local_room(out, *site);
-  look_at_certificates(out, *site, file);
-  look_at_recipients(out, *site);
-  look_at_clock(out);
-  look_at_backup(out, *site);
+  check_disk(out, *site);
+  check_encryption(out, *site);
+  check_local_room(out, *site);
+  check_certificates(out, *site, file);
+  check_recipients(out, *site);
+  check_clock(out);
+  check_backup(out, *site);
   return *site;
 }
 
 /// Without a centre that has the directory, the client file is the best evidence.
-void look_at_pinned_key(Findings& out, const settings::SiteSettings& site, const Place& place) {
+void check_pinned_key(Findings& out, const settings::SiteSettings& site, const Place& place) {
   const auto own = link::read_public_key_file(site.key_file.string());
   for (const settings::Centre& centre : place.client.centres) {
     if (!own || centre.site != site.site || centre.key == *own) continue;
@@ -277,12 +277,12 @@ void look_at_pinned_key(Findings& out, const settings::SiteSettings& site, const
   }
 }
 
-void look_at_node_key(Findings& out, const settings::SiteSettings& site, const Place& place,
-                      const Welcome& welcome) {
+void check_node_key(Findings& out, const settings::SiteSettings& site, const Place& place,
+                    const Welcome& welcome) {
   const auto is_own = [&](const CentreKeys& centre) { return centre.site == site.site; };
-  if (std::ranges::none_of(welcome.centres, is_own)) return look_at_pinned_key(out, site, place);
+  if (std::ranges::none_of(welcome.centres, is_own)) return check_pinned_key(out, site, place);
   const auto own = link::read_public_key_file(site.key_file.string());
-  if (!own) return;  // look_at_machine() has reported it
+  if (!own) return;  // check_machine() has reported it
   const std::string fault = node_key_fault(site.site, *own, welcome.centres);
   out.judge(
       fault.empty(), "key: valid in the directory of " + welcome.site_name,
@@ -290,8 +290,8 @@ void look_at_node_key(Findings& out, const settings::SiteSettings& site, const P
 }
 
 /// @param site This machine's centre, if it is one. @return 0, or the exit code without service.
-int look_at_federation(Findings& out, const Globals& globals,
-                       const std::optional<settings::SiteSettings>& site) {
+int check_federation(Findings& out, const Globals& globals,
+                     const std::optional<settings::SiteSettings>& site) {
   auto place = open_place(globals);
   if (!place) {
     out.troubles.push_back({"cannot ask the centres: " + place.error().what,
@@ -306,12 +306,12 @@ int look_at_federation(Findings& out, const Globals& globals,
   if (!source) {
     out.troubles.push_back({"cannot ask the centres: " + source.error().what,
                             "ops/docs/runbook-alerts.md#vigienodedown"});
-    if (site) look_at_pinned_key(out, *site, *place);
+    if (site) check_pinned_key(out, *site, *place);
     return unavailable;
   }
   const replies::Status& status = source->status;
   const CentreSource& shared = source->freshest();
-  if (site) look_at_node_key(out, *site, *place, shared.client->welcome());
+  if (site) check_node_key(out, *site, *place, shared.client->welcome());
   const auto is_out = [](const replies::CentreStatus& row) { return !is_in_service(row); };
   if (is_in_service(status) && std::ranges::none_of(status.sites, is_out)) {
     out.fine.push_back(fmt::format("centres: {0} of {0} in service, according to {1}",
@@ -334,7 +334,7 @@ int look_at_federation(Findings& out, const Globals& globals,
 }
 
 /// A centre's board.toml is beside its site.toml.
-void look_at_privacy(Findings& out) {
+void check_privacy(Findings& out) {
   const Directory* directory = out.directory ? &*out.directory : nullptr;
   if (directory) {
     const auto unset = privacy_rule_warnings(directory->rules);
@@ -367,10 +367,10 @@ Json list_problems(const std::vector<StatusProblem>& problems, const char* label
 int examine(const Globals& globals, std::string file) {
   Findings out;
   if (file.empty() && fs::exists(installed_site)) file = installed_site;
-  if (file.empty()) look_at_recipients_nearby(out, globals);
+  if (file.empty()) check_recipients_nearby(out, globals);
   const int code =
-      look_at_federation(out, globals, file.empty() ? std::nullopt : look_at_machine(out, file));
-  look_at_privacy(out);
+      check_federation(out, globals, file.empty() ? std::nullopt : check_machine(out, file));
+  check_privacy(out);
   std::string text;
   for (const std::string& what : out.fine) text += "ok       " + what + '\n';
   Json answer = {{"ok", out.troubles.empty()}, {"fine", out.fine}};
@@ -385,16 +385,16 @@ int examine(const Globals& globals, std::string file) {
 
 void add_doctor(CLI::App& app, Globals& globals, int& code) {
   auto file = std::make_shared<std::string>();
-  auto* verb = app.add_subcommand(
+  auto* subcommand = app.add_subcommand(
       "doctor",
       "check the federation, and name the runbook for each problem\nOn a centre's machine, also "
       "checks its settings, key, data directory, clock, certificates, recipients and backup. "
       "Warns of each protection of patient data that is off. Changes nothing. Exits 0 if healthy, "
       "75 if there is a problem, 69 without service.");
-  verb->add_option(
+  subcommand->add_option(
       "SITE.toml", *file,
       std::string("the node's settings (default: ") + installed_site + ", if it exists)");
-  verb->callback([&globals, &code, file] { code = examine(globals, *file); });
+  subcommand->callback([&globals, &code, file] { code = examine(globals, *file); });
 }
 
 }  // namespace vigie::cli

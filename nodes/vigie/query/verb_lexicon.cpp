@@ -110,13 +110,17 @@ int explain_sentence(const Globals& globals, const LexiconFlags& flags) {
 }  // namespace
 
 void add_lexicon(CLI::App& app, Globals& globals, int& code) {
-  auto* verb = app.add_subcommand("lexicon",
-                                  "show what Vigie reads in a clinical sentence, and why\nNeeds no "
-                                  "node. Line numbers are those of messages/clinical/lexicon.txt.");
-  auto* flags = set_handler(*verb, globals, code, explain_sentence);
-  add_required(*verb, "sentence", flags->text, "free text of an order, or a procedure's label");
-  verb->add_option("--age", flags->age, "in years (default: an adult)")->check(CLI::Range(0, 130));
-  verb->add_option("--sex", flags->sex, "(default: unknown)")->check(CLI::IsMember({"F", "M"}));
+  auto* subcommand =
+      app.add_subcommand("lexicon",
+                         "show what Vigie reads in a clinical sentence, and why\nNeeds no "
+                         "node. Line numbers are those of messages/clinical/lexicon.txt.");
+  auto* flags = set_handler(*subcommand, globals, code, explain_sentence);
+  add_required(*subcommand, "sentence", flags->text,
+               "free text of an order, or a procedure's label");
+  subcommand->add_option("--age", flags->age, "in years (default: an adult)")
+      ->check(CLI::Range(0, 130));
+  subcommand->add_option("--sex", flags->sex, "(default: unknown)")
+      ->check(CLI::IsMember({"F", "M"}));
 }
 
 }  // namespace vigie::cli

@@ -121,18 +121,20 @@ std::string local_room_text(const std::string& site, const replies::LocalRoom& r
 }
 
 void add_local(CLI::App& app, Globals& globals, int& code) {
-  auto* verb = app.add_subcommand(
+  auto* subcommand = app.add_subcommand(
       "local",
       "show whether a centre works alone, open its local room, or end it\nA centre that is cut off "
       "opens a local waiting room, by itself or after `vigie local confirm`.");
-  auto* options = set_handler(*verb, globals, code, run_local);
-  verb->add_option("action", options->action,
+  auto* options = set_handler(*subcommand, globals, code, run_local);
+  subcommand
+      ->add_option("action", options->action,
                    "`confirm`: open the local room now, at any time during a cut. `return`: once "
                    "in service, close it without waiting for a steady link")
       ->check(CLI::IsMember({"confirm", "return"}));
-  add_person_option(*verb, options->who);
-  verb->add_option("--centre", options->centre,
-                   "ask this centre (default: the first that is cut off or has a local room)");
+  add_person_option(*subcommand, options->who);
+  subcommand->add_option(
+      "--centre", options->centre,
+      "ask this centre (default: the first that is cut off or has a local room)");
 }
 
 }  // namespace vigie::cli

@@ -144,17 +144,17 @@ int search_exams(const Globals& globals, const SearchOptions& options) {
 }  // namespace
 
 void add_search(CLI::App& app, Globals& globals, int& code) {
-  auto* verb = app.add_subcommand(
+  auto* subcommand = app.add_subcommand(
       "search",
       "find open and closed exams, newest first\nAn exam must meet all criteria. `vigie exam` "
       "shows one of the results. Exits with 75 if results may be missing, because the centre is "
       "building its index.");
-  auto* options = set_handler(*verb, globals, code, search_exams);
+  auto* options = set_handler(*subcommand, globals, code, search_exams);
   const auto add_text = [&](const char* flag, const char* key, const char* help) {
-    verb->add_option(flag, options->texts[key], help);
+    subcommand->add_option(flag, options->texts[key], help);
   };
-  verb->add_option("TEXT", options->words,
-                   "names, a birth date, or a patient, accession, order or exam number");
+  subcommand->add_option("TEXT", options->words,
+                         "names, a birth date, or a patient, accession, order or exam number");
   add_text("--name", "name",
            "words of the patient's names, or their first three letters or more; case and accents "
            "are ignored");
@@ -169,17 +169,18 @@ void add_search(CLI::App& app, Globals& globals, int& code) {
   add_text("--urgency", "urgency", "one or more, such as p0,p1");
   add_text("--state", "state", "one or more, such as READY,OFFERED");
   add_text("--status", "status", "open, or finished (signed, refused or cancelled)");
-  verb->add_flag("--mine", options->mine, "exams that you requested, regulated, performed or read");
+  subcommand->add_flag("--mine", options->mine,
+                       "exams that you requested, regulated, performed or read");
   add_text("--priors-of", "priors_of", "an open exam: list its patient's other exams");
-  verb->add_option("--from", options->from, "received on or after this day: 2026-11-23");
-  verb->add_option("--until", options->until, "received on or before this day");
+  subcommand->add_option("--from", options->from, "received on or after this day: 2026-11-23");
+  subcommand->add_option("--until", options->until, "received on or before this day");
   add_text("--sort", "sort",
            "received_at, patient, birth_date, patient_number, modality, procedure, urgency, state, "
            "hospital, reader, turnaround or accession; --sort=-KEY for descending order");
-  verb->add_option("--size", options->size, "exams per page, at most 200 (default: 25)");
+  subcommand->add_option("--size", options->size, "exams per page, at most 200 (default: 25)");
   add_text("--page", "page", "continue a search: the value printed below its last page");
-  verb->add_option("--reason", options->reason,
-                   "why a reader searches beyond their own patients; it is recorded");
+  subcommand->add_option("--reason", options->reason,
+                         "why a reader searches beyond their own patients; it is recorded");
 }
 
 }  // namespace vigie::cli

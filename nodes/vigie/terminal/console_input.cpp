@@ -141,17 +141,17 @@ Result<std::string> text_in_file(const std::string& file) {
   return Error{Errc::bad_value, file + " est en " + std::string(encoding) + ", pas en UTF-8"};
 }
 
-ConsoleInput::ConsoleInput(bool may_edit, Desk desk)
-    : desk_(std::move(desk)),
+ConsoleInput::ConsoleInput(bool may_edit, Callbacks callbacks)
+    : callbacks_(std::move(callbacks)),
       terminal_(may_edit ? Terminal::open([this](const std::string& before) {
-        return complete(before, desk_.words(), numbers_);
+        return complete(before, callbacks_.words(), numbers_);
       })
                          : nullptr),
       is_interactive_(terminal_ != nullptr),
-      drafts_(desk_.texts),
-      writing_(is_interactive_ ? TextEntry(true, desk_.print, drafts_.read(),
+      drafts_(callbacks_.texts),
+      writing_(is_interactive_ ? TextEntry(true, callbacks_.print, drafts_.read(),
                                            [this](const Drafts& all) { return drafts_.write(all); })
-                               : TextEntry(false, desk_.print)) {
+                               : TextEntry(false, callbacks_.print)) {
   if (!terminal_) return;
   show_through([this](const std::string& text) { terminal_->print(text); });
   ask();
@@ -159,7 +159,7 @@ ConsoleInput::ConsoleInput(bool may_edit, Desk desk)
 
 void ConsoleInput::ask() {
   const bool is_text = writing_.is_open();
-  terminal_->ask(is_text ? writing_.prompt() : desk_.name + " > ", is_text);
+  terminal_->ask(is_text ? writing_.prompt() : callbacks_.name + " > ", is_text);
 }
 
 ConsoleInput::~ConsoleInput() { close(); }
@@ -176,7 +176,7 @@ void ConsoleInput::note(const std::string& number) {
 }
 
 void ConsoleInput::poll() {
-  if (editor_) return look_at_editor();
+  if (editor_) return poll_editor();
   if (!terminal_) return read_pipe();
   if (writing_.is_open()) ask();  // a reply from the node may have changed what is asked
   while (!has_ended_ && !editor_) {
@@ -202,10 +202,10 @@ void ConsoleInput::take(const Typed& typed) {
       return void(std::raise(SIGINT));
     case Typed::Kind::end:
       if (writing_.is_gathering()) return writing_.finish();
-      return writing_.is_open() ? writing_.put_aside() : desk_.word("quitter");
+      return writing_.is_open() ? writing_.put_aside() : callbacks_.word("quitter");
     case Typed::Kind::foreign:
       is_spoiled_ = !writing_.is_open();
-      return desk_.print("votre terminal n'écrit pas en UTF-8 : ce signe n'est pas pris");
+      return callbacks_.print("votre terminal n'écrit pas en UTF-8 : ce signe n'est pas pris");
     case Typed::Kind::gone:
       has_ended_ = true;
   }
@@ -213,15 +213,16 @@ void ConsoleInput::take(const Typed& typed) {
 
 void ConsoleInput::take_last() {
   const std::string line = terminal_ ? terminal_->line() : std::string();
-  const bool begins_text = !writing_.is_open() && desk_.takes_text(line.substr(0, line.find(' ')));
+  const bool begins_text =
+      !writing_.is_open() && callbacks_.takes_text(line.substr(0, line.find(' ')));
   if (!line.empty() && (writing_.is_gathering() || begins_text)) take_line(line);
 }
 
 void ConsoleInput::take_line(const std::string& typed) {
   const std::string_view encoding = encoding_of(typed);
   if (encoding != "UTF-8") {
-    return desk_.print("rien n'est fait : cette ligne est en " + std::string(encoding) +
-                       ", pas en UTF-8");
+    return callbacks_.print("rien n'est fait : cette ligne est en " + std::string(encoding) +
+                            ", pas en UTF-8");
   }
   std::string line = plain(typed);
   if (line.ends_with('\n')) line.pop_back();
@@ -231,19 +232,19 @@ void ConsoleInput::take_line(const std::string& typed) {
   }
   if (std::exchange(is_spoiled_, false) && terminal_) {
     terminal_->fill(line);
-    return desk_.print(
+    return callbacks_.print(
         "rien n'est fait : il manque un signe à cette ligne. Relisez-la, puis Entrée");
   }
-  desk_.word(std::string(support::trim(line, " \t")));
+  callbacks_.word(std::string(support::trim(line, " \t")));
 }
 
 /// Lines that were pasted are a text. They are never words of the desk.
 void ConsoleInput::take_paste(const Typed& typed) {
   if (writing_.is_gathering()) return writing_.paste(typed.line + typed.pasted);
   const std::string word = typed.line.substr(0, typed.line.find_last_not_of(' ') + 1);
-  if (writing_.is_open() || !desk_.takes_text(word.substr(0, word.find(' ')))) {
-    desk_.print(
-        desk_.takes_text("signer")
+  if (writing_.is_open() || !callbacks_.takes_text(word.substr(0, word.find(' ')))) {
+    callbacks_.print(
+        callbacks_.takes_text("signer")
             ? "rien n'est fait : un texte est collé. Un compte rendu ? D'abord signer, puis "
               "collez"
             : "rien n'est fait : plusieurs lignes sont venues d'un coup. Une à la fois");
@@ -251,8 +252,8 @@ void ConsoleInput::take_paste(const Typed& typed) {
     return terminal_->fill(is_all_pasted ? "" : typed.line);
   }
   pasted_ = typed;
-  desk_.word(word);
-  if (std::exchange(pasted_, {})) desk_.print("le collage n'est pas pris");
+  callbacks_.word(word);
+  if (std::exchange(pasted_, {})) callbacks_.print("le collage n'est pas pris");
 }
 
 void ConsoleInput::write(Errand errand, const std::string& begun) {
@@ -267,10 +268,10 @@ void ConsoleInput::edit() {
   auto opened = Editor::open(writing_.text());
   if (opened) return void(editor_ = std::move(*opened));
   terminal_->resume();
-  desk_.print(opened.error().what);
+  callbacks_.print(opened.error().what);
 }
 
-void ConsoleInput::look_at_editor() {
+void ConsoleInput::poll_editor() {
   const auto left = editor_->closed();
   if (!left) return;
   editor_.reset();
@@ -278,7 +279,7 @@ void ConsoleInput::look_at_editor() {
   if (*left) {
     writing_.replace(**left);
   } else {
-    desk_.print(left->error().what);
+    callbacks_.print(left->error().what);
   }
   ask();
 }

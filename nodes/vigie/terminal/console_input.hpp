@@ -23,7 +23,7 @@ Result<std::string> text_in_file(const std::string& file);
 class ConsoleInput {
  public:
   /// What it needs of its desk.
-  struct Desk {
+  struct Callbacks {
     std::string name;                                         ///< of whoever sits there
     std::function<void(const std::string& line)> word;        ///< does what a line says
     std::function<bool(const std::string& word)> takes_text;  ///< of many lines
@@ -33,7 +33,7 @@ class ConsoleInput {
   };
 
   /// @param may_edit False: programs type, or several people at once.
-  ConsoleInput(bool may_edit, Desk desk);
+  ConsoleInput(bool may_edit, Callbacks callbacks);
   ~ConsoleInput();
 
   /// Does what was typed since.
@@ -63,9 +63,9 @@ class ConsoleInput {
   void take_paste(const Typed& typed);
   void read_pipe();
   void edit();
-  void look_at_editor();
+  void poll_editor();
 
-  Desk desk_;
+  Callbacks callbacks_;
   std::unique_ptr<Terminal> terminal_;
   bool is_interactive_;
   DraftFile drafts_;

@@ -11,7 +11,7 @@
 namespace vigie::cli {
 namespace {
 
-constexpr auto longest_kept = std::chrono::hours{7 * 24};
+constexpr auto draft_retention = std::chrono::hours{7 * 24};
 constexpr std::string_view draft_ending = ".texts.json";
 
 /// Where programs of this user keep what outlives them; empty: nowhere.
@@ -26,7 +26,7 @@ std::filesystem::path state_folder() {
 bool is_old_file(const std::filesystem::path& file) {
   std::error_code failed;
   const auto written = std::filesystem::last_write_time(file, failed);
-  return !failed && std::filesystem::file_time_type::clock::now() - written > longest_kept;
+  return !failed && std::filesystem::file_time_type::clock::now() - written > draft_retention;
 }
 
 std::int64_t unix_seconds() { return std::time(nullptr); }
@@ -52,7 +52,7 @@ nlohmann::json current_rows(const std::filesystem::path& file) {
   std::ifstream in(file, std::ios::binary);
   const auto stored = nlohmann::json::parse(in, nullptr, false);
   if (!stored.is_object()) return rows;
-  const std::int64_t oldest = unix_seconds() - std::chrono::seconds{longest_kept}.count();
+  const std::int64_t oldest = unix_seconds() - std::chrono::seconds{draft_retention}.count();
   for (const auto& [exam, row] : stored.items()) {
     const bool is_old = row.contains("at") && row["at"].is_number() && row["at"] < oldest;
     if (row.is_object() && !is_old) rows[exam] = row;

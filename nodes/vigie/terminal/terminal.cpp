@@ -165,8 +165,8 @@ void Terminal::read() {
     bytes.append(some, static_cast<std::size_t>(n));
   }
   const auto now = std::chrono::steady_clock::now();
-  if (bytes.empty() && now - heard_at_ < silence) return;
-  if (!bytes.empty()) heard_at_ = now;
+  if (bytes.empty() && now - last_input_at_ < silence) return;
+  if (!bytes.empty()) last_input_at_ = now;
   for (Keystroke& stroke : strokes_.take(bytes)) waiting_.push_back(std::move(stroke));
 }
 

@@ -87,7 +87,7 @@ class Terminal {
   wchar_t key_ = 0;    ///< that the line editor is to take; 0: none
   KeystrokeDecoder strokes_;
   std::deque<Keystroke> waiting_;
-  std::chrono::steady_clock::time_point heard_at_;
+  std::chrono::steady_clock::time_point last_input_at_;
   int columns_ = 0, rows_ = 0;
 };
 

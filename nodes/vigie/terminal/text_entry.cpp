@@ -44,9 +44,9 @@ Draft joined(const Draft& before, Draft now) {
 
 /// "signer le reprend (tardif LYS-7K2Q, si l'examen n'est plus en main)"
 std::string how_to_resume(const std::string& exam, const Draft& draft) {
-  const bool is_of_hand = draft.word.find(' ') == std::string::npos;
+  const bool is_for_current_exam = draft.word.find(' ') == std::string::npos;
   return draft.word + " le reprend" +
-         (is_of_hand ? " (tardif " + exam + ", si l'examen n'est plus en main)" : "");
+         (is_for_current_exam ? " (tardif " + exam + ", si l'examen n'est plus en main)" : "");
 }
 
 void join(Drafts& all, const std::string& exam, Draft draft) {
@@ -56,9 +56,9 @@ void join(Drafts& all, const std::string& exam, Draft draft) {
 
 }  // namespace
 
-void TextEntry::tell_kept(const std::string& exam) const {
-  const auto kept = kept_.find(exam);
-  if (kept == kept_.end()) return;
+void TextEntry::print_saved_draft(const std::string& exam) const {
+  const auto kept = stored_.find(exam);
+  if (kept == stored_.end()) return;
   print_(exam + " : un texte écrit ici n'est pas confirmé (" + kept->second.what + ") ; " +
          how_to_resume(exam, kept->second));
 }
@@ -80,7 +80,7 @@ void TextEntry::begin(Errand errand, const std::string& begun, const std::string
 
 bool TextEntry::resumes() {
   Draft before;
-  if (const auto kept = kept_.find(errand_.exam); kept != kept_.end()) {
+  if (const auto kept = stored_.find(errand_.exam); kept != stored_.end()) {
     before = kept->second;
     is_resumed_ = true;
   } else {
@@ -215,7 +215,7 @@ void TextEntry::replace(const std::string& text) {
 }
 
 std::string TextEntry::kept_critical(const std::string& exam) const {
-  if (const auto kept = kept_.find(exam); kept != kept_.end()) return kept->second.critical;
+  if (const auto kept = stored_.find(exam); kept != stored_.end()) return kept->second.critical;
   std::string critical;
   for (const auto& [number, sent] : sent_) {
     if (sent.exam == exam) critical = sent.draft.critical;
@@ -225,8 +225,8 @@ std::string TextEntry::kept_critical(const std::string& exam) const {
 
 Draft TextEntry::to_keep() const {
   Draft draft{errand_.what, text_, errand_.critical, errand_.word};
-  const auto kept = kept_.find(errand_.exam);
-  if (kept == kept_.end()) return draft;
+  const auto kept = stored_.find(errand_.exam);
+  if (kept == stored_.end()) return draft;
   if (!is_resumed_ || is_blank(text_)) return joined(kept->second, std::move(draft));
   stay_critical(kept->second, draft);
   return draft;
@@ -234,20 +234,22 @@ Draft TextEntry::to_keep() const {
 
 void TextEntry::save() {
   if (!save_) return;
-  Drafts all = kept_;
+  Drafts all = stored_;
   if (is_open() && !is_blank(text_)) all[errand_.exam] = to_keep();
   for (const auto& [number, sent] : sent_) join(all, sent.exam, sent.draft);
   is_saved_ = save_(all);
 }
 
-const char* TextEntry::where_kept() const { return is_saved_ ? ", gardé sur cette machine" : ""; }
+const char* TextEntry::draft_location() const {
+  return is_saved_ ? ", gardé sur cette machine" : "";
+}
 
 void TextEntry::put_aside() {
   stage_ = Stage::none;
   if (is_blank(text_)) return print_("rien n'est envoyé");
   const Draft all = to_keep();
   const bool is_another = all.text != text_;
-  kept_[errand_.exam] = all;
+  stored_[errand_.exam] = all;
   save();
   print_(std::string("rien n'est envoyé, ") +
          (is_another ? "ce texte est gardé à la suite de celui d'avant" : "le texte est gardé") +
@@ -265,7 +267,7 @@ void TextEntry::throw_away(bool is_certain) {
     return print_("ce texte sera PERDU. jeter encore : c'est voulu");
   }
   stage_ = Stage::none;
-  if (is_resumed_) kept_.erase(errand_.exam);
+  if (is_resumed_) stored_.erase(errand_.exam);
   save();
   print_("texte jeté, rien n'est envoyé");
 }
@@ -273,19 +275,19 @@ void TextEntry::throw_away(bool is_certain) {
 void TextEntry::leave() {
   if (std::exchange(has_left_, true)) return;
   if (is_open()) {
-    print_(errand_.what + " : RIEN N'EST ENVOYÉ" + where_kept() + '\n' +
+    print_(errand_.what + " : RIEN N'EST ENVOYÉ" + draft_location() + '\n' +
            without_last_end(framed(text_)));
   }
-  const auto tell = [this](const std::string& exam, const std::string& text) {
-    print_(exam + " : ce texte n'est pas confirmé" + where_kept() + '\n' +
+  const auto print_one = [this](const std::string& exam, const std::string& text) {
+    print_(exam + " : ce texte n'est pas confirmé" + draft_location() + '\n' +
            without_last_end(framed(text)));
   };
-  for (const auto& [exam, draft] : kept_) {
+  for (const auto& [exam, draft] : stored_) {
     const bool is_shown = is_open() && is_resumed_ && exam == errand_.exam;
-    if (!is_shown) tell(exam, draft.text);
+    if (!is_shown) print_one(exam, draft.text);
   }
-  for (const auto& [number, sent] : sent_) tell(sent.exam, sent.draft.text);
-  if (is_open() && !is_blank(text_)) kept_[errand_.exam] = to_keep();
+  for (const auto& [number, sent] : sent_) print_one(sent.exam, sent.draft.text);
+  if (is_open() && !is_blank(text_)) stored_[errand_.exam] = to_keep();
   stage_ = Stage::none;
 }
 
@@ -321,10 +323,10 @@ void TextEntry::show() {
 
 void TextEntry::send() {
   stage_ = Stage::none;
-  const auto kept = kept_.find(errand_.exam);
+  const auto kept = stored_.find(errand_.exam);
   const bool is_it =
-      kept != kept_.end() && (is_resumed_ || text_.find(kept->second.text) != std::string::npos);
-  if (is_it) kept_.erase(kept);  // else it is another text, which stays
+      kept != stored_.end() && (is_resumed_ || text_.find(kept->second.text) != std::string::npos);
+  if (is_it) stored_.erase(kept);  // else it is another text, which stays
   const std::uint64_t number = ++last_sent_;
   sent_[number] = {errand_.exam, {errand_.what, text_, errand_.critical, errand_.word}};
   save();
@@ -337,10 +339,10 @@ void TextEntry::answered(std::uint64_t number, bool done) {
   if (at == sent_.end()) return;
   const Sent sent = std::move(at->second);
   sent_.erase(at);
-  if (!done) join(kept_, sent.exam, sent.draft);
+  if (!done) join(stored_, sent.exam, sent.draft);
   save();
   if (!done && confirms_) {
-    print_("le texte est gardé : " + how_to_resume(sent.exam, kept_.at(sent.exam)));
+    print_("le texte est gardé : " + how_to_resume(sent.exam, stored_.at(sent.exam)));
   }
 }
 
@@ -348,9 +350,9 @@ void TextEntry::taken(const std::string& exam, const std::string& text) {
   const auto is_it = [&](const auto& entry) {
     return entry.second.exam == exam && entry.second.draft.text == text;
   };
-  const auto kept = kept_.find(exam);
-  const bool is_kept = kept != kept_.end() && kept->second.text == text;
-  if (is_kept) kept_.erase(kept);
+  const auto kept = stored_.find(exam);
+  const bool is_kept = kept != stored_.end() && kept->second.text == text;
+  if (is_kept) stored_.erase(kept);
   if (std::erase_if(sent_, is_it) > 0 || is_kept) save();
 }
 

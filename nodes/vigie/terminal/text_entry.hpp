@@ -69,12 +69,12 @@ class TextEntry {
         print_(std::move(print)),
         save_(std::move(save)),
         is_saved_(!kept.empty()),
-        kept_(std::move(kept)) {}
+        stored_(std::move(kept)) {}
 
   /// What was set aside, or is of a desk before this one.
-  const Drafts& kept() const { return kept_; }
+  const Drafts& kept() const { return stored_; }
   /// Says that a text is kept for `exam`, if one is, and how to go on with it.
-  void tell_kept(const std::string& exam) const;
+  void print_saved_draft(const std::string& exam) const;
 
   /// @param begun What stands behind the word already. In a pipe it is the whole text.
   /// @param pasted Lines that follow it at once.
@@ -131,7 +131,7 @@ class TextEntry {
   /// Asked twice: nobody has it then.
   void throw_away(bool is_certain);
   void save();
-  const char* where_kept() const;
+  const char* draft_location() const;
 
   bool confirms_;
   Print print_;
@@ -146,7 +146,7 @@ class TextEntry {
   bool is_resumed_ = false;    ///< text_ was kept for its exam, and takes the place of that
   bool has_left_ = false;
   bool is_unwanted_ = false;  ///< they were asked whether it is to be thrown away
-  Drafts kept_;               ///< set aside
+  Drafts stored_;             ///< set aside
   struct Sent {
     std::string exam;
     Draft draft;

@@ -9,63 +9,64 @@
 
 namespace vigie::cli {
 
-void DeferredNotices::look_at_readings(const std::string& exam) {
+void DeferredNotices::query_readings(const std::string& exam) {
   ask<replies::ExamDetail>(exam, [this, exam](const auto& row) {
     for (const std::string& number : row.children) {
-      if (told_.contains(number)) continue;
-      const auto tell = [this, exam, all = row.children](const auto& read) {
-        tell_reading(exam, all, read);
+      if (printed_.contains(number)) continue;
+      const auto print_one = [this, exam, all = row.children](const auto& read) {
+        print_reading_started(exam, all, read);
       };
-      ask<replies::ExamDetail>(number, tell);
+      ask<replies::ExamDetail>(number, print_one);
     }
   });
 }
 
-void DeferredNotices::tell_reading(const std::string& exam, const std::vector<std::string>& all,
-                                   const replies::ExamDetail& child) {
+void DeferredNotices::print_reading_started(const std::string& exam,
+                                            const std::vector<std::string>& all,
+                                            const replies::ExamDetail& child) {
   const std::string& number = child.exam;
-  if (!is_final(child.state) || !told_.insert(number).second) return;
+  if (!is_final(child.state) || !printed_.insert(number).second) return;
   const bool is_all =
-      std::all_of(all.begin(), all.end(), [&](const auto& one) { return told_.contains(one); });
+      std::all_of(all.begin(), all.end(), [&](const auto& one) { return printed_.contains(one); });
   if (is_all) awaited_.erase(exam);
   const std::string_view purpose = name_of(child.purpose.value_or(Purpose::none));
-  desk_.emit("heard",
-             {{"exam", exam}, {"event", name_of(EventKind::child_read)}, {"text", purpose}},
-             fmt::format("{} sur {}, de {} : voir {}", in_french(Group::purpose, purpose), exam,
-                         child.reader, number));
+  callbacks_.emit("heard",
+                  {{"exam", exam}, {"event", name_of(EventKind::child_read)}, {"text", purpose}},
+                  fmt::format("{} sur {}, de {} : voir {}", in_french(Group::purpose, purpose),
+                              exam, child.reader, number));
 }
 
-void DeferredNotices::look_at_left() {
+void DeferredNotices::query_lost_exams() {
   ask<replies::ExamList>("left", [this](const auto& reply) {
     for (const auto& row : reply.exams) {
       const std::string& exam = row.exam;
-      desk_.emit("left", replies::to_json(row),
-                 exam + " était à vous et n'est pas signé de vous : tardif " + exam +
-                     " TEXTE rend ce que vous en aviez");
+      callbacks_.emit("left", replies::to_json(row),
+                      exam + " était à vous et n'est pas signé de vous : tardif " + exam +
+                          " TEXTE rend ce que vous en aviez");
     }
   });
 }
 
-void DeferredNotices::look_at_hand() {
-  const std::string person = std::to_string(desk_.person.value);
+void DeferredNotices::query_current_exam() {
+  const std::string person = std::to_string(callbacks_.person.value);
   ask<replies::ReaderList>(person, [this](const auto& reply) {
     for (const auto& row : reply.readers) {
       const std::string& exam = row.exam;
       if (row.role != Role::reader || exam.empty() || held_.contains(exam)) continue;
-      ask<replies::ExamDetail>(exam, [this](const auto& read) { tell_hand(read); });
+      ask<replies::ExamDetail>(exam, [this](const auto& read) { print_current_exam(read); });
     }
   });
 }
 
-void DeferredNotices::tell_hand(const replies::ExamDetail& exam) {
+void DeferredNotices::print_current_exam(const replies::ExamDetail& exam) {
   const std::string& number = exam.exam;
-  if (!is_in_hand(exam.state) || exam.reader != desk_.name) return;
+  if (!is_in_hand(exam.state) || exam.reader != callbacks_.name) return;
   const bool is_new = !held_.contains(number);
   hold(number, exam.epoch);
-  if (!is_new || desk_.is_kept(number)) return;
-  desk_.emit("left", replies::to_json(exam),
-             number + " est à vous depuis avant la coupure : tardif " + number +
-                 " TEXTE rend ce que vous en avez");
+  if (!is_new || callbacks_.is_kept(number)) return;
+  callbacks_.emit("left", replies::to_json(exam),
+                  number + " est à vous depuis avant la coupure : tardif " + number +
+                      " TEXTE rend ce que vous en avez");
 }
 
 Epoch DeferredNotices::held(const std::string& exam) const {
@@ -73,79 +74,80 @@ Epoch DeferredNotices::held(const std::string& exam) const {
   return at == held_.end() ? Epoch{} : at->second;
 }
 
-void DeferredNotices::look_at_tasks() {
-  ask<replies::ExamList>("tasks", [this](const auto& reply) { tell_tasks(reply, false); });
+void DeferredNotices::query_tasks() {
+  ask<replies::ExamList>("tasks", [this](const auto& reply) { print_tasks(reply, false); });
 }
 
-void DeferredNotices::look() {
-  for (const std::string& exam : std::set(awaited_)) look_at_readings(exam);
-  look_at_tasks();
+void DeferredNotices::refresh() {
+  for (const std::string& exam : std::set(awaited_)) query_readings(exam);
+  query_tasks();
   ask<replies::ExamList>("mine", [this](const auto& reply) {
-    for (const auto& row : reply.exams) look_at_readings(row.exam);
-    look_at_beside(reply.exams);
+    for (const auto& row : reply.exams) query_readings(row.exam);
+    query_late_reports(reply.exams);
   });
-  ask<replies::ShiftList>("1", [this](const auto& reply) { tell_roster(reply); });
+  ask<replies::ShiftList>("1", [this](const auto& reply) { print_roster(reply); });
 }
 
 /// Also at those beside which a text lay and lies no more.
-void DeferredNotices::look_at_beside(const std::vector<replies::ExamRow>& rows) {
+void DeferredNotices::query_late_reports(const std::vector<replies::ExamRow>& rows) {
   std::set<std::string> all;
   for (const auto& [exam, reports] : beside_) all.insert(exam);
   for (const auto& row : rows) all.insert(row.exam);
   for (const std::string& exam : all) {
     ask<replies::ExamDetail>(exam, [this](const auto& read) {
-      tell_second_reading(read);
-      tell_beside(read);
-      if (desk_.show_messages) desk_.show_messages(read);
+      print_second_reading(read);
+      print_late_reports(read);
+      if (callbacks_.show_messages) callbacks_.show_messages(read);
     });
   }
 }
 
-void DeferredNotices::look_at_second_reading(const std::string& exam) {
-  ask<replies::ExamDetail>(exam, [this](const auto& read) { tell_second_reading(read); });
+void DeferredNotices::query_second_reading(const std::string& exam) {
+  ask<replies::ExamDetail>(exam, [this](const auto& read) { print_second_reading(read); });
 }
 
-void DeferredNotices::tell_second_reading(const replies::ExamDetail& exam) {
+void DeferredNotices::print_second_reading(const replies::ExamDetail& exam) {
   const std::string number = exam.exam, local = exam.local_exam.value_or("");
-  if (!exam.has(ExamFlag::read_twice) || !told_.insert(number + " read_twice").second) return;
-  desk_.emit("read_twice", {{"exam", number}, {"local_exam", local}},
-             fmt::format("{0}{1}{2} EST LU DEUX FOIS à cause d'une coupure : comparez avec le "
-                         "compte rendu de l'autre lecteur dès qu'il y figure (voir {1})",
-                         bell_for(Alert::chime), number,
-                         local.empty() || local == number ? "" : " (" + local + ')'));
+  if (!exam.has(ExamFlag::read_twice) || !printed_.insert(number + " read_twice").second) return;
+  callbacks_.emit("read_twice", {{"exam", number}, {"local_exam", local}},
+                  fmt::format("{0}{1}{2} EST LU DEUX FOIS à cause d'une coupure : comparez avec le "
+                              "compte rendu de l'autre lecteur dès qu'il y figure (voir {1})",
+                              bell_for(Alert::chime), number,
+                              local.empty() || local == number ? "" : " (" + local + ')'));
 }
 
-void DeferredNotices::tell_beside(const replies::ExamDetail& exam) {
+void DeferredNotices::print_late_reports(const replies::ExamDetail& exam) {
   const std::string& number = exam.exam;
   std::set<ReportId>& beside = beside_[number];
   for (const auto& report : exam.reports) {
     const ReportId id = report.report;
     const bool waits = report.kind == ReportKind::late && !report.settled && !report.held;
-    if (waits && report.author == desk_.name && beside.insert(id).second) {
-      desk_.emit("beside", {{"exam", number}},
-                 number + " : un texte de vous est gardé à côté, " +
-                     late_receipt_text(presentation::report_standing(exam, report), false) +
-                     " (voir " + number + ')');
+    if (waits && report.author == callbacks_.name && beside.insert(id).second) {
+      callbacks_.emit("beside", {{"exam", number}},
+                      number + " : un texte de vous est gardé à côté, " +
+                          late_receipt_text(presentation::report_standing(exam, report), false) +
+                          " (voir " + number + ')');
     }
     if (waits || beside.erase(id) == 0) continue;
     const bool counts = report.version.value > 0;
-    desk_.emit("beside", {{"exam", number}},
-               number + (counts ? " : votre texte est devenu le compte rendu"
-                                : " : votre texte reste à côté, il n'est pas le compte rendu"));
+    callbacks_.emit(
+        "beside", {{"exam", number}},
+        number + (counts ? " : votre texte est devenu le compte rendu"
+                         : " : votre texte reste à côté, il n'est pas le compte rendu"));
   }
   if (beside.empty()) beside_.erase(number);
 }
 
 void DeferredNotices::list_tasks() {
   ask<replies::ExamList>("tasks", [this](const auto& reply) {
-    if (tell_tasks(reply, true) == 0) desk_.emit("empty", {}, "rien à faire");
+    if (print_tasks(reply, true) == 0) callbacks_.emit("empty", {}, "rien à faire");
   });
 }
 
-int DeferredNotices::tell_tasks(const replies::ExamList& reply, bool is_asked) {
+int DeferredNotices::print_tasks(const replies::ExamList& reply, bool is_asked) {
   int count = 0;
   for (const auto& row : reply.exams) {
-    if (row.reader != desk_.name) continue;
+    if (row.reader != callbacks_.name) continue;
     const std::string& exam = row.exam;
     for (const auto& task : row.tasks) {
       const std::string what = fmt::format("{} {} {}", exam, name_of(task.task), task.due_at.value);
@@ -153,8 +155,8 @@ int DeferredNotices::tell_tasks(const replies::ExamList& reply, bool is_asked) {
       const bool is_new = task.task == TaskKind::new_report;
       if (task.owner != Role::reader && !is_new) continue;
       ++count;
-      if (!told_.insert(what).second && !is_asked) continue;
-      desk_.emit(
+      if (!printed_.insert(what).second && !is_asked) continue;
+      callbacks_.emit(
           "task", json_with(task, "exam", exam),
           exam + " : " +
               (is_new ? in_french(Group::task, "new_report") + " : rectifier " + exam + " TEXTE"
@@ -164,16 +166,17 @@ int DeferredNotices::tell_tasks(const replies::ExamList& reply, bool is_asked) {
   return count;
 }
 
-void DeferredNotices::tell_roster(const replies::ShiftList& reply) {
+void DeferredNotices::print_roster(const replies::ShiftList& reply) {
   const bool is_on = std::ranges::any_of(reply.shifts, [&](const replies::ShiftRow& shift) {
-    return shift.reader_id == desk_.person && shift.state != replies::Attendance::to_come;
+    return shift.reader_id == callbacks_.person && shift.state != replies::Attendance::to_come;
   });
   const bool keeps_out = reply.binds && !is_on;
-  if (keeps_out == is_kept_out_) return;
-  is_kept_out_ = keeps_out;
-  desk_.emit("roster", {{"on", !keeps_out}},
-             keeps_out ? "VOUS N'ÊTES PAS (OU PLUS) AU TABLEAU DE GARDE : rien ne vous est proposé"
-                       : "vous êtes au tableau de garde : les examens vous sont proposés");
+  if (keeps_out == is_off_roster_) return;
+  is_off_roster_ = keeps_out;
+  callbacks_.emit("roster", {{"on", !keeps_out}},
+                  keeps_out
+                      ? "VOUS N'ÊTES PAS (OU PLUS) AU TABLEAU DE GARDE : rien ne vous est proposé"
+                      : "vous êtes au tableau de garde : les examens vous sont proposés");
 }
 
 }  // namespace vigie::cli

@@ -17,7 +17,7 @@ namespace vigie::cli {
 
 class DeferredNotices {
  public:
-  struct Desk {
+  struct Callbacks {
     /// `then` hears the reply, if there is one.
     std::function<void(QueryKind, const std::string& argument, OnReply<Json> then)> ask;
     std::function<void(const std::string& op, const Json& row, const std::string& text)> emit;
@@ -28,22 +28,22 @@ class DeferredNotices {
     /// Prints the unread messages of an exam.
     OnReply<replies::ExamDetail> show_messages = {};
   };
-  explicit DeferredNotices(Desk desk) : desk_(std::move(desk)) {}
+  explicit DeferredNotices(Callbacks callbacks) : callbacks_(std::move(callbacks)) {}
 
   /// Exams by their numbers. A colleague was asked something about it.
   void asked(const std::string& exam) { awaited_.insert(exam); }
   bool awaits(const std::string& exam) const { return awaited_.contains(exam); }
   /// Which of its readings once more are done. Each is told once.
-  void look_at_readings(const std::string& exam);
+  void query_readings(const std::string& exam);
   /// Everything. To be called while nothing is in hand.
-  void look();
-  void look_at_tasks();  ///< prints each once
+  void refresh();
+  void query_tasks();  ///< prints each once
   /// What is theirs to do, told before or not.
   void list_tasks();
   /// What they had in hand and lost without a word of theirs, and nobody has signed since.
-  void look_at_left();
+  void query_lost_exams();
   /// What they read, by what a centre knows that is cut off: this console was not there. Told once.
-  void look_at_hand();
+  void query_current_exam();
   /// Exams that they had in hand, each under its epoch: a report of it is signed under the same.
   void hold(const std::string& exam, const Epoch& epoch) { held_[exam] = epoch; }
   void let_go(const std::string& exam) { held_.erase(exam); }
@@ -51,34 +51,34 @@ class DeferredNotices {
   /// The only one of them; empty: there is none, or several.
   std::string only_held() const { return held_.size() == 1 ? held_.begin()->first : std::string(); }
   /// The room said so already.
-  void know_roster(bool keeps_out) { is_kept_out_ = keeps_out; }
+  void set_off_roster(bool keeps_out) { is_off_roster_ = keeps_out; }
 
   /// Prints once that another reader has read the exam too, because a centre was cut off.
-  void look_at_second_reading(const std::string& exam);
+  void query_second_reading(const std::string& exam);
 
  private:
   template <class Reply>
   void ask(const std::string& argument, OnReply<Reply> then) {
-    desk_.ask(query_kind<Reply>, argument, read_then(std::move(then)));
+    callbacks_.ask(query_kind<Reply>, argument, read_then(std::move(then)));
   }
-  void tell_second_reading(const replies::ExamDetail& exam);
+  void print_second_reading(const replies::ExamDetail& exam);
   /// @param all The readings once more of `exam`, `child` among them.
-  void tell_reading(const std::string& exam, const std::vector<std::string>& all,
-                    const replies::ExamDetail& child);
+  void print_reading_started(const std::string& exam, const std::vector<std::string>& all,
+                             const replies::ExamDetail& child);
   /// @return how many there are
-  int tell_tasks(const replies::ExamList& reply, bool is_asked);
-  void tell_beside(const replies::ExamDetail& exam);
-  void look_at_beside(const std::vector<replies::ExamRow>& rows);
-  void tell_roster(const replies::ShiftList& reply);
-  void tell_hand(const replies::ExamDetail& exam);
+  int print_tasks(const replies::ExamList& reply, bool is_asked);
+  void print_late_reports(const replies::ExamDetail& exam);
+  void query_late_reports(const std::vector<replies::ExamRow>& rows);
+  void print_roster(const replies::ShiftList& reply);
+  void print_current_exam(const replies::ExamDetail& exam);
 
-  Desk desk_;
+  Callbacks callbacks_;
   std::map<std::string, Epoch> held_;
   std::set<std::string> awaited_;
   /// Their reports that lay beside an exam, by its number.
   std::map<std::string, std::set<ReportId>> beside_;
-  std::set<std::string> told_;  ///< readings that are done, tasks
-  bool is_kept_out_ = false;
+  std::set<std::string> printed_;  ///< readings that are done, tasks
+  bool is_off_roster_ = false;
 };
 
 }  // namespace vigie::cli

@@ -52,9 +52,9 @@ std::string cut_note(const replies::ExamDetail& exam) {
 /// Where its texts are, and what is to be done about them.
 std::string where_to_read(const replies::ExamDetail& exam) {
   const std::string number = exam.exam, see = " (voir " + number + ')';
-  const bool is_to_be_told =
+  const bool needs_notice =
       exam.has(ExamFlag::critical) && last_kind(exam) != ReportKind::withdrawal;
-  if (!is_to_be_told) return see;
+  if (!needs_notice) return see;
   return see + ' ' + critical_said(exam.critical) + " (accuser " + number + ')';
 }
 
@@ -76,7 +76,7 @@ std::string change_note(const replies::ExamRow& exam) {
   return exam.outdated_report ? ", " + in_french(Group::code, "misses_change") : "";
 }
 
-std::string reason_told(const Event& event, const replies::ExamDetail& exam) {
+std::string event_reason(const Event& event, const replies::ExamDetail& exam) {
   const bool is_its_own =
       event.kind == EventKind::info_requested || event.kind == EventKind::cancel_refused ||
       event.kind == EventKind::exam_held || event.kind == EventKind::images_wanted ||
@@ -93,10 +93,10 @@ std::string hospital_text(const Event& event, const replies::ExamDetail& exam) {
     case EventKind::exam_cancelled:
     case EventKind::exam_held:
     case EventKind::cancel_refused:
-      if (reason_told(event, exam) == joined_reason) {
+      if (event_reason(event, exam) == joined_reason) {
         return exam.exam + ", " + order_text(exam) + " : " + in_french(Group::code, joined_reason);
       }
-      return text + " : " + noted(reason_told(event, exam));
+      return text + " : " + noted(event_reason(event, exam));
     case EventKind::images_wanted:
     case EventKind::images_stalled:
       return text + " : " + noted(event);

@@ -27,7 +27,7 @@ Event question_event(ExamId exam);
 std::string change_note(const replies::ExamRow& exam);
 /// Why it is so, for what is done with a reason: of the event itself, or as the exam has it now. As
 /// the room writes it: a code is one.
-std::string reason_told(const Event& event, const replies::ExamDetail& exam);
+std::string event_reason(const Event& event, const replies::ExamDetail& exam);
 std::string hospital_text(const Event& event, const replies::ExamDetail& exam);
 /// To who makes its images: "à réaliser : GAP-7K2Q p2 ENFANT CRANE-TDM v2, Scanner crâne".
 std::string to_acquire_text(const replies::ExamDetail& exam);

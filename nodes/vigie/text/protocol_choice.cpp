@@ -59,7 +59,7 @@ Name name_in(const Directory& directory, const std::vector<std::string>& words) 
   return name;
 }
 
-Name name_and_moment_in(const Directory& directory, std::vector<std::string> words) {
+Name name_and_time_in(const Directory& directory, std::vector<std::string> words) {
   std::string typed, when;
   for (std::size_t i = 0; i < words.size(); ++i) {
     const auto at = words[i].find('@');

@@ -24,7 +24,7 @@ struct Name {
 /// tell one person.
 Name name_in(const Directory& directory, const std::vector<std::string>& words);
 /// Of "LECTEUR" or "LECTEUR@QUAND".
-Name name_and_moment_in(const Directory& directory, std::vector<std::string> words);
+Name name_and_time_in(const Directory& directory, std::vector<std::string> words);
 
 /// As people type it: "avc-tdm" is "AVC-TDM v3", where no other version is in the catalogue.
 /// @return nullptr: there is none, or more than one.

@@ -12,7 +12,8 @@ constexpr const char* must_call = ", TÉLÉPHONEZ";
 constexpr const char* beside_it = " : VOTRE TEXTE EST GARDÉ À CÔTÉ, ";
 
 /// @param call How much they are to call; empty: they need not.
-std::string kept_text(const replies::KeptReport& row, const std::string& call, bool works_alone) {
+std::string unforwarded_text(const replies::KeptReport& row, const std::string& call,
+                             bool works_alone) {
   const bool is_signed = row.kind == replies::KeptKind::signed_;
   const bool revises = row.revises;
   const std::string& phone = row.callback_phone;
@@ -59,8 +60,8 @@ std::string signed_text(const std::string& exam, const Answer& answer, bool has_
   return "compte rendu signé : " + exam + (more.empty() ? "" : " ; " + more);
 }
 
-std::string filed_text(const replies::KeptReport& row, const replies::ExamDetail& exam,
-                       bool has_local_room) {
+std::string forwarded_text(const replies::KeptReport& row, const replies::ExamDetail& exam,
+                           bool has_local_room) {
   const std::string& number = row.exam;
   if (exam.exam.empty()) {
     return number + " : clos entre-temps, VOTRE TEXTE EST GARDÉ À PART, " +
@@ -103,7 +104,7 @@ bool has_text(const replies::ExamDetail& exam, const std::string& author, const 
 
 std::vector<replies::KeptReport> StoredReports::elsewhere(const std::string& site) const {
   std::vector<replies::KeptReport> rows;
-  for (const auto& [report, known] : kept_) {
+  for (const auto& [report, known] : stored_) {
     if (known.site != site) rows.push_back(known.report);
   }
   return rows;
@@ -117,7 +118,7 @@ std::string StoredReports::call_about(const replies::KeptReport& row) const {
 }
 
 bool StoredReports::has_signed(const std::string& exam) const {
-  return std::any_of(kept_.begin(), kept_.end(), [&](const auto& one) {
+  return std::any_of(stored_.begin(), stored_.end(), [&](const auto& one) {
     const replies::KeptReport& row = one.second.report;
     return row.exam == exam && row.kind == replies::KeptKind::signed_;
   });
@@ -130,14 +131,14 @@ std::vector<StoredReports::Notice> StoredReports::take(const std::string& site,
   std::map<ReportId, Stored> now;
   for (const replies::KeptReport& row : reply.kept) {
     now[row.report] = {site, row};
-    if (kept_.contains(row.report)) continue;
-    notices.push_back({row, false, kept_text(row, call_about(row), works_alone)});
+    if (stored_.contains(row.report)) continue;
+    notices.push_back({row, false, unforwarded_text(row, call_about(row), works_alone)});
   }
-  for (const auto& [report, known] : kept_) {
+  for (const auto& [report, known] : stored_) {
     if (known.site != site) now.emplace(report, known);
     if (!now.contains(report)) notices.push_back({known.report, true});
   }
-  kept_ = std::move(now);
+  stored_ = std::move(now);
   return notices;
 }
 

@@ -17,8 +17,8 @@ namespace vigie::cli {
 /// What the room made of a report that was signed: it is one, or lies beside the exam.
 std::string signed_text(const std::string& exam, const Answer& answer, bool has_local_room = false);
 /// What has become of a report that a centre has filed. @param exam Empty: it has left the room.
-std::string filed_text(const replies::KeptReport& row, const replies::ExamDetail& exam,
-                       bool has_local_room = false);
+std::string forwarded_text(const replies::KeptReport& row, const replies::ExamDetail& exam,
+                           bool has_local_room = false);
 
 /// What the hospital has of a late report.
 /// @param standing From presentation::report_standing().
@@ -34,7 +34,7 @@ class StoredReports {
   struct Notice {
     replies::KeptReport report;
     bool is_forwarded = false;
-    std::string text = {};  ///< Unless it is forwarded: then filed_text() needs its exam.
+    std::string text = {};  ///< Unless it is forwarded: then forwarded_text() needs its exam.
   };
   /// @param reply Of QueryKind::kept, by the node of `site`. Another centre's says nothing of what
   /// that one keeps.
@@ -43,11 +43,11 @@ class StoredReports {
   /// What other centres than `site` keep, as far as was told.
   std::vector<replies::KeptReport> elsewhere(const std::string& site) const;
   /// It is in the room. @return false: that was known.
-  bool forget(ReportId report) { return kept_.erase(report) > 0; }
+  bool forget(ReportId report) { return stored_.erase(report) > 0; }
   /// At this desk, which knows whether it is a critical result: whoever waits for one is called.
   void was_signed(ReportId report, bool is_critical) { critical_[report] = is_critical; }
   /// Is there something to ask about again?
-  bool any() const { return !kept_.empty(); }
+  bool any() const { return !stored_.empty(); }
   /// A signed report of it, no preliminary one.
   bool has_signed(const std::string& exam) const;
 
@@ -58,7 +58,7 @@ class StoredReports {
     std::string site;
     replies::KeptReport report;
   };
-  std::map<ReportId, Stored> kept_;
+  std::map<ReportId, Stored> stored_;
   std::map<ReportId, bool> critical_;  ///< by report, of those that were signed here
 };
 

@@ -129,9 +129,11 @@ TEST(LargeDirectory, TooManyBytesAreRefusedThoughEveryCountIsAllowed) {
 }
 
 TEST(LargeDirectory, AListThatNoNodeWouldDecodeIsRefused) {
-  const std::string doors = "doors = [" + repeated("\"lyon\", ", limits::sites_count + 1) + "]";
-  const auto problems = problems_in(
-      smallest_directory + replaced(repeated(numbered_hospital, 1), "doors = [\"lyon\"]", doors));
+  const std::string entry_nodes =
+      "doors = [" + repeated("\"lyon\", ", limits::sites_count + 1) + "]";
+  const auto problems =
+      problems_in(smallest_directory +
+                  replaced(repeated(numbered_hospital, 1), "doors = [\"lyon\"]", entry_nodes));
   ASSERT_EQ(problems.size(), 1u);
   EXPECT_NE(problems[0].find("establishment.doors"), std::string::npos) << problems[0];
 }

@@ -27,8 +27,11 @@ TEST(Recipients, AFeedWithResultsMustBeARecipient) {
 }
 
 TEST(Recipients, AnUnservedRecipientIsAnErrorOnlyWhereThatIsCertain) {
-  const auto is_error = [](const std::vector<FeedSettings>& feeds, std::vector<std::string> doors) {
-    return recipient_faults(feeds, "lyon", {{"ch-die", std::move(doors), {"ris"}}}).at(0).is_error;
+  const auto is_error = [](const std::vector<FeedSettings>& feeds,
+                           std::vector<std::string> entry_nodes) {
+    return recipient_faults(feeds, "lyon", {{"ch-die", std::move(entry_nodes), {"ris"}}})
+        .at(0)
+        .is_error;
   };
   EXPECT_TRUE(is_error({}, {"lyon"}));
   EXPECT_FALSE(is_error({}, {"lyon", "nantes"}));

@@ -39,11 +39,11 @@ class OrdinaryExam:
 
     def steps(self) -> Iterator[None]:
         """Yields where other exams may go on."""
-        draw = random.Random(self.story.study)
+        rng = random.Random(self.story.study)
         try:
-            if draw.random() < PHONED_SHARE:
-                yield from self.phoned(is_order_late=draw.random() < 0.5,
-                                       has_number=draw.random() < 0.5 or bool(self.story.patient.hazards))
+            if rng.random() < PHONED_SHARE:
+                yield from self.phoned(is_order_late=rng.random() < 0.5,
+                                       has_number=rng.random() < 0.5 or bool(self.story.patient.hazards))
             else:
                 yield from self.written()
         except (Refused, Trouble) as error:
@@ -177,7 +177,7 @@ class OrdinaryExam:
 
 
 def play(guard: Guard, stories: list[Story], seed: int) -> list[Fault]:
-    draw = random.Random(seed)
+    rng = random.Random(seed)
     unlinked: dict[Story, bool] = {}
     exams = [OrdinaryExam(guard, story, unlinked) for story in stories]
     waiting = deque(exams)
@@ -186,7 +186,7 @@ def play(guard: Guard, stories: list[Story], seed: int) -> list[Fault]:
         while waiting and len(running) < OPEN_EXAMS and not any(map(waiting[0].follows, running)):
             exam = waiting.popleft()
             running[exam] = exam.steps()
-        exam = draw.choice(list(running))
+        exam = rng.choice(list(running))
         if next(running[exam], "over"):
             del running[exam]
         if any(fault.kind == STUCK for fault in exam.faults):  # it may occupy the only reader

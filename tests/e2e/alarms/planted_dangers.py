@@ -5,7 +5,7 @@ from collections.abc import Iterator
 from datetime import datetime
 
 from hospitals import traffic
-from hospitals.dangers import CARRIERS, draw_danger
+from hospitals.dangers import CARRIERS, generate_danger
 from hospitals.stories import Stories
 
 from .guard import Fault, Guard, Json, Person, actions, eventually, red_items
@@ -33,7 +33,7 @@ class PlantedExam:
     def __init__(self, guard: Guard, stories: Stories, at: datetime, cell: tuple[str, str, str]):
         self.guard, self.cell = guard, cell
         self.what, carrier, self.state = cell
-        self.danger = draw_danger(stories, at, self.what, carrier)
+        self.danger = generate_danger(stories, at, self.what, carrier)
         self.message = CARRIERS[self.what][carrier](self.danger, MINUTE)
         self.story = self.danger.ordered
         self.repeats_order = self.state == UNORDERED or stories.random.random() < 0.3

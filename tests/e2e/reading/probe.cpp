@@ -18,36 +18,39 @@ class Probe {
  public:
   explicit Probe(client::Reader& reader) : reader_(reader) {}
 
-  std::string call(const std::string& verb, const std::string& text) {
-    if (verb == "next") return next(text.empty() ? client::no_timeout : Millis{std::stoi(text)});
-    if (verb == "event") return event(text);
-    if (verb == "mode") return modes.at(static_cast<std::size_t>(reader_.state().mode));
-    if (verb == "lease") return reader_.lease_left() > 0_ms ? "yes" : "no";
-    if (verb == "close") return close();
-    if (verb == "set_mode") {
+  std::string call(const std::string& subcommand, const std::string& text) {
+    if (subcommand == "next")
+      return next(text.empty() ? client::no_timeout : Millis{std::stoi(text)});
+    if (subcommand == "event") return event(text);
+    if (subcommand == "mode") return modes.at(static_cast<std::size_t>(reader_.state().mode));
+    if (subcommand == "lease") return reader_.lease_left() > 0_ms ? "yes" : "no";
+    if (subcommand == "close") return close();
+    if (subcommand == "set_mode") {
       const ReaderMode mode = text == "rest" ? ReaderMode::rest : ReaderMode::free;
       return reader_.set_mode(mode) ? "done" : "refused";
     }
-    return exam_ ? call(*exam_, verb, text) : "no exam";
+    return exam_ ? call(*exam_, subcommand, text) : "no exam";
   }
 
  private:
-  std::string call(client::Assignment& exam, const std::string& verb, const std::string& text) {
-    if (verb == "accept") return show(exam.accept());
-    if (verb == "decline") return show(exam.decline(DeclineReason::skill));
-    if (verb == "release") return show(exam.release(text));
-    if (verb == "preliminary") return show(exam.send_preliminary(text));
-    if (verb == "sign") return show(exam.sign(text));
-    if (verb == "check") return show(exam.check());
-    if (verb == "unsent") return exam.unsent_text();
-    if (verb == "patient") return client::payload_values(exam.request(), "id.given").at(0);
-    if (verb == "question") return client::payload_values(exam.request(), "ctx.question").at(0);
-    if (verb == "addendum") {
+  std::string call(client::Assignment& exam, const std::string& subcommand,
+                   const std::string& text) {
+    if (subcommand == "accept") return show(exam.accept());
+    if (subcommand == "decline") return show(exam.decline(DeclineReason::skill));
+    if (subcommand == "release") return show(exam.release(text));
+    if (subcommand == "preliminary") return show(exam.send_preliminary(text));
+    if (subcommand == "sign") return show(exam.sign(text));
+    if (subcommand == "check") return show(exam.check());
+    if (subcommand == "unsent") return exam.unsent_text();
+    if (subcommand == "patient") return client::payload_values(exam.request(), "id.given").at(0);
+    if (subcommand == "question")
+      return client::payload_values(exam.request(), "ctx.question").at(0);
+    if (subcommand == "addendum") {
       const ReviseReport addendum{exam.request().exam, ReportId{client::draw_id()},
                                   ReportKind::addendum, text};
       return reader_.send(addendum).code == Errc::ok ? "done" : "refused";
     }
-    if (verb != "acknowledge") return "unknown verb";
+    if (subcommand != "acknowledge") return "unknown verb";
     exam.acknowledge(last_);
     return std::string(name_of(exam.request().side));
   }
@@ -94,7 +97,7 @@ int main(int argc, char** argv) {
     return 1;
   }
   Probe probe(*reader);
-  for (std::string verb, text; std::cin >> verb && std::getline(std::cin, text);) {
-    std::cout << '[' + probe.call(verb, text.erase(0, 1)) + "]\n" << std::flush;
+  for (std::string subcommand, text; std::cin >> subcommand && std::getline(std::cin, text);) {
+    std::cout << '[' + probe.call(subcommand, text.erase(0, 1)) + "]\n" << std::flush;
   }
 }

@@ -8,7 +8,7 @@ namespace {
 /// Wake-ups under load until it gives way again.
 int pause(YieldPolicy& way) {
   int wakes = 0;
-  for (way.heard(10'000); !way.is_due(); way.heard(10'000)) ++wakes;
+  for (way.on_received(10'000); !way.is_due(); way.on_received(10'000)) ++wakes;
   return wakes;
 }
 
@@ -22,13 +22,13 @@ TEST(YieldPolicy, IsDueAtEachWakeUpWhileTheTurnComesBackSoon) {
 
 TEST(YieldPolicy, ALoneExamWaitsForNobodyBeforeOrAfterARush) {
   YieldPolicy way;
-  way.heard(800);
+  way.on_received(800);
   EXPECT_FALSE(way.is_due());
-  way.heard(10'000);
+  way.on_received(10'000);
   int times = 0;
   for (int i = 0; i < 1000; ++i) {
     times += way.is_due() ? 1 : 0;
-    way.heard(800);
+    way.on_received(800);
   }
   EXPECT_EQ(times, 64);
 }

@@ -102,11 +102,11 @@ TEST_F(SearchIndexTest, FindsWhatAScanOfAllExamsFinds) {
     for (char& letter : letters) letter = "abc"[below(3)];
     return letters;
   };
-  const auto moment = [&] { return FedTime{} + 3_h * below(40); };  // many exams share one
+  const auto timestamp = [&] { return FedTime{} + 3_h * below(40); };  // many exams share one
   std::map<std::uint64_t, search::Entry> newest;
   for (int i = 0; i < 400; ++i) {
     Exam exam = exam_of(1 + below(300), word() + ' ' + word(), 1 + below(4));  // some close twice
-    exam.received_at = moment();
+    exam.received_at = timestamp();
     archive(exam);
     if (below(4) == 0) settle();
     if (i % 150 == 0) reopen();  // so that a list has parts in several files
@@ -124,8 +124,8 @@ TEST_F(SearchIndexTest, FindsWhatAScanOfAllExamsFinds) {
           {{search::hospital_term({1 + below(5)}), search::hospital_term({1 + below(5)})}});
     }
     if (below(4) == 0) selection.hospital = {1 + below(4)};
-    if (below(2)) selection.from = moment();
-    if (below(2)) selection.below = {moment(), {below(300)}};
+    if (below(2)) selection.from = timestamp();
+    if (below(2)) selection.below = {timestamp(), {below(300)}};
     std::map<search::Position, std::uint64_t, std::greater<>> matching;
     for (const auto& [id, entry] : newest) {
       const bool is_of_hospital =

@@ -309,7 +309,7 @@ TEST_F(CommandLine, ReportsThatAreOnOneDiskOnlyAreReadFromIt) {
     ASSERT_TRUE(journal) << journal.error().what;
     EXPECT_EQ(vigie("journal kept " + path("nothing")).code, 66);
     storage::WriteBatch batch;
-    batch.values.emplace_back(codec::kept_value, codec::encode_kept(signed_there));
+    batch.values.emplace_back(codec::stored_reports_key, codec::encode_stored_report(signed_there));
     ASSERT_TRUE((*journal)->write(batch));
   }
   const Ran text = vigie("journal kept " + path("data"));
@@ -328,7 +328,7 @@ TEST_F(CommandLine, AStoredCorrectionIsPrintedWithItsKindAndCriticalFinding) {
                                        {"garde-sud", "lyon", {1, 2}, {}});
     ASSERT_TRUE(journal) << journal.error().what;
     storage::WriteBatch batch;
-    batch.values.emplace_back(codec::kept_value, codec::encode_kept(stored));
+    batch.values.emplace_back(codec::stored_reports_key, codec::encode_stored_report(stored));
     ASSERT_TRUE((*journal)->write(batch));
   }
   EXPECT_EQ(vigie("journal kept " + path("data")).out,

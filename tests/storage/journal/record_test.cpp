@@ -29,12 +29,12 @@ TEST(Crc32c, InstructionAndTableAgreeAtEveryLengthAndSplit) {
   }
 }
 
-TEST(PartSums, AreThoseOfThePartsWhereverTheyBeginAndEnd) {
+TEST(RangeChecksums, AreThoseOfThePartsWhereverTheyBeginAndEnd) {
   std::mt19937_64 random(1);
   for (const std::size_t size : {0u, 1u, 255u, 256u, 257u, 4096u, 300'001u}) {
     std::string bytes(size, '\0');
     for (char& byte : bytes) byte = static_cast<char>(random());
-    const PartSums sums{bytes};
+    const RangeChecksums sums{bytes};
     EXPECT_EQ(sums.of(0, size, 0), crc32c(bytes));
     for (int i = 0; i < 300; ++i) {
       const std::size_t from = random() % (size + 1), length = random() % (size - from + 1);

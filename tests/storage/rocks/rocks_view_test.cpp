@@ -32,12 +32,12 @@ TEST(RocksView, ANodeAtWorkIsAlwaysFoundSoundAndAtOneIndex) {
   auto node = place.open(OpenMode::write, lyon());
   ASSERT_OK(node);
   // Each look reads all that was written during those before: a slow one would never catch up.
-  constexpr std::uint64_t entries_a_look = 200;
-  std::atomic<std::uint64_t> until{entries_a_look};
+  constexpr std::uint64_t entries_per_view = 200;
+  std::atomic<std::uint64_t> until{entries_per_view};
   std::thread at_work([&] { work(**node, until); });
   LogIndex seen;
   for (int look = 0; look < 20; ++look) {
-    until += entries_a_look;
+    until += entries_per_view;
     const auto journal = place.open(OpenMode::read, {});
     if (!journal && journal.error().code == Errc::not_found) continue;  // not begun
     EXPECT_OK(journal);

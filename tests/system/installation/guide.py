@@ -10,7 +10,7 @@ from federation import board
 from .machines import Refused, wait_until
 from .manual import FOUNDERS
 from .orders import is_accepted
-from .trial import DESK, MONITORING, PROCESSES, USERS, Federation
+from .trial import WORKSTATION, MONITORING, PROCESSES, USERS, Federation
 
 TYPED_MAX = 4
 
@@ -60,7 +60,7 @@ def install_again(federation: Federation) -> None:
 
 
 def add_command_line_users(federation: Federation) -> None:
-    desk = federation.machines[DESK]
+    desk = federation.machines[WORKSTATION]
     people = "Name;Roles;Centre;Hospital\npaul;requester;;ch-gap\ndpo;auditor;lyon;\nastreinte;observer;lyon;"
     desk.type(f"echo '{people}' >people.csv; vigie -C client.toml directory import --yes people.csv")
     for name, (person, _) in USERS.items():
@@ -69,16 +69,16 @@ def add_command_line_users(federation: Federation) -> None:
 
 
 def follow_guide(federation: Federation) -> None:
-    federation.add(federation.package, *FOUNDERS, DESK)
+    federation.add(federation.package, *FOUNDERS, WORKSTATION)
     federation.tell("four machines have the package")
     federation.typed, begun = [], time.monotonic()
-    federation.follow("install.md", "1. Write the inventory", DESK)
-    federation.follow("install.md", "2. Install the centres", DESK)
+    federation.follow("install.md", "1. Write the inventory", WORKSTATION)
+    federation.follow("install.md", "2. Install the centres", WORKSTATION)
     federation.tell("three centres are a federation")
     federation.take_test_pages()
-    federation.follow("install.md", "3. Invite a radiologist", DESK)
+    federation.follow("install.md", "3. Invite a radiologist", WORKSTATION)
     anne = accept_invitation(federation, federation.output)
-    federation.follow("install.md", "4. Connect a hospital", DESK)
+    federation.follow("install.md", "4. Connect a hospital", WORKSTATION)
     read_first_exam(federation, anne)
     if len(federation.typed) > TYPED_MAX or federation.keys:
         raise Refused(f"the guide needs a pasted key, or more than {TYPED_MAX} commands: {federation.typed}")
@@ -88,6 +88,6 @@ def follow_guide(federation: Federation) -> None:
     federation.check_nobody_is_paged()
     federation.tell("every centre is monitored and calls the watchdog, and only test pages were sent")
     install_again(federation)
-    federation.machines[DESK].type("python3 -c 'import urllib.request as web; "
+    federation.machines[WORKSTATION].type("python3 -c 'import urllib.request as web; "
                                    """web.urlopen("http://10.8.0.3:7406/readyz?feed=ch-gap-ris")'""")
     add_command_line_users(federation)

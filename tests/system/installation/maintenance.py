@@ -8,7 +8,7 @@ from .guide import add_command_line_users
 from .machines import Refused, wait_until
 from .manual import FOUNDERS
 from .orders import Orders, is_accepted
-from .trial import DESK, MONITORING, Federation
+from .trial import WORKSTATION, MONITORING, Federation
 
 TYPED_MAX = 3
 INSTALL = "vigie install inventory.toml"
@@ -46,22 +46,22 @@ def check_is_stopped(federation: Federation, name: str) -> None:
 
 
 def node_keys(federation: Federation) -> set[str]:
-    directory = tomllib.loads(federation.machines[DESK].type("vigie -C client.toml directory show"))
+    directory = tomllib.loads(federation.machines[WORKSTATION].type("vigie -C client.toml directory show"))
     return {site["node_key"] for site in directory["site"]} | {
         key["key"] for key in directory["key"] if "node" in key and not key.get("revoked")}
 
 
 def upgrade(federation: Federation, earlier: pathlib.Path) -> None:
-    federation.add(earlier, *FOUNDERS, DESK)
+    federation.add(earlier, *FOUNDERS, WORKSTATION)
     for heading in ("1. Write the inventory", "2. Install the centres", "3. Invite a radiologist",
                     "4. Connect a hospital"):
-        federation.follow("install.md", heading, DESK)
+        federation.follow("install.md", heading, WORKSTATION)
     add_command_line_users(federation)
     federation.tell(f"three centres run {earlier.name}, from its own installer")
-    federation.machines[DESK].give(federation.package)
+    federation.machines[WORKSTATION].give(federation.package)
     with planned_job(federation, "upgrade"):
-        federation.follow("runbook-upgrade.md", "Rolling upgrade", DESK)
-    federation.machines[DESK].type("vigie -C client.toml level | grep newest; test ! -e installed.json")
+        federation.follow("runbook-upgrade.md", "Rolling upgrade", WORKSTATION)
+    federation.machines[WORKSTATION].type("vigie -C client.toml level | grep newest; test ! -e installed.json")
     federation.on_founders("test ! -e /etc/vigie/started")
 
 
@@ -70,11 +70,11 @@ def add_and_remove(federation: Federation) -> None:
     before = federation.on_founders(nodes)
     with planned_job(federation, "add a centre", 4):
         federation.add(federation.package, "strasbourg")
-        federation.follow("runbook-new-centre.md", "Add a centre", DESK)
+        federation.follow("runbook-new-centre.md", "Add a centre", WORKSTATION)
     with planned_job(federation, "remove a centre"):
         federation.edit_inventory(r'(?s)\[\[centre]]\nname = "strasbourg".*', "")
         federation.install(f"{INSTALL} --yes", answer="yes", failure="not confirmed")
-        federation.follow("runbook-new-centre.md", "Remove a centre", DESK)
+        federation.follow("runbook-new-centre.md", "Remove a centre", WORKSTATION)
     check_is_stopped(federation, "strasbourg")
     if federation.on_founders(nodes) != before:
         raise Refused("another node restarted")
@@ -85,7 +85,7 @@ def replace(federation: Federation) -> None:
     with planned_job(federation, "replace a machine"):
         federation.add(federation.package, "spare")
         federation.edit_inventory('"10.8.0.1"', f'"{machines["spare"].address}"')
-        federation.follow("runbook-rejoin.md", "Rejoin on a new machine", DESK)
+        federation.follow("runbook-rejoin.md", "Rejoin on a new machine", WORKSTATION)
         machines["lyon"], machines["spare"] = machines["spare"], machines["lyon"]
     check_is_stopped(federation, "spare")
     wait_until("the feed on the new machine", lambda: is_accepted(machines["lyon"].address, "N1"), 60)
@@ -94,14 +94,14 @@ def replace(federation: Federation) -> None:
 def rotate(federation: Federation) -> None:
     before = node_keys(federation)
     with planned_job(federation, "rotate a key"):
-        federation.follow("runbook-keys.md", "Rotate a centre's key", DESK)
+        federation.follow("runbook-keys.md", "Rotate a centre's key", WORKSTATION)
     if len(after := node_keys(federation)) != 3 or len(after - before) != 1:
         raise Refused(f"the valid keys were {before}, and are {after}")
 
 
 def take_over(federation: Federation) -> None:
     """The founder's workstation is lost while a voter is exchanged. Then a centre moves, and one fails."""
-    desk = federation.machines[DESK]
+    desk = federation.machines[WORKSTATION]
     desk.type("mkdir other; vigie key new other/admin.key; vigie key new other/backup.key\n"
               "vigie -C client.toml invite second --roles administrator\n"
               "vigie -C client.toml key confirm second other/admin.key")

@@ -15,7 +15,7 @@ class Block(NamedTuple):
     text: str
     before: str
 
-    def is_for_the_desk(self) -> bool:
+    def is_for_the_workstation(self) -> bool:
         return "workstation" in self.before
 
     def file(self) -> str:

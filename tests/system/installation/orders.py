@@ -10,7 +10,7 @@ from collections.abc import Iterator
 from hospitals import mllp
 
 from .machines import Refused, wait_until
-from .trial import DESK, HOSPITAL, PATIENTS_ORDER, Federation
+from .trial import WORKSTATION, HOSPITAL, PATIENTS_ORDER, Federation
 
 
 def is_accepted(address: str, order: str) -> bool:
@@ -26,7 +26,7 @@ class Orders:
 
     def __init__(self, federation: Federation, prefix: str = "H") -> None:
         self.prefix = prefix.upper()
-        self.machines, self.desk = federation.machines, federation.machines[DESK]
+        self.machines, self.desk = federation.machines, federation.machines[WORKSTATION]
         self.acknowledged: dict[str, int] = {}  # the log index, by order
         self.exams: set[str] = set()
         self.longest = 0.0
@@ -70,8 +70,8 @@ class Orders:
 
     def missing(self) -> list[str]:
         def known(*order: str) -> set[str]:
-            said = self.desk.type(" ".join(("vigie -C client.toml --json exams", *order)))
-            return {exam["placer_order"] for exam in json.loads(said)["exams"]}
+            output = self.desk.type(" ".join(("vigie -C client.toml --json exams", *order)))
+            return {exam["placer_order"] for exam in json.loads(output)["exams"]}
         sent = list(self.acknowledged)  # before the query: more may be on their way
         listed = known()  # a list has an end
         return [order for order in sent if order not in listed and order not in known(order)]

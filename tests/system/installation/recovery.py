@@ -6,7 +6,7 @@ from .machines import Refused, run, wait_until
 from .maintenance import INSTALL, check_nothing_is_left
 from .manual import FOUNDERS, Block, blocks_of
 from .orders import Orders, is_accepted
-from .trial import DESK, Federation, Pager
+from .trial import WORKSTATION, Federation, Pager
 
 TYPED_MAX = 5
 RESTORE = f"{INSTALL} --restore *.vigie-backup"
@@ -26,19 +26,19 @@ def lose_majority(federation: Federation) -> None:
         federation.do(block, "lyon")
     for name in FOUNDERS[1:]:
         federation.do(empty, name)
-        federation.do(for_centre(name, promote), DESK)
+        federation.do(for_centre(name, promote), WORKSTATION)
     federation.go_home()
     federation.wait_until_healthy()
     federation.tell("lyon was recovered alone, and the others are back")
 
 
 def lose_one(federation: Federation) -> None:
-    federation.follow("runbook-rejoin.md", "Rejoin on the same machine", "lyon", DESK)
+    federation.follow("runbook-rejoin.md", "Rejoin on the same machine", "lyon", WORKSTATION)
     federation.tell("lyon has rejoined with an empty data directory")
     federation.machines["lyon"].lose()
     federation.typed = []
     federation.add(federation.package, "lyon")
-    federation.follow("runbook-rejoin.md", "Rejoin on a new machine", DESK)
+    federation.follow("runbook-rejoin.md", "Rejoin on a new machine", WORKSTATION)
     federation.tell(f"replace a lost machine: {len(federation.typed)} commands")
     wait_until("the feed on the new machine", lambda: is_accepted("10.8.0.1", "N1"), 60)
     federation.copy_client_files()
@@ -61,10 +61,10 @@ def listeners(federation: Federation) -> list[set[str]]:
 
 def back_up(federation: Federation) -> int:
     """Returns the index of the backup, which is then on the workstation."""
-    desk, centre = federation.machines[DESK], federation.machines["bordeaux"]
+    desk, centre = federation.machines[WORKSTATION], federation.machines["bordeaux"]
     federation.follow("runbook-backup.md", "Set up nightly backups", "bordeaux")
     shutil.copy(centre.disk / "var/backups/vigie/today.vigie-backup", desk.disk / "root")
-    federation.follow("runbook-backup.md", "Test a backup", DESK)
+    federation.follow("runbook-backup.md", "Test a backup", WORKSTATION)
     output = desk.type("vigie -C client.toml --json restore *.vigie-backup /tmp/again --key backup.key")
     return int(json.loads(output)["index"])
 
@@ -91,12 +91,12 @@ def restore(federation: Federation) -> None:
         federation.machines[name].lose()
     federation.boot(*FOUNDERS)
     federation.typed = []
-    federation.follow("runbook-backup.md", "Restore after the loss of all centres", DESK)
+    federation.follow("runbook-backup.md", "Restore after the loss of all centres", WORKSTATION)
     if (typed := len(federation.typed)) > TYPED_MAX:
         raise Refused(f"the restore takes more than {TYPED_MAX} commands: {federation.typed}")
     if (restored := listeners(federation)) != installed:
         raise Refused(f"the open ports were {installed}, and are {restored}")
-    key = (federation.machines[DESK].disk / "root/backup.pub").read_text("utf-8").split('"')[1]
+    key = (federation.machines[WORKSTATION].disk / "root/backup.pub").read_text("utf-8").split('"')[1]
     search = f"grep -rlF -D skip -e '{key}' /run /tmp /root /var/lib/vigie || true"
     if left := "".join(federation.on_founders(search)):
         raise Refused(f"the restore left the backup key behind:\n{left}")
@@ -123,13 +123,13 @@ def restore_in_stages(federation: Federation) -> None:
     federation.add(federation.package, "lyon", "bordeaux")
     federation.install(f"{RESTORE} --ssh none")
     check_nothing_is_left(federation)
-    federation.machines[DESK].type("vigie -C client.toml --json exams N1 | grep placer_order")
+    federation.machines[WORKSTATION].type("vigie -C client.toml --json exams N1 | grep placer_order")
     federation.tell("marseille was restored alone, and the others joined later")
 
 
 def restore_an_only_centre(federation: Federation) -> None:
     """Its recovery cannot replace its key."""
-    desk = federation.machines[DESK]
+    desk = federation.machines[WORKSTATION]
     for name in FOUNDERS:
         federation.machines[name].lose()
     desk.type("rm -r client.toml settings")

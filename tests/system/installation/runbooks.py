@@ -5,7 +5,7 @@ import re
 
 from .machines import Refused, run, wait_until
 from .manual import blocks_of
-from .trial import DESK, PATIENTS_ORDER, Federation
+from .trial import WORKSTATION, PATIENTS_ORDER, Federation
 
 
 def add_and_remove_gateways(federation: Federation) -> None:
@@ -14,7 +14,7 @@ def add_and_remove_gateways(federation: Federation) -> None:
         states = federation.on_founders("systemctl is-active vigie-pacs || true")
         return [state.strip() == "active" for state in states]
 
-    desk = federation.machines[DESK]
+    desk = federation.machines[WORKSTATION]
     pacs = '[[pacs]]\nname = "essai"\nurl = "http://127.0.0.1:8042"\nhospital = [{ name = "ch-gap" }]'
     desk.type(f"cp inventory.toml with-pacs.toml; echo '{pacs}' >>with-pacs.toml")
     federation.install("vigie install with-pacs.toml")
@@ -31,26 +31,26 @@ def add_and_remove_gateways(federation: Federation) -> None:
 
 
 def protect_patient_data(federation: Federation) -> None:
-    federation.follow("runbook-upgrade.md", "Turn on need-to-know access", DESK)
-    federation.follow("runbook-upgrade.md", "Set a retention period", DESK)
-    federation.follow("runbook-upgrade.md", "Require a second factor", DESK)
-    said = federation.machines["lyon"].type("bash -lc 'vigie doctor' || (($? == 75))")
-    if "runbook-upgrade.md#" in said or "ok       privacy" not in said:
-        raise Refused(f"lyon: a protection of patient data is off:\n{said}")
+    federation.follow("runbook-upgrade.md", "Turn on need-to-know access", WORKSTATION)
+    federation.follow("runbook-upgrade.md", "Set a retention period", WORKSTATION)
+    federation.follow("runbook-upgrade.md", "Require a second factor", WORKSTATION)
+    output = federation.machines["lyon"].type("bash -lc 'vigie doctor' || (($? == 75))")
+    if "runbook-upgrade.md#" in output or "ok       privacy" not in output:
+        raise Refused(f"lyon: a protection of patient data is off:\n{output}")
     federation.tell("need-to-know, retention, the second factor and the board's key are on")
 
 
 def act_as_auditor(federation: Federation) -> None:
-    desk = federation.machines[DESK]
+    desk = federation.machines[WORKSTATION]
     (desk.disk / "root/patient.hl7").write_text(PATIENTS_ORDER, encoding="utf-8")
     desk.type("vigie -C hospital.toml submit -e ch-gap --hl7 patient.hl7")
-    federation.follow("runbook-erasure.md", "Set a retention period", DESK)
-    federation.follow("runbook-erasure.md", "Find and export a patient's exams", DESK)
-    federation.follow("runbook-erasure.md", "Erase a patient's exams", DESK)
+    federation.follow("runbook-erasure.md", "Set a retention period", WORKSTATION)
+    federation.follow("runbook-erasure.md", "Find and export a patient's exams", WORKSTATION)
+    federation.follow("runbook-erasure.md", "Erase a patient's exams", WORKSTATION)
     federation.follow("runbook-erasure.md", "If a centre does not finish", "lyon")
-    federation.follow("audit.md", "Ask who saw what", DESK)
-    federation.follow("audit.md", "Verify", DESK)
-    federation.follow("login.md", "Tokens for programs", DESK)
+    federation.follow("audit.md", "Ask who saw what", WORKSTATION)
+    federation.follow("audit.md", "Verify", WORKSTATION)
+    federation.follow("login.md", "Tokens for programs", WORKSTATION)
     federation.tell("the commands of the erasure, audit and login pages work")
 
 
@@ -74,13 +74,13 @@ def encrypt_data_device(federation: Federation) -> None:
             os.mknod(inside_machine, os.stat(node).st_mode, os.stat(node).st_rdev)
         text = re.sub(r"cryptsetup (luksFormat|open)", r"\g<0> --batch-mode --key-file passphrase", text)
         machine.type(f"export DM_DISABLE_UDEV=1\necho check >passphrase\n{text}")
-        said = machine.type("vigie init /var/lib/vigie/try --site lyon; mkdir /var/lib/vigie/try/lyon/data\n"
+        output = machine.type("vigie init /var/lib/vigie/try --site lyon; mkdir /var/lib/vigie/try/lyon/data\n"
                             "vigie --patience 1 doctor /var/lib/vigie/try/lyon/site.toml || true")
     finally:
         machine.type(f"DM_DISABLE_UDEV=1 cryptsetup close --deferred {name} || true")
         run("losetup", "--detach", loop)  # both take effect when the machine is gone
-    if "ok       encryption" not in said:
-        raise Refused(f"vigie doctor does not see the encrypted device:\n{said}")
+    if "ok       encryption" not in output:
+        raise Refused(f"vigie doctor does not see the encrypted device:\n{output}")
     federation.tell("the data device is encrypted, and vigie doctor sees it")
 
 
@@ -99,19 +99,19 @@ def start_without_address(federation: Federation) -> None:
 
 def diagnose(federation: Federation) -> None:
     """On a healthy node. ops/check drills causes the faults themselves."""
-    federation.follow("runbook-damage.md", "Damaged or slow disk", "bordeaux", DESK)
-    federation.follow("runbook-disk-full.md", "Disk full", "bordeaux", DESK)
-    federation.follow("runbook-apply-halted.md", "A centre is halted", "bordeaux", DESK)
+    federation.follow("runbook-damage.md", "Damaged or slow disk", "bordeaux", WORKSTATION)
+    federation.follow("runbook-disk-full.md", "Disk full", "bordeaux", WORKSTATION)
+    federation.follow("runbook-apply-halted.md", "A centre is halted", "bordeaux", WORKSTATION)
     federation.wait_until_healthy()
-    federation.follow_at("runbook-duty.md", "The duty head is unreachable", DESK)
-    federation.follow_at("runbook-duty.md", "Change the roster", DESK)
+    federation.follow_at("runbook-duty.md", "The duty head is unreachable", WORKSTATION)
+    federation.follow_at("runbook-duty.md", "Change the roster", WORKSTATION)
     federation.tell("the commands of the disk, halt and duty runbooks work")
 
 
 def change_personal_keys(federation: Federation) -> None:
-    federation.follow_at("runbook-keys.md", "Authorise a key", DESK)
-    federation.follow_at("runbook-keys.md", "Revoke a key", DESK)
-    federation.follow_at("runbook-keys.md", "Rotate a person's key", DESK)
+    federation.follow_at("runbook-keys.md", "Authorise a key", WORKSTATION)
+    federation.follow_at("runbook-keys.md", "Revoke a key", WORKSTATION)
+    federation.follow_at("runbook-keys.md", "Rotate a person's key", WORKSTATION)
     federation.follow_at("runbook-keys.md", "A user or node cannot connect", "lyon")
     federation.tell("people's keys were authorised, revoked and rotated")
 

@@ -12,7 +12,7 @@ from .machines import Machine, Refused, wait_until
 from .manual import FOUNDERS, Block, blocks_of, unattended
 
 #: The administrator's.
-DESK = "desk"
+WORKSTATION = "desk"
 #: The hospital's listener for reports, as in install.md.
 HOSPITAL = ("10.8.4.7", 6663)
 #: The paging service of its inventory.
@@ -21,7 +21,7 @@ DESTINATIONS = ["/duty-head", "/oncall", "/tickets"]
 #: The owner and the role of each client file in the runbooks' examples.
 USERS = {"hospital": ("paul", "requester"), "reader": ("anne", "reader"), "auditor": ("dpo", "auditor")}
 #: The last part of each machine's address.
-NUMBERS = {"lyon": 1, "bordeaux": 2, "marseille": 3, "strasbourg": 4, "spare": 11, DESK: 100}
+NUMBERS = {"lyon": 1, "bordeaux": 2, "marseille": 3, "strasbourg": 4, "spare": 11, WORKSTATION: 100}
 PROCESSES = "systemctl show -P MainPID vigied vigie-board"
 MONITORING = ("prometheus", "prometheus-alertmanager")
 #: For the patient of runbook-erasure.md.
@@ -69,7 +69,7 @@ class Federation:
             list(pool.map(one, names))
         for name in names:
             self.machines[name].plug_in()
-        key = self.machines[DESK].type(
+        key = self.machines[WORKSTATION].type(
             "[ -f .ssh/id_ed25519 ] || ssh-keygen -q -t ed25519 -N '' -f ~/.ssh/id_ed25519\n"
             'echo "10.8.0.* $(cat /etc/ssh/ssh_host_ed25519_key.pub)" >.ssh/known_hosts\n'  # one image
             "cat .ssh/id_ed25519.pub")
@@ -95,14 +95,14 @@ class Federation:
 
     def edit_inventory(self, pattern: str, text: str) -> None:
         self.typed.append("editor inventory.toml")
-        path = self.machines[DESK].disk / "root/inventory.toml"
+        path = self.machines[WORKSTATION].disk / "root/inventory.toml"
         path.write_text(re.sub(pattern, text, path.read_text("utf-8")), "utf-8")
 
     def follow(self, page: str, heading: str, *names: str) -> None:
         """Each of the chapter's blocks, at those of these machines that its paragraph means."""
         for block in blocks_of(page, heading):
             for name in names:
-                if block.is_for_the_desk() == (name == DESK):
+                if block.is_for_the_workstation() == (name == WORKSTATION):
                     self.do(block, name)
         self.go_home()
 
@@ -125,16 +125,16 @@ class Federation:
         if "vigie install" in block.text:
             return self.install(block.text)
         text = unattended(self.with_keys(block.text), name)
-        own_file = "export VIGIE_CONFIG=~root/client.toml\n" if name == DESK else ""
-        said = self.output = machine.type(f"{own_file}cd {machine.directory}\n{text}")
+        own_file = "export VIGIE_CONFIG=~root/client.toml\n" if name == WORKSTATION else ""
+        output = self.output = machine.type(f"{own_file}cd {machine.directory}\n{text}")
         machine.directory = [machine.directory, *re.findall(r"(?m)^cd (/\S*)$", text)][-1]
         files = [os.path.basename(file) for file in re.findall(r"\bvigie key (?:new|show) (\S+)", text)]
-        for file, key in zip(files, re.findall(r'^public = "(.{40})"$', said, re.M)):
+        for file, key in zip(files, re.findall(r'^public = "(.{40})"$', output, re.M)):
             self.keys[file] = key
 
     def install(self, text: str, interrupt_at: str = "", answer: str = "", failure: str = "") -> None:
         """Runs `vigie install` on the workstation, and each join command that it prints on its centre."""
-        desk, joins, self.output = self.machines[DESK], [], ""
+        desk, joins, self.output = self.machines[WORKSTATION], [], ""
         command = desk.launch(text.replace("vigie install", "echo $$ >/run/install.pid; exec vigie install"))
         for line in command.stdout or ():
             self.output += line
@@ -165,14 +165,14 @@ class Federation:
 
     def copy_client_files(self) -> None:
         for name, (_, role) in USERS.items():
-            self.machines[DESK].type(f"sed 's/admin.key/{name}.key/; s/administrator/{role}/' client.toml "
+            self.machines[WORKSTATION].type(f"sed 's/admin.key/{name}.key/; s/administrator/{role}/' client.toml "
                                      f">{name}.toml")
 
     def on_founders(self, text: str) -> list[str]:
         return [self.machines[name].type(text) for name in FOUNDERS]
 
     def wait_until_healthy(self) -> None:
-        self.do(Block("sh", "vigie status --check\n", ""), DESK)
+        self.do(Block("sh", "vigie status --check\n", ""), WORKSTATION)
 
     def query(self, expression: str) -> list[str]:
         """The result at each founder's Prometheus."""
@@ -204,12 +204,12 @@ class Federation:
 
     def logs(self) -> str:
         """What the nodes said last."""
-        said = ""
+        output = ""
         for name, machine in self.machines.items():
             if machine.process.returncode is not None:
                 continue
             ran = subprocess.run(machine.command("journalctl --no-pager -o cat -n 12 -u vigied"),
                                  stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, stderr=subprocess.STDOUT,
                                  text=True, check=False)
-            said += f"--- {name}\n{ran.stdout}"
-        return said
+            output += f"--- {name}\n{ran.stdout}"
+        return output

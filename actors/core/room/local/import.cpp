@@ -79,7 +79,7 @@ void register_order(Context& ctx, Exam& exam, const OrderRecord& order) {
 }
 
 /// The shared room sends whatever the hospital has not acknowledged as final.
-void owe_unsettled(Context& ctx, Exam& exam, const Arrival& arrival) {
+void queue_unsettled_deliveries(Context& ctx, Exam& exam, const Arrival& arrival) {
   const Establishment* hospital = ctx.directory().establishment(exam.request.establishment);
   exam.deliveries.clear();
   for (const Delivery& line : arrival.exam.deliveries) {
@@ -121,7 +121,7 @@ ExamId create_imported(Context& ctx, const Arrival& arrival, const OrderRecord& 
   end_move(ctx, exam);
   exam.local = {};
   if (is_id_taken) exam.local.numbers = {arrival.exam.id};
-  owe_unsettled(ctx, exam, arrival);
+  queue_unsettled_deliveries(ctx, exam, arrival);
   announce_arrival(ctx, exam, EventKind::exam_imported);
   if (!exam.parent) report_twins(ctx, exam, twins);
   remember_for_twins(ctx, exam);
@@ -267,11 +267,11 @@ void ask_review(Context& ctx, Exam& exam) {
 }
 
 Exam& insert_arrived(Context& ctx, Exam exam) {
-  Exam& kept = ctx.state.insert_exam(std::move(exam));
-  for (const Study& study : kept.imaging.studies) {
-    drop_unmatched(ctx, study_key(kept.request.establishment, study.uid));
+  Exam& stored = ctx.state.insert_exam(std::move(exam));
+  for (const Study& study : stored.imaging.studies) {
+    drop_unmatched(ctx, study_key(stored.request.establishment, study.uid));
   }
-  return kept;
+  return stored;
 }
 
 void announce_arrival(Context& ctx, Exam& exam, EventKind kind) {

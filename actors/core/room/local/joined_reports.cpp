@@ -111,7 +111,7 @@ void adopt_final(Context& ctx, Exam& exam, const Exam& local, Report report) {
   }
 }
 
-void keep_beside(Context& ctx, Exam& exam, const Exam& local, Report report) {
+void store_as_late_report(Context& ctx, Exam& exam, const Exam& local, Report report) {
   const bool was_version = is_version(report.kind);
   report.version = {};
   if (report.kind == ReportKind::preliminary || report.settled) {
@@ -155,7 +155,7 @@ void join_reports(Context& ctx, Exam& exam, const Arrival& arrival) {
     };
     if (!is_next_version(ctx, exam, local, report)) {
       if (std::ranges::none_of(exam.reports, is_same))
-        keep_beside(ctx, exam, local, std::move(report));
+        store_as_late_report(ctx, exam, local, std::move(report));
       continue;
     }
     std::erase_if(exam.reports, is_same);  // it came as a late report, and was adopted since
@@ -187,7 +187,7 @@ void join_deliveries(Context& ctx, Exam& exam, const Arrival& arrival) {
   for (const Delivery& line : arrival.exam.deliveries) {
     if (line.is_notice() || line.chart || !line.feed.empty()) continue;
     if (line.version == preliminary_version) {
-      if (!arrival.is_settled(line) && is_open(exam)) return owe_preliminary(ctx, exam);
+      if (!arrival.is_settled(line) && is_open(exam)) return mark_preliminary_pending(ctx, exam);
       continue;
     }
     const bool is_same_text =

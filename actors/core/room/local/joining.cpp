@@ -130,7 +130,7 @@ void join_protocol(Context& ctx, Exam& exam, const Arrival& arrival) {
   } else {
     enter(ctx, exam, ExamState::protocolled);
   }
-  if (!has_begun(local)) owe_protocol(ctx, exam);
+  if (!has_begun(local)) mark_protocol_pending(ctx, exam);
   // The local regulator did not know what only the shared room was told.
   const bool has_same_order = order_version(exam.request) == order_version(local.request);
   mark_shown(exam);
@@ -159,9 +159,9 @@ void join_rejections(Context& ctx, Exam& exam, const Arrival& arrival) {
       reject_study(exam, uid);
       continue;
     }
-    const bool is_by_hand = static_cast<bool>(linked->linked_by);
-    if (!is_by_hand || arrival.has_new(EventKind::study_unlinked)) unlink_study(ctx, exam, uid);
-    if (is_by_hand || !exam.reports.empty()) {
+    const bool is_manual = static_cast<bool>(linked->linked_by);
+    if (!is_manual || arrival.has_new(EventKind::study_unlinked)) unlink_study(ctx, exam, uid);
+    if (is_manual || !exam.reports.empty()) {
       open_conflict(ctx, exam, "images écartées en autonomie, mais lues ou rattachées ici");
     }
   }
@@ -175,13 +175,13 @@ void join_rejections(Context& ctx, Exam& exam, const Arrival& arrival) {
 void warn_of_wrong_study(Context& ctx, Exam& exam, const Arrival& arrival) {
   const Exam& local = arrival.exam;
   if (!has_wrong_study(ctx, exam, local)) return;
-  const bool is_by_hand = std::ranges::any_of(local.imaging.studies, [&](const Study& study) {
+  const bool is_manual = std::ranges::any_of(local.imaging.studies, [&](const Study& study) {
     return study.linked_by && has_rejected(exam, study.uid);
   });
   if (is_final(local.state) && is_final(exam.state) && exam.reader == local.reader) {
     notify_readers(ctx, exam, EventKind::study_unlinked, "regulator");
   }
-  if (is_by_hand || !local.reports.empty()) {
+  if (is_manual || !local.reports.empty()) {
     open_conflict(ctx, exam, "images écartées ici, mais lues ou rattachées en autonomie");
   }
 }
@@ -289,8 +289,8 @@ void join_ending(Context& ctx, Exam& exam, const Arrival& arrival) {
   } else if (is_asked && local.cancel_asked_at) {
     (void)obey(ctx, Cancel{{exam.id, {}}, is_cancelled ? local.reason : "hospital"});
   }
-  const bool hospital_was_told = is_ended_unread(local.state) && has_result_row(local);
-  if (hospital_was_told && !is_ended_unread(exam.state)) {
+  const bool was_hospital_notified = is_ended_unread(local.state) && has_result_row(local);
+  if (was_hospital_notified && !is_ended_unread(exam.state)) {
     open_conflict(ctx, exam, "examen annulé ou refusé en autonomie, mais poursuivi ici");
   }
 }

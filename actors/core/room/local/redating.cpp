@@ -10,7 +10,7 @@ namespace {
 
 /// The duty head must tell the hospital. Message and document ids change with the timestamps, so
 /// the hospital cannot match a repeated report or an addendum by them.
-void ask_to_tell_date(Exam& exam, FedTime now, Millis within) {
+void open_date_correction_task(Exam& exam, FedTime now, Millis within) {
   if (exam.notes.size() == limits::notes_count) exam.notes.pop_back();
   exam.notes.push_back({static_cast<std::uint8_t>(EventKind::exam_imported),
                         {},
@@ -31,7 +31,7 @@ std::string redated(std::string record, const ClockStep& step, const Rules& rule
       return report.version && report.version <= exam.local.final_through &&
              report.at >= step.since;
     });
-    if (was_misdated) ask_to_tell_date(exam, exam.timeline.back().at, rules.task);
+    if (was_misdated) open_date_correction_task(exam, exam.timeline.back().at, rules.task);
     shift_timestamps(exam, step);
   }
   return transfer_bytes(*transfer);

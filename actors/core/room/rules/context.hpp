@@ -324,7 +324,7 @@ void delivered_if_complete(Context& ctx, Exam& exam);
 void close_exam(Context& ctx, ExamId id);
 // lost_connections.cpp
 /// He speaks through the door of this entry, after one had lost him.
-void find_door(Context& ctx, SessionId session);
+void set_entry_node(Context& ctx, SessionId session);
 // deadlines.cpp
 /// @param roster_turned Others may read than before this entry.
 void fire_deadlines(Context& ctx, bool roster_turned);

@@ -8,7 +8,7 @@ namespace vigie::room {
 
 // delivery.cpp
 /// Makes the newest preliminary report pending. The exam's next message replaces it.
-void owe_preliminary(Context& ctx, Exam& exam);
+void mark_preliminary_pending(Context& ctx, Exam& exam);
 /// A centre has had its time to send a notice or preliminary report: names the next centre, and
 /// opens the tasks once that report is overdue.
 void message_waits(Context& ctx, Exam& exam);

@@ -18,7 +18,7 @@ std::string_view patient_number_in(std::string_view sealed);
 bool lists_patient_number(std::string_view sealed, std::string_view number);
 /// Of two payloads of one hospital, by the rule of the room's level.
 /// @param shares_order They have the same accession number, order number or UID.
-identity::Match match_of(const State& state, std::string_view exam_sealed, std::string_view sealed,
+identity::Match match_of(const State& state, std::string_view exam_payload, std::string_view sealed,
                          bool shares_order = false);
 /// A prior without a hospital is at most possibly the patient's.
 identity::Match match_of_prior(const State& state, const Exam& exam, std::string_view sealed);

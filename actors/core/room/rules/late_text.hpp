@@ -10,7 +10,7 @@
 namespace vigie::room {
 
 /// Call after a change of the order. Without an assessment, any other payload counts as new text.
-void add_order_text(Context& ctx, Exam& exam, const std::string& former_sealed,
+void add_order_text(Context& ctx, Exam& exam, const std::string& former_payload,
                     const Assessment& assessment);
 /// For an answer or a requester's message.
 void add_typed_text(Context& ctx, Exam& exam, const std::string& text);

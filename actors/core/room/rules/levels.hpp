@@ -60,9 +60,9 @@ constexpr bool links_one_patient(Level level) { return level >= Level{3}; }
 // Level 4.
 
 /// An order does not join what came under its number since its door looked.
-constexpr bool looks_again(Level level) { return level >= Level{4}; }
+constexpr bool rechecks_order_lookup(Level level) { return level >= Level{4}; }
 /// Who sends a correction again that was kept beside the exam is told so: no hospital has it.
-constexpr bool tells_late_revisions(Level level) { return level >= Level{4}; }
+constexpr bool reports_late_revisions(Level level) { return level >= Level{4}; }
 
 // Level 5.
 
@@ -70,7 +70,7 @@ constexpr bool tells_late_revisions(Level level) { return level >= Level{4}; }
 constexpr bool keeps_questions(Level level) { return level >= Level{5}; }
 /// A hospital that asks for more than it may is told so, and the regulators are. Who has the exam
 /// in hand hears of its new urgency, and that nobody will cancel it.
-constexpr bool tells_urgency(Level level) { return level >= Level{5}; }
+constexpr bool notifies_urgency_changes(Level level) { return level >= Level{5}; }
 /// What was set aside and has become a P0 or P1 waits for nobody: it goes to whoever is free.
 constexpr bool frees_urgent_aside(Level level) { return level >= Level{5}; }
 /// A P0 is not kept for who could not take it now.
@@ -95,7 +95,7 @@ constexpr bool keeps_overtaken_texts(Level level) { return level >= Level{5}; }
 /// Whoever takes the exam over is the reader who was to be called.
 constexpr bool finds_called_reader(Level level) { return level >= Level{5}; }
 /// What a caller said stays when the order comes: his words as a note, his number to call back.
-constexpr bool keeps_callers_words(Level level) { return level >= Level{5}; }
+constexpr bool keeps_caller_notes(Level level) { return level >= Level{5}; }
 /// A signed text that is not UTF-8 is marked.
 constexpr bool marks_encoding(Level level) { return level >= Level{5}; }
 /// A report goes out by the door at which the one before it still waits: a hospital gets the newest
@@ -122,7 +122,7 @@ constexpr bool knows_canaries(Level level) { return level >= Level{7}; }
 constexpr bool keeps_directed_offer(Level level) { return level >= Level{7}; }
 /// A node that goes on alone says which centres are lost (`vigie recover`).
 inline constexpr Level of_survivors{7};
-constexpr bool hears_survivors(Level level) { return level >= of_survivors; }
+constexpr bool accepts_survivor_recovery(Level level) { return level >= of_survivors; }
 
 // Level 8.
 
@@ -146,7 +146,7 @@ constexpr bool replaces_withdrawn_report(Level level) { return level >= Level{9}
 /// The notice of a refusal or cancellation is a delivery in the ledger, as a report is.
 constexpr bool delivers_ending_notice(Level level) { return level >= Level{9}; }
 /// When an order was sent is not part of its content (without_trailer()).
-constexpr bool ignores_sealed_trailer(Level level) { return level >= Level{9}; }
+constexpr bool ignores_payload_trailer(Level level) { return level >= Level{9}; }
 /// A node pauses and resumes an order at its hospital's request.
 constexpr bool lets_hospital_hold(Level level) { return level >= Level{9}; }
 /// A change of an order can put its patient's identity in doubt, for a regulator to decide.
@@ -207,7 +207,7 @@ constexpr bool keeps_memos(Level level) { return level >= Level{10}; }
 constexpr bool delivers_preliminary(Level level) { return level >= Level{10}; }
 /// A delivery's MSH-10 names its exam, and a rejection fails it even after an acknowledgement. The
 /// result of a message that has been replaced is ignored.
-constexpr bool hears_late_rejections(Level level) { return level >= Level{10}; }
+constexpr bool accepts_late_rejections(Level level) { return level >= Level{10}; }
 /// A report is sent again when its patient or a number becomes known or is corrected.
 constexpr bool resends_for_filing(Level level) { return level >= Level{10}; }
 /// An exam stays `phoned` until its written order has arrived, and can be linked after it closed.

@@ -9,9 +9,9 @@ namespace vigie::room {
 
 // notices.cpp
 /// Makes the exam's protocol pending, in place of the previous one, for the feeds that take it.
-void owe_protocol(Context& ctx, Exam& exam);
+void mark_protocol_pending(Context& ctx, Exam& exam);
 /// A feed of `hospital` has begun to take protocols: it gets those of exams that have not begun.
-void owe_missing_protocols(Context& ctx, EstablishmentId hospital);
+void queue_missing_protocols(Context& ctx, EstablishmentId hospital);
 /// When the first unacknowledged notice needs its tasks; 0: none does.
 FedTime notices_due(const Exam& exam, const Rules& rules);
 /// Opens the tasks of the notices that are refused or overdue.
@@ -24,9 +24,9 @@ void close_notice_tasks(Context& ctx, Exam& exam, DeliveryKind kind);
 void restart_delivery(Context& ctx, Exam& exam);
 
 // charts.cpp
-/// Gives the exam to `patient`. @param former_sealed Its payload before this change.
+/// Gives the exam to `patient`. @param former_payload Its payload before this change.
 void change_chart(Context& ctx, Exam& exam, const PatientKey& patient, const Assessment& change,
-                  const std::string& former_sealed);
+                  const std::string& former_payload);
 /// Another person's chart may hold the report.
 bool has_wrong_chart(const Exam& exam);
 /// The report has gone only to charts that the exam has left.
@@ -36,7 +36,7 @@ auto* chart_of(auto& exam, const Delivery& row) {
   return row.chart - 1u < exam.former_charts.size() ? &exam.former_charts[row.chart - 1u] : nullptr;
 }
 enum class Charts { all, of_other_persons };
-void owe_chart_withdrawals(Context& ctx, Exam& exam, const Establishment& hospital, Charts which);
+void queue_chart_withdrawals(Context& ctx, Exam& exam, const Establishment& hospital, Charts which);
 /// Adds the charts to which only a local room has sent the report.
 void join_charts(Context& ctx, Exam& exam, const Exam& local);
 

@@ -69,8 +69,9 @@ UtcTime midnight_before(const room::State& state, FedTime at, std::int64_t days 
 }
 
 UtcTime start_of_period(const room::State& state, FedTime now, std::int64_t days) {
-  const std::int64_t kept_days = state.directory().rules.keep_closed;
-  return midnight_before(state, now, kept_days > 0 ? std::min(days, kept_days - 1) : days);
+  const std::int64_t retention_days = state.directory().rules.keep_closed;
+  return midnight_before(state, now,
+                         retention_days > 0 ? std::min(days, retention_days - 1) : days);
 }
 
 }  // namespace

@@ -37,7 +37,7 @@ export interface ActionHost {
   screen: ScreenName;
   link: Link;
   /** Opens a dialog, or with null closes it. The dialog stays when an event removes its button. */
-  open: (draw: (() => ReactNode) | null) => void;
+  open: (render: (() => ReactNode) | null) => void;
   /** In place of command(). */
   send?: (command: string, fields: Record<string, unknown>) => Promise<unknown>;
   onDone: (name: ActionName, values: Values) => void;

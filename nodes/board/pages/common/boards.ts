@@ -16,7 +16,7 @@ const callTimeoutMs = 20_000;
 const placeKey = 'vigie.place';
 const boardsKey = 'vigie.boards';
 /** `lock PERSON` or `logout PERSON`, until the page's own board has it: the cookie outlives the tab. */
-const owedKey = 'vigie.owed';
+const pendingRequestKey = 'vigie.owed';
 /** A ticket ends with the browser, like this cookie, even if a closed window is reopened. */
 const browserCookie = 'vigie-open=1';
 
@@ -83,7 +83,7 @@ export function renewTicket(ticket?: string) {
 }
 
 export function forgetLogin() {
-  if (place.url) localStorage.setItem(owedKey, 'logout ' + place.person);
+  if (place.url) localStorage.setItem(pendingRequestKey, 'logout ' + place.person);
   secrets.clear();
   update(noLogin);
 }
@@ -91,7 +91,7 @@ export function forgetLogin() {
 /** Locks every tab at once. The page's next request locks the login first. */
 export function lockHere() {
   if (!place.ticket) return;
-  localStorage.setItem(owedKey, 'lock ' + place.person);
+  localStorage.setItem(pendingRequestKey, 'lock ' + place.person);
   update({owesLock: true});
   tabs?.postMessage(place);
 }
@@ -159,10 +159,10 @@ export async function request<T>(board: Board, path: string, wanted: Sending): P
   const attempt = async () => {
     if (board.url && !secrets.has(board.url)) await resume(board);
     const {signal} = sending;
-    const [owed, person] = localStorage.getItem(owedKey)?.split(' ') ?? [];
-    if (owed && !board.url) {
-      await send(board, owed, {body: {}, person, signal}).catch(ignoreAllBut('unreachable'));
-      localStorage.removeItem(owedKey);
+    const [pendingPath, person] = localStorage.getItem(pendingRequestKey)?.split(' ') ?? [];
+    if (pendingPath && !board.url) {
+      await send(board, pendingPath, {body: {}, person, signal}).catch(ignoreAllBut('unreachable'));
+      localStorage.removeItem(pendingRequestKey);
     }
     const mustLock = place.owesLock && board.url === place.url;
     // Both succeed, without effect, at a board that does not know the login.
@@ -173,7 +173,7 @@ export async function request<T>(board: Board, path: string, wanted: Sending): P
       update({owesLock: false});
     }
     const reply = await send(board, path, sending);
-    if (path === 'unlock') localStorage.removeItem(owedKey);
+    if (path === 'unlock') localStorage.removeItem(pendingRequestKey);
     return reply as T;
   };
   return attempt().catch((error) => {
@@ -190,10 +190,10 @@ export function callAt<T = Json>(board: Board, path: string, body?: object, meth
 }
 
 /** Repeats a lock or logout at the other boards that have the login: a cut would keep it from them. */
-export function tellOtherBoards(path: 'lock' | 'logout') {
+export function notifyOtherBoards(path: 'lock' | 'logout') {
   const visited = otherBoards().filter(({url}) => !url || secrets.has(url));
-  const tell = (board: Board) => send(board, path, {body: {}, person: place.person, signal: timeout(1000)});
-  return Promise.allSettled(visited.map(tell));
+  const notify = (board: Board) => send(board, path, {body: {}, person: place.person, signal: timeout(1000)});
+  return Promise.allSettled(visited.map(notify));
 }
 
 export function openSocket(path: string) {
@@ -262,7 +262,7 @@ async function doubtBoard() {
 }
 
 /** @param theirs null: a new tab asks where the others are */
-function hearTab(theirs: typeof place | null) {
+function onTabMessage(theirs: typeof place | null) {
   if (!theirs) return place.ticket && (place.url || place.owesLock) && tabs?.postMessage(place);
   if (!place.ticket) return update(theirs);
   if (theirs.person !== place.person) return undefined;
@@ -277,7 +277,7 @@ export function watchBoards() {
   place = JSON.parse(sessionStorage.getItem(placeKey) ?? 'null') ?? place;
   place = {...place, url: currentBoard().url};
   tabs = new BroadcastChannel(placeKey);
-  tabs.onmessage = ({data}) => hearTab(data);
+  tabs.onmessage = ({data}) => onTabMessage(data);
   tabs.postMessage(null);
   trustBoard();
 }

@@ -107,7 +107,7 @@ export class Link {
   readonly hasEvents: boolean;
   state: LinkState = {
     up: false,
-    heard: performance.now(),
+    receivedAt: performance.now(),
     centre: '',
     centreUp: true,
     isAttached: false,
@@ -149,12 +149,12 @@ export class Link {
   }
 
   /** @returns ends it */
-  listen(hear: (message: Message) => void): () => void {
+  listen(onMessage: (message: Message) => void): () => void {
     const isFirst = this.listeners.size === 0;
-    this.listeners.add(hear);
-    if (isFirst) setTimeout(() => this.early.splice(0).forEach((message) => this.tell(message)));
+    this.listeners.add(onMessage);
+    if (isFirst) setTimeout(() => this.early.splice(0).forEach((message) => this.dispatch(message)));
     return () => {
-      this.listeners.delete(hear);
+      this.listeners.delete(onMessage);
     };
   }
 
@@ -168,7 +168,7 @@ export class Link {
     const socket = openSocket(`events?role=${this.role}&as=${login.person}&state=true`);
     this.socket = socket;
     socket.onopen = () => this.beat();
-    socket.onmessage = (event) => this.hear(JSON.parse(event.data));
+    socket.onmessage = (event) => this.onMessage(JSON.parse(event.data));
     socket.onclose = () => this.closed(socket);
     setTimeout(() => socket.readyState === WebSocket.CONNECTING && socket.close(), connectTimeout);
   }
@@ -187,7 +187,7 @@ export class Link {
 
   beat() {
     const now = performance.now();
-    if (this.socket && this.state.up && now - this.state.heard > silence) {
+    if (this.socket && this.state.up && now - this.state.receivedAt > silence) {
       this.socket.close();
       this.closed(this.socket); // the browser would wait for the board's reply to the close
     }
@@ -196,13 +196,13 @@ export class Link {
     this.touched = false;
   }
 
-  hear(message: Message) {
+  onMessage(message: Message) {
     if (this.isOver) return;
-    const heard = performance.now();
+    const receivedAt = performance.now();
     if (message.op === 'beat') {
       this.ahead = Date.parse(message.now) - Date.now();
       const held = message.holds_ms === undefined ? 0 : (message.mark ?? 0) + message.holds_ms;
-      this.set({up: true, heard, heldUntil: held});
+      this.set({up: true, receivedAt, heldUntil: held});
       renewTicket(message.ticket);
       const {majority, isAttached, isSilent} = this.state;
       if (majority ? isAttached : !isSilent && !currentBoard().url) trustBoard();
@@ -229,12 +229,12 @@ export class Link {
     if (this.listeners.size === 0 || this.early.length > 0) {
       this.early.push(message);
     } else {
-      this.tell(message);
+      this.dispatch(message);
     }
   }
 
-  tell(message: Message) {
-    this.listeners.forEach((tell) => tell(message));
+  dispatch(message: Message) {
+    this.listeners.forEach((dispatch) => dispatch(message));
   }
 
   close() {

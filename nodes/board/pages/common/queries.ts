@@ -27,8 +27,8 @@ export function useLink(role: string) {
 
 /** Renders the component again whenever the link's state changes. */
 export function useLinkState(link: Link) {
-  const [, draw] = useState(0);
-  useEffect(() => link.stateChanged.subscribe(() => draw((n) => n + 1)), [link]);
+  const [, render] = useState(0);
+  useEffect(() => link.stateChanged.subscribe(() => render((n) => n + 1)), [link]);
   return link.state;
 }
 
@@ -36,9 +36,9 @@ const slowPauseMaxMs = 3000;
 const transientCodes = new Set(['unreachable', 'locked', 'no_leader', 'timeout', 'busy']);
 
 /** Calls `hear` with each message of the link. */
-export function useMessages(link: Link, hear: (message: Message) => void) {
-  const latest = useRef(hear);
-  latest.current = hear;
+export function useMessages(link: Link, onMessage: (message: Message) => void) {
+  const latest = useRef(onMessage);
+  latest.current = onMessage;
   useEffect(() => link.listen((message) => latest.current(message)), [link]);
 }
 

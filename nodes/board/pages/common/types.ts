@@ -28,7 +28,7 @@ export type Json = {[key: string]: any};
 
 export interface LinkState {
   up: boolean; // the board answers
-  heard: number; // when it did last, by performance.now()
+  receivedAt: number; // when it did last, by performance.now()
   centre: string; // whose node the board speaks to
   centreUp: boolean;
   isAttached: boolean; // a session is open on the current connection

@@ -23,16 +23,16 @@ const reminderMs = 60000;
  */
 export function useDecisionAlarm(link: Link, decisions: Decision[]) {
   const alarm = calledRoles.includes(link.role) ? alarmOf(decisions) : null;
-  const [isHeard, setIsHeard] = useState(false);
+  const [isSilenced, setIsSilenced] = useState(false);
   // A key or a click shows that the user is at the screen.
-  useEffect(() => onWindow(['keydown', 'pointerdown'], () => setIsHeard(true)), []);
+  useEffect(() => onWindow(['keydown', 'pointerdown'], () => setIsSilenced(true)), []);
   useEffect(() => {
     if (!alarm) return undefined;
-    setIsHeard(false);
-    const timer = setInterval(alarm.isVital ? () => setIsHeard(false) : chime, reminderMs);
+    setIsSilenced(false);
+    const timer = setInterval(alarm.isVital ? () => setIsSilenced(false) : chime, reminderMs);
     return () => clearInterval(timer);
   }, [alarm?.id]);
-  useAlarm(alarm ? tr(alarm.group) : '', alarm?.isVital ? (isHeard ? '' : 'p0') : 'once', alarm?.id);
+  useAlarm(alarm ? tr(alarm.group) : '', alarm?.isVital ? (isSilenced ? '' : 'p0') : 'once', alarm?.id);
 }
 
 /**

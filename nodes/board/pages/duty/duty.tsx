@@ -50,7 +50,7 @@ addTexts({
 });
 
 export function Duty({me, link}: ScreenProps) {
-  const [drawDialog, open] = useDialogStack<DutyView>();
+  const [renderDialog, open] = useDialogStack<DutyView>();
   const {spoken, markOwn} = useEventAlerts(link);
   const {situation, lists, mayLackDecisions, hasArrived} = useDutyData(link, me);
   const askedAt = useRef(new Map<string, number>()).current;
@@ -106,7 +106,7 @@ export function Duty({me, link}: ScreenProps) {
       <p className="visually-hidden" aria-live="polite">
         {spoken}
       </p>
-      {drawDialog(view)}
+      {renderDialog(view)}
     </div>
   );
 }

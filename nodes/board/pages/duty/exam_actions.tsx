@@ -159,7 +159,7 @@ export function DutyActions({exam}: {exam: Row}) {
 }
 
 function ExamSteps({shared, row}: {shared: DutyView; row: Row}) {
-  const [drawDialog, open] = useDialogStack<DutyView>();
+  const [renderDialog, open] = useDialogStack<DutyView>();
   const [confirmation, confirm] = useState('');
   const view = {...shared, open, confirm};
   const actions = [...keys.keys()].flatMap((name) => stepOf(view, row, name) ?? []);
@@ -186,7 +186,7 @@ function ExamSteps({shared, row}: {shared: DutyView; row: Row}) {
           </span>
         </div>
       )}
-      {drawDialog(view)}
+      {renderDialog(view)}
     </>
   );
 }

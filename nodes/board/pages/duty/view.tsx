@@ -4,7 +4,7 @@ import type {Values} from '../actions/actions';
 import {FormDialog, type Form} from '../actions/form_dialog';
 import type {Link} from '../common/link';
 import {Signal, useSignal} from '../common/signal';
-import type {Draw} from '../design/dialog_stack';
+import type {Render} from '../design/dialog_stack';
 import type {Situation} from './situation';
 
 export interface DutyView extends Situation {
@@ -12,7 +12,7 @@ export interface DutyView extends Situation {
   /** When this screen asked a reader for an exam, by "EXAM READER". */
   askedAt: Map<string, number>;
   /** Opens a dialog, or with null closes the top one. */
-  open: (draw: Draw<DutyView> | null) => void;
+  open: (render: Render<DutyView> | null) => void;
   /** Confirms to the user what they have just done. */
   confirm: (text: string) => void;
   send: (command: string, fields: object) => Promise<{why?: string}>;

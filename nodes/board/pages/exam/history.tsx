@@ -15,7 +15,7 @@ import {orderLines} from './order';
 import {worded} from './wording';
 
 /** Whether the logged-in person has a changed order to acknowledge. */
-export function owesAck(exam: Exam | null) {
+export function needsAck(exam: Exam | null) {
   return offers(exam, 'ack_change');
 }
 

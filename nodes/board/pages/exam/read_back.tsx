@@ -16,7 +16,7 @@ import {preliminaryWarning} from '../local/mode';
 import {PreliminaryWarning} from '../local/reports';
 import {unreadFor} from '../messages/conversation';
 import {criticalCode, Flags, NoteLines} from './facts';
-import {AckChange, ackedRevisions, owesAck} from './history';
+import {AckChange, ackedRevisions, needsAck} from './history';
 import {Changes} from './order';
 import {PatientBanner} from './patient_banner';
 import {breakable} from './report_text';
@@ -121,7 +121,7 @@ function useDecoded(props: ReadBackProps, basis: string): {decoded?: Decoded; er
 }
 
 /** Unread messages, phoned results and other readers' texts, which the new text must not ignore. */
-function AlreadySaid({exam}: {exam: Exam}) {
+function AlreadyReported({exam}: {exam: Exam}) {
   const texts = exam.reports.filter(
     ({kind, author, settled}) =>
       author !== exam.reader && (kind === 'late' ? !settled : kind === 'preliminary' && !exam.signed_at),
@@ -214,13 +214,13 @@ export function ReadBack(props: ReadBackProps) {
   const warnings: string[] = [
     ...(decoded?.warnings ?? []).filter((one) => one !== 'critical_lost' || !isCritical),
     ...(props.hasImageChange ? ['images_changed'] : []),
-    ...((isUnseen || (isChanged && details)) && !owesAck(details) ? ['changed'] : []),
+    ...((isUnseen || (isChanged && details)) && !needsAck(details) ? ['changed'] : []),
     ...(viewed && !props.isSigned ? ['other_viewer'] : []),
     ...(props.hasOtherVersion ? ['other_version'] : []),
   ];
   const isReady =
     !!decoded &&
-    !(isChanged && (!details || owesAck(details))) &&
+    !(isChanged && (!details || needsAck(details))) &&
     warnings.every((one) => confirmed.includes(one)) &&
     !(isCritical && excessBytes(code, criticalBytes));
   const toggle = (warning: string) =>
@@ -297,7 +297,7 @@ export function ReadBack(props: ReadBackProps) {
       </PatientBanner>
       <AckChange exam={details} link={link} onDone={again} />
       {isUnseen && !isChanged && <Changes order={exam.order} />}
-      {details && !props.isSigned && <AlreadySaid exam={details} />}
+      {details && !props.isSigned && <AlreadyReported exam={details} />}
       {goesPreliminary && <PreliminaryWarning exam={exam} link={link} />}
       {!(goesPreliminary && kind === 'final') && (
         <p className={kind === 'late' || kind === 'correction' ? 'warn' : ''}>{destination(exam, kind)}</p>

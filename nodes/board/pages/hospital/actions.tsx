@@ -71,7 +71,7 @@ interface ExamRecordProps {
 }
 
 export function ExamRecord({link, exam, phone, onConfirmed, onClose, onAdd}: ExamRecordProps) {
-  const [drawDialog, open] = useDialogStack<HospitalExam>();
+  const [renderDialog, open] = useDialogStack<HospitalExam>();
   const finish = (text: string) => {
     onConfirmed(text);
     onClose();
@@ -110,7 +110,7 @@ export function ExamRecord({link, exam, phone, onConfirmed, onClose, onAdd}: Exa
           />
         ))}
       </ExamDialog>
-      {drawDialog(exam)}
+      {renderDialog(exam)}
     </>
   );
 }

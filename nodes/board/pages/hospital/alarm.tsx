@@ -18,7 +18,7 @@ export interface Alarm {
 }
 
 /** Rings for each alarm until it is silenced or resolved. */
-export function useRinging(alarms: Alarm[]) {
+export function useAlarmSound(alarms: Alarm[]) {
   const [silenced, setSilenced] = useState(new Set<string>());
   const active = alarms.filter((one) => !silenced.has(one.key));
   const ringing = active
@@ -31,7 +31,7 @@ export function useRinging(alarms: Alarm[]) {
   return {ringing, silence: () => setSilenced(new Set([...silenced, ...alarms.map((one) => one.key)]))};
 }
 
-export function AlarmBar({ringing, silence}: ReturnType<typeof useRinging>) {
+export function AlarmBar({ringing, silence}: ReturnType<typeof useAlarmSound>) {
   const first = ringing.find(Boolean);
   const titles = ringing.slice(1).map((one) => one.title.toLowerCase());
   const others = [...new Set(titles)].map(

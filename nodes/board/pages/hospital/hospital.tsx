@@ -26,7 +26,7 @@ import {column} from '../worklist/columns';
 import {Confirmation, useConfirmation} from '../worklist/confirmation';
 import {folded, joined} from '../worklist/text';
 import {ExamRecord, useOpenedExam} from './actions';
-import {AlarmBar, useRinging, type Alarm} from './alarm';
+import {AlarmBar, useAlarmSound, type Alarm} from './alarm';
 import {ExamTable, OnCallPhone, useOnCallPhone} from './columns';
 import {CutCard, useCutResults} from './cut_results';
 import {
@@ -235,7 +235,7 @@ function Requester({me, link}: ScreenProps) {
   const needs = needsOf(exams, isSeen, me.name);
   const newReports = needs.filter((need) => need.kind === 'report');
   const cutResults = useCutResults(link, exams, needs, isSeen);
-  const alarms = useRinging([
+  const alarms = useAlarmSound([
     ...cutResults.filter((one) => !one.isNoted).map(cutAlarmOf),
     ...needs.flatMap((need) => alarmsOf(need, pageOpenedAt)),
   ]);

@@ -16,7 +16,7 @@ import {Badge, EmptyPanel, Panel} from '../design/layout';
 import {Notices} from '../design/notices';
 import {RecordedChecklist} from '../exam/checklist';
 import {protocolText} from '../exam/facts';
-import {AckChange, owesAck, reasonText} from '../exam/history';
+import {AckChange, needsAck, reasonText} from '../exam/history';
 import {CutNote} from '../exam/lists';
 import {Changes, OrderItems, OrderSummary, OtherInformation} from '../exam/order';
 import {PatientBanner} from '../exam/patient_banner';
@@ -41,7 +41,7 @@ import {
   stopText,
 } from './acquisition';
 import {ExamRecord, useOpenedExam} from './actions';
-import {AlarmBar, useRinging} from './alarm';
+import {AlarmBar, useAlarmSound} from './alarm';
 import {CardHeader, ExamTable, OnCallPhone, useOnCallPhone} from './columns';
 import {CompletionForm, ReceivedImages} from './completion';
 import {hasDetails, isHandedOver, nameOf, since, type HospitalExam} from './exam_state';
@@ -63,7 +63,7 @@ function Stopped({link, exam, onSeen}: {link: Link; exam: HospitalExam; onSeen: 
       {!isHandedOver(exam) && (
         <p className="hospital-question">{`${tr('state_' + exam.state)} : ${reasonText(exam)}`}</p>
       )}
-      {hasDetails(exam) && owesAck(exam) && <AckChange exam={exam} link={link} />}
+      {hasDetails(exam) && needsAck(exam) && <AckChange exam={exam} link={link} />}
       <div className="actions">
         <Button label={tr('making_understood')} icon="check" onClick={onSeen} />
       </div>
@@ -151,7 +151,7 @@ export function Technologist({me, link}: ScreenProps) {
 
   const stopped = exams.filter((exam) => isStopped(exam, link.now()) && !isSeen(stopKey(exam)));
   const questions = exams.flatMap((exam) => questionNeed(exam) ?? []);
-  const alarms = useRinging([
+  const alarms = useAlarmSound([
     ...stopped.map((exam) => alarmOf(exam, stopKey(exam), stopText(exam))),
     ...queue.flatMap(alarmsToPerform),
     ...questions.map(({exam, key}) => alarmOf(exam, key, tr('hospital_need_question'))),

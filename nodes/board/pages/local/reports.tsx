@@ -39,10 +39,10 @@ export function PreliminaryWarning({exam, link}: {exam: Card | Exam; link: Link}
 export function usePhonePrompt(exam: Card | Exam, link: Link) {
   const phone = useCallbackPhone(exam);
   return (answer: Json) => {
-    const isKept = answer.code === 'kept' && worksAlone(link.state);
-    if (!isKept && answer.why !== 'sent_preliminary') return false;
+    const isStoredLocally = answer.code === 'kept' && worksAlone(link.state);
+    if (!isStoredLocally && answer.why !== 'sent_preliminary') return false;
     const hasEnded = (now: Exam) =>
-      (!isKept || (!link.state.local && now.state === 'DELIVERED')) &&
+      (!isStoredLocally || (!link.state.local && now.state === 'DELIVERED')) &&
       !now.tasks.some(({task}) => task === 'phone_preliminary');
     const warn = (key: string) =>
       warnUnsent({
@@ -52,7 +52,7 @@ export function usePhonePrompt(exam: Card | Exam, link: Link) {
         hasEnded,
       });
     const isSent = ({kept}: KeptReports) => !kept.filter((one) => one.exam === exam.exam).pop()?.withheld;
-    if (isKept) {
+    if (isStoredLocally) {
       call<KeptReports>('kept')
         .then(isSent, () => false)
         .then((sent) => warn(sent ? 'local_preliminary_kept' : 'local_withheld'));

@@ -20,9 +20,9 @@ export function withSharedRows(local: Row[], shared: Row[]) {
   if (shared.length === 0) return local;
   const known = new Set(local.flatMap((row) => [row.exam, row.shared_exam]));
   const listed = new Set(local.map((row) => row.exam));
-  const isKept = (row: Row) =>
+  const isStoredLocally = (row: Row) =>
     !known.has(row.exam) || (row.flags.includes('critical') && !listed.has(row.exam));
-  return [...local, ...shared.filter(isKept)].sort(
+  return [...local, ...shared.filter(isStoredLocally)].sort(
     (a, b) => a.urgency.localeCompare(b.urgency) || a.received_at.localeCompare(b.received_at),
   );
 }

@@ -13,7 +13,7 @@ import {Button} from '../design/controls';
 import {ReportTexts} from '../exam/brief';
 import {ExamFacts, Flags, highlightedNotes, NoteLines} from '../exam/facts';
 import {FileTabs} from '../exam/file_tabs';
-import {AckChange, ExamNotes, LateResult, Opinions, owesAck, Question} from '../exam/history';
+import {AckChange, ExamNotes, LateResult, Opinions, needsAck, Question} from '../exam/history';
 import {OpenImages, useViewerUrl} from '../exam/images';
 import {PatientBanner} from '../exam/patient_banner';
 import {Texts} from '../exam/reports';
@@ -57,7 +57,7 @@ export function Reading(props: ReadingProps) {
   const [seenIndex, setSeenIndex] = useState(0);
   const change = details && imageChange(details.timeline, seenIndex);
   const markSeen = () => change && setSeenIndex(change.index);
-  useAlarm(owesAck(details) ? tr('reader_change_alarm') : '', 'once', opened.exam);
+  useAlarm(needsAck(details) ? tr('reader_change_alarm') : '', 'once', opened.exam);
   useAlarm(change ? tr('reader_images_alarm') : '', 'once', opened.exam);
   const known = details ?? opened.card;
   const exam = known ?? unknownCard(opened.exam);

@@ -13,7 +13,7 @@ import {Button, excessBytes, Field} from '../design/controls';
 import {DraftStatus} from '../drafts/draft_status';
 import {useDraft, whileSigning} from '../drafts/drafts';
 import {patientLine, protocolText} from '../exam/facts';
-import {owesAck} from '../exam/history';
+import {needsAck} from '../exam/history';
 import {
   isOpinion,
   ReadBack,
@@ -146,7 +146,7 @@ export function Editor(props: EditorProps) {
   const text = typed ?? start;
   const [asked, setAsked] = useState<Snapshot | null>(null);
 
-  const obstacle = owesAck(details) ? 'ack_first' : isBlank(text) ? 'blank' : '';
+  const obstacle = needsAck(details) ? 'ack_first' : isBlank(text) ? 'blank' : '';
   const isReady = !obstacle && !!typed?.trim() && !excessBytes(text, reportBytes);
   const review = (kind: string) => isReady && setAsked(snapshotOf(draft, kind, withoutEmptyParts(text)));
   useKeys([submitKey, 's'].map((key) => ({key, label: tr('sign'), run: () => review('final')})));

@@ -28,7 +28,7 @@ const calledPerson = (text: string) => text.split(/[,:]/)[0].trim() || text;
  * @returns the host of the exam's actions, and their dialog
  */
 export function useReaderHost(link: Link, exam: string, confirm: (text: string) => void, epoch?: Epoch) {
-  const [drawDialog, open] = useDialogStack();
+  const [renderDialog, open] = useDialogStack();
   const host: ActionHost = {
     screen: 'reader',
     link,
@@ -41,7 +41,7 @@ export function useReaderHost(link: Link, exam: string, confirm: (text: string) 
       }),
     onDone: (name) => confirm(`${exam} : ${actionLabel('reader', name)}, ${tr('done')}`),
   };
-  return [host, drawDialog(null)] as const;
+  return [host, renderDialog(null)] as const;
 }
 
 export function CancelRequest({host, exam}: {host: ActionHost; exam: Exam}) {

@@ -7,7 +7,7 @@ import type {Link} from '../common/link';
 export interface Screen {
   link: Link;
   /** The screen holds the dialog, so it stays open when an event removes the row that opened it. */
-  openDialog: (draw: (() => ReactNode) | null) => void;
+  openDialog: (render: (() => ReactNode) | null) => void;
   closeDialog: () => void;
   /** Shows an exam's full record, with the actions on it. */
   openRecord: (exam: string) => void;

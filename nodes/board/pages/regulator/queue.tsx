@@ -36,19 +36,19 @@ interface RequestProps {
   now: number;
   isMine: boolean;
   isCurrent: boolean;
-  isRinging: boolean;
+  isAlerting: boolean;
   hasUnread: boolean;
   onOpen: () => void;
 }
 
-function Request({item, now, isMine, isCurrent, isRinging, hasUnread, onOpen}: RequestProps) {
+function Request({item, now, isMine, isCurrent, isAlerting, hasUnread, onOpen}: RequestProps) {
   const {card, state} = item;
   const isLate = isOverdue(item, now);
   const isOthers = state === 'IN_REGULATION' && !isMine;
   return (
     <button
       type="button"
-      className={classes('reg-item', isOthers && 'others', isRinging && 'ringing')}
+      className={classes('reg-item', isOthers && 'others', isAlerting && 'ringing')}
       aria-current={isCurrent || undefined}
       data-exam={item.exam}
       onClick={onOpen}>
@@ -117,7 +117,7 @@ export function Queue({user, link, state, open, unread, onOpen}: QueueProps) {
                 now={link.now()}
                 isMine={mine.includes(item)}
                 isCurrent={item.exam === state.current?.exam}
-                isRinging={state.ringing.has(item.exam)}
+                isAlerting={state.ringing.has(item.exam)}
                 hasUnread={unread.includes(item.exam)}
                 onOpen={() => onOpen(item)}
               />

@@ -31,7 +31,7 @@ export function useRefusals(link: Link) {
   const ringing = keys.find((key) => !muted.includes(key));
   const title = failing.includes(ringing ?? '') ? tr('reg_hl7_down') : titleOf(messages);
   useAlarm(ringing ? title : '', 'p2', ringing);
-  return {messages, links, through: incidents?.as_of, isRinging: !!ringing, mute: () => setMuted(keys)};
+  return {messages, links, through: incidents?.as_of, isAlerting: !!ringing, mute: () => setMuted(keys)};
 }
 
 interface RefusalsProps {

@@ -113,7 +113,7 @@ function Idle({screenKeys, text}: {screenKeys: Shortcut[]; text: string}) {
 }
 
 export function Regulator({me, link}: ScreenProps) {
-  const [drawDialog, openDialog] = useDialogStack();
+  const [renderDialog, openDialog] = useDialogStack();
   const {state, choose, leave, mute} = useRegulation(me, link);
   const {current} = state;
   const calls = useCalls();
@@ -188,7 +188,7 @@ export function Regulator({me, link}: ScreenProps) {
         <span className="reg-vital-call">
           <Button {...buttonOf(vitalCall)} icon="phone" />
         </span>
-        {(state.ringing.size > 0 || taskAlarm.isRinging || studies.isRinging || refusals.isRinging) && (
+        {(state.ringing.size > 0 || taskAlarm.isAlerting || studies.isAlerting || refusals.isAlerting) && (
           <Button {...buttonOf(silence)} icon="bell" />
         )}
         {current && <StudiesReminder studies={studies} />}
@@ -206,7 +206,7 @@ export function Regulator({me, link}: ScreenProps) {
         ))}
       </div>
       <CutNote lists={[tasks]} />
-      <div className={classes('attention-list', taskAlarm.isRinging && 'reg-ringing')}>
+      <div className={classes('attention-list', taskAlarm.isAlerting && 'reg-ringing')}>
         {todos.pressing.map((todo) => (
           <PressingTask key={todo.key} screen={screen} todo={todo} onDone={tasks.reload} />
         ))}
@@ -254,7 +254,7 @@ export function Regulator({me, link}: ScreenProps) {
         </div>
       </div>
       <Confirmation text={confirmation} />
-      {drawDialog(null)}
+      {renderDialog(null)}
     </>
   );
 }

@@ -36,7 +36,7 @@ export function useStudies(link: Link) {
     ...groups,
     results: list?.results ?? [],
     isCut: list?.complete === false,
-    isRinging: !!ringing,
+    isAlerting: !!ringing,
     mute: () => setMuted(alerted),
   };
 }

@@ -41,7 +41,7 @@ export function useTaskAlarm(link: Link, todos: Todo[]) {
   const shown = ringing ?? todos.find(Boolean);
   const sound = !ringing ? '' : ringing.task.alert === 'alarm' ? 'p0' : 'p1';
   useAlarm(shown ? taskText(shown.task.task) : '', sound, shown?.key);
-  return {isRinging: !!ringing, mute: () => setMuted(todos.map((one) => one.key))};
+  return {isAlerting: !!ringing, mute: () => setMuted(todos.map((one) => one.key))};
 }
 
 interface CloseTaskProps extends TodoProps {

@@ -38,16 +38,16 @@ import {
   searchHref,
   type Filters,
 } from './filters';
-import {FilterSeal} from './sealed_filters';
+import {FilterCipher} from './sealed_filters';
 
 const refreshMs = 10000;
 
 /** The seal outlives the page, so that Back finds its filters even where the browser cannot encrypt. */
-let newestSeal: {key: string; seal: FilterSeal} | null = null;
-function sealOf({person, draft_key}: Me) {
+let newestCipher: {key: string; cipher: FilterCipher} | null = null;
+function cipherOf({person, draft_key}: Me) {
   const key = `${person} ${draft_key}`;
-  if (newestSeal?.key !== key) newestSeal = {key, seal: new FilterSeal(draft_key)};
-  return newestSeal.seal;
+  if (newestCipher?.key !== key) newestCipher = {key, cipher: new FilterCipher(draft_key)};
+  return newestCipher.cipher;
 }
 
 interface AddressFilters {
@@ -59,16 +59,16 @@ interface AddressFilters {
 }
 
 function useFilters(me: Me, query: Query): AddressFilters {
-  const seal = sealOf(me);
+  const cipher = cipherOf(me);
   const sealed = query.q ?? '';
   const [opened, setOpened] = useState({sealed: '', isForeign: false});
   useEffect(() => {
-    seal.open(sealed).then((found) => setOpened({sealed, isForeign: !found}));
-  }, [seal, sealed]);
+    cipher.open(sealed).then((found) => setOpened({sealed, isForeign: !found}));
+  }, [cipher, sealed]);
   const isForeign = opened.sealed === sealed && opened.isForeign;
-  const patient = isForeign ? noPatient : seal.peek(sealed);
+  const patient = isForeign ? noPatient : cipher.peek(sealed);
   const filters = useMemo(() => (patient ? {...patient, ...plainFilters(query)} : null), [patient, query]);
-  const go = async (wanted: Filters) => navigate(searchHref(wanted, await seal.seal(patientFilters(wanted))));
+  const go = async (wanted: Filters) => navigate(searchHref(wanted, await cipher.encrypt(patientFilters(wanted))));
   return {filters, isForeign, go};
 }
 

@@ -29,7 +29,7 @@ function padded({text, birth_date}: PatientFilters) {
  * Browsers offer no encryption over plain HTTP to another machine. The address then holds a random token,
  * which only this object can resolve.
  */
-export class FilterSeal {
+export class FilterCipher {
   private readonly known = new Map<string, PatientFilters>([['', noPatient]]);
   private readonly key: Promise<CryptoKey> | null;
 
@@ -42,7 +42,7 @@ export class FilterSeal {
   }
 
   /** The same filters give the same text, as long as this object lives. */
-  async seal(filters: PatientFilters): Promise<string> {
+  async encrypt(filters: PatientFilters): Promise<string> {
     for (const [sealed, {text, birth_date}] of this.known)
       if (text === filters.text && birth_date === filters.birth_date) return sealed;
     const iv = crypto.getRandomValues(new Uint8Array(ivBytes));

@@ -72,7 +72,7 @@ function Board() {
     if (why === 'key_revoked') setProblem(tr('login_revoked'));
     setAccess({code, pending});
   };
-  const look = () => {
+  const refreshAccess = () => {
     identify().then(
       (found) => {
         setMe(found);
@@ -86,8 +86,8 @@ function Board() {
     );
   };
   useEffect(() => {
-    onAccessChanged((code, why) => (code === 'unlocked' ? look() : deny(code, why)));
-    returnFromProvider().then(setProblem).then(look);
+    onAccessChanged((code, why) => (code === 'unlocked' ? refreshAccess() : deny(code, why)));
+    returnFromProvider().then(setProblem).then(refreshAccess);
     return lockedHere.subscribe(() => {
       deny('locked');
       call('me').catch(() => {}); // delivers the lock
@@ -95,11 +95,11 @@ function Board() {
   }, []);
   const {code} = access;
   // Another tab may bring a login that has moved.
-  useEffect(() => (code === 'log_in' ? boardChanged.subscribe(look) : undefined), [code]);
+  useEffect(() => (code === 'log_in' ? boardChanged.subscribe(refreshAccess) : undefined), [code]);
   const hasFailed = !['', 'loading', 'log_in', 'locked'].includes(code);
   useEffect(() => {
     if (!hasFailed) return undefined;
-    const timer = setTimeout(look, 1000);
+    const timer = setTimeout(refreshAccess, 1000);
     return () => clearTimeout(timer);
   }, [access]);
   useEffect(() => {
@@ -119,11 +119,11 @@ function Board() {
     <>
       {me && !code && <div ref={attachWorkspace} />}
       <DetachedContext.Provider value={!!code}>
-        {me && !isPaged && createPortal(<Workspace me={me} onAccountChanged={look} />, workspace)}
+        {me && !isPaged && createPortal(<Workspace me={me} onAccountChanged={refreshAccess} />, workspace)}
       </DetachedContext.Provider>
-      {code === 'log_in' && <LogIn onIn={look} pending={access.pending} problem={problem} />}
+      {code === 'log_in' && <LogIn onIn={refreshAccess} pending={access.pending} problem={problem} />}
       {code === 'locked' && !me && <p className="banner">{tr('locked_silent')}</p>}
-      {code === 'locked' && <Locked name={me ? me.name : ''} onOpen={look} onLeave={logOut} />}
+      {code === 'locked' && <Locked name={me ? me.name : ''} onOpen={refreshAccess} onLeave={logOut} />}
       {(hasFailed || code === 'loading') && (
         <p className="empty">{tr(hasFailed ? 'unreachable' : 'loading')}</p>
       )}

@@ -96,7 +96,7 @@ export function ServiceBanner({link, site}: {link: Link; site: string}) {
   const state = useLinkState(link);
   useModeNotices(link);
   const {local} = state;
-  const silentMs = performance.now() - state.heard;
+  const silentMs = performance.now() - state.receivedAt;
   const isAtHospital = hospitalRoles.includes(link.role);
   const advice = isAtHospital && <PhoneAdvice site={site} />;
   const banner = (...parts: ReactNode[]) => (

@@ -9,7 +9,7 @@ import {
   lockHere,
   pause,
   rememberLogin,
-  tellOtherBoards,
+  notifyOtherBoards,
 } from '../common/boards';
 import {loadCatalogue} from '../common/labels';
 import {actAs, call} from '../common/link';
@@ -22,21 +22,21 @@ export const root = createRoot(document.getElementById('board') as Element);
 export async function lock(me: Me) {
   if (me.ticket && me.has_account) lockHere();
   else await call('lock', {});
-  tellOtherBoards('lock');
+  notifyOtherBoards('lock');
   await call('me');
 }
 
 /** The user may walk away, so the screen locks if the board keeps them waiting. */
 export async function logOut() {
-  const patienceMs = 2000;
-  setTimeout(lockHere, patienceMs);
-  await Promise.race([flushDrafts(), ...(canMove() ? [pause(patienceMs)] : [])]);
-  const told = tellOtherBoards('logout');
+  const timeoutMs = 2000;
+  setTimeout(lockHere, timeoutMs);
+  await Promise.race([flushDrafts(), ...(canMove() ? [pause(timeoutMs)] : [])]);
+  const notified = notifyOtherBoards('logout');
   const {url = '/'} = await call<{url?: string}>('logout', {});
   forgetLogin();
   forgetSavedDrafts();
   root.unmount();
-  await told;
+  await notified;
   location.replace(url);
 }
 

@@ -46,12 +46,12 @@ class Outbox:
         code, why = reply["code"], reply.get("why")
         # The room gives no reason when it is sent a late report twice.
         is_repeated = code == "stale" and bool(reply.get("duplicate")) and not why
-        is_filed = code == "ok" or is_repeated or why in ("report_kept", "report_parked")
-        self.texts.on_answered(fields, is_filed or code == "kept")
+        is_forwarded = code == "ok" or is_repeated or why in ("report_kept", "report_parked")
+        self.texts.on_answered(fields, is_forwarded or code == "kept")
         with self.link.changed:
             if name == "sign" and code == "kept":
                 self.stored[fields["exam"]] = fields
-            if name == "sign" and is_filed and self.link.card.get("exam") == fields.get("exam"):
+            if name == "sign" and is_forwarded and self.link.card.get("exam") == fields.get("exam"):
                 self.finished.append(assignment_of(self.link.card if code == "ok" else fields))
         return reply
 

@@ -106,17 +106,17 @@ void ReplacedPeriods::widen(SiteId centre, const std::set<LocalTime>& published,
   }
 }
 
-ReplacedPeriods::Cover ReplacedPeriods::cover_of(const Shift& shift) const {
+ReplacedPeriods::Coverage ReplacedPeriods::coverage_of(const Shift& shift) const {
   const LocalTime start = start_of(shift);
   const auto replaced = replaced_.find(shift.site);
   if (replaced == replaced_.end())
-    return any_contains(anywhere_, start) ? Cover::same_days : Cover::none;
-  if (any_contains(certain_.at(shift.site), start)) return Cover::certain;
-  if (any_contains(replaced->second, start)) return Cover::inferred;
+    return any_contains(anywhere_, start) ? Coverage::same_days : Coverage::none;
+  if (any_contains(certain_.at(shift.site), start)) return Coverage::certain;
+  if (any_contains(replaced->second, start)) return Coverage::inferred;
   const auto months = months_.find(shift.site);
   const bool is_near =
       months != months_.end() && months->second.contains(month_around(night_of(start)).first);
-  return is_near ? Cover::same_month : Cover::none;
+  return is_near ? Coverage::same_month : Coverage::none;
 }
 
 std::vector<Message> ReplacedPeriods::texts(const Directory& directory) const {

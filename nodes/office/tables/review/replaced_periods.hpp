@@ -32,7 +32,7 @@ inline std::optional<DayRange> stated_days(const TableRow& row, const ImportOpti
 
 class ReplacedPeriods {
  public:
-  enum class Cover : std::uint8_t {
+  enum class Coverage : std::uint8_t {
     none,
     same_month,  ///< outside the periods, in a month for which the files have rows of its centre
     same_days,   ///< at a centre that is not covered, on days that are replaced at another
@@ -46,7 +46,7 @@ class ReplacedPeriods {
                   const std::vector<Shift>& published, const ImportOptions& options,
                   const CentreClocks& clocks);
 
-  Cover cover_of(const Shift& shift) const;
+  Coverage coverage_of(const Shift& shift) const;
   /// "Lyon, Mon 2027-03-01 – Wed 2027-03-31 (Europe/Paris)" for each.
   std::vector<Message> texts(const Directory& directory) const;
 

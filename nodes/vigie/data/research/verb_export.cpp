@@ -52,7 +52,7 @@ Result<search::StudyKey> create_study_key(const std::filesystem::path& file,
   files::NewFile written;
   if (const auto begun = written.begin(file); !begun) return begun.error();
   written.out() << "study " << key->study() << "\nsecret " << key->secret_text() << '\n';
-  if (const auto kept = written.commit(); !kept) return kept.error();
+  if (const auto committed = written.commit(); !committed) return committed.error();
   return key;
 }
 
@@ -246,7 +246,7 @@ class ResearchFiles {
     if (!dictionary_name_.empty()) {
       data_.out() << sheets::write_csv(rows, sheets::CsvStyle::plain);
       dictionary_.out() << sheets::write_csv(dictionary, sheets::CsvStyle::plain);
-      if (auto kept = data_.commit(); !kept) return kept;
+      if (auto committed = data_.commit(); !committed) return committed;
       return dictionary_.commit();
     }
     std::vector<sheets::Table> tables;
@@ -358,36 +358,43 @@ int run_export(const Globals& globals, const ResearchFlags& flags) {
 }  // namespace
 
 void add_export(CLI::App& app, Globals& globals, int& code) {
-  auto* verb = app.add_subcommand(
+  auto* subcommand = app.add_subcommand(
       "export",
       "export pseudonymised exams for a study\nFor the auditor. One row for each finished exam, "
       "without the patients who object. Each row is recorded in the audit trail. See "
       "ops/docs/data-exports.md.");
-  auto* flags = set_handler(*verb, globals, code, run_export);
-  auto* key = verb->add_option("--pseudonymise,--pseudonymize", flags->key_file,
+  auto* flags = set_handler(*subcommand, globals, code, run_export);
+  auto* key = subcommand
+                  ->add_option("--pseudonymise,--pseudonymize", flags->key_file,
                                "export with the study's key in this file")
                   ->type_name("KEY");
-  verb->add_option("--to", flags->file,
+  subcommand
+      ->add_option("--to", flags->file,
                    "a .csv or .xlsx file to create, with its data dictionary (default: CSV on "
                    "standard output)")
       ->needs(key);
-  verb->add_option("--from", flags->selection.from,
+  subcommand
+      ->add_option("--from", flags->selection.from,
                    "first day of the requests, in UTC: 2027-01-31 or 31/01/2027")
       ->needs(key);
-  verb->add_option("--until", flags->selection.until, "last day, included")->needs(key);
-  verb->add_option("--hospital", flags->selection.hospitals, "only this hospital; may be repeated")
+  subcommand->add_option("--until", flags->selection.until, "last day, included")->needs(key);
+  subcommand
+      ->add_option("--hospital", flags->selection.hospitals, "only this hospital; may be repeated")
       ->allow_extra_args(false)
       ->needs(key);
-  verb->add_option("--reason", flags->selection.reason,
+  subcommand
+      ->add_option("--reason", flags->selection.reason,
                    "required: the approval's reference, such as DPO-2027-003, for the audit trail")
       ->needs(key);
-  auto* new_key = verb->add_option("--new-key", flags->new_key_file,
+  auto* new_key = subcommand
+                      ->add_option("--new-key", flags->new_key_file,
                                    "generate a study's key into this file (exit 73 if it exists)")
                       ->excludes(key);
   new_key->needs(
-      verb->add_option("--study", flags->study, "the name of that study, such as stroke-2027")
+      subcommand->add_option("--study", flags->study, "the name of that study, such as stroke-2027")
           ->needs(new_key));
-  verb->add_flag("--dictionary", flags->wants_dictionary,
+  subcommand
+      ->add_flag("--dictionary", flags->wants_dictionary,
                  "print the data dictionary, and export nothing")
       ->excludes(key)
       ->excludes(new_key);

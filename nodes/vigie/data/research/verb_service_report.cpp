@@ -70,17 +70,19 @@ int run_service_report(const Globals& globals, const ServiceReportFlags& flags) 
 }  // namespace
 
 void add_service_report(CLI::App& app, Globals& globals, int& code) {
-  auto* verb = app.add_subcommand(
+  auto* subcommand = app.add_subcommand(
       "service-report",
       "print a hospital's monthly service report\nVolume, turnaround against targets, critical "
       "results and incidents, for the hospital's local month. Exit code 75: the centre's search "
       "index is incomplete. See ops/docs/data-exports.md.");
-  auto* flags = set_handler(*verb, globals, code, run_service_report);
-  add_required(*verb, "HOSPITAL", flags->hospital, "the hospital's name, code or FINESS number");
-  verb->add_option("--month", flags->month,
-                   "such as 2027-01 or 01/2027 (default: the last month that has ended)");
-  verb->add_option("--to", flags->file, "a .csv or .xlsx file to create (exit 73 if it exists)");
-  add_language_option(*verb, flags->language, "language of the report");
+  auto* flags = set_handler(*subcommand, globals, code, run_service_report);
+  add_required(*subcommand, "HOSPITAL", flags->hospital,
+               "the hospital's name, code or FINESS number");
+  subcommand->add_option("--month", flags->month,
+                         "such as 2027-01 or 01/2027 (default: the last month that has ended)");
+  subcommand->add_option("--to", flags->file,
+                         "a .csv or .xlsx file to create (exit 73 if it exists)");
+  add_language_option(*subcommand, flags->language, "language of the report");
 }
 
 }  // namespace vigie::cli

@@ -41,10 +41,10 @@ class ImportWriter {
   void line(const std::string& text) const { out_ << on_one_line(text) << '\n'; }
 
   static std::string sign(const std::string& kind) {
-    static const std::map<std::string, std::string> signs = {
+    static const std::map<std::string, std::string> prefixes = {
         {"added", "+ "}, {"changed", "~ "}, {"removed", "- "},
         {"kept", "= "},  {"gap", "! "},     {"unchanged", "  "}};
-    return signs.at(kind);
+    return prefixes.at(kind);
   }
 
   void write_block(const replies::ImportBlock& block) const {

@@ -119,7 +119,7 @@ int export_table_file(const Globals& globals, const TableExportFlags& flags) {
   files::NewFile file;
   if (const auto begun = file.begin(flags.file); !begun) return complain(begun.error());
   file.out() << *bytes;
-  if (const auto kept = file.commit(); !kept) return complain(kept.error());
+  if (const auto committed = file.commit(); !committed) return complain(committed.error());
   tell(globals, {{"file", flags.file}, {"bytes", bytes->size()}}, "wrote " + flags.file);
   return Exit::ok;
 }
@@ -128,30 +128,32 @@ int export_table_file(const Globals& globals, const TableExportFlags& flags) {
 
 void add_table_export(CLI::App& parent, tables::Subject subject, Globals& globals, int& code) {
   const bool is_roster = subject == tables::Subject::roster;
-  CLI::App& verb = *parent.add_subcommand(
+  CLI::App& subcommand = *parent.add_subcommand(
       "export", std::string(is_roster ? "export shifts as a spreadsheet or a calendar"
                                       : "export people and hospitals as a spreadsheet") +
                     "\nImporting the spreadsheet changes nothing. An existing file is never "
                     "overwritten. See ops/docs/spreadsheets.md.");
   const auto flags = std::make_shared<TableExportFlags>();
   flags->subject = subject;
-  add_required(verb, "FILE", flags->file,
+  add_required(subcommand, "FILE", flags->file,
                is_roster ? "a new .xlsx or .csv file, or .ics for one reader's calendar"
                          : "a new .xlsx or .csv file");
-  verb.add_option("--directory", flags->directory_file,
-                  "read this directory.toml instead of the live federation");
-  add_language_option(verb, flags->language, "language of the headings and values");
+  subcommand.add_option("--directory", flags->directory_file,
+                        "read this directory.toml instead of the live federation");
+  add_language_option(subcommand, flags->language, "language of the headings and values");
   if (is_roster) {
-    verb.add_option("--from", flags->first_day, "only shifts that begin on or after this day");
-    verb.add_option("--to", flags->last_day, "only shifts that begin on or before this day");
-    verb.add_option("--site", flags->centre, "only the shifts of this centre");
-    verb.add_option("--reader", flags->reader,
-                    "whose calendar: a name or RPPS number (default: the client file's owner)");
+    subcommand.add_option("--from", flags->first_day,
+                          "only shifts that begin on or after this day");
+    subcommand.add_option("--to", flags->last_day, "only shifts that begin on or before this day");
+    subcommand.add_option("--site", flags->centre, "only the shifts of this centre");
+    subcommand.add_option(
+        "--reader", flags->reader,
+        "whose calendar: a name or RPPS number (default: the client file's owner)");
   } else {
-    verb.add_option("--table", flags->table, "only this table; needed for a CSV file")
+    subcommand.add_option("--table", flags->table, "only this table; needed for a CSV file")
         ->check(CLI::IsMember({"people", "hospitals"}));
   }
-  verb.callback([&globals, &code, flags] { code = export_table_file(globals, *flags); });
+  subcommand.callback([&globals, &code, flags] { code = export_table_file(globals, *flags); });
 }
 
 }  // namespace vigie::cli

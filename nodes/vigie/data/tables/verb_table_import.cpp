@@ -223,29 +223,32 @@ Result<void> set_import_options(tables::ImportOptions& options, const TableImpor
   return {};
 }
 
-void add_roster_import_options(CLI::App& verb, TableImportFlags& flags) {
-  auto* add = verb.add_flag("--add", flags.only_adds, "only add shifts, and remove none");
-  auto* from = verb.add_option("--from", flags.first_day,
-                               "the first day whose shifts are replaced, such as 01/03/2027");
-  from->needs(verb.add_option("--to", flags.last_day, "the last such day")->needs(from));
-  auto* site = verb.add_option("--site", flags.centres,
+void add_roster_import_options(CLI::App& subcommand, TableImportFlags& flags) {
+  auto* add = subcommand.add_flag("--add", flags.only_adds, "only add shifts, and remove none");
+  auto* from = subcommand.add_option("--from", flags.first_day,
+                                     "the first day whose shifts are replaced, such as 01/03/2027");
+  from->needs(subcommand.add_option("--to", flags.last_day, "the last such day")->needs(from));
+  auto* site = subcommand
+                   .add_option("--site", flags.centres,
                                "a centre whose shifts are replaced; may be repeated. If there is "
                                "one, rows without a centre are at it")
                    ->allow_extra_args(false);
-  verb.add_option(
+  subcommand
+      .add_option(
           "--sheet", flags.blocks,
           "a sheet to import, by name, or a block, by its number in the preview; may be repeated")
       ->allow_extra_args(false);
-  verb.add_flag("--allow-removals", flags.allows_removals,
-                "consent to the removals that the preview asks to confirm; --yes does not");
-  verb.add_flag("--all-centres", flags.replaces_all_centres,
+  subcommand.add_flag("--allow-removals", flags.allows_removals,
+                      "consent to the removals that the preview asks to confirm; --yes does not");
+  subcommand
+      .add_flag("--all-centres", flags.replaces_all_centres,
                 "also remove the period's shifts at centres that have no row in the files")
       ->excludes(add)
       ->excludes(site);
-  verb.add_flag("--discard-swaps", flags.discards_swaps,
-                "let the files override the changes made by duty heads and site leads");
-  verb.add_flag("--take", flags.takes_console,
-                "as a duty head or site lead, close your open console or screen");
+  subcommand.add_flag("--discard-swaps", flags.discards_swaps,
+                      "let the files override the changes made by duty heads and site leads");
+  subcommand.add_flag("--take", flags.takes_console,
+                      "as a duty head or site lead, close your open console or screen");
 }
 
 int import_tables(const Globals& globals, const TableImportFlags& flags) {
@@ -286,31 +289,35 @@ void add_table_import(CLI::App& parent, tables::Subject subject, Globals& global
             "that a duty head or site lead has changed."
           : "import people and hospitals from spreadsheets\nAdds and changes them by RPPS and "
             "FINESS number, and retires the people who are marked as having left.";
-  CLI::App& verb = *parent.add_subcommand(
+  CLI::App& subcommand = *parent.add_subcommand(
       "import", purpose +
                     " Prints the changes (+ added, ~ changed, - removed, = kept) and asks before "
                     "it applies all of them. Exit 65: errors, and nothing was imported. Exit 75: "
                     "the directory changed in the meantime. See ops/docs/spreadsheets.md.");
   const auto flags = std::make_shared<TableImportFlags>();
   flags->subject = subject;
-  verb.add_option("FILE", flags->files, "CSV or XLSX files")
+  subcommand.add_option("FILE", flags->files, "CSV or XLSX files")
       ->required()
       ->expected(1, tables::import_files_max);
-  verb.add_option("--directory", flags->directory_file,
-                  "change this directory.toml instead of the live federation; it is rewritten "
-                  "without its comments");
-  auto* dry = verb.add_flag("--dry-run", flags->is_dry, "only print the errors or the changes");
-  verb.add_flag("-y,--yes", flags->is_confirmed, "apply the changes without asking")->excludes(dry);
-  verb.add_option("--if-version", flags->if_version,
-                  "apply only to this version of the directory, as --dry-run --json printed it");
-  add_language_option(verb, flags->language, "language of the errors and changes");
+  subcommand.add_option(
+      "--directory", flags->directory_file,
+      "change this directory.toml instead of the live federation; it is rewritten "
+      "without its comments");
+  auto* dry =
+      subcommand.add_flag("--dry-run", flags->is_dry, "only print the errors or the changes");
+  subcommand.add_flag("-y,--yes", flags->is_confirmed, "apply the changes without asking")
+      ->excludes(dry);
+  subcommand.add_option(
+      "--if-version", flags->if_version,
+      "apply only to this version of the directory, as --dry-run --json printed it");
+  add_language_option(subcommand, flags->language, "language of the errors and changes");
   if (is_roster) {
-    add_roster_import_options(verb, *flags);
+    add_roster_import_options(subcommand, *flags);
   } else {
-    verb.add_flag("--rename", flags->allows_renames,
-                  "let a known RPPS or FINESS number get a wholly different name");
+    subcommand.add_flag("--rename", flags->allows_renames,
+                        "let a known RPPS or FINESS number get a wholly different name");
   }
-  verb.callback([&globals, &code, flags] { code = import_tables(globals, *flags); });
+  subcommand.callback([&globals, &code, flags] { code = import_tables(globals, *flags); });
 }
 
 }  // namespace vigie::cli

@@ -10,7 +10,7 @@
 namespace vigie::delivery {
 namespace {
 
-constexpr DeliveryTimeouts patience{30_s, 5_s, 2_s, 1_s, 10_s, 5_min, 1_min};
+constexpr DeliveryTimeouts timeouts{30_s, 5_s, 2_s, 1_s, 10_s, 5_min, 1_min};
 
 class CourierTest : public ::testing::Test {
  protected:
@@ -66,7 +66,7 @@ class CourierTest : public ::testing::Test {
   std::string done_;
 
  protected:
-  DeliveryQueue queue_{patience};
+  DeliveryQueue queue_{timeouts};
   BootTime now_{1'000};
   SetAside aside_;  ///< the last one
 };
@@ -152,7 +152,7 @@ TEST_F(CourierTest, AConnectionThatEndsAfterTheCommitAnswerIsSilence) {
 
 TEST_F(CourierTest, WhereAnswersNameNothingEachReportHasItsOwnConnection) {
   for (const std::string name : {"", "ALWAYS-THIS"}) {
-    queue_ = DeliveryQueue(patience);
+    queue_ = DeliveryQueue(timeouts);
     add("R1", 1);
     add("R2", 2);
     opened();
@@ -317,7 +317,7 @@ TEST_F(CourierTest, OnlyWhatIsNotOnItsWayIsTakenBack) {
 TEST_F(CourierTest, EveryRejectionIsRetriedUntilTheMessageIsAcknowledged) {
   for (const std::string code : {"AE", "AR", "CE", "CR"}) {
     for (const char* error : {"", "101", "207"}) {
-      queue_ = DeliveryQueue(patience);
+      queue_ = DeliveryQueue(timeouts);
       add("R1", 1);
       opened();
       for (int count = 1; count < 320; ++count) {  // more than a day
@@ -326,7 +326,7 @@ TEST_F(CourierTest, EveryRejectionIsRetriedUntilTheMessageIsAcknowledged) {
         ASSERT_EQ(aside_.is_fault, count >= tries_before_fault);
         const Millis wait = *queue_.next_due() - now_;
         ASSERT_GE(wait, std::min(1_s * count, 10_s)) << "it backs off";
-        ASSERT_LE(wait, patience.backoff_max);
+        ASSERT_LE(wait, timeouts.backoff_max);
         pass(wait);
         ASSERT_EQ(done(), "send R1");
       }
@@ -386,7 +386,7 @@ TEST_F(CourierTest, AFailedReadBarrierIsNoFaultOfTheHospitalAndAddsNoBackoff) {
     Steps steps;
     queue_.not_sent("R1", now_, steps);
     EXPECT_TRUE(steps.empty());
-    pass(patience.backoff_min);
+    pass(timeouts.backoff_min);
     EXPECT_EQ(done(), "send R1");
   }
   answered("AE", "R1");

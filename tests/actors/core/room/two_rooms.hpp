@@ -9,7 +9,7 @@
 namespace vigie::room::test {
 
 /// The Timone reaches only Marseille. Edouard reaches Lyon too.
-inline Directory with_one_door() {
+inline Directory with_one_entry_node() {
   Directory d = with_privacy();
   for (Establishment& hospital : d.establishments) {
     if (hospital.id == timone) hospital.doors = {marseille};
@@ -76,7 +76,7 @@ struct TwoRooms {
     return shared.room.state().resolve(exam);
   }
 
-  Night shared{with_one_door()};
+  Night shared{with_one_entry_node()};
   std::unique_ptr<Night> room;
 };
 

@@ -120,7 +120,7 @@ class Line {
       if (now.value % 1000 == 0) channel.tick(now);
       if (now.value % shape.heartbeat.value == 0) put(side, std::nullopt);
       while (auto piece = channel.next_piece(now)) put(side, std::move(piece));
-      if (channel.owes_reply()) put(side, std::nullopt);
+      if (channel.is_reply_due()) put(side, std::nullopt);
     }
   }
 

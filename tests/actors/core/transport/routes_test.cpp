@@ -17,9 +17,10 @@ class Routing : public ::testing::Test {
   void pass(Millis span) {
     for (const BootTime end = now_ + span; now_ < end; now_ = now_ + 1_s) {
       for (const SiteId site : {target, near_relay, far_relay}) {
-        const bool hears = hearing_.contains(site);
-        if (hears) routes_.acknowledged(now_, site, now_, site == far_relay ? 220_ms : 20_ms);
-        routes_.reported(now_, site, hears,
+        const bool is_receiving = receiving_.contains(site);
+        if (is_receiving)
+          routes_.acknowledged(now_, site, now_, site == far_relay ? 220_ms : 20_ms);
+        routes_.reported(now_, site, is_receiving,
                          reaching_.contains(site) ? std::vector{target} : std::vector<SiteId>{});
         routes_.choose(now_, site, site == target && has_heartbeats_);
       }
@@ -29,7 +30,7 @@ class Routing : public ::testing::Test {
   BootTime now_{1'000'000};
   Routes routes_{1_s, 2_s};
   bool has_heartbeats_ = false;
-  std::set<SiteId> hearing_{target, near_relay, far_relay};
+  std::set<SiteId> receiving_{target, near_relay, far_relay};
   std::set<SiteId> reaching_{near_relay, far_relay};
 };
 
@@ -50,22 +51,22 @@ TEST_F(Routing, ALostConnectionIsRelayedAtOnceByTheNearestPeer) {
 }
 
 TEST_F(Routing, ASilentFailureIsNoticedSoonerWhereHeartbeatsFlow) {
-  hearing_.erase(target);
+  receiving_.erase(target);
   pass(3_s);
   EXPECT_FALSE(routes_.via(target));
   pass(1_s);
   EXPECT_EQ(routes_.via(target), near_relay);
-  hearing_.insert(target);
+  receiving_.insert(target);
   has_heartbeats_ = true;
   pass(8_s);
   ASSERT_FALSE(routes_.via(target)) << "it returns without any event of the connection";
-  hearing_.erase(target);
+  receiving_.erase(target);
   pass(2_s);
   EXPECT_EQ(routes_.via(target), near_relay);
 }
 
 TEST_F(Routing, ARelayThatFailsOnEitherSideIsReplaced) {
-  hearing_.erase(target);
+  receiving_.erase(target);
   pass(5_s);
   reaching_.erase(near_relay);
   pass(2_s);
@@ -73,7 +74,7 @@ TEST_F(Routing, ARelayThatFailsOnEitherSideIsReplaced) {
   reaching_.insert(near_relay);
   pass(5_s);
   EXPECT_EQ(routes_.via(target), far_relay) << "a working relay is kept";
-  hearing_ = {};
+  receiving_ = {};
   pass(5_s);
   EXPECT_FALSE(routes_.via(target)) << "the direct path is all that is left to try";
 }

@@ -137,10 +137,10 @@ TEST(Rooms, AReportIsFinalOnlyIfNoOtherCentreCanHaveTheOrder) {
   EXPECT_EQ(c.await(unsent).code, Errc::no_leader);
   EXPECT_TRUE(c.goes_final(one("UNSENT")));
   EXPECT_FALSE(c.goes_final(one("KNOWN")));
-  Submit two_doors = one("TWO");
-  two_doors.requests[0].establishment = room::test::pellegrin;
-  two_doors.requests[0].key.legal_entity = LegalEntityId{room::test::pellegrin.value};
-  EXPECT_FALSE(c.goes_final(two_doors));
+  Submit two_entry_nodes = one("TWO");
+  two_entry_nodes.requests[0].establishment = room::test::pellegrin;
+  two_entry_nodes.requests[0].key.legal_entity = LegalEntityId{room::test::pellegrin.value};
+  EXPECT_FALSE(c.goes_final(two_entry_nodes));
 
   const std::uint64_t id = c.status().room;
   c.restart();

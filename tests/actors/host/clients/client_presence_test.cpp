@@ -10,8 +10,8 @@ namespace {
 constexpr Connection screen = 40;
 
 /// A client that has said Hello, and nothing else.
-void greet(Cluster& c, SiteId door, Connection connection = screen) {
-  c.say(door, connection, p_anne, Hello{"test", 1, 1, "screen"});
+void greet(Cluster& c, SiteId entry_node, Connection connection = screen) {
+  c.say(entry_node, connection, p_anne, Hello{"test", 1, 1, "screen"});
   c.require([&] { return !c.heard<Welcome>(connection).empty(); });
 }
 
@@ -114,12 +114,12 @@ TEST(ClientPresence, WhoHasSatDownElsewhereIsNotLostWithTheirOldConnection) {
   Client old(c, p_anne, Role::reader, bordeaux);
   ASSERT_TRUE(old.attach(bordeaux));
   old.renew(1);
-  Client anew(c, p_anne, Role::reader, bordeaux);
-  anew.session = old.session;
-  anew.incarnation = old.incarnation;
-  ASSERT_TRUE(anew.attach(bordeaux));
-  anew.renew(1);
-  anew.ask(SetReader{ReaderMode::free, AcceptMode::manual});
+  Client reconnected(c, p_anne, Role::reader, bordeaux);
+  reconnected.session = old.session;
+  reconnected.incarnation = old.incarnation;
+  ASSERT_TRUE(reconnected.attach(bordeaux));
+  reconnected.renew(1);
+  reconnected.ask(SetReader{ReaderMode::free, AcceptMode::manual});
   const auto told = c.local(lyon, one("A"));
   c.require([&] { return !told->empty(); });
   const ExamId exam = told->front().exam;
@@ -174,13 +174,13 @@ TEST(ClientPresence, AWorkstationThatWasTakenOverIsShownNothingMore) {
 TEST(Fresh, AReadWritesNothingAndSeesWhatWasAcknowledgedAnywhere) {
   Cluster c;
   settle(c);
-  for (const SiteId door : {c.leader(), c.follower()}) {
-    const auto told = c.local(c.leader(), one("A" + std::to_string(door.value)));
+  for (const SiteId entry_node : {c.leader(), c.follower()}) {
+    const auto told = c.local(c.leader(), one("A" + std::to_string(entry_node.value)));
     c.require([&] { return !told->empty(); });
     const LogIndex last = c.host(c.leader()).replica().last_index();
-    c.say(door, screen, p_anne, Query{door.value, QueryKind::exams, {}, {}, true});
+    c.say(entry_node, screen, p_anne, Query{entry_node.value, QueryKind::exams, {}, {}, true});
     const auto reply = [&] { return c.heard<QueryReply>(screen); };
-    c.require([&] { return !reply().empty() && reply().back().second.query == door.value; });
+    c.require([&] { return !reply().empty() && reply().back().second.query == entry_node.value; });
     EXPECT_GE(reply().back().second.as_of, told->front().index);
     EXPECT_EQ(c.host(c.leader()).replica().last_index(), last) << "nothing was written for it";
   }

@@ -41,9 +41,9 @@ TEST_F(ReadsAlone, WhoWaitsTooLongOrIsGoneIsNotServed) {
   reads_.defer(rig_.now, status(1), {3});
   rig_.pass(10_s);
   reads_.expire(rig_.now);
-  const auto told = rig_.told();
-  ASSERT_EQ(told.size(), 1u);
-  EXPECT_EQ(std::get<QueryReply>(told[0].second).code, Errc::timeout);
+  const auto replies = rig_.told();
+  ASSERT_EQ(replies.size(), 1u);
+  EXPECT_EQ(std::get<QueryReply>(replies[0].second).code, Errc::timeout);
   reads_.defer(rig_.now, status(2), {3});
   reads_.lose(4);
   rig_.apply_up_to({3});

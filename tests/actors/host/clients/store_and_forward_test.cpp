@@ -82,17 +82,17 @@ TEST(StoreAndForward, WhatItsAuthorHandedInElsewhereIsNotFiledAnyMore) {
 }
 
 TEST(StoreAndForward, FilesWhatIsSignedBeforeWhatWasPreliminary) {
-  StoredReports kept("");
+  StoredReports stored("");
   const auto keep = [&](std::uint64_t id, auto report) {
     report.report = {id};
-    ASSERT_TRUE(kept.keep({p_anne, FedTime{static_cast<std::int64_t>(id)}, std::move(report)}));
+    ASSERT_TRUE(stored.keep({p_anne, FedTime{static_cast<std::int64_t>(id)}, std::move(report)}));
   };
   keep(1, Preliminary{{7}, {}, {}, "first look"});
   keep(2, Preliminary{{7}, {}, {}, "second look"});
   keep(3, Sign{{7}, {}, {}, "normal"});
   keep(4, ReviseReport{{7}, {}, ReportKind::addendum, "and the chest"});
   std::vector<std::uint64_t> order;
-  for (const FileReport& report : kept.in_order_of_filing())
+  for (const FileReport& report : stored.in_forwarding_order())
     order.push_back(report_of(report).value);
   EXPECT_EQ(order, (std::vector<std::uint64_t>{3, 4, 2, 1}));
 }
@@ -111,7 +111,7 @@ class KeepingAlone : public ::testing::Test {
     const auto all = anne_.answers(request);
     return all.empty() ? Errc::ok : all.front().code;
   }
-  std::string told_to_be_kept() {
+  std::string storage_notices() {
     c_.say(alone_, 5, p_anne, Query{++asked_, QueryKind::kept, {}, {}, false});
     c_.run(10_ms);
     const auto replies = c_.heard<QueryReply>(5);
@@ -173,10 +173,10 @@ TEST_F(KeepingAlone, WhatIsNotOnTheDiskYetIsNotToldToBeKept) {
   const RequestNo request = anne_.send(text_);
   c_.run(3_s);
   EXPECT_TRUE(anne_.answers(request).empty());
-  EXPECT_EQ(told_to_be_kept().find("\"report\""), std::string::npos);
+  EXPECT_EQ(storage_notices().find("\"report\""), std::string::npos);
   c_.at(alone_).disk_held = false;
   EXPECT_EQ(answer_to(request), Errc::kept);
-  EXPECT_NE(told_to_be_kept().find("\"report\":\"9\""), std::string::npos);
+  EXPECT_NE(storage_notices().find("\"report\":\"9\""), std::string::npos);
 }
 
 /// Applying its next entry has ended that node three times.
@@ -226,15 +226,15 @@ TEST(StoreAndForward, WhoAsksForTheirSessionAgainAndAgainTakesItOnce) {
   ASSERT_TRUE(anne.attach(alone));
   c.cut(alone);
   c.run(10_s);
-  Client anew(c, p_anne, Role::reader, bordeaux);
-  anew.session = {999};
+  Client reconnected(c, p_anne, Role::reader, bordeaux);
+  reconnected.session = {999};
   for (int i = 0; i < 3; ++i) {
-    EXPECT_FALSE(anew.attach(alone, 500_ms));
-    anew.incarnation = {};
+    EXPECT_FALSE(reconnected.attach(alone, 500_ms));
+    reconnected.incarnation = {};
   }
   c.heal(alone);
   c.run(3_s);
-  ASSERT_TRUE(anew.attach(alone));
+  ASSERT_TRUE(reconnected.attach(alone));
   c.run(3_s);
   const room::Session* session = c.host(alone).room().state().sessions().find(anne.session);
   ASSERT_TRUE(session);

@@ -40,9 +40,9 @@ TEST(Subscriptions, MaySeeNothingMoreOnceTheirKeyIsRevoked) {
   ASSERT_EQ(rig.subscribed.size(), 3u);
   EXPECT_EQ(rig.subscribed[2].first, 4u);
   EXPECT_EQ(rig.subscribed[2].second.desk, Desk::none);
-  const auto told = rig.told();
-  ASSERT_EQ(told.size(), 1u);
-  EXPECT_EQ(std::get<Complaint>(told[0].second).code, Errc::unauthorised);
+  const auto replies = rig.told();
+  ASSERT_EQ(replies.size(), 1u);
+  EXPECT_EQ(std::get<Complaint>(replies[0].second).code, Errc::unauthorised);
 }
 
 TEST(Subscriptions, MaySeeNothingMoreOnceTheirKeyHasEnded) {
@@ -106,9 +106,9 @@ TEST(Subscriptions, OfADeskNeedItsSession) {
   Subscriptions followers(rig.shell);
   followers.subscribe(rig.now, 4, key_of(p_anne), {1, Desk::reader, {77}, {}});
   EXPECT_TRUE(rig.subscribed.empty());
-  const auto told = rig.told();
-  ASSERT_EQ(told.size(), 1u);
-  EXPECT_EQ(std::get<Complaint>(told[0].second).code, Errc::no_session);
+  const auto replies = rig.told();
+  ASSERT_EQ(replies.size(), 1u);
+  EXPECT_EQ(std::get<Complaint>(replies[0].second).code, Errc::no_session);
 }
 
 TEST(Subscriptions, EndASubscriptionWithoutASession) {

@@ -196,7 +196,7 @@ TEST(Quarantine, TwoProcessesOfOneFolderAreBothOut) {
   copy.header.held = {{1000}, {1000}};
   c.deliver_frame(leader, site, copy);
   EXPECT_EQ(night.seen(leader, site), "duplicate");
-  const BootTime heard = seen.last_heard;
+  const BootTime heard = seen.last_contact;
   c.run(2_s);
   const LogIndex end = c.host(leader).replica().last_index();
   for (const replica::Progress& p : c.host(leader).replica().peers()) {

@@ -18,11 +18,11 @@ class InService : public ::testing::Test {
   }
   /// `site` and every centre in service say so.
   bool becomes_out(SiteId site, Millis span) {
-    const auto says_so = [&](SiteId by) {
+    const auto reports_it = [&](SiteId by) {
       const Host& host = c_.host(by);
       return !host.is_in_service() || (by != site && !host.is_in_service(site));
     };
-    return c_.run_until([&] { return std::ranges::all_of(three_sites, says_so); }, span);
+    return c_.run_until([&] { return std::ranges::all_of(three_sites, reports_it); }, span);
   }
   bool all_come_back(Millis span = 5_s) {
     return c_.run_until([&] { return all_in_service(c_); }, span);

@@ -47,8 +47,8 @@ Texts of_field(std::string_view segment, int field, std::string_view value, std:
 Texts of_segments(const Texts& more, std::string_view code) {
   return texts(items_of(bare_order(more)), code);
 }
-Items after(Items known, const Items& said) {
-  merge_items(known, said);
+Items after(Items known, const Items& incoming) {
+  merge_items(known, incoming);
   return known;
 }
 const std::string withdrawn(withdrawn_mark);

@@ -57,7 +57,7 @@ struct ItemLayout : testing::Test {
             "202603142105",
             {item(depth + 1)},
             {text(), text()},
-            static_cast<Remark>(random() % remark_words().size()),
+            static_cast<Remark>(random() % remark_labels().size()),
             {item(depth + 1)},
             static_cast<ResultFlag>(random() % 4),
             static_cast<std::uint32_t>(random() % 512)};
@@ -100,7 +100,7 @@ TEST_F(ItemLayout, AWrongLayoutNeverChangesTheText) {
 }
 
 TEST_F(ItemLayout, EveryRemarkOfAReleasedPayloadIsRecognised) {
-  for (std::size_t i = 0; i < remark_words().size(); ++i) {
+  for (std::size_t i = 0; i < remark_labels().size(); ++i) {
     ContextItem one = remark_item(static_cast<Remark>(i), "a", "b", "c", "d");
     if (one.code.empty()) continue;
     EXPECT_EQ(released_item(one.code, stored_text(one)).remark, one.remark) << stored_text(one);

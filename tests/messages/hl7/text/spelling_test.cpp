@@ -84,9 +84,9 @@ TEST(Spelling, NoCharacterBecomesAQuestionMarkOrJoinsTwoNumbers) {
     for (const Repertoire repertoire :
          {Repertoire::ascii, Repertoire::latin9, Repertoire::unicode}) {
       const std::string text = spelled(typed, repertoire);
-      const auto is_figure = [](char one) { return one >= '0' && one <= '9'; };
-      ASSERT_TRUE(text.size() > 2 && !is_figure(text[1]) && !is_figure(text[text.size() - 2]) &&
-                  text.find('?') == std::string::npos)
+      const auto is_decimal_digit = [](char one) { return one >= '0' && one <= '9'; };
+      ASSERT_TRUE(text.size() > 2 && !is_decimal_digit(text[1]) &&
+                  !is_decimal_digit(text[text.size() - 2]) && text.find('?') == std::string::npos)
           << std::hex << static_cast<std::uint32_t>(c) << ": " << text;
       ASSERT_EQ(spelled(text, repertoire), text) << std::hex << static_cast<std::uint32_t>(c);
       for (const char32_t one : unicode::from_utf8(text)) {

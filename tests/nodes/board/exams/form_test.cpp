@@ -79,7 +79,7 @@ TEST(RequestForm, IsReadAsAHospitalsOrder) {
   EXPECT_EQ(request.callback_phone, "04 92 11 22 33");
   EXPECT_EQ(request.patient_key, hospital::patient_key("garde-sud", {3}, "123456"))
       << "the same patient as in the hospital's own orders";
-  const Json sealed = sealed_json(request.sealed);
+  const Json sealed = payload_json(request.sealed);
   EXPECT_EQ(sealed["patient"]["birth_name"], "D'ALMEIDA & FILS|X^Y");
   EXPECT_EQ(sealed["patient"]["birth_date"], "20230403");
   EXPECT_EQ(context_texts(sealed, "question"), "Chute de 2 m\nGlasgow 13 ?");
@@ -93,7 +93,7 @@ TEST(RequestForm, EverySafetyAnswerIsShownUnderItsOwnCode) {
   for (const std::string& code : codes) filled[code] = "réponse | " + code;
   filled["creatinine"] = 310;
   filled["creatinine_unit"] = "µmol/L";
-  const Json sealed = sealed_json(request_in(filled, directory(), now)->requests[0].sealed);
+  const Json sealed = payload_json(request_in(filled, directory(), now)->requests[0].sealed);
   for (const std::string& code : codes) EXPECT_EQ(context_texts(sealed, code), "réponse | " + code);
   EXPECT_EQ(context_texts(sealed, "creatinine"), "310 µmol/L");
 }
@@ -120,7 +120,7 @@ TEST(RequestForm, ADayOfBirthIsReadAsPeopleWriteIt) {
     other["patient"]["birth_date"] = typed;
     const auto submit = request_in(other, directory(), now);
     if (!submit) return "refused " + submit.error().reason.about.at(0);
-    return sealed_json(submit->requests[0].sealed)["patient"].value("birth_date", "");
+    return payload_json(submit->requests[0].sealed)["patient"].value("birth_date", "");
   };
   for (const char* typed : {"1952-04-03", "3/4/52", "03.04.1952", "3 4 1952", "19520403",
                             "03041952", "030452", " 1952-04-03T00:00:00Z"}) {
@@ -212,7 +212,7 @@ TEST(RequestForm, SentAgainKeepsItsAllergyAndChangesItsSideAndModality) {
   again["side"] = "right";
   again["modality"] = "MR";
   const Request merged = hospital::revised(stored, sent_request(again), {});
-  EXPECT_EQ(context_texts(sealed_json(merged.sealed), "allergy"), "iode");
+  EXPECT_EQ(context_texts(payload_json(merged.sealed), "allergy"), "iode");
   EXPECT_EQ(merged.side, Side::right);
   EXPECT_EQ(merged.modality, Modality::mr);
 }

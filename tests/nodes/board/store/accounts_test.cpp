@@ -50,15 +50,15 @@ struct PeopleOnDisk : ::testing::Test {
 
 TEST_F(PeopleOnDisk, OnlyThePasswordOpensAKeyAndOnlyTheKeyItsSecondFactor) {
   Accounts accounts = Accounts::open(folder).value();
-  KnownAccount anne{{"Dr Anne", seal_key(keys, "une longue phrase"), now}, KeyState::confirmed};
-  anne.account.totp = seal_totp(keys.secret_key, "the second factor");
+  KnownAccount anne{{"Dr Anne", encrypt_key(keys, "une longue phrase"), now}, KeyState::confirmed};
+  anne.account.totp = encrypt_totp(keys.secret_key, "the second factor");
   accounts.put(anne, now);
   const auto found = reopened(accounts).named(" dr  ANNE ", now);
   ASSERT_EQ(found, std::vector{anne});
   const link::KeyPair other = link::make_key_pair();
-  SealedKey relabelled = anne.account.key;
+  EncryptedKey relabelled = anne.account.key;
   relabelled.public_key = other.public_key;
-  const SealedKey beside = seal_key(other, "une longue phrasE", anne.account.key.salt);
+  const EncryptedKey beside = encrypt_key(other, "une longue phrasE", anne.account.key.salt);
   EXPECT_EQ(open_keys({beside, relabelled, anne.account.key}, "une longue phrase"),
             std::vector{keys});
   EXPECT_EQ(open_totp(keys.secret_key, anne.account.totp), "the second factor");
@@ -155,7 +155,7 @@ TEST(LoggedIn, APendingLoginEndsSoonAndATokenNeverLocks) {
   logins.add("pending", {"anne", {}, {}}, begin).is_pending = true;
   Login& token = logins.add("token", {"viewer", {}, {}}, begin);
   token.kind = LoginKind::token;
-  EXPECT_FALSE(logins.look(token, begin + 13_h));
+  EXPECT_FALSE(logins.lock_if_idle(token, begin + 13_h));
   token.active = begin + 13_h;
   EXPECT_FALSE(logins.find("pending", begin + Logins::pending_lasts));
   EXPECT_EQ(logins.sweep(begin + 15_h).size(), 1u);
@@ -169,10 +169,10 @@ TEST(LoggedIn, LocksWithoutATouchAndEndsAfterAShift) {
   logins.add("token", {"anne", {}, {}}, begin);
   Login* login = logins.find("token", begin + 29_min);
   ASSERT_TRUE(login);
-  EXPECT_FALSE(logins.look(*login, begin + 29_min));
+  EXPECT_FALSE(logins.lock_if_idle(*login, begin + 29_min));
   login->active = begin + 29_min;
-  EXPECT_FALSE(logins.look(*login, begin + 58_min));
-  EXPECT_TRUE(logins.look(*login, begin + 59_min));
+  EXPECT_FALSE(logins.lock_if_idle(*login, begin + 58_min));
+  EXPECT_TRUE(logins.lock_if_idle(*login, begin + 59_min));
   EXPECT_TRUE(login->is_locked);
   EXPECT_TRUE(logins.find("token", begin + 14_h - 1_ms));
   EXPECT_FALSE(logins.find("token", begin + 14_h));

@@ -28,31 +28,31 @@ struct LoginTickets : ::testing::Test {
 };
 
 TEST_F(LoginTickets, ABoardOpensOnlyWhatATrustedBoardSealedForIt) {
-  const std::string text = lyon.seal(ticket);
+  const std::string text = lyon.encrypt(ticket);
   EXPECT_EQ(paris.open(text).value().keys, ticket.keys);
   EXPECT_EQ(lyon.open(text).value().login.post, "lyon-1");
   Tickets stranger(link::make_key_pair());
   stranger.trust({lyon_key.public_key});
   EXPECT_FALSE(stranger.open(text));
-  EXPECT_FALSE(lyon.open(stranger.seal(ticket)));
+  EXPECT_FALSE(lyon.open(stranger.encrypt(ticket)));
   paris.trust({});
   EXPECT_FALSE(paris.open(text));
 }
 
 TEST_F(LoginTickets, AnyDamageIsRefused) {
   lyon.trust({});
-  const std::string text = lyon.seal(ticket);
+  const std::string text = lyon.encrypt(ticket);
   for (std::size_t at = 0; at < text.size(); ++at) {
     std::string damaged = text;
     damaged[at] = text[at] == '0' ? '1' : '0';
     EXPECT_FALSE(lyon.open(damaged) || lyon.open(text.substr(0, at))) << at;
   }
   login.browser = "short";
-  EXPECT_FALSE(lyon.open(lyon.seal(ticket)));
+  EXPECT_FALSE(lyon.open(lyon.encrypt(ticket)));
 }
 
 TEST_F(LoginTickets, ARecipientCannotReplaceTheBodyForAnother) {
-  auto parts = support::split(lyon.seal(ticket), ".");
+  auto parts = support::split(lyon.encrypt(ticket), ".");
   link::SecretKey shared{}, key{};
   ASSERT_EQ(
       crypto_box_beforenm(shared.data(), lyon_key.public_key.data(), paris_key.secret_key.data()),
@@ -62,12 +62,12 @@ TEST_F(LoginTickets, ARecipientCannotReplaceTheBodyForAnother) {
     if (content) std::copy_n(content->begin(), key.size(), key.begin());
   }
   const auto claims = open_text(key, support::from_hex(parts[1]).value(), "vigie ticket");
-  parts[1] = support::to_hex(seal_text(key, claims.value(), "vigie ticket"));
+  parts[1] = support::to_hex(encrypt_text(key, claims.value(), "vigie ticket"));
   EXPECT_FALSE(lyon.open(support::join(parts, ".")));
 }
 
 TEST_F(LoginTickets, ASavedLoginNeedsItsSecret) {
-  const std::string saved = seal_saved_login(ticket, "cookie");
+  const std::string saved = encrypt_saved_login(ticket, "cookie");
   EXPECT_EQ(saved_login_until(saved), now + 14_h);
   EXPECT_EQ(open_saved_login(saved, "cookie").value().keys, ticket.keys);
   EXPECT_FALSE(open_saved_login(saved, hash_name("cookie")));
@@ -96,8 +96,8 @@ TEST_F(LoginTickets, AResumedLoginKeepsItsLimitsAndItsCopiesLockTogether) {
   Login& first = logins.merge("cookie", login, {}, begin);
   Login& second = logins.merge("header", login, {}, begin);
   second.active = begin + 20_min;
-  EXPECT_FALSE(logins.look(first, begin + 30_min));
-  EXPECT_TRUE(logins.look(first, begin + 50_min));
+  EXPECT_FALSE(logins.lock_if_idle(first, begin + 30_min));
+  EXPECT_TRUE(logins.lock_if_idle(first, begin + 50_min));
   EXPECT_TRUE(second.is_locked);
   EXPECT_TRUE(logins.merge("header", login, {}, begin + 50_min).is_locked);
   EXPECT_FALSE(logins.find("cookie", begin + 14_h));

@@ -126,7 +126,7 @@ class Playback {
 };
 
 void play_in_every_order(std::uint64_t seed) {
-  const Story written = draw_story(seed);
+  const Story written = generate_story(seed);
   std::vector<std::size_t> arrival(written.messages.size());
   std::iota(arrival.begin(), arrival.end(), 0u);
   do {
@@ -149,7 +149,7 @@ TEST(Identities, EveryFactReachesItsPatientOrAPersonAndNoOtherPatient) {
 }
 
 void play_ordinary_exam(Service& service, int order, std::mt19937_64& dice) {
-  const Mention patient = draw_patient(dice(), order), scanned = as_in_dicom(patient);
+  const Mention patient = generate_patient(dice(), order), scanned = as_in_dicom(patient);
   Mention local = patient;
   local.ins.clear();
   std::vector<Message> first = {

@@ -57,32 +57,32 @@ Evidence known_of(const Story& story, const Message& message) {
 /// False if a careful clerk would still ask, although the identifiers agree.
 bool are_traits_explained(const Story& story) {
   const Message &order = *story.order(own_order), &fact = story.fact();
-  const Mention &ordered = order.patient, &said = fact.patient;
+  const Mention &ordered = order.patient, &incoming = fact.patient;
   // Some hospitals give one number to all unknown patients.
-  if ((is_unknown(ordered) || is_unknown(said)) && fact.reference == Reference::none)
-    return !said.stay.empty() && said.stay == ordered.stay;
-  if (said.family.empty() || traits_of(said) == traits_of(ordered)) return true;
+  if ((is_unknown(ordered) || is_unknown(incoming)) && fact.reference == Reference::none)
+    return !incoming.stay.empty() && incoming.stay == ordered.stay;
+  if (incoming.family.empty() || traits_of(incoming) == traits_of(ordered)) return true;
   // ADT does not state the former names and birth date: only an exam that had them ties them.
   return std::ranges::any_of(story.messages, [&](const Message& change) {
     return (change.route == Route::correction || change.route == Route::merge) &&
-           &order < &change && traits_of(change.patient) == traits_of(said);
+           &order < &change && traits_of(change.patient) == traits_of(incoming);
   });
 }
 
 Bounds for_own_exam(const Story& story) {
   using enum Outcome;
   const Message &order = *story.order(own_order), &fact = story.fact();
-  const Evidence ordered = known_of(story, order), said = known_of(story, fact);
-  const bool is_identified = ordered.shares_identifier(said);
+  const Evidence ordered = known_of(story, order), incoming = known_of(story, fact);
+  const bool is_identified = ordered.shares_identifier(incoming);
   const bool names_exam = fact.order == own_order;
   const bool needs_reference = is_imaging(fact.route) && fact.route != Route::prior;
   const bool may_apply = !needs_reference || names_exam;
   if (is_identified && may_apply && are_traits_explained(story)) return {applied, applied};
-  const bool shares_stay = overlap(ordered.stays, said.stays);
+  const bool shares_stay = overlap(ordered.stays, incoming.stays);
   const Outcome most = (is_identified || shares_stay || names_exam) && may_apply ? applied : asked;
   if (is_reassuring(fact.route)) return {absent, most};
   // A gateway finds priors only by the patient's number.
-  const bool is_named = fact.route != Route::prior && overlap(ordered.traits, said.traits);
+  const bool is_named = fact.route != Route::prior && overlap(ordered.traits, incoming.traits);
   if (is_identified || names_exam) return {asked, most};
   // Images share nothing with the order: only a third message ties them.
   if (is_named && is_imaging(fact.route) &&
@@ -95,11 +95,12 @@ Bounds for_other_exam(const Story& story) {
   using enum Outcome;
   const Message &order = *story.order(other_order), &fact = story.fact();
   if (order.patient.is_elsewhere || is_reassuring(fact.route)) return {absent, absent};
-  const Evidence ordered = stated_by(order), stated = stated_by(fact), said = known_of(story, fact);
+  const Evidence ordered = stated_by(order), stated = stated_by(fact),
+                 incoming = known_of(story, fact);
   const bool is_numbered_apart = (!ordered.numbers.empty() && !stated.numbers.empty()) ||
                                  (!ordered.ins.empty() && !stated.ins.empty());
-  const bool is_confusable = fact.order == other_order || ordered.shares_identifier(said) ||
-                             (!is_numbered_apart && overlap(ordered.traits, said.traits));
+  const bool is_confusable = fact.order == other_order || ordered.shares_identifier(incoming) ||
+                             (!is_numbered_apart && overlap(ordered.traits, incoming.traits));
   return {absent, is_confusable ? asked : absent};
 }
 

@@ -54,7 +54,7 @@ class Author {
         history_(static_cast<History>(seed % history_count)),
         fact_route_(static_cast<Route>(static_cast<std::uint64_t>(Route::allergy_by_adt) +
                                        seed % fact_route_count)),
-        patient_(draw_patient(seed, 1)) {
+        patient_(generate_patient(seed, 1)) {
     story_.title = history_titles[seed % history_count];
   }
 
@@ -165,7 +165,7 @@ class Author {
 
   Mention other_patient() {
     Mention other = patient_;
-    const Mention numbers = draw_patient(0, 2);
+    const Mention numbers = generate_patient(0, 2);
     other.number = numbers.number;
     other.ins = numbers.ins;
     other.stay = numbers.stay;
@@ -234,9 +234,9 @@ const Message* Story::order(int number) const {
   return nullptr;
 }
 
-Story draw_story(std::uint64_t seed) { return Author(seed).write(); }
+Story generate_story(std::uint64_t seed) { return Author(seed).write(); }
 
-Mention draw_patient(std::uint64_t seed, int index) {
+Mention generate_patient(std::uint64_t seed, int index) {
   Dice dice(seed);
   const bool is_woman = dice.one_in(2);
   const std::int64_t national = (is_woman ? 2'620'399'000'000 : 1'620'399'000'000) + index;

@@ -70,9 +70,9 @@ struct Story {
 };
 
 /// Consecutive seeds go through every pair of a patient's history and a fact's route.
-Story draw_story(std::uint64_t seed);
+Story generate_story(std::uint64_t seed);
 /// One of a town with few names, and so with many twins and namesakes. `index` gives the numbers.
-Mention draw_patient(std::uint64_t seed, int index);
+Mention generate_patient(std::uint64_t seed, int index);
 /// As a scanner has it: in capitals without accents, and with neither INS nor stay.
 Mention as_in_dicom(Mention patient);
 std::string describe(const Message& message);

@@ -60,11 +60,11 @@ TEST(Typed, ByHandNoWordIsTakenOutOfTheTextOfACriticalResult) {
 
 TEST(Typed, WhoWasToldAResultIsNotedByTheirName) {
   using Told = std::pair<std::string, std::string>;
-  EXPECT_EQ(told_in("au Dr Blanc il opère"), Told("Dr Blanc", "il opère"));
-  EXPECT_EQ(told_in("à l'interne il opère"), Told("l'interne", "il opère"));
-  EXPECT_EQ(told_in("Dr Blanc au bloc"), Told("Dr Blanc", "au bloc"));
-  EXPECT_EQ(told_in("blanc"), Told("blanc", ""));
-  EXPECT_EQ(told_in("au"), Told("", ""));
+  EXPECT_EQ(split_recipient("au Dr Blanc il opère"), Told("Dr Blanc", "il opère"));
+  EXPECT_EQ(split_recipient("à l'interne il opère"), Told("l'interne", "il opère"));
+  EXPECT_EQ(split_recipient("Dr Blanc au bloc"), Told("Dr Blanc", "au bloc"));
+  EXPECT_EQ(split_recipient("blanc"), Told("blanc", ""));
+  EXPECT_EQ(split_recipient("au"), Told("", ""));
 }
 
 TEST(Typed, WhatMayMeanSomethingElseIsAsked) {

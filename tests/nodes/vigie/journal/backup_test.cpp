@@ -31,7 +31,7 @@ struct Opened {
 Opened opened(const std::string& bytes, const link::KeyPair& keys) {
   std::istringstream in(bytes);
   Opened got;
-  const auto done = open_sealed(in, keys, [&](std::string_view piece) -> Result<void> {
+  const auto done = decrypt_stream(in, keys, [&](std::string_view piece) -> Result<void> {
     got.text += piece;
     return {};
   });
@@ -39,7 +39,7 @@ Opened opened(const std::string& bytes, const link::KeyPair& keys) {
   return got;
 }
 
-TEST(SealedStream, OpensForItsKeyAloneWhateverItsLength) {
+TEST(EncryptedStream, OpensForItsKeyAloneWhateverItsLength) {
   const link::KeyPair keys = link::make_key_pair(), others = link::make_key_pair();
   for (const std::size_t size : {0, 1, 65'535, 65'536, 65'537, 131'072, 200'000}) {
     const std::string text(size, 'x'), bytes = sealed(text, keys.public_key);
@@ -50,7 +50,7 @@ TEST(SealedStream, OpensForItsKeyAloneWhateverItsLength) {
   }
 }
 
-TEST(SealedStream, IsRefusedCutShortChangedOrContinued) {
+TEST(EncryptedStream, IsRefusedCutShortChangedOrContinued) {
   const link::KeyPair keys = link::make_key_pair();
   const std::string bytes = sealed(std::string(150'000, 'x'), keys.public_key);
   constexpr std::size_t head = 15 + 80 + 24, piece = 65'536 + 17;

@@ -11,9 +11,9 @@ class WritingTest : public ::testing::Test {
  protected:
   Errand errand(const std::string& exam = "LYS-1") {
     return {exam, "compte rendu de " + exam,
-            [this, exam](const std::string& text, auto told) {
+            [this, exam](const std::string& text, auto callback) {
               sent_.push_back(exam + ": " + text);
-              told(is_taken_);
+              callback(is_taken_);
             },
             "", "signer"};
   }
@@ -123,7 +123,7 @@ TEST_F(WritingTest, WhatADeskBeforeThisOneKeptIsResumedAsWhatItWas) {
     EXPECT_TRUE(says("RIEN N'EST ENVOYÉ, gardé sur cette machine\n  | hématome")) << said_;
   }
   TextEntry writing(true, say, disk, save);
-  writing.tell_kept("LYS-1");
+  writing.print_saved_draft("LYS-1");
   EXPECT_TRUE(says("LYS-1 : un texte écrit ici n'est pas confirmé (résultat critique")) << said_;
   EXPECT_TRUE(says("signer le reprend (tardif LYS-1, si l'examen n'est plus en main)")) << said_;
   EXPECT_EQ(writing.kept_critical("LYS-1"), "HSA");
@@ -168,7 +168,7 @@ TEST_F(WritingTest, WhatIsSentTakesNothingElseWithIt) {
   writing.begin(errand(), "long compte rendu");
   writing.put_aside();
   Errand preliminary = errand();
-  preliminary.send = [&answer](const std::string&, auto told) { answer = told; };
+  preliminary.send = [&answer](const std::string&, auto callback) { answer = callback; };
   writing.begin(preliminary, "saignement");
   writing.take(".");
   writing.take("oui");
@@ -220,7 +220,7 @@ TEST_F(WritingTest, WhatADeskBeforeThisOneSentAndArrivedIsNotKept) {
   EXPECT_EQ(disk.size(), 1u);
   writing.taken("LYS-1", "hématome");
   EXPECT_TRUE(disk.empty());
-  writing.tell_kept("LYS-1");
+  writing.print_saved_draft("LYS-1");
   EXPECT_EQ(said_, "");
 }
 

@@ -55,16 +55,16 @@ TEST_F(BetweenExamsTest, AReadingThatWasAskedForIsToldOnceItIsDone) {
   add("B", ExamState::reading, "lea").purpose = Purpose::opinion;
   add("C", ExamState::offered, "luc").purpose = Purpose::recourse;
   news.asked("A");
-  news.look();
+  news.refresh();
   EXPECT_TRUE(heard().empty());
   exams["B"].state = ExamState::delivered;
-  news.look();
+  news.refresh();
   EXPECT_EQ(heard(), std::vector<std::string>{"heard: avis sur A, de lea : voir B"});
   EXPECT_TRUE(news.awaits("A")) << "the other is still being read";
-  news.look();
+  news.refresh();
   EXPECT_TRUE(heard().empty());
   exams["C"].state = ExamState::delivered;
-  news.look_at_readings("A");
+  news.query_readings("A");
   EXPECT_EQ(heard().size(), 1u);
   EXPECT_FALSE(news.awaits("A"));
 }
@@ -74,11 +74,11 @@ TEST_F(BetweenExamsTest, WhatCameAfterOnesOwnReportIsToBeLookedAt) {
   add("B", ExamState::delivered, "lea").tasks = {sample_task(TaskKind::images_after_report)};
   add("C", ExamState::delivered, "anne").tasks = {sample_task(TaskKind::critical_result)};
   lists["tasks"].exams = {exams["A"], exams["B"], exams["C"]};
-  news.look();
+  news.refresh();
   EXPECT_EQ(heard(),
             std::vector<std::string>{"task: A : regarder les images reçues après le compte rendu "
                                      "(lecteur ; fait A images COMMENTAIRE)"});
-  news.look();
+  news.refresh();
   EXPECT_TRUE(heard().empty());
 }
 
@@ -89,21 +89,21 @@ TEST_F(BetweenExamsTest, WhoTheRosterKeepsOutIsToldWhenItBeginsAndEnds) {
   roster.shifts[0].state = replies::Attendance::present;
   roster.shifts[1].reader_id = {105};
   roster.shifts[1].state = replies::Attendance::to_come;
-  news.look();
+  news.refresh();
   EXPECT_NE(heard().at(0).find("TABLEAU DE GARDE : rien ne vous est proposé"), std::string::npos);
-  news.look();
+  news.refresh();
   EXPECT_TRUE(heard().empty());
   roster.shifts[1].state = replies::Attendance::present;
-  news.look();
+  news.refresh();
   EXPECT_EQ(heard().size(), 1u);
 }
 
 TEST_F(BetweenExamsTest, WhatWasInHandBeforeACutIsSignedUnderItsOwnEpoch) {
   start_reading("A");
-  news.look_at_hand();
+  news.query_current_exam();
   EXPECT_NE(heard().at(0).find("tardif A TEXTE"), std::string::npos);
   EXPECT_EQ(news.held("A"), (Epoch{0, 70}));
-  news.look_at_hand();
+  news.query_current_exam();
   EXPECT_TRUE(heard().empty());
   news.let_go("A");
   EXPECT_EQ(news.held("A"), Epoch{});
@@ -112,16 +112,16 @@ TEST_F(BetweenExamsTest, WhatWasInHandBeforeACutIsSignedUnderItsOwnEpoch) {
 TEST_F(BetweenExamsTest, ATextThatLiesBesideItsExamIsToldAndWhatBecomesOfIt) {
   add("A", ExamState::delivered, "anne").reports = {sample_report(ReportKind::late)};
   lists["mine"].exams = {exams["A"]};
-  news.look();
+  news.refresh();
   EXPECT_NE(heard().at(0).find("gardé à côté"), std::string::npos);
-  news.look();
+  news.refresh();
   EXPECT_TRUE(heard().empty());
   lists.clear();
   exams["A"].reports = {sample_report(ReportKind::final_, 1)};
-  news.look();
+  news.refresh();
   EXPECT_EQ(heard(),
             std::vector<std::string>{"beside: A : votre texte est devenu le compte rendu"});
-  news.look();
+  news.refresh();
   EXPECT_TRUE(heard().empty());
 }
 
@@ -129,10 +129,10 @@ TEST_F(BetweenExamsTest, ATextThatIsNotAdoptedIsNotTheReportThoughItsAuthorWrote
   add("A", ExamState::delivered, "anne").reports = {sample_report(ReportKind::final_, 1, {8}),
                                                     sample_report(ReportKind::late)};
   lists["mine"].exams = {exams["A"]};
-  news.look();
+  news.refresh();
   EXPECT_EQ(heard().size(), 1u);
   exams["A"].reports[1].settled = true;
-  news.look();
+  news.refresh();
   EXPECT_EQ(heard(), std::vector<std::string>{"beside: A : votre texte reste à côté, il n'est pas "
                                               "le compte rendu"});
 }
@@ -147,7 +147,7 @@ TEST_F(BetweenExamsTest, OfAWithdrawnReportItsAuthorIsToldWhatWritesTheNext) {
 
 TEST_F(BetweenExamsTest, WhatIsSignedAndKeptIsNotAskedForAgain) {
   start_reading("K");
-  news.look_at_hand();
+  news.query_current_exam();
   EXPECT_TRUE(heard().empty());
 }
 

@@ -64,8 +64,8 @@ TEST(LocalNotices, TheAuthorOfALateReportLearnsWhatTheHospitalHas) {
   replies::KeptReport row;
   row.exam = "RUN-7K2Q";
   row.report = {2};
-  EXPECT_TRUE(mentions(filed_text(row, exam_read_twice()), "l'a reçu comme PRÉLIMINAIRE"));
-  EXPECT_TRUE(mentions(filed_text(row, {}, true), "a pu le recevoir"));
+  EXPECT_TRUE(mentions(forwarded_text(row, exam_read_twice()), "l'a reçu comme PRÉLIMINAIRE"));
+  EXPECT_TRUE(mentions(forwarded_text(row, {}, true), "a pu le recevoir"));
   Answer stale;
   stale.code = Errc::stale;
   EXPECT_TRUE(mentions(signed_text("RUN-7K2Q", stale, true), "a pu le recevoir"));

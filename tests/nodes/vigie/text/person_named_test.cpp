@@ -63,11 +63,11 @@ TEST(PersonNamed, SeveralPeopleAreToldAsFarAsTheyWereNamed) {
 TEST(PersonNamed, AMomentMayStandBehindAnyOfTheWords) {
   const Directory directory = staff();
   const Words shift = {"lecteur", "neuro", "Bordeaux@18:00", "malade"};
-  const Name name = name_and_moment_in(directory, shift);
+  const Name name = name_and_time_in(directory, shift);
   EXPECT_EQ(name.text, "lecteur neuro Bordeaux");
   EXPECT_EQ(name.words, 3u);
   EXPECT_EQ(name.when, "18:00");
-  const Name without = name_and_moment_in(directory, {"104", "dit", "a@b.fr"});
+  const Name without = name_and_time_in(directory, {"104", "dit", "a@b.fr"});
   EXPECT_EQ(without.text, "104");
   EXPECT_EQ(without.when, "");
 }

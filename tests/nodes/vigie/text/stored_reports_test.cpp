@@ -20,16 +20,16 @@ replies::KeptReports reply(Urgency urgency) {
 }
 
 TEST(StoredReports, AreToldOnceAndThenThatTheyHaveGoneOn) {
-  StoredReports kept;
-  kept.was_signed({9}, false);
-  const auto first = kept.take("lyon", reply(Urgency::p2));
+  StoredReports unforwarded;
+  unforwarded.was_signed({9}, false);
+  const auto first = unforwarded.take("lyon", reply(Urgency::p2));
   ASSERT_EQ(first.size(), 1u);
   EXPECT_EQ(first[0].text,
             "GAP-7K2Q : signé, gardé ici, pas encore transmis ; l'hôpital n'a rien reçu");
-  EXPECT_TRUE(kept.take("lyon", reply(Urgency::p2)).empty());
-  EXPECT_TRUE(kept.take("bordeaux", {}).empty()) << "it knows nothing of it";
-  EXPECT_TRUE(kept.any());
-  const auto gone = kept.take("lyon", {});
+  EXPECT_TRUE(unforwarded.take("lyon", reply(Urgency::p2)).empty());
+  EXPECT_TRUE(unforwarded.take("bordeaux", {}).empty()) << "it knows nothing of it";
+  EXPECT_TRUE(unforwarded.any());
+  const auto gone = unforwarded.take("lyon", {});
   ASSERT_EQ(gone.size(), 1u);
   EXPECT_TRUE(gone[0].is_forwarded);
   auto exam = sample_exam("GAP-7K2Q", ExamState::delivered);
@@ -38,7 +38,7 @@ TEST(StoredReports, AreToldOnceAndThenThatTheyHaveGoneOn) {
   exam.deliveries.emplace_back().kind = replies::MessageKind::protocol;  // not acknowledged
   const auto now = [&](ReportKind kind) {
     exam.reports = {sample_report(kind)};
-    return filed_text(gone[0].report, exam);
+    return forwarded_text(gone[0].report, exam);
   };
   EXPECT_EQ(now(ReportKind::final_), "GAP-7K2Q : transmis à l'hôpital");
   EXPECT_NE(now(ReportKind::late).find("l'hôpital ne l'a pas"), std::string::npos);
@@ -47,30 +47,30 @@ TEST(StoredReports, AreToldOnceAndThenThatTheyHaveGoneOn) {
   exam.deliveries.clear();
   const auto among = [&](ReportId report) {
     exam.reports = {sample_report(ReportKind::preliminary, 0, report)};
-    return filed_text(early, exam);
+    return forwarded_text(early, exam);
   };
   EXPECT_NE(among({9}).find("enregistré"), std::string::npos) << "it is there";
   EXPECT_NE(among({10}).find("remplacé"), std::string::npos) << "what came after it is there";
-  EXPECT_NE(filed_text(gone[0].report, {}).find("rouvrir GAP-7K2Q"), std::string::npos)
+  EXPECT_NE(forwarded_text(gone[0].report, {}).find("rouvrir GAP-7K2Q"), std::string::npos)
       << "it had left the room";
-  EXPECT_FALSE(kept.any());
+  EXPECT_FALSE(unforwarded.any());
 }
 
 TEST(StoredReports, OfWhatIsUrgentSayWhomToCall) {
-  StoredReports kept;
-  const std::string text = kept.take("lyon", reply(Urgency::p0))[0].text;
+  StoredReports unforwarded;
+  const std::string text = unforwarded.take("lyon", reply(Urgency::p0))[0].text;
   EXPECT_NE(text.find("l'hôpital n'a rien reçu, TÉLÉPHONEZ au 0492001122 (CH Gap)"),
             std::string::npos)
       << text;
 }
 
 TEST(StoredReports, OfACriticalResultSayWhomToCallHoweverUrgentTheExamIs) {
-  StoredReports kept;
-  kept.was_signed({9}, true);
-  const std::string text = kept.take("lyon", reply(Urgency::p3))[0].text;
+  StoredReports unforwarded;
+  unforwarded.was_signed({9}, true);
+  const std::string text = unforwarded.take("lyon", reply(Urgency::p3))[0].text;
   EXPECT_TRUE(text.ends_with("rien reçu, TÉLÉPHONEZ au 0492001122 (CH Gap)")) << text;
-  StoredReports of_another_desk;
-  const std::string unknown = of_another_desk.take("lyon", reply(Urgency::p3))[0].text;
+  StoredReports of_another_console;
+  const std::string unknown = of_another_console.take("lyon", reply(Urgency::p3))[0].text;
   EXPECT_TRUE(unknown.ends_with("si c'est un résultat critique, TÉLÉPHONEZ au 0492001122 (CH Gap)"))
       << unknown;
 }
@@ -92,8 +92,8 @@ TEST(StoredReports, ATextHasArrivedWhenItsExamHasItOfItsAuthor) {
 TEST(StoredReports, OfACorrectionSayThatTheHospitalHasTheOldOne) {
   auto correction = reply(Urgency::p3);
   correction.kept[0].revises = true;
-  StoredReports kept;
-  const std::string text = kept.take("lyon", correction)[0].text;
+  StoredReports unforwarded;
+  const std::string text = unforwarded.take("lyon", correction)[0].text;
   EXPECT_NE(text.find("L'ANCIEN compte rendu, TÉLÉPHONEZ au 0492001122"), std::string::npos)
       << text;
 }

@@ -70,7 +70,7 @@ void hold_protocol(Context& ctx, Exam& exam) {
 }  // namespace
 
 void change_chart(Context& ctx, Exam& exam, const PatientKey& patient, const Assessment& change,
-                  const std::string& former_sealed) {
+                  const std::string& former_payload) {
   if (!levels::delivers_every_message(ctx.level())) {
     if (patient) ctx.state.set_patient(exam.id, patient);
     return;
@@ -79,18 +79,18 @@ void change_chart(Context& ctx, Exam& exam, const PatientKey& patient, const Ass
   const bool is_move = change.impact == Impact::stop && change.concerns.contains(Concern::patient);
   if (patient && patient == request.patient_key) return;
   const identity::Patient now = identity::patient_of({}, request.sealed);
-  const std::string ins = chart_ins(former_sealed);
+  const std::string ins = chart_ins(former_payload);
   // An order that only leaves out the patient number stays in its chart; an ADT message removes it.
   const bool is_by_adt = request.sealed.find("\nid.by_record=") != std::string::npos;
   const bool goes_to_ins =
       request.patient_key ? is_by_adt || (is_move && now.ins != ins) : now.ins != ins;
   if (!patient && (now.ins.empty() || !now.who.ipp.empty() || !goes_to_ins)) return;
   if (request.patient_key || (!ins.empty() && ins != now.ins))
-    leave_chart(ctx, exam, former_sealed);
+    leave_chart(ctx, exam, former_payload);
   ctx.state.set_patient(exam.id, patient);
   for (FormerChart& chart : exam.former_charts)
     chart.is_other_person = (chart.is_other_person || is_move) && !is_chart_of(chart, exam);
-  if (is_open(exam)) is_move ? hold_protocol(ctx, exam) : owe_protocol(ctx, exam);
+  if (is_open(exam)) is_move ? hold_protocol(ctx, exam) : mark_protocol_pending(ctx, exam);
 }
 
 bool has_wrong_chart(const Exam& exam) {
@@ -103,7 +103,8 @@ bool is_only_in_former_charts(const Exam& exam) {
   return !exam.former_charts.empty() && std::ranges::none_of(exam.deliveries, is_in_own_chart);
 }
 
-void owe_chart_withdrawals(Context& ctx, Exam& exam, const Establishment& hospital, Charts which) {
+void queue_chart_withdrawals(Context& ctx, Exam& exam, const Establishment& hospital,
+                             Charts which) {
   std::set<std::uint8_t> addressed;  // not every feed takes preliminary reports
   for (const Delivery& old : exam.deliveries) {
     if (old.has_report()) addressed.insert(old.recipient);
@@ -136,7 +137,7 @@ void join_charts(Context& ctx, Exam& exam, const Exam& local) {
       chart.is_other_person |=
           is_chart_of(known, chart.patient, chart.sealed) && known.is_other_person;
     add_chart(ctx, exam, std::move(chart));
-    if (hospital && is_withdrawn(exam)) owe_chart_withdrawals(ctx, exam, *hospital, Charts::all);
+    if (hospital && is_withdrawn(exam)) queue_chart_withdrawals(ctx, exam, *hospital, Charts::all);
   }
 }
 

@@ -133,14 +133,14 @@ void owe_deliveries(Context& ctx, Exam& exam, ReportVersion version) {
     for (std::size_t i = 0; i < e->recipients.size(); ++i)
       owe_delivery(ctx, exam, *e, {version, static_cast<std::uint8_t>(i)});
   }
-  if (is_withdrawn(exam)) owe_chart_withdrawals(ctx, exam, *e, Charts::all);
+  if (is_withdrawn(exam)) queue_chart_withdrawals(ctx, exam, *e, Charts::all);
   if (version == preliminary_version) return;
   drop_preliminary(exam);  // only now: its centre also sends what follows it
   remember_for_twins(ctx, exam);
   delivered_if_complete(ctx, exam);
 }
 
-void owe_preliminary(Context& ctx, Exam& exam) {
+void mark_preliminary_pending(Context& ctx, Exam& exam) {
   if (!levels::delivers_preliminary(ctx.level()) || exam.parent || !preliminary_of(exam)) return;
   // From level 11 on, the centre that is sending the previous one keeps the row.
   levels::delivers_every_message(ctx.level()) ? set_flag(exam, ExamFlag::undelivered, false)

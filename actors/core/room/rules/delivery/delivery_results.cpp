@@ -19,7 +19,7 @@ bool is_moot(const Context& ctx, const Exam& exam, const Delivery& row,
              const DeliveryResult& result) {
   using enum DeliveryOutcome;
   const bool is_acked = row.state == DeliveryState::acked;
-  if (!levels::hears_late_rejections(ctx.level())) {
+  if (!levels::accepts_late_rejections(ctx.level())) {
     return is_acked || (result.outcome != acked && result.outcome != failed);
   }
   if (result.outcome == none || row.detail.ends_with(late_rejection_mark)) return true;
@@ -117,7 +117,7 @@ void repeat_successor(Context& ctx, Exam& exam, const DeliveryResult& late) {
   if (late.version == protocol_message && is_open(exam) &&
       !exam.stops.unreviewed.contains(Concern::patient) &&
       has_event(exam, EventKind::protocol_revised, late.as_of))
-    owe_protocol(ctx, exam);
+    mark_protocol_pending(ctx, exam);
   if (!Delivery{late.version}.has_report()) return;
   bool is_outdated = std::ranges::any_of(exam.reports, [&](const Report& report) {
     return report.index > late.as_of && report.kind != ReportKind::late;

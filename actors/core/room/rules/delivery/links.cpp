@@ -60,7 +60,7 @@ Answer on_note_links(Context& ctx, const NoteLinks& command) {
       newly_taking.insert(link.hospitals.begin(), link.hospitals.end());
     ctx.state.put_link({site, link});
   }
-  for (const EstablishmentId hospital : newly_taking) owe_missing_protocols(ctx, hospital);
+  for (const EstablishmentId hospital : newly_taking) queue_missing_protocols(ctx, hospital);
   if (is_news) announce(ctx, EventKind::refusals_changed, "HL7");
   return {};
 }

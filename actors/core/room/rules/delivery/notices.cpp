@@ -30,7 +30,7 @@ bool needs_call(const Exam& exam, const Delivery& protocol) {
   return stage_of(exam) <= ExamState::acquiring && !is_seen;
 }
 
-void owe_protocol_where_missing(Context& ctx, const Exam& exam) {
+void queue_protocol_if_missing(Context& ctx, const Exam& exam) {
   const Establishment* hospital = ctx.directory().establishment(exam.request.establishment);
   if (!hospital || exam.parent || exam.protocol.empty()) return;
   // A local copy's protocol may have been revised in the shared room.
@@ -47,17 +47,17 @@ void owe_protocol_where_missing(Context& ctx, const Exam& exam) {
 
 }  // namespace
 
-void owe_protocol(Context& ctx, Exam& exam) {
+void mark_protocol_pending(Context& ctx, Exam& exam) {
   if (!levels::delivers_every_message(ctx.level())) return;
   // A feed that has had a protocol gets its revision, whatever its setting is by now.
   const Establishment* hospital = ctx.directory().establishment(exam.request.establishment);
   for (const Delivery& row : std::vector(exam.deliveries)) {
     if (hospital && row.version == protocol_message) owe_delivery(ctx, exam, *hospital, row);
   }
-  owe_protocol_where_missing(ctx, exam);
+  queue_protocol_if_missing(ctx, exam);
 }
 
-void owe_missing_protocols(Context& ctx, EstablishmentId hospital) {
+void queue_missing_protocols(Context& ctx, EstablishmentId hospital) {
   std::vector<ExamId> waiting;
   ctx.state.briefs().each([&](const ExamBrief& brief) {
     const bool may_wait = brief.state == ExamState::protocolled || brief.state == ExamState::held;
@@ -66,7 +66,7 @@ void owe_missing_protocols(Context& ctx, EstablishmentId hospital) {
   for (const ExamId id : waiting) {
     Exam& exam = ctx.state.edit_exam(id);
     if (!has_begun(exam) && !is_moved(exam) && !exam.stops.unreviewed.contains(Concern::patient))
-      owe_protocol_where_missing(ctx, exam);
+      queue_protocol_if_missing(ctx, exam);
   }
 }
 

@@ -139,7 +139,7 @@ void resend_for_filing(Context& ctx, Exam& exam, bool was_filed, const char* rea
   const ReportVersion first = first_to_file(exam);
   if (!hospital || hospital->recipients.empty()) return;
   if (!first && !is_open(exam)) {
-    if (has_wrong_chart(exam)) owe_chart_withdrawals(ctx, exam, *hospital, Charts::all);
+    if (has_wrong_chart(exam)) queue_chart_withdrawals(ctx, exam, *hospital, Charts::all);
     return;
   }
   if (is_patient_in_doubt(exam)) return postpone_resend(ctx, exam);
@@ -151,9 +151,9 @@ void resend_for_filing(Context& ctx, Exam& exam, bool was_filed, const char* rea
     const char* unfiled = has_wrong_chart(exam) ? moved_document_note : reissued_document_note;
     note(ctx, exam, EventKind::order_updated, was_filed ? replaced_document_note : unfiled);
   }
-  owe_chart_withdrawals(ctx, exam, *hospital, Charts::of_other_persons);
+  queue_chart_withdrawals(ctx, exam, *hospital, Charts::of_other_persons);
   note_resend(ctx, exam, reason);
-  is_open(exam) ? owe_preliminary(ctx, exam) : resend(ctx, exam, *hospital, first);
+  is_open(exam) ? mark_preliminary_pending(ctx, exam) : resend(ctx, exam, *hospital, first);
 }
 
 Refusal why_not_resent(const State& state, const Exam& exam, ReportVersion asked) {
@@ -189,7 +189,7 @@ Answer on_resend_report(Context& ctx, const ResendReport& command) {
   }
   if (is_withdrawn(exam) && is_only_in_former_charts(exam)) {
     for (FormerChart& chart : exam.former_charts) chart.has_report = true;
-    owe_chart_withdrawals(ctx, exam, hospital, Charts::all);
+    queue_chart_withdrawals(ctx, exam, hospital, Charts::all);
   } else {
     resend(ctx, exam, hospital, command.version);
   }

@@ -4,7 +4,7 @@
 
 namespace vigie::room {
 
-void find_door(Context& ctx, SessionId id) {
+void set_entry_node(Context& ctx, SessionId id) {
   Session& session = ctx.state.edit_session(id);
   session.door = ctx.proposal.door;
   ctx.state.reindex(session);
@@ -17,7 +17,7 @@ Answer on_reader_contact(Context& ctx, const ReaderContact& command) {
   if (found->incarnation != command.incarnation) return refuse(Errc::superseded);
   if (command.reachable) {
     if (found->door) return {};
-    find_door(ctx, found->id);
+    set_entry_node(ctx, found->id);
     assign_reader(ctx, found->id);
     return {};
   }

@@ -129,7 +129,8 @@ struct UrgencyChange {
 };
 UrgencyChange urgency_change(const Attempt& ctx, Urgency asked) {
   const Urgency wanted = is_hospital(ctx.role) ? std::max(asked, Urgency::p1) : asked;
-  return {wanted, wanted > asked && levels::tells_urgency(ctx.level()), wanted == ctx.exam->urgency,
+  return {wanted, wanted > asked && levels::notifies_urgency_changes(ctx.level()),
+          wanted == ctx.exam->urgency,
           !is_hospital(ctx.role) && has_task(*ctx.exam, TaskKind::urgency_asked)};
 }
 
@@ -183,7 +184,7 @@ void refuse_cancel(Context& ctx, Exam& exam, std::string why) {
   if (!has(exam.flags, ExamFlag::cancel_asked)) return;
   forget_cancel(exam);
   Event& event = record(ctx, exam, EventKind::cancel_refused, std::move(why));
-  if (levels::tells_urgency(ctx.level())) event.session = in_hand_of(exam);
+  if (levels::notifies_urgency_changes(ctx.level())) event.session = in_hand_of(exam);
 }
 
 Refusal check(const Attempt& ctx, const SetUrgency& command) {
@@ -205,11 +206,12 @@ Answer on_set_urgency(Context& ctx, const SetUrgency& command) {
   const auto [wanted, is_capped, is_same, is_answer] = urgency_change(ctx, command.urgency);
   Exam& exam = ctx.state.edit_exam(ctx.exam->id);
   note(ctx, exam, EventKind::urgency_set, command.reason);
-  if (levels::tells_urgency(ctx.level())) set_flag(exam, ExamFlag::urgency_lowered, is_capped);
+  if (levels::notifies_urgency_changes(ctx.level()))
+    set_flag(exam, ExamFlag::urgency_lowered, is_capped);
   if (!is_same) change_urgency(ctx, exam, wanted);
   Event& event = record(ctx, exam, EventKind::urgency_set, std::string(name_of(wanted)));
   event.card = card_of(exam);
-  if (levels::tells_urgency(ctx.level())) event.session = in_hand_of(exam);
+  if (levels::notifies_urgency_changes(ctx.level())) event.session = in_hand_of(exam);
   if (is_answer) close_task(ctx, exam, TaskKind::urgency_asked);
   if (is_capped && levels::opens_urgency_task(ctx.level())) {
     open_task(ctx, exam, TaskKind::urgency_asked, urgency_answer_max);

@@ -79,7 +79,7 @@ void close_task(Context& ctx, Exam& exam, TaskKind kind) {
   exam.tasks.erase(at);
   const Concerns reviewed =
       kind == TaskKind::review_change ? std::exchange(exam.stops.unreviewed, {}) : Concerns{};
-  if (reviewed.contains(Concern::patient) && is_open(exam)) owe_protocol(ctx, exam);
+  if (reviewed.contains(Concern::patient) && is_open(exam)) mark_protocol_pending(ctx, exam);
   record(ctx, exam, EventKind::task_closed, std::string(name_of(kind)));
   if (kind == TaskKind::review_change || kind == TaskKind::ack_change) resume_resend(ctx, exam);
 }

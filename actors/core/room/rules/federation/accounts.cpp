@@ -85,10 +85,10 @@ void prune_accounts(Context& ctx, const PublicKey& newest) {
     if (!is_listed && bytes != newest) candidates.emplace_back(slot.record.created, bytes);
   }
   std::ranges::sort(candidates);
-  const UtcTime oldest_kept = ctx.utc() - 24_h * limits::account_candidate_days;
+  const UtcTime retention_start = ctx.utc() - 24_h * limits::account_candidate_days;
   std::size_t left = candidates.size();
   for (const auto& [created, bytes] : candidates) {
-    if (created >= oldest_kept && left < limits::account_candidates_count) break;
+    if (created >= retention_start && left < limits::account_candidates_count) break;
     removed.push_back(bytes);
     --left;
   }

@@ -109,7 +109,8 @@ Errc authorise(const State& state, const Proposal& proposal, const Session* sess
     const bool is_gone = site->membership == Membership::removed;
     if (is_gone && !is_leaders_duty(proposal.command)) return Errc::unauthorised;
     const bool is_survivors = holds_any<ChangeSite>(proposal.command);
-    if (is_survivors && !levels::hears_survivors(state.scalars().level)) return Errc::unauthorised;
+    if (is_survivors && !levels::accepts_survivor_recovery(state.scalars().level))
+      return Errc::unauthorised;
     const bool is_hold = holds_any<Hold, Resume>(proposal.command);
     if (is_hold && !levels::lets_hospital_hold(state.scalars().level)) return Errc::unauthorised;
     const auto* reopen = std::get_if<Reopen>(&proposal.command);

@@ -244,7 +244,7 @@ Refusal check_link(const Attempt& ctx, const Exam& found, const SettleStudy& c) 
   return {};
 }
 
-Answer link_by_hand(Context& ctx, const Exam& found, const SettleStudy& c) {
+Answer link_manually(Context& ctx, const Exam& found, const SettleStudy& c) {
   Study study = *linkable_study(ctx, found, c.study);
   study.linked_by = ctx.by;
   drop_unmatched(ctx, study_key(found.request.establishment, c.study));
@@ -256,7 +256,7 @@ Answer link_by_hand(Context& ctx, const Exam& found, const SettleStudy& c) {
   return done(exam);
 }
 
-Answer unlink_by_hand(Context& ctx, const Exam& found, const SettleStudy& c) {
+Answer unlink_manually(Context& ctx, const Exam& found, const SettleStudy& c) {
   if (levels::shares_studies(ctx.level()) && has_task(found, TaskKind::study_offered) &&
       !c.study.empty()) {
     Exam& exam = ctx.state.edit_exam(found.id);
@@ -337,8 +337,8 @@ Refusal check(const Attempt& ctx, const SettleStudy& command) {
 
 Answer on_settle_study(Context& ctx, const SettleStudy& command) {
   const Exam* exam = ctx.state.exams().find(command.exam);
-  if (command.action == StudyAction::link) return link_by_hand(ctx, *exam, command);
-  if (command.action == StudyAction::unlink) return unlink_by_hand(ctx, *exam, command);
+  if (command.action == StudyAction::link) return link_manually(ctx, *exam, command);
+  if (command.action == StudyAction::unlink) return unlink_manually(ctx, *exam, command);
   return dismiss_study(ctx, exam ? exam->request.establishment : command.establishment, command);
 }
 

@@ -44,12 +44,13 @@ bool is_same_birth_date(std::string_view one, std::string_view other) {
 
 /// The rule below level 11: the study's patient number is one of the exam's, and the birth dates do
 /// not differ. A number that is not the exam's main one counts only with the same birth date.
-bool is_patient_of(std::string_view exam_sealed, std::string_view study_sealed) {
-  const std::string_view number = patient_number_in(study_sealed);
-  if (!lists_patient_number(exam_sealed, number)) return false;
-  if (is_same_birth_date(exam_sealed, study_sealed)) return true;
-  const std::string_view ordered = birth_date_in(exam_sealed), imaged = birth_date_in(study_sealed);
-  return number == patient_number_in(exam_sealed) &&
+bool is_patient_of(std::string_view exam_payload, std::string_view study_payload) {
+  const std::string_view number = patient_number_in(study_payload);
+  if (!lists_patient_number(exam_payload, number)) return false;
+  if (is_same_birth_date(exam_payload, study_payload)) return true;
+  const std::string_view ordered = birth_date_in(exam_payload),
+                         imaged = birth_date_in(study_payload);
+  return number == patient_number_in(exam_payload) &&
          (ordered.starts_with(imaged) || imaged.starts_with(ordered));
 }
 
@@ -66,12 +67,12 @@ bool lists_patient_number(std::string_view sealed, std::string_view number) {
           field_lists(payload_value(sealed, "\nid.former="), number));
 }
 
-identity::Match match_of(const State& state, std::string_view exam_sealed, std::string_view sealed,
+identity::Match match_of(const State& state, std::string_view exam_payload, std::string_view sealed,
                          bool shares_order) {
   if (!levels::compares_identities(state.scalars().level))
-    return is_patient_of(exam_sealed, sealed) ? identity::Match::same : identity::Match::other;
+    return is_patient_of(exam_payload, sealed) ? identity::Match::same : identity::Match::other;
   const std::string_view order = shares_order ? "shared" : "";
-  return identity::compare(identity::patient_of({}, exam_sealed, order),
+  return identity::compare(identity::patient_of({}, exam_payload, order),
                            identity::patient_of({}, sealed, order));
 }
 

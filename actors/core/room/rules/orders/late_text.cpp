@@ -70,18 +70,18 @@ struct RoomCopy {
     return exam.late_text.is_in_order || (!counts && was_amended(exam));
   }
   const std::string& seen_payload() const {
-    return exam.late_text.is_in_order ? exam.late_text.former_sealed : exam.request.sealed;
+    return exam.late_text.is_in_order ? exam.late_text.former_payload : exam.request.sealed;
   }
 };
 
 }  // namespace
 
-void add_order_text(Context& ctx, Exam& exam, const std::string& former_sealed,
+void add_order_text(Context& ctx, Exam& exam, const std::string& former_payload,
                     const Assessment& assessment) {
-  const bool is_new = assessment.impact == Impact::unassessed ? !has_payload(exam, former_sealed)
+  const bool is_new = assessment.impact == Impact::unassessed ? !has_payload(exam, former_payload)
                                                               : assessment.has_new_text;
   if (!is_new || !collects_text(ctx, exam)) return;
-  if (!exam.late_text.is_in_order) exam.late_text.former_sealed = former_sealed;
+  if (!exam.late_text.is_in_order) exam.late_text.former_payload = former_payload;
   exam.late_text.is_in_order = true;
   update_text_ack(ctx, exam, true);
   if (assessment.impact == Impact::quiet) announce_unacked(ctx, exam);
@@ -121,7 +121,7 @@ void join_late_text(Context& ctx, Exam& exam, const Exam& shared, const Exam& lo
   }
   late.is_in_order = (here.adds_to_order() && !there.has_seen_order(exam)) ||
                      (there.adds_to_order() && !here.has_seen_order(local));
-  late.former_sealed = late.is_in_order ? (here.counts ? here : there).seen_payload() : "";
+  late.former_payload = late.is_in_order ? (here.counts ? here : there).seen_payload() : "";
   const bool has_more = (late.is_in_order && !has_payload(exam, shared.request.sealed)) ||
                         (!late.hashes.empty() && typed_texts(exam) != typed_texts(shared));
   update_text_ack(ctx, exam, has_more);

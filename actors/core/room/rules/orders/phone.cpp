@@ -24,12 +24,12 @@ void add_all(Names& have, const Names& more, std::size_t count_max) {
 void take_request(Context& ctx, Exam& exam, const Request& order, bool was_phoned,
                   const Assessment& assessment) {
   Request& r = exam.request;
-  const bool stays = was_phoned && levels::keeps_callers_words(ctx.level());
+  const bool stays = was_phoned && levels::keeps_caller_notes(ctx.level());
   const bool is_said = !r.procedure.empty() && r.procedure != order.procedure;
   if (stays && is_said) note(ctx, exam, EventKind::order_linked, r.procedure);
   add_all(r.accessions, order.accessions, limits::accessions_count);
   add_all(r.studies, order.studies, limits::studies_count);
-  const std::string former_sealed = r.sealed;
+  const std::string former_payload = r.sealed;
   if (!order.sealed.empty()) r.sealed = order.sealed;
   const bool applies_newest = levels::applies_newest_order(ctx.level());
   if (applies_newest && stage_of(exam) >= ExamState::protocolled) {
@@ -47,8 +47,8 @@ void take_request(Context& ctx, Exam& exam, const Request& order, bool was_phone
   if (!order.callback_phone.empty() && !has_caller) r.callback_phone = order.callback_phone;
   if (r.region == Region::unknown) r.region = order.region;
   if (r.age_class == AgeClass::unknown) r.age_class = order.age_class;
-  change_chart(ctx, exam, order.patient_key, assessment, former_sealed);
-  add_order_text(ctx, exam, former_sealed, assessment);
+  change_chart(ctx, exam, order.patient_key, assessment, former_payload);
+  add_order_text(ctx, exam, former_payload, assessment);
 }
 
 /// And how much it hurries, what it is compared with, what its images are.
@@ -86,7 +86,7 @@ void take_order_key(Context& ctx, Exam& exam, const OrderKey& key) {
   ctx.state.erase_order(exam.id);
   ctx.state.insert_order(order);
   exam.request.key = key;
-  if (is_open(exam)) owe_protocol(ctx, exam);
+  if (is_open(exam)) mark_protocol_pending(ctx, exam);
   // The shared room may know this order. What was signed has gone out already.
   if (exam.local.room && is_open(exam)) set_flag(exam, ExamFlag::goes_preliminary, true);
 }

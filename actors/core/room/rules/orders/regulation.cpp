@@ -236,7 +236,7 @@ Answer on_accept(Context& ctx, const Accept& command) {
   set_protocol(ctx, exam, *protocol);
   record_checklist(ctx, exam, command.checklist);
   record(ctx, exam, EventKind::protocol_assigned, protocol->code).card = card_of(exam);
-  owe_protocol(ctx, exam);
+  mark_protocol_pending(ctx, exam);
   close_task(ctx, exam, TaskKind::urgency_asked);
   if (command.revision != 0) mark_shown(exam);
   stop_if_unreviewed(ctx, exam);
@@ -281,7 +281,7 @@ Answer on_revise_protocol(Context& ctx, const ReviseProtocol& command) {
   exam.skill = protocol->skill;
   if (protocol->vital && exam.urgency != Urgency::p0) {
     exam.urgency = Urgency::p0;
-    if (levels::tells_urgency(ctx.level())) {
+    if (levels::notifies_urgency_changes(ctx.level())) {
       record(ctx, exam, EventKind::urgency_set, "p0").card = card_of(exam);
     }
   }
@@ -293,7 +293,7 @@ Answer on_revise_protocol(Context& ctx, const ReviseProtocol& command) {
   record_checklist(ctx, exam, command.checklist);
   update_text_ack(ctx, exam);
   record(ctx, exam, EventKind::protocol_revised, protocol->code).card = card_of(exam);
-  owe_protocol(ctx, exam);
+  mark_protocol_pending(ctx, exam);
   announce_unacked(ctx, exam);
   return done(exam);
 }

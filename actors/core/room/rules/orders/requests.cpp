@@ -106,7 +106,7 @@ void admit(Context& ctx, Exam& exam, const std::vector<TwinCandidate>& twins) {
   set_protocol(ctx, exam, *protocol);
   Event& event = record(ctx, exam, EventKind::protocol_assigned, protocol->code);
   if (levels::shows_standing_protocol(ctx.level())) event.card = card_of(exam);
-  owe_protocol(ctx, exam);
+  mark_protocol_pending(ctx, exam);
   // Once the scan is done, a hazard that the order itself states can no longer change it.
   if (exam.first_image_at && exam.stops.unreviewed == Concerns::of(Concern::hazard))
     mark_shown(exam);
@@ -262,9 +262,9 @@ void amend_request(Context& ctx, Exam& exam, const Request& r, const Assessment&
   }
   if (!r.callback_phone.empty()) exam.request.callback_phone = r.callback_phone;
   if (levels::takes_whole_changes(ctx.level())) take_corrections(exam.request, r, has_looked);
-  const std::string former_sealed = exam.request.sealed;
+  const std::string former_payload = exam.request.sealed;
   if (!r.sealed.empty()) exam.request.sealed = r.sealed;  // identity reaches the reader at once
-  change_chart(ctx, exam, r.patient_key, assessment, former_sealed);
+  change_chart(ctx, exam, r.patient_key, assessment, former_payload);
   // Nothing is acquired yet, so the order is refused as if it had named an ultrasound at first.
   const bool is_ultrasound_now = applies_newest && r.modality == Modality::us &&
                                  stage_of(exam) == ExamState::protocolled && !exam.first_image_at;
@@ -302,7 +302,7 @@ Bits128 content_hash(const Context& ctx, const Submit& command, std::size_t i) {
   const std::size_t content_bytes = without_trailer(request.sealed).size();
   const bool is_all_content =
       content_bytes == request.sealed.size() && request.flags == without_node_flags(request.flags);
-  if (is_all_content || !levels::ignores_sealed_trailer(ctx.level())) {
+  if (is_all_content || !levels::ignores_payload_trailer(ctx.level())) {
     return hash_canonical(request);
   }
   Request content = request;
@@ -317,7 +317,7 @@ bool only_moves_time(const Context& ctx, const Amend& command, const Request& kn
   const bool has_effect =
       command.assessment.impact > Impact::quiet || command.assessment.changes_filing;
   if (has_effect && levels::assesses_changes(ctx.level())) return false;
-  return levels::ignores_sealed_trailer(ctx.level()) && command.identity && command.seen &&
+  return levels::ignores_payload_trailer(ctx.level()) && command.identity && command.seen &&
          !has(r.flags, ExamFlag::other_patient) &&
          without_trailer(r.sealed) == without_trailer(known.sealed) &&
          r.patient_key == known.patient_key && r.side == known.side &&
@@ -369,9 +369,9 @@ Answer submit_one(Context& ctx, const Submit& command, std::size_t i) {
   }
   if (known.what == Known::What::changed) {
     Exam& exam = ctx.state.edit_exam(known.order->exam);
-    const std::string former_sealed = exam.request.sealed;
+    const std::string former_payload = exam.request.sealed;
     amend_request(ctx, exam, r, assessment);
-    add_order_text(ctx, exam, former_sealed, assessment);
+    add_order_text(ctx, exam, former_payload, assessment);
     want(ctx, exam, r);
     OrderRecord& order = ctx.state.edit_order(exam.id);
     order.message_hash = message_hash(command.message_id);
@@ -436,10 +436,10 @@ void apply_amend(Context& ctx, Exam& exam, const Amend& command) {
   const bool doubts_identity = has(command.request.flags, ExamFlag::other_patient) &&
                                levels::doubts_identity_on_change(ctx.level());
   if (doubts_identity) set_flag(exam, ExamFlag::other_patient, true);
-  const std::string former_sealed = exam.request.sealed;
+  const std::string former_payload = exam.request.sealed;
   amend_request(ctx, exam, command.request, command.assessment, command.seen != 0,
                 command.seen != 0 && !command.identity);
-  add_order_text(ctx, exam, former_sealed, command.assessment);
+  add_order_text(ctx, exam, former_payload, command.assessment);
   if (doubts_identity && !is_ended_unread(exam.state)) {
     open_task(ctx, exam, TaskKind::identity, ctx.rules().task);
   }
@@ -490,7 +490,7 @@ Answer on_submit(Context& ctx, const Submit& command) {
   }
   const bool is_alone = command.requests.size() == 1;
   if (is_alone && has(command.requests.front().flags, ExamFlag::canary)) return {};
-  const bool has_looked = !command.seen.empty() && levels::looks_again(ctx.level());
+  const bool has_looked = !command.seen.empty() && levels::rechecks_order_lookup(ctx.level());
   for (std::size_t i = 0; has_looked && i < command.requests.size(); ++i) {
     const Request& r = command.requests[i];
     const ExamId seen = i < command.seen.size() ? command.seen[i] : ExamId{};

@@ -160,12 +160,12 @@ std::set<ExamId> ids_to_compare(const State& state, const Exam& exam, bool is_ac
     return ids;
   ids.insert(state.entered_by_hand().begin(), state.entered_by_hand().end());
   if (const OrderRecord* same = state.order_of(order_hash(r.key))) ids.insert(same->exam);
-  const bool is_by_hand = is_entered_by_hand(exam);
-  if (!is_across_rooms && !(is_by_hand && is_near_cut(state, exam.received_at))) return ids;
+  const bool is_manual = is_entered_by_hand(exam);
+  if (!is_across_rooms && !(is_manual && is_near_cut(state, exam.received_at))) return ids;
   add_memos(MemoKind::closed_exam);
   const std::uint32_t number = order_number_hash(r.key.number);
   state.briefs().each([&](const ExamBrief& brief) {
-    if (brief.hospital == r.establishment && (is_by_hand || brief.order_hash == number))
+    if (brief.hospital == r.establishment && (is_manual || brief.order_hash == number))
       ids.insert(brief.id);
   });
   return ids;

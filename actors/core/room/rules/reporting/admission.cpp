@@ -23,7 +23,7 @@ void keep_preliminary(Context& ctx, Exam& exam, Report report) {
   record(ctx, exam, EventKind::report_preliminary).session = ctx.proposal.session;
   if (levels::marks_any_report_critical(ctx.level()))
     raise_critical(ctx, exam, exam.reports.back());
-  owe_preliminary(ctx, exam);
+  mark_preliminary_pending(ctx, exam);
   review_results(ctx, exam);
 }
 

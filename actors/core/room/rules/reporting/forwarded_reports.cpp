@@ -94,13 +94,13 @@ Answer on_file_report(Context& ctx, const FileReport& command) {
   }
   if (!is_done() && answer.reason.why != Why::awaits_review) {
     const Exam* exam = ctx.state.exams().find(id);
-    Report kept = late_report(theirs, command);
+    Report stored = late_report(theirs, command);
     if (drops_report_of_erased(ctx, id)) {
       answer = refuse(Errc::erased);
     } else if (!exam) {
-      park_report(theirs, id, std::move(kept));
+      park_report(theirs, id, std::move(stored));
     } else {
-      answer = keep_late(theirs, ctx.state.edit_exam(id), std::move(kept));
+      answer = keep_late(theirs, ctx.state.edit_exam(id), std::move(stored));
     }
   }
   // That reply may be lost, so an addendum or correction becomes its author's task.

@@ -131,7 +131,7 @@ Refusal check(const Attempt& ctx, const ReviseReport& command) {
   const auto known = std::ranges::find(exam.reports, command.report, &Report::id);
   if (known != exam.reports.end()) {
     Answer again = done_again(exam);
-    if (known->kind == ReportKind::late && levels::tells_late_revisions(ctx.level())) {
+    if (known->kind == ReportKind::late && levels::reports_late_revisions(ctx.level())) {
       again.code = Errc::stale;
       explain(again, Why::report_kept);
     }

@@ -109,18 +109,18 @@ void validate(Context& ctx, Exam& exam, Report report) {
   report.version = next_version(exam);
   const ReportVersion version = report.version;
   const PersonId author = report.author;
-  const SessionId was_in_hand_of = exam.reader_session;
+  const SessionId previous_holder = exam.reader_session;
   const bool withdrawn = exam.state == ExamState::offered && exam.reader != author;
   const bool is_anothers = exam.reader && exam.reader != author;  // or adopted by who had it
   if (withdrawn) {
     record_leaving(ctx, exam, EventKind::offer_withdrawn, ExamState::validated, "signed").session =
-        was_in_hand_of;
+        previous_holder;
   }
   // If the duty head has adopted a late report, the current reader loses the exam and is notified.
-  const bool decided = is_being_read(exam) && was_in_hand_of != ctx.proposal.session;
+  const bool decided = is_being_read(exam) && previous_holder != ctx.proposal.session;
   if (decided) {
     record_leaving(ctx, exam, EventKind::read_taken_over, ExamState::validated, "signed").session =
-        was_in_hand_of;
+        previous_holder;
   }
   const bool was_given = exam.state == ExamState::offered || is_being_read(exam);
   enter(ctx, exam, ExamState::validated);
@@ -154,7 +154,7 @@ void validate(Context& ctx, Exam& exam, Report report) {
   }
   ctx.state.reindex(exam);
   update_child_urgencies(ctx, exam, exam.urgency);
-  if (was_given) next_for(ctx, was_in_hand_of);
+  if (was_given) next_for(ctx, previous_holder);
 }
 
 void add_version(Context& ctx, Exam& exam, Report report) {

@@ -14,7 +14,7 @@ struct Import : ::testing::Test, TwoRooms {
     for (const Report& report : shared.exam(exam).reports) kinds.push_back(report.kind);
     return kinds;
   }
-  bool was_told_twice(const Actor& reader) const {
+  bool was_notified_twice(const Actor& reader) const {
     return std::ranges::any_of(shared.events, [&](const Event& event) {
       return event.kind == EventKind::read_twice && event.session == reader.session;
     });
@@ -170,12 +170,12 @@ TEST_F(Import, AnotherReaderLosesTheExamAndTheirSignatureIsLate) {
   open();
   hand_over(read(copy(exam), 1));
   EXPECT_FALSE(lea.in_hand());
-  EXPECT_TRUE(was_told_twice(lea) && was_told_twice(mia));
+  EXPECT_TRUE(was_notified_twice(lea) && was_notified_twice(mia));
   shared.events.clear();
   EXPECT_EQ(lea.sign(exam, 2, epoch).code, Errc::already_final);
   EXPECT_EQ(kinds_of(exam), (std::vector{ReportKind::final_, ReportKind::late}));
   EXPECT_TRUE(has_task(shared.exam(exam), TaskKind::settle_late));
-  EXPECT_TRUE(was_told_twice(lea) && was_told_twice(mia));
+  EXPECT_TRUE(was_notified_twice(lea) && was_notified_twice(mia));
 }
 
 TEST_F(Import, BesideASignedReportItIsLateAndBothReadersAreTold) {
@@ -188,7 +188,7 @@ TEST_F(Import, BesideASignedReportItIsLateAndBothReadersAreTold) {
   EXPECT_EQ(kinds_of(exam), (std::vector{ReportKind::final_, ReportKind::late}));
   EXPECT_EQ(shared.exam(exam).reports[0].author, p_lea);
   EXPECT_TRUE(has_task(shared.exam(exam), TaskKind::settle_late));
-  EXPECT_TRUE(was_told_twice(lea) && was_told_twice(mia));
+  EXPECT_TRUE(was_notified_twice(lea) && was_notified_twice(mia));
 }
 
 TEST_F(Import, TwoReportsOfOneReaderAreATaskToo) {
@@ -355,7 +355,7 @@ TEST_F(Import, AClaimWarnsTheHolderOnce) {
   claim();
   claim();
   EXPECT_EQ(lea.in_hand(), exam);
-  EXPECT_TRUE(was_told_twice(lea) && was_told_twice(mia));
+  EXPECT_TRUE(was_notified_twice(lea) && was_notified_twice(mia));
   EXPECT_EQ(shared.count(EventKind::read_twice), 2u);
   lea.release(exam);
   shared.read(p_luc).free();
@@ -413,7 +413,7 @@ TEST_F(Import, TheReportOfAClosedExamIsParkedAndANodeReopensItForBothReaders) {
 
   EXPECT_EQ(exams_to_reopen(shared.room.state()), std::vector{exam});
   ASSERT_EQ(shared.node(lyon, reopen).code, Errc::ok);
-  EXPECT_TRUE(was_told_twice(shared.read(p_lea)));
+  EXPECT_TRUE(was_notified_twice(shared.read(p_lea)));
   EXPECT_EQ(kinds_of(exam), (std::vector{ReportKind::final_, ReportKind::late}));
   EXPECT_TRUE(has_task(shared.exam(exam), TaskKind::settle_late));
   EXPECT_TRUE(has_task(shared.exam(exam), TaskKind::phone_preliminary));

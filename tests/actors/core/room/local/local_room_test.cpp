@@ -74,7 +74,7 @@ TEST_F(LocalRoom, AReaderRegulatesAndSteersAndTheDutyHeadReviewsIt) {
 }
 
 TEST_F(LocalRoom, ItsReadersReadUnderEveryAgreementWhateverTheRoster) {
-  Directory d = with_one_door();
+  Directory d = with_one_entry_node();
   d.version = 2;
   d.groups[0].sites = {lyon};
   d.roster = {{p_pia, marseille, begin, begin + 8_h}};
@@ -93,16 +93,16 @@ TEST_F(LocalRoom, AReportIsFinalOnlyIfNoOtherCentreCanReadTheExam) {
   };
   EXPECT_FALSE(is_preliminary(submit(here.request("NEW"))));
   EXPECT_TRUE(is_preliminary(submit(here.request("KNOWN"))));
-  const ExamId two_doors = here.submit(marseille, here.request(edouard, "E1"), "M").exam;
-  EXPECT_TRUE(is_preliminary(two_doors)) << "even if the node did not say so";
+  const ExamId two_entry_nodes = here.submit(marseille, here.request(edouard, "E1"), "M").exam;
+  EXPECT_TRUE(is_preliminary(two_entry_nodes)) << "even if the node did not say so";
   Actor& mia = here.read(p_mia);
   mia.next();
-  here.complete(here.accepted(two_doors));
-  EXPECT_EQ(mia.sign(two_doors, 1).reason.why, Why::sent_preliminary);
-  EXPECT_EQ(here.exam(two_doors).deliveries.at(0).owner, marseille);
-  EXPECT_TRUE(has_task(here.exam(two_doors), TaskKind::phone_preliminary));
-  mia.say(TellResult{two_doors, "urgentiste", "normal"});
-  EXPECT_FALSE(has_task(here.exam(two_doors), TaskKind::phone_preliminary));
+  here.complete(here.accepted(two_entry_nodes));
+  EXPECT_EQ(mia.sign(two_entry_nodes, 1).reason.why, Why::sent_preliminary);
+  EXPECT_EQ(here.exam(two_entry_nodes).deliveries.at(0).owner, marseille);
+  EXPECT_TRUE(has_task(here.exam(two_entry_nodes), TaskKind::phone_preliminary));
+  mia.say(TellResult{two_entry_nodes, "urgentiste", "normal"});
+  EXPECT_FALSE(has_task(here.exam(two_entry_nodes), TaskKind::phone_preliminary));
 }
 
 TEST_F(LocalRoom, ARepeatedOrderIsOneExamWhateverTheNodeDoubts) {

@@ -326,7 +326,7 @@ TEST(Levels, WhoHasLookedMaySayThatNobodyIsToBeCalledBack) {
   }
 }
 
-std::string photograph(Room& room) {
+std::string serialised(Room& room) {
   std::string whole;
   room.begin_snapshot();
   while (true) {
@@ -336,9 +336,9 @@ std::string photograph(Room& room) {
   }
 }
 
-Result<Room> developed(const std::string& photograph) {
+Result<Room> developed(const std::string& serialised) {
   SnapshotLoader loader;
-  if (const auto fed = loader.feed(photograph); !fed) return fed.error();
+  if (const auto fed = loader.feed(serialised); !fed) return fed.error();
   return loader.finish();
 }
 
@@ -369,7 +369,7 @@ TEST(Levels, BelowTheSixthADirectoryIsTakenWithoutDatesAndViewers) {
     }
     const bool is_new = level >= Level{6};
     EXPECT_EQ(night.room.digest() != without.room.digest(), is_new);
-    EXPECT_EQ(photograph(night.room) != photograph(without.room), is_new);
+    EXPECT_EQ(serialised(night.room) != serialised(without.room), is_new);
     EXPECT_EQ(night.room.directory(), is_new ? with_dates_and_viewer() : known);
     Proposal attach;
     attach.key = key_of(p_anne);
@@ -395,7 +395,7 @@ TEST(Levels, ASnapshotHasTheSixthsFieldsAndNothingOfThemWhereThereAreNone) {
   const std::string before = canonical_bytes(old);
   Night night;
   EXPECT_EQ(night.node(lyon, ApplyDirectory{with_dates_and_viewer()}).code, Errc::ok);
-  const auto back = developed(photograph(night.room));
+  const auto back = developed(serialised(night.room));
   ASSERT_TRUE(back) << back.error().what;
   EXPECT_EQ(back->directory(), with_dates_and_viewer());
   EXPECT_EQ(back->digest(), night.room.digest());

@@ -49,7 +49,7 @@ static_assert(other_rules.size() * sizeof(Millis) == offsetof(Rules, need_to_kno
 constexpr std::uint64_t rule_nights_max = 200;
 
 /// What somebody could have sent.
-std::vector<Stamped> drawn_night(std::uint64_t seed) {
+std::vector<Stamped> random_night(std::uint64_t seed) {
   Proposal founding;
   founding.command = ApplyDirectory{busy_centres()};
   std::vector<Stamped> night{{FedTime{1'700'000'000'000}, founding}};
@@ -107,7 +107,7 @@ TEST(Rules, EachOfThemChangesHowANightGoes) {
   std::set<std::string> without_effect;
   for (const OtherRule& other : other_rules) without_effect.insert(other.name);
   for (std::uint64_t seed = 1; seed <= rule_nights_max && !without_effect.empty(); ++seed) {
-    const auto night = drawn_night(seed);
+    const auto night = random_night(seed);
     const std::string usual = told_of(night, nullptr);
     for (const OtherRule& other : other_rules) {
       if (!without_effect.contains(other.name)) continue;

@@ -133,7 +133,7 @@ TEST(StoredMembers, EachMemberOfALocalCopyReachesTheSharedExam) {
   rooms.read(local.complete(local.accepted(copy)), 7);
   ExamTransfer transfer = *read_transfer(rooms.move(copy).record);
   const auto joined = [&] {
-    Night shared{with_one_door()};
+    Night shared{with_one_entry_node()};
     shared.is_checked = false;  // a single change can break an invariant
     shared.submit("A1");
     shared.at = local.at;

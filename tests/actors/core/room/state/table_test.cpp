@@ -32,7 +32,7 @@ void work(Tested& table, std::uint64_t from, std::uint64_t to) {
 }
 
 template <class Tested>
-std::string photograph(Tested& table, std::uint64_t from) {
+std::string serialised(Tested& table, std::uint64_t from) {
   table.begin_walk();
   std::string all;
   for (bool is_over = false; !is_over; ++from) {
@@ -58,7 +58,7 @@ TEST(Table, PackedRecordsAreFoundChangedCountedAndWalkedAsAllOthers) {
   for (const auto& [id, slot] : few.slots()) count += slot.record.reason == reasons.at(id);
   EXPECT_EQ(count, all.size());
   EXPECT_EQ(few.find({7})->reason, all.find({7})->reason);
-  EXPECT_EQ(photograph(few, 1000), photograph(all, 1000));
+  EXPECT_EQ(serialised(few, 1000), serialised(all, 1000));
   EXPECT_EQ(few.digest(), all.digest());
   EXPECT_EQ(few.recomputed_digest(), all.recomputed_digest());
 }

@@ -5,8 +5,8 @@
 namespace vigie::room::test {
 namespace {
 
-Answer lose(Night& night, const Actor& reader, SiteId door = bordeaux) {
-  return night.node(door, ReaderContact{reader.session, reader.incarnation, false});
+Answer lose(Night& night, const Actor& reader, SiteId entry_node = bordeaux) {
+  return night.node(entry_node, ReaderContact{reader.session, reader.incarnation, false});
 }
 
 TEST(Contact, AnOfferGoesToAnotherAndNoneComesUntilTheyAreBack) {

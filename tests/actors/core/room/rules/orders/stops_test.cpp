@@ -202,7 +202,7 @@ TEST(Stops, LevelNineIgnoresAssessmentsAndRevisions) {
 
 TEST(Stops, LevelNineReviewsAChildThatASecondImportChanges) {
   for (const Level level : {Level{9}, Level{10}}) {
-    TwoRooms rooms{Night(with_one_door(), level), {}};
+    TwoRooms rooms{Night(with_one_entry_node(), level), {}};
     Night& local = rooms.open();
     const ExamId exam = local.ready("A1");
     const ExamId child =

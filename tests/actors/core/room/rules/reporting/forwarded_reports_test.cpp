@@ -5,7 +5,7 @@
 namespace vigie::room::test {
 namespace {
 
-const Report* kept_as(const Exam& exam, std::uint64_t id) {
+const Report* stored_report_of(const Exam& exam, std::uint64_t id) {
   for (const Report& r : exam.reports) {
     if (r.id.value == id) return &r;
   }
@@ -38,11 +38,11 @@ TEST(Filing, IsAsIfItsAuthorSignedNow) {
 }
 
 TEST(Filing, AndTheirOwnAskingAgainAreOneReport) {
-  for (const bool door_first : {true, false}) {
+  for (const bool entry_node_first : {true, false}) {
     CutOff c;
-    if (door_first) c.file_signed();
+    if (entry_node_first) c.file_signed();
     EXPECT_EQ(c.anne.sign(c.exam, 1, c.epoch).code, Errc::ok);
-    if (!door_first) c.file_signed();
+    if (!entry_node_first) c.file_signed();
     EXPECT_EQ(c.night.exam(c.exam).reports.size(), 1u);
   }
 }
@@ -54,7 +54,7 @@ TEST(Filing, OfAnExamThatAnotherReadsIsKeptLate) {
   c.night.node(lyon, ExpireSession{c.anne.session, c.anne.incarnation});
   ASSERT_EQ(bruno.accept_offer(c.exam).code, Errc::ok);
   EXPECT_EQ(c.file_signed().code, Errc::ok);
-  EXPECT_EQ(kept_as(c.night.exam(c.exam), 1)->kind, ReportKind::late);
+  EXPECT_EQ(stored_report_of(c.night.exam(c.exam), 1)->kind, ReportKind::late);
   EXPECT_EQ(c.night.state(c.exam), ExamState::reading);
   EXPECT_EQ(c.file_signed().code, Errc::ok);
   EXPECT_EQ(c.night.exam(c.exam).reports.size(), 1u);
@@ -63,7 +63,8 @@ TEST(Filing, OfAnExamThatAnotherReadsIsKeptLate) {
 TEST(Filing, OfWhatCannotBeDoneAnyMoreKeepsTheText) {
   CutOff c;
   EXPECT_EQ(c.file(ReviseReport{c.exam, {7}, ReportKind::addendum, "besides"}).code, Errc::ok);
-  EXPECT_EQ(kept_as(c.night.exam(c.exam), 7)->kind, ReportKind::late) << "it has no report yet";
+  EXPECT_EQ(stored_report_of(c.night.exam(c.exam), 7)->kind, ReportKind::late)
+      << "it has no report yet";
 
   const ExamId gone{c.exam.value + 1000};
   EXPECT_EQ(c.file(Sign{gone, c.epoch, {8}, "normal"}).code, Errc::ok);
@@ -78,8 +79,8 @@ TEST(Filing, WhatMustBeReadBeforeItIsFinalIsNotReplacedByTheNextText) {
   EXPECT_EQ(c.night.state(c.exam), ExamState::reading);
   EXPECT_EQ(c.anne.sign(c.exam, 1, c.epoch).code, Errc::wrong_state) << "it is hers still";
   ASSERT_EQ(c.anne.say(Preliminary{c.exam, c.epoch, {5}, "another look"}).code, Errc::ok);
-  ASSERT_TRUE(kept_as(c.night.exam(c.exam), 1));
-  EXPECT_EQ(kept_as(c.night.exam(c.exam), 1)->kind, ReportKind::late);
+  ASSERT_TRUE(stored_report_of(c.night.exam(c.exam), 1));
+  EXPECT_EQ(stored_report_of(c.night.exam(c.exam), 1)->kind, ReportKind::late);
 }
 
 TEST(Filing, APreliminaryTextDoesNotComeAfterTheReport) {
@@ -99,19 +100,19 @@ TEST(Filing, APreliminaryTextReplacesNoneThatWasWrittenAfterIt) {
   c.night.pass(1_min);
   ASSERT_EQ(c.anne.say(Preliminary{c.exam, c.epoch, {6}, "from another centre"}).code, Errc::ok);
   EXPECT_EQ(c.file(Preliminary{c.exam, c.epoch, {5}, "probably normal"}).code, Errc::ok);
-  ASSERT_TRUE(kept_as(c.night.exam(c.exam), 6));
+  ASSERT_TRUE(stored_report_of(c.night.exam(c.exam), 6));
   c.written = c.night.at + 1_min;
   c.night.pass(2_min);
   EXPECT_EQ(c.file(Preliminary{c.exam, c.epoch, {7}, "normal"}).code, Errc::ok);
-  EXPECT_TRUE(kept_as(c.night.exam(c.exam), 7));
+  EXPECT_TRUE(stored_report_of(c.night.exam(c.exam), 7));
 }
 
 TEST(Filing, BeginsWithTheLevelThatKnowsIt) {
   Night night(three_centres(), Level{2});
   Actor& anne = night.read(p_anne);
   const ExamId exam = night.being_read("A1", anne);
-  const FileReport kept{p_anne, night.at, Sign{exam, night.exam(exam).epoch, {1}, "normal"}};
-  const Answer answer = night.node(lyon, kept);
+  const FileReport stored{p_anne, night.at, Sign{exam, night.exam(exam).epoch, {1}, "normal"}};
+  const Answer answer = night.node(lyon, stored);
   EXPECT_EQ(answer.code, Errc::unknown_command) << "as who does not know it says";
   EXPECT_EQ(answer.text, "57");
   EXPECT_EQ(night.state(exam), ExamState::reading);
