@@ -119,7 +119,7 @@ class WorkingAlone(demo.Case):
         self.nodes.image_a_stroke(self.nodes.other, "READ")
         self.nodes.wait_for_report("READ", "P")
 
-    def test_a_reader_whose_own_centre_is_down_hears_of_another_local_room(self):
+    def test_a_reader_whose_own_centre_is_down_is_notified_of_another_local_room(self):
         reader = self.reader_who_tries_lyon_first(self.nodes.remote("reader"))
         self.nodes.kill9("lyon")
         reader.hears("local", TIMEOUT, site=OVERSEAS, state="open")

@@ -329,7 +329,7 @@ class Cut(Rig):
         demo.wait_until("the question", lambda: head.ask("local")["may_confirm"], TIMEOUT, every=0.5)
         head.ask("local/confirm", {})
 
-    def test_a_critical_result_rings_once_on_either_side(self) -> None:
+    def test_a_critical_result_alerts_once_on_either_side(self) -> None:
         here, there = self.being_read("ICI", READER, MARSEILLE), self.being_read("AILLEURS", LYON_READER)
         self.at(HOSPITAL, MARSEILLE)
         self.sees("AILLEURS")
@@ -361,7 +361,7 @@ class Cut(Rig):
         self.sees("Hématome sous-dural.", "[data-region=critical]", "returned")
         self.assertEqual(self.text("[data-region=alarm]"), "")
 
-    def test_a_locked_screen_rings_without_patient_data(self) -> None:
+    def test_a_locked_screen_alerts_without_patient_data(self) -> None:
         stored, shared = self.being_read("ISOLE", READER, MARSEILLE), self.being_read("COMMUN", LYON_READER)
         address = self.links[LYON][HOSPITAL].partition("/enter/")[0]
         name = self.api(HOSPITAL).ask("me")["name"]

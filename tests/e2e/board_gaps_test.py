@@ -221,7 +221,7 @@ class Gaps(board_test.Web):
             with self.subTest(run.__name__, case=case):
                 outcome.result()
 
-    def test_the_screen_rings_only_if_the_reader_did_not_choose_to_stop(self) -> None:
+    def test_the_screen_alerts_only_if_the_reader_did_not_choose_to_stop(self) -> None:
         page, network, api = self.open_screen("107")
 
         def is_paused_quietly() -> None:

@@ -108,7 +108,7 @@ class Messages(demo.Case):
         self.sign(second)
         self.assertEqual(page.complaints(), [])
 
-    def test_an_offer_rings_behind_another_page_but_takes_no_key_there(self):
+    def test_an_offer_alerts_behind_another_page_but_takes_no_key_there(self):
         page = self.at(READER, "#federation")
         exam = self.ready_exam("TROISIEME")
         self.world.api(READER).do("set_reader", mode="free")

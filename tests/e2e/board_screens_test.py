@@ -577,7 +577,7 @@ class Screens(demo.Case):
             self.assertTrue(self.is_in_sight(".hospital-form " + required), required)
         self.look("hospital-form")
 
-    def test_a_locked_screen_rings_without_receiving_the_patient(self):
+    def test_a_locked_screen_alerts_without_receiving_the_patient(self):
         account = {"name": self.api(REGULATOR).ask("me")["name"], "password": PASSWORD}
         address = self.api(REGULATOR).address
         self.nodes.vigie(*shlex.split(Board(address).ask("enrol", account)["command"])[1:])
@@ -597,7 +597,7 @@ class Screens(demo.Case):
         self.browser.type("Mot de passe", PASSWORD + "\n")
         self.reads("FABRE")
 
-    def test_a_request_for_p0_rings_at_the_regulators_and_the_hospital_sees_the_answer(self):
+    def test_a_request_for_p0_alerts_the_regulators_and_the_hospital_sees_the_answer(self):
         exam = self.ready("FABRE")
         self.start_reading(READER)
         self.become(HOSPITAL)

@@ -157,7 +157,7 @@ class Feeds(demo.Case):
         self.assertEqual({exam: (row["state"], row["procedure"]) for exam, row in exams.items()}, became)
         self.assertEqual(exams[first]["studies"], ["1.2.826.5"])
 
-    def test_a_marked_report_is_sent_and_its_answer_told(self):
+    def test_a_marked_report_is_sent_and_its_answer_printed(self):
         nodes = self.federation("lyon")
         hospital = self.sends_to(nodes, "ch-gap-ris", Hospital(lambda number: ("AA", "")))
         (row,) = nodes.rows("feed", "test", "ch-gap-ris")

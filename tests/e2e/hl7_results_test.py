@@ -280,7 +280,7 @@ class Endings(Guard):
         self.assertEqual(value(self.hospital.about(number)[0], "ORC", 1), "UC")
         return exam
 
-    def test_the_hospital_is_told_once_whoever_ends_the_order(self):
+    def test_the_hospital_is_notified_once_whoever_ends_the_order(self):
         self.nodes.start()
         exam = self.send(order("E1"))
         regulator = self.desk(self.nodes, "regulate")

@@ -79,7 +79,7 @@ class Keys(demo.Case):
         for file in (client, *Path(nodes.path("people")).glob("*.toml")):
             Path(file).write_text(Path(file).read_text("utf-8").replace(retired, public), "utf-8")
 
-    def test_who_is_revoked_hears_it_at_every_centre(self):
+    def test_a_revoked_user_is_notified_at_every_centre(self):
         nodes = self.nodes
         desks = []
         for number, site in zip((101, 104, 107), SITES):

@@ -326,7 +326,7 @@ class Logins(LoginCase):
 class UpgradedBoard(LoginCase):
     has_key = False
 
-    def test_a_board_without_a_key_works_alone_and_says_so(self):
+    def test_a_board_without_a_key_works_alone_and_reports_it(self):
         browser = self.log_in("lyon", **RELEASED_LOGIN)
         self.assertEqual(browser.ask("me")["accounts"]["state"], "no_key")
         self.assertFalse({"ticket", "boards"} & set(browser.ask("me")))

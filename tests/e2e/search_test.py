@@ -229,7 +229,7 @@ class Index(WithExams):
         self.assertEqual(self.found(ASSISTANT, "orsted"), [self.other])
         self.assertIn("search_index_rebuilding", self.nodes.log(SITE))
 
-    def test_an_erased_exam_says_so_and_leaves_the_index(self):
+    def test_an_erased_exam_reports_it_and_leaves_the_index(self):
         def is_in_index():
             return any(b"quixjzvw" in file.read_bytes().lower() for file in self.index_files())
         self.restart(lambda: self.assertTrue(is_in_index()))

@@ -33,7 +33,7 @@ class Settings(demo.Case):
         demo.wait_until("six threads more", lambda: threads() == usual + 6)
         self.assertNotIn(" info ", nodes.log("lyon")[len(told):])
 
-    def test_the_journal_is_told_how_grave_a_line_is(self) -> None:
+    def test_the_journal_receives_the_severity_of_each_line(self) -> None:
         nodes = self.federation("lyon")
         pathlib.Path(nodes.log_file("lyon")).touch()
         log = os.stat(nodes.log_file("lyon"))  # as systemd says whose standard error it reads

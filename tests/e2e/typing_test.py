@@ -219,7 +219,7 @@ class Typing(demo.Case):
         self.nodes.vigie("-C", own, "read", "--person", "101", config=None, code=78)
         self.nodes.vigie("-C", own, "regulate", "--seconds", "50", config=None, code=77)  # no regulator
 
-    def test_what_is_said_in_another_encoding_is_not_done(self) -> None:
+    def test_a_command_in_another_encoding_is_not_run(self) -> None:
         self.nodes.vigie("duty", "--say", "absent 101 malade, rentr\udce9", code=65)  # a byte of Latin-1
 
 
@@ -359,7 +359,7 @@ class OffDuty(demo.Case):
     def set_away(self) -> None:
         self.nodes.vigie("duty", "--say", "absent 105 injoignable")
 
-    def test_it_rings_for_a_missed_offer_and_the_duty_head_but_not_for_a_pause(self) -> None:
+    def test_it_alerts_for_a_missed_offer_and_the_duty_head_but_not_for_a_pause(self) -> None:
         seen = 0
         for command in ("pause", "absent", "libre"):
             self.screen.type(command + "\r")
@@ -374,7 +374,7 @@ class OffDuty(demo.Case):
         self.screen.sees(self.ABSENCE_ALERT + " (OFFRE MANQUÉE)", seen)
         self.assertEqual(self.screen.shown.count(self.ABSENCE_ALERT), 2)
 
-    def test_it_rings_after_a_gap(self) -> None:
+    def test_it_alerts_after_a_gap(self) -> None:
         self.screen.type("libre\r")
         self.screen.sees("vous êtes ")
         self.screen.process.send_signal(signal.SIGSTOP)

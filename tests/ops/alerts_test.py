@@ -137,7 +137,7 @@ class Alerts(unittest.TestCase):
         for pattern in '|'.join(re.findall(r'problem\{kind=~?"(.+?)"', str(self.rules))).split('|'):
             self.assertTrue(any(re.fullmatch(pattern, kind) for kind in listed), pattern)
 
-    def test_each_looks_at_what_nodes_export(self) -> None:
+    def test_each_queries_metrics_that_nodes_export(self) -> None:
         exported = {name for file in ('ops/telemetry/node_metrics.hpp', 'ops/telemetry/node_metrics.cpp',
                                       'ops/exporter/prometheus_metrics.cpp', 'nodes/pacs/poller.cpp',
                                       'nodes/board/health.cpp', 'nodes/site/site.cpp')
@@ -174,7 +174,7 @@ class Alerts(unittest.TestCase):
                 for text in drill.shorter:
                     self.assertTrue(any(text in rule for rule in there), f'{text} stands not in its rule')
 
-    def test_staffing_rings_at_the_duty_heads(self) -> None:
+    def test_staffing_alerts_the_duty_heads(self) -> None:
         def goes_to(*labels: str) -> str:
             told = run('amtool', 'config', 'routes', 'test', '--config.file=alertmanager.yml', *labels)
             return told.split()[-1]  # after a warning

@@ -138,7 +138,7 @@ TEST(Alerts, TheAnswerToACancellationRequestIsShown) {
   EXPECT_EQ(alerts.take(event_about_exam(EventKind::cancel_refused)), Alert::notice);
 }
 
-TEST(Alerts, AHospitalIsNotToldWhatIsInternal) {
+TEST(Alerts, AHospitalGetsNoInternalNotice) {
   const auto alert = [](EventKind kind, const char* text) {
     return alert_of(event_about_exam(kind, text), Role::requester);
   };

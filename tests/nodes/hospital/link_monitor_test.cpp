@@ -96,7 +96,7 @@ TEST_F(HospitalLinks, ACentreDoesNotBlameTheHospitalForItsOwnOutage) {
   EXPECT_FALSE(was_listed);
 }
 
-TEST_F(HospitalLinks, AFeedIsSilentOnlyIfNoCentreHearsIt) {
+TEST_F(HospitalLinks, AFeedIsSilentOnlyIfNoCentreReceivesFromIt) {
   telemetry::NodeMetrics metrics{telemetry::no_metrics(), {}};
   hospital::LiveFeed live;
   live.settings = feed;

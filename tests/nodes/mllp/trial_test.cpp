@@ -56,7 +56,7 @@ TEST(Trial, ShowsSupportWhatBecameOfEachMessage) {
   EXPECT_EQ(lines.find("DURAND"), std::string::npos) << "no patient";
 }
 
-TEST(Trial, TellsTheHospitalWhatItWouldBeToldInService) {
+TEST(Trial, RepliesToTheHospitalAsItWouldInService) {
   Hospital hospital;
   auto feed = trying();
   feed.results = settings::ResultsAddress{false, {"127.0.0.1", hospital.port()}};

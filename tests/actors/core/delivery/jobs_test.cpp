@@ -70,7 +70,7 @@ class Jobs : public ::testing::Test {
   hl7::Feed feed_;
 };
 
-TEST_F(Jobs, AProtocolNamesItsRegulatorAndIsGivenInWords) {
+TEST_F(Jobs, AProtocolNamesItsRegulatorAndIsSpelledOut) {
   feed_.profile = FeedProfile::tlr;
   add_row(protocol_message);
   const hl7::Message message = last_message();

@@ -170,7 +170,7 @@ TEST_F(StatisticsQuery, SaysThatItIsIncompleteWhileTheIndexIsBuiltOrDamaged) {
   EXPECT_EQ(dumped(p_head, "/complete"), "false");
 }
 
-TEST_F(StatisticsQuery, TheServiceFiguresCountCriticalResultsIncidentsAndErasedExams) {
+TEST_F(StatisticsQuery, TheServiceStatisticsCountCriticalResultsIncidentsAndErasedExams) {
   const auto critical = [&] {
     const ExamId exam = report(1_min);
     night.acknowledge(exam);

@@ -16,7 +16,7 @@ TEST(Publisher, ANewSubscriberGetsTheView) {
   EXPECT_EQ(output.gap(0).view[0].exam, ExamId{5});
 }
 
-TEST(Publisher, CoversFollowEachOtherWithoutAGap) {
+TEST(Publisher, EventBatchesFollowEachOtherWithoutAGap) {
   Publisher publisher(std::make_unique<actors::ReaderView>());
   Output output;
   publisher.subscribe({{anna, 1}, annas, seeing(), {}}, output.messages);

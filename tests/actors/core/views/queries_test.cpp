@@ -59,7 +59,7 @@ TEST(Look, HospitalStaffSeeOnlyTheirOwnHospitalTryingToSend) {
   EXPECT_EQ(own[0]["establishment"], "timone");
 }
 
-TEST(Look, SaysOfAListThatThereIsMore) {
+TEST(Look, MarksATruncatedList) {
   Night night;
   for (std::size_t i = 0; i < limits::hand_over_count; ++i) night.submit("A" + std::to_string(i));
   EXPECT_EQ((*ask(night, QueryKind::exams))["complete"], true);
@@ -169,7 +169,7 @@ TEST(Look, ARequestIsLateByTheTargetOfItsAgreement) {
   }
 }
 
-TEST(Look, TellsOfCentresThatOnlyTheNodeMisses) {
+TEST(Look, ReportsCentresThatOnlyTheNodeMisses) {
   const Night night;
   View view = view_of(night);
   view.silent = {room::test::bordeaux};

@@ -8,7 +8,7 @@
 namespace vigie::actors::test {
 namespace {
 
-TEST(Outbox, WhatIsSaidToOneSiteGoesInOneFrameOrInAsFewAsHoldIt) {
+TEST(Outbox, MessagesToOneSiteUseAsFewFramesAsPossible) {
   PartRig rig;
   Outbox& outbox = rig.shell.outbox;
   codec::PeerFrame old_release;  // which is sent no pieces

@@ -26,7 +26,7 @@ class ProposalsAlone : public ::testing::Test {
                        }};
 };
 
-TEST_F(ProposalsAlone, WhoWaitsTooLongIsToldThatNobodyLeads) {
+TEST_F(ProposalsAlone, ALongWaitEndsWithNoLeader) {
   Pending pending;
   Proposal proposal = attach(4, pending);
   proposals_.propose(rig_.now, std::move(proposal), std::move(pending));

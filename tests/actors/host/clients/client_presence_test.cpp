@@ -24,7 +24,7 @@ void settle(Cluster& c) {
   });
 }
 
-TEST(ClientPresence, WhoeverIsConnectedHearsThatTheirCentreIsCutOffAndThatItIsBack) {
+TEST(ClientPresence, ClientsAreNotifiedWhenTheirCentreIsCutOffAndBack) {
   Cluster c;
   settle(c);
   const SiteId alone = c.follower();
@@ -45,7 +45,7 @@ TEST(ClientPresence, WhoeverIsConnectedHearsThatTheirCentreIsCutOffAndThatItIsBa
   EXPECT_TRUE(c.heard<CentreNews>(screen).back().second.has_leader);
 }
 
-TEST(ClientPresence, ANodeThatStopsSaysSoToAll) {
+TEST(ClientPresence, AStoppingNodeNotifiesAllClients) {
   Cluster c;
   settle(c);
   greet(c, lyon);
@@ -53,7 +53,7 @@ TEST(ClientPresence, ANodeThatStopsSaysSoToAll) {
   EXPECT_EQ(c.heard<Welcome>(screen).back().second.mode, NodeMode::stopping);
 }
 
-TEST(ClientPresence, WhoseKeyIsRevokedHearsItAtEveryCentreAndIsServedNoMore) {
+TEST(ClientPresence, ARevokedClientIsNotifiedAndRefusedAtEveryCentre) {
   Cluster c;
   settle(c);
   for (const SiteId site : three_sites) greet(c, site, screen + site.value);
@@ -70,7 +70,7 @@ TEST(ClientPresence, WhoseKeyIsRevokedHearsItAtEveryCentreAndIsServedNoMore) {
   }
 }
 
-TEST(ClientPresence, ClientsHearWhichKeysACentreHas) {
+TEST(ClientPresence, ClientsAreSentTheKeysOfACentre) {
   Cluster c;
   settle(c);
   greet(c, lyon);
@@ -132,7 +132,7 @@ TEST(ClientPresence, WhoHasSatDownElsewhereIsNotLostWithTheirOldConnection) {
   EXPECT_EQ(state_of(c.host(lyon), exam), ExamState::offered);
 }
 
-TEST(ClientPresence, WhoLogsInWhereNobodyLeadsIsToldSoHoweverOftenTheyAsk) {
+TEST(ClientPresence, EveryLoginWithoutALeaderGetsThatReason) {
   Cluster c;
   settle(c);
   const SiteId alone = c.follower();
@@ -145,7 +145,7 @@ TEST(ClientPresence, WhoLogsInWhereNobodyLeadsIsToldSoHoweverOftenTheyAsk) {
   EXPECT_EQ(answers[0].second.answer.code, Errc::no_leader);
 }
 
-TEST(ClientPresence, WhoSitsAtACentreThatNobodyKnowsIsToldThat) {
+TEST(ClientPresence, AUserAtAnUnknownCentreGetsThatReason) {
   Cluster c;
   settle(c);
   Client anne(c, p_anne, Role::reader, SiteId{9});
@@ -186,7 +186,7 @@ TEST(Fresh, AReadWritesNothingAndSeesWhatWasAcknowledgedAnywhere) {
   }
 }
 
-TEST(Fresh, WithoutALeaderNobodyCanSayWhatIsFresh) {
+TEST(Fresh, FreshReadsNeedALeader) {
   Cluster c;
   settle(c);
   const SiteId alone = c.follower();

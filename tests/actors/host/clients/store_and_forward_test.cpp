@@ -8,7 +8,7 @@
 namespace vigie::actors::test {
 namespace {
 
-TEST(StoreAndForward, WhatIsSignedWhereNobodyLeadsOutlivesTheNodeAndIsFiledWhenItIsBack) {
+TEST(StoreAndForward, AReportSignedWithoutALeaderIsForwardedAfterARestart) {
   Cluster c;
   c.elect();
   const SiteId alone = c.follower();
@@ -34,7 +34,7 @@ TEST(StoreAndForward, WhatIsSignedWhereNobodyLeadsOutlivesTheNodeAndIsFiledWhenI
   }
 }
 
-TEST(StoreAndForward, NothingIsKeptOfWhatAMajorityHas) {
+TEST(StoreAndForward, ACommittedReportIsNotStoredLocally) {
   Cluster c;
   c.elect();
   Client anne(c, p_anne, Role::reader, bordeaux);
@@ -44,7 +44,7 @@ TEST(StoreAndForward, NothingIsKeptOfWhatAMajorityHas) {
   EXPECT_TRUE(c.host(anne.door).kept_reports().empty());
 }
 
-TEST(StoreAndForward, WhatNoReaderWroteIsNotKept) {
+TEST(StoreAndForward, OnlyAReadersReportIsStored) {
   Cluster c;
   c.elect();
   const SiteId alone = c.follower();
@@ -56,7 +56,7 @@ TEST(StoreAndForward, WhatNoReaderWroteIsNotKept) {
   EXPECT_TRUE(c.host(alone).kept_reports().empty()) << "a reader's text would be made of it";
 }
 
-TEST(StoreAndForward, WhatItsAuthorHandedInElsewhereIsNotFiledAnyMore) {
+TEST(StoreAndForward, AReportResubmittedElsewhereIsNotForwarded) {
   Cluster c;
   c.elect();
   const SiteId alone = c.follower();
@@ -125,13 +125,13 @@ class KeepingAlone : public ::testing::Test {
   std::uint64_t asked_ = 0;
 };
 
-TEST_F(KeepingAlone, IsSaidOnceAndWhoAsksAgainIsSentOn) {
+TEST_F(KeepingAlone, TheNoticeIsSentOnceAndARetryIsRedirected) {
   EXPECT_EQ(answer_to(anne_.send(text_)), Errc::kept);
   EXPECT_EQ(answer_to(anne_.send(text_)), Errc::no_leader);
   EXPECT_EQ(c_.host(alone_).kept_reports().size(), 1u);
 }
 
-TEST_F(KeepingAlone, IsSaidAgainToWhoComesBackOverAnotherConnection) {
+TEST_F(KeepingAlone, TheNoticeIsRepeatedOnANewConnection) {
   const RequestNo request = anne_.send(text_);
   EXPECT_EQ(answer_to(request), Errc::kept);
   for (const Connection later : {7001u, 7002u}) {
@@ -168,7 +168,7 @@ TEST_F(KeepingAlone, WhatElseWaitsIsAnsweredAtOnce) {
   EXPECT_LE(c_.now().boot - asked, 1500_ms);
 }
 
-TEST_F(KeepingAlone, WhatIsNotOnTheDiskYetIsNotToldToBeKept) {
+TEST_F(KeepingAlone, StorageIsNotConfirmedBeforeTheSync) {
   c_.at(alone_).disk_held = true;
   const RequestNo request = anne_.send(text_);
   c_.run(3_s);
@@ -192,7 +192,7 @@ void halt(Cluster& c, SiteId site) {
   c.require([&] { return c.host(site).room().applied() == previous(next_one); });
 }
 
-TEST(StoreAndForward, WhatIsSignedWhereNothingIsAppliedIsFiledOnceItIs) {
+TEST(StoreAndForward, AReportSignedWhileApplyIsHaltedIsForwardedLater) {
   Cluster c;
   c.elect();
   const SiteId sick = c.follower();

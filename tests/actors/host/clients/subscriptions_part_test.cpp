@@ -101,7 +101,7 @@ TEST(Subscriptions, AreLimitedPerConnection) {
   EXPECT_TRUE(is_accepted(4, 5000, Desk::all)) << "there is room again";
 }
 
-TEST(Subscriptions, OfADeskNeedItsSession) {
+TEST(Subscriptions, OfARoleNeedItsSession) {
   PartRig rig;
   Subscriptions followers(rig.shell);
   followers.subscribe(rig.now, 4, key_of(p_anne), {1, Desk::reader, {77}, {}});

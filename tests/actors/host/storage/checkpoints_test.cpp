@@ -26,7 +26,7 @@ class CheckpointsAlone : public ::testing::Test {
   Bits128 ours_, theirs_{1, 2};
 };
 
-TEST_F(CheckpointsAlone, OneThatDiffersSaysSoOnceAndGoesOn) {
+TEST_F(CheckpointsAlone, OneThatDiffersReportsItOnceAndGoesOn) {
   say(bordeaux, theirs_);
   EXPECT_EQ(proposals_.count(), 1u);
   say(bordeaux, theirs_);

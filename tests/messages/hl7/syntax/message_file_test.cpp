@@ -34,7 +34,7 @@ TEST(MessageFile, BareAndFramedMessagesAreFoundWithAnyLineEnd) {
   }
 }
 
-TEST(MessageFile, ByteOrderMarksSayNothing) {
+TEST(MessageFile, ByteOrderMarksAreIgnored) {
   const std::string one = lines(plain_order());
   const std::string two = lines(with(plain_order(), "MSH", 10, "M2"));
   EXPECT_EQ(ids_in(mark + one + mark + two), "M0001 M2");
@@ -45,7 +45,7 @@ TEST(MessageFile, AVerticalTabInABareMessageIsText) {
   EXPECT_EQ(ids_in(lines(with(plain_order(), "OBR", 13, "chute\x0Bmalaise"))), "M0001");
 }
 
-TEST(MessageFile, WhatIsInNoMessageIsTold) {
+TEST(MessageFile, TextOutsideAnyMessageIsReported) {
   EXPECT_EQ(ids_in("log of Monday\n" + lines(plain_order())), "14 bytes before the first MSH");
   EXPECT_EQ(ids_in("FHS|^~\\&|a\rBHS|^~\\&|a\r" + lines(plain_order())), "M0001");
   EXPECT_EQ(ids_in("noise" + frame(lines(plain_order()))), "5 bytes outside of MLLP frames");

@@ -130,7 +130,7 @@ TEST(Rotation, APersonsNextKeyHasTheOldOnesEndAndTheOldOneEndsSooner) {
   EXPECT_EQ(d.key(*id)->until, day + 48_h) << "no key lives longer for it";
 }
 
-TEST(Rotation, ACentreHasTwoKeysUntilOneIsSaidToBeOver) {
+TEST(Rotation, ACentreHasTwoKeysUntilOneIsRetired) {
   Directory d = with_a_centre();
   EXPECT_FALSE(rotate_key(d, {{3}, {}, {}}, day)) << "its only one";
   const auto fresh = rotate_key(d, {{3}, PublicKey{7}, {}}, day);

@@ -231,7 +231,7 @@ TEST(RequestForm, WhatIsWrongIsNamed) {
   EXPECT_EQ(said("side", "up").substr(0, 8), "side: up");
 }
 
-TEST(Moments, AreReadInTheirUsualForms) {
+TEST(Timestamps, AreReadInTheirUsualForms) {
   EXPECT_EQ(support::parse_timestamp("2026-11-23T18:00:00.500Z"), UtcTime{1'795'456'800'500});
   EXPECT_EQ(support::parse_timestamp("2026-11-23T19:00+01:00"), UtcTime{1'795'456'800'000});
   EXPECT_EQ(support::parse_timestamp(""), UtcTime{});

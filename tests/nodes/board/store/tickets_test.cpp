@@ -27,7 +27,7 @@ struct LoginTickets : ::testing::Test {
   Login& login = ticket.login;
 };
 
-TEST_F(LoginTickets, ABoardOpensOnlyWhatATrustedBoardSealedForIt) {
+TEST_F(LoginTickets, ABoardOpensOnlyWhatATrustedBoardEncryptedForIt) {
   const std::string text = lyon.encrypt(ticket);
   EXPECT_EQ(paris.open(text).value().keys, ticket.keys);
   EXPECT_EQ(lyon.open(text).value().login.post, "lyon-1");

@@ -109,7 +109,7 @@ TEST_F(Exceptions, InThePlannerRefuseEvenAMergeVisiblyAndLogNoPatient) {
   EXPECT_EQ(log.find("AUBIN"), std::string::npos) << log;
 }
 
-TEST_F(Exceptions, InAStoredMessageTellTheRegulatorThatTheHospitalDoesNotKnow) {
+TEST_F(Exceptions, InAStoredMessageNotifyTheRegulatorThatTheHospitalDoesNotKnow) {
   const std::string change = message(lea + orc("XO", "A1") + "NTE|1||" + fatal_text + "\r");
   const Bug bug;
   intake.list_lost(feed, change);

@@ -59,7 +59,7 @@ TEST(Changes, ANewOrderWithoutNumbersOfItsOwnChangesWhatIsNotRead) {
   EXPECT_EQ(procedures(h), (std::vector{abdomen, head})) << "a report is of what was asked for";
 }
 
-TEST(Changes, OfOneCodeTheWordsTellWhichProcedureIsMeant) {
+TEST(Changes, OfOneCodeTheWordsDecideWhichProcedureIsMeant) {
   const std::string belly = "SCAN^SCANNER ABDOMEN";
   Hospital h;
   h.order(lea + orc("NW", "A1", "", skull) + orc("NW", "A1", "", chest) +
@@ -73,7 +73,7 @@ TEST(Changes, OfOneCodeTheWordsTellWhichProcedureIsMeant) {
   EXPECT_EQ(h.exams()[2].state, ExamState::requested);
 }
 
-TEST(Changes, OfOneCodeThePartOfTheBodyTells) {
+TEST(Changes, OfOneCodeThePartOfTheBodyDecides) {
   const auto part = [](const std::string& code) {
     return "OBX|1|CE|REGION_ANATOMIQUE^^TLR_OBSERVATION|1.1|" + code + "^SCT\r";
   };
@@ -170,7 +170,7 @@ TEST(Changes, APatientsRecordChangesWhoTheyAreAndNotTheOrdersStay) {
   EXPECT_EQ(sealed.pv1, "PV1|1|E|URG");
 }
 
-TEST(Changes, WhoeverSpeaksOfAnOrderItsReportGoesToWhoMadeIt) {
+TEST(Changes, AReportGoesToThePlacerWhicheverSystemUpdatesTheOrder) {
   Hospital h;
   h.order(lea + orc("NW", "A1"));
   h.take("MSH|^~\\&|PACS|IMAGERIE|VIGIE|GARDE|||ORM^O01|P1|P|2.5.1\r" + lea + orc("SC^CM", "A1") +
@@ -200,7 +200,7 @@ TEST(Changes, AChangeBringsItsStudyAndTakesAwayWhatItEmpties) {
   EXPECT_EQ(context_of(h.exams()[0], "observation"), "");
 }
 
-TEST(Changes, OfSeveralProceduresTheFillerNumberTellsWhichIsMeant) {
+TEST(Changes, OfSeveralProceduresTheFillerNumberDecidesWhichIsMeant) {
   for (const char* control : {"SC^CM", "CA"}) {
     for (const char* procedure : {"SCAN", ""}) {
       Hospital h;
@@ -226,7 +226,7 @@ TEST(Changes, ACancelThatFitsSeveralProceduresEndsNone) {
   for (const Exam& exam : h.exams()) EXPECT_EQ(exam.state, ExamState::cancelled);
 }
 
-TEST(Changes, OneFillerNumberForAllOfAnOrderTellsNoProcedures) {
+TEST(Changes, OneFillerNumberForAllOfAnOrderIdentifiesNoProcedures) {
   for (const char* control : {"SC^CM", "CA"}) {
     Hospital h;
     h.order(lea + orc("NW", "A1", "F1", head, "ACC1"));
@@ -290,7 +290,7 @@ TEST(Changes, AChangeSentAgainUndoesNothing) {
   EXPECT_EQ(h.exams()[0].urgency, Urgency::p3) << "as the regulator says";
 }
 
-TEST(Changes, AnOrderThatWasToldOfBeforeIsAnsweredToWhoMadeIt) {
+TEST(Changes, AnAnnouncedOrderIsAnsweredToItsPlacer) {
   const std::string ana = pid("3003", "Ana");
   for (const char* control : {"NW", "XO"}) {
     Hospital h;
@@ -344,7 +344,7 @@ TEST(Changes, AProcedureSentAgainAfterItHasLeftIsNotAskedForAgain) {
   EXPECT_TRUE(h.exams().empty());
 }
 
-TEST(Changes, AnOrderSentAgainAfterARestartOfTheDoorIsTheSame) {
+TEST(Changes, AnOrderSentAgainAfterARestartOfTheEntryNodeIsTheSame) {
   const std::string order = pid("2002", "Zoe", "ROUX") + orc("NW", "A1");
   Hospital h;
   h.feed.written = hl7::Charset::windows1252;  // by another message, before the restart
@@ -481,7 +481,7 @@ TEST(Changes, WhatFollowsTheHospitalsOwnCancelIsNotLost) {
   EXPECT_EQ(stored(judged.order(revoked)), hl7::Stored::duplicate) << "a regulator has judged it";
 }
 
-TEST(Changes, WhatWasDoneBeforeAnybodyWasAskedIsSaid) {
+TEST(Changes, AnExamPerformedBeforeRegulationIsReported) {
   Hospital h;
   h.order(lea + orc("NW", "A1"));
   h.order(lea + orc("SC^CM", "A1"));

@@ -125,7 +125,7 @@ TEST(Patients, AnExaminationBegunBeforeItsProtocolIsTakenNote) {
   EXPECT_EQ(h.exams()[0].state, ExamState::requested);
 }
 
-TEST(Patients, ACorrectionThatFindsNothingSaysSo) {
+TEST(Patients, ACorrectionThatFindsNothingReportsIt) {
   Hospital h;
   h.order(lea + orc("NW", "N1"));
   EXPECT_EQ(stored(h.send("ADT^A08^ADT_A01", noe)), hl7::Stored::nothing);
@@ -134,7 +134,7 @@ TEST(Patients, ACorrectionThatFindsNothingSaysSo) {
   EXPECT_EQ(hl7::unseal(h.exams()[0].request.sealed)->identity.birth_name, "AUBAIN");
 }
 
-TEST(Patients, WhoNamesNobodyDoesNotChooseBetweenTwo) {
+TEST(Patients, AMessageWithoutAPatientDoesNotChooseBetweenTwo) {
   Hospital h;
   h.order(lea + orc("NW", "N1"));
   EXPECT_TRUE(is_taken(h.order(orc("SC^CM", "N1", "", "TDM^TDM^L", "ACC1"))));
@@ -171,7 +171,7 @@ TEST(Patients, AnAccessionNumberOfSeveralOrdersMeansNone) {
   EXPECT_EQ(exams[0].request.procedure, "TDM^TDM^L");
 }
 
-TEST(Patients, OfProceduresUnderOneNumberTheFillerNumberTellsWhich) {
+TEST(Patients, OfProceduresUnderOneNumberTheFillerNumberDecidesWhich) {
   Hospital h;
   h.order(lea + "ORC|NW|N1\rOBR|1|N1|F1|TDMC^Crâne^L\rOBR|2|N1|F2|RXP^Poignet^L\r");
   ASSERT_EQ(h.exams().size(), 2u);
@@ -321,7 +321,7 @@ TEST(Patients, OneUnknownStatusDoesNotUndoTheOthers) {
   EXPECT_EQ(h.exams().size(), 2u);
 }
 
-TEST(Patients, OfOneFillerNumberTheProcedureTells) {
+TEST(Patients, OfOneFillerNumberTheProcedureDecides) {
   Hospital h;
   const std::string both = "ORC|NW||F1\rOBR|1||F1|TDMC^Crâne^L\rOBR|2||F1|RXP^Poignet^L\r";
   h.order(lea + both);
@@ -395,7 +395,7 @@ TEST(Patients, TwoNewsOfOneExamInOneMessageAreTaken) {
   EXPECT_TRUE(is_taken(h.order(tom + orc("XO", "N2") + "ORC|SC|N2|||CM\r")));
 }
 
-TEST(Patients, ADoorThatIsBehindTakesNoOtherProcedureForTheOneThatIsNamed) {
+TEST(Patients, AnEntryNodeThatIsBehindTakesNoOtherProcedureForTheOneThatIsNamed) {
   Hospital h;
   h.order(lea + orc("NW", "N1", "", "TDMC^Crâne^L") + orc("NW", "N1", "", "RXP^Poignet^L"));
   h.behind = true;
@@ -408,7 +408,7 @@ TEST(Patients, ADoorThatIsBehindTakesNoOtherProcedureForTheOneThatIsNamed) {
   EXPECT_EQ(h.exams()[0].state, ExamState::cancelled);
 }
 
-TEST(Patients, ADoorThatIsBehindFindsWhoIsMeantOnceItHasCaughtUp) {
+TEST(Patients, AnEntryNodeThatIsBehindFindsWhoIsMeantOnceItHasCaughtUp) {
   for (const std::string& before : {pid("", "Tom", "PETIT"), pid("3003", "Tom", "PETIT")}) {
     for (const std::string& now : {pid("", "Tom", "PETIT"), pid("3003", "Tom", "PETIT")}) {
       Hospital h;
@@ -449,7 +449,7 @@ TEST(Patients, ARecordIsNotThatOfWhoHasTheNumberInAnotherHospitalOfTheHouse) {
   EXPECT_EQ(hl7::unsealed(h.exams()[0].request.sealed).identity.birth_name, "AUBAIN");
 }
 
-TEST(Patients, WhoNamesNobodyDoesNotMeanAnotherHospitalsOrder) {
+TEST(Patients, AMessageWithoutAPatientDoesNotMatchAnotherHospitalsOrder) {
   Hospital h;
   h.order(lea + orc("NW", "4711^RIS1"));
   h.night.accepted(h.exams()[0].id);
@@ -499,7 +499,7 @@ TEST(Patients, ACancelOfWhoMayBeTheUnknownPatientIsAskedAboutBoth) {
   EXPECT_EQ(h.exams().size(), 3u);
 }
 
-TEST(Patients, AMergeAfterAChangeTellsTheRegulatorThatTheyAreOne) {
+TEST(Patients, AMergeAfterAChangeNotifiesTheRegulatorThatTheyAreOne) {
   Hospital h;
   h.order(unknown_patient + orc("NW", "N1"));
   h.order(named("716^^^TIMONE^PI") + orc("XO", "N1"));
@@ -601,7 +601,7 @@ TEST(Patients, UnderAMothersNumberHerChildIsAnother) {
   }
 }
 
-TEST(Patients, ARecordWithSeveralNumbersNamesAChildAnew) {
+TEST(Patients, ARecordWithSeveralNumbersRenamesAChild) {
   const auto child = [](const char* given) {
     return std::string("PID|1||8^^^TIMONE^PI~77^^^REGION^PI||MARTY^") + given +
            "^^^^^L||20260313|F\r";

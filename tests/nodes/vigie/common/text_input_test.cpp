@@ -58,7 +58,7 @@ TEST(Typed, ByHandNoWordIsTakenOutOfTheTextOfACriticalResult) {
   EXPECT_EQ(told("HSA"), "HSA|HSA");
 }
 
-TEST(Typed, WhoWasToldAResultIsNotedByTheirName) {
+TEST(Typed, TheRecipientOfAResultIsNotedByName) {
   using Told = std::pair<std::string, std::string>;
   EXPECT_EQ(split_recipient("au Dr Blanc il opère"), Told("Dr Blanc", "il opère"));
   EXPECT_EQ(split_recipient("à l'interne il opère"), Told("l'interne", "il opère"));

@@ -51,7 +51,7 @@ TEST(KeystrokeDecoder, APasteIsWhatStandsBetweenItsMarks) {
   EXPECT_EQ(late, "<paste trois>");  // its second mark was lost: the keyboard goes on
 }
 
-TEST(KeystrokeDecoder, SignsAndKeysAreWholeHoweverTheyCome) {
+TEST(KeystrokeDecoder, CharactersAndKeysSurviveAnySplit) {
   KeystrokeDecoder strokes;
   EXPECT_EQ(told(strokes.take("\xc3")), "");
   EXPECT_EQ(told(strokes.take("\xa9\x1b[1;")), "<233>");

@@ -73,7 +73,7 @@ TEST_F(WritingTest, WhatIsTooLongOrNoUtf8StaysToBeEdited) {
   EXPECT_EQ(sent_, std::vector<std::string>{"LYS-1: hématome"});
 }
 
-TEST_F(WritingTest, WhatIsNotSentOrRefusedIsKeptForItsExam) {
+TEST_F(WritingTest, AnUnsentOrRefusedTextIsSavedForItsExam) {
   TextEntry writing = by_hand();
   writing.begin(errand(), "long texte");
   writing.put_aside();
@@ -95,7 +95,7 @@ TEST_F(WritingTest, WhatIsNotSentOrRefusedIsKeptForItsExam) {
   EXPECT_EQ(sent_.size(), 3u);
 }
 
-TEST_F(WritingTest, WhatIsNotSentWhenTheDeskClosesIsShown) {
+TEST_F(WritingTest, UnsentTextIsShownWhenTheConsoleCloses) {
   TextEntry writing = from_pipe();
   writing.begin(errand(), "");
   writing.take("un");
@@ -104,7 +104,7 @@ TEST_F(WritingTest, WhatIsNotSentWhenTheDeskClosesIsShown) {
   EXPECT_TRUE(sent_.empty());
 }
 
-TEST_F(WritingTest, WhatADeskBeforeThisOneKeptIsResumedAsWhatItWas) {
+TEST_F(WritingTest, AnEarlierConsolesDraftIsResumedWithItsKind) {
   Drafts disk;
   const auto save = [&disk](const Drafts& all) {
     disk = all;
@@ -140,7 +140,7 @@ TEST_F(WritingTest, WhatADeskBeforeThisOneKeptIsResumedAsWhatItWas) {
   EXPECT_TRUE(disk.empty());
 }
 
-TEST_F(WritingTest, ACriticalResultStaysOneWhateverWordResumesItOrIsAddedToIt) {
+TEST_F(WritingTest, ACriticalResultStaysCriticalWhenResumedOrExtended) {
   TextEntry writing = by_hand();
   Errand critical = errand();
   critical.critical = "HSA";
@@ -190,7 +190,7 @@ TEST_F(WritingTest, AnEditorThatGivesNothingBackTakesNothingAway) {
   EXPECT_EQ(writing.text(), "long compte rendu");
 }
 
-TEST_F(WritingTest, WhatACentreKeepsIsNotKeptHereAnyMore) {
+TEST_F(WritingTest, ADraftIsDroppedOnceACentreStoresIt) {
   Drafts disk;
   TextEntry writing(
       true, [](const std::string&) {}, {},
@@ -208,7 +208,7 @@ TEST_F(WritingTest, WhatACentreKeepsIsNotKeptHereAnyMore) {
   EXPECT_TRUE(disk.empty());
 }
 
-TEST_F(WritingTest, WhatADeskBeforeThisOneSentAndArrivedIsNotKept) {
+TEST_F(WritingTest, AnEarlierConsolesDeliveredDraftIsDropped) {
   Drafts disk = {{"LYS-1", {"compte rendu", "hématome", "", "signer"}}};
   const auto save = [&disk](const Drafts& all) {
     disk = all;
@@ -224,7 +224,7 @@ TEST_F(WritingTest, WhatADeskBeforeThisOneSentAndArrivedIsNotKept) {
   EXPECT_EQ(said_, "");
 }
 
-TEST_F(WritingTest, AKeptTextIsThrownAwayWhenThatIsSaidTwice) {
+TEST_F(WritingTest, DiscardingASavedDraftNeedsConfirmation) {
   TextEntry writing = by_hand();
   writing.begin(errand(), "d'un autre patient");
   writing.put_aside();
@@ -242,7 +242,7 @@ TEST_F(WritingTest, AKeptTextIsThrownAwayWhenThatIsSaidTwice) {
   EXPECT_TRUE(sent_.empty());
 }
 
-TEST_F(WritingTest, OfTwoTextsForOneExamNeitherIsLostWhenTheDeskCloses) {
+TEST_F(WritingTest, BothTextsForOneExamSurviveClosingTheConsole) {
   TextEntry writing(true, [this](const std::string& text) { said_ += text + '\n'; });
   writing.begin(errand(), "le premier");
   writing.put_aside();
@@ -265,7 +265,7 @@ TEST_F(WritingTest, FromAPipeALineIsSentAtOnceAndATextWhenItEnds) {
   EXPECT_EQ(sent_.size(), 2u);
 }
 
-TEST_F(WritingTest, TheReadBackIsShownAndADoubtTakesItsOwnWord) {
+TEST_F(WritingTest, TheReadBackIsShownAndADoubtTakesItsOwnCommand) {
   Errand reviewed = errand();
   reviewed.review = [](const std::string&) {
     Review review;

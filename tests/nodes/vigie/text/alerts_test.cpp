@@ -17,7 +17,7 @@ Event happening(EventKind kind, std::string text) {
   return event;
 }
 
-TEST(Rings, TheBellFollowsTheStrengthOfTheAlert) {
+TEST(ConsoleAlerts, TheBellFollowsTheStrengthOfTheAlert) {
   const auto text = [](Alert alert) {
     return ring_of(happening(EventKind::exam_held, "3"), alert, Place{}, Role::duty_head).text;
   };
@@ -26,7 +26,7 @@ TEST(Rings, TheBellFollowsTheStrengthOfTheAlert) {
   EXPECT_EQ(text(Alert::alarm), "\a!! " + text(Alert::notice));
 }
 
-TEST(Rings, WhatTheDutyHeadCanDoAboutItIsNamed) {
+TEST(ConsoleAlerts, WhatTheDutyHeadCanDoAboutItIsNamed) {
   const auto told = [](const Event& event, Role hearer) {
     return ring_of(event, Alert::chime, Place{}, hearer).text;
   };
@@ -51,14 +51,14 @@ Event wish_for_p0() {
   return wish;
 }
 
-TEST(Rings, AHospitalThatAsksForAP0RingsAndSaysWhatToType) {
+TEST(ConsoleAlerts, AHospitalThatAsksForAP0AlertsAndSaysWhatToType) {
   const std::string told = "\a!! l'hôpital demande P0 : 7 p1 en attendant";
   EXPECT_EQ(ring_of(wish_for_p0(), Alert::alarm, Place{}, Role::duty_head).text,
             told + " ; urgence 7 p0 MOTIF");
   EXPECT_EQ(pair_ring_of(wish_for_p0(), Alert::alarm, Place{}, Role::assistant).text, told);
 }
 
-TEST(LateExams, AreToldOnceAndWhatIsUrgentUntilSomebodyHasIt) {
+TEST(LateExams, AreRaisedOnceAndUrgentOnesUntilClaimed) {
   std::vector<replies::ExamRow> rows = {sample_exam("A", ExamState::ready),
                                         sample_exam("B", ExamState::ready)};
   rows[0].urgency = Urgency::p0;

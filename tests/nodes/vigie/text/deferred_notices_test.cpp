@@ -50,7 +50,7 @@ class BetweenExamsTest : public ::testing::Test {
   std::vector<std::string> heard_;
 };
 
-TEST_F(BetweenExamsTest, AReadingThatWasAskedForIsToldOnceItIsDone) {
+TEST_F(BetweenExamsTest, AReadingThatWasAskedForIsShownOnceItIsDone) {
   add("A", ExamState::reading, "anne").children = {"B", "C"};
   add("B", ExamState::reading, "lea").purpose = Purpose::opinion;
   add("C", ExamState::offered, "luc").purpose = Purpose::recourse;
@@ -69,7 +69,7 @@ TEST_F(BetweenExamsTest, AReadingThatWasAskedForIsToldOnceItIsDone) {
   EXPECT_FALSE(news.awaits("A"));
 }
 
-TEST_F(BetweenExamsTest, WhatCameAfterOnesOwnReportIsToBeLookedAt) {
+TEST_F(BetweenExamsTest, ChangesAfterOnesOwnReportNeedAReview) {
   add("A", ExamState::delivered, "anne").tasks = {sample_task(TaskKind::images_after_report)};
   add("B", ExamState::delivered, "lea").tasks = {sample_task(TaskKind::images_after_report)};
   add("C", ExamState::delivered, "anne").tasks = {sample_task(TaskKind::critical_result)};
@@ -82,7 +82,7 @@ TEST_F(BetweenExamsTest, WhatCameAfterOnesOwnReportIsToBeLookedAt) {
   EXPECT_TRUE(heard().empty());
 }
 
-TEST_F(BetweenExamsTest, WhoTheRosterKeepsOutIsToldWhenItBeginsAndEnds) {
+TEST_F(BetweenExamsTest, AnOffRosterReaderIsNotifiedWhenThatBeginsAndEnds) {
   roster.binds = true;
   roster.shifts.resize(2);
   roster.shifts[0].reader_id = {7};
@@ -98,7 +98,7 @@ TEST_F(BetweenExamsTest, WhoTheRosterKeepsOutIsToldWhenItBeginsAndEnds) {
   EXPECT_EQ(heard().size(), 1u);
 }
 
-TEST_F(BetweenExamsTest, WhatWasInHandBeforeACutIsSignedUnderItsOwnEpoch) {
+TEST_F(BetweenExamsTest, AnExamAssignedBeforeACutIsSignedUnderItsOwnEpoch) {
   start_reading("A");
   news.query_current_exam();
   EXPECT_NE(heard().at(0).find("tardif A TEXTE"), std::string::npos);
@@ -109,7 +109,7 @@ TEST_F(BetweenExamsTest, WhatWasInHandBeforeACutIsSignedUnderItsOwnEpoch) {
   EXPECT_EQ(news.held("A"), Epoch{});
 }
 
-TEST_F(BetweenExamsTest, ATextThatLiesBesideItsExamIsToldAndWhatBecomesOfIt) {
+TEST_F(BetweenExamsTest, ALateReportAndItsOutcomeAreShown) {
   add("A", ExamState::delivered, "anne").reports = {sample_report(ReportKind::late)};
   lists["mine"].exams = {exams["A"]};
   news.refresh();
@@ -137,7 +137,7 @@ TEST_F(BetweenExamsTest, ATextThatIsNotAdoptedIsNotTheReportThoughItsAuthorWrote
                                               "le compte rendu"});
 }
 
-TEST_F(BetweenExamsTest, OfAWithdrawnReportItsAuthorIsToldWhatWritesTheNext) {
+TEST_F(BetweenExamsTest, TheAuthorOfAWithdrawnReportIsShownHowToReplaceIt) {
   add("A", ExamState::delivered, "anne").tasks = {sample_task(TaskKind::new_report)};
   lists["tasks"].exams = {exams["A"]};
   news.list_tasks();
@@ -145,7 +145,7 @@ TEST_F(BetweenExamsTest, OfAWithdrawnReportItsAuthorIsToldWhatWritesTheNext) {
                          "task: A : COMPTE RENDU RETIRÉ, à refaire : rectifier A TEXTE"});
 }
 
-TEST_F(BetweenExamsTest, WhatIsSignedAndKeptIsNotAskedForAgain) {
+TEST_F(BetweenExamsTest, ALocallyStoredReportIsNotAskedForAgain) {
   start_reading("K");
   news.query_current_exam();
   EXPECT_TRUE(heard().empty());

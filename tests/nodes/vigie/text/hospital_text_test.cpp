@@ -22,7 +22,7 @@ const replies::ExamDetail scan = [] {
   return exam;
 }();
 
-TEST(HospitalText, ARefusedCancelIsToldWithItsOwnReason) {
+TEST(HospitalText, ARefusedCancelIsShownWithItsOwnReason) {
   EXPECT_EQ(hospital_text(event(EventKind::cancel_refused, "le patient est sur la table"), scan),
             "annulation refusée : GAP-7K2Q, ordre A100 : le patient est sur la table");
   EXPECT_EQ(hospital_text(event(EventKind::cancel_refused, "unanswered"), scan),
@@ -57,14 +57,14 @@ TEST(HospitalText, AnOrdersNumberIsThatOfItsOwnHospital) {
   EXPECT_EQ(wanted_of(reply, {"ch-dax"}), nullptr);
 }
 
-TEST(HospitalText, ACorrectionIsToldAsOne) {
+TEST(HospitalText, ACorrectionIsShownAsOne) {
   auto read = scan;
   read.reports = {sample_report(ReportKind::final_, 1), sample_report(ReportKind::correction, 2)};
   EXPECT_EQ(hospital_text(event(EventKind::report_revised, "correction"), read),
             "COMPTE RENDU RECTIFIÉ : GAP-7K2Q, ordre A100 (voir GAP-7K2Q)");
 }
 
-TEST(HospitalText, ACriticalResultIsToldUntilItIsAcknowledgedOrWithdrawn) {
+TEST(HospitalText, ACriticalResultIsShownUntilItIsAcknowledgedOrWithdrawn) {
   auto read = scan;
   read.critical = "HSA";
   read.flags = replies::flag_names(ExamFlag::asked_stat | ExamFlag::critical);
@@ -98,7 +98,7 @@ TEST(HospitalText, AProtocolIsNamedWithTheUrgencyThatTheExamHasByIt) {
             "protocole donné : GAP-7K2Q, ordre A100 : CRANE-TDM v2, p2 (demandé p1)");
 }
 
-TEST(HospitalText, ImagesThatNobodyCanReadOrThatStopAreToldAsSuch) {
+TEST(HospitalText, ImagesThatNobodyCanReadOrThatStopAreShownAsSuch) {
   const Event declined = event(EventKind::images_stalled, "declined");
   EXPECT_EQ(hospital_text(declined, scan),
             "images illisibles : GAP-7K2Q, ordre A100 : un lecteur les a déclinées");
@@ -122,7 +122,7 @@ TEST(HospitalText, AWishForAP0IsWithTheRegulators) {
             "P0 DEMANDÉ : GAP-7K2Q, ordre A100 : les régulateurs décident, p1 en attendant");
 }
 
-TEST(HospitalText, AHoldIsToldWithItsReason) {
+TEST(HospitalText, AHoldIsShownWithItsReason) {
   Event held = event(EventKind::exam_held, "bloc occupé");
   held.by = {201};
   EXPECT_EQ(hospital_text(held, scan), "mis en attente : GAP-7K2Q, ordre A100 : bloc occupé");
@@ -148,7 +148,7 @@ TEST(HospitalText, WhoMakesTheImagesAndWhoRegulatesSeeAChild) {
             "A p1 NOURRISSON Scanner crâne, ch-gap, rappel 0492001122");
 }
 
-TEST(HospitalText, OnlyWhatWaitsAnewIsToldAsARequest) {
+TEST(HospitalText, OnlyANewlyWaitingExamIsShownAsARequest) {
   EXPECT_EQ(request_heading(event(EventKind::request_submitted)), "demande :");
   EXPECT_EQ(request_heading(event(EventKind::info_provided)), "demande :");
   EXPECT_EQ(request_heading(event(EventKind::urgency_set)), "urgence changée :");

@@ -49,7 +49,7 @@ TEST(PersonNamed, WhatFollowsANumberOrAPartThatIsEnoughIsNoName) {
   EXPECT_EQ(name_in(directory, {"neuro", "Bordeaux", "déborde"}).words, 2u) << "Lyon has one too";
 }
 
-TEST(PersonNamed, SeveralPeopleAreToldAsFarAsTheyWereNamed) {
+TEST(PersonNamed, SeveralPeopleAreShownAsFarAsTheyWereNamed) {
   const Directory directory = staff();
   const Name name = name_in(directory, {"lecteur", "neuro", "malade"});
   EXPECT_EQ(name.text, "lecteur neuro");
@@ -60,7 +60,7 @@ TEST(PersonNamed, SeveralPeopleAreToldAsFarAsTheyWereNamed) {
   EXPECT_EQ(name_in(directory, {}).words, 0u);
 }
 
-TEST(PersonNamed, AMomentMayStandBehindAnyOfTheWords) {
+TEST(PersonNamed, ATimeMayFollowAnyOfTheWords) {
   const Directory directory = staff();
   const Words shift = {"lecteur", "neuro", "Bordeaux@18:00", "malade"};
   const Name name = name_and_time_in(directory, shift);

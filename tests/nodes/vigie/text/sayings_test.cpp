@@ -127,7 +127,7 @@ TEST(Sayings, WhatIsToBeDecidedIsNotCalledDone) {
   EXPECT_EQ(task_decided_by("call_reader", "A"), "");
 }
 
-TEST(Sayings, WhoMayNotCloseATaskIsNotToldWhatClosesIt) {
+TEST(Sayings, TheClosingCommandIsHiddenFromOtherRoles) {
   const auto task = sample_task(TaskKind::critical_result);
   EXPECT_EQ(task_text(task, "A", "", Role::regulator),
             "RÉSULTAT CRITIQUE à transmettre (assistant ; fait A critique COMMENTAIRE)");
@@ -137,7 +137,7 @@ TEST(Sayings, WhoMayNotCloseATaskIsNotToldWhatClosesIt) {
   EXPECT_FALSE(may_close(Role::assistant, Role::regulator));
 }
 
-TEST(Sayings, TheWordsForATaskAreToldToWhoMayTypeThem) {
+TEST(Sayings, ATasksCommandsAreShownToRolesThatMayUseThem) {
   const Event opened = event_of(EventKind::task_opened, "call_reader");
   EXPECT_EQ(said(opened), "à faire :");
   EXPECT_EQ(typed_next(opened, Role::regulator, "A"), "fait A lecteur COMMENTAIRE");

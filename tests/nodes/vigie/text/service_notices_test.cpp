@@ -78,7 +78,7 @@ TEST_F(Outage, ACentreIsDescribedByItsServiceAndNotByItsMode) {
             "lyon : HORS SERVICE, n'enregistre plus rien, téléphone 04 00 00 00 01");
 }
 
-TEST_F(Outage, ACentreThatStillWorksAloneIsNotSaidToBeBack) {
+TEST_F(Outage, ACentreThatStillWorksAloneIsNotReportedAsBack) {
   cut_off();
   CentreNews news{true, {}, {LocalState::open, 7}};
   EXPECT_EQ(notices.on_centre_news("lyon", news), "");

@@ -19,7 +19,7 @@ replies::KeptReports reply(Urgency urgency) {
   return stored;
 }
 
-TEST(StoredReports, AreToldOnceAndThenThatTheyHaveGoneOn) {
+TEST(StoredReports, AreShownOnceAndAgainWhenForwarded) {
   StoredReports unforwarded;
   unforwarded.was_signed({9}, false);
   const auto first = unforwarded.take("lyon", reply(Urgency::p2));

@@ -178,7 +178,7 @@ TEST_F(Import, AnotherReaderLosesTheExamAndTheirSignatureIsLate) {
   EXPECT_TRUE(was_notified_twice(lea) && was_notified_twice(mia));
 }
 
-TEST_F(Import, BesideASignedReportItIsLateAndBothReadersAreTold) {
+TEST_F(Import, BesideASignedReportItIsLateAndBothReadersAreNotified) {
   Actor &lea = shared.read(p_lea), &mia = shared.read(p_mia);
   const ExamId exam = shared.being_read("A1", lea);
   open();

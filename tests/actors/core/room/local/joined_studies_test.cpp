@@ -139,7 +139,7 @@ TEST_P(JoinedStudies, ALocalAuthorLearnsOfAnUnlinkInTheSharedRoom) {
   EXPECT_EQ(was_notified(mia), is_joined());
 }
 
-TEST_P(JoinedStudies, ARejectionFromBeforeTheCutDoesNotUndoALinkByHand) {
+TEST_P(JoinedStudies, ARejectionFromBeforeTheCutDoesNotUndoAManualLink) {
   report(shared, "1.1");
   settle(shared);
   link_and_cut();

@@ -148,7 +148,7 @@ TEST_F(LocalRoom, ReadHereCopiesTheOrderAndItsProtocolOnce) {
   EXPECT_EQ(here.count(EventKind::protocol_assigned), 0u) << "the hospital has its protocol";
 }
 
-TEST_F(LocalRoom, AnExamInAReadersHandsFinishesBeforeItMoves) {
+TEST_F(LocalRoom, AnAssignedExamFinishesBeforeItMoves) {
   Night& here = open();
   Actor& mia = here.read(p_mia);
   const ExamId exam = here.being_read("A1", mia);

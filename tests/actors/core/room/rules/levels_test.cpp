@@ -58,7 +58,7 @@ TEST(Levels, ThePatientsOwnRecordCorrectsWhoHeIs) {
   EXPECT_EQ(night.exam(exam).request.sealed, "AUBAIN");
 }
 
-TEST(Levels, AChangeOfWhatHasChangedMeanwhileIsLookedAtAgain) {
+TEST(Levels, AChangeToAConcurrentlyChangedOrderIsLookedUpAgain) {
   for (const Level level : {Level{1}, Level{2}}) {
     Night night(three_centres(), level);
     Request r = order_of(night, lea, "Léa");
@@ -130,7 +130,7 @@ TEST(Levels, TheFirstKnowsNoAnnouncement) {
   }
 }
 
-TEST(Levels, ARegulatorSaysThatTwoRequestsAreOnePatients) {
+TEST(Levels, ARegulatorDeclaresThatTwoRequestsAreOnePatients) {
   Night night;
   const ExamId exam = night.submit(marseille, order_of(night, lea, "inconnue"), "M1").exam;
   night.accepted(exam);
@@ -151,7 +151,7 @@ TEST(Levels, ARegulatorSaysThatTwoRequestsAreOnePatients) {
   EXPECT_EQ(night.regulator().say(same).code, Errc::wrong_state);
 }
 
-TEST(Levels, ARegulatorSaysThatTheyAreTwoPatients) {
+TEST(Levels, ARegulatorDeclaresThatTheyAreTwoPatients) {
   Night night;
   Request r = order_of(night, noe, "Noé");
   r.flags = ExamFlag::other_patient;
@@ -173,7 +173,7 @@ TEST(Levels, TheFirstDoesNotUnderstandTheNewestTasks) {
 }
 
 /// Two releases that word an answer differently hold the same room from level 2 on.
-TEST(Levels, WhatPeopleAreToldIsNotCompared) {
+TEST(Levels, MessageTextsAreNotCompared) {
   for (const Level level : {Level{1}, Level{2}}) {
     Night night(three_centres(), level);
     Actor& admin = night.actor(p_admin, Role::administrator, lyon);
@@ -188,7 +188,7 @@ TEST(Levels, WhatPeopleAreToldIsNotCompared) {
   }
 }
 
-TEST(Levels, WhyARuleRefusesIsSaidByWhoShowsIt) {
+TEST(Levels, ARefusalIsWordedByTheClient) {
   for (const Level level : {Level{1}, Level{2}}) {
     Night night(three_centres(), level);
     Request r = night.request("A1");
@@ -264,7 +264,7 @@ TEST(Levels, AnEventShowsTheExamAsItIsAfterIt) {
   EXPECT_EQ(night.said(EventKind::lease_expired)->state, ExamState::ready);
 }
 
-TEST(Levels, ACorrectionThatWasKeptBesideTheExamIsNoVersion) {
+TEST(Levels, ACorrectionStoredAsALateReportIsNoVersion) {
   for (const Level level : {Level{3}, Level{4}}) {
     Night night(three_centres(), level);
     Actor& anne = night.read(p_anne);
@@ -311,7 +311,7 @@ TEST(Levels, AChangeBringsAgeAndStudies) {
   }
 }
 
-TEST(Levels, WhoHasLookedMaySayThatNobodyIsToBeCalledBack) {
+TEST(Levels, AReviewerMayDeclareThatNoCallbackIsNeeded) {
   for (const Level level : {Level{4}, Level{5}}) {
     Night night(three_centres(), level);
     Request r = night.request("A1");

@@ -347,7 +347,7 @@ TEST_F(FormerCharts, ARefusedWithdrawalLetsTheReportPassAndIsFollowedByItAgain) 
   EXPECT_TRUE(night.exam(exam).tasks.empty());
 }
 
-TEST_F(FormerCharts, AWithdrawalByHandCompletesTheDelivery) {
+TEST_F(FormerCharts, AManualWithdrawalCompletesTheDelivery) {
   move_to(2);
   review();
   answer(DeliveryOutcome::refused);

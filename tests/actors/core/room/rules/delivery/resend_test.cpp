@@ -27,7 +27,7 @@ ExamId signed_by_anne(Night& night) {
 
 Actor& support_of(Night& night) { return night.actor(p_support, Role::support, lyon); }
 
-TEST(EndingNotice, IsOwedHoweverTheOrderEndedAndSaysWhetherTheHospitalAsked) {
+TEST(EndingNotice, IsQueuedHoweverTheOrderEndedAndStatesWhetherTheHospitalAsked) {
   Night night;
   const ExamId refused = night.submit("A1"), abandoned = night.submit("A2");
   const ExamId cancelled = night.submit("A3"), granted = night.ready("A4");
@@ -59,7 +59,7 @@ TEST(EndingNotice, ThatDoesNotArriveChangesOwnerAndBecomesATaskForSupport) {
   EXPECT_FALSE(night.has_exam(exam));
 }
 
-TEST(EndingNotice, IsNotOwedAtLevelEight) {
+TEST(EndingNotice, IsNotQueuedAtLevelEight) {
   Night night(three_centres(), Level{8});
   const ExamId exam = night.submit("A1");
   night.requester().cancel(exam);

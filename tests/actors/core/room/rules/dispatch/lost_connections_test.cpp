@@ -29,7 +29,7 @@ TEST(Contact, AnOfferGoesToAnotherAndNoneComesUntilTheyAreBack) {
   EXPECT_EQ(anne.in_hand(), next) << "whoever speaks is there";
 }
 
-TEST(Contact, ALoginBringsThemBackAsAnyWordDoes) {
+TEST(Contact, ALoginBringsThemBackAsAnyCommandDoes) {
   Night night;
   Actor& anne = night.read(p_anne);
   anne.free();
@@ -38,7 +38,7 @@ TEST(Contact, ALoginBringsThemBackAsAnyWordDoes) {
   EXPECT_EQ(anne.attach(lyon, next(anne.incarnation)).exam, exam);
 }
 
-TEST(Contact, TheirDoorHearsFromThemAgain) {
+TEST(Contact, TheyReconnectToTheirEntryNode) {
   Night night;
   Actor& anne = night.read(p_anne);
   anne.free();

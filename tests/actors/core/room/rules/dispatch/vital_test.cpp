@@ -5,7 +5,7 @@
 namespace vigie::room::test {
 namespace {
 
-TEST(Vital, NobodyFreeIsToldAtOnceWithWhoseItIs) {
+TEST(Vital, NoFreeReaderIsReportedAtOnceWithTheOwner) {
   Night night;
   const ExamId exam = night.ready("A1", Urgency::p0);
   const Event* called = night.said(EventKind::exam_without_reader);
@@ -18,7 +18,7 @@ TEST(Vital, NobodyFreeIsToldAtOnceWithWhoseItIs) {
   EXPECT_EQ(night.count(EventKind::exam_without_reader), 1u);
 }
 
-TEST(Vital, LessUrgentOnesWaitBeforeTheyAreToldOf) {
+TEST(Vital, LessUrgentOnesWaitBeforeTheyAreReported) {
   Night night;
   night.ready("A1", Urgency::p1);
   EXPECT_FALSE(night.said(EventKind::exam_without_reader));

@@ -100,7 +100,7 @@ TEST(StaleExam, ARegulatorIsAskedEveryWeekUntilItMovesOn) {
   EXPECT_FALSE(is_asked_after(0));
 }
 
-TEST(StaleExam, AnUndeliveredReportIsArchivedOnlyOnceTheHospitalWasTold) {
+TEST(StaleExam, AnUndeliveredReportIsArchivedOnlyOnceTheHospitalWasNotified) {
   Night night;
   const ExamId exam = night.being_read("A", night.read(p_anne));
   ASSERT_EQ(night.read(p_anne).sign(exam, 1).code, Errc::ok);

@@ -47,7 +47,7 @@ TEST(Filing, AndTheirOwnAskingAgainAreOneReport) {
   }
 }
 
-TEST(Filing, OfAnExamThatAnotherReadsIsKeptLate) {
+TEST(Filing, OfAReassignedExamIsStoredAsLate) {
   CutOff c;
   Actor& bruno = c.night.read(p_bruno);
   bruno.free();
