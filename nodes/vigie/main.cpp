@@ -1,10 +1,10 @@
 // `vigie`: the command line of a federation.
 #include <CLI/CLI.hpp>
 
-#include "nodes/vigie/admin/verb_invite.hpp"
+#include "nodes/vigie/admin/invite_command.hpp"
 #include "nodes/vigie/common/cli.hpp"
 #include "nodes/vigie/common/program.hpp"
-#include "nodes/vigie/query/verb_local.hpp"
+#include "nodes/vigie/query/local_command.hpp"
 #include "nodes/vigie/terminal/draft_file.hpp"
 #include "ops/telemetry/version.hpp"
 

@@ -12,7 +12,7 @@
 #include "messages/support/text.hpp"
 #include "storage/journal/bytes.hpp"
 #include "storage/journal/crc32c.hpp"
-#include "storage/journal/part_sums.hpp"
+#include "storage/journal/range_checksums.hpp"
 #include "storage/wal/rocks_status.hpp"
 
 namespace vigie::storage {

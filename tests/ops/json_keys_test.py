@@ -14,12 +14,12 @@ from reference import DOCS, INLINE, ROOT, emitted_keys, regenerated, sources, wr
 
 #: Files with words for people, or with keys that have a page of their own.
 LEFT_OUT = {'capacity_command', 'capacity_text', 'demonstration', 'kpi_table', 'sayings', 'keystrokes',
-            'words', 'completion', 'demo_directory', 'status_problems', 'audit_output', 'verb_audit'}
+            'words', 'completion', 'demo_directory', 'status_problems', 'audit_output', 'audit_command'}
 #: These build the argument of a query, or a pair of strings.
-NOT_PRINTED = {('verb_search', 'search_query'), ('verb_local', 'add_local'), ('hl7_file', 'explain'),
+NOT_PRINTED = {('search_command', 'search_query'), ('local_command', 'add_local'), ('hl7_file', 'explain'),
                ('patient_listing', 'patient_argument'), ('patient_listing', 'visit_patient_exams'),
-               ('verb_export', 'export_argument'), ('verb_export', 'fetch_export_rows'),
-               ('verb_export', 'data_dictionary'), ('verb_table_export', 'add_table_export'),
+               ('export_command', 'export_argument'), ('export_command', 'fetch_export_rows'),
+               ('export_command', 'data_dictionary'), ('table_export_command', 'add_table_export'),
                ('request', 'request_of')}
 #: The sources in config/settings that read each sample.
 READERS = {'site.toml': ('site_reader', 'feed_reader'), 'client.toml': ('client_file', 'centres'),

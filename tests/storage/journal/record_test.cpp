@@ -5,7 +5,7 @@
 
 #include "storage/journal/crc32c.hpp"
 #include "storage/journal/journal.hpp"
-#include "storage/journal/part_sums.hpp"
+#include "storage/journal/range_checksums.hpp"
 #include "storage/journal/record.hpp"
 
 namespace vigie::storage {

@@ -38,7 +38,7 @@ import {
   searchHref,
   type Filters,
 } from './filters';
-import {FilterCipher} from './sealed_filters';
+import {FilterCipher} from './filter_cipher';
 
 const refreshMs = 10000;
 

@@ -3,7 +3,7 @@
 
 #include "messages/support/timestamps.hpp"
 #include "nodes/vigie/common/look.hpp"
-#include "nodes/vigie/query/verb_local.hpp"
+#include "nodes/vigie/query/local_command.hpp"
 #include "nodes/vigie/text/exam_text.hpp"
 #include "nodes/vigie/text/hospital_text.hpp"
 #include "nodes/vigie/text/service_notices.hpp"

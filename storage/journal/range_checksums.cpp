@@ -1,4 +1,4 @@
-#include "storage/journal/part_sums.hpp"
+#include "storage/journal/range_checksums.hpp"
 
 #include <array>
 

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import {webcrypto} from 'node:crypto';
 import test from 'node:test';
 
-import {FilterCipher} from 'pages/search/sealed_filters';
+import {FilterCipher} from 'pages/search/filter_cipher';
 
 if (!globalThis.crypto) Object.assign(globalThis, {crypto: webcrypto}); // Node 18
 

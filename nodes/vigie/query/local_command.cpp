@@ -1,4 +1,4 @@
-#include "nodes/vigie/query/verb_local.hpp"
+#include "nodes/vigie/query/local_command.hpp"
 
 #include <algorithm>
 #include <nlohmann/json.hpp>

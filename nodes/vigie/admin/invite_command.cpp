@@ -1,4 +1,4 @@
-#include "nodes/vigie/admin/verb_invite.hpp"
+#include "nodes/vigie/admin/invite_command.hpp"
 
 #include <algorithm>
 #include <memory>
