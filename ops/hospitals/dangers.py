@@ -94,7 +94,7 @@ def generate_danger(stories: Stories, at: datetime, what: str, carrier: str) -> 
         wordings, kinds = CONTRAINDICATIONS[0] if carrier == "A60" else rng.choice(CONTRAINDICATIONS)
         story = ordered(kinds)
         return Danger(story, story, rng.choice([one for one in wordings
-                                                 if one.segment.startswith("IAM") == (carrier == "A60")]))
+                                                if one.segment.startswith("IAM") == (carrier == "A60")]))
     if what == "side":
         story = ordered([kind for kind in KINDS if kind.has_side])
         return Danger(story, replace(story, side="left" if story.side == "right" else "right"))

@@ -177,7 +177,7 @@ class Steps:
     def retire(self, name: str) -> None:
         if self.channels[self.former[name]].call("retire"):
             echo(f"WARNING: {self.former[name]} may have orders or reports that no other centre has. Now do "
-                "step 3 of ops/docs/runbook-rejoin.md#rejoin-on-the-same-machine there")
+                 "step 3 of ops/docs/runbook-rejoin.md#rejoin-on-the-same-machine there")
 
     def monitor(self, name: str) -> None:
         self.prepare(name)

@@ -59,7 +59,7 @@ def play(federation: Demonstration, senders: Senders, narrate: Callable[[str, st
         reader.sign("Occlusion de l'artère sylvienne gauche en M1. Conclusion : thrombectomie à discuter.")
         wait_for_report("P")
         narrate("hospital", f"receives the report of {who} as preliminary, because it also sends orders to "
-                         "other centres; the reader is asked to phone")
+                            "other centres; the reader is asked to phone")
         restart(federation, *OTHERS)
         narrate(CENTRE, f"Lyon and Bordeaux are back; after {TIMER_SECONDS} s of steady service it returns")
         wait_for_state(federation, CENTRE, "closed")
@@ -67,7 +67,8 @@ def play(federation: Demonstration, senders: Senders, narrate: Callable[[str, st
         wait_until(f"{exam} to be DELIVERED",
                    lambda: str(federation.ask("exam", exam)["state"]) == "DELIVERED", TIMEOUT,
                    federation.log_file(CENTRE), 0.3)
-        narrate("room", f"{exam} is imported into the shared room, and the hospital receives the final report")
+        narrate("room",
+                f"{exam} is imported into the shared room, and the hospital receives the final report")
     finally:
         stop_all([reader, regulator])
 
@@ -77,7 +78,8 @@ def open_local_room(federation: Demonstration, narrate: Callable[[str, str], Non
         federation.kill9(site)
         narrate(site, "KILLED")
     wait_for_state(federation, CENTRE, "awaiting")
-    narrate(CENTRE, f"has no quorum for {TIMER_SECONDS} s (60 s in a real guard), and asks for a confirmation")
+    narrate(CENTRE,
+            f"has no quorum for {TIMER_SECONDS} s (60 s in a real guard), and asks for a confirmation")
     federation.vigie("local", "confirm", config=federation.person(READER))
     wait_for_state(federation, CENTRE, "open")
     narrate(CENTRE, f"{reader} confirms: the centre works alone, with an empty local waiting room")

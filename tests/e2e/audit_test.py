@@ -19,7 +19,7 @@ sys.path.insert(0, os.path.dirname(os.path.abspath(__file__)))
 import demo  # noqa: E402
 from federation import ASSISTANT, AUDITOR  # noqa: E402
 from federation.board import Board, Refused  # noqa: E402
-from hl7_results_test import TIMEOUT_SECONDS, Guard, order  # noqa: E402
+from hl7_results_test import TIMEOUT, Guard, order  # noqa: E402
 
 NAME = "ZQXMARK^Anaïs"
 STRANGER = 102  # a reader who is offered nothing
@@ -38,7 +38,7 @@ def chained(lines):
 class Audited(Guard):
     def audit(self, *words, code=0, config=None):
         ran = subprocess.run([self.nodes.program("vigie"), "-C", config or self.nodes.person(AUDITOR),
-                              "audit", *words], capture_output=True, text=True, timeout=TIMEOUT_SECONDS, check=False)
+                              "audit", *words], capture_output=True, text=True, timeout=TIMEOUT, check=False)
         self.assertEqual(ran.returncode, code, ran.stdout + ran.stderr)
         return ran
 
@@ -89,7 +89,7 @@ class ThreeCentres(Audited):
         self.assertIn("ZQXMARK", self.nodes.vigie("search", "--name", "zqxmark",
                                                   config=self.at("marseille", ASSISTANT)))
         demo.wait_until("the delivery's outcome", lambda: any(
-            "|delivery|report|ok|" in line for site in self.sites for line in self.lines(site)), TIMEOUT_SECONDS)
+            "|delivery|report|ok|" in line for site in self.sites for line in self.lines(site)), TIMEOUT)
         reader.end()
 
         records = self.records("--exam", exam)
@@ -132,7 +132,7 @@ class ThreeCentres(Audited):
                     if r["kind"] in ("command", "attach")]
         before = commands()
         self.kill("lyon", "marseille")
-        demo.wait_until("bordeaux to be cut off", lambda: not self.nodes.is_ready("bordeaux"), TIMEOUT_SECONDS)
+        demo.wait_until("bordeaux to be cut off", lambda: not self.nodes.is_ready("bordeaux"), TIMEOUT)
         alone = self.audit("list", "--exam", exam, code=75)
         self.assertRegex(alone.stderr, "(?s)records of lyon are missing.*records of marseille are missing")
         self.assertIn("ZQXMARK", self.nodes.vigie("exam", "--json", exam, "--reason", "isolé",
@@ -147,7 +147,7 @@ class ThreeCentres(Audited):
         checkpoint = max(n for n, line in enumerate(self.lines("bordeaux"), 1) if "|checkpoint|" in line)
         demo.wait_until("bordeaux's checkpoint to be witnessed", lambda: any(
             f" sequence={checkpoint} " in line and "|site=2 " in line for line in self.lines("lyon")),
-            TIMEOUT_SECONDS)
+            TIMEOUT)
         verdicts = json.loads(self.audit("verify", "--json").stdout)["centres"]
         self.assertGreaterEqual(verdicts[1]["witnessed_through"], checkpoint)
         self.assertGreaterEqual(verdicts[1]["last"], last)
@@ -186,11 +186,11 @@ class OneCentre(Audited):
         obstacle.unlink()
         demo.wait_until("the trail, and syslog's failure", lambda: (
             not nodes.metric("lyon", "vigie_audit_failing")
-            and nodes.metric("lyon", "vigie_audit_syslog_failing")), TIMEOUT_SECONDS)
+            and nodes.metric("lyon", "vigie_audit_syslog_failing")), TIMEOUT)
         self.assertEqual([r["what"] for r in self.records("--exam", exam)], ["submit", "exam", "list"])
         with socket.socket(socket.AF_UNIX, socket.SOCK_DGRAM) as daemon:
             daemon.bind(nodes.path("lyon", "log.socket"))
-            daemon.settimeout(TIMEOUT_SECONDS)
+            daemon.settimeout(TIMEOUT)
             for line in self.lines("lyon"):
                 _, time, kind, *_ = line.split("|")
                 header = rf"^<110>1 {time} \S+ vigie-audit \d+ {kind} - \ufefflyon "
@@ -213,9 +213,9 @@ class OneCentre(Audited):
             except OSError:
                 pass  # the board is not listening yet
             return False
-        demo.wait_until("the board to refuse a login", is_refused, TIMEOUT_SECONDS)
+        demo.wait_until("the board to refuse a login", is_refused, TIMEOUT)
         line = demo.wait_until("its line", lambda: next(
-            (line for line in self.lines("lyon") if "|login|login|" in line), None), TIMEOUT_SECONDS)
+            (line for line in self.lines("lyon") if "|login|login|" in line), None), TIMEOUT)
         self.assertIn("address=127.0.0.1", line)
         self.assertNotRegex(line, r"\|ok\||zqxmark")
         nodes.stop("board")

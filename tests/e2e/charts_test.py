@@ -15,7 +15,7 @@ sys.path.insert(0, os.path.dirname(os.path.abspath(__file__)))
 import demo  # noqa: E402
 from federation.gateway import PERSON  # noqa: E402
 from hl7_filing_test import Filing  # noqa: E402
-from hl7_results_test import TIMEOUT_SECONDS, observations, order, value  # noqa: E402
+from hl7_results_test import TIMEOUT, observations, order, value  # noqa: E402
 from mock_qido import MockQido, Study  # noqa: E402
 from pacs_rig import FAST, Service, order_message  # noqa: E402
 
@@ -145,7 +145,7 @@ class Charts(Filing):
                                         ("A40", "P1", "N3", "AE")):
             self.assertEqual(self.exchange(adt(event, old, new).replace(b"^PI", b"^SS")), answer)
         demo.wait_until("the entries", lambda: str(self.nodes.ask("incidents")["refused"]).count(
-            "Changement de patient refusé") == 2, TIMEOUT_SECONDS)
+            "Changement de patient refusé") == 2, TIMEOUT)
 
     def test_a_move_that_names_no_stay_asks_a_person(self) -> None:
         self.report("1 s")
@@ -172,7 +172,7 @@ class Charts(Filing):
         self.reader.type(f"rectifier {self.exam} Kyste")
         self.has_tasks(self.exam, "undelivered")
         self.reader.type(f"rectifier {self.exam} Abcès")
-        demo.wait_until("the correction", lambda: "Abcès" in str(self.hospital.received[-1]), TIMEOUT_SECONDS)
+        demo.wait_until("the correction", lambda: "Abcès" in str(self.hospital.received[-1]), TIMEOUT)
         first, refused, *_, last = map(Document, self.hospital.about("1"))
         self.assertEqual((last.parent, len({first.id, refused.id, last.id})), (first.id, 3))
         self.assertIn(", retrying", self.refused_delivery())

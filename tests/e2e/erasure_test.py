@@ -43,7 +43,7 @@ class Case(guard.Guard):
         exam = self.order(number, patient, name)
         reader = self.reading(exam)
         reader.type("signer " + FINDING)
-        reader.hears("signed", guard.TIMEOUT_SECONDS, exam=exam)
+        reader.hears("signed", guard.TIMEOUT, exam=exam)
         return exam
 
     def all_close(self):
@@ -149,7 +149,7 @@ class Commands(Case):
             self.assertTrue(any("cannot be undone" in line for line in asking.stderr))
             demo.kill(nodes.running.pop("lyon"))
             nodes.start()
-            _, refusal = asking.communicate("1\n", guard.TIMEOUT_SECONDS)
+            _, refusal = asking.communicate("1\n", guard.TIMEOUT)
         self.assertIn("1 exam erased", self.patient(*words, typed="1\n"))
         self.assertIn("Run this again", refusal)
 

@@ -48,7 +48,7 @@ class Export(guard.Guard):
 
     def vigie(self, *words, person=AUDITOR, code=0):
         ran = subprocess.run([self.nodes.program("vigie"), "-C", self.nodes.person(person), *words],
-                             capture_output=True, text=True, timeout=guard.TIMEOUT_SECONDS, check=False)
+                             capture_output=True, text=True, timeout=guard.TIMEOUT, check=False)
         self.assertEqual(ran.returncode, code, ran.stdout + ran.stderr)
         return ran.stdout if code == 0 else ran.stderr
 
@@ -74,7 +74,7 @@ class Export(guard.Guard):
             self.vigie("finding", exam, "aidoc", "MQ90002Z", finding, person=GATEWAY)
         reader = self.reading(exam)
         reader.type("critique MQ90003Z MQ90004Z")
-        reader.hears("signed", guard.TIMEOUT_SECONDS, exam=exam)
+        reader.hears("signed", guard.TIMEOUT, exam=exam)
         self.settles(exam)
         return exam
 
@@ -138,7 +138,7 @@ class Export(guard.Guard):
         numbers = json.loads(recorded)["numbers"]
         self.assertEqual(counts(), (1, 1, 0))
         demo.wait_until("an exam to close", lambda: self.nodes.ask("exam", exams[2]).get("archived"),
-                        guard.TIMEOUT_SECONDS)
+                        guard.TIMEOUT)
         self.vigie("patient", "forget", HOSPITAL, "880003", *REASON, "--yes")
         self.restart()
         self.assertEqual(counts(), (2, 1, 1))
@@ -175,7 +175,7 @@ class Export(guard.Guard):
         today = datetime.datetime.now(zoneinfo.ZoneInfo("Europe/Paris")).date()
         month = ("--month", f"{today:%Y-%m}")
         demo.wait_until("the search index", lambda: self.nodes.ask("service-report", HOSPITAL, *month,
-                                                                   code=None)["complete"], guard.TIMEOUT_SECONDS)
+                                                                   code=None)["complete"], guard.TIMEOUT)
         figures = json.loads(report(*month, "--json"))
         self.assertEqual((figures["all"]["requests"], figures["service"]["erased"],
                           figures["service"]["critical"]["pending"]), (requests, 1, 1))

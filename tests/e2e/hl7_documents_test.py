@@ -20,7 +20,7 @@ sys.path.insert(0, os.path.dirname(os.path.abspath(__file__)))
 import demo  # noqa: E402
 from federation import AUDITOR  # noqa: E402
 from federation.board import Board, Refused  # noqa: E402
-from hl7_results_test import FEED, TIMEOUT_SECONDS, Guard, observations, text_of  # noqa: E402
+from hl7_results_test import FEED, TIMEOUT, Guard, observations, text_of  # noqa: E402
 
 READER, OTHER_READER, TECHNOLOGIST = "101", "103", "301"
 SUPPORT, HOSPITAL, OTHER_HOSPITAL = "402", "501", "502"
@@ -44,7 +44,7 @@ REPORT = "Technique : hélice sans injection. Résultats : enfoncement de 6 mm. 
 
 
 def run(*command, data):
-    return subprocess.run(command, input=data, capture_output=True, check=True, timeout=TIMEOUT_SECONDS).stdout
+    return subprocess.run(command, input=data, capture_output=True, check=True, timeout=TIMEOUT).stdout
 
 
 def pages_of(pdf):
@@ -68,9 +68,9 @@ class Documents(Guard):
         self.regulate()
         self.send(DONE)
         self.reader = self.desk(self.nodes, "read")
-        self.reader.hears("offered", TIMEOUT_SECONDS, exam=self.exam)
+        self.reader.hears("offered", TIMEOUT, exam=self.exam)
         self.reader.type("accepter")
-        self.reader.hears("reading", TIMEOUT_SECONDS, exam=self.exam)
+        self.reader.hears("reading", TIMEOUT, exam=self.exam)
 
     def start_board(self):
         people = (READER, OTHER_READER, TECHNOLOGIST, SUPPORT, HOSPITAL, OTHER_HOSPITAL)
@@ -80,7 +80,7 @@ class Documents(Guard):
 
         def links():
             return re.findall(r"(?m)^enter (\S+) .*/(\d+)-.*\n", self.nodes.log("board"))
-        demo.wait_until("the board's links", lambda: len(links()) == len(people), TIMEOUT_SECONDS)
+        demo.wait_until("the board's links", lambda: len(links()) == len(people), TIMEOUT)
         self.address = "http://" + self.nodes.toml("lyon", "board.toml")["listen"]
         self.logins = {person: Board(self.address).enter(link) for link, person in links()}
 
@@ -88,7 +88,7 @@ class Documents(Guard):
         """@return The status, the headers and the body."""
         address = f"{self.address}/api/v1/exams/{self.exam}/report.pdf?{query}"
         try:
-            with self.logins[person].opener.open(address, timeout=TIMEOUT_SECONDS) as reply:
+            with self.logins[person].opener.open(address, timeout=TIMEOUT) as reply:
                 return reply.status, reply.headers, reply.read()
         except urllib.error.HTTPError as error:
             return error.code, error.headers, error.read()
@@ -214,7 +214,7 @@ class Documents(Guard):
                              .replace('"ch-gap"', '"ch-alpes"').replace("Europe/Paris", "Indian/Reunion"))
         self.nodes.vigie("directory", "retire", "Dr", code=65)
         self.nodes.vigie("directory", "retire", signer["rpps"])
-        demo.wait_until("the login to end", lambda: self.download(person=READER)[0] == 401, TIMEOUT_SECONDS)
+        demo.wait_until("the login to end", lambda: self.download(person=READER)[0] == 401, TIMEOUT)
         with self.assertRaisesRegex(Refused, "^40.*revoked"):
             Board(self.address).ask("login", login)
         self.apply_directory(newcomer, code=65)

@@ -7,7 +7,7 @@ import sys
 sys.dont_write_bytecode = True
 sys.path.insert(0, os.path.dirname(os.path.abspath(__file__)))
 import demo  # noqa: E402
-from hl7_results_test import TIMEOUT_SECONDS, Guard, order  # noqa: E402
+from hl7_results_test import TIMEOUT, Guard, order  # noqa: E402
 from story import hl7_text  # noqa: E402
 
 ENGINE_FEED = """
@@ -43,7 +43,7 @@ class Engines(Guard):
         return self.send(order(number) + f"IPC|{number}\r".encode())
 
     def engine_sends(self, message):
-        with socket.create_connection(("127.0.0.1", self.nodes.port("lyon", "triage")), TIMEOUT_SECONDS) as mllp:
+        with socket.create_connection(("127.0.0.1", self.nodes.port("lyon", "triage")), TIMEOUT) as mllp:
             mllp.sendall(hl7_text.framed(message))
             return mllp.recv(65536).decode()
 
@@ -86,13 +86,13 @@ class Engines(Guard):
         exam = self.send(order("A1"))
         author = self.reading(exam)
         author.type("signer Normal.")
-        author.hears("signed", TIMEOUT_SECONDS)
+        author.hears("signed", TIMEOUT)
         author.type("quitter")
-        author.hears("detached", TIMEOUT_SECONDS)
+        author.hears("detached", TIMEOUT)
         self.reaches(exam, "closed", lambda row: row["state"] == "CLOSED")
         self.assertIn(f"exam={exam} ", self.engine_sends(result("A1", "YES")))
         author = self.desk(self.nodes, "read")
-        author.hears("task", TIMEOUT_SECONDS, exam=exam, task="ai_result")
+        author.hears("task", TIMEOUT, exam=exam, task="ai_result")
         author.type(f"fait {exam} ia artefact")
         self.reaches(exam, "closed again", lambda row: row["state"] == "CLOSED")
         self.assertIn(f"exam={exam} ", self.engine_sends(result("A1", "YES")))
@@ -101,7 +101,7 @@ class Engines(Guard):
     def test_an_engine_that_the_directory_lacks_is_refused_and_logged(self):
         self.start(engine="other")
         self.assertRegex(self.engine_sends(result("A1", "YES")), r"(?s)MSA\|AE\|.*absent de l'annuaire")
-        demo.wait_until("the warning", lambda: "no [[engine]] named" in self.nodes.log("lyon"), TIMEOUT_SECONDS)
+        demo.wait_until("the warning", lambda: "no [[engine]] named" in self.nodes.log("lyon"), TIMEOUT)
 
 
 if __name__ == "__main__":

@@ -11,7 +11,7 @@ sys.dont_write_bytecode = True
 sys.path.insert(0, os.path.dirname(os.path.abspath(__file__)))
 import demo  # noqa: E402
 import federation  # noqa: E402
-from hl7_results_test import FEED, TIMEOUT_SECONDS, Guard, decoded, order, text_of, value  # noqa: E402
+from hl7_results_test import FEED, TIMEOUT, Guard, decoded, order, text_of, value  # noqa: E402
 from story import hl7_text  # noqa: E402
 
 
@@ -28,7 +28,7 @@ def admission(event, patient, more=""):
 
 class Filing(Guard):
     def connect(self, site="lyon"):
-        mllp = socket.create_connection(("127.0.0.1", self.nodes.port(site, FEED)), TIMEOUT_SECONDS)
+        mllp = socket.create_connection(("127.0.0.1", self.nodes.port(site, FEED)), TIMEOUT)
         self.addCleanup(mllp.close)
         return mllp
 
@@ -80,7 +80,7 @@ class OneCentre(Filing):
         self.nodes.start()
         regulator = self.desk(self.nodes, "regulate")
         regulator.type("appel ch-gap CT abdomen p2 0492000000 douleur")
-        exam = regulator.hears("request", TIMEOUT_SECONDS)["exam"]
+        exam = regulator.hears("request", TIMEOUT)["exam"]
         regulator.end()
         self.reading(exam).type("signer Appendicite")
         self.has_tasks(exam, "order_awaited")
@@ -98,7 +98,7 @@ class OneCentre(Filing):
         self.nodes.start()
         regulator = self.desk(self.nodes, "regulate")
         regulator.type("appel ch-gap CT abdomen p2 0492000000 douleur")
-        exam = regulator.hears("request", TIMEOUT_SECONDS)["exam"]
+        exam = regulator.hears("request", TIMEOUT)["exam"]
         regulator.type(f"relier {exam} ch-gap DPI W1")
         regulator.end()
         self.reading(exam).type("signer Appendicite")
@@ -155,7 +155,7 @@ class ThreeCentres(Filing):
     def refused(self, *orders):
         def listed():
             return sorted(row["order"] for row in self.nodes.ask("incidents")["refused"]) == list(orders)
-        demo.wait_until(f"the refused orders to be {orders}", listed, TIMEOUT_SECONDS)
+        demo.wait_until(f"the refused orders to be {orders}", listed, TIMEOUT)
 
     def test_a_restarted_centre_drops_its_preliminary_and_accepts_a_late_rejection(self):
         self.answer_with(lambda report: [])
@@ -189,7 +189,7 @@ class ThreeCentres(Filing):
             self.assertEqual(self.exchange(unanswered, message, site="marseille"), "AE")
         self.assertEqual(self.exchange(order("R3").replace(b"ORM^O01", b"ORU^R01"), site="marseille"), "AA")
         self.refused("R1", "R2")
-        row = regulator.hears("refused_message", TIMEOUT_SECONDS, order="R2")
+        row = regulator.hears("refused_message", TIMEOUT, order="R2")
         self.assertRegex(row["reason"], "^Annulation refusée")
         self.assertIn(f"; phone {row['phone']}", self.nodes.vigie("incidents"))
         self.assertIn('vigie_orders_refused{', self.nodes.http("marseille", "/metrics"))

@@ -14,7 +14,7 @@ from feed_test import Hospital  # noqa: E402
 from story import hl7_text  # noqa: E402
 
 FEED = "ch-gap-ris"
-TIMEOUT_SECONDS = 60
+TIMEOUT = 60
 SERIAL = itertools.count(1)
 
 
@@ -54,7 +54,7 @@ class Line(demo.Case):
         self.nodes.start()
 
     def exchange(self, frame):
-        with socket.create_connection(("127.0.0.1", self.nodes.port("lyon", FEED)), TIMEOUT_SECONDS) as mllp:
+        with socket.create_connection(("127.0.0.1", self.nodes.port("lyon", FEED)), TIMEOUT) as mllp:
             mllp.sendall(hl7_text.framed(frame if isinstance(frame, bytes) else frame.encode()))
             mllp.shutdown(socket.SHUT_WR)
             return b"".join(iter(lambda: mllp.recv(65536), b"")).decode()
@@ -70,7 +70,7 @@ class Line(demo.Case):
 
     def console(self, *words):
         console = self.desk(self.nodes, *words)
-        console.hears("attached", TIMEOUT_SECONDS)
+        console.hears("attached", TIMEOUT)
         return console
 
     def technologist(self):
@@ -84,15 +84,15 @@ class Orders(Line):
         (exam,) = self.send(marc, order("NW", "K1", "LT"))
         self.nodes.vigie("regulate", "--auto", "--count", "1", "--think-seconds", "0")
         technologist = self.technologist()
-        technologist.hears("to_acquire", TIMEOUT_SECONDS, exam=exam, side="left")
+        technologist.hears("to_acquire", TIMEOUT, exam=exam, side="left")
         self.send(marc, order("XX", "K1", "RT"), at="2130")
-        shown = technologist.hears("amended", TIMEOUT_SECONDS, exam=exam, side="right")
+        shown = technologist.hears("amended", TIMEOUT, exam=exam, side="right")
         self.assertEqual(texts(shown["context"], "changed"), ["Côté : gauche → droit"])
         self.assertIn(exam, self.nodes.vigie("exams", "tasks"))
-        technologist.hears("unacked_change", TIMEOUT_SECONDS, exam=exam)
+        technologist.hears("unacked_change", TIMEOUT, exam=exam)
         technologist.type(f"vu {exam}")
         demo.wait_until("the acknowledgement", lambda: "unacked_change" not in self.exam(exam)["flags"],
-                        TIMEOUT_SECONDS)
+                        TIMEOUT)
 
         self.nodes.stop("lyon")
         self.nodes.start()
@@ -100,26 +100,26 @@ class Orders(Line):
         self.send(marc, "AL1|1|DA|^latex", kind="ADT^A60", at="2140")
         self.send(marc, "ORC|SC|K1|||CM", at="2150")
         reader = self.console("read", "--person", "103")  # has the skill for limbs
-        context = reader.hears("offered", TIMEOUT_SECONDS, exam=exam)["context"]
+        context = reader.hears("offered", TIMEOUT, exam=exam)["context"]
         self.assertEqual(texts(context, "side"), ["côté droit"])
         self.assertRegex(texts(context, "outdated")[0], "^Côté : gauche")
         self.assertIn("latex", texts(context, "allergy")[0])
         reader.type("accepter")
-        reader.hears("reading", TIMEOUT_SECONDS, exam=exam)
+        reader.hears("reading", TIMEOUT, exam=exam)
         self.assertIn("unacked_change", self.exam(exam)["flags"])
         reader.type(f"vu {exam}")
         demo.wait_until("the acknowledgement", lambda: "unacked_change" not in self.exam(exam)["flags"],
-                        TIMEOUT_SECONDS)
+                        TIMEOUT)
         reader.type("signer Pas de fracture du coude droit.")
-        report = demo.wait_until("the report", lambda: self.hospital.came.get("K1"), TIMEOUT_SECONDS)
+        report = demo.wait_until("the report", lambda: self.hospital.came.get("K1"), TIMEOUT)
         self.assertRegex(hl7_text.field(report, "OBR", 46), "(?i)droit|^RT?\\b")
 
         requester = self.console("hospital", "--person", "501")
-        requester.hears("empty", TIMEOUT_SECONDS)
+        requester.hears("empty", TIMEOUT)
         self.send(marc, order("XX", "K1", "LT"), at="2200")
-        requester.hears("heard", TIMEOUT_SECONDS, exam=exam, event="ProcedureChanged", alert="ring")
+        requester.hears("heard", TIMEOUT, exam=exam, event="ProcedureChanged", alert="ring")
         next_shift = self.console("hospital", "--person", "501")
-        next_shift.hears("exam", TIMEOUT_SECONDS, exam=exam, outdated_report=True)
+        next_shift.hears("exam", TIMEOUT, exam=exam, outdated_report=True)
 
     def test_sides_holds_and_replacements(self):
         luc = patient("52", "PERRIN^Luc")
@@ -128,7 +128,7 @@ class Orders(Line):
         self.assertEqual([(row["side"], row["state"]) for row in map(self.exam, (left, right))],
                          [("left", "CANCELLED"), ("right", "REQUESTED")])
         regulator = self.console("regulate")
-        regulator.hears("request", TIMEOUT_SECONDS, exam=right)
+        regulator.hears("request", TIMEOUT, exam=right)
         self.send(luc, order("HD", "K2", "D"))
         self.assertIn(right, self.nodes.vigie("exams", "held"))
         self.assertIn("mise en attente par l'hôpital", self.nodes.vigie("exam", right))
@@ -137,7 +137,7 @@ class Orders(Line):
         exams = self.send(luc, order("RP", "K2", "D"), order("RO", "K3", words="IRM du coude droit"))
         (new,) = set(exams) - {right}
         self.assertEqual(self.exam(right)["state"], "CANCELLED")
-        regulator.hears("request", TIMEOUT_SECONDS, exam=new)
+        regulator.hears("request", TIMEOUT, exam=new)
         self.assertEqual(self.exam(new)["side"], "right")
 
     def test_the_exam_follows_its_patient_also_after_a_restart(self):

@@ -18,7 +18,7 @@ from typing_test import Screen  # noqa: E402
 
 FEED = "ch-gap-ris"
 ENCODINGS = {"UNICODE UTF-8": "utf-8", "8859/1": "latin-1", "8859/15": "iso8859-15", "ASCII": "ascii"}
-TIMEOUT_SECONDS = 90
+TIMEOUT = 90
 
 
 def decoded(data):
@@ -87,7 +87,7 @@ class Hospital:
         """All messages about an order, once there are `count`."""
         def found():
             return [message for message in list(self.received) if value(message, "ORC", 2) == number]
-        demo.wait_until(f"{count} messages about {number}", lambda: len(found()) >= count, TIMEOUT_SECONDS)
+        demo.wait_until(f"{count} messages about {number}", lambda: len(found()) >= count, TIMEOUT)
         return found()
 
 
@@ -107,7 +107,7 @@ class Guard(demo.Case):
 
     def send(self, message, site="lyon"):
         """@return The exam that the acknowledgement names."""
-        with socket.create_connection(("127.0.0.1", self.nodes.port(site, FEED)), TIMEOUT_SECONDS) as mllp:
+        with socket.create_connection(("127.0.0.1", self.nodes.port(site, FEED)), TIMEOUT) as mllp:
             mllp.sendall(hl7_text.framed(message))
             answer = mllp.recv(65536).decode("latin-1")
         self.assertIn("MSA|AA|", answer)
@@ -124,13 +124,13 @@ class Guard(demo.Case):
         """A program at a reader's console that holds `exam`."""
         self.make_ready()
         reader = self.desk(self.nodes, "read")
-        reader.hears("offered", TIMEOUT_SECONDS, exam=exam)
+        reader.hears("offered", TIMEOUT, exam=exam)
         reader.type("accepter")
-        reader.hears("reading", TIMEOUT_SECONDS, exam=exam)
+        reader.hears("reading", TIMEOUT, exam=exam)
         return reader
 
     def reaches(self, exam, what, check):
-        demo.wait_until(f"{exam} to be {what}", lambda: check(self.nodes.ask("exam", exam)), TIMEOUT_SECONDS)
+        demo.wait_until(f"{exam} to be {what}", lambda: check(self.nodes.ask("exam", exam)), TIMEOUT)
 
     def settles(self, exam, state="acked"):
         self.reaches(exam, state, lambda row: {d["state"] for d in row["deliveries"]} == {state})
@@ -146,12 +146,12 @@ class Reports(Guard):
         exam = self.send(order("R1", procedure="TDM du rein gauche", charset="8859/15"))
         reader = self.reading(exam)
         reader.type("signer {\\rtf1\\ansi Normal}")
-        reader.hears("refused", TIMEOUT_SECONDS, why="rich_text")
+        reader.hears("refused", TIMEOUT, why="rich_text")
         reader.type("signer Rein droit : kystes 4\v5¾ cm, œde\u0300me ↓. Conclusion :")
-        shown = reader.hears("warning", TIMEOUT_SECONDS, warning="altered")["text"]
+        shown = reader.hears("warning", TIMEOUT, warning="altered")["text"]
         self.assertEqual(shown, "Rein droit : kystes 4\n5 3/4 cm, œdème (en baisse). Conclusion :")
         for warning in ("opposite_side", "empty_conclusion"):
-            reader.hears("warning", TIMEOUT_SECONDS, warning=warning)
+            reader.hears("warning", TIMEOUT, warning=warning)
         (report,) = self.hospital.about("R1")
         self.assertEqual((text_of(report), value(report, "MSH", 18)), (shown, "8859/15"))
         self.assertEqual(value(report, "OBR", 46), "L^Gauche^HL70495")
@@ -258,11 +258,11 @@ class Console(Guard):
         reader = self.reading(exam)
         reader.type(f"avis {exam} est-ce un abcès ?")
         colleague = self.desk(self.nodes, "read", "--person", "105")
-        self.assertEqual(colleague.hears("question", TIMEOUT_SECONDS, parent=exam)["text"], "est-ce un abcès ?")
+        self.assertEqual(colleague.hears("question", TIMEOUT, parent=exam)["text"], "est-ce un abcès ?")
         colleague.type("accepter")
-        colleague.hears("reading", TIMEOUT_SECONDS)
+        colleague.hears("reading", TIMEOUT)
         colleague.type("signer Oui, à drainer")
-        reader.hears("opinion", TIMEOUT_SECONDS, parent=exam, question="est-ce un abcès ?", text="Oui, à drainer")
+        reader.hears("opinion", TIMEOUT, parent=exam, question="est-ce un abcès ?", text="Oui, à drainer")
 
 
 class Endings(Guard):
@@ -284,9 +284,9 @@ class Endings(Guard):
         self.nodes.start()
         exam = self.send(order("E1"))
         regulator = self.desk(self.nodes, "regulate")
-        regulator.hears("attached", TIMEOUT_SECONDS)
+        regulator.hears("attached", TIMEOUT)
         regulator.type(f"prendre {exam}")
-        regulator.hears("claimed", TIMEOUT_SECONDS)
+        regulator.hears("claimed", TIMEOUT)
         regulator.type("refuser déjà fait hier")
         self.assertEqual(self.notices(exam, "E1"), [("OC", "déjà fait hier")])
         regulator.end()
@@ -322,7 +322,7 @@ class Endings(Guard):
 class Recipients(Guard):
     def check(self):
         ran = subprocess.run([self.nodes.program("vigied"), "--check", self.nodes.settings("lyon")],
-                             capture_output=True, text=True, timeout=TIMEOUT_SECONDS, check=False)
+                             capture_output=True, text=True, timeout=TIMEOUT, check=False)
         return ran.returncode, ran.stderr
 
     def test_a_feed_that_is_nobodys_recipient_is_refused_but_its_node_starts(self):
@@ -345,7 +345,7 @@ class Recipients(Guard):
         with open(self.nodes.path("edited.toml"), "w", encoding="utf-8") as file:
             file.write(live)
         self.nodes.vigie("directory", "apply", self.nodes.path("edited.toml"))
-        demo.wait_until("the error", lambda: "feed=dpi" in self.nodes.log("lyon"), TIMEOUT_SECONDS)
+        demo.wait_until("the error", lambda: "feed=dpi" in self.nodes.log("lyon"), TIMEOUT)
         code, output = self.check()
         self.assertEqual(code, 78)
         self.assertIn("dpi is a recipient of ch-gap, but this centre has no [[feed]]", output)

@@ -23,7 +23,7 @@ READER_SECRET = "KBMIG5E6RMCMVHDRNPKO2C6JFIO3KYTL"
 NAME, PERSON, HOSPITAL, AUDITOR, ADMINISTRATOR = "régulateur 3", 203, 501, 408, 403
 FIRST, SECOND = "falaise tambour orange velours", "brume citron marteau horizon"
 OTHER = "cerise volcan pupitre mouette"
-TIMEOUT_SECONDS = 60  # seconds
+TIMEOUT = 60  # seconds
 
 
 class LoginCase(demo.Case):
@@ -45,9 +45,9 @@ class LoginCase(demo.Case):
             file.write_text(json.dumps({**account, "used_step": 0}))  # whatever this machine's date is
         cls.reader_key = f'public = "{account["public"]}"'
         cls.nodes.start()
-        cls.nodes.vigie("key", "confirm", READER["name"], cls.reader_key, patience=TIMEOUT_SECONDS)
+        cls.nodes.vigie("key", "confirm", READER["name"], cls.reader_key, patience=TIMEOUT)
         cls.nodes.vigie("key", "confirm", RELEASED_LOGIN["name"], f'public = "{RELEASED_KEY}"',
-                        patience=TIMEOUT_SECONDS)
+                        patience=TIMEOUT)
         for site in cls.boards:
             cls.start_board(site)
         for site in cls.boards:
@@ -63,7 +63,7 @@ class LoginCase(demo.Case):
 
     @classmethod
     def logged(cls, site, text):
-        demo.wait_until(f"{text} at {site}", lambda: text in cls.nodes.log("board-" + site), TIMEOUT_SECONDS)
+        demo.wait_until(f"{text} at {site}", lambda: text in cls.nodes.log("board-" + site), TIMEOUT)
 
     def at(self, site):
         return Board("http://" + self.nodes.toml(site, "board.toml")["listen"])
@@ -91,11 +91,11 @@ class LoginCase(demo.Case):
 
     def message(self, ear, op):
         return demo.wait_until(op, lambda: next((m for m in list(ear.heard) if m["op"] == op), None),
-                               TIMEOUT_SECONDS)
+                               TIMEOUT)
 
     def administer(self, commands):
         for command in commands.split(" && "):
-            self.nodes.vigie(*shlex.split(command)[1:], patience=TIMEOUT_SECONDS)
+            self.nodes.vigie(*shlex.split(command)[1:], patience=TIMEOUT)
         self.nodes.catch_up()
 
 
@@ -105,12 +105,12 @@ class Logins(LoginCase):
     def check_audited(self, person, *events):
         """Waits for each (event, outcome) in the audit trail, which must hold no password."""
         def trail():
-            text = self.nodes.vigie("audit", "list", "--format", "csv", code=None, patience=TIMEOUT_SECONDS,
+            text = self.nodes.vigie("audit", "list", "--format", "csv", code=None, patience=TIMEOUT,
                                     config=self.nodes.person(AUDITOR))
             rows = [row for row in csv.DictReader(text.splitlines()) if row["kind"] == "login"]
             found = {(row["what"], row["outcome"]) for row in rows if row["person"].lstrip("0") == person}
             return rows if set(events) <= found else None
-        rows = demo.wait_until(f"{events} in the audit trail", trail, TIMEOUT_SECONDS, every=0.5)
+        rows = demo.wait_until(f"{events} in the audit trail", trail, TIMEOUT, every=0.5)
         self.assertTrue(all("address=127.0.0.1" in row["detail"] for row in rows))
         self.assertNotIn("falaise", json.dumps(rows))
 
@@ -170,7 +170,7 @@ class Logins(LoginCase):
         exam = self.enter("lyon", 0).ask("requests", {
             "modality": "CT", "urgency": "p0", "order": "MARKED-1", "procedure": "MARKED",
             "patient": {"name": "MARKED"}, "question": "MARKED"})["exam"]
-        self.assertEqual(older_tab.hears("RequestSubmitted", TIMEOUT_SECONDS, exam=exam)["card"]["alert"], "alarm")
+        self.assertEqual(older_tab.hears("RequestSubmitted", TIMEOUT, exam=exam)["card"]["alert"], "alarm")
         new_tab = self.listen(self.lyon)
         self.assertIn(exam, json.dumps(new_tab.heard))
         self.assertNotIn("MARKED", json.dumps(older_tab.heard + new_tab.heard))
@@ -178,7 +178,7 @@ class Logins(LoginCase):
             self.refused("locked", self.lyon.ask, path)
         self.lyon.ask("unlock", {"password": FIRST})
         for tab in (older_tab, new_tab):
-            demo.wait_until("the cards", lambda t=tab: "MARKED" in json.dumps(list(t.heard)), TIMEOUT_SECONDS)
+            demo.wait_until("the cards", lambda t=tab: "MARKED" in json.dumps(list(t.heard)), TIMEOUT)
 
     def check_a_new_password_keeps_drafts_and_ends_other_logins_everywhere(self):
         self.lyon.ask("drafts/note", {"text": "à rappeler"}, "PUT")
@@ -239,7 +239,7 @@ class Logins(LoginCase):
         def arrived():
             found = browser.ask("phrases")
             return sorted(one["abbreviation"] for one in found["phrases"]) == list(abbreviations) and found
-        return demo.wait_until(f"the phrases {abbreviations}", arrived, TIMEOUT_SECONDS)
+        return demo.wait_until(f"the phrases {abbreviations}", arrived, TIMEOUT)
 
     def check_the_phrases_of_two_boards_are_merged(self):
         found = self.phrases_at(self.lyon, "hsd", "hsd-2", "ras")  # without a login at Bordeaux
@@ -289,15 +289,15 @@ class Logins(LoginCase):
         file = self.nodes.person(101)
         key = self.nodes.ask("key", "show", str(Path(file).parent / self.nodes.toml(file)["key_file"]))
         for public in (self.reader_key, f'public = "{key["public"]}"'):
-            self.nodes.vigie("key", "confirm", "101", public, "--until", soon, patience=TIMEOUT_SECONDS)
+            self.nodes.vigie("key", "confirm", "101", public, "--until", soon, patience=TIMEOUT)
         self.nodes.catch_up()
         self.assertRegex(self.lyon.ask("key-expiry")["warning"], r"expires in less than \d days")
-        self.assertIn("Votre clé d'accès expire", self.nodes.vigie("read", config=file, patience=TIMEOUT_SECONDS))
+        self.assertIn("Votre clé d'accès expire", self.nodes.vigie("read", config=file, patience=TIMEOUT))
 
     def test_a_released_account_works_at_a_centre_that_is_cut_off_and_events_wait_for_a_node(self):
         folder = Path(self.nodes.path("bordeaux", "board"))
         demo.wait_until("the account on Bordeaux's disk", lambda: any(
-            RELEASED_KEY in file.read_text("utf-8") for file in folder.rglob("*.json")), TIMEOUT_SECONDS)
+            RELEASED_KEY in file.read_text("utf-8") for file in folder.rglob("*.json")), TIMEOUT)
         before, during = ({"abbreviation": name, "text": "Normal."} for name in ("avant", "pendant"))
         self.log_in("lyon", **RELEASED_LOGIN).ask("phrases?revision=0",
                                                   {"phrases": [before], "templates": []}, "PUT")
@@ -337,7 +337,7 @@ class UpgradedBoard(LoginCase):
         self.refused("log_in", browser.ask, "me")
         browser = self.log_in("lyon", **RELEASED_LOGIN)
         self.assertEqual(browser.ask("seen")["marks"], ["0" * 16])
-        self.nodes.vigie("key", "revoke", f'public = "{RELEASED_KEY}"', patience=TIMEOUT_SECONDS)
+        self.nodes.vigie("key", "revoke", f'public = "{RELEASED_KEY}"', patience=TIMEOUT)
         self.logged("lyon", "detail=key_revoked")
         self.refused("log_in", browser.ask, "drafts")
         again = browser.ask("enrol", {**RELEASED_LOGIN, "password": OTHER})
@@ -349,7 +349,7 @@ class SecondFactorRule(LoginCase):
         self.administer(self.at("lyon").ask("enrol", {"name": NAME, "password": SECOND})["command"])
         self.log_in("lyon", SECOND)
         live = self.nodes.path("directory.toml")
-        Path(live).write_text(self.nodes.vigie("directory", "show", patience=TIMEOUT_SECONDS), "utf-8")
+        Path(live).write_text(self.nodes.vigie("directory", "show", patience=TIMEOUT), "utf-8")
         self.nodes.set_rules(second_factor=True)
         self.administer(f"vigie directory apply {shlex.quote(live)}")
         browser = self.at("lyon")

@@ -66,7 +66,7 @@ def bytes_of(cert):
 def end_of(cert):
     """Seconds since 1970."""
     output = subprocess.run(["openssl", "x509", "-in", cert, "-noout", "-enddate"], check=True,
-                          capture_output=True, text=True).stdout
+                            capture_output=True, text=True).stdout
     return ssl.cert_time_to_seconds(output.strip().partition("=")[2])
 
 
@@ -219,7 +219,7 @@ class Renewal(demo.Case):
         demo.wait_until("an error", lambda: "error certificate_ended" in self.nodes.log("lyon"))
         self.sends(standing, "R3")
         output = subprocess.run([self.nodes.program("vigied"), self.nodes.settings("lyon"), "--check"],
-                              check=True, capture_output=True, text=True).stderr
+                                check=True, capture_output=True, text=True).stderr
         self.assertRegex(output, r"error: .*own\.pem: its certificate /CN=essai ended on 20")
         self.assertRegex(output, r"warning: .*hospital\.pem: its certificate /CN=essai ends on 20")
 

@@ -3,7 +3,7 @@ import contextlib
 import socket
 
 import demo
-from hl7_results_test import FEED, TIMEOUT_SECONDS, Hospital, order
+from hl7_results_test import FEED, TIMEOUT, Hospital, order
 from hospitals import mllp
 from story.hl7_text import Ack
 
@@ -15,7 +15,7 @@ def check(nodes: demo.Nodes, new: str) -> None:
         nodes.start(site)
 
     def has_protocol(text: str) -> None:
-        demo.wait_until(f"the protocol ({text})", lambda: text in str(hospital.about("U1")[-1]), TIMEOUT_SECONDS)
+        demo.wait_until(f"the protocol ({text})", lambda: text in str(hospital.about("U1")[-1]), TIMEOUT)
 
     hospital = Hospital()
     results = f'results = "mllp://127.0.0.1:{hospital.socket.getsockname()[1]}"'
@@ -28,13 +28,13 @@ def check(nodes: demo.Nodes, new: str) -> None:
         nodes.start()
         nodes.bin = new
         upgrade("marseille")  # the hospital's home centre
-        with socket.create_connection(("127.0.0.1", nodes.port("marseille", FEED)), TIMEOUT_SECONDS) as line:
+        with socket.create_connection(("127.0.0.1", nodes.port("marseille", FEED)), TIMEOUT) as line:
             (exam,) = Ack(mllp.exchange(line, order("U1"))).exams()
         nodes.vigie("regulate", "--auto", "--count", "1", "--think-seconds", "0")
         has_protocol("ORC|OK")
         upgrade("lyon")
         upgrade("bordeaux")
-        demo.wait_until("the protocol's row", lambda: nodes.ask("exam", exam)["deliveries"], TIMEOUT_SECONDS)
+        demo.wait_until("the protocol's row", lambda: nodes.ask("exam", exam)["deliveries"], TIMEOUT)
         demo.kill(nodes.running.pop("marseille"))
         regulator = demo.Desk(nodes, "regulate")
         cleanup.callback(regulator.end)

@@ -89,5 +89,5 @@ def follow_guide(federation: Federation) -> None:
     federation.tell("every centre is monitored and calls the watchdog, and only test pages were sent")
     install_again(federation)
     federation.machines[WORKSTATION].type("python3 -c 'import urllib.request as web; "
-                                   """web.urlopen("http://10.8.0.3:7406/readyz?feed=ch-gap-ris")'""")
+                                          """web.urlopen("http://10.8.0.3:7406/readyz?feed=ch-gap-ris")'""")
     add_command_line_users(federation)

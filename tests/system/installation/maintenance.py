@@ -61,7 +61,8 @@ def upgrade(federation: Federation, earlier: pathlib.Path) -> None:
     federation.machines[WORKSTATION].give(federation.package)
     with planned_job(federation, "upgrade"):
         federation.follow("runbook-upgrade.md", "Rolling upgrade", WORKSTATION)
-    federation.machines[WORKSTATION].type("vigie -C client.toml level | grep newest; test ! -e installed.json")
+    federation.machines[WORKSTATION].type(
+        "vigie -C client.toml level | grep newest; test ! -e installed.json")
     federation.on_founders("test ! -e /etc/vigie/started")
 
 

@@ -74,8 +74,9 @@ def encrypt_data_device(federation: Federation) -> None:
             os.mknod(inside_machine, os.stat(node).st_mode, os.stat(node).st_rdev)
         text = re.sub(r"cryptsetup (luksFormat|open)", r"\g<0> --batch-mode --key-file passphrase", text)
         machine.type(f"export DM_DISABLE_UDEV=1\necho check >passphrase\n{text}")
-        output = machine.type("vigie init /var/lib/vigie/try --site lyon; mkdir /var/lib/vigie/try/lyon/data\n"
-                            "vigie --patience 1 doctor /var/lib/vigie/try/lyon/site.toml || true")
+        output = machine.type(
+            "vigie init /var/lib/vigie/try --site lyon; mkdir /var/lib/vigie/try/lyon/data\n"
+            "vigie --patience 1 doctor /var/lib/vigie/try/lyon/site.toml || true")
     finally:
         machine.type(f"DM_DISABLE_UDEV=1 cryptsetup close --deferred {name} || true")
         run("losetup", "--detach", loop)  # both take effect when the machine is gone

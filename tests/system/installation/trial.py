@@ -165,8 +165,9 @@ class Federation:
 
     def copy_client_files(self) -> None:
         for name, (_, role) in USERS.items():
-            self.machines[WORKSTATION].type(f"sed 's/admin.key/{name}.key/; s/administrator/{role}/' client.toml "
-                                     f">{name}.toml")
+            self.machines[WORKSTATION].type(
+                f"sed 's/admin.key/{name}.key/; s/administrator/{role}/' client.toml "
+                f">{name}.toml")
 
     def on_founders(self, text: str) -> list[str]:
         return [self.machines[name].type(text) for name in FOUNDERS]

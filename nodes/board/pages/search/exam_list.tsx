@@ -68,7 +68,8 @@ function useFilters(me: Me, query: Query): AddressFilters {
   const isForeign = opened.sealed === sealed && opened.isForeign;
   const patient = isForeign ? noPatient : cipher.peek(sealed);
   const filters = useMemo(() => (patient ? {...patient, ...plainFilters(query)} : null), [patient, query]);
-  const go = async (wanted: Filters) => navigate(searchHref(wanted, await cipher.encrypt(patientFilters(wanted))));
+  const go = async (wanted: Filters) =>
+    navigate(searchHref(wanted, await cipher.encrypt(patientFilters(wanted))));
   return {filters, isForeign, go};
 }
 
