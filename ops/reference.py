@@ -1,10 +1,8 @@
 #!/usr/bin/python3
-"""ops/reference.py [BUILD]: rewrites the manual's lists of JSON keys and settings and, with BUILD, commands.
+"""ops/reference.py: rewrites the lists of ops/docs/json-keys.md from the sources.
 
 A marker on a line of its own generates the lines up to the next empty one:
-  <!--help:PROGRAM-->          the subcommands in its --help
-  <!--settings:FILE-->         the keys and defaults of that file in config/samples
-  <!--reply:STRUCT-->          the keys of a struct in messages/replies, with their comments
+  <!--replies:QUERY=STRUCT,...-->  for each struct of messages/replies, what its OpenAPI schema omits
 A marker inside a line generates the `keys`, separated by commas, that follow it:
   <!--struct:STRUCT-->         those of a struct in messages/replies
   <!--code:FILE:NAME,...-->    those that these functions or classes of FILE.cpp write
@@ -12,49 +10,63 @@ A marker inside a line generates the `keys`, separated by commas, that follow it
 """
 import functools
 import re
-import subprocess
 import sys
+from collections.abc import Iterable, Iterator
 from pathlib import Path
 
 ROOT = Path(__file__).resolve().parents[1]
-DOCS = ROOT / "ops/docs"
+PAGE = ROOT / "ops/docs/json-keys.md"
 sys.dont_write_bytecode = True
 sys.path.append(str(ROOT / "messages/replies/generator"))
-from reply_headers import Replies  # noqa: E402
-from reply_lists import ReplyLists, quoted  # noqa: E402
+from reply_headers import Member, Replies, Struct  # noqa: E402
 
-BLOCK = re.compile(r"(?m)^<!--(help|settings|reply):(\S+)-->\n(?:.+\n)*")
+BLOCK = re.compile(r"(?m)^<!--replies:(\S+)-->\n(?:.+\n)*")
 INLINE = re.compile(r"<!--(struct|code|op):(\S+?)-->(?:`\w+`(?:, `\w+`)*)?")
 #: After `{"word",` these show a list of words or a table of their meanings, and not a JSON value.
 NOT_A_VALUE = r'\s*(?:"[^"]*",|"[^"]*\s[^"]*"\}|[A-Z]\w+::\w+\}|\w+_help,|"en"\})'
 KEY = re.compile(r'\{"([a-z][a-z0-9_]*)",(?!' + NOT_A_VALUE + r')|\["([a-z][a-z0-9_]*)"\] = ')
 EMIT = re.compile(r'\bemit\(\s*(?:[^,;"]*\? "(\w+)" : )?"(\w+)",([^;]*)')
-SETTING = re.compile(r'(?m)^(#* ?)(?:(\[+[a-z.]+\]+)$|([a-z][a-z0-9_]*) = (".*?"|\S+))')
 
 
-def subcommands(*command: str) -> list[tuple[str, str]]:
-    text = subprocess.check_output([*command, "--help"], encoding="utf-8")
-    rows = re.findall(r"(?m)^  ([a-z-]+)\s+(.*(?:\n   .*)*)", text.partition("Subcommands:")[2])
-    return sorted((name, " ".join(summary.split())) for name, summary in rows)
+def quoted(names: Iterable[str]) -> str:
+    return ", ".join(f"`{name}`" for name in dict.fromkeys(names))
 
 
-def command_lines(*command: str) -> list[str]:
-    lines = []
-    for name, summary in subcommands(*command):
-        lines += [f"- `{name}`: {summary}", *(f"  {line}" for line in command_lines(*command, name))]
-    return lines
+class ReplyKeys:
+    """Visits each member once, so that an inherited or shared key is listed where it is first used."""
 
+    def __init__(self) -> None:
+        self.replies = Replies()
+        self.visited: set[int] = set()
 
-def setting_lines(sample: str) -> list[str]:
-    tables: dict[str, dict[str, str]] = {}
-    keys = tables.setdefault("Top level", {})
-    for prefix, table, key, value in SETTING.findall((ROOT / "config/samples" / sample).read_text("utf-8")):
-        if table:
-            keys = tables.setdefault(f"`{table}`", {})
-        else:
-            keys.setdefault(key, f"{key}={value}" if prefix == "#" else key)
-    return [f"- {table}: {quoted(list(keys.values())) or 'keys of your choice'}"
-            for table, keys in tables.items()]
+    def visit(self, struct: Struct, prefix: str = "") -> Iterator[tuple[str, Member, bool]]:
+        """Yields a key's path, its member, and whether it is withheld."""
+        for member in struct.members:
+            if id(member) in self.visited or "board" in member.marks:
+                continue
+            self.visited.add(id(member))
+            is_withheld = (struct.is_tracked and not member.marks.keys() & {"tracked", "no_api"}
+                           and member.key not in ("as_of", "withheld", "archived"))  # set afterwards
+            yield prefix + member.key, member, is_withheld
+            if not is_withheld:
+                for inner in self.replies.structs_in(member):
+                    yield from self.visit(inner, f"{prefix}{member.key}.")
+
+    def lines(self, query: str, name: str) -> Iterator[str]:
+        struct = self.replies.structs[name]
+        keys = list(self.visit(struct))
+        yield f"- `{query}`: `{struct.marks.get('name', name)}`"
+        if withheld := quoted(path for path, _, is_withheld in keys if is_withheld):
+            yield f"  - Withheld: {withheld}."
+        for path, member, _ in keys:
+            if "no_api" in member.marks:
+                inner = quoted(key.removeprefix(f"{path}.") for key, *_ in keys if key.startswith(f"{path}."))
+                yield f"  - `{path}`: {member.description}" + (f" Its keys are {inner}." if inner else "")
+
+    def own_keys(self, name: str) -> list[str]:
+        """Without those that it inherits from a query's reply."""
+        return [member.key for member in self.replies.structs[name].members
+                if id(member) not in self.visited and "board" not in member.marks and member.key != "as_of"]
 
 
 @functools.cache
@@ -91,29 +103,18 @@ def emitted_keys() -> dict[str, list[str]]:
     return emitted
 
 
-def regenerated(page: str, programs: Path | None = None) -> str:
+def regenerated(page: str) -> str:
     """A marker that names nothing in the sources raises KeyError."""
-    replies = Replies()
-    sections = {block[2]: re.findall(r"(?m)^#+ `(.*)`", page[:block.start()])[-1]
-                for block in BLOCK.finditer(page) if block[1] == "reply"}
-    lists = ReplyLists(replies, sections)
+    replies = ReplyKeys()
 
     def block(marker: re.Match[str]) -> str:
-        kind, name = marker.groups()
-        if kind == "reply":
-            lines = lists.lines(replies.structs[name], sections[name])
-        elif kind == "settings":
-            lines = setting_lines(name)
-        elif programs:
-            lines = command_lines(str(programs / name))
-        else:
-            return marker[0]
-        return "\n".join([f"<!--{kind}:{name}-->", *lines, ""])
+        lines = [line for pair in marker[1].split(",") for line in replies.lines(*pair.split("="))]
+        return "\n".join([f"<!--replies:{marker[1]}-->", *lines, ""])
 
     def inline(marker: re.Match[str]) -> str:
         kind, name = marker.groups()
         if kind == "struct":
-            keys = [member.key for member in lists.own_members(replies.structs[name])]
+            keys = replies.own_keys(name)
         elif kind == "op":
             keys = emitted_keys()[name]
         else:
@@ -121,14 +122,12 @@ def regenerated(page: str, programs: Path | None = None) -> str:
             keys = [key for function in functions.split(",") for key in written_keys()[file, function]]
         if not keys:
             raise KeyError(name)
-        return f"<!--{kind}:{name}-->{quoted(list(dict.fromkeys(keys)))}"
+        return f"<!--{kind}:{name}-->{quoted(keys)}"
 
     return INLINE.sub(inline, BLOCK.sub(block, page))
 
 
 if __name__ == "__main__":
-    folder = Path(sys.argv[1], "bin").resolve() if sys.argv[1:] else None
-    if folder and not folder.is_dir():
+    if sys.argv[1:]:
         sys.exit(__doc__)
-    for file in (DOCS / "json-keys.md", DOCS / "settings.md", DOCS / "command-line.md"):
-        file.write_text(regenerated(file.read_text("utf-8"), folder), "utf-8")
+    PAGE.write_text(regenerated(PAGE.read_text("utf-8")), "utf-8")

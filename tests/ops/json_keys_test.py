@@ -1,8 +1,5 @@
 #!/usr/bin/python3
-"""The lists that ops/reference.py generates from the sources are current, and leave nothing out.
-
-tests/e2e/installed_test.py checks the list of commands, which needs the programs.
-"""
+"""The lists that ops/reference.py generates from the sources are current, and leave nothing out."""
 import pathlib
 import re
 import sys
@@ -10,7 +7,7 @@ import unittest
 
 sys.dont_write_bytecode = True
 sys.path.append(str(pathlib.Path(__file__).resolve().parents[2] / 'ops'))
-from reference import DOCS, INLINE, ROOT, emitted_keys, regenerated, sources, written_keys  # noqa: E402
+from reference import INLINE, PAGE, ROOT, emitted_keys, regenerated, sources, written_keys  # noqa: E402
 
 #: Files with words for people, or with keys that have a page of their own.
 LEFT_OUT = {'capacity_command', 'capacity_text', 'demonstration', 'kpi_table', 'sayings', 'keystrokes',
@@ -24,16 +21,15 @@ NOT_PRINTED = {('search_command', 'search_query'), ('local_command', 'add_local'
 #: The sources in config/settings that read each sample.
 READERS = {'site.toml': ('site_reader', 'feed_reader'), 'client.toml': ('client_file', 'centres'),
            'board.toml': ('board_file', 'centres'), 'pacs.toml': ('pacs/pacs_file',)}
+SETTING = re.compile(r'(?m)^#* ?(?:\[+([a-z.]+)\]+$|([a-z][a-z0-9_]*) = \S)')
 
 
 class Reference(unittest.TestCase):
-    page = (DOCS / 'json-keys.md').read_text('utf-8')
+    page = PAGE.read_text('utf-8')
     consoles = page.partition('\n## Consoles\n')[2]
 
     def test_the_generated_lists_are_current(self) -> None:
-        for name in ('json-keys.md', 'settings.md'):
-            text = (DOCS / name).read_text('utf-8')
-            self.assertEqual(text.splitlines(), regenerated(text).splitlines(), 'run ops/reference.py')
+        self.assertEqual(self.page.splitlines(), regenerated(self.page).splitlines(), 'run ops/reference.py')
 
     def test_a_stale_list_is_rewritten_and_its_notes_are_kept(self) -> None:
         self.assertEqual(regenerated('| <!--op:side-->`gone`, `exam`. `note` |'),
@@ -56,11 +52,12 @@ class Reference(unittest.TestCase):
         listed = re.findall(r'\w+', ' '.join(re.findall(r'(?m)^- ((?:`\w+`(?:, )?)+)', self.consoles)))
         self.assertEqual(set(listed), set(emitted_keys()))
 
-    def test_each_setting_that_is_read_is_listed(self) -> None:
+    def test_each_setting_that_is_read_is_in_its_sample(self) -> None:
         for sample, readers in READERS.items():
             code = ''.join((ROOT / f'config/settings/{name}.cpp').read_text('utf-8') for name in readers)
             read = set(re.findall(r'(?:\breader\.\w+(?:<.*>)?|\brequired)\(\s*"(\w+)"', code))
-            listed = set(re.findall(r'[`[.](\w+)', regenerated(f'<!--settings:{sample}-->\n')))
+            text = (ROOT / 'config/samples' / sample).read_text('utf-8')
+            listed = {name for table, key in SETTING.findall(text) for name in (*table.split('.'), key)}
             self.assertEqual(read - listed, set(), sample)
             self.assertGreater(len(read), 5, sample)
 
