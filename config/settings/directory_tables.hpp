@@ -23,7 +23,7 @@ inline constexpr const char* target_keys[] = {"target_p0", "target_p1", "target_
 /// A duration of [rules], with its bounds.
 struct RuleTime {
   const char* key;
-  Millis Rules::*member;
+  Millis Rules::* member;
   Millis min, max;
 };
 inline constexpr RuleTime rule_times[] = {

@@ -34,7 +34,7 @@ std::string subject_of(const X509* certificate) {
 }  // namespace
 
 std::string file_fault(const std::filesystem::path& file, FileKind kind) {
-  struct stat status {};
+  struct stat status{};
   if (::stat(file.c_str(), &status) != 0) return std::strerror(errno);
   if (!S_ISREG(status.st_mode)) return "not a file";
   if (::access(file.c_str(), R_OK) != 0) return std::strerror(errno);
@@ -45,7 +45,7 @@ std::string file_fault(const std::filesystem::path& file, FileKind kind) {
 std::string state_of(const std::vector<std::filesystem::path>& files) {
   std::string out;
   for (const std::filesystem::path& file : files) {
-    struct stat status {};
+    struct stat status{};
     if (::stat(file.c_str(), &status) != 0) status = {};
     for (const auto part :
          {static_cast<std::int64_t>(status.st_dev), static_cast<std::int64_t>(status.st_ino),

@@ -39,13 +39,13 @@ void read_identity(TableReader& reader, SiteSettings& site) {
   reader.listen("peer_listen", site.peer_listen);
   reader.listen("http_listen", site.http_listen, true);
   if (Endpoint ready; reader.listen("ready_listen", ready)) site.ready_listen = ready;
-  reader.parsed(
-      "log_level", site.log_level, R"("debug", "info", "warning", "error")",
-      [](std::string_view text) -> std::optional<std::string> {
-        static const std::set<std::string_view> levels = {"debug", "info", "warning", "error"};
-        if (levels.count(text) == 0) return std::nullopt;
-        return std::string(text);
-      });
+  reader.parsed("log_level", site.log_level, R"("debug", "info", "warning", "error")",
+                [](std::string_view text) -> std::optional<std::string> {
+                  static const std::set<std::string_view> levels = {"debug", "info", "warning",
+                                                                    "error"};
+                  if (levels.count(text) == 0) return std::nullopt;
+                  return std::string(text);
+                });
   reader.parsed("log_format", site.log_format, R"("text", "json")",
                 [](std::string_view text) -> std::optional<std::string> {
                   if (text != "text" && text != "json") return std::nullopt;

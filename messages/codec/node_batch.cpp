@@ -83,7 +83,7 @@ constexpr std::size_t part_budget = frame_budget - message_bytes;
 // All parts but the last have to == from: they do not move the cursor.
 template <class Message>
 void split_events(const Message& whole, const std::vector<Event>& events,
-                  std::vector<Event> Message::*list, Frames& out) {
+                  std::vector<Event> Message::* list, Frames& out) {
   const auto begin_part = [&whole] {
     Message part;
     part.subscription = whole.subscription;

@@ -9,7 +9,7 @@ namespace vigie::identity {
 namespace {
 
 constexpr std::size_t former_names_max = 4;
-constexpr std::string Identity::*former_name_parts[] = {
+constexpr std::string Identity::* former_name_parts[] = {
     &Identity::birth_name, &Identity::usual_name, &Identity::given,
     &Identity::birth_date, &Identity::sex,        &Identity::status};
 

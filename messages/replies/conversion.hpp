@@ -54,13 +54,9 @@ bool read_decimal(const Json& json, std::uint64_t& value);
 bool read_decimal(const Json& json, std::int64_t& value);
 
 template <class T>
-concept Optional = requires(T value) {
-  value.has_value();
-};
+concept Optional = requires(T value) { value.has_value(); };
 template <class T>
-concept Keyed = requires(T value) {
-  value.begin()->second;
-};
+concept Keyed = requires(T value) { value.begin()->second; };
 
 template <class T>
 Json json_of(const T& value) {

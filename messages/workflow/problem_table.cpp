@@ -95,7 +95,7 @@ constexpr ProblemRow problem_rows[] = {
 };
 // clang-format on
 
-ProblemKind find_problem_row(std::string_view ProblemRow::*column, std::string_view value) {
+ProblemKind find_problem_row(std::string_view ProblemRow::* column, std::string_view value) {
   const auto* row = std::ranges::find(problem_rows, value, column);
   return row == std::end(problem_rows) ? ProblemKind::unrecognised
                                        : static_cast<ProblemKind>(row - problem_rows);

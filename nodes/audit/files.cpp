@@ -84,7 +84,7 @@ Result<void> Files::recover() {
 
 Result<bool> Files::recover_from(const TrailFile& file) {
   const fs::path path = folder_ / file.name();
-  struct stat status {};
+  struct stat status{};
   if (::stat(path.c_str(), &status) != 0) return io_failure(path, errno);
   const auto size = static_cast<std::uint64_t>(status.st_size);
   const auto end = end_of_lines(path, size);
@@ -162,8 +162,8 @@ Result<std::string_view> Files::append(std::string_view bodies) {
 }
 
 void Files::check_file() {
-  struct stat named {};
-  struct stat opened {};
+  struct stat named{};
+  struct stat opened{};
   const bool is_same = file_ && ::stat((folder_ / current_.name()).c_str(), &named) == 0 &&
                        ::fstat(file_->descriptor(), &opened) == 0 &&
                        named.st_ino == opened.st_ino && named.st_dev == opened.st_dev;

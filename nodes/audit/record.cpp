@@ -7,7 +7,7 @@ namespace vigie::audit {
 
 replies::AuditRecord record_of(const Directory& directory, const std::string& centre,
                                const Line& line) {
-  const auto name = [&](std::string_view written, auto id, std::string PartyIdentity::*member) {
+  const auto name = [&](std::string_view written, auto id, std::string PartyIdentity::* member) {
     return written.empty() && id ? identity_of(directory, id, 0).*member : unescaped(written);
   };
   const std::string code = name(line.names.code, door_of(line.exam), &PartyIdentity::number);

@@ -24,8 +24,7 @@ struct CommandFields {
     if constexpr (requires { command.exam.key; }) reference(command.exam);
     if constexpr (requires { command.epoch.index; }) out.epoch(command.epoch);
     if constexpr (requires { command.report.value; }) out.hex("report", command.report.value);
-    if constexpr (
-        requires { command.report.value; } && requires { command.text; }) {
+    if constexpr (requires { command.report.value; } && requires { command.text; }) {
       out.hex("text", text_hash(command.text));
     }
     if constexpr (requires { command.urgency; }) out.text("urgency", name_of(command.urgency));

@@ -163,7 +163,7 @@ void LinkMonitor::follow(const LiveFeed& feed, telemetry::DoorMetrics& metrics) 
 }
 
 /// Starts from the stored record, so that the result differs only where that is worth a log entry.
-LinkDirection LinkMonitor::judge(Direction& seen, LinkDirection LinkRecord::*way,
+LinkDirection LinkMonitor::judge(Direction& seen, LinkDirection LinkRecord::* way,
                                  const Recorded& recorded, Millis silence_max) const {
   LinkDirection out = recorded.own.*way;
   const FedTime message_at = recorded.fed(seen.message_at);

@@ -97,7 +97,7 @@ class LinkMonitor {
     FedTime fed(BootTime at) const { return at ? now - (boot - at) : FedTime{}; }
   };
   Link* link_of(const LiveFeed& live, const hl7::FeedEstablishment& hospital);
-  LinkDirection judge(Direction& seen, LinkDirection LinkRecord::*way, const Recorded& recorded,
+  LinkDirection judge(Direction& seen, LinkDirection LinkRecord::* way, const Recorded& recorded,
                       Millis silence_max) const;
   void judge_silence(const Link& link, const Recorded& recorded, LinkDirection& inbound) const;
   void follow_service(bool is_in_service, BootTime now);

@@ -65,7 +65,7 @@ enum class Privacy { any, owner_only };
 Result<std::string> read_small_file(const std::string& path, Privacy privacy) {
   File file(::open(path.c_str(), O_RDONLY | O_CLOEXEC));
   if (!file) return system_error(errno == ENOENT ? Errc::not_found : Errc::io_error, path, "open");
-  struct stat status {};
+  struct stat status{};
   if (::fstat(file.fd(), &status) != 0) return system_error(Errc::io_error, path, "stat");
   if (!S_ISREG(status.st_mode)) return Error{Errc::bad_configuration, path + ": not a plain file"};
   if (privacy == Privacy::owner_only && (status.st_mode & 077) != 0) {

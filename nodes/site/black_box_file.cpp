@@ -18,7 +18,7 @@ constexpr std::size_t page_bytes = 4096;
 
 /// Whole and allocated: a store to a page that has no place on the disk would end the process.
 bool is_whole(int fd) {
-  struct stat status {};
+  struct stat status{};
   if (::fstat(fd, &status) != 0) return false;
   if (status.st_size == page_bytes && status.st_blocks > 0) return true;
   const std::array<char, page_bytes> zeros{};

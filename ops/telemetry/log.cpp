@@ -54,7 +54,7 @@ std::string& site_name() {
 /// Does systemd's journal read standard error? It says so by device and inode.
 bool is_read_by_journal() {
   const char* stream = std::getenv("JOURNAL_STREAM");
-  struct stat is {};
+  struct stat is{};
   if (!stream || fstat(STDERR_FILENO, &is) != 0) return false;
   return stream == std::to_string(is.st_dev) + ":" + std::to_string(is.st_ino);
 }

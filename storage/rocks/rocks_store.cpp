@@ -17,7 +17,7 @@ namespace fs = std::filesystem;
 /// its log's file could not grow, before it can say that the disk is full (seen with 7.8.3).
 Result<void> has_space(const std::string& path) {
   constexpr std::uint64_t least_bytes = 1024 * 1024;
-  struct statvfs space {};
+  struct statvfs space{};
   if (::statvfs(path.c_str(), &space) != 0) return Error{Errc::io_error, path + ": statvfs"};
   const std::uint64_t free_bytes = std::uint64_t{space.f_bavail} * space.f_frsize;
   if (free_bytes >= least_bytes) return {};
@@ -157,7 +157,7 @@ Usage RocksStore::usage() const {
   Usage usage;
   std::error_code ignored;
   for (const auto& file : fs::directory_iterator{path_, ignored}) {
-    struct stat info {};
+    struct stat info{};
     if (::stat(file.path().c_str(), &info) == 0) {
       usage.bytes += static_cast<std::uint64_t>(info.st_blocks) * 512;
     }

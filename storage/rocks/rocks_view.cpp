@@ -68,7 +68,7 @@ std::string current_in(const fs::path& path) {
 Edition edition_of(const fs::path& path, const std::vector<std::string>& names) {
   Edition now;
   now.manifest = current_in(path);
-  struct stat info {};
+  struct stat info{};
   if (::stat((path / now.manifest).c_str(), &info) == 0) now.bytes = info.st_size;
   std::ranges::copy_if(names, std::back_inserter(now.logs), is_log);
   return now;

@@ -337,7 +337,7 @@ double Federation::disk_mb() const {
     std::error_code ignored;
     for (const auto& file :
          std::filesystem::recursive_directory_iterator(folder_ / name / "data", ignored)) {
-      struct stat info {};
+      struct stat info{};
       if (::stat(file.path().c_str(), &info) == 0) {
         mb += static_cast<double>(info.st_blocks) * 512 / 1e6;
       }

@@ -57,11 +57,14 @@ bool Nemesis::will_reach_peers(SiteId site) const {
     if (i != site.value && !is_sound) return false;
   }
   const Time until = now + 8 * second;
-  return until < options_.faults_for && std::ranges::none_of(faults_, [&](const Fault& other) {
-           const bool recurs =
-               other.kind == FaultKind::flap || other.kind == FaultKind::very_slow_disks;
-           return other.at < until && other.at + (recurs ? other.span : 0) >= now;
-         });
+  return until < options_.faults_for &&
+         std::ranges::none_of(
+             faults_,
+             [&](const Fault& other) {
+               const bool recurs =
+                   other.kind == FaultKind::flap || other.kind == FaultKind::very_slow_disks;
+               return other.at < until && other.at + (recurs ? other.span : 0) >= now;
+             });
 }
 
 /// The image goes back. With its guard file only the peers can know: then they must have heard, a

@@ -15,9 +15,9 @@ namespace {
 class Simulation {
  public:
   explicit Simulation(const Options& options)
-      : cluster_(options), town_{cluster_.world,      cluster_.network,    records_,
-                                 invariants_.exams(), invariants_.local(), cluster_.centres,
-                                 options.sites,       chance_.fork()} {
+      : cluster_(options),
+        town_{cluster_.world,      cluster_.network, records_,      invariants_.exams(),
+              invariants_.local(), cluster_.centres, options.sites, chance_.fork()} {
     populate();
     if (options.local_room != LocalRoom::never) {
       local_users_ = std::make_unique<LocalUsers>(town_, cluster_.founding, findings_, people_);

@@ -15,7 +15,7 @@ constexpr std::int64_t utc_ms_max = 253'402'300'800'000;  // the year 10000
 
 struct TextMember {
   std::string_view key;
-  std::string SearchRequest::*value;
+  std::string SearchRequest::* value;
 };
 constexpr TextMember text_members[] = {{"exam", &SearchRequest::exam},
                                        {"why", &SearchRequest::why},

@@ -85,7 +85,7 @@ constexpr Millis certificate_warning = 24_h * 14;
 
 /// @param links Every centre's record of one feed.
 void add_link_incidents(const View& v, const std::map<SiteId, const LinkRecord*>& links,
-                        LinkDirection LinkRecord::*way, std::vector<replies::LinkIncident>& rows) {
+                        LinkDirection LinkRecord::* way, std::vector<replies::LinkIncident>& rows) {
   const auto newest = std::ranges::max_element(
       links, {}, [&](const auto& one) { return (one.second->*way).message_at; });
   const LinkDirection& last = newest->second->*way;

@@ -233,7 +233,7 @@ std::string other_identity(const Identity& kept, const Identity& incoming) {
     return plain.empty() || plain == capitals(kept.birth_name) ||
            plain == capitals(kept.usual_name);
   };
-  const auto is_known = [&](std::string Identity::*part) {
+  const auto is_known = [&](std::string Identity::* part) {
     return capitals(kept.*part).starts_with(capitals(incoming.*part));
   };
   const bool is_kept = is_family(incoming.birth_name) && is_family(incoming.usual_name) &&

@@ -37,8 +37,7 @@ bool is_date(std::string_view year, std::string_view month, std::string_view day
 std::string date_of(std::string_view written) {
   constexpr std::size_t parts_max = 3;
   std::string slashed(written);
-  std::replace_if(
-      slashed.begin(), slashed.end(), [](char c) { return c == '-' || c == '.'; }, '/');
+  std::replace_if(slashed.begin(), slashed.end(), [](char c) { return c == '-' || c == '.'; }, '/');
   std::vector<std::string_view> parts = split(slashed, '/', parts_max);
   const bool is_joined = parts.size() == 1 && written.size() == 8;
   if (is_joined && !is_date(written.substr(0, 4), written.substr(4, 2), written.substr(6))) {

@@ -49,7 +49,7 @@ void take_fields(const Fields& fields, const Sealed& newer, Sealed& out) {
 /// an order, and the hospital's record has said who they are.
 bool keeps_patient(const Sealed& newer, const Sealed& base) {
   const Identity &incoming = newer.identity, &known = base.identity;
-  const auto leaves_out = [&](std::string Identity::*part) {
+  const auto leaves_out = [&](std::string Identity::* part) {
     return (incoming.*part).empty() && !(known.*part).empty();
   };
   if (!has_name(known)) return false;

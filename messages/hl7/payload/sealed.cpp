@@ -37,7 +37,7 @@ constexpr std::pair<std::string_view, std::string ImagingFacts::*> imaging_field
 
 struct IdentityField {
   std::string_view key;
-  std::string Identity::*member;
+  std::string Identity::* member;
 };
 constexpr IdentityField identity_fields[] = {
     {"id.birth_name", &Identity::birth_name},
@@ -53,7 +53,7 @@ constexpr IdentityField identity_fields[] = {
 
 struct ClinicianField {
   std::string_view key;
-  std::string Clinician::*member;
+  std::string Clinician::* member;
 };
 constexpr ClinicianField requester_fields[] = {{"by.rpps", &Clinician::rpps},
                                                {"by.family", &Clinician::family},

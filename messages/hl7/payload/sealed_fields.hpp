@@ -10,7 +10,7 @@ namespace vigie::hl7 {
 
 struct TextField {
   std::string_view key;
-  std::string Sealed::*member;
+  std::string Sealed::* member;
 };
 /// Of the header: who is answered, and how.
 inline constexpr TextField header_fields[] = {{"msh3", &Sealed::sending_application},

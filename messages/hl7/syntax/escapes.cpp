@@ -117,8 +117,7 @@ std::string hex_text(const std::vector<std::string>& run, Charset charset) {
   }
   out += text_of_bytes(bytes, charset);
   std::erase(out, '\0');
-  std::replace_if(
-      out.begin(), out.end(), [](char c) { return c == '\v' || c == '\f'; }, '\n');
+  std::replace_if(out.begin(), out.end(), [](char c) { return c == '\v' || c == '\f'; }, '\n');
   return out;
 }
 

@@ -13,7 +13,8 @@ constexpr std::uint16_t everyone = for_everyone;
 
 constexpr std::uint16_t bits(std::uint16_t all) { return all; }
 template <class... Roles>
-requires(std::is_same_v<Roles, Role>&&...) constexpr std::uint16_t bits(Roles... roles) {
+  requires(std::is_same_v<Roles, Role> && ...)
+constexpr std::uint16_t bits(Roles... roles) {
   return static_cast<std::uint16_t>(((1u << static_cast<unsigned>(roles)) | ... | 0u));
 }
 

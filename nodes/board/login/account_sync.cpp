@@ -173,17 +173,18 @@ bool AccountSync::accept(const AcceptInvitation& command, const std::function<vo
 
 void AccountSync::write_files(std::uint64_t saving) {
   const auto writes = std::make_shared<const Accounts::Writes>(accounts_.take_writes());
-  disk_.ask<Result<void>>(
-      [writes] { return writes->run(); },
-      [this, writes, saving](Result<void> written) {
-        if (!written) accounts_.retry(*writes);
-        if (!written && !has_disk_failed_) {
-          telemetry::log_error("accounts_not_written", {{"what", written.error().what}});
-        }
-        has_disk_failed_ = !written;
-        if (const auto at = saving_.find(saving); at != saving_.end()) at->second.on_disk = written;
-        settle();
-      });
+  disk_.ask<Result<void>>([writes] { return writes->run(); },
+                          [this, writes, saving](Result<void> written) {
+                            if (!written) accounts_.retry(*writes);
+                            if (!written && !has_disk_failed_) {
+                              telemetry::log_error("accounts_not_written",
+                                                   {{"what", written.error().what}});
+                            }
+                            has_disk_failed_ = !written;
+                            if (const auto at = saving_.find(saving); at != saving_.end())
+                              at->second.on_disk = written;
+                            settle();
+                          });
 }
 
 void AccountSync::send_next() {

@@ -288,7 +288,7 @@ void AuditQuery::ask(Centre& centre) {
                            if (reply.code != Errc::ok) {
                              centre.reader->fail(reply.code == Errc::unknown_command ? "no_trail"
                                                  : reply.code == Errc::unauthorised  ? "refused"
-                                                 : client::is_temporary(reply.code)  ? "unreachable"
+                                                 : client::is_temporary(reply.code) ? "unreachable"
                                                                                     : "unreadable");
                            } else if (const auto page = audit::parse_page(reply.json)) {
                              centre.reader->take(*page);

@@ -73,9 +73,7 @@ void reply_when_answered(const Call& call, const Sending& start) {
         call.board.timeouts.cancel(timeout);
         call.reply(command_reply(call.request, call.directory(), answer));
       },
-      [call] {
-        call.refuse({Errc::kept, ""});
-      });
+      [call] { call.refuse({Errc::kept, ""}); });
 }
 
 bool is_query(const WebRequest& request) {

@@ -40,7 +40,7 @@ std::optional<KnownAccount> read_account_file(const fs::path& path) try {
   known.person.value = json.value("person", known.person.value);
   known.key_id.value = json.value("key", known.key_id.value);
   known.person_name = json.value("person_name", "");
-  struct stat status {};
+  struct stat status{};
   if (!json.contains("created") && ::stat(path.c_str(), &status) == 0) {
     known.account.created = {std::int64_t{status.st_mtime} * 1000};
   }

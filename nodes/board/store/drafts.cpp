@@ -35,7 +35,7 @@ std::string encrypted_draft(const Draft& draft, const link::KeyPair& author) {
 }
 
 bool has_expired(const fs::path& path, UtcTime expiry_start, UtcTime now) {
-  struct stat status {};
+  struct stat status{};
   if (::stat(path.c_str(), &status) != 0) return false;
   const UtcTime changed{std::int64_t{status.st_mtime} * 1000};
   if (changed < expiry_start) return now - expiry_start >= upgraded_draft_lifetime;

@@ -96,8 +96,7 @@ void TrialRoom::note(std::string_view feed, std::string_view at, std::string_vie
   telemetry::log_info("trial_message", {{"feed", feed}, {"message", id}, {"became", what}});
   std::string line(at);
   line.append(" ").append(feed).append(" ").append(id).append(": ").append(what);
-  std::ranges::replace_if(
-      line, [](char c) { return c >= 0 && c < ' '; }, ' ');
+  std::ranges::replace_if(line, [](char c) { return c >= 0 && c < ' '; }, ' ');
   const std::lock_guard lock(mutex_);
   lines_.push_back(std::move(line));
   if (lines_.size() > trial_lines_max) lines_.pop_front();

@@ -87,7 +87,7 @@ Result<void> simulate_hour(const Directory& directory, const Model& model, const
   return {};
 }
 
-replies::CapacityOutcome outcome_of(const std::vector<HourRun>& runs, HourResult HourRun::*variant,
+replies::CapacityOutcome outcome_of(const std::vector<HourRun>& runs, HourResult HourRun::* variant,
                                     std::size_t omitted) {
   std::array<std::vector<double>, 3> values;
   for (const HourRun& run : runs) {

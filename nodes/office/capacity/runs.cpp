@@ -75,12 +75,12 @@ Score Scores::total() const {
 }
 
 Service service_of(std::span<const Score> runs) {
-  const auto counts = [&](double Score::*member) {
+  const auto counts = [&](double Score::* member) {
     std::vector<double> values;
     for (const Score& run : runs) values.push_back(run.*member);
     return range_of(std::move(values));
   };
-  const auto per_exam = [&](double Score::*member, double unit) {
+  const auto per_exam = [&](double Score::* member, double unit) {
     std::vector<double> values;
     for (const Score& run : runs) {
       if (run.exams > 0) values.push_back(unit * run.*member / run.exams);

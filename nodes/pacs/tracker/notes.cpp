@@ -37,7 +37,7 @@ Modality main_modality(const StudyRow& row) {
 
 std::vector<std::string> distinct_values(const std::string& of_study,
                                          const std::vector<SeriesRow>& series,
-                                         std::string SeriesRow::*member) {
+                                         std::string SeriesRow::* member) {
   std::vector<std::string> values{of_study};
   for (const SeriesRow& row : series) {
     if (std::ranges::count(values, row.*member) == 0) values.push_back(row.*member);

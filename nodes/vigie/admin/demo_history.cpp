@@ -92,7 +92,7 @@ class HistoryPlayer {
   }
 
   template <class Owner>
-  KeyId key_of(Owner Key::*member, Owner owner) const {
+  KeyId key_of(Owner Key::* member, Owner owner) const {
     const auto key = std::ranges::find(room_.directory().keys, owner, member);
     return key == room_.directory().keys.end() ? KeyId{} : key->id;
   }

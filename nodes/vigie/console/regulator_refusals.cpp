@@ -50,8 +50,7 @@ void RegulatorConsole::list_refused(bool is_asked) {
     }
     if (is_asked && reply.refused.empty()) emit("empty", {}, "aucun message refusé");
   };
-  query<replies::Incidents>(
-      "", print, is_asked ? OnReply<std::string>() : [](const auto&) {});
+  query<replies::Incidents>("", print, is_asked ? OnReply<std::string>() : [](const auto&) {});
 }
 
 /// Without a name, it dismisses the messages of no known hospital.

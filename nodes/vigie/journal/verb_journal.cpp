@@ -59,8 +59,7 @@ struct KeyFields {
     }
     if constexpr (requires { c.epoch.index; }) row["epoch"] = epoch_of(c.epoch);
     if constexpr (requires { c.report.value; }) row["report"] = hex(c.report.value);
-    if constexpr (
-        requires { c.report.value; } && requires { c.text; }) {
+    if constexpr (requires { c.report.value; } && requires { c.text; }) {
       row["text"] = hex(client::text_hash(c.text));
     }
     if constexpr (requires { c.urgency; }) row["urgency"] = name_of(c.urgency);

@@ -44,8 +44,8 @@ std::string write_fault(const std::filesystem::path& folder,
   const int error = ::access(folder.c_str(), W_OK) == 0 ? 0 : errno;
   if (error == EROFS) return folder.string() + " is on a read-only file system";
   if (error == EPERM) return folder.string() + " is read-only: it is marked immutable";
-  struct stat data {};
-  struct stat key {};
+  struct stat data{};
+  struct stat key{};
   if (::stat(folder.c_str(), &data) != 0 || ::stat(key_file.c_str(), &key) != 0) return {};
   if (data.st_uid == key.st_uid) {
     return (data.st_mode & S_IWUSR) != 0

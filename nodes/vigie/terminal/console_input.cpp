@@ -45,7 +45,7 @@ class Editor {
 
   std::string file_;
   pid_t process_ = 0;
-  struct sigaction interrupt_ {};  ///< what Ctrl-C did before
+  struct sigaction interrupt_{};  ///< what Ctrl-C did before
 };
 
 namespace {
@@ -78,7 +78,7 @@ void remove_old_editor_files(const std::string& folder) {
   for (std::filesystem::directory_iterator file{folder, failed}, end; !failed && file != end;
        file.increment(failed)) {
     const std::string name = file->path().filename();
-    struct stat info {};
+    struct stat info{};
     const bool is_ours = name.size() == pattern.size() && name.starts_with("vigie-") &&
                          name.ends_with(".txt") && ::lstat(file->path().c_str(), &info) == 0 &&
                          info.st_uid == ::getuid() && info.st_mode == (S_IFREG | 0600);
@@ -90,7 +90,7 @@ void remove_old_editor_files(const std::string& folder) {
 
 Result<std::unique_ptr<Editor>> Editor::open(const std::string& text) {
   std::unique_ptr<Editor> editor(new Editor);
-  struct sigaction ignore {};
+  struct sigaction ignore{};
   ignore.sa_handler = SIG_IGN;  // it is the editor's
   ::sigaction(SIGINT, &ignore, &editor->interrupt_);
   const char* own = std::getenv("XDG_RUNTIME_DIR");  // in memory, mostly

@@ -608,8 +608,7 @@ TEST_F(Clients, HaveARequestOnRecordBeforeTheNodeSeesIt) {
   ASSERT_TRUE(pump(*client, [&] { return answered; }));
   EXPECT_TRUE(on_record);
   lyon.reply_json = R"({"id":"7","state":"READY"})";
-  client->query(
-      QueryKind::exam, "ORD-1", [&](const QueryReply&) { answered = false; }, true);
+  client->query(QueryKind::exam, "ORD-1", [&](const QueryReply&) { answered = false; }, true);
   ASSERT_TRUE(pump(*client, [&] { return !answered; }));
   client.reset();
   std::ifstream in(file);

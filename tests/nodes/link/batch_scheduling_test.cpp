@@ -28,7 +28,9 @@ TEST(BatchScheduling, AreThoseStartedMeanwhile) {
 
 TEST(BatchScheduling, LeaveAChosenPolicyAsItIs) {
   if (!choose_policy(SCHED_BATCH)) GTEST_SKIP() << "not allowed here";
-  { const BatchScheduling patient; }
+  {
+    const BatchScheduling patient;
+  }
   EXPECT_EQ(policy_of_a_new_thread(), SCHED_BATCH);
   choose_policy(SCHED_OTHER);
 }

@@ -60,7 +60,7 @@ TEST(Curve, TextThatIsNoKeyIsRefused) {
 
 TEST_F(KeyFile, IsReadBackAndPrivate) {
   ASSERT_TRUE(write_key_file(path_, keys_));
-  struct stat status {};
+  struct stat status{};
   ASSERT_EQ(::stat(path_.c_str(), &status), 0);
   EXPECT_EQ(status.st_mode & 0777, 0600u);
   EXPECT_EQ(written(), "public = \"" + to_z85(keys_.public_key) + "\"\nsecret = \"" +

@@ -243,7 +243,7 @@ class NameServer {
     int asked = 0, waiting = 0;
     bool over = false;
   };
-  int read(int Shared::*count) {
+  int read(int Shared::* count) {
     const std::lock_guard lock(shared_->mutex);
     return (*shared_).*count;
   }

@@ -117,10 +117,7 @@ TEST(Exporter, GaugesThatAreComputedWhenAskedForAreFresh) {
 
 TEST(HttpServer, ProbesGetStatusAndJsonFromTheirCallbacks) {
   std::atomic<bool> ready = false;
-  const auto server = serve({{"/healthz",
-                              [] {
-                                return HttpAnswer{200, R"({"ok":true})"};
-                              }},
+  const auto server = serve({{"/healthz", [] { return HttpAnswer{200, R"({"ok":true})"}; }},
                              {"/readyz", [&] {
                                 return ready ? HttpAnswer{200, R"({"mode":"ISLAND"})"}
                                              : HttpAnswer{503, R"({"mode":"STARTING"})"};

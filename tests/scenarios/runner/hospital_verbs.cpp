@@ -117,9 +117,7 @@ const std::vector<Verb>& regulation_verbs() {
          regulator(s, v).send(Refuse{exam_of(s, v[1]), v[2], true});
        }},
       {"REGULATOR asks about EXAM TEXT", "The hospital is to answer.",
-       [](Stage& s, const Values& v) {
-         regulator(s, v).send(AskInfo{exam_of(s, v[1]), v[2]});
-       }},
+       [](Stage& s, const Values& v) { regulator(s, v).send(AskInfo{exam_of(s, v[1]), v[2]}); }},
   };
   return verbs;
 }

@@ -212,9 +212,8 @@ class Service::Driver {
     send({first_person}, Claim{exam});
     send({first_person}, Accept{exam, "yes", "service " + std::string(kind.name), arrival.urgency});
     send({}, ImagesProgress{{exam, {}}, 1, 300});
-    at(now_ + 1_s * random_.between(20, 160), [this, exam] {
-      send({}, ImagesProgress{{exam, {}}, 300, 300});
-    });
+    at(now_ + 1_s * random_.between(20, 160),
+       [this, exam] { send({}, ImagesProgress{{exam, {}}, 300, 300}); });
   }
 
   void take_offer(const Event& offer) {

@@ -27,8 +27,7 @@ struct Reader {
     }
     if constexpr (requires { c.epoch.origin; }) out.epoch = c.epoch;
     if constexpr (requires { c.report.value; }) out.report = c.report;
-    if constexpr (
-        requires { c.report.value; } && requires { c.text; }) {
+    if constexpr (requires { c.report.value; } && requires { c.text; }) {
       out.text = fnv(c.text);
     }
   }

@@ -128,9 +128,7 @@ const Mutation mutations[] = {
     {"an acknowledged submit is not in the log", "lost_ack", 10, 3,
      [](Story& s) { s.entry(10) = Proposal{}, s.entry(10).command = Tick{}; }},
     {"an acknowledged submit is of another order", "lost_ack", 10, 3,
-     [](Story& s) {
-       s.entry(10).command = Submit{{Story::request("ORD-9")}, "M"};
-     }},
+     [](Story& s) { s.entry(10).command = Submit{{Story::request("ORD-9")}, "M"}; }},
     {"an acknowledged sign is another's entry", "lost_ack", 24, 1,
      [](Story& s) { s.entry(24).session = Story::bob; }},
     {"an acknowledged sign has another text", "lost_ack", 24, 1,
@@ -154,9 +152,7 @@ const Mutation mutations[] = {
     {"a second final report is accepted", "double_effect", 29, 2,
      [](Story& s) { s.answer(29).code = Errc::ok; }},
     {"another final report of the first reader is accepted", "double_effect", 32, 1,
-     [](Story& s) {
-       s.ask(Story::ana, Sign{Story::exam(1), {0, 19}, {0x99}, "again"});
-     }},
+     [](Story& s) { s.ask(Story::ana, Sign{Story::exam(1), {0, 19}, {0x99}, "again"}); }},
     {"a submit is answered twice as if new", "double_effect", 32, 3,
      [](Story& s) {
        Reply& r = s.again(10);
@@ -255,9 +251,7 @@ const Mutation mutations[] = {
     {"a repetition names another exam", "wrong_duplicate", 24, 1,
      [](Story& s) { s.at(24).replies[1].answer.exam = Story::exam(2); }},
     {"a repetition has another epoch", "wrong_duplicate", 24, 1,
-     [](Story& s) {
-       s.at(24).replies[1].answer.epoch = {0, 7};
-     }},
+     [](Story& s) { s.at(24).replies[1].answer.epoch = {0, 7}; }},
     {"a repeated order names an index where it is not", "wrong_duplicate", 9, 1,
      [](Story& s) { s.submit("ORD-1", 1, true).replies[0].answer.index = {9}; }},
     {"a repeated submit has other exams", "wrong_duplicate", 9, 2,

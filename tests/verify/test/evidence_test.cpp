@@ -51,9 +51,7 @@ const Mutation mutations[] = {
     {"one node has another end", "entries_differ",
      [](Night& n) { entry(n, 0, 13) = Night::entry(13, 0, 0, Tick{}); }},
     {"a node wrote down another digest", "digests_differ",
-     [](Night& n) {
-       n.centres[1].values["checkpoint"] = "12 " + to_hex({0x1234, 0x5679});
-     }},
+     [](Night& n) { n.centres[1].values["checkpoint"] = "12 " + to_hex({0x1234, 0x5679}); }},
     {"a node wrote down a digest that nobody logged", "digests_differ",
      [](Night& n) { n.centres[1].values["checkpoint"] = "11 " + to_hex(Night::digest); }},
     {"a checkpoint is no digest", "journal",
@@ -154,13 +152,9 @@ const Mutation mutations[] = {
     {"one signs what another has in hand", "double_assignment",
      [](Night& n) { give_to_bob(n, 1005, 10, 10); }},
     {"an epoch goes back", "epoch",
-     [](Night& n) {
-       n.find("ana.jsonl", "event", "ReadAccepted")["epoch"] = {0, 7};
-     }},
+     [](Night& n) { n.find("ana.jsonl", "event", "ReadAccepted")["epoch"] = {0, 7}; }},
     {"an epoch of later", "epoch",
-     [](Night& n) {
-       n.find("ana.jsonl", "event", "ReadOffered")["epoch"] = {0, 12};
-     }},
+     [](Night& n) { n.find("ana.jsonl", "event", "ReadOffered")["epoch"] = {0, 12}; }},
     {"an event has another time than the log", "event_differs",
      [](Night& n) { n.find("bob.jsonl", "event", "ReadOffered")["at"] = 1'000'801; }},
     {"an event comes of another command", "event_differs",

@@ -299,8 +299,10 @@ class Writer {
   }
 
   template <class T>
-  requires std::integral<T> || std::is_enum_v<T>
-  void put(T x) { append(&x, sizeof x); }
+    requires std::integral<T> || std::is_enum_v<T>
+  void put(T x) {
+    append(&x, sizeof x);
+  }
   template <class Tag, class Rep>
   void put(Strong<Tag, Rep> x) {
     put(x.value);
@@ -328,8 +330,10 @@ class Writer {
     }
   }
   template <class T>
-  requires std::is_class_v<T> && requires(Writer& w, const T& x) { fields(w, x); }
-  void put(const T& x) { fields(*this, x); }
+    requires std::is_class_v<T> && requires(Writer& w, const T& x) { fields(w, x); }
+  void put(const T& x) {
+    fields(*this, x);
+  }
   /// The last of its bytes: only their end says whether it has a tail.
   void put(const Directory& x);
   void put(const Exam& x);
@@ -437,7 +441,7 @@ class Reader {
   }
 
   template <class T>
-  requires std::integral<T> || std::is_enum_v<T>
+    requires std::integral<T> || std::is_enum_v<T>
   void get(T& x) {
     if (!take(sizeof x)) return;
     if constexpr (std::same_as<T, bool>) {
@@ -476,8 +480,10 @@ class Reader {
     for (std::uint32_t i = 0; ok_ && i < size; ++i) get(xs.emplace_back());
   }
   template <class T>
-  requires std::is_class_v<T> && requires(Reader& r, T& x) { fields(r, x); }
-  void get(T& x) { fields(*this, x); }
+    requires std::is_class_v<T> && requires(Reader& r, T& x) { fields(r, x); }
+  void get(T& x) {
+    fields(*this, x);
+  }
   void get(Directory& x);
   void get(Exam& x);
 

@@ -13,7 +13,7 @@ std::uint64_t number_hash(EstablishmentId hospital, const std::string& number) {
 }  // namespace
 
 bool has_number(const Exam& exam, const std::string& accession, const std::string& uid) {
-  const auto lists = [&](const std::vector<std::string>& ordered, std::string Study::*linked,
+  const auto lists = [&](const std::vector<std::string>& ordered, std::string Study::* linked,
                          const std::string& number) {
     const std::vector<Study>& studies = exam.imaging.studies;
     return !number.empty() && (std::ranges::find(ordered, number) != ordered.end() ||

@@ -301,9 +301,8 @@ void State::move_place(ExamId id, const Indexed& from, const Indexed& to) {
   using Place = const Indexed&;
   move(due_, [&](Place p) { return key(p.due, std::pair{p.due, id}); });
   move(by_age_, [&](Place p) { return key(p.age, std::tuple{p.urgency, p.age, id}); });
-  move(untouched_, [&](Place p) {
-    return key(p.untouched, std::tuple{p.urgency, p.untouched, id});
-  });
+  move(untouched_,
+       [&](Place p) { return key(p.untouched, std::tuple{p.urgency, p.untouched, id}); });
   move(claimed_, [&](Place p) { return key(p.claimed, std::pair{p.claimed, id}); });
   move(reported_, [&](Place p) { return key(is_reported(p.state), id); });
   move(entered_by_hand_, [&](Place p) { return key(p.is_by_hand, id); });

@@ -144,9 +144,7 @@ constexpr ResearchColumn columns[] = {
      [](Source row) { return std::string(name_of(row.exam.urgency)); },
      names_between<Urgency::p0, Urgency::p3>},
     {"outcome", Type::code, "How the exam ended.", end_name,
-     [](const KnownCodes&) {
-       return Codes{"signed", "refused", "cancelled"};
-     }},
+     [](const KnownCodes&) { return Codes{"signed", "refused", "cancelled"}; }},
     {"request_to_protocol_s", Type::seconds, "From the request to its first protocol.",
      [](Source row) {
        return seconds_between(row.exam.received_at,

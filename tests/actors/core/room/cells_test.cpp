@@ -190,100 +190,39 @@ const std::map<std::string, Make>& commands() {
          r.callback_phone = "15";
          return Amend{r, "MSG-3"};
        }},
-      {"cancel",
-       [](Scene& s) {
-         return Cancel{{{}, order(s).key}, "no longer"};
-       }},
-      {"grant_cancel",
-       [](Scene& s) {
-         return AnswerCancel{s.exam, true, "agreed"};
-       }},
+      {"cancel", [](Scene& s) { return Cancel{{{}, order(s).key}, "no longer"}; }},
+      {"grant_cancel", [](Scene& s) { return AnswerCancel{s.exam, true, "agreed"}; }},
       {"claim", [](Scene& s) { return Claim{s.exam}; }},
       {"release_claim", [](Scene& s) { return ReleaseClaim{s.exam}; }},
-      {"ask_info",
-       [](Scene& s) {
-         return AskInfo{s.exam, "?"};
-       }},
-      {"provide_info",
-       [](Scene& s) {
-         return ProvideInfo{{{}, order(s).key}, "yes"};
-       }},
+      {"ask_info", [](Scene& s) { return AskInfo{s.exam, "?"}; }},
+      {"provide_info", [](Scene& s) { return ProvideInfo{{{}, order(s).key}, "yes"}; }},
       {"accept",
        [](Scene& s) {
          return Accept{s.exam, "R1", "TDM v1", Urgency::p2, Modality::unknown, Region::unknown};
        }},
-      {"refuse",
-       [](Scene& s) {
-         return Refuse{s.exam, "not relevant", true};
-       }},
-      {"revise_protocol",
-       [](Scene& s) {
-         return ReviseProtocol{s.exam, "NEURO v1", "better"};
-       }},
-      {"ack_protocol",
-       [](Scene& s) {
-         return AckProtocol{{s.exam, {}}, 1};
-       }},
-      {"set_urgency",
-       [](Scene& s) {
-         return SetUrgency{{s.exam, {}}, Urgency::p1, "worse"};
-       }},
-      {"acquisition_started",
-       [](Scene& s) {
-         return AcquisitionStarted{{s.exam, {}}};
-       }},
-      {"stopped_start",
-       [](Scene& s) {
-         return AcquisitionStarted{{s.exam, {}}};
-       }},
+      {"refuse", [](Scene& s) { return Refuse{s.exam, "not relevant", true}; }},
+      {"revise_protocol", [](Scene& s) { return ReviseProtocol{s.exam, "NEURO v1", "better"}; }},
+      {"ack_protocol", [](Scene& s) { return AckProtocol{{s.exam, {}}, 1}; }},
+      {"set_urgency", [](Scene& s) { return SetUrgency{{s.exam, {}}, Urgency::p1, "worse"}; }},
+      {"acquisition_started", [](Scene& s) { return AcquisitionStarted{{s.exam, {}}}; }},
+      {"stopped_start", [](Scene& s) { return AcquisitionStarted{{s.exam, {}}}; }},
       {"stopped_accept",
        [](Scene& s) {
          return Accept{.exam = s.exam, .relevance = "R1", .protocol = "TDM v1", .revision = 1};
        }},
-      {"stopped_ack",
-       [](Scene& s) {
-         return AckChange{{s.exam, {}}, {}, {}, {}, 2};
-       }},
-      {"images_progress",
-       [](Scene& s) {
-         return ImagesProgress{{s.exam, {}}, 200, 0};
-       }},
-      {"record_dose",
-       [](Scene& s) -> Command {
-         return RecordDose{{s.exam, {}}, "1 mGy"};
-       }},
+      {"stopped_ack", [](Scene& s) { return AckChange{{s.exam, {}}, {}, {}, {}, 2}; }},
+      {"images_progress", [](Scene& s) { return ImagesProgress{{s.exam, {}}, 200, 0}; }},
+      {"record_dose", [](Scene& s) -> Command { return RecordDose{{s.exam, {}}, "1 mGy"}; }},
       {"acquisition_complete",
-       [](Scene& s) {
-         return AcquisitionComplete{{s.exam, {}}, {}, {}, 200, false};
-       }},
-      {"accept_offer",
-       [](Scene& s) {
-         return AcceptOffer{s.exam, s.epoch()};
-       }},
+       [](Scene& s) { return AcquisitionComplete{{s.exam, {}}, {}, {}, 200, false}; }},
+      {"accept_offer", [](Scene& s) { return AcceptOffer{s.exam, s.epoch()}; }},
       {"decline_offer",
-       [](Scene& s) {
-         return DeclineOffer{s.exam, s.epoch(), DeclineReason::other};
-       }},
-      {"release",
-       [](Scene& s) {
-         return Release{s.exam, s.epoch(), "ill"};
-       }},
-      {"take_over",
-       [](Scene& s) {
-         return TakeOver{s.exam, "out of reach"};
-       }},
-      {"direct",
-       [](Scene& s) {
-         return Direct{s.exam, p_bruno, "knows him"};
-       }},
-      {"pin",
-       [](Scene& s) {
-         return Pin{s.exam, true, "theatre waits"};
-       }},
-      {"bypass",
-       [](Scene& s) {
-         return Bypass{s.exam, "dying"};
-       }},
+       [](Scene& s) { return DeclineOffer{s.exam, s.epoch(), DeclineReason::other}; }},
+      {"release", [](Scene& s) { return Release{s.exam, s.epoch(), "ill"}; }},
+      {"take_over", [](Scene& s) { return TakeOver{s.exam, "out of reach"}; }},
+      {"direct", [](Scene& s) { return Direct{s.exam, p_bruno, "knows him"}; }},
+      {"pin", [](Scene& s) { return Pin{s.exam, true, "theatre waits"}; }},
+      {"bypass", [](Scene& s) { return Bypass{s.exam, "dying"}; }},
       {"reopen",
        [](Scene& s) {
          const auto& closed = s.night.archive;
@@ -295,119 +234,56 @@ const std::map<std::string, Make>& commands() {
          return ResendReport{s.exam, {}, "not received", closed.empty() ? "" : closed.back().bytes};
        }},
       {"ack_change",
-       [](Scene& s) {
-         return AckChange{{s.exam, {}}, Modality::ct, Side::left, {}};
-       }},
-      {"preliminary",
-       [](Scene& s) {
-         return Preliminary{s.exam, s.epoch(), {80}, "look"};
-       }},
-      {"sign",
-       [](Scene& s) {
-         return Sign{s.exam, s.epoch(), {81}, "normal", {}};
-       }},
-      {"settle_late",
-       [](Scene& s) {
-         return SettleLate{s.exam, {82}, true};
-       }},
+       [](Scene& s) { return AckChange{{s.exam, {}}, Modality::ct, Side::left, {}}; }},
+      {"preliminary", [](Scene& s) { return Preliminary{s.exam, s.epoch(), {80}, "look"}; }},
+      {"sign", [](Scene& s) { return Sign{s.exam, s.epoch(), {81}, "normal", {}}; }},
+      {"settle_late", [](Scene& s) { return SettleLate{s.exam, {82}, true}; }},
       {"file_report",
        [](Scene& s) {
          return FileReport{p_anne, s.night.at, Sign{s.exam, s.epoch(), {82}, "normal", {}}};
        }},
-      {"notify_sender",
-       [](Scene& s) {
-         return NotifySender{s.exam, "ris"};
-       }},
-      {"amend_closed",
-       [](Scene& s) {
-         return AmendClosed{s.exam, {s.night.request("A1"), "M2"}};
-       }},
-      {"ack_report",
-       [](Scene& s) {
-         return AckReport{{s.exam, {}}, {1}};
-       }},
+      {"notify_sender", [](Scene& s) { return NotifySender{s.exam, "ris"}; }},
+      {"amend_closed", [](Scene& s) { return AmendClosed{s.exam, {s.night.request("A1"), "M2"}}; }},
+      {"ack_report", [](Scene& s) { return AckReport{{s.exam, {}}, {1}}; }},
       {"delivery_result",
-       [](Scene& s) {
-         return DeliveryResult{s.exam, {1}, 0, DeliveryOutcome::acked, "AA"};
-       }},
+       [](Scene& s) { return DeliveryResult{s.exam, {1}, 0, DeliveryOutcome::acked, "AA"}; }},
       {"add_to_report",
-       [](Scene& s) {
-         return ReviseReport{s.exam, {83}, ReportKind::addendum, "also"};
-       }},
+       [](Scene& s) { return ReviseReport{s.exam, {83}, ReportKind::addendum, "also"}; }},
       {"withdraw_report",
-       [](Scene& s) {
-         return ReviseReport{s.exam, {84}, ReportKind::withdrawal, "not his"};
-       }},
-      {"ack_critical",
-       [](Scene& s) {
-         return AckCritical{{s.exam, {}}};
-       }},
-      {"close_task",
-       [](Scene& s) {
-         return CloseTask{s.exam, TaskKind::critical_result, "told"};
-       }},
-      {"hold",
-       [](Scene& s) {
-         return Hold{s.exam, "wait"};
-       }},
+       [](Scene& s) { return ReviseReport{s.exam, {84}, ReportKind::withdrawal, "not his"}; }},
+      {"ack_critical", [](Scene& s) { return AckCritical{{s.exam, {}}}; }},
+      {"close_task", [](Scene& s) { return CloseTask{s.exam, TaskKind::critical_result, "told"}; }},
+      {"hold", [](Scene& s) { return Hold{s.exam, "wait"}; }},
       {"resume", [](Scene& s) { return Resume{s.exam}; }},
-      {"suspend",
-       [](Scene& s) {
-         return Suspend{s.exam, s.epoch()};
-       }},
-      {"want_images",
-       [](Scene& s) {
-         return WantImages{s.exam, s.epoch(), "late phase"};
-       }},
-      {"tell_result",
-       [](Scene& s) {
-         return TellResult{s.exam, "emergency physician", "bleed"};
-       }},
+      {"suspend", [](Scene& s) { return Suspend{s.exam, s.epoch()}; }},
+      {"want_images", [](Scene& s) { return WantImages{s.exam, s.epoch(), "late phase"}; }},
+      {"tell_result", [](Scene& s) { return TellResult{s.exam, "emergency physician", "bleed"}; }},
       {"link_order",
-       [](Scene& s) {
-         return LinkOrder{s.exam, {order(s).key.legal_entity, "HOSP", "B2"}};
-       }},
+       [](Scene& s) { return LinkOrder{s.exam, {order(s).key.legal_entity, "HOSP", "B2"}}; }},
       {"hand_over_kept", hand_over(true)},
       {"hand_over_given", hand_over(false)},
       {"add_finding",
-       [](Scene& s) {
-         return AddFinding{{s.exam, {}}, "aidoc", "3.1", "haemorrhage"};
-       }},
-      {"post_message",
-       [](Scene& s) {
-         return PostMessage{s.exam, {1}, Role::reader, "call me"};
-       }},
+       [](Scene& s) { return AddFinding{{s.exam, {}}, "aidoc", "3.1", "haemorrhage"}; }},
+      {"post_message", [](Scene& s) { return PostMessage{s.exam, {1}, Role::reader, "call me"}; }},
       {"read_messages", [](Scene& s) { return ReadMessages{s.exam}; }},
       {"note_study",
        [](Scene&) {
          return NoteStudy{timone, "1.1", "N1", payload_of("P1"), {}, {}, StudyState::quiet, 24};
        }},
       {"settle_study",
-       [](Scene& s) {
-         return SettleStudy{s.exam, {}, "1.2", StudyAction::link, "phoned"};
-       }},
+       [](Scene& s) { return SettleStudy{s.exam, {}, "1.2", StudyAction::link, "phoned"}; }},
       {"note_finding",
        [](Scene&) {
          return NoteFinding{
              timone, "N1", {}, payload_of("P1"), "aidoc", "3.1", "haemorrhage", Verdict::positive};
        }},
-      {"read_here",
-       [](Scene& s) {
-         return ReadHere{s.exam, "stroke"};
-       }},
-      {"note_refused_message",
-       [](Scene& s) {
-         return NoteRefusedMessage{s.exam, "refusé"};
-       }},
+      {"read_here", [](Scene& s) { return ReadHere{s.exam, "stroke"}; }},
+      {"note_refused_message", [](Scene& s) { return NoteRefusedMessage{s.exam, "refusé"}; }},
       {"forget", [](Scene& s) { return Forget{{}, 0, {s.exam}, {}, {}, "request"}; }},
       {"close_phone_task",
-       [](Scene& s) {
-         return CloseTask{s.exam, TaskKind::phone_hospital, "called"};
-       }},
+       [](Scene& s) { return CloseTask{s.exam, TaskKind::phone_hospital, "called"}; }},
       {"close_late_task",
-       [](Scene& s) {
-         return CloseTask{s.exam, TaskKind::settle_late, "compared"};
-       }},
+       [](Scene& s) { return CloseTask{s.exam, TaskKind::settle_late, "compared"}; }},
       {"ask_opinion",
        [](Scene& s) {
          return AskRead{s.exam, Purpose::opinion, Skill::general, Region::unknown, {}, false, "?"};

@@ -30,8 +30,7 @@ class DiskWorkEnds : public ::testing::Test {
   /// The code with which the process ends of `job`; 0: it does not.
   int code_of(DiskJob job) {
     telemetry::NodeMetrics metrics(telemetry::no_metrics(), {});
-    DiskWork work(
-        *journal_, metrics, [](const DiskDone&) {}, [](int code) { throw Left{code}; });
+    DiskWork work(*journal_, metrics, [](const DiskDone&) {}, [](int code) { throw Left{code}; });
     std::deque<DiskJob> jobs;
     jobs.push_back(std::move(job));
     try {

@@ -23,7 +23,7 @@ struct PeopleOnDisk : ::testing::Test {
     std::string all;
     for (const auto& entry : fs::recursive_directory_iterator(folder)) {
       if (!entry.is_regular_file()) continue;
-      struct stat status {};
+      struct stat status{};
       EXPECT_EQ(::stat(entry.path().c_str(), &status), 0);
       EXPECT_EQ(status.st_mode & 0777u, 0600u) << entry.path();
       std::ifstream in(entry.path(), std::ios::binary);

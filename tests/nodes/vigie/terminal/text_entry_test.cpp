@@ -214,8 +214,7 @@ TEST_F(WritingTest, AnEarlierConsolesDeliveredDraftIsDropped) {
     disk = all;
     return true;
   };
-  TextEntry writing(
-      true, [this](const std::string& text) { said_ = text; }, disk, save);
+  TextEntry writing(true, [this](const std::string& text) { said_ = text; }, disk, save);
   writing.taken("LYS-1", "un autre texte");
   EXPECT_EQ(disk.size(), 1u);
   writing.taken("LYS-1", "hématome");

@@ -140,7 +140,7 @@ std::optional<Answer> why_not_erasable(const Context& ctx, EstablishmentId hospi
 
 /// Inserts or replaces `item` in a list that is sorted by `id`.
 template <class Item, class Id>
-void list_forgotten(std::vector<Item>& sorted, Id Item::*id, const Item& item) {
+void list_forgotten(std::vector<Item>& sorted, Id Item::* id, const Item& item) {
   const auto at = std::ranges::lower_bound(sorted, item.*id, {}, id);
   if (at != sorted.end() && (*at).*id == item.*id) {
     *at = item;

@@ -108,11 +108,11 @@ class TwinPair {
 
  private:
   template <class T>
-  bool shares(T TwinTraits::*trait) const {
+  bool shares(T TwinTraits::* trait) const {
     return added_.*trait != T{} && added_.*trait == known_.*trait;
   }
   template <class T>
-  bool fits(T TwinTraits::*trait) const {
+  bool fits(T TwinTraits::* trait) const {
     return added_.*trait == T{} || known_.*trait == T{} || shares(trait);
   }
   bool are_numbered() const { return added_.is_numbered && known_.is_numbered; }

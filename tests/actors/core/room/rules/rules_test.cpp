@@ -10,7 +10,7 @@ namespace {
 
 struct OtherRule {
   const char* name;  ///< as the directory's file has it
-  Millis Rules::*rule;
+  Millis Rules::* rule;
   Millis value;  ///< instead of the default
 };
 constexpr std::array other_rules = {

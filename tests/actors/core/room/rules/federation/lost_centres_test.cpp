@@ -83,18 +83,11 @@ TEST(LostCentre, TheTaskComesOnceInEachOutage) {
 
 TEST(LostCentre, TheTaskClosesWhenItNoLongerApplies) {
   using Change = Command (*)(ExamId);
-  const Change changes[] = {[](ExamId exam) -> Command {
-                              return AcquisitionComplete{{exam, {}}, {}, {}, 1, false};
-                            },
-                            [](ExamId exam) -> Command {
-                              return SetUrgency{{exam, {}}, Urgency::p2, "stable"};
-                            },
-                            [](ExamId exam) -> Command {
-                              return Hold{exam, "in theatre"};
-                            },
-                            [](ExamId exam) -> Command {
-                              return Cancel{{exam, {}}, "transferred"};
-                            }};
+  const Change changes[] = {
+      [](ExamId exam) -> Command { return AcquisitionComplete{{exam, {}}, {}, {}, 1, false}; },
+      [](ExamId exam) -> Command { return SetUrgency{{exam, {}}, Urgency::p2, "stable"}; },
+      [](ExamId exam) -> Command { return Hold{exam, "in theatre"}; },
+      [](ExamId exam) -> Command { return Cancel{{exam, {}}, "transferred"}; }};
   for (const Change change : changes) {
     Night night;
     const ExamId exam = night.protocolled("A1", Urgency::p1);

@@ -453,9 +453,7 @@ void play_imaging_step(ImagingNight& night, std::mt19937& random) {
   order.key.number += one("-");
   const std::function<void()> steps[] = {
       [&] { night.submit(marseille, order, one("M")); },
-      [&] {
-        night.node(marseille, Amend{order, "A44", true});
-      },
+      [&] { night.node(marseille, Amend{order, "A44", true}); },
       [&] {
         night.regulator().claim(exam),
             below(5) ? night.regulator().accept(exam) : night.regulator().refuse(exam);
@@ -470,9 +468,7 @@ void play_imaging_step(ImagingNight& night, std::mt19937& random) {
       [&] {
         night.node(lyon, night.result(accession, patient, static_cast<Verdict>(1 + below(4))));
       },
-      [&] {
-        night.node(marseille, AcquisitionComplete{{exam, {}}, {}, {uid}});
-      },
+      [&] { night.node(marseille, AcquisitionComplete{{exam, {}}, {}, {uid}}); },
       [&] {
         below(2) ? night.regulator().say(Hold{exam, "r"}) : night.regulator().say(Resume{exam});
       },
@@ -480,9 +476,7 @@ void play_imaging_step(ImagingNight& night, std::mt19937& random) {
         night.read(p_anne).next(),
             night.read(p_anne).sign(night.read(p_anne).in_hand(), random(), epoch);
       },
-      [&] {
-        night.read(p_anne).say(WantImages{exam, epoch, "r"}), night.acknowledge(exam);
-      },
+      [&] { night.read(p_anne).say(WantImages{exam, epoch, "r"}), night.acknowledge(exam); },
       [&] { night.wait(below(8) ? 1_min : 13_h); }};
   steps[below(std::size(steps))]();
 }
