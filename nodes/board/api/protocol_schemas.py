@@ -1,6 +1,7 @@
 """The protocol's commands and structs in OpenAPI, as nodes/board/json/schema_json.cpp converts them.
 
-The sources are messages/schema/vigie.capnp, read through the `capnp` tool, and messages/types/protocol/commands.inc.
+The sources are messages/schema/vigie.capnp, read through the `capnp` tool, and
+messages/types/protocol/commands.inc.
 """
 import ast
 import re
