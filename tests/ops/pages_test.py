@@ -57,7 +57,8 @@ class Pages(unittest.TestCase):
         self.assertLess(words, 55_000, 'state each fact once, and link to it')
 
     def test_the_upgrade_has_a_line_for_each_level_of_the_rules(self) -> None:
-        newest, = re.findall(r'level_max\{(\d+)\}', (ROOT / 'messages/types/protocol/wire.hpp').read_text('utf-8'))
+        wire = (ROOT / 'messages/types/protocol/wire.hpp').read_text('utf-8')
+        newest, = re.findall(r'level_max\{(\d+)\}', wire)
         rows = re.findall(r'^\| (\d+) \|', (DOCS / 'runbook-upgrade.md').read_text('utf-8'), flags=re.M)
         self.assertEqual([int(row) for row in rows], list(range(1, int(newest) + 1)))
 
