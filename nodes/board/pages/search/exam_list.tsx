@@ -42,7 +42,7 @@ import {FilterCipher} from './filter_cipher';
 
 const refreshMs = 10000;
 
-/** The seal outlives the page, so that Back finds its filters even where the browser cannot encrypt. */
+/** The cipher outlives the page, so that Back finds its filters even where the browser cannot encrypt. */
 let newestCipher: {key: string; cipher: FilterCipher} | null = null;
 function cipherOf({person, draft_key}: Me) {
   const key = `${person} ${draft_key}`;
