@@ -4,11 +4,12 @@ import os
 import shlex
 import subprocess
 import time
+from collections.abc import Sequence
 from pathlib import Path
 
 from .channel import PORT, Channel, Tokens, release
 from .services import APT_INSTALL, NO_START
-from .system import Failure, read, echo
+from .system import Failure, read, run, echo
 
 SSH = "ssh -oConnectTimeout=10 -oServerAliveInterval=15 root@{host}"
 #: Runs the workstation's copy of this package, because the machine may have an older release.
@@ -34,8 +35,8 @@ class Ssh:
     def command(self, script: str) -> list[str]:
         return [*self.words, shlex.join(["sh", "-c", script])]
 
-    def open(self, package: Path | None = None) -> Channel | None:
-        """None if the login fails, which ssh explains. A machine without Vigie first gets `package`."""
+    def open(self, packages: Sequence[Path] = ()) -> Channel | None:
+        """None if the login fails, which ssh explains. A machine without Vigie first gets its package."""
         script = f"test -x /usr/bin/vigied || exit 69; exec /usr/bin/python3 -IBc {shlex.quote(BOOTSTRAP)}"
         with contextlib.suppress(FileNotFoundError):
             process = subprocess.Popen(self.command(script), stdin=subprocess.PIPE, stdout=subprocess.PIPE)
@@ -45,19 +46,29 @@ class Ssh:
                 channel.send(**{one.name: read(one) for one in Path(__file__).parent.glob("*.py")})
                 return channel
             if process.wait() == os.EX_UNAVAILABLE:
-                if not package:
+                if not packages:
                     raise Failure(f"{self.centre} lacks the package vigie: install it, or see --package")
                 echo(f"{self.centre}: installing the package, which starts nothing")
-                self.install(package, is_upgrade=False)
+                self.install(packages, is_upgrade=False)
                 return self.open()
         return None
 
-    def install(self, package: Path, is_upgrade: bool = True) -> None:
+    def choose(self, packages: Sequence[Path]) -> Path:
+        """The package for the machine's Debian release and architecture."""
+        script = '. /etc/os-release && echo "+${ID%ian}${VERSION_ID}_$(dpkg --print-architecture)"'
+        suffix = run(*self.command(script)).split()[-1]
+        for package in packages:
+            if run("dpkg-deb", "-W", "--showformat=${Version}_${Architecture}", package).endswith(suffix):
+                return package
+        raise Failure(f"{self.centre} needs the package for its system: add --package vigie_*{suffix}.deb",
+                      os.EX_USAGE)
+
+    def install(self, packages: Sequence[Path], is_upgrade: bool = True) -> None:
         """apt writes to a file, so that a lost connection does not interrupt it."""
         apt = " ".join([NO_START if is_upgrade else "", *APT_INSTALL])
         script = (f'cd "$(mktemp -d)" || exit; cat >vigie.deb && {apt} ./vigie.deb >log 2>&1; '
                   'code=$?; [ $code = 0 ] || tail log; rm -r "$PWD"; exit $code')
-        with package.open("rb") as file:
+        with self.choose(packages).open("rb") as file:
             if subprocess.run(self.command(script), stdin=file, check=False).returncode:
                 raise Failure(f"{self.centre}: the package could not be installed", os.EX_UNAVAILABLE)
 

@@ -21,7 +21,8 @@ def make_parser() -> argparse.ArgumentParser:
     add("inventory", metavar="INVENTORY.toml", type=Path, help="see config/samples/inventory.toml")
     add("--dry-run", action="store_true", help="only print the plan")
     add("--yes", action="store_true", help="do not ask before a step that can lose data, except a removal")
-    add("--package", metavar="FILE", type=Path, help="install or upgrade to this workstation's package")
+    add("--package", metavar="FILE", type=Path, action="append", default=[],
+        help="install or upgrade to this workstation's version; repeat it for each Debian release in use")
     add("--rotate-key", metavar="CENTRE", action="append", default=[], help="give its node a new key")
     add("--reinstall", metavar="CENTRE", action="append", default=[],
         help="install this centre without asking, even if it is empty or was installed by hand")

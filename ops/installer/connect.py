@@ -20,8 +20,9 @@ from typing import Any
 from . import saved_settings
 from .access import Ssh
 from .connect_feed import FIRST_PORT, connect_here, feed_tables, host_of, output_of, remove_here
+from .federation import ACCOUNTS, Federation
 from .settings import toml
-from .system import Failure, Parser, Table, echo
+from .system import Failure, Parser, Table, read_toml, echo
 
 FIRST_ENGINE_PORT = 7661
 ID_EPOCH = 1_767_225_600  # ids grow with the time, as in messages/types/node/new_id.hpp
@@ -189,13 +190,27 @@ def run_at(centre: str, options: argparse.Namespace, *flags: str) -> int:
     known = find(tomllib.loads(Path(options.config).read_text("utf-8")), "centre", "site", centre)
     if not known:
         raise Failure(f"{options.config} does not have the address of {centre}")
-    ssh, folder = Ssh(options.ssh, centre, host_of(known["address"])), Path(options.config).parent
+    ssh = Ssh(options.ssh, centre, host_of(known["address"]))
     code = subprocess.run([*ssh.words, centre_command(options, *flags)], check=False).returncode
     if code == 255:
         raise Failure(f"`{shlex.join(ssh.words)}` failed: see --ssh, or give `--ssh none` to work without it")
-    if "--dry-run" not in flags and saved_settings.load(folder, centre) and (channel := ssh.open()):
-        saved_settings.store(folder, centre, channel.call("saved_settings"))
     return code
+
+
+def share_settings(options: argparse.Namespace) -> None:
+    """Among the machines of `vigie install`, which have on-call accounts. The client file may be outdated."""
+    path, machines = Path(options.config), {}
+    client, federation = read_toml(path), Federation(path)
+    sites, directory = federation.sites(), federation.directory()
+    for name in (one for one in sites if find(directory, "person", "name", f"{ACCOUNTS['oncall'][0]}-{one}")):
+        with contextlib.suppress(Failure):
+            known = find(client, "centre", "site", name)
+            channel = Ssh(options.ssh, name, host_of(known["address"])).open() if known else None
+            if channel and channel.call("facts", client["federation"], name)["key"] in sites[name]["keys"]:
+                machines[name] = channel
+                continue
+        echo(f"warning: {name} has no copy of the new settings: run `vigie install` when it can be reached")
+    saved_settings.share(path.parent, saved_settings.newest(path.parent, sites, machines), machines.values())
 
 
 def close_listeners(centres: list[str], options: argparse.Namespace) -> None:
@@ -225,10 +240,18 @@ def connect(options: argparse.Namespace) -> int:
     if options.ssh == "none":
         print(f"Run this as root at {', then at '.join(centres)}:\n  {centre_command(options)}")
         close_listeners(others, options)
+        echo("Then run `vigie install`, which copies the new settings to the other centres.")
         return 0
-    if code := max(run_at(centre, options) for centre in centres):
-        raise Failure(f"{options.name} is not ready: correct the above, then run this command again", code)
-    close_listeners(others, options)
+    try:
+        if code := max(run_at(centre, options) for centre in centres):
+            raise Failure(f"{options.name} is not ready: correct the above, then run this command again",
+                          code)
+        close_listeners(others, options)
+    finally:
+        try:
+            share_settings(options)
+        except (Failure, OSError) as error:
+            echo(f"warning: the new settings were not copied: run `vigie install`. {error}")
     print(f"{options.engine or options.name} is connected. Give its IT department those addresses, in that "
           "order.\nA sender that takes only one address needs config/samples/haproxy.cfg.")
     return 0

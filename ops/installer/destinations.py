@@ -22,6 +22,7 @@ TITLE = ("Vigie: {{ .GroupLabels.alertname }} {{ with .GroupLabels }}"
          "{{ or .site .establishment .centre .feed .pacs }}{{ end }} {{ .Status }}")
 SUMMARY, LINK = "{{ (index .Alerts 0).Annotations.summary }}", "{{ (index .Alerts 0).Annotations.link }}"
 TEXT = ("{{ range .Alerts }}{{ .Status }}: {{ .Annotations.summary }}\n{{ .Annotations.link }}\n"
+        "{{ with .Annotations.second_link }}If that does not open: {{ . }}\n{{ end }}"
         "/usr/share/doc/vigie/{{ .Annotations.runbook }}\n{{ end }}")
 IF_PAGE = '{{ if eq .CommonLabels.severity "page" }}%s{{ else }}%s{{ end }}'
 #: The default texts link to Alertmanager, which a phone cannot reach.

@@ -13,10 +13,10 @@ import tempfile
 import tomllib
 from pathlib import Path
 
-from . import channel, monitoring, saved_settings, services, test_page
+from . import channel, inventory_history, monitoring, saved_settings, services, test_page
 from .connect_feed import Node, host_of, wait_for
 from .planner import Facts
-from .saved_settings import GENERATED_SUBJECT
+from .saved_settings import GENERATED_SUBJECT, Archive
 from .services import MONITORING, changed, is_current, merged, start, wait_for_http
 from .settings import (BOARD_KEY, CERTIFICATE, CERTIFICATE_KEY, GATEWAY_KEY, NODE_DATA, NODE_KEY, ONCALL_KEY,
                        toml)
@@ -30,6 +30,7 @@ NEXT_KEY, UPLOAD = NODE_KEY.with_name("next.key"), NODE_DATA.with_suffix(".uploa
 PROMETHEUS, ALERTMANAGER = Path("/etc/prometheus/prometheus.yml"), monitoring.ALERTMANAGER_FILE
 #: Locked during a call. It names the process of the newest run, which is the only one that may continue.
 LOCK = Path("/run/vigie-install.lock")
+CALLS_OF_ANY_RUN = ("facts", "outdated", "saved_settings", "keep_settings")
 AS_VIGIE = ("runuser", "-u", "vigie", "--")
 PROFILE = f'if [ -r {ONCALL_KEY} ]; then export VIGIE_CONFIG="${{VIGIE_CONFIG:-{CLIENT}}}"; fi\n'
 #: Debian's units give up within a second if the VPN's address does not exist yet.
@@ -85,8 +86,7 @@ class Machine:
             is_by_hand=has_data and not ONCALL_KEY.exists(),
             peers={peer["site"]: host_of(peer["address"]) for peer in site.get("peer", [])},
             feed_centres=[one for feed in site.get("feed", []) for one in feed.get("doors", [])],
-            hospitals=[one for feed in site.get("feed", []) for one in feed.get("establishments", [])
-                       if not feed.get("trial") and not feed.get("engine")]))
+            hospitals=saved_settings.hospitals_of(site), inventory=inventory_history.load(ETC)))
 
     def outdated(self, wanted: Table) -> list[str]:
         def differs(unit: str, files: dict[str, str]) -> bool:
@@ -102,14 +102,21 @@ class Machine:
             "monitoring": any(differs(*unit) for unit in monitoring_units(wanted).items() if merged(unit[1]))}
         return [name for name, is_outdated in found.items() if is_outdated]
 
-    def saved_settings(self) -> str:
-        return saved_settings.pack()
+    def saved_settings(self, centre: str) -> str:
+        is_own = read_toml(SITE).get("site") == centre and any(node_data().glob("*"))
+        return saved_settings.pack() if is_own else saved_settings.load(ETC, centre)
+
+    def keep_settings(self, archives: dict[str, str]) -> None:
+        for centre, packed in archives.items():
+            saved_settings.store(ETC, centre, Archive(packed))
+
+    def keep_inventory(self, record: Table) -> None:
+        inventory_history.store(ETC, record)
 
     def prepare(self, has_gateway: bool, saved: str) -> Table:
         """Generates the missing keys, and returns their public parts."""
         services.install_monitoring_packages()
-        if saved:
-            saved_settings.unpack(saved)
+        Archive(saved).unpack()
         board_key = ETC / read_toml(BOARD).get("key_file", BOARD_KEY)
         return {"node": public_key(node_key(), *AS_VIGIE), "board": public_key(board_key, *AS_VIGIE),
                 "oncall": public_key(ONCALL_KEY),
@@ -267,6 +274,7 @@ class Machine:
         """Returns whether its disk may have work that no other centre has."""
         services.stop("vigied", "vigie-board", "vigie-pacs", "vigie-backup.timer", *MONITORING,
                       "vigie-watch-prometheus")
+        shutil.rmtree(ETC / "settings", ignore_errors=True)  # the other centres' secrets
         kept = attempt(*AS_VIGIE, "vigie", "--json", "journal", "kept", node_data())
         return bool(kept.stdout or kept.stderr)
 
@@ -292,7 +300,7 @@ def answer(machine: Machine, request: Table) -> object:
         fcntl.flock(lock, fcntl.LOCK_EX)
         if request["call"] == "take_over":
             return LOCK.write_text(str(os.getpid()))
-        if request["call"] not in ("facts", "outdated", "saved_settings") and read(LOCK) != str(os.getpid()):
+        if request["call"] not in CALLS_OF_ANY_RUN and read(LOCK) != str(os.getpid()):
             raise Failure("a later `vigie install` has taken over", os.EX_TEMPFAIL)
         return getattr(machine, request["call"])(*request["arguments"])
 

@@ -1,9 +1,11 @@
 """Compares an inventory with what runs, and orders the steps between them. It does no I/O."""
+import time
 from collections.abc import Iterator
 from dataclasses import dataclass, field
 from typing import NamedTuple
 
 from .inventory import Centre
+from .saved_settings import Archive, hospitals_of
 from .system import Table
 
 #: Each is a method of steps.Steps.
@@ -33,6 +35,7 @@ class Facts:
     hospitals: list[str] = field(default_factory=list)  #: that have a feed here
     feed_centres: list[str] = field(default_factory=list)  #: in the `doors` of its feeds
     outdated: list[str] = field(default_factory=list)  #: units, and "settings" or "monitoring"
+    inventory: Table = field(default_factory=dict)  #: see inventory_history.py
 
 
 @dataclass
@@ -41,6 +44,8 @@ class Survey:
     hospitals: dict[str, list[str]] = field(default_factory=dict)  #: the centres of each
     machines: dict[str, Facts] = field(default_factory=dict)  #: those of the inventory that answer
     former: dict[str, Facts] = field(default_factory=dict)  #: machines that the inventory no longer lists
+    hl7_hospitals: list[str] = field(default_factory=list)  #: those that need a feed
+    saved: dict[str, Archive] = field(default_factory=dict)  #: the newest settings of each centre
     was_founded: bool = False
 
 
@@ -111,8 +116,12 @@ class Plan:
                       if one.role == "voter" and one.name in self.machines]
             self.add("restore", *voters[:1])
             self.refusals += [] if voters else ["no voter's machine can be reached"]
+            self.refusals += [f"settings/{name}.tar.gz is missing or damaged: see ops/docs/runbook-backup.md"
+                              for name in voters[:1] if name not in self.survey.saved]
             self.risks.append("Everything after the backup is lost, and the old machines' data is refused "
                               "for good. Do not continue if one of them is only unreachable.")
+            self.risks.append("Use the folder of the last administrator who ran `vigie install` or "
+                              "`vigie connect`: the backup has no feeds.")
         elif self.survey.was_founded:
             self.refusals.append("no centre is in service. If all are lost, see ops/docs/runbook-backup.md")
         else:
@@ -185,6 +194,22 @@ class Plan:
                     yield f"No order from {', '.join(alone)} arrives until it is sent to the new address."
         if any(facts.backup_key not in ("", self.goal.backup_key) for facts in self.machines.values()):
             yield "The backup key changes. New backups can be read only with the key of this folder."
+
+    def copied_settings(self) -> Iterator[str]:
+        for action, name in self.steps:
+            if action in ("replace", "restore") and name not in self.survey.former:
+                saved = self.survey.saved.get(name)
+                date = saved and time.strftime("%F %T UTC", time.gmtime(saved.changed_at))
+                yield (f"{name} gets its settings of {date}: repeat any later change."
+                       if saved else f"No copy of the settings of {name} was found.")
+
+    def missing_feeds(self) -> Iterator[tuple[str, str]]:
+        """The centres and hospitals. This is no refusal, because `vigie connect` needs the centre running."""
+        for name, facts in self.machines.items():
+            if Step("replace", name) in self.steps or self.goal.restores:
+                fed = facts.hospitals + hospitals_of(self.survey.saved.get(name, Archive()).site)
+                yield from ((name, one) for one in self.survey.hl7_hospitals
+                            if name in self.survey.hospitals[one] and one not in fed)
 
     def stranded_hospitals(self) -> Iterator[str]:
         known = self.survey.machines

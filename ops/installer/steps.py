@@ -2,16 +2,16 @@
 import argparse
 import base64
 import dataclasses
-import tomllib
 from datetime import date
 from pathlib import Path
 
-from . import monitoring, saved_settings, settings
+from . import monitoring, settings
 from .access import Ssh
 from .channel import Channel
 from .federation import ACCOUNTS, Federation
 from .inventory import Centre, Inventory
 from .planner import Survey
+from .saved_settings import Archive
 from .settings import CLIENT_PORT, PEER_PORT, Member, toml
 from .system import Failure, Table, public_key, read, read_toml, echo, with_generated_part, write
 
@@ -22,6 +22,7 @@ class Steps:
     def __init__(self, inventory: Inventory, options: argparse.Namespace, scratch: Path) -> None:
         self.inventory, self.options, self.folder = inventory, options, options.inventory.absolute().parent
         self.centres = {centre.name: centre for centre in inventory.centre}
+        self.inventory_text = read(options.inventory)
         self.client_file: Path = self.folder / "client.toml"
         #: A copy of client.toml with the machines' real keys: another administrator may have changed them.
         self.live_file = scratch / "client.toml"
@@ -103,12 +104,8 @@ class Steps:
         self.write_client_file()
 
     def restore(self, name: str) -> None:
-        if not (saved := saved_settings.load(self.folder, name)):
-            raise Failure(f"settings/{name}.tar.gz is missing: see ops/docs/runbook-backup.md")
-        site = tomllib.loads(saved_settings.contents(saved).get(saved_settings.SETTINGS[0], b"").decode())
-        if site.get("site") != name:
-            raise Failure(f"settings/{name}.tar.gz does not have the settings of {name}")
-        key = self.prepare(name, saved)["node"]
+        saved = self.survey.saved[name]
+        site, key = saved.site, self.prepare(name, saved.packed)["node"]
         members = [Member(self.centres[one["site"]], one["id"], one.get("key", key))
                    for one in (site, *site.get("peer", [])) if one["site"] in self.centres]
         with self.options.restore.open("rb") as backup:
@@ -129,7 +126,7 @@ class Steps:
         self.federation.add(self.centres[name], key)
 
     def replace(self, name: str) -> None:
-        key = self.prepare(name, saved_settings.load(self.folder, name))["node"]
+        key = self.prepare(name, self.survey.saved.get(name, Archive()).packed)["node"]
         centre, members = self.centres[name], self.members()
         if self.survey.sites[name]["in_service"]:  # bad settings must fail while the old machine still serves
             members = [one._replace(centre=centre) if one.centre.name == name else one for one in members]

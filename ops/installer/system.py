@@ -76,7 +76,7 @@ def public_key(path: Path, *as_user: str) -> str:
 
 
 def checksum(value: object) -> str:
-    return hashlib.sha256(json.dumps(value, sort_keys=True).encode()).hexdigest()[:16]
+    return hashlib.sha256(json.dumps(value, sort_keys=True, default=str).encode()).hexdigest()[:16]
 
 
 def read(path: Path) -> str:

@@ -4,22 +4,22 @@ import contextlib
 import os
 import sys
 import tempfile
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from pathlib import Path
 
-from . import access, saved_settings, settings
+from . import access, inventory_history, saved_settings, settings
 from .federation import ACCOUNTS
 from .inventory import Inventory, load
 from .planner import ACTIONS, Facts, Goal, Plan, Survey
 from .steps import Steps
-from .system import Failure, public_key, read_toml, run, echo, version, write
+from .system import Failure, Table, public_key, read_toml, run, echo, version, write
 
 
 class Installation(Steps):
-    def log_in(self, addresses: dict[str, str], package: Path | None = None) -> None:
+    def log_in(self, addresses: dict[str, str], packages: Sequence[Path] = ()) -> None:
         for name, address in addresses.items():
             if self.options.ssh != "none" and address not in self.channels:
-                if channel := access.Ssh(self.options.ssh, name, address).open(package):
+                if channel := access.Ssh(self.options.ssh, name, address).open(packages):
                     self.channels[address] = channel
 
     def offer_joins(self, addresses: dict[str, str]) -> None:
@@ -37,7 +37,7 @@ class Installation(Steps):
     def connect(self) -> None:
         """Nobody can run `vigie join` for a centre that is down, so it is awaited only with --reinstall."""
         addresses = {name: centre.address for name, centre in self.centres.items()}
-        self.log_in(addresses, None if self.options.dry_run else self.options.package)
+        self.log_in(addresses, () if self.options.dry_run else self.options.package)
         if len(self.channels) < len(addresses):
             self.survey_centres()
             self.offer_joins({name: address for name, address in addresses.items()
@@ -53,6 +53,7 @@ class Installation(Steps):
         if not is_founding and self.federation.find_service():
             hospitals = self.federation.directory().get("establishment", [])
             self.survey.hospitals = {one["name"]: one["doors"] for one in hospitals}
+            self.survey.hl7_hospitals = [one["name"] for one in hospitals if one.get("recipients")]
             self.survey.sites = self.federation.sites()
 
     def survey_former_machines(self) -> None:
@@ -84,33 +85,68 @@ class Installation(Steps):
             for name, facts in self.survey.machines.items():
                 if name in self.survey.sites:
                     facts.outdated = self.at(name).call("outdated", self.wanted(name, members))
+        self.find_settings()
         return Plan(Goal(self.inventory.centre, version(), self.backup_key, bool(options.package),
                          bool(options.restore), options.reinstall, options.rotate_key), self.survey)
 
+    def inventory_changes(self) -> tuple[Table, dict[str, str]]:
+        """The newest record of an applied inventory, and what this run changes in it."""
+        records = [one.inventory for one in (*self.survey.machines.values(), *self.survey.former.values())]
+        newest = max([*records, inventory_history.load(self.folder)], key=lambda one: int(one["revision"]))
+        return newest, inventory_history.changes(newest, self.inventory, self.backup_key)
+
+    def warn_if_outdated(self) -> bool:
+        newest, changed = self.inventory_changes()
+        if keys := inventory_history.overwritten(newest, inventory_history.load(self.folder), changed):
+            path = self.folder / "inventory.applied"
+            path.touch(0o600)  # a webhook's URL may be a secret
+            path.write_text(newest["text"], "utf-8")
+            echo(f"WARNING: your inventory, or a file beside it, may be outdated. It would overwrite newer "
+                 f"values of: {', '.join(keys)}. Compare it with the last one applied, {path}")
+        return bool(keys)
+
     def confirm(self, plan: Plan) -> None:
+        """--yes confirms nothing that an outdated folder can cause, such as a newer centre's removal."""
+        expected = ["overwrite"] if self.warn_if_outdated() else []
         if plan.refusals:
             raise Failure("\n".join([*plan.refusals, "The plan is refused."]))
+        for action, name in plan.steps:
+            if action == "upgrade":  # a missing package must not stop it halfway
+                access.Ssh(self.options.ssh, name, self.centres[name].address).choose(self.options.package)
         if self.options.restore and plan.sites:
             echo("The federation is in service: no backup is restored from here on.")
         lines = [f"  {number}. {name}: {ACTIONS[action]}"
                  for number, (action, name) in enumerate(plan.steps, 1)]
-        echo("\n".join(["Plan:", *lines, *plan.risks]) if lines else "Nothing to change.")
-        # An old copy of the inventory lacks the newer centres, so --yes never confirms a removal.
-        if not self.options.dry_run and (plan.leaving or (plan.risks and not self.options.yes)):
-            expected = ["remove", *plan.leaving] if plan.leaving else ["yes"]
-            echo(f"To continue, type {' '.join(expected)}:")
-            if sys.stdin.readline().split() != expected:
+        echo("\n".join(["Plan:", *lines, *plan.copied_settings(), *plan.risks]) if lines
+             else "Nothing to change.")
+        for name, hospital in (missing := list(plan.missing_feeds())):
+            echo(f"WARNING: {name} will have no feed for {hospital}, until you run `vigie connect` again.")
+        expected += ["without", *sorted({hospital for _, hospital in missing})] if missing else []
+        expected += ["remove", *plan.leaving] if plan.leaving else []
+        if not self.options.dry_run and (expected or (plan.risks and not self.options.yes)):
+            echo(f"To continue, type {' '.join(expected) or 'yes'}:")
+            if sys.stdin.readline().split() != (expected or ["yes"]):
                 raise Failure("the plan was not confirmed", os.EX_NOPERM)
 
-    def save_settings(self, addresses: dict[str, str]) -> None:
-        for name, address in addresses.items():
-            saved_settings.store(self.folder, name, self.channels[address].call("saved_settings"))
+    def find_settings(self) -> None:
+        machines = self.survey.machines
+        self.survey.saved = saved_settings.newest(
+            self.folder, self.centres, {name: self.at(name) for name in machines if machines[name].has_data},
+            [*map(self.at, machines), *(self.channels[self.former[name]] for name in self.survey.former)])
+
+    def share_settings(self, plan: Plan) -> None:
+        record = inventory_history.extended(*self.inventory_changes(), self.inventory_text)
+        for name in plan.machines:
+            self.at(name).call("keep_inventory", record)
+        inventory_history.store(self.folder, record)
+        self.find_settings()
+        saved_settings.share(self.folder, self.survey.saved, map(self.at, plan.machines))
 
     def apply(self, plan: Plan) -> None:
         if not self.backup_key:
             self.backup_key = public_key(self.folder / "backup.key")
             write(self.folder / "backup.pub", settings.toml({"public": self.backup_key}))
-        self.save_settings({name: self.former[name] for name in self.survey.former})
+        self.share_settings(plan)
         for number, (action, name) in enumerate(plan.steps, 1):
             echo(f"[{number}/{len(plan.steps)}] {action} {name}")
             getattr(self, action)(name)
@@ -167,7 +203,7 @@ class Installation(Steps):
             self.confirm(plan := self.plan())
             self.apply(plan)
         self.write_client_file()
-        self.save_settings({name: self.centres[name].address for name in self.survey.machines})
+        self.share_settings(plan)
         (self.folder / "installed.json").unlink(missing_ok=True)  # left by 0.2.0
         self.check(list(plan.machines))
         for warning in self.warnings():
@@ -188,8 +224,10 @@ def check_options(inventory: Inventory, options: argparse.Namespace) -> None:
     for path in (options.restore, options.inventory.with_name("backup.key")) if options.restore else ():
         if not path.is_file() or not path.stat().st_size:
             raise Failure(f"--restore needs {path}, which is missing or empty", os.EX_NOINPUT)
-    if options.package and run("dpkg-deb", "-W", options.package) != run("dpkg-query", "-W", "vigie"):
-        raise Failure(f"first install {options.package} on this workstation", os.EX_USAGE)
+    for package in options.package:  # after the last hyphen, a version names the Debian release
+        given, installed = run("dpkg-deb", "-W", package), run("dpkg-query", "-W", "vigie")
+        if given.rpartition("-")[0] != installed.rpartition("-")[0]:
+            raise Failure(f"first install the version of {package} on this workstation", os.EX_USAGE)
 
 
 def install(options: argparse.Namespace) -> None:

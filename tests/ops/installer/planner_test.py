@@ -1,14 +1,77 @@
 #!/usr/bin/python3
 """The installer's plans: their order, what they refuse, and what they ask (ops/installer/planner.py)."""
+import base64
+import dataclasses
+import io
 import itertools
 import sys
+import tarfile
+import tempfile
 import unittest
 from pathlib import Path
+from unittest import mock
 
 sys.dont_write_bytecode = True
 sys.path.insert(0, str(Path(__file__).resolve().parents[3] / "ops"))
-from installer.inventory import Centre  # noqa: E402
+from installer import inventory_history, saved_settings  # noqa: E402
+from installer.destinations import Alerts  # noqa: E402
+from installer.inventory import Centre, Inventory  # noqa: E402
 from installer.planner import Facts, Goal, Plan, Survey  # noqa: E402
+
+
+def archive(centre, changed_at, hospital="gap"):
+    text, packed = f'site = "{centre}"\n[[feed]]\nestablishments = ["{hospital}"]\n'.encode(), io.BytesIO()
+    entry = tarfile.TarInfo(saved_settings.SETTINGS[0])
+    entry.size, entry.mtime = len(text), changed_at
+    with tarfile.open(fileobj=packed, mode="w:gz") as file:
+        file.addfile(entry, io.BytesIO(text))
+    return saved_settings.Archive(base64.b64encode(packed.getvalue()).decode())
+
+
+def holder(packed):
+    return mock.Mock(**{"call.return_value": packed})
+
+
+class OutdatedFolder(unittest.TestCase):
+    def setUp(self):
+        self.folder = Path(self.enterContext(tempfile.TemporaryDirectory()))
+
+    def test_the_newest_intact_copy_wins_wherever_it_is_unless_the_centre_answers(self):
+        useless = [holder(one) for one in ("", "AAAA", archive("a", 9).packed[:60], archive("b", 9).packed)]
+        for own, *others in itertools.permutations(archive("a", date) for date in (2, 3, 4)):
+            saved_settings.store(self.folder, "a", own)
+            holders = useless + [holder(one.packed) for one in others]
+            for owners, date in (({}, 4), ({"a": holder(archive("a", 1).packed)}, 1)):
+                found = saved_settings.newest(self.folder, "ac", owners, holders)
+                self.assertEqual({name: one.changed_at for name, one in found.items()}, {"a": date})
+
+    def test_a_copy_with_other_feeds_is_kept(self):
+        for one in (archive("a", 1), archive("a", 2), archive("a", 3, "die")):
+            saved_settings.share(self.folder, {"a": one}, [])
+        self.assertEqual({path.name for path in self.folder.glob("settings/*")}, {"a.tar.gz", "a-2.tar.gz"})
+
+    def test_only_newer_settings_replace_those_of_a_machine(self):
+        for date, hospital, expected in ((2, "gap", "gap"), (1, "die", "gap"), (2 ** 33, "die", "die")):
+            with mock.patch("shutil.chown"):
+                archive("a", date, hospital).unpack(self.folder)
+            self.assertIn(expected, (self.folder / saved_settings.SETTINGS[0]).read_text("utf-8"))
+
+    def test_only_a_former_value_or_an_unseen_change_is_questioned(self):
+        old = Inventory("f", "A", [Centre("a", "a", "a")])
+        new = dataclasses.replace(old, alerts=Alerts(smtp_password="new"), pacs=[{"name": "south"}])
+        records = [inventory_history.load(self.folder)]
+        for one in (old, new, new):
+            changed = inventory_history.changes(records[-1], one, "key")
+            records.append(inventory_history.extended(records[-1], changed, ""))
+        none, first, second, repeated = records
+        self.assertLess(first["revision"], second["revision"])
+        self.assertEqual(second, repeated)
+        edited, both = dataclasses.replace(new, pacs=[{"name": "north"}]), ["alerts.smtp_password", "pacs"]
+        for own, inventory, keys in ((none, old, both), (first, old, both), (second, old, both),
+                                     (none, new, []), (first, edited, ["pacs"]), (second, edited, []),
+                                     (first, dataclasses.replace(new, profile="lan"), [])):
+            changed = inventory_history.changes(second, inventory, "key")
+            self.assertEqual(inventory_history.overwritten(second, own, changed), keys)
 
 
 class Planner(unittest.TestCase):
@@ -111,6 +174,13 @@ class Planner(unittest.TestCase):
         self.lose("c")
         self.assertIn("replace a would lose the quorum", self.refusals())
 
+    def test_a_new_machine_names_the_hospitals_that_its_settings_lack(self):
+        self.machines["a"], self.survey.hl7_hospitals = Facts(), ["gap", "die", "dax"]
+        self.survey.hospitals = {"gap": ["a"], "die": ["b", "a"], "dax": ["b"], "web": ["a"]}
+        self.assertEqual(list(Plan(self.goal, self.survey).missing_feeds()), [("a", "gap"), ("a", "die")])
+        self.survey.saved["a"] = archive("a", 1)
+        self.assertEqual(list(Plan(self.goal, self.survey).missing_feeds()), [("a", "die")])
+
     def test_a_moved_machine_keeps_its_data(self):
         self.goal.centres[1].address, self.survey.former["b"] = "new", self.machines["b"]
         self.expect("move b; configure b c a")
@@ -133,6 +203,8 @@ class Planner(unittest.TestCase):
         for self.goal.restores, self.survey.was_founded in itertools.product((False, True), repeat=2):
             self.assertIn("there is data at a, b, c", self.refusals())
         self.machines.update({name: Facts() for name in "abc"})
+        self.assertIn("settings/a.tar.gz is missing or damaged", self.refusals())
+        self.survey.saved["a"] = archive("a", 1)
         self.expect("restore a", True)
         self.goal.restores = False
         self.assertIn("runbook-backup", self.refusals())

@@ -6,7 +6,7 @@ from .machines import Refused, run, wait_until
 from .maintenance import INSTALL, check_nothing_is_left
 from .manual import FOUNDERS, Block, blocks_of
 from .orders import Orders, is_accepted
-from .trial import WORKSTATION, Federation, Pager
+from .trial import HOSPITAL, WORKSTATION, Federation, Pager
 
 TYPED_MAX = 5
 RESTORE = f"{INSTALL} --restore *.vigie-backup"
@@ -52,6 +52,29 @@ def recover(federation: Federation) -> None:
     orders.check_none_is_missing()
     lose_majority(federation)
     orders.check_none_is_missing()
+
+
+def replace_from_an_outdated_folder(federation: Federation) -> None:
+    """One colleague changes the pager. Another, who has only a client file, connects two hospitals."""
+    workstation, outdated = federation.machines[WORKSTATION], f"cd old; {INSTALL} --yes --reinstall lyon"
+    federation.install(INSTALL)
+    workstation.type("mkdir old other; cp -r inventory.toml client.toml admin.key settings old\n"
+                     "cp client.toml admin.key other")
+    federation.edit_inventory("/oncall", "/new-pager")
+    federation.install(INSTALL, answer="no question is expected")
+    for words in ("ch-die --port 6700", "ch-dax --ssh none"):
+        workstation.type(f"vigie -C other/client.toml connect {words} --centres lyon --phone 0400000000 "
+                         f"--vpn --signed-by Hospital Service --results mllp://{HOSPITAL[0]}:{HOSPITAL[1]}")
+    federation.machines["lyon"].lose()
+    federation.add(federation.package, "lyon")
+    federation.install(outdated, answer="yes", failure="newer values of: alerts.oncall.")
+    workstation.type("cp old/inventory.applied old/inventory.toml")
+    federation.install(outdated, answer="yes", failure="lyon will have no feed for ch-dax")
+    federation.install(outdated, answer="without ch-dax")
+    federation.machines["lyon"].type("grep ch-die-ris /etc/vigie/site.toml; : </dev/tcp/10.8.0.1/6700")
+    federation.on_founders("grep new-pager /etc/prometheus/alertmanager.yml\n"
+                           "test $(stat -c %U%a /etc/vigie/settings) = root700")
+    federation.tell("an outdated folder undid nothing, and the hospital without a feed was named")
 
 
 def listeners(federation: Federation) -> list[set[str]]:
