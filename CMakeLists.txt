@@ -30,7 +30,7 @@ find_package(GTest REQUIRED)
 find_package(OpenSSL REQUIRED)
 find_package(date REQUIRED)
 find_package(ZLIB REQUIRED)
-find_package(Boost 1.74 REQUIRED)
+find_package(Boost 1.74 CONFIG REQUIRED)
 pkg_check_modules(systemd REQUIRED IMPORTED_TARGET libsystemd)
 pkg_check_modules(tcmalloc REQUIRED IMPORTED_TARGET libtcmalloc_minimal)
 pkg_check_modules(sodium REQUIRED IMPORTED_TARGET libsodium)
@@ -45,7 +45,9 @@ pkg_check_modules(utf8proc REQUIRED IMPORTED_TARGET libutf8proc)
 pkg_check_modules(edit REQUIRED IMPORTED_TARGET libedit)
 pkg_check_modules(pugixml REQUIRED IMPORTED_TARGET pugixml)
 pkg_check_modules(pdf REQUIRED IMPORTED_TARGET pangocairo fontconfig freetype2 libqpdf)
-pkg_check_modules(spreadsheets REQUIRED IMPORTED_TARGET libzip xlsxwriter)
+pkg_check_modules(zip REQUIRED IMPORTED_TARGET libzip)
+# Not through pkg-config: on Debian 13 that adds minizip, whose zip.h hides libzip's.
+find_library(XLSXWRITER_LIBRARY xlsxwriter REQUIRED)
 find_library(CSV_LIBRARY csv REQUIRED)
 pkg_check_modules(ical REQUIRED IMPORTED_TARGET libical)
 
@@ -176,7 +178,7 @@ vigie_module(nodes/office/capacity FOLDERS replay DEPS messages/replies
              PRIVATE_DEPS actors/core/room actors/core/kpi messages/calendar config/zones
              EXTERNAL Threads::Threads PUBLIC_EXTERNAL nlohmann_json::nlohmann_json)
 vigie_module(nodes/office/sheets DEPS messages/types PRIVATE_DEPS messages/calendar
-             EXTERNAL PkgConfig::utf8proc PkgConfig::spreadsheets PkgConfig::pugixml ${CSV_LIBRARY})
+             EXTERNAL PkgConfig::utf8proc PkgConfig::zip PkgConfig::pugixml ${XLSXWRITER_LIBRARY} ${CSV_LIBRARY})
 vigie_module(nodes/office/tables FOLDERS cells columns layout review
              DEPS messages/replies messages/calendar nodes/office/sheets
              PRIVATE_DEPS messages/codec messages/workflow config/settings config/zones
@@ -227,11 +229,10 @@ set_target_properties(vigie-board PROPERTIES UNITY_BUILD_BATCH_SIZE 12)
 set(tested messages_types messages_codec messages_clinical messages_identity messages_hl7
            actors_core_routing actors_core_room actors_core_replica
            actors_core_transport actors_host storage_journal storage_memory storage_wal
-           nodes_office_capacity tests_sim)
-set(hot messages_support
-        actors_core_kpi actors_core_search actors_core_subscription actors_reader actors_regulator actors_queue
+           messages_support actors_core_subscription nodes_office_capacity tests_sim tests_verify_linear)
+set(hot actors_core_kpi actors_core_search actors_reader actors_regulator actors_queue
         actors_supervisor actors_loop nodes_audit nodes_link nodes_client nodes_site storage_rocks
-        storage_search nodes_search tests_verify_linear tests_sim_night)
+        storage_search nodes_search tests_sim_night)
 list(TRANSFORM tested PREPEND vigie_)
 list(TRANSFORM hot PREPEND vigie_)
 vigie_compile(TESTED ${tested} HOT ${hot} vigie-bench UNOPTIMISED

@@ -3,7 +3,7 @@
 
     ops/story/pictures.py BIN [FOLDER]      (default: ops/docs/pictures)
 
-It needs the packages of `ops/setup --test`, and vigied, vigie and vigie-board in BIN.
+It needs the packages of `ops/setup --test`, and vigied, vigie and vigie-board in BIN, a build's bin folder.
 """
 import io
 import os
@@ -27,7 +27,6 @@ from boards import GUESTS, StartPage, login_link  # noqa: E402
 from demonstration import TIMEOUT, Demonstration  # noqa: E402
 from federation.browser import Browser  # noqa: E402
 
-FONT = "/usr/share/fonts/truetype/inter-vf/Inter-roman.var.ttf"
 CAPTION_HEIGHT = 48
 #: One frame for each second, played twice as fast.
 FRAME_MS = 500
@@ -42,25 +41,25 @@ def screenshot_reader(browser: Browser, federation: Demonstration, folder: Path)
     browser.picture(str(folder / "reader.png"))
 
 
-def frame(browser: Browser, caption: str) -> Any:
+def frame(browser: Browser, caption: str, font: Any) -> Any:
     screen = Image.open(io.BytesIO(browser.driver.get_screenshot_as_png()))
     whole = Image.new("RGB", (screen.width, screen.height + CAPTION_HEIGHT), "#1668c7")
     whole.paste(screen, (0, CAPTION_HEIGHT))
-    ImageDraw.Draw(whole).text((screen.width / 2, CAPTION_HEIGHT / 2), caption, "white",
-                               ImageFont.truetype(FONT, 22), "mm")
+    ImageDraw.Draw(whole).text((screen.width / 2, CAPTION_HEIGHT / 2), caption, "white", font, "mm")
     return whole
 
 
 def film_replay(browser: Browser, federation: Demonstration) -> list[Any]:
     """The captions are the lines that `ops/run --replay` prints."""
     captions, frames, is_over = ["Three centres share one waiting room"], [], threading.Event()
+    font = ImageFont.truetype(os.path.join(federation.bin, "..", "pages", "inter.ttf"), 22)
 
     def film() -> None:
         while True:
             caption = captions[-1]  # the view is up to a second behind
             if is_over.wait(1):
                 return
-            frames.append(frame(browser, caption))
+            frames.append(frame(browser, caption, font))
     with ThreadPoolExecutor() as pool:
         filming = pool.submit(film)
         try:

@@ -43,6 +43,7 @@ rocksdb::Options index_options() {
   rocksdb::BlockBasedTableOptions table;
   table.block_cache = rocksdb::NewLRUCache(4 * mebibyte, 0);
   table.block_size = 16 * 1024;
+  table.format_version = 5;  // the newest that Debian 12's RocksDB reads
   rocksdb::Options options;
   options.table_factory.reset(rocksdb::NewBlockBasedTableFactory(table));
   options.create_if_missing = true;

@@ -22,11 +22,19 @@ constexpr T_ASC_PresentationContextID find_context = 1;
 constexpr const char* study_root = UID_FINDStudyRootQueryRetrieveInformationModel;
 constexpr std::size_t rows_max = 50'000;
 
+OFCondition create_parameters(T_ASC_Parameters** parameters) {
+#if OFFIS_DCMTK_VERSION_NUMBER >= 368
+  return ASC_createAssociationParameters(parameters, ASC_DEFAULTMAXPDU, dcmConnectionTimeout.get());
+#else
+  return ASC_createAssociationParameters(parameters, ASC_DEFAULTMAXPDU);
+#endif
+}
+
 T_ASC_Parameters* parameters_for(const settings::DicomPeer& peer) {
   T_ASC_Parameters* parameters = nullptr;
   const char* syntax = UID_LittleEndianImplicitTransferSyntax;  // every PACS must accept it
   const bool is_set =
-      ASC_createAssociationParameters(&parameters, ASC_DEFAULTMAXPDU).good() &&
+      create_parameters(&parameters).good() &&
       ASC_setAPTitles(parameters, peer.calling_ae.c_str(), peer.called_ae.c_str(), nullptr)
           .good() &&
       ASC_setPresentationAddresses(parameters, "", text_of(peer.address).c_str()).good() &&
