@@ -15,7 +15,7 @@ from report import Teller
 OPS = os.path.dirname(os.path.dirname(os.path.abspath(__file__)))
 #: The board comes first, because the story prints a link to it. $0 is ops/check.d/built, $@ the rest.
 BOARD_BUILT = "The board is built."
-BOARD_FIRST = f'"$0" quick vigie-board && echo "{BOARD_BUILT}" && exec "$0" quick "$@"'
+BOARD_FIRST = f'"$0" --verbose quick vigie-board && echo "{BOARD_BUILT}" && exec "$0" --verbose quick "$@"'
 
 
 class Checker:
@@ -27,7 +27,7 @@ class Checker:
     def begin(self, log: str, has_boards: bool, has_gateway: bool) -> None:
         """Builds it, on what the story leaves of the processors. What the compiler says is in `log`."""
         built = os.path.join(OPS, "check.d", "built")
-        builder = ["sh", "-c", BOARD_FIRST, built] if has_boards else [built, "quick"]
+        builder = ["sh", "-c", BOARD_FIRST, built] if has_boards else [built, "--verbose", "quick"]
         command = ["nice", "-n", "19", *builder, "verify", *(["vigie-pacs"] if has_gateway else [])]
         with open(log, "wb") as file:
             self.build = subprocess.Popen(command, stdin=subprocess.DEVNULL, stdout=file, stderr=file,

@@ -113,10 +113,6 @@ class Progress(unittest.TestCase):
         self.assertEqual(len(shown), 6)
         self.assertIn("#" * progress.WIDTH + "] 200 of 200", shown[-1])
 
-    def test_a_failed_build_shows_the_compiler_messages(self):
-        shown = self.shown([*self.STEPS[:3], "FAILED: a.o\n", "a.cpp:1: error: no such type\n"])
-        self.assertEqual(shown[-2:], ["FAILED: a.o", "a.cpp:1: error: no such type"])
-
 
 class Texts(unittest.TestCase):
     def test_frames_are_cut_with_and_without_mllp(self):

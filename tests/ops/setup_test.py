@@ -1,0 +1,77 @@
+#!/usr/bin/python3
+"""What a first run prints: ops/setup with a mock of apt, and ops/check.d/built on a small project."""
+import re
+import subprocess
+import tempfile
+import unittest
+from pathlib import Path
+
+OPS = Path(__file__).resolve().parents[2] / "ops"
+PROJECT = """cmake_minimum_required(VERSION 3.25)
+project(small NONE)
+foreach(step RANGE 50)
+  add_custom_target(step${step} ALL COMMAND seq 10)
+endforeach()
+add_custom_target(broken COMMAND cat absent.cpp)
+"""
+
+
+class FirstRun(unittest.TestCase):
+    def setUp(self):
+        self.folder = Path(self.enterContext(tempfile.TemporaryDirectory()))
+
+    def output(self, *command):
+        environment = {"PATH": f"{self.folder}:/usr/bin", "TMPDIR": self.folder, "VIGIE_BUILD": self.folder}
+        done = subprocess.run(command, env=environment, cwd=self.folder, text=True, check=False,
+                              stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, stderr=subprocess.STDOUT)
+        return done.returncode, done.stdout
+
+    def install(self, system, version, apt="seq 2000"):
+        """On a system that has only clang."""
+        (self.folder / "os-release").write_text(f"ID={system}\nVERSION_ID={version}\nPRETTY_NAME={system}\n")
+        mocks = {"apt-get": f'echo "$*" >>calls; {apt}', "dpkg-query": "echo ' clang=installed'", "sleep": ""}
+        for name, script in mocks.items():
+            (self.folder / name).write_text(f"#!/bin/sh\n{script}\n")
+            (self.folder / name).chmod(0o755)
+        private = ("unshare", "-rm", "sh", "-c", 'mount --bind os-release /etc/os-release && exec "$@"', "-")
+        if self.output(*private, "true")[0]:
+            self.skipTest("no user namespaces")
+        return self.output(*private, OPS / "setup", "--run")
+
+    def test_both_releases_install_what_is_missing_in_three_lines(self):
+        for version in (12, 13):
+            code, output = self.install("debian", version)
+            self.assertEqual((code, output.count("\n")), (0, 3), output)
+            self.assertIn(" install cmake ", (self.folder / "calls").read_text().splitlines()[-1])
+
+    def test_a_failure_shows_the_end_of_the_log_and_keeps_the_rest(self):
+        code, output = self.install("debian", 13, "seq 2000; echo 'E: disk full' >&2; exit 100")
+        self.assertEqual(code, 69)
+        self.assertIn("2000\nE: disk full\n", output)
+        self.assertLess(output.count("\n"), 20)
+        self.assertEqual(Path(re.findall(r"\S+\.log", output)[-1]).read_text().count("\n"), 2001)
+
+    def test_it_waits_for_another_package_manager(self):
+        code, output = self.install("debian", 12, "[ $(wc -l <calls) -gt 3 ] || ! echo Could not get lock")
+        self.assertEqual((code, output.count("Another package manager")), (0, 1), output)
+
+    def test_another_system_is_told_what_to_do_before_apt_runs(self):
+        for system, version in (("ubuntu", "24.04"), ("debian", 11), ("arch", "")):
+            code, output = self.install(system, version)
+            self.assertEqual(code, 69)
+            self.assertRegex(output, f"(?s)this is {system}.*missing: cmake .*virtual machine")
+            self.assertFalse((self.folder / "calls").exists())
+
+    def test_a_build_shows_only_progress_and_its_failure(self):
+        (self.folder / "CMakeLists.txt").write_text(PROJECT)
+        self.assertEqual(self.output("cmake", "-GNinja", ".")[0], 0)
+        code, output = self.output(OPS / "check.d/built", "quick")
+        self.assertEqual((code, output.count("\n")), (0, 7), output)
+        for target, cause in (("broken", "absent.cpp: No such file"), ("misspelt", "unknown target")):
+            code, output = self.output(OPS / "check.d/built", "quick", target)
+            self.assertEqual(code, 70)
+            self.assertRegex(output, f"(?s){cause}.*build.log")
+
+
+if __name__ == "__main__":
+    unittest.main()
