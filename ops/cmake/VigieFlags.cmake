@@ -38,7 +38,7 @@ endif()
 find_program(VIGIE_CCACHE ccache)
 if(VIGIE_CCACHE)
   # In depend mode, a cache miss does not run the preprocessor before the compiler.
-  set(CMAKE_CXX_COMPILER_LAUNCHER env CCACHE_DEPEND=1 CCACHE_SLOPPINESS=pch_defines,time_macros "${VIGIE_CCACHE}")
+  set(CMAKE_CXX_COMPILER_LAUNCHER env CCACHE_DEPEND=1 CCACHE_SLOPPINESS=locale,pch_defines,time_macros "${VIGIE_CCACHE}")
 endif()
 find_program(VIGIE_MOLD mold)
 if(VIGIE_MOLD)
