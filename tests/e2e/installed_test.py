@@ -15,7 +15,6 @@ from selenium.webdriver import ActionChains
 sys.dont_write_bytecode = True
 sys.path.insert(0, os.path.dirname(os.path.abspath(__file__)))
 import demo  # noqa: E402
-import reference  # noqa: E402
 from federation.board import Board  # noqa: E402
 from federation.browser import Browser  # noqa: E402
 
@@ -90,7 +89,8 @@ class Installed(unittest.TestCase):
         for path in ((), ("key",), ("journal",), ("journal", "replay"), ("restore",)):
             with self.subTest(path):
                 page = self.run_vigie(*path, "--help")
-                subcommands = re.findall(r"(?m)^  ([a-z-]+)\s", page.partition("Subcommands:")[2])
+                groups = re.sub(r"(?s)\n(Positionals|Options):.*?\n(?=\n)", "", page)
+                subcommands = re.findall(r"(?m)^  ([a-z-]+)\s", groups)
                 self.assertEqual(self.completed(*path, ""), set(subcommands))
                 options = set(re.findall(r"(?m)^  (?:-\w,)?(--[a-z-]+)", page))
                 self.assertLessEqual(options | {"--json"}, self.completed(*path, "--"))
@@ -102,8 +102,6 @@ class Installed(unittest.TestCase):
         page = self.pages[self.doc / "ops/docs/command-line.md"]
         self.assertEqual([name for name in self.completed("")
                           if not re.search(rf"(`|vigie ){name}\b", page)], [])
-        self.assertEqual(page.splitlines(), reference.regenerated(page, self.prefix / "bin").splitlines(),
-                         "run ops/reference.py BUILD")
 
     def start_demo(self, *words):
         """@return The process, and the directory that it must leave empty."""

@@ -1,12 +1,8 @@
 #include "nodes/vigie/common/program.hpp"
 
 #include <sys/resource.h>
-#include <unistd.h>
 
 #include <CLI/CLI.hpp>
-#include <cerrno>
-#include <cstring>
-#include <filesystem>
 #include <iostream>
 #include <sstream>
 
@@ -14,7 +10,7 @@ namespace vigie::cli {
 namespace {
 
 constexpr std::size_t columns_max = 100;
-constexpr std::size_t subcommand_columns = 14;
+constexpr std::size_t subcommand_columns = 18;
 
 /// With line ends where a line would have more than `columns`.
 std::string folded(const std::string& text, std::size_t columns) {
@@ -43,8 +39,11 @@ std::string help_row(const std::string& name, const std::string& meaning, std::s
 /// The list of subcommands shows only the first line of each description. Long lines are wrapped.
 class HelpPage : public CLI::Formatter {
  public:
-  std::string make_description(const CLI::App* subcommand) const override {
-    return folded(subcommand->get_description(), columns_max) + '\n';
+  std::string make_help(const CLI::App* app, std::string name,
+                        CLI::AppFormatMode mode) const override {
+    return folded(app->get_description(), columns_max) + '\n' + make_usage(app, name) +
+           make_positionals(app) + make_subcommands(app, mode) + make_groups(app, mode) + '\n' +
+           folded(app->get_footer(), columns_max) + '\n';
   }
 
   std::string make_subcommand(const CLI::App* subcommand) const override {
@@ -56,23 +55,7 @@ class HelpPage : public CLI::Formatter {
     return help_row(make_option_name(option, is_positional) + make_option_opts(option),
                     make_option_desc(option), get_column_width());
   }
-
-  std::string make_footer(const CLI::App* subcommand) const override {
-    return folded(subcommand->get_footer(), columns_max) + '\n';
-  }
 };
-
-[[noreturn]] void run_companion(const char* name, char** argv) {
-  std::error_code ignored;  // execv() reports the failure
-  const auto program =
-      std::filesystem::read_symlink("/proc/self/exe", ignored).parent_path() / name;
-  ::execv(program.c_str(), argv);
-  const std::string cause = std::strerror(errno);
-  std::cerr << "vigie: this subcommand needs " << program.string() << ": " << cause
-            << "\n  In a source tree, build it: cmake --build "
-            << program.parent_path().parent_path().string() << " --target " << name << '\n';
-  std::_Exit(Exit::unavailable);
-}
 
 }  // namespace
 
@@ -115,29 +98,6 @@ int run_program(CLI::App& app, Globals& globals, const int& code, int argc, char
     return app.exit(error) == 0 ? Exit::ok : Exit::usage;
   }
   return code;
-}
-
-void add_data_subcommands(CLI::App& app, char** argv) {
-  const auto forward = [argv](CLI::App& parent, const char* name, const char* summary,
-                              const char* program = "vigie-data") {
-    parent.add_subcommand(name, summary)->preparse_callback([argv, program](std::size_t) {
-      run_companion(program, argv);
-    });
-  };
-  forward(app, "install", "install or maintain a federation from an inventory", "vigie-install");
-  forward(app, "join", "install this machine as a centre of an inventory", "vigie-install");
-  forward(app, "test-page", "send a test page to each destination of alerts", "vigie-install");
-  forward(app, "connect", "add a hospital and its HL7 feed, and test both directions",
-          "vigie-install");
-  forward(app, "capacity", "estimate the readers needed, from the federation's history");
-  forward(app, "export", "export pseudonymised exams for a study");
-  forward(app, "service-report", "print a hospital's monthly service report");
-  CLI::App& directory = *app.get_subcommand("directory");
-  forward(directory, "import", "import people and hospitals from spreadsheets");
-  forward(directory, "export", "export people and hospitals as a spreadsheet");
-  CLI::App& roster = *app.get_subcommand("roster");
-  forward(roster, "import", "import shifts from a spreadsheet");
-  forward(roster, "export", "export shifts as a spreadsheet or a calendar");
 }
 
 void add_language_option(CLI::App& subcommand, Language& language, const std::string& help) {

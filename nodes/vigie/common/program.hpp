@@ -16,9 +16,6 @@ void begin_program(CLI::App& app, const std::string& version);
 /// @param code Where the subcommands put their exit code. @return The exit code.
 int run_program(CLI::App& app, Globals& globals, const int& code, int argc, char** argv);
 
-/// Adds the subcommands that run `vigie-data` or `vigie-install` with all of `argv`.
-void add_data_subcommands(CLI::App& app, char** argv);
-
 /// Adds `completion SHELL`, which prints a script for all subcommands and options of `app`.
 void add_completion(CLI::App& app);
 

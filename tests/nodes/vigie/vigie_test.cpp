@@ -59,7 +59,7 @@ class CommandLine : public ::testing::Test {
   }
   std::string path(const std::string& name) const { return (folder_ / name).string(); }
   static int mode_of(const std::string& file) {
-    struct stat status {};
+    struct stat status{};
     EXPECT_EQ(::stat(file.c_str(), &status), 0) << file;
     return static_cast<int>(status.st_mode & 0777);
   }
@@ -75,19 +75,21 @@ TEST_F(CommandLine, WithoutAVerbSaysHowToGetHelp) {
 
 TEST_F(CommandLine, HelpIsALineForEachVerbAndAPageOfItsOwn) {
   constexpr std::size_t columns = 100;
-  std::istringstream help(vigie("--help").out);
-  std::string line;
-  while (std::getline(help, line) && line != "Subcommands:")
+  const std::string page = vigie("--help").out;
+  EXPECT_NE(page.find("SUBCOMMAND\n\nGetting started:\n  demo "), std::string::npos) << page;
+  EXPECT_EQ(page.find("Subcommands:"), std::string::npos) << "one has no group:\n" << page;
+  std::istringstream help(page);
+  int subcommands = 0;
+  for (std::string line; std::getline(help, line);) {
     EXPECT_LE(line.size(), columns) << line;
-  int verbs = 0;
-  for (; std::getline(help, line) && !line.empty(); ++verbs) {
-    EXPECT_LE(line.size(), columns) << line;
-    const std::string verb = line.substr(2, line.find(' ', 2) - 2);
-    const Ran ran = vigie(verb + " --help");
-    EXPECT_EQ(ran.code, 0) << line << " is no verb";
-    EXPECT_NE(ran.out.find("Usage: vigie " + verb), std::string::npos) << ran.out;
+    if (line.find_first_not_of(" -") != 2) continue;
+    const std::string name = line.substr(2, line.find(' ', 2) - 2);
+    const auto ran = vigie(name + " --help");
+    EXPECT_EQ(ran.code, 0) << line;
+    EXPECT_NE(ran.out.find("Usage: vigie " + name), std::string::npos) << ran.out;
+    ++subcommands;
   }
-  EXPECT_GT(verbs, 20);
+  EXPECT_GT(subcommands, 40);
 }
 
 TEST_F(CommandLine, AVerbThatIsNoneIsNamed) {
