@@ -177,8 +177,8 @@ void add_site(CLI::App& app, Globals& globals, int& code) {
   };
   const auto [add, a] = make(SiteChange::add, "add",
                              "add a centre as a learner, which receives the log but does not vote");
-  add_required(*add, "NAME=HOST:PORT", a->name,
-               "its name, and the address at which the other nodes reach it");
+  add_required(*add, "CENTRE", a->name,
+               "NAME=HOST:PORT: its name, and the address at which the other nodes reach it");
   add_required(*add, "--key", a->key, "its public key (`vigie key show`)");
   add_required(*add, "--code", a->code, "three letters that start its exam numbers");
   add->add_option("--id", a->id, "its number, as in its site.toml (default: the next free one)")
@@ -205,7 +205,7 @@ void add_site(CLI::App& app, Globals& globals, int& code) {
       "change the address at which the other nodes reach a centre\nThe centre keeps its data and "
       "its vote. See ops/docs/runbook-new-centre.md");
   auto* moved = set_handler(*move, globals, code, move_centre);
-  add_required(*move, "NAME=HOST:PORT", moved->name, "its name and its new address");
+  add_required(*move, "CENTRE", moved->name, "NAME=HOST:PORT: its name and its new address");
   const auto [remove, x] =
       make(SiteChange::remove, "remove", "remove a centre; its id is never reused");
   add_required(*remove, "NAME", x->name, "the site");
