@@ -37,6 +37,7 @@ class Services(BaseHTTPRequestHandler):
         self.server.calls.append((self.path[5:], body | {'login': self.headers['Authorization']}))
         self.send_response(int(self.path[1:4]))
         self.end_headers()
+        self.wfile.write(b'ok')  # as Slack does
 
     def do_GET(self) -> None:
         self.send_response(200)
@@ -117,9 +118,10 @@ class Paging(unittest.TestCase):
             self.assertNotIn('SECRET', report)
 
     def test_a_password_file_on_the_centre_works_once_it_is_trimmed(self) -> None:
-        self.secret('smtp-password', 'SECRET mot\n')
+        self.secret('smtp-password', 'wrong\n')
         self.install(oncall='it@guard.invalid', **self.smtp)
         self.assertRegex(test_page.send(None)[0], 'FAILED .* 535 wrong password')
+        self.secret('smtp-password', 'SECRET mot\n')
         with mock.patch('shutil.chown'):
             monitoring.trim_smtp_password()
         self.assertTrue(test_page.send(None)[1])
