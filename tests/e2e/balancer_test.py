@@ -90,6 +90,7 @@ class OneAddress(demo.Case):
             issuer = [] if name in ("ca", "stranger") else ["-CA", nodes.path("ca.pem")]
             subprocess.run(["openssl", "req", "-x509", "-newkey", "ed25519", "-noenc", "-subj", f"/CN={name}",
                             "-addext", f"subjectAltName=DNS:{name}.test,DNS:garde.test", *issuer,
+                            "-addext", "keyUsage=digitalSignature,keyCertSign",
                             "-days", "90", "-keyout", file, "-out", file], check=True, capture_output=True)
         for site in SITES:
             open_readiness_port(nodes, site)

@@ -39,7 +39,7 @@ class Deployment(demo.Case):
     def setUp(self):
         self.nodes = self.federation("lyon")
         self.key, self.cert = self.nodes.path("board.key"), self.nodes.path("board.pem")
-        tls_test.draw(self.key, self.cert, days=200)
+        tls_test.generate_certificate(self.key, self.cert, days=200)
         self.listen = self.nodes.toml("lyon", "board.toml")["listen"]
         self.port = int(self.listen.rpartition(":")[2])
         self.command = [self.nodes.program("vigie-board"), self.nodes.path("lyon", "board.toml")]

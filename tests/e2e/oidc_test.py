@@ -28,7 +28,7 @@ class Provider(demo.Case):
         cls.nodes = Centres("lyon")
         cls.addClassCleanup(cls.nodes.end)
         cls.tls = cls.nodes.path("provider.key"), cls.nodes.path("provider.pem")
-        tls_test.draw(*cls.tls)
+        tls_test.generate_certificate(*cls.tls)
         cls.nodes.start()
         cls.nodes.start_board()
         cls.nodes.enrol(READER)
@@ -125,7 +125,7 @@ class Provider(demo.Case):
 
     def test_a_client_certificate_replaces_the_secret(self):
         key, certificate = self.nodes.path("oidc.key"), self.nodes.path("oidc.pem")
-        tls_test.draw(key, certificate)
+        tls_test.generate_certificate(key, certificate)
         self.provider.socket.context.load_verify_locations(certificate)
         self.provider.socket.context.verify_mode = ssl.CERT_REQUIRED
         self.refused(self.configure(), "oidc/begin", {}, "provider_down")
@@ -166,7 +166,7 @@ class Provider(demo.Case):
 
     def test_a_provider_that_is_untrusted_late_or_unreachable_is_down(self):
         stranger = self.nodes.path("stranger.pem")
-        tls_test.draw(self.nodes.path("stranger.key"), stranger)
+        tls_test.generate_certificate(self.nodes.path("stranger.key"), stranger)
         self.refused(self.configure(ca_file=stranger), "oidc/begin", {}, "provider_down", "certificate")
         self.provider.may_answer.clear()
         browser = self.configure(timeout="1 s")

@@ -50,7 +50,7 @@ verifyChain = yes
 
 
 def generate_certificate(key, cert, days=1):
-    """A certificate for 127.0.0.1 that signs itself. @param days -1: it has ended."""
+    """A certificate for 127.0.0.1 that signs itself. @param days 0: it has ended."""
     subprocess.run(["openssl", "req", "-x509", "-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:P-256",
                     "-noenc", "-days", "1", "-subj", "/CN=essai", "-addext", "subjectAltName=IP:127.0.0.1",
                     "-keyout", key, "-out", cert + ".new"], check=True, capture_output=True)
@@ -214,7 +214,7 @@ class Renewal(demo.Case):
             self.assertEqual(self.shown(), second)
             self.assertEqual(self.metric("server_cert"), end_of(self.nodes.path("keptown.pem")))
 
-        generate_certificate(self.key, self.cert, days=-1)  # nobody says so: it is seen
+        generate_certificate(self.key, self.cert, days=0)  # nobody says so: it is seen
         demo.wait_until("the new certificate", lambda: self.shown() == bytes_of(self.cert), seconds=40)
         demo.wait_until("an error", lambda: "error certificate_ended" in self.nodes.log("lyon"))
         self.sends(standing, "R3")
