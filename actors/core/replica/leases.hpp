@@ -53,7 +53,7 @@ class LeaseTable {
   /// Its expiry is in the log of this leader: no renewal is acknowledged any more.
   void proposed(const Expiry& expiry);
   /// An entry applied at `now` makes the lease of `session` shorter than `before`, which whoever
-  /// led until then may have acknowledged up to now, or a little longer (ops/docs/replication.md).
+  /// led until then may have acknowledged for renewals up to now (ops/docs/replication.md).
   /// On every node, leader or not, since any may be the next. Cost: O(log n).
   void shortened(SessionId session, Millis before, BootTime now);
   /// What was promised until `now` is over: forgotten. Cost: O(what is kept).

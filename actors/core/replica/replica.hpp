@@ -10,6 +10,7 @@
 // counting. A write that fails has no input here: the process must exit (design D17).
 #pragma once
 
+#include <algorithm>
 #include <cstddef>
 #include <cstdint>
 #include <deque>
@@ -112,6 +113,8 @@ class Replica {
   Term term() const { return hard_.term; }
   SiteId vote() const { return hard_.vote; }
   LogIndex commit() const { return commit_; }
+  /// On a settled leader: no node has committed beyond this in its term. Followers can be ahead.
+  LogIndex commit_bound() const { return std::max(commit_, shown_); }
   LogIndex applied() const { return handed_; }  ///< handed out to be applied
   LogIndex stable() const { return writes_.stable(); }
   LogIndex last_index() const { return log_.last_index(); }

@@ -1,5 +1,7 @@
 #include "actors/host/cluster/leases.hpp"
 
+#include <algorithm>
+
 #include "actors/core/room/reader_sessions.hpp"
 
 namespace vigie::actors {
@@ -63,7 +65,14 @@ void Leases::renew(Now now, const codec::Renewal& renewal, Connection connection
     const bool older = session && renewal.incarnation < session->incarnation;
     return settle(renewal, connection, grant, older ? Errc::superseded : Errc::no_session);
   }
-  renewals_.push_back({*round, renewal, connection, grant});
+  renewals_.push_back({*round, renewal, connection, grant, replica_.commit_bound()});
+}
+
+/// A follower may have applied an entry that shortens the lease before the renewal came, and would
+/// not honour the old length as leader. Until this node has caught up, only the shortest is safe.
+Millis Leases::safe_grant(const WaitingRenewal& waiting) const {
+  if (room_.applied() < waiting.commit_bound) return room::lease_for(Urgency::p0);
+  return std::min(waiting.grant, lease_of(waiting.renewal.session));
 }
 
 void Leases::work(Now now) {
@@ -72,7 +81,7 @@ void Leases::work(Now now) {
     const WaitingRenewal w = renewals_.front();
     renewals_.pop_front();
     const bool may = table_.is_acknowledgeable(w.renewal.session, w.renewal.incarnation);
-    settle(w.renewal, w.connection, w.grant, may ? Errc::ok : Errc::no_session);
+    settle(w.renewal, w.connection, safe_grant(w), may ? Errc::ok : Errc::no_session);
   }
   for (const replica::Expiry& over : table_.expired(now.boot)) {
     table_.proposed(over);

@@ -40,7 +40,9 @@ class Leases : Part {
     codec::Renewal renewal;
     Connection connection = 0;  ///< ours, or 0: goes to renewal.site
     Millis grant;               ///< as counted when it came: what the leader holds to
+    LogIndex commit_bound;      ///< when it came
   };
+  Millis safe_grant(const WaitingRenewal& waiting) const;
   Millis lease_of(SessionId session) const;
   void settle(const codec::Renewal& renewal, Connection connection, Millis grant, Errc code);
 

@@ -102,7 +102,8 @@ TEST(Cluster, ANewLeaderGivesEverySessionAFullLease) {
 }
 
 /// Anne's session, after she held a P2 exam, was acked a lease of 180 s, and signed.
-Client anne_who_was_acked_three_minutes(Cluster& c, SiteId door) {
+Client anne_who_was_acked_three_minutes(
+    Cluster& c, SiteId door, const std::function<void()>& before_signing = [] {}) {
   Client anne(c, p_anne, Role::reader, bordeaux);
   EXPECT_TRUE(anne.attach(door));
   EXPECT_EQ(anne.ask(SetReader{ReaderMode::free, AcceptMode::automatic}).code, Errc::ok);
@@ -114,6 +115,7 @@ Client anne_who_was_acked_three_minutes(Cluster& c, SiteId door) {
   c.require([&] { return !anne.acks(1).empty(); });
   EXPECT_EQ(anne.acks(1).front().second.lease, 180_s);
   const Epoch epoch = c.host(door).room().state().exams().find(exam)->epoch;
+  before_signing();
   EXPECT_EQ(anne.ask(Sign{exam, epoch, {77}, "normal"}).code, Errc::ok);
   EXPECT_EQ(anne.ask(SetReader{ReaderMode::off, AcceptMode::manual}).code, Errc::ok);
   return anne;
@@ -132,6 +134,42 @@ TEST(Cluster, ANewLeaderHoldsToTheLongerLeaseThatTheOldOneAcked) {
   EXPECT_TRUE(live());
   c.run(15_s);
   EXPECT_FALSE(live());
+}
+
+TEST(Cluster, ALeaseFromALeaderBehindItsFollowersOutlivesThatLeader) {
+  for (const bool catches_up : {false, true}) {
+    SCOPED_TRACE(catches_up ? "catches up during the round" : "stays behind");
+    bool loses_answers = false, delays_round = false;
+    Cluster c;
+    c.elect();
+    const SiteId leader = c.leader(), follower = c.follower();
+    c.on_delivery = [&](SiteId, SiteId to, codec::PeerFrame& frame) {
+      if (to != leader) return;
+      for (replica::Message& message : frame.raft) {
+        const bool is_lost = std::holds_alternative<replica::AppendAnswer>(message.body)
+                                 ? loses_answers
+                                 : delays_round;
+        if (is_lost) message.body = replica::HeartbeatAnswer{};
+      }
+    };
+    Client anne = anne_who_was_acked_three_minutes(c, follower, [&] { loses_answers = true; });
+    c.run(30_s);
+    ASSERT_LT(c.host(leader).room().applied(), c.host(follower).room().applied());
+    const BootTime sent = c.now().boot;
+    delays_round = true;
+    anne.renew(2);
+    c.run(100_ms);
+    loses_answers = !catches_up;
+    c.run(1_s);
+    delays_round = false;
+    c.require([&] { return !anne.acks(2).empty(); });
+    const RenewAck ack = anne.acks(2).front().second;
+    ASSERT_EQ(ack.code, Errc::ok);
+    c.kill(leader);
+    c.elect();
+    c.run(sent + ack.lease * 9 / 10 - c.now().boot);
+    EXPECT_TRUE(c.host(c.leader()).room().state().sessions().find(anne.session)->live);
+  }
 }
 
 TEST(Cluster, NobodyKnowsWhatWasAckedBeforeASnapshotSoTheLongestLeaseIsWaitedFor) {
