@@ -166,11 +166,13 @@ TEST(Replication, AFollowerDoesNotCountWhatEitherDiskHasNotYet) {
   for (const int slow : {1, 2}) {
     Cluster c(3);
     c.elect(1);
+    ASSERT_TRUE(c.propose(1, "first"));  // its answers make the leader report its syncs
+    c.deliver();
     c.hold_disk(slow);
     ASSERT_TRUE(c.propose(1, "x"));
-    EXPECT_EQ(found_by(c, 2), LogIndex{1}) << "site " << slow << " has it in memory only";
+    EXPECT_EQ(found_by(c, 2), LogIndex{2}) << "site " << slow << " has it in memory only";
     c.release_disk(slow);
-    EXPECT_EQ(found_by(c, 2), LogIndex{2});
+    EXPECT_EQ(found_by(c, 2), LogIndex{3});
   }
 }
 

@@ -1,76 +1,11 @@
 // Elections while every write takes longer than the election timeout.
 #include <array>
 #include <cstdlib>
-#include <map>
-#include <random>
 
-#include "tests/actors/core/replica/cluster.hpp"
+#include "tests/actors/core/replica/delayed_cluster.hpp"
 
 namespace vigie::replica {
 namespace {
-
-/// Runs a Cluster with delays on its network and disks. A disk syncs all that waited when it began.
-class DelayedCluster {
- public:
-  DelayedCluster(int voters, bool is_wan, std::uint64_t seed)
-      : c(voters, 0,
-          [is_wan](Config& config) {
-            if (!is_wan) return;
-            config.heartbeat = 100_ms;
-            config.election_min = 1_s;
-            config.election_max = 2_s;
-          }),
-        voters_(voters),
-        delay_max_(is_wan ? 30 : 1),
-        random_(seed) {
-    for (int n = 1; n <= voters; ++n) {
-      c.site(n).start(random_(), c.now());
-      c.hold_disk(n);
-    }
-  }
-
-  /// @return how long it took until a leader had committed; more than `limit` if none did.
-  Millis run_until_settled(Millis limit) {
-    const BootTime begun = c.now();
-    while (c.now() - begun <= limit && !(c.leader() && c[c.leader()].is_settled_leader())) step();
-    return c.now() - begun;
-  }
-  std::int64_t below(std::int64_t bound) {
-    return static_cast<std::int64_t>(random_() % static_cast<std::uint64_t>(bound));
-  }
-
-  Cluster c;
-  std::map<int, Millis> write_time;
-
- private:
-  struct Sync {
-    BootTime done;
-    std::size_t writes = 0;
-  };
-  void step() {
-    c.pass(5_ms);
-    while (!wire_.empty() && wire_.begin()->first <= c.now()) {
-      const Envelope e = wire_.extract(wire_.begin()).mapped();
-      if (c.site(e.message.to.value).is_up()) c.step(e.message.to.value, e.from.value, e.message);
-    }
-    for (int n = 1; n <= voters_; ++n) {
-      if (!c.site(n).is_up()) continue;
-      if (c[n].next_deadline() <= c.now()) c.tick(n);
-      Sync& sync = syncs_[n];
-      for (; sync.writes > 0 && sync.done <= c.now(); --sync.writes) c.sync_one(n);
-      if (sync.writes == 0) sync = {c.now() + write_time[n], c.site(n).writes.size()};
-    }
-    for (Envelope& e : c.take([](const Envelope&) { return true; })) {
-      wire_.emplace(c.now() + Millis{1 + below(delay_max_)}, std::move(e));
-    }
-  }
-
-  int voters_;
-  std::int64_t delay_max_;
-  std::mt19937_64 random_;
-  std::multimap<BootTime, Envelope> wire_;
-  std::map<int, Sync> syncs_;
-};
 
 TEST(SlowDisks, ALeaderIsElectedWithinAMinuteWhateverTheDisksTake) {
   const char* wanted = std::getenv("VIGIE_SEEDS");
@@ -80,7 +15,7 @@ TEST(SlowDisks, ALeaderIsElectedWithinAMinuteWhateverTheDisksTake) {
     const int voters = std::array{3, 5, 9}[seed % 3];
     const Millis slowest = std::array{350_ms, 1100_ms, 5_s}[seed / 3 % 3];
     const bool are_alike = seed / 9 % 2 == 0;
-    DelayedCluster d(voters, seed / 18 % 2 == 0, seed);
+    DelayedCluster d(voters, seed / 18 % 2 == 0 ? jittery_wan : lan, seed);
     for (int n = 1; n <= voters; ++n) {
       d.write_time[n] = are_alike || d.below(2) == 0 ? slowest : Millis{d.below(slowest.value)};
     }
@@ -123,6 +58,36 @@ TEST(SlowDisks, ALateVoteDoesNotElectANodeThatHasSinceFollowedALeader) {
   ASSERT_EQ(c[1].role(), Role::pre_candidate);
   c.step(1, 2, {SiteId{1}, Term{1}, VoteAnswer{false, true}});
   EXPECT_FALSE(c[1].is_leader());
+}
+
+TEST(SlowDisks, AVoteOfAnEarlierTermIsNotAddedToALateOne) {
+  Cluster c(5);
+  const auto grant = [&](int voter, bool pre, Term term) {
+    c.step(1, voter, {SiteId{1}, term, VoteAnswer{pre, true}});
+  };
+  const auto time_out = [&] {
+    c.pass(c[1].config().election_max);
+    c.tick(1);
+  };
+  time_out();
+  for (const auto& [term, late_voter] : {std::pair{Term{1}, 2}, {Term{2}, 3}}) {
+    for (const int voter : {4, 5}) grant(voter, true, term);
+    ASSERT_EQ(c[1].term(), term);
+    time_out();
+    grant(late_voter, false, term);
+    ASSERT_FALSE(c[1].is_leader());
+  }
+  grant(2, false, Term{2});
+  EXPECT_TRUE(c[1].is_leader());
+}
+
+TEST(SlowDisks, ACandidateDoesNotTimeOutBeforeItsOwnVoteIsSynced) {
+  Cluster c(3);
+  c.hold_disk(1);
+  begin_slow_election(c);
+  c.pass(5_s);
+  c.tick(1);
+  EXPECT_EQ(c[1].role(), Role::candidate);
 }
 
 }  // namespace
