@@ -50,7 +50,7 @@ class Centres(Cuttable):
     def make_certificates(self) -> None:
         new = ("openssl", "req", "-x509", "-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:P-256", "-noenc")
         authority, key = self.path("ca.pem"), self.path("ca.key")
-        run(*new, "-subj", "/CN=Test CA", "-addext", "keyUsage=keyCertSign", "-out", authority, "-keyout", key)
+        run(*new, "-subj", "/CN=CA", "-addext", "keyUsage=keyCertSign", "-out", authority, "-keyout", key)
         for site in SITES:
             run(*new, "-subj", f"/CN={site}", "-CA", authority, "-CAkey", key,
                 "-addext", f"subjectAltName=DNS:{site}.localhost,IP:127.0.0.1",

@@ -144,10 +144,12 @@ class Busy(demo.Case):
 
     def test_issuers_with_unrequested_studies(self) -> None:
         self.run_scenarios("issuers", report_unrequested=True)
+        # Debian 13's Orthanc limits only a page, not the whole list.
+        is_capped = not self.orthanc.ask("dicom-web/studies?limit=1&offset=120")
         for one in self.gateways:
             with self.subTest(f"--check over {one.name}"):
                 printed = one.check().stdout
-                self.assertRegex(printed, CAP_REPORTED)
+                self.assertRegex(printed, CAP_REPORTED if is_capped else "Complete lists +yes")
                 self.assertNotRegex(printed, "FAILED|" + PATIENT_DATA)
 
     def test_institutions_without_unrequested_studies(self) -> None:
