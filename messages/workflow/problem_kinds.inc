@@ -57,6 +57,8 @@ PROBLEM(audit_failing, page, engineer, centre, disk, "vigieauditfailing",
   "{0}: its audit trail cannot be written", "{0} : le journal d’audit ne s’écrit plus")
 PROBLEM(archive_damaged, page, engineer, centre, rejoin, "vigiearchivedamaged",
   "{0}: an archive file is damaged", "{0} : archive endommagée")
+PROBLEM(records_damaged, warning, engineer, centre, runbook, "vigiediskdamaged",
+  "{0}: damaged archive records are not repaired yet", "{0} : des examens archivés sont endommagés")
 PROBLEM(disk_slow, ticket, engineer, centre, log, "runbook-damage.md",
   "{0}: slow disk: it avoids becoming the leader", "{0} : disque lent")
 PROBLEM(disk_filling, warning, engineer, centre, disk, "runbook-disk-full.md",

@@ -67,7 +67,7 @@ receivers:
         headers: {Subject: 'Vigie: {{ .GroupLabels.alertname }} {{ .GroupLabels.site }} {{ .Status }}'}
         text: |
           {{ range .Alerts }}{{ .Status }}: {{ .Annotations.summary }}
-          {{ .Annotations.link }}
+          {{ .Annotations.link }} {{ .Annotations.second_link }}
           /usr/share/doc/vigie/{{ .Annotations.runbook }}
           {{ end }}
         html: ""

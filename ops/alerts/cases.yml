@@ -463,6 +463,7 @@ tests:
             exp_annotations:
               summary: "Find the damaged node. One centre may show wrong exam data (VigieRoomsDiffer)."
               link: ""
+              second_link: ""
               runbook: ops/docs/runbook-alerts.md#vigienodedamaged
   - name: one failing kind of search pages, unless it is the sweep
     interval: 1m
@@ -484,4 +485,5 @@ tests:
             exp_annotations:
               summary: "Exams may be waiting for images in the PACS a. A technologist or regulator can mark them complete. Its searches fail (VigiePacsSilent)."
               link: ""
+              second_link: ""
               runbook: ops/docs/runbook-alerts.md#vigieimagesmissing

@@ -5,6 +5,7 @@
 # team:     oncall (the engineer), clinical (the duty head) or both.
 # runbook:  the section that says what to do, relative to /usr/share/doc/vigie.
 # link:     a page's view for a phone, on a working board of another centre.
+# second_link: the board of a centre that reaches no other. It cannot tell whether it is cut off or the last one running.
 #
 # The nodes decide what is a problem (vigie_problem). These rules add grace periods, dead processes and trends.
 # Every node exports the whole waiting room, so figures about the room are taken once, from nodes that are in service.
@@ -244,13 +245,14 @@ groups:
           summary: "The duty head has been unreachable for {{ humanizeDuration $value }}, and no deputy has taken over."
           runbook: ops/docs/runbook-alerts.md#vigiedutylost
       # Two gateways may watch one PACS. A page needs all of them to fail; one that fails alone is a ticket.
-      # Gateways of the previous release do not report to the nodes, so their own metrics count too.
+      # The nodes list no gateway below level 11, nor one of the previous release, so the gateways' own metrics count too.
       - record: vigie:pacs_watched
         expr: count by (pacs) (vigie_pacs_worklist_age_seconds < 30)
       - alert: VigiePacsNotWatched
         expr: >-
           (max by (pacs) (vigie:problem{kind="pacs_not_watched"})
-          or (max by (pacs) (max_over_time(vigie_pacs_worklist_age_seconds[1d])) unless on (pacs) vigie:pacs_watched)
+          or (max by (pacs) (vigie_pacs_worklist_age_seconds or (max_over_time(vigie_pacs_worklist_age_seconds[1d])
+          and on (instance) up{job="vigie-pacs"} == 0)) unless on (pacs) vigie:pacs_watched)
           or (count(up{job="vigie-pacs"}) unless on () count(up{job="vigie-pacs"} == 1) unless on ()
           max_over_time(vigie_pacs_worklist_age_seconds[1d]))) and on () vigie:node_current
         for: 1m
@@ -293,13 +295,17 @@ groups:
           and on (site) up{job="vigie"} unless on (site) vigie:node_steady)
           or (vigie:cause{cause=~"VigiePacs.*"} unless on () vigie:node_steady)
       # The boards for a page's link, best first: healthy, ready, answering, or only out of this centre's reach. The last
-      # is the only board that answers but has no service, which is that of a cut-off centre.
+      # is the only board that answers but has no service, which is that of a cut-off centre. A cut hides the other centres
+      # together, so if the last of them went alone, that board is the survivor's. The link uses the subject's own board
+      # only if no other works.
+      - {record: "vigie:down_since", expr: 'max by (site) (ALERTS_FOR_STATE{alertname="VigieNodeDown"})'}
       - record: vigie:board_rank
         expr: >-
           (up{job="vigie-board"} * 0 and on (site) (vigie:problem{kind="board_down"} or vigie:cause{cause=~"VigieBoard.*"}))
           or (5 * (vigie_board_ready == 1) and on (site) vigie:node_current unless on (site) vigie:cause)
           or (4 * (vigie_board_ready == 1) and on () vigie:node_current)
-          or (3 * (up{job="vigie-board"} == 1) and on () sum(up{job="vigie-board"}) > 1)
+          or (3 * (up{job="vigie-board"} == 1) and on () (sum(up{job="vigie-board"}) > 1
+          or count(vigie:down_since > scalar(max(vigie:down_since)) - 45) == 1))
           or 2 - up{job="vigie-board"}
 
       # --- Pages ---
@@ -320,12 +326,15 @@ groups:
             the service continues there.{{ end }}
           link: &link >-
             {{ $site := or $labels.site $labels.centre -}}
-            {{ with printf "sort_desc(vigie:board_rank{site!=%q} or -vigie:board_rank)" $site | query -}}
+            {{ with printf "sort_desc(vigie:board_rank{site!=%q} or clamp_max(vigie:board_rank > 2, 2.5) or -vigie:board_rank)" $site | query -}}
             https://{{ first . | label "instance" }}/#federation?alert=
             {{- if $labels.cause }}{{ $labels.cause }}{{ else if $labels.instance }}VigieNodeDown{{ else if or $site $labels.pacs }}
             {{- range $i, $one := printf "vigie:cause{site=%q,pacs=%q}" $site $labels.pacs | query | sortByLabel "cause" }}
             {{- if $i }},{{ end }}{{ $one.Labels.cause }}{{ end }}{{ end -}}
             &subject={{ or $labels.establishment $site $labels.pacs $labels.integration | urlquery }}{{ end }}
+          second_link: &second_link >-
+            {{ range query "up{job='vigie-board'} == 1 and on () sum(up{job='vigie-board'}) == 1 unless on () vigie:node_current" -}}
+            https://{{ .Labels.instance }}/#federation{{ end }}
           runbook: ops/docs/runbook-alerts.md#vigienoleader
       # From signature to call: 45 s, plus at most 15 s each for scrape and evaluation, 10 s of group_wait, and 3 s for
       # each Alertmanager that is ahead in the cluster. The 45 s allow one attempt from a second centre.
@@ -337,6 +346,7 @@ groups:
             {{ $labels.establishment }} has not received a {{ $labels.urgency }} report that was signed
             {{ humanizeDuration $value }} ago. Phone the result now{{ with $labels.phone }}: {{ . }}{{ end }}.
           link: *link
+          second_link: *second_link
           runbook: ops/docs/runbook-alerts.md#vigieurgentreportundelivered
       - alert: VigieNodeDown
         expr: up{job="vigie"} == 0
@@ -347,6 +357,7 @@ groups:
             The node at {{ $labels.site }} does not answer: it may be stopped or cut off. Its hospitals and users must use
             another centre, unless it works alone. With three voters, one more failure stops the service.
           link: *link
+          second_link: *second_link
           runbook: ops/docs/runbook-alerts.md#vigienodedown
       - alert: VigieNotWatched
         # A new Prometheus gets a minute for its first scrape.
@@ -359,6 +370,7 @@ groups:
             and have the engineer run `vigie test-page`.{{ else -}}
             This Prometheus is not monitoring any node, so it cannot raise any other alert.{{ end }}
           link: *link
+          second_link: *second_link
           runbook: ops/docs/runbook-alerts.md#vigienotwatched
       - alert: VigieTimeWrong
         # A restart of Prometheus would interrupt a `for` of this length.
@@ -368,6 +380,7 @@ groups:
           summary: >-
             Most centres' clocks do not show the federation's time. Reports may be dated wrongly, and valid keys refused.
           link: *link
+          second_link: *second_link
           runbook: ops/docs/runbook-alerts.md#vigietimewrong
       # After a repair, the next synthetic exam is up to five minutes away. Another page prevents this one, but does not end it.
       - alert: VigieCentreFailing
@@ -385,6 +398,7 @@ groups:
             Restore the service at {{ $labels.site }}.{{ range printf "vigie:cause{site=%q}" $labels.site | query | sortByLabel "cause" }}
             {{ .Labels.detail }} ({{ .Labels.cause }}).{{ end }}
           link: *link
+          second_link: *second_link
           runbook: ops/docs/runbook-alerts.md#vigiecentrefailing
       # Every node of a disagreement reports it.
       - alert: VigieNodeDamaged
@@ -398,6 +412,7 @@ groups:
             Repair the node at {{ $labels.site }}.{{ range printf "vigie:cause{site=%q}" $labels.site | query | sortByLabel "cause" }}
             {{ .Labels.detail }} ({{ .Labels.cause }}).{{ end }}{{ end }}
           link: *link
+          second_link: *second_link
           runbook: ops/docs/runbook-alerts.md#vigienodedamaged
       - alert: VigieDiskUnwritable
         expr: >-
@@ -409,6 +424,7 @@ groups:
             restart.{{ range printf "vigie:cause{site=%q}" $labels.site | query | sortByLabel "cause" }}
             {{ .Labels.detail }} ({{ .Labels.cause }}).{{ end }}
           link: *link
+          second_link: *second_link
           runbook: ops/docs/runbook-alerts.md#vigiediskunwritable
       # An urgent report for the same hospital has already paged.
       - alert: VigieHospitalLink
@@ -424,6 +440,7 @@ groups:
             {{- with printf "vigie:cause{establishment=%q,phone!=''}" $labels.establishment | query }}: {{ first . | label "phone" }}{{ end }}.
             {{ $labels.detail }} ({{ $labels.cause }}).
           link: *link
+          second_link: *second_link
           runbook: ops/docs/runbook-alerts.md#vigiehospitallink
       - alert: VigieImagesMissing
         expr: >-
@@ -435,6 +452,7 @@ groups:
             complete.{{ range printf "vigie:cause{cause=~'VigiePacs.*',pacs=%q}" $labels.pacs | query | sortByLabel "cause" }}
             {{ .Labels.detail }} ({{ .Labels.cause }}).{{ end }}
           link: *link
+          second_link: *second_link
           runbook: ops/docs/runbook-alerts.md#vigieimagesmissing
       # The duty head's pages. In the last two, each cause may concern another patient, so each one calls.
       - alert: VigieCentreAlone
@@ -447,6 +465,7 @@ groups:
             there.{{ range printf "vigie:cause{site=%q}" $labels.site | query | sortByLabel "cause" }}
             {{ .Labels.detail }} ({{ .Labels.cause }}).{{ end }}
           link: *link
+          second_link: *second_link
           runbook: ops/docs/runbook-alerts.md#vigiecentrealone
       - alert: VigiePhoneHospital
         expr: >-
@@ -457,6 +476,7 @@ groups:
             Phone {{ with or $labels.centre $labels.site }}the hospitals of {{ . }}{{ else }}{{ $labels.establishment }}{{ end }}
             {{- with $labels.phone }}: {{ . }}{{ end }}. {{ $labels.detail }} ({{ $labels.cause }}).
           link: *link
+          second_link: *second_link
           runbook: ops/docs/runbook-alerts.md#vigiephonehospital
       - alert: VigieStaffNeeded
         expr: >-
@@ -467,6 +487,7 @@ groups:
             Call in staff{{ with $labels.urgency }} for a {{ . }}{{ end }}{{ with $labels.site }} at {{ . }}{{ end }}.
             {{ $labels.detail }} ({{ $labels.cause }}).
           link: *link
+          second_link: *second_link
           runbook: ops/docs/runbook-alerts.md#vigiestaffneeded
 
   - name: vigie-recorded
@@ -611,7 +632,7 @@ groups:
       - alert: VigieDiskDamaged
         expr: >-
           sum by (site) (increase(vigie_storage_checksum_errors_total[1h])) > 0
-          or on (site) vigie_archive_damaged_records > 0
+          or on (site) max by (site) (vigie:problem{kind="records_damaged"})
         labels: {severity: ticket, team: oncall}
         annotations:
           summary: >-

@@ -4,7 +4,7 @@ import shutil
 from pathlib import Path
 
 from centres import line_is_cut, line_is_repaired
-from drill import At, Drill
+from drill import At, Drill, pages_of
 from federation import Trouble, wait_until
 from federation.cut import shorten_timers, wait_for_state
 from scene import BOTH_PHONES, CHECK, Scene, hospital_listens
@@ -29,7 +29,7 @@ def centre_is_cut_off(stage: Stage) -> None:
     """A centre is cut off (its timers are 10 s)."""
     wait_for_state(stage, CENTRE, "closed", every=1)
     # An Alertmanager does not page again for an alert that it has not yet reported as resolved.
-    alerts = ("VigieAwaitsConfirmation", "VigieWorksAlone")
+    alerts = pages_of("VigieWorksAlone")
     wait_until("the end of the last cut's pages", lambda: not any(
         stage.is_active(alert) or has_open_page(stage, alert) for alert in alerts), 180, every=1)
     line_is_cut(stage)

@@ -90,6 +90,11 @@ def archive_is_damaged(stage: Stage) -> None:
     stage.nodes["lyon"].start()
 
 
+def damage_is_listed(stage: Stage) -> None:
+    """The list of problems agrees with the alert."""
+    wait_until("the damage in the list", lambda: "records_damaged" in stage.http("bordeaux", "/metrics"), 60)
+
+
 DISKS = Scene("disks", ("lyon", "bordeaux", "marseille"), (
     (Drill("VigieDiskSlow", most_disks_are_slow, (
         At("marseille", "journalctl -u vigied | grep disk_slow"), disks_are_changed),
@@ -102,7 +107,7 @@ DISKS = Scene("disks", ("lyon", "bordeaux", "marseille"), (
            {"site": "marseille"}),
      Drill("VigieDiskFilling", disk_is_filled, (At("marseille", "df"), disk_is_freed), {"site": "marseille"},
            shorter={"10m": "1m"}),
-     Drill("VigieDiskDamaged", archive_is_damaged, REJOIN, {"site": "lyon"}, grows=90,
+     Drill("VigieDiskDamaged", archive_is_damaged, (damage_is_listed, *REJOIN), {"site": "lyon"}, grows=90,
            shorter={"[1h]": "[3m]"}, lasts=180),
      Drill("VigieArchiveDamaged", archive_is_damaged, (
          At("lyon", "journalctl -u vigied | grep archive_"),), {"site": "lyon"}, grows=90, lasts=120))),

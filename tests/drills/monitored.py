@@ -98,14 +98,15 @@ class Monitored(Stage):
         return time.time()
 
     def opens(self, link: str, site: str) -> bool:
-        """The link is to this centre's board, which is ready and has a valid certificate."""
+        """The link is to this centre's board, with a valid certificate. Only the last one may be unready."""
         if not link.startswith(self.board_url(site) + "/#federation?"):
             return False
         tls = ssl.create_default_context(cafile=self.path(site, "tls.pem"))
         try:
             web = tls.wrap_socket(self.net.connect(site, BOARD_PORT, 10),
                                   server_hostname=self.net.addresses[site])
-            return " 200 " in fetch(web, "/readyz")
+            is_last = not any(f"board-{other}" in self.running for other in SITES if other != site)
+            return " 200 " in fetch(web, "/" if is_last else "/readyz")
         except OSError:
             return False
 
@@ -124,6 +125,8 @@ class Monitored(Stage):
         if subject not in call["summary"] or text not in call["summary"]:
             self.faults.append(f"{alert} does not name {subject} {text}")
         others = [site for site in self.watched if site not in (subject, text)]
+        if not any(f"board-{site}" in self.running for site in others):
+            others = [subject]  # the only board left
         if call["severity"] == "page" and not any(self.opens(call["link"], site) for site in others):
             self.faults.append(f"{alert} {subject} links to no other working board")
 

@@ -90,6 +90,26 @@ def machines(stage: Monitored) -> None:
         stage.renew_certificate(site, 90)
 
 
+def majority(stage: Monitored) -> None:
+    """Two machines die, one after the other. Only the survivor's board can show the page."""
+    def lose(site: str) -> float:
+        for program in ("watch", "alertmanager", "prometheus", "board"):
+            stage.crash(program, site)
+        stage.nodes[site].kill()
+        return time.time()
+
+    stage.start()
+    stage.expect("oncall", "VigieNodeDown", "bordeaux", lose("bordeaux"))
+    since = lose("marseille")
+    for role in PHONES:
+        stage.expect(role, "VigieNoLeader", "", since, "marseille")
+    stage.expect("duty_head", "VigieCentreAlone", "lyon", since + 60)
+    stage.repaired = time.time()
+    for site in ("bordeaux", "marseille"):
+        stage.nodes[site].start()
+        stage.restart("board", site)
+
+
 def pagers(stage: Monitored) -> None:
     """An urgent report is undelivered while the engineer's webhook and the duty head's mail both fail."""
     password, refusal = Path(stage.path("password")), Path(stage.path("calls.refuse-oncall"))
@@ -132,7 +152,7 @@ def removal(stage: Monitored) -> None:
     time.sleep(30)
 
 
-OUTAGES = {one.__name__: one for one in (cut, machines, pagers, removal)}
+OUTAGES = {one.__name__: one for one in (cut, machines, majority, pagers, removal)}
 
 
 def play(name: str, bin_dir: str) -> bool:

@@ -36,6 +36,7 @@ TICKET_KINDS: dict[str, tuple[str, int, dict[str, str]]] = {
     'disk_filling': ('DiskFilling', 10, NICE), 'disk_slow': ('DiskSlow', 10, NICE),
     'link_fails': ('LinkFails', 2, DAX | {'reason': 'tls_failed'}), 'key_ends': ('KeyEnds', 0, {}),
     'board_certificate_ending': ('CertificateEnds', 0, NICE), 'gateway_down': ('PacsGatewayFails', 15, NICE),
+    'records_damaged': ('DiskDamaged', 0, NICE),
     'peer_refused': ('RemovedCentreRuns', 5, {'subject': 'gone'})}
 PAGES = 'ALERTS{severity="page",alertstate="firing",alertname!~"VigieNoLeader|VigieNodeDown"}'
 
@@ -86,11 +87,11 @@ class Scenario:
     def has_paged(self, count: int) -> 'Scenario':
         return self.counts(self.minutes[-1], f'count_over_time({PAGES}[1d])', count)
 
-    def says(self, alert: str, summary: str, link: str, **labels: str) -> 'Scenario':
+    def says(self, alert: str, summary: str, link: str, second_link: str = '', **labels: str) -> 'Scenario':
         self.case['alert_rule_test'].append({
             'alertname': alert, 'eval_time': f'{self.minutes[-1]}m', 'exp_alerts': [{
                 'exp_labels': {'severity': 'page', **labels},
-                'exp_annotations': {'summary': summary, 'link': f'https://{link}',
+                'exp_annotations': {'summary': summary, 'link': f'https://{link}', 'second_link': second_link,
                                     'runbook': f'ops/docs/runbook-alerts.md#{alert.lower()}'}}]})
         return self
 
@@ -130,6 +131,11 @@ def witnesses() -> Iterator[Scenario]:
            .lists('exam_waits', always, 'lyon').lists('duty_lost', always).fires(2, 'ExamWaits').has_paged(1))
     yield (Scenario("a removal ends the page", 2).lists('disk_full', range(2), scope='gone', centre='gone')
            .fires(1, 'DiskUnwritable').fires(2, 'DiskUnwritable', 0))
+    for name, up, pages in (('dead', 0, 1), ('removed', 'stale', 0), ('given another PACS', 1, 0)):
+        one = Scenario(f'a gateway is {name}', 4)
+        one.add('up', [1, 1] + [up] * 3, job='vigie-pacs', instance='gateway')
+        one.add('vigie_pacs_worklist_age_seconds', [1, 1, 'stale'], pacs='a', instance='gateway')
+        yield one.has_paged(pages)
     old = Scenario('a node of the previous release shows no repair', 9, dict.fromkeys(SITES, range(2, 99)))
     old.add('vigie_in_service', [1] * 10, site='old')
     yield old.lists('exam_waits', always).fires(9, 'StaffNeeded').fires(9, 'NoLeader', 0)
@@ -176,7 +182,13 @@ def links() -> Iterator[Scenario]:
            .says('VigieNoLeader',
                  'No service at pau. Hospitals must phone, unless their centre works alone. No '
                  'answer from lyon, nice: phone to ask whether the service continues there.',
-                 'lyon/#federation?alert=&subject=', team='both'))
+                 'lyon/#federation?alert=&subject=', 'https://pau/#federation', team='both'))
+    later = range(3, 99)
+    yield (Scenario('a survivor links to its own board', 5, {'lyon': cut, 'nice': later}, {'pau': later})
+           .says('VigieNoLeader',
+                 'No service at pau. Hospitals must phone, unless their centre works alone. No '
+                 'answer from lyon, nice: phone to ask whether the service continues there.',
+                 'pau/#federation?alert=&subject=', 'https://pau/#federation', team='both'))
     yield (Scenario("clinical pages have the phone number", 2, unserved={'lyon': always, 'pau': always})
            .lists('side_unacknowledged', always).lists('urgent_undelivered', always)
            .says('VigiePhoneHospital', 'Phone ch-dax: 05 58. A report may name the wrong side '

@@ -111,7 +111,8 @@ class Alerts(unittest.TestCase):
     def test_the_engineer_has_ten_pages_and_each_cause_raises_one_in_the_same_evaluation(self) -> None:
         pages = [alert for alert in self.alerts if alert['labels']['severity'] == 'page']
         self.assertLessEqual(len(pages), 14)
-        self.assertEqual(len({page['annotations']['link'] for page in pages}), 1)
+        for link in ('link', 'second_link'):
+            self.assertEqual(len({page['annotations'][link] for page in pages}), 1)
         self.assertLessEqual(sum(page['labels'].get('team') != 'clinical' for page in pages), 10)
         self.assertEqual([page for page in pages if page['alert'] in self.merged and 'for' in page], [])
         order = [rule.get('alert') or rule['record'] for rule in load('rules.yml')['groups'][0]['rules']]
