@@ -11,7 +11,7 @@ from pathlib import Path
 
 
 def make_certificate(stem: Path, address: str, days: int = 90) -> None:
-    """STEM.pem and STEM.key, self-signed. With negative days it has expired."""
+    """STEM.pem and STEM.key, self-signed. With 0 days it has expired."""
     request = subprocess.run(
         ["openssl", "req", "-new", "-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:P-256", "-noenc",
          "-subj", "/CN=test", "-addext", f"subjectAltName=IP:{address}", "-keyout", f"{stem}.key"],

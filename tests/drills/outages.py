@@ -69,7 +69,7 @@ def machines(stage: Monitored) -> None:
         exam(stage, "P1", "-e", hospital)
     work(stage, 2)
     signed = time.time()
-    ending, expired = stage.renew_certificate("lyon", 10), stage.renew_certificate("marseille", -1)
+    ending, expired = stage.renew_certificate("lyon", 10), stage.renew_certificate("marseille", 0)
     stage.expect("oncall", "VigieCentreFailing", "bordeaux", stage.crash("board", "bordeaux"), "is down")
     stage.expect("oncall", "VigieCentreFailing", "marseille", expired, "certificate")
     stage.expect("tickets", "VigieCertificateEnds", "lyon", ending)
