@@ -53,6 +53,7 @@ bool RegulatorView::wants(const Event& event) {
     case EventKind::exam_handed_over:
     case EventKind::procedure_changed:
     case EventKind::change_acked:
+    case EventKind::text_received:
     case EventKind::message_posted:
     case EventKind::messages_read:
     case EventKind::study_linked:

@@ -22,10 +22,12 @@ std::string_view name_of(Withheld value);
 
 /// @name Task
 struct TaskRow {
-  TaskKind task = TaskKind::none;         ///< @tracked
-  Role owner = Role::none;                ///< @tracked
-  UtcTime due_at;                         ///< @tracked
-  bool overdue = false;                   ///< @tracked
+  TaskKind task = TaskKind::none;  ///< @tracked
+  Role owner = Role::none;         ///< @tracked
+  UtcTime due_at;                  ///< @tracked
+  bool overdue = false;            ///< @tracked
+  /// A review of `new_texts`, for lack of a technologist. @sparse @tracked
+  bool only_new_text = false;
   std::optional<std::string> alert = {};  ///< @board @optional @ref Alert
   std::optional<bool> may_close = {};     ///< With `role`. @board @optional
   Extras extras = {};
@@ -98,6 +100,7 @@ struct ExamRow {
   /// `acquisition_partial`, `adopt_late`, `keep_late` and `unlink_study`. @board @optional
   std::optional<std::vector<Action>> actions;
   std::optional<std::string> name;  ///< What every screen calls the exam. @board @optional
+  std::optional<std::string> name_english;  ///< On English screens. @board @optional
   /// Added by `vigie` while the centre works alone: the exam's `changes` in `local`. @no_api
   std::optional<std::vector<std::string>> stored_changes;
   Extras extras;

@@ -41,6 +41,10 @@ Audience audience_of(Role role) {
 }
 
 Alert silenced(Alert alert) { return std::min(alert, Alert::notice); }
+/// A vital exam does not wait until the task of its referred text is overdue.
+Alert referral_alert(Alert alert, Urgency urgency) {
+  return std::min(alert, urgency == Urgency::p0 ? Alert::chime : Alert::notice);
+}
 Alert alarm_if_p0(Urgency urgency, Alert otherwise) {
   return urgency == Urgency::p0 ? Alert::alarm : otherwise;
 }
@@ -301,7 +305,16 @@ Alert EventAlerts::take(const Event& event) {
   if (is_alerted_to_cancels && answers_cancel_request(event) && !is_own) {
     return std::max(alert, Alert::notice);
   }
+  if (follows_referral(event)) return referral_alert(alert, event.urgency);
   return is_own ? silenced(alert) : alert;
+}
+
+/// The room announces a referral of late text (T56) directly before its task.
+bool EventAlerts::follows_referral(const Event& event) {
+  const std::pair now(event.exam, event.index);
+  const bool follows = std::exchange(referral_, std::nullopt) == now;
+  if (event.kind == EventKind::text_received && event.text == "referred") referral_ = now;
+  return follows;
 }
 
 bool EventAlerts::answers_cancel_request(const Event& event) {
@@ -337,7 +350,8 @@ Alert task_alert(TaskKind task, Urgency urgency, bool is_overdue, Role role) {
 Alert task_alert(const replies::TaskRow& task, Urgency urgency, Role role) {
   if (task.task == TaskKind::none) return Alert::notice;
   if (task.owner == Role::reader && audience_of(role) == Audience::regulation) return Alert::none;
-  return task_alert(task.task, urgency, task.overdue, role);
+  const Alert alert = task_alert(task.task, urgency, task.overdue, role);
+  return task.only_new_text && !task.overdue ? referral_alert(alert, urgency) : alert;
 }
 
 Alert request_alert(const ExamCard& request) {

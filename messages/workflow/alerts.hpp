@@ -3,6 +3,7 @@
 #pragma once
 
 #include <cstdint>
+#include <optional>
 #include <set>
 #include <string_view>
 #include <utility>
@@ -36,11 +37,13 @@ class EventAlerts {
  private:
   bool answers_cancel_request(const Event& event);
   bool is_repeated(const Event& event);
+  bool follows_referral(const Event& event);
 
   Role role_;
   PersonId self_;
   std::set<ExamId> cancel_requests_;
   std::pair<ExamId, LogIndex> last_unread_;
+  std::optional<std::pair<ExamId, LogIndex>> referral_;
 };
 
 /// For an open task of an exam of that urgency.

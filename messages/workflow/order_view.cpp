@@ -259,7 +259,8 @@ OrderView order_view(const replies::ExamDetail& exam, Language language) {
       std::ranges::count(exam.notes, name_of(Concern::hazard), &replies::NoteRow::text) >
       std::ranges::count(view.changed, Concern::hazard, concern_of_change);
   if ((exam.has(ExamFlag::unacked_change) && !exam.only_new_text) ||
-      exam.has(TaskKind::review_change))
+      (exam.has(TaskKind::review_change) &&
+       std::ranges::none_of(exam.tasks, &replies::TaskRow::only_new_text)))
     describe_stop(pending, view, lacks_record);
   view.changes = take_change_lines(view);
   return view;

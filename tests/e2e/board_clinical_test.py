@@ -96,8 +96,9 @@ class Rig(demo.Case):
         for label in labels:
             self.page.press(label, TIMEOUT)
 
-    def request(self, name: str, site: str = LYON, region: str = "abdomen_pelvis") -> str:
-        return str(self.api(HOSPITAL, site).ask("requests", {
+    def request(self, name: str, site: str = LYON, region: str = "abdomen_pelvis",
+                hospital: int = HOSPITAL) -> str:
+        return str(self.api(hospital, site).ask("requests", {
             "modality": "CT", "region": region, "urgency": "p1", "question": "Douleur", "allergy": "non",
             "phone": "04 92 11 22 33", "patient": {"name": name, "given": "Paul", "sex": "M"}})["exam"])
 
@@ -124,6 +125,42 @@ class Rig(demo.Case):
 
     def instructions(self) -> Any:
         return self.page.run("return document.querySelector('[data-purpose=instructions]')?.value")
+
+
+class AbsentTechnologist(Rig):
+    def test_the_regulator_reads_late_text_until_a_technologist_logs_in(self) -> None:
+        self.nodes = self.federation(LYON)
+        self.nodes.set_rules(protocol_ack="2 s")
+        self.nodes.start()
+        self.start_board(LYON)
+        exam, hospital, regulator = self.request("ABSENT"), self.api(HOSPITAL), self.api(REGULATOR)
+        (file,) = glob.glob(self.nodes.path("people", f"{COLLEAGUE}-*.toml"))
+        console = Screen(self.nodes, "regulate", person=pathlib.Path(file).stem)
+        self.addCleanup(console.end)
+        console.sees(exam)
+        regulator.do("claim", exam=exam)
+        regulator.do("accept", exam=exam, relevance="yes", protocol="ABDO-TDM v3", urgency="p1")
+        self.at(REGULATOR, host="regulator.localhost")
+        hospital.do("post_message", exam=exam, message="7", to="reader", text="Avait fini au déchocage")
+        self.sees("déchocage", "[data-region=review_change] [data-region=new-text]", "referred-text")
+        console.sees("+ Avait fini au déchocage")
+        self.press("Le protocole convient")
+        self.sees("Aucun manipulateur", "dialog")
+        self.page.type("Motif", "Lu")
+        self.press("Le protocole convient")
+        self.lacks("[data-region=review_change]")
+        self.assertNotIn("unacked_change", hospital.ask("exams/" + exam)["flags"])
+
+        self.at(TECHNOLOGIST)
+        self.sees("ABSENT")
+        hospital.do("post_message", exam=exam, message="8", to="reader", text="Arrive en brancard")
+        # The other hospital's text is sent later, so its referral is due after this exam's.
+        other = self.request("TEMOIN", hospital=OTHER_HOSPITAL)
+        regulator.do("claim", exam=other)
+        regulator.do("accept", exam=other, relevance="yes", protocol="ABDO-TDM v3", urgency="p1")
+        self.api(OTHER_HOSPITAL).do("post_message", exam=other, message="9", to="reader", text="En fauteuil")
+        console.sees("+ En fauteuil")
+        self.assertEqual(hospital.ask("exams/" + exam)["tasks"], [])
 
 
 class Workstations(Rig):
@@ -196,12 +233,25 @@ class Workstations(Rig):
         self.lacks("dialog")
         after = hospital.ask("exams/" + exam)
         self.assertEqual((after["state"], after["tasks"]), ("ACQUIRING", []))
-        counted = re.findall(r'text_acknowledgements_total.*feed="(.*?)".* 1\n',
-                             self.nodes.http(LYON, "/metrics"))
-        self.assertEqual(counted, ["ch-gap-ris"])
         hospital.do("post_message", exam=exam, message="8", to="reader", text="Allergie à l'iode")
         self.sees("iode", "[data-region=ack-change]", "late-hazard")
         self.assertEqual([one["task"] for one in hospital.ask("exams/" + exam)["tasks"]], ["review_change"])
+
+    def test_acknowledgements_are_counted_for_the_feed_that_sent_the_text(self) -> None:
+        regulator = self.api(REGULATOR)
+        with socket.create_connection(("127.0.0.1", self.nodes.port(LYON, "ch-gap-ris"))) as connection:
+            mllp.exchange(connection, ORDER.encode())
+            ordered, typed = regulator.ask("exams")["exams"][0]["exam"], self.request("SAISI")
+            for exam in ordered, typed:
+                regulator.do("claim", exam=exam)
+                regulator.do("accept", exam=exam, relevance="yes", protocol="ABDO-TDM v3", urgency="p1")
+            self.api(HOSPITAL).ask("requests/" + typed, {"question": "Vient avec sa fille"})
+            for note in "Perfusé", "Brancard":
+                change = ORDER.replace("|NW|", "|XO|").replace("|M1|", f"|M{len(note)}|")
+                mllp.exchange(connection, f"{change}\rNTE|1||{note}".encode())
+        counted = re.findall(r'text_acknowledgements_total.*feed="(.*?)".* ([1-9])\n',
+                             self.nodes.http(LYON, "/metrics"))
+        self.assertEqual(counted, [("ch-gap-ris", "1")])
 
     def test_the_consoles_record_the_checklist_and_show_late_text(self) -> None:
         exam = self.request("CONSOLE")

@@ -92,6 +92,8 @@ void check_stops(Check& check, const Exam& e) {
   check.expect(!e.late_text.is_only_change || is_unacked, "T56 late text is flagged", e);
   check.expect(stage_of(e) < ExamState::ready || e.late_text == LateText{},
                "T56 late text ends with the acquisition", e);
+  check.expect(!e.late_text.is_referred || has_task(e, TaskKind::review_change),
+               "T56 referred text is a task", e);
   const bool is_under_way = stage_of(e) >= ExamState::protocolled && !is_ended_unread(e.state);
   check.expect(!is_under_way || e.stops.unreviewed.empty() || has_task(e, TaskKind::review_change),
                "T44 after the protocol, an unreviewed stop is a task", e);

@@ -77,7 +77,8 @@ std::vector<replies::TaskRow> tasks_of(const View& v, const Exam& e) {
     tasks.push_back({.task = t.kind,
                      .owner = room::task_owner(e, t.kind),
                      .due_at = v.utc(t.due),
-                     .overdue = t.is_overdue});
+                     .overdue = t.is_overdue,
+                     .only_new_text = room::is_text_review(e, t.kind)});
   }
   return tasks;
 }

@@ -217,6 +217,7 @@ void RegulatorConsole::list_tasks() {
         any = true;
         emit("task", json_with(task, "exam", row.exam),
              row.exam + " : " + task_text(task, row.exam, phone, role_));
+        if (task.task == TaskKind::review_change) print_new_texts(row.id);
       }
     }
     if (!any) emit("empty", {}, "rien à faire");

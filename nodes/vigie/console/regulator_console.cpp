@@ -102,7 +102,7 @@ void RegulatorConsole::ring(const Event& event, Alert alert) {
   emit_number_to_call(event, role_);
   if (event.kind == EventKind::request_amended && event.card) {
     ExamCard card = *event.card;
-    if (card.unacked == Concerns::of(Concern::other)) {  // late text, which is no regulator's work
+    if (card.unacked == Concerns::of(Concern::other)) {  // late text, which is no stop
       card.flags = ExamFlag{static_cast<std::uint32_t>(card.flags) &
                             ~static_cast<std::uint32_t>(ExamFlag::unacked_change)};
     }
@@ -128,10 +128,21 @@ void RegulatorConsole::ring(const Event& event, Alert alert) {
       }
     });
   }
+  if (event.kind != EventKind::task_closed && event.text == name_of(TaskKind::review_change))
+    print_new_texts(event.exam);
   const bool is_about_question =
       event.kind == EventKind::info_overdue || event.kind == EventKind::info_provided;
   if (!is_about_question && event.text != name_of(TaskKind::unapproved_scan)) return;
   fetch_exam(event.exam, [this](const auto& exam) { tell_questions(exam); });
+}
+
+void RegulatorConsole::print_new_texts(ExamId id) {
+  fetch_exam(id, [this](const auto& exam) {
+    if (std::ranges::any_of(exam.tasks, &replies::TaskRow::only_new_text))
+      reviews_[exam.id] = exam.revision;
+    for (const std::string& text : exam.new_texts)
+      emit_event(exam.id, EventKind::text_received, text, exam.exam + " + " + on_one_line(text));
+  });
 }
 
 void RegulatorConsole::refresh_claimed(const Event& event) {

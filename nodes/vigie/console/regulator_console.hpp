@@ -31,6 +31,7 @@ class RegulatorConsole : public Console {
   void ring(const Event& event, Alert alert);
   /// Its hospital may ask for more meanwhile: what is accepted is as urgent as it is by then.
   void refresh_claimed(const Event& event);
+  void print_new_texts(ExamId id);
   /// A request that others, or time, took off the list or out of these hands. @return is it one?
   bool print_if_removed(const Event& event, bool is_given);
   /// It rings nobody: some hospitals tell of every examination of the house.

@@ -33,6 +33,21 @@ TEST(Alerts, TheDutyHeadSeesEveryHoldButAnAnnouncement) {
   EXPECT_EQ(alert_of(held, Role::duty_head), Alert::none);
 }
 
+TEST(Alerts, ReferredTextIsSilentUntilItIsOverdueAndSilencesNoStop) {
+  EventAlerts alerts(Role::regulator, user);
+  const Event task = event_about_exam(EventKind::task_opened, "review_change");
+  EXPECT_EQ(alerts.take(event_about_exam(EventKind::text_received, "referred")), Alert::none);
+  EXPECT_EQ(alerts.take(task), Alert::notice);
+  EXPECT_EQ(alerts.take(task), Alert::ring);
+  replies::TaskRow row;
+  row.task = TaskKind::review_change;
+  row.only_new_text = true;
+  EXPECT_EQ(task_alert(row, Urgency::p2, Role::regulator), Alert::notice);
+  EXPECT_EQ(task_alert(row, Urgency::p0, Role::regulator), Alert::chime);
+  row.overdue = true;
+  EXPECT_EQ(task_alert(row, Urgency::p2, Role::regulator), Alert::ring);
+}
+
 TEST(Alerts, ARequestForP0IsAnAlarmForAllWhoCanAct) {
   Event wish = event_about_exam(EventKind::urgency_set, "p1", Urgency::p1);
   EXPECT_EQ(alert_of(wish, Role::duty_head), Alert::none);

@@ -236,6 +236,7 @@ void Commands::operator()(const CloseTask& c) {
   may(true, {E::wrong_state, E::unauthorised});
   if (c.task == TaskKind::review_change || c.task == TaskKind::ack_change) {
     shown(*exam, c.revision);
+    exam->has_late_text = false;  // it may have been referred to the regulators
     if (exam->patient_changed) resend(c.exam, *exam, false);
   }
   may((exam->may & ended) != 0, {E::unknown_exam});

@@ -91,7 +91,7 @@ void adopt_final(Context& ctx, Exam& exam, const Exam& local, Report report) {
   if (exam.decisions.empty()) exam.decisions = local.decisions;
   exam.reserved_for = {};
   exam.reserved_until = {};
-  drop_late_text(exam);
+  drop_late_text(ctx, exam);
   if (has(local.flags, ExamFlag::unacked_change)) {
     set_flag(exam, ExamFlag::unacked_change, true);
     exam.stops.unacked = exam.stops.unacked | local.stops.unacked;

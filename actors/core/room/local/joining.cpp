@@ -315,7 +315,8 @@ void join_tasks(Context& ctx, Exam& exam, const Arrival& arrival) {
         (task.kind == TaskKind::urgency_asked && is_open(exam)) ||
         (task.kind == TaskKind::images_after_report && is_final(exam.state)) ||
         (task.kind == TaskKind::phone_preliminary && exam.state == ExamState::validated);
-    if (is_carried) open_task(ctx, exam, task.kind, ctx.rules().task);
+    if (is_carried && !is_text_review(local, task.kind))
+      open_task(ctx, exam, task.kind, ctx.rules().task);
   }
   if (has_task(local, TaskKind::review_change))
     exam.stops.unreviewed = exam.stops.unreviewed | local.stops.unreviewed;

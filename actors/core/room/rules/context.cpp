@@ -101,9 +101,9 @@ SessionId responsible_reader(const State& state, const Exam& exam) {
 }
 
 void enter(Context& ctx, Exam& exam, ExamState state) {
+  if (state != ExamState::held && state >= ExamState::ready) drop_late_text(ctx, exam);
   exam.state = state;
   if (state != ExamState::held) exam.held_from = ExamState::none;
-  if (state != ExamState::held && state >= ExamState::ready) drop_late_text(exam);
   exam.state_since = ctx.at;
   exam.reminders = 0;
 }

@@ -24,6 +24,8 @@ void update_children(Context& ctx, const Exam& parent, const Assessment& assessm
 void stop_exam(Context& ctx, Exam& exam, Concerns concerns);
 /// Call when the exam has just got its protocol: it is stopped for what no regulator has reviewed.
 void stop_if_unreviewed(Context& ctx, Exam& exam);
+/// Opens the task review_change, or notifies the regulators again if it is open.
+void request_review(Context& ctx, Exam& exam, Millis within);
 /// Before the protocol: opens the review_change task if reading the order would not be enough.
 void ask_review_if_needed(Context& ctx, Exam& exam);
 /// A regulator is shown the current order. That does not answer an open review_change task.

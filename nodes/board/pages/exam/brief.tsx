@@ -9,7 +9,7 @@ import {useDirectory, useExam} from '../common/queries';
 import {moment} from '../common/time';
 import type {Card, Exam, Note, Report, Row} from '../common/types';
 import {criticalText, Findings, protocolText, Side} from './facts';
-import {ExamNotes} from './history';
+import {ExamNotes, NewTexts} from './history';
 import {Studies} from './images';
 import {ChangedValues} from './order';
 import {ReportText} from './report_text';
@@ -114,7 +114,8 @@ function ChangeToReview({exam}: {exam: Exam}) {
   const protocol = protocolText(exam.protocol, useDirectory());
   return (
     <>
-      <ChangedValues exam={exam} />
+      {!exam.tasks.some((one) => one.only_new_text) && <ChangedValues exam={exam} />}
+      <NewTexts exam={exam} />
       {protocol && <p>{tr('order_line', tr('field_protocol'), protocol)}</p>}
     </>
   );

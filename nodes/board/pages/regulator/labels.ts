@@ -129,6 +129,10 @@ addTexts({
     'The hospital sees that P0 is not granted.',
   ],
   reg_keep_protocol: ['Le protocole convient', 'The protocol still fits'],
+  reg_read_text_how: [
+    'Aucun manipulateur de cet hôpital n’est connecté : vous confirmez à sa place avoir lu cette information.',
+    'No technologist of this hospital is logged in: you confirm in their place that you have read this information.',
+  ],
   reg_keep_protocol_how: [
     'Le manipulateur ou le lecteur doit encore confirmer qu’il a vu la modification.',
     'The technologist or the reader still has to acknowledge the change.',

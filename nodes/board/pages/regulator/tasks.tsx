@@ -98,10 +98,11 @@ function UrgencyAnswers(props: TodoProps) {
 function ChangeAnswers(props: TodoProps) {
   const {screen, todo, onDone} = props;
   if (isFinished(todo.row)) return <CloseTask label={tr('reg_change_seen')} {...props} />;
+  const how = todo.task.only_new_text ? 'reg_read_text_how' : 'reg_keep_protocol_how';
   return (
     <>
       <ExamActions screen={screen} exam={todo.row} names={['revise_protocol']} onDone={onDone} />
-      <CloseTask label={tr('reg_keep_protocol')} text={tr('reg_keep_protocol_how')} {...props} />
+      <CloseTask label={tr('reg_keep_protocol')} text={tr(how)} {...props} />
     </>
   );
 }

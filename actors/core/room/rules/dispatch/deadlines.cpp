@@ -6,6 +6,7 @@
 #include "actors/core/room/rules/context.hpp"
 #include "actors/core/room/rules/filing.hpp"
 #include "actors/core/room/rules/imaging.hpp"
+#include "actors/core/room/rules/late_text.hpp"
 #include "actors/core/room/rules/local_rules.hpp"
 #include "actors/core/room/rules/notices.hpp"
 #include "actors/core/room/rules/reports.hpp"
@@ -324,6 +325,7 @@ void fire(Context& ctx, ExamId id) {
   if (opening_due(exam) && exam.open_by <= ctx.at)
     open_task(ctx, exam, TaskKind::call_hospital, ctx.rules().task);
   escalate_notices(ctx, exam);
+  if (exam.late_text.refer_at && exam.late_text.refer_at <= ctx.at) refer_if_unattended(ctx, exam);
   const FedTime next_owner = next_owner_due(exam, ctx.rules());
   if (next_owner && next_owner <= ctx.at) message_waits(ctx, exam);
   const Deadline due = deadline_of(exam, ctx.directory());
@@ -334,7 +336,8 @@ void fire(Context& ctx, ExamId id) {
 
 FedTime next_due(const Exam& exam, const Directory& directory) {
   if (is_moved(exam)) return {};  // a change would need another import
-  const FedTime stage = is_open(exam) ? exam.guard_until : opening_due(exam);
+  const FedTime stage =
+      is_open(exam) ? earlier(exam.guard_until, exam.late_text.refer_at) : opening_due(exam);
   const FedTime own = earlier(stage, earlier(task_due(exam), cancel_due(exam, directory.rules)));
   const FedTime ledger =
       earlier(next_owner_due(exam, directory.rules), notices_due(exam, directory.rules));

@@ -7,6 +7,7 @@
 #include "actors/core/room/rules/filing.hpp"
 #include "actors/core/room/rules/imaging.hpp"
 #include "actors/core/room/rules/late_reports.hpp"
+#include "actors/core/room/rules/late_text.hpp"
 #include "actors/core/room/rules/local_rules.hpp"
 #include "actors/core/room/rules/lost_centres.hpp"
 #include "actors/core/room/rules/notices.hpp"
@@ -173,6 +174,7 @@ Answer on_close_task(Context& ctx, const CloseTask& command) {
     exam.reminders = stall_deferred;
   if (command.task == TaskKind::critical_result) set_flag(exam, ExamFlag::critical, false);
   if (command.task == TaskKind::identity) set_flag(exam, ExamFlag::other_patient, false);
+  if (command.task == TaskKind::review_change) ack_referred_text(ctx, exam, command.revision);
   if (command.task == TaskKind::ack_change) clear_unacked(exam);
   if (command.task == TaskKind::urgency_asked) set_flag(exam, ExamFlag::urgency_lowered, false);
   if (command.task == TaskKind::settle_late) settle_disputed_reports(ctx, exam);

@@ -119,8 +119,12 @@ void note_scan(Context& ctx, Exam& exam) {
   const Refusal no = check_scan(exam);
   // Some hospitals send their order only once the exam is done.
   if (!no || exam.request.images_complete || exam.timeline.front().index == ctx.index) return;
-  // A hospital that has only HL7 cannot acknowledge a note.
-  if (no->reason.why == Why::change_unacked && exam.late_text.is_only_change) return;
+  if (no->reason.why == Why::change_unacked && exam.late_text.is_only_change) {
+    // Text that comes with the start of the scan, or after it, could not have been read before.
+    if (exam.state == ExamState::protocolled && exam.late_text.since != ctx.index)
+      open_scan_task(ctx, exam, "réalisé sans que la dernière information de l'hôpital soit lue");
+    return;
+  }
   open_scan_task(ctx, exam,
                  no->reason.why == Why::change_unacked ? "réalisé sans que la modification soit vue"
                  : exam.protocol.empty()               ? "réalisé sans protocole"

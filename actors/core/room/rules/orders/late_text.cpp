@@ -1,6 +1,7 @@
 #include "actors/core/room/rules/late_text.hpp"
 
 #include <algorithm>
+#include <utility>
 
 #include "actors/core/room/rules/local_rules.hpp"
 #include "actors/core/room/rules/order_changes.hpp"
@@ -40,19 +41,67 @@ bool has_payload(const Exam& exam, const std::string& sealed) {
   return without_trailer(exam.request.sealed) == without_trailer(sealed);
 }
 
+bool is_technologist_for(const Exam& exam, const Person* person) {
+  return person && person->roles.contains(Role::technologist) &&
+         (!person->establishment || person->establishment == exam.request.establishment);
+}
+
+bool has_technologist_session(const Context& ctx, const Exam& exam) {
+  for (const auto& [id, slot] : ctx.state.sessions().slots()) {
+    const Session& session = slot.record;
+    if (session.live && session.role == Role::technologist &&
+        is_technologist_for(exam, ctx.directory().person(session.person)))
+      return true;
+  }
+  return false;
+}
+
+/// A technologist of the directory gets time to log in.
+Millis referral_delay(const Context& ctx, const Exam& exam) {
+  const auto may_ack = [&](const Person& person) { return is_technologist_for(exam, &person); };
+  return std::ranges::any_of(ctx.directory().people, may_ack) ? ctx.rules().protocol_ack : 1_s;
+}
+
+void refer_text(Context& ctx, Exam& exam) {
+  exam.late_text.is_referred = true;
+  // This event makes the task's event silent.
+  mention(ctx, exam, EventKind::text_received, "referred");
+  request_review(ctx, exam, ctx.rules().protocol_ack);
+}
+
+void end_referral(Context& ctx, Exam& exam) {
+  const bool has_own_task = is_text_review(exam, TaskKind::review_change);
+  exam.late_text.since = {};
+  exam.late_text.refer_at = {};
+  exam.late_text.is_referred = false;
+  if (has_own_task) close_task(ctx, exam, TaskKind::review_change);
+}
+
+bool has_new_stop(const Context& ctx, const Exam& exam) {
+  return std::ranges::any_of(
+      exam.timeline, [&](const auto& item) { return item.index == ctx.index && is_stop(item); });
+}
+
 void require_text_ack(Context& ctx, Exam& exam) {
   const bool is_first = !has(exam.flags, ExamFlag::unacked_change);
-  const auto is_new_stop = [&](const auto& item) {
-    return item.index == ctx.index && is_stop(item);
-  };
-  if (!is_first && std::ranges::any_of(exam.timeline, is_new_stop)) return;
+  if (!is_first && has_new_stop(ctx, exam)) return;
   if (is_first) {
     set_flag(exam, ExamFlag::unacked_change, true);
     exam.stops.unacked = Concerns::of(Concern::other);
     exam.late_text.is_only_change = true;
   }
   ++exam.stops.count;
-  record(ctx, exam, EventKind::text_received, is_first ? "first" : "").card = card_of(exam);
+  record(ctx, exam, EventKind::text_received).card = card_of(exam);
+}
+
+void schedule_referral(Context& ctx, Exam& exam, bool has_more) {
+  LateText& late = exam.late_text;
+  if (late.since && !has_more) return;
+  if (!late.since) late.since = ctx.index;
+  // The review of a stop shows the text that is pending with it.
+  if (!late.is_only_change && has_new_stop(ctx, exam)) return;
+  if (late.is_referred) return refer_text(ctx, exam);
+  if (!late.refer_at) late.refer_at = ctx.at + referral_delay(ctx, exam);
 }
 
 /// An exam in one of two rooms. What its staff have seen counts if the protocol is theirs.
@@ -100,8 +149,10 @@ void update_text_ack(Context& ctx, Exam& exam, bool has_more) {
                       stage_of(exam) >= ExamState::protocolled &&
                       is_injected_or_mr(exam, ctx.directory().protocol(exam.protocol));
   const bool is_flagged = has(exam.flags, ExamFlag::unacked_change);
+  if (!is_due) end_referral(ctx, exam);
   if (!is_due && late.is_only_change) return clear_unacked(exam);
   if (is_flagged ? has_more : is_due) require_text_ack(ctx, exam);
+  if (is_due) schedule_referral(ctx, exam, has_more);
 }
 
 void announce_unacked(Context& ctx, const Exam& exam) {
@@ -127,7 +178,27 @@ void join_late_text(Context& ctx, Exam& exam, const Exam& shared, const Exam& lo
   update_text_ack(ctx, exam, has_more);
 }
 
-void drop_late_text(Exam& exam) {
+void refer_if_unattended(Context& ctx, Exam& exam) {
+  exam.late_text.refer_at = {};
+  if (stage_of(exam) != ExamState::protocolled) return;
+  if (!has_technologist_session(ctx, exam)) return refer_text(ctx, exam);
+  exam.late_text.refer_at = ctx.at + ctx.rules().protocol_ack;
+}
+
+bool is_text_review(const Exam& exam, TaskKind task) {
+  return task == TaskKind::review_change && exam.late_text.is_referred &&
+         exam.stops.unreviewed.empty();
+}
+
+void ack_referred_text(Context& ctx, Exam& exam, std::uint32_t revision) {
+  if (!std::exchange(exam.late_text.is_referred, false) || revision == 0) return;
+  drop_late_text(ctx, exam);
+  if (!has(exam.flags, ExamFlag::unacked_change))
+    mention(ctx, exam, EventKind::change_acked).card = card_of(exam);
+}
+
+void drop_late_text(Context& ctx, Exam& exam) {
+  end_referral(ctx, exam);
   if (exam.late_text.is_only_change) clear_unacked(exam);
   exam.late_text = {};
 }

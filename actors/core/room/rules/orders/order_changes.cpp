@@ -95,15 +95,6 @@ void require_acknowledgement(Context& ctx, Exam& exam, Concerns concerns, std::s
   if (is_final(exam.state)) open_task(ctx, exam, TaskKind::ack_change, ctx.rules().task);
 }
 
-/// Each stop alerts the regulators, also while the task of an earlier one is open.
-void request_review(Context& ctx, Exam& exam) {
-  constexpr TaskKind task = TaskKind::review_change;
-  if (has_task(exam, task) && levels::assesses_changes(ctx.level())) {
-    mention(ctx, exam, EventKind::task_opened, std::string(name_of(task))).card = card_of(exam);
-  }
-  open_task(ctx, exam, task, ctx.rules().task);
-}
-
 void raise_stop(Context& ctx, Exam& exam, Concerns concerns,
                 const std::vector<ChangedValue>& changes) {
   if (concerns.empty()) return;
@@ -118,7 +109,8 @@ void raise_stop(Context& ctx, Exam& exam, Concerns concerns,
                          static_cast<std::uint8_t>(timeline_kind_of(concerns))});
   if (needs_acknowledgement(exam, concerns))
     require_acknowledgement(ctx, exam, concerns, std::move(names));
-  if (!exam.parent) request_review(ctx, exam);
+  exam.late_text.refer_at = {};  // this review shows the pending text too
+  if (!exam.parent) request_review(ctx, exam, ctx.rules().task);
 }
 
 /// Without an assessment, every changed value stops the exam.
@@ -172,7 +164,7 @@ void apply_late_change(Context& ctx, Exam& exam, const Request& newer, bool is_s
   const bool is_changed = change_and_stop(ctx, exam, newer, is_side_final, assessment);
   // An import can change a child exam directly. From level 10 on, only its parent is reviewed.
   if (is_changed && exam.parent && !levels::assesses_changes(ctx.level()))
-    request_review(ctx, exam);
+    request_review(ctx, exam, ctx.rules().task);
 }
 
 void announce_change(Context& ctx, Exam& exam, Impact impact) {
@@ -207,10 +199,18 @@ void stop_exam(Context& ctx, Exam& exam, Concerns concerns) {
 
 void stop_if_unreviewed(Context& ctx, Exam& exam) { stop_exam(ctx, exam, exam.stops.unreviewed); }
 
+void request_review(Context& ctx, Exam& exam, Millis within) {
+  constexpr TaskKind task = TaskKind::review_change;
+  if (has_task(exam, task) && levels::assesses_changes(ctx.level())) {
+    mention(ctx, exam, EventKind::task_opened, std::string(name_of(task))).card = card_of(exam);
+  }
+  open_task(ctx, exam, task, within);
+}
+
 void ask_review_if_needed(Context& ctx, Exam& exam) {
   if ((exam.stops.unreviewed & needing_a_call).empty() || has(exam.flags, ExamFlag::announced))
     return;
-  request_review(ctx, exam);
+  request_review(ctx, exam, ctx.rules().task);
 }
 
 void mark_shown(Exam& exam) {
@@ -225,6 +225,7 @@ void clear_unacked(Exam& exam) {
 
 bool has_changed_since(const Attempt& ctx, const Exam& exam, std::uint32_t revision) {
   if (!levels::assesses_changes(ctx.level()) || revision == 0) return false;
+  if (exam.late_text.is_referred) return revision != exam.stops.revision();
   std::int64_t oldest = exam.stops.revision();
   for (auto item = exam.timeline.rbegin(); item != exam.timeline.rend() && !is_stop(*item); ++item)
     oldest -= is_event(*item, EventKind::text_received);
@@ -287,7 +288,7 @@ Refusal check(const Attempt& ctx, const AckChange& command) {
 Answer on_ack_change(Context& ctx, const AckChange&) {
   Exam& exam = ctx.state.edit_exam(ctx.exam->id);
   clear_unacked(exam);
-  drop_late_text(exam);
+  drop_late_text(ctx, exam);
   Event& event = record(ctx, exam, EventKind::change_acked);
   event.card = card_of(exam);
   event.session = responsible_reader(ctx.state, exam);

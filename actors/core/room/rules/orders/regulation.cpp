@@ -100,7 +100,7 @@ Answer on_claim(Context& ctx, const Claim&) {
   exam.claimed_until = ctx.at + ctx.rules().claim_lease;
   if (exam.state == ExamState::in_regulation) return done(exam);  // a renewal
   mark_shown(exam);
-  drop_late_text(exam);
+  drop_late_text(ctx, exam);
   exam.regulator = ctx.by;
   exam.regulator_session = ctx.proposal.session;
   enter(ctx, exam, ExamState::in_regulation);
@@ -287,6 +287,7 @@ Answer on_revise_protocol(Context& ctx, const ReviseProtocol& command) {
   }
   close_task(ctx, exam, TaskKind::call_technologist);
   close_task(ctx, exam, TaskKind::review_change);
+  ack_referred_text(ctx, exam, command.revision);
   note(ctx, exam, EventKind::protocol_revised, command.reason);
   if (levels::keeps_added_texts(ctx.level())) exam.instructions = command.instructions;
   set_protocol(ctx, exam, *protocol);

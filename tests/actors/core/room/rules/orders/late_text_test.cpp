@@ -92,11 +92,94 @@ TEST(LateText, CountsFromTheClaimAndFromLevelEleven) {
   }
 }
 
-TEST(LateText, CostsAHospitalWithOnlyHl7NoTaskAndTheReaderNothing) {
-  Night night;
+TEST(LateText, GoesToTheRegulatorsExactlyWhenNoTechnologistIsLoggedIn) {
+  enum Staff { unlisted, absent, logged_in };
+  for (const Staff staff : {unlisted, absent, logged_in}) {
+    for (const TextRoute route : text_routes) {
+      Directory directory = three_centres();
+      for (Person& one : directory.people) {
+        if (staff == unlisted && one.id == p_technologist)
+          one.roles = Set<Role>::of(Role::requester);
+      }
+      Night night(directory);
+      const ExamId exam = night.accepted(night.submit("A1"));
+      if (staff == logged_in) ack_text(night, exam);
+      send_text(night, exam, route);
+      night.wait(1_s);
+      EXPECT_EQ(has_task(night.exam(exam), TaskKind::review_change), staff == unlisted);
+      night.wait(directory.rules.protocol_ack);
+      EXPECT_EQ(has_task(night.exam(exam), TaskKind::review_change), staff != logged_in);
+    }
+  }
+}
+
+ExamId referred_exam(Night& night) {
   const ExamId exam = night.accepted(night.submit("A1"));
   send_text(night, exam, TextRoute::assessed);
+  night.wait(3_min);
+  EXPECT_TRUE(is_text_review(night.exam(exam), TaskKind::review_change));
+  return exam;
+}
+
+TEST(LateText, AReferralNeedsOneAcknowledgementOfAllTheText) {
+  for (int way = 0; way < 3; ++way) {
+    Night night;
+    const ExamId exam = referred_exam(night);
+    const auto ack = [&](std::uint32_t shown) {
+      if (way == 0) return ack_text(night, exam, shown);
+      if (way == 1)
+        return night.regulator().say(ReviseProtocol{exam, "TDM v1", "r", {}, shown}).code;
+      return night.regulator().say(CloseTask{exam, TaskKind::review_change, "r", shown}).code;
+    };
+    const std::uint32_t before = night.exam(exam).stops.revision();
+    send_text(night, exam, TextRoute::message);
+    EXPECT_EQ(ack(before), Errc::stale);
+    EXPECT_EQ(ack(before + 1), Errc::ok);
+    night.wait(3_min);
+    EXPECT_TRUE(night.exam(night.complete(exam)).tasks.empty());
+  }
+}
+
+TEST(LateText, ClosingAReferralWithoutARevisionLeavesTheTextToTheTechnologist) {
+  Night night;
+  const ExamId exam = referred_exam(night);
+  EXPECT_EQ(night.regulator().say(CloseTask{exam, TaskKind::review_change, "r"}).code, Errc::ok);
+  EXPECT_FALSE(starts_scan(night, exam));
+}
+
+TEST(LateText, AReferralAndAStopDoNotAnswerEachOther) {
+  for (const bool is_reviewed : {false, true}) {
+    Night night;
+    const ExamId exam = referred_exam(night);
+    Amend hazard{night.request("A1"), "XO"};
+    hazard.assessment.add(Impact::stop, Concern::hazard);
+    night.node(marseille, hazard);
+    EXPECT_FALSE(is_text_review(night.exam(exam), TaskKind::review_change));
+    if (is_reviewed) {
+      night.regulator().say(CloseTask{exam, TaskKind::review_change, "r"});
+      EXPECT_EQ(night.exam(exam).stops.unacked, Concerns::of(Concern::hazard));
+      send_text(night, exam, TextRoute::message);
+      night.wait(3_min);
+    } else {
+      EXPECT_EQ(ack_text(night, exam), Errc::ok);
+    }
+    EXPECT_TRUE(has_task(night.exam(exam), TaskKind::review_change));
+  }
+}
+
+TEST(LateText, AScanThatIsReportedBeforeAnyoneReadItOpensOneTask) {
+  Night night;
+  const Exam& exam = night.exam(night.complete(referred_exam(night)));
+  ASSERT_EQ(exam.tasks.size(), 1u);
+  EXPECT_EQ(exam.tasks[0].kind, TaskKind::unapproved_scan);
+}
+
+TEST(LateText, AfterTheStartItCostsNoTaskAndTheReaderNothing) {
+  Night night;
+  const ExamId exam = night.accepted(night.submit("A1"));
   EXPECT_EQ(night.node(marseille, AcquisitionStarted{{exam, {}}}).code, Errc::ok);
+  send_text(night, exam, TextRoute::assessed);
+  night.wait(3_min);
   night.node(marseille, AcquisitionComplete{{exam, {}}, {}, {}, 10});
   for (const TextRoute route : text_routes) send_text(night, exam, route);
   EXPECT_FALSE(has(night.exam(exam).flags, ExamFlag::unacked_change));
