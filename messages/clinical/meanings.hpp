@@ -25,7 +25,7 @@ inline constexpr std::string_view list_names[] = {
     "limit of creatinine", "limit of creatinine in women", "limit of low creatinine",
     "limit of high creatinine", "limit of filtration", "limit of high filtration",
     "limit of severity", "limit of negative hCG", "limit of positive hCG",
-    "limit of youngest pregnancy", "limit of oldest pregnancy",
+    "limit of youngest pregnancy", "limit of oldest pregnancy", "limit of unitless creatinine",
     // Procedures and sides.
     "modality", "modality field", "modality name", "part", "vascular", "contrast", "side",
     "short side", "side acronym", "paired part", "no side", "position", "before a letter",

@@ -61,8 +61,10 @@ Measured graded_creatinine(const Quantity& stated, Patient patient) {
   if (value < low.value || value > high.value) return {Grade::possible, 0, {low.line, high.line}};
   Measured out = graded_ratio(value, limit.value, stated.comparator == Sense::above,
                               stated.comparator == Sense::below);
-  if (stated.unit == nullptr && stated.value <= limit.value)
+  if (stated.unit == nullptr && stated.value <= limit.value) {
     out.grade = std::clamp(out.grade, Grade::unclear, Grade::possible);
+    out.rules.insert(limit_row("limit of unitless creatinine").line);
+  }
   out.rules.insert(limit.line);
   return out;
 }

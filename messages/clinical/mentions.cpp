@@ -162,6 +162,17 @@ std::size_t later_value_end(Terms terms, std::size_t end, Patient patient) {
   return end;
 }
 
+/// "Créat 71" is the usual way to write a normal result, unless an unknown unit follows.
+bool is_in_usual_unit(Terms terms, const Term& next) {
+  const LexiconRow& least = *lexicon().row_of("limit of unitless creatinine");
+  for (std::size_t at = 0; at < terms.size(); ++at) {
+    if (terms[at].is(Sense::number) && !term_at(terms, at + 1).is(Sense::unit) &&
+        thousandths_of(terms[at].word) < least.value)
+      return false;
+  }
+  return !next.is(Sense::other) || is_listed("other test", next.word);
+}
+
 Hazard read_mention(HazardKind kind, Terms all, std::size_t first, std::size_t end,
                     Patient patient) {
   const Terms terms = all.subspan(first, end - first);
@@ -170,10 +181,8 @@ Hazard read_mention(HazardKind kind, Terms all, std::size_t first, std::size_t e
   out.grade = Grade::absent;
   out.is_mention = true;
   add_result({}, terms, patient, out);
-  // "Créat 71" is the usual way to write a normal result, unless an unknown unit follows.
-  const Term& next = term_at(all, end);
   if (out.grade == Grade::unclear && out.renal_percent > 0 &&
-      (!next.is(Sense::other) || is_listed("other test", next.word)))
+      is_in_usual_unit(terms, term_at(all, end)))
     out.grade = Grade::absent;
   if (has_unread_measure(all, first, end, patient)) raise_to(out, Grade::unclear);
   add_named(terms, out);

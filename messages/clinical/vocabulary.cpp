@@ -59,6 +59,8 @@ std::vector<Term> terms_of(std::string_view text) {
     const PhraseMatch match = lexicon().match("term", Tokens(tokens).subspan(at));
     const LexiconRow& row = match ? *match.row : unlisted;
     at += match ? match.length : 1;
+    // The number in "Cr 310" identifies the measure, and is also its value.
+    if (row.sense == Sense::measure && match.length > 1 && tokens[at - 1].is_number()) --at;
     out.push_back({!match && first.is_number() ? Sense::number : row.sense, row.kind, row.name,
                    row.is_severe, first.text, first.begin, tokens[at - 1].end, Stance::affirmed,
                    match.row});

@@ -178,6 +178,9 @@ constexpr Wordings in_free_text[] = {
     {implant, present, "pas de contrôle du pacemaker"},
     {isolation, absent, "isolement social|contact avec un chien"},
     {isolation, present, "Toux, isolement air|Isolement : oui"},
+    {renal, absent, "créat 70|Cr 70|créat 48 µmol/L|CR anormal|CR à faxer|CR 2019"},
+    {renal, unclear, "créat 48|Cr à 59|créat 9"},
+    {renal, severe, "Cr 310|cr=310|Cr : 40 mg/L"},
     // Prose, misspellings and units.
     {renal, severe,
      "sa créatininémie s'élevait à 52 mg/l|cretinine 300|créatinémie de 6 mg/dl|"
