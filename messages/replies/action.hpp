@@ -132,6 +132,7 @@ struct Action {
 struct Risk {
   std::string code;  ///< A label of the group `context`, such as `allergy` or `answer`.
   std::string text;
+  std::string text_english = {};  ///< With Vigie's own words in English. @sparse
 };
 
 /// A question to the hospital, and its answer.

@@ -46,7 +46,8 @@ struct SearchRow {
   std::optional<SentAs> local;      ///< Only in a local room: how its report is sent. @tracked
   std::optional<bool> uncertain;    ///< With `priors_of`: it may be another patient's. @tracked
   std::optional<Withheld> withheld;
-  std::optional<std::string> name;  ///< What every screen calls the exam. @board @optional
+  std::optional<std::string> name;          ///< What every screen calls the exam. @board @optional
+  std::optional<std::string> name_english;  ///< On English screens. @board @optional
   Extras extras;
 };
 

@@ -8,10 +8,12 @@
 
 namespace vigie::presentation {
 
-std::string exam_name(Modality modality, Region region, std::string_view procedure) {
+std::string exam_name(Modality modality, Region region, std::string_view procedure,
+                      Language language) {
   const std::string words = hl7::procedure_words(procedure);
-  const std::string technique = label(Group::modality, name_of(modality));
-  const std::string part = region == Region::unknown ? "" : label(Group::region, name_of(region));
+  const std::string technique = label(Group::modality, name_of(modality), language);
+  const std::string part =
+      region == Region::unknown ? "" : label(Group::region, name_of(region), language);
   std::string kind = support::join_filled({technique, part}, " ");
   if (words.empty()) return kind;
   const clinical::Procedure worded = clinical::completed({.code = {}, .wording = words});

@@ -22,7 +22,8 @@ std::vector<replies::Risk> risks_from(Grade least, const hl7::Sealed& payload, A
   std::vector<replies::Risk> risks;
   for (const clinical::Hazard& one : hazards) {
     if (one.grade < least) continue;
-    risks.push_back({std::string(hl7::code_of(one.kind)), statement_of(one)});
+    risks.push_back({std::string(hl7::code_of(one.kind)), statement_of(one),
+                     sentence_of(hl7::item_of(one, payload), Language::english)});
   }
   return risks;
 }

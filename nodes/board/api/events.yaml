@@ -159,6 +159,7 @@ x-additions:
       flags: {type: array, items: {type: string, example: critical}}
       alert: {$ref: Alert, description: "For a regulator: `alarm` if the request is P0 or was asked as such."}
       name: {type: string, description: As in an exam.}
+      name_english: {type: string, description: As in an exam.}
       unacked: {type: array, items: {type: string, example: hazard}, description: As in an exam.}
       order: {$ref: OrderView}
       cautions: {type: array, items: {$ref: Risk}, description: As in an exam.}

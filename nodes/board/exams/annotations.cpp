@@ -23,7 +23,7 @@ void annotate_row(const ExamAnnotator& asker, replies::ExamRow& row,
   const Role role = asker.role;
   const presentation::Situation situation{row,        details, asker.directory,
                                           asker.user, role,    asker.has_local_room};
-  row.name = presentation::exam_name(row);
+  presentation::set_exam_names(row);
   row.allows = presentation::allowed_commands(situation, asker.roles);
   if (role != Role::none) {
     row.actions = presentation::valid_actions(situation);
@@ -59,6 +59,7 @@ void annotate_card(Json& json, const ExamCard& card) {
   json.erase("unacked");
   for (const Concern one : list_of(card.unacked)) json["unacked"].push_back(name_of(one));
   json["name"] = presentation::exam_name(card);
+  json["name_english"] = presentation::exam_name(card, Language::english);
   json["order"] = replies::to_json(presentation::bilingual_order(card));
   json["cautions"] = replies::to_json(presentation::cautions_of(card.sealed, card.age_class));
 }

@@ -48,7 +48,7 @@ WebAnswer exam_list_answer(const WebRequest& request, const ExamAnnotator& annot
   auto list = replies::read<replies::ExamList>(reply);
   list.now = utc_now();
   if (request.value("sort").ends_with("name")) {  // otherwise only the rows of the page need one
-    for (replies::ExamRow& row : list.exams) row.name = presentation::exam_name(row);
+    for (replies::ExamRow& row : list.exams) presentation::set_exam_names(row);
   }
   const auto arranged =
       arrange_exams(list, {request.value("sort"), request.value("page"), request.value("size")});
@@ -143,7 +143,7 @@ void search_exams(const Call& call) {
   call.ask_raw(*query, [](const Call& resumed, const QueryReply& found) {
     if (found.code != Errc::ok) return resumed.refuse({found.code, found.json});
     auto results = replies::read<replies::SearchResults>(Json::parse(found.json, nullptr, false));
-    for (replies::SearchRow& row : results.exams) row.name = presentation::exam_name(row);
+    for (replies::SearchRow& row : results.exams) presentation::set_exam_names(row);
     resumed.answer_text(replies::json_text(results));
   });
 }

@@ -133,6 +133,8 @@ TEST(ExamName, AddsToTheHospitalsWordingOnlyWhatItLacks) {
            {"Scanner du genou", "TDM thorax (Scanner du genou)"}}) {
     EXPECT_EQ(exam_name(Modality::ct, Region::chest, procedure), name);
   }
+  EXPECT_EQ(exam_name(Modality::ct, Region::head, "IRM tête", Language::english),
+            "CT head (IRM tête)");
 }
 
 TEST(ReportView, TheConclusionAndAKeptAddendumComeFirst) {

@@ -46,6 +46,13 @@ struct Risks : ::testing::Test {
   ExamId exam;
 };
 
+TEST_F(Risks, VigiesOwnWordsFollowTheScreen) {
+  order({{.code = "pregnancy", .text = "Oui", .time = "20260314"}});
+  const replies::Risk risk = risks_of(details()).at(0);
+  EXPECT_EQ(risk.text, "Oui, le 14/03/2026");
+  EXPECT_EQ(risk.text_english, "Yes, on 14/03/2026");
+}
+
 TEST_F(Risks, AnOrdinaryOrderHasNone) {
   order({{"question", "Embolie ?"},
          {"allergy", "Pas d’allergie connue"},

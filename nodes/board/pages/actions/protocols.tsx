@@ -2,7 +2,7 @@
 // The rules are in messages/workflow, which the console uses too.
 
 import type {Protocol} from '../common/api_types';
-import {addTexts, hasText, modalityText, tr} from '../common/labels';
+import {addTexts, hasText, language, modalityText, tr} from '../common/labels';
 import type {ProtocolAdvice} from '../common/types';
 import {Icon} from '../design/icons';
 
@@ -74,8 +74,8 @@ export function RiskList({risks: {title, items}}: {risks: Risks}) {
       <b>{title}</b>
       {items.map((one, i) => (
         <p key={i}>
-          {`${tr('context_' + one.code)} : `}
-          <b className="warn">{one.text}</b>
+          {tr('order_line', tr('context_' + one.code), '')}
+          <b className="warn">{(language() === 'en' && one.text_english) || one.text}</b>
         </p>
       ))}
     </div>

@@ -44,13 +44,7 @@ export function clinicalFieldsOf(exam: Exam): Form {
       .map((one) => one.text)
       .join(code === 'question' ? '\n' : ' ; ');
   const form = Object.fromEntries(texts.concat('creatinine').map((code) => [code, textOf(code)]));
-  const measured = /^(\S+) (\S+|\(.*\))$/.exec(form.creatinine);
-  const unit = measured && units.find((one) => one.toLowerCase() === measured[2].toLowerCase());
-  if (measured && (unit || /^\(unit/.test(measured[2]))) {
-    form.creatinine = measured[1];
-    form.creatinine_unit = unit || '';
-  } else if (form.creatinine) {
-    form.creatinine_unit = '';
-  }
+  // The text has its own unit, and the next value may be in the same one: none is assumed.
+  if (form.creatinine) form.creatinine_unit = '';
   return {...form, side: exam.side ?? ''};
 }

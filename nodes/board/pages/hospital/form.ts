@@ -30,8 +30,8 @@ export const kinds = [
 /** An order is stored in French, like the report that repeats it. Screens translate these wordings. */
 const wordings = (kind: string): string[] => words['hospital_ask_' + kind] ?? [''];
 
-/** What is typed into these is added to what the request has. */
-export const addedFields = ['question', 'history', 'allergy', 'implant'];
+/** These start empty, beside what the request has. A creatinine replaces it, and the others add to it. */
+export const addedFields = ['question', 'history', 'allergy', 'implant', 'creatinine'];
 
 /** The request of an exam, to add to it. */
 export function formOf(exam: HospitalExam): Form {

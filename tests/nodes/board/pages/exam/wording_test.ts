@@ -22,15 +22,14 @@ function inEnglish(check: () => void) {
   }
 }
 
-const named = (name: string, procedure = '') => examName({name, procedure, modality: 'CT', region: 'head'});
+const named = (name: string, procedure = '', name_english?: string) =>
+  examName({name, procedure, name_english});
 
 test('only the words that Vigie gave an exam follow the screen', () => {
-  assert.equal(named('TDM tête'), 'TDM tête');
+  assert.equal(named('TDM tête', '', 'CT head'), 'TDM tête');
   assert.equal(named('CT stroke', '^CT stroke^L'), 'Scanner AVC');
   inEnglish(() => {
-    assert.equal(named('TDM tête'), 'CT head');
-    assert.equal(named('TDM tête', 'A1^TDM tête^CCAM'), 'TDM tête');
-    assert.equal(named('TDM tête (IRM tête)', 'IRM tête'), 'CT head (IRM tête)');
+    assert.equal(named('TDM tête', '', 'CT head'), 'CT head');
     assert.equal(named('Scanner AVC', 'A2^Scanner AVC'), 'Scanner AVC');
     assert.equal(named('Scanner AVC', '^Scanner AVC^L'), 'CT stroke');
   });
