@@ -135,7 +135,7 @@ void Host::apply(Now now, const std::vector<LogEntry>& entries) {
     presence_.turn_keys(service_.mode());
   }
   failpoint(Failpoint::apply_after);
-  event_counts_.count(effects.events, room().directory(), shell_.settings);
+  event_counts_.count(effects.events);
   const bool is_redated =
       std::ranges::count(effects.events, EventKind::clock_corrected, &Event::kind) > 0;
   batches_.publish(from, effects);

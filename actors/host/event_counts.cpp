@@ -8,8 +8,7 @@ EventCounts::EventCounts(telemetry::RoomMetrics& metrics) : metrics_(metrics) {
   }
 }
 
-void EventCounts::count(const std::vector<Event>& events, const Directory& directory,
-                        const HostSettings& settings) {
+void EventCounts::count(const std::vector<Event>& events) {
   for (const Event& event : events) {
     counters_[static_cast<std::size_t>(event.kind)]->add();
     switch (event.kind) {
@@ -30,12 +29,6 @@ void EventCounts::count(const std::vector<Event>& events, const Directory& direc
         break;
       default:
         break;
-    }
-    if (event.kind == EventKind::text_received && event.text == "first") {
-      const Establishment* hospital = directory.establishment(event.hospital);
-      const auto feed = settings.hospital_feeds.find(hospital ? hospital->name : "");
-      metrics_.text_acknowledgements.of(feed == settings.hospital_feeds.end() ? "" : feed->second)
-          .add();
     }
     const bool offered = event.kind == EventKind::read_offered ||
                          (event.kind == EventKind::read_accepted && event.text != "resumed");

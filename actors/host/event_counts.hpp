@@ -4,7 +4,6 @@
 #include <array>
 
 #include "actors/core/room/room.hpp"
-#include "actors/host/base/ports.hpp"
 #include "ops/telemetry/node_metrics.hpp"
 
 namespace vigie::actors {
@@ -12,8 +11,7 @@ namespace vigie::actors {
 class EventCounts {
  public:
   explicit EventCounts(telemetry::RoomMetrics& metrics);
-  void count(const std::vector<Event>& events, const Directory& directory,
-             const HostSettings& settings);
+  void count(const std::vector<Event>& events);
 
  private:
   telemetry::RoomMetrics& metrics_;

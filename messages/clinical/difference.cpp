@@ -169,12 +169,8 @@ void KnownTexts::add(std::string_view text) {
 }
 
 bool KnownTexts::is_new(std::string_view text) const {
-  // Both parts of a cut text are long: a short ending may be "retirée" or ": non".
-  constexpr std::size_t cut_bytes_min = 24;
   std::string rest = comparable_text(text);
   for (const auto& [size, one] : by_size_) {
-    const bool may_be_cut = rest.size() >= cut_bytes_min && size >= rest.size() + cut_bytes_min;
-    if (may_be_cut ? one.starts_with(rest) : one == rest) return false;
     if (const auto at = rest.find(one); at != rest.npos) rest.replace(at, size, " ");
   }
   return rest != " ";

@@ -81,7 +81,8 @@ std::optional<Difference> added_by(const Hazard& hazard, const KnownHazards& kno
 /// Without case, accents, spacing and punctuation, but with dates, "+", "?" and other alphabets.
 std::string comparable_text(std::string_view text);
 
-/// A system may join the texts of several fields, or cut one short.
+/// A system may join the texts of several fields. Part of a text is new: the rest may have denied
+/// it.
 class KnownTexts {
  public:
   void add(std::string_view text);

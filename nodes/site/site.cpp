@@ -242,9 +242,6 @@ Result<void> Site::Parts::start_room() {
   host.complete_order = hospital::complete_order;
   host.compare_with_twins = hospital::compare_with_twins;
   host.missing_facts = hospital::missing_facts;
-  for (const auto& feed : settings.feeds) {
-    for (const auto& name : feed.establishments) host.hospital_feeds.emplace(name, feed.name);
-  }
   host.snapshot_log_entries = settings.limits.snapshot_every;
   // Who wants fewer snapshots than by default lets the log weigh more by as much.
   host.snapshot_log_bytes *= std::max<std::uint64_t>(

@@ -216,10 +216,6 @@ struct RoomMetrics : MetricGroup {
   /// The digest's low 48 bits (design D1), which a double holds exactly: compare sites only where
   /// state_digest_index is equal. No label carries it, as each value would be a new series.
   void set_digest(LogIndex index, const Bits128& digest);
-  Labelled<Counter> text_acknowledgements =
-      counters("vigie_feed_text_acknowledgements_total",
-               "Acknowledgements asked for new text alone, by the hospital's first feed here",
-               "feed", labels_.feeds);
   Gauge& digest = gauge("vigie_state_digest_low48", "Low 48 bits of the state's digest");
   Gauge& digest_index = gauge("vigie_state_digest_index", "Log index of state_digest_low48");
   Gauge& apply_halted = gauge("vigie_apply_halted", "1 while this node is halted at a log entry");
@@ -382,6 +378,10 @@ struct DoorMetrics : MetricGroup {
   Labelled<Counter> feed_unconcerned =
       counters("vigie_feed_unconcerned_total",
                "Acknowledged HL7 messages that concern no known exam", "feed", labels_.feeds);
+  Labelled<Counter> text_acknowledgements =
+      counters("vigie_feed_text_acknowledgements_total",
+               "Acknowledgements asked for only because of new text in an HL7 message", "feed",
+               labels_.feeds);
   Labelled<Counter> feed_slowed = counters(
       "vigie_feed_slowed_total",
       "HL7 messages that waited because their feed had too many under way", "feed", labels_.feeds);

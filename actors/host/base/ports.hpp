@@ -4,7 +4,6 @@
 
 #include <cstdint>
 #include <functional>
-#include <map>
 #include <memory>
 #include <optional>
 #include <string>
@@ -60,7 +59,6 @@ struct HostSettings {
   std::function<std::vector<Amend>(const room::State&, const room::State& other, EstablishmentId,
                                    const std::vector<std::string>& patients)>
       missing_facts;
-  std::map<std::string, std::string> hospital_feeds = {};  ///< the first of each, for metrics
   Millis site_unreachable = 2_s;
   std::size_t snapshot_log_bytes = 8 * 1024 * 1024;  ///< log that makes a snapshot due, at least
   std::uint64_t snapshot_log_entries = UINT64_MAX;   ///< so many do too, however small they are

@@ -186,8 +186,9 @@ void merge_items(std::vector<ContextItem>& known, const std::vector<ContextItem>
   }
   const auto kept = static_cast<std::ptrdiff_t>(out.size());
   for (const ContextItem& newer : incoming) {
-    const bool is_known = std::any_of(out.begin(), out.begin() + kept,
-                                      [&](const ContextItem& old) { return is_about(old, newer); });
+    const bool is_known = std::any_of(out.begin(), out.begin() + kept, [&](const ContextItem& old) {
+      return is_about(old, newer) && (!is_free_text(old.code) || old.text == newer.text);
+    });
     if (!is_known && has_value(newer)) {
       out.push_back(newer);
     }

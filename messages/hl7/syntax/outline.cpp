@@ -8,6 +8,14 @@
 namespace vigie::hl7 {
 namespace {
 
+void add_patient_numbers(Outline& out, std::string_view field, const Separators& separators) {
+  constexpr int numbers_max = 8;
+  for (int i = 1; i <= numbers_max && std::ssize(out.patient_numbers) < numbers_max; ++i) {
+    const auto number = piece(piece(field, separators.repetition, i), separators.component, 1);
+    if (!number.empty()) out.patient_numbers.emplace_back(number.substr(0, limits::name_bytes));
+  }
+}
+
 void add_to_outline(Outline& out, std::string_view line, const Separators& separators) {
   const auto value = [&](int field) {
     constexpr std::size_t bytes_max = 64;
@@ -18,6 +26,8 @@ void add_to_outline(Outline& out, std::string_view line, const Separators& separ
   };
   const std::string_view name = piece(line, separators.field, 1);
   if (name == "PID" && out.patient.empty()) out.patient = value(3);
+  if (name == "PID") add_patient_numbers(out, piece(line, separators.field, 4), separators);
+  if (name == "NTE" || name == "OBX" || name == "DG1") out.has_text = true;
   if (name == "AL1" || name == "IAM") out.has_allergy = true;
   if (name == "MRG") out.has_merge = true;
   if (name != "ORC" && name != "OBR") return;

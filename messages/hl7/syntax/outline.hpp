@@ -16,10 +16,12 @@ struct Outline {
     std::string number;     ///< the placer's, else the filler's
     std::string procedure;  ///< OBR-4.1
   };
-  std::vector<Order> orders;  ///< at most limits::orders_per_message
-  std::string patient;        ///< PID-3.1
-  bool has_allergy = false;   ///< an AL1 or IAM segment
-  bool has_merge = false;     ///< an MRG segment
+  std::vector<Order> orders;                 ///< at most limits::orders_per_message
+  std::string patient;                       ///< PID-3.1
+  std::vector<std::string> patient_numbers;  ///< the first few of PID-3
+  bool has_text = false;                     ///< a note, an observation or a diagnosis
+  bool has_allergy = false;                  ///< an AL1 or IAM segment
+  bool has_merge = false;                    ///< an MRG segment
 };
 
 Outline outline_of(std::string_view frame, const Separators& separators);

@@ -278,9 +278,7 @@ void FeedIntake::take_acknowledgement(const Prepared& prepared,
   const auto& ack = std::get<hl7::AckReading>(prepared.content);
   if (!ack.is_rejection() || feed.settings.trial || feed.settings.engine) return done(reply);
   rejections_.add({ack, prepared.facts.hospital, feed.settings.name, directory_},
-                  [reply, done](Errc code) {
-                    done(code == Errc::ok ? reply : Reply{{}, true});
-                  });
+                  [reply, done](Errc code) { done(code == Errc::ok ? reply : Reply{{}, true}); });
 }
 
 void FeedIntake::take_rejection(LiveFeed& feed, const hl7::AckReading& ack) {
@@ -293,9 +291,15 @@ void FeedIntake::list_refusal(const Prepared& prepared, const Verdict& verdict) 
   const hl7::Refusal* refusal = refusal_in(verdict);
   const bool is_internal = refusal && is_internal_error(*refusal);
   if (prepared.feed->settings.trial || (prepared.feed->settings.engine && !is_internal)) return;
-  refused_.answered(prepared.facts, verdict);
+  MessageFacts facts = prepared.facts;
+  const bool loses_text = refusal && facts.outline.has_text && directory_;
+  if (const auto* hospital = loses_text ? directory_->establishment(facts.hospital) : nullptr) {
+    for (const std::string& number : facts.outline.patient_numbers)
+      facts.patient.push_back({{}, patient_key(federation_, hospital->legal_entity, number)});
+  }
+  refused_.answered(facts, verdict);
   if (local_room_ && local_room_->phase() == LocalRoomPort::Phase::open) {
-    refused_locally_->answered(prepared.facts, verdict);
+    refused_locally_->answered(facts, verdict);
   }
 }
 
@@ -353,6 +357,9 @@ Received FeedIntake::received_in(Prepared& prepared) {
   context.merges = trial ? nullptr : &merges_;
   if (!trial) context.feed = feed->settings.name;
   context.answer_directly = feed->answer_directly;
+  context.count_acknowledgement = [this, feed] {
+    metrics_.text_acknowledgements.of(feed->settings.name).add();
+  };
   Received message{feed, std::move(context), prepared.header.control_id, {}, {}};
   if (auto* results = std::get_if<std::vector<NoteFinding>>(&prepared.content)) {
     message.results = std::move(*results);

@@ -353,7 +353,26 @@ bool OrderRun::is_plan_outdated(const Step& step, Errc code) {
   return false;
 }
 
+/// Only the entry node knows the feed. The hospital's answer does not wait for this lookup.
+void OrderRun::count_acknowledgements() const {
+  if (!context_.count_acknowledgement || plan_.steps.empty()) return;
+  std::vector<ExamQuery> queries;
+  for (const Exam* exam : lookups_->exams()) {
+    const ExamQuery query{{exam->id, {}}, {}};
+    if (!exam->protocol.empty() && stage_of(*exam) < ExamState::ready &&
+        !has(exam->flags, ExamFlag::unacked_change) && std::ranges::count(queries, query) == 0)
+      queries.push_back(query);
+  }
+  const auto count = [add = context_.count_acknowledgement](const Found& found) {
+    for (const std::vector<Exam>& exams : found) {
+      if (!exams.empty() && exams.front().late_text.is_only_change) add();
+    }
+  };
+  if (!queries.empty()) ports_.lookup.find(std::move(queries), posted<Found>(ports_.inbox, count));
+}
+
 void OrderRun::read_back() {
+  count_acknowledgements();
   if (!outcome_.needs_records()) return on_read_back({});
   std::vector<ExamQuery> queries;
   for (const ExamId id : outcome_.exams()) queries.push_back({{id, {}}, {}});

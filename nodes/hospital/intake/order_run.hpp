@@ -95,6 +95,7 @@ class OrderRun : public std::enable_shared_from_this<OrderRun> {
     std::string feed = {};             ///< the sender, for NotifySender; empty if it is in trial
     /// Takes the place of NotifySender in trial and below level 11.
     std::function<void(const Exam&)> answer_directly = {};
+    std::function<void()> count_acknowledgement = {};  ///< of new text alone
   };
 
   /// @param orders Not empty.
@@ -146,6 +147,7 @@ class OrderRun : public std::enable_shared_from_this<OrderRun> {
   /// The answer to the step under way. @return false: the run has entered another state.
   bool take_answer(const Answer& answer);
   bool is_plan_outdated(const Step& step, Errc code);
+  void count_acknowledgements() const;
   void refuse(hl7::Refusal refusal);
   /// Lists the merge or move among the refused messages. @param exam 0: its exams are unknown.
   void list_unfiled(ExamId exam);

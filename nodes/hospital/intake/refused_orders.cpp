@@ -102,6 +102,7 @@ void RefusedOrders::refused(const MessageFacts& message, const hl7::Refusal& ref
   // After an exception, nothing is known about how much the message matters.
   const bool is_other = (orders.empty() && is_internal_error(refusal)) || is_merge;
   if (is_other) orders.resize(1);
+  if (orders.empty() && !message.patient.empty()) refused_text(message, refusal);
   for (const hl7::Outline::Order& order : orders) {
     const std::string_view heading = is_merge && !is_internal_error(refusal)
                                          ? "Changement de patient refusé"
@@ -123,6 +124,29 @@ void RefusedOrders::refused(const MessageFacts& message, const hl7::Refusal& ref
     queue(room::refusal_key(entry.hospital, entry.subject), entry);
   }
   flush();
+}
+
+void RefusedOrders::refused_text(const MessageFacts& message, const hl7::Refusal& refusal) {
+  using Found = std::vector<std::vector<Exam>>;
+  NoteRefusedOrder entry;
+  entry.hospital = message.hospital;
+  entry.content = message.content;
+  entry.feed = message.feed;
+  entry.reason = "Information clinique refusée : " + refusal.text;
+  const auto list = [this, entry](const Found& found) {
+    for (const std::vector<Exam>& exams : found) {
+      const auto exam = std::ranges::find_if(exams, [](const Exam& one) {
+        return is_open(one) && !has(one.flags, ExamFlag::announced);
+      });
+      if (exam == exams.end()) continue;
+      NoteRefusedOrder named = entry;
+      named.order = exam->request.key.number;
+      named.subject = room::hash_of(named.reason + named.order).low;
+      queue(room::refusal_key(named.hospital, named.subject), named);
+    }
+    flush();
+  };
+  room_.lookup.find(message.patient, posted<Found>(room_.inbox, list));
 }
 
 void RefusedOrders::got_through(const MessageFacts& message) {

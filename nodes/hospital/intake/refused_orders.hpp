@@ -25,7 +25,8 @@ struct MessageFacts {
   std::string type;  ///< MSH-9.1
   hl7::Outline outline;
   std::size_t size_bytes = 0;
-  std::uint64_t content = 0;  ///< a hash that a retry shares
+  std::uint64_t content = 0;            ///< a hash that a retry shares
+  std::vector<ExamQuery> patient = {};  ///< finds the exams that a refused text may be about
 };
 
 MessageFacts message_facts(std::string_view frame, const hl7::Header& header, const LiveFeed& feed,
@@ -49,6 +50,8 @@ class RefusedOrders {
   using Changes = std::map<MemoKey, std::optional<NoteRefusedOrder>>;
 
   void refused(const MessageFacts& message, const hl7::Refusal& refusal);
+  /// A hospital sends the records of all its patients, so only one with an open exam is listed.
+  void refused_text(const MessageFacts& message, const hl7::Refusal& refusal);
   void got_through(const MessageFacts& message);
   void queue(const MemoKey& key, std::optional<NoteRefusedOrder> entry);
   void compare_with_room();

@@ -8,6 +8,7 @@
 #include "messages/clinical/difference.hpp"
 #include "messages/hl7/orders/action.hpp"
 #include "messages/hl7/orders/changes.hpp"
+#include "messages/hl7/orders/clinical_facts.hpp"
 #include "messages/hl7/orders/match.hpp"
 #include "messages/hl7/orders/provenance.hpp"
 #include "messages/hl7/orders/unapplied.hpp"
@@ -213,9 +214,16 @@ void ExamChanges::report_refused(const hl7::Order& order, const Exam& exam) {
              std::string(hl7::side_in_french(incoming.side)),
              support::join(incoming.accessions, " ")};
   }
+  const bool has_text = assessment.has_new_text && stage_of(exam) < ExamState::ready;
+  if (has_text && assessment.impact != Impact::stop) assessment.add(Impact::stop, Concern::other);
   if (assessment.impact != Impact::stop) return;
   if (assessment.concerns.contains(Concern::urgency)) lines.emplace_back("urgence relevée");
   hl7::ContextItems all = listed_differences(exam.request, request);
+  if (has_text) {
+    for (const std::string& text :
+         hl7::new_texts(hl7::unsealed(exam.request.sealed), hl7::unsealed(request.sealed)))
+      all.push_back(hl7::as_item(text));
+  }
   std::erase(lines, "");
   for (std::size_t i = lines.size(); i-- > 0;) all.insert(all.begin(), hl7::as_item(lines[i]));
   set_aside(order, exam, assessment.concerns,

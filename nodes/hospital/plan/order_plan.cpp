@@ -256,6 +256,8 @@ Refused Planner::update_patient(std::size_t i) {
         const hl7::Sealed incoming = hl7::unsealed(order.request.sealed);
         changes_.change(order, exam, changes_.recorded(exam, order, incoming, *std::move(request)),
                         true);
+      } else if (request && order.is_result) {
+        changes_.leave(exam.id);
       }
     }
   }

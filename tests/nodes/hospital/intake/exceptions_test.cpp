@@ -119,6 +119,27 @@ TEST_F(Exceptions, InAStoredMessageNotifyTheRegulatorThatTheHospitalDoesNotKnow)
   EXPECT_NE(refused().find("acquitté"), std::string::npos);
 }
 
+using LaboratoryMessages = Exceptions;
+
+TEST_F(LaboratoryMessages, ARefusedOneIsListedOnlyForAPatientWithAnOpenExam) {
+  h.order(lea + orc("NW", "A1"));
+  const auto refuse = [&](const std::string& patient) {
+    const std::string header = "MSH|^~\\&|LAB|TIMONE|||20260314210000||ORU^R01|M1|P|9\r";
+    EXPECT_NE(send(header + patient + "NTE|1||zorvose\r").find("MSA|AE"), std::string::npos);
+  };
+  refuse(noe);
+  EXPECT_EQ(refused(), "");
+  refuse("PID|||77^^^X^NH~1001\r");
+  EXPECT_TRUE(refused().starts_with("timone A1 Information clinique refusée")) << refused();
+}
+
+TEST_F(LaboratoryMessages, ARepeatedOneIsADuplicate) {
+  h.order(lea + orc("NW", "A1"));
+  const std::string result = lea + "OBX|1|TX|X^Avis^L||zorvose\r";
+  h.send("ORU^R01", result);
+  EXPECT_NE(send(message(result, "ORU^R01")).find("DUPLICATE"), std::string::npos);
+}
+
 TEST_F(Exceptions, InAFormAreAnsweredAndReportedToTheNode) {
   hl7::Sealed payload;
   payload.context = {{"question", fatal_text}};

@@ -67,6 +67,28 @@ TEST_F(NewText, ASignADateAShorterNoteOrAnotherAlphabetIsNew) {
   }
 }
 
+TEST_F(NewText, TheStartOfANoteAndItsContinuationAreNewOnce) {
+  const std::string part = "NTE|1||Boîtier sous la clavicule gauche",
+                    whole = part + ", enlevé par le chirurgien en mars dernier";
+  for (const auto& [first, second] : {std::pair(part, whole), std::pair(whole, part)}) {
+    for (const std::string type : {"ORM^O01", "ADT^A08", "ORU^R01"}) {
+      start(order("NW") + first + "\r");
+      const std::string late = (type == "ORM^O01" ? order("XO") : lea) + second + "\r";
+      EXPECT_TRUE(send(late, type).has_new_text) << type << second;
+      EXPECT_FALSE(send(late, type).has_new_text) << type << second;
+    }
+  }
+}
+
+TEST_F(NewText, TheNoteOfARefusedChangeStopsItsExamOnce) {
+  start();
+  for (int i = 0; i < 2; ++i)
+    EXPECT_FALSE(is_taken(h->send("ORM^O01", order("XO") + "NTE|1||zorvose\rORC|CA|Z9\r")));
+  EXPECT_EQ(exam().stops.count, 1u);
+  EXPECT_TRUE(has_task(exam(), TaskKind::review_change));
+  EXPECT_NE(shown(exam()).find("zorvose"), std::string::npos);
+}
+
 TEST_F(NewText, RepeatsMovesAndNormalResultsCostNothing) {
   for (const std::string& more : std::vector<std::string>{
            "NTE|1||VOMIT - A JEUN\r", "PV1||E|Salle de déchocage\r", "NK1|1|AUBIN^Luc|FTH\r",
