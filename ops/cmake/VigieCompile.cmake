@@ -40,6 +40,23 @@ function(_vigie_precompiled kind)
   target_link_options(${target}_code INTERFACE LINKER:--gc-sections)
 endfunction()
 
+# The library vigie_templates: optimised instances of the templates in which unoptimised programs spend most time.
+function(_vigie_templates)
+  set(source "${CMAKE_BINARY_DIR}/generated/vigie_templates.cpp")
+  file(CONFIGURE OUTPUT "${source}" CONTENT [[
+template class std::basic_string<char>;
+template class std::basic_string_view<char>;
+template class std::vector<std::string>;
+template std::string vigie::precompiled::use_json<nlohmann::json>(const std::string&);
+template std::string vigie::precompiled::use_json<nlohmann::ordered_json>(const std::string&);
+]])
+  add_library(vigie_templates STATIC EXCLUDE_FROM_ALL "${source}")
+  set_target_properties(vigie_templates PROPERTIES UNITY_BUILD OFF)
+  target_link_libraries(vigie_templates PRIVATE vigie_flags vigie_messages_types)
+  target_compile_options(vigie_templates PRIVATE -O2 -D_FORTIFY_SOURCE=2)
+  target_precompile_headers(vigie_templates REUSE_FROM vigie_precompiled_optimised)
+endfunction()
+
 # _vigie_link_first(PROGRAM module...): the linker keeps the first copy of an inline function or template instance.
 # Naming the optimised modules before an unoptimised program's own code makes it use their faster copies.
 function(_vigie_link_first program)
@@ -107,6 +124,13 @@ function(vigie_compile)
       endif()
     endif()
   endforeach()
+  if(_vigie_precompiles AND VIGIE_OPTIMISE_TESTED)
+    _vigie_templates()
+    list(PREPEND fastest_first vigie_templates)
+    foreach(program IN LISTS unoptimised_programs)
+      target_link_libraries(${program} PRIVATE vigie_templates)
+    endforeach()
+  endif()
   foreach(program IN LISTS unoptimised_programs)
     _vigie_link_first(${program} ${fastest_first})
   endforeach()
