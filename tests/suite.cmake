@@ -54,11 +54,11 @@ vigie_test(nodes/vigie RUNS vigie vigie-data WORDS_OF actors/core/room
 vigie_test(nodes/board WORDS_OF actors/core/room
            DEPS nodes/board/oidc nodes/board/exams nodes/board/http)
 vigie_test(nodes/office/tables WITH nodes/office/sheets DEPS nodes/office/tables config/settings
-           EXTERNAL PkgConfig::spreadsheets)
+           EXTERNAL PkgConfig::zip)
 vigie_test(nodes/pacs DEPS nodes/pacs/qido messages/hl7)
 # How the processor time of each parser grows with its input.
 vigie_test(cost WORDS_OF nodes/hospital actors/core/room nodes/office/sheets
-           DEPS nodes/hospital messages/workflow nodes/office/sheets nodes/pacs/qido EXTERNAL PkgConfig::spreadsheets)
+           DEPS nodes/hospital messages/workflow nodes/office/sheets nodes/pacs/qido EXTERNAL PkgConfig::zip)
 vigie_program(vigie-bench tests/bench DEPS nodes/client config/settings nodes/link storage/rocks tests/ports
               nodes/search messages/hl7
               EXTERNAL CLI11::CLI11 nlohmann_json::nlohmann_json)
@@ -130,8 +130,9 @@ vigie_script_test(messages/replies messages/replies/generator_test.py unit 60)
 vigie_script_test(ops/speed bench/speed_test.py unit 60)
 vigie_script_test(ops/alerts ops/alerts_test.py unit 180)
 vigie_script_test(ops/installer ops/installer/planner_test.py unit 60)
+vigie_script_test(ops/installer/access ops/installer/access_test.py unit 60)
 vigie_script_test(ops/paging ops/paging_test.py unit 180)
-foreach(name json_keys package pages proofs rules suite)
+foreach(name json_keys package pages proofs rules setup suite)
   vigie_script_test(ops/${name} ops/${name}_test.py unit 60)
 endforeach()
 vigie_script_test(ops/layers ops/layers_test e2e 300)
@@ -165,6 +166,7 @@ set_tests_properties(storage storage/faults e2e/alone e2e/audit e2e/backup e2e/b
                      e2e/hl7_links e2e/hl7_results e2e/in_service e2e/keys e2e/login e2e/notify e2e/pacs_failover
                      e2e/pacs e2e/pacs_qido e2e/privacy_defaults e2e/rejoin e2e/roster e2e/tls e2e/token e2e/typing
                      e2e/pacs_busy e2e/pacs_cfind e2e/reader_library e2e/second_login nodes/site ops/readme PROPERTIES PROCESSORS 1)
-# Only `ops/check full` runs the tests with the label long. ops/test runs all the others.
+# Only `ops/check full` runs the tests with the label long.
 set_property(TEST e2e/attack e2e/bench e2e/board_load e2e/board_walk e2e/verify ops/layers ops/lint sim/capacity
              sim/test/slow APPEND PROPERTY LABELS long)
+include("${CMAKE_CURRENT_LIST_DIR}/short.cmake")

@@ -10,6 +10,20 @@ function(_vigie_add_test name label timeout)
   add_test(NAME ${name} COMMAND ${A_COMMAND} WORKING_DIRECTORY "${CMAKE_SOURCE_DIR}")
   set_tests_properties(${name} PROPERTIES LABELS "${label}" TIMEOUT ${limit} COST ${timeout} PROCESSORS 2
                        REQUIRED_FILES "${A_NEEDS}")
+  set_property(GLOBAL PROPERTY VIGIE_COMMAND_${name} ${A_COMMAND})
+endfunction()
+
+# vigie_short_test(NAME ARGUMENT...): the test NAME/short runs NAME with these further arguments, and replaces it in
+# ops/test. NAME gets the label extended, so `ops/test --ci` still runs it whole.
+function(vigie_short_test name)
+  get_property(command GLOBAL PROPERTY VIGIE_COMMAND_${name})
+  add_test(NAME ${name}/short COMMAND ${command} ${ARGN})
+  foreach(property LABELS TIMEOUT COST PROCESSORS REQUIRED_FILES WORKING_DIRECTORY)
+    get_property(value TEST ${name} PROPERTY ${property})
+    set_property(TEST ${name}/short PROPERTY ${property} "${value}")
+  endforeach()
+  set_property(TEST ${name}/short APPEND PROPERTY LABELS short)
+  set_property(TEST ${name} APPEND PROPERTY LABELS extended)
 endfunction()
 
 # The sources under these folders of tests/ that no earlier program has. They are sorted by file name, so that moving

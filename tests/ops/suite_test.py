@@ -17,6 +17,7 @@ vigie_script_test(room/slow room_test.py unit 60)
 vigie_script_test(storage/faults faults_test sim 60)
 vigie_script_test(flood flood_test e2e 60)
 set_property(TEST flood APPEND PROPERTY LABELS long)
+vigie_short_test(room/slow -k offer)
 """
 SCRIPTS = {
     "room_test.py": """#!/usr/bin/python3
@@ -67,14 +68,23 @@ class Suite(unittest.TestCase):
         self.suite()
         self.assertEqual(self.sample(), ["40", first[1]], "the same commit has the same seed")
 
+    def test_ci_runs_whole_what_the_default_tier_runs_in_part(self):
+        output = self.suite()[1]
+        self.assertRegex(output, r"(?s)room/slow/short \.+ +Passed.*Left to CI[^\n]*:\n  room/slow\n\n")
+        self.assertNotRegex(output, r"room/slow\S*, 1 case")
+        code, output = self.suite("--ci")
+        self.assertEqual(code, 0, output)
+        self.assertIn("  room/slow, 1 case(s): no IPv6 loopback\n", output)
+        self.assertNotRegex(output, "/short|Left to CI")
+
     def test_the_full_tier_leaves_out_and_shortens_nothing(self):
         code, output = self.suite("--preset", "release")
         self.assertEqual((code, self.sample()[0]), (1, ""), output)
         self.assertRegex(output, r"FAILED:\n  flood\nTo repeat: VIGIE_RUN_SEED=.* release flood\n")
-        self.assertNotRegex(output, "Left out|Shortened")
+        self.assertNotRegex(output, "Left |Shortened|/short")
 
     def test_a_module_names_its_slow_part(self):
-        self.assertRegex(self.suite("room")[1], r"(?s)Left out [^\n]*:\n  room/slow\n.* out of 1\n$")
+        self.assertRegex(self.suite("room")[1], r"(?s)Left to CI[^\n]*:\n  room/slow\n.* out of 1\n$")
 
     def test_a_case_runs_alone(self):
         code, output = self.suite("room", "-k", "offer")

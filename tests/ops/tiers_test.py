@@ -9,6 +9,7 @@ from pathlib import Path
 
 TESTS = Path(__file__).resolve().parents[1]
 KINDS = {"unit", "scenario", "sim", "e2e"}
+TIERS = {"short", "extended", "long"}
 BENCHMARKS = {"CapacityValidation.DISABLED_AMonthIsReplayedInUnderThirtySeconds"}  # ops/check capacity
 
 
@@ -29,11 +30,24 @@ class Tiers(unittest.TestCase):
 
     def test_each_test_has_one_kind_and_ops_test_runs_every_kind(self):
         for name in self.commands:
-            self.assertIn(self.labels.get(name, set()) - {"long"}, [{kind} for kind in KINDS], name)
-        default = {name: labels for name, labels in self.labels.items() if "long" not in labels}
+            self.assertIn(self.labels.get(name, set()) - TIERS, [{kind} for kind in KINDS], name)
+        default = {name.removesuffix("/short"): labels - TIERS for name, labels in self.labels.items()
+                   if labels.isdisjoint({"extended", "long"})}
         self.assertEqual(set().union(*default.values()), KINDS)
         self.assertLessEqual({"sim/test", "actors/host/sim", "storage/faults", "e2e/released", "e2e/chaos",
                               "e2e/hl7_orders", "e2e/board_reader", "ops/readme"}, set(default))
+
+    def test_each_pattern_of_a_short_test_matches_a_case(self):
+        for name in (name for name, labels in self.labels.items() if "short" in labels):
+            program, *words = self.commands[name]
+            if words[-1].startswith("--gtest_filter="):
+                for pattern in words[-1].partition("=")[2].split(":"):
+                    self.assertTrue(cases([program, "--gtest_filter=" + pattern]), f"{name}: {pattern}")
+            for pattern in re.findall(r" -k (\S+)", " ".join(words)):
+                # A script may make its cases from the scenarios in a subfolder.
+                sources = (file.read_text() for file in (Path(program), *TESTS.glob("e2e/*/*.py")))
+                self.assertTrue(any(re.search(r"def \w*" + pattern, text) for text in sources),
+                                f"{name}: {pattern}")
 
     def test_each_test_file_is_run_or_compiled(self):
         used = {Path(word).resolve() for command in self.commands.values() for word in command}
@@ -50,8 +64,8 @@ class Tiers(unittest.TestCase):
 
     def test_each_googletest_case_is_run_once(self):
         runs = {}
-        for command in self.commands.values():
-            if any(word.startswith("--gtest_filter") for word in command):
+        for name, command in self.commands.items():
+            if not name.endswith("/short") and any(word.startswith("--gtest_filter") for word in command):
                 runs_disabled = "--gtest_also_run_disabled_tests" in command
                 chosen = [case for case in cases(command) if runs_disabled or "DISABLED_" not in case]
                 self.assertTrue(chosen, f"{command} runs no case")

@@ -1,6 +1,5 @@
 """Each danger, by each type of message, in each state of an exam: the right person must be stopped."""
 import contextlib
-import itertools
 from collections.abc import Iterator
 from datetime import datetime
 
@@ -210,7 +209,8 @@ class PlantedExam:
 
 def draw(guard: Guard, seed: int, at: datetime, count: int) -> list[PlantedExam]:
     stories = Stories(seed)
-    return [PlantedExam(guard, stories, at, cell) for cell in itertools.islice(itertools.cycle(CELLS), count)]
+    spread = (CELLS[(i * len(CELLS) + seed % len(CELLS)) // count] for i in range(count))
+    return [PlantedExam(guard, stories, at, cell) for cell in spread]
 
 
 def play(exams: list[PlantedExam]) -> list[Fault]:
