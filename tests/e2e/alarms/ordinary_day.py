@@ -161,8 +161,7 @@ class OrdinaryExam:
         screen = self.guard.regulator.screen(self.exam)
         self.look(screen)
         events = [event for exam in self.all_exams for event in self.guard.observer.events(exam)]
-        self.acknowledgements = sum(event["kind"] == "TextReceived" and event.get("text") == "first"
-                                    for event in events)
+        self.acknowledgements = sum(event["kind"] == "TextReceived" for event in events)
         self.fault_if(len(self.all_exams) == 1 and self.acknowledgements, "acknowledgement of a repeat")
         # An order that the RIS's copy has overtaken does add information to the waiting request.
         first = next(one for one in self.messages["ordered"] if not one.what.startswith("GAM"))

@@ -83,7 +83,6 @@ void detach_from_room(const Context& ctx, Exam& exam) {
   for (Report& text : exam.held_texts) text.index = ctx.index;
   for (Decision& decision : exam.decisions) decision.index = ctx.index;
   for (Study& study : exam.imaging.studies) study.changed = ctx.index;
-  if (exam.late_text.since) exam.late_text.since = ctx.index;
 }
 
 void register_arrived_order(Context& ctx, const Exam& exam, const OrderRecord& before) {

@@ -120,8 +120,8 @@ void note_scan(Context& ctx, Exam& exam) {
   // Some hospitals send their order only once the exam is done.
   if (!no || exam.request.images_complete || exam.timeline.front().index == ctx.index) return;
   if (no->reason.why == Why::change_unacked && exam.late_text.is_only_change) {
-    // Text that comes with the start of the scan, or after it, could not have been read before.
-    if (exam.state == ExamState::protocolled && exam.late_text.since != ctx.index)
+    // Text alone is the regulators' work only once referred, and that task ends with the scan.
+    if (exam.late_text.is_referred)
       open_scan_task(ctx, exam, "réalisé sans que la dernière information de l'hôpital soit lue");
     return;
   }
