@@ -135,7 +135,10 @@ Result<KeyLines> read_key_lines(const std::string& path, Privacy privacy) {
 KeyPair make_key_pair() {
   char public_text[z85_signs + 1];
   char secret_text[z85_signs + 1];
-  VIGIE_ASSERT(zmq_curve_keypair(public_text, secret_text) == 0);
+  // A command line would read such a key as an option or a list.
+  do {
+    VIGIE_ASSERT(zmq_curve_keypair(public_text, secret_text) == 0);
+  } while (public_text[0] == '-' || public_text[0] == '[');
   KeyPair keys{*from_z85(public_text), *from_z85(secret_text)};
   sodium_memzero(secret_text, sizeof secret_text);
   return keys;

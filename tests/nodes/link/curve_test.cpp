@@ -36,6 +36,11 @@ class KeyFile : public ::testing::Test {
 
 TEST(Curve, PairsAreDrawnAnewEachTime) { EXPECT_NE(make_key_pair(), make_key_pair()); }
 
+TEST(Curve, APublicKeyNeverLooksLikeAnOption) {
+  for (int i = 0; i < 1000; ++i)
+    ASSERT_NE(to_z85(make_key_pair().public_key).find_first_of("-["), 0u);
+}
+
 TEST(Curve, PublicKeyFollowsFromSecretKey) {
   const auto keys = make_key_pair();
   EXPECT_EQ(public_key_of(keys.secret_key), keys.public_key);
