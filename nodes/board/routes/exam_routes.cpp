@@ -47,7 +47,8 @@ WebAnswer exam_list_answer(const WebRequest& request, const ExamAnnotator& annot
   for (Json& row : reply["exams"]) drop_facts(row);
   auto list = replies::read<replies::ExamList>(reply);
   list.now = utc_now();
-  if (request.value("sort").ends_with("name")) {  // otherwise only the rows of the page need one
+  // Otherwise only the rows of the page need their names.
+  if (request.value("sort").find("name") != std::string::npos) {
     for (replies::ExamRow& row : list.exams) presentation::set_exam_names(row);
   }
   const auto arranged =
