@@ -99,7 +99,7 @@ struct ExamRow {
   /// With `role`: what the room accepts from you now. Only the details have `ack_protocol`,
   /// `acquisition_partial`, `adopt_late`, `keep_late` and `unlink_study`. @board @optional
   std::optional<std::vector<Action>> actions;
-  std::optional<std::string> name;  ///< What every screen calls the exam. @board @optional
+  std::optional<std::string> name;          ///< What every screen calls the exam. @board @optional
   std::optional<std::string> name_english;  ///< On English screens. @board @optional
   /// Added by `vigie` while the centre works alone: the exam's `changes` in `local`. @no_api
   std::optional<std::vector<std::string>> stored_changes;
