@@ -209,6 +209,7 @@ const std::vector<DirectedRun>& directed_runs() {
       {"wiped_majority", all, wiped_majority},
       {"stored_change", all, stored_change},
       {"replay_behind_backlog", wide, replay_behind_backlog},
+      {"replay_to_thin_leader", wide, replay_to_thin_leader},
       {"replaced_preliminary", all, replaced_preliminary},
       {"flapping_link", all, flapping_link},
       {"thin_return", wide, thin_return},

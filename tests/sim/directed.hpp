@@ -20,6 +20,7 @@ const std::vector<DirectedRun>& directed_runs();
 // directed_return.cpp
 Outcome stored_change(const Options& options);
 Outcome replay_behind_backlog(const Options& options);
+Outcome replay_to_thin_leader(const Options& options);
 Outcome replaced_preliminary(const Options& options);
 Outcome flapping_link(const Options& options);
 Outcome thin_return(const Options& options);

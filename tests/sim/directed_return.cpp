@@ -68,8 +68,8 @@ class ReturnRig final : public DirectedRig, private Target {
     request.side = Side::right;
     send(request.key, Amend{request, "X", false, 0, {Impact::stop, Concerns::of(Concern::side)}});
   }
-  Time await_change_of_side(const OrderKey& key) {
-    return await("the change of side to reach the shared room", replay_within,
+  Time await_change_of_side(const OrderKey& key, Time backlog = 0) {
+    return await("the change of side to reach the shared room", backlog + replay_within,
                  [&] { return shared_exam(key)->request.side == Side::right; });
   }
 
@@ -172,6 +172,24 @@ Outcome replay_behind_backlog(const Options& options) {
   rig.require(lag > replay_within + second, "the backlog did not delay the centre");
   const Time took = rig.await_change_of_side(requests[1].key);
   return rig.finish("lag=" + seconds_text(lag) + " next_change_after=" + seconds_text(took));
+}
+
+/// The change reaches the leader at once, but cannot commit before the orders that precede it.
+Outcome replay_to_thin_leader(const Options& options) {
+  constexpr std::int64_t orders = 12, bits = orders * order_bytes * 8;
+  ReturnRig rig(options);
+  const Request request = rig.stroke();
+  rig.send(request);
+  rig.work_alone();
+  rig.change_side(request);
+  rig.come_back();
+  if (!rig.is_ok()) return rig.finish({});
+  Centre& leader = rig.cluster.centre(rig.cluster.leader());
+  rig.cluster.network.throttle(leader.site, line_bits_per_second * (options.sites - 1) / 2, 0);
+  for (int i = 0; i < orders; ++i) leader.propose(rig.order(order_bytes), [](const Answer&) {});
+  const Time took = rig.await_change_of_side(request.key, 2 * bits * second / line_bits_per_second);
+  rig.require(took > replay_within, "the backlog did not delay the change");
+  return rig.finish("change_after=" + seconds_text(took));
 }
 
 /// The hospital never answers, so the second preliminary report stays pending throughout.

@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <utility>
 
+#include "messages/codec/proposal_codec.hpp"
+
 namespace vigie::sim {
 namespace {
 
@@ -26,14 +28,34 @@ bool has_waiting_p0(const room::State& local) {
   });
 }
 
+bool is_replay_by(Centre& centre, const Proposal& proposal) {
+  return proposal.door == centre.site &&
+         proposal.command == centre.platter().stored_messages.front().command;
+}
+
+/// Whether a leader on the thin line has appended the centre's first stored message behind other
+/// uncommitted entries. Entries commit in order, so the line's rate then decides the wait.
+bool is_behind_leaders_backlog(Cluster& cluster, Centre& centre) {
+  const SiteId thin = cluster.network.thin_site();
+  const actors::Host* host = thin ? cluster.centre(thin).host() : nullptr;
+  if (!host || !host->replica().is_leader()) return false;
+  const auto& leader = host->replica();
+  for (auto index = leader.commit().value + 2; index <= leader.last_index().value; ++index) {
+    const auto payload = codec::split_entry_payload(leader.log().at({index}).payload.bytes());
+    if (!payload) continue;
+    const auto proposal = codec::decode_proposal(payload->proposal);
+    if (proposal && is_replay_by(centre, *proposal)) return true;
+  }
+  return false;
+}
+
 /// A replayed message stays stored until its centre has applied the committed entry too. The next
 /// one is planned from the result, so it is not due before that.
 bool is_replay_due(Centre& centre, const std::vector<linear::Committed>& log) {
-  const auto& stored = centre.platter().stored_messages;
-  if (stored.empty()) return false;
+  if (centre.platter().stored_messages.empty()) return false;
   return std::ranges::none_of(log, [&](const linear::Committed& entry) {
     return entry.index > centre.host()->room().applied() && entry.proposal &&
-           entry.proposal->door == centre.site && entry.proposal->command == stored.front().command;
+           is_replay_by(centre, *entry.proposal);
   });
 }
 
@@ -203,7 +225,8 @@ void ServiceCheck::check_return(SiteId site) {
   };
   const std::size_t stored = centre.platter().stored_messages.size();
   const bool has_replayed = stored < std::exchange(state.stored, stored);
-  const bool is_due = is_bound && is_replay_due(centre, cluster_.records.history().log);
+  const bool is_due = is_bound && is_replay_due(centre, cluster_.records.history().log) &&
+                      !is_behind_leaders_backlog(cluster_, centre);
   if (is_overdue(state.replay_due_since, is_due && !has_replayed, replay_within))
     fail(site, "is in service, but does not replay its stored messages");
   const bool has_p0 = is_bound && has_waiting_p0(local->room().state());
