@@ -198,17 +198,17 @@ Hazard read_answer(HazardKind kind, Terms label, std::vector<Term> answer, Patie
 /// non)" it ends only the last part, and there is no label.
 const Term* label_end(HazardKind kind, Terms terms) {
   int depth = 0;
-  bool says_something = false, is_measure = false;
+  bool has_content = false, is_measure = false;
   for (const Term& term : terms) {
     if (term.is(Sense::colon)) return depth == 0 ? &term : nullptr;
     depth += term.word == "(" ? 1 : term.word == ")" ? -1 : 0;
     const bool separates = term.is(Sense::stop) || term.word == "-" ||
                            (term.word == "," && kind != HazardKind::implant);
-    if (term.word == ";" || (depth == 0 && separates && says_something)) break;
+    if (term.word == ";" || (depth == 0 && separates && has_content)) break;
     is_measure |= term.is(Sense::measure);
-    says_something |= term.is(Sense::yes, Sense::number, Sense::reaction) || term.is_severe ||
-                      (term.is(Sense::hazard) && term.kind != HazardKind::allergy) ||
-                      (!is_measure && (term.is(Sense::other) || !term.name.empty()));
+    has_content |= term.is(Sense::yes, Sense::number, Sense::reaction) || term.is_severe ||
+                   (term.is(Sense::hazard) && term.kind != HazardKind::allergy) ||
+                   (!is_measure && (term.is(Sense::other) || !term.name.empty()));
   }
   return nullptr;
 }

@@ -32,10 +32,11 @@ void LocalLink::subscribe_shared(std::uint32_t number, Subscription& subscriptio
                          (pair->local() || pair->shared().wish().is_local_only);
   if (subscription.has_shared || must_wait) return;
   subscription.has_shared = true;
-  const auto hear = [this, number](bool is_view, LogIndex, const std::vector<Event>& events) {
+  const auto handle_events = [this, number](bool is_view, LogIndex,
+                                            const std::vector<Event>& events) {
     deliver(number, RoomKind::shared, is_view, events);
   };
-  shared_.subscribe_here(number, subscription.desk, subscription.from, hear,
+  shared_.subscribe_here(number, subscription.desk, subscription.from, handle_events,
                          pair ? pair->shared().id() : subscription.session);
 }
 
@@ -47,11 +48,12 @@ void LocalLink::subscribe_local(std::uint32_t number, Subscription& subscription
   const bool can_subscribe = pair ? pair->is_live(RoomKind::local) : subscription.desk == Desk::all;
   if (room_ == 0 || subscription.local != 0 || subscription.is_fed_by_pair || !can_subscribe)
     return;
-  const auto hear = [this, number](bool is_view, LogIndex, const std::vector<Event>& events) {
+  const auto handle_events = [this, number](bool is_view, LogIndex,
+                                            const std::vector<Event>& events) {
     deliver(number, RoomKind::local, is_view, events);
   };
-  subscription.local =
-      client_->subscribe(subscription.desk, {}, hear, pair ? pair->local()->id() : SessionId{});
+  subscription.local = client_->subscribe(subscription.desk, {}, handle_events,
+                                          pair ? pair->local()->id() : SessionId{});
 }
 
 RoomKind LocalLink::active_for(const Subscription& subscription) const {

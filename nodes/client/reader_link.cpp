@@ -24,7 +24,7 @@ Error error_in(const Answer& answer) {
 }
 
 /// Whether the room has the text as the report, or as a late one that a person will see.
-bool is_filed(const Answer& answer) {
+bool is_forwarded(const Answer& answer) {
   const Why why = answer.reason.why;
   return answer.code == Errc::ok || why == Why::report_kept || why == Why::report_parked;
 }
@@ -168,7 +168,7 @@ Answer ReaderLink::send(Lock& held, const Command& command) {
   } else {
     const Done record = [this, command, result](const Answer& answer) {
       *result = answer;
-      if (is_filed(answer) || answer.code == Errc::kept) return texts_.on_accepted(command);
+      if (is_forwarded(answer) || answer.code == Errc::kept) return texts_.on_accepted(command);
       // Whether the text of a lost session has arrived is unknown: the next run sends it again.
       if (session_->state() != Session::State::lost) texts_.on_refused(command);
     };
@@ -182,7 +182,7 @@ Answer ReaderLink::send(Lock& held, const Command& command) {
       if (answer.code == Errc::stale && answer.duplicate && answer.reason.why == Why::none)
         answer.reason.why = Why::report_kept;
       const auto* sign = std::get_if<Sign>(&command);
-      if (sign && is_filed(answer) && state_.exam() == sign->exam)
+      if (sign && is_forwarded(answer) && state_.exam() == sign->exam)
         finish(sign->exam, answer.code == Errc::ok ? state_.card->epoch : sign->epoch);
       record(answer);
     });

@@ -201,10 +201,10 @@ void LinkMonitor::judge_silence(const Link& link, const Recorded& recorded,
   const bool was_silent = stored.is_down && stored.fault == LinkFault::silent;
   if (!was_silent && recorded.boot - serving_since_ < link_down_after) return;
   const BootTime begun = was_silent ? BootTime{} : link.active_since;  // a restart is no message
-  FedTime heard = recorded.fed(std::max(link.inbound.message_at, begun));
+  FedTime last_message_at = recorded.fed(std::max(link.inbound.message_at, begun));
   for (const room::StoredLink* other : recorded.all)
-    heard = std::max(heard, other->record.inbound.message_at);
-  if (recorded.now - heard <= link.silence_max) return;
+    last_message_at = std::max(last_message_at, other->record.inbound.message_at);
+  if (recorded.now - last_message_at <= link.silence_max) return;
   inbound.fault = LinkFault::silent;
   inbound.failing_since = was_silent ? stored.failing_since : recorded.now;
   inbound.is_down = true;

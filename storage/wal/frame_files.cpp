@@ -63,15 +63,15 @@ std::optional<Frame> frame_at(std::uint32_t file, std::string_view bytes, std::u
 /// look like the heads of many long ones, so they are not read each by itself.
 bool is_followed(std::uint32_t file, std::string_view tail, std::uint64_t next,
                  std::uint64_t frames_max) {
-  std::optional<RangeChecksums> sums;
+  std::optional<RangeChecksums> checksums;
   const std::uint32_t of_file = sum(file, {});
   for (std::size_t at = 0; at < tail.size(); at += frame_step) {
     const auto frame = claimed_at(tail, at);
     if (!frame || frame->number <= next) continue;
     if (next != 0 && frame->number - next > frames_max) continue;
-    if (!sums) sums.emplace(tail);
+    if (!checksums) checksums.emplace(tail);
     const auto from = static_cast<std::size_t>(frame->summed.data() - tail.data());
-    if (sums->of(from, frame->summed.size(), of_file) == frame->crc) return true;
+    if (checksums->of(from, frame->summed.size(), of_file) == frame->crc) return true;
   }
   return false;
 }
@@ -124,7 +124,7 @@ Error FrameFiles::damaged(std::uint32_t file, std::uint64_t at) const {
 // Opening
 
 /// The numbers of the files, in order.
-Result<std::vector<std::uint32_t>> FrameFiles::look_around() {
+Result<std::vector<std::uint32_t>> FrameFiles::scan_folder() {
   std::vector<std::string> names;
   if (const auto status = disk_->GetChildren(folder_, &names); !status.ok()) {
     return to_error(status);
@@ -172,7 +172,7 @@ Result<FrameFiles::End> FrameFiles::walk(std::uint32_t file, std::string_view by
 }
 
 Result<void> FrameFiles::recover(const Visit& visit) {
-  const auto numbers = look_around();
+  const auto numbers = scan_folder();
   if (!numbers) return numbers.error();
   std::uint64_t next = 0;
   for (const std::uint32_t number : *numbers) {

@@ -97,7 +97,7 @@ class FrameFiles {
   std::string path(std::uint32_t number) const;
   std::string spare(std::uint32_t number) const;
   Error damaged(std::uint32_t file, std::uint64_t at) const;
-  Result<std::vector<std::uint32_t>> look_around();
+  Result<std::vector<std::uint32_t>> scan_folder();
   Result<File> open_file(std::uint32_t number) const;
   Result<std::string> read(const File& file, std::uint64_t at, std::uint64_t length) const;
   Result<End> walk(std::uint32_t file, std::string_view bytes, std::uint64_t next,

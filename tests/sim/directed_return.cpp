@@ -91,10 +91,10 @@ class ReturnRig final : public DirectedRig, private Target {
   Caller& reader(bool is_local) {
     const std::uint32_t offset = is_local ? (lone.site.value - 1u) * readers_per_site : 0;
     Caller& user = log_in(person_reader + offset, Role::reader, is_local);
-    say(user, SetReader{ReaderMode::free, AcceptMode::manual});
+    send_command(user, SetReader{ReaderMode::free, AcceptMode::manual});
     return user;
   }
-  void say(Caller& user, Command command) {
+  void send_command(Caller& user, Command command) {
     user.send(std::move(command));
     await("an answer", minute, [&] { return user.session().unanswered() == 0; });
   }
@@ -104,11 +104,11 @@ class ReturnRig final : public DirectedRig, private Target {
     const Time waited = await("a stroke to reach an idle reader", limit,
                               [&] { return session.exam() && session.exam() != signed_; });
     signed_ = session.exam();
-    say(reader, AcceptOffer{signed_, session.epoch()});
-    say(reader, Sign{signed_,
-                     session.epoch(),
-                     {cluster.chance.draw() | 1},
-                     order(1'000).requests[0].sealed});
+    send_command(reader, AcceptOffer{signed_, session.epoch()});
+    send_command(reader, Sign{signed_,
+                              session.epoch(),
+                              {cluster.chance.draw() | 1},
+                              order(1'000).requests[0].sealed});
     return waited;
   }
   const Exam* shared_exam(const OrderKey& key) {

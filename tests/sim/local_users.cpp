@@ -70,7 +70,7 @@ class LocalSession {
     if (released_ && chance_.percent(15)) sign(*std::exchange(released_, std::nullopt));
     const Assignment held{caller_.session().exam(), caller_.session().epoch()};
     const Exam* exam = local.room().state().exams().find(held.exam);
-    if (!exam) return look_for_work(local, is_returning);
+    if (!exam) return find_work(local, is_returning);
     if (exam->state == ExamState::offered) return caller_.send(AcceptOffer{held.exam, held.epoch});
     if (has(exam->flags, ExamFlag::cancel_asked) && chance_.percent(50))
       return caller_.send(AnswerCancel{held.exam, true, "agreed"});
@@ -80,7 +80,7 @@ class LocalSession {
     caller_.send(Release{held.exam, held.epoch, "interrupted"});
   }
 
-  void look_for_work(const actors::Host& local, bool is_returning) {
+  void find_work(const actors::Host& local, bool is_returning) {
     if (caller_.session().mode() != ReaderMode::free)
       return caller_.send(SetReader{ReaderMode::free, AcceptMode::manual});
     if (is_returning || town_.calm) return;

@@ -8,9 +8,9 @@ namespace vigie::sim {
 namespace {
 
 /// Enough for the centre to lead: its traffic grows with its peers and with the heartbeat rate.
-std::int64_t thin_line_bits_per_second(const Options& options, std::uint64_t drawn) {
+std::int64_t thin_line_bits_per_second(const Options& options, std::uint64_t random_bits) {
   const std::int64_t for_timing = options.profile.election_min < 1_s ? 8 : 1;
-  return (128'000 * (options.sites - 1) * for_timing) << (drawn % 3);
+  return (128'000 * (options.sites - 1) * for_timing) << (random_bits % 3);
 }
 
 }  // namespace

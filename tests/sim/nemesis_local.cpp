@@ -63,10 +63,10 @@ void Nemesis::strike_local(const Fault& fault) {
       });
     default:
       // Up to a round trip later, so that the cut can lose an import or only its answer.
-      return centre.at_local_failpoint(1 + fault.x % 3, [this, place, drawn = fault.x >> 8] {
+      return centre.at_local_failpoint(1 + fault.x % 3, [this, place, random_bits = fault.x >> 8] {
         const Profile& p = options_.profile;
         const Time round = 2 * (p.delay + p.overseas_delay + p.sync_max);
-        const auto after = static_cast<Time>(drawn % static_cast<std::uint64_t>(round));
+        const auto after = static_cast<Time>(random_bits % static_cast<std::uint64_t>(round));
         town_.world.at(town_.world.now() + after, *this, cut_now, place);
         return false;
       });

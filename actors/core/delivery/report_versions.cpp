@@ -129,8 +129,8 @@ std::vector<std::string> preliminary_findings(const Exam& exam, const Report& re
 
 hl7::LocalTime exam_time(const Exam& exam, const TimeScale& dates, const LocalClock& clock) {
   const auto sealed = hl7::unseal(exam.request.sealed);
-  const auto said = sealed ? clock.read(sealed->exam_time) : hl7::LocalTime{};
-  return said.utc ? said : clock.at(dates.utc(exam.first_image_at));
+  const auto stated_time = sealed ? clock.read(sealed->exam_time) : hl7::LocalTime{};
+  return stated_time.utc ? stated_time : clock.at(dates.utc(exam.first_image_at));
 }
 
 std::vector<std::shared_ptr<const DeliveryJob>> stored_report_jobs(

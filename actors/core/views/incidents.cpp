@@ -57,14 +57,14 @@ std::vector<replies::ParkedIncident> parked_rows(const View& v) {
 /// Signed where nobody led, and on this node's disk until somebody does: their hospitals wait.
 std::vector<replies::StoredIncident> unforwarded_rows(const View& v) {
   std::vector<replies::StoredIncident> rows;
-  for (const FileReport& kept : v.kept) {
-    const ExamId id = exam_of(kept);
+  for (const FileReport& stored_report : v.kept) {
+    const ExamId id = exam_of(stored_report);
     const Exam* exam = v.state.exams().find(id);
     rows.push_back({.exam = exam_number(v.directory, id),
-                    .author = v.person(kept.author),
+                    .author = v.person(stored_report.author),
                     .urgency = exam ? std::optional(exam->urgency) : std::nullopt,
                     .establishment = exam ? v.establishment(exam->request.establishment) : "",
-                    .since = v.utc(kept.written),
+                    .since = v.utc(stored_report.written),
                     .phone = exam ? phone_of(v, *exam) : ""});
   }
   return rows;

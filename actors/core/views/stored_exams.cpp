@@ -43,14 +43,14 @@ bool add_if_admitted(const room::State& state, const FileReport& stored, const a
   report.text = command.text;
   report.critical = command.critical;
   set_kind(report, command, exam);
-  const bool is_filed = std::ranges::any_of(exam.reports, [&](const Report& one) {
+  const bool is_forwarded = std::ranges::any_of(exam.reports, [&](const Report& one) {
     return one.id == report.id && one.kind == report.kind && one.text == report.text &&
            one.critical == report.critical;
   });
   const room::Session* session = state.session_of(stored.author, Role::reader);
   const room::Attempt attempt{state, stored.author, Role::reader,
                               session ? session->id : SessionId{}, &exam};
-  if (is_filed || room::check(attempt, command)) return is_filed;
+  if (is_forwarded || room::check(attempt, command)) return is_forwarded;
   const auto admission = room::admission_of(attempt, exam, report, command.revision);
   const bool awaits_review = admission == room::Admission::waits && is_open(exam);
   if (admission != room::Admission::sent && !awaits_review) return false;
@@ -61,7 +61,7 @@ bool add_if_admitted(const room::State& state, const FileReport& stored, const a
 }
 
 replies::StoredExam stored_exam(const View& v, Exam exam) {
-  const auto filed = std::ssize(exam.reports);
+  const auto committed_count = std::ssize(exam.reports);
   for (const FileReport& stored : v.kept) {
     if (exam_of(stored) != exam.id) continue;
     std::visit([&](const auto& text) { add_if_admitted(v.state, stored, text, exam); },
@@ -69,7 +69,7 @@ replies::StoredExam stored_exam(const View& v, Exam exam) {
   }
   exam.held_texts.clear();
   const replies::ExamDetail all = exam_detail(v, exam);
-  return {all.exam, {all.reports.begin() + filed, all.reports.end()}};
+  return {all.exam, {all.reports.begin() + committed_count, all.reports.end()}};
 }
 
 }  // namespace

@@ -76,11 +76,11 @@ void EventBatches::publish(LogIndex from, room::Effects& effects) {
   auto batch = begun(from);
   batch->live = batch->to > shell_.held.index;
   batch->erases = room_.state().forgotten().changed > from;
-  std::set<ExamId> owed;
+  std::set<ExamId> pending_exams;
   for (const Event& event : effects.events) {
     if (halting_.is_halted()) break;  // no answer of a hospital's could be noted
     if (event.kind == EventKind::delivery_owed && event.site == settings_.self &&
-        owed.insert(event.exam).second) {
+        pending_exams.insert(event.exam).second) {
       add_pending_deliveries(event.exam, *batch);
     }
   }
@@ -148,9 +148,9 @@ AppliedBatchPtr EventBatches::fresh() const {
   convert_to_utc(batch->view, batch->dates);
   batch->packed_cards = packed_cards_of(batch->view, room_.state());
   if (halting_.is_halted()) return batch;  // no answer of a hospital's could be noted
-  const auto& owed = room_.state().owed();
-  for (auto at = owed.lower_bound({settings_.self, ExamId{}});
-       at != owed.end() && at->first == settings_.self; ++at) {
+  const auto& pending_exams = room_.state().owed();
+  for (auto at = pending_exams.lower_bound({settings_.self, ExamId{}});
+       at != pending_exams.end() && at->first == settings_.self; ++at) {
     add_pending_deliveries(at->second, *batch);
   }
   return batch;

@@ -31,10 +31,10 @@ struct RightsDifference {
   const Directory &with, &without;
 
   void record_all() const {
-    const Person nobody{};
+    const Person absent_person{};
     for (const Person& person : with.people) {
       const Person* other = without.person(person.id);
-      compare(person, other ? *other : nobody);
+      compare(person, other ? *other : absent_person);
     }
     for (const Key& key : with.keys) {
       const Key* other = without.key(key.id);

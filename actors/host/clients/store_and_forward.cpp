@@ -81,8 +81,8 @@ bool StoreAndForward::is_forwarding_signature_of(PersonId reader) const {
 /// Who comes back over another connection may not have heard it. Over the same one it is said once:
 /// who asks again hears why nothing is decided, and looks for a centre where it is.
 bool StoreAndForward::is_notified(const Pending& pending) const {
-  const auto told = notified_.find(pending.report);
-  return told != notified_.end() && told->second == pending.connection;
+  const auto notified = notified_.find(pending.report);
+  return notified != notified_.end() && notified->second == pending.connection;
 }
 
 /// Nothing: it is no report, or not known to be a reader's.
@@ -150,15 +150,15 @@ void StoreAndForward::write() {
 void StoreAndForward::written(std::uint64_t number) {
   synced_ = number;
   if (number == last_write_) unwritten_.clear();
-  std::vector<std::uint64_t> told;
+  std::vector<std::uint64_t> notified;
   for (const auto& [correlation, pending] : proposals_.all()) {
     if (!pending.stored_reports_write_no || pending.stored_reports_write_no > number) continue;
     notified_[pending.report] = pending.connection;
-    told.push_back(correlation);
+    notified.push_back(correlation);
   }
   Answer unforwarded;
   unforwarded.code = Errc::kept;
-  for (const std::uint64_t correlation : told) proposals_.answer(correlation, unforwarded);
+  for (const std::uint64_t correlation : notified) proposals_.answer(correlation, unforwarded);
 }
 
 void StoreAndForward::forget(const FileReport& report) {

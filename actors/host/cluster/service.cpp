@@ -78,8 +78,9 @@ void Service::take_status(Now now, SiteId site) {
 void Service::excuse(Now now) { led_at_ = trusted_from_ = now.boot; }
 
 bool Service::reaches_leader(Now now) const {
-  const BootTime heard = std::max(shell_.links.acknowledged_at(replica_.leader()), trusted_from_);
-  return now.boot - heard <= settings_.site_unreachable * 2;
+  const BootTime leader_contact_at =
+      std::max(shell_.links.acknowledged_at(replica_.leader()), trusted_from_);
+  return now.boot - leader_contact_at <= settings_.site_unreachable * 2;
 }
 
 ServiceProblem Service::examine(Now now) const {
@@ -146,9 +147,9 @@ void Service::note_cut_off(Now now) {
 ServiceProblem Service::examine_peer(Now now, SiteId site, const PeerView& peer) {
   if (actors::is_refused(peer)) return ServiceProblem::quarantined;
   // Not last_contact, which a new leader resets.
-  const bool is_heard =
+  const bool is_in_contact =
       peer.level_received_at && now.boot - peer.level_received_at < settings_.site_unreachable;
-  if (!is_heard) return ServiceProblem::unreachable;
+  if (!is_in_contact) return ServiceProblem::unreachable;
   if (!peer.status || now.boot - peer.status_at > settings_.site_unreachable * 2) {
     return ServiceProblem::unreachable;
   }

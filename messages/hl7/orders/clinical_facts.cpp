@@ -103,8 +103,11 @@ clinical::Procedure stated_procedure(std::string_view stored) {
 /// "en 2019", "il y a 3 ans".
 bool names_past_time(const std::string& text) {
   const std::string words = clinical::normalised(text);
-  const auto says = [&](auto... parts) { return ((words.find(parts) != words.npos) || ...); };
-  return says(" EN 19", " EN 20") || (says(" IL Y A ") && says(" AN ", " ANS ", " MOIS "));
+  const auto mentions_any = [&](auto... parts) {
+    return ((words.find(parts) != words.npos) || ...);
+  };
+  return mentions_any(" EN 19", " EN 20") ||
+         (mentions_any(" IL Y A ") && mentions_any(" AN ", " ANS ", " MOIS "));
 }
 
 /// The other side counts in a correction, or where the question gives it to the examined limb. A

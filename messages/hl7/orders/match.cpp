@@ -236,9 +236,9 @@ bool is_related(const Known& known, const Order& order, const OrderKey& number) 
   const bool has_other_key = is_of_filler(kept) || kept.number != number.number;
   if (!order.keyed_by_filler && has_other_key && is_written) return true;
   if (known.has_placer() && !order.keyed_by_filler) return false;
-  const bool tells =
+  const bool is_distinctive =
       !is_new(order) && order.action != Action::cancel && order.action != Action::amend;
-  return known.filler == Numbers::same || (tells && known.accession == Numbers::same);
+  return known.filler == Numbers::same || (is_distinctive && known.accession == Numbers::same);
 }
 
 /// One that was read keeps it until it has left the room.

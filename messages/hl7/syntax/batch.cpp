@@ -42,8 +42,9 @@ std::size_t outside_frames(std::string_view bytes) {
   std::size_t count = 0;
   while (!bytes.empty()) {
     const std::size_t begin = std::min(bytes.find('\x0B'), bytes.size());
-    const bool says = bytes.substr(0, begin).find_first_not_of(ignorable_bytes) != bytes.npos;
-    count += says ? begin : 0;
+    const bool has_content =
+        bytes.substr(0, begin).find_first_not_of(ignorable_bytes) != bytes.npos;
+    count += has_content ? begin : 0;
     bytes.remove_prefix(begin);
     const std::size_t end = bytes.find('\x1C');
     bytes.remove_prefix(end == bytes.npos ? bytes.size() : end + 1);

@@ -17,19 +17,19 @@ Json payload_json(std::string_view sealed) {
   const hl7::Sealed opened = hl7::unsealed(sealed);
   const hl7::Identity& who = opened.identity;
   Json out = Json::object();
-  const auto say = [](Json& row, const char* key, const std::string& text) {
+  const auto set_if_present = [](Json& row, const char* key, const std::string& text) {
     if (!text.empty()) row[key] = clean(text);
   };
   Json patient = Json::object();
-  say(patient, "usual_name", who.usual_name);
-  say(patient, "birth_name", who.birth_name);
-  say(patient, "given", who.given);
-  say(patient, "birth_date", who.birth_date);
-  say(patient, "sex", who.sex);
-  say(patient, "number", who.ipp);
-  say(patient, "ins", who.ins);
-  say(patient, "status", who.status);
-  say(patient, "visit", who.visit);
+  set_if_present(patient, "usual_name", who.usual_name);
+  set_if_present(patient, "birth_name", who.birth_name);
+  set_if_present(patient, "given", who.given);
+  set_if_present(patient, "birth_date", who.birth_date);
+  set_if_present(patient, "sex", who.sex);
+  set_if_present(patient, "number", who.ipp);
+  set_if_present(patient, "ins", who.ins);
+  set_if_present(patient, "status", who.status);
+  set_if_present(patient, "visit", who.visit);
   for (const std::string& repetition : support::split(opened.former, "~")) {  // of a PID-3
     const std::string number = repetition.substr(0, repetition.find('^'));
     if (!number.empty()) patient["former_numbers"].push_back(clean(number));
@@ -37,13 +37,13 @@ Json payload_json(std::string_view sealed) {
   if (!patient.empty()) patient["validated"] = who.validated;
   if (!patient.empty()) out["patient"] = std::move(patient);
   Json requester = Json::object();
-  say(requester, "name", opened.requester.family);
-  say(requester, "given", opened.requester.given);
-  say(requester, "rpps", opened.requester.rpps);
+  set_if_present(requester, "name", opened.requester.family);
+  set_if_present(requester, "given", opened.requester.given);
+  set_if_present(requester, "rpps", opened.requester.rpps);
   if (!requester.empty()) out["requester"] = std::move(requester);
-  say(out, "callback_phone", opened.callback_phone);
-  say(out, "procedure", opened.procedure);
-  say(out, "exam_time", opened.exam_time);
+  set_if_present(out, "callback_phone", opened.callback_phone);
+  set_if_present(out, "procedure", opened.procedure);
+  set_if_present(out, "exam_time", opened.exam_time);
   Json context = Json::array();
   for (const hl7::ContextItem& item : opened.context) {
     if (!hl7::is_emptied(item))

@@ -177,13 +177,14 @@ void enrol(const LoginCall& call, bool is_reset) {
   });
 }
 
-void store_password(const LoginCall& call, const std::optional<EncryptedKey>& sealed) {
+void store_password(const LoginCall& call, const std::optional<EncryptedKey>& encrypted_key) {
   const Login* login = call->account_login();
   if (!login) return;
-  call->service.record(*login, call->request.from, "password", sealed ? "ok" : "weak_password");
-  if (!sealed) return refuse_weak_password(call);
+  call->service.record(*login, call->request.from, "password",
+                       encrypted_key ? "ok" : "weak_password");
+  if (!encrypted_key) return refuse_weak_password(call);
   KnownAccount known = *call->service.account_of(*login);
-  known.account.key = *sealed;
+  known.account.key = *encrypted_key;
   known.account.wrong_codes.clear();
   known.account.editions.password = known.account.editions.password.next(utc_now());
   call->service.change_credentials(*login, known,
@@ -230,7 +231,7 @@ void password_route(const LoginCall& call) {
         [keys = user.keys, password, context] {
           return encrypt_if_strong(keys, password, context, {});
         },
-        [call](std::optional<EncryptedKey> sealed) { store_password(call, sealed); });
+        [call](std::optional<EncryptedKey> encrypted_key) { store_password(call, encrypted_key); });
   });
 }
 

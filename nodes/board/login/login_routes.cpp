@@ -149,10 +149,10 @@ void log_in_route(const LoginCall& call) {
   }
   call->in_turn(call->password_subject(name), [call, name, password] {
     const std::vector<KnownAccount> named = call->service.accounts().named(name, utc_now());
-    std::vector<EncryptedKey> sealed;
-    for (const KnownAccount& known : named) sealed.push_back(known.account.key);
+    std::vector<EncryptedKey> encrypted_keys;
+    for (const KnownAccount& known : named) encrypted_keys.push_back(known.account.key);
     call->service.hashing().ask<std::vector<link::KeyPair>>(
-        [sealed, password] { return open_keys(sealed, password); },
+        [encrypted_keys, password] { return open_keys(encrypted_keys, password); },
         [call, named](std::vector<link::KeyPair> keys) { take_opened_keys(call, named, keys); });
   });
 }

@@ -78,8 +78,8 @@ void run_command(const Call& call) {
         },
         *command);
   }
-  reply_when_answered(call, [&](const client::Done& done, const std::function<void()>& kept) {
-    call.user.connection->send(*role, std::move(*command), done, kept);
+  reply_when_answered(call, [&](const client::Done& done, const std::function<void()>& on_stored) {
+    call.user.connection->send(*role, std::move(*command), done, on_stored);
   });
 }
 

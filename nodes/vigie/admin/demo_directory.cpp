@@ -50,7 +50,7 @@ class DirectoryAdapter {
     replace_sites();
     replace_groups();
     for (Establishment& place : d_.establishments) {
-      place.doors = doors_from(moved_.at(place.doors.front()));
+      place.doors = entry_nodes_from(moved_.at(place.doors.front()));
     }
     for (Person& person : d_.people) {
       if (person.site) person.site = moved_.at(person.site);
@@ -100,7 +100,7 @@ class DirectoryAdapter {
     }
   }
 
-  std::vector<SiteId> doors_from(SiteId home) const {
+  std::vector<SiteId> entry_nodes_from(SiteId home) const {
     std::vector<SiteId> entry_nodes{home};
     for (const Site& site : d_.sites) {
       if (site.id != home) entry_nodes.push_back(site.id);
@@ -115,7 +115,7 @@ class DirectoryAdapter {
     place.name = "hopital-" + support::lower_case(site.code);
     place.legal_entity = {place.id.value};
     place.finess = settings::with_check_digit("99009" + std::to_string(place.id.value));
-    place.doors = doors_from(site.id);
+    place.doors = entry_nodes_from(site.id);
     place.recipients = {place.name + "-ris"};
     d_.entities.push_back({place.legal_entity, place.name, EntityKind::public_});
     Person& technologist = d_.people.emplace_back();

@@ -47,8 +47,9 @@ class Reading final : public Robot {
  private:
   Result<void> begin() override {
     auto mine = handler();
-    mine.attached = [this, told = mine.attached](client::Session& session, const Answer& answer) {
-      told(session, answer);
+    mine.attached = [this, previous_handler = mine.attached](client::Session& session,
+                                                             const Answer& answer) {
+      previous_handler(session, answer);
       session.send(SetReader{mode_, accept_mode()});
     };
     mine.event = [this](client::Session&, const Event& event) { happened(event); };

@@ -174,9 +174,9 @@ void Console::query_open_or_closed(Query query, OnReply<Json> then) {
 
 void Console::show(const replies::ExamDetail& exam) {
   if (client_->works_alone() && !is_local_exam(exam.id)) emit_shared_age();
-  const std::string told = told_of(exam.id);
+  const std::string exam_details = told_of(exam.id);
   emit("seen", replies::to_json(exam),
-       exam_text(exam, Language::french) + (told.empty() ? "" : '\n' + told));
+       exam_text(exam, Language::french) + (exam_details.empty() ? "" : '\n' + exam_details));
   on_shown(exam);
 }
 
@@ -260,9 +260,10 @@ void Console::ask_about_confirmation(bool is_asked) {
   query_quietly<replies::LocalRoom>("{}", [this, is_asked](const auto& reply) {
     const std::string text = confirmation_text(reply);
     if (text.empty() || (std::exchange(confirmation_text_, text) == text && !is_asked)) return;
-    const bool rings = reply.may_confirm.value_or(false) && reply.state == LocalState::awaiting;
+    const bool is_alarming =
+        reply.may_confirm.value_or(false) && reply.state == LocalState::awaiting;
     emit("confirmation", replies::to_json(reply),
-         bell_for(rings ? Alert::alarm : Alert::notice) + text);
+         bell_for(is_alarming ? Alert::alarm : Alert::notice) + text);
   });
 }
 

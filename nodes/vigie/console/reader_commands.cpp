@@ -163,9 +163,9 @@ ReaderConsole::CurrentExam ReaderConsole::held_now(const std::string& number) co
 
 std::string ReaderConsole::critical_of(const std::string& number, const std::string& begun,
                                        const std::string& code_typed) const {
-  const std::string kept = begun.empty() ? kept_critical(number) : std::string();
+  const std::string draft_code = begun.empty() ? kept_critical(number) : std::string();
   const bool names_code = !code_typed.empty() && code_typed != "CRITIQUE";
-  return names_code || kept.empty() ? code_typed : kept;
+  return names_code || draft_code.empty() ? code_typed : draft_code;
 }
 
 void ReaderConsole::mark_critical(ReviseReport& revision, bool is_critical) const {

@@ -33,9 +33,9 @@ std::string ReaderConsole::phone_of(ExamId exam) const {
 Result<void> ReaderConsole::begin() {
   auto mine = handler();
   mine.lease_over = [this](client::Session&) { lease_is_over(); };
-  const auto told = mine.attached;
-  mine.attached = [this, told](client::Session& session, const Answer& answer) {
-    told(session, answer);
+  const auto callback = mine.attached;
+  mine.attached = [this, callback](client::Session& session, const Answer& answer) {
+    callback(session, answer);
     const bool is_first = !std::exchange(was_attached_, true);
     if (is_first) session.send(SetReader{announced_mode_, accept_mode()});
     if (!is_first && announced_mode_ == ReaderMode::away) emit_away({}, Alert::none);
@@ -74,8 +74,9 @@ void ReaderConsole::show_mode(const ReaderState& state) {
   const bool is_imposed = state.off_duty != OffDuty::none || !text.empty();
   if (std::exchange(announced_mode_, state.mode) == state.mode && !is_imposed) return;
   // Below level 11 the state can lack the cause.
-  const bool rings = is_imposed || client_->welcome().level < Level{11};
-  if (state.mode != ReaderMode::free) return emit_away(text, rings ? Alert::ring : Alert::none);
+  const bool is_audible = is_imposed || client_->welcome().level < Level{11};
+  if (state.mode != ReaderMode::free)
+    return emit_away(text, is_audible ? Alert::ring : Alert::none);
   emit("mode", {{"mode", "libre"}, {"text", text}}, "vous êtes de nouveau libre");
 }
 
@@ -111,8 +112,8 @@ void ReaderConsole::taken_away(const Event& event) {
 
 std::string ReaderConsole::what_now(const Event& event) const {
   const std::string exam = place_.exam(event.exam);
-  const bool is_told = client_->welcome().level >= Level{3};  // else nobody else says so
-  if (event.kind == EventKind::offer_expired && !is_told)
+  const bool is_notified = client_->welcome().level >= Level{3};  // else nobody else says so
+  if (event.kind == EventKind::offer_expired && !is_notified)
     return " ; vous êtes noté absent, libre : vous êtes de retour";
   if (event.kind == EventKind::read_suspended) return " ; reprendre " + exam + " le ramène";
   const bool is_signed = event.kind == EventKind::read_taken_over && event.text == "signed";
@@ -279,17 +280,17 @@ void ReaderConsole::type_early(BootTime now) {
 }
 
 void ReaderConsole::sign(const CurrentExam& signed_now, const std::string& text,
-                         const std::string& critical, const std::function<void(bool)>& told) {
+                         const std::string& critical, const std::function<void(bool)>& callback) {
   if (current_exam_ && current_exam_->epoch == signed_now.epoch) current_exam_->signing = true;
   const auto seen = orders_[place_.exam(signed_now.exam)].revision;
   const ReportId report{client::draw_id()};
   const Sign command{signed_now.exam, signed_now.epoch, report, text, critical, seen};
-  send(*session_, command, [this, command, told](const Answer& answer) {
+  send(*session_, command, [this, command, callback](const Answer& answer) {
     const bool is_in = is_recorded(answer);
     if (current_exam_ && current_exam_->epoch == command.epoch) current_exam_->signing = false;
     if (ends_reading(answer)) finish(command.epoch);
     is_in ? on_signed(command, answer) : refused(command, answer);
-    if (told) told(is_in || answer.code == Errc::kept);
+    if (callback) callback(is_in || answer.code == Errc::kept);
   });
 }
 

@@ -93,12 +93,12 @@ void RegulatorConsole::print_pair_notice(const Event& event, bool is_given) {
   // A change to a waiting request prints the request itself again, in happened().
   const bool is_change = event.kind == EventKind::request_amended ||
                          (event.kind == EventKind::urgency_set && !presentation::asks_vital(event));
-  if (!is_change || event.state != ExamState::requested) ring(event, alert);
+  if (!is_change || event.state != ExamState::requested) print_alert(event, alert);
 }
 
-void RegulatorConsole::ring(const Event& event, Alert alert) {
-  const Ring told = pair_ring_of(event, alert, place_, role_);
-  emit("rings", told.row, told.text);
+void RegulatorConsole::print_alert(const Event& event, Alert alert) {
+  const Ring pair_alert = pair_ring_of(event, alert, place_, role_);
+  emit("rings", pair_alert.row, pair_alert.text);
   emit_number_to_call(event, role_);
   if (event.kind == EventKind::request_amended && event.card) {
     ExamCard card = *event.card;

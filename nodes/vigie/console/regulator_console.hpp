@@ -28,7 +28,7 @@ class RegulatorConsole : public Console {
   void print_updates();
   /// What somebody of the pair has to do or waits for, and what they need not do any more.
   void print_pair_notice(const Event& event, bool is_given);
-  void ring(const Event& event, Alert alert);
+  void print_alert(const Event& event, Alert alert);
   /// Its hospital may ask for more meanwhile: what is accepted is as urgent as it is by then.
   void refresh_claimed(const Event& event);
   void print_new_texts(ExamId id);

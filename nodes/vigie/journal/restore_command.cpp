@@ -53,8 +53,8 @@ class FreshFolder {
 
 InstanceId generate_instance_id() {
   std::random_device random;
-  const auto draw = [&] { return std::uint64_t{random()} << 32 | random(); };
-  return {draw(), draw() | 1};
+  const auto random_bits = [&] { return std::uint64_t{random()} << 32 | random(); };
+  return {random_bits(), random_bits() | 1};
 }
 
 /// The keys of --signer, or else those that the files of --for and -C list.

@@ -181,8 +181,8 @@ void check_encryption(Findings& out, const settings::SiteSettings& site) {
 
 void check_clock(Findings& out) {
   timex clock{};
-  const bool is_kept = ::adjtimex(&clock) != TIME_ERROR && (clock.status & STA_UNSYNC) == 0;
-  out.judge(is_kept, "clock: synchronised with a time server",
+  const bool is_synchronised = ::adjtimex(&clock) != TIME_ERROR && (clock.status & STA_UNSYNC) == 0;
+  out.judge(is_synchronised, "clock: synchronised with a time server",
             {"this machine's clock is not synchronised (see timedatectl)",
              "ops/docs/runbook-alerts.md#vigieclockwrong"});
 }

@@ -57,10 +57,10 @@ void join(Drafts& all, const std::string& exam, Draft draft) {
 }  // namespace
 
 void TextEntry::print_saved_draft(const std::string& exam) const {
-  const auto kept = stored_.find(exam);
-  if (kept == stored_.end()) return;
-  print_(exam + " : un texte écrit ici n'est pas confirmé (" + kept->second.what + ") ; " +
-         how_to_resume(exam, kept->second));
+  const auto stored_draft = stored_.find(exam);
+  if (stored_draft == stored_.end()) return;
+  print_(exam + " : un texte écrit ici n'est pas confirmé (" + stored_draft->second.what + ") ; " +
+         how_to_resume(exam, stored_draft->second));
 }
 
 void TextEntry::begin(Errand errand, const std::string& begun, const std::string& pasted) {
@@ -80,8 +80,8 @@ void TextEntry::begin(Errand errand, const std::string& begun, const std::string
 
 bool TextEntry::resumes() {
   Draft before;
-  if (const auto kept = stored_.find(errand_.exam); kept != stored_.end()) {
-    before = kept->second;
+  if (const auto stored_draft = stored_.find(errand_.exam); stored_draft != stored_.end()) {
+    before = stored_draft->second;
     is_resumed_ = true;
   } else {
     for (const auto& [number, sent] : sent_) {
@@ -215,7 +215,8 @@ void TextEntry::replace(const std::string& text) {
 }
 
 std::string TextEntry::kept_critical(const std::string& exam) const {
-  if (const auto kept = stored_.find(exam); kept != stored_.end()) return kept->second.critical;
+  if (const auto stored_draft = stored_.find(exam); stored_draft != stored_.end())
+    return stored_draft->second.critical;
   std::string critical;
   for (const auto& [number, sent] : sent_) {
     if (sent.exam == exam) critical = sent.draft.critical;
@@ -225,10 +226,10 @@ std::string TextEntry::kept_critical(const std::string& exam) const {
 
 Draft TextEntry::to_keep() const {
   Draft draft{errand_.what, text_, errand_.critical, errand_.word};
-  const auto kept = stored_.find(errand_.exam);
-  if (kept == stored_.end()) return draft;
-  if (!is_resumed_ || is_blank(text_)) return joined(kept->second, std::move(draft));
-  stay_critical(kept->second, draft);
+  const auto stored_draft = stored_.find(errand_.exam);
+  if (stored_draft == stored_.end()) return draft;
+  if (!is_resumed_ || is_blank(text_)) return joined(stored_draft->second, std::move(draft));
+  stay_critical(stored_draft->second, draft);
   return draft;
 }
 
@@ -323,10 +324,10 @@ void TextEntry::show() {
 
 void TextEntry::send() {
   stage_ = Stage::none;
-  const auto kept = stored_.find(errand_.exam);
-  const bool is_it =
-      kept != stored_.end() && (is_resumed_ || text_.find(kept->second.text) != std::string::npos);
-  if (is_it) stored_.erase(kept);  // else it is another text, which stays
+  const auto stored_draft = stored_.find(errand_.exam);
+  const bool is_it = stored_draft != stored_.end() &&
+                     (is_resumed_ || text_.find(stored_draft->second.text) != std::string::npos);
+  if (is_it) stored_.erase(stored_draft);  // else it is another text, which stays
   const std::uint64_t number = ++last_sent_;
   sent_[number] = {errand_.exam, {errand_.what, text_, errand_.critical, errand_.word}};
   save();
@@ -350,10 +351,10 @@ void TextEntry::taken(const std::string& exam, const std::string& text) {
   const auto is_it = [&](const auto& entry) {
     return entry.second.exam == exam && entry.second.draft.text == text;
   };
-  const auto kept = stored_.find(exam);
-  const bool is_kept = kept != stored_.end() && kept->second.text == text;
-  if (is_kept) stored_.erase(kept);
-  if (std::erase_if(sent_, is_it) > 0 || is_kept) save();
+  const auto stored_draft = stored_.find(exam);
+  const bool is_stored = stored_draft != stored_.end() && stored_draft->second.text == text;
+  if (is_stored) stored_.erase(stored_draft);
+  if (std::erase_if(sent_, is_it) > 0 || is_stored) save();
 }
 
 void TextEntry::is_resumed_by(const std::string& exam, const std::string& word) {

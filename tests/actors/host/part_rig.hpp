@@ -41,7 +41,7 @@ class PartRig : public Ports {
   [[noreturn]] void leave(int code) override { throw Node::Left{code}; }
 
   /// What clients were told since.
-  std::vector<std::pair<Connection, NodeMessage>> told() {
+  std::vector<std::pair<Connection, NodeMessage>> sent_to_clients() {
     shell.outbox.flush_clients(*this);
     return std::exchange(messages, {});
   }

@@ -113,16 +113,16 @@ class Rig final : Intake, ReportSender {
     actors.subscribe(connection, {1, desk, session, {}}, viewer);
   }
   /// Applies the next entry. With `owed`, that exam's report becomes a pending delivery.
-  void apply(ExamId owed = {}) {
+  void apply(ExamId pending_exam = {}) {
     auto batch = std::make_shared<AppliedBatch>();
     batch->from = index;
     batch->to = index = next(index);
     batch->events = events_of(index.value);
     batch->readers = {reader_at(index)};
-    if (owed) {
+    if (pending_exam) {
       auto job = std::make_shared<DeliveryJob>();
-      job->exam = owed;
-      batch->owed.push_back(pending[owed] = job);
+      job->exam = pending_exam;
+      batch->owed.push_back(pending[pending_exam] = job);
     }
     actors.publish(batch);
   }

@@ -16,7 +16,7 @@ struct BoardFile : ::testing::Test {
     folder.write("board.pem", "certificate");
     folder.write("board.key", "secret");
   }
-  std::string said(const std::string& text) {
+  std::string error_for(const std::string& text) {
     const auto board = load_board(folder.write("board.toml", text));
     if (board) return "accepted";
     return replaced(board.error().what, folder.path().string() + "/", "");
@@ -52,9 +52,9 @@ TEST_F(BoardFile, ThePublicUrlBecomesAnOriginAndNeedsItsProxy) {
     EXPECT_EQ(*again, *board);
   }
   for (const char* url : {"http://garde.example.org", "https://example.org/vigie", "https://"}) {
-    EXPECT_NE(said(with_url(url)).find("public_url: got"), std::string::npos) << url;
+    EXPECT_NE(error_for(with_url(url)).find("public_url: got"), std::string::npos) << url;
   }
-  EXPECT_NE(said("public_url = \"https://example.org\"\n" + board_base)
+  EXPECT_NE(error_for("public_url = \"https://example.org\"\n" + board_base)
                 .find("trusted_proxies: got nothing"),
             std::string::npos);
 }
@@ -69,19 +69,20 @@ TEST_F(BoardFile, OtherBoardsAreOrigins) {
   EXPECT_EQ(load_board(folder.write("board.toml", write_board(*board))).value(), *board);
   for (const char* url :
        {"'http://metz.example:80'", "'https://a.example/b'", "'https://*'", "'http://'"}) {
-    EXPECT_NE(said(head + url).find("metz: got"), std::string::npos) << url;
+    EXPECT_NE(error_for(head + url).find("metz: got"), std::string::npos) << url;
   }
 }
 
 TEST_F(BoardFile, PlainHttpIsForLoopbackAlone) {
   const std::string open = replaced(board_base, "127.0.0.1:7403", "10.8.0.2:7403");
-  EXPECT_EQ(said(open),
+  EXPECT_EQ(error_for(open),
             "board.toml:1: certificate: got nothing; allowed: a certificate: without one a board "
             "listens on loopback only");
-  EXPECT_EQ(said("certificate = \"board.pem\"\nprivate_key = \"board.key\"\n" + open), "accepted");
-  EXPECT_EQ(said("certificate = \"board.pem\"\n" + board_base),
+  EXPECT_EQ(error_for("certificate = \"board.pem\"\nprivate_key = \"board.key\"\n" + open),
+            "accepted");
+  EXPECT_EQ(error_for("certificate = \"board.pem\"\n" + board_base),
             "board.toml:1: private_key: got nothing; allowed: both, or neither");
-  EXPECT_EQ(said(replaced(board_base, "site = \"lyon\"\nlisten", "site = \"nice\"\nlisten")),
+  EXPECT_EQ(error_for(replaced(board_base, "site = \"lyon\"\nlisten", "site = \"nice\"\nlisten")),
             "board.toml:2: site: got \"nice\"; allowed: the site of a [[centre]]");
 }
 

@@ -70,8 +70,8 @@ TEST(Identity, RecognisesTheNamesThatScannersWrite) {
 }
 
 TEST(Identity, APhonedNameMayBeSpeltByEarOrLackTheGivenName) {
-  const auto by_name = [](const std::string& heard, const std::string& written) {
-    return verdict(recorded("", heard + "/19590403"), recorded("71", written + "/19590403"));
+  const auto by_name = [](const std::string& spoken, const std::string& written) {
+    return verdict(recorded("", spoken + "/19590403"), recorded("71", written + "/19590403"));
   };
   for (const auto& pair : {std::pair{"REY/Sara", "REY/Sarah"},
                            {"REY/Erik", "REY/Éric"},

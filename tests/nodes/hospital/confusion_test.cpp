@@ -122,9 +122,9 @@ class Confusion {
     const bool is_alone = before == sent_;
     judge(known, is_alone ? &meant : nullptr);
     if (!is_alone || is_mixed || below(3) > 0 || !problem_.empty()) return;
-    const std::string is = told();
+    const std::string is = describe_exams();
     (void)hospital_.take(message);
-    const std::string becomes = told();
+    const std::string becomes = describe_exams();
     if (is != becomes) problem_ = "sent again it changes\n" + is + "to\n" + becomes;
   }
 
@@ -143,7 +143,7 @@ class Confusion {
     }
     if (exam.state == ExamState::validated) night.acknowledge(exam.id);
     if (below(40) == 0) night.wait(13_h);
-    log_ += "exam " + tell(exam);
+    log_ += "exam " + describe_exam(exam);
   }
 
   /// Whose and of which procedure an exam is stays so; what ends or is done is what was named.
@@ -156,9 +156,9 @@ class Confusion {
         return people[all_[std::stoul(one.substr(1))].patient].given == patient;
       });
       if (!is_theirs || patients_.emplace(exam.id, patient).first->second != patient) {
-        problem_ += "another patient's: " + tell(exam);
+        problem_ += "another patient's: " + describe_exam(exam);
       }
-      if (tags.size() > 1) problem_ += "two procedures in one exam: " + tell(exam);
+      if (tags.size() > 1) problem_ += "two procedures in one exam: " + describe_exam(exam);
       const auto old = std::find_if(before.begin(), before.end(),
                                     [&](const Exam& other) { return other.id == exam.id; });
       const bool is_touched = old != before.end() && (has_ended(exam) != has_ended(*old) ||
@@ -166,7 +166,7 @@ class Confusion {
       if (meant && is_touched && std::none_of(tags.begin(), tags.end(), [&](const auto& one) {
             return meant->contains(one);
           })) {
-        problem_ += "nobody named it: " + tell(exam);
+        problem_ += "nobody named it: " + describe_exam(exam);
       }
     }
   }
@@ -184,7 +184,7 @@ class Confusion {
     }
     return tags;
   }
-  static std::string tell(const Exam& exam) {
+  static std::string describe_exam(const Exam& exam) {
     std::string all = std::to_string(exam.id.value & 0xffff) + " " + Hospital::patient_of(exam) +
                       " " + exam.request.key.authority + "/" + exam.request.key.number + " " +
                       std::string(name_of(exam.state)) + " " + exam.request.procedure;
@@ -193,13 +193,13 @@ class Confusion {
     return all + "\n";
   }
   /// All of the room that a hospital's message can change.
-  std::string told() const {
+  std::string describe_exams() const {
     std::string all;
     for (const Exam& exam : hospital_.exams()) {
       all += std::to_string(static_cast<std::uint32_t>(exam.flags)) + " " +
              std::string(name_of(exam.urgency)) + " " + std::to_string(exam.tasks.size()) + " " +
              std::to_string(std::hash<std::string>()(exam.request.sealed) % 1000) + " " +
-             tell(exam);
+             describe_exam(exam);
     }
     return all;
   }

@@ -34,9 +34,9 @@ class LocalRoomListener : public testing::Test {
     feed.protocol_ack = settings::FeedProtocolAck::client;
     DoorSettings settings{SiteId{2}, "bordeaux", "essai", FederationMode::production, {feed}, {}};
     settings.local_room = &local;
-    door.emplace(std::move(settings), intake, lookup, node_metrics.door);
-    EXPECT_TRUE(door->start());
-    door->directory_changed(directory());
+    mllp_listener.emplace(std::move(settings), intake, lookup, node_metrics.door);
+    EXPECT_TRUE(mllp_listener->start());
+    mllp_listener->directory_changed(directory());
   }
 
   Hospital results;
@@ -45,12 +45,12 @@ class LocalRoomListener : public testing::Test {
   FakeIntake intake;
   FakeLookup lookup;
   FakeLocalRoom local;
-  std::optional<MllpDoor> door;
+  std::optional<MllpDoor> mllp_listener;
 };
 
 TEST_F(LocalRoomListener, AnOrderIsAcknowledgedAsLocalAndGetsItsProtocol) {
   local.intake.rule = [](const Command&) { return accepted(); };
-  Socket ris = Socket::to(door->port_of("ch-alpes-ris"));
+  Socket ris = Socket::to(mllp_listener->port_of("ch-alpes-ris"));
   ris.message(order("M1", "A1"));
   EXPECT_TRUE(field(ris.next().value_or(""), "MSA", 3).ends_with(" ack=LOCAL"));
   EXPECT_EQ(intake.count(), 0u);
@@ -59,14 +59,14 @@ TEST_F(LocalRoomListener, AnOrderIsAcknowledgedAsLocalAndGetsItsProtocol) {
     exam.local.room = 1;
     return std::vector{exam};
   };
-  door->local_sender().notify(first_exam, EventKind::protocol_assigned);
+  mllp_listener->local_sender().notify(first_exam, EventKind::protocol_assigned);
   EXPECT_EQ(field(results.accept().next().value_or(""), "ORC", 1), "OK");
 }
 
 TEST_F(LocalRoomListener, AStoredReportGoesOutAsPreliminary) {
   lookup.rule = [](const ExamQuery&) { return std::vector{exam_of("A1", ExamState::reading)}; };
   local.reports = {{PersonId{1}, FedTime{1}, Sign{first_exam, {}, ReportId{7}, "Occlusion M1."}}};
-  door->second_passed();
+  mllp_listener->second_passed();
   const std::string report = results.accept().next().value_or("");
   EXPECT_EQ(field(report, "OBR", 25), "P");
   EXPECT_NE(report.find("Occlusion M1."), std::string::npos);
@@ -80,8 +80,8 @@ TEST_F(LocalRoomListener, WithdrawingALocalJobLeavesTheSharedRoomsJobForThatExam
   Report& report = job->record.reports.emplace_back();
   report.kind = ReportKind::final_;
   report.version = job->version = ReportVersion{1};
-  door->send(job, [](SendOutcome, const std::string&) {});
-  door->local_sender().withdraw(job->exam, job->version, job->recipient);
+  mllp_listener->send(job, [](SendOutcome, const std::string&) {});
+  mllp_listener->local_sender().withdraw(job->exam, job->version, job->recipient);
   EXPECT_EQ(field(results.accept().next().value_or(""), "OBR", 25), "F");
 }
 

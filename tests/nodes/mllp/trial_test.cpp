@@ -51,8 +51,9 @@ TEST(Trial, ShowsSupportWhatBecameOfEachMessage) {
   ris.message(order("M2", ""));
   ASSERT_TRUE(ris.next());
   const std::string lines = bench.door.trials();
-  for (const char* told : {" ch-alpes-ris M1: ESS-", " A1 CT ", " M2: refused: ORC^1^2 Numéro"})
-    EXPECT_NE(lines.find(told), std::string::npos) << told << '\n' << lines;
+  for (const char* expected_text :
+       {" ch-alpes-ris M1: ESS-", " A1 CT ", " M2: refused: ORC^1^2 Numéro"})
+    EXPECT_NE(lines.find(expected_text), std::string::npos) << expected_text << '\n' << lines;
   EXPECT_EQ(lines.find("DURAND"), std::string::npos) << "no patient";
 }
 

@@ -36,7 +36,7 @@ TEST(RocksView, ANodeAtWorkIsAlwaysFoundSoundAndAtOneIndex) {
   std::atomic<std::uint64_t> until{entries_per_view};
   std::thread at_work([&] { work(**node, until); });
   LogIndex seen;
-  for (int look = 0; look < 20; ++look) {
+  for (int attempt = 0; attempt < 20; ++attempt) {
     until += entries_per_view;
     const auto journal = place.open(OpenMode::read, {});
     if (!journal && journal.error().code == Errc::not_found) continue;  // not begun

@@ -38,10 +38,10 @@ void Commands::operator()(const Batch& c) {
       continue;
     }
     const bool has_succeeded = !step.is_optional && !step.allows_progress;
-    Prediction said;
-    Commands{m, own, has_succeeded ? &ok : nullptr, said}.run();
-    if (has_succeeded && said.predicted && !said.allows(Errc::ok)) {
-      m.fault(said.kind,
+    Prediction own_prediction;
+    Commands{m, own, has_succeeded ? &ok : nullptr, own_prediction}.run();
+    if (has_succeeded && own_prediction.predicted && !own_prediction.allows(Errc::ok)) {
+      m.fault(own_prediction.kind,
               "a batch was applied although its " + std::string{name_of(own.command)} +
                   " must be refused",
               said_by(own.command).exam);

@@ -110,9 +110,9 @@ class RosterReview {
                (evening.site == shift.site || !has_own_evening) &&
                row_of(evening).order < row.order;
       });
-      const int signs = int{evenings[day - 24_h].size() < pairs} +
-                        int{mornings[day + 24_h].size() < pairs} + int{is_written_later};
-      if (signs < 2) continue;
+      const int indications = int{evenings[day - 24_h].size() < pairs} +
+                              int{mornings[day + 24_h].size() < pairs} + int{is_written_later};
+      if (indications < 2) continue;
       row.warn(start_date_column(row),
                {"this shift is in the night before the evening of the same date; after midnight, "
                 "write the next day's date, in all such rows",

@@ -25,9 +25,9 @@ class CourierTest : public ::testing::Test {
   }
   /// A hospital's answer that names `id`.
   void answered(const std::string& code, const std::string& id, const std::string& error = "102",
-                const std::string& said = "dit") {
+                const std::string& ack_text = "dit") {
     const std::string frame = "MSH|^~\\&|H|H|V|V|||ACK|1|P|2.5\rMSA|" + code + "|" + id + "|" +
-                              said + "\rERR|||" + error + (code.ends_with('A') ? "|W\r" : "\r");
+                              ack_text + "\rERR|||" + error + (code.ends_with('A') ? "|W\r" : "\r");
     const auto ack = hl7::parse_ack(frame, {}, {});
     act([&](Steps& out) { queue_.answered(ack, now_, out); });
   }

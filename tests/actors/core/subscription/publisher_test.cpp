@@ -95,7 +95,7 @@ TEST(Publisher, SendsNothingAfterUnsubscribing) {
 TEST(Publisher, ResumingFromACursorSkipsAndRepeatsNothing) {
   for (std::uint64_t seed = 1; seed <= 200; ++seed) {
     std::uint64_t chance = seed;
-    const auto draw = [&chance](std::uint64_t below) {
+    const auto random_below = [&chance](std::uint64_t below) {
       chance = chance * 6364136223846793005ull + 1442695040888963407ull;
       return (chance >> 33) % below;
     };
@@ -103,16 +103,16 @@ TEST(Publisher, ResumingFromACursorSkipsAndRepeatsNothing) {
     std::vector<std::uint64_t> sent, seen;
     std::uint64_t index = 1, cursor = 0;  // a cursor of 0 asks for "from now"
     bool here = false;
-    ClientMessages nobody;
-    publisher.apply(batch(0, 1, {}), nobody);
+    ClientMessages ignored_messages;
+    publisher.apply(batch(0, 1, {}), ignored_messages);
     for (int step = 0; step < 200; ++step) {
       ClientMessages out;
-      const std::uint64_t what = draw(10);
+      const std::uint64_t what = random_below(10);
       if (what < 6) {
-        const std::uint64_t to = index + 1 + draw(4);
+        const std::uint64_t to = index + 1 + random_below(4);
         std::vector<Event> events;
         for (std::uint64_t i = index + 1; i <= to; ++i) {
-          const bool mine = draw(2) == 0;
+          const bool mine = random_below(2) == 0;
           events.push_back(event_at(i, EventKind::images_added, mine ? annas : bens, i));
           if (mine && cursor > 0) sent.push_back(i);
         }

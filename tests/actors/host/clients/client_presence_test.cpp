@@ -34,8 +34,8 @@ TEST(ClientPresence, ClientsAreNotifiedWhenTheirCentreIsCutOffAndBack) {
   const BootTime cut = c.now().boot;
   c.cut(alone);
   c.require([&] { return !c.heard<CentreNews>(screen).empty(); });
-  const auto [heard, news] = c.heard<CentreNews>(screen).front();
-  EXPECT_LE(heard.at - cut, 5_s);
+  const auto [news_receipt, news] = c.heard<CentreNews>(screen).front();
+  EXPECT_LE(news_receipt.at - cut, 5_s);
   EXPECT_FALSE(news.has_leader);
   EXPECT_TRUE(news.since);
   greet(c, alone, screen + 1);
@@ -96,9 +96,9 @@ TEST(ClientPresence, AnOfferEndsWithinTwoSecondsOfItsReadersConnection) {
   ASSERT_TRUE(anne.attach(bordeaux));
   anne.renew(1);
   anne.ask(SetReader{ReaderMode::free, AcceptMode::manual});
-  const auto told = c.local(lyon, one("A"));
-  c.require([&] { return !told->empty(); });
-  const ExamId exam = told->front().exam;
+  const auto local_answers = c.local(lyon, one("A"));
+  c.require([&] { return !local_answers->empty(); });
+  const ExamId exam = local_answers->front().exam;
   c.require([&] { return state_of(c.host(lyon), exam) == ExamState::offered; });
   const BootTime lost = c.now().boot;
   c.gone(bordeaux, anne.connection);
@@ -120,9 +120,9 @@ TEST(ClientPresence, WhoHasSatDownElsewhereIsNotLostWithTheirOldConnection) {
   ASSERT_TRUE(reconnected.attach(bordeaux));
   reconnected.renew(1);
   reconnected.ask(SetReader{ReaderMode::free, AcceptMode::manual});
-  const auto told = c.local(lyon, one("A"));
-  c.require([&] { return !told->empty(); });
-  const ExamId exam = told->front().exam;
+  const auto local_answers = c.local(lyon, one("A"));
+  c.require([&] { return !local_answers->empty(); });
+  const ExamId exam = local_answers->front().exam;
   c.require([&] { return state_of(c.host(lyon), exam) == ExamState::offered; });
   old.renew(2);  // the last word of the old workstation
   c.run(100_ms);
@@ -175,13 +175,13 @@ TEST(Fresh, AReadWritesNothingAndSeesWhatWasAcknowledgedAnywhere) {
   Cluster c;
   settle(c);
   for (const SiteId entry_node : {c.leader(), c.follower()}) {
-    const auto told = c.local(c.leader(), one("A" + std::to_string(entry_node.value)));
-    c.require([&] { return !told->empty(); });
+    const auto local_answers = c.local(c.leader(), one("A" + std::to_string(entry_node.value)));
+    c.require([&] { return !local_answers->empty(); });
     const LogIndex last = c.host(c.leader()).replica().last_index();
     c.say(entry_node, screen, p_anne, Query{entry_node.value, QueryKind::exams, {}, {}, true});
     const auto reply = [&] { return c.heard<QueryReply>(screen); };
     c.require([&] { return !reply().empty() && reply().back().second.query == entry_node.value; });
-    EXPECT_GE(reply().back().second.as_of, told->front().index);
+    EXPECT_GE(reply().back().second.as_of, local_answers->front().index);
     EXPECT_EQ(c.host(c.leader()).replica().last_index(), last) << "nothing was written for it";
   }
 }

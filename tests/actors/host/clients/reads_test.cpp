@@ -41,7 +41,7 @@ TEST_F(ReadsAlone, WhoWaitsTooLongOrIsGoneIsNotServed) {
   reads_.defer(rig_.now, status(1), {3});
   rig_.pass(10_s);
   reads_.expire(rig_.now);
-  const auto replies = rig_.told();
+  const auto replies = rig_.sent_to_clients();
   ASSERT_EQ(replies.size(), 1u);
   EXPECT_EQ(std::get<QueryReply>(replies[0].second).code, Errc::timeout);
   reads_.defer(rig_.now, status(2), {3});

@@ -62,9 +62,9 @@ TEST(StoreAndForward, AReportResubmittedElsewhereIsNotForwarded) {
   const SiteId alone = c.follower();
   Client anne(c, p_anne, Role::reader, bordeaux);
   ASSERT_TRUE(anne.attach(alone));
-  const auto told = c.local(c.leader(), one("A"));
-  c.require([&] { return !told->empty(); });
-  const Sign text{told->front().exam, {}, {9}, "normal"};
+  const auto local_answers = c.local(c.leader(), one("A"));
+  c.require([&] { return !local_answers->empty(); });
+  const Sign text{local_answers->front().exam, {}, {9}, "normal"};
   c.cut(alone);
   const RequestNo request = anne.send(text);
   c.require([&] { return !anne.answers(request).empty(); });

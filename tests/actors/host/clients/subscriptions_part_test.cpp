@@ -40,7 +40,7 @@ TEST(Subscriptions, MaySeeNothingMoreOnceTheirKeyIsRevoked) {
   ASSERT_EQ(rig.subscribed.size(), 3u);
   EXPECT_EQ(rig.subscribed[2].first, 4u);
   EXPECT_EQ(rig.subscribed[2].second.desk, Desk::none);
-  const auto replies = rig.told();
+  const auto replies = rig.sent_to_clients();
   ASSERT_EQ(replies.size(), 1u);
   EXPECT_EQ(std::get<Complaint>(replies[0].second).code, Errc::unauthorised);
 }
@@ -58,9 +58,9 @@ TEST(Subscriptions, MaySeeNothingMoreOnceTheirKeyHasEnded) {
   followers.end_blind();
   ASSERT_EQ(rig.subscribed.size(), 2u);
   EXPECT_EQ(rig.subscribed[1].second.desk, Desk::none);
-  (void)rig.told();
+  (void)rig.sent_to_clients();
   followers.subscribe(rig.now, 4, key_of(p_regulator), all_events);
-  EXPECT_EQ(std::get<Complaint>(rig.told().at(0).second).code, Errc::unauthorised);
+  EXPECT_EQ(std::get<Complaint>(rig.sent_to_clients().at(0).second).code, Errc::unauthorised);
 }
 
 TEST(Subscriptions, OfARegulatorStartAgainWhenTheQualificationEnds) {
@@ -78,7 +78,7 @@ TEST(Subscriptions, OfARegulatorStartAgainWhenTheQualificationEnds) {
   ASSERT_EQ(rig.subscribed.size(), 2u);
   EXPECT_EQ(rig.subscribed[1].second.desk, Desk::all);
   EXPECT_FALSE(rig.subscribed[1].second.from) << "with a fresh view";
-  EXPECT_TRUE(rig.told().empty());
+  EXPECT_TRUE(rig.sent_to_clients().empty());
   followers.check_qualifications();
   EXPECT_EQ(rig.subscribed.size(), 2u) << "the new access is remembered";
 }
@@ -88,7 +88,7 @@ TEST(Subscriptions, AreLimitedPerConnection) {
   Subscriptions subscriptions(rig.shell);
   const auto is_accepted = [&](Connection connection, std::uint32_t number, Desk desk) {
     subscriptions.subscribe(rig.now, connection, key_of(p_regulator), {number, desk, {}, {}});
-    return rig.told().empty();
+    return rig.sent_to_clients().empty();
   };
   for (std::uint32_t n = 1; n <= limits::subscriptions_per_connection; ++n) {
     ASSERT_TRUE(is_accepted(4, n, Desk::all));
@@ -106,7 +106,7 @@ TEST(Subscriptions, OfARoleNeedItsSession) {
   Subscriptions followers(rig.shell);
   followers.subscribe(rig.now, 4, key_of(p_anne), {1, Desk::reader, {77}, {}});
   EXPECT_TRUE(rig.subscribed.empty());
-  const auto replies = rig.told();
+  const auto replies = rig.sent_to_clients();
   ASSERT_EQ(replies.size(), 1u);
   EXPECT_EQ(std::get<Complaint>(replies[0].second).code, Errc::no_session);
 }
@@ -118,7 +118,7 @@ TEST(Subscriptions, EndASubscriptionWithoutASession) {
   followers.subscribe(rig.now, 4, key_of(p_regulator), {1, Desk::none, {}, {}});
   ASSERT_EQ(rig.subscribed.size(), 2u);
   EXPECT_EQ(rig.subscribed[1].second.desk, Desk::none);
-  EXPECT_TRUE(rig.told().empty());
+  EXPECT_TRUE(rig.sent_to_clients().empty());
 }
 
 }  // namespace

@@ -38,7 +38,8 @@ class QueryRunnerTest : public PartRig, public ::testing::Test, search::Index {
   }
   std::vector<Errc> codes() {
     std::vector<Errc> all;
-    for (const auto& [to, message] : told()) all.push_back(std::get<QueryReply>(message).code);
+    for (const auto& [to, message] : sent_to_clients())
+      all.push_back(std::get<QueryReply>(message).code);
     return all;
   }
 
@@ -180,7 +181,7 @@ TEST_F(QueryRunnerTest, ALongReplyComesInPieces) {
   ask(1, json);
   run_all();
   std::string whole;
-  for (const auto& [to, message] : told()) {
+  for (const auto& [to, message] : sent_to_clients()) {
     const auto& piece = std::get<QueryReply>(message);
     whole += piece.json;
     EXPECT_LT(piece.json.size(), json.size());

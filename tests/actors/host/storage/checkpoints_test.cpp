@@ -13,7 +13,7 @@ class CheckpointsAlone : public ::testing::Test {
     rig_.apply_up_to({1});
     ours_ = rig_.shell.room.digest();
   }
-  void say(SiteId by, const Bits128& digest) {
+  void report_digest(SiteId by, const Bits128& digest) {
     LogEntry entry;
     entry.index = next(rig_.shell.room.applied());
     checkpoints_.check(rig_.now, entry, by, Checkpoint{rig_.shell.room.applied(), digest});
@@ -27,17 +27,17 @@ class CheckpointsAlone : public ::testing::Test {
 };
 
 TEST_F(CheckpointsAlone, OneThatDiffersReportsItOnceAndGoesOn) {
-  say(bordeaux, theirs_);
+  report_digest(bordeaux, theirs_);
   EXPECT_EQ(proposals_.count(), 1u);
-  say(bordeaux, theirs_);
+  report_digest(bordeaux, theirs_);
   EXPECT_EQ(proposals_.count(), 1u);
 }
 
 TEST_F(CheckpointsAlone, TheMajorityStopsWhoDiffersFromIt) {
-  say(bordeaux, theirs_);
+  report_digest(bordeaux, theirs_);
   int code = 0;
   try {
-    say(marseille, theirs_);
+    report_digest(marseille, theirs_);
   } catch (const Node::Left& left) {
     code = left.code;
   }
@@ -45,9 +45,9 @@ TEST_F(CheckpointsAlone, TheMajorityStopsWhoDiffersFromIt) {
 }
 
 TEST_F(CheckpointsAlone, TheMajorityGoesOnBesideOneThatDiffers) {
-  say(lyon, ours_);
-  say(bordeaux, ours_);
-  EXPECT_NO_THROW(say(marseille, theirs_));
+  report_digest(lyon, ours_);
+  report_digest(bordeaux, ours_);
+  EXPECT_NO_THROW(report_digest(marseille, theirs_));
 }
 
 }  // namespace

@@ -218,17 +218,17 @@ TEST(RequestForm, SentAgainKeepsItsAllergyAndChangesItsSideAndModality) {
 }
 
 TEST(RequestForm, WhatIsWrongIsNamed) {
-  const auto said = [](const char* key, const char* value) {
+  const auto error_for = [](const char* key, const char* value) {
     Json wrong = form();
     wrong[key] = value;
     const auto submit = request_in(wrong, directory(), now);
     return submit ? "taken" : submit.error().what;
   };
-  EXPECT_EQ(said("establishment", "ch-nice"), "establishment: ch-nice");
-  EXPECT_EQ(said("modality", "laser").substr(0, 15), "modality: laser");
-  EXPECT_EQ(said("region", "soul").substr(0, 12), "region: soul");
-  EXPECT_EQ(said("urgency", "now").substr(0, 12), "urgency: now");
-  EXPECT_EQ(said("side", "up").substr(0, 8), "side: up");
+  EXPECT_EQ(error_for("establishment", "ch-nice"), "establishment: ch-nice");
+  EXPECT_EQ(error_for("modality", "laser").substr(0, 15), "modality: laser");
+  EXPECT_EQ(error_for("region", "soul").substr(0, 12), "region: soul");
+  EXPECT_EQ(error_for("urgency", "now").substr(0, 12), "urgency: now");
+  EXPECT_EQ(error_for("side", "up").substr(0, 8), "side: up");
 }
 
 TEST(Timestamps, AreReadInTheirUsualForms) {

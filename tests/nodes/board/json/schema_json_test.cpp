@@ -33,7 +33,7 @@ std::shared_ptr<const Directory> names() {
 
 struct InJson : ::testing::Test {
   InJson() { words.know(names()); }
-  std::string said(const char* command, const Json& fields) {
+  std::string error_for(const char* command, const Json& fields) {
     const auto read = words.command(command, fields);
     return read ? "taken" : std::string(errc_name(read.error().code)) + ": " + read.error().what;
   }
@@ -65,7 +65,7 @@ TEST_F(InJson, CommandsAreReadAsPeopleWriteThem) {
 
 TEST_F(InJson, AnExamIsNamedInEveryCommandAlike) {
   for (const char* command : {"claim", "resume", "ack_critical", "acquisition_started"}) {
-    EXPECT_EQ(said(command, {{"exam", number}}), "taken") << command;
+    EXPECT_EQ(error_for(command, {{"exam", number}}), "taken") << command;
   }
   const auto critical = words.command("ack_critical", {{"exam", number}});
   EXPECT_EQ(std::get<AckCritical>(*critical).exam.id, exam);
@@ -76,18 +76,18 @@ TEST_F(InJson, AnExamIsNamedInEveryCommandAlike) {
 }
 
 TEST_F(InJson, WhatIsWrongIsNamed) {
-  EXPECT_EQ(said("sing", {{"exam", number}}), "unknown_command: sing");
-  EXPECT_EQ(said("claim", {{"exam", "LYS-AAAA"}}), "bad_value: not an exam number: LYS-AAAA");
-  EXPECT_EQ(said("claim", {{"exam", number}, {"blue", 1}}), "bad_value: Unknown field: blue");
-  EXPECT_EQ(said("decline_offer", {{"exam", number}, {"reason", "boredom"}}),
+  EXPECT_EQ(error_for("sing", {{"exam", number}}), "unknown_command: sing");
+  EXPECT_EQ(error_for("claim", {{"exam", "LYS-AAAA"}}), "bad_value: not an exam number: LYS-AAAA");
+  EXPECT_EQ(error_for("claim", {{"exam", number}, {"blue", 1}}), "bad_value: Unknown field: blue");
+  EXPECT_EQ(error_for("decline_offer", {{"exam", number}, {"reason", "boredom"}}),
             "bad_value: must be one of: images, skill, conflict, other");
-  EXPECT_EQ(said("direct", {{"reader", "Dr Nobody"}}), "bad_value: unknown person: Dr Nobody");
-  EXPECT_EQ(said("accept", {{"exam", number}, {"protocol", "AVC-TDM v3"}}),
+  EXPECT_EQ(error_for("direct", {{"reader", "Dr Nobody"}}), "bad_value: unknown person: Dr Nobody");
+  EXPECT_EQ(error_for("accept", {{"exam", number}, {"protocol", "AVC-TDM v3"}}),
             "bad_value: missing field: urgency")
       << "what is not said is not vital";
-  EXPECT_EQ(said("sign", Json::array()),
+  EXPECT_EQ(error_for("sign", Json::array()),
             "bad_value: the body must be an object with the command's fields");
-  EXPECT_EQ(said("sign", {{"text", std::string(40'000, 'x')}}).substr(0, 9), "too_large");
+  EXPECT_EQ(error_for("sign", {{"text", std::string(40'000, 'x')}}).substr(0, 9), "too_large");
 }
 
 TEST_F(InJson, EventsAreWrittenForPeople) {
@@ -108,19 +108,19 @@ TEST_F(InJson, EventsAreWrittenForPeople) {
   event.by = {101};
   event.site = {1};
   event.card = card;
-  const Json told = words.events({event}).front();
-  EXPECT_EQ(told["kind"], "ReadOffered");
-  EXPECT_EQ(told["said"], "proposé");
-  EXPECT_EQ(told["urgency"], "p0");
-  EXPECT_EQ(told["exam"], number);
-  EXPECT_EQ(told["by"], "Dr Anne");
-  EXPECT_EQ(told["site"], "lyon");
-  EXPECT_EQ(told["at"], "2023-11-14T22:13:20.000Z");
-  EXPECT_EQ(told["card"]["establishment"], "ch-gap");
-  EXPECT_EQ(told["card"]["offered_until"], "2023-11-14T22:13:50.000Z");
-  EXPECT_EQ(told["card"]["flags"], Json::array({"partial"}));
-  EXPECT_EQ(told["card"]["sealed"]["patient"]["birth_name"], "MARTIN");
-  EXPECT_EQ(told["card"]["sealed"]["context"][0]["text"], "Chute <b>hier</b>");
+  const Json event_json = words.events({event}).front();
+  EXPECT_EQ(event_json["kind"], "ReadOffered");
+  EXPECT_EQ(event_json["said"], "proposé");
+  EXPECT_EQ(event_json["urgency"], "p0");
+  EXPECT_EQ(event_json["exam"], number);
+  EXPECT_EQ(event_json["by"], "Dr Anne");
+  EXPECT_EQ(event_json["site"], "lyon");
+  EXPECT_EQ(event_json["at"], "2023-11-14T22:13:20.000Z");
+  EXPECT_EQ(event_json["card"]["establishment"], "ch-gap");
+  EXPECT_EQ(event_json["card"]["offered_until"], "2023-11-14T22:13:50.000Z");
+  EXPECT_EQ(event_json["card"]["flags"], Json::array({"partial"}));
+  EXPECT_EQ(event_json["card"]["sealed"]["patient"]["birth_name"], "MARTIN");
+  EXPECT_EQ(event_json["card"]["sealed"]["context"][0]["text"], "Chute <b>hier</b>");
 }
 
 TEST_F(InJson, ABadEncodingSpoilsNothing) {

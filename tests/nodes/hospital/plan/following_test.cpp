@@ -110,7 +110,8 @@ TEST(Following, ALateRecordOverwritesNeitherNameNorValue) {
   EXPECT_EQ(Hospital::patient_of(exam), "Marc");
   EXPECT_EQ(shown(exam, "creatinine"), "300 umol/L\n");
   EXPECT_TRUE(shows(exam, "allergy", "iode"));
-  for (const char* said : {"VITAL", "80"}) EXPECT_TRUE(shows(exam, "outdated", said));
+  for (const char* expected_text : {"VITAL", "80"})
+    EXPECT_TRUE(shows(exam, "outdated", expected_text));
   h.at("2125").send("ADT^A40", patient_with("|52|", "VIDAL^Marc") + "MRG|41\r");
   EXPECT_EQ(number_of(h.exams()[0]), "52") << "a merge holds whenever it arrives";
 }

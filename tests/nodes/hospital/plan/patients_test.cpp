@@ -16,9 +16,9 @@ TEST(Patients, ANumberUsedAgainIsAnExamOfItsOwn) {
     ASSERT_EQ(exams.size(), 2u);
     EXPECT_EQ(Hospital::patient_of(exams[0]), "Léa");
     EXPECT_EQ(Hospital::patient_of(exams[1]), "Noé");
-    const std::string told = context_of(exams[1], "identity");
-    EXPECT_NE(told.find("ROUX Noé"), std::string::npos) << told;
-    EXPECT_NE(told.find("AUBIN Léa"), std::string::npos) << told;
+    const std::string context_text = context_of(exams[1], "identity");
+    EXPECT_NE(context_text.find("ROUX Noé"), std::string::npos) << context_text;
+    EXPECT_NE(context_text.find("AUBIN Léa"), std::string::npos) << context_text;
     // All that follows is for whom it names.
     EXPECT_TRUE(is_taken(h.order(noe + orc("XO", "N1", "", "RX^Main^L"))));
     EXPECT_EQ(h.exams()[0].request.procedure, "TDM^TDM^L");
@@ -506,8 +506,8 @@ TEST(Patients, AMergeAfterAChangeNotifiesTheRegulatorThatTheyAreOne) {
   ASSERT_EQ(h.exams().size(), 2u);
   h.send("ADT^A40^ADT_A39", named("716^^^TIMONE^PI") + "MRG|URG-82^^^TIMONE^PI\r");
   EXPECT_EQ(Hospital::patient_of(h.exams()[0]), "Basile");
-  const std::string told = context_of(h.exams()[1], "identity");
-  EXPECT_NE(told.find("même patient"), std::string::npos) << told;
+  const std::string context_text = context_of(h.exams()[1], "identity");
+  EXPECT_NE(context_text.find("même patient"), std::string::npos) << context_text;
   EXPECT_TRUE(is_taken(h.order(named("716^^^TIMONE^PI") + orc("CA", "N1"))));
   for (const Exam& exam : h.exams()) EXPECT_EQ(exam.state, ExamState::cancelled);
 }
@@ -657,8 +657,9 @@ TEST(Patients, OfTwoThatAreOneTheNameStaysInWhateverOrderThatIsSaid) {
   Hospital h;
   h.order(named("716^^^TIMONE^PI") + orc("NW", "N1"));
   const std::string known = h.exams()[0].request.sealed;
-  const std::string nobody = *hl7::seal(*unknown);
-  for (const std::string& one : {hl7::joined(known, nobody), hl7::joined(nobody, known)}) {
+  const std::string unidentified = *hl7::seal(*unknown);
+  for (const std::string& one :
+       {hl7::joined(known, unidentified), hl7::joined(unidentified, known)}) {
     const hl7::Sealed sealed = *hl7::unseal(one);
     EXPECT_EQ(sealed.identity.given, "Basile");
     EXPECT_EQ(hl7::patient_numbers(sealed).size(), 2u) << "either may come";

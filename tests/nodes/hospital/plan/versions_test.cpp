@@ -100,8 +100,8 @@ TEST(Versions, ALateChangeOverwritesNothingInAnyState) {
     EXPECT_EQ(exam.request.side, Side::left);
     EXPECT_EQ(hl7::unsealed(exam.request.sealed).obr4, "RX^Pied^L");
     EXPECT_TRUE(has_task(exam, TaskKind::review_change));
-    for (const char* said : {"droit", "Main", "brûlure"})
-      EXPECT_TRUE(shows(exam, "outdated", said));
+    for (const char* expected_text : {"droit", "Main", "brûlure"})
+      EXPECT_TRUE(shows(exam, "outdated", expected_text));
   }
 }
 

@@ -32,39 +32,39 @@ TEST(Typed, LineEndsThatATerminalDoubledAreSingleAgain) {
 }
 
 TEST(Typed, OnlyACodeIsTakenFromTheTextOfACriticalResult) {
-  const auto told = [](const std::string& typed) {
+  const auto parsed_text = [](const std::string& typed) {
     const Critical found = critical_in(typed, false);
     return found.code + '|' + found.text;
   };
-  EXPECT_EQ(told("HSA saignement"), "HSA|saignement");
-  EXPECT_EQ(told("I60.9 saignement"), "I60.9|saignement");
-  EXPECT_EQ(told("HSA"), "HSA|");
-  EXPECT_EQ(told("Hémorragie méningée"), "CRITIQUE|Hémorragie méningée");
-  EXPECT_EQ(told("INDICATION: chute"), "CRITIQUE|INDICATION: chute");
-  EXPECT_EQ(told(""), "CRITIQUE|");
-  EXPECT_EQ(told("HSA SAIGNEMENT"), "HSA|SAIGNEMENT");
+  EXPECT_EQ(parsed_text("HSA saignement"), "HSA|saignement");
+  EXPECT_EQ(parsed_text("I60.9 saignement"), "I60.9|saignement");
+  EXPECT_EQ(parsed_text("HSA"), "HSA|");
+  EXPECT_EQ(parsed_text("Hémorragie méningée"), "CRITIQUE|Hémorragie méningée");
+  EXPECT_EQ(parsed_text("INDICATION: chute"), "CRITIQUE|INDICATION: chute");
+  EXPECT_EQ(parsed_text(""), "CRITIQUE|");
+  EXPECT_EQ(parsed_text("HSA SAIGNEMENT"), "HSA|SAIGNEMENT");
 }
 
 TEST(Typed, ByHandNoWordIsTakenOutOfTheTextOfACriticalResult) {
-  const auto told = [](const std::string& typed) {
+  const auto parsed_text = [](const std::string& typed) {
     const Critical found = critical_in(typed, true);
     return found.code + '|' + found.text;
   };
-  EXPECT_EQ(told("PAS de flux"), "CRITIQUE|PAS de flux");
-  EXPECT_EQ(told("HSA saignement"), "HSA|HSA saignement");
-  EXPECT_EQ(told("I60.9 saignement"), "I60.9|I60.9 saignement");
-  EXPECT_EQ(told("T12 fracturée"), "CRITIQUE|T12 fracturée") << "a vertebra";
-  EXPECT_EQ(told("HEMORRAGIE MENINGEE"), "CRITIQUE|HEMORRAGIE MENINGEE");
-  EXPECT_EQ(told("HSA"), "HSA|HSA");
+  EXPECT_EQ(parsed_text("PAS de flux"), "CRITIQUE|PAS de flux");
+  EXPECT_EQ(parsed_text("HSA saignement"), "HSA|HSA saignement");
+  EXPECT_EQ(parsed_text("I60.9 saignement"), "I60.9|I60.9 saignement");
+  EXPECT_EQ(parsed_text("T12 fracturée"), "CRITIQUE|T12 fracturée") << "a vertebra";
+  EXPECT_EQ(parsed_text("HEMORRAGIE MENINGEE"), "CRITIQUE|HEMORRAGIE MENINGEE");
+  EXPECT_EQ(parsed_text("HSA"), "HSA|HSA");
 }
 
 TEST(Typed, TheRecipientOfAResultIsNotedByName) {
-  using Told = std::pair<std::string, std::string>;
-  EXPECT_EQ(split_recipient("au Dr Blanc il opère"), Told("Dr Blanc", "il opère"));
-  EXPECT_EQ(split_recipient("à l'interne il opère"), Told("l'interne", "il opère"));
-  EXPECT_EQ(split_recipient("Dr Blanc au bloc"), Told("Dr Blanc", "au bloc"));
-  EXPECT_EQ(split_recipient("blanc"), Told("blanc", ""));
-  EXPECT_EQ(split_recipient("au"), Told("", ""));
+  using RecipientAndText = std::pair<std::string, std::string>;
+  EXPECT_EQ(split_recipient("au Dr Blanc il opère"), RecipientAndText("Dr Blanc", "il opère"));
+  EXPECT_EQ(split_recipient("à l'interne il opère"), RecipientAndText("l'interne", "il opère"));
+  EXPECT_EQ(split_recipient("Dr Blanc au bloc"), RecipientAndText("Dr Blanc", "au bloc"));
+  EXPECT_EQ(split_recipient("blanc"), RecipientAndText("blanc", ""));
+  EXPECT_EQ(split_recipient("au"), RecipientAndText("", ""));
 }
 
 TEST(Typed, WhatMayMeanSomethingElseIsAsked) {

@@ -17,26 +17,28 @@ class WritingTest : public ::testing::Test {
             },
             "", "signer"};
   }
-  TextEntry by_hand() {
-    return TextEntry(true, [this](const std::string& text) { said_ = text; });
+  TextEntry interactive_entry() {
+    return TextEntry(true, [this](const std::string& text) { printed_ = text; });
   }
   TextEntry from_pipe() {
-    return TextEntry(false, [this](const std::string& text) { said_ = text; });
+    return TextEntry(false, [this](const std::string& text) { printed_ = text; });
   }
-  bool says(const std::string& part) const { return said_.find(part) != std::string::npos; }
+  bool has_printed(const std::string& part) const {
+    return printed_.find(part) != std::string::npos;
+  }
 
   std::vector<std::string> sent_;
-  std::string said_;
+  std::string printed_;
   bool is_taken_ = true;
 };
 
 TEST_F(WritingTest, ATextIsShownAndSentOnlyWhenConfirmed) {
-  TextEntry writing = by_hand();
+  TextEntry writing = interactive_entry();
   writing.begin(errand(), "Indication : chute");
   for (const char* line : {"", "\tPas de fracture.", "rendre", "."}) writing.take(line);
   EXPECT_TRUE(sent_.empty());
-  EXPECT_TRUE(says("  | \tPas de fracture.\n")) << said_;
-  EXPECT_TRUE(says("4 lignes, 44 octets")) << said_;
+  EXPECT_TRUE(has_printed("  | \tPas de fracture.\n")) << printed_;
+  EXPECT_TRUE(has_printed("4 lignes, 44 octets")) << printed_;
   writing.take("peut-être");
   EXPECT_TRUE(sent_.empty());
   writing.take("oui");
@@ -46,7 +48,7 @@ TEST_F(WritingTest, ATextIsShownAndSentOnlyWhenConfirmed) {
 }
 
 TEST_F(WritingTest, NothingThatIsPastedEndsAText) {
-  TextEntry writing = by_hand();
+  TextEntry writing = interactive_entry();
   writing.begin(errand(), "", "\r\nun\r\n.\r\nnon\r\n");
   writing.paste("deux\n.\n");
   writing.take(".");
@@ -55,16 +57,16 @@ TEST_F(WritingTest, NothingThatIsPastedEndsAText) {
 }
 
 TEST_F(WritingTest, WhatIsTooLongOrNoUtf8StaysToBeEdited) {
-  TextEntry writing = by_hand();
+  TextEntry writing = interactive_entry();
   writing.begin(errand(), "");
   writing.paste(std::string(32'769, 'a'));
   writing.take(".");
-  EXPECT_TRUE(says("32769 octets : 32768 octets au plus")) << said_;
+  EXPECT_TRUE(has_printed("32769 octets : 32768 octets au plus")) << printed_;
   writing.take("oui");
   EXPECT_TRUE(sent_.empty());
   EXPECT_TRUE(writing.take("modifier"));
   writing.replace("h\xe9matome\n");
-  EXPECT_TRUE(says("Latin-1")) << said_;
+  EXPECT_TRUE(has_printed("Latin-1")) << printed_;
   writing.take("oui");
   EXPECT_TRUE(sent_.empty());
   EXPECT_TRUE(writing.take("editeur"));
@@ -74,7 +76,7 @@ TEST_F(WritingTest, WhatIsTooLongOrNoUtf8StaysToBeEdited) {
 }
 
 TEST_F(WritingTest, AnUnsentOrRefusedTextIsSavedForItsExam) {
-  TextEntry writing = by_hand();
+  TextEntry writing = interactive_entry();
   writing.begin(errand(), "long texte");
   writing.put_aside();
   writing.begin(errand("LYS-2"), "");
@@ -84,9 +86,9 @@ TEST_F(WritingTest, AnUnsentOrRefusedTextIsSavedForItsExam) {
   writing.take("oui");
   is_taken_ = false;
   writing.begin(errand(), "");
-  EXPECT_TRUE(says("  | long texte")) << said_;
+  EXPECT_TRUE(has_printed("  | long texte")) << printed_;
   writing.take("oui");
-  EXPECT_TRUE(says("gardé")) << said_;
+  EXPECT_TRUE(has_printed("gardé")) << printed_;
   is_taken_ = true;
   writing.begin(errand(), "");
   writing.take("oui");
@@ -100,7 +102,7 @@ TEST_F(WritingTest, UnsentTextIsShownWhenTheConsoleCloses) {
   writing.begin(errand(), "");
   writing.take("un");
   writing.leave();  // the line that ends it is missing: half a report is none
-  EXPECT_TRUE(says("RIEN N'EST ENVOYÉ\n  | un")) << said_;
+  EXPECT_TRUE(has_printed("RIEN N'EST ENVOYÉ\n  | un")) << printed_;
   EXPECT_TRUE(sent_.empty());
 }
 
@@ -110,9 +112,9 @@ TEST_F(WritingTest, AnEarlierConsolesDraftIsResumedWithItsKind) {
     disk = all;
     return true;
   };
-  const auto say = [this](const std::string& text) { said_ += text + '\n'; };
+  const auto record_output = [this](const std::string& text) { printed_ += text + '\n'; };
   {
-    TextEntry writing(true, say, {}, save);
+    TextEntry writing(true, record_output, {}, save);
     Errand critical = errand();
     critical.what = "résultat critique de LYS-1";
     critical.critical = "HSA";
@@ -120,15 +122,18 @@ TEST_F(WritingTest, AnEarlierConsolesDraftIsResumedWithItsKind) {
     writing.take("hématome");
     EXPECT_EQ(disk.at("LYS-1").text, "hématome");  // the terminal may die now
     writing.leave();
-    EXPECT_TRUE(says("RIEN N'EST ENVOYÉ, gardé sur cette machine\n  | hématome")) << said_;
+    EXPECT_TRUE(has_printed("RIEN N'EST ENVOYÉ, gardé sur cette machine\n  | hématome"))
+        << printed_;
   }
-  TextEntry writing(true, say, disk, save);
+  TextEntry writing(true, record_output, disk, save);
   writing.print_saved_draft("LYS-1");
-  EXPECT_TRUE(says("LYS-1 : un texte écrit ici n'est pas confirmé (résultat critique")) << said_;
-  EXPECT_TRUE(says("signer le reprend (tardif LYS-1, si l'examen n'est plus en main)")) << said_;
+  EXPECT_TRUE(has_printed("LYS-1 : un texte écrit ici n'est pas confirmé (résultat critique"))
+      << printed_;
+  EXPECT_TRUE(has_printed("signer le reprend (tardif LYS-1, si l'examen n'est plus en main)"))
+      << printed_;
   EXPECT_EQ(writing.kept_critical("LYS-1"), "HSA");
   writing.begin(errand(), "");
-  EXPECT_TRUE(says("ce texte était : résultat critique de LYS-1")) << said_;
+  EXPECT_TRUE(has_printed("ce texte était : résultat critique de LYS-1")) << printed_;
   writing.replace("hématome sous-dural");
   EXPECT_EQ(disk.at("LYS-1").text, "hématome sous-dural") << "not both";
   is_taken_ = false;
@@ -141,7 +146,7 @@ TEST_F(WritingTest, AnEarlierConsolesDraftIsResumedWithItsKind) {
 }
 
 TEST_F(WritingTest, ACriticalResultStaysCriticalWhenResumedOrExtended) {
-  TextEntry writing = by_hand();
+  TextEntry writing = interactive_entry();
   Errand critical = errand();
   critical.critical = "HSA";
   writing.begin(critical, "hématome");
@@ -180,7 +185,7 @@ TEST_F(WritingTest, WhatIsSentTakesNothingElseWithIt) {
 }
 
 TEST_F(WritingTest, AnEditorThatGivesNothingBackTakesNothingAway) {
-  TextEntry writing = by_hand();
+  TextEntry writing = interactive_entry();
   writing.begin(errand(), "long compte rendu");
   writing.put_aside();
   writing.begin(errand(), "");
@@ -214,22 +219,22 @@ TEST_F(WritingTest, AnEarlierConsolesDeliveredDraftIsDropped) {
     disk = all;
     return true;
   };
-  TextEntry writing(true, [this](const std::string& text) { said_ = text; }, disk, save);
+  TextEntry writing(true, [this](const std::string& text) { printed_ = text; }, disk, save);
   writing.taken("LYS-1", "un autre texte");
   EXPECT_EQ(disk.size(), 1u);
   writing.taken("LYS-1", "hématome");
   EXPECT_TRUE(disk.empty());
   writing.print_saved_draft("LYS-1");
-  EXPECT_EQ(said_, "");
+  EXPECT_EQ(printed_, "");
 }
 
 TEST_F(WritingTest, DiscardingASavedDraftNeedsConfirmation) {
-  TextEntry writing = by_hand();
+  TextEntry writing = interactive_entry();
   writing.begin(errand(), "d'un autre patient");
   writing.put_aside();
   writing.begin(errand(), "");
   writing.take("jeter");
-  EXPECT_TRUE(says("jeter encore")) << said_;
+  EXPECT_TRUE(has_printed("jeter encore")) << printed_;
   writing.take("non");
   writing.begin(errand(), "");
   writing.take("jeter");
@@ -242,13 +247,13 @@ TEST_F(WritingTest, DiscardingASavedDraftNeedsConfirmation) {
 }
 
 TEST_F(WritingTest, BothTextsForOneExamSurviveClosingTheConsole) {
-  TextEntry writing(true, [this](const std::string& text) { said_ += text + '\n'; });
+  TextEntry writing(true, [this](const std::string& text) { printed_ += text + '\n'; });
   writing.begin(errand(), "le premier");
   writing.put_aside();
   writing.begin(errand(), "le second");
   writing.leave();
-  EXPECT_TRUE(says("  | le premier")) << said_;
-  EXPECT_TRUE(says("  | le second")) << said_;
+  EXPECT_TRUE(has_printed("  | le premier")) << printed_;
+  EXPECT_TRUE(has_printed("  | le second")) << printed_;
 }
 
 TEST_F(WritingTest, FromAPipeALineIsSentAtOnceAndATextWhenItEnds) {
@@ -260,7 +265,7 @@ TEST_F(WritingTest, FromAPipeALineIsSentAtOnceAndATextWhenItEnds) {
   EXPECT_EQ(sent_, (std::vector<std::string>{"LYS-1: normal", "LYS-2: un\n\ndeux"}));
   writing.begin(errand(), "");
   writing.take(".");
-  EXPECT_TRUE(says("rien n'est écrit")) << said_;
+  EXPECT_TRUE(has_printed("rien n'est écrit")) << printed_;
   EXPECT_EQ(sent_.size(), 2u);
 }
 
@@ -272,9 +277,9 @@ TEST_F(WritingTest, TheReadBackIsShownAndADoubtTakesItsOwnCommand) {
     review.doubts = {{"opposite_side", "autre côté"}};
     return review;
   };
-  TextEntry writing = by_hand();
+  TextEntry writing = interactive_entry();
   writing.begin_whole(reviewed, "≥ 3");
-  EXPECT_TRUE(says("  | >= 3\n") && says("autre côté")) << said_;
+  EXPECT_TRUE(has_printed("  | >= 3\n") && has_printed("autre côté")) << printed_;
   writing.take("oui");
   EXPECT_TRUE(sent_.empty());
   writing.take("confirmer");
@@ -286,7 +291,7 @@ TEST_F(WritingTest, AChangeThatArrivesAfterTheReadBackStopsTheSignature) {
   Errand reviewed = errand();
   reviewed.review = [&](const std::string&) { return now; };
   reviewed.acknowledge = [&] { now.change.clear(); };
-  TextEntry writing = by_hand();
+  TextEntry writing = interactive_entry();
   writing.begin_whole(reviewed, "Normal");
   now.change = "gauche → droit";
   for (const char* answer : {"oui", "oui", "confirmer"}) writing.take(answer);
@@ -301,7 +306,7 @@ TEST_F(WritingTest, AStartingTextNeverReplacesWhatWasTyped) {
   Errand::Prepared prepared;
   Errand correction = errand();
   correction.prepare = [&](const Errand::Prepared& then) { prepared = then; };
-  TextEntry writing = by_hand();
+  TextEntry writing = interactive_entry();
   writing.begin(correction, "");
   prepared("Ancien");
   EXPECT_EQ(writing.text(), "Ancien");

@@ -27,18 +27,20 @@ TEST(ConsoleAlerts, TheBellFollowsTheStrengthOfTheAlert) {
 }
 
 TEST(ConsoleAlerts, WhatTheDutyHeadCanDoAboutItIsNamed) {
-  const auto told = [](const Event& event, Role hearer) {
-    return ring_of(event, Alert::chime, Place{}, hearer).text;
+  const auto printed_alert = [](const Event& event, Role recipient_role) {
+    return ring_of(event, Alert::chime, Place{}, recipient_role).text;
   };
   const Event unread = happening(EventKind::exam_without_reader, "nobody free");
-  EXPECT_TRUE(told(unread, Role::duty_head).ends_with(" ; confier 7 LECTEUR MOTIF"));
-  EXPECT_EQ(told(unread, Role::site_lead).find("confier"), std::string::npos) << "not theirs";
+  EXPECT_TRUE(printed_alert(unread, Role::duty_head).ends_with(" ; confier 7 LECTEUR MOTIF"));
+  EXPECT_EQ(printed_alert(unread, Role::site_lead).find("confier"), std::string::npos)
+      << "not theirs";
   Event late = happening(EventKind::report_late, "");
   late.state = ExamState::reading;
-  EXPECT_TRUE(told(late, Role::duty_head).ends_with(" ; voir 7, puis adopter 7 ou ecarter 7"));
+  EXPECT_TRUE(
+      printed_alert(late, Role::duty_head).ends_with(" ; voir 7, puis adopter 7 ou ecarter 7"));
   late.state = ExamState::delivered;
-  EXPECT_TRUE(told(late, Role::duty_head).ends_with(" ; voir 7, puis ecarter 7"));
-  EXPECT_TRUE(told(happening(EventKind::task_opened, "settle_late"), Role::duty_head)
+  EXPECT_TRUE(printed_alert(late, Role::duty_head).ends_with(" ; voir 7, puis ecarter 7"));
+  EXPECT_TRUE(printed_alert(happening(EventKind::task_opened, "settle_late"), Role::duty_head)
                   .ends_with(" ; voir 7, puis fait 7 tardif COMMENTAIRE"));
 }
 
@@ -52,10 +54,11 @@ Event wish_for_p0() {
 }
 
 TEST(ConsoleAlerts, AHospitalThatAsksForAP0AlertsAndSaysWhatToType) {
-  const std::string told = "\a!! l'hôpital demande P0 : 7 p1 en attendant";
+  const std::string printed_alert = "\a!! l'hôpital demande P0 : 7 p1 en attendant";
   EXPECT_EQ(ring_of(wish_for_p0(), Alert::alarm, Place{}, Role::duty_head).text,
-            told + " ; urgence 7 p0 MOTIF");
-  EXPECT_EQ(pair_ring_of(wish_for_p0(), Alert::alarm, Place{}, Role::assistant).text, told);
+            printed_alert + " ; urgence 7 p0 MOTIF");
+  EXPECT_EQ(pair_ring_of(wish_for_p0(), Alert::alarm, Place{}, Role::assistant).text,
+            printed_alert);
 }
 
 TEST(LateExams, AreRaisedOnceAndUrgentOnesUntilClaimed) {

@@ -68,9 +68,9 @@ TEST(HospitalText, ACriticalResultIsShownUntilItIsAcknowledgedOrWithdrawn) {
   auto read = scan;
   read.critical = "HSA";
   read.flags = replies::flag_names(ExamFlag::asked_stat | ExamFlag::critical);
-  const std::string told = "(voir GAP-7K2Q) RÉSULTAT CRITIQUE HSA (accuser GAP-7K2Q)";
-  EXPECT_TRUE(hospital_text(event(EventKind::report_validated), read).ends_with(told));
-  EXPECT_TRUE(hospital_text(event(EventKind::report_revised), read).ends_with(told));
+  const std::string expected_text = "(voir GAP-7K2Q) RÉSULTAT CRITIQUE HSA (accuser GAP-7K2Q)";
+  EXPECT_TRUE(hospital_text(event(EventKind::report_validated), read).ends_with(expected_text));
+  EXPECT_TRUE(hospital_text(event(EventKind::report_revised), read).ends_with(expected_text));
   auto withdrawn = read;
   withdrawn.reports = {sample_report(ReportKind::withdrawal, 2)};
   EXPECT_TRUE(

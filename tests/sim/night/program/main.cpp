@@ -42,9 +42,9 @@ Result<void> write_history(const std::string& folder, const night::ServiceOption
                            UtcTime now) {
   storage::Identity identity;
   {
-    const auto look = storage::open_rocks(folder, storage::OpenMode::read, {});
-    if (!look) return look.error();
-    identity = (*look)->recovered().identity;
+    const auto read_only_store = storage::open_rocks(folder, storage::OpenMode::read, {});
+    if (!read_only_store) return read_only_store.error();
+    identity = (*read_only_store)->recovered().identity;
   }
   const auto journal = storage::open_rocks(folder, storage::OpenMode::write, identity);
   if (!journal) return journal.error();

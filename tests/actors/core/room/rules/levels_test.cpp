@@ -83,9 +83,9 @@ TEST(Levels, TheFirstLetsAnOrderChangeItsPatient) {
 
 TEST(Levels, WhatIsOnlyAnnouncedWaitsUntilARegulatorWantsIt) {
   Night night;
-  Request told = night.request("A1");
-  told.flags = ExamFlag::announced;
-  const ExamId exam = night.submit(marseille, told, "M1").exam;
+  Request announcement = night.request("A1");
+  announcement.flags = ExamFlag::announced;
+  const ExamId exam = night.submit(marseille, announcement, "M1").exam;
   EXPECT_EQ(night.state(exam), ExamState::held);
   ASSERT_NE(night.said(EventKind::exam_held), nullptr);
   EXPECT_NE(night.said(EventKind::exam_held)->card, nullptr) << "regulators see what it is";
@@ -100,10 +100,10 @@ TEST(Levels, WhatIsOnlyAnnouncedWaitsUntilARegulatorWantsIt) {
 
 TEST(Levels, WhatWasAnnouncedIsARequestOnceItsOrderComes) {
   Night night;
-  Request told = night.request("A1");
-  told.flags = ExamFlag::announced;
-  const ExamId exam = night.submit(marseille, told, "M1").exam;
-  EXPECT_EQ(night.submit(marseille, told, "M2").exam, exam);
+  Request announcement = night.request("A1");
+  announcement.flags = ExamFlag::announced;
+  const ExamId exam = night.submit(marseille, announcement, "M1").exam;
+  EXPECT_EQ(night.submit(marseille, announcement, "M2").exam, exam);
   EXPECT_EQ(night.state(exam), ExamState::held) << "said twice";
   EXPECT_EQ(night.submit(marseille, night.request("A1"), "M3").exam, exam);
   EXPECT_EQ(night.state(exam), ExamState::requested);
@@ -111,9 +111,9 @@ TEST(Levels, WhatWasAnnouncedIsARequestOnceItsOrderComes) {
 
 TEST(Levels, WhatNobodyWantsGoesByItself) {
   Night night;
-  Request told = night.request("A1");
-  told.flags = ExamFlag::announced;
-  const ExamId exam = night.submit(marseille, told, "M1").exam;
+  Request announcement = night.request("A1");
+  announcement.flags = ExamFlag::announced;
+  const ExamId exam = night.submit(marseille, announcement, "M1").exam;
   night.wait(12_h);
   EXPECT_EQ(night.state(exam), ExamState::cancelled);
   night.wait(12_h);
@@ -122,11 +122,11 @@ TEST(Levels, WhatNobodyWantsGoesByItself) {
 
 TEST(Levels, TheFirstKnowsNoAnnouncement) {
   Night night(three_centres(), Level{1});
-  Request told = night.request("A1");
+  Request announcement = night.request("A1");
   for (const ExamFlag flag :
        {ExamFlag::announced, ExamFlag::other_patient, ExamFlag::reused_number}) {
-    told.flags = flag;
-    EXPECT_EQ(night.submit(marseille, told, "M1").code, Errc::bad_value);
+    announcement.flags = flag;
+    EXPECT_EQ(night.submit(marseille, announcement, "M1").code, Errc::bad_value);
   }
 }
 

@@ -78,9 +78,9 @@ void enrich(Directory& d) {
 }
 
 /// All that is told of a night, with the marks of each exam and by when it is to be read.
-std::string told_of(const std::vector<Stamped>& night, const OtherRule* other) {
+std::string event_trace_of(const std::vector<Stamped>& night, const OtherRule* other) {
   Room room;
-  std::string told;
+  std::string event_trace;
   for (Stamped entry : night) {
     auto* directory = std::get_if<ApplyDirectory>(&entry.proposal.command);
     if (directory) enrich(directory->directory);
@@ -89,18 +89,18 @@ std::string told_of(const std::vector<Stamped>& night, const OtherRule* other) {
     room.apply(next(room.applied()), entry.at, entry.proposal, effects);
     for (const Event& event : effects.events) {
       const Exam* exam = room.state().exams().find(event.exam);
-      told.append(name_of(event.kind)).append(event.text);
+      event_trace.append(name_of(event.kind)).append(event.text);
       for (const std::uint64_t number :
            {static_cast<std::uint64_t>(event.at.value), event.exam.value,
             std::uint64_t{event.by.value}, std::uint64_t{event.site.value},
             exam ? static_cast<std::uint64_t>(exam->flags) : 0,
             exam ? static_cast<std::uint64_t>(exam->deadline.value) : 0}) {
-        told.append(" ").append(std::to_string(number));
+        event_trace.append(" ").append(std::to_string(number));
       }
-      told += '\n';
+      event_trace += '\n';
     }
   }
-  return told;
+  return event_trace;
 }
 
 TEST(Rules, EachOfThemChangesHowANightGoes) {
@@ -108,10 +108,10 @@ TEST(Rules, EachOfThemChangesHowANightGoes) {
   for (const OtherRule& other : other_rules) without_effect.insert(other.name);
   for (std::uint64_t seed = 1; seed <= rule_nights_max && !without_effect.empty(); ++seed) {
     const auto night = random_night(seed);
-    const std::string usual = told_of(night, nullptr);
+    const std::string usual = event_trace_of(night, nullptr);
     for (const OtherRule& other : other_rules) {
       if (!without_effect.contains(other.name)) continue;
-      if (told_of(night, &other) != usual) without_effect.erase(other.name);
+      if (event_trace_of(night, &other) != usual) without_effect.erase(other.name);
     }
   }
   for (const std::string& name : without_effect) ADD_FAILURE() << name << " changes nothing";

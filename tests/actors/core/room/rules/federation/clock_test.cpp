@@ -104,12 +104,13 @@ TEST(StaleExam, AnUndeliveredReportIsArchivedOnlyOnceTheHospitalWasNotified) {
   Night night;
   const ExamId exam = night.being_read("A", night.read(p_anne));
   ASSERT_EQ(night.read(p_anne).sign(exam, 1).code, Errc::ok);
-  for (const bool is_told : {false, true}) {
+  for (const bool is_communicated : {false, true}) {
     night.wait(24_h * 8);
     night.head().say(CloseTask{exam, TaskKind::undelivered, "their system is gone"});
-    if (is_told) night.regulator().say(TellResult{exam, "Dr Fictif", "read out, and posted"});
+    if (is_communicated)
+      night.regulator().say(TellResult{exam, "Dr Fictif", "read out, and posted"});
     EXPECT_EQ(night.regulator().say(CloseTask{exam, TaskKind::stale_exam, "seen"}).code, Errc::ok);
-    ASSERT_EQ(night.has_exam(exam), !is_told);
+    ASSERT_EQ(night.has_exam(exam), !is_communicated);
   }
   EXPECT_FALSE(night.room.state().orders().find(exam)->unread);
 }

@@ -101,11 +101,12 @@ TEST_F(Forgetting, ALateReportForAnErasedExamIsNotStored) {
   const ExamId exam = close("A1").exam;
   ASSERT_EQ(erase({exam}).code, Errc::ok);
   EXPECT_EQ(night.read(p_bruno).sign(exam, 1, {}).code, Errc::erased);
-  const Answer filed = night.node(lyon, FileReport{p_bruno, night.at, Sign{exam, {}, {2}, "x"}});
-  EXPECT_EQ(filed.code, Errc::ok) << "or the node would forward it for ever";
-  EXPECT_EQ(filed.text, "erased");
+  const Answer forwarded =
+      night.node(lyon, FileReport{p_bruno, night.at, Sign{exam, {}, {2}, "x"}});
+  EXPECT_EQ(forwarded.code, Errc::ok) << "or the node would forward it for ever";
+  EXPECT_EQ(forwarded.text, "erased");
   EXPECT_EQ(night.room.state().parked().size(), 0u);
-  EXPECT_EQ(forgotten().changed, filed.index);
+  EXPECT_EQ(forgotten().changed, forwarded.index);
 }
 
 TEST_F(Forgetting, OnlyANodeAppliesTheRetentionPeriodThatTheDirectoryHas) {

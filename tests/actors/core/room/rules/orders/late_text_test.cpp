@@ -35,13 +35,13 @@ bool starts_scan(Night& night, ExamId exam) {
 TEST(LateText, AnExamStartsExactlyWhenAllItsTextWasShownOrItsProtocolIsPlain) {
   for (unsigned seed = 0; seed < 100; ++seed) {
     SCOPED_TRACE(seed);
-    std::mt19937 draw(seed);
+    std::mt19937 generator(seed);
     Night night;
     const ExamId exam = night.accepted(night.submit("A1"));
     bool is_unread = false, injects = true;
     for (unsigned step = 0; step < seed % 8; ++step) {
       const std::uint32_t shown = night.exam(exam).stops.revision();
-      if (draw() % 3 == 0) {
+      if (generator() % 3 == 0) {
         injects = !injects;
         ASSERT_EQ(night.regulator()
                       .say(ReviseProtocol{exam, injects ? "TDM v1" : "RX v1", "r", {}, 1})
@@ -49,12 +49,12 @@ TEST(LateText, AnExamStartsExactlyWhenAllItsTextWasShownOrItsProtocolIsPlain) {
                   Errc::ok);
         continue;
       }
-      const TextRoute route = text_routes[draw() % 4];
-      send_text(night, exam, route, std::to_string(draw()));
+      const TextRoute route = text_routes[generator() % 4];
+      send_text(night, exam, route, std::to_string(generator()));
       is_unread = true;
       if (!injects) continue;
       EXPECT_EQ(ack_text(night, exam, shown), Errc::stale);
-      if (draw() % 2 == 0) is_unread = ack_text(night, exam) != Errc::ok;
+      if (generator() % 2 == 0) is_unread = ack_text(night, exam) != Errc::ok;
     }
     EXPECT_EQ(starts_scan(night, exam), !(is_unread && injects));
     EXPECT_EQ(ack_text(night, exam), Errc::ok);
