@@ -67,29 +67,29 @@ class Board:
     def do(self, command: str, role: str = "", **fields: Any) -> dict[str, Any]:
         return self.ask(f"commands/{command}" + (f"?role={role}" if role else ""), fields)
 
-    def listen(self, role: str, query: str = "") -> "Ear":
+    def listen(self, role: str, query: str = "") -> "EventStream":
         """@param query More parameters, as "&from=12"."""
         cookie = "; ".join(f"{c.name}={c.value}" for c in self.jar)
-        return Ear(self.address.replace("http", "ws", 1) + "/api/v1/events?role=" + role + query,
-                   cookie, self.address)
+        return EventStream(self.address.replace("http", "ws", 1) + "/api/v1/events?role=" + role + query,
+                           cookie, self.address)
 
 
-class Ear:
+class EventStream:
     """Collects a WebSocket's messages until close(), and sends heartbeats as a page does."""
 
     def __init__(self, address: str, cookie: str, origin: str):
         import websocket  # python3-websocket
         self.socket = websocket.create_connection(address, cookie=cookie, origin=origin, timeout=20,
                                                   skip_utf8_validation=True)  # recv() decodes strictly
-        self.heard: list[dict[str, Any]] = []
+        self.received: list[dict[str, Any]] = []
         self.is_over = threading.Event()
-        threading.Thread(target=self.hear, daemon=True).start()
+        threading.Thread(target=self.receive_all, daemon=True).start()
         threading.Thread(target=self.beat, daemon=True).start()
 
-    def hear(self) -> None:
+    def receive_all(self) -> None:
         with contextlib.suppress(Exception):  # closed, by whichever side
             while text := self.socket.recv():
-                self.heard.append(record("GET", "events", 101, text.encode()))
+                self.received.append(record("GET", "events", 101, text.encode()))
         self.is_over.set()
 
     def beat(self) -> None:
@@ -100,10 +100,10 @@ class Ear:
                 self.socket.send(json.dumps({"op": "beat", "mark": mark, "active": True}))
 
     def events(self, kind: str) -> list[dict[str, Any]]:
-        return [event for message in list(self.heard) for event in message.get("events", [])
+        return [event for message in list(self.received) for event in message.get("events", [])
                 if event["kind"] == kind]
 
-    def hears(self, kind: str, seconds: float = 20, **wanted: Any) -> dict[str, Any]:
+    def wait_for(self, kind: str, seconds: float = 20, **wanted: Any) -> dict[str, Any]:
         """The first event of this kind."""
         def found() -> dict[str, Any] | None:
             return next((event for event in self.events(kind)

@@ -4,7 +4,7 @@ import random
 import socket
 
 FIRST, LAST = 7400, 32000  # below what Linux gives to outgoing connections
-kept: list[socket.socket] = []
+reserved: list[socket.socket] = []
 
 
 def is_free(port: int) -> bool:
@@ -29,7 +29,7 @@ def take(base: int, end: int) -> bool:
             for mark in marks:
                 mark.close()
             return False
-    kept.extend(marks)
+    reserved.extend(marks)
     return True
 
 

@@ -31,8 +31,8 @@ def changes(record: Table, inventory: Inventory, backup_key: str) -> dict[str, s
     values: Table = dataclasses.asdict(inventory) | {"backup.pub": backup_key}
     values |= {f"alerts.{key}": value for key, value in values.pop("alerts").items()}
     values |= {f"centre {one['name']}": one for one in values.pop("centre")}
-    sums = {key: checksum(values.get(key)) for key in sorted({*values, *record["values"]})}
-    return {key: value for key, value in sums.items() if record["values"].get(key, [""])[-1] != value}
+    checksums = {key: checksum(values.get(key)) for key in sorted({*values, *record["values"]})}
+    return {key: value for key, value in checksums.items() if record["values"].get(key, [""])[-1] != value}
 
 
 def overwritten(newest: Table, own: Table, changed: dict[str, str]) -> list[str]:

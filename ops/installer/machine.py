@@ -275,8 +275,8 @@ class Machine:
         services.stop("vigied", "vigie-board", "vigie-pacs", "vigie-backup.timer", *MONITORING,
                       "vigie-watch-prometheus")
         shutil.rmtree(ETC / "settings", ignore_errors=True)  # the other centres' secrets
-        kept = attempt(*AS_VIGIE, "vigie", "--json", "journal", "kept", node_data())
-        return bool(kept.stdout or kept.stderr)
+        unforwarded = attempt(*AS_VIGIE, "vigie", "--json", "journal", "kept", node_data())
+        return bool(unforwarded.stdout or unforwarded.stderr)
 
     def check(self, wanted: Table, centres: list[str]) -> None:
         if all([self.update(wanted["monitoring"][unit], "prometheus") for unit in MONITORING]):

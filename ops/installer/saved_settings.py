@@ -108,8 +108,8 @@ def share(folder: Path, archives: dict[str, Archive], machines: Iterable[Channel
     for name, new in archives.items():
         old = Archive(load(folder, name))
         if any(feed not in new.site.get("feed", []) for feed in old.site.get("feed", [])):
-            store(folder, kept := f"{name}-{old.changed_at:.0f}", old)
-            echo(f"The feeds of {name} have changed. Its former settings are in settings/{kept}.tar.gz")
+            store(folder, copy_name := f"{name}-{old.changed_at:.0f}", old)
+            echo(f"The feeds of {name} have changed. Its former settings are in settings/{copy_name}.tar.gz")
         store(folder, name, new)
     for channel in machines:
         channel.call("keep_settings", {name: one.packed for name, one in archives.items()})

@@ -35,7 +35,7 @@ from hospitals.stories import Stories, Story  # noqa: E402
 GUEST_HOSPITAL = generator.STAR
 REQUESTS_IN_STOCK, READINGS_IN_STOCK = 2, 3
 #: How long a step waits: on a guest's exam, in an automatic reader's hands, and when it is kept for a guest.
-GUEST_SECONDS, READING_SECONDS, KEPT_SECONDS = 15, 240, 300
+GUEST_SECONDS, READING_SECONDS, RESERVED_SECONDS = 15, 240, 300
 VITAL_SECONDS = 5  # until the regulator takes a guest's P0
 #: The hospital asks to cancel what the last of them reads, and the duty head decides.
 READERS = (102, 107, 108, 106)
@@ -112,7 +112,7 @@ class Night:
         self.stories: dict[str, Story] = {}  # by exam; any other exam is a guest's
         self.rows: list[Row] = []
         self.since: dict[tuple[str, str], float] = {}  # by exam and state
-        self.kept: dict[str, str] = {}  # by the role that the exam is kept for
+        self.reserved: dict[str, str] = {}  # by the role that the exam is kept for
         self.is_stocked = self.has_example_reader = False
 
     def play_round(self) -> None:
@@ -149,7 +149,7 @@ class Night:
         return [row for row in self.rows if row["state"] in states]
 
     def has_waited(self, row: Row, seconds: float) -> bool:
-        wanted = KEPT_SECONDS if row["exam"] in self.kept.values() else seconds
+        wanted = RESERVED_SECONDS if row["exam"] in self.reserved.values() else seconds
         return time.monotonic() - self.since[row["exam"], row["state"]] >= wanted
 
     def order(self, at_guest_hospital: bool = False, kind: Kind | None = None, *hazards: Hazard) -> str:
@@ -168,18 +168,18 @@ class Night:
         return exam
 
     def lacks(self, role: str, *states: str) -> bool:
-        return not any(row["exam"] == self.kept.get(role) for row in self.having(*states))
+        return not any(row["exam"] == self.reserved.get(role) for row in self.having(*states))
 
     def restock(self) -> None:
         if self.lacks("requester", "NEEDS_INFO"):
-            exam = self.kept["requester"] = self.order(True)
+            exam = self.reserved["requester"] = self.order(True)
             self.colleagues.ask_hospital(exam, QUESTION)
         if self.lacks("technologist", "PROTOCOLLED", "ACQUIRING"):
-            exam = self.kept["technologist"] = self.order(True)
+            exam = self.reserved["technologist"] = self.order(True)
             self.colleagues.regulate(exam, self.stories[exam])
         if self.lacks("regulator", "REQUESTED", "IN_REGULATION"):
-            self.kept["regulator"] = self.order(False, UNINJECTED, CONTRAST_ALLERGIES[0])
-        spare = [row for row in self.rows if row["exam"] not in self.kept.values()]
+            self.reserved["regulator"] = self.order(False, UNINJECTED, CONTRAST_ALLERGIES[0])
+        spare = [row for row in self.rows if row["exam"] not in self.reserved.values()]
         requests = [row["exam"] for row in spare
                     if row["state"] == "REQUESTED" and row["exam"] in self.stories]
         coming = sum(row["state"] in ("PROTOCOLLED", "ACQUIRING", "READY") for row in spare)
@@ -193,11 +193,11 @@ class Night:
         exam, state, story = row["exam"], row["state"], self.stories.get(row["exam"])
         technologist = self.colleagues.technologists.get(row["establishment"])
         guest_seconds = VITAL_SECONDS if row["asked_urgency"] == "p0" else GUEST_SECONDS
-        if state == "REQUESTED" and self.has_waited(row, KEPT_SECONDS if story else guest_seconds):
+        if state == "REQUESTED" and self.has_waited(row, RESERVED_SECONDS if story else guest_seconds):
             self.colleagues.regulate(exam, story)
         if not technologist:
             return
-        answer_seconds = KEPT_SECONDS if row["establishment"] == GUEST_HOSPITAL else GUEST_SECONDS
+        answer_seconds = RESERVED_SECONDS if row["establishment"] == GUEST_HOSPITAL else GUEST_SECONDS
         if state == "NEEDS_INFO" and story and self.has_waited(row, answer_seconds):
             self.colleagues.do(technologist, "provide_info", exam=exam, text="Le dossier ne le précise pas.")
         elif state in ("PROTOCOLLED", "ACQUIRING") and "unacked_change" not in row["flags"]:
@@ -215,9 +215,9 @@ class Night:
             return self.colleagues.do(reader, "set_reader", mode="free", accept="automatic")
         exam, story = row["exam"], self.stories.get(row["exam"])
         if reader == READERS[-1] and story and "cancel_asked" not in row["flags"]:
-            if self.kept.get("duty_head") == exam:  # the cancellation was refused
+            if self.reserved.get("duty_head") == exam:  # the cancellation was refused
                 return self.colleagues.sign(reader, exam, story)
-            self.kept["duty_head"] = exam
+            self.reserved["duty_head"] = exam
             self.colleagues.send(traffic.cancellation(replace(story, at=generator.now()), 0))
         ready = self.having("READY")
         is_needed = len(ready) > 2 * READINGS_IN_STOCK or any(

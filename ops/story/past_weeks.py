@@ -48,9 +48,9 @@ def critical_code(story: Story) -> str:
     return "CRITIQUE" if story.critical else ""
 
 
-def exam_script(story: Story, expected_minutes: int, draw: random.Random) -> dict[str, Any]:
+def exam_script(story: Story, expected_minutes: int, rng: random.Random) -> dict[str, Any]:
     def around(minutes: float) -> int:
-        return int(minutes * 60_000 * draw.lognormvariate(0, 0.3))
+        return int(minutes * 60_000 * rng.lognormvariate(0, 0.3))
     is_vital = story.urgency == "p0"
     return {"at": milliseconds(story.at), "feed": story.hospital.name + "-ris",
             "protocol": story.kind.protocol, "urgency": story.urgency,
@@ -73,7 +73,7 @@ def write(federation: Demonstration, quiet_hours: int) -> None:
     federation.start_nodes()
     federation.wait_same()
     federation.stop(SITES)
-    today, now, draw = datetime.now(ZONE).date(), int(time.time() * 1000), random.Random(SEED)
+    today, now, rng = datetime.now(ZONE).date(), int(time.time() * 1000), random.Random(SEED)
     end = now - quiet_hours * HOUR_MS
     stories = [story for story in stories_until(today) if milliseconds(story.at) < end - 2 * HOUR_MS]
     begin = milliseconds(stories[0].at) - 1000
@@ -83,7 +83,7 @@ def write(federation: Demonstration, quiet_hours: int) -> None:
     (folder / "orders.mllp").write_bytes(b"".join(framed(traffic.order(story).payload) for story in stories))
     (folder / "script.json").write_text(json.dumps({
         "today": today.isoformat(), "from": begin, "until": now, "shifts": shifts(begin, end),
-        "exams": [exam_script(story, minutes[story.kind.protocol], draw) for story in stories]}))
+        "exams": [exam_script(story, minutes[story.kind.protocol], rng) for story in stories]}))
     done = subprocess.run([federation.program("vigie"), "-C", federation.path("client.toml"), "demo",
                            "--write-history", folder], capture_output=True, text=True, check=False)
     if done.returncode != 0:

@@ -14,7 +14,7 @@ HERE = os.path.dirname(os.path.abspath(__file__))
 ROOT = os.path.dirname(os.path.dirname(HERE))
 sys.path[:0] = [HERE, os.path.join(ROOT, "tests", "chaos"), os.path.join(ROOT, "ops")]
 
-from drill import Cause, Drill, missing, told  # noqa: E402
+from drill import Cause, Drill, missing, describe  # noqa: E402
 from drills import NOT_HERE, SCENES  # noqa: E402
 from network import NotPermitted  # noqa: E402
 from scene import Scene  # noqa: E402
@@ -53,7 +53,7 @@ class Run:
         # Its threads live as long as it: a node ends with the thread that started it.
         self.threads = ThreadPoolExecutor(100)
 
-    def say(self, text: str) -> None:
+    def announce(self, text: str) -> None:
         print(f"{time.monotonic() - self.begun:7.1f} s  {text}", file=sys.stderr, flush=True)
 
     def is_wanted(self, drill: Drill) -> bool:
@@ -80,7 +80,7 @@ class Run:
             raise
         except Exception as why:
             self.failed[scene.name] = f"it did not begin: {why}"
-            return self.say(f"{scene.name}: {self.failed[scene.name]}")
+            return self.announce(f"{scene.name}: {self.failed[scene.name]}")
         for turn in turns:
             breaks = [drill.breaks for drill in turn]
             causes = {one: Cause(one, breaks.count(one)) for one in breaks}
@@ -90,11 +90,11 @@ class Run:
 
     def drill(self, stage: Stage, drill: Drill, cause: Cause) -> None:
         try:
-            drill.play(stage, cause, self.say)
+            drill.play(stage, cause, self.announce)
             self.passed.append(drill.name)
         except Exception as why:
             self.failed[drill.name] = str(why)
-            self.say(f"{drill.name}: FAILED: {why}")
+            self.announce(f"{drill.name}: FAILED: {why}")
 
     def run(self) -> int:
         library = compile_shim(self.work)
@@ -125,7 +125,7 @@ def main() -> int:
     if args.list:
         for scene in SCENES:
             for drill in scene.drills():
-                print(f"{drill.name:30} {told(drill.breaks)}")
+                print(f"{drill.name:30} {describe(drill.breaks)}")
         for name, why in NOT_HERE.items():
             print(f"{name:30} not here: {why}")
         return 0

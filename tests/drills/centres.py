@@ -155,15 +155,15 @@ class Silence(Drill):
 
     def call(self, stage: Stage, since: float) -> float:
         def is_silent() -> float:
-            heard = stage.calls(self.alert, 0)
-            return time.time() if heard and time.time() - heard[-1]["at"] > 150 else 0
+            received = stage.calls(self.alert, 0)
+            return time.time() if received and time.time() - received[-1]["at"] > 150 else 0
         return wait_until("silence", is_silent, 240, every=1)
 
     def is_over(self, stage: Stage) -> bool:
         return time.time() - float(stage.calls(self.alert, 0)[-1]["at"]) < 10
 
 
-def nobody_watches(stage: Stage) -> None:
+def monitoring_stops(stage: Stage) -> None:
     """A centre's Prometheus and Alertmanager stop; its watchdog misses two calls."""
     wait_until("the first call", lambda: stage.calls("VigieWatchdog", 0), 120, every=1)
     stage.stop_watch()
@@ -176,6 +176,6 @@ WATCHED = Scene("watched", ("lyon",), (
         At(OFFICE, "promtool check config /etc/prometheus/prometheus.yml"), job_has_its_name,
         At(OFFICE, RESTART)), grows=300,
         ends="""promtool query instant http://127.0.0.1:9090 'up{job="vigie"}' | grep 'site="lyon"'"""),),
-    (Silence("VigieWatchdog", nobody_watches, (
+    (Silence("VigieWatchdog", monitoring_stops, (
         At(OFFICE, "systemctl status prometheus prometheus-alertmanager"), At(OFFICE, RESTART))),)),
     few_events_are_retained)

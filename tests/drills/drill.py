@@ -30,9 +30,9 @@ class At:
 
 @dataclass(frozen=True)
 class Types:
-    """Words of the page, at a desk that stays open. @param verb "vigie duty", as the page calls the desk."""
+    """A command of the page, in a console that stays open. @param subcommand For example, "vigie duty"."""
     person: str
-    verb: str
+    subcommand: str
     word: str
 
 
@@ -118,27 +118,27 @@ class Drill:
     def is_over(self, stage: Stage) -> bool:
         return not stage.is_active(self.alert, **self.labels)
 
-    def play(self, stage: Stage, cause: Cause, say: Callable[[str], None]) -> None:
+    def play(self, stage: Stage, cause: Cause, announce: Callable[[str], None]) -> None:
         since = time.time()
-        say(f"{self.name}: {told(self.breaks)}")
+        announce(f"{self.name}: {describe(self.breaks)}")
         names = cause.happens(stage)
         broken = time.time()
         alerted = cause.call(self, stage, since)
         called = str(alerted) if isinstance(alerted, Trouble) else f"called after {alerted - broken:.0f} s"
-        say(f"{self.name}: {called}")
+        announce(f"{self.name}: {called}")
         begun = time.time()
         for step in self.steps:
-            self.take(stage, step, names, say)
+            self.take(stage, step, names, announce)
         if isinstance(alerted, Trouble):
             raise alerted
         wait_until(f"the end of {self.name}", lambda: self.is_over(stage),
                    self.lasts + 4 * EVERY + SLACK, every=1)
         if self.ends:
             wait_until(f"`{self.ends}`", lambda: stage.type(OFFICE, self.ends)[0] == 0, 60, every=1)
-        say(f"{self.name}: over after {time.time() - begun:.0f} s")
+        announce(f"{self.name}: over after {time.time() - begun:.0f} s")
 
     def take(self, stage: Stage, step: At | Types | Others, names: dict[str, str],
-             say: Callable[[str], None]) -> None:
+             announce: Callable[[str], None]) -> None:
         def here(text: str) -> str:
             known = "|".join(map(re.escape, meant))
             return re.sub(rf"(?<!\w)({known})(?!\w)", lambda found: meant[found[0]], text)
@@ -146,20 +146,20 @@ class Drill:
         if isinstance(step, At):
             config = f"VIGIE_CONFIG={stage.only(step.place)} " if step.asks_own_node else ""
             code, output = stage.type(step.place, config + here(step.command))
-            say(f"{self.name}: {step.place}$ {here(step.command)}   [{code}]")
+            announce(f"{self.name}: {step.place}$ {here(step.command)}   [{code}]")
             if code in (64, 66, 126, 127):  # not words that anything understands
                 raise Trouble(f"`{here(step.command)}` ended with {code}: {output.strip()}")
             stage.keep(f"{self.name} {here(step.command)}", output)
         elif isinstance(step, Types):
-            say(f"{self.name}: {step.verb}> {here(step.word)}")
-            stage.desk(step.person, step.verb.split()[1]).type(here(step.word))
+            announce(f"{self.name}: {step.subcommand}> {here(step.word)}")
+            stage.desk(step.person, step.subcommand.split()[1]).type(here(step.word))
         else:
-            say(f"{self.name}: {told(step)}")
+            announce(f"{self.name}: {describe(step)}")
             step(stage)
 
 
-def told(deed: Callable[..., Any]) -> str:
-    return " ".join((deed.__doc__ or "").split()).rstrip(".")
+def describe(action: Callable[..., Any]) -> str:
+    return " ".join((action.__doc__ or "").split()).rstrip(".")
 
 
 # --- what rules and pages say ---------------------------------------------------------------------
@@ -208,5 +208,5 @@ def missing(drill: Drill) -> list[str]:
         if isinstance(step, At):
             words.append(step.command)
         elif isinstance(step, Types):
-            words += [step.verb, step.word]
+            words += [step.subcommand, step.word]
     return [text for text in words if text not in page_of(drill.alert)]

@@ -27,9 +27,9 @@ def subject_of(call: Call) -> str:
 
 
 class Monitored(Stage):
-    def __init__(self, name: str, folder: str, bin_dir: str, say: Callable[[str], None]):
+    def __init__(self, name: str, folder: str, bin_dir: str, announce: Callable[[str], None]):
         super().__init__(name, folder, bin_dir, SITES, "", {})
-        self.say, self.office = say, self.net.addresses[OFFICE]
+        self.announce, self.office = announce, self.net.addresses[OFFICE]
         self.watched = list(SITES)
         self.alerts: dict[str, object] = {role: f"http://{self.office}:{PHONE}/{role}"
                                           for role in ("oncall", "duty_head", "tickets", "clinical_tickets")}
@@ -119,7 +119,7 @@ class Monitored(Stage):
         call = wait_until(f"{alert} {subject} at {role}", lambda: self.history(role, alert, subject),
                           threshold + 2 * PAGE_SECONDS_MAX - time.time(), every=1)[0]
         delay = call["at"] - threshold
-        self.say(f"{role} after {delay:.0f} s: {alert}: {call['summary']} {call.get('link', '')}")
+        self.announce(f"{role} after {delay:.0f} s: {alert}: {call['summary']} {call.get('link', '')}")
         if delay > PAGE_SECONDS_MAX:
             self.faults.append(f"{alert} {subject} took {delay:.0f} s")
         if subject not in call["summary"] or text not in call["summary"]:

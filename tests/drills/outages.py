@@ -24,8 +24,8 @@ EXPIRY_SECONDS = 320
 PHONES = ("oncall", "duty_head")
 
 
-def sleep_until(moment: float) -> None:
-    time.sleep(max(0, moment - time.time()))
+def sleep_until(deadline: float) -> None:
+    time.sleep(max(0, deadline - time.time()))
 
 
 def fill_disk(stage: Monitored, site: str) -> float:
@@ -170,7 +170,7 @@ def play(name: str, bin_dir: str) -> bool:
         if stage.faults:
             shutil.copytree(folder, folder + ".kept", symlinks=True, ignore=shutil.ignore_patterns("data*"))
         stage.close()
-    stage.say(f"FAILED, see {folder}.kept: " + "; ".join(stage.faults) if stage.faults else "passed")
+    stage.announce(f"FAILED, see {folder}.kept: " + "; ".join(stage.faults) if stage.faults else "passed")
     return not stage.faults
 
 

@@ -70,9 +70,9 @@ def is_order_taken(stage: Stage, control_id: str) -> bool:
     order = "\r".join([rf"MSH|^~\&|RIS|XYZ_RADIOLOGY|VIGIE|GARDE|20260101||ORM^O01|{control_id}|P|2.5.1",
                        "PID|1||123^^^X^PI||X^Y", "PV1|1|E", "ORC|NW|S1",
                        "OBR|1|S1||TDM^TDM^L" + "|" * 20 + "CT", ""])
-    with stage.net.connect("lyon", stage.port("lyon", "mesa-xyz-ris"), 10) as door:
-        door.sendall(b"\x0b" + order.encode() + b"\x1c\r")
-        return b"MSA|AA" in door.recv(65536)
+    with stage.net.connect("lyon", stage.port("lyon", "mesa-xyz-ris"), 10) as listener:
+        listener.sendall(b"\x0b" + order.encode() + b"\x1c\r")
+        return b"MSA|AA" in listener.recv(65536)
 
 
 def order_is_refused(stage: Stage) -> None:
@@ -90,8 +90,8 @@ def hospital_speaks(stage: Stage) -> None:
 def frames_do_not_end(stage: Stage) -> None:
     """A hospital sends its messages without their end bytes."""
     for _ in range(3):
-        with stage.net.connect("lyon", stage.port("lyon", "mesa-xyz-ris"), 10) as door:
-            door.sendall(b"\x0bMSH|\r")
+        with stage.net.connect("lyon", stage.port("lyon", "mesa-xyz-ris"), 10) as listener:
+            listener.sendall(b"\x0bMSH|\r")
 
 
 def key_is_not_let_in(stage: Stage) -> dict[str, str]:
@@ -119,7 +119,7 @@ def key_ends_soon(stage: Stage) -> dict[str, str]:
     return {'public = "..."': f'public = "{public}"', "PERSON": "109"}
 
 
-def nobody_could_read_backups(stage: Stage) -> None:
+def backup_key_is_missing(stage: Stage) -> None:
     """A centre has no backup key, so it makes no backup."""
     os.mkdir(stage.path("lyon", "backups"))
 
@@ -157,7 +157,7 @@ LISTENERS = Scene("doors", ("lyon",), ((
         At("lyon", "vigied --check /etc/vigie/site.toml"), certificate_is_renewed,
         At("lyon", "journalctl -u vigied | grep certificates_")), {"site": "lyon"}),
     Drill("VigieKeyEnds", key_ends_soon, (At(OFFICE, """vigie key confirm PERSON 'public = "..."'"""),)),
-    Drill("VigieBackupOld", nobody_could_read_backups, (
+    Drill("VigieBackupOld", backup_key_is_missing, (
         At("lyon", "ls /etc/vigie/backup.pub"), backups_have_a_key,
         At("lyon", "systemctl start vigie-backup")),
         {"site": "lyon"}, shorter={"26 * 3600": "60", "10m": "1m"}),

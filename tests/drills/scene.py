@@ -62,10 +62,10 @@ def exam(stage: Stage, number: str, *words: str) -> str:
 
 def work(stage: Stage, count: int, *, read: bool = True) -> None:
     """So many exams go all their way, by themselves."""
-    for verb, pace in {"regulate": "--think-seconds", "acquire": "--acquire-seconds",
-                       "read": "--read-seconds"}.items():
-        if read or verb != "read":
-            stage.vigie(verb, "--auto", "--count", str(count), pace, "0")
+    for subcommand, pace in {"regulate": "--think-seconds", "acquire": "--acquire-seconds",
+                             "read": "--read-seconds"}.items():
+        if read or subcommand != "read":
+            stage.vigie(subcommand, "--auto", "--count", str(count), pace, "0")
 
 
 def hospital_listens(stage: Stage) -> None:

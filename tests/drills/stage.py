@@ -188,7 +188,7 @@ class Stage(Target):  # type: ignore[misc]
                                            "PATH": f"{self.programs}:{os.environ['PATH']}"})
         return ran.returncode, ran.stdout
 
-    def systemctl(self, place: str, verb: str, unit: str) -> tuple[int, str]:
+    def systemctl(self, place: str, subcommand: str, unit: str) -> tuple[int, str]:
         if unit == "vigie-backup":
             service = (OPS / "packaging" / "vigie-backup.service").read_text("utf-8")
             return self.type(place, service.partition("ExecStart=/usr/bin/")[2].partition("\n")[0])
@@ -197,26 +197,27 @@ class Stage(Target):  # type: ignore[misc]
             self.start_watch()
             return 0, ""
         node = self.nodes[place]
-        if verb in ("stop", "restart"):
+        if subcommand in ("stop", "restart"):
             node.terminate(30)
-        if verb in ("start", "restart") and not node.is_up():
+        if subcommand in ("start", "restart") and not node.is_up():
             node.start()
-        return (0, "active") if node.is_up() else (0 if verb == "stop" else 3, f"inactive: {node.ended()}")
+        return (0, "active") if node.is_up() else (0 if subcommand == "stop" else 3,
+                                                   f"inactive: {node.ended()}")
 
-    def desk(self, person: str, verb: str, *words: str) -> Desk:
+    def desk(self, person: str, subcommand: str, *words: str) -> Desk:
         """The one at which they sit; it stays open."""
-        if (person, verb) not in self.desks:
-            desk = self.desks[person, verb] = Desk(self, verb, "--person", person, *words,
-                                                   log=self.path(f"{verb}-{person}.log"))
+        if (person, subcommand) not in self.desks:
+            desk = self.desks[person, subcommand] = Desk(self, subcommand, "--person", person, *words,
+                                                         log=self.path(f"{subcommand}-{person}.log"))
             desk.hears("attached")
-            if verb == "duty" and not desk.hears("duty")["head"]:
+            if subcommand == "duty" and not desk.hears("duty")["head"]:
                 desk.hears("take_duty")  # what nobody has is taken
-        return self.desks[person, verb]
+        return self.desks[person, subcommand]
 
-    def keep(self, what: str, said: str) -> None:
+    def keep(self, what: str, output: str) -> None:
         """What a command of the page said, for whoever looks why a drill failed."""
         with open(self.path("typed"), "a", encoding="utf-8") as file:
-            file.write(f"--- {what}\n{said}\n")
+            file.write(f"--- {what}\n{output}\n")
 
     def close(self) -> None:
         kill(*(desk.process for desk in self.desks.values()), *self.running.values())

@@ -114,12 +114,14 @@ class Access(demo.Case):
     def play(self, number):
         """An exam of ch-gap that reader 101 signs, another of that patient, and one of ch-pau.
         @return Their numbers, and the messages of each person's screen."""
-        ears = {person: self.boards[person].listen(role) for person, (role, *_) in PEOPLE.items()}
-        for ear in ears.values():
-            self.addCleanup(ear.close)
-        following = {person: ear for person, ear in ears.items() if PEOPLE[person][0] not in WITHOUT_EVENTS}
-        for person, ear in following.items():
-            demo.wait_until(f"the view of {person}", lambda e=ear: any(m["op"] == "view" for m in e.heard))
+        streams = {person: self.boards[person].listen(role) for person, (role, *_) in PEOPLE.items()}
+        for stream in streams.values():
+            self.addCleanup(stream.close)
+        following = {person: stream for person, stream in streams.items()
+                     if PEOPLE[person][0] not in WITHOUT_EVENTS}
+        for person, stream in following.items():
+            demo.wait_until(f"the view of {person}",
+                            lambda e=stream: any(m["op"] == "view" for m in e.received))
         signed, other = self.request(501, GAP, number), self.request(501, GAP, number + 1)
         foreign = self.request(502, PAU, number)
         self.pau_exams.add(foreign)
@@ -128,21 +130,21 @@ class Access(demo.Case):
         regulator.do("accept", exam=signed, relevance="yes", protocol="CRANE-TDM v2", urgency="p0")
         reader.do("set_reader", mode="free")
         self.boards[301].do("acquisition_complete", exam=signed, images=12)
-        ears[101].hears("ReadOffered", exam=signed)
+        streams[101].wait_for("ReadOffered", exam=signed)
         reader.do("accept_offer", exam=signed)
         reader.do("sign", exam=signed, text="MARKGAP compte rendu")
-        ears[401].hears("DeliveryFailed", exam=signed)
+        streams[401].wait_for("DeliveryFailed", exam=signed)
         for exam, marker in ((other, "MARKGAP"), (foreign, "MARKPAU")):
             regulator.do("claim", exam=exam)
             regulator.do("ask_info", exam=exam, question=marker + " ?")
-        for person, ear in following.items():
+        for person, stream in following.items():
             if PEOPLE[person][0] == "reader":
                 self.boards[person].do("set_reader", mode="rest")
-                ear.hears("ReaderChanged", mode="rest")
+                stream.wait_for("ReaderChanged", mode="rest")
             else:
-                ear.hears("InfoRequested", exam=other if PEOPLE[person][1] == {GAP} else foreign)
+                stream.wait_for("InfoRequested", exam=other if PEOPLE[person][1] == {GAP} else foreign)
         self.nodes.catch_up()
-        return (signed, other, foreign), {person: list(ear.heard) for person, ear in ears.items()}
+        return (signed, other, foreign), {person: list(stream.received) for person, stream in streams.items()}
 
     def at_board(self, person, path, body=None):
         try:
@@ -153,7 +155,7 @@ class Access(demo.Case):
     def at_terminal(self, person, *words, code=None):
         return self.nodes.vigie(*words, "--json", config=self.nodes.person(person), code=code)
 
-    def check_table(self, column, exams, heard):
+    def check_table(self, column, exams, received):
         signed, _, foreign = exams
         with ThreadPoolExecutor(4) as pool:
             printed = {(person, exam): pool.submit(self.at_terminal, person, "exam", exam)
@@ -169,7 +171,7 @@ class Access(demo.Case):
                 lists = [self.at_board(person, path) for path in ("exams", "incidents", "status", "readers")]
                 self.assertLessEqual(marked(lists), expected)
                 # A reader's screen is sent their own exams only, whatever else they may open.
-                self.assertEqual(marked(heard[person]), columns[0] if role == "reader" else expected)
+                self.assertEqual(marked(received[person]), columns[0] if role == "reader" else expected)
         (delivery, *_) = self.at_board(402, "incidents")["deliveries"]
         self.assertEqual(delivery["detail"], "AE")
         self.assertEqual(marked(self.at_board(401, "incidents")), {GAP})
@@ -232,8 +234,8 @@ class Access(demo.Case):
         self.boards[305].do("provide_info", exam=of_pau, text="oui")
         self.boards[201].do("hold", exam=of_pau, reason="enceinte de 12 SA")
         reference = ("--reason", "DPO-1")
-        for verb in ("find", "forget", "object"):
-            self.at_terminal(306, "patient", verb, "ch-gap", "1501", *reference, code=77)
+        for subcommand in ("find", "forget", "object"):
+            self.at_terminal(306, "patient", subcommand, "ch-gap", "1501", *reference, code=77)
         self.at_terminal(306, "patient", "object", "ch-pau", "1502", *reference, code=0)
         self.at_terminal(306, "audit", "list", "--hospital", "ch-gap", code=77)
         self.assertEqual(self.at_board(306, "audit", {"exam": of_gap})["records"], [])
@@ -265,8 +267,8 @@ class Access(demo.Case):
         self.assertEqual(console.hears("to_acquire", exam=waiting)["protocol"], "CRANE-TDM v2")
 
     def test_with_need_to_know(self):
-        exams, heard = self.play(10)
-        self.check_table(0, exams, heard)
+        exams, received = self.play(10)
+        self.check_table(0, exams, received)
         tracked, whole = (json.loads(self.at_terminal(person, "exam", exams[0])) for person in (403, 404))
         self.assertEqual(set(tracked), set(whole) - {"order"} | {"withheld"})
         self.assertEqual((tracked["state"], tracked["sealed"]), ("VALIDATED", ""))

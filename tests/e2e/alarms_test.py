@@ -35,7 +35,7 @@ def play(options: argparse.Namespace, seed: int, part: str) -> bool:
                 faults = ordinary_day.play(guard, exams, seed)
             else:
                 evening = datetime.fromisoformat(f"{options.day}T21:00")
-                exams = [exam for exam in planted_dangers.draw(guard, seed, evening, count)
+                exams = [exam for exam in planted_dangers.generate(guard, seed, evening, count)
                          if options.patient in (None, exam.story.patient.number)]
                 faults = planted_dangers.play(exams)
         except Exception as error:

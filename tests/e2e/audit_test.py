@@ -221,8 +221,9 @@ class OneCentre(Audited):
         nodes.stop("board")
 
     def refuses_bad_requests(self):
-        for verb in ("list", "verify"):
-            self.assertEqual(self.audit(verb, code=77, config=self.nodes.path("client.toml")).stdout, "")
+        for subcommand in ("list", "verify"):
+            self.assertEqual(self.audit(subcommand, code=77, config=self.nodes.path("client.toml")).stdout,
+                             "")
         for words in (("--from", "2026-02-30"), ("--until", "hier"), ("--exam", "A1"), ("--person", "nobody"),
                       ("--from", "2026-02-02", "--until", "2026-02-01")):
             self.assertIn(words[1 if len(words) == 2 else 2], self.audit("list", *words, code=64).stderr)

@@ -214,10 +214,10 @@ class Administration(demo.Case):
         regulator.do("claim", exam=exam)
         regulator.do("accept", exam=exam, relevance="yes", protocol="CRANE-TDM v2", urgency="p1")
         regulator.do("acquisition_complete", exam=exam, images=12)
-        ear = reader.listen("reader")
-        self.addCleanup(ear.close)
+        event_stream = reader.listen("reader")
+        self.addCleanup(event_stream.close)
         reader.do("set_reader", mode="free")
-        ear.hears("ReadOffered", TIMEOUT)
+        event_stream.wait_for("ReadOffered", TIMEOUT)
         reader.do("accept_offer", exam=exam)
         reader.do("sign", exam=exam, text="CONCLUSION : normal.")
         return exam

@@ -180,13 +180,13 @@ class Api(demo.Case):
 
     def listen(self, browser, role, query=""):
         self.note("GET", f"events?role={role}{query}")
-        ear = browser.listen(role, query)
-        self.addCleanup(ear.close)
-        return ear
+        event_stream = browser.listen(role, query)
+        self.addCleanup(event_stream.close)
+        return event_stream
 
-    def first(self, ear, *ops):
+    def first(self, event_stream, *ops):
         return demo.wait_until(f"one of {ops}", lambda: next(
-            (message for message in list(ear.heard) if message["op"] in ops), None), TIMEOUT)
+            (message for message in list(event_stream.received) if message["op"] in ops), None), TIMEOUT)
 
     def request(self, hospital, **more):
         form = {**FORM, "id": str(next(self.ids)), **more}
@@ -205,9 +205,9 @@ class Api(demo.Case):
     def take(self, person, exam):
         """Has the reader accept the exam, which must be the only one that is ready. Returns their card."""
         reader = self.at(person)
-        ear = self.listen(reader, "reader")
+        event_stream = self.listen(reader, "reader")
         self.do(reader, "set_reader", mode="free")
-        card = ear.hears("ReadOffered", TIMEOUT, exam=exam)["card"]
+        card = event_stream.wait_for("ReadOffered", TIMEOUT, exam=exam)["card"]
         self.do(reader, "accept_offer", exam=exam)
         return card
 
@@ -284,7 +284,7 @@ class ReaderState(Api):
         early = self.listen(reader, "reader", "&state=true&post=poste-1&client=a1")
         self.assertEqual(self.first(early, "reader")["reader"]["mode"], "off")
         self.do(reader, "set_reader", mode="free")
-        offer = early.hears("ReadOffered", TIMEOUT)
+        offer = early.wait_for("ReadOffered", TIMEOUT)
         self.refused(409, "wrong_state", reader, "DELETE reader")  # a socket is open
 
         late = self.listen(reader, "reader", "&state=true")
@@ -295,7 +295,7 @@ class ReaderState(Api):
         self.ok(reader, "POST lock")
         locked = self.listen(reader, "reader", "&state=true")
         self.assertEqual(self.first(locked, "reader")["reader"]["card"]["urgency"], "p1")
-        self.assertNotRegex(json.dumps(locked.heard), "ROUSSEL|brutale|TDM")
+        self.assertNotRegex(json.dumps(locked.received), "ROUSSEL|brutale|TDM")
 
         self.ok(reader, "POST logout")
         self.ok(reader, "POST login", login)
@@ -383,9 +383,9 @@ class Routes(BusyRoom):
             self.refused(400, "bad_value", head, "PUT drafts/wide", body)
         refusal = self.refused(400, "bad_value", head, "PUT phrases", {"phrases": [{"z" * 20: 0}] * 5000})
         self.assertIn("too many unknown fields", refusal["text"])
-        ear = self.listen(head, "duty_head")
-        ear.socket.send(json.dumps({"op": "beat", "a": [{}] * 2000}))
-        self.assertTrue(ear.is_over.wait(TIMEOUT))
+        event_stream = self.listen(head, "duty_head")
+        event_stream.socket.send(json.dumps({"op": "beat", "a": [{}] * 2000}))
+        self.assertTrue(event_stream.is_over.wait(TIMEOUT))
 
     def test_the_released_routes_still_work(self):
         self.assertLessEqual({("POST", "commands/" + name) for name in RELEASED_COMMANDS},
@@ -475,16 +475,16 @@ class Routes(BusyRoom):
         mine = {"Dr A. MARTIN": login["name"], "PUBLIC KEY": key, "2027-12-31": "2099-12-31"}
         self.nodes.vigie(*(mine.get(word, word) for word in shlex.split(blocks[""])[1:]), patience=TIMEOUT)
         self.ok(browser, "POST login", login)
-        ear = self.listen(browser, "regulator")
-        ear.socket.send(re.search(r'`(\{"op": "beat".*?)`', GUIDE)[1])
-        self.assertEqual(self.first(ear, "beat")["mark"], 1000)
+        event_stream = self.listen(browser, "regulator")
+        event_stream.socket.send(re.search(r'`(\{"op": "beat".*?)`', GUIDE)[1])
+        self.assertEqual(self.first(event_stream, "beat")["mark"], 1000)
 
     def test_events_resume_after_a_cursor(self):
         head, hospital = self.at(DUTY_HEAD), self.at(HOSPITAL)
         cursor = self.first(self.listen(head, "duty_head"), "view")["cursor"]
         exam = self.request(hospital)
         resumed = self.listen(head, "duty_head", f"&from={cursor}")
-        resumed.hears("RequestSubmitted", TIMEOUT, exam=exam)
+        resumed.wait_for("RequestSubmitted", TIMEOUT, exam=exam)
         self.assertEqual(len(resumed.events("RequestSubmitted")), 1)
         self.first(self.listen(head, "duty_head", "&from=x"), "view")
         self.assertEqual(self.first(self.listen(head, "reader"), "lost")["code"], "unauthorised")
@@ -747,11 +747,11 @@ class Routes(BusyRoom):
         hospital, regulator = self.at(HOSPITAL), self.at(REGULATOR)
         consoles = {"regulator": self.desk(self.nodes, "regulate", "--person", "203"),
                     "duty_head": self.desk(self.nodes, "duty", "--person", "405")}
-        ears = {"regulator": self.listen(regulator, "regulator"),
-                "duty_head": self.listen(self.at(DUTY_HEAD), "duty_head")}
+        streams = {"regulator": self.listen(regulator, "regulator"),
+                   "duty_head": self.listen(self.at(DUTY_HEAD), "duty_head")}
         for role, console in consoles.items():
             console.hears("attached", TIMEOUT)
-            self.first(ears[role], "view")
+            self.first(streams[role], "view")
         console, exams = consoles["regulator"], []
         stroke = {"question": "Suspicion d'AVC"}
         allergic = {**stroke, "patient": {"name": "GARNIER"}, "allergy": "iode"}
@@ -765,14 +765,15 @@ class Routes(BusyRoom):
             self.assertEqual((advice["suggested"][0], best in advice["fitting"]), (best, True))
             if form is allergic:
                 self.assertIn(best, advice["risks"])
-            card = ears["regulator"].hears("RequestSubmitted", TIMEOUT, exam=exam)["card"]
+            card = streams["regulator"].wait_for("RequestSubmitted", TIMEOUT, exam=exam)["card"]
             self.assertEqual(card["protocols"], advice)
             self.assertEqual(self.ok(regulator, f"GET exams/{exam}?role=regulator")["protocols"], advice)
 
         self.do(hospital, "set_urgency", exam=exam, urgency="p0", reason="détresse")
         for role, console in consoles.items():
             self.assertEqual((console.hears("rings", TIMEOUT, exam=exam, event="UrgencySet")["alert"],
-                              ears[role].hears("UrgencySet", TIMEOUT, exam=exam)["alert"]), ("alarm",) * 2)
+                              streams[role].wait_for("UrgencySet", TIMEOUT, exam=exam)["alert"]),
+                             ("alarm",) * 2)
         labels = self.ok(regulator, "GET labels")
         line = re.search(exam + ".*", self.nodes.vigie("duty", "--say", "taches", patience=TIMEOUT))[0]
         for group, name in (("state", "IN_REGULATION"), ("task", "urgency_asked"), ("role", "regulator")):

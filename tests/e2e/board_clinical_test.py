@@ -107,10 +107,10 @@ class Rig(demo.Case):
         regulator.do("claim", exam=exam)
         regulator.do("accept", exam=exam, relevance="yes", protocol="CRANE-TDM v2", urgency="p1")
         regulator.do("acquisition_complete", exam=exam, images=12)
-        ear = self.api(reader, site).listen("reader")
-        self.addCleanup(ear.close)
+        event_stream = self.api(reader, site).listen("reader")
+        self.addCleanup(event_stream.close)
         self.api(reader, site).do("set_reader", mode="free")
-        ear.hears("ReadOffered", TIMEOUT, exam=exam)
+        event_stream.wait_for("ReadOffered", TIMEOUT, exam=exam)
         self.api(reader, site).do("accept_offer", exam=exam)
         return exam
 
@@ -256,9 +256,9 @@ class Workstations(Rig):
     def test_the_consoles_record_the_checklist_and_show_late_text(self) -> None:
         exam = self.request("CONSOLE")
 
-        def console(verb: str, person: int) -> Screen:
+        def console(subcommand: str, person: int) -> Screen:
             (file,) = glob.glob(self.nodes.path("people", f"{person}-*.toml"))
-            screen = Screen(self.nodes, verb, person=pathlib.Path(file).stem)
+            screen = Screen(self.nodes, subcommand, person=pathlib.Path(file).stem)
             self.addCleanup(screen.end)
             screen.sees(exam)
             return screen
@@ -370,7 +370,7 @@ class Cut(Rig):
     def sign(self, reader: int, site: str, exam: str, text: str) -> None:
         self.api(reader, site).do("sign", exam=exam, text="CONCLUSION : " + text, critical="CRITIQUE")
 
-    def rings(self, exam: str, text: str, picture: str = "") -> None:
+    def expect_alarm(self, exam: str, text: str, picture: str = "") -> None:
         self.sees(text, f"[data-region=cut-result][data-exam={exam}]", picture)
         self.sees("RÉSULTAT CRITIQUE", "[data-region=alarm]")
 
@@ -385,13 +385,13 @@ class Cut(Rig):
         self.sees("AILLEURS")
         self.nodes.cut(MARSEILLE)
         self.sign(READER, MARSEILLE, here, "Hématome sous-dural.")
-        self.rings(here, "Hématome sous-dural.", "stored")
+        self.expect_alarm(here, "Hématome sous-dural.", "stored")
         self.assertEqual(self.api(OTHER_HOSPITAL, MARSEILLE).ask("stored-reports")["exams"], [])
         self.press("J’ai lu ce résultat")
         self.lacks("[data-region=alarm]")
         self.work_alone()
         self.sign(LYON_READER, LYON, there, "Occlusion de M1.")
-        self.rings(there, "Occlusion de M1.", "across")
+        self.expect_alarm(there, "Occlusion de M1.", "across")
         self.press("J’ai lu ce résultat")
         self.lacks("[data-region=alarm]")
         self.assertNotIn("critical", self.api(HOSPITAL).ask("exams/" + there)["flags"])
@@ -403,7 +403,7 @@ class Cut(Rig):
         self.sign(READER, MARSEILLE, local, "Engagement temporal.")
         self.at(HOSPITAL)
         self.sees("ICI", "[data-region=cut-result]")
-        self.rings(local, "Engagement temporal.", "majority")
+        self.expect_alarm(local, "Engagement temporal.", "majority")
         self.press("Couper le son")
         self.nodes.heal()
         self.sees("Engagement temporal.", "[data-region=critical]")
@@ -433,7 +433,7 @@ class Cut(Rig):
         self.sees("RÉSULTAT CRITIQUE")
         self.assertNotRegex(self.page.driver.page_source, "ISOLE|Hématome")
         self.page.type("Mot de passe", PASSWORD + "\n")
-        self.rings(stored, "Hématome sous-dural.")
+        self.expect_alarm(stored, "Hématome sous-dural.")
 
     def test_a_regulator_continues_in_the_local_room(self) -> None:
         self.request("COUPURE", MARSEILLE)

@@ -92,13 +92,13 @@ class Gaps(board_test.Web):
         cls.nodes.set_rules(relax_any="100 ms", offer_timeout="120 s")
         cls.nodes.start()
         cls.nodes.listen()
-        cls.doors = {"lyon": cls.serve("lyon")}
+        cls.login_links = {"lyon": cls.serve("lyon")}
         cls.head = cls().at("lyon", HEAD)
         cls.head.do("take_duty", number=cls.head.ask("status")["duty"]["number"])
 
     def open_screen(self, reader: str) -> tuple[Window, Network, Board]:
         """@return Also the API under the page's login, over a network that does not fail."""
-        link = urllib.parse.urlsplit(self.doors["lyon"][reader])
+        link = urllib.parse.urlsplit(self.login_links["lyon"][reader])
         network = Network(link.port)
         self.addCleanup(network.end)
         page = Window(1366, 768)
@@ -196,16 +196,17 @@ class Gaps(board_test.Web):
 
     def automatic_program(self, reader: str, exam: str) -> None:
         api = self.at("lyon", reader)
-        with contextlib.closing(api.listen("reader")) as ear:
+        with contextlib.closing(api.listen("reader")) as event_stream:
             api.do("set_reader", mode="free", accept="automatic")
         self.await_lost_contact(api)
         self.complete(exam)
         time.sleep(65)
         self.assertEqual(self.detail(exam)["state"], "READY")
-        with contextlib.closing(api.listen("reader")) as ear:
-            ear.hears("ReadAccepted", TIMEOUT, exam=exam)
-            self.assertEqual({one["mode"] for one in list(ear.heard) if "events" in one}, {"free"})
-            self.assertNotIn("reader", [one["op"] for one in list(ear.heard)])
+        with contextlib.closing(api.listen("reader")) as event_stream:
+            event_stream.wait_for("ReadAccepted", TIMEOUT, exam=exam)
+            self.assertEqual({one["mode"] for one in list(event_stream.received) if "events" in one},
+                             {"free"})
+            self.assertNotIn("reader", [one["op"] for one in list(event_stream.received)])
 
     def test_a_reader_is_available_again_after_a_gap(self) -> None:
         # A P0 offer expires after 15 s. A P1 has a lease of 60 s, and a P2 one of 180 s.

@@ -32,7 +32,7 @@ STATES = ("REQUESTED", "NEEDS_INFO", "IN_REGULATION", "PROTOCOLLED", "ACQUIRING"
           "READING", "PRELIMINARY", "DELIVERED")
 SCREEN_SECONDS = 60  # after which a marker counts as not shown
 #: Opens the exam as a person would, if it is not open yet, and returns the visible text about it.
-LOOK = """
+SHOWN_TEXT_SCRIPT = """
 const [exam, isWhole] = arguments;
 const own = `[data-exam="${exam}"]`;
 const dialog = [...document.querySelectorAll('dialog[open]')].pop();
@@ -67,7 +67,7 @@ class Screens:
         self.browser.driver.switch_to.window(self.tabs[role])
         end = time.monotonic() + SCREEN_SECONDS
         while True:
-            shown = self.browser.run(LOOK, exam, is_whole).upper()
+            shown = self.browser.run(SHOWN_TEXT_SCRIPT, exam, is_whole).upper()
             absent = [text for text in wanted if text not in shown]
             if not absent or time.monotonic() > end:
                 break
@@ -122,7 +122,7 @@ class Case:
         self.send(self.patient.message("ADT^" + self.chance.choice(("A08", "A31", "A02", "Z99"))))
         self.check_payload()
         if STATES.index(state) > STATES.index("IN_REGULATION"):
-            self.look("regulator")
+            self.check_markers("regulator")
 
     def check_payload(self):
         """What the API lacks no screen can show: it is reported once, and not waited for."""
@@ -137,7 +137,7 @@ class Case:
         self.lost("the board's API" + " (which says that something was cut)" * is_cut,
                   [mark for mark in wanted if mark not in self.expected])
 
-    def look(self, role):
+    def check_markers(self, role):
         if not self.is_changed:
             return
         # The technologist's panel leaves the requester's name and phone to the dialog with the whole file.
@@ -181,7 +181,7 @@ class Case:
         if self.record()["state"] != "IN_REGULATION":
             self.do("regulator", "claim")
         self.reach("IN_REGULATION")
-        self.look("regulator")
+        self.check_markers("regulator")
         self.do("regulator", "accept", relevance="yes", protocol="MEMBRE-TDM v1", urgency="p2", modality="CT",
                 region="limb")
 
@@ -194,7 +194,7 @@ class Case:
         if self.state == "ACQUIRING":
             self.do("technologist", "acquisition_started")
             self.reach("ACQUIRING")
-        self.look("technologist")
+        self.check_markers("technologist")
         self.acknowledge("technologist")
         self.do("technologist", "acquisition_complete", images=200)
 
@@ -210,12 +210,12 @@ class Case:
         if self.state == "PRELIMINARY":
             self.do("reader", "preliminary", epoch=epoch, report=self.report_id(), text="Pas de fracture.")
             self.reach("PRELIMINARY")
-        self.look("reader")
+        self.check_markers("reader")
         self.acknowledge("reader")
         self.do("reader", "sign", epoch=epoch, report=self.report_id(), text="Pas de fracture.")
         self.reach("DELIVERED")
         if self.state == "DELIVERED":
-            self.look("reader")
+            self.check_markers("reader")
             self.acknowledge("reader")
 
     def report_id(self):

@@ -106,7 +106,7 @@ class Overview(demo.Case):
         events = reader.listen("reader")
         self.addCleanup(events.close)
         reader.do("set_reader", mode="free")
-        events.hears("ReadOffered", TIMEOUT, exam=exam)
+        events.wait_for("ReadOffered", TIMEOUT, exam=exam)
         reader.do("accept_offer", exam=exam)
         self.sees(FLOW + ".active.p1")
         shown = self.browser.run("return document.body.textContent") + str(head.ask("federation"))

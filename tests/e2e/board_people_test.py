@@ -22,7 +22,7 @@ class People(board_test.Web):
     def window(self, person="", site="lyon"):
         browser = Browser()
         self.addCleanup(browser.end)
-        browser.open(self.doors[site][person] if person else self.address(site))
+        browser.open(self.login_links[site][person] if person else self.address(site))
         return browser
 
     def log_in(self, browser):
@@ -106,7 +106,7 @@ class People(board_test.Web):
         # The board dies. What is on the page stays, and so does the login.
         self.nodes.running.pop("board-bordeaux").kill()
         reader.reads("LIAISON PERDUE", 10)
-        self.doors["bordeaux"] = self.serve("bordeaux")
+        self.login_links["bordeaux"] = self.serve("bordeaux")
         reader.reads("liaison ok (", 60)
         reader.type("Compte rendu", " À revoir")
         reader.reads("enregistré")
@@ -131,7 +131,7 @@ class People(board_test.Web):
         hospital.press("J’ai lu ce résultat")
 
         head = technologist  # starting another browser takes seconds
-        head.open(self.doors["lyon"]["401"])
+        head.open(self.login_links["lyon"]["401"])
         (exam,) = self.at("lyon", "401").ask("exams?of=ch-gap")["exams"]
         demo.wait_until("the report to be delivered", lambda: self.at("lyon", "401").ask(
             "exams/" + exam["exam"])["state"] == "DELIVERED")

@@ -105,7 +105,7 @@ class ReaderRig(board_test.Web):
                        (rf'(?m)^(id = {ENGINE}\n.*\nroles = \[)', r'\1"gateway", '))
         cls.nodes.start()
         cls.nodes.listen()
-        cls.doors = {"lyon": cls.serve("lyon")}
+        cls.login_links = {"lyon": cls.serve("lyon")}
         head = cls().api(HEAD)
         head.do("take_duty", number=head.ask("status")["duty"]["number"])
         cls.page = Window(1366, 768)
@@ -127,7 +127,7 @@ class ReaderRig(board_test.Web):
         return self.at("lyon", person)
 
     def enter(self, person):
-        self.page.open(self.doors["lyon"][person])
+        self.page.open(self.login_links["lyon"][person])
         self.page.reads("liaison ok")
 
     def use_full_browser(self):
@@ -300,8 +300,8 @@ class ReaderScreen(ReaderRig):
         self.api(HEAD).do("hold", "duty_head", exam=other, reason="plus tard")
         self.assertEqual(page.value("report"), "Lentille biconvexe à droite.")
         page.press("Relire et signer")
-        colleague, ear = self.sit_down("lyon", COLLEAGUE)
-        ear.hears("ReadOffered", TIMEOUT, exam=exam)
+        colleague, event_stream = self.sit_down("lyon", COLLEAGUE)
+        event_stream.wait_for("ReadOffered", TIMEOUT, exam=exam)
         colleague.do("accept_offer", exam=exam)
         page.press("Signer et envoyer")
         page.reads("NON ENVOYÉ")
@@ -391,7 +391,7 @@ class ReaderScreen(ReaderRig):
         page.wait("the browser's copy", lambda: "unsaved" in page.run("return JSON.stringify(localStorage)"))
         # A board without a key of its own has forgotten the login.
         self.nodes.edit("lyon/board.toml", (r"(?m)^key_file", "#key_file"))
-        self.doors["lyon"] = self.serve("lyon")
+        self.login_links["lyon"] = self.serve("lyon")
         self.nodes.edit("lyon/board.toml", (r"(?m)^#key_file", "key_file"))
         page.type("Nom", support["name"])
         page.type("Mot de passe", support["password"])

@@ -33,7 +33,7 @@ class Web(demo.Case):
         cls.nodes = demo.Nodes("lyon", "bordeaux", "marseille")
         cls.addClassCleanup(cls.nodes.end)
         cls.nodes.start()
-        cls.doors = {site: cls.serve(site) for site in cls.nodes.sites}
+        cls.login_links = {site: cls.serve(site) for site in cls.nodes.sites}
         cls.served = time.monotonic()
 
     @classmethod
@@ -59,7 +59,7 @@ class Web(demo.Case):
         return "http://" + self.nodes.toml(site, "board.toml")["listen"]
 
     def at(self, site, person):
-        return Board(self.address(site)).enter(self.doors[site][person])
+        return Board(self.address(site)).enter(self.login_links[site][person])
 
     def ready(self, **more):
         """An exam that waits for a reader."""
@@ -72,10 +72,10 @@ class Web(demo.Case):
 
     def sit_down(self, site, person):
         reader = self.at(site, person)
-        ear = reader.listen("reader")
-        self.addCleanup(ear.close)
+        event_stream = reader.listen("reader")
+        self.addCleanup(event_stream.close)
         reader.do("set_reader", mode="free")
-        return reader, ear
+        return reader, event_stream
 
     def resident_mb(self, site):
         with open(f"/proc/{self.nodes.running['board-' + site].pid}/status", encoding="utf-8") as file:
@@ -84,10 +84,10 @@ class Web(demo.Case):
 
 class Boards(Web):
     def test_an_exam_goes_its_way_through_five_boards(self):
-        reader, ear = self.sit_down("bordeaux", "104")
+        reader, event_stream = self.sit_down("bordeaux", "104")
         self.addCleanup(reader.do, "set_reader", mode="away")
         exam = self.ready()
-        offer = ear.hears("ReadOffered", exam=exam)
+        offer = event_stream.wait_for("ReadOffered", exam=exam)
         self.assertEqual(offer["card"]["sealed"]["patient"]["given"], "Éléonore")
         self.assertEqual(offer["card"]["sealed"]["context"], [{"code": "question", "text": FORM["question"]}])
         reader.do("accept_offer", exam=exam)
@@ -107,15 +107,15 @@ class Boards(Web):
     def test_a_key_is_confirmed_once(self):
         board = Board(self.address("lyon"))
         name = {"name": "régulateur 3", "password": PASSWORD}
-        drawn = board.ask("enrol", name)
+        enrolment = board.ask("enrol", name)
         with self.assertRaises(Refused) as refused:
             board.ask("login", name)
         self.assertEqual(refused.exception.code, "unconfirmed")
-        self.assertEqual(refused.exception.body["command"], drawn["command"])
-        self.nodes.vigie(*shlex.split(drawn["command"])[1:], "--until", "2030-01-01")
+        self.assertEqual(refused.exception.body["command"], enrolment["command"])
+        self.nodes.vigie(*shlex.split(enrolment["command"])[1:], "--until", "2030-01-01")
         board.ask("login", name)
         self.assertEqual(board.ask("me")["roles"], ["regulator"])
-        self.assertEqual(board.ask("enrol", name)["public"], drawn["public"], "asked twice it is one key")
+        self.assertEqual(board.ask("enrol", name)["public"], enrolment["public"], "asked twice it is one key")
         with self.assertRaises(Refused) as refused:
             board.ask("enrol", {**name, "password": "une tout autre phrase"})
         self.assertEqual(refused.exception.code, "known")
@@ -129,14 +129,14 @@ class Boards(Web):
 
     def test_a_name_is_no_command(self):
         board = Board(self.address("lyon"))
-        drawn = board.ask("enrol", {"name": "Dr D'ALMEIDA; echo x", "password": PASSWORD})
-        words = shlex.split(drawn["command"])
+        enrolment = board.ask("enrol", {"name": "Dr D'ALMEIDA; echo x", "password": PASSWORD})
+        words = shlex.split(enrolment["command"])
         self.assertEqual(words[:4], ["vigie", "key", "confirm", "Dr D'ALMEIDA; echo x"])
-        self.assertEqual(words[4:], [f'public = "{drawn["public"]}"'])
+        self.assertEqual(words[4:], [f'public = "{enrolment["public"]}"'])
 
     def test_a_reader_without_a_socket_is_out_of_contact(self):
-        reader, ear = self.sit_down("marseille", "108")
-        ear.close()
+        reader, event_stream = self.sit_down("marseille", "108")
+        event_stream.close()
         demo.wait_until("lost contact", lambda: not reader.ask("reader")["is_in_contact"], 20)
         self.assertEqual(reader.ask("reader")["mode"], "free")
         reader.ask("reader", method="DELETE")
@@ -145,8 +145,8 @@ class Boards(Web):
         self.assertNotIn("lecteur abdomen Marseille", [row["reader"] for row in there])
 
     def test_a_logout_leaves_the_session_at_another_board_alone(self):
-        left, ear = self.sit_down("lyon", "106")
-        ear.close()
+        left, event_stream = self.sit_down("lyon", "106")
+        event_stream.close()
         demo.wait_until("lost contact", lambda: not left.ask("reader")["is_in_contact"], 20)
         reader, _ = self.sit_down("bordeaux", "106")
         self.addCleanup(reader.do, "set_reader", mode="away")
@@ -205,7 +205,7 @@ class Boards(Web):
             exam = self.at("lyon", "501").ask("requests", {**FORM, "id": "idle"})["exam"]
             for i in range(50):
                 other_stream.do("set_urgency", exam=exam, urgency=f"p{i % 3}", reason="x" * 100)
-            other.hears("UrgencySet", exam=exam, urgency="p1")
+            other.wait_for("UrgencySet", exam=exam, urgency="p1")
         self.assertLess(self.resident_mb("lyon"), 160)
 
     def connect(self, site):
@@ -215,11 +215,11 @@ class Boards(Web):
     def test_a_leaking_pool_loses_its_oldest_connections_and_locks_nobody_out(self):
         resource.setrlimit(resource.RLIMIT_NOFILE, (resource.getrlimit(resource.RLIMIT_NOFILE)[1],) * 2)
         head = self.at("lyon", "401")
-        ear = head.listen("duty_head")
-        self.addCleanup(ear.close)
+        event_stream = head.listen("duty_head")
+        self.addCleanup(event_stream.close)
         leaked = [self.connect("lyon") for _ in range(1100)]
         exam = self.at("lyon", "501").ask("requests", {**FORM, "id": "leak"})["exam"]
-        ear.hears("RequestSubmitted", exam=exam)
+        event_stream.wait_for("RequestSubmitted", exam=exam)
         self.assertEqual(leaked[0].recv(1), b"")
         self.assertEqual(self.nodes.log("board-lyon").count("address=127.0.0.1 limit=connections"), 1)
 
@@ -249,11 +249,11 @@ class Boards(Web):
         hospital.ask("exams")
 
     def test_a_reader_goes_on_when_the_node_dies(self):
-        reader, ear = self.sit_down("bordeaux", "105")
+        reader, event_stream = self.sit_down("bordeaux", "105")
         self.addCleanup(reader.do, "set_reader", mode="away")
         exam = self.ready(region="abdomen_pelvis", id="node dies")
         site = "bordeaux"
-        offer = ear.hears("ReadOffered", exam=exam)
+        offer = event_stream.wait_for("ReadOffered", exam=exam)
         reader.do("accept_offer", exam=exam, epoch=offer["epoch"])
         demo.kill(self.nodes.running.pop(site))
         self.addCleanup(self.nodes.start, site)
@@ -267,7 +267,7 @@ class Boards(Web):
         board = self.nodes.running.pop("board-marseille")
         board.send_signal(signal.SIGKILL)
         board.wait()
-        self.doors["marseille"] = self.serve("marseille")
+        self.login_links["marseille"] = self.serve("marseille")
         self.assertEqual(reader.ask("drafts/MRS-0018")["content"]["text"], text, "so does the login")
         again = self.at("marseille", "107")
         self.assertEqual(again.ask("drafts/MRS-0018")["content"]["text"], text)

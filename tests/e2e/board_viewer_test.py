@@ -206,7 +206,7 @@ class Viewer(reader.ReaderRig):
         page = self.page
         page.driver.add_cookie({"name": "vigie-language", "value": "en"})
         self.addCleanup(page.driver.execute_cdp_cmd, "Network.clearBrowserCookies", {})
-        page.open(f"{self.doors['lyon'][reader.REGULATOR]}#exam/{exam}")
+        page.open(f"{self.login_links['lyon'][reader.REGULATOR]}#exam/{exam}")
         page.reads_in("safety", "Allergy: No", "Pregnancy: No", "These 3 lines: on 30/12/2026 at 09:45")
         page.snapshot("english")
         self.assertNotRegex(page.shown(), r"(?s)Non|09:45.*09:45")

@@ -176,9 +176,9 @@ class Export(guard.Guard):
         month = ("--month", f"{today:%Y-%m}")
         demo.wait_until("the search index", lambda: self.nodes.ask("service-report", HOSPITAL, *month,
                                                                    code=None)["complete"], guard.TIMEOUT)
-        figures = json.loads(report(*month, "--json"))
-        self.assertEqual((figures["all"]["requests"], figures["service"]["erased"],
-                          figures["service"]["critical"]["pending"]), (requests, 1, 1))
+        statistics = json.loads(report(*month, "--json"))
+        self.assertEqual((statistics["all"]["requests"], statistics["service"]["erased"],
+                          statistics["service"]["critical"]["pending"]), (requests, 1, 1))
         self.assertRegex(report(*month), rf"(?s)effacés .* : 1\..*Demandes +{requests}\n")
         last = json.loads(report("--json"))
         self.assertEqual((last["to"], last["warnings"]), (str(today - datetime.timedelta(today.day)), []))

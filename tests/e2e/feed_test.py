@@ -130,7 +130,7 @@ class Feeds(demo.Case):
         self.addCleanup(mllp.close)
         sent = iter(range(1, 100))
 
-        def tell(*segments):
+        def send_order(*segments):
             """The exam that the answer names; empty where it is refused."""
             head = (r"MSH|^~\&|RIS|XYZ_RADIOLOGY|VIGIE|GARDE|||ORM^O01|" +
                     f"S{next(sent)}|P|2.5.1||||||UNICODE UTF-8", "PID|1||123^^^X^PI||DUPONT^Zoé^^^^^L")
@@ -143,15 +143,15 @@ class Feeds(demo.Case):
 
         skull, belly = "TDMC^Crâne^L", "TDMA^Abdomen^L"
         became = {
-            tell("ORC|NW|A1|F1", asked("A1", skull, "ACC1")): ("REQUESTED", skull),
-            tell("ORC|NW|A1|F2", asked("A1", belly, "ACC2")): ("REQUESTED", belly),
-            tell("ORC|NW|A2^DPI", asked("A2^DPI", skull)): ("CANCELLED", skull),
-            tell("ORC|NW|A3", asked("A3", skull)): ("CANCELLED", skull)}
-        self.assertTrue(tell("ORC|CA|A2"), "who gave the number is left out")
-        self.assertTrue(tell("ORC|XO|A3|||Annulée", asked("A3", skull)))
-        tell("ORC|NW|A4", asked("A4", "ECHO^Échographie^L", modality="US"))
-        became[tell("ORC|XO|A4", asked("A4", belly))] = ("REQUESTED", belly)
-        first = tell("ORC|XO|A1|F1", asked("A1", skull), "ZDS|1.2.826.5^100^Application^DICOM")
+            send_order("ORC|NW|A1|F1", asked("A1", skull, "ACC1")): ("REQUESTED", skull),
+            send_order("ORC|NW|A1|F2", asked("A1", belly, "ACC2")): ("REQUESTED", belly),
+            send_order("ORC|NW|A2^DPI", asked("A2^DPI", skull)): ("CANCELLED", skull),
+            send_order("ORC|NW|A3", asked("A3", skull)): ("CANCELLED", skull)}
+        self.assertTrue(send_order("ORC|CA|A2"), "who gave the number is left out")
+        self.assertTrue(send_order("ORC|XO|A3|||Annulée", asked("A3", skull)))
+        send_order("ORC|NW|A4", asked("A4", "ECHO^Échographie^L", modality="US"))
+        became[send_order("ORC|XO|A4", asked("A4", belly))] = ("REQUESTED", belly)
+        first = send_order("ORC|XO|A1|F1", asked("A1", skull), "ZDS|1.2.826.5^100^Application^DICOM")
         self.assertEqual(len(became), 5)
         exams = {exam: json.loads(nodes.vigie("exam", exam, "--json")) for exam in became}
         self.assertEqual({exam: (row["state"], row["procedure"]) for exam, row in exams.items()}, became)

@@ -142,7 +142,7 @@ class Links(board_test.Web):
                 for name, text in feeds.items()),
                 (r'(name = "ch-gap-ris"\n(?:.+\n)*?)protocol_ack = .*', r'\1protocol_ack = "client"'))
         cls.nodes.start()
-        cls.doors = {"lyon": cls.serve("lyon")}
+        cls.login_links = {"lyon": cls.serve("lyon")}
 
     def connect(self, town: str, site: str = "bordeaux") -> socket.socket:
         return socket.create_connection(("127.0.0.1", self.nodes.port(site, f"ch-{town}-ris")), 10)
@@ -186,7 +186,7 @@ class Links(board_test.Web):
         console = self.desk(self.nodes, "regulate", "--person", "202")
         page = Window(1366, 768)
         self.addCleanup(page.end)
-        page.open(self.doors["lyon"][REGULATOR])
+        page.open(self.login_links["lyon"][REGULATOR])
         expected = {"agen": "certificate_expired", "dax": "certificate_ending", "pau": "certificate_refused",
                     "orange": "address_refused", "vienne": "bad_framing", "valence": "bad_framing",
                     "gap": "unreachable"}
@@ -203,9 +203,9 @@ class Links(board_test.Web):
 
     def test_2_a_centre_is_ready_only_for_the_hospitals_that_it_serves(self) -> None:
         self.assertRegex(self.readiness("?feed=nobody"), "(?s) 503 .*unknown_feed")
-        for version, doors, status in ((2, '"lyon"', " 503 "), (3, '"lyon", "bordeaux"', " 200 ")):
+        for version, entry_nodes, status in ((2, '"lyon"', " 503 "), (3, '"lyon", "bordeaux"', " 200 ")):
             self.nodes.edit("directory.toml", (r"(?m)\A((?:.*\n)*?)version = \d+", rf"\1version = {version}"),
-                            (r'(name = "ch-avignon"\n(?:.+\n)*?)doors = .*', rf"\1doors = [{doors}]"))
+                            (r'(name = "ch-avignon"\n(?:.+\n)*?)doors = .*', rf"\1doors = [{entry_nodes}]"))
             self.nodes.vigie("directory", "apply", self.nodes.path("directory.toml"))
             demo.wait_until(status, lambda s=status: s in self.readiness("?hospital=ch-avignon"))
             self.assertIn(status, self.readiness("?feed=ch-avignon-ris"))

@@ -135,8 +135,8 @@ class Inventory(unittest.TestCase):
         first = with_generated_part("", "id = 1\n") + "[[feed]]\n"
         self.assertEqual(with_generated_part(first, "id = 1\n"), first)
         self.assertRegex(with_generated_part(first, "id = 2\n"), r"\nid = 2\n#.*\n\[\[feed\]\]\n$")
-        for by_hand in ("id = 1\n", first.replace("id = 1", "id = 3"), "priority = 1\n" + first):
-            self.assertIsNone(with_generated_part(by_hand, "id = 2\n"))
+        for edited in ("id = 1\n", first.replace("id = 1", "id = 3"), "priority = 1\n" + first):
+            self.assertIsNone(with_generated_part(edited, "id = 2\n"))
 
 
 class Tokens(unittest.TestCase):

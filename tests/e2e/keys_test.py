@@ -27,7 +27,7 @@ class Keys(demo.Case):
     def status(cls):
         return cls.nodes.status() or {"sites": [{"level": 0}]}
 
-    def drawn(self, name):
+    def generate_key(self, name):
         """A new key: its file, and its public half."""
         path = self.nodes.path(name)
         return path, self.nodes.rows("key", "new", path, config=None)[0]["public"]
@@ -38,7 +38,7 @@ class Keys(demo.Case):
         return os.path.join(folder, next(name for name in os.listdir(folder)
                                          if name.startswith(f"{number}-") and name.endswith(".toml")))
 
-    def said(self, *words):
+    def output_of(self, *words):
         """What somebody reads who looks at a terminal: both outputs."""
         ran = subprocess.run([self.nodes.program("vigie"), *words], capture_output=True, text=True,
                              stdin=subprocess.DEVNULL, timeout=60, check=True)
@@ -46,7 +46,7 @@ class Keys(demo.Case):
 
     def test_a_centre_changes_its_key_and_keeps_its_vote(self):
         nodes, client = self.nodes, self.nodes.path("client.toml")
-        path, public = self.drawn("marseille.key")
+        path, public = self.generate_key("marseille.key")
         desk = self.desk(nodes, "watch")
         before = next(row for row in self.status()["sites"] if row["site"] == "marseille")
         (row,) = nodes.rows("key", "rotate", public, "--of", "marseille")
@@ -71,9 +71,9 @@ class Keys(demo.Case):
             (row["applied_index"], row["digest"]) for row in self.status()["sites"]}) == 1)
         self.assertIsNone(desk.process.poll(), "who watches goes on")
         # Who comes with the file of before learns it from another centre, and is told the line.
-        said = self.said("-C", client, "status")
+        output = self.output_of("-C", client, "status")
         self.assertIn(f'marseille has a new key. Update {client}, [[centre]] marseille:\n'
-                      f'  key = "{public}"', said)
+                      f'  key = "{public}"', output)
         # Follow that advice in every client file, so that other tests can connect to Marseille.
         retired = next(one["key"] for one in nodes.toml(client)["centre"] if one["site"] == "marseille")
         for file in (client, *Path(nodes.path("people")).glob("*.toml")):
@@ -105,7 +105,7 @@ class Keys(demo.Case):
 
     def test_a_person_changes_their_own_key(self):
         mine = self.person(105)
-        path, public = self.drawn("mine.key")
+        path, public = self.generate_key("mine.key")
         (row,) = self.nodes.rows("-C", mine, "key", "rotate", public, config=None)
         self.assertTrue(row["until"])
         with open(mine, encoding="utf-8") as file:
@@ -115,7 +115,7 @@ class Keys(demo.Case):
             file.write(re.sub(r'(?m)^key_file = .*$', f'key_file = "{path}"', text))
         for client in (mine, renewed):
             self.nodes.vigie("-C", client, "exams", config=None)
-        another = self.drawn("another.key")[1]
+        another = self.generate_key("another.key")[1]
         self.nodes.vigie("-C", mine, "key", "rotate", another, config=None, code=65)  # one a day
         self.nodes.vigie("-C", mine, "key", "rotate", another, "--of", "lyon", config=None, code=77)
         ends = self.nodes.metric("lyon", 'vigie_key_expiry_timestamp_seconds{site="lyon",role="reader"}')

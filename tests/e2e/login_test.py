@@ -84,14 +84,14 @@ class LoginCase(demo.Case):
         return refusal.exception.body
 
     def listen(self, browser):
-        ear = browser.listen("regulator")
-        self.addCleanup(ear.close)
-        self.message(ear, "view")
-        return ear
+        event_stream = browser.listen("regulator")
+        self.addCleanup(event_stream.close)
+        self.message(event_stream, "view")
+        return event_stream
 
-    def message(self, ear, op):
-        return demo.wait_until(op, lambda: next((m for m in list(ear.heard) if m["op"] == op), None),
-                               TIMEOUT)
+    def message(self, event_stream, op):
+        return demo.wait_until(
+            op, lambda: next((m for m in list(event_stream.received) if m["op"] == op), None), TIMEOUT)
 
     def administer(self, commands):
         for command in commands.split(" && "):
@@ -118,9 +118,9 @@ class Logins(LoginCase):
         name = "régulateur 2"
         self.administer(self.at("lyon").ask("enrol", {"name": name, "password": FIRST})["command"])
         browsers = {site: self.log_in(site, FIRST, name) for site in self.boards}
-        ear = self.listen(browsers["bordeaux"])
+        event_stream = self.listen(browsers["bordeaux"])
         self.administer("vigie directory retire " + browsers["lyon"].ask("me")["person"])
-        self.assertEqual(self.message(ear, "logged_out")["why"], "key_revoked")
+        self.assertEqual(self.message(event_stream, "logged_out")["why"], "key_revoked")
         for site, browser in browsers.items():
             with self.assertRaisesRegex(Refused, "^40.*revoked"):
                 self.log_in(site, FIRST, name)
@@ -170,22 +170,22 @@ class Logins(LoginCase):
         exam = self.enter("lyon", 0).ask("requests", {
             "modality": "CT", "urgency": "p0", "order": "MARKED-1", "procedure": "MARKED",
             "patient": {"name": "MARKED"}, "question": "MARKED"})["exam"]
-        self.assertEqual(older_tab.hears("RequestSubmitted", TIMEOUT, exam=exam)["card"]["alert"], "alarm")
+        self.assertEqual(older_tab.wait_for("RequestSubmitted", TIMEOUT, exam=exam)["card"]["alert"], "alarm")
         new_tab = self.listen(self.lyon)
-        self.assertIn(exam, json.dumps(new_tab.heard))
-        self.assertNotIn("MARKED", json.dumps(older_tab.heard + new_tab.heard))
+        self.assertIn(exam, json.dumps(new_tab.received))
+        self.assertNotIn("MARKED", json.dumps(older_tab.received + new_tab.received))
         for path in ("exams/" + exam, "drafts", "me"):
             self.refused("locked", self.lyon.ask, path)
         self.lyon.ask("unlock", {"password": FIRST})
         for tab in (older_tab, new_tab):
-            demo.wait_until("the cards", lambda t=tab: "MARKED" in json.dumps(list(t.heard)), TIMEOUT)
+            demo.wait_until("the cards", lambda t=tab: "MARKED" in json.dumps(list(t.received)), TIMEOUT)
 
     def check_a_new_password_keeps_drafts_and_ends_other_logins_everywhere(self):
         self.lyon.ask("drafts/note", {"text": "à rappeler"}, "PUT")
         elsewhere = self.log_in("bordeaux", FIRST)
-        ear = self.listen(elsewhere)
+        event_stream = self.listen(elsewhere)
         self.assertTrue(self.lyon.ask("password", {"password": FIRST, "new_password": SECOND})["replicated"])
-        self.assertEqual(self.message(ear, "logged_out")["why"], "credentials_changed")
+        self.assertEqual(self.message(event_stream, "logged_out")["why"], "credentials_changed")
         self.refused("log_in", elsewhere.ask, "me")
         self.assertEqual(self.lyon.ask("drafts/note")["content"], {"text": "à rappeler"})
         self.refused("wrong_password", self.log_in, "bordeaux", FIRST)
@@ -210,11 +210,11 @@ class Logins(LoginCase):
         self.assertTrue(browser.ask("me")["second_factor"]["totp"])
 
     def check_a_reset_replaces_the_key_and_revocation_ends_everything(self):
-        ear = self.listen(self.lyon)
+        event_stream = self.listen(self.lyon)
         reset = self.at("bordeaux").ask("reset", {"name": NAME, "password": SECOND})
         self.assertEqual(self.lyon.ask("me")["person"], str(PERSON), "asking for it changes nothing")
         self.administer(reset["command"])
-        self.assertEqual(self.message(ear, "logged_out")["why"], "key_revoked")
+        self.assertEqual(self.message(event_stream, "logged_out")["why"], "key_revoked")
         for path in ("me", "drafts", "directory", "exams"):
             self.assertEqual(self.refused("log_in", self.lyon.ask, path)["why"], "key_revoked")
         self.lyon = self.log_in("lyon", SECOND)

@@ -30,7 +30,7 @@ class Supervisor:
     def launch(self, command: list[str], log: str) -> subprocess.Popen[bytes]:
         return launch(command, log, {"NOTIFY_SOCKET": self.path, "WATCHDOG_USEC": str(WATCHDOG * 1000000)})
 
-    def hears(self, line: str, seconds: float = TIMEOUT) -> bool:
+    def receives(self, line: str, seconds: float = TIMEOUT) -> bool:
         end = time.monotonic() + seconds
         while (left := end - time.monotonic()) > 0:
             self.socket.settimeout(left)
@@ -80,39 +80,39 @@ class Notify(demo.Case):
 
     def start(self, name: str, command: list[str]) -> int:
         self.nodes.running[name] = self.systemd.launch(command, self.nodes.log_file(name))
-        self.assertTrue(self.systemd.hears("READY=1"), self.nodes.log(name))
-        self.assertTrue(self.systemd.hears("WATCHDOG=1"))
+        self.assertTrue(self.systemd.receives("READY=1"), self.nodes.log(name))
+        self.assertTrue(self.systemd.receives("WATCHDOG=1"))
         return self.nodes.running[name].pid
 
     def stop(self, name: str) -> None:
         process = self.nodes.running.pop(name)
         process.terminate()
-        self.assertTrue(self.systemd.hears("STOPPING=1"))
+        self.assertTrue(self.systemd.receives("STOPPING=1"))
         self.assertEqual(process.wait(TIMEOUT), 0)
 
     def test_a_node_is_alive_while_its_room_answers(self) -> None:
         pid = self.start("lyon", [self.nodes.program("vigied"), self.nodes.settings("lyon")])
-        self.assertTrue(self.systemd.hears("STATUS=In service"))
+        self.assertTrue(self.systemd.receives("STATUS=In service"))
 
         def reports_the_hang() -> bool:
             """A thread may be frozen while it holds a lock that the main thread needs. The node then
             sends nothing at all, and the attempt is repeated."""
             with Frozen([int(name) for name in os.listdir(f"/proc/{pid}/task") if int(name) != pid]):
                 self.systemd.discard_queued()  # a slow room is also reported as not responding
-                if not self.systemd.hears("STATUS=The room actor is not responding", 5 * WATCHDOG):
+                if not self.systemd.receives("STATUS=The room actor is not responding", 5 * WATCHDOG):
                     return False
-                self.assertFalse(self.systemd.hears("WATCHDOG=1", 1.5 * WATCHDOG))
+                self.assertFalse(self.systemd.receives("WATCHDOG=1", 1.5 * WATCHDOG))
                 return True
         demo.wait_until("the node to report the hang", reports_the_hang, TIMEOUT)
-        self.assertTrue(self.systemd.hears("WATCHDOG=1"))
+        self.assertTrue(self.systemd.receives("WATCHDOG=1"))
         self.stop("lyon")
 
     def test_a_board_is_alive_while_its_loop_turns(self) -> None:
         pid = self.start("board", [self.nodes.program("vigie-board"), self.nodes.path("lyon", "board.toml")])
         with Frozen([pid]):  # its first thread alone
             self.systemd.discard_queued()
-            self.assertFalse(self.systemd.hears("WATCHDOG=1", 1.5 * WATCHDOG))
-        self.assertTrue(self.systemd.hears("WATCHDOG=1"))
+            self.assertFalse(self.systemd.receives("WATCHDOG=1", 1.5 * WATCHDOG))
+        self.assertTrue(self.systemd.receives("WATCHDOG=1"))
         self.stop("board")
 
 

@@ -58,9 +58,9 @@ class Service(demo.Nodes):
         return made
 
     def send(self, message, place="ch-gap"):
-        doors = [(site, "127.0.0.1", self.port(site, place + "-ris")) for site in self.sites
-                 if site in self.running]
-        ack = hospital.send(message, doors, TIMEOUT).ack
+        listeners = [(site, "127.0.0.1", self.port(site, place + "-ris")) for site in self.sites
+                     if site in self.running]
+        ack = hospital.send(message, listeners, TIMEOUT).ack
         assert ack.accepted, ack.error
         return ack.exams()[0]
 

@@ -119,10 +119,11 @@ class SafetyRules(demo.Case):
 
     def take(self, person, exam):
         api = self.world.api(person)
-        ear = api.listen("reader")
-        self.addCleanup(ear.close)
+        event_stream = api.listen("reader")
+        self.addCleanup(event_stream.close)
         api.do("set_reader", mode="free")
-        self.do(person, "accept_offer", exam, epoch=ear.hears("ReadOffered", TIMEOUT, exam=exam)["epoch"])
+        self.do(person, "accept_offer", exam,
+                epoch=event_stream.wait_for("ReadOffered", TIMEOUT, exam=exam)["epoch"])
         api.do("set_reader", mode="away")
         return exam
 

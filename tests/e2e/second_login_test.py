@@ -24,11 +24,11 @@ class SecondLogin(demo.Case):
         demo.wait_until("the board", lambda: "board_started" in nodes.log("board"), TIMEOUT)
         browser = Board("http://" + nodes.toml("lyon", "board.toml")["listen"])
         browser.ask("login", {"name": account["name"], "password": "password of the released sample"})
-        ear = browser.listen("reader")
-        self.addCleanup(ear.close)
+        event_stream = browser.listen("reader")
+        self.addCleanup(event_stream.close)
 
         def wait_for(op):
-            demo.wait_until(op, lambda: any(one["op"] == op for one in list(ear.heard)), TIMEOUT)
+            demo.wait_until(op, lambda: any(one["op"] == op for one in list(event_stream.received)), TIMEOUT)
         wait_for("view")
         self.desk(nodes, "read", "--person", str(browser.ask("me")["person"]))
         wait_for("lost")

@@ -21,17 +21,17 @@ class Settings(demo.Case):
 
         nodes.start()
         usual = threads()
-        told = nodes.log("lyon")
-        self.assertIn("info node_started", told)
+        log_text = nodes.log("lyon")
+        self.assertIn("info node_started", log_text)
         nodes.stop("lyon")
-        told = nodes.log("lyon")
+        log_text = nodes.log("lyon")
         settings, feeds = nodes.text("lyon").split("[[feed]]", 1)
         settings = settings.replace('log_level = "info"', 'log_level = "warning"')
         more = "[limits]\nactor_threads = 3\nhttp_threads = 8\n\n"  # of 1 and 4
         nodes.write("lyon", settings + more + "[[feed]]" + feeds)
         nodes.start()
         demo.wait_until("six threads more", lambda: threads() == usual + 6)
-        self.assertNotIn(" info ", nodes.log("lyon")[len(told):])
+        self.assertNotIn(" info ", nodes.log("lyon")[len(log_text):])
 
     def test_the_journal_receives_the_severity_of_each_line(self) -> None:
         nodes = self.federation("lyon")

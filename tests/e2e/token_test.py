@@ -75,7 +75,7 @@ class Tokens(demo.Case):
         return socket
 
     @staticmethod
-    def hears(socket, op):
+    def wait_for_op(socket, op):
         while (message := record("GET", "events", 101, socket.recv().encode()))["op"] != op:
             if message["op"] == "ask":
                 socket.send('{"op": "beat"}')
@@ -94,10 +94,10 @@ class Tokens(demo.Case):
         token = made["token"]
         events = self.listen(token, "requester", "bordeaux")  # its first use at that board
         self.assertEqual([events.headers["strict-transport-security"]], HSTS["bordeaux"])
-        self.hears(events, "view")
+        self.wait_for_op(events, "view")
         status, requested = self.send(token, "POST requests", FORM)
         self.assertEqual(status, 200, requested)
-        self.assertEqual(self.hears(events, "events")["events"][0]["exam"], requested["exam"])
+        self.assertEqual(self.wait_for_op(events, "events")["events"][0]["exam"], requested["exam"])
         self.assertIn("ROUSSEL", str(self.send(token, "GET exams/" + requested["exam"], site="bordeaux")))
         self.assertEqual(self.send(token, "PUT drafts/new?kind=request", {"text": "x"})[0], 200)
 
@@ -113,7 +113,7 @@ class Tokens(demo.Case):
                 self.assertNotIn(token.encode(), path.read_bytes(), path)
 
         self.assertEqual(self.nodes.ask("token", "revoke", str(made["id"]))["state"], "revoked")
-        self.hears(events, "logged_out")
+        self.wait_for_op(events, "logged_out")
         for site in HSTS:
             self.assert_bad(token, site)
         self.assertNotIn(made["id"], self.states())
@@ -133,12 +133,12 @@ class Tokens(demo.Case):
         token = self.create(LEAVER, "requester")["token"]
         sockets = [self.listen(token, "requester", site) for site in HSTS]
         for socket in sockets:
-            self.hears(socket, "view")
+            self.wait_for_op(socket, "view")
         file = Path(self.nodes.path("shown.toml"))
         file.write_text(self.nodes.vigie("directory", "show"), "utf-8")
         self.nodes.vigie("directory", "retire", LEAVER)
         for site, socket in zip(HSTS, sockets):
-            self.hears(socket, "logged_out")
+            self.wait_for_op(socket, "logged_out")
             self.assert_bad(token, site)
         self.nodes.vigie("directory", "apply", str(file))
         self.assertIn("no difference", self.nodes.vigie("directory", "diff", str(file)))
@@ -150,7 +150,8 @@ class Tokens(demo.Case):
         self.assertEqual(self.send(token, "GET me")[1]["roles"], ["observer"])
         for query in ("", "?role=administrator"):
             self.assertEqual(self.send(token, "POST commands/set_level" + query, {"level": 9})[0], 403)
-        self.assertEqual(self.hears(self.listen(token, "administrator"), "lost")["code"], "unauthorised")
+        self.assertEqual(self.wait_for_op(self.listen(token, "administrator"), "lost")["code"],
+                         "unauthorised")
         self.assertEqual(self.send(token, "PUT drafts/any", {"text": "x"})[0], 403)
 
         self.nodes.vigie("key", "confirm", ADMINISTRATOR_AND_OBSERVER, public_key(token), "--until", day(-1))

@@ -35,9 +35,9 @@ class Screen:
             stdin=self.terminal, stdout=self.terminal,
             start_new_session=True,
             env={**os.environ, "TERM": "xterm", "XDG_STATE_HOME": nodes.path("state")})
-        threading.Thread(target=self.look, daemon=True).start()
+        threading.Thread(target=self.read_output, daemon=True).start()
 
-    def look(self) -> None:
+    def read_output(self) -> None:
         """What is printed, without what steers the terminal."""
         seen = b""
         with contextlib.suppress(OSError):
@@ -141,10 +141,11 @@ class Typing(demo.Case):
         first.type("critique\r")
         first.sees("tapez-le ou collez-le")
         first.write_line("Hématome extradural")
-        kept = self.nodes.path("state", "vigie")
-        demo.wait_until("the text", lambda: os.path.isdir(kept) and any(
-            name.endswith(".texts.json") for name in os.listdir(kept)))
-        self.assertEqual([os.stat(os.path.join(kept, name)).st_mode & 0o77 for name in os.listdir(kept)], [0])
+        state_folder = self.nodes.path("state", "vigie")
+        demo.wait_until("the text", lambda: os.path.isdir(state_folder) and any(
+            name.endswith(".texts.json") for name in os.listdir(state_folder)))
+        self.assertEqual([os.stat(os.path.join(state_folder, name)).st_mode & 0o77
+                          for name in os.listdir(state_folder)], [0])
         first.type("sous tensio")  # a line without an end
         first.sees("sous tensio")
         first.hang_up("n")
@@ -158,7 +159,7 @@ class Typing(demo.Case):
         again.sees("compte rendu signé")
         self.assertEqual(self.signed(exam), "Hématome extradural\nsous tension")
         self.assertEqual(self.exam(exam)["critical"], "CRITIQUE")
-        demo.wait_until("the text to be gone", lambda: os.listdir(kept) == [])
+        demo.wait_until("the text to be gone", lambda: os.listdir(state_folder) == [])
 
     def test_what_may_mean_something_else_is_asked(self) -> None:
         screen, exam = self.reading("T2")

@@ -38,12 +38,12 @@ class Tab:
             self.driver.switch_to.window(self.handle)
 
     def survey(self):
-        def looked():
+        def try_survey():
             try:
                 return self.browser.run(walk_probe.SURVEY, self.oracle.exam_of)
             except REPLACED:
                 return None
-        survey = demo.wait_until(f"a page in {self.name}", looked, TIMEOUT)
+        survey = demo.wait_until(f"a page in {self.name}", try_survey, TIMEOUT)
         for url, body in survey["posts"]:
             self.oracle.posted(self.station.person, url, body)
         self.oracle.check_subjects(survey)

@@ -87,7 +87,8 @@ class Scenario:
     def has_paged(self, count: int) -> 'Scenario':
         return self.counts(self.minutes[-1], f'count_over_time({PAGES}[1d])', count)
 
-    def says(self, alert: str, summary: str, link: str, second_link: str = '', **labels: str) -> 'Scenario':
+    def expect_page(self, alert: str, summary: str, link: str, second_link: str = '',
+                    **labels: str) -> 'Scenario':
         self.case['alert_rule_test'].append({
             'alertname': alert, 'eval_time': f'{self.minutes[-1]}m', 'exp_alerts': [{
                 'exp_labels': {'severity': 'page', **labels},
@@ -160,11 +161,12 @@ def merged_pages() -> Iterator[Scenario]:
            .fires(12, 'HospitalLink', 2).has_paged(3))
     yield (Scenario('but it ends no page', 14).lists('report_undelivered', always)
            .lists('urgent_undelivered', range(12, 99))
-           .says('VigieHospitalLink', 'Check the HL7 link with ch-dax: 05 58. A signed report has waited ten '
-                 'minutes (VigieReportUndelivered).',
-                 'pau/#federation?alert=VigieReportUndelivered&subject=ch-dax',
-                 team='oncall', establishment='ch-dax', phone='05 58', cause='VigieReportUndelivered',
-                 detail='A signed report has waited ten minutes')
+           .expect_page('VigieHospitalLink',
+                        'Check the HL7 link with ch-dax: 05 58. A signed report has waited ten '
+                        'minutes (VigieReportUndelivered).',
+                        'pau/#federation?alert=VigieReportUndelivered&subject=ch-dax',
+                        team='oncall', establishment='ch-dax', phone='05 58', cause='VigieReportUndelivered',
+                        detail='A signed report has waited ten minutes')
            .lists('disk_full', always).lists('board_down', always, centre='lyon', scope='lyon'))
 
 
@@ -172,34 +174,34 @@ def links() -> Iterator[Scenario]:
     always = range(99)
     yield (Scenario('the link avoids the subject, and an expired certificate', 1).lists('disk_full', always)
            .lists('board_certificate_expired', always, centre='lyon', scope='lyon')
-           .says('VigieDiskUnwritable',
-                 'Repair the disk at nice, and check VigieAuditFailing before any restart. '
-                 'It is full and new requests are refused (VigieIntakeStopped).',
-                 'pau/#federation?alert=VigieIntakeStopped&subject=nice', team='oncall', site='nice'))
+           .expect_page('VigieDiskUnwritable',
+                        'Repair the disk at nice, and check VigieAuditFailing before any restart. '
+                        'It is full and new requests are refused (VigieIntakeStopped).',
+                        'pau/#federation?alert=VigieIntakeStopped&subject=nice', team='oncall', site='nice'))
     cut = range(1, 99)
     yield (Scenario('a cut-off centre links to another', 2, {'lyon': cut, 'nice': cut}, {'pau': cut})
            .lists('board_down', always)
-           .says('VigieNoLeader',
-                 'No service at pau. Hospitals must phone, unless their centre works alone. No '
-                 'answer from lyon, nice: phone to ask whether the service continues there.',
-                 'lyon/#federation?alert=&subject=', 'https://pau/#federation', team='both'))
+           .expect_page('VigieNoLeader',
+                        'No service at pau. Hospitals must phone, unless their centre works alone. No '
+                        'answer from lyon, nice: phone to ask whether the service continues there.',
+                        'lyon/#federation?alert=&subject=', 'https://pau/#federation', team='both'))
     later = range(3, 99)
     yield (Scenario('a survivor links to its own board', 5, {'lyon': cut, 'nice': later}, {'pau': later})
-           .says('VigieNoLeader',
-                 'No service at pau. Hospitals must phone, unless their centre works alone. No '
-                 'answer from lyon, nice: phone to ask whether the service continues there.',
-                 'pau/#federation?alert=&subject=', 'https://pau/#federation', team='both'))
+           .expect_page('VigieNoLeader',
+                        'No service at pau. Hospitals must phone, unless their centre works alone. No '
+                        'answer from lyon, nice: phone to ask whether the service continues there.',
+                        'pau/#federation?alert=&subject=', 'https://pau/#federation', team='both'))
     yield (Scenario("clinical pages have the phone number", 2, unserved={'lyon': always, 'pau': always})
            .lists('side_unacknowledged', always).lists('urgent_undelivered', always)
-           .says('VigiePhoneHospital', 'Phone ch-dax: 05 58. A report may name the wrong side '
-                 '(VigieSideUnacknowledged).',
-                 'nice/#federation?alert=VigieSideUnacknowledged&subject=ch-dax',
-                 team='clinical', establishment='ch-dax', phone='05 58', cause='VigieSideUnacknowledged',
-                 detail='A report may name the wrong side')
-           .says('VigieUrgentReportUndelivered',
-                 'ch-dax has not received a p0 report that was signed 2m 0s ago. '
-                 'Phone the result now: 05 58.', 'nice/#federation?alert=&subject=ch-dax',
-                 team='both', establishment='ch-dax', phone='05 58', urgency='p0'))
+           .expect_page('VigiePhoneHospital', 'Phone ch-dax: 05 58. A report may name the wrong side '
+                        '(VigieSideUnacknowledged).',
+                        'nice/#federation?alert=VigieSideUnacknowledged&subject=ch-dax',
+                        team='clinical', establishment='ch-dax', phone='05 58',
+                        cause='VigieSideUnacknowledged', detail='A report may name the wrong side')
+           .expect_page('VigieUrgentReportUndelivered',
+                        'ch-dax has not received a p0 report that was signed 2m 0s ago. '
+                        'Phone the result now: 05 58.', 'nice/#federation?alert=&subject=ch-dax',
+                        team='both', establishment='ch-dax', phone='05 58', urgency='p0'))
 
 
 def failed_notifications() -> Scenario:

@@ -83,8 +83,8 @@ class Alerts(unittest.TestCase):
         cases = load('cases.yml') | {'rule_files': [str(ALERTS / 'rules.yml')]}
         cases['tests'] += scenario_cases()
         for case in cases['tests']:
-            for moment in {asked['eval_time'] for asked in case['promql_expr_test']}:
-                case['promql_expr_test'].append({'expr': UNPAGED, 'eval_time': moment, 'exp_samples': []})
+            for eval_time in {asked['eval_time'] for asked in case['promql_expr_test']}:
+                case['promql_expr_test'].append({'expr': UNPAGED, 'eval_time': eval_time, 'exp_samples': []})
         for is_long, every in ((False, cases['evaluation_interval']), (True, '5m')):
             tests = [case for case in cases['tests'] if (case['interval'] == '5m') == is_long]
             with tempfile.NamedTemporaryFile('w', suffix='.yml') as file:
@@ -143,14 +143,14 @@ class Alerts(unittest.TestCase):
                                       'ops/exporter/prometheus_metrics.cpp', 'nodes/pacs/poller.cpp',
                                       'nodes/board/health.cpp', 'nodes/site/site.cpp')
                     for name in EXPORTED.findall((ROOT / file).read_text(encoding='utf-8'))}
-        looked = [f"{rule['expr']} {rule.get('annotations')}" for rule in self.rules] + self.shown
-        named = {SUFFIX.sub('', name) for text in looked for name in NAMED.findall(text)}
+        usages = [f"{rule['expr']} {rule.get('annotations')}" for rule in self.rules] + self.shown
+        named = {SUFFIX.sub('', name) for text in usages for name in NAMED.findall(text)}
         self.assertGreater(len(named), 25)
         self.assertEqual(named - exported, set())
         recorded = {rule['record'] for rule in self.rules if 'record' in rule}
-        looked += ['vigie:quarantined', 'vigie:local_wait_seconds:max',  # released, for operators' dashboards
+        usages += ['vigie:quarantined', 'vigie:local_wait_seconds:max',  # released, for operators' dashboards
                    'vigie:urgent_report_undelivered_seconds:max']
-        self.assertEqual({name for text in looked for name in re.findall(r'\bvigie:[\w:]+', text)}, recorded)
+        self.assertEqual({name for text in usages for name in re.findall(r'\bvigie:[\w:]+', text)}, recorded)
 
     def test_each_says_whom_it_wakes_and_where_to_read_on(self) -> None:
         for alert in self.alerts:
@@ -177,8 +177,8 @@ class Alerts(unittest.TestCase):
 
     def test_staffing_alerts_the_duty_heads(self) -> None:
         def goes_to(*labels: str) -> str:
-            told = run('amtool', 'config', 'routes', 'test', '--config.file=alertmanager.yml', *labels)
-            return told.split()[-1]  # after a warning
+            routed = run('amtool', 'config', 'routes', 'test', '--config.file=alertmanager.yml', *labels)
+            return routed.split()[-1]  # after a warning
         self.assertEqual(goes_to('severity=page', 'team=clinical'), 'duty-head-phone')
         self.assertEqual(goes_to('severity=page', 'team=both'), 'duty-head-phone,oncall-phone')
         self.assertEqual(goes_to('severity=page', 'team=oncall'), 'oncall-phone')

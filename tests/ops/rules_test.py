@@ -26,7 +26,7 @@ SECTIONS = {'D': 'Design', 'T': 'Steps of an exam', 'I': 'Invariants'}
 FLOW_MAX = 16
 
 
-def said(path: pathlib.Path) -> str:
+def prose_of(path: pathlib.Path) -> str:
     """What is said in a file, and not done: in one line, since a citation may go on in the next."""
     text = path.read_text(encoding='utf-8')
     if path.suffix == '.md':
@@ -55,7 +55,7 @@ def cited() -> dict[tuple[str, str], str]:
     """By section and number: a file that cites it."""
     rules: dict[tuple[str, str], str] = {}
     for path in sources():
-        text, name = said(path), str(path.relative_to(ROOT))
+        text, name = prose_of(path), str(path.relative_to(ROOT))
         for word, letter, first, late, last in CITED.findall(text):
             is_hl7_event = letter == 'A' and len(first) == 2  # ADT^A44
             if is_hl7_event or letter == 'H' and not word:

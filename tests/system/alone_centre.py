@@ -77,9 +77,9 @@ class AloneCentre(Cuttable):
         self.own, self.other = (Ward(self, self.centre, name) for name in (OWN_HOSPITAL, OTHER_HOSPITAL))
         self.regulator = self.desk("regulate", REGULATOR, "--auto", "--think-seconds", "0")
 
-    def desk(self, verb: str, person: int, *words: str) -> Desk:
-        desk = Desk(self, verb, "--person", str(person), "--patience", "3600", "--history",
-                    self.path("histories"), *words, log=self.log_file(f"{verb}-{person}"))
+    def desk(self, subcommand: str, person: int, *words: str) -> Desk:
+        desk = Desk(self, subcommand, "--person", str(person), "--patience", "3600", "--history",
+                    self.path("histories"), *words, log=self.log_file(f"{subcommand}-{person}"))
         self.desks.append(desk)
         desk.hears("attached", TIMEOUT)
         return desk

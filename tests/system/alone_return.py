@@ -79,11 +79,11 @@ def flapping(nodes: AloneCentre, _options: argparse.Namespace) -> str:
     nodes.remote_reader()
     nodes.work_alone()
     nodes.repair()
-    for moment in (0, 2, 5):
+    for delay in (0, 2, 5):
         next_drop = time.monotonic() + PERIOD_SECONDS
         nodes.cut(nodes.centre)
         threading.Timer(DOWN_SECONDS, nodes.heal).start()
-        time.sleep(moment)
+        time.sleep(delay)
         time_a_stroke()
         time_a_stroke()
         time.sleep(max(0.0, next_drop - time.monotonic()))

@@ -45,7 +45,7 @@ class BoardActions:
                    urgency="p2")
         self.timed(TECHNOLOGIST, "commands/acquisition_complete", exam=exam, images=12)
         self.timed(self.reader, "commands/set_reader", mode="free")
-        self.offers.hears("ReadOffered", exam=exam)
+        self.offers.wait_for("ReadOffered", exam=exam)
         self.timed(self.reader, "commands/accept_offer", exam=exam)
         self.timed(self.reader, "commands/post_message", exam=exam, message="1", to="requester", text="Vu.")
         self.timed(self.reader, "commands/sign", exam=exam, text="Examen normal.")

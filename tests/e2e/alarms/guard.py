@@ -39,9 +39,9 @@ class Person:
     def __init__(self, link: str, role: str):
         self.role = role
         self.board = Board("/".join(link.split("/")[:3])).enter(link)
-        self.ear = self.board.listen(role)
+        self.event_stream = self.board.listen(role)
         demo.wait_until(f"the view of the {role}", lambda: any(
-            message["op"] == "view" for message in list(self.ear.heard)), TIMEOUT, every=0.005)
+            message["op"] == "view" for message in list(self.event_stream.received)), TIMEOUT, every=0.005)
         self._events: dict[str, list[Json]] = defaultdict(list)
 
     def do(self, command: str, **fields: Any) -> Json:
@@ -51,8 +51,8 @@ class Person:
         return self.board.ask(f"exams/{exam}?role={self.role}")
 
     def events(self, exam: str) -> list[Json]:
-        while self.ear.heard:
-            for event in self.ear.heard.pop(0).get("events", []):
+        while self.event_stream.received:
+            for event in self.event_stream.received.pop(0).get("events", []):
                 self._events[event.get("exam", "")].append(event)
         return self._events[exam]
 
@@ -108,7 +108,7 @@ class Guard:
         demo.wait_until("the board", lambda: len(links()) == len(roles), TIMEOUT)
         people = [Person(link, role) for link, role in zip(links(), roles.values())]
         for person in people:
-            self.cleanup.callback(person.ear.socket.abort)
+            self.cleanup.callback(person.event_stream.socket.abort)
         return people
 
     def send(self, message: Message) -> tuple[str, list[str]]:

@@ -78,7 +78,7 @@ class OrdinaryExam:
             "modality": story.kind.modality, "region": story.kind.region, "urgency": story.urgency,
             "question": story.indication} | ({"side": story.side} if story.side else {}))["exam"]
         self.all_exams.add(self.exam)
-        self.look(self.guard.regulator.screen(self.exam))
+        self.check_screen(self.guard.regulator.screen(self.exam))
         self.regulate()
         if has_number:
             self.unlinked[story] = True
@@ -138,10 +138,10 @@ class OrdinaryExam:
         if stage:
             self.send(stage)
         screen = self.guard.reader.screen(self.exam)
-        self.look(screen)
+        self.check_screen(screen)
         self.guard.sign(screen, self.story.report)
 
-    def look(self, screen: Json) -> None:
+    def check_screen(self, screen: Json) -> None:
         order = screen["order"]
         red, true = red_items(screen), {hazard.kind for hazard in self.story.patient.hazards}
         self.fault_if([item for item in red if item[0] not in true], "red item")
@@ -157,9 +157,9 @@ class OrdinaryExam:
         self.fault_if({screen["side"].replace("none", "")} - {self.story.side}, "wrong side")
         self.fault_if("sorbiers" in str(order).lower(), "home address")
 
-    def look_back(self) -> None:
+    def check_history(self) -> None:
         screen = self.guard.regulator.screen(self.exam)
-        self.look(screen)
+        self.check_screen(screen)
         events = [event for exam in self.all_exams for event in self.guard.observer.events(exam)]
         self.acknowledgements = sum(event["kind"] == "TextReceived" for event in events)
         self.fault_if(len(self.all_exams) == 1 and self.acknowledgements, "acknowledgement of a repeat")
@@ -194,7 +194,7 @@ def play(guard: Guard, stories: list[Story], seed: int) -> list[Fault]:
     eventually(lambda: not any(guard.records.missing(story) for story in stories)
                and not guard.observer.board.ask("exams?of=VALIDATED")["exams"])
     for exam in exams:
-        exam.look_back()
+        exam.check_history()
     rate = 100 * sum(exam.acknowledgements for exam in exams) / max(1, len(exams))
     print(f"seed {seed}: {rate:.1f} acknowledgements of new text per 100 ordinary exams")
     return [fault for exam in exams for fault in exam.faults]

@@ -207,7 +207,7 @@ class PlantedExam:
             for event in person.events(exam))]
 
 
-def draw(guard: Guard, seed: int, at: datetime, count: int) -> list[PlantedExam]:
+def generate(guard: Guard, seed: int, at: datetime, count: int) -> list[PlantedExam]:
     stories = Stories(seed)
     spread = (CELLS[(i * len(CELLS) + seed % len(CELLS)) // count] for i in range(count))
     return [PlantedExam(guard, stories, at, cell) for cell in spread]

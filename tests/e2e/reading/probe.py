@@ -16,8 +16,8 @@ class Probe:
     def __init__(self, reader: vigie.Reader):
         self.reader = reader
 
-    def call(self, verb: str, text: str) -> str:
-        verbs = {
+    def call(self, command: str, text: str) -> str:
+        commands = {
             "next": lambda: self.next(int(text) / 1000 if text else None),
             "event": lambda: next(one for one in iter(self.reader.next_event, None) if one["kind"] == text),
             "mode": lambda: self.reader.state.mode,
@@ -37,7 +37,7 @@ class Probe:
                                                  kind="addendum", text=text),
             "acknowledge": lambda: self.exam.acknowledge(self.change) or self.exam.request.side}
         try:
-            result = verbs[verb]()
+            result = commands[command]()
         except vigie.Error as error:
             if isinstance(error, vigie.Changed):
                 self.change = error
@@ -64,8 +64,8 @@ def main() -> None:
                       ca_file=os.environ.get("CA_FILE")) as reader:
         probe = Probe(reader)
         for line in sys.stdin:
-            verb, _, text = line.strip().partition(" ")
-            print(f"[{probe.call(verb, text)}]", flush=True)
+            command, _, text = line.strip().partition(" ")
+            print(f"[{probe.call(command, text)}]", flush=True)
 
 
 if __name__ == "__main__":

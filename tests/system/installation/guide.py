@@ -56,25 +56,25 @@ def install_again(federation: Federation) -> None:
     federation.install("vigie install inventory.toml")
     if "Nothing to change" not in federation.output or federation.on_founders(state) != before:
         raise Refused(f"a second installation changed something:\n{federation.output}")
-    federation.tell("a second installation changes nothing")
+    federation.log_step("a second installation changes nothing")
 
 
 def add_command_line_users(federation: Federation) -> None:
-    desk = federation.machines[WORKSTATION]
+    workstation = federation.machines[WORKSTATION]
     people = "Name;Roles;Centre;Hospital\npaul;requester;;ch-gap\ndpo;auditor;lyon;\nastreinte;observer;lyon;"
-    desk.type(f"echo '{people}' >people.csv; vigie -C client.toml directory import --yes people.csv")
+    workstation.type(f"echo '{people}' >people.csv; vigie -C client.toml directory import --yes people.csv")
     for name, (person, _) in USERS.items():
-        desk.type(f"vigie key new {name}.key; vigie -C client.toml key confirm {person} {name}.key")
+        workstation.type(f"vigie key new {name}.key; vigie -C client.toml key confirm {person} {name}.key")
     federation.copy_client_files()
 
 
 def follow_guide(federation: Federation) -> None:
     federation.add(federation.package, *FOUNDERS, WORKSTATION)
-    federation.tell("four machines have the package")
+    federation.log_step("four machines have the package")
     federation.typed, begun = [], time.monotonic()
     federation.follow("install.md", "1. Write the inventory", WORKSTATION)
     federation.follow("install.md", "2. Install the centres", WORKSTATION)
-    federation.tell("three centres are a federation")
+    federation.log_step("three centres are a federation")
     federation.take_test_pages()
     federation.follow("install.md", "3. Invite a radiologist", WORKSTATION)
     anne = accept_invitation(federation, federation.output)
@@ -82,11 +82,11 @@ def follow_guide(federation: Federation) -> None:
     read_first_exam(federation, anne)
     if len(federation.typed) > TYPED_MAX or federation.keys:
         raise Refused(f"the guide needs a pasted key, or more than {TYPED_MAX} commands: {federation.typed}")
-    federation.tell(f"a signed report reached the hospital after {len(federation.typed)} typed commands, "
-                    f"no pasted key and {time.monotonic() - begun:.0f} s")
+    federation.log_step(f"a signed report reached the hospital after {len(federation.typed)} typed commands, "
+                        f"no pasted key and {time.monotonic() - begun:.0f} s")
     federation.wait_for_monitoring(3)
     federation.check_nobody_is_paged()
-    federation.tell("every centre is monitored and calls the watchdog, and only test pages were sent")
+    federation.log_step("every centre is monitored and calls the watchdog, and only test pages were sent")
     install_again(federation)
     federation.machines[WORKSTATION].type("python3 -c 'import urllib.request as web; "
                                           """web.urlopen("http://10.8.0.3:7406/readyz?feed=ch-gap-ris")'""")

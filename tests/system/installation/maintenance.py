@@ -34,8 +34,8 @@ def planned_job(federation: Federation, title: str, centres: int = 3) -> Iterato
     federation.wait_until_healthy()
     if len(typed) > TYPED_MAX:
         raise Refused(f"{title} takes more than {TYPED_MAX} commands: {typed}")
-    federation.tell(f"{title}: {len(typed)} typed, no page; {len(orders.acknowledged)} orders, at most "
-                    f"{orders.longest:.1f} s apart, none missing")
+    federation.log_step(f"{title}: {len(typed)} typed, no page; {len(orders.acknowledged)} orders, at most "
+                        f"{orders.longest:.1f} s apart, none missing")
 
 
 def check_is_stopped(federation: Federation, name: str) -> None:
@@ -57,7 +57,7 @@ def upgrade(federation: Federation, earlier: pathlib.Path) -> None:
                     "4. Connect a hospital"):
         federation.follow("install.md", heading, WORKSTATION)
     add_command_line_users(federation)
-    federation.tell(f"three centres run {earlier.name}, from its own installer")
+    federation.log_step(f"three centres run {earlier.name}, from its own installer")
     federation.machines[WORKSTATION].give(federation.package)
     with planned_job(federation, "upgrade"):
         federation.follow("runbook-upgrade.md", "Rolling upgrade", WORKSTATION)
@@ -102,10 +102,10 @@ def rotate(federation: Federation) -> None:
 
 def take_over(federation: Federation) -> None:
     """The founder's workstation is lost while a voter is exchanged. Then a centre moves, and one fails."""
-    desk = federation.machines[WORKSTATION]
-    desk.type("mkdir other; vigie key new other/admin.key; vigie key new other/backup.key\n"
-              "vigie -C client.toml invite second --roles administrator\n"
-              "vigie -C client.toml key confirm second other/admin.key")
+    workstation = federation.machines[WORKSTATION]
+    workstation.type("mkdir other; vigie key new other/admin.key; vigie key new other/backup.key\n"
+                     "vigie -C client.toml invite second --roles administrator\n"
+                     "vigie -C client.toml key confirm second other/admin.key")
     federation.add(federation.package, "strasbourg")
     federation.edit_inventory(r'(?s)"bordeaux".*?0\.2"', '"strasbourg"\ncode = "STR"\naddress = "10.8.0.4"')
     orders, elsewhere = Orders(federation), f"cp inventory.toml other; cd other; {INSTALL}"
@@ -115,11 +115,11 @@ def take_over(federation: Federation) -> None:
         federation.install(elsewhere)
     orders.check_none_is_missing()
     check_is_stopped(federation, "bordeaux")
-    desk.type("vigie -C other/client.toml key revoke 1")
+    workstation.type("vigie -C other/client.toml key revoke 1")
     federation.install(INSTALL, failure="your key is refused")
-    desk.type("scp 10.8.0.1:$(ssh 10.8.0.1 ls /var/backups/vigie/* | tail -n 1) newest\n"
-              "vigie -C other/client.toml restore newest restored --key other/backup.key")
-    federation.tell("a second administrator finished an interrupted run, and replaced the founder's keys")
+    workstation.type("scp 10.8.0.1:$(ssh 10.8.0.1 ls /var/backups/vigie/* | tail -n 1) newest\n"
+                     "vigie -C other/client.toml restore newest restored --key other/backup.key")
+    federation.log_step("a second administrator finished an interrupted run, and replaced the founder's keys")
     machine = federation.machines["marseille"]
     machine.set_address("delete")
     federation.edit_inventory(machine.address, "10.8.0.33")
@@ -129,4 +129,4 @@ def take_over(federation: Federation) -> None:
     wait_until("the feed at the new address", lambda: is_accepted(machine.address, "N1"), 60)
     machine.lose()
     federation.install(f"{elsewhere} --rotate-key lyon --wait 0", failure="would lose the quorum")
-    federation.tell("marseille moved; while it was down, a restart of lyon was refused")
+    federation.log_step("marseille moved; while it was down, a restart of lyon was refused")

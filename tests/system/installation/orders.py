@@ -26,7 +26,7 @@ class Orders:
 
     def __init__(self, federation: Federation, prefix: str = "H") -> None:
         self.prefix = prefix.upper()
-        self.machines, self.desk = federation.machines, federation.machines[WORKSTATION]
+        self.machines, self.workstation = federation.machines, federation.machines[WORKSTATION]
         self.acknowledged: dict[str, int] = {}  # the log index, by order
         self.exams: set[str] = set()
         self.longest = 0.0
@@ -55,8 +55,8 @@ class Orders:
             if not any(is_accepted(self.machines[one].address, f"M{order}") for one in ("lyon", "marseille")):
                 continue
             words = f"vigie -C hospital.toml --json --patience 30 submit -e ch-gap -o {order}"
-            ran = subprocess.run(self.desk.command(words), stdin=subprocess.DEVNULL, capture_output=True,
-                                 check=False)
+            ran = subprocess.run(self.workstation.command(words), stdin=subprocess.DEVNULL,
+                                 capture_output=True, check=False)
             if ran.returncode == 0:
                 reply = json.loads(ran.stdout)
                 self.acknowledged[order] = self.acknowledged[f"M{order}"] = reply["index"]
@@ -70,7 +70,7 @@ class Orders:
 
     def missing(self) -> list[str]:
         def known(*order: str) -> set[str]:
-            output = self.desk.type(" ".join(("vigie -C client.toml --json exams", *order)))
+            output = self.workstation.type(" ".join(("vigie -C client.toml --json exams", *order)))
             return {exam["placer_order"] for exam in json.loads(output)["exams"]}
         sent = list(self.acknowledged)  # before the query: more may be on their way
         listed = known()  # a list has an end

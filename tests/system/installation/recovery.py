@@ -29,17 +29,17 @@ def lose_majority(federation: Federation) -> None:
         federation.do(for_centre(name, promote), WORKSTATION)
     federation.go_home()
     federation.wait_until_healthy()
-    federation.tell("lyon was recovered alone, and the others are back")
+    federation.log_step("lyon was recovered alone, and the others are back")
 
 
 def lose_one(federation: Federation) -> None:
     federation.follow("runbook-rejoin.md", "Rejoin on the same machine", "lyon", WORKSTATION)
-    federation.tell("lyon has rejoined with an empty data directory")
+    federation.log_step("lyon has rejoined with an empty data directory")
     federation.machines["lyon"].lose()
     federation.typed = []
     federation.add(federation.package, "lyon")
     federation.follow("runbook-rejoin.md", "Rejoin on a new machine", WORKSTATION)
-    federation.tell(f"replace a lost machine: {len(federation.typed)} commands")
+    federation.log_step(f"replace a lost machine: {len(federation.typed)} commands")
     wait_until("the feed on the new machine", lambda: is_accepted("10.8.0.1", "N1"), 60)
     federation.copy_client_files()
     federation.wait_until_healthy()
@@ -74,7 +74,7 @@ def replace_from_an_outdated_folder(federation: Federation) -> None:
     federation.machines["lyon"].type("grep ch-die-ris /etc/vigie/site.toml; : </dev/tcp/10.8.0.1/6700")
     federation.on_founders("grep new-pager /etc/prometheus/alertmanager.yml\n"
                            "test $(stat -c %U%a /etc/vigie/settings) = root700")
-    federation.tell("an outdated folder undid nothing, and the hospital without a feed was named")
+    federation.log_step("an outdated folder undid nothing, and the hospital without a feed was named")
 
 
 def listeners(federation: Federation) -> list[set[str]]:
@@ -84,11 +84,12 @@ def listeners(federation: Federation) -> list[set[str]]:
 
 def back_up(federation: Federation) -> int:
     """Returns the index of the backup, which is then on the workstation."""
-    desk, centre = federation.machines[WORKSTATION], federation.machines["bordeaux"]
+    admin_machine, centre = federation.machines[WORKSTATION], federation.machines["bordeaux"]
     federation.follow("runbook-backup.md", "Set up nightly backups", "bordeaux")
-    shutil.copy(centre.disk / "var/backups/vigie/today.vigie-backup", desk.disk / "root")
+    shutil.copy(centre.disk / "var/backups/vigie/today.vigie-backup", admin_machine.disk / "root")
     federation.follow("runbook-backup.md", "Test a backup", WORKSTATION)
-    output = desk.type("vigie -C client.toml --json restore *.vigie-backup /tmp/again --key backup.key")
+    output = admin_machine.type(
+        "vigie -C client.toml --json restore *.vigie-backup /tmp/again --key backup.key")
     return int(json.loads(output)["index"])
 
 
@@ -98,7 +99,7 @@ def resend(orders: Orders, index: int) -> int:
     if missing := [order for order in lost if orders.acknowledged[order] <= index]:
         raise Refused(f"{len(missing)} orders are missing that the backup had: {missing[:20]}")
     for order in reversed(lost):
-        reply = orders.desk.type(f"vigie -C hospital.toml --json submit -e ch-gap -o {order}")
+        reply = orders.workstation.type(f"vigie -C hospital.toml --json submit -e ch-gap -o {order}")
         if (exam := json.loads(reply)["exam"]) in orders.exams:
             raise Refused(f"order {order} got the exam number {exam}, which was issued before")
     orders.check_none_is_missing()
@@ -131,8 +132,9 @@ def restore(federation: Federation) -> None:
     federation.wait_for_monitoring(3)
     federation.machines["marseille"].type("systemctl stop vigied")
     wait_until("a page for marseille", lambda: any(b"VigieNodeDown" in page for page in Pager.pages()), 240)
-    federation.tell(f"restore: {typed} commands, the same open ports, and a stopped node pages; of "
-                    f"{len(orders.acknowledged)} orders, only the {lost} after the backup had to be resent")
+    federation.log_step(f"restore: {typed} commands, the same open ports, and a stopped node pages; of "
+                        f"{len(orders.acknowledged)} orders, only the {lost} after the backup "
+                        "had to be resent")
 
 
 def restore_in_stages(federation: Federation) -> None:
@@ -147,21 +149,21 @@ def restore_in_stages(federation: Federation) -> None:
     federation.install(f"{RESTORE} --ssh none")
     check_nothing_is_left(federation)
     federation.machines[WORKSTATION].type("vigie -C client.toml --json exams N1 | grep placer_order")
-    federation.tell("marseille was restored alone, and the others joined later")
+    federation.log_step("marseille was restored alone, and the others joined later")
 
 
 def restore_an_only_centre(federation: Federation) -> None:
     """Its recovery cannot replace its key."""
-    desk = federation.machines[WORKSTATION]
+    admin_machine = federation.machines[WORKSTATION]
     for name in FOUNDERS:
         federation.machines[name].lose()
-    desk.type("rm -r client.toml settings")
+    admin_machine.type("rm -r client.toml settings")
     federation.edit_inventory(r'(?s)\[\[centre]]\nname = "bordeaux".*', "")
     federation.add(federation.package, "lyon")
     federation.install(f"{INSTALL} --ssh none")
-    desk.type("scp 10.8.0.1:/var/backups/vigie/* .")
+    admin_machine.type("scp 10.8.0.1:/var/backups/vigie/* .")
     federation.machines["lyon"].lose()
     federation.add(federation.package, "lyon")
     federation.install(RESTORE)
     check_nothing_is_left(federation)
-    federation.tell("an only centre was installed without SSH, and restored")
+    federation.log_step("an only centre was installed without SSH, and restored")

@@ -14,9 +14,9 @@ def add_and_remove_gateways(federation: Federation) -> None:
         states = federation.on_founders("systemctl is-active vigie-pacs || true")
         return [state.strip() == "active" for state in states]
 
-    desk = federation.machines[WORKSTATION]
+    workstation = federation.machines[WORKSTATION]
     pacs = '[[pacs]]\nname = "essai"\nurl = "http://127.0.0.1:8042"\nhospital = [{ name = "ch-gap" }]'
-    desk.type(f"cp inventory.toml with-pacs.toml; echo '{pacs}' >>with-pacs.toml")
+    workstation.type(f"cp inventory.toml with-pacs.toml; echo '{pacs}' >>with-pacs.toml")
     federation.install("vigie install with-pacs.toml")
     if running() != [True, True, False] or "FAILED" not in federation.output:
         raise Refused(f"expected two gateways and a warning:\n{federation.output}")
@@ -27,7 +27,7 @@ def add_and_remove_gateways(federation: Federation) -> None:
     federation.install("vigie install inventory.toml")
     if any(running()):
         raise Refused(f"a removed gateway still runs:\n{federation.output}")
-    federation.tell("two centres ran a monitored PACS gateway while the inventory had a PACS")
+    federation.log_step("two centres ran a monitored PACS gateway while the inventory had a PACS")
 
 
 def protect_patient_data(federation: Federation) -> None:
@@ -37,13 +37,13 @@ def protect_patient_data(federation: Federation) -> None:
     output = federation.machines["lyon"].type("bash -lc 'vigie doctor' || (($? == 75))")
     if "runbook-upgrade.md#" in output or "ok       privacy" not in output:
         raise Refused(f"lyon: a protection of patient data is off:\n{output}")
-    federation.tell("need-to-know, retention, the second factor and the board's key are on")
+    federation.log_step("need-to-know, retention, the second factor and the board's key are on")
 
 
 def act_as_auditor(federation: Federation) -> None:
-    desk = federation.machines[WORKSTATION]
-    (desk.disk / "root/patient.hl7").write_text(PATIENTS_ORDER, encoding="utf-8")
-    desk.type("vigie -C hospital.toml submit -e ch-gap --hl7 patient.hl7")
+    workstation = federation.machines[WORKSTATION]
+    (workstation.disk / "root/patient.hl7").write_text(PATIENTS_ORDER, encoding="utf-8")
+    workstation.type("vigie -C hospital.toml submit -e ch-gap --hl7 patient.hl7")
     federation.follow("runbook-erasure.md", "Set a retention period", WORKSTATION)
     federation.follow("runbook-erasure.md", "Find and export a patient's exams", WORKSTATION)
     federation.follow("runbook-erasure.md", "Erase a patient's exams", WORKSTATION)
@@ -51,14 +51,14 @@ def act_as_auditor(federation: Federation) -> None:
     federation.follow("audit.md", "Ask who saw what", WORKSTATION)
     federation.follow("audit.md", "Verify", WORKSTATION)
     federation.follow("login.md", "Tokens for programs", WORKSTATION)
-    federation.tell("the commands of the erasure, audit and login pages work")
+    federation.log_step("the commands of the erasure, audit and login pages work")
 
 
 def encrypt_data_device(federation: Federation) -> None:
     """On a spare machine. The manual's disk becomes a loop device over a file of this check."""
     (block,) = blocks_of("install.md", "Encrypt the data device")
     if not os.path.exists("/sys/module/dm_crypt"):
-        return federation.tell("SKIPPED: the encrypted data device, because this kernel has no dm-crypt")
+        return federation.log_step("SKIPPED: the encrypted data device, because this kernel has no dm-crypt")
     federation.add(federation.package, "strasbourg")
     machine, name = federation.machines["strasbourg"], federation.work.name
     with (federation.work / "disk").open("wb") as disk:
@@ -82,7 +82,7 @@ def encrypt_data_device(federation: Federation) -> None:
         run("losetup", "--detach", loop)  # both take effect when the machine is gone
     if "ok       encryption" not in output:
         raise Refused(f"vigie doctor does not see the encrypted device:\n{output}")
-    federation.tell("the data device is encrypted, and vigie doctor sees it")
+    federation.log_step("the data device is encrypted, and vigie doctor sees it")
 
 
 def start_without_address(federation: Federation) -> None:
@@ -95,7 +95,7 @@ def start_without_address(federation: Federation) -> None:
     wait_until("the node to miss its address", lambda: machine.address in machine.type(log), 60)
     machine.set_address("add")
     federation.wait_until_healthy()
-    federation.tell("marseille started before its address existed, and is in service")
+    federation.log_step("marseille started before its address existed, and is in service")
 
 
 def diagnose(federation: Federation) -> None:
@@ -106,7 +106,7 @@ def diagnose(federation: Federation) -> None:
     federation.wait_until_healthy()
     federation.follow_at("runbook-duty.md", "The duty head is unreachable", WORKSTATION)
     federation.follow_at("runbook-duty.md", "Change the roster", WORKSTATION)
-    federation.tell("the commands of the disk, halt and duty runbooks work")
+    federation.log_step("the commands of the disk, halt and duty runbooks work")
 
 
 def change_personal_keys(federation: Federation) -> None:
@@ -114,7 +114,7 @@ def change_personal_keys(federation: Federation) -> None:
     federation.follow_at("runbook-keys.md", "Revoke a key", WORKSTATION)
     federation.follow_at("runbook-keys.md", "Rotate a person's key", WORKSTATION)
     federation.follow_at("runbook-keys.md", "A user or node cannot connect", "lyon")
-    federation.tell("people's keys were authorised, revoked and rotated")
+    federation.log_step("people's keys were authorised, revoked and rotated")
 
 
 def follow_runbooks(federation: Federation) -> None:

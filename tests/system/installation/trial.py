@@ -57,7 +57,7 @@ class Federation:
         self.output = ""
         self.is_verbose = False
 
-    def tell(self, what: str) -> None:
+    def log_step(self, what: str) -> None:
         print(f"{time.monotonic() - self.begun:5.0f} s  {what}", flush=True)
 
     def boot(self, *names: str, saved: pathlib.Path | None = None) -> None:
@@ -134,19 +134,20 @@ class Federation:
 
     def install(self, text: str, interrupt_at: str = "", answer: str = "", failure: str = "") -> None:
         """Runs `vigie install` on the workstation, and each join command that it prints on its centre."""
-        desk, joins, self.output = self.machines[WORKSTATION], [], ""
-        command = desk.launch(text.replace("vigie install", "echo $$ >/run/install.pid; exec vigie install"))
+        workstation, joins, self.output = self.machines[WORKSTATION], [], ""
+        command = workstation.launch(
+            text.replace("vigie install", "echo $$ >/run/install.pid; exec vigie install"))
         for line in command.stdout or ():
             self.output += line
             if self.is_verbose:
-                self.tell(f"  | {line.rstrip()}")
+                self.log_step(f"  | {line.rstrip()}")
             if line.startswith("  vigie join ") and "--wait 0" not in text:
                 self.typed.append(line)
                 joins.append(self.machines[line.split()[-1]].launch(line))
             elif asked := re.match("To continue, type (.*):", line):
                 print(answer or asked[1], file=command.stdin, flush=True)
             elif interrupt_at and interrupt_at in line:
-                desk.type("kill -KILL $(cat /run/install.pid)")
+                workstation.type("kill -KILL $(cat /run/install.pid)")
         outputs = [process.communicate(timeout=300)[0] for process in joins]
         ending = interrupt_at or failure
         if bool(command.wait()) != bool(ending) or ending not in self.output:

@@ -161,7 +161,7 @@ class Link:
         """Returns when the link ends, or with a board that has the service which this one lacks."""
         socket.settimeout(0.5)
         others = deque(list(self._boards)[1:])
-        heard = served = beat_due = now()
+        received_at = served = beat_due = now()
         while not self.end:
             served = now() if self.has_service else served
             if now() >= beat_due:
@@ -173,14 +173,14 @@ class Link:
             try:
                 text = socket.recv()
             except websocket.WebSocketTimeoutException:
-                if now() - heard > SILENCE_SECONDS:
+                if now() - received_at > SILENCE_SECONDS:
                     raise
                 continue
             if not text:
                 raise ConnectionError("the board closed the connection")
             with self.changed:
                 self._take(json.loads(text))
-                self._socket, heard = socket, now()
+                self._socket, received_at = socket, now()
                 self.changed.notify_all()
         return self._boards[0]
 
