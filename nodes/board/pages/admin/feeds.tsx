@@ -8,7 +8,7 @@ import type {DeliveryIncident, FeedList, FeedRow} from '../common/api_types';
 import {placeName, tr, trCount} from '../common/labels';
 import {command, Refused} from '../common/link';
 import {usePolling, useReply} from '../common/queries';
-import {moment} from '../common/time';
+import {dayAndTime} from '../common/time';
 import {Button} from '../design/controls';
 import {Badge, Panel, type Tone} from '../design/layout';
 import {numeric, type Column} from '../design/table';
@@ -109,7 +109,7 @@ function deliveryColumns(resend: (exams: string[]) => void): Column<DeliveryInci
         </>
       ),
     },
-    {title: tr('admin_since'), from: 'tablet', cell: (row) => moment(row.since)},
+    {title: tr('admin_since'), from: 'tablet', cell: (row) => dayAndTime(row.since)},
     numeric(tr('admin_actions'), (row) => (
       <>
         {canResend(row) && (
@@ -140,8 +140,8 @@ function feedColumns(): Column<FeedRow>[] {
       cell: (row) => <Badge tone={tones[row.state]}>{tr('admin_feed_' + row.state)}</Badge>,
     },
     {title: tr('admin_served_by'), from: 'laptop', cell: centresCell},
-    {title: tr('admin_last_order'), from: 'laptop', cell: (row) => moment(row.last_order_at)},
-    {title: tr('admin_last_delivery'), from: 'tablet', cell: (row) => moment(row.last_delivered_at)},
+    {title: tr('admin_last_order'), from: 'laptop', cell: (row) => dayAndTime(row.last_order_at)},
+    {title: tr('admin_last_delivery'), from: 'tablet', cell: (row) => dayAndTime(row.last_delivered_at)},
     {title: tr('admin_acked'), from: 'tablet', isNumeric: true, cell: (row) => count(row.acked, '')},
     {title: tr('admin_waiting'), from: 'tablet', isNumeric: true, cell: (row) => count(row.pending, 'warn')},
     {title: tr('admin_failed'), isNumeric: true, cell: (row) => count(row.failed, 'bad')},

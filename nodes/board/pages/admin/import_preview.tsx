@@ -110,7 +110,7 @@ function Blocks({blocks, onChoose}: {blocks: ImportBlock[]; onChoose: PreviewPro
   );
 }
 
-const signs = {unchanged: '', added: '+', removed: '−', gap: '!'};
+const markers = {unchanged: '', added: '+', removed: '−', gap: '!'};
 
 function Calendar({days}: {days: ImportDay[]}) {
   if (days.length === 0) return null;
@@ -126,7 +126,7 @@ function Calendar({days}: {days: ImportDay[]}) {
                 <small>
                   {hours} {centre}
                 </small>
-                {signs[kind]} {text}
+                {markers[kind]} {text}
               </p>
             ))}
           </li>

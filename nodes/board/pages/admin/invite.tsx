@@ -6,7 +6,7 @@ import {FormDialog, type FormField, type Option} from '../actions/form_dialog';
 import type {Directory, Invitation} from '../common/api_types';
 import {addTexts, placeName, tr} from '../common/labels';
 import {call, Refused} from '../common/link';
-import {moment} from '../common/time';
+import {dayAndTime} from '../common/time';
 import {personOptions} from './parts';
 
 addTexts({
@@ -65,7 +65,7 @@ export function InviteDialog({directory, onClose}: {directory: Directory; onClos
     const copy = () => navigator.clipboard.writeText(link).then(onClose);
     return (
       <FormDialog key="link" {...dialog} confirm={tr('invite_copy')} onConfirm={copy}>
-        <p className="callout">{tr('invite_how', made.person, moment(made.until))}</p>
+        <p className="callout">{tr('invite_how', made.person, dayAndTime(made.until))}</p>
         <code className="admin-command">{link}</code>
       </FormDialog>
     );

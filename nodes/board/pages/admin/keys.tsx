@@ -8,7 +8,7 @@ import {keyFingerprint} from '../common/key_fingerprint';
 import {placeName, tr} from '../common/labels';
 import {call} from '../common/link';
 import {usePolling, useReply} from '../common/queries';
-import {dateText, moment, timestampOf} from '../common/time';
+import {dateText, dayAndTime, timestampOf} from '../common/time';
 import {Button, Check, Field} from '../design/controls';
 import {Badge, Line, Panel, type Tone} from '../design/layout';
 import {numeric, Table, type Column} from '../design/table';
@@ -87,7 +87,7 @@ function ConfirmDialog(props: KeyDialogProps & {candidate?: KeyCandidate; direct
         <dl>
           <Line label={tr('admin_typed_name')}>{candidate.name}</Line>
           <Line label={tr('admin_asked_at')}>
-            {moment(candidate.enrolled_at)} · {candidate.address || tr('admin_other_board')}
+            {dayAndTime(candidate.enrolled_at)} · {candidate.address || tr('admin_other_board')}
           </Line>
           <Line label={tr('admin_public_key')}>
             <code>{key}</code>
@@ -225,7 +225,7 @@ function Candidates({list, open}: {list: KeyList; open: Open}) {
     },
     {title: tr('admin_request'), cell: (row) => <CandidateKind candidate={row} keys={list.keys} />},
     {title: tr('admin_key_start'), from: 'tablet', cell: (row) => <code>{keyFingerprint(row.public)}</code>},
-    {title: tr('admin_asked_at'), from: 'tablet', cell: (row) => moment(row.enrolled_at)},
+    {title: tr('admin_asked_at'), from: 'tablet', cell: (row) => dayAndTime(row.enrolled_at)},
     {title: tr('admin_asked_from'), from: 'laptop', cell: (row) => row.address || tr('admin_other_board')},
     {title: tr('admin_lapses_at'), from: 'laptop', cell: (row) => dateText(row.lapses_at)},
     numeric(tr('admin_actions'), (candidate) => (

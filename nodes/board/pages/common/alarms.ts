@@ -4,14 +4,14 @@
 import {useEffect} from 'react';
 
 import {Signal, useSignal} from './signal';
-import {chime, ring, silence} from './sound';
+import {chime, startAlarm, silence} from './sound';
 
 export type Alarm = {title: string; sound: string};
 
 const active: Set<Alarm> = new Set();
 const changed = new Signal();
 let screenTitle = 'Vigie';
-let ringing = '';
+let alerting = '';
 
 const repeats = (alarm: Alarm) => /^p\d$/.test(alarm.sound);
 
@@ -24,9 +24,9 @@ function update() {
   const [first] = byUrgency();
   document.title = first ? `(!) ${first.title} · ${screenTitle}` : screenTitle;
   const sound = first && repeats(first) ? first.sound : '';
-  if (sound && sound !== ringing) ring(sound);
-  if (!sound && ringing) silence();
-  ringing = sound;
+  if (sound && sound !== alerting) startAlarm(sound);
+  if (!sound && alerting) silence();
+  alerting = sound;
   changed.emit();
 }
 
@@ -85,7 +85,7 @@ export function useAlarmTitles() {
 
 export function useHasVitalAlarm() {
   useSignal(changed);
-  return ringing === 'p0';
+  return alerting === 'p0';
 }
 
 /** Holds a Web Lock while mounted: browsers do not freeze a background tab that has one. */

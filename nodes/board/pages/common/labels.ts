@@ -7,9 +7,9 @@
 import type {Catalogue} from './types';
 
 /** French, English */
-type Word = [string, string];
+type Label = [string, string];
 
-export const words: {[key: string]: Word} = {
+export const labelTable: {[key: string]: Label} = {
   // The connection.
   link_ok: ['liaison ok', 'connected'],
   link_lost: ['LIAISON PERDUE : ce qui s’affiche a {0}', 'CONNECTION LOST: the display is {0} old'],
@@ -137,8 +137,8 @@ export const words: {[key: string]: Word} = {
 };
 
 /** Adds the texts of one screen. */
-export function addTexts(more: {[key: string]: Word}) {
-  Object.assign(words, more);
+export function addTexts(more: {[key: string]: Label}) {
+  Object.assign(labelTable, more);
 }
 
 let catalogue: Catalogue = {};
@@ -154,7 +154,7 @@ export function loadCatalogue(labels: Catalogue) {
       return (first + text.slice(1)).replace(/'/g, '’');
     };
     for (const [name, {fr, en}] of Object.entries(names))
-      words[`${group}_${name}`] = [typeset(fr), typeset(en)];
+      labelTable[`${group}_${name}`] = [typeset(fr), typeset(en)];
   }
 }
 
@@ -198,14 +198,14 @@ export function reloadInOtherLanguage() {
 
 /** @param about fills {0}, {1}... */
 export function tr(key: string, ...about: (string | number)[]) {
-  const word = words[key];
-  if (!word) return key.replace(/^[a-z]+_/, '').replace(/_/g, ' ');
-  return word[language() === 'en' ? 1 : 0].replace(/\{(\d)\}/g, (_, i) => String(about[Number(i)]));
+  const translations = labelTable[key];
+  if (!translations) return key.replace(/^[a-z]+_/, '').replace(/_/g, ' ');
+  return translations[language() === 'en' ? 1 : 0].replace(/\{(\d)\}/g, (_, i) => String(about[Number(i)]));
 }
 
 /** Whether the key has a text. */
 export function hasText(key: string) {
-  return key in words;
+  return key in labelTable;
 }
 
 /**
@@ -233,11 +233,13 @@ export function placeName(name: string | undefined) {
   const given = displayNames.get(name ?? '');
   if (given) return given;
   if (!name || name !== name.toLowerCase()) return name || '';
-  const spell = (word: string, i: number) => {
-    if (/^(ch|chu|chr|chru|chi|chs|ghu?|ght|hia|hcl|ap|hp|hm|ris|dpi|pacs)$/.test(word))
-      return word.toUpperCase();
-    if (i > 0 && /^(de|du|des|la|le|les|sur|en|et)$/.test(word)) return word;
-    return word === 'hopital' ? 'Hôpital' : word.charAt(0).toUpperCase() + word.slice(1);
+  const spell = (translations: string, i: number) => {
+    if (/^(ch|chu|chr|chru|chi|chs|ghu?|ght|hia|hcl|ap|hp|hm|ris|dpi|pacs)$/.test(translations))
+      return translations.toUpperCase();
+    if (i > 0 && /^(de|du|des|la|le|les|sur|en|et)$/.test(translations)) return translations;
+    return translations === 'hopital'
+      ? 'Hôpital'
+      : translations.charAt(0).toUpperCase() + translations.slice(1);
   };
   return name.split('-').map(spell).join(' ');
 }

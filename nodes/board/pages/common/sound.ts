@@ -61,7 +61,7 @@ function vitalChime() {
 }
 
 /** Goes on until silence(). */
-export function ring(urgency: string) {
+export function startAlarm(urgency: string) {
   silence();
   const play = urgency === 'p0' ? vitalChime : chime;
   play();

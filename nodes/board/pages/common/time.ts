@@ -23,7 +23,7 @@ export function dateText(at: string) {
 }
 
 /** "25/12 21:14", without the day when it is today's, and with the year when it is another. */
-export function moment(at: string | number) {
+export function dayAndTime(at: string | number) {
   if (!at) return '';
   const day = new Date(at);
   const today = new Date();

@@ -57,10 +57,10 @@ async function stash(slot: string, entry: object, storage = localStorage): Promi
   newest.set(slot, entry);
   const iv = crypto.getRandomValues(new Uint8Array(12));
   const plain = new TextEncoder().encode(JSON.stringify(entry));
-  const sealed = new Uint8Array(await crypto.subtle.encrypt({name: 'AES-GCM', iv}, key, plain));
+  const ciphertext = new Uint8Array(await crypto.subtle.encrypt({name: 'AES-GCM', iv}, key, plain));
   if (newest.get(slot) !== entry) return false;
   try {
-    storage.setItem(slot, toHex(iv) + toHex(sealed));
+    storage.setItem(slot, toHex(iv) + toHex(ciphertext));
     return true;
   } catch (error) {
     return false; // the storage is full
@@ -71,8 +71,8 @@ function unstash(slot: string, storage = localStorage) {
   if (newest.delete(slot)) storage.removeItem(slot);
 }
 
-async function decrypt(sealed: string | null, secret: CryptoKey): Promise<Stashed> {
-  const bytes = fromHex(sealed || '');
+async function decrypt(ciphertext: string | null, secret: CryptoKey): Promise<Stashed> {
+  const bytes = fromHex(ciphertext || '');
   const plain = await crypto.subtle.decrypt(
     {name: 'AES-GCM', iv: bytes.slice(0, 12)},
     secret,

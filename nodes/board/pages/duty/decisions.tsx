@@ -4,7 +4,7 @@ import {useState, type ReactNode} from 'react';
 
 import type {ActionName, ShiftRow, TaskKind} from '../common/api_types';
 import {addTexts, placeName, tr} from '../common/labels';
-import {durationText, moment} from '../common/time';
+import {durationText, dayAndTime} from '../common/time';
 import type {Row, Task} from '../common/types';
 import {Button} from '../design/controls';
 import {Icon} from '../design/icons';
@@ -346,7 +346,7 @@ function AbsenceCard({view, shift}: ViewProps & {shift: ShiftRow}) {
       title={tr('duty_kind_absent')}
       facts={
         <>
-          <span>{tr('duty_expected', shift.reader, placeName(shift.site), moment(shift.from))}</span>
+          <span>{tr('duty_expected', shift.reader, placeName(shift.site), dayAndTime(shift.from))}</span>
           <Phone number={centreOf(view, shift.site)?.phone} />
         </>
       }

@@ -3,7 +3,7 @@
 import type {FormField} from '../actions/form_dialog';
 import {addTexts, tr} from '../common/labels';
 import {hasRole} from '../common/roles';
-import {durationText, moment} from '../common/time';
+import {durationText, dayAndTime} from '../common/time';
 import {Button, Trouble, useAction} from '../design/controls';
 import {Icon} from '../design/icons';
 import {OpenExams} from './handover_sheet';
@@ -75,7 +75,7 @@ export function DutyHolder({view}: ViewProps) {
         <b className={!duty.head_id || isOfferedDuty(view) ? 'warn' : undefined}>
           <Icon name="user" /> {holderText(view)}
         </b>
-        {duty.since && <span className="soft">{tr('since', moment(duty.since))}</span>}
+        {duty.since && <span className="soft">{tr('since', dayAndTime(duty.since))}</span>}
         {duty.deputy && <span className="soft">{tr('duty_guard_deputy', duty.deputy)}</span>}
         {heads && !duty.deputy && <span className="warn">{tr('duty_guard_no_deputy')}</span>}
         {duty.offered_to && !isOfferedDuty(view) && (

@@ -5,7 +5,7 @@ import {useState} from 'react';
 import {FormDialog} from '../actions/form_dialog';
 import type {Outstanding} from '../common/api_types';
 import {addTexts, placeName, tr} from '../common/labels';
-import {durationText, moment} from '../common/time';
+import {durationText, dayAndTime} from '../common/time';
 import {Button} from '../design/controls';
 import {joined} from '../worklist/text';
 import {Phone, ViewExam} from './parts';
@@ -36,8 +36,8 @@ type RowProps = ViewProps & {row: Outstanding};
 
 /** Times are shown in minutes, so the end is rounded up. */
 function periodText({site, since, until}: Outstanding) {
-  const end = until ? moment(Date.parse(until) + 60000) : '';
-  return tr(until ? 'duty_resend_period' : 'duty_resend_since', placeName(site), moment(since), end);
+  const end = until ? dayAndTime(Date.parse(until) + 60000) : '';
+  return tr(until ? 'duty_resend_period' : 'duty_resend_since', placeName(site), dayAndTime(since), end);
 }
 
 export function OutstandingFacts({view, row}: RowProps) {

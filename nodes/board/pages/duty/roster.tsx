@@ -5,7 +5,7 @@ import {reasonField, type FormField} from '../actions/form_dialog';
 import {href} from '../common/address';
 import type {ReaderRow, ShiftRow} from '../common/api_types';
 import {addTexts, placeName, tr} from '../common/labels';
-import {moment} from '../common/time';
+import {dayAndTime} from '../common/time';
 import {Button, Dialog, LinkButton} from '../design/controls';
 import {Badge, Panel} from '../design/layout';
 import {commandShift, defaultEnd, localTime, readerNames, splitShifts, utcHours} from './shifts';
@@ -51,7 +51,7 @@ addTexts({
 const changes = ['replace', 'hours', 'strike'] as const;
 type Change = (typeof changes)[number];
 
-const hoursText = ({from, until}: ShiftRow) => `${moment(from)} – ${moment(until)}`;
+const hoursText = ({from, until}: ShiftRow) => `${dayAndTime(from)} – ${dayAndTime(until)}`;
 
 const zoneText = () => tr('duty_shift_zone', Intl.DateTimeFormat().resolvedOptions().timeZone);
 

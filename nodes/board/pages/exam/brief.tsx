@@ -6,7 +6,7 @@ import {addTexts, placeName, tr} from '../common/labels';
 import type {Link} from '../common/link';
 import {patientAge, patientName} from '../common/patient';
 import {useDirectory, useExam} from '../common/queries';
-import {moment} from '../common/time';
+import {dayAndTime} from '../common/time';
 import type {Card, Exam, Note, Report, Row} from '../common/types';
 import {criticalText, Findings, protocolText, Side} from './facts';
 import {ExamNotes, NewTexts} from './history';
@@ -59,7 +59,7 @@ export function ReportTexts({reports}: {reports: Report[]}) {
         <div key={one.report}>
           <p className="soft">
             <ReportLabel report={one} />
-            {[one.author, moment(one.at)].map((part) => part && ` · ${part}`)}
+            {[one.author, dayAndTime(one.at)].map((part) => part && ` · ${part}`)}
             {one.critical && <span className="bad">{' ' + criticalText(one.critical)}</span>}
           </p>
           <MissedChange report={one} />
@@ -74,18 +74,19 @@ export function ReportTexts({reports}: {reports: Report[]}) {
 function Quote({note}: {note: Note}) {
   return (
     <p>
-      <b>{tr('brief_quote', note.text)}</b> <span className="soft">{`${note.by} ${moment(note.at)}`}</span>
+      <b>{tr('brief_quote', note.text)}</b>{' '}
+      <span className="soft">{`${note.by} ${dayAndTime(note.at)}`}</span>
     </p>
   );
 }
 
 export function PhonedResults({exam}: {exam: Exam}) {
-  const told = notesOf(exam, 'ResultTold');
-  if (!told.length) return null;
+  const phonedNotes = notesOf(exam, 'ResultTold');
+  if (!phonedNotes.length) return null;
   return (
     <section>
       <h3 className="warn">{tr('brief_phoned')}</h3>
-      {told.map((note, i) => (
+      {phonedNotes.map((note, i) => (
         <Quote key={i} note={note} />
       ))}
     </section>
@@ -151,7 +152,7 @@ export function Deliveries({rows}: {rows: Exam['deliveries']}) {
       {rows.map((row, index) => (
         <p key={index} className={row.state === 'failed' ? 'bad' : 'soft'}>
           {tr('delivery_to', messageName(row), placeName(row.recipient))}
-          {` : ${tr('delivery_' + row.state)} ${moment(row.since)}`}
+          {` : ${tr('delivery_' + row.state)} ${dayAndTime(row.since)}`}
           {row.state !== 'acked' && row.detail && ` (${row.detail})`}
           {row.retrying && ` · ${tr('delivery_retrying')}`}
           {row.patient_id && ` · ${tr('delivery_patient', row.patient_id)}`}

@@ -9,7 +9,7 @@ import type {Finding} from '../common/api_types';
 import {emphasised, hasText, placeName, tr} from '../common/labels';
 import {patientAge, patientName} from '../common/patient';
 import {useDirectory} from '../common/queries';
-import {moment} from '../common/time';
+import {dayAndTime} from '../common/time';
 import type {Card, Directory, Exam, Note, Sealed} from '../common/types';
 import {Badge, Line} from '../design/layout';
 import {joined} from '../worklist/text';
@@ -106,7 +106,7 @@ export function NoteLines({notes, event, label}: {notes?: Note[]; event: string;
         .map((note, index) => (
           <Line key={index} label={label}>
             <span className="warn">{withoutEcho(note.text)}</span>
-            <span className="soft">{` (${note.by} ${moment(note.at)})`}</span>
+            <span className="soft">{` (${note.by} ${dayAndTime(note.at)})`}</span>
           </Line>
         ))}
     </>

@@ -7,7 +7,7 @@ import {AskText, reasonBytes} from '../actions/form_dialog';
 import {eventLabel, hasText, language, tr} from '../common/labels';
 import {command, type Link} from '../common/link';
 import {isOneOf} from '../common/states';
-import {moment} from '../common/time';
+import {dayAndTime} from '../common/time';
 import type {Card, Exam, Note, Opinion as Reading, Row} from '../common/types';
 import {Button, Trouble, useAction} from '../design/controls';
 import {examText, Findings} from './facts';
@@ -156,7 +156,7 @@ function Opinion({opinion}: {opinion: Reading}) {
       <pre>{questionText(question)}</pre>
       <p className={text ? 'good' : 'soft'}>
         {text
-          ? tr('opinion_answer', reader, moment(at))
+          ? tr('opinion_answer', reader, dayAndTime(at))
           : tr(isOver ? 'opinion_ended' : 'opinion_none', tr('state_' + state))}
       </p>
       {text && <pre className="report">{text}</pre>}
@@ -191,7 +191,7 @@ export function ExamNotes({exam, without}: {exam: Exam; without?: string[]}) {
       {notes.map((note, index) => (
         <pre key={index}>
           <span className="soft">
-            {[moment(note.at), note.by, eventLabel(note)].filter(Boolean).join(' · ') + ' : '}
+            {[dayAndTime(note.at), note.by, eventLabel(note)].filter(Boolean).join(' · ') + ' : '}
           </span>
           {noteText(note)}
         </pre>

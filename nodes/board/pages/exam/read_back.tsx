@@ -90,8 +90,8 @@ export function isOpinion(exam: Card | Exam) {
 
 function destination(exam: Card | Exam, kind: string) {
   const child = isOpinion(exam) ? 'opinion' : 'replacement';
-  const word = exam.parent && kind === 'final' ? child : kind;
-  return tr('goes_' + word, placeName(exam.establishment), exam.parent || '');
+  const labelKey = exam.parent && kind === 'final' ? child : kind;
+  return tr('goes_' + labelKey, placeName(exam.establishment), exam.parent || '');
 }
 
 /** The board's read-back of a text, asked again when `basis` changes. */

@@ -5,7 +5,7 @@ import {useState, type ReactNode} from 'react';
 import {actionOf, answered, offers} from '../actions/actions';
 import {tr} from '../common/labels';
 import {command} from '../common/link';
-import {moment} from '../common/time';
+import {dayAndTime} from '../common/time';
 import type {Exam, Report} from '../common/types';
 import {Button, Trouble, useAction} from '../design/controls';
 import {Deliveries, MissedChange, reportLabel} from './brief';
@@ -23,7 +23,7 @@ function successorOf(exam: Exam, report: Report) {
 
 function Acknowledgement({exam, report}: {exam: Exam; report: Report}) {
   const ack = exam.timeline.find((one) => one.event === 'CriticalAcked' && one.index > (report.index || 0));
-  if (ack) return <p className="good">{tr('critical_acked', ack.by, moment(ack.at))}</p>;
+  if (ack) return <p className="good">{tr('critical_acked', ack.by, dayAndTime(ack.at))}</p>;
   return exam.flags.includes('critical') ? <p className="warn">{tr('critical_waits')}</p> : null;
 }
 
@@ -67,7 +67,7 @@ function OneText({exam, report, reason, children}: OneTextProps) {
     reportLabel(report),
     report.version && tr('report_version', report.version),
     report.author,
-    moment(report.at),
+    dayAndTime(report.at),
     successor && !isWithdrawn && tr('report_replaced'),
   ];
   const preliminary = exam.reports.filter((one) => one.kind === 'preliminary').pop();

@@ -6,7 +6,7 @@ import type {ExamState, RoutingDecision, Why} from '../common/api_types';
 import {addTexts, placeName, tr, trCount} from '../common/labels';
 import {type Link, withReason} from '../common/link';
 import {useReply, useTicks} from '../common/queries';
-import {clock, moment} from '../common/time';
+import {clock, dayAndTime} from '../common/time';
 import type {Card, Exam} from '../common/types';
 import {countdown, timelineRows} from './progress';
 
@@ -31,7 +31,7 @@ export function Timeline({exam}: {exam: Exam}) {
     <ol className="timeline" data-region="timeline">
       {timelineRows(exam.timeline).map((row, position) => (
         <li key={position} className={row.isMilestone ? 'milestone' : undefined}>
-          <time className="number">{moment(row.at)}</time>
+          <time className="number">{dayAndTime(row.at)}</time>
           <span>
             {row.label}
             {row.count > 1 && ` (×${row.count})`} <small>{row.by}</small>
@@ -147,7 +147,7 @@ export function whySentences(why: Why, viewer: string): string[] {
   if (waits) {
     const readers = readerSentences(waits.readers);
     return [
-      tr('why_waits', moment(waits.since)),
+      tr('why_waits', dayAndTime(waits.since)),
       waits.reserved_for && tr('why_reserved', waits.reserved_for),
       waits.relax_step > 0 ? tr('why_relaxed') : '',
       ...(readers.length > 0 ? readers : [tr('why_no_reader')]),

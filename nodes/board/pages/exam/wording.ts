@@ -1,7 +1,7 @@
 // Puts Vigie's own words in an order and in an exam's name into the screen's language.
 
 import type {OrderView} from '../common/api_types';
-import {language, tr, words} from '../common/labels';
+import {language, tr, labelTable} from '../common/labels';
 
 /** A board of an earlier release sends only the French. */
 export function worded(order?: OrderView): OrderView | undefined {
@@ -15,7 +15,7 @@ let formKeys: string[] | undefined;
 export function examName({name = '', name_english = name, procedure = ''}: Named) {
   const [code, wording] = procedure.split('^');
   const shown = language() === 'en' ? name_english : name;
-  formKeys ??= Object.keys(words).filter((key) => key.startsWith('hospital_ask_'));
-  const choice = !code && formKeys.find((key) => words[key].includes(wording));
+  formKeys ??= Object.keys(labelTable).filter((key) => key.startsWith('hospital_ask_'));
+  const choice = !code && formKeys.find((key) => labelTable[key].includes(wording));
   return choice ? shown.replace(wording, tr(choice)) : shown;
 }

@@ -7,7 +7,7 @@ import type {ListedProblem, ProblemList} from '../common/api_types';
 import {tr} from '../common/labels';
 import {call} from '../common/link';
 import {usePolling, useTicks} from '../common/queries';
-import {moment} from '../common/time';
+import {dayAndTime} from '../common/time';
 import {Badge, Panel} from '../design/layout';
 import {Phone} from '../duty/parts';
 
@@ -19,8 +19,8 @@ function Card({row, dutyHead, note}: {row: ListedProblem; dutyHead: string; note
   return (
     <li className={'tone-' + tones[row.severity]} data-kind={row.kind}>
       <p>
-        <Badge tone={tones[row.severity]}>{tr('problems_' + row.severity)}</Badge> {row.urgency?.toUpperCase()}{' '}
-        <small>{note}</small>
+        <Badge tone={tones[row.severity]}>{tr('problems_' + row.severity)}</Badge>{' '}
+        {row.urgency?.toUpperCase()} <small>{note}</small>
       </p>
       <h3>{row.what}</h3>
       <p>{row.step.split('`').map((part, i) => (i % 2 ? <code key={i}>{part}</code> : part))}</p>
@@ -59,7 +59,7 @@ export function Problems() {
       {isOutdated && <p className="banner">{tr('problems_outdated')}</p>}
       <ul className="problems">
         {list?.alerts.map((row, i) => card(row, i, tr('problems_from_page', subject)))}
-        {rows.map((row, i) => card(row, i, row.since && tr('problems_since', moment(row.since))))}
+        {rows.map((row, i) => card(row, i, row.since && tr('problems_since', dayAndTime(row.since))))}
       </ul>
       {!isOutdated && !rows.length && !list?.alerts.length && (
         <p className="soft">{tr(!list ? 'loading' : alert ? 'problems_none_paged' : 'problems_none')}</p>

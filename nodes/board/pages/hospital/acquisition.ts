@@ -68,16 +68,18 @@ export const hasChanged = (exam: HospitalExam) =>
 
 /** An exam to perform rings when it arrives, and again when its protocol, urgency or request changes. */
 export function alarmsToPerform(exam: HospitalExam): Alarm[] {
-  const ring = (about: unknown[], title: string) => [alarmOf(exam, [exam.exam, ...about].join(' '), title)];
+  const alarmsFor = (about: unknown[], title: string) => [
+    alarmOf(exam, [exam.exam, ...about].join(' '), title),
+  ];
   if (hasChanged(exam))
-    return ring(
+    return alarmsFor(
       ['changed', exam.revision, exam.modality, exam.side, exam.procedure],
       tr('making_changed_request'),
     );
-  if (exam.flags.includes('cancel_asked')) return ring(['cancel asked'], tr('making_cancel_asked'));
-  if (imagesWanted(exam)) return ring([imagesWanted(exam)], tr('making_more'));
+  if (exam.flags.includes('cancel_asked')) return alarmsFor(['cancel asked'], tr('making_cancel_asked'));
+  if (imagesWanted(exam)) return alarmsFor([imagesWanted(exam)], tr('making_more'));
   if (exam.state !== 'PROTOCOLLED' || !exam.protocol_version) return [];
-  return ring(['perform', exam.urgency, exam.protocol_version], tr('making_now'));
+  return alarmsFor(['perform', exam.urgency, exam.protocol_version], tr('making_now'));
 }
 
 /** The number of images that the PACS holds for the exam, and whether more are arriving. */

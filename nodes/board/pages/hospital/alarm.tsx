@@ -21,19 +21,19 @@ export interface Alarm {
 export function useAlarmSound(alarms: Alarm[]) {
   const [silenced, setSilenced] = useState(new Set<string>());
   const active = alarms.filter((one) => !silenced.has(one.key));
-  const ringing = active
+  const alerting = active
     .filter((one) => !one.isOnce)
     .sort((a, b) => Number(!!b.isVital) - Number(!!a.isVital));
-  const first = ringing.find(Boolean);
+  const first = alerting.find(Boolean);
   const chiming = active.find((one) => one.isOnce);
   useAlarm(first?.title ?? '', first?.isVital ? 'p0' : 'p2', first?.key);
   useAlarm(chiming?.title ?? '', 'once', chiming?.key);
-  return {ringing, silence: () => setSilenced(new Set([...silenced, ...alarms.map((one) => one.key)]))};
+  return {alerting, silence: () => setSilenced(new Set([...silenced, ...alarms.map((one) => one.key)]))};
 }
 
-export function AlarmBar({ringing, silence}: ReturnType<typeof useAlarmSound>) {
-  const first = ringing.find(Boolean);
-  const titles = ringing.slice(1).map((one) => one.title.toLowerCase());
+export function AlarmBar({alerting, silence}: ReturnType<typeof useAlarmSound>) {
+  const first = alerting.find(Boolean);
+  const titles = alerting.slice(1).map((one) => one.title.toLowerCase());
   const others = [...new Set(titles)].map(
     (title) => `${title} (${titles.filter((one) => one === title).length})`,
   );
@@ -44,7 +44,7 @@ export function AlarmBar({ringing, silence}: ReturnType<typeof useAlarmSound>) {
           <Icon name="bell" />
           <span>
             <b>{`${first.title}, ${first.patient}`}</b>{' '}
-            {ringing.length > 1 && tr('hospital_and_more', others.join(', '))}
+            {alerting.length > 1 && tr('hospital_and_more', others.join(', '))}
           </span>
           <Button label={tr('hospital_heard')} hint="s" isSmall onClick={silence} />
         </div>

@@ -71,9 +71,9 @@ function useLockedAlarm(link: Link, shown: Need[], isCut: (board: Board) => bool
       () => {}, // what was found goes on ringing
     );
   const poll = (board: Board) => {
-    const rings = (query: string) => found[keyOf(board, query)]?.length > 0;
-    if (isCut(board) || isCurrent(board) || rings('')) ask(board, roomAt(board, link));
-    if (isCut(board) || rings('of=stored')) ask(board, 'of=stored');
+    const hasResults = (query: string) => found[keyOf(board, query)]?.length > 0;
+    if (isCut(board) || isCurrent(board) || hasResults('')) ask(board, roomAt(board, link));
+    if (isCut(board) || hasResults('of=stored')) ask(board, 'of=stored');
   };
   usePolling(() => isLocked && [currentBoard(), ...otherBoards()].forEach(poll));
   useMessages(link, (message) => {

@@ -1,7 +1,7 @@
 // The request form's data: validation, and conversion to and from the API's format.
 
 import type {BirthDate} from '../common/api_types';
-import {tr, words} from '../common/labels';
+import {tr, labelTable} from '../common/labels';
 import {procedureText} from '../common/patient';
 import {isFinished} from '../exam/lists';
 import {clinicalFields, clinicalFieldsOf} from '../exam/request_fields';
@@ -28,7 +28,7 @@ export const kinds = [
 ];
 
 /** An order is stored in French, like the report that repeats it. Screens translate these wordings. */
-const wordings = (kind: string): string[] => words['hospital_ask_' + kind] ?? [''];
+const wordings = (kind: string): string[] => labelTable['hospital_ask_' + kind] ?? [''];
 
 /** These start empty, beside what the request has. A creatinine replaces it, and the others add to it. */
 export const addedFields = ['question', 'history', 'allergy', 'implant', 'creatinine'];

@@ -12,7 +12,7 @@ import {placeName, tr} from '../common/labels';
 import {command, type Link} from '../common/link';
 import {useTicks} from '../common/queries';
 import type {ScreenProps} from '../common/screen';
-import {clock, durationText, moment} from '../common/time';
+import {clock, durationText, dayAndTime} from '../common/time';
 import {Button} from '../design/controls';
 import {Badge, Empty, Panel} from '../design/layout';
 import {Notices} from '../design/notices';
@@ -138,7 +138,7 @@ function reportColumns(isNew: (exam: HospitalExam) => boolean) {
   const status = (exam: HospitalExam) => <ReportStatus exam={exam} isNew={isNew(exam)} />;
   return [
     column('status', status, tr('hospital_report')),
-    column<HospitalExam>('time', (exam) => moment(signedAt(exam)), tr('hospital_signed')),
+    column<HospitalExam>('time', (exam) => dayAndTime(signedAt(exam)), tr('hospital_signed')),
   ];
 }
 

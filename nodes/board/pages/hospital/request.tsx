@@ -3,7 +3,7 @@
 import {useEffect, useRef, useState, type ComponentProps, type ReactNode} from 'react';
 
 import type {BirthDate, CommandReply, Rules} from '../common/api_types';
-import {tr, words} from '../common/labels';
+import {tr, labelTable} from '../common/labels';
 import {call, randomId} from '../common/link';
 import {isMarked, mark} from '../common/marks';
 import {useDirectory} from '../common/queries';
@@ -160,7 +160,7 @@ function HowSoon(props: PartProps) {
 function Safety(props: PartProps) {
   const {pregnancy} = props.form;
   const keys = ['no', 'maybe', 'yes'].map((one) => 'hospital_pregnancy_' + one);
-  const answers = new Map(keys.map((key) => [words[key][0], tr(key)]));
+  const answers = new Map(keys.map((key) => [labelTable[key][0], tr(key)]));
   // A request that is added to may hold another text, which stays a choice.
   const texts = [...new Set([props.known?.pregnancy ?? '', ...answers.keys(), pregnancy ?? ''])];
   const options = texts.map((one): [string, string] => [

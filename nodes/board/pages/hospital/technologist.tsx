@@ -9,7 +9,7 @@ import {placeName, tr, trCount} from '../common/labels';
 import {command, type Link} from '../common/link';
 import {useDirectory, useTicks} from '../common/queries';
 import type {ScreenProps} from '../common/screen';
-import {clock, moment} from '../common/time';
+import {clock, dayAndTime} from '../common/time';
 import {Button, Trouble, useAction} from '../design/controls';
 import {Icon} from '../design/icons';
 import {Badge, EmptyPanel, Panel} from '../design/layout';
@@ -111,7 +111,10 @@ function Performed({exams, onOpen}: ListProps) {
       </div>
     </>
   );
-  const columns = [column('status', status), column<HospitalExam>('time', (exam) => moment(exam.ready_at))];
+  const columns = [
+    column('status', status),
+    column<HospitalExam>('time', (exam) => dayAndTime(exam.ready_at)),
+  ];
   const sorted = [...exams].sort(
     (a, b) => Number(!!b.unread) - Number(!!a.unread) || b.ready_at.localeCompare(a.ready_at),
   );

@@ -12,7 +12,7 @@ import {placeName, tr, trCount} from '../common/labels';
 import {call, type Link} from '../common/link';
 import {useDirectory, useLinkState, usePolling, useReply} from '../common/queries';
 import {chime} from '../common/sound';
-import {durationText, moment} from '../common/time';
+import {durationText, dayAndTime} from '../common/time';
 import {Button, Trouble, useAction} from '../design/controls';
 import {announce, withdraw} from '../design/notices';
 import {PhoneLink} from '../worklist/columns';
@@ -137,7 +137,7 @@ export function AloneBanner({link, local, isAtHospital}: BannerProps & {isAtHosp
   const title = tr(
     isOpen ? 'local_open' : 'local_returning',
     site,
-    moment(local.since),
+    dayAndTime(local.since),
     durationText(link.now() - local.since),
   );
   const detail = !isOpen

@@ -8,7 +8,7 @@ import {AskText, reasonBytes} from '../actions/form_dialog';
 import {placeName, tr} from '../common/labels';
 import {command, type Link} from '../common/link';
 import {patientName} from '../common/patient';
-import {moment} from '../common/time';
+import {dayAndTime} from '../common/time';
 import type {Row, Sealed} from '../common/types';
 import {Button} from '../design/controls';
 import {Badge} from '../design/layout';
@@ -64,7 +64,7 @@ export function ReadHereButton({link, exam, onTaken}: ExamProps & {onTaken?: (co
 export function BeforeCut({link, exam}: ExamProps) {
   return (
     <div className="callout local-before row" data-region="before-cut">
-      <span>{tr('local_shared_exam', moment(link.state.local?.shared_as_of ?? 0))}</span>
+      <span>{tr('local_shared_exam', dayAndTime(link.state.local?.shared_as_of ?? 0))}</span>
       <StoredMessages exam={exam} />
       <ReadHereButton link={link} exam={exam} />
     </div>

@@ -4,7 +4,7 @@ import type {KeptReports, StoredExams} from '../common/api_types';
 import {tr} from '../common/labels';
 import {call, withReason, type Link} from '../common/link';
 import {useDirectory, useLinkState, usePolling, useReply} from '../common/queries';
-import {moment} from '../common/time';
+import {dayAndTime} from '../common/time';
 import type {Card, Exam, Json, Report} from '../common/types';
 import {ReportTexts} from '../exam/brief';
 import {warnUnsent} from '../exam/unsent_notices';
@@ -85,7 +85,7 @@ export function CutNotes({exam, link, reason}: CutNotesProps) {
   return (
     <>
       {isFromSharedCopy(state, exam) && (
-        <p className="callout">{tr('local_shared_exam', moment(state.local?.shared_as_of ?? 0))}</p>
+        <p className="callout">{tr('local_shared_exam', dayAndTime(state.local?.shared_as_of ?? 0))}</p>
       )}
       <StoredMessages exam={exam} />
       {!state.majority && <StoredReports exam={exam} link={link} reason={reason} />}

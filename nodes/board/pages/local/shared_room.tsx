@@ -8,7 +8,7 @@ import type {Link} from '../common/link';
 import {useLinkState, usePolling, useTicks} from '../common/queries';
 import type {SectionProps} from '../common/screen';
 import {isOneOf} from '../common/states';
-import {durationText, moment} from '../common/time';
+import {durationText, dayAndTime} from '../common/time';
 import type {Exam, Row} from '../common/types';
 import {Button, LinkButton} from '../design/controls';
 import {Badge, Empty, PageHeader, Panel} from '../design/layout';
@@ -113,7 +113,7 @@ function columns(actions: RowActions): Column<SharedExam>[] {
         </>
       ),
     },
-    {title: tr('worklist_time'), from: 'laptop', isNumeric: true, cell: (row) => moment(row.received_at)},
+    {title: tr('worklist_time'), from: 'laptop', isNumeric: true, cell: (row) => dayAndTime(row.received_at)},
     {title: tr('worklist_actions'), isTitleHidden: true, cell: (row) => <TakeCell row={row} {...actions} />},
   ];
 }
@@ -166,7 +166,7 @@ function SharedExams({me, link}: SectionProps) {
       <p className="callout">
         {majority
           ? tr('local_shared_live')
-          : tr('local_shared_age', moment(asOf), durationText(link.now() - asOf))}
+          : tr('local_shared_age', dayAndTime(asOf), durationText(link.now() - asOf))}
       </p>
       <CutNote lists={[shared]} />
       {moved.length > 0 && <ExamPanel title={tr('local_moved_exams')} rows={moved} actions={actions} />}

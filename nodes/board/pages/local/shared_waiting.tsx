@@ -9,7 +9,7 @@ import {tr, trCount} from '../common/labels';
 import type {Link} from '../common/link';
 import {usePolling} from '../common/queries';
 import {chime} from '../common/sound';
-import {moment} from '../common/time';
+import {dayAndTime} from '../common/time';
 import {useNotices} from '../design/notices';
 import {countOf, useExamList} from '../exam/lists';
 import {urgentText, urgentWaiting} from './shared_rows';
@@ -42,7 +42,7 @@ export function SharedRoomLink({link, local}: {link: Link; local: LocalMode}) {
   const mayRead = ['reader', 'regulator', 'duty_head'].includes(link.role);
   useUrgentNotice(mayRead ? urgentText(own) : '');
   const parts = [
-    tr('local_shared_link', moment(local.shared_as_of)),
+    tr('local_shared_link', dayAndTime(local.shared_as_of)),
     count > 0 && trCount('local_shared_count', count),
     urgentText(urgent),
   ];

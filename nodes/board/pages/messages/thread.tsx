@@ -11,7 +11,7 @@ import type {ExamMessage} from '../common/api_types';
 import {tr, trCount} from '../common/labels';
 import {command, randomId, type Link} from '../common/link';
 import {patientName} from '../common/patient';
-import {moment} from '../common/time';
+import {dayAndTime} from '../common/time';
 import type {Exam} from '../common/types';
 import {Button, excessBytes, Field, Trouble, useAction} from '../design/controls';
 import {Icon} from '../design/icons';
@@ -41,11 +41,11 @@ export function MessageItem({message, role}: {message: ExamMessage; role: string
         <small>
           {tr('party_' + sender)} → {tr('party_' + message.to)}
         </small>
-        <small className="number">{moment(message.at)}</small>
+        <small className="number">{dayAndTime(message.at)}</small>
       </div>
       <pre>{message.text}</pre>
       <small>
-        {message.unread || !mark ? tr('thread_unread') : tr('thread_read_by', mark.by, moment(mark.at))}
+        {message.unread || !mark ? tr('thread_unread') : tr('thread_read_by', mark.by, dayAndTime(mark.at))}
       </small>
     </li>
   );

@@ -8,7 +8,7 @@ import {addTexts, placeName, tr} from '../common/labels';
 import type {Link} from '../common/link';
 import {patientAge, patientName} from '../common/patient';
 import {useMessages} from '../common/queries';
-import {durationText, moment} from '../common/time';
+import {durationText, dayAndTime} from '../common/time';
 import type {Me} from '../common/types';
 import {Button} from '../design/controls';
 import {Empty, Panel, Stat} from '../design/layout';
@@ -73,7 +73,7 @@ function columns(onShow: Show): Column<SearchRow>[] {
       ),
     },
     {title: tr('field_urgency'), from: 'laptop', cell: (row) => <Urgency value={row.urgency} />},
-    numeric(tr('history_signed'), (row) => moment(row.signed_at) || tr('state_' + row.state)),
+    numeric(tr('history_signed'), (row) => dayAndTime(row.signed_at) || tr('state_' + row.state)),
     {
       title: tr('history_report'),
       from: 'tablet',
@@ -100,7 +100,7 @@ export function History({me, link, onShow}: {me: Me; link: Link; onShow: Show}) 
           <Stat
             label={tr('history_count')}
             value={atLeast + shift.count}
-            detail={tr('since', moment(shift.since))}
+            detail={tr('since', dayAndTime(shift.since))}
           />
           <Stat label={tr('history_urgent')} value={atLeast + shift.urgentCount} />
           {shift.medianMs !== null && (

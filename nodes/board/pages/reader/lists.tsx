@@ -9,7 +9,7 @@ import {hasText, placeName, tr} from '../common/labels';
 import {command, type Link} from '../common/link';
 import {useExam, useLinkState, usePolling, useReply, useTicks} from '../common/queries';
 import {urgencies} from '../common/states';
-import {clock, durationText, moment} from '../common/time';
+import {clock, durationText, dayAndTime} from '../common/time';
 import type {Row} from '../common/types';
 import {Button, Dialog, Trouble, useAction} from '../design/controls';
 import {Panel} from '../design/layout';
@@ -211,15 +211,15 @@ interface OwnExamProps {
 export function OwnExam({link, shown, confirm, onClose}: OwnExamProps) {
   const [exam] = useExam(link, shown.exam);
   const [host, dialog] = useReaderHost(link, shown.exam, confirm);
-  const tell = readerAction(exam, 'tell_result');
+  const phoneAction = readerAction(exam, 'tell_result');
   useEffect(() => {
-    if (exam && tell && shown.purpose === 'told') openAction(host, exam, tell);
+    if (exam && phoneAction && shown.purpose === 'told') openAction(host, exam, phoneAction);
   }, [!exam]);
   const revision = revisions.includes(shown.purpose) ? shown.purpose : '';
   return (
     <>
       <ExamDialog number={shown.exam} link={link} revision={revision} onClose={onClose}>
-        {exam && tell && <ActionButton host={host} exam={exam} action={tell} />}
+        {exam && phoneAction && <ActionButton host={host} exam={exam} action={phoneAction} />}
       </ExamDialog>
       {dialog}
     </>
@@ -247,7 +247,7 @@ function DraftRow({
   onContinue: () => void;
   onDiscard: () => void;
 }) {
-  const heading = [draft.exam, tr('draft_' + draft.kind), draft.content.about, moment(draft.kept_at)];
+  const heading = [draft.exam, tr('draft_' + draft.kind), draft.content.about, dayAndTime(draft.kept_at)];
   return (
     <article className="draft-row row" data-exam={draft.exam} data-purpose={draft.kind}>
       <div>

@@ -17,7 +17,7 @@ import type {Shortcut} from '../common/keys';
 import {tr} from '../common/labels';
 import {call, command, type Link} from '../common/link';
 import {useDirectory, useExam, useLinkState} from '../common/queries';
-import {moment} from '../common/time';
+import {dayAndTime} from '../common/time';
 import type {Card, Exam} from '../common/types';
 import {Button, Dialog, excessBytes, Field, Trouble, useAction} from '../design/controls';
 import {DraftStatus} from '../drafts/draft_status';
@@ -92,7 +92,7 @@ function Exchanges({exchanges}: {exchanges: Exchange[]}) {
         {exchanges.map((one, i) => (
           <tr key={i}>
             <td>
-              <span className="soft">{moment(one.at)}</span> {one.question}
+              <span className="soft">{dayAndTime(one.at)}</span> {one.question}
             </td>
             <td>{one.answer ? <b>{one.answer}</b> : <span className="soft">{tr('reg_no_answer')}</span>}</td>
           </tr>

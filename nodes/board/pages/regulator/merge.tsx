@@ -7,7 +7,7 @@ import {tr} from '../common/labels';
 import {command, type Link} from '../common/link';
 import {patientAge, patientName} from '../common/patient';
 import {useDirectory, useExam} from '../common/queries';
-import {moment} from '../common/time';
+import {dayAndTime} from '../common/time';
 import type {Exam, Row} from '../common/types';
 import {Button, Dialog, Field, submitting, Trouble, useAction} from '../design/controls';
 import {examText} from '../exam/facts';
@@ -35,7 +35,7 @@ function candidatesFor(exam: Row, rows: Row[]) {
 }
 
 const describe = (exam: Exam) =>
-  joined(examText(exam), moment(exam.received_at), hasOrder(exam) && exam.placer_order);
+  joined(examText(exam), dayAndTime(exam.received_at), hasOrder(exam) && exam.placer_order);
 
 interface CandidateProps {
   number: string;

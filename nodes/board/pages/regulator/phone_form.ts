@@ -1,7 +1,7 @@
 // The data of a phone request: what the typed letters select, and the request that results.
 
 import type {UnmatchedStudy} from '../common/api_types';
-import {placeName, tr, words} from '../common/labels';
+import {placeName, tr, labelTable} from '../common/labels';
 import type {Directory, Exam, Patient} from '../common/types';
 import {clinicalFields, clinicalFieldsOf} from '../exam/request_fields';
 import {frenchDate} from '../worklist/text';
@@ -114,7 +114,7 @@ export function insteadOfUltrasound(exam: Exam): CallForm {
     region: exam.region ?? '',
     urgency: exam.urgency,
     modality: 'CT',
-    exam: exam.region ? 'TDM ' + (words['region_' + exam.region]?.[0] ?? '') : '',
+    exam: exam.region ? 'TDM ' + (labelTable['region_' + exam.region]?.[0] ?? '') : '',
     instead: exam.exam,
   };
 }

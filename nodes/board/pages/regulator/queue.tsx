@@ -117,7 +117,7 @@ export function Queue({user, link, state, open, unread, onOpen}: QueueProps) {
                 now={link.now()}
                 isMine={mine.includes(item)}
                 isCurrent={item.exam === state.current?.exam}
-                isAlerting={state.ringing.has(item.exam)}
+                isAlerting={state.alerting.has(item.exam)}
                 hasUnread={unread.includes(item.exam)}
                 onOpen={() => onOpen(item)}
               />

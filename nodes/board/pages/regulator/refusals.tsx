@@ -7,7 +7,7 @@ import type {Incidents, LinkIncident, RefusedMessage} from '../common/api_types'
 import {placeName, tr} from '../common/labels';
 import {command, type Link} from '../common/link';
 import {usePolling, useReply} from '../common/queries';
-import {moment} from '../common/time';
+import {dayAndTime} from '../common/time';
 import {Button, Trouble, useAction} from '../design/controls';
 import {PhoneLink} from '../worklist/columns';
 import {joined} from '../worklist/text';
@@ -28,10 +28,10 @@ export function useRefusals(link: Link) {
   const links = incidents?.links ?? [];
   const failing = links.filter((one) => one.urgent).map(linkKey);
   const keys = [...messages.map(keyOf), ...failing];
-  const ringing = keys.find((key) => !muted.includes(key));
-  const title = failing.includes(ringing ?? '') ? tr('reg_hl7_down') : titleOf(messages);
-  useAlarm(ringing ? title : '', 'p2', ringing);
-  return {messages, links, through: incidents?.as_of, isAlerting: !!ringing, mute: () => setMuted(keys)};
+  const alerting = keys.find((key) => !muted.includes(key));
+  const title = failing.includes(alerting ?? '') ? tr('reg_hl7_down') : titleOf(messages);
+  useAlarm(alerting ? title : '', 'p2', alerting);
+  return {messages, links, through: incidents?.as_of, isAlerting: !!alerting, mute: () => setMuted(keys)};
 }
 
 interface RefusalsProps {
@@ -57,7 +57,7 @@ function HospitalRefusals({link, messages, through}: RefusalsProps) {
       </header>
       <div className="reg-refusals">
         {messages.map(({since, order, reason}, i) => (
-          <div key={i}>{joined(moment(since), order, reason)}</div>
+          <div key={i}>{joined(dayAndTime(since), order, reason)}</div>
         ))}
       </div>
       <div className="actions">
@@ -83,8 +83,8 @@ export function FailingLinks({links}: {links: LinkIncident[]}) {
             {joined(
               tr('link_' + one.cause),
               one.since
-                ? tr(one.inbound ? 'reg_hl7_inbound' : 'reg_hl7_outbound', moment(one.since))
-                : tr('reg_hl7_expiry', moment(one.certificate_ends_at)),
+                ? tr(one.inbound ? 'reg_hl7_inbound' : 'reg_hl7_outbound', dayAndTime(one.since))
+                : tr('reg_hl7_expiry', dayAndTime(one.certificate_ends_at)),
               one.feed,
             )}
           </div>

@@ -6,7 +6,7 @@ import {applyToRequests, inState, isVital, type Item, type Requests} from './req
 
 export class RegulationState {
   readonly requests: Requests = new Map();
-  readonly ringing = new Set<string>();
+  readonly alerting = new Set<string>();
   /** The last known state of the request on screen. Only the user replaces it. */
   current: Item | undefined;
   /** Why the request on screen is no longer this user's; empty while it is. */
@@ -60,7 +60,7 @@ export class RegulationState {
       if (item.state === 'IN_REGULATION') item.by = ''; // it may have changed hands
       if (exams.has(exam)) continue;
       this.requests.delete(exam);
-      this.ringing.delete(exam);
+      this.alerting.delete(exam);
     }
   }
 
@@ -71,8 +71,8 @@ export class RegulationState {
     const hasWaited = !this.isLoaded || (event.kind === 'RequestSubmitted' && event.text === 'deferred');
     applyToRequests(this.requests, event);
     const item = this.requests.get(exam);
-    if (item?.state !== 'REQUESTED') this.ringing.delete(exam);
-    else if (isNew && (!hasWaited || isVital(item))) this.ringing.add(exam);
+    if (item?.state !== 'REQUESTED') this.alerting.delete(exam);
+    else if (isNew && (!hasWaited || isVital(item))) this.alerting.add(exam);
     if (exam === this.chosen) this.followChosen(eventLabel(event));
   }
 

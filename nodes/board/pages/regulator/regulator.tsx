@@ -40,13 +40,13 @@ import {arrangeTasks} from './task_list';
 import {PressingTask, useTaskAlarm} from './tasks';
 
 /** Rings while a vital request waits, or any request while the user is idle; otherwise chimes once. */
-function useRequestAlarm({requests, ringing, current, lost}: RegulationState) {
-  const waiting = inState(requests, 'REQUESTED').filter((one) => ringing.has(one.exam));
+function useRequestAlarm({requests, alerting, current, lost}: RegulationState) {
+  const waiting = inState(requests, 'REQUESTED').filter((one) => alerting.has(one.exam));
   const isUrgent = waiting.some(isVital);
   useAlarm(
     waiting.length ? tr(isUrgent ? 'flag_asked_stat' : 'reg_waiting') : '',
     isUrgent ? 'p0' : current && !lost ? 'once' : 'p2',
-    [...ringing].pop(),
+    [...alerting].pop(),
   );
 }
 
@@ -92,7 +92,7 @@ function useRegulation(me: Me, link: Link) {
       render();
     },
     mute() {
-      state.ringing.clear();
+      state.alerting.clear();
       render();
     },
   };
@@ -122,7 +122,7 @@ export function Regulator({me, link}: ScreenProps) {
   const unread = useExamList(link, 'messages');
   const todos = arrangeTasks(tasks.rows);
   useNotices(current ? noticesOf(tasks.rows, openRecord) : []);
-  const taskAlarm = useTaskAlarm(link, todos.ringing);
+  const taskAlarm = useTaskAlarm(link, todos.alerting);
   const studies = useStudies(link);
   const refusals = useRefusals(link);
   const [confirmation, confirm] = useConfirmation();
@@ -188,7 +188,7 @@ export function Regulator({me, link}: ScreenProps) {
         <span className="reg-vital-call">
           <Button {...buttonOf(vitalCall)} icon="phone" />
         </span>
-        {(state.ringing.size > 0 || taskAlarm.isAlerting || studies.isAlerting || refusals.isAlerting) && (
+        {(state.alerting.size > 0 || taskAlarm.isAlerting || studies.isAlerting || refusals.isAlerting) && (
           <Button {...buttonOf(silence)} icon="bell" />
         )}
         {current && <StudiesReminder studies={studies} />}

@@ -9,7 +9,7 @@ import {placeName, tr} from '../common/labels';
 import type {Link} from '../common/link';
 import {patientAge, patientName} from '../common/patient';
 import {useExam, useReply} from '../common/queries';
-import {moment} from '../common/time';
+import {dayAndTime} from '../common/time';
 import type {Exam} from '../common/types';
 import {Button} from '../design/controls';
 import {Badge, Panel} from '../design/layout';
@@ -30,13 +30,13 @@ export function useStudies(link: Link) {
   const [muted, setMuted] = useState<string[]>([]);
   const groups = groupStudies(list?.studies ?? []);
   const alerted = groups.unrequested.filter((one) => one.alerted).map((one) => one.key);
-  const ringing = alerted.find((key) => !muted.includes(key));
-  useAlarm(ringing ? tr('reg_study_unrequested') : '', 'p2', ringing);
+  const alerting = alerted.find((key) => !muted.includes(key));
+  useAlarm(alerting ? tr('reg_study_unrequested') : '', 'p2', alerting);
   return {
     ...groups,
     results: list?.results ?? [],
     isCut: list?.complete === false,
-    isAlerting: !!ringing,
+    isAlerting: !!alerting,
     mute: () => setMuted(alerted),
   };
 }
@@ -224,7 +224,7 @@ export function PendingStudies(props: StudiesProps & {todos: Todo[]; onCall: (fo
   const count = studies.candidates.length + deleted.length;
   const status = (study: UnmatchedStudy) => (
     <>
-      <Badge tone={study.alerted ? 'warn' : 'neutral'}>{tr('since', moment(study.since))}</Badge>
+      <Badge tone={study.alerted ? 'warn' : 'neutral'}>{tr('since', dayAndTime(study.since))}</Badge>
       <small>{studyProgress(study)}</small>
     </>
   );
@@ -277,7 +277,7 @@ function Result({result}: UnmatchedStudy) {
       <Badge tone={result.verdict === 'negative' ? 'neutral' : 'bad'}>
         {tr('verdict_' + result.verdict)}
       </Badge>
-      <small>{joined(result.engine, moment(result.at))}</small>
+      <small>{joined(result.engine, dayAndTime(result.at))}</small>
     </>
   );
 }
@@ -286,7 +286,7 @@ function Result({result}: UnmatchedStudy) {
 export function OtherStudies({screen, studies}: StudiesProps) {
   const dismissal = ({reason, dismissed_by, since}: UnmatchedStudy) => (
     <>
-      {reason} <small>{joined(dismissed_by, moment(since))}</small>
+      {reason} <small>{joined(dismissed_by, dayAndTime(since))}</small>
     </>
   );
   const link = (study: UnmatchedStudy) =>

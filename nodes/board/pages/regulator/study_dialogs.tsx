@@ -10,7 +10,7 @@ import {placeName, tr} from '../common/labels';
 import {call, command} from '../common/link';
 import {patientAge, patientName} from '../common/patient';
 import {useExam, useReply} from '../common/queries';
-import {moment} from '../common/time';
+import {dayAndTime} from '../common/time';
 import type {Exam} from '../common/types';
 import {Button, Check, Dialog, Field, submitting, Trouble, useAction} from '../design/controls';
 import {examText} from '../exam/facts';
@@ -127,7 +127,7 @@ function FoundExam({row, onChoose}: {row: SearchRow; onChoose: () => void}) {
       <UrgencyCode value={row.urgency} />
       <div>
         <b>{patientName(sealed) || tr('unknown')}</b> {patientAge(sealed)}
-        <small>{joined(examText(row), moment(row.received_at), tr('progress_' + row.state))}</small>
+        <small>{joined(examText(row), dayAndTime(row.received_at), tr('progress_' + row.state))}</small>
       </div>
       <Button label={tr('reg_study_compare', row.exam)} isSmall onClick={onChoose} />
     </div>

@@ -15,12 +15,12 @@ export function arrangeTasks(rows: Row[]) {
     .flatMap((row) => row.tasks.map((task) => ({row, task, key: `${row.exam} ${task.task} ${task.due_at}`})))
     .sort((a, b) => a.row.urgency.localeCompare(b.row.urgency) || a.task.due_at.localeCompare(b.task.due_at));
   const having = (...alerts: string[]) => all.filter(({task}) => alerts.includes(task.alert ?? ''));
-  const ringing = [...having('alarm'), ...having('ring')];
+  const alerting = [...having('alarm'), ...having('ring')];
   const texts = having('chime', 'notice').filter(({task}) => task.only_new_text);
   const isOfStudy = ({task}: Todo) => studyTasks.includes(task.task);
   return {
-    ringing,
-    pressing: [...ringing.filter((one) => !isOfStudy(one)), ...texts],
+    alerting,
+    pressing: [...alerting.filter((one) => !isOfStudy(one)), ...texts],
     others: having('chime', 'notice').filter((one) => !isOfStudy(one) && !texts.includes(one)),
     ofStudies: all.filter(isOfStudy),
   };

@@ -37,11 +37,11 @@ export function useTaskAlarm(link: Link, todos: Todo[]) {
     const isRepeated = (key: string) => repeats.some((one) => key.startsWith(one.exam + ' '));
     if (repeats.length > 0) setMuted((all) => all.filter((key) => !isRepeated(key)));
   });
-  const ringing = todos.find((one) => !muted.includes(one.key));
-  const shown = ringing ?? todos.find(Boolean);
-  const sound = !ringing ? '' : ringing.task.alert === 'alarm' ? 'p0' : 'p1';
+  const alerting = todos.find((one) => !muted.includes(one.key));
+  const shown = alerting ?? todos.find(Boolean);
+  const sound = !alerting ? '' : alerting.task.alert === 'alarm' ? 'p0' : 'p1';
   useAlarm(shown ? taskText(shown.task.task) : '', sound, shown?.key);
-  return {isAlerting: !!ringing, mute: () => setMuted(todos.map((one) => one.key))};
+  return {isAlerting: !!alerting, mute: () => setMuted(todos.map((one) => one.key))};
 }
 
 interface CloseTaskProps extends TodoProps {

@@ -60,13 +60,13 @@ interface AddressFilters {
 
 function useFilters(me: Me, query: Query): AddressFilters {
   const cipher = cipherOf(me);
-  const sealed = query.q ?? '';
-  const [opened, setOpened] = useState({sealed: '', isForeign: false});
+  const ciphertext = query.q ?? '';
+  const [opened, setOpened] = useState({ciphertext: '', isForeign: false});
   useEffect(() => {
-    cipher.open(sealed).then((found) => setOpened({sealed, isForeign: !found}));
-  }, [cipher, sealed]);
-  const isForeign = opened.sealed === sealed && opened.isForeign;
-  const patient = isForeign ? noPatient : cipher.peek(sealed);
+    cipher.open(ciphertext).then((found) => setOpened({ciphertext, isForeign: !found}));
+  }, [cipher, ciphertext]);
+  const isForeign = opened.ciphertext === ciphertext && opened.isForeign;
+  const patient = isForeign ? noPatient : cipher.peek(ciphertext);
   const filters = useMemo(() => (patient ? {...patient, ...plainFilters(query)} : null), [patient, query]);
   const go = async (wanted: Filters) =>
     navigate(searchHref(wanted, await cipher.encrypt(patientFilters(wanted))));
@@ -132,9 +132,9 @@ export function ExamList({me, link, address}: SectionProps) {
   const state = useLinkState(link);
   const {filters, isForeign, go} = useFilters(me, address.query);
   // A reason holds for the patient that was searched for, and for no other.
-  const [stated, setStated] = useState({sealed: '', reason: ''});
-  const sealed = address.query.q ?? '';
-  const reason = stated.sealed === sealed ? stated.reason : '';
+  const [stated, setStated] = useState({ciphertext: '', reason: ''});
+  const ciphertext = address.query.q ?? '';
+  const reason = stated.ciphertext === ciphertext ? stated.reason : '';
   const search = useSearch(filters && criteriaOf(filters, reason));
   const {results} = search;
   const seesPatients = useRef(true);
@@ -166,7 +166,7 @@ export function ExamList({me, link, address}: SectionProps) {
             </p>
           )}
           {results?.restricted && (
-            <Restriction filters={filters} onReason={(text) => setStated({sealed, reason: text})} />
+            <Restriction filters={filters} onReason={(text) => setStated({ciphertext, reason: text})} />
           )}
           {reason && <p className="callout row">{tr('search_widened', reason)}</p>}
         </div>

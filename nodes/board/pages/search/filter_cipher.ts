@@ -43,30 +43,30 @@ export class FilterCipher {
 
   /** The same filters give the same text, as long as this object lives. */
   async encrypt(filters: PatientFilters): Promise<string> {
-    for (const [sealed, {text, birth_date}] of this.known)
-      if (text === filters.text && birth_date === filters.birth_date) return sealed;
+    for (const [ciphertext, {text, birth_date}] of this.known)
+      if (text === filters.text && birth_date === filters.birth_date) return ciphertext;
     const iv = crypto.getRandomValues(new Uint8Array(ivBytes));
     const algorithm = {name: 'AES-GCM', iv, additionalData};
     const cipher = this.key ? await crypto.subtle.encrypt(algorithm, await this.key, padded(filters)) : [];
-    const sealed = toBase64(Uint8Array.of(...iv, ...new Uint8Array(cipher)));
-    this.known.set(sealed, filters);
-    return sealed;
+    const ciphertext = toBase64(Uint8Array.of(...iv, ...new Uint8Array(cipher)));
+    this.known.set(ciphertext, filters);
+    return ciphertext;
   }
 
   /** What seal() or open() has seen already. */
-  peek(sealed: string) {
-    return this.known.get(sealed);
+  peek(ciphertext: string) {
+    return this.known.get(ciphertext);
   }
 
   /** @returns null if another person sealed it, or it is damaged */
-  async open(sealed: string): Promise<PatientFilters | null> {
-    if (this.known.has(sealed) || !this.key) return this.peek(sealed) ?? null;
+  async open(ciphertext: string): Promise<PatientFilters | null> {
+    if (this.known.has(ciphertext) || !this.key) return this.peek(ciphertext) ?? null;
     try {
-      const bytes = fromBase64(sealed);
+      const bytes = fromBase64(ciphertext);
       const algorithm = {name: 'AES-GCM', iv: bytes.slice(0, ivBytes), additionalData};
       const plain = await crypto.subtle.decrypt(algorithm, await this.key, bytes.slice(ivBytes));
       const [text, birth_date] = JSON.parse(new TextDecoder().decode(plain)) as [string, string];
-      this.known.set(sealed, {text, birth_date});
+      this.known.set(ciphertext, {text, birth_date});
       return {text, birth_date};
     } catch {
       return null;

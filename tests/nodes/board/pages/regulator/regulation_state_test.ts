@@ -43,7 +43,7 @@ test('a request that moves up from a backlog rings only if it is vital', () => {
   const deferred = backlog.map((one) => ({...one, text: 'deferred'}));
   state.apply([...deferred, submitted('new')], false);
   assert.equal(state.requests.size, 3);
-  assert.deepEqual([...state.ringing], ['vital', 'new']);
+  assert.deepEqual([...state.alerting], ['vital', 'new']);
 });
 
 test('the length of a long queue is unknown until a list has counted it', () => {
@@ -63,15 +63,15 @@ test('a vital request is overdue sooner than another', () => {
 test('only vital requests ring when the page opens, and every later one does until it is claimed', () => {
   const state = opened(submitted('A'), submitted('B', 'p0'));
   state.apply([submitted('C')], false);
-  assert.deepEqual([...state.ringing], ['B', 'C']);
+  assert.deepEqual([...state.alerting], ['B', 'C']);
   state.apply([claimed('B', 'colleague')], false);
-  assert.deepEqual([...state.ringing], ['C']);
+  assert.deepEqual([...state.alerting], ['C']);
 });
 
 test('a request that left during a disconnection stops ringing', () => {
   const state = opened(submitted('A', 'p0'));
   state.apply([], true);
-  assert.deepEqual([state.requests.size, state.ringing.size], [0, 0]);
+  assert.deepEqual([state.requests.size, state.alerting.size], [0, 0]);
 });
 
 test('a reload continues with the own claim, and a lost request stays on screen', () => {
@@ -111,7 +111,7 @@ test('a task on a study rings, but is listed with the studies', () => {
     row('D', 'undelivered'),
   ]);
   const exams = (list) => list.map((one) => one.row.exam).join('');
-  assert.deepEqual([todos.ringing, todos.pressing, todos.others, todos.ofStudies].map(exams), [
+  assert.deepEqual([todos.alerting, todos.pressing, todos.others, todos.ofStudies].map(exams), [
     'BA',
     'B',
     'C',

@@ -10,12 +10,12 @@ const [ownKey, otherKey] = ['01', '02'].map((byte) => byte.repeat(32));
 const patient = {text: 'Lefèvre Éléonore', birth_date: '03/04/1959'};
 
 test('only the same person reads a patient from an address', async () => {
-  const sealed = await new FilterCipher(ownKey).encrypt(patient);
-  assert.match(sealed, /^[\w-]+$/);
-  assert.doesNotMatch(Buffer.from(sealed, 'base64url').toString(), /Lef|1959/);
-  assert.deepEqual(await new FilterCipher(ownKey).open(sealed), patient);
-  assert.equal(await new FilterCipher(otherKey).open(sealed), null);
-  assert.equal(await new FilterCipher(ownKey).open('%' + sealed), null);
+  const ciphertext = await new FilterCipher(ownKey).encrypt(patient);
+  assert.match(ciphertext, /^[\w-]+$/);
+  assert.doesNotMatch(Buffer.from(ciphertext, 'base64url').toString(), /Lef|1959/);
+  assert.deepEqual(await new FilterCipher(ownKey).open(ciphertext), patient);
+  assert.equal(await new FilterCipher(otherKey).open(ciphertext), null);
+  assert.equal(await new FilterCipher(ownKey).open('%' + ciphertext), null);
 });
 
 test('an address does not show how long a name is', async () => {
