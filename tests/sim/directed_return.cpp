@@ -204,10 +204,11 @@ Outcome replaced_preliminary(const Options& options) {
   const client::Session& session = reader.session();
   rig.send(rig.stroke());
   rig.await("an offer", minute, [&] { return static_cast<bool>(session.exam()); });
-  rig.say(reader, AcceptOffer{session.exam(), session.epoch()});
+  rig.send_command(reader, AcceptOffer{session.exam(), session.epoch()});
   for (const int number : {1, 2}) {
     const ReportId report{rig.cluster.chance.draw() | 1};
-    rig.say(reader, Preliminary{session.exam(), session.epoch(), report, std::to_string(number)});
+    rig.send_command(reader,
+                     Preliminary{session.exam(), session.epoch(), report, std::to_string(number)});
     rig.await("a preliminary report to be sent", 5 * second, [&] { return sends == number; });
   }
   rig.isolate(rig.lone.site, true);
@@ -255,7 +256,7 @@ Outcome thin_return(const Options& options) {
     rig.send(rig.stroke());
     rig.read(local);
   }
-  rig.say(local, SetReader{ReaderMode::off, AcceptMode::manual});
+  rig.send_command(local, SetReader{ReaderMode::off, AcceptMode::manual});
   rig.send(rig.stroke());
   rig.cluster.network.throttle(rig.lone.site, line_bits_per_second, line_delay);
   rig.come_back();
@@ -273,7 +274,7 @@ Outcome phoned_in_cut(const Options& options) {
   ReturnRig rig(options);
   rig.work_alone();
   const Request order = rig.stroke();
-  rig.say(rig.log_in(person_assistant, Role::assistant, false), call_for(order, false));
+  rig.send_command(rig.log_in(person_assistant, Role::assistant, false), call_for(order, false));
   rig.read(rig.reader(false));
   rig.send(order);
   rig.read(rig.reader(true));
