@@ -116,7 +116,8 @@ void PeerReceiver::on_peer_frame(Now now, PeerView& peer, codec::PeerFrame& fram
 
 /// `from` has rejoined, and this node has not applied that yet. If it leads, only its log can bring
 /// that entry. So its log is accepted, and the archive records that its snapshot needs, which their
-/// hash verifies. Its votes and answers are not.
+/// hash verifies. So are its requests for votes: it may be the only candidate with the newest
+/// entry. Its votes and answers are not.
 void PeerReceiver::on_log_frame(Now now, SiteId from, codec::PeerFrame& frame) {
   if (settings_.is_quarantined()) return;
   if (frame.archive_chunk) take_archive(now, from, std::move(*frame.archive_chunk));
@@ -124,7 +125,7 @@ void PeerReceiver::on_log_frame(Now now, SiteId from, codec::PeerFrame& frame) {
     const bool is_log = std::holds_alternative<replica::Append>(m.body) ||
                         std::holds_alternative<replica::Heartbeat>(m.body) ||
                         std::holds_alternative<replica::SnapshotChunk>(m.body);
-    if (is_log) step(now, from, m);
+    if (is_log || std::holds_alternative<replica::VoteRequest>(m.body)) step(now, from, m);
   }
 }
 

@@ -313,6 +313,38 @@ TEST(Membership, AVoterThatWasAwayTakesTheSnapshotOfALeaderThatBeganANewLife) {
   follow_a_leader_of_a_new_life({.snapshot_log_bytes = 16 * 1024, .trailing_bytes = 4 * 1024}, 60);
 }
 
+TEST(Membership, AVoterElectsARejoinedCentreWhoseAdditionItHasNotApplied) {
+  Federation f;
+  Cluster& c = f.c;
+  c.run(2_s);
+  const SiteId leader = c.leader();
+  std::vector<SiteId> others = {lyon, bordeaux, marseille};
+  std::erase(others, leader);
+  const SiteId behind = others[0], rejoined = others[1];
+  c.on_delivery = [&](SiteId from, SiteId to, codec::PeerFrame& frame) {
+    if (from != leader || to != behind) return;
+    for (replica::Message& m : frame.raft) {
+      if (auto* append = std::get_if<replica::Append>(&m.body))
+        append->commit = append->synced = {};
+      if (auto* beat = std::get_if<replica::Heartbeat>(&m.body)) beat->commit = beat->synced = {};
+    }
+  };
+  c.kill(rejoined);
+  ASSERT_EQ(f.order(SiteChange::rejoin, rejoined).code, Errc::ok);
+  ASSERT_TRUE(f.becomes(rejoined, "learner"));
+  ASSERT_EQ(f.order(SiteChange::promote, rejoined).code, Errc::ok);
+  ASSERT_LT(c.host(behind).room().applied(), c.host(leader).replica().members_since());
+  c.kill(behind);
+  c.at(rejoined).disk = storage::MemoryDisk{};
+  c.at(rejoined).instance = {77, 77};
+  c.start(rejoined);
+  ASSERT_TRUE(c.run_until([&] { return c.host(rejoined).replica().is_voter(); }));
+  c.kill(leader);
+  c.start(behind);
+  ASSERT_TRUE(c.run_until([&] { return c.leader() == rejoined; }));
+  f.submit("a", 1);
+}
+
 TEST(Membership, WhoIsOrderedInIsHeardByWhoDoesNotKnowItAsAMemberYet) {
   Federation f;
   Cluster& c = f.c;
