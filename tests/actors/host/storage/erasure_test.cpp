@@ -125,7 +125,7 @@ TEST_F(Erasing, AListedExamLeavesEveryJournalAndItsNeighbourStays) {
   const ExamId exam = closed("ERASED");
   closed("KEPT");
   ASSERT_TRUE(holds(lyon, "ERASED"));
-  const LogIndex index = forget({.exams = {exam}});
+  const LogIndex index = forget({.through = {}, .exams = {exam}});
   ASSERT_TRUE(completes(index));
   expect_everywhere("ERASED", "KEPT");
   const auto trace = room::trace_of(journal_of(lyon)->archived(exam).value()->bytes);
@@ -137,10 +137,11 @@ TEST_F(Erasing, AListedExamLeavesEveryJournalAndItsNeighbourStays) {
 
 TEST_F(Erasing, AHospitalsErasureSparesItsLaterExams) {
   closed("ERASED");
-  const LogIndex index = forget({.hospital = room::test::timone});
+  const LogIndex index = forget({.through = {}, .hospital = room::test::timone});
   const ExamId later = closed("KEPT");
   ASSERT_TRUE(completes(index));
-  ASSERT_TRUE(completes(forget({.exams = {closed("ERASED")}})));  // reads the whole archive again
+  ASSERT_TRUE(completes(
+      forget({.through = {}, .exams = {closed("ERASED")}})));  // reads the whole archive again
   expect_everywhere("ERASED", "KEPT");
   EXPECT_FALSE(room::is_blank(journal_of(lyon)->archived(later).value()->bytes));
 }
@@ -151,7 +152,7 @@ TEST_F(Erasing, ACentreThatWasAwayErasesWhatItHadAndFetchesBlanksForTheRest) {
   c_.kill(away);
   const ExamId meanwhile = closed("ERASED");
   closed("KEPT");
-  const LogIndex index = forget({.exams = {before, meanwhile}});
+  const LogIndex index = forget({.through = {}, .exams = {before, meanwhile}});
   ASSERT_TRUE(completes(index, {leader, third_site(leader, away)}));
   EXPECT_TRUE(holds(away, "ERASED"));
   bool has_fetched_blank = false;
@@ -174,7 +175,7 @@ TEST_F(Erasing, ACrashAfterAnyWriteNeitherLosesTheErasureNorClaimsItEarly) {
     ASSERT_LT(writes, 40u);
     const ExamId exam = closed("ERASED");
     const SiteId victim = c_.follower();
-    const LogIndex index = forget({.exams = {exam}});
+    const LogIndex index = forget({.through = {}, .exams = {exam}});
     c_.at(victim).disk.fail_once(writes);  // which ends the process
     c_.require([&] { return !c_.at(victim).is_up() || has_completed(victim, index); });
     was_interrupted = !c_.at(victim).is_up();
@@ -190,7 +191,7 @@ TEST_F(Erasing, ACrashAfterAnyWriteNeitherLosesTheErasureNorClaimsItEarly) {
 
 TEST_F(Erasing, ABlankThatNothingCoversIsRepairedFromAPeer) {
   const ExamId exam = closed("KEPT");
-  ASSERT_TRUE(completes(forget({.exams = {closed("ERASED")}})));
+  ASSERT_TRUE(completes(forget({.through = {}, .exams = {closed("ERASED")}})));
   storage::ArchiveRecord record = *journal_of(lyon)->archived(exam).value();
   record.bytes = room::blank_of(record.bytes);
   const SiteId victim = c_.follower();
@@ -208,7 +209,7 @@ TEST_F(Erasing, ADamagedRecordDelaysCompletionUntilItsBlankIsFetched) {
   c_.on_delivery = [](SiteId, SiteId, codec::PeerFrame& frame) { frame.archive_chunk.reset(); };
   ASSERT_TRUE(
       c_.at(victim).disk.rot(storage::Column::archive, storage::key::archived(at, exam), 9));
-  const LogIndex index = forget({.exams = {exam}});
+  const LogIndex index = forget({.through = {}, .exams = {exam}});
   c_.run(10_s);
   EXPECT_FALSE(has_completed(victim, index));
   c_.on_delivery = {};
