@@ -23,10 +23,10 @@ struct WantedExam {
   ExamId id;
   bool is_open = true;      ///< it has no report yet
   bool is_hurried = false;  ///< a p0, or the hospital has reported it as done
-  std::vector<std::string> accessions;
-  std::vector<std::string> studies;  ///< named by its order, or linked
-  std::vector<std::string> linked;
-  std::vector<std::string> priors;
+  std::vector<std::string> accessions{};
+  std::vector<std::string> studies{};  ///< named by its order, or linked
+  std::vector<std::string> linked{};
+  std::vector<std::string> priors{};
   Modality modality{};
   std::vector<std::string> patient_numbers = {};  ///< current and former
   bool waits = true;                              ///< for its images

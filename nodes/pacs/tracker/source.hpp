@@ -46,28 +46,28 @@ std::vector<Tag> extra_attributes_of(SearchKind kind);
 // In a row, an attribute that the PACS did not return is empty.
 
 struct StudyRow {
-  std::string uid, accession;
-  std::string patient_number, issuer, institution;
-  std::string patient_name;  ///< DICOM PN: FAMILY^Given^Middle
-  std::string birth_date, sex;
-  std::string date, time;  ///< YYYYMMDD and HHMMSS, on the scanner's clock
-  std::string description;
-  std::vector<std::string> modalities;
-  std::optional<std::uint32_t> instances;  ///< of every kind, not only images
+  std::string uid{}, accession{};
+  std::string patient_number{}, issuer{}, institution{};
+  std::string patient_name{};  ///< DICOM PN: FAMILY^Given^Middle
+  std::string birth_date{}, sex{};
+  std::string date{}, time{};  ///< YYYYMMDD and HHMMSS, on the scanner's clock
+  std::string description{};
+  std::vector<std::string> modalities{};
+  std::optional<std::uint32_t> instances{};  ///< of every kind, not only images
   bool operator==(const StudyRow&) const = default;
 };
 
 /// `sop_class` and `image_type` are those of any one of its instances.
 struct SeriesRow {
-  std::string study, uid;
-  std::string modality, sop_class, description, issuer, institution;
-  std::vector<std::string> image_type;
-  std::optional<std::uint32_t> instances;
+  std::string study{}, uid{};
+  std::string modality{}, sop_class{}, description{}, issuer{}, institution{};
+  std::vector<std::string> image_type{};
+  std::optional<std::uint32_t> instances{};
 };
 
 struct InstanceRow {
-  std::string series, uid, sop_class;
-  std::vector<std::string> image_type;
+  std::string series{}, uid{}, sop_class{};
+  std::vector<std::string> image_type{};
   std::uint32_t frames = 1;
 };
 
@@ -77,9 +77,9 @@ struct Page {
   /// Trims and cuts the texts. A row without a valid UID only counts in `size`.
   void add_row(SearchKind kind, const Values& values);
 
-  std::vector<StudyRow> studies;
-  std::vector<SeriesRow> series;
-  std::vector<InstanceRow> instances;
+  std::vector<StudyRow> studies{};
+  std::vector<SeriesRow> series{};
+  std::vector<InstanceRow> instances{};
   std::size_t size = 0;
   bool is_last = false;   ///< false: the search goes on until a page is empty
   bool has_more = false;  ///< the PACS warned that it left results out

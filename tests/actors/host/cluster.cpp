@@ -504,7 +504,9 @@ bool Client::attach(SiteId where, Millis span) {
   connection = ++connections;
   ++incarnation.value;
   last = {};
-  if (room != 0) cluster_.say(door, connection, person_, Hello{.room = room});
+  Hello hello;
+  hello.room = room;
+  if (room != 0) cluster_.say(door, connection, person_, hello);
   Attach attach{session, incarnation, {}, role_, site_, "P1", AcceptMode::manual};
   cluster_.say(door, connection, person_, ClientRequest{session, incarnation, {}, {}, attach, 1});
   const bool answered = cluster_.run_until([&] { return !answers({}).empty(); }, span);

@@ -66,7 +66,9 @@ TEST(Trail, OnlyTheSameReadWithinTenMinutesIsFolded) {
 
 TEST(Masking, ThePatientsNamesAndNumbersLeaveAReason) {
   hl7::Sealed patient;
-  patient.identity = {.birth_name = "D'ÉON-LŒUF", .given = "Anaïs", .ipp = "P42"};
+  patient.identity.birth_name = "D'ÉON-LŒUF";
+  patient.identity.given = "Anaïs";
+  patient.identity.ipp = "P42";
   const std::string sealed = hl7::seal(patient).value();
   const AuditedExam exam{ExamId{7}, {}, {}, sealed};
   const auto masked = [&](std::string_view reason, std::string_view terms = {}) {

@@ -28,7 +28,9 @@ inline StudyRow study(const std::string& uid, const std::string& accession,
 
 inline Policy two_hospitals() {
   Policy policy;
-  policy.hospitals = {{.name = "gap", .issuers = {"GAP"}}, {.name = "pau", .issuers = {"PAU"}}};
+  policy.hospitals = {
+      {.name = "gap", .issuers = {"GAP"}, .institutions = {}, .unrequested_from = {}},
+      {.name = "pau", .issuers = {"PAU"}, .institutions = {}, .unrequested_from = {}}};
   return policy;
 }
 

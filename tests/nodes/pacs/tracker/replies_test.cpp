@@ -129,8 +129,9 @@ TEST(Fallback, ThrottlingDoesNotRestartTheQuietTime) {
 
 TEST(Fallback, TheInstitutionComesFromTheSeries) {
   Policy policy;
-  policy.hospitals = {{.name = "gap", .institutions = {"Gap"}},
-                      {.name = "pau", .institutions = {"Pau"}}};
+  policy.hospitals = {
+      {.name = "gap", .issuers = {}, .institutions = {"Gap"}, .unrequested_from = {}},
+      {.name = "pau", .issuers = {}, .institutions = {"Pau"}, .unrequested_from = {}}};
   World world(policy);
   world.order("A1").linked = {"1.1"};
   world.rows = {study("1.1", "A1"), study("1.2", "A1"), study("2.1", "B", "P1", "20200101"),
