@@ -338,7 +338,8 @@ TEST(Membership, AVoterElectsARejoinedCentreWhoseAdditionItHasNotApplied) {
   c.at(rejoined).disk = storage::MemoryDisk{};
   c.at(rejoined).instance = {77, 77};
   c.start(rejoined);
-  ASSERT_TRUE(c.run_until([&] { return c.host(rejoined).replica().is_voter(); }));
+  ASSERT_TRUE(f.becomes(rejoined, "voter"));
+  c.run(1_s);
   c.kill(leader);
   c.start(behind);
   ASSERT_TRUE(c.run_until([&] { return c.leader() == rejoined; }));
