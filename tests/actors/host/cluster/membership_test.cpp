@@ -333,17 +333,18 @@ TEST(Membership, AVoterElectsARejoinedCentreWhoseAdditionItHasNotApplied) {
   ASSERT_EQ(f.order(SiteChange::rejoin, rejoined).code, Errc::ok);
   ASSERT_TRUE(f.becomes(rejoined, "learner"));
   ASSERT_EQ(f.order(SiteChange::promote, rejoined).code, Errc::ok);
-  ASSERT_LT(c.host(behind).room().applied(), c.host(leader).replica().members_since());
-  c.kill(behind);
+  const LogIndex added = c.host(leader).replica().members_since();
   c.at(rejoined).disk = storage::MemoryDisk{};
   c.at(rejoined).instance = {77, 77};
   c.start(rejoined);
   ASSERT_TRUE(f.becomes(rejoined, "voter"));
-  c.run(1_s);
+  ASSERT_LT(c.host(behind).room().applied(), added);
+  c.kill(behind);
+  f.submit("before", 1);
   c.kill(leader);
   c.start(behind);
   ASSERT_TRUE(c.run_until([&] { return c.leader() == rejoined; }));
-  f.submit("a", 1);
+  f.submit("after", 1);
 }
 
 TEST(Membership, WhoIsOrderedInIsHeardByWhoDoesNotKnowItAsAMemberYet) {
