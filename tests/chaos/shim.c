@@ -117,8 +117,18 @@ time_t time(time_t* out) {
   return at.tv_sec;
 }
 
+static const char* redirected(const char* path) {
+  const char* other = getenv("VIGIE_CHAOS_BOOT_ID");
+  return other != NULL && strcmp(path, "/proc/sys/kernel/random/boot_id") == 0 ? other : path;
+}
+
+/* libstdc++ calls fopen64 on Debian 12, and fopen on Debian 13. */
 FILE* fopen64(const char* restrict path, const char* restrict mode) {
   REAL(fopen64);
-  const char* other = getenv("VIGIE_CHAOS_BOOT_ID");
-  return real(other != NULL && strcmp(path, "/proc/sys/kernel/random/boot_id") == 0 ? other : path, mode);
+  return real(redirected(path), mode);
+}
+
+FILE* fopen(const char* restrict path, const char* restrict mode) {
+  REAL(fopen);
+  return real(redirected(path), mode);
 }

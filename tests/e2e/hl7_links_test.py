@@ -49,7 +49,7 @@ class SharedFeeds(demo.Case):
         self.nodes = demo.Nodes("lyon")
         self.addCleanup(self.nodes.end)
         for words in (("issuer", "", 90), ("valid", "issuer", 90), ("own", "issuer", 90),
-                      ("own-expired", "issuer", -1, "own"), ("unknown", "", 90),
+                      ("own-expired", "issuer", 0, "own"), ("unknown", "", 90),
                       ("named", "", 90, "", "ris.ch-orange")):
             issue(self.nodes.folder, *words)
         edits = [("gap", "establishments", f"establishments = {['ch-' + town for town in self.TOWNS]}"),
@@ -131,7 +131,7 @@ class Links(board_test.Web):
         cls.nodes = demo.Nodes("lyon", "bordeaux", "marseille")
         cls.addClassCleanup(cls.nodes.end)
         for name, issuer, days in (("root", "", 90), ("issuer", "root", 90), ("valid", "issuer", 90),
-                                   ("expired", "issuer", -1), ("ending", "issuer", 2),
+                                   ("expired", "issuer", 0), ("ending", "issuer", 2),
                                    ("foreign", "root", 90)):
             issue(cls.nodes.folder, name, issuer, days)
         feeds = {"agen": TLS, "dax": TLS, "pau": TLS, "libourne": TLS,

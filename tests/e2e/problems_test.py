@@ -50,7 +50,7 @@ class Problems(demo.Case):
         nodes = self.nodes
         self.start_board_with_certificate(13)
         self.exports("lyon", 'kind="board_certificate_ending".*severity="ticket"')
-        self.start_board_with_certificate(-1)
+        self.start_board_with_certificate(0)
         for site in SITES:
             self.exports(site, 'kind="board_certificate_expired".*scope="bordeaux"')
             for words, code in (("status --check", 75), ("doctor", 75), ("incidents", 0)):
