@@ -3,11 +3,13 @@
 import importlib.machinery
 import importlib.util
 import os
+import re
 import subprocess
 import sys
 import tempfile
 import unittest
 import unittest.mock
+from pathlib import Path
 from xml.etree import ElementTree
 
 sys.dont_write_bytecode = True
@@ -51,24 +53,22 @@ class Speed(unittest.TestCase):
         self.assertNotIn("Vigie", "\n".join(speed.speeds(self.systems)))
 
     def measured(self):
-        """Three rounds on a file system that cannot force synchronous writes."""
         def run(gap, doubles, **more):
             kill = {"gap_ms": gap, "acked": 400, "lost": 0, "doubles": doubles}
             return row(1000, 2.0, failover=kill, **more)
         vigie = [run(gap, 0, floor_ms={"p50": 1.0, "p99": 1.5}) for gap in (20, 90, 30)]
         nats, sitting = iter([run(6000, 1) for _ in range(3)]), unittest.mock.Mock()
         sitting.vigie = vigie.__getitem__
-        sitting.peer = lambda name: next(nats) if name == "nats" else {"left_out": "no chattr"}
-        with unittest.mock.patch.object(speed, "tell"):
-            found = speed.measure_rounds(sitting, ["vigie", "nats", "nats-sync"], 3)
+        sitting.peer = lambda name: next(nats)
+        with unittest.mock.patch.object(speed, "log_step"):
+            found = speed.measure_rounds(sitting, ["vigie", "nats"], 3)
         for system in found["systems"].values():
             system["doubles"] = 0
         return {"rounds": 3, "seconds": 5, "cores": 2, "busy": False, **found}
 
-    def test_a_row_that_cannot_be_measured_is_named_and_only_vigie_must_survive_a_kill_unharmed(self):
+    def test_only_vigie_must_survive_a_kill_unharmed(self):
         found = self.measured()
         self.assertEqual(list(found["systems"]), ["vigie", "nats"])
-        self.assertIn("no chattr", found["left_out"]["nats-sync"])
         self.assertEqual(speed.failovers(found)[2].split()[:3], ["Vigie", "30", "90"])
         self.assertTrue(speed.is_accounted_for(found))
         found["failover"]["vigie"]["lost"] = 1
@@ -86,7 +86,7 @@ class Speed(unittest.TestCase):
     def test_pairs_alternate_their_order_and_ratios_are_taken_within_pairs(self):
         replies = [f'{{"cycles_per_s": {rate}}}' for rate in (100, 200, 900, 300, 1000, 500)]
         with unittest.mock.patch.object(speed, "run", side_effect=replies) as run, \
-                unittest.mock.patch.object(speed, "tell"):
+                unittest.mock.patch.object(speed, "log_step"):
             runs = speed.measure_pairs({"this": ["b"], "other": ["a"]}, 16, 3)
         self.assertEqual("".join(call.args[0][0] for call in run.call_args_list), "abbaab")
         self.assertEqual(speed.compared(runs, "cycles_per_s"),
@@ -99,6 +99,58 @@ class Speed(unittest.TestCase):
                       ["--against", "HEAD", "--loads", "0"]):
             done = subprocess.run([PROGRAM, *words], capture_output=True, text=True, timeout=20)
             self.assertEqual((done.returncode, done.stdout), (64, ""), done.stderr)
+
+
+class Programs(unittest.TestCase):
+    """Shell scripts stand in for the programs."""
+
+    def setUp(self):
+        self.folder = Path(self.enterContext(tempfile.TemporaryDirectory()))
+        self.enterContext(unittest.mock.patch.dict(os.environ, VIGIE_BIN=str(self.folder),
+                                                   PATH=f"{self.folder}:{os.environ['PATH']}"))
+        for name in (*speed.BENCHMARK, *speed.CHECKERS, "go", "nats-server"):
+            self.install(name)
+
+    def install(self, name, script=""):
+        (self.folder / name).write_text(f"#!/bin/sh\n{script}\n")
+        (self.folder / name).chmod(0o755)
+
+    def refusal(self, *arguments):
+        done = subprocess.run([PROGRAM, *arguments], capture_output=True, text=True, timeout=60)
+        self.assertEqual((done.returncode, done.stdout), (70, ""), done.stderr)
+        self.assertNotIn("1 of 5", done.stderr)
+        return done.stderr
+
+    def test_every_missing_program_is_named_before_the_first_round(self):
+        checkers = re.search(r"for program in (.*); do", Path(ROOT, "ops/verify").read_text())[1].split()
+        for name in ("vigied", *checkers):
+            (self.folder / name).unlink()
+        self.assertCountEqual(re.findall(r"([\w-]+): No such file", self.refusal("--only", "vigie")),
+                              ["vigied", *checkers])
+
+    def test_a_checker_without_its_libraries_counts_as_missing(self):
+        self.install("vigie-verify", "echo no librocksdb >&2; exit 127")
+        self.assertIn("no librocksdb", self.refusal("--only", "vigie"))
+
+    def test_a_comparison_also_checks_its_own_side(self):
+        (self.folder / "vigie-bench").unlink()
+        self.assertIn("vigie-bench", self.refusal("--against", self.folder, "--same-driver"))
+
+    def test_the_driver_is_built_before_vigie_is_measured(self):
+        self.install("go", "exit 1")
+        self.assertIn("ops/setup --go", self.refusal("--only", "vigie,nats"))
+
+    def test_a_peer_without_its_programs_is_left_out(self):
+        (self.folder / "go").unlink()
+        os.environ["PATH"] = str(self.folder)
+        self.assertEqual(speed.peer_problem("nats"), "go not found; run ops/setup --peers")
+
+    def test_an_old_nats_is_measured_only_without_sync(self):
+        for version, can_sync in (("3.0.0", True), ("2.10.27", True), ("2.10.4", False), ("2.9.10", False)):
+            self.install("nats-server", f"echo nats-server: v{version}")
+            self.assertIsNone(speed.peer_problem("nats"))
+            self.assertEqual(speed.peer_problem("nats-sync") is None, can_sync, version)
+        self.assertRegex(self.refusal("--only", "nats-sync"), "Debian 13.*v2.9.10")
 
 
 if __name__ == "__main__":

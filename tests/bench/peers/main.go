@@ -4,13 +4,11 @@
 //	peers [--dir DIR] [--seconds S] [--outstanding N,N...] [--failover] rabbitmq|nats|nats-sync
 //
 // It starts three nodes of the peer on 127.0.0.1, with their data below DIR (a real disk), and ends them
-// whatever happens to it. One JSON object on standard output. Exit code 69: nats-sync, and the file
-// system cannot force synchronous writes; the object then has only `left_out`, which says why.
+// whatever happens to it. One JSON object on standard output.
 package main
 
 import (
 	"encoding/json"
-	"errors"
 	"flag"
 	"fmt"
 	"os"
@@ -89,11 +87,6 @@ func main() {
 		os.Exit(130)
 	}()
 	row, err := measure(peer, servers, outstanding, time.Duration(*seconds*float64(time.Second)))
-	if errors.Is(err, ErrCannotSync) {
-		servers.End()
-		_ = json.NewEncoder(os.Stdout).Encode(map[string]string{"left_out": err.Error()})
-		os.Exit(69)
-	}
 	if err == nil && *failover {
 		row["failover"], err = Failover(peer, servers)
 	}

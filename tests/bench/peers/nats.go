@@ -3,15 +3,14 @@ package main
 import (
 	"errors"
 	"fmt"
-	"path/filepath"
 	"strings"
 	"time"
 
 	"github.com/nats-io/nats.go"
 )
 
-// natsServer is a JetStream work queue with three replicas. By default it does not sync its writes, and
-// version 2.9 has no setting for that, so isSynced has the file system force it.
+// natsServer is a JetStream work queue with three replicas. By default it acknowledges writes that are
+// not synced yet.
 type natsServer struct {
 	isSynced bool
 	ports    []int
@@ -27,19 +26,18 @@ func (p *natsServer) Begin(servers *Servers) (err error) {
 	for _, port := range p.ports[nodes:] {
 		routes = append(routes, fmt.Sprintf("nats://127.0.0.1:%d", port))
 	}
+	syncSetting := ""
+	if p.isSynced {
+		syncSetting = ", sync_interval: always"
+	}
 	for n := 0; n < nodes; n++ {
 		name := fmt.Sprintf("node%d", n)
-		if p.isSynced {
-			if err := MakeSyncedFolder(filepath.Join(servers.Dir, name)); err != nil {
-				return err
-			}
-		}
 		if err := servers.Write(name+".conf", fmt.Sprintf(`
 			server_name: %[1]s
 			listen: "127.0.0.1:%[2]d"
-			jetstream { store_dir: "%[3]s/%[1]s" }
+			jetstream { store_dir: "%[3]s/%[1]s"%[6]s }
 			cluster { name: peers, listen: "127.0.0.1:%[4]d", routes: [%[5]s] }
-			`, name, p.ports[n], servers.Dir, p.ports[nodes+n], strings.Join(routes, ", "))); err != nil {
+			`, name, p.ports[n], servers.Dir, p.ports[nodes+n], strings.Join(routes, ", "), syncSetting)); err != nil {
 			return err
 		}
 		if err := servers.Start(name, true, nil, "nats-server", "-c", name+".conf"); err != nil {
