@@ -1,5 +1,6 @@
 """A federation of real nodes on this machine: made by `vigie init`, started, asked, stopped. ops/story,
 tests/chaos and tests/e2e add what is theirs."""
+import functools
 import json
 import os
 import re
@@ -14,6 +15,8 @@ from typing import Any, TypeVar
 Value = TypeVar("Value")
 #: People of `vigie init`. The assistant may see every exam, unlike the administrator of client.toml.
 ASSISTANT, AUDITOR = 404, 408
+#: Polling asks for the same port hundreds of times. Callers must not change the result.
+parse_once = functools.lru_cache(tomllib.loads)
 
 
 class Trouble(RuntimeError):
@@ -142,7 +145,7 @@ class Federation:
 
     def port(self, site: str, key: str) -> int:
         """client_listen, peer_listen, http_listen; or the name of a feed."""
-        settings = self.toml(site, "site.toml")
+        settings = parse_once(Path(self.path(site, "site.toml")).read_text("utf-8"))
         feeds = {feed["name"]: feed["listen"] for feed in settings.get("feed", [])}
         return int({**feeds, **settings}[key].rpartition(":")[2])
 

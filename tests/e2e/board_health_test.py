@@ -15,6 +15,7 @@ sys.dont_write_bytecode = True
 sys.path.insert(0, os.path.dirname(os.path.abspath(__file__)))
 import demo  # noqa: E402
 from federation import kill  # noqa: E402
+from federation.cut import shorten_timers  # noqa: E402
 from installer import channel, inventory, machine, monitoring  # noqa: E402
 from installer.system import Failure  # noqa: E402
 
@@ -56,6 +57,7 @@ class Health(demo.Case):
         self.becomes(503, has_node=False)
         with self.assertRaisesRegex(Failure, "vigie-board is not ready"):
             machine.wait_for_http("vigie-board", self.address, "/readyz", 0, True)
+        shorten_timers(self.nodes, "lyon", 10)
         self.nodes.start()
         self.becomes(200, has_node=True, has_leader=True, works_alone=False)
         metrics = self.get("/metrics")[1]

@@ -47,7 +47,7 @@ class Case(guard.Guard):
         return exam
 
     def all_close(self):
-        demo.wait_until("every exam to close", lambda: "open" not in self.find("--all").values(), every=0.2)
+        demo.wait_until("every exam to close", lambda: "open" not in self.find("--all").values(), every=0.5)
 
     def patient(self, *words, code=0, typed="", config=None):
         """@return Standard output and standard error."""
@@ -105,7 +105,8 @@ class Federation(Case):
         demo.kill(nodes.running.pop("marseille"))
         demo.wait_until("a leader", lambda: nodes.vigie("submit", "-e", "mesa-xyz", "-o", "L1", code=None))
         exams.append(self.cancelled("E5", "1002", ERASED))
-        demo.wait_until("three closed exams", lambda: self.find("1002") == dict.fromkeys(exams, "closed"))
+        demo.wait_until("three closed exams", lambda: self.find("1002") == dict.fromkeys(exams, "closed"),
+                        every=0.5)
         output = self.patient("forget", HOSPITAL, "1002", *REASON, "--wait", "0", typed="3\n", code=75)
         self.assertIn("3 exams erased", output)
         demo.kill(*(nodes.running.pop(site) for site in ("lyon", "bordeaux", "brest")))
@@ -114,7 +115,7 @@ class Federation(Case):
         def pending():
             output = nodes.vigie("patient", "status", "--json", code=None)
             return output and [row["site"] for row in json.loads(output)["sites"] if not row["complete"]]
-        demo.wait_until("all but marseille", lambda: pending() == ["marseille"], 60)
+        demo.wait_until("all but marseille", lambda: pending() == ["marseille"], 60, every=0.5)
         self.assertRegex(self.patient("status", code=75), "marseille: pending")
         self.assertTrue(self.holders("marseille", ERASED))
         nodes.spawn("marseille")
