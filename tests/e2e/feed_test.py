@@ -104,9 +104,32 @@ class Feeds(demo.Case):
         nodes.vigie("exam", exam, code=65)
         self.assertEqual(nodes.metric("lyon", "vigie_exams{"), 0)
 
-    def test_a_cancel_ends_the_exam_of_who_had_no_name_yet(self):
+    def test_a_marked_report_is_sent_and_its_answer_printed(self):
         nodes = self.federation("lyon")
-        nodes.start()
+        hospital = self.sends_to(nodes, "ch-gap-ris", Hospital(lambda number: ("AA", "")))
+        (row,) = nodes.rows("feed", "test", "ch-gap-ris")
+        self.assertEqual((row["outcome"], row["answer"]), ("delivered", "AA"))
+        message = hospital.came["ESSAI"]
+        self.assertEqual(row["message"], hl7_text.control_id(message))
+        self.assertEqual(hl7_text.field(message, "MSH", 11), "T")
+        self.assertIn(b"MESSAGE D'ESSAI", message)
+        hospital.answer = lambda number: ("AE", "")
+        self.assertIn("it answered AE", nodes.vigie("feed", "test", "ch-gap-ris", "--live", code=65))
+        self.assertEqual(hl7_text.field(hospital.came["ESSAI"], "MSH", 11), "P")
+        nodes.vigie("feed", "test", "nobody", code=66)
+
+
+class LaterMessages(demo.Case):
+    """The cases share a node. Each has its own patient and order numbers."""
+
+    @classmethod
+    def setUpClass(cls):
+        cls.nodes = demo.Nodes("lyon")
+        cls.addClassCleanup(cls.nodes.end)
+        cls.nodes.start()
+
+    def test_a_cancel_ends_the_exam_of_who_had_no_name_yet(self):
+        nodes = self.nodes
         exams = []
         with socket.create_connection(("127.0.0.1", nodes.port("lyon", "mesa-xyz-ris")), 10) as mllp:
             for control, patient in (("NW", "T1^^^X^PI||INCONNU^X"), ("CA", "77^^^X^PI||LUNE^Basile")):
@@ -124,8 +147,7 @@ class Feeds(demo.Case):
         self.assertEqual(json.loads(nodes.vigie("exam", exams[0], "--json"))["state"], "CANCELLED")
 
     def test_what_follows_an_order_means_its_exam(self):
-        nodes = self.federation("lyon")
-        nodes.start()
+        nodes = self.nodes
         mllp = socket.create_connection(("127.0.0.1", nodes.port("lyon", "mesa-xyz-ris")), 10)
         self.addCleanup(mllp.close)
         sent = iter(range(1, 100))
@@ -156,20 +178,6 @@ class Feeds(demo.Case):
         exams = {exam: json.loads(nodes.vigie("exam", exam, "--json")) for exam in became}
         self.assertEqual({exam: (row["state"], row["procedure"]) for exam, row in exams.items()}, became)
         self.assertEqual(exams[first]["studies"], ["1.2.826.5"])
-
-    def test_a_marked_report_is_sent_and_its_answer_printed(self):
-        nodes = self.federation("lyon")
-        hospital = self.sends_to(nodes, "ch-gap-ris", Hospital(lambda number: ("AA", "")))
-        (row,) = nodes.rows("feed", "test", "ch-gap-ris")
-        self.assertEqual((row["outcome"], row["answer"]), ("delivered", "AA"))
-        message = hospital.came["ESSAI"]
-        self.assertEqual(row["message"], hl7_text.control_id(message))
-        self.assertEqual(hl7_text.field(message, "MSH", 11), "T")
-        self.assertIn(b"MESSAGE D'ESSAI", message)
-        hospital.answer = lambda number: ("AE", "")
-        self.assertIn("it answered AE", nodes.vigie("feed", "test", "ch-gap-ris", "--live", code=65))
-        self.assertEqual(hl7_text.field(hospital.came["ESSAI"], "MSH", 11), "P")
-        nodes.vigie("feed", "test", "nobody", code=66)
 
 
 if __name__ == "__main__":

@@ -45,13 +45,15 @@ def texts(context, code):
 class Line(demo.Case):
     """One node, and the hospital at the other end of its feed."""
 
-    def setUp(self):
-        self.hospital = Hospital(lambda number: ("AA", ""))
-        self.addCleanup(self.hospital.socket.close)
-        self.nodes = self.federation("lyon")
-        self.nodes.edit("lyon/site.toml", (r'(?m)^results = ".*"$',
-                                           f'results = "mllp://127.0.0.1:{self.hospital.port}"'))
-        self.nodes.start()
+    @classmethod
+    def setUpClass(cls):
+        cls.hospital = Hospital(lambda number: ("AA", ""))
+        cls.addClassCleanup(cls.hospital.socket.close)
+        cls.nodes = demo.Nodes("lyon")
+        cls.addClassCleanup(cls.nodes.end)
+        cls.nodes.edit("lyon/site.toml", (r'(?m)^results = ".*"$',
+                                          f'results = "mllp://127.0.0.1:{cls.hospital.port}"'))
+        cls.nodes.start()
 
     def exchange(self, frame):
         with socket.create_connection(("127.0.0.1", self.nodes.port("lyon", FEED)), TIMEOUT) as mllp:
@@ -78,7 +80,9 @@ class Line(demo.Case):
         return self.console("acquire", "--person", key.split("-")[0])
 
 
-class Orders(Line):
+class WholeExam(Line):
+    """The automatic regulator takes any waiting exam, so this case has a node to itself."""
+
     def test_a_corrected_side_reaches_technologist_reader_and_report(self):
         marc = patient("41", "VIDAL^Marc")
         (exam,) = self.send(marc, order("NW", "K1", "LT"))
@@ -120,6 +124,10 @@ class Orders(Line):
         requester.hears("heard", TIMEOUT, exam=exam, event="ProcedureChanged", alert="ring")
         next_shift = self.console("hospital", "--person", "501")
         next_shift.hears("exam", TIMEOUT, exam=exam, outdated_report=True)
+
+
+class Orders(Line):
+    """The cases share a node. Each has its own patient and order numbers."""
 
     def test_sides_holds_and_replacements(self):
         luc = patient("52", "PERRIN^Luc")
