@@ -22,6 +22,11 @@ vigie_short_test(e2e/reader_library -k side_changes_before -k exam_is_taken_away
 vigie_short_test(e2e/resume -k a_login_survives -k a_logout_holds)
 vigie_short_test(e2e/typing -k a_pasted_report -k an_allergy_is_confirmed)
 
+# Each case that these leave out names the core test of its rule, in @demo.variant_of.
+foreach(name board_api desks hl7_filing hl7_results rejoin roster safety_rules)
+  vigie_short_test(e2e/${name} --without-variants)
+endforeach()
+
 # ops/test leaves these out. Other tests of the same features represent them: in this order, e2e/board_people,
 # nodes/hospital, e2e/board_failover, actors/core/budget, e2e/pacs and nodes/hospital/identities.
 set_property(TEST e2e/board_gaps e2e/board_markers e2e/board_move e2e/clients e2e/pacs_busy nodes/hospital/slow

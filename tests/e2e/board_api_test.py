@@ -322,6 +322,7 @@ class BusyRoom(Api):
 class Routes(BusyRoom):
     """A test leaves no reader free and no exam ready to be offered."""
 
+    @demo.variant_of("ExamList.IsMostUrgentFirstUnlessSorted")
     def test_every_column_sorts_both_ways(self):
         hospital = self.at(HOSPITAL)
         keys = set(self.ok(hospital, "GET exams?size=1")["exams"][0]) - {"allows"}
@@ -853,6 +854,7 @@ class FullRoom(BusyRoom):
         with concurrent.futures.ThreadPoolExecutor(8) as pool:
             list(pool.map(lambda _: api.request(hospital, urgency="p3"), range(1001 - 60)))
 
+    @demo.variant_of("Look.CutListKeepsTheMostUrgentExamAndCountsAllAndTheDutyIsHandedOverWithIt")
     def test_a_list_that_is_cut_keeps_the_most_urgent(self):
         hospital, head = self.at(HOSPITAL), self.at(DUTY_HEAD)
         last = self.request(hospital, urgency="p3")

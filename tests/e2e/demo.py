@@ -8,6 +8,7 @@ import subprocess
 import sys
 import tempfile
 import unittest
+from collections.abc import Callable
 from datetime import datetime, timedelta
 from pathlib import Path
 from zoneinfo import ZoneInfo
@@ -21,6 +22,7 @@ from federation.ports import free_base  # noqa: E402
 
 BIN = ""  # folder of vigie and vigied; main() sets it
 LEVEL = 1  # that start() waits for; main() raises it: the programs of an old release know no other
+Method = Callable[..., None]
 
 
 class Nodes(Federation):
@@ -46,11 +48,14 @@ class Nodes(Federation):
     def start(self, *sites):
         for site in sites or self.sites:
             self.spawn(site)
-        wait_until("a leader", lambda: (self.status() or {}).get("has_leader"))
+        # Readiness comes first because it is cheap to poll, whereas each status() starts a program.
         for site in sites or self.sites:
-            wait_until(f"{site} to be ready", lambda s=site: self.is_ready(s))
-        wait_until("the founding and the newest rules", lambda: any(
-            row["level"] >= LEVEL for row in (self.status() or {}).get("sites", [])))
+            wait_until(f"{site} to be ready", lambda s=site: self.is_ready(s), 40)
+
+        def is_founded():
+            status = self.status() or {}
+            return status.get("has_leader") and any(row["level"] >= LEVEL for row in status["sites"])
+        wait_until("a leader, the founding and the newest rules", is_founded)
 
     def catch_up(self):
         """Waits until every node has applied what was answered at any: each is asked of its own state."""
@@ -132,20 +137,34 @@ def avoid_month_end(seconds):
     wait_until("the new month", is_clear, seconds + 10)
 
 
+def variant_of(core_test: str) -> Callable[[Method], Method]:
+    """Marks a case that varies a rule which this GoogleTest case covers. --without-variants leaves it out,
+    so an unmarked case must still take the feature from end to end."""
+    def mark(case: Method) -> Method:
+        vars(case)["core_test"] = core_test
+        return case
+    return mark
+
+
 class Loader(unittest.TestLoader):
     """With VIGIE_SHUFFLE=SEED, the tests of each class run in an order drawn from that seed."""
+    has_variants = True
 
     def getTestCaseNames(self, testCaseClass):
-        names = super().getTestCaseNames(testCaseClass)
+        names = [name for name in super().getTestCaseNames(testCaseClass)
+                 if self.has_variants or not hasattr(getattr(testCaseClass, name), "core_test")]
         if seed := os.environ.get("VIGIE_SHUFFLE"):
             random.Random(seed).shuffle(names)
         return names
 
 
 def main():
-    """usage: NAME_test.py BUILD [unittest's words]"""
+    """usage: NAME_test.py BUILD [--without-variants] [unittest's words]"""
     global BIN, LEVEL
     BIN = os.path.join(os.path.abspath(sys.argv.pop(1)), "bin")
     LEVEL = 2  # a federation that is founded goes from 1 to the newest in one step
     board.received = set()
+    if "--without-variants" in sys.argv:
+        sys.argv.remove("--without-variants")
+        Loader.has_variants = False
     unittest.main(module="__main__", verbosity=2, testLoader=Loader())

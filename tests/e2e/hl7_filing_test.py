@@ -108,6 +108,7 @@ class OneCentre(Filing):
         self.has_tasks(exam)
         self.assertNotIn("phoned", self.nodes.ask("exam", exam)["flags"])
 
+    @demo.variant_of("ClosedOrder.AContradictionGoesToTheRegulatorAndTheExamCanStillBeReopened")
     def test_a_message_about_a_closed_exam_is_compared_with_the_archive(self):
         self.nodes.set_rules(close_after="1 s")
         self.nodes.start()
@@ -157,6 +158,7 @@ class ThreeCentres(Filing):
             return sorted(row["order"] for row in self.nodes.ask("incidents")["refused"]) == list(orders)
         demo.wait_until(f"the refused orders to be {orders}", listed, TIMEOUT)
 
+    @demo.variant_of("ReportFiling.ALateRejectionOutweighsAnyAcknowledgement")
     def test_a_restarted_centre_drops_its_preliminary_and_accepts_a_late_rejection(self):
         self.answer_with(lambda report: [])
         exam = self.send(order("L1"))

@@ -130,7 +130,8 @@ class Guard(demo.Case):
         return reader
 
     def reaches(self, exam, what, check):
-        demo.wait_until(f"{exam} to be {what}", lambda: check(self.nodes.ask("exam", exam)), TIMEOUT)
+        demo.wait_until(f"{exam} to be {what}", lambda: check(self.nodes.ask("exam", exam)), TIMEOUT,
+                        every=0.2)
 
     def settles(self, exam, state="acked"):
         self.reaches(exam, state, lambda row: {d["state"] for d in row["deliveries"]} == {state})
@@ -252,6 +253,7 @@ class Console(Guard):
         self.assertEqual(value(self.hospital.about("D2")[0], "MSH", 18), "8859/1")
         self.reaches(exam, "sent by lyon", lambda row: row["deliveries"][0]["owner"] == "lyon")
 
+    @demo.variant_of("Children.AColleaguesOpinionIsReadByAnotherAndTheAuthorSigns")
     def test_the_reader_who_asked_is_shown_the_opinion(self):
         self.nodes.start()
         exam = self.send(order("O1"), "marseille")
@@ -280,6 +282,7 @@ class Endings(Guard):
         self.assertEqual(value(self.hospital.about(number)[0], "ORC", 1), "UC")
         return exam
 
+    @demo.variant_of("EndingNotice.IsQueuedHoweverTheOrderEndedAndStatesWhetherTheHospitalAsked")
     def test_the_hospital_is_notified_once_whoever_ends_the_order(self):
         self.nodes.start()
         exam = self.send(order("E1"))

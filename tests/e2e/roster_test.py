@@ -21,23 +21,26 @@ def clock(moment):
     return moment.astimezone(PARIS).strftime("%H:%M")
 
 
-class Roster(demo.Case):
-    def setUp(self):
-        self.nodes = self.federation("lyon", "bordeaux", "marseille")
-        self.nodes.listen()
-        self.publish()
-        self.nodes.start()
+class RosterCase(demo.Case):
+    @classmethod
+    def start_federation(cls, add_cleanup):
+        cls.nodes = demo.Nodes("lyon", "bordeaux", "marseille")
+        add_cleanup(cls.nodes.end)
+        cls.nodes.listen()
+        cls.publish()
+        cls.nodes.start()
 
-    def publish(self):
+    @classmethod
+    def publish(cls):
         """Two of Lyon are on guard since an hour; nobody knows yet that one of them does not come."""
         now = datetime.datetime.now(datetime.timezone.utc)
-        self.since = now.replace(second=0, microsecond=0) - HOUR
-        self.until = self.since + 8 * HOUR
-        self.nodes.set_rules(no_show="2 h")
-        with open(self.nodes.path("directory.toml"), "a", encoding="utf-8") as file:
+        cls.since = now.replace(second=0, microsecond=0) - HOUR
+        cls.until = cls.since + 8 * HOUR
+        cls.nodes.set_rules(no_show="2 h")
+        with open(cls.nodes.path("directory.toml"), "a", encoding="utf-8") as file:
             for person in ("lecteur neuro Lyon", "lecteur thorax Lyon"):
                 file.write(f'\n[[shift]]\nperson = "{person}"\nsite = "lyon"\n'
-                           f"from = {self.since.isoformat()}\nuntil = {self.until.isoformat()}\n")
+                           f"from = {cls.since.isoformat()}\nuntil = {cls.until.isoformat()}\n")
 
     def change_rules(self, **rules):
         self.nodes.set_rules(**rules)
@@ -76,7 +79,15 @@ class Roster(demo.Case):
         with open(self.nodes.path("reports.log"), encoding="utf-8") as file:
             return sum(json.loads(line).get("order") == order for line in file)
 
+
+class Roster(RosterCase):
+    """Each case changes the rules or needs an empty room, so it has its own federation."""
+
+    def setUp(self):
+        self.start_federation(self.addCleanup)
+
     # domain O21
+    @demo.variant_of("Roster.WhoDoesNotComeIsToldOfOnce")
     def test_1_who_does_not_come_is_seen_by_the_duty_head(self):
         head = self.desk(self.nodes, "duty")
         reader = self.desk(self.nodes, "read", "--person", "101")
@@ -97,6 +108,7 @@ class Roster(demo.Case):
         self.assertIn("only readers on it are offered exams", table)
 
     # domain O21
+    @demo.variant_of("Roster.WhoIsCalledInReadsAtOnce")
     def test_2_who_is_not_on_the_roster_gets_nothing_until_he_is_called_in(self):
         reader = self.desk(self.nodes, "read", "--person", "104")
         reader.hears("attached")
@@ -107,36 +119,6 @@ class Roster(demo.Case):
         self.assertEqual([r for r in reader.said if r["op"] == "offered"], [])
         self.nodes.vigie("lead", "--say", f"renfort 104 bordeaux {hours} absence à Lyon")
         self.reads(reader, exam)
-
-    # domain O21
-    def test_3_a_shift_is_swapped_moved_and_struck(self):
-        head = self.desk(self.nodes, "duty")
-        head.hears("attached")
-        head.type("remplacer 102 103 malade")
-        head.hears("rings", event="ShiftSet", by="lecteur os Lyon", site="lyon", text="malade")
-        self.assertIsNone(self.shift_of("lecteur thorax Lyon"))
-        was = self.shift_of("lecteur os Lyon")
-        self.assertEqual((was["site"], was["from"][:16]), ("lyon", self.since.isoformat()[:16]))
-        head.type(f"horaires 103 {clock(self.since)}-{clock(self.until + HOUR)} prolongé")
-        head.hears("rings", event="ShiftSet", text="prolongé")
-        self.assertEqual(self.shift_of("lecteur os Lyon")["until_ms"] - was["until_ms"], 3600_000)
-        later = self.until + 2 * HOUR
-        day = later.astimezone(PARIS).strftime("%Y-%m-%d")
-        hours = f"{clock(later)}-{clock(later + HOUR)}"
-        head.type(f"renfort 103 lyon {day} {hours} pic")
-        head.hears("rings", event="ShiftSet", text="pic")
-        head.type("rayer 103 erreur")
-        demo.wait_until("which of them", lambda: any(
-            "plusieurs gardes de lecteur os Lyon" in row["text"] and f"{day} {hours}" in row["text"]
-            for row in head.said if row["op"] == "usage"))
-        head.type(f"rayer 103@{clock(later)} erreur")
-        head.hears("rings", event="ShiftSet", text="erreur")
-        self.assertEqual(self.shift_of("lecteur os Lyon")["from"], was["from"])
-        self.nodes.vigie("duty", "--say", "tableau")  # it only looks: his desk stays open
-        self.nodes.vigie("duty", "--say", "rayer 109 motif", code=75)
-        self.nodes.vigie("duty", "--take", "--say", "rayer 109 motif", code=65)
-        head.hears("lost")
-        self.nodes.vigie("duty", "--say", "renfort 109 lyon 25:00-08:00 motif", code=65)
 
     # domain F3, F16, O6
     def test_4_an_exam_goes_to_the_readers_without_a_protocol(self):
@@ -172,6 +154,58 @@ class Roster(demo.Case):
         reader.type(f"rectifier {exam} fracture costale")
         reader.hears("revise_report", exam=exam)
         demo.wait_until("it to be delivered", lambda: self.reports("G7") == 2)
+
+    # domain R10
+    @demo.variant_of("Queries.SupportSeesIncidentsAndNoClinicalText")
+    def test_7_support_sees_incidents_and_steers_nothing(self):
+        support = ("incidents", "--person", "402")
+        self.nodes.vigie("lead", "--say", "centre bordeaux 1 degrade inondation")
+        demo.wait_until("an incident", lambda: "bordeaux: posts closed: 1" in self.nodes.vigie(*support))
+        self.assertIn("bordeaux: in degraded mode", self.nodes.vigie(*support))
+        self.nodes.vigie("lead", "--say", "centre bordeaux 0 normal séché")
+        demo.wait_until("none", lambda: all(line.startswith(("no incident", "warning: "))
+                                            for line in self.nodes.vigie(*support).splitlines()))
+        exam = self.submit("G8")
+        self.nodes.vigie("duty", "--person", "402", "--say", f"epingler {exam} motif", code=77)
+        self.assertNotIn("pinned", self.exam(exam)["flags"])
+
+
+class Roles(RosterCase):
+    """The cases share a federation. The agency's case needs them to submit fewer than five exams in all."""
+
+    @classmethod
+    def setUpClass(cls):
+        cls.start_federation(cls.addClassCleanup)
+
+    # domain O21
+    def test_3_a_shift_is_swapped_moved_and_struck(self):
+        head = self.desk(self.nodes, "duty")
+        head.hears("take_duty")  # it follows `attached`, and until then the room refuses a swap
+        head.type("remplacer 102 103 malade")
+        head.hears("rings", event="ShiftSet", by="lecteur os Lyon", site="lyon", text="malade")
+        self.assertIsNone(self.shift_of("lecteur thorax Lyon"))
+        was = self.shift_of("lecteur os Lyon")
+        self.assertEqual((was["site"], was["from"][:16]), ("lyon", self.since.isoformat()[:16]))
+        head.type(f"horaires 103 {clock(self.since)}-{clock(self.until + HOUR)} prolongé")
+        head.hears("rings", event="ShiftSet", text="prolongé")
+        self.assertEqual(self.shift_of("lecteur os Lyon")["until_ms"] - was["until_ms"], 3600_000)
+        later = self.until + 2 * HOUR
+        day = later.astimezone(PARIS).strftime("%Y-%m-%d")
+        hours = f"{clock(later)}-{clock(later + HOUR)}"
+        head.type(f"renfort 103 lyon {day} {hours} pic")
+        head.hears("rings", event="ShiftSet", text="pic")
+        head.type("rayer 103 erreur")
+        demo.wait_until("which of them", lambda: any(
+            "plusieurs gardes de lecteur os Lyon" in row["text"] and f"{day} {hours}" in row["text"]
+            for row in head.said if row["op"] == "usage"))
+        head.type(f"rayer 103@{clock(later)} erreur")
+        head.hears("rings", event="ShiftSet", text="erreur")
+        self.assertEqual(self.shift_of("lecteur os Lyon")["from"], was["from"])
+        self.nodes.vigie("duty", "--say", "tableau")  # it only looks: his desk stays open
+        self.nodes.vigie("duty", "--say", "rayer 109 motif", code=75)
+        self.nodes.vigie("duty", "--take", "--say", "rayer 109 motif", code=65)
+        head.hears("lost")
+        self.nodes.vigie("duty", "--say", "renfort 109 lyon 25:00-08:00 motif", code=65)
 
     # domain R1
     def test_6_a_regulator_and_his_assistant_are_one_unit(self):
@@ -214,19 +248,6 @@ class Roster(demo.Case):
         desk.hears("claimed", exam=exam)
         desk.type("accepter CRANE-TDM v2 p2")
         desk.hears("accepted", exam=exam)
-
-    # domain R10
-    def test_7_support_sees_incidents_and_steers_nothing(self):
-        support = ("incidents", "--person", "402")
-        self.nodes.vigie("lead", "--say", "centre bordeaux 1 degrade inondation")
-        demo.wait_until("an incident", lambda: "bordeaux: posts closed: 1" in self.nodes.vigie(*support))
-        self.assertIn("bordeaux: in degraded mode", self.nodes.vigie(*support))
-        self.nodes.vigie("lead", "--say", "centre bordeaux 0 normal séché")
-        demo.wait_until("none", lambda: all(line.startswith(("no incident", "warning: "))
-                                            for line in self.nodes.vigie(*support).splitlines()))
-        exam = self.submit("G8")
-        self.nodes.vigie("duty", "--person", "402", "--say", f"epingler {exam} motif", code=77)
-        self.assertNotIn("pinned", self.exam(exam)["flags"])
 
     # domain R14
     def test_8_an_agency_sees_figures_of_its_area_and_nothing_else(self):

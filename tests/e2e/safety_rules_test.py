@@ -152,6 +152,7 @@ class SafetyRules(demo.Case):
         self.take(JUNIOR, self.ready("AVC-TDM v3", **stroke))
         self.assertEqual(self.exam(self.child(first))["urgency"], "p2")
 
+    @demo.variant_of("Admitted.AReviewCoversOnlyTheTextThatItsReaderWasShown")
     def test_a_review_follows_the_urgency_and_covers_one_text(self):
         exam = self.take(JUNIOR, self.ready())
         self.refused("kept_preliminary", JUNIOR, "sign", exam, text=FIRST)
@@ -223,6 +224,7 @@ class SafetyRules(demo.Case):
         self.nodes.vigie("acquire", "--auto", "--count", "1", "--acquire-seconds", "0")
         self.assertEqual(self.exam(exam)["state"], "READY")
 
+    @demo.variant_of("Acquisition.AScanWithoutProtocolOnHoldOrPastAChangeIsRefusedOrATask")
     def test_a_reported_scan_without_a_protocol_reaches_the_regulator(self):
         console = self.desk(self.nodes, "regulate", "--person", "201")
         page = self.enter(REGULATOR)
@@ -285,6 +287,7 @@ class SafetyRules(demo.Case):
         page.press("Signer et envoyer")
         self.assert_delivered(exam, RIGHT, never=LEFT)
 
+    @demo.variant_of("Admitted.EachRevisionOfASupervisedReaderWaitsForItsOwnReview")
     def test_a_supervised_reader_resends_in_the_browser(self):
         page = self.enter(JUNIOR)
         exam = self.take(JUNIOR, self.ready())

@@ -49,6 +49,17 @@ class Tiers(unittest.TestCase):
                 self.assertTrue(any(re.search(r"def \w*" + pattern, text) for text in sources),
                                 f"{name}: {pattern}")
 
+    def test_ops_test_runs_the_core_test_of_each_variant_that_it_leaves_out(self):
+        default = [command for name, command in self.commands.items()
+                   if command and self.labels[name].isdisjoint({"extended", "long"})]
+        core_tests = {case for command in default if command[-1].startswith("--gtest_filter=")
+                      for case in cases(command)}
+        shortened = {Path(command[0]).name for command in default if "--without-variants" in command}
+        for script in TESTS.glob("e2e/*_test.py"):
+            named = set(re.findall(r'@demo.variant_of\("(.+)"\)', script.read_text()))
+            self.assertEqual(named - core_tests, set(), script.name)
+            self.assertEqual(bool(named), script.name in shortened, script.name)
+
     def test_each_test_file_is_run_or_compiled(self):
         used = {Path(word).resolve() for command in self.commands.values() for word in command}
         for unit in json.loads((BUILD / "compile_commands.json").read_text()):
